@@ -253,7 +253,7 @@ func TestExtendedFailoverSurvives(t *testing.T) {
 	await(t, id, "the question", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "403 Forbidden") && strings.Contains(run.Status.Waiting.For, "--unfenced")
 	})
-	for _, args := range [][]string{{"run", "approve", id}, {"run", "approve", id, "--unfenced"}, {"failover", "rollback", id}} {
+	for _, args := range [][]string{{"run", "approve", id}, {"run", "approve", id, "--unfenced"}} {
 		if r := box.run(t, append(args, "-n", "default")...); r.code != 2 {
 			t.Errorf("%v: exit code %d\n%s", args, r.code, r.stderr)
 		}

@@ -182,7 +182,7 @@ func ofResult(run *v1alpha1.RecoveryRun) []Event {
 func expected(run *v1alpha1.RecoveryRun) bool {
 	failure, scheduled := run.Status.Failure, run.Spec.Schedule != nil
 	switch failure.Reason {
-	case v1alpha1.ReasonOvertaken, v1alpha1.ReasonJustRebuilt, v1alpha1.ReasonRolledBack:
+	case v1alpha1.ReasonOvertaken, v1alpha1.ReasonJustRebuilt:
 		return true
 	case v1alpha1.ReasonHeld:
 		return scheduled

@@ -88,8 +88,6 @@ const (
 	Discard Action = "Discard"
 	// Create creates the cluster's objects and pins the UID.
 	Create Action = "Create"
-	// CreateAhead does the same while a failover still fences the old cluster.
-	CreateAhead Action = "CreateAhead"
 	// PinTarget pins the UID of a Cluster that was created just before a crash.
 	PinTarget Action = "PinTarget"
 	// PinSystem pins the UID of the new cluster's kube-system namespace.
@@ -116,11 +114,8 @@ const (
 	RecordFence  Action = "RecordFence"
 	AskUnfenced  Action = "AskUnfenced"
 	TakeUnfenced Action = "TakeUnfenced"
-	// RecordDecided records that a commit or a rollback begins after a wait.
-	RecordDecided Action = "RecordDecided"
-	// CommitActive makes the new cluster the active one. GiveBack makes the old one active again.
+	// CommitActive makes the new cluster the active one.
 	CommitActive Action = "CommitActive"
-	GiveBack     Action = "GiveBack"
 	// MarkApplied sets the condition on the Cluster.
 	MarkApplied Action = "MarkApplied"
 	// Advance ends the phase and enters the next, if there is one.

@@ -3,31 +3,11 @@ package recovery
 import (
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
 // approvalTimeout is how long a run waits for an approval.
 const approvalTimeout = 24 * time.Hour
-
-// lastStep returns the time of the last step of a commit or rollback; zero before the decision.
-func lastStep(f *v1alpha1.FailoverRecord) time.Time {
-	var last time.Time
-	later := func(t *metav1.MicroTime) {
-		if t != nil && t.After(last) {
-			last = t.Time
-		}
-	}
-	later(f.DecidedAt)
-	for _, c := range RollbackCalls(f) {
-		if h := HookRecord(f, c.Name); h != nil {
-			later(&h.SentAt)
-			later(h.AnsweredAt)
-		}
-	}
-	return last
-}
 
 // DefaultDrainTimeout is for plans that were created without the API server's defaults.
 const DefaultDrainTimeout = 5 * time.Minute
@@ -64,10 +44,7 @@ func failoverDeadline(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase, from time
 		}
 		return from.Add(limit)
 	case v1alpha1.PhaseCommit:
-		if last := lastStep(f); !last.IsZero() {
-			return last.Add(Paused(run, phase) + hookSlack + hooksTimeout(RollbackCalls(f)))
-		}
-		return from.Add(LongestLimit + hookSlack + hooksTimeout(RollbackCalls(f))) // a user has this long to decide
+		return from.Add(LongestLimit) // users are on the new cluster already, so giving up would not help them
 	}
 	return time.Time{}
 }

@@ -2,7 +2,6 @@ package recovery
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -11,7 +10,7 @@ import (
 // Call is one hook call of a run. Its record has the same name.
 type Call struct {
 	Name string
-	// Kind of the message: Fence, Release, Switch or Rollback.
+	// Kind of the message: Fence or Switch.
 	Kind string
 	Hook v1alpha1.Hook
 	// Apply is the directory to apply instead of calling a hook; empty for a hook.
@@ -54,32 +53,13 @@ func SwitchCalls(f *v1alpha1.FailoverRecord) []Call {
 	var calls []Call
 	for _, s := range f.Policy.Switch {
 		hook := v1alpha1.Hook{URL: s.URL, SecretRef: s.SecretRef, Timeout: s.Timeout}
-		calls = append(calls, Call{Name: "switch-" + s.Name, Kind: "Switch", Hook: hook, Apply: directory(s, f.To)})
-	}
-	return calls
-}
-
-// RollbackCalls first release the old cluster, then send users back in reverse order.
-func RollbackCalls(f *v1alpha1.FailoverRecord) []Call {
-	var calls []Call
-	if fence, release := FenceHook(f), f.Policy.Fence.ReleaseURL; fence != nil && release != "" {
-		calls = append(calls, Call{Name: "release", Kind: "Release", Hook: v1alpha1.Hook{URL: release, SecretRef: fence.SecretRef, Timeout: fence.Timeout}})
-	}
-	for _, s := range slices.Backward(f.Policy.Switch) {
-		if s.Apply != nil || s.RollbackURL != "" {
-			hook := v1alpha1.Hook{URL: s.RollbackURL, SecretRef: s.SecretRef, Timeout: s.Timeout}
-			calls = append(calls, Call{Name: "rollback-" + s.Name, Kind: "Rollback", Hook: hook, Apply: directory(s, f.From)})
+		call := Call{Name: "switch-" + s.Name, Kind: "Switch", Hook: hook}
+		if s.Apply != nil {
+			call.Apply = strings.ReplaceAll(s.Apply.Path, "${CLUSTER_NAME}", f.To.Cluster)
 		}
+		calls = append(calls, call)
 	}
 	return calls
-}
-
-// directory returns the path that sends users to a cluster; empty if a hook does that.
-func directory(s v1alpha1.SwitchHook, side v1alpha1.FailoverSide) string {
-	if s.Apply == nil {
-		return ""
-	}
-	return strings.ReplaceAll(s.Apply.Path, "${CLUSTER_NAME}", side.Cluster)
 }
 
 // HookRecord returns the record of a call; nil if the call was not made.

@@ -89,11 +89,9 @@ type Observation struct {
 	// Suspended is true if GitOps is suspended in the previous cluster. It is read only to give that back to its hubs.
 	Suspended bool
 	// Sides are the plans of a failover before it starts. Active is the active-cluster record before the
-	// start and until the commit; nil if no plan ever took over.
+	// start; nil if no plan ever took over.
 	Sides  Sides
 	Active *Active
-	// Old is the old cluster of a failover, until its switch is committed.
-	Old Cluster
 	// Approvals of the run, while it waits for one, and until the approved action begins.
 	Approvals []v1alpha1.RunApproval
 	// Unproven is why approvals and overrides do not count: the API server does not verify who

@@ -16,14 +16,6 @@ type PlanFailover struct {
 	//
 	// +optional
 	Fence FencePolicy `json:"fence,omitzero"`
-	// Create sets when the new cluster is created if there is no standby. AfterFence creates it
-	// when the old cluster is gone. DuringFence creates it while Cluster API deletes the old one,
-	// which is faster, but needs room for both clusters at the same time. Refloat applies the
-	// workloads only when the old cluster is gone.
-	//
-	// +optional
-	// +kubebuilder:default=AfterFence
-	Create CreateTime `json:"create,omitempty"`
 	// Switch lists hooks that send users to the new cluster, such as DNS or load balancer updates.
 	// Refloat calls them in order when the new cluster is verified.
 	//
@@ -32,28 +24,7 @@ type PlanFailover struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=16
 	Switch []SwitchHook `json:"switch,omitempty"`
-	// Commit sets when a failover becomes permanent: Immediately, or Manual (wait up to a week for
-	// refloat failover commit or refloat failover rollback).
-	//
-	// +optional
-	// +kubebuilder:default=Immediately
-	Commit CommitWhen `json:"commit,omitempty"`
 }
-
-// CreateTime sets when the new cluster of a failover is created.
-//
-// +kubebuilder:validation:Enum=AfterFence;DuringFence
-type CreateTime string
-
-const (
-	// CreateAfterFence creates the new cluster when the old one is gone.
-	CreateAfterFence CreateTime = "AfterFence"
-	// CreateDuringFence creates the new cluster while Cluster API deletes the old one. Refloat
-	// falls back to AfterFence if their manifests share an address, an etcd or keys. Use it only if
-	// both clusters can exist at the same time and if nothing but Refloat installs workloads on
-	// them.
-	CreateDuringFence CreateTime = "DuringFence"
-)
 
 // FenceMethod sets how a cluster is stopped.
 //
@@ -72,11 +43,10 @@ const (
 // FencePolicy sets how the active cluster is stopped.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.method) || self.method == 'Delete' || has(self.hook)",message="this method requires a hook"
-// +kubebuilder:validation:XValidation:rule="!has(self.hook) || !has(self.hook.secretRef) || !has(self.releaseURL) || self.releaseURL.startsWith('https://')",message="a hook with a secretRef requires an https releaseURL, which protects the token"
 // +kubebuilder:validation:XValidation:rule="!has(self.drillURL) || has(self.hook) && self.drillURL != self.hook.url && (!has(self.hook.secretRef) || self.drillURL.startsWith('https://'))",message="drillURL requires a hook with another url, and https if that has a secretRef"
 type FencePolicy struct {
 	// Method is Delete (delete the Cluster), Hook (call hook and keep the Cluster) or
-	// DeleteAfterHook (call hook, then delete the Cluster). Only Hook allows a rollback.
+	// DeleteAfterHook (call hook, then delete the Cluster).
 	//
 	// +optional
 	// +kubebuilder:default=Delete
@@ -86,13 +56,6 @@ type FencePolicy struct {
 	//
 	// +optional
 	Hook *Hook `json:"hook,omitempty"`
-	// ReleaseURL reverts the effect of hook when a failover is rolled back. It is called with the
-	// Secret and the timeout of hook.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=2048
-	// +kubebuilder:validation:Pattern=`^https?://[^\s@/?#\\]+([/?#][^\s]*)?$`
-	ReleaseURL string `json:"releaseURL,omitempty"`
 	// DrillURL is called instead of hook when a drill rehearses the failover, with the same Secret and timeout.
 	// It must not stop the cluster.
 	//
@@ -136,9 +99,8 @@ type Hook struct {
 // SwitchHook sends users to the new cluster. It calls a URL or applies a directory.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !has(self.url) || self.url.startsWith('https://')",message="a hook with a secretRef requires an https URL, which protects the token"
-// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !has(self.rollbackURL) || self.rollbackURL.startsWith('https://')",message="a hook with a secretRef requires an https rollbackURL, which protects the token"
 // +kubebuilder:validation:XValidation:rule="has(self.url) != has(self.apply)",message="set either url or apply"
-// +kubebuilder:validation:XValidation:rule="!has(self.apply) || !has(self.secretRef) && !has(self.rollbackURL)",message="remove secretRef and rollbackURL; apply does not use them. To roll back, Refloat applies the directory again for the old cluster"
+// +kubebuilder:validation:XValidation:rule="!has(self.apply) || !has(self.secretRef)",message="remove secretRef; apply does not use it"
 // +kubebuilder:validation:XValidation:rule="!has(self.drillURL) || has(self.url) && self.drillURL != self.url && (!has(self.secretRef) || self.drillURL.startsWith('https://'))",message="drillURL requires another url, and https if there is a secretRef"
 type SwitchHook struct {
 	// Name of the hook, for status and reports.
@@ -168,13 +130,6 @@ type SwitchHook struct {
 	//
 	// +optional
 	Apply *SwitchDirectory `json:"apply,omitempty"`
-	// RollbackURL is the endpoint to call when the failover is rolled back, with the same Secret
-	// and timeout.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=2048
-	// +kubebuilder:validation:Pattern=`^https?://[^\s@/?#\\]+([/?#][^\s]*)?$`
-	RollbackURL string `json:"rollbackURL,omitempty"`
 	// DrillURL is called instead of url when a drill rehearses the failover, with the same Secret and timeout.
 	// It must not send users anywhere.
 	//
@@ -195,18 +150,6 @@ type SwitchDirectory struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Path string `json:"path"`
 }
-
-// CommitWhen sets when a failover becomes permanent.
-//
-// +kubebuilder:validation:Enum=Immediately;Manual
-type CommitWhen string
-
-const (
-	// CommitImmediately commits when every switch hook has answered.
-	CommitImmediately CommitWhen = "Immediately"
-	// CommitManual waits for a user.
-	CommitManual CommitWhen = "Manual"
-)
 
 // FailoverMode sets how a failover treats the active cluster.
 //
@@ -233,18 +176,6 @@ type FailoverRequest struct {
 	// +optional
 	Mode FailoverMode `json:"mode,omitempty"`
 }
-
-// CommitDecision is a user's decision about a failover that is not permanent yet.
-//
-// +kubebuilder:validation:Enum=Commit;RollBack
-type CommitDecision string
-
-const (
-	// DecideCommit makes the new cluster the active one.
-	DecideCommit CommitDecision = "Commit"
-	// DecideRollBack makes the old cluster active again.
-	DecideRollBack CommitDecision = "RollBack"
-)
 
 // FailoverRecord is the record of a Failover or Failback.
 type FailoverRecord struct {
@@ -286,14 +217,6 @@ type FailoverRecord struct {
 	//
 	// +optional
 	Standby bool `json:"standby,omitempty"`
-	// Apart is true if the new cluster is created while the old one is still being deleted.
-	//
-	// +optional
-	Apart bool `json:"apart,omitempty"`
-	// AheadAt is when the run started to create the new cluster before the old one was gone.
-	//
-	// +optional
-	AheadAt *metav1.MicroTime `json:"aheadAt,omitempty"`
 	// FromIdle is true if the failover that this run reverts ended before it sent users to From or
 	// created anything there. Then this run does not change From.
 	//
@@ -308,25 +231,16 @@ type FailoverRecord struct {
 	// +optional
 	// +listType=map
 	// +listMapKey=name
-	// +kubebuilder:validation:MaxItems=48
+	// +kubebuilder:validation:MaxItems=18
 	Hooks []HookRecord `json:"hooks,omitempty"`
 	// SwitchedAt is when the last switch hook answered.
 	//
 	// +optional
 	SwitchedAt *metav1.MicroTime `json:"switchedAt,omitempty"`
-	// DecidedAt is when the run started to commit or roll back, after a user's decision.
-	// The time limit of the phase counts from then.
-	//
-	// +optional
-	DecidedAt *metav1.MicroTime `json:"decidedAt,omitempty"`
 	// CommittedAt is when the new cluster became the active one.
 	//
 	// +optional
 	CommittedAt *metav1.MicroTime `json:"committedAt,omitempty"`
-	// RolledBackAt is when the old cluster became active again.
-	//
-	// +optional
-	RolledBackAt *metav1.MicroTime `json:"rolledBackAt,omitempty"`
 }
 
 // FailoverSide is one of the two plans of a failover.
@@ -371,7 +285,7 @@ type FenceRecord struct {
 
 // HookRecord is the record of one hook.
 type HookRecord struct {
-	// Name is fence, release, switch-NAME or rollback-NAME. It is fence-again for the last attempt
+	// Name is fence or switch-NAME. It is fence-again for the last attempt
 	// of a fence that a user waived.
 	//
 	// +kubebuilder:validation:MaxLength=80

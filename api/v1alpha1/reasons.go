@@ -128,8 +128,6 @@ const (
 	ReasonRenderChanged         = "RenderChanged"
 	ReasonPointUnusable         = "PointUnusable"
 	ReasonRepositoryUnusable    = "RepositoryUnusable"
-	ReasonRollBackFailed        = "RollBackFailed"
-	ReasonRolledBack            = "RolledBack"
 	ReasonRunDeleted            = "RunDeleted"
 	ReasonRunInProgress         = "RunInProgress"
 	ReasonSameCluster           = "SameCluster"

@@ -7,7 +7,7 @@ import (
 )
 
 // RecoveryRun carries out one operation on the cluster of a plan. Its spec is immutable, except for
-// suspend, cancel, commit and notes.
+// suspend, cancel and notes.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -61,9 +61,9 @@ const (
 	OperationFailback Operation = "Failback"
 )
 
-// RecoveryRunSpec is the operation to carry out. Only suspend, cancel, commit and notes can be changed.
+// RecoveryRunSpec is the operation to carry out. Only suspend, cancel and notes can be changed.
 //
-// +kubebuilder:validation:XValidation:rule="self.planRef == oldSelf.planRef && self.operation == oldSelf.operation && (has(self.reason) ? self.reason : \"\") == (has(oldSelf.reason) ? oldSelf.reason : \"\") && (has(self.requestedBy) ? self.requestedBy : \"\") == (has(oldSelf.requestedBy) ? oldSelf.requestedBy : \"\") && (has(self.cluster) ? self.cluster : \"\") == (has(oldSelf.cluster) ? oldSelf.cluster : \"\") && (has(self.retryOf) ? self.retryOf : \"\") == (has(oldSelf.retryOf) ? oldSelf.retryOf : \"\") && (has(self.pair) ? self.pair : \"\") == (has(oldSelf.pair) ? oldSelf.pair : \"\") && (has(self.overrides) ? self.overrides : []) == (has(oldSelf.overrides) ? oldSelf.overrides : []) && (has(self.keepExisting) && self.keepExisting) == (has(oldSelf.keepExisting) && oldSelf.keepExisting) && (has(self.again) && self.again) == (has(oldSelf.again) && oldSelf.again) && (has(self.ungraceful) && self.ungraceful) == (has(oldSelf.ungraceful) && oldSelf.ungraceful) && has(self.point) == has(oldSelf.point) && (!has(self.point) || self.point == oldSelf.point) && has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal) || self.proposal == oldSelf.proposal) && has(self.schedule) == has(oldSelf.schedule) && (!has(self.schedule) || self.schedule == oldSelf.schedule) && has(self.failover) == has(oldSelf.failover) && (!has(self.failover) || self.failover == oldSelf.failover) && has(self.rehearses) == has(oldSelf.rehearses) && (!has(self.rehearses) || self.rehearses == oldSelf.rehearses) && has(self.keep) == has(oldSelf.keep) && (!has(self.keep) || duration(self.keep) == duration(oldSelf.keep))",message="only suspend, cancel, commit and notes of a run can change; create another run"
+// +kubebuilder:validation:XValidation:rule="self.planRef == oldSelf.planRef && self.operation == oldSelf.operation && (has(self.reason) ? self.reason : \"\") == (has(oldSelf.reason) ? oldSelf.reason : \"\") && (has(self.requestedBy) ? self.requestedBy : \"\") == (has(oldSelf.requestedBy) ? oldSelf.requestedBy : \"\") && (has(self.cluster) ? self.cluster : \"\") == (has(oldSelf.cluster) ? oldSelf.cluster : \"\") && (has(self.retryOf) ? self.retryOf : \"\") == (has(oldSelf.retryOf) ? oldSelf.retryOf : \"\") && (has(self.pair) ? self.pair : \"\") == (has(oldSelf.pair) ? oldSelf.pair : \"\") && (has(self.overrides) ? self.overrides : []) == (has(oldSelf.overrides) ? oldSelf.overrides : []) && (has(self.keepExisting) && self.keepExisting) == (has(oldSelf.keepExisting) && oldSelf.keepExisting) && (has(self.again) && self.again) == (has(oldSelf.again) && oldSelf.again) && (has(self.ungraceful) && self.ungraceful) == (has(oldSelf.ungraceful) && oldSelf.ungraceful) && has(self.point) == has(oldSelf.point) && (!has(self.point) || self.point == oldSelf.point) && has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal) || self.proposal == oldSelf.proposal) && has(self.schedule) == has(oldSelf.schedule) && (!has(self.schedule) || self.schedule == oldSelf.schedule) && has(self.failover) == has(oldSelf.failover) && (!has(self.failover) || self.failover == oldSelf.failover) && has(self.rehearses) == has(oldSelf.rehearses) && (!has(self.rehearses) || self.rehearses == oldSelf.rehearses) && has(self.keep) == has(oldSelf.keep) && (!has(self.keep) || duration(self.keep) == duration(oldSelf.keep))",message="only suspend, cancel and notes of a run can change; create another run"
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.cancel) || has(self.cancel) && self.cancel == oldSelf.cancel",message="a cancellation cannot be changed or removed"
 // +kubebuilder:validation:XValidation:rule="!has(self.retryOf) || self.operation == 'Rebuild'",message="only a Rebuild can be a retry"
 // +kubebuilder:validation:XValidation:rule="!has(self.point) || self.operation != 'Teardown' && !has(self.retryOf)",message="a Teardown and a retry cannot have point"
@@ -75,7 +75,6 @@ const (
 // +kubebuilder:validation:XValidation:rule="!has(self.ungraceful) || !self.ungraceful || self.operation == 'Rebuild' && !has(self.retryOf)",message="only a Rebuild without retryOf can have ungraceful; for a failover, use failover.mode"
 // +kubebuilder:validation:XValidation:rule="(self.operation in ['Failover', 'Failback']) == has(self.failover)",message="a Failover or Failback requires failover; other operations do not allow it"
 // +kubebuilder:validation:XValidation:rule="!has(self.failover) || (self.operation == 'Failback') == (self.failover.to.name == self.planRef.name)",message="failover.to must be planRef for a Failback, and another plan for a Failover"
-// +kubebuilder:validation:XValidation:rule="!has(self.commit) || has(self.failover)",message="only a Failover or Failback can have commit"
 // +kubebuilder:validation:XValidation:rule="!has(self.overrides) || size(self.overrides) == 0 || has(self.reason) && size(self.reason) > 0 && has(self.requestedBy) && size(self.requestedBy) > 0",message="overrides need a reason and requestedBy"
 type RecoveryRunSpec struct {
 	// PlanRef names a plan in the same namespace.
@@ -158,10 +157,6 @@ type RecoveryRunSpec struct {
 	//
 	// +optional
 	Failover *FailoverRequest `json:"failover,omitempty"`
-	// Commit makes a waiting failover permanent, or reverts it with RollBack.
-	//
-	// +optional
-	Commit CommitDecision `json:"commit,omitempty"`
 	// Suspend pauses the run before its next action. Time limits are extended by the pause.
 	//
 	// +optional

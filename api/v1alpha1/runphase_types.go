@@ -37,7 +37,7 @@ const (
 	PhaseFence Phase = "Fence"
 	// PhaseSwitch calls the hooks that send users to the new cluster.
 	PhaseSwitch Phase = "Switch"
-	// PhaseCommit makes the new cluster the active one, or rolls back.
+	// PhaseCommit makes the new cluster the active one.
 	PhaseCommit Phase = "Commit"
 )
 

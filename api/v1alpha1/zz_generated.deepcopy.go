@@ -953,10 +953,6 @@ func (in *FailoverRecord) DeepCopyInto(out *FailoverRecord) {
 	out.From = in.From
 	in.FromPlan.DeepCopyInto(&out.FromPlan)
 	out.To = in.To
-	if in.AheadAt != nil {
-		in, out := &in.AheadAt, &out.AheadAt
-		*out = (*in).DeepCopy()
-	}
 	if in.Fence != nil {
 		in, out := &in.Fence, &out.Fence
 		*out = new(FenceRecord)
@@ -973,16 +969,8 @@ func (in *FailoverRecord) DeepCopyInto(out *FailoverRecord) {
 		in, out := &in.SwitchedAt, &out.SwitchedAt
 		*out = (*in).DeepCopy()
 	}
-	if in.DecidedAt != nil {
-		in, out := &in.DecidedAt, &out.DecidedAt
-		*out = (*in).DeepCopy()
-	}
 	if in.CommittedAt != nil {
 		in, out := &in.CommittedAt, &out.CommittedAt
-		*out = (*in).DeepCopy()
-	}
-	if in.RolledBackAt != nil {
-		in, out := &in.RolledBackAt, &out.RolledBackAt
 		*out = (*in).DeepCopy()
 	}
 }

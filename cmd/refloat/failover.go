@@ -12,7 +12,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/fleet/request"
-	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
@@ -61,8 +60,7 @@ If a plan has the name of a subcommand, give it last: refloat failover --to STAN
 	o.addSelector(cmd.Flags())
 	cmd.Flags().BoolVar(&o.graceful, "graceful", false, "the active cluster works: drain it first, and do not lose data")
 	cmd.Flags().BoolVar(&o.ungraceful, "ungraceful", false, "take over even if the old cluster answers; do not drain it")
-	cmd.AddCommand(newDecideCommand(t, a, v1alpha1.DecideCommit), newDecideCommand(t, a, v1alpha1.DecideRollBack),
-		newFailbackCommand(t, a))
+	cmd.AddCommand(newFailbackCommand(t, a))
 	cmd.SetFlagErrorFunc(planLikeSubcommand)
 	return cmd
 }
@@ -228,25 +226,4 @@ func activePlan(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPla
 		return "", false, usageError("%s", fault.Message)
 	}
 	return from, record != nil && record.Pending == from, nil
-}
-
-// newDecideCommand returns a command that commits or rolls back a failover.
-func newDecideCommand(t terminal, a *access, decision v1alpha1.CommitDecision) *cobra.Command {
-	use, short, done := "commit", "Make a failover permanent", "committed"
-	long := "Make a failover permanent: the new cluster is recorded as the active one."
-	if decision == v1alpha1.DecideRollBack {
-		use, short, done = "rollback", "Undo a failover", "is rolled back"
-		long = `Undo a failover that is not committed yet. Refloat calls the rollback hooks in reverse order
-and makes the old cluster active again; the new one becomes a standby. A cluster that the
-failover deleted cannot be restored this way.`
-	}
-	return runCommand(a, use, short, long, func(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) error {
-		if !recovery.FailsOver(run) {
-			return usageError("run %s is not a failover", run.Name)
-		}
-		if f := run.Status.Failover; decision == v1alpha1.DecideRollBack && run.Status.FinishedAt == nil && f != nil && recovery.DeletesPrevious(run) {
-			return usageError("run %s cannot be rolled back, because it deletes cluster %s. Commit it, then fail over to plan %s", run.Name, f.From.Cluster, f.From.Plan)
-		}
-		return change(ctx, t, c, run, done, func(s *v1alpha1.RecoveryRunSpec) { s.Commit = decision })
-	})
 }

@@ -39,7 +39,7 @@ rules:
   - apiGroups: [""]
     resources: [configmaps]
     verbs: [get, list]
-  # Updated to suspend, cancel or commit a run.
+  # Updated to suspend or cancel a run.
   - apiGroups: [refloat.dev]
     resources: [recoveryruns]
     verbs: [create, update, patch]

@@ -153,9 +153,7 @@ func newMask(run *v1alpha1.RecoveryRun, namespace string) mask {
 	add(`\d{4}-\d\d-\d\dT[0-9:.]+Z`, "TIME")
 	add(`\d{8}T\d{6}Z-[0-9a-f]{8}`, "POINT")
 	add(`127\.0\.0\.1:\d+`, "ADDRESS")
-	// It depends on timing whether a cluster is created before the old one is gone.
-	add(`; Cluster [a-z]+ was created meanwhile`, "")
-	// It also depends on timing whether a phase pauses for a shard that is frozen.
+	// It depends on timing whether a phase pauses for a shard that is frozen.
 	add(`,"(suspended|paused)":"[0-9][0-9.a-zµ]*"`, "")
 	add(`recovered in [0-9.a-zµ]+`, "recovered in DURATION")
 	return m
@@ -173,7 +171,7 @@ func (m mask) of(u *unstructured.Unstructured) (any, error) {
 	u = u.DeepCopy()
 	for _, path := range [][]string{
 		{"metadata", "uid"}, {"metadata", "resourceVersion"}, {"metadata", "creationTimestamp"}, {"metadata", "managedFields"}, {"metadata", "generation"},
-		{"status", "epoch"}, {"status", "failover", "aheadAt"}, {"status", "pinned", "clusterDigest"}, {"status", "lastRun", "recoveryTime"}, {"status", "lastDrill", "recoveryTime"}, {"status", "phase"}, {"status", "reportRef", "bytes"}, {"status", "rebuilt", "digest"}, {"status", "pinned", "rebuildDigest"}, {"status", "failedCommit", "digest"},
+		{"status", "epoch"}, {"status", "pinned", "clusterDigest"}, {"status", "lastRun", "recoveryTime"}, {"status", "lastDrill", "recoveryTime"}, {"status", "phase"}, {"status", "reportRef", "bytes"}, {"status", "rebuilt", "digest"}, {"status", "pinned", "rebuildDigest"}, {"status", "failedCommit", "digest"},
 		{"spec", "controlPlaneEndpoint", "port"}, {"metadata", "annotations", capi.AnnotationEpoch},
 		{"metadata", "annotations", capi.AnnotationObjects}, // it lists UIDs
 		{"status", "points"}, // the store is compared instead

@@ -60,8 +60,7 @@ func foundEpoch(operation v1alpha1.Operation) int64 {
 // a directory.
 func policyOf(r *receiver) *v1alpha1.PlanFailover {
 	return &v1alpha1.PlanFailover{
-		Fence:  v1alpha1.FencePolicy{Method: v1alpha1.FenceDelete},
-		Create: v1alpha1.CreateDuringFence, // CreateAfterFence has fewer states
+		Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceDelete},
 		Switch: []v1alpha1.SwitchHook{
 			{Name: "dns", URL: r.url("dns"), SecretRef: &v1alpha1.LocalSecretReference{Name: hookSecret}},
 			{Name: usersName, Apply: &v1alpha1.SwitchDirectory{Path: "names"}},

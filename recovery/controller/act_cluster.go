@@ -30,27 +30,6 @@ func (r *Reconciler) create(ctx context.Context, o recovery.Observation) error {
 	if err := r.clear(ctx, o); err != nil {
 		return err
 	}
-	return r.assemble(ctx, o)
-}
-
-// startUnrecorded starts a Cluster that the run created but did not record before it ended, so that
-// a retry or a user can continue with it.
-func (r *Reconciler) startUnrecorded(ctx context.Context, run *v1alpha1.RecoveryRun) {
-	target := run.Status.Target
-	if target == nil || target.UID != "" {
-		return
-	}
-	clusters, seen, err := r.Observe(ctx, run, target.Name)
-	if err == nil && seen.Exists && seen.Stamp.Run == run.UID {
-		err = clusters.Pin(ctx, seen.Incarnation, "")
-	}
-	if err != nil { // a later run can still delete it
-		ctrl.LoggerFrom(ctx).Error(err, "cannot start the Cluster that the run created", "cluster", target.Name)
-	}
-}
-
-// assemble creates the cluster. Nothing may be in its place.
-func (r *Reconciler) assemble(ctx context.Context, o recovery.Observation) error {
 	m, err := rendering.Held(r.work, o.Run.UID)
 	if err != nil {
 		return err
@@ -76,6 +55,22 @@ func (r *Reconciler) assemble(ctx context.Context, o recovery.Observation) error
 		return err
 	}
 	return r.pinTarget(ctx, o, inc)
+}
+
+// startUnrecorded starts a Cluster that the run created but did not record before it ended, so that
+// a retry or a user can continue with it.
+func (r *Reconciler) startUnrecorded(ctx context.Context, run *v1alpha1.RecoveryRun) {
+	target := run.Status.Target
+	if target == nil || target.UID != "" {
+		return
+	}
+	clusters, seen, err := r.Observe(ctx, run, target.Name)
+	if err == nil && seen.Exists && seen.Stamp.Run == run.UID {
+		err = clusters.Pin(ctx, seen.Incarnation, "")
+	}
+	if err != nil { // a later run can still delete it
+		ctrl.LoggerFrom(ctx).Error(err, "cannot start the Cluster that the run created", "cluster", target.Name)
+	}
 }
 
 // clear deletes what an unfinished failover may have left in the place of the new cluster. A

@@ -5,11 +5,9 @@ import (
 	"errors"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/failover"
@@ -35,25 +33,6 @@ func (r *Reconciler) askUnfenced(ctx context.Context, o recovery.Observation, d 
 func (r *Reconciler) takeUnfenced(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
 	r.work.Drop(o.Run.UID)
 	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { failover.RecordUnfenced(run, d.Approval, now) })
-}
-
-// createAhead creates the new cluster while the old one is being deleted. It is recorded first, for
-// a run that undoes the failover. Only Provision deletes what an earlier failover left.
-func (r *Reconciler) createAhead(ctx context.Context, o recovery.Observation) error {
-	run, err := r.updated(ctx, o, failover.RecordAhead)
-	if err != nil {
-		return err
-	}
-	o.Run = run
-	err = r.assemble(ctx, o)
-	var deposed *capi.DeposedError
-	// A conflict means that the run changed in the meantime. The cluster exists and is pinned
-	// later.
-	if err == nil || errors.As(err, &deposed) || apierrors.IsConflict(err) || ctx.Err() != nil {
-		return err
-	}
-	r.event(run, v1alpha1.ReasonWarning, "Cluster %s is created after the old one is deleted, because it cannot be created now: %v", run.Status.Target.Name, err)
-	return nil
 }
 
 func (r *Reconciler) actOnHooks(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
@@ -92,11 +71,4 @@ func (r *Reconciler) commit(ctx context.Context, o recovery.Observation) error {
 		return err
 	}
 	return r.update(ctx, o, failover.RecordCommitted)
-}
-
-func (r *Reconciler) rollBack(ctx context.Context, o recovery.Observation) error {
-	if err := r.active.RollBack(ctx, o); err != nil {
-		return err
-	}
-	return r.update(ctx, o, failover.RecordGivenBack)
 }

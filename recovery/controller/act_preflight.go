@@ -82,7 +82,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 		}
 		run.Status.Target, run.Status.Retried = f.Target, f.Retried
 		if run.Status.Failover != nil {
-			run.Status.Failover.Standby, run.Status.Failover.Apart = f.Standby, f.Apart
+			run.Status.Failover.Standby = f.Standby
 			run.Status.Failover.FromManagementUID, run.Status.Failover.Answered = f.Located.Status.Failover.FromManagementUID, f.Located.Status.Failover.Answered
 		}
 		if f.Target == nil && run.Spec.Operation != v1alpha1.OperationTeardown {

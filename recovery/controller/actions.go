@@ -8,7 +8,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
-	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
 // action carries out a decision. It can be repeated with the same result, so it is retried after an
@@ -75,18 +74,15 @@ func (r *Reconciler) actionTable() map[recovery.Action]action { //nolint:funlen 
 		recovery.RecordHubOutcome: r.recordHubOutcome,
 
 		// Fail over.
-		recovery.RaiseEpoch:    plain(r.raiseEpoch),
-		recovery.CreateAhead:   plain(r.createAhead),
-		recovery.RecordCall:    r.actOnHooks,
-		recovery.CallHook:      r.actOnHooks,
-		recovery.RecordAnswer:  r.actOnHooks,
-		recovery.GiveUpCall:    r.actOnHooks,
-		recovery.RecordFence:   r.recordFence,
-		recovery.AskUnfenced:   r.askUnfenced,
-		recovery.TakeUnfenced:  r.takeUnfenced,
-		recovery.RecordDecided: r.record(failover.RecordDecision),
-		recovery.CommitActive:  plain(r.commit),
-		recovery.GiveBack:      plain(r.rollBack),
+		recovery.RaiseEpoch:   plain(r.raiseEpoch),
+		recovery.RecordCall:   r.actOnHooks,
+		recovery.CallHook:     r.actOnHooks,
+		recovery.RecordAnswer: r.actOnHooks,
+		recovery.GiveUpCall:   r.actOnHooks,
+		recovery.RecordFence:  r.recordFence,
+		recovery.AskUnfenced:  r.askUnfenced,
+		recovery.TakeUnfenced: r.takeUnfenced,
+		recovery.CommitActive: plain(r.commit),
 
 		// End.
 		recovery.Fail:              r.fail,

@@ -59,7 +59,7 @@ func TestCancelledFailoverContinues(t *testing.T) {
 // successor of a frozen process does. The switch must not overwrite that.
 func TestLateSwitchChangesNothingNewer(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) { byDirectory(p); p.Spec.Failover.Commit = v1alpha1.CommitImmediately })
+	w.plan(byDirectory)
 	w.other()
 	w.existing(earlier)
 	record := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "record"}, Data: map[string]string{"to": "dev"}}
@@ -96,7 +96,7 @@ func TestLateSwitchChangesNothingNewer(t *testing.T) {
 // not fail the switch.
 func TestSwitchMeetsAConflict(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) { byDirectory(p); p.Spec.Failover.Commit = v1alpha1.CommitImmediately })
+	w.plan(byDirectory)
 	w.other()
 	w.existing(earlier)
 	record := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "record"}, Data: map[string]string{"to": "dev"}}

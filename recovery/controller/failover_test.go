@@ -36,7 +36,7 @@ func (w *world) other() {
 // switches adds two switch hooks to a plan.
 func switches(p *v1alpha1.RecoveryPlan) {
 	p.Spec.Failover = &v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{
-		{Name: "dns", URL: "https://dns.example.com", RollbackURL: "https://dns.example.com/back"},
+		{Name: "dns", URL: "https://dns.example.com"},
 		{Name: "pager", URL: "https://pager.example.com"},
 	}}
 }
@@ -44,9 +44,7 @@ func switches(p *v1alpha1.RecoveryPlan) {
 // byHook fences with a hook instead of a deletion.
 func byHook(p *v1alpha1.RecoveryPlan) {
 	switches(p)
-	p.Spec.Failover.Fence = v1alpha1.FencePolicy{
-		Method: v1alpha1.FenceHook, Hook: &v1alpha1.Hook{URL: "https://power.example.com/off"}, ReleaseURL: "https://power.example.com/on",
-	}
+	p.Spec.Failover.Fence = v1alpha1.FencePolicy{Method: v1alpha1.FenceHook, Hook: &v1alpha1.Hook{URL: "https://power.example.com/off"}}
 }
 
 func takesOver(operation v1alpha1.Operation) *v1alpha1.FailoverRequest {
@@ -340,26 +338,19 @@ func TestKillFailover(t *testing.T) {
 		plan      func(*v1alpha1.RecoveryPlan)
 		operation v1alpha1.Operation
 		before    v1alpha1.Operation // requested first, undisturbed
-		decision  v1alpha1.CommitDecision
 		standby   bool
-		result    string
 		serves    string
 		epoch     int64
 		calls     int
 	}{
-		"back":         {plan: switches, before: v1alpha1.OperationFailover, operation: v1alpha1.OperationFailback, result: "Succeeded", serves: "plan", epoch: 2, calls: 4},
-		"to a standby": {plan: byHook, standby: true, operation: v1alpha1.OperationFailover, result: "Succeeded", serves: "other", epoch: 1, calls: 3},
-		"and rolled back": {plan: func(p *v1alpha1.RecoveryPlan) {
-			byHook(p)
-			p.Spec.Failover.Commit = v1alpha1.CommitManual
-		}, decision: v1alpha1.DecideRollBack, standby: true, operation: v1alpha1.OperationFailover, result: "Failed", serves: "plan", epoch: 2, calls: 5},
-		"by a directory": {plan: func(p *v1alpha1.RecoveryPlan) { byDirectory(p); p.Spec.Failover.Commit = v1alpha1.CommitImmediately },
-			standby: true, operation: v1alpha1.OperationFailover, result: "Succeeded", serves: "other", epoch: 1, calls: 1},
+		"back":           {plan: switches, before: v1alpha1.OperationFailover, operation: v1alpha1.OperationFailback, serves: "plan", epoch: 2, calls: 4},
+		"to a standby":   {plan: byHook, standby: true, operation: v1alpha1.OperationFailover, serves: "other", epoch: 1, calls: 3},
+		"by a directory": {plan: byDirectory, standby: true, operation: v1alpha1.OperationFailover, serves: "other", epoch: 1, calls: 1},
 		"by both": {plan: func(p *v1alpha1.RecoveryPlan) {
 			byHook(p)
 			p.Spec.Failover.Fence.Method = v1alpha1.FenceDeleteAfterHook
 		},
-			standby: true, operation: v1alpha1.OperationFailover, result: "Succeeded", serves: "other", epoch: 1, calls: 3},
+			standby: true, operation: v1alpha1.OperationFailover, serves: "other", epoch: 1, calls: 3},
 	} {
 		t.Run(name, func(t *testing.T) {
 			begin := func(t *testing.T) *world {
@@ -377,13 +368,10 @@ func TestKillFailover(t *testing.T) {
 				}
 				w.writes = 0
 				w.requestRun("run", test.operation)
-				if test.decision != "" {
-					w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Commit = test.decision })
-				}
 				return w
 			}
 			killing{begin: begin, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
-				if string(run.Status.Phase) != test.result || !w.serves(test.serves, test.epoch) || len(w.calls()) != test.calls {
+				if run.Status.Phase != "Succeeded" || !w.serves(test.serves, test.epoch) || len(w.calls()) != test.calls {
 					t.Errorf("%s (%+v), %+v serves, calls %v", run.Status.Phase, run.Status.Failure, w.active(), w.calls())
 				}
 			}}.everywhere(t)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
@@ -12,7 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
 // TestSwitchFails checks that a failed switch leaves the record open. The next failover continues,
@@ -55,95 +56,24 @@ func TestSwitchFails(t *testing.T) {
 	}
 }
 
-// TestManualCommit checks the decisions of users.
-func TestManualCommit(t *testing.T) {
-	for name, test := range map[string]struct {
-		decide v1alpha1.CommitDecision
-		back   bool
-	}{
-		"a user commits":    {decide: v1alpha1.DecideCommit},
-		"a user rolls back": {decide: v1alpha1.DecideRollBack, back: true},
-	} {
-		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
-			w.plan(func(p *v1alpha1.RecoveryPlan) { byHook(p); p.Spec.Failover.Commit = v1alpha1.CommitManual })
-			w.other()
-			w.existing(earlier)
-			w.requestRun("over", v1alpha1.OperationFailover)
-			w.until("over", "the decision", func(run *v1alpha1.RecoveryRun) bool {
-				return inPhase(v1alpha1.PhaseCommit)(run) && run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "refloat failover commit over")
-			})
-			for range 5 {
-				w.step("over")
-			}
-			if s := w.active(); s.Plan != "plan" || s.Pending != "other" {
-				t.Fatalf("%+v serves before the decision", s)
-			}
-			w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Commit = test.decide })
-			if !test.back {
-				w.succeeds("over")
-				if !w.serves("other", 1) || len(w.calls()) != 3 {
-					t.Errorf("%+v serves, calls %v", w.active(), w.calls())
-				}
-				return
-			}
-			w.failsWith("over", "RolledBack", "Cluster dev of plan plan is active again")
-			if got, want := w.calls(), []string{"fence", "switch-dns", "switch-pager", "release", "rollback-dns"}; !slices.Equal(got, want) {
-				t.Errorf("calls %v, want %v", got, want)
-			}
-			if !w.serves("plan", 2) || w.cluster("dev").Annotations[capi.AnnotationActive] != "true" || w.cluster("spare").Annotations[capi.AnnotationActive] != "false" {
-				t.Errorf("%+v serves", w.active())
-			}
-		})
-	}
-}
-
-// TestCommittedRecordIsNotRolledBack finishes a commit that is in the record but not in the run,
-// whatever the user decides later.
-func TestCommittedRecordIsNotRolledBack(t *testing.T) {
+// TestUnreadableRecordFailsTheCommit edits the active-cluster record during the switch.
+func TestUnreadableRecordFailsTheCommit(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) {
-		byHook(p)
-		p.Spec.Failover.Commit = v1alpha1.CommitManual
-	})
+	w.plan(switches)
 	w.other()
 	w.existing(earlier)
-	w.requestRun("over", v1alpha1.OperationFailover)
-	w.until("over", "the decision", inPhase(v1alpha1.PhaseCommit))
-	w.fail = func(_ string, o client.Object) error {
-		if _, ok := o.(*v1alpha1.RecoveryPlan); ok {
-			return errKilled
+	w.hook = func(httpclient.Message) (string, error) {
+		key, lease := client.ObjectKey{Namespace: namespace, Name: failover.ActiveLeaseName("dev")}, &coordinationv1.Lease{}
+		if err := w.store.Store.Get(t.Context(), key, lease); err != nil {
+			return "", err
 		}
-		return nil
+		lease.Spec.HolderIdentity = nil
+		return "200 OK", w.store.Store.Update(t.Context(), lease)
 	}
-	w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Commit = v1alpha1.DecideCommit })
-	w.until("over", "the record", func(*v1alpha1.RecoveryRun) bool { return w.serves("other", 1) })
-	w.fail = nil
-	w.replace()
-	w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Commit = v1alpha1.DecideRollBack })
-	w.succeeds("over")
-	if got, want := w.calls(), []string{"fence", "switch-dns", "switch-pager"}; !slices.Equal(got, want) || !w.serves("other", 1) {
-		t.Errorf("calls %v, want %v; %+v serves", got, want, w.active())
-	}
-}
-
-// TestRollBackToDeletedCluster checks that such a rollback is refused with a reason, and that a commit
-// ends the wait.
-func TestRollBackToDeletedCluster(t *testing.T) {
-	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) {
-		p.Spec.Failover = &v1alpha1.PlanFailover{Commit: v1alpha1.CommitManual}
-	})
-	w.other()
-	w.existing(earlier)
 	w.requestRun("over", v1alpha1.OperationFailover)
-	w.until("over", "the decision", inPhase(v1alpha1.PhaseCommit))
-	w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Commit = v1alpha1.DecideRollBack })
-	w.until("over", "the refusal", func(run *v1alpha1.RecoveryRun) bool {
-		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "Cluster dev of plan plan no longer exists")
-	})
-	w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Commit = v1alpha1.DecideCommit })
-	w.succeeds("over")
+	if run := w.failsWith("over", "ActiveUnknown"); run.Status.Failure.Phase != v1alpha1.PhaseCommit {
+		t.Errorf("it failed in %s", run.Status.Failure.Phase)
+	}
 }
 
 // byDirectory makes a plan switch with a directory instead of a hook.
@@ -151,11 +81,10 @@ func byDirectory(p *v1alpha1.RecoveryPlan) {
 	p.Spec.Failover = &v1alpha1.PlanFailover{
 		Fence:  v1alpha1.FencePolicy{Method: v1alpha1.FenceHook, Hook: &v1alpha1.Hook{URL: "https://power.example.com/off"}},
 		Switch: []v1alpha1.SwitchHook{{Name: "dns", Apply: &v1alpha1.SwitchDirectory{Path: "dns/${CLUSTER_NAME}"}}},
-		Commit: v1alpha1.CommitManual,
 	}
 }
 
-// TestSwitchByDirectory applies records for the new cluster, and for the old one in a rollback.
+// TestSwitchByDirectory applies records for the new cluster.
 func TestSwitchByDirectory(t *testing.T) {
 	w := newWorld(t)
 	w.plan(byDirectory)
@@ -167,18 +96,12 @@ func TestSwitchByDirectory(t *testing.T) {
 		return held.Data["to"]
 	}
 	w.requestRun("over", v1alpha1.OperationFailover)
-	run := w.until("over", "the decision", inPhase(v1alpha1.PhaseCommit))
+	run := w.succeeds("over")
 	if record() != "spare" || w.applies != 1 {
 		t.Errorf("the record leads to %s after %d requests", record(), w.applies)
 	}
 	if h := run.Status.Failover.Hooks; len(h) != 2 || h[1].Name != "switch-dns" || h[1].Answer != "1 objects applied" {
 		t.Errorf("hooks %+v", h)
-	}
-	w.replace() // the process that rolls back has no state
-	w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Commit = v1alpha1.DecideRollBack })
-	w.failsWith("over", "RolledBack")
-	if record() != "dev" || w.applies != 2 {
-		t.Errorf("the record leads to %s after %d requests", record(), w.applies)
 	}
 }
 

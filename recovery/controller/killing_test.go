@@ -38,7 +38,6 @@ func samplers() map[string]func(*testing.T) {
 		"TestKeptRehearsalKilledAtEveryWrite":    TestKeptRehearsalKilledAtEveryWrite,
 		"TestKeptSecretOutlivesEveryKill":        TestKeptSecretOutlivesEveryKill,
 		"TestKillAfterALongApproval":             TestKillAfterALongApproval,
-		"TestKillAhead":                          TestKillAhead,
 		"TestKillAtEveryWrite":                   TestKillAtEveryWrite,
 		"TestKillElsewhere":                      TestKillElsewhere,
 		"TestKillFailover":                       TestKillFailover,

@@ -153,5 +153,5 @@ func usesHubs(run *v1alpha1.RecoveryRun, plan string) bool {
 		return false
 	}
 	phase := recovery.Current(run)
-	return phase == nil || phase.Name != v1alpha1.PhaseApproval && phase.Name != v1alpha1.PhaseCommit
+	return phase == nil || phase.Name != v1alpha1.PhaseApproval
 }

@@ -63,7 +63,6 @@ func TestRunsThatUseHubs(t *testing.T) {
 		"queued":              {plan: "dev", operation: v1alpha1.OperationTeardown, want: true},
 		"draining":            {plan: "dev", operation: v1alpha1.OperationRebuild, phase: v1alpha1.PhaseTeardown, want: true},
 		"waits for approval":  {plan: "dev", operation: v1alpha1.OperationRebuild, phase: v1alpha1.PhaseApproval},
-		"waits for a commit":  {plan: "dev", operation: v1alpha1.OperationFailover, phase: v1alpha1.PhaseCommit},
 		"drill":               {plan: "dev", operation: v1alpha1.OperationDrill, phase: v1alpha1.PhaseWaves},
 		"finished":            {plan: "dev", operation: v1alpha1.OperationRebuild, finished: true},
 		"run of another plan": {plan: "other", operation: v1alpha1.OperationRebuild, phase: v1alpha1.PhaseTeardown},

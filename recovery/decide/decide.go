@@ -101,7 +101,7 @@ func inFailover(o recovery.Observation, phase v1alpha1.Phase) recovery.Decision 
 	case v1alpha1.PhaseSwitch:
 		return steps.OnTarget(o, func() recovery.Decision { return failover.Switch(o) })
 	case v1alpha1.PhaseCommit:
-		return steps.OnTarget(o, func() recovery.Decision { return failover.Commit(o) })
+		return steps.OnTarget(o, func() recovery.Decision { return recovery.Decision{Action: recovery.CommitActive} })
 	}
 	return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonUnknownPhase, "the run's status has phase %q, which this version of Refloat does not know", phase))
 }

@@ -65,15 +65,10 @@ func TestIdle(t *testing.T) {
 		opened *v1alpha1.RecoveryRun
 		want   bool
 	}{
-		"in its fence":      {open(nil), in(v1alpha1.PhaseFence), true},
-		"it made a cluster": {open(nil), in(v1alpha1.PhaseWaves), false},
-		"it switched":       {open(nil), in(v1alpha1.PhaseSwitch), false},
-		"it had begun a cluster ahead": {open(nil), func() *v1alpha1.RecoveryRun {
-			run := in(v1alpha1.PhaseFence)
-			failover.RecordAhead(run, t0)
-			return run
-		}(), false},
-		"it waited for its commit":    {open(nil), in(v1alpha1.PhaseCommit), false},
+		"in its fence":                {open(nil), in(v1alpha1.PhaseFence), true},
+		"it made a cluster":           {open(nil), in(v1alpha1.PhaseWaves), false},
+		"it switched":                 {open(nil), in(v1alpha1.PhaseSwitch), false},
+		"it was about to commit":      {open(nil), in(v1alpha1.PhaseCommit), false},
 		"it is gone":                  {open(nil), nil, false},
 		"another run":                 {open(func(s *recovery.Active) { s.PendingRun = "x" }), in(v1alpha1.PhaseFence), false},
 		"another one was open before": {open(func(s *recovery.Active) { s.PendingIdle = false }), in(v1alpha1.PhaseFence), false},
@@ -155,7 +150,7 @@ func takingOver(phase v1alpha1.Phase, changes ...func(*recovery.Observation)) re
 	primary := plan("a", "dev")
 	primary.Spec.Failover = &v1alpha1.PlanFailover{
 		Fence:  v1alpha1.FencePolicy{Method: v1alpha1.FenceDeleteAfterHook, Hook: &v1alpha1.Hook{URL: "https://off"}, Timeout: metav1.Duration{Duration: 10 * time.Minute}},
-		Switch: []v1alpha1.SwitchHook{{Name: "dns"}, {Name: "lb", RollbackURL: "https://back"}},
+		Switch: []v1alpha1.SwitchHook{{Name: "dns"}, {Name: "lb"}},
 	}
 	recovery.RecordStart(run, primary, t0)
 	failover.RecordSides(run, primary, recovery.Sides{From: primary, To: plan("b", "spare")}, nil)
@@ -236,14 +231,7 @@ func TestDecideFailover(t *testing.T) {
 		o.Budgets = []recovery.Budget{{Budget: &v1alpha1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Name: "b"}}, Full: "1 of 1 is taken"}}
 	}
 	patient := record(func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Timeout.Duration = time.Hour })
-	manual := record(func(f *v1alpha1.FailoverRecord) { f.Policy.Commit = v1alpha1.CommitManual })
 	byHook := record(func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Method = v1alpha1.FenceHook })
-	back := func(o *recovery.Observation) { o.Run.Spec.Commit = v1alpha1.DecideRollBack }
-	oldThere := func(o *recovery.Observation) { o.Old = alive("old") }
-	commit := func(o *recovery.Observation) { o.Run.Spec.Commit = v1alpha1.DecideCommit }
-	decidedAt := func(d time.Duration) func(*recovery.Observation) {
-		return record(func(f *v1alpha1.FailoverRecord) { f.DecidedAt = recovery.Micro(t0.Add(d)) })
-	}
 	calling := func(o *recovery.Observation) { o.Work = recovery.Work{State: recovery.WorkRunning} }
 	lives := func(since time.Duration) func(*recovery.Observation) {
 		return func(o *recovery.Observation) { o.Revived = recovery.Revived{Why: "it answers", Since: t0.Add(since)} }
@@ -304,46 +292,14 @@ func TestDecideFailover(t *testing.T) {
 		"a loss is listed again before the epoch":        {takingOver(v1alpha1.PhaseFence, graceful, patient, at(20*time.Minute)), recovery.PreviewLoss, ""},
 		"cancelled after the epoch":                      {takingOver(v1alpha1.PhaseFence, epoch, func(o *recovery.Observation) { o.Run.Spec.Cancel = &v1alpha1.Cancellation{Reason: "no"} }), recovery.Fail, "undo it (refloat failover back a)"},
 		"another cluster of the name":                    {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), func(o *recovery.Observation) { o.Cluster = alive("third") }), recovery.Fail, "third"},
-		"a rollback of long ago":                         {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, oldThere, at(9*24*time.Hour)), recovery.RecordDecided, ""},
-		"the late rollback begins":                       {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, oldThere, at(9*24*time.Hour), decidedAt(9*24*time.Hour)), recovery.RecordCall, ""},
-		"the late rollback continues":                    {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, oldThere, at(10*24*time.Hour), decidedAt(9*24*time.Hour), sent("rollback-lb")), recovery.CallHook, ""},
-		"the late hook is waited for":                    {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, oldThere, at(10*24*time.Hour), decidedAt(9*24*time.Hour), sent("rollback-lb"), calling), recovery.Wait, "hook rollback-lb"},
-		"the late rollback ends":                         {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, oldThere, at(10*24*time.Hour), decidedAt(9*24*time.Hour), answered("rollback-lb")), recovery.GiveBack, ""},
-		"a late rollback that fails": {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, oldThere, at(10*24*time.Hour), decidedAt(9*24*time.Hour), sent("rollback-lb"), func(o *recovery.Observation) {
-			o.Work = recovery.Work{State: recovery.WorkBackoff, RetryAt: o.Now}
-		}), recovery.Fail, "did not end"},
-		"a rollback requested late": {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, oldThere, at(9*24*time.Hour)), recovery.RecordDecided, ""},
-		"a commit requested late":   {takingOver(v1alpha1.PhaseCommit, manual, commit, at(9*24*time.Hour)), recovery.RecordDecided, ""},
-		"a late commit":             {takingOver(v1alpha1.PhaseCommit, manual, commit, at(9*24*time.Hour), decidedAt(9*24*time.Hour)), recovery.CommitActive, ""},
-		"the first switch hook":     {takingOver(v1alpha1.PhaseSwitch), recovery.RecordCall, ""},
-		"the second":                {takingOver(v1alpha1.PhaseSwitch, answered("switch-dns"), sent("switch-lb")), recovery.CallHook, ""},
-		"a switch hook fails":       {takingOver(v1alpha1.PhaseSwitch, sent("switch-dns"), refusedHook), recovery.Fail, "start the failover again"},
-		"all have answered":         {takingOver(v1alpha1.PhaseSwitch, answered("switch-dns", "switch-lb")), recovery.Advance, ""},
-		"the new side is gone":      {takingOver(v1alpha1.PhaseSwitch, func(o *recovery.Observation) { o.Cluster = recovery.Cluster{} }), recovery.Fail, "deleted during the run"},
-		"commit at once":            {takingOver(v1alpha1.PhaseCommit), recovery.CommitActive, ""},
-		"a user decides":            {takingOver(v1alpha1.PhaseCommit, manual), recovery.Wait, "refloat failover commit run"},
-		"no rollback is offered":    {takingOver(v1alpha1.PhaseCommit, manual), recovery.Wait, "refloat failover commit run."},
-		"a rollback is offered":     {takingOver(v1alpha1.PhaseCommit, byHook, manual), recovery.Wait, "or refloat failover rollback run"},
-		"a user commits":            {takingOver(v1alpha1.PhaseCommit, decidedAt(0), manual, func(o *recovery.Observation) { o.Run.Spec.Commit = v1alpha1.DecideCommit }), recovery.CommitActive, ""},
-		"rolled back after the record was committed": {takingOver(v1alpha1.PhaseCommit, epoch, byHook, manual, back, oldThere, func(o *recovery.Observation) {
-			o.Active = &recovery.Active{Plan: "b", Epoch: 1, Done: o.Run.UID}
-		}), recovery.CommitActive, ""},
-		"rolled back, another run's record": {takingOver(v1alpha1.PhaseCommit, decidedAt(0), epoch, byHook, manual, back, oldThere, func(o *recovery.Observation) {
-			o.Active = &recovery.Active{Plan: "a", Epoch: 1, Done: "before", Pending: "b", PendingRun: o.Run.UID}
-		}), recovery.RecordCall, ""},
-		"an unreadable record": {takingOver(v1alpha1.PhaseCommit, epoch, byHook, manual, back, oldThere, func(o *recovery.Observation) {
-			o.Sides.Fault = recovery.Faultf("ActiveUnknown", "no holder")
-		}), recovery.Fail, "no holder"},
-		"nothing to roll back to":            {takingOver(v1alpha1.PhaseCommit, manual, back), recovery.Wait, "no longer exists"},
-		"a rollback without the method Hook": {takingOver(v1alpha1.PhaseCommit, manual, back, oldThere), recovery.Wait, "fence.method is not Hook"},
-		"committed without the method Hook":  {takingOver(v1alpha1.PhaseCommit, decidedAt(0), manual, oldThere, answered("rollback-lb"), func(o *recovery.Observation) { o.Run.Spec.Commit = v1alpha1.DecideCommit }), recovery.CommitActive, ""},
-		"rolled back, the hook":              {takingOver(v1alpha1.PhaseCommit, decidedAt(0), byHook, manual, back, oldThere), recovery.RecordCall, ""},
-		"rolled back, the record":            {takingOver(v1alpha1.PhaseCommit, decidedAt(0), byHook, manual, back, oldThere, answered("rollback-lb")), recovery.GiveBack, ""},
-		"rolled back, then committed":        {takingOver(v1alpha1.PhaseCommit, decidedAt(0), byHook, manual, oldThere, answered("rollback-lb"), func(o *recovery.Observation) { o.Run.Spec.Commit = v1alpha1.DecideCommit }), recovery.GiveBack, ""},
-		"rolled back":                        {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, record(func(f *v1alpha1.FailoverRecord) { f.RolledBackAt = recovery.Micro(t0) })), recovery.Fail, "rolled back"},
-		"rolled back, the hook fails":        {takingOver(v1alpha1.PhaseCommit, byHook, manual, back, oldThere, sent("rollback-lb"), refusedHook), recovery.Fail, "the active cluster is undecided"},
-		"no decision for a week":             {takingOver(v1alpha1.PhaseCommit, manual, at(8*24*time.Hour)), recovery.Fail, "did not end"},
-		"an edited status":                   {takingOver(v1alpha1.PhaseCommit, func(o *recovery.Observation) { o.Run.Status.Failover = nil }), recovery.Fail, "its status was edited"},
+		"the first switch hook":                          {takingOver(v1alpha1.PhaseSwitch), recovery.RecordCall, ""},
+		"the second":                                     {takingOver(v1alpha1.PhaseSwitch, answered("switch-dns"), sent("switch-lb")), recovery.CallHook, ""},
+		"a switch hook fails":                            {takingOver(v1alpha1.PhaseSwitch, sent("switch-dns"), refusedHook), recovery.Fail, "start the failover again"},
+		"all have answered":                              {takingOver(v1alpha1.PhaseSwitch, answered("switch-dns", "switch-lb")), recovery.Advance, ""},
+		"the new side is gone":                           {takingOver(v1alpha1.PhaseSwitch, func(o *recovery.Observation) { o.Cluster = recovery.Cluster{} }), recovery.Fail, "deleted during the run"},
+		"commit at once":                                 {takingOver(v1alpha1.PhaseCommit), recovery.CommitActive, ""},
+		"a late commit":                                  {takingOver(v1alpha1.PhaseCommit, at(9*24*time.Hour)), recovery.CommitActive, ""},
+		"an edited status":                               {takingOver(v1alpha1.PhaseCommit, func(o *recovery.Observation) { o.Run.Status.Failover = nil }), recovery.Fail, "its status was edited"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := Next(test.o)

@@ -82,11 +82,11 @@ func TestAFailoverRecoversWithItsSwitch(t *testing.T) {
 		took   time.Duration
 		status metav1.ConditionStatus
 	}{
-		"switched too late": {hooks: true, took: time.Hour, status: metav1.ConditionFalse},
-		"no hooks":          {took: time.Minute, status: metav1.ConditionTrue},
-		"a hook fails":      {hooks: true, fails: v1alpha1.PhaseSwitch, status: metav1.ConditionFalse},
-		"rolled back":       {hooks: true, fails: v1alpha1.PhaseCommit, status: metav1.ConditionFalse},
-		"not committed":     {fails: v1alpha1.PhaseCommit, status: metav1.ConditionFalse},
+		"switched too late":       {hooks: true, took: time.Hour, status: metav1.ConditionFalse},
+		"no hooks":                {took: time.Minute, status: metav1.ConditionTrue},
+		"a hook fails":            {hooks: true, fails: v1alpha1.PhaseSwitch, status: metav1.ConditionFalse},
+		"not committed":           {hooks: true, fails: v1alpha1.PhaseCommit, status: metav1.ConditionFalse},
+		"no hooks, not committed": {fails: v1alpha1.PhaseCommit, status: metav1.ConditionFalse},
 	} {
 		run := takingOver(v1alpha1.PhaseVerify).Run
 		run.Status.Pinned.Plan.Objective.RecoveryTime = &metav1.Duration{Duration: 10 * time.Minute}

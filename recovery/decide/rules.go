@@ -320,28 +320,14 @@ func WhenLate(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 // is never too late.
 func begins(o recovery.Observation, action recovery.Action) bool {
 	switch action {
-	case recovery.Wait:
-		return !answering(o)
-	case recovery.RecordCall, recovery.CallHook, recovery.Prepare:
-		return !rollingOn(o.Run)
-	case recovery.Preflight, recovery.Isolate, recovery.AwaitSlot, recovery.TakeSlot, recovery.PreviewLoss, recovery.KeepCA, recovery.SuspendOwners, recovery.Create, recovery.Apply, recovery.Verify:
+	case recovery.Wait, recovery.RecordCall, recovery.CallHook, recovery.Prepare, recovery.Preflight, recovery.Isolate,
+		recovery.AwaitSlot, recovery.TakeSlot, recovery.PreviewLoss, recovery.KeepCA, recovery.SuspendOwners,
+		recovery.Create, recovery.Apply, recovery.Verify:
 		return true
 	case recovery.RecordDelete, recovery.Delete, recovery.SurveyDrain, recovery.BackUp, recovery.DrainCluster:
 		return !recovery.CleaningUp(o.Run)
 	}
 	return false
-}
-
-// rollingOn reports whether a rollback can be under way. Its hooks are never too late, because half
-// a rollback is useless. Each has its own limit.
-func rollingOn(run *v1alpha1.RecoveryRun) bool {
-	current := recovery.Current(run)
-	return current != nil && current.Name == v1alpha1.PhaseCommit
-}
-
-// answering reports whether a rollback hook is being called, or its directory is being rendered.
-func answering(o recovery.Observation) bool {
-	return rollingOn(o.Run) && (o.Work.State == recovery.WorkRunning || o.Materials.State == recovery.WorkRunning)
 }
 
 // CleanupPending reports whether the run still has to delete a Cluster that it created and that exists, or

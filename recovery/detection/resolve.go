@@ -22,7 +22,7 @@ func Unresolved(policy *v1alpha1.FailoverPolicy) *v1alpha1.Outage {
 }
 
 // resolution returns how the last outage ended for users, and whether the status says otherwise. While the dead
-// cluster exists, a rollback can make it the active one again, so the result can change.
+// cluster exists, a failback can make it the active one again, so the result can change.
 func resolution(o Observation, v Verdict) (how string, changed bool) {
 	unresolved := Unresolved(o.Policy) != nil
 	if !unresolved && (Current(o.Policy) == nil || o.Cluster == "") {

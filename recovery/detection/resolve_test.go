@@ -47,7 +47,7 @@ func TestOutageIsResolved(t *testing.T) {
 		}, "down on purpose"},
 		"the policy is suspended":    {func(o observation) { o.Policy.Spec.Suspend = true }, "may still be down"},
 		"a hook fenced the dead one": {fenced, "another plan is active"},
-		"the failover was rolled back": {func(o observation) {
+		"the dead one is active again": {func(o observation) {
 			fenced(o)
 			o.Barrier.Reason, o.Policy.Status.Outage.ResolvedAt = "", recovery.Micro(at(95))
 		}, reopens},

@@ -86,9 +86,6 @@ func Idle(s *recovery.Active, from string, opened *v1alpha1.RecoveryRun) bool {
 	if s == nil || s.Pending == "" || s.Pending != from || opened == nil || opened.UID != s.PendingRun {
 		return false
 	}
-	if f := opened.Status.Failover; f != nil && f.AheadAt != nil {
-		return false
-	}
 	for _, phase := range []v1alpha1.Phase{v1alpha1.PhaseProvision, v1alpha1.PhaseSwitch, v1alpha1.PhaseCommit} {
 		if recovery.Entered(opened, phase) != nil {
 			return false
@@ -119,8 +116,10 @@ func ActiveElsewhere(plan string, s *recovery.Active) *recovery.Fault {
 		return recovery.Faultf(v1alpha1.ReasonNotActive, "plan %s has been active for plan %s since run %s (epoch %d), and this run would bring back the fenced cluster; fail back instead (refloat failover back %s)",
 			s.Plan, plan, s.Run, s.Epoch, plan)
 	case s.Pending != "" && s.Pending != plan:
-		return recovery.Faultf(v1alpha1.ReasonNotActive, "run %s fenced plan %s for a failover to plan %s (epoch %d) and is unfinished; if it waits for a decision, run refloat failover commit or refloat failover rollback %s, otherwise fail over to %s to complete it, or undo it (refloat failover back %s)",
-			s.PendingName, plan, s.Pending, s.Epoch, s.PendingName, s.Pending, plan)
+		return recovery.Faultf(v1alpha1.ReasonNotActive,
+			"run %s fenced plan %s for a failover to plan %s (epoch %d) and is unfinished; "+
+				"fail over to %[3]s to complete it, or undo it (refloat failover back %[2]s)",
+			s.PendingName, plan, s.Pending, s.Epoch)
 	}
 	return nil
 }

@@ -1,8 +1,9 @@
 // Package failover decides which cluster is active: it fences the old one, sends users to the new
-// one, and commits or rolls back.
+// one, and records that the new one is active.
 package failover
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -131,4 +132,11 @@ func RecordFenced(run *v1alpha1.RecoveryRun, message string, now time.Time) {
 	f.Fence = &v1alpha1.FenceRecord{Outcome: outcome}
 	recovery.SetCondition(run, now, v1alpha1.ConditionFenced, metav1.ConditionTrue, reason, message)
 	recovery.RecordAdvance(run, message, now)
+}
+
+// RecordCommitted records that the new cluster is active, and ends the phase.
+func RecordCommitted(run *v1alpha1.RecoveryRun, now time.Time) {
+	f := run.Status.Failover
+	f.CommittedAt = recovery.Micro(now)
+	recovery.RecordAdvance(run, fmt.Sprintf("Cluster %s of plan %s is active (epoch %d)", f.To.Cluster, f.To.Plan, f.Epoch), now)
 }

@@ -65,14 +65,8 @@ func fencing(o recovery.Observation, f *v1alpha1.FailoverRecord, previous *v1alp
 		return unreachable(o)
 	}
 	d := steps.DeleteCluster(o, previous)
-	switch d.Action {
-	case recovery.Wait:
-		if begin := ahead(o); begin != nil {
-			return *begin
-		}
-		d.Waiting += meanwhile(o.Run)
-	case recovery.Advance:
-		d.Action, d.Message = recovery.RecordFence, d.Message+meanwhile(o.Run)
+	if d.Action == recovery.Advance {
+		d.Action = recovery.RecordFence
 	}
 	return d
 }

@@ -38,13 +38,9 @@ func Directories(run *v1alpha1.RecoveryRun) []Directory {
 		return nil
 	}
 	var out []Directory
-	for _, c := range AllCalls(f) {
-		cluster := f.To.Cluster
-		if c.Kind == "Rollback" {
-			cluster = f.From.Cluster
-		}
+	for _, c := range recovery.SwitchCalls(f) {
 		if c.Apply != "" {
-			out = append(out, Directory{Call: c.Name, Path: c.Apply, Cluster: cluster})
+			out = append(out, Directory{Call: c.Name, Path: c.Apply, Cluster: f.To.Cluster})
 		}
 	}
 	return out
@@ -78,8 +74,6 @@ func PendingCall(run *v1alpha1.RecoveryRun) *recovery.Call {
 			return call
 		}
 		return unanswered(f, recovery.SwitchCalls(f))
-	case v1alpha1.PhaseCommit:
-		return unanswered(f, recovery.RollbackCalls(f))
 	}
 	return nil
 }
@@ -142,9 +136,5 @@ func Switch(o recovery.Observation) recovery.Decision {
 
 // AllCalls returns all calls that a failover may make.
 func AllCalls(f *v1alpha1.FailoverRecord) []recovery.Call {
-	calls := slices.Concat(fenceCalls(f), recovery.SwitchCalls(f))
-	if recovery.DeletesOld(f) {
-		return calls // nothing can be rolled back
-	}
-	return append(calls, recovery.RollbackCalls(f)...)
+	return slices.Concat(fenceCalls(f), recovery.SwitchCalls(f))
 }

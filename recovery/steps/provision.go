@@ -46,7 +46,7 @@ func WithMaterials(o recovery.Observation, then func() recovery.Decision) recove
 func rerendered(o recovery.Observation, then func() recovery.Decision) recovery.Decision {
 	instead := "Start another run"
 	switch phase := recovery.Current(o.Run).Name; {
-	case phase == v1alpha1.PhaseSwitch || phase == v1alpha1.PhaseCommit:
+	case phase == v1alpha1.PhaseSwitch:
 		return then() // nothing is applied to the cluster any more
 	case phase == v1alpha1.PhaseVerify:
 		instead = fmt.Sprintf("To continue with the new cluster: refloat run retry %s -n %s", o.Run.Name, o.Run.Namespace)

@@ -23,39 +23,34 @@ func TestFailoverOfPlanValidation(t *testing.T) {
 		failover v1alpha1.PlanFailover
 		refused  bool
 	}{
-		"defaults":                        {v1alpha1.PlanFailover{}, false},
-		"deleted":                         {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceDelete}}, false},
-		"by a hook":                       {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceHook, Hook: good, ReleaseURL: good.URL}}, false},
-		"by no hook":                      {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceHook}}, true},
-		"by both, without a hook":         {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceDeleteAfterHook}}, true},
-		"unknown method":                  {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: "Pray"}}, true},
-		"no URL":                          {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceHook, Hook: hook("")}}, true},
-		"another scheme":                  {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceHook, Hook: hook("file:///etc/passwd")}}, true},
-		"a password in the URL":           {by(hook("https://ada:secret@power.example.com/off")), true},
-		"a user in the URL":               {by(hook("https://ada@power.example.com")), true},
-		"an @ in the path":                {by(hook("https://power.example.com:8443/off/@dev?to=a@b")), false},
-		"a host alone":                    {by(hook("http://[::1]:8080")), false},
-		"http without a Secret":           {by(hook("http://power.example.com/off")), false},
-		"http with a Secret":              {by(&v1alpha1.Hook{URL: "http://power.example.com/off", SecretRef: secret}), true},
-		"https with a Secret":             {by(&v1alpha1.Hook{URL: good.URL, SecretRef: secret}), false},
-		"switch by http with a Secret":    {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", URL: "http://dns", SecretRef: secret}}}, true},
-		"switch by https with a Secret":   {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", URL: "https://dns", SecretRef: secret}}}, false},
-		"switch with a password":          {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", URL: "https://a:b@dns"}}}, true},
-		"two lines":                       {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceHook, Hook: hook("https://a\nb")}}, true},
-		"too long a hook":                 {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", URL: "https://dns", Timeout: metav1.Duration{Duration: 2 * time.Hour}}}}, true},
-		"switch hooks":                    {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", URL: good.URL, RollbackURL: good.URL}, {Name: "lb", URL: good.URL}}}, false},
-		"a directory":                     {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", Apply: &v1alpha1.SwitchDirectory{Path: "dns"}}}}, false},
-		"a directory and a hook":          {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", URL: good.URL, Apply: &v1alpha1.SwitchDirectory{Path: "dns"}}}}, true},
-		"a directory with a rollback":     {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", RollbackURL: good.URL, Apply: &v1alpha1.SwitchDirectory{Path: "dns"}}}}, true},
-		"a switch that does nothing":      {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns"}}}, true},
-		"a switch hook without a name":    {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{URL: good.URL}}}, true},
-		"a name that is a path":           {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "../dns", URL: good.URL}}}, true},
-		"seventeen switch hooks":          {v1alpha1.PlanFailover{Switch: make([]v1alpha1.SwitchHook, 17)}, true},
-		"commit by hand":                  {v1alpha1.PlanFailover{Commit: v1alpha1.CommitManual}, false},
-		"release with a token, no TLS":    {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Hook: &v1alpha1.Hook{URL: "https://a", SecretRef: secret}, ReleaseURL: "http://a"}}, true},
-		"rollback with a token":           {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", URL: "https://a", SecretRef: secret, RollbackURL: "https://b"}}}, false},
-		"rollback with a token, no TLS":   {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", URL: "https://a", SecretRef: secret, RollbackURL: "http://b"}}}, true},
-		"commit by hand without rollback": {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "lb", URL: good.URL}}, Commit: v1alpha1.CommitManual}, false},
+		"defaults":                      {v1alpha1.PlanFailover{}, false},
+		"deleted":                       {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceDelete}}, false},
+		"by a hook":                     {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceHook, Hook: good}}, false},
+		"by no hook":                    {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceHook}}, true},
+		"by both, without a hook":       {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceDeleteAfterHook}}, true},
+		"unknown method":                {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: "Pray"}}, true},
+		"no URL":                        {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceHook, Hook: hook("")}}, true},
+		"another scheme":                {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceHook, Hook: hook("file:///etc/passwd")}}, true},
+		"a password in the URL":         {by(hook("https://ada:secret@power.example.com/off")), true},
+		"a user in the URL":             {by(hook("https://ada@power.example.com")), true},
+		"an @ in the path":              {by(hook("https://power.example.com:8443/off/@dev?to=a@b")), false},
+		"a host alone":                  {by(hook("http://[::1]:8080")), false},
+		"http without a Secret":         {by(hook("http://power.example.com/off")), false},
+		"http with a Secret":            {by(&v1alpha1.Hook{URL: "http://power.example.com/off", SecretRef: secret}), true},
+		"https with a Secret":           {by(&v1alpha1.Hook{URL: good.URL, SecretRef: secret}), false},
+		"switch by http with a Secret":  {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", URL: "http://dns", SecretRef: secret}}}, true},
+		"switch by https with a Secret": {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", URL: "https://dns", SecretRef: secret}}}, false},
+		"switch with a password":        {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", URL: "https://a:b@dns"}}}, true},
+		"two lines":                     {v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceHook, Hook: hook("https://a\nb")}}, true},
+		"too long a hook":               {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", URL: "https://dns", Timeout: metav1.Duration{Duration: 2 * time.Hour}}}}, true},
+		"switch hooks":                  {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", URL: good.URL}, {Name: "lb", URL: good.URL}}}, false},
+		"a directory":                   {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", Apply: &v1alpha1.SwitchDirectory{Path: "dns"}}}}, false},
+		"a directory and a hook":        {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", URL: good.URL, Apply: &v1alpha1.SwitchDirectory{Path: "dns"}}}}, true},
+		"a directory with a Secret":     {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", SecretRef: secret, Apply: &v1alpha1.SwitchDirectory{Path: "dns"}}}}, true},
+		"a switch that does nothing":    {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns"}}}, true},
+		"a switch hook without a name":  {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{URL: good.URL}}}, true},
+		"a name that is a path":         {v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "../dns", URL: good.URL}}}, true},
+		"seventeen switch hooks":        {v1alpha1.PlanFailover{Switch: make([]v1alpha1.SwitchHook, 17)}, true},
 	} {
 		spec := v1alpha1.RecoveryPlanSpec{
 			Source: v1alpha1.GitSource{URL: "https://git.example.com/a.git"}, Cluster: v1alpha1.ClusterTemplate{Name: "dev", Path: "capi"},
@@ -83,7 +78,7 @@ func TestRecoveryPointValidation(t *testing.T) {
 }
 
 // TestFailoverRequestValidation checks that only failovers and failbacks name the plan that takes
-// over, and that only their commit can change later.
+// over, and that it cannot change later.
 func TestFailoverRequestValidation(t *testing.T) {
 	refused := rulesOf(t, "RecoveryRun")
 	to := func(plan string) *v1alpha1.FailoverRequest {
@@ -91,10 +86,6 @@ func TestFailoverRequestValidation(t *testing.T) {
 	}
 	request := func(operation v1alpha1.Operation, failover *v1alpha1.FailoverRequest) v1alpha1.RecoveryRunSpec {
 		return v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: operation, Failover: failover}
-	}
-	decided := func(s v1alpha1.RecoveryRunSpec, d v1alpha1.CommitDecision) v1alpha1.RecoveryRunSpec {
-		s.Commit = d
-		return s
 	}
 	graceful := request("Failover", to("other"))
 	graceful.Failover.Mode = v1alpha1.FailoverGraceful
@@ -108,10 +99,6 @@ func TestFailoverRequestValidation(t *testing.T) {
 		"failover to itself":      {is: request("Failover", to("dev")), refused: true},
 		"failback to another":     {is: request("Failback", to("other")), refused: true},
 		"rebuild that fails over": {is: request("Rebuild", to("other")), refused: true},
-		"committed":               {is: decided(request("Failover", to("other")), "Commit"), was: request("Failover", to("other"))},
-		"rolled back":             {is: decided(request("Failover", to("other")), "RollBack"), was: request("Failover", to("other"))},
-		"decided otherwise":       {is: decided(request("Failover", to("other")), "Maybe"), refused: true},
-		"a rebuild committed":     {is: decided(request("Rebuild", nil), "Commit"), refused: true},
 		"to another one":          {is: request("Failover", to("third")), was: request("Failover", to("other")), refused: true},
 		"another mode":            {is: graceful, was: request("Failover", to("other")), refused: true},
 	} {

@@ -614,26 +614,6 @@ spec:
                 description: Failover sets how the cluster of another plan replaces
                   this one.
                 properties:
-                  commit:
-                    default: Immediately
-                    description: |-
-                      Commit sets when a failover becomes permanent: Immediately, or Manual (wait up to a week for
-                      refloat failover commit or refloat failover rollback).
-                    enum:
-                    - Immediately
-                    - Manual
-                    type: string
-                  create:
-                    default: AfterFence
-                    description: |-
-                      Create sets when the new cluster is created if there is no standby. AfterFence creates it
-                      when the old cluster is gone. DuringFence creates it while Cluster API deletes the old one,
-                      which is faster, but needs room for both clusters at the same time. Refloat applies the
-                      workloads only when the old cluster is gone.
-                    enum:
-                    - AfterFence
-                    - DuringFence
-                    type: string
                   fence:
                     description: Fence sets how Refloat stops the active cluster before
                       another one takes over.
@@ -689,18 +669,11 @@ spec:
                         default: Delete
                         description: |-
                           Method is Delete (delete the Cluster), Hook (call hook and keep the Cluster) or
-                          DeleteAfterHook (call hook, then delete the Cluster). Only Hook allows a rollback.
+                          DeleteAfterHook (call hook, then delete the Cluster).
                         enum:
                         - Delete
                         - Hook
                         - DeleteAfterHook
-                        type: string
-                      releaseURL:
-                        description: |-
-                          ReleaseURL reverts the effect of hook when a failover is rolled back. It is called with the
-                          Secret and the timeout of hook.
-                        maxLength: 2048
-                        pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
                         type: string
                       timeout:
                         description: |-
@@ -715,10 +688,6 @@ spec:
                     x-kubernetes-validations:
                     - message: this method requires a hook
                       rule: '!has(self.method) || self.method == ''Delete'' || has(self.hook)'
-                    - message: a hook with a secretRef requires an https releaseURL,
-                        which protects the token
-                      rule: '!has(self.hook) || !has(self.hook.secretRef) || !has(self.releaseURL)
-                        || self.releaseURL.startsWith(''https://'')'
                     - message: drillURL requires a hook with another url, and https
                         if that has a secretRef
                       rule: '!has(self.drillURL) || has(self.hook) && self.drillURL
@@ -759,13 +728,6 @@ spec:
                           minLength: 1
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
-                        rollbackURL:
-                          description: |-
-                            RollbackURL is the endpoint to call when the failover is rolled back, with the same Secret
-                            and timeout.
-                          maxLength: 2048
-                          pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
-                          type: string
                         secretRef:
                           description: |-
                             SecretRef names a Secret in the namespace of the plan with key, token and ca.crt, as for the
@@ -800,15 +762,10 @@ spec:
                       - message: a hook with a secretRef requires an https URL, which
                           protects the token
                         rule: '!has(self.secretRef) || !has(self.url) || self.url.startsWith(''https://'')'
-                      - message: a hook with a secretRef requires an https rollbackURL,
-                          which protects the token
-                        rule: '!has(self.secretRef) || !has(self.rollbackURL) || self.rollbackURL.startsWith(''https://'')'
                       - message: set either url or apply
                         rule: has(self.url) != has(self.apply)
-                      - message: remove secretRef and rollbackURL; apply does not
-                          use them. To roll back, Refloat applies the directory again
-                          for the old cluster
-                        rule: '!has(self.apply) || !has(self.secretRef) && !has(self.rollbackURL)'
+                      - message: remove secretRef; apply does not use it
+                        rule: '!has(self.apply) || !has(self.secretRef)'
                       - message: drillURL requires another url, and https if there
                           is a secretRef
                         rule: '!has(self.drillURL) || has(self.url) && self.drillURL

@@ -50,7 +50,7 @@ spec:
       openAPIV3Schema:
         description: |-
           RecoveryRun carries out one operation on the cluster of a plan. Its spec is immutable, except for
-          suspend, cancel, commit and notes.
+          suspend, cancel and notes.
         properties:
           apiVersion:
             description: |-
@@ -71,7 +71,7 @@ spec:
             type: object
           spec:
             description: RecoveryRunSpec is the operation to carry out. Only suspend,
-              cancel, commit and notes can be changed.
+              cancel and notes can be changed.
             properties:
               again:
                 description: |-
@@ -93,13 +93,6 @@ spec:
                 description: Cluster is the expected cluster name. The run fails if
                   the plan has another.
                 maxLength: 63
-                type: string
-              commit:
-                description: Commit makes a waiting failover permanent, or reverts
-                  it with RollBack.
-                enum:
-                - Commit
-                - RollBack
                 type: string
               failover:
                 description: Failover names the plan whose cluster takes over. It
@@ -468,8 +461,8 @@ spec:
             - planRef
             type: object
             x-kubernetes-validations:
-            - message: only suspend, cancel, commit and notes of a run can change;
-                create another run
+            - message: only suspend, cancel and notes of a run can change; create
+                another run
               rule: 'self.planRef == oldSelf.planRef && self.operation == oldSelf.operation
                 && (has(self.reason) ? self.reason : "") == (has(oldSelf.reason) ?
                 oldSelf.reason : "") && (has(self.requestedBy) ? self.requestedBy
@@ -523,8 +516,6 @@ spec:
                 for a Failover
               rule: '!has(self.failover) || (self.operation == ''Failback'') == (self.failover.to.name
                 == self.planRef.name)'
-            - message: only a Failover or Failback can have commit
-              rule: '!has(self.commit) || has(self.failover)'
             - message: overrides need a reason and requestedBy
               rule: '!has(self.overrides) || size(self.overrides) == 0 || has(self.reason)
                 && size(self.reason) > 0 && has(self.requestedBy) && size(self.requestedBy)
@@ -871,28 +862,13 @@ spec:
               failover:
                 description: Failover is the record of a Failover or Failback.
                 properties:
-                  aheadAt:
-                    description: AheadAt is when the run started to create the new
-                      cluster before the old one was gone.
-                    format: date-time
-                    type: string
                   answered:
                     description: Answered is true if the API server of the old cluster
                       answered the preflight.
                     type: boolean
-                  apart:
-                    description: Apart is true if the new cluster is created while
-                      the old one is still being deleted.
-                    type: boolean
                   committedAt:
                     description: CommittedAt is when the new cluster became the active
                       one.
-                    format: date-time
-                    type: string
-                  decidedAt:
-                    description: |-
-                      DecidedAt is when the run started to commit or roll back, after a user's decision.
-                      The time limit of the phase counts from then.
                     format: date-time
                     type: string
                   epoch:
@@ -1005,7 +981,7 @@ spec:
                           type: string
                         name:
                           description: |-
-                            Name is fence, release, switch-NAME or rollback-NAME. It is fence-again for the last attempt
+                            Name is fence or switch-NAME. It is fence-again for the last attempt
                             of a fence that a user waived.
                           maxLength: 80
                           type: string
@@ -1017,7 +993,7 @@ spec:
                       - name
                       - sentAt
                       type: object
-                    maxItems: 48
+                    maxItems: 18
                     type: array
                     x-kubernetes-list-map-keys:
                     - name
@@ -1030,11 +1006,6 @@ spec:
                   primaryCluster:
                     description: PrimaryCluster is the name of the Cluster of the
                       primary plan.
-                    type: string
-                  rolledBackAt:
-                    description: RolledBackAt is when the old cluster became active
-                      again.
-                    format: date-time
                     type: string
                   standby:
                     description: Standby is true if the cluster that takes over existed

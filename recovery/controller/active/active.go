@@ -14,7 +14,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/failover"
@@ -268,32 +267,6 @@ func (r *Records) refuseFenced(ctx context.Context, o *recovery.Observation) (er
 		o.Sides.Fault, err = r.Replaced(ctx, to)
 	}
 	return err
-}
-
-// ObserveCommit reads the active-cluster record during the Commit phase, and whether the old cluster still
-// exists.
-func (r *Records) ObserveCommit(ctx context.Context, o *recovery.Observation, phase v1alpha1.Phase) (err error) {
-	if phase != v1alpha1.PhaseCommit {
-		return nil
-	}
-	run := o.Run
-	_, o.Active, err = r.lease(ctx, run.Namespace, primaryOfRun(run))
-	if fault := recovery.AsFault(err); fault != nil {
-		o.Sides.Fault, err = fault, nil
-	}
-	if err == nil && run.Status.Previous != nil {
-		o.Old, err = r.old(ctx, run)
-	}
-	return err
-}
-
-// old reads the old cluster of a failover. Its management cluster may not answer.
-func (r *Records) old(ctx context.Context, run *v1alpha1.RecoveryRun) (recovery.Cluster, error) {
-	_, obs, err := r.Observe(ctx, run, run.Status.Previous.Name)
-	if capi.Silent(err) && ctx.Err() == nil {
-		return recovery.Cluster{Silent: err.Error()}, nil
-	}
-	return recovery.Cluster{Observation: obs}, err
 }
 
 // Of reads the active-cluster record of a primary plan, with the plans that its clusters have now; nil if

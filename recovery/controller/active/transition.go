@@ -9,7 +9,6 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -114,39 +113,21 @@ func (r *Records) markActive(ctx context.Context, run *v1alpha1.RecoveryRun, inc
 	return err
 }
 
-// Commit ends the transition with the new cluster active.
+// Commit ends the transition with the new cluster active, and copies that to the plan's status.
 func (r *Records) Commit(ctx context.Context, o recovery.Observation) error {
-	f, target := o.Run.Status.Failover, o.Run.Status.Target
-	if err := r.markActive(ctx, o.Run, target, f.Epoch, true); err != nil {
-		return err
-	}
-	return r.endTransition(ctx, o, f.To, target.UID, f.Epoch)
-}
-
-// RollBack ends the transition with the old cluster active, under a new epoch.
-func (r *Records) RollBack(ctx context.Context, o recovery.Observation) error {
-	f, previous := o.Run.Status.Failover, o.Run.Status.Previous
-	if err := r.markActive(ctx, o.Run, o.Run.Status.Target, f.Epoch+1, false); err != nil {
-		return err
-	}
-	if err := r.markActive(ctx, o.Run, previous, f.Epoch+1, true); err != nil {
-		return err
-	}
-	return r.endTransition(ctx, o, f.From, previous.UID, f.Epoch+1)
-}
-
-// endTransition records which cluster is active, also in the plan's status.
-func (r *Records) endTransition(ctx context.Context, o recovery.Observation, side v1alpha1.FailoverSide, uid types.UID, epoch int64) error {
 	run, at := o.Run, metav1.NewMicroTime(o.Now)
+	side, epoch, uid := run.Status.Failover.To, run.Status.Failover.Epoch, run.Status.Target.UID
+	if err := r.markActive(ctx, run, run.Status.Target, epoch, true); err != nil {
+		return err
+	}
 	_, err := r.transition(ctx, o, func(lease *coordinationv1.Lease, s *recovery.Active) (bool, error) {
 		if s.Done == run.UID && s.Pending == "" && s.Epoch == epoch {
 			return true, nil
 		}
-		if s.PendingRun != run.UID || s.Epoch != run.Status.Failover.Epoch {
+		if s.PendingRun != run.UID || s.Epoch != epoch {
 			return false, recovery.Faultf(v1alpha1.ReasonActiveChanged, "another run changed the active cluster of plan %s (epoch %d, run %s), so this run ends", run.Spec.PlanRef.Name, s.Epoch, s.PendingName)
 		}
-		next := int32(epoch)
-		lease.Spec.HolderIdentity, lease.Spec.LeaseTransitions, lease.Spec.AcquireTime = &side.Plan, &next, &at
+		lease.Spec.HolderIdentity, lease.Spec.AcquireTime = &side.Plan, &at
 		a := lease.Annotations
 		a[annotationActiveCluster], a[annotationActiveUID] = side.Cluster, string(uid)
 		a[annotationActiveRun], a[annotationActiveDone] = run.Name, string(run.UID)

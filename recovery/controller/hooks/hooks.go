@@ -31,7 +31,7 @@ type Poster func(ctx context.Context, m httpclient.Message) (answer string, err 
 
 // Body is the JSON message that an HTTP hook receives.
 type Body struct {
-	Kind      string    `json:"kind"` // Fence, Release, Switch or Rollback
+	Kind      string    `json:"kind"` // Fence or Switch
 	Hook      string    `json:"hook"`
 	Namespace string    `json:"namespace"`
 	Plan      string    `json:"plan"`

@@ -110,7 +110,6 @@ func (r *Observer) underWay(ctx context.Context, o *recovery.Observation, phase 
 	err = work.Parallel(ctx,
 		func() (err error) { o.Lock, err = r.Locks.Read(ctx, known); return err },
 		func() (err error) { o.Cluster, err = r.cluster(ctx, known.Run, phase); return err },
-		func() error { return r.Active.ObserveCommit(ctx, o, phase) },
 	)
 	if err != nil {
 		return err

@@ -86,7 +86,7 @@ func (c *Checker) objectiveKept(ctx context.Context, run *v1alpha1.RecoveryRun, 
 }
 
 // keptOldCluster refuses what is unsafe if the fence of a failover does not delete the old cluster. It then takes no
-// last backup, and a rollback can start the old database again.
+// last backup, and a failback can start the old database again.
 func keptOldCluster(run *v1alpha1.RecoveryRun, f *Findings) error {
 	const instead = "set spec.failover.fence.method to DeleteAfterHook"
 	switch shared := f.Manifests.Rendered.Data.SharedArchives(); {

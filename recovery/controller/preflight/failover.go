@@ -35,7 +35,6 @@ func (c *Checker) bothClusters(ctx context.Context, run *v1alpha1.RecoveryRun, f
 	err := work.Parallel(ctx,
 		func() error { names = c.namesTakenOver(ctx, run, old.Manifests); return nil },
 		func() error { return c.standbyCreatable(ctx, run, f) },
-		func() (err error) { f.Apart, err = c.canCreateEarly(ctx, run, f); return err },
 		func() error { return c.lossOfOld(ctx, run, old) },
 	)
 	f.Loss, f.Notes, f.Warnings = old.Loss, slices.Concat(f.Notes, old.Notes, names), names
@@ -273,18 +272,4 @@ func sameState(a, b v1alpha1.RecoveryPlanSpec, rendered *engine.Rendered) bool {
 		}
 	}
 	return len(rendered.Charts) == 0 && apiequality.Semantic.DeepEqual(asks(a), asks(b))
-}
-
-// canCreateEarly reports whether the new cluster can be created while the active one exists: the policy
-// wants it, and they share neither an address nor an etcd.
-func (c *Checker) canCreateEarly(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) (bool, error) {
-	record := run.Status.Failover
-	if f.Target != nil || f.Previous == nil || f.Previous.UID == "" || !recovery.DeletesPrevious(run) || record.Policy.Create != v1alpha1.CreateDuringFence {
-		return false, nil
-	}
-	_, old, err := c.Observe(ctx, run, record.From.Cluster)
-	if capi.Silent(err) && ctx.Err() == nil {
-		return false, nil
-	}
-	return err == nil && f.Manifests.Cluster.Isolated(old.Endpoint) == nil, err
 }

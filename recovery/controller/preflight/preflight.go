@@ -62,8 +62,6 @@ type Findings struct {
 	Retried *v1alpha1.RetriedRun
 	// Standby is true if Target only has to be verified again.
 	Standby bool
-	// Apart is true if the target can be created while the previous cluster still exists.
-	Apart bool
 	// CA refers to the CA keys that the new cluster gets, if they are not those of the previous one.
 	CA *v1alpha1.KeptCA
 	// Loss lists what would be lost with the previous cluster. CheckAgain sets LookedAt.

@@ -214,7 +214,7 @@ func (r *Evaluator) working(ctx context.Context, plan *v1alpha1.RecoveryPlan) (b
 			if !failover.Involves(run, plan.Name) || run.Status.FinishedAt != nil || recovery.CleansUpLate(run) {
 				continue
 			}
-			if phase := recovery.Current(run); phase == nil || phase.Name != v1alpha1.PhaseApproval && phase.Name != v1alpha1.PhaseCommit {
+			if phase := recovery.Current(run); phase == nil || phase.Name != v1alpha1.PhaseApproval {
 				return true, nil
 			}
 		}

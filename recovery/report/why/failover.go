@@ -37,7 +37,7 @@ func (by adviser) undo(run *v1alpha1.RecoveryRun) string {
 // of service; nil for other runs.
 func (by adviser) halfway(run *v1alpha1.RecoveryRun) []string {
 	f := run.Status.Failover
-	if f == nil || f.Epoch == 0 || f.RolledBackAt != nil ||
+	if f == nil || f.Epoch == 0 ||
 		!slices.Contains([]string{v1alpha1.ReasonCancelled, v1alpha1.ReasonRunDeleted, v1alpha1.ReasonOutageOver}, run.Status.Failure.Reason) {
 		return nil
 	}
@@ -61,9 +61,9 @@ func (by adviser) ofTakeover(run *v1alpha1.RecoveryRun) []string {
 		return []string{"set a different spec.cluster.name in the other plan", request}
 	case v1alpha1.ReasonStandbyDiffers, v1alpha1.ReasonStandbyNotReady, v1alpha1.ReasonStandbyDeleted:
 		return []string{"see what differs: " + by.refloat("verify", "PLAN"), "or delete the standby: " + by.refloat("teardown", "PLAN"), request}
-	case v1alpha1.ReasonSwitchFailed, v1alpha1.ReasonSwitchInvalid, v1alpha1.ReasonRollBackFailed, v1alpha1.ReasonHookFailed:
+	case v1alpha1.ReasonSwitchFailed, v1alpha1.ReasonSwitchInvalid, v1alpha1.ReasonHookFailed:
 		return []string{"fix the hook or directory in the message: spec.failover of plan " + run.Spec.PlanRef.Name, request + " (completed steps are not repeated)"}
-	case v1alpha1.ReasonActiveChanged, v1alpha1.ReasonActiveUnknown, v1alpha1.ReasonRolledBack, v1alpha1.ReasonFailoverUnknown:
+	case v1alpha1.ReasonActiveChanged, v1alpha1.ReasonActiveUnknown, v1alpha1.ReasonFailoverUnknown:
 		cluster := "CLUSTER"
 		if f := run.Status.Failover; f != nil {
 			cluster = f.PrimaryCluster
@@ -81,8 +81,6 @@ func afterTakeover(run *v1alpha1.RecoveryRun) string {
 	}
 	var left []string
 	switch {
-	case f.RolledBackAt != nil:
-		return fmt.Sprintf("; Cluster %s of plan %s is active", f.From.Cluster, f.From.Plan)
 	case p != nil && p.DeleteRequestedAt != nil && meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionFenced):
 		left = append(left, fmt.Sprintf("Cluster %s of plan %s is deleted", f.From.Cluster, f.From.Plan))
 	case p != nil && p.Drain != nil && p.Drain.ResumedAt != nil:
@@ -101,7 +99,7 @@ func afterTakeover(run *v1alpha1.RecoveryRun) string {
 }
 
 // duringTakeover returns advice for a failover that is waiting; nil for other runs.
-func (by adviser) duringTakeover(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) []string {
+func (by adviser) duringTakeover(run *v1alpha1.RecoveryRun) []string {
 	switch {
 	case gates.HoldsBack(run):
 		return []string{"wait: if the old cluster is alive, the run ends and does not change it",
@@ -109,12 +107,6 @@ func (by adviser) duringTakeover(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase
 	case recovery.AskedUnfenced(run):
 		return []string{"stop the old cluster manually: power it off, or disconnect its network",
 			"then continue: " + by.refloat("run approve", run.Name, "--unfenced --reason …"), by.orEnd(run)}
-	case phase == v1alpha1.PhaseCommit:
-		do := []string{"check that the new cluster works, then make the failover permanent: " + by.refloat("failover commit", run.Name)}
-		if !recovery.DeletesPrevious(run) {
-			do = append(do, "or return to the old cluster: "+by.refloat("failover rollback", run.Name))
-		}
-		return do
 	}
 	return nil
 }

@@ -228,7 +228,7 @@ func (by adviser) advice(run *v1alpha1.RecoveryRun, reason string) []string {
 	if n := len(run.Status.Phases); n > 0 {
 		phase = run.Status.Phases[n-1].Name
 	}
-	if do := by.duringTakeover(run, phase); do != nil {
+	if do := by.duringTakeover(run); do != nil {
 		return do
 	}
 	if phase == v1alpha1.PhaseApproval {

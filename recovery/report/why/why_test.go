@@ -216,7 +216,6 @@ func TestExplain(t *testing.T) {
 			run.Status.Failover.Fence = &v1alpha1.FenceRecord{Asked: &v1alpha1.ApprovalRecord{}}
 		}), "a decision, because Cluster dev could not be fenced"), why.Waiting, "could not be fenced", "continues when this is done", "refloat run approve dev-1 --unfenced"},
 		"a fence":                     {waits(takesOver(v1alpha1.PhaseFence, nil), "Cluster API to delete Cluster dev"), why.Waiting, "to delete Cluster dev", "otherwise Refloat asks for your decision in", ""},
-		"not committed yet":           {waits(takesOver(v1alpha1.PhaseCommit, nil), "a decision"), why.Waiting, "a decision", "fails in", "refloat failover commit dev-1"},
 		"a switch hook":               {fails(takesOver(v1alpha1.PhaseSwitch, nil), "SwitchFailed", "hook switch-dns answers 500"), why.Failed, "500", "Cluster spare of plan other exists but is not active", "refloat failover dev --to other"},
 		"a failover called off":       {fails(takesOver(v1alpha1.PhaseFence, nil), "Cancelled", "the run was cancelled: not today"), why.Interrupted, "not today", "may or may not be fenced", "refloat failover back dev"},
 		"a standby":                   {fails(takesOver(v1alpha1.PhasePreflight, func(run *v1alpha1.RecoveryRun) { run.Status.Failover.Epoch = 0 }), "StandbyDiffers", "1 of 9"), why.Failed, "1 of 9", "nothing was fenced", "refloat teardown PLAN"},
@@ -295,7 +294,6 @@ func TestCommandsNameTheNamespace(t *testing.T) {
 		"waves":      fails(in(rebuild, v1alpha1.PhaseWaves), "NotApplied", "Deployment shop/web failed"),
 		"loss":       fails(untouched, "WouldLose", "1 object"),
 		"failover":   fails(takesOver(v1alpha1.PhaseSwitch, nil), "SwitchFailed", "500"),
-		"commit":     waits(takesOver(v1alpha1.PhaseCommit, nil), "a decision"),
 		"serving":    fails(in(rebuild), "NotActive", "plan other has been active"),
 		"withdrawn":  withdrawnProposal("Cancelled"),
 		"drill":      fails(in(drill, v1alpha1.PhasePreflight), "DrillRefused", "a Secret"),
@@ -350,19 +348,5 @@ func TestNoLimitInThePast(t *testing.T) {
 	}
 	if a := why.Explain(waits(in(rebuild, v1alpha1.PhaseWaves), "Deployment shop/web"), late, "fleet"); strings.Contains(a.Next, "-") || !strings.Contains(a.Next, "the time limit has passed") {
 		t.Errorf("a run after its time limit: %q", a.Next)
-	}
-}
-
-// TestRollbackAdviceOnlyIfPossible checks that a rollback is not suggested when the fence deletes
-// the old cluster.
-func TestRollbackAdviceOnlyIfPossible(t *testing.T) {
-	for method, offered := range map[v1alpha1.FenceMethod]bool{
-		"": false, v1alpha1.FenceDelete: false, v1alpha1.FenceDeleteAfterHook: false, v1alpha1.FenceHook: true,
-	} {
-		run := waits(takesOver(v1alpha1.PhaseCommit, func(run *v1alpha1.RecoveryRun) { run.Status.Failover.Policy.Fence.Method = method }), "a decision")
-		do := strings.Join(why.Explain(run, t0, "fleet").Do, "\n")
-		if strings.Contains(do, "refloat failover rollback dev-1") != offered {
-			t.Errorf("fence %q: to do: %q", method, do)
-		}
 	}
 }
