@@ -87,9 +87,8 @@ func TestExtendedSecondPerson(t *testing.T) {
 	}
 }
 
-// TestExtendedHoldSuspendAndCancel checks that a hold, a suspension and a cancellation each keep the
-// cluster.
-func TestExtendedHoldSuspendAndCancel(t *testing.T) {
+// TestExtendedHoldAndCancel checks that a hold and a cancellation each keep the cluster.
+func TestExtendedHoldAndCancel(t *testing.T) {
 	parallel(t)
 	const name = "busy"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
@@ -109,13 +108,6 @@ func TestExtendedHoldSuspendAndCancel(t *testing.T) {
 
 	drill := start(t, "drill", "-f", repo.plan(t, name, neverStable, "state"))
 	await(t, drill, "to start", func(r *v1alpha1.RecoveryRun) bool { return r.Status.StartedAt != nil })
-	box.must(t, "run", "suspend", drill, "-n", "default")
-	await(t, drill, "to stand still", func(r *v1alpha1.RecoveryRun) bool { return r.Status.SuspendedAt != nil })
-	if out := box.must(t, "why", drill, "-n", "default").stdout; !strings.Contains(out, "refloat run resume "+drill) {
-		t.Errorf("why of a suspended run:\n%s", out)
-	}
-	box.must(t, "run", "resume", drill, "-n", "default")
-	await(t, drill, "to go on", func(r *v1alpha1.RecoveryRun) bool { return r.Status.SuspendedAt == nil })
 	box.must(t, "run", "cancel", drill, "-n", "default", "--reason", "enough seen")
 	r := await(t, drill, "the end", finished)
 	if succeeded(r) || r.Status.Failure == nil || r.Status.Failure.Reason != "Cancelled" {

@@ -40,10 +40,10 @@ func TestExtendedDrillSurvivesFaults(t *testing.T) {
 		"every write is refused for a while": func(run string) {
 			// The run stands still until the webhook is there. Otherwise the waves could end first.
 			cluster := await(t, run, "its cluster", created).Status.Target.Name
-			box.must(t, "run", "suspend", run, "-n", "default")
+			thaw := freezeController(t)
 			awaitAvailable(t, cluster)
 			refuseWrites(t, cluster, func() {
-				box.must(t, "run", "resume", run, "-n", "default")
+				thaw()
 				await(t, run, "a refused write", func(r *v1alpha1.RecoveryRun) bool {
 					return r.Status.Waiting != nil && strings.Contains(r.Status.Waiting.For, "refused")
 				})

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -83,6 +84,16 @@ func finished(r *v1alpha1.RecoveryRun) bool { return r.Status.FinishedAt != nil 
 func killController(t *testing.T) {
 	t.Helper()
 	killProcesses(t, "controller", "local-provider")
+}
+
+// freezeController stops every run until thaw is called. Cluster API and the provider continue.
+func freezeController(t *testing.T) (thaw func()) {
+	t.Helper()
+	pid := box.pid(t, "controller")
+	check(t, syscall.Kill(pid, syscall.SIGSTOP))
+	thaw = sync.OnceFunc(func() { check(t, syscall.Kill(pid, syscall.SIGCONT)) })
+	t.Cleanup(thaw)
+	return thaw
 }
 
 func killProcesses(t *testing.T, components ...string) {

@@ -19,9 +19,8 @@ const (
 )
 
 // TestExtendedOpenShift rebuilds examples/openshift. The test plays OLM and the controllers of OpenShift. It
-// takes each step only when the run reports that it waits for it.
+// takes each step only when the run reports that it waits for it. It freezes the controller, so it runs alone.
 func TestExtendedOpenShift(t *testing.T) {
-	parallel(t)
 	const name = "openshift"
 	files := filesOf(t, "../examples/openshift", "")
 	const controlPlane = "kind: LocalControlPlane\nmetadata: {"
@@ -59,15 +58,14 @@ type openShiftActor struct {
 }
 
 // install turns the new cluster into a stand-in for OpenShift before the run first connects to it.
-// The paused control plane gives the time to suspend the run.
+// The paused control plane gives the time to freeze the controller.
 func (o *openShiftActor) install(name, definitions string) {
 	t := o.t
 	eventually(t, "the run to start the Cluster", func(context.Context) (bool, error) {
 		c := managed(t, clusterAPI, "Cluster", name)
 		return c.GetUID() != "" && fieldOf(c, "spec.paused") != "true", nil
 	})
-	box.must(t, "run", "suspend", o.run)
-	await(t, o.run, "to be suspended", func(r *v1alpha1.RecoveryRun) bool { return r.Status.SuspendedAt != nil })
+	thaw := freezeController(t)
 	patchByHand(t, managed(t, "controlplane.cluster.x-k8s.io/v1alpha1", "LocalControlPlane", name), `{"metadata":{"annotations":{"cluster.x-k8s.io/paused":null}}}`)
 	awaitAvailable(t, name)
 
@@ -84,7 +82,7 @@ func (o *openShiftActor) install(name, definitions string) {
 	o.create("machine-config-operator", "{apiVersion: "+machineConfigAPI+", kind: MachineConfigPool, metadata: {name: worker}, "+
 		"spec: {machineConfigSelector: {matchLabels: {machineconfiguration.openshift.io/role: worker}}}}")
 	o.report("machine-config-controller", machineConfigAPI, "MachineConfigPool", "", "worker", `{"conditions":[{"type":"Updated","status":"True"}]}`)
-	box.must(t, "run", "resume", o.run)
+	thaw()
 }
 
 func (o *openShiftActor) rollOut() {

@@ -48,10 +48,7 @@ func TestExtendedWeekOfATeam(t *testing.T) {
 	w.night("Wednesday", nil)
 	w.outage()
 	w.night("Thursday", nil)
-	drill := runNamed(t, box.must(t, "drill", w.plan).stderr)
-	box.must(t, "run", "note", drill, "The copy came up.", "--action", "Ada: drill the failover next")
-	box.run(t, "report", drill).says(t, 0, "The copy came up.", "Ada: drill the failover next")
-	await(t, drill, "the note in the store", func(r *v1alpha1.RecoveryRun) bool { return r.Status.StoredNotes == 1 })
+	box.must(t, "drill", w.plan)
 	w.night("Friday", nil)
 
 	box.must(t, "teardown", w.plan, "--confirm", w.plan)

@@ -29,9 +29,6 @@ const (
 	Start Action = "Start"
 	// Claim raises the epoch, so that an older process stops.
 	Claim Action = "Claim"
-	// Suspend and Resume record that the run is suspended, and that it continues.
-	Suspend Action = "Suspend"
-	Resume  Action = "Resume"
 	// TakeApproval records the approval that counts and enters the next phase.
 	TakeApproval Action = "TakeApproval"
 	// Preflight starts the checks that run before anything is deleted.
@@ -138,8 +135,6 @@ const (
 	Finish Action = "Finish"
 	// InformPlan writes the result into the plan's status.
 	InformPlan Action = "InformPlan"
-	// StoreNotes writes the report of a finished run to the store again, with the notes of users.
-	StoreNotes Action = "StoreNotes"
 )
 
 // Decision is one action and its parameters.

@@ -132,7 +132,7 @@ func saysNothing(reason string) bool {
 	case v1alpha1.ReasonInterrupted, v1alpha1.ReasonCancelled, v1alpha1.ReasonRunDeleted, v1alpha1.ReasonNameTaken,
 		v1alpha1.ReasonDrillRefused, v1alpha1.ReasonDrillProfileInvalid, v1alpha1.ReasonNotCompared, v1alpha1.ReasonSecretsNotKept,
 		v1alpha1.ReasonTeardownForbidden, v1alpha1.ReasonHeld, v1alpha1.ReasonWouldLose, v1alpha1.ReasonLossUnknown, v1alpha1.ReasonNotBackedUp,
-		v1alpha1.ReasonLeftoverCollides, v1alpha1.ReasonOvertaken, v1alpha1.ReasonJustRebuilt, v1alpha1.ReasonDrainInterrupted,
+		v1alpha1.ReasonLeftoverCollides, v1alpha1.ReasonOvertaken, v1alpha1.ReasonJustRebuilt,
 		v1alpha1.ReasonOutageOver, v1alpha1.ReasonLivesAgain, v1alpha1.ReasonNotActive, v1alpha1.ReasonUnrecoverable, v1alpha1.ReasonCannotRehearse:
 		return true
 	}
@@ -172,9 +172,4 @@ func RecordPlanReady(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun, now
 // Extent describes how much a run applies.
 func Extent(pinned *v1alpha1.PinnedInputs) string {
 	return text.Count(int(pinned.Objects), "object") + " in " + text.Count(int(pinned.Waves), "wave")
-}
-
-// HasNewNotes reports whether a run has notes that its report in the store lacks.
-func HasNewNotes(run *v1alpha1.RecoveryRun) bool {
-	return len(run.Spec.Notes) > int(run.Status.StoredNotes) && run.DeletionTimestamp == nil
 }

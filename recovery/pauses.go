@@ -64,6 +64,6 @@ func RecordTurn(run *v1alpha1.RecoveryRun, now time.Time) {
 // AddPause adds to the time for which the current phase was paused.
 func AddPause(run *v1alpha1.RecoveryRun, stood time.Duration) {
 	if current := Current(run); current != nil {
-		current.Suspended = plus(current.Suspended, stood)
+		current.Paused = plus(current.Paused, stood)
 	}
 }

@@ -172,9 +172,9 @@ func RecordFinish(run *v1alpha1.RecoveryRun, at time.Time) {
 	s.ObservedGeneration = run.Generation
 	leave(run, "", at)
 	s.FinishedAt = Micro(at)
-	s.Waiting, s.Progress, s.SuspendedAt = nil, nil, nil
+	s.Waiting, s.Progress = nil, nil
 	for i := range s.Conditions {
-		s.Conditions[i].ObservedGeneration = run.Generation // suspending and cancelling raise it
+		s.Conditions[i].ObservedGeneration = run.Generation // cancelling raises it
 	}
 	s.Outcome = OutcomeOf(run)
 	defer func() {

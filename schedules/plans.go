@@ -82,7 +82,7 @@ func measures(o v1alpha1.Operation) bool {
 	return o == v1alpha1.OperationRebuild || o == v1alpha1.OperationDrill
 }
 
-// stood returns how long a run waited for an approval, a budget or a resume before the cluster was
+// stood returns how long a run waited for an approval, a budget or the controller before the cluster was
 // recovered. This time does not predict the next rebuild.
 func stood(run *v1alpha1.RecoveryRun) (sum time.Duration) {
 	for _, p := range run.Status.Phases {
@@ -90,8 +90,8 @@ func stood(run *v1alpha1.RecoveryRun) (sum time.Duration) {
 		case p.StartedAt.After(run.Status.RecoveredAt.Time):
 		case p.Name == v1alpha1.PhaseApproval && p.FinishedAt != nil:
 			sum += p.FinishedAt.Sub(p.StartedAt.Time)
-		case p.Suspended != nil:
-			sum += p.Suspended.Duration
+		case p.Paused != nil:
+			sum += p.Paused.Duration
 		}
 	}
 	return sum

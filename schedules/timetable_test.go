@@ -111,8 +111,8 @@ func TestHistory(t *testing.T) {
 	agreed := after(1210)
 	got := History([]v1alpha1.RecoveryRun{
 		run(v1alpha1.OperationRebuild, 1230, v1alpha1.PhaseRecord{Name: v1alpha1.PhaseApproval, StartedAt: after(10), FinishedAt: &agreed}),
-		run(v1alpha1.OperationRebuild, 100, v1alpha1.PhaseRecord{Name: v1alpha1.PhaseTeardown, StartedAt: after(10), Suspended: within(time.Hour)}),
-		run(v1alpha1.OperationDrill, 20, v1alpha1.PhaseRecord{Name: v1alpha1.PhaseCleanup, StartedAt: after(21), Suspended: within(time.Hour)}),
+		run(v1alpha1.OperationRebuild, 100, v1alpha1.PhaseRecord{Name: v1alpha1.PhaseTeardown, StartedAt: after(10), Paused: within(time.Hour)}),
+		run(v1alpha1.OperationDrill, 20, v1alpha1.PhaseRecord{Name: v1alpha1.PhaseCleanup, StartedAt: after(21), Paused: within(time.Hour)}),
 		run(v1alpha1.OperationFailover, 10), run(v1alpha1.OperationTeardown, 5),
 	}, "dev")
 	if want := []time.Duration{30 * time.Minute, 40 * time.Minute, 20 * time.Minute}; !slices.Equal(got, want) {

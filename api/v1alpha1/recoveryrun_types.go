@@ -6,8 +6,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// RecoveryRun carries out one operation on the cluster of a plan. Its spec is immutable, except for
-// suspend, cancel and notes.
+// RecoveryRun carries out one operation on the cluster of a plan. Its spec is immutable, except for cancel.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -61,9 +60,9 @@ const (
 	OperationFailback Operation = "Failback"
 )
 
-// RecoveryRunSpec is the operation to carry out. Only suspend, cancel and notes can be changed.
+// RecoveryRunSpec is the operation to carry out. Only cancel can be changed.
 //
-// +kubebuilder:validation:XValidation:rule="self.planRef == oldSelf.planRef && self.operation == oldSelf.operation && (has(self.reason) ? self.reason : \"\") == (has(oldSelf.reason) ? oldSelf.reason : \"\") && (has(self.requestedBy) ? self.requestedBy : \"\") == (has(oldSelf.requestedBy) ? oldSelf.requestedBy : \"\") && (has(self.cluster) ? self.cluster : \"\") == (has(oldSelf.cluster) ? oldSelf.cluster : \"\") && (has(self.retryOf) ? self.retryOf : \"\") == (has(oldSelf.retryOf) ? oldSelf.retryOf : \"\") && (has(self.pair) ? self.pair : \"\") == (has(oldSelf.pair) ? oldSelf.pair : \"\") && (has(self.overrides) ? self.overrides : []) == (has(oldSelf.overrides) ? oldSelf.overrides : []) && (has(self.keepExisting) && self.keepExisting) == (has(oldSelf.keepExisting) && oldSelf.keepExisting) && (has(self.again) && self.again) == (has(oldSelf.again) && oldSelf.again) && (has(self.ungraceful) && self.ungraceful) == (has(oldSelf.ungraceful) && oldSelf.ungraceful) && has(self.point) == has(oldSelf.point) && (!has(self.point) || self.point == oldSelf.point) && has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal) || self.proposal == oldSelf.proposal) && has(self.schedule) == has(oldSelf.schedule) && (!has(self.schedule) || self.schedule == oldSelf.schedule) && has(self.failover) == has(oldSelf.failover) && (!has(self.failover) || self.failover == oldSelf.failover) && has(self.rehearses) == has(oldSelf.rehearses) && (!has(self.rehearses) || self.rehearses == oldSelf.rehearses) && has(self.keep) == has(oldSelf.keep) && (!has(self.keep) || duration(self.keep) == duration(oldSelf.keep))",message="only suspend, cancel and notes of a run can change; create another run"
+// +kubebuilder:validation:XValidation:rule="self.planRef == oldSelf.planRef && self.operation == oldSelf.operation && (has(self.reason) ? self.reason : \"\") == (has(oldSelf.reason) ? oldSelf.reason : \"\") && (has(self.requestedBy) ? self.requestedBy : \"\") == (has(oldSelf.requestedBy) ? oldSelf.requestedBy : \"\") && (has(self.cluster) ? self.cluster : \"\") == (has(oldSelf.cluster) ? oldSelf.cluster : \"\") && (has(self.retryOf) ? self.retryOf : \"\") == (has(oldSelf.retryOf) ? oldSelf.retryOf : \"\") && (has(self.pair) ? self.pair : \"\") == (has(oldSelf.pair) ? oldSelf.pair : \"\") && (has(self.overrides) ? self.overrides : []) == (has(oldSelf.overrides) ? oldSelf.overrides : []) && (has(self.keepExisting) && self.keepExisting) == (has(oldSelf.keepExisting) && oldSelf.keepExisting) && (has(self.again) && self.again) == (has(oldSelf.again) && oldSelf.again) && (has(self.ungraceful) && self.ungraceful) == (has(oldSelf.ungraceful) && oldSelf.ungraceful) && has(self.point) == has(oldSelf.point) && (!has(self.point) || self.point == oldSelf.point) && has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal) || self.proposal == oldSelf.proposal) && has(self.schedule) == has(oldSelf.schedule) && (!has(self.schedule) || self.schedule == oldSelf.schedule) && has(self.failover) == has(oldSelf.failover) && (!has(self.failover) || self.failover == oldSelf.failover) && has(self.rehearses) == has(oldSelf.rehearses) && (!has(self.rehearses) || self.rehearses == oldSelf.rehearses) && has(self.keep) == has(oldSelf.keep) && (!has(self.keep) || duration(self.keep) == duration(oldSelf.keep))",message="only spec.cancel of a run can change; create another run"
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.cancel) || has(self.cancel) && self.cancel == oldSelf.cancel",message="a cancellation cannot be changed or removed"
 // +kubebuilder:validation:XValidation:rule="!has(self.retryOf) || self.operation == 'Rebuild'",message="only a Rebuild can be a retry"
 // +kubebuilder:validation:XValidation:rule="!has(self.point) || self.operation != 'Teardown' && !has(self.retryOf)",message="a Teardown and a retry cannot have point"
@@ -157,43 +156,10 @@ type RecoveryRunSpec struct {
 	//
 	// +optional
 	Failover *FailoverRequest `json:"failover,omitempty"`
-	// Suspend pauses the run before its next action. Time limits are extended by the pause.
-	//
-	// +optional
-	Suspend bool `json:"suspend,omitempty"`
 	// Cancel ends the run. A deletion that was sent continues.
 	//
 	// +optional
 	Cancel *Cancellation `json:"cancel,omitempty"`
-	// Notes are what users added after the run. They become a part of its report, and cannot be changed or removed.
-	//
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=16
-	Notes []RunNote `json:"notes,omitempty"`
-}
-
-// RunNote is what a user learned from a run.
-type RunNote struct {
-	// By is the user who adds the note.
-	//
-	// +kubebuilder:validation:MaxLength=1024
-	By string `json:"by"`
-	// At is when it was added, by the clock of that user.
-	At metav1.Time `json:"at"`
-	// Text of the note.
-	//
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=2048
-	Text string `json:"text"`
-	// Actions are what the team has decided to do.
-	//
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=8
-	// +kubebuilder:validation:items:MinLength=1
-	// +kubebuilder:validation:items:MaxLength=256
-	Actions []string `json:"actions,omitempty"`
 }
 
 // Override is a protection of the cluster that a run ignores.
@@ -338,10 +304,6 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Budget *BudgetWait `json:"budget,omitempty"`
-	// SuspendedAt is when the run paused because spec.suspend is true.
-	//
-	// +optional
-	SuspendedAt *metav1.MicroTime `json:"suspendedAt,omitempty"`
 	// Target is the cluster that the run creates.
 	//
 	// +optional
@@ -408,8 +370,4 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	ReportRef *LocalConfigMapReference `json:"reportRef,omitempty"`
-	// StoredNotes is how many of spec.notes the report in the store has.
-	//
-	// +optional
-	StoredNotes int32 `json:"storedNotes,omitempty"`
 }

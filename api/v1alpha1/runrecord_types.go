@@ -92,11 +92,11 @@ type PhaseRecord struct {
 	StartedAt metav1.MicroTime `json:"startedAt"`
 	// +optional
 	FinishedAt *metav1.MicroTime `json:"finishedAt,omitempty"`
-	// Suspended is how long the phase was paused by a user or waited for a TeardownBudget. This
+	// Paused is how long the phase waited for the controller or for a TeardownBudget. This
 	// time does not count towards the time limit of the phase.
 	//
 	// +optional
-	Suspended *metav1.Duration `json:"suspended,omitempty"`
+	Paused *metav1.Duration `json:"paused,omitempty"`
 	// Message is the result of the phase.
 	//
 	// +optional

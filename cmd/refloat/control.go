@@ -18,24 +18,6 @@ import (
 
 const whichRun = "the name of a run. List runs: refloat get runs"
 
-// runCommand returns a command that changes one run.
-func runCommand(a *access, use, short, long string, do func(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) error) *cobra.Command {
-	return &cobra.Command{
-		Use: use + " RUN", Short: short, Long: long, Args: oneArg(whichRun),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, namespace, err := a.connect()
-			if err != nil {
-				return err
-			}
-			run, err := readRun(cmd.Context(), c, client.ObjectKey{Namespace: namespace, Name: args[0]})
-			if err != nil {
-				return err
-			}
-			return do(cmd.Context(), c, run)
-		},
-	}
-}
-
 // approverCommand returns a command that answers a run that waits for approval. It also takes the name of the plan.
 func approverCommand(t terminal, a *access, use, short, long string,
 	answer func(context.Context, client.Client, *v1alpha1.RecoveryRun) (*v1alpha1.RunApproval, error),
@@ -127,13 +109,22 @@ If a failover policy proposed the run, it starts no other one for this outage.`,
 
 func newCancelCommand(t terminal, a *access) *cobra.Command {
 	var reason string
-	cmd := runCommand(a, "cancel", "Cancel a run",
-		`Cancel a run. A deletion that has started continues, applied objects stay, and a drill
+	cmd := &cobra.Command{
+		Use: "cancel RUN --reason WHY", Short: "Cancel a run", Args: oneArg(whichRun),
+		Long: `Cancel a run. A deletion that has started continues, applied objects stay, and a drill
 deletes its temporary cluster. A drill that only keeps its copy retains its result.`,
-		func(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) error {
-			return cancel(ctx, t, c, run, reason)
-		})
-	cmd.Use += " --reason WHY"
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, namespace, err := a.connect()
+			if err != nil {
+				return err
+			}
+			run, err := readRun(cmd.Context(), c, client.ObjectKey{Namespace: namespace, Name: args[0]})
+			if err != nil {
+				return err
+			}
+			return cancel(cmd.Context(), t, c, run, reason)
+		},
+	}
 	cmd.Flags().StringVar(&reason, "reason", "", "reason, stored in the report")
 	return cmd
 }
@@ -142,36 +133,16 @@ func cancel(ctx context.Context, t terminal, c client.Client, run *v1alpha1.Reco
 	switch {
 	case reason == "":
 		return usageError("--reason is required")
-	case run.Status.FinishedAt == nil && !decide.Cancellable(run) && !recovery.Keeping(run):
+	case run.Status.FinishedAt != nil:
+		return usageError("run %s is already finished", run.Name)
+	case !decide.Cancellable(run) && !recovery.Keeping(run):
 		return usageError("run %s can no longer be cancelled. What you can do: refloat why %s", run.Name, run.Name)
 	}
-	return change(ctx, t, c, run, "cancelled", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: reason} })
-}
-
-func newSuspendCommand(t terminal, a *access) *cobra.Command {
-	return runCommand(a, "suspend", "Pause a run", "Pause a run before its next action. Its timeouts stop as well.",
-		func(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) error {
-			return change(ctx, t, c, run, "suspended", func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = true })
-		})
-}
-
-func newResumeCommand(t terminal, a *access) *cobra.Command {
-	return runCommand(a, "resume", "Resume a suspended run", "Resume a suspended run where it stopped.",
-		func(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) error {
-			return change(ctx, t, c, run, "resumed", func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = false })
-		})
-}
-
-// change changes the spec of a run that has not finished.
-func change(ctx context.Context, t terminal, c client.Client, run *v1alpha1.RecoveryRun, done string, do func(*v1alpha1.RecoveryRunSpec)) error {
-	if run.Status.FinishedAt != nil {
-		return usageError("run %s is already finished", run.Name)
-	}
 	before := run.DeepCopy()
-	do(&run.Spec)
+	run.Spec.Cancel = &v1alpha1.Cancellation{Reason: reason}
 	if err := c.Patch(ctx, run, client.MergeFrom(before)); err != nil {
 		return explain(err, "update the run")
 	}
-	_, err := fmt.Fprintf(t.Out, "recoveryrun/%s %s\n", run.Name, done)
+	_, err := fmt.Fprintf(t.Out, "recoveryrun/%s cancelled\n", run.Name)
 	return err
 }

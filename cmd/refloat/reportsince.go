@@ -95,9 +95,6 @@ func (s *storedReports) addRow(stored point.Report) error {
 		took = recovery.WithLoss(text.Duration(time.Duration(*r.RecoveryTimeSeconds*float64(time.Second)).Round(time.Second)), recovery.LostWrites(r.Data))
 	}
 	result := cmp.Or(string(r.Outcome), string(r.Result))
-	if n := len(r.UserNotes); n > 0 { // the report was stored again
-		result += fmt.Sprintf(", note %d added", n)
-	}
 	s.rows = append(s.rows, []string{
 		stored.FinishedAt.UTC().Format(time.RFC3339), stored.Plan.String(), r.Run, string(r.Operation), result,
 		took, fmt.Sprintf("%.12s", cmp.Or(r.Commit, "-")), text.Line(cmp.Or(r.RequestedBy, "-"), 253),

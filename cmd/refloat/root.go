@@ -110,8 +110,8 @@ func commandGroups(t terminal, a *access) []commandGroup {
 		}},
 		{"Follow runs", []*cobra.Command{
 			newStatusCommand(t, a), newGetCommand(t, a), newWhyCommand(t, a), newReportCommand(t, a),
-			noun("run", "Approve, reject, cancel, retry, suspend, resume or watch a run, or add a note",
-				newApproveCommand(t, a), newRejectCommand(t, a), newCancelCommand(t, a), newRetryCommand(t, a), newSuspendCommand(t, a), newResumeCommand(t, a), newNoteCommand(t, a),
+			noun("run", "Approve, reject, cancel, retry or watch a run",
+				newApproveCommand(t, a), newRejectCommand(t, a), newCancelCommand(t, a), newRetryCommand(t, a),
 				newWatchCommand(t, a), newCheckAttestationCommand(t)),
 		}},
 		{"Check and manage clusters", []*cobra.Command{

@@ -39,7 +39,7 @@ rules:
   - apiGroups: [""]
     resources: [configmaps]
     verbs: [get, list]
-  # Updated to suspend or cancel a run.
+  # Updated to cancel a run.
   - apiGroups: [refloat.dev]
     resources: [recoveryruns]
     verbs: [create, update, patch]

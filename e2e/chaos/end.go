@@ -154,7 +154,7 @@ func newMask(run *v1alpha1.RecoveryRun, namespace string) mask {
 	add(`\d{8}T\d{6}Z-[0-9a-f]{8}`, "POINT")
 	add(`127\.0\.0\.1:\d+`, "ADDRESS")
 	// It depends on timing whether a phase pauses for a shard that is frozen.
-	add(`,"(suspended|paused)":"[0-9][0-9.a-zµ]*"`, "")
+	add(`,"paused":"[0-9][0-9.a-zµ]*"`, "")
 	add(`recovered in [0-9.a-zµ]+`, "recovered in DURATION")
 	return m
 }

@@ -14,19 +14,21 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
 // secondName is the name of a run that another user creates while the first one is in progress.
 const secondName = runName + "-second"
 
-// secondRequest creates the same run as another user. It is suspended until the first run is checked.
+// secondRequest creates the same run as another user. Its label keeps it out of the controller's
+// cache until the first run is checked.
 func secondRequest(ctx context.Context, t *trial) error {
 	run := newRequest(t.namespace, secondName, t.point.Operation)
-	run.Spec.Suspend = true
+	run.Labels = map[string]string{queue.LabelPast: string(t.point.Operation)}
 	return t.client.Create(ctx, run)
 }
 
-// repeat repeats a run that succeeded: it resumes the run of the second user, or deletes the run
+// repeat repeats a run that succeeded: it reveals the run of the second user, or deletes the run
 // and creates it again. Neither may change the cluster, and the recreated run must fail.
 func (t *trial) repeat(ctx context.Context, first *v1alpha1.RecoveryRun) ([]auditlog.Breach, error) {
 	if !t.point.Fault.Repeat || first.Status.FinishedAt == nil || first.Status.Failure != nil {
@@ -65,11 +67,12 @@ func (t *trial) repeat(ctx context.Context, first *v1alpha1.RecoveryRun) ([]audi
 	return nil, nil
 }
 
-// secondRun resumes the run of the other user, or creates the first one again, with its plan.
+// secondRun reveals the run of the other user, or creates the first one again, with its plan.
 func (t *trial) secondRun(ctx context.Context, first *v1alpha1.RecoveryRun) (*v1alpha1.RecoveryRun, error) {
 	if t.point.Fault.action != nil {
 		second := newRequest(t.namespace, secondName, t.point.Operation)
-		return second, t.client.Patch(ctx, second, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"suspend":false}}`)))
+		patch := fmt.Appendf(nil, `{"metadata":{"labels":{%q:null}}}`, queue.LabelPast)
+		return second, t.client.Patch(ctx, second, client.RawPatch(types.MergePatchType, patch))
 	}
 	if err := t.client.Delete(ctx, first); err != nil {
 		return nil, err

@@ -397,8 +397,8 @@ func TestExtendedSlowNamespaceHoldsUpNoOther(t *testing.T) {
 
 	w.must(w.Request(w.ctx, Name(0), "up", v1alpha1.OperationRebuild))
 	for _, phase := range w.await("up", 1, finished)[0].Status.Phases {
-		if phase.Suspended != nil {
-			t.Errorf("the run of another namespace waited for %s in %s", phase.Suspended.Duration, phase.Name)
+		if phase.Paused != nil {
+			t.Errorf("the run of another namespace waited for %s in %s", phase.Paused.Duration, phase.Name)
 		}
 	}
 	w.await("slow", 1, waitsFor("the memory of the controller"))

@@ -90,7 +90,7 @@ func Underway(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan,
 	var found *v1alpha1.RecoveryRun
 	for i := range runs.Items {
 		r := &runs.Items[i]
-		if r.Status.StartedAt == nil && (r.Spec.Schedule != nil || r.Spec.Proposal != nil || r.Spec.Suspend) {
+		if r.Status.StartedAt == nil && (r.Spec.Schedule != nil || r.Spec.Proposal != nil) {
 			continue // a user does not have to wait for the same reason
 		}
 		if r.Spec.PlanRef.Name != plan.Name || r.Spec.Operation != operation || r.Spec.Cancel != nil || r.DeletionTimestamp != nil {

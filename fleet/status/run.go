@@ -21,13 +21,12 @@ type Run struct {
 	// Wave of Waves is being applied. Both are 0 in other phases.
 	Wave          int32 `json:"wave,omitempty"`
 	Waves         int32 `json:"waves,omitempty"`
-	Suspended     bool  `json:"suspended,omitempty"`
 	NeedsApproval bool  `json:"needsApproval,omitempty"`
 }
 
 func summaryOf(run *v1alpha1.RecoveryRun) *Run {
 	s := run.Status
-	r := &Run{Name: run.Name, Operation: run.Spec.Operation, Suspended: s.SuspendedAt != nil, NeedsApproval: NeedsApproval(run)}
+	r := &Run{Name: run.Name, Operation: run.Spec.Operation, NeedsApproval: NeedsApproval(run)}
 	if n := len(s.Phases); n > 0 { // also after the last phase, while the report is stored
 		r.Phase = s.Phases[n-1].Name
 	}
@@ -49,8 +48,6 @@ func (r *Run) String() string {
 	switch {
 	case r.NeedsApproval:
 		return operation + " waits for approval"
-	case r.Suspended:
-		return operation + " is suspended"
 	case r.Phase == "":
 		return operation + " is queued"
 	case r.Wave > 0:

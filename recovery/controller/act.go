@@ -14,23 +14,10 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
-	"github.com/refloat-dev/refloat/recovery/decide"
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
-
-func (r *Reconciler) suspend(ctx context.Context, o recovery.Observation) error {
-	r.work.Drop(o.Run.UID)
-	return r.update(ctx, o, decide.RecordSuspend)
-}
-
-func (r *Reconciler) resume(ctx context.Context, o recovery.Observation) error {
-	if again, err := r.recall(ctx, &o); again || err != nil {
-		return err
-	}
-	return r.update(ctx, o, decide.RecordResume)
-}
 
 func (r *Reconciler) takeApproval(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
 	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { gates.RecordApproval(run, d.Approval, now) })

@@ -245,9 +245,6 @@ func (r *Reconciler) resumeDrained(ctx context.Context, o recovery.Observation) 
 		r.storeData(bounded, o.Run)
 	}
 	patience := work.Key{Run: o.Run.UID, What: "resume"}
-	if o.Run.Spec.Suspend && recovery.Current(o.Run) != nil {
-		r.work.Forget(patience) // a suspended run does not have to end, so it keeps trying
-	}
 	var gone *capi.NotFoundError
 	lasts := errors.As(err, &gone) || recovery.AsFault(err) != nil
 	if err != nil && !lasts && r.Clock.Since(r.work.Since(patience)) < resumePatience {

@@ -86,13 +86,3 @@ func (r *Reconciler) beginArchive(run *v1alpha1.RecoveryRun) {
 		return archived{err}, ctx.Err()
 	})
 }
-
-// storeNotes adds the report with its notes to the store, where it outlives the run. The earlier one stays.
-func (r *Reconciler) storeNotes(ctx context.Context, o recovery.Observation) error {
-	bounded, cancel := context.WithTimeout(ctx, archivePatience)
-	defer cancel()
-	if err := r.history.ArchiveNotes(bounded, o.Run, o.Now); err != nil {
-		return err
-	}
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { run.Status.StoredNotes = int32(len(run.Spec.Notes)) })
-}

@@ -258,7 +258,7 @@ func TestKillUnderABudget(t *testing.T) {
 		w.verified("other")
 		return w.finish("run")
 	}
-	stood := cmp.FilterPath(func(p cmp.Path) bool { return p.Last().String() == ".Suspended" || p.Last().String() == ".Waited" }, cmp.Ignore())
+	stood := cmp.FilterPath(func(p cmp.Path) bool { return p.Last().String() == ".Paused" || p.Last().String() == ".Waited" }, cmp.Ignore())
 	killing{begin: begin, drive: drive, but: cmp.Options{stood}, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
 		if slots := w.budgeted().Status.Slots; run.Status.Failure != nil || len(slots) != 1 || slots[0].UID != run.UID {
 			t.Errorf("failure %+v, slots %+v", run.Status.Failure, slots)

@@ -120,35 +120,6 @@ func TestHeldClusterIsLeftAlone(t *testing.T) {
 	}
 }
 
-func TestSuspendedRunPausesAndContinues(t *testing.T) {
-	w := newWorld(t)
-	w.plan(nil)
-	inc := w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
-	w.requestRun("run", v1alpha1.OperationRebuild)
-	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = true })
-	w.step("run")
-	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = false })
-	w.store.HoldDeletion("dev", true)
-	w.until("run", "the teardown", func(run *v1alpha1.RecoveryRun) bool {
-		return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
-	})
-	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = true })
-	w.until("run", "to stand", func(run *v1alpha1.RecoveryRun) bool { return run.Status.SuspendedAt != nil })
-	w.store.HoldDeletion("dev", false)
-	w.clock.Step(100 * time.Hour) // beyond every limit
-	w.replace()
-	for range 5 {
-		w.step("run")
-	}
-	if run := w.run("run"); run.Status.Failure != nil || !inPhase(v1alpha1.PhaseTeardown)(run) {
-		t.Fatalf("it did not stand still: %+v", run.Status)
-	}
-	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = false })
-	if run := w.finish("run"); run.Status.Failure != nil || w.deletes[inc.UID] != 1 {
-		t.Errorf("failure %+v, deletions %v", run.Status.Failure, w.deletes)
-	}
-}
-
 func TestCancelledDrillCleansUp(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)

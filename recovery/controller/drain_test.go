@@ -339,24 +339,3 @@ func TestHeldInTheMiddleOfADrain(t *testing.T) {
 		t.Errorf("failure %+v", f)
 	}
 }
-
-// TestSuspendedDrain checks that a suspension does not shorten the time of a drain.
-func TestSuspendedDrain(t *testing.T) {
-	w := newWorld(t)
-	w.plan(nil)
-	w.existing(earlier)
-	w.drains.drainErr = errors.New("overloaded")
-	w.requestRun("run", v1alpha1.OperationTeardown)
-	w.until("run", "the drain", func(run *v1alpha1.RecoveryRun) bool {
-		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "overloaded")
-	})
-	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = true })
-	w.until("run", "the suspension", func(run *v1alpha1.RecoveryRun) bool { return run.Status.SuspendedAt != nil })
-	w.clock.Step(10 * time.Minute)
-	w.drains.drainErr = nil
-	w.drains.out = drain.Outcome{Complete: true}
-	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = false })
-	if run := w.finish("run"); run.Status.Failure != nil || run.Status.Previous.Drain.Outcome != v1alpha1.DrainComplete || w.drains.drained != 1 {
-		t.Errorf("%+v, failure %+v", run.Status.Previous.Drain, run.Status.Failure)
-	}
-}

@@ -64,14 +64,6 @@ func TestRehearsalYieldsDuringItsSwitch(t *testing.T) {
 	onlyRehearsed(t, w)
 }
 
-func TestSuspendedDrillDeletesItsKeptCopy(t *testing.T) {
-	w := rehearsing(t)
-	w.until("run", "the kept copy", recovery.Keeping)
-	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = true })
-	w.succeeds("run")
-	onlyRehearsed(t, w)
-}
-
 // TestKeptDrillDoesNotHideLaterRuns checks that a plan has the result of a drill as its proof, and that of a
 // teardown in the meantime as its last one.
 func TestKeptDrillDoesNotHideLaterRuns(t *testing.T) {

@@ -137,26 +137,6 @@ func TestUnobservedDrillIsNotForgotten(t *testing.T) {
 	}
 }
 
-// TestSuspendedRunThatCannotBeRead suspends a run for longer than the limit of its phase. A short
-// outage does not end it, neither then nor after it is resumed.
-func TestSuspendedRunThatCannotBeRead(t *testing.T) {
-	w := newWorld(t)
-	w.plan(nil)
-	w.existing(earlier)
-	w.requestRun("run", v1alpha1.OperationTeardown)
-	w.until("run", "the deletion", func(*v1alpha1.RecoveryRun) bool { return len(w.deletes) > 0 })
-	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = true })
-	w.until("run", "to stand still", func(run *v1alpha1.RecoveryRun) bool { return run.Status.SuspendedAt != nil })
-	w.clock.Step(5 * time.Hour)
-	w.blind(true)
-	w.step("run")
-	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = false })
-	w.step("run")
-	w.step("run")
-	w.blind(false)
-	w.succeeds("run")
-}
-
 // TestDrillWhoseManagementClusterDied checks that such a drill yields to the failover.
 func TestDrillWhoseManagementClusterDied(t *testing.T) {
 	for _, phase := range []v1alpha1.Phase{v1alpha1.PhaseProvision, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify, v1alpha1.PhaseCleanup} {

@@ -43,7 +43,6 @@ func aroundPhase(o recovery.Observation) *recovery.Decision {
 		whenCancelled,       // A user cancelled it.
 		whenMarked,          // A user reported an attack.
 		steps.WhenOutranked, // A drill yields to a more urgent run.
-		whenSuspended,       // A user suspended it.
 		whenLockLost,        // Another run took the lock of the cluster.
 		whenFailed,          // Clean up after a failure, then finish.
 	} {

@@ -38,7 +38,6 @@ func TestMoreUrgent(t *testing.T) {
 		"finished":                           {other: func(r *v1alpha1.RecoveryRun) { r.Status.FinishedAt = &metav1.MicroTime{} }},
 		"failed":                             {other: func(r *v1alpha1.RecoveryRun) { r.Status.Failure = &v1alpha1.Failure{} }},
 		"cancelled":                          {other: func(r *v1alpha1.RecoveryRun) { r.Spec.Cancel = &v1alpha1.Cancellation{} }},
-		"suspended":                          {other: func(r *v1alpha1.RecoveryRun) { r.Spec.Suspend = true }},
 		"deleted":                            {other: func(r *v1alpha1.RecoveryRun) { r.DeletionTimestamp = &metav1.Time{} }},
 		"a scheduled one waits for a manual": {other: func(r *v1alpha1.RecoveryRun) { r.Spec.Schedule = scheduled }},
 		"a scheduled one, and only the cleanup is left": {drill: func(r *v1alpha1.RecoveryRun) {
@@ -78,22 +77,20 @@ func TestOutranked(t *testing.T) {
 		v1alpha1.PhasePreflight: recovery.Fail, v1alpha1.PhaseProvision: recovery.Fail, v1alpha1.PhaseBootstrap: recovery.Fail, v1alpha1.PhaseSecrets: recovery.Fail,
 		v1alpha1.PhaseWaves: recovery.Fail, v1alpha1.PhaseVerify: recovery.Fail, v1alpha1.PhaseCleanup: recovery.ReleaseLock,
 	} {
-		for _, suspend := range []bool{false, true} {
-			run := drillRun(func(r *v1alpha1.RecoveryRun) {
-				r.Finalizers, r.Spec.Suspend = []string{recovery.Finalizer}, suspend
-				r.Status.StartedAt, r.Status.Epoch = &at, 1
-				r.Status.Pinned = &v1alpha1.PinnedInputs{}
-				r.Status.Target = &v1alpha1.Incarnation{Name: "t", UID: types.UID("t")}
-				r.Status.Phases = []v1alpha1.PhaseRecord{{Name: phase, StartedAt: at}}
-			})
-			o := recovery.Observation{Now: at.Time, Run: run, Claimed: 1, Lock: recovery.Lock{State: recovery.LockMine}, MoreUrgent: "failover"}
-			d := Next(o)
-			if d.Action != want || want == recovery.Fail && d.Failure.Reason != "Interrupted" {
-				t.Errorf("in %s, suspended %t: %+v, want %s", phase, suspend, d, want)
-			}
-			if o.MoreUrgent = ""; steps.WhenOutranked(o) != nil {
-				t.Errorf("in %s it does not yield", phase)
-			}
+		run := drillRun(func(r *v1alpha1.RecoveryRun) {
+			r.Finalizers = []string{recovery.Finalizer}
+			r.Status.StartedAt, r.Status.Epoch = &at, 1
+			r.Status.Pinned = &v1alpha1.PinnedInputs{}
+			r.Status.Target = &v1alpha1.Incarnation{Name: "t", UID: types.UID("t")}
+			r.Status.Phases = []v1alpha1.PhaseRecord{{Name: phase, StartedAt: at}}
+		})
+		o := recovery.Observation{Now: at.Time, Run: run, Claimed: 1, Lock: recovery.Lock{State: recovery.LockMine}, MoreUrgent: "failover"}
+		d := Next(o)
+		if d.Action != want || want == recovery.Fail && d.Failure.Reason != "Interrupted" {
+			t.Errorf("in %s: %+v, want %s", phase, d, want)
+		}
+		if o.MoreUrgent = ""; steps.WhenOutranked(o) != nil {
+			t.Errorf("in %s it does not yield", phase)
 		}
 	}
 }

@@ -37,7 +37,6 @@ func TestRecall(t *testing.T) {
 		"the run was deleted":      {[]change{deleted}, recovery.Fail, "RunDeleted", ""},
 		"a budget":                 {[]change{full}, recovery.AwaitSlot, "", ""},
 		"a malformed budget":       {[]change{broken}, recovery.Fail, "BudgetInvalid", ""},
-		"suspended":                {[]change{halted}, recovery.Suspend, "", ""},
 		"too much time":            {[]change{late}, recovery.Fail, "TimedOut", ""},
 		"another cluster":          {[]change{cluster(func(c *recovery.Cluster) { c.UID = "newer" })}, recovery.Fail, "IdentityChanged", ""},
 	} {

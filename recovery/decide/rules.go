@@ -29,8 +29,6 @@ func whenFinished(o recovery.Observation) *recovery.Decision {
 		return &recovery.Decision{Action: recovery.ReleaseLock}
 	case hasFinalizer(o.Run):
 		return &recovery.Decision{Action: recovery.RemoveFinalizer}
-	case recovery.HasNewNotes(o.Run):
-		return &recovery.Decision{Action: recovery.StoreNotes}
 	}
 	return &recovery.Decision{Action: recovery.Rest}
 }
@@ -55,8 +53,6 @@ func whenQueued(o recovery.Observation) *recovery.Decision {
 		return d
 	}
 	switch {
-	case o.Run.Spec.Suspend && o.Lock.State != recovery.LockMine:
-		return &recovery.Decision{Action: recovery.Wait, Waiting: suspended}
 	case !hasFinalizer(o.Run):
 		return &recovery.Decision{Action: recovery.AddFinalizer}
 	case notItsTurn(o).Waiting != "" && o.Lock.State != recovery.LockMine:
@@ -287,7 +283,7 @@ func ReportGivenUp(o recovery.Observation) bool {
 // still an end. Pass a failed action as a Wait.
 func WhenLate(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 	deadline := recovery.Deadline(o.Run)
-	if deadline.IsZero() || o.Now.Before(deadline) || !begins(o, d.Action) || standsStill(o.Run) || recovery.Pauses(d.Reason) {
+	if deadline.IsZero() || o.Now.Before(deadline) || !begins(o, d.Action) || recovery.Pauses(d.Reason) {
 		return nil
 	}
 	current := recovery.Current(o.Run)

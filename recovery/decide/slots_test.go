@@ -66,7 +66,6 @@ func TestSlots(t *testing.T) {
 		"deleted by a user":      {in(teardown, v1alpha1.PhaseTeardown, under(full), cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.RecordDelete, ""},
 		"cleanup of a drill":     {in(drilling, v1alpha1.PhaseCleanup, under(full)), recovery.RecordDelete, ""},
 		"cancelled":              {in(teardown, v1alpha1.PhaseTeardown, under(full), awaiting(time.Hour), cancelled), recovery.Fail, "wrong cluster"},
-		"suspended":              {in(teardown, v1alpha1.PhaseTeardown, under(full), awaiting(time.Hour), halted), recovery.Suspend, ""},
 		"cannot be read":         {in(teardown, v1alpha1.PhaseTeardown, awaiting(time.Hour), materials(recovery.Work{}), at(2*time.Hour)), recovery.Fail, "Teardown did not end"},
 	} {
 		d := Next(test.o)
@@ -95,8 +94,7 @@ func TestSlotsAreTakenInOrder(t *testing.T) {
 // phase, however it ends.
 func TestWaitingForASlotDoesNotCount(t *testing.T) {
 	for name, end := range map[string]func(*v1alpha1.RecoveryRun, time.Time){
-		"its turn":  recovery.RecordTurn,
-		"suspended": RecordSuspend,
+		"its turn": recovery.RecordTurn,
 	} {
 		o := in(teardown, v1alpha1.PhaseTeardown)
 		before := recovery.Deadline(o.Run)
@@ -106,7 +104,6 @@ func TestWaitingForASlotDoesNotCount(t *testing.T) {
 		}
 		gates.RecordAwaitSlot(o.Run, t0.Add(2*time.Hour), t0.Add(time.Minute)) // a user changed the budget
 		end(o.Run, t0.Add(40*time.Minute))
-		o.Run.Status.SuspendedAt = nil
 		if got := recovery.Deadline(o.Run).Sub(before); got != 40*time.Minute {
 			t.Errorf("%s: the limit moved by %s", name, got)
 		}

@@ -39,7 +39,6 @@ func TestUnobserved(t *testing.T) {
 		"a cleanup is never cut": {in(drilling, v1alpha1.PhaseCleanup, blind(0), cancelled, deleted), recovery.Wait, "an answer"},
 		"Register waits":         {in(rebuild, v1alpha1.PhaseVerify, registering, blind(time.Minute)), recovery.Wait, "an answer"},
 		"Register ends":          {in(rebuild, v1alpha1.PhaseVerify, registering, blind(registerPatience)), recovery.Fail, "for an answer"},
-		"to be suspended":        {in(rebuild, v1alpha1.PhaseWaves, blind(0), halted), recovery.Suspend, ""},
 		"not taken over yet":     {in(rebuild, v1alpha1.PhaseWaves, blind(0), cancelled, func(o *recovery.Observation) { o.Claimed = 0 }), recovery.Claim, ""},
 		"taken over":             {in(rebuild, v1alpha1.PhaseWaves, blind(0), cancelled, func(o *recovery.Observation) { o.Run.Status.Epoch = 9 }), recovery.Rest, ""},
 	} {

@@ -59,10 +59,10 @@ func mustBeUp(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited *v1a
 // Scheduled runs keep their order among themselves.
 func parked(run, waiting *v1alpha1.RecoveryRun) bool {
 	if run.Status.StartedAt == nil {
-		return run.Spec.Suspend || run.Spec.Schedule != nil && waiting.Spec.Schedule == nil
+		return run.Spec.Schedule != nil && waiting.Spec.Schedule == nil
 	}
 	current := recovery.Current(run)
-	return current != nil && current.Name == v1alpha1.PhaseApproval && (run.Spec.Suspend || run.Spec.Operation == v1alpha1.OperationTeardown)
+	return current != nil && current.Name == v1alpha1.PhaseApproval && run.Spec.Operation == v1alpha1.OperationTeardown
 }
 
 func whyNotUp(run *v1alpha1.RecoveryRun, other recovery.OtherPlan, runs []*v1alpha1.RecoveryRun) string {

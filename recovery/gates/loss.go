@@ -61,22 +61,22 @@ const PreviewHolds = 2 * time.Minute
 
 // PreviewFirst repeats an old preview before the run touches its cluster; nil if that is not
 // needed. It does not run after a drain, which changes the result, nor once a fence began, unless
-// that was suspended.
+// that was paused.
 func PreviewFirst(o recovery.Observation) *recovery.Decision {
 	l := o.Run.Status.Loss
 	stands := l != nil && l.Going // the preflight saw a deletion that is gone, for example because etcd was restored
-	if recovery.FenceBegan(o.Run) && !stoodInFence(o.Run) || !StillWhole(o.Run) || !recovery.Graceful(o.Run) || !o.Cluster.DeletingSince.IsZero() || fresh(lookedAt(o.Run), o.Now) && !stands && !beforeApproval(o.Run) {
+	if recovery.FenceBegan(o.Run) && !pausedInFence(o.Run) || !StillWhole(o.Run) || !recovery.Graceful(o.Run) || !o.Cluster.DeletingSince.IsZero() || fresh(lookedAt(o.Run), o.Now) && !stands && !beforeApproval(o.Run) {
 		return nil
 	}
 	d := recovery.During(o, o.Preview, recovery.PreviewLoss, recovery.RecordPreview, fmt.Sprintf("a new loss check of Cluster %s, because the last one is outdated", o.Run.Status.Previous.Name))
 	return &d
 }
 
-// stoodInFence reports whether a fence was suspended while users could keep working in the old
+// pausedInFence reports whether a fence was paused while users could keep working in the old
 // cluster, because no hook had stopped it.
-func stoodInFence(run *v1alpha1.RecoveryRun) bool {
+func pausedInFence(run *v1alpha1.RecoveryRun) bool {
 	current := recovery.Current(run)
-	return current != nil && current.Suspended != nil && recovery.HookRecord(run.Status.Failover, "fence") == nil
+	return current != nil && current.Paused != nil && recovery.HookRecord(run.Status.Failover, "fence") == nil
 }
 
 // beforeApproval reports whether the last check is older than the approval. Users keep working

@@ -210,11 +210,11 @@ func inTurns(working places, waiting []*v1alpha1.RecoveryRun) []*v1alpha1.Recove
 	return sorted
 }
 
-// waits reports whether a run waits in a queue. Suspended and cancelled runs do not. Neither does one that waits
+// waits reports whether a run waits in a queue. Cancelled runs do not. Neither does one that waits
 // outside: the run of another plan would never get its place, nor would those of other shards.
 func waits(run *v1alpha1.RecoveryRun) bool {
 	return run.Spec.Schedule != nil && run.Status.StartedAt == nil && run.Status.FinishedAt == nil &&
-		run.Spec.Cancel == nil && !run.Spec.Suspend && run.DeletionTimestamp == nil && !WaitsOutside(run)
+		run.Spec.Cancel == nil && run.DeletionTimestamp == nil && !WaitsOutside(run)
 }
 
 // WaitsOutside reports whether a run that has not started waits for the cluster of another plan, or for the controller

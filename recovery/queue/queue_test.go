@@ -35,7 +35,7 @@ func TestQueue(t *testing.T) {
 	manual := scheduled("", "manual", 0, 0, 0, true)
 	manual.Spec.Schedule = nil
 	stopped := scheduled("s", "stopped", 1, 9, 0, false)
-	stopped.Spec.Suspend = true
+	stopped.Spec.Cancel = &v1alpha1.Cancellation{}
 	drill := scheduled("s", "drill", 1, 9, 0, false)
 	drill.Spec.Operation = v1alpha1.OperationDrill
 	stuck := scheduled("s", "stuck", 1, 0, 0, true)
@@ -72,7 +72,7 @@ func TestQueue(t *testing.T) {
 		"another may start":       {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 2, false)}, run: scheduled("s", "a", 1, 0, 1, false), taken: "x", says: "1 of 1"},
 		"it may start":            {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 0, true)}, run: scheduled("s", "a", 1, 0, 1, false), taken: "a"},
 		"another schedule":        {others: []v1alpha1.RecoveryRun{scheduled("o", "x", 1, 0, 0, true)}, run: scheduled("s", "a", 1, 0, 1, false)},
-		"behind one that stands":  {others: []v1alpha1.RecoveryRun{stopped}, run: scheduled("s", "a", 1, 0, 1, false)},
+		"behind a cancelled one":  {others: []v1alpha1.RecoveryRun{stopped}, run: scheduled("s", "a", 1, 0, 1, false)},
 		"the controller's limit":  {others: []v1alpha1.RecoveryRun{manual}, run: scheduled("s", "a", 0, 0, 1, false), limits: Limits{Active: 1}, says: "1 of 1 in the queue of the controller"},
 		"the provider's limit":    {others: []v1alpha1.RecoveryRun{by(aws, scheduled("o", "x", 0, 0, 0, true))}, run: by(aws, scheduled("s", "a", 0, 0, 1, false)), limits: perProvider, says: "1 of 1 in the queue of provider AWSCluster.infrastructure.cluster.x-k8s.io (1 at a time)"},
 		"its kind alone":          {others: []v1alpha1.RecoveryRun{by(azure, scheduled("o", "x", 0, 0, 0, true))}, run: by(azure, scheduled("s", "a", 0, 0, 1, false)), limits: perProvider, says: "1 of 1 in the queue of provider AzureCluster"},

@@ -109,5 +109,5 @@ func underWay(o client.Object) []string {
 // HasWork selects runs that still have something to do.
 func HasWork(o client.Object) bool {
 	run, ok := o.(*v1alpha1.RecoveryRun)
-	return ok && (run.Status.FinishedAt == nil || len(run.Finalizers) > 0 || recovery.HasNewNotes(run))
+	return ok && (run.Status.FinishedAt == nil || len(run.Finalizers) > 0)
 }

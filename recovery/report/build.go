@@ -47,8 +47,8 @@ func Build(run *v1alpha1.RecoveryRun, earlier *Report) *Report {
 		if p.FinishedAt != nil {
 			phase.Seconds = p.FinishedAt.Sub(p.StartedAt.Time).Seconds()
 		}
-		if p.Suspended != nil {
-			phase.StoodStillSeconds = p.Suspended.Seconds()
+		if p.Paused != nil {
+			phase.StoodStillSeconds = p.Paused.Seconds()
 		}
 		r.Phases = append(r.Phases, phase)
 	}
@@ -59,13 +59,11 @@ func Build(run *v1alpha1.RecoveryRun, earlier *Report) *Report {
 	return r
 }
 
-// Current returns the stored report of a run with what has happened since: the notes of users, and the progress of a
-// run that had not finished. stored may be nil.
+// Current returns the stored report of a run if it is final, and otherwise adds the progress of the run. stored may be nil.
 func Current(run *v1alpha1.RecoveryRun, stored *Report) *Report {
 	if stored == nil || stored.FinishedAt == nil {
-		stored = Build(run, stored)
+		return Build(run, stored)
 	}
-	stored.UserNotes = run.Spec.Notes
 	return stored
 }
 

@@ -116,8 +116,8 @@ func (d *deviations) requests(r *Report) {
 	for _, p := range r.Phases {
 		still += p.StoodStillSeconds
 	}
-	if suspended := still - r.BudgetWaitSeconds; suspended >= 1 {
-		d.add("Suspended", "the run was suspended for "+Seconds(suspended))
+	if paused := still - r.BudgetWaitSeconds; paused >= 1 {
+		d.add("Paused", "the run waited "+Seconds(paused)+" for the controller")
 	}
 	if r.BudgetWaitSeconds > 0 {
 		d.add("BudgetWait", fmt.Sprintf("the run waited %s for a slot of a TeardownBudget", Seconds(r.BudgetWaitSeconds)))

@@ -25,7 +25,7 @@ var (
 		v1alpha1.ReasonNotStarted, v1alpha1.ReasonPlanChanged, v1alpha1.ReasonNameTaken, v1alpha1.ReasonDrillRefused,
 		v1alpha1.ReasonCannotRetry, v1alpha1.ReasonNotActive, v1alpha1.ReasonAlreadyActive, v1alpha1.ReasonTransitionOpen,
 		v1alpha1.ReasonForeignCluster, v1alpha1.ReasonClusterExists, v1alpha1.ReasonClassInUse, v1alpha1.ReasonObjectInUse,
-		v1alpha1.ReasonNotOwned, v1alpha1.ReasonDrainInterrupted,
+		v1alpha1.ReasonNotOwned,
 		v1alpha1.ReasonDuplicateRun, v1alpha1.ReasonOvertaken, v1alpha1.ReasonJustRebuilt, v1alpha1.ReasonAfterCycle, v1alpha1.ReasonAfterNotMet,
 	}
 )

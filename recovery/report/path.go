@@ -18,7 +18,7 @@ type Part string
 const (
 	// PartEarlier is the failed attempt that this run continues.
 	PartEarlier Part = "EarlierAttempt"
-	// PartWaiting is the time in the queue, suspended, or waiting for an approval or a slot of a
+	// PartWaiting is the time in the queue, or waiting for the controller, an approval or a slot of a
 	// budget.
 	PartWaiting   Part = "Waiting"
 	PartPreflight Part = "Preflight"
@@ -185,7 +185,7 @@ func (w *walk) phase(p Phase, waves []Wave) {
 		if still.After(end) {
 			still = end
 		}
-		w.until(still, PartWaiting, p.Name, "suspended, or waiting for a slot of a budget")
+		w.until(still, PartWaiting, p.Name, "waiting for the controller, or for a slot of a budget")
 	}
 	if p.Name == v1alpha1.PhaseWaves && w.at.Before(end) {
 		for _, l := range waveChain(waves, w.at, end) {

@@ -64,8 +64,6 @@ type Report struct {
 	// Rehearsed is the plan whose failover a drill rehearsed, and Hooks are the calls of that or of a failover.
 	Rehearsed string                `json:"rehearsed,omitempty"`
 	Hooks     []v1alpha1.HookRecord `json:"hooks,omitempty"`
-	// UserNotes are what users added after the run.
-	UserNotes []v1alpha1.RunNote `json:"userNotes,omitempty"`
 	// Data is what the run backed up or restored. DataObjective is absent if there was nothing to compare.
 	Data          *v1alpha1.DataRecord `json:"data,omitempty"`
 	DataObjective *DataObjective       `json:"dataObjective,omitempty"`
@@ -145,7 +143,7 @@ type Phase struct {
 	StartedAt  time.Time      `json:"startedAt"`
 	FinishedAt *time.Time     `json:"finishedAt,omitempty"`
 	Seconds    float64        `json:"seconds"`
-	// StoodStillSeconds is how long the run was suspended or waited for a slot of a budget.
+	// StoodStillSeconds is how long the run waited for the controller or for a slot of a budget.
 	StoodStillSeconds float64 `json:"stoodStillSeconds,omitempty"`
 	Message           string  `json:"message,omitempty"`
 }

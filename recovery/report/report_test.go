@@ -210,7 +210,7 @@ func TestRequestInReport(t *testing.T) {
 	s.Approval = &v1alpha1.ApprovalRecord{RequestedAt: at(2), ApprovedBy: "grace", ApprovedAt: &approved, Reason: "seen"}
 	s.OverriddenHolds = []v1alpha1.OverriddenHold{{Name: "fair", Reason: "trade fair", Until: new(metav1.NewTime(t0.Add(time.Hour)))}}
 	s.Budget = &v1alpha1.BudgetWait{Waited: metav1.Duration{Duration: 7 * time.Second}}
-	s.Phases[0].Suspended = &metav1.Duration{Duration: 9 * time.Second}
+	s.Phases[0].Paused = &metav1.Duration{Duration: 9 * time.Second}
 	made := metav1.NewTime(t0.Add(-26 * time.Hour))
 	s.Pinned.CommitTime = &made
 	r := Build(run, nil)
@@ -222,7 +222,7 @@ func TestRequestInReport(t *testing.T) {
 	for _, d := range r.Deviations {
 		kinds += d.Kind + " "
 	}
-	if kinds != "ObjectiveMissed Simulated HoldsOverridden Suspended BudgetWait " {
+	if kinds != "ObjectiveMissed Simulated HoldsOverridden Paused BudgetWait " {
 		t.Errorf("deviations %s", kinds)
 	}
 }

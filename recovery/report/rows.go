@@ -104,7 +104,7 @@ func (r *Report) SourceRows() []Row {
 }
 
 // ResultRows have the recovery time, the downtime, the lost writes, the change since the last comparable run, the
-// checks and hooks, the cleanup, and the notes of users.
+// checks and hooks, and the cleanup.
 func (r *Report) ResultRows() []Row {
 	rows := []Row{r.recoveryTimeRow(), r.downtimeRow(), r.LostWritesRow()}
 	if c := r.Changed(); c != nil {
@@ -127,12 +127,6 @@ func (r *Report) ResultRows() []Row {
 			row.Value, row.Note, row.Rating = "NO", "some resources may still exist", Bad
 		}
 		rows = append(rows, row)
-	}
-	for _, n := range r.UserNotes {
-		rows = append(rows, Row{Name: "note", Value: n.Text, Note: n.By + " at " + timestamp(&n.At.Time)})
-		for _, action := range n.Actions {
-			rows = append(rows, Row{Name: "action", Value: action})
-		}
 	}
 	return filled(rows)
 }

@@ -42,7 +42,7 @@ func MoreUrgent(drill *v1alpha1.RecoveryRun, all []v1alpha1.RecoveryRun, cluster
 		case drill.Spec.Operation != v1alpha1.OperationDrill || other.Spec.Operation == v1alpha1.OperationDrill:
 		case other.Namespace != drill.Namespace || !concerns(other, drill, clusterOf):
 		case other.Status.FinishedAt != nil || other.Status.Failure != nil || other.DeletionTimestamp != nil:
-		case other.Spec.Cancel != nil || other.Spec.Suspend:
+		case other.Spec.Cancel != nil:
 		case other.Spec.Schedule != nil && !yieldsToSchedules(drill):
 		case first == nil || older(other, first):
 			first = other

@@ -131,12 +131,6 @@ func TestPolicies(t *testing.T) {
 	named := func(user string) string { return strings.ReplaceAll(by, "%", user) }
 	restored := named("root, refloat.dev/earlier-authors: ada")
 	for name, c := range map[string]struct{ policy, resource, user, was, is, says string }{
-		"a note":                          {"refloat-notes", "recoveryruns", "bob", "spec: {notes: [{by: ada}]}", "spec: {notes: [{by: ada}, {by: bob}]}", ""},
-		"a note in another's name":        {"refloat-notes", "recoveryruns", "bob", "spec: {}", "spec: {notes: [{by: ada}]}", "must be the user who adds it, bob"},
-		"a new run with such a note":      {"refloat-notes", "recoveryruns", "bob", "", "spec: {notes: [{by: ada}]}", "must be the user who adds it, bob"},
-		"a restored note":                 {"refloat-notes", "recoveryruns", "scheduler", "", "spec: {notes: [{by: ada}]}", ""},
-		"a changed note":                  {"refloat-notes", "recoveryruns", "ada", "spec: {notes: [{by: ada, text: a}]}", "spec: {notes: [{by: ada, text: b}]}", "cannot be changed or removed"},
-		"a removed note":                  {"refloat-notes", "recoveryruns", "ada", "spec: {notes: [{by: ada}]}", "spec: {}", "cannot be changed or removed"},
 		"own name":                        {"refloat-run-requester", "recoveryruns", "ada", "", "spec: {requestedBy: ada}", ""},
 		"another's name":                  {"refloat-run-requester", "recoveryruns", "ada", "", "spec: {requestedBy: bob}", "must be the user who creates the run, ada"},
 		"in a schedule's name":            {"refloat-run-requester", "recoveryruns", "ada", "", "spec: {requestedBy: ada, schedule: {changedBy: bob}}", "only the controller can set spec.schedule"},

@@ -279,41 +279,6 @@ spec:
   policyName: refloat-hubs
   validationActions: [Deny]
 ---
-# Notes become evidence in the report, so each is from the user that it names, and stays as it is. The controller and
-# a restore, which may write the status, can bring the notes of others.
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicy
-metadata:
-  name: refloat-notes
-spec:
-  failurePolicy: Fail
-  matchConstraints:
-    resourceRules:
-      - {apiGroups: [refloat.dev], apiVersions: ["*"], operations: [CREATE, UPDATE], resources: [recoveryruns]}
-  matchConditions:
-    - name: changed
-      expression: "object.spec.?notes.orValue([]) != (oldObject == null ? [] : oldObject.spec.?notes.orValue([]))"
-  variables:
-    - name: notes
-      expression: "object.spec.?notes.orValue([])"
-    - name: before
-      expression: "oldObject == null ? [] : oldObject.spec.?notes.orValue([])"
-  validations:
-    - expression: "variables.before.all(i, note, i < variables.notes.size() && variables.notes[i] == note)"
-      message: a note cannot be changed or removed; add another one
-    - expression: >-
-        variables.notes.all(i, note, i < variables.before.size() || note.by == request.userInfo.username) || oldObject == null &&
-        authorizer.group('refloat.dev').resource('recoveryruns').subresource('status').namespace(request.namespace).check('update').allowed()
-      messageExpression: "'the field by of a new note must be the user who adds it, ' + request.userInfo.username"
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata:
-  name: refloat-notes
-spec:
-  policyName: refloat-notes
-  validationActions: [Deny]
----
 # The controller gives rights to the user and the groups in a request, and answers with its own
 # rights. So the API server checks both names, and who may ask for a change.
 apiVersion: admissionregistration.k8s.io/v1

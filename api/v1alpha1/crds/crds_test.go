@@ -165,8 +165,7 @@ func TestDefinitionsAreAccepted(t *testing.T) {
 	}
 }
 
-// TestRunIsImmutable changes one field of a run after the other. Only suspend, cancel, commit and notes
-// may change.
+// TestRunIsImmutable changes one field of a run after the other. Only cancel may change.
 func TestRunIsImmutable(t *testing.T) {
 	refused := rulesOf(t, "RecoveryRun")
 	requested := func() v1alpha1.RecoveryRunSpec {
@@ -179,24 +178,23 @@ func TestRunIsImmutable(t *testing.T) {
 		change  func(*v1alpha1.RecoveryRunSpec)
 		refused bool
 	}{
-		"nothing":               {requested(), func(*v1alpha1.RecoveryRunSpec) {}, false},
-		"suspended":             {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = true }, false},
-		"cancelled":             {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = cancelled.Cancel }, false},
-		"cancelled and stopped": {cancelled, func(s *v1alpha1.RecoveryRunSpec) { s.Suspend = true }, false},
-		"plan":                  {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.PlanRef.Name = "prod" }, true},
-		"operation":             {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Operation = "Teardown" }, true},
-		"reason":                {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Reason = "" }, true},
-		"requester":             {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.RequestedBy = "grace" }, true},
-		"requester taken away":  {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.RequestedBy = "" }, true},
-		"cluster":               {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Cluster = "prod" }, true},
-		"what is retried":       {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Operation, s.RetryOf = "Rebuild", "dev-1" }, true},
-		"holds overridden":      {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Overrides = []v1alpha1.Override{"Holds"} }, true},
-		"overrides, no name":    {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Overrides, s.RequestedBy = []v1alpha1.Override{"Holds"}, "" }, true},
-		"kept":                  {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Keep = &metav1.Duration{Duration: time.Hour} }, true},
-		"rehearsal":             {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Rehearses = &v1alpha1.PlanReference{Name: "prod"} }, true},
-		"cancelled no more":     {cancelled, func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = nil }, true},
-		"cancelled otherwise":   {cancelled, func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "done"} }, true},
-		"cancelled, no reason":  {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{} }, true},
+		"nothing":              {requested(), func(*v1alpha1.RecoveryRunSpec) {}, false},
+		"cancelled":            {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = cancelled.Cancel }, false},
+		"still cancelled":      {cancelled, func(*v1alpha1.RecoveryRunSpec) {}, false},
+		"plan":                 {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.PlanRef.Name = "prod" }, true},
+		"operation":            {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Operation = "Teardown" }, true},
+		"reason":               {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Reason = "" }, true},
+		"requester":            {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.RequestedBy = "grace" }, true},
+		"requester taken away": {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.RequestedBy = "" }, true},
+		"cluster":              {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Cluster = "prod" }, true},
+		"what is retried":      {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Operation, s.RetryOf = "Rebuild", "dev-1" }, true},
+		"holds overridden":     {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Overrides = []v1alpha1.Override{"Holds"} }, true},
+		"overrides, no name":   {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Overrides, s.RequestedBy = []v1alpha1.Override{"Holds"}, "" }, true},
+		"kept":                 {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Keep = &metav1.Duration{Duration: time.Hour} }, true},
+		"rehearsal":            {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Rehearses = &v1alpha1.PlanReference{Name: "prod"} }, true},
+		"cancelled no more":    {cancelled, func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = nil }, true},
+		"cancelled otherwise":  {cancelled, func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "done"} }, true},
+		"cancelled, no reason": {requested(), func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{} }, true},
 	} {
 		to := test.from
 		test.change(&to)

@@ -48,9 +48,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: |-
-          RecoveryRun carries out one operation on the cluster of a plan. Its spec is immutable, except for
-          suspend, cancel and notes.
+        description: RecoveryRun carries out one operation on the cluster of a plan.
+          Its spec is immutable, except for cancel.
         properties:
           apiVersion:
             description: |-
@@ -70,8 +69,8 @@ spec:
           metadata:
             type: object
           spec:
-            description: RecoveryRunSpec is the operation to carry out. Only suspend,
-              cancel and notes can be changed.
+            description: RecoveryRunSpec is the operation to carry out. Only cancel
+              can be changed.
             properties:
               again:
                 description: |-
@@ -133,42 +132,6 @@ spec:
               keepExisting:
                 description: KeepExisting makes a Rebuild fail if the cluster exists.
                 type: boolean
-              notes:
-                description: Notes are what users added after the run. They become
-                  a part of its report, and cannot be changed or removed.
-                items:
-                  description: RunNote is what a user learned from a run.
-                  properties:
-                    actions:
-                      description: Actions are what the team has decided to do.
-                      items:
-                        maxLength: 256
-                        minLength: 1
-                        type: string
-                      maxItems: 8
-                      type: array
-                      x-kubernetes-list-type: atomic
-                    at:
-                      description: At is when it was added, by the clock of that user.
-                      format: date-time
-                      type: string
-                    by:
-                      description: By is the user who adds the note.
-                      maxLength: 1024
-                      type: string
-                    text:
-                      description: Text of the note.
-                      maxLength: 2048
-                      minLength: 1
-                      type: string
-                  required:
-                  - at
-                  - by
-                  - text
-                  type: object
-                maxItems: 16
-                type: array
-                x-kubernetes-list-type: atomic
               operation:
                 description: |-
                   Operation is Rebuild (delete and recreate the cluster), Teardown (delete it), Drill (test a
@@ -448,10 +411,6 @@ spec:
                 - nominal
                 - uid
                 type: object
-              suspend:
-                description: Suspend pauses the run before its next action. Time limits
-                  are extended by the pause.
-                type: boolean
               ungraceful:
                 description: 'Ungraceful is for a dead cluster: the Rebuild accepts
                   data loss, and fails if it answers.'
@@ -461,8 +420,7 @@ spec:
             - planRef
             type: object
             x-kubernetes-validations:
-            - message: only suspend, cancel and notes of a run can change; create
-                another run
+            - message: only spec.cancel of a run can change; create another run
               rule: 'self.planRef == oldSelf.planRef && self.operation == oldSelf.operation
                 && (has(self.reason) ? self.reason : "") == (has(oldSelf.reason) ?
                 oldSelf.reason : "") && (has(self.requestedBy) ? self.requestedBy
@@ -1268,13 +1226,13 @@ spec:
                     name:
                       description: Phase names one part of a run.
                       type: string
+                    paused:
+                      description: |-
+                        Paused is how long the phase waited for the controller or for a TeardownBudget. This
+                        time does not count towards the time limit of the phase.
+                      type: string
                     startedAt:
                       format: date-time
-                      type: string
-                    suspended:
-                      description: |-
-                        Suspended is how long the phase was paused by a user or waited for a TeardownBudget. This
-                        time does not count towards the time limit of the phase.
                       type: string
                   required:
                   - name
@@ -1840,16 +1798,6 @@ spec:
                 type: object
               startedAt:
                 description: StartedAt is when the run got the lock of its cluster.
-                format: date-time
-                type: string
-              storedNotes:
-                description: StoredNotes is how many of spec.notes the report in the
-                  store has.
-                format: int32
-                type: integer
-              suspendedAt:
-                description: SuspendedAt is when the run paused because spec.suspend
-                  is true.
                 format: date-time
                 type: string
               target:

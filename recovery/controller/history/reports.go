@@ -8,7 +8,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -79,26 +78,12 @@ func (s *Store) Archive(ctx context.Context, run *v1alpha1.RecoveryRun) error {
 		}
 		final = s.final(ctx, run, held, run.DeletionTimestamp.Time) // this time is the same after a crash
 	}
-	return s.add(ctx, run, final, run.UID, *final.FinishedAt)
-}
-
-// ArchiveNotes writes the report of a finished run to the store again, with the notes of users. It does nothing
-// without a store.
-func (s *Store) ArchiveNotes(ctx context.Context, run *v1alpha1.RecoveryRun, now time.Time) error {
-	held, err := s.Report(ctx, run)
-	if err != nil || s.Points == nil {
-		return err
-	}
-	return s.add(ctx, run, report.Current(run, earlierIn(held)), types.UID(fmt.Sprintf("%s/%d", run.UID, len(run.Spec.Notes))), now)
-}
-
-func (s *Store) add(ctx context.Context, run *v1alpha1.RecoveryRun, final *report.Report, id types.UID, at time.Time) error {
 	content, err := json.Marshal(final)
 	if err != nil {
 		return fmt.Errorf("encode the report: %w", err)
 	}
 	plan := client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.PlanRef.Name}
-	return s.Points.AddReport(ctx, point.Report{Plan: plan, Run: id, FinishedAt: at, Content: content})
+	return s.Points.AddReport(ctx, point.Report{Plan: plan, Run: run.UID, FinishedAt: *final.FinishedAt, Content: content})
 }
 
 // StoreInterim adds details to the report of a run that has not finished.

@@ -59,7 +59,7 @@ func (by adviser) remedies(run *v1alpha1.RecoveryRun) []string {
 	case v1alpha1.ReasonHeld:
 		return []string{"wait until the hold in the message ends, or ask its creator", by.again(run) + " (to ignore holds, add --override holds --reason …)"}
 	case v1alpha1.ReasonWouldLose, v1alpha1.ReasonLossUnknown, v1alpha1.ReasonLeftoverCollides, v1alpha1.ReasonClassInUse,
-		v1alpha1.ReasonDrainInterrupted, v1alpha1.ReasonBudgetExceeded, v1alpha1.ReasonBudgetInvalid, v1alpha1.ReasonBudgetUnknown:
+		v1alpha1.ReasonBudgetExceeded, v1alpha1.ReasonBudgetInvalid, v1alpha1.ReasonBudgetUnknown:
 		return fix(by.beforeDeletion(run)...)
 	case v1alpha1.ReasonUnrecoverable:
 		plan := recovery.IncomingSide(run).Plan
@@ -152,8 +152,6 @@ func (by adviser) beforeDeletion(run *v1alpha1.RecoveryRun) []string {
 	case v1alpha1.ReasonClassInUse:
 		return []string{"move the ClusterClass, its templates and their Secrets out of spec.cluster.path of the plan, and apply them separately",
 			"keep the ClusterClass when the Cluster is deleted: " + releaseClass(run)}
-	case v1alpha1.ReasonDrainInterrupted:
-		return []string{"in the cluster, scale up the workloads that have the annotation refloat.dev/replicas-before-teardown: kubectl get deployments,statefulsets -A"}
 	case v1alpha1.ReasonBudgetExceeded:
 		return []string{"see which runs have the slots: " + by.refloat("get", "budgets"), "wait for a slot, or change the budget: spec.maxPerHour, maxDown and waitFor"}
 	case v1alpha1.ReasonBudgetInvalid, v1alpha1.ReasonBudgetUnknown:

@@ -14,7 +14,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/decide"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -26,12 +25,11 @@ type State string
 
 // The states of a run.
 const (
-	Queued    State = "Queued"
-	Running   State = "Running"
-	Waiting   State = "Waiting"
-	Suspended State = "Suspended"
-	Cleaning  State = "CleaningUp"
-	Failed    State = "Failed"
+	Queued   State = "Queued"
+	Running  State = "Running"
+	Waiting  State = "Waiting"
+	Cleaning State = "CleaningUp"
+	Failed   State = "Failed"
 	// Interrupted and Refused are failures that do not count against the plan.
 	Interrupted State = State(report.EndingInterrupted)
 	Refused     State = State(report.EndingRefused)
@@ -94,8 +92,6 @@ func Explain(run *v1alpha1.RecoveryRun, now time.Time, namespace string) Answer 
 		return by.cleaning(run, a)
 	case s.Failure != nil:
 		return by.failed(run, a)
-	case s.SuspendedAt != nil:
-		return by.suspended(run, a)
 	case s.StartedAt == nil:
 		return by.queued(run, a)
 	}
@@ -206,23 +202,6 @@ func (by adviser) aboutCopy(run *v1alpha1.RecoveryRun) []string {
 	return []string{"use the copy: " + by.refloat("kubeconfig", run.Name), "delete it now: " + by.refloat("run cancel", run.Name, "--reason …")}
 }
 
-func (by adviser) suspended(run *v1alpha1.RecoveryRun, a Answer) Answer {
-	a.State, a.Since = Suspended, when(run.Status.SuspendedAt)
-	a.Cause = "the run is suspended (spec.suspend)"
-	a.Next = "nothing until you resume the run; its time limits are paused"
-	if p := run.Status.Previous; p != nil && p.DeleteRequestedAt != nil {
-		a.Next = "the deletion of Cluster " + p.Name + " was already requested and continues; otherwise " + a.Next
-	}
-	if !run.Spec.Suspend {
-		a.Next = "the run continues"
-	}
-	a.Do = []string{"resume the run: " + by.refloat("run resume", run.Name)}
-	if decide.Cancellable(run) {
-		a.Do = append(a.Do, by.orEnd(run))
-	}
-	return a
-}
-
 func (by adviser) queued(run *v1alpha1.RecoveryRun, a Answer) Answer {
 	created := run.CreationTimestamp.Time
 	a.State, a.Since, a.Next = Queued, &created, "starts when this is done"
@@ -232,8 +211,6 @@ func (by adviser) queued(run *v1alpha1.RecoveryRun, a Answer) Answer {
 		a.Cause = "waiting for " + w.For
 		if w.Run != "" {
 			a.Do = []string{"see what that run is doing: " + by.refloat("why", w.Run)}
-		} else if run.Spec.Suspend {
-			a.Do = []string{"resume the run: " + by.refloat("run resume", run.Name)}
 		} else if w.Reason == v1alpha1.ReasonNoController {
 			a.Do = by.aboutWait(run, w.Reason)
 		}

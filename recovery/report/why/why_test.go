@@ -10,7 +10,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/decide"
 	"github.com/refloat-dev/refloat/recovery/report/why"
 )
 
@@ -118,12 +117,6 @@ func TestExplain(t *testing.T) {
 		"no controller": {in(rebuild), why.Queued, "no controller has started the run", "within seconds", "check that a controller is running"},
 		"behind another run": {behind("dev-0"), why.Queued,
 			"waiting for run dev-0 on cluster dev", "starts when this is done", "refloat why dev-0"},
-		"suspended": {func() *v1alpha1.RecoveryRun {
-			run := in(rebuild, v1alpha1.PhaseWaves)
-			run.Spec.Suspend = true
-			decide.RecordSuspend(run, t0)
-			return run
-		}(), why.Suspended, "spec.suspend", "until you resume the run", "refloat run resume dev-1"},
 		"no Git server": {waitsBecause(in(rebuild, v1alpha1.PhasePreflight), "Retrying", "the preflight checks, retrying: connection refused"), why.Waiting,
 			"connection refused", "fails in 4m", "fix the problem in the message"},
 		"a policy proposes": {waits(func() *v1alpha1.RecoveryRun {
@@ -164,8 +157,6 @@ func TestExplain(t *testing.T) {
 			"PersistentVolumeClaim shop/db", "fails in", "spec.teardown.drain.timeout"},
 		"Flux does not stop": {waitsBecause(in(teardown, v1alpha1.PhaseTeardown), "Stopping", "Deployment flux-system/kustomize-controller to stop"), why.Waiting,
 			"kustomize-controller", "fails in", "kubectl get pods"},
-		"suspended in the drain": {fails(notDeleted(in(teardown, v1alpha1.PhaseTeardown)), "DrainInterrupted", "the run was suspended after the drain of Cluster dev began"), why.Refused,
-			"suspended after the drain", "was not touched", "replicas-before-teardown"},
 		"a paused Cluster": {waitsBecause(sent(in(teardown, v1alpha1.PhaseTeardown)), "ClusterPaused", "Cluster dev to be unpaused; Cluster API does not delete it while it is paused"), why.Waiting,
 			"paused", "fails in", "unpause the Cluster"},
 		"no quota": {waits(in(rebuild, v1alpha1.PhaseProvision), "the control plane of dev to start (InfrastructureReady: no quota)"), why.Waiting,
