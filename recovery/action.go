@@ -64,11 +64,9 @@ const (
 	RecordHubOutcome Action = "RecordHubOutcome"
 	// RecordHeld stores the external resources of a deleted cluster that was not drained.
 	RecordHeld Action = "RecordHeld"
-	// AwaitSlot records that the run waits for a slot of a budget, TakeSlot takes one, and EndWait
-	// ends the wait.
-	AwaitSlot Action = "AwaitSlot"
-	TakeSlot  Action = "TakeSlot"
-	EndWait   Action = "EndWait"
+	// TakeSlot takes a slot of a budget. EndWait records that the run no longer waits for one.
+	TakeSlot Action = "TakeSlot"
+	EndWait  Action = "EndWait"
 	// PreviewLoss checks again what the deletion would lose. RecordPreview stores the result.
 	PreviewLoss   Action = "PreviewLoss"
 	RecordPreview Action = "RecordPreview"
@@ -144,7 +142,7 @@ type Decision struct {
 	// RecordFence, AskUnfenced or GiveUpCall.
 	Message string
 	// Waiting, with Wait, completes the sentence "waiting for …". Since and Until are zero if the
-	// times of the phase apply. AwaitSlot sets Until, too.
+	// times of the phase apply.
 	Waiting      string
 	Since, Until time.Time
 	// Reason and Holder, with Wait, are Reason and Run of v1alpha1.Waiting.

@@ -11,9 +11,13 @@ import (
 // Waiting is not failing: no limit of a phase runs while a run waits for Refloat itself, or for a budget. The time
 // still counts as recovery time.
 
-// Pauses reports whether a wait with this reason is for Refloat itself.
+// Pauses reports whether a wait with this reason is for Refloat itself, or for a budget.
 func Pauses(reason string) bool {
-	return reason == v1alpha1.ReasonNoMemory || reason == v1alpha1.ReasonNoController || reason == v1alpha1.ReasonLargeBuild
+	switch reason {
+	case v1alpha1.ReasonNoMemory, v1alpha1.ReasonNoController, v1alpha1.ReasonLargeBuild, v1alpha1.ReasonNoSlot:
+		return true
+	}
+	return false
 }
 
 // Unadmitted reports whether the status of a run has such a wait.
@@ -26,12 +30,14 @@ func RecordAdmitted(run *v1alpha1.RecoveryRun, now time.Time) {
 	if !Unadmitted(run) {
 		return
 	}
-	stood := max(now.Sub(run.Status.Waiting.Since.Time), 0) // the clock may have been set back
+	waited := max(now.Sub(run.Status.Waiting.Since.Time), 0) // the clock may have been set back
 	run.Status.Waiting = nil
-	AddPause(run, stood)
+	if current := Current(run); current != nil {
+		current.Paused = plus(current.Paused, waited)
+	}
 	// The start of a drain stays, because it names the last backup and decides whether an approval was in time.
 	if inc := Outgoing(run); inc != nil && inc.Drain != nil && inc.Drain.FinishedAt == nil {
-		inc.Drain.Paused = plus(inc.Drain.Paused, stood)
+		inc.Drain.Paused = plus(inc.Drain.Paused, waited)
 	}
 }
 
@@ -45,25 +51,4 @@ func plus(sum *metav1.Duration, more time.Duration) *metav1.Duration {
 		more += sum.Duration
 	}
 	return &metav1.Duration{Duration: more}
-}
-
-// RecordTurn ends each wait that pauses the phase, also that for a slot of a budget.
-func RecordTurn(run *v1alpha1.RecoveryRun, now time.Time) {
-	RecordAdmitted(run, now)
-	w := run.Status.Budget
-	if w == nil || w.Since == nil {
-		return
-	}
-	stood := max(now.Sub(w.Since.Time), 0) // the clock may have been set back
-	w.Waited.Duration += stood
-	w.Since, w.Until = nil, nil
-	run.Status.Waiting = nil
-	AddPause(run, stood)
-}
-
-// AddPause adds to the time for which the current phase was paused.
-func AddPause(run *v1alpha1.RecoveryRun, stood time.Duration) {
-	if current := Current(run); current != nil {
-		current.Paused = plus(current.Paused, stood)
-	}
 }

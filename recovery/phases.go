@@ -138,9 +138,6 @@ func Deadline(run *v1alpha1.RecoveryRun) time.Time {
 	if current == nil || run.Status.Pinned == nil || Unadmitted(run) {
 		return time.Time{}
 	}
-	if w := run.Status.Budget; w != nil && w.Since != nil && w.Until != nil {
-		return w.Until.Time // the phase itself is paused
-	}
 	return deadlineOf(run, current)
 }
 

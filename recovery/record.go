@@ -277,7 +277,7 @@ func enter(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase, now time.Time) {
 }
 
 func leave(run *v1alpha1.RecoveryRun, message string, now time.Time) {
-	RecordTurn(run, now)
+	RecordAdmitted(run, now)
 	run.Status.Waiting, run.Status.Progress = nil, nil
 	if current := Current(run); current != nil {
 		current.FinishedAt = Micro(onward(run, now))

@@ -58,7 +58,8 @@ type TeardownBudgetSpec struct {
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self >= 0 && self <= 10000 : self.matches('^(100|[1-9]?[0-9])%$')",message="must be a number from 0 to 10000 or a percentage from 0% to 100%"
 	MaxDown *intstr.IntOrString `json:"maxDown,omitempty"`
-	// WaitFor is how long a run waits for its turn before it fails. With 0s it fails immediately.
+	// WaitFor is how long a run waits for a slot before it fails. With 0s it fails immediately. A run that has
+	// begun to drain its cluster does not wait.
 	//
 	// +optional
 	// +kubebuilder:default="1h"
@@ -117,20 +118,4 @@ type TeardownSlot struct {
 	//
 	// +optional
 	Finished bool `json:"finished,omitempty"`
-}
-
-// BudgetWait records how long a run waits for a budget.
-type BudgetWait struct {
-	// Since is when the current wait started. It is unset if the run is not waiting.
-	//
-	// +optional
-	Since *metav1.MicroTime `json:"since,omitempty"`
-	// Until is when the run fails if it is still waiting.
-	//
-	// +optional
-	Until *metav1.MicroTime `json:"until,omitempty"`
-	// Waited is the total time of earlier waits.
-	//
-	// +optional
-	Waited metav1.Duration `json:"waited,omitzero"`
 }

@@ -300,10 +300,6 @@ type RecoveryRunStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	Blockers []RecoverabilityBlocker `json:"blockers,omitempty"`
-	// Budget is how long the run waits, or waited, for a TeardownBudget.
-	//
-	// +optional
-	Budget *BudgetWait `json:"budget,omitempty"`
 	// Target is the cluster that the run creates.
 	//
 	// +optional

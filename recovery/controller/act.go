@@ -166,10 +166,3 @@ func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
 	}
 	return err
 }
-
-func (r *Reconciler) awaitSlot(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	if again, err := r.recall(ctx, &o); again || err != nil {
-		return err
-	}
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { gates.RecordAwaitSlot(run, d.Until, now) })
-}

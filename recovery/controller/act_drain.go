@@ -229,9 +229,6 @@ const (
 
 // resumeDrained restarts what a drain stopped. It retries after errors that may pass.
 func (r *Reconciler) resumeDrained(ctx context.Context, o recovery.Observation) error {
-	if current := recovery.Current(o.Run); current != nil { // it is drained again later
-		r.work.Abandon(work.SurveyKey(o.Run.UID, current.Name), work.BackupKey(o.Run.UID), work.DrainingKey(o.Run.UID, current.Name))
-	}
 	bounded, cancel := context.WithTimeout(ctx, resumeTimeout)
 	defer cancel()
 	target, err := r.Reach(bounded, o.Run, *o.Run.Status.Previous, capi.RoleDestroyer)

@@ -36,9 +36,8 @@ func (r *Reconciler) actionTable() map[recovery.Action]action { //nolint:funlen 
 		recovery.RecordIsolated: plain(r.recordIsolated),
 
 		// Delete a cluster.
-		recovery.AwaitSlot:      r.awaitSlot,
 		recovery.TakeSlot:       r.budgets.TakeSlot,
-		recovery.EndWait:        r.record(recovery.RecordTurn),
+		recovery.EndWait:        r.record(recovery.RecordAdmitted),
 		recovery.PreviewLoss:    r.admitted(ofRun(work.PreviewKey), plain(r.previewAgain)),
 		recovery.RecordPreview:  plain(r.recordPreview),
 		recovery.KeepCA:         plain(r.keepCA),

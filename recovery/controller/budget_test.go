@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/fake"
+	"github.com/refloat-dev/refloat/recovery"
 )
 
 func perHour(n int32) func(*v1alpha1.TeardownBudgetSpec) {
@@ -119,8 +120,9 @@ func TestBudget(t *testing.T) {
 			}
 			w.requestRun("run", test.operation)
 			if test.reason == "BudgetExceeded" && !strings.Contains(test.says, "0s") {
-				run := w.until("run", "its wait", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Waiting != nil && run.Status.Budget != nil })
-				if s := run.Status.Waiting; !strings.HasPrefix(s.For, "a slot of TeardownBudget nightly: ") || s.Until == nil || s.Until.Sub(s.Since.Time) != time.Hour {
+				run := w.until("run", "its wait", waitsFor(v1alpha1.ReasonNoSlot))
+				s, until := run.Status.Waiting, recovery.Current(run).StartedAt.Add(time.Hour)
+				if !strings.HasPrefix(s.For, "a slot of TeardownBudget nightly: ") || s.Until == nil || !s.Until.Time.Equal(until) {
 					t.Errorf("waiting %+v", s)
 				}
 				w.clock.Step(time.Hour)
@@ -156,7 +158,7 @@ func TestTurnByTurn(t *testing.T) {
 		t.Fatalf("%+v", f)
 	}
 	w.requestRun("second", v1alpha1.OperationTeardown)
-	run := w.until("second", "its wait", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Waiting != nil && run.Status.Budget != nil })
+	run := w.until("second", "its wait", waitsFor(v1alpha1.ReasonNoSlot))
 	free := w.run("first").Status.Previous.DeleteRequestedAt.Add(time.Hour)
 	if want := "1 clusters were deleted in the last hour or are about to be (limit 1); the next slot is free at " + free.UTC().Format(time.RFC3339); !strings.Contains(run.Status.Waiting.For, want) {
 		t.Errorf("it waits for %q, want %q", run.Status.Waiting.For, want)
@@ -168,8 +170,9 @@ func TestTurnByTurn(t *testing.T) {
 	}
 	w.clock.SetTime(free)
 	run = w.finish("second")
-	if run.Status.Failure != nil || run.Status.Budget == nil || run.Status.Budget.Since != nil || run.Status.Budget.Waited.Duration < 50*time.Minute {
-		t.Errorf("failure %+v, budget %+v", run.Status.Failure, run.Status.Budget)
+	paused := recovery.Paused(run, v1alpha1.PhaseTeardown)
+	if run.Status.Failure != nil || paused < 50*time.Minute {
+		t.Errorf("failure %+v, paused for %s", run.Status.Failure, paused)
 	}
 	if slots := w.budgeted().Status.Slots; len(slots) != 1 || slots[0].Run != "second" {
 		t.Errorf("slots %+v", slots)
@@ -196,7 +199,7 @@ func TestTwoRunsWantTheLastSlot(t *testing.T) {
 		return nil
 	}
 	w.requestRun("run", v1alpha1.OperationTeardown)
-	run := w.until("run", "its wait", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Waiting != nil && run.Status.Budget != nil })
+	run := w.until("run", "its wait", waitsFor(v1alpha1.ReasonNoSlot))
 	if !raced || !strings.Contains(run.Status.Waiting.For, "down or about to be: other") || len(w.deletes) != 0 {
 		t.Errorf("raced %t, waits for %q", raced, run.Status.Waiting.For)
 	}
@@ -254,12 +257,12 @@ func TestKillUnderABudget(t *testing.T) {
 	}
 	// The sibling comes up once the run waits for it.
 	drive := func(w *world) *v1alpha1.RecoveryRun {
-		w.until("run", "its wait", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Waiting != nil && run.Status.Budget != nil })
+		w.until("run", "its wait", waitsFor(v1alpha1.ReasonNoSlot))
 		w.verified("other")
 		return w.finish("run")
 	}
-	stood := cmp.FilterPath(func(p cmp.Path) bool { return p.Last().String() == ".Paused" || p.Last().String() == ".Waited" }, cmp.Ignore())
-	killing{begin: begin, drive: drive, but: cmp.Options{stood}, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
+	paused := cmp.FilterPath(func(p cmp.Path) bool { return p.Last().String() == ".Paused" }, cmp.Ignore())
+	killing{begin: begin, drive: drive, but: cmp.Options{paused}, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
 		if slots := w.budgeted().Status.Slots; run.Status.Failure != nil || len(slots) != 1 || slots[0].UID != run.UID {
 			t.Errorf("failure %+v, slots %+v", run.Status.Failure, slots)
 		}

@@ -159,9 +159,7 @@ func TestApprovalThatIsWithdrawn(t *testing.T) {
 				at := metav1.NewTime(w.clock.Now().Add(20 * time.Minute))
 				a.Spec.ExpiresAt, approval = &at, a
 			})
-			w.until("run", "a slot", func(run *v1alpha1.RecoveryRun) bool {
-				return run.Status.Budget != nil && run.Status.Budget.Since != nil
-			})
+			w.until("run", "a slot", waitsFor(v1alpha1.ReasonNoSlot))
 			test.change(w, approval)
 			w.must(w.store.Store.Delete(t.Context(), w.budgeted()))
 			f := w.finish("run").Status.Failure

@@ -162,9 +162,7 @@ func TestSurveyMissesOneAnswer(t *testing.T) {
 	w.budget(perHour(0))
 	w.drains.surveyErr = errors.New("connection refused")
 	w.requestRun("run", v1alpha1.OperationTeardown)
-	w.until("run", "a slot", func(run *v1alpha1.RecoveryRun) bool {
-		return run.Status.Budget != nil && run.Status.Budget.Since != nil
-	})
+	w.until("run", "a slot", waitsFor(v1alpha1.ReasonNoSlot))
 	w.clock.Step(10 * time.Minute)
 	w.must(w.store.Store.Delete(t.Context(), w.budgeted()))
 	w.until("run", "another try", func(run *v1alpha1.RecoveryRun) bool {

@@ -86,7 +86,7 @@ func TestLongApproval(t *testing.T) {
 func TestOneMissedAnswerAfterAnApproval(t *testing.T) {
 	w := decided(t, v1alpha1.OperationTeardown, 20*time.Hour, nil, nil)
 	w.budget(perHour(0), func(s *v1alpha1.TeardownBudgetSpec) { s.PlanSelector.MatchLabels = nil })
-	w.until("run", "its turn", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Waiting != nil && run.Status.Budget != nil })
+	w.until("run", "its turn", waitsFor(v1alpha1.ReasonNoSlot))
 	w.engine.lossErr = errors.New("connection refused")
 	w.clock.Step(10 * time.Minute)
 	w.must(w.store.Store.Delete(t.Context(), w.budgeted()))

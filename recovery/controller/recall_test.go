@@ -93,7 +93,7 @@ func TestRecalledDeletion(t *testing.T) {
 		"a cancel": {between: func(w *world) {
 			w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "wrong cluster"} })
 		}, reason: "Cancelled", says: "wrong cluster"},
-		"a budget without patience": {between: func(w *world) { w.budget(perHour(0), waitFor(0)) }, reason: "BudgetExceeded", says: "was not deleted"},
+		"a budget": {between: func(w *world) { w.budget(perHour(0)) }, reason: "BudgetExceeded", says: "was not deleted"},
 	} {
 		for _, restarted := range []bool{true, false} {
 			t.Run(fmt.Sprintf("%s restarted=%t", name, restarted), func(t *testing.T) {
@@ -133,23 +133,6 @@ func TestClusterFailsAfterTheSlot(t *testing.T) {
 	w.must(w.store.Store.Delete(t.Context(), &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"}}))
 	if w.failsWith("run", "BudgetExceeded", "down or about to be: other"); len(w.deletes) != 0 {
 		t.Errorf("deleted %v", w.deletes)
-	}
-}
-
-// TestRecalledForABudget checks that the cluster works until the run gets a slot, and is drained
-// again then.
-func TestRecalledForABudget(t *testing.T) {
-	w := recorded(t, nil)
-	w.replace()
-	w.budget(perHour(0))
-	run := w.until("run", "its turn", func(run *v1alpha1.RecoveryRun) bool {
-		return run.Status.Waiting != nil && strings.HasPrefix(run.Status.Waiting.For, "a slot of TeardownBudget nightly")
-	})
-	w.untouched(run)
-	w.must(w.store.Store.Delete(t.Context(), w.budgeted()))
-	w.succeeds("run")
-	if w.drains.drained != 2 || len(w.deletes) != 1 {
-		t.Errorf("drained %d times, deleted %v", w.drains.drained, w.deletes)
 	}
 }
 

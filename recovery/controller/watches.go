@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/shard"
 	"github.com/refloat-dev/refloat/recovery/steps"
@@ -87,9 +88,7 @@ func drillsInTheWay(cached client.Reader) handler.MapFunc {
 // runs free are found by polling.
 func waitingForTurn(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1alpha1.RecoveryRun) bool {
-			return run.Status.Budget != nil && run.Status.Budget.Since != nil
-		})
+		return runsWhere(ctx, cached, o.GetNamespace(), gates.WaitsForSlot)
 	}
 }
 

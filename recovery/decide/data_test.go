@@ -97,22 +97,13 @@ func TestFailedBackupKeepsTheCluster(t *testing.T) {
 	if d := Next(o); d.Action != recovery.ResumeDrained {
 		t.Fatalf("after the failure: decided %+v", d)
 	}
-	steps.RecordResumed(o.Run, nil, o.Now)
-	if d := Next(o); d.Action != recovery.StoreReport {
-		t.Errorf("after the restart of the writers: decided %+v", d)
-	}
-}
-
-// A backup is no longer the last one when the writers run again, so a run that continues takes another.
-func TestResumedClusterIsBackedUpAgain(t *testing.T) {
-	o := in(rebuild, v1alpha1.PhaseTeardown, withData, drained(func(*v1alpha1.DrainRecord) {}))
 	steps.RecordBackup(o.Run, &v1alpha1.DataRecord{}, o.Now)
 	steps.RecordResumed(o.Run, nil, o.Now)
-	if data := o.Run.Status.Data; data != nil {
+	if data := o.Run.Status.Data; data != nil { // it is no longer the last one when the writers run again
 		t.Errorf("the run still has the backup %+v", data)
 	}
-	if got := untilDeletion(o, drain.Survey{}); !slices.Contains(got, recovery.BackUp) {
-		t.Errorf("decided %v", got)
+	if d := Next(o); d.Action != recovery.StoreReport {
+		t.Errorf("after the restart of the writers: decided %+v", d)
 	}
 }
 

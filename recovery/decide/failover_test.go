@@ -231,6 +231,11 @@ func TestDecideFailover(t *testing.T) {
 		o.Budgets = []recovery.Budget{{Budget: &v1alpha1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Name: "b"}}, Full: "1 of 1 is taken"}}
 	}
 	patient := record(func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Timeout.Duration = time.Hour })
+	paused := func(o *recovery.Observation) { // for three days, and no hook has stopped the cluster
+		o.Run.Status.Failover.Policy.Fence.Method = v1alpha1.FenceDelete
+		recovery.Current(o.Run).Paused = &metav1.Duration{Duration: 72 * time.Hour}
+		o.Now = t0.Add(72 * time.Hour)
+	}
 	byHook := record(func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Method = v1alpha1.FenceHook })
 	calling := func(o *recovery.Observation) { o.Work = recovery.Work{State: recovery.WorkRunning} }
 	lives := func(since time.Duration) func(*recovery.Observation) {
@@ -287,22 +292,20 @@ func TestDecideFailover(t *testing.T) {
 		"a hold comes too late for a fence that began":   {takingOver(v1alpha1.PhaseFence, graceful, epoch, answered("fence"), held), recovery.RecordDelete, ""},
 		"a hold comes before the epoch":                  {takingOver(v1alpha1.PhaseFence, graceful, held), recovery.Fail, "protects cluster dev"},
 		"a budget comes too late for a fence that began": {takingOver(v1alpha1.PhaseFence, graceful, epoch, answered("fence"), full), recovery.RecordDelete, ""},
-		"a budget comes before the epoch":                {takingOver(v1alpha1.PhaseFence, graceful, full), recovery.AwaitSlot, ""},
+		"a budget comes before the epoch":                {takingOver(v1alpha1.PhaseFence, graceful, full), recovery.Wait, "a slot"},
 		"a loss is not listed again after the hook":      {takingOver(v1alpha1.PhaseFence, graceful, epoch, answered("fence"), patient, at(20*time.Minute)), recovery.RecordDelete, ""},
-		"a loss is listed again after a pause in the fence": {takingOver(v1alpha1.PhaseFence, graceful, epoch, at(72*time.Hour), record(
-			func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Method = v1alpha1.FenceDelete },
-		), func(o *recovery.Observation) { recovery.AddPause(o.Run, 72*time.Hour) }), recovery.PreviewLoss, ""},
-		"a loss is listed again before the epoch": {takingOver(v1alpha1.PhaseFence, graceful, patient, at(20*time.Minute)), recovery.PreviewLoss, ""},
-		"cancelled after the epoch":               {takingOver(v1alpha1.PhaseFence, epoch, func(o *recovery.Observation) { o.Run.Spec.Cancel = &v1alpha1.Cancellation{Reason: "no"} }), recovery.Fail, "undo it (refloat failover back a)"},
-		"another cluster of the name":             {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), func(o *recovery.Observation) { o.Cluster = alive("third") }), recovery.Fail, "third"},
-		"the first switch hook":                   {takingOver(v1alpha1.PhaseSwitch), recovery.RecordCall, ""},
-		"the second":                              {takingOver(v1alpha1.PhaseSwitch, answered("switch-dns"), sent("switch-lb")), recovery.CallHook, ""},
-		"a switch hook fails":                     {takingOver(v1alpha1.PhaseSwitch, sent("switch-dns"), refusedHook), recovery.Fail, "start the failover again"},
-		"all have answered":                       {takingOver(v1alpha1.PhaseSwitch, answered("switch-dns", "switch-lb")), recovery.Advance, ""},
-		"the new side is gone":                    {takingOver(v1alpha1.PhaseSwitch, func(o *recovery.Observation) { o.Cluster = recovery.Cluster{} }), recovery.Fail, "deleted during the run"},
-		"commit at once":                          {takingOver(v1alpha1.PhaseCommit), recovery.CommitActive, ""},
-		"a late commit":                           {takingOver(v1alpha1.PhaseCommit, at(9*24*time.Hour)), recovery.CommitActive, ""},
-		"an edited status":                        {takingOver(v1alpha1.PhaseCommit, func(o *recovery.Observation) { o.Run.Status.Failover = nil }), recovery.Fail, "its status was edited"},
+		"a loss is listed again after a pause":           {takingOver(v1alpha1.PhaseFence, graceful, epoch, paused), recovery.PreviewLoss, ""},
+		"a loss is listed again before the epoch":        {takingOver(v1alpha1.PhaseFence, graceful, patient, at(20*time.Minute)), recovery.PreviewLoss, ""},
+		"cancelled after the epoch":                      {takingOver(v1alpha1.PhaseFence, epoch, func(o *recovery.Observation) { o.Run.Spec.Cancel = &v1alpha1.Cancellation{Reason: "no"} }), recovery.Fail, "undo it (refloat failover back a)"},
+		"another cluster of the name":                    {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), func(o *recovery.Observation) { o.Cluster = alive("third") }), recovery.Fail, "third"},
+		"the first switch hook":                          {takingOver(v1alpha1.PhaseSwitch), recovery.RecordCall, ""},
+		"the second":                                     {takingOver(v1alpha1.PhaseSwitch, answered("switch-dns"), sent("switch-lb")), recovery.CallHook, ""},
+		"a switch hook fails":                            {takingOver(v1alpha1.PhaseSwitch, sent("switch-dns"), refusedHook), recovery.Fail, "start the failover again"},
+		"all have answered":                              {takingOver(v1alpha1.PhaseSwitch, answered("switch-dns", "switch-lb")), recovery.Advance, ""},
+		"the new side is gone":                           {takingOver(v1alpha1.PhaseSwitch, func(o *recovery.Observation) { o.Cluster = recovery.Cluster{} }), recovery.Fail, "deleted during the run"},
+		"commit at once":                                 {takingOver(v1alpha1.PhaseCommit), recovery.CommitActive, ""},
+		"a late commit":                                  {takingOver(v1alpha1.PhaseCommit, at(9*24*time.Hour)), recovery.CommitActive, ""},
+		"an edited status":                               {takingOver(v1alpha1.PhaseCommit, func(o *recovery.Observation) { o.Run.Status.Failover = nil }), recovery.Fail, "its status was edited"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := Next(test.o)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 // The controller may be down for hours after it recorded a deletion and before it sends it, and
@@ -31,6 +32,9 @@ func Unrecorded(o recovery.Observation) *v1alpha1.RecoveryRun {
 func reconsider(o recovery.Observation) recovery.Decision {
 	o.Run = Unrecorded(o)
 	d := decide(o)
+	if d.Reason == v1alpha1.ReasonNoSlot { // a budget counts its hour from the record
+		return gates.TooLateToWait(o, d.Waiting)
+	}
 	if d.Action == recovery.RecordDelete {
 		d.Action = recovery.Delete
 	}

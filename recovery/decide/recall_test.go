@@ -35,7 +35,7 @@ func TestRecall(t *testing.T) {
 		"it is active for another": {[]change{func(o *recovery.Observation) { o.ActiveForAnother = true }}, recovery.Fail, "Active", ""},
 		"cancelled":                {[]change{cancelled}, recovery.Fail, "Cancelled", "was cancelled: wrong cluster"},
 		"the run was deleted":      {[]change{deleted}, recovery.Fail, "RunDeleted", ""},
-		"a budget":                 {[]change{full}, recovery.AwaitSlot, "", ""},
+		"a budget":                 {[]change{full}, recovery.Fail, "BudgetExceeded", "its drain had begun"},
 		"a malformed budget":       {[]change{broken}, recovery.Fail, "BudgetInvalid", ""},
 		"too much time":            {[]change{late}, recovery.Fail, "TimedOut", ""},
 		"another cluster":          {[]change{cluster(func(c *recovery.Cluster) { c.UID = "newer" })}, recovery.Fail, "IdentityChanged", ""},
@@ -50,7 +50,7 @@ func TestRecall(t *testing.T) {
 				t.Error("a decision changed the run")
 			}
 			o.Cluster.DeletingSince = t0
-			if d := Next(o); d.Action == recovery.AwaitSlot || d.Failure != nil && strings.Contains(d.Failure.Message, "was not deleted") {
+			if d := Next(o); d.Reason == v1alpha1.ReasonNoSlot || d.Failure != nil && strings.Contains(d.Failure.Message, "was not deleted") {
 				t.Errorf("once it was sent: %+v, %+v", d, d.Failure)
 			}
 		})

@@ -317,7 +317,7 @@ func WhenLate(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 func begins(o recovery.Observation, action recovery.Action) bool {
 	switch action {
 	case recovery.Wait, recovery.RecordCall, recovery.CallHook, recovery.Prepare, recovery.Preflight, recovery.Isolate,
-		recovery.AwaitSlot, recovery.TakeSlot, recovery.PreviewLoss, recovery.KeepCA, recovery.SuspendOwners,
+		recovery.TakeSlot, recovery.PreviewLoss, recovery.KeepCA, recovery.SuspendOwners,
 		recovery.Create, recovery.Apply, recovery.Verify:
 		return true
 	case recovery.RecordDelete, recovery.Delete, recovery.SurveyDrain, recovery.BackUp, recovery.DrainCluster:

@@ -23,8 +23,8 @@ func named(name string, wait time.Duration, b recovery.Budget) recovery.Budget {
 }
 
 // awaiting makes the run wait for a slot since t0.
-func awaiting(wait time.Duration) change {
-	return func(o *recovery.Observation) { gates.RecordAwaitSlot(o.Run, t0.Add(wait), t0) }
+func awaiting(o *recovery.Observation) {
+	recovery.RecordWaiting(o.Run, recovery.Decision{Reason: v1alpha1.ReasonNoSlot, Waiting: "a slot"}, t0)
 }
 
 // TestSlots runs one minute after the phase began.
@@ -32,41 +32,38 @@ func TestSlots(t *testing.T) {
 	free, full := named("free", time.Hour, recovery.Budget{}), named("full", time.Hour, recovery.Budget{Full: "2 were", FreeAt: t0.Add(30 * time.Minute)})
 	mine, broken := named("mine", time.Hour, recovery.Budget{Mine: true}), named("broken", time.Hour, recovery.Budget{Fault: recovery.Faultf("BudgetInvalid", "broken")})
 	frozen := named("frozen", time.Hour, recovery.Budget{Mine: true, Full: "it allows no deletions"})
-	at := func(d time.Duration) change { return func(o *recovery.Observation) { o.Now = t0.Add(d) } }
+	deleting := cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })
+	tearDown := func(changes ...change) recovery.Observation { return in(teardown, v1alpha1.PhaseTeardown, changes...) }
 	for name, test := range map[string]struct {
 		o    recovery.Observation
 		want recovery.Action
 		says string
 	}{
-		"no budget":              {in(teardown, v1alpha1.PhaseTeardown), recovery.RecordDelete, ""},
-		"a slot is free":         {in(teardown, v1alpha1.PhaseTeardown, under(free)), recovery.TakeSlot, ""},
+		"no budget":              {tearDown(), recovery.RecordDelete, ""},
+		"a slot is free":         {tearDown(under(free)), recovery.TakeSlot, ""},
 		"rebuild":                {in(rebuild, v1alpha1.PhaseTeardown, under(free)), recovery.TakeSlot, ""},
-		"has one":                {in(teardown, v1alpha1.PhaseTeardown, under(mine)), recovery.RecordDelete, ""},
-		"before the drain":       {in(teardown, v1alpha1.PhaseTeardown, under(free), pinnedSystem), recovery.TakeSlot, ""},
-		"two, one is taken":      {in(teardown, v1alpha1.PhaseTeardown, under(mine, free)), recovery.TakeSlot, ""},
-		"none free":              {in(teardown, v1alpha1.PhaseTeardown, under(full)), recovery.AwaitSlot, ""},
-		"none of one":            {in(teardown, v1alpha1.PhaseTeardown, under(free, full)), recovery.AwaitSlot, ""},
-		"waits":                  {in(teardown, v1alpha1.PhaseTeardown, under(full), awaiting(time.Hour)), recovery.Wait, "a slot of TeardownBudget full: 2 were; the next slot is free at 2026-11-23T09:30:00Z"},
-		"waits beyond its limit": {in(teardown, v1alpha1.PhaseTeardown, under(full), awaiting(time.Hour), at(59*time.Minute)), recovery.Wait, "a slot of"},
-		"has waited":             {in(teardown, v1alpha1.PhaseTeardown, under(full), awaiting(time.Hour), at(time.Hour)), recovery.Fail, "TeardownBudget full had no free slot within 1h: 2 were; the next slot is free at 2026-11-23T09:30:00Z; Cluster dev was not deleted"},
-		"patience was changed":   {in(teardown, v1alpha1.PhaseTeardown, under(full), awaiting(2*time.Hour)), recovery.AwaitSlot, ""},
-		"no patience":            {in(teardown, v1alpha1.PhaseTeardown, under(named("n", 0, full))), recovery.Fail, "within 0s"},
-		"the least patient":      {in(teardown, v1alpha1.PhaseTeardown, under(full, named("n", 0, full))), recovery.Fail, "TeardownBudget n "},
-		"it is its turn":         {in(teardown, v1alpha1.PhaseTeardown, under(free), awaiting(time.Hour)), recovery.TakeSlot, ""},
-		"it has its turn":        {in(teardown, v1alpha1.PhaseTeardown, under(mine), awaiting(time.Hour)), recovery.EndWait, ""},
-		"just in time":           {in(teardown, v1alpha1.PhaseTeardown, under(mine), awaiting(time.Hour), at(2*time.Hour)), recovery.EndWait, ""},
-		"budgets were deleted":   {in(teardown, v1alpha1.PhaseTeardown, awaiting(time.Hour)), recovery.EndWait, ""},
-		"malformed":              {in(teardown, v1alpha1.PhaseTeardown, under(free, broken)), recovery.Fail, "broken"},
-		"held":                   {in(teardown, v1alpha1.PhaseTeardown, under(free), hold(t0.Add(time.Hour))), recovery.Fail, "a load test runs"},
-		"not rendered":           {in(teardown, v1alpha1.PhaseTeardown, under(free), materials(recovery.Work{})), recovery.Prepare, ""},
-		"deletion recorded":      {in(teardown, v1alpha1.PhaseTeardown, under(full), requested), recovery.AwaitSlot, ""},
-		"deletion sent":          {in(teardown, v1alpha1.PhaseTeardown, under(full), requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.Wait, "Cluster API to delete"},
-		"frozen with its slot":   {in(teardown, v1alpha1.PhaseTeardown, under(frozen), awaiting(time.Hour)), recovery.Wait, "it allows no deletions"},
-		"waits, but was drained": {in(teardown, v1alpha1.PhaseTeardown, under(full), awaiting(time.Hour), ended(v1alpha1.DrainComplete)), recovery.ResumeDrained, ""},
-		"deleted by a user":      {in(teardown, v1alpha1.PhaseTeardown, under(full), cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.RecordDelete, ""},
+		"has one":                {tearDown(under(mine)), recovery.RecordDelete, ""},
+		"before the drain":       {tearDown(under(free), pinnedSystem), recovery.TakeSlot, ""},
+		"two, one is taken":      {tearDown(under(mine, free)), recovery.TakeSlot, ""},
+		"none free":              {tearDown(under(full)), recovery.Wait, "full: 2 were; the next slot is free at 2026-11-23T09:30:00Z"},
+		"none of one":            {tearDown(under(free, full)), recovery.Wait, "a slot of TeardownBudget full"},
+		"waits beyond its limit": {tearDown(under(full), awaiting, at(59*time.Minute)), recovery.Wait, "(for at most 1h)"},
+		"has waited":             {tearDown(under(full), awaiting, at(time.Hour)), recovery.Fail, "full had no free slot within 1h: 2 were"},
+		"must not wait":          {tearDown(under(named("n", 0, full))), recovery.Fail, "within 0s"},
+		"the shortest wait":      {tearDown(under(full, named("n", 0, full))), recovery.Fail, "TeardownBudget n "},
+		"it is its turn":         {tearDown(under(free), awaiting), recovery.TakeSlot, ""},
+		"it has its turn":        {tearDown(under(mine), awaiting, at(2*time.Hour)), recovery.EndWait, ""},
+		"budgets were deleted":   {tearDown(awaiting), recovery.EndWait, ""},
+		"malformed":              {tearDown(under(free, broken)), recovery.Fail, "broken"},
+		"held":                   {tearDown(under(free), hold(t0.Add(time.Hour))), recovery.Fail, "a load test runs"},
+		"not rendered":           {tearDown(under(free), materials(recovery.Work{})), recovery.Prepare, ""},
+		"deletion recorded":      {tearDown(under(full), requested), recovery.Fail, "cannot wait for a slot of TeardownBudget full"},
+		"deletion sent":          {tearDown(under(full), requested, deleting), recovery.Wait, "Cluster API to delete"},
+		"frozen with its slot":   {tearDown(under(frozen)), recovery.Wait, "it allows no deletions"},
+		"frozen after the drain": {tearDown(under(frozen), ended(v1alpha1.DrainComplete)), recovery.Fail, "its drain had begun"},
+		"deleted by a user":      {tearDown(under(full), deleting), recovery.RecordDelete, ""},
 		"cleanup of a drill":     {in(drilling, v1alpha1.PhaseCleanup, under(full)), recovery.RecordDelete, ""},
-		"cancelled":              {in(teardown, v1alpha1.PhaseTeardown, under(full), awaiting(time.Hour), cancelled), recovery.Fail, "wrong cluster"},
-		"cannot be read":         {in(teardown, v1alpha1.PhaseTeardown, awaiting(time.Hour), materials(recovery.Work{}), at(2*time.Hour)), recovery.Fail, "Teardown did not end"},
+		"cancelled":              {tearDown(under(full), awaiting, cancelled), recovery.Fail, "wrong cluster"},
 	} {
 		d := Next(test.o)
 		text := d.Waiting
@@ -90,37 +87,14 @@ func TestSlotsAreTakenInOrder(t *testing.T) {
 	}
 }
 
-// TestWaitingForASlotDoesNotCount checks that the wait does not count against the limit of the
-// phase, however it ends.
+// TestWaitingForASlotDoesNotCount checks that the wait does not count against the limit of the phase.
 func TestWaitingForASlotDoesNotCount(t *testing.T) {
-	for name, end := range map[string]func(*v1alpha1.RecoveryRun, time.Time){
-		"its turn": recovery.RecordTurn,
-	} {
-		o := in(teardown, v1alpha1.PhaseTeardown)
-		before := recovery.Deadline(o.Run)
-		gates.RecordAwaitSlot(o.Run, t0.Add(time.Hour), t0)
-		if got := recovery.Deadline(o.Run); !got.Equal(t0.Add(time.Hour)) {
-			t.Errorf("%s: the limit of the wait is %s", name, got)
-		}
-		gates.RecordAwaitSlot(o.Run, t0.Add(2*time.Hour), t0.Add(time.Minute)) // a user changed the budget
-		end(o.Run, t0.Add(40*time.Minute))
-		if got := recovery.Deadline(o.Run).Sub(before); got != 40*time.Minute {
-			t.Errorf("%s: the limit moved by %s", name, got)
-		}
-		if w := o.Run.Status.Budget; w.Since != nil || w.Until != nil || w.Waited.Duration != 40*time.Minute {
-			t.Errorf("%s: %+v", name, w)
-		}
-		recovery.RecordTurn(o.Run, t0.Add(50*time.Minute)) // a second call changes nothing
-		// Earlier waits count in the next one.
-		o.Now = t0.Add(50 * time.Minute)
-		o.Budgets = []recovery.Budget{named("full", time.Hour, recovery.Budget{Full: "2 were"})}
-		if d := Next(o); d.Action != recovery.AwaitSlot || !d.Until.Equal(t0.Add(70*time.Minute)) {
-			t.Errorf("%s: the next wait: %+v", name, d)
-		}
-	}
-	o := in(teardown, v1alpha1.PhaseTeardown, awaiting(time.Hour), failedIn(v1alpha1.PhaseTeardown))
-	if w := o.Run.Status.Budget; w.Since != nil {
-		t.Errorf("a run that failed still waits: %+v", w)
+	o := in(teardown, v1alpha1.PhaseTeardown)
+	before := recovery.Deadline(o.Run)
+	awaiting(&o)
+	recovery.RecordAdmitted(o.Run, t0.Add(40*time.Minute))
+	if got := recovery.Deadline(o.Run).Sub(before); got != 40*time.Minute {
+		t.Errorf("the limit moved by %s", got)
 	}
 }
 

@@ -75,7 +75,6 @@ func (l *linter) outcome() {
 	l.check(succeeded != nil && succeeded.Status != "Unknown", "a finished run has no result")
 	l.check(recovery.Current(l.run) == nil, "a finished run is still in a phase")
 	l.check(s.Waiting == nil, "a finished run waits for %v", s.Waiting)
-	l.check(s.Budget == nil || s.Budget.Since == nil, "a finished run waits for a slot")
 	reported := meta.IsStatusConditionFalse(s.Conditions, v1alpha1.ConditionReportStored)
 	l.check(s.ReportRef != nil || l.run.DeletionTimestamp != nil || reported, "a finished run has no report")
 	l.check((s.Failure == nil) == l.holds(v1alpha1.ConditionSucceeded), "Succeeded and failure contradict each other")

@@ -1,6 +1,7 @@
 package gates
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -20,6 +21,11 @@ func NeedsSlot(run *v1alpha1.RecoveryRun) bool {
 	return !recovery.CleaningUp(run) && p != nil && p.UID != "" && p.DeleteRequestedAt == nil
 }
 
+// WaitsForSlot reports whether the status of a run says that it waits for a budget.
+func WaitsForSlot(run *v1alpha1.RecoveryRun) bool {
+	return run.Status.Waiting != nil && run.Status.Waiting.Reason == v1alpha1.ReasonNoSlot
+}
+
 // WithSlots takes a slot of each budget before the run touches its cluster; nil if it has them.
 // None is needed if the cluster is already being deleted, or after a fence began, because its hook
 // may have stopped the cluster.
@@ -27,93 +33,59 @@ func WithSlots(o recovery.Observation) *recovery.Decision {
 	if recovery.FenceBegan(o.Run) || !NeedsSlot(o.Run) || !o.Cluster.DeletingSince.IsZero() {
 		return nil
 	}
-	var lacking []recovery.Budget
+	var full []recovery.Budget
 	for _, b := range o.Budgets {
 		if b.Fault != nil {
-			d := recovery.Failed(o, b.Fault)
-			return &d
+			return new(recovery.Failed(o, b.Fault))
 		}
-		if !b.Mine || b.Full != "" {
-			lacking = append(lacking, b)
+		if b.Full != "" {
+			full = append(full, b)
 		}
 	}
-	slices.SortFunc(lacking, byName)
-	full := slices.DeleteFunc(slices.Clone(lacking), func(b recovery.Budget) bool { return b.Full == "" })
-	wait := o.Run.Status.Budget
-	switch {
-	case len(full) > 0:
-		d := awaitTurn(o, full)
-		return &d
-	case len(lacking) > 0:
-		return &recovery.Decision{Action: recovery.TakeSlot, Budget: lacking[0].Budget}
-	case wait != nil && wait.Since != nil:
+	if len(full) > 0 {
+		return new(awaitSlot(o, slices.MinFunc(full, bySlotWait)))
+	}
+	for _, b := range slices.SortedFunc(slices.Values(o.Budgets), byName) {
+		if !b.Mine {
+			return &recovery.Decision{Action: recovery.TakeSlot, Budget: b.Budget}
+		}
+	}
+	if WaitsForSlot(o.Run) {
 		return &recovery.Decision{Action: recovery.EndWait}
 	}
 	return nil
 }
 
-// awaitTurn waits until the shortest wait limit of the budgets has passed.
-func awaitTurn(o recovery.Observation, full []recovery.Budget) recovery.Decision {
-	since, waited := o.Now, time.Duration(0)
-	if w := o.Run.Status.Budget; w != nil {
-		waited = w.Waited.Duration
-		if w.Since != nil {
-			since = w.Since.Time
-		}
+func bySlotWait(a, b recovery.Budget) int { return cmp.Compare(SlotWait(a.Budget), SlotWait(b.Budget)) }
+
+// awaitSlot waits for a full budget, counted from the start of the phase. A run that has begun its drain fails instead:
+// its workloads must not stay stopped, and after a restart its last backup would be outdated.
+func awaitSlot(o recovery.Observation, b recovery.Budget) recovery.Decision {
+	limit, why, again := SlotWait(b.Budget), b.Full, slotAgain
+	if !b.FreeAt.IsZero() {
+		why += "; the next slot is free at " + b.FreeAt.UTC().Format(time.RFC3339)
+		again = min(again, max(b.FreeAt.Sub(o.Now), time.Second))
 	}
-	first := full[0]
-	for _, b := range full[1:] {
-		if SlotWait(b.Budget) < SlotWait(first.Budget) {
-			first = b
-		}
-	}
-	until := since.Add(SlotWait(first.Budget) - waited).Truncate(time.Microsecond)
-	if !o.Now.Before(until) {
-		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonBudgetExceeded, "TeardownBudget %s had no free slot within %s: %s; Cluster %s was not deleted. Start the run again later, or change the budget",
-			first.Budget.Name, text.Duration(SlotWait(first.Budget)), turnOf(first), o.Run.Status.Previous.Name))
-	}
-	if w := o.Run.Status.Budget; w == nil || w.Since == nil || w.Until == nil || !w.Until.Time.Equal(until) {
-		return recovery.Decision{Action: recovery.AwaitSlot, Until: until}
-	}
-	if DrainInterrupted(o.Run) {
-		return recovery.Decision{Action: recovery.ResumeDrained} // the cluster keeps working until a slot is free
-	}
-	last, again := lastFree(full), slotAgain
-	if !last.FreeAt.IsZero() {
-		again = min(again, max(last.FreeAt.Sub(o.Now), time.Second))
+	slot := fmt.Sprintf("a slot of TeardownBudget %s: %s", b.Budget.Name, why)
+	until := recovery.Current(o.Run).StartedAt.Add(limit)
+	switch {
+	case o.Run.Status.Previous.Drain != nil:
+		return TooLateToWait(o, slot)
+	case !o.Now.Before(until):
+		return overBudget(o, fmt.Sprintf("TeardownBudget %s had no free slot within %s: %s", b.Budget.Name, text.Duration(limit), why))
 	}
 	return recovery.Decision{
-		Action: recovery.Wait, Reason: v1alpha1.ReasonNoSlot, Waiting: fmt.Sprintf("a slot of TeardownBudget %s: %s", last.Budget.Name, turnOf(last)), Since: since, Until: until, Again: again,
+		Action: recovery.Wait, Reason: v1alpha1.ReasonNoSlot, Waiting: fmt.Sprintf("%s (for at most %s)", slot, text.Duration(limit)),
+		Until: until, Again: min(again, until.Sub(o.Now)),
 	}
 }
 
-// lastFree returns the budget with the longest wait. The message names it, because the run has to
-// wait for it anyway.
-func lastFree(full []recovery.Budget) recovery.Budget {
-	last := full[0]
-	for _, b := range full[1:] {
-		if b.FreeAt.IsZero() && !last.FreeAt.IsZero() || !last.FreeAt.IsZero() && b.FreeAt.After(last.FreeAt) {
-			last = b
-		}
-	}
-	return last
+// TooLateToWait fails a run that would have to wait for a slot after it began its drain or recorded its deletion.
+func TooLateToWait(o recovery.Observation, slot string) recovery.Decision {
+	return overBudget(o, "the run was about to delete its cluster, so it cannot wait for "+slot)
 }
 
-func turnOf(b recovery.Budget) string {
-	if b.FreeAt.IsZero() {
-		return b.Full
-	}
-	return fmt.Sprintf("%s; the next slot is free at %s", b.Full, b.FreeAt.UTC().Format(time.RFC3339))
-}
-
-// RecordAwaitSlot records since when and until when the run waits for a slot.
-func RecordAwaitSlot(run *v1alpha1.RecoveryRun, until, now time.Time) {
-	if run.Status.Budget == nil {
-		run.Status.Budget = &v1alpha1.BudgetWait{}
-	}
-	w := run.Status.Budget
-	if w.Since == nil {
-		w.Since = recovery.Micro(now)
-	}
-	w.Until = recovery.Micro(until)
+func overBudget(o recovery.Observation, why string) recovery.Decision {
+	const remedy = "Start the run again later, or change the budget"
+	return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonBudgetExceeded, "%s; %s. %s", why, notDeleted(o.Run), remedy))
 }

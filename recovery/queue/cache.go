@@ -37,7 +37,7 @@ func slim(o any) (any, error) {
 		return o, nil
 	}
 	s := &run.Status
-	s.Approval, s.Progress, s.Waiting, s.Budget, s.Verification, s.Loss, s.OverriddenHolds = nil, nil, nil, nil, nil, nil, nil
+	s.Approval, s.Progress, s.Waiting, s.Verification, s.Loss, s.OverriddenHolds = nil, nil, nil, nil, nil, nil
 	if p := s.Pinned; p != nil {
 		s.Pinned = &v1alpha1.PinnedInputs{
 			Commit: p.Commit, Infrastructure: p.Infrastructure, PlanUID: p.PlanUID, PlanGeneration: p.PlanGeneration,

@@ -97,9 +97,6 @@ func (r *Report) asked(run *v1alpha1.RecoveryRun) {
 		r.HoldsOverridden = append(r.HoldsOverridden, one)
 	}
 	r.Blockers = run.Status.Blockers
-	if b := run.Status.Budget; b != nil {
-		r.BudgetWaitSeconds = b.Waited.Seconds()
-	}
 }
 
 func (r *Report) outcome(run *v1alpha1.RecoveryRun) {

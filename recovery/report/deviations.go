@@ -116,11 +116,8 @@ func (d *deviations) requests(r *Report) {
 	for _, p := range r.Phases {
 		still += p.StoodStillSeconds
 	}
-	if paused := still - r.BudgetWaitSeconds; paused >= 1 {
-		d.add("Paused", "the run waited "+Seconds(paused)+" for the controller")
-	}
-	if r.BudgetWaitSeconds > 0 {
-		d.add("BudgetWait", fmt.Sprintf("the run waited %s for a slot of a TeardownBudget", Seconds(r.BudgetWaitSeconds)))
+	if still >= 1 {
+		d.add("Paused", "the run waited "+Seconds(still)+" for the controller or for a slot of a TeardownBudget")
 	}
 }
 

@@ -67,11 +67,9 @@ type Report struct {
 	// Data is what the run backed up or restored. DataObjective is absent if there was nothing to compare.
 	Data          *v1alpha1.DataRecord `json:"data,omitempty"`
 	DataObjective *DataObjective       `json:"dataObjective,omitempty"`
-	// BudgetWaitSeconds is how long the run waited for slots of budgets.
-	BudgetWaitSeconds float64       `json:"budgetWaitSeconds,omitempty"`
-	Phases            []Phase       `json:"phases"`
-	Waves             []Wave        `json:"waves"`
-	Verification      *Verification `json:"verification,omitempty"`
+	Phases        []Phase              `json:"phases"`
+	Waves         []Wave               `json:"waves"`
+	Verification  *Verification        `json:"verification,omitempty"`
 	// Loss is what was, or would have been, lost with the previous cluster.
 	Loss *loss.Preview `json:"loss,omitempty"`
 	// Deleted names the objects on the management cluster that were deleted with the previous cluster.

@@ -209,20 +209,20 @@ func TestRequestInReport(t *testing.T) {
 	s := &run.Status
 	s.Approval = &v1alpha1.ApprovalRecord{RequestedAt: at(2), ApprovedBy: "grace", ApprovedAt: &approved, Reason: "seen"}
 	s.OverriddenHolds = []v1alpha1.OverriddenHold{{Name: "fair", Reason: "trade fair", Until: new(metav1.NewTime(t0.Add(time.Hour)))}}
-	s.Budget = &v1alpha1.BudgetWait{Waited: metav1.Duration{Duration: 7 * time.Second}}
 	s.Phases[0].Paused = &metav1.Duration{Duration: 9 * time.Second}
 	made := metav1.NewTime(t0.Add(-26 * time.Hour))
 	s.Pinned.CommitTime = &made
 	r := Build(run, nil)
 	if r.RequestedBy != "ada" || r.Schedule.Name != "nightly" || !r.Schedule.ReadyBy.Equal(t0.Add(time.Hour)) || r.Approval.By != "grace" || r.Approval.Reason != "seen" ||
-		len(r.Overrides) != 1 || r.HoldsOverridden[0].Reason != "trade fair" || r.BudgetWaitSeconds != 7 || r.Phases[0].StoodStillSeconds != 9 || *r.CommitAgeSeconds != 26*3600 || !r.RequestedAt.Equal(t0.Add(-time.Minute)) {
+		len(r.Overrides) != 1 || r.HoldsOverridden[0].Reason != "trade fair" || r.Phases[0].StoodStillSeconds != 9 ||
+		*r.CommitAgeSeconds != 26*3600 || !r.RequestedAt.Equal(t0.Add(-time.Minute)) {
 		t.Errorf("%+v", r)
 	}
 	kinds := ""
 	for _, d := range r.Deviations {
 		kinds += d.Kind + " "
 	}
-	if kinds != "ObjectiveMissed Simulated HoldsOverridden Paused BudgetWait " {
+	if kinds != "ObjectiveMissed Simulated HoldsOverridden Paused " {
 		t.Errorf("deviations %s", kinds)
 	}
 }

@@ -166,15 +166,10 @@ func listed(entries []drain.Entry, why func(drain.Entry) string) []v1alpha1.Left
 	return out
 }
 
-// RecordResumed records that the cluster's controllers were started again, or why not. A run that
-// continues drains the cluster again before it deletes it.
+// RecordResumed records that the cluster's controllers were started again, or why not.
 func RecordResumed(run *v1alpha1.RecoveryRun, err error, now time.Time) {
 	if err == nil {
 		run.Status.Data = nil // it is no longer the last backup
-	}
-	if err == nil && recovery.Current(run) != nil {
-		run.Status.Previous.Drain = nil
-		return
 	}
 	record := run.Status.Previous.Drain
 	record.ResumedAt = recovery.Micro(now)

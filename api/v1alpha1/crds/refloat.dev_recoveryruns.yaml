@@ -542,22 +542,6 @@ spec:
                 maxItems: 16
                 type: array
                 x-kubernetes-list-type: atomic
-              budget:
-                description: Budget is how long the run waits, or waited, for a TeardownBudget.
-                properties:
-                  since:
-                    description: Since is when the current wait started. It is unset
-                      if the run is not waiting.
-                    format: date-time
-                    type: string
-                  until:
-                    description: Until is when the run fails if it is still waiting.
-                    format: date-time
-                    type: string
-                  waited:
-                    description: Waited is the total time of earlier waits.
-                    type: string
-                type: object
               ca:
                 description: |-
                   CA refers to the CA keys for the next cluster: those of the previous cluster, those that an

@@ -137,8 +137,9 @@ spec:
                 x-kubernetes-map-type: atomic
               waitFor:
                 default: 1h
-                description: WaitFor is how long a run waits for its turn before it
-                  fails. With 0s it fails immediately.
+                description: |-
+                  WaitFor is how long a run waits for a slot before it fails. With 0s it fails immediately. A run that has
+                  begun to drain its cluster does not wait.
                 type: string
                 x-kubernetes-validations:
                 - message: must be at least 0s and at most 168h

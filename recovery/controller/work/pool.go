@@ -5,7 +5,6 @@ package work
 import (
 	"context"
 	"fmt"
-	"slices"
 	"sync"
 	"time"
 
@@ -226,19 +225,6 @@ func Result[T any](w *Pool, key Key) (T, error) {
 	}
 	var none T
 	return none, fmt.Errorf("the result of %s was lost; repeating it", key.What)
-}
-
-// Abandon removes some work and cancels it if it is running. It does not wait.
-func (w *Pool) Abandon(keys ...Key) {
-	defer w.release(func(key Key, _ *demand) bool { return slices.Contains(keys, key) })
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	for _, key := range keys {
-		if j := w.jobs[key]; j != nil && j.cancel != nil {
-			j.cancel()
-		}
-		delete(w.jobs, key)
-	}
 }
 
 // Drop removes all work of a run and cancels what is running. It does not wait.
