@@ -372,34 +372,3 @@ func TestExtendedLargePlanHoldsUpNoOther(t *testing.T) {
 		t.Errorf("refloat why says %s", why)
 	}
 }
-
-// TestExtendedSlowNamespaceHoldsUpNoOther has a namespace with more preflights than fit into the memory, and a Git server
-// that does not answer them. Their fetches give up after three minutes, and the other run must finish before that.
-func TestExtendedSlowNamespaceHoldsUpNoOther(t *testing.T) {
-	const namespace, slowPlans = "slow", 12 // the default budget has room for ten renderings
-	w := newWorld(t, 1, map[string]any{"every": "0s"})
-	silent := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { <-t.Context().Done() }))
-	t.Cleanup(silent.Close)
-	model := &v1alpha1.RecoveryPlan{}
-	w.must(w.Client.Get(w.ctx, client.ObjectKey{Namespace: Namespace, Name: Name(0)}, model))
-	w.must(w.Client.Create(w.ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}))
-	w.controller()
-	for i := range slowPlans {
-		plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: Name(i)}, Spec: model.Spec}
-		plan.Spec.Source.URL, plan.Spec.Cluster.Name = silent.URL+"/"+plan.Name, plan.Name
-		w.must(w.Client.Create(w.ctx, plan))
-		w.must(w.Client.Create(w.ctx, &v1alpha1.RecoveryRun{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: plan.Name + "-slow"},
-			Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationRebuild, RequestedBy: controlplane.Admin.Name},
-		}))
-	}
-	w.await("slow", 1, waitsFor("the memory of the controller"))
-
-	w.must(w.Request(w.ctx, Name(0), "up", v1alpha1.OperationRebuild))
-	for _, phase := range w.await("up", 1, finished)[0].Status.Phases {
-		if phase.Paused != nil {
-			t.Errorf("the run of another namespace waited for %s in %s", phase.Paused.Duration, phase.Name)
-		}
-	}
-	w.await("slow", 1, waitsFor("the memory of the controller"))
-}

@@ -59,7 +59,7 @@ func (r *Reconciler) admitted(keyOf func(recovery.Observation) work.Key, start a
 // beginRendering starts work that renders for a run. The run shows its large builds and its waits for them.
 func (r *Reconciler) beginRendering(key work.Key, run *v1alpha1.RecoveryRun, do func(context.Context) (any, error)) {
 	r.work.Begin(key, client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
-		if work.RankOf(run) == work.Outage {
+		if work.EndsOutage(run) {
 			ctx = render.Urgent(ctx)
 		}
 		b := &largeBuilds{tell: tell, resize: func(bytes int) { r.work.Resize(key, bytes) }}

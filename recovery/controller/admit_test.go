@@ -75,7 +75,7 @@ func TestWaitingIsNotFailing(t *testing.T) {
 		if took := recovery.RecoveryTime(run); took < 2*wait {
 			t.Errorf("%s: the recovery time of %s leaves out the wait", phase, took)
 		}
-		if !w.r.work.Admit(work.Key{What: "a"}, run, 1<<19) || !w.r.work.Admit(work.Key{What: "b"}, run, 1<<18) {
+		if !w.r.work.Admit(work.Key{What: "a"}, run, 1<<19) || !w.r.work.Admit(work.Key{What: "b"}, run, 1<<19) {
 			t.Errorf("%s: the run has kept memory", phase)
 		}
 	}
@@ -317,7 +317,7 @@ func TestOwnChecksGiveBackTheMemoryOfTheComparison(t *testing.T) {
 			return w.r.work.Admit(work.Key{Run: "other", What: what}, run, bytes)
 		}
 		defer w.r.work.Drop("other")
-		if !admit("a half", budget/2) || !admit("all but the reserve", budget/4-w.r.memoryFor(run, copiesHeld)) || admit("one more byte", 1) {
+		if !admit("a half", budget/2) || !admit("the rest", budget/2-w.r.memoryFor(run, copiesHeld)) || admit("one more byte", 1) {
 			t.Error("during its check, the run does not count with one copy of its objects")
 		}
 	}))
@@ -333,11 +333,18 @@ func TestOwnChecksGiveBackTheMemoryOfTheComparison(t *testing.T) {
 }
 
 func TestOnlyAnOutageRendersUrgently(t *testing.T) {
-	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationFailover} {
-		run, urgent := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: operation}}, false
-		newWorld(t).r.beginRendering(work.Key{}, run, func(ctx context.Context) (any, error) { urgent = render.IsUrgent(ctx); return nil, nil })
-		if urgent != (operation == v1alpha1.OperationFailover) {
-			t.Errorf("for a %s, urgent is %t", operation, urgent)
+	for name, spec := range map[string]v1alpha1.RecoveryRunSpec{
+		"rebuild":                   {Operation: v1alpha1.OperationRebuild},
+		"rebuild of a dead cluster": {Operation: v1alpha1.OperationRebuild, Ungraceful: true},
+		"failover":                  {Operation: v1alpha1.OperationFailover},
+	} {
+		urgent := false
+		newWorld(t).r.beginRendering(work.Key{}, &v1alpha1.RecoveryRun{Spec: spec}, func(ctx context.Context) (any, error) {
+			urgent = render.IsUrgent(ctx)
+			return nil, nil
+		})
+		if urgent == (name == "rebuild") {
+			t.Errorf("for a %s, urgent is %t", name, urgent)
 		}
 	}
 }

@@ -106,7 +106,7 @@ func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported <-chan event.Ge
 		run := &v1alpha1.RecoveryRun{}
 		_ = cached.Get(context.Background(), key, run, client.UnsafeDisableDeepCopy) // one that is gone is normal
 		switch {
-		case work.RankOf(run) == work.Outage:
+		case work.EndsOutage(run):
 			return ctrlopts.Urgent
 		case run.Spec.Schedule != nil && run.Status.StartedAt == nil: // it has no time limit yet, and there may be thousands
 			return ctrlopts.Bulk

@@ -81,7 +81,7 @@ func (r *Reconciler) elsewhere(ctx context.Context, o recovery.Observation) (ctr
 func (r *Reconciler) abandoned(ctx context.Context, o recovery.Observation, inTheWay bool) (ctrl.Result, error) {
 	run := o.Run.DeepCopy()
 	ends := run.Status.FinishedAt != nil || run.Spec.Cancel != nil || run.DeletionTimestamp != nil
-	if inTheWay || ends || work.RankOf(run) == work.Outage {
+	if inTheWay || ends || work.EndsOutage(run) {
 		return ctrl.Result{}, r.unshard(ctx, run)
 	}
 	if recovery.RecordWaiting(run, recovery.Decision{Reason: v1alpha1.ReasonNoController, Waiting: shard.Awaited(shard.Of(run))}, o.Now) {

@@ -249,7 +249,7 @@ func (r *Observer) shardFor(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPl
 		switch name := shard.Of(plan); {
 		case r.Role.Has(name) && !r.ShardDown(name):
 			s.Name = name
-		case work.RankOf(run) == work.Outage:
+		case work.EndsOutage(run):
 		case r.Role.Has(name):
 			s.Missing = shard.Awaited(name)
 		default:

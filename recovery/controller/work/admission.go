@@ -33,38 +33,17 @@ func init() { //nolint:gochecknoinits // the registry of controller-runtime is g
 	metrics.Registry.MustRegister(waitingWork, admittedBytes, budgetBytes)
 }
 
-// Rank orders the work of one namespace. Lower ranks come first.
-type Rank int
-
-const (
-	// Outage is admitted at once, even if that exceeds the budget.
-	Outage Rank = iota
-	// Manual is for the other runs that a user waits for.
-	Manual
-	// Scheduled is for the rebuilds and teardowns of schedules.
-	Scheduled
-	// ScheduledDrill comes last.
-	ScheduledDrill
-)
-
-// RankOf returns the rank of a run.
-func RankOf(run *v1alpha1.RecoveryRun) Rank {
-	switch {
-	case recovery.FailsOver(run) || run.Spec.Proposal != nil:
-		return Outage
-	case run.Spec.Schedule == nil:
-		return Manual
-	case run.Spec.Operation == v1alpha1.OperationDrill:
-		return ScheduledDrill
-	}
-	return Scheduled
+// EndsOutage reports whether users wait for a run because a cluster is down. Such a run waits for no other.
+func EndsOutage(run *v1alpha1.RecoveryRun) bool {
+	return recovery.FailsOver(run) || run.Spec.Proposal != nil || run.Spec.Ungraceful
 }
 
 // demand is a request for memory.
 type demand struct {
-	run   client.ObjectKey
-	rank  Rank
-	bytes int
+	run client.ObjectKey
+	// outage is true if the work is admitted at once, even if that exceeds the budget.
+	outage bool
+	bytes  int
 	// started is when the run did. Older runs come first, because their clusters may be down.
 	started  time.Time
 	admitted bool
@@ -72,51 +51,32 @@ type demand struct {
 	used bool
 }
 
-// admit admits the demands whose turn it is, and returns them. The namespace that has the least memory comes first.
-// Scheduled work leaves a quarter of the budget to users and to namespaces that have nothing. The users of one
-// namespace leave a quarter, too, because their work may be slow. If the next demand is within these limits but
-// does not fit into the budget, all behind it wait, so that small ones cannot starve a large one.
+// admit admits the demands whose turn it is, and returns them. If the next one does not fit into the budget, all behind it
+// wait, so that small ones cannot starve a large one.
 func admit(all []*demand, budget int) (admitted []*demand) {
 	var waiting []*demand
-	withoutReserve := budget - budget/4
-	used, byNamespace, manualByNamespace := 0, map[string]int{}, map[string]int{}
-	take := func(d *demand) {
-		used, byNamespace[d.run.Namespace] = used+d.bytes, byNamespace[d.run.Namespace]+d.bytes
-		if d.rank == Manual {
-			manualByNamespace[d.run.Namespace] += d.bytes
-		}
-	}
+	used := 0
 	for _, d := range all {
-		if !d.admitted && d.rank == Outage {
-			d.admitted, admitted = true, append(admitted, d)
+		if d.outage && !d.admitted {
+			d.admitted = true
+			admitted = append(admitted, d)
 		}
 		if d.admitted {
-			take(d)
+			used += d.bytes
 		} else {
 			waiting = append(waiting, d)
 		}
 	}
-	for len(waiting) > 0 {
-		next := slices.MinFunc(waiting, func(a, b *demand) int {
-			return cmp.Or(cmp.Compare(byNamespace[a.run.Namespace], byNamespace[b.run.Namespace]), cmp.Compare(a.rank, b.rank),
-				a.started.Compare(b.started), cmp.Compare(a.run.String(), b.run.String()))
-		})
-		namespace := next.run.Namespace
-		switch {
-		case next.rank >= Scheduled && byNamespace[namespace] > 0 && used+next.bytes > withoutReserve,
-			next.rank == Manual && manualByNamespace[namespace]+next.bytes > withoutReserve:
-			// Scheduled work waits, too, if its namespace has more than this one wants, because it would refill each gap.
-			wanted := byNamespace[namespace] + next.bytes
-			waiting = slices.DeleteFunc(waiting, func(d *demand) bool {
-				return d.run.Namespace == namespace || d.rank >= Scheduled && byNamespace[d.run.Namespace] > wanted
-			})
-			continue
-		case used+next.bytes > budget:
-			return admitted
+	slices.SortFunc(waiting, func(a, b *demand) int {
+		return cmp.Or(a.started.Compare(b.started), cmp.Compare(a.run.String(), b.run.String()))
+	})
+	for _, d := range waiting {
+		used += d.bytes
+		if used > budget {
+			break
 		}
-		next.admitted, admitted = true, append(admitted, next)
-		take(next)
-		waiting = slices.DeleteFunc(waiting, func(d *demand) bool { return d == next })
+		d.admitted = true
+		admitted = append(admitted, d)
 	}
 	return admitted
 }
@@ -131,7 +91,7 @@ func (w *Pool) Admit(key Key, run *v1alpha1.RecoveryRun, bytes int) bool {
 	w.mu.Lock()
 	d := w.demands[key]
 	if d == nil {
-		d = &demand{run: client.ObjectKeyFromObject(run), rank: RankOf(run), bytes: min(bytes, w.Budget/2)}
+		d = &demand{run: client.ObjectKeyFromObject(run), outage: EndsOutage(run), bytes: min(bytes, w.Budget/2)}
 		if run.Status.StartedAt != nil {
 			d.started = run.Status.StartedAt.Time
 		}
