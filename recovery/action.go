@@ -195,6 +195,5 @@ func During(o Observation, work Work, begin, ready Action, what string) Decision
 	return Decision{Action: begin}
 }
 
-// LookInQueue is how often a waiting run updates its position. When its turn comes, it is notified
-// sooner.
+// LookInQueue is how often a run that has not started checks what no watch reports.
 const LookInQueue = time.Minute

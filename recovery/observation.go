@@ -67,9 +67,8 @@ type Observation struct {
 	// UnobservedFor is how long this process could not read what the run needs; 0 if it could.
 	UnobservedFor time.Duration
 	Lock          Lock
-	// Behind is what keeps a run from starting; empty if it is its turn. Ahead is the number of runs before it.
+	// Behind is what keeps a run from starting; empty if it is its turn.
 	Behind string
-	Ahead  int
 	// Shard is where the run will be carried out. It is set only before the start.
 	Shard Shard
 	// Others are the plans that the run has to wait for because of spec.after, and Cycle is set if that can never end.

@@ -39,46 +39,17 @@ func (t *Timetable) Expected(history []time.Duration, objective time.Duration) (
 	return defaultExpected, "nothing was measured yet, and the plan has no objective"
 }
 
-// Limits are the controller's limits for concurrent runs of all schedules.
-type Limits struct {
-	// Active limits all runs together; 0 for no limit.
-	Active int
-	// Provider returns the limit for one kind of infrastructure; 0 for no limit. It may be nil.
-	Provider func(infrastructure string) int
-}
-
-// Of returns the limit for an infrastructure.
-func (l Limits) Of(infrastructure string) int {
-	if l.Provider == nil {
-		return 0
+// Rounds returns how many rounds of rebuilds come after that of a plan. With more plans than concurrent runs, clusters are
+// rebuilt in rounds, and the last round must be ready in time too. number is that of the plan, starting from 0. maxActive
+// is the controller's limit; 0 for none. Other schedules are ignored.
+func Rounds(number, plans int, concurrency int32, maxActive int) int {
+	after := func(limit int) int {
+		if limit <= 0 {
+			return 0
+		}
+		return (plans-1)/limit - number/limit
 	}
-	return l.Provider(infrastructure)
-}
-
-// Rounds returns how many rounds of rebuilds come after that of each plan. With more plans than
-// concurrent runs, clusters are rebuilt in rounds, and the last round must be ready in time too.
-// The plans are given by their infrastructure. Other schedules are ignored.
-func Rounds(infrastructures []string, concurrency int32, l Limits) []int {
-	plans, before := map[string]int{}, map[string]int{}
-	for _, provider := range infrastructures {
-		plans[provider]++
-	}
-	rounds := make([]int, len(infrastructures))
-	for i, provider := range infrastructures {
-		rounds[i] = max(behind(i, len(infrastructures), int(concurrency)), behind(i, len(infrastructures), l.Active),
-			behind(before[provider], plans[provider], l.Of(provider)))
-		before[provider]++
-	}
-	return rounds
-}
-
-// behind returns how many rounds come after the plan with a given number, starting from 0; 0
-// without a limit.
-func behind(number, plans, limit int) int {
-	if limit <= 0 {
-		return 0
-	}
-	return (plans-1)/limit - number/limit
+	return max(after(int(concurrency)), after(maxActive))
 }
 
 // Behind returns the duration of the rounds that come after a rebuild. Each is assumed to take as

@@ -65,12 +65,6 @@ type PinnedInputs struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=129
 	RebuildDigest string `json:"rebuildDigest,omitempty"`
-	// Infrastructure is the kind and group of the infrastructure object of the cluster. It
-	// identifies the provider.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=317
-	Infrastructure string `json:"infrastructure,omitempty"`
 	// Charts that were fetched. After a restart, the run uses the same digests.
 	//
 	// +optional

@@ -247,9 +247,4 @@ type ScheduledTime struct {
 	//
 	// +optional
 	Priority int32 `json:"priority,omitempty"`
-	// Infrastructure is the kind and group of the cluster's infrastructure object.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=317
-	Infrastructure string `json:"infrastructure,omitempty"`
 }

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/runtime"
 	authentication "k8s.io/client-go/kubernetes/typed/authentication/v1"
 	authorization "k8s.io/client-go/kubernetes/typed/authorization/v1"
@@ -53,7 +52,7 @@ type controllerOptions struct {
 	remote      bool
 	retired     retiredFlag
 	accountsIn  string
-	limits      queue.Limits
+	maxActive   int
 	role        shard.Role
 	approval    approvalOptions
 	store       storeOptions
@@ -93,7 +92,7 @@ it to the plans and runs of one namespace.`,
 	flags.BoolVar(&o.elect, "leader-elect", true, "elect a leader, so that only one of several controllers is active")
 	flags.StringVar(&o.accountsIn, "act-as-accounts-in", "", "namespace of the service accounts "+deploy.Planner+", "+deploy.Applier+", "+deploy.Destroyer+" and "+deploy.Scheduler+
 		" to impersonate (default: the user of the kubeconfig)")
-	addLimits(flags, &o.limits)
+	flags.IntVar(&o.maxActive, "max-active-runs", 0, "maximum concurrent scheduled runs; 0 = unlimited. Manual runs are not limited")
 	addRole(flags, &o.role)
 	o.approval.add(flags)
 	o.store.add(flags)
@@ -106,12 +105,6 @@ it to the plans and runs of one namespace.`,
 	flags.StringArrayVar(&o.trusted, "sandbox-trusted", nil, "for refloat try: a source that may be read although there are bootstrap Secrets")
 	_, _, _ = flags.MarkHidden("sandbox-partial"), flags.MarkHidden("sandbox-offline"), flags.MarkHidden("sandbox-trusted") // the flags exist
 	return cmd
-}
-
-// addLimits adds the flags that limit how many runs are active at the same time.
-func addLimits(flags *pflag.FlagSet, l *queue.Limits) {
-	flags.IntVar(&l.Active, "max-active-runs", 0, "maximum concurrent scheduled runs; 0 = unlimited. Manual runs are not limited")
-	flags.StringToIntVar(&l.PerProvider, "max-active-runs-per-provider", nil, "maximum concurrent scheduled runs for each infrastructure kind: AWSCluster=5,LocalCluster=2")
 }
 
 func runController(ctx context.Context, a *access, o *controllerOptions) error {
@@ -148,7 +141,7 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 	}
 	options := controller.Options{
 		CacheDir: cacheDir, Points: points, Retention: o.store.retention, Clock: wall, Log: log, AllowRemoteBases: o.remote,
-		Version: release.Version(), Limits: o.limits, System: o.system(), Demand: demand, Applier: roles.applier, Destroyer: roles.destroyer,
+		Version: release.Version(), MaxActive: o.maxActive, System: o.system(), Demand: demand, Applier: roles.applier, Destroyer: roles.destroyer,
 		Partial: o.partial, Trusted: o.trusted, Offline: o.offline, Retired: o.retired.table, Images: o.images(wall.Now),
 		Memory: workMemory(debug.SetMemoryLimit(-1)), Role: o.role, ShardLeasesIn: o.electIn,
 	}
@@ -176,7 +169,7 @@ func (o *controllerOptions) setUpForAllPlans(mgr ctrl.Manager, roles roles, opti
 	if err := controller.SetupHeartbeat(mgr, options); err != nil {
 		return fmt.Errorf("set up the heartbeat: %w", err)
 	}
-	if err := setUpSchedules(mgr, roles, o.system(), o.limits, wall); err != nil {
+	if err := setUpSchedules(mgr, roles, o.system(), o.maxActive, wall); err != nil {
 		return fmt.Errorf("set up the schedule controller: %w", err)
 	}
 	if err := setUpFailover(mgr, roles, o.system(), wall); err != nil {

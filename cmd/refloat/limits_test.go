@@ -15,9 +15,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// limitOfAProvider lets a schedule create runs for three plans on two providers. The limit for AWS
-// is one run, so the other run shows its position in the queue.
-func limitOfAProvider(t *testing.T, c client.WithWatch) {
+// limitOfTheController lets a schedule create three runs. The controller works on two, and starts the third when one ends.
+func limitOfTheController(t *testing.T, c client.WithWatch) {
 	t.Helper()
 	// A repository that does not answer keeps the runs active.
 	silence := make(chan struct{})
@@ -29,15 +28,11 @@ func limitOfAProvider(t *testing.T, c client.WithWatch) {
 	}))
 	defer repository.Close()
 	defer close(silence)
-	for name, provider := range map[string]string{"aws-1": "AWSCluster", "aws-2": "AWSCluster", "azure": "AzureCluster"} {
+	for _, name := range []string{"a", "b", "c"} {
 		plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
 		plan.Spec.Source.URL = repository.URL + "/" + name + ".git"
 		plan.Spec.Cluster, plan.Spec.State = v1alpha1.ClusterTemplate{Name: name, Path: "capi"}, []v1alpha1.StatePath{{Path: "state"}}
 		if err := c.Create(t.Context(), plan); err != nil {
-			t.Fatal(err)
-		}
-		plan.Status.Infrastructure = provider + ".infrastructure.cluster.x-k8s.io"
-		if err := c.Status().Update(t.Context(), plan); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -49,15 +44,12 @@ func limitOfAProvider(t *testing.T, c client.WithWatch) {
 		t.Fatal(err)
 	}
 	working, waiting := settledRuns(t, c)
-	if len(working) != 2 || len(waiting) != 1 || !strings.Contains(waiting[0].Status.Waiting.For, "1 of 1 in the queue of provider AWSCluster") {
+	if len(working) != 2 || len(waiting) != 1 || !strings.Contains(waiting[0].Status.Waiting.For, "the queue of the controller") {
 		t.Fatalf("%d work, %d wait: %+v", len(working), len(waiting), waiting[0].Status.Waiting)
 	}
-	for _, run := range working {
-		if strings.HasPrefix(run.Spec.PlanRef.Name, "aws") {
-			if err := c.Patch(t.Context(), run, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"cancel":{"reason":"enough"}}}`))); err != nil {
-				t.Fatal(err)
-			}
-		}
+	cancel := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"cancel":{"reason":"enough"}}}`))
+	if err := c.Patch(t.Context(), working[0], cancel); err != nil {
+		t.Fatal(err)
 	}
 	awaitRuns(t, c, func(runs map[string]*v1alpha1.RecoveryRun) bool {
 		next := runs[waiting[0].Name]

@@ -92,14 +92,14 @@ func TestControllersElectALeader(t *testing.T) {
 	go func() {
 		ended <- execute(ctx, []string{"management", "controller", "--kubeconfig", tokenOf(t, plane.Config, deploy.Controller), "--namespace", "fleet",
 			"--act-as-accounts-in", deploy.Namespace, "--cache-dir", t.TempDir(), "--store", t.TempDir(), "--store-key", filepath.Join(t.TempDir(), "key"),
-			"--max-active-runs-per-provider", "AWSCluster=1", "--metrics-addr", metrics, "--ui-addr", page}, terminal{Out: &log, Err: &log})
+			"--max-active-runs", "2", "--metrics-addr", metrics, "--ui-addr", page}, terminal{Out: &log, Err: &log})
 	}()
 	ours = finishedRun(t, c, ours, ended, &log)
 	if ours.Status.Failure == nil || ours.Status.Failure.Reason != "PlanNotFound" {
 		t.Errorf("the run of a plan that does not exist: %+v", ours.Status)
 	}
 	failureIsSent(t, c, ours, sent)
-	limitOfAProvider(t, c)
+	limitOfTheController(t, c)
 	metricsAreGuarded(t, plane.Config, metrics)
 	pagesAreServed(t, plane.Config, page)
 	lease := &coordinationv1.Lease{}

@@ -6,13 +6,11 @@ import (
 
 	recoverycontroller "github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/controller/active"
-	"github.com/refloat-dev/refloat/recovery/queue"
-	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/controller"
 )
 
 // setUpSchedules adds the schedule controller, with functions that check clusters for it.
-func setUpSchedules(mgr ctrl.Manager, access roles, system string, limits queue.Limits, wall clock.WithTicker) error {
+func setUpSchedules(mgr ctrl.Manager, access roles, system string, maxActive int, wall clock.WithTicker) error {
 	options := recoverycontroller.Options{Applier: access.applier, Destroyer: access.destroyer}
 	inUse, err := recoverycontroller.NewInUse(mgr, options)
 	if err != nil {
@@ -24,7 +22,6 @@ func setUpSchedules(mgr ctrl.Manager, access roles, system string, limits queue.
 	}
 	return controller.SetupWithManager(mgr, controller.Options{
 		Access: access.scheduler, InUse: inUse, Elsewhere: active.NewReplaced(mgr.GetAPIReader()),
-		Limits: schedules.Limits{Active: limits.Active, Provider: limits.Provider},
-		Exists: exists, Clock: wall, System: system,
+		Exists: exists, Clock: wall, System: system, MaxActive: maxActive,
 	})
 }

@@ -107,7 +107,6 @@ func pinRendering(p *v1alpha1.PinnedInputs, f *preflight.Findings, drill bool) {
 	rendered := f.Manifests.Rendered
 	p.Commit, p.RenderDigest, p.ClusterDigest = rendered.Commit, rendered.Digest, rendered.ClusterDigest
 	p.RebuildDigest, p.Author = rendered.RebuildDigest, rendered.Author
-	p.Infrastructure = f.Manifests.Cluster.Infrastructure()
 	for _, src := range f.Manifests.Cluster.Sources() {
 		if _, resource := capi.Borrowed(src); drill && resource != "" {
 			p.Borrowed = resource

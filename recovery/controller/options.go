@@ -23,7 +23,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/point"
-	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/shard"
 )
 
@@ -59,8 +58,8 @@ type Options struct {
 	// MaxConcurrent is how many runs are reconciled at a time; 0 means 32. Most of them wait for an
 	// API server.
 	MaxConcurrent int
-	// Limits is how many runs may work at a time before scheduled ones wait.
-	Limits queue.Limits
+	// MaxActive is how many runs may work at a time before scheduled ones wait; 0 for no limit.
+	MaxActive int
 	// Memory is for the work of all runs together, in bytes; 0 for no limit. More work waits for its turn.
 	Memory int
 	// Role is that of the process among shards. A coordinator reads their Leases in ShardLeasesIn with ShardLeases.

@@ -129,7 +129,7 @@ func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported <-chan event.Ge
 	if o.Role.Coordinates() {
 		b.Watches(&v1alpha1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(waitingForShard(cached)), builder.WithPredicates(predicate.LabelChangedPredicate{}))
 	}
-	return b.Watches(&v1alpha1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(waitingBehind(cached, o.Limits)), builder.WithPredicates(gaveWay)).
+	return b.Watches(&v1alpha1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(waitingBehind(cached, o.MaxActive)), builder.WithPredicates(gaveWay)).
 		Watches(&v1alpha1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(drillsInTheWay(cached)), builder.WithPredicates(predicate.NewPredicateFuncs(queue.HasWork))).
 		Watches(&v1alpha1.RecoverySchedule{}, handler.EnqueueRequestsFromMapFunc(requestedBy(cached)), builder.WithPredicates(editedOrGone)).
 		Complete(r)
@@ -203,7 +203,7 @@ func newReconciler(c client.Client, reader client.Reader, clusters *capi.Cluster
 	}
 	r.observer = &observe.Observer{
 		Access: a, Work: pool, Claims: r.claims, Locks: r.locks, Budgets: r.budgets, Active: r.active, History: r.history,
-		System: o.System, Demand: o.Demand, Limits: o.Limits, Role: o.Role,
+		System: o.System, Demand: o.Demand, MaxActive: o.MaxActive, Role: o.Role,
 	}
 	r.checker = &preflight.Checker{
 		Access: a, Engine: o.Engine, Renderer: r.renderer, CAKeys: r.caKeys, Active: r.active, Hooks: r.hooks, Work: pool,

@@ -54,7 +54,7 @@ var gaveWay = predicate.Funcs{
 }
 
 // waitingBehind maps a run that ended to those that may wait for its lock or its place.
-func waitingBehind(cached client.Reader, limits queue.Limits) handler.MapFunc {
+func waitingBehind(cached client.Reader, maxActive int) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		all := &v1alpha1.RecoveryRunList{}
 		if err := cached.List(ctx, all, queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
@@ -62,7 +62,7 @@ func waitingBehind(cached client.Reader, limits queue.Limits) handler.MapFunc {
 			return nil
 		}
 		var requests []reconcile.Request
-		for _, other := range queue.Next(all.Items, limits) {
+		for _, other := range queue.Next(all.Items, maxActive) {
 			if other.UID != o.GetUID() {
 				requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(other)})
 			}

@@ -97,9 +97,8 @@ func accept(o recovery.Observation) *recovery.Decision {
 	return nil
 }
 
-// aheadPerLook lets a run far back in a queue update its position less often. Otherwise the writes for a fleet
-// would grow with the square of its size.
-const aheadPerLook = 25
+// lookBehind is how often a run without a place checks again. There may be thousands, and each is notified when its turn comes.
+const lookBehind = 5 * time.Minute
 
 // notItsTurn returns what a run has to wait for before it may start. Waiting is empty if it may.
 func notItsTurn(o recovery.Observation) recovery.Decision {
@@ -108,7 +107,11 @@ func notItsTurn(o recovery.Observation) recovery.Decision {
 		d = recovery.Decision{Reason: v1alpha1.ReasonNoController, Waiting: o.Shard.Missing}
 	}
 	d.Action, d.Waiting, d.Until = recovery.Wait, cmp.Or(d.Waiting, gates.HeldInQueue(o), o.Behind), latestStart(o.Run)
-	d.Again = min(recovery.LookInQueue*time.Duration(1+o.Ahead/aheadPerLook), max(d.Until.Sub(o.Now), time.Second))
+	again := recovery.LookInQueue
+	if o.Behind != "" {
+		again = lookBehind
+	}
+	d.Again = min(again, max(d.Until.Sub(o.Now), time.Second))
 	return d
 }
 

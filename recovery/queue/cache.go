@@ -40,7 +40,7 @@ func slim(o any) (any, error) {
 	s.Approval, s.Progress, s.Waiting, s.Verification, s.Loss, s.OverriddenHolds = nil, nil, nil, nil, nil, nil
 	if p := s.Pinned; p != nil {
 		s.Pinned = &v1alpha1.PinnedInputs{
-			Commit: p.Commit, Infrastructure: p.Infrastructure, PlanUID: p.PlanUID, PlanGeneration: p.PlanGeneration,
+			Commit: p.Commit, PlanUID: p.PlanUID, PlanGeneration: p.PlanGeneration,
 			Plan: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: p.Plan.Cluster.Name}, Objective: p.Plan.Objective},
 		}
 	}

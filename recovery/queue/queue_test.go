@@ -43,58 +43,43 @@ func TestQueue(t *testing.T) {
 	stuck.Status.Phases = []v1alpha1.PhaseRecord{{Name: v1alpha1.PhaseCleanup}}
 	cleans := *stuck.DeepCopy()
 	recovery.RecordLate(&stuck, "late", t0)
-	const aws, azure = "AWSCluster.infrastructure.cluster.x-k8s.io", "AzureCluster.infrastructure.cluster.x-k8s.io"
-	perProvider := Limits{PerProvider: map[string]int{aws: 1, "AzureCluster": 1}}
-	by := func(provider string, run v1alpha1.RecoveryRun) v1alpha1.RecoveryRun {
-		run.Spec.Schedule.Infrastructure = provider
-		return run
-	}
-	pinned := by(azure, scheduled("o", "x", 0, 0, 0, true))
-	pinned.Status.Pinned = &v1alpha1.PinnedInputs{Infrastructure: aws}
+	abandoned := scheduled("s", "abandoned", 1, 0, 0, false)
+	abandoned.Status.Waiting = &v1alpha1.Waiting{Reason: v1alpha1.ReasonNoController}
 	for name, test := range map[string]struct {
 		others []v1alpha1.RecoveryRun
 		run    v1alpha1.RecoveryRun
 		taken  string
-		limits Limits
+		limit  int
 		says   string
 	}{
-		"alone":                   {run: scheduled("s", "a", 1, 0, 1, false)},
-		"no limit":                {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 0, 0, 0, true)}, run: scheduled("s", "a", 0, 0, 1, false)},
-		"one works":               {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 0, true)}, run: scheduled("s", "a", 1, 0, 1, false), says: "1 of 1 in the queue of schedule s (1 at a time)"},
-		"room for two":            {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 2, 0, 0, true)}, run: scheduled("s", "a", 2, 0, 1, false)},
-		"another was due earlier": {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 0, false)}, run: scheduled("s", "a", 1, 0, 1, false), says: "2 of 2"},
-		"another was due later":   {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 2, false)}, run: scheduled("s", "a", 1, 0, 1, false)},
-		"another is urgent":       {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 5, 2, false)}, run: scheduled("s", "a", 1, 0, 1, false), says: "2 of 2"},
-		"a drill goes last":       {others: []v1alpha1.RecoveryRun{drill}, run: scheduled("s", "a", 1, 0, 1, false)},
-		"a drill cleans up":       {others: []v1alpha1.RecoveryRun{cleans}, run: scheduled("s", "a", 1, 0, 1, false), says: "1 of 1"},
-		"a drill cannot clean up": {others: []v1alpha1.RecoveryRun{stuck}, run: scheduled("s", "a", 1, 0, 1, false)},
-		"a drill waits":           {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 2, false)}, run: drill, says: "2 of 2"},
-		"another may start":       {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 2, false)}, run: scheduled("s", "a", 1, 0, 1, false), taken: "x", says: "1 of 1"},
-		"it may start":            {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 0, true)}, run: scheduled("s", "a", 1, 0, 1, false), taken: "a"},
-		"another schedule":        {others: []v1alpha1.RecoveryRun{scheduled("o", "x", 1, 0, 0, true)}, run: scheduled("s", "a", 1, 0, 1, false)},
-		"behind a cancelled one":  {others: []v1alpha1.RecoveryRun{stopped}, run: scheduled("s", "a", 1, 0, 1, false)},
-		"the controller's limit":  {others: []v1alpha1.RecoveryRun{manual}, run: scheduled("s", "a", 0, 0, 1, false), limits: Limits{Active: 1}, says: "1 of 1 in the queue of the controller"},
-		"the provider's limit":    {others: []v1alpha1.RecoveryRun{by(aws, scheduled("o", "x", 0, 0, 0, true))}, run: by(aws, scheduled("s", "a", 0, 0, 1, false)), limits: perProvider, says: "1 of 1 in the queue of provider AWSCluster.infrastructure.cluster.x-k8s.io (1 at a time)"},
-		"its kind alone":          {others: []v1alpha1.RecoveryRun{by(azure, scheduled("o", "x", 0, 0, 0, true))}, run: by(azure, scheduled("s", "a", 0, 0, 1, false)), limits: perProvider, says: "1 of 1 in the queue of provider AzureCluster"},
-		"another provider":        {others: []v1alpha1.RecoveryRun{by(azure, scheduled("o", "x", 0, 0, 0, true))}, run: by(aws, scheduled("s", "a", 0, 0, 1, false)), limits: perProvider},
-		"a provider of no limit":  {others: []v1alpha1.RecoveryRun{by("Other.x", scheduled("o", "x", 0, 0, 0, true))}, run: by("Other.x", scheduled("s", "a", 0, 0, 1, false)), limits: perProvider},
-		"a provider not known":    {others: []v1alpha1.RecoveryRun{scheduled("o", "x", 0, 0, 0, true)}, run: scheduled("s", "a", 0, 0, 1, false), limits: perProvider},
-		"as its inputs say":       {others: []v1alpha1.RecoveryRun{pinned}, run: by(aws, scheduled("s", "a", 0, 0, 1, false)), limits: perProvider, says: "1 of 1 in the queue of provider"},
-		"others of its provider wait": {
-			others: []v1alpha1.RecoveryRun{by(aws, scheduled("s", "x", 2, 0, 0, true)), by(aws, scheduled("s", "y", 2, 0, 1, false))},
-			run:    by(azure, scheduled("s", "a", 2, 0, 2, false)), limits: perProvider,
-		},
+		"alone":                      {run: scheduled("s", "a", 1, 0, 1, false)},
+		"no limit":                   {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 0, 0, 0, true)}, run: scheduled("s", "a", 0, 0, 1, false)},
+		"one works":                  {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 0, true)}, run: scheduled("s", "a", 1, 0, 1, false), says: "queue of schedule s (1 at a time)"},
+		"room for two":               {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 2, 0, 0, true)}, run: scheduled("s", "a", 2, 0, 1, false)},
+		"another was due earlier":    {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 0, false)}, run: scheduled("s", "a", 1, 0, 1, false), says: "schedule s"},
+		"another was due later":      {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 2, false)}, run: scheduled("s", "a", 1, 0, 1, false)},
+		"another is urgent":          {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 5, 2, false)}, run: scheduled("s", "a", 1, 0, 1, false), says: "schedule s"},
+		"a drill goes last":          {others: []v1alpha1.RecoveryRun{drill}, run: scheduled("s", "a", 1, 0, 1, false)},
+		"a drill cleans up":          {others: []v1alpha1.RecoveryRun{cleans}, run: scheduled("s", "a", 1, 0, 1, false), says: "schedule s"},
+		"a drill cannot clean up":    {others: []v1alpha1.RecoveryRun{stuck}, run: scheduled("s", "a", 1, 0, 1, false)},
+		"a drill waits":              {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 2, false)}, run: drill, says: "schedule s"},
+		"another may start":          {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 2, false)}, run: scheduled("s", "a", 1, 0, 1, false), taken: "x", says: "schedule s"},
+		"it may start":               {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 0, true)}, run: scheduled("s", "a", 1, 0, 1, false), taken: "a"},
+		"another schedule":           {others: []v1alpha1.RecoveryRun{scheduled("o", "x", 1, 0, 0, true)}, run: scheduled("s", "a", 1, 0, 1, false)},
+		"behind a cancelled one":     {others: []v1alpha1.RecoveryRun{stopped}, run: scheduled("s", "a", 1, 0, 1, false)},
+		"behind one without a shard": {others: []v1alpha1.RecoveryRun{abandoned}, run: scheduled("s", "a", 1, 0, 1, false)},
+		"the controller's limit":     {others: []v1alpha1.RecoveryRun{manual}, run: scheduled("s", "a", 0, 0, 1, false), limit: 1, says: "queue of the controller"},
 		"others of its schedule wait": {
 			others: []v1alpha1.RecoveryRun{scheduled("o", "x", 1, 0, 0, true), scheduled("o", "y", 1, 0, 0, false), scheduled("o", "z", 1, 0, 0, false)},
-			run:    scheduled("s", "a", 1, 0, 1, false), limits: Limits{Active: 2},
+			run:    scheduled("s", "a", 1, 0, 1, false), limit: 2,
 		},
 		"the last place is another's": {
 			others: []v1alpha1.RecoveryRun{scheduled("o", "x", 1, 0, 0, true), scheduled("p", "y", 1, 0, 0, false)},
-			run:    scheduled("s", "a", 1, 0, 1, false), limits: Limits{Active: 2}, says: "2 of 2 in the queue of the controller (2 at a time)",
+			run:    scheduled("s", "a", 1, 0, 1, false), limit: 2, says: "queue of the controller (2 at a time)",
 		},
-		"manual runs do not wait": {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 0, true)}, run: manual, limits: Limits{Active: 1}},
+		"manual runs do not wait": {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 0, true)}, run: manual, limit: 1},
 	} {
-		got, _ := Behind(&test.run, append(test.others, test.run), map[types.UID]bool{types.UID(test.taken): true}, test.limits)
+		got := Behind(&test.run, append(test.others, test.run), map[types.UID]bool{types.UID(test.taken): true}, test.limit)
 		if (got == "") != (test.says == "") || !strings.Contains(got, test.says) {
 			t.Errorf("%s: %q, want %q", name, got, test.says)
 		}
@@ -111,7 +96,7 @@ func TestNext(t *testing.T) {
 	manual.Spec.Schedule = nil
 	var names []string
 	found := map[string]bool{}
-	for _, run := range Next(append(all, manual), Limits{}) {
+	for _, run := range Next(append(all, manual), 0) {
 		names = append(names, run.Name)
 		found[run.Name] = true
 	}
@@ -128,43 +113,16 @@ func TestBehindAgreesWithNext(t *testing.T) {
 		for i := range 20 {
 			schedule := random.IntN(4)
 			run := scheduled(fmt.Sprint(schedule), fmt.Sprint(i), int32(schedule), random.Int32N(2), random.IntN(3), random.IntN(10) == 0)
-			run.Namespace, run.Spec.Schedule.Infrastructure = fmt.Sprint(schedule%2), fmt.Sprint(random.IntN(2))
+			run.Namespace = fmt.Sprint(schedule % 2)
 			all = append(all, run)
 		}
-		limits := Limits{Active: random.IntN(8), PerProvider: map[string]int{"0": random.IntN(4)}}
-		next := Next(all, limits)
+		limit := random.IntN(8)
+		next := Next(all, limit)
 		for i := range all {
 			run := &all[i]
-			if behind, _ := Behind(run, all, nil, limits); run.Status.StartedAt == nil && (behind == "") != slices.Contains(next, run) {
-				t.Fatalf("with %+v, run %s is behind %q, but Next differs", limits, run.Name, behind)
+			if behind := Behind(run, all, nil, limit); run.Status.StartedAt == nil && (behind == "") != slices.Contains(next, run) {
+				t.Fatalf("with a limit of %d, run %s is behind %q, but Next differs", limit, run.Name, behind)
 			}
-		}
-	}
-}
-
-// TestNamespacesTakeTurns has a controller with two places, and a namespace whose morning began earlier.
-func TestNamespacesTakeTurns(t *testing.T) {
-	in := func(namespace, name string, due int, started bool) v1alpha1.RecoveryRun {
-		run := scheduled(namespace, name, 0, 0, due, started)
-		run.Namespace = namespace
-		return run
-	}
-	abandoned := in("small", "abandoned", 0, false)
-	abandoned.Status.Waiting = &v1alpha1.Waiting{Reason: v1alpha1.ReasonNoController}
-	all := []v1alpha1.RecoveryRun{in("large", "a", 0, true), in("large", "b", 0, false), in("large", "c", 0, false), abandoned, in("small", "late", 60, false)}
-	if next := Next(all, Limits{Active: 2}); len(next) != 1 || next[0].Name != "late" {
-		t.Errorf("the next runs are %v", next)
-	}
-}
-
-func TestLongQueueChangesItsTextRarely(t *testing.T) {
-	all := []v1alpha1.RecoveryRun{scheduled("s", "started", 1, 0, 0, true)}
-	for i := range 1000 {
-		all = append(all, scheduled("s", fmt.Sprintf("r%04d", i), 1, 0, 1, false))
-	}
-	for position, want := range map[int]string{20: "20 of about 1000", 24: "about 20 of", 96: "about 100 of", 851: "about 900 of", 949: "about 900 of"} {
-		if says, ahead := Behind(&all[position], all, nil, Limits{}); !strings.Contains(says, "its turn: "+want) || ahead != position-1 {
-			t.Errorf("number %d has %d ahead, and waits for %s", position, ahead, says)
 		}
 	}
 }

@@ -104,7 +104,7 @@ func (p *pass) runFor(plan *v1alpha1.RecoveryPlan, state schedules.State, d sche
 	requested := &v1alpha1.ScheduledTime{
 		Name: schedule.Name, UID: schedule.UID, ChangedBy: schedule.Annotations[v1alpha1.AnnotationChangedBy], Nominal: due.Nominal.String(), Due: metav1.NewMicroTime(due.Start),
 		Concurrency: schedules.Concurrency(&schedule.Spec), Priority: schedule.Spec.Priority,
-		Infrastructure: plan.Status.Infrastructure, Timetable: schedule.Status.Timetable, EarlierAuthors: v1alpha1.EarlierAuthors(schedule.Annotations),
+		Timetable: schedule.Status.Timetable, EarlierAuthors: v1alpha1.EarlierAuthors(schedule.Annotations),
 	}
 	if !d.StartBy.IsZero() {
 		by := metav1.NewMicroTime(d.StartBy.UTC().Truncate(time.Microsecond))

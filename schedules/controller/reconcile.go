@@ -34,8 +34,8 @@ type Reconciler struct {
 	// Elsewhere returns why another plan's cluster is active instead of this one's; empty when it
 	// is not. It is called before a rebuild, and nil without failovers.
 	Elsewhere func(ctx context.Context, plan *v1alpha1.RecoveryPlan) (string, error)
-	// Limits are the controller's limits for concurrent runs.
-	Limits schedules.Limits
+	// MaxActive is the controller's limit for concurrent runs; 0 for none.
+	MaxActive int
 	// System is the controller's own namespace. Its holds can apply to all namespaces. Empty for
 	// none.
 	System    string
@@ -155,10 +155,11 @@ func (p *pass) run(ctx context.Context) (time.Time, error) {
 func (p *pass) each(ctx context.Context, plans []*v1alpha1.RecoveryPlan) (time.Time, error) {
 	var again time.Time
 	var first error
-	ahead, rounds, chains := upcoming{}, p.rounds(plans), schedules.Chains{}
+	ahead, chains := upcoming{}, schedules.Chains{}
 	for _, i := range schedules.DependentsFirst(plans) {
 		plan, known := plans[i], &p.schedule.Status.Plans[i]
-		p.behind, p.chained = rounds[i], chains[plan.Name]
+		p.behind = schedules.Rounds(i, len(plans), schedules.Concurrency(&p.schedule.Spec), p.MaxActive)
+		p.chained = chains[plan.Name]
 		at, seen, err := p.plan(ctx, plan, known)
 		chains.Add(plan, seen.Pace)
 		if err != nil && first == nil {
@@ -174,15 +175,6 @@ func (p *pass) each(ctx context.Context, plans []*v1alpha1.RecoveryPlan) (time.T
 		p.schedule.Status.Last = last
 	}
 	return again, first
-}
-
-// rounds returns how many rounds of rebuilds come after each plan.
-func (p *pass) rounds(plans []*v1alpha1.RecoveryPlan) []int {
-	infrastructures := make([]string, len(plans))
-	for i, plan := range plans {
-		infrastructures[i] = plan.Status.Infrastructure
-	}
-	return schedules.Rounds(infrastructures, schedules.Concurrency(&p.schedule.Spec), p.Limits)
 }
 
 // plan reconciles one plan until nothing is left to do now.

@@ -45,9 +45,9 @@ type Options struct {
 	Elsewhere func(ctx context.Context, plan *v1alpha1.RecoveryPlan) (string, error)
 	// InUse returns how the cluster of a plan is used; empty when it is not.
 	InUse func(ctx context.Context, plan *v1alpha1.RecoveryPlan, policy v1alpha1.InUsePolicy) (string, error)
-	// Limits and System are documented in Reconciler.
-	Limits schedules.Limits
-	System string
+	// MaxActive and System are documented in Reconciler.
+	MaxActive int
+	System    string
 	// Access is the connection to the management cluster for writes and for calendars. The default
 	// is the manager's connection.
 	Access *rest.Config
@@ -115,7 +115,8 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 // one now.
 func newReconciler(c client.Client, reader client.Reader, recorder events.EventRecorder, o Options, set func(client.ObjectKey, time.Time), call func(client.ObjectKey)) *Reconciler {
 	r := &Reconciler{
-		Client: c, Reader: reader, Recorder: recorder, Clock: o.Clock, Exists: o.Exists, Elsewhere: o.Elsewhere, Limits: o.Limits, System: o.System, call: set,
+		Client: c, Reader: reader, Recorder: recorder, Clock: o.Clock, Exists: o.Exists, Elsewhere: o.Elsewhere,
+		MaxActive: o.MaxActive, System: o.System, call: set,
 		calendars: newFetched(download, o.Clock.Now, call),
 	}
 	if o.InUse != nil {

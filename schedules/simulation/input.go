@@ -191,12 +191,12 @@ func (in *Input) compile(object *v1alpha1.RecoverySchedule, warn func(format str
 
 	// As in the controller, a rebuild starts early enough for the rounds and the plans that come after it.
 	slices.SortFunc(plans, func(a, b *v1alpha1.RecoveryPlan) int { return cmp.Compare(a.Name, b.Name) })
-	rounds := schedules.Rounds(make([]string, len(plans)), schedules.Concurrency(&s.Spec), schedules.Limits{})
 	chains := schedules.Chains{}
 	for _, i := range schedules.DependentsFirst(plans) {
 		plan := Plan{RecoveryPlan: plans[i]}
 		plan.Pace, _ = s.Timetable.PaceOf(object, plans[i], in.Runs)
-		plan.Pace.Behind = max(schedules.Behind(rounds[i], plan.Pace.Expected), chains[plan.Name])
+		rounds := schedules.Rounds(i, len(plans), schedules.Concurrency(&s.Spec), 0)
+		plan.Pace.Behind = max(schedules.Behind(rounds, plan.Pace.Expected), chains[plan.Name])
 		chains.Add(plans[i], plan.Pace)
 		for j := range in.Holds {
 			if h := &in.Holds[j]; h.Namespace == s.Namespace && h.Covers(s.Namespace, map[string]bool{plan.Name: true}) {

@@ -348,11 +348,6 @@ spec:
                     maxItems: 16
                     type: array
                     x-kubernetes-list-type: atomic
-                  infrastructure:
-                    description: Infrastructure is the kind and group of the cluster's
-                      infrastructure object.
-                    maxLength: 317
-                    type: string
                   name:
                     description: Name of the schedule, in the namespace of the run.
                     maxLength: 253
@@ -1320,12 +1315,6 @@ spec:
                       ImageTags records what the tags of images referred to, so that evaluations can report tags that
                       moved. It has 16 characters for each tag: 8 for the name of the image and 8 for its digest.
                     maxLength: 16000
-                    type: string
-                  infrastructure:
-                    description: |-
-                      Infrastructure is the kind and group of the infrastructure object of the cluster. It
-                      identifies the provider.
-                    maxLength: 317
                     type: string
                   managementUID:
                     description: |-

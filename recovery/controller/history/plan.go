@@ -79,9 +79,6 @@ func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
 		plan.Status.LastRun.RecoveryTime = text.Duration(took.Round(100 * time.Millisecond))
 		plan.Status.LastRun.LostWrites = recovery.LostWrites(status.Data)
 	}
-	if status.Pinned.Infrastructure != "" && !recovery.FailsOver(o.Run) {
-		plan.Status.Infrastructure = status.Pinned.Infrastructure
-	}
 	if proof := recovery.LastDrill(plan); proof != nil {
 		plan.Status.LastDrill = proof.DeepCopy()
 	}

@@ -43,8 +43,8 @@ type Observer struct {
 	System string
 	// Demand is the approval that every deletion needs; nil if the plans decide.
 	Demand *recovery.Demand
-	// Limits is how many runs may work at a time before scheduled ones wait.
-	Limits queue.Limits
+	// MaxActive is how many runs may work at a time before scheduled ones wait; 0 for no limit.
+	MaxActive int
 	// Role says which runs this process carries out. ShardDown is set in the coordinator of shards.
 	Role      shard.Role
 	ShardDown func(name string) bool
@@ -177,7 +177,7 @@ func (r *Observer) queued(ctx context.Context, o *recovery.Observation) (err err
 		return err
 	}
 	o.Shard = r.shardFor(o.Run, o.Plan)
-	if o.Behind, o.Ahead, err = r.turn(ctx, *o); err != nil {
+	if o.Behind, err = r.turn(ctx, *o); err != nil {
 		return err
 	}
 	if gates.Automated(o.Run) && o.Plan != nil && o.Behind == "" {

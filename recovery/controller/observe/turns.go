@@ -27,9 +27,9 @@ const turnLasts = time.Minute
 
 // turn returns what a scheduled run waits for before it starts. The cache lags behind, so the
 // places that were given are remembered.
-func (r *Observer) turn(ctx context.Context, o recovery.Observation) (behind string, ahead int, err error) {
+func (r *Observer) turn(ctx context.Context, o recovery.Observation) (string, error) {
 	if other, _ := gates.AfterOthers(o); o.Run.Spec.Schedule == nil || other.Waiting != "" || o.Shard.Missing != "" || o.Lock.State == recovery.LockMine {
-		return "", 0, nil
+		return "", nil
 	}
 	t := &r.turns
 	t.mu.Lock()
@@ -39,18 +39,18 @@ func (r *Observer) turn(ctx context.Context, o recovery.Observation) (behind str
 	}
 	all := &v1alpha1.RecoveryRunList{}
 	if err := r.Client.List(ctx, all, queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
-		return "", 0, fmt.Errorf("list the runs that wait: %w", err)
+		return "", fmt.Errorf("list the runs that wait: %w", err)
 	}
 	t.drop(all.Items, o.Now)
 	taken := make(map[types.UID]bool, len(t.taken))
 	for uid := range t.taken {
 		taken[uid] = true
 	}
-	behind, ahead = queue.Behind(o.Run, all.Items, taken, r.Limits)
+	behind := queue.Behind(o.Run, all.Items, taken, r.MaxActive)
 	if behind == "" && o.Lock.State == recovery.LockFree {
 		t.taken[o.Run.UID] = o.Now
 	}
-	return behind, ahead, nil
+	return behind, nil
 }
 
 // drop frees the places of runs that have started. Other places are freed after turnLasts.
