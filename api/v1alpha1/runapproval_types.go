@@ -9,13 +9,14 @@ import (
 // API server refuses any name other than that of the user who makes the change.
 const AnnotationChangedBy = "refloat.dev/changed-by"
 
-// RunApproval approves what one run is about to delete. It is valid only for that run, that commit
+// RunApproval approves or rejects what one run is about to delete. It is valid only for that run, that commit
 // and that cluster.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:shortName=rapproval,categories=dr
 // +kubebuilder:printcolumn:name="Run",type=string,JSONPath=`.spec.runRef.name`
 // +kubebuilder:printcolumn:name="By",type=string,JSONPath=`.spec.approvedBy`
+// +kubebuilder:printcolumn:name="Rejected",type=boolean,JSONPath=`.spec.rejected`
 // +kubebuilder:printcolumn:name="Expires",type=string,JSONPath=`.spec.expiresAt`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type RunApproval struct {
@@ -62,6 +63,10 @@ type RunApprovalSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Reason string `json:"reason,omitempty"`
+	// Rejected ends the run instead of approving it, also if another user has approved it.
+	//
+	// +optional
+	Rejected bool `json:"rejected,omitempty"`
 	// Unfenced lets a failover continue although its old cluster may still run. It requires a
 	// reason.
 	//

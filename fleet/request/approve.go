@@ -70,7 +70,8 @@ func Reject(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, rea
 	if err != nil {
 		return nil, err
 	}
-	rejection.GenerateName, rejection.Spec.Digest = "rejection-"+rejection.GenerateName, gates.RejectionDigest(asked)
+	rejection.GenerateName = "rejection-" + rejection.GenerateName
+	rejection.Spec.Rejected = true
 	if err := c.Create(ctx, rejection); err != nil {
 		return nil, err
 	}

@@ -144,10 +144,11 @@ func assertActions(t *testing.T, c client.Client, namespace, user, approver stri
 	}
 	for _, a := range approvals.Items {
 		if a.Spec.ApprovedBy == approver && (a.Spec.ExpiresAt != nil || a.Spec.Reason == "it is alive") {
-			got = append(got, a.Spec.RunRef.Name+" "+a.Spec.Digest)
+			got = append(got, fmt.Sprint(a.Spec.RunRef.Name, " ", a.Spec.Digest, " rejected=", a.Spec.Rejected))
 		}
 	}
-	if got, want := strings.Join(got, ", "), "Rebuild dev-us, Drill qa, prod-eu-outage rejected:sha256:2, staging-rebuild sha256:1"; got != want {
+	const want = "Rebuild dev-us, Drill qa, prod-eu-outage sha256:2 rejected=true, staging-rebuild sha256:1 rejected=false"
+	if got := strings.Join(got, ", "); got != want {
 		t.Errorf("%s created %q, want %q", user, got, want)
 	}
 }

@@ -35,8 +35,10 @@ func approvedBy(user string, changes ...func(*v1alpha1.RunApproval)) change {
 	}
 }
 
+func ofAnEarlierRun(o *recovery.Observation) { o.Approvals[0].Spec.Digest = "sha256:0" }
+
 func rejectedBy(user string) change {
-	return approvedBy(user, func(a *v1alpha1.RunApproval) { a.Spec.Digest, a.Spec.Reason = "rejected:"+a.Spec.Digest, "it is alive" })
+	return approvedBy(user, func(a *v1alpha1.RunApproval) { a.Spec.Rejected, a.Spec.Reason = true, "it is alive" })
 }
 
 func hold(until time.Time, changes ...func(*v1alpha1.Hold)) change {
@@ -73,7 +75,7 @@ func TestApproval(t *testing.T) {
 		"rejected":                    {[]change{approvedBy("grace"), rejectedBy("lin")}, recovery.Fail, "rejected by lin: it is alive; nothing was deleted"},
 		"rejected by the requester":   {[]change{rejectedBy("ada")}, recovery.Fail, "rejected by ada"},
 		"rejected, name not checked":  {[]change{rejectedBy("lin"), func(o *recovery.Observation) { o.Unproven = "no policy" }}, recovery.Fail, "did not verify this name"},
-		"an earlier run was rejected": {[]change{approvedBy("lin", func(a *v1alpha1.RunApproval) { a.Spec.Digest = "rejected:sha256:0" })}, recovery.Wait, "does not match"},
+		"an earlier run was rejected": {[]change{rejectedBy("lin"), ofAnEarlierRun}, recovery.Wait, "it is a rejection"},
 		"cluster gone":                {[]change{approvedBy("grace"), gone()}, recovery.TakeApproval, ""},
 		"held":                        {[]change{approvedBy("grace"), hold(t0.Add(time.Hour))}, recovery.Fail, "Hold fleet/load-test protects cluster dev"},
 		"status was edited":           {[]change{approvedBy("grace"), func(o *recovery.Observation) { o.Run.Status.Approval = nil }}, recovery.Fail, "its status was edited"},

@@ -236,6 +236,7 @@ func TestDecideFailover(t *testing.T) {
 		recovery.Current(o.Run).Paused = &metav1.Duration{Duration: 72 * time.Hour}
 		o.Now = t0.Add(72 * time.Hour)
 	}
+	no := yes(func(a *v1alpha1.RunApproval) { a.Spec.Rejected = true })
 	byHook := record(func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Method = v1alpha1.FenceHook })
 	calling := func(o *recovery.Observation) { o.Work = recovery.Work{State: recovery.WorkRunning} }
 	lives := func(since time.Duration) func(*recovery.Observation) {
@@ -279,6 +280,7 @@ func TestDecideFailover(t *testing.T) {
 			o.Materials = recovery.Work{State: recovery.WorkRunning}
 		}), recovery.Wait, "to be rendered again"},
 		"a yes":                     {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(nil)), recovery.TakeUnfenced, ""},
+		"a no":                      {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, asked, no), recovery.Wait, "it is a rejection"},
 		"a plain yes":               {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1alpha1.RunApproval) { a.Spec.Unfenced = false })), recovery.Wait, "it was given without --unfenced"},
 		"a yes to another action":   {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1alpha1.RunApproval) { a.Spec.Digest = "x" })), recovery.Wait, "it does not match"},
 		"a yes for another cluster": {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1alpha1.RunApproval) { a.Spec.TargetUID = "x" })), recovery.Wait, "another cluster"},

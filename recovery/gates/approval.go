@@ -72,6 +72,8 @@ func whyNot(o recovery.Observation, a *v1alpha1.RunApproval, now time.Time) stri
 // Mismatch returns why an approval does not match what the run asked for; empty if it does.
 func Mismatch(asked *v1alpha1.ApprovalRecord, a *v1alpha1.RunApproval, now time.Time) string {
 	switch {
+	case a.Spec.Rejected:
+		return "it is a rejection"
 	case a.DeletionTimestamp != nil:
 		return "it is being deleted"
 	case a.Spec.TargetUID != string(asked.TargetUID):

@@ -5,10 +5,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// RejectionDigest returns the digest of a RunApproval that rejects a run. A rejection has no field of its own,
-// because an older definition or controller would ignore that field and see an approval.
-func RejectionDigest(asked *v1alpha1.ApprovalRecord) string { return "rejected:" + asked.Digest }
-
 // Rejected reports whether a run failed because a user rejected it.
 func Rejected(run *v1alpha1.RecoveryRun) bool {
 	f := run.Status.Failure
@@ -21,7 +17,7 @@ func rejected(o recovery.Observation) *recovery.Decision {
 	asked := o.Run.Status.Approval
 	for i := range o.Approvals {
 		no := o.Approvals[i].Spec
-		if asked == nil || no.Digest != RejectionDigest(asked) {
+		if asked == nil || !no.Rejected || no.Digest != asked.Digest {
 			continue
 		}
 		message := "the run was rejected by " + no.ApprovedBy

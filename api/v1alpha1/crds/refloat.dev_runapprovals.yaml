@@ -25,6 +25,9 @@ spec:
     - jsonPath: .spec.approvedBy
       name: By
       type: string
+    - jsonPath: .spec.rejected
+      name: Rejected
+      type: boolean
     - jsonPath: .spec.expiresAt
       name: Expires
       type: string
@@ -35,7 +38,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          RunApproval approves what one run is about to delete. It is valid only for that run, that commit
+          RunApproval approves or rejects what one run is about to delete. It is valid only for that run, that commit
           and that cluster.
         properties:
           apiVersion:
@@ -79,6 +82,10 @@ spec:
                 description: Reason is stored in the report.
                 maxLength: 1024
                 type: string
+              rejected:
+                description: Rejected ends the run instead of approving it, also if
+                  another user has approved it.
+                type: boolean
               runRef:
                 description: RunRef names a run in the same namespace.
                 properties:
