@@ -111,7 +111,6 @@ func (l *tokenIssuer) ensure(ctx context.Context) (made bool, err error) {
 	if err != nil && !apierrors.IsNotFound(err) {
 		return false, err
 	}
-	older := err == nil
 	labels := map[string]string{LabelAccess: "true"}
 	rbac := l.access.RbacV1()
 	if len(l.rights.rules) > 0 {
@@ -130,24 +129,10 @@ func (l *tokenIssuer) ensure(ctx context.Context) (made bool, err error) {
 	if _, err := rbac.ClusterRoleBindings().Apply(ctx, binding, applyingAccess); err != nil {
 		return false, err
 	}
-	if older {
-		if err := l.dropOldNames(ctx); err != nil {
-			return false, err
-		}
-	}
 	account := corev1ac.ServiceAccount(string(l.role), metav1.NamespaceSystem).WithLabels(labels).
 		WithAnnotations(map[string]string{annotationRights: digest}).WithAutomountServiceAccountToken(false)
 	_, err = accounts.Apply(ctx, account, applyingAccess)
 	return true, err
-}
-
-// dropOldNames deletes the binding and the role that earlier versions named like the account, so that rights can shrink.
-func (l *tokenIssuer) dropOldNames(ctx context.Context) error {
-	ours := metav1.ListOptions{LabelSelector: LabelAccess, FieldSelector: "metadata.name=" + string(l.role)}
-	if err := l.access.RbacV1().ClusterRoleBindings().DeleteCollection(ctx, metav1.DeleteOptions{}, ours); err != nil {
-		return err
-	}
-	return l.access.RbacV1().ClusterRoles().DeleteCollection(ctx, metav1.DeleteOptions{}, ours)
 }
 
 // await waits until the API server applies new rights.

@@ -82,15 +82,7 @@ func TestLentAccess(t *testing.T) {
 		if _, err := admin.CoreV1().ServiceAccounts("kube-system").Update(t.Context(), account, metav1.UpdateOptions{}); err != nil {
 			t.Fatal(err)
 		}
-		earlier := role.DeepCopy()
-		earlier.Name, earlier.ResourceVersion = "refloat-verifier", ""
-		if _, err := admin.RbacV1().ClusterRoles().Create(t.Context(), earlier, metav1.CreateOptions{}); err != nil {
-			t.Fatal(err)
-		}
 		may(t, assumeRole(t, plane.Config, capi.RoleVerifier), capi.RoleVerifier)
-		if _, err := admin.RbacV1().ClusterRoles().Get(t.Context(), earlier.Name, metav1.GetOptions{}); err == nil {
-			t.Error("the role with the name of earlier versions remains")
-		}
 	})
 	t.Run("deleting the account ends the access", func(t *testing.T) {
 		limited := assumeRole(t, plane.Config, capi.RoleDestroyer)

@@ -20,8 +20,7 @@ import (
 // not have.
 
 // Records returns what runs recorded about a Cluster without this annotation. It is missing if the
-// creation was interrupted before it was written, or if an earlier version of Refloat created the
-// Cluster.
+// creation was interrupted before it was written.
 type Records func(ctx context.Context, inc Incarnation, run types.UID) (Recorded, error)
 
 // Recorded is what a run recorded about a Cluster.

@@ -73,7 +73,7 @@ func TestCopiedCluster(t *testing.T) {
 			want: "kubectl annotate cluster copy -n fleet --field-manager=refloat --overwrite refloat.dev/adopt=uid-"},
 		"a paused copy of one without a mark": {original: func(c *clusterv1.Cluster) { delete(c.Annotations, capi.AnnotationIncarnation) },
 			change: func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) }, want: "is a copy"},
-		"made by an earlier version": {change: func(c *clusterv1.Cluster) { delete(c.Annotations, capi.AnnotationIncarnation) },
+		"interrupted before the mark": {change: func(c *clusterv1.Cluster) { delete(c.Annotations, capi.AnnotationIncarnation) },
 			records: capi.Recorded{Made: true}},
 	} {
 		t.Run(name, func(t *testing.T) {

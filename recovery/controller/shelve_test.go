@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
-// TestOldRunsLeaveTheCache has a plan with many finished runs, as an earlier version left them.
+// TestOldRunsLeaveTheCache has a plan with many finished runs.
 func TestOldRunsLeaveTheCache(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)

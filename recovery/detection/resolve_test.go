@@ -51,7 +51,6 @@ func TestOutageIsResolved(t *testing.T) {
 			fenced(o)
 			o.Barrier.Reason, o.Policy.Status.Outage.ResolvedAt = "", recovery.Micro(at(95))
 		}, reopens},
-		"it is from an older version": {func(o observation) { o.Policy.Status.Outage.AwaitsRecovery = false }, open},
 	} {
 		o := before(alive(100, 90), false)
 		o.Cluster, o.Policy.Status.Outage.AwaitsRecovery = "new", true
