@@ -241,10 +241,10 @@ func (r *Reconciler) resumeDrained(ctx context.Context, o recovery.Observation) 
 	if err == nil && recovery.BacksUp(o.Run) {
 		r.storeData(bounded, o.Run)
 	}
-	patience := work.Key{Run: o.Run.UID, What: "resume"}
+	timer := work.Key{Run: o.Run.UID, What: "resume workloads"}
 	var gone *capi.NotFoundError
 	lasts := errors.As(err, &gone) || recovery.AsFault(err) != nil
-	if err != nil && !lasts && r.Clock.Since(r.work.Since(patience)) < resumePatience {
+	if err != nil && !lasts && r.Clock.Since(r.work.Since(timer)) < resumePatience {
 		return fmt.Errorf("restart the stopped workloads of Cluster %s: %w", o.Run.Status.Previous.Name, err)
 	}
 	if err != nil {

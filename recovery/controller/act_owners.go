@@ -58,7 +58,8 @@ func (r *Reconciler) resumeOwners(ctx context.Context, o recovery.Observation) e
 			all[i].Outcome, err = clusters.ResumeOwner(ctx, ref, inc, func(ctx context.Context) error { return r.OwnsRun(ctx, o) })
 		}
 		if err != nil {
-			if r.Clock.Since(r.work.Since(work.Key{Run: o.Run.UID, What: "resume"})) < steps.ResumePatience {
+			timer := work.Key{Run: o.Run.UID, What: "resume owners"}
+			if r.Clock.Since(r.work.Since(timer)) < steps.ResumePatience {
 				return err
 			}
 			reason, all[i].Outcome = "Warning", fmt.Sprintf("may still be suspended (%s); resume it only while Cluster %s exists: %s", text.Line(err.Error(), 200), owner.Cluster, ref.ResumeCommand())

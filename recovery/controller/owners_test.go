@@ -108,3 +108,30 @@ func TestDeletionWaitsForABusyOwner(t *testing.T) {
 		t.Errorf("the run started at %v and deleted at %v", s.StartedAt, s.Previous.DeleteRequestedAt)
 	}
 }
+
+// TestOwnerGetsItsOwnRetries lets a run give up on its drained workloads before it resumes Flux.
+func TestOwnerGetsItsOwnRetries(t *testing.T) {
+	w := fluxWorld(t, "{}")
+	waitsWith := func(text string) {
+		w.until("run", text, func(run *v1alpha1.RecoveryRun) bool {
+			return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, text)
+		})
+	}
+	w.drains.drainErr, w.drains.resumeErr = errors.New("overloaded"), errors.New("connection refused")
+	w.requestRun("run", v1alpha1.OperationTeardown)
+	waitsWith("overloaded")
+	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "no"} })
+	waitsWith("restart the stopped workloads")
+	w.clock.Step(resumePatience)
+	failed := false
+	w.fail = func(verb string, o client.Object) error {
+		if failed || verb != "patch" || o.GetName() != "clusters" {
+			return nil
+		}
+		failed = true
+		return errors.New("etcd has no leader")
+	}
+	if run := w.finish("run"); !failed || w.owner().Suspended() {
+		t.Errorf("a request failed: %t; the owners are %+v", failed, run.Status.GitOpsOwners)
+	}
+}
