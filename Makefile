@@ -230,8 +230,8 @@ removals: ## Renew the tables of Kubernetes' kinds, fields and removals, from th
 	$(GO) run ./hack/removals
 
 .PHONY: tzdata
-tzdata: ## Renew the built-in time zone data from IANA's latest release, or FROM=a release file or zoneinfo directory
-	@GO="$(GO)" sh hack/tzdata/renew.sh $(FROM)
+tzdata: ## Renew the built-in time zone data from IANA's latest release, or FROM=the file of a release
+	@sh hack/tzdata.sh $(FROM)
 
 check-generate: ## Fail when generated code is not current
 	@before=$$(git status --porcelain; git diff | cksum); $(MAKE) --no-print-directory generate; \

@@ -62,7 +62,7 @@ func testMain(m *testing.M) (code int) {
 		}
 	}()
 	// This directory has an additional time zone. See TestExtendedScheduleThroughDST.
-	if err := useZones(filepath.Join(work, "zoneinfo")); err != nil {
+	if err := os.Setenv("ZONEINFO", filepath.Join(work, "zoneinfo")); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}

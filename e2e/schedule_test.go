@@ -27,17 +27,6 @@ type jump struct {
 	offset time.Duration
 }
 
-// useZones sets $ZONEINFO to a new directory whose version is newer than any other.
-func useZones(dir string) error {
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return err
-	}
-	if err := os.WriteFile(filepath.Join(dir, "+VERSION"), []byte("9000a\n"), 0o600); err != nil {
-		return err
-	}
-	return os.Setenv("ZONEINFO", dir)
-}
-
 // writeZone writes a time zone file (RFC 8536, version 1) for $ZONEINFO.
 func writeZone(t *testing.T, name string, first time.Duration, jumps []jump) {
 	t.Helper()

@@ -1,6 +1,7 @@
 package notifications
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,7 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/schedules"
-	"github.com/refloat-dev/refloat/schedules/tzdb"
+	"github.com/refloat-dev/refloat/schedules/cron"
 )
 
 // keepResults is how long the result of a run is an event.
@@ -212,7 +213,7 @@ func about(run *v1alpha1.RecoveryRun, kind v1alpha1.EventType, state State, at t
 func ofSchedule(s *v1alpha1.RecoverySchedule, now time.Time) []Event {
 	status := s.Status.DeepCopy()
 	schedules.Unpack(status, s.UID)
-	zone, err := tzdb.Current().Load(s.Spec.TimeZone)
+	zone, err := cron.LoadZone(cmp.Or(s.Spec.TimeZone, "UTC"))
 	announces := err == nil && !s.Spec.Suspend
 	var events []Event
 	for i := range status.Plans {

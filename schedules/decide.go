@@ -26,8 +26,6 @@ type Observed struct {
 	Now time.Time
 	// Since is when the timetable began to apply to the plan. Earlier times do not count.
 	Since time.Time
-	// Rezoned is when new time zone data took effect; zero for never.
-	Rezoned time.Time
 	// Teardown and Rebuild are the last scheduled times that were handled.
 	Teardown, Rebuild *v1alpha1.HandledTime
 	// Drill is the last time of a drill that was handled, and Drilling an unfinished drill of the
@@ -188,7 +186,7 @@ func (t *Timetable) Decide(o Observed) Decision {
 func (t *Timetable) latest(o Observed, d *Decision) (Due, bool) {
 	if t.mode == v1alpha1.ModeLevel {
 		due, ok := t.holding(Observed{Now: o.Now, Since: o.Now.Add(-lookBack), Pace: o.Pace})
-		return due, ok && !t.clockWentBack(o, due)
+		return due, ok
 	}
 	var chosen *Due
 	for _, name := range []v1alpha1.Direction{v1alpha1.DirectionRebuild, v1alpha1.DirectionTeardown} {
@@ -285,9 +283,9 @@ func (o Observed) attempts(due Due) int32 {
 }
 
 // kept reports whether the run must wait or is skipped: because of a hold, a blackout, another
-// active cluster, new time zone data, or use of the cluster.
+// active cluster, or use of the cluster.
 func (t *Timetable) kept(o Observed, due Due, d *Decision) bool {
-	return t.held(o, due, d) || t.barred(o, due, d) || t.elsewhere(o, due, d) || t.unannounced(o, due, d) || t.used(o, due, d) || paused(o, due, d)
+	return t.held(o, due, d) || t.barred(o, due, d) || t.elsewhere(o, due, d) || t.used(o, due, d) || paused(o, due, d)
 }
 
 func (t *Timetable) requested(o Observed, due Due) bool {

@@ -59,11 +59,11 @@ func (t *Timetable) drill(o Observed, due Due, d *Decision) {
 		h := due.result(v1alpha1.OutcomeRequested, "")
 		h.Run, h.Attempt = b.Run, 1
 		d.Handled[due.Operation] = h
-	case o.Now.Sub(o.known(due)) > limit:
+	case o.Now.Sub(due.Start) > limit:
 		d.Handled[due.Operation] = due.missed(limit)
 	case b != nil || o.Busy != nil || blackout(t.blackouts, due.Operation, o.Now) != nil || o.HoldAt(due.Operation, o.Now) != nil:
 		d.Again = o.Now.Add(busyPause)
-		if end := o.known(due).Add(limit + time.Second); end.Before(d.Again) {
+		if end := due.Start.Add(limit + time.Second); end.Before(d.Again) {
 			d.Again = end
 		}
 	default:

@@ -134,7 +134,7 @@ func (t *Timetable) late(o Observed, due Due) bool {
 
 // waited returns until when a time had to wait, according to the status and to consecutive holds.
 func waited(o Observed, due Due, limit time.Duration) time.Time {
-	base := o.known(due)
+	base := due.Start
 	if p := o.Postponed; p != nil && p.Operation == due.Operation && p.Nominal == due.Nominal.String() && p.Until.After(base) {
 		base = p.Until.Time
 	}
@@ -179,7 +179,7 @@ func (t *Timetable) used(o Observed, due Due, d *Decision) bool {
 	if t.inUse == nil || due.Operation != v1alpha1.DirectionTeardown {
 		return false
 	}
-	end := o.known(due).Add(orDefault(t.inUse.AtMost, defaultAtMost))
+	end := due.Start.Add(orDefault(t.inUse.AtMost, defaultAtMost))
 	if !o.Now.Before(end) {
 		return false
 	}

@@ -296,7 +296,6 @@ const (
 	ReasonReadyByAtRisk  = "ReadyByAtRisk"
 	ReasonSameMinute     = "SameMinute"
 	ReasonScheduled      = "Scheduled"
-	ReasonSettled        = "Settled"
 	ReasonSnoozed        = "Snoozed"
 	ReasonTeardownNear   = "TeardownNear"
 	ReasonTimeMissed     = "TimeMissed"

@@ -23,16 +23,6 @@ type RecoveryScheduleStatus struct {
 	//
 	// +optional
 	Since *metav1.MicroTime `json:"since,omitempty"`
-	// TimeZoneData is the release of the IANA time zone database that the schedule uses, such as 2026f.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=16
-	TimeZoneData string `json:"timeZoneData,omitempty"`
-	// TimeZoneDataSince is when this release replaced another one. If that moved a time into the past,
-	// its deadline counts from here.
-	//
-	// +optional
-	TimeZoneDataSince *metav1.Time `json:"timeZoneDataSince,omitempty"`
 	// Suspended is true if the schedule is paused.
 	//
 	// +optional

@@ -3286,10 +3286,6 @@ func (in *RecoveryScheduleStatus) DeepCopyInto(out *RecoveryScheduleStatus) {
 		in, out := &in.Since, &out.Since
 		*out = (*in).DeepCopy()
 	}
-	if in.TimeZoneDataSince != nil {
-		in, out := &in.TimeZoneDataSince, &out.TimeZoneDataSince
-		*out = (*in).DeepCopy()
-	}
 	if in.NextTeardown != nil {
 		in, out := &in.NextTeardown, &out.NextTeardown
 		*out = (*in).DeepCopy()

@@ -16,7 +16,6 @@ func TestScript(t *testing.T) {
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("HOME", env.WorkDir)
 			env.Setenv("KUBECONFIG", env.WorkDir+"/no-such-kubeconfig")
-			env.Setenv("ZONEINFO", os.Getenv("ZONEINFO"))
 			if err := writeReports(env.WorkDir); err != nil {
 				return err
 			}

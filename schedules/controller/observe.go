@@ -58,9 +58,6 @@ func (p *pass) observe(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *
 		Now: p.now, Since: schedules.Counted(&p.schedule.Status, known), Teardown: known.Teardown, Rebuild: known.Rebuild, Drill: known.Drill, Notified: known.Notified, Postponed: known.Postponed,
 		Unlocated: p.Elsewhere != nil,
 	}
-	if since := p.schedule.Status.TimeZoneDataSince; since != nil {
-		seen.Rezoned = since.Time
-	}
 	of := []client.ListOption{client.InNamespace(plan.Namespace), client.MatchingFields{indexPlan: plan.Name}, client.UnsafeDisableDeepCopy}
 	runs := &v1alpha1.RecoveryRunList{}
 	if err := p.Client.List(ctx, runs, of...); err != nil {

@@ -138,7 +138,6 @@ func (p *pass) run(ctx context.Context) (time.Time, error) {
 	if err != nil {
 		return again, err
 	}
-	p.zoneState()
 	p.begin(plans)
 	if p.schedule.Spec.Suspend {
 		p.suspended()

@@ -22,9 +22,6 @@ const (
 	conditionConsistent = "Consistent"
 	// conditionCalendar is False when the calendar cannot be read.
 	conditionCalendar = "CalendarRead"
-	// conditionZone is False when the rules of the time zone have changed, or their data is old or
-	// was ignored. The schedule still runs.
-	conditionZone = "TimeZoneSettled"
 )
 
 // condition sets a condition, and reports whether it changed.
@@ -42,7 +39,6 @@ func (p *pass) condition(kind string, ok bool, reason, message string) bool {
 func (p *pass) refuse(err error) {
 	p.schedule.Status.ObservedGeneration = p.schedule.Generation
 	meta.RemoveStatusCondition(&p.schedule.Status.Conditions, conditionConsistent)
-	meta.RemoveStatusCondition(&p.schedule.Status.Conditions, conditionZone)
 	unobserve(p.schedule.Namespace, p.schedule.Name)
 	p.condition(v1alpha1.ConditionReady, false, v1alpha1.ReasonInvalid, err.Error())
 	upcoming{}.into(&p.schedule.Status)

@@ -6,8 +6,6 @@ import (
 	"regexp"
 	"strings"
 	"time"
-
-	"github.com/refloat-dev/refloat/schedules/tzdb"
 )
 
 // Shift is set when a nominal time does not exist or exists twice in its time zone.
@@ -32,11 +30,13 @@ const (
 
 var zoneName = regexp.MustCompile(`^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$`)
 
-// LoadZone returns the IANA time zone of a name, from the newest data. It refuses names that depend
-// on the machine.
+// LoadZone returns the IANA time zone of a name, from $ZONEINFO or the built-in data. It refuses names
+// that depend on the machine.
 func LoadZone(name string) (*time.Location, error) {
 	const want = "use an IANA name such as Europe/Rome, or UTC"
 	switch {
+	case name == "UTC":
+		return time.UTC, nil
 	case name == "":
 		return nil, fmt.Errorf("the time zone is empty; %s", want)
 	case strings.EqualFold(name, "Local"):
@@ -46,9 +46,9 @@ func LoadZone(name string) (*time.Location, error) {
 	case strings.HasPrefix(name, "right/"), strings.HasPrefix(name, "posix/"):
 		return nil, fmt.Errorf("time zone %q only exists on some machines; %s", name, want)
 	}
-	zone, err := tzdb.Current().Load(name)
+	zone, err := readZone(name)
 	if err != nil {
-		return nil, fmt.Errorf("time zone %q is unknown; %s", name, want)
+		return nil, fmt.Errorf("time zone %q %w; %s", name, err, want)
 	}
 	return zone, nil
 }

@@ -45,10 +45,6 @@ spec:
       name: Last
       priority: 1
       type: string
-    - jsonPath: .status.timeZoneData
-      name: Zone data
-      priority: 1
-      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -1165,17 +1161,6 @@ spec:
               suspended:
                 description: Suspended is true if the schedule is paused.
                 type: boolean
-              timeZoneData:
-                description: TimeZoneData is the release of the IANA time zone database
-                  that the schedule uses, such as 2026f.
-                maxLength: 16
-                type: string
-              timeZoneDataSince:
-                description: |-
-                  TimeZoneDataSince is when this release replaced another one. If that moved a time into the past,
-                  its deadline counts from here.
-                format: date-time
-                type: string
               timetable:
                 description: Timetable is a digest of the times in the spec. Times
                   before the last change do not count.
