@@ -23,11 +23,10 @@ func TestExtendedOneAccountAlone(t *testing.T) {
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "  teardown: {policy: NeedsApproval}\n", "state"), "--confirm", name)
 	before := clusterUID(t, name)
 	eve := as(t, "eve")
-	soon := metav1.NewTime(time.Now().Add(15 * time.Second)) // a schedule ignores times before its creation, which can be slow
 	schedule := &v1alpha1.RecoverySchedule{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name, Annotations: map[string]string{v1alpha1.AnnotationChangedBy: "eve"}},
 		Spec: v1alpha1.RecoveryScheduleSpec{
-			PlanRef: &v1alpha1.PlanReference{Name: name}, Once: []v1alpha1.OneOff{{At: soon, Operation: v1alpha1.DirectionTeardown}},
+			PlanRef: &v1alpha1.PlanReference{Name: name}, Teardown: &v1alpha1.TeardownTimes{Cron: daily(time.Now().UTC().Add(soon))},
 		},
 	}
 	if err := eve.Create(t.Context(), schedule); err != nil {

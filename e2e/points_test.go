@@ -97,7 +97,7 @@ func replaceController(t *testing.T) {
 // morning lets a schedule want the cluster of a plan up, and returns its first runs when they have finished.
 func morning(t *testing.T, plan string, count int) []*v1alpha1.RecoveryRun {
 	t.Helper()
-	return scheduled(t, plan, 6*time.Hour, -time.Hour, count)
+	return scheduled(t, plan, 6*time.Hour, soon, count)
 }
 
 // scheduled returns the first runs of a daily schedule, whose times are relative to now, when they have finished.
@@ -107,14 +107,14 @@ func scheduled(t *testing.T, plan string, teardown, rebuild time.Duration, count
 	schedule := &v1alpha1.RecoverySchedule{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", GenerateName: plan + "-"},
 		Spec: v1alpha1.RecoveryScheduleSpec{
-			PlanRef: &v1alpha1.PlanReference{Name: plan}, TimeZone: "UTC", Mode: v1alpha1.ModeLevel,
+			PlanRef: &v1alpha1.PlanReference{Name: plan}, TimeZone: "UTC",
 			Teardown: &v1alpha1.TeardownTimes{Cron: daily(now.Add(teardown))}, Rebuild: &v1alpha1.RebuildTimes{Cron: daily(now.Add(rebuild))},
 		},
 	}
 	if err := c.Create(t.Context(), schedule); err != nil {
 		t.Fatal(err)
 	}
-	for range count { // nextOf waits for less time than mode Level does after an ordinary failure
+	for range count { // nextOf waits for less time than a schedule does after an ordinary failure
 		runs = append(runs, await(t, nextOf(t, c, schedule, runs).Name, "its end", finished))
 	}
 	if err := c.Delete(t.Context(), schedule); err != nil {

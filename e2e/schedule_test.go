@@ -129,6 +129,9 @@ func TestExtendedScheduleThroughDST(t *testing.T) {
 	box.must(t, "teardown", name, "-n", "default", "--confirm", name, "--override=holds", "--reason", "the test is over")
 }
 
+// soon is the distance of a time that is due next. A schedule ignores seconds, and times before its creation, which can be slow.
+const soon = 75 * time.Second
+
 // daily returns a cron expression for a time of day.
 func daily(at time.Time) v1alpha1.CronExpression {
 	return v1alpha1.CronExpression(fmt.Sprintf("%d %d * * *", at.Minute(), at.Hour()))

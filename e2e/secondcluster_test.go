@@ -10,7 +10,6 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -34,11 +33,11 @@ func TestExtendedSecondCluster(t *testing.T) {
 	}
 	box.run(t, "verify", name, "-n", "default", "--thorough").says(t, 0, "1 not provable", "ListenerSet")
 
+	// The schedule must not act during the test.
+	box.must(t, "cluster", "hold", name, "-n", "default", "--automatic", "--for", "1h", "--reason", "a test")
 	nights := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}, Spec: v1alpha1.RecoveryScheduleSpec{
-		PlanRef: &v1alpha1.PlanReference{Name: name},
-		// It must not act during the test.
-		Blackouts: []v1alpha1.Blackout{{From: metav1.NewTime(time.Now().Add(-time.Hour)), Until: metav1.NewTime(time.Now().Add(time.Hour)), Reason: "a test"}},
-		Teardown:  &v1alpha1.TeardownTimes{Cron: "0 20 * * *"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 8 * * *"},
+		PlanRef:  &v1alpha1.PlanReference{Name: name},
+		Teardown: &v1alpha1.TeardownTimes{Cron: "0 20 * * *"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 8 * * *"},
 	}}
 	if err := managementClient(t).Create(t.Context(), nights); err != nil {
 		t.Fatal(err)

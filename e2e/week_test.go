@@ -61,7 +61,7 @@ func TestExtendedWeekOfATeam(t *testing.T) {
 func (w *week) night(day string, meanwhile func()) {
 	w.Helper()
 	w.Log(day, "night")
-	down := scheduled(w.T, w.plan, -time.Hour, 6*time.Hour, 1)[0]
+	down := scheduled(w.T, w.plan, soon, 6*time.Hour, 1)[0]
 	w.developer.kubectl(w.plan, false, "is not running", "get", "namespaces")
 	if meanwhile != nil {
 		meanwhile()

@@ -75,9 +75,8 @@ type Observation struct {
 	// Both are set only before the start.
 	Others []OtherPlan
 	Cycle  error
-	// Unwanted is why the schedule no longer wants the run, and PutOff what keeps it from starting
-	// now. Both are set only before the start.
-	Unwanted, PutOff string
+	// Unwanted is why the schedule no longer wants the run.
+	Unwanted string
 	// Restored is true if a plan of the namespace was restored from a backup. It is read only before
 	// the start, and only for runs that were applied from a file.
 	Restored bool

@@ -3,8 +3,7 @@ package schedules
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
-	"slices"
+	"fmt"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
@@ -12,37 +11,23 @@ import (
 // Digest covers the fields that determine the scheduled times. When it changes, earlier times no
 // longer count.
 func Digest(spec *v1alpha1.RecoveryScheduleSpec) string {
-	var times struct {
-		Zone              string
-		Teardown, Rebuild v1alpha1.CronExpression
-		ReadyBy           v1alpha1.CronExpression
-		Once              []v1alpha1.OneOff
-		Mode              v1alpha1.ScheduleMode
-		Drill             v1alpha1.CronExpression `json:",omitempty"`
-	}
-	times.Zone, times.Once, times.Mode = spec.TimeZone, spec.Once, spec.Mode
+	var teardown, rebuild, readyBy, drill v1alpha1.CronExpression
 	if spec.Teardown != nil {
-		times.Teardown = spec.Teardown.Cron
-	}
-	if spec.Drill != nil {
-		times.Drill = spec.Drill.Cron
+		teardown = spec.Teardown.Cron
 	}
 	if spec.Rebuild != nil {
-		times.Rebuild, times.ReadyBy = spec.Rebuild.Cron, spec.Rebuild.ReadyBy
+		rebuild, readyBy = spec.Rebuild.Cron, spec.Rebuild.ReadyBy
 	}
-	text, err := json.Marshal(times)
-	if err != nil {
-		return "unknown" // a time after the year 9999
+	if spec.Drill != nil {
+		drill = spec.Drill.Cron
 	}
-	sum := sha256.Sum256(text)
+	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %q %q", spec.TimeZone, teardown, rebuild, readyBy, drill))
 	return hex.EncodeToString(sum[:8])
 }
 
 // OnlyDrills reports whether a schedule contains neither teardowns nor rebuilds.
 func OnlyDrills(spec *v1alpha1.RecoveryScheduleSpec) bool {
-	return spec.Teardown == nil && spec.Rebuild == nil && !slices.ContainsFunc(spec.Once, func(one v1alpha1.OneOff) bool {
-		return one.Operation != v1alpha1.DirectionDrill
-	})
+	return spec.Teardown == nil && spec.Rebuild == nil
 }
 
 // Overlap returns a plan of a schedule that another schedule selects too, and the name of that

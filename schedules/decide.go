@@ -45,8 +45,6 @@ type Observed struct {
 	// DownSince is when the last teardown of the plan ended; zero when it was rebuilt since.
 	DownSince time.Time
 	Holds     []Hold
-	// Ahead is the time until which the plan's annotation delays the next teardown.
-	Ahead time.Time
 	// Unlocated is true while it is unknown whether another plan's cluster is active instead.
 	// Elsewhere is the reason when one is, and otherwise empty.
 	Unlocated bool
@@ -54,13 +52,14 @@ type Observed struct {
 	// Use is nil before the cluster was checked for use.
 	Use *Use
 	// GaveWay are runs of the schedule that ended before they changed anything, because of a hold,
-	// a snooze or a blackout, or that left the work to a recovery point, and when they ended. Their
-	// times are made up for.
+	// or that left the work to a recovery point, and when they ended. Their times are made up for.
 	GaveWay map[string]time.Time
 	// Skipped are the commits that rebuilds of the schedule could not bring up.
 	Skipped []Skipped
-	// Mended is when the run of Rebuild failed, if the plan has become recoverable since; otherwise zero.
-	Mended time.Time
+	// Failed is when the run of Rebuild failed, if no other run has changed the cluster since; otherwise zero.
+	// Fixed is true if the plan has become recoverable after that.
+	Failed time.Time
+	Fixed  bool
 	// GivenUp are runs of the schedule that could not start in time.
 	GivenUp []string
 }
@@ -86,11 +85,12 @@ type Busy struct {
 // Hold protects a cluster from deletion.
 type Hold struct {
 	Name, Reason string
-	// Until is Forever if the hold applies until it is deleted.
-	Since, Until time.Time
+	Created      time.Time
+	// From is zero if the hold applies at once. Until is Forever if it applies until it is deleted.
+	From, Until time.Time
 	// Automatic is true if the hold stops all runs of schedules, even if they delete nothing.
 	Automatic bool
-	// Snooze is true for a hold of refloat snooze, and for the snooze annotation.
+	// Snooze is true for a hold of refloat schedule snooze.
 	Snooze bool
 }
 
@@ -151,21 +151,17 @@ type Decision struct {
 	goes time.Time
 }
 
-// maxAttempts limits the attempts for one time in mode Level. attemptPause is the wait after a
-// failed run.
 const (
-	maxAttempts  = 3
-	attemptPause = 5 * time.Minute
 	// busyPause is when an active run is checked again, in case its end was not reported.
 	busyPause = 30 * time.Minute
-	// lookBack is how far mode Level looks back for the time that applies.
+	// lookBack is how far Holding looks back for the time that applies.
 	lookBack = 366 * 24 * time.Hour
 )
 
 // Decide returns what to do about a plan. If several times are due, only the latest counts.
 func (t *Timetable) Decide(o Observed) Decision {
 	d := Decision{Action: Rest, Handled: map[v1alpha1.Direction]Handled{}}
-	o = t.reopened(o)
+	o = t.withRetry(o)
 	due, ok := t.latest(o, &d)
 	if ok {
 		t.act(o, due, &d)
@@ -184,10 +180,6 @@ func (t *Timetable) Decide(o Observed) Decision {
 
 // latest returns the latest of the due times, and records the results of the others.
 func (t *Timetable) latest(o Observed, d *Decision) (Due, bool) {
-	if t.mode == v1alpha1.ModeLevel {
-		due, ok := t.holding(Observed{Now: o.Now, Since: o.Now.Add(-lookBack), Pace: o.Pace})
-		return due, ok
-	}
 	var chosen *Due
 	for _, name := range []v1alpha1.Direction{v1alpha1.DirectionRebuild, v1alpha1.DirectionTeardown} {
 		last := o.handled(name)
@@ -237,7 +229,7 @@ func (t *Timetable) overtaken(o Observed, due Due) bool {
 // Holding returns whether the timetable wants the cluster up (Rebuild) or down (Teardown). It
 // returns false before the first time.
 func (t *Timetable) Holding(now, since time.Time, p Pace) (v1alpha1.Direction, bool) {
-	if early := now.Add(-lookBack); since.Before(early) || t.mode == v1alpha1.ModeLevel {
+	if early := now.Add(-lookBack); since.Before(early) {
 		since = early
 	}
 	due, ok := t.holding(Observed{Now: now, Since: since, Pace: p})
@@ -249,22 +241,14 @@ func (d *Decision) supersede(old, by Due) {
 }
 
 func (t *Timetable) act(o Observed, due Due, d *Decision) {
-	last := o.handled(due.Operation)
-	again := last != nil && last.Nominal == due.Nominal.String() && !o.gaveWay(due, last)
 	switch {
 	case d.outdated(o, due):
 	case o.Busy != nil && (t.requested(o, due) || !t.late(o, due)):
 		t.behind(o, due, d)
 	case t.satisfied(due, o.State):
-		if !again {
-			d.Handled[due.Operation] = due.result(v1alpha1.OutcomeUnchanged, fmt.Sprintf("the cluster was already %s", strings.ToLower(string(o.State))))
-		}
-	case again && (last.Attempts >= maxAttempts || o.Now.Before(o.Finished.Add(attemptPause))):
-		if last.Attempts < maxAttempts {
-			d.Again = o.Finished.Add(attemptPause)
-		}
+		d.Handled[due.Operation] = due.result(v1alpha1.OutcomeUnchanged, "the cluster was already "+strings.ToLower(string(o.State)))
 	case t.late(o, due):
-		d.Handled[due.Operation] = due.missed(t.directions[due.Operation].deadline)
+		d.Handled[due.Operation] = due.missed(t.deadline, "spec.startingDeadline")
 	case t.kept(o, due, d):
 	default:
 		d.requestRun(t, o, due)
@@ -282,10 +266,10 @@ func (o Observed) attempts(due Due) int32 {
 	return 0
 }
 
-// kept reports whether the run must wait or is skipped: because of a hold, a blackout, another
-// active cluster, or use of the cluster.
+// kept reports whether the run must wait or is skipped: because of a hold, another active cluster,
+// use of the cluster, or a run for the same time that has just ended.
 func (t *Timetable) kept(o Observed, due Due, d *Decision) bool {
-	return t.held(o, due, d) || t.barred(o, due, d) || t.elsewhere(o, due, d) || t.used(o, due, d) || paused(o, due, d)
+	return t.held(o, due, d) || t.elsewhere(o, due, d) || t.used(o, due, d) || paused(o, due, d)
 }
 
 func (t *Timetable) requested(o Observed, due Due) bool {
@@ -306,7 +290,6 @@ func (t *Timetable) behind(o Observed, due Due, d *Decision) {
 		}
 	case busy.Ours && !busy.Started && !busy.Cancelled:
 		d.withdraw(busy.Run, due)
-	case t.mode == v1alpha1.ModeLevel && o.handled(due.Operation) != nil && o.handled(due.Operation).Nominal == due.Nominal.String():
 	default:
 		d.postpone(due, o.Now.Add(busyPause), "run "+busy.Run+" is active", o)
 	}
@@ -333,7 +316,7 @@ func (t *Timetable) satisfied(due Due, state State) bool {
 	if due.Operation == v1alpha1.DirectionTeardown {
 		return state == Down
 	}
-	return state == Up && (t.wakes || t.mode == v1alpha1.ModeLevel)
+	return state == Up && t.wakes
 }
 
 // again sets when the decision can change without an event.

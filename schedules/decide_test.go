@@ -77,7 +77,6 @@ func decideCases(t *testing.T) map[string]decideCase {
 	waited := func(o *Observed) {
 		o.Postponed = &v1alpha1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Message: "in use", Until: micro(at(t, "2026-11-30 21:30"))}
 	}
-	level := func(s *v1alpha1.RecoveryScheduleSpec) { s.Mode = v1alpha1.ModeLevel }
 	return map[string]decideCase{
 		"nothing is due":    {now: "2026-11-30 12:00", want: Rest, again: "2026-11-30 20:00", seen: func(o *Observed) { o.Since = at(t, "2026-11-30 09:00") }},
 		"a teardown is due": {now: "2026-11-30 20:00", want: Request, due: "Teardown 2026-11-30T20:00", results: []string{"Rebuild Superseded"}},
@@ -90,8 +89,25 @@ func decideCases(t *testing.T) map[string]decideCase {
 		"late, beyond the deadline":         {now: "2026-11-30 21:01", want: Record, results: []string{"Teardown Missed"}, again: "2026-12-01 08:00"},
 		"off for a weekend":                 {now: "2026-12-07 06:00", want: Record, results: []string{"Teardown Missed", "Rebuild Superseded"}, seen: func(o *Observed) { o.Since = at(t, "2026-12-04 07:00") }},
 		"a rebuild until the next teardown": {now: "2026-12-07 19:59", want: Request, due: "Rebuild 2026-12-07T08:00", results: []string{"Teardown Superseded"}, seen: func(o *Observed) { o.Since = at(t, "2026-12-04 12:00") }},
-		"a rebuild with a deadline": {now: "2026-12-07 11:00", want: Record, results: []string{"Rebuild Missed", "Teardown Superseded"}, seen: func(o *Observed) { o.Since = at(t, "2026-12-04 12:00") },
-			spec: func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.Missed = &v1alpha1.MissedPolicy{Deadline: "2h"} }},
+		"a longer deadline":                 {now: "2026-11-30 22:59", want: Request, spec: deadline(3 * time.Hour)},
+		"no deadline for what is down":      {now: "2026-11-30 19:59", want: Request, spec: deadline(time.Minute), seen: state(Down)},
+		"too late to recreate": {
+			now: "2026-11-30 09:01", want: Record, results: []string{"Rebuild Missed"}, spec: recreates, seen: state(Up),
+		},
+		"never too late to repair": {now: "2026-11-30 15:00", want: Request, spec: recreates, seen: state(Broken)},
+		"once, with jitter across the creation": {now: "2026-11-30 20:30", want: Rest, seen: func(o *Observed) {
+			o.Since, o.Pace.Jitter = at(t, "2026-11-30 20:05"), 10*time.Minute
+			o.State, o.Teardown = Up, done(t, "2026-11-30 20:00", "Requested")
+		}},
+		"a hold that begins later": {now: "2026-11-30 20:00", want: Request, seen: func(o *Observed) {
+			o.Holds = []Hold{{From: at(t, "2026-11-30 20:01"), Until: Forever}}
+		}},
+		"held, and a later hold follows": {now: "2026-11-30 20:00", want: Postpone, again: "2026-11-30 23:00", seen: func(o *Observed) {
+			o.Holds = []Hold{{From: at(t, "2026-11-30 22:00"), Until: at(t, "2026-11-30 23:00")}, {Until: at(t, "2026-11-30 22:00")}}
+		}},
+		"missed, then a planned hold": {now: "2026-12-01 07:50", want: Record, results: []string{"Teardown Missed"}, seen: func(o *Observed) {
+			o.Holds = []Hold{{From: at(t, "2026-12-01 07:20"), Until: at(t, "2026-12-01 07:45")}}
+		}},
 		"before the plan came":   {now: "2026-11-30 20:30", want: Rest, again: "2026-12-01 08:00", seen: func(o *Observed) { o.Since = at(t, "2026-11-30 20:10") }},
 		"both at once":           {now: "2026-11-30 20:00", want: Request, due: "Rebuild 2026-11-30T20:00", results: []string{"Teardown Superseded"}, spec: func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.Cron = "0 20 * * 1" }},
 		"held":                   {now: "2026-11-30 20:00", want: Postpone, due: "Teardown 2026-11-30T20:00", seen: hold("2026-11-30 22:00"), again: "2026-11-30 22:00", says: "hold demo: a demo"},
@@ -114,13 +130,16 @@ func decideCases(t *testing.T) map[string]decideCase {
 		"missed, then a run by hand":          {now: "2026-12-01 07:30", want: Record, results: []string{"Teardown Missed"}, seen: func(o *Observed) { o.Busy = &Busy{Run: "by-hand"} }},
 		"missed, then a run was done by hand": {now: "2026-12-01 07:50", want: Record, results: []string{"Teardown Missed"}, seen: func(o *Observed) { o.Finished = at(t, "2026-12-01 07:49") }},
 		"missed, then held": {now: "2026-12-01 07:30", want: Record, results: []string{"Teardown Missed"}, seen: func(o *Observed) {
-			o.Holds = []Hold{{Name: "demo", Since: at(t, "2026-12-01 07:20"), Until: at(t, "2026-12-01 07:45")}}
+			o.Holds = []Hold{{Name: "demo", Created: at(t, "2026-12-01 07:20"), Until: at(t, "2026-12-01 07:45")}}
 		}},
 		"missed, then held and let go": {now: "2026-12-01 07:50", want: Record, results: []string{"Teardown Missed"}, seen: func(o *Observed) {
-			o.Holds = []Hold{{Name: "demo", Since: at(t, "2026-12-01 07:20"), Until: at(t, "2026-12-01 07:45")}}
+			o.Holds = []Hold{{Name: "demo", Created: at(t, "2026-12-01 07:20"), Until: at(t, "2026-12-01 07:45")}}
 		}},
 		"held by two, one after the other": {now: "2026-11-30 23:50", want: Request, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) {
-			o.Holds = []Hold{{Name: "b", Since: at(t, "2026-11-30 21:50"), Until: at(t, "2026-11-30 23:30")}, {Name: "a", Since: at(t, "2026-11-30 19:00"), Until: at(t, "2026-11-30 22:00")}}
+			o.Holds = []Hold{
+				{Name: "b", Created: at(t, "2026-11-30 21:50"), Until: at(t, "2026-11-30 23:30")},
+				{Name: "a", Created: at(t, "2026-11-30 19:00"), Until: at(t, "2026-11-30 22:00")},
+			}
 		}},
 		"its own run, after a crash": {now: "2026-11-30 20:01", want: Record, results: []string{"Teardown Requested", "Rebuild Superseded"}, seen: func(o *Observed) {
 			o.Busy = &Busy{Run: "x", Ours: true, Operation: "Teardown", Nominal: "2026-11-30T20:00"}
@@ -138,9 +157,8 @@ func decideCases(t *testing.T) map[string]decideCase {
 		}},
 		"perhaps elsewhere":    {now: "2026-11-30 08:00", want: Locate, due: "Rebuild 2026-11-30T08:00", seen: func(o *Observed) { o.State, o.Unlocated = Down, true }},
 		"elsewhere":            {now: "2026-11-30 08:00", want: Record, results: []string{"Rebuild Skipped"}, seen: func(o *Observed) { o.State, o.Elsewhere = Down, "plan b serves" }},
-		"elsewhere, by level":  {now: "2026-11-30 08:00", want: Postpone, due: "Rebuild 2026-11-30T08:00", again: "2026-11-30 08:10", says: "plan b serves", spec: level, seen: func(o *Observed) { o.State, o.Elsewhere = Down, "plan b serves" }},
 		"elsewhere, torn down": {now: "2026-11-30 20:00", want: Request, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) { o.Unlocated = true }},
-		"rebuilt every night":  {now: "2026-11-30 08:00", want: Request, due: "Rebuild 2026-11-30T08:00", seen: state(Up), spec: func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown = nil }},
+		"rebuilt every night":  {now: "2026-11-30 08:00", want: Request, due: "Rebuild 2026-11-30T08:00", seen: state(Up), spec: recreates},
 		"perhaps in use":       {now: "2026-11-30 20:00", want: Look, due: "Teardown 2026-11-30T20:00", spec: inUse},
 		"in use":               {now: "2026-11-30 20:00", want: Postpone, due: "Teardown 2026-11-30T20:00", spec: inUse, seen: func(o *Observed) { o.Use = &Use{"Job ci/build runs"} }, again: "2026-11-30 20:15", says: "in use: Job ci/build runs"},
 		"not in use":           {now: "2026-11-30 20:00", want: Request, due: "Teardown 2026-11-30T20:00", spec: inUse, seen: func(o *Observed) { o.Use = &Use{} }},
@@ -162,22 +180,9 @@ func decideCases(t *testing.T) map[string]decideCase {
 			o.Postponed.Until = micro(at(t, "2026-11-30 22:50"))
 			o.Use = &Use{"Job ci/build runs"}
 		}},
-		"notice":            {now: "2026-11-30 19:50", want: Notify, due: "Teardown 2026-11-30T20:00", again: "2026-11-30 20:00", says: "(in 10m)", spec: noticed, seen: func(o *Observed) { o.Since = at(t, "2026-11-30 09:00") }},
-		"notice, given":     {now: "2026-11-30 19:50", want: Rest, again: "2026-11-30 20:00", spec: noticed, seen: func(o *Observed) { o.Notified, o.Since = "2026-11-30T20:00", at(t, "2026-11-30 09:00") }},
-		"notice, not yet":   {now: "2026-11-30 12:00", want: Rest, again: "2026-11-30 19:45", spec: noticed, seen: func(o *Observed) { o.Since = at(t, "2026-11-30 09:00") }},
-		"level, long after": {now: "2026-12-05 12:00", want: Request, due: "Teardown 2026-12-04T20:00", spec: level, seen: state(Up)},
-		"level, as it is":   {now: "2026-12-05 12:00", want: Rest, spec: level, seen: func(o *Observed) { o.State, o.Teardown = Down, done(t, "2026-12-04 20:00", "Requested") }, again: "2026-12-07 08:00"},
-		"level, by hand":    {now: "2026-12-05 12:00", want: Request, due: "Teardown 2026-12-04T20:00", spec: level, seen: func(o *Observed) { o.State, o.Teardown = Up, done(t, "2026-12-04 20:00", "Requested") }},
-		"level, given up": {now: "2026-12-05 12:00", want: Rest, spec: level, again: "2026-12-07 08:00", seen: func(o *Observed) {
-			o.State, o.Teardown = Up, done(t, "2026-12-04 20:00", "Requested")
-			o.Teardown.Attempts = maxAttempts
-		}},
-		"blackout": {now: "2026-11-30 20:00", want: Record, results: []string{"Teardown Skipped"}, seen: func(o *Observed) { o.Rebuild = done(t, "2026-11-30 08:00", "Requested") }, spec: func(s *v1alpha1.RecoveryScheduleSpec) {
-			s.Blackouts = []v1alpha1.Blackout{{From: metav1.NewTime(at(t, "2026-11-30 18:00")), Until: metav1.NewTime(at(t, "2026-12-02 00:00")), Reason: "audit"}}
-		}, again: "2026-12-02 08:00"},
-		"one-off": {now: "2026-11-30 13:00", want: Request, due: "Teardown 2026-11-30T13:00", results: []string{"Rebuild Superseded"}, spec: func(s *v1alpha1.RecoveryScheduleSpec) {
-			s.Once = []v1alpha1.OneOff{{At: metav1.NewTime(at(t, "2026-11-30 13:00")), Operation: "Teardown"}}
-		}},
+		"notice":          {now: "2026-11-30 19:50", want: Notify, due: "Teardown 2026-11-30T20:00", again: "2026-11-30 20:00", says: "(in 10m)", spec: noticed, seen: func(o *Observed) { o.Since = at(t, "2026-11-30 09:00") }},
+		"notice, given":   {now: "2026-11-30 19:50", want: Rest, again: "2026-11-30 20:00", spec: noticed, seen: func(o *Observed) { o.Notified, o.Since = "2026-11-30T20:00", at(t, "2026-11-30 09:00") }},
+		"notice, not yet": {now: "2026-11-30 12:00", want: Rest, again: "2026-11-30 19:45", spec: noticed, seen: func(o *Observed) { o.Since = at(t, "2026-11-30 09:00") }},
 		"ready by": {now: "2026-11-30 07:25", want: Request, due: "Rebuild 2026-11-30T08:00", spec: func(s *v1alpha1.RecoveryScheduleSpec) {
 			s.Rebuild = &v1alpha1.RebuildTimes{ReadyBy: "0 8 * * 1-5", Margin: within(5 * time.Minute)}
 		}, seen: func(o *Observed) { o.Pace.Expected, o.State = 30*time.Minute, Down }},
@@ -189,6 +194,13 @@ func decideCases(t *testing.T) map[string]decideCase {
 		}},
 	}
 }
+
+func deadline(d time.Duration) func(*v1alpha1.RecoveryScheduleSpec) {
+	return func(s *v1alpha1.RecoveryScheduleSpec) { s.StartingDeadline = within(d) }
+}
+
+// recreates lets each rebuild delete the cluster first.
+func recreates(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown = nil }
 
 func noticed(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown.Notice.Before = within(15 * time.Minute) }
 

@@ -8,9 +8,9 @@ import (
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
 
-// defaultDrillMissed is how late a drill may start. It is long, because drills are rare and disturb
+// drillDeadline is how late a drill may start. It is long, because drills are rare and disturb
 // nothing.
-const defaultDrillMissed = 12 * time.Hour
+const drillDeadline = 12 * time.Hour
 
 func (t *Timetable) addDrill(spec *v1alpha1.DrillTimes) error {
 	if spec == nil {
@@ -20,12 +20,7 @@ func (t *Timetable) addDrill(spec *v1alpha1.DrillTimes) error {
 	if err != nil {
 		return fmt.Errorf("spec.drill.cron: %w", err)
 	}
-	d := &direction{name: v1alpha1.DirectionDrill, cron: expression}
-	if d.deadline, err = deadline(spec.Missed, defaultDrillMissed); err != nil || d.deadline == 0 {
-		return fmt.Errorf("spec.drill.missed.deadline: %q is not a duration such as 12h", spec.Missed.Deadline)
-	}
-	d.bounded = bounded(spec.Missed)
-	t.directions[d.name] = d
+	t.directions[v1alpha1.DirectionDrill] = &direction{name: v1alpha1.DirectionDrill, cron: expression}
 	return nil
 }
 
@@ -53,17 +48,16 @@ func (t *Timetable) DecideDrill(o Observed) Decision {
 }
 
 func (t *Timetable) drill(o Observed, due Due, d *Decision) {
-	limit := t.directions[due.Operation].deadline
 	switch b := o.Drilling; {
 	case b != nil && b.Ours && b.Nominal == due.Nominal.String():
 		h := due.result(v1alpha1.OutcomeRequested, "")
 		h.Run, h.Attempt = b.Run, 1
 		d.Handled[due.Operation] = h
-	case o.Now.Sub(due.Start) > limit:
-		d.Handled[due.Operation] = due.missed(limit)
-	case b != nil || o.Busy != nil || blackout(t.blackouts, due.Operation, o.Now) != nil || o.HoldAt(due.Operation, o.Now) != nil:
+	case o.Now.Sub(due.Start) > drillDeadline:
+		d.Handled[due.Operation] = due.missed(drillDeadline, "the limit for drills")
+	case b != nil || o.Busy != nil || o.HoldAt(due.Operation, o.Now) != nil:
 		d.Again = o.Now.Add(busyPause)
-		if end := due.Start.Add(limit + time.Second); end.Before(d.Again) {
+		if end := due.Start.Add(drillDeadline + time.Second); end.Before(d.Again) {
 			d.Again = end
 		}
 	default:

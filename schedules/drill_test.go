@@ -31,23 +31,16 @@ func TestDecideDrill(t *testing.T) {
 		"once":                              {now: "2026-12-01 03:01", want: Rest, seen: func(o *Observed) { o.Drill = done(t, first, "Requested") }, again: "2027-01-01 03:00"},
 		"late, within":                      {now: "2026-12-01 14:59", want: Request},
 		"late, beyond":                      {now: "2026-12-01 15:01", want: Record, outcome: v1alpha1.OutcomeMissed, again: "2027-01-01 03:00"},
-		"a deadline":                        {now: "2026-12-01 04:01", spec: func(s *v1alpha1.RecoveryScheduleSpec) { s.Drill.Missed = &v1alpha1.MissedPolicy{Deadline: "1h"} }, want: Record, outcome: v1alpha1.OutcomeMissed},
+		"with a deadline for deletions":     {now: "2026-12-01 04:01", spec: deadline(time.Minute), want: Request},
 		"before the plan":                   {now: "2026-12-01 03:30", seen: func(o *Observed) { o.Since = at(t, "2026-12-01 03:10") }, want: Rest},
 		"with a hold":                       {now: first, seen: func(o *Observed) { o.Holds = []Hold{{Name: "h", Until: at(t, "2026-12-02 00:00")}} }, want: Request},
 		"with a hold of all automatic runs": {now: first, seen: func(o *Observed) { o.Holds = []Hold{{Name: "h", Until: Forever, Automatic: true}} }, want: Rest, again: "2026-12-01 03:30"},
 		"with a cluster down":               {now: first, seen: func(o *Observed) { o.State = Down }, want: Request},
-		"in mode Level":                     {now: first, spec: func(s *v1alpha1.RecoveryScheduleSpec) { s.Mode = v1alpha1.ModeLevel }, want: Request},
 		"after a rebuild":                   {now: first, seen: func(o *Observed) { o.Busy = &Busy{Run: "r"} }, want: Rest, again: "2026-12-01 03:30"},
 		"after another drill":               {now: first, seen: func(o *Observed) { o.Drilling = &Busy{Run: "r"} }, want: Rest, again: "2026-12-01 03:30"},
 		"not recorded yet": {now: first, seen: func(o *Observed) {
 			o.Drilling = &Busy{Run: "r", Ours: true, Operation: "Drill", Nominal: "2026-12-01T03:00"}
 		}, want: Record, outcome: v1alpha1.OutcomeRequested},
-		"blackout": {now: "2026-12-01 03:00", spec: func(s *v1alpha1.RecoveryScheduleSpec) {
-			s.Blackouts = []v1alpha1.Blackout{{From: metav1.NewTime(at(t, "2026-12-01 00:00")), Until: metav1.NewTime(at(t, "2026-12-02 00:00")), Reason: "audit"}}
-		}, want: Record, outcome: v1alpha1.OutcomeSkipped, again: "2027-01-01 03:00"},
-		"blackout of rebuilds": {now: first, spec: func(s *v1alpha1.RecoveryScheduleSpec) {
-			s.Blackouts = []v1alpha1.Blackout{{From: metav1.NewTime(at(t, "2026-12-01 00:00")), Until: metav1.NewTime(at(t, "2026-12-02 00:00")), Reason: "audit", Skips: []v1alpha1.Direction{"Rebuild"}}}
-		}, want: Request},
 		"none": {now: first, spec: func(s *v1alpha1.RecoveryScheduleSpec) { s.Drill = nil }, want: Rest},
 	} {
 		t.Run(name, func(t *testing.T) {

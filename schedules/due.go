@@ -22,14 +22,10 @@ type Due struct {
 	Start time.Time
 	// ReadyBy is when the cluster must be verified; zero without a deadline.
 	ReadyBy time.Time
-	// Once is true for a one-time operation.
-	Once bool
 	// Shift is set when the local time does not exist or exists twice.
 	Shift cron.Shift
 	// Skipped is why the time is skipped; empty when it is not.
 	Skipped string
-	// barred is true when a blackout skips it.
-	barred bool
 	// from and until are the start and the end of what skips it.
 	from, until time.Time
 }
@@ -44,7 +40,7 @@ type Pace struct {
 	Behind time.Duration
 }
 
-// maxSkipped limits how many skipped times in a row are searched. A holiday or blackout counts as
+// maxSkipped limits how many skipped times in a row are searched. A holiday counts as
 // one, however many times it covers.
 const maxSkipped = 1000
 
@@ -85,21 +81,10 @@ func (t *Timetable) NextOf(name v1alpha1.Direction, after time.Time, p Pace) (Du
 	return Due{}, false
 }
 
-// turnsAfter returns when the opposite operation is scheduled, even if a blackout prevents it. So a
-// cluster that should have been back at eight is not torn down at nine.
+// turnsAfter returns when the opposite operation is due next.
 func (t *Timetable) turnsAfter(due Due, p Pace) (time.Time, bool) {
-	after := due.Start
-	for range maxSkipped {
-		next, ok := t.NextAny(opposite(due.Operation), after, p)
-		if !ok || next.Skipped == "" || next.barred {
-			return next.Start, ok
-		}
-		after = next.Start
-		if next.until.After(after) {
-			after = next.until.Add(-1)
-		}
-	}
-	return time.Time{}, false
+	next, ok := t.NextOf(opposite(due.Operation), due.Start, p)
+	return next.Start, ok
 }
 
 // NextAny returns the first time of an operation that starts after the given time, skipped or not.
@@ -111,12 +96,6 @@ func (t *Timetable) NextAny(name v1alpha1.Direction, after time.Time, p Pace) (D
 	offset := t.offset(d, p)
 	after = after.Add(-offset)
 	tick, ok := d.cron.Next(t.zone, after)
-	for _, one := range d.once {
-		if one.At.After(after) && (!ok || one.At.Before(tick.At)) {
-			tick, ok = one, true
-			break
-		}
-	}
 	if !ok {
 		return Due{}, false
 	}
@@ -148,14 +127,6 @@ func (t *Timetable) lastAny(name v1alpha1.Direction, after, until time.Time, p P
 	offset := t.offset(d, p)
 	after, until = after.Add(-offset), until.Add(-offset)
 	tick, ok := d.cron.Last(t.zone, after, until)
-	for _, one := range slices.Backward(d.once) {
-		if one.At.After(after) && !one.At.After(until) {
-			if !ok || one.At.After(tick.At) {
-				tick, ok = one, true
-			}
-			break
-		}
-	}
 	if !ok {
 		return Due{}, false
 	}
@@ -164,7 +135,7 @@ func (t *Timetable) lastAny(name v1alpha1.Direction, after, until time.Time, p P
 
 func (t *Timetable) due(d *direction, tick cron.Tick, p Pace) Due {
 	offset := t.offset(d, p)
-	due := Due{Once: slices.Contains(d.once, tick), Operation: d.name, Nominal: tick.Nominal, Tick: tick.At, Start: tick.At.Add(offset), Shift: tick.Shift}
+	due := Due{Operation: d.name, Nominal: tick.Nominal, Tick: tick.At, Start: tick.At.Add(offset), Shift: tick.Shift}
 	if d.readyBy {
 		due.ReadyBy = tick.At
 	}
@@ -179,7 +150,7 @@ func (t *Timetable) due(d *direction, tick cron.Tick, p Pace) Due {
 // have to start before the teardown.
 func (t *Timetable) tooShort(due *Due, p Pace) {
 	back := t.directions[v1alpha1.DirectionRebuild]
-	if back == nil || !back.readyBy || due.Once {
+	if back == nil || !back.readyBy {
 		return
 	}
 	next, ok := back.cron.Next(t.zone, due.Tick)
@@ -189,14 +160,8 @@ func (t *Timetable) tooShort(due *Due, p Pace) {
 	}
 }
 
-// skip marks a time that a calendar or a blackout skips. A calendar applies to the scheduled time,
-// a blackout to the start of the run.
+// skip marks a time that the calendar skips. It applies to the scheduled time, not to the start of the run.
 func (t *Timetable) skip(due *Due, offset time.Duration) {
-	if b := blackout(t.blackouts, due.Operation, due.Start); b != nil {
-		due.Skipped = sayBlackout(b, t.zone)
-		due.from, due.until, due.barred = b.From.Time, b.Until.Time, true
-		return
-	}
 	if t.exceptions == nil || !slices.Contains(t.excepts, due.Operation) {
 		return
 	}

@@ -22,6 +22,9 @@ func (o Observed) handled(name v1alpha1.Direction) *v1alpha1.HandledTime {
 // times, so that a repeated hour or a clock that was set back repeats nothing. Times from before a
 // change of the timetable do not count: they may be in another time zone.
 func (o Observed) newer(due Due, last *v1alpha1.HandledTime) bool {
+	if last != nil && last.At.Time.Equal(due.Tick) {
+		return false // with jitter, it can be from before the change and start after it
+	}
 	if last == nil || !last.At.After(o.Since) || o.mistaken(last.At.Time, due) {
 		return true
 	}
@@ -34,27 +37,32 @@ func (o Observed) open(due Due, last *v1alpha1.HandledTime) bool {
 	return o.newer(due, last) || o.gaveWay(due, last)
 }
 
-// Handled reports whether a time needs no further action.
-func (o Observed) Handled(due Due) bool { return !o.open(due, o.handled(due.Operation)) }
-
 func (o Observed) gaveWay(due Due, last *v1alpha1.HandledTime) bool {
 	return last != nil && last.Nominal == due.Nominal.String() && !o.GaveWay[last.Run].IsZero()
 }
 
-// maxMended limits the attempts for one time, however often the plan becomes recoverable. It leaves some
-// after those of mode Level.
-const maxMended = 2 * maxAttempts
+const (
+	// maxAttempts limits the runs for a rebuild that fails, and retryPause is the wait between them.
+	maxAttempts = 3
+	retryPause  = 5 * time.Minute
+	// maxFixedAttempts is the limit if the plan has become recoverable again, however often that happens.
+	maxFixedAttempts = 6
+)
 
-// reopened treats a rebuild that failed like one that gave way, once the plan is recoverable again. It does
-// so only before the deadline, and never for a cluster that may work.
-func (t *Timetable) reopened(o Observed) Observed {
-	if o.Mended.IsZero() || o.Rebuild == nil || o.Rebuild.Attempts >= maxMended || o.State != Down && o.State != Broken {
+// withRetry treats a rebuild that failed like one that gave way, so that it is started again. It does so only
+// until the next teardown is due, and never for a cluster that may work.
+func (t *Timetable) withRetry(o Observed) Observed {
+	if o.Failed.IsZero() || o.Rebuild == nil || o.State == Up {
 		return o
 	}
-	if due, ok := t.holding(Observed{Now: o.Now, Since: o.Now.Add(-lookBack), Pace: o.Pace}); !ok || due.Operation != v1alpha1.DirectionRebuild || t.late(o, due) {
+	limit := int32(maxAttempts)
+	if o.Fixed {
+		limit = maxFixedAttempts
+	}
+	if due, ok := t.holding(o); !ok || due.Operation != v1alpha1.DirectionRebuild || o.Rebuild.Attempts >= limit {
 		return o
 	}
-	gaveWay := map[string]time.Time{o.Rebuild.Run: o.Mended}
+	gaveWay := map[string]time.Time{o.Rebuild.Run: o.Failed}
 	maps.Copy(gaveWay, o.GaveWay)
 	o.GaveWay = gaveWay
 	return o

@@ -12,32 +12,30 @@ const maxKept = 400
 // NextTeardown returns when the cluster will be torn down. It takes holds and postponed teardowns
 // into account, and returns false if a hold has no end.
 func (t *Timetable) NextTeardown(o Observed) (time.Time, bool) {
-	if h := o.HoldAt(v1alpha1.DirectionTeardown, o.Now); h != nil && h.Until.Equal(Forever) {
-		return time.Time{}, false
-	}
-	if p := o.Postponed; p != nil && p.Operation == v1alpha1.DirectionTeardown && p.Until.After(o.Now) {
-		return p.Until.Time, true
-	}
-	kept := o.Ahead
-	for _, h := range o.Holds {
-		if h.Until.After(kept) {
-			kept = h.Until
+	const teardown = v1alpha1.DirectionTeardown
+	if p := o.Postponed; p != nil && p.Operation == teardown && p.Until.After(o.Now) {
+		at := p.Until.Time
+		if h := o.HoldAt(teardown, at); h != nil {
+			at = h.Until
 		}
+		return at, !at.Equal(Forever)
 	}
 	after := o.Now
 	for range maxKept {
-		due, ok := t.NextOf(v1alpha1.DirectionTeardown, after, o.Pace)
-		switch {
-		case !ok:
-			return time.Time{}, false
-		case !kept.After(due.Start):
-			return due.Start, true
+		due, ok := t.NextOf(teardown, after, o.Pace)
+		if !ok {
+			break
 		}
-		back, ok := t.turnsAfter(due, o.Pace)
-		if !ok || kept.Before(back) || t.mode == v1alpha1.ModeLevel {
-			return kept, true
+		h := o.HoldAt(teardown, due.Start)
+		switch {
+		case h == nil:
+			return due.Start, true
+		case h.Until.Equal(Forever):
+			return time.Time{}, false
+		case t.CanWait(due, h.Until, o.Pace):
+			return h.Until, true
 		}
 		after = due.Start // this teardown is skipped, because the rebuild is due before the hold ends
 	}
-	return kept, true
+	return time.Time{}, false
 }

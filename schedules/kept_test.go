@@ -13,7 +13,6 @@ import (
 func TestNextTeardown(t *testing.T) {
 	day := func(d, hour int) time.Time { return time.Date(2026, 11, d, hour, 0, 0, 0, time.UTC) }
 	for name, test := range map[string]struct {
-		mode      v1alpha1.ScheduleMode
 		until     []time.Time
 		postponed *v1alpha1.Postponement
 		want      time.Time
@@ -23,13 +22,13 @@ func TestNextTeardown(t *testing.T) {
 		"a snooze":                  {until: []time.Time{day(23, 22), day(23, 21)}, want: day(23, 22)},
 		"a night":                   {until: []time.Time{day(24, 8)}, want: day(24, 20)},
 		"three nights and a bit":    {until: []time.Time{day(26, 21)}, want: day(26, 21)},
-		"a night, in mode Level":    {mode: v1alpha1.ModeLevel, until: []time.Time{day(24, 8)}, want: day(24, 8)},
 		"put off already":           {postponed: &v1alpha1.Postponement{Operation: v1alpha1.DirectionTeardown, Until: metav1.NewMicroTime(day(23, 13))}, want: day(23, 13)},
 		"put off long ago":          {postponed: &v1alpha1.Postponement{Operation: v1alpha1.DirectionTeardown, Until: metav1.NewMicroTime(day(23, 11))}, want: day(23, 20)},
 		"a rebuild that is put off": {postponed: &v1alpha1.Postponement{Operation: v1alpha1.DirectionRebuild, Until: metav1.NewMicroTime(day(23, 13))}, want: day(23, 20)},
 	} {
 		table, err := Compile(&v1alpha1.RecoveryScheduleSpec{
-			PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Mode: test.mode, Teardown: &v1alpha1.TeardownTimes{Cron: "0 20 * * *"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 8 * * *"},
+			PlanRef:  &v1alpha1.PlanReference{Name: "dev"},
+			Teardown: &v1alpha1.TeardownTimes{Cron: "0 20 * * *"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 8 * * *"},
 		}, nil)
 		if err != nil {
 			t.Fatal(err)
@@ -47,6 +46,9 @@ func TestNextTeardown(t *testing.T) {
 	}, nil)
 	if err != nil {
 		t.Fatal(err)
+	}
+	if at, _ := both.NextTeardown(Observed{Now: day(23, 12), Holds: []Hold{{From: day(24, 0), Until: Forever}}}); !at.Equal(day(23, 20)) {
+		t.Errorf("with a hold that begins later: %s", at)
 	}
 	if at, ok := both.NextTeardown(Observed{Now: day(23, 12), Holds: []Hold{{Until: Forever}}}); ok {
 		t.Errorf("with a hold without an end: %s", at)

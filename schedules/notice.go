@@ -42,15 +42,7 @@ func (t *Timetable) going(o Observed, d *Decision) (Due, bool) {
 		return due, !d.goes.IsZero()
 	}
 	due, ok := t.NextOf(v1alpha1.DirectionTeardown, o.Now, o.Pace)
-	if o.Ahead.After(due.Start) {
-		return due, false
-	}
-	for _, h := range o.Holds {
-		if h.Until.After(due.Start) {
-			return due, false
-		}
-	}
-	return due, ok
+	return due, ok && o.HoldAt(due.Operation, due.Start) == nil
 }
 
 func (t *Timetable) minute(at time.Time) string { return cron.NominalOf(at.In(t.zone)).String() }

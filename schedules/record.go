@@ -31,8 +31,8 @@ func (due Due) result(outcome v1alpha1.HandledOutcome, message string) Handled {
 	return Handled{Due: due, Outcome: outcome, Message: text.Shorten(message, maxMessage)}
 }
 
-func (due Due) missed(deadline time.Duration) Handled {
-	return due.result(v1alpha1.OutcomeMissed, fmt.Sprintf("more than %s late (missed.deadline)", model.Duration(deadline)))
+func (due Due) missed(deadline time.Duration, source string) Handled {
+	return due.result(v1alpha1.OutcomeMissed, fmt.Sprintf("more than %s late (%s)", model.Duration(deadline), source))
 }
 
 // Requested returns the result of a Request whose run was created.

@@ -12,12 +12,11 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// TestStartBy checks that a run may wait in the queue until the opposite operation is due, or until
-// the deadline of the schedule.
+// TestStartBy checks that a run may wait in the queue until the opposite operation is due. Without one,
+// a run that deletes a cluster waits only until the deadline.
 func TestStartBy(t *testing.T) {
-	missed := func(deadline string) func(*v1alpha1.RecoveryScheduleSpec) {
-		return func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown.Missed = &v1alpha1.MissedPolicy{Deadline: deadline} }
-	}
+	oneWay := func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild = nil }
+	up := func(o *Observed) { o.State = Up }
 	gaveWay := func(o *Observed) {
 		o.Teardown = done(t, "2026-11-30 20:00", "Requested")
 		o.Teardown.Run, o.GaveWay = "first", map[string]time.Time{"first": at(t, "2026-11-30 20:30")}
@@ -29,15 +28,14 @@ func TestStartBy(t *testing.T) {
 		seen func(*Observed)
 		want string // empty: no limit
 	}{
-		"a teardown, until the next rebuild":      {now: "2026-11-30 20:00", want: "2026-12-01 08:00"},
-		"over a weekend":                          {now: "2026-12-04 20:00", want: "2026-12-07 08:00"},
-		"with a deadline":                         {now: "2026-11-30 20:00", spec: missed("90m"), want: "2026-11-30 21:30"},
-		"with a deadline, ordered late":           {now: "2026-11-30 20:50", spec: missed("90m"), want: "2026-11-30 21:30"},
-		"with a deadline, after a hold":           {now: "2026-11-30 23:00", spec: missed("90m"), seen: gaveWay, want: "2026-12-01 00:30"},
-		"with a deadline beyond the next rebuild": {now: "2026-11-30 20:00", spec: missed("20h"), want: "2026-12-01 08:00"},
-		"until the next rebuild, set explicitly":  {now: "2026-11-30 20:00", spec: missed("UntilNextRebuild"), want: "2026-12-01 08:00"},
-		"a rebuild, until the next teardown":      {now: "2026-11-30 08:00", want: "2026-11-30 20:00"},
-		"without a rebuild, no limit":             {now: "2026-11-30 20:00", spec: func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild = nil }},
+		"a teardown, until the next rebuild": {now: "2026-11-30 20:00", want: "2026-12-01 08:00"},
+		"over a weekend":                     {now: "2026-12-04 20:00", want: "2026-12-07 08:00"},
+		"a rebuild, until the next teardown": {now: "2026-11-30 08:00", want: "2026-11-30 20:00"},
+		"without a rebuild":                  {now: "2026-11-30 20:50", spec: oneWay, want: "2026-11-30 21:00"},
+		"without a rebuild, after a hold":    {now: "2026-11-30 23:00", spec: oneWay, seen: gaveWay, want: "2026-12-01 00:00"},
+		"after a hold that ended early":      {now: "2026-11-30 22:00", spec: oneWay, seen: gaveWay, want: "2026-11-30 23:00"},
+		"recreating a cluster":               {now: "2026-11-30 08:00", spec: recreates, seen: up, want: "2026-11-30 09:00"},
+		"creating one":                       {now: "2026-11-30 08:00", spec: recreates, seen: func(o *Observed) { o.State = Down }},
 	} {
 		spec := office()
 		if test.spec != nil {
@@ -54,8 +52,7 @@ func TestStartBy(t *testing.T) {
 	}
 }
 
-// TestGaveWay checks that a teardown whose run ended because of a hold, a snooze or a blackout is
-// made up for once.
+// TestGaveWay checks that a teardown whose run ended because of a hold is made up for once.
 func TestGaveWay(t *testing.T) {
 	hold := func(o *Observed) { o.Holds = []Hold{{Name: "demo", Until: at(t, "2026-11-30 23:00")}} }
 	for name, test := range map[string]struct {
@@ -88,30 +85,6 @@ func TestGaveWay(t *testing.T) {
 			}
 			sameResults(t, d.Handled, test.results)
 		})
-	}
-}
-
-// TestBlackoutSinceDue checks that nothing starts in a blackout, even if it was due before.
-func TestBlackoutSinceDue(t *testing.T) {
-	for name, test := range map[string]struct {
-		until string
-		want  Action
-	}{
-		"made up for":   {"2026-11-30 23:00", Postpone},
-		"for the night": {"2026-12-01 09:00", Record},
-		"over":          {"2026-11-30 20:20", Request},
-	} {
-		spec := office()
-		spec.Drill = &v1alpha1.DrillTimes{Cron: "0 20 * * 1-5"}
-		spec.Blackouts = []v1alpha1.Blackout{{From: metav1.NewTime(at(t, "2026-11-30 20:10")), Until: metav1.NewTime(at(t, test.until)), Reason: "audit"}}
-		table := compiled(t, spec, nil)
-		seen := Observed{Now: at(t, "2026-11-30 20:30"), Since: at(t, "2026-11-30 12:00"), State: Up}
-		if d := table.Decide(seen); d.Action != test.want || d.Action == Postpone && !strings.Contains(d.Postponed.Message, "audit") {
-			t.Errorf("%s: %s %+v, want %s", name, d.Action, d.Postponed, test.want)
-		}
-		if d := table.DecideDrill(seen); (d.Action == Request) != (test.want == Request) {
-			t.Errorf("%s: a drill: %s", name, d.Action)
-		}
 	}
 }
 
@@ -173,32 +146,6 @@ func TestUnwanted(t *testing.T) {
 	} {
 		if got := Unwanted(by, test.schedule, plan); (got == "") != (test.says == "") || !strings.Contains(got, test.says) {
 			t.Errorf("%s: %q, want %q", name, got, test.says)
-		}
-	}
-}
-
-// TestKept checks that a blackout or the plan's snooze annotation prevents a run from starting.
-func TestKept(t *testing.T) {
-	from, until := metav1.NewTime(at(t, "2026-11-30 21:00")), metav1.NewTime(at(t, "2026-11-30 22:00"))
-	schedule := &v1alpha1.RecoverySchedule{Spec: *office()}
-	schedule.Spec.Blackouts = []v1alpha1.Blackout{{From: from, Until: until, Reason: "audit", Skips: []v1alpha1.Direction{"Teardown"}}}
-	snoozed := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{AnnotationSnooze: "2026-11-30T19:30:00Z", AnnotationSnoozeReason: "a demo"}}}
-	for i, test := range []struct {
-		operation v1alpha1.Operation
-		plan      *v1alpha1.RecoveryPlan
-		now, says string
-	}{
-		{"Teardown", &v1alpha1.RecoveryPlan{}, "2026-11-30 20:59", ""},
-		{"Teardown", &v1alpha1.RecoveryPlan{}, "2026-11-30 21:00", "blackout until 2026-11-30 21:00 UTC: audit"},
-		{"Teardown", &v1alpha1.RecoveryPlan{}, "2026-11-30 22:00", ""},
-		{"Rebuild", &v1alpha1.RecoveryPlan{}, "2026-11-30 21:30", ""},
-		{"Teardown", snoozed, "2026-11-30 20:29", "snoozed until 2026-11-30 19:30 UTC: a demo"},
-		{"Teardown", snoozed, "2026-11-30 20:30", ""},
-		{"Rebuild", snoozed, "2026-11-30 20:29", ""},
-	} {
-		run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: test.operation, Schedule: &v1alpha1.ScheduledTime{Due: micro(at(t, "2026-11-30 20:00"))}}}
-		if got := Kept(run, schedule, test.plan, at(t, test.now)); got != test.says {
-			t.Errorf("%d: %q, want %q", i, got, test.says)
 		}
 	}
 }

@@ -3,8 +3,6 @@ package schedules
 import (
 	"errors"
 	"fmt"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -22,10 +20,9 @@ type Exceptions interface {
 type Timetable struct {
 	zone       *time.Location
 	directions map[v1alpha1.Direction]*direction
-	blackouts  []v1alpha1.Blackout
 	exceptions Exceptions
 	excepts    []v1alpha1.Direction
-	mode       v1alpha1.ScheduleMode
+	deadline   time.Duration // for runs that delete a running cluster
 	notice     time.Duration
 	inUse      *v1alpha1.InUsePolicy
 	expected   time.Duration // of a rebuild if none was measured; 0 if not set
@@ -37,21 +34,16 @@ type Timetable struct {
 
 // direction has the scheduled times of one operation.
 type direction struct {
-	name     v1alpha1.Direction
-	cron     cron.Expression
-	once     []cron.Tick // sorted
-	readyBy  bool
-	deadline time.Duration // 0: until the next time of the opposite operation
-	// bounded is true when the schedule sets the deadline as a duration. Then it also limits the
-	// time in the queue.
-	bounded bool
+	name    v1alpha1.Direction
+	cron    cron.Expression
+	readyBy bool
 }
 
 // Defaults for schedules that were created without the API server's defaulting.
 const (
 	defaultNotice   = 15 * time.Minute
 	defaultMargin   = 5 * time.Minute
-	defaultMissed   = time.Hour
+	defaultDeadline = time.Hour
 	defaultPostpone = 15 * time.Minute
 	defaultAtMost   = 3 * time.Hour
 	// defaultExpected is the expected duration of a rebuild when nothing else is known.
@@ -73,8 +65,8 @@ func Compile(spec *v1alpha1.RecoveryScheduleSpec, exceptions Exceptions) (*Timet
 		return nil, fmt.Errorf("spec.timeZone: %w", err)
 	}
 	t := &Timetable{
-		zone: zone, directions: map[v1alpha1.Direction]*direction{}, blackouts: spec.Blackouts, exceptions: exceptions,
-		mode: spec.Mode, wakes: spec.Teardown != nil, margin: defaultMargin,
+		zone: zone, directions: map[v1alpha1.Direction]*direction{}, exceptions: exceptions,
+		deadline: orDefault(spec.StartingDeadline, defaultDeadline), wakes: spec.Teardown != nil,
 	}
 	if spec.Calendar != nil {
 		if t.excepts = spec.Calendar.Skips; len(t.excepts) == 0 {
@@ -92,9 +84,6 @@ func Compile(spec *v1alpha1.RecoveryScheduleSpec, exceptions Exceptions) (*Timet
 	}
 	if err := t.sameMinutes(spec); err != nil {
 		return nil, err
-	}
-	for _, one := range spec.Once {
-		t.addOnce(one)
 	}
 	return t, nil
 }
@@ -149,21 +138,11 @@ func check(spec *v1alpha1.RecoveryScheduleSpec) error {
 	if (spec.PlanRef == nil) == (spec.PlanSelector == nil) {
 		return errors.New("spec: set either planRef or planSelector")
 	}
-	if spec.Teardown == nil && spec.Rebuild == nil && spec.Drill == nil && len(spec.Once) == 0 {
-		return errors.New("spec: set at least one of teardown, rebuild, drill and once")
+	if spec.Teardown == nil && spec.Rebuild == nil && spec.Drill == nil {
+		return errors.New("spec: set at least one of teardown, rebuild and drill")
 	}
 	if c := spec.Calendar; c != nil && (c.ExceptConfigMapRef == nil) == (c.URL == "") {
 		return errors.New("spec.calendar: set either exceptConfigMapRef or url")
-	}
-	for i, b := range spec.Blackouts {
-		if !b.Until.After(b.From.Time) {
-			return fmt.Errorf("spec.blackouts[%d]: until (%s) must be after from (%s)", i, b.Until.UTC().Format(time.RFC3339), b.From.UTC().Format(time.RFC3339))
-		}
-	}
-	for i, one := range spec.Once {
-		if !slices.Contains([]v1alpha1.Direction{v1alpha1.DirectionRebuild, v1alpha1.DirectionTeardown, v1alpha1.DirectionDrill}, one.Operation) {
-			return fmt.Errorf("spec.once[%d].operation: unknown operation %q; use Rebuild, Teardown or Drill", i, one.Operation)
-		}
 	}
 	return nil
 }
@@ -176,16 +155,8 @@ func (t *Timetable) addTeardown(spec *v1alpha1.TeardownTimes) error {
 	if err != nil {
 		return fmt.Errorf("spec.teardown.cron: %w", err)
 	}
-	d := &direction{name: v1alpha1.DirectionTeardown, cron: expression}
-	if d.deadline, err = deadline(spec.Missed, defaultMissed); err != nil {
-		return fmt.Errorf("spec.teardown.missed.deadline: %w", err)
-	}
-	d.bounded = bounded(spec.Missed)
-	t.directions[d.name] = d
-	t.inUse, t.notice = spec.InUse, defaultNotice
-	if spec.Notice.Before != nil {
-		t.notice = spec.Notice.Before.Duration
-	}
+	t.directions[v1alpha1.DirectionTeardown] = &direction{name: v1alpha1.DirectionTeardown, cron: expression}
+	t.inUse, t.notice = spec.InUse, orDefault(spec.Notice.Before, defaultNotice)
 	return nil
 }
 
@@ -204,54 +175,9 @@ func (t *Timetable) addRebuild(spec *v1alpha1.RebuildTimes) error {
 	if err != nil {
 		return fmt.Errorf("spec.rebuild.%s: %w", field, err)
 	}
-	d := &direction{name: v1alpha1.DirectionRebuild, cron: expression, readyBy: readyBy}
-	if d.deadline, err = deadline(spec.Missed, 0); err != nil {
-		return fmt.Errorf("spec.rebuild.missed.deadline: %w", err)
-	}
-	d.bounded = bounded(spec.Missed)
-	t.directions[d.name] = d
-	if spec.Expected != nil {
-		t.expected = spec.Expected.Duration
-	}
-	if spec.Margin != nil {
-		t.margin = spec.Margin.Duration
-	}
+	t.directions[v1alpha1.DirectionRebuild] = &direction{name: v1alpha1.DirectionRebuild, cron: expression, readyBy: readyBy}
+	t.expected, t.margin = orDefault(spec.Expected, 0), orDefault(spec.Margin, defaultMargin)
 	return nil
-}
-
-func (t *Timetable) addOnce(one v1alpha1.OneOff) {
-	d := t.directions[one.Operation]
-	if d == nil {
-		d = &direction{name: one.Operation, deadline: defaultMissed}
-		if one.Operation == v1alpha1.DirectionDrill {
-			d.deadline = defaultDrillMissed
-		}
-		t.directions[one.Operation] = d
-	}
-	// Round up to the full minute. Rounded down, a time in the current minute would already have
-	// passed.
-	at := one.At.Add(time.Minute - time.Nanosecond).Truncate(time.Minute)
-	d.once = append(d.once, cron.Tick{Nominal: cron.NominalOf(at.In(t.zone)), At: at})
-	slices.SortFunc(d.once, func(a, b cron.Tick) int { return a.At.Compare(b.At) })
-}
-
-// deadline returns how late a missed time may run; 0 until the next opposite operation.
-func deadline(policy *v1alpha1.MissedPolicy, otherwise time.Duration) (time.Duration, error) {
-	if policy == nil || policy.Deadline == "" {
-		return otherwise, nil
-	}
-	if policy.Deadline == "UntilNextTeardown" || policy.Deadline == "UntilNextRebuild" {
-		return 0, nil
-	}
-	d, err := time.ParseDuration(policy.Deadline)
-	if err != nil || d <= 0 {
-		return 0, fmt.Errorf("%q must be a duration such as 2h, UntilNextTeardown or UntilNextRebuild", policy.Deadline)
-	}
-	return d, nil
-}
-
-func bounded(policy *v1alpha1.MissedPolicy) bool {
-	return policy != nil && policy.Deadline != "" && !strings.HasPrefix(policy.Deadline, "Until")
 }
 
 // Zone returns the time zone of the schedule.

@@ -28,16 +28,10 @@ func TestBadSchedules(t *testing.T) {
 		"same minutes":         {func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.Cron = "00 20 * * mon-fri" }, `teardown and rebuild are at the same time`},
 		"ready when torn down": {func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild = &v1alpha1.RebuildTimes{ReadyBy: "0 20 * * 1-5"} }, `teardown.cron and rebuild.readyBy are at the same time`},
 		"both":                 {func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.ReadyBy = "0 8 * * *" }, `spec.rebuild: set either cron (when to start) or readyBy`},
-		"deadline":             {func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown.Missed = &v1alpha1.MissedPolicy{Deadline: "soon"} }, `spec.teardown.missed.deadline: "soon" must be a duration`},
 		"no plan":              {func(s *v1alpha1.RecoveryScheduleSpec) { s.PlanRef = nil }, `set either planRef or planSelector`},
-		"nothing":              {func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown, s.Rebuild = nil, nil }, `set at least one of teardown, rebuild, drill and once`},
-		"blackout":             {func(s *v1alpha1.RecoveryScheduleSpec) { s.Blackouts = []v1alpha1.Blackout{{Reason: "x"}} }, `spec.blackouts[0]: until`},
-		"failover once":        {func(s *v1alpha1.RecoveryScheduleSpec) { s.Once = []v1alpha1.OneOff{{Operation: "Failover"}} }, `spec.once[0].operation: unknown operation "Failover"; use`},
+		"nothing":              {func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown, s.Rebuild = nil, nil }, `set at least one of`},
 		"drill cron":           {func(s *v1alpha1.RecoveryScheduleSpec) { s.Drill = &v1alpha1.DrillTimes{Cron: "0 3 30 2 *"} }, `spec.drill.cron: `},
-		"drill deadline": {func(s *v1alpha1.RecoveryScheduleSpec) {
-			s.Drill = &v1alpha1.DrillTimes{Cron: "0 3 1 * *", Missed: &v1alpha1.MissedPolicy{Deadline: "UntilNextRebuild"}}
-		}, `spec.drill.missed.deadline: "UntilNextRebuild" is not a duration`},
-		"empty calendar": {func(s *v1alpha1.RecoveryScheduleSpec) { s.Calendar = &v1alpha1.ExceptionCalendar{} }, `spec.calendar: set either exceptConfigMapRef or url`},
+		"empty calendar":       {func(s *v1alpha1.RecoveryScheduleSpec) { s.Calendar = &v1alpha1.ExceptionCalendar{} }, `spec.calendar: set either exceptConfigMapRef or url`},
 	} {
 		spec := office()
 		test.change(spec)
@@ -149,19 +143,5 @@ func TestDigestCoversOnlyTimes(t *testing.T) {
 	spec.Teardown.Cron = "0 22 * * *"
 	if Digest(spec) == digest {
 		t.Error("another teardown does not change the digest")
-	}
-}
-
-// TestOnceInThisMinute checks that a one-time operation later in the current minute still runs.
-func TestOnceInThisMinute(t *testing.T) {
-	now := at(t, "2026-11-30 13:00").Add(24 * time.Second)
-	timetable, err := Compile(&v1alpha1.RecoveryScheduleSpec{
-		PlanRef: &v1alpha1.PlanReference{Name: "dev"}, TimeZone: "Europe/Rome", Once: []v1alpha1.OneOff{{At: metav1.NewTime(now.Add(5 * time.Second)), Operation: v1alpha1.DirectionTeardown}},
-	}, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if due, ok := timetable.NextOf(v1alpha1.DirectionTeardown, now, Pace{}); !ok || !due.Start.Equal(at(t, "2026-11-30 13:01")) {
-		t.Errorf("due at %s, %t", due.Start, ok)
 	}
 }

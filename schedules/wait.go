@@ -1,6 +1,7 @@
 package schedules
 
 import (
+	"slices"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -13,21 +14,23 @@ func (o Observed) stops(h Hold, operation v1alpha1.Direction) bool {
 	return h.Automatic || operation == v1alpha1.DirectionTeardown || operation == v1alpha1.DirectionRebuild && o.State != Down
 }
 
-// HoldAt returns the hold that stops an operation at a time for longest; nil if none does.
+// HoldAt returns the hold that stops an operation at a time; nil if none does. Of holds that overlap or follow
+// each other without a gap, it returns the one that ends last.
 func (o Observed) HoldAt(operation v1alpha1.Direction, at time.Time) *Hold {
-	var longest *Hold
-	for i := range o.Holds {
-		if h := &o.Holds[i]; h.Until.After(at) && o.stops(*h, operation) {
-			longest, at = h, h.Until
+	var last *Hold
+	for {
+		i := slices.IndexFunc(o.Holds, func(h Hold) bool { return !h.From.After(at) && h.Until.After(at) && o.stops(h, operation) })
+		if i < 0 {
+			return last
 		}
+		last, at = &o.Holds[i], o.Holds[i].Until
 	}
-	return longest
 }
 
 // CanWait reports whether a run is still started after a wait until a given time. Otherwise its time is skipped.
 func (t *Timetable) CanWait(due Due, until time.Time, p Pace) bool {
 	if due.Operation == v1alpha1.DirectionDrill {
-		return until.Sub(due.Start) <= t.directions[due.Operation].deadline
+		return until.Sub(due.Start) <= drillDeadline
 	}
 	if next, ok := t.turnsAfter(due, p); ok {
 		return until.Before(next)
@@ -35,25 +38,32 @@ func (t *Timetable) CanWait(due Due, until time.Time, p Pace) bool {
 	return !until.Equal(Forever)
 }
 
-// held postpones a time because of a hold.
+// held postpones a time because of a hold, or skips it when the opposite operation is due before the hold ends.
 func (t *Timetable) held(o Observed, due Due, d *Decision) bool {
-	longest := o.HoldAt(due.Operation, o.Now)
-	if longest == nil {
+	hold := o.HoldAt(due.Operation, o.Now)
+	if hold == nil {
 		return false
 	}
-	reason, message := v1alpha1.ReasonHeld, "snoozed: "+longest.Reason
-	if longest.Snooze {
+	reason := v1alpha1.ReasonHeld
+	if hold.Snooze {
 		reason = v1alpha1.ReasonSnoozed
 	}
-	if longest.Name != "" {
-		message = "hold " + longest.Name + ": " + longest.Reason
-	}
-	if longest.Until.Equal(Forever) {
-		d.postpone(due, t.lookAgain(o, due), message, o)
+	switch {
+	case hold.Until.Equal(Forever):
+		d.postpone(due, t.lookAgain(o, due), hold.String(), o)
 		d.Postponed.Reason = reason
-		return true
+	case t.CanWait(due, hold.Until, o.Pace):
+		d.postpone(due, hold.Until, hold.String(), o)
+		d.Postponed.Reason = reason
+		d.Postponed.Until, d.Again = micro(hold.Until), hold.Until // the end may have changed since it was recorded
+		if due.Operation == v1alpha1.DirectionTeardown {
+			d.goes = hold.Until
+		}
+	default:
+		skipped := due.result(v1alpha1.OutcomeSkipped, hold.String())
+		skipped.Reason = reason
+		d.Handled[due.Operation] = skipped
 	}
-	t.putOff(o, due, longest.Until, reason, message, d)
 	return true
 }
 
@@ -66,74 +76,59 @@ func (t *Timetable) lookAgain(o Observed, due Due) time.Time {
 	return o.Now.Add(24 * time.Hour)
 }
 
-// barred postpones a time because of a blackout that began after it was due.
-func (t *Timetable) barred(o Observed, due Due, d *Decision) bool {
-	b := blackout(t.blackouts, due.Operation, o.Now)
-	if b == nil {
-		return false
-	}
-	t.putOff(o, due, b.Until.Time, "", sayBlackout(b, t.zone), d)
-	return true
-}
-
 // wayPause is the wait after a run gave way, because the cause may not be in the cache yet.
 const wayPause = time.Minute
 
+// paused postpones a time whose last run has just ended.
 func paused(o Observed, due Due, d *Decision) bool {
 	last := o.handled(due.Operation)
-	if !o.gaveWay(due, last) || !o.Now.Before(o.GaveWay[last.Run].Add(wayPause)) {
+	if !o.gaveWay(due, last) {
 		return false
 	}
-	d.postpone(due, o.GaveWay[last.Run].Add(wayPause), "run "+last.Run+" has just ended and is repeated", o)
+	until := o.GaveWay[last.Run].Add(wayPause)
+	if due.Operation == v1alpha1.DirectionRebuild && !o.Failed.IsZero() && !o.Fixed {
+		until = o.Failed.Add(retryPause)
+	}
+	if !o.Now.Before(until) {
+		return false
+	}
+	d.postpone(due, until, "run "+last.Run+" has just ended and is repeated", o)
 	return true
 }
 
-// putOff postpones a time, or skips it when the opposite operation is due by then.
-func (t *Timetable) putOff(o Observed, due Due, until time.Time, reason, message string, d *Decision) {
-	if next, ok := t.turnsAfter(due, o.Pace); ok && !until.Before(next) && t.mode != v1alpha1.ModeLevel {
-		skipped := due.result(v1alpha1.OutcomeSkipped, message)
-		skipped.Reason = reason
-		d.Handled[due.Operation] = skipped
-		return
-	}
-	d.postpone(due, until, message, o)
-	d.Postponed.Reason = reason
-	d.Postponed.Until, d.Again = micro(until), until // until may have changed since it was recorded
-	if due.Operation == v1alpha1.DirectionTeardown {
-		d.goes = until
-	}
-}
-
-// startBy returns the latest start of a run: the deadline of the schedule, or when the opposite
-// operation is due. Without a deadline, a run may wait in the queue until then.
+// startBy returns how long a run may wait in the queue: until the opposite operation is due. If it never is, the deadline
+// keeps the run from deleting a cluster on the next day. The result is zero if the schedule sets no limit.
 func (t *Timetable) startBy(o Observed, due Due) time.Time {
-	var by time.Time
-	if due.Operation != v1alpha1.DirectionDrill {
-		by, _ = t.turnsAfter(due, o.Pace)
+	if due.Operation == v1alpha1.DirectionDrill {
+		return time.Time{}
 	}
-	d := t.directions[due.Operation]
-	if !d.bounded || t.mode == v1alpha1.ModeLevel {
-		return by
+	if next, ok := t.turnsAfter(due, o.Pace); ok {
+		return next
 	}
-	if end := waited(o, due, d.deadline).Add(d.deadline); by.IsZero() || end.Before(by) {
-		return end
+	if !t.deletes(o, due) {
+		return time.Time{}
 	}
-	return by
+	from := t.waited(o, due)
+	if from.After(o.Now) { // a hold ended early
+		from = o.Now
+	}
+	return from.Add(t.deadline)
 }
 
-// late reports whether the deadline has passed. Time that the run had to wait does not count if the
-// wait began before the deadline. So a hold on the next morning does not revive a teardown that was
+// deletes reports whether a run would delete a cluster that may be in use.
+func (t *Timetable) deletes(o Observed, due Due) bool {
+	return due.Operation == v1alpha1.DirectionTeardown || !t.wakes && o.State == Up
+}
+
+// late reports whether the deadline for a deletion has passed. Time that the run had to wait does not count
+// if the wait began before the deadline. So a hold on the next morning does not revive a teardown that was
 // missed in the evening.
 func (t *Timetable) late(o Observed, due Due) bool {
-	limit := t.directions[due.Operation].deadline
-	if limit == 0 || t.mode == v1alpha1.ModeLevel {
-		return false
-	}
-	return o.Now.Sub(waited(o, due, limit)) > limit
+	return t.deletes(o, due) && o.Now.Sub(t.waited(o, due)) > t.deadline
 }
 
 // waited returns until when a time had to wait, according to the status and to consecutive holds.
-func waited(o Observed, due Due, limit time.Duration) time.Time {
+func (t *Timetable) waited(o Observed, due Due) time.Time {
 	base := due.Start
 	if p := o.Postponed; p != nil && p.Operation == due.Operation && p.Nominal == due.Nominal.String() && p.Until.After(base) {
 		base = p.Until.Time
@@ -143,16 +138,15 @@ func waited(o Observed, due Due, limit time.Duration) time.Time {
 	}
 	for range o.Holds {
 		for _, h := range o.Holds {
-			if o.stops(h, due.Operation) && h.Until.After(base) && !h.Since.After(base.Add(limit)) {
+			deadline := base.Add(t.deadline)
+			beganInTime := !h.Created.After(deadline) && !h.From.After(deadline)
+			if beganInTime && h.Until.After(base) && o.stops(h, due.Operation) {
 				base = h.Until
 			}
 		}
 	}
 	return base
 }
-
-// elsewherePause is when mode Level checks again whether a plan's cluster is active.
-const elsewherePause = 10 * time.Minute
 
 // elsewhere reports whether a rebuild must wait or is skipped, because another plan's cluster is or
 // may be active. Only a failback brings a fenced cluster back, never a schedule.
@@ -165,8 +159,6 @@ func (t *Timetable) elsewhere(o Observed, due Due, d *Decision) bool {
 		d.Action, d.Due = Locate, due
 	case o.Elsewhere == "":
 		return false
-	case t.mode == v1alpha1.ModeLevel:
-		d.postpone(due, o.Now.Add(elsewherePause), o.Elsewhere, o)
 	default:
 		d.Handled[due.Operation] = due.result(v1alpha1.OutcomeSkipped, o.Elsewhere)
 	}

@@ -12,6 +12,7 @@ import (
 // +kubebuilder:resource:shortName=rhold,categories=dr
 // +kubebuilder:printcolumn:name="Plan",type=string,JSONPath=`.spec.planRef.name`
 // +kubebuilder:printcolumn:name="Runs",type=string,JSONPath=`.spec.runs`
+// +kubebuilder:printcolumn:name="From",type=string,JSONPath=`.spec.from`
 // +kubebuilder:printcolumn:name="Until",type=string,JSONPath=`.spec.until`
 // +kubebuilder:printcolumn:name="Reason",type=string,JSONPath=`.spec.reason`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
@@ -31,7 +32,9 @@ type HoldList struct {
 	Items           []Hold `json:"items"`
 }
 
-// HoldSpec sets which plans and runs are held, until when and why.
+// HoldSpec sets which plans and runs are held, when and why.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.from) || !has(self.until) || self.until > self.from",message="until must be after from"
 type HoldSpec struct {
 	// PlanRef names a plan in the same namespace. Without it, the hold applies to all plans of its
 	// namespace, or of all namespaces if it is in the namespace of the controller.
@@ -51,6 +54,10 @@ type HoldSpec struct {
 	// +optional
 	// +kubebuilder:default=All
 	Runs HeldRuns `json:"runs,omitempty"`
+	// From is when the hold begins. Without it, the hold applies at once.
+	//
+	// +optional
+	From *metav1.Time `json:"from,omitempty"`
 	// Until is when the hold ends. Without it, the hold applies until it is deleted.
 	//
 	// +optional
@@ -76,6 +83,9 @@ const (
 
 // InForce reports whether the hold applies at a time.
 func (h *Hold) InForce(now time.Time) bool {
+	if from := h.Spec.From; from != nil && now.Before(from.Time) {
+		return false
+	}
 	return h.DeletionTimestamp == nil && (h.Spec.Until == nil || now.Before(h.Spec.Until.Time))
 }
 

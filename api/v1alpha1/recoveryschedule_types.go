@@ -37,10 +37,10 @@ type RecoveryScheduleList struct {
 }
 
 // RecoveryScheduleSpec sets when the clusters of the selected plans are deleted, rebuilt and
-// drilled.
+// drilled. A manual change of a cluster remains until the next time in the schedule.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.planRef) != has(self.planSelector)",message="set either planRef or planSelector"
-// +kubebuilder:validation:XValidation:rule="has(self.teardown) || has(self.rebuild) || has(self.drill) || has(self.once)",message="set at least one of teardown, rebuild, drill and once"
+// +kubebuilder:validation:XValidation:rule="has(self.teardown) || has(self.rebuild) || has(self.drill)",message="set at least one of teardown, rebuild and drill"
 // +kubebuilder:validation:XValidation:rule="!has(self.teardown) || !has(self.rebuild) || !has(self.rebuild.cron) || self.teardown.cron != self.rebuild.cron",message="teardown and rebuild are at the same time"
 // +kubebuilder:validation:XValidation:rule="!has(self.teardown) || !has(self.rebuild) || !has(self.rebuild.readyBy) || self.teardown.cron != self.rebuild.readyBy",message="teardown.cron and rebuild.readyBy are at the same time"
 type RecoveryScheduleSpec struct {
@@ -71,28 +71,18 @@ type RecoveryScheduleSpec struct {
 	//
 	// +optional
 	Drill *DrillTimes `json:"drill,omitempty"`
-	// Once lists single runs at a fixed time.
-	//
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=64
-	Once []OneOff `json:"once,omitempty"`
 	// Calendar lists holidays on which some operations are skipped.
 	//
 	// +optional
 	Calendar *ExceptionCalendar `json:"calendar,omitempty"`
-	// Blackouts are periods in which some or all operations do not start.
+	// StartingDeadline is how late a run that deletes a running cluster may start, for example after the
+	// controller was down. A hold or use of the cluster extends it. It does not apply to a rebuild
+	// of a cluster that is down or broken, which can start until the next teardown is due.
 	//
 	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=64
-	Blackouts []Blackout `json:"blackouts,omitempty"`
-	// Mode sets what happens to manual changes. With Edges, they remain until the next time in the
-	// schedule. With Level, Refloat restores the cluster to what the schedule requires.
-	//
-	// +optional
-	// +kubebuilder:default=Edges
-	Mode ScheduleMode `json:"mode,omitempty"`
+	// +kubebuilder:default="1h"
+	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1m') && duration(self) <= duration('12h')",message="must be between 1m and 12h"
+	StartingDeadline *metav1.Duration `json:"startingDeadline,omitempty"`
 	// Suspend pauses the schedule. Refloat does not catch up on times that pass meanwhile.
 	//
 	// +optional
@@ -118,18 +108,6 @@ type RecoveryScheduleSpec struct {
 	Priority int32 `json:"priority,omitempty"`
 }
 
-// ScheduleMode sets what happens to manual changes between two times of a schedule.
-//
-// +kubebuilder:validation:Enum=Edges;Level
-type ScheduleMode string
-
-const (
-	// ModeEdges keeps manual changes until the next time of the schedule.
-	ModeEdges ScheduleMode = "Edges"
-	// ModeLevel keeps each cluster up or down as the schedule requires.
-	ModeLevel ScheduleMode = "Level"
-)
-
 // CronExpression has five fields: minute, hour, day of the month, month, weekday. It can also be a
 // list of times, such as "Mon-Thu 20:00, Fri 23:00".
 //
@@ -143,27 +121,10 @@ const (
 // +kubebuilder:validation:XValidation:rule="!self.contains(':') || (self + ',').matches('(?i)^(?: *(?:(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day)(?:-(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day))?(?:, *(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day)(?:-(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day))?)* +)?(?:[01]?[0-9]|2[0-3]):[0-5][0-9] *,)+$')",message="is not a list of times such as Mon-Thu 20:00, Fri 23:00"
 type CronExpression string
 
-// MissedPolicy sets what happens to a time that was missed, for example because the controller was
-// down.
-type MissedPolicy struct {
-	// Deadline is how late a run may still start: a duration, UntilNextTeardown or
-	// UntilNextRebuild. If several times were missed, only the latest counts. A duration also
-	// limits how long a run waits in the queue. Otherwise, it waits until the opposite run is due.
-	//
-	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule="self in ['UntilNextTeardown', 'UntilNextRebuild'] || self.matches('^([0-9]+(\\\\.[0-9]+)?(ms|s|m|h))+$') && duration(self) > duration('0s')",message="must be a duration such as 2h, UntilNextTeardown or UntilNextRebuild"
-	Deadline string `json:"deadline"`
-}
-
 // TeardownTimes sets when clusters are deleted.
 type TeardownTimes struct {
 	// Cron is when to delete the clusters: "0 20 * * 1-5", or a list such as "Mon-Thu 20:00, Fri 23:00".
 	Cron CronExpression `json:"cron"`
-	// Missed sets how late a missed teardown may start. The default is one hour.
-	//
-	// +optional
-	// +kubebuilder:validation:XValidation:rule="self.deadline != 'UntilNextTeardown'",message="a teardown can be late until the next rebuild, not until the next teardown"
-	Missed *MissedPolicy `json:"missed,omitempty"`
 	// Notice sets how users are notified before a teardown.
 	//
 	// +optional
@@ -225,7 +186,7 @@ type InUsePolicy struct {
 
 // RebuildTimes sets when clusters are rebuilt. If the schedule also has a teardown, a rebuild
 // starts clusters that are down and does not change running ones. Otherwise, it deletes and
-// recreates them.
+// recreates them. A rebuild that leaves no working cluster is tried three times.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.cron) != has(self.readyBy)",message="set either cron (when to start) or readyBy (when to be ready)"
 type RebuildTimes struct {
@@ -250,32 +211,14 @@ type RebuildTimes struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('24h')",message="must be longer than 0s and at most 24h"
 	Expected *metav1.Duration `json:"expected,omitempty"`
-	// Missed sets how late a missed rebuild may start. The default is until the next teardown.
-	//
-	// +optional
-	// +kubebuilder:default={deadline: UntilNextTeardown}
-	// +kubebuilder:validation:XValidation:rule="self.deadline != 'UntilNextRebuild'",message="a rebuild can be late until the next teardown, not until the next rebuild"
-	Missed *MissedPolicy `json:"missed,omitempty"`
 }
 
 // DrillTimes sets when plans are drilled. Holds do not stop drills, because drills do not change
-// existing clusters. More urgent runs start first and end a drill that blocks them.
+// existing clusters. More urgent runs start first and end a drill that blocks them. A drill starts at
+// most twelve hours late.
 type DrillTimes struct {
 	// Cron is when to start the drills: minute, hour, day of the month, month, weekday.
 	Cron CronExpression `json:"cron"`
-	// Missed sets how late a missed drill may start. The default is twelve hours.
-	//
-	// +optional
-	// +kubebuilder:validation:XValidation:rule="!self.deadline.startsWith('Until')",message="deadline of a drill must be a duration such as 12h"
-	Missed *MissedPolicy `json:"missed,omitempty"`
-}
-
-// OneOff is a single run at a fixed time.
-type OneOff struct {
-	// At is when the run starts. For a rebuild in a schedule with readyBy, it is when the cluster
-	// must be ready.
-	At        metav1.Time `json:"at"`
-	Operation Direction   `json:"operation"`
 }
 
 // Direction is an operation that a schedule can start: Teardown, Rebuild or Drill.
@@ -334,23 +277,4 @@ type ConfigMapKeyReference struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Key string `json:"key"`
-}
-
-// Blackout is a period in which the schedule does not start runs.
-//
-// +kubebuilder:validation:XValidation:rule="timestamp(self.until) > timestamp(self.from)",message="until must be after from"
-type Blackout struct {
-	From  metav1.Time `json:"from"`
-	Until metav1.Time `json:"until"`
-	// Reason is shown to users.
-	//
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=256
-	Reason string `json:"reason"`
-	// Skips lists the operations that do not start. The default is all of them.
-	//
-	// +optional
-	// +listType=set
-	// +kubebuilder:validation:MaxItems=3
-	Skips []Direction `json:"skips,omitempty"`
 }

@@ -121,7 +121,7 @@ const (
 	OutcomeRequested HandledOutcome = "Requested"
 	// OutcomeMissed means that the run could not be created before its deadline.
 	OutcomeMissed HandledOutcome = "Missed"
-	// OutcomeSkipped means that a calendar, a blackout or a hold prevented the run.
+	// OutcomeSkipped means that a calendar or a hold prevented the run.
 	OutcomeSkipped HandledOutcome = "Skipped"
 	// OutcomeSuperseded means that a later time was due first.
 	OutcomeSuperseded HandledOutcome = "Superseded"
@@ -144,7 +144,7 @@ type HandledTime struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Run string `json:"run,omitempty"`
-	// Attempts is the number of runs for this time, in mode Level.
+	// Attempts is the number of runs for this time.
 	//
 	// +optional
 	Attempts int32 `json:"attempts,omitempty"`

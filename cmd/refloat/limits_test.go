@@ -37,8 +37,9 @@ func limitOfTheController(t *testing.T, c client.WithWatch) {
 		}
 	}
 	schedule := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "always-up"}}
+	soon := time.Now().UTC().Add(70 * time.Second).Format("15:04") // a schedule ignores times before its creation
 	schedule.Spec = v1alpha1.RecoveryScheduleSpec{
-		PlanSelector: &metav1.LabelSelector{}, Mode: v1alpha1.ModeLevel, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 0 * * *"},
+		PlanSelector: &metav1.LabelSelector{}, Rebuild: &v1alpha1.RebuildTimes{Cron: v1alpha1.CronExpression(soon)},
 	}
 	if err := c.Create(t.Context(), schedule); err != nil {
 		t.Fatal(err)

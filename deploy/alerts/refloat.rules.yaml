@@ -86,7 +86,7 @@ groups:
         annotations:
           summary: Schedule {{ $labels.namespace }}/{{ $labels.schedule }} missed a {{ $labels.operation }}
           description: >-
-            It did not start before its deadline (missed.deadline). The controller may have been down, or the concurrency may be
+            It did not start in time (spec.startingDeadline). The controller may have been down, or the concurrency may be
             too low. To do it now, run refloat schedule wake or refloat teardown.
   - name: refloat-failover
     rules:

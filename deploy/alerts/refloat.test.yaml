@@ -132,7 +132,7 @@ tests:
           - exp_labels: {severity: warning, namespace: fleet, schedule: night, operation: Teardown}
             exp_annotations:
               summary: Schedule fleet/night missed a Teardown
-              description: "It did not start before its deadline (missed.deadline). The controller may have been down, or the concurrency may be too low. To do it now, run refloat schedule wake or refloat teardown."
+              description: "It did not start in time (spec.startingDeadline). The controller may have been down, or the concurrency may be too low. To do it now, run refloat schedule wake or refloat teardown."
       - {eval_time: 80m, alertname: RefloatTimeMissed, exp_alerts: []}
   - name: one cluster of two is dead for ten minutes
     interval: 1m

@@ -5,5 +5,5 @@ metadata: {name: monthly-drills, namespace: default}
 spec:
   planSelector: {matchLabels: {tier: prod}}
   timeZone: Europe/Rome
-  drill: {cron: "0 3 1 * *", missed: {deadline: 12h}}
+  drill: {cron: "0 3 1 * *"}
   concurrency: 2

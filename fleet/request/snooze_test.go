@@ -13,7 +13,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/schedules"
 )
 
 // TestSnoozeInTheQueue checks that a snooze applies to a queued teardown, and not to the next
@@ -134,9 +133,8 @@ func TestSnooze(t *testing.T) {
 }
 
 func TestUnsnooze(t *testing.T) {
-	delayed, annotated := nightly(), planNamed("dev")
+	delayed := nightly()
 	delayed.Status.Plans = []v1alpha1.ScheduledPlan{{Name: "dev", Postponed: &v1alpha1.Postponement{Operation: v1alpha1.DirectionTeardown}}}
-	annotated.Annotations = map[string]string{schedules.AnnotationSnooze: "2026-11-30T22:00:00Z"}
 	audit := &v1alpha1.Hold{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-x7k2p", GenerateName: "dev-"},
 		Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Reason: "audit"},
@@ -150,7 +148,6 @@ func TestUnsnooze(t *testing.T) {
 		"no longer snoozed; its next teardown is Nov 30 20:00 CET": {planNamed("dev"), []client.Object{nightly()}, 0, 1},
 		"its delayed teardown is due now":                          {planNamed("dev"), []client.Object{delayed}, 4 * time.Hour, 1},
 		"hold dev-x7k2p still applies: audit":                      {planNamed("dev"), []client.Object{nightly(), audit}, 0, 2},
-		"still snoozed by the annotation":                          {annotated, nil, 0, 1},
 		"cluster other is not snoozed":                             {planNamed("other"), nil, 0, 3},
 	} {
 		c, now := management(t, test.objects...), evening.Add(test.later)

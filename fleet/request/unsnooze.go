@@ -72,9 +72,6 @@ func holdsOf(plan *v1alpha1.RecoveryPlan, holds []v1alpha1.Hold, now time.Time) 
 // afterUnsnooze says what happens to a cluster next.
 func (a *agenda) afterUnsnooze(plan *v1alpha1.RecoveryPlan, ended bool, others []*v1alpha1.Hold, now time.Time) string {
 	cluster := "cluster " + plan.Spec.Cluster.Name
-	if until, err := time.Parse(time.RFC3339, plan.Annotations[schedules.AnnotationSnooze]); err == nil && until.After(now) {
-		return fmt.Sprintf("%s is still snoozed by the annotation %s. Remove it from plan %s", cluster, schedules.AnnotationSnooze, plan.Name)
-	}
 	message := cluster + " is no longer snoozed"
 	if !ended {
 		message = cluster + " is not snoozed"

@@ -74,6 +74,8 @@ func indexOf(in *Objects, now time.Time) *index {
 }
 
 func (x *index) addHolds(in *Objects, now time.Time) {
+	// A hold that begins later counts too, because it changes what schedules will do.
+	counts := func(h *v1alpha1.Hold) bool { return h.DeletionTimestamp == nil && schedules.HoldOf(h).Until.After(now) }
 	clusterOf := make(map[types.NamespacedName]string, len(in.Plans))
 	for i := range in.Plans {
 		clusterOf[key(in.Plans[i].Namespace, in.Plans[i].Name)] = in.Plans[i].Spec.Cluster.Name
@@ -84,18 +86,18 @@ func (x *index) addHolds(in *Objects, now time.Time) {
 		if ref := h.Spec.PlanRef; ref != nil {
 			on.Name, known = clusterOf[key(h.Namespace, ref.Name)]
 		}
-		if known && h.InForce(now) {
+		if known && counts(h) {
 			x.holds[on] = append(x.holds[on], schedules.HoldOf(h))
 		}
 	}
 	for i := range in.GlobalHolds {
-		if h := &in.GlobalHolds[i]; h.Spec.PlanRef == nil && h.InForce(now) {
+		if h := &in.GlobalHolds[i]; h.Spec.PlanRef == nil && counts(h) {
 			x.global = append(x.global, h)
 		}
 	}
 }
 
-// holdsOf returns the holds in force for a plan, the one that ends last first.
+// holdsOf returns the holds of a plan that have not ended, the one that ends last first.
 func (x *index) holdsOf(plan *v1alpha1.RecoveryPlan) []schedules.Hold {
 	holds := slices.Concat(x.holds[key(plan.Namespace, plan.Spec.Cluster.Name)], x.holds[key(plan.Namespace, "")])
 	for _, h := range x.global {

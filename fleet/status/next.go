@@ -48,7 +48,7 @@ func compile(object *v1alpha1.RecoverySchedule, calendar schedules.Exceptions) (
 // observe returns what the schedule knows about a cluster. To avoid reading all finished runs, it
 // estimates the duration of a rebuild from the last one only.
 func (s *schedule) observe(c *Cluster, now time.Time) schedules.Observed {
-	seen := schedules.Observed{Now: now, Since: now, Holds: slices.Clone(c.holds), State: schedules.Up}
+	seen := schedules.Observed{Now: now, Since: now, Holds: c.holds, State: schedules.Up}
 	if c.State == Down {
 		seen.State = schedules.Down
 	}
@@ -60,7 +60,6 @@ func (s *schedule) observe(c *Cluster, now time.Time) schedules.Observed {
 	if took := c.RecoveryTime(); took > 0 {
 		seen.Pace.Expected = took
 	}
-	s.table.Snooze(c.plan, schedules.MaxSnooze(&s.object.Spec), &seen)
 	return seen
 }
 
@@ -111,12 +110,15 @@ func (s *schedule) rebuild(seen schedules.Observed) *Change {
 	if ok && seen.Rebuild != nil && seen.Rebuild.Nominal == due.Nominal.String() { // it ran early, and failed
 		due, ok = s.table.NextOf(rebuild, due.Start, seen.Pace)
 	}
-	free := heldUntil(seen)
-	waits := seen.Postponed != nil && seen.Postponed.Operation == rebuild
-	if free.Equal(schedules.Forever) {
-		return nil
+	start := due.Start
+	if p := seen.Postponed; !ok || p != nil && p.Operation == rebuild {
+		start = seen.Now
 	}
-	if free.After(seen.Now) && (waits || ok && free.After(due.Start)) {
+	if hold := seen.HoldAt(rebuild, start); hold != nil {
+		free := hold.Until
+		if free.Equal(schedules.Forever) {
+			return nil
+		}
 		if wanted, _ := s.table.Holding(free, seen.Since, seen.Pace); wanted == rebuild {
 			return at(free, false)
 		}
@@ -129,15 +131,4 @@ func (s *schedule) rebuild(seen schedules.Observed) *Change {
 		return at(due.ReadyBy, true)
 	}
 	return at(due.Start, false)
-}
-
-// heldUntil returns when the last hold that stops a rebuild ends; zero if none does.
-func heldUntil(seen schedules.Observed) time.Time {
-	var last time.Time
-	for _, h := range seen.Holds {
-		if (h.Automatic || seen.State != schedules.Down) && h.Until.After(last) {
-			last = h.Until
-		}
-	}
-	return last
 }

@@ -149,6 +149,9 @@ func (x *index) cluster(plan *v1alpha1.RecoveryPlan, now time.Time) Cluster {
 	health := recoverability.HealthOf(plan, now)
 	c.Recoverable, c.WhyUnknown, c.RecoverableUntil, c.Blockers = health.Recoverable, health.Why, health.Until, health.Blockers
 	for _, h := range c.holds {
+		if h.From.After(now) {
+			continue
+		}
 		hold := Hold{Name: h.Name, Reason: h.Reason}
 		if !h.Until.Equal(schedules.Forever) {
 			hold.Until = h.Until.UTC()

@@ -19,7 +19,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
-	"github.com/refloat-dev/refloat/schedules"
 )
 
 // now is a Tuesday, at noon.
@@ -142,9 +141,9 @@ func TestBuild(t *testing.T) {
 			in.GlobalHolds, in.Holds = in.Holds, nil
 			in.GlobalHolds[0].Namespace = "refloat-system"
 		}}, "Up, today 23:00, held: demo"},
-		"snoozed by annotation": {changes{func(in *objects) {
-			in.Plans[0].Annotations = map[string]string{schedules.AnnotationSnooze: "2026-12-01T22:30:00Z"}
-		}}, "Up, today 22:30, "},
+		"a hold that begins later": {changes{held("dev", 11, all), func(in *objects) {
+			in.Holds[0].Spec.From = &metav1.Time{Time: now.Add(time.Hour)}
+		}}, "Up, today 23:00, "},
 		"a hold does not keep it down": {changes{down, held("dev", 22, all)}, "Down, tomorrow 08:00, held: demo"},
 		"frozen until the morning":     {changes{down, held("dev", 22, automatic)}, "Down, tomorrow 10:00, held: demo"},
 		"frozen until the night":       {changes{down, held("dev", 34, automatic)}, "Down, Thu 08:00, held: demo"},
@@ -231,7 +230,9 @@ func TestEvents(t *testing.T) {
 		in.Plans = append(in.Plans, v1alpha1.RecoveryPlan{ObjectMeta: named("qa")}, v1alpha1.RecoveryPlan{ObjectMeta: named("test")})
 		in.Plans[1].Spec.Cluster.Name, in.Plans[2].Spec.Cluster.Name = "qa", "test"
 		in.Schedules[0].Spec.Jitter = &metav1.Duration{Duration: 10 * time.Minute}
-		in.Schedules[0].Spec.Blackouts = []v1alpha1.Blackout{{From: metav1.NewTime(now.Add(24 * time.Hour)), Until: metav1.NewTime(now.Add(36 * time.Hour)), Reason: "release"}}
+		in.Holds = append(in.Holds, v1alpha1.Hold{ObjectMeta: named("freeze"), Spec: v1alpha1.HoldSpec{
+			From: &metav1.Time{Time: now.Add(24 * time.Hour)}, Reason: "release",
+		}})
 	}), now)
 	events, err := o.Events([]*status.Cluster{&o.Clusters[0], &o.Clusters[1], &o.Clusters[2]}, now.Add(36*time.Hour))
 	if err != nil {
@@ -242,7 +243,8 @@ func TestEvents(t *testing.T) {
 		got = append(got, strings.TrimSpace(fmt.Sprintf("%s %s %d %s", status.When(e.At, now), e.Operation, len(e.Named), e.Skipped)))
 	}
 	want := []string{
-		"today 20:00 Teardown 2", "today 23:00 Teardown 1", "tomorrow 08:00 Rebuild 3", "tomorrow 20:00 Teardown 3 blackout until 2026-12-03 00:00 UTC: release",
+		"today 20:00 Teardown 2", "today 23:00 Teardown 1", "tomorrow 08:00 Rebuild 3",
+		"tomorrow 20:00 Teardown 3 hold fleet/freeze: release",
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)

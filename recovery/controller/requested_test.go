@@ -38,31 +38,27 @@ func TestRequestThatIsOutOfDate(t *testing.T) {
 			w.must(w.store.Store.Update(w.t.Context(), s))
 		}
 	}
+	holdFrom := func(ahead time.Duration) func(*world, *v1alpha1.RecoverySchedule) {
+		return func(w *world, _ *v1alpha1.RecoverySchedule) {
+			from := metav1.NewTime(w.clock.Now().Add(ahead))
+			w.must(w.store.Store.Create(w.t.Context(), &v1alpha1.Hold{
+				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "audit"},
+				Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "plan"}, From: &from, Reason: "audit"},
+			}))
+		}
+	}
 	for name, test := range map[string]struct {
 		meanwhile    func(*world, *v1alpha1.RecoverySchedule)
 		reason, says string
 	}{
-		"nothing":    {func(*world, *v1alpha1.RecoverySchedule) {}, "", ""},
-		"deleted":    {func(w *world, s *v1alpha1.RecoverySchedule) { w.must(w.store.Store.Delete(w.t.Context(), s)) }, "Withdrawn", "schedule nightly, which requested the run, was deleted"},
-		"suspended":  {edit(func(_ *world, s *v1alpha1.RecoverySchedule) { s.Spec.Suspend = true }), "Withdrawn", "is suspended"},
-		"edited":     {edit(func(_ *world, s *v1alpha1.RecoverySchedule) { s.Spec.Teardown.Cron = "0 22 * * *" }), "Withdrawn", "another timetable"},
-		"for others": {edit(func(_ *world, s *v1alpha1.RecoverySchedule) { s.Spec.PlanRef.Name = "test" }), "Withdrawn", "no longer selects plan plan"},
-		"a blackout": {edit(func(w *world, s *v1alpha1.RecoverySchedule) {
-			now := w.clock.Now()
-			s.Spec.Blackouts = []v1alpha1.Blackout{{From: metav1.NewTime(now), Until: metav1.NewTime(now.Add(time.Hour)), Reason: "audit"}}
-		}), "PutOff", "audit"},
-		"a hold": {func(w *world, _ *v1alpha1.RecoverySchedule) {
-			w.must(w.store.Store.Create(w.t.Context(), &v1alpha1.Hold{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "release"},
-				Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "plan"}, Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour))), Reason: "release night"},
-			}))
-		}, "Held", "release night"},
-		"a snooze in Git": {func(w *world, _ *v1alpha1.RecoverySchedule) {
-			plan := w.planNow()
-			plan.Annotations = map[string]string{schedules.AnnotationSnooze: w.clock.Now().Add(time.Hour).Format(time.RFC3339)}
-			w.must(w.store.Store.Update(w.t.Context(), plan))
-		}, "PutOff", "snoozed until"},
-		"its time": {func(w *world, _ *v1alpha1.RecoverySchedule) { w.clock.Step(3 * time.Hour) }, "NotStarted", "could not start by"},
+		"nothing":                  {func(*world, *v1alpha1.RecoverySchedule) {}, "", ""},
+		"deleted":                  {func(w *world, s *v1alpha1.RecoverySchedule) { w.must(w.store.Store.Delete(w.t.Context(), s)) }, "Withdrawn", "schedule nightly, which requested the run, was deleted"},
+		"suspended":                {edit(func(_ *world, s *v1alpha1.RecoverySchedule) { s.Spec.Suspend = true }), "Withdrawn", "is suspended"},
+		"edited":                   {edit(func(_ *world, s *v1alpha1.RecoverySchedule) { s.Spec.Teardown.Cron = "0 22 * * *" }), "Withdrawn", "another timetable"},
+		"for others":               {edit(func(_ *world, s *v1alpha1.RecoverySchedule) { s.Spec.PlanRef.Name = "test" }), "Withdrawn", "no longer selects plan plan"},
+		"a hold that has begun":    {holdFrom(0), "Held", "audit"},
+		"a hold that begins later": {holdFrom(24 * time.Hour), "", ""},
+		"its time":                 {func(w *world, _ *v1alpha1.RecoverySchedule) { w.clock.Step(3 * time.Hour) }, "NotStarted", "could not start by"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)

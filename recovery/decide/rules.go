@@ -136,8 +136,6 @@ func pointless(o recovery.Observation) *recovery.Fault {
 		return recovery.Faultf(v1alpha1.ReasonWithdrawn, "schedule %s, which requested the run, %s; nothing was done", run.Spec.Schedule.Name, o.Unwanted)
 	case !run.CreationTimestamp.IsZero() && !o.Now.Add(o.ClocksDiffer).Before(latestStart(run)):
 		return notStarted(o)
-	case o.PutOff != "":
-		return recovery.Faultf(v1alpha1.ReasonPutOff, "%s; nothing was done. Schedule %s starts the run again afterwards, unless the opposite is due by then", o.PutOff, run.Spec.Schedule.Name)
 	}
 	if run.Spec.Operation == v1alpha1.OperationTeardown { // other runs may find nothing to delete
 		if fault := gates.HeldBy(o, o.Plan.Spec.Cluster.Name); fault != nil {

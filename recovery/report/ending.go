@@ -18,8 +18,11 @@ const (
 )
 
 var (
-	interruptions = []string{v1alpha1.ReasonInterrupted, v1alpha1.ReasonCancelled, v1alpha1.ReasonRunDeleted, v1alpha1.ReasonOutageOver, v1alpha1.ReasonLivesAgain, v1alpha1.ReasonWithdrawn, v1alpha1.ReasonPutOff}
-	refusals      = []string{
+	interruptions = []string{
+		v1alpha1.ReasonInterrupted, v1alpha1.ReasonCancelled, v1alpha1.ReasonRunDeleted,
+		v1alpha1.ReasonOutageOver, v1alpha1.ReasonLivesAgain, v1alpha1.ReasonWithdrawn,
+	}
+	refusals = []string{
 		v1alpha1.ReasonTeardownForbidden, v1alpha1.ReasonHeld, v1alpha1.ReasonWouldLose, v1alpha1.ReasonLossUnknown,
 		v1alpha1.ReasonLeftoverCollides, v1alpha1.ReasonBudgetExceeded, v1alpha1.ReasonBudgetInvalid, v1alpha1.ReasonBudgetUnknown,
 		v1alpha1.ReasonNotStarted, v1alpha1.ReasonPlanChanged, v1alpha1.ReasonNameTaken, v1alpha1.ReasonDrillRefused,

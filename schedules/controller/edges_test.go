@@ -10,7 +10,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/controller"
 )
 
@@ -145,47 +144,6 @@ func TestAnotherClusterIsActive(t *testing.T) {
 	w.elsewhere = nil
 	w.at("2 8:00", s)
 	w.runs(1)
-}
-
-func TestSnoozeByAnnotation(t *testing.T) {
-	for name, test := range map[string]struct {
-		until, reason string
-		postponed     string
-		says          string
-	}{
-		"in time":     {until: "22:00", reason: "a demo", postponed: "22:00", says: "a demo"},
-		"in the past": {until: "19:00"},
-		"limited":     {until: "1 2:00", postponed: "23:00", says: "limited by maxSnooze"},
-		"not a time":  {until: "tomorrow", postponed: "23:00", says: "is not a time such as"},
-		"no reason":   {until: "21:00", postponed: "21:00", says: schedules.AnnotationSnooze},
-	} {
-		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
-			s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) {
-				s.Teardown.MaxSnooze = &metav1.Duration{Duration: 3 * time.Hour}
-			})
-			plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "dev"}}
-			w.edit(plan, func() {
-				text := test.until
-				if strings.Contains(text, ":") {
-					text = w.time(text).Format(time.RFC3339)
-				}
-				plan.Annotations = map[string]string{schedules.AnnotationSnooze: text}
-				if test.reason != "" {
-					plan.Annotations[schedules.AnnotationSnoozeReason] = test.reason
-				}
-			})
-			w.at("20:00", s)
-			if test.postponed == "" {
-				w.runs(1)
-				return
-			}
-			w.postponed(s, test.postponed, test.says)
-			w.runs(0)
-			w.at(test.postponed, s)
-			w.runs(1)
-		})
-	}
 }
 
 // TestBrokenIsRecreated checks that a rebuild may delete a cluster that the last rebuild left

@@ -67,6 +67,23 @@ func TestHoldIntoTheNextDay(t *testing.T) {
 	w.runs(0)
 }
 
+func TestHoldThatBeginsLater(t *testing.T) {
+	w := newWorld(t)
+	s := w.office(nil)
+	hold := w.hold("1 23:00")
+	w.edit(hold, func() { hold.Spec.From = new(metav1.NewTime(w.time("1 0:00"))) })
+	for i, at := range []string{"20:00", "1 8:00"} {
+		w.at(at, s)
+		w.runs(i + 1)
+		w.finish()
+	}
+	w.nextTeardown(s, "1 23:00")
+	w.at("1 20:00", s)
+	w.runs(2)
+	w.at("1 23:00", s)
+	w.runs(3)
+}
+
 // TestHoldOnAnotherPlan checks that a hold on another plan for the same cluster also postpones the
 // teardown, because the run would respect it.
 func TestHoldOnAnotherPlan(t *testing.T) {

@@ -11,8 +11,8 @@ import (
 	"github.com/refloat-dev/refloat/schedules"
 )
 
-// notStarted handles runs of the schedule that ended before they changed anything. After a hold, a
-// snooze or a blackout, the run is made up for. If it could not start in time, it was missed.
+// notStarted handles runs of the schedule that ended before they changed anything. After a hold,
+// the run is made up for. If it could not start in time, it was missed.
 // A rebuild whose commit did not come up is made up for, too: the next one uses a recovery point.
 func (p *pass) notStarted(run *v1alpha1.RecoveryRun, seen *schedules.Observed) {
 	by, ended, failure := run.Spec.Schedule, run.Status.FinishedAt, run.Status.Failure
@@ -20,7 +20,7 @@ func (p *pass) notStarted(run *v1alpha1.RecoveryRun, seen *schedules.Observed) {
 		return
 	}
 	switch {
-	case failure.Reason == v1alpha1.ReasonHeld, failure.Reason == v1alpha1.ReasonPutOff, run.Status.FallbackDue != nil:
+	case failure.Reason == v1alpha1.ReasonHeld, run.Status.FallbackDue != nil:
 		if seen.GaveWay == nil {
 			seen.GaveWay = map[string]time.Time{}
 		}
@@ -33,31 +33,39 @@ func (p *pass) notStarted(run *v1alpha1.RecoveryRun, seen *schedules.Observed) {
 	}
 }
 
-// mended returns when the last rebuild of the schedule failed, if the plan has become recoverable since and no
-// other run has changed the cluster; otherwise zero.
-func mended(plan *v1alpha1.RecoveryPlan, runs []v1alpha1.RecoveryRun, last *v1alpha1.HandledTime) time.Time {
+// failedRebuild returns the last rebuild of the schedule if it started and failed, and no other run has changed the
+// cluster since. It returns nil if a user stopped it, or if a recovery point makes up for it.
+func failedRebuild(runs []v1alpha1.RecoveryRun, last *v1alpha1.HandledTime) *v1alpha1.RecoveryRun {
 	i := slices.IndexFunc(runs, func(run v1alpha1.RecoveryRun) bool { return last != nil && run.Name == last.Run })
 	if i < 0 {
-		return time.Time{}
+		return nil
 	}
-	run := &runs[i]
-	ended := run.Status.FinishedAt
-	if ended == nil || run.Status.Failure == nil || run.Status.FallbackDue != nil || run.Spec.Cancel != nil || !becameRecoverable(plan, run) {
-		return time.Time{}
+	run, status := &runs[i], &runs[i].Status
+	switch {
+	case status.StartedAt == nil, status.FinishedAt == nil, status.Failure == nil, status.FallbackDue != nil:
+		return nil
+	case run.Spec.Cancel != nil, run.DeletionTimestamp != nil, status.Failure.Reason == v1alpha1.ReasonCancelled:
+		return nil
 	}
 	for i := range runs {
-		if later := &runs[i]; later.Spec.Operation != v1alpha1.OperationDrill && touched(later) && (later.Status.FinishedAt == nil || later.Status.FinishedAt.After(ended.Time)) {
-			return time.Time{}
+		other := &runs[i]
+		later := other.Status.FinishedAt == nil || other.Status.FinishedAt.After(status.FinishedAt.Time)
+		if later && other.Spec.Operation != v1alpha1.OperationDrill && touched(other) {
+			return nil
 		}
 	}
-	return ended.Time
+	return run
 }
 
 // becameRecoverable reports whether an evaluation after a finished run says yes, and something has changed since
-// that run started: the verdict or the commit. Without a change, another run would fail in the same way.
+// that run started: the verdict or the commit.
 func becameRecoverable(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) bool {
-	c, found, s := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionRecoverable), plan.Status.Recoverability, run.Status
-	if c == nil || c.Status != metav1.ConditionTrue || found == nil || found.EvaluatedAt == nil || s.StartedAt == nil || found.EvaluatedAt.Unix() < s.FinishedAt.Unix() {
+	c := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionRecoverable)
+	if c == nil || c.Status != metav1.ConditionTrue {
+		return false
+	}
+	found, s := plan.Status.Recoverability, run.Status
+	if found == nil || found.EvaluatedAt == nil || found.EvaluatedAt.Unix() < s.FinishedAt.Unix() {
 		return false
 	}
 	return c.LastTransitionTime.After(s.StartedAt.Time) || s.Pinned != nil && s.Pinned.Commit != "" && s.Pinned.Commit != found.Commit

@@ -28,31 +28,28 @@ func (w *world) refuse(runs []v1alpha1.RecoveryRun, reason string) {
 // TestSnoozeAfterTheRequest snoozes a cluster while its teardown is queued. The teardown is made up
 // for once, after the snooze.
 func TestSnoozeAfterTheRequest(t *testing.T) {
-	for name, snooze := range snoozes {
-		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
-			s := w.office(nil)
-			w.at("20:00", s)
-			first := w.runs(1)[0]
-			if by := first.Spec.Schedule; by.StartBy == nil || !by.StartBy.Time.Equal(w.time("1 8:00")) || by.Timetable != schedules.Digest(&s.Spec) {
-				t.Errorf("requested %+v", by)
-			}
-			w.at("20:30", s)
-			w.refuse([]v1alpha1.RecoveryRun{first}, snooze(w))
-			w.at("20:31", s)
-			w.postponed(s, "23:00", "")
-			w.nextTeardown(s, "23:00")
-			w.at("22:59", s)
-			w.runs(1)
-			w.at("23:00", s)
-			w.outcome(s, teardown, "20:00", v1alpha1.OutcomeRequested)
-			w.runs(2)
-			w.finish()
-			w.down["dev"] = false // the cluster was rebuilt manually
-			w.at("23:30", s)
-			w.runs(2)
-		})
+	w := newWorld(t)
+	s := w.office(nil)
+	w.at("20:00", s)
+	first := w.runs(1)[0]
+	if by := first.Spec.Schedule; by.StartBy == nil || !by.StartBy.Time.Equal(w.time("1 8:00")) || by.Timetable != schedules.Digest(&s.Spec) {
+		t.Errorf("requested %+v", by)
 	}
+	w.at("20:30", s)
+	w.hold("23:00")
+	w.refuse([]v1alpha1.RecoveryRun{first}, v1alpha1.ReasonHeld)
+	w.at("20:31", s)
+	w.postponed(s, "23:00", "")
+	w.nextTeardown(s, "23:00")
+	w.at("22:59", s)
+	w.runs(1)
+	w.at("23:00", s)
+	w.outcome(s, teardown, "20:00", v1alpha1.OutcomeRequested)
+	w.runs(2)
+	w.finish()
+	w.down["dev"] = false // the cluster was rebuilt manually
+	w.at("23:30", s)
+	w.runs(2)
 }
 
 // TestGivenUp checks that a time whose run could not start in time counts as missed, with one
@@ -70,42 +67,25 @@ func TestGivenUp(t *testing.T) {
 	w.runs(1)
 }
 
-// snoozes keep the cluster until 23:00. They return the reason with which a run ends that they
-// stop.
-var snoozes = map[string]func(*world) string{
-	"hold": func(w *world) string { w.hold("23:00"); return v1alpha1.ReasonHeld },
-	"annotation": func(w *world) string {
-		plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "dev"}}
-		w.edit(plan, func() {
-			plan.Annotations = map[string]string{schedules.AnnotationSnooze: w.time("23:00").Format(time.RFC3339)}
-		})
-		return v1alpha1.ReasonPutOff
-	},
-}
-
 // TestNoNoticeDuringAHold checks that there is no notice for a teardown that a hold prevents, but
 // one before the hold ends.
 func TestNoNoticeDuringAHold(t *testing.T) {
-	for name, snooze := range snoozes {
-		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
-			s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) {
-				s.Teardown.Notice.Before = &metav1.Duration{Duration: 15 * time.Minute}
-			})
-			snooze(w)
-			for _, at := range []string{"19:45", "19:59", "20:00", "22:44"} {
-				w.at(at, s)
-				w.tells("")
-				w.nextTeardown(s, "23:00")
-			}
-			w.at("22:45", s)
-			w.tells("TeardownNear")
-			w.at("22:50", s)
-			w.tells("")
-			w.at("23:00", s)
-			w.runs(1)
-		})
+	w := newWorld(t)
+	s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) {
+		s.Teardown.Notice.Before = &metav1.Duration{Duration: 15 * time.Minute}
+	})
+	w.hold("23:00")
+	for _, at := range []string{"19:45", "19:59", "20:00", "22:44"} {
+		w.at(at, s)
+		w.tells("")
+		w.nextTeardown(s, "23:00")
 	}
+	w.at("22:45", s)
+	w.tells("TeardownNear")
+	w.at("22:50", s)
+	w.tells("")
+	w.at("23:00", s)
+	w.runs(1)
 }
 
 // TestManyPlans checks that the status stores common records of many plans only once, and that the

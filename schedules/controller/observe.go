@@ -66,14 +66,16 @@ func (p *pass) observe(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *
 	seen.Pace, _ = p.table.PaceOf(p.schedule, plan, runs.Items)
 	seen.Pace.Behind = max(schedules.Behind(p.behind, seen.Pace.Expected), p.chained)
 	failed := p.history(runs.Items, plan.Name, &seen)
-	if seen.Mended = mended(plan, runs.Items, known.Rebuild); !seen.Mended.IsZero() {
+	if run := failedRebuild(runs.Items, known.Rebuild); run != nil {
+		seen.Failed, seen.Fixed = run.Status.FinishedAt.Time, becameRecoverable(plan, run)
+	}
+	if seen.Fixed {
 		seen.Skipped = nil // the next run tries the current commit
 	}
 	var err error
 	if seen.Holds, err = p.holds(ctx, plan); err != nil {
 		return seen, err
 	}
-	p.table.Snooze(plan, schedules.MaxSnooze(&p.schedule.Spec), &seen)
 	exists, err := p.Exists(ctx, plan)
 	switch {
 	case err != nil:

@@ -200,8 +200,8 @@ func named(ok bool, name func() string) []string {
 	return []string{name()}
 }
 
-// planChanged passes changes of a plan's spec, labels and annotations. Of its status, only a new verdict matters.
-var planChanged = predicate.Or(predicate.GenerationChangedPredicate{}, predicate.LabelChangedPredicate{}, predicate.AnnotationChangedPredicate{}, predicate.Funcs{
+// planChanged passes changes of a plan's spec and labels. Of its status, only a new verdict matters.
+var planChanged = predicate.Or(predicate.GenerationChangedPredicate{}, predicate.LabelChangedPredicate{}, predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool { return recoverableAt(e.ObjectOld) != recoverableAt(e.ObjectNew) },
 })
 

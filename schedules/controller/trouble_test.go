@@ -275,25 +275,6 @@ func TestForget(t *testing.T) {
 	}
 }
 
-// TestLevel checks that manual changes of a cluster are reverted, up to three times.
-func TestLevel(t *testing.T) {
-	w := newWorld(t)
-	s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) { s.Mode = v1alpha1.ModeLevel })
-	for i, at := range []string{"20:00", "20:30", "21:00", "21:30", "22:00"} {
-		w.down["dev"] = false
-		w.at(at, s)
-		w.runs(min(i+1, 3))
-		w.at(at[:4]+"1", s)
-		w.finish()
-	}
-	if h := s.Status.Plans[0].Teardown; h.Attempts != 3 {
-		t.Errorf("%+v", h)
-	}
-	w.down["dev"] = true
-	w.at("1 8:00", s)
-	w.runs(4)
-}
-
 // TestLongName checks that a long name fits into the status.
 func TestLongName(t *testing.T) {
 	w := newWorld(t)

@@ -16,9 +16,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
-	"github.com/refloat-dev/refloat/e2e/scheduleload"
 	"github.com/refloat-dev/refloat/e2e/testenv"
-	"github.com/refloat-dev/refloat/schedules"
 )
 
 // heard collects the warnings of an API server.
@@ -47,18 +45,13 @@ func TestWarnings(t *testing.T) {
 	policies, err := admission.All()
 	w.must(err)
 	policies = slices.DeleteFunc(policies, func(p *unstructured.Unstructured) bool {
-		return p.GetName() != "refloat-one-way-schedule" && p.GetName() != "refloat-snooze" && p.GetName() != "refloat-run-from-git"
+		return p.GetName() != "refloat-one-way-schedule" && p.GetName() != "refloat-run-from-git"
 	})
 	w.must(testenv.Apply(t.Context(), plane.Config, policies))
 	config, says := rest.CopyConfig(plane.Config), &heard{}
 	config.WarningHandler = says
 	c, err := client.New(config, client.Options{Scheme: w.c.Scheme()})
 	w.must(err)
-	plan := func(annotations map[string]string) client.Object {
-		p := scheduleload.Plan("dev")
-		p.Namespace, p.Annotations = w.ns, annotations
-		return p
-	}
 	oneWay := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Name: "down", Namespace: w.ns}, Spec: v1alpha1.RecoveryScheduleSpec{
 		PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Teardown: &v1alpha1.TeardownTimes{Cron: "0 20 * * *"},
 	}}
@@ -73,10 +66,6 @@ func TestWarnings(t *testing.T) {
 		want string
 	}{
 		{oneWay, "never rebuilds them"},
-		{plan(map[string]string{schedules.AnnotationSnooze: "tomorrow", schedules.AnnotationSnoozeReason: "a demo"}), "is not a time such as"},
-		{plan(map[string]string{schedules.AnnotationSnooze: "2026-12-01T22:00:00Z"}), "snooze-reason is missing"},
-		{plan(map[string]string{schedules.AnnotationSnooze: "2026-12-01T22:00:00+01:00", schedules.AnnotationSnoozeReason: "a demo"}), ""},
-		{plan(nil), ""},
 		{run(map[string]string{"kustomize.toolkit.fluxcd.io/name": "fleet"}, nil), carriedOutOnce},
 		{run(map[string]string{"app.kubernetes.io/instance": "fleet"}, nil), carriedOutOnce},
 		{run(nil, map[string]string{"argocd.argoproj.io/tracking-id": "fleet:refloat.dev/RecoveryRun:fleet/run"}), carriedOutOnce},

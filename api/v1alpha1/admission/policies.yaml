@@ -183,7 +183,7 @@ spec:
     resourceRules:
       - {apiGroups: [refloat.dev], apiVersions: ["*"], operations: [CREATE, UPDATE], resources: [recoveryschedules]}
   validations:
-    - expression: "!has(object.spec.teardown) || has(object.spec.rebuild) || has(object.spec.once) && object.spec.once.exists(o, o.operation == 'Rebuild')"
+    - expression: "!has(object.spec.teardown) || has(object.spec.rebuild)"
       message: the schedule deletes clusters and never rebuilds them. Is spec.rebuild missing?
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -192,33 +192,6 @@ metadata:
   name: refloat-one-way-schedule
 spec:
   policyName: refloat-one-way-schedule
-  validationActions: [Warn]
----
-# Users who can only change Git see errors in their annotation here.
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicy
-metadata:
-  name: refloat-snooze
-spec:
-  failurePolicy: Ignore
-  matchConstraints:
-    resourceRules:
-      - {apiGroups: [refloat.dev], apiVersions: ["*"], operations: [CREATE, UPDATE], resources: [recoveryplans]}
-  matchConditions:
-    - name: snoozed
-      expression: "has(object.metadata.annotations) && 'refloat.dev/snooze-until' in object.metadata.annotations"
-  validations:
-    - expression: "object.metadata.annotations['refloat.dev/snooze-until'].matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[+-][0-9]{2}:[0-9]{2})$')"
-      message: the annotation refloat.dev/snooze-until is not a time such as 2026-12-01T22:00:00Z. The next teardown is delayed by maxSnooze of the schedule
-    - expression: "'refloat.dev/snooze-reason' in object.metadata.annotations && object.metadata.annotations['refloat.dev/snooze-reason'] != ''"
-      message: the annotation refloat.dev/snooze-reason is missing
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata:
-  name: refloat-snooze
-spec:
-  policyName: refloat-snooze
   validationActions: [Warn]
 ---
 # A run is a one-time request. A tool that syncs objects from Git would repeat it.

@@ -25,6 +25,9 @@ spec:
     - jsonPath: .spec.runs
       name: Runs
       type: string
+    - jsonPath: .spec.from
+      name: From
+      type: string
     - jsonPath: .spec.until
       name: Until
       type: string
@@ -58,14 +61,18 @@ spec:
           metadata:
             type: object
           spec:
-            description: HoldSpec sets which plans and runs are held, until when and
-              why.
+            description: HoldSpec sets which plans and runs are held, when and why.
             properties:
               cluster:
                 description: |-
                   Cluster is the name of the plan's cluster. If it is set, no run deletes that cluster, even after
                   it was handed to another plan.
                 maxLength: 63
+                type: string
+              from:
+                description: From is when the hold begins. Without it, the hold applies
+                  at once.
+                format: date-time
                 type: string
               planRef:
                 description: |-
@@ -103,6 +110,9 @@ spec:
             required:
             - reason
             type: object
+            x-kubernetes-validations:
+            - message: until must be after from
+              rule: '!has(self.from) || !has(self.until) || self.until > self.from'
         required:
         - spec
         type: object

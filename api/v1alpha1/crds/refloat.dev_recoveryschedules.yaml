@@ -74,51 +74,8 @@ spec:
           spec:
             description: |-
               RecoveryScheduleSpec sets when the clusters of the selected plans are deleted, rebuilt and
-              drilled.
+              drilled. A manual change of a cluster remains until the next time in the schedule.
             properties:
-              blackouts:
-                description: Blackouts are periods in which some or all operations
-                  do not start.
-                items:
-                  description: Blackout is a period in which the schedule does not
-                    start runs.
-                  properties:
-                    from:
-                      format: date-time
-                      type: string
-                    reason:
-                      description: Reason is shown to users.
-                      maxLength: 256
-                      minLength: 1
-                      type: string
-                    skips:
-                      description: Skips lists the operations that do not start. The
-                        default is all of them.
-                      items:
-                        description: 'Direction is an operation that a schedule can
-                          start: Teardown, Rebuild or Drill.'
-                        enum:
-                        - Rebuild
-                        - Teardown
-                        - Drill
-                        type: string
-                      maxItems: 3
-                      type: array
-                      x-kubernetes-list-type: set
-                    until:
-                      format: date-time
-                      type: string
-                  required:
-                  - from
-                  - reason
-                  - until
-                  type: object
-                  x-kubernetes-validations:
-                  - message: until must be after from
-                    rule: timestamp(self.until) > timestamp(self.from)
-                maxItems: 64
-                type: array
-                x-kubernetes-list-type: atomic
               calendar:
                 description: Calendar lists holidays on which some operations are
                   skipped.
@@ -236,29 +193,6 @@ spec:
                         *(?:(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day)(?:-(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day))?(?:,
                         *(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day)(?:-(?:mon|tue|wed|thu|fri|sat|sun|(?:mon|tues|wednes|thurs|fri|satur|sun)day))?)*
                         +)?(?:[01]?[0-9]|2[0-3]):[0-5][0-9] *,)+$'')'
-                  missed:
-                    description: Missed sets how late a missed drill may start. The
-                      default is twelve hours.
-                    properties:
-                      deadline:
-                        description: |-
-                          Deadline is how late a run may still start: a duration, UntilNextTeardown or
-                          UntilNextRebuild. If several times were missed, only the latest counts. A duration also
-                          limits how long a run waits in the queue. Otherwise, it waits until the opposite run is due.
-                        maxLength: 32
-                        type: string
-                        x-kubernetes-validations:
-                        - message: must be a duration such as 2h, UntilNextTeardown
-                            or UntilNextRebuild
-                          rule: self in ['UntilNextTeardown', 'UntilNextRebuild']
-                            || self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') &&
-                            duration(self) > duration('0s')
-                    required:
-                    - deadline
-                    type: object
-                    x-kubernetes-validations:
-                    - message: deadline of a drill must be a duration such as 12h
-                      rule: '!self.deadline.startsWith(''Until'')'
                 required:
                 - cron
                 type: object
@@ -268,41 +202,6 @@ spec:
                 x-kubernetes-validations:
                 - message: must be between 0s and 6h
                   rule: duration(self) >= duration('0s') && duration(self) <= duration('6h')
-              mode:
-                default: Edges
-                description: |-
-                  Mode sets what happens to manual changes. With Edges, they remain until the next time in the
-                  schedule. With Level, Refloat restores the cluster to what the schedule requires.
-                enum:
-                - Edges
-                - Level
-                type: string
-              once:
-                description: Once lists single runs at a fixed time.
-                items:
-                  description: OneOff is a single run at a fixed time.
-                  properties:
-                    at:
-                      description: |-
-                        At is when the run starts. For a rebuild in a schedule with readyBy, it is when the cluster
-                        must be ready.
-                      format: date-time
-                      type: string
-                    operation:
-                      description: 'Direction is an operation that a schedule can
-                        start: Teardown, Rebuild or Drill.'
-                      enum:
-                      - Rebuild
-                      - Teardown
-                      - Drill
-                      type: string
-                  required:
-                  - at
-                  - operation
-                  type: object
-                maxItems: 64
-                type: array
-                x-kubernetes-list-type: atomic
               planRef:
                 description: PlanRef names one plan in the namespace of the schedule.
                   Use either planRef or planSelector.
@@ -434,32 +333,6 @@ spec:
                     - message: must be between 0s and 12h
                       rule: duration(self) >= duration('0s') && duration(self) <=
                         duration('12h')
-                  missed:
-                    default:
-                      deadline: UntilNextTeardown
-                    description: Missed sets how late a missed rebuild may start.
-                      The default is until the next teardown.
-                    properties:
-                      deadline:
-                        description: |-
-                          Deadline is how late a run may still start: a duration, UntilNextTeardown or
-                          UntilNextRebuild. If several times were missed, only the latest counts. A duration also
-                          limits how long a run waits in the queue. Otherwise, it waits until the opposite run is due.
-                        maxLength: 32
-                        type: string
-                        x-kubernetes-validations:
-                        - message: must be a duration such as 2h, UntilNextTeardown
-                            or UntilNextRebuild
-                          rule: self in ['UntilNextTeardown', 'UntilNextRebuild']
-                            || self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') &&
-                            duration(self) > duration('0s')
-                    required:
-                    - deadline
-                    type: object
-                    x-kubernetes-validations:
-                    - message: a rebuild can be late until the next teardown, not
-                        until the next rebuild
-                      rule: self.deadline != 'UntilNextRebuild'
                   readyBy:
                     description: |-
                       ReadyBy is when the cluster must be ready. Refloat starts earlier by the margin and by the
@@ -511,6 +384,16 @@ spec:
                 - message: set either cron (when to start) or readyBy (when to be
                     ready)
                   rule: has(self.cron) != has(self.readyBy)
+              startingDeadline:
+                default: 1h
+                description: |-
+                  StartingDeadline is how late a run that deletes a running cluster may start, for example after the
+                  controller was down. A hold or use of the cluster extends it. It does not apply to a rebuild
+                  of a cluster that is down or broken, which can start until the next teardown is due.
+                type: string
+                x-kubernetes-validations:
+                - message: must be between 1m and 12h
+                  rule: duration(self) >= duration('1m') && duration(self) <= duration('12h')
               suspend:
                 description: Suspend pauses the schedule. Refloat does not catch up
                   on times that pass meanwhile.
@@ -611,30 +494,6 @@ spec:
                     - message: must be between 0s and 168h
                       rule: duration(self) >= duration('0s') && duration(self) <=
                         duration('168h')
-                  missed:
-                    description: Missed sets how late a missed teardown may start.
-                      The default is one hour.
-                    properties:
-                      deadline:
-                        description: |-
-                          Deadline is how late a run may still start: a duration, UntilNextTeardown or
-                          UntilNextRebuild. If several times were missed, only the latest counts. A duration also
-                          limits how long a run waits in the queue. Otherwise, it waits until the opposite run is due.
-                        maxLength: 32
-                        type: string
-                        x-kubernetes-validations:
-                        - message: must be a duration such as 2h, UntilNextTeardown
-                            or UntilNextRebuild
-                          rule: self in ['UntilNextTeardown', 'UntilNextRebuild']
-                            || self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') &&
-                            duration(self) > duration('0s')
-                    required:
-                    - deadline
-                    type: object
-                    x-kubernetes-validations:
-                    - message: a teardown can be late until the next rebuild, not
-                        until the next teardown
-                      rule: self.deadline != 'UntilNextTeardown'
                   notice:
                     default: {}
                     description: Notice sets how users are notified before a teardown.
@@ -667,9 +526,8 @@ spec:
             x-kubernetes-validations:
             - message: set either planRef or planSelector
               rule: has(self.planRef) != has(self.planSelector)
-            - message: set at least one of teardown, rebuild, drill and once
-              rule: has(self.teardown) || has(self.rebuild) || has(self.drill) ||
-                has(self.once)
+            - message: set at least one of teardown, rebuild and drill
+              rule: has(self.teardown) || has(self.rebuild) || has(self.drill)
             - message: teardown and rebuild are at the same time
               rule: '!has(self.teardown) || !has(self.rebuild) || !has(self.rebuild.cron)
                 || self.teardown.cron != self.rebuild.cron'
@@ -776,8 +634,7 @@ spec:
                           format: date-time
                           type: string
                         attempts:
-                          description: Attempts is the number of runs for this time,
-                            in mode Level.
+                          description: Attempts is the number of runs for this time.
                           format: int32
                           type: integer
                         late:
@@ -867,8 +724,7 @@ spec:
                           format: date-time
                           type: string
                         attempts:
-                          description: Attempts is the number of runs for this time,
-                            in mode Level.
+                          description: Attempts is the number of runs for this time.
                           format: int32
                           type: integer
                         late:
@@ -930,8 +786,7 @@ spec:
                           format: date-time
                           type: string
                         attempts:
-                          description: Attempts is the number of runs for this time,
-                            in mode Level.
+                          description: Attempts is the number of runs for this time.
                           format: int32
                           type: integer
                         late:
@@ -998,8 +853,7 @@ spec:
                           format: date-time
                           type: string
                         attempts:
-                          description: Attempts is the number of runs for this time,
-                            in mode Level.
+                          description: Attempts is the number of runs for this time.
                           format: int32
                           type: integer
                         late:
@@ -1053,8 +907,7 @@ spec:
                           format: date-time
                           type: string
                         attempts:
-                          description: Attempts is the number of runs for this time,
-                            in mode Level.
+                          description: Attempts is the number of runs for this time.
                           format: int32
                           type: integer
                         late:
@@ -1104,8 +957,7 @@ spec:
                           format: date-time
                           type: string
                         attempts:
-                          description: Attempts is the number of runs for this time,
-                            in mode Level.
+                          description: Attempts is the number of runs for this time.
                           format: int32
                           type: integer
                         late:

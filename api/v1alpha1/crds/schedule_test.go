@@ -19,10 +19,9 @@ func TestScheduleValidation(t *testing.T) {
 	teardown := func(cron string) func(*v1alpha1.RecoveryScheduleSpec) {
 		return func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown.Cron = v1alpha1.CronExpression(cron) }
 	}
-	missed := func(deadline string) func(*v1alpha1.RecoveryScheduleSpec) {
-		return func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown.Missed = &v1alpha1.MissedPolicy{Deadline: deadline} }
+	deadline := func(d time.Duration) func(*v1alpha1.RecoveryScheduleSpec) {
+		return func(s *v1alpha1.RecoveryScheduleSpec) { s.StartingDeadline = &metav1.Duration{Duration: d} }
 	}
-	at := time.Date(2026, 12, 1, 7, 0, 0, 0, time.UTC)
 	for name, test := range map[string]struct {
 		change func(*v1alpha1.RecoveryScheduleSpec)
 		says   string // expected error; empty when the schedule is accepted
@@ -70,40 +69,23 @@ func TestScheduleValidation(t *testing.T) {
 		"a list with a typo":   {teardown("Fry 20:00"), "list of times"},
 		"a range of times":     {teardown("Fri 8:00-20:00"), "list of times"},
 		"same time":            {teardown("0 8 * * 1-5"), "teardown and rebuild are at the same time"},
-		"deadline":             {missed("90m"), ""},
-		"until the next":       {missed("UntilNextRebuild"), ""},
-		"until itself":         {missed("UntilNextTeardown"), "until the next rebuild"},
-		"deadline of nothing":  {missed("soon"), "duration"},
-		"no time at all":       {missed("0s"), "duration"},
+		"deadline":             {deadline(90 * time.Minute), ""},
+		"deadline of a day":    {deadline(24 * time.Hour), "between 1m and 12h"},
+		"no time at all":       {deadline(0), "between 1m and 12h"},
 		"ready when deleted": {func(s *v1alpha1.RecoveryScheduleSpec) {
 			s.Rebuild = &v1alpha1.RebuildTimes{ReadyBy: s.Teardown.Cron}
 		}, "teardown.cron and rebuild.readyBy are at the same time"},
-		"only teardown":         {func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild = nil }, ""},
-		"only rebuild":          {func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown = nil }, ""},
-		"neither":               {func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown, s.Rebuild = nil, nil }, "set at least one of teardown, rebuild, drill and once"},
-		"cron and ready by":     {func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.ReadyBy = "0 9 * * *" }, "cron (when to start) or readyBy"},
-		"plan and selector":     {func(s *v1alpha1.RecoveryScheduleSpec) { s.PlanSelector = &metav1.LabelSelector{} }, "set either planRef or planSelector"},
-		"no plan":               {func(s *v1alpha1.RecoveryScheduleSpec) { s.PlanRef = nil }, "planSelector"},
-		"blackout":              {blackout(at, at.Add(time.Hour), "audit"), ""},
-		"blackout backwards":    {blackout(at, at.Add(-time.Hour), "audit"), "until must be after from"},
-		"blackout for a reason": {blackout(at, at.Add(time.Hour), ""), "reason"},
-		"once": {func(s *v1alpha1.RecoveryScheduleSpec) {
-			s.Once = []v1alpha1.OneOff{{At: metav1.NewTime(at), Operation: "Rebuild"}}
-		}, ""},
-		"a drill once": {func(s *v1alpha1.RecoveryScheduleSpec) {
-			s.Once = []v1alpha1.OneOff{{At: metav1.NewTime(at), Operation: "Drill"}}
-		}, ""},
-		"a failover once": {func(s *v1alpha1.RecoveryScheduleSpec) {
-			s.Once = []v1alpha1.OneOff{{At: metav1.NewTime(at), Operation: "Failover"}}
-		}, "Failover"},
+		"only teardown":     {func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild = nil }, ""},
+		"only rebuild":      {func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown = nil }, ""},
+		"neither":           {func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown, s.Rebuild = nil, nil }, "set at least one of"},
+		"cron and ready by": {func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.ReadyBy = "0 9 * * *" }, "cron (when to start) or readyBy"},
+		"plan and selector": {func(s *v1alpha1.RecoveryScheduleSpec) { s.PlanSelector = &metav1.LabelSelector{} }, "set either planRef or planSelector"},
+		"no plan":           {func(s *v1alpha1.RecoveryScheduleSpec) { s.PlanRef = nil }, "planSelector"},
 		"only drills": {func(s *v1alpha1.RecoveryScheduleSpec) {
 			s.Teardown, s.Rebuild, s.Drill = nil, nil, &v1alpha1.DrillTimes{Cron: "0 3 1 * *"}
 		}, ""},
 		"drills that never fire": {func(s *v1alpha1.RecoveryScheduleSpec) { s.Drill = &v1alpha1.DrillTimes{Cron: "0 3 30 2 *"} }, "never fires"},
-		"drills until something": {func(s *v1alpha1.RecoveryScheduleSpec) {
-			s.Drill = &v1alpha1.DrillTimes{Cron: "0 3 1 * *", Missed: &v1alpha1.MissedPolicy{Deadline: "UntilNextRebuild"}}
-		}, "duration"},
-		"calendar of nothing": {func(s *v1alpha1.RecoveryScheduleSpec) { s.Calendar = &v1alpha1.ExceptionCalendar{} }, "exceptConfigMapRef or url"},
+		"calendar of nothing":    {func(s *v1alpha1.RecoveryScheduleSpec) { s.Calendar = &v1alpha1.ExceptionCalendar{} }, "exceptConfigMapRef or url"},
 		"calendar of a file": {func(s *v1alpha1.RecoveryScheduleSpec) {
 			s.Calendar = &v1alpha1.ExceptionCalendar{URL: "file:///etc/passwd"}
 		}, "url"},
@@ -123,8 +105,13 @@ func TestScheduleValidation(t *testing.T) {
 	}
 }
 
-func blackout(from, until time.Time, reason string) func(*v1alpha1.RecoveryScheduleSpec) {
-	return func(s *v1alpha1.RecoveryScheduleSpec) {
-		s.Blackouts = []v1alpha1.Blackout{{From: metav1.NewTime(from), Until: metav1.NewTime(until), Reason: reason}}
+func TestHoldEndsAfterItBegins(t *testing.T) {
+	refused := rulesOf(t, "Hold")
+	from := metav1.Date(2026, 12, 1, 7, 0, 0, 0, time.UTC)
+	for length, want := range map[time.Duration]int{time.Hour: 0, 0: 1, -time.Hour: 1} {
+		spec := v1alpha1.HoldSpec{From: &from, Until: new(metav1.NewTime(from.Add(length))), Reason: "audit"}
+		if errs := refused(spec, nil); len(errs) != want {
+			t.Errorf("a hold of %s is refused for %v", length, errs)
+		}
 	}
 }

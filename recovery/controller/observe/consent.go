@@ -94,7 +94,7 @@ func (r *Observer) approvals(ctx context.Context, o *recovery.Observation) error
 }
 
 // schedule asks the schedule that requested a run whether it still wants it now. The schedule may
-// have changed while no controller was running, and a blackout may have begun.
+// have changed while no controller was running.
 func (r *Observer) schedule(ctx context.Context, o *recovery.Observation) error {
 	by := o.Run.Spec.Schedule
 	if by == nil || o.Plan == nil || o.Run.DeletionTimestamp != nil {
@@ -104,10 +104,7 @@ func (r *Observer) schedule(ctx context.Context, o *recovery.Observation) error 
 	if err != nil {
 		return fmt.Errorf("read schedule %s/%s: %w", o.Run.Namespace, by.Name, err)
 	}
-	if o.Unwanted = schedules.Unwanted(by, schedule, o.Plan); o.Unwanted != "" {
-		return nil
-	}
-	o.PutOff = schedules.Kept(o.Run, schedule, o.Plan, o.Now)
+	o.Unwanted = schedules.Unwanted(by, schedule, o.Plan)
 	return nil
 }
 
@@ -117,7 +114,7 @@ func (r *Observer) scheduleOf(ctx context.Context, o *recovery.Observation) (*v1
 	by, schedule := o.Run.Spec.Schedule, &v1alpha1.RecoverySchedule{}
 	key := client.ObjectKey{Namespace: o.Run.Namespace, Name: by.Name}
 	if r.Client.Get(ctx, key, schedule, client.UnsafeDisableDeepCopy) == nil && schedules.Unwanted(by, schedule, o.Plan) == "" {
-		if o.Behind != "" && schedules.Kept(o.Run, schedule, o.Plan, o.Now) == "" {
+		if o.Behind != "" {
 			return schedule, nil
 		}
 		live := &metav1.PartialObjectMetadata{}

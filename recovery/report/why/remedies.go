@@ -121,8 +121,6 @@ func (by adviser) requestAgain(run *v1alpha1.RecoveryRun) []string {
 	}
 	again := strings.TrimPrefix(by.again(run), "then ")
 	switch run.Status.Failure.Reason {
-	case v1alpha1.ReasonPutOff:
-		return []string{"nothing: the schedule starts the run again later"}
 	case v1alpha1.ReasonRunDeleted, v1alpha1.ReasonCancelled, v1alpha1.ReasonInterrupted, v1alpha1.ReasonWithdrawn,
 		v1alpha1.ReasonDuplicateRun, v1alpha1.ReasonOvertaken:
 		return []string{"if you still need it, " + again}
