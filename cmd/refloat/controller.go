@@ -50,7 +50,6 @@ type controllerOptions struct {
 	elect       bool
 	electIn     string
 	remote      bool
-	retired     retiredFlag
 	accountsIn  string
 	maxActive   int
 	role        shard.Role
@@ -98,7 +97,6 @@ it to the plans and runs of one namespace.`,
 	o.store.add(flags)
 	o.ui.add(flags)
 	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
-	o.retired.add(flags)
 	flags.BoolVarP(&o.verbose, "verbose", "v", false, "log more")
 	flags.BoolVar(&o.partial, "sandbox-partial", false, "for refloat try: skip charts, sources and images that cannot be read, and give every run the drill profile")
 	flags.BoolVar(&o.offline, "sandbox-offline", false, "for refloat try: fetch no charts and other sources")
@@ -142,7 +140,7 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 	options := controller.Options{
 		CacheDir: cacheDir, Points: points, Retention: o.store.retention, Clock: wall, Log: log, AllowRemoteBases: o.remote,
 		Version: release.Version(), MaxActive: o.maxActive, System: o.system(), Demand: demand, Applier: roles.applier, Destroyer: roles.destroyer,
-		Partial: o.partial, Trusted: o.trusted, Offline: o.offline, Retired: o.retired.table, Images: o.images(wall.Now),
+		Partial: o.partial, Trusted: o.trusted, Offline: o.offline, Images: o.images(wall.Now),
 		Memory: workMemory(debug.SetMemoryLimit(-1)), Role: o.role, ShardLeasesIn: o.electIn,
 	}
 	if options.ShardLeases, err = client.New(own, client.Options{Mapper: mgr.GetRESTMapper()}); err != nil {

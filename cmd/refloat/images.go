@@ -15,7 +15,6 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
-	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/providers/local/assets"
@@ -87,7 +86,7 @@ func checkImages(ctx context.Context, t terminal, rendered *preview, o images.Op
 	}
 	unread := slices.DeleteFunc(slices.Clone(rendered.Skipped), func(s gitops.Skipped) bool { return s.Meant })
 	found, err := images.Check(ctx, in, o)
-	images.Explain(found, retired.Builtin())
+	images.Explain(found)
 	for i := range found {
 		image := &found[i]
 		texts := []*string{&image.Name, &image.Platform, &image.Reason, &image.Retired}

@@ -37,7 +37,6 @@ type lintOptions struct {
 	rules   bool
 	output  string
 	state   stateFlags
-	retired retiredFlag
 	// plan is nil with --git.
 	plan *v1alpha1.RecoveryPlan
 }
@@ -75,7 +74,6 @@ cannot be read; 3 no such finding, but charts or other sources could not be read
 	flags.StringArrayVar(&o.secrets, "bootstrap-secret", nil, "Secret created outside Git, as NAMESPACE/NAME (repeatable)")
 	o.state.addFlags(flags)
 	o.state.addOffline(flags)
-	o.retired.add(flags)
 	flags.StringVar(&o.state.version, "kubernetes-version", "", "Kubernetes version of the new cluster, such as 1.36 or v1.36.3 (default: that of the plan, or "+builtin.Release+")")
 	flags.StringVar(&o.running, "from-kubernetes-version", "", "Kubernetes version of the running cluster, to also list the defaults that change")
 	flags.StringVar(&o.date, "date", "", "check a rebuild on this day, as YYYY-MM-DD (default: today)")
@@ -232,7 +230,13 @@ func (o *lintOptions) expandOptions(secrets []manifests.ID) (gitops.Options, err
 	options, err := o.state.options()
 	options.AllowRemoteBases, options.Decrypt, options.Decryption = o.remote, lint.Closed{}, closed{}
 	options.Partial, options.Everything, options.Deprecations, options.Screen = true, true, true, &gitops.Screen{}
-	options.Helm.Retired, options.Helm.Mirrors = o.retired.table, append(options.Helm.Mirrors, publicMirrors(o.plan)...)
+	if o.plan != nil {
+		for _, m := range o.plan.Spec.Mirrors {
+			if m.SecretRef == nil { // lint cannot read a Secret
+				options.Helm.Mirrors = append(options.Helm.Mirrors, gitops.Mirror{From: m.From, To: m.To})
+			}
+		}
+	}
 	if options.Remotes != nil {
 		options.Remotes.Own.URL = o.git
 	}

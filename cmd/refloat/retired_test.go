@@ -19,7 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/lint"
 )
 
-// TestRetiredSources runs lint on repositories whose comments mark the lines that must get a finding.
+// TestRetiredSources runs lint on repositories whose comments mark the objects that must get a finding.
 func TestRetiredSources(t *testing.T) {
 	empty := httptest.NewServer(http.NotFoundHandler())
 	t.Cleanup(empty.Close)
@@ -43,9 +43,10 @@ func expandFiles(ts *testscript.TestScript, _ bool, files []string) {
 	}
 }
 
-var wanted = regexp.MustCompile(`# want (\w+ [a-z-]+)$`)
+var wanted = regexp.MustCompile(`# want (.+)$`)
 
-// marked compares the JSON in stdout with the comments "# want SEVERITY RULE" below a directory of repo.
+// marked compares the JSON in stdout with the comments "# want RULE..." below a directory of repo.
+// Severities depend on the age of the table, so package lint tests them with fixed dates.
 func marked(ts *testscript.TestScript, _ bool, args []string) {
 	var want, got []string
 	root := ts.MkAbs("repo")
@@ -55,7 +56,9 @@ func marked(ts *testscript.TestScript, _ bool, args []string) {
 		}
 		for i, line := range strings.Split(ts.ReadFile(filepath.Join(root, name)), "\n") {
 			if m := wanted.FindStringSubmatch(line); m != nil {
-				want = append(want, fmt.Sprintf("%s:%d %s", name, i+1, m[1]))
+				for rule := range strings.FieldsSeq(m[1]) {
+					want = append(want, fmt.Sprintf("%s:%d %s", name, i+1, rule))
+				}
 			}
 		}
 		return nil
@@ -63,8 +66,8 @@ func marked(ts *testscript.TestScript, _ bool, args []string) {
 	var report lint.Report
 	ts.Check(json.Unmarshal([]byte(ts.ReadFile("stdout")), &report))
 	for _, f := range report.Findings {
-		if strings.HasPrefix(f.Rule, "source-") || f.Rule == "retired-operator-api" || f.Rule == "invalid-manifest" {
-			got = append(got, fmt.Sprintf("%s %s %s", f.Origin, f.Severity, f.Rule))
+		if strings.HasPrefix(f.Rule, "source-") || f.Rule == "retired-operator-api" {
+			got = append(got, fmt.Sprintf("%s %s", f.Origin, f.Rule))
 		}
 	}
 	slices.Sort(want)

@@ -22,7 +22,7 @@ type ruleInput struct {
 	lint, try, rules []string
 }
 
-// borrowedInputs are the archives of other tests that break rules. $WORK is the directory of the archive.
+// borrowedInputs are the archives of other tests that break rules.
 var borrowedInputs = []struct{ archive, rules, lint, try string }{
 	{"cases/again/certificate-every-morning", "rate-limited", "--path state", "--path state"},
 	{"cases/again/generated-key-overwrites-its-copy", "generated-value", "--path state", "--path state"},
@@ -32,9 +32,7 @@ var borrowedInputs = []struct{ archive, rules, lint, try string }{
 	{"cases/reports/policy-beside-its-chart", "resource-beside-its-release", "--path clusters/prod", ""},
 	{"cases/try/remembered-and-explained", "not-checked not-deployed", "", ""},
 	{"cases/try/root-application-without-recurse", "empty-root", "", ""},
-	{"retired/dates", "source-ending", "--path app --retired-sources $WORK/rows.tsv --date 2026-03-03", "--path app"},
-	{"retired/images", "source-gone source-outdated source-needs-login retired-operator-api",
-		"--path apps/prod --path apps/plain --default-namespace default --date 2026-12-26", "--path apps/plain"},
+	{"retired/images", "source-gone source-ending source-outdated retired-operator-api", "--path apps", "--path apps"},
 }
 
 var findingHead = regexp.MustCompile(`(?m)^\S.*?: (?:error|warning|note) ([a-z-]+)\b`)
@@ -130,10 +128,7 @@ func archiveInputs(t *testing.T) (inputs []ruleInput) {
 		work := casetest.Dir(t, "testdata/"+archive+".txtar")
 		in := ruleInput{name: archive, dir: filepath.Join(work, "repo"), try: strings.Fields(tryFlags), rules: strings.Fields(rules)}
 		if lintFlags != "" {
-			in.lint = []string{"--git", in.dir}
-		}
-		for flag := range strings.FieldsSeq(lintFlags) {
-			in.lint = append(in.lint, strings.Replace(flag, "$WORK", work, 1))
+			in.lint = append([]string{"--git", in.dir}, strings.Fields(lintFlags)...)
 		}
 		inputs = append(inputs, in)
 	}

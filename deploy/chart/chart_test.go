@@ -211,7 +211,6 @@ image: {repository: mirror.example.com/refloat, tag: mine, digest: "`+digest+`"}
 imagePullSecrets: [{name: pull}]
 env: [{name: HTTPS_PROXY, value: proxy}]
 cacheClaim: commits
-retiredSourcesConfigMap: rows
 kindsConfigMap: operators
 replicas: 0
 resources: {limits: {memory: 8Gi}}
@@ -240,7 +239,6 @@ volumeMounts: [{name: tls, mountPath: /tls}]
 		`{"name":"HOME","value":"/tmp"}`, `{"name":"HTTPS_PROXY","value":"proxy"}`,
 		`{"name":"cache","persistentVolumeClaim":{"claimName":"commits"}}`, `{"name":"tmp","emptyDir"`, `"replicas":0`,
 		`"limits":{"memory":"8Gi"},"requests":{"cpu"`, `"annotations":{"a":"b"}`, `"priorityClassName":"high"`,
-		`"--retired-sources=/etc/refloat/retired/sources.tsv"`, `{"name":"retired","mountPath":"/etc/refloat/retired"}`, `{"name":"retired","configMap":{"name":"rows"}}`,
 		`{"name":"REFLOAT_KINDS","value":"/etc/refloat/kinds"}`, `{"name":"kinds","mountPath":"/etc/refloat/kinds"}`, `{"name":"kinds","configMap":{"name":"operators"}}`,
 		`"nodeSelector":{"pool":"system"}`, `"tolerations":[{"operator":"Exists"}]`, `"affinity":{"nodeAffinity":{}}`,
 		`"topologySpreadConstraints":[{"maxSkew":0,"topologyKey":"zone"`, `"app.kubernetes.io/name":"refloat","team":"ops"}`, `"runAsNonRoot":true,"fsGroup":7`,

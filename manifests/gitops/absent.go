@@ -5,8 +5,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
@@ -27,7 +29,7 @@ func (r *remotes) remembered(key sourceKey, err error) error {
 // forgiven returns the error of a fetch. With Options.Partial, it skips a chart whose server does not answer.
 func (c *Charts) forgiven(ctx context.Context, ref helm.Ref, err error) error {
 	if !c.partial || ctx.Err() != nil {
-		return c.unfetched(ref, err)
+		return unfetched(ref, err)
 	}
 	if temporary(err) {
 		err = &flux.SkippedError{Err: &flux.UnfetchedError{Message: "is skipped: " + err.Error()}}
@@ -35,7 +37,7 @@ func (c *Charts) forgiven(ctx context.Context, ref helm.Ref, err error) error {
 	if skipped, ok := errors.AsType[*flux.SkippedError](remembered(c.fetcher.Inputs, ref.InputName, err)); ok {
 		return skipped
 	}
-	return c.unfetched(ref, err)
+	return unfetched(ref, err)
 }
 
 // withoutToken leaves a chart to Flux if its server denies access, and only Flux gets the token.
@@ -78,4 +80,16 @@ func remembered(set *inputs.Set, request string, err error) error {
 	}
 	_, _ = set.File(name, func() ([]byte, error) { return json.Marshal(a) }) // strings always marshal
 	return err
+}
+
+// unfetched adds the address to the error of a fetch, and its replacement if it is retired.
+func unfetched(ref helm.Ref, err error) error {
+	if ref.Original != "" {
+		return err // the mirror failed, not the address in the manifests
+	}
+	out := &manifests.FetchError{URL: withoutCredentials(ref.Repository), Err: err}
+	if row, ok := retired.Builtin().URL(out.URL, ref.Name); ok {
+		out.Hint = row.Summary() + ". " + strings.TrimSuffix(row.Advice(), ".")
+	}
+	return out
 }

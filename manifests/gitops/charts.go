@@ -16,7 +16,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
@@ -39,8 +38,6 @@ type ChartOptions struct {
 	KubeVersion string
 	// Offline fetches nothing. Definitions that need the network are skipped.
 	Offline bool
-	// Retired explains addresses that fail; nil for the built-in table.
-	Retired *retired.Table
 }
 
 // ChartPin is a fetched chart: the request and the result.
@@ -83,7 +80,6 @@ type Charts struct {
 	mu      sync.Mutex
 	fetched map[fetchedKey]*helm.Fetched
 	taken   map[pinKey]ChartPin
-	needed  []manifests.Address
 	given   map[releaseKey]FrozenRelease
 	frozen  map[releaseKey]FrozenRelease
 	// ofPaths has the release of each state path that is a chart.
@@ -339,7 +335,7 @@ type chartAccess func(repository string) (auth helm.Auth, passCredentials bool, 
 // fromTree reads a chart from a repository. A chart does not contain the credentials for its
 // dependencies. access returns them if the definition that names the chart has them; it may be nil.
 func (c *Charts) fromTree(ctx context.Context, files fs.FS, dir string, access chartAccess) (*helm.Chart, error) {
-	return helm.FromFS(ctx, files, dir, helm.TreeOptions{Fetch: c.fetch, Auth: access, Needs: c.needs})
+	return helm.FromFS(ctx, files, dir, helm.TreeOptions{Fetch: c.fetch, Auth: access})
 }
 
 // accessOf returns the credentials of the source that the manifests declare for an address.

@@ -97,6 +97,6 @@ func (r *Result) hide(private *redact.Texts) {
 	}
 	for i := range r.Skipped {
 		s := &r.Skipped[i]
-		s.Reason, s.URL = private.Scrub(s.Reason), private.Scrub(s.URL)
+		s.Reason = private.Scrub(s.Reason)
 	}
 }

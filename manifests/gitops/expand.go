@@ -177,8 +177,6 @@ type Result struct {
 	Sources []SourcePin
 	// Inputs is Options.Inputs.
 	Inputs *inputs.Set
-	// Addresses are the chart repositories in kustomizations and in Chart.yaml files, fetched or not.
-	Addresses []manifests.Address
 	// OnlyCached has a sentence for each other repository that only the cache could serve. It is set
 	// only with RemoteOptions.Confirm.
 	OnlyCached []string
@@ -212,8 +210,6 @@ type Skipped struct {
 	Reason string
 	// Obstacle classifies the reason, if possible.
 	Obstacle manifests.Obstacle
-	// URL is the remote file that was not read, if that is the reason.
-	URL string
 	// Meant is true if the definition itself disables its expansion.
 	Meant bool
 }
@@ -271,7 +267,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 	if err != nil {
 		return nil, hidden.ScrubError(err)
 	}
-	result.Frozen, result.Confidential, result.Addresses = charts.Frozen(), opened, charts.addresses()
+	result.Frozen, result.Confidential = charts.Frozen(), opened
 	result.Screened, result.Inputs, result.Serial = charts.screen.allowed(), o.Inputs, expansions.Add(1)
 	result.Handovers = d.handovers(result.Objects, charts)
 	result.hide(hidden)

@@ -77,7 +77,6 @@ func (r *argoRenderer) chartOfEntry(ctx context.Context, h render.HelmChart) (*h
 	if h.Repo == "" {
 		return nil, fmt.Errorf("chart %s not found at %s, and repo is not set", shortened(h.Name), dir)
 	}
-	r.charts.needs(h.File, h.Repo, h.Name)
 	version := h.Version
 	if version == "" && h.Devel {
 		version = ">0.0.0-0"

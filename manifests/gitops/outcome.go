@@ -42,7 +42,7 @@ func (d *driver) outcome() ([]Skipped, error) {
 		}
 		cause = cmp.Or(cause, reason)
 		skipped = append(skipped, Skipped{
-			Definition: id, Origin: a.origin, Reason: reason.Error(), Obstacle: manifests.ObstacleOf(cause), URL: render.UnreadURL(cause), Meant: meant,
+			Definition: id, Origin: a.origin, Reason: reason.Error(), Obstacle: manifests.ObstacleOf(cause), Meant: meant,
 		})
 	}
 	return skipped, d.tolerated(causes(faults))

@@ -190,17 +190,9 @@ type Facts struct {
 	// Image is the field of the spec with the image, for a kind without a pod template whose spec names
 	// pull Secrets as a pod does.
 	Image string `json:"image"`
-	// ImagesInSpec is true if each field named image or dockerImage is an image to run.
-	ImagesInSpec bool `json:"imagesInSpec"`
 	// Repository and Chart are the paths of the address and the chart that the controller downloads.
 	Repository Path `json:"repository"`
 	Chart      Path `json:"chart"`
-	// Registry is the path of the registry from which the controller takes its images.
-	Registry Path `json:"registry"`
-	// Artifact is the path of a package that the controller pulls from a registry, and PullSecrets that of
-	// its credentials.
-	Artifact    Path `json:"artifact"`
-	PullSecrets Path `json:"pullSecrets"`
 }
 
 // Release has the paths of the settings with which an object installs Facts.Chart.

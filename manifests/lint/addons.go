@@ -20,7 +20,7 @@ var addOnSetKind = schema.GroupKind{Group: "addons.cluster.x-k8s.io", Kind: "Clu
 // addOns finds objects without a namespace in the files of ClusterResourceSets. It names only their
 // kinds, because a file can be a Secret.
 func (c *checker) addOns() {
-	items := c.withOthers()
+	items := c.withCluster()
 	for _, set := range items {
 		if !set.is(addOnSetKind) {
 			continue

@@ -45,7 +45,7 @@ func FaultsOf(err error) []Fault {
 	default:
 		return nil
 	}
-	f := Fault{File: input.File, Line: input.Line, Message: input.Message, Fetch: fetch, Obstacle: manifests.ObstacleOf(err), URL: render.UnreadURL(err)}
+	f := Fault{File: input.File, Line: input.Line, Message: input.Message, Fetch: fetch, Obstacle: manifests.ObstacleOf(err)}
 	if template, ok := errors.AsType[*helm.TemplateError](err); ok {
 		f.Template, f.Syntax = true, template.Syntax
 	}
@@ -145,11 +145,12 @@ func Encrypted(objects []manifests.Object) string {
 // faults adds the faults of files as findings.
 func (c *checker) faults() {
 	for _, f := range c.in.Faults {
-		name := cmp.Or(c.fetchRule(f), "invalid-manifest")
+		name := cmp.Or(f.Rule, "invalid-manifest")
+		if f.Fetch != nil && c.mirroredAddress(f.Fetch.URL) {
+			name = NotChecked // lint does not have the credentials of a plan's mirror
+		}
 		r := rule(name)
 		switch {
-		case name == sourceGone:
-			continue // retiredSources reports it at the line of the address
 		case name == "missing-dependency" && slices.ContainsFunc(c.items, func(it *item) bool { return it.Origin.File == f.File && len(fluxDependencies(it)) > 0 }):
 			continue // dependsOn reports it with the object
 		case f.Fix != "":

@@ -100,7 +100,7 @@ type Report struct {
 	Needs []Need `json:"needs,omitempty"`
 	// Expiries are sorted by date. They include those that are too far away for a finding.
 	Expiries []Expiry `json:"expiries,omitempty"`
-	// Remarks are about the whole run, such as the rate limit of a registry.
+	// Remarks are about the whole run, such as an old table of retired sources.
 	Remarks []Remark `json:"remarks,omitempty"`
 	// Objects is the number of objects that were checked.
 	Objects int `json:"objects"`

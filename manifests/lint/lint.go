@@ -85,9 +85,8 @@ type Fault struct {
 	Fix string
 	// Template is true if the fault is in a template of a chart, and Syntax if that fails with any values.
 	Template, Syntax bool
-	// Obstacle and URL are as in Unread.
+	// Obstacle is as in Unread.
 	Obstacle manifests.Obstacle
-	URL      string
 }
 
 // checks run in this order. Only expiring depends on another one: it reads what sealedSecrets opened.

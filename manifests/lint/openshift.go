@@ -3,7 +3,6 @@ package lint
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
@@ -81,11 +80,6 @@ func (s *state) subscribed(group string) bool {
 func (s *state) givenNamespace(name string) bool {
 	_, made := s.produced.NamespaceMaker(name)
 	return made || s.find(openshift.Project, "", name) != nil || openshift.Declared(s.known) && openshift.Namespace(name)
-}
-
-// givenLogin reports whether the pull Secret of every OpenShift cluster covers an image.
-func (s *state) givenLogin(image string) bool {
-	return openshift.Declared(s.known) && strings.HasPrefix(image, "registry.redhat.io/")
 }
 
 // givenAccount reports whether an object is a ServiceAccount that OpenShift creates in every namespace.

@@ -36,8 +36,6 @@ type Unread struct {
 	Reason     string
 	// Obstacle classifies the reason, if possible.
 	Obstacle manifests.Obstacle
-	// URL is the remote file that was not read, if that is the reason.
-	URL string
 }
 
 // unread reports the definitions in Input.Unread.

@@ -38,21 +38,6 @@ var ErrProgram = fmt.Errorf("needs an external program, which is %w", manifests.
 // ErrRemote means that a kustomization refers to a URL that was not read.
 var ErrRemote = errors.New("refers to a URL that was not read")
 
-// unreadFileError is the ErrRemote of a file that could not be downloaded.
-type unreadFileError struct{ url string }
-
-func (e *unreadFileError) Error() string { return ErrRemote.Error() }
-func (e *unreadFileError) Unwrap() error { return ErrRemote }
-
-// UnreadURL returns the URL of the file that an error could not download, without credentials; "" for
-// other errors.
-func UnreadURL(err error) string {
-	if e, ok := errors.AsType[*unreadFileError](err); ok {
-		return e.url
-	}
-	return ""
-}
-
 // ErrUnmade means that neither the rendering nor a tool on the cluster creates the objects of a
 // definition.
 var ErrUnmade = errors.New("its objects would be missing")

@@ -27,9 +27,9 @@ const fetchTimeout = 30 * time.Second
 // fetch downloads a remote resource file and replaces its URL. kustomize never sees the URL,
 // because its client has no timeout and no size limit, and falls back to running git.
 func (s *survey) fetch(ctx context.Context, k *kustomization, dir string, n *yaml.Node) {
-	unread := &unreadFileError{url: redacted(n.Value)}
+	url := redacted(n.Value)
 	if s.r.options.Offline {
-		s.faultBy(errors.Join(unread, manifests.Offline), k.at(n, "resources"), "refers to %q, which is %s", unread.url, manifests.Offline)
+		s.faultBy(errors.Join(ErrRemote, manifests.Offline), k.at(n, "resources"), "refers to %q, which is %s", url, manifests.Offline)
 		return
 	}
 	// Two URLs can differ only in a query, which is left out of messages.
@@ -40,16 +40,16 @@ func (s *survey) fetch(ctx context.Context, k *kustomization, dir string, n *yam
 		digest = fmt.Sprintf("sha256:%x", sha256.Sum256(content))
 	}
 	if tell := s.r.options.Downloaded; tell != nil {
-		tell(unread.url, digest)
+		tell(url, digest)
 	}
 	if err != nil {
-		s.faultBy(unread, k.at(n, "resources"), "refers to %q, which cannot be fetched: %v; copy it into the repository", unread.url, err)
+		s.faultBy(ErrRemote, k.at(n, "resources"), "refers to %q, which cannot be fetched: %v; copy it into the repository", url, err)
 		return
 	}
 	name := "remote-" + hex.EncodeToString(sum[:8]) + ".yaml"
 	file := path.Join(dir, name)
 	s.overlay[file] = content
-	s.fetched[file] = redacted(n.Value)
+	s.fetched[file] = url
 	s.r.warnings.add(fmt.Sprintf("%s:%d: %s was fetched from the network, so the commit does not pin its content", k.file, k.doc.at(n), redacted(n.Value)))
 	n.Value, n.Tag, n.Style = name, "!!str", 0
 	k.changed = true

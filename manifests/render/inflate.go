@@ -32,8 +32,6 @@ type HelmChart struct {
 	// where kustomize looks for charts first.
 	Files     fs.FS
 	Dir, Home string
-	// File is the kustomization.
-	File string
 }
 
 // mostCharts limits the charts in one kustomization.
@@ -85,7 +83,7 @@ func (s *survey) listCharts(k *kustomization, dir string) {
 	}
 	for i, n := range list.Content {
 		name := fmt.Sprintf(".helm-chart-%d.yaml", i)
-		c := HelmChart{Files: s.r.files, File: k.file, Dir: dir, Home: path.Join(dir, cmp.Or(globals.ChartHome, types.HelmDefaultHome))}
+		c := HelmChart{Files: s.r.files, Dir: dir, Home: path.Join(dir, cmp.Or(globals.ChartHome, types.HelmDefaultHome))}
 		if at = k.at(n, "helmCharts"); decodeNode(resolved(n), &c.HelmChart) != nil {
 			s.fault(at, "has an entry that is not valid: one of its fields has the wrong type")
 		}

@@ -17,7 +17,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
-	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
@@ -49,8 +48,6 @@ type Options struct {
 	Partial, Offline bool
 	// Trusted is as in engine.Options.
 	Trusted []string
-	// Retired lists sources that are gone; nil for the built-in table.
-	Retired *retired.Table
 	// Images sets how the images of plans are checked. The zero value asks no registry.
 	Images preflight.ImageOptions
 	// Version of Refloat, for attestations.
@@ -88,7 +85,7 @@ func (o Options) withDefaults() Options {
 	if o.Engine == nil {
 		o.Engine = engine.New(engine.Options{
 			CacheDir: o.CacheDir, AllowRemoteBases: o.AllowRemoteBases, Partial: o.Partial, Offline: o.Offline, Version: o.Version, Clock: o.Clock, Log: o.Log,
-			Retired: o.Retired, Trusted: o.Trusted,
+			Trusted: o.Trusted,
 		})
 	}
 	if o.Drainer == nil {

@@ -207,7 +207,7 @@ func newReconciler(c client.Client, reader client.Reader, clusters *capi.Cluster
 	}
 	r.checker = &preflight.Checker{
 		Access: a, Engine: o.Engine, Renderer: r.renderer, CAKeys: r.caKeys, Active: r.active, Hooks: r.hooks, Work: pool,
-		Demand: o.Demand, Images: o.Images, Retired: o.Retired,
+		Demand: o.Demand, Images: o.Images,
 	}
 	r.evaluator = &recoverability.Evaluator{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey, Role: o.Role}
 	r.evaluator.Release = releaser{Access: a, engine: o.Engine, post: o.Post}.afterCheck

@@ -23,7 +23,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
-	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/inputs"
@@ -51,8 +50,6 @@ type Options struct {
 	Partial, Offline bool
 	// Trusted is as in gitops.Screen, which applies with Partial.
 	Trusted []string
-	// Retired lists sources that are gone; nil for the built-in table.
-	Retired *retired.Table
 	// Version is the version of Refloat, for attestations.
 	Version string
 	Clock   clock.WithTicker
@@ -222,7 +219,9 @@ func renderDirectories(ctx context.Context, snapshot *source.Snapshot, request R
 
 // expandOptions returns what is known about the cluster before the workloads are applied.
 func (e *engine) expandOptions(request RenderRequest, kubernetes string, read *inputs.Set) gitops.Options {
-	helm := gitops.ChartOptions{Mirrors: request.Mirrors, Pins: request.Charts, Frozen: request.Frozen, KubeVersion: kubernetes, Offline: e.Offline, Retired: e.Retired, Seen: e.seen}
+	helm := gitops.ChartOptions{
+		Mirrors: request.Mirrors, Pins: request.Charts, Frozen: request.Frozen, KubeVersion: kubernetes, Offline: e.Offline, Seen: e.seen,
+	}
 	if e.CacheDir != "" {
 		// Namespace names contain no dot, so this path is not a namespace's commit cache.
 		helm.CacheDir = filepath.Join(e.CacheDir, "charts.cache", request.Namespace)

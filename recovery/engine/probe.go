@@ -43,7 +43,7 @@ func (e *engine) lint(rendered *Rendered, plan v1alpha1.RecoveryPlanSpec, now ti
 	for _, s := range plan.BootstrapSecrets {
 		in.BootstrapSecrets = append(in.BootstrapSecrets, manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.SecretRef.Name})
 	}
-	in.Sources = LintSources(e.Retired, plan.Mirrors, rendered.Cluster, rendered.expanded)
+	in.Sources = LintSources(plan.Mirrors, rendered.Cluster)
 	in.Sources.Served = rendered.served
 	report, err := lint.Run(in)
 	if err != nil {

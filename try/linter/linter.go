@@ -71,7 +71,7 @@ func (l Linter) Check(ctx context.Context, snapshot *source.Snapshot, paths []st
 		in.Release = cmp.Or(in.Release, capi.KubernetesVersion(l.Cluster.Sources()))
 		in.Settings = engine.LintSettings(l.Cluster.Settings())
 	}
-	in.Sources = l.sources(snapshot, out.Expanded, options)
+	in.Sources = l.sources(options)
 	in.Faults, in.Ignore, in.Assume = slices.Concat(in.Faults, l.ClusterFaults, l.Unread), l.Ignore, l.Assume
 	if in.Restored && out.Expanded != nil && len(out.Expanded.Skipped) == 0 { // a part that was skipped could have the tool
 		if plan, err := data.Find(in.Objects); err != nil {
@@ -86,14 +86,13 @@ func (l Linter) Check(ctx context.Context, snapshot *source.Snapshot, paths []st
 	return out, err
 }
 
-// sources returns what lint needs to find sources that are gone. expanded may be nil.
-func (l Linter) sources(snapshot *source.Snapshot, expanded *gitops.Result, options gitops.Options) lint.Sources {
+// sources returns what lint needs to find sources that are gone.
+func (l Linter) sources(options gitops.Options) lint.Sources {
 	var objects []capi.Source
 	if l.Cluster != nil {
 		objects = l.Cluster.Sources()
 	}
-	out := engine.LintSources(options.Helm.Retired, l.Plan.Mirrors, objects, expanded)
-	out.Files, out.Today = snapshot.FS, time.Now()
+	out := engine.LintSources(l.Plan.Mirrors, objects)
 	for _, m := range options.Helm.Mirrors {
 		out.Mirrors = append(out.Mirrors, m.From)
 	}
@@ -129,7 +128,7 @@ func (r *Result) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 		if s.Meant {
 			warnings = append(warnings, "skipped: "+s.Reason)
 		} else {
-			in.Unread = append(in.Unread, lint.Unread{Definition: s.Definition, Origin: s.Origin, Reason: s.Reason, Obstacle: s.Obstacle, URL: s.URL})
+			in.Unread = append(in.Unread, lint.Unread{Definition: s.Definition, Origin: s.Origin, Reason: s.Reason, Obstacle: s.Obstacle})
 		}
 	}
 	if closed := lint.Encrypted(rendered.Objects); closed != "" {

@@ -51,8 +51,6 @@ store:
   claim: ""
 # A PersistentVolumeClaim for fetched commits. All replicas mount it. Empty means an emptyDir.
 cacheClaim: ""
-# A ConfigMap whose key sources.tsv has more rows for the table of images and charts that are gone.
-retiredSourcesConfigMap: ""
 # A ConfigMap with a key NAME.yaml for each operator that you describe to Refloat yourself.
 kindsConfigMap: ""
 

@@ -61,12 +61,12 @@ type Image struct {
 }
 
 // Explain sets Retired for the images that a registry lacks or refuses, or that got no answer.
-func Explain(all []Image, table *retired.Table) {
+func Explain(all []Image) {
 	for i := range all {
 		if s := all[i].Status; s != NotFound && s != NoAccess && s != NoAnswer {
 			continue
 		}
-		if row, ok := table.Image(all[i].Name); ok {
+		if row, ok := retired.Builtin().Image(all[i].Name); ok {
 			all[i].Retired = row.Summary() + ". " + row.Advice()
 		}
 	}

@@ -28,11 +28,11 @@ func Normalize(address string) string {
 // the tag latest, unless it has a digest.
 func SplitImage(name string) (repository, tag string) {
 	name = strings.TrimSpace(name)
-	repository, tag = CutTag(name)
+	repository, tag = cutTag(name)
 	if tag == "" && !strings.Contains(name, "@") {
 		tag = "latest"
 	}
-	if !HasRegistry(repository) {
+	if !hasRegistry(repository) {
 		repository = dockerHub + "/" + repository
 	}
 	repository = Normalize(repository)
@@ -42,14 +42,14 @@ func SplitImage(name string) (repository, tag string) {
 	return repository, tag
 }
 
-// HasRegistry reports whether the name of an image starts with a host.
-func HasRegistry(name string) bool {
+// hasRegistry reports whether the name of an image starts with a host.
+func hasRegistry(name string) bool {
 	first, _, ok := strings.Cut(name, "/")
 	return ok && (strings.ContainsAny(first, ".:") || first == "localhost" || first != strings.ToLower(first))
 }
 
-// CutTag removes the tag and the digest from a name.
-func CutTag(name string) (repository, tag string) {
+// cutTag removes the tag and the digest from a name.
+func cutTag(name string) (repository, tag string) {
 	name, _, _ = strings.Cut(name, "@")
 	if i := strings.LastIndexByte(name, ':'); i > strings.LastIndexByte(name, '/') {
 		return name[:i], name[i+1:]

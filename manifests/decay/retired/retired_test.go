@@ -2,16 +2,14 @@ package retired
 
 import (
 	"net/url"
-	"os"
-	"path/filepath"
+	"path"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 )
 
 func TestTheBuiltinTableIsWellFormed(t *testing.T) {
-	table, err := Parse(embedded)
+	table, err := parse(embedded)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -19,12 +17,15 @@ func TestTheBuiltinTableIsWellFormed(t *testing.T) {
 		t.Error("the table has no date")
 	}
 	seen := map[string]bool{}
-	for _, r := range table.Rows() {
+	for _, r := range table.rows {
 		id := string(r.Kind) + " " + r.key + " " + strings.Join(r.Only, ",")
 		if seen[id] {
 			t.Errorf("%s is in the table twice", id)
 		}
 		seen[id] = true
+		if problem := problemOf(r); problem != "" {
+			t.Errorf("%s: %s", id, problem)
+		}
 		if len(r.Sources) == 0 && r.Status != Served || len(slices.Compact(slices.Sorted(slices.Values(r.Sources)))) != len(r.Sources) {
 			t.Errorf("%s needs sources, each once", id)
 		}
@@ -40,6 +41,34 @@ func TestTheBuiltinTableIsWellFormed(t *testing.T) {
 			t.Errorf("%s: the reason and the replacement are parts of sentences and have no period", id)
 		}
 	}
+}
+
+func problemOf(r Row) string {
+	for _, pattern := range r.Only {
+		if _, err := path.Match(pattern, ""); err != nil || pattern == "" {
+			return "invalid name in the column only"
+		}
+	}
+	host, rest, _ := strings.Cut(r.key, "/")
+	switch {
+	case !slices.Contains([]Kind{Image, HelmRepo, OCIChart, API}, r.Kind):
+		return "unknown kind"
+	case !slices.Contains([]Status{Gone, Partial, Announced, Frozen, Moved, Login, Served}, r.Status):
+		return "unknown status"
+	case r.Date().IsZero() && (r.Since != "" || r.Status == Announced):
+		return "write the column since as YYYY-MM-DD, YYYY-MM or YYYY"
+	case r.Reason == "":
+		return "the column reason is required"
+	case !hasRegistry(host + "/"):
+		return "the pattern must start with a host, such as docker.io/library/nginx"
+	case strings.ContainsAny(strings.TrimSuffix(r.Pattern, "*"), "*@ "):
+		return "the pattern cannot contain spaces or @, and * only at its end"
+	case r.Kind == HelmRepo && IsOCI(r.Pattern):
+		return "the pattern must start with https://; use the kind oci-chart for a registry"
+	case r.Kind != HelmRepo && strings.Contains(rest, ":"):
+		return "put the tag in the column only"
+	}
+	return ""
 }
 
 func describe(r Row, ok bool) string {
@@ -59,8 +88,7 @@ func TestImage(t *testing.T) {
 		"docker.io/bitnami/ partial":       {"bitnami/kubectl", "bitnami/kubectl:latest", "bitnami/kubectl:latest" + digest},
 		"docker.io/bitnamilegacy/ frozen":  {"bitnamilegacy/redis:7.2.4-debian-12-r9"},
 		"docker.io/bitnamilegacy/ partial": {"bitnamilegacy/redis:6.2.6-debian-10-r0"},
-		"gcr.io/k8s-staging-* gone":        {"gcr.io/k8s-staging-sig-storage/nfsplugin:v4"},
-		"gcr.io/k8s-staging-* partial":     {"gcr.io/k8s-staging-sig-storage/nfsplugin:canary"},
+		"gcr.io/k8s-staging-* partial":     {"gcr.io/k8s-staging-sig-storage/nfsplugin:v4"},
 		"": {
 			"", ":", "@", "minio", "minio:1", "docker.io/minio", "nginx:1", "quay.io/minio/minio:1", "miniocommunity/mc:1", "kubernetesui/dashboard:v2",
 			"bitnami/sealed-secrets-controller:0.38.4", "bitnami/sealed-secrets-controller", "bitnami/minideb:bookworm",
@@ -88,63 +116,13 @@ func TestURL(t *testing.T) {
 		{"https://proxy.example.com/helm.min.io", "", ""},
 		{"https://grafana.github.io/helm-charts", "loki", "https://grafana.github.io/helm-charts frozen"},
 		{"https://grafana.github.io/helm-charts", "pyroscope", ""},
-		{"https://packages.cloud.google.com/apt", "kubernetes-xenial", "https://packages.cloud.google.com/apt gone"},
-		{"https://packages.cloud.google.com/apt", "cloud-sdk", ""},
 		{"oci://registry-1.docker.io/bitnamicharts", "redis", "docker.io/bitnamicharts/ frozen"},
 		{"registry-1.docker.io/bitnamicharts/redis:20.0.0", "", "docker.io/bitnamicharts/ frozen"},
 		{"registry-1.docker.io", "bitnamicharts/redis", "docker.io/bitnamicharts/ frozen"},
 		{"oci://gcr.io/istio-release/charts", "base", "gcr.io/istio-release/ announced"},
-		{"https://raw.githubusercontent.com/a/b/main/c.yaml", "", ""},
 	} {
 		if got := describe(Builtin().URL(c.address, c.name)); got != c.want {
 			t.Errorf("%s %s: got %q, want %q", c.address, c.name, got, c.want)
-		}
-	}
-}
-
-func TestAUsersFileAddsAndReplacesRows(t *testing.T) {
-	file := filepath.Join(t.TempDir(), "rows.tsv")
-	rows := "image\told.example.com/\t-\tgone\t2026-01\twe closed it\tnew.example.com/\t-\r\nimage\tdocker.io/bitnami\t-\tserved\t-\twe pay for it\t-\t-\n"
-	if err := os.WriteFile(file, []byte(rows), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	table, err := Load(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	later := table.Checked().AddDate(0, 6, 1)
-	r, _ := table.Image("old.example.com/web:1")
-	if got, want := r.Summary()+". "+r.Advice(), "old.example.com/ has been gone since 2026-01: we closed it. Use new.example.com/."; got != want || r.Stale(later) {
-		t.Errorf("got %q (stale: %v), want %q", got, r.Stale(later), want)
-	}
-	for _, name := range []string{"bitnami/redis:7", "bitnami/redis"} {
-		if r, ok := table.Image(name); ok {
-			t.Errorf("the exception does not apply to %s: %s", name, r.Summary())
-		}
-	}
-	if r, _ := table.Image("minio/mc:1"); !r.Stale(later) || r.Stale(later.Add(-48*time.Hour)) {
-		t.Error("a built-in row must become stale after six months")
-	}
-}
-
-func TestParseRejectsBadRows(t *testing.T) {
-	for row, want := range map[string]string{
-		"image a.io/ - gone":                  "expected 8 columns",
-		"picture a.io/ - gone - why - -":      "unknown kind",
-		"image a.io/ - lost - why - -":        "unknown status",
-		"image a.io/ - gone May why - -":      "column since",
-		"image a.io/ - announced - why - -":   "column since",
-		"image a.io/ - gone - - - -":          "reason is required",
-		"image a.io/ [ gone - why - -":        "column only",
-		"image bitnami/ - gone - why - -":     "start with a host",
-		"image - - gone - why - -":            "start with a host",
-		"image a.io/*/b - gone - why - -":     "only at its end",
-		"image a.io/b:1 - gone - why - -":     "put the tag",
-		"helm-repo oci://a.io - gone - x - -": "oci-chart",
-	} {
-		_, err := Parse("# comment\n" + strings.ReplaceAll(row, " ", "\t"))
-		if err == nil || !strings.HasPrefix(err.Error(), "line 2: ") || !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: got %v, want %q", row, err, want)
 		}
 	}
 }

@@ -1,4 +1,4 @@
-// Package retired knows images, chart repositories, URLs and API versions that are gone or about to
+// Package retired knows images, chart repositories and API versions that are gone or about to
 // go. It reads a table and uses no network.
 package retired
 
@@ -12,14 +12,9 @@ type Kind string
 
 // The kinds of rows.
 const (
-	Image Kind = "image"
-	// Package is a Crossplane package.
-	Package  Kind = "package"
+	Image    Kind = "image"
 	HelmRepo Kind = "helm-repo"
 	OCIChart Kind = "oci-chart"
-	URL      Kind = "url"
-	// NodePackages is a repository of operating system packages.
-	NodePackages Kind = "node-packages"
 	// API is an API version, such as example.com/v1beta1.
 	API Kind = "api"
 )
@@ -40,8 +35,6 @@ const (
 	Moved Status = "moved"
 	// Login means that the source requires credentials.
 	Login Status = "login"
-	// Limited means that the source limits requests without credentials.
-	Limited Status = "limited"
 	// Served is an exception to a row with a shorter pattern.
 	Served Status = "served"
 )
@@ -51,7 +44,7 @@ type Row struct {
 	Kind Kind
 	// Pattern is a name or its beginning up to a slash. With a final *, it can end anywhere.
 	Pattern string
-	// Only limits the row to some tags, chart names, package suites or kinds. Each can contain *.
+	// Only limits the row to some tags, chart names or kinds. Each can contain *.
 	Only   []string
 	Status Status
 	// Since is a day, a month or a year, such as 2026-12. It is empty if the date is unknown.
@@ -62,8 +55,6 @@ type Row struct {
 	Replacement string
 	// Sources are the URLs of the reports.
 	Sources []string
-	// Checked is the date of the row's file. It is zero if the file has none.
-	Checked time.Time
 
 	// key is Pattern in the form of the lookups.
 	key string
@@ -77,13 +68,6 @@ func (r Row) Date() time.Time {
 		}
 	}
 	return time.Time{}
-}
-
-// Stale reports whether the row's file was checked more than six months before now.
-func (r Row) Stale(now time.Time) bool { return stale(r.Checked, now) }
-
-func stale(checked, now time.Time) bool {
-	return !checked.IsZero() && now.After(checked.AddDate(0, 6, 0))
 }
 
 // Summary describes the row in a sentence without a period, such as

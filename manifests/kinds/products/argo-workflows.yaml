@@ -1,8 +1,6 @@
 name: Argo Workflows
 source: github.com/argoproj/argo-workflows
 kinds:
-  - match: ["*Workflow*.argoproj.io"]
-    imagesInSpec: true
   - match: [CronWorkflow.argoproj.io]
     drill:
       set: {spec: {suspend: true}}

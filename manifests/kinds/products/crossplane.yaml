@@ -39,9 +39,6 @@ kinds:
         note: true
         message: has no scope, so it is Namespaced on a new cluster, but LegacyCluster on one that first had it as v1
         fix: Set spec.scope as on the running cluster.
-  - match: ["*.pkg.crossplane.io"]
-    artifact: spec.package
-    pullSecrets: spec.packagePullSecrets
   - match: [Release.helm.crossplane.io, Release.helm.m.crossplane.io]
     repository: spec.forProvider.chart.repository
     chart: spec.forProvider.chart.name

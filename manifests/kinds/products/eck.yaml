@@ -3,7 +3,6 @@ source: elastic.co/docs
 kinds:
   - match: ["*.elasticsearch.k8s.elastic.co", "*.kibana.k8s.elastic.co"]
     derivesSecrets: true
-    imagesInSpec: true
   - match: [Elasticsearch.elasticsearch.k8s.elastic.co]
     health: {phase: Ready}
     creates:

@@ -19,8 +19,6 @@ kinds:
     noPods: true
   - match: [VirtualService.networking.istio.io]
     hosts: spec.hosts
-  - match: ["*.install.istio.io"]
-    registry: spec.hub
   # If the chart cannot be read, no container shows that istiod runs.
   - match: [HelmRelease.helm.toolkit.fluxcd.io, Application.argoproj.io]
     creates:

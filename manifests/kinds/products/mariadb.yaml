@@ -3,7 +3,6 @@ source: the documentation of github.com/mariadb-operator/mariadb-operator
 kinds:
   - match: ["*.k8s.mariadb.com"]
     derivesSecrets: true
-    imagesInSpec: true
   - match: ["*Backup.k8s.mariadb.com", ExternalMariaDB.k8s.mariadb.com]
     drill:
       omit: true

@@ -34,13 +34,6 @@ kinds:
       - "*.opensearch.opster.io"
       - "*.temporal.io"
     derivesSecrets: true
-  - match:
-      - "*.k8s.keycloak.org"
-      - "*.minio.min.io"
-      - "*.opentelemetry.io"
-      - "*.redis.redis.opstreelabs.in"
-      - "*.tekton.dev"
-    imagesInSpec: true
   - match: ["*.*"]
     times:
       - spec.schedule

@@ -3,7 +3,6 @@ source: github.com/rabbitmq/cluster-operator
 kinds:
   - match: ["*.rabbitmq.com"]
     derivesSecrets: true
-    imagesInSpec: true
   - match: [RabbitmqCluster.rabbitmq.com]
     creates:
       - {kind: Secret, names: ["{metadata.name}-default-user"]}

@@ -2,8 +2,6 @@ name: Rook
 source: github.com/rook/rook
 nodeDirectories: [/var/lib/rook]
 kinds:
-  - match: ["*.ceph.rook.io"]
-    imagesInSpec: true
   - match: [ObjectBucketClaim.objectbucket.io]
     creates:
       - {kind: Secret, names: ["{metadata.name}"]}

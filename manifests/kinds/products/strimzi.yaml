@@ -3,7 +3,6 @@ source: github.com/strimzi/strimzi-kafka-operator
 kinds:
   - match: ["*.kafka.strimzi.io"]
     derivesSecrets: true
-    imagesInSpec: true
   - match: [KafkaUser.kafka.strimzi.io]
     creates:
       - {kind: Secret, names: ["{metadata.name}"]}

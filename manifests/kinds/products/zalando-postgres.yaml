@@ -6,7 +6,6 @@ controllers:
 kinds:
   - match: ["*.acid.zalan.do"]
     derivesSecrets: true
-    imagesInSpec: true
   # pkg/apis/acid.zalan.do/v1/const.go of v2.0.1
   - match: [postgresql*.acid.zalan.do]
     health:

@@ -19,11 +19,6 @@ func (t *treeReader) dependencies(c *Chart, depth int) error {
 		return err
 	}
 	for _, want := range missing(loaded) {
-		if t.options.Needs != nil && strings.Contains(want.Repository, "://") && !strings.HasPrefix(want.Repository, "file://") {
-			t.options.Needs(dependencyFile(c), want.Repository, want.Name)
-		}
-	}
-	for _, want := range missing(loaded) {
 		var sub *Chart
 		if local, ok := strings.CutPrefix(want.Repository, "file://"); ok {
 			sub, err = t.chart(path.Join(c.Dir, local), depth+1)
@@ -44,14 +39,6 @@ func (t *treeReader) dependencies(c *Chart, depth int) error {
 		c.Dependencies = append(c.Dependencies, sub.Dependencies...)
 	}
 	return nil
-}
-
-// dependencyFile returns the file that lists the dependencies. Old charts have a separate one.
-func dependencyFile(c *Chart) string {
-	if _, err := c.ReadFile("requirements.yaml"); err == nil {
-		return path.Join(c.Dir, "requirements.yaml")
-	}
-	return path.Join(c.Dir, "Chart.yaml")
 }
 
 // fetch downloads one dependency from its chart repository.

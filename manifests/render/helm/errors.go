@@ -28,8 +28,6 @@ func (n noun) String() string {
 // InvalidError means that the request or the chart is invalid. A retry does not help.
 type InvalidError struct {
 	Message string
-	// NoIndex is true if a chart repository answered that it has no index.
-	NoIndex bool
 }
 
 func (e *InvalidError) Error() string { return e.Message }

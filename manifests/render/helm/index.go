@@ -135,7 +135,7 @@ func (f *Fetcher) index(ctx context.Context, r *address, c *client, limits Limit
 	at.Path = strings.TrimRight(at.Path, "/") + "/index.yaml"
 	data, err := f.getChanged(ctx, r, c, download{url: &at, authorized: true, limit: limits.IndexBytes, what: "index", changes: true})
 	if errors.Is(err, errNotThere) {
-		return nil, &InvalidError{Message: fmt.Sprintf("chart repository %s has no index.yaml: check the address", r.display), NoIndex: true}
+		return nil, &InvalidError{Message: fmt.Sprintf("chart repository %s has no index.yaml: check the address", r.display)}
 	}
 	if err != nil {
 		return nil, err

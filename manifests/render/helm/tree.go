@@ -25,9 +25,7 @@ type TreeOptions struct {
 	// Fetch fetches dependencies instead of the Fetcher, if set.
 	Fetch func(ctx context.Context, ref Ref) (*Fetched, error)
 	// Auth returns the credentials for a dependency's repository; nil means none.
-	Auth func(repository string) (auth Auth, passCredentials bool, err error)
-	// Needs is told of all dependencies in chart repositories before the first is fetched. It may be nil.
-	Needs  func(file, repository, chart string)
+	Auth   func(repository string) (auth Auth, passCredentials bool, err error)
 	Limits Limits
 }
 

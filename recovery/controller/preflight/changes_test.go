@@ -121,20 +121,16 @@ func TestHowLongARunWaitsForRegistries(t *testing.T) {
 }
 
 func TestAStaleTableIsReportedIfItMatters(t *testing.T) {
-	table, err := retired.Parse("# checked: 2026-01-01\nimage\told.example.com/\t-\tgone\t2025\tit was closed\t-\thttps://example.com/a https://example.com/b\n")
-	if err != nil {
-		t.Fatal(err)
-	}
 	for _, c := range []struct {
-		image string
-		month time.Month
-		want  int
-	}{{"old.example.com/web:1", time.December, 1}, {"old.example.com/web:1", time.February, 0}, {"new.example.com/web:1", time.December, 0}} {
+		image        string
+		months, want int
+	}{{"minio/mc:1", 7, 1}, {"minio/mc:1", 1, 0}, {"example.com/web:1", 7, 0}} {
 		pod := &unstructured.Unstructured{Object: map[string]any{
 			"apiVersion": "v1", "kind": "Pod", "metadata": map[string]any{"namespace": "default", "name": "web"},
 			"spec": map[string]any{"containers": []any{map[string]any{"name": "web", "image": c.image}}},
 		}}
-		report, err := lint.Run(lint.Input{Objects: []manifests.Object{{Unstructured: pod}}, Sources: lint.Sources{Table: table}, Now: time.Date(2026, c.month, 1, 0, 0, 0, 0, time.UTC)})
+		now := retired.Builtin().Checked().AddDate(0, c.months, 0)
+		report, err := lint.Run(lint.Input{Objects: []manifests.Object{{Unstructured: pod}}, Now: now})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -11,7 +11,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
-	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -98,7 +97,7 @@ func (e *evaluation) pullable(ctx context.Context) error {
 	query.Offline = e.Images.Offline || e.Images.Simulated && policy == ""
 	query.Mirror, query.Nodes = engine.ImageMirrors(mirrors), func() []images.Platform { return e.platforms(ctx) }
 	e.fetched.images = e.Images.Registries.Check(ctx, rendered.Images(secrets), query)
-	images.Explain(e.fetched.images, cmp.Or(e.Retired, retired.Builtin()))
+	images.Explain(e.fetched.images)
 	e.manifests = &rendering.Result{Rendered: rendered.Checked(e.fetched.images, policy), Cluster: e.manifests.Cluster}
 	rules := imageRules{warn: policy == v1alpha1.ImagesWarn, otherNodes: otherNodes(e.plan, rendered.RebuildDigest)}
 	for _, fault := range rules.faults(e.fetched.images) {

@@ -11,7 +11,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/decay/retired"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -43,8 +42,6 @@ type Checker struct {
 	// Demand is the approval that every deletion needs; nil if the plans decide.
 	Demand *recovery.Demand
 	Images ImageOptions
-	// Retired explains images that are gone; nil for the built-in table.
-	Retired *retired.Table
 }
 
 // Findings are the results of a preflight, which the run records.

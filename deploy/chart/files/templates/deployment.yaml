@@ -19,11 +19,6 @@
 {{- with .Values.watchNamespace }}
 {{- $args = append $args (printf "--namespace=%s" .) }}
 {{- end }}
-{{- with .Values.retiredSourcesConfigMap }}
-{{- $args = append $args "--retired-sources=/etc/refloat/retired/sources.tsv" }}
-{{- $_ = set $container "volumeMounts" (append $container.volumeMounts (dict "name" "retired" "mountPath" "/etc/refloat/retired")) }}
-{{- $_ = set $pod "volumes" (append $pod.volumes (dict "name" "retired" "configMap" (dict "name" .))) }}
-{{- end }}
 
 {{- $store := .Values.store }}
 {{- range $variable := $container.env }}
