@@ -18,7 +18,6 @@ const (
 	DoubleDollar       Pitfall = "double-dollar"
 	IgnoreListReplaced Pitfall = "ignore-list-replaced"
 	ComponentNamespace Pitfall = "component-namespace"
-	DeprecatedField    Pitfall = "deprecated-kustomize-field"
 	UpgradeHook        Pitfall = "upgrade-only-hook"
 	NotChecked         Pitfall = "not-checked"
 )

@@ -197,7 +197,6 @@ type Facts struct {
 
 // Release has the paths of the settings with which an object installs Facts.Chart.
 type Release struct {
-	Version         Path `json:"version"`
 	Namespace       Path `json:"namespace"`
 	CreateNamespace Path `json:"createNamespace"`
 }

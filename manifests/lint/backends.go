@@ -6,7 +6,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // backend is a Service and the workloads behind it.
@@ -67,28 +66,6 @@ func (c *checker) conversions() {
 		if b, problem := c.backendOf(ref); ref != nil && problem != "" {
 			c.report(it, finding{rule: "conversion-without-backend", by: c.unless(b),
 				message: fmt.Sprintf("%s is converted between versions through %s", it.id, problem)})
-		}
-	}
-}
-
-// serviceSelectors finds Services that select no pods of the repository.
-func (c *checker) serviceSelectors() {
-	for _, it := range c.byKind[serviceKind] {
-		if len(nested.StringMap(it.spec, "selector")) == 0 || nested.String(it.spec, "type") == "ExternalName" || builtin.Namespace(it.id.Namespace) {
-			continue
-		}
-		if len(c.behind(it)) == 0 && c.podMaker(it.id.Namespace) == nil {
-			c.report(it, finding{rule: "service-without-pods", message: fmt.Sprintf("%s selects no pods", it.id)})
-		}
-	}
-}
-
-// disruptionBudgets finds PodDisruptionBudgets that cover no pods of the repository.
-func (c *checker) disruptionBudgets() {
-	for _, it := range c.byKind[budgetKind] {
-		selector, ok := parseSelector(nested.Map(it.spec, "selector"))
-		if ok && len(c.matching(it.id.Namespace, selector)) == 0 && c.podMaker(it.id.Namespace) == nil {
-			c.report(it, finding{rule: "budget-without-pods", message: fmt.Sprintf("%s selects no pods", it.id)})
 		}
 	}
 }

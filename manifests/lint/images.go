@@ -93,24 +93,3 @@ func (c *checker) imageNames() {
 
 // dispensable returns why a cluster comes up without the pods of an object; empty if it needs them.
 func (it *item) dispensable() string { return images.Dispensable(it.Object) }
-
-// mutableImages finds images without a fixed version. A new cluster can then pull an untested
-// version.
-func (c *checker) mutableImages() {
-	for _, w := range c.workloads {
-		if w.onOpenShift() {
-			continue // a trigger of the object can replace the image
-		}
-		for _, x := range w.containers() {
-			image := nested.String(x.raw, "image")
-			if strings.Contains(image, "@") || kinds.ImageInjector(image) != nil || images.CheckName(image) != nil {
-				continue
-			}
-			_, tag, tagged := strings.Cut(image[strings.LastIndex(image, "/")+1:], ":")
-			if !tagged || tag == "latest" {
-				c.report(w.item, finding{rule: "mutable-image", subject: image,
-					message: fmt.Sprintf("%s runs image %s, which has no version", x.name, image)})
-			}
-		}
-	}
-}

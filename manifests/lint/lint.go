@@ -93,16 +93,16 @@ type Fault struct {
 var checks = []func(*checker){
 	(*checker).faults, (*checker).unread, (*checker).empty, (*checker).duplicates,
 	(*checker).kinds, (*checker).namespaces, (*checker).addOns,
-	(*checker).nextAPIs, (*checker).removedFields, (*checker).settings, (*checker).changedDefaults, (*checker).operators,
+	(*checker).nextAPIs, (*checker).removedFields, (*checker).settings,
 	(*checker).references, (*checker).keys, (*checker).defaultStorage, (*checker).dependsOn,
 	(*checker).webhooks, (*checker).apiServices, (*checker).conversions,
-	(*checker).serviceSelectors, (*checker).disruptionBudgets, (*checker).registries, (*checker).imageNames, (*checker).mutableImages,
+	(*checker).registries, (*checker).imageNames,
 	(*checker).retiredSources, (*checker).operatorAPIs,
 	(*checker).waves, (*checker).cycles, (*checker).besideRelease, (*checker).startChecks,
 	(*checker).listKeys, (*checker).selectors, (*checker).sizes,
 	(*checker).quotas, (*checker).limitRanges, (*checker).podSecurity, (*checker).networkPolicies,
 	(*checker).sealedSecrets, (*checker).expiring, (*checker).decryption, (*checker).controllers, (*checker).generatedFields,
-	(*checker).finalizers, (*checker).jobs, (*checker).subscriptions, (*checker).mistakes,
+	(*checker).jobs, (*checker).subscriptions, (*checker).mistakes,
 	(*checker).oldUIDs, (*checker).oldAddresses, (*checker).volumes,
 }
 

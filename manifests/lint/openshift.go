@@ -108,6 +108,3 @@ func (s *state) mayComeWithOpenShift(id manifests.ID) bool {
 	}
 	return false
 }
-
-// onOpenShift reports whether the kind exists only on OpenShift.
-func (w *workload) onOpenShift() bool { return w.is(openshift.DeploymentConfig) }

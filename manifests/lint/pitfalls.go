@@ -24,9 +24,6 @@ var pitfallRules = []Rule{
 	{string(manifests.UpgradeHook), Note, "A hook of a chart runs only on upgrades",
 		"Every rebuild is an installation. A new version that the running cluster has not seen starts without its migration.",
 		"Add pre-install or post-install to the hook, or let the running cluster upgrade before it is deleted."},
-	{string(manifests.DeprecatedField), Note, "A kustomization has a deprecated field",
-		"It works today. A new cluster may get a later Flux or Argo CD, whose kustomize no longer has it.",
-		"Run kustomize edit fix in the directory."},
 }
 
 // Pitfalls splits the warnings of a rendering into those that name a rule and the rest.

@@ -32,7 +32,7 @@ func (c *checker) podSecurity() {
 			version = v
 		}
 		for _, w := range c.inNamespace[ns.id.Name] {
-			if w.onOpenShift() || openshift.Declared(c.known) {
+			if w.is(openshift.DeploymentConfig) || openshift.Declared(c.known) {
 				continue // OpenShift completes the security context first
 			}
 			if detail := refusal(evaluator, w, api.LevelVersion{Level: level, Version: version}); detail != "" {

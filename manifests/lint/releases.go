@@ -18,9 +18,6 @@ var releaseRules = []Rule{
 	{"removed-field", Error, "A type of volume or an annotation no longer works in Kubernetes",
 		"The running cluster may have an older release. A new one accepts the object, but does not act on the field.",
 		"Use its replacement."},
-	{"changed-default", Note, "Kubernetes changes a default between the running and the new version",
-		"The running cluster has an older release. The manifests do not show whether the change affects a new one.",
-		"Check the nodes and the components."},
 	{"refused-definition", Error, "The admission policy of Gateway API refuses a CRD",
 		"The running cluster may have the CRD from before the policy. On a new one it can be applied only until the policy takes effect.",
 		"Take the policy and all CRDs from the same release of Gateway API, or leave out the policy and its binding."},
@@ -158,14 +155,4 @@ func (c *checker) removedAnnotation(w *workload, name string) {
 func (w *workload) sets(field string) bool {
 	return w.pod[field] != nil || nested.Field(w.pod, "securityContext", field) != nil ||
 		slices.ContainsFunc(w.containers(), func(x container) bool { return nested.Field(x.raw, "securityContext", field) != nil })
-}
-
-// changedDefaults lists the changes between the running and the new release that no object shows.
-func (c *checker) changedDefaults() {
-	running, known := c.running()
-	for _, r := range removals.All(removals.Default) {
-		if in := minor(r.In); known && running < in && in <= c.release {
-			c.report(&item{}, finding{rule: "changed-default", subject: r.Name, fix: r.Detail, message: fmt.Sprintf("since Kubernetes %s, %s", in, r.Name)})
-		}
-	}
 }

@@ -126,51 +126,18 @@ func TestKindsOfEachRelease(t *testing.T) {
 	}
 }
 
-func TestChangedDefaults(t *testing.T) {
-	for running, want := range map[string]string{"": "", "v1.34.9": "", "v1.35.0": "", "v1.33.1": "note: since Kubernetes 1.34, the kubelet refuses static pods"} {
-		wantOne(t, lint.Input{Release: "1.34", Running: running}, want, "changed-default")
-	}
-	if _, err := lint.Run(lint.Input{Running: "latest"}); err == nil {
-		t.Error("latest was taken for a release")
-	}
-}
-
 func TestVersionsOfOperators(t *testing.T) {
 	const (
 		secret = `{apiVersion: external-secrets.io/v1beta1, kind: ExternalSecret, metadata: {name: a, namespace: default}}`
-		source = `{apiVersion: source.toolkit.fluxcd.io/v1beta2, kind: HelmRepository, metadata: {name: a, namespace: default}}`
 		crd    = `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: externalsecrets.external-secrets.io},
   spec: {group: external-secrets.io, scope: Namespaced, names: {kind: ExternalSecret}, versions: [{name: v1beta1, served: true}]}}`
 	)
-	of := func(apiVersion, kind, name, spec string) string {
-		return fmt.Sprintf(`{apiVersion: %s, kind: %s, metadata: {name: %s, namespace: default}, spec: {%s}}`, apiVersion, kind, name, spec)
-	}
-	release := func(version, more string) string {
-		return of("helm.toolkit.fluxcd.io/v2", "HelmRelease", "v"+strings.Trim(version, "${}"), `chart: {spec: {chart: external-secrets, version: "`+version+`", sourceRef: {kind: HelmRepository, name: a}}}`+more)
-	}
-	flux := func(version string) string {
-		return of("fluxcd.controlplane.io/v1", "FluxInstance", "flux", `distribution: {version: "`+version+`"}`)
-	}
 	for name, c := range map[string]struct {
 		objects []string
 		want    string
 	}{
-		"chart":             {[]string{secret, release("0.17.0", "")}, "error: apiVersion external-secrets.io/v1beta1 of"},
-		"older chart":       {[]string{secret, release("0.16.2", "")}, ""},
-		"range":             {[]string{secret, release("0.x", "")}, "warning: "},
-		"value":             {[]string{secret, release("1.0.0", ", values: {crds: {unsafeServeV1Beta1: true}}")}, "warning: "},
-		"also an older one": {[]string{secret, release("1.0.0", ""), release("0.9.0", "")}, ""},
-		"the CRD decides":   {[]string{secret, crd, release("1.0.0", "")}, ""},
-		"no operator":       {[]string{secret}, "may not be served"},
-		"variable":          {[]string{secret, release("${V2}", "")}, "may not be served"},
-		"OCI": {[]string{secret, of("helm.toolkit.fluxcd.io/v2", "HelmRelease", "a", "chartRef: {kind: OCIRepository, name: b}"),
-			of("source.toolkit.fluxcd.io/v1", "OCIRepository", "b", `url: "oci://ghcr.io/external-secrets/charts/external-secrets", ref: {tag: 0.20.1}`)}, "error: "},
-		"Argo CD":    {[]string{secret, of("argoproj.io/v1alpha1", "Application", "a", "sources: [{chart: external-secrets, targetRevision: 0.18.0}]")}, "error: "},
-		"image":      {[]string{secret, of("v1", "Pod", "a", `containers: [{name: a, image: "ghcr.io/external-secrets/external-secrets:v0.18.0"}]`)}, "warning: "},
-		"OLM":        {[]string{secret, of("operators.coreos.com/v1alpha1", "Subscription", "a", "startingCSV: external-secrets-operator.v0.18.0")}, "warning: "},
-		"Flux":       {[]string{source, flux("2.8.x")}, "Write it as source.toolkit.fluxcd.io/v1."},
-		"older Flux": {[]string{source, flux("2.7.x")}, ""},
-		"any Flux":   {[]string{source, flux("2.x")}, "warning: "},
+		"the CRD decides": {[]string{secret, crd}, ""},
+		"no CRD":          {[]string{secret}, "warning: version external-secrets.io/v1beta1 of"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			in := lint.Input{Objects: objectsOf(t, c.objects...), Now: time.Date(2026, 12, 26, 0, 0, 0, 0, time.UTC)}

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
-	"sync"
 	"time"
 
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -173,22 +171,19 @@ func (c *checker) reportRetired(it *item, row retired.Row, part, what, caveat st
 	c.report(it, f)
 }
 
-// operatorAPIs finds API versions that an operator has dropped, or will drop. If the manifests have the CRD or
-// pin the version of the operator, the rule version-not-served decides. They do neither for the cluster path.
+// operatorAPIs finds API versions that an operator has dropped, or will drop. If the manifests have the CRD, the rule
+// version-not-served decides. They never have it for the objects of Cluster API.
 func (c *checker) operatorAPIs() {
 	if c.in.Now.IsZero() {
 		return
 	}
 	var all groups
-	pins := sync.OnceValue(c.pins)
 	for i, it := range c.withCluster() {
 		_, defined := c.definitions[it.id.GroupKind()]
-		applied := i < len(c.items)
-		if applied && defined || !strings.Contains(it.id.Group, ".") {
+		if applied := i < len(c.items); applied && defined {
 			continue
 		}
-		row, ok := retired.Builtin().API(it.GetAPIVersion(), it.id.Kind)
-		if ok && (row.Status == retired.Announced || !row.Date().After(c.in.Now)) && (!applied || !pinned(it.GetAPIVersion(), pins())) {
+		if row, ok := retired.Builtin().API(it.GetAPIVersion(), it.id.Kind); ok {
 			all.add(it, finding{rule: operatorAPI, subject: row.Pattern, once: true, fix: row.Advice(),
 				message: fmt.Sprintf("version %s of {} may not be served: %s", row.Pattern, row.Reason)})
 		}

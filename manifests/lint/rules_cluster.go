@@ -64,18 +64,6 @@ var keyRules = []Rule{
 }
 
 var noteRules = []Rule{
-	{"service-without-pods", Note, "A Service selects no pods",
-		"The pods were probably created by hand. On a new cluster there are none.",
-		"Fix the selector, or add the workload."},
-	{"budget-without-pods", Note, "A PodDisruptionBudget selects no pods",
-		"The pods were probably created by hand. On a new cluster there are none.",
-		"Fix the selector, or remove the budget."},
-	{"mutable-image", Note, "An image has no version",
-		"Nodes of the running cluster have an older image. A new cluster pulls the latest.",
-		"Set a version, or better a digest."},
-	{"finalizer-in-git", Note, "A finalizer is set in the repository",
-		"When the cluster is deleted, the object stays until a user removes the finalizer.",
-		"Remove it; controllers set their own finalizers."},
 	{"job-vanishes", Note, "A Job is deleted when it is done",
 		"On a new cluster it runs again. After its deletion it cannot be compared with Git.",
 		"Remove ttlSecondsAfterFinished, or make the Job a hook."},

@@ -91,7 +91,6 @@ var (
 	networkPolicyKind  = schema.GroupKind{Group: "networking.k8s.io", Kind: "NetworkPolicy"}
 	statefulSetKind    = schema.GroupKind{Group: "apps", Kind: "StatefulSet"}
 	jobKind            = schema.GroupKind{Group: "batch", Kind: "Job"}
-	budgetKind         = schema.GroupKind{Group: "policy", Kind: "PodDisruptionBudget"}
 	roleKind           = schema.GroupKind{Group: rbacGroup, Kind: "Role"}
 	clusterRoleKind    = schema.GroupKind{Group: rbacGroup, Kind: "ClusterRole"}
 	roleBindingKind    = schema.GroupKind{Group: rbacGroup, Kind: "RoleBinding"}

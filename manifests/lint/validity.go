@@ -164,20 +164,6 @@ func payload(it *item) int {
 	return n
 }
 
-// finalizers reports finalizers in manifests. The deletion of such an object waits until a
-// controller removes them.
-func (c *checker) finalizers() {
-	for _, it := range c.items {
-		if it.Origin.File == "" {
-			continue
-		}
-		if names := it.GetFinalizers(); len(names) > 0 && !it.is(applicationKind) {
-			c.report(it, finding{rule: "finalizer-in-git", subject: some(names),
-				message: fmt.Sprintf("%s sets the finalizer %s", it.id, some(names))})
-		}
-	}
-}
-
 // jobs reports Jobs with a TTL. They cannot be verified after they are deleted.
 func (c *checker) jobs() {
 	for _, it := range c.byKind[jobKind] {

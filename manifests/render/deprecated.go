@@ -3,29 +3,7 @@ package render
 import (
 	"io"
 	"regexp"
-
-	"github.com/refloat-dev/refloat/manifests"
 )
-
-// successors maps the deprecated fields of a kustomization to the fields that replace them.
-var successors = map[string]string{
-	"bases": "resources", "commonLabels": "labels", "imageTags": "images",
-	"patchesJson6902": "patches", "patchesStrategicMerge": "patches", "vars": "replacements",
-}
-
-// deprecations warns about the deprecated fields of a kustomization.
-func (s *survey) deprecations(k *kustomization) {
-	if !s.r.options.Deprecations {
-		return
-	}
-	for i := 0; i < len(k.root.Content); i += 2 {
-		key := k.root.Content[i]
-		if successor, ok := successors[key.Value]; ok {
-			at := manifests.Origin{File: k.file, Line: k.doc.at(key)}
-			s.r.warnings.add(manifests.DeprecatedField.Warningf(at, "the field %s is deprecated; its replacement is %s", key.Value, successor))
-		}
-	}
-}
 
 var deprecationLine = regexp.MustCompile(`# Warning: '\w+' is deprecated\. Please use .*\n`)
 

@@ -67,8 +67,6 @@ type Options struct {
 	Ignored func(name string, isDir bool) bool
 	// ForArgoCD keeps objects that are marked as local configuration, and accepts null as a label.
 	ForArgoCD bool
-	// Deprecations adds a warning for each deprecated field of a kustomization.
-	Deprecations bool
 	// Kustomize is the release of kustomize to follow.
 	Kustomize KustomizeRelease
 	Limits    Limits

@@ -120,7 +120,6 @@ func (s *survey) directory(ctx context.Context, dir string, from place, forConfi
 	if !ok {
 		return
 	}
-	s.deprecations(k)
 	s.dropRemotes(k)
 	if dir == s.dir && s.r.changes != nil {
 		s.change(k, dir)

@@ -1,8 +1,7 @@
-// Package removals contains what releases of Kubernetes and of common operators remove or change.
+// Package removals contains what releases of Kubernetes remove or change.
 // Each row of its tables names its source.
 //
-// hack/removals writes generated.tsv from the source of Kubernetes. The other tables are written by
-// hand.
+// hack/removals writes generated.tsv from the source of Kubernetes. curated.tsv is written by hand.
 package removals
 
 import (

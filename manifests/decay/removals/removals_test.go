@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/Masterminds/semver/v3"
 )
 
 var source = regexp.MustCompile(`^(https://\S+|[a-z0-9.]+/[a-z-]+@v\d\S*/\S+)$`)
@@ -68,29 +66,6 @@ func TestKnownChanges(t *testing.T) {
 	} {
 		if r, _ := Find(k.kind, k.scope, k.name); r.In != want {
 			t.Errorf("%v: in %d, want %d", k, r.In, want)
-		}
-	}
-}
-
-func TestFormOfOperators(t *testing.T) {
-	form := regexp.MustCompile(`^([a-z0-9.-]+/v\d\w+ ?|[A-Z]\w+\.[a-z.-]+ ?)+\t((chart|image|olm|kind):[\w-]+ ?)+$`)
-	for _, f := range rows(t, operatorTable) {
-		if _, err := semver.StrictNewVersion(f[2]); err != nil || !form.MatchString(f[0]+"\t"+f[1]) || f[3] == "" || !source.MatchString(f[5]) {
-			t.Errorf("invalid row: %q", f)
-		}
-	}
-}
-
-func TestJudge(t *testing.T) {
-	for want, versions := range map[Verdict][]string{
-		Served:    {"2.7.5", "v2.7.5", "2.7.x", "~2.7", "<2.8.0", ">=2.0.0 <2.8.0", "1.x", "2.7.1-alpine", "${VERSION}", "main"},
-		MayBeGone: {"", "*", "latest", "2.x", "2", "^2.3", ">=2.0.0", "<3", "2.9.x || 2.8.x"},
-		Gone:      {"2.8.0", "v2.8.1", "2.8.x", "2.10.0", "~2.9", ">= 2.8", "3.x", "3.0.0-alpine"},
-	} {
-		for _, v := range versions {
-			if got := (Dropped{Since: "2.8.0"}).Judge(v); got != want {
-				t.Errorf("%q: verdict %d, want %d", v, got, want)
-			}
 		}
 	}
 }

@@ -300,20 +300,14 @@ func TestProjects(t *testing.T) {
 	project := func(spec string) *Settings {
 		return settings(t, "apiVersion: argoproj.io/v1alpha1\nkind: AppProject\nmetadata: {name: team, namespace: argocd}\nspec: "+spec+"\n")
 	}
-	for name, test := range map[string]struct{ project, warning string }{
-		"all allowed":          {"{sourceRepos: ['*'], destinations: [{server: '*', namespace: '*'}]}", ""},
-		"by name and pattern":  {"{sourceRepos: ['https://git.example.com/*'], destinations: [{name: in-cluster, namespace: 'sh*'}]}", ""},
-		"source":               {"{sourceRepos: ['https://other.example.com/*'], destinations: [{server: '*', namespace: '*'}]}", "does not allow sources from https://git.example.com"},
-		"source denied":        {"{sourceRepos: ['*', '!https://git.example.com/platform'], destinations: [{server: '*', namespace: '*'}]}", "does not allow sources"},
-		"star crosses no path": {"{sourceRepos: ['https://*'], destinations: [{server: '*', namespace: '*'}]}", "does not allow sources"},
-		"namespace":            {"{sourceRepos: ['*'], destinations: [{server: '*', namespace: other}]}", `does not allow namespace "shop"`},
-		"namespace denied":     {"{sourceRepos: ['*'], destinations: [{server: '*', namespace: '*'}, {server: '*', namespace: '!shop'}]}", `does not allow namespace "shop"`},
-		"window":               {"{sourceRepos: ['*'], destinations: [{server: '*', namespace: '*'}], syncWindows: [{kind: deny, schedule: '* 3 * * *', duration: 2h, namespaces: ['shop*']}]}", `sync window (deny "* 3 * * *" for 2h)`},
-		"signatures":           {"{sourceRepos: ['*'], destinations: [{server: '*', namespace: '*'}], signatureKeys: [{keyID: 4AEE18F83AFDEB23}]}", "requires commits that are signed with its signatureKeys"},
-		"kind denied":          {"{sourceRepos: ['*'], destinations: [{server: '*', namespace: '*'}], namespaceResourceBlacklist: [{group: '', kind: ConfigMap}]}", "does not allow ConfigMap shop/"},
-		"kind not allowed":     {"{sourceRepos: ['*'], destinations: [{server: '*', namespace: '*'}], namespaceResourceWhitelist: [{group: apps, kind: '*'}]}", "does not allow ConfigMap shop/"},
-		"kind allowed":         {"{sourceRepos: ['*'], destinations: [{server: '*', namespace: '*'}], namespaceResourceWhitelist: [{group: '*', kind: Config*}]}", ""},
-		"window of others":     {"{sourceRepos: ['*'], destinations: [{server: '*', namespace: '*'}], syncWindows: [{kind: deny, schedule: x, duration: 2h, applications: [cart]}]}", ""},
+	for name, test := range map[string]struct {
+		project, warning string
+		hasWindow        bool
+	}{
+		"no rules":         {project: "{}"},
+		"signatures":       {project: "{signatureKeys: [{keyID: 4AEE18F83AFDEB23}]}", warning: "requires commits that are signed"},
+		"window":           {project: "{syncWindows: [{kind: deny, namespaces: ['shop*']}]}", hasWindow: true},
+		"window of others": {project: "{syncWindows: [{kind: deny, applications: [cart]}]}"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := files(map[string]string{"shop/a.yaml": configMap})
@@ -324,22 +318,10 @@ func TestProjects(t *testing.T) {
 			if test.warning != "" {
 				contains(t, x.Warnings, test.warning)
 			}
+			if x.HasWindow != test.hasWindow {
+				t.Errorf("HasWindow is %t", x.HasWindow)
+			}
 		})
-	}
-	const ofTheCluster = "apiVersion: v1\nkind: Namespace\nmetadata: {name: team-a}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: x, namespace: far}\n"
-	for allowed, warnings := range map[string][]string{
-		"[]":                        {"does not allow Namespace team-a: Argo CD will refuse to sync", `does not allow namespace "far" (ConfigMap far/x)`},
-		"[{group: '*', kind: '*'}]": {`namespace "far"`},
-		"[{group: '', kind: Namespace, name: team-b}]": {"does not allow Namespace team-a", `namespace "far"`},
-	} {
-		x := expand(t, files(map[string]string{"shop/a.yaml": ofTheCluster}), project("{sourceRepos: ['*'], destinations: [{server: '*', namespace: shop}], clusterResourceWhitelist: "+allowed+"}"),
-			app(t, here+"project: team\nsource: {repoURL: "+repo+", path: shop}\n"))
-		if len(x.Warnings) != len(warnings) {
-			t.Errorf("%s gives the warnings %q", allowed, x.Warnings)
-		}
-		for _, w := range warnings {
-			contains(t, x.Warnings, w)
-		}
 	}
 	x := expand(t, files(map[string]string{"shop/a.yaml": configMap}), nil, app(t, here+"project: none\nsource: {repoURL: "+repo+", path: shop}\n"))
 	contains(t, x.Warnings, "AppProject none is not in the repository")

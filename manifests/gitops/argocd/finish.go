@@ -86,7 +86,6 @@ func (x *expansion) finish() error {
 		rules.Ignore = slices.Concat(known, x.settings.Ignored(o.ID()), ignored(differences, o.ID()))
 	}
 	advance(x.objects)
-	x.checkObjects()
 	x.warnOfManualSync()
 	return nil
 }

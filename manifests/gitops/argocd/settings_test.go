@@ -106,7 +106,8 @@ func TestSettingsThatCannotBeRead(t *testing.T) {
 		"two ConfigMaps": {cm("a", "a: b") + "---\n" + cm("b", "a: b"), "a second argocd-cm"},
 		"cluster":        {secret + "stringData: {config: CANARY}\n", "no readable name or server"},
 		"encrypted":      {secret + "data: {server: 'ENC[CANARY]'}\n", "no readable name or server"},
-		"project":        {"apiVersion: argoproj.io/v1alpha1\nkind: AppProject\nmetadata: {name: p}\nspec: {sourceRepos: CANARY}\n", "field spec.sourceRepos must be of type"},
+		"project": {"apiVersion: argoproj.io/v1alpha1\nkind: AppProject\nmetadata: {name: p}\nspec: {signatureKeys: CANARY}\n",
+			"field spec.signatureKeys must be of type"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, warnings := ReadSettings(parseAll(test.text, "argocd.yaml"))

@@ -11,7 +11,7 @@ kinds:
     repository: spec.repo
     chart: spec.chart
     deploys: the Helm controller of k3s and RKE2 installs the chart
-    release: {version: spec.version, namespace: spec.targetNamespace, createNamespace: spec.createNamespace}
+    release: {namespace: spec.targetNamespace, createNamespace: spec.createNamespace}
 ---
 object:
   apiVersion: helm.cattle.io/v1

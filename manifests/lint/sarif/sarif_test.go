@@ -20,7 +20,9 @@ func TestLog(t *testing.T) {
 			{Rule: "invalid-manifest", Severity: lint.Error, Origin: manifests.Origin{File: "a.yaml"}, Message: "m", Fingerprint: "def"},
 			{Rule: "order-fault", Severity: lint.Error, Message: "m", Fingerprint: "ghi"},
 		},
-		Ignored: []lint.Finding{{Rule: "mutable-image", Severity: lint.Note, Origin: manifests.Origin{File: "a.yaml", Line: 1}, Message: "m", Fingerprint: "jkl"}},
+		Ignored: []lint.Finding{
+			{Rule: "job-vanishes", Severity: lint.Note, Origin: manifests.Origin{File: "a.yaml", Line: 1}, Message: "m", Fingerprint: "jkl"},
+		},
 	}
 	var out bytes.Buffer
 	if err := sarif.Write(&out, report, "v1"); err != nil {

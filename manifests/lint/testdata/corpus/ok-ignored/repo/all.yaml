@@ -8,7 +8,7 @@ kind: Deployment
 metadata:
   name: web
   namespace: shop
-  annotations: {refloat.dev/lint-ignore: "mutable-image, missing-secret"}
+  annotations: {refloat.dev/lint-ignore: "job-vanishes, missing-secret"}
 spec:
   replicas: 1
   selector: {matchLabels: {app: web}}

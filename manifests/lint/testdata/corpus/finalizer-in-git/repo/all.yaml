@@ -1,3 +1,0 @@
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: a, namespace: default, finalizers: [example.org/hold]}
