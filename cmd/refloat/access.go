@@ -65,7 +65,6 @@ func (a *access) config() (*rest.Config, error) {
 		return nil, a.unusable(err)
 	}
 	config.UserAgent = "refloat"
-	explainDisk(config, a.loader().ConfigAccess().GetLoadingPrecedence())
 	return config, nil
 }
 

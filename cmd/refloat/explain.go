@@ -10,21 +10,16 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	utilnet "k8s.io/apimachinery/pkg/util/net"
-
-	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
 
 // explain adds to an error of the management cluster what to do about it.
 //
 // Foreign text: the API server answers NotFound both for a missing object and for a missing kind.
 func explain(err error, doing string) error {
-	full, isFull := errors.AsType[*controlplane.FullDiskError](err)
 	err = withoutSecrets(err)
 	switch {
 	case err == nil:
 		return nil
-	case isFull:
-		return fmt.Errorf("%s: the sandbox cannot answer: %w", doing, full)
 	case meta.IsNoMatchError(err) || apierrors.IsNotFound(err) && strings.Contains(err.Error(), "the server could not find the requested resource"):
 		return fmt.Errorf("%s: the cluster does not serve Refloat's API. Is it the management cluster, and is Refloat installed?", doing)
 	case apierrors.IsInvalid(err), apierrors.IsBadRequest(err):

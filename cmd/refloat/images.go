@@ -8,49 +8,52 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/spf13/pflag"
 
-	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/providers/local/assets"
+	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/try/linter"
 )
 
 // imageFlags are the flags of render --images.
 type imageFlags struct {
-	enabled bool
-	check   images.Options
+	enabled  bool
+	platform images.Platform
 }
 
 func (f *imageFlags) add(flags *pflag.FlagSet) {
-	f.check = images.Options{Platform: images.Platform{OS: "linux", Architecture: "amd64"}, LocalMirrors: true}
+	f.platform = images.Platform{OS: "linux", Architecture: "amd64"}
 	flags.BoolVar(&f.enabled, "images", false, "list the images instead, and check that they can be pulled")
-	flags.Func("platform", "with --images, `OS/ARCH` of the nodes for pods that do not select one, or any (default linux/amd64)", func(value string) (err error) {
-		f.check.Platform, err = images.ParsePlatform(value)
-		return err
-	})
-	flags.Func("image-mirror", "with --images, ask a mirror instead of a registry, as `REGISTRY=URL`; * means all registries (repeatable)", func(value string) error {
-		mirror, err := imagemirror.Parse(value)
-		f.check.Mirrors = append(f.check.Mirrors, mirror)
+	const usage = "with --images, `OS/ARCH` of the nodes for pods that do not select one, or any (default linux/amd64)"
+	flags.Func("platform", usage, func(value string) (err error) {
+		f.platform, err = images.ParsePlatform(value)
 		return err
 	})
 }
 
 // show checks and prints the images of a rendered commit.
 func (f *imageFlags) show(ctx context.Context, t terminal, o *planOptions, rendered *preview, commit string) error {
-	f.check.Offline = o.state.offline || assets.Offline()
-	view, err := checkImages(ctx, t, rendered, f.check)
-	if err != nil {
+	query := images.Query{Offline: o.state.offline || assets.Offline(), Mirror: engine.ImageMirrors(rendered.options.Helm.Mirrors)}
+	if f.platform != (images.Platform{}) {
+		query.Nodes = func() []images.Platform { return []images.Platform{f.platform} }
+	}
+	view := checkImages(ctx, t, rendered, query)
+	if err := ctx.Err(); err != nil {
 		return err
 	}
 	view.Commit = commit
 	return cmp.Or(view.write(t.Out, o.output), view.exit())
 }
+
+// unchecked reports whether the command cannot tell if an image can be pulled.
+func unchecked(s images.Status) bool { return s.Unknown() || s == images.Offline }
 
 // lenient skips the sources that cannot be read. Without a bootstrap file there are no keys, so
 // it also leaves encrypted objects closed, as lint does. secrets are all bootstrap Secrets.
@@ -75,9 +78,10 @@ type imagesView struct {
 }
 
 // checkImages checks the images and masks private values, which variables can put into any name.
-func checkImages(ctx context.Context, t terminal, rendered *preview, o images.Options) (imagesView, error) {
+func checkImages(ctx context.Context, t terminal, rendered *preview, query images.Query) imagesView {
 	bootstrap := rendered.options.BootstrapSecrets
-	in := images.Input{Objects: rendered.Objects, Units: rendered.Units, OpaqueSecrets: linter.OpaqueSecrets(bootstrap), Secrets: map[manifests.ID]map[string][]byte{}}
+	in := images.Input{Objects: rendered.Objects, Units: rendered.Units, OpaqueSecrets: linter.OpaqueSecrets(bootstrap)}
+	in.Secrets = map[manifests.ID]map[string][]byte{}
 	for i, id := range gitops.IDs(bootstrap) {
 		in.Secrets[id] = bootstrap[i].Data
 	}
@@ -85,7 +89,7 @@ func checkImages(ctx context.Context, t terminal, rendered *preview, o images.Op
 		say(t.Err, "skipped: %v", rendered.Private.ScrubError(fault))
 	}
 	unread := slices.DeleteFunc(slices.Clone(rendered.Skipped), func(s gitops.Skipped) bool { return s.Meant })
-	found, err := images.Check(ctx, in, o)
+	found := images.NewRegistries(time.Now).Check(ctx, in, query)
 	images.Explain(found)
 	for i := range found {
 		image := &found[i]
@@ -98,7 +102,7 @@ func checkImages(ctx context.Context, t terminal, rendered *preview, o images.Op
 			*s = rendered.Private.Scrub(*s)
 		}
 	}
-	return imagesView{Unread: len(unread) + len(rendered.Faults), Images: found}, err
+	return imagesView{Unread: len(unread) + len(rendered.Faults), Images: found}
 }
 
 func (v imagesView) count(has func(images.Status) bool) (n int) {
@@ -114,7 +118,7 @@ func (v imagesView) exit() error {
 	switch {
 	case v.count(images.Status.Failed) > 0:
 		return &exitError{code: exitFailed}
-	case v.count(images.Status.Unknown) > 0 || v.Unread > 0:
+	case v.count(unchecked) > 0 || v.Unread > 0:
 		return &exitError{code: exitUnknown}
 	}
 	return nil
@@ -141,7 +145,8 @@ func (v imagesView) write(w io.Writer, format outputFormat) error {
 		}
 		b.WriteString("\n")
 	}
-	fmt.Fprintf(&b, "%s: %d cannot be pulled, %d could not be checked", text.Count(len(v.Images), "image"), v.count(images.Status.Failed), v.count(images.Status.Unknown))
+	fmt.Fprintf(&b, "%s: %d cannot be pulled, %d could not be checked",
+		text.Count(len(v.Images), "image"), v.count(images.Status.Failed), v.count(unchecked))
 	if v.Unread > 0 {
 		fmt.Fprintf(&b, ". The list lacks the images of %s that could not be read", text.Count(v.Unread, "source"))
 	}

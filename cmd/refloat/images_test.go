@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/google/go-containerregistry/pkg/name"
@@ -13,6 +14,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/providers/local/registry"
 )
 
@@ -24,9 +26,11 @@ func TestImages(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	var filled atomic.Bool
 	r, err := registry.Start(t.Context(), "127.0.0.1:0", func(next http.Handler) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
-			if _, password, _ := request.BasicAuth(); strings.HasPrefix(request.URL.Path, "/v2/private/") && request.URL.Query().Has("ns") && password != "canary-7f" {
+			_, password, _ := request.BasicAuth()
+			if strings.HasPrefix(request.URL.Path, "/v2/private/") && filled.Load() && password != "canary-7f" {
 				w.Header().Set("WWW-Authenticate", `Basic realm="test"`)
 				w.WriteHeader(http.StatusUnauthorized)
 				return
@@ -44,13 +48,17 @@ func TestImages(t *testing.T) {
 	must(tarball.WriteToFile(file, name.MustParseReference("example.com/web:1"), image))
 	must(r.Add(t.Context(), "example.com/web:1", file))
 	must(r.Add(t.Context(), "example.com/private/db:1", file))
+	filled.Store(true)
 	testscript.Run(t, testscript.Params{
 		Dir:                 "testdata/images",
 		RequireExplicitExec: true,
+		Cmds:                map[string]func(*testscript.TestScript, bool, []string){"expand": expandFiles},
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("HOME", env.WorkDir)
 			env.Setenv("KUBECONFIG", env.WorkDir+"/no-such-kubeconfig")
-			env.Setenv("MIRROR", "--image-mirror=example.com="+r.Address)
+			env.Setenv("MIRROR", "--mirror=oci://example.com=oci://"+r.Address)
+			env.Setenv("REGISTRY", r.Address)
+			env.Setenv(httpclient.AllowEnv, "127.0.0.0/8")
 			env.Setenv("DIGEST", digest.String())
 			return nil
 		},

@@ -31,8 +31,6 @@ type lintOptions struct {
 	file    string
 	remote  bool
 	secrets []string
-	running string
-	date    string
 	failOn  string
 	rules   bool
 	output  string
@@ -75,8 +73,6 @@ cannot be read; 3 no such finding, but charts or other sources could not be read
 	o.state.addFlags(flags)
 	o.state.addOffline(flags)
 	flags.StringVar(&o.state.version, "kubernetes-version", "", "Kubernetes version of the new cluster, such as 1.36 or v1.36.3 (default: that of the plan, or "+builtin.Release+")")
-	flags.StringVar(&o.running, "from-kubernetes-version", "", "Kubernetes version of the running cluster, to also list the defaults that change")
-	flags.StringVar(&o.date, "date", "", "check a rebuild on this day, as YYYY-MM-DD (default: today)")
 	flags.StringVar(&o.failOn, "fail-on", string(lint.Error), "exit with 1 at this severity or above: error, warning or note")
 	flags.BoolVar(&o.rules, "rules", false, "list the rules")
 	flags.StringVarP(&o.output, "output", "o", "text", "output format: text, json or sarif")
@@ -106,18 +102,7 @@ func (o *lintOptions) checkValues() error {
 	if _, err := lint.ParseSeverity(o.failOn); err != nil {
 		return usageError("%w", err)
 	}
-	if _, err := time.Parse(time.DateOnly, o.date); err != nil && o.date != "" {
-		return usageError("--date %q: write it as YYYY-MM-DD", o.date)
-	}
 	return o.checkSecrets()
-}
-
-// now returns the time of the rebuild to check.
-func (o *lintOptions) now() time.Time {
-	if day, err := time.Parse(time.DateOnly, o.date); err == nil {
-		return day
-	}
-	return time.Now()
 }
 
 func (o *lintOptions) checkSecrets() error {
@@ -152,7 +137,7 @@ func (o *lintOptions) check(ctx context.Context, t terminal) (*source.Snapshot, 
 	}
 	options.DetectOpenShift = o.plan == nil
 	o.state.forPaths(&options, paths)
-	l := linter.Linter{Release: o.state.version, Running: o.running, Now: o.now()}
+	l := linter.Linter{Release: o.state.version, Now: time.Now()}
 	config, err := repoconfig.Read(snapshot.FS)
 	if err != nil {
 		return nil, linter.Result{}, badInput(err)

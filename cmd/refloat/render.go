@@ -29,15 +29,15 @@ List. Refloat masks the values of Secrets, and decrypted values wherever it reco
 
 --images lists the container images with their digests and users, and asks the registries whether a
 node could pull them. Refloat uses the pull Secrets in the manifests and in --bootstrap-file, and
-downloads no layers. With --offline, it asks only the mirrors of --image-mirror.
+downloads no layers. With --offline, it asks only mirrors, such as those of --mirror.
 
 Exit codes: 0 done; 1 an image cannot be pulled; 2 wrong usage, or the repository cannot be read;
 3 no image failed, but some images, charts or sources could not be checked.`,
 		Example: `  refloat render --git . --path clusters/prod --offline -o json
   refloat render --images --git . --path clusters/prod --platform linux/arm64`,
 		Args: func(cmd *cobra.Command, args []string) error {
-			if name := firstSet(cmd, "platform", "image-mirror"); name != "" && !images.enabled {
-				return usageError("--%s requires --images", name)
+			if cmd.Flags().Changed("platform") && !images.enabled {
+				return usageError("--platform requires --images")
 			}
 			if showSecrets && images.enabled {
 				return usageError("--show-secrets cannot be combined with --images")

@@ -7,7 +7,6 @@ import (
 	"io"
 	"iter"
 	"os"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -208,14 +207,6 @@ func suggestions(cmd *cobra.Command, name string) (names []string) {
 	}
 	cmd.SuggestionsMinimumDistance = 2 // maximum number of wrong letters
 	return cmd.SuggestionsFor(name)
-}
-
-// firstSet returns the first of these flags that the user set; "" if there is none.
-func firstSet(cmd *cobra.Command, names ...string) string {
-	if i := slices.IndexFunc(names, cmd.Flags().Changed); i >= 0 {
-		return names[i]
-	}
-	return ""
 }
 
 // oneArg requires exactly one argument.

@@ -53,8 +53,6 @@ type Input struct {
 	// Release is the Kubernetes version of the new cluster, for example 1.36. Empty means
 	// builtin.Release, with the kinds of all supported releases.
 	Release string
-	// Running is the Kubernetes version of the present cluster. It may be empty.
-	Running string
 	// Settings are the flags of Kubernetes components in the manifests of the cluster.
 	Settings []Setting
 	// Now is the time of the rebuild. If it is zero, the rules that depend on a date are skipped.
@@ -109,9 +107,6 @@ var checks = []func(*checker){
 // Run applies all rules.
 func Run(in Input) (*Report, error) {
 	release, err := parseRelease(in.Release)
-	if err == nil {
-		_, err = parseRelease(in.Running)
-	}
 	if err != nil {
 		return nil, err
 	}

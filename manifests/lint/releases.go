@@ -44,9 +44,6 @@ func (c *checker) removedIn(in minor, f finding, what, how string) finding {
 	if int(in) > removals.Newest() {
 		f.severity, f.message = Warning, f.message+"; Refloat knows only a prerelease of it"
 	}
-	if running, known := c.running(); known && running < in {
-		f.why = fmt.Sprintf("The running cluster has Kubernetes %s, where it still works. A new one gets %s.", running, c.release)
-	}
 	return f
 }
 
@@ -56,12 +53,6 @@ func (f finding) withCaveat(reason string) finding {
 		f.severity, f.message = Warning, "; "+reason
 	}
 	return f
-}
-
-// running returns the release of the present cluster, and reports whether it is known.
-func (c *checker) running() (minor, bool) {
-	m, err := parseRelease(c.in.Running)
-	return m, err == nil && c.in.Running != ""
 }
 
 // nextAPIs finds the API versions that the next release removes. kinds reports those that the table

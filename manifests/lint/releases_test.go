@@ -53,34 +53,44 @@ func TestRemovedSettings(t *testing.T) {
 		return lint.Setting{Component: "kubelet", Flag: "feature-gates", Value: value}
 	}
 	for name, c := range map[string]struct {
-		release, running string
-		settings         []lint.Setting
-		want             string
+		release  string
+		settings []lint.Setting
+		want     string
 	}{
-		"removed gate":       {"v1.36.3-vendor.2", "", []lint.Setting{gates("GracefulNodeShutdown=true, MemoryManager=true")}, "error: feature gate MemoryManager of kubelet was removed in Kubernetes 1.36"},
-		"with its component": {"1.36", "", []lint.Setting{gates("kube:MemoryManager=true")}, "error: "},
-		"since the running":  {"1.36", "v1.34.1+k3s1", []lint.Setting{gates("MemoryManager=true")}, "has Kubernetes 1.34, where it still works"},
-		"next release":       {"1.35", "", []lint.Setting{gates("MemoryManager=true")}, "note: feature gate MemoryManager of kubelet will be removed in Kubernetes 1.36"},
-		"later release":      {"1.34", "", []lint.Setting{gates("MemoryManager=true")}, ""},
-		"locked":             {"1.36", "", []lint.Setting{gates("SidecarContainers=false")}, "error: feature gate SidecarContainers of kubelet was locked to true in Kubernetes 1.33"},
-		"locked and removed": {"1.37", "", []lint.Setting{gates("SidecarContainers=false")}, "was removed in Kubernetes 1.37"},
-		"locked to that":     {"1.34", "", []lint.Setting{gates("SidecarContainers=True")}, ""},
-		"emulated":           {"1.34", "", []lint.Setting{gates("SidecarContainers=false"), {Component: "kubelet", Flag: "emulated-version"}}, ""},
-		"unknown gate":       {"1.36", "", []lint.Setting{gates("OfAVendor=true")}, ""},
-		"gate of kubeadm":    {"1.36", "", []lint.Setting{{Component: "kubeadm", Flag: "feature-gates", Value: "EtcdLearnerMode=true"}}, "error: "},
-		"older workers":      {"1.36", "", []lint.Setting{{Component: "kubelet", Flag: "pod-infra-container-image", Release: "v1.33.2"}}, ""},
-		"caveat":             {"1.36", "", []lint.Setting{{Component: "kubelet", Flag: "container_runtime", Caveat: "unused"}}, "warning: flag --container-runtime of kubelet was removed in Kubernetes 1.27; unused"},
-		"flag":               {"1.33", "", []lint.Setting{{Component: "kube-apiserver", Flag: "cloud-provider", Value: canary}}, "error: flag --cloud-provider of kube-apiserver was removed"},
-		"flag of another":    {"1.36", "", []lint.Setting{{Component: "kubelet", Flag: "cloud-provider", Value: "external"}}, ""},
-		"value":              {"1.36", "", []lint.Setting{{Component: "kubelet", Flag: "cloud-provider", Value: "aws"}}, "error: flag --cloud-provider of kubelet was limited to the value external"},
-		"variable":           {"1.36", "", []lint.Setting{{Component: "kubelet", Flag: "cloud-provider", Value: "${CLOUD}"}}, ""},
-		"admission plugin":   {"1.36", "", []lint.Setting{{Component: "kube-apiserver", Flag: "enable-admission-plugins", Value: "NodeRestriction,PodSecurityPolicy"}}, "error: admission plugin PodSecurityPolicy"},
+		"removed gate": {"v1.36.3-vendor.2", []lint.Setting{gates("GracefulNodeShutdown=true, MemoryManager=true")},
+			"error: feature gate MemoryManager of kubelet was removed in Kubernetes 1.36"},
+		"with its component": {"1.36", []lint.Setting{gates("kube:MemoryManager=true")}, "error: "},
+		"next release": {"1.35", []lint.Setting{gates("MemoryManager=true")},
+			"note: feature gate MemoryManager of kubelet will be removed in Kubernetes 1.36"},
+		"later release": {"1.34", []lint.Setting{gates("MemoryManager=true")}, ""},
+		"locked": {"1.36", []lint.Setting{gates("SidecarContainers=false")},
+			"error: feature gate SidecarContainers of kubelet was locked to true in Kubernetes 1.33"},
+		"locked and removed": {"1.37", []lint.Setting{gates("SidecarContainers=false")}, "was removed in Kubernetes 1.37"},
+		"locked to that":     {"1.34", []lint.Setting{gates("SidecarContainers=True")}, ""},
+		"emulated": {"1.34", []lint.Setting{gates("SidecarContainers=false"), {Component: "kubelet", Flag: "emulated-version"}},
+			""},
+		"unknown gate": {"1.36", []lint.Setting{gates("OfAVendor=true")}, ""},
+		"gate of kubeadm": {"1.36", []lint.Setting{{Component: "kubeadm", Flag: "feature-gates", Value: "EtcdLearnerMode=true"}},
+			"error: "},
+		"older workers": {"1.36", []lint.Setting{{Component: "kubelet", Flag: "pod-infra-container-image", Release: "v1.33.2"}},
+			""},
+		"caveat": {"1.36", []lint.Setting{{Component: "kubelet", Flag: "container_runtime", Caveat: "unused"}},
+			"warning: flag --container-runtime of kubelet was removed in Kubernetes 1.27; unused"},
+		"flag": {"1.33", []lint.Setting{{Component: "kube-apiserver", Flag: "cloud-provider", Value: canary}},
+			"error: flag --cloud-provider of kube-apiserver was removed"},
+		"flag of another": {"1.36", []lint.Setting{{Component: "kubelet", Flag: "cloud-provider", Value: "external"}}, ""},
+		"value": {"1.36", []lint.Setting{{Component: "kubelet", Flag: "cloud-provider", Value: "aws"}},
+			"error: flag --cloud-provider of kubelet was limited to the value external"},
+		"variable": {"1.36", []lint.Setting{{Component: "kubelet", Flag: "cloud-provider", Value: "${CLOUD}"}}, ""},
+		"admission plugin": {"1.36", []lint.Setting{
+			{Component: "kube-apiserver", Flag: "enable-admission-plugins", Value: "NodeRestriction,PodSecurityPolicy"},
+		}, "error: admission plugin PodSecurityPolicy"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			for i := range c.settings {
 				c.settings[i].Object = object("controlplane.cluster.x-k8s.io/v1beta2", "KubeadmControlPlane", "fleet", "dev", nil)
 			}
-			wantOne(t, lint.Input{Release: c.release, Running: c.running, Settings: c.settings}, c.want, "removed-setting")
+			wantOne(t, lint.Input{Release: c.release, Settings: c.settings}, c.want, "removed-setting")
 		})
 	}
 }

@@ -27,7 +27,7 @@ func (c *checker) settings() {
 	for _, s := range c.in.Settings {
 		at := &checker{state: c.state, in: c.in, release: c.release}
 		if own, err := parseRelease(s.Release); s.Release != "" && err == nil {
-			at.release, at.in.Running = own, ""
+			at.release = own
 		}
 		it := &item{Object: s.Object, id: s.Object.ID(), annotations: s.Object.GetAnnotations()}
 		for _, r := range s.refused(at.release) {

@@ -23,7 +23,8 @@ func TestTheAnswerOfARegistryOverrulesTheTable(t *testing.T) {
 		policy v1alpha1.ImagePolicy
 		errors int
 	}{
-		{images.Available, "", 0}, {images.NotFound, "", 0}, {images.NoAccess, "", 1}, {images.Skipped, "", 1}, {images.NoAccess, v1alpha1.ImagesWarn, 0},
+		{images.Available, "", 0}, {images.NotFound, "", 0}, {images.NoAccess, "", 1},
+		{images.Offline, "", 1}, {images.NoAccess, v1alpha1.ImagesWarn, 0},
 	} {
 		checked := rendered.Checked([]images.Image{{Name: image, Result: images.Result{Status: c.status}}}, c.policy)
 		report, err := New(Options{}).Lint(checked, v1alpha1.RecoveryPlanSpec{}, retired.Builtin().Checked())

@@ -23,8 +23,8 @@ import (
 
 // Linter has what the rules need to know besides the repository.
 type Linter struct {
-	// Release and Running are the Kubernetes versions of the new and of the running cluster. Both are optional.
-	Release, Running string
+	// Release is the Kubernetes version of the new cluster. It is optional.
+	Release string
 	// Now is the time of the rebuild to check.
 	Now time.Time
 	// ImageMirrors are those of the nodes.
@@ -65,7 +65,7 @@ func (l Linter) Check(ctx context.Context, snapshot *source.Snapshot, paths []st
 	if out.Expanded != nil && out.Expanded.Detected != nil {
 		in.KnownKinds = out.Expanded.Detected
 	}
-	in.Release, in.Running, in.Now, in.Restored = l.Release, l.Running, l.Now, l.Plan.Data != nil
+	in.Release, in.Now, in.Restored = l.Release, l.Now, l.Plan.Data != nil
 	if l.Cluster != nil {
 		engine.LintPlan(&in, l.Plan, l.Cluster.Sources())
 		in.Release = cmp.Or(in.Release, capi.KubernetesVersion(l.Cluster.Sources()))

@@ -2,20 +2,12 @@ package images
 
 import (
 	"cmp"
-	"context"
 	"fmt"
-	"net/url"
 	"regexp"
 	"slices"
-	"strings"
-	"time"
 
-	"github.com/distribution/reference"
-	"oras.land/oras-go/v2/registry/remote"
 	"oras.land/oras-go/v2/registry/remote/auth"
 
-	"github.com/refloat-dev/refloat/internal/imagemirror"
-	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/decay/retired"
 )
 
@@ -26,6 +18,7 @@ type Status string
 const (
 	Available     Status = "ok"
 	Skipped       Status = "skipped" // no node pulls this name
+	Offline       Status = "offline" // no server was asked, because of Query.Offline
 	InvalidName   Status = "invalid-name"
 	NotFound      Status = "not-found"
 	NoAccess      Status = "no-access"
@@ -38,7 +31,9 @@ const (
 func (s Status) Unknown() bool { return s == NoAnswer || s == NotChecked }
 
 // Failed reports whether the image cannot be pulled.
-func (s Status) Failed() bool { return s != Available && s != Skipped && !s.Unknown() }
+func (s Status) Failed() bool {
+	return s == InvalidName || s == NotFound || s == NoAccess || s == WrongPlatform
+}
 
 // Result is the outcome of a check.
 type Result struct {
@@ -72,71 +67,12 @@ func Explain(all []Image) {
 	}
 }
 
-// Options configure Check.
-type Options struct {
-	// Platform is that of the nodes, for pods that do not select another one.
-	Platform Platform
-	Mirrors  []imagemirror.Mirror
-	// LocalMirrors allows mirrors on loopback. Set it only if the owner of the machine names them.
-	LocalMirrors bool
-	// Offline limits the requests to the mirrors.
-	Offline bool
-	// Timeout limits the requests for one image. Default 10 seconds.
-	Timeout time.Duration
-}
-
 const (
 	dockerHub = "docker.io"
-	// mostRegistries and perRegistry limit the concurrent requests.
+	// mostRegistries and perServer limit the concurrent requests. perServer is for all callers together.
 	mostRegistries = 16
-	perRegistry    = 4
+	perServer      = 8
 )
-
-// Check asks the registries for all images, and returns them sorted by name. A name occurs more
-// than once if its platforms or results differ. The only error is that of the context.
-func Check(ctx context.Context, in Input, o Options) ([]Image, error) {
-	r := NewRegistries(time.Now)
-	r.timeout, r.perServer, r.localMirrors = cmp.Or(o.Timeout, defaultTimeout), perRegistry, o.LocalMirrors
-	r.look = func(ctx context.Context, repo *remote.Repository, q question) answer {
-		return answer{Result: inspect(ctx, repo, q)}
-	}
-	v := valuesOf(in)
-	var all []wanted
-	for _, u := range v.uses(in.Objects) {
-		all = append(all, o.wanted(u, v.keyring(u, in.Secrets)))
-	}
-	found := r.check(ctx, all, Query{})
-	if err := ctx.Err(); err != nil {
-		return nil, err
-	}
-	return found, nil
-}
-
-// wanted returns the question for a use. A mirror takes the place of its registry.
-func (o Options) wanted(u Use, keys keyring) wanted {
-	w := wanted{Use: u, unread: keys.unread, nodes: []Platform{o.platformOf(u)}}
-	if result, ok := withoutAsking(u); ok {
-		w.settled = &result
-		return w
-	}
-	name, _ := reference.ParseDockerRef(u.Image) // withoutAsking checked the name
-	q := locate(name, o.Mirrors)
-	if o.Offline && !q.mirror {
-		w.settled = &Result{Status: NotChecked, Reason: "offline, and the registry has no mirror"}
-		return w
-	}
-	q.platform = w.nodes[0]
-	copy(q.credentials[:], keys.lookup(name.Name()))
-	w.origin = &q
-	return w
-}
-
-func (o Options) platformOf(u Use) Platform {
-	if strings.HasPrefix(u.In, inVolume) {
-		return Platform{} // its files are not run
-	}
-	return o.Platform.forPod(u.pod)
-}
 
 // merged sorts the images and joins those that differ only in their uses.
 func merged(all []Image) []Image {
@@ -168,7 +104,6 @@ type question struct {
 	server
 	// registry is the host in the name of the image, and version its digest or tag.
 	registry, repository, version string
-	platform                      Platform
 	credentials                   [mostCredentials]auth.Credential
 }
 
@@ -182,27 +117,10 @@ func withoutAsking(u Use) (Result, bool) {
 		return Result{Status: NotChecked, Reason: u.Caveat}, true
 	case err != nil:
 		return Result{Status: InvalidName, Reason: fmt.Sprintf("the name %v", err)}, true
-	case nested.String(u.part, "imagePullPolicy") == "Never" || nested.String(u.part, "pullPolicy") == "Never":
+	case u.Preloaded():
 		return Result{Status: Skipped, Reason: "the pull policy is Never, so the nodes must have the image"}, true
 	}
 	return Result{}, false
-}
-
-// locate returns where containerd looks for an image that has a tag or a digest.
-func locate(name reference.Named, mirrors []imagemirror.Mirror) question {
-	q := question{registry: reference.Domain(name), repository: reference.Path(name)}
-	q.version = name.String()[len(name.Name())+1:]
-	q.host, q.plainHTTP = q.registry, imagemirror.IsLoopback((&url.URL{Host: q.registry}).Hostname())
-	for _, from := range []string{q.registry, imagemirror.AnyRegistry} {
-		for _, m := range slices.Backward(mirrors) { // on the nodes of the sandbox, the last one counts, too
-			if to, err := url.Parse(m.To); err == nil && m.From == from {
-				q.server = server{host: to.Host, plainHTTP: to.Scheme == "http", mirror: true}
-				q.repository = strings.TrimPrefix(to.Path+"/"+q.repository, "/")
-				return q
-			}
-		}
-	}
-	return q
 }
 
 // ofACloud matches the registries that nodes usually read with their own identity.
@@ -213,7 +131,7 @@ var ofACloud = regexp.MustCompile(`\.dkr\.ecr[.-].*\.amazonaws\.com(\.cn)?$|\.az
 func weighed(r Result, q question, unread string) Result {
 	anonymous := q.credentials[0] == auth.EmptyCredential
 	switch {
-	case unread != "" && (r.Status == NoAccess || r.Status == NotFound && anonymous && r.Digest == ""):
+	case unread != "" && (r.Status == NoAccess || r.Status == NotFound && anonymous):
 		return Result{Status: NotChecked, Reason: r.Reason + ", and the content of pull " + unread + " is unknown"}
 	case r.Status == NoAccess && anonymous && !q.mirror && ofACloud.MatchString(q.registry):
 		return Result{Status: NotChecked, Reason: r.Reason + ", but nodes in its cloud may have access"}

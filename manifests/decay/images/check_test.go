@@ -1,9 +1,7 @@
 package images_test
 
 import (
-	"context"
 	"encoding/base64"
-	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -17,7 +15,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/opencontainers/go-digest"
 
-	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 )
@@ -40,8 +37,8 @@ func newRegistry(t *testing.T) *registry {
 		return fmt.Sprintf(`{"digest":%q,"platform":{"os":"linux","architecture":%q}}`, d, arch)
 	}
 	r.add("web/manifests/", "both", `{"manifests":[`+entry(amd, "amd64")+","+entry(arm, "arm64")+`]}`)
-	r.add("web/manifests/", "only-arm", `{"manifests":[`+entry(arm, "arm64")+","+entry(arm, password+"\n")+`]}`)
-	r.add("web/manifests/", "cleaned", `{"manifests":[`+entry(digest.FromString("gone"), "amd64")+`]}`)
+	r.add("web/manifests/", "only-arm", `{"manifests":[`+entry(arm, "arm64")+`]}`)
+	r.add("web/manifests/", "odd", `{"manifests":[`+entry(arm, "arm64")+","+entry(arm, password+"\n")+`]}`)
 	r.add("web/manifests/", "garbage", password)
 	r.add("web/manifests/", "huge", strings.Repeat(" ", 5<<20)+r.documents["/v2/web/manifests/amd"])
 	r.image("private/web", "1", "amd64")
@@ -58,8 +55,7 @@ func (r *registry) add(dir, tag, document string) digest.Digest {
 }
 
 func (r *registry) image(repository, tag, arch string) digest.Digest {
-	config := fmt.Sprintf(`{"os":"linux","architecture":%q}`, arch)
-	return r.add(repository+"/manifests/", tag, fmt.Sprintf(`{"config":{"digest":%q,"size":%d}}`, r.add(repository+"/blobs/", "", config), len(config)))
+	return r.add(repository+"/manifests/", tag, fmt.Sprintf(`{"config":{"digest":%q}}`, digest.FromString(arch)))
 }
 
 func (r *registry) ServeHTTP(w http.ResponseWriter, request *http.Request) {
@@ -79,7 +75,7 @@ func (r *registry) ServeHTTP(w http.ResponseWriter, request *http.Request) {
 	case strings.HasPrefix(path, "/v2/broken/"):
 		http.Error(w, `{"errors":[{"code":"X","message":"`+password+`"}]}`, http.StatusBadGateway)
 	case strings.HasPrefix(path, "/v2/moved/"):
-		http.Redirect(w, request, "http://127.0.0.1:1/", http.StatusFound)
+		http.Redirect(w, request, "http://169.254.169.254/", http.StatusFound)
 	case strings.HasPrefix(path, "/v2/private/") && request.Header.Get("Authorization") != "Bearer true":
 		w.Header().Set("WWW-Authenticate", `Bearer realm="http://`+request.Host+`/token"`)
 		w.WriteHeader(http.StatusUnauthorized)
@@ -99,61 +95,45 @@ func (r *registry) seen() []string {
 	return slices.Clone(r.requests)
 }
 
-func (r *registry) options() images.Options {
-	return images.Options{
-		Platform: images.Platform{OS: "linux", Architecture: "amd64"}, LocalMirrors: true, Offline: true, Timeout: 5 * time.Minute,
-		Mirrors: []imagemirror.Mirror{{From: "example.com", To: r.URL}, {From: "docker.io", To: r.URL + "/hub"}},
-	}
-}
-
-func check(t *testing.T, in images.Input, o images.Options) []images.Image {
-	t.Helper()
-	found, err := images.Check(t.Context(), in, o)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return found
-}
-
 func login(address, password string) string {
 	return fmt.Sprintf(`{"auths":{%q:{"auth":%q}}}`, address, base64.StdEncoding.EncodeToString([]byte("me:"+password)))
 }
 
 func TestCheck(t *testing.T) {
 	r := newRegistry(t)
+	all, _ := shared(t)
+	host := r.Listener.Addr().String()
 	secret := func(name, config string) string {
 		return fmt.Sprintf("apiVersion: v1, kind: Secret, metadata: {name: %s}, data: {.dockerconfigjson: %s}", name, base64.StdEncoding.EncodeToString([]byte(config)))
 	}
 	texts := []string{
-		secret("good", login("https://example.com/v2/", password)), secret("bad", login("example.com", "wrong")),
-		secret("star", login("*.com/private", password)), secret("sealed", "") + ", sops: {mac: x}",
-		secret("port", login("example.com:5000", password)), secret("path", login("example.com/other", password)), secret("wide", login("*", password)),
+		secret("good", login("https://"+host+"/v2/", password)), secret("bad", login(host, "wrong")),
+		secret("star", login(strings.Replace(host, "127", "*", 1)+"/private", password)),
+		secret("sealed", "") + ", sops: {mac: x}",
+		secret("port", login("127.0.0.1:1", password)), secret("path", login(host+"/other", password)),
+		secret("wide", login("*", password)),
 		"apiVersion: v1, kind: ServiceAccount, metadata: {name: puller}, imagePullSecrets: [{name: good}]",
 	}
-	const private = "example.com/private/web:1"
-	arm := digest.FromString(r.documents["/v2/web/manifests/arm"]).String()
+	private := host + "/private/web:1"
 	cases := []struct {
 		image, more string
 		status      images.Status
 		reason      string
 	}{
-		{"example.com/web:both", "", images.Available, ""},
-		{"example.com/web:amd", "", images.Available, ""},
-		{"nginx", "", images.Available, ""},
-		{"example.com/web:arm", "", images.WrongPlatform, "only for linux/arm64"},
-		{"example.com/web:amd@" + arm, "", images.WrongPlatform, "only for linux/arm64"},
-		{"example.com/web:only-arm", "", images.WrongPlatform, "only for linux/arm64"},
-		{"example.com/web:only-arm", "nodeSelector: {kubernetes.io/arch: arm64}", images.Available, ""},
-		{"example.com/web:arm", `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms:
+		{host + "/web:both", "", images.Available, ""},
+		{host + "/web:amd", "", images.Available, ""},
+		{host + "/web:only-arm", "", images.WrongPlatform, "only for linux/arm64"},
+		{host + "/web:only-arm", "nodeSelector: {kubernetes.io/arch: arm64}", images.Available, ""},
+		{host + "/web:only-arm", `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms:
 			[{matchExpressions: [{key: kubernetes.io/arch, operator: In, values: [arm64]}]}]}}}`, images.Available, ""},
-		{"example.com/web:both", "nodeSelector: {kubernetes.io/os: windows}", images.WrongPlatform, "linux/amd64, linux/arm64"},
-		{"example.com/web:none", "", images.NotFound, "does not have"},
-		{"example.com/web:cleaned", "", images.NotFound, "lacks its content for linux/amd64"},
-		{"example.com/web:garbage", "", images.NotChecked, "malformed"},
-		{"example.com/web:huge", "", images.NotChecked, "too large"},
-		{"example.com/broken:1", "", images.NoAnswer, "502"},
-		{"example.com/moved:1", "", images.NotChecked, "not allowed"},
-		{"example.org/web:1", "", images.NotChecked, "offline"},
+		{host + "/web:both", "nodeSelector: {kubernetes.io/os: windows}", images.WrongPlatform, "linux/amd64, linux/arm64"},
+		{host + "/web:odd", "", images.Available, ""}, // a platform that cannot be read may fit
+		{host + "/web:none", "", images.NotFound, "does not have"},
+		{host + "/web:garbage", "", images.NotChecked, "malformed"},
+		{host + "/web:huge", "", images.NotChecked, "too large"},
+		{host + "/broken:1", "", images.NoAnswer, "502"},
+		{host + "/moved:1", "", images.NotChecked, "not allowed"},
+		{"example.org/web:1", "", images.Offline, ""},
 		{"ko://web", "", images.InvalidName, "URL scheme"},
 		{"auto", "", images.Skipped, "Istio"},
 		{private, "", images.NoAccess, "requires credentials"},
@@ -171,9 +151,11 @@ func TestCheck(t *testing.T) {
 	for i, c := range cases {
 		texts = append(texts, pod(fmt.Sprint("p", i), c.image, c.more))
 	}
-	found := check(t, images.Input{Objects: objects(t, texts...), Secrets: map[manifests.ID]map[string][]byte{
-		{Kind: "Secret", Namespace: "shop", Name: "bootstrap"}: {".dockercfg": []byte(`{"example.com":{"username":"me","password":"` + password + `"}}`)},
-	}}, r.options())
+	found := all.Check(t.Context(), images.Input{Objects: objects(t, texts...), Secrets: map[manifests.ID]map[string][]byte{
+		{Kind: "Secret", Namespace: "shop", Name: "bootstrap"}: {
+			".dockercfg": []byte(`{"` + host + `":{"username":"me","password":"` + password + `"}}`),
+		},
+	}}, onNodes("amd64"))
 	results := map[string]images.Result{}
 	for _, image := range found {
 		for _, u := range image.UsedBy {
@@ -190,16 +172,23 @@ func TestCheck(t *testing.T) {
 	}
 }
 
-func TestAnyPlatformNeedsOneHeadRequestForAnImage(t *testing.T) {
+// mirror returns a query that asks only this registry, for all images.
+func (r *registry) mirror() images.Query {
+	return images.Query{Offline: true, Mirror: func(repository string) (images.Copy, bool) {
+		_, name, _ := strings.Cut(repository, "/")
+		return images.Copy{Repository: r.Listener.Addr().String() + "/hub/" + name, PlainHTTP: true}, true
+	}}
+}
+
+func TestAnImageWithTwoNamesNeedsOneRequest(t *testing.T) {
 	r := newRegistry(t)
-	o := r.options()
-	o.Platform = images.Platform{}
-	o.Mirrors = []imagemirror.Mirror{{From: imagemirror.AnyRegistry, To: r.URL + "/hub"}}
-	found := check(t, images.Input{Objects: objects(t, pod("a", "nginx", ""), pod("b", "nginx", ""), pod("c", "docker.io/library/nginx:latest", ""))}, o)
+	all, _ := shared(t)
+	pods := objects(t, pod("a", "nginx", ""), pod("b", "nginx", ""), pod("c", "docker.io/library/nginx:latest", ""))
+	found := all.Check(t.Context(), images.Input{Objects: pods}, r.mirror())
 	if len(found) != 2 || found[1].Status != images.Available || len(found[1].UsedBy) != 2 {
 		t.Errorf("%+v", found)
 	}
-	if diff := cmp.Diff([]string{"HEAD /v2/hub/library/nginx/manifests/latest?ns=docker.io"}, r.seen()); diff != "" {
+	if diff := cmp.Diff([]string{"GET /v2/hub/library/nginx/manifests/latest?ns=docker.io"}, r.seen()); diff != "" {
 		t.Error(diff)
 	}
 }
@@ -209,16 +198,16 @@ func TestASilentRegistryGetsFewRequests(t *testing.T) {
 		r := newRegistry(t)
 		var pods []string
 		for i := range 20 {
-			pods = append(pods, pod(fmt.Sprint("p", i), fmt.Sprintf("example.com/%s:%d", repository, i), ""))
+			pods = append(pods, pod(fmt.Sprint("p", i), fmt.Sprintf("%s/%s:%d", r.Listener.Addr(), repository, i), ""))
 		}
-		o := r.options()
-		o.Timeout = timeout
-		for _, image := range check(t, images.Input{Objects: objects(t, pods...)}, o) {
+		all, _ := shared(t)
+		all.SetTimeout(timeout)
+		for _, image := range all.Check(t.Context(), images.Input{Objects: objects(t, pods...)}, onNodes()) {
 			if image.Status != images.NoAnswer {
 				t.Errorf("%s: %+v", image.Name, image.Result)
 			}
 		}
-		if requests := r.seen(); len(requests) > 4 {
+		if requests := r.seen(); len(requests) > 8 {
 			t.Errorf("%s: %d requests", repository, len(requests))
 		}
 	}
@@ -226,20 +215,13 @@ func TestASilentRegistryGetsFewRequests(t *testing.T) {
 
 func TestManifestsCannotReachLoopback(t *testing.T) {
 	r := newRegistry(t)
-	o := r.options()
-	o.Offline = false
-	direct := check(t, images.Input{Objects: objects(t, pod("a", r.Listener.Addr().String()+"/web:amd", ""))}, o)
-	o.LocalMirrors = false
-	mirrored := check(t, images.Input{Objects: objects(t, pod("a", "example.com/web:amd", ""))}, o)
-	if direct[0].Status != images.NotChecked || mirrored[0].Status != images.NotChecked || len(r.seen()) > 0 {
-		t.Errorf("%+v, %+v after %q", direct, mirrored, r.seen())
+	status := func(image string, query images.Query) images.Status {
+		in := images.Input{Objects: objects(t, pod("a", image, ""))}
+		return images.NewRegistries(time.Now).Check(t.Context(), in, query)[0].Status
 	}
-}
-
-func TestACanceledCheckHasNoResults(t *testing.T) {
-	ctx, cancel := context.WithCancel(t.Context())
-	cancel()
-	if _, err := images.Check(ctx, images.Input{Objects: objects(t, pod("a", "nginx", ""))}, newRegistry(t).options()); !errors.Is(err, context.Canceled) {
-		t.Error(err)
+	direct := status(r.Listener.Addr().String()+"/web:amd", images.Query{})
+	mirrored := status("nginx", r.mirror())
+	if direct != images.NotChecked || mirrored != images.NotChecked || len(r.seen()) > 0 {
+		t.Errorf("%s, %s after %q", direct, mirrored, r.seen())
 	}
 }

@@ -31,20 +31,21 @@ func (q question) method() string {
 	return http.MethodGet
 }
 
-// headManifest asks for an image with one request. It does not use the methods of repo, because they send
+// askManifest asks for an image with one request. It does not use remote.Repository, because that sends
 // a second request if a response has no length.
-func headManifest(ctx context.Context, repo *remote.Repository, q question) answer {
-	failed := func(err error) answer { return answer{Result: resultOf(err, q, ocispec.Descriptor{})} }
-	at := url.URL{Scheme: "https", Host: repo.Reference.Host(), Path: "/v2/" + q.repository + "/manifests/" + q.version}
+func askManifest(ctx context.Context, client remote.Client, q question) answer {
+	failed := func(err error) answer { return answer{Result: resultOf(err, q)} }
+	at := url.URL{Scheme: "https", Host: q.reference().Host(), Path: "/v2/" + q.repository + "/manifests/" + q.version}
 	if q.plainHTTP {
 		at.Scheme = "http"
 	}
-	request, err := http.NewRequestWithContext(auth.AppendRepositoryScope(ctx, repo.Reference, auth.ActionPull), q.method(), at.String(), nil)
+	ctx = auth.AppendRepositoryScope(ctx, q.reference(), auth.ActionPull)
+	request, err := http.NewRequestWithContext(ctx, q.method(), at.String(), nil)
 	if err != nil {
 		return failed(err)
 	}
 	request.Header.Set("Accept", accepted)
-	response, err := repo.Client.Do(request)
+	response, err := client.Do(request)
 	if err != nil {
 		return failed(err)
 	}
@@ -101,5 +102,5 @@ func (a answer) on(nodes []Platform) Result {
 	if len(a.variants) == 0 || len(nodes) == 0 || slices.ContainsFunc(nodes, fits) {
 		return a.Result
 	}
-	return Result{Status: WrongPlatform, Digest: a.Digest, Reason: otherPlatforms(a.variants).Error()}
+	return Result{Status: WrongPlatform, Digest: a.Digest, Reason: onlyFor(a.variants)}
 }

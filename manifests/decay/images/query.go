@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"net/url"
 	"slices"
 	"strings"
 	"sync"
@@ -11,6 +12,8 @@ import (
 
 	"github.com/distribution/reference"
 	"oras.land/oras-go/v2/registry/remote/auth"
+
+	"github.com/refloat-dev/refloat/internal/imagemirror"
 )
 
 // Query configures Registries.Check.
@@ -20,7 +23,7 @@ type Query struct {
 	Nodes func() []Platform
 	// Mirror returns the copy of a repository, such as docker.io/library/nginx. It may be nil.
 	Mirror func(repository string) (Copy, bool)
-	// Offline limits the requests to mirrors and to registries on loopback. Other images are skipped.
+	// Offline limits the requests to mirrors and to registries on loopback. Other images get the status Offline.
 	Offline bool
 	// MaxAge limits the age of the answers that are used again. Default one day.
 	MaxAge time.Duration
@@ -64,14 +67,11 @@ type wanted struct {
 	nodes []Platform
 }
 
-// Check returns the images like the function Check, but it reads only the manifest or index that a
-// name refers to. It asks a mirror first, and the registry if the mirror does not serve the image. If
-// the context ends, the remaining images have no answer.
+// Check asks the registries for all images, and returns them sorted by name. A name occurs more than once if its
+// platforms or results differ. It asks a mirror first, and the registry if the mirror does not serve the image.
+// If the context ends, the remaining images have no answer.
 func (r *Registries) Check(ctx context.Context, in Input, query Query) []Image {
-	return r.check(ctx, query.wanted(in), query)
-}
-
-func (r *Registries) check(ctx context.Context, all []wanted, query Query) []Image {
+	all := query.wanted(in)
 	first, second := needs{}, needs{}
 	for _, w := range all {
 		if q := cmp.Or(w.mirror, w.origin); q != nil {
@@ -119,7 +119,10 @@ func (q Query) wanted(in Input) []wanted {
 
 func (q Query) locate(u Use, keys keyring) wanted {
 	name, _ := reference.ParseDockerRef(u.Image) // withoutAsking checked the name
-	w, origin := wanted{Use: u, unread: keys.unread}, locate(name, nil)
+	w := wanted{Use: u, unread: keys.unread}
+	origin := question{registry: reference.Domain(name), repository: reference.Path(name), version: name.String()[len(name.Name())+1:]}
+	origin.host = origin.registry
+	origin.plainHTTP = imagemirror.IsLoopback((&url.URL{Host: origin.host}).Hostname())
 	copy(origin.credentials[:], keys.lookup(name.Name()))
 	if !q.Offline || origin.plainHTTP {
 		w.origin = &origin
@@ -171,7 +174,7 @@ func (w wanted) result(answers map[question]answer, hasImages map[server]bool) R
 	if w.settled != nil {
 		return *w.settled
 	}
-	origin := Result{Status: Skipped, Reason: "offline"}
+	origin := Result{Status: Offline}
 	if w.origin != nil {
 		origin = weighed(answers[*w.origin].on(w.nodes), *w.origin, w.unread)
 	}

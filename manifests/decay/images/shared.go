@@ -11,7 +11,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 	"k8s.io/utils/lru"
-	"oras.land/oras-go/v2/registry/remote"
 )
 
 const (
@@ -20,8 +19,6 @@ const (
 	keepAnswer, keepFailure = 24 * time.Hour, time.Hour
 	// mostAnswers limits the answers in memory, and mostPauses the servers that limit requests.
 	mostAnswers, mostPauses = 20_000, 1_000
-	// sharedPerRegistry is the default of Registries.perServer.
-	sharedPerRegistry = 8
 	// usualPause follows status 429 without Retry-After. longestPause limits that header.
 	usualPause, longestPause = 10 * time.Minute, 6 * time.Hour
 )
@@ -37,20 +34,15 @@ type Registries struct {
 	answers, pauses *lru.Cache
 	slots           slots
 
-	// look sends the requests for a question, and timeout limits them.
-	look    func(context.Context, *remote.Repository, question) answer
+	// timeout limits the requests for one image.
 	timeout time.Duration
-	// perServer limits the concurrent requests of all callers to one server.
-	perServer int
-	// localMirrors is Options.LocalMirrors.
-	localMirrors bool
 }
 
 // NewRegistries returns Registries without answers.
 func NewRegistries(now func() time.Time) *Registries {
 	return &Registries{
 		now: now, answers: lru.New(mostAnswers), pauses: lru.New(mostPauses), slots: slots{of: map[any]*slot{}},
-		look: headManifest, timeout: defaultTimeout, perServer: sharedPerRegistry,
+		timeout: defaultTimeout,
 	}
 }
 
@@ -76,7 +68,7 @@ func (r *Registries) answerAll(ctx context.Context, all needs, query Query) map[
 			a := r.newAsker(at)
 			defer a.http.CloseIdleConnections()
 			var group errgroup.Group
-			group.SetLimit(r.perServer)
+			group.SetLimit(perServer)
 			for _, q := range questions {
 				group.Go(func() error {
 					got := r.answer(ctx, a, q, func(kept *answer) bool { return query.reuses(kept, all[q], r.now()) })
@@ -127,7 +119,7 @@ func (a *answer) outlastsSilence(now time.Time) bool {
 
 // inTurn asks when the server has a free slot.
 func (r *Registries) inTurn(ctx context.Context, a *asker, q question) answer {
-	if free, ok := r.slots.take(ctx, q.host, r.perServer); ok {
+	if free, ok := r.slots.take(ctx, q.host, perServer); ok {
 		defer free()
 		if got := r.unlessPaused(ctx, a, q); got.Status != NoAnswer || ctx.Err() == nil {
 			return got

@@ -20,7 +20,9 @@ import (
 func shared(t *testing.T) (*images.Registries, *time.Time) {
 	t.Setenv(httpclient.AllowEnv, "127.0.0.1/32")
 	now := time.Date(2026, 12, 26, 0, 0, 0, 0, time.UTC)
-	return images.NewRegistries(func() time.Time { return now }), &now
+	all := images.NewRegistries(func() time.Time { return now })
+	all.SetTimeout(5 * time.Minute)
+	return all, &now
 }
 
 func onNodes(architectures ...string) images.Query {
@@ -134,11 +136,7 @@ func TestWhenARegistryIsAskedAgain(t *testing.T) {
 func TestAMirrorWithoutAnImage(t *testing.T) {
 	r := newRegistry(t)
 	all, _ := shared(t)
-	host, query := r.Listener.Addr().String(), onNodes()
-	query.Mirror = func(repository string) (images.Copy, bool) {
-		_, name, _ := strings.Cut(repository, "/")
-		return images.Copy{Repository: host + "/hub/" + name, PlainHTTP: true}, true
-	}
+	host, query := r.Listener.Addr().String(), r.mirror()
 	for name, c := range map[string]struct {
 		image, other string
 		want         images.Status
@@ -147,7 +145,7 @@ func TestAMirrorWithoutAnImage(t *testing.T) {
 		"the registry lacks it, too":           {host + "/web:none", "auto", images.NotFound},
 		"the registry is down":                 {"127.0.0.1:1/web:both", "nginx", images.NotFound},
 		"the mirror may have only charts":      {"127.0.0.1:1/web:both", "auto", images.NoAnswer},
-		"offline, and it may have only charts": {"a.example.com/web:1", "auto", images.Skipped},
+		"offline, and it may have only charts": {"a.example.com/web:1", "auto", images.Offline},
 	} {
 		if got := all.Check(t.Context(), images.Input{Objects: objects(t, pod("a", c.image, ""), pod("b", c.other, ""))}, query)[0]; got.Status != c.want {
 			t.Errorf("%s: %s: %+v, want %s", name, got.Name, got.Result, c.want)
