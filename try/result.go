@@ -112,7 +112,7 @@ func (c *Cluster) keyless() bool {
 // Drilled updates the result with the report of a drill. omitted counts the objects that the drill
 // left out because their CRDs are missing in the sandbox.
 func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
-	c.addSkipped(r.Notes)
+	c.addSkipped(r.Unread)
 	c.addUnpulled(r)
 	if v := r.Verification; v.Matches() && r.RecoveryTimeSeconds != nil {
 		c.Verdict, c.Drill = Yes, &Drill{Kubernetes: kubernetes, Seconds: *r.RecoveryTimeSeconds, Matched: v.Matched, NotProvable: v.NotProvable, Containers: c.Sandbox.Containers}
@@ -176,13 +176,12 @@ func (c *Cluster) addFailed(o report.Object, kubernetes string, complete bool) b
 }
 
 // addSkipped records the parts that lint read and the drill did not.
-func (c *Cluster) addSkipped(notes []string) {
+func (c *Cluster) addSkipped(unread []manifests.Warning) {
 	n := 0
-	for _, note := range notes {
-		pitfall, at, message := manifests.PitfallOf(note)
-		same := func(f lint.Finding) bool { return f.Unchecked() && f.Origin.String() == at.String() }
-		if pitfall == manifests.NotChecked && !slices.ContainsFunc(c.unread, same) {
-			c.Add(string(pitfall), lint.Warning, at, "only in the drill: "+withoutPlan(message))
+	for _, w := range unread {
+		same := func(f lint.Finding) bool { return f.Unchecked() && f.Origin.String() == w.Origin.String() }
+		if !slices.ContainsFunc(c.unread, same) {
+			c.Add(lint.NotChecked, lint.Warning, w.Origin, "only in the drill: "+withoutPlan(w.Message))
 			n++
 		}
 	}

@@ -31,9 +31,9 @@ func TestVerdict(t *testing.T) {
 			Waves:   []report.Wave{{Objects: []report.Object{{ID: "Pod a/b", Origin: "a.yaml:3", Failed: true, Attempts: 1, AppliedAt: applied, Message: message}}}},
 		}
 	}
-	noted := func(note string) *report.Report {
+	skipped := func(file string, line int) *report.Report {
 		r := *verified
-		r.Notes = []string{"not expanded: suspended", note}
+		r.Unread = []manifests.Warning{manifests.NotChecked.Warningf(manifests.Origin{File: file, Line: line}, "no chart")}
 		return &r
 	}
 	anyNode := *verified
@@ -48,8 +48,8 @@ func TestVerdict(t *testing.T) {
 		"a chart is missing":        {1, 0, verified, "yes, but 1 chart could not be checked"},
 		"objects were left out":     {0, 2, verified, "yes, but the drill left out 2 objects with CRDs from elsewhere"},
 		"node labels were ignored":  {0, 0, &anyNode, "yes, but the drill ignored the node labels of 1 workload"},
-		"only the drill skips":      {0, 0, noted("b.yaml:1: no ConfigMap [not-checked]"), "yes, but the drill skipped 1 source"},
-		"both skip":                 {1, 0, noted("a.yaml:3: no chart [not-checked]"), "yes, but 1 chart could not be checked"},
+		"only the drill skips":      {0, 0, skipped("b.yaml", 1), "yes, but the drill skipped 1 source"},
+		"both skip":                 {1, 0, skipped("a.yaml", 3), "yes, but 1 chart could not be checked"},
 		"refused":                   {0, 0, failed(nil, "forbidden"), "no"},
 		"refused, without a chart":  {1, 0, failed(nil, "namespace a not found"), unknown},
 		"invalid, without a chart":  {1, 0, rejected(apply.RejectionInvalid, failed(nil, `Pod "b" is invalid`)), "no; also, 1 chart could not be checked"},

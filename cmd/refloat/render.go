@@ -101,7 +101,7 @@ func (o *planOptions) render(ctx context.Context, t terminal, snapshot *source.S
 	if err != nil {
 		return nil, err
 	}
-	warn(t, rendered.Warnings, rendered.Skipped)
+	warn(t, manifests.Lines(rendered.Warnings), rendered.Skipped)
 	return &preview{Result: rendered, options: options, cluster: cluster.Objects, changes: changes}, nil
 }
 

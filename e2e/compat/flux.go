@@ -178,7 +178,7 @@ func fluxFailures(result *gitops.Result, theirs Answer) map[string]string {
 			failed[unit] = s.Reason
 		}
 	}
-	for _, w := range result.Warnings {
+	for _, w := range manifests.Lines(result.Warnings) {
 		if strings.Contains(w, "Flux will fail") {
 			failed[cmp.Or(namedUnit.FindString(w), fluxEntry)] = w
 		}

@@ -306,7 +306,7 @@ func (t *argoTool) application(ctx context.Context, def manifests.Object) (*decl
 		d.created = []manifests.Object{*x.Namespace}
 	}
 	d.Ownership = t.ownership()
-	d.Warnings = slices.Concat(x.Warnings, t.renderer.warnings, leftAlone(x.Objects))
+	d.Warnings = slices.Concat(x.Warnings, manifests.Warnings(t.renderer.warnings...), manifests.Warnings(leftAlone(x.Objects)...))
 	return d, nil
 }
 
@@ -329,7 +329,7 @@ func (t *argoTool) applicationSet(ctx context.Context, def manifests.Object) (*d
 	}
 	d := &declaration{generator: true, leftOut: g.LeftOut, leftOutCause: g.Cause}
 	d.Objects = g.Applications
-	d.Warnings = slices.Concat(g.Warnings, t.renderer.warnings)
+	d.Warnings = manifests.Warnings(slices.Concat(g.Warnings, t.renderer.warnings)...)
 	if len(g.Applications) == 0 && len(g.LeftOut) > 0 {
 		return nil, &skippedError{Err: errors.New(strings.Join(g.LeftOut, "; ")), Cause: g.Cause}
 	}

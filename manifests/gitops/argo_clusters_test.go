@@ -49,7 +49,7 @@ func TestRebuiltClusterCanBeASpoke(t *testing.T) {
 	none := files{"s/argo.yaml": installArgo() + strings.ReplaceAll(application("eu", "eu"), "{server: https://kubernetes.default.svc,", "{name: eu-1,")}
 	warned(t, expanded(t, none, Options{}, "s"), "no Application deploys to this cluster, only to eu-1")
 	for _, w := range expanded(t, fleetOfTwo(), Options{}, "s").Warnings {
-		if strings.Contains(w, "no Application deploys to this cluster") {
+		if strings.Contains(w.String(), "no Application deploys to this cluster") {
 			t.Errorf("warns %q", w)
 		}
 	}
@@ -79,7 +79,7 @@ func TestNamespaceOfArgoCD(t *testing.T) {
 				t.Errorf("tracked as %q, want %q", got, c.want)
 			}
 			for _, w := range r.Warnings {
-				if strings.Contains(w, "a second argocd-cm") {
+				if strings.Contains(w.String(), "a second argocd-cm") {
 					t.Errorf("warns %q", w)
 				}
 			}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/charttest"
 	"github.com/refloat-dev/refloat/internal/gittest"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
@@ -40,7 +41,7 @@ func TestAddressesOfTheRepository(t *testing.T) {
 				t.Fatal(err)
 			}
 			object(t, r, "ConfigMap shop/ui")
-			warnings := slices.ContainsFunc(r.Warnings, func(w string) bool {
+			warnings := slices.ContainsFunc(manifests.Lines(r.Warnings), func(w string) bool {
 				return strings.Contains(w, "is treated as this repository, because it is the only one that the Applications name")
 			})
 			if warnings != (c.warning != "") {

@@ -280,7 +280,7 @@ func TestSettingsThatAppearLate(t *testing.T) {
 		t.Errorf("%s: rules %+v", d.Origin.Unit, d.Rules)
 	}
 	for _, w := range r.Warnings {
-		if strings.Contains(w, canary) {
+		if strings.Contains(w.String(), canary) {
 			t.Errorf("a warning holds a secret: %s", w)
 		}
 	}

@@ -108,7 +108,7 @@ func TestArtifactsAndCredentials(t *testing.T) {
 	o.BootstrapSecrets = []BootstrapSecret{{Kind: "Secret", Namespace: "flux-system", Name: "pull", Data: map[string][]byte{
 		".dockerconfigjson": []byte(`{"auths":{"` + server.Host() + `":{"username":"reader","password":"` + canary + `"}}}`)}}}
 	r := expanded(t, state, o, "s")
-	for _, text := range append(slices.Clone(r.Warnings), r.Sources[0].URL, r.Sources[0].Requested) {
+	for _, text := range append(slices.Clone(manifests.Lines(r.Warnings)), r.Sources[0].URL, r.Sources[0].Requested) {
 		if strings.Contains(text, canary) {
 			t.Errorf("%q holds a secret", text)
 		}

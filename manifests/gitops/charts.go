@@ -223,7 +223,8 @@ func unsteady(result *helm.Result, from *helm.Chart) {
 	for _, f := range result.NonDeterministic {
 		i, ok := at[f.ID]
 		if !ok || slices.Contains(f.Paths, "") {
-			result.Warnings = append(result.Warnings, fmt.Sprintf("%s: %s (%s) changes its name or is missing in some renderings, so the same commit can give different results", from, f.ID, f.Origin))
+			result.Warnings = append(result.Warnings, manifests.Warningf("%s: %s (%s) changes its name or is missing in some renderings, "+
+				"so the same commit can give different results", from, f.ID, f.Origin))
 			continue
 		}
 		rules := manifests.Rules{}
@@ -232,7 +233,8 @@ func unsteady(result *helm.Result, from *helm.Chart) {
 		}
 		rules.Ignore = append(slices.Clone(rules.Ignore), manifests.IgnoredFields{From: unsteadily + from.String(), Pointers: f.Paths})
 		result.Objects[i].Rules = &rules
-		result.Warnings = append(result.Warnings, fmt.Sprintf("%s: %s (%s): %s gets a new value each time it is rendered: set it in the values, or it will not match restored data",
+		result.Warnings = append(result.Warnings, manifests.Warningf("%s: %s (%s): %s gets a new value each time it is rendered: set it "+
+			"in the values, or it will not match restored data",
 			from, f.ID, f.Origin, strings.Join(f.Paths, ", ")))
 	}
 }

@@ -325,7 +325,7 @@ func TestChartPathsWithTheSameName(t *testing.T) {
 		repo[name+"/chart/templates/cm.yaml"] = cm(name)
 	}
 	r := expanded(t, repo, Options{}, "a/chart", "b/chart")
-	if len(r.Handovers) > 0 || !strings.Contains(strings.Join(r.Warnings, "\n"), "a/chart and b/chart get no Helm release") {
+	if len(r.Handovers) > 0 || !strings.Contains(strings.Join(manifests.Lines(r.Warnings), "\n"), "a/chart and b/chart get no Helm release") {
 		t.Errorf("%d releases, and the warnings %q", len(r.Handovers), r.Warnings)
 	}
 	apart := Options{Options: render.Options{PathNamespaces: map[string]string{"b/chart": "b"}}}

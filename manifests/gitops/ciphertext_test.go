@@ -4,6 +4,8 @@ import (
 	"encoding/base64"
 	"fmt"
 	"testing"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 const (
@@ -45,7 +47,7 @@ func TestWhatMayStayEncrypted(t *testing.T) {
 		holding("ConfigMap", "", "data: {help: 'values look like ENC[AES256_GCM,data:...]'}"),
 		{"s/a.yaml": "apiVersion: isindir.github.com/v1alpha3\nkind: SopsSecret\nmetadata: {name: a, namespace: x}\n" + sopsFile},
 	} {
-		same(t, "warnings", expanded(t, repo, Options{}, "s").Warnings)
+		same(t, "warnings", manifests.Lines(expanded(t, repo, Options{}, "s").Warnings))
 	}
 	warned(t, expanded(t, holding("ConfigMap", "", fmt.Sprintf("data: {f: %q}", sopsFile)), Options{}, "s"), "is applied as it is")
 }

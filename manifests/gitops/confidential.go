@@ -93,7 +93,7 @@ func private(opened *redact.Texts, bootstrap, objects []manifests.Object) *redac
 func (r *Result) hide(private *redact.Texts) {
 	r.Private = private
 	for i := range r.Warnings {
-		r.Warnings[i] = private.Scrub(r.Warnings[i])
+		r.Warnings[i] = r.Warnings[i].Scrubbed(private.Scrub)
 	}
 	for i := range r.Skipped {
 		s := &r.Skipped[i]

@@ -25,7 +25,7 @@ type driver struct {
 	state    *state
 	paths    []manifests.Unit
 	given    []manifests.Object // bootstrap Secrets and the content of the state paths
-	warnings map[string]bool
+	warnings []manifests.Warning
 	// unreadable has the errors of state paths that only their Kustomization may be able to render.
 	unreadable map[string]error
 
@@ -67,7 +67,7 @@ func newDriver(snap *source.Snapshot, o Options, charts *Charts) *driver {
 	inner := o.Options
 	inner.Decrypt, inner.DefaultNamespace, inner.PathNamespaces = nil, "", nil
 	d := &driver{
-		options: o, state: newState(), warnings: map[string]bool{},
+		options: o, state: newState(),
 		turns: make([]manifests.ID, 1), attempt: map[manifests.ID]*attempt{}, times: map[manifests.ID]int{},
 		argo: newArgoTool(snap, o, inner, charts),
 	}
@@ -98,14 +98,13 @@ func (d *driver) start(rendered *render.Result, paths []string) error {
 		d.state.add(o, 0)
 	}
 	d.objects = len(rendered.Objects)
-	d.warn(rendered.Warnings...)
+	d.warnings = append(d.warnings, rendered.Warnings...)
 	return nil
 }
 
+// warn adds warnings for which lint has no rule.
 func (d *driver) warn(messages ...string) {
-	for _, m := range messages {
-		d.warnings[m] = true
-	}
+	d.warnings = append(d.warnings, manifests.Warnings(messages...)...)
 }
 
 // expandAll runs until no definition is left to expand. While there is progress, definitions wait

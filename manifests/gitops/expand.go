@@ -150,7 +150,7 @@ type Result struct {
 	// Follows names the releases that Refloat rendered like, such as "Flux 2.10 with Helm 4".
 	Follows []string
 	// Warnings are messages for users.
-	Warnings []string
+	Warnings []manifests.Warning
 	// Faults are invalid definitions. They are set only with Options.Everything; the other
 	// definitions are still expanded.
 	Faults []error

@@ -113,7 +113,7 @@ func (d *driver) withManagedNamespaces(ctx context.Context, objects []manifests.
 			continue
 		}
 		made, warnings := t.ManagedNamespaces(ctx, o, d.state)
-		d.warn(warnings...)
+		d.warnings = append(d.warnings, warnings...)
 		for _, namespace := range made {
 			at, found := slices.BinarySearchFunc(objects, namespace.ID(), func(o manifests.Object, id manifests.ID) int { return o.ID().Compare(id) })
 			if !found && !d.ordinary(namespace.ID()) {

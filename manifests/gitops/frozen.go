@@ -68,13 +68,13 @@ func (c *Charts) drop(key releaseKey) {
 
 // frozenResult is a helm.Result in its stored form.
 type frozenResult struct {
-	Objects          []frozenObject  `json:"objects"`
-	Definitions      int             `json:"definitions,omitempty"`
-	LeftOut          []helm.LeftOut  `json:"leftOut,omitempty"`
-	IdleHooks        []frozenObject  `json:"idleHooks,omitempty"`
-	Chart            json.RawMessage `json:"chart"`
-	NonDeterministic []helm.Finding  `json:"nonDeterministic,omitempty"`
-	Warnings         []string        `json:"warnings,omitempty"`
+	Objects          []frozenObject      `json:"objects"`
+	Definitions      int                 `json:"definitions,omitempty"`
+	LeftOut          []helm.LeftOut      `json:"leftOut,omitempty"`
+	IdleHooks        []frozenObject      `json:"idleHooks,omitempty"`
+	Chart            json.RawMessage     `json:"chart"`
+	NonDeterministic []helm.Finding      `json:"nonDeterministic,omitempty"`
+	Warnings         []manifests.Warning `json:"warnings,omitempty"`
 }
 
 type frozenObject struct {

@@ -48,7 +48,8 @@ func (r *argoRenderer) Helm(ctx context.Context, q argocd.HelmRequest) (argocd.R
 func (r *argoRenderer) template(ctx context.Context, q helm.Request) (argocd.Rendered, error) {
 	kinds := r.tool.kinds(r.unit)
 	r.tool.current.asks, r.tool.current.kinds = r.tool.current.asks || q.Chart.Mentions("APIVersions"), kinds
-	if q.OnlyAPIVersions = len(q.APIVersions) > 0; !q.OnlyAPIVersions {
+	q.OnlyAPIVersions = len(q.APIVersions) > 0
+	if !q.OnlyAPIVersions {
 		q.APIVersions = q.Chart.WithKnown(kinds, r.charts.known)
 	}
 	q.KubeVersion = cmp.Or(q.KubeVersion, r.charts.options.KubeVersion)
@@ -61,7 +62,7 @@ func (r *argoRenderer) template(ctx context.Context, q helm.Request) (argocd.Ren
 	unsteady(result, q.Chart)
 	out := argocd.Rendered{Objects: result.Objects, Warnings: result.Warnings}
 	for _, l := range result.LeftOut {
-		out.Warnings = append(out.Warnings, fmt.Sprintf("%s: %s (%s) is skipped: %s", r.unit, l.ID, l.Origin, l.Reason))
+		out.Warnings = append(out.Warnings, manifests.Warningf("%s: %s (%s) is skipped: %s", r.unit, l.ID, l.Origin, l.Reason))
 	}
 	return out, nil
 }

@@ -154,7 +154,7 @@ func (k *Kept) Reuse(ctx context.Context, snap *source.Snapshot, o Options) *Res
 // readsOf returns what a result depends on in a snapshot that records it. Messages and the names of hooks can have
 // the beginning of the commit's hash.
 func readsOf(r *Result, snap *source.Snapshot) *source.Reads {
-	texts := slices.Clone(r.Warnings)
+	texts := manifests.Lines(r.Warnings)
 	for _, s := range r.Skipped {
 		texts = append(texts, s.Reason)
 	}

@@ -116,7 +116,7 @@ func object(t *testing.T, r *Result, id string) manifests.Object {
 
 func warned(t *testing.T, r *Result, want string) {
 	t.Helper()
-	if !slices.ContainsFunc(r.Warnings, func(w string) bool { return strings.Contains(w, want) }) {
+	if !slices.ContainsFunc(manifests.Lines(r.Warnings), func(w string) bool { return strings.Contains(w, want) }) {
 		t.Errorf("no warning says %q: %q", want, r.Warnings)
 	}
 }

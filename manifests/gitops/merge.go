@@ -8,7 +8,6 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -58,9 +57,9 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, charts []C
 	for _, p := range units {
 		r.Units = append(r.Units, p.Unit)
 	}
-	d.heed()
+	d.collectWarnings()
 	r.Follows = append(r.Follows, d.followedFlux()...)
-	if len(r.Objects) == 0 && !d.options.Unapplied && !slices.ContainsFunc(rendered.Warnings, unchecked) {
+	if len(r.Objects) == 0 && !d.options.Unapplied && !slices.ContainsFunc(rendered.Warnings, manifests.Warning.Unchecked) {
 		return nil, d.nothing(skipped)
 	}
 	special := func(o manifests.Object) bool { return o.Rules != nil }
@@ -69,14 +68,8 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, charts []C
 			return nil, err
 		}
 	}
-	r.Warnings = slices.Sorted(maps.Keys(d.warnings))
+	r.Warnings = manifests.SortedWarnings(d.warnings)
 	return r, nil
-}
-
-// unchecked reports whether a warning is about a chart that Options.Partial skipped.
-func unchecked(warning string) bool {
-	pitfall, _, _ := manifests.PitfallOf(warning)
-	return pitfall == manifests.NotChecked
 }
 
 // valid returns an error for invalid rules, and for objects that an API server would refuse.
@@ -91,11 +84,11 @@ func (d *driver) valid(objects []manifests.Object) error {
 	return nil
 }
 
-// heed collects the warnings of all definitions and tools.
-func (d *driver) heed() {
+// collectWarnings adds the warnings of all definitions and tools.
+func (d *driver) collectWarnings() {
 	for _, a := range d.attempt {
 		if a.declared != nil {
-			d.warn(a.declared.Warnings...)
+			d.warnings = append(d.warnings, a.declared.Warnings...)
 		}
 	}
 	for _, t := range d.tools {
@@ -112,7 +105,7 @@ func (d *driver) nothing(skipped []Skipped) error {
 	if len(skipped) > 0 {
 		message = skipped[0].Reason
 	}
-	if warned := slices.Sorted(maps.Keys(d.warnings)); len(warned) > 0 { // they explain why definitions declare nothing
+	if warned := manifests.Lines(manifests.SortedWarnings(d.warnings)); len(warned) > 0 { // they explain why definitions declare nothing
 		message += "; " + strings.Join(warned[:min(len(warned), shownErrors)], "; ")
 	}
 	return fmt.Errorf("path %q has no objects to apply: %s", d.paths[0].Name, message)

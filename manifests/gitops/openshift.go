@@ -2,7 +2,6 @@ package gitops
 
 import (
 	"context"
-	"fmt"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -44,7 +43,8 @@ func expandForOpenShift(ctx context.Context, snap *source.Snapshot, paths []stri
 		return nil, err
 	}
 	result.Detected = o.KnownKinds
-	result.Warnings = append(result.Warnings, result.Private.Scrub(fmt.Sprintf("Refloat assumes OpenShift because of %s. "+
-		"In a plan, add {group: config.openshift.io, kind: ClusterVersion, clusterScoped: true} to spec.knownKinds", sign)))
+	assumed := manifests.Warningf("Refloat assumes OpenShift because of %s. "+
+		"In a plan, add {group: config.openshift.io, kind: ClusterVersion, clusterScoped: true} to spec.knownKinds", sign)
+	result.Warnings = append(result.Warnings, assumed.Scrubbed(result.Private.Scrub))
 	return result, nil
 }

@@ -51,7 +51,7 @@ func renderPaths(ctx context.Context, snap *source.Snapshot, paths []string, o r
 			return nil, err
 		}
 	}
-	all.Warnings = append(all.Warnings, dropSharedReleases(charts.ofPaths)...)
+	all.Warnings = append(all.Warnings, manifests.Warnings(dropSharedReleases(charts.ofPaths)...)...)
 	return all, nil
 }
 

@@ -132,7 +132,7 @@ func TestCredentialsAreOnlySentToTheirServer(t *testing.T) {
 	if r.Sources[0].Revision != second {
 		t.Errorf("sources %+v", r.Sources)
 	}
-	for _, text := range append(slices.Clone(r.Warnings), r.Sources[0].URL, r.Sources[0].Requested) {
+	for _, text := range append(slices.Clone(manifests.Lines(r.Warnings)), r.Sources[0].URL, r.Sources[0].Requested) {
 		if strings.Contains(text, canary) {
 			t.Errorf("%q holds a secret", text)
 		}

@@ -141,7 +141,7 @@ func (r *argoRenderer) Kustomize(ctx context.Context, q argocd.KustomizeRequest)
 		inner.Kustomize = render.OlderKustomize
 	}
 	if q.EnableHelm {
-		inner.Inflate = func(ctx context.Context, c render.HelmChart) ([]manifests.Object, []string, error) {
+		inner.Inflate = func(ctx context.Context, c render.HelmChart) ([]manifests.Object, []manifests.Warning, error) {
 			return r.inflate(ctx, q, c)
 		}
 	}

@@ -258,11 +258,13 @@ func (spec resourceSetSpec) order(def manifests.Object, where string, d *declara
 		case gk == resourceSet || flux.Defines(gk):
 			d.Unit.After = append(d.Unit.After, manifests.Dependency{Unit: unitName(id), Reason: "spec.dependsOn"})
 		case gk != crdKind:
-			d.Warnings = append(d.Warnings, fmt.Sprintf("%s: spec.dependsOn[%d]: Refloat waits for %s %s only if an object refers to it", where, i, dep.Kind, dep.Name))
+			d.Warnings = append(d.Warnings, manifests.Warningf("%s: spec.dependsOn[%d]: Refloat waits for %s %s only if an object refers "+
+				"to it", where, i, dep.Kind, dep.Name))
 			continue
 		}
 		if dep.ReadyExpr != "" {
-			d.Warnings = append(d.Warnings, fmt.Sprintf("%s: spec.dependsOn[%d].readyExpr is not evaluated; Refloat only waits until the dependency is ready", where, i))
+			d.Warnings = append(d.Warnings, manifests.Warningf("%s: spec.dependsOn[%d].readyExpr is not evaluated; Refloat only waits "+
+				"until the dependency is ready", where, i))
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/internal/gittest"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
@@ -56,7 +57,7 @@ func TestOtherRevisionsOfTheRepositoryForArgoCD(t *testing.T) {
 				t.Errorf("sources %+v, from %s", r.Sources, made.Origin)
 			}
 			branch := strings.Contains(revision, "staging") || revision == "gone"
-			if warned := strings.Contains(strings.Join(r.Warnings, " "), "but is rendered from commit"); warned != branch {
+			if warned := strings.Contains(strings.Join(manifests.Lines(r.Warnings), " "), "but is rendered from commit"); warned != branch {
 				t.Errorf("warnings %q", r.Warnings)
 			}
 		})
@@ -106,7 +107,7 @@ func TestTheCheckedOutBranchIsNotAnotherRevision(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if warned := strings.Contains(strings.Join(r.Warnings, " "), `names revision "main"`); warned != want {
+		if warned := strings.Contains(strings.Join(manifests.Lines(r.Warnings), " "), `names revision "main"`); warned != want {
 			t.Errorf("%s: warnings %q", ref, r.Warnings)
 		}
 	}

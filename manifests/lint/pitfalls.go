@@ -28,17 +28,17 @@ var pitfallRules = []Rule{
 
 // Pitfalls splits the warnings of a rendering into those that name a rule and the rest.
 // If the rendering was offline, that is why it skipped a chart.
-func Pitfalls(warnings []string, offline bool) (faults []Fault, rest []string) {
+func Pitfalls(warnings []manifests.Warning, offline bool) (faults []Fault, rest []string) {
 	for _, w := range warnings {
-		if p, at, message := manifests.PitfallOf(w); Known(string(p)) {
-			f := Fault{Rule: string(p), File: at.File, Line: at.Line, Message: message, Chart: p == manifests.NotChecked}
-			if offline && f.Chart {
-				f.Obstacle = manifests.Offline
-			}
-			faults = append(faults, f)
-		} else {
-			rest = append(rest, w)
+		if w.Pitfall == "" {
+			rest = append(rest, w.Message)
+			continue
 		}
+		f := Fault{Rule: string(w.Pitfall), File: w.Origin.File, Line: w.Origin.Line, Message: w.Message, Chart: w.Unchecked()}
+		if offline && f.Chart {
+			f.Obstacle = manifests.Offline
+		}
+		faults = append(faults, f)
 	}
 	return faults, rest
 }

@@ -217,7 +217,11 @@ func (s *state) findOpaque(units []manifests.Unit, faults []Fault) {
 	}
 	for _, f := range faults {
 		if (f.Rule == NotChecked || f.Hides) && f.File != "" {
-			s.opaque = append(s.opaque, &item{id: manifests.ID{Kind: map[bool]string{true: "Chart", false: "Path"}[f.Chart], Name: f.File}})
+			id := manifests.ID{Kind: "Path", Name: f.File}
+			if f.Chart {
+				id.Kind = "Chart"
+			}
+			s.opaque = append(s.opaque, &item{id: id})
 		}
 	}
 }

@@ -97,7 +97,8 @@ func (s *survey) clone(ctx context.Context, at place, dir string, b remoteBase) 
 		if err == nil {
 			err = s.r.mount(root, files)
 		}
-		s.r.warnings.add(fmt.Sprintf("%s:%d: %s is fetched from the network, so the commit does not pin its content", at.file, at.line, strings.TrimPrefix(root, remotesDir+"/")))
+		s.r.warnings.addf("%s:%d: %s is fetched from the network, so the commit does not pin its content", at.file, at.line,
+			strings.TrimPrefix(root, remotesDir+"/"))
 		if err != nil {
 			s.faultBy(fmt.Errorf("%w: %w", ErrRemote, err), at, "refers to a directory of another repository: %v", err)
 			return "", false

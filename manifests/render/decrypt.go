@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/base64"
 	"errors"
-	"fmt"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -63,7 +62,8 @@ func (r *renderer) open(i *item) error {
 			return i.because(ErrEncrypted)
 		}
 		for _, key := range sealedValues(i.content) {
-			r.warnings.add(fmt.Sprintf("%s:%d: data[%s] of a Secret is encrypted with SOPS and is not decrypted: add the key to spec.bootstrapSecrets of the plan and, for Flux, set spec.decryption", i.file, i.line, key))
+			r.warnings.addf("%s:%d: data[%s] of a Secret is encrypted with SOPS and is not decrypted: add the key to spec.bootstrapSecrets "+
+				"of the plan and, for Flux, set spec.decryption", i.file, i.line, key)
 		}
 		return nil
 	}

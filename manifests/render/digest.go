@@ -7,7 +7,6 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 	"encoding/json"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -49,7 +48,7 @@ func (r *renderer) deduplicate(all []manifests.Object) ([]manifests.Object, erro
 			faults = append(faults, fault)
 			continue
 		}
-		r.warnings.add(fmt.Sprintf("%s is defined twice, identically, at %s and at %s", k.id, r.location(first), r.location(k.obj)))
+		r.warnings.addf("%s is defined twice, identically, at %s and at %s", k.id, r.location(first), r.location(k.obj))
 	}
 	return kept, joined(faults)
 }

@@ -2,7 +2,6 @@ package render
 
 import (
 	"context"
-	"fmt"
 	"io/fs"
 	"path"
 	"strings"
@@ -68,7 +67,7 @@ func (r *renderer) ignoredBelow(dir string) func(string, fs.DirEntry) bool {
 		if !applies || !isManifestName(name) && !(d.IsDir() && r.hasKustomization(name)) || !r.options.Ignored(name, d.IsDir()) {
 			return false
 		}
-		r.warnings.add(dir + ": skipped the manifests that a .sourceignore excludes")
+		r.warnings.addf("%s: skipped the manifests that a .sourceignore excludes", dir)
 		return true
 	}
 }
@@ -85,7 +84,7 @@ func (r *renderer) enter(all *found, dir string) error {
 			continue
 		}
 		if r.isComponent(file) {
-			r.warnings.add(fmt.Sprintf("%s: skipped: a kustomize component is used only as part of a kustomization; Flux will fail if it reads this path", file))
+			r.warnings.addf("%s: skipped: a kustomize component is used only as part of a kustomization; Flux will fail if it reads this path", file)
 		} else {
 			all.kustomizations = append(all.kustomizations, dir)
 		}
@@ -111,11 +110,11 @@ func (r *renderer) consider(all *found, name string, d fs.DirEntry) error {
 			return nil
 		}
 		if info.IsDir() {
-			r.warnings.add(fmt.Sprintf("%s: skipped: symbolic links to directories are not followed; add the target as a separate path", name))
+			r.warnings.addf("%s: skipped: symbolic links to directories are not followed; add the target as a separate path", name)
 			return nil
 		}
 	case d.Type()&fs.ModeIrregular != 0:
-		r.warnings.add(fmt.Sprintf("%s: skipped: a Git submodule is not read; if you need its files, copy them into the repository", name))
+		r.warnings.addf("%s: skipped: a Git submodule is not read; if you need its files, copy them into the repository", name)
 		return nil
 	case !d.Type().IsRegular():
 		return nil

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // secretly is the value of a Secret in every repository of these tests.
@@ -95,7 +97,7 @@ func quotesNothing(t *testing.T, f files, where string) {
 	result, err := Render(context.Background(), f.snapshot(), nil, Options{})
 	message := fmt.Sprint(err)
 	if err == nil {
-		message = strings.Join(result.Warnings, "\n")
+		message = strings.Join(manifests.Lines(result.Warnings), "\n")
 	} else if !strings.Contains(message, where) {
 		t.Errorf("the error names no place: %s", message)
 	}

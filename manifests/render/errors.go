@@ -103,37 +103,6 @@ func joined(faults []error) error {
 	return errors.Join(faults...)
 }
 
-// warnings collects messages from several goroutines without duplicates.
-type warnings struct {
-	mu   sync.Mutex
-	text map[string]bool
-}
-
-func (w *warnings) add(messages ...string) {
-	if len(messages) == 0 {
-		return
-	}
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if w.text == nil {
-		w.text = map[string]bool{}
-	}
-	for _, m := range messages {
-		w.text[m] = true
-	}
-}
-
-func (w *warnings) sorted() []string {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	all := make([]string, 0, len(w.text))
-	for m := range w.text {
-		all = append(all, m)
-	}
-	slices.Sort(all)
-	return all
-}
-
 // recovered converts a panic of a parser to an error about the file.
 func recovered(file string, f func() error) (err error) {
 	defer func() {
@@ -142,4 +111,24 @@ func recovered(file string, f func() error) (err error) {
 		}
 	}()
 	return f()
+}
+
+// warnings collects warnings from several goroutines.
+type warnings struct {
+	mu  sync.Mutex
+	all []manifests.Warning
+}
+
+func (w *warnings) add(more ...manifests.Warning) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.all = append(w.all, more...)
+}
+
+func (w *warnings) addf(format string, args ...any) { w.add(manifests.Warningf(format, args...)) }
+
+func (w *warnings) sorted() []manifests.Warning {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return manifests.SortedWarnings(w.all)
 }

@@ -50,7 +50,7 @@ func (s *survey) fetch(ctx context.Context, k *kustomization, dir string, n *yam
 	file := path.Join(dir, name)
 	s.overlay[file] = content
 	s.fetched[file] = url
-	s.r.warnings.add(fmt.Sprintf("%s:%d: %s was fetched from the network, so the commit does not pin its content", k.file, k.doc.at(n), redacted(n.Value)))
+	s.r.warnings.addf("%s:%d: %s was fetched from the network, so the commit does not pin its content", k.file, k.doc.at(n), redacted(n.Value))
 	n.Value, n.Tag, n.Style = name, "!!str", 0
 	k.changed = true
 	if !s.listed[file] {

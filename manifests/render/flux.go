@@ -6,7 +6,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io/fs"
 	"path"
 	"slices"
@@ -188,7 +187,7 @@ func (s *survey) compare(k *kustomization, written, read *yaml.Node, key string)
 	switch {
 	case read == nil:
 		if key != "<<" && (written.Tag == "!!str" && written.Value != "" || written.Kind == yaml.SequenceNode && len(written.Content) > 0) {
-			s.r.warnings.add(fmt.Sprintf("%s: Flux ignores the unknown field %q", at, short(key)))
+			s.r.warnings.addf("%s: Flux ignores the unknown field %q", at, short(key))
 		}
 	case written.Kind == yaml.ScalarNode && written.Tag != "!!null" && read.Tag == "!!str" && read.Value != written.Value:
 		s.r.warnings.add(manifests.UnquotedNumber.Warningf(at, "Flux reads the value of %s as a number or boolean and changes it, like 1.30 to 1.3: quote it", short(key)))

@@ -23,7 +23,7 @@ import (
 
 // Inflater renders a chart instead of the helm command. It must not set a namespace on objects that
 // have none.
-type Inflater func(ctx context.Context, c HelmChart) (objects []manifests.Object, warnings []string, err error)
+type Inflater func(ctx context.Context, c HelmChart) (objects []manifests.Object, warnings []manifests.Warning, err error)
 
 // HelmChart is an entry of helmCharts in a kustomization.
 type HelmChart struct {

@@ -195,7 +195,8 @@ func TestRemoteFilesWhenAllowed(t *testing.T) {
 	if diff := cmp.Diff(want, listing(res.Objects)); diff != "" {
 		t.Error(diff)
 	}
-	if len(res.Warnings) != 1 || !strings.Contains(res.Warnings[0], "kustomization.yaml:4") || strings.Contains(res.Warnings[0], "secret") {
+	if len(res.Warnings) != 1 || !strings.Contains(res.Warnings[0].String(), "kustomization.yaml:4") ||
+		strings.Contains(res.Warnings[0].String(), "secret") {
 		t.Errorf("warnings %q", res.Warnings)
 	}
 	f["kustomization.yaml"] = "resources:\n- " + server.URL + "/none.yaml\n"

@@ -36,7 +36,7 @@ func (r *renderer) parse(file string, d document) (*yaml.Node, error) {
 	}
 	c := checker{file: file, doc: d, limits: r.limits, expanded: map[*yaml.Node]weight{}}
 	if r.lastKeyWins {
-		c.twice = func(fault error) { r.warnings.add(fault.Error() + "; the last one is used") }
+		c.twice = func(fault error) { r.warnings.addf("%v; the last one is used", fault) }
 	}
 	if r.flux != nil {
 		c.twice = r.suspectedFaults.add

@@ -88,7 +88,7 @@ func (i item) fault(format string, args ...any) error {
 // expand returns the object of an item, or the items of a List.
 func (r *renderer) expand(i item) ([]manifests.Object, error) {
 	if err := r.open(&i); errors.Is(err, ErrFullyEncrypted) {
-		r.warnings.add(err.Error())
+		r.warnings.addf("%v", err)
 		return nil, nil
 	} else if err != nil {
 		return nil, err
@@ -102,11 +102,11 @@ func (r *renderer) expand(i item) ([]manifests.Object, error) {
 		return nil, nil // for kustomize, not an object
 	}
 	if program := configures[group]; program != "" {
-		r.warnings.add(fmt.Sprintf("%s:%d: skipped %s: it is a configuration file for %s", i.file, i.line, short(kind), program))
+		r.warnings.addf("%s:%d: skipped %s: it is a configuration file for %s", i.file, i.line, short(kind), program)
 		return nil, nil
 	}
 	if i.local() && !r.options.ForArgoCD {
-		r.warnings.add(fmt.Sprintf("%s:%d: skipped %s: it has the annotation %s", i.file, i.line, short(kind), localConfig))
+		r.warnings.addf("%s:%d: skipped %s: it has the annotation %s", i.file, i.line, short(kind), localConfig)
 		return nil, nil
 	}
 	if items, isList := i.content["items"]; strings.HasSuffix(kind, "List") && (isList || kind == "List") {

@@ -315,7 +315,8 @@ status: {a: b}
 	if diff := cmp.Diff(want, res.Objects[0].Object); diff != "" {
 		t.Error(diff)
 	}
-	if len(res.Warnings) != 1 || !strings.Contains(res.Warnings[0], "a.yaml:2") || strings.Contains(res.Warnings[0], "creationTimestamp") {
+	if len(res.Warnings) != 1 || !strings.Contains(res.Warnings[0].String(), "a.yaml:2") ||
+		strings.Contains(res.Warnings[0].String(), "creationTimestamp") {
 		t.Errorf("warnings %q", res.Warnings)
 	}
 }
@@ -335,7 +336,7 @@ func TestDigestDependsOnObjectsOnly(t *testing.T) {
 	if one.Digest != two.Digest || len(one.Digest) != 64 {
 		t.Errorf("%s and %s differ", one.Digest, two.Digest)
 	}
-	if len(two.Warnings) != 1 || !strings.Contains(two.Warnings[0], "defined twice, identically") {
+	if len(two.Warnings) != 1 || !strings.Contains(two.Warnings[0].String(), "defined twice, identically") {
 		t.Errorf("warnings %q", two.Warnings)
 	}
 	if three := render(t, files{"a.yaml": cm("a") + "---\n" + cm("b") + "data: {a: b}"}, Options{}); three.Digest == one.Digest {

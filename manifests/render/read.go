@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -74,19 +75,25 @@ func (r *renderer) read(file string) ([]byte, error) {
 // Those are skipped with a warning. If there are no manifests at all, each file returns an error
 // instead.
 func (r *renderer) mixedFiles(ctx context.Context, unit string, all found) ([]manifests.Object, error) {
-	var others warnings
+	var (
+		mu    sync.Mutex
+		names []string
+	)
 	objects, err := r.eachEntryFile(ctx, all.files, func(file string, data []byte) ([]manifests.Object, error) {
 		if unrelated(data) {
 			if tool := tools.Of(file, func() []byte { return data }); tool != nil && bytes.Contains(data, []byte("chart:")) {
-				r.warnings.add(fmt.Sprintf("%s: skipped the charts that %s installs: "+
-					"use HelmReleases or Applications, or commit the rendered charts", file, tool.Name))
+				r.warnings.addf("%s: skipped the charts that %s installs: "+
+					"use HelmReleases or Applications, or commit the rendered charts", file, tool.Name)
 			}
-			others.add(file)
+			mu.Lock()
+			defer mu.Unlock()
+			names = append(names, file)
 			return nil, nil
 		}
 		return r.manifests(unit, file, data)
 	})
-	names := others.sorted()
+	slices.Sort(names)
+	names = slices.Compact(names)
 	switch {
 	case err != nil || len(names) == 0:
 		return objects, err
@@ -96,7 +103,7 @@ func (r *renderer) mixedFiles(ctx context.Context, unit string, all found) ([]ma
 		}
 		return r.plainFiles(ctx, unit, all.files)
 	}
-	r.warnings.add(passedOver(unit, names))
+	r.warnings.addf("%s", passedOver(unit, names))
 	return objects, nil
 }
 
@@ -172,7 +179,7 @@ func (r *renderer) eachFile(ctx context.Context, files []string, parse func(file
 
 func (r *renderer) manifests(unit, file string, data []byte) ([]manifests.Object, error) {
 	if skipped(data) {
-		r.warnings.add(file + ": skipped: it is marked +argocd:skip-file-rendering")
+		r.warnings.addf("%s: skipped: it is marked +argocd:skip-file-rendering", file)
 		return nil, nil
 	}
 	docs, err := r.documents(file, data)

@@ -116,7 +116,7 @@ type Result struct {
 	// the order of files or on the location of objects.
 	Digest string
 	// Warnings are messages for users, in a fixed order.
-	Warnings []string
+	Warnings []manifests.Warning
 	// Unread are the errors of the kustomizations that Options.SkipRemote skipped.
 	Unread []error
 }
@@ -155,16 +155,13 @@ func Render(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 
 // skippedChart reports whether the Inflater skipped a chart, which may be all that a path has.
 func (r *renderer) skippedChart() bool {
-	return slices.ContainsFunc(r.warnings.sorted(), func(warning string) bool {
-		pitfall, _, _ := manifests.PitfallOf(warning)
-		return pitfall == manifests.NotChecked
-	})
+	return slices.ContainsFunc(r.warnings.sorted(), manifests.Warning.Unchecked)
 }
 
 // result normalizes, sorts and digests the objects.
 func (r *renderer) result(all []manifests.Object) (*Result, error) {
 	for i := range all {
-		r.warnings.add(normalize(&all[i], r.options.DefaultNamespace)...)
+		r.warnings.add(manifests.Warnings(normalize(&all[i], r.options.DefaultNamespace)...)...)
 	}
 	all, err := r.deduplicate(all)
 	if err != nil {

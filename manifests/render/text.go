@@ -25,7 +25,7 @@ type DocumentOptions struct {
 // Documents decodes generated text, such as the output of a template or a decrypted file. It
 // applies the same limits and checks, and skips the same documents, as for files of the repository.
 // file names the text in errors, and lines refer to the text. Errors about content are *InputError.
-func Documents(unit, file string, text []byte, o DocumentOptions) (objects []manifests.Object, warnings []string, err error) {
+func Documents(unit, file string, text []byte, o DocumentOptions) (objects []manifests.Object, warnings []manifests.Warning, err error) {
 	r := &renderer{
 		limits: o.Limits.withDefaults(), lastKeyWins: o.LastKeyWins, options: Options{GeneratedNames: o.GeneratedNames, ForArgoCD: o.ForArgoCD},
 		builtBy: map[*unstructured.Unstructured]string{},
@@ -57,7 +57,7 @@ func Documents(unit, file string, text []byte, o DocumentOptions) (objects []man
 		return nil, nil, err
 	}
 	for i := range objects {
-		r.warnings.add(normalize(&objects[i], "")...)
+		r.warnings.add(manifests.Warnings(normalize(&objects[i], "")...)...)
 	}
 	return objects, r.warnings.sorted(), nil
 }

@@ -58,7 +58,8 @@ func Kustomization(ctx context.Context, t Target, c Changes, o Options) (*Result
 			return nil, relocated(t.Files, err)
 		}
 		if text == nil {
-			return &Result{Warnings: append(r.warnings.sorted(), tree.OriginIn(t.Files, dir)+": contains no manifests")}, nil
+			empty := manifests.Warningf("%s: contains no manifests", tree.OriginIn(t.Files, dir))
+			return &Result{Warnings: append(r.warnings.sorted(), empty)}, nil
 		}
 		r.files = Overlay(t.Files, map[string][]byte{path.Join(dir, kustomizationNames[0]): text})
 	}
@@ -87,7 +88,7 @@ func Files(ctx context.Context, t Target, files []string, o Options) (*Result, e
 		return nil, relocated(t.Files, err)
 	}
 	for i := range objects {
-		r.warnings.add(normalize(&objects[i], o.DefaultNamespace)...)
+		r.warnings.add(manifests.Warnings(normalize(&objects[i], o.DefaultNamespace)...)...)
 		objects[i].Origin.File = tree.OriginIn(t.Files, objects[i].Origin.File)
 	}
 	return &Result{Objects: objects, Warnings: r.warnings.sorted()}, nil

@@ -41,6 +41,7 @@ func (r *Reconciler) storeInterim(ctx context.Context, o recovery.Observation) (
 		}
 		if m, err := rendering.Held(r.work, o.Run.UID); err == nil {
 			earlier.Notes, earlier.Drilled = m.Notes(), m.Rendered.Drilled
+			earlier.Unread = m.Rendered.Unread
 		}
 		earlier.Exposure = cmp.Or(exposed, earlier.Exposure)
 		if previewed {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/recovery"
@@ -20,13 +21,14 @@ func WithData(state *gitops.Result, request RenderRequest, cluster *ClusterPath)
 	switch {
 	case !request.Data:
 	case request.Drill != nil && len(request.DrillSecrets) == 0:
-		state.Warnings = append(state.Warnings, "the drill restores no data, because it has no credentials of its own; set drillSecretRef in spec.bootstrapSecrets of the plan")
+		state.Warnings = append(state.Warnings, manifests.Warningf("the drill restores no data, because it has no credentials of its own; "+
+			"set drillSecretRef in spec.bootstrapSecrets of the plan"))
 	default:
 		if plan, err = data.Find(state.Objects); err != nil {
 			return nil, nil, invalid(err)
 		}
 		_, lost := plan.Describe()
-		state.Warnings = slices.Concat(state.Warnings, lost, plan.UndonePromotions())
+		state.Warnings = slices.Concat(state.Warnings, manifests.Warnings(lost...), manifests.Warnings(plan.UndonePromotions()...))
 	}
 	if plan == nil || request.Drill == nil {
 		changes, err = Drilled(state, request, cluster)
@@ -42,8 +44,8 @@ func WithData(state *gitops.Result, request RenderRequest, cluster *ClusterPath)
 		return nil, nil, recovery.Faultf(v1alpha1.ReasonDrillRefused, "%v", err)
 	}
 	if left := plan.Without(part); len(left) > 0 {
-		state.Warnings = append(state.Warnings, "the drill does not restore the data of "+strings.Join(left, ", ")+
-			"; it needs a drillSecretRef in that namespace, and a tool that docs/guides/data.md lists for drills")
+		state.Warnings = append(state.Warnings, manifests.Warningf("the drill does not restore the data of %s; "+
+			"it needs a drillSecretRef in that namespace, and a tool that docs/guides/data.md lists for drills", strings.Join(left, ", ")))
 	}
 	return part, changes, nil
 }

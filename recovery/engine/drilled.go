@@ -46,7 +46,7 @@ func suspend(state *gitops.Result, request RenderRequest) (changed bool, err err
 	}
 	result, err := drill.SuspendGitOps(state.Objects, state.Units, request.Suspension.AfterAttack)
 	if err == nil && len(result.Changes) == 0 { // the digest stays that of a run without a suspension
-		state.Warnings = append(state.Warnings, result.Warnings...)
+		state.Warnings = append(state.Warnings, manifests.Warnings(result.Warnings...)...)
 		return false, nil
 	}
 	_, err = take(state, result, err)
@@ -66,7 +66,7 @@ func take(state *gitops.Result, result *drill.Result, err error) ([]drill.Change
 		return nil, err
 	}
 	state.Objects, state.Units = result.Objects, result.Units
-	state.Warnings = append(state.Warnings, result.Warnings...)
+	state.Warnings = append(state.Warnings, manifests.Warnings(result.Warnings...)...)
 	return result.Changes, nil
 }
 

@@ -98,6 +98,8 @@ type Rendered struct {
 	BootstrapSecretNamespaces []string
 	KnownKinds                KnownKinds
 	Warnings                  []string
+	// Unread are the charts and sources that Options.Partial has skipped.
+	Unread []manifests.Warning
 	// Stuck is set if the declared order can never finish on a new cluster.
 	Stuck error
 	// Suspended is true if State keeps Flux and Argo CD from acting.

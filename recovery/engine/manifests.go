@@ -151,7 +151,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		Digest: state.Digest, ClusterDigest: digest, RebuildDigest: expanded.Digest + "/" + cluster.liveDigest,
 		Cluster: made, Live: cluster.Live, Directories: directories, State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
 		Waves: graph.waves, BootstrapSecretNamespaces: request.BootstrapSecretNamespaces, KnownKinds: request.KnownKinds,
-		Warnings: append(append(snapshot.Warnings, state.Warnings...), graph.warnings...), Drilled: drilled, Confidential: state.Confidential, expanded: expanded, pool: e.pool,
+		Drilled: drilled, Confidential: state.Confidential, expanded: expanded, pool: e.pool,
 		OnlyCached: state.OnlyCached, Stuck: graph.stuck, Suspended: suspended, Makers: expanded.Makers,
 	}
 	if request.Replay == nil {
@@ -160,7 +160,16 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 	fromMirror := len(request.Mirrors) > 0 || len(src.Mirrors) > 0 && snapshot.From != snapshot.URL
 	r.forDrill, r.fromCopy = request.Drill != nil, request.Replay != nil || fromMirror
 	r.configure(snapshot)
-	r.Warnings = e.withSkipped(slices.Concat(pastPromotionInRun(src, state.Sources, state.Private.Scrub), pastPromotion(src, state.Objects, state.Private.Scrub), r.Warnings), state.Skipped)
+	r.Warnings = slices.Concat(
+		pastPromotionInRun(src, state.Sources, state.Private.Scrub), pastPromotion(src, state.Objects, state.Private.Scrub),
+		snapshot.Warnings, manifests.Lines(state.Warnings), graph.warnings,
+	)
+	for _, s := range state.Skipped {
+		r.Warnings = append(r.Warnings, "not expanded: "+s.Reason)
+	}
+	if e.Partial {
+		r.Unread = unreadOf(state)
+	}
 	return r, nil
 }
 
@@ -172,19 +181,21 @@ func (r *Rendered) configure(snapshot *source.Snapshot) {
 	}
 }
 
-// withSkipped adds the definitions that were not expanded to warnings. With Partial, those whose
-// objects are missing come first: refloat try reads them from the report, which has a limit.
-func (e *engine) withSkipped(warnings []string, skipped []gitops.Skipped) []string {
-	var unread []string
-	for _, s := range skipped {
-		if e.Partial && !s.Meant {
+// unreadOf returns the charts and sources that an expansion has skipped although the manifests need them.
+func unreadOf(expanded *gitops.Result) (unread []manifests.Warning) {
+	const most = 50 // they go into the report, which has a limit
+	for _, s := range expanded.Skipped {
+		if !s.Meant {
 			reason := text.Line(strings.TrimPrefix(s.Reason, s.Origin.String()+": "), 2000)
 			unread = append(unread, manifests.NotChecked.Warningf(s.Origin, "%s", reason))
-		} else {
-			warnings = append(warnings, "not expanded: "+s.Reason)
 		}
 	}
-	return append(unread, warnings...)
+	for _, w := range expanded.Warnings {
+		if w.Unchecked() {
+			unread = append(unread, w)
+		}
+	}
+	return unread[:min(len(unread), most)]
 }
 
 // expand renders the workload manifests, unless another run already did.

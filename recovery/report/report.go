@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 )
@@ -95,6 +96,8 @@ type Report struct {
 	// History are the plan's earlier runs, the oldest first.
 	History []Past   `json:"history,omitempty"`
 	Notes   []string `json:"notes,omitempty"`
+	// Unread are the charts and sources that the run skipped. Only the drill of refloat try skips any.
+	Unread []manifests.Warning `json:"unread,omitempty"`
 	// Truncated describes what was left out to limit the size of the report.
 	Truncated string `json:"truncated,omitempty"`
 }

@@ -260,7 +260,7 @@ func TestCreatedNamespaces(t *testing.T) {
 	if diff := cmp.Diff(map[string]string{"c": "d", annotationSyncOptions: "ServerSideApply=true"}, n.GetAnnotations()); diff != "" || n.Rules.Write != manifests.WriteApply || n.GetLabels()["a"] != "b" {
 		t.Errorf("namespace %+v %s", n, diff)
 	}
-	contains(t, managed.Warnings, "not synced automatically")
+	contains(t, manifests.Lines(managed.Warnings), "not synced automatically")
 	for _, none := range []string{"syncPolicy: {syncOptions: [CreateNamespace=false]}\n", "syncPolicy: {syncOptions: [CreateNamespace=true, CreateNamespace=false]}\n", ""} {
 		if x := expand(t, r, nil, app(t, source+none)); x.Namespace != nil {
 			t.Errorf("%q creates a namespace", none)
@@ -316,7 +316,7 @@ func TestProjects(t *testing.T) {
 				t.Errorf("warnings %q", x.Warnings)
 			}
 			if test.warning != "" {
-				contains(t, x.Warnings, test.warning)
+				contains(t, manifests.Lines(x.Warnings), test.warning)
 			}
 			if x.HasWindow != test.hasWindow {
 				t.Errorf("HasWindow is %t", x.HasWindow)
@@ -324,7 +324,7 @@ func TestProjects(t *testing.T) {
 		})
 	}
 	x := expand(t, files(map[string]string{"shop/a.yaml": configMap}), nil, app(t, here+"project: none\nsource: {repoURL: "+repo+", path: shop}\n"))
-	contains(t, x.Warnings, "AppProject none is not in the repository")
+	contains(t, manifests.Lines(x.Warnings), "AppProject none is not in the repository")
 }
 
 func FuzzApplication(f *testing.F) {

@@ -123,7 +123,7 @@ type Expansion struct {
 	// Elsewhere is the other cluster that the Application deploys to; "" if it was not left out for
 	// this reason.
 	Elsewhere string
-	Warnings  []string
+	Warnings  []manifests.Warning
 }
 
 // UnitName returns the name of the unit of a definition.
@@ -198,14 +198,14 @@ type expansion struct {
 	app       application
 	objects   []manifests.Object
 	revisions []string
-	warnings  []string
+	warnings  []manifests.Warning
 	// leftToUser is true if a Job or hook waits for a manual sync.
 	leftToUser bool
 	hasWindow  bool
 }
 
 func (x *expansion) warn(format string, args ...any) {
-	x.warnings = append(x.warnings, where(x.object)+": "+fmt.Sprintf(format, args...))
+	x.warnings = append(x.warnings, manifests.Warningf("%s: %s", where(x.object), fmt.Sprintf(format, args...)))
 }
 
 // render sets objects to the finished objects of all sources.

@@ -57,7 +57,7 @@ func (x *expansion) finish() error {
 		o := &x.objects[i]
 		o.Origin.Unit = x.unit
 		rules, warnings := RulesOf(*o)
-		x.warnings = append(x.warnings, warnings...)
+		x.warnings = append(x.warnings, manifests.Warnings(warnings...)...)
 		if rules == nil {
 			rules = &manifests.Rules{}
 		}

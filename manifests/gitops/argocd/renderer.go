@@ -53,7 +53,7 @@ type Tree struct {
 // namespace from the files.
 type Rendered struct {
 	Objects  []manifests.Object
-	Warnings []string
+	Warnings []manifests.Warning
 }
 
 // FilesRequest is a request to render manifests, one file at a time.

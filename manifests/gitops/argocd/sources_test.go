@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 func TestDirectories(t *testing.T) {
@@ -87,7 +89,7 @@ func TestSeveralSources(t *testing.T) {
 	if data, _ := at(t, x, "settings").Object["data"].(map[string]any); data["from"] != "two" {
 		t.Errorf("data %v", data)
 	}
-	contains(t, x.Warnings, "ConfigMap shop/settings is rendered twice, at one/a.yaml:1 and at two/a.yaml:1")
+	contains(t, manifests.Lines(x.Warnings), "ConfigMap shop/settings is rendered twice, at one/a.yaml:1 and at two/a.yaml:1")
 	q := r.helm[0]
 	want := []HelmValues{
 		{From: "values-ha.yaml", ChartFile: "values-ha.yaml"},

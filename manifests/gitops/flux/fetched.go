@@ -113,7 +113,7 @@ func (e *Expander) ociRepository(ctx context.Context, r *reader, field string, i
 		}
 		return nil, r.faultf(field, "names %s, which cannot be pulled: %w", id, err)
 	}
-	r.warnings = append(r.warnings, got.Warnings...)
+	r.warnings = append(r.warnings, manifests.Warnings(got.Warnings...)...)
 	t := &sourceTree{files: got.Files, where: url, prefix: fmt.Sprintf("%s@%.19s:", url, got.Digest)}
 	if ref.Copy {
 		return t, nil // Flux reads the content only when it applies it

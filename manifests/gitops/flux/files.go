@@ -89,10 +89,11 @@ func Ignored(files fs.FS) func(name string, isDir bool) bool {
 }
 
 // exposed adds the cause to the warnings about files that Flux would ignore by default.
-func (r *reader) exposed(warnings []string) {
+func (r *reader) exposed(warnings []manifests.Warning) {
 	for _, w := range warnings {
-		if p, at, _ := manifests.PitfallOf(w); p == manifests.FluxWillFail && sourceignore.NewDefaultMatcher(nil, nil).Match(strings.Split(at.File, "/"), false) {
-			r.pitfallf(manifests.IgnoreListReplaced, at, "Flux reads this file, because any pattern in a .sourceignore or in spec.ignore replaces its default list")
+		if w.Pitfall == manifests.FluxWillFail && sourceignore.NewDefaultMatcher(nil, nil).Match(strings.Split(w.Origin.File, "/"), false) {
+			r.pitfallf(manifests.IgnoreListReplaced, w.Origin,
+				"Flux reads this file, because any pattern in a .sourceignore or in spec.ignore replaces its default list")
 		}
 	}
 }

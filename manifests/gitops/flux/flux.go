@@ -188,7 +188,7 @@ type Expansion struct {
 	// Ownership lists the labels that name the owner of an object. Two renderings that differ only
 	// in them are equal.
 	Ownership []string
-	Warnings  []string
+	Warnings  []manifests.Warning
 	// AsksForKinds is true if the objects may depend on the kinds that the manifests install.
 	AsksForKinds bool
 }
@@ -219,8 +219,8 @@ func (e *Expander) Expand(ctx context.Context, def manifests.Object, s State, pa
 		x.Objects[i].Origin.Unit = r.unit
 	}
 	for i, w := range x.Warnings {
-		if p, at, message := manifests.PitfallOf(w); p == manifests.FluxWillFail {
-			x.Warnings[i] = p.Warningf(at, "%s: %s", r.unit, message)
+		if w.Pitfall == manifests.FluxWillFail {
+			x.Warnings[i].Message = r.unit + ": " + w.Message
 		}
 	}
 	x.Warnings = append(r.warnings, x.Warnings...)
@@ -289,7 +289,7 @@ type reader struct {
 	state    State
 	patient  bool
 	closed   bool // same as Expander.Closed
-	warnings []string
+	warnings []manifests.Warning
 	// redact lists the values from Secrets in the values of a chart.
 	redact []string
 }
@@ -307,7 +307,7 @@ func (r *reader) unsupportedf(field, format string, args ...any) error {
 }
 
 func (r *reader) warnf(format string, args ...any) {
-	r.warnings = append(r.warnings, fmt.Sprintf("%s: %s: %s", r.def.Origin, r.unit, fmt.Sprintf(format, args...)))
+	r.warnings = append(r.warnings, manifests.Warningf("%s: %s: %s", r.def.Origin, r.unit, fmt.Sprintf(format, args...)))
 }
 
 func (r *reader) pitfallf(p manifests.Pitfall, at manifests.Origin, format string, args ...any) {

@@ -157,7 +157,7 @@ func (g generator) filled(names, values []string) []artifact {
 
 // ManagedNamespaces returns the namespaces that an ArtifactGenerator creates for its artifacts. If
 // its sources cannot be read, the definitions that use the artifacts report that.
-func (e *Expander) ManagedNamespaces(ctx context.Context, o manifests.Object, s State) (all []manifests.Object, warnings []string) {
+func (e *Expander) ManagedNamespaces(ctx context.Context, o manifests.Object, s State) (all []manifests.Object, _ []manifests.Warning) {
 	g, err := generatorOf(o)
 	if err != nil || g.spec.ManagedNamespaces == nil {
 		return nil, nil

@@ -173,7 +173,7 @@ func TestIgnoredDrift(t *testing.T) {
 	if len(rules) != 2 || rules[0].Pointers[0] != "" || rules[1].Pointers[0] != "/data/a" {
 		t.Errorf("ignored %+v", rules)
 	}
-	if !strings.Contains(strings.Join(x.Warnings, " "), `spec.driftDetection.mode is strange; use enabled`) {
+	if !strings.Contains(strings.Join(manifests.Lines(x.Warnings), " "), `spec.driftDetection.mode is strange; use enabled`) {
 		t.Errorf("warnings %q", x.Warnings)
 	}
 }

@@ -77,7 +77,7 @@ func TestFieldsOfAKustomization(t *testing.T) {
 		},
 		"force: true": func(x *Expansion) bool { return len(x.Warnings) == 0 },
 		"newField: {a: b}": func(x *Expansion) bool {
-			return strings.Contains(strings.Join(x.Warnings, ""), "spec.newField is not supported")
+			return strings.Contains(strings.Join(manifests.Lines(x.Warnings), ""), "spec.newField is not supported")
 		},
 		"suspend: false": func(x *Expansion) bool { return x.Unit.Definition.Kind == "Kustomization" },
 		"retryInterval: 2m0s": func(x *Expansion) bool {

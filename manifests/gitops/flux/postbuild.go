@@ -1,7 +1,6 @@
 package flux
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
@@ -37,7 +36,7 @@ func (e *Expander) postBuild(r *reader, spec kustomizationSpec, values envsubst.
 	}
 	r.overwrite(o, written, ownerLabels(kustomizeGroup, r.def.ID()), nil)
 	if e.retype(o) {
-		r.warnings = append(r.warnings, fmt.Sprintf("%s: Flux drops the unknown fields of %s", o.Origin, written))
+		r.warnings = append(r.warnings, manifests.Warningf("%s: Flux drops the unknown fields of %s", o.Origin, written))
 	}
 	if m := spec.CommonMetadata; m != nil {
 		r.overwrite(o, written, m.Labels, m.Annotations)

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"strings"
 	"testing"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 // named returns the definition app with another name and labels.
@@ -46,7 +48,7 @@ func TestReadyExpressions(t *testing.T) {
 			if a := x.Unit.After; len(a) != 1 || a[0].Unit != "Kustomization flux-system/base" || !strings.HasPrefix(a[0].Reason, "spec.dependsOn with readyExpr '"+c.expr[:10]) {
 				t.Errorf("waits for %+v", a)
 			}
-			if got := strings.Join(x.Warnings, "\n"); !strings.Contains(got, c.warning) || c.warning == "" && got != "" {
+			if got := strings.Join(manifests.Lines(x.Warnings), "\n"); !strings.Contains(got, c.warning) || c.warning == "" && got != "" {
 				t.Errorf("warnings %q, want %q", got, c.warning)
 			}
 		})
@@ -58,7 +60,7 @@ func TestBadReadyExpressions(t *testing.T) {
 	fails(t, expander(app()), ks("path: app", `dependsOn: [{name: base, readyExpr: "dep.status.((" }]`)+base,
 		"s/k.yaml:1: Kustomization flux-system/app: spec.dependsOn[0].readyExpr is not valid: ")
 	x := expands(t, expander(app()), ks("path: app", `dependsOn: [{name: base, readyExpr: "[1,2,3,4,5,6,7,8,9].all(a, `+strings.Repeat("[1,2,3,4,5,6,7,8,9].all(b, ", 7)+"true"+strings.Repeat(")", 8)+`"}]`)+base)
-	if len(x.Warnings) != 1 || !strings.Contains(x.Warnings[0], "was stopped") {
+	if len(x.Warnings) != 1 || !strings.Contains(x.Warnings[0].String(), "was stopped") {
 		t.Errorf("a loop gives the warnings %q", x.Warnings)
 	}
 }

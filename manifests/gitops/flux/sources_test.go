@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
@@ -92,7 +93,7 @@ func TestFilesThatASourceExcludes(t *testing.T) {
 		"app/a.yaml": fmt.Sprintf(resource, "a"), "app/.sops.yaml": "creation_rules: []\n", "app/x/skip.yaml": "not: one\n", "other/b.yaml": fmt.Sprintf(resource, "b"),
 		"app/kept.yaml": fmt.Sprintf(resource, "kept"), ".github/workflow.yaml": "on: push\n",
 	}
-	if w := expands(t, expander(repo), from("flux-system")).Warnings; len(w) != 1 || !strings.HasPrefix(w[0], "app/x/skip.yaml") {
+	if w := expands(t, expander(repo), from("flux-system")).Warnings; len(w) != 1 || !strings.HasPrefix(w[0].String(), "app/x/skip.yaml") {
 		t.Errorf("warnings %q", w)
 	}
 	x := expands(t, expander(repo), from("flux-system")+git("flux-system", "url: u", `ignore: "x/\n.sops.yaml"`))
@@ -113,11 +114,11 @@ func TestSignaturesOfThisRepositoryAreSetInThePlan(t *testing.T) {
 	text := from("flux-system") + git("flux-system", "url: https://git.example.com/acme/fleet", "verify: {mode: HEAD, secretRef: {name: keys}}")
 	e := expander(files{"app/a.yaml": fmt.Sprintf(resource, "a")})
 	const message = "requires signatures of this repository (spec.verify), but Refloat did not check any: set spec.source.verify of the plan"
-	if x := expands(t, e, text); !strings.Contains(strings.Join(x.Warnings, " "), message) {
+	if x := expands(t, e, text); !strings.Contains(strings.Join(manifests.Lines(x.Warnings), " "), message) {
 		t.Errorf("warnings %q", x.Warnings)
 	}
 	e.Snapshot.SignedBy = []source.Signature{{}}
-	if x := expands(t, e, text); strings.Contains(strings.Join(x.Warnings, " "), message) {
+	if x := expands(t, e, text); strings.Contains(strings.Join(manifests.Lines(x.Warnings), " "), message) {
 		t.Errorf("warnings %q although the plan had it checked", x.Warnings)
 	}
 }

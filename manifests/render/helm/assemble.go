@@ -19,7 +19,7 @@ import (
 
 // assemble decodes the output of the engine to objects.
 func (j *job) assemble(ctx context.Context, out *output) (*Result, error) {
-	result := &Result{Warnings: out.Warnings, ReadsClock: out.Clock, Chart: out.Summary}
+	result := &Result{Warnings: manifests.Warnings(out.Warnings...), ReadsClock: out.Clock, Chart: out.Summary}
 	definitions, err := j.definitions(out, result)
 	if err != nil {
 		return nil, err
@@ -62,11 +62,10 @@ func (j *job) assemble(ctx context.Context, out *output) (*Result, error) {
 		result.Definitions = len(definitions)
 		result.Objects = append(definitions, result.Objects...)
 	}
-	result.Warnings = append(result.Warnings, j.namespaces(result.Objects, definitions)...)
-	slices.Sort(result.Warnings)
-	result.Warnings = slices.Compact(result.Warnings)
+	result.Warnings = append(result.Warnings, manifests.Warnings(j.namespaces(result.Objects, definitions)...)...)
+	result.Warnings = manifests.SortedWarnings(result.Warnings)
 	for i, w := range result.Warnings {
-		result.Warnings[i] = j.hidden.clean(w)
+		result.Warnings[i] = w.Scrubbed(j.hidden.clean)
 	}
 	return result, nil
 }
@@ -124,8 +123,8 @@ func (j *job) documents(file, text string, result *Result) ([]manifests.Object, 
 		return nil, err
 	}
 	for _, w := range warnings {
-		if pitfall, _, _ := manifests.PitfallOf(w); pitfall == "" {
-			result.Warnings = append(result.Warnings, "in the output, "+w)
+		if w.Pitfall == "" {
+			result.Warnings = append(result.Warnings, manifests.Warningf("in the output, %s", w))
 		} else if j.PostRender == nil { // else the post-renderer fixes the object or fails
 			result.Warnings = append(result.Warnings, w)
 		}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/internal/subprocess"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 const configMap = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n"
@@ -134,7 +135,8 @@ func TestSchemaNamesChartAndField(t *testing.T) {
 func TestSchemaReferencesAreNotRead(t *testing.T) {
 	req := request(chartOf(t, fixture(t, "strict")))
 	req.Values = map[string]any{"local": "anything", "remote": 5}
-	contains(t, strings.Join(rendered(t, req).Warnings, "\n"), "refers to file:///etc/passwd, which is not read", "refers to http://127.0.0.1:1/schema.json")
+	contains(t, strings.Join(manifests.Lines(rendered(t, req).Warnings), "\n"), "refers to file:///etc/passwd, which is not read",
+		"refers to http://127.0.0.1:1/schema.json")
 }
 
 // The child process could reach the network, so the functions must not.
@@ -165,7 +167,7 @@ func TestSecretsStayOutOfMessagesAndLogs(t *testing.T) {
 		if err != nil && strings.Contains(err.Error(), canary) {
 			t.Errorf("%s: the error shows the secret: %v", name, err)
 		}
-		if result != nil && strings.Contains(strings.Join(result.Warnings, "\n"), canary) {
+		if result != nil && strings.Contains(strings.Join(manifests.Lines(result.Warnings), "\n"), canary) {
 			t.Errorf("%s: a warning shows the secret: %v", name, result.Warnings)
 		}
 		if (name == "fail" || name == "tpl" || name == "yaml" || name == "text") && err == nil {

@@ -63,7 +63,7 @@ func (j *job) postRendered(ctx context.Context, objects []manifests.Object, resu
 }
 
 // duplicates warns about objects that the post-renderer of Flux gets twice.
-func (j *job) duplicates(objects []manifests.Object) (warnings []string) {
+func (j *job) duplicates(objects []manifests.Object) (warnings []manifests.Warning) {
 	seen := map[manifests.ID]bool{}
 	for _, o := range objects {
 		id := o.ID()

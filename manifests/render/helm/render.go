@@ -102,7 +102,7 @@ type Result struct {
 	// ReadsClock is true if a template asked for the time, even if a second rendering is the same.
 	ReadsClock bool
 	// Warnings are messages for users, in a fixed order.
-	Warnings []string
+	Warnings []manifests.Warning
 }
 
 // LeftOut is a rendered object that is not included.

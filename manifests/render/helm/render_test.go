@@ -74,7 +74,8 @@ func TestRenderChart(t *testing.T) {
 	if kube != "v1.36.3" {
 		t.Errorf("templates see Kubernetes %q", kube)
 	}
-	contains(t, strings.Join(result.Warnings, "\n"), "looks up v1 Secret shop/web in the cluster", `has the key "again" twice`)
+	contains(t, strings.Join(manifests.Lines(result.Warnings), "\n"), "looks up v1 Secret shop/web in the cluster",
+		`has the key "again" twice`)
 }
 
 func TestRenderIsRepeatable(t *testing.T) {
@@ -192,7 +193,7 @@ func TestUnknownScopeIsReported(t *testing.T) {
 	if result.Objects[0].GetNamespace() != "shop" {
 		t.Errorf("namespace is %q", result.Objects[0].GetNamespace())
 	}
-	contains(t, strings.Join(result.Warnings, "\n"), "Thing.x.test")
+	contains(t, strings.Join(manifests.Lines(result.Warnings), "\n"), "Thing.x.test")
 }
 
 func TestReleaseMetadataAndPostRender(t *testing.T) {

@@ -73,7 +73,7 @@ func TestRepository(t *testing.T) {
 	res, err := rendered(map[string]string{
 		"kustomization.yaml": "secretGenerator: [{name: g, files: [k=f.yaml, plain=f.txt]}]\n", "f.yaml": encrypt(t, "yaml", secret, regex), "f.txt": "plain",
 	}, nil)
-	if err != nil || len(res.Warnings) != 1 || !strings.Contains(res.Warnings[0], "data[k] of a Secret is encrypted with SOPS") {
+	if err != nil || len(res.Warnings) != 1 || !strings.Contains(res.Warnings[0].String(), "data[k] of a Secret is encrypted with SOPS") {
 		t.Errorf("a file of a generator, no decrypter: %v, %+v", err, res)
 	}
 }
