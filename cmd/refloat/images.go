@@ -58,11 +58,11 @@ func unchecked(s images.Status) bool { return s.Unknown() || s == images.Offline
 // lenient skips the sources that cannot be read. Without a bootstrap file there are no keys, so
 // it also leaves encrypted objects closed, as lint does. secrets are all bootstrap Secrets.
 func lenient(o gitops.Options, secrets []manifests.ID) gitops.Options {
-	o.Partial = true
+	o.Mode = gitops.Partial
 	if len(o.BootstrapSecrets) > 0 {
 		return o
 	}
-	o.Decrypt, o.Decryption, o.Everything = lint.Closed{}, closed{}, true
+	o.Decrypt, o.Decryption, o.Mode = lint.Closed{}, closed{}, gitops.Lint
 	for _, id := range secrets {
 		o.BootstrapSecrets = append(o.BootstrapSecrets, gitops.BootstrapSecret{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name})
 	}

@@ -214,7 +214,7 @@ func (o *lintOptions) open(ctx context.Context) (*source.Snapshot, []string, []m
 func (o *lintOptions) expandOptions(secrets []manifests.ID) (gitops.Options, error) {
 	options, err := o.state.options()
 	options.AllowRemoteBases, options.Decrypt, options.Decryption = o.remote, lint.Closed{}, closed{}
-	options.Partial, options.Everything, options.Screen = true, true, &gitops.Screen{}
+	options.Mode, options.Screen = gitops.Lint, &gitops.Screen{}
 	if o.plan != nil {
 		for _, m := range o.plan.Spec.Mirrors {
 			if m.SecretRef == nil { // lint cannot read a Secret

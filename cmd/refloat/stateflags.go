@@ -84,7 +84,10 @@ func (o *stateFlags) options() (gitops.Options, error) {
 	if minorVersion.MatchString(o.version) {
 		o.version = "v" + strings.TrimPrefix(o.version, "v") + ".0"
 	}
-	out := gitops.Options{Helm: gitops.ChartOptions{Offline: o.offline, KubeVersion: cmp.Or(o.version, helm.DefaultKubeVersion)}, Partial: o.offline}
+	out := gitops.Options{Helm: gitops.ChartOptions{Offline: o.offline, KubeVersion: cmp.Or(o.version, helm.DefaultKubeVersion)}}
+	if o.offline {
+		out.Mode = gitops.Partial
+	}
 	if _, err := utilversion.ParseSemantic(o.version); o.version != "" && err != nil {
 		return out, usageError("--kubernetes-version %q: write it as 1.36 or v1.36.3", o.version)
 	}

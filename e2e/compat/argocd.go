@@ -232,7 +232,7 @@ func argoExpand(ctx context.Context, in Input, theirs Answer) (*gitops.Result, e
 		return nil, err
 	}
 	snap.Commit, snap.Ref = argoCommit, "refs/heads/main"
-	o := gitops.Options{Helm: gitops.ChartOptions{Offline: true, KubeVersion: argoKubeVersion}, Partial: true}
+	o := gitops.Options{Helm: gitops.ChartOptions{Offline: true, KubeVersion: argoKubeVersion}, Mode: gitops.Partial}
 	o.ArgoCD.Sync = []string{"*"} // the recorded answers are those of a sync
 	if in.URL != argoURL {        // the cases must work without their address
 		o.Repository.URLs = []string{in.URL}
@@ -245,7 +245,7 @@ func argoExpand(ctx context.Context, in Input, theirs Answer) (*gitops.Result, e
 	if err == nil || len(theirs.Failed)+len(theirs.Skipped) == 0 {
 		return result, err
 	}
-	o.Everything = true
+	o.Mode = gitops.Lint
 	if result, again := gitops.Expand(ctx, snap, []string{in.Path}, o); again != nil || len(result.Faults) > 0 {
 		return result, again
 	}

@@ -126,7 +126,8 @@ func renderLikeFlux(ctx context.Context, in Input, theirs Answer) (Answer, error
 		return ours, err
 	}
 	result, err := gitops.Expand(ctx, snapshot, []string{in.Path}, options)
-	if options.Everything = err != nil && len(theirs.Failed) > 0; options.Everything {
+	if err != nil && len(theirs.Failed) > 0 {
+		options.Mode = gitops.Lint
 		result, err = gitops.Expand(ctx, snapshot, []string{in.Path}, options)
 	}
 	if err != nil {
@@ -187,7 +188,8 @@ func fluxFailures(result *gitops.Result, theirs Answer) map[string]string {
 }
 
 func fluxOptions(in Input) (gitops.Options, error) {
-	o := gitops.Options{Partial: true, Helm: gitops.ChartOptions{Offline: true, KubeVersion: helm.DefaultKubeVersion}, KnownKinds: map[schema.GroupKind]bool{}}
+	o := gitops.Options{Mode: gitops.Partial, Helm: gitops.ChartOptions{Offline: true, KubeVersion: helm.DefaultKubeVersion}}
+	o.KnownKinds = map[schema.GroupKind]bool{}
 	for kind := range strings.FieldsSeq(`Kustomization.kustomize HelmRelease.helm GitRepository.source OCIRepository.source HelmRepository.source
 		HelmChart.source Bucket.source Alert.notification Provider.notification Receiver.notification
 		ImagePolicy.image ImageRepository.image ImageUpdateAutomation.image`) {

@@ -105,7 +105,8 @@ func (t *argoTool) begin(s *state) {
 	settings, warnings := argocd.ReadSettings(objects)
 	t.settingWarnings, settings.Namespace, settings.Release = warnings, home, release
 	// If Argo CD is installed from outside, its options are unknown. A user whose kustomizations have charts has this one.
-	if t.renderer.options.Partial && !slices.ContainsFunc(objects, func(o manifests.Object) bool { return o.GetName() == argocd.SettingsName }) {
+	isSettings := func(o manifests.Object) bool { return o.GetName() == argocd.SettingsName }
+	if t.renderer.options.Mode.skips() && !slices.ContainsFunc(objects, isSettings) {
 		settings.Kustomize.EnableHelm = true
 	}
 	if !release.Has(releases.ArgoTracksByAnnotation) {

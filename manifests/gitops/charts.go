@@ -70,7 +70,7 @@ type Charts struct {
 
 	options ChartOptions
 	fetcher *helm.Fetcher
-	partial bool                      // skip charts that cannot be fetched: see Options.Partial
+	partial bool                      // skip charts that cannot be fetched: see Mode
 	known   map[schema.GroupKind]bool // see Options.KnownKinds
 	values  map[string][]string       // see Options.PathValues
 	pins    map[pinKey]ChartPin

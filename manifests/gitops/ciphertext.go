@@ -23,12 +23,12 @@ var (
 // decrypted returns an error for objects that are still encrypted. Callers without keys get one only
 // for values that no key would decrypt.
 func (d *driver) decrypted(objects []manifests.Object) error {
-	if d.options.Placeholders { // for the objects of Kustomizations that leave the keys to their controller
+	if d.options.Mode == Sandbox { // for the objects of Kustomizations that leave the keys to their controller
 		for _, o := range objects {
 			_, _ = placeholders{}.Object(o.Unstructured)
 		}
 	}
-	if d.options.Everything || d.options.Placeholders {
+	if d.options.Mode.keyless() {
 		return d.tolerated(undecryptable(objects))
 	}
 	d.warn(encryptedFiles(objects)...)

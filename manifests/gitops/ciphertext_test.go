@@ -27,7 +27,7 @@ func TestEncryptedValuesAreNeverApplied(t *testing.T) {
 			"spec: {containers: [{name: a, image: a, env: [{name: A, value: '"+sopsText+"'}]}]}"),
 	} {
 		refused(t, repo, Options{}, "s", "s/a.yaml:1: ", field+" is still encrypted")
-		if r := expanded(t, repo, Options{Everything: true}, "s"); len(r.Faults) != 1 {
+		if r := expanded(t, repo, Options{Mode: Lint}, "s"); len(r.Faults) != 1 {
 			t.Errorf("%s without keys: faults %v", field, r.Faults)
 		}
 	}
@@ -35,8 +35,8 @@ func TestEncryptedValuesAreNeverApplied(t *testing.T) {
 	refused(t, generated, Options{}, "s", "data[f.yaml]")
 	env := files{"s/kustomization.yaml": "secretGenerator: [{name: a, namespace: x, envs: [f.env]}]", "s/f.env": "A=" + sopsText + "\nsops_mac=" + sopsText + "\n"}
 	refused(t, env, Options{}, "s", "data.A is still encrypted")
-	expanded(t, env, Options{Placeholders: true}, "s")
-	if r := expanded(t, generated, Options{Everything: true}, "s"); len(r.Faults) > 0 {
+	expanded(t, env, Options{Mode: Sandbox}, "s")
+	if r := expanded(t, generated, Options{Mode: Lint}, "s"); len(r.Faults) > 0 {
 		t.Errorf("a key may decrypt the file: %v", r.Faults)
 	}
 }

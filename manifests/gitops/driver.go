@@ -72,9 +72,9 @@ func newDriver(snap *source.Snapshot, o Options, charts *Charts) *driver {
 		argo: newArgoTool(snap, o, inner, charts),
 	}
 	d.tools = []tool{fluxTool{Expander: &flux.Expander{
-		Snapshot: snap, Repository: o.Repository, Render: inner, Closed: o.Everything || o.Placeholders,
+		Snapshot: snap, Repository: o.Repository, Render: inner, Closed: o.Mode.keyless(),
 		Charts: o.Charts, Git: o.Git, OCI: o.OCI, Decryption: o.Decryption, KubeVersion: o.Helm.KubeVersion,
-	}, read: map[manifests.ID]*reads{}}, d.argo, operatorTool{render: inner, read: map[manifests.ID]*reads{}, closed: o.Everything}}
+	}, read: map[manifests.ID]*reads{}}, d.argo, operatorTool{render: inner, read: map[manifests.ID]*reads{}, closed: o.Mode == Lint}}
 	return d
 }
 
@@ -216,9 +216,9 @@ func (d *driver) try(ctx context.Context, id manifests.ID, patient bool) (bool, 
 	return true, d.take(id, a)
 }
 
-// lenient lets a partial rendering skip a unit with a remote base. With Everything, that is a fault with a place.
+// lenient lets a partial rendering skip a unit with a remote base. In mode Lint, that is a fault with a place.
 func (d *driver) lenient(err error) error {
-	if d.options.Partial && !d.options.Everything && errors.Is(err, render.ErrRemote) {
+	if d.options.Mode.skips() && d.options.Mode != Lint && errors.Is(err, render.ErrRemote) {
 		return &skippedError{Err: err}
 	}
 	return err

@@ -21,7 +21,7 @@ import (
 // that they do not hide the problems of the rest.
 func (d *driver) renderReadable(ctx context.Context, snap *source.Snapshot, paths []string, o render.Options, charts *Charts) (*render.Result, error) {
 	all, failure := d.renderEntries(ctx, snap, paths, o, charts)
-	if !d.options.Partial || !errors.Is(failure, render.ErrRemote) {
+	if d.options.Mode == Strict || !errors.Is(failure, render.ErrRemote) {
 		return all, failure
 	}
 	o.SkipRemote, o.Ignored, d.unreadable = true, flux.Ignored(snap.FS), nil
@@ -29,7 +29,7 @@ func (d *driver) renderReadable(ctx context.Context, snap *source.Snapshot, path
 	if err != nil || len(all.Objects) == 0 {
 		return nil, failure
 	}
-	if d.options.Everything {
+	if d.options.Mode == Lint {
 		return all, d.tolerated(all.Unread)
 	}
 	for _, unread := range all.Unread {

@@ -31,6 +31,8 @@ import (
 type Options struct {
 	// Options apply to the rendering of the state paths and of each unit.
 	render.Options
+	// Mode says what happens to the parts that cannot be expanded or decrypted.
+	Mode Mode
 	// Repository lists the URLs by which manifests refer to the snapshot.
 	Repository flux.Repository
 	// BootstrapSecrets are on the cluster before anything else is applied.
@@ -57,16 +59,6 @@ type Options struct {
 	// DetectOpenShift adds the kinds of OpenShift to KnownKinds if the manifests need it. It is for
 	// callers without a plan: a guess must not allow the deletion of a cluster.
 	DetectOpenShift bool
-	// Partial skips definitions that cannot be expanded here, instead of returning an error. It is
-	// for callers that apply nothing to a real cluster.
-	Partial bool
-	// Everything keeps encrypted objects, and definitions whose tool the manifests do not install.
-	// It is for callers that check what is written, not what is applied. Invalid definitions are
-	// reported in Faults.
-	Everything bool
-	// Placeholders replaces the values that are encrypted with SOPS, if no bootstrap Secret has a key. It is for
-	// callers that apply nothing to a real cluster.
-	Placeholders bool
 	// PathValues are the values files for state paths that are charts, relative to the root of the repository. The
 	// keys are the paths as passed to Expand.
 	PathValues map[string][]string
@@ -77,6 +69,27 @@ type Options struct {
 	Screen *Screen
 	Bounds Bounds
 }
+
+// Mode says how much of the manifests a caller needs. Only Strict is for callers that apply to a real cluster.
+type Mode int
+
+const (
+	// Strict returns an error for every definition that cannot be expanded.
+	Strict Mode = iota
+	// Partial skips the definitions that cannot be expanded here, for example without the network.
+	Partial
+	// Sandbox is like Partial. If no bootstrap Secret has a key, it also replaces the values that are encrypted with SOPS.
+	Sandbox
+	// Lint is like Partial, for callers that check what is written, not what is applied. It keeps encrypted objects, and
+	// definitions whose tool the manifests do not install. Invalid definitions are reported in Result.Faults.
+	Lint
+)
+
+// skips reports whether a definition that cannot be expanded here is skipped.
+func (m Mode) skips() bool { return m != Strict }
+
+// keyless reports whether encrypted values are accepted without their keys.
+func (m Mode) keyless() bool { return m == Sandbox || m == Lint }
 
 // ArgoOptions describe the Argo CD that reads the Applications.
 type ArgoOptions struct {
@@ -151,7 +164,7 @@ type Result struct {
 	Follows []string
 	// Warnings are messages for users.
 	Warnings []manifests.Warning
-	// Faults are invalid definitions. They are set only with Options.Everything; the other
+	// Faults are invalid definitions. They are set only in mode Lint; the other
 	// definitions are still expanded.
 	Faults []error
 	// Unfinished is true if one of the Faults kept a definition from being expanded.
@@ -162,7 +175,7 @@ type Result struct {
 	Skipped []Skipped
 	// Makers are the definitions that were expanded completely, and those that the commit suspends.
 	Makers map[manifests.ID]manifests.Maker
-	// Empty are the definitions that were expanded to no object, sorted. It is set only with Options.Everything.
+	// Empty are the definitions that were expanded to no object, sorted. It is set only in mode Lint.
 	Empty []manifests.Object
 	// Elsewhere are the other clusters that Applications deploy to, sorted.
 	Elsewhere []string
@@ -219,10 +232,13 @@ type Skipped struct {
 func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Options) (*Result, error) {
 	given, snap := o, snap.Recording()
 	o.Bounds, o.Repository = o.Bounds.withDefaults(), o.Repository.With(snap.Origin)
-	if o.Partial { // what a run renders must not depend on the remotes of a directory
+	if o.Mode.skips() { // what a run renders must not depend on the remotes of a directory
 		o.Repository.URLs = slices.Concat(o.Repository.URLs, snap.Aliases)
 	}
-	if o.Placeholders = o.Placeholders && len(withKeysOf(o.BootstrapSecrets).keys.Names()) == 0; o.Placeholders {
+	if o.Mode == Sandbox && len(withKeysOf(o.BootstrapSecrets).keys.Names()) > 0 {
+		o.Mode = Partial
+	}
+	if o.Mode == Sandbox {
 		o.Decrypt, o.Decryption = placeholders{}, placeholders{}
 	}
 	if o.Decrypt == nil {
@@ -283,7 +299,7 @@ func Expand(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 
 func (o *Options) newCharts() *Charts {
 	charts := NewCharts(o.Helm)
-	charts.partial, charts.known, charts.values, charts.fetcher.Inputs = o.Partial, o.KnownKinds, o.PathValues, o.Inputs
+	charts.partial, charts.known, charts.values, charts.fetcher.Inputs = o.Mode.skips(), o.KnownKinds, o.PathValues, o.Inputs
 	if o.Screen == nil && o.Charts == nil && o.Git == nil && o.OCI == nil { // otherwise Reuse could not repeat the requests
 		charts.asked = &exchanges{}
 	}

@@ -121,8 +121,8 @@ func TestAnInlineOCIRepository(t *testing.T) {
 	}
 	r := expanded(t, inline("ref: {semver: 1.x}, timeout: 1m"), o, "s")
 	rendersText(t, r, "1.0.0+"+strings.TrimPrefix(server.ManifestDigest("web", "1.0.0"), "sha256:")[:12])
-	if all := strings.Join(manifests.Lines(r.Warnings), "\n"); strings.Contains(all, "not supported") || strings.Contains(all,
-		"Flux will fail") {
+	all := strings.Join(manifests.Lines(r.Warnings), "\n")
+	if strings.Contains(all, "not supported") || strings.Contains(all, "Flux will fail") {
 		t.Error(all)
 	}
 	warned(t, expanded(t, inline("ref: {tag: 1.0.0}").with(files{"s/flux.yaml": fluxDeployment("helm-controller", "1.6.5", "")}), o, "s"), "needs Flux 2.10")

@@ -29,11 +29,11 @@ func TestChartsOfAStatePathAreInflated(t *testing.T) {
 	o := Options{Options: render.Options{PathNamespaces: map[string]string{"overlay": "shop"}}}
 	object(t, expanded(t, inflated(), o, "overlay"), "ConfigMap shop/p-rel-cm")
 	far := files{"s/kustomization.yaml": "resources: [a.yaml]\nhelmCharts: [{name: web, repo: https://charts.example.com, version: 1.0.0, releaseName: w}]\n", "s/a.yaml": cm("a")}
-	offline := Options{Partial: true, Helm: ChartOptions{Offline: true}}
+	offline := Options{Mode: Partial, Helm: ChartOptions{Offline: true}}
 	r := expanded(t, far, offline, "s")
 	object(t, r, "ConfigMap x/a")
 	warned(t, r, "a chart of helmCharts is skipped: it needs chart web 1.0.0 of https://charts.example.com")
-	offline.Partial = false
+	offline.Mode = Strict
 	refused(t, far, offline, "s", "s/kustomization.yaml:2: helmCharts cannot be rendered", "is not fetched offline")
 }
 
@@ -106,13 +106,13 @@ func TestTheNamespaceOfAPathIsCreated(t *testing.T) {
 	}
 }
 
-// With Everything, the result contains all errors that a plan would return, except for what was not
+// In mode Lint, the result contains all errors that a plan would return, except for what was not
 // fetched.
 func TestDefinitionsWithoutTheirToolAreFaults(t *testing.T) {
 	repo := files{"s/argo.yaml": application("web", "web", "source: {repoURL: "+fleet+", path: web, targetRevision: main, plugin: {name: vault}}"), "s/a.yaml": cm("a"), "web/a.yaml": cm("b")}
 	repo["s/argo.yaml"] = strings.Replace(repo["s/argo.yaml"], "source: {repoURL: "+fleet+", path: web, targetRevision: main}\n  ", "", 1)
 	refused(t, repo, Options{}, "s", "config management plugin", "the manifests do not install Argo CD")
-	look := Options{Partial: true, Everything: true}
+	look := Options{Mode: Lint}
 	if r := expanded(t, repo, look, "s"); len(r.Faults) != 1 || !errors.Is(r.Faults[0], render.ErrUnmade) || len(r.Skipped) != 0 {
 		t.Errorf("faults %v, skipped %v", r.Faults, r.Skipped)
 	}
@@ -120,7 +120,7 @@ func TestDefinitionsWithoutTheirToolAreFaults(t *testing.T) {
 	if r := expanded(t, repo, look, "s"); len(r.Faults) != 0 || len(r.Skipped) != 1 {
 		t.Errorf("offline: faults %v, skipped %v", r.Faults, r.Skipped)
 	}
-	far := Options{Partial: true, Everything: true}
+	far := Options{Mode: Lint}
 	r := expanded(t, files{"s/a.yaml": cm("a") + "---\n" + helmRelease("web", "chart: {spec: {chart: web, sourceRef: {kind: HelmRepository, name: r}}}") +
 		fluxObject("source.toolkit.fluxcd.io/v1", "HelmRepository", "r", "url: http://127.0.0.1:1/charts")}, far, "s")
 	if len(r.Faults) != 0 || len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, "is skipped: chart repository http://127.0.0.1:1/charts cannot be read") {
@@ -131,7 +131,7 @@ func TestDefinitionsWithoutTheirToolAreFaults(t *testing.T) {
 func TestFaultsOfDefinitionsHaveALocation(t *testing.T) {
 	repo := files{"s/argo.yaml": application("web", "web", "source: {repoURL: "+fleet+", path: nowhere, targetRevision: main}"), "s/a.yaml": cm("a")}
 	repo["s/argo.yaml"] = strings.Replace(repo["s/argo.yaml"], "source: {repoURL: "+fleet+", path: web, targetRevision: main}\n  ", "", 1)
-	r := expanded(t, repo, Options{Partial: true, Everything: true}, "s")
+	r := expanded(t, repo, Options{Mode: Lint}, "s")
 	var fault *render.InputError
 	if len(r.Faults) != 1 || !errors.As(r.Faults[0], &fault) || fault.File != "s/argo.yaml" {
 		t.Errorf("%v", r.Faults)

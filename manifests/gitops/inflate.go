@@ -57,7 +57,7 @@ func (r *argoRenderer) inflate(
 func (d *driver) inflate(ctx context.Context, c render.HelmChart) ([]manifests.Object, []manifests.Warning, error) {
 	d.argo.renderer.begin(c.Dir)
 	objects, warnings, err := d.argo.renderer.inflate(ctx, argocd.KustomizeRequest{}, c)
-	if skipped := (*flux.SkippedError)(nil); errors.As(err, &skipped) && d.options.Partial {
+	if skipped := (*flux.SkippedError)(nil); errors.As(err, &skipped) && d.options.Mode.skips() {
 		unread := manifests.NotChecked.Warningf(manifests.Origin{File: c.Dir}, "a chart of helmCharts is skipped: %v", err)
 		return nil, []manifests.Warning{unread}, nil
 	}

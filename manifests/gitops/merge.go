@@ -44,7 +44,7 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, charts []C
 	if err := d.decrypted(objects); err != nil {
 		return nil, err
 	}
-	if !d.options.Everything {
+	if d.options.Mode != Lint {
 		objects = d.applicable(objects)
 	}
 	if err := d.valid(objects); err != nil {
@@ -94,7 +94,7 @@ func (d *driver) collectWarnings() {
 	for _, t := range d.tools {
 		d.warn(t.warnings()...)
 	}
-	if !d.options.Everything { // lint has a rule for them
+	if d.options.Mode != Lint { // lint has a rule for them
 		d.warn(d.unread()...)
 	}
 }

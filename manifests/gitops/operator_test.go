@@ -186,7 +186,7 @@ spec:
 	}
 	sealed := files{"s/a.yaml": set, "s/b.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: registry, namespace: flux-system}\nstringData: {a: " + canary + "}\nsops: {mac: x}\n"}
 	refused(t, sealed, Options{}, "s", "s/b.yaml:1: is encrypted")
-	if o := object(t, expanded(t, sealed, Options{Partial: true, Everything: true}, "s"), "Secret shop/pull"); o.Object["sops"] == nil {
+	if o := object(t, expanded(t, sealed, Options{Mode: Lint}, "s"), "Secret shop/pull"); o.Object["sops"] == nil {
 		t.Error("the copy of an encrypted Secret is not encrypted")
 	}
 	refused(t, files{"s/a.yaml": strings.Replace(set, "flux-system/registry", "registry", 1)}, Options{}, "s", "must be namespace/name, not")

@@ -25,7 +25,7 @@ func (d *driver) outcome() ([]Skipped, error) {
 		case a.fault != nil:
 			reason, theirs = d.located(a), false
 		case a.waiting != nil:
-			reason, theirs = a.waiting, a.waiting.Theirs || d.options.Partial
+			reason, theirs = a.waiting, a.waiting.Theirs || d.options.Mode.skips()
 		case a.skipped != nil:
 			reason, cause, meant = a.skipped, a.skipped.Cause, a.skipped.Meant
 		case len(a.declared.leftOut) > 0:
@@ -33,7 +33,9 @@ func (d *driver) outcome() ([]Skipped, error) {
 		default:
 			continue
 		}
-		if !meant && !(theirs && (d.known(id.GroupKind()) || d.operated(id.GroupKind()) || d.options.Partial && !d.final(a))) {
+		hasTool := d.known(id.GroupKind()) || d.operated(id.GroupKind())
+		skippable := hasTool || d.options.Mode.skips() && !d.final(a)
+		if !meant && !(theirs && skippable) {
 			if theirs {
 				reason = d.unmade(id, a.origin, reason)
 			}
@@ -49,22 +51,22 @@ func (d *driver) outcome() ([]Skipped, error) {
 }
 
 // final reports whether the definition fails for every caller, and not only because the network or
-// a bootstrap Secret is missing. Then a caller with Everything sees the same error as a plan.
+// a bootstrap Secret is missing. Then a caller in mode Lint sees the same error as a plan.
 func (d *driver) final(a *attempt) bool {
-	if !d.options.Everything || d.options.Helm.Offline || a.waiting != nil {
+	if d.options.Mode != Lint || d.options.Helm.Offline || a.waiting != nil {
 		return false
 	}
 	var unfetched *flux.UnfetchedError
 	return a.skipped == nil || !errors.As(a.skipped, &unfetched)
 }
 
-// located returns the fault of a definition. With Everything it adds file and line.
+// located returns the fault of a definition. In mode Lint, it adds file and line.
 func (d *driver) located(a *attempt) error {
 	var (
 		input      *render.InputError
 		definition *flux.DefinitionError
 	)
-	if !d.options.Everything || errors.As(a.fault, &input) || errors.As(a.fault, &definition) {
+	if d.options.Mode != Lint || errors.As(a.fault, &input) || errors.As(a.fault, &definition) {
 		return a.fault
 	}
 	return &render.InputError{File: a.origin.File, Line: a.origin.Line, Message: a.fault.Error(), Err: a.fault}
@@ -74,7 +76,7 @@ func (d *driver) located(a *attempt) error {
 func (d *driver) unmade(id manifests.ID, at manifests.Origin, reason error) error {
 	err := fmt.Errorf("%w; its objects would be missing, because the manifests do not install %s: add it, or, if the cluster "+
 		"has it, use spec.knownKinds of the plan or --known-kind %s/%s", reason, d.tool(id.GroupKind()).name(), id.Group, id.Kind)
-	if !d.options.Everything {
+	if d.options.Mode != Lint {
 		return err
 	}
 	return &render.InputError{File: at.File, Line: at.Line, Message: strings.TrimPrefix(err.Error(), at.String()+": "), Err: render.ErrUnmade}
@@ -93,9 +95,9 @@ func causes(faults []error) []error {
 	return faults
 }
 
-// tolerated returns the faults as an error. With Everything it adds them to the result instead.
+// tolerated returns the faults as an error. In mode Lint, it adds them to the result instead.
 func (d *driver) tolerated(faults []error) error {
-	if !d.options.Everything {
+	if d.options.Mode != Lint {
 		return joined(faults)
 	}
 	d.faults = append(d.faults, faults...)
@@ -114,8 +116,12 @@ func joined(faults []error) error {
 
 // empty returns Result.Empty. A FluxInstance without spec.sync only installs Flux, and is not among them.
 func (d *driver) empty() (all []manifests.Object) {
+	if d.options.Mode != Lint {
+		return nil
+	}
 	for _, id := range slices.SortedFunc(maps.Keys(d.attempt), manifests.ID.Compare) {
-		if x := d.attempt[id].declared; d.options.Everything && x != nil && len(x.Objects)+len(x.leftOut) == 0 && id.GroupKind() != fluxInstance {
+		x := d.attempt[id].declared
+		if x != nil && len(x.Objects)+len(x.leftOut) == 0 && id.GroupKind() != fluxInstance {
 			all = append(all, d.state.objects[id].object)
 		}
 	}

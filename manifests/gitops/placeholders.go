@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 )
 
-// placeholders implements Options.Placeholders.
+// placeholders replaces encrypted values in mode Sandbox.
 type placeholders struct{}
 
 // Decrypter implements flux.Decryption.

@@ -111,7 +111,7 @@ func newRemotes(o RemoteOptions, all Options) *remotes {
 		o.Limits.Duration = fetchTime
 	}
 	r := &remotes{
-		options: o, bounds: all.Bounds, partial: all.Partial, mirrors: charts.Mirrors,
+		options: o, bounds: all.Bounds, partial: all.Mode.skips(), mirrors: charts.Mirrors,
 		fetcher: &helm.Fetcher{CacheDir: charts.CacheDir, Inputs: all.Inputs, Limits: helm.Limits{FetchTime: o.Limits.Duration}},
 		pins:    map[sourceKey]SourcePin{}, taken: map[sourceKey]SourcePin{},
 		repositories: map[string]fetchedRepository{}, artifacts: map[string]fetchedArtifact{},
@@ -256,7 +256,7 @@ type unreadError struct{ message string }
 
 func (e *unreadError) Error() string { return e.message }
 
-// forgiven converts an error into a skipped definition in two cases: the caller set Partial, or
+// forgiven converts an error into a skipped definition in two cases: the mode is not Strict, or
 // only the tool on the cluster gets the token that the server requires.
 func (r *remotes) forgiven(ctx context.Context, err error, denied bool, provider string) error {
 	switch tokens := provider != "" && provider != "generic"; {

@@ -274,7 +274,7 @@ func TestServersThatMisbehave(t *testing.T) {
 	})
 	t.Run("partial", func(t *testing.T) {
 		o := o
-		o.Partial = true
+		o.Mode = Partial
 		r := expanded(t, state.with(files{"s/cm.yaml": cm("a")}), o, "s")
 		if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, "is skipped: ") || strings.Contains(r.Skipped[0].Reason, canary) {
 			t.Errorf("skipped %+v", r.Skipped)

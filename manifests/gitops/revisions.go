@@ -54,7 +54,8 @@ var mainBranches = []string{"main", "master", "trunk", "develop"}
 // standIn returns the rendered commit in place of another revision. A partial rendering skips the top directory of
 // another branch: such a branch holds the rendered manifests of one environment, and is unlike this commit.
 func (r *argoRenderer) standIn(q argocd.TreeRequest) (argocd.Tree, error) {
-	if r.options.Partial && q.Top && !isVersion(q.Revision) && !slices.Contains(mainBranches, strings.TrimPrefix(q.Revision, "refs/heads/")) {
+	isMain := slices.Contains(mainBranches, strings.TrimPrefix(q.Revision, "refs/heads/"))
+	if r.options.Mode.skips() && q.Top && !isVersion(q.Revision) && !isMain {
 		return argocd.Tree{}, fmt.Errorf("%w: revision %s of this repository is %w", argocd.ErrUnavailable, shortened(q.Revision), manifests.OtherBranch)
 	}
 	r.warn(r.revisionWarning(q.Revision))

@@ -45,8 +45,8 @@ func TestInvalidProgramsAreRefused(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			refused(t, test.repo, Options{}, "s", test.wants...)
-			// With Everything, the result contains the error and all other objects.
-			r := expanded(t, test.repo, Options{Partial: true, Everything: true}, "s")
+			// In mode Lint, the result contains the error and all other objects.
+			r := expanded(t, test.repo, Options{Mode: Lint}, "s")
 			if len(r.Faults) != 1 || len(r.Objects) == 0 || !strings.Contains(r.Faults[0].Error(), "is not valid") {
 				t.Errorf("faults %v, %d objects", r.Faults, len(r.Objects))
 			}

@@ -57,7 +57,7 @@ func (d *driver) lifted(o manifests.Object) bool {
 func (d *driver) wide(gk schema.GroupKind) bool {
 	namespaced, known := d.scope(gk)
 	if k := builtin.Lookup(gk); k != nil {
-		namespaced, known = k.Namespaced, !d.options.Everything // with Everything, report a namespace that was written by hand
+		namespaced, known = k.Namespaced, d.options.Mode != Lint // in mode Lint, report a namespace that was written by hand
 	}
 	return known && !namespaced
 }

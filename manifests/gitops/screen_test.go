@@ -28,7 +28,7 @@ func TestScreen(t *testing.T) {
 			"apps/a.yaml": strings.Replace(withChart()["s/all.yaml"], repositoryURL, `"`+c.url+`"`, 1),
 		}
 		o := mirrored(server)
-		o.BootstrapSecrets, o.Partial, o.Screen = []BootstrapSecret{secret}, true, &Screen{Trusted: c.trusted}
+		o.BootstrapSecrets, o.Mode, o.Screen = []BootstrapSecret{secret}, Partial, &Screen{Trusted: c.trusted}
 		r := expanded(t, repo, o, "s")
 		if c.skipped == "" && (len(r.Charts) != 1 || len(r.Screened) != 1) || c.skipped != "" && (len(r.Charts) > 0 || len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, c.skipped)) {
 			t.Errorf("%s: charts %+v, skipped %+v", name, r.Charts, r.Skipped)

@@ -94,7 +94,7 @@ func (r repository) planned(t *testing.T) {
 func (r repository) linted(t *testing.T) {
 	t.Helper()
 	o := r.options()
-	o.Decrypt, o.Decryption, o.Partial, o.Everything = lint.Closed{}, noKeys{}, true, true
+	o.Decrypt, o.Decryption, o.Mode = lint.Closed{}, noKeys{}, gitops.Lint
 	result, err := gitops.Expand(t.Context(), r.snapshot, r.want["path"], o)
 	if err != nil {
 		t.Fatalf("cannot be linted: %v", err)

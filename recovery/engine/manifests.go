@@ -239,11 +239,15 @@ func (e *engine) expandOptions(request RenderRequest, kubernetes string, read *i
 	}
 	own := e.fetchOptions(request)
 	var screen *gitops.Screen
-	if e.Partial {
-		screen = &gitops.Screen{Trusted: e.Trusted}
+	mode := gitops.Strict
+	switch {
+	case e.Partial:
+		mode, screen = gitops.Sandbox, &gitops.Screen{Trusted: e.Trusted}
+	case request.OnlyForLint:
+		mode = gitops.Partial
 	}
 	return gitops.Options{
-		Helm: helm, Partial: e.Partial || request.OnlyForLint, Placeholders: e.Partial, Screen: screen, PathValues: request.PathValues,
+		Helm: helm, Mode: mode, Screen: screen, PathValues: request.PathValues,
 		Remotes: &gitops.RemoteOptions{
 			CacheDir: own.CacheDir, Own: own, Pins: request.Sources, Confirm: request.Confirm, Now: own.Now,
 		},
