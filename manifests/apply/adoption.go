@@ -177,7 +177,8 @@ func (e *engine) start(ctx context.Context) {
 			e.assessed(i)
 			continue
 		}
-		if it.watched = e.needsWatch(object, it.resource); it.watched {
+		it.watched = e.needsWatch(object, it.resource)
+		if it.watched {
 			it.seen.Assessment = health.Assessment{Status: health.Progressing, Message: "already applied; reading its status"}
 			e.watcher.open(ctx, it.resource)
 			e.watchPods(i, now)

@@ -62,7 +62,8 @@ func (e *engine) write(ctx context.Context, j job) *answer {
 		if a.resource, a.err = e.lookup(ctx, object.GroupVersionKind()); a.err != nil {
 			return e.judged(a, object)
 		}
-		if a.watched = e.needsWatch(object, a.resource); a.watched {
+		a.watched = e.needsWatch(object, a.resource)
+		if a.watched {
 			e.watcher.open(ctx, a.resource)
 		}
 	}
@@ -73,11 +74,13 @@ func (e *engine) write(ctx context.Context, j job) *answer {
 	}
 	w := cluster.Write{Resource: a.resource, Namespace: object.GetNamespace(), Name: object.GetName(),
 		Body: body, Manager: object.Manager(), Answer: a.watched}
-	if a.err = e.awaitBackup(ctx, object); a.err != nil {
+	a.err = e.awaitBackup(ctx, object)
+	if a.err != nil {
 		return e.judged(a, object)
 	}
 	if e.Before != nil {
-		if a.err = e.Before(ctx, e.client, object, a.resource); a.err != nil {
+		a.err = e.Before(ctx, e.client, object, a.resource)
+		if a.err != nil {
 			return e.judged(a, object)
 		}
 	}

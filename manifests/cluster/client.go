@@ -327,7 +327,8 @@ func pages(ctx context.Context, r Resource, o *metav1.ListOptions, page func() (
 			}
 			return "", fmt.Errorf("list %s: %w", r, err)
 		}
-		if o.Continue = list.GetContinue(); o.Continue == "" {
+		o.Continue = list.GetContinue()
+		if o.Continue == "" {
 			return list.GetResourceVersion(), nil
 		}
 	}

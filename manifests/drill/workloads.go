@@ -52,7 +52,8 @@ func (w *workload) account() manifests.ID {
 
 func (q *quarantine) workloads() {
 	for _, w := range q.pods {
-		if w.product = productOf(w); w.product != nil && w.product.InitializesNodes && q.o.MayInitialize != nil && q.o.OverrideOf(w.id) == nil {
+		w.product = productOf(w)
+		if w.product != nil && w.product.InitializesNodes && q.o.MayInitialize != nil && q.o.OverrideOf(w.id) == nil {
 			if !q.o.MayInitialize(q.objects[w.at]) {
 				q.refuse(w.at, "could delete the routes of the real cluster, and nodes wait for it",
 					"give it ${CLUSTER_NAME} or --configure-cloud-routes=false, or add "+entryFor(w.id, Keep)+" with a reason to spec.drill.overrides of the plan")

@@ -206,7 +206,11 @@ func TestLimitsAndCycles(t *testing.T) {
 	deep := files{"s/k.yaml": kustomization("k0", "d0")}
 	for i := range 12 {
 		n := string(rune('a' + i))
-		deep["d"+map[bool]string{true: "0", false: n}[i == 0]+"/k.yaml"] = kustomization("k"+n, "d"+string(rune('a'+i+1)))
+		dir := "d" + n
+		if i == 0 {
+			dir = "d0"
+		}
+		deep[dir+"/k.yaml"] = kustomization("k"+n, "d"+string(rune('a'+i+1)))
 	}
 	refused(t, deep, Options{}, "s", "levels deep", "at most 10")
 

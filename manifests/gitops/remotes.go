@@ -202,7 +202,8 @@ func (r *remotes) read(ctx context.Context, key sourceKey, q flux.GitRequest) (*
 	if err != nil {
 		return nil, err
 	}
-	if o.Limits.PackBytes = min(o.Limits.PackBytes, r.packed); o.Limits.PackBytes <= 0 {
+	o.Limits.PackBytes = min(o.Limits.PackBytes, r.packed)
+	if o.Limits.PackBytes <= 0 {
 		return nil, fmt.Errorf("all other repositories together are larger than %d bytes: %w", 4*r.options.Limits.PackBytes, source.ErrLimit)
 	}
 	var first error

@@ -35,7 +35,8 @@ func newArgoRenderer(t *argoTool, o Options, inner render.Options, charts *Chart
 	inner.GeneratedNames, inner.ForArgoCD = true, true
 	// Argo CD has no decryption keys. A plugin decrypts files with the keys from the
 	// bootstrap Secrets.
-	if inner.Decrypt = o.Decrypt; inner.Decrypt == nil {
+	inner.Decrypt = o.Decrypt
+	if inner.Decrypt == nil {
 		inner.Decrypt = withKeysOf(o.BootstrapSecrets)
 	}
 	return &argoRenderer{tool: t, options: o, inner: inner, charts: charts}

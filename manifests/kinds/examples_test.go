@@ -85,7 +85,7 @@ var answers = map[string]func(o manifests.Object, want string) string{
 			id.Namespace, id.Name = namespace, name
 		}
 		_, found := generated.Of([]manifests.Object{o}, nil).LikelyMaker(id)
-		return map[bool]string{true: want}[found]
+		return onlyIf(found, want)
 	},
 	"creates": func(o manifests.Object, _ string) string {
 		return list(kinds.Of(o.ID().GroupKind()).Creates, func(c kinds.Creation) []string { return named(c.IDs(o.Object, o.GetNamespace())) })
@@ -98,7 +98,7 @@ var answers = map[string]func(o manifests.Object, want string) string{
 	},
 	"defines": func(o manifests.Object, _ string) string {
 		return list(kinds.DefinedBy(o.Unstructured), func(k kinds.DefinedKind) []string {
-			scope := map[bool]string{true: "namespaced"}[k.Namespaced]
+			scope := onlyIf(k.Namespaced, "namespaced")
 			return []string{strings.TrimSpace(fmt.Sprintln(scope, k.GroupKind, k.Versions, k.Plural))}
 		})
 	},
@@ -127,7 +127,7 @@ var answers = map[string]func(o manifests.Object, want string) string{
 	"backup": func(o manifests.Object, _ string) string { return backupOf(o) },
 	"installs": func(o manifests.Object, group string) string {
 		_, found := generated.Of([]manifests.Object{o}, nil).Installer(group)
-		return map[bool]string{true: group}[found]
+		return onlyIf(found, group)
 	},
 	"images": func(o manifests.Object, _ string) string {
 		var names []string
@@ -273,7 +273,7 @@ func (e example) answer(key string) string {
 		for _, other := range e.Beside {
 			objects = append(objects, manifests.Object{Unstructured: &unstructured.Unstructured{Object: other}})
 		}
-		return list(kinds.MistakesIn(objects), func(m kinds.Found) []string { return map[bool][]string{true: {m.Message}}[m.ID == o.ID()] })
+		return list(kinds.MistakesIn(objects), func(m kinds.Found) []string { return onlyIf(m.ID == o.ID(), []string{m.Message}) })
 	case answers[key] == nil:
 		return "an unknown key"
 	}
@@ -290,4 +290,12 @@ func (e example) object() manifests.Object {
 	u.SetName(cmp.Or(u.GetName(), "example"))
 	u.SetNamespace(cmp.Or(u.GetNamespace(), "shop"))
 	return manifests.Object{Unstructured: u}
+}
+
+// onlyIf returns the value if the condition holds, and otherwise the zero value.
+func onlyIf[T any](condition bool, value T) (zero T) {
+	if condition {
+		return value
+	}
+	return zero
 }

@@ -162,7 +162,8 @@ func (i Ignore) Selects(f Finding) bool {
 func (r *Report) Ignore(list []Ignore) {
 	r.Findings = slices.DeleteFunc(r.Findings, func(f Finding) bool {
 		selected := slices.ContainsFunc(list, func(i Ignore) bool { return i.Selects(f) })
-		if f.IgnoredByFile = selected; selected {
+		f.IgnoredByFile = selected
+		if selected {
 			r.Ignored = append(r.Ignored, f)
 		}
 		return selected

@@ -126,7 +126,8 @@ func (r *renderer) mount(root string, files fs.FS) error {
 	if err != nil {
 		return reason(err)
 	}
-	if r.files = all; r.cloned == nil {
+	r.files = all
+	if r.cloned == nil {
 		r.cloned = map[string]bool{}
 	}
 	r.cloned[root] = true

@@ -28,7 +28,8 @@ func (s *survey) ksops(k *kustomization, dir string) {
 	if len(files) == 0 {
 		return
 	}
-	if list.Content = others; len(others) == 0 {
+	list.Content = others
+	if len(others) == 0 {
 		k.without("generators")
 	}
 	resources := (&edit{s: s, k: k}).value("resources", yaml.SequenceNode)

@@ -26,7 +26,8 @@ func (r *renderer) objects(unit, file string, d document) ([]manifests.Object, e
 	}
 	i := item{unit: unit, file: file, line: d.at(d.root), node: d.root, doc: d, loose: d.forFlux}
 	if d.forFlux && !d.json {
-		if i.content = decodeAsFlux(d); i.content != nil {
+		i.content = decodeAsFlux(d)
+		if i.content != nil {
 			return r.expand(i)
 		}
 		if !r.options.ForArgoCD {

@@ -189,7 +189,8 @@ func (r *renderer) manifests(unit, file string, data []byte) ([]manifests.Object
 	var objects []manifests.Object
 	forFlux := r.besideFlux || r.options.Ignored != nil && bytes.Contains(data, fluxAPI)
 	for _, d := range docs {
-		if d.forFlux = forFlux; forFlux {
+		d.forFlux = forFlux
+		if forFlux {
 			d.quoteAnnotations()
 		}
 		found, err := r.objects(unit, file, d)

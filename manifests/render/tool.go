@@ -116,7 +116,8 @@ func (r *renderer) generate(ctx context.Context, dir string) ([]byte, error) {
 		k.Resources = append(k.Resources, "./"+strings.TrimPrefix(name, dir+"/"))
 	}
 	if len(names) == 0 {
-		if k.Namespace = emptyNamespace; len(r.changes.Components) == 0 {
+		k.Namespace = emptyNamespace
+		if len(r.changes.Components) == 0 {
 			return nil, nil
 		}
 	}

@@ -131,7 +131,8 @@ func verifySSH(signers []allowedSigner, payload, signature []byte, when time.Tim
 		if !bytes.Equal(s.key.Marshal(), sig.PublicKey.Marshal()) {
 			continue
 		}
-		if refused.detail = s.objection(when); refused.detail == "" {
+		refused.detail = s.objection(when)
+		if refused.detail == "" {
 			return key, s.principals, nil
 		}
 	}

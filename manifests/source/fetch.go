@@ -120,10 +120,12 @@ func (f *fetch) pinned(ctx context.Context) (fetched, bool) {
 		return fetched{}, false
 	}
 	got := fetched{commit: f.want.commit, ref: f.want.String(), from: f.main().display}
-	if got.tags = f.packs.loadTags(f.want.commit); f.verifier.needsTag() && !f.want.leads(got.tags) {
+	got.tags = f.packs.loadTags(f.want.commit)
+	if f.verifier.needsTag() && !f.want.leads(got.tags) {
 		return fetched{}, false
 	}
-	if got.store = f.packs.load(ctx, f.want.commit, f.budget); got.store == nil {
+	got.store = f.packs.load(ctx, f.want.commit, f.budget)
+	if got.store == nil {
 		return fetched{}, false
 	}
 	if rec, ok := f.packs.commitRecord(f.want.commit); ok {

@@ -50,7 +50,8 @@ func (r *remote) httpTransport(limits Limits) (_ transport.Transport, closeIdle 
 	client.HTTPClient.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	retry := client.CheckRetry
 	client.CheckRetry = func(ctx context.Context, response *http.Response, err error) (bool, error) {
-		if r.retryAfter = retryAfter(response); r.retryAfter > client.RetryWaitMax {
+		r.retryAfter = retryAfter(response)
+		if r.retryAfter > client.RetryWaitMax {
 			return false, nil // the caller gets the reason, instead of waiting for a time that can be hours
 		}
 		return retry(ctx, response, err)

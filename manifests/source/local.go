@@ -99,7 +99,8 @@ func fetchLocal(ctx context.Context, r *remote, want target, cached lookup, limi
 	if cached == nil {
 		return got, nil
 	}
-	if got.store = cached(tip); got.store != nil {
+	got.store = cached(tip)
+	if got.store != nil {
 		return got, nil
 	}
 	if got.pack, err = st.extract(ctx, commit, limits); err != nil {

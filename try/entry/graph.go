@@ -114,7 +114,14 @@ func (g graph) syncsItself(p *part) bool {
 func (g graph) entries() (entries []*entry) {
 	// A cycle starts at a part that nothing includes, and rather in a directory for the bootstrap.
 	rank := func(p *part) int {
-		return map[bool]int{true: 2}[g.included[p]] + map[bool]int{false: 1}[startsCycle.MatchString(p.path)]
+		n := 0
+		if g.included[p] {
+			n += 2
+		}
+		if !startsCycle.MatchString(p.path) {
+			n++
+		}
+		return n
 	}
 	for _, p := range slices.SortedStableFunc(slices.Values(g.parts), func(a, b *part) int { return rank(a) - rank(b) }) {
 		if p.inner || slices.ContainsFunc(entries, func(e *entry) bool { return e.reaches[p] }) {

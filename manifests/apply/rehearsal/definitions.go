@@ -88,7 +88,8 @@ func split(objects []manifests.Object) (used []*customKind, others []int) {
 		case kind == nil:
 			others = append(others, i)
 		default:
-			if kind.objects = append(kind.objects, i); len(kind.objects) == 1 {
+			kind.objects = append(kind.objects, i)
+			if len(kind.objects) == 1 {
 				used = append(used, kind)
 			}
 		}

@@ -105,7 +105,8 @@ func (r *Registries) answer(ctx context.Context, a *asker, q question, usable fu
 		last.Digest = "" // the tag may have moved
 		return last
 	}
-	if got.at = r.now(); got.Reason != rateLimited && got.Reason != outOfTime {
+	got.at = r.now()
+	if got.Reason != rateLimited && got.Reason != outOfTime {
 		r.answers.Add(id, &got)
 	}
 	return got

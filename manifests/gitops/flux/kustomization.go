@@ -101,7 +101,8 @@ func (r *reader) finish(x *Expansion, spec kustomizationSpec) error {
 	if x.Unit.After, err = r.after(kustomizationKind, spec.DependsOn); err != nil {
 		return err
 	}
-	if x.Unit.Ready.All = spec.Wait; spec.Wait {
+	x.Unit.Ready.All = spec.Wait
+	if spec.Wait {
 		return nil // Flux ignores the list then
 	}
 	for _, check := range spec.HealthChecks {

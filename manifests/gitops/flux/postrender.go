@@ -69,7 +69,8 @@ func withoutTwins(objects []manifests.Object) []manifests.Object {
 		}
 		rules, bare := *hook.Rules, hook.DeepCopy()
 		bare.SetAnnotations(nil)
-		if rules.Hook = (&manifests.Hook{}); !reflect.DeepEqual(bare.Object, o.Object) {
+		rules.Hook = &manifests.Hook{}
+		if !reflect.DeepEqual(bare.Object, o.Object) {
 			*hook, rules.Hook = o, nil
 		}
 		hook.Rules, objects[i].Unstructured = &rules, nil

@@ -204,7 +204,8 @@ func (w *writer) entry(ctx context.Context, name string, ignore []gitignore.Patt
 		target, err = os.Readlink(file)
 		e.Mode, content = filemode.Symlink, []byte(target)
 	case info.Mode().IsRegular() && info.Size() <= maxFile:
-		if e.Mode = filemode.Regular; info.Mode()&0o100 != 0 {
+		e.Mode = filemode.Regular
+		if info.Mode()&0o100 != 0 {
 			e.Mode = filemode.Executable
 		}
 		content, err = os.ReadFile(file)

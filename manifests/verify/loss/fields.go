@@ -31,7 +31,8 @@ func (j *judge) changed(f verify.Finding) (Item, bool) {
 		return item, true
 	}
 	changes := slices.DeleteFunc(slices.Clone(f.Changes), func(c verify.Change) bool { return ofSuspension(l, c) })
-	if item.Fields = j.foreign(changes); len(item.Fields) == 0 {
+	item.Fields = j.foreign(changes)
+	if len(item.Fields) == 0 {
 		return item, false
 	}
 	item.By = lastOf(item.Fields)
