@@ -173,7 +173,6 @@ func TestExtendedOnlyTheStoreIsLeft(t *testing.T) {
 	if err := json.Unmarshal([]byte(box.must(t, "get", "points", name, "-o", "json").stdout), &points); err != nil || len(points) != 2 || !points[0].Verified {
 		t.Fatalf("the points are %+v: %v", points, err)
 	}
-	box.run(t, "verify", name+"@"+points[1].Name, name+"@"+points[0].Name).says(t, 1, "differs  ConfigMap default/settings", `data.color: "blue" -> "green"`)
 
 	empty := anotherBox(t)
 	key, err := os.ReadFile(filepath.Join(box.dir, "store.key"))

@@ -68,17 +68,11 @@ func TestExtendedSecondCluster(t *testing.T) {
 	}
 }
 
-// TestExtendedKeptSecrets has a Secret that a controller created, and a chart with a random password.
+// TestExtendedKeptSecrets has a Secret that a controller created.
 func TestExtendedKeptSecrets(t *testing.T) {
 	parallel(t)
 	const name, value = "kept", "issued-on-the-first-day"
-	repo := newRepository(t, map[string]string{
-		"state/Chart.yaml":            "{apiVersion: v2, name: shop, version: 1.0.0}",
-		"state/templates/secret.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: login, namespace: default}\nstringData:\n  user: shop\n  password: x{{ randAlphaNum 12 }}\n",
-		"plain/a.yaml":                oneConfigMap,
-	})
-	box.run(t, "drill", "-f", repo.plan(t, name, "", "state"), "--twice").says(t, 0, "first copy: deleted, nothing is left", "Secret default/login differs in data.password\n")
-
+	repo := newRepository(t, map[string]string{"plain/a.yaml": oneConfigMap})
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "plain"), "--confirm", name)
 	issued := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Name: "tls", Annotations: map[string]string{"example.com/issuer": "acme"}}, Data: map[string][]byte{"key": []byte(value)},

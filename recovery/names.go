@@ -1,7 +1,6 @@
 package recovery
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -37,12 +36,12 @@ func FrozenName(run *v1alpha1.RecoveryRun, epoch int64) string {
 }
 
 // TargetName returns the name of the Cluster that a run creates: the plan's, or a temporary one for
-// a drill, derived from the run's UID or its pair.
+// a drill, derived from the run's UID.
 func TargetName(run *v1alpha1.RecoveryRun, cluster string) string {
 	if run.Spec.Operation != v1alpha1.OperationDrill {
 		return cluster
 	}
-	sum := sha256.Sum256([]byte(cmp.Or(run.Spec.Pair, string(run.UID))))
+	sum := sha256.Sum256([]byte(run.UID))
 	base := cluster
 	if len(base) > maxDrillBase {
 		base = strings.TrimRight(base[:maxDrillBase], "-")

@@ -130,7 +130,7 @@ func ResultOf(run *v1alpha1.RecoveryRun) v1alpha1.Result {
 func saysNothing(reason string) bool {
 	switch reason {
 	case v1alpha1.ReasonInterrupted, v1alpha1.ReasonCancelled, v1alpha1.ReasonRunDeleted, v1alpha1.ReasonNameTaken,
-		v1alpha1.ReasonDrillRefused, v1alpha1.ReasonDrillProfileInvalid, v1alpha1.ReasonNotCompared, v1alpha1.ReasonSecretsNotKept,
+		v1alpha1.ReasonDrillRefused, v1alpha1.ReasonDrillProfileInvalid, v1alpha1.ReasonSecretsNotKept,
 		v1alpha1.ReasonTeardownForbidden, v1alpha1.ReasonHeld, v1alpha1.ReasonWouldLose, v1alpha1.ReasonLossUnknown, v1alpha1.ReasonNotBackedUp,
 		v1alpha1.ReasonLeftoverCollides, v1alpha1.ReasonOvertaken, v1alpha1.ReasonJustRebuilt,
 		v1alpha1.ReasonOutageOver, v1alpha1.ReasonLivesAgain, v1alpha1.ReasonNotActive, v1alpha1.ReasonUnrecoverable, v1alpha1.ReasonCannotRehearse:

@@ -154,8 +154,6 @@ const (
 	ReasonNotBackedUp = "NotBackedUp"
 	// ReasonSecretsNotKept is the failure of a run that cannot save or read the Secrets of spec.keptSecrets.
 	ReasonSecretsNotKept = "SecretsNotKept"
-	// ReasonNotCompared is the failure of a drill whose copy cannot be compared with the other one of its pair.
-	ReasonNotCompared = "NotCompared"
 	// ReasonNotRestored is the failure of a run whose new cluster lacks data.
 	ReasonNotRestored = "NotRestored"
 )

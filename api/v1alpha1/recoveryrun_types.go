@@ -62,13 +62,12 @@ const (
 
 // RecoveryRunSpec is the operation to carry out. Only cancel can be changed.
 //
-// +kubebuilder:validation:XValidation:rule="self.planRef == oldSelf.planRef && self.operation == oldSelf.operation && (has(self.reason) ? self.reason : \"\") == (has(oldSelf.reason) ? oldSelf.reason : \"\") && (has(self.requestedBy) ? self.requestedBy : \"\") == (has(oldSelf.requestedBy) ? oldSelf.requestedBy : \"\") && (has(self.cluster) ? self.cluster : \"\") == (has(oldSelf.cluster) ? oldSelf.cluster : \"\") && (has(self.retryOf) ? self.retryOf : \"\") == (has(oldSelf.retryOf) ? oldSelf.retryOf : \"\") && (has(self.pair) ? self.pair : \"\") == (has(oldSelf.pair) ? oldSelf.pair : \"\") && (has(self.overrides) ? self.overrides : []) == (has(oldSelf.overrides) ? oldSelf.overrides : []) && (has(self.keepExisting) && self.keepExisting) == (has(oldSelf.keepExisting) && oldSelf.keepExisting) && (has(self.again) && self.again) == (has(oldSelf.again) && oldSelf.again) && (has(self.ungraceful) && self.ungraceful) == (has(oldSelf.ungraceful) && oldSelf.ungraceful) && has(self.point) == has(oldSelf.point) && (!has(self.point) || self.point == oldSelf.point) && has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal) || self.proposal == oldSelf.proposal) && has(self.schedule) == has(oldSelf.schedule) && (!has(self.schedule) || self.schedule == oldSelf.schedule) && has(self.failover) == has(oldSelf.failover) && (!has(self.failover) || self.failover == oldSelf.failover) && has(self.rehearses) == has(oldSelf.rehearses) && (!has(self.rehearses) || self.rehearses == oldSelf.rehearses) && has(self.keep) == has(oldSelf.keep) && (!has(self.keep) || duration(self.keep) == duration(oldSelf.keep))",message="only spec.cancel of a run can change; create another run"
+// +kubebuilder:validation:XValidation:rule="self.planRef == oldSelf.planRef && self.operation == oldSelf.operation && (has(self.reason) ? self.reason : \"\") == (has(oldSelf.reason) ? oldSelf.reason : \"\") && (has(self.requestedBy) ? self.requestedBy : \"\") == (has(oldSelf.requestedBy) ? oldSelf.requestedBy : \"\") && (has(self.cluster) ? self.cluster : \"\") == (has(oldSelf.cluster) ? oldSelf.cluster : \"\") && (has(self.retryOf) ? self.retryOf : \"\") == (has(oldSelf.retryOf) ? oldSelf.retryOf : \"\") && (has(self.overrides) ? self.overrides : []) == (has(oldSelf.overrides) ? oldSelf.overrides : []) && (has(self.keepExisting) && self.keepExisting) == (has(oldSelf.keepExisting) && oldSelf.keepExisting) && (has(self.again) && self.again) == (has(oldSelf.again) && oldSelf.again) && (has(self.ungraceful) && self.ungraceful) == (has(oldSelf.ungraceful) && oldSelf.ungraceful) && has(self.point) == has(oldSelf.point) && (!has(self.point) || self.point == oldSelf.point) && has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal) || self.proposal == oldSelf.proposal) && has(self.schedule) == has(oldSelf.schedule) && (!has(self.schedule) || self.schedule == oldSelf.schedule) && has(self.failover) == has(oldSelf.failover) && (!has(self.failover) || self.failover == oldSelf.failover) && has(self.rehearses) == has(oldSelf.rehearses) && (!has(self.rehearses) || self.rehearses == oldSelf.rehearses) && has(self.keep) == has(oldSelf.keep) && (!has(self.keep) || duration(self.keep) == duration(oldSelf.keep))",message="only spec.cancel of a run can change; create another run"
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.cancel) || has(self.cancel) && self.cancel == oldSelf.cancel",message="a cancellation cannot be changed or removed"
 // +kubebuilder:validation:XValidation:rule="!has(self.retryOf) || self.operation == 'Rebuild'",message="only a Rebuild can be a retry"
 // +kubebuilder:validation:XValidation:rule="!has(self.point) || self.operation != 'Teardown' && !has(self.retryOf)",message="a Teardown and a retry cannot have point"
 // +kubebuilder:validation:XValidation:rule="!has(self.point) || !has(self.point.compromised) || !self.point.compromised || self.operation == 'Drill' && has(self.point.before)",message="only a Drill with point.before can have point.compromised; for other runs, set spec.compromisedSince of the plan"
-// +kubebuilder:validation:XValidation:rule="!has(self.pair) || self.operation == 'Drill'",message="only a Drill can have pair"
-// +kubebuilder:validation:XValidation:rule="!has(self.keep) && !has(self.rehearses) || self.operation == 'Drill' && !has(self.pair)",message="only a Drill without pair can have keep or rehearses"
+// +kubebuilder:validation:XValidation:rule="!has(self.keep) && !has(self.rehearses) || self.operation == 'Drill'",message="only a Drill can have keep or rehearses"
 // +kubebuilder:validation:XValidation:rule="!has(self.rehearses) || self.rehearses.name != self.planRef.name",message="rehearses names the plan that fails over, and planRef the one that takes over"
 // +kubebuilder:validation:XValidation:rule="!has(self.again) || !self.again || self.operation == 'Rebuild'",message="only a Rebuild can have again"
 // +kubebuilder:validation:XValidation:rule="!has(self.ungraceful) || !self.ungraceful || self.operation == 'Rebuild' && !has(self.retryOf)",message="only a Rebuild without retryOf can have ungraceful; for a failover, use failover.mode"
@@ -108,12 +107,6 @@ type RecoveryRunSpec struct {
 	//
 	// +optional
 	Point *PointSelector `json:"point,omitempty"`
-	// Pair links drills. Those with the same value give their copies the same name, and each later
-	// copy is compared with the first one.
-	// +optional
-	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:Pattern=`^[a-z0-9]+$`
-	Pair string `json:"pair,omitempty"`
 	// Keep is how long a drill keeps its copy after the result, also after a failure. Cancel the run to
 	// delete the copy sooner.
 	//
@@ -262,18 +255,6 @@ type RecoveryRunStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	GitOpsOwners []GitOpsOwner `json:"gitOpsOwners,omitempty"`
-	// ComparedWith is the first drill of spec.pair, once this one was compared with it.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=253
-	ComparedWith string `json:"comparedWith,omitempty"`
-	// Differences lists how the copies of the two drills differ.
-	//
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=65
-	// +kubebuilder:validation:items:MaxLength=1024
-	Differences []string `json:"differences,omitempty"`
 	// Hubs lists the steps of the run on hubs, in order.
 	//
 	// +optional

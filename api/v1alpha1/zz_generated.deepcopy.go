@@ -2967,11 +2967,6 @@ func (in *RecoveryRunStatus) DeepCopyInto(out *RecoveryRunStatus) {
 		*out = make([]GitOpsOwner, len(*in))
 		copy(*out, *in)
 	}
-	if in.Differences != nil {
-		in, out := &in.Differences, &out.Differences
-		*out = make([]string, len(*in))
-		copy(*out, *in)
-	}
 	if in.Hubs != nil {
 		in, out := &in.Hubs, &out.Hubs
 		*out = make([]HubRecord, len(*in))

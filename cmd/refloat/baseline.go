@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/fleet/baseline"
+	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
 // compareBaseline compares the clusters of the namespace with the manifests that they share.
@@ -50,6 +51,35 @@ func (o *verifyOptions) compareBaseline(ctx context.Context, t terminal, a *acce
 		return &exitError{code: exitFailed}
 	}
 	return &exitError{code: exitUnknown}
+}
+
+// allowed returns the allowed differences.
+func (o *verifyOptions) allowed() (verify.Allowances, error) {
+	if o.allowedFile == "" {
+		return nil, nil
+	}
+	content, err := readSmall(o.allowedFile)
+	if err != nil {
+		return nil, usageError("--allowed: %w", err)
+	}
+	allowed, err := verify.ParseAllowances(content)
+	if err != nil {
+		return nil, usageError("--allowed %s: %w", o.allowedFile, err)
+	}
+	return allowed, nil
+}
+
+// pageFormat is an outputFormat that can also be html.
+type pageFormat struct{ outputFormat }
+
+// Set implements pflag.Value.
+func (o *pageFormat) Set(s string) error {
+	if s == "html" {
+		o.outputFormat = "html"
+	} else if o.outputFormat.Set(s) != nil {
+		return usageError("unknown output format %q; use text, json, yaml or html", s)
+	}
+	return nil
 }
 
 // baselinePlans returns the selected plans, sorted by name.

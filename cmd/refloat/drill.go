@@ -17,13 +17,9 @@ func (o *runOptions) addDrillFlags(cmd *cobra.Command) {
 	flags := cmd.Flags()
 	flags.StringVarP(&o.file, "filename", "f", "", "drill the plans in this file, and change no stored plan")
 	flags.StringVar(&o.reportDir, "report-dir", "", "write the report in every format to this directory")
-	flags.BoolVar(&o.twice, "twice", false, "create the copy a second time, and show what differs and what the first one left behind")
 	durationVar(flags, &o.keep, "keep", 0, "how long to keep the copy after the result, at most a week")
 	flags.BoolVar(&o.rehearse, "failover", false, "rehearse the failover of the plan with a copy of its standby")
 	o.addTo(flags)
-	for _, other := range []string{"detach", "keep", "failover", "selector"} {
-		cmd.MarkFlagsMutuallyExclusive("twice", other)
-	}
 }
 
 func (o *runOptions) checkDrill(op operationCommand) error {

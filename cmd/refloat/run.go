@@ -100,9 +100,6 @@ type runOptions struct {
 	point      *v1alpha1.PointSelector
 	// compromised trusts nothing since the time of the point.
 	compromised bool
-	// twice runs two drills. started is the last run that the command created.
-	twice   bool
-	started *v1alpha1.RecoveryRun
 	// keep is how long a drill keeps its copy.
 	keep time.Duration
 	// rehearse makes a drill rehearse a failover. to is the plan that takes over; empty for that of the plan.
@@ -195,9 +192,6 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 
 // startPlan starts the run of one plan, unless it is already running or has nothing to do.
 func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) error {
-	if o.twice {
-		return drillTwice(ctx, t, c, plan, *o)
-	}
 	if (op.confirm || op.keep) && !o.again {
 		if run := request.Underway(ctx, c, plan, op.operation); run != nil {
 			return attach(ctx, t, c, run, op, o)
@@ -287,7 +281,6 @@ func notCreated(err error) error {
 
 // followNew announces a run that the command created, and watches it.
 func followNew(ctx context.Context, t terminal, c client.WithWatch, run *v1alpha1.RecoveryRun, op operationCommand, o *runOptions) error {
-	o.started = run
 	say(t.Err, "%s of plan %s/%s: run %s", op.use, run.Namespace, run.Spec.PlanRef.Name, run.Name)
 	if o.detach {
 		if o.output.structured() {

@@ -44,37 +44,31 @@ type comparison struct {
 	minArgs, maxArgs int
 	// flags are those that apply, besides --output.
 	flags string
-	// html is true if the result can be a web page.
-	html bool
-	run  func(ctx context.Context, t terminal, a *access, names []string) error
+	run   func(ctx context.Context, t terminal, a *access, names []string) error
 }
 
-// comparison returns the sides that the arguments and flags choose.
-func (o *verifyOptions) comparison(args []string) comparison {
+// comparison returns the sides that the flags choose.
+func (o *verifyOptions) comparison() comparison {
 	const verdict = "allow-extra thorough signing-key"
 	switch {
 	case o.baseline:
-		return comparison{name: "--baseline", maxArgs: 1, flags: "baseline selector path allow-extra allowed", html: true, run: o.compareBaseline}
+		return comparison{name: "--baseline", maxArgs: 1, flags: "baseline selector path allow-extra allowed", run: o.compareBaseline}
 	case o.target.git != "":
 		return comparison{name: "--git", flags: verdict + " " + targetFlags, run: o.compareTarget}
 	case o.latest:
 		return comparison{name: "--latest", minArgs: 1, maxArgs: 1, flags: "latest", run: o.compareLatest}
-	case slices.ContainsFunc(args, func(arg string) bool { return strings.Contains(arg, "@") }):
-		return comparison{name: "two recovery points", minArgs: 2, maxArgs: 2, flags: "allowed store store-key", run: o.comparePoints}
-	case len(args) > 1:
-		return comparison{name: "two clusters", minArgs: 2, maxArgs: 2, flags: "allowed", html: true, run: o.comparePair}
 	}
 	return comparison{name: "one plan", minArgs: 1, maxArgs: 1, flags: verdict + " store store-key", run: o.comparePlan}
 }
 
 // checkArgs refuses what does not apply to the chosen sides, so that no flag is silently ignored.
 func (o *verifyOptions) checkArgs(cmd *cobra.Command, args []string) (err error) {
-	c := o.comparison(args)
+	c := o.comparison()
 	if len(args) < c.minArgs || len(args) > c.maxArgs {
-		return usageError("give one of these: a plan name, two plan names, PLAN@POINT twice, --baseline, or --git DIR --path PATH. List plans: refloat get plans")
+		return usageError("give one of these: a plan name, --baseline, or --git DIR --path PATH. List plans: refloat get plans")
 	}
-	if o.output.outputFormat == "html" && !c.html {
-		return usageError("-o html is only for two clusters and for --baseline")
+	if o.output.outputFormat == "html" && !o.baseline {
+		return usageError("-o html is only for --baseline")
 	}
 	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
 		if f.Changed && f.Name != "output" && !slices.Contains(strings.Fields(c.flags), f.Name) {
@@ -99,12 +93,9 @@ const verifyHelp = `Compare a live cluster with one of these. Refloat changes no
                      compared with the newest commit, which becomes a recovery point if they match
   PLAN --latest      the newest commit of the plan: lists what a rebuild would add (+), change (~)
                      or remove (-). For the data that it would lose, see refloat loss
-  PLAN PLAN          the cluster of another plan, field by field
   --baseline [PLAN]  for each plan of the namespace, the newest commit of the paths that more than
                      half of the plans list, or of --path. The source of PLAN renders them
   --git DIR          any repository. The cluster is that of --kubeconfig and --context
-
-With PLAN@POINT twice, it compares the manifests of two recovery points in the store instead.
 
 With PLAN or --git, --signing-key writes the signed result to PLAN.attestation.json or
 cluster.attestation.json. To check it: refloat run check-attestation
@@ -115,13 +106,13 @@ Exit codes: 0 they match; 1 they differ, or a cluster has objects that are not i
 func newVerifyCommand(t terminal, a *access) *cobra.Command {
 	o := &verifyOptions{}
 	cmd := &cobra.Command{
-		Use:        "verify PLAN [--latest] | PLAN PLAN | PLAN@POINT PLAN@POINT | --baseline [PLAN] | --git URL_OR_DIR --path PATH",
+		Use:        "verify PLAN [--latest] | --baseline [PLAN] | --git URL_OR_DIR --path PATH",
 		SuggestFor: []string{"diff", "compare"},
-		Short:      "Compare a live cluster with Git or with other clusters",
+		Short:      "Compare a live cluster with Git",
 		Long:       verifyHelp,
 		Args:       o.checkArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return orUnknown(o.comparison(args).run(cmd.Context(), t, a, args))
+			return orUnknown(o.comparison().run(cmd.Context(), t, a, args))
 		},
 	}
 	flags := cmd.Flags()
@@ -130,11 +121,11 @@ func newVerifyCommand(t terminal, a *access) *cobra.Command {
 	flags.BoolVar(&o.latest, "latest", false, "compare with the newest commit of the plan")
 	flags.BoolVar(&o.baseline, "baseline", false, "compare all clusters with the manifests that they share")
 	flags.StringVarP(&o.selector, "selector", "l", "", "with --baseline, select plans by label, e.g. tier=prod")
-	flags.StringVar(&o.allowedFile, "allowed", "", "with two clusters or --baseline, a YAML file with the allowed differences")
+	flags.StringVar(&o.allowedFile, "allowed", "", "with --baseline, a YAML file with the allowed differences")
 	flags.BoolVar(&o.allowExtra, "allow-extra", false, "do not fail on objects that are not in Git")
 	flags.BoolVar(&o.thorough, "thorough", false, "also check each object with a server-side dry run")
 	flags.StringVar(&o.signingKey, "signing-key", "", "file with a private key (PEM, PKCS #8; Ed25519 or ECDSA P-256) to sign an attestation with")
-	flags.VarP(&o.output, "output", "o", "output format: text, json or yaml; with two clusters or --baseline also html")
+	flags.VarP(&o.output, "output", "o", "output format: text, json or yaml; with --baseline also html")
 	return cmd
 }
 

@@ -64,9 +64,7 @@ func (c *cloud) drillBeside() {
 		return err
 	})
 	c.Says(0, "nothing is left", "run", "watch", run)
-	c.assertHolds(live, "after one drill")
-	c.Says(0, "second copy: the same as the first one", "drill", "dev", "--twice")
-	c.assertHolds(live, "after three drills")
+	c.assertHolds(live, "after the drill")
 }
 
 // TestAWSFaults has an error of the cloud, and then manifests with the ID of the cluster's own VPC.

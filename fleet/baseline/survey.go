@@ -67,30 +67,28 @@ func (s *Survey) Report(ctx context.Context, plans []v1alpha1.RecoveryPlan, from
 func (s *Survey) cluster(ctx context.Context, plan *v1alpha1.RecoveryPlan, shared *engine.Rendered) (Cluster, error) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
-	side, err := SideOf(ctx, s.Client, s.Engine, plan)
+	live, err := controller.OpenPlan(ctx, s.Client, s.Engine, plan)
 	if err != nil {
 		return Cluster{}, err
 	}
-	o := Observation{Plan: plan.Name, Baseline: shared.State, Added: Added(shared.State, side.Objects), Allowed: s.Allowed, AllowExtra: s.AllowExtra}
-	o.Verified, err = verify.Verify(ctx, slices.Concat(o.Baseline, o.Added), verify.Options{
-		Config: side.Config, Simulated: side.Simulated, Expected: side.Expected, Inventory: side.Inventory, AllChanges: true,
-		Confidential: redact.Union(shared.Confidential, side.Confidential), Makers: side.Makers,
+	simulated, err := live.Simulated(ctx)
+	if err != nil {
+		return Cluster{}, err
+	}
+	added := Added(shared.State, live.Rendered.State)
+	verified, err := verify.Verify(ctx, slices.Concat(shared.State, added), verify.Options{
+		Config:       live.Config,
+		Simulated:    simulated,
+		Expected:     live.AddOns,
+		Inventory:    live.Inventory,
+		AllChanges:   true,
+		Confidential: redact.Union(shared.Confidential, live.Rendered.Confidential),
+		Makers:       live.Rendered.Makers,
 	})
 	if err != nil {
 		return Cluster{}, err
 	}
-	return Judge(o), nil
-}
-
-// SideOf returns the running cluster of a plan with the objects of its newest commit.
-func SideOf(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan) (verify.Side, error) {
-	live, err := controller.OpenPlan(ctx, c, e, plan)
-	if err != nil {
-		return verify.Side{}, err
-	}
-	simulated, err := live.Simulated(ctx)
-	return verify.Side{
-		Name: plan.Name, Config: live.Config, Simulated: simulated, Makers: live.Rendered.Makers,
-		Objects: live.Rendered.State, Expected: live.AddOns, Inventory: live.Inventory, Confidential: live.Rendered.Confidential,
-	}, err
+	return Judge(Observation{
+		Plan: plan.Name, Baseline: shared.State, Added: added, Verified: verified, Allowed: s.Allowed, AllowExtra: s.AllowExtra,
+	}), nil
 }

@@ -8,7 +8,6 @@ import (
 	"text/tabwriter"
 
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
 // WriteText writes a table of the clusters, and the deviations of each.
@@ -63,51 +62,6 @@ func printDeviations(w io.Writer, word string, all []Deviation) {
 			}
 			say(w, "                %s", line)
 		}
-	}
-}
-
-// WritePairText writes the differences of two clusters.
-func WritePairText(w io.Writer, p *verify.Pair) error {
-	var b strings.Builder
-	if p.Identical {
-		say(&b, "%s and %s are identical: %s compared, %s", p.A.Name, p.B.Name, text.Count(p.Compared, "object"), text.Count(len(p.Allowed), "allowed difference"))
-	} else {
-		say(&b, "%s and %s differ in %d of %s", p.A.Name, p.B.Name, len(p.Differences), text.Count(p.Compared, "object"))
-	}
-	if p.A.Version != p.B.Version {
-		say(&b, "note: %s runs Kubernetes %s, and %s runs %s", p.A.Name, p.A.Version, p.B.Name, p.B.Version)
-	}
-	for _, d := range p.Differences {
-		printDifference(&b, "differs", d)
-	}
-	for _, d := range p.Allowed {
-		printDifference(&b, "allowed", d)
-	}
-	var inA, inB int
-	for _, others := range p.NotCompared {
-		inA, inB = inA+others.A, inB+others.B
-	}
-	if inA+inB > 0 {
-		say(&b, "not compared: %s in %s and %d in %s that Kubernetes or a controller creates", text.Count(inA, "object"), p.A.Name, inB, p.B.Name)
-	}
-	_, err := io.WriteString(w, b.String())
-	return err
-}
-
-func printDifference(w io.Writer, word string, d verify.Difference) {
-	line := word + "  " + d.ID
-	if d.OnlyIn != "" {
-		line += ": only in " + d.OnlyIn
-	}
-	if d.Reason != "" {
-		line += " (" + d.Reason + ")"
-	}
-	say(w, "%s", line)
-	for _, f := range d.Fields {
-		say(w, "           %s", fieldChange(f.Path, f.A, f.B))
-	}
-	if d.More > 0 {
-		say(w, "           and %d more", d.More)
 	}
 }
 

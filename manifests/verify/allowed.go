@@ -103,10 +103,10 @@ func (a Allowance) check() error {
 	return nil
 }
 
-// For returns the rules that apply to at least one of the clusters.
-func (all Allowances) For(clusters ...string) Allowances {
+// For returns the rules that apply to a cluster.
+func (all Allowances) For(cluster string) Allowances {
 	return slices.DeleteFunc(slices.Clone(all), func(a Allowance) bool {
-		return len(a.Clusters) > 0 && !slices.ContainsFunc(clusters, func(c string) bool { return slices.Contains(a.Clusters, c) })
+		return len(a.Clusters) > 0 && !slices.Contains(a.Clusters, cluster)
 	})
 }
 

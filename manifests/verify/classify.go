@@ -111,18 +111,10 @@ func (v *verifier) group(class Class, reason string, id manifests.ID) {
 }
 
 func metadataOf(u *unstructured.Unstructured) *metav1.PartialObjectMetadata {
-	m := headOf(u)
-	m.Generation = u.GetGeneration()
-	m.GenerateName, m.OwnerReferences, m.ManagedFields = u.GetGenerateName(), u.GetOwnerReferences(), u.GetManagedFields()
-	return m
-}
-
-// headOf returns the metadata of a rendered object. It omits fields that are slow to decode,
-// because the object is already classified.
-func headOf(u *unstructured.Unstructured) *metav1.PartialObjectMetadata {
 	return &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{
 		Namespace: u.GetNamespace(), Name: u.GetName(), UID: u.GetUID(), Labels: u.GetLabels(), Annotations: u.GetAnnotations(),
-		CreationTimestamp: u.GetCreationTimestamp(), DeletionTimestamp: u.GetDeletionTimestamp(),
+		CreationTimestamp: u.GetCreationTimestamp(), DeletionTimestamp: u.GetDeletionTimestamp(), Generation: u.GetGeneration(),
+		GenerateName: u.GetGenerateName(), OwnerReferences: u.GetOwnerReferences(), ManagedFields: u.GetManagedFields(),
 	}}
 }
 
@@ -160,8 +152,7 @@ func (v *verifier) sortOut() {
 		}
 		if s.live != nil {
 			_, s.live.Maker, _ = makers.find(s)
-			_, ofMaker := makers.explain(s)
-			s.live.Class, s.live.Reason, s.live.byTool = class, reason, class == Derived && reason == ofMaker
+			s.live.Class, s.live.Reason = class, reason
 		}
 		if class == Extra {
 			v.report.Extra = append(v.report.Extra, Finding{ID: s.id, Detail: reason + when(reason != LeftAlone, writtenBy(s))})

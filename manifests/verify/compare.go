@@ -21,6 +21,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
+const lastAppliedAnnotation = "kubectl.kubernetes.io/last-applied-configuration"
+
 // comparison compares a rendered object with the live one.
 type comparison struct {
 	item     int

@@ -7,8 +7,6 @@
 // the values and managedFields locally (see proof.go), which often proves that nothing would
 // change. Only the other objects need a dry run.
 //
-// Compare compares two live clusters with each other (see pair.go).
-//
 // An error never counts as a match. It ends the verification or marks the object as changed
 // with the detail "it could not be compared".
 package verify

@@ -104,7 +104,7 @@ func whyCreatedOnly(o manifests.Object) string {
 }
 
 func restores(o manifests.Object) bool {
-	return o.Unstructured != nil && kinds.Of(o.ID().GroupKind()).Restore != nil
+	return kinds.Of(o.ID().GroupKind()).Restore != nil
 }
 
 // ignoreRules returns the rules for the fields of an object as the API server stores it.

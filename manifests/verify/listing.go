@@ -49,8 +49,6 @@ type Live struct {
 	Object *unstructured.Unstructured
 
 	manualManagers []metav1.ManagedFieldsEntry
-	// byTool is true if the object is Derived because Flux or Argo CD applies it from another source.
-	byTool bool
 }
 
 // Writer is an entry in managedFields.

@@ -3,7 +3,13 @@ package verify
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 const (
@@ -12,6 +18,19 @@ const (
 	csvOf = "apiVersion: operators.coreos.com/v1alpha1, kind: ClusterServiceVersion, metadata: {name: %[1]s.%[2]s, namespace: ops, " +
 		"labels: {operators.coreos.com/%[1]s.ops: ''}, managedFields: [{manager: catalog}]}\n"
 )
+
+// objectsIn reads one object from each line.
+func objectsIn(t *testing.T, lines string) (all []manifests.Object) {
+	t.Helper()
+	for line := range strings.Lines(lines) {
+		u := &unstructured.Unstructured{}
+		if err := yaml.Unmarshal([]byte("{"+line+"}"), u); err != nil {
+			t.Fatalf("%s: %v", line, err)
+		}
+		all = append(all, manifests.Object{Unstructured: u})
+	}
+	return all
+}
 
 func TestObjectsOfUsersOnOpenShift(t *testing.T) {
 	const (
@@ -41,30 +60,22 @@ func TestObjectsOfUsersOnOpenShift(t *testing.T) {
 		"oc adm policy add-role":         {fmt.Sprintf(binding, "system:image-puller", "oc"), Extra},
 		"the default SCC's binding":      {fmt.Sprintf(binding, "system:openshift:scc:restricted-v2", "cluster-version-operator"), System},
 	} {
-		s := snapshotOf(t, "a", version+fmt.Sprintf(csvOf, "gizmo", "v1")+test.object, objectsIn(t, gizmoSubscription, nil))
-		if l := s.live[objectsIn(t, test.object, nil)[0].ID()]; l.Class != test.want {
+		var live []*unstructured.Unstructured
+		for _, o := range objectsIn(t, version+fmt.Sprintf(csvOf, "gizmo", "v1")+test.object) {
+			live = append(live, o.Unstructured)
+		}
+		classified := map[manifests.ID]Live{}
+		Classify(live, objectsIn(t, gizmoSubscription), Options{Listing: &Listing{Each: func(l Live) { classified[l.ID] = l }}})
+		if l := classified[objectsIn(t, test.object)[0].ID()]; l.Class != test.want {
 			t.Errorf("%s: %s (%s), want %s", name, l.Class, l.Reason, test.want)
 		}
-	}
-}
-
-func TestCompareOperatorsAndProjects(t *testing.T) {
-	git := objectsIn(t, gizmoSubscription+"apiVersion: project.openshift.io/v1, kind: Project, metadata: {name: shop}", nil)
-	a := snapshotOf(t, "a", gizmoSubscription+fmt.Sprintf(csvOf, "gizmo", "v1")+"apiVersion: v1, kind: Namespace, metadata: {name: shop}", git)
-	b := snapshotOf(t, "b", gizmoSubscription+fmt.Sprintf(csvOf, "gizmo", "v2"), git)
-	p, err := compareSnapshots(t.Context(), a, b, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if got := outline(p); !slices.Equal(slices.Sorted(slices.Values(got)), []string{"only in a|", "only in a|", "only in b|"}) {
-		t.Errorf("%q", got)
 	}
 }
 
 func TestImageOfATrigger(t *testing.T) {
 	const config = "apiVersion: apps.openshift.io/v1, kind: DeploymentConfig, metadata: {name: a, namespace: a}, spec: {" +
 		"triggers: [{imageChangeParams: {containerNames: [web]%s}}], template: {spec: {containers: [{name: proxy, image: %[2]s}, {name: web, image: %[2]s}]}}}"
-	git, live := objectsIn(t, fmt.Sprintf(config, "", "a"), nil)[0], objectsIn(t, fmt.Sprintf(config, ", lastTriggeredImage: b", "b"), nil)[0]
+	git, live := objectsIn(t, fmt.Sprintf(config, "", "a"))[0], objectsIn(t, fmt.Sprintf(config, ", lastTriggeredImage: b", "b"))[0]
 	if found := diff(git.Object, live.Object, ignoredIn(git, nil)); len(found) != 1 || !slices.Contains(found[0].path, "[0]") {
 		t.Errorf("%v, want only the image of the proxy", found)
 	}

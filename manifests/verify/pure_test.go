@@ -76,6 +76,26 @@ func TestConfidentialValues(t *testing.T) {
 	}
 }
 
+func TestRestoreMayChangeOrBeGone(t *testing.T) {
+	const head = `"apiVersion":"velero.io/v1","kind":"Restore","metadata":{"name":"a","namespace":"b"}`
+	rendered := parse(t, `{`+head+`,"spec":{"excludedResources":["secrets"]}}`)
+	live := &unstructured.Unstructured{Object: parse(t, `{`+head+`,"spec":{"excludedResources":["secrets","nodes"]}}`)}
+	restore := manifests.Object{Unstructured: &unstructured.Unstructured{Object: rendered}}
+	if rule, _ := mayBeGone(restore); rule != ruleRestore {
+		t.Errorf("a missing Restore has the rule %q", rule)
+	}
+
+	v := newVerifier([]manifests.Object{restore}, Options{}, nil)
+	v.readSecrets.Do(func() {})
+	c := &comparison{object: restore, live: live, found: diff(rendered, live.Object, nil)}
+	if err := v.record(t.Context(), c); err != nil {
+		t.Fatal(err)
+	}
+	if r := v.report; r.Matched != 1 || len(r.Exempt) != 1 || r.Exempt[0].Rule != ruleRestore {
+		t.Errorf("a changed Restore has the report %+v", r)
+	}
+}
+
 // managedBy returns a live object with an entry in managedFields.
 func managedBy(t *testing.T, object, manager, fields string) *unstructured.Unstructured {
 	t.Helper()

@@ -9,7 +9,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -150,9 +149,6 @@ func (r *Reconciler) beginVerify(_ context.Context, o recovery.Observation) erro
 			return nil, err
 		}
 		c, err := compared(before, v, note, int(run.Status.Pinned.Objects), r.Clock.Now())
-		if err == nil && run.Spec.Pair != "" && c.verification.Matches() {
-			c.comparedWith, c.differences, err = r.differencesInPair(ctx, run, verify.Side{Config: target.Config, Objects: m.Rendered.State, Simulated: target.Simulated, Expected: settings.Expected})
-		}
 		if err == nil && c.verification.Matches() {
 			r.work.Resize(key, r.memoryFor(run, copiesHeld)) // the checks can take minutes, and compare nothing
 			c.checks, err = r.ownChecks(run, m, target, tell).All(ctx, run.Status.Pinned.Plan.Verify.Checks)
@@ -199,7 +195,7 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 		if stored {
 			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
 		}
-		run.Status.Data, run.Status.ComparedWith, run.Status.Differences = r.restored(run), c.comparedWith, c.differences
+		run.Status.Data = r.restored(run)
 		run.Status.Verification = &v1alpha1.VerificationSummary{
 			Rendered: int32(v.Rendered), Matched: int32(v.Matched), Missing: int32(v.Missing), Changed: int32(v.Changed),
 			Extra: int32(v.Extra), Healthy: int32(v.Healthy), NotProvable: int32(v.NotProvable), NotReported: int32(v.NotReported),

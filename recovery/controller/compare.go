@@ -20,9 +20,6 @@ const settling = time.Minute
 const standing = 10 * time.Second
 
 type comparison struct {
-	// comparedWith and differences are as in the status of a run.
-	comparedWith string
-	differences  []string
 	verification *report.Verification
 	// checks are the results of the plan's own checks, which follow a match.
 	checks []v1alpha1.CheckResult

@@ -3,19 +3,11 @@ package controller
 import (
 	"context"
 	"fmt"
-	"slices"
-
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
-	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 // asRun returns a run that has pinned a plan, and is stored nowhere.
@@ -24,28 +16,6 @@ func asRun(plan *v1alpha1.RecoveryPlan) *v1alpha1.RecoveryRun {
 	run.Namespace, run.Spec.PlanRef.Name = plan.Namespace, plan.Name
 	run.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, Plan: plan.Spec}
 	return run
-}
-
-// SideOfPoint renders the cluster and the workloads of a recovery point for a comparison, with the bootstrap
-// Secrets that the plan has now.
-func SideOfPoint(ctx context.Context, c client.Client, e engine.Engine, points *point.Library, plan *v1alpha1.RecoveryPlan, name string) (verify.Side, error) {
-	p, _, err := points.Choose(ctx, point.Query{Plan: client.ObjectKeyFromObject(plan), AnySource: true, PointSelector: v1alpha1.PointSelector{Name: name}})
-	if err != nil {
-		return verify.Side{}, err
-	}
-	run := asRun(plan)
-	// The comparison shows what was stored, also if that is not signed or not trusted.
-	pinned := &run.Status.Pinned.Plan
-	pinned.Source.URL, pinned.Source.Verify, pinned.CompromisedSince = p.Spec.Source.URL, nil, nil
-	m, err := rendering.Renderer{Access: access.ForUser(c, ""), Engine: e}.With(p).Render(ctx, rendering.PinPoint(run, p), "")
-	if err != nil {
-		return verify.Side{}, err
-	}
-	objects := slices.Clone(m.Rendered.State)
-	for _, s := range m.Rendered.Cluster {
-		objects = append(objects, manifests.Object{Unstructured: s.Object})
-	}
-	return verify.Side{Name: plan.Name + "@" + name, Objects: objects, Confidential: m.Rendered.Confidential}, nil
 }
 
 // asImported returns a run that stands for the creation of a cluster by someone else.

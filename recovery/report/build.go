@@ -34,7 +34,7 @@ func Build(run *v1alpha1.RecoveryRun, earlier *Report) *Report {
 	if p := s.Previous; p != nil && p.DeleteRequestedAt != nil && p.RecalledAt == nil && !unsure {
 		r.Deleted = p.Deletes
 	}
-	r.Hubs, r.Differences, r.Checks = s.Hubs, s.Differences, s.Checks
+	r.Hubs, r.Checks = s.Hubs, s.Checks
 	r.outcome(run)
 	r.asked(run)
 	r.pinned(run)

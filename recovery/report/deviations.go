@@ -35,7 +35,6 @@ func DeviationsOf(r *Report) []Deviation {
 	d := &deviations{}
 	d.outcome(r)
 	d.hubs(r)
-	d.pair(r)
 	d.requests(r)
 	d.objects(r)
 	d.verification(r.Verification)
@@ -80,12 +79,6 @@ func (d *deviations) outcome(r *Report) {
 	}
 	if first := r.Retried; first != nil {
 		d.add("Retry", fmt.Sprintf("the run continued run %s, which failed in %s; the recovery time includes both", first.Run, first.Phase))
-	}
-}
-
-func (d *deviations) pair(r *Report) {
-	for _, difference := range r.Differences {
-		d.add("DiffersFromFirstCopy", difference)
 	}
 }
 

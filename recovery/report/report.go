@@ -79,8 +79,6 @@ type Report struct {
 	Hubs []v1alpha1.HubRecord `json:"hubs,omitempty"`
 	// Drilled are the changes that the drill profile made to the workload manifests.
 	Drilled []drill.Change `json:"drilled,omitempty"`
-	// Differences are those of the copy from the first one of a pair of drills.
-	Differences []string `json:"differences,omitempty"`
 	// Exposure is set if the plan is marked as compromised.
 	Exposure *Exposure `json:"exposure,omitempty"`
 	// LossUnknown is why the loss is unknown; empty when it is known.

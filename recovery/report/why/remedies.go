@@ -181,7 +181,6 @@ var guided = map[string]string{
 	v1alpha1.ReasonNotBackedUp:    "no backup was changed; fix what the message names (see docs/guides/data.md)",
 	v1alpha1.ReasonNotRestored:    "no backup was changed; fix what the message names (see docs/guides/data.md)",
 	v1alpha1.ReasonSecretsNotKept: "do what the message says (see docs/guides/second-cluster.md)",
-	v1alpha1.ReasonNotCompared:    "do what the message says (see docs/guides/second-cluster.md)",
 }
 
 // byPhase returns advice for reasons that are less specific than the phase.

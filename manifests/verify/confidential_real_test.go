@@ -29,17 +29,6 @@ func (f forbidSecrets) RoundTrip(r *http.Request) (*http.Response, error) {
 	return w.Result(), nil
 }
 
-func TestCompareNeverPassesOnAnError(t *testing.T) {
-	limited := rest.CopyConfig(plane.Config)
-	limited.Wrap(func(next http.RoundTripper) http.RoundTripper { return forbidSecrets{next} })
-	for want, config := range map[string]*rest.Config{"are the same cluster": plane.Config, "cluster b: list secrets": limited} {
-		p, err := verify.Compare(t.Context(), verify.Side{Name: "a", Config: plane.Config}, verify.Side{Name: "b", Config: config}, nil)
-		if p != nil || err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("got %+v and %v, want %q", p, err, want)
-		}
-	}
-}
-
 func TestVerifyHidesCredentials(t *testing.T) {
 	settings := testenv.Object(map[string]any{"apiVersion": "v1", "kind": "ConfigMap",
 		"metadata": map[string]any{"namespace": "hidden", "name": "settings"}, "data": map[string]any{"copy": "none", "level": "info", "token": "Canary-Git"}})
