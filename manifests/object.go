@@ -16,7 +16,6 @@
 //	handover            the units and a cluster             -> a Flux or Argo CD that agrees
 //	health              one live object                     -> its health
 //	verify              the objects and a cluster           -> missing, changed and extra objects
-//	verify/attestation  the result of verify                -> a signed statement
 //
 // Package kinds is what they all know about the operators of other projects.
 package manifests

@@ -199,12 +199,6 @@ type VerificationSummary struct {
 	//
 	// +optional
 	StableFor *metav1.Duration `json:"stableFor,omitempty"`
-	// AttestationKeyID is the SHA-256 of the public key for the attestation in the report. It is
-	// empty if there is no attestation.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=64
-	AttestationKeyID string `json:"attestationKeyID,omitempty"`
 }
 
 // LocalConfigMapReference names a ConfigMap in the same namespace.

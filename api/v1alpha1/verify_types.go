@@ -25,8 +25,7 @@ type VerifyPolicy struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=16
 	Checks []Check `json:"checks,omitempty"`
-	// Attestation adds a signed statement to the report when the cluster matches the repository
-	// completely.
+	// Attestation signs the final report of each run, so that others can check it with the public key.
 	//
 	// +optional
 	Attestation *AttestationPolicy `json:"attestation,omitempty"`

@@ -1,19 +1,17 @@
 package main
 
 import (
-	"bytes"
-	"encoding/json"
+	"context"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"os"
 	"strings"
-	"text/tabwriter"
-	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -23,45 +21,25 @@ func newCheckAttestationCommand(t terminal) *cobra.Command {
 	var key string
 	cmd := &cobra.Command{
 		Use:   "check-attestation FILE --public-key FILE",
-		Short: "Check a signed verification result",
-		Long: `Check the signature of a verification result and print what it says. No cluster is needed.
+		Short: "Check the signed report of a run",
+		Long: `Check the signature of a report, and print the report. No cluster is needed.
 
-Exit codes: 0 the signature is valid and the cluster matched; 1 the signature is not valid, or the
-cluster differed; 2 wrong usage, or the file is not an attestation.`,
+Exit codes: 0 the signature is valid and the run succeeded; 1 the signature is not valid, or the
+run did not succeed; 2 wrong usage, or the file is not an attestation.`,
 		Args: oneArg("the file with the attestation"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if key == "" {
-				return usageError("--public-key is required: the file with the public key (PEM)")
-			}
-			text, err := readSmall(key)
+			r, err := openAttestation(cmd.Context(), args[0], key)
 			if err != nil {
-				return usageError("--public-key: %w", err)
+				return err
 			}
-			public, err := attestation.ParseVerifyingKey(text)
-			if err != nil {
-				return usageError("--public-key %s: %w", key, err)
+			say(t.Err, "the signature is valid for the key in %s", key)
+			if err := reportFormat(output).write(t.Out, r); err != nil {
+				return err
 			}
-			envelope, err := readSmall(args[0])
-			if err != nil {
-				return usageError("read the attestation: %w", err)
-			}
-			s, err := attestation.Open(cmd.Context(), envelope, public)
-			if err != nil {
-				code := exitUsage
-				if errors.Is(err, attestation.ErrSignature) {
-					code = exitFailed
-				}
-				return &exitError{code: code, err: err}
-			}
-			if output.structured() {
-				err = output.write(t.Out, s)
-			} else {
-				err = printAttestation(t.Out, s, public.ID())
-			}
-			if err == nil && s.Predicate.Verdict != attestation.Matches {
+			if r.Result != v1alpha1.ResultSucceeded {
 				return &exitError{code: exitFailed}
 			}
-			return err
+			return nil
 		},
 	}
 	cmd.Flags().StringVar(&key, "public-key", "", "file with the public key (PEM)")
@@ -69,79 +47,51 @@ cluster differed; 2 wrong usage, or the file is not an attestation.`,
 	return cmd
 }
 
-// dataRows returns the rows for attestation.Predicate.Data.
-func dataRows(signed any) []report.Row {
-	var r report.Report
-	if raw, err := json.Marshal(signed); err != nil || json.Unmarshal(raw, &r.Data) != nil {
-		return []report.Row{{Name: "data", Value: "cannot be shown as text; use -o json"}}
+// openAttestation returns the report in a file, if its signature is valid.
+func openAttestation(ctx context.Context, file, keyFile string) (*report.Report, error) {
+	if keyFile == "" {
+		return nil, usageError("--public-key is required: the file with the public key (PEM)")
 	}
-	return append([]report.Row{r.LostWritesRow()}, r.DataRows()...)
+	text, err := readSmall(keyFile)
+	if err != nil {
+		return nil, usageError("--public-key: %w", err)
+	}
+	key, err := attestation.ParseVerifyingKey(text)
+	if err != nil {
+		return nil, usageError("--public-key %s: %w", keyFile, err)
+	}
+	envelope, err := readAtMost(file, report.MaxBytes)
+	if err != nil {
+		return nil, usageError("read the attestation: %w", err)
+	}
+	payload, err := attestation.Open(ctx, envelope, key)
+	if errors.Is(err, attestation.ErrSignature) {
+		return nil, &exitError{code: exitFailed, err: err}
+	}
+	if err != nil {
+		return nil, usageError("%w", err)
+	}
+	return report.FromJSON(payload)
 }
 
-func printAttestation(w io.Writer, s *attestation.Statement, key string) error {
-	p := s.Predicate
-	var b bytes.Buffer
-	verdict := "the cluster MATCHES the commit"
-	if p.Verdict != attestation.Matches {
-		verdict = "the cluster DIFFERS from the commit"
+func readSigningKey(file string) (*attestation.SigningKey, error) {
+	text, err := readSmall(file)
+	if err != nil {
+		return nil, usageError("--signing-key: %w", err)
 	}
-	fmt.Fprintf(&b, "Signed by key %s:\n%s\n\n", key, verdict)
-	table := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-	row := func(name, value string) {
-		if value != "" {
-			fmt.Fprintf(table, "%s\t%s\n", name, value)
-		}
+	key, err := attestation.ParseSigningKey(text)
+	if err != nil {
+		return nil, usageError("--signing-key %s: %w", file, err)
 	}
-	if p.Cluster.Name != "" {
-		row("cluster", p.Cluster.Namespace+"/"+p.Cluster.Name)
-	}
-	row("cluster UID", p.Cluster.UID)
-	row("kube-system UID", p.Cluster.KubeSystemUID)
-	if p.Cluster.Simulated {
-		row("simulated", "yes: no container ran")
-	}
-	row("repository", p.Repository.URL)
-	row("commit", p.Repository.Commit)
-	if p.Repository.CommitTime != nil {
-		row("committed", p.Repository.CommitTime.UTC().Format(time.RFC3339))
-	}
-	row("render SHA-256", p.Repository.RenderDigest)
-	row("live SHA-256", p.LiveDigest)
-	row("plan", p.Plan)
-	row("run", p.Run)
-	row("mode", string(p.Mode))
-	if p.StableSeconds > 0 {
-		row("stable for", fmt.Sprintf("%.0fs", p.StableSeconds))
-	}
-	row("verified", p.FinishedAt.UTC().Format(time.RFC3339))
-	row("by Refloat", p.RefloatVersion)
-	c := p.Counts
-	row("objects", fmt.Sprintf("%d of %d match, %d allowed to be missing; %d missing, %d changed, %d extra, %d unhealthy; %d exemptions, %d weak, %d not provable, %d without a status",
-		c.Matched, c.Rendered, c.Skipped, c.Missing, c.Changed, c.Extra, c.Unhealthy, c.Exempt, c.Weak, c.NotProvable, c.NotReported))
-	for _, fact := range dataRows(p.Data) {
-		row(fact.Name, fact.Text())
-	}
-	_ = table.Flush() // a bytes.Buffer never fails
-	for _, list := range []struct {
-		name  string
-		items []attestation.Item
-	}{{"exempt", p.Exempt}, {"weak", p.Weak}, {"not provable", p.NotProvable}, {"not reported on", p.NotReported}, {"extra", p.Extra}} {
-		for _, i := range list.items {
-			line := list.name + "  " + i.Object + ": " + i.Detail
-			if i.Rule != "" {
-				line += " (by rule: " + i.Rule + ")"
-			}
-			b.WriteString(line + "\n")
-		}
-	}
-	_, err := w.Write(b.Bytes())
-	return err
+	return key, nil
 }
 
-// maxSmallFile limits keys and attestations, in bytes.
+// maxSmallFile limits keys and files of settings, in bytes.
 const maxSmallFile = 4 << 20
 
-func readSmall(file string) ([]byte, error) {
+func readSmall(file string) ([]byte, error) { return readAtMost(file, maxSmallFile) }
+
+func readAtMost(file string, limit int) ([]byte, error) {
 	if strings.Contains(file, "AGE-SECRET-KEY-1") { // the error of Open would print it
 		return nil, errors.New("got a private key instead of the name of a file")
 	}
@@ -150,12 +100,12 @@ func readSmall(file string) ([]byte, error) {
 		return nil, err
 	}
 	defer f.Close()
-	data, err := io.ReadAll(io.LimitReader(f, maxSmallFile+1))
+	data, err := io.ReadAll(io.LimitReader(f, int64(limit)+1))
 	if err != nil {
 		return nil, err
 	}
-	if len(data) > maxSmallFile {
-		return nil, fmt.Errorf("%s has more than %d bytes", file, maxSmallFile)
+	if len(data) > limit {
+		return nil, fmt.Errorf("%s has more than %d bytes", file, limit)
 	}
 	return data, nil
 }

@@ -11,9 +11,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/verify"
-	"github.com/refloat-dev/refloat/manifests/verify/attestation"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 // keyPair creates a key pair and writes it to two files.
@@ -40,34 +41,30 @@ func keyPair(t *testing.T, dir, name string) (private, public string) {
 	return private, public
 }
 
-func attestationFile(t *testing.T, file, key string, r *verify.Report) {
+// attestationFile stores a report as the controller does, exports it as --report-dir does, and returns the file with its attestation.
+func attestationFile(t *testing.T, keyFile string, r *report.Report) string {
 	t.Helper()
-	text, err := os.ReadFile(key)
-	if err != nil {
-		t.Fatal(err)
-	}
-	signing, err := attestation.ParseSigningKey(text)
-	if err != nil {
-		t.Fatal(err)
-	}
-	envelope, err := attestation.Sign(t.Context(), attestation.New(r, attestation.Facts{
-		Cluster: attestation.Cluster{Namespace: "fleet", Name: "dev"}, Repository: attestation.Repository{Commit: "abc"}}), signing)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(file, envelope, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	key, err := readSigningKey(keyFile)
+	must(t, err)
+	data, err := r.BinaryData(t.Context(), key)
+	must(t, err)
+	stored, err := report.FromConfigMap(&corev1.ConfigMap{BinaryData: data})
+	must(t, err)
+	dir := t.TempDir()
+	_, err = writeForms(stored, dir)
+	must(t, err)
+	return filepath.Join(dir, r.Run+".attestation.json")
 }
 
 func TestAttestationCheck(t *testing.T) {
 	dir := t.TempDir()
 	private, public := keyPair(t, dir, "key")
 	_, other := keyPair(t, dir, "other")
-	match, differs, garbage := filepath.Join(dir, "match.json"), filepath.Join(dir, "differs.json"), filepath.Join(dir, "garbage.json")
-	attestationFile(t, match, private, &verify.Report{Rendered: 2, Matched: 1, Skipped: 1,
-		Exempt: []verify.Finding{{ID: manifests.ID{Kind: "Job", Name: "x"}, Rule: "a hook", Detail: "it is gone"}}})
-	attestationFile(t, differs, private, &verify.Report{Rendered: 2, Matched: 1})
+	exempt := report.Details{Exempt: []report.Finding{{ID: "Job x", Rule: "a hook", Detail: "it is gone"}}}
+	verification := &report.Verification{Rendered: 2, Matched: 1, Skipped: 1, Details: exempt}
+	match := attestationFile(t, private, &report.Report{Run: "morning", Result: v1alpha1.ResultSucceeded, Verification: verification})
+	failed := attestationFile(t, private, &report.Report{Run: "morning", Result: v1alpha1.ResultFailed})
+	garbage := filepath.Join(dir, "garbage.json")
 	if err := os.WriteFile(garbage, []byte("hello"), 0o600); err != nil {
 		t.Fatal(err)
 	}
@@ -76,10 +73,10 @@ func TestAttestationCheck(t *testing.T) {
 		code     int
 		out, err string
 	}{
-		"match":         {[]string{match, "--public-key", public}, 0, "the cluster MATCHES the commit", ""},
-		"exemptions":    {[]string{match, "--public-key", public}, 0, "exempt  Job x: it is gone (by rule: a hook)", ""},
-		"as JSON":       {[]string{match, "--public-key", public, "-o", "json"}, 0, `"verdict": "Matches"`, ""},
-		"differs":       {[]string{differs, "--public-key", public}, 1, "the cluster DIFFERS from the commit", ""},
+		"match":         {[]string{match, "--public-key", public}, 0, "Succeeded", "the signature is valid"},
+		"exemptions":    {[]string{match, "--public-key", public}, 0, "it is gone", ""},
+		"as JSON":       {[]string{match, "--public-key", public, "-o", "json"}, 0, `"result": "Succeeded"`, ""},
+		"failed run":    {[]string{failed, "--public-key", public}, 1, "Failed", "the signature is valid"},
 		"other key":     {[]string{match, "--public-key", other}, 1, "", "the signature is not valid"},
 		"garbage":       {[]string{garbage, "--public-key", public}, 2, "", "not a DSSE envelope"},
 		"no such file":  {[]string{filepath.Join(dir, "none"), "--public-key", public}, 2, "", "no such file"},
@@ -98,7 +95,6 @@ func TestAttestationCheck(t *testing.T) {
 
 func TestVerifyRefusesBadInput(t *testing.T) {
 	dir := t.TempDir()
-	_, public := keyPair(t, dir, "key")
 	for name, tc := range map[string]struct {
 		args []string
 		want string
@@ -107,8 +103,6 @@ func TestVerifyRefusesBadInput(t *testing.T) {
 		"both":            {[]string{"plan", "--git", "x"}, "give one of these"},
 		"no repository":   {[]string{"--git", "x"}, "--git requires --path"},
 		"no such cluster": {[]string{"--kubeconfig", filepath.Join(dir, "none"), "--git", dir, "--path", "."}, "--kubeconfig"},
-		"no such key":     {[]string{"plan", "--signing-key", filepath.Join(dir, "none")}, "no such file"},
-		"a public key":    {[]string{"plan", "--signing-key", public}, "it is a public key"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var out, errs bytes.Buffer

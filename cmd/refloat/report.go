@@ -278,17 +278,9 @@ func writeForms(r *report.Report, dir string) ([]string, error) {
 
 // readReport reads the report in a file of --filename.
 func readReport(file string) (*report.Report, error) {
-	f, err := os.Open(file)
+	raw, err := readAtMost(file, report.MaxBytes)
 	if err != nil {
 		return nil, usageError("--filename: %w", err)
-	}
-	defer f.Close()
-	raw, err := io.ReadAll(io.LimitReader(f, report.MaxBytes+1))
-	if err != nil {
-		return nil, usageError("--filename: %w", err)
-	}
-	if len(raw) > report.MaxBytes {
-		return nil, usageError("--filename: %s has more than %d bytes", file, report.MaxBytes)
 	}
 	r, err := report.FromJSON(raw)
 	if err != nil {

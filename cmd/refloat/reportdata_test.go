@@ -12,7 +12,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -49,9 +48,6 @@ func shownRun(t *testing.T, objective v1alpha1.Objective, d *v1alpha1.DataRecord
 		"markdown": func(w io.Writer) error { return markdown.Write(w, r) },
 		"junit":    func(w io.Writer) error { return junit.Write(w, r) },
 		"follow":   func(w io.Writer) error { newRunView(w, false).show(run); return nil },
-		"signed": func(w io.Writer) error {
-			return printAttestation(w, &attestation.Statement{Predicate: attestation.Predicate{Data: d}}, "key")
-		},
 	} {
 		var b bytes.Buffer
 		if err := write(&b); err != nil {
@@ -78,7 +74,7 @@ func TestOldDataIsNoSlowRecovery(t *testing.T) {
 	minute, hour := &metav1.Duration{Duration: time.Minute}, &metav1.Duration{Duration: time.Hour}
 	for _, recoveryTime := range []*metav1.Duration{nil, hour} {
 		shown := shownRun(t, v1alpha1.Objective{RecoveryPoint: minute, RecoveryTime: recoveryTime}, dataThatLost(hour))
-		wantShown(t, shown, "text json html markdown junit signed", "contents not checked", "daily-7", "2026-03-01", "shop/files", "shop/count", "120", "121", "!handles", "!ObjectiveMissed")
+		wantShown(t, shown, "text json html markdown junit", "contents not checked", "daily-7", "2026-03-01", "shop/files", "shop/count", "120", "121", "!handles", "!ObjectiveMissed")
 		wantShown(t, shown, "json html markdown junit", "DataTooOld")
 		wantShown(t, shown, "text", "lost writes 1h (objective 1m: missed)", "!1h: missed", "!restored no data")
 		wantShown(t, shown, "follow", "data: restored 1 volume, contents not checked", ", lost writes 1h (objective 1m missed)", "!1h missed")
@@ -89,7 +85,7 @@ func TestOldDataIsNoSlowRecovery(t *testing.T) {
 }
 
 func TestUnknownLossIsNotZero(t *testing.T) {
-	forms := "text html markdown junit signed follow trend"
+	forms := "text html markdown junit follow trend"
 	wantShown(t, shownRun(t, v1alpha1.Objective{}, dataThatLost(nil)), forms, "lost writes unknown", "!lost writes 0")
 	wantShown(t, shownRun(t, v1alpha1.Objective{}, dataThatLost(&metav1.Duration{})), forms, "lost writes 0s", "!lost writes unknown")
 	none := shownRun(t, v1alpha1.Objective{}, nil)
@@ -103,6 +99,6 @@ func TestFactsAreEscapedAndLimited(t *testing.T) {
 		d.Proofs[0].After[fmt.Sprint("x\x1b[2J", i)] = "\u202e\n<script>" + strings.Repeat("y", 1000)
 	}
 	shown := shownRun(t, v1alpha1.Objective{}, d)
-	wantShown(t, shown, "text html markdown junit signed", "401 more", "!\x1b", "!\u202e", "!"+strings.Repeat("y", 81))
+	wantShown(t, shown, "text html markdown junit", "401 more", "!\x1b", "!\u202e", "!"+strings.Repeat("y", 81))
 	wantShown(t, shown, "html junit", "!<script>")
 }

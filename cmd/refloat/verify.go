@@ -3,7 +3,6 @@ package main
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
 	"os"
@@ -16,8 +15,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/internal/release"
-	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
@@ -26,7 +23,6 @@ import (
 
 type verifyOptions struct {
 	thorough   bool
-	signingKey string
 	allowExtra bool
 	target     targetOptions
 	output     pageFormat
@@ -49,7 +45,7 @@ type comparison struct {
 
 // comparison returns the sides that the flags choose.
 func (o *verifyOptions) comparison() comparison {
-	const verdict = "allow-extra thorough signing-key"
+	const verdict = "allow-extra thorough"
 	switch {
 	case o.baseline:
 		return comparison{name: "--baseline", maxArgs: 1, flags: "baseline selector path allow-extra allowed", run: o.compareBaseline}
@@ -97,9 +93,6 @@ const verifyHelp = `Compare a live cluster with one of these. Refloat changes no
                      half of the plans list, or of --path. The source of PLAN renders them
   --git DIR          any repository. The cluster is that of --kubeconfig and --context
 
-With PLAN or --git, --signing-key writes the signed result to PLAN.attestation.json or
-cluster.attestation.json. To check it: refloat run check-attestation
-
 Exit codes: 0 they match; 1 they differ, or a cluster has objects that are not in Git;
 2 wrong usage; 3 unknown.`
 
@@ -124,37 +117,12 @@ func newVerifyCommand(t terminal, a *access) *cobra.Command {
 	flags.StringVar(&o.allowedFile, "allowed", "", "with --baseline, a YAML file with the allowed differences")
 	flags.BoolVar(&o.allowExtra, "allow-extra", false, "do not fail on objects that are not in Git")
 	flags.BoolVar(&o.thorough, "thorough", false, "also check each object with a server-side dry run")
-	flags.StringVar(&o.signingKey, "signing-key", "", "file with a private key (PEM, PKCS #8; Ed25519 or ECDSA P-256) to sign an attestation with")
 	flags.VarP(&o.output, "output", "o", "output format: text, json or yaml; with --baseline also html")
 	return cmd
 }
 
-// key returns the signing key; nil if no attestation is requested.
-func (o *verifyOptions) key() (*attestation.SigningKey, error) {
-	if o.signingKey == "" {
-		return nil, nil
-	}
-	return readSigningKey(o.signingKey)
-}
-
-func readSigningKey(file string) (*attestation.SigningKey, error) {
-	text, err := readSmall(file)
-	if err != nil {
-		return nil, usageError("--signing-key: %w", err)
-	}
-	key, err := attestation.ParseSigningKey(text)
-	if err != nil {
-		return nil, usageError("--signing-key %s: %w", file, err)
-	}
-	return key, nil
-}
-
 // comparePlan compares the cluster of a plan with the commit that it was created from.
 func (o *verifyOptions) comparePlan(ctx context.Context, t terminal, a *access, names []string) error {
-	key, err := o.key()
-	if err != nil {
-		return err
-	}
 	c, e, namespace, err := connectWithEngine(a)
 	if err != nil {
 		return err
@@ -163,8 +131,8 @@ func (o *verifyOptions) comparePlan(ctx context.Context, t terminal, a *access, 
 	if err != nil { // a wrong name is wrong usage, not unknown
 		return err
 	}
-	// The controller signs nothing for a user, and uses only its own store.
-	if ask := askerFor(ctx, c, plan); ask != nil && key == nil && o.store == (storeFlags{}) {
+	// The controller uses only its own store.
+	if ask := askerFor(ctx, c, plan); ask != nil && o.store == (storeFlags{}) {
 		answer, err := ask(v1alpha1.RequestVerify, planrequest.Options{Thorough: o.thorough})
 		if err != nil {
 			return err
@@ -172,7 +140,7 @@ func (o *verifyOptions) comparePlan(ctx context.Context, t terminal, a *access, 
 		for _, note := range answer.Warnings {
 			say(t.Err, "note: %s", note)
 		}
-		return o.tell(t, plan.Name, &engine.Verified{Verification: answer.Verification})
+		return o.tell(t, answer.Verification)
 	}
 	points, err := o.store.of(a)
 	if err != nil {
@@ -180,13 +148,13 @@ func (o *verifyOptions) comparePlan(ctx context.Context, t terminal, a *access, 
 	}
 	v, err := controller.VerifyPlan(ctx, c, controller.VerifyOptions{
 		Points: points,
-		Engine: e, Namespace: namespace, Plan: names[0], Thorough: o.thorough, Key: key, AllowExtra: o.allowExtra, Tell: teller(t.Err),
+		Engine: e, Namespace: namespace, Plan: names[0], Thorough: o.thorough, AllowExtra: o.allowExtra, Tell: teller(t.Err),
 		Note: func(note string) { say(t.Err, "note: %s", note) },
 	})
 	if err != nil {
 		return err
 	}
-	return o.tell(t, names[0], v)
+	return o.tell(t, v.Verification)
 }
 
 // teller returns a function that prints each reason for waiting once.
@@ -201,19 +169,12 @@ func teller(w io.Writer) func(engine.ApplyProgress) {
 }
 
 // tell prints the result and returns the exit code.
-func (o *verifyOptions) tell(t terminal, name string, v *engine.Verified) error {
-	if len(v.Attestation) > 0 {
-		file := name + ".attestation.json"
-		if err := writeWhole(file, v.Attestation); err != nil {
-			return fmt.Errorf("write the attestation: %w", err)
-		}
-		say(t.Err, "attestation written to %s", file)
-	}
+func (o *verifyOptions) tell(t terminal, v *report.Verification) error {
 	var err error
 	if o.output.structured() {
-		err = o.output.write(t.Out, verifiedOutput{Matches: v.Matches(), Verification: v.Verification, Attestation: v.Attestation})
+		err = o.output.write(t.Out, verifiedOutput{Matches: v.Matches(), Verification: v})
 	} else {
-		err = printVerification(t.Out, v.Verification)
+		err = printVerification(t.Out, v)
 	}
 	if err == nil && (!v.Matches() || v.Extra > 0 && !o.allowExtra) {
 		return &exitError{code: exitFailed}
@@ -225,7 +186,6 @@ func (o *verifyOptions) tell(t terminal, name string, v *engine.Verified) error 
 type verifiedOutput struct {
 	Matches bool `json:"matches"`
 	*report.Verification
-	Attestation json.RawMessage `json:"attestation,omitempty"`
 }
 
 // connectWithEngine is access.connect for commands that also render plans themselves.
@@ -242,7 +202,7 @@ func userEngine() (engine.Engine, error) {
 	if err != nil {
 		return nil, err
 	}
-	return engine.New(engine.Options{CacheDir: cache, Version: release.Version()}), nil
+	return engine.New(engine.Options{CacheDir: cache}), nil
 }
 
 // userCache returns the directory that keeps fetched commits between commands.

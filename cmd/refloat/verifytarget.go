@@ -10,9 +10,7 @@ import (
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
@@ -40,10 +38,6 @@ func (o *verifyOptions) compareTarget(ctx context.Context, t terminal, a *access
 	if len(o.target.paths) == 0 {
 		return usageError("--git requires --path")
 	}
-	key, err := o.key()
-	if err != nil {
-		return err
-	}
 	config, err := a.config()
 	if err != nil {
 		return err
@@ -51,11 +45,11 @@ func (o *verifyOptions) compareTarget(ctx context.Context, t terminal, a *access
 	if o.target.state.version, err = serverVersion(config); err != nil {
 		return fmt.Errorf("read the version of the API server: %w", err)
 	}
-	v, err := o.verifyTarget(ctx, t, config, key)
+	v, err := o.verifyTarget(ctx, t, config)
 	if err != nil {
 		return err
 	}
-	return o.tell(t, "cluster", v)
+	return o.tell(t, v.Verification)
 }
 
 // serverVersion returns the Kubernetes version of a cluster, which its charts were rendered for.
@@ -74,7 +68,7 @@ func serverVersion(config *rest.Config) (string, error) {
 }
 
 // verifyTarget renders the repository and compares it with the cluster.
-func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, config *rest.Config, key *attestation.SigningKey) (*engine.Verified, error) {
+func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, config *rest.Config) (*engine.Verified, error) {
 	snapshot, err := openRepository(ctx, o.target.git, o.target.ref)
 	if err != nil {
 		return nil, err
@@ -100,22 +94,6 @@ func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, config *re
 	}
 	say(t.Err, "comparing with the cluster at %s", config.Host)
 	state := &engine.Rendered{Commit: snapshot.Commit, CommitTime: snapshot.CommitTime, Digest: rendered.Digest, State: rendered.Objects, Confidential: rendered.Confidential}
-	e := engine.New(engine.Options{Version: release.Version()})
-	return e.Verify(ctx, state, engine.Target{
-		Config: config, Simulated: o.target.simulated, Guard: func(context.Context) error { return nil },
-	}, engine.VerifySettings{
-		Thorough: o.thorough, Key: key, Unmatched: true,
-		Facts: attestation.Facts{
-			Cluster: attestation.Cluster{Name: config.Host}, Repository: attestation.Repository{URL: repositoryURL(o.target.git)}, ExtraDiffers: !o.allowExtra,
-		},
-	}, teller(t.Err))
-}
-
-// repositoryURL returns the URL of the repository for an attestation. It is empty for a URL with
-// credentials, and for a directory, which only exists on this machine.
-func repositoryURL(git string) string {
-	if !strings.Contains(git, "://") || strings.Contains(git, "@") {
-		return ""
-	}
-	return git
+	target := engine.Target{Config: config, Simulated: o.target.simulated, Guard: func(context.Context) error { return nil }}
+	return engine.New(engine.Options{}).Verify(ctx, state, target, engine.VerifySettings{Thorough: o.thorough}, teller(t.Err))
 }

@@ -80,24 +80,17 @@ func must(t *testing.T, err error) {
 	}
 }
 
-func TestVerifyAnyClusterAndCheckItsAttestation(t *testing.T) {
+func TestVerifyAnyCluster(t *testing.T) {
 	client, kubeconfig, repository := plane(t)
-	dir := t.TempDir()
-	private, public := keyPair(t, dir, "key")
-	t.Chdir(dir)
-	const file = "cluster.attestation.json"
 	run := func(args ...string) (int, string, string) {
 		var out, errs bytes.Buffer
 		code := execute(t.Context(), args, terminal{In: strings.NewReader(""), Out: &out, Err: &errs})
 		return code, out.String(), errs.String()
 	}
 	base := []string{"verify", "--kubeconfig", kubeconfig, "--simulated", "--git", repository, "--path", "state"}
-	code, out, errs := run(append(base, "--thorough", "--signing-key", private)...)
-	if code != 0 || !strings.Contains(out, "3 of 3 objects match") {
+	code, out, errs := run(append(base, "--thorough")...)
+	if code != 0 || !strings.Contains(out, "3 of 3 objects match") || !strings.Contains(out, "with a dry run") {
 		t.Fatalf("exit %d\nout: %s\nerr: %s", code, out, errs)
-	}
-	if code, out, errs := run("run", "check-attestation", file, "--public-key", public); code != 0 || !strings.Contains(out, "thorough") {
-		t.Errorf("exit %d\nout: %s\nerr: %s", code, out, errs)
 	}
 
 	patch := func(resource, body string) {
@@ -113,7 +106,7 @@ func TestVerifyAnyClusterAndCheckItsAttestation(t *testing.T) {
 	}
 	patch("configmaps", `{"data":{"color":"red"}}`)
 	patch("secrets", `{"stringData":{"password":"canary-two"}}`)
-	code, out, _ = run(append(base, "-o", "json", "--signing-key", private)...)
+	code, out, _ = run(append(base, "-o", "json")...)
 	var v struct {
 		Matches                    bool
 		Rendered, Matched, Changed int
@@ -123,10 +116,9 @@ func TestVerifyAnyClusterAndCheckItsAttestation(t *testing.T) {
 				Changes []struct{ Path, Rendered, Live, Manager, Time string }
 			}
 		}
-		Attestation json.RawMessage
 	}
 	must(t, json.Unmarshal([]byte(out), &v))
-	if code != 1 || v.Matches || v.Rendered != 3 || v.Matched != 1 || v.Changed != 2 || len(v.Attestation) == 0 {
+	if code != 1 || v.Matches || v.Rendered != 3 || v.Matched != 1 || v.Changed != 2 {
 		t.Fatalf("exit %d\n%s", code, out)
 	}
 	if c := v.Details.Changed[0].Changes[0]; c.Path != "data.color" || c.Rendered != `"blue"` || c.Live != `"red"` || c.Manager != "kubectl-edit" || c.Time == "" {
@@ -139,9 +131,6 @@ func TestVerifyAnyClusterAndCheckItsAttestation(t *testing.T) {
 		if strings.Contains(out, text) {
 			t.Errorf("a value of a Secret is shown:\n%s", out)
 		}
-	}
-	if code, out, _ := run("run", "check-attestation", file, "--public-key", public); code != 1 || !strings.Contains(out, "DIFFERS") {
-		t.Errorf("exit %d\n%s", code, out)
 	}
 
 	patch("configmaps", `{"data":{"color":"blue"}}`)

@@ -89,7 +89,7 @@ func (e errand) run(ctx context.Context, c clock.WithTicker, out io.Writer) erro
 		return err
 	}
 	options := controller.Options{
-		CacheDir: e.CacheDir, Points: points, Retention: point.Retention{Count: 30}, Clock: c, Log: log, Version: "chaos",
+		CacheDir: e.CacheDir, Points: points, Retention: point.Retention{Count: 30}, Clock: c, Log: log,
 		Role: e.Role, ShardLeases: mgr.GetAPIReader(), ShardLeasesIn: e.Namespace,
 	}
 	if err := controller.SetupWithManager(mgr, options); err != nil {

@@ -2,7 +2,6 @@ package verify
 
 import (
 	"context"
-	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -47,7 +46,6 @@ type comparison struct {
 	used    uses
 	weak    string // reason why only rendered fields were compared
 	trouble string // reason why nothing was compared
-	print   [sha256.Size]byte
 }
 
 func (v *verifier) comparison(ctx context.Context, i int, live *unstructured.Unstructured) (*comparison, error) {
@@ -134,10 +132,7 @@ func (c *comparison) settled() bool {
 // asRendered reports whether applying the object would change nothing.
 func (c *comparison) asRendered() bool { return len(c.found) == len(c.added) }
 
-func (v *verifier) record(ctx context.Context, c *comparison) error {
-	if err := v.print(ctx, c); err != nil {
-		return err
-	}
+func (v *verifier) record(ctx context.Context, c *comparison) {
 	if len(c.found) > 0 && !c.secret {
 		hide(c.found, v.allConfidential(ctx), c.desired, c.live.Object)
 	}
@@ -149,7 +144,7 @@ func (v *verifier) record(ctx context.Context, c *comparison) error {
 		f := v.finding(c.item, "it could not be compared: "+c.trouble)
 		f.Incomparable = true
 		v.report.Changed = append(v.report.Changed, f)
-		return nil
+		return
 	case differs && createdOnly(c.object) && v.Listing == nil:
 		v.report.Matched++
 		v.exempt(c.item, whyCreatedOnly(c.object), describe(c.found, c.secret))
@@ -167,27 +162,9 @@ func (v *verifier) record(ctx context.Context, c *comparison) error {
 			v.report.Weak = append(v.report.Weak, v.finding(c.item, c.weak))
 		}
 	}
-	v.prints[c.item] = c.print
 	for rule, detail := range c.used.each {
 		v.exempt(c.item, rule, detail)
 	}
-	return nil
-}
-
-// print computes the fingerprint for the attestation. For an object that is only created once,
-// the fingerprint is empty, so that only its name is certified.
-func (v *verifier) print(ctx context.Context, c *comparison) error {
-	if c.trouble != "" || len(c.found) > 0 || createdOnly(c.object) {
-		return nil
-	}
-	want, have, err := v.pruned(ctx, c, c.desired, nil)
-	if err == nil {
-		c.print, err = fingerprint(want, have, c.ignored)
-	}
-	if err != nil {
-		return fmt.Errorf("take the fingerprint of %s: %w", c.object.ID(), err)
-	}
-	return nil
 }
 
 // rounds limits how often an object is compared again because it changed between the two reads.

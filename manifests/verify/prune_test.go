@@ -117,24 +117,3 @@ func TestChangesOfASecretHaveNoValues(t *testing.T) {
 		t.Errorf("changes %+v", c)
 	}
 }
-
-func TestFingerprint(t *testing.T) {
-	desired := parse(t, `{"spec":{"replicas":1,"c":[{"image":"a"}]}}`)
-	ignored := ignores{{path: []string{"spec", "replicas"}, reason: "x"}}
-	base, err := fingerprint(desired, parse(t, `{"spec":{"replicas":1,"c":[{"image":"a"}]}}`), ignored)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for live, same := range map[string]bool{
-		`{"spec":{"replicas":7,"c":[{"image":"a"}]}}`:                            true,
-		`{"status":1,"spec":{"replicas":1,"c":[{"image":"a","added":1}],"n":1}}`: true,
-		`{"spec":{"replicas":1,"c":[{"image":"b"}]}}`:                            false,
-		`{"spec":{"replicas":1,"c":[{"image":"a"},{"image":"b"}]}}`:              false,
-		`{"spec":{"replicas":1}}`:                                                false,
-	} {
-		got, err := fingerprint(desired, parse(t, live), ignored)
-		if err != nil || (got == base) != same {
-			t.Errorf("%s: same %t, want %t (%v)", live, got == base, same, err)
-		}
-	}
-}

@@ -1,7 +1,6 @@
 package verify
 
 import (
-	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -64,12 +63,10 @@ func TestDiff(t *testing.T) {
 func TestConfidentialValues(t *testing.T) {
 	known := &redact.Texts{}
 	known.Add("hunter2")
-	v := &verifier{secrets: known, objects: []manifests.Object{testenv.ConfigMap("a", "b", "c")}, prints: map[int][sha256.Size]byte{}}
+	v := &verifier{secrets: known, objects: []manifests.Object{testenv.ConfigMap("a", "b", "c")}}
 	v.readSecrets.Do(func() {})
 	c := &comparison{object: v.objects[0], live: v.objects[0].Unstructured, found: diff(parse(t, `{"url":"is hunter2","n":1}`), parse(t, `{"url":"is hunter3","n":2}`), nil)}
-	if err := v.record(t.Context(), c); err != nil {
-		t.Fatal(err)
-	}
+	v.record(t.Context(), c)
 	f := v.report.Changed[0]
 	if text := fmt.Sprint(f); strings.Contains(text, "hunter") || !strings.Contains(text, "n: rendered 1, live 2; url differs (value not shown)") {
 		t.Error(text)
@@ -88,9 +85,7 @@ func TestRestoreMayChangeOrBeGone(t *testing.T) {
 	v := newVerifier([]manifests.Object{restore}, Options{}, nil)
 	v.readSecrets.Do(func() {})
 	c := &comparison{object: restore, live: live, found: diff(rendered, live.Object, nil)}
-	if err := v.record(t.Context(), c); err != nil {
-		t.Fatal(err)
-	}
+	v.record(t.Context(), c)
 	if r := v.report; r.Matched != 1 || len(r.Exempt) != 1 || r.Exempt[0].Rule != ruleRestore {
 		t.Errorf("a changed Restore has the report %+v", r)
 	}

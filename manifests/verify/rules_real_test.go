@@ -59,6 +59,9 @@ func TestThoroughChecksEveryObject(t *testing.T) {
 			t.Errorf("the verification owns fields: %v", m)
 		}
 	}
+	if r.ClusterID == "" {
+		t.Error("the cluster has no identity")
+	}
 	patched(t, deployments, "thorough-0", "web", `{"spec":{"template":{"spec":{"containers":[{"name":"main","image":"evil"}]}}}}`, "other-client")
 	r, err = verify.Verify(t.Context(), objects, verify.Options{Config: config, Simulated: true, Thorough: true})
 	if err != nil || r.Clean() {
@@ -239,27 +242,6 @@ func TestUnreportedObjectsAreNotHealthy(t *testing.T) {
 		t.Errorf("report %+v", r)
 	}
 	only(t, "not reported", r.NotReported, "Quiet.test.example.com q", "no controller has reported its status")
-}
-
-func TestLiveDigest(t *testing.T) {
-	objects := []manifests.Object{testenv.Namespace("digest"), testenv.ConfigMap("digest", "a", "1")}
-	applied(t, objects)
-	first := verified(t, objects, verify.Options{})
-	patched(t, configMaps, "digest", "a", `{"data":{"added":"by a controller"}}`, "controller")
-	if again := verified(t, objects, verify.Options{Thorough: true}); len(first.LiveDigest) != 64 || again.LiveDigest != first.LiveDigest {
-		t.Errorf("digests %q and %q of the same rendered fields", first.LiveDigest, again.LiveDigest)
-	}
-	if first.ClusterID == "" {
-		t.Error("the cluster has no identity")
-	}
-	other := []manifests.Object{objects[0], testenv.ConfigMap("digest", "a", "2")}
-	patched(t, configMaps, "digest", "a", `{"data":{"value":"2"}}`, "controller")
-	if r := verified(t, other, verify.Options{}); !r.Clean() || r.LiveDigest == first.LiveDigest {
-		t.Errorf("report %+v has the digest of another state", r)
-	}
-	if r := verified(t, objects, verify.Options{}); r.LiveDigest != "" {
-		t.Errorf("a cluster that differs has digest %s", r.LiveDigest)
-	}
 }
 
 func TestHealthMustLast(t *testing.T) {

@@ -2,7 +2,6 @@ package verify
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"slices"
@@ -49,7 +48,6 @@ type verifier struct {
 
 	mu     sync.Mutex
 	seen   []bool
-	prints map[int][sha256.Size]byte
 	groups map[Group]Group
 	strays []stray
 	live   map[manifests.ID]*Live
@@ -74,7 +72,6 @@ func newVerifier(objects []manifests.Object, o Options, client *cluster.Client) 
 		seen:     make([]bool, len(objects)),
 		groups:   map[Group]Group{},
 		live:     map[manifests.ID]*Live{},
-		prints:   make(map[int][sha256.Size]byte, len(objects)),
 		report:   Report{Rendered: len(objects), Thorough: o.Thorough, Inventory: Inventory{Objects: map[string][]string{}}},
 	}
 	for _, id := range o.Expected {
@@ -262,7 +259,8 @@ func (v *verifier) check(ctx context.Context, group *errgroup.Group, i int, live
 		return err
 	}
 	if c.settled() && len(c.additions) == 0 {
-		return v.record(ctx, c)
+		v.record(ctx, c)
+		return nil
 	}
 	select {
 	case v.lane <- struct{}{}:
@@ -277,7 +275,8 @@ func (v *verifier) check(ctx context.Context, group *errgroup.Group, i int, live
 		if err := v.askAboutAdditions(ctx, c); err != nil {
 			return err
 		}
-		return v.record(ctx, c)
+		v.record(ctx, c)
+		return nil
 	})
 	return nil
 }

@@ -149,10 +149,6 @@ type Report struct {
 	Others []Group
 	// Thorough is true if every object was compared with a dry run.
 	Thorough bool
-	// LiveDigest is the SHA-256 hash, in hexadecimal, of the rendered fields of the live
-	// objects, in the order of their IDs. It omits exempt fields. It is empty if the report is
-	// not Clean.
-	LiveDigest string
 	// ClusterID is the UID of the namespace kube-system.
 	ClusterID string
 	// ByInventory is true if Options.Inventory applies to the cluster and was used.
@@ -222,7 +218,7 @@ func verifyAgain(ctx context.Context, objects []manifests.Object, o Options, cli
 		return nil, err
 	}
 	if len(unstable) > 0 {
-		report.Unhealthy, report.LiveDigest = append(report.Unhealthy, unstable...), ""
+		report.Unhealthy = append(report.Unhealthy, unstable...)
 		return report, nil
 	}
 	report.StableFor = o.StableFor
@@ -249,9 +245,6 @@ func (v *verifier) finish() *Report {
 	for _, list := range [][]Finding{v.report.Missing, v.report.Changed, v.report.Extra,
 		v.report.Unhealthy, v.report.NotProvable, v.report.NotReported, v.report.Weak, v.report.Exempt} {
 		slices.SortStableFunc(list, func(a, b Finding) int { return a.ID.Compare(b.ID) })
-	}
-	if v.report.Clean() {
-		v.report.LiveDigest = v.liveDigest()
 	}
 	return &v.report
 }

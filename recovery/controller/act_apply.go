@@ -9,7 +9,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/checks"
@@ -27,45 +26,6 @@ func (r *Reconciler) ownedTarget(ctx context.Context, o recovery.Observation, re
 		return engine.Target{}, err
 	}
 	return target, r.OwnsRun(ctx, o)
-}
-
-// verifySettings returns the settings for a verification. With an unusable signing key there is no
-// attestation, and a note says so, but the run does not fail.
-func (r *Reconciler) verifySettings(ctx context.Context, run *v1alpha1.RecoveryRun, m *rendering.Result) (settings engine.VerifySettings, note string, err error) {
-	isNew := run.Status.Retried == nil && !recovery.FailsOver(run)
-	if settings, err = m.VerifySettings(ctx, r.Access, run, run.Status.Target.Name, isNew); err != nil {
-		return settings, "", err
-	}
-	settings.StableFor, settings.Facts = recovery.StableFor(run.Status.Pinned.Plan), factsOf(run)
-	settings.Key, err = r.SigningKey(ctx, run)
-	if fault := recovery.AsFault(err); fault != nil {
-		return settings, "no attestation was created: " + fault.Message, nil
-	}
-	return settings, "", err
-}
-
-func factsOf(run *v1alpha1.RecoveryRun) attestation.Facts {
-	target, pinned := run.Status.Target, run.Status.Pinned
-	return attestation.Facts{
-		Cluster: attestation.Cluster{
-			Name: target.Name, Namespace: run.Namespace, UID: string(target.UID), KubeSystemUID: string(target.KubeSystemUID),
-		},
-		Repository: attestation.Repository{URL: pinned.Plan.Source.URL},
-		Plan:       run.Spec.PlanRef.Name, Run: run.Name,
-	}
-}
-
-// keyOf returns the key ID of an envelope, with which users find the public key; empty without an
-// envelope.
-func keyOf(envelope []byte) string {
-	if len(envelope) == 0 {
-		return ""
-	}
-	ids, err := attestation.KeyIDs(envelope)
-	if err != nil || len(ids) == 0 {
-		return ""
-	}
-	return fmt.Sprintf("%.64s", ids[0])
 }
 
 // beginApply starts the waves. After a restart it starts them again, without writing anything
@@ -130,10 +90,12 @@ func (r *Reconciler) beginVerify(_ context.Context, o recovery.Observation) erro
 		before = nil // this is the first comparison
 	}
 	r.work.Begin(key, client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
-		settings, note, err := r.verifySettings(ctx, run, m)
+		isNew := run.Status.Retried == nil && !recovery.FailsOver(run)
+		settings, err := m.VerifySettings(ctx, r.Access, run, run.Status.Target.Name, isNew)
 		if err != nil {
 			return nil, err
 		}
+		settings.StableFor = recovery.StableFor(run.Status.Pinned.Plan)
 		target, err := r.ownedTarget(ctx, o, capi.RoleVerifier)
 		if err != nil {
 			return nil, err
@@ -141,14 +103,11 @@ func (r *Reconciler) beginVerify(_ context.Context, o recovery.Observation) erro
 		if err := r.promoteStandby(ctx, o, m, target, tell); err != nil {
 			return nil, err
 		}
-		if restored := r.restored(run); restored != nil {
-			settings.Facts.Data = restored
-		}
 		v, err := r.Engine.Verify(ctx, m.Rendered, target, settings, func(p engine.ApplyProgress) { tell(progressOf(p)) })
 		if err != nil {
 			return nil, err
 		}
-		c, err := compared(before, v, note, int(run.Status.Pinned.Objects), r.Clock.Now())
+		c, err := compared(before, v, int(run.Status.Pinned.Objects), r.Clock.Now())
 		if err == nil && c.verification.Matches() {
 			r.work.Resize(key, r.memoryFor(run, copiesHeld)) // the checks can take minutes, and compare nothing
 			c.checks, err = r.ownChecks(run, m, target, tell).All(ctx, run.Status.Pinned.Plan.Verify.Checks)
@@ -200,7 +159,7 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 			Rendered: int32(v.Rendered), Matched: int32(v.Matched), Missing: int32(v.Missing), Changed: int32(v.Changed),
 			Extra: int32(v.Extra), Healthy: int32(v.Healthy), NotProvable: int32(v.NotProvable), NotReported: int32(v.NotReported),
 			Skipped: int32(v.Skipped), Exempt: int32(v.Exempt), Weak: int32(v.Weak),
-			AttestationKeyID: keyOf(c.attestation), UnprovenHandover: v.UnprovenHandover,
+			UnprovenHandover: v.UnprovenHandover,
 		}
 		if v.StableSeconds > 0 {
 			run.Status.Verification.StableFor = &metav1.Duration{Duration: recovery.StableFor(run.Status.Pinned.Plan)}

@@ -37,7 +37,7 @@ func (r *Reconciler) storeInterim(ctx context.Context, o recovery.Observation) (
 			earlier.Waves = report.WavesOf(objects)
 		}
 		if noVerdict == nil {
-			earlier.Verification, earlier.Attestation = compared.verification, compared.attestation
+			earlier.Verification = compared.verification
 		}
 		if m, err := rendering.Held(r.work, o.Run.UID); err == nil {
 			earlier.Notes, earlier.Drilled = m.Notes(), m.Rendered.Drilled
@@ -46,9 +46,6 @@ func (r *Reconciler) storeInterim(ctx context.Context, o recovery.Observation) (
 		earlier.Exposure = cmp.Or(exposed, earlier.Exposure)
 		if previewed {
 			earlier.Loss = found.Loss.Preview
-		}
-		if noVerdict == nil && compared.note != "" {
-			earlier.Notes = append(earlier.Notes, compared.note)
 		}
 	})
 }

@@ -43,6 +43,20 @@ func certifying(t *testing.T, w *world) *attestation.VerifyingKey {
 	return verifying
 }
 
+// signedReport returns the report in the attestation of a stored one.
+func signedReport(t *testing.T, stored *report.Report, key *attestation.VerifyingKey) *report.Report {
+	t.Helper()
+	payload, err := attestation.Open(t.Context(), stored.Attestation, key)
+	if err != nil {
+		t.Fatal(err)
+	}
+	signed, err := report.FromJSON(payload)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return signed
+}
+
 func TestVerifiedRunIsCertified(t *testing.T) {
 	w := newWorld(t)
 	key := certifying(t, w)
@@ -52,17 +66,12 @@ func TestVerifiedRunIsCertified(t *testing.T) {
 		t.Errorf("settings %+v", s)
 	}
 	r := w.report(run)
-	s, err := attestation.Open(t.Context(), r.Attestation, key)
-	if err != nil {
-		t.Fatal(err)
+	signed := signedReport(t, r, key)
+	if signed.Run != "run" || signed.Plan != "plan" || signed.Commit != run.Status.Pinned.Commit {
+		t.Errorf("the signed report is about something else: %+v", signed)
 	}
-	p, target := s.Predicate, run.Status.Target
-	if p.Verdict != attestation.Matches || p.Run != "run" || p.Plan != "plan" || p.Cluster.UID != string(target.UID) ||
-		p.Cluster.KubeSystemUID != string(target.KubeSystemUID) || p.Repository.URL != "https://git.example.com/fleet.git" {
-		t.Errorf("predicate %+v of %+v", p, target)
-	}
-	if run.Status.Verification.AttestationKeyID != key.ID() {
-		t.Errorf("verification %+v, want key %s", run.Status.Verification, key.ID())
+	if signed.Result != v1alpha1.ResultSucceeded || !signed.Verification.Matches() {
+		t.Errorf("result %s, verification %+v", signed.Result, signed.Verification)
 	}
 	text, err := r.JSON()
 	w.must(err)
@@ -71,14 +80,14 @@ func TestVerifiedRunIsCertified(t *testing.T) {
 	}
 }
 
-func TestNoAttestationOfADifference(t *testing.T) {
+func TestAttestationOfADifferenceSaysSo(t *testing.T) {
 	w := newWorld(t)
-	certifying(t, w)
+	key := certifying(t, w)
 	w.engine.verdict = &report.Verification{Rendered: 3, Matched: 2, Changed: 1}
 	w.requestRun("run", v1alpha1.OperationRebuild)
-	run := w.finish("run")
-	if run.Status.Failure == nil || len(w.report(run).Attestation) > 0 || run.Status.Verification.AttestationKeyID != "" {
-		t.Errorf("failure %+v, attestation %s", run.Status.Failure, w.report(run).Attestation)
+	signed := signedReport(t, w.report(w.finish("run")), key)
+	if signed.Result != v1alpha1.ResultFailed || signed.Verification.Changed != 1 {
+		t.Errorf("result %s, verification %+v", signed.Result, signed.Verification)
 	}
 }
 
@@ -118,12 +127,14 @@ func TestSigningKeyIsCheckedBeforeAnythingIsDestroyed(t *testing.T) {
 func TestLostSigningKeyCostsOnlyTheAttestation(t *testing.T) {
 	w := newWorld(t)
 	certifying(t, w)
+	w.existing(earlier)
 	w.requestRun("run", v1alpha1.OperationRebuild)
 	w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	w.must(w.store.Store.Delete(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "signing"}}))
 	run := w.finish("run")
 	r := w.report(run)
-	if run.Status.Failure != nil || len(r.Attestation) > 0 || !strings.Contains(strings.Join(r.Notes, "\n"), "no attestation was created: Secret fleet/signing") {
+	noted := strings.Contains(strings.Join(r.Notes, "\n"), "the report is not signed: Secret fleet/signing")
+	if run.Status.Failure != nil || len(r.Attestation) > 0 || !noted {
 		t.Errorf("failure %+v, notes %q, attestation %s", run.Status.Failure, r.Notes, r.Attestation)
 	}
 }

@@ -50,7 +50,7 @@ func TestReplacedProcessStartsNoWork(t *testing.T) {
 			return admin, nil
 		}
 		w.until("run", "the takeover", func(*v1alpha1.RecoveryRun) bool { return writes > 0 })
-		if verified := w.engine.settings.Facts.Run != ""; verified || w.writes != writes {
+		if verified := w.engine.verifications > 0; verified || w.writes != writes {
 			t.Errorf("%s: the replaced process made %d more writes; verified: %t", phase, w.writes-writes, verified)
 		}
 	}

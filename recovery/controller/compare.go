@@ -23,9 +23,6 @@ type comparison struct {
 	verification *report.Verification
 	// checks are the results of the plan's own checks, which follow a match.
 	checks []v1alpha1.CheckResult
-	// attestation of a complete match, if the plan asks for one, or a note why there is none.
-	attestation []byte
-	note        string
 	// inventory is to be recorded, unless it is nil.
 	inventory *verify.Inventory
 	// differs is when this process first saw that the cluster does not match.
@@ -34,9 +31,9 @@ type comparison struct {
 
 // compared judges a comparison by the previous one, which is nil at first. An error asks for
 // another one, because the cluster may still come to match.
-func compared(before *comparison, found *engine.Verified, note string, pinned int, now time.Time) (*comparison, error) {
+func compared(before *comparison, found *engine.Verified, pinned int, now time.Time) (*comparison, error) {
 	v := found.Verification
-	c := &comparison{verification: v, attestation: found.Attestation, note: note, inventory: found.Inventory, differs: now}
+	c := &comparison{verification: v, inventory: found.Inventory, differs: now}
 	if v.Matches() || v.Rendered != pinned {
 		return c, nil
 	}

@@ -50,8 +50,6 @@ type Options struct {
 	Trusted []string
 	// Images sets how the images of plans are checked. The zero value asks no registry.
 	Images preflight.ImageOptions
-	// Version of Refloat, for attestations.
-	Version string
 	// MaxConcurrent is how many runs are reconciled at a time; 0 means 32. Most of them wait for an
 	// API server.
 	MaxConcurrent int
@@ -84,7 +82,7 @@ func (o Options) withDefaults() Options {
 	}
 	if o.Engine == nil {
 		o.Engine = engine.New(engine.Options{
-			CacheDir: o.CacheDir, AllowRemoteBases: o.AllowRemoteBases, Partial: o.Partial, Offline: o.Offline, Version: o.Version, Clock: o.Clock, Log: o.Log,
+			CacheDir: o.CacheDir, AllowRemoteBases: o.AllowRemoteBases, Partial: o.Partial, Offline: o.Offline, Clock: o.Clock, Log: o.Log,
 			Trusted: o.Trusted,
 		})
 	}

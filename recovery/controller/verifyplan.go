@@ -12,7 +12,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify"
-	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -31,9 +30,7 @@ type VerifyOptions struct {
 	Endpoint string
 	// Thorough compares every object with a dry run, even if the plan does not ask for it.
 	Thorough bool
-	// Key signs an attestation of the result, whatever it is; nil creates none.
-	Key *attestation.SigningKey
-	// AllowExtra lets the attestation say Matches although the cluster has extra objects.
+	// AllowExtra stores the recovery point of an imported cluster although the cluster has extra objects.
 	AllowExtra bool
 	// Points gets a recovery point if an imported cluster matches, and has the one that a cluster was made from. Optional.
 	Points *point.Library
@@ -98,8 +95,6 @@ func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine
 		return nil, err
 	}
 	settings.Thorough = settings.Thorough || o.Thorough
-	settings.Key, settings.Unmatched, settings.Facts = o.Key, true, factsOf(run)
-	settings.Facts.ExtraDiffers = !o.AllowExtra
 	settings.Expected = append(settings.Expected, gates.ExpectedOfPlan(plan.Spec)...) // refloat cluster register adds hubs later
 	v, err := o.Engine.Verify(ctx, m.Rendered, target, settings, o.Tell)
 	if err != nil {

@@ -39,8 +39,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/source"
-	"github.com/refloat-dev/refloat/manifests/verify"
-	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/fake"
@@ -460,7 +458,8 @@ type scripted struct {
 	// suspensions and resumptions count the calls of Suspend and Resume that took effect.
 	suspensions, resumptions int
 
-	settings engine.VerifySettings // settings of the last verification
+	settings      engine.VerifySettings // settings of the last verification
+	verifications int
 
 	loss    *loss.Preview // what is lost with a cluster; nothing if nil
 	lossErr error
@@ -599,15 +598,11 @@ func (s *scripted) Verify(ctx context.Context, rendered *engine.Rendered, target
 		return nil, err
 	}
 	s.settings = settings
+	s.verifications++
 	if settings.StableFor > 0 {
 		tell(engine.ApplyProgress{Waiting: "objects to stay healthy"})
 	}
-	v := s.verification(rendered, target)
-	if settings.Key == nil || !v.Matches() {
-		return &engine.Verified{Verification: v}, nil
-	}
-	envelope, err := attestation.Sign(ctx, attestation.New(&verify.Report{Rendered: 1, Matched: 1}, settings.Facts), settings.Key)
-	return &engine.Verified{Verification: v, Attestation: envelope}, err
+	return &engine.Verified{Verification: s.verification(rendered, target)}, nil
 }
 
 func (s *scripted) Suspend(ctx context.Context, target engine.Target) error {

@@ -38,8 +38,7 @@ type Engine interface {
 	// Apply applies the workloads wave by wave, and waits until Flux or Argo CD agrees. It returns the result of
 	// each object, also together with an error.
 	Apply(ctx context.Context, rendered *Rendered, target Target, limits ApplyLimits, tell func(ApplyProgress)) ([]report.Object, error)
-	// Verify compares the live cluster with the rendered manifests, without a cache, and signs an
-	// attestation of the result.
+	// Verify compares the live cluster with the rendered manifests, without a cache.
 	Verify(ctx context.Context, rendered *Rendered, target Target, settings VerifySettings, tell func(ApplyProgress)) (*Verified, error)
 	// Loss returns what would be lost if the cluster were recreated from the rendered manifests. It
 	// reads without a cache, changes nothing and does not use the Guard.

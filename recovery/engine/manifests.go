@@ -50,8 +50,6 @@ type Options struct {
 	Partial, Offline bool
 	// Trusted is as in gitops.Screen, which applies with Partial.
 	Trusted []string
-	// Version is the version of Refloat, for attestations.
-	Version string
 	Clock   clock.WithTicker
 	Log     logr.Logger
 

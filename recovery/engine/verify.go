@@ -7,7 +7,6 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify"
-	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -25,20 +24,11 @@ type VerifySettings struct {
 	Promoted bool
 	// Inventory is that of the new cluster; nil if there is none.
 	Inventory *verify.Inventory
-	// Key signs the attestation; nil for no attestation. Unmatched also creates one for a cluster
-	// that differs from Git.
-	Key       *attestation.SigningKey
-	Unmatched bool
-	// Facts are for the attestation. The engine adds times, commit, digest and version.
-	Facts attestation.Facts
 }
 
 // Verified is the result of Verify.
 type Verified struct {
 	*report.Verification
-	// Attestation is a DSSE envelope; nil without a key, or without a match unless Unmatched is
-	// set.
-	Attestation []byte
 	// Inventory is what a new cluster would record. It is nil if that of the settings was used.
 	Inventory *verify.Inventory
 }
@@ -48,7 +38,6 @@ func (e *engine) Verify(ctx context.Context, rendered *Rendered, target Target, 
 	if err := target.Guard(ctx); err != nil {
 		return nil, err
 	}
-	started := e.Clock.Now()
 	plan := e.handover(rendered, target)
 	unproven, err := plan.Unproven(ctx, cmp.Or(target.Reads, target.Config))
 	if err != nil {
@@ -73,23 +62,14 @@ func (e *engine) Verify(ctx context.Context, rendered *Rendered, target Target, 
 	if !r.ByInventory {
 		out.Inventory = &r.Inventory
 	}
-	if settings.Key == nil || !r.Clean() && !settings.Unmatched {
-		return out, nil
-	}
-	facts := settings.Facts
-	facts.StartedAt, facts.FinishedAt, facts.RefloatVersion = started, e.Clock.Now(), e.Version
-	facts.Repository.Commit, facts.Repository.RenderDigest = rendered.Commit, rendered.Digest
-	facts.Repository.CommitTime = known(rendered.CommitTime)
-	facts.Cluster.Simulated = target.Simulated
-	out.Attestation, err = attestation.Sign(ctx, attestation.New(r, facts), settings.Key)
-	return out, err
+	return out, nil
 }
 
 func verificationOf(r *verify.Report) *report.Verification {
 	v := &report.Verification{
 		Rendered: r.Rendered, Matched: r.Matched, Skipped: r.Skipped, Missing: len(r.Missing), Changed: len(r.Changed),
 		Extra: len(r.Extra), Healthy: r.Healthy, Unhealthy: len(r.Unhealthy), NotProvable: len(r.NotProvable), NotReported: len(r.NotReported),
-		Weak: len(r.Weak), Exempt: len(r.Exempt), Thorough: r.Thorough, StableSeconds: r.StableFor.Seconds(), LiveDigest: r.LiveDigest,
+		Weak: len(r.Weak), Exempt: len(r.Exempt), Thorough: r.Thorough, StableSeconds: r.StableFor.Seconds(),
 		Details: report.Details{
 			Missing: findingsOf(r.Missing), Changed: findingsOf(r.Changed), Extra: findingsOf(r.Extra),
 			Unhealthy: findingsOf(r.Unhealthy), NotProvable: findingsOf(r.NotProvable), NotReported: findingsOf(r.NotReported),

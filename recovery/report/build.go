@@ -21,7 +21,7 @@ func Build(run *v1alpha1.RecoveryRun, earlier *Report) *Report {
 	}
 	if earlier != nil {
 		r.Waves, r.Verification, r.Notes, r.Truncated = earlier.Waves, earlier.Verification, earlier.Notes, earlier.Truncated
-		r.Attestation, r.Loss, r.Drilled, r.Exposure = earlier.Attestation, earlier.Loss, earlier.Drilled, earlier.Exposure
+		r.Loss, r.Drilled, r.Exposure = earlier.Loss, earlier.Drilled, earlier.Exposure
 		r.History, r.Unread = earlier.History, earlier.Unread
 	}
 	if s.Loss != nil {

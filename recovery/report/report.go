@@ -83,7 +83,7 @@ type Report struct {
 	Exposure *Exposure `json:"exposure,omitempty"`
 	// LossUnknown is why the loss is unknown; empty when it is known.
 	LossUnknown string `json:"lossUnknown,omitempty"`
-	// Attestation is a DSSE envelope about the verification; absent without one.
+	// Attestation is a DSSE envelope with the final report as it was stored; absent if that is not signed.
 	Attestation json.RawMessage `json:"attestation,omitempty"`
 	Failure     *Failure        `json:"failure,omitempty"`
 	// CleanedUp is absent when the run had nothing to delete.
@@ -267,10 +267,7 @@ type Verification struct {
 	Thorough bool `json:"thorough,omitempty"`
 	// StableSeconds is how long all objects stayed healthy.
 	StableSeconds float64 `json:"stableSeconds,omitempty"`
-	// LiveDigest is the SHA-256 digest of the rendered fields of the live objects, for a complete
-	// match only.
-	LiveDigest string  `json:"liveDigest,omitempty"`
-	Details    Details `json:"details"`
+	Details       Details `json:"details"`
 	// Others counts live objects that are neither rendered nor extra, by the reason why they exist.
 	Others []Group `json:"others,omitempty"`
 }

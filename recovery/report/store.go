@@ -1,6 +1,7 @@
 package report
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery/report/pack"
 )
@@ -15,6 +17,8 @@ import (
 const (
 	// ConfigMapKey is the key in binaryData with the compressed JSON.
 	ConfigMapKey = "report.json.gz"
+	// signatureKey is the key in binaryData with the signature of that JSON, if the report is signed.
+	signatureKey = "signature.json"
 	// MaxBytes limits the size of a report's JSON that is read.
 	MaxBytes = 64 << 20
 	// The limits when a report is too large. keptMessage is in bytes.
@@ -30,6 +34,25 @@ func (r *Report) JSON() ([]byte, error) {
 		return nil, fmt.Errorf("encode the report of run %s: %w", r.Run, err)
 	}
 	return append(out, '\n'), nil
+}
+
+// BinaryData returns the content of the report's ConfigMap. With a key, it has a signature, too.
+func (r *Report) BinaryData(ctx context.Context, key *attestation.SigningKey) (map[string][]byte, error) {
+	packed, err := r.Compress()
+	if err != nil {
+		return nil, err
+	}
+	data := map[string][]byte{ConfigMapKey: packed}
+	if key == nil {
+		return data, nil
+	}
+	// Compress may have shortened the report, and the signature must cover the bytes that readers get.
+	var stored json.RawMessage
+	if err := pack.Unpack(packed, &stored); err != nil {
+		return nil, fmt.Errorf("sign the report of run %s: %w", r.Run, err)
+	}
+	data[signatureKey], err = attestation.Sign(ctx, stored, key)
+	return data, err
 }
 
 // Compress returns the report for a ConfigMap. If it is too large, details are removed step by
@@ -115,6 +138,9 @@ func FromConfigMap(cm *corev1.ConfigMap) (*Report, error) {
 		return nil, fmt.Errorf("ConfigMap %s/%s: read the report: %w", cm.Namespace, cm.Name, err)
 	}
 	r, err := FromJSON(raw)
+	if signature, signed := cm.BinaryData[signatureKey]; signed && err == nil {
+		r.Attestation, err = attestation.Envelope(raw, signature)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("ConfigMap %s/%s: %w", cm.Namespace, cm.Name, err)
 	}

@@ -201,9 +201,6 @@ func (r *Report) verification(b *bytes.Buffer) {
 	for _, g := range v.Others {
 		fmt.Fprintf(b, "  %s, not in the repository: %d (%s), for example %s\n", strings.ToLower(g.Class), g.Count, g.Reason, g.Example)
 	}
-	if len(r.Attestation) > 0 {
-		fmt.Fprintf(b, "  attestation: %d bytes in the JSON form of this report\n", len(r.Attestation))
-	}
 }
 
 func (r *Report) loss(b *bytes.Buffer) {

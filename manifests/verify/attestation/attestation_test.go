@@ -19,12 +19,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
-
-	"github.com/google/go-cmp/cmp"
-
-	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/verify"
 )
 
 func privatePEM(t testing.TB, key any) []byte {
@@ -63,20 +57,20 @@ func edKey(t testing.TB) ed25519.PrivateKey {
 	return key
 }
 
-func statement(r *verify.Report) *Statement {
-	committed := time.Date(2026, 3, 1, 9, 0, 0, 0, time.UTC)
-	return New(r, Facts{
-		Cluster:    Cluster{Namespace: "fleet", Name: "dev", UID: "u-1", KubeSystemUID: "k-1"},
-		Repository: Repository{URL: "https://git.example/fleet.git", Commit: strings.Repeat("a", 40), CommitTime: &committed, RenderDigest: strings.Repeat("b", 64)},
-		Plan:       "dev", Run: "dev-rebuild-1", RefloatVersion: "v1.2.3",
-		StartedAt: committed.Add(time.Hour), FinishedAt: committed.Add(time.Hour + time.Minute),
-	})
-}
+const report = `{"run":"dev-rebuild-1","result":"Failed"}`
 
-func clean() *verify.Report {
-	return &verify.Report{Rendered: 3, Matched: 2, Skipped: 1, Healthy: 2, LiveDigest: strings.Repeat("c", 64), ClusterID: "k-1",
-		StableFor: 30 * time.Second, Thorough: true,
-		Exempt: []verify.Finding{{ID: manifests.ID{Kind: "Job", Namespace: "a", Name: "b"}, Rule: "a hook", Detail: "it is gone"}}}
+// signed returns the attestation of report.
+func signed(t testing.TB, key *SigningKey) []byte {
+	t.Helper()
+	signature, err := Sign(t.Context(), []byte(report), key)
+	if err != nil {
+		t.Fatal(err)
+	}
+	envelope, err := Envelope([]byte(report), signature)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return envelope
 }
 
 func TestSignAndOpen(t *testing.T) {
@@ -107,20 +101,8 @@ func TestSignAndOpen(t *testing.T) {
 			if want := hex.EncodeToString(sum[:]); signing.ID() != want || verifying.ID() != want {
 				t.Errorf("key IDs %s and %s, want %s", signing.ID(), verifying.ID(), want)
 			}
-			made := statement(clean())
-			envelope, err := Sign(t.Context(), made, signing)
-			if err != nil {
-				t.Fatal(err)
-			}
-			opened, err := Open(t.Context(), envelope, verifying)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if d := cmp.Diff(made, opened); d != "" {
-				t.Errorf("opened (-made +opened):\n%s", d)
-			}
-			if ids, err := KeyIDs(envelope); err != nil || len(ids) != 1 || ids[0] != signing.ID() {
-				t.Errorf("key IDs %v, %v", ids, err)
+			if opened, err := Open(t.Context(), signed(t, signing), verifying); err != nil || string(opened) != report {
+				t.Errorf("opened %s, error %v", opened, err)
 			}
 		})
 	}
@@ -134,10 +116,7 @@ func TestSignedTextMatchesTheSpecification(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	raw, err := Sign(t.Context(), statement(clean()), signing)
-	if err != nil {
-		t.Fatal(err)
-	}
+	raw := signed(t, signing)
 	var e struct {
 		Payload, PayloadType string
 		Signatures           []struct{ Keyid, Sig string }
@@ -151,8 +130,8 @@ func TestSignedTextMatchesTheSpecification(t *testing.T) {
 	if !ed25519.Verify(key.Public().(ed25519.PublicKey), []byte(text), signature) {
 		t.Error("the signature is not over the pre-authentication encoding")
 	}
-	if !bytes.Contains(payload, []byte(`"_type":"https://in-toto.io/Statement/v1"`)) || !bytes.Contains(payload, []byte(`"predicateType":"https://refloat.dev/attestation/v1"`)) {
-		t.Errorf("payload %s", payload)
+	if string(payload) != report || e.Signatures[0].Keyid != signing.ID() {
+		t.Errorf("envelope %s", raw)
 	}
 }
 
@@ -170,10 +149,7 @@ func TestOpenRefuses(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	envelope, err := Sign(t.Context(), statement(clean()), signing)
-	if err != nil {
-		t.Fatal(err)
-	}
+	envelope := signed(t, signing)
 	edit := func(change func(e map[string]any)) []byte {
 		e := map[string]any{}
 		if err := json.Unmarshal(envelope, &e); err != nil {
@@ -182,12 +158,6 @@ func TestOpenRefuses(t *testing.T) {
 		change(e)
 		out, _ := json.Marshal(e)
 		return out
-	}
-	foreign := *statement(clean())
-	foreign.PredicateType = "https://slsa.dev/provenance/v1"
-	signedForeign, err := Sign(t.Context(), &foreign, signing)
-	if err != nil {
-		t.Fatal(err)
 	}
 	cases := map[string]struct {
 		envelope []byte
@@ -198,23 +168,21 @@ func TestOpenRefuses(t *testing.T) {
 		"other key": {envelope, other, true, "signature is not valid"},
 		"changed payload": {edit(func(e map[string]any) {
 			text, _ := base64.StdEncoding.DecodeString(e["payload"].(string))
-			e["payload"] = base64.StdEncoding.EncodeToString(bytes.Replace(text, []byte("Matches"), []byte("Differs"), 1))
+			e["payload"] = base64.StdEncoding.EncodeToString(bytes.Replace(text, []byte("Failed"), []byte("Succeeded"), 1))
 		}), verifying, true, "signature is not valid"},
 		"no signature":       {edit(func(e map[string]any) { e["signatures"] = []any{} }), verifying, false, "not a DSSE envelope"},
 		"other payload type": {edit(func(e map[string]any) { e["payloadType"] = "text/plain" }), verifying, false, "payload type"},
 		"many signatures": {edit(func(e map[string]any) {
 			e["signatures"] = bytes.Split(bytes.Repeat([]byte("x "), 20), []byte(" "))
 		}), verifying, false, ""},
-		"no JSON":      {[]byte("hello"), verifying, false, "not a DSSE envelope"},
-		"empty":        {nil, verifying, false, "not a DSSE envelope"},
-		"too large":    {bytes.Repeat([]byte("x"), maxEnvelope+1), verifying, false, "more than"},
-		"other claims": {signedForeign, verifying, false, "not an attestation of Refloat"},
+		"no JSON": {[]byte("hello"), verifying, false, "not a DSSE envelope"},
+		"empty":   {nil, verifying, false, "not a DSSE envelope"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			s, err := Open(context.Background(), tc.envelope, tc.key)
 			if err == nil || s != nil || errors.Is(err, ErrSignature) != tc.forged || !strings.Contains(err.Error(), tc.want) {
-				t.Errorf("statement %v, error %v; want one with %q", s, err, tc.want)
+				t.Errorf("report %s, error %v; want one with %q", s, err, tc.want)
 			}
 		})
 	}
@@ -271,44 +239,6 @@ func TestKeysAreNotPrinted(t *testing.T) {
 	}
 }
 
-func TestStatement(t *testing.T) {
-	s := statement(clean())
-	if s.Predicate.Verdict != Matches || s.Predicate.Mode != Thorough || s.Predicate.StableSeconds != 30 ||
-		s.Subject[0].Digest["sha256"] != strings.Repeat("c", 64) || len(s.Predicate.Exempt) != 1 || s.Predicate.Exempt[0].Rule != "a hook" {
-		t.Errorf("statement %+v", s)
-	}
-	unreported := clean()
-	unreported.NotReported = []verify.Finding{{ID: manifests.ID{Kind: "Widget", Name: "w"}, Detail: "no controller has reported its status"}}
-	if p := statement(unreported).Predicate; p.Counts.NotReported != 1 || len(p.NotReported) != 1 || p.NotReported[0].Object != "Widget w" {
-		t.Errorf("statement %+v", p)
-	}
-	extra := clean()
-	extra.Extra, extra.ByInventory = []verify.Finding{{ID: manifests.ID{Kind: "ClusterRoleBinding", Name: "system:stranger"}}}, true
-	for extraDiffers, want := range map[bool]Verdict{false: Matches, true: Differs} {
-		if p := New(extra, Facts{ExtraDiffers: extraDiffers}).Predicate; p.Verdict != want || !p.ByInventory {
-			t.Errorf("ExtraDiffers %t: %+v", extraDiffers, p)
-		}
-	}
-	differs := clean()
-	differs.Matched, differs.LiveDigest = 1, ""
-	differs.Missing = []verify.Finding{{ID: manifests.ID{Kind: "ConfigMap", Name: "x"}}}
-	s = statement(differs)
-	if s.Predicate.Verdict != Differs || s.Predicate.LiveDigest != "" || s.Predicate.Counts.Missing != 1 {
-		t.Errorf("statement %+v", s)
-	}
-}
-
-func TestListsAreBounded(t *testing.T) {
-	r := clean()
-	for range 1000 {
-		r.Weak = append(r.Weak, verify.Finding{Detail: strings.Repeat("é", 1000)})
-	}
-	s := statement(r)
-	if len(s.Predicate.Weak) != maxItems || s.Predicate.Counts.Weak != 1000 || len(s.Predicate.Weak[0].Detail) > maxDetail {
-		t.Errorf("%d items of %d, detail of %d bytes", len(s.Predicate.Weak), s.Predicate.Counts.Weak, len(s.Predicate.Weak[0].Detail))
-	}
-}
-
 func FuzzOpen(f *testing.F) {
 	key := edKey(f)
 	signing, err := ParseSigningKey(privatePEM(f, key))
@@ -319,16 +249,13 @@ func FuzzOpen(f *testing.F) {
 	if err != nil {
 		f.Fatal(err)
 	}
-	envelope, err := Sign(f.Context(), statement(clean()), signing)
-	if err != nil {
-		f.Fatal(err)
-	}
+	envelope := signed(f, signing)
 	f.Add(envelope)
-	f.Add([]byte(`{"payload":"e30=","payloadType":"application/vnd.in-toto+json","signatures":[{"sig":""}]}`))
+	f.Add([]byte(`{"payload":"e30=","payloadType":"` + payloadType + `","signatures":[{"sig":""}]}`))
 	f.Fuzz(func(t *testing.T, text []byte) {
 		s, err := Open(t.Context(), text, verifying)
 		if (s == nil) == (err == nil) {
-			t.Errorf("statement %v, error %v", s, err)
+			t.Errorf("report %s, error %v", s, err)
 		}
 	})
 }

@@ -1,7 +1,11 @@
+// Package attestation signs the report of a run, so that others can check it with a public key and without a cluster.
+//
+// An attestation is a DSSE envelope whose payload is the report as JSON. Keys are Ed25519 or ECDSA over P-256.
 package attestation
 
 import (
 	"context"
+	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,39 +14,39 @@ import (
 )
 
 const (
-	// maxEnvelope limits the size of an attestation in bytes.
-	maxEnvelope = 4 << 20
-	// maxSignatures limits the signatures of one envelope.
+	payloadType = "application/vnd.refloat.report+json"
+	// maxSignatures limits the work that a crafted envelope can cause.
 	maxSignatures = 16
 )
 
 // ErrSignature means that no signature of the envelope is valid for the key and the content.
 var ErrSignature = errors.New("the signature is not valid")
 
-// Sign signs a statement and returns a DSSE envelope as JSON.
-func Sign(ctx context.Context, s *Statement, key *SigningKey) ([]byte, error) {
-	payload, err := json.Marshal(s)
+// Sign returns the signature of a report as JSON. It is not yet an envelope, so that the report needs to be stored only once.
+func Sign(ctx context.Context, report []byte, key *SigningKey) ([]byte, error) {
+	signature, err := key.Sign(ctx, dsse.PAE(payloadType, report))
 	if err != nil {
-		return nil, fmt.Errorf("encode the attestation: %w", err)
+		return nil, fmt.Errorf("sign the report with %s: %w", key, err)
 	}
-	signer, err := dsse.NewEnvelopeSigner(key)
-	if err != nil {
-		return nil, fmt.Errorf("sign the attestation: %w", err)
-	}
-	envelope, err := signer.SignPayload(ctx, PayloadType, payload)
-	if err != nil {
-		return nil, fmt.Errorf("sign the attestation with %s: %w", key, err)
-	}
-	out, err := json.Marshal(envelope)
-	if err != nil {
-		return nil, fmt.Errorf("encode the attestation: %w", err)
-	}
-	return out, nil
+	return json.Marshal(dsse.Signature{KeyID: key.ID(), Sig: base64.StdEncoding.EncodeToString(signature)})
 }
 
-// Open verifies an envelope and returns its statement. The error is ErrSignature if the
-// envelope is well-formed but not signed by the key. Its content must not be trusted then.
-func Open(ctx context.Context, envelope []byte, key *VerifyingKey) (*Statement, error) {
+// Envelope returns the attestation for a report and the result of Sign.
+func Envelope(report, signature []byte) ([]byte, error) {
+	var parsed dsse.Signature
+	if err := json.Unmarshal(signature, &parsed); err != nil {
+		return nil, fmt.Errorf("read the signature of the report: %w", err)
+	}
+	return json.Marshal(dsse.Envelope{
+		PayloadType: payloadType,
+		Payload:     base64.StdEncoding.EncodeToString(report),
+		Signatures:  []dsse.Signature{parsed},
+	})
+}
+
+// Open verifies an envelope and returns its report. The error is ErrSignature if the
+// envelope is well-formed but not signed by the key.
+func Open(ctx context.Context, envelope []byte, key *VerifyingKey) ([]byte, error) {
 	e, err := parse(envelope)
 	if err != nil {
 		return nil, err
@@ -51,31 +55,15 @@ func Open(ctx context.Context, envelope []byte, key *VerifyingKey) (*Statement, 
 	if err != nil {
 		return nil, fmt.Errorf("verify the attestation: %w", err)
 	}
-	_, payload, err := verifier.VerifyAndDecode(ctx, e)
+	_, report, err := verifier.VerifyAndDecode(ctx, e)
 	if err != nil {
 		return nil, fmt.Errorf("verify the attestation: %w (signed with key %.80q, verified with key %s)",
 			ErrSignature, e.Signatures[0].KeyID, key.ID())
 	}
-	return decode(payload)
-}
-
-// KeyIDs returns the key IDs in an envelope without verifying the signatures.
-func KeyIDs(envelope []byte) ([]string, error) {
-	e, err := parse(envelope)
-	if err != nil {
-		return nil, err
-	}
-	var ids []string
-	for _, s := range e.Signatures {
-		ids = append(ids, s.KeyID)
-	}
-	return ids, nil
+	return report, nil
 }
 
 func parse(envelope []byte) (*dsse.Envelope, error) {
-	if len(envelope) > maxEnvelope {
-		return nil, fmt.Errorf("read the attestation: it has more than %d bytes", maxEnvelope)
-	}
 	e := &dsse.Envelope{}
 	if err := json.Unmarshal(envelope, e); err != nil {
 		return nil, fmt.Errorf("read the attestation: it is not a DSSE envelope: %w", err)
@@ -85,8 +73,8 @@ func parse(envelope []byte) (*dsse.Envelope, error) {
 		return nil, errors.New("read the attestation: it is not a DSSE envelope with a payload and a signature")
 	case len(e.Signatures) > maxSignatures:
 		return nil, fmt.Errorf("read the attestation: it has more than %d signatures", maxSignatures)
-	case e.PayloadType != PayloadType:
-		return nil, fmt.Errorf("read the attestation: the payload type is %.80q, want %q", e.PayloadType, PayloadType)
+	case e.PayloadType != payloadType:
+		return nil, fmt.Errorf("read the attestation: the payload type is %.80q, want %q", e.PayloadType, payloadType)
 	}
 	if _, err := e.DecodeB64Payload(); err != nil {
 		return nil, fmt.Errorf("read the attestation: %w", err)

@@ -73,7 +73,7 @@ func ParseSigningKey(text []byte) (*SigningKey, error) {
 	return &SigningKey{signer: signer, id: id}, err
 }
 
-// Sign implements the dsse signer interface.
+// Sign returns the signature of data.
 func (k *SigningKey) Sign(_ context.Context, data []byte) ([]byte, error) {
 	if _, ok := k.signer.(ed25519.PrivateKey); ok {
 		return k.signer.Sign(rand.Reader, data, crypto.Hash(0))
@@ -81,9 +81,6 @@ func (k *SigningKey) Sign(_ context.Context, data []byte) ([]byte, error) {
 	sum := sha256.Sum256(data)
 	return k.signer.Sign(rand.Reader, sum[:], crypto.SHA256)
 }
-
-// KeyID implements the dsse signer interface.
-func (k *SigningKey) KeyID() (string, error) { return k.id, nil }
 
 // VerifyingKey verifies attestations.
 type VerifyingKey struct {

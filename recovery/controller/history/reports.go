@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -42,7 +43,14 @@ func (s *Store) StoreFinal(ctx context.Context, o recovery.Observation) error {
 		return err
 	}
 	final := s.final(ctx, o.Run, held, o.Now)
-	return s.write(ctx, o.Run, held, final, final.FinishedAt.Format(time.RFC3339Nano))
+	var key *attestation.SigningKey
+	if o.Run.Status.Pinned != nil {
+		key, err = s.SigningKey(ctx, o.Run)
+	}
+	if err != nil { // a lost key must not keep the run from ending
+		final.Notes = append(final.Notes, "the report is not signed: "+err.Error())
+	}
+	return s.write(ctx, o.Run, held, final, key, final.FinishedAt.Format(time.RFC3339Nano))
 }
 
 // final returns the report of a run that finishes at a time.
@@ -97,7 +105,7 @@ func (s *Store) StoreInterim(ctx context.Context, run *v1alpha1.RecoveryRun, add
 	}
 	earlier := earlierIn(held)
 	add(earlier)
-	return s.write(ctx, run, held, report.Build(run, earlier), "")
+	return s.write(ctx, run, held, report.Build(run, earlier), nil, "")
 }
 
 // finalSince returns when the run of a final report finished; empty for an interim report.
@@ -114,9 +122,12 @@ func earlierIn(held *corev1.ConfigMap) *report.Report {
 }
 
 // write creates the report, or replaces the held one. The API server refuses it if that one
-// changed.
-func (s *Store) write(ctx context.Context, run *v1alpha1.RecoveryRun, held *corev1.ConfigMap, content *report.Report, finishedAt string) error {
-	raw, err := content.Compress()
+// changed. Without a key, the report is not signed.
+func (s *Store) write(
+	ctx context.Context, run *v1alpha1.RecoveryRun, held *corev1.ConfigMap,
+	content *report.Report, key *attestation.SigningKey, finishedAt string,
+) error {
+	data, err := content.BinaryData(ctx, key)
 	if err != nil {
 		return err
 	}
@@ -129,7 +140,7 @@ func (s *Store) write(ctx context.Context, run *v1alpha1.RecoveryRun, held *core
 	}
 	cm.Namespace, cm.Name = run.Namespace, recovery.ReportName(run)
 	cm.OwnerReferences = []metav1.OwnerReference{access.OwnedByRun(run)}
-	cm.BinaryData = map[string][]byte{report.ConfigMapKey: raw}
+	cm.BinaryData = data
 	cm.Annotations = map[string]string{}
 	if finishedAt != "" {
 		cm.Annotations[annotationFinishedAt] = finishedAt

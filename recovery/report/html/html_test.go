@@ -2,7 +2,6 @@ package html
 
 import (
 	"bytes"
-	"encoding/json"
 	"fmt"
 	"regexp"
 	"strings"
@@ -38,7 +37,6 @@ func TestPageContent(t *testing.T) {
 	r.HoldsOverridden = []report.Hold{{Name: "fair", Reason: "the trade fair", Until: reporttest.T0}}
 	r.Schedule = &report.Schedule{Name: "nightly", Nominal: "2026-11-23T09:00", Due: reporttest.T0}
 	r.LossUnknown = "the API server did not answer"
-	r.Attestation = json.RawMessage(`{"payloadType":"application/vnd.in-toto+json"}`)
 	r.Deviations = nil
 	r.Drilled = []drill.Change{
 		{Object: manifests.ID{Kind: "CronJob", Namespace: "shop", Name: "bill"}, Rule: "CronJob", Change: "is suspended", Why: "it would send bills"},
@@ -56,7 +54,7 @@ func TestPageContent(t *testing.T) {
 		"nightly, for 2026-11-23T09:00", "fair (until", "the trade fair", "2h before the run", "commit signed by ada@example.com",
 		"objective 30m", "recovered 3m36s", "critical path", ">Bootstrap<", "wave 3", "Slowest gates", "1000 objects in 3 waves", "3 attempts",
 		"2 LoadBalancer, 1 CronJob", "shop/bill", "it would send bills",
-		"1000 of 1000", "stable for 15.0s", "application/vnd.in-toto", "the API server did not answer", `cleaned up</span><b class="good">yes`,
+		"1000 of 1000", "stable for 15.0s", "the API server did not answer", `cleaned up</span><b class="good">yes`,
 		"Compared with the last runs", `<rect class="met"`, "Median 2m30s", "compared with run shop-rebuild-6", "most of it in Approval", "Content-Security-Policy",
 	} {
 		if !strings.Contains(page, want) && !strings.Contains(page, strings.ReplaceAll(want, "+", "&#43;")) {
@@ -89,7 +87,7 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 	r.Verification.Details = report.Details{Missing: finding, Changed: finding, Extra: finding, Unhealthy: finding, NotProvable: finding, NotReported: finding, Weak: finding, Exempt: finding}
 	r.Verification.Others = []report.Group{{Class: evil, Reason: evil, Example: evil}}
 	r.Loss, r.LossUnknown = &loss.Preview{Total: 1, Lost: []loss.Item{{What: evil, Class: evil, Reason: evil, Excuse: evil}}}, evil
-	r.Attestation, r.Notes, r.Truncated = json.RawMessage(evil), []string{evil}, evil
+	r.Notes, r.Truncated = []string{evil}, evil
 	r.Drilled = []drill.Change{{Object: manifests.ID{Kind: evil, Name: evil}, Origin: evil, Rule: evil, Change: evil, Why: evil}}
 	r.History = []report.Past{{Run: evil, Operation: evil, Result: evil, RecoveryTimeSeconds: &took, Phases: []report.PhaseTime{{Name: evil, Seconds: 9}}}, {Run: evil, Operation: evil, Result: v1alpha1.ResultSucceeded, RecoveryTimeSeconds: &took}}
 	r.CriticalPath, r.Deviations = nil, nil

@@ -1,9 +1,7 @@
 package html
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"html/template"
 	"strings"
@@ -32,7 +30,6 @@ type view struct {
 	Waves                      []waveView
 	WavesSum, LeftOut          string
 	V                          *verificationView
-	Attestation                string
 	HasLoss                    bool
 	Loss                       *lossView
 	Trend                      *trendView
@@ -71,7 +68,7 @@ func viewOf(r *report.Report, budget int) *view {
 		Title: fmt.Sprintf("%s of plan %s/%s: %s", r.Operation, r.Namespace, r.Plan, outcome(r)), Style: Sheet(),
 		Result: outcome(r), ResultClass: classOf(r), R: r,
 		Tiles: tiles(r), Inputs: inputs(r), V: verificationOf(r.Verification),
-		HasLoss: r.Loss != nil || r.LossUnknown != "", Loss: lossOf(r.Loss), Drilled: drilledOf(r), Attestation: attestation(r.Attestation),
+		HasLoss: r.Loss != nil || r.LossUnknown != "", Loss: lossOf(r.Loss), Drilled: drilledOf(r),
 	}
 	if path := r.Path(); path != nil {
 		v.path(path)
@@ -187,17 +184,6 @@ func partClass(p report.Part) string {
 		return known[1]
 	}
 	return "other"
-}
-
-func attestation(envelope json.RawMessage) string {
-	if len(envelope) == 0 {
-		return ""
-	}
-	var out bytes.Buffer
-	if err := json.Indent(&out, envelope, "", "  "); err != nil {
-		return string(envelope)
-	}
-	return out.String()
 }
 
 func stamp(t time.Time) string { return t.UTC().Format(time.RFC3339) }
