@@ -84,12 +84,6 @@ type PinnedInputs struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=128
 	Sources []PinnedSource `json:"sources,omitempty"`
-	// ImageTags records what the tags of images referred to, so that evaluations can report tags that
-	// moved. It has 16 characters for each tag: 8 for the name of the image and 8 for its digest.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=16000
-	ImageTags string `json:"imageTags,omitempty"`
 	// Objects is the number of rendered objects.
 	Objects int32 `json:"objects"`
 	// Waves is the number of waves of the workloads.

@@ -58,8 +58,8 @@ func benchPoints(ctx context.Context, out io.Writer, s settings) error {
 	return nil
 }
 
-// modelPoint returns what all points have in common: a plan with the defaults of the API server, its Secret, the
-// inventory and the digests of the images.
+// modelPoint returns what all points have in common: a plan with the defaults of the API server, its Secret and the
+// inventory.
 func modelPoint(ctx context.Context, base string) (p point.Point, err error) {
 	rendered, err := render.Render(ctx, &source.Snapshot{FS: os.DirFS(base)}, nil, render.Options{})
 	if err != nil {
@@ -77,10 +77,8 @@ func modelPoint(ctx context.Context, base string) (p point.Point, err error) {
 	}
 	secret := corev1.Secret{Type: corev1.SecretTypeOpaque, Data: map[string][]byte{"username": []byte("refloat"), "password": []byte(rand.Text())}}
 	secret.Name = plan.Spec.Source.SecretRef.Name
-	tags := make([]byte, 10*8) // kube-prometheus has 10 images
-	_, _ = rand.Read(tags)     // it never fails
 	return point.Point{
-		Spec: plan.Spec, Verified: true, Operation: v1alpha1.OperationRebuild, ImageTags: hex.EncodeToString(tags),
+		Spec: plan.Spec, Verified: true, Operation: v1alpha1.OperationRebuild,
 		Setting: point.Setting{Labels: map[string]string{"tier": "dev"}, Secrets: []corev1.Secret{secret}, Inventory: exposure.Inventory(rendered.Objects)},
 	}, nil
 }

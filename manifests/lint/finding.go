@@ -67,8 +67,6 @@ type Finding struct {
 	IgnoredByFile bool `json:"ignoredByFile,omitempty"`
 	// Repeats counts the other findings with the same cause that name no object.
 	Repeats int `json:"repeats,omitempty"`
-	// Removal is set if a release of Kubernetes causes the problem.
-	Removal *Removal `json:"removal,omitempty"`
 	// Limit is set if each new cluster uses up a part of it.
 	Limit *kinds.Limit `json:"limit,omitempty"`
 	// Fingerprint depends only on rule, object and subject. It does not change when the object

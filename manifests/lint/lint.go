@@ -148,8 +148,7 @@ type finding struct {
 	// by are the objects that were not rendered and could contain the missing object.
 	by []*item
 	// removal is set if a release of Kubernetes causes the problem.
-	removal *Removal
-	limit   *kinds.Limit
+	limit *kinds.Limit
 }
 
 // report adds a finding about an object, unless its annotation suppresses the rule.
@@ -180,7 +179,7 @@ func (f finding) about(items []*item) Finding {
 	out := Finding{
 		Rule: f.rule, Severity: f.severity, Object: items[0].id, Origin: items[0].Origin,
 		Subject: f.subject, Message: strings.ReplaceAll(f.message, "{}", sample(items)), Why: cmp.Or(f.why, r.Why), Fix: f.fix,
-		Removal: f.removal, Limit: f.limit, missing: f.missing,
+		Limit: f.limit, missing: f.missing,
 	}
 	if out.Severity == "" {
 		out.Severity = r.Severity

@@ -23,18 +23,9 @@ var releaseRules = []Rule{
 		"Take the policy and all CRDs from the same release of Gateway API, or leave out the policy and its binding."},
 }
 
-// Removal is something that a release of Kubernetes removes, disables or locks.
-type Removal struct {
-	// What names it, for example "feature gate AppArmor of kubelet".
-	What string `json:"what"`
-	// In is the minor version, for example 36 for 1.36.
-	In int `json:"in"`
-}
-
 // removedIn completes the finding for something that a release removes. In what, {} stands for the
 // objects. A removal after the release of the new cluster is a note.
 func (c *checker) removedIn(in minor, f finding, what, how string) finding {
-	f.removal = &Removal{What: strings.TrimSuffix(what, " of {}"), In: int(in)}
 	if in > c.release {
 		f.severity, f.why = Note, "The next release of Kubernetes makes this change."
 		f.message = fmt.Sprintf("%s will be %s in Kubernetes %s", what, how, in)

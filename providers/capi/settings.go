@@ -55,7 +55,7 @@ func Settings(sources []Source) (out []Setting) {
 func workerSettings(sources []Source, spec map[string]any, wanted string) []Setting {
 	machine := nested.Map(spec, "template", "spec")
 	out := settingsOf(named(sources, nested.Map(machine, "bootstrap", "configRef")))
-	if own := nested.String(machine, "version"); MinorOf(own) != MinorOf(wanted) {
+	if own := nested.String(machine, "version"); minorOf(own) != minorOf(wanted) {
 		for i := range out {
 			out[i].Version = own
 		}
@@ -66,8 +66,8 @@ func workerSettings(sources []Source, spec map[string]any, wanted string) []Sett
 	return out
 }
 
-// MinorOf returns the minor number of a Kubernetes version, or 0 if the text is not one.
-func MinorOf(text string) int {
+// minorOf returns the minor number of a Kubernetes version, or 0 if the text is not one.
+func minorOf(text string) int {
 	v, err := version.ParseGeneric(text)
 	if err != nil || v.Major() != 1 {
 		return 0

@@ -8,12 +8,10 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/providers/capi/fake"
 )
 
 // withSpec returns an object with the name dev.
@@ -84,30 +82,6 @@ func TestSettings(t *testing.T) {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
-}
-
-func TestRunningVersion(t *testing.T) {
-	m, err := capi.Parse([]capi.Source{withSpec(t, "Cluster", kubeadmRef), withSpec(t, "KubeadmControlPlane", "version: v1.36.3")}, "dev", "fleet")
-	if err != nil {
-		t.Fatal(err)
-	}
-	store := fake.New(t, fake.Options{Clock: clock.RealClock{}})
-	expect := func(err error, want string) {
-		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got, err := store.Clusters(store.Store).RunningVersion(t.Context(), m); got != want || err != nil {
-			t.Errorf("%q, %v, want %q", got, err, want)
-		}
-	}
-	expect(nil, "")
-	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
-	cluster.Spec.ControlPlaneRef = clusterv1.ContractVersionedObjectReference{Kind: "KubeadmControlPlane", Name: "dev"}
-	expect(store.Store.Create(t.Context(), cluster), "")
-	expect(store.Store.Create(t.Context(), withSpec(t, "KubeadmControlPlane", "version: v1.35.1+k3s1").Object), "v1.35.1+k3s1")
-	cluster.Status.ControlPlane = &clusterv1.ClusterControlPlaneStatus{Versions: []clusterv1.StatusVersion{{Version: "v1.35.1"}, {Version: "v1.34.3-vendor.2"}}}
-	expect(store.Store.Status().Update(t.Context(), cluster), "v1.34.3-vendor.2")
 }
 
 // TestAvailableWhileRollingOut checks that a run does not wait for RollingOut, which stays True if the

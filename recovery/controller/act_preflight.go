@@ -112,7 +112,7 @@ func pinRendering(p *v1alpha1.PinnedInputs, f *preflight.Findings, drill bool) {
 			p.Borrowed = resource
 		}
 	}
-	p.Origin, p.ImageTags, p.HasFallback = rendered.Origin, f.Tags, f.HasFallback
+	p.Origin, p.HasFallback = rendered.Origin, f.HasFallback
 	f.Manifests.PinSources(p)
 	p.Objects, p.Waves = int32(f.Manifests.Packed.Objects()), int32(rendered.Waves)
 	if !rendered.CommitTime.IsZero() {

@@ -134,12 +134,10 @@ func TestImagesAreAskedFor(t *testing.T) {
 	registry.platforms.Store("0", "amd64")
 	expect("after the fix", 1)
 
-	registry.platforms.Store("1", "amd64 arm64")
 	registry.platforms.Store("2", "arm64")
 	registry.platforms.Store("redis", "")
 	w.replace()
-	moved := "Warning Changes 2 image tags changed since run first: …/web:1 moved from "
-	expect("after a restart", -1, "Blocker Images Pod shop/p2 needs…only for linux/arm64, not for linux/amd64", "Blocker Images Pod shop/cache needs…docker.io/bitnami/ has been gone", moved)
+	expect("after a restart", -1, "Blocker Images Pod shop/p2 needs…only for linux/arm64, not for linux/amd64", "Blocker Images Pod shop/cache needs…docker.io/bitnami/ has been gone")
 
 	setPolicy := func(policy v1alpha1.ImagePolicy) {
 		plan := w.planned()
@@ -147,7 +145,7 @@ func TestImagesAreAskedFor(t *testing.T) {
 		w.must(w.store.Store.Update(t.Context(), plan))
 	}
 	setPolicy(v1alpha1.ImagesWarn)
-	expect("Warn", 2, "Warning Images 2 images cannot be pulled", moved)
+	expect("Warn", 2, "Warning Images 2 images cannot be pulled")
 	setPolicy(v1alpha1.ImagesSkip)
 	expect("Skip", 0)
 }

@@ -75,11 +75,11 @@ func TestLargeFilesAreNotRead(t *testing.T) {
 func TestPointThatIsTooLargeIsNeitherWrittenNorRead(t *testing.T) {
 	l, files := newLibrary(t)
 	p := pointOn(0)
-	p.ImageTags = strings.Repeat("x", 17<<20)
+	p.Ref = strings.Repeat("x", 17<<20)
 	if _, err := l.Add(t.Context(), p); err == nil || len(files.named(pointPrefix)) > 0 {
 		t.Errorf("Add gave %v, and the points are %v", err, files.named(pointPrefix))
 	}
-	content := []byte(p.ImageTags)
+	content := []byte(p.Ref)
 	file, err := l.key.seal(forPoint, content)
 	must(t, err)
 	if _, err := l.key.open(file, forPoint, l.key.sign(forPoint, content)); !errors.Is(err, ErrUnusable) {

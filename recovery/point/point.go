@@ -48,10 +48,9 @@ type Point struct {
 	// Ref is the reference that led to the commit.
 	Ref string `json:"ref,omitempty"`
 	// These are as in v1alpha1.PinnedInputs.
-	Commit    string                  `json:"commit"`
-	Charts    []v1alpha1.PinnedChart  `json:"charts,omitempty"`
-	Sources   []v1alpha1.PinnedSource `json:"sources,omitempty"`
-	ImageTags string                  `json:"imageTags,omitempty"`
+	Commit  string                  `json:"commit"`
+	Charts  []v1alpha1.PinnedChart  `json:"charts,omitempty"`
+	Sources []v1alpha1.PinnedSource `json:"sources,omitempty"`
 	// Restored is what the verified cluster got. Data is what was known of the data of the plan's cluster at Time;
 	// a drill does not set it. A point that has Data and is not verified is a copy: see Library.AddData.
 	Restored *v1alpha1.DataRecord `json:"restored,omitempty"`

@@ -42,7 +42,6 @@ const (
 	CheckRecoveryPoint    Check = "RecoveryPoint"
 	CheckData             Check = "Data"
 	CheckExpiry           Check = "Expiry"
-	CheckChanges          Check = "Changes"
 	CheckHubs             Check = "Hubs"
 	CheckApprovals        Check = "Approvals"
 	CheckDrill            Check = "Drill"
@@ -57,7 +56,7 @@ var order = map[Check]int{}
 func init() { //nolint:gochecknoinits // a table of the constants above
 	for i, c := range []Check{
 		CheckActive, CheckAfter, CheckOwnership, CheckGit, CheckSecrets, CheckBootstrapSecrets, CheckDecryption, CheckCharts, CheckSources, CheckImages, CheckRendering, CheckLint, CheckOldCluster, CheckValidation, CheckManagement,
-		CheckClusterManifest, CheckRights, CheckClusterAPI, CheckVersion, CheckLeftovers, CheckRecoveryPoint, CheckData, CheckExpiry, CheckSchedule, CheckChanges, CheckHubs, CheckApprovals, CheckDrill, CheckLastDrill, CheckRecoveryTime, CheckItself,
+		CheckClusterManifest, CheckRights, CheckClusterAPI, CheckVersion, CheckLeftovers, CheckRecoveryPoint, CheckData, CheckExpiry, CheckSchedule, CheckHubs, CheckApprovals, CheckDrill, CheckLastDrill, CheckRecoveryTime, CheckItself,
 	} {
 		order[c] = i
 	}

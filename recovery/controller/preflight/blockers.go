@@ -39,7 +39,6 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 		return e.unavailable // the preflight tries again
 	}
 	f.Blockers = recoverability.Judge(e.facts).Blocking()
-	f.Tags = tagDigests(e.fetched.images)
 	f.neverUp = f.leftBy(e.facts.Failed)
 	return nil
 }

@@ -92,7 +92,6 @@ var checks = []struct {
 	{deletions | failovers, (*Checker).pointStored, []step{{storeLimit, recoverability.CheckRecoveryPoint, (*evaluation).pointReadable}}},
 	// It is last, because blockers do not protect a dead cluster.
 	{deletions | failovers, (*Checker).noBlockers, aboutTheRequest},
-	{drills, (*Checker).pinImages, aboutTheRequest},
 }
 
 // aboutTheRequest marks a check that an evaluation cannot make, because its answer depends on who
@@ -113,7 +112,7 @@ func same(as recoverability.Check, do check) []step {
 func checksOf(run *v1alpha1.RecoveryRun) []check {
 	switch {
 	case run.Spec.RetryOf != "":
-		return []check{(*Checker).provePromotion, (*Checker).checkRetry, (*Checker).findOwners, (*Checker).pinImages}
+		return []check{(*Checker).provePromotion, (*Checker).checkRetry, (*Checker).findOwners}
 	case recovery.FailsOver(run):
 		return checksFor(failovers)
 	case run.Status.Rehearsal != nil:

@@ -78,8 +78,7 @@ func (c *Checker) Evaluate(ctx context.Context, plan *v1alpha1.RecoveryPlan, sin
 	for _, one := range checks {
 		e.take(ctx, one.evaluated)
 	}
-	e.take(ctx, upgradeChecks)
-	e.take(ctx, sourceChecks)
+	e.take(ctx, []step{{checkEach, recoverability.CheckSources, (*evaluation).onlyCached}})
 	e.take(ctx, hubChecks)
 	e.take(ctx, []step{{checkEach, recoverability.CheckSchedule, (*evaluation).underSchedules}, {checkEach, recoverability.CheckOldCluster, (*evaluation).namesOfOthers}})
 	e.facts.Deletes = e.found.deletion.Summary()

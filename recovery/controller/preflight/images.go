@@ -44,8 +44,7 @@ type ImageOptions struct {
 // fetched is what an evaluation learns from registries and repositories.
 type fetched struct {
 	// query says which earlier answers of registries count.
-	query  images.Query
-	images []images.Image
+	query images.Query
 	// hurry is a shorter limit for the requests; 0 for none. The nodes are then not asked either.
 	hurry time.Duration
 	// renderErr is why the commit did not render.
@@ -61,7 +60,7 @@ func forRun(run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) fetched {
 // cluster that may work.
 func hurryOf(run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) time.Duration {
 	switch {
-	case recovery.TakenForDead(run) || run.Spec.RetryOf != "":
+	case recovery.TakenForDead(run):
 		return ungracefulProbe
 	case previous == nil || previous.UID == "":
 		return imagesOfNew
@@ -96,11 +95,11 @@ func (e *evaluation) pullable(ctx context.Context) error {
 	query, rendered := e.fetched.query, e.manifests.Rendered
 	query.Offline = e.Images.Offline || e.Images.Simulated && policy == ""
 	query.Mirror, query.Nodes = engine.ImageMirrors(mirrors), func() []images.Platform { return e.platforms(ctx) }
-	e.fetched.images = e.Images.Registries.Check(ctx, rendered.Images(secrets), query)
-	images.Explain(e.fetched.images)
-	e.manifests = &rendering.Result{Rendered: rendered.Checked(e.fetched.images, policy), Cluster: e.manifests.Cluster}
+	answers := e.Images.Registries.Check(ctx, rendered.Images(secrets), query)
+	images.Explain(answers)
+	e.manifests = &rendering.Result{Rendered: rendered.Checked(answers, policy), Cluster: e.manifests.Cluster}
 	rules := imageRules{warn: policy == v1alpha1.ImagesWarn, otherNodes: otherNodes(e.plan, rendered.RebuildDigest)}
-	for _, fault := range rules.faults(e.fetched.images) {
+	for _, fault := range rules.faults(answers) {
 		fault.Message = rendered.Scrub(fault.Message)
 		e.facts.Faults = append(e.facts.Faults, fault)
 	}
@@ -136,14 +135,6 @@ func otherNodes(plan *v1alpha1.RecoveryPlan, rebuildDigest string) bool {
 	_, was, _ := strings.Cut(plan.Status.Rebuilt.Digest, "/")
 	_, is, _ := strings.Cut(rebuildDigest, "/")
 	return was != is
-}
-
-// pinImages records the digests of the tags for a run that does not look for blockers.
-func (c *Checker) pinImages(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	e := &evaluation{Checker: c, run: run, manifests: f.Manifests, fetched: forRun(run, nil)}
-	e.take(ctx, []step{{imagesLimit, recoverability.CheckImages, (*evaluation).pullable}})
-	f.Tags = tagDigests(e.fetched.images)
-	return ctx.Err()
 }
 
 // imageRules decide which images block a rebuild.

@@ -66,8 +66,6 @@ type Findings struct {
 	LookedAt time.Time
 	// Owners are the Flux and Argo CD objects that the run suspends or resumes.
 	Owners []v1alpha1.GitOpsOwner
-	// Tags is the value of PinnedInputs.ImageTags.
-	Tags string
 	// HasFallback is as in PinnedInputs.
 	HasFallback bool
 	// Notes become events. Warnings are those that users must act on during the run, so its phase shows them, too.

@@ -79,7 +79,7 @@ func (r *Renderer) Point(ctx context.Context, run *v1alpha1.RecoveryRun, m *Resu
 	content, err := m.Rendered.Inputs(ctx, point.MaxInputs)
 	return point.Point{
 		Plan: PlanOf(run), Spec: run.Status.Pinned.Plan, Run: run.Name, Time: at.UTC(), Inputs: content, Setting: setting,
-		Ref: refOf(m.Rendered.Origin), Commit: m.Rendered.Commit, Charts: pins.Charts, Sources: pins.Sources, ImageTags: run.Status.Pinned.ImageTags,
+		Ref: refOf(m.Rendered.Origin), Commit: m.Rendered.Commit, Charts: pins.Charts, Sources: pins.Sources,
 	}, err
 }
 

@@ -2,7 +2,6 @@ package preflight
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 	"time"
 
@@ -12,51 +11,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/manifests/decay/retired"
-	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
-	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
-
-func TestChanges(t *testing.T) {
-	const repo = "https://charts.example.com"
-	charts := []v1alpha1.PinnedChart{{Repository: repo, Name: "web", Requested: "1.x", Version: "1.9.0", Digest: "a"}}
-	chart := func(requested, version, digest string) []string {
-		return changedCharts(charts, []gitops.ChartPin{{Repository: repo, Name: "web", Requested: requested, Version: version, Digest: digest}})
-	}
-	missing := func(version string) []string {
-		return withdrawn(charts, fmt.Errorf("a.yaml: %w", &helm.NotFoundError{Repository: repo + "/", Name: "web", Version: version}))
-	}
-	source := func(requested, revision string) []string {
-		return movedSources([]v1alpha1.PinnedSource{{URL: "u", Requested: "tag v1", Revision: "a"}}, []gitops.SourcePin{{URL: "u", Requested: requested, Revision: revision}})
-	}
-	image := func(name, digest string) []images.Image {
-		return []images.Image{{Name: name, Result: images.Result{Digest: digest}}}
-	}
-	tags := tagDigests(image("web:1", "sha256:aaaaaaaa00"))
-	for name, c := range map[string]struct {
-		got  []string
-		want string
-	}{
-		"same chart":        {chart("1.x", "1.9.0", "a"), ""},
-		"Git asks for more": {chart("2.x", "2.0.0", "b"), ""},
-		"newer":             {chart("1.x", "1.10.0", "b"), `"1.x" of web in ` + repo + " now gives 1.10.0 instead of 1.9.0"},
-		"older":             {chart("1.x", "1.8.0", "b"), "version 1.9.0 of web in " + repo + ` was withdrawn, and "1.x" now gives 1.8.0`},
-		"other content":     {chart("1.x", "1.9.0", "b"), "version 1.9.0 of web in " + repo + " was published again with other content"},
-		"withdrawn":         {missing("1.x"), "version 1.9.0 of web in " + repo + " was withdrawn"},
-		"a typo in Git":     {missing("7.x"), ""},
-		"same source":       {source("tag v1", "a"), ""},
-		"another tag":       {source("tag v2", "b"), ""},
-		"moved source":      {source("tag v1", "b"), "u (tag v1) moved from a to b"},
-		"same image":        {movedTags(tags, image("web:1", "sha256:aaaaaaaa00")), ""},
-		"no answer":         {movedTags(tags, image("web:1", "")), ""},
-		"new image":         {movedTags(tags, image("web:2", "sha256:bbbbbbbb00")), ""},
-		"moved image":       {movedTags(tags, image("web:1", "sha256:bbbbbbbb00")), "web:1 moved from aaaaaaaa to bbbbbbbb"},
-	} {
-		if got := strings.Join(c.got, "; "); got != c.want {
-			t.Errorf("%s: got %q, want %q", name, got, c.want)
-		}
-	}
-}
 
 func TestWhichImagesBlock(t *testing.T) {
 	some := func(n int, status images.Status, uses ...images.Use) (all []images.Image) {
@@ -111,7 +67,6 @@ func TestHowLongARunWaitsForRegistries(t *testing.T) {
 		"a user and a silent cluster":     {spec{}, silent, ungracefulProbe},
 		"a policy found it dead":          {proposed, silent, ungracefulProbe},
 		"ungraceful":                      {spec{Ungraceful: true}, silent, ungracefulProbe},
-		"a retry":                         {spec{RetryOf: "first"}, nil, ungracefulProbe},
 		"no cluster":                      {scheduled, nil, imagesOfNew},
 	} {
 		if got := hurryOf(&v1alpha1.RecoveryRun{Spec: c.spec}, c.previous); got != c.want {
