@@ -216,7 +216,7 @@ func (u *users) requests() {
 	u.tries("vera", lasting, "cannot have finalizers")
 	u.tries("vera", request(v1alpha1.RequestRegister, "vera"), "needs the role refloat-operator")
 	u.tries("otto", request(v1alpha1.RequestRegister, "otto"), "")
-	for _, kind := range []v1alpha1.RequestType{v1alpha1.RequestAcceptLoss, v1alpha1.RequestRelease, v1alpha1.RequestPreviewPromotion} {
+	for _, kind := range []v1alpha1.RequestType{v1alpha1.RequestRelease, v1alpha1.RequestPreviewPromotion} {
 		u.tries("otto", request(kind, "otto"), "needs the role refloat-administrator")
 		u.tries("adam", request(kind, "adam"), "")
 	}

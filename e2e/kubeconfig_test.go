@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -238,9 +239,8 @@ func useRoles(t *testing.T, name, password string, viewer, operator, administrat
 		viewer.says(0, "", command...)
 	}
 	viewer.says(0, "can be rebuilt", "check", name, "--now")
-	operator.says(3, "needs the role refloat-administrator", "loss", name, "--accept", "--reason", "mine")
-	patchSpec(t, name, `{"teardown":{"loss":{"policy":"RefuseIfNew"}}}`)
-	administrator.says(0, "adam accepted the loss of 3 items", "loss", name, "--accept", "--reason", "tests")
+	until := time.Now().Add(time.Hour).Format(time.RFC3339)
+	patchSpec(t, name, fmt.Sprintf(`{"teardown":{"loss":{"waivers":[{"object":{"namespace":"a"},"reason":"tests","until":%q}]}}}`, until))
 	viewer.says(0, "nothing would be lost", "loss", name)
 
 	hub := newSwitchboard(t)

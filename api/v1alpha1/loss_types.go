@@ -6,14 +6,12 @@ import (
 
 // LossRule sets what a run does if data or objects would be lost with the cluster.
 //
-// +kubebuilder:validation:Enum=Refuse;RefuseIfNew;Warn
+// +kubebuilder:validation:Enum=Refuse;Warn
 type LossRule string
 
 const (
 	// LossRefuse fails the run before anything is deleted, unless every loss is waived.
 	LossRefuse LossRule = "Refuse"
-	// LossRefuseIfNew fails the run only for losses that are not in the last accepted list.
-	LossRefuseIfNew LossRule = "RefuseIfNew"
 	// LossWarn lists the losses in the report and continues.
 	LossWarn LossRule = "Warn"
 )
@@ -34,8 +32,7 @@ const (
 // LossPolicy sets which data and objects may be lost with the cluster. For drills, only waivers of
 // leftovers apply.
 type LossPolicy struct {
-	// Policy is Refuse (fail before anything is deleted, unless every loss has a waiver),
-	// RefuseIfNew (also accept the losses from the last refloat loss --accept) or Warn (list the
+	// Policy is Refuse (fail before anything is deleted, unless every loss has a waiver) or Warn (list the
 	// losses in the report and continue).
 	//
 	// +optional
@@ -104,7 +101,7 @@ type LossSummary struct {
 	Objects int32 `json:"objects"`
 	Fields  int32 `json:"fields"`
 	Volumes int32 `json:"volumes"`
-	// Excused is how many of these losses are waived or accepted.
+	// Excused is how many of these losses are waived.
 	//
 	// +optional
 	Excused int32 `json:"excused,omitempty"`

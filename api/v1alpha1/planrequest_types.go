@@ -33,7 +33,7 @@ type PlanRequestList struct {
 
 // RequestType says what a PlanRequest asks for.
 //
-// +kubebuilder:validation:Enum=Credentials;Check;Loss;AcceptLoss;Verify;VerifyLatest;Register;Release;PreviewPromotion
+// +kubebuilder:validation:Enum=Credentials;Check;Loss;Verify;VerifyLatest;Register;Release;PreviewPromotion
 type RequestType string
 
 // The types of requests. Each belongs to a command.
@@ -41,7 +41,6 @@ const (
 	RequestCredentials      RequestType = "Credentials"
 	RequestCheck            RequestType = "Check"
 	RequestLoss             RequestType = "Loss"
-	RequestAcceptLoss       RequestType = "AcceptLoss"
 	RequestVerify           RequestType = "Verify"
 	RequestVerifyLatest     RequestType = "VerifyLatest"
 	RequestRegister         RequestType = "Register"
@@ -53,7 +52,7 @@ const (
 type PlanRequestSpec struct {
 	// PlanRef names a plan in the same namespace.
 	PlanRef PlanReference `json:"planRef"`
-	// Type is what the user asks for. Register needs the right to create runs. AcceptLoss, Release and
+	// Type is what the user asks for. Register needs the right to create runs. Release and
 	// PreviewPromotion need the verb override on the plan.
 	Type RequestType `json:"type"`
 	// Options are those of the command, as JSON.

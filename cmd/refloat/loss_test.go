@@ -17,14 +17,9 @@ func TestLossOfNoCluster(t *testing.T) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	for output, says := range map[outputFormat]string{"": "Cluster fleet/dev", "json": `"clean": true`} {
 		var out strings.Builder
-		o := &lossOptions{output: output}
-		err := o.show(t.Context(), terminal{Out: &out, Err: &out}, managementOf(t, interceptor.Funcs{}, plan), "fleet", "dev")
+		err := showLoss(t.Context(), terminal{Out: &out, Err: &out}, managementOf(t, interceptor.Funcs{}, plan), "fleet", "dev", output)
 		if err != nil || !strings.Contains(out.String(), says) {
 			t.Errorf("%q: %v: %s", output, err, out.String())
 		}
-	}
-	o := &lossOptions{accept: true}
-	if err := o.show(t.Context(), terminal{}, managementOf(t, interceptor.Funcs{}, plan), "fleet", "dev"); err == nil {
-		t.Error("what there is not was accepted")
 	}
 }

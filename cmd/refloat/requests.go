@@ -32,8 +32,8 @@ func askerFor(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan)
 }
 
 // loss returns the losses of a plan, without access to its cluster.
-func (ask asker) loss(plan *v1alpha1.RecoveryPlan, t v1alpha1.RequestType, o planrequest.Options) (*preflight.PlanLoss, error) {
-	answer, err := ask(t, o)
+func (ask asker) loss(plan *v1alpha1.RecoveryPlan) (*preflight.PlanLoss, error) {
+	answer, err := ask(v1alpha1.RequestLoss, planrequest.Options{})
 	if err == nil && answer.Loss == nil {
 		err = fmt.Errorf("Cluster %s/%s %w", plan.Namespace, plan.Spec.Cluster.Name, preflight.ErrNothingToLose)
 	}

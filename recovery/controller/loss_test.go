@@ -6,16 +6,13 @@ import (
 	"testing"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
@@ -23,8 +20,8 @@ import (
 func losing() *loss.Preview {
 	at := time.Date(2026, 6, 1, 12, 0, 0, 0, time.UTC)
 	return &loss.Preview{Total: 2, Lost: []loss.Item{
-		{What: loss.Object, Class: loss.Lost, ID: manifests.ID{Kind: "ConfigMap", Namespace: "shop", Name: "mine"}, UID: "1", By: loss.Writer{Manager: "kubectl-create", Time: &at, Person: true}},
-		{What: loss.Data, Class: loss.Lost, ID: manifests.ID{Kind: "PersistentVolumeClaim", Namespace: "shop", Name: "data"}, UID: "2"},
+		{What: loss.Object, Class: loss.Lost, ID: manifests.ID{Kind: "ConfigMap", Namespace: "shop", Name: "mine"}, By: loss.Writer{Manager: "kubectl-create", Time: &at, Person: true}},
+		{What: loss.Data, Class: loss.Lost, ID: manifests.ID{Kind: "PersistentVolumeClaim", Namespace: "shop", Name: "data"}},
 	}}
 }
 
@@ -56,7 +53,6 @@ func TestLossBeforeDeletion(t *testing.T) {
 		"lost, rebuild":                {world: lost, operation: v1alpha1.OperationRebuild, reason: "WouldLose", says: "refloat loss plan"},
 		"lost, drill":                  {world: lost, operation: v1alpha1.OperationDrill},
 		"lost, warned":                 {plan: warn, world: lost, operation: v1alpha1.OperationTeardown},
-		"lost, and nothing accepted":   {plan: policy(func(l *v1alpha1.LossPolicy) { l.Policy = v1alpha1.LossRefuseIfNew }), world: lost, operation: v1alpha1.OperationTeardown, reason: "WouldLose"},
 		"dead, teardown":               {world: dead, operation: v1alpha1.OperationTeardown, reason: "LossUnknown", says: "does not answer"},
 		"dead, rebuild":                {world: dead, operation: v1alpha1.OperationRebuild, reason: "LossUnknown", says: "--ungraceful"},
 		"dead, rebuild allowed":        {plan: allow, world: dead, operation: v1alpha1.OperationRebuild},
@@ -125,56 +121,6 @@ func TestSilenceCountsFromItsBeginning(t *testing.T) {
 	w.engine.lossErr, w.engine.onRender = nil, nil
 	if f := w.finish("run").Status.Failure; f != nil {
 		t.Errorf("failure %+v", f)
-	}
-}
-
-// TestAcceptedLoss checks that only a valid accepted list reaches the engine.
-func TestAcceptedLoss(t *testing.T) {
-	until := time.Now().Add(time.Hour)
-	for name, test := range map[string]struct {
-		policy v1alpha1.LossRule
-		spoil  func(*world, *corev1.ConfigMap)
-		counts bool
-		note   string
-	}{
-		"counts":           {policy: v1alpha1.LossRefuseIfNew, counts: true},
-		"another policy":   {policy: v1alpha1.LossRefuse},
-		"of another plan":  {policy: v1alpha1.LossRefuseIfNew, spoil: func(_ *world, c *corev1.ConfigMap) { c.OwnerReferences[0].UID = "other" }, note: "does not belong to this plan"},
-		"without owner":    {policy: v1alpha1.LossRefuseIfNew, spoil: func(_ *world, c *corev1.ConfigMap) { c.OwnerReferences = nil }, note: "does not belong to this plan"},
-		"cannot be read":   {policy: v1alpha1.LossRefuseIfNew, spoil: func(_ *world, c *corev1.ConfigMap) { c.BinaryData["accepted.json.gz"] = []byte("x") }, note: "cannot be read"},
-		"was never stored": {policy: v1alpha1.LossRefuseIfNew, spoil: func(w *world, c *corev1.ConfigMap) { w.must(w.store.Store.Delete(w.t.Context(), c)) }, note: "no losses were accepted yet"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
-			w.plan(policy(func(l *v1alpha1.LossPolicy) { l.Policy = test.policy }))
-			w.existing(earlier)
-			w.engine.loss = losing()
-			plan := &v1alpha1.RecoveryPlan{}
-			w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
-			if plan.UID == "" { // the store sets no UID
-				plan.UID = "plan-uid"
-				w.must(w.store.Store.Update(t.Context(), plan))
-			}
-			name, err := preflight.AcceptLoss(t.Context(), w.store.Store, plan, loss.Accept(losing(), "ada", "known", until))
-			w.must(err)
-			if test.spoil != nil {
-				held := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
-				w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: name}, held))
-				test.spoil(w, held)
-				if held.ResourceVersion != "" && test.note != "no losses were accepted yet" {
-					w.must(w.store.Store.Update(t.Context(), held))
-				}
-			}
-			w.requestRun("run", v1alpha1.OperationTeardown)
-			run := w.finish("run")
-			accepted := w.engine.asksFor.Rules.Accepted
-			if (accepted != nil) != test.counts || test.counts && (accepted.Reason != "known" || len(accepted.Items) != 2) {
-				t.Errorf("accepted %+v", accepted)
-			}
-			if r := w.report(run); test.note != "" && (r.Loss == nil || !strings.Contains(strings.Join(r.Loss.Notes, "\n"), test.note)) {
-				t.Errorf("report %+v says nothing of %q", r.Loss, test.note)
-			}
-		})
 	}
 }
 

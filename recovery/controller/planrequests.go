@@ -19,7 +19,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/controller/useraccess"
@@ -33,7 +32,7 @@ import (
 const answerKept = time.Minute
 
 // revealing are the requests whose answer is what a cluster has.
-var revealing = []v1alpha1.RequestType{v1alpha1.RequestLoss, v1alpha1.RequestAcceptLoss, v1alpha1.RequestVerify, v1alpha1.RequestVerifyLatest}
+var revealing = []v1alpha1.RequestType{v1alpha1.RequestLoss, v1alpha1.RequestVerify, v1alpha1.RequestVerifyLatest}
 
 // queueOf returns the controller for a type of request. Neither kubectl nor an administrator in an incident
 // waits behind viewers who compare whole clusters.
@@ -125,8 +124,8 @@ func (r *requests) do(ctx context.Context, plan *v1alpha1.RecoveryPlan, request 
 		return useraccess.Issuer{Access: r.Access}.Issue(ctx, plan, request, o.Run)
 	case v1alpha1.RequestCheck:
 		return planrequest.Answer{}, r.check(ctx, plan, request.Recipient)
-	case v1alpha1.RequestLoss, v1alpha1.RequestAcceptLoss:
-		return r.loss(ctx, plan, request, o)
+	case v1alpha1.RequestLoss:
+		return r.loss(ctx, plan)
 	case v1alpha1.RequestVerify:
 		return r.verify(ctx, plan, o)
 	case v1alpha1.RequestVerifyLatest:
@@ -142,23 +141,15 @@ func (r *requests) do(ctx context.Context, plan *v1alpha1.RecoveryPlan, request 
 	return planrequest.Answer{}, fmt.Errorf("the controller does not know requests of type %s. Upgrade it", request.Type)
 }
 
-func (r *requests) loss(ctx context.Context, plan *v1alpha1.RecoveryPlan, request v1alpha1.PlanRequestSpec, o planrequest.Options) (a planrequest.Answer, err error) {
-	// The user's clock may be ahead.
-	if request.Type == v1alpha1.RequestAcceptLoss && (o.Reason == "" || o.Until.After(r.Clock.Now().Add(loss.LongestAcceptance+time.Hour))) {
-		return a, fmt.Errorf("to accept losses, give a reason and at most %d days", loss.LongestAcceptance/(24*time.Hour))
-	}
+func (r *requests) loss(ctx context.Context, plan *v1alpha1.RecoveryPlan) (planrequest.Answer, error) {
 	p, err := preflight.PreviewLoss(ctx, r.Access, r.engine, plan)
 	if errors.Is(err, preflight.ErrNothingToLose) {
-		return a, nil
+		return planrequest.Answer{}, nil
 	}
 	if err != nil {
-		return a, err
+		return planrequest.Answer{}, err
 	}
-	a = planrequest.Answer{Cluster: plan.Spec.Cluster.Name, Commit: p.Rendered.Commit, Warnings: p.Rendered.Warnings, Loss: p.Preview}
-	if request.Type == v1alpha1.RequestAcceptLoss && p.LeftOut == 0 { // the command explains the other case
-		_, err = preflight.AcceptLoss(ctx, uncached{r.Client, r.Reader}, plan, loss.Accept(p.Preview, request.User, o.Reason, o.Until))
-	}
-	return a, err
+	return planrequest.Answer{Cluster: plan.Spec.Cluster.Name, Commit: p.Rendered.Commit, Warnings: p.Rendered.Warnings, Loss: p.Preview}, nil
 }
 
 // uncached reads from the API server. The planner may not list ConfigMaps for a cache.

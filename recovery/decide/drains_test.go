@@ -135,7 +135,7 @@ func TestRecordDrain(t *testing.T) {
 // TestDataOutside checks for each loss policy whether data outside of a cluster may be deleted.
 func TestDataOutside(t *testing.T) {
 	orders, pictures := manifests.ID{Group: "rds.aws.upbound.io", Kind: "Instance", Name: "orders"}, manifests.ID{Group: "s3.services.k8s.aws", Kind: "Bucket", Namespace: "shop", Name: "pictures"}
-	for policy, all := range map[v1alpha1.LossRule]bool{v1alpha1.LossRefuse: false, v1alpha1.LossWarn: false, v1alpha1.LossRefuseIfNew: true} {
+	for _, policy := range []v1alpha1.LossRule{v1alpha1.LossRefuse, v1alpha1.LossWarn} {
 		o := in(teardown, v1alpha1.PhaseTeardown, known)
 		l := &o.Run.Status.Pinned.Plan.Teardown.Loss
 		l.Policy = policy
@@ -144,12 +144,6 @@ func TestDataOutside(t *testing.T) {
 			{Object: v1alpha1.ObjectPattern{Name: "*"}, Reason: "names no kind", Until: metav1.NewTime(t0.Add(time.Hour))},
 		}
 		m := steps.DrainMandate(o.Run, t0)
-		if all {
-			if m.MayLose != nil {
-				t.Errorf("%s: what was accepted stays", policy)
-			}
-			continue
-		}
 		if !m.MayLose(orders) || m.MayLose(pictures) {
 			t.Errorf("%s: orders may go %t, pictures %t", policy, m.MayLose(orders), m.MayLose(pictures))
 		}

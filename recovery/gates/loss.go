@@ -279,8 +279,8 @@ func RecordLoss(run *v1alpha1.RecoveryRun, found LossFound) {
 	run.Status.Loss = s
 }
 
-// LossRules returns the loss rules of a plan. An accepted list counts only with RefuseIfNew.
-func LossRules(plan v1alpha1.RecoveryPlanSpec, now time.Time, accepted *loss.Accepted) loss.Rules {
+// LossRules returns the loss rules of a plan.
+func LossRules(plan v1alpha1.RecoveryPlanSpec, now time.Time) loss.Rules {
 	policy := plan.Teardown.Loss
 	rules := loss.Rules{Now: now, DisposableData: policy.DisposableData}
 	for _, w := range policy.Waivers {
@@ -288,9 +288,6 @@ func LossRules(plan v1alpha1.RecoveryPlanSpec, now time.Time, accepted *loss.Acc
 			continue // its empty pattern would match every object
 		}
 		rules.Waivers = append(rules.Waivers, loss.Waiver{Pattern: PatternOf(w.Object), Reason: w.Reason, Until: w.Until.Time})
-	}
-	if policy.Policy == v1alpha1.LossRefuseIfNew {
-		rules.Accepted = accepted
 	}
 	rules.Kept = recovery.KeptSecrets(plan)
 	rules.Undrained = plan.Teardown.Drain.Policy == v1alpha1.DrainSkip
@@ -313,9 +310,4 @@ func ExpectedOn(plan v1alpha1.RecoveryPlanSpec) []manifests.ID {
 		out = append(out, manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.SecretRef.Name}, manifests.ID{Kind: "Namespace", Name: s.Namespace})
 	}
 	return out
-}
-
-// AcceptedLossName returns the name of the ConfigMap with the accepted losses of a plan.
-func AcceptedLossName(plan string) string {
-	return recovery.Bounded(plan+"-accepted-loss", recovery.MaxReportName)
 }

@@ -34,9 +34,6 @@ type Options struct {
 	Run string `json:"run,omitempty"`
 	// Thorough is that of refloat verify.
 	Thorough bool `json:"thorough,omitempty"`
-	// Reason and Until are those of accepted losses.
-	Reason string    `json:"reason,omitempty"`
-	Until  time.Time `json:"until,omitzero"`
 	// Hub is the hub to register with.
 	Hub string `json:"hub,omitempty"`
 	// Commit is the commit to promote.

@@ -69,15 +69,10 @@ func LivesOn(o recovery.Observation) bool {
 	return DeletionUnconfirmed(o.Run) && (o.Cluster.Silent != "" || o.Cluster.Exists && o.Cluster.UID == o.Run.Status.Previous.UID && o.Cluster.DeletingSince.IsZero())
 }
 
-// DrainMandate returns what a drain may delete outside of the cluster. Data needs a waiver in the
-// plan or, with RefuseIfNew, acceptance of every loss.
+// DrainMandate returns what a drain may delete outside of the cluster. Data needs a waiver in the plan.
 func DrainMandate(run *v1alpha1.RecoveryRun, now time.Time) drain.Mandate {
-	plan := recovery.OutgoingPlan(run)
-	m := drain.Mandate{Drill: run.Spec.Operation == v1alpha1.OperationDrill}
-	if plan.Teardown.Loss.Policy != v1alpha1.LossRefuseIfNew {
-		m.MayLose = gates.LossRules(plan, now, nil).WaivesData
-	}
-	return m
+	rules := gates.LossRules(recovery.OutgoingPlan(run), now)
+	return drain.Mandate{Drill: run.Spec.Operation == v1alpha1.OperationDrill, MayLose: rules.WaivesData}
 }
 
 // KeptOutside returns the external resources of a survey that can outlive their objects: those that are kept on

@@ -273,7 +273,7 @@ spec:
     - expression: "object.spec.type != 'Register' || authorizer.group('refloat.dev').resource('recoveryruns').namespace(request.namespace).check('create').allowed()"
       message: this needs the role refloat-operator, or another one that may create runs
       reason: Forbidden
-    - expression: "!(object.spec.type in ['AcceptLoss', 'Release', 'PreviewPromotion']) || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).name(object.spec.planRef.name).check('override').allowed()"
+    - expression: "!(object.spec.type in ['Release', 'PreviewPromotion']) || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).name(object.spec.planRef.name).check('override').allowed()"
       message: this needs the role refloat-administrator, or another one with the verb override on the plan
       reason: Forbidden
 ---

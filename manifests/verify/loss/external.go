@@ -26,7 +26,7 @@ func (j *judge) externalResources() []Item {
 		if kind == nil || l.Object == nil {
 			continue
 		}
-		item := Item{What: Data, ID: l.ID, UID: string(l.UID), By: last(l.Writers), Outside: string(kind.Type)}
+		item := Item{What: Data, ID: l.ID, By: last(l.Writers), Outside: string(kind.Type)}
 		stays := kind.Stays(l.Object, j.namespaceAnnotations(l))
 		item.Class, item.Reason = j.orDisposable(l, "the drain deletes its external resource with all data (to keep it, set "+kind.Keep+")")
 		switch {

@@ -19,11 +19,8 @@ import (
 func (j *judge) changed(f verify.Finding) (Item, bool) {
 	item := Item{What: Fields, ID: f.ID, Class: Lost, Origin: f.Origin.String(), Reason: "its live fields are not in the repository"}
 	l := j.byID[f.ID]
-	if l != nil {
-		item.UID = string(l.UID)
-		if l.Deleting {
-			return item, false
-		}
+	if l != nil && l.Deleting {
+		return item, false
 	}
 	if f.Incomparable {
 		item.Reason = "it could not be compared with the repository"

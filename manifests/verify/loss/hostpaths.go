@@ -43,7 +43,7 @@ func directories(workload *unstructured.Unstructured) (paths []string, fields []
 }
 
 func (j *judge) onNodes(l *verify.Live, paths []string, fields []Field) Item {
-	item := Item{What: Data, ID: l.ID, UID: string(l.UID), Class: Lost, By: last(l.Writers), Fields: fields}
+	item := Item{What: Data, ID: l.ID, Class: Lost, By: last(l.Writers), Fields: fields}
 	if class, reason, settled := j.harmless(volume{}, l); settled {
 		item.Class, item.Reason = class, reason
 		return item

@@ -31,7 +31,6 @@ type Rules struct {
 	// are kept. OnlyWaived is true if a drain deletes external data only if a waiver names it.
 	Undrained, OnlyWaived bool
 	Waivers               []Waiver
-	Accepted              *Accepted
 }
 
 // Contents is the content of a cluster.
@@ -53,7 +52,6 @@ type judge struct {
 	Contents
 	byID    map[manifests.ID]*verify.Live
 	served  map[string]bool // names and addresses of the cluster's Services
-	taken   map[string]Taken
 	groups  map[Group]Group
 	preview *Preview
 	// mistakes are those of the manifests that are a loss.
@@ -63,7 +61,7 @@ type judge struct {
 // Judge returns what would be lost. The result depends only on the arguments.
 func Judge(c Contents, rules Rules) *Preview {
 	j := &judge{
-		Rules: rules, Contents: c, byID: make(map[manifests.ID]*verify.Live, len(c.Live)), groups: map[Group]Group{}, taken: rules.Accepted.taken(),
+		Rules: rules, Contents: c, byID: make(map[manifests.ID]*verify.Live, len(c.Live)), groups: map[Group]Group{},
 		preview: &Preview{ClusterID: c.ClusterID, At: rules.Now, Live: len(c.Live)},
 	}
 	for i := range c.Live {
@@ -121,7 +119,7 @@ func (j *judge) finish() *Preview {
 
 // object returns the item for a live object. The data of volumes is checked separately.
 func (j *judge) object(l *verify.Live) Item {
-	item := Item{What: Object, ID: l.ID, UID: string(l.UID), By: last(l.Writers)}
+	item := Item{What: Object, ID: l.ID, By: last(l.Writers)}
 	item.Class, item.Reason = j.class(l)
 	if item.Class == Lost || l.Class == verify.Rendered || slices.Contains(j.Kept, l.ID) {
 		return item

@@ -74,7 +74,6 @@ type Volume struct {
 type Item struct {
 	What  What         `json:"what"`
 	ID    manifests.ID `json:"id"`
-	UID   string       `json:"uid,omitempty"`
 	Class Class        `json:"class"`
 	// Reason explains the class in one sentence.
 	Reason string `json:"reason"`
@@ -87,15 +86,12 @@ type Item struct {
 	Volume *Volume `json:"volume,omitempty"`
 	// Outside is the type of the external resource with the data: CloudResource or Cluster.
 	Outside string `json:"outside,omitempty"`
-	// Excuse is the waiver or accepted list because of which the loss does not count.
+	// Excuse is the waiver because of which the loss does not count.
 	Excuse string `json:"excuse,omitempty"`
 }
 
-// Counts reports whether the item is a loss that is neither waived nor accepted.
+// Counts reports whether the item is a loss that is not waived.
 func (i Item) Counts() bool { return i.Class == Lost && i.Excuse == "" }
-
-// key identifies an item of a cluster.
-func (i Item) key() string { return string(i.What) + " " + i.ID.String() + " " + i.UID }
 
 func compare(a, b Item) int {
 	return cmp.Or(a.ID.Compare(b.ID), cmp.Compare(a.What, b.What))
@@ -134,7 +130,7 @@ type Preview struct {
 	Prunes []string `json:"-"`
 }
 
-// Clean reports whether all losses are waived or accepted.
+// Clean reports whether all losses are waived.
 func (p *Preview) Clean() bool { return p.Total == 0 }
 
 // Counting returns the lost items that are not excused.

@@ -79,7 +79,7 @@ func (j *judge) data(v volume) Item {
 	if subject == nil {
 		subject = v.pv
 	}
-	item.ID, item.UID, item.By = subject.ID, string(subject.UID), last(subject.Writers)
+	item.ID, item.By = subject.ID, last(subject.Writers)
 	if class, reason, settled := j.harmless(v, subject); settled {
 		item.Class, item.Reason = class, reason
 		return item

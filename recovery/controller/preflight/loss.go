@@ -7,12 +7,7 @@ import (
 	"fmt"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
-	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
@@ -23,15 +18,10 @@ import (
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
-	"github.com/refloat-dev/refloat/recovery/report/pack"
 )
 
-const (
-	// lossTimeout limits reading one whole cluster.
-	lossTimeout = 3 * time.Minute
-	// acceptedKey is the key in the ConfigMap with the accepted losses of a plan.
-	acceptedKey = "accepted.json.gz"
-)
+// lossTimeout limits reading one whole cluster.
+const lossTimeout = 3 * time.Minute
 
 // checkLoss lists what would be lost with the cluster that a run has to delete, and refuses the
 // run by the plan's policy. The findings get the result even then, for the report.
@@ -153,16 +143,16 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 	if pinned := previous.KubeSystemUID; pinned != "" && health.KubeSystemUID != pinned {
 		return none, recovery.Faultf(v1alpha1.ReasonIdentityChanged, "the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s)", inc, health.KubeSystemUID, pinned)
 	}
-	accepted, note, err := c.acceptedLoss(ctx, run)
-	if err != nil {
-		return none, err
-	}
 	plan := recovery.OutgoingPlan(run)
 	addOns, err := m.AddOns(ctx, clusters, inc.Name)
 	if err != nil {
 		return none, err
 	}
-	settings := engine.LossSettings{Rules: gates.LossRules(plan, c.Clock.Now(), accepted), Expected: append(gates.ExpectedOn(plan), addOns...), ClusterID: health.KubeSystemUID}
+	settings := engine.LossSettings{
+		Rules:     gates.LossRules(plan, c.Clock.Now()),
+		Expected:  append(gates.ExpectedOn(plan), addOns...),
+		ClusterID: health.KubeSystemUID,
+	}
 	if settings.Inventory, err = c.Inventory(ctx, inc.Namespace, inc.Name); err != nil {
 		return none, err
 	}
@@ -176,10 +166,8 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 	}
 	switch {
 	case err == nil:
-		for _, note := range []string{note, limited} {
-			if note != "" {
-				preview.Notes = append(preview.Notes, note)
-			}
+		if limited != "" {
+			preview.Notes = append(preview.Notes, limited)
 		}
 		return gates.LossFound{Preview: preview}, nil
 	case recovery.AsFault(err) != nil || ctx.Err() != nil:
@@ -212,68 +200,4 @@ func reached(ctx context.Context, run *v1alpha1.RecoveryRun, clusters *capi.Clus
 		return nil, health, gates.LossFound{Unreadable: err.Error(), Silent: !access.Denied(err), Going: going}, ctx.Err()
 	}
 	return config, health, unreadable, nil
-}
-
-// acceptedLoss returns the last accepted list of the plan; nil if there is none or it is invalid,
-// which the note says. Then all losses count.
-func (c *Checker) acceptedLoss(ctx context.Context, run *v1alpha1.RecoveryRun) (accepted *loss.Accepted, note string, err error) {
-	side := recovery.OutgoingSide(run)
-	if recovery.OutgoingPlan(run).Teardown.Loss.Policy != v1alpha1.LossRefuseIfNew {
-		return nil, "", nil
-	}
-	held := &corev1.ConfigMap{}
-	key := client.ObjectKey{Namespace: run.Namespace, Name: gates.AcceptedLossName(side.Plan)}
-	err = c.Reader.Get(ctx, key, held)
-	switch {
-	case apierrors.IsNotFound(err):
-		return nil, "no losses were accepted yet", nil
-	case err != nil:
-		return nil, "", fmt.Errorf("read the accepted losses in ConfigMap %s: %w", key, err)
-	}
-	if owner := metav1.GetControllerOf(held); owner == nil || owner.UID != side.UID {
-		return nil, fmt.Sprintf("ConfigMap %s with accepted losses is ignored, because it does not belong to this plan", key), nil
-	}
-	accepted = &loss.Accepted{}
-	if err := pack.Unpack(held.BinaryData[acceptedKey], accepted); err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "cannot read the accepted losses; they are ignored", "configMap", key)
-		return nil, fmt.Sprintf("ConfigMap %s with accepted losses is ignored, because it cannot be read", key), nil
-	}
-	return accepted, "", nil
-}
-
-// AcceptLoss stores the losses of a preview as accepted. It replaces an earlier list.
-func AcceptLoss(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, accepted *loss.Accepted) (name string, err error) {
-	raw, err := pack.Pack(accepted)
-	if err == nil && len(raw) > pack.Most {
-		err = fmt.Errorf("the list is too large: %d KiB (limit %d KiB)", len(raw)>>10, pack.Most>>10)
-	}
-	if err != nil {
-		return "", fmt.Errorf("store the accepted losses: %w", err)
-	}
-	key := client.ObjectKey{Namespace: plan.Namespace, Name: gates.AcceptedLossName(plan.Name)}
-	held := &corev1.ConfigMap{}
-	err = c.Get(ctx, key, held)
-	found := err == nil
-	if err != nil && !apierrors.IsNotFound(err) {
-		return "", fmt.Errorf("read ConfigMap %s: %w", key, err)
-	}
-	if owner := metav1.GetControllerOf(held); found && (owner == nil || owner.UID != plan.UID) {
-		return "", fmt.Errorf("ConfigMap %s does not belong to this plan; delete it", key)
-	}
-	yes := true
-	held.Namespace, held.Name = key.Namespace, key.Name
-	held.OwnerReferences = []metav1.OwnerReference{{
-		APIVersion: v1alpha1.GroupVersion.String(), Kind: "RecoveryPlan", Name: plan.Name, UID: plan.UID, Controller: &yes,
-	}}
-	held.BinaryData = map[string][]byte{acceptedKey: raw}
-	held.Data = map[string]string{"reason": accepted.Reason, "by": accepted.By, "until": accepted.Until.UTC().Format(time.RFC3339)}
-	if found {
-		err = c.Update(ctx, held)
-	} else {
-		err = c.Create(ctx, held)
-	}
-	if err != nil {
-		return "", fmt.Errorf("store the accepted losses in ConfigMap %s: %w", key, err)
-	}
-	return held.Name, nil
 }

@@ -172,7 +172,7 @@ func (by adviser) aboutLoss(reason, plan string) []string {
 	}
 	return []string{"see what would be lost, and who wrote it: " + by.refloat("loss", plan),
 		"commit the objects that you need to the repository (see docs/guides/loss.md)",
-		"or accept the loss: spec.teardown.loss.waivers of plan " + plan + ", or, with policy RefuseIfNew, " + by.refloat("loss", plan, "--accept --reason …")}
+		"or accept the loss: spec.teardown.loss.waivers of plan " + plan}
 }
 
 // guided has the advice for reasons whose message names the fault, and whose guide explains it.
