@@ -3,11 +3,13 @@ package verify_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -15,6 +17,8 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/kubernetes"
+	"k8s.io/client-go/rest"
 
 	"github.com/refloat-dev/refloat/e2e/testenv"
 	"github.com/refloat-dev/refloat/manifests"
@@ -57,12 +61,67 @@ func remove(t *testing.T, objects []manifests.Object) {
 	for _, o := range objects {
 		switch o.GetKind() {
 		case "Namespace":
-			removeOne(t, schema.GroupVersionResource{Version: "v1", Resource: "namespaces"}, o.GetName())
+			removeNamespace(t, o.GetName())
 		case "CustomResourceDefinition":
 			removeOne(t, schema.GroupVersionResource{Group: "apiextensions.k8s.io", Version: "v1", Resource: "customresourcedefinitions"}, o.GetName())
 			unserved(t, o.GetName())
 		}
 	}
+}
+
+// removeNamespace does the work of the namespace controller, because that waits five seconds before it starts with a namespace,
+// and again after it has deleted pods.
+func removeNamespace(t *testing.T, name string) {
+	t.Helper()
+	ctx := context.Background() // the context of a test ends before its cleanup
+	namespaces := kubernetes.NewForConfigOrDie(plane.Config).CoreV1().Namespaces()
+	if err := namespaces.Delete(ctx, name, metav1.DeleteOptions{}); err != nil {
+		t.Error(err)
+		return
+	}
+	var last error
+	err := wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
+		if last = deleteContents(ctx, name); last != nil {
+			return false, nil
+		}
+		namespace, err := namespaces.Get(ctx, name, metav1.GetOptions{})
+		if err == nil {
+			namespace.Spec.Finalizers = nil
+			_, err = namespaces.Finalize(ctx, namespace, metav1.UpdateOptions{})
+		}
+		last = err
+		return err == nil || apierrors.IsNotFound(err), nil
+	})
+	if err != nil {
+		t.Errorf("namespace %s still exists: %v", name, last)
+	}
+}
+
+// deleteContents deletes all objects in a namespace. It returns an error unless the namespace was empty.
+func deleteContents(ctx context.Context, namespace string) error {
+	lists, err := discovery.NewDiscoveryClientForConfigOrDie(plane.Config).ServerPreferredNamespacedResources()
+	if err != nil {
+		return err
+	}
+	deletable := discovery.FilteredBy(discovery.SupportsAllVerbs{Verbs: []string{"list", "deletecollection"}}, lists)
+	resources, err := discovery.GroupVersionResources(deletable)
+	if err != nil {
+		return err
+	}
+	config := rest.CopyConfig(plane.Config)
+	config.WarningHandler = rest.NoWarnings{} // Endpoints are deprecated
+	objects := dynamic.NewForConfigOrDie(config)
+	var left []error
+	for resource := range resources {
+		c := objects.Resource(resource).Namespace(namespace)
+		list, err := c.List(ctx, metav1.ListOptions{Limit: 1})
+		if err == nil && len(list.Items) > 0 {
+			left = append(left, fmt.Errorf("it has %s", resource.Resource))
+			err = c.DeleteCollection(ctx, *metav1.NewDeleteOptions(0), metav1.ListOptions{})
+		}
+		left = append(left, err)
+	}
+	return errors.Join(left...)
 }
 
 func removeOne(t *testing.T, gvr schema.GroupVersionResource, name string) {
