@@ -13,8 +13,7 @@ type State string
 
 // The states of a cluster that a schedule distinguishes.
 const (
-	Unknown State = ""
-	Up      State = "Up"
+	Up State = "Up"
 	// Down means that the cluster does not exist.
 	Down State = "Down"
 	// Broken means that the cluster exists, but its last rebuild failed.

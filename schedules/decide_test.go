@@ -211,7 +211,7 @@ func TestDecide(t *testing.T) {
 			if test.spec != nil {
 				test.spec(spec)
 			}
-			seen := Observed{Now: at(t, test.now), Since: at(t, test.now).Add(-13 * time.Hour), State: Unknown}
+			seen := Observed{Now: at(t, test.now), Since: at(t, test.now).Add(-13 * time.Hour)}
 			if test.seen != nil {
 				test.seen(&seen)
 			}

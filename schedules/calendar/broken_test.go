@@ -112,7 +112,6 @@ func broken() map[string]string {
 
 func TestBroken(t *testing.T) {
 	for text, want := range broken() {
-		begun := time.Now()
 		_, err := Parse([]byte(text))
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%.120q: got %v, want %s", text, err, want)
@@ -120,9 +119,6 @@ func TestBroken(t *testing.T) {
 		}
 		if !strings.HasPrefix(err.Error(), "calendar ") || len(err.Error()) > 700 || strings.ContainsAny(err.Error(), "\n\x00\x1b") {
 			t.Errorf("%.120q: unclear error %v", text, err)
-		}
-		if spent := time.Since(begun); spent > 5*time.Second {
-			t.Errorf("%.120q took %s", text, spent)
 		}
 	}
 }

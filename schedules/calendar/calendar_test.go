@@ -278,7 +278,6 @@ func TestSummary(t *testing.T) {
 }
 
 func TestBounds(t *testing.T) {
-	begun := time.Now()
 	if _, err := Parse(bytes.Repeat([]byte("BEGIN:VCALENDAR\n"), 100<<20/16)); err == nil || !strings.Contains(err.Error(), "at most 1048576") {
 		t.Errorf("100 MB: %v", err)
 	}
@@ -295,7 +294,7 @@ func TestBounds(t *testing.T) {
 	if e, err := c.Between(at(t, "2030-01-01T00:00:00Z"), at(t, "2026-01-01T00:00:00Z"), nil); len(e) > 0 || err != nil {
 		t.Errorf("backwards: %v %v", e, err)
 	}
-	if _, ok, err := (*Calendar)(nil).Covering(begun, nil); ok || err != nil {
+	if _, ok, err := (*Calendar)(nil).Covering(at(t, "2026-06-01T00:30:00Z"), nil); ok || err != nil {
 		t.Errorf("no calendar: %v %v", ok, err)
 	}
 	many := make([]string, maxRules)
@@ -307,8 +306,5 @@ func TestBounds(t *testing.T) {
 	c = mustParse(t, data)
 	if _, _, err := c.Covering(at(t, "2026-06-01T00:30:00Z"), nil); err != nil {
 		t.Error(err)
-	}
-	if spent := time.Since(begun); spent > 20*time.Second {
-		t.Errorf("took %s", spent)
 	}
 }

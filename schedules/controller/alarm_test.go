@@ -3,11 +3,30 @@ package controller
 import (
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	"k8s.io/utils/clock"
 	testingclock "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
+
+func TestAlarmRingsOnTime(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		rung := make(chan string)
+		a := newAlarm(clock.RealClock{}, func(key client.ObjectKey) { rung <- key.Name })
+		go func() { _ = a.Start(t.Context()) }()
+		synctest.Wait() // it sleeps, and must be woken for an earlier time
+		start := time.Now()
+		a.set(client.ObjectKey{Name: "1h0m1s"}, start.Add(time.Hour+time.Second))
+		a.set(client.ObjectKey{Name: "2s"}, start.Add(2*time.Second))
+		for range 2 {
+			if name, after := <-rung, time.Since(start); name != after.String() {
+				t.Errorf("the alarm for %s rang after %s", name, after)
+			}
+		}
+	})
+}
 
 // TestAlarmOfAClockThatWasAhead checks that all schedules are reconciled when the clock was a year
 // ahead and is corrected.

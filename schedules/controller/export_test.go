@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"context"
 	"time"
 
 	"k8s.io/client-go/tools/events"
@@ -12,14 +13,13 @@ func NewReconciler(c client.Client, recorder events.EventRecorder, o Options, se
 	return newReconciler(c, c, recorder, o, set, call)
 }
 
-// FetchWithin sets the timeout for downloads of calendars.
-func (r *Reconciler) FetchWithin(timeout time.Duration) { r.calendars.timeout = timeout }
+// FetchWith replaces the download of calendars.
+func (r *Reconciler) FetchWith(read func(context.Context, string) ([]byte, error)) {
+	r.calendars.read = read
+}
 
 // Download exports download for tests.
 var Download = download
 
-// PlansOf exports plansOf for tests.
-var PlansOf = plansOf
-
-// AnyPlan exports anyPlan for tests.
-const AnyPlan = anyPlan
+// Indexes exports indexes for tests.
+var Indexes = indexes

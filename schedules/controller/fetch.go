@@ -27,11 +27,10 @@ const (
 
 // fetched keeps the last valid copy of each calendar with a URL.
 type fetched struct {
-	read    func(ctx context.Context, address string) ([]byte, error)
-	timeout time.Duration
-	now     func() time.Time
-	done    func(client.ObjectKey)
-	slots   chan struct{}
+	read  func(ctx context.Context, address string) ([]byte, error)
+	now   func() time.Time
+	done  func(client.ObjectKey)
+	slots chan struct{}
 
 	mu    sync.Mutex
 	byKey map[client.ObjectKey]*copied
@@ -48,7 +47,7 @@ type copied struct {
 }
 
 func newFetched(get func(ctx context.Context, address string) ([]byte, error), now func() time.Time, done func(client.ObjectKey)) *fetched {
-	return &fetched{read: get, timeout: fetchTimeout, now: now, done: done, slots: make(chan struct{}, fetchAtOnce), byKey: map[client.ObjectKey]*copied{}}
+	return &fetched{read: get, now: now, done: done, slots: make(chan struct{}, fetchAtOnce), byKey: map[client.ObjectKey]*copied{}}
 }
 
 var errBeingFetched = errors.New("the calendar is being downloaded")
@@ -76,7 +75,7 @@ func (f *fetched) get(key client.ObjectKey, spec *v1alpha1.ExceptionCalendar, no
 	if c.version > 0 {
 		return c.calendar, version, c.next, c.err
 	}
-	if until := c.asked.Add(f.timeout); now.Before(until) && !now.Before(c.asked) {
+	if until := c.asked.Add(fetchTimeout); now.Before(until) && !now.Before(c.asked) {
 		return nil, version, until, errBeingFetched
 	}
 	return nil, version, c.next, fmt.Errorf("spec.calendar: %s has not answered yet", public(c.address))
@@ -91,7 +90,7 @@ func (f *fetched) forget(key client.ObjectKey) {
 func (f *fetched) fetch(key client.ObjectKey, c *copied, refresh time.Duration) {
 	f.slots <- struct{}{}
 	defer func() { <-f.slots }()
-	ctx, cancel := context.WithTimeout(context.Background(), f.timeout)
+	ctx, cancel := context.WithTimeout(context.Background(), fetchTimeout)
 	defer cancel()
 	data, err := f.read(ctx, c.address)
 	var parsed *calendar.Calendar

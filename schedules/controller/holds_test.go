@@ -33,7 +33,6 @@ func TestHoldPostpones(t *testing.T) {
 	}
 }
 
-// TestResultOfAnEvent also checks that the API server accepts a list of times.
 func TestResultOfAnEvent(t *testing.T) {
 	w := newWorld(t)
 	w.plan("qa", nil)
@@ -106,8 +105,7 @@ func TestHoldOfAllPlans(t *testing.T) {
 		s := w.office(nil)
 		hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "stop"}, Spec: v1alpha1.HoldSpec{Runs: v1alpha1.HoldAutomatic, Reason: "the data center moves"}}
 		if everywhere {
-			other := newWorld(t)
-			hold.Namespace, w.r.System = other.ns, other.ns
+			hold.Namespace, w.r.System = "refloat-system", "refloat-system"
 		}
 		w.must(w.c.Create(t.Context(), hold))
 		w.at("20:00", s)

@@ -2,8 +2,8 @@ package controller_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -19,7 +19,17 @@ import (
 	"github.com/refloat-dev/refloat/schedules/controller"
 )
 
-const canary = "canary-7f3a"
+const (
+	canary      = "canary-7f3a"
+	privatePath = "/private-" + canary + "?token=" + canary
+	privateURL  = "https://calendar.example.com" + privatePath
+)
+
+// hang is a download that never ends by itself.
+func hang(ctx context.Context, _ string) ([]byte, error) {
+	<-ctx.Done()
+	return nil, ctx.Err()
+}
 
 // serve serves on loopback until the test ends.
 func serve(t *testing.T, handler http.HandlerFunc) string {
@@ -27,6 +37,16 @@ func serve(t *testing.T, handler http.HandlerFunc) string {
 	server := httptest.NewServer(handler)
 	t.Cleanup(server.Close)
 	return server.URL
+}
+
+// timesOut is a context whose deadline passes when it is canceled.
+type timesOut struct{ context.Context }
+
+func (c timesOut) Err() error {
+	if c.Context.Err() != nil {
+		return context.DeadlineExceeded
+	}
+	return nil
 }
 
 // TestDownload checks which answers are accepted, and that errors contain nothing confidential.
@@ -71,11 +91,10 @@ func TestDownload(t *testing.T) {
 			}
 			t.Error("all of it was read")
 		}},
-		"it hangs": {says: "in time", handler: func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }},
-		"it hangs in between": {says: "in time", handler: func(w http.ResponseWriter, r *http.Request) {
+		"it hangs": {says: "in time", handler: func(http.ResponseWriter, *http.Request) {}},
+		"it hangs in between": {says: "in time", handler: func(w http.ResponseWriter, _ *http.Request) {
 			fmt.Fprint(w, "BEGIN")
 			_ = http.NewResponseController(w).Flush()
-			<-r.Context().Done()
 		}},
 		"a redirect into the network": {says: "not allowed", handler: func(w http.ResponseWriter, r *http.Request) {
 			http.Redirect(w, r, elsewhere+"/?token="+canary, http.StatusFound)
@@ -115,13 +134,16 @@ func TestDownload(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			limit := time.Minute
-			if test.says == "in time" {
-				limit = time.Second
-			}
-			ctx, cancel := context.WithTimeout(t.Context(), limit)
-			defer cancel()
-			data, err := controller.Download(ctx, serve(t, test.handler)+"/private-"+canary+"?token="+canary)
+			ctx, cancel := context.WithCancelCause(t.Context())
+			defer cancel(nil)
+			address := serve(t, func(w http.ResponseWriter, r *http.Request) {
+				test.handler(w, r)
+				if test.says == "in time" {
+					cancel(context.DeadlineExceeded)
+					<-r.Context().Done()
+				}
+			})
+			data, err := controller.Download(timesOut{ctx}, address+privatePath)
 			switch {
 			case err != nil && (strings.Contains(err.Error(), canary) || strings.Contains(err.Error(), "token")):
 				t.Errorf("a secret is shown: %v", err)
@@ -136,104 +158,101 @@ func TestDownload(t *testing.T) {
 		})
 	}
 	for _, address := range []string{"http://169.254.169.254/latest", "http://[fd00:ec2::254]/latest", "http://%zz", "ftp://" + canary} {
-		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
-		if _, err := controller.Download(ctx, address); err == nil || strings.Contains(err.Error(), canary) {
+		if _, err := controller.Download(t.Context(), address); err == nil || strings.Contains(err.Error(), canary) {
 			t.Errorf("%s: %v", address, err)
 		}
-		cancel()
 	}
 }
 
 // TestCalendarByURL checks that a calendar is downloaded in the background, and that the last valid
 // copy is used.
 func TestCalendarByURL(t *testing.T) {
-	w := newWorld(t)
-	var status atomic.Int32
-	status.Store(http.StatusOK)
-	text := holiday(w.time("0 0:00"))
-	url := serve(t, func(rw http.ResponseWriter, _ *http.Request) {
-		rw.WriteHeader(int(status.Load()))
-		fmt.Fprint(rw, text)
-	})
-	w.plan("dev", nil)
-	s := w.schedule("dev", func(s *v1alpha1.RecoveryScheduleSpec) {
-		s.Calendar = &v1alpha1.ExceptionCalendar{URL: url + "/private-" + canary + "?token=" + canary, Skips: []v1alpha1.Direction{teardown}}
-	})
-	// Nothing is decided before the first download has finished.
-	w.at("12:00", s)
-	if s.Status.Timetable != "" || len(s.Status.Conditions) > 0 {
-		t.Errorf("status %+v", s.Status)
-	}
-	w.looking()
-	w.must(w.reconcile(s))
-	w.condition(s, "CalendarRead", metav1.ConditionTrue, "Read", "")
-	w.at("17:30", s)
-	w.at("20:00", s)
-	w.looking() // it is downloaded again after six hours
-	w.outcome(s, teardown, "20:00", v1alpha1.OutcomeSkipped)
-	w.tells("calendar: Holiday")
-
-	status.Store(http.StatusInternalServerError)
-	w.at("23:00", s) // the next download is not due
-	w.at("1 3:00", s)
-	w.looking()
-	w.must(w.reconcile(s))
-	w.condition(s, "CalendarRead", metav1.ConditionFalse, "Unreadable", "the server answers 500")
-	for _, c := range s.Status.Conditions {
-		if strings.Contains(c.Message, canary) || strings.Contains(c.Message, "token") {
-			t.Errorf("a secret is shown: %s", c.Message)
+	inBubble(t, func(t *testing.T, w *world) {
+		var broken atomic.Bool
+		w.r.FetchWith(func(context.Context, string) ([]byte, error) {
+			if broken.Load() {
+				return nil, errors.New("the server answers 500")
+			}
+			return []byte(holiday(w.base)), nil
+		})
+		w.plan("dev", nil)
+		s := w.schedule("dev", func(s *v1alpha1.RecoveryScheduleSpec) {
+			s.Calendar = &v1alpha1.ExceptionCalendar{URL: privateURL, Skips: []v1alpha1.Direction{teardown}}
+		})
+		// Nothing is decided before the first download has finished.
+		w.at("12:00", s)
+		if s.Status.Timetable != "" || len(s.Status.Conditions) > 0 {
+			t.Errorf("status %+v", s.Status)
 		}
-	}
-	w.at("1 20:00", s)
-	w.looking()
-	w.runs(1)
-	w.finish()
-	w.down["dev"] = false
-	status.Store(http.StatusOK)
-	w.at("1 21:00", s)
-	w.looking()
-	w.must(w.reconcile(s))
-	w.condition(s, "CalendarRead", metav1.ConditionTrue, "Read", "")
+		w.triggered()
+		w.must(w.reconcile(s))
+		w.condition(s, "CalendarRead", metav1.ConditionTrue, "Read", "")
+		w.at("17:30", s)
+		w.at("20:00", s)
+		w.triggered() // it is downloaded again after six hours
+		w.outcome(s, teardown, "20:00", v1alpha1.OutcomeSkipped)
+		w.tells("calendar: Holiday")
+
+		broken.Store(true)
+		w.at("23:00", s) // the next download is not due
+		w.at("1 3:00", s)
+		w.triggered()
+		w.must(w.reconcile(s))
+		w.condition(s, "CalendarRead", metav1.ConditionFalse, "Unreadable", "the server answers 500")
+		for _, c := range s.Status.Conditions {
+			if strings.Contains(c.Message, canary) || strings.Contains(c.Message, "token") {
+				t.Errorf("a secret is shown: %s", c.Message)
+			}
+		}
+		w.at("1 20:00", s)
+		w.triggered()
+		w.runs(1)
+		w.finish()
+		w.down["dev"] = false
+		broken.Store(false)
+		w.at("1 21:00", s)
+		w.triggered()
+		w.must(w.reconcile(s))
+		w.condition(s, "CalendarRead", metav1.ConditionTrue, "Read", "")
+	})
 }
 
 // TestCalendarThatHangs checks that a slow download only delays decisions for a short time. After
 // that, clusters stay up.
 func TestCalendarThatHangs(t *testing.T) {
-	w := newWorld(t)
-	w.r.FetchWithin(200 * time.Millisecond)
-	url := serve(t, func(_ http.ResponseWriter, r *http.Request) {
-		_, _ = io.Copy(io.Discard, r.Body)
-		<-r.Context().Done()
+	inBubble(t, func(t *testing.T, w *world) {
+		w.r.FetchWith(hang)
+		w.plan("dev", nil)
+		s := w.schedule("dev", func(s *v1alpha1.RecoveryScheduleSpec) {
+			s.Calendar = &v1alpha1.ExceptionCalendar{URL: privateURL, Skips: []v1alpha1.Direction{teardown, rebuild}}
+		})
+		w.down["dev"] = true
+		w.at("8:00", s)
+		w.runs(0)
+		time.Sleep(time.Minute)
+		w.triggered()
+		w.must(w.reconcile(s))
+		w.condition(s, "CalendarRead", metav1.ConditionFalse, "Unreadable", "deadline exceeded")
+		w.outcome(s, rebuild, "8:00", v1alpha1.OutcomeRequested)
 	})
-	w.plan("dev", nil)
-	s := w.schedule("dev", func(s *v1alpha1.RecoveryScheduleSpec) {
-		s.Calendar = &v1alpha1.ExceptionCalendar{URL: url, Skips: []v1alpha1.Direction{teardown, rebuild}}
-	})
-	w.down["dev"] = true
-	w.at("8:00", s)
-	w.runs(0)
-	w.looking()
-	w.must(w.reconcile(s))
-	w.condition(s, "CalendarRead", metav1.ConditionFalse, "Unreadable", "did not answer in time")
-	w.outcome(s, rebuild, "8:00", v1alpha1.OutcomeRequested)
 }
 
 // TestQueueOfCalendars checks that the same limit applies to a download that is queued.
 func TestQueueOfCalendars(t *testing.T) {
-	w := newWorld(t)
-	release := make(chan struct{})
-	url := serve(t, func(http.ResponseWriter, *http.Request) { <-release })
-	defer close(release)
-	var all []*v1alpha1.RecoverySchedule
-	for i := range 6 {
-		name := fmt.Sprintf("dev-%d", i)
-		w.plan(name, nil)
-		w.down[name] = true
-		all = append(all, w.schedule(name, func(s *v1alpha1.RecoveryScheduleSpec) { s.Calendar = &v1alpha1.ExceptionCalendar{URL: url} }))
-	}
-	w.at("8:00", all...)
-	w.runs(0)
-	w.at("8:01", all...)
-	w.runs(6)
-	w.condition(all[5], "CalendarRead", metav1.ConditionFalse, "Unreadable", "has not answered yet")
+	inBubble(t, func(t *testing.T, w *world) {
+		w.r.FetchWith(hang)
+		var all []*v1alpha1.RecoverySchedule
+		for i := range 6 {
+			name := fmt.Sprintf("dev-%d", i)
+			w.plan(name, nil)
+			w.down[name] = true
+			all = append(all, w.schedule(name, func(s *v1alpha1.RecoveryScheduleSpec) { s.Calendar = &v1alpha1.ExceptionCalendar{URL: privateURL} }))
+		}
+		w.at("8:00", all...)
+		w.runs(0)
+		w.at("8:01", all...)
+		w.runs(6)
+		w.condition(all[5], "CalendarRead", metav1.ConditionFalse, "Unreadable", "has not answered yet")
+		time.Sleep(time.Hour) // all downloads end
+	})
 }

@@ -3,13 +3,13 @@ package controller_test
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -23,14 +23,14 @@ import (
 	"github.com/refloat-dev/refloat/schedules/controller"
 )
 
-// world is a namespace of a real API server with one controller. Its clock only changes between
+// world is a management cluster in memory with one controller. Its clock only changes between
 // reconciles.
 type world struct {
 	t     *testing.T
 	ns    string
 	c     client.WithWatch
 	clock *clocktesting.FakeClock
-	base  time.Time // midnight, the day after tomorrow
+	base  time.Time // midnight of the first day, a Monday
 	r     *controller.Reconciler
 	down  map[string]bool // plans whose cluster does not exist
 	// elsewhere is why another plan's cluster is active, by plan.
@@ -46,31 +46,41 @@ type world struct {
 	events []string
 }
 
-// installed installs the API once, because the server compiles all validation rules each time.
-var installed = sync.OnceValues(func() (*scheduleload.World, error) { return scheduleload.New(context.Background(), plane.Config) })
+// worlds gives each world its own namespace, because metrics are global.
+var worlds atomic.Int32
 
 func newWorld(t *testing.T) *world {
 	t.Helper()
-	api, err := installed()
-	if err != nil {
-		t.Fatal(err)
-	}
+	base := time.Date(2026, 11, 30, 0, 0, 0, 0, time.UTC)
 	w := &world{
-		t: t, c: api.Client, down: map[string]bool{}, called: make(chan client.ObjectKey, 100), again: map[client.ObjectKey]time.Time{},
-		base: time.Now().UTC().Truncate(24 * time.Hour).Add(48 * time.Hour),
+		t: t, ns: fmt.Sprint("fleet-", worlds.Add(1)), c: inMemory(t, base.Add(-36*time.Hour)),
+		base: base, clock: clocktesting.NewFakeClock(base),
+		down: map[string]bool{}, called: make(chan client.ObjectKey, 100), again: map[client.ObjectKey]time.Time{},
 	}
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "schedules-"}}
-	w.must(w.c.Create(t.Context(), ns))
-	w.ns = ns.Name
-	w.clock = clocktesting.NewFakeClock(w.base)
 	w.restart()
 	return w
+}
+
+// inBubble runs a test whose controller works in the background, so that it can wait for that work without real time.
+func inBubble(t *testing.T, test func(*testing.T, *world)) {
+	t.Helper()
+	synctest.Test(t, func(t *testing.T) { test(t, newWorld(t)) })
+}
+
+// triggered waits for the work in the background, which must have triggered a reconcile. It needs inBubble.
+func (w *world) triggered() {
+	w.t.Helper()
+	synctest.Wait()
+	select {
+	case <-w.called:
+	default:
+		w.t.Fatal("no reconcile was triggered")
+	}
 }
 
 // restart replaces the controller by a new one without any memory.
 func (w *world) restart() {
 	c := interceptor.NewClient(w.c, interceptor.Funcs{
-		List: listed,
 		SubResourceUpdate: func(ctx context.Context, c client.Client, sub string, o client.Object, opts ...client.SubResourceUpdateOption) error {
 			if w.fail != nil {
 				if err := w.fail(); err != nil {
@@ -91,45 +101,6 @@ func (w *world) restart() {
 		},
 	}
 	w.r = controller.NewReconciler(c, w, o, func(key client.ObjectKey, at time.Time) { w.again[key] = at }, func(key client.ObjectKey) { w.called <- key })
-}
-
-// listed implements lists with the indexes of a cache, which an API server does not have.
-func listed(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
-	o := (&client.ListOptions{}).ApplyOptions(opts)
-	if o.FieldSelector == nil {
-		return c.List(ctx, list, o)
-	}
-	wanted := o.FieldSelector.Requirements()[0].Value
-	o.FieldSelector, o.UnsafeDisableDeepCopy = nil, nil
-	if err := c.List(ctx, list, o); err != nil {
-		return err
-	}
-	items, err := meta.ExtractList(list)
-	if err != nil {
-		return err
-	}
-	var kept []runtime.Object
-	for _, item := range items {
-		names := []string{controller.AnyPlan}
-		switch of := item.(type) {
-		case *v1alpha1.RecoveryPlan: // by its cluster
-			names = []string{of.Spec.Cluster.Name}
-		case *v1alpha1.RecoveryRun:
-			names = controller.PlansOf(of)
-		case *v1alpha1.Hold:
-			if of.Spec.PlanRef != nil {
-				names = []string{of.Spec.PlanRef.Name}
-			}
-		case *v1alpha1.RecoverySchedule:
-			if of.Spec.PlanRef != nil {
-				names = []string{of.Spec.PlanRef.Name}
-			}
-		}
-		if slices.Contains(names, wanted) {
-			kept = append(kept, item)
-		}
-	}
-	return meta.SetList(list, kept)
 }
 
 // Eventf implements events.EventRecorder.
