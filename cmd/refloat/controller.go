@@ -139,7 +139,8 @@ func runController(ctx context.Context, a *access, o *controllerOptions) error {
 	}
 	options := controller.Options{
 		CacheDir: cacheDir, Points: points, Retention: o.store.retention, Clock: wall, Log: log, AllowRemoteBases: o.remote,
-		MaxActive: o.maxActive, System: o.system(), Demand: demand, Applier: roles.applier, Destroyer: roles.destroyer,
+		MaxActive: o.maxActive, System: o.system(), Demand: demand,
+		Applier: roles.applier, Destroyer: roles.destroyer,
 		Partial: o.partial, Trusted: o.trusted, Offline: o.offline, Images: o.images(wall.Now),
 		Memory: workMemory(debug.SetMemoryLimit(-1)), Role: o.role, ShardLeasesIn: o.electIn,
 	}

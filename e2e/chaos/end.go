@@ -171,7 +171,9 @@ func (m mask) of(u *unstructured.Unstructured) (any, error) {
 	u = u.DeepCopy()
 	for _, path := range [][]string{
 		{"metadata", "uid"}, {"metadata", "resourceVersion"}, {"metadata", "creationTimestamp"}, {"metadata", "managedFields"}, {"metadata", "generation"},
-		{"status", "epoch"}, {"status", "pinned", "clusterDigest"}, {"status", "lastRun", "recoveryTime"}, {"status", "lastDrill", "recoveryTime"}, {"status", "phase"}, {"status", "reportRef", "bytes"}, {"status", "rebuilt", "digest"}, {"status", "pinned", "rebuildDigest"}, {"status", "failedCommit", "digest"},
+		{"status", "epoch"}, {"status", "pinned", "clusterDigest"}, {"status", "lastRun", "recoveryTime"},
+		{"status", "lastDrill", "recoveryTime"}, {"status", "phase"}, {"status", "reportRef", "bytes"},
+		{"status", "rebuilt", "digest"}, {"status", "pinned", "rebuildDigest"}, {"status", "failedCommit", "digest"},
 		{"spec", "controlPlaneEndpoint", "port"}, {"metadata", "annotations", capi.AnnotationEpoch},
 		{"metadata", "annotations", capi.AnnotationObjects}, // it lists UIDs
 		{"status", "points"}, // the store is compared instead

@@ -68,7 +68,8 @@ func TestWaitingIsNotFailing(t *testing.T) {
 			t.Errorf("%s: %v were woken, and the run has %+v", phase, w.woken, w.run("run").Status)
 		}
 		run := w.finish("run")
-		if paused := recovery.Entered(run, phase).Paused; run.Status.Failure != nil || paused == nil || paused.Duration < 2*wait || paused.Duration > 2*wait+time.Minute {
+		paused := recovery.Entered(run, phase).Paused
+		if run.Status.Failure != nil || paused == nil || paused.Duration < 2*wait || paused.Duration > 2*wait+time.Minute {
 			t.Errorf("%s was paused for %v, and the run has the failure %+v", phase, paused, run.Status.Failure)
 		}
 		// Schedules compute the start for readyBy from this time.
@@ -110,7 +111,8 @@ func TestQueueOfLargeBuildsPausesThePreflight(t *testing.T) {
 	w.plan(nil)
 	w.requestRun("run", v1alpha1.OperationRebuild)
 	run := w.finish("run")
-	if paused := recovery.Entered(run, v1alpha1.PhasePreflight).Paused; run.Status.Failure != nil || paused == nil || paused.Duration < time.Hour {
+	paused := recovery.Entered(run, v1alpha1.PhasePreflight).Paused
+	if run.Status.Failure != nil || paused == nil || paused.Duration < time.Hour {
 		t.Errorf("the preflight was paused for %v, and the run has the failure %+v", paused, run.Status.Failure)
 	}
 }

@@ -67,7 +67,7 @@ func TestUnreadableRecordFailsTheCommit(t *testing.T) {
 		if err := w.store.Store.Get(t.Context(), key, lease); err != nil {
 			return "", err
 		}
-		lease.Spec.HolderIdentity = nil
+		lease.Spec.HolderIdentity = new("")
 		return "200 OK", w.store.Store.Update(t.Context(), lease)
 	}
 	w.requestRun("over", v1alpha1.OperationFailover)

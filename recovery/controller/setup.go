@@ -129,7 +129,8 @@ func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported <-chan event.Ge
 	if o.Role.Coordinates() {
 		b.Watches(&v1alpha1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(waitingForShard(cached)), builder.WithPredicates(predicate.LabelChangedPredicate{}))
 	}
-	return b.Watches(&v1alpha1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(waitingBehind(cached, o.MaxActive)), builder.WithPredicates(gaveWay)).
+	next := handler.EnqueueRequestsFromMapFunc(waitingBehind(cached, o.MaxActive))
+	return b.Watches(&v1alpha1.RecoveryRun{}, next, builder.WithPredicates(gaveWay)).
 		Watches(&v1alpha1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(drillsInTheWay(cached)), builder.WithPredicates(predicate.NewPredicateFuncs(queue.HasWork))).
 		Watches(&v1alpha1.RecoverySchedule{}, handler.EnqueueRequestsFromMapFunc(requestedBy(cached)), builder.WithPredicates(editedOrGone)).
 		Complete(r)

@@ -63,9 +63,15 @@ const PreviewHolds = 2 * time.Minute
 // needed. It does not run after a drain, which changes the result, nor once a fence began, unless
 // that was paused.
 func PreviewFirst(o recovery.Observation) *recovery.Decision {
+	if recovery.FenceBegan(o.Run) && !pausedInFence(o.Run) {
+		return nil
+	}
+	if !StillWhole(o.Run) || !recovery.Graceful(o.Run) || !o.Cluster.DeletingSince.IsZero() {
+		return nil
+	}
 	l := o.Run.Status.Loss
-	stands := l != nil && l.Going // the preflight saw a deletion that is gone, for example because etcd was restored
-	if recovery.FenceBegan(o.Run) && !pausedInFence(o.Run) || !StillWhole(o.Run) || !recovery.Graceful(o.Run) || !o.Cluster.DeletingSince.IsZero() || fresh(lookedAt(o.Run), o.Now) && !stands && !beforeApproval(o.Run) {
+	deletionUndone := l != nil && l.Going // the preflight saw a deletion that is gone, for example because etcd was restored
+	if fresh(lookedAt(o.Run), o.Now) && !deletionUndone && !beforeApproval(o.Run) {
 		return nil
 	}
 	d := recovery.During(o, o.Preview, recovery.PreviewLoss, recovery.RecordPreview, fmt.Sprintf("a new loss check of Cluster %s, because the last one is outdated", o.Run.Status.Previous.Name))

@@ -51,6 +51,12 @@ func waitsBecause(run *v1alpha1.RecoveryRun, reason, what string) *v1alpha1.Reco
 	return run
 }
 
+func withoutSlot() *v1alpha1.RecoveryRun {
+	run := waitsBecause(in(teardown, v1alpha1.PhaseTeardown), "NoSlot", "a slot of TeardownBudget nightly: 2 clusters are deleted (limit 2)")
+	run.Status.Waiting.Until = micro(t0.Add(time.Hour))
+	return run
+}
+
 // behind returns a run that waits for the lock of another run.
 func behind(holder string) *v1alpha1.RecoveryRun {
 	run := in(rebuild)
@@ -126,8 +132,7 @@ func TestExplain(t *testing.T) {
 		}(), "a user to approve"), why.Waiting, "waiting for a user to approve", "fails in", "refloat report dev-1"},
 		"not approved yet": {waits(in(teardown, v1alpha1.PhaseApproval), "a user other than ada to approve the deletion of Cluster dev"), why.Waiting,
 			"a user other than ada", "fails in 23h59m", "refloat run approve dev-1"},
-		"no slot": {waitsBecause(in(teardown, v1alpha1.PhaseTeardown), "NoSlot", "a slot of TeardownBudget nightly: 2 clusters were deleted in the last hour or are about to be (limit 2)"), why.Waiting,
-			"limit 2", "fails in", "refloat get budgets"},
+		"no slot": {withoutSlot(), why.Waiting, "limit 2", "fails in", "refloat get budgets"},
 		"no slot in time": {fails(notDeleted(in(teardown, v1alpha1.PhaseTeardown)), "BudgetExceeded", "TeardownBudget nightly had no free slot"), why.Refused,
 			"no free slot", "was not touched", "maxPerHour"},
 		"a broken budget": {fails(notDeleted(in(teardown, v1alpha1.PhaseTeardown)), "BudgetInvalid", "TeardownBudget fleet/nightly is invalid"), why.Refused,
