@@ -137,7 +137,9 @@ func TestImagesAreAskedFor(t *testing.T) {
 	registry.platforms.Store("2", "arm64")
 	registry.platforms.Store("redis", "")
 	w.replace()
-	expect("after a restart", -1, "Blocker Images Pod shop/p2 needs…only for linux/arm64, not for linux/amd64", "Blocker Images Pod shop/cache needs…docker.io/bitnami/ has been gone")
+	expect("after a restart", -1,
+		"Blocker Images Pod shop/p2 needs…only for linux/arm64, not for linux/amd64",
+		"Blocker Images Pod shop/cache needs…docker.io/bitnami/ has been gone")
 
 	setPolicy := func(policy v1alpha1.ImagePolicy) {
 		plan := w.planned()

@@ -32,8 +32,6 @@ const (
 	Volume Kind = "volume"
 	// Annotation is an annotation of pods, or a prefix if it ends with a slash. Detail is the new field.
 	Annotation Kind = "annotation"
-	// Default is a change that manifests do not show. Name describes it, and Detail is the fix.
-	Default Kind = "default"
 
 	newest Kind = "newest"
 )

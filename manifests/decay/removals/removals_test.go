@@ -25,7 +25,7 @@ func TestFormOfKubernetes(t *testing.T) {
 	forms := map[Kind]string{ // scope, name and detail
 		API: `[a-z0-9.]+/v\d(alpha|beta)\d\t[A-Z]\w+\t(\S+/v\d\w*)?`, Gate: `(kubeadm)?\t\w+\t`, Locked: `\t\w+\t(true|false)`,
 		Flag: `(` + components + `)\t[a-z][a-z0-9-]+\t`, Value: `(` + components + `)\t[a-z-]+\t[a-z]+`, Admission: `kube-apiserver\t\w+\t`,
-		Volume: `\t\w+\t[A-Z].+\.`, Annotation: `\t\S+/\S*\t\w+`, Default: `\t.+[^.]\t[A-Z].+\.`, newest: `\tKubernetes\t`,
+		Volume: `\t\w+\t[A-Z].+\.`, Annotation: `\t\S+/\S*\t\w+`, newest: `\tKubernetes\t`,
 	}
 	compiled := map[Kind]*regexp.Regexp{}
 	for kind, form := range forms {
