@@ -90,13 +90,12 @@ spec:
                 type: string
               type:
                 description: |-
-                  Type is what the user asks for. Register needs the right to create runs. AcceptLoss, Release and
+                  Type is what the user asks for. Register needs the right to create runs. Release and
                   PreviewPromotion need the verb override on the plan.
                 enum:
                 - Credentials
                 - Check
                 - Loss
-                - AcceptLoss
                 - Verify
                 - VerifyLatest
                 - Register

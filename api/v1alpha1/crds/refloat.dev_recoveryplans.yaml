@@ -1388,12 +1388,10 @@ spec:
                       policy:
                         default: Refuse
                         description: |-
-                          Policy is Refuse (fail before anything is deleted, unless every loss has a waiver),
-                          RefuseIfNew (also accept the losses from the last refloat loss --accept) or Warn (list the
+                          Policy is Refuse (fail before anything is deleted, unless every loss has a waiver) or Warn (list the
                           losses in the report and continue).
                         enum:
                         - Refuse
-                        - RefuseIfNew
                         - Warn
                         type: string
                       unreachable:
@@ -1510,9 +1508,8 @@ spec:
                   the repository.
                 properties:
                   attestation:
-                    description: |-
-                      Attestation adds a signed statement to the report when the cluster matches the repository
-                      completely.
+                    description: Attestation signs the final report of each run, so
+                      that others can check it with the public key.
                     properties:
                       secretRef:
                         description: |-

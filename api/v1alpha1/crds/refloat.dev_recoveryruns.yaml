@@ -159,13 +159,6 @@ spec:
                 maxItems: 2
                 type: array
                 x-kubernetes-list-type: set
-              pair:
-                description: |-
-                  Pair links drills. Those with the same value give their copies the same name, and each later
-                  copy is compared with the first one.
-                maxLength: 32
-                pattern: ^[a-z0-9]+$
-                type: string
               planRef:
                 description: PlanRef names a plan in the same namespace.
                 properties:
@@ -422,8 +415,7 @@ spec:
                 : "") == (has(oldSelf.requestedBy) ? oldSelf.requestedBy : "") &&
                 (has(self.cluster) ? self.cluster : "") == (has(oldSelf.cluster) ?
                 oldSelf.cluster : "") && (has(self.retryOf) ? self.retryOf : "") ==
-                (has(oldSelf.retryOf) ? oldSelf.retryOf : "") && (has(self.pair) ?
-                self.pair : "") == (has(oldSelf.pair) ? oldSelf.pair : "") && (has(self.overrides)
+                (has(oldSelf.retryOf) ? oldSelf.retryOf : "") && (has(self.overrides)
                 ? self.overrides : []) == (has(oldSelf.overrides) ? oldSelf.overrides
                 : []) && (has(self.keepExisting) && self.keepExisting) == (has(oldSelf.keepExisting)
                 && oldSelf.keepExisting) && (has(self.again) && self.again) == (has(oldSelf.again)
@@ -448,11 +440,9 @@ spec:
                 for other runs, set spec.compromisedSince of the plan
               rule: '!has(self.point) || !has(self.point.compromised) || !self.point.compromised
                 || self.operation == ''Drill'' && has(self.point.before)'
-            - message: only a Drill can have pair
-              rule: '!has(self.pair) || self.operation == ''Drill'''
-            - message: only a Drill without pair can have keep or rehearses
+            - message: only a Drill can have keep or rehearses
               rule: '!has(self.keep) && !has(self.rehearses) || self.operation ==
-                ''Drill'' && !has(self.pair)'
+                ''Drill'''
             - message: rehearses names the plan that fails over, and planRef the one
                 that takes over
               rule: '!has(self.rehearses) || self.rehearses.name != self.planRef.name'
@@ -594,11 +584,6 @@ spec:
                 maxItems: 16
                 type: array
                 x-kubernetes-list-type: atomic
-              comparedWith:
-                description: ComparedWith is the first drill of spec.pair, once this
-                  one was compared with it.
-                maxLength: 253
-                type: string
               compromised:
                 description: Compromised is the cluster that the run isolates and
                   replaces, but does not delete.
@@ -777,14 +762,6 @@ spec:
                 required:
                 - summary
                 type: object
-              differences:
-                description: Differences lists how the copies of the two drills differ.
-                items:
-                  maxLength: 1024
-                  type: string
-                maxItems: 65
-                type: array
-                x-kubernetes-list-type: atomic
               downSince:
                 description: DownSince is the first failed probe of the outage that
                   the run ends, if a FailoverPolicy saw one.
@@ -1118,8 +1095,7 @@ spec:
                     format: date-time
                     type: string
                   excused:
-                    description: Excused is how many of these losses are waived or
-                      accepted.
+                    description: Excused is how many of these losses are waived.
                     format: int32
                     type: integer
                   fields:
@@ -1310,12 +1286,6 @@ spec:
                     description: HasFallback is true if the last verified recovery
                       point can replace the commit, should that not come up.
                     type: boolean
-                  imageTags:
-                    description: |-
-                      ImageTags records what the tags of images referred to, so that evaluations can report tags that
-                      moved. It has 16 characters for each tag: 8 for the name of the image and 8 for its digest.
-                    maxLength: 16000
-                    type: string
                   managementUID:
                     description: |-
                       ManagementUID is the UID of the kube-system namespace of the other management cluster. It is
@@ -1919,12 +1889,6 @@ spec:
                 description: Verification is the summary of the comparison with the
                   rendering.
                 properties:
-                  attestationKeyID:
-                    description: |-
-                      AttestationKeyID is the SHA-256 of the public key for the attestation in the report. It is
-                      empty if there is no attestation.
-                    maxLength: 64
-                    type: string
                   changed:
                     format: int32
                     type: integer
