@@ -127,7 +127,13 @@ func Record(status *v1alpha1.NotifierStatus, current, accepted []Event, now time
 	for _, e := range accepted {
 		sent.Insert(e.ID)
 		if e.State == Open && !open[e.ID] && len(status.Open) < maxOpen {
-			status.Open = append(status.Open, v1alpha1.OpenEvent{ID: e.ID, Type: e.Type, Severity: e.Severity, Plan: e.Plan, Since: metav1.NewTime(e.Time)})
+			status.Open = append(status.Open, v1alpha1.OpenEvent{
+				ID:       e.ID,
+				Type:     e.Type,
+				Severity: e.Severity,
+				Plan:     e.Plan,
+				Since:    metav1.NewTime(e.Time),
+			})
 		}
 		open[e.ID] = e.State == Open
 	}

@@ -65,7 +65,9 @@ type Event struct {
 // schedule can ask for thousands.
 func severityOf(e Event) string {
 	switch {
-	case e.Type == v1alpha1.EventOutage, e.Type == v1alpha1.EventApprovalWaiting && e.Schedule == "", e.Type == v1alpha1.EventRunFailed && e.Policy != "":
+	case e.Type == v1alpha1.EventOutage,
+		e.Type == v1alpha1.EventApprovalWaiting && e.Schedule == "",
+		e.Type == v1alpha1.EventRunFailed && e.Policy != "":
 		return Critical
 	case e.Type == v1alpha1.EventTeardownNear, e.Type == v1alpha1.EventSwitched, e.Type == v1alpha1.EventWatchdog, e.Type == EventTest:
 		return Info
@@ -81,12 +83,21 @@ func idOf(values ...any) string {
 
 // closing returns the end of an event that is no longer current. The objects that caused it may no longer exist.
 func closing(namespace string, open v1alpha1.OpenEvent) Event {
-	e := Event{ID: open.ID, Type: open.Type, State: Closed, Severity: open.Severity, Namespace: namespace, Plan: open.Plan, Time: open.Since.Time}
+	e := Event{
+		ID:        open.ID,
+		Type:      open.Type,
+		State:     Closed,
+		Severity:  open.Severity,
+		Namespace: namespace,
+		Plan:      open.Plan,
+		Time:      open.Since.Time,
+	}
 	plan, since := namespace+"/"+open.Plan, stamp(open.Since.Time)
 	switch open.Type {
 	case v1alpha1.EventOutage:
 		e.Title = "Closed: outage of plan " + plan
-		e.Message = fmt.Sprintf("It began at %s. Its policy was deleted or reports a newer one, or its signals no longer fail while the breaker is open.", since)
+		e.Message = fmt.Sprintf("It began at %s. "+
+			"Its policy was deleted or reports a newer one, or its signals no longer fail while the breaker is open.", since)
 	case v1alpha1.EventApprovalWaiting:
 		e.Title = "Closed: request for approval of plan " + plan
 		e.Message = fmt.Sprintf("The run that asked at %s was approved or has ended.", since)

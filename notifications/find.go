@@ -20,8 +20,9 @@ const maxEvents = 20000
 
 // byUrgency is the order in which events are sent, after the critical ones.
 var byUrgency = []v1alpha1.EventType{
-	v1alpha1.EventOutage, v1alpha1.EventApprovalWaiting, EventTest, v1alpha1.EventRunFailed, v1alpha1.EventFellBack, v1alpha1.EventUnrecoverable,
-	v1alpha1.EventRebuildLate, v1alpha1.EventDrillMissed, v1alpha1.EventSwitched, v1alpha1.EventTeardownNear, v1alpha1.EventWatchdog,
+	v1alpha1.EventOutage, v1alpha1.EventApprovalWaiting, EventTest, v1alpha1.EventRunFailed, v1alpha1.EventFellBack,
+	v1alpha1.EventUnrecoverable, v1alpha1.EventRebuildLate, v1alpha1.EventDrillMissed, v1alpha1.EventSwitched,
+	v1alpha1.EventTeardownNear, v1alpha1.EventWatchdog,
 }
 
 // Objects are the objects in the namespace of a Notifier. Find does not change them.
@@ -81,7 +82,8 @@ func wants(spec *v1alpha1.NotifierSpec, kind v1alpha1.EventType) bool {
 	if len(spec.Events) > 0 {
 		return slices.Contains(spec.Events, kind)
 	}
-	return spec.Type != v1alpha1.ReceiverPagerDuty || kind != v1alpha1.EventTeardownNear && kind != v1alpha1.EventSwitched // they need no action
+	needsNoAction := kind == v1alpha1.EventTeardownNear || kind == v1alpha1.EventSwitched
+	return spec.Type != v1alpha1.ReceiverPagerDuty || !needsNoAction
 }
 
 // selector returns a function that reports whether a Notifier applies to a plan.
@@ -131,7 +133,8 @@ const WatchdogEvery = time.Minute
 func watchdog(n *v1alpha1.Notifier, beat time.Time) Event {
 	return Event{
 		ID: idOf(v1alpha1.EventWatchdog, n.UID, beat.Unix()), Type: v1alpha1.EventWatchdog, State: Once, Namespace: n.Namespace, Time: beat,
-		Title: "Refloat is running", Message: fmt.Sprintf("Notifier %s/%s sends this every minute. When it stops, outages are no longer reported.", n.Namespace, n.Name),
+		Title:   "Refloat is running",
+		Message: fmt.Sprintf("Notifier %s/%s sends this every minute. When it stops, outages are no longer reported.", n.Namespace, n.Name),
 	}.tidy()
 }
 

@@ -63,7 +63,8 @@ func ofOutage(policy *v1alpha1.FailoverPolicy) []Event {
 	} else if armed != nil && armed.Status == metav1.ConditionFalse {
 		e.Message += " The policy does not start a run: " + armed.Message + "."
 	}
-	if ready := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionReady); ready != nil && ready.Reason == v1alpha1.ReasonProposesOnly {
+	ready := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionReady)
+	if ready != nil && ready.Reason == v1alpha1.ReasonProposesOnly {
 		e.Message += " Its mode is Automatic, but " + ready.Message + "."
 	}
 	return one(e)
@@ -236,10 +237,16 @@ func missed(s *v1alpha1.RecoverySchedule, plan *v1alpha1.ScheduledPlan, kind v1a
 		operation, command = "rebuild", "schedule wake"
 	}
 	return one(Event{
-		ID: idOf(kind, s.UID, plan.UID, h.Nominal), Type: kind, State: Once, Namespace: s.Namespace, Plan: plan.Name, Schedule: s.Name, Time: h.At.Time,
-		Title:   fmt.Sprintf("The %s of plan %s/%s did not start", operation, s.Namespace, plan.Name),
-		Message: fmt.Sprintf("Schedule %s missed %s %s: %s.", s.Name, strings.Replace(h.Nominal, "T", " ", 1), s.Spec.TimeZone, h.Message),
-		Command: fmt.Sprintf("refloat %s %s -n %s", command, plan.Name, s.Namespace),
+		ID:        idOf(kind, s.UID, plan.UID, h.Nominal),
+		Type:      kind,
+		State:     Once,
+		Namespace: s.Namespace,
+		Plan:      plan.Name,
+		Schedule:  s.Name,
+		Time:      h.At.Time,
+		Title:     fmt.Sprintf("The %s of plan %s/%s did not start", operation, s.Namespace, plan.Name),
+		Message:   fmt.Sprintf("Schedule %s missed %s %s: %s.", s.Name, strings.Replace(h.Nominal, "T", " ", 1), s.Spec.TimeZone, h.Message),
+		Command:   fmt.Sprintf("refloat %s %s -n %s", command, plan.Name, s.Namespace),
 	})
 }
 

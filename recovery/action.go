@@ -186,7 +186,12 @@ func During(o Observation, work Work, begin, ready Action, what string) Decision
 		}
 		return d
 	case WorkBackoff:
-		return Decision{Action: Wait, Reason: v1alpha1.ReasonRetrying, Waiting: what + ", retrying: " + work.Waiting, Again: max(work.RetryAt.Sub(o.Now), time.Millisecond)}
+		return Decision{
+			Action:  Wait,
+			Reason:  v1alpha1.ReasonRetrying,
+			Waiting: what + ", retrying: " + work.Waiting,
+			Again:   max(work.RetryAt.Sub(o.Now), time.Millisecond),
+		}
 	case WorkFailed:
 		return Failed(o, work.Fault)
 	case WorkReady:

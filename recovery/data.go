@@ -62,7 +62,8 @@ func DataObjective(run *v1alpha1.RecoveryRun) (met bool, message string) {
 	case d == nil || d.Loss == nil:
 		return false, "the lost writes were not measured, the objective is " + text.Duration(limit.Duration)
 	}
-	return d.Loss.Duration <= limit.Duration, fmt.Sprintf("lost the writes of %s, the objective is %s", text.Duration(d.Loss.Duration), text.Duration(limit.Duration))
+	summary := fmt.Sprintf("lost the writes of %s, the objective is %s", text.Duration(d.Loss.Duration), text.Duration(limit.Duration))
+	return d.Loss.Duration <= limit.Duration, summary
 }
 
 // KeptSecrets returns the IDs of the Secrets that a plan keeps.

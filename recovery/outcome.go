@@ -49,7 +49,15 @@ func Verdict(v *v1alpha1.VerificationSummary) string {
 	for _, part := range []struct {
 		count int32
 		what  string
-	}{{v.Missing, "missing"}, {v.Changed, "changed"}, {v.Extra, "extra"}, {v.NotProvable, "not provable"}, {v.NotReported, "without a status from a controller"}, {v.Skipped, "allowed to be missing"}, {v.Weak, "compared by rendered fields only"}} {
+	}{
+		{v.Missing, "missing"},
+		{v.Changed, "changed"},
+		{v.Extra, "extra"},
+		{v.NotProvable, "not provable"},
+		{v.NotReported, "without a status from a controller"},
+		{v.Skipped, "allowed to be missing"},
+		{v.Weak, "compared by rendered fields only"},
+	} {
 		if part.count > 0 {
 			s += fmt.Sprintf(", %d %s", part.count, part.what)
 		}
@@ -133,7 +141,8 @@ func saysNothing(reason string) bool {
 		v1alpha1.ReasonDrillRefused, v1alpha1.ReasonDrillProfileInvalid, v1alpha1.ReasonSecretsNotKept,
 		v1alpha1.ReasonTeardownForbidden, v1alpha1.ReasonHeld, v1alpha1.ReasonWouldLose, v1alpha1.ReasonLossUnknown, v1alpha1.ReasonNotBackedUp,
 		v1alpha1.ReasonLeftoverCollides, v1alpha1.ReasonOvertaken, v1alpha1.ReasonJustRebuilt,
-		v1alpha1.ReasonOutageOver, v1alpha1.ReasonLivesAgain, v1alpha1.ReasonNotActive, v1alpha1.ReasonUnrecoverable, v1alpha1.ReasonCannotRehearse:
+		v1alpha1.ReasonOutageOver, v1alpha1.ReasonLivesAgain, v1alpha1.ReasonNotActive,
+		v1alpha1.ReasonUnrecoverable, v1alpha1.ReasonCannotRehearse:
 		return true
 	}
 	return false
@@ -151,7 +160,8 @@ func LastDrill(plan *v1alpha1.RecoveryPlan) *v1alpha1.LastRun {
 // RecordPlanReady records in the plan's status whether its last preflight found a fault.
 func RecordPlanReady(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun, now time.Time) {
 	pinned := run.Status.Pinned
-	if pinned == nil || pinned.PlanGeneration != plan.Generation || run.Status.Failover != nil || run.Spec.Point != nil || pinned.Point != nil {
+	if pinned == nil || pinned.PlanGeneration != plan.Generation ||
+		run.Status.Failover != nil || run.Spec.Point != nil || pinned.Point != nil {
 		return // the run says nothing about the plan in its current version
 	}
 	ready := metav1.Condition{

@@ -14,7 +14,10 @@ import (
 // it fences it.
 func NeedsApproval(run *v1alpha1.RecoveryRun) bool {
 	s := run.Status
-	if s.Pinned == nil || run.Spec.Operation == v1alpha1.OperationDrill || OutgoingPlan(run).Teardown.Policy != v1alpha1.TeardownNeedsApproval && !Proposed(run) {
+	if s.Pinned == nil || run.Spec.Operation == v1alpha1.OperationDrill {
+		return false
+	}
+	if OutgoingPlan(run).Teardown.Policy != v1alpha1.TeardownNeedsApproval && !Proposed(run) {
 		return false
 	}
 	if FailsOver(run) {
@@ -78,7 +81,9 @@ const (
 
 // Sequence returns the phases of a run, given the results of its preflight.
 func Sequence(run *v1alpha1.RecoveryRun) []v1alpha1.Phase {
-	rebuild := []v1alpha1.Phase{v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify}
+	rebuild := []v1alpha1.Phase{
+		v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify,
+	}
 	if run.Status.Pinned != nil && len(run.Status.Pinned.Plan.BootstrapSecrets)+len(run.Status.Pinned.Plan.KeptSecrets) == 0 {
 		rebuild = slices.DeleteFunc(rebuild, func(p v1alpha1.Phase) bool { return p == v1alpha1.PhaseSecrets })
 	}
@@ -190,7 +195,8 @@ func readyBy(run *v1alpha1.RecoveryRun) time.Time {
 	if provision == nil {
 		return time.Time{}
 	}
-	return provision.StartedAt.Add(Paused(run, v1alpha1.PhaseProvision)).Add(orDefault(run.Status.Pinned.Plan.Cluster.Ready.Timeout.Duration, DefaultReadyTimeout))
+	readyTimeout := orDefault(run.Status.Pinned.Plan.Cluster.Ready.Timeout.Duration, DefaultReadyTimeout)
+	return provision.StartedAt.Add(Paused(run, v1alpha1.PhaseProvision)).Add(readyTimeout)
 }
 
 // StableFor returns how long objects have to stay healthy to be verified; 0 if that is not

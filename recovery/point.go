@@ -94,7 +94,8 @@ func NeedsPoint(run *v1alpha1.RecoveryRun) bool {
 // works, and the next deletion checks the store again.
 func RecordPoint(run *v1alpha1.RecoveryRun, name string, err error, now time.Time) {
 	if err != nil {
-		SetCondition(run, now, v1alpha1.ConditionPointStored, metav1.ConditionFalse, v1alpha1.ReasonNotStored, "no recovery point was stored: "+err.Error())
+		SetCondition(run, now, v1alpha1.ConditionPointStored, metav1.ConditionFalse, v1alpha1.ReasonNotStored,
+			"no recovery point was stored: "+err.Error())
 		return
 	}
 	SetCondition(run, now, v1alpha1.ConditionPointStored, metav1.ConditionTrue, v1alpha1.ReasonStored, "recovery point "+name)

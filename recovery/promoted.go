@@ -14,6 +14,7 @@ func UnpromotedWarning(run *v1alpha1.RecoveryRun) string {
 	if pinned.Unpromoted == "" || src.PromotedFrom == nil {
 		return ""
 	}
-	return fmt.Sprintf("commit %.12s was set by hand, or its promotion cannot be checked: %s. To promote it: refloat cluster promote %s -n %s --commit %[1]s",
+	return fmt.Sprintf("commit %.12s was set by hand, or its promotion cannot be checked: %s. "+
+		"To promote it: refloat cluster promote %s -n %s --commit %[1]s",
 		src.Ref.Commit, pinned.Unpromoted, IncomingSide(run).Plan, run.Namespace)
 }

@@ -114,7 +114,8 @@ func RecordFailure(run *v1alpha1.RecoveryRun, failure v1alpha1.Failure, now time
 	}
 	objective := run.Status.Pinned != nil && run.Status.Pinned.Plan.Objective.RecoveryTime != nil
 	if objective && run.Spec.Operation != v1alpha1.OperationTeardown && RecoveredAt(run) == nil {
-		SetCondition(run, now, v1alpha1.ConditionObjectiveMet, metav1.ConditionFalse, v1alpha1.ReasonNotRecovered, "the cluster was not recovered")
+		SetCondition(run, now, v1alpha1.ConditionObjectiveMet, metav1.ConditionFalse, v1alpha1.ReasonNotRecovered,
+			"the cluster was not recovered")
 	}
 	leave(run, failure.Message, now)
 }
@@ -158,7 +159,8 @@ func recordObjective(run *v1alpha1.RecoveryRun, now time.Time) {
 		if took > limit.Duration {
 			status, reason = metav1.ConditionFalse, v1alpha1.ReasonTooLate
 		}
-		message = strings.TrimSuffix(fmt.Sprintf("recovered in %s, the objective is %s; %s", text.Duration(took.Round(time.Millisecond)), text.Duration(limit.Duration), message), "; ")
+		times := fmt.Sprintf("recovered in %s, the objective is %s", text.Duration(took.Round(time.Millisecond)), text.Duration(limit.Duration))
+		message = strings.TrimSuffix(times+"; "+message, "; ")
 	}
 	if message != "" {
 		SetCondition(run, now, v1alpha1.ConditionObjectiveMet, status, reason, message)

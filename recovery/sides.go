@@ -111,7 +111,8 @@ func LeftOpen(run *v1alpha1.RecoveryRun) string {
 	if f.From.Plan != run.Spec.PlanRef.Name {
 		undo = fmt.Sprintf("refloat failover %s --to %s", run.Spec.PlanRef.Name, f.From.Plan)
 	}
-	return fmt.Sprintf("the failover from plan %s to plan %s (epoch %d) is unfinished: start it again to complete it, or undo it (%s)", f.From.Plan, f.To.Plan, f.Epoch, undo)
+	return fmt.Sprintf("the failover from plan %s to plan %s (epoch %d) is unfinished: start it again to complete it, or undo it (%s)",
+		f.From.Plan, f.To.Plan, f.Epoch, undo)
 }
 
 // AskedUnfenced reports whether the run waits for a user to let it continue without a fence.

@@ -103,7 +103,12 @@ func keyOf(schedule types.UID, plan *v1alpha1.ScheduledPlan) recordKey {
 		}
 		return k
 	}
-	return recordKey{of(v1alpha1.DirectionTeardown, plan.Teardown), of(v1alpha1.DirectionRebuild, plan.Rebuild), of(v1alpha1.DirectionDrill, plan.Drill), plan.Notified}
+	return recordKey{
+		of(v1alpha1.DirectionTeardown, plan.Teardown),
+		of(v1alpha1.DirectionRebuild, plan.Rebuild),
+		of(v1alpha1.DirectionDrill, plan.Drill),
+		plan.Notified,
+	}
 }
 
 // runOf returns the name of the run for a handled time; empty without one.

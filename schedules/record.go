@@ -43,7 +43,13 @@ func (d Decision) Requested(run string, now time.Time) Handled {
 // Record returns the result in the format of the status.
 func (d Handled) Record() *v1alpha1.HandledTime {
 	h := &v1alpha1.HandledTime{
-		Nominal: d.Due.Nominal.String(), At: micro(d.Due.Tick), Outcome: d.Outcome, Reason: d.Reason, Message: d.Message, Run: d.Run, Attempts: d.Attempt,
+		Nominal:  d.Due.Nominal.String(),
+		At:       micro(d.Due.Tick),
+		Outcome:  d.Outcome,
+		Reason:   d.Reason,
+		Message:  d.Message,
+		Run:      d.Run,
+		Attempts: d.Attempt,
 	}
 	if !d.At.IsZero() {
 		h.Late = &metav1.Duration{Duration: d.At.Sub(d.Due.Start).Truncate(time.Millisecond)}

@@ -36,7 +36,10 @@ func Summary(plans []v1alpha1.ScheduledPlan, find func(run string) *v1alpha1.Rec
 		count[word]++
 	}
 	var parts []string
-	for _, word := range []string{"started", successWords[operation], "too slow", "with old data", "failed", "snoozed", "held", "delayed", "skipped", "missed", "replaced", "unchanged"} {
+	for _, word := range []string{
+		"started", successWords[operation], "too slow", "with old data", "failed", "snoozed", "held", "delayed", "skipped",
+		"missed", "replaced", "unchanged",
+	} {
 		if n := count[word]; n > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", n, word))
 		}
@@ -50,7 +53,8 @@ func resultOf(run *v1alpha1.RecoveryRun, operation v1alpha1.Direction) string {
 		return "started"
 	case run.Status.Failure != nil:
 		return "failed"
-	case run.Status.Outcome == v1alpha1.DrillMissed && slices.ContainsFunc(run.Status.Conditions, func(c metav1.Condition) bool { return c.Reason == v1alpha1.ReasonDataTooOld }):
+	case run.Status.Outcome == v1alpha1.DrillMissed &&
+		slices.ContainsFunc(run.Status.Conditions, func(c metav1.Condition) bool { return c.Reason == v1alpha1.ReasonDataTooOld }):
 		return "with old data"
 	case run.Status.Outcome == v1alpha1.DrillMissed:
 		return "too slow"

@@ -200,8 +200,12 @@ func (d *Decision) postpone(due Due, until time.Time, message string, o Observed
 	message = text.Shorten(message, maxMessage)
 	d.Action, d.Due = Postpone, due
 	d.Postponed = &v1alpha1.Postponement{Operation: due.Operation, Nominal: due.Nominal.String(), Message: message, Until: micro(until)}
-	if p := o.Postponed; p != nil && p.Nominal == d.Postponed.Nominal && p.Operation == due.Operation && (p.Message == message || p.Message == text.Shorten(message, briefly)) && p.Until.After(o.Now) {
-		d.Postponed = p.DeepCopy()
+	if p := o.Postponed; p != nil && p.Until.After(o.Now) {
+		sameTime := p.Nominal == d.Postponed.Nominal && p.Operation == due.Operation
+		sameMessage := p.Message == message || p.Message == text.Shorten(message, briefly)
+		if sameTime && sameMessage {
+			d.Postponed = p.DeepCopy()
+		}
 	}
 	d.Again = d.Postponed.Until.Time
 }

@@ -111,7 +111,10 @@ func (r *Reconciler) objects(ctx context.Context, n *v1alpha1.Notifier) (notific
 	list := func(into client.ObjectList) error {
 		return r.Client.List(ctx, into, client.InNamespace(n.Namespace), client.UnsafeDisableDeepCopy)
 	}
-	plans, runs, schedules, policies := &v1alpha1.RecoveryPlanList{}, &v1alpha1.RecoveryRunList{}, &v1alpha1.RecoveryScheduleList{}, &v1alpha1.FailoverPolicyList{}
+	plans := &v1alpha1.RecoveryPlanList{}
+	runs := &v1alpha1.RecoveryRunList{}
+	schedules := &v1alpha1.RecoveryScheduleList{}
+	policies := &v1alpha1.FailoverPolicyList{}
 	if err := errors.Join(list(plans), list(runs), list(schedules), list(policies)); err != nil {
 		return notifications.Objects{}, fmt.Errorf("list the objects of the namespace: %w", err)
 	}
@@ -163,7 +166,8 @@ func (r *Reconciler) attempt(ctx context.Context, n *v1alpha1.Notifier, current,
 	notifications.Record(&n.Status, current, events[:sent], r.Clock.Now())
 	switch {
 	case err == nil && to.Rejected() != nil:
-		notifications.RecordReady(n, v1alpha1.ReasonPartlyDelivered, "the last email did not reach all recipients: "+to.Rejected().Error(), r.Clock.Now())
+		message := "the last email did not reach all recipients: " + to.Rejected().Error()
+		notifications.RecordReady(n, v1alpha1.ReasonPartlyDelivered, message, r.Clock.Now())
 	case err == nil:
 		notifications.RecordReady(n, v1alpha1.ReasonDelivered, "the receiver accepted the last notification", r.Clock.Now())
 	case ctx.Err() != nil: // this process is stopping, and the next one continues at once

@@ -40,8 +40,12 @@ func SetupWithManager(mgr ctrl.Manager, wall clock.PassiveClock) error {
 	all := notifiersOfNamespace(mgr.GetCache())
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("notifier").
-		For(&v1alpha1.Notifier{}, builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{}))).
-		Watches(&v1alpha1.RecoveryPlan{}, all, builder.WithPredicates(predicate.Or[client.Object](predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: planChanged}))).
+		For(&v1alpha1.Notifier{}, builder.WithPredicates(predicate.Or[client.Object](
+			predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{},
+		))).
+		Watches(&v1alpha1.RecoveryPlan{}, all, builder.WithPredicates(predicate.Or[client.Object](
+			predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: planChanged},
+		))).
 		Watches(&v1alpha1.RecoveryRun{}, all, builder.WithPredicates(predicate.Funcs{UpdateFunc: runChanged})).
 		Watches(&v1alpha1.RecoverySchedule{}, all).
 		Watches(&v1alpha1.FailoverPolicy{}, all).
@@ -62,7 +66,9 @@ func runChanged(e event.UpdateEvent) bool {
 		}
 		return ""
 	}
-	return !was.Status.FinishedAt.Equal(is.Status.FinishedAt) || awaited(was) != awaited(is) || !notifications.Due(was).Equal(notifications.Due(is)) ||
+	return !was.Status.FinishedAt.Equal(is.Status.FinishedAt) ||
+		awaited(was) != awaited(is) ||
+		!notifications.Due(was).Equal(notifications.Due(is)) ||
 		fromPoint(was) != fromPoint(is)
 }
 

@@ -21,7 +21,9 @@ func pagerDuty(e notifications.Event, routingKey string) object {
 	body["payload"] = object{
 		"summary": e.Title, "severity": e.Severity, "source": path.Join("refloat", e.Namespace, e.Plan), "timestamp": e.Time,
 		"group": e.Namespace, "class": e.Type,
-		"custom_details": present(map[string]string{"message": e.Message, "command": e.Command, "run": e.Run, "schedule": e.Schedule, "policy": e.Policy}),
+		"custom_details": present(map[string]string{
+			"message": e.Message, "command": e.Command, "run": e.Run, "schedule": e.Schedule, "policy": e.Policy,
+		}),
 	}
 	return body
 }

@@ -91,7 +91,8 @@ func (r *Receiver) email(ctx context.Context, events []notifications.Event, now 
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	conn, err := (&httpclient.Dialer{}).DialContext(ctx, "tcp", net.JoinHostPort(r.url.Hostname(), cmp.Or(r.url.Port(), smtpPorts[r.url.Scheme])))
+	address := net.JoinHostPort(r.url.Hostname(), cmp.Or(r.url.Port(), smtpPorts[r.url.Scheme]))
+	conn, err := (&httpclient.Dialer{}).DialContext(ctx, "tcp", address)
 	if err != nil {
 		return httpclient.Unaddressed(err)
 	}

@@ -96,7 +96,8 @@ func Defined(checks []v1alpha1.Check, objects []manifests.Object) error {
 		}
 		id := manifests.ID{Group: "batch", Kind: "CronJob", Namespace: check.Job.Namespace, Name: check.Job.FromCronJob}
 		if !slices.ContainsFunc(objects, func(o manifests.Object) bool { return o.ID() == id }) {
-			return recovery.Faultf(v1alpha1.ReasonStateInvalid, "spec.verify.checks[%d].job names CronJob %s/%s, which the manifests do not have. Add it with suspend: true, or correct the name",
+			return recovery.Faultf(v1alpha1.ReasonStateInvalid,
+				"spec.verify.checks[%d].job names CronJob %s/%s, which the manifests do not have. Add it with suspend: true, or correct the name",
 				i, id.Namespace, id.Name)
 		}
 	}

@@ -38,7 +38,8 @@ func (r Runner) service(ctx context.Context, check v1alpha1.Check) (string, erro
 		return "", err
 	}
 	s := check.Service
-	address := fmt.Sprintf("%s/api/v1/namespaces/%s/services/%s:%d/proxy/%s", strings.TrimSuffix(server.String(), "/"), s.Namespace, s.Name, s.Port, strings.TrimPrefix(s.Path, "/"))
+	address := fmt.Sprintf("%s/api/v1/namespaces/%s/services/%s:%d/proxy/%s",
+		strings.TrimSuffix(server.String(), "/"), s.Namespace, s.Name, s.Port, strings.TrimPrefix(s.Path, "/"))
 	return untilAnswered(ctx, *client, address, recovery.CheckTimeout(check))
 }
 

@@ -41,7 +41,8 @@ func (r Runner) job(ctx context.Context, check v1alpha1.Check) (string, error) {
 	job := jobOf(from, fmt.Sprintf("check-%s-%.8s", check.Name, r.Run), timeout)
 	switch _, err := client.Jobs(job.Namespace).Create(ctx, job, metav1.CreateOptions{}); {
 	case apierrors.IsInvalid(err), apierrors.IsForbidden(err):
-		return "", failure("the cluster refuses its Job: " + cluster.Explain(err, batchv1.SchemeGroupVersion.WithKind("Job").GroupKind(), r.Confidential))
+		jobKind := batchv1.SchemeGroupVersion.WithKind("Job").GroupKind()
+		return "", failure("the cluster refuses its Job: " + cluster.Explain(err, jobKind, r.Confidential))
 	case err != nil && !apierrors.IsAlreadyExists(err):
 		return "", err
 	}
@@ -74,7 +75,8 @@ func jobOf(from *batchv1.CronJob, name string, timeout time.Duration) *batchv1.J
 func await(ctx context.Context, client *batchclient.BatchV1Client, job *batchv1.Job, timeout time.Duration) (end *batchv1.JobCondition) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	only := cache.NewListWatchFromClient(client.RESTClient(), "jobs", job.Namespace, fields.OneTermEqualSelector(metav1.ObjectNameField, job.Name))
+	byName := fields.OneTermEqualSelector(metav1.ObjectNameField, job.Name)
+	only := cache.NewListWatchFromClient(client.RESTClient(), "jobs", job.Namespace, byName)
 	_, _ = watchtools.UntilWithSync(ctx, only, &batchv1.Job{}, nil, func(e watch.Event) (bool, error) { // it fails only when ctx ends
 		if live, ok := e.Object.(*batchv1.Job); ok {
 			for _, c := range live.Status.Conditions {

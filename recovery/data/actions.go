@@ -164,6 +164,7 @@ func (t task) apply(v *view, body map[string]any) error {
 	if err := cmp.Or(errPatch, errManifest, err); err != nil {
 		return failf("the file of its product has an invalid patch: %v", err)
 	}
-	_, err = v.resource(t.GroupVersionKind(), t.GetNamespace()).Patch(v.ctx, t.GetName(), types.ApplyPatchType, merged, metav1.PatchOptions{FieldManager: t.Manager(), Force: new(true)})
+	options := metav1.PatchOptions{FieldManager: t.Manager(), Force: new(true)}
+	_, err = v.resource(t.GroupVersionKind(), t.GetNamespace()).Patch(v.ctx, t.GetName(), types.ApplyPatchType, merged, options)
 	return refused(t.Unstructured, err)
 }

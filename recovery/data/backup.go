@@ -36,7 +36,8 @@ type BackUpOptions struct {
 }
 
 // BackUp stops the writers, runs the proofs and takes a backup of each volume that Survey counts on. The writers
-// stay stopped. It returns no record for a cluster that is Unfilled. The caller must have stopped Flux and Argo CD, and ctx must have a deadline.
+// stay stopped. It returns no record for a cluster that is Unfilled.
+// The caller must have stopped Flux and Argo CD, and ctx must have a deadline.
 func (c *Cluster) BackUp(ctx context.Context, p *Plan, o BackUpOptions) (*v1alpha1.DataRecord, error) {
 	m := o.Memory
 	if m.Unfilled {

@@ -129,13 +129,16 @@ func (p *Plan) chooseExact(last *v1alpha1.DataRecord, found map[*source][]point)
 		s, taken := p.source(b.Source), pointOf(b)
 		taken.Volumes = slices.DeleteFunc(slices.Clone(b.Volumes), func(k string) bool { return s == nil || !p.restores(s, k) })
 		if empty := p.wouldBeEmpty(last, b, lacking(b.Volumes, taken.Volumes)); len(empty) > 0 {
-			return nil, failf("%s would start empty, because the repository no longer has %s as it was when it took backup %s; put it back", some(empty), b.Source, b.Name)
+			return nil, failf("%s would start empty, because the repository no longer has %s as it was when it took backup %s; put it back",
+				some(empty), b.Source, b.Name)
 		}
 		if len(taken.Volumes) == 0 {
 			continue
 		}
-		if len(s.tool.Open) > 0 && !slices.ContainsFunc(found[s], func(p point) bool { return p.Name == b.Name && len(lacking(taken.Volumes, p.Volumes)) == 0 }) {
-			return nil, s.failf("the last backup %s is not in the bucket, has expired or is no longer complete; to restore an older one, add --override unrecoverable", b.Name)
+		complete := func(p point) bool { return p.Name == b.Name && len(lacking(taken.Volumes, p.Volumes)) == 0 }
+		if len(s.tool.Open) > 0 && !slices.ContainsFunc(found[s], complete) {
+			return nil, s.failf("the last backup %s is not in the bucket, has expired or is no longer complete; "+
+				"to restore an older one, add --override unrecoverable", b.Name)
 		}
 		chosen = append(chosen, choice{s, taken})
 	}
@@ -195,7 +198,9 @@ func (p *Plan) chooseNewest(s *source, m Memory, found map[*source][]point) (cho
 			return nil, s.failf("no complete backup has %s; annotate a claim that may start empty with refloat.dev/disposable", some(wanted))
 		}
 		// The backup can have more: replicas that an autoscaler added, but also the volumes of other tools.
-		best.Volumes = slices.DeleteFunc(slices.Clone(best.Volumes), func(k string) bool { return elsewhere(k) || p.volume(k) == nil || p.volume(k).source != s })
+		best.Volumes = slices.DeleteFunc(slices.Clone(best.Volumes), func(k string) bool {
+			return elsewhere(k) || p.volume(k) == nil || p.volume(k).source != s
+		})
 		chosen = append(chosen, *best)
 	}
 	return chosen, nil

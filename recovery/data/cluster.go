@@ -121,7 +121,8 @@ func (v *view) changed(watchable bool) {
 	defer cancel()
 	again := 5 * lookAgain // a connection can be lost unnoticed
 	for q, version := range v.versions {
-		w, err := v.resource(q.kind, q.namespace).Watch(ctx, metav1.ListOptions{LabelSelector: q.labels, FieldSelector: q.fields, ResourceVersion: version})
+		options := metav1.ListOptions{LabelSelector: q.labels, FieldSelector: q.fields, ResourceVersion: version}
+		w, err := v.resource(q.kind, q.namespace).Watch(ctx, options)
 		if watchable = watchable && err == nil; err == nil {
 			go cancelOnEvent(w, cancel)
 		}
@@ -225,7 +226,8 @@ func (c *Cluster) delete(ctx context.Context, u *unstructured.Unstructured) erro
 func (c *Cluster) patch(ctx context.Context, u *unstructured.Unstructured, patch map[string]any) error {
 	raw, err := json.Marshal(patch)
 	if err == nil {
-		_, err = c.resource(u.GroupVersionKind(), u.GetNamespace()).Patch(ctx, u.GetName(), types.MergePatchType, raw, metav1.PatchOptions{FieldManager: manager})
+		objects := c.resource(u.GroupVersionKind(), u.GetNamespace())
+		_, err = objects.Patch(ctx, u.GetName(), types.MergePatchType, raw, metav1.PatchOptions{FieldManager: manager})
 	}
 	return refused(u, err)
 }

@@ -25,7 +25,8 @@ func (p *Plan) AfterPromotion(objects []manifests.Object) []manifests.Object {
 	for i, o := range objects {
 		if s := p.source(o.ID().String()); s != nil && s.standby {
 			rules := ptr.Deref(o.Rules, manifests.Rules{})
-			rules.Ignore = append(slices.Clip(rules.Ignore), manifests.IgnoredFields{From: "the promotion in the failover", Pointers: s.tool.Promoted})
+			promoted := manifests.IgnoredFields{From: "the promotion in the failover", Pointers: s.tool.Promoted}
+			rules.Ignore = append(slices.Clip(rules.Ignore), promoted)
 			objects[i].Rules = &rules
 		}
 	}
@@ -41,7 +42,8 @@ func (p *Plan) UndonePromotions() (sentences []string) {
 		}
 		field := s.tool.Promoted[0]
 		if !slices.ContainsFunc(s.Rules.Ignore, func(f manifests.IgnoredFields) bool { return slices.Contains(f.Pointers, field) }) {
-			sentences = append(sentences, fmt.Sprintf("%s would undo the promotion of %s (%s); turn its selfHeal off, or add %s to its ignoreDifferences",
+			sentences = append(sentences, fmt.Sprintf(
+				"%s would undo the promotion of %s (%s); turn its selfHeal off, or add %s to its ignoreDifferences",
 				s.Origin.Unit, s, s.Origin, field))
 		}
 	}

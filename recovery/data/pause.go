@@ -106,7 +106,8 @@ func (c *Cluster) stayedStopped(ctx context.Context, l *live) error {
 		for _, u := range objects {
 			id := manifests.IDOf(u)
 			if now[id] != l.generations[id] || u.GroupVersionKind() == podKind && running(u) && l.mounted(u) {
-				return "", failf("%s was started or changed during the backup, so it may have written more; keep autoscalers and users away from it", id)
+				return "", failf("%s was started or changed during the backup, so it may have written more; "+
+					"keep autoscalers and users away from it", id)
 			}
 		}
 		return "", nil

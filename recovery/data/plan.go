@@ -70,13 +70,17 @@ func Find(objects []manifests.Object) (*Plan, error) {
 	}
 	switch {
 	case len(p.sources) == 0:
-		return nil, failf("the plan has spec.data, but the manifests configure no backups; add a Velero Schedule or another source from docs/guides/data.md")
+		return nil, failf("the plan has spec.data, but the manifests configure no backups; " +
+			"add a Velero Schedule or another source from docs/guides/data.md")
 	case len(p.proofs) > maxProofs:
-		return nil, failf("%d CronJobs have the annotation %s (limit %d); let one print the facts of several", len(p.proofs), AnnotationProof, maxProofs)
+		return nil, failf("%d CronJobs have the annotation %s (limit %d); let one print the facts of several",
+			len(p.proofs), AnnotationProof, maxProofs)
 	}
 	slices.SortFunc(p.sources, preferred)
 	for _, s := range p.sources {
-		s.alone = !slices.ContainsFunc(p.sources, func(o *source) bool { return o != s && o.tool == s.tool && o.GetNamespace() == s.GetNamespace() })
+		s.alone = !slices.ContainsFunc(p.sources, func(o *source) bool {
+			return o != s && o.tool == s.tool && o.GetNamespace() == s.GetNamespace()
+		})
 	}
 	all := volumesOf(p.objects)
 	if err := assign(all, p.sources, p.inGit); err != nil {
@@ -145,7 +149,8 @@ func (p *Plan) inGit(s *source) map[string]any {
 // read returns the manifests for a variable of kinds.Backup.Reads.
 func (p *Plan) read(s *source, variable string) (found []*unstructured.Unstructured) {
 	for _, u := range p.objects {
-		if u.GroupVersionKind().GroupKind() == s.tool.Read(variable).GroupKind() && cmp.Or(s.GetNamespace(), u.GetNamespace()) == u.GetNamespace() {
+		if u.GroupVersionKind().GroupKind() == s.tool.Read(variable).GroupKind() &&
+			cmp.Or(s.GetNamespace(), u.GetNamespace()) == u.GetNamespace() {
 			found = append(found, u)
 		}
 	}
@@ -314,17 +319,20 @@ func (p *Plan) needed() map[manifests.ID]bool {
 	for _, s := range p.sources {
 		for name := range s.tool.Reads {
 			for _, u := range p.read(s, name) {
-				_, hasPods := workload.Path(u.GroupVersionKind().GroupKind())
-				needed[manifests.IDOf(u)] = !hasPods && u.GetNamespace() != "" && kinds.Of(u.GroupVersionKind().GroupKind()).Record == "" && s.tool.Exclusive == ""
+				groupKind := u.GroupVersionKind().GroupKind()
+				_, hasPods := workload.Path(groupKind)
+				needed[manifests.IDOf(u)] = !hasPods && u.GetNamespace() != "" && kinds.Of(groupKind).Record == "" && s.tool.Exclusive == ""
 			}
 		}
 	}
 	for _, v := range p.volumes {
-		needed[manifests.ID{Group: "storage.k8s.io", Kind: "StorageClass", Name: nested.String(v.claim.Object, "spec", "storageClassName")}] = true
+		class := nested.String(v.claim.Object, "spec", "storageClassName")
+		needed[manifests.ID{Group: "storage.k8s.io", Kind: "StorageClass", Name: class}] = true
 	}
 	for _, proof := range p.proofs {
 		for _, r := range workload.References(nested.Map(proof.Object, "spec", "jobTemplate", "spec", "template", "spec")) {
-			needed[manifests.ID{Group: r.Kind.Group, Kind: r.Kind.Kind, Namespace: r.Namespace(proof.GetNamespace()), Name: r.Name}] = r.Kind != claimKind.GroupKind()
+			id := manifests.ID{Group: r.Kind.Group, Kind: r.Kind.Kind, Namespace: r.Namespace(proof.GetNamespace()), Name: r.Name}
+			needed[id] = r.Kind != claimKind.GroupKind()
 		}
 	}
 	return needed

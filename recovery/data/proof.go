@@ -37,7 +37,9 @@ type proven struct {
 // prove runs the proofs in these namespaces. Their Jobs stay until cleanUp, so that a repeated call reads the
 // same facts, also after the database has stopped. toStart limits the time until a pod runs; 0 for no limit.
 func (c *Cluster) prove(ctx context.Context, p *Plan, namespaces []string, attempt string, toStart time.Duration) ([]proven, error) {
-	proofs := slices.DeleteFunc(slices.Clone(p.proofs), func(u *unstructured.Unstructured) bool { return !slices.Contains(namespaces, u.GetNamespace()) })
+	proofs := slices.DeleteFunc(slices.Clone(p.proofs), func(u *unstructured.Unstructured) bool {
+		return !slices.Contains(namespaces, u.GetNamespace())
+	})
 	all := make([]proven, len(proofs))
 	group, ctx := errgroup.WithContext(ctx)
 	for i, proof := range proofs {
@@ -89,7 +91,9 @@ func (v *view) startProof(job *unstructured.Unstructured, proof string) (waiting
 		if nested.String(pod.Object, "status", "phase") != "Pending" {
 			return "", nil
 		}
-		why = slices.Concat(why, kinds.Path("status.conditions.reason").Strings(pod.Object), kinds.Path("status.containerStatuses.state.waiting.reason").Strings(pod.Object))
+		why = slices.Concat(why,
+			kinds.Path("status.conditions.reason").Strings(pod.Object),
+			kinds.Path("status.containerStatuses.state.waiting.reason").Strings(pod.Object))
 	}
 	return strings.Join(slices.Compact(why), ": "), err
 }

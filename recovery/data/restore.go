@@ -130,7 +130,8 @@ func (c *Cluster) fill(ctx context.Context, p *Plan, options *RestoreOptions) ([
 			group.Go(func() error { return c.restoreOne(ctx, p, one, o) })
 		}
 	}
-	early := &Plan{part: true, volumes: p.volumes, sources: slices.DeleteFunc(slices.Clone(p.sources), func(s *source) bool { return !s.tool.Latest })}
+	latest := slices.DeleteFunc(slices.Clone(p.sources), func(s *source) bool { return !s.tool.Latest })
+	early := &Plan{part: true, volumes: p.volumes, sources: latest}
 	if chosen, err := early.choose(o.Memory, nil, o.Always); err == nil {
 		start(chosen)
 	}

@@ -59,8 +59,10 @@ func lossOf(one choice, facts []proven, unchecked []string, o RestoreOptions) (l
 		loss = &metav1.Duration{Duration: one.age(o.StoppedAt, nil)}
 	}
 	for _, f := range facts {
-		if at, err := time.Parse(time.RFC3339, f.facts[factCanary]); err == nil && slices.ContainsFunc(one.Volumes, inNamespace(namespaceOf(f.name))) {
-			loss = &metav1.Duration{Duration: max(ptr.Deref(loss, metav1.Duration{}).Duration, point{Time: &metav1.Time{Time: at}}.age(o.StoppedAt, nil))}
+		at, err := time.Parse(time.RFC3339, f.facts[factCanary])
+		if err == nil && slices.ContainsFunc(one.Volumes, inNamespace(namespaceOf(f.name))) {
+			canaryAge := point{Time: &metav1.Time{Time: at}}.age(o.StoppedAt, nil)
+			loss = &metav1.Duration{Duration: max(ptr.Deref(loss, metav1.Duration{}).Duration, canaryAge)}
 		}
 	}
 	return loss
@@ -99,7 +101,9 @@ func describeLoss(r *v1alpha1.DataRecord) string {
 }
 
 // compare adds the proofs to a record, and says in which namespaces the contents were not compared.
-func compare(r *v1alpha1.DataRecord, before []v1alpha1.DataProof, facts []proven, unchecked []string) (summary string, left []string, err error) {
+func compare(
+	r *v1alpha1.DataRecord, before []v1alpha1.DataProof, facts []proven, unchecked []string,
+) (summary string, left []string, err error) {
 	all := len(unchecked)
 	for _, f := range facts {
 		proof := v1alpha1.DataProof{Name: f.name, After: f.facts}

@@ -30,7 +30,8 @@ type Successor struct {
 func (n Successor) restores(s *source) bool {
 	return n.Plan != nil && slices.ContainsFunc(n.Plan.sources, func(other *source) bool {
 		if other.standby { // it gets its data from the database that it follows
-			return s.tool.Database && (n.Promotes || s.standby) && other.GetNamespace() == s.GetNamespace() && (s.alone || other.GetName() == s.GetName())
+			sameDatabase := other.GetNamespace() == s.GetNamespace() && (s.alone || other.GetName() == s.GetName())
+			return s.tool.Database && (n.Promotes || s.standby) && sameDatabase
 		}
 		return !n.Exists && other.ID() == s.ID() && other.store == s.store
 	})
@@ -71,7 +72,8 @@ func (c *Cluster) Survey(ctx context.Context, p *Plan, next Successor) (map[mani
 func (v *view) survey(p *Plan, next Successor) (*live, error) {
 	bound := slices.DeleteFunc(v.list(query{kind: claimKind}), func(u *unstructured.Unstructured) bool {
 		owner := metav1.GetControllerOf(u)
-		return nested.String(u.Object, "status", "phase") != "Bound" || u.GetDeletionTimestamp() != nil || owner != nil && owner.Kind == podKind.Kind
+		ephemeral := owner != nil && owner.Kind == podKind.Kind
+		return nested.String(u.Object, "status", "phase") != "Bound" || u.GetDeletionTimestamp() != nil || ephemeral
 	})
 	volumes := volumesOf(slices.Concat(bound, v.workloads(), v.list(query{kind: namespaceKind})))
 	var sources []*source
@@ -126,12 +128,13 @@ func (l *live) add(v *view, s *source, volumes []*volume, next Successor) error 
 
 // whyNot returns why the data of a live volume would not come back; empty if it would.
 func whyNot(v *volume, next Successor) string {
+	isRunningPod := func(u *unstructured.Unstructured) bool { return u.GroupVersionKind() == podKind && running(u) }
 	switch s := v.source; {
 	case !next.restores(s):
 		return "the next cluster would not restore from it"
 	case s.tool.Database:
 		return ""
-	case next.Unfilled && slices.ContainsFunc(v.users, func(u *unstructured.Unstructured) bool { return u.GroupVersionKind() == podKind && running(u) }):
+	case next.Unfilled && slices.ContainsFunc(v.users, isRunningPod):
 		return "the restore of this cluster did not end, so it gets no backup, but a pod uses the volume"
 	case next.Plan.volume(key(v.claim)) == nil:
 		return "only claims that the repository has are restored"
@@ -154,7 +157,8 @@ func uncontrolled(users []*unstructured.Unstructured, next *Plan) string {
 		case owner != nil:
 			return fmt.Sprintf("%s %s uses the volume, and Refloat cannot stop it", owner.Kind, owner.Name)
 		case !next.Held()[manifests.IDOf(u)] && !isProof(u):
-			return fmt.Sprintf("%s %s uses the volume, but not in the rendered manifests, so it could start before the restore", u.GetKind(), u.GetName())
+			return fmt.Sprintf("%s %s uses the volume, but not in the rendered manifests, so it could start before the restore",
+				u.GetKind(), u.GetName())
 		}
 	}
 	return ""
@@ -182,7 +186,8 @@ func (l *live) ofClient(pod *unstructured.Unstructured, workloads []*unstructure
 	}
 	return slices.ContainsFunc(workloads, func(u *unstructured.Unstructured) bool {
 		selector := labels.Set(nested.StringMap(u.Object, "spec", "selector", "matchLabels"))
-		return u.GetNamespace() == pod.GetNamespace() && stoppable(u) && isClient(u) && len(selector) > 0 && selector.AsSelector().Matches(labels.Set(pod.GetLabels()))
+		return u.GetNamespace() == pod.GetNamespace() && stoppable(u) && isClient(u) &&
+			len(selector) > 0 && selector.AsSelector().Matches(labels.Set(pod.GetLabels()))
 	})
 }
 
@@ -199,7 +204,8 @@ func (c *Cluster) AtRisk(ctx context.Context, p *Plan) (worst time.Duration, vol
 		var newest *metav1.Duration
 		keys := keysOf(s, l.volumes)
 		variables := newTask(s, "", keys, l.volumes).variables(v)
-		if err := s.unreadable(cmp.Or(s.tool.Points.Into(&points, variables), s.tool.Newest.Into(&newest, variables))); err != nil || v.err != nil {
+		readErr := cmp.Or(s.tool.Points.Into(&points, variables), s.tool.Newest.Into(&newest, variables))
+		if err := s.unreadable(readErr); err != nil || v.err != nil {
 			return 0, "", cmp.Or(v.err, err)
 		}
 		for _, k := range keys {

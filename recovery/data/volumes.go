@@ -83,7 +83,9 @@ func volumesOf(objects []*unstructured.Unstructured) (all []*volume) {
 	}
 	for _, k := range slices.Sorted(maps.Keys(claims)) {
 		if claim := claims[k]; !disposable[claim.GetNamespace()] && !isDisposable(claim) {
-			users := slices.DeleteFunc(slices.Clone(byNamespace[claim.GetNamespace()]), func(u *unstructured.Unstructured) bool { return !mounts(u, claim.GetName()) })
+			users := slices.DeleteFunc(slices.Clone(byNamespace[claim.GetNamespace()]), func(u *unstructured.Unstructured) bool {
+				return !mounts(u, claim.GetName())
+			})
 			all = append(all, &volume{claim: claim, users: users})
 		}
 	}
@@ -162,7 +164,13 @@ func (v *volume) variable() map[string]any {
 			}
 		}
 	}
-	return map[string]any{"id": key(v.claim), "claim": v.claim.Object, "pod": pod, "reader": reader(pod), "group": fmt.Sprintf("%.8x", sha256.Sum256([]byte(group)))}
+	return map[string]any{
+		"id":     key(v.claim),
+		"claim":  v.claim.Object,
+		"pod":    pod,
+		"reader": reader(pod),
+		"group":  fmt.Sprintf("%.8x", sha256.Sum256([]byte(group))),
+	}
 }
 
 // volume returns the protected volume of the repository with a key; nil if there is none. A StatefulSet has one for

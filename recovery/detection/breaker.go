@@ -78,7 +78,8 @@ func (b Breaker) Next(fleet Fleet, most intstr.IntOrString, now time.Time) Break
 		b.Calm = now
 	}
 	if now.Before(b.Calm.Add(thawAfter)) {
-		b.Why = fmt.Sprintf("too many clusters looked dead at once; no runs are started before %s", b.Calm.Add(thawAfter).UTC().Format(time.RFC3339))
+		until := b.Calm.Add(thawAfter).UTC().Format(time.RFC3339)
+		b.Why = fmt.Sprintf("too many clusters looked dead at once; no runs are started before %s", until)
 		return b
 	}
 	return Breaker{Thawed: now, Unsure: b.Unsure}

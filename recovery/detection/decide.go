@@ -137,7 +137,9 @@ func Decide(o Observation) Decision {
 		d = watching(o, verdict, d)
 	}
 	if (d.Action == Rest || d.Action == Request) && repeats(o) {
-		d.Action, d.Message = Repeat, fmt.Sprintf("run %s could not bring up commit %.12s, so the last verified recovery point is used", o.Failed.Name, o.Failed.Status.FallbackDue.Commit)
+		d.Action = Repeat
+		d.Message = fmt.Sprintf("run %s could not bring up commit %.12s, so the last verified recovery point is used",
+			o.Failed.Name, o.Failed.Status.FallbackDue.Commit)
 	}
 	if how, changed := resolution(o, verdict); changed && d.Action == Rest {
 		d.Action, d.Message = Resolve, how
@@ -152,7 +154,10 @@ const repeatWithin = time.Hour
 // repeats reports whether the failed run is repeated. The cooldown and the attempts do not apply, because the
 // repetition has no fallback of its own. That run itself checks holds, and what other runs have done since.
 func repeats(o Observation) bool {
-	return o.Failed != nil && o.Problem == "" && o.CannotAct == "" && !o.Policy.Spec.Suspend && o.Now.Before(o.Failed.Status.FinishedAt.Add(repeatWithin))
+	if o.Failed == nil || o.Problem != "" || o.CannotAct != "" || o.Policy.Spec.Suspend {
+		return false
+	}
+	return o.Now.Before(o.Failed.Status.FinishedAt.Add(repeatWithin))
 }
 
 // Current returns the current outage of a policy; nil when there is none.

@@ -64,13 +64,17 @@ func (c Client) Look(ctx context.Context) (Contents, error) {
 	out := Contents{versions: map[string]string{}}
 	core, apps := c.Kubernetes.CoreV1(), c.Kubernetes.AppsV1()
 	err := c.read(ctx, &out, map[string]lister{
-		kindDeployment:  into(&out.Deployments, apps.Deployments("").List, func(l *appsv1.DeploymentList) []appsv1.Deployment { return l.Items }),
-		kindStatefulSet: into(&out.StatefulSets, apps.StatefulSets("").List, func(l *appsv1.StatefulSetList) []appsv1.StatefulSet { return l.Items }),
-		kindService:     into(&out.Services, core.Services("").List, func(l *corev1.ServiceList) []corev1.Service { return l.Items }),
-		kindIngress:     into(&out.Ingresses, c.Kubernetes.NetworkingV1().Ingresses("").List, func(l *networkingv1.IngressList) []networkingv1.Ingress { return l.Items }),
-		kindGateway:     into(&out.Gateways, c.Dynamic.Resource(gateways).List, func(l *unstructured.UnstructuredList) []unstructured.Unstructured { return l.Items }),
-		kindClaim:       into(&out.Claims, core.PersistentVolumeClaims("").List, func(l *corev1.PersistentVolumeClaimList) []corev1.PersistentVolumeClaim { return l.Items }),
-		kindVolume:      into(&out.Volumes, core.PersistentVolumes().List, func(l *corev1.PersistentVolumeList) []corev1.PersistentVolume { return l.Items }),
+		kindDeployment: into(&out.Deployments, apps.Deployments("").List, func(l *appsv1.DeploymentList) []appsv1.Deployment { return l.Items }),
+		kindStatefulSet: into(&out.StatefulSets, apps.StatefulSets("").List,
+			func(l *appsv1.StatefulSetList) []appsv1.StatefulSet { return l.Items }),
+		kindService: into(&out.Services, core.Services("").List, func(l *corev1.ServiceList) []corev1.Service { return l.Items }),
+		kindIngress: into(&out.Ingresses, c.Kubernetes.NetworkingV1().Ingresses("").List,
+			func(l *networkingv1.IngressList) []networkingv1.Ingress { return l.Items }),
+		kindGateway: into(&out.Gateways, c.Dynamic.Resource(gateways).List, unstructuredItems),
+		kindClaim: into(&out.Claims, core.PersistentVolumeClaims("").List,
+			func(l *corev1.PersistentVolumeClaimList) []corev1.PersistentVolumeClaim { return l.Items }),
+		kindVolume: into(&out.Volumes, core.PersistentVolumes().List,
+			func(l *corev1.PersistentVolumeList) []corev1.PersistentVolume { return l.Items }),
 	})
 	if err == nil && c.Served != nil {
 		var lists []*metav1.APIResourceList
@@ -86,6 +90,8 @@ func (c Client) Look(ctx context.Context) (Contents, error) {
 		kindReplicaSet: into(&out.ReplicaSets, apps.ReplicaSets("").List, func(l *appsv1.ReplicaSetList) []appsv1.ReplicaSet { return l.Items }),
 	})
 }
+
+func unstructuredItems(l *unstructured.UnstructuredList) []unstructured.Unstructured { return l.Items }
 
 // lister reads all objects of one kind and returns the resource version of the list.
 type lister func(context.Context) (string, error)

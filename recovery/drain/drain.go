@@ -224,12 +224,15 @@ const hurryWithin = 30 * time.Second
 // and pods that must not be disrupted. They are deleted with the cluster anyway.
 func (c Client) hurry(ctx context.Context, ref Ref) error {
 	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{
-		"uid": ref.UID, "resourceVersion": ref.Version, "annotations": map[string]any{ref.DeadlineAnnotation: time.Now().Add(hurryWithin).UTC().Format(time.RFC3339)},
+		"uid":             ref.UID,
+		"resourceVersion": ref.Version,
+		"annotations":     map[string]any{ref.DeadlineAnnotation: time.Now().Add(hurryWithin).UTC().Format(time.RFC3339)},
 	}})
 	if err != nil {
 		return fmt.Errorf("write the patch of %s: %w", ref, err)
 	}
-	_, err = c.Dynamic.Resource(ref.Resource).Namespace(ref.Namespace).Patch(ctx, ref.Name, types.MergePatchType, patch, metav1.PatchOptions{FieldManager: manager})
+	objects := c.Dynamic.Resource(ref.Resource).Namespace(ref.Namespace)
+	_, err = objects.Patch(ctx, ref.Name, types.MergePatchType, patch, metav1.PatchOptions{FieldManager: manager})
 	return err
 }
 

@@ -101,8 +101,12 @@ func (c Client) readExternals(ctx context.Context, out *Contents, all []served) 
 				out.externals = append(out.externals, found...)
 				out.versions[kind.name()] = version
 			case apierrors.IsForbidden(err), apierrors.IsMethodNotSupported(err), apierrors.IsInternalError(err):
-				out.unread = append(out.unread, Entry{Kind: string(kind.Type), ID: "every " + kind.name(), Object: "CustomResourceDefinition " + kind.Resource + "." + kind.Group,
-					Why: "its objects could not be listed: " + reasonOf(err)})
+				out.unread = append(out.unread, Entry{
+					Kind:   string(kind.Type),
+					ID:     "every " + kind.name(),
+					Object: "CustomResourceDefinition " + kind.Resource + "." + kind.Group,
+					Why:    "its objects could not be listed: " + reasonOf(err),
+				})
 			default:
 				return fmt.Errorf("list %s: %w", kind.GroupResource(), err)
 			}
@@ -159,7 +163,8 @@ func externalObjectOf(o *unstructured.Unstructured, kind served, namespace map[s
 // annotationsOfNamespaces may set policies for the objects in the namespaces.
 func (c Client) annotationsOfNamespaces(ctx context.Context) (map[string]map[string]string, error) {
 	var all []corev1.Namespace
-	if _, err := into(&all, c.Kubernetes.CoreV1().Namespaces().List, func(l *corev1.NamespaceList) []corev1.Namespace { return l.Items })(ctx); err != nil {
+	namespaceItems := func(l *corev1.NamespaceList) []corev1.Namespace { return l.Items }
+	if _, err := into(&all, c.Kubernetes.CoreV1().Namespaces().List, namespaceItems)(ctx); err != nil {
 		return nil, fmt.Errorf("list %ss: %w", kindNamespace, err)
 	}
 	out := make(map[string]map[string]string, len(all))

@@ -73,8 +73,13 @@ func addresses(c Contents) []held {
 	}
 	for i := range c.Gateways {
 		s := &c.Gateways[i]
-		out = append(out, held{Ref: refTo(kindGateway, s), meta: s, addresses: values(s, "status", "addresses", "value"),
-			names: kinds.AnnotatedHosts(s.GetAnnotations()), hosts: append(values(s, "spec", "listeners", "hostname"), c.routed[s.GetNamespace()+"/"+s.GetName()]...)})
+		out = append(out, held{
+			Ref:       refTo(kindGateway, s),
+			meta:      s,
+			addresses: values(s, "status", "addresses", "value"),
+			names:     kinds.AnnotatedHosts(s.GetAnnotations()),
+			hosts:     append(values(s, "spec", "listeners", "hostname"), c.routed[s.GetNamespace()+"/"+s.GetName()]...),
+		})
 	}
 	return out
 }

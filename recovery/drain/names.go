@@ -68,9 +68,13 @@ func (c Client) readRoutes(ctx context.Context, out *Contents, resources []schem
 	}
 	var routes []unstructured.Unstructured
 	for _, r := range resources {
-		if _, err := into(&routes, c.Dynamic.Resource(r).List, func(l *unstructured.UnstructuredList) []unstructured.Unstructured { return l.Items })(ctx); err != nil {
-			out.unread = append(out.unread, Entry{Kind: DNSName, ID: "every name of " + r.Resource, Object: "CustomResourceDefinition " + r.GroupResource().String(),
-				Why: "its objects could not be listed: " + reasonOf(err)})
+		if _, err := into(&routes, c.Dynamic.Resource(r).List, unstructuredItems)(ctx); err != nil {
+			out.unread = append(out.unread, Entry{
+				Kind:   DNSName,
+				ID:     "every name of " + r.Resource,
+				Object: "CustomResourceDefinition " + r.GroupResource().String(),
+				Why:    "its objects could not be listed: " + reasonOf(err),
+			})
 		}
 	}
 	out.routed = map[string][]string{}

@@ -191,8 +191,10 @@ func releasing(c Contents) (volumes []Ref) {
 	}
 	for i := range c.Volumes {
 		v := &c.Volumes[i]
-		unclaimed := v.Status.Phase == corev1.VolumeReleased || v.Status.Phase == corev1.VolumeBound && v.Spec.ClaimRef != nil && !exists[v.Spec.ClaimRef.UID]
-		if handle(v) != "" && (v.DeletionTimestamp != nil || unclaimed && v.Spec.PersistentVolumeReclaimPolicy == corev1.PersistentVolumeReclaimDelete) {
+		claimGone := v.Status.Phase == corev1.VolumeBound && v.Spec.ClaimRef != nil && !exists[v.Spec.ClaimRef.UID]
+		unclaimed := v.Status.Phase == corev1.VolumeReleased || claimGone
+		reclaimed := unclaimed && v.Spec.PersistentVolumeReclaimPolicy == corev1.PersistentVolumeReclaimDelete
+		if handle(v) != "" && (v.DeletionTimestamp != nil || reclaimed) {
 			volumes = append(volumes, refTo(kindVolume, v))
 		}
 	}

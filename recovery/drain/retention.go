@@ -75,7 +75,10 @@ func (t *externalObject) retention(newest time.Time, m Mandate) (retention, bool
 	case t.deleting:
 		return retention{}, false
 	case t.kind.Type == kinds.DNSName && !t.disposable:
-		return retention{why: "its records may not point at this cluster; to have them deleted, annotate it with " + manifests.AnnotationDisposable, kept: true}, true
+		return retention{
+			why:  "its records may not point at this cluster; to have them deleted, annotate it with " + manifests.AnnotationDisposable,
+			kept: true,
+		}, true
 	case !t.charged && t.kind.Type != kinds.DNSName:
 		return retention{why: "its object has no finalizer, so no controller would delete it"}, true
 	case t.kind.Type == kinds.Machine:

@@ -73,7 +73,8 @@ func writeBootstrapSecret(ctx context.Context, client kubernetes.Interface, s Bo
 func bootstrapSecretRefused(s BootstrapSecret, err error, what string, kind schema.GroupKind) error {
 	text := fmt.Sprintf("bootstrap Secret %s/%s: %s: %s", s.Namespace, s.Secret.Name, what, cluster.Explain(err, kind, nil))
 	if apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) {
-		return recovery.Faultf(v1alpha1.ReasonBootstrapSecretInvalid, "%s; correct the Secret or spec.bootstrapSecrets, then start another run", text)
+		return recovery.Faultf(v1alpha1.ReasonBootstrapSecretInvalid,
+			"%s; correct the Secret or spec.bootstrapSecrets, then start another run", text)
 	}
 	return errors.New(text)
 }

@@ -54,7 +54,9 @@ func RenderCluster(ctx context.Context, snapshot *source.Snapshot, request Rende
 
 // withRenamed adds the objects of a live cluster that does not have the name in Git, because a drill must share
 // nothing with either.
-func withRenamed(ctx context.Context, snapshot *source.Snapshot, request RenderRequest, o gitops.Options, original []capi.Source) ([]capi.Source, error) {
+func withRenamed(
+	ctx context.Context, snapshot *source.Snapshot, request RenderRequest, o gitops.Options, original []capi.Source,
+) ([]capi.Source, error) {
 	if request.PlannedName == request.ClusterName || request.PlannedName == request.originalName() {
 		return original, nil
 	}
@@ -118,7 +120,9 @@ func (r RenderRequest) patch(p v1alpha1.DrillPatch, variables map[string]string)
 }
 
 // renderDirectory renders objects for the management cluster, and returns their digest.
-func renderDirectory(ctx context.Context, snapshot *source.Snapshot, path string, variables map[string]string, o gitops.Options) ([]capi.Source, string, error) {
+func renderDirectory(
+	ctx context.Context, snapshot *source.Snapshot, path string, variables map[string]string, o gitops.Options,
+) ([]capi.Source, string, error) {
 	o.Variables, o.DefaultNamespace, o.PathNamespaces = variables, variables["NAMESPACE"], nil
 	o.Helm.Pins, o.Helm.Frozen = nil, nil // they are those of the workloads
 	result, err := gitops.RenderDirectory(ctx, snapshot, path, variables["CLUSTER_NAME"], o)

@@ -30,7 +30,13 @@ type drillCopy struct {
 }
 
 func newCopy(cluster *ClusterPath, liveName string, o drill.Options) *drillCopy {
-	c := &drillCopy{Options: o, sources: cluster.Objects, files: capi.AddOnFiles(cluster.Objects), liveName: liveName, moved: capi.MovedEndpoints(cluster.Live, cluster.Objects)}
+	c := &drillCopy{
+		Options:  o,
+		sources:  cluster.Objects,
+		files:    capi.AddOnFiles(cluster.Objects),
+		liveName: liveName,
+		moved:    capi.MovedEndpoints(cluster.Live, cluster.Objects),
+	}
 	c.LiveServers = slices.Sorted(maps.Keys(c.moved))
 	for _, src := range c.sources {
 		if c.Elsewhere = append(c.Elsewhere, manifests.IDOf(src.Object)); src.Object.GetKind() == "Cluster" {
@@ -67,11 +73,22 @@ func (c *drillCopy) moveEndpoints(r *drill.Result) (refusals []drill.Refusal) {
 			own := o.DeepCopy()
 			patch := capi.Patch{From: host, To: c.moved[host], Selects: func(*unstructured.Unstructured) bool { return true }}
 			if patch.To == "" || patch.Apply([]capi.Source{{Object: own}}) != nil {
-				refusals = append(refusals, drill.Refusal{Object: o.ID(), Origin: o.Origin, Why: "has " + host + ", the address of the real API server", Action: drill.Omit})
+				refusals = append(refusals, drill.Refusal{
+					Object: o.ID(),
+					Origin: o.Origin,
+					Why:    "has " + host + ", the address of the real API server",
+					Action: drill.Omit,
+				})
 				continue
 			}
 			r.Objects[i].Unstructured = own
-			r.Changes = append(r.Changes, drill.Change{Object: o.ID(), Origin: o.Origin.String(), Rule: "APIServer", Change: "has " + patch.To + " instead of " + host, Why: "that is the real API server"})
+			r.Changes = append(r.Changes, drill.Change{
+				Object: o.ID(),
+				Origin: o.Origin.String(),
+				Rule:   "APIServer",
+				Change: "has " + patch.To + " instead of " + host,
+				Why:    "that is the real API server",
+			})
 		}
 	}
 	return refusals
@@ -90,10 +107,21 @@ func (c *drillCopy) checkSources(r *drill.Result) (refusals []drill.Refusal) {
 		switch {
 		case why == "":
 		case c.Keeps(id):
-			r.Changes = append(r.Changes, drill.Change{Object: id, Origin: src.From, Rule: "Allowed", Change: why, Why: "set in spec.drill.overrides of the plan"})
+			r.Changes = append(r.Changes, drill.Change{
+				Object: id,
+				Origin: src.From,
+				Rule:   "Allowed",
+				Change: why,
+				Why:    "set in spec.drill.overrides of the plan",
+			})
 		default:
-			refusals = append(refusals, drill.Refusal{Object: id, Origin: manifests.ParseOrigin(src.From), Why: why,
-				Instead: fmt.Sprintf("change that in spec.drill.patches of the plan, or add {group: %s, kind: %s, action: Keep} with a reason to spec.drill.overrides", id.Group, id.Kind)})
+			refusals = append(refusals, drill.Refusal{
+				Object: id,
+				Origin: manifests.ParseOrigin(src.From),
+				Why:    why,
+				Instead: fmt.Sprintf("change that in spec.drill.patches of the plan, "+
+					"or add {group: %s, kind: %s, action: Keep} with a reason to spec.drill.overrides", id.Group, id.Kind),
+			})
 		}
 	}
 	return refusals
@@ -175,7 +203,8 @@ func (c *drillCopy) write(objects []manifests.Object, firstFile map[string]strin
 	}
 	for i, f := range c.files {
 		now := append(policies[fmt.Sprint(i)], rest[fmt.Sprint(i)]...)
-		if len(now) == len(f.Objects) && !slices.ContainsFunc(now, func(u *unstructured.Unstructured) bool { return !slices.Contains(f.Objects, u) }) {
+		isNew := func(u *unstructured.Unstructured) bool { return !slices.Contains(f.Objects, u) }
+		if len(now) == len(f.Objects) && !slices.ContainsFunc(now, isNew) {
 			continue
 		}
 		if err := f.Write(now); err != nil {

@@ -33,7 +33,9 @@ func keyOfKept(request RenderRequest, s *source.Snapshot, kubernetes string) (sh
 
 // expandOrReuse renders the workload manifests, unless a kept rendering has the same inputs. An evaluation renders
 // until two results were equal. A replay always renders, because it has to show that a point is complete.
-func (e *engine) expandOrReuse(ctx context.Context, snapshot *source.Snapshot, request RenderRequest, kubernetes string) (*gitops.Result, error) {
+func (e *engine) expandOrReuse(
+	ctx context.Context, snapshot *source.Snapshot, request RenderRequest, kubernetes string,
+) (*gitops.Result, error) {
 	options := func() gitops.Options { return e.expandOptions(request, kubernetes, request.newInputs()) }
 	if request.Replay != nil || len(request.Frozen) > 0 {
 		return gitops.Expand(ctx, snapshot, request.StatePaths, options())

@@ -32,10 +32,13 @@ func ReadKeptSecrets(ctx context.Context, target Target, names []v1alpha1.KeptSe
 			return nil, fmt.Errorf("read Secret %s/%s: %w", n.Namespace, n.Name, err)
 		}
 		if s.Type == corev1.SecretTypeServiceAccountToken {
-			return nil, recovery.Faultf(v1alpha1.ReasonSecretsNotKept, "Secret %s/%s is the token of a ServiceAccount, which no other cluster accepts; remove it from spec.keptSecrets", n.Namespace, n.Name)
+			return nil, recovery.Faultf(v1alpha1.ReasonSecretsNotKept,
+				"Secret %s/%s is the token of a ServiceAccount, which no other cluster accepts; remove it from spec.keptSecrets",
+				n.Namespace, n.Name)
 		}
 		delete(s.Annotations, corev1.LastAppliedConfigAnnotation)
-		s.TypeMeta, s.ObjectMeta = metav1.TypeMeta{}, metav1.ObjectMeta{Namespace: s.Namespace, Name: s.Name, Labels: s.Labels, Annotations: s.Annotations}
+		s.TypeMeta = metav1.TypeMeta{}
+		s.ObjectMeta = metav1.ObjectMeta{Namespace: s.Namespace, Name: s.Name, Labels: s.Labels, Annotations: s.Annotations}
 		secrets = append(secrets, *s)
 	}
 	return secrets, nil

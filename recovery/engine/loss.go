@@ -28,14 +28,22 @@ type LossSettings struct {
 func (e *engine) Loss(ctx context.Context, rendered *Rendered, target Target, settings LossSettings) (*loss.Preview, error) {
 	settings.Rules.Simulated = target.Simulated
 	p, err := loss.Inspect(ctx, rendered.State, loss.Options{
-		Config: cmp.Or(target.Reads, target.Config), Ask: target.Config, Expected: settings.Expected, Clock: e.Clock, Log: e.Log, Rules: settings.Rules,
-		Inventory: settings.Inventory, Confidential: rendered.Confidential, Makers: rendered.Makers,
+		Config:       cmp.Or(target.Reads, target.Config),
+		Ask:          target.Config,
+		Expected:     settings.Expected,
+		Clock:        e.Clock,
+		Log:          e.Log,
+		Rules:        settings.Rules,
+		Inventory:    settings.Inventory,
+		Confidential: rendered.Confidential,
+		Makers:       rendered.Makers,
 	})
 	if err != nil {
 		return nil, err
 	}
 	if want := string(settings.ClusterID); want != "" && p.ClusterID != want {
-		return nil, recovery.Faultf(v1alpha1.ReasonIdentityChanged, "the kubeconfig connects to a different cluster than before (kube-system UID %s, not %s)", p.ClusterID, want)
+		return nil, recovery.Faultf(v1alpha1.ReasonIdentityChanged,
+			"the kubeconfig connects to a different cluster than before (kube-system UID %s, not %s)", p.ClusterID, want)
 	}
 	return p, nil
 }

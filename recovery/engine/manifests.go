@@ -65,7 +65,15 @@ func New(o Options) Engine {
 	if o.Log.GetSink() == nil {
 		o.Log = logr.Discard()
 	}
-	return &engine{Options: o, shared: newSharing(), kept: newKeeping(mostKept), seen: helm.NewSeen(), git: source.NewMemory(), pool: packed.NewPool(), verdicts: newVerdicts()}
+	return &engine{
+		Options:  o,
+		shared:   newSharing(),
+		kept:     newKeeping(mostKept),
+		seen:     helm.NewSeen(),
+		git:      source.NewMemory(),
+		pool:     packed.NewPool(),
+		verdicts: newVerdicts(),
+	}
 }
 
 type engine struct {
@@ -120,7 +128,15 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		return nil, InputFault(v1alpha1.ReasonStateInvalid, fmt.Errorf("%s%w", at, err))
 	}
 	if request.OnlyForLint {
-		r := &Rendered{Commit: snapshot.Commit, Cluster: made, State: expanded.Objects, Units: expanded.Units, KnownKinds: request.KnownKinds, given: request.BootstrapSecrets, expanded: expanded}
+		r := &Rendered{
+			Commit:     snapshot.Commit,
+			Cluster:    made,
+			State:      expanded.Objects,
+			Units:      expanded.Units,
+			KnownKinds: request.KnownKinds,
+			given:      request.BootstrapSecrets,
+			expanded:   expanded,
+		}
 		r.configure(snapshot)
 		return r, nil
 	}
@@ -147,7 +163,8 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		Commit: snapshot.Commit, CommitTime: snapshot.CommitTime, Author: snapshot.Author, Read: read, Data: plan,
 		Origin: originOf(snapshot), SignedBy: snapshot.SignedBy, given: request.BootstrapSecrets,
 		Digest: state.Digest, ClusterDigest: digest, RebuildDigest: expanded.Digest + "/" + cluster.liveDigest,
-		Cluster: made, Live: cluster.Live, Directories: directories, State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
+		Cluster: made, Live: cluster.Live, Directories: directories,
+		State: state.Objects, Units: state.Units, Charts: state.Charts, Frozen: state.Frozen, Sources: state.Sources,
 		Waves: graph.waves, BootstrapSecretNamespaces: request.BootstrapSecretNamespaces, KnownKinds: request.KnownKinds,
 		Drilled: drilled, Confidential: state.Confidential, expanded: expanded, pool: e.pool,
 		OnlyCached: state.OnlyCached, Stuck: graph.stuck, Suspended: suspended, Makers: expanded.Makers,
@@ -209,7 +226,9 @@ func (e *engine) expand(ctx context.Context, snapshot *source.Snapshot, request 
 
 // renderDirectories renders the directories of a failover's switch. The digest also covers the cluster's
 // manifests.
-func renderDirectories(ctx context.Context, snapshot *source.Snapshot, request RenderRequest, o gitops.Options, digest string) (map[string][]capi.Source, string, error) {
+func renderDirectories(
+	ctx context.Context, snapshot *source.Snapshot, request RenderRequest, o gitops.Options, digest string,
+) (map[string][]capi.Source, string, error) {
 	if len(request.Directories) == 0 {
 		return nil, digest, nil
 	}
@@ -285,7 +304,8 @@ func (e *engine) orderOptions(secretNamespaces []string, kinds KnownKinds, units
 // was unreachable, refloat-helper was not available, or the context ended. The cause is kept.
 func InputFault(reason string, err error) error {
 	var missing *helper.UnavailableError
-	if errors.Is(err, manifests.ErrTemporary) || errors.As(err, &missing) || helm.Temporary(err) || errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
+	interrupted := errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded)
+	if errors.Is(err, manifests.ErrTemporary) || errors.As(err, &missing) || helm.Temporary(err) || interrupted {
 		return err
 	}
 	return &inputError{Fault: recovery.Faultf(reason, "%v", err), cause: err}
@@ -301,11 +321,21 @@ type inputError struct {
 func (e *inputError) Unwrap() []error { return []error{e.Fault, e.cause} }
 
 // Apply implements Engine.
-func (e *engine) Apply(ctx context.Context, rendered *Rendered, target Target, limits ApplyLimits, tell func(ApplyProgress)) ([]report.Object, error) {
+func (e *engine) Apply(
+	ctx context.Context, rendered *Rendered, target Target, limits ApplyLimits, tell func(ApplyProgress),
+) ([]report.Object, error) {
 	result, err := e.handover(rendered, target).Apply(ctx, apply.Options{
-		Config: target.Config, Timeout: limits.Timeout, Hold: limits.Hold,
-		Inherited: limits.Inherited, Simulated: target.Simulated, Partial: e.Partial, Clock: e.Clock, Log: e.Log, Guard: target.Guard, Confidential: rendered.Confidential,
-		Progress: func(p apply.Progress) { tell(progressOf(p)) },
+		Config:       target.Config,
+		Timeout:      limits.Timeout,
+		Hold:         limits.Hold,
+		Inherited:    limits.Inherited,
+		Simulated:    target.Simulated,
+		Partial:      e.Partial,
+		Clock:        e.Clock,
+		Log:          e.Log,
+		Guard:        target.Guard,
+		Confidential: rendered.Confidential,
+		Progress:     func(p apply.Progress) { tell(progressOf(p)) },
 	})
 	if _, unordered := errors.AsType[order.Faults](err); unordered {
 		return nil, InputFault(v1alpha1.ReasonStateInvalid, err)

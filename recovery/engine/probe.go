@@ -31,7 +31,13 @@ func LintPlan(in *lint.Input, plan v1alpha1.RecoveryPlanSpec, cluster []capi.Sou
 }
 
 func (e *engine) lint(rendered *Rendered, plan v1alpha1.RecoveryPlanSpec, now time.Time) (*lint.Report, error) {
-	in := lint.Input{Objects: rendered.State, Units: rendered.Units, KnownKinds: rendered.KnownKinds, Release: capi.KubernetesVersion(rendered.Cluster), Now: now}
+	in := lint.Input{
+		Objects:    rendered.State,
+		Units:      rendered.Units,
+		KnownKinds: rendered.KnownKinds,
+		Release:    capi.KubernetesVersion(rendered.Cluster),
+		Now:        now,
+	}
 	in.Given, in.Restored, in.Ignore = rendered.given, plan.Data != nil, rendered.ignore
 	LintPlan(&in, plan, rendered.Cluster)
 	in.Settings = LintSettings(capi.Settings(rendered.Cluster))

@@ -45,15 +45,21 @@ func pastPromotion(src v1alpha1.GitSource, objects []manifests.Object, scrub fun
 	if len(found) > 1 {
 		found[0] += fmt.Sprintf(" (and %d more)", len(found)-1)
 	}
-	return []string{scrub(found[0]) + " of this repository, so the cluster can get commits that were not promoted. Follow a branch that you keep at the promoted commit"}
+	return []string{scrub(found[0]) + " of this repository, so the cluster can get commits that were not promoted. " +
+		"Follow a branch that you keep at the promoted commit"}
 }
 
 // pastPromotionInRun warns if the run itself reads another commit of the repository, by a name that
 // can move after the promotion. A hash is part of the commit that was verified.
 func pastPromotionInRun(src v1alpha1.GitSource, read []gitops.SourcePin, scrub func(string) string) (warnings []string) {
 	for _, pin := range read {
-		if src.PromotedFrom != nil && IsRepository(src, pin.URL) && pin.Revision != src.Ref.Commit && !strings.HasPrefix(pin.Requested, "commit ") {
-			warnings = append(warnings, fmt.Sprintf("the manifests name %s of this repository, so objects come from commit %.12s, which is not the promoted one. Name a commit by its full hash",
+		if src.PromotedFrom == nil || !IsRepository(src, pin.URL) {
+			continue
+		}
+		if pin.Revision != src.Ref.Commit && !strings.HasPrefix(pin.Requested, "commit ") {
+			warnings = append(warnings, fmt.Sprintf(
+				"the manifests name %s of this repository, so objects come from commit %.12s, which is not the promoted one. "+
+					"Name a commit by its full hash",
 				scrub(pin.Requested), pin.Revision))
 		}
 	}
@@ -71,7 +77,13 @@ func followed(src v1alpha1.GitSource, o manifests.Object) string {
 		if !own || spec["suspend"] == true || nested.String(spec, "ref", "commit") != "" {
 			return ""
 		}
-		return cmp.Or(nested.String(spec, "ref", "name"), nested.String(spec, "ref", "semver"), nested.String(spec, "ref", "tag"), nested.String(spec, "ref", "branch"), "master")
+		return cmp.Or(
+			nested.String(spec, "ref", "name"),
+			nested.String(spec, "ref", "semver"),
+			nested.String(spec, "ref", "tag"),
+			nested.String(spec, "ref", "branch"),
+			"master",
+		)
 	case id.Group == argocd.Group && id.Kind == argocd.KindApplication:
 		return followedByArgo(src, spec)
 	case id.Group == argocd.Group && id.Kind == argocd.KindApplicationSet:

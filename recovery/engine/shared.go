@@ -42,9 +42,10 @@ func inputsOf(request RenderRequest, commit, kubernetes string) (sharedKey, erro
 		kinds[kind.String()] = namespaced
 	}
 	text, err := json.Marshal([]any{
-		commit, kubernetes, request.Namespace, request.Source, request.Access, request.StatePaths, request.PathNamespaces, request.PathValues, kinds,
-		request.ArgoCD, request.Optional, request.BootstrapSecrets, request.Mirrors, request.Charts, request.Frozen, request.Sources, request.Confirm,
-		request.Ref, request.OnlyForLint, request.Record, request.ReplayName,
+		commit, kubernetes, request.Namespace, request.Source, request.Access, request.StatePaths, request.PathNamespaces,
+		request.PathValues, kinds, request.ArgoCD, request.Optional, request.BootstrapSecrets, request.Mirrors,
+		request.Charts, request.Frozen, request.Sources, request.Confirm, request.Ref, request.OnlyForLint, request.Record,
+		request.ReplayName,
 	})
 	if err != nil {
 		return sharedKey{}, fmt.Errorf("digest of the rendering inputs: %w", err)
@@ -107,7 +108,9 @@ func (s *sharing) enter(of sharedKey) (other, own *coming) {
 	return nil, own
 }
 
-func (s *sharing) lead(ctx context.Context, of sharedKey, own *coming, do func(context.Context) (*gitops.Result, error)) (*gitops.Result, error) {
+func (s *sharing) lead(
+	ctx context.Context, of sharedKey, own *coming, do func(context.Context) (*gitops.Result, error),
+) (*gitops.Result, error) {
 	defer func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()

@@ -75,7 +75,8 @@ func (e *engine) Lint(rendered *Rendered, plan v1alpha1.RecoveryPlanSpec, now ti
 	if rendered.expanded == nil {
 		return e.lint(rendered, plan, now)
 	}
-	key, keep := keyOf(rendered.expanded.Serial, rendered.Digest, rendered.Cluster, rendered.ignore, rendered.served, plan, now.UTC().Format(time.DateOnly))
+	day := now.UTC().Format(time.DateOnly)
+	key, keep := keyOf(rendered.expanded.Serial, rendered.Digest, rendered.Cluster, rendered.ignore, rendered.served, plan, day)
 	if known, found := e.reports.Get(key); found && keep {
 		return known, nil
 	}

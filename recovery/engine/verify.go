@@ -34,7 +34,9 @@ type Verified struct {
 }
 
 // Verify implements Engine.
-func (e *engine) Verify(ctx context.Context, rendered *Rendered, target Target, settings VerifySettings, tell func(ApplyProgress)) (*Verified, error) {
+func (e *engine) Verify(
+	ctx context.Context, rendered *Rendered, target Target, settings VerifySettings, tell func(ApplyProgress),
+) (*Verified, error) {
 	if err := target.Guard(ctx); err != nil {
 		return nil, err
 	}
@@ -48,7 +50,8 @@ func (e *engine) Verify(ctx context.Context, rendered *Rendered, target Target, 
 		objects = rendered.Data.AfterPromotion(objects)
 	}
 	r, err := verify.Verify(ctx, objects, verify.Options{
-		Config: cmp.Or(target.Reads, target.Config), Ask: target.Config, Simulated: target.Simulated, Partial: e.Partial, Log: e.Log, Clock: e.Clock,
+		Config: cmp.Or(target.Reads, target.Config), Ask: target.Config,
+		Simulated: target.Simulated, Partial: e.Partial, Log: e.Log, Clock: e.Clock,
 		Thorough: settings.Thorough, AllChanges: settings.AllChanges, StableFor: settings.StableFor,
 		Expected: settings.Expected, Inventory: settings.Inventory, Confidential: rendered.Confidential, Unproven: unproven.Objects,
 		Makers: rendered.Makers,

@@ -96,7 +96,8 @@ func secrets(f Facts) (all []report.ExposedSecret) {
 	}
 	for _, s := range f.Plan.BootstrapSecrets {
 		add(manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.SecretRef.Name},
-			"revoke it, and put a new value into Secret %s/%s of the management cluster. If it is a key, replace all that it decrypts", f.Namespace, s.SecretRef.Name)
+			"revoke it, and put a new value into Secret %s/%s of the management cluster. If it is a key, replace all that it decrypts",
+			f.Namespace, s.SecretRef.Name)
 	}
 	for _, id := range recovery.KeptSecrets(f.Plan) {
 		add(id, "the new cluster gets the copy from before the attack; revoke it, and let its controller create another")

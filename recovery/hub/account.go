@@ -102,7 +102,8 @@ func (s *session) bind(ctx context.Context, cluster kubernetes.Interface, name, 
 func lastingToken(ctx context.Context, cluster kubernetes.Interface, account *corev1.ServiceAccount) (string, error) {
 	secret, err := cluster.CoreV1().Secrets(account.Namespace).Apply(ctx, corev1ac.Secret(account.Name, account.Namespace).
 		WithType(corev1.SecretTypeServiceAccountToken).WithAnnotations(map[string]string{corev1.ServiceAccountNameKey: account.Name}).
-		WithOwnerReferences(metav1ac.OwnerReference().WithAPIVersion("v1").WithKind("ServiceAccount").WithName(account.Name).WithUID(account.UID)), applying)
+		WithOwnerReferences(metav1ac.OwnerReference().
+			WithAPIVersion("v1").WithKind("ServiceAccount").WithName(account.Name).WithUID(account.UID)), applying)
 	if err != nil {
 		return "", err
 	}
@@ -114,7 +115,9 @@ func lastingToken(ctx context.Context, cluster kubernetes.Interface, account *co
 
 // importToken returns a token that expires soon.
 func importToken(ctx context.Context, cluster kubernetes.Interface, account *corev1.ServiceAccount) (string, error) {
-	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: new(int64(importTokenLife / time.Second))}}
+	request := &authenticationv1.TokenRequest{
+		Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: new(int64(importTokenLife / time.Second))},
+	}
 	answer, err := cluster.CoreV1().ServiceAccounts(account.Namespace).CreateToken(ctx, account.Name, request, metav1.CreateOptions{})
 	if err != nil {
 		return "", err

@@ -111,7 +111,8 @@ func (s *session) stranded(ctx context.Context, secret *corev1.Secret) string {
 	case err != nil:
 		return fmt.Sprintf("Applications may still use the old address %s: %v", old, err)
 	case len(names) > 0:
-		return fmt.Sprintf("Applications still use the old address %s: %s; set their destination.name to %s", old, recovery.Some(names), secret.Data["name"])
+		return fmt.Sprintf("Applications still use the old address %s: %s; set their destination.name to %s",
+			old, recovery.Some(names), secret.Data["name"])
 	}
 	return ""
 }

@@ -75,9 +75,19 @@ func (s *session) registerRights() []right {
 		return []right{s.update()}
 	}
 	name := recovery.ManagedClusterName(s.Hub.OCM, s.Cluster)
-	rights := []right{rightTo("update", managedClusters, "", name), rightTo("get", leases, name, ocmLease), rightTo("list", policies, name, "")}
+	rights := []right{
+		rightTo("update", managedClusters, "", name),
+		rightTo("get", leases, name, ocmLease),
+		rightTo("list", policies, name, ""),
+	}
 	if s.found == nil {
-		accept := right{Verb: "update", Group: "register.open-cluster-management.io", Resource: managedClusters.Resource, Subresource: "accept", Name: name}
+		accept := right{
+			Verb:        "update",
+			Group:       "register.open-cluster-management.io",
+			Resource:    managedClusters.Resource,
+			Subresource: "accept",
+			Name:        name,
+		}
 		rights = append(rights, rightTo("create", managedClusters, "", ""), accept)
 	}
 	rights = append(rights, joinRights(s.found, s.Hub.OCM.Labels[ocmClusterSet])...)
@@ -99,7 +109,13 @@ func joinRights(cluster metav1.Object, to string) (rights []right) {
 	}
 	for _, set := range []string{from, to} {
 		if set != "" {
-			rights = append(rights, right{Verb: "create", Group: managedClusters.Group, Resource: "managedclustersets", Subresource: "join", Name: set})
+			rights = append(rights, right{
+				Verb:        "create",
+				Group:       managedClusters.Group,
+				Resource:    "managedclustersets",
+				Subresource: "join",
+				Name:        set,
+			})
 		}
 	}
 	return rights
@@ -125,7 +141,8 @@ func (s *session) allowed(ctx context.Context, rights ...right) error {
 }
 
 func describe(r right) string {
-	words := strings.Join(slices.DeleteFunc([]string{r.Verb, path.Join(r.Resource, r.Subresource), r.Name}, func(word string) bool { return word == "" }), " ")
+	parts := []string{r.Verb, path.Join(r.Resource, r.Subresource), r.Name}
+	words := strings.Join(slices.DeleteFunc(parts, func(word string) bool { return word == "" }), " ")
 	if r.Namespace == "" {
 		return words
 	}

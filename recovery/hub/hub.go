@@ -100,7 +100,8 @@ func failed(verb, object string, err error) error {
 	case err == nil:
 		return nil
 	case apierrors.IsForbidden(err) || apierrors.IsUnauthorized(err):
-		return refused("cannot %s %s on the hub (%s); check the kubeconfig of the hub and its rights", verb, object, apierrors.ReasonForError(err))
+		return refused("cannot %s %s on the hub (%s); check the kubeconfig of the hub and its rights",
+			verb, object, apierrors.ReasonForError(err))
 	case errors.As(err, &answer):
 		return fmt.Errorf("cannot %s %s on the hub (status %d %s)", verb, object, answer.Status().Code, answer.Status().Reason)
 	case errors.As(err, &refusal):
@@ -118,7 +119,8 @@ func failed(verb, object string, err error) error {
 // owns refuses an object that was not given to this plan, and remembers any other.
 func (s *session) owns(o metav1.Object, object string) error {
 	if o.GetAnnotations()[v1alpha1.AnnotationHubPlan] != s.Plan {
-		return refused("%s on the hub does not belong to this plan; if it is for this cluster, annotate it with %s=%s", object, v1alpha1.AnnotationHubPlan, s.Plan)
+		return refused("%s on the hub does not belong to this plan; if it is for this cluster, annotate it with %s=%s",
+			object, v1alpha1.AnnotationHubPlan, s.Plan)
 	}
 	if o.GetDeletionTimestamp() != nil {
 		return fmt.Errorf("%s on the hub is being deleted", object)
@@ -165,7 +167,9 @@ func (s *session) toggled(object string) Result {
 }
 
 // each visits the objects of a namespace on the hub. A kind that the hub does not have has none.
-func (s *session) each(ctx context.Context, resource schema.GroupVersionResource, namespace string, visit func(*unstructured.Unstructured)) error {
+func (s *session) each(
+	ctx context.Context, resource schema.GroupVersionResource, namespace string, visit func(*unstructured.Unstructured),
+) error {
 	options := metav1.ListOptions{Limit: pageSize}
 	for {
 		page, err := s.dynamic.Resource(resource).Namespace(namespace).List(ctx, options)

@@ -131,7 +131,8 @@ func (s *session) startImport(ctx context.Context, cluster *unstructured.Unstruc
 		return nil
 	}
 	if !allowed {
-		return refused("ManagedCluster %s has the annotation %s, which Refloat did not set; remove it to import the cluster", name, ocmDisableImport)
+		return refused("ManagedCluster %s has the annotation %s, which Refloat did not set; remove it to import the cluster",
+			name, ocmDisableImport)
 	}
 	c, err := s.credentials(ctx, "", importToken)
 	if err != nil {
@@ -240,7 +241,8 @@ func (s *session) compliance(ctx context.Context, name string) Result {
 		return r
 	}
 	if total > 0 {
-		r.Message += fmt.Sprintf(", policies: %d compliant, %d not compliant, %d pending", compliant, len(violated), total-compliant-len(violated))
+		pending := total - compliant - len(violated)
+		r.Message += fmt.Sprintf(", policies: %d compliant, %d not compliant, %d pending", compliant, len(violated), pending)
 	}
 	if len(violated) > 0 {
 		r.Warning = "not compliant: " + recovery.Some(violated)

@@ -78,7 +78,9 @@ func Seal(a Answer, recipient string) ([]byte, error) {
 	}
 	packed, err := pack.Pack(a)
 	if err == nil && len(packed) > pack.Most {
-		packed, err = pack.Pack(Answer{Error: "the answer is too large for a request. Ask a user who may read the Secrets of the namespace to run the command"})
+		packed, err = pack.Pack(Answer{
+			Error: "the answer is too large for a request. Ask a user who may read the Secrets of the namespace to run the command",
+		})
 	}
 	if err != nil {
 		return nil, err
@@ -111,7 +113,8 @@ func open(sealed []byte, key age.Identity) (a Answer, err error) {
 // Ask creates a request and waits for its answer. If the answer has an error, Ask returns both.
 func Ask(ctx context.Context, c client.WithWatch, plan *v1alpha1.RecoveryPlan, t v1alpha1.RequestType, o Options) (Answer, error) {
 	patience := Limit(t) + 5*time.Second
-	ctx, cancel := context.WithTimeoutCause(ctx, patience, fmt.Errorf("the controller did not answer for plan %s within %s. Check that it runs", plan.Name, text.Duration(patience)))
+	timedOut := fmt.Errorf("the controller did not answer for plan %s within %s. Check that it runs", plan.Name, text.Duration(patience))
+	ctx, cancel := context.WithTimeoutCause(ctx, patience, timedOut)
 	defer cancel()
 	key, err := age.GenerateX25519Identity()
 	if err != nil {

@@ -151,7 +151,8 @@ func (l *Library) write(ctx context.Context, name, purpose, signature string, co
 		return fmt.Errorf("encrypt %s: %w", name, err)
 	}
 	if limit := limits[purpose]; int64(len(content)) > limit.content || int64(len(file)) > limit.stored {
-		return fmt.Errorf("a %s can have %d MiB, and %d MiB when it is compressed; this one has more", purpose, limit.content>>20, limit.stored>>20)
+		return fmt.Errorf("a %s can have %d MiB, and %d MiB when it is compressed; this one has more",
+			purpose, limit.content>>20, limit.stored>>20)
 	}
 	if err := l.files.Put(ctx, name, file); err != nil {
 		return fmt.Errorf("write to the store: %w", err)

@@ -37,7 +37,9 @@ func (q Query) Allows(e Entry) bool {
 	if (e.Suspect || e.IsCopy()) && q.Name == "" || !e.Predates(q.CompromisedSince) || q.excludes(e) {
 		return false
 	}
-	return (q.AnySource || e.Cluster == q.Cluster && e.Repository == q.Repository) && strings.HasPrefix(e.Commit, q.Commit) && (q.Before == nil || e.Time.Before(q.Before.Time))
+	sameSource := e.Cluster == q.Cluster && e.Repository == q.Repository
+	early := q.Before == nil || e.Time.Before(q.Before.Time)
+	return (q.AnySource || sameSource) && strings.HasPrefix(e.Commit, q.Commit) && early
 }
 
 func (q Query) excludes(e Entry) bool { return q.Failed != "" && e.Commit == q.Failed && !e.Verified }
@@ -110,9 +112,12 @@ func (e *NoPointError) Error() string {
 		q.Before = &metav1.Time{Time: q.CompromisedSince}
 	}
 	if q.AnySource {
-		return fmt.Sprintf("the store has no recovery point%s of plan %s. To list its plans: refloat cluster restore", describe(q.PointSelector), q.Plan)
+		return fmt.Sprintf("the store has no recovery point%s of plan %s. To list its plans: refloat cluster restore",
+			describe(q.PointSelector), q.Plan)
 	}
-	return fmt.Sprintf("plan %s has no recovery point%s for its current repository and cluster. To list its points: refloat get points %[1]s -n %[3]s", q.Plan.Name, describe(q.PointSelector), q.Plan.Namespace)
+	return fmt.Sprintf("plan %s has no recovery point%s for its current repository and cluster. "+
+		"To list its points: refloat get points %[1]s -n %[3]s",
+		q.Plan.Name, describe(q.PointSelector), q.Plan.Namespace)
 }
 
 func (*NoPointError) Unwrap() error { return ErrUnusable }

@@ -94,7 +94,8 @@ func (l *Library) CheckKey(ctx context.Context) error {
 
 func (k *Key) checkFile() error {
 	if now, err := ReadKey(k.file); err != nil || !hmac.Equal(now.signing, k.signing) {
-		return fmt.Errorf("%s is gone or has another key, so no recovery point could be read after a restart of the controller. Restore your copy of the key", k.file)
+		return fmt.Errorf("%s is gone or has another key, so no recovery point could be read after a restart of the controller. "+
+			"Restore your copy of the key", k.file)
 	}
 	return nil
 }
@@ -144,6 +145,8 @@ func (k *Key) blobPrefix() string { return "blob-" + k.sign(forKey, nil)[:16] + 
 
 // usualPoint is the dictionary that points are compressed with, because each is too small to gain from its own
 // repetitions. Stores depend on these bytes: never change them, but add a dictionary with another ID.
+//
+//nolint:lll // stores depend on these bytes, so they are not reformatted
 const (
 	usualPointID = 1
 	usualPoint   = `"charts":[{"repository":"https://","name":"","requested":"","version":"","digest":"sha256:"}],"files":{"chart ` +
@@ -185,7 +188,8 @@ func (k *Key) open(file []byte, purpose, signature string) ([]byte, error) {
 	} else if err != nil {
 		return nil, errDamaged
 	}
-	decompressed, err := zstd.NewReader(decrypted, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxWindow(window), zstd.WithDecoderDictRaw(usualPointID, []byte(usualPoint)))
+	decompressed, err := zstd.NewReader(decrypted,
+		zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxWindow(window), zstd.WithDecoderDictRaw(usualPointID, []byte(usualPoint)))
 	if err != nil {
 		return nil, err
 	}

@@ -91,7 +91,16 @@ type Entry struct {
 
 // Listed returns the entry as the status of a plan has it, without Err.
 func (e Entry) Listed() v1alpha1.RecoveryPoint {
-	p := v1alpha1.RecoveryPoint{Name: e.Name, Commit: e.Commit, Verified: e.Verified, Suspect: e.Suspect, Run: e.Run, Operation: e.Operation, Simulated: e.Simulated, Data: e.Data}
+	p := v1alpha1.RecoveryPoint{
+		Name:      e.Name,
+		Commit:    e.Commit,
+		Verified:  e.Verified,
+		Suspect:   e.Suspect,
+		Run:       e.Run,
+		Operation: e.Operation,
+		Simulated: e.Simulated,
+		Data:      e.Data,
+	}
 	if e.Err == nil {
 		p.Time = new(metav1.NewTime(e.Time).Rfc3339Copy())
 	}

@@ -119,7 +119,8 @@ func writePack(known, wanted map[string][]byte, hashes []string) ([]byte, error)
 	}
 	options := []zstd.EOption{zstd.WithEncoderConcurrency(1), zstd.WithLowerEncoderMem(true), zstd.WithWindowSize(window)}
 	if len(dictionary) > 0 { // the default level forgets the start of a large dictionary
-		options = append(options, zstd.WithEncoderDictRaw(0, dictionary), zstd.WithWindowSize(2*maxDictionary), zstd.WithEncoderLevel(zstd.SpeedBetterCompression))
+		options = append(options,
+			zstd.WithEncoderDictRaw(0, dictionary), zstd.WithWindowSize(2*maxDictionary), zstd.WithEncoderLevel(zstd.SpeedBetterCompression))
 	}
 	encoder, err := zstd.NewWriter(nil, options...)
 	if err != nil {
@@ -194,7 +195,8 @@ func readPack(known map[string][]byte, content *bytes.Buffer) (map[string][]byte
 		}
 		dictionary = append(dictionary, known[sorted[i]]...)
 	}
-	decoder, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(maxFile), zstd.WithDecoderDictRaw(0, dictionary))
+	decoder, err := zstd.NewReader(nil,
+		zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(maxFile), zstd.WithDecoderDictRaw(0, dictionary))
 	if err != nil {
 		return nil, err
 	}

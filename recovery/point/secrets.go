@@ -52,7 +52,14 @@ func (l *Library) AddSecrets(ctx context.Context, q Query, names []v1alpha1.Kept
 	if err != nil {
 		return err
 	}
-	next := &secretsFile{Format: format, Plan: q.Plan, Cluster: q.Cluster, Time: now.UTC(), CompromisedSince: q.CompromisedSince, Secrets: Pick(names, live)}
+	next := &secretsFile{
+		Format:           format,
+		Plan:             q.Plan,
+		Cluster:          q.Cluster,
+		Time:             now.UTC(),
+		CompromisedSince: q.CompromisedSince,
+		Secrets:          Pick(names, live),
+	}
 	for i, file := range slices.Backward(files) {
 		held, err := l.secrets(ctx, file)
 		if errors.Is(err, ErrUnusable) {

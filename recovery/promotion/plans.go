@@ -55,13 +55,15 @@ func origin(plan *v1alpha1.RecoveryPlan, plans []v1alpha1.RecoveryPlan) (*v1alph
 	var path []string
 	for p := plan; p != nil && p.Spec.Source.PromotedFrom != nil; p = named[p.Spec.Source.PromotedFrom.Plan] {
 		if slices.Contains(path, p.Name) {
-			return nil, fmt.Errorf("spec.source.promotedFrom forms a cycle: %s -> %s. Let one of these plans follow a branch", strings.Join(path, " -> "), p.Name)
+			return nil, fmt.Errorf("spec.source.promotedFrom forms a cycle: %s -> %s. Let one of these plans follow a branch",
+				strings.Join(path, " -> "), p.Name)
 		}
 		path = append(path, p.Name)
 	}
 	name := plan.Spec.Source.PromotedFrom.Plan
 	if named[name] == nil {
-		return nil, fmt.Errorf("plan %q (spec.source.promotedFrom) not found in namespace %q. List plans: refloat get plans", name, plan.Namespace)
+		return nil, fmt.Errorf("plan %q (spec.source.promotedFrom) not found in namespace %q. List plans: refloat get plans",
+			name, plan.Namespace)
 	}
 	return named[name], nil
 }
@@ -75,7 +77,9 @@ func At(plan *v1alpha1.RecoveryPlan, commit string) *v1alpha1.RecoveryPlan {
 
 // Log returns the commits that a promotion adds to the plan, and whether they build on its commit.
 // The first promotion has no list.
-func Log(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, commit string) (added []source.LogEntry, forward bool, err error) {
+func Log(
+	ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, commit string,
+) (added []source.LogEntry, forward bool, err error) {
 	if plan.Spec.Source.AwaitsPromotion() {
 		return nil, true, nil
 	}
@@ -131,7 +135,8 @@ func Apply(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, to
 		if to.Commit != live.Spec.Source.Ref.Commit {
 			metav1.SetMetaDataAnnotation(&promoted.ObjectMeta, v1alpha1.AnnotationPromotedBy, user)
 		}
-		return c.Patch(ctx, promoted, client.MergeFromWithOptions(live, client.MergeFromWithOptimisticLock{}), client.FieldOwner("refloat-promote"))
+		lockedPatch := client.MergeFromWithOptions(live, client.MergeFromWithOptimisticLock{})
+		return c.Patch(ctx, promoted, lockedPatch, client.FieldOwner("refloat-promote"))
 	})
 	if err != nil {
 		return fmt.Errorf("write the commit to plan %s: %w", plan.Name, err)

@@ -124,7 +124,8 @@ func Record(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) {
 	previous, failed := run.Status.Previous, gates.FailedCommitOf(run, run.Status.FinishedAt.Time)
 	for i := range plan.Status.Points {
 		p := &plan.Status.Points[i]
-		if previous != nil && previous.DeleteRequestedAt != nil && previous.RecalledAt == nil && p.DeletedAt == nil && isOf(*p, plan, previous.UID) {
+		deleted := previous != nil && previous.DeleteRequestedAt != nil && previous.RecalledAt == nil
+		if deleted && p.DeletedAt == nil && isOf(*p, plan, previous.UID) {
 			p.DeletedAt = new(metav1.NewTime(previous.DeleteRequestedAt.Time).Rfc3339Copy())
 		}
 		if failed != nil && failed.Commit == p.Commit && !recovery.FailsOver(run) { // that brings up the commit of another plan

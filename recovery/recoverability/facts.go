@@ -55,8 +55,10 @@ var order = map[Check]int{}
 
 func init() { //nolint:gochecknoinits // a table of the constants above
 	for i, c := range []Check{
-		CheckActive, CheckAfter, CheckOwnership, CheckGit, CheckSecrets, CheckBootstrapSecrets, CheckDecryption, CheckCharts, CheckSources, CheckImages, CheckRendering, CheckLint, CheckOldCluster, CheckValidation, CheckManagement,
-		CheckClusterManifest, CheckRights, CheckClusterAPI, CheckVersion, CheckLeftovers, CheckRecoveryPoint, CheckData, CheckExpiry, CheckSchedule, CheckHubs, CheckApprovals, CheckDrill, CheckLastDrill, CheckRecoveryTime, CheckItself,
+		CheckActive, CheckAfter, CheckOwnership, CheckGit, CheckSecrets, CheckBootstrapSecrets, CheckDecryption, CheckCharts,
+		CheckSources, CheckImages, CheckRendering, CheckLint, CheckOldCluster, CheckValidation, CheckManagement,
+		CheckClusterManifest, CheckRights, CheckClusterAPI, CheckVersion, CheckLeftovers, CheckRecoveryPoint, CheckData,
+		CheckExpiry, CheckSchedule, CheckHubs, CheckApprovals, CheckDrill, CheckLastDrill, CheckRecoveryTime, CheckItself,
 	} {
 		order[c] = i
 	}

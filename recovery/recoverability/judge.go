@@ -61,22 +61,42 @@ type found struct {
 	unsure   bool
 }
 
+func blocker(check Check, message string) found {
+	return found{check: check, severity: v1alpha1.SeverityBlocker, message: message}
+}
+
+func warning(check Check, message string) found {
+	return found{check: check, severity: v1alpha1.SeverityWarning, message: message}
+}
+
 // Judge returns the verdict for the facts.
 func Judge(f Facts) Verdict {
 	var all []found
-	for _, part := range []func(Facts) []found{remotes, faults, rendering, lintErrors, refusals, version, nearExpiries, approvals, drill, recoveryTime} {
+	for _, part := range []func(Facts) []found{
+		remotes, faults, rendering, lintErrors, refusals, version, nearExpiries, approvals, drill, recoveryTime,
+	} {
 		all = append(all, part(f)...)
 	}
 	slices.SortStableFunc(all, func(a, b found) int {
 		return cmp.Or(cmp.Compare(weight(a.severity), weight(b.severity)), cmp.Compare(order[a.check], order[b.check]))
 	})
-	v := Verdict{Status: metav1.ConditionTrue, Approvals: f.Approvals, Deletes: f.Deletes, DNS: bounded(f.DNS), Expiries: listed(sorted(f.Expiries), f.Now)}
+	v := Verdict{
+		Status:    metav1.ConditionTrue,
+		Approvals: f.Approvals,
+		Deletes:   f.Deletes,
+		DNS:       bounded(f.DNS),
+		Expiries:  listed(sorted(f.Expiries), f.Now),
+	}
 	if f.Rendered != nil {
 		v.Commit, v.Infrastructure = f.Rendered.Commit, f.Rendered.Infrastructure
 	}
 	unsure := ""
 	for _, one := range all {
-		v.Blockers = append(v.Blockers, v1alpha1.RecoverabilityBlocker{Check: string(one.check), Severity: one.severity, Message: oneLine(one.message)})
+		v.Blockers = append(v.Blockers, v1alpha1.RecoverabilityBlocker{
+			Check:    string(one.check),
+			Severity: one.severity,
+			Message:  oneLine(one.message),
+		})
 		if one.unsure && unsure == "" {
 			unsure = fmt.Sprintf("%s: %s", one.check, oneLine(one.message))
 		}
@@ -92,7 +112,8 @@ func Judge(f Facts) Verdict {
 		v.Status, v.Reason, v.Message = metav1.ConditionUnknown, v1alpha1.ReasonCheckFailed, "nothing was rendered"
 	default:
 		v.Reason = v1alpha1.ReasonRecoverable
-		v.Message = fmt.Sprintf("%s at commit %.12s; %s", text.Count(f.Rendered.Objects, "object"), v.Commit, text.Count(len(v.Blockers), "warning"))
+		v.Message = fmt.Sprintf("%s at commit %.12s; %s",
+			text.Count(f.Rendered.Objects, "object"), v.Commit, text.Count(len(v.Blockers), "warning"))
 		if next := nextBlocking(v.Expiries, f.Now); next != nil {
 			v.Message += "; " + until(next)
 		}
@@ -117,14 +138,14 @@ func remotes(f Facts) []found {
 	case len(f.Remotes) == 0:
 		return nil
 	case served == "" && f.Rendered == nil:
-		return []found{{check: CheckGit, severity: v1alpha1.SeverityBlocker, message: "neither the repository nor a mirror can be read: " + strings.Join(texts, "; ")}}
+		return []found{blocker(CheckGit, "neither the repository nor a mirror can be read: "+strings.Join(texts, "; "))}
 	case served == "":
-		return []found{{check: CheckGit, severity: v1alpha1.SeverityWarning, message: fmt.Sprintf("neither the repository nor a mirror can be read; commit %.12s is only in the cache: %s",
-			f.Rendered.Commit, strings.Join(texts, "; "))}}
+		return []found{warning(CheckGit, fmt.Sprintf("neither the repository nor a mirror can be read; commit %.12s is only in the cache: %s",
+			f.Rendered.Commit, strings.Join(texts, "; ")))}
 	}
 	var out []found
 	for i, url := range dead {
-		out = append(out, found{check: CheckGit, severity: v1alpha1.SeverityWarning, message: fmt.Sprintf("%s; a rebuild would use %s instead of %s", texts[i], served, url)})
+		out = append(out, warning(CheckGit, fmt.Sprintf("%s; a rebuild would use %s instead of %s", texts[i], served, url)))
 	}
 	return append(out, behind(f.Remotes)...)
 }
@@ -140,8 +161,9 @@ func behind(all []Remote) []found {
 		case first == nil:
 			first = r
 		case r.Tip != first.Tip:
-			out = append(out, found{check: CheckGit, severity: v1alpha1.SeverityWarning,
-				message: fmt.Sprintf("mirror %s is at %.12s, but %s is at %.12s; update the mirror, or a rebuild from it uses another commit", r.URL, r.Tip, first.URL, first.Tip)})
+			out = append(out, warning(CheckGit,
+				fmt.Sprintf("mirror %s is at %.12s, but %s is at %.12s; update the mirror, or a rebuild from it uses another commit",
+					r.URL, r.Tip, first.URL, first.Tip)))
 		}
 	}
 	return out
@@ -164,8 +186,9 @@ func faults(f Facts) []found {
 
 func rendering(f Facts) []found {
 	if r := f.Rendered; r != nil && r.Unsteady {
-		return []found{{check: CheckRendering, severity: v1alpha1.SeverityBlocker,
-			message: fmt.Sprintf("commit %.12s renders differently each time, so a run may fail after a restart of the controller; look for a remote base or a chart with random values", r.Commit)}}
+		return []found{blocker(CheckRendering,
+			fmt.Sprintf("commit %.12s renders differently each time, so a run may fail after a restart of the controller; "+
+				"look for a remote base or a chart with random values", r.Commit))}
 	}
 	return nil
 }
@@ -177,14 +200,14 @@ func lintErrors(f Facts) []found {
 	var out []found
 	for i, text := range f.Lint.Errors {
 		if i == maxLint && len(f.Lint.Errors) > maxLint+1 {
-			out = append(out, found{check: CheckLint, severity: v1alpha1.SeverityBlocker,
-				message: fmt.Sprintf("%d more errors: see refloat lint", len(f.Lint.Errors)-maxLint)})
+			out = append(out, blocker(CheckLint,
+				fmt.Sprintf("%d more errors: see refloat lint", len(f.Lint.Errors)-maxLint)))
 			break
 		}
-		out = append(out, found{check: CheckLint, severity: v1alpha1.SeverityBlocker, message: text})
+		out = append(out, blocker(CheckLint, text))
 	}
 	if n := f.Lint.Warnings; n > 0 {
-		out = append(out, found{check: CheckLint, severity: v1alpha1.SeverityWarning, message: text.Count(n, "lint warning") + ": see refloat lint"})
+		out = append(out, warning(CheckLint, text.Count(n, "lint warning")+": see refloat lint"))
 	}
 	return out
 }
@@ -197,11 +220,11 @@ func refusals(f Facts) []found {
 			text = fmt.Sprintf("%d more objects would be refused", len(f.Refusals)-maxRefusals)
 		}
 		if i <= maxRefusals {
-			out = append(out, found{check: CheckValidation, severity: v1alpha1.SeverityBlocker, message: text})
+			out = append(out, blocker(CheckValidation, text))
 		}
 	}
 	for _, text := range f.Unrehearsed[:min(len(f.Unrehearsed), maxGaps)] {
-		out = append(out, found{check: CheckValidation, severity: v1alpha1.SeverityWarning, message: text})
+		out = append(out, warning(CheckValidation, text))
 	}
 	return out
 }
@@ -212,8 +235,9 @@ func version(f Facts) []found {
 		return nil
 	}
 	shown := v.Offered[:min(len(v.Offered), 8)]
-	return []found{{check: CheckVersion, severity: v1alpha1.SeverityBlocker,
-		message: fmt.Sprintf("ClusterClass %s does not offer Kubernetes %s, only %s; choose one of them in the cluster's manifests", v.Class, v.Wanted, strings.Join(shown, ", "))}}
+	return []found{blocker(CheckVersion,
+		fmt.Sprintf("ClusterClass %s does not offer Kubernetes %s, only %s; choose one of them in the cluster's manifests",
+			v.Class, v.Wanted, strings.Join(shown, ", ")))}
 }
 
 // approvals that do not count are a warning: a lost cluster can be rebuilt without one.
@@ -221,7 +245,7 @@ func approvals(f Facts) []found {
 	if f.Approvals == nil || f.Approvals.Unproven == "" {
 		return nil
 	}
-	return []found{{check: CheckApprovals, severity: v1alpha1.SeverityWarning, message: "no run can delete the cluster, because approvals do not count: " + f.Approvals.Unproven}}
+	return []found{warning(CheckApprovals, "no run can delete the cluster, because approvals do not count: "+f.Approvals.Unproven)}
 }
 
 func drill(f Facts) []found {
@@ -230,17 +254,19 @@ func drill(f Facts) []found {
 		if failed.Commit != f.Rendered.Commit {
 			same = ", which has the same manifests"
 		}
-		return []found{{check: CheckLastDrill, severity: v1alpha1.SeverityBlocker,
-			message: fmt.Sprintf("run %s could not bring up commit %.12s%s, %s: %s; fix it, or test it again with refloat drill", failed.Run, failed.Commit, same, ago(f.Now, failed.FinishedAt.Time), failed.Message)}}
+		return []found{blocker(CheckLastDrill,
+			fmt.Sprintf("run %s could not bring up commit %.12s%s, %s: %s; fix it, or test it again with refloat drill",
+				failed.Run, failed.Commit, same, ago(f.Now, failed.FinishedAt.Time), failed.Message))}
 	}
 	switch {
 	case f.MaxDrillAge <= 0:
 		return nil
 	case f.LastDrill.IsZero():
-		return []found{{check: CheckLastDrill, severity: v1alpha1.SeverityWarning, message: "no rebuild or drill has succeeded yet: run refloat drill"}}
+		return []found{warning(CheckLastDrill, "no rebuild or drill has succeeded yet: run refloat drill")}
 	case f.Now.Sub(f.LastDrill) > f.MaxDrillAge:
-		return []found{{check: CheckLastDrill, severity: v1alpha1.SeverityWarning,
-			message: fmt.Sprintf("the last rebuild or drill that succeeded was %s, and spec.evaluate.maxDrillAge is %s: run refloat drill", ago(f.Now, f.LastDrill), text.Duration(f.MaxDrillAge))}}
+		return []found{warning(CheckLastDrill,
+			fmt.Sprintf("the last rebuild or drill that succeeded was %s, and spec.evaluate.maxDrillAge is %s: run refloat drill",
+				ago(f.Now, f.LastDrill), text.Duration(f.MaxDrillAge)))}
 	}
 	return nil
 }
@@ -249,8 +275,10 @@ func recoveryTime(f Facts) []found {
 	if f.Objective <= 0 || f.RecoveryTime <= f.Objective {
 		return nil
 	}
-	return []found{{check: CheckRecoveryTime, severity: v1alpha1.SeverityWarning,
-		message: fmt.Sprintf("the last recovery took %s, longer than the objective of %s: see where the time goes with refloat report, or change spec.objective.recoveryTime", text.Duration(f.RecoveryTime), text.Duration(f.Objective))}}
+	return []found{warning(CheckRecoveryTime,
+		fmt.Sprintf("the last recovery took %s, longer than the objective of %s: "+
+			"see where the time goes with refloat report, or change spec.objective.recoveryTime",
+			text.Duration(f.RecoveryTime), text.Duration(f.Objective)))}
 }
 
 // Count returns how many entries have a severity.

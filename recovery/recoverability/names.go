@@ -52,7 +52,8 @@ func NamesLeftBehind(first, second *v1alpha1.PublishedNames) []string {
 	if len(shared) == 0 || slices.ContainsFunc(second.Owners, func(id string) bool { return slices.Contains(first.Owners, id) }) {
 		return nil
 	}
-	return []string{fmt.Sprintf("%s may keep pointing at the old cluster, because the DNS owner %s does not change the records of %s; delete them, or add a hook to spec.failover.switch",
+	return []string{fmt.Sprintf("%s may keep pointing at the old cluster, because the DNS owner %s does not change the records of %s; "+
+		"delete them, or add a hook to spec.failover.switch",
 		recovery.Some(shared), strings.Join(second.Owners, ", "), strings.Join(first.Owners, ", "))}
 }
 

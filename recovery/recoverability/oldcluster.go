@@ -54,8 +54,12 @@ func named(o manifests.Object, byWord map[string]Identity) (found []Fault) {
 			}
 			word = strings.ToLower(strings.Trim(word, ".-"))
 			if identity, is := byWord[word]; is && (!identity.Volume || o.GetKind() != "PersistentVolume") {
-				found = []Fault{{Check: CheckOldCluster, Warning: identity.MayReturn,
-					Message: fmt.Sprintf("%s (%s) names the present cluster in %s: %s is %s; remove it from the repository", o.ID(), o.Origin, field(), word, identity.Is)}}
+				found = []Fault{{
+					Check:   CheckOldCluster,
+					Warning: identity.MayReturn,
+					Message: fmt.Sprintf("%s (%s) names the present cluster in %s: %s is %s; remove it from the repository",
+						o.ID(), o.Origin, field(), word, identity.Is),
+				}}
 			}
 		}
 	})

@@ -20,7 +20,9 @@ import (
 const foresight = 400 * 24 * time.Hour
 
 // UnderSchedule warns about what a schedule uses up, and about the jobs and backups that it never reaches.
-func UnderSchedule(name string, table *schedules.Timetable, objects []manifests.Object, findings []lint.Finding, now time.Time) (faults []Fault) {
+func UnderSchedule(
+	name string, table *schedules.Timetable, objects []manifests.Object, findings []lint.Finding, now time.Time,
+) (faults []Fault) {
 	lives := table.Lives(now, now.Add(foresight))
 	warn := func(format string, args ...any) {
 		faults = append(faults, Fault{Check: CheckSchedule, Warning: true, Message: fmt.Sprintf(format, args...)})
@@ -41,7 +43,8 @@ func UnderSchedule(name string, table *schedules.Timetable, objects []manifests.
 		}
 	}
 	if len(never) > 0 {
-		warn("%s would never run, because schedule %s has deleted the cluster whenever one is due; move their times: %s", text.Count(len(never), "object"), name, strings.Join(never, ", "))
+		warn("%s would never run, because schedule %s has deleted the cluster whenever one is due; move their times: %s",
+			text.Count(len(never), "object"), name, strings.Join(never, ", "))
 	}
 	return faults
 }
@@ -68,7 +71,8 @@ func mayBeDue(written, zoneName string, lives []schedules.Life) bool {
 	if len(fields) == 2 && fields[0] == "@every" { // it counts from the creation of the object
 		every, err := time.ParseDuration(fields[1])
 		created := slices.DeleteFunc(slices.Clone(lives), func(l schedules.Life) bool { return l.Created.IsZero() })
-		return err != nil || len(created) == 0 || slices.ContainsFunc(created, func(l schedules.Life) bool { return l.Deleted.Sub(l.Created) > every })
+		longEnough := func(l schedules.Life) bool { return l.Deleted.Sub(l.Created) > every }
+		return err != nil || len(created) == 0 || slices.ContainsFunc(created, longEnough)
 	}
 	const minuteToWeekday = 5
 	e, err := cron.Parse(strings.Join(fields[max(len(fields)-minuteToWeekday, 0):], " ")) // seconds come first

@@ -138,7 +138,15 @@ func Next(plan *v1alpha1.RecoveryPlan, status metav1.ConditionStatus, now time.T
 // Record writes an evaluation of the given generation into the plan's status.
 func Record(plan *v1alpha1.RecoveryPlan, v Verdict, generation int64, asked string, now time.Time) {
 	at := metav1.NewTime(now)
-	r := &v1alpha1.Recoverability{EvaluatedAt: &at, Commit: v.Commit, Blockers: v.Blockers, Deletes: v.Deletes, DNS: v.DNS, Expiries: v.Expiries, Asked: asked}
+	r := &v1alpha1.Recoverability{
+		EvaluatedAt: &at,
+		Commit:      v.Commit,
+		Blockers:    v.Blockers,
+		Deletes:     v.Deletes,
+		DNS:         v.DNS,
+		Expiries:    v.Expiries,
+		Asked:       asked,
+	}
 	if last := plan.Status.Recoverability; last != nil {
 		r.History = last.History
 		if v.Commit == "" && len(last.Expiries) > 0 {
@@ -169,11 +177,16 @@ func Record(plan *v1alpha1.RecoveryPlan, v Verdict, generation int64, asked stri
 		return
 	}
 	trusted := metav1.Condition{
-		Type: v1alpha1.ConditionApprovalsTrusted, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonPoliciesInPlace, Message: "the API server verifies who approves a run",
-		ObservedGeneration: generation, LastTransitionTime: at,
+		Type:               v1alpha1.ConditionApprovalsTrusted,
+		Status:             metav1.ConditionTrue,
+		Reason:             v1alpha1.ReasonPoliciesInPlace,
+		Message:            "the API server verifies who approves a run",
+		ObservedGeneration: generation,
+		LastTransitionTime: at,
 	}
 	if v.Approvals.Unproven != "" {
-		trusted.Status, trusted.Reason, trusted.Message = metav1.ConditionFalse, v1alpha1.ReasonPoliciesMissing, oneLine("approvals do not count: "+v.Approvals.Unproven)
+		trusted.Status, trusted.Reason = metav1.ConditionFalse, v1alpha1.ReasonPoliciesMissing
+		trusted.Message = oneLine("approvals do not count: " + v.Approvals.Unproven)
 	}
 	meta.SetStatusCondition(&plan.Status.Conditions, trusted)
 }

@@ -80,7 +80,8 @@ var secretName = regexp.MustCompile(`^[^/]+/[^/]+$`)
 
 func (c Config) validate() error {
 	for i, cluster := range c.Clusters {
-		if cluster.Name == "" || len(cluster.State) == 0 || slices.ContainsFunc(cluster.State, func(s v1alpha1.StatePath) bool { return s.Path == "" }) {
+		lacksPath := func(s v1alpha1.StatePath) bool { return s.Path == "" }
+		if cluster.Name == "" || len(cluster.State) == 0 || slices.ContainsFunc(cluster.State, lacksPath) {
 			return fmt.Errorf("clusters[%d] needs a name, and a path in each entry of state", i)
 		}
 	}
@@ -125,7 +126,8 @@ func (c Config) Cluster(name string) *Cluster {
 }
 
 // header lets editors check the file.
-const header = "# yaml-language-server: $schema=https://raw.githubusercontent.com/refloat-dev/refloat/main/docs/reference/refloat.schema.json\n"
+const header = "# yaml-language-server: $schema=" +
+	"https://raw.githubusercontent.com/refloat-dev/refloat/main/docs/reference/refloat.schema.json\n"
 
 // Text returns the content of the file.
 func (c Config) Text() ([]byte, error) {

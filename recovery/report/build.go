@@ -83,7 +83,8 @@ func (r *Report) asked(run *v1alpha1.RecoveryRun) {
 	if p := run.Spec.Proposal; p != nil {
 		r.Proposal = &Proposal{Policy: p.PolicyRef.Name, OutageSince: p.OutageSince.UTC()}
 		for _, e := range p.Evidence {
-			r.Proposal.Evidence = append(r.Proposal.Evidence, Signal{Signal: e.Name, State: string(e.State), Since: e.Since.UTC(), Message: e.Message})
+			signal := Signal{Signal: e.Name, State: string(e.State), Since: e.Since.UTC(), Message: e.Message}
+			r.Proposal.Evidence = append(r.Proposal.Evidence, signal)
 		}
 	}
 	if a := run.Status.Approval; a != nil {

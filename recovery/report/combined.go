@@ -58,7 +58,8 @@ func (g *Combined) WriteText(w io.Writer) error {
 	fmt.Fprintln(table, "PLAN\tRUN\tRESULT\tRECOVERY TIME\tCOMMIT")
 	for _, r := range g.Reports {
 		plan := cmp.Or(r.Rehearsed, r.Plan)
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%.12s\n", plan, r.Run, cmp.Or(string(r.Outcome), string(r.Result)), cmp.Or(r.recoveryTimeRow().Text(), "-"), cmp.Or(r.Commit, "-"))
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%.12s\n",
+			plan, r.Run, cmp.Or(string(r.Outcome), string(r.Result)), cmp.Or(r.recoveryTimeRow().Text(), "-"), cmp.Or(r.Commit, "-"))
 		if r.Failure != nil {
 			failures = append(failures, fmt.Sprintf("%s: %s\n", plan, text.Line(r.Failure.Message, 1000)))
 		}

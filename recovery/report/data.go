@@ -29,7 +29,11 @@ func (r *Report) data(run *v1alpha1.RecoveryRun) {
 		}
 	}
 	if met, message := recovery.DataObjective(run); message != "" {
-		r.DataObjective = &DataObjective{RecoveryPointSeconds: run.Status.Pinned.Plan.Objective.RecoveryPoint.Seconds(), Met: met, Message: message}
+		r.DataObjective = &DataObjective{
+			RecoveryPointSeconds: run.Status.Pinned.Plan.Objective.RecoveryPoint.Seconds(),
+			Met:                  met,
+			Message:              message,
+		}
 	}
 }
 
@@ -75,7 +79,8 @@ func (r *Report) DataRows() []Row {
 		names := slices.AppendSeq(slices.Collect(maps.Keys(p.Before)), maps.Keys(p.After))
 		slices.Sort(names)
 		for _, name := range slices.Compact(names) {
-			facts = append(facts, Row{Name: "proof", Value: fmt.Sprintf("%s %q: before %s, after %s", p.Name, text.Shorten(name, maxFact), fact(p.Before, name), fact(p.After, name))})
+			change := fmt.Sprintf("%s %q: before %s, after %s", p.Name, text.Shorten(name, maxFact), fact(p.Before, name), fact(p.After, name))
+			facts = append(facts, Row{Name: "proof", Value: change})
 		}
 	}
 	rows := slices.Concat([]Row{{Name: "data", Value: d.Summary}}, firstRows(backups), firstRows(facts))

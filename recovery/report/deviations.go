@@ -69,7 +69,8 @@ func (d *deviations) outcome(r *Report) {
 		d.add("NotCleanedUp", "cleanup is incomplete: some resources may still exist")
 	}
 	if o := r.Objective; o != nil && !o.Met && r.RecoveryTimeSeconds != nil {
-		d.add("ObjectiveMissed", fmt.Sprintf("recovery took %s, %s more than the objective", Seconds(*r.RecoveryTimeSeconds), Seconds(*r.RecoveryTimeSeconds-o.RecoveryTimeSeconds)))
+		excess := *r.RecoveryTimeSeconds - o.RecoveryTimeSeconds
+		d.add("ObjectiveMissed", fmt.Sprintf("recovery took %s, %s more than the objective", Seconds(*r.RecoveryTimeSeconds), Seconds(excess)))
 	}
 	if r.DataTooOld() {
 		d.add(v1alpha1.ReasonDataTooOld, r.DataObjective.Message)
@@ -155,7 +156,8 @@ func (d *deviations) objects(r *Report) {
 	}
 	d.count("OptionalFailed", "optional objects failed", failed, len(failed))
 	d.count("Retried", "objects needed more than one attempt", retried, len(again))
-	d.count("Adopted", "objects were already applied "+r.foundApplied("before a restart of the controller")+"; their times are unknown", adopted, len(adopted))
+	when := r.foundApplied("before a restart of the controller")
+	d.count("Adopted", "objects were already applied "+when+"; their times are unknown", adopted, len(adopted))
 }
 
 func (d *deviations) verification(v *Verification) {

@@ -108,15 +108,24 @@ func (r *Report) SourceRows() []Row {
 func (r *Report) ResultRows() []Row {
 	rows := []Row{r.recoveryTimeRow(), r.downtimeRow(), r.LostWritesRow()}
 	if c := r.Changed(); c != nil {
-		row := Row{Name: "time difference", Value: fmt.Sprintf("%+.1fs", c.Seconds), Note: fmt.Sprintf("%+.0f%% compared with run %s", c.Percent, c.Against)}
+		row := Row{
+			Name:  "time difference",
+			Value: fmt.Sprintf("%+.1fs", c.Seconds),
+			Note:  fmt.Sprintf("%+.0f%% compared with run %s", c.Percent, c.Against),
+		}
 		if c.Phase != "" {
 			row.Note += fmt.Sprintf(", most of it in %s: %+.1fs", c.Phase, c.PhaseSeconds)
 		}
 		rows = append(rows, row)
 	}
+	ratings := map[v1alpha1.CheckOutcome]Rating{v1alpha1.CheckPassed: Good, v1alpha1.CheckFailed: Bad, v1alpha1.CheckNotProvable: Warning}
 	for _, c := range r.Checks {
-		rating := map[v1alpha1.CheckOutcome]Rating{v1alpha1.CheckPassed: Good, v1alpha1.CheckFailed: Bad, v1alpha1.CheckNotProvable: Warning}[c.Outcome]
-		rows = append(rows, Row{Name: "check", Value: fmt.Sprintf("%s: %s after %s", c.Name, c.Outcome, Seconds(c.Took.Seconds())), Note: c.Message, Rating: rating})
+		rows = append(rows, Row{
+			Name:   "check",
+			Value:  fmt.Sprintf("%s: %s after %s", c.Name, c.Outcome, Seconds(c.Took.Seconds())),
+			Note:   c.Message,
+			Rating: ratings[c.Outcome],
+		})
 	}
 	for _, h := range r.Hooks {
 		rows = append(rows, Row{Name: "hook", Value: h.Name + ": " + cmp.Or(h.Answer, "did not succeed")})

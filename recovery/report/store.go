@@ -78,7 +78,8 @@ func (r *Report) compressWithin(limit int) ([]byte, error) {
 
 // shortenDetails keeps the first findings of each kind and the beginning of messages.
 func shortenDetails(r *Report) {
-	r.Truncated = fmt.Sprintf("the report was too large, so it keeps only %d findings of each kind and %d bytes of each message; the counts are complete", keptDetails, keptMessage)
+	r.Truncated = fmt.Sprintf("the report was too large, so it keeps only %d findings of each kind and %d bytes of each message; "+
+		"the counts are complete", keptDetails, keptMessage)
 	if r.Verification != nil {
 		v := *r.Verification
 		for _, list := range v.Details.lists() {

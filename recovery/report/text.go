@@ -137,8 +137,9 @@ func (r *Report) path(b *bytes.Buffer) {
 
 // told are the deviations that other parts of the text already show.
 var told = map[string]bool{
-	"Simulated": true, "Retry": true, "OptionalFailed": true, "Missing": true, "Changed": true, "Unhealthy": true, "Exempt": true,
-	"Extra": true, "NotProvable": true, "NotReported": true, "Weak": true, "LossUnknown": true, "Lost": true, "Adopted": true, "ObjectiveMissed": true, "DataTooOld": true,
+	"Simulated": true, "Retry": true, "OptionalFailed": true, "Missing": true, "Changed": true, "Unhealthy": true,
+	"Exempt": true, "Extra": true, "NotProvable": true, "NotReported": true, "Weak": true, "LossUnknown": true,
+	"Lost": true, "Adopted": true, "ObjectiveMissed": true, "DataTooOld": true,
 }
 
 func (r *Report) deviations(b *bytes.Buffer) {
@@ -226,7 +227,12 @@ func (v *Verification) Summary() string {
 	for _, part := range []struct {
 		count int
 		what  string
-	}{{v.NotReported, "without a status from a controller"}, {v.Skipped, "allowed to be missing"}, {v.Exempt, "exemptions used"}, {v.Weak, "compared by rendered fields only"}} {
+	}{
+		{v.NotReported, "without a status from a controller"},
+		{v.Skipped, "allowed to be missing"},
+		{v.Exempt, "exemptions used"},
+		{v.Weak, "compared by rendered fields only"},
+	} {
 		if part.count > 0 {
 			s += fmt.Sprintf(", %d %s", part.count, part.what)
 		}

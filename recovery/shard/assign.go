@@ -49,7 +49,8 @@ func (a *Assigner) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Re
 	chosen := a.emptiest(all.Items, plan.UID)
 	labeled := plan.DeepCopy()
 	metav1.SetMetaDataLabel(&labeled.ObjectMeta, Label, strconv.Itoa(chosen))
-	if err := a.Client.Patch(ctx, labeled, client.MergeFromWithOptions(plan, client.MergeFromWithOptimisticLock{})); client.IgnoreNotFound(err) != nil {
+	patch := client.MergeFromWithOptions(plan, client.MergeFromWithOptimisticLock{})
+	if err := a.Client.Patch(ctx, labeled, patch); client.IgnoreNotFound(err) != nil {
 		return ctrl.Result{}, fmt.Errorf("set the label %s of plan %s: %w", Label, request, err)
 	}
 	a.given[plan.UID] = chosen

@@ -78,7 +78,8 @@ func (l *Leases) look(ctx context.Context, name string) {
 	bounded, cancel := context.WithTimeout(ctx, 5*lookEvery)
 	defer cancel()
 	lease := &coordinationv1.Lease{}
-	if err := l.Reader.Get(bounded, client.ObjectKey{Namespace: l.Namespace, Name: Role{Name: name}.Lease()}, lease); client.IgnoreNotFound(err) != nil {
+	key := client.ObjectKey{Namespace: l.Namespace, Name: Role{Name: name}.Lease()}
+	if err := l.Reader.Get(bounded, key, lease); client.IgnoreNotFound(err) != nil {
 		ctrl.Log.Error(err, "cannot read the Lease of a shard", "shard", name)
 		return
 	}

@@ -21,7 +21,13 @@ import (
 const LabelSchedule = "refloat.dev/schedule"
 
 // act carries out a decision. It has one effect.
-func (p *pass) act(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan, seen *schedules.Observed, d schedules.Decision) error {
+func (p *pass) act(
+	ctx context.Context,
+	plan *v1alpha1.RecoveryPlan,
+	known *v1alpha1.ScheduledPlan,
+	seen *schedules.Observed,
+	d schedules.Decision,
+) error {
 	switch d.Action {
 	case schedules.Request:
 		return p.requestRun(ctx, plan, known, seen, d)
@@ -48,7 +54,8 @@ func (p *pass) act(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1al
 		seen.Notified = known.Notified
 		d.Message += fmt.Sprintf(". To keep it: refloat schedule snooze %s --for 2h --reason WHY", plan.Name)
 		p.news = append(p.news, func() {
-			p.Recorder.Eventf(plan, p.schedule, corev1.EventTypeNormal, v1alpha1.ReasonTeardownNear, "Notify", "schedule %s: %s", p.schedule.Name, d.Message)
+			p.Recorder.Eventf(plan, p.schedule, corev1.EventTypeNormal, v1alpha1.ReasonTeardownNear, "Notify",
+				"schedule %s: %s", p.schedule.Name, d.Message)
 		})
 		return nil
 	}
@@ -56,7 +63,13 @@ func (p *pass) act(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1al
 }
 
 // requestRun creates the run for a scheduled time. Its name ensures that there is only one.
-func (p *pass) requestRun(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan, seen *schedules.Observed, d schedules.Decision) error {
+func (p *pass) requestRun(
+	ctx context.Context,
+	plan *v1alpha1.RecoveryPlan,
+	known *v1alpha1.ScheduledPlan,
+	seen *schedules.Observed,
+	d schedules.Decision,
+) error {
 	me, err := p.me.Ask(ctx, p.Client)
 	if err != nil {
 		return err
@@ -102,9 +115,15 @@ func (p *pass) saved(down time.Duration) {
 func (p *pass) runFor(plan *v1alpha1.RecoveryPlan, state schedules.State, d schedules.Decision) *v1alpha1.RecoveryRun {
 	due, schedule := d.Due, p.schedule
 	requested := &v1alpha1.ScheduledTime{
-		Name: schedule.Name, UID: schedule.UID, ChangedBy: schedule.Annotations[v1alpha1.AnnotationChangedBy], Nominal: due.Nominal.String(), Due: metav1.NewMicroTime(due.Start),
-		Concurrency: schedules.Concurrency(&schedule.Spec), Priority: schedule.Spec.Priority,
-		Timetable: schedule.Status.Timetable, EarlierAuthors: v1alpha1.EarlierAuthors(schedule.Annotations),
+		Name:           schedule.Name,
+		UID:            schedule.UID,
+		ChangedBy:      schedule.Annotations[v1alpha1.AnnotationChangedBy],
+		Nominal:        due.Nominal.String(),
+		Due:            metav1.NewMicroTime(due.Start),
+		Concurrency:    schedules.Concurrency(&schedule.Spec),
+		Priority:       schedule.Spec.Priority,
+		Timetable:      schedule.Status.Timetable,
+		EarlierAuthors: v1alpha1.EarlierAuthors(schedule.Annotations),
 	}
 	if !d.StartBy.IsZero() {
 		by := metav1.NewMicroTime(d.StartBy.UTC().Truncate(time.Microsecond))
@@ -180,7 +199,13 @@ func (p *pass) look(plan *v1alpha1.RecoveryPlan, seen *schedules.Observed, d sch
 }
 
 // result records the result of a scheduled time, with an event if it is unusual.
-func (p *pass) result(plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan, seen *schedules.Observed, direction v1alpha1.Direction, handledTime schedules.Handled) {
+func (p *pass) result(
+	plan *v1alpha1.RecoveryPlan,
+	known *v1alpha1.ScheduledPlan,
+	seen *schedules.Observed,
+	direction v1alpha1.Direction,
+	handledTime schedules.Handled,
+) {
 	record := handledTime.Record()
 	seen.Record(direction, record)
 	switch direction {

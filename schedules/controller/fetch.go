@@ -55,7 +55,9 @@ var errBeingFetched = errors.New("the calendar is being downloaded")
 // get returns the last valid copy, which may be nil, its version, and when to ask again. A download
 // that is due runs in the background and then calls done. Before the first one has finished, the
 // error is errBeingFetched, for a limited time.
-func (f *fetched) get(key client.ObjectKey, spec *v1alpha1.ExceptionCalendar, now time.Time) (*calendar.Calendar, string, time.Time, error) {
+func (f *fetched) get(
+	key client.ObjectKey, spec *v1alpha1.ExceptionCalendar, now time.Time,
+) (*calendar.Calendar, string, time.Time, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	c := f.byKey[key]

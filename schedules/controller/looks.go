@@ -47,7 +47,11 @@ type looked struct {
 	err     error
 }
 
-func newLooks(look func(context.Context, *v1alpha1.RecoveryPlan, v1alpha1.InUsePolicy) (string, error), now func() time.Time, done func(client.ObjectKey)) *looks {
+func newLooks(
+	look func(context.Context, *v1alpha1.RecoveryPlan, v1alpha1.InUsePolicy) (string, error),
+	now func() time.Time,
+	done func(client.ObjectKey),
+) *looks {
 	return &looks{look: look, now: now, done: done, slots: make(chan struct{}, looksAtOnce), made: map[lookKey]*looked{}}
 }
 

@@ -24,7 +24,8 @@ var (
 		Name: "refloat_schedule_plan_up", Help: "1 if the plan's cluster is up, 0 otherwise.",
 	}, []string{"namespace", "schedule", "plan"})
 	held = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "refloat_schedule_plan_postponed", Help: "1 if a run of the plan is delayed by a hold, by the queue, by another run or because the cluster is in use.",
+		Name: "refloat_schedule_plan_postponed",
+		Help: "1 if a run of the plan is delayed by a hold, by the queue, by another run or because the cluster is in use.",
 	}, []string{"namespace", "schedule", "plan"})
 	next = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "refloat_schedule_next_timestamp_seconds", Help: "Next time of the schedule.",

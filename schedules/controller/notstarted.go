@@ -82,7 +82,8 @@ func (p *pass) givenUp(plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPla
 			}
 			h.Run, h.Outcome, h.Late, h.Message = "", v1alpha1.OutcomeMissed, nil, "the run could not start in time"
 			observeMissed(p.schedule, direction)
-			p.warn(plan, v1alpha1.ReasonTimeMissed, "%s of %s missed: run %s could not start in time. Details: refloat why %s", direction, h.Nominal, name, name)
+			p.warn(plan, v1alpha1.ReasonTimeMissed, "%s of %s missed: run %s could not start in time. Details: refloat why %s",
+				direction, h.Nominal, name, name)
 		}
 	}
 }

@@ -55,7 +55,13 @@ func (p *pass) plans(ctx context.Context, selects func(*v1alpha1.RecoveryPlan) b
 
 func (p *pass) observe(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan) (schedules.Observed, error) {
 	seen := schedules.Observed{
-		Now: p.now, Since: schedules.Counted(&p.schedule.Status, known), Teardown: known.Teardown, Rebuild: known.Rebuild, Drill: known.Drill, Notified: known.Notified, Postponed: known.Postponed,
+		Now:       p.now,
+		Since:     schedules.Counted(&p.schedule.Status, known),
+		Teardown:  known.Teardown,
+		Rebuild:   known.Rebuild,
+		Drill:     known.Drill,
+		Notified:  known.Notified,
+		Postponed: known.Postponed,
 		Unlocated: p.Elsewhere != nil,
 	}
 	of := []client.ListOption{client.InNamespace(plan.Namespace), client.MatchingFields{indexPlan: plan.Name}, client.UnsafeDisableDeepCopy}
@@ -94,7 +100,8 @@ func (p *pass) observe(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *
 // those without a plan.
 func (p *pass) holds(ctx context.Context, plan *v1alpha1.RecoveryPlan) ([]schedules.Hold, error) {
 	planNames := &v1alpha1.RecoveryPlanList{}
-	if err := p.Client.List(ctx, planNames, client.InNamespace(plan.Namespace), client.MatchingFields{indexCluster: plan.Spec.Cluster.Name}, client.UnsafeDisableDeepCopy); err != nil {
+	ofCluster := client.MatchingFields{indexCluster: plan.Spec.Cluster.Name}
+	if err := p.Client.List(ctx, planNames, client.InNamespace(plan.Namespace), ofCluster, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("list the plans: %w", err)
 	}
 	on := []client.ObjectKey{{Namespace: plan.Namespace, Name: anyPlan}}
@@ -107,7 +114,8 @@ func (p *pass) holds(ctx context.Context, plan *v1alpha1.RecoveryPlan) ([]schedu
 	var found []schedules.Hold
 	for _, key := range on {
 		holds := &v1alpha1.HoldList{}
-		if err := p.Client.List(ctx, holds, client.InNamespace(key.Namespace), client.MatchingFields{indexPlan: key.Name}, client.UnsafeDisableDeepCopy); err != nil {
+		forPlan := client.MatchingFields{indexPlan: key.Name}
+		if err := p.Client.List(ctx, holds, client.InNamespace(key.Namespace), forPlan, client.UnsafeDisableDeepCopy); err != nil {
 			return nil, fmt.Errorf("list the holds: %w", err)
 		}
 		for i := range holds.Items {
@@ -171,7 +179,10 @@ func tookOver(runs []v1alpha1.RecoveryRun, plan string) time.Time {
 // before that left the cluster as it was.
 func touched(run *v1alpha1.RecoveryRun) bool {
 	previous, target := run.Status.Previous, run.Status.Target
-	return run.Status.FinishedAt != nil && run.Status.Failure == nil || target != nil && target.UID != "" || previous != nil && previous.DeleteRequestedAt != nil
+	succeeded := run.Status.FinishedAt != nil && run.Status.Failure == nil
+	created := target != nil && target.UID != ""
+	deleted := previous != nil && previous.DeleteRequestedAt != nil
+	return succeeded || created || deleted
 }
 
 func (p *pass) busyOf(run *v1alpha1.RecoveryRun) *schedules.Busy {

@@ -177,7 +177,9 @@ func (p *pass) each(ctx context.Context, plans []*v1alpha1.RecoveryPlan) (time.T
 }
 
 // plan reconciles one plan until nothing is left to do now.
-func (p *pass) plan(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan) (time.Time, schedules.Observed, error) {
+func (p *pass) plan(
+	ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan,
+) (time.Time, schedules.Observed, error) {
 	seen, err := p.observe(ctx, plan, known)
 	if err != nil {
 		return time.Time{}, seen, err
@@ -193,7 +195,9 @@ func (p *pass) plan(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1a
 
 // drill starts a drill that is due. If a rebuild or teardown starts at the same time, it has
 // priority and ends the drill.
-func (p *pass) drill(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan, seen *schedules.Observed) (time.Time, error) {
+func (p *pass) drill(
+	ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan, seen *schedules.Observed,
+) (time.Time, error) {
 	for range maxRounds {
 		d := p.table.DecideDrill(*seen)
 		for direction, handledTime := range d.Handled {
@@ -213,7 +217,9 @@ func (p *pass) drill(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1
 }
 
 // upAndDown starts the teardowns and rebuilds that are due.
-func (p *pass) upAndDown(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan, seen *schedules.Observed) (time.Time, error) {
+func (p *pass) upAndDown(
+	ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan, seen *schedules.Observed,
+) (time.Time, error) {
 	for range maxRounds {
 		d := p.table.Decide(*seen)
 		for direction, handledTime := range d.Handled {

@@ -113,7 +113,14 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 
 // newReconciler returns a Reconciler. set triggers a reconcile at a given time, and call triggers
 // one now.
-func newReconciler(c client.Client, reader client.Reader, recorder events.EventRecorder, o Options, set func(client.ObjectKey, time.Time), call func(client.ObjectKey)) *Reconciler {
+func newReconciler(
+	c client.Client,
+	reader client.Reader,
+	recorder events.EventRecorder,
+	o Options,
+	set func(client.ObjectKey, time.Time),
+	call func(client.ObjectKey),
+) *Reconciler {
 	r := &Reconciler{
 		Client: c, Reader: reader, Recorder: recorder, Clock: o.Clock, Exists: o.Exists, Elsewhere: o.Elsewhere,
 		MaxActive: o.MaxActive, System: o.System, call: set,
@@ -134,7 +141,11 @@ func clients(mgr ctrl.Manager, access *rest.Config) (client.Client, client.Reade
 	if err != nil {
 		return nil, nil, fmt.Errorf("set up the schedule controller: connect to the management cluster: %w", err)
 	}
-	cached, err := client.New(access, client.Options{Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper(), Cache: &client.CacheOptions{Reader: mgr.GetCache()}})
+	cached, err := client.New(access, client.Options{
+		Scheme: mgr.GetScheme(),
+		Mapper: mgr.GetRESTMapper(),
+		Cache:  &client.CacheOptions{Reader: mgr.GetCache()},
+	})
 	if err != nil {
 		return nil, nil, fmt.Errorf("set up the schedule controller: connect to the management cluster: %w", err)
 	}
@@ -219,7 +230,12 @@ var runMoved = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		before, ok1 := e.ObjectOld.(*v1alpha1.RecoveryRun)
 		after, ok2 := e.ObjectNew.(*v1alpha1.RecoveryRun)
-		return ok1 && ok2 && ((before.Status.StartedAt == nil) != (after.Status.StartedAt == nil) || (before.Status.FinishedAt == nil) != (after.Status.FinishedAt == nil))
+		if !ok1 || !ok2 {
+			return false
+		}
+		started := (before.Status.StartedAt == nil) != (after.Status.StartedAt == nil)
+		finished := (before.Status.FinishedAt == nil) != (after.Status.FinishedAt == nil)
+		return started || finished
 	},
 	// Ignore runs that a schedule created.
 	CreateFunc: func(e event.CreateEvent) bool {

@@ -79,7 +79,8 @@ func (p *pass) consistent(ctx context.Context, plans []*v1alpha1.RecoveryPlan) e
 		return nil
 	}
 	if p.table.Has(v1alpha1.DirectionTeardown) && !p.table.Has(v1alpha1.DirectionRebuild) {
-		p.condition(conditionConsistent, false, v1alpha1.ReasonNoRebuild, "the schedule deletes clusters and never rebuilds them. Is spec.rebuild missing?")
+		p.condition(conditionConsistent, false, v1alpha1.ReasonNoRebuild,
+			"the schedule deletes clusters and never rebuilds them. Is spec.rebuild missing?")
 		return nil
 	}
 	if clash := p.table.Clash(p.now); clash != "" {
@@ -87,7 +88,9 @@ func (p *pass) consistent(ctx context.Context, plans []*v1alpha1.RecoveryPlan) e
 		return nil
 	}
 	if p.beyond > 0 {
-		p.condition(conditionConsistent, false, v1alpha1.ReasonTooManyPlans, fmt.Sprintf("the schedule selects %d plans too many (maximum: %d). It ignores the last ones by name; add another schedule for them", p.beyond, schedules.MaxPlans))
+		p.condition(conditionConsistent, false, v1alpha1.ReasonTooManyPlans,
+			fmt.Sprintf("the schedule selects %d plans too many (maximum: %d). "+
+				"It ignores the last ones by name; add another schedule for them", p.beyond, schedules.MaxPlans))
 		return nil
 	}
 	p.condition(conditionConsistent, true, v1alpha1.ReasonConsistent, "no problems found")
@@ -103,7 +106,8 @@ func (p *pass) overlap(ctx context.Context, plans []*v1alpha1.RecoveryPlan) (pla
 	}
 	for _, key := range keys {
 		others := &v1alpha1.RecoveryScheduleList{}
-		err := p.Client.List(ctx, others, client.InNamespace(p.schedule.Namespace), client.MatchingFields{indexPlan: key}, client.UnsafeDisableDeepCopy)
+		forPlan := client.MatchingFields{indexPlan: key}
+		err := p.Client.List(ctx, others, client.InNamespace(p.schedule.Namespace), forPlan, client.UnsafeDisableDeepCopy)
 		if err != nil {
 			return "", "", fmt.Errorf("list the schedules: %w", err)
 		}

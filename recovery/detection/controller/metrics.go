@@ -11,7 +11,8 @@ import (
 
 var (
 	clusterDead = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "refloat_failover_cluster_dead", Help: "1 from an outage until a cluster is verified or answers again, and while the cluster looks dead while the breaker is open.",
+		Name: "refloat_failover_cluster_dead",
+		Help: "1 from an outage until a cluster is verified or answers again, and while the cluster looks dead while the breaker is open.",
 	}, []string{"namespace", "policy"})
 	policyArmed = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "refloat_failover_armed", Help: "1 while an outage would start a run.",

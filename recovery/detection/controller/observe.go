@@ -101,7 +101,8 @@ func (r *Reconciler) plan(ctx context.Context, o *detection.Observation) (*v1alp
 	plan := &v1alpha1.RecoveryPlan{}
 	err := r.Client.Get(ctx, client.ObjectKey{Namespace: policy.Namespace, Name: policy.Spec.PlanRef.Name}, plan)
 	if apierrors.IsNotFound(err) {
-		return problem(v1alpha1.ReasonPlanNotFound, "spec.planRef: RecoveryPlan %s not found in namespace %s", policy.Spec.PlanRef.Name, policy.Namespace)
+		return problem(v1alpha1.ReasonPlanNotFound, "spec.planRef: RecoveryPlan %s not found in namespace %s",
+			policy.Spec.PlanRef.Name, policy.Namespace)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read plan %s: %w", policy.Spec.PlanRef.Name, err)
@@ -181,7 +182,8 @@ func (r *Reconciler) runsSince(ctx context.Context, o *detection.Observation) er
 	for i := range all.Items {
 		run, plan := &all.Items[i], o.Policy.Spec.PlanRef.Name
 		concerns := recovery.OutgoingSide(run).Plan == plan || recovery.IncomingSide(run).Plan == plan
-		if end := run.Status.FinishedAt; concerns && run.Spec.Operation != v1alpha1.OperationDrill && (end == nil || end.After(outage.ConfirmedAt.Time)) {
+		end := run.Status.FinishedAt
+		if concerns && run.Spec.Operation != v1alpha1.OperationDrill && (end == nil || end.After(outage.ConfirmedAt.Time)) {
 			o.Since = append(o.Since, run)
 		}
 	}
@@ -204,7 +206,9 @@ func bar(reason, format string, args ...any) detection.Barrier {
 	return detection.Barrier{Reason: reason, Message: detection.Clip(fmt.Sprintf(format, args...))}
 }
 
-func (r *Reconciler) barrier(ctx context.Context, policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, seen capi.Observation, now time.Time) (detection.Barrier, error) {
+func (r *Reconciler) barrier(
+	ctx context.Context, policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, seen capi.Observation, now time.Time,
+) (detection.Barrier, error) {
 	if b := ofCluster(plan, seen, now); b.Reason != "" {
 		return b, nil
 	}
@@ -271,7 +275,8 @@ func ofCluster(plan *v1alpha1.RecoveryPlan, seen capi.Observation, now time.Time
 	active := plan.Status.Active
 	switch {
 	case active != nil && active.Plan != plan.Name:
-		return bar(v1alpha1.ReasonNotActive, "the cluster of plan %s is active instead; to return to this one: refloat failover back %s", active.Plan, plan.Name)
+		return bar(v1alpha1.ReasonNotActive,
+			"the cluster of plan %s is active instead; to return to this one: refloat failover back %s", active.Plan, plan.Name)
 	case !seen.DeletingSince.IsZero():
 		return bar(v1alpha1.ReasonDeleting, "Cluster %s is being deleted", seen.Name)
 	case seen.Paused:

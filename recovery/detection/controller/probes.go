@@ -120,7 +120,11 @@ func asked(policy *v1alpha1.FailoverPolicy) map[string]detection.Asking {
 // ofCondition returns the sample of a Cluster API condition. Only False is a failure: before the
 // first check it is Unknown.
 func ofCondition(signal v1alpha1.Signal, seen capi.Observation) detection.Sample {
-	s := detection.Sample{Name: signal.Name, State: v1alpha1.SignalUnknown, Message: fmt.Sprintf("Cluster API does not report %s", signal.Condition)}
+	s := detection.Sample{
+		Name:    signal.Name,
+		State:   v1alpha1.SignalUnknown,
+		Message: fmt.Sprintf("Cluster API does not report %s", signal.Condition),
+	}
 	c := meta.FindStatusCondition(seen.Conditions, string(signal.Condition))
 	if c == nil {
 		return s

@@ -108,7 +108,9 @@ type news struct {
 }
 
 // act carries out a decision. It has at most one effect besides the returned status.
-func (r *Reconciler) act(ctx context.Context, o detection.Observation, plan *v1alpha1.RecoveryPlan, d detection.Decision) (*v1alpha1.FailoverPolicy, *news, error) {
+func (r *Reconciler) act(
+	ctx context.Context, o detection.Observation, plan *v1alpha1.RecoveryPlan, d detection.Decision,
+) (*v1alpha1.FailoverPolicy, *news, error) {
 	policy := o.Policy.DeepCopy()
 	s := &policy.Status
 	s.ObservedGeneration = policy.Generation
@@ -163,16 +165,24 @@ func verb(o detection.Observation) string {
 }
 
 func setConditions(o detection.Observation, policy *v1alpha1.FailoverPolicy, d detection.Decision) {
-	ready := metav1.Condition{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonWatching, Message: "the policy is valid"}
+	ready := metav1.Condition{
+		Type:    v1alpha1.ConditionReady,
+		Status:  metav1.ConditionTrue,
+		Reason:  v1alpha1.ReasonWatching,
+		Message: "the policy is valid",
+	}
 	switch {
 	case o.Problem != "":
 		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, o.ProblemReason, o.Problem
 	case o.CannotAct != "":
-		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, o.CannotActReason, "it watches the cluster, but can start no run: "+o.CannotAct
+		ready.Status, ready.Reason = metav1.ConditionFalse, o.CannotActReason
+		ready.Message = "it watches the cluster, but can start no run: " + o.CannotAct
 	case o.ProposesOnly != "":
-		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, v1alpha1.ReasonProposesOnly, "its runs wait for approval: "+o.ProposesOnly
+		ready.Status, ready.Reason = metav1.ConditionFalse, v1alpha1.ReasonProposesOnly
+		ready.Message = "its runs wait for approval: " + o.ProposesOnly
 	case o.WouldFail != "":
-		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, v1alpha1.ReasonWouldFail, detection.Clip("a run of this policy would fail now: "+o.WouldFail)
+		ready.Status, ready.Reason = metav1.ConditionFalse, v1alpha1.ReasonWouldFail
+		ready.Message = detection.Clip("a run of this policy would fail now: " + o.WouldFail)
 	}
 	for _, c := range []metav1.Condition{ready, d.Healthy, d.Armed} {
 		if c.Type == "" {
@@ -204,7 +214,13 @@ func micros(at time.Time) metav1.MicroTime {
 }
 
 // requestRun creates the run for an attempt. Its name ensures that there is only one.
-func (r *Reconciler) requestRun(ctx context.Context, policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, o detection.Observation, d detection.Decision) (string, error) {
+func (r *Reconciler) requestRun(
+	ctx context.Context,
+	policy *v1alpha1.FailoverPolicy,
+	plan *v1alpha1.RecoveryPlan,
+	o detection.Observation,
+	d detection.Decision,
+) (string, error) {
 	me, err := r.me.Ask(ctx, r.Client)
 	if err != nil {
 		return "", err

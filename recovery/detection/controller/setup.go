@@ -99,11 +99,13 @@ func (r *Reconciler) setup(mgr ctrl.Manager, called chan event.GenericEvent) err
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named("failoverpolicy").
 		For(&v1alpha1.FailoverPolicy{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&v1alpha1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(watching(cached, func(o client.Object) []string { return []string{o.GetName()} })),
+		Watches(&v1alpha1.RecoveryPlan{},
+			handler.EnqueueRequestsFromMapFunc(watching(cached, func(o client.Object) []string { return []string{o.GetName()} })),
 			builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, judged))).
 		Watches(&v1alpha1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(watching(cached, plansOfRun)), builder.WithPredicates(moved)).
 		Watches(&v1alpha1.Hold{}, handler.EnqueueRequestsFromMapFunc(heldWith(cached, r.System))).
-		Watches(&v1alpha1.FailoverPolicy{}, handler.EnqueueRequestsFromMapFunc(sibling(cached)), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&v1alpha1.FailoverPolicy{}, handler.EnqueueRequestsFromMapFunc(sibling(cached)),
+			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(capi.ClusterMetadata(mgr.GetRESTMapper()), handler.EnqueueRequestsFromMapFunc(madeBy(cached))).
 		WatchesRawSource(source.Channel(called, &handler.EnqueueRequestForObject{})).
 		WithOptions(ctrlopts.New(concurrent, firstBackoff, lastBackoff)).
@@ -189,7 +191,9 @@ func madeBy(cached client.Reader) handler.MapFunc {
 	}
 }
 
-func policiesWhere(ctx context.Context, cached client.Reader, namespace string, matches func(*v1alpha1.FailoverPolicy) bool) []reconcile.Request {
+func policiesWhere(
+	ctx context.Context, cached client.Reader, namespace string, matches func(*v1alpha1.FailoverPolicy) bool,
+) []reconcile.Request {
 	policies := &v1alpha1.FailoverPolicyList{}
 	if err := cached.List(ctx, policies, client.InNamespace(namespace)); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "list policies from the cache")

@@ -23,7 +23,8 @@ func (r *Reconciler) limits(ctx context.Context, o *detection.Observation, plan 
 		o.CannotActReason, o.CannotAct = reason, fmt.Sprintf(format, args...)
 	}
 	if deletes(policy, plan) && plan.Spec.Teardown.Policy == v1alpha1.TeardownForbidden {
-		cannot(v1alpha1.ReasonCannotAct, "RecoveryPlan %s forbids deleting its cluster (spec.teardown.policy), which this policy requires", plan.Name)
+		cannot(v1alpha1.ReasonCannotAct,
+			"RecoveryPlan %s forbids deleting its cluster (spec.teardown.policy), which this policy requires", plan.Name)
 	}
 	o.ProposesOnly = whyNotAutomatic(policy, plan)
 	to := policy.Spec.Action.To
@@ -37,14 +38,17 @@ func (r *Reconciler) limits(ctx context.Context, o *detection.Observation, plan 
 	case err != nil:
 		return fmt.Errorf("read plan %s: %w", to.Name, err)
 	case standby.Spec.Cluster.Name == plan.Spec.Cluster.Name:
-		cannot(v1alpha1.ReasonSameCluster, "spec.action.to: RecoveryPlan %s is for the watched cluster %s; use a plan for another cluster", to.Name, plan.Spec.Cluster.Name)
+		cannot(v1alpha1.ReasonSameCluster,
+			"spec.action.to: RecoveryPlan %s is for the watched cluster %s; use a plan for another cluster", to.Name, plan.Spec.Cluster.Name)
 	}
 	return nil
 }
 
 // deletes reports whether the run of a policy deletes the watched cluster.
 func deletes(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan) bool {
-	return policy.Spec.Action.Operation != v1alpha1.FailoverToStandby || plan.Spec.Failover == nil || plan.Spec.Failover.Fence.Method != v1alpha1.FenceHook
+	return policy.Spec.Action.Operation != v1alpha1.FailoverToStandby ||
+		plan.Spec.Failover == nil ||
+		plan.Spec.Failover.Fence.Method != v1alpha1.FenceHook
 }
 
 // whyNotAutomatic returns why a policy with the mode Automatic needs approvals; empty if it needs none.

@@ -77,7 +77,8 @@ func unanswered(err error) (detection.Kind, string) {
 	switch {
 	case errors.Is(err, syscall.ECONNREFUSED):
 		return detection.Dead, "connection refused"
-	case errors.As(err, &verification), errors.As(err, &authority), errors.As(err, &hostname), errors.As(err, &invalid), errors.As(err, &record):
+	case errors.As(err, &verification), errors.As(err, &authority), errors.As(err, &hostname),
+		errors.As(err, &invalid), errors.As(err, &record):
 		return detection.Unknown, "the TLS handshake failed; another server may have answered"
 	case errors.As(err, &name) && !name.IsNotFound:
 		return detection.Blind, "no DNS server answers"

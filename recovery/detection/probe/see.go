@@ -48,7 +48,9 @@ func NewProber(c clock.PassiveClock) *Prober {
 // See observes the cluster of a plan that a policy watches. If its management cluster is another
 // one and does not answer, unreadable is the reason, and seen comes from the policy's status, because a
 // region can fail with both clusters.
-func (l *Prober) See(ctx context.Context, clusters Clusters, policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan) (seen capi.Observation, unreadable string, err error) {
+func (l *Prober) See(
+	ctx context.Context, clusters Clusters, policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan,
+) (seen capi.Observation, unreadable string, err error) {
 	name, managed := plan.Spec.Cluster.Name, plan.Spec.Cluster.ManagementCluster
 	if managed == nil {
 		seen, err = clusters.Observe(ctx, plan.Namespace, name)

@@ -98,8 +98,9 @@ func ganttOf(r *report.Report, path *report.Path) *gantt {
 			end = *p.FinishedAt
 		}
 		row := g.row(string(p.Name), 0, "")
-		row.Bars = append(row.Bars, s.bar(p.StartedAt, end, partClass(barPart(p.Name)), fmt.Sprintf("%s: %s", p.Name, report.Seconds(end.Sub(p.StartedAt).Seconds())), row))
-		row.Note = &note{X: px(s.x(end) + 5), Y: row.TextY, Label: report.Seconds(end.Sub(p.StartedAt).Seconds())}
+		elapsed := report.Seconds(end.Sub(p.StartedAt).Seconds())
+		row.Bars = append(row.Bars, s.bar(p.StartedAt, end, partClass(barPart(p.Name)), fmt.Sprintf("%s: %s", p.Name, elapsed), row))
+		row.Note = &note{X: px(s.x(end) + 5), Y: row.TextY, Label: elapsed}
 		if p.Name == v1alpha1.PhaseWaves {
 			g.waves(r.Waves, s)
 		}
@@ -116,7 +117,8 @@ func ganttOf(r *report.Report, path *report.Path) *gantt {
 		}
 	}
 	if r.RecoveryTimeSeconds != nil && r.StartedAt != nil {
-		g.line(s, "recovered", "recovered "+report.Seconds(*r.RecoveryTimeSeconds), since(r).Add(time.Duration(*r.RecoveryTimeSeconds*float64(time.Second))), 28)
+		recoveredAt := since(r).Add(time.Duration(*r.RecoveryTimeSeconds * float64(time.Second)))
+		g.line(s, "recovered", "recovered "+report.Seconds(*r.RecoveryTimeSeconds), recoveredAt, 28)
 	}
 	return g
 }
@@ -186,7 +188,8 @@ func (g *gantt) wave(label string, w report.Wave, s scale) {
 		return
 	}
 	row := g.row(label, 14, "dim")
-	row.Bars = append(row.Bars, s.bar(from, to, "gates", fmt.Sprintf("%s: %d objects, %s", label, len(w.Objects), report.Seconds(to.Sub(from).Seconds())), row))
+	title := fmt.Sprintf("%s: %d objects, %s", label, len(w.Objects), report.Seconds(to.Sub(from).Seconds()))
+	row.Bars = append(row.Bars, s.bar(from, to, "gates", title, row))
 	row.Note = &note{X: px(s.x(to) + 5), Y: row.TextY, Label: objects(len(w.Objects))}
 }
 

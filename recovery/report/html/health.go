@@ -21,7 +21,13 @@ func healthOf(h *recoverability.Health) *healthView {
 	if h == nil {
 		return nil
 	}
-	v := &healthView{Health: h, Class: map[metav1.ConditionStatus]string{metav1.ConditionTrue: "good", metav1.ConditionFalse: "bad"}[h.Recoverable]}
+	v := &healthView{Health: h}
+	switch h.Recoverable {
+	case metav1.ConditionTrue:
+		v.Class = "good"
+	case metav1.ConditionFalse:
+		v.Class = "bad"
+	}
 	for _, c := range slices.Backward(h.History) {
 		row := changeRow{At: stamp(c.At.Time), Commit: c.Commit, Result: recoverability.Describe(c), Class: "bad"}
 		if c.Recoverable {

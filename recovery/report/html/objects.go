@@ -118,7 +118,8 @@ func (v *view) waves(r *report.Report, budget int) {
 		v.WavesSum = objects(total) + " in 1 wave."
 	}
 	if left > 0 {
-		v.LeftOut = fmt.Sprintf("%d objects are not shown, because this page would be too large. It shows failed and retried objects first, then the slowest. The JSON report has the others.", left)
+		v.LeftOut = fmt.Sprintf("%d objects are not shown, because this page would be too large. "+
+			"It shows failed and retried objects first, then the slowest. The JSON report has the others.", left)
 	}
 }
 
@@ -161,7 +162,14 @@ func choose(r *report.Report, budget int) map[place]bool {
 }
 
 func rowOf(o *report.Object, began time.Time) objectRow {
-	row := objectRow{ID: o.ID, Status: o.Status, Message: text.Shorten(o.Message, maxMessage), Origin: o.Origin, Time: report.Seconds(o.Seconds), Tries: strconv.Itoa(o.Attempts)}
+	row := objectRow{
+		ID:      o.ID,
+		Status:  o.Status,
+		Message: text.Shorten(o.Message, maxMessage),
+		Origin:  o.Origin,
+		Time:    report.Seconds(o.Seconds),
+		Tries:   strconv.Itoa(o.Attempts),
+	}
 	switch {
 	case o.Adopted:
 		row.Tries, row.Time = "already applied", ""

@@ -78,7 +78,12 @@ func viewOf(r *report.Report, budget int) *view {
 		v.Gates = append(v.Gates, gateRow{ID: o.ID, Time: report.Seconds(o.GateSeconds()), Origin: o.Origin, Wave: o.Wave})
 	}
 	for _, p := range r.Phases {
-		v.Phases = append(v.Phases, phaseRow{Name: string(p.Name), Began: p.StartedAt.Format(time.TimeOnly), Time: took(p), Message: clip(p.Message)})
+		v.Phases = append(v.Phases, phaseRow{
+			Name:    string(p.Name),
+			Began:   p.StartedAt.Format(time.TimeOnly),
+			Time:    took(p),
+			Message: clip(p.Message),
+		})
 	}
 	for _, d := range r.Notable() {
 		row := deviationRow{Deviation: d}
@@ -121,7 +126,12 @@ func tiles(r *report.Report) []report.Row {
 		out = append(out, report.Row{Name: "age of the commit", Value: report.Seconds(*r.CommitAgeSeconds), Note: "at the start of the run"})
 	}
 	if v := r.Verification; v != nil {
-		t := report.Row{Name: "objects that match", Value: fmt.Sprintf("%d of %d", v.Matched, v.Rendered), Note: fmt.Sprintf("%d healthy", v.Healthy), Rating: report.Bad}
+		t := report.Row{
+			Name:   "objects that match",
+			Value:  fmt.Sprintf("%d of %d", v.Matched, v.Rendered),
+			Note:   fmt.Sprintf("%d healthy", v.Healthy),
+			Rating: report.Bad,
+		}
 		if v.NotReported > 0 {
 			t.Note += fmt.Sprintf(", %d on weak evidence", v.NotReported)
 		}
@@ -152,7 +162,12 @@ func (v *view) path(p *report.Path) {
 	v.HasRecovery, v.PathSum = len(p.Recovery) > 0, report.Seconds(p.Seconds)
 	for _, s := range p.Parts {
 		v.Parts = append(v.Parts, partRow{
-			Class: partClass(s.Part), Name: partName(s.Part), Time: report.Seconds(s.Seconds), Percent: fmt.Sprintf("%.1f%%", s.Percent), Recovery: recovery[s.Part], Width: px(s.Percent),
+			Class:    partClass(s.Part),
+			Name:     partName(s.Part),
+			Time:     report.Seconds(s.Seconds),
+			Percent:  fmt.Sprintf("%.1f%%", s.Percent),
+			Recovery: recovery[s.Part],
+			Width:    px(s.Percent),
 		})
 	}
 	for _, s := range p.Steps {
@@ -167,9 +182,16 @@ func (v *view) path(p *report.Path) {
 }
 
 var partNames = map[report.Part][2]string{
-	report.PartEarlier: {"earlier attempt", "earlier"}, report.PartWaiting: {"waiting", "waiting"}, report.PartPreflight: {"preflight", "preflight"},
-	report.PartTeardown: {"teardown", "teardown"}, report.PartProvision: {"provision", "provision"}, report.PartApply: {"apply", "apply"},
-	report.PartGates: {"gates", "gates"}, report.PartVerify: {"verify", "verify"}, report.PartCleanup: {"cleanup", "cleanup"}, report.PartOther: {"other", "other"},
+	report.PartEarlier:   {"earlier attempt", "earlier"},
+	report.PartWaiting:   {"waiting", "waiting"},
+	report.PartPreflight: {"preflight", "preflight"},
+	report.PartTeardown:  {"teardown", "teardown"},
+	report.PartProvision: {"provision", "provision"},
+	report.PartApply:     {"apply", "apply"},
+	report.PartGates:     {"gates", "gates"},
+	report.PartVerify:    {"verify", "verify"},
+	report.PartCleanup:   {"cleanup", "cleanup"},
+	report.PartOther:     {"other", "other"},
 }
 
 func partName(p report.Part) string {

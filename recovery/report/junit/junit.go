@@ -65,7 +65,11 @@ func phases(r *report.Report) junit.Suite {
 		s.Cases = append(s.Cases, c)
 	}
 	if r.Failure != nil && !blamed {
-		s.Cases = append(s.Cases, junit.Case{Class: "refloat.phases", Name: string(r.Failure.Phase), Failure: failed(r.Failure.Reason, r.Failure.Message)})
+		s.Cases = append(s.Cases, junit.Case{
+			Class:   "refloat.phases",
+			Name:    string(r.Failure.Phase),
+			Failure: failed(r.Failure.Reason, r.Failure.Message),
+		})
 	}
 	return s
 }
@@ -73,7 +77,12 @@ func phases(r *report.Report) junit.Suite {
 func properties(r *report.Report) []junit.Property {
 	var out []junit.Property
 	for _, p := range []struct{ Name, Value string }{
-		{"run", r.Run}, {"cluster", r.Cluster}, {"commit", r.Commit}, {"requestedBy", r.RequestedBy}, {"reason", r.Reason}, {"result", string(r.Result)},
+		{"run", r.Run},
+		{"cluster", r.Cluster},
+		{"commit", r.Commit},
+		{"requestedBy", r.RequestedBy},
+		{"reason", r.Reason},
+		{"result", string(r.Result)},
 		{"lostWrites", r.LostWritesRow().Value},
 	} {
 		if p.Value != "" {
@@ -135,7 +144,8 @@ func verification(v *report.Verification) junit.Suite {
 			s.Cases = append(s.Cases, c)
 		}
 		if left := len(list.Findings) - maxFindings; left > 0 {
-			s.Cases = append(s.Cases, junit.Case{Class: class, Name: list.Name + ": others", Skipped: &junit.Outcome{Message: fmt.Sprintf("%d more are in the JSON report", left)}})
+			omitted := &junit.Outcome{Message: fmt.Sprintf("%d more are in the JSON report", left)}
+			s.Cases = append(s.Cases, junit.Case{Class: class, Name: list.Name + ": others", Skipped: omitted})
 		}
 	}
 	return s
@@ -150,7 +160,8 @@ func promises(r *report.Report) junit.Suite {
 		case r.RecoveryTimeSeconds == nil:
 			c.Failure = failed("NotRecovered", "the cluster was not recovered; the objective is "+report.Seconds(o.RecoveryTimeSeconds))
 		case !o.Met:
-			c.Failure = failed("ObjectiveMissed", fmt.Sprintf("recovery took %s; the objective is %s", report.Seconds(*r.RecoveryTimeSeconds), report.Seconds(o.RecoveryTimeSeconds)))
+			c.Failure = failed("ObjectiveMissed", fmt.Sprintf("recovery took %s; the objective is %s",
+				report.Seconds(*r.RecoveryTimeSeconds), report.Seconds(o.RecoveryTimeSeconds)))
 		}
 		if r.RecoveryTimeSeconds != nil {
 			c.Time = junit.Seconds(*r.RecoveryTimeSeconds)

@@ -37,7 +37,8 @@ func Write(w io.Writer, r *report.Report) error {
 }
 
 func head(b *bytes.Buffer, r *report.Report) {
-	fmt.Fprintf(b, "## %s of plan %s: %s\n\n", code(string(r.Operation)), code(r.Namespace+"/"+r.Plan), code(cmp.Or(string(r.Result), "not finished")))
+	result := cmp.Or(string(r.Result), "not finished")
+	fmt.Fprintf(b, "## %s of plan %s: %s\n\n", code(string(r.Operation)), code(r.Namespace+"/"+r.Plan), code(result))
 	b.WriteString("| | |\n|---|---|\n")
 	for _, row := range r.Rows() {
 		name := row.Name

@@ -80,14 +80,16 @@ func Outcome(run *v1alpha1.RecoveryRun) string {
 	line := fmt.Sprintf("✔ %s succeeded", strings.ToLower(string(run.Spec.Operation)))
 	if took, s := recovery.RecoveryTime(run), run.Status; took > 0 {
 		line += fmt.Sprintf(": recovery time %s", text.Seconds(took))
-		if meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionObjectiveMet) != nil && s.Pinned != nil && s.Pinned.Plan.Objective.RecoveryTime != nil {
+		judged := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionObjectiveMet) != nil
+		if judged && s.Pinned != nil && s.Pinned.Plan.Objective.RecoveryTime != nil {
 			line += objective(s.Pinned.Plan.Objective.RecoveryTime.Duration, recovery.InTime(run))
 		}
 		if s.DownSince != nil {
 			line += ", downtime " + text.Seconds(recovery.RecoveredAt(run).Sub(s.DownSince.Time))
 		}
 		if met, message := recovery.DataObjective(run); message != "" {
-			return recovery.WithLoss(line, cmp.Or(recovery.LostWrites(s.Data), "unknown")) + objective(s.Pinned.Plan.Objective.RecoveryPoint.Duration, met)
+			lost := cmp.Or(recovery.LostWrites(s.Data), "unknown")
+			return recovery.WithLoss(line, lost) + objective(s.Pinned.Plan.Objective.RecoveryPoint.Duration, met)
 		}
 		line = recovery.WithLoss(line, recovery.LostWrites(s.Data))
 	}

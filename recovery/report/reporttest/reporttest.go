@@ -27,17 +27,37 @@ func Report(objects int) *report.Report {
 	waves := max(1, (objects+perWave-1)/perWave)
 	end := 160 + float64(waves)*12
 	r := &report.Report{
-		Result: v1alpha1.ResultSucceeded, Operation: v1alpha1.OperationRebuild, Plan: "shop", Namespace: "fleet", Run: "shop-rebuild-7", Cluster: "shop-eu",
-		Reason: "the nodes' image was replaced", RequestedBy: "ada@example.com", RequestedAt: to(at(-4)), StartedAt: to(T0), FinishedAt: to(at(end + 21)),
-		Approval: &report.Approval{RequestedAt: at(3), By: "grace@example.com", At: to(at(40)), Reason: "seen in the weekly review"},
-		Commit:   strings.Repeat("4f2a", 10), CommitTime: to(at(-7200)), RenderDigest: strings.Repeat("9c", 32),
-		Origin: &report.Origin{From: "https://git.example.com/fleet.git", Ref: "refs/heads/main", FetchedAt: to(at(1)), SignedBy: []string{"commit signed by ada@example.com (SSH)"}},
-		Waves:  wavesOf(random, objects, at),
+		Result:       v1alpha1.ResultSucceeded,
+		Operation:    v1alpha1.OperationRebuild,
+		Plan:         "shop",
+		Namespace:    "fleet",
+		Run:          "shop-rebuild-7",
+		Cluster:      "shop-eu",
+		Reason:       "the nodes' image was replaced",
+		RequestedBy:  "ada@example.com",
+		RequestedAt:  to(at(-4)),
+		StartedAt:    to(T0),
+		FinishedAt:   to(at(end + 21)),
+		Approval:     &report.Approval{RequestedAt: at(3), By: "grace@example.com", At: to(at(40)), Reason: "seen in the weekly review"},
+		Commit:       strings.Repeat("4f2a", 10),
+		CommitTime:   to(at(-7200)),
+		RenderDigest: strings.Repeat("9c", 32),
+		Origin: &report.Origin{
+			From:      "https://git.example.com/fleet.git",
+			Ref:       "refs/heads/main",
+			FetchedAt: to(at(1)),
+			SignedBy:  []string{"commit signed by ada@example.com (SSH)"},
+		},
+		Waves: wavesOf(random, objects, at),
 		Phases: []report.Phase{
-			phase(v1alpha1.PhasePreflight, 0, 3, "manifests and bootstrap Secrets are ready", at), phase(v1alpha1.PhaseApproval, 3, 40, "approved by grace@example.com", at),
-			phase(v1alpha1.PhaseTeardown, 40, 75, "Cluster shop-eu is deleted", at), phase(v1alpha1.PhaseProvision, 75, 140, "Cluster shop-eu has a control plane", at),
-			phase(v1alpha1.PhaseBootstrap, 140, 158, "the API server answers, 3 nodes are Ready", at), phase(v1alpha1.PhaseSecrets, 158, 160, "2 Secrets", at),
-			phase(v1alpha1.PhaseWaves, 160, end, "applied and settled", at), phase(v1alpha1.PhaseVerify, end, end+20, "all objects match, stable for 15s", at),
+			phase(v1alpha1.PhasePreflight, 0, 3, "manifests and bootstrap Secrets are ready", at),
+			phase(v1alpha1.PhaseApproval, 3, 40, "approved by grace@example.com", at),
+			phase(v1alpha1.PhaseTeardown, 40, 75, "Cluster shop-eu is deleted", at),
+			phase(v1alpha1.PhaseProvision, 75, 140, "Cluster shop-eu has a control plane", at),
+			phase(v1alpha1.PhaseBootstrap, 140, 158, "the API server answers, 3 nodes are Ready", at),
+			phase(v1alpha1.PhaseSecrets, 158, 160, "2 Secrets", at),
+			phase(v1alpha1.PhaseWaves, 160, end, "applied and settled", at),
+			phase(v1alpha1.PhaseVerify, end, end+20, "all objects match, stable for 15s", at),
 		},
 		Verification: &report.Verification{Rendered: objects, Matched: objects, Healthy: objects, StableSeconds: 15},
 	}
@@ -67,8 +87,15 @@ func wavesOf(random *rand.Rand, objects int, at func(float64) time.Time) []repor
 		}
 		started, appliedAt, readyAt := at(start), at(applied), at(ready)
 		o := report.Object{
-			ID: fmt.Sprintf("%s shop-%03d/component-%05d", kinds[i%len(kinds)], i%97, i), Origin: fmt.Sprintf("clusters/shop-eu/state/component-%05d.yaml:%d", i, 1+i%40),
-			Status: report.StatusHealthy, StartedAt: &started, AppliedAt: &appliedAt, ReadyAt: &readyAt, Seconds: ready - start, Attempts: 1, Wave: wave + 1,
+			ID:        fmt.Sprintf("%s shop-%03d/component-%05d", kinds[i%len(kinds)], i%97, i),
+			Origin:    fmt.Sprintf("clusters/shop-eu/state/component-%05d.yaml:%d", i, 1+i%40),
+			Status:    report.StatusHealthy,
+			StartedAt: &started,
+			AppliedAt: &appliedAt,
+			ReadyAt:   &readyAt,
+			Seconds:   ready - start,
+			Attempts:  1,
+			Wave:      wave + 1,
 		}
 		if i%500 == 7 {
 			o.Attempts, o.Message = 3, "the webhook of the policy controller did not answer yet"

@@ -18,11 +18,14 @@ func stuck(run *v1alpha1.RecoveryRun, reason string) []string {
 	case v1alpha1.ReasonClusterDeleting:
 		return resumedOwners(run)
 	case v1alpha1.ReasonClusterHook:
-		return append(resumedOwners(run), "fix the runtime extension that blocks the deletion with the hook BeforeClusterDelete: kubectl get extensionconfigs")
+		return append(resumedOwners(run),
+			"fix the runtime extension that blocks the deletion with the hook BeforeClusterDelete: kubectl get extensionconfigs")
 	case v1alpha1.ReasonMachineHook:
-		return append(resumedOwners(run), "wait until the owner of the hook removes its annotation from the Machine. Remove it yourself only if the Machine is no longer needed")
+		return append(resumedOwners(run),
+			"wait until the owner of the hook removes its annotation from the Machine. Remove it yourself only if the Machine is no longer needed")
 	case v1alpha1.ReasonDeletionBlocked:
-		return append(resumedOwners(run), "fix the controller that owns the finalizer. Remove the finalizer only if no external resources are left")
+		return append(resumedOwners(run),
+			"fix the controller that owns the finalizer. Remove the finalizer only if no external resources are left")
 	case v1alpha1.ReasonClassInUse:
 		return []string{"keep the ClusterClass for the other clusters: " + releaseClass(run)}
 	case v1alpha1.ReasonStopping:
@@ -46,5 +49,6 @@ func resumedOwners(run *v1alpha1.RecoveryRun) (advice []string) {
 
 // releaseClass returns the command that keeps a ClusterClass when its Cluster is deleted.
 func releaseClass(run *v1alpha1.RecoveryRun) string {
-	return fmt.Sprintf(`kubectl patch clusterclass NAME -n %s --type merge -p '{"metadata":{"ownerReferences":null,"labels":{"refloat.dev/cluster":null}}}'`, run.Namespace)
+	const patch = `{"metadata":{"ownerReferences":null,"labels":{"refloat.dev/cluster":null}}}`
+	return fmt.Sprintf("kubectl patch clusterclass NAME -n %s --type merge -p '"+patch+"'", run.Namespace)
 }

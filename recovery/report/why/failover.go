@@ -41,7 +41,10 @@ func (by adviser) halfway(run *v1alpha1.RecoveryRun) []string {
 		!slices.Contains([]string{v1alpha1.ReasonCancelled, v1alpha1.ReasonRunDeleted, v1alpha1.ReasonOutageOver}, run.Status.Failure.Reason) {
 		return nil
 	}
-	return []string{"to complete the failover, start it again: " + by.takeover(run), "or return to the old cluster, which is recreated if it is gone: " + by.undo(run)}
+	return []string{
+		"to complete the failover, start it again: " + by.takeover(run),
+		"or return to the old cluster, which is recreated if it is gone: " + by.undo(run),
+	}
 }
 
 // ofTakeover returns the remedies for failures that only occur in failovers, or in hooks; nil for other reasons.
@@ -54,7 +57,9 @@ func (by adviser) ofTakeover(run *v1alpha1.RecoveryRun) []string {
 	case v1alpha1.ReasonNotActive:
 		return []string{"to return to the cluster of this plan: " + by.refloat("failover back", run.Spec.PlanRef.Name)}
 	case v1alpha1.ReasonAlreadyActive, v1alpha1.ReasonTransitionOpen, v1alpha1.ReasonNoFailover:
-		return []string{"see which plan is active: kubectl get recoveryplan " + run.Spec.PlanRef.Name + " -n " + run.Namespace + " -o yaml (status.active)"}
+		return []string{
+			"see which plan is active: kubectl get recoveryplan " + run.Spec.PlanRef.Name + " -n " + run.Namespace + " -o yaml (status.active)",
+		}
 	case v1alpha1.ReasonLivesAgain:
 		return []string{"to keep the old cluster active: " + by.undo(run), "to fail over anyway: " + by.takeover(run)}
 	case v1alpha1.ReasonSameCluster:
@@ -62,13 +67,17 @@ func (by adviser) ofTakeover(run *v1alpha1.RecoveryRun) []string {
 	case v1alpha1.ReasonStandbyDiffers, v1alpha1.ReasonStandbyNotReady, v1alpha1.ReasonStandbyDeleted:
 		return []string{"see what differs: " + by.refloat("verify", "PLAN"), "or delete the standby: " + by.refloat("teardown", "PLAN"), request}
 	case v1alpha1.ReasonSwitchFailed, v1alpha1.ReasonSwitchInvalid, v1alpha1.ReasonHookFailed:
-		return []string{"fix the hook or directory in the message: spec.failover of plan " + run.Spec.PlanRef.Name, request + " (completed steps are not repeated)"}
+		return []string{
+			"fix the hook or directory in the message: spec.failover of plan " + run.Spec.PlanRef.Name,
+			request + " (completed steps are not repeated)",
+		}
 	case v1alpha1.ReasonActiveChanged, v1alpha1.ReasonActiveUnknown, v1alpha1.ReasonFailoverUnknown:
 		cluster := "CLUSTER"
 		if f := run.Status.Failover; f != nil {
 			cluster = f.PrimaryCluster
 		}
-		return []string{"before you start another run, see which plan is active: kubectl get leases " + failover.ActiveLeaseName(cluster) + " -n " + run.Namespace + " -o yaml"}
+		return []string{"before you start another run, see which plan is active: kubectl get leases " +
+			failover.ActiveLeaseName(cluster) + " -n " + run.Namespace + " -o yaml"}
 	}
 	return nil
 }
@@ -102,8 +111,11 @@ func afterTakeover(run *v1alpha1.RecoveryRun) string {
 func (by adviser) duringTakeover(run *v1alpha1.RecoveryRun) []string {
 	switch {
 	case gates.HoldsBack(run):
-		return []string{"wait: if the old cluster is alive, the run ends and does not change it",
-			"if the old cluster does not work, stop it manually, then continue: " + by.refloat("run approve", run.Name, "--unfenced --reason …"), by.orEnd(run)}
+		return []string{
+			"wait: if the old cluster is alive, the run ends and does not change it",
+			"if the old cluster does not work, stop it manually, then continue: " + by.refloat("run approve", run.Name, "--unfenced --reason …"),
+			by.orEnd(run),
+		}
 	case recovery.AskedUnfenced(run):
 		return []string{"stop the old cluster manually: power it off, or disconnect its network",
 			"then continue: " + by.refloat("run approve", run.Name, "--unfenced --reason …"), by.orEnd(run)}

@@ -12,8 +12,11 @@ import (
 
 // again returns the last step of most remedies.
 func (by adviser) again(run *v1alpha1.RecoveryRun) string {
-	if f, target := run.Status.Failure, run.Status.Target; f != nil && target != nil && target.UID != "" && run.Spec.Operation == v1alpha1.OperationRebuild && goesOn(f) {
-		return fmt.Sprintf("then continue with this cluster: %s; or recreate it: %s", by.refloat("run retry", run.Name), by.refloat("rebuild", run.Spec.PlanRef.Name))
+	f, target := run.Status.Failure, run.Status.Target
+	created := target != nil && target.UID != ""
+	if f != nil && created && run.Spec.Operation == v1alpha1.OperationRebuild && goesOn(f) {
+		return fmt.Sprintf("then continue with this cluster: %s; or recreate it: %s",
+			by.refloat("run retry", run.Name), by.refloat("rebuild", run.Spec.PlanRef.Name))
 	}
 	if recovery.FailsOver(run) {
 		return "then start the failover again: " + by.takeover(run)
@@ -28,7 +31,10 @@ func (by adviser) again(run *v1alpha1.RecoveryRun) string {
 func goesOn(f *v1alpha1.Failure) bool {
 	switch f.Phase {
 	case v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify:
-		return !slices.Contains([]string{v1alpha1.ReasonIdentityChanged, v1alpha1.ReasonClusterVanished, v1alpha1.ReasonClusterDeleted, v1alpha1.ReasonManagementCluster, v1alpha1.ReasonOlderCluster, v1alpha1.ReasonStaleKubeconfig}, f.Reason)
+		return !slices.Contains([]string{
+			v1alpha1.ReasonIdentityChanged, v1alpha1.ReasonClusterVanished, v1alpha1.ReasonClusterDeleted,
+			v1alpha1.ReasonManagementCluster, v1alpha1.ReasonOlderCluster, v1alpha1.ReasonStaleKubeconfig,
+		}, f.Reason)
 	}
 	return false
 }
@@ -57,13 +63,19 @@ func (by adviser) remedies(run *v1alpha1.RecoveryRun) []string {
 	case v1alpha1.ReasonTeardownForbidden:
 		return []string{"to allow the deletion, set spec.teardown.policy of the plan to Allowed or NeedsApproval", by.again(run)}
 	case v1alpha1.ReasonHeld:
-		return []string{"wait until the hold in the message ends, or ask its creator", by.again(run) + " (to ignore holds, add --override holds --reason …)"}
+		return []string{
+			"wait until the hold in the message ends, or ask its creator",
+			by.again(run) + " (to ignore holds, add --override holds --reason …)",
+		}
 	case v1alpha1.ReasonWouldLose, v1alpha1.ReasonLossUnknown, v1alpha1.ReasonLeftoverCollides, v1alpha1.ReasonClassInUse,
 		v1alpha1.ReasonBudgetExceeded, v1alpha1.ReasonBudgetInvalid, v1alpha1.ReasonBudgetUnknown:
 		return fix(by.beforeDeletion(run)...)
 	case v1alpha1.ReasonUnrecoverable:
 		plan := recovery.IncomingSide(run).Plan
-		return []string{"see all blockers: " + by.refloat("check", plan, "--now"), "fix them, " + by.again(run) + " (to delete the cluster anyway, add --override unrecoverable --reason …)"}
+		return []string{
+			"see all blockers: " + by.refloat("check", plan, "--now"),
+			"fix them, " + by.again(run) + " (to delete the cluster anyway, add --override unrecoverable --reason …)",
+		}
 	case v1alpha1.ReasonForeignCluster, v1alpha1.ReasonClusterPaused, v1alpha1.ReasonIdentityChanged,
 		v1alpha1.ReasonClusterVanished, v1alpha1.ReasonClusterDeleted, v1alpha1.ReasonOlderCluster, v1alpha1.ReasonStaleKubeconfig,
 		v1alpha1.ReasonNotOwned, v1alpha1.ReasonCANotRotated, v1alpha1.ReasonQuotaExceeded:
@@ -94,7 +106,8 @@ func (by adviser) aboutCluster(run *v1alpha1.RecoveryRun) []string {
 	case f.Cause == v1alpha1.ReasonWrongKubeconfig && run.Status.Pinned != nil:
 		outgoing := recovery.OutgoingSide(run)
 		return []string{
-			"if the kubeconfig Secret is wrong, delete it; Cluster API recreates it: kubectl delete secret " + outgoing.Cluster + "-kubeconfig -n " + run.Namespace,
+			"if the kubeconfig Secret is wrong, delete it; Cluster API recreates it: kubectl delete secret " +
+				outgoing.Cluster + "-kubeconfig -n " + run.Namespace,
 			"if the cluster lost its data, rebuild it: " + by.refloat("rebuild", outgoing.Plan, "--ungraceful"),
 		}
 	}
@@ -107,10 +120,14 @@ func (by adviser) requestAgain(run *v1alpha1.RecoveryRun) []string {
 		return do
 	}
 	if run.Spec.Operation == v1alpha1.OperationDrill && run.Status.Target != nil && decide.Mistaken(run.Status.Failure) {
-		return []string{fmt.Sprintf("find out which cluster answers before you delete Cluster %s: its provider may delete the other cluster, too. Refloat deleted neither", run.Status.Target.Name),
-			"then " + strings.TrimPrefix(by.again(run), "then ")}
+		return []string{
+			fmt.Sprintf("find out which cluster answers before you delete Cluster %s: "+
+				"its provider may delete the other cluster, too. Refloat deleted neither", run.Status.Target.Name),
+			"then " + strings.TrimPrefix(by.again(run), "then "),
+		}
 	}
-	switch stays := "nothing, if you keep the cluster. To compare it with the repository: " + by.refloat("verify", run.Spec.PlanRef.Name); run.Status.Failure.Reason {
+	stays := "nothing, if you keep the cluster. To compare it with the repository: " + by.refloat("verify", run.Spec.PlanRef.Name)
+	switch run.Status.Failure.Reason {
 	case v1alpha1.ReasonClusterExists: // an existing cluster was to be kept
 		return []string{stays}
 	case v1alpha1.ReasonJustRebuilt:
@@ -135,10 +152,14 @@ func (by adviser) requestAgain(run *v1alpha1.RecoveryRun) []string {
 // cluster recovered or the run was stopped. Another run could delete a healthy cluster.
 func (by adviser) withdrawn(run *v1alpha1.RecoveryRun) []string {
 	p := run.Spec.Proposal
-	if p == nil || !slices.Contains([]string{v1alpha1.ReasonCancelled, v1alpha1.ReasonOutageOver, v1alpha1.ReasonRunDeleted, v1alpha1.ReasonHeld}, run.Status.Failure.Reason) {
+	stopped := []string{v1alpha1.ReasonCancelled, v1alpha1.ReasonOutageOver, v1alpha1.ReasonRunDeleted, v1alpha1.ReasonHeld}
+	if p == nil || !slices.Contains(stopped, run.Status.Failure.Reason) {
 		return nil
 	}
-	return []string{"nothing, if the cluster answers", "see the current state of the policy that started the run: " + by.refloat("get", "policies "+p.PolicyRef.Name)}
+	return []string{
+		"nothing, if the cluster answers",
+		"see the current state of the policy that started the run: " + by.refloat("get", "policies "+p.PolicyRef.Name),
+	}
 }
 
 // beforeDeletion returns what to do when the run failed because the cluster must not be deleted.
@@ -146,12 +167,16 @@ func (by adviser) beforeDeletion(run *v1alpha1.RecoveryRun) []string {
 	plan := run.Spec.PlanRef.Name
 	switch reason := run.Status.Failure.Reason; reason {
 	case v1alpha1.ReasonLeftoverCollides:
-		return []string{"release the resource in the message manually, and add its ID as leftover to spec.teardown.loss.waivers of plan " + recovery.IncomingSide(run).Plan}
+		return []string{"release the resource in the message manually, and add its ID as leftover to spec.teardown.loss.waivers of plan " +
+			recovery.IncomingSide(run).Plan}
 	case v1alpha1.ReasonClassInUse:
 		return []string{"move the ClusterClass, its templates and their Secrets out of spec.cluster.path of the plan, and apply them separately",
 			"keep the ClusterClass when the Cluster is deleted: " + releaseClass(run)}
 	case v1alpha1.ReasonBudgetExceeded:
-		return []string{"see which runs have the slots: " + by.refloat("get", "budgets"), "wait for a slot, or change the budget: spec.maxPerHour, maxDown and waitFor"}
+		return []string{
+			"see which runs have the slots: " + by.refloat("get", "budgets"),
+			"wait for a slot, or change the budget: spec.maxPerHour, maxDown and waitFor",
+		}
 	case v1alpha1.ReasonBudgetInvalid, v1alpha1.ReasonBudgetUnknown:
 		return []string{"fix or delete the budget in the message: kubectl get teardownbudgets -n " + run.Namespace}
 	default:
@@ -159,7 +184,10 @@ func (by adviser) beforeDeletion(run *v1alpha1.RecoveryRun) []string {
 			plan = recovery.OutgoingSide(run).Plan // a failback deletes the cluster of another plan
 		}
 		if reason == v1alpha1.ReasonLossUnknown && recovery.FailsOver(run) {
-			return []string{"if the cluster works, fix access to it and check again: " + by.refloat("loss", plan), "if the cluster is dead, start this run again with --ungraceful"}
+			return []string{
+				"if the cluster works, fix access to it and check again: " + by.refloat("loss", plan),
+				"if the cluster is dead, start this run again with --ungraceful",
+			}
 		}
 		return by.aboutLoss(reason, plan)
 	}
@@ -202,13 +230,24 @@ func (by adviser) byPhase(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) []stri
 		if do := stuck(run, f.Cause); do != nil {
 			return append(do, by.again(run))
 		}
-		return []string{"see what blocks the deletion: kubectl get clusters,machines -n " + run.Namespace + " and the finalizers in the message", by.again(run)}
+		return []string{
+			"see what blocks the deletion: kubectl get clusters,machines -n " + run.Namespace + " and the finalizers in the message",
+			by.again(run),
+		}
 	case v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap:
 		return []string{"see what Cluster API reports: clusterctl describe cluster " + target + " -n " + run.Namespace, by.again(run)}
 	case v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves:
-		return []string{"see every object and its message: " + by.refloat("report", run.Name), "fix the repository, or what the object needs", by.again(run)}
+		return []string{
+			"see every object and its message: " + by.refloat("report", run.Name),
+			"fix the repository, or what the object needs",
+			by.again(run),
+		}
 	case v1alpha1.PhaseVerify:
-		return []string{"see what differs: " + by.refloat("report", run.Name), "fix the repository, or exempt the fields that another controller writes", by.again(run)}
+		return []string{
+			"see what differs: " + by.refloat("report", run.Name),
+			"fix the repository, or exempt the fields that another controller writes",
+			by.again(run),
+		}
 	case v1alpha1.PhasePreflight:
 		if f.Reason == v1alpha1.ReasonDrillRefused || f.Reason == v1alpha1.ReasonDrillProfileInvalid {
 			return []string{"see what a drill changes: " + by.refloat("plan", run.Spec.PlanRef.Name, "--drill"),
@@ -228,8 +267,11 @@ func (by adviser) advice(run *v1alpha1.RecoveryRun, reason string) []string {
 	}
 	if phase == v1alpha1.PhaseApproval {
 		if run.Spec.Proposal != nil {
-			return []string{"see the evidence for the outage: " + by.refloat("report", run.Name), "approve it: " + by.refloat("run approve", run.Name),
-				"or reject it: " + by.refloat("run reject", run.Name, "--reason …")}
+			return []string{
+				"see the evidence for the outage: " + by.refloat("report", run.Name),
+				"approve it: " + by.refloat("run approve", run.Name),
+				"or reject it: " + by.refloat("run reject", run.Name, "--reason …"),
+			}
 		}
 		return []string{"approve it, but not as the requester: " + by.refloat("run approve", run.Name), by.orEnd(run)}
 	}
@@ -255,11 +297,20 @@ func (by adviser) aboutWait(run *v1alpha1.RecoveryRun, reason string) []string {
 	case v1alpha1.ReasonNoController:
 		return []string{"see why the shard does not run: kubectl get pods -A -l app.kubernetes.io/name=refloat -L refloat.dev/shard"}
 	case v1alpha1.ReasonNoMemory:
-		return []string{"wait: this time does not count against a limit", "for more runs at a time, raise the memory limit of the controller, or add shards"}
+		return []string{
+			"wait: this time does not count against a limit",
+			"for more runs at a time, raise the memory limit of the controller, or add shards",
+		}
 	case v1alpha1.ReasonLargeBuild:
-		return []string{"wait: this time does not count against a limit", "split kustomizations with 2,000 objects or more, remove the field openapi from others, or add shards"}
+		return []string{
+			"wait: this time does not count against a limit",
+			"split kustomizations with 2,000 objects or more, remove the field openapi from others, or add shards",
+		}
 	case v1alpha1.ReasonNoSlot:
-		return []string{"see which runs have the slots: " + by.refloat("get", "budgets"), "or change the budget: spec.maxPerHour, maxDown and waitFor"}
+		return []string{
+			"see which runs have the slots: " + by.refloat("get", "budgets"),
+			"or change the budget: spec.maxPerHour, maxDown and waitFor",
+		}
 	case v1alpha1.ReasonReleasing:
 		return []string{"fix the controller of the object, or remove its finalizer if no external resources are left",
 			"or wait: after spec.teardown.drain.timeout, the cluster is deleted anyway, and the run lists what is left"}

@@ -155,7 +155,8 @@ func whatIsLeft(run *v1alpha1.RecoveryRun) string {
 	switch {
 	case recovery.FailsOver(run):
 		return afterTakeover(run)
-	case run.Spec.Operation == v1alpha1.OperationDrill && s.Target != nil && s.Target.UID != "" && !meta.IsStatusConditionTrue(s.Conditions, v1alpha1.ConditionCleanedUp):
+	case run.Spec.Operation == v1alpha1.OperationDrill && s.Target != nil && s.Target.UID != "" &&
+		!meta.IsStatusConditionTrue(s.Conditions, v1alpha1.ConditionCleanedUp):
 		return fmt.Sprintf("; Cluster %s of the drill may still exist", s.Target.Name)
 	case run.Spec.Operation == v1alpha1.OperationDrill:
 		return ""
@@ -199,7 +200,10 @@ func (by adviser) aboutCopy(run *v1alpha1.RecoveryRun) []string {
 	if !recovery.Keeping(run) {
 		return nil
 	}
-	return []string{"use the copy: " + by.refloat("kubeconfig", run.Name), "delete it now: " + by.refloat("run cancel", run.Name, "--reason …")}
+	return []string{
+		"use the copy: " + by.refloat("kubeconfig", run.Name),
+		"delete it now: " + by.refloat("run cancel", run.Name, "--reason …"),
+	}
 }
 
 func (by adviser) queued(run *v1alpha1.RecoveryRun, a Answer) Answer {
@@ -265,12 +269,14 @@ func (a *Answer) OfferPoint(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPl
 	}
 	i := slices.IndexFunc(plan.Status.Points, func(p v1alpha1.RecoveryPoint) bool { return p.Verified && !p.Suspect })
 	if i >= 0 && (run.Status.Pinned == nil || run.Status.Pinned.Point == nil) {
-		a.Do = append(a.Do, fmt.Sprintf("or use commit %.12s, which was verified last: %s", plan.Status.Points[i].Commit, adviserOf(run, namespace).refloat("rebuild", plan.Name, "--last-verified")))
+		rebuild := adviserOf(run, namespace).refloat("rebuild", plan.Name, "--last-verified")
+		a.Do = append(a.Do, fmt.Sprintf("or use commit %.12s, which was verified last: %s", plan.Status.Points[i].Commit, rebuild))
 	}
 }
 
 // ofCommit are the reasons of failures that another commit may not have.
 var ofCommit = []string{
 	v1alpha1.ReasonRepositoryUnusable, v1alpha1.ReasonStateInvalid, v1alpha1.ReasonClusterManifestsInvalid, v1alpha1.ReasonBadClusterManifests,
-	v1alpha1.ReasonNothingToApply, v1alpha1.ReasonNotApplied, v1alpha1.ReasonWavesFailed, v1alpha1.ReasonNotMatching, v1alpha1.ReasonTimedOut, v1alpha1.ReasonCheckFailed,
+	v1alpha1.ReasonNothingToApply, v1alpha1.ReasonNotApplied, v1alpha1.ReasonWavesFailed, v1alpha1.ReasonNotMatching,
+	v1alpha1.ReasonTimedOut, v1alpha1.ReasonCheckFailed,
 }
