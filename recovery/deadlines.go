@@ -63,7 +63,7 @@ func FenceTimeout(run *v1alpha1.RecoveryRun) time.Duration {
 		plan := f.FromPlan
 		limit += orDefault(plan.Teardown.Timeout.Duration, DefaultTeardownTimeout) + detachTime(run)
 		if Drains(run) {
-			limit += SilentPatience + DataTimeout(plan) + DrainTimeout(plan)
+			limit += SilenceTimeout + DataTimeout(plan) + DrainTimeout(plan)
 		}
 	}
 	return max(limit, hookSlack)
@@ -77,12 +77,12 @@ func hooksTimeout(calls []Call) time.Duration {
 	return sum
 }
 
-// SilentPatience is how long a cluster has to be silent in one phase before it counts as
+// SilenceTimeout is how long a cluster has to be silent in one phase before it counts as
 // unreachable. A single failed request proves nothing.
-const SilentPatience = time.Minute
+const SilenceTimeout = time.Minute
 
-// ReportPatience is how long a run tries to store its report.
-const ReportPatience = 2 * time.Minute
+// ReportTimeout is how long a run tries to store its report.
+const ReportTimeout = 2 * time.Minute
 
 // Paused returns how long the phases were paused, starting with the named one.
 func Paused(run *v1alpha1.RecoveryRun, from v1alpha1.Phase) time.Duration {

@@ -11,10 +11,10 @@ import (
 const (
 	// defaultRegisterTimeout is how long a run tries to register a cluster with one hub.
 	defaultRegisterTimeout = 10 * time.Minute
-	// detachPatience is how long a run tries to detach or reattach a cluster. hurriedPatience
+	// detachTimeout is how long a run tries to detach or reattach a cluster. deadDetachTimeout
 	// replaces it when users wait for the recovery of a dead cluster.
-	detachPatience  = time.Minute
-	hurriedPatience = 5 * time.Second
+	detachTimeout     = time.Minute
+	deadDetachTimeout = 5 * time.Second
 	// longestHubBackoff is the longest pause between two attempts.
 	longestHubBackoff = 30 * time.Second
 )
@@ -41,9 +41,9 @@ func (t HubTask) Limit(run *v1alpha1.RecoveryRun) time.Duration {
 	case t.ForNewCluster():
 		return orDefault(t.Hub.Timeout.Duration, defaultRegisterTimeout)
 	case t.Step == v1alpha1.HubDetach && TakenForDead(run):
-		return hurriedPatience
+		return deadDetachTimeout
 	}
-	return detachPatience
+	return detachTimeout
 }
 
 // Record returns the record of the step; nil if it has not begun.
@@ -84,5 +84,5 @@ func detachTime(run *v1alpha1.RecoveryRun) time.Duration {
 	if CleaningUp(run) {
 		return 0
 	}
-	return time.Duration(len(OutgoingPlan(run).Hubs)) * (2*detachPatience + longestHubBackoff)
+	return time.Duration(len(OutgoingPlan(run).Hubs)) * (2*detachTimeout + longestHubBackoff)
 }

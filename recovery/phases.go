@@ -183,7 +183,7 @@ func deadlineOf(run *v1alpha1.RecoveryRun, current *v1alpha1.PhaseRecord) time.T
 func deletionTimeout(plan v1alpha1.RecoveryPlanSpec) time.Duration {
 	limit := orDefault(plan.Teardown.Timeout.Duration, DefaultTeardownTimeout)
 	if plan.Teardown.Drain.Policy != v1alpha1.DrainSkip {
-		limit += SilentPatience + DataTimeout(plan) + DrainTimeout(plan)
+		limit += SilenceTimeout + DataTimeout(plan) + DrainTimeout(plan)
 	}
 	return limit
 }

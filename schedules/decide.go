@@ -241,14 +241,14 @@ func (d *Decision) supersede(old, by Due) {
 
 func (t *Timetable) act(o Observed, due Due, d *Decision) {
 	switch {
-	case d.outdated(o, due):
+	case d.withdrawOutdated(o, due):
 	case o.Busy != nil && (t.requested(o, due) || !t.late(o, due)):
-		t.behind(o, due, d)
+		t.decideWhileBusy(o, due, d)
 	case t.satisfied(due, o.State):
 		d.Handled[due.Operation] = due.result(v1alpha1.OutcomeUnchanged, "the cluster was already "+strings.ToLower(string(o.State)))
 	case t.late(o, due):
 		d.Handled[due.Operation] = due.missed(t.deadline, "spec.startingDeadline")
-	case t.kept(o, due, d):
+	case t.blocked(o, due, d):
 	default:
 		d.requestRun(t, o, due)
 	}
@@ -265,9 +265,9 @@ func (o Observed) attempts(due Due) int32 {
 	return 0
 }
 
-// kept reports whether the run must wait or is skipped: because of a hold, another active cluster,
+// blocked reports whether the run must wait or is skipped: because of a hold, another active cluster,
 // use of the cluster, or a run for the same time that has just ended.
-func (t *Timetable) kept(o Observed, due Due, d *Decision) bool {
+func (t *Timetable) blocked(o Observed, due Due, d *Decision) bool {
 	return t.held(o, due, d) || t.elsewhere(o, due, d) || t.used(o, due, d) || paused(o, due, d)
 }
 
@@ -276,9 +276,9 @@ func (t *Timetable) requested(o Observed, due Due) bool {
 	return b != nil && b.Ours && b.Operation == due.Operation && b.Nominal == due.Nominal.String()
 }
 
-// behind decides when there is an unfinished run. It may be the run for this time, an outdated one
+// decideWhileBusy decides when there is an unfinished run. It may be the run for this time, an outdated one
 // that is cancelled, or one that must end first.
-func (t *Timetable) behind(o Observed, due Due, d *Decision) {
+func (t *Timetable) decideWhileBusy(o Observed, due Due, d *Decision) {
 	busy := o.Busy
 	switch {
 	case t.requested(o, due):
@@ -299,9 +299,9 @@ func (d *Decision) withdraw(run string, due Due) {
 	d.Message = fmt.Sprintf("too late: the %s of %s is due", due.Operation, due.Nominal)
 }
 
-// outdated cancels a queued run whose time has passed, even if another run is active. Otherwise it
+// withdrawOutdated cancels a queued run whose time has passed, even if another run is active. Otherwise it
 // would start unexpectedly later.
-func (d *Decision) outdated(o Observed, due Due) bool {
+func (d *Decision) withdrawOutdated(o Observed, due Due) bool {
 	for _, q := range o.Queued {
 		if q.Operation != due.Operation || q.Nominal != due.Nominal.String() {
 			d.withdraw(q.Run, due)

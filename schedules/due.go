@@ -141,14 +141,14 @@ func (t *Timetable) due(d *direction, tick cron.Tick, p Pace) Due {
 	}
 	t.skip(&due, offset)
 	if due.Skipped == "" && d.name == v1alpha1.DirectionTeardown {
-		t.tooShort(&due, p)
+		t.skipIfNoTimeToRebuild(&due, p)
 	}
 	return due
 }
 
-// tooShort skips a teardown when the cluster could not be back in time, because its rebuild would
+// skipIfNoTimeToRebuild skips a teardown when the cluster could not be back in time, because its rebuild would
 // have to start before the teardown.
-func (t *Timetable) tooShort(due *Due, p Pace) {
+func (t *Timetable) skipIfNoTimeToRebuild(due *Due, p Pace) {
 	back := t.directions[v1alpha1.DirectionRebuild]
 	if back == nil || !back.readyBy {
 		return

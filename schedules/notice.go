@@ -17,7 +17,7 @@ func (t *Timetable) notify(o Observed, d *Decision) {
 	if t.notice == 0 || o.State == Down {
 		return
 	}
-	due, ok := t.going(o, d)
+	due, ok := t.nextTeardown(o, d)
 	if !ok || !due.Start.After(o.Now) {
 		return
 	}
@@ -34,8 +34,8 @@ func (t *Timetable) notify(o Observed, d *Decision) {
 		due.Start.In(t.zone).Format("15:04 MST"), model.Duration(due.Start.Sub(o.Now).Round(time.Second)))
 }
 
-// going returns the next teardown with its actual start.
-func (t *Timetable) going(o Observed, d *Decision) (Due, bool) {
+// nextTeardown returns the next teardown with its actual start.
+func (t *Timetable) nextTeardown(o Observed, d *Decision) (Due, bool) {
 	if d.Action == Postpone {
 		due := d.Due
 		due.Start = d.goes

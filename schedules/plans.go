@@ -67,7 +67,7 @@ func History(runs []v1alpha1.RecoveryRun, plan string) []time.Duration {
 			s.FinishedAt == nil || s.Failure != nil || s.StartedAt == nil || s.RecoveredAt == nil {
 			continue
 		}
-		all = append(all, recovered{s.RecoveredAt.Time, max(s.RecoveredAt.Sub(s.StartedAt.Time)-stood(run), 0)})
+		all = append(all, recovered{s.RecoveredAt.Time, max(s.RecoveredAt.Sub(s.StartedAt.Time)-waitingTime(run), 0)})
 	}
 	slices.SortFunc(all, func(a, b recovered) int { return b.at.Compare(a.at) })
 	history := make([]time.Duration, 0, len(all))
@@ -82,9 +82,9 @@ func measures(o v1alpha1.Operation) bool {
 	return o == v1alpha1.OperationRebuild || o == v1alpha1.OperationDrill
 }
 
-// stood returns how long a run waited for an approval, a budget or the controller before the cluster was
+// waitingTime returns how long a run waited for an approval, a budget or the controller before the cluster was
 // recovered. This time does not predict the next rebuild.
-func stood(run *v1alpha1.RecoveryRun) (sum time.Duration) {
+func waitingTime(run *v1alpha1.RecoveryRun) (sum time.Duration) {
 	for _, p := range run.Status.Phases {
 		switch {
 		case p.StartedAt.After(run.Status.RecoveredAt.Time):

@@ -50,7 +50,7 @@ func (t *Timetable) held(o Observed, due Due, d *Decision) bool {
 	}
 	switch {
 	case hold.Until.Equal(Forever):
-		d.postpone(due, t.lookAgain(o, due), hold.String(), o)
+		d.postpone(due, t.nextHoldCheck(o, due), hold.String(), o)
 		d.Postponed.Reason = reason
 	case t.CanWait(due, hold.Until, o.Pace):
 		d.postpone(due, hold.Until, hold.String(), o)
@@ -67,9 +67,9 @@ func (t *Timetable) held(o Observed, due Due, d *Decision) bool {
 	return true
 }
 
-// lookAgain returns when to check a hold without an end again: when the opposite operation is due.
+// nextHoldCheck returns when to check a hold without an end again: when the opposite operation is due.
 // The deletion of the hold triggers an earlier check.
-func (t *Timetable) lookAgain(o Observed, due Due) time.Time {
+func (t *Timetable) nextHoldCheck(o Observed, due Due) time.Time {
 	if next, ok := t.turnsAfter(due, o.Pace); ok && next.After(o.Now) {
 		return next
 	}

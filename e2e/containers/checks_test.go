@@ -33,7 +33,7 @@ func TestOwnChecks(t *testing.T) {
 	if err := checks.Defined(all, objects[:4]); err == nil || !strings.Contains(err.Error(), "spec.verify.checks[3].job") {
 		t.Errorf("without a CronJob: %v", err)
 	}
-	runner := checks.Runner{Config: shared.Config, Run: "0123456789", Clock: clock.RealClock{}, Tell: func(string, time.Time) {}}
+	runner := checks.Runner{Config: shared.Config, Run: "0123456789", Clock: clock.RealClock{}, Progress: func(string, time.Time) {}}
 	for range 2 {
 		results, err := runner.All(t.Context(), all)
 		must(t, err)

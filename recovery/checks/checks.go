@@ -31,8 +31,8 @@ type Runner struct {
 	// Confidential texts do not appear in results. It may be nil.
 	Confidential *redact.Texts
 	Clock        clock.PassiveClock
-	// Tell announces each check with its deadline.
-	Tell func(name string, until time.Time)
+	// Progress announces each check with its deadline.
+	Progress func(name string, until time.Time)
 }
 
 // failure is why a check did not pass. Other errors say nothing about the workloads.
@@ -45,7 +45,7 @@ func (f failure) Error() string { return string(f) }
 func (r Runner) All(ctx context.Context, checks []v1alpha1.Check) (results []v1alpha1.CheckResult, err error) {
 	for _, check := range checks {
 		began := r.Clock.Now()
-		r.Tell(check.Name, began.Add(recovery.CheckTimeout(check)))
+		r.Progress(check.Name, began.Add(recovery.CheckTimeout(check)))
 		outcome, message, err := r.one(ctx, check)
 		if err != nil {
 			return nil, fmt.Errorf("check %s: %w", check.Name, err)

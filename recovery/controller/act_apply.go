@@ -120,7 +120,7 @@ func (r *Reconciler) beginVerify(_ context.Context, o recovery.Observation) erro
 func (r *Reconciler) ownChecks(run *v1alpha1.RecoveryRun, m *rendering.Result, target engine.Target, tell func(work.Progress)) checks.Runner {
 	return checks.Runner{
 		Config: target.Config, Cluster: run.Status.Target.Name, Simulated: target.Simulated, Run: run.UID, Confidential: m.Rendered.Confidential, Clock: r.Clock,
-		Tell: func(name string, until time.Time) {
+		Progress: func(name string, until time.Time) {
 			tell(work.Progress{Waiting: "check " + name + " to pass", Since: r.Clock.Now(), Until: until})
 		},
 	}

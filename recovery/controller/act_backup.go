@@ -83,7 +83,7 @@ func (r *Reconciler) backUp(ctx context.Context, o recovery.Observation, incomin
 	if err != nil {
 		return nil, err
 	}
-	cluster.Guard, cluster.Tell = r.guard(o, target), func(waiting string) { tell(m.Rendered.Confidential.Scrub(waiting)) }
+	cluster.Guard, cluster.Progress = r.guard(o, target), func(waiting string) { tell(m.Rendered.Confidential.Scrub(waiting)) }
 	return cluster.BackUp(ctx, m.Rendered.Data, options)
 }
 
@@ -98,7 +98,7 @@ func (r *Reconciler) stopGitOps(ctx context.Context, o recovery.Observation, tel
 	}
 	bounded, cancel := context.WithTimeout(ctx, recovery.DrainTimeout(recovery.OutgoingPlan(o.Run)))
 	defer cancel()
-	out, err := r.Drainer.Drain(bounded, target, drain.Options{OnlyGitOps: true, Guard: r.guard(o, target), Tell: func(_, waiting string) { tell(waiting) }})
+	out, err := r.Drainer.Drain(bounded, target, drain.Options{OnlyGitOps: true, Guard: r.guard(o, target), Progress: func(_, waiting string) { tell(waiting) }})
 	if err == nil && !out.Complete {
 		return recovery.Faultf(v1alpha1.ReasonNotBackedUp, "Cluster %s was not deleted, because its last backup timed out while waiting for %s", o.Run.Status.Previous.Name, out.Waiting)
 	}

@@ -200,7 +200,7 @@ func (r *Reconciler) identity(ctx context.Context, run *v1alpha1.RecoveryRun, na
 	}
 	health, err := clusters.Probe(ctx, config, 0)
 	key := work.Key{Run: run.UID, What: "live"}
-	if err != nil && r.Clock.Since(r.work.Since(key)) < recovery.SilentPatience {
+	if err != nil && r.Clock.Since(r.work.Since(key)) < recovery.SilenceTimeout {
 		return "", err // it may have answered a moment ago, and be the cluster in question
 	}
 	r.work.Forget(key)

@@ -144,7 +144,7 @@ func (r *Reconciler) survey(ctx context.Context, o recovery.Observation) (steps.
 	target, err := r.outgoing(ctx, o)
 	var found drain.Survey
 	if err == nil {
-		bounded, cancel := context.WithTimeout(ctx, recovery.SilentPatience)
+		bounded, cancel := context.WithTimeout(ctx, recovery.SilenceTimeout)
 		defer cancel()
 		found, err = r.Drainer.Survey(bounded, target, steps.DrainMandate(o.Run, r.Clock.Now()))
 	}
@@ -156,7 +156,7 @@ func (r *Reconciler) survey(ctx context.Context, o recovery.Observation) (steps.
 	switch {
 	case fault != nil && recovery.Current(o.Run).Name == v1alpha1.PhaseCleanup:
 		return steps.Surveyed{Outcome: v1alpha1.DrainSkipped, Message: "not drained: " + fault.Message}, nil
-	case fault != nil || ctx.Err() != nil || silent < recovery.SilentPatience:
+	case fault != nil || ctx.Err() != nil || silent < recovery.SilenceTimeout:
 		return steps.Surveyed{}, err
 	}
 	if l := o.Run.Status.Loss; recovery.BacksUp(o.Run) && (l == nil || l.Unreadable == "") { // the check for losses counted on the backup
@@ -190,7 +190,7 @@ func (r *Reconciler) giveBack(ctx context.Context, o recovery.Observation, tell 
 	return r.Drainer.Drain(bounded, target, drain.Options{
 		Newest: newest(record), Limit: limit, Mandate: steps.DrainMandate(o.Run, r.Clock.Now()), Kept: steps.KeptOutside(record),
 		Guard: r.guard(o, target),
-		Tell: func(reason, waiting string) {
+		Progress: func(reason, waiting string) {
 			tell(work.Progress{Reason: reason, Waiting: waiting, Since: since, Until: until})
 		},
 	})

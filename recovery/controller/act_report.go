@@ -55,7 +55,7 @@ func (r *Reconciler) storeInterim(ctx context.Context, o recovery.Observation) (
 func (r *Reconciler) storeDetails(ctx context.Context, o recovery.Observation) (bool, error) {
 	stored, err := r.storeInterim(ctx, o)
 	key := work.Key{Run: o.Run.UID, What: "details"}
-	if err != nil && r.Clock.Since(r.work.Since(key)) < recovery.ReportPatience {
+	if err != nil && r.Clock.Since(r.work.Since(key)) < recovery.ReportTimeout {
 		return false, err
 	}
 	r.work.Forget(key)

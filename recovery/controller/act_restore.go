@@ -109,11 +109,11 @@ func (r *Reconciler) restore(ctx context.Context, o recovery.Observation, m *ren
 	since, phase := r.Clock.Now(), recovery.Current(o.Run)
 	until := phase.StartedAt.Add(recovery.Paused(o.Run, phase.Name) + recovery.DataTimeout(o.Run.Status.Pinned.Plan))
 	cluster.Guard, options.Release = r.guard(o, target), release
-	cluster.Tell = func(waiting string) {
+	cluster.Progress = func(waiting string) {
 		tell(work.Progress{Waiting: m.Rendered.Confidential.Scrub(waiting), Since: since, Until: until})
 	}
 	// A process that takes the run over late must still be able to read a result.
-	bounded, cancel := context.WithTimeout(ctx, max(until.Sub(since), recovery.SilentPatience))
+	bounded, cancel := context.WithTimeout(ctx, max(until.Sub(since), recovery.SilenceTimeout))
 	defer cancel()
 	record, err := cluster.Restore(bounded, m.Rendered.Data, options)
 	if _, final := errors.AsType[*data.Error](err); final {

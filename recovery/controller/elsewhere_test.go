@@ -250,7 +250,7 @@ func TestLostManagementCluster(t *testing.T) {
 			run := w.until("over", "the question", func(run *v1alpha1.RecoveryRun) bool {
 				return recovery.AskedUnfenced(run) && run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "--unfenced")
 			})
-			if took := w.clock.Now().Sub(run.Status.StartedAt.Time); took > 3*recovery.SilentPatience {
+			if took := w.clock.Now().Sub(run.Status.StartedAt.Time); took > 3*recovery.SilenceTimeout {
 				t.Errorf("a user was asked after %s", took)
 			}
 			if !strings.Contains(run.Status.Waiting.For, "its management cluster") && !strings.Contains(run.Status.Waiting.For, "the management cluster at") {

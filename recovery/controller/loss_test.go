@@ -112,7 +112,7 @@ func TestSilenceCountsFromItsBeginning(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.engine.onRender = func(int) error { w.clock.Step(recovery.SilentPatience + time.Second); return nil }
+	w.engine.onRender = func(int) error { w.clock.Step(recovery.SilenceTimeout + time.Second); return nil }
 	w.engine.lossErr = errors.New("connection refused")
 	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.until("run", "another try", func(run *v1alpha1.RecoveryRun) bool {

@@ -64,7 +64,7 @@ func TestStuckDeletionByUser(t *testing.T) {
 	w.until("run", "the blocker", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "FakeCluster dev (finalizer fake.infrastructure")
 	})
-	if took := w.clock.Since(began); took >= recovery.SilentPatience {
+	if took := w.clock.Since(began); took >= recovery.SilenceTimeout {
 		t.Errorf("the blocker was named after %s", took)
 	}
 	w.store.HoldDeletion("dev", false)

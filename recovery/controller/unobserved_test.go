@@ -113,7 +113,7 @@ func TestLiveClusterThatMissesOneAnswer(t *testing.T) {
 	if err := w.r.notAnother(t.Context(), run, "system"); err == nil {
 		t.Error("one missed answer is enough")
 	}
-	w.clock.Step(recovery.SilentPatience)
+	w.clock.Step(recovery.SilenceTimeout)
 	if err := w.r.notAnother(t.Context(), run, "system"); err != nil {
 		t.Errorf("a dead cluster keeps drills from being made: %v", err)
 	}
@@ -207,7 +207,7 @@ func TestEndedWithoutManagementCluster(t *testing.T) {
 				w.step("run")
 				deleted, began := len(w.deletes), w.clock.Now()
 				end(w)
-				limit := 2 * recovery.SilentPatience
+				limit := 2 * recovery.SilenceTimeout
 				if when == "deletion" {
 					limit += resumePatience // it was drained
 				}

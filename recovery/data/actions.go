@@ -23,8 +23,8 @@ type task struct {
 	*source
 	// given are the variables that stay the same.
 	given map[string]any
-	// patience limits how long the cluster may refuse a write; 0 for no limit of its own.
-	patience time.Duration
+	// refusalTimeout limits how long the cluster may refuse a write; 0 for no limit of its own.
+	refusalTimeout time.Duration
 }
 
 // newTask returns a task for the volumes with these keys.
@@ -67,7 +67,7 @@ func (t task) read(ctx context.Context, c *Cluster, value kinds.Value, into any)
 // run carries out actions, one after the other.
 func (t task) run(ctx context.Context, c *Cluster, actions []kinds.Action) error {
 	for _, a := range actions {
-		err := c.await(ctx, cmp.Or(a.Within.Duration, t.patience), func(v *view) (string, error) { return "", t.write(v, a) })
+		err := c.await(ctx, cmp.Or(a.Within.Duration, t.refusalTimeout), func(v *view) (string, error) { return "", t.write(v, a) })
 		if err == nil && a.Until.Given() {
 			err = c.await(ctx, a.Within.Duration, func(v *view) (string, error) { return t.check(v, a) })
 		}

@@ -17,8 +17,8 @@ const (
 	// keepLonger is how long after the next rebuild a last backup should expire. It is the only copy of the last
 	// writes, and a rebuild can fail or be put off for weeks.
 	keepLonger = 30 * 24 * time.Hour
-	// writePatience is how long a running cluster may refuse a write, while its writers are stopped.
-	writePatience = time.Minute
+	// writeTimeout is how long a running cluster may refuse a write, while its writers are stopped.
+	writeTimeout = time.Minute
 	// maxVolumes and maxSaved are the limits of v1alpha1.DataBackup.
 	maxVolumes, maxSaved = 1024, 256 << 10
 )
@@ -146,7 +146,7 @@ func (c *Cluster) backUpAll(ctx context.Context, p *Plan, l *live, o BackUpOptio
 func (c *Cluster) backUp(ctx context.Context, s *source, volumes []*volume, o BackUpOptions) (none v1alpha1.DataBackup, err error) {
 	keys, name := keysOf(s, volumes), s.name(o.Attempt)
 	t := newTask(s, name, keys, volumes)
-	t.given["keep"], t.patience = (o.NeededAt.Sub(c.clock.Now()) + keepLonger).Round(time.Hour).String(), writePatience
+	t.given["keep"], t.refusalTimeout = (o.NeededAt.Sub(c.clock.Now()) + keepLonger).Round(time.Hour).String(), writeTimeout
 	var points []point
 	if err = t.run(ctx, c, s.tool.BackUp); err == nil {
 		err = t.read(ctx, c, s.tool.Points, &points)

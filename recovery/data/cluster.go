@@ -43,8 +43,8 @@ type Cluster struct {
 	clock   clock.PassiveClock
 	// Guard checks before each write that this is the right cluster and that the caller is still in charge.
 	Guard func(context.Context) error
-	// Tell reports what is waited for. Several goroutines call it.
-	Tell func(waiting string)
+	// Progress reports what is waited for. Several goroutines call it.
+	Progress func(waiting string)
 }
 
 // Connect returns a Cluster without sending a request.
@@ -56,7 +56,7 @@ func Connect(config *rest.Config, c clock.PassiveClock) (*Cluster, error) {
 		return nil, fmt.Errorf("create a client for the backups: %w", err)
 	}
 	core, err := kubernetes.NewForConfig(config)
-	return &Cluster{objects: objects, core: core, clock: c, Guard: func(context.Context) error { return nil }, Tell: func(string) {}}, err
+	return &Cluster{objects: objects, core: core, clock: c, Guard: func(context.Context) error { return nil }, Progress: func(string) {}}, err
 }
 
 func (c *Cluster) resource(kind schema.GroupVersionKind, namespace string) dynamic.ResourceInterface {
@@ -177,7 +177,7 @@ func (c *Cluster) await(ctx context.Context, limit time.Duration, look func(*vie
 			waiting = "the cluster to accept a request: " + err.Error()
 		}
 		last = text.Line(waiting, 600)
-		c.Tell(last)
+		c.Progress(last)
 		v.changed(err == nil || apierrors.IsConflict(err))
 	}
 }

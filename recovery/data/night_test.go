@@ -178,7 +178,7 @@ func TestUnavailableLocation(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	var waiting string
-	s.Tell = func(text string) { waiting = text; cancel() }
+	s.Progress = func(text string) { waiting = text; cancel() }
 	if err := s.restore(RestoreOptions{}, new(*v1alpha1.DataRecord))(ctx); err == nil || !strings.HasSuffix(waiting, ": no such bucket") || s.writes > 0 {
 		t.Errorf("after %d writes, the restore waited for %q and returned %v", s.writes, waiting, err)
 	}

@@ -64,7 +64,7 @@ func (c *Cluster) Restore(ctx context.Context, p *Plan, o RestoreOptions) (*v1al
 		err = errors.Join(o.Filled(ctx), c.cleanUp(ctx, true))
 	} else if _, final := errors.AsType[*Error](err); final {
 		// A schedule would back up the pods that hold the volumes, and a retry would find the failed Job.
-		bounded, cancel := context.WithTimeout(context.WithoutCancel(ctx), writePatience)
+		bounded, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
 		defer cancel()
 		_ = c.cleanUp(bounded, false) // the first error says more
 	}

@@ -72,7 +72,7 @@ func newSite(t *testing.T, p *Plan) *site {
 		return c
 	}
 	s.direct, s.Cluster = connect(s.isolate), connect(s.observe)
-	s.Tell = func(string) { s.act() }
+	s.Progress = func(string) { s.act() }
 	return s
 }
 

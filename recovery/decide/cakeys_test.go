@@ -182,7 +182,7 @@ func TestIdentityIsHandedOn(t *testing.T) {
 		"the new one is made":  {func(o *recovery.Observation) { o.Run.Status.Target.UID = "new" }, recovery.ReleaseLock},
 		"no plan":              {func(o *recovery.Observation) { o.Plan = nil }, recovery.ReleaseLock},
 		"another plan":         {func(o *recovery.Observation) { o.Plan.UID = "another" }, recovery.ReleaseLock},
-		"tried long enough":    {func(o *recovery.Observation) { o.Now = t0.Add(recovery.ReportPatience) }, recovery.ReleaseLock},
+		"tried long enough":    {func(o *recovery.Observation) { o.Now = t0.Add(recovery.ReportTimeout) }, recovery.ReleaseLock},
 	} {
 		if d := Next(in(rebuild, v1alpha1.PhaseTeardown, gone, test.change)); d.Action != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)

@@ -276,7 +276,7 @@ func ReportGivenUp(o recovery.Observation) bool {
 	if n := len(o.Run.Status.Phases); n > 0 && o.Run.Status.Phases[n-1].FinishedAt != nil {
 		ended = o.Run.Status.Phases[n-1].FinishedAt.Time
 	}
-	return !o.Now.Before(ended.Add(recovery.ReportPatience))
+	return !o.Now.Before(ended.Add(recovery.ReportTimeout))
 }
 
 // WhenLate returns what replaces a decision after the deadline of its phase; nil if the decision

@@ -119,7 +119,7 @@ func TestLossOfADeletedCluster(t *testing.T) {
 		if got != test.want {
 			t.Errorf("%s: %v, want %q", name, fault, test.want)
 		}
-		if patient := gates.Patience(test.o.Run, found) == recovery.SilentPatience; patient != (test.want != "") {
+		if patient := gates.Patience(test.o.Run, found) == recovery.SilenceTimeout; patient != (test.want != "") {
 			t.Errorf("%s: patience %s", name, gates.Patience(test.o.Run, found))
 		}
 	}

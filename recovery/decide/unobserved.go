@@ -27,9 +27,9 @@ func Unobserved(o recovery.Observation, waiting string) recovery.Decision {
 }
 
 // mayArrive reports whether a deletion may still be on its way to a cluster that does not answer,
-// so that the run must not end. After SilentPatience it cannot: no request takes that long.
+// so that the run must not end. After SilenceTimeout it cannot: no request takes that long.
 func mayArrive(o recovery.Observation) bool {
-	return o.Cluster.Silent != "" && deletionRecorded(o.Run) && o.UnobservedFor < recovery.SilentPatience
+	return o.Cluster.Silent != "" && deletionRecorded(o.Run) && o.UnobservedFor < recovery.SilenceTimeout
 }
 
 // deletionRecorded reports whether the current phase deletes a cluster that the run did not create,

@@ -31,7 +31,7 @@ func TestUnobserved(t *testing.T) {
 		"lock lost":              {in(rebuild, v1alpha1.PhaseWaves, blind(0), lock(recovery.LockTaken)), recovery.Fail, "other took the lock"},
 		"lock not read":          {in(rebuild, v1alpha1.PhaseWaves, blind(0), lock(recovery.LockUnknown)), recovery.Wait, "an answer"},
 		"a deletion on its way":  {in(teardown, v1alpha1.PhaseTeardown, blind(0), recorded, cancelled), recovery.Wait, "an answer"},
-		"a deletion long ago":    {in(teardown, v1alpha1.PhaseTeardown, blind(recovery.SilentPatience), recorded, cancelled), recovery.Fail, "is being deleted: no route to host"},
+		"a deletion long ago":    {in(teardown, v1alpha1.PhaseTeardown, blind(recovery.SilenceTimeout), recorded, cancelled), recovery.Fail, "is being deleted: no route to host"},
 		"a deletion before":      {in(rebuild, v1alpha1.PhaseWaves, blind(0), recorded, cancelled), recovery.Fail, "the old Cluster dev was deleted"},
 		"a deletion not sent":    {in(teardown, v1alpha1.PhaseTeardown, recorded, cancelled), recovery.Fail, "cancelled: wrong cluster"},
 		"a drill that blocks":    {in(drilling, v1alpha1.PhaseWaves, blind(0), outranked), recovery.Fail, "more urgent"},

@@ -22,13 +22,13 @@ func healthy(o Observation, v Verdict) metav1.Condition {
 	case o.Cluster == "":
 		c.Reason, c.Message = v1alpha1.ReasonNoCluster, "the cluster does not exist"
 	case Current(o.Policy) != nil:
-		c.Status, c.Reason, c.Message = metav1.ConditionFalse, v1alpha1.ReasonDead, Told(o.Samples)
+		c.Status, c.Reason, c.Message = metav1.ConditionFalse, v1alpha1.ReasonDead, Summarize(o.Samples)
 	case v.Alive:
 		c.Status, c.Reason, c.Message = metav1.ConditionTrue, v1alpha1.ReasonAlive, "enough signals are healthy"
 	case v.Dead:
-		c.Reason, c.Message = v1alpha1.ReasonSuspected, Told(o.Samples)
+		c.Reason, c.Message = v1alpha1.ReasonSuspected, Summarize(o.Samples)
 	default:
-		c.Reason, c.Message = v1alpha1.ReasonUnknown, Told(o.Samples)
+		c.Reason, c.Message = v1alpha1.ReasonUnknown, Summarize(o.Samples)
 	}
 	return c
 }
@@ -39,7 +39,7 @@ func armed(o Observation, outage *v1alpha1.Outage, dead bool) metav1.Condition {
 	c := metav1.Condition{Type: v1alpha1.ConditionArmed, Status: metav1.ConditionFalse}
 	c.Reason, c.Message = disarmed(o, dead)
 	if c.Reason == "" && outage != nil {
-		c.Reason, c.Message = spent(o, outage)
+		c.Reason, c.Message = whyNoFurtherRun(o, outage)
 	}
 	switch {
 	case c.Reason != "":
@@ -76,9 +76,9 @@ func disarmed(o Observation, dead bool) (reason, message string) {
 	return "", ""
 }
 
-// spent returns why the current outage causes no further run, or none yet; empty when it may cause
+// whyNoFurtherRun returns why the current outage causes no further run, or none yet; empty when it may cause
 // one.
-func spent(o Observation, outage *v1alpha1.Outage) (reason, message string) {
+func whyNoFurtherRun(o Observation, outage *v1alpha1.Outage) (reason, message string) {
 	attempts := o.Policy.Spec.MaxAttempts
 	if attempts <= 0 {
 		attempts = DefaultMaxAttempts

@@ -132,9 +132,9 @@ func Decide(o Observation) Decision {
 		d.Again = deadline.Earlier(d.Again, at)
 	}
 	if outage := Current(o.Policy); outage != nil {
-		d = during(o, outage, verdict, d)
+		d = decideDuringOutage(o, outage, verdict, d)
 	} else {
-		d = watching(o, verdict, d)
+		d = decideWithoutOutage(o, verdict, d)
 	}
 	if (d.Action == Rest || d.Action == Request) && repeats(o) {
 		d.Action = Repeat
@@ -168,9 +168,9 @@ func Current(policy *v1alpha1.FailoverPolicy) *v1alpha1.Outage {
 	return nil
 }
 
-// watching decides when there is no outage. The breaker stops runs, but not the record of an outage: when a region
-// fails, users have to hear of it, and of its end.
-func watching(o Observation, v Verdict, d Decision) Decision {
+// decideWithoutOutage decides when there is no outage. The breaker stops runs, but the outage is still recorded.
+// When a region fails, users have to hear of it, and of its end.
+func decideWithoutOutage(o Observation, v Verdict, d Decision) Decision {
 	d.Armed = armed(o, nil, v.Dead)
 	if !v.Dead || o.Problem != "" || o.Policy.Spec.Suspend || o.Cluster == "" || o.Barrier.Reason != "" {
 		return d
@@ -180,7 +180,7 @@ func watching(o Observation, v Verdict, d Decision) Decision {
 		return d
 	}
 	d.Action, d.Since = Confirm, v.Since
-	d.Message = fmt.Sprintf("the cluster counts as dead: %s", Told(o.Samples))
+	d.Message = fmt.Sprintf("the cluster counts as dead: %s", Summarize(o.Samples))
 	return d
 }
 
@@ -192,8 +192,8 @@ func deadEnough(o Observation, since time.Time) time.Time {
 // lookDuringRun is how often the breaker is checked during a run, which reads the result right before it deletes the cluster.
 const lookDuringRun = 2 * time.Second
 
-// during decides during an outage.
-func during(o Observation, outage *v1alpha1.Outage, v Verdict, d Decision) Decision {
+// decideDuringOutage decides during an outage.
+func decideDuringOutage(o Observation, outage *v1alpha1.Outage, v Verdict, d Decision) Decision {
 	if over := isOver(o, outage, v, &d); over != "" {
 		if o.Run != nil && !o.Run.Finished && o.Run.Untouched && !o.Run.Cancelled {
 			d.Action, d.Message = Withdraw, over
@@ -220,7 +220,7 @@ func during(o Observation, outage *v1alpha1.Outage, v Verdict, d Decision) Decis
 		return d
 	}
 	d.Action = Request
-	d.Message = fmt.Sprintf("dead since %s: %s", outage.Since.UTC().Format(time.RFC3339), Told(o.Samples))
+	d.Message = fmt.Sprintf("dead since %s: %s", outage.Since.UTC().Format(time.RFC3339), Summarize(o.Samples))
 	return d
 }
 
@@ -269,8 +269,8 @@ func cooledDown(o Observation) time.Time {
 	return last.Add(cooldown)
 }
 
-// Told summarizes the signals in one sentence.
-func Told(samples []Sample) string {
+// Summarize summarizes the signals in one sentence.
+func Summarize(samples []Sample) string {
 	parts := make([]string, 0, len(samples))
 	for _, s := range samples {
 		text := fmt.Sprintf("%s is %s", s.Name, s.State)

@@ -77,40 +77,40 @@ type Sample struct {
 	Changes time.Time
 }
 
-// Asking is how a signal is probed.
-type Asking struct {
+// ProbeTiming is how a signal is probed.
+type ProbeTiming struct {
 	// Every is the interval, and Timeout the time for an answer.
 	Every, Timeout time.Duration
-	// Patience is how long silence is tolerated.
-	Patience time.Duration
+	// UnreachableAfter is how long silence is tolerated.
+	UnreachableAfter time.Duration
 }
 
 // Late reports whether an answer is overdue that a healthy server would have given at once. If many
 // are late at the same time, the fault is on this side.
-func (a Asking) Late(t Track, now time.Time) bool {
+func (a ProbeTiming) Late(t Track, now time.Time) bool {
 	return !t.Pending() && now.Sub(t.Last.At) > a.Every+1500*time.Millisecond
 }
 
-// gone returns the age from which a reading is too old.
-func (a Asking) gone() time.Duration { return a.Every + a.Timeout + 5*time.Second }
+// maxAge returns the age from which a reading is too old.
+func (a ProbeTiming) maxAge() time.Duration { return a.Every + a.Timeout + 5*time.Second }
 
-// enough is how many Dead or NoAnswer readings in a row are a failure. A single one may be a lost
-// packet.
-const enough = 2
+// failureThreshold is how many Dead or NoAnswer readings in a row are a failure.
+// A single one may be a lost packet.
+const failureThreshold = 2
 
-// Sample returns the state of a track. Silence is a failure when it lasted longer than the
-// patience. Old readings count as unknown.
-func (t Track) Sample(name string, how Asking, now time.Time) Sample {
+// Sample returns the state of a track. Silence is a failure when it lasted longer than
+// UnreachableAfter. Old readings count as unknown.
+func (t Track) Sample(name string, how ProbeTiming, now time.Time) Sample {
 	s := Sample{Name: name, State: v1alpha1.SignalUnknown, Since: t.Since, Message: t.Last.Message, Pending: t.Pending()}
 	if s.Pending {
 		return s
 	}
 	age := now.Sub(t.Last.At)
-	if age > how.gone() {
-		s.Since, s.Message = t.Last.At.Add(how.gone()), "not checked recently"
+	if age > how.maxAge() {
+		s.Since, s.Message = t.Last.At.Add(how.maxAge()), "not checked recently"
 		return s
 	}
-	fails, kind := t.lifeless.Add(how.Patience), t.Last.Kind
+	fails, kind := t.lifeless.Add(how.UnreachableAfter), t.Last.Kind
 	if kind == Dead && how.Late(t, now) {
 		kind = NoAnswer // a refusal comes at once, so a late answer means that something else is wrong
 	}
@@ -131,7 +131,7 @@ func (t Track) Sample(name string, how Asking, now time.Time) Sample {
 	case Blind:
 		s.Blind = true
 	}
-	if s.State == v1alpha1.SignalFailing && t.times < enough {
+	if s.State == v1alpha1.SignalFailing && t.times < failureThreshold {
 		s.State = v1alpha1.SignalSilent
 	}
 	return s

@@ -28,7 +28,7 @@ func readingAt(seconds int, kind detection.Kind) detection.Reading {
 }
 
 func TestTrack(t *testing.T) {
-	how := detection.Asking{Every: 2 * time.Second, Timeout: 10 * time.Second, Patience: 45 * time.Second}
+	how := detection.ProbeTiming{Every: 2 * time.Second, Timeout: 10 * time.Second, UnreachableAfter: 45 * time.Second}
 	const alive, dead, no, unknown = detection.Alive, detection.Dead, detection.NoAnswer, detection.Unknown
 	every := func(from, to, step int, kinds ...detection.Kind) (all []detection.Reading) {
 		for at, i := from, 0; at <= to; at, i = at+step, i+1 {

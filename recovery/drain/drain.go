@@ -61,8 +61,8 @@ type Options struct {
 	// Guard checks before each step that this is the right cluster and that the caller is still in
 	// charge.
 	Guard func(context.Context) error
-	// Tell reports what the drain waits for, with the reason for v1alpha1.Waiting.
-	Tell func(reason, waiting string)
+	// Progress reports what the drain waits for, with the reason for v1alpha1.Waiting.
+	Progress func(reason, waiting string)
 
 	namesAwaited bool
 }
@@ -115,7 +115,7 @@ func (c Client) Drain(ctx context.Context, o Options) (Outcome, error) {
 		}
 		reason, waiting := step.waiting()
 		out.Waiting = waiting
-		o.Tell(reason, waiting)
+		o.Progress(reason, waiting)
 		if len(step.Stop)+len(step.Hurry)+len(step.Delete) > 0 {
 			if err := o.Guard(ctx); err != nil {
 				return out, unlessLate(ctx, err)
@@ -180,7 +180,7 @@ func (c Client) carryOut(ctx context.Context, step Step) []string {
 		try(ref, c.scale(ctx, ref, 0, &replicas))
 	}
 	for _, ref := range step.Hurry {
-		try(ref, c.hurry(ctx, ref))
+		try(ref, c.setTerminationDeadline(ctx, ref))
 	}
 	for _, ref := range step.Delete {
 		try(ref, c.delete(ctx, ref))
@@ -220,9 +220,9 @@ func (c Client) delete(ctx context.Context, ref Ref) error {
 // hurryWithin is how long the pods of a machine have to terminate.
 const hurryWithin = 30 * time.Second
 
-// hurry sets a termination deadline on a machine. Its controller then ignores disruption budgets
+// setTerminationDeadline sets a termination deadline on a machine. Its controller then ignores disruption budgets
 // and pods that must not be disrupted. They are deleted with the cluster anyway.
-func (c Client) hurry(ctx context.Context, ref Ref) error {
+func (c Client) setTerminationDeadline(ctx context.Context, ref Ref) error {
 	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{
 		"uid":             ref.UID,
 		"resourceVersion": ref.Version,

@@ -28,7 +28,7 @@ func cluster(objects ...runtime.Object) (Client, *fake.Clientset) {
 }
 
 func quietly(newest time.Time) Options {
-	return Options{Newest: newest, Guard: func(context.Context) error { return nil }, Tell: func(_, _ string) {}}
+	return Options{Newest: newest, Guard: func(context.Context) error { return nil }, Progress: func(_, _ string) {}}
 }
 
 // TestDrainReleases runs a complete drain, with simulated workload controllers.
@@ -137,15 +137,15 @@ func TestDrainEnds(t *testing.T) {
 			deletions++
 			return true, nil, apierrors.NewForbidden(schema.GroupResource{Resource: "services"}, "refused", errors.New("canary"))
 		})
-		told := ""
+		reported := ""
 		o := quietly(t0)
-		o.Tell = func(reason, waiting string) { told = reason + ": " + waiting }
+		o.Progress = func(reason, waiting string) { reported = reason + ": " + waiting }
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
 		out, err := c.Drain(ctx, o)
 		want := "Service a/refused to be released, Service a/stuck to be released"
-		if err != nil || out.Complete || out.Waiting != want || told != "Releasing: "+want {
-			t.Errorf("%+v, %v, told %q", out, err, told)
+		if err != nil || out.Complete || out.Waiting != want || reported != "Releasing: "+want {
+			t.Errorf("%+v, %v, told %q", out, err, reported)
 		}
 		if len(out.Left) != 1 || out.Left[0].ID != "192.0.2.1" || len(out.Refused) != 1 || out.Refused[0] != "Service a/refused: Forbidden" {
 			t.Errorf("left %+v, refused %v", out.Left, out.Refused)

@@ -111,7 +111,7 @@ func (o *Options) awaitNames(ctx context.Context, c Contents) (bool, error) {
 		!release(c, o.Newest).Done() || !empty(c, o.Newest).Done() || !resources(c, o.Newest, o.Mandate).Done() {
 		return false, nil
 	}
-	o.Tell(v1alpha1.ReasonReleasing, fmt.Sprintf("%s to delete its DNS records, which takes up to %s", publishers(c)[0], needed))
+	o.Progress(v1alpha1.ReasonReleasing, fmt.Sprintf("%s to delete its DNS records, which takes up to %s", publishers(c)[0], needed))
 	select {
 	case <-o.After(needed):
 	case <-ctx.Done():

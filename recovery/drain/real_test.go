@@ -150,7 +150,7 @@ func TestMachinesAndDatabases(t *testing.T) {
 		t.Fatalf("%+v, %v", found, err)
 	}
 	kept := slices.DeleteFunc(slices.Clone(found.Ledger), func(e drain.Entry) bool { return !e.Kept })
-	o := drain.Options{Newest: found.Newest, Mandate: mandate, Kept: kept, Limit: time.Minute, Guard: func(context.Context) error { return nil }, Tell: func(_, s string) { t.Log("waits for " + s) }}
+	o := drain.Options{Newest: found.Newest, Mandate: mandate, Kept: kept, Limit: time.Minute, Guard: func(context.Context) error { return nil }, Progress: func(_, s string) { t.Log("waits for " + s) }}
 	ctx, cancel := context.WithTimeout(t.Context(), o.Limit)
 	defer cancel()
 	out, err := c.Drain(ctx, o)

@@ -37,9 +37,9 @@ type Engine interface {
 	WriteBootstrapSecrets(ctx context.Context, target Target, secrets []BootstrapSecret) error
 	// Apply applies the workloads wave by wave, and waits until Flux or Argo CD agrees. It returns the result of
 	// each object, also together with an error.
-	Apply(ctx context.Context, rendered *Rendered, target Target, limits ApplyLimits, tell func(ApplyProgress)) ([]report.Object, error)
+	Apply(ctx context.Context, rendered *Rendered, target Target, limits ApplyLimits, onProgress func(ApplyProgress)) ([]report.Object, error)
 	// Verify compares the live cluster with the rendered manifests, without a cache.
-	Verify(ctx context.Context, rendered *Rendered, target Target, settings VerifySettings, tell func(ApplyProgress)) (*Verified, error)
+	Verify(ctx context.Context, rendered *Rendered, target Target, settings VerifySettings, onProgress func(ApplyProgress)) (*Verified, error)
 	// Loss returns what would be lost if the cluster were recreated from the rendered manifests. It
 	// reads without a cache, changes nothing and does not use the Guard.
 	Loss(ctx context.Context, rendered *Rendered, target Target, settings LossSettings) (*loss.Preview, error)

@@ -322,7 +322,7 @@ func (e *inputError) Unwrap() []error { return []error{e.Fault, e.cause} }
 
 // Apply implements Engine.
 func (e *engine) Apply(
-	ctx context.Context, rendered *Rendered, target Target, limits ApplyLimits, tell func(ApplyProgress),
+	ctx context.Context, rendered *Rendered, target Target, limits ApplyLimits, onProgress func(ApplyProgress),
 ) ([]report.Object, error) {
 	result, err := e.handover(rendered, target).Apply(ctx, apply.Options{
 		Config:       target.Config,
@@ -335,7 +335,7 @@ func (e *engine) Apply(
 		Log:          e.Log,
 		Guard:        target.Guard,
 		Confidential: rendered.Confidential,
-		Progress:     func(p apply.Progress) { tell(progressOf(p)) },
+		Progress:     func(p apply.Progress) { onProgress(progressOf(p)) },
 	})
 	if _, unordered := errors.AsType[order.Faults](err); unordered {
 		return nil, InputFault(v1alpha1.ReasonStateInvalid, err)

@@ -14,16 +14,16 @@ import (
 
 // sharing lets runs that need the same rendering at the same time wait for one. It must not be changed.
 type sharing struct {
-	mu     sync.Mutex
-	coming map[sharedKey]*coming
+	mu       sync.Mutex
+	inFlight map[sharedKey]*inFlight
 }
 
 // sharedKey identifies a rendering. It is a digest, because the inputs include Secrets and
 // credentials.
 type sharedKey [sha256.Size]byte
 
-// coming is a rendering in progress that other runs wait for.
-type coming struct {
+// inFlight is a rendering in progress that other runs wait for.
+type inFlight struct {
 	// queued is closed when it first has to wait for a large build.
 	done, queued chan struct{}
 	result       *gitops.Result
@@ -33,7 +33,7 @@ type coming struct {
 var errOwn = errors.New("the manifests have values that are generated for each cluster")
 
 func newSharing() *sharing {
-	return &sharing{coming: map[sharedKey]*coming{}}
+	return &sharing{inFlight: map[sharedKey]*inFlight{}}
 }
 
 func inputsOf(request RenderRequest, commit, kubernetes string) (sharedKey, error) {
@@ -78,7 +78,7 @@ func (s *sharing) expand(ctx context.Context, of sharedKey, do func(context.Cont
 var errQueued = errors.New("the rendering waits for a large build")
 
 // await waits for the end of the rendering. If that has to queue, so does the caller, unless it is urgent.
-func (c *coming) await(ctx context.Context) error {
+func (c *inFlight) await(ctx context.Context) error {
 	select {
 	case <-ctx.Done():
 	case <-c.done:
@@ -97,24 +97,24 @@ func (c *coming) await(ctx context.Context) error {
 }
 
 // enter returns a rendering in progress. Otherwise own is a new one that the caller must render.
-func (s *sharing) enter(of sharedKey) (other, own *coming) {
+func (s *sharing) enter(of sharedKey) (other, own *inFlight) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if other = s.coming[of]; other != nil {
+	if other = s.inFlight[of]; other != nil {
 		return other, nil
 	}
-	own = &coming{done: make(chan struct{}), queued: make(chan struct{}), err: context.Canceled} // the result if rendering panics
-	s.coming[of] = own
+	own = &inFlight{done: make(chan struct{}), queued: make(chan struct{}), err: context.Canceled} // the result if rendering panics
+	s.inFlight[of] = own
 	return nil, own
 }
 
 func (s *sharing) lead(
-	ctx context.Context, of sharedKey, own *coming, do func(context.Context) (*gitops.Result, error),
+	ctx context.Context, of sharedKey, own *inFlight, do func(context.Context) (*gitops.Result, error),
 ) (*gitops.Result, error) {
 	defer func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		delete(s.coming, of)
+		delete(s.inFlight, of)
 		close(own.done)
 	}()
 	queued := sync.OnceFunc(func() { close(own.queued) })

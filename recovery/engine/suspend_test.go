@@ -72,9 +72,9 @@ func TestResumeWaitsForTheSources(t *testing.T) {
 	check(e.Suspend(t.Context(), target))
 
 	var resumed []string
-	impatient, cancel := context.WithCancel(t.Context())
+	cancelable, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	err = e.Resume(impatient, target, func(id manifests.ID) {
+	err = e.Resume(cancelable, target, func(id manifests.ID) {
 		resumed = append(resumed, id.Kind)
 		time.AfterFunc(time.Second, cancel)
 	})

@@ -35,7 +35,7 @@ type Verified struct {
 
 // Verify implements Engine.
 func (e *engine) Verify(
-	ctx context.Context, rendered *Rendered, target Target, settings VerifySettings, tell func(ApplyProgress),
+	ctx context.Context, rendered *Rendered, target Target, settings VerifySettings, onProgress func(ApplyProgress),
 ) (*Verified, error) {
 	if err := target.Guard(ctx); err != nil {
 		return nil, err
@@ -55,7 +55,7 @@ func (e *engine) Verify(
 		Thorough: settings.Thorough, AllChanges: settings.AllChanges, StableFor: settings.StableFor,
 		Expected: settings.Expected, Inventory: settings.Inventory, Confidential: rendered.Confidential, Unproven: unproven.Objects,
 		Makers: rendered.Makers,
-		Tell:   func(w verify.Wait) { tell(ApplyProgress{Waiting: w.For, Since: w.Since, Until: w.Until}) },
+		Tell:   func(w verify.Wait) { onProgress(ApplyProgress{Waiting: w.For, Since: w.Since, Until: w.Until}) },
 	})
 	if err != nil {
 		return nil, err

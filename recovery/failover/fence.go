@@ -72,10 +72,10 @@ func fencing(o recovery.Observation, f *v1alpha1.FailoverRecord, previous *v1alp
 }
 
 // unreachable waits for the old cluster's management cluster, which has to delete the Cluster. It
-// may be lost, too, so a user is asked after SilentPatience.
+// may be lost, too, so a user is asked after SilenceTimeout.
 func unreachable(o recovery.Observation) recovery.Decision {
 	what := fmt.Sprintf("Cluster %s cannot be deleted: %s", o.Run.Status.Failover.From.Cluster, o.Cluster.Silent)
-	if o.Now.Sub(recovery.Current(o.Run).StartedAt.Time) < recovery.SilentPatience {
+	if o.Now.Sub(recovery.Current(o.Run).StartedAt.Time) < recovery.SilenceTimeout {
 		return recovery.Decision{Action: recovery.Wait, Waiting: "its management cluster to answer: " + what, Again: lookElsewhere}
 	}
 	return recovery.Decision{Action: recovery.AskUnfenced, Message: what}

@@ -32,7 +32,7 @@ func Patience(run *v1alpha1.RecoveryRun, found LossFound) time.Duration {
 	case found.moot(run):
 		return goingPatience
 	}
-	return recovery.SilentPatience
+	return recovery.SilenceTimeout
 }
 
 // LossFound is the result of a check for losses.

@@ -27,14 +27,14 @@ func HoldsBack(run *v1alpha1.RecoveryRun) bool {
 	return MayRevive(run) && run.Status.Waiting != nil && run.Status.Waiting.Reason == v1alpha1.ReasonMayBeAlive
 }
 
-// EndRevived ends a failover whose old cluster has been alive for SilentPatience, because a single
+// EndRevived ends a failover whose old cluster has been alive for SilenceTimeout, because a single
 // answer proves little. It waits while a hook is being called, which may stop the cluster.
 func EndRevived(o recovery.Observation) *recovery.Decision {
 	f := o.Run.Status.Failover
 	if o.Revived.Why == "" || !MayRevive(o.Run) || o.Work.State == recovery.WorkRunning || o.Work.State == recovery.WorkReady {
 		return nil
 	}
-	if since := o.Revived.Since; since.IsZero() || o.Now.Before(since.Add(recovery.SilentPatience)) {
+	if since := o.Revived.Since; since.IsZero() || o.Now.Before(since.Add(recovery.SilenceTimeout)) {
 		waiting := fmt.Sprintf("Cluster %s to prove that it is alive again; it is not fenced meanwhile: %s", f.From.Cluster, o.Revived.Why)
 		return &recovery.Decision{Action: recovery.Wait, Reason: v1alpha1.ReasonMayBeAlive, Waiting: waiting, Again: 5 * recovery.LookAgain}
 	}

@@ -46,7 +46,7 @@ func Check(ctx context.Context, r Request) (Checked, error) {
 }
 
 func detached(o metav1.Object) bool {
-	if secret, ok := o.(*corev1.Secret); ok && parked(secret) {
+	if secret, ok := o.(*corev1.Secret); ok && hasHiddenKubeconfig(secret) {
 		return true
 	}
 	return o != nil && o.GetAnnotations()[annotationPaused] != ""

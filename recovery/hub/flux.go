@@ -12,17 +12,17 @@ import (
 // fluxKeys are the keys in which Flux looks for a kubeconfig by default.
 var fluxKeys = []string{"value", "value.yaml"}
 
-// parkedPrefix hides a key from Flux. Without a kubeconfig, Flux neither applies nor prunes.
-const parkedPrefix = "detached."
+// detachedPrefix hides a key from Flux. Without a kubeconfig, Flux neither applies nor prunes.
+const detachedPrefix = "detached."
 
 func (s *session) flux(ctx context.Context) (Result, error) {
 	ref, server := s.Hub.Flux, ""
 	edited, err := s.editSecret(ctx, ref, func(secret *corev1.Secret) error {
 		if s.Step == v1alpha1.HubDetach {
-			renameKeys(secret, "", parkedPrefix)
+			renameKeys(secret, "", detachedPrefix)
 			return nil
 		}
-		renameKeys(secret, parkedPrefix, "")
+		renameKeys(secret, detachedPrefix, "")
 		if s.Step == v1alpha1.HubReattach {
 			return nil
 		}
@@ -42,7 +42,7 @@ func (s *session) flux(ctx context.Context) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	if s.Step == v1alpha1.HubDetach && !parked(edited) {
+	if s.Step == v1alpha1.HubDetach && !hasHiddenKubeconfig(edited) {
 		return Result{
 			Message: secretName(ref) + " is not paused",
 			Warning: secretName(ref) + " has no key value or value.yaml; if Flux reads another key, change it to value",
@@ -54,9 +54,9 @@ func (s *session) flux(ctx context.Context) (Result, error) {
 	return Result{Message: secretName(ref) + " points to " + server}, nil
 }
 
-// parked reports whether a Secret has a kubeconfig that is hidden from Flux.
-func parked(secret *corev1.Secret) bool {
-	return slices.ContainsFunc(fluxKeys, func(key string) bool { return len(secret.Data[parkedPrefix+key]) > 0 })
+// hasHiddenKubeconfig reports whether a Secret has a kubeconfig that is hidden from Flux.
+func hasHiddenKubeconfig(secret *corev1.Secret) bool {
+	return slices.ContainsFunc(fluxKeys, func(key string) bool { return len(secret.Data[detachedPrefix+key]) > 0 })
 }
 
 // renameKeys replaces the prefix of the kubeconfig keys.

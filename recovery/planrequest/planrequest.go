@@ -112,9 +112,9 @@ func open(sealed []byte, key age.Identity) (a Answer, err error) {
 
 // Ask creates a request and waits for its answer. If the answer has an error, Ask returns both.
 func Ask(ctx context.Context, c client.WithWatch, plan *v1alpha1.RecoveryPlan, t v1alpha1.RequestType, o Options) (Answer, error) {
-	patience := Limit(t) + 5*time.Second
-	timedOut := fmt.Errorf("the controller did not answer for plan %s within %s. Check that it runs", plan.Name, text.Duration(patience))
-	ctx, cancel := context.WithTimeoutCause(ctx, patience, timedOut)
+	timeout := Limit(t) + 5*time.Second
+	timedOut := fmt.Errorf("the controller did not answer for plan %s within %s. Check that it runs", plan.Name, text.Duration(timeout))
+	ctx, cancel := context.WithTimeoutCause(ctx, timeout, timedOut)
 	defer cancel()
 	key, err := age.GenerateX25519Identity()
 	if err != nil {

@@ -50,7 +50,7 @@ func Candidates(src v1alpha1.GitSource, origin *v1alpha1.RecoveryPlan, running t
 			c = &all[len(all)-1]
 		}
 		c.Points = append(c.Points, p.Name)
-		c.VerifiedSeconds += int64(lived(p, origin, running, now) / time.Second)
+		c.VerifiedSeconds += int64(verifiedFor(p, origin, running, now) / time.Second)
 	}
 	for i := range all {
 		all[i].Refused = refusal(all[i], src.PromotedFrom.VerifiedFor, origin.Status.FailedCommit)
@@ -80,9 +80,9 @@ func counts(p v1alpha1.RecoveryPoint, src v1alpha1.GitSource, repository string)
 	return nil
 }
 
-// lived returns how long the cluster of a point has existed since its verification; 0 if no run of the plan
+// verifiedFor returns how long the cluster of a point has existed since its verification; 0 if no run of the plan
 // deleted it and it is gone, because its end is then unknown.
-func lived(p v1alpha1.RecoveryPoint, origin *v1alpha1.RecoveryPlan, running types.UID, now time.Time) time.Duration {
+func verifiedFor(p v1alpha1.RecoveryPoint, origin *v1alpha1.RecoveryPlan, running types.UID, now time.Time) time.Duration {
 	switch {
 	case p.DeletedAt != nil:
 		return max(p.DeletedAt.Sub(p.Time.Time), 0)
@@ -144,12 +144,12 @@ func Prove(ctx context.Context, points *point.Library, plan types.NamespacedName
 	case points == nil:
 		return errors.New("the controller has no store")
 	}
-	theirs, err := points.List(ctx, types.NamespacedName{Namespace: plan.Namespace, Name: from.Plan})
+	originPoints, err := points.List(ctx, types.NamespacedName{Namespace: plan.Namespace, Name: from.Plan})
 	if err != nil {
 		return err
 	}
-	if i := slices.IndexFunc(theirs, func(e point.Entry) bool { return e.Name == from.Point }); i >= 0 {
-		return proves(theirs[i], src)
+	if i := slices.IndexFunc(originPoints, func(e point.Entry) bool { return e.Name == from.Point }); i >= 0 {
+		return proves(originPoints[i], src)
 	}
 	// Retention deletes the points of the other plan. Then one of this plan vouches for the check that its run made.
 	own, err := points.List(ctx, plan)

@@ -91,7 +91,7 @@ func Due(plan *v1alpha1.RecoveryPlan, now time.Time) (time.Time, bool) {
 		return now, plan.Spec.Evaluate.WebhookSecretRef != nil && last != nil && last.NextAt != nil
 	case last == nil || last.EvaluatedAt == nil:
 		return latest(now, plan.CreationTimestamp.Add(settle)), true
-	case observed(plan) != plan.Generation, ranSince(plan, last.EvaluatedAt.Time, now), last.NextAt == nil:
+	case observedGeneration(plan) != plan.Generation, ranSince(plan, last.EvaluatedAt.Time, now), last.NextAt == nil:
 		return now, true
 	case last.NextAt.Sub(now) > 2*every, last.EvaluatedAt.Sub(now) > every:
 		return now, true // the clock was set back
@@ -106,8 +106,8 @@ func ranSince(plan *v1alpha1.RecoveryPlan, evaluated, now time.Time) bool {
 	return last != nil && last.FinishedAt.After(evaluated) && !last.FinishedAt.After(now)
 }
 
-// observed returns the generation of the plan that the verdict is about.
-func observed(plan *v1alpha1.RecoveryPlan) int64 {
+// observedGeneration returns the generation of the plan that the verdict is about.
+func observedGeneration(plan *v1alpha1.RecoveryPlan) int64 {
 	if c := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionRecoverable); c != nil {
 		return c.ObservedGeneration
 	}

@@ -135,8 +135,8 @@ func (r *Report) path(b *bytes.Buffer) {
 	_ = table.Flush()
 }
 
-// told are the deviations that other parts of the text already show.
-var told = map[string]bool{
+// shownElsewhere are the deviations that other parts of the text already show.
+var shownElsewhere = map[string]bool{
 	"Simulated": true, "Retry": true, "OptionalFailed": true, "Missing": true, "Changed": true, "Unhealthy": true,
 	"Exempt": true, "Extra": true, "NotProvable": true, "NotReported": true, "Weak": true, "LossUnknown": true,
 	"Lost": true, "Adopted": true, "ObjectiveMissed": true, "DataTooOld": true,
@@ -144,7 +144,7 @@ var told = map[string]bool{
 
 func (r *Report) deviations(b *bytes.Buffer) {
 	for _, d := range r.Notable() {
-		if told[d.Kind] {
+		if shownElsewhere[d.Kind] {
 			continue
 		}
 		line := d.What

@@ -135,7 +135,7 @@ func RecordCAKeys(run *v1alpha1.RecoveryRun, kept v1alpha1.KeptCA) {
 }
 
 // MustLeaveCAKeys reports whether a deleted run has to leave its CA keys to the plan: no cluster has the
-// keys, and the run's Secret is deleted with it. It gives up after ReportPatience.
+// keys, and the run's Secret is deleted with it. It gives up after ReportTimeout.
 func MustLeaveCAKeys(o recovery.Observation) bool {
 	s, plan := o.Run.Status, o.Plan
 	if o.Run.DeletionTimestamp == nil || s.CA == nil || s.CA.SecretName != recovery.CAKeysName(o.Run) {
@@ -146,7 +146,7 @@ func MustLeaveCAKeys(o recovery.Observation) bool {
 	}
 	stands := s.Previous != nil && s.Previous.UID != "" && s.Previous.DeleteRequestedAt == nil && recovery.Entered(o.Run, v1alpha1.PhaseProvision) == nil
 	made := s.Target != nil && s.Target.UID != ""
-	return !stands && !made && o.Now.Before(s.FinishedAt.Add(recovery.ReportPatience))
+	return !stands && !made && o.Now.Before(s.FinishedAt.Add(recovery.ReportTimeout))
 }
 
 // HandedOn returns a deleted run with the data that it left to its plan.

@@ -51,8 +51,8 @@ func parseRule(text string, start stamp) (*rule, error) {
 	if err := cmp.Or(r.checkDays(), r.checkTimes()); err != nil {
 		return nil, err
 	}
-	r.settle(start.wall)
-	return r, r.try(start)
+	r.inheritFromStart(start.wall)
+	return r, r.checkMatches(start)
 }
 
 // split returns a rule without UNTIL, and which parts it has.
@@ -83,8 +83,8 @@ func (r *rule) split(text string) (rest string, seen map[string]bool, err error)
 	return strings.Join(others, ";"), seen, nil
 }
 
-// settle copies what a rule inherits from its start, so that the expansion can begin elsewhere.
-func (r *rule) settle(start time.Time) {
+// inheritFromStart copies what a rule inherits from its start, so that the expansion can begin elsewhere.
+func (r *rule) inheritFromStart(start time.Time) {
 	o := &r.option
 	if len(o.Byweekno)+len(o.Byyearday)+len(o.Bymonthday)+len(o.Byweekday) > 0 {
 		return
@@ -153,9 +153,9 @@ func (r *rule) checkTimes() error {
 	return nil
 }
 
-// try checks that the rule matches at least once. Otherwise each later search would continue until
+// checkMatches checks that the rule matches at least once. Otherwise each later search would continue until
 // the year 9999.
-func (r *rule) try(start stamp) error {
+func (r *rule) checkMatches(start stamp) error {
 	found := false
 	err := r.each(start.wall, start.wall.Add(maxWait), func(time.Time) bool {
 		found = true

@@ -53,7 +53,7 @@ func (p *pass) act(
 		known.Notified = p.table.NoticeOf(d)
 		seen.Notified = known.Notified
 		d.Message += fmt.Sprintf(". To keep it: refloat schedule snooze %s --for 2h --reason WHY", plan.Name)
-		p.news = append(p.news, func() {
+		p.pendingEvents = append(p.pendingEvents, func() {
 			p.Recorder.Eventf(plan, p.schedule, corev1.EventTypeNormal, v1alpha1.ReasonTeardownNear, "Notify",
 				"schedule %s: %s", p.schedule.Name, d.Message)
 		})
@@ -89,7 +89,7 @@ func (p *pass) requestRun(
 		return fmt.Errorf("create run %s: %w", run.Name, err)
 	}
 	if down := seen.DownSince; !down.IsZero() && seen.State == schedules.Down && d.Due.Operation == v1alpha1.DirectionRebuild {
-		p.saved(p.now.Sub(down))
+		p.addSavedTime(p.now.Sub(down))
 	}
 	p.result(plan, known, seen, d.Due.Operation, d.Requested(run.Name, p.now))
 	if d.Due.Operation == v1alpha1.DirectionDrill {
@@ -100,8 +100,8 @@ func (p *pass) requestRun(
 	return nil
 }
 
-// saved counts how long the cluster was down.
-func (p *pass) saved(down time.Duration) {
+// addSavedTime counts how long the cluster was down.
+func (p *pass) addSavedTime(down time.Duration) {
 	savedSeconds.WithLabelValues(p.schedule.Namespace, p.schedule.Name).Add(down.Seconds())
 	total := down.Truncate(time.Second)
 	if so := p.schedule.Status.Saved; so != nil {
@@ -237,7 +237,7 @@ func (p *pass) say(plan *v1alpha1.RecoveryPlan, reason, format string, args ...a
 
 func (p *pass) event(plan *v1alpha1.RecoveryPlan, kind, reason, format string, args ...any) {
 	note := text.Shorten(fmt.Sprintf(format, args...), maxNote)
-	p.news = append(p.news, func() { p.Recorder.Eventf(plan, p.schedule, kind, reason, "Schedule", "%s", note) })
+	p.pendingEvents = append(p.pendingEvents, func() { p.Recorder.Eventf(plan, p.schedule, kind, reason, "Schedule", "%s", note) })
 }
 
 // maxNote is the maximum length of an event's note in bytes, with some reserve.

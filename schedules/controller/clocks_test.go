@@ -11,14 +11,14 @@ import (
 	"github.com/refloat-dev/refloat/internal/serverclock"
 )
 
-type answering func() *http.Response
+type roundTripFunc func() *http.Response
 
-func (a answering) RoundTrip(*http.Request) (*http.Response, error) { return a(), nil }
+func (a roundTripFunc) RoundTrip(*http.Request) (*http.Response, error) { return a(), nil }
 
 // serverTime lets a clock learn the time of the API server.
 func (w *world) serverTime(wall *serverclock.Clock, now time.Time) {
 	w.t.Helper()
-	answer := answering(func() *http.Response {
+	answer := roundTripFunc(func() *http.Response {
 		return &http.Response{Header: http.Header{"Date": {now.UTC().Format(http.TimeFormat)}}}
 	})
 	_, err := wall.Observe(answer).RoundTrip(nil) //nolint:bodyclose // there is none

@@ -29,7 +29,7 @@ func TestLateForReadyBy(t *testing.T) {
 			w.at("20:00", s)
 			w.finish()
 			w.at("20:10", s)
-			w.told()
+			w.emitted()
 			for i, at := range test.times {
 				w.at(at, s)
 				w.tells(test.tells[i])

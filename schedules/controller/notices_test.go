@@ -33,8 +33,8 @@ func TestNotice(t *testing.T) {
 	}
 	w.at("19:45", s)
 	w.at("19:50", s)
-	if told := w.told(); strings.Count(told, "TeardownNear") != 1 {
-		t.Errorf("events %s", told)
+	if emitted := w.emitted(); strings.Count(emitted, "TeardownNear") != 1 {
+		t.Errorf("events %s", emitted)
 	}
 	if events := found(); len(events) != 1 || events[0].Type != v1alpha1.EventTeardownNear || !events[0].Time.Equal(w.time("20:00")) {
 		t.Errorf("notifiers find %+v", events)

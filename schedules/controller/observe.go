@@ -139,14 +139,14 @@ func (p *pass) history(runs []v1alpha1.RecoveryRun, plan string, seen *schedules
 		late := meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionCleanedUp) ||
 			slices.ContainsFunc(run.Status.Phases, func(p v1alpha1.PhaseRecord) bool { return p.Name == v1alpha1.PhaseKeep })
 		if run.Spec.Operation == v1alpha1.OperationDrill && run.Status.FinishedAt == nil && !late {
-			p.drilling(run, seen)
+			p.observeDrill(run, seen)
 		}
 		if run.Spec.Operation != v1alpha1.OperationRebuild && run.Spec.Operation != v1alpha1.OperationTeardown {
 			continue
 		}
 		ended := run.Status.FinishedAt
 		if ended == nil {
-			p.busy(run, seen)
+			p.observeUnfinished(run, seen)
 			continue
 		}
 		if ended.After(seen.Finished) {
@@ -193,16 +193,16 @@ func (p *pass) busyOf(run *v1alpha1.RecoveryRun) *schedules.Busy {
 	return b
 }
 
-// drilling stores an unfinished drill. Drills of the schedule itself take precedence.
-func (p *pass) drilling(run *v1alpha1.RecoveryRun, seen *schedules.Observed) {
+// observeDrill stores an unfinished drill. Drills of the schedule itself take precedence.
+func (p *pass) observeDrill(run *v1alpha1.RecoveryRun, seen *schedules.Observed) {
 	if b := p.busyOf(run); seen.Drilling == nil || b.Ours && b.Nominal > seen.Drilling.Nominal {
 		seen.Drilling = b
 	}
 }
 
-// busy stores an unfinished run. A started run takes precedence over a queued one. Other runs of
+// observeUnfinished stores an unfinished run. A started run takes precedence over a queued one. Other runs of
 // the schedule that have not started are stored in Queued.
-func (p *pass) busy(run *v1alpha1.RecoveryRun, seen *schedules.Observed) {
+func (p *pass) observeUnfinished(run *v1alpha1.RecoveryRun, seen *schedules.Observed) {
 	b := p.busyOf(run)
 	if seen.Busy == nil || b.Started && !seen.Busy.Started {
 		seen.Busy, b = b, seen.Busy

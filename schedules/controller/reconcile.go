@@ -73,7 +73,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	if recorded := r.record(ctx, schedule, next.schedule); recorded != nil {
 		return ctrl.Result{}, recorded
 	}
-	next.tell()
+	next.emitEvents()
 	r.call(request.NamespacedName, deadline.Earlier(again, next.now.Add(refresh)))
 	return ctrl.Result{}, err
 }
@@ -110,8 +110,8 @@ type pass struct {
 	chained time.Duration
 	// beyond is how many selected plans are ignored because of MaxPlans.
 	beyond int
-	// news are events that are sent after the status was written.
-	news []func()
+	// pendingEvents are events that are sent after the status was written.
+	pendingEvents []func()
 }
 
 // run reconciles the schedule. It returns when the result can change without an event.
@@ -248,9 +248,9 @@ func (p *pass) upAndDown(
 	return p.now.Add(time.Second), nil
 }
 
-// tell sends the events, after the status was written.
-func (p *pass) tell() {
-	for _, news := range p.news {
-		news()
+// emitEvents sends the events, after the status was written.
+func (p *pass) emitEvents() {
+	for _, pendingEvents := range p.pendingEvents {
+		pendingEvents()
 	}
 }

@@ -80,7 +80,7 @@ func TestUseUnknown(t *testing.T) {
 			s.PlanRef, s.PlanSelector = nil, &metav1.LabelSelector{}
 		})
 		w.at("12:00", s)
-		w.told()
+		w.emitted()
 		w.at("20:00", s)
 		w.triggered()
 		w.must(w.reconcile(s))

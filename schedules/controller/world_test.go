@@ -114,8 +114,8 @@ func (w *world) Eventf(about, _ runtime.Object, kind, reason, _, note string, ar
 	w.events = append(w.events, fmt.Sprintf("%s %s %s: %s", name, kind, reason, fmt.Sprintf(note, args...)))
 }
 
-// told returns the events since the last call.
-func (w *world) told() string {
+// emitted returns the events since the last call.
+func (w *world) emitted() string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	text := strings.Join(w.events, "\n")
@@ -159,7 +159,7 @@ func (w *world) office(change func(*v1alpha1.RecoveryScheduleSpec)) *v1alpha1.Re
 	s := w.schedule("dev", change)
 	w.at("12:00", s)
 	w.runs(0)
-	w.told()
+	w.emitted()
 	return s
 }
 
@@ -264,7 +264,7 @@ func (w *world) outcome(s *v1alpha1.RecoverySchedule, direction v1alpha1.Directi
 
 func (w *world) tells(want string) {
 	w.t.Helper()
-	if told := w.told(); want == "" && told != "" || !strings.Contains(told, want) {
-		w.t.Errorf("events %q, want %q", told, want)
+	if emitted := w.emitted(); want == "" && emitted != "" || !strings.Contains(emitted, want) {
+		w.t.Errorf("events %q, want %q", emitted, want)
 	}
 }

@@ -41,9 +41,9 @@ type watch struct {
 	// what identifies the running probes.
 	what subject
 	// stop stops the probes and waits until they have ended.
-	stop   func()
-	tracks map[string]detection.Track
-	asking map[string]detection.Asking
+	stop    func()
+	tracks  map[string]detection.Track
+	timings map[string]detection.ProbeTiming
 	// verdict is the result of the last reconcile of the policy.
 	verdict detection.Verdict
 	judged  bool
@@ -68,7 +68,7 @@ func newBoard() *board {
 type starter func(ctx context.Context, report func(signal string, r detection.Reading)) (wait func())
 
 // ensure starts the probes of a policy, unless they already run. It stops older ones.
-func (b *board) ensure(ctx context.Context, key client.ObjectKey, what subject, asking map[string]detection.Asking, start starter) {
+func (b *board) ensure(ctx context.Context, key client.ObjectKey, what subject, timings map[string]detection.ProbeTiming, start starter) {
 	b.mu.Lock()
 	now := b.known[key]
 	if now != nil && now.what == what {
@@ -77,7 +77,7 @@ func (b *board) ensure(ctx context.Context, key client.ObjectKey, what subject, 
 	}
 	probing, cancel := context.WithCancel(ctx)
 	ended := make(chan struct{})
-	next := &watch{what: what, tracks: map[string]detection.Track{}, asking: asking, stop: func() { cancel(); <-ended }}
+	next := &watch{what: what, tracks: map[string]detection.Track{}, timings: timings, stop: func() { cancel(); <-ended }}
 	b.known[key] = next
 	b.mu.Unlock()
 	if now != nil {
@@ -234,7 +234,7 @@ func (b *board) lately(key client.ObjectKey, now time.Time) bool {
 
 // late reports whether answers are late, so that the quorum may be about to fail.
 func (w *watch) late(now time.Time) bool {
-	for signal, how := range w.asking {
+	for signal, how := range w.timings {
 		if how.Late(w.tracks[signal], now) {
 			return true
 		}

@@ -33,7 +33,7 @@ func (r *Reconciler) probe(
 	var running sync.WaitGroup
 	key := client.ObjectKeyFromObject(policy)
 	for _, signal := range effectiveSignals(policy) {
-		how := askingOf(&signal)
+		how := timingOf(&signal)
 		onReading := func(reading detection.Reading) {
 			before := r.board.track(key, signal.Name)
 			was := before.Sample(signal.Name, how, reading.At)
@@ -82,14 +82,14 @@ func (r *Reconciler) samples(policy *v1alpha1.FailoverPolicy, seen capi.Observat
 		if signal.Condition != "" {
 			out = append(out, ofCondition(signal, seen))
 		} else {
-			out = append(out, r.board.track(key, signal.Name).Sample(signal.Name, askingOf(&signal), now))
+			out = append(out, r.board.track(key, signal.Name).Sample(signal.Name, timingOf(&signal), now))
 		}
 	}
 	return out
 }
 
-// askingOf returns the interval and timeouts of a signal that is probed.
-func askingOf(signal *v1alpha1.Signal) detection.Asking {
+// timingOf returns the interval and timeouts of a signal that is probed.
+func timingOf(signal *v1alpha1.Signal) detection.ProbeTiming {
 	var interval, unreachableAfter *metav1.Duration
 	timeout := probe.Timeout
 	switch {
@@ -99,19 +99,19 @@ func askingOf(signal *v1alpha1.Signal) detection.Asking {
 	case signal.HTTP != nil:
 		interval, unreachableAfter = signal.HTTP.Interval, signal.HTTP.UnreachableAfter
 	}
-	return detection.Asking{
-		Every:    detection.OrDefault(interval, detection.DefaultInterval),
-		Timeout:  timeout,
-		Patience: detection.OrDefault(unreachableAfter, detection.DefaultUnreachableAfter),
+	return detection.ProbeTiming{
+		Every:            detection.OrDefault(interval, detection.DefaultInterval),
+		Timeout:          timeout,
+		UnreachableAfter: detection.OrDefault(unreachableAfter, detection.DefaultUnreachableAfter),
 	}
 }
 
-// asked returns the signals that are probed regularly and can be late.
-func asked(policy *v1alpha1.FailoverPolicy) map[string]detection.Asking {
-	all := map[string]detection.Asking{}
+// timingsOf returns the signals that are probed regularly and can be late.
+func timingsOf(policy *v1alpha1.FailoverPolicy) map[string]detection.ProbeTiming {
+	all := map[string]detection.ProbeTiming{}
 	for _, signal := range effectiveSignals(policy) {
 		if signal.APIServer != nil || signal.HTTP != nil {
-			all[signal.Name] = askingOf(&signal)
+			all[signal.Name] = timingOf(&signal)
 		}
 	}
 	return all

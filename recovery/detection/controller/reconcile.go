@@ -70,14 +70,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 			return ctrl.Result{}, err
 		}
 		d := detection.Decide(o)
-		after, news, err := r.act(ctx, o, plan, d)
+		after, pending, err := r.act(ctx, o, plan, d)
 		if err != nil {
 			return ctrl.Result{}, err
 		}
 		if err := r.record(ctx, policy, after); err != nil {
 			return ctrl.Result{}, err
 		}
-		r.tell(policy, plan, news)
+		r.emitEvent(policy, plan, pending)
 		observe(after, d)
 		if d.Action == detection.Rest {
 			return again(d.Again, plan, o.Now), nil
@@ -102,15 +102,15 @@ func again(at time.Time, plan *v1alpha1.RecoveryPlan, now time.Time) ctrl.Result
 	return ctrl.Result{RequeueAfter: max(at.Sub(now), time.Millisecond)}
 }
 
-// news is an event that is sent after the status was written.
-type news struct {
+// policyEvent is an event that is sent after the status was written.
+type policyEvent struct {
 	kind, reason, note string
 }
 
 // act carries out a decision. It has at most one effect besides the returned status.
 func (r *Reconciler) act(
 	ctx context.Context, o detection.Observation, plan *v1alpha1.RecoveryPlan, d detection.Decision,
-) (*v1alpha1.FailoverPolicy, *news, error) {
+) (*v1alpha1.FailoverPolicy, *policyEvent, error) {
 	policy := o.Policy.DeepCopy()
 	s := &policy.Status
 	s.ObservedGeneration = policy.Generation
@@ -121,7 +121,7 @@ func (r *Reconciler) act(
 	case detection.Confirm:
 		s.EarlierOutages = detection.Earlier(s)
 		s.Outage = &v1alpha1.Outage{ClusterUID: o.Cluster, Since: micros(d.Since), ConfirmedAt: now}
-		return policy, &news{corev1.EventTypeWarning, v1alpha1.ReasonClusterDead, d.Message}, nil
+		return policy, &policyEvent{corev1.EventTypeWarning, v1alpha1.ReasonClusterDead, d.Message}, nil
 	case detection.Request, detection.Repeat:
 		name, err := r.requestRun(ctx, policy, plan, o, d)
 		if err != nil {
@@ -129,15 +129,20 @@ func (r *Reconciler) act(
 		}
 		s.Outage.Attempts++
 		s.Outage.Run, s.LastRequestedAt = name, &now
-		return policy, &news{corev1.EventTypeWarning, v1alpha1.ReasonRunRequested, fmt.Sprintf("%s run %s: %s", verb(o), name, d.Message)}, nil
+		verb := "proposed"
+		if o.Automatic() {
+			verb = "started"
+		}
+		note := fmt.Sprintf("%s run %s: %s", verb, name, d.Message)
+		return policy, &policyEvent{corev1.EventTypeWarning, v1alpha1.ReasonRunRequested, note}, nil
 	case detection.Withdraw:
 		if err := r.withdraw(ctx, policy.Namespace, o.Run.Name, d.Message); err != nil {
 			return nil, nil, err
 		}
-		return policy, &news{corev1.EventTypeNormal, v1alpha1.ReasonRunWithdrawn, fmt.Sprintf("run %s: %s", o.Run.Name, d.Message)}, nil
+		return policy, &policyEvent{corev1.EventTypeNormal, v1alpha1.ReasonRunWithdrawn, fmt.Sprintf("run %s: %s", o.Run.Name, d.Message)}, nil
 	case detection.End:
 		s.Outage.OverAt, s.Outage.Untouched, s.Outage.AwaitsRecovery = &now, o.Run.Harmless(), s.Outage.ResolvedAt == nil
-		return policy, &news{corev1.EventTypeNormal, v1alpha1.ReasonOutageOver, d.Message}, nil
+		return policy, &policyEvent{corev1.EventTypeNormal, v1alpha1.ReasonOutageOver, d.Message}, nil
 	case detection.Resolve:
 		s.Outage.ResolvedAt, s.Outage.Resolution, s.Outage.AwaitsRecovery = nil, detection.Clip(d.Message), false
 		if d.Message != "" {
@@ -145,23 +150,16 @@ func (r *Reconciler) act(
 		}
 	case detection.Rest:
 	}
-	return policy, opened(o, policy), nil
+	return policy, breakerOpenedEvent(o, policy), nil
 }
 
-func opened(o detection.Observation, policy *v1alpha1.FailoverPolicy) *news {
+func breakerOpenedEvent(o detection.Observation, policy *v1alpha1.FailoverPolicy) *policyEvent {
 	was := meta.FindStatusCondition(o.Policy.Status.Conditions, v1alpha1.ConditionArmed)
 	is := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
 	if is.Reason != v1alpha1.ReasonBreakerOpen || was != nil && was.Reason == is.Reason {
 		return nil
 	}
-	return &news{corev1.EventTypeWarning, is.Reason, is.Message}
-}
-
-func verb(o detection.Observation) string {
-	if o.Automatic() {
-		return "started"
-	}
-	return "proposed"
+	return &policyEvent{corev1.EventTypeWarning, is.Reason, is.Message}
 }
 
 func setConditions(o detection.Observation, policy *v1alpha1.FailoverPolicy, d detection.Decision) {
@@ -283,7 +281,7 @@ func (r *Reconciler) record(ctx context.Context, before, after *v1alpha1.Failove
 	return nil
 }
 
-func (r *Reconciler) tell(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, n *news) {
+func (r *Reconciler) emitEvent(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, n *policyEvent) {
 	if n == nil {
 		return
 	}

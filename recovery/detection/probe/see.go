@@ -20,8 +20,8 @@ const (
 	seeTimeout = 5 * time.Second
 	// silentFor is how long a management cluster that did not answer is not asked again.
 	silentFor = 5 * time.Second
-	// forgotten is how long the record of a silent management cluster is kept without requests.
-	forgotten = time.Hour
+	// forgetAfter is how long the record of a silent management cluster is kept without requests.
+	forgetAfter = time.Hour
 )
 
 // Prober observes clusters for all policies of a process. Only one policy at a time checks whether
@@ -61,7 +61,7 @@ func (l *Prober) See(
 		late := false
 		seen, late, err = observe(ctx, clusters, plan.Namespace, name)
 		silent := err != nil && (late || capi.Silent(err))
-		l.told(place, silent)
+		l.recordSilence(place, silent)
 		if !silent {
 			return seen, "", err
 		}
@@ -95,12 +95,12 @@ func (l *Prober) ask(place client.ObjectKey) bool {
 	return true
 }
 
-func (l *Prober) told(place client.ObjectKey, silent bool) {
+func (l *Prober) recordSilence(place client.ObjectKey, silent bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	delete(l.silent, place)
 	if silent {
 		l.silent[place] = silence{asked: l.clock.Now()}
 	}
-	maps.DeleteFunc(l.silent, func(_ client.ObjectKey, s silence) bool { return l.clock.Since(s.asked) > forgotten })
+	maps.DeleteFunc(l.silent, func(_ client.ObjectKey, s silence) bool { return l.clock.Since(s.asked) > forgetAfter })
 }

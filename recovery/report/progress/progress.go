@@ -72,7 +72,7 @@ func Outcome(run *v1alpha1.RecoveryRun) string {
 		if run.Status.Outcome == v1alpha1.DrillInterrupted {
 			how = "interrupted"
 		}
-		if f := run.Status.Failure; f != nil && told(run, f) {
+		if f := run.Status.Failure; f != nil && shownInPhase(run, f) {
 			message = fmt.Sprintf("%s in %s. Details: refloat why %s -n %s", f.Reason, f.Phase, run.Name, run.Namespace)
 		}
 		return fmt.Sprintf("✗ %s %s: %s", strings.ToLower(string(run.Spec.Operation)), how, message)
@@ -100,8 +100,8 @@ func objective(limit time.Duration, met bool) string {
 	return fmt.Sprintf(" (objective %s %s)", text.Duration(limit), map[bool]string{true: "met", false: "missed"}[met])
 }
 
-// told reports whether the line of the failed phase already has the message.
-func told(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) bool {
+// shownInPhase reports whether the line of the failed phase already has the message.
+func shownInPhase(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) bool {
 	return slices.ContainsFunc(run.Status.Phases, func(p v1alpha1.PhaseRecord) bool {
 		return p.Name == f.Phase && p.FinishedAt != nil && p.Message == f.Message
 	})

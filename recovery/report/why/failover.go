@@ -33,9 +33,9 @@ func (by adviser) undo(run *v1alpha1.RecoveryRun) string {
 	return by.refloat("failover back", run.Spec.PlanRef.Name)
 }
 
-// halfway returns advice for a failover that was stopped after it began to take the old cluster out
+// aboutUnfinishedFailover returns advice for a failover that was stopped after it began to take the old cluster out
 // of service; nil for other runs.
-func (by adviser) halfway(run *v1alpha1.RecoveryRun) []string {
+func (by adviser) aboutUnfinishedFailover(run *v1alpha1.RecoveryRun) []string {
 	f := run.Status.Failover
 	if f == nil || f.Epoch == 0 ||
 		!slices.Contains([]string{v1alpha1.ReasonCancelled, v1alpha1.ReasonRunDeleted, v1alpha1.ReasonOutageOver}, run.Status.Failure.Reason) {

@@ -14,7 +14,7 @@ import (
 func (by adviser) again(run *v1alpha1.RecoveryRun) string {
 	f, target := run.Status.Failure, run.Status.Target
 	created := target != nil && target.UID != ""
-	if f != nil && created && run.Spec.Operation == v1alpha1.OperationRebuild && goesOn(f) {
+	if f != nil && created && run.Spec.Operation == v1alpha1.OperationRebuild && retryMayHelp(f) {
 		return fmt.Sprintf("then continue with this cluster: %s; or recreate it: %s",
 			by.refloat("run retry", run.Name), by.refloat("rebuild", run.Spec.PlanRef.Name))
 	}
@@ -27,8 +27,8 @@ func (by adviser) again(run *v1alpha1.RecoveryRun) string {
 	return "then start a new run: " + by.refloat(strings.ToLower(string(run.Spec.Operation)), run.Spec.PlanRef.Name)
 }
 
-// goesOn reports whether a retry on the same cluster may succeed.
-func goesOn(f *v1alpha1.Failure) bool {
+// retryMayHelp reports whether a retry on the same cluster may succeed.
+func retryMayHelp(f *v1alpha1.Failure) bool {
 	switch f.Phase {
 	case v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify:
 		return !slices.Contains([]string{
@@ -116,7 +116,7 @@ func (by adviser) aboutCluster(run *v1alpha1.RecoveryRun) []string {
 
 // requestAgain returns advice for runs that can be started again without fixing anything first.
 func (by adviser) requestAgain(run *v1alpha1.RecoveryRun) []string {
-	if do := by.halfway(run); do != nil {
+	if do := by.aboutUnfinishedFailover(run); do != nil {
 		return do
 	}
 	if run.Spec.Operation == v1alpha1.OperationDrill && run.Status.Target != nil && decide.Mistaken(run.Status.Failure) {
