@@ -119,7 +119,8 @@ func (r *Reconciler) fail(ctx context.Context, o recovery.Observation, d recover
 		if f, none := work.Result[*preflight.Findings](r.work, work.PhaseKey(run.UID, v1alpha1.PhasePreflight)); none == nil && f != nil {
 			gates.RecordLoss(run, f.Loss)
 		}
-		if f, none := work.Result[*preflight.Findings](r.work, work.PreviewKey(run.UID)); none == nil && f != nil && f.Loss != (gates.LossFound{}) {
+		f, none := work.Result[*preflight.Findings](r.work, work.PreviewKey(run.UID))
+		if none == nil && f != nil && f.Loss != (gates.LossFound{}) {
 			gates.RecordLossAgain(run, f.Loss, f.LookedAt)
 		}
 		recovery.RecordFailure(run, *failure, now)

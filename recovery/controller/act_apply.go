@@ -37,8 +37,12 @@ func (r *Reconciler) beginApply(_ context.Context, o recovery.Observation) error
 		return err
 	}
 	plan := run.Status.Pinned.Plan
-	limits := engine.ApplyLimits{Timeout: recovery.WaveTimeout(plan), Inherited: run.Status.Retried != nil || run.Status.Pinned.ReplacedDigest != ""}
-	r.work.Begin(work.PhaseKey(run.UID, v1alpha1.PhaseWaves), client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
+	limits := engine.ApplyLimits{
+		Timeout:   recovery.WaveTimeout(plan),
+		Inherited: run.Status.Retried != nil || run.Status.Pinned.ReplacedDigest != "",
+	}
+	key := work.PhaseKey(run.UID, v1alpha1.PhaseWaves)
+	r.work.Begin(key, client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
 		target, err := r.ownedTarget(ctx, o)
 		if err != nil {
 			return nil, err
@@ -117,9 +121,16 @@ func (r *Reconciler) beginVerify(_ context.Context, o recovery.Observation) erro
 	return nil
 }
 
-func (r *Reconciler) ownChecks(run *v1alpha1.RecoveryRun, m *rendering.Result, target engine.Target, tell func(work.Progress)) checks.Runner {
+func (r *Reconciler) ownChecks(
+	run *v1alpha1.RecoveryRun, m *rendering.Result, target engine.Target, tell func(work.Progress),
+) checks.Runner {
 	return checks.Runner{
-		Config: target.Config, Cluster: run.Status.Target.Name, Simulated: target.Simulated, Run: run.UID, Confidential: m.Rendered.Confidential, Clock: r.Clock,
+		Config:       target.Config,
+		Cluster:      run.Status.Target.Name,
+		Simulated:    target.Simulated,
+		Run:          run.UID,
+		Confidential: m.Rendered.Confidential,
+		Clock:        r.Clock,
 		Progress: func(name string, until time.Time) {
 			tell(work.Progress{Waiting: "check " + name + " to pass", Since: r.Clock.Now(), Until: until})
 		},

@@ -31,13 +31,16 @@ func (r *Reconciler) beginBackup(_ context.Context, o recovery.Observation) erro
 		return err
 	}
 	until := recovery.DrainEnd(o.Run.Status.Previous.Drain, recovery.DataTimeout(recovery.OutgoingPlan(o.Run)))
-	r.work.Begin(work.BackupKey(o.Run.UID), client.ObjectKeyFromObject(o.Run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
+	key := work.BackupKey(o.Run.UID)
+	r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
 		bounded, cancel := context.WithTimeout(ctx, until.Sub(r.Clock.Now()))
 		defer cancel()
 		since := r.Clock.Now()
 		record, err := r.backUp(bounded, o, m, func(waiting string) { tell(work.Progress{Waiting: waiting, Since: since, Until: until}) })
 		if _, final := errors.AsType[*data.Error](err); final || err != nil && errors.Is(bounded.Err(), context.DeadlineExceeded) {
-			err = recovery.Faultf(v1alpha1.ReasonNotBackedUp, "Cluster %s was not deleted, because its last backup failed: %s", o.Run.Status.Previous.Name, m.Rendered.Confidential.Scrub(err.Error()))
+			err = recovery.Faultf(v1alpha1.ReasonNotBackedUp,
+				"Cluster %s was not deleted, because its last backup failed: %s",
+				o.Run.Status.Previous.Name, m.Rendered.Confidential.Scrub(err.Error()))
 		}
 		if err == nil && record != nil {
 			r.storeData(ctx, o.Run)
@@ -48,7 +51,9 @@ func (r *Reconciler) beginBackup(_ context.Context, o recovery.Observation) erro
 }
 
 // backUp returns nil if the cluster has no data of its own.
-func (r *Reconciler) backUp(ctx context.Context, o recovery.Observation, incoming *rendering.Result, tell func(string)) (*v1alpha1.DataRecord, error) {
+func (r *Reconciler) backUp(
+	ctx context.Context, o recovery.Observation, incoming *rendering.Result, tell func(string),
+) (*v1alpha1.DataRecord, error) {
 	run, previous := o.Run, o.Run.Status.Previous
 	memory, err := r.DataMemory(ctx, run.Namespace, previous.Name)
 	if err != nil || previous.Simulated {
@@ -60,7 +65,11 @@ func (r *Reconciler) backUp(ctx context.Context, o recovery.Observation, incomin
 	}
 	options := data.BackUpOptions{
 		Attempt: fmt.Sprint(run.UID, previous.Drain.StartedAt.UnixMicro()), Memory: ptr.Deref(memory, data.Memory{}),
-		Next: data.Successor{Plan: incoming.Rendered.Data, Promotes: recovery.FailsOver(run), Exists: recovery.FailsOver(run) && run.Status.Failover.Standby},
+		Next: data.Successor{
+			Plan:     incoming.Rendered.Data,
+			Promotes: recovery.FailsOver(run),
+			Exists:   recovery.FailsOver(run) && run.Status.Failover.Standby,
+		},
 		Remember: func(ctx context.Context, taken data.Memory) error {
 			if err := r.OwnsRun(ctx, o); err != nil {
 				return err
@@ -98,9 +107,12 @@ func (r *Reconciler) stopGitOps(ctx context.Context, o recovery.Observation, tel
 	}
 	bounded, cancel := context.WithTimeout(ctx, recovery.DrainTimeout(recovery.OutgoingPlan(o.Run)))
 	defer cancel()
-	out, err := r.Drainer.Drain(bounded, target, drain.Options{OnlyGitOps: true, Guard: r.guard(o, target), Progress: func(_, waiting string) { tell(waiting) }})
+	options := drain.Options{OnlyGitOps: true, Guard: r.guard(o, target), Progress: func(_, waiting string) { tell(waiting) }}
+	out, err := r.Drainer.Drain(bounded, target, options)
 	if err == nil && !out.Complete {
-		return recovery.Faultf(v1alpha1.ReasonNotBackedUp, "Cluster %s was not deleted, because its last backup timed out while waiting for %s", o.Run.Status.Previous.Name, out.Waiting)
+		return recovery.Faultf(v1alpha1.ReasonNotBackedUp,
+			"Cluster %s was not deleted, because its last backup timed out while waiting for %s",
+			o.Run.Status.Previous.Name, out.Waiting)
 	}
 	return err
 }
@@ -109,7 +121,8 @@ func (r *Reconciler) stopGitOps(ctx context.Context, o recovery.Observation, tel
 func (r *Reconciler) neededAt(ctx context.Context, run *v1alpha1.RecoveryRun) (time.Time, error) {
 	at, schedule := r.Clock.Now(), &v1alpha1.RecoverySchedule{}
 	if run.Spec.Operation == v1alpha1.OperationTeardown && run.Spec.Schedule != nil {
-		if err := r.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.Schedule.Name}, schedule); client.IgnoreNotFound(err) != nil {
+		key := client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.Schedule.Name}
+		if err := r.Reader.Get(ctx, key, schedule); client.IgnoreNotFound(err) != nil {
 			return at, fmt.Errorf("read schedule %s: %w", run.Spec.Schedule.Name, err)
 		}
 	}
@@ -154,7 +167,9 @@ func (r *Reconciler) resumeWriters(ctx context.Context, run *v1alpha1.RecoveryRu
 	case err != nil:
 		return err
 	case !intact:
-		return recovery.Faultf(v1alpha1.ReasonDrainInterrupted, "volumes were deleted after the last backup, so the workloads stay stopped; to restore it, run refloat rebuild %s", recovery.OutgoingSide(run).Plan)
+		return recovery.Faultf(v1alpha1.ReasonDrainInterrupted,
+			"volumes were deleted after the last backup, so the workloads stay stopped; to restore it, run refloat rebuild %s",
+			recovery.OutgoingSide(run).Plan)
 	}
 	return cluster.Resume(ctx)
 }

@@ -143,7 +143,9 @@ func rotated(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.Recover
 	if err != nil || steps.Fingerprint(certificate) != previous.CAFingerprint {
 		return err
 	}
-	return recovery.Faultf(v1alpha1.ReasonCANotRotated, "the new Cluster %s/%s has the CA of the old one (SHA-256 %s), so old credentials still work; no workload was applied. Find out what writes Secret %[2]s-ca, or set spec.cluster.ca to Keep",
+	return recovery.Faultf(v1alpha1.ReasonCANotRotated,
+		"the new Cluster %s/%s has the CA of the old one (SHA-256 %s), so old credentials still work; no workload was applied. "+
+			"Find out what writes Secret %[2]s-ca, or set spec.cluster.ca to Keep",
 		run.Namespace, run.Status.Target.Name, previous.CAFingerprint)
 }
 
@@ -151,7 +153,8 @@ func rotated(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.Recover
 // in a drill, or one that another run created.
 func (r *Reconciler) notAnother(ctx context.Context, run *v1alpha1.RecoveryRun, system types.UID) error {
 	taken := func(whose string) error {
-		return recovery.Faultf(v1alpha1.ReasonIdentityChanged, "the kubeconfig of Cluster %s/%s connects to %s (kube-system UID %s); nothing was written",
+		return recovery.Faultf(v1alpha1.ReasonIdentityChanged,
+			"the kubeconfig of Cluster %s/%s connects to %s (kube-system UID %s); nothing was written",
 			run.Namespace, run.Status.Target.Name, whose, system)
 	}
 	if p := run.Status.Previous; p != nil && p.KubeSystemUID == system {
@@ -273,7 +276,10 @@ func (r *Reconciler) delete(ctx context.Context, o recovery.Observation, d recov
 func (r *Reconciler) stillDecided(ctx context.Context, before recovery.Observation, action recovery.Action) error {
 	o, err := r.observer.Read(ctx, client.ObjectKeyFromObject(before.Run))
 	if err == nil && (o.Run.UID != before.Run.UID || decide.Next(o).Action != action) {
-		return &capi.NotReadyError{Reason: v1alpha1.ReasonConflict, Message: "something changed before Refloat could delete Cluster " + before.Cluster.Name}
+		return &capi.NotReadyError{
+			Reason:  v1alpha1.ReasonConflict,
+			Message: "something changed before Refloat could delete Cluster " + before.Cluster.Name,
+		}
 	}
 	return err
 }

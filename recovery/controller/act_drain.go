@@ -46,7 +46,11 @@ func drainClient(target engine.Target) (drain.Client, error) {
 	if err != nil {
 		return drain.Client{}, fmt.Errorf("create a client for the drain: %w", err)
 	}
-	return drain.Client{Kubernetes: access, Dynamic: objects, Served: func(ctx context.Context) ([]*metav1.APIResourceList, error) { return kindsServed(ctx, target.Config) }}, nil
+	return drain.Client{
+		Kubernetes: access,
+		Dynamic:    objects,
+		Served:     func(ctx context.Context) ([]*metav1.APIResourceList, error) { return kindsServed(ctx, target.Config) },
+	}, nil
 }
 
 // discoveryTimeout limits discovery, which takes no context.
@@ -107,10 +111,14 @@ func (r *Reconciler) drain(ctx context.Context, o recovery.Observation, d recove
 	}
 	switch d.Action {
 	case recovery.SurveyDrain:
-		r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, _ func(work.Progress)) (any, error) { return r.survey(ctx, o) })
+		r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
+			return r.survey(ctx, o)
+		})
 		return nil
 	case recovery.DrainCluster:
-		r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, tell func(work.Progress)) (any, error) { return r.giveBack(ctx, o, tell) })
+		r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
+			return r.giveBack(ctx, o, tell)
+		})
 		return nil
 	case recovery.RecordSurveyed:
 		found, err := work.Result[steps.Surveyed](r.work, key)
@@ -127,7 +135,8 @@ func (r *Reconciler) drain(ctx context.Context, o recovery.Observation, d recove
 			return err
 		}
 		if !out.Complete {
-			r.event(o.Run, v1alpha1.ReasonWarning, "the drain of Cluster %s timed out while waiting for %s", recovery.Outgoing(o.Run).Name, out.Waiting)
+			r.event(o.Run, v1alpha1.ReasonWarning,
+				"the drain of Cluster %s timed out while waiting for %s", recovery.Outgoing(o.Run).Name, out.Waiting)
 		}
 		return nil
 	}
@@ -160,7 +169,9 @@ func (r *Reconciler) survey(ctx context.Context, o recovery.Observation) (steps.
 		return steps.Surveyed{}, err
 	}
 	if l := o.Run.Status.Loss; recovery.BacksUp(o.Run) && (l == nil || l.Unreadable == "") { // the check for losses counted on the backup
-		return steps.Surveyed{}, recovery.Faultf(v1alpha1.ReasonNotBackedUp, "Cluster %s was not deleted, because it does not answer and so got no last backup: %v", o.Run.Status.Previous.Name, err)
+		return steps.Surveyed{}, recovery.Faultf(v1alpha1.ReasonNotBackedUp,
+			"Cluster %s was not deleted, because it does not answer and so got no last backup: %v",
+			o.Run.Status.Previous.Name, err)
 	}
 	return steps.Surveyed{Outcome: v1alpha1.DrainUnreachable, Message: "not drained: " + err.Error()}, nil
 }

@@ -46,7 +46,8 @@ func (r *Reconciler) actOnHooks(ctx context.Context, o recovery.Observation, d r
 	case recovery.RecordCall:
 		return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { failover.RecordCalled(run, call.Name, now) })
 	case recovery.CallHook:
-		r.work.Begin(work.CallKey(o.Run.UID, call), client.ObjectKeyFromObject(o.Run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
+		key := work.CallKey(o.Run.UID, call)
+		r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
 			return r.hooks.Call(ctx, o, call)
 		})
 		return nil

@@ -14,7 +14,8 @@ import (
 )
 
 func (r *Reconciler) beginIsolate(_ context.Context, o recovery.Observation) error {
-	r.work.Begin(work.PhaseKey(o.Run.UID, v1alpha1.PhaseIsolate), client.ObjectKeyFromObject(o.Run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
+	key := work.PhaseKey(o.Run.UID, v1alpha1.PhaseIsolate)
+	r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
 		return r.isolate(ctx, o)
 	})
 	return nil

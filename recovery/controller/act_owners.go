@@ -62,7 +62,9 @@ func (r *Reconciler) resumeOwners(ctx context.Context, o recovery.Observation) e
 			if r.Clock.Since(r.work.Since(timer)) < steps.ResumePatience {
 				return err
 			}
-			reason, all[i].Outcome = "Warning", fmt.Sprintf("may still be suspended (%s); resume it only while Cluster %s exists: %s", text.Line(err.Error(), 200), owner.Cluster, ref.ResumeCommand())
+			reason = "Warning"
+			all[i].Outcome = fmt.Sprintf("may still be suspended (%s); resume it only while Cluster %s exists: %s",
+				text.Line(err.Error(), 200), owner.Cluster, ref.ResumeCommand())
 		}
 		r.event(o.Run, reason, "%s %s", ref, all[i].Outcome)
 	}

@@ -87,7 +87,9 @@ func (r *Reconciler) storeData(ctx context.Context, run *v1alpha1.RecoveryRun) {
 		err = r.renderer.Points.AddData(ctx, rendering.OutgoingQuery(run), run.Name, *m, r.Clock.Now())
 	}
 	if err != nil {
-		r.event(run, v1alpha1.ReasonWarning, "the state of the last backup was not stored in a recovery point, so only this management cluster knows it: %v", err)
+		r.event(run, v1alpha1.ReasonWarning,
+			"the state of the last backup was not stored in a recovery point, so only this management cluster knows it: %v",
+			err)
 	}
 }
 

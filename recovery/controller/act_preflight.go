@@ -83,7 +83,8 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 		run.Status.Target, run.Status.Retried = f.Target, f.Retried
 		if run.Status.Failover != nil {
 			run.Status.Failover.Standby = f.Standby
-			run.Status.Failover.FromManagementUID, run.Status.Failover.Answered = f.Located.Status.Failover.FromManagementUID, f.Located.Status.Failover.Answered
+			run.Status.Failover.FromManagementUID = f.Located.Status.Failover.FromManagementUID
+			run.Status.Failover.Answered = f.Located.Status.Failover.Answered
 		}
 		if f.Target == nil && run.Spec.Operation != v1alpha1.OperationTeardown {
 			run.Status.Target = &v1alpha1.Incarnation{Name: f.Manifests.Cluster.Name}
@@ -251,7 +252,9 @@ func (r *Reconciler) recordRender(ctx context.Context, o recovery.Observation) e
 	if err != nil {
 		return err
 	}
-	r.event(o.Run, v1alpha1.ReasonWarning, "commit %s renders differently since Refloat restarted; the run continues with the new manifests", short(rendered.Commit))
+	r.event(o.Run, v1alpha1.ReasonWarning,
+		"commit %s renders differently since Refloat restarted; the run continues with the new manifests",
+		short(rendered.Commit))
 	return nil
 }
 

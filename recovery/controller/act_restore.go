@@ -32,7 +32,8 @@ func (r *Reconciler) expectData(ctx context.Context, run *v1alpha1.RecoveryRun) 
 	if s.Compromised != nil {
 		from = s.Compromised.Name
 	}
-	if err := r.recallData(ctx, run, from, !hadOne && !recovery.FailsOver(run) && s.Pinned.Plan.Data.Restore != v1alpha1.RestoreAlways); err != nil {
+	recall := !hadOne && !recovery.FailsOver(run) && s.Pinned.Plan.Data.Restore != v1alpha1.RestoreAlways
+	if err := r.recallData(ctx, run, from, recall); err != nil {
 		return err
 	}
 	var first data.Memory
@@ -50,7 +51,14 @@ func (r *Reconciler) expectData(ctx context.Context, run *v1alpha1.RecoveryRun) 
 }
 
 // applyAndRestore applies the manifests while the data is restored. If one fails, the other stops.
-func (r *Reconciler) applyAndRestore(ctx context.Context, o recovery.Observation, m *rendering.Result, target engine.Target, limits engine.ApplyLimits, tell func(work.Progress)) ([]report.Object, error) {
+func (r *Reconciler) applyAndRestore(
+	ctx context.Context,
+	o recovery.Observation,
+	m *rendering.Result,
+	target engine.Target,
+	limits engine.ApplyLimits,
+	tell func(work.Progress),
+) ([]report.Object, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var lock sync.Mutex
@@ -80,7 +88,9 @@ func (r *Reconciler) applyAndRestore(ctx context.Context, o recovery.Observation
 		close(released)
 	})
 	limits.Hold = &apply.Hold{Objects: held, Released: released, Reason: "waits for the restore of the data"}
-	objects, err := r.Engine.Apply(ctx, m.Rendered, target, limits, func(p engine.ApplyProgress) { report(func() { applying = progressOf(p) }) })
+	objects, err := r.Engine.Apply(ctx, m.Rendered, target, limits, func(p engine.ApplyProgress) {
+		report(func() { applying = progressOf(p) })
+	})
 	if err != nil {
 		cancel(err)
 	}
@@ -89,7 +99,9 @@ func (r *Reconciler) applyAndRestore(ctx context.Context, o recovery.Observation
 }
 
 // promoteStandby takes the place of the restore if the new cluster of a failover exists already.
-func (r *Reconciler) promoteStandby(ctx context.Context, o recovery.Observation, m *rendering.Result, target engine.Target, tell func(work.Progress)) error {
+func (r *Reconciler) promoteStandby(
+	ctx context.Context, o recovery.Observation, m *rendering.Result, target engine.Target, tell func(work.Progress),
+) error {
 	if f := o.Run.Status.Failover; f == nil || !f.Standby || m.Rendered.Data == nil || target.Simulated {
 		return nil
 	}
@@ -97,7 +109,14 @@ func (r *Reconciler) promoteStandby(ctx context.Context, o recovery.Observation,
 }
 
 // restore gives the new cluster of a run its data, and keeps the result for restored.
-func (r *Reconciler) restore(ctx context.Context, o recovery.Observation, m *rendering.Result, target engine.Target, release func(manifests.ID), tell func(work.Progress)) error {
+func (r *Reconciler) restore(
+	ctx context.Context,
+	o recovery.Observation,
+	m *rendering.Result,
+	target engine.Target,
+	release func(manifests.ID),
+	tell func(work.Progress),
+) error {
 	options, err := r.restoreOptions(ctx, o)
 	if err != nil {
 		return err
@@ -148,7 +167,9 @@ func (r *Reconciler) restoreOptions(ctx context.Context, o recovery.Observation)
 		if err != nil {
 			return err
 		}
-		return r.ChangeDataMemory(ctx, run.Namespace, to, data.Memory{}, func(m *data.Memory) { m.Last, m.Exact, m.Unfilled = options.Memory.Last, false, false })
+		return r.ChangeDataMemory(ctx, run.Namespace, to, data.Memory{}, func(m *data.Memory) {
+			m.Last, m.Exact, m.Unfilled = options.Memory.Last, false, false
+		})
 	}
 	return options, err
 }
@@ -176,5 +197,7 @@ func (r *Reconciler) rememberStores(ctx context.Context, run *v1alpha1.RecoveryR
 	if err != nil || !verified || m.Rendered.Data == nil || run.Spec.Operation == v1alpha1.OperationDrill {
 		return err
 	}
-	return r.ChangeDataMemory(ctx, run.Namespace, run.Status.Target.Name, data.Memory{}, func(memory *data.Memory) { memory.Stores = m.Rendered.Data.Stores() })
+	return r.ChangeDataMemory(ctx, run.Namespace, run.Status.Target.Name, data.Memory{}, func(memory *data.Memory) {
+		memory.Stores = m.Rendered.Data.Stores()
+	})
 }

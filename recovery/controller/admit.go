@@ -102,7 +102,8 @@ func (b *largeBuilds) change(do func()) {
 		bytes = toQueue // small builds keep theirs, because they would all need it again at once
 		fallthrough
 	case b.waiting > 0:
-		progress.Reason, progress.Waiting = v1alpha1.ReasonLargeBuild, "its turn after a kustomization that is large or has its own OpenAPI schema"
+		progress.Reason = v1alpha1.ReasonLargeBuild
+		progress.Waiting = "its turn after a kustomization that is large or has its own OpenAPI schema"
 	}
 	b.resize(bytes)
 	b.tell(progress)

@@ -63,7 +63,13 @@ func (r *requests) setUp(mgr ctrl.Manager) error {
 		return ctrl.NewControllerManagedBy(mgr).Named(name).For(&v1alpha1.PlanRequest{}, builder.WithPredicates(mine)).
 			WithOptions(ctrlopts.New(workers, firstBackoff, lastBackoff)).Complete(r)
 	}
-	if err := errors.Join(add("credentials", 32), add("planrequest", 2), add("planchange", 2), useraccess.Issuer{Access: r.Access}.SetupWithManager(mgr)); err != nil {
+	err := errors.Join(
+		add("credentials", 32),
+		add("planrequest", 2),
+		add("planchange", 2),
+		useraccess.Issuer{Access: r.Access}.SetupWithManager(mgr),
+	)
+	if err != nil {
 		return fmt.Errorf("set up the controllers for requests of users: %w", err)
 	}
 	return nil
@@ -107,8 +113,11 @@ func (r *requests) answer(ctx context.Context, request *v1alpha1.PlanRequest) (n
 		return none, fmt.Errorf("spec.options of the request: %w", err)
 	}
 	plan, err := r.PlanNamed(ctx, request.Namespace, request.Spec.PlanRef.Name)
-	if err != nil || plan == nil {
-		return none, cmp.Or(err, fmt.Errorf("plan %q not found in namespace %q. List plans: refloat get plans", request.Spec.PlanRef.Name, request.Namespace))
+	if err != nil {
+		return none, err
+	}
+	if plan == nil {
+		return none, fmt.Errorf("plan %q not found in namespace %q. List plans: refloat get plans", request.Spec.PlanRef.Name, request.Namespace)
 	}
 	if slices.Contains(revealing, request.Spec.Type) {
 		if _, _, err := r.Live(ctx, plan); err != nil { // it refuses the management cluster, which has other tenants
@@ -118,7 +127,9 @@ func (r *requests) answer(ctx context.Context, request *v1alpha1.PlanRequest) (n
 	return r.do(ctx, plan, request.Spec, o)
 }
 
-func (r *requests) do(ctx context.Context, plan *v1alpha1.RecoveryPlan, request v1alpha1.PlanRequestSpec, o planrequest.Options) (planrequest.Answer, error) {
+func (r *requests) do(
+	ctx context.Context, plan *v1alpha1.RecoveryPlan, request v1alpha1.PlanRequestSpec, o planrequest.Options,
+) (planrequest.Answer, error) {
 	switch request.Type {
 	case v1alpha1.RequestCredentials:
 		return useraccess.Issuer{Access: r.Access}.Issue(ctx, plan, request, o.Run)
@@ -215,12 +226,16 @@ func (r *requests) release(ctx context.Context, plan *v1alpha1.RecoveryPlan) (a 
 
 // PreviewPromotion returns the commits that a promotion adds, and compares the plan's cluster with the new one. The
 // commit must render, but the cluster may be down: the promotion may be the fix. Then the answer has no verification.
-func PreviewPromotion(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan, commit string) (planrequest.Answer, error) {
+func PreviewPromotion(
+	ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan, commit string,
+) (planrequest.Answer, error) {
 	return previewPromotion(ctx, access.ForUser(c, ""), e, plan, commit, nil)
 }
 
 // previewPromotion does not read the cluster if there is a reason to refuse that.
-func previewPromotion(ctx context.Context, a *access.Access, e engine.Engine, plan *v1alpha1.RecoveryPlan, commit string, refused error) (p planrequest.Answer, err error) {
+func previewPromotion(
+	ctx context.Context, a *access.Access, e engine.Engine, plan *v1alpha1.RecoveryPlan, commit string, refused error,
+) (p planrequest.Answer, err error) {
 	if p.Added, p.Forward, err = promotion.Log(ctx, uncached{a.Client, a.Reader}, plan, commit); err != nil {
 		return p, err
 	}

@@ -100,7 +100,8 @@ func (r *Reconciler) logAction(ctx context.Context, o recovery.Observation, d re
 	if current := recovery.Current(o.Run); current != nil {
 		phase = current.Name
 	}
-	ctrl.LoggerFrom(ctx).Info("run continues", "action", d.Action, "phase", phase, "plan", o.Run.Spec.PlanRef.Name, "cluster", recovery.OutgoingSide(o.Run).Cluster,
+	ctrl.LoggerFrom(ctx).Info("run continues",
+		"action", d.Action, "phase", phase, "plan", o.Run.Spec.PlanRef.Name, "cluster", recovery.OutgoingSide(o.Run).Cluster,
 		"took", r.Clock.Since(began).Round(time.Millisecond).String())
 }
 
@@ -122,14 +123,16 @@ func (r *Reconciler) actionFailed(ctx context.Context, o recovery.Observation, a
 	if apierrors.IsConflict(err) {
 		return fmt.Errorf("%s: %w", action, err)
 	}
-	if fault := recovery.AsFault(err); fault != nil && recovery.Current(o.Run) != nil && !decide.CleanupPending(o) && action != recovery.MarkApplied {
+	fault := recovery.AsFault(err)
+	if fault != nil && recovery.Current(o.Run) != nil && !decide.CleanupPending(o) && action != recovery.MarkApplied {
 		return r.fail(ctx, o, recovery.Failed(o, fault))
 	}
 	if o.Run.Status.FinishedAt != nil {
 		return fmt.Errorf("%s: %w", action, err) // a finished run is not changed any more
 	}
 	waiting := fmt.Sprintf("%s to succeed, retrying: %v", action, err)
-	return r.instead(ctx, o, recovery.Decision{Action: recovery.Wait, Reason: v1alpha1.ReasonRetrying, Waiting: waiting}, fmt.Errorf("%s: %w", action, err))
+	retry := recovery.Decision{Action: recovery.Wait, Reason: v1alpha1.ReasonRetrying, Waiting: waiting}
+	return r.instead(ctx, o, retry, fmt.Errorf("%s: %w", action, err))
 }
 
 // unobserved handles a run of which something cannot be read. Requests to end it and its deadlines
@@ -188,7 +191,8 @@ func (r *Reconciler) wait(ctx context.Context, o recovery.Observation, d recover
 	if err := r.Client.Status().Update(ctx, run); err != nil {
 		return ctrl.Result{}, fmt.Errorf("update the status of run %s: %w", run.Name, err)
 	}
-	if told := o.Run.Status.Waiting; o.Cluster.Blocker != nil && !o.Cluster.Blocker.AtWork && (told == nil || told.For != run.Status.Waiting.For) {
+	told := o.Run.Status.Waiting
+	if o.Cluster.Blocker != nil && !o.Cluster.Blocker.AtWork && (told == nil || told.For != run.Status.Waiting.For) {
 		r.event(run, v1alpha1.ReasonDeletionBlocked, "the deletion of Cluster %s is blocked by %s", o.Cluster.Name, o.Cluster.Blocker)
 	}
 	return ctrl.Result{RequeueAfter: again}, nil
@@ -233,7 +237,9 @@ func (r *Reconciler) update(ctx context.Context, o recovery.Observation, change 
 }
 
 // updated is like update, and returns the changed run.
-func (r *Reconciler) updated(ctx context.Context, o recovery.Observation, change func(run *v1alpha1.RecoveryRun, now time.Time)) (*v1alpha1.RecoveryRun, error) {
+func (r *Reconciler) updated(
+	ctx context.Context, o recovery.Observation, change func(run *v1alpha1.RecoveryRun, now time.Time),
+) (*v1alpha1.RecoveryRun, error) {
 	run := o.Run.DeepCopy()
 	change(run, o.Now)
 	if err := r.Client.Status().Update(ctx, run); err != nil {
@@ -260,7 +266,8 @@ func (r *Reconciler) announce(before, after *v1alpha1.RecoveryRun) {
 func (r *Reconciler) event(run *v1alpha1.RecoveryRun, reason, format string, args ...any) {
 	kind := corev1.EventTypeNormal
 	switch reason {
-	case v1alpha1.ReasonFailed, v1alpha1.ReasonCouldNotFence, v1alpha1.ReasonWarning, v1alpha1.ReasonCleanupLate, v1alpha1.ReasonDeletionBlocked:
+	case v1alpha1.ReasonFailed, v1alpha1.ReasonCouldNotFence, v1alpha1.ReasonWarning,
+		v1alpha1.ReasonCleanupLate, v1alpha1.ReasonDeletionBlocked:
 		kind = corev1.EventTypeWarning
 	}
 	note := fmt.Sprintf(format, args...)

@@ -45,7 +45,9 @@ func NewRegistrar(ctx context.Context, c client.Client, management *rest.Config,
 
 func newRegistrar(ctx context.Context, a *access.Access, management *rest.Config, plan *v1alpha1.RecoveryPlan) (*Registrar, error) {
 	if plan.Spec.CompromisedSince != nil {
-		return nil, fmt.Errorf("plan %s is marked as compromised, and a hub could deploy the attacker's commit. When the repository is clean: refloat cluster release %[1]s", plan.Name)
+		return nil, fmt.Errorf("plan %s is marked as compromised, and a hub could deploy the attacker's commit. "+
+			"When the repository is clean: refloat cluster release %[1]s",
+			plan.Name)
 	}
 	r := &Registrar{access: a, management: management, plan: plan, again: a.Clock.Now().UTC().Format(time.RFC3339), post: httpclient.Post}
 	var err error
@@ -53,7 +55,8 @@ func newRegistrar(ctx context.Context, a *access.Access, management *rest.Config
 		return nil, err
 	}
 	if r.workload == nil {
-		return nil, fmt.Errorf("cluster %s is not running. A rebuild creates and registers it: refloat rebuild %s", plan.Spec.Cluster.Name, plan.Name)
+		return nil, fmt.Errorf("cluster %s is not running. A rebuild creates and registers it: refloat rebuild %s",
+			plan.Spec.Cluster.Name, plan.Name)
 	}
 	if s := recovery.Suspended(plan, r.cluster.UID); s != nil && s.ReleasedAt == nil {
 		return nil, fmt.Errorf("GitOps is suspended in cluster %s, and a hub would deploy the newest commit. "+
@@ -129,12 +132,14 @@ func (r *Registrar) callHook(ctx context.Context, run *v1alpha1.RecoveryRun, h v
 // guard observes the cluster. It returns a Fault if a run may have detached it, so that its pause
 // stays.
 func (r *Registrar) guard(ctx context.Context) (cluster capi.Observation, err error) {
-	busy, err := r.access.RunsThat(ctx, r.plan.Namespace, func(run *v1alpha1.RecoveryRun) bool { return usesHubs(run, r.plan.Name) }, queue.Unfinished())
+	usesThem := func(run *v1alpha1.RecoveryRun) bool { return usesHubs(run, r.plan.Name) }
+	busy, err := r.access.RunsThat(ctx, r.plan.Namespace, usesThem, queue.Unfinished())
 	if err != nil {
 		return cluster, err
 	}
 	if len(busy) > 0 {
-		return cluster, recovery.Faultf(v1alpha1.ReasonRunInProgress, "run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
+		return cluster, recovery.Faultf(v1alpha1.ReasonRunInProgress,
+			"run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
 	}
 	clusters, err := r.access.ManagementOf(ctx, r.plan)
 	if err != nil {

@@ -31,7 +31,9 @@ type releaser struct {
 // ReleasePlan lets the cluster of a plan follow Git again, with the rights of a user. It calls resumed for each
 // object of Flux or Argo CD, and reports whether the cluster runs. The plan changes last, so the call can be
 // repeated after an error.
-func ReleasePlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan, resumed func(manifests.ID)) (bool, error) {
+func ReleasePlan(
+	ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan, resumed func(manifests.ID),
+) (bool, error) {
 	running, err := releaser{Access: access.ForUser(c, ""), engine: e}.forUser(ctx, plan, resumed)
 	if err != nil {
 		return false, err
@@ -86,9 +88,13 @@ func newestPointIsClean(plan *v1alpha1.RecoveryPlan) error {
 	switch i := slices.IndexFunc(points, func(p v1alpha1.RecoveryPoint) bool { return p.Problem == "" }); {
 	case plan.Spec.CompromisedSince == nil:
 	case i >= 0 && points[i].Suspect:
-		return fmt.Errorf("the newest recovery point was stored during the attack, so a schedule could fall back to it. First: refloat rebuild %s", plan.Name)
+		return fmt.Errorf(
+			"the newest recovery point was stored during the attack, so a schedule could fall back to it. First: refloat rebuild %s",
+			plan.Name)
 	case i < 0 && len(points) > 0: // the status lists only the newest ones
-		return fmt.Errorf("none of the newest recovery points can be read, so a schedule might fall back to one of the attack. First fix or delete them: %s", points[0].Problem)
+		return fmt.Errorf(
+			"none of the newest recovery points can be read, so a schedule might fall back to one of the attack. First fix or delete them: %s",
+			points[0].Problem)
 	}
 	return nil
 }

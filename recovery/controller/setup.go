@@ -118,7 +118,8 @@ func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported <-chan event.Ge
 		Named("recoveryrun").
 		For(&v1alpha1.RecoveryRun{}, builder.WithPredicates(predicate.NewPredicateFuncs(queue.HasWork), concerned)).
 		Watches(&v1alpha1.RunApproval{}, handler.EnqueueRequestsFromMapFunc(approvedRun)).
-		Watches(&v1alpha1.TeardownBudget{}, handler.EnqueueRequestsFromMapFunc(waitingForTurn(cached)), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&v1alpha1.TeardownBudget{}, handler.EnqueueRequestsFromMapFunc(waitingForTurn(cached)),
+			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&v1alpha1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(stoppedBy(cached)), builder.WithPredicates(editedOrGone)).
 		Watches(capi.ClusterMetadata(mgr.GetRESTMapper()), handler.EnqueueRequestsFromMapFunc(workingOn(cached, o.Role))).
 		WatchesRawSource(source.Channel(reported, &handler.EnqueueRequestForObject{})).
@@ -127,11 +128,13 @@ func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported <-chan event.Ge
 		return b.Complete(r)
 	}
 	if o.Role.Coordinates() {
-		b.Watches(&v1alpha1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(waitingForShard(cached)), builder.WithPredicates(predicate.LabelChangedPredicate{}))
+		b.Watches(&v1alpha1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(waitingForShard(cached)),
+			builder.WithPredicates(predicate.LabelChangedPredicate{}))
 	}
 	next := handler.EnqueueRequestsFromMapFunc(waitingBehind(cached, o.MaxActive))
 	return b.Watches(&v1alpha1.RecoveryRun{}, next, builder.WithPredicates(gaveWay)).
-		Watches(&v1alpha1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(drillsInTheWay(cached)), builder.WithPredicates(predicate.NewPredicateFuncs(queue.HasWork))).
+		Watches(&v1alpha1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(drillsInTheWay(cached)),
+			builder.WithPredicates(predicate.NewPredicateFuncs(queue.HasWork))).
 		Watches(&v1alpha1.RecoverySchedule{}, handler.EnqueueRequestsFromMapFunc(requestedBy(cached)), builder.WithPredicates(editedOrGone)).
 		Complete(r)
 }
@@ -168,8 +171,15 @@ func clustersOf(mgr ctrl.Manager, o Options) (*capi.Clusters, error) {
 		return nil, err
 	}
 	return &capi.Clusters{
-		Client: capi.AnyVersion(applier), Reader: capi.AnyVersion(planner), Destroyer: capi.AnyVersion(destroyer),
-		Clock: o.Clock, Endpoint: own.Host, CA: own.CAData, Records: probe.Records(mgr.GetClient()), Labels: o.Role.Labels(), Shared: capi.NewSharedReads(),
+		Client:    capi.AnyVersion(applier),
+		Reader:    capi.AnyVersion(planner),
+		Destroyer: capi.AnyVersion(destroyer),
+		Clock:     o.Clock,
+		Endpoint:  own.Host,
+		CA:        own.CAData,
+		Records:   probe.Records(mgr.GetClient()),
+		Labels:    o.Role.Labels(),
+		Shared:    capi.NewSharedReads(),
 	}, nil
 }
 
@@ -187,7 +197,15 @@ func direct(mgr ctrl.Manager, config *rest.Config) (client.Client, error) {
 }
 
 // newReconciler connects the parts of a Reconciler. spawn starts long work, and notify wakes a run.
-func newReconciler(c client.Client, reader client.Reader, clusters *capi.Clusters, o Options, recorder events.EventRecorder, spawn func(func()), notify func(run client.ObjectKey)) *Reconciler {
+func newReconciler(
+	c client.Client,
+	reader client.Reader,
+	clusters *capi.Clusters,
+	o Options,
+	recorder events.EventRecorder,
+	spawn func(func()),
+	notify func(run client.ObjectKey),
+) *Reconciler {
 	a, pool := access.New(c, reader, clusters), work.NewPool(o.Clock, spawn, notify)
 	a.DrainRights, pool.Budget = o.Drainer.Rights, o.Memory
 	r := &Reconciler{

@@ -26,11 +26,13 @@ const (
 
 // setUpCoordinator adds what assigns the plans to shards, and what finds shards without a controller.
 func (r *Reconciler) setUpCoordinator(mgr ctrl.Manager, o Options, notify func(client.ObjectKey)) error {
-	leases := &shard.Leases{Reader: o.ShardLeases, Namespace: o.ShardLeasesIn, Role: o.Role, Clock: o.Clock, Changed: func(ctx context.Context) {
-		for _, run := range runsAmong(ctx, mgr.GetCache(), "", queue.Present(), func(run *v1alpha1.RecoveryRun) bool { return queue.HasWork(run) }) {
+	leases := &shard.Leases{Reader: o.ShardLeases, Namespace: o.ShardLeasesIn, Role: o.Role, Clock: o.Clock}
+	leases.Changed = func(ctx context.Context) {
+		hasWork := func(run *v1alpha1.RecoveryRun) bool { return queue.HasWork(run) }
+		for _, run := range runsAmong(ctx, mgr.GetCache(), "", queue.Present(), hasWork) {
 			notify(run.NamespacedName)
 		}
-	}}
+	}
 	r.observer.ShardDown = leases.Down
 	if err := mgr.Add(leases); err != nil {
 		return fmt.Errorf("set up the check of shards: %w", err)
@@ -73,7 +75,9 @@ func (r *Reconciler) elsewhere(ctx context.Context, o recovery.Observation) (ctr
 	case urgent == "" || o.Run.Status.FinishedAt != nil || o.Run.Annotations[shard.AnnotationYield] != "":
 		return ctrl.Result{}, nil
 	}
-	return ctrl.Result{}, r.patchMetadata(ctx, o.Run, func(m *metav1.ObjectMeta) { metav1.SetMetaDataAnnotation(m, shard.AnnotationYield, urgent) })
+	return ctrl.Result{}, r.patchMetadata(ctx, o.Run, func(m *metav1.ObjectMeta) {
+		metav1.SetMetaDataAnnotation(m, shard.AnnotationYield, urgent)
+	})
 }
 
 // abandoned records why a run stands still, which pauses the limit of its phase. The coordinator takes the run over

@@ -87,7 +87,9 @@ func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine
 		return nil, err
 	}
 	if m.Rendered.Digest != cmp.Or(pinned.RenderDigest, m.Rendered.Digest) {
-		return nil, recovery.Faultf(v1alpha1.ReasonRenderChanged, "commit %s renders differently than when run %s applied it; rebuild with this version of Refloat first", pinned.Commit, run.Name)
+		return nil, recovery.Faultf(v1alpha1.ReasonRenderChanged,
+			"commit %s renders differently than when run %s applied it; rebuild with this version of Refloat first",
+			pinned.Commit, run.Name)
 	}
 	settings, err := m.VerifySettings(ctx, a, run, run.Status.Target.Name, false)
 	settings.Promoted = false // after its run, a promotion that is not committed is a difference
@@ -101,7 +103,8 @@ func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine
 		return nil, err
 	}
 	if v.Inventory != nil {
-		o.Note("No inventory was recorded for this cluster and version of Kubernetes, so built-in objects are recognized by name. The next rebuild records one.")
+		o.Note("No inventory was recorded for this cluster and version of Kubernetes, so built-in objects are recognized by name. " +
+			"The next rebuild records one.")
 	}
 	if imported {
 		o.Note(firstPoint(ctx, renderer, run, m, o.stores(v)))
@@ -111,7 +114,9 @@ func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine
 
 // renderApplied prefers the recovery point that the run used, because Git may still be down. The point may have
 // expired since, so Git is the second choice.
-func renderApplied(ctx context.Context, renderer *rendering.Renderer, run *v1alpha1.RecoveryRun, points *point.Library) (*rendering.Result, error) {
+func renderApplied(
+	ctx context.Context, renderer *rendering.Renderer, run *v1alpha1.RecoveryRun, points *point.Library,
+) (*rendering.Result, error) {
 	if run.Status.Pinned.Point != nil && points != nil {
 		stored := *renderer
 		stored.Points = points
@@ -124,18 +129,23 @@ func renderApplied(ctx context.Context, renderer *rendering.Renderer, run *v1alp
 
 // DiffPlan compares the live cluster of a plan with the commit that a rebuild would use now. It changes
 // nothing, and needs no earlier run.
-func DiffPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan) (*engine.Rendered, *engine.Verified, error) {
+func DiffPlan(
+	ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan,
+) (*engine.Rendered, *engine.Verified, error) {
 	return diffPlan(ctx, access.ForUser(c, ""), e, plan)
 }
 
-func diffPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1alpha1.RecoveryPlan) (*engine.Rendered, *engine.Verified, error) {
+func diffPlan(
+	ctx context.Context, a *access.Access, e engine.Engine, plan *v1alpha1.RecoveryPlan,
+) (*engine.Rendered, *engine.Verified, error) {
 	live, err := openPlan(ctx, a, e, plan)
 	if err != nil {
 		return nil, nil, err
 	}
 	target, _ := a.Readable(ctx, live.Config, &live.pinned)
 	target.Guard = func(context.Context) error { return nil }
-	v, err := e.Verify(ctx, live.Rendered, target, engine.VerifySettings{Expected: live.AddOns, Inventory: live.Inventory, AllChanges: true}, func(engine.ApplyProgress) {})
+	settings := engine.VerifySettings{Expected: live.AddOns, Inventory: live.Inventory, AllChanges: true}
+	v, err := e.Verify(ctx, live.Rendered, target, settings, func(engine.ApplyProgress) {})
 	return live.Rendered, v, err
 }
 
@@ -181,10 +191,11 @@ func openPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1al
 		return nil, err
 	}
 	pinned := v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, KubeSystemUID: obs.KubeSystemUID}
-	return &LivePlan{pinned: pinned, Config: config, Rendered: m.Rendered, AddOns: addOns, Inventory: inventory, Simulated: func(ctx context.Context) (bool, error) {
+	simulated := func(ctx context.Context) (bool, error) {
 		health, err := clusters.Identify(ctx, config)
 		return health.Simulated, err
-	}}, nil
+	}
+	return &LivePlan{pinned: pinned, Config: config, Rendered: m.Rendered, AddOns: addOns, Inventory: inventory, Simulated: simulated}, nil
 }
 
 // RenderPlan renders the newest commit of a plan. Its cluster does not have to run.

@@ -19,7 +19,9 @@ func asRun(plan *v1alpha1.RecoveryPlan) *v1alpha1.RecoveryRun {
 }
 
 // asImported returns a run that stands for the creation of a cluster by someone else.
-func asImported(ctx context.Context, clusters *capi.Clusters, plan *v1alpha1.RecoveryPlan, obs capi.Observation) (*v1alpha1.RecoveryRun, error) {
+func asImported(
+	ctx context.Context, clusters *capi.Clusters, plan *v1alpha1.RecoveryPlan, obs capi.Observation,
+) (*v1alpha1.RecoveryRun, error) {
 	config, err := clusters.Connect(ctx, obs.Incarnation)
 	if err != nil {
 		return nil, err

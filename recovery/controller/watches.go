@@ -47,8 +47,13 @@ func approvedRun(_ context.Context, o client.Object) []reconcile.Request {
 var gaveWay = predicate.Funcs{
 	CreateFunc: func(event.CreateEvent) bool { return false },
 	UpdateFunc: func(e event.UpdateEvent) bool {
-		return queue.HasWork(e.ObjectOld) && (!queue.HasWork(e.ObjectNew) || finished(e.ObjectOld) != finished(e.ObjectNew) || e.ObjectNew.GetDeletionTimestamp() != nil ||
-			stepsAside(e.ObjectOld) != stepsAside(e.ObjectNew))
+		if !queue.HasWork(e.ObjectOld) {
+			return false
+		}
+		return !queue.HasWork(e.ObjectNew) ||
+			finished(e.ObjectOld) != finished(e.ObjectNew) ||
+			e.ObjectNew.GetDeletionTimestamp() != nil ||
+			stepsAside(e.ObjectOld) != stepsAside(e.ObjectNew)
 	},
 	DeleteFunc: func(e event.DeleteEvent) bool { return queue.HasWork(e.Object) },
 }
@@ -79,7 +84,8 @@ func drillsInTheWay(cached client.Reader) handler.MapFunc {
 			return nil
 		}
 		return runsAmong(ctx, cached, run.Namespace, queue.Of(v1alpha1.OperationDrill), func(drill *v1alpha1.RecoveryRun) bool {
-			return drill.Status.StartedAt != nil && drill.Status.FinishedAt == nil && steps.MoreUrgent(drill, []v1alpha1.RecoveryRun{*run}, access.ClusterOf(ctx, cached, run.Namespace)) != ""
+			running := drill.Status.StartedAt != nil && drill.Status.FinishedAt == nil
+			return running && steps.MoreUrgent(drill, []v1alpha1.RecoveryRun{*run}, access.ClusterOf(ctx, cached, run.Namespace)) != ""
 		})
 	}
 }
@@ -111,7 +117,13 @@ func runsWhere(ctx context.Context, cached client.Reader, namespace string, matc
 	return runsAmong(ctx, cached, namespace, queue.Unfinished(), matches)
 }
 
-func runsAmong(ctx context.Context, cached client.Reader, namespace string, selected client.ListOption, matches func(*v1alpha1.RecoveryRun) bool) []reconcile.Request {
+func runsAmong(
+	ctx context.Context,
+	cached client.Reader,
+	namespace string,
+	selected client.ListOption,
+	matches func(*v1alpha1.RecoveryRun) bool,
+) []reconcile.Request {
 	all := &v1alpha1.RecoveryRunList{}
 	if err := cached.List(ctx, all, client.InNamespace(namespace), selected, client.UnsafeDisableDeepCopy); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "list runs from the cache")
@@ -128,7 +140,10 @@ func runsAmong(ctx context.Context, cached client.Reader, namespace string, sele
 
 // editedOrGone selects objects that were changed or deleted. New ones do not matter: at its
 // start, a controller checks every unfinished run anyway.
-var editedOrGone = predicate.And(predicate.GenerationChangedPredicate{}, predicate.Funcs{CreateFunc: func(event.CreateEvent) bool { return false }})
+var editedOrGone = predicate.And(
+	predicate.GenerationChangedPredicate{},
+	predicate.Funcs{CreateFunc: func(event.CreateEvent) bool { return false }},
+)
 
 // requestedBy maps a changed or deleted schedule to its runs that have not started.
 func requestedBy(cached client.Reader) handler.MapFunc {

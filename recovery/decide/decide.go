@@ -92,7 +92,8 @@ func inFailover(o recovery.Observation, phase v1alpha1.Phase) recovery.Decision 
 		return failover.Rehearse(o)
 	}
 	if o.Run.Status.Failover == nil && (phase == v1alpha1.PhaseFence || phase == v1alpha1.PhaseSwitch || phase == v1alpha1.PhaseCommit) {
-		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonFailoverUnknown, "status.failover of the run is missing, probably because its status was edited; start another run"))
+		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonFailoverUnknown,
+			"status.failover of the run is missing, probably because its status was edited; start another run"))
 	}
 	switch phase {
 	case v1alpha1.PhaseFence:
@@ -102,7 +103,8 @@ func inFailover(o recovery.Observation, phase v1alpha1.Phase) recovery.Decision 
 	case v1alpha1.PhaseCommit:
 		return steps.OnTarget(o, func() recovery.Decision { return recovery.Decision{Action: recovery.CommitActive} })
 	}
-	return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonUnknownPhase, "the run's status has phase %q, which this version of Refloat does not know", phase))
+	return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonUnknownPhase,
+		"the run's status has phase %q, which this version of Refloat does not know", phase))
 }
 
 func finishing(o recovery.Observation) recovery.Decision {

@@ -70,8 +70,12 @@ func lockAndStart(o recovery.Observation) recovery.Decision {
 	case o.Lock.State == recovery.LockTaken:
 		until := latestStart(o.Run)
 		return recovery.Decision{
-			Action: recovery.Wait, Reason: v1alpha1.ReasonLocked, Holder: o.Lock.Holder, Waiting: fmt.Sprintf("run %s on cluster %s", o.Lock.Holder, o.Lock.Cluster),
-			Until: until, Again: max(until.Sub(o.Now), time.Second),
+			Action:  recovery.Wait,
+			Reason:  v1alpha1.ReasonLocked,
+			Holder:  o.Lock.Holder,
+			Waiting: fmt.Sprintf("run %s on cluster %s", o.Lock.Holder, o.Lock.Cluster),
+			Until:   until,
+			Again:   max(until.Sub(o.Now), time.Second),
 		}
 	case o.Shard.Relabel:
 		return recovery.Decision{Action: recovery.AssignShard}
@@ -131,9 +135,12 @@ func pointless(o recovery.Observation) *recovery.Fault {
 	run := o.Run
 	switch {
 	case o.Plan == nil:
-		return recovery.Faultf(v1alpha1.ReasonPlanNotFound, "RecoveryPlan %s/%s does not exist; create it, then start another run", run.Namespace, run.Spec.PlanRef.Name)
+		return recovery.Faultf(v1alpha1.ReasonPlanNotFound,
+			"RecoveryPlan %s/%s does not exist; create it, then start another run",
+			run.Namespace, run.Spec.PlanRef.Name)
 	case o.Unwanted != "":
-		return recovery.Faultf(v1alpha1.ReasonWithdrawn, "schedule %s, which requested the run, %s; nothing was done", run.Spec.Schedule.Name, o.Unwanted)
+		return recovery.Faultf(v1alpha1.ReasonWithdrawn,
+			"schedule %s, which requested the run, %s; nothing was done", run.Spec.Schedule.Name, o.Unwanted)
 	case !run.CreationTimestamp.IsZero() && !o.Now.Add(o.ClocksDiffer).Before(latestStart(run)):
 		return notStarted(o)
 	}
@@ -143,7 +150,8 @@ func pointless(o recovery.Observation) *recovery.Fault {
 		}
 	}
 	if plan, cluster := failover.ConfirmedCluster(o); run.Spec.Cluster != "" && run.Spec.Cluster != cluster {
-		return recovery.Faultf(v1alpha1.ReasonPlanChanged, "plan %s is now for cluster %s, but the run was requested for %s; nothing was deleted. Start another run",
+		return recovery.Faultf(v1alpha1.ReasonPlanChanged,
+			"plan %s is now for cluster %s, but the run was requested for %s; nothing was deleted. Start another run",
 			plan, cluster, run.Spec.Cluster)
 	}
 	_, outOfOrder := gates.AfterOthers(o)
@@ -155,14 +163,17 @@ func pointless(o recovery.Observation) *recovery.Fault {
 func notStarted(o recovery.Observation) *recovery.Fault {
 	by := o.Run.Spec.Schedule
 	if by == nil || by.StartBy == nil {
-		return recovery.Faultf(v1alpha1.ReasonNotStarted, "the run could not start within %s of its request, so it may be outdated; start it again",
+		return recovery.Faultf(v1alpha1.ReasonNotStarted,
+			"the run could not start within %s of its request, so it may be outdated; start it again",
 			text.Duration(o.Now.Sub(o.Run.CreationTimestamp.Time).Round(time.Minute)))
 	}
 	waited := "no controller worked on it"
 	if w := o.Run.Status.Waiting; w != nil {
 		waited = "it waited for " + text.Shorten(w.For, recovery.MaxWaiting)
 	}
-	return recovery.Faultf(v1alpha1.ReasonNotStarted, "the run could not start by %s, the latest time that schedule %s allows; %s", by.StartBy.UTC().Format(time.RFC3339), by.Name, waited)
+	return recovery.Faultf(v1alpha1.ReasonNotStarted,
+		"the run could not start by %s, the latest time that schedule %s allows; %s",
+		by.StartBy.UTC().Format(time.RFC3339), by.Name, waited)
 }
 
 // latestStart returns the latest start that the schedule allows. Without one it is a day after the
@@ -211,7 +222,10 @@ func markedAhead(o recovery.Observation) int64 {
 func NextEpoch(o recovery.Observation) int64 { return max(o.Run.Status.Epoch, markedAhead(o)) + 1 }
 
 func lockUnreadable(o recovery.Observation) *recovery.Fault {
-	return recovery.Faultf(v1alpha1.ReasonLockUnreadable, "Lease %s has a holder but no annotation that names its run, probably because it was edited; delete it when no run works on the cluster, then start another run", o.Lock.Holder)
+	return recovery.Faultf(v1alpha1.ReasonLockUnreadable,
+		"Lease %s has a holder but no annotation that names its run, probably because it was edited; "+
+			"delete it when no run works on the cluster, then start another run",
+		o.Lock.Holder)
 }
 
 func whenLockLost(o recovery.Observation) *recovery.Decision {
@@ -225,7 +239,9 @@ func whenLockLost(o recovery.Observation) *recovery.Decision {
 		d := recovery.Failed(o, lockUnreadable(o))
 		return &d
 	case recovery.LockTaken:
-		d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonLockLost, "run %s took the lock of cluster %s, probably because the Lease was edited or deleted", o.Lock.Holder, o.Run.Status.Pinned.Plan.Cluster.Name))
+		d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonLockLost,
+			"run %s took the lock of cluster %s, probably because the Lease was edited or deleted",
+			o.Lock.Holder, o.Run.Status.Pinned.Plan.Cluster.Name))
 		return &d
 	}
 	return nil
@@ -295,7 +311,9 @@ func WhenLate(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 		return nil
 	}
 	waited := cmp.Or(o.Run.Status.Waiting, &v1alpha1.Waiting{For: "its result"})
-	fault := recovery.Faultf(v1alpha1.ReasonTimedOut, "%s did not end within %s; it waited for %s", current.Name, text.Duration(deadline.Sub(current.StartedAt.Time).Round(time.Second)), waited.For)
+	fault := recovery.Faultf(v1alpha1.ReasonTimedOut,
+		"%s did not end within %s; it waited for %s",
+		current.Name, text.Duration(deadline.Sub(current.StartedAt.Time).Round(time.Second)), waited.For)
 	fault.Cause = waited.Reason
 	if !CleanupPending(o) {
 		late := recovery.Failed(o, fault)

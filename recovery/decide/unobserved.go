@@ -36,5 +36,8 @@ func mayArrive(o recovery.Observation) bool {
 // and the run recorded the deletion.
 func deletionRecorded(run *v1alpha1.RecoveryRun) bool {
 	current, p := recovery.Current(run), run.Status.Previous
-	return current != nil && (current.Name == v1alpha1.PhaseTeardown || current.Name == v1alpha1.PhaseFence) && p != nil && p.DeleteRequestedAt != nil
+	if current == nil || p == nil {
+		return false
+	}
+	return (current.Name == v1alpha1.PhaseTeardown || current.Name == v1alpha1.PhaseFence) && p.DeleteRequestedAt != nil
 }

@@ -44,7 +44,8 @@ func Outgoing(primary string, s *recovery.Active, to string) (string, *recovery.
 	case to == s.Plan:
 		from = s.Pending
 	default:
-		return "", recovery.Faultf(v1alpha1.ReasonTransitionOpen, "the failover of run %s from plan %s to plan %s is unfinished: first fail over to %s to complete it, or to %s to undo it",
+		return "", recovery.Faultf(v1alpha1.ReasonTransitionOpen,
+			"the failover of run %s from plan %s to plan %s is unfinished: first fail over to %s to complete it, or to %s to undo it",
 			s.PendingName, s.Plan, s.Pending, s.Pending, s.Plan)
 	}
 	if from == to {
@@ -63,7 +64,9 @@ func PlanOfActive(cluster, recorded string, plans []v1alpha1.RecoveryPlan) (stri
 	case len(plans) == 1:
 		return plans[0].Name, nil
 	}
-	return "", recovery.Faultf(v1alpha1.ReasonPlanNotFound, "cluster %s took over with plan %s, which no longer exists or is for another cluster now; nothing was done. Apply that plan with spec.cluster.name %s, then start another run",
+	return "", recovery.Faultf(v1alpha1.ReasonPlanNotFound,
+		"cluster %s took over with plan %s, which no longer exists or is for another cluster now; nothing was done. "+
+			"Apply that plan with spec.cluster.name %s, then start another run",
 		cluster, recorded, cluster)
 }
 
@@ -72,7 +75,9 @@ func PlanOfActive(cluster, recorded string, plans []v1alpha1.RecoveryPlan) (stri
 func ClusterRenamed(plan *v1alpha1.RecoveryPlan, records map[string]*recovery.Active) *recovery.Fault {
 	for _, cluster := range slices.Sorted(maps.Keys(records)) {
 		if s := records[cluster]; s != nil && cluster != plan.Spec.Cluster.Name && s.Run == plan.Status.Active.Run {
-			return recovery.Faultf(v1alpha1.ReasonNotActive, "cluster %s is active for plan %s, whose spec.cluster.name was %s then (Lease %s). Set that name again and fail back, or delete the Lease if both clusters may run",
+			return recovery.Faultf(v1alpha1.ReasonNotActive,
+				"cluster %s is active for plan %s, whose spec.cluster.name was %s then (Lease %s). "+
+					"Set that name again and fail back, or delete the Lease if both clusters may run",
 				s.Cluster, plan.Name, cluster, s.Lease)
 		}
 	}
@@ -99,7 +104,9 @@ func Idle(s *recovery.Active, from string, opened *v1alpha1.RecoveryRun) bool {
 func Bound(cluster string, records map[string]*recovery.Active) *recovery.Fault {
 	for _, primary := range slices.Sorted(maps.Keys(records)) {
 		if s := records[primary]; s != nil && (s.Cluster == cluster || s.PendingCluster == cluster) {
-			return recovery.Faultf(v1alpha1.ReasonActiveForAnother, "cluster %s is active for the users of cluster %s, or about to be (Lease %s, epoch %d), and a failover here could stop it. Fail back to %[2]s first, or delete the Lease if %[2]s no longer uses failover",
+			return recovery.Faultf(v1alpha1.ReasonActiveForAnother,
+				"cluster %s is active for the users of cluster %s, or about to be (Lease %s, epoch %d), and a failover here could stop it. "+
+					"Fail back to %[2]s first, or delete the Lease if %[2]s no longer uses failover",
 				cluster, primary, s.Lease, s.Epoch)
 		}
 	}
@@ -113,7 +120,9 @@ func ActiveElsewhere(plan string, s *recovery.Active) *recovery.Fault {
 	case s == nil:
 		return nil
 	case s.Plan != plan:
-		return recovery.Faultf(v1alpha1.ReasonNotActive, "plan %s has been active for plan %s since run %s (epoch %d), and this run would bring back the fenced cluster; fail back instead (refloat failover back %s)",
+		return recovery.Faultf(v1alpha1.ReasonNotActive,
+			"plan %s has been active for plan %s since run %s (epoch %d), and this run would bring back the fenced cluster; "+
+				"fail back instead (refloat failover back %s)",
 			s.Plan, plan, s.Run, s.Epoch, plan)
 	case s.Pending != "" && s.Pending != plan:
 		return recovery.Faultf(v1alpha1.ReasonNotActive,

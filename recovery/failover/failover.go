@@ -54,14 +54,16 @@ func AllLocks(locks []recovery.Lock) recovery.Lock {
 }
 
 func rank(s recovery.LockState) int {
-	return slices.Index([]recovery.LockState{recovery.LockUnknown, recovery.LockMine, recovery.LockFree, recovery.LockTaken, recovery.LockUnreadable}, s)
+	order := []recovery.LockState{recovery.LockUnknown, recovery.LockMine, recovery.LockFree, recovery.LockTaken, recovery.LockUnreadable}
+	return slices.Index(order, s)
 }
 
 // Pointless returns why a failover cannot be carried out now.
 func Pointless(o recovery.Observation) *recovery.Fault {
 	run, sides := o.Run, o.Sides
 	missing := func(plan string) *recovery.Fault {
-		return recovery.Faultf(v1alpha1.ReasonPlanNotFound, "RecoveryPlan %s/%s does not exist; create it, then start another run", run.Namespace, plan)
+		return recovery.Faultf(v1alpha1.ReasonPlanNotFound,
+			"RecoveryPlan %s/%s does not exist; create it, then start another run", run.Namespace, plan)
 	}
 	switch {
 	case run.Spec.Rehearses != nil && sides.From == nil:
@@ -85,7 +87,9 @@ func Pointless(o recovery.Observation) *recovery.Fault {
 }
 
 func sameCluster(from, to *v1alpha1.RecoveryPlan) *recovery.Fault {
-	return recovery.Faultf(v1alpha1.ReasonSameCluster, "plans %s and %s are for the same cluster, %s; set another spec.cluster.name in plan %[2]s", from.Name, to.Name, to.Spec.Cluster.Name)
+	return recovery.Faultf(v1alpha1.ReasonSameCluster,
+		"plans %s and %s are for the same cluster, %s; set another spec.cluster.name in plan %[2]s",
+		from.Name, to.Name, to.Spec.Cluster.Name)
 }
 
 // ConfirmedCluster returns the cluster that the run deletes. Its name has to match the confirmed
@@ -101,7 +105,11 @@ func ConfirmedCluster(o recovery.Observation) (plan, cluster string) {
 // over.
 func RecordSides(run *v1alpha1.RecoveryRun, primary *v1alpha1.RecoveryPlan, sides recovery.Sides, s *recovery.Active) {
 	record := &v1alpha1.FailoverRecord{
-		PrimaryCluster: primary.Spec.Cluster.Name, FromIdle: sides.FromIdle, From: sideOf(sides.From), FromPlan: *sides.From.Spec.DeepCopy(), To: sideOf(sides.To),
+		PrimaryCluster: primary.Spec.Cluster.Name,
+		FromIdle:       sides.FromIdle,
+		From:           sideOf(sides.From),
+		FromPlan:       *sides.From.Spec.DeepCopy(),
+		To:             sideOf(sides.To),
 	}
 	if primary.Spec.Failover != nil {
 		record.Policy = *primary.Spec.Failover.DeepCopy()

@@ -34,7 +34,8 @@ func LateFence(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 	if f := o.Run.Status.Failover; d.Action != recovery.Wait || f == nil || f.Fence != nil {
 		return nil
 	}
-	return &recovery.Decision{Action: recovery.AskUnfenced, Message: fmt.Sprintf("fencing did not end within %s; it waits for %s", text.Duration(recovery.FenceTimeout(o.Run)), d.Waiting)}
+	message := fmt.Sprintf("fencing did not end within %s; it waits for %s", text.Duration(recovery.FenceTimeout(o.Run)), d.Waiting)
+	return &recovery.Decision{Action: recovery.AskUnfenced, Message: message}
 }
 
 func fencing(o recovery.Observation, f *v1alpha1.FailoverRecord, previous *v1alpha1.Incarnation) recovery.Decision {
@@ -103,7 +104,8 @@ func unfenced(o recovery.Observation, d recovery.Decision) recovery.Decision {
 		return d
 	}
 	slices.Sort(refused)
-	waiting := fmt.Sprintf("a decision, because Cluster %s could not be fenced: make sure that it is stopped, then run refloat run approve %s -n %s --unfenced --reason WHY, or refloat run cancel %s -n %s --reason WHY",
+	waiting := fmt.Sprintf("a decision, because Cluster %s could not be fenced: make sure that it is stopped, "+
+		"then run refloat run approve %s -n %s --unfenced --reason WHY, or refloat run cancel %s -n %s --reason WHY",
 		o.Run.Status.Failover.From.Cluster, o.Run.Name, o.Run.Namespace, o.Run.Name, o.Run.Namespace)
 	if c := meta.FindStatusCondition(o.Run.Status.Conditions, v1alpha1.ConditionFenced); c != nil {
 		waiting += " (" + c.Message + ")"

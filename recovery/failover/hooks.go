@@ -106,7 +106,8 @@ func RecordAnswered(run *v1alpha1.RecoveryRun, name, answer string, now time.Tim
 	}
 	if name == "fence"+recovery.Again {
 		run.Status.Failover.Fence.Outcome = v1alpha1.FenceDone
-		recovery.SetCondition(run, now, v1alpha1.ConditionFenced, metav1.ConditionTrue, v1alpha1.ReasonFencedLate, "hook fence answered "+answer+", after a user had let the run continue")
+		recovery.SetCondition(run, now, v1alpha1.ConditionFenced, metav1.ConditionTrue, v1alpha1.ReasonFencedLate,
+			"hook fence answered "+answer+", after a user had let the run continue")
 	}
 }
 
@@ -129,7 +130,8 @@ func Switch(o recovery.Observation) recovery.Decision {
 		if call.Kind == "Fence" {
 			return recovery.Decision{Action: recovery.GiveUpCall, Message: f.Message}
 		}
-		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonSwitchFailed, "%s; Cluster %s is verified but not active. Fix the hook and start the failover again; it continues from here",
+		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonSwitchFailed,
+			"%s; Cluster %s is verified but not active. Fix the hook and start the failover again; it continues from here",
 			f.Message, o.Run.Status.Target.Name))
 	})
 }

@@ -18,10 +18,13 @@ func WhyNoRehearsal(from, to *v1alpha1.RecoveryPlan) *recovery.Fault {
 		return sameCluster(from, to)
 	}
 	if active := from.Status.Active; active != nil && active.Plan != from.Name {
-		return recovery.Faultf(v1alpha1.ReasonCannotRehearse, "plan %s has failed over to plan %s, so there is no failover to rehearse; fail back first", from.Name, active.Plan)
+		return recovery.Faultf(v1alpha1.ReasonCannotRehearse,
+			"plan %s has failed over to plan %s, so there is no failover to rehearse; fail back first",
+			from.Name, active.Plan)
 	}
 	if _, lacking := drillHooks(from.Spec.Failover); len(lacking) > 0 {
-		return recovery.Faultf(v1alpha1.ReasonCannotRehearse, "a drill calls no real hook, so plan %s needs a drillURL in %s", from.Name, strings.Join(lacking, " and "))
+		return recovery.Faultf(v1alpha1.ReasonCannotRehearse,
+			"a drill calls no real hook, so plan %s needs a drillURL in %s", from.Name, strings.Join(lacking, " and "))
 	}
 	return nil
 }
@@ -71,8 +74,14 @@ func Rehearse(o recovery.Observation) recovery.Decision {
 	case !fences:
 		return recovery.Decision{Action: recovery.Advance, Message: "the drill hooks of the switch answered"}
 	case f.Policy.Fence.Hook != nil:
-		return recovery.Decision{Action: recovery.Advance, Message: "the drill hook of the fence answered; Cluster " + f.From.Cluster + " was not touched"}
+		return recovery.Decision{
+			Action:  recovery.Advance,
+			Message: "the drill hook of the fence answered; Cluster " + f.From.Cluster + " was not touched",
+		}
 	default:
-		return recovery.Decision{Action: recovery.Advance, Message: "a failover would delete Cluster " + f.From.Cluster + " now; the recovery time does not include that"}
+		return recovery.Decision{
+			Action:  recovery.Advance,
+			Message: "a failover would delete Cluster " + f.From.Cluster + " now; the recovery time does not include that",
+		}
 	}
 }

@@ -110,7 +110,9 @@ func mustBeDown(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited *v
 
 // mustBeDrilled orders the drills that users start together. A copy needs no other cluster.
 func mustBeDrilled(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited *v1alpha1.RecoveryRun, obstacle string) {
-	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1alpha1.RecoveryRun) bool { return !isDrill(r) || Automated(r) || Automated(run) })
+	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1alpha1.RecoveryRun) bool {
+		return !isDrill(r) || Automated(r) || Automated(run)
+	})
 	if failed := failedSince(run, runs); failed != nil {
 		return nil, didFail(failed)
 	}

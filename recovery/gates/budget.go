@@ -65,7 +65,8 @@ func BudgetFault(b *v1alpha1.TeardownBudget) *recovery.Fault {
 }
 
 func budgetInvalid(b *v1alpha1.TeardownBudget, why string) *recovery.Fault {
-	return recovery.Faultf(v1alpha1.ReasonBudgetInvalid, "TeardownBudget %s/%s is invalid: %s; correct or delete it. Until then, clusters that it may select are not deleted",
+	return recovery.Faultf(v1alpha1.ReasonBudgetInvalid,
+		"TeardownBudget %s/%s is invalid: %s; correct or delete it. Until then, clusters that it may select are not deleted",
 		b.Namespace, b.Name, why)
 }
 
@@ -90,8 +91,12 @@ func CountBudget(b *v1alpha1.TeardownBudget, facts BudgetFacts, now time.Time) v
 	}
 	s.Clusters, s.Down, s.LastHour = int32(len(facts.Clusters)), int32(len(down(s, facts, ""))), int32(len(withinHour(s, now)))
 	meta.SetStatusCondition(&s.Conditions, metav1.Condition{
-		Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonCounted, Message: "the budget limits the runs of the selected plans",
-		ObservedGeneration: b.Generation, LastTransitionTime: metav1.NewTime(now),
+		Type:               v1alpha1.ConditionReady,
+		Status:             metav1.ConditionTrue,
+		Reason:             v1alpha1.ReasonCounted,
+		Message:            "the budget limits the runs of the selected plans",
+		ObservedGeneration: b.Generation,
+		LastTransitionTime: metav1.NewTime(now),
 	})
 	return s
 }
@@ -100,8 +105,12 @@ func CountBudget(b *v1alpha1.TeardownBudget, facts BudgetFacts, now time.Time) v
 func RecordBudgetFault(b *v1alpha1.TeardownBudget, fault *recovery.Fault, now time.Time) {
 	b.Status.ObservedGeneration = b.Generation
 	meta.SetStatusCondition(&b.Status.Conditions, metav1.Condition{
-		Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonInvalid, Message: text.Shorten(fault.Message, recovery.MaxMessage),
-		ObservedGeneration: b.Generation, LastTransitionTime: metav1.NewTime(now),
+		Type:               v1alpha1.ConditionReady,
+		Status:             metav1.ConditionFalse,
+		Reason:             v1alpha1.ReasonInvalid,
+		Message:            text.Shorten(fault.Message, recovery.MaxMessage),
+		ObservedGeneration: b.Generation,
+		LastTransitionTime: metav1.NewTime(now),
 	})
 }
 
@@ -252,7 +261,12 @@ func RecordSlot(b *v1alpha1.TeardownBudget, run *v1alpha1.RecoveryRun, now time.
 		return
 	}
 	s := &b.Status
-	s.Slots = append(s.Slots, v1alpha1.TeardownSlot{Run: run.Name, UID: run.UID, Cluster: recovery.OutgoingSide(run).Cluster, TakenAt: *recovery.Micro(now)})
+	s.Slots = append(s.Slots, v1alpha1.TeardownSlot{
+		Run:     run.Name,
+		UID:     run.UID,
+		Cluster: recovery.OutgoingSide(run).Cluster,
+		TakenAt: *recovery.Micro(now),
+	})
 	s.LastHour++
 }
 

@@ -19,7 +19,9 @@ func RecordDemand(run *v1alpha1.RecoveryRun, d *recovery.Demand) {
 	switch rules.Policy {
 	case v1alpha1.TeardownForbidden:
 	case v1alpha1.TeardownNeedsApproval: // a rule never adds accounts to those of the plan
-		rules.ServiceAccounts = slices.DeleteFunc(slices.Clone(rules.ServiceAccounts), func(a string) bool { return !slices.Contains(d.ServiceAccounts, a) })
+		rules.ServiceAccounts = slices.DeleteFunc(slices.Clone(rules.ServiceAccounts), func(a string) bool {
+			return !slices.Contains(d.ServiceAccounts, a)
+		})
 	default:
 		rules.Policy, rules.ServiceAccounts = v1alpha1.TeardownNeedsApproval, slices.Clone(d.ServiceAccounts)
 	}
@@ -28,10 +30,16 @@ func RecordDemand(run *v1alpha1.RecoveryRun, d *recovery.Demand) {
 // demanded fails a run that started without approval before an administrator required it.
 func demanded(o recovery.Observation) *recovery.Decision {
 	previous := o.Run.Status.Previous
-	if o.Demand == nil || o.Run.Spec.Operation == v1alpha1.OperationDrill || !recovery.DeletesPrevious(o.Run) || previous == nil || previous.UID == "" || recovery.OutgoingPlan(o.Run).Teardown.Policy == v1alpha1.TeardownNeedsApproval {
+	if o.Demand == nil || o.Run.Spec.Operation == v1alpha1.OperationDrill || !recovery.DeletesPrevious(o.Run) {
 		return nil
 	}
-	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonApprovalDemanded, "the controller requires approval for every deletion (--require-approval), but the run started without it; %s. Start another run and have it approved", notDeleted(o.Run)))
+	if previous == nil || previous.UID == "" || recovery.OutgoingPlan(o.Run).Teardown.Policy == v1alpha1.TeardownNeedsApproval {
+		return nil
+	}
+	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonApprovalDemanded,
+		"the controller requires approval for every deletion (--require-approval), but the run started without it; %s. "+
+			"Start another run and have it approved",
+		notDeleted(o.Run)))
 	return &d
 }
 
@@ -41,7 +49,8 @@ func unprovenOverride(o recovery.Observation) *recovery.Decision {
 	if o.Unproven == "" || len(o.Run.Spec.Overrides) == 0 {
 		return nil
 	}
-	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonOverrideUnproven, "spec.overrides does not count: %s; %s", o.Unproven, notDeleted(o.Run)))
+	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonOverrideUnproven,
+		"spec.overrides does not count: %s; %s", o.Unproven, notDeleted(o.Run)))
 	return &d
 }
 
@@ -74,11 +83,13 @@ func WhyNotBy(run *v1alpha1.RecoveryRun, user string) string {
 	case strings.EqualFold(user, run.Status.Pinned.PromotedBy):
 		return fmt.Sprintf("%s last changed the promoted commit of plan %s", user, recovery.OutgoingSide(run).Plan)
 	case among(earlierAuthors(run), user):
-		return fmt.Sprintf("%s last changed the plan or the schedule before the management cluster was restored (annotation %s)", user, v1alpha1.AnnotationEarlierAuthors)
+		return fmt.Sprintf("%s last changed the plan or the schedule before the management cluster was restored (annotation %s)",
+			user, v1alpha1.AnnotationEarlierAuthors)
 	}
 	for _, requester := range append([]string{by}, earlierOfSchedule(run)...) {
 		if account != "" && (strings.EqualFold(requester, changedBy) || among(run.Status.Pinned.EarlierAuthors, requester)) {
-			return fmt.Sprintf("%s requested the run and last changed spec.teardown of plan %s, which allows service account %s to approve", requester, recovery.OutgoingSide(run).Plan, account)
+			return fmt.Sprintf("%s requested the run and last changed spec.teardown of plan %s, which allows service account %s to approve",
+				requester, recovery.OutgoingSide(run).Plan, account)
 		}
 	}
 	return ""
@@ -101,7 +112,8 @@ func earlierOfSchedule(run *v1alpha1.RecoveryRun) []string {
 }
 
 // nameAccount says how a service account can count as a user.
-const nameAccount = "name it in spec.teardown.serviceAccounts of the plan and, if the controller requires approval, in its option --approval-service-accounts"
+const nameAccount = "name it in spec.teardown.serviceAccounts of the plan and, " +
+	"if the controller requires approval, in its option --approval-service-accounts"
 
 // requestedBy returns the user who counts as the requester, or why that user is unknown, so that
 // the run cannot be approved.
@@ -110,7 +122,9 @@ func requestedBy(run *v1alpha1.RecoveryRun) (user, why string) {
 	user, why = run.Spec.RequestedBy, "spec.requestedBy of the run is not set"
 	if by := run.Spec.Schedule; by != nil {
 		did = fmt.Sprintf("last changed RecoverySchedule %s, which requested the run", by.Name)
-		user, why = by.ChangedBy, fmt.Sprintf("RecoverySchedule %s, which requested the run, has no annotation %s: set it to your user name", by.Name, v1alpha1.AnnotationChangedBy)
+		user = by.ChangedBy
+		why = fmt.Sprintf("RecoverySchedule %s, which requested the run, has no annotation %s: set it to your user name",
+			by.Name, v1alpha1.AnnotationChangedBy)
 	}
 	if user == "" {
 		return "", why
@@ -120,7 +134,8 @@ func requestedBy(run *v1alpha1.RecoveryRun) (user, why string) {
 	}
 	for _, earlier := range earlierOfSchedule(run) {
 		if account := serviceAccount(earlier); account != "" && !countsAsUser(run, account) {
-			return "", fmt.Sprintf("service account %s is in the annotation %s of RecoverySchedule %s, and several users can act as it: %s, or remove the annotation",
+			return "", fmt.Sprintf(
+				"service account %s is in the annotation %s of RecoverySchedule %s, and several users can act as it: %s, or remove the annotation",
 				account, v1alpha1.AnnotationEarlierAuthors, run.Spec.Schedule.Name, nameAccount)
 		}
 	}

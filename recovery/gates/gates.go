@@ -48,6 +48,7 @@ func notDeleted(run *v1alpha1.RecoveryRun) string {
 
 // IdentityChanged returns the Fault for a Cluster that is not the pinned one.
 func IdentityChanged(o recovery.Observation, pinned *v1alpha1.Incarnation) *recovery.Fault {
-	return recovery.Faultf(v1alpha1.ReasonIdentityChanged, "Cluster %s/%s is not the one that the run recorded (UID %s, not %s); it was not changed",
+	return recovery.Faultf(v1alpha1.ReasonIdentityChanged,
+		"Cluster %s/%s is not the one that the run recorded (UID %s, not %s); it was not changed",
 		o.Run.Namespace, pinned.Name, o.Cluster.UID, pinned.UID)
 }

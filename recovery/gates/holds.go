@@ -79,7 +79,9 @@ func standsIn(o recovery.Observation) *recovery.Decision {
 	if !o.ActiveForAnother || declaredDead(o.Run) || o.Run.Spec.Ignores(v1alpha1.OverrideHolds) {
 		return nil
 	}
-	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonActive, "cluster %s is active for another plan, or a failover to it is unfinished; %s. Fail back that plan when its own cluster can serve users again, or use --override holds",
+	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonActive,
+		"cluster %s is active for another plan, or a failover to it is unfinished; %s. "+
+			"Fail back that plan when its own cluster can serve users again, or use --override holds",
 		recovery.OutgoingSide(o.Run).Cluster, notDeleted(o.Run)))
 	return &d
 }

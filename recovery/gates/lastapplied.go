@@ -50,11 +50,13 @@ func NotRecovered(run *v1alpha1.RecoveryRun) (note string, fault *recovery.Fault
 	case run.Status.RecoveredAt != nil:
 		return "", nil
 	case run.Status.FinishedAt == nil:
-		return "", recovery.Faultf(v1alpha1.ReasonUnderWay, "run %s is changing the cluster; try again when it has ended (refloat run watch %s)", run.Name, run.Name)
+		return "", recovery.Faultf(v1alpha1.ReasonUnderWay,
+			"run %s is changing the cluster; try again when it has ended (refloat run watch %s)", run.Name, run.Name)
 	}
 	phase := "before its end"
 	if f := run.Status.Failure; f != nil {
 		phase = "in " + string(f.Phase)
 	}
-	return fmt.Sprintf("no run has recovered this cluster yet; it is compared with commit %.12s of run %s, which failed %s", run.Status.Pinned.Commit, run.Name, phase), nil
+	return fmt.Sprintf("no run has recovered this cluster yet; it is compared with commit %.12s of run %s, which failed %s",
+		run.Status.Pinned.Commit, run.Name, phase), nil
 }

@@ -38,7 +38,8 @@ func (l *linter) conditions() {
 	for _, c := range l.run.Status.Conditions {
 		// Cancelling a run raises its generation.
 		behind := l.run.Status.FinishedAt == nil && c.ObservedGeneration < l.run.Generation
-		l.check(behind || c.ObservedGeneration == l.run.Generation, "condition %s has observedGeneration %d, want %d", c.Type, c.ObservedGeneration, l.run.Generation)
+		l.check(behind || c.ObservedGeneration == l.run.Generation,
+			"condition %s has observedGeneration %d, want %d", c.Type, c.ObservedGeneration, l.run.Generation)
 		l.check(camelCase.MatchString(c.Reason), "condition %s has reason %q, want one CamelCase word", c.Type, c.Reason)
 		l.check(c.Status != "False" || c.Message != "", "condition %s is False without a message", c.Type)
 		l.check(!c.LastTransitionTime.IsZero(), "condition %s has no transition time", c.Type)
@@ -95,9 +96,12 @@ func (l *linter) success() {
 	s := l.run.Status
 	if l.run.Spec.Operation != v1alpha1.OperationTeardown {
 		standby := s.Failover != nil && s.Failover.Standby // applied and provisioned by an earlier run
-		l.check(l.holds(v1alpha1.ConditionVerified) && (standby || l.holds(v1alpha1.ConditionStateApplied) && l.holds(v1alpha1.ConditionClusterProvisioned)), "it succeeded without being verified, applied and provisioned")
+		built := l.holds(v1alpha1.ConditionStateApplied) && l.holds(v1alpha1.ConditionClusterProvisioned)
+		l.check(l.holds(v1alpha1.ConditionVerified) && (standby || built), "it succeeded without being verified, applied and provisioned")
 		l.check(s.RecoveredAt != nil && !s.RecoveredAt.Time.After(s.FinishedAt.Time), "it succeeded without a recovery time before its end")
-		l.check(s.Verification != nil && s.Verification.Matched > 0 && s.Verification.Matched+s.Verification.Skipped == s.Verification.Rendered, "it succeeded without a complete match of more than zero objects")
+		v := s.Verification
+		complete := v != nil && v.Matched > 0 && v.Matched+v.Skipped == v.Rendered
+		l.check(complete, "it succeeded without a complete match of more than zero objects")
 	}
 	if recovery.FailsOver(l.run) {
 		f := s.Failover

@@ -74,7 +74,8 @@ func PreviewFirst(o recovery.Observation) *recovery.Decision {
 	if fresh(lookedAt(o.Run), o.Now) && !deletionUndone && !beforeApproval(o.Run) {
 		return nil
 	}
-	d := recovery.During(o, o.Preview, recovery.PreviewLoss, recovery.RecordPreview, fmt.Sprintf("a new loss check of Cluster %s, because the last one is outdated", o.Run.Status.Previous.Name))
+	waiting := fmt.Sprintf("a new loss check of Cluster %s, because the last one is outdated", o.Run.Status.Previous.Name)
+	d := recovery.During(o, o.Preview, recovery.PreviewLoss, recovery.RecordPreview, waiting)
 	return &d
 }
 
@@ -108,7 +109,9 @@ func StillWhole(run *v1alpha1.RecoveryRun) bool {
 // anything.
 func Untouched(run *v1alpha1.RecoveryRun) bool {
 	s := run.Status
-	return recovery.Entered(run, v1alpha1.PhaseProvision) == nil && (s.Failover == nil || s.Failover.Epoch == 0) && (s.Previous == nil || s.Previous.DeleteRequestedAt == nil && s.Previous.Drain == nil)
+	fenced := s.Failover != nil && s.Failover.Epoch != 0
+	touched := s.Previous != nil && (s.Previous.DeleteRequestedAt != nil || s.Previous.Drain != nil)
+	return recovery.Entered(run, v1alpha1.PhaseProvision) == nil && !fenced && !touched
 }
 
 // lookedAt returns when the losses were last checked, or when the preflight ended.
@@ -157,7 +160,9 @@ func JudgeLoss(run *v1alpha1.RecoveryRun, cluster string, found LossFound) (*rec
 		if warn || allowed || halfBuilt {
 			return nil, fmt.Sprintf("data loss unknown for Cluster %s: %s", cluster, found.Unreadable)
 		}
-		return recovery.Faultf(v1alpha1.ReasonLossUnknown, "data loss unknown for Cluster %s, so it was not deleted: %s; %s", cluster, found.Unreadable, wayOut(run.Spec.Operation, found.Silent)), ""
+		return recovery.Faultf(v1alpha1.ReasonLossUnknown,
+			"data loss unknown for Cluster %s, so it was not deleted: %s; %s",
+			cluster, found.Unreadable, wayOut(run.Spec.Operation, found.Silent)), ""
 	}
 	if found.Preview.Clean() {
 		return nil, ""
@@ -182,7 +187,8 @@ func keepOutside(p *loss.Preview) string {
 // of its API services is broken.
 func wayOut(operation v1alpha1.Operation, silent bool) string {
 	if !silent {
-		return "make all of its APIs readable (delete APIServices without a backend: kubectl get apiservices), or set spec.teardown.loss.policy of the plan to Warn"
+		return "make all of its APIs readable (delete APIServices without a backend: kubectl get apiservices), " +
+			"or set spec.teardown.loss.policy of the plan to Warn"
 	}
 	if operation == v1alpha1.OperationRebuild {
 		return "make it reachable, or, if it is dead, add --ungraceful (spec.ungraceful: true)"
@@ -205,7 +211,12 @@ func Losses(p *loss.Preview) string {
 	for _, part := range []struct {
 		what      loss.What
 		one, many string
-	}{{loss.Object, "object", "objects"}, {loss.Fields, "changed object", "changed objects"}, {loss.Data, "volume", "volumes"}, {outside, "external resource", "external resources"}} {
+	}{
+		{loss.Object, "object", "objects"},
+		{loss.Fields, "changed object", "changed objects"},
+		{loss.Data, "volume", "volumes"},
+		{outside, "external resource", "external resources"},
+	} {
 		switch n := counts[part.what]; n {
 		case 0:
 		case 1:
@@ -313,7 +324,9 @@ func ExpectedOn(plan v1alpha1.RecoveryPlanSpec) []manifests.ID {
 		out = append(out, manifests.ID{Kind: "Namespace", Name: s.Namespace})
 	}
 	for _, s := range plan.BootstrapSecrets {
-		out = append(out, manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.SecretRef.Name}, manifests.ID{Kind: "Namespace", Name: s.Namespace})
+		out = append(out,
+			manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.SecretRef.Name},
+			manifests.ID{Kind: "Namespace", Name: s.Namespace})
 	}
 	return out
 }

@@ -56,7 +56,8 @@ func calledOff(o recovery.Observation) *recovery.Decision {
 	if why == "" {
 		return nil
 	}
-	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonOutageOver, "the run was requested because cluster %s was dead, which no longer applies: %s; %s",
+	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonOutageOver,
+		"the run was requested because cluster %s was dead, which no longer applies: %s; %s",
 		recovery.OutgoingSide(o.Run).Cluster, why, notDeleted(o.Run)))
 	return &d
 }

@@ -85,7 +85,13 @@ func FailedCommitOf(run *v1alpha1.RecoveryRun, at time.Time) *v1alpha1.FailedCom
 	if s.Pinned == nil || s.Failure == nil || why == "" {
 		return nil
 	}
-	failed := &v1alpha1.FailedCommit{Commit: s.Pinned.Commit, Digest: s.Pinned.RebuildDigest, Run: run.Name, Message: text.Shorten(why, recovery.MaxWaiting), FinishedAt: metav1.NewTime(at)}
+	failed := &v1alpha1.FailedCommit{
+		Commit:     s.Pinned.Commit,
+		Digest:     s.Pinned.RebuildDigest,
+		Run:        run.Name,
+		Message:    text.Shorten(why, recovery.MaxWaiting),
+		FinishedAt: metav1.NewTime(at),
+	}
 	if s.Target != nil {
 		failed.ClusterUID = s.Target.UID
 	}
@@ -96,7 +102,10 @@ func FailedCommitOf(run *v1alpha1.RecoveryRun, at time.Time) *v1alpha1.FailedCom
 // recovery point; otherwise nil. That run has no fallback of its own, so there is only one repetition.
 func FallbackDue(run *v1alpha1.RecoveryRun) *v1alpha1.SkippedCommit {
 	pinned, failure, why := run.Status.Pinned, run.Status.Failure, notUp(run)
-	if pinned == nil || !pinned.HasFallback || failure == nil || why == "" || failure.Phase != v1alpha1.PhaseWaves && failure.Phase != v1alpha1.PhaseVerify {
+	if pinned == nil || !pinned.HasFallback || failure == nil || why == "" {
+		return nil
+	}
+	if failure.Phase != v1alpha1.PhaseWaves && failure.Phase != v1alpha1.PhaseVerify {
 		return nil
 	}
 	return &v1alpha1.SkippedCommit{Commit: pinned.Commit, Author: pinned.Author, Message: text.Shorten(why, recovery.MaxWaiting)}
@@ -108,9 +117,13 @@ func notUp(run *v1alpha1.RecoveryRun) string {
 	if f := run.Status.Failure; f != nil && f.Reason == v1alpha1.ReasonCheckFailed && isDrill(run) {
 		return ""
 	}
+	reasons := []string{
+		v1alpha1.ReasonTimedOut, v1alpha1.ReasonWavesFailed, v1alpha1.ReasonNotApplied,
+		v1alpha1.ReasonNotMatching, v1alpha1.ReasonNotRestored, v1alpha1.ReasonCheckFailed,
+	}
 	for _, kind := range []string{v1alpha1.ConditionClusterProvisioned, v1alpha1.ConditionStateApplied, v1alpha1.ConditionVerified} {
 		c := meta.FindStatusCondition(run.Status.Conditions, kind)
-		if c != nil && c.Status == metav1.ConditionFalse && slices.Contains([]string{v1alpha1.ReasonTimedOut, v1alpha1.ReasonWavesFailed, v1alpha1.ReasonNotApplied, v1alpha1.ReasonNotMatching, v1alpha1.ReasonNotRestored, v1alpha1.ReasonCheckFailed}, c.Reason) {
+		if c != nil && c.Status == metav1.ConditionFalse && slices.Contains(reasons, c.Reason) {
 			return c.Message
 		}
 	}

@@ -27,7 +27,11 @@ func rejected(o recovery.Observation) *recovery.Decision {
 		if no.Reason != "" {
 			message += ": " + no.Reason
 		}
-		d := recovery.Failed(o, &recovery.Fault{Reason: v1alpha1.ReasonCancelled, Cause: v1alpha1.ReasonCalledOff, Message: message + "; " + notDeleted(o.Run)})
+		d := recovery.Failed(o, &recovery.Fault{
+			Reason:  v1alpha1.ReasonCancelled,
+			Cause:   v1alpha1.ReasonCalledOff,
+			Message: message + "; " + notDeleted(o.Run),
+		})
 		return &d
 	}
 	return nil

@@ -37,7 +37,9 @@ func Repeated(o recovery.Observation) *recovery.Fault {
 	run := o.Run
 	const again = "nothing was done. To do it again, create a run with another name"
 	if taken := run.Annotations[AnnotationRequestUID]; taken != "" && taken != string(run.UID) {
-		return recovery.Faultf(v1alpha1.ReasonDuplicateRun, "the run is a copy of an earlier one (annotation %s is %s, not its own UID); %s and without that annotation", AnnotationRequestUID, text.Shorten(taken, 64), again)
+		return recovery.Faultf(v1alpha1.ReasonDuplicateRun,
+			"the run is a copy of an earlier one (annotation %s is %s, not its own UID); %s and without that annotation",
+			AnnotationRequestUID, text.Shorten(taken, 64), again)
 	}
 	for _, label := range kinds.Collect(func(p *kinds.Product) []string { return p.RestoreLabels }) {
 		if restore := run.Labels[label]; restore != "" {
@@ -45,7 +47,9 @@ func Repeated(o recovery.Observation) *recovery.Fault {
 		}
 	}
 	if o.Plan != nil && another(o.Record, run) {
-		return recovery.Faultf(v1alpha1.ReasonDuplicateRun, "cluster %s already had a run named %s, which was deleted since; %s", o.Plan.Spec.Cluster.Name, run.Name, again)
+		return recovery.Faultf(v1alpha1.ReasonDuplicateRun,
+			"cluster %s already had a run named %s, which was deleted since; %s",
+			o.Plan.Spec.Cluster.Name, run.Name, again)
 	}
 	return nil
 }
@@ -119,7 +123,9 @@ func Overtaken(run *v1alpha1.RecoveryRun, obs capi.Observation) *recovery.Fault 
 	if run.Spec.Again || run.CreationTimestamp.IsZero() || !obs.CreatedAt.After(run.CreationTimestamp.Time) {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonOvertaken, "Cluster %s was created %s after this %s was requested, so the request was for an older cluster; nothing was deleted. If you mean the new one, start the %s again",
+	return recovery.Faultf(v1alpha1.ReasonOvertaken,
+		"Cluster %s was created %s after this %s was requested, so the request was for an older cluster; nothing was deleted. "+
+			"If you mean the new one, start the %s again",
 		obs.Incarnation, text.Duration(obs.CreatedAt.Sub(run.CreationTimestamp.Time).Round(time.Second)), run.Spec.Operation, run.Spec.Operation)
 }
 
@@ -130,23 +136,34 @@ const momentAgo = time.Hour
 // JustRebuilt refuses to replace a healthy cluster that was just rebuilt from the same commit or
 // the same manifests. previous has no kube-system UID if the cluster did not answer: a dead cluster
 // may always be rebuilt. A scheduled run may repeat another one.
-func JustRebuilt(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, previous *v1alpha1.Incarnation, commit, digest string, now time.Time) *recovery.Fault {
+func JustRebuilt(
+	run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, previous *v1alpha1.Incarnation, commit, digest string, now time.Time,
+) *recovery.Fault {
 	if run.Spec.Operation != v1alpha1.OperationRebuild || run.Spec.Again || plan == nil || previous == nil || previous.KubeSystemUID == "" {
 		return nil
 	}
 	last := plan.Status.Rebuilt
-	if last == nil || last.ClusterUID != previous.UID || last.Commit != commit && last.Digest != digest || last.PlanGeneration != run.Status.Pinned.PlanGeneration ||
-		last.Scheduled && run.Spec.Schedule != nil || now.Sub(last.At.Time) >= momentAgo {
+	if last == nil || last.ClusterUID != previous.UID {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonJustRebuilt, "run %s rebuilt Cluster %s/%s from the same manifests %s ago, and the cluster answers; nothing was deleted. To rebuild it anyway, use --again (spec.again: true)",
+	changed := last.Commit != commit && last.Digest != digest || last.PlanGeneration != run.Status.Pinned.PlanGeneration
+	bothScheduled := last.Scheduled && run.Spec.Schedule != nil
+	if changed || bothScheduled || now.Sub(last.At.Time) >= momentAgo {
+		return nil
+	}
+	return recovery.Faultf(v1alpha1.ReasonJustRebuilt,
+		"run %s rebuilt Cluster %s/%s from the same manifests %s ago, and the cluster answers; nothing was deleted. "+
+			"To rebuild it anyway, use --again (spec.again: true)",
 		last.Run, run.Namespace, previous.Name, text.Duration(max(now.Sub(last.At.Time), 0).Round(time.Second)))
 }
 
 // RecordRebuilt stores the result of a successful Rebuild in the plan.
 func RecordRebuilt(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) {
 	s := run.Status
-	if run.Spec.Operation != v1alpha1.OperationRebuild || recovery.ResultOf(run) != v1alpha1.ResultSucceeded || s.Target == nil || s.RecoveredAt == nil {
+	if run.Spec.Operation != v1alpha1.OperationRebuild || recovery.ResultOf(run) != v1alpha1.ResultSucceeded {
+		return
+	}
+	if s.Target == nil || s.RecoveredAt == nil {
 		return
 	}
 	plan.Status.Rebuilt = &v1alpha1.RebuiltCluster{

@@ -49,6 +49,8 @@ func RepeatedAfterRestore(o recovery.Observation) *recovery.Fault {
 	if !o.Restored || !MayBeOld(o.Run, o.Plan) {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonDuplicateRun, "the run was applied from a file, and may have run before the management cluster was restored; nothing was done. If you still need it, apply it with another name and the annotation %s: %s",
+	return recovery.Faultf(v1alpha1.ReasonDuplicateRun,
+		"the run was applied from a file, and may have run before the management cluster was restored; nothing was done. "+
+			"If you still need it, apply it with another name and the annotation %s: %s",
 		AnnotationAfterRestore, o.Plan.UID)
 }

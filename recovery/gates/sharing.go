@@ -25,9 +25,12 @@ func JudgeSharingPlans(sharing []v1alpha1.RecoveryPlan, own v1alpha1.TeardownRul
 		other := &sharing[i]
 		switch rule := other.Spec.Teardown.Policy; {
 		case rule == v1alpha1.TeardownForbidden:
-			return recovery.Faultf(v1alpha1.ReasonTeardownForbidden, "plan %s is also for cluster %s and forbids its teardown (spec.teardown.policy)", other.Name, other.Spec.Cluster.Name)
+			return recovery.Faultf(v1alpha1.ReasonTeardownForbidden,
+				"plan %s is also for cluster %s and forbids its teardown (spec.teardown.policy)",
+				other.Name, other.Spec.Cluster.Name)
 		case rule == v1alpha1.TeardownNeedsApproval && own != rule:
-			return recovery.Faultf(v1alpha1.ReasonTeardownForbidden, "plan %s is also for cluster %s and requires approval for its teardown; set spec.teardown.policy of this plan to NeedsApproval, too",
+			return recovery.Faultf(v1alpha1.ReasonTeardownForbidden,
+				"plan %s is also for cluster %s and requires approval for its teardown; set spec.teardown.policy of this plan to NeedsApproval, too",
 				other.Name, other.Spec.Cluster.Name)
 		}
 	}
@@ -40,10 +43,13 @@ func JudgeUnnamed(plan string, obs capi.Observation, record recovery.ClusterReco
 	for i := range sharing {
 		switch other := sharing[i].Name; {
 		case obs.Exists:
-			return recovery.Faultf(v1alpha1.ReasonForeignCluster, "Cluster %s names no plan, and plan %s is also for it. If it belongs to plan %s, say so: %s",
+			return recovery.Faultf(v1alpha1.ReasonForeignCluster,
+				"Cluster %s names no plan, and plan %s is also for it. If it belongs to plan %s, say so: %s",
 				obs.Incarnation, other, plan, capi.HandOverCommand(obs.Incarnation, plan))
 		case other == record.Plan:
-			return recovery.Faultf(v1alpha1.ReasonForeignCluster, "cluster %s is down, and belongs to plan %s. If plan %s is a copy, give it its own spec.cluster.name. If it replaces plan %[2]s, delete that plan",
+			return recovery.Faultf(v1alpha1.ReasonForeignCluster,
+				"cluster %s is down, and belongs to plan %s. "+
+					"If plan %s is a copy, give it its own spec.cluster.name. If it replaces plan %[2]s, delete that plan",
 				obs.Name, other, plan)
 		}
 	}

@@ -26,9 +26,14 @@ func MustBeDead(run *v1alpha1.RecoveryRun) bool {
 // notDead refuses a run because its cluster answers.
 func notDead(run *v1alpha1.RecoveryRun, cluster, why string) *recovery.Fault {
 	if recovery.FailsOver(run) {
-		return recovery.Faultf(v1alpha1.ReasonLivesAgain, "Cluster %s is active and not dead: %s; nothing was changed. Start the failover with --graceful to drain the cluster first, or with --ungraceful to take over without that (spec.failover.mode)", cluster, why)
+		return recovery.Faultf(v1alpha1.ReasonLivesAgain,
+			"Cluster %s is active and not dead: %s; nothing was changed. "+
+				"Start the failover with --graceful to drain the cluster first, or with --ungraceful to take over without that (spec.failover.mode)",
+			cluster, why)
 	}
-	return recovery.Faultf(v1alpha1.ReasonLivesAgain, "Cluster %s is not dead: %s; nothing was deleted. Start the rebuild without --ungraceful (spec.ungraceful)", cluster, why)
+	return recovery.Faultf(v1alpha1.ReasonLivesAgain,
+		"Cluster %s is not dead: %s; nothing was deleted. Start the rebuild without --ungraceful (spec.ungraceful)",
+		cluster, why)
 }
 
 // JudgeAnswer decides whether a run may continue with the cluster that it has to delete. answer is
@@ -51,7 +56,8 @@ func JudgeAnswer(run *v1alpha1.RecoveryRun, cluster, answer string, found LossFo
 		patience = min(patience, refusalPatience)
 	}
 	if silent < patience {
-		return fmt.Errorf("the API server of Cluster %s does not answer; if the cluster is dead, cancel this run and add --ungraceful (%s)", cluster, found.Unreadable)
+		return fmt.Errorf("the API server of Cluster %s does not answer; if the cluster is dead, cancel this run and add --ungraceful (%s)",
+			cluster, found.Unreadable)
 	}
 	if fault != nil {
 		return fault

@@ -13,7 +13,8 @@ import (
 // checks whether the cluster still exists.
 func Retry(run, failed *v1alpha1.RecoveryRun) (*v1alpha1.Incarnation, *v1alpha1.RetriedRun, *recovery.Fault) {
 	no := func(why string) (*v1alpha1.Incarnation, *v1alpha1.RetriedRun, *recovery.Fault) {
-		return nil, nil, recovery.Faultf(v1alpha1.ReasonCannotRetry, "run %s cannot be retried: %s; start a rebuild instead", run.Spec.RetryOf, why)
+		return nil, nil, recovery.Faultf(v1alpha1.ReasonCannotRetry,
+			"run %s cannot be retried: %s; start a rebuild instead", run.Spec.RetryOf, why)
 	}
 	if failed == nil {
 		return no("it does not exist in namespace " + run.Namespace)
@@ -41,7 +42,8 @@ func WhyNoRetry(failed *v1alpha1.RecoveryRun, plan types.UID) string {
 		return "it is a run of another plan"
 	case target == nil || target.UID == "":
 		return "it failed in " + string(f.Phase) + ", before it created a cluster"
-	case f.Reason == v1alpha1.ReasonIdentityChanged, f.Reason == v1alpha1.ReasonClusterVanished, f.Reason == v1alpha1.ReasonClusterDeleted, f.Reason == v1alpha1.ReasonManagementCluster:
+	case f.Reason == v1alpha1.ReasonIdentityChanged, f.Reason == v1alpha1.ReasonClusterVanished,
+		f.Reason == v1alpha1.ReasonClusterDeleted, f.Reason == v1alpha1.ReasonManagementCluster:
 		return "its cluster was replaced or deleted (" + f.Reason + ")"
 	}
 	return ""
@@ -49,7 +51,12 @@ func WhyNoRetry(failed *v1alpha1.RecoveryRun, plan types.UID) string {
 
 // inherited returns the cluster that a failed run created, without traces of a deletion.
 func inherited(failed *v1alpha1.RecoveryRun) (*v1alpha1.Incarnation, *v1alpha1.RetriedRun) {
-	retried := &v1alpha1.RetriedRun{Name: failed.Name, UID: failed.UID, StartedAt: *failed.Status.StartedAt, Phase: failed.Status.Failure.Phase}
+	retried := &v1alpha1.RetriedRun{
+		Name:      failed.Name,
+		UID:       failed.UID,
+		StartedAt: *failed.Status.StartedAt,
+		Phase:     failed.Status.Failure.Phase,
+	}
 	if first := failed.Status.Retried; first != nil {
 		retried.StartedAt = first.StartedAt
 	}
@@ -61,8 +68,13 @@ func inherited(failed *v1alpha1.RecoveryRun) (*v1alpha1.Incarnation, *v1alpha1.R
 // Completes returns the cluster with which a failover continues that completes a failed one; nil if
 // there is none, so that an existing cluster has to be a matching standby. If the failed run ended
 // before it pinned the UID, its mark on the found Cluster proves that it created it.
-func Completes(run, failed *v1alpha1.RecoveryRun, clusterDigest string, found capi.Observation) (*v1alpha1.Incarnation, *v1alpha1.RetriedRun) {
-	if failed == nil || failed.Status.FinishedAt == nil || failed.Status.Failure == nil || failed.Status.Failover == nil || failed.Status.Pinned == nil {
+func Completes(
+	run, failed *v1alpha1.RecoveryRun, clusterDigest string, found capi.Observation,
+) (*v1alpha1.Incarnation, *v1alpha1.RetriedRun) {
+	if failed == nil || failed.Status.FinishedAt == nil {
+		return nil, nil
+	}
+	if failed.Status.Failure == nil || failed.Status.Failover == nil || failed.Status.Pinned == nil {
 		return nil, nil
 	}
 	target, pinned := failed.Status.Target, failed.Status.Pinned

@@ -42,7 +42,9 @@ func KeepsCAKeys(run *v1alpha1.RecoveryRun) bool {
 func keepFirst(o recovery.Observation) *recovery.Decision {
 	elsewhere := o.Run.Status.CA
 	switch {
-	case !KeepsCAKeys(o.Run), elsewhere == nil && !gates.NeedsSlot(o.Run), elsewhere != nil && elsewhere.SecretName == recovery.CAKeysName(o.Run):
+	case !KeepsCAKeys(o.Run),
+		elsewhere == nil && !gates.NeedsSlot(o.Run),
+		elsewhere != nil && elsewhere.SecretName == recovery.CAKeysName(o.Run):
 		return nil
 	}
 	return &recovery.Decision{Action: recovery.KeepCA}
@@ -144,7 +146,8 @@ func MustLeaveCAKeys(o recovery.Observation) bool {
 	if plan == nil || plan.DeletionTimestamp != nil || plan.UID != s.Pinned.PlanUID {
 		return false // no plan needs it any more
 	}
-	stands := s.Previous != nil && s.Previous.UID != "" && s.Previous.DeleteRequestedAt == nil && recovery.Entered(o.Run, v1alpha1.PhaseProvision) == nil
+	stands := s.Previous != nil && s.Previous.UID != "" && s.Previous.DeleteRequestedAt == nil &&
+		recovery.Entered(o.Run, v1alpha1.PhaseProvision) == nil
 	made := s.Target != nil && s.Target.UID != ""
 	return !stands && !made && o.Now.Before(s.FinishedAt.Add(recovery.ReportTimeout))
 }
@@ -167,7 +170,8 @@ func OtherAuthority(run *v1alpha1.RecoveryRun, certificate []byte) string {
 	if kept == nil || kept.Fingerprint == "" || got == "" || got == kept.Fingerprint {
 		return ""
 	}
-	return fmt.Sprintf("Cluster %s has cluster CA %s instead of the saved one (%s), because its provider creates its own keys; update the clients of the old cluster",
+	return fmt.Sprintf("Cluster %s has cluster CA %s instead of the saved one (%s), because its provider creates its own keys; "+
+		"update the clients of the old cluster",
 		run.Status.Target.Name, got, kept.Fingerprint)
 }
 

@@ -37,7 +37,8 @@ func DeleteCluster(o recovery.Observation, inc *v1alpha1.Incarnation) recovery.D
 	}
 	reason, waiting := v1alpha1.ReasonClusterDeleting, fmt.Sprintf("Cluster API to delete Cluster %s", inc.Name)
 	if cluster.Paused {
-		reason, waiting = v1alpha1.ReasonClusterPaused, fmt.Sprintf("Cluster %s to be unpaused; Cluster API does not delete it while it is paused", inc.Name)
+		reason = v1alpha1.ReasonClusterPaused
+		waiting = fmt.Sprintf("Cluster %s to be unpaused; Cluster API does not delete it while it is paused", inc.Name)
 	} else if b := cluster.Blocker; b != nil && b.AtWork {
 		waiting += "; the provider deletes " + b.String()
 	} else if b != nil {
@@ -103,11 +104,19 @@ func leftovers(o recovery.Observation) recovery.Decision {
 	case discard:
 		return recovery.Decision{Action: recovery.Discard}
 	case len(going) > 0:
-		return recovery.Decision{Action: recovery.Wait, Reason: leftoversReason(o.Cluster.Leftovers), Waiting: "leftovers to be deleted: " + recovery.Some(going), Again: recovery.LookAgain}
+		return recovery.Decision{
+			Action:  recovery.Wait,
+			Reason:  leftoversReason(o.Cluster.Leftovers),
+			Waiting: "leftovers to be deleted: " + recovery.Some(going),
+			Again:   recovery.LookAgain,
+		}
 	case len(staying) > 0:
 		// Nothing will ever delete these objects, because none of their owners is being deleted.
 		// Refloat must not delete them either, because it did not create them.
-		return recovery.Decision{Action: recovery.Advance, Message: "deleted; kept, because they belong neither to the Cluster nor to Refloat: " + recovery.Some(staying) + outside}
+		return recovery.Decision{
+			Action:  recovery.Advance,
+			Message: "deleted; kept, because they belong neither to the Cluster nor to Refloat: " + recovery.Some(staying) + outside,
+		}
 	}
 	return recovery.Decision{Action: recovery.Advance, Message: deletedMessage(o.Run) + outside}
 }

@@ -44,11 +44,13 @@ func Draining(o recovery.Observation, inc *v1alpha1.Incarnation) *recovery.Decis
 	var d recovery.Decision
 	switch {
 	case inc.Drain == nil:
-		d = recovery.During(o, o.Work, recovery.SurveyDrain, recovery.RecordSurveyed, fmt.Sprintf("the list of external resources of Cluster %s", inc.Name))
+		waiting := fmt.Sprintf("the list of external resources of Cluster %s", inc.Name)
+		d = recovery.During(o, o.Work, recovery.SurveyDrain, recovery.RecordSurveyed, waiting)
 	case recovery.AwaitsBackup(o.Run):
 		d = recovery.During(o, o.Work, recovery.BackUp, recovery.RecordBackup, "the last backup of Cluster "+inc.Name)
 	case inc.Drain.FinishedAt == nil:
-		d = recovery.During(o, o.Work, recovery.DrainCluster, recovery.RecordDrained, fmt.Sprintf("Cluster %s to release its external resources", inc.Name))
+		waiting := fmt.Sprintf("Cluster %s to release its external resources", inc.Name)
+		d = recovery.During(o, o.Work, recovery.DrainCluster, recovery.RecordDrained, waiting)
 	default:
 		return nil
 	}
@@ -60,13 +62,19 @@ func Draining(o recovery.Observation, inc *v1alpha1.Incarnation) *recovery.Decis
 // withdraw, after a drain stopped controllers in the cluster.
 func DeletionUnconfirmed(run *v1alpha1.RecoveryRun) bool {
 	f := run.Status.Failure
-	return f != nil && (f.Phase == v1alpha1.PhaseTeardown || f.Phase == v1alpha1.PhaseFence) && recovery.Current(run) == nil && run.Status.FinishedAt == nil &&
-		gates.LeftStopped(run) && run.Status.Previous.DeleteRequestedAt != nil
+	if f == nil || f.Phase != v1alpha1.PhaseTeardown && f.Phase != v1alpha1.PhaseFence {
+		return false
+	}
+	ending := recovery.Current(run) == nil && run.Status.FinishedAt == nil
+	return ending && gates.LeftStopped(run) && run.Status.Previous.DeleteRequestedAt != nil
 }
 
 // LivesOn reports whether to assume that a cluster with an unconfirmed deletion will stay.
 func LivesOn(o recovery.Observation) bool {
-	return DeletionUnconfirmed(o.Run) && (o.Cluster.Silent != "" || o.Cluster.Exists && o.Cluster.UID == o.Run.Status.Previous.UID && o.Cluster.DeletingSince.IsZero())
+	if !DeletionUnconfirmed(o.Run) {
+		return false
+	}
+	return o.Cluster.Silent != "" || o.Cluster.Exists && o.Cluster.UID == o.Run.Status.Previous.UID && o.Cluster.DeletingSince.IsZero()
 }
 
 // DrainMandate returns what a drain may delete outside of the cluster. Data needs a waiver in the plan.
@@ -124,7 +132,8 @@ func RecordDrain(run *v1alpha1.RecoveryRun, out drain.Outcome, now time.Time) {
 	if !out.Unreadable {
 		left(record, out.Left)
 	}
-	outcome, message := v1alpha1.DrainComplete, fmt.Sprintf("%d of %d external resources were released", max(record.Found-record.LeftCount, 0), record.Found)
+	outcome := v1alpha1.DrainComplete
+	message := fmt.Sprintf("%d of %d external resources were released", max(record.Found-record.LeftCount, 0), record.Found)
 	if !out.Complete {
 		outcome = v1alpha1.DrainTimedOut
 		message += "; it timed out while waiting for " + out.Waiting
@@ -156,7 +165,13 @@ func left(record *v1alpha1.DrainRecord, entries []drain.Entry) {
 func listed(entries []drain.Entry, why func(drain.Entry) string) []v1alpha1.Leftover {
 	var out []v1alpha1.Leftover
 	for _, e := range entries[:min(len(entries), MaxLeft)] {
-		out = append(out, v1alpha1.Leftover{Kind: e.Kind, ID: text.Shorten(e.ID, maxID), Object: text.Shorten(e.Object, maxID), Kept: e.Kept, Why: why(e)})
+		out = append(out, v1alpha1.Leftover{
+			Kind:   e.Kind,
+			ID:     text.Shorten(e.ID, maxID),
+			Object: text.Shorten(e.Object, maxID),
+			Kept:   e.Kept,
+			Why:    why(e),
+		})
 	}
 	return out
 }
@@ -169,10 +184,12 @@ func RecordResumed(run *v1alpha1.RecoveryRun, err error, now time.Time) {
 	record := run.Status.Previous.Drain
 	record.ResumedAt = recovery.Micro(now)
 	if err == nil {
-		record.Message = text.Shorten(strings.TrimPrefix(record.Message+"; stopped workloads were restarted, because the cluster is not deleted", "; "), recovery.MaxMessage)
+		message := strings.TrimPrefix(record.Message+"; stopped workloads were restarted, because the cluster is not deleted", "; ")
+		record.Message = text.Shorten(message, recovery.MaxMessage)
 		return
 	}
-	record.Message = fmt.Sprintf("stopped workloads could not be restarted (%v): if the cluster stays, scale up those with the annotation %s", err, drain.AnnotationReplicas)
+	record.Message = fmt.Sprintf("stopped workloads could not be restarted (%v): if the cluster stays, scale up those with the annotation %s",
+		err, drain.AnnotationReplicas)
 	if fault := recovery.AsFault(err); fault != nil && fault.Reason == v1alpha1.ReasonDrainInterrupted {
 		record.Message = fault.Message
 	} else if recovery.BacksUp(run) {
@@ -180,7 +197,8 @@ func RecordResumed(run *v1alpha1.RecoveryRun, err error, now time.Time) {
 	}
 	record.Message = text.Shorten(record.Message, recovery.MaxMessage)
 	if f := run.Status.Failure; f != nil { // part of the failure, because the user has to act
-		f.Message = text.Shorten(fmt.Sprintf("%s; Cluster %s had been drained: %s", f.Message, run.Status.Previous.Name, record.Message), recovery.MaxFailure)
+		message := fmt.Sprintf("%s; Cluster %s had been drained: %s", f.Message, run.Status.Previous.Name, record.Message)
+		f.Message = text.Shorten(message, recovery.MaxFailure)
 	}
 }
 
@@ -193,7 +211,8 @@ func deletedMessage(run *v1alpha1.RecoveryRun) string {
 	switch {
 	case run.Status.Pinned != nil && run.Status.Pinned.Borrowed != "":
 		return "deleted; the provider does not undo its changes to " + run.Status.Pinned.Borrowed
-	case inc != nil && inc.Drain != nil && (inc.Drain.LeftCount > 0 || inc.Drain.Outcome == v1alpha1.DrainUnreachable || inc.Drain.Outcome == v1alpha1.DrainSkipped):
+	case inc != nil && inc.Drain != nil &&
+		(inc.Drain.LeftCount > 0 || inc.Drain.Outcome == v1alpha1.DrainUnreachable || inc.Drain.Outcome == v1alpha1.DrainSkipped):
 		return "deleted"
 	case inc != nil && inc.Drain == nil && inc.KubeSystemUID != "" && recovery.OutgoingPlan(run).Teardown.Drain.Policy == v1alpha1.DrainSkip:
 		return "deleted" + Undrained

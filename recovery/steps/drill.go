@@ -16,7 +16,11 @@ import (
 func DrillOptions(policy v1alpha1.DrillPolicy) (*drill.Options, error) {
 	o := &drill.Options{}
 	for _, e := range policy.Overrides {
-		o.Overrides = append(o.Overrides, drill.Override{Pattern: gates.PatternOf(e.ObjectPattern), Action: drill.Action(e.Action), Reason: e.Reason})
+		o.Overrides = append(o.Overrides, drill.Override{
+			Pattern: gates.PatternOf(e.ObjectPattern),
+			Action:  drill.Action(e.Action),
+			Reason:  e.Reason,
+		})
 	}
 	if policy.Egress == nil {
 		return o, nil
@@ -24,7 +28,8 @@ func DrillOptions(policy v1alpha1.DrillPolicy) (*drill.Options, error) {
 	o.OpenEgress = policy.Egress.Policy == v1alpha1.EgressAllow
 	for i, d := range policy.Egress.Allow {
 		if _, err := netip.ParsePrefix(d.CIDR); err != nil {
-			return nil, recovery.Faultf(v1alpha1.ReasonDrillProfileInvalid, "spec.drill.egress.allow[%d].cidr: %q is not a CIDR such as 10.1.2.0/24", i, d.CIDR)
+			return nil, recovery.Faultf(v1alpha1.ReasonDrillProfileInvalid,
+				"spec.drill.egress.allow[%d].cidr: %q is not a CIDR such as 10.1.2.0/24", i, d.CIDR)
 		}
 		o.Destinations = append(o.Destinations, drill.Destination{CIDR: d.CIDR, Ports: d.Ports})
 	}
@@ -83,7 +88,9 @@ func WhenOutranked(o recovery.Observation) *recovery.Decision {
 	case recovery.CleaningUp(o.Run), o.Run.Status.Failure != nil, recovery.RecoveredAt(o.Run) != nil, recovery.Current(o.Run) == nil:
 		return nil
 	}
-	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonInterrupted, "the drill was stopped for run %s of the same plan, which is more urgent; its temporary cluster, if any, is deleted", o.MoreUrgent))
+	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonInterrupted,
+		"the drill was stopped for run %s of the same plan, which is more urgent; its temporary cluster, if any, is deleted",
+		o.MoreUrgent))
 	return &d
 }
 

@@ -101,7 +101,8 @@ func onHub(o recovery.Observation, task recovery.HubTask) *recovery.Decision {
 	if o.Hub.State == recovery.WorkFailed || o.Hub.State == recovery.WorkBackoff && !o.Now.Before(until) {
 		return &recovery.Decision{Action: recovery.RecordHubOutcome, Hub: &task}
 	}
-	d := recovery.During(o, o.Hub, recovery.CallHub, recovery.RecordHubOutcome, fmt.Sprintf("hub %s to %s the cluster", task.Hub.Name, strings.ToLower(string(task.Step))))
+	waiting := fmt.Sprintf("hub %s to %s the cluster", task.Hub.Name, strings.ToLower(string(task.Step)))
+	d := recovery.During(o, o.Hub, recovery.CallHub, recovery.RecordHubOutcome, waiting)
 	d.Hub, d.Since, d.Until = &task, record.StartedAt.Time, until
 	return &d
 }

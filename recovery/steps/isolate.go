@@ -13,7 +13,8 @@ import (
 // nothing to that cluster. A hub that fails does not stop the run, because users wait for the new cluster.
 func Isolate(o recovery.Observation) recovery.Decision {
 	if o.Run.Status.Compromised == nil {
-		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonUnknownPhase, "status.compromised of the run is missing, probably because its status was edited; start another run"))
+		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonUnknownPhase,
+			"status.compromised of the run is missing, probably because its status was edited; start another run"))
 	}
 	if d := suspendFirst(o); d != nil {
 		return *d
@@ -23,7 +24,8 @@ func Isolate(o recovery.Observation) recovery.Decision {
 			return *d
 		}
 	}
-	return recovery.During(o, o.Work, recovery.Isolate, recovery.RecordIsolated, "Cluster "+o.Run.Status.Compromised.Name+" to be paused and fenced")
+	waiting := "Cluster " + o.Run.Status.Compromised.Name + " to be paused and fenced"
+	return recovery.During(o, o.Work, recovery.Isolate, recovery.RecordIsolated, waiting)
 }
 
 // RecordIsolated ends the phase. answer is that of the fence hook; empty if the plan has none.

@@ -15,7 +15,12 @@ import (
 
 // NewLedger lists the external resources of a running cluster.
 func NewLedger(cluster types.UID, entries []drain.Entry, now time.Time) *v1alpha1.OutsideLedger {
-	return &v1alpha1.OutsideLedger{ClusterUID: cluster, SeenAt: metav1.NewTime(now), Count: int32(len(entries)), Resources: listed(entries, func(drain.Entry) string { return "" })}
+	return &v1alpha1.OutsideLedger{
+		ClusterUID: cluster,
+		SeenAt:     metav1.NewTime(now),
+		Count:      int32(len(entries)),
+		Resources:  listed(entries, func(drain.Entry) string { return "" }),
+	}
 }
 
 // Ledgerless reports whether the external resources of a deleted cluster are unknown.

@@ -66,7 +66,9 @@ func NotHeld(left []Left, ledger *v1alpha1.OutsideLedger, cluster types.UID) []L
 	out := slices.Clone(left)
 	for i := range out {
 		out[i].Leftovers = slices.DeleteFunc(slices.Clone(out[i].Leftovers), func(l v1alpha1.Leftover) bool {
-			return slices.ContainsFunc(ledger.Resources, func(t v1alpha1.Leftover) bool { return t.Kind == l.Kind && drain.Same(l.Kind, t.ID, l.ID) })
+			return slices.ContainsFunc(ledger.Resources, func(t v1alpha1.Leftover) bool {
+				return t.Kind == l.Kind && drain.Same(l.Kind, t.ID, l.ID)
+			})
 		})
 	}
 	return out
@@ -122,7 +124,8 @@ func Collide(left []Left, state []manifests.Object, waivers []v1alpha1.LossWaive
 			for _, i := range asking {
 				if w := drain.Asks(wants[i], resource.Kind, resource.ID); w != nil {
 					out = append(out, fmt.Sprintf("%s %s may still be in use by %s of the deleted Cluster %s (run %s, %s), but %s (%s) requests it in %s",
-						resource.Kind, resource.ID, resource.Object, l.Cluster, l.Run, l.At.UTC().Format(time.RFC3339), state[i].ID(), state[i].Origin, w.Field))
+						resource.Kind, resource.ID, resource.Object, l.Cluster, l.Run, l.At.UTC().Format(time.RFC3339),
+						state[i].ID(), state[i].Origin, w.Field))
 				}
 			}
 		}
@@ -155,6 +158,7 @@ func JudgeLeftovers(run *v1alpha1.RecoveryRun, collisions []string) *recovery.Fa
 	if len(collisions) == 0 {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonLeftoverCollides, "%s; nothing was deleted. Release it by hand, then add its ID as leftover to spec.teardown.loss.waivers of plan %s",
+	return recovery.Faultf(v1alpha1.ReasonLeftoverCollides,
+		"%s; nothing was deleted. Release it by hand, then add its ID as leftover to spec.teardown.loss.waivers of plan %s",
 		recovery.SomeOf(collisions, "; "), recovery.IncomingSide(run).Plan)
 }

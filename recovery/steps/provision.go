@@ -53,7 +53,9 @@ func rerendered(o recovery.Observation, then func() recovery.Decision) recovery.
 	case o.Run.Spec.Operation != v1alpha1.OperationDrill && !mayWork(o, phase):
 		return recovery.Decision{Action: recovery.RecordRender}
 	}
-	return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonRenderChanged, "commit %.12s renders differently than in the preflight of the run, because Refloat was upgraded, or a bootstrap Secret or a remote base changed. %s",
+	return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonRenderChanged,
+		"commit %.12s renders differently than in the preflight of the run, "+
+			"because Refloat was upgraded, or a bootstrap Secret or a remote base changed. %s",
 		o.Run.Status.Pinned.Commit, instead))
 }
 
@@ -116,11 +118,13 @@ func OnTarget(o recovery.Observation, then func() recovery.Decision) recovery.De
 	target := o.Run.Status.Target
 	switch {
 	case !o.Cluster.Exists:
-		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonClusterVanished, "Cluster %s/%s was deleted during the run by a user or another tool", o.Run.Namespace, target.Name))
+		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonClusterVanished,
+			"Cluster %s/%s was deleted during the run by a user or another tool", o.Run.Namespace, target.Name))
 	case o.Cluster.UID != target.UID:
 		return recovery.Failed(o, gates.IdentityChanged(o, target))
 	case !o.Cluster.DeletingSince.IsZero():
-		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonClusterDeleted, "Cluster %s/%s is being deleted by a user or another tool", o.Run.Namespace, target.Name))
+		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonClusterDeleted,
+			"Cluster %s/%s is being deleted by a user or another tool", o.Run.Namespace, target.Name))
 	}
 	return then()
 }
@@ -147,7 +151,8 @@ func Bootstrap(o recovery.Observation) recovery.Decision {
 		case target.KubeSystemUID == "":
 			return recovery.Decision{Action: recovery.PinSystem}
 		case health.KubeSystemUID != target.KubeSystemUID:
-			return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonIdentityChanged, "the kubeconfig of Cluster %s/%s connects to a different cluster than before (kube-system UID %s, not %s)",
+			return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonIdentityChanged,
+				"the kubeconfig of Cluster %s/%s connects to a different cluster than before (kube-system UID %s, not %s)",
 				o.Run.Namespace, target.Name, health.KubeSystemUID, target.KubeSystemUID))
 		case health.ReadyNodes < want:
 			return awaitNodes(o, want)
@@ -186,7 +191,11 @@ func waitOrFail(o recovery.Observation, err error) recovery.Decision {
 	if fault := recovery.AsFault(err); fault != nil {
 		return recovery.Failed(o, fault)
 	}
-	return recovery.Decision{Action: recovery.Wait, Waiting: fmt.Sprintf("the API server of %s (%v)", o.Run.Status.Target.Name, err), Again: lookSoon(o)}
+	return recovery.Decision{
+		Action:  recovery.Wait,
+		Waiting: fmt.Sprintf("the API server of %s (%v)", o.Run.Status.Target.Name, err),
+		Again:   lookSoon(o),
+	}
 }
 
 // lookSoon returns when to check a new cluster again. It checks often at first, because what is

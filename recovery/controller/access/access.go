@@ -36,7 +36,13 @@ type Access struct {
 
 // New returns an Access that uses the credentials of Cluster API unchanged, and the clock of clusters.
 func New(c client.Client, reader client.Reader, clusters *capi.Clusters) *Access {
-	return &Access{Reader: reader, Client: c, Clock: clusters.Clock, Clusters: clusters, Managements: &management.Finder{Here: clusters, Reader: reader}}
+	return &Access{
+		Reader:      reader,
+		Client:      c,
+		Clock:       clusters.Clock,
+		Clusters:    clusters,
+		Managements: &management.Finder{Here: clusters, Reader: reader},
+	}
 }
 
 // ForUser returns an Access for the command line, with the rights of its user. It cannot delete

@@ -87,7 +87,9 @@ func (a *Access) Stamp(ctx context.Context, run *v1alpha1.RecoveryRun, inc *v1al
 
 // NeverManagement refuses a management cluster: the one that has the run, the cluster's own, or
 // that of another plan in the namespace.
-func (a *Access) NeverManagement(ctx context.Context, clusters *capi.Clusters, namespace string, config *rest.Config, kubeSystem types.UID) error {
+func (a *Access) NeverManagement(
+	ctx context.Context, clusters *capi.Clusters, namespace string, config *rest.Config, kubeSystem types.UID,
+) error {
 	if err := clusters.RefuseManagement(ctx, config, kubeSystem); err != nil {
 		return err
 	}

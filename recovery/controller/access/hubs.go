@@ -20,7 +20,8 @@ func (a *Access) HubKubeconfig(ctx context.Context, run *v1alpha1.RecoveryRun, h
 	}
 	const key = "value"
 	if len(secret.Data[key]) == 0 {
-		return nil, recovery.Faultf(v1alpha1.ReasonHubRefused, "Secret %s/%s (spec.hubs) has no kubeconfig in key %s", run.Namespace, ref.Name, key)
+		return nil, recovery.Faultf(v1alpha1.ReasonHubRefused,
+			"Secret %s/%s (spec.hubs) has no kubeconfig in key %s", run.Namespace, ref.Name, key)
 	}
 	return secret.Data[key], nil
 }

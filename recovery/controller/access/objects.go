@@ -53,7 +53,8 @@ func (a *Access) PlanNamesOf(ctx context.Context, namespace, plan, cluster strin
 func (a *Access) SharingPlans(ctx context.Context, namespace, plan, cluster string) ([]v1alpha1.RecoveryPlan, error) {
 	var sharing []v1alpha1.RecoveryPlan
 	plans := &v1alpha1.RecoveryPlanList{}
-	err := a.Pages(ctx, namespace, plans, func() { sharing = append(sharing, gates.SharingPlans(plans.Items, plan, cluster)...) }, queue.PlansFor(cluster))
+	collect := func() { sharing = append(sharing, gates.SharingPlans(plans.Items, plan, cluster)...) }
+	err := a.Pages(ctx, namespace, plans, collect, queue.PlansFor(cluster))
 	return sharing, err
 }
 
@@ -101,7 +102,8 @@ func (a *Access) PlanNamed(ctx context.Context, namespace, name string) (*v1alph
 func ClusterOf(ctx context.Context, cached client.Reader, namespace string) func(plan string) string {
 	return func(name string) string {
 		plan := &v1alpha1.RecoveryPlan{}
-		_ = cached.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, plan, client.UnsafeDisableDeepCopy) // a cache fails only if the plan is missing
+		// A cache fails only if the plan is missing.
+		_ = cached.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, plan, client.UnsafeDisableDeepCopy)
 		return plan.Spec.Cluster.Name
 	}
 }
@@ -147,11 +149,14 @@ func (a *Access) RunsOfSides(ctx context.Context, run *v1alpha1.RecoveryRun) ([]
 // RunsOfPlan returns the runs of the same plan that are not past: the latest ones, and those that
 // others need.
 func (a *Access) RunsOfPlan(ctx context.Context, run *v1alpha1.RecoveryRun) ([]v1alpha1.RecoveryRun, error) {
-	return a.RunsThat(ctx, run.Namespace, func(*v1alpha1.RecoveryRun) bool { return true }, queue.OfPlan(run.Spec.PlanRef.Name), queue.Present())
+	every := func(*v1alpha1.RecoveryRun) bool { return true }
+	return a.RunsThat(ctx, run.Namespace, every, queue.OfPlan(run.Spec.PlanRef.Name), queue.Present())
 }
 
 // RunsThat returns the wanted runs among those that the API server selects.
-func (a *Access) RunsThat(ctx context.Context, namespace string, wanted func(*v1alpha1.RecoveryRun) bool, selected ...client.ListOption) ([]v1alpha1.RecoveryRun, error) {
+func (a *Access) RunsThat(
+	ctx context.Context, namespace string, wanted func(*v1alpha1.RecoveryRun) bool, selected ...client.ListOption,
+) ([]v1alpha1.RecoveryRun, error) {
 	var found []v1alpha1.RecoveryRun
 	page := &v1alpha1.RecoveryRunList{}
 	err := a.Pages(ctx, namespace, page, func() {

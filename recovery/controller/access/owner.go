@@ -34,7 +34,13 @@ func (a *Access) OwnsRun(ctx context.Context, o recovery.Observation) error {
 // OwnedByPlan makes an object be deleted with the plan. It does not block the deletion of the plan,
 // which would need another right.
 func OwnedByPlan(plan *v1alpha1.RecoveryPlan) metav1.OwnerReference {
-	return metav1.OwnerReference{APIVersion: v1alpha1.GroupVersion.String(), Kind: "RecoveryPlan", Name: plan.Name, UID: plan.UID, Controller: new(true)}
+	return metav1.OwnerReference{
+		APIVersion: v1alpha1.GroupVersion.String(),
+		Kind:       "RecoveryPlan",
+		Name:       plan.Name,
+		UID:        plan.UID,
+		Controller: new(true),
+	}
 }
 
 // OwnedByRun makes an object be deleted with the run.

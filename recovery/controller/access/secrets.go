@@ -26,7 +26,8 @@ func (a *Access) Secret(ctx context.Context, run *v1alpha1.RecoveryRun, name, fi
 	namespace, found := run.Namespace, &corev1.Secret{}
 	err := a.Reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, found)
 	if apierrors.IsNotFound(err) {
-		return nil, unlessDestroyed(run, recovery.Faultf(v1alpha1.ReasonSecretNotFound, "Secret %s/%s (%s) does not exist", namespace, name, field))
+		fault := recovery.Faultf(v1alpha1.ReasonSecretNotFound, "Secret %s/%s (%s) does not exist", namespace, name, field)
+		return nil, unlessDestroyed(run, fault)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read Secret %s/%s: %w", namespace, name, err)
@@ -68,7 +69,8 @@ func (a *Access) BootstrapSecretAt(ctx context.Context, run *v1alpha1.RecoveryRu
 		return engine.BootstrapSecret{}, err
 	}
 	if len(s.Data) == 0 {
-		return engine.BootstrapSecret{}, unlessDestroyed(run, recovery.Faultf(v1alpha1.ReasonBootstrapSecretEmpty, "Secret %s/%s (%s) is empty", run.Namespace, s.Name, field))
+		fault := recovery.Faultf(v1alpha1.ReasonBootstrapSecretEmpty, "Secret %s/%s (%s) is empty", run.Namespace, s.Name, field)
+		return engine.BootstrapSecret{}, unlessDestroyed(run, fault)
 	}
 	s.Name = entry.SecretRef.Name
 	return engine.BootstrapSecret{Namespace: entry.Namespace, Secret: s}, nil
@@ -91,11 +93,13 @@ func (a *Access) SigningKey(ctx context.Context, run *v1alpha1.RecoveryRun) (*at
 	}
 	text, ok := s.Data[SigningKeyField]
 	if !ok {
-		return nil, recovery.Faultf(v1alpha1.ReasonSigningKeyInvalid, "Secret %s/%s (%s) has no key %s", run.Namespace, s.Name, field, SigningKeyField)
+		return nil, recovery.Faultf(v1alpha1.ReasonSigningKeyInvalid,
+			"Secret %s/%s (%s) has no key %s", run.Namespace, s.Name, field, SigningKeyField)
 	}
 	key, err := attestation.ParseSigningKey(text)
 	if err != nil {
-		return nil, recovery.Faultf(v1alpha1.ReasonSigningKeyInvalid, "Secret %s/%s (%s) has an invalid %s: %v", run.Namespace, s.Name, field, SigningKeyField, err)
+		return nil, recovery.Faultf(v1alpha1.ReasonSigningKeyInvalid,
+			"Secret %s/%s (%s) has an invalid %s: %v", run.Namespace, s.Name, field, SigningKeyField, err)
 	}
 	return key, nil
 }
@@ -145,7 +149,11 @@ func (a *Access) SecretsOfPlan(ctx context.Context, run *v1alpha1.RecoveryRun) (
 		} else if err != nil {
 			return nil, fmt.Errorf("read Secret %s/%s: %w", run.Namespace, name, err)
 		}
-		secrets = append(secrets, corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: found.Labels}, Type: found.Type, Data: found.Data})
+		secrets = append(secrets, corev1.Secret{
+			ObjectMeta: metav1.ObjectMeta{Name: name, Labels: found.Labels},
+			Type:       found.Type,
+			Data:       found.Data,
+		})
 	}
 	return secrets, nil
 }

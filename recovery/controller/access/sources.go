@@ -36,7 +36,9 @@ func (a *Access) Source(ctx context.Context, run *v1alpha1.RecoveryRun, src v1al
 	return found, nil
 }
 
-func (a *Access) credentials(ctx context.Context, run *v1alpha1.RecoveryRun, ref *v1alpha1.LocalSecretReference, field string) (source.Auth, error) {
+func (a *Access) credentials(
+	ctx context.Context, run *v1alpha1.RecoveryRun, ref *v1alpha1.LocalSecretReference, field string,
+) (source.Auth, error) {
 	if ref == nil {
 		return source.Auth{}, nil
 	}

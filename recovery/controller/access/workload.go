@@ -21,7 +21,9 @@ func (a *Access) Target(ctx context.Context, run *v1alpha1.RecoveryRun, reads ..
 
 // Reach returns access to a pinned cluster with a role, and optionally another role for reads. The
 // credentials of Cluster API are used only to identify the cluster and to request these roles.
-func (a *Access) Reach(ctx context.Context, run *v1alpha1.RecoveryRun, pinned v1alpha1.Incarnation, role capi.Role, reads ...capi.Role) (engine.Target, error) {
+func (a *Access) Reach(
+	ctx context.Context, run *v1alpha1.RecoveryRun, pinned v1alpha1.Incarnation, role capi.Role, reads ...capi.Role,
+) (engine.Target, error) {
 	inc := Incarnation(run, &pinned)
 	clusters, err := a.ClustersOf(ctx, run, inc.Name)
 	if err != nil {
@@ -37,7 +39,8 @@ func (a *Access) Reach(ctx context.Context, run *v1alpha1.RecoveryRun, pinned v1
 			return err
 		}
 		if pinned.KubeSystemUID == "" || health.KubeSystemUID != pinned.KubeSystemUID {
-			return recovery.Faultf(v1alpha1.ReasonIdentityChanged, "the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s); nothing was written",
+			return recovery.Faultf(v1alpha1.ReasonIdentityChanged,
+				"the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s); nothing was written",
 				inc, health.KubeSystemUID, pinned.KubeSystemUID)
 		}
 		return nil

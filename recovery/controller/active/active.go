@@ -65,13 +65,25 @@ func (r *Records) lease(ctx context.Context, namespace string, of primary) (*coo
 	}
 	a := lease.Annotations
 	if lease.Spec.HolderIdentity == nil || *lease.Spec.HolderIdentity == "" || lease.Spec.LeaseTransitions == nil {
-		return nil, nil, recovery.Faultf(v1alpha1.ReasonActiveUnknown, "Lease %s, which records the active cluster of plan %s, has no holder or no transitions, probably because it was edited. Restore both, or delete it if the cluster of plan %s itself is active", key, plan, plan)
+		return nil, nil, recovery.Faultf(v1alpha1.ReasonActiveUnknown,
+			"Lease %s, which records the active cluster of plan %s, has no holder or no transitions, probably because it was edited. "+
+				"Restore both, or delete it if the cluster of plan %s itself is active",
+			key, plan, plan)
 	}
 	s := &recovery.Active{
-		Lease: key.Name, Plan: *lease.Spec.HolderIdentity, Cluster: a[annotationActiveCluster], UID: types.UID(a[annotationActiveUID]),
-		Epoch: int64(*lease.Spec.LeaseTransitions), Run: a[annotationActiveRun], Done: types.UID(a[annotationActiveDone]),
-		Pending: a[annotationPending], PendingCluster: a[annotationPendingOn], PendingName: a[annotationPendingRun], PendingRun: types.UID(a[annotationPendingUID]),
-		PendingDigest: a[annotationPendingDigest], PendingIdle: a[annotationPendingIdle] == "true",
+		Lease:          key.Name,
+		Plan:           *lease.Spec.HolderIdentity,
+		Cluster:        a[annotationActiveCluster],
+		UID:            types.UID(a[annotationActiveUID]),
+		Epoch:          int64(*lease.Spec.LeaseTransitions),
+		Run:            a[annotationActiveRun],
+		Done:           types.UID(a[annotationActiveDone]),
+		Pending:        a[annotationPending],
+		PendingCluster: a[annotationPendingOn],
+		PendingName:    a[annotationPendingRun],
+		PendingRun:     types.UID(a[annotationPendingUID]),
+		PendingDigest:  a[annotationPendingDigest],
+		PendingIdle:    a[annotationPendingIdle] == "true",
 	}
 	if s.Cluster == of.cluster {
 		s.Plan = of.plan

@@ -19,7 +19,11 @@ import (
 
 // transition changes the active-cluster record, if no other process changed it. change returns done if
 // this run already made the change; then nothing is written.
-func (r *Records) transition(ctx context.Context, o recovery.Observation, change func(lease *coordinationv1.Lease, s *recovery.Active) (done bool, err error)) (int64, error) {
+func (r *Records) transition(
+	ctx context.Context,
+	o recovery.Observation,
+	change func(lease *coordinationv1.Lease, s *recovery.Active) (done bool, err error),
+) (int64, error) {
 	run := o.Run
 	if err := r.OwnsRun(ctx, o); err != nil {
 		return 0, err
@@ -31,7 +35,9 @@ func (r *Records) transition(ctx context.Context, o recovery.Observation, change
 	found := lease != nil
 	if !found {
 		s = &recovery.Active{Plan: run.Spec.PlanRef.Name}
-		lease = &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, Name: failover.ActiveLeaseName(primaryOfRun(run).cluster)}}
+		lease = &coordinationv1.Lease{
+			ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, Name: failover.ActiveLeaseName(primaryOfRun(run).cluster)},
+		}
 	}
 	if lease.Annotations == nil {
 		lease.Annotations = map[string]string{}
@@ -61,7 +67,9 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) (int64, err
 			return true, nil
 		}
 		if s.Epoch != f.FoundEpoch {
-			return false, recovery.Faultf(v1alpha1.ReasonActiveChanged, "the active cluster of plan %s changed during the preflight (epoch %d, not %d); start another run", run.Spec.PlanRef.Name, s.Epoch, f.FoundEpoch)
+			return false, recovery.Faultf(v1alpha1.ReasonActiveChanged,
+				"the active cluster of plan %s changed during the preflight (epoch %d, not %d); start another run",
+				run.Spec.PlanRef.Name, s.Epoch, f.FoundEpoch)
 		}
 		idle, err := r.stillIdle(ctx, run, s)
 		if err != nil {
@@ -73,7 +81,8 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) (int64, err
 		a[annotationPendingIdle] = strconv.FormatBool(idle)
 		a[annotationActiveCluster], a[annotationPendingOn] = f.From.Cluster, f.To.Cluster
 		a[annotationPending], a[annotationPendingRun], a[annotationPendingUID] = f.To.Plan, run.Name, string(run.UID)
-		a[annotationPendingDigest], a[annotationPendingSince] = run.Status.Pinned.ClusterDigest, run.Status.StartedAt.UTC().Format(time.RFC3339Nano)
+		a[annotationPendingDigest] = run.Status.Pinned.ClusterDigest
+		a[annotationPendingSince] = run.Status.StartedAt.UTC().Format(time.RFC3339Nano)
 		return false, nil
 	})
 	if err != nil {
@@ -125,13 +134,19 @@ func (r *Records) Commit(ctx context.Context, o recovery.Observation) error {
 			return true, nil
 		}
 		if s.PendingRun != run.UID || s.Epoch != epoch {
-			return false, recovery.Faultf(v1alpha1.ReasonActiveChanged, "another run changed the active cluster of plan %s (epoch %d, run %s), so this run ends", run.Spec.PlanRef.Name, s.Epoch, s.PendingName)
+			return false, recovery.Faultf(v1alpha1.ReasonActiveChanged,
+				"another run changed the active cluster of plan %s (epoch %d, run %s), so this run ends",
+				run.Spec.PlanRef.Name, s.Epoch, s.PendingName)
 		}
 		lease.Spec.HolderIdentity, lease.Spec.AcquireTime = &side.Plan, &at
 		a := lease.Annotations
 		a[annotationActiveCluster], a[annotationActiveUID] = side.Cluster, string(uid)
 		a[annotationActiveRun], a[annotationActiveDone] = run.Name, string(run.UID)
-		for _, key := range []string{annotationPending, annotationPendingOn, annotationPendingRun, annotationPendingUID, annotationPendingDigest, annotationPendingSince, annotationPendingIdle} {
+		pending := []string{
+			annotationPending, annotationPendingOn, annotationPendingRun, annotationPendingUID,
+			annotationPendingDigest, annotationPendingSince, annotationPendingIdle,
+		}
+		for _, key := range pending {
 			delete(a, key)
 		}
 		return false, nil

@@ -40,7 +40,8 @@ func (r *Budgets) Read(ctx context.Context, o recovery.Observation, phase v1alph
 	}
 	if plan == nil || plan.UID != side.UID {
 		return []recovery.Budget{{Budget: &all[0], Fault: recovery.Faultf(v1alpha1.ReasonBudgetUnknown,
-			"plan %s no longer exists, so it is unknown whether TeardownBudget %s selects it; the cluster was not deleted", side.Plan, all[0].Name)}}, nil
+			"plan %s no longer exists, so it is unknown whether TeardownBudget %s selects it; the cluster was not deleted",
+			side.Plan, all[0].Name)}}, nil
 	}
 	sharing, err := r.SharingPlans(ctx, o.Run.Namespace, side.Plan, side.Cluster)
 	if err != nil {

@@ -71,7 +71,10 @@ func (s *Store) imported(ctx context.Context, run *v1alpha1.RecoveryRun) (*steps
 	}
 	owner := metav1.GetControllerOf(held)
 	if held.Type != SecretType || owner == nil || owner.UID != run.Status.Pinned.PlanUID {
-		return nil, recovery.Faultf(v1alpha1.ReasonCAKeysUnknown, "Secret %s does not contain CA keys that were imported for this plan; delete it. To keep the CA keys, import them again: refloat cluster ca import %s FILE --identity KEYS", key, run.Spec.PlanRef.Name)
+		return nil, recovery.Faultf(v1alpha1.ReasonCAKeysUnknown,
+			"Secret %s does not contain CA keys that were imported for this plan; delete it. "+
+				"To keep the CA keys, import them again: refloat cluster ca import %s FILE --identity KEYS",
+			key, run.Spec.PlanRef.Name)
 	}
 	return &steps.HeldCA{KeptCA: describe(held.Name, partsOf(held.Data), held.CreationTimestamp.Time)}, nil
 }
@@ -95,7 +98,10 @@ func (s *Store) Read(ctx context.Context, run *v1alpha1.RecoveryRun, kept *v1alp
 	id := partsOf(held.Data)
 	now := describe(key.Name, id, kept.KeptAt.Time)
 	if err != nil || held.Type != SecretType || now.Fingerprint != kept.Fingerprint || !slices.Equal(now.Parts, kept.Parts) {
-		return nil, recovery.Faultf(v1alpha1.ReasonCAKeysLost, "Secret %s with the CA keys of the old cluster is missing or was changed; import the keys from a backup (refloat cluster ca import %s FILE --identity KEYS), or set spec.cluster.ca of the plan to Rotate. Then start another rebuild",
+		return nil, recovery.Faultf(v1alpha1.ReasonCAKeysLost,
+			"Secret %s with the CA keys of the old cluster is missing or was changed; "+
+				"import the keys from a backup (refloat cluster ca import %s FILE --identity KEYS), or set spec.cluster.ca of the plan to Rotate. "+
+				"Then start another rebuild",
 			key, run.Spec.PlanRef.Name)
 	}
 	return id, nil
@@ -115,7 +121,8 @@ func (s *Store) Keep(ctx context.Context, run *v1alpha1.RecoveryRun, now time.Ti
 		Type: SecretType, Data: flat(id),
 	}
 	if err := s.write(ctx, kept); err != nil {
-		return v1alpha1.KeptCA{}, fmt.Errorf("store the CA keys of Cluster %s in Secret %s: %w", run.Status.Pinned.Plan.Cluster.Name, kept.Name, withoutContent(err))
+		return v1alpha1.KeptCA{}, fmt.Errorf("store the CA keys of Cluster %s in Secret %s: %w",
+			run.Status.Pinned.Plan.Cluster.Name, kept.Name, withoutContent(err))
 	}
 	return describe(kept.Name, id, now), nil
 }

@@ -34,7 +34,11 @@ func (s *Store) HandOver(ctx context.Context, run *v1alpha1.RecoveryRun, plan *v
 	left := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: run.Namespace, Name: steps.HandedOnName(plan.Name), OwnerReferences: []metav1.OwnerReference{access.OwnedByPlan(plan)},
-			Annotations: map[string]string{annotationKeptBy: run.Name, annotationKeptAt: kept.KeptAt.UTC().Format(time.RFC3339Nano), annotationKeptOf: ""},
+			Annotations: map[string]string{
+				annotationKeptBy: run.Name,
+				annotationKeptAt: kept.KeptAt.UTC().Format(time.RFC3339Nano),
+				annotationKeptOf: "",
+			},
 		},
 		Type: SecretType, Data: flat(id),
 	}
@@ -42,7 +46,8 @@ func (s *Store) HandOver(ctx context.Context, run *v1alpha1.RecoveryRun, plan *v
 		left.Annotations[annotationKeptOf] = string(p.UID)
 	}
 	if err := s.write(ctx, left); err != nil {
-		return fmt.Errorf("copy the CA keys of Cluster %s to Secret %s of plan %s: %w", plan.Spec.Cluster.Name, left.Name, plan.Name, withoutContent(err))
+		return fmt.Errorf("copy the CA keys of Cluster %s to Secret %s of plan %s: %w",
+			plan.Spec.Cluster.Name, left.Name, plan.Name, withoutContent(err))
 	}
 	return nil
 }
@@ -62,7 +67,8 @@ func (s *Store) handedOver(ctx context.Context, run *v1alpha1.RecoveryRun) ([]v1
 	plan, a := run.Status.Pinned.PlanUID, held.Annotations
 	at, err := time.Parse(time.RFC3339Nano, a[annotationKeptAt])
 	if owner := metav1.GetControllerOf(held); err != nil || held.Type != SecretType || owner == nil || owner.UID != plan {
-		return nil, recovery.Faultf(v1alpha1.ReasonCAKeysUnknown, "Secret %s does not contain CA keys that a run of this plan saved; delete it", key)
+		return nil, recovery.Faultf(v1alpha1.ReasonCAKeysUnknown,
+			"Secret %s does not contain CA keys that a run of this plan saved; delete it", key)
 	}
 	kept := describe(held.Name, partsOf(held.Data), at)
 	return []v1alpha1.RecoveryRun{steps.HandedOn(a[annotationKeptBy], held.UID, plan, types.UID(a[annotationKeptOf]), kept)}, nil

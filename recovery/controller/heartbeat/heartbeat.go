@@ -66,8 +66,11 @@ func (r *Renewer) SetupWithManager(mgr ctrl.Manager) error {
 func (r *Renewer) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	held, _ := r.connections.LoadAndDelete(request.NamespacedName)
 	cluster := capi.ClusterMetadata(r.Cache.RESTMapper())
-	if err := r.Cache.Get(ctx, request.NamespacedName, cluster); err != nil || cluster.Annotations[capi.AnnotationPlan] == "" || cluster.DeletionTimestamp != nil {
+	if err := r.Cache.Get(ctx, request.NamespacedName, cluster); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	if cluster.Annotations[capi.AnnotationPlan] == "" || cluster.DeletionTimestamp != nil {
+		return ctrl.Result{}, nil
 	}
 	now := r.Clusters.Clock.Now()
 	if age := now.Sub(cluster.CreationTimestamp.Time); age < Interval { // it is still starting

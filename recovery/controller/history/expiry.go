@@ -21,7 +21,8 @@ const expireAtOnce = 50
 
 // expired returns the old runs to delete.
 func (s *Store) expired(ctx context.Context, plan *v1alpha1.RecoveryPlan) []*v1alpha1.RecoveryRun {
-	all, err := s.RunsThat(ctx, plan.Namespace, func(run *v1alpha1.RecoveryRun) bool { return run.Status.FinishedAt != nil }, queue.OfPlan(plan.Name))
+	finished := func(run *v1alpha1.RecoveryRun) bool { return run.Status.FinishedAt != nil }
+	all, err := s.RunsThat(ctx, plan.Namespace, finished, queue.OfPlan(plan.Name))
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "cannot list old runs; none is deleted")
 		return nil
@@ -33,7 +34,8 @@ func (s *Store) expired(ctx context.Context, plan *v1alpha1.RecoveryPlan) []*v1a
 // LabelPast labels the runs that no controller needs any more, so that the caches omit them.
 func (s *Store) LabelPast(ctx context.Context, plan *v1alpha1.RecoveryPlan) error {
 	seen := &v1alpha1.RecoveryRunList{}
-	if err := s.Client.List(ctx, seen, client.InNamespace(plan.Namespace), queue.OfPlan(plan.Name), queue.Present(), client.UnsafeDisableDeepCopy); err != nil {
+	err := s.Client.List(ctx, seen, client.InNamespace(plan.Namespace), queue.OfPlan(plan.Name), queue.Present(), client.UnsafeDisableDeepCopy)
+	if err != nil {
 		return fmt.Errorf("list the finished runs of plan %s: %w", plan.Name, err)
 	}
 	for _, run := range queue.Past(plan.Name, seen.Items) {

@@ -70,7 +70,12 @@ func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
 	plan, status := o.Plan.DeepCopy(), o.Run.Status
 	before := plan.Status.LastRun
 	plan.Status.LastRun = &v1alpha1.LastRun{
-		Name: o.Run.Name, UID: o.Run.UID, Operation: o.Run.Spec.Operation, Result: recovery.ResultOf(o.Run), Outcome: status.Outcome, FinishedAt: metav1.NewTime(status.FinishedAt.Time),
+		Name:       o.Run.Name,
+		UID:        o.Run.UID,
+		Operation:  o.Run.Spec.Operation,
+		Result:     recovery.ResultOf(o.Run),
+		Outcome:    status.Outcome,
+		FinishedAt: metav1.NewTime(status.FinishedAt.Time),
 	}
 	if used := status.Pinned.Point; used != nil {
 		plan.Status.LastRun.Point = used.Name

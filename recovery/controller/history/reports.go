@@ -66,7 +66,8 @@ func (s *Store) final(ctx context.Context, run *v1alpha1.RecoveryRun, held *core
 // has no history.
 func (s *Store) earlierRuns(ctx context.Context, run *v1alpha1.RecoveryRun) []report.Past {
 	all := &v1alpha1.RecoveryRunList{}
-	if err := s.Client.List(ctx, all, client.InNamespace(run.Namespace), queue.OfPlan(run.Spec.PlanRef.Name), client.UnsafeDisableDeepCopy); err != nil {
+	err := s.Client.List(ctx, all, client.InNamespace(run.Namespace), queue.OfPlan(run.Spec.PlanRef.Name), client.UnsafeDisableDeepCopy)
+	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "cannot list earlier runs; the report has no comparison with them")
 		return nil
 	}

@@ -9,5 +9,7 @@ import (
 
 // RememberRequest stores the run in the record of its cluster before anything else.
 func (s *Store) RememberRequest(ctx context.Context, o recovery.Observation) error {
-	return s.ChangeClusterRecord(ctx, o.Plan.Namespace, o.Plan.Spec.Cluster.Name, func(record *recovery.ClusterRecord) { gates.Remember(record, o.Run) })
+	return s.ChangeClusterRecord(ctx, o.Plan.Namespace, o.Plan.Spec.Cluster.Name, func(record *recovery.ClusterRecord) {
+		gates.Remember(record, o.Run)
+	})
 }

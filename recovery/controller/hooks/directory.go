@@ -75,7 +75,9 @@ func (c *Caller) applyAll(ctx context.Context, namespace string, objects []capi.
 
 // applyOne applies one object and returns its new version. If at is set, the object has to have
 // that version.
-func (c *Caller) applyOne(ctx context.Context, namespace string, src capi.Source, at string, options ...client.ApplyOption) (version string, err error) {
+func (c *Caller) applyOne(
+	ctx context.Context, namespace string, src capi.Source, at string, options ...client.ApplyOption,
+) (version string, err error) {
 	u := src.Object.DeepCopy()
 	u.SetNamespace(namespace)
 	u.SetResourceVersion(at)
@@ -85,9 +87,12 @@ func (c *Caller) applyOne(ctx context.Context, namespace string, src capi.Source
 	case err == nil:
 		return u.GetResourceVersion(), nil
 	case apierrors.IsConflict(err) && apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict):
-		return "", recovery.Faultf(v1alpha1.ReasonSwitchInvalid, "%s has fields of another field manager: %s; leave them to field manager %s", what, oneLine(err), switchManager)
+		return "", recovery.Faultf(v1alpha1.ReasonSwitchInvalid,
+			"%s has fields of another field manager: %s; leave them to field manager %s",
+			what, oneLine(err), switchManager)
 	case apierrors.IsForbidden(err):
-		return "", recovery.Faultf(v1alpha1.ReasonSwitchInvalid, "cannot write %s: %s; allow refloat-applier to create and patch it", what, oneLine(err))
+		return "", recovery.Faultf(v1alpha1.ReasonSwitchInvalid,
+			"cannot write %s: %s; allow refloat-applier to create and patch it", what, oneLine(err))
 	case apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
 		return "", recovery.Faultf(v1alpha1.ReasonSwitchInvalid, "the management cluster rejects %s: %s", what, oneLine(err))
 	}
@@ -115,7 +120,8 @@ func (c *Caller) checkAllowed(src capi.Source, namespace string) error {
 	case u.GetName() == "":
 		return no("has no metadata.name")
 	case gvk.Group == v1alpha1.GroupVersion.Group, strings.HasSuffix("."+gvk.Group, ".cluster.x-k8s.io"),
-		gvk.Group == "rbac.authorization.k8s.io", gvk.Group == "coordination.k8s.io", gvk.Group == "" && gvk.Kind != "ConfigMap" && gvk.Kind != "Service":
+		gvk.Group == "rbac.authorization.k8s.io", gvk.Group == "coordination.k8s.io",
+		gvk.Group == "" && gvk.Kind != "ConfigMap" && gvk.Kind != "Service":
 		return no("is not allowed in a switch; use DNS records, Services or ConfigMaps")
 	case len(u.GetOwnerReferences()) > 0 || len(u.GetFinalizers()) > 0:
 		return no("has metadata.ownerReferences or metadata.finalizers; remove them")

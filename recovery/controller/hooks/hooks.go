@@ -113,9 +113,17 @@ func (c *Caller) bodyOf(ctx context.Context, run *v1alpha1.RecoveryRun, call *re
 		return h
 	}
 	return Body{
-		Kind: call.Kind, Hook: call.Name, Namespace: run.Namespace, Plan: cmp.Or(run.Spec.Rehearses, &run.Spec.PlanRef).Name, Run: run.Name, RunUID: run.UID,
-		Operation: string(run.Spec.Operation), Reason: run.Spec.Reason, Epoch: f.Epoch,
-		From: side(f.From, from), To: side(f.To, run.Status.Target),
+		Kind:      call.Kind,
+		Hook:      call.Name,
+		Namespace: run.Namespace,
+		Plan:      cmp.Or(run.Spec.Rehearses, &run.Spec.PlanRef).Name,
+		Run:       run.Name,
+		RunUID:    run.UID,
+		Operation: string(run.Spec.Operation),
+		Reason:    run.Spec.Reason,
+		Epoch:     f.Epoch,
+		From:      side(f.From, from),
+		To:        side(f.To, run.Status.Target),
 	}
 }
 

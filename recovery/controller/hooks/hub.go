@@ -48,9 +48,15 @@ func (c *Caller) CallHub(ctx context.Context, o recovery.Observation, task recov
 
 // HubMessage returns the message for the hook of a hub, with its credentials. sender is the first
 // part of its idempotency key.
-func (c *Caller) HubMessage(ctx context.Context, run *v1alpha1.RecoveryRun, hook v1alpha1.Hook, sender string, body HubBody) (httpclient.Message, error) {
+func (c *Caller) HubMessage(
+	ctx context.Context, run *v1alpha1.RecoveryRun, hook v1alpha1.Hook, sender string, body HubBody,
+) (httpclient.Message, error) {
 	m := httpclient.Message{
-		URL: hook.URL, Key: fmt.Sprintf("%s/hub-%s-%s", sender, body.Hook, body.Kind), Body: body, Timeout: recovery.HookTimeout(hook), Now: c.Clock.Now(),
+		URL:     hook.URL,
+		Key:     fmt.Sprintf("%s/hub-%s-%s", sender, body.Hook, body.Kind),
+		Body:    body,
+		Timeout: recovery.HookTimeout(hook),
+		Now:     c.Clock.Now(),
 	}
 	if ref := hook.SecretRef; ref != nil {
 		s, err := c.Secret(ctx, run, ref.Name, "spec.hubs")

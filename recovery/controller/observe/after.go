@@ -75,7 +75,8 @@ func awaited(name string, own []*v1alpha1.RecoveryPlan, all []v1alpha1.RecoveryP
 			}
 		}
 		for i := range all {
-			if slices.ContainsFunc(all[i].Spec.After, func(ref v1alpha1.PlanReference) bool { return slices.Contains(served, ref) }) && !all[i].Temporary() {
+			follows := slices.ContainsFunc(all[i].Spec.After, func(ref v1alpha1.PlanReference) bool { return slices.Contains(served, ref) })
+			if follows && !all[i].Temporary() {
 				names = append(names, all[i].Name)
 			}
 		}
@@ -86,7 +87,14 @@ func awaited(name string, own []*v1alpha1.RecoveryPlan, all []v1alpha1.RecoveryP
 	})
 }
 
-func (r *Observer) other(ctx context.Context, waiting *v1alpha1.RecoveryRun, name string, plans []v1alpha1.RecoveryPlan, runs []v1alpha1.RecoveryRun, policies []v1alpha1.FailoverPolicy) recovery.OtherPlan {
+func (r *Observer) other(
+	ctx context.Context,
+	waiting *v1alpha1.RecoveryRun,
+	name string,
+	plans []v1alpha1.RecoveryPlan,
+	runs []v1alpha1.RecoveryRun,
+	policies []v1alpha1.FailoverPolicy,
+) recovery.OtherPlan {
 	named := func(name string) *v1alpha1.RecoveryPlan {
 		if i := slices.IndexFunc(plans, func(p v1alpha1.RecoveryPlan) bool { return p.Name == name }); i >= 0 {
 			return &plans[i]
@@ -120,7 +128,8 @@ func (r *Observer) other(ctx context.Context, waiting *v1alpha1.RecoveryRun, nam
 // serving returns the plan whose cluster has the users of a plan. A failover sends them there before it commits.
 func serving(plan *v1alpha1.RecoveryPlan, runs []v1alpha1.RecoveryRun) string {
 	for i := range runs {
-		if run := &runs[i]; run.Spec.PlanRef.Name == plan.Name && recovery.FailsOver(run) && len(run.Finalizers) > 0 && recovery.RecoveredAt(run) != nil {
+		run := &runs[i]
+		if run.Spec.PlanRef.Name == plan.Name && recovery.FailsOver(run) && len(run.Finalizers) > 0 && recovery.RecoveredAt(run) != nil {
 			return recovery.IncomingSide(run).Plan
 		}
 	}

@@ -119,7 +119,8 @@ func (r *Observer) scheduleOf(ctx context.Context, o *recovery.Observation) (*v1
 		}
 		live := &metav1.PartialObjectMetadata{}
 		live.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("RecoverySchedule"))
-		if r.Reader.Get(ctx, key, live) == nil && live.UID == schedule.UID && live.Generation == schedule.Generation && live.DeletionTimestamp == nil {
+		found := r.Reader.Get(ctx, key, live) == nil
+		if found && live.UID == schedule.UID && live.Generation == schedule.Generation && live.DeletionTimestamp == nil {
 			return schedule, nil
 		}
 	}

@@ -61,7 +61,12 @@ var ErrElsewhere = errors.New("the run belongs to another shard")
 
 // Read observes a run. With an error, the observation has the parts that could be read.
 func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Observation, error) {
-	o := recovery.Observation{Run: &v1alpha1.RecoveryRun{}, Now: r.Clock.Now(), ClocksDiffer: serverclock.Difference(r.Clock), Demand: r.Demand}
+	o := recovery.Observation{
+		Run:          &v1alpha1.RecoveryRun{},
+		Now:          r.Clock.Now(),
+		ClocksDiffer: serverclock.Difference(r.Clock),
+		Demand:       r.Demand,
+	}
 	if err := r.Reader.Get(ctx, key, o.Run); err != nil {
 		return o, fmt.Errorf("read run %s: %w", key, err)
 	}

@@ -28,7 +28,8 @@ const turnLasts = time.Minute
 // turn returns what a scheduled run waits for before it starts. The cache lags behind, so the
 // places that were given are remembered.
 func (r *Observer) turn(ctx context.Context, o recovery.Observation) (string, error) {
-	if other, _ := gates.AfterOthers(o); o.Run.Spec.Schedule == nil || other.Waiting != "" || o.Shard.Missing != "" || o.Lock.State == recovery.LockMine {
+	other, _ := gates.AfterOthers(o)
+	if o.Run.Spec.Schedule == nil || other.Waiting != "" || o.Shard.Missing != "" || o.Lock.State == recovery.LockMine {
 		return "", nil
 	}
 	t := &r.turns

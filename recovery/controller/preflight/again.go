@@ -12,7 +12,12 @@ import (
 // CheckAgain repeats the checks with the pinned manifests after a wait, for example for an approval.
 // It returns the findings also with an error.
 func (c *Checker) CheckAgain(ctx context.Context, run *v1alpha1.RecoveryRun, m *rendering.Result) (*Findings, error) {
-	f := &Findings{Manifests: m, Previous: run.Status.Previous.DeepCopy(), Blockers: run.Status.Blockers, Owners: slices.Clone(run.Status.GitOpsOwners)}
+	f := &Findings{
+		Manifests: m,
+		Previous:  run.Status.Previous.DeepCopy(),
+		Blockers:  run.Status.Blockers,
+		Owners:    slices.Clone(run.Status.GitOpsOwners),
+	}
 	if err := c.all(ctx, run, f, (*Checker).stillCreatable, (*Checker).findOwners); err != nil {
 		return f, err
 	}
@@ -42,7 +47,9 @@ func (c *Checker) stillCreatable(ctx context.Context, run *v1alpha1.RecoveryRun,
 		return err
 	}
 	if plan != nil && recovery.DeletesPrevious(run) && plan.Spec.Teardown.Policy == v1alpha1.TeardownForbidden {
-		return recovery.Faultf(v1alpha1.ReasonTeardownForbidden, "plan %s now forbids deleting Cluster %s (spec.teardown.policy); nothing was deleted", plan.Name, f.Previous.Name)
+		return recovery.Faultf(v1alpha1.ReasonTeardownForbidden,
+			"plan %s now forbids deleting Cluster %s (spec.teardown.policy); nothing was deleted",
+			plan.Name, f.Previous.Name)
 	}
 	if err := c.all(ctx, run, &Findings{}, (*Checker).findPrevious, (*Checker).secretsExist); err != nil {
 		return err

@@ -20,7 +20,9 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 		return err
 	}
 	if plan == nil {
-		return recovery.Faultf(v1alpha1.ReasonPlanNotFound, "plan %s was deleted during the preflight; nothing else was deleted. Create the plan, then start another run", recovery.IncomingSide(run).Plan)
+		return recovery.Faultf(v1alpha1.ReasonPlanNotFound,
+			"plan %s was deleted during the preflight; nothing else was deleted. Create the plan, then start another run",
+			recovery.IncomingSide(run).Plan)
 	}
 	e := &evaluation{Checker: c, run: run, facts: objectives(plan, c.Clock.Now()), plan: plan, fetched: forRun(run, f.Previous), found: f}
 	e.deletes = recovery.DeletesPrevious(run) && f.Previous != nil && f.Previous.UID != ""
@@ -35,7 +37,8 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 	}
 	// A user who says that the cluster is dead cannot wait for a helper that may never come, but a build
 	// ends soon. A policy can be wrong about a silent cluster.
-	if e.unavailable != nil && (recovery.Graceful(run) || run.Spec.Proposal != nil && e.deletes) || errors.Is(e.unavailable, helper.ErrBuilding) {
+	waits := recovery.Graceful(run) || run.Spec.Proposal != nil && e.deletes
+	if e.unavailable != nil && waits || errors.Is(e.unavailable, helper.ErrBuilding) {
 		return e.unavailable // the preflight tries again
 	}
 	f.Blockers = recoverability.Judge(e.facts).Blocking()
@@ -46,7 +49,10 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 // leftBy reports whether the previous cluster is still as a failed run left it. Once Git has changed, it may have
 // been fixed, so that blockers count again.
 func (f *Findings) leftBy(failed *v1alpha1.FailedCommit) bool {
-	return failed != nil && f.Previous != nil && failed.ClusterUID != "" && failed.ClusterUID == f.Previous.UID && failed.Has(f.Manifests.Rendered.Commit, f.Manifests.Rendered.RebuildDigest)
+	if failed == nil || f.Previous == nil || failed.ClusterUID == "" {
+		return false
+	}
+	return failed.ClusterUID == f.Previous.UID && failed.Has(f.Manifests.Rendered.Commit, f.Manifests.Rendered.RebuildDigest)
 }
 
 func deniedAgain(err error) bool {

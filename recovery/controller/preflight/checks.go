@@ -40,7 +40,11 @@ var checks = []struct {
 		{checkEach, recoverability.CheckBootstrapSecrets, (*evaluation).lookUpBootstrapSecrets},
 	}},
 	// A recovery point of the other plan proves a promoted commit. If not, the run continues with a warning.
-	{deletions | drills | failovers | rehearsals, (*Checker).provePromotion, []step{{renderLimit, recoverability.CheckGit, (*evaluation).promoted}}},
+	{
+		deletions | drills | failovers | rehearsals,
+		(*Checker).provePromotion,
+		[]step{{renderLimit, recoverability.CheckGit, (*evaluation).promoted}},
+	},
 	// A failover does not bring the commit of an attacker up on the standby.
 	{failovers | rehearsals, (*Checker).standbyDistrusts, aboutTheRequest},
 	// The commit can be fetched and rendered.
@@ -51,7 +55,11 @@ var checks = []struct {
 	// No workload needs an object that waits for it. An evaluation gets this from lint.
 	{deletions | drills, ofCommit((*Checker).applyOrderFinishes), nil},
 	// The manifests have the CronJobs of the plan's own checks.
-	{deletions | drills | failovers | rehearsals, ofCommit((*Checker).checksDefined), same(recoverability.CheckRendering, (*Checker).checksDefined)},
+	{
+		deletions | drills | failovers | rehearsals,
+		ofCommit((*Checker).checksDefined),
+		same(recoverability.CheckRendering, (*Checker).checksDefined),
+	},
 	// Another run did not do the same a moment ago.
 	{deletions, (*Checker).notJustRebuilt, aboutTheRequest},
 	// No Cluster has the temporary name, or is left from a drill that reached another cluster. drillable reports the latter.
@@ -59,7 +67,11 @@ var checks = []struct {
 	// The copy shares no address or cloud resource with the live cluster.
 	{drills, (*Checker).isolated, []step{{renderLimit, recoverability.CheckDrill, (*evaluation).drillable}}},
 	// Nor does a cluster that has another name than in Git.
-	{deletions | failovers | rehearsals, ofCommit((*Checker).apartFromOriginal), same(recoverability.CheckClusterAPI, (*Checker).apartFromOriginal)},
+	{
+		deletions | failovers | rehearsals,
+		ofCommit((*Checker).apartFromOriginal),
+		same(recoverability.CheckClusterAPI, (*Checker).apartFromOriginal),
+	},
 	// A compromised cluster belongs to the plan.
 	{deletions, (*Checker).findCompromised, []step{{checkEach, recoverability.CheckOwnership, (*evaluation).compromised}}},
 	{deletions | drills | failovers, (*Checker).findExposure, aboutTheRequest},
@@ -80,7 +92,11 @@ var checks = []struct {
 	// Collects the blockers of the commit.
 	{deletions, (*Checker).findBlockers, commitChecks},
 	// Without a last backup, the backups that there are meet the objective.
-	{deletions | failovers | rehearsals, (*Checker).dataRestorable, []step{{checkEach, recoverability.CheckData, (*evaluation).dataProtected}}},
+	{
+		deletions | failovers | rehearsals,
+		(*Checker).dataRestorable,
+		[]step{{checkEach, recoverability.CheckData, (*evaluation).dataProtected}},
+	},
 	// No data is lost. It is late, to be close to the deletion. refloat loss shows it beforehand.
 	{deletions, (*Checker).checkLoss, aboutTheRequest},
 	// Again, because the cluster may answer only now.

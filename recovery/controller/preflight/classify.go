@@ -76,7 +76,10 @@ func ofChart(err error) bool {
 		missing     *helm.NotFoundError
 		changed     *helm.DigestError
 	)
-	return errors.As(err, &invalid) || errors.As(err, &unreachable) && !unreachable.Git() || errors.As(err, &missing) || errors.As(err, &changed)
+	return errors.As(err, &invalid) ||
+		errors.As(err, &unreachable) && !unreachable.Git() ||
+		errors.As(err, &missing) ||
+		errors.As(err, &changed)
 }
 
 // webhookDown reports whether a controller of Cluster API does not answer. The API server calls its

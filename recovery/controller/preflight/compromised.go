@@ -34,7 +34,8 @@ func (c *Checker) findCompromised(ctx context.Context, run *v1alpha1.RecoveryRun
 	}
 	if !old.Exists {
 		rendered := f.Manifests.Rendered // unlike f.Notes, its warnings reach the report
-		rendered.Warnings = append([]string{"this management cluster has no earlier Cluster of the plan, so nothing was fenced or detached"}, rendered.Warnings...)
+		warning := "this management cluster has no earlier Cluster of the plan, so nothing was fenced or detached"
+		rendered.Warnings = append([]string{warning}, rendered.Warnings...)
 		return nil
 	}
 	if old.Foreign != nil && !old.Kept() {
@@ -103,7 +104,9 @@ func (*Checker) standbyDistrusts(_ context.Context, run *v1alpha1.RecoveryRun, _
 	if from.CompromisedSince == nil || recovery.AfterAttack(run) || !engine.IsRepository(from.Source, run.Status.Pinned.Plan.Source.URL) {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonRepositoryUnusable, "plan %s is marked as compromised, and plan %s still trusts the same repository. Mark it first: refloat rebuild %[2]s --compromised --before %s",
+	return recovery.Faultf(v1alpha1.ReasonRepositoryUnusable,
+		"plan %s is marked as compromised, and plan %s still trusts the same repository. "+
+			"Mark it first: refloat rebuild %[2]s --compromised --before %s",
 		recovery.OutgoingSide(run).Plan, recovery.IncomingSide(run).Plan, from.CompromisedSince.UTC().Format(time.RFC3339))
 }
 
@@ -111,7 +114,8 @@ func (*Checker) standbyDistrusts(_ context.Context, run *v1alpha1.RecoveryRun, _
 func (e *evaluation) compromised(context.Context) error {
 	if recovery.AfterAttack(e.run) {
 		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckOwnership, Warning: true, Message: fmt.Sprintf(
-			"the plan is marked as compromised since %s, so runs use an earlier recovery point instead of Git. When the repository is clean: refloat cluster release %s",
+			"the plan is marked as compromised since %s, so runs use an earlier recovery point instead of Git. "+
+				"When the repository is clean: refloat cluster release %s",
 			recovery.CompromisedSince(e.run).UTC().Format(time.RFC3339), e.plan.Name)})
 	}
 	return nil
@@ -126,7 +130,13 @@ func (c *Checker) findExposure(ctx context.Context, run *v1alpha1.RecoveryRun, f
 		return nil
 	}
 	rendered := f.Manifests.Rendered
-	facts := exposure.Facts{Since: recovery.CompromisedSince(run), Namespace: run.Namespace, Plan: run.Status.Pinned.Plan, State: rendered.State, Cluster: rendered.Cluster}
+	facts := exposure.Facts{
+		Since:     recovery.CompromisedSince(run),
+		Namespace: run.Namespace,
+		Plan:      run.Status.Pinned.Plan,
+		State:     rendered.State,
+		Cluster:   rendered.Cluster,
+	}
 	facts.Later, facts.LaterErr = c.laterObjects(ctx, run)
 	facts.Commits, facts.Continues, facts.CommitsErr = c.laterCommits(ctx, run, rendered.Commit)
 	f.exposure = exposure.Of(facts)
@@ -146,7 +156,8 @@ func (c *Checker) laterObjects(ctx context.Context, run *v1alpha1.RecoveryRun) (
 			continue
 		}
 		setting, failed := c.Renderer.Points.Setting(ctx, e)
-		all, err = append(all, slices.DeleteFunc(setting.Inventory, func(id manifests.ID) bool { return !exposure.HoldsSecrets(id) })...), cmp.Or(err, failed)
+		all = append(all, slices.DeleteFunc(setting.Inventory, func(id manifests.ID) bool { return !exposure.HoldsSecrets(id) })...)
+		err = cmp.Or(err, failed)
 	}
 	return all, err
 }

@@ -20,11 +20,17 @@ import (
 // successorOf returns the cluster that gets the data of the one that a run replaces.
 func successorOf(run *v1alpha1.RecoveryRun, f *Findings) *data.Successor {
 	failover := run.Status.Failover
-	return &data.Successor{Plan: f.Manifests.Rendered.Data, Promotes: failover != nil, Exists: failover != nil && (f.Standby || failover.Standby)}
+	return &data.Successor{
+		Plan:     f.Manifests.Rendered.Data,
+		Promotes: failover != nil,
+		Exists:   failover != nil && (f.Standby || failover.Standby),
+	}
 }
 
 // surveyData returns the claims that the last backup of a run would have; nil if the run takes none.
-func (c *Checker) surveyData(ctx context.Context, run *v1alpha1.RecoveryRun, target engine.Target, m *rendering.Result, next data.Successor) (map[manifests.ID]loss.Backup, error) {
+func (c *Checker) surveyData(
+	ctx context.Context, run *v1alpha1.RecoveryRun, target engine.Target, m *rendering.Result, next data.Successor,
+) (map[manifests.ID]loss.Backup, error) {
 	if m.Rendered.Data == nil || target.Simulated {
 		return nil, nil
 	}
@@ -73,14 +79,21 @@ func (c *Checker) dataRestorable(ctx context.Context, run *v1alpha1.RecoveryRun,
 // objectiveKept is for an ungraceful failover, which is the only run that deletes a cluster that answers without a
 // last backup. It lets a policy go on, because that cannot ask a user.
 func (c *Checker) objectiveKept(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if recovery.Graceful(run) || !recovery.FailsOver(run) || !recovery.DeletesPrevious(run) || run.Spec.Proposal != nil ||
-		run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) || run.Status.Pinned.Plan.Objective.RecoveryPoint == nil || f.Previous == nil || f.Previous.KubeSystemUID == "" {
+	if recovery.Graceful(run) || !recovery.FailsOver(run) || !recovery.DeletesPrevious(run) || run.Spec.Proposal != nil {
+		return nil
+	}
+	if run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) || run.Status.Pinned.Plan.Objective.RecoveryPoint == nil {
+		return nil
+	}
+	if f.Previous == nil || f.Previous.KubeSystemUID == "" {
 		return nil
 	}
 	ctx, cancel := hurried(ctx, run, ungracefulLook)
 	defer cancel()
 	if why := c.missedObjective(ctx, run, f); why != "" {
-		return recovery.Faultf(v1alpha1.ReasonWouldLose, "%s. Cluster %s answers and was not deleted; add --graceful to take a last backup, or --override unrecoverable", why, f.Previous.Name)
+		return recovery.Faultf(v1alpha1.ReasonWouldLose,
+			"%s. Cluster %s answers and was not deleted; add --graceful to take a last backup, or --override unrecoverable",
+			why, f.Previous.Name)
 	}
 	return nil
 }
@@ -93,9 +106,13 @@ func keptOldCluster(run *v1alpha1.RecoveryRun, f *Findings) error {
 	case recovery.DeletesPrevious(run) || run.Status.Failover.FromIdle:
 		return nil
 	case len(shared) > 0 && !f.Standby:
-		return recovery.Faultf(v1alpha1.ReasonNotRestored, "%s would continue the archive of a cluster that is kept; make it a standby database, or %s", recovery.Some(shared), instead)
+		return recovery.Faultf(v1alpha1.ReasonNotRestored,
+			"%s would continue the archive of a cluster that is kept; make it a standby database, or %s",
+			recovery.Some(shared), instead)
 	case recovery.Graceful(run):
-		return recovery.Faultf(v1alpha1.ReasonWouldLose, "the last writes would be lost, because a fence that keeps the cluster takes no last backup; %s, or add --ungraceful", instead)
+		return recovery.Faultf(v1alpha1.ReasonWouldLose,
+			"the last writes would be lost, because a fence that keeps the cluster takes no last backup; %s, or add --ungraceful",
+			instead)
 	}
 	return nil
 }
@@ -107,7 +124,9 @@ func promotionLasts(run *v1alpha1.RecoveryRun, plan *data.Plan) error {
 	if len(undone) == 0 || !recovery.FailsOver(run) || run.Spec.Proposal != nil || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonNotRestored, "%s. Nothing was fenced; to go on and commit the promotion at once, add --override unrecoverable", undone[0])
+	return recovery.Faultf(v1alpha1.ReasonNotRestored,
+		"%s. Nothing was fenced; to go on and commit the promotion at once, add --override unrecoverable",
+		undone[0])
 }
 
 // missedObjective returns why a failure of the cluster would lose too much now. It is empty if it would not, or
@@ -130,7 +149,8 @@ func (c *Checker) missedObjective(ctx context.Context, run *v1alpha1.RecoveryRun
 		return err.Error()
 	}
 	if limit := run.Status.Pinned.Plan.Objective.RecoveryPoint; limit != nil && age > limit.Duration {
-		return fmt.Sprintf("the newest backup of %s lacks the writes of %s, and spec.objective.recoveryPoint allows %s", volume, text.Duration(age), text.Duration(limit.Duration))
+		return fmt.Sprintf("the newest backup of %s lacks the writes of %s, and spec.objective.recoveryPoint allows %s",
+			volume, text.Duration(age), text.Duration(limit.Duration))
 	}
 	return ""
 }
@@ -142,7 +162,11 @@ func (e *evaluation) dataProtected(ctx context.Context) error {
 		return nil
 	}
 	if why := e.missedObjective(ctx, e.run, &Findings{Manifests: e.manifests}); why != "" {
-		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckData, Message: "if the cluster failed now, data would be lost: " + why, Warning: true})
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{
+			Check:   recoverability.CheckData,
+			Message: "if the cluster failed now, data would be lost: " + why,
+			Warning: true,
+		})
 	}
 	return nil
 }

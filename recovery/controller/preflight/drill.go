@@ -25,7 +25,9 @@ func (c *Checker) nameFree(ctx context.Context, run *v1alpha1.RecoveryRun, _ *Fi
 	if !obs.Exists {
 		return c.noMisdirectedDrill(ctx, run)
 	}
-	return recovery.Faultf(v1alpha1.ReasonNameTaken, "Cluster %s/%s already has the temporary name of this drill; it was not changed. Delete it if it is unused, or start another drill, which gets another name",
+	return recovery.Faultf(v1alpha1.ReasonNameTaken,
+		"Cluster %s/%s already has the temporary name of this drill; it was not changed. "+
+			"Delete it if it is unused, or start another drill, which gets another name",
 		run.Namespace, name)
 }
 
@@ -47,7 +49,9 @@ func (c *Checker) noMisdirectedDrill(ctx context.Context, run *v1alpha1.Recovery
 			return err
 		}
 		if obs.Exists && obs.UID == target.UID {
-			return recovery.Faultf(v1alpha1.ReasonDrillRefused, "Cluster %s/%s of drill %s still exists, because another cluster answered in its place. Find out which one (refloat why %s), then delete the Cluster",
+			return recovery.Faultf(v1alpha1.ReasonDrillRefused,
+				"Cluster %s/%s of drill %s still exists, because another cluster answered in its place. "+
+					"Find out which one (refloat why %s), then delete the Cluster",
 				run.Namespace, target.Name, left[i].Name, left[i].Name)
 		}
 	}

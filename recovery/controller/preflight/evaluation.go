@@ -73,14 +73,24 @@ func (c *Checker) Evaluate(ctx context.Context, plan *v1alpha1.RecoveryPlan, sin
 	c.Renderer.Since = since
 	ctx, cancel := context.WithTimeout(capi.Advisory(ctx, since), evaluationLimit)
 	defer cancel()
-	e := &evaluation{Checker: c, run: rebuildOf(plan), facts: objectives(plan, c.Clock.Now()), plan: plan, fetched: forPlan(plan), found: &Findings{}}
+	e := &evaluation{
+		Checker: c,
+		run:     rebuildOf(plan),
+		facts:   objectives(plan, c.Clock.Now()),
+		plan:    plan,
+		fetched: forPlan(plan),
+		found:   &Findings{},
+	}
 	e.take(ctx, startChecks)
 	for _, one := range checks {
 		e.take(ctx, one.evaluated)
 	}
 	e.take(ctx, []step{{checkEach, recoverability.CheckSources, (*evaluation).onlyCached}})
 	e.take(ctx, hubChecks)
-	e.take(ctx, []step{{checkEach, recoverability.CheckSchedule, (*evaluation).underSchedules}, {checkEach, recoverability.CheckOldCluster, (*evaluation).namesOfOthers}})
+	e.take(ctx, []step{
+		{checkEach, recoverability.CheckSchedule, (*evaluation).underSchedules},
+		{checkEach, recoverability.CheckOldCluster, (*evaluation).namesOfOthers},
+	})
 	e.facts.Deletes = e.found.deletion.Summary()
 	return e.facts
 }
@@ -132,7 +142,9 @@ func within(ctx context.Context, limit time.Duration, do func(context.Context) e
 
 // rebuildOf returns the rebuild that would be started now.
 func rebuildOf(plan *v1alpha1.RecoveryPlan) *v1alpha1.RecoveryRun {
-	run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationRebuild}}
+	run := &v1alpha1.RecoveryRun{
+		Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationRebuild},
+	}
 	run.Namespace, run.Name, run.UID = plan.Namespace, plan.Name, plan.UID
 	run.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, PlanGeneration: plan.Generation, Plan: *plan.Spec.DeepCopy()}
 	return run
@@ -239,7 +251,12 @@ func (e *evaluation) renderTwice(ctx context.Context) error {
 func (e *evaluation) rendered(m *rendering.Result) {
 	e.manifests = m
 	first := m.Rendered
-	e.facts.Rendered = &recoverability.Rendered{Commit: first.Commit, Digest: first.RebuildDigest, Objects: len(first.State), Infrastructure: m.Cluster.Infrastructure()}
+	e.facts.Rendered = &recoverability.Rendered{
+		Commit:         first.Commit,
+		Digest:         first.RebuildDigest,
+		Objects:        len(first.State),
+		Infrastructure: m.Cluster.Infrastructure(),
+	}
 }
 
 // lint checks the manifests. If they did not render, it checks the units that do, so that one that cannot be fetched
@@ -269,7 +286,11 @@ func (e *evaluation) lint(ctx context.Context) error {
 		}
 	}
 	if i := slices.IndexFunc(report.Ignored, func(f lint.Finding) bool { return f.Severity == lint.Error && f.IgnoredByFile }); i >= 0 {
-		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckLint, Warning: true, Message: ".refloat.yaml ignores errors, such as: " + sentence(report.Ignored[i])})
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{
+			Check:   recoverability.CheckLint,
+			Warning: true,
+			Message: ".refloat.yaml ignores errors, such as: " + sentence(report.Ignored[i]),
+		})
 	}
 	e.facts.Lint, e.findings, e.expired = found, report.Findings, expiredInLint(report, e.facts.Now)
 	e.facts.Faults = append(e.facts.Faults, staleTable(report)...)
@@ -312,7 +333,11 @@ func (e *evaluation) drillable(ctx context.Context) error {
 		err = cmp.Or(e.noMisdirectedDrill(ctx, drill), e.isolated(ctx, drill, &Findings{Manifests: m}))
 	}
 	if fault := recovery.AsFault(err); fault != nil {
-		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckDrill, Warning: true, Message: "a drill would be refused: " + fault.Message})
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{
+			Check:   recoverability.CheckDrill,
+			Warning: true,
+			Message: "a drill would be refused: " + fault.Message,
+		})
 	}
 	return nil // other errors say nothing about a rebuild
 }

@@ -63,7 +63,8 @@ func (c *Checker) findStandby(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 		f.Standby = true
 		return nil
 	}
-	if fault := recovery.AsFault(err); fault == nil || fault.Reason != v1alpha1.ReasonStandbyDiffers && fault.Reason != v1alpha1.ReasonStandbyNotReady {
+	fault := recovery.AsFault(err)
+	if fault == nil || fault.Reason != v1alpha1.ReasonStandbyDiffers && fault.Reason != v1alpha1.ReasonStandbyNotReady {
 		return err
 	}
 	failed, readErr := c.Active.OpenedBy(ctx, run)
@@ -100,7 +101,8 @@ func (c *Checker) standby(ctx context.Context, run *v1alpha1.RecoveryRun, old *v
 	}
 	switch {
 	case !obs.DeletingSince.IsZero():
-		return nil, recovery.Faultf(v1alpha1.ReasonStandbyDeleted, "standby Cluster %s is being deleted; start the failover again afterwards", obs.Incarnation)
+		return nil, recovery.Faultf(v1alpha1.ReasonStandbyDeleted,
+			"standby Cluster %s is being deleted; start the failover again afterwards", obs.Incarnation)
 	case obs.Paused:
 		return nil, recovery.Faultf(v1alpha1.ReasonClusterPaused, "standby Cluster %s is paused; unpause it first", obs.Incarnation)
 	}
@@ -108,9 +110,12 @@ func (c *Checker) standby(ctx context.Context, run *v1alpha1.RecoveryRun, old *v
 }
 
 // usable checks the identity of a standby, and that it answers.
-func (c *Checker) usable(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.RecoveryRun, obs capi.Observation, old *v1alpha1.Incarnation) (*v1alpha1.Incarnation, error) {
+func (c *Checker) usable(
+	ctx context.Context, clusters *capi.Clusters, run *v1alpha1.RecoveryRun, obs capi.Observation, old *v1alpha1.Incarnation,
+) (*v1alpha1.Incarnation, error) {
 	unusable := func(err error) error {
-		return recovery.Faultf(v1alpha1.ReasonStandbyNotReady, "standby Cluster %s cannot take over: %v; nothing was fenced. %s", obs.Incarnation, err, remedy(run))
+		return recovery.Faultf(v1alpha1.ReasonStandbyNotReady,
+			"standby Cluster %s cannot take over: %v; nothing was fenced. %s", obs.Incarnation, err, remedy(run))
 	}
 	if ok, why := obs.Reachable(); !ok {
 		return nil, unusable(fmt.Errorf("waiting for %s", why))
@@ -131,12 +136,20 @@ func (c *Checker) usable(ctx context.Context, clusters *capi.Clusters, run *v1al
 	}
 	switch {
 	case old != nil && old.KubeSystemUID == health.KubeSystemUID:
-		return nil, recovery.Faultf(v1alpha1.ReasonSameCluster, "the kubeconfigs of Clusters %s and %s connect to the same cluster (kube-system UID %s)", old.Name, obs.Name, health.KubeSystemUID)
+		return nil, recovery.Faultf(v1alpha1.ReasonSameCluster,
+			"the kubeconfigs of Clusters %s and %s connect to the same cluster (kube-system UID %s)",
+			old.Name, obs.Name, health.KubeSystemUID)
 	case health.ReadyNodes < recovery.MinReadyNodes(run.Status.Pinned.Plan):
 		return nil, unusable(fmt.Errorf("%d of %d required nodes are Ready", health.ReadyNodes, recovery.MinReadyNodes(run.Status.Pinned.Plan)))
 	}
 	created := metav1.NewTime(obs.CreatedAt)
-	return &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: &created, KubeSystemUID: health.KubeSystemUID, Simulated: health.Simulated}, nil
+	return &v1alpha1.Incarnation{
+		Name:          obs.Name,
+		UID:           obs.UID,
+		CreatedAt:     &created,
+		KubeSystemUID: health.KubeSystemUID,
+		Simulated:     health.Simulated,
+	}, nil
 }
 
 // remedy returns what to do about a cluster that cannot take over.
@@ -258,7 +271,11 @@ func asOutgoing(run *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
 	as, record := run.DeepCopy(), run.Status.Failover
 	as.Spec.PlanRef.Name, as.Spec.Operation, as.Spec.Failover = record.From.Plan, v1alpha1.OperationRebuild, nil
 	as.Status.Failover, as.Status.Target = nil, nil
-	as.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: record.From.UID, PlanGeneration: record.From.Generation, Plan: *record.FromPlan.DeepCopy()}
+	as.Status.Pinned = &v1alpha1.PinnedInputs{
+		PlanUID:        record.From.UID,
+		PlanGeneration: record.From.Generation,
+		Plan:           *record.FromPlan.DeepCopy(),
+	}
 	return as
 }
 

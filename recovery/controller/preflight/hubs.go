@@ -57,7 +57,11 @@ func (e *evaluation) askHub(ctx context.Context, h v1alpha1.Hub) (hub.Checked, e
 func hubFaults(plan string, h v1alpha1.Hub, exists bool, checked hub.Checked, err error) []recoverability.Fault {
 	var out []recoverability.Fault
 	add := func(warning bool, format string, args ...any) {
-		out = append(out, recoverability.Fault{Check: recoverability.CheckHubs, Warning: warning, Message: "hub " + h.Name + " " + fmt.Sprintf(format, args...)})
+		out = append(out, recoverability.Fault{
+			Check:   recoverability.CheckHubs,
+			Warning: warning,
+			Message: "hub " + h.Name + " " + fmt.Sprintf(format, args...),
+		})
 	}
 	switch {
 	case exists && recovery.AsFault(err) != nil:

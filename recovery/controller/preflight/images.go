@@ -164,7 +164,11 @@ func (r imageRules) faults(all []images.Image) (out []recoverability.Fault) {
 	}
 	warn := func(names []string, what string) {
 		if names = slices.Compact(names); len(names) > 0 {
-			out = append(out, recoverability.Fault{Check: recoverability.CheckImages, Warning: true, Message: text.Count(len(names), "image") + " " + what + ": " + someOf(names)})
+			out = append(out, recoverability.Fault{
+				Check:   recoverability.CheckImages,
+				Warning: true,
+				Message: text.Count(len(names), "image") + " " + what + ": " + someOf(names),
+			})
 		}
 	}
 	warn(tolerated, "cannot be pulled")

@@ -130,7 +130,9 @@ func (c *Checker) identifiedSince(ctx context.Context, run *v1alpha1.RecoveryRun
 
 // findLoss checks the live cluster. An unreadable cluster is not an error, because the plan may
 // allow that. Errors are Faults, or may pass.
-func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, m *rendering.Result, next data.Successor) (gates.LossFound, error) {
+func (c *Checker) findLoss(
+	ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, m *rendering.Result, next data.Successor,
+) (gates.LossFound, error) {
 	none, inc := gates.LossFound{}, access.Incarnation(run, previous)
 	clusters, obs, err := c.Observe(ctx, run, inc.Name)
 	if err != nil {
@@ -141,7 +143,9 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 		return unreadable, err
 	}
 	if pinned := previous.KubeSystemUID; pinned != "" && health.KubeSystemUID != pinned {
-		return none, recovery.Faultf(v1alpha1.ReasonIdentityChanged, "the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s)", inc, health.KubeSystemUID, pinned)
+		return none, recovery.Faultf(v1alpha1.ReasonIdentityChanged,
+			"the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s)",
+			inc, health.KubeSystemUID, pinned)
 	}
 	plan := recovery.OutgoingPlan(run)
 	addOns, err := m.AddOns(ctx, clusters, inc.Name)
@@ -178,7 +182,9 @@ func (c *Checker) findLoss(ctx context.Context, run *v1alpha1.RecoveryRun, previ
 
 // reached connects to a cluster that is about to be deleted. If config is nil, the cluster cannot
 // be read for the reason in unreadable, or there is nothing to lose.
-func reached(ctx context.Context, run *v1alpha1.RecoveryRun, clusters *capi.Clusters, obs capi.Observation) (config *rest.Config, health capi.Health, unreadable gates.LossFound, err error) {
+func reached(
+	ctx context.Context, run *v1alpha1.RecoveryRun, clusters *capi.Clusters, obs capi.Observation,
+) (config *rest.Config, health capi.Health, unreadable gates.LossFound, err error) {
 	config, err = access.ConnectAnyway(ctx, clusters, obs)
 	going := !obs.DeletingSince.IsZero()
 	var notReady *capi.NotReadyError

@@ -31,7 +31,8 @@ func (c *Checker) findOwners(ctx context.Context, run *v1alpha1.RecoveryRun, f *
 	found, err := clusters.SuspendedOwners(ctx, capi.Incarnation{Namespace: run.Namespace, Name: name})
 	if f.addOwners(name, found) != nil { // annotations of other tenants must not stop a rebuild
 		f.Owners = f.Owners[:mostOwners]
-		f.Notes = append(f.Notes, fmt.Sprintf("%d objects name Cluster %s in the annotation %s; Refloat resumes at most %d", len(found), name, owners.AnnotationSuspendedFor, mostOwners))
+		f.Notes = append(f.Notes, fmt.Sprintf("%d objects name Cluster %s in the annotation %s; Refloat resumes at most %d",
+			len(found), name, owners.AnnotationSuspendedFor, mostOwners))
 	}
 	return err
 }
@@ -70,7 +71,8 @@ func (c *Checker) ownersOfCompromised(ctx context.Context, run *v1alpha1.Recover
 	}
 	if err = cmp.Or(err, f.addOwners(old.Name, found)); err != nil {
 		rendered := f.Manifests.Rendered
-		rendered.Warnings = append([]string{fmt.Sprintf("if Flux or Argo CD applies Cluster %s, suspend it yourself: %v", old.Name, err)}, rendered.Warnings...)
+		warning := fmt.Sprintf("if Flux or Argo CD applies Cluster %s, suspend it yourself: %v", old.Name, err)
+		rendered.Warnings = append([]string{warning}, rendered.Warnings...)
 	}
 }
 
@@ -81,7 +83,9 @@ func (f *Findings) addOwners(cluster string, found []owners.Ref) error {
 		}
 	}
 	if len(f.Owners) > mostOwners {
-		return recovery.Faultf(v1alpha1.ReasonGitOpsOwner, "%d Flux or Argo CD objects apply the manifests of Cluster %s (limit %d); use one for each cluster", len(f.Owners), cluster, mostOwners)
+		return recovery.Faultf(v1alpha1.ReasonGitOpsOwner,
+			"%d Flux or Argo CD objects apply the manifests of Cluster %s (limit %d); use one for each cluster",
+			len(f.Owners), cluster, mostOwners)
 	}
 	return nil
 }

@@ -49,13 +49,18 @@ func (c *Checker) onlyCluster(ctx context.Context, run *v1alpha1.RecoveryRun, pl
 		return err
 	}
 	other, err := clusters.OfPlan(ctx, run.Namespace, plan)
-	if other == nil || other.Name == name || recovery.AfterAttack(run) && run.Spec.Operation == v1alpha1.OperationRebuild { // it isolates that Cluster
+	isolatesIt := recovery.AfterAttack(run) && run.Spec.Operation == v1alpha1.OperationRebuild
+	if other == nil || other.Name == name || isolatesIt {
 		return err
 	}
 	if recovery.AfterAttack(run) {
-		return recovery.Faultf(v1alpha1.ReasonClusterRenamed, "the compromised Cluster %s is not isolated yet, and no run deletes it. To isolate and replace it: refloat rebuild %s", other, plan)
+		return recovery.Faultf(v1alpha1.ReasonClusterRenamed,
+			"the compromised Cluster %s is not isolated yet, and no run deletes it. To isolate and replace it: refloat rebuild %s",
+			other, plan)
 	}
-	return recovery.Faultf(v1alpha1.ReasonClusterRenamed, "plan %s has Cluster %s, but its spec.cluster.name is %s now. Set it to %s again. To change the name, first tear that Cluster down or hand it over: %s",
+	return recovery.Faultf(v1alpha1.ReasonClusterRenamed,
+		"plan %s has Cluster %s, but its spec.cluster.name is %s now. Set it to %s again. "+
+			"To change the name, first tear that Cluster down or hand it over: %s",
 		plan, other, name, other.Name, capi.HandOverCommand(*other, "OTHER-PLAN"))
 }
 
@@ -123,6 +128,10 @@ func (e *evaluation) identity(ctx context.Context, clusters *capi.Clusters, obs 
 		}
 	}
 	if fault := recovery.AsFault(err); fault != nil {
-		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckOwnership, Warning: true, Message: "a graceful run would be refused: " + fault.Message})
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{
+			Check:   recoverability.CheckOwnership,
+			Warning: true,
+			Message: "a graceful run would be refused: " + fault.Message,
+		})
 	}
 }

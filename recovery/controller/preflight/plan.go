@@ -29,7 +29,8 @@ func (e *evaluation) ordered(ctx context.Context) error {
 	}
 	for i, ref := range e.plan.Spec.After {
 		if !slices.ContainsFunc(plans.Items, func(p v1alpha1.RecoveryPlan) bool { return p.Name == ref.Name }) {
-			return recovery.Faultf(v1alpha1.ReasonAfterNotMet, "spec.after[%d] names plan %s, which does not exist in namespace %s", i, ref.Name, e.plan.Namespace)
+			return recovery.Faultf(v1alpha1.ReasonAfterNotMet,
+				"spec.after[%d] names plan %s, which does not exist in namespace %s", i, ref.Name, e.plan.Namespace)
 		}
 	}
 	if err := planorder.Of(plans.Items).Cycle(e.plan.Name); err != nil {

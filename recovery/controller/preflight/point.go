@@ -52,7 +52,8 @@ func (c *Checker) checkSource(ctx context.Context, run *v1alpha1.RecoveryRun) (*
 // leaveTimeForPoint keeps a server that hangs from using up the time in which a run could fall back.
 func (c *Checker) leaveTimeForPoint(ctx context.Context, run *v1alpha1.RecoveryRun) (context.Context, context.CancelFunc) {
 	deadline := recovery.Deadline(run)
-	if deadline.IsZero() || c.Renderer.Points == nil || run.Status.Pinned.Point != nil || !recovery.MayFallBack(run) || !c.hasPoint(ctx, run, "") {
+	pointPossible := c.Renderer.Points != nil && run.Status.Pinned.Point == nil
+	if deadline.IsZero() || !pointPossible || !recovery.MayFallBack(run) || !c.hasPoint(ctx, run, "") {
 		return context.WithCancel(ctx)
 	}
 	return context.WithTimeout(ctx, deadline.Sub(c.Clock.Now())/2)
@@ -68,7 +69,9 @@ func withRemark(err error, remark string) error {
 
 // checkPoint makes the checks of a run with a recovery point in place of Git. skipped is the commit that the
 // point replaces; nil if a user asked for the point.
-func (c *Checker) checkPoint(ctx context.Context, run *v1alpha1.RecoveryRun, q point.Query, skipped *v1alpha1.SkippedCommit) (*Findings, error) {
+func (c *Checker) checkPoint(
+	ctx context.Context, run *v1alpha1.RecoveryRun, q point.Query, skipped *v1alpha1.SkippedCommit,
+) (*Findings, error) {
 	bounded, cancel := context.WithTimeout(ctx, storeLimit)
 	defer cancel()
 	p, damaged, err := c.Renderer.ChoosePoint(bounded, q)
@@ -110,7 +113,9 @@ func (c *Checker) checkLastPoint(ctx context.Context, run *v1alpha1.RecoveryRun,
 // checkRepetition checks a run that takes the place of one whose commit did not come up.
 func (c *Checker) checkRepetition(ctx context.Context, run *v1alpha1.RecoveryRun, skipped *v1alpha1.SkippedCommit) (*Findings, error) {
 	if !recovery.MayFallBack(run) {
-		return &Findings{}, recovery.Faultf(v1alpha1.ReasonPlanChanged, "the run was to use a recovery point, but plan %s no longer allows that (spec.source.fallback); nothing was deleted", recovery.IncomingSide(run).Plan)
+		return &Findings{}, recovery.Faultf(v1alpha1.ReasonPlanChanged,
+			"the run was to use a recovery point, but plan %s no longer allows that (spec.source.fallback); nothing was deleted",
+			recovery.IncomingSide(run).Plan)
 	}
 	if recovery.FailsOver(run) {
 		if err := c.onlyOpenFailover(ctx, run); err != nil {
@@ -131,7 +136,8 @@ func (c *Checker) onlyOpenFailover(ctx context.Context, run *v1alpha1.RecoveryRu
 	if err != nil || opened != nil && opened.Status.FallbackDue != nil {
 		return err
 	}
-	return recovery.Faultf(v1alpha1.ReasonOutageOver, "the run was to complete a failover from a recovery point, but another run has continued or undone that failover; nothing was changed")
+	return recovery.Faultf(v1alpha1.ReasonOutageOver,
+		"the run was to complete a failover from a recovery point, but another run has continued or undone that failover; nothing was changed")
 }
 
 // onlyFailedCluster keeps a schedule or a policy from replacing a cluster that may work with an older one.
@@ -143,13 +149,17 @@ func (c *Checker) onlyFailedCluster(ctx context.Context, run *v1alpha1.RecoveryR
 	if err != nil || plan != nil && plan.Status.FailedCommit != nil && plan.Status.FailedCommit.ClusterUID == f.Previous.UID {
 		return err
 	}
-	return recovery.Faultf(v1alpha1.ReasonClusterExists, "Cluster %s/%s was not left by a failed rebuild, so only a user can replace it from a recovery point; nothing was deleted", run.Namespace, f.Previous.Name)
+	return recovery.Faultf(v1alpha1.ReasonClusterExists,
+		"Cluster %s/%s was not left by a failed rebuild, so only a user can replace it from a recovery point; nothing was deleted",
+		run.Namespace, f.Previous.Name)
 }
 
 // fallBack returns the findings for the last verified recovery point if they are better than those for the
 // current commit. Otherwise it returns those.
 func (c *Checker) fallBack(ctx context.Context, run *v1alpha1.RecoveryRun, current *Findings, failed error) (*Findings, error) {
-	current.HasFallback = failed == nil && run.Spec.Operation != v1alpha1.OperationTeardown && c.hasPoint(ctx, run, current.Manifests.Rendered.Commit)
+	current.HasFallback = failed == nil &&
+		run.Spec.Operation != v1alpha1.OperationTeardown &&
+		c.hasPoint(ctx, run, current.Manifests.Rendered.Commit)
 	skipped := current.unusableCommit(failed)
 	if skipped == nil || !c.pointMayDecide(ctx, run, current) {
 		return current, failed
@@ -218,8 +228,11 @@ func ofCommit(do check) check {
 
 // lossBesideGit replaces losses that would stop a run from a recovery point by those of a run from Git, if these
 // would not. The objects of later commits are missing in the point, but Git still has them.
-func (c *Checker) lossBesideGit(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, next data.Successor, found gates.LossFound) gates.LossFound {
-	if refused, _ := gates.JudgeLoss(run, previous.Name, found); refused == nil || run.Status.Pinned.Point == nil || recovery.AfterAttack(run) {
+func (c *Checker) lossBesideGit(
+	ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, next data.Successor, found gates.LossFound,
+) gates.LossFound {
+	refused, _ := gates.JudgeLoss(run, previous.Name, found)
+	if refused == nil || run.Status.Pinned.Point == nil || recovery.AfterAttack(run) {
 		return found
 	}
 	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)

@@ -103,7 +103,11 @@ func (e *evaluation) pointReadable(ctx context.Context) error {
 		return nil
 	}
 	if _, err := e.Renderer.KeptSecrets(ctx, e.run); recovery.AsFault(err) != nil { // the next copy may replace it
-		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckRecoveryPoint, Message: err.Error(), Warning: true})
+		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{
+			Check:   recoverability.CheckRecoveryPoint,
+			Message: err.Error(),
+			Warning: true,
+		})
 	}
 	err := points.CheckKey(ctx)
 	if err == nil {
@@ -117,7 +121,9 @@ func (e *evaluation) pointReadable(ctx context.Context) error {
 	}
 	fault := recoverability.Fault{Check: recoverability.CheckRecoveryPoint, Message: err.Error(), Warning: errors.Is(err, point.ErrUnusable)}
 	if none { // a store that has lost its files looks like a new one
-		fault.Message = fmt.Sprintf("the store has no usable recovery point, although run %s verified a cluster, so a rebuild needs Git. Check that the store has its files, or run a drill", made.Run)
+		fault.Message = fmt.Sprintf("the store has no usable recovery point, although run %s verified a cluster, so a rebuild needs Git. "+
+			"Check that the store has its files, or run a drill",
+			made.Run)
 	}
 	e.facts.Faults = append(e.facts.Faults, fault)
 	return nil

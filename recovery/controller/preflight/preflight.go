@@ -130,7 +130,8 @@ func (c *Checker) findPrevious(ctx context.Context, run *v1alpha1.RecoveryRun, f
 		return err
 	}
 	if run.Spec.KeepExisting && f.Previous != nil && f.Previous.UID != "" {
-		return recovery.Faultf(v1alpha1.ReasonClusterExists, "Cluster %s/%s already exists, and the run must keep it (spec.keepExisting); nothing was deleted. To replace it: refloat rebuild %s",
+		return recovery.Faultf(v1alpha1.ReasonClusterExists,
+			"Cluster %s/%s already exists, and the run must keep it (spec.keepExisting); nothing was deleted. To replace it: refloat rebuild %s",
 			run.Namespace, plan.Cluster.Name, run.Spec.PlanRef.Name)
 	}
 	return nil
@@ -156,7 +157,11 @@ func (c *Checker) render(ctx context.Context, run *v1alpha1.RecoveryRun, f *Find
 	}
 	// Errors of the management cluster say nothing about the commit, and a server gets time to come back.
 	f.silent = errors.Is(err, manifests.ErrTemporary) || helm.Temporary(err) || errors.Is(err, context.DeadlineExceeded)
-	f.badCommit = recovery.AsFault(err) != nil || f.silent && run.Status.StartedAt != nil && c.Clock.Since(run.Status.StartedAt.Time)-recovery.Paused(run, v1alpha1.PhasePreflight) >= fetchPatience
+	f.badCommit = recovery.AsFault(err) != nil
+	if !f.badCommit && f.silent && run.Status.StartedAt != nil {
+		waited := c.Clock.Since(run.Status.StartedAt.Time) - recovery.Paused(run, v1alpha1.PhasePreflight)
+		f.badCommit = waited >= fetchPatience
+	}
 	return err
 }
 

@@ -39,7 +39,8 @@ func (c *Checker) Previous(ctx context.Context, run *v1alpha1.RecoveryRun, plan 
 	}
 	switch {
 	case goes && plan.Teardown.Policy == v1alpha1.TeardownForbidden:
-		return nil, recovery.Faultf(v1alpha1.ReasonTeardownForbidden, "the plan forbids deleting Cluster %s (spec.teardown.policy)", obs.Incarnation)
+		return nil, recovery.Faultf(v1alpha1.ReasonTeardownForbidden,
+			"the plan forbids deleting Cluster %s (spec.teardown.policy)", obs.Incarnation)
 	case goes:
 		if err := c.mayDelete(ctx, run, plan, obs); err != nil {
 			return nil, err
@@ -80,7 +81,8 @@ func (c *Checker) mayDelete(ctx context.Context, run *v1alpha1.RecoveryRun, plan
 
 func notPaused(obs capi.Observation) error {
 	if obs.Paused && obs.DeletingSince.IsZero() {
-		return recovery.Faultf(v1alpha1.ReasonClusterPaused, "Cluster %s is paused, so Cluster API does not delete it; unpause it first", obs.Incarnation)
+		return recovery.Faultf(v1alpha1.ReasonClusterPaused,
+			"Cluster %s is paused, so Cluster API does not delete it; unpause it first", obs.Incarnation)
 	}
 	return nil
 }
@@ -100,7 +102,9 @@ type answer struct {
 // identifyPrevious refuses to delete the management cluster, and returns how the cluster answers. It
 // also refuses what it cannot check, unless the Cluster never had a kubeconfig and has another
 // address.
-func (c *Checker) identifyPrevious(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.RecoveryRun, obs capi.Observation) (answer, error) {
+func (c *Checker) identifyPrevious(
+	ctx context.Context, clusters *capi.Clusters, run *v1alpha1.RecoveryRun, obs capi.Observation,
+) (answer, error) {
 	inc := obs.Incarnation
 	if err := clusters.RefuseHome(ctx, inc); err != nil {
 		return answer{}, err
@@ -123,7 +127,9 @@ func (c *Checker) identifyPrevious(ctx context.Context, clusters *capi.Clusters,
 // answered, even if it has changed: a cluster that lost its data is as dead as a silent one. If a
 // user declared it dead, the kubeconfig also has to name its endpoint, because a wrong kubeconfig
 // makes a working cluster look dead.
-func (c *Checker) identified(ctx context.Context, clusters *capi.Clusters, config *rest.Config, endpoint string, run *v1alpha1.RecoveryRun) (a answer, seen types.UID, err error) {
+func (c *Checker) identified(
+	ctx context.Context, clusters *capi.Clusters, config *rest.Config, endpoint string, run *v1alpha1.RecoveryRun,
+) (a answer, seen types.UID, err error) {
 	bounded, cancel := context.WithTimeout(ctx, lookAtOld(run))
 	defer cancel()
 	began := c.Clock.Now()
@@ -159,7 +165,9 @@ func staleAddress(ctx context.Context, clusters *capi.Clusters, config *rest.Con
 	if _, err := clusters.Identify(ctx, there); err != nil && !access.Denied(err) {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonStaleKubeconfig, "the cluster is not dead: it answers at its endpoint %s, but its kubeconfig names %s; nothing was deleted. Correct the kubeconfig Secret, or delete it so that Cluster API recreates it",
+	return recovery.Faultf(v1alpha1.ReasonStaleKubeconfig,
+		"the cluster is not dead: it answers at its endpoint %s, but its kubeconfig names %s; nothing was deleted. "+
+			"Correct the kubeconfig Secret, or delete it so that Cluster API recreates it",
 		endpoint, config.Host)
 }
 

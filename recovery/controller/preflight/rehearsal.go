@@ -29,7 +29,8 @@ func (c *Checker) failoverPossible(ctx context.Context, run *v1alpha1.RecoveryRu
 		err = c.all(ctx, real, &Findings{point: f.point}, append(checksFor(rehearsals), (*Checker).standbyCreatable)...)
 	}
 	if fault := recovery.AsFault(err); fault != nil {
-		return recovery.Faultf(v1alpha1.ReasonCannotRehearse, "a failover from plan %s to plan %s would be refused: %s", from.Name, to.Name, fault.Message)
+		return recovery.Faultf(v1alpha1.ReasonCannotRehearse,
+			"a failover from plan %s to plan %s would be refused: %s", from.Name, to.Name, fault.Message)
 	}
 	return err
 }

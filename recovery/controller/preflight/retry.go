@@ -17,7 +17,9 @@ import (
 // checkRetry checks that a run can continue with the cluster that a failed one created.
 func (c *Checker) checkRetry(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
 	if recovery.AfterAttack(run) {
-		return recovery.Faultf(v1alpha1.ReasonCannotRetry, "plan %s is marked as compromised, so no run continues with an earlier cluster. Start another one: refloat rebuild %[1]s", run.Spec.PlanRef.Name)
+		return recovery.Faultf(v1alpha1.ReasonCannotRetry,
+			"plan %s is marked as compromised, so no run continues with an earlier cluster. Start another one: refloat rebuild %[1]s",
+			run.Spec.PlanRef.Name)
 	}
 	failed, err := c.failedRun(ctx, run)
 	if err != nil {
@@ -28,7 +30,9 @@ func (c *Checker) checkRetry(ctx context.Context, run *v1alpha1.RecoveryRun, f *
 		return fault
 	}
 	if used := failed.Status.Pinned.Point; used != nil { // a retry would apply the commit that the point replaced
-		return recovery.Faultf(v1alpha1.ReasonCannotRetry, "run %s cannot be retried, because it used a recovery point. Start another one: refloat rebuild %s --point %s", failed.Name, run.Spec.PlanRef.Name, used.Name)
+		return recovery.Faultf(v1alpha1.ReasonCannotRetry,
+			"run %s cannot be retried, because it used a recovery point. Start another one: refloat rebuild %s --point %s",
+			failed.Name, run.Spec.PlanRef.Name, used.Name)
 	}
 	if err := c.stillThere(ctx, run, f.Target); err != nil {
 		return err
@@ -46,7 +50,8 @@ func (c *Checker) checkRetry(ctx context.Context, run *v1alpha1.RecoveryRun, f *
 		}
 	}
 	if f.Manifests.Rendered.ClusterDigest != failed.Status.Pinned.ClusterDigest {
-		return recovery.Faultf(v1alpha1.ReasonCannotRetry, "run %s cannot be retried: the Cluster API manifests in %s changed since it created Cluster %s; start a rebuild instead",
+		return recovery.Faultf(v1alpha1.ReasonCannotRetry,
+			"run %s cannot be retried: the Cluster API manifests in %s changed since it created Cluster %s; start a rebuild instead",
 			failed.Name, run.Status.Pinned.Plan.Cluster.Path, f.Target.Name)
 	}
 	return c.noLeftovers(ctx, run, f)
@@ -74,7 +79,8 @@ func (c *Checker) notYetUp(ctx context.Context, run *v1alpha1.RecoveryRun, targe
 	if err != nil || len(up) == 0 {
 		return err
 	}
-	return recovery.Faultf(v1alpha1.ReasonCannotRetry, "run %s cannot be retried: run %s has since recovered Cluster %s. To check the cluster: refloat verify %s",
+	return recovery.Faultf(v1alpha1.ReasonCannotRetry,
+		"run %s cannot be retried: run %s has since recovered Cluster %s. To check the cluster: refloat verify %s",
 		run.Spec.RetryOf, up[0].Name, target.Name, run.Spec.PlanRef.Name)
 }
 
@@ -87,7 +93,9 @@ func (c *Checker) stillThere(ctx context.Context, run *v1alpha1.RecoveryRun, tar
 	inc := access.Incarnation(run, target)
 	switch {
 	case !obs.Exists || !obs.DeletingSince.IsZero():
-		return recovery.Faultf(v1alpha1.ReasonCannotRetry, "run %s cannot be retried: its Cluster %s was deleted or is being deleted; start a rebuild instead", run.Spec.RetryOf, inc)
+		return recovery.Faultf(v1alpha1.ReasonCannotRetry,
+			"run %s cannot be retried: its Cluster %s was deleted or is being deleted; start a rebuild instead",
+			run.Spec.RetryOf, inc)
 	case obs.UID != target.UID:
 		return &capi.IdentityChangedError{Object: "Cluster " + inc.String(), Want: target.UID, Got: obs.UID}
 	case obs.Paused:

@@ -105,7 +105,8 @@ func (e *evaluation) underSchedules(ctx context.Context) error {
 			continue
 		}
 		if selects, err := schedules.Selector(&s.Spec); err == nil && selects(e.plan) {
-			e.facts.Faults = append(e.facts.Faults, recoverability.UnderSchedule(s.Name, table, e.manifests.Rendered.State, e.findings, e.facts.Now)...)
+			faults := recoverability.UnderSchedule(s.Name, table, e.manifests.Rendered.State, e.findings, e.facts.Now)
+			e.facts.Faults = append(e.facts.Faults, faults...)
 		}
 	}
 	return nil
@@ -132,7 +133,8 @@ func (e *evaluation) namesOfOthers(ctx context.Context) error {
 	if e.manifests == nil {
 		return nil
 	}
-	if e.facts.DNS = recoverability.Published(e.manifests.Rendered.State, e.manifests.Rendered.Scrub); e.facts.DNS == nil || e.plan.Spec.Failover != nil && len(e.plan.Spec.Failover.Switch) > 0 {
+	e.facts.DNS = recoverability.Published(e.manifests.Rendered.State, e.manifests.Rendered.Scrub)
+	if e.facts.DNS == nil || e.plan.Spec.Failover != nil && len(e.plan.Spec.Failover.Switch) > 0 {
 		return nil
 	}
 	var all v1alpha1.RecoveryPlanList

@@ -83,7 +83,8 @@ func (r *Evaluator) SetupWithManager(mgr ctrl.Manager) error {
 	r.news.plans = mgr.GetCache()
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named("recoverability").
-		Watches(&v1alpha1.RecoveryPlan{}, r.settled(itself), builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, asks))).
+		Watches(&v1alpha1.RecoveryPlan{}, r.settled(itself),
+			builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, asks))).
 		Watches(&v1alpha1.RecoveryRun{}, r.settled(planOf), builder.WithPredicates(ends)).
 		WatchesRawSource(source.Channel(woken, &handler.EnqueueRequestForObject{})).
 		WithOptions(options).
@@ -99,7 +100,10 @@ var asks = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		was, ok := e.ObjectOld.(*v1alpha1.RecoveryPlan)
 		is, also := e.ObjectNew.(*v1alpha1.RecoveryPlan)
-		return ok && also && (recoverability.Asked(was) != recoverability.Asked(is) || lastRun(was) != lastRun(is) || recoverability.Hurried(was, is))
+		if !ok || !also {
+			return false
+		}
+		return recoverability.Asked(was) != recoverability.Asked(is) || lastRun(was) != lastRun(is) || recoverability.Hurried(was, is)
 	},
 }
 
@@ -189,7 +193,8 @@ func (r *Evaluator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.R
 // Now evaluates a plan for a user who may not set its annotation, and records the result. request is unique.
 func (r *Evaluator) Now(ctx context.Context, plan *v1alpha1.RecoveryPlan, request string) error {
 	if busy, err := r.working(ctx, plan); err != nil || busy {
-		return cmp.Or(err, fmt.Errorf("a run of plan %s is working, and the plan is checked when it ends. Follow it: refloat why %[1]s -n %s", plan.Name, plan.Namespace))
+		return cmp.Or(err, fmt.Errorf("a run of plan %s is working, and the plan is checked when it ends. Follow it: refloat why %[1]s -n %s",
+			plan.Name, plan.Namespace))
 	}
 	asked := plan.DeepCopy()
 	metav1.SetMetaDataAnnotation(&asked.ObjectMeta, v1alpha1.AnnotationEvaluate, request)
@@ -204,9 +209,11 @@ func (r *Evaluator) Now(ctx context.Context, plan *v1alpha1.RecoveryPlan, reques
 // working reports whether a run of the plan is under way, which makes the same checks itself and is
 // an intermediate state. Runs that wait for a user do not count.
 func (r *Evaluator) working(ctx context.Context, plan *v1alpha1.RecoveryPlan) (bool, error) {
-	for _, selected := range []client.ListOption{queue.OfPlan(plan.Name), queue.Of(v1alpha1.OperationFailover), queue.Of(v1alpha1.OperationFailback)} {
+	selections := []client.ListOption{queue.OfPlan(plan.Name), queue.Of(v1alpha1.OperationFailover), queue.Of(v1alpha1.OperationFailback)}
+	for _, selected := range selections {
 		all := &v1alpha1.RecoveryRunList{}
-		if err := r.Client.List(ctx, all, client.InNamespace(plan.Namespace), selected, queue.Present(), client.UnsafeDisableDeepCopy); err != nil {
+		err := r.Client.List(ctx, all, client.InNamespace(plan.Namespace), selected, queue.Present(), client.UnsafeDisableDeepCopy)
+		if err != nil {
 			return false, fmt.Errorf("list the runs of plan %s: %w", plan.Name, err)
 		}
 		for i := range all.Items {
@@ -233,7 +240,9 @@ func (r *Evaluator) conclude(ctx context.Context, plan *v1alpha1.RecoveryPlan, v
 
 // recordEvaluation writes the result into the current status of the plan, with the known external
 // resources of its cluster.
-func (r *Evaluator) recordEvaluation(ctx context.Context, evaluated *v1alpha1.RecoveryPlan, v recoverability.Verdict, held *v1alpha1.OutsideLedger) (ctrl.Result, error) {
+func (r *Evaluator) recordEvaluation(
+	ctx context.Context, evaluated *v1alpha1.RecoveryPlan, v recoverability.Verdict, held *v1alpha1.OutsideLedger,
+) (ctrl.Result, error) {
 	key := client.ObjectKeyFromObject(evaluated)
 	var err error
 	for range recordings {

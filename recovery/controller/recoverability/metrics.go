@@ -23,7 +23,8 @@ var (
 		Name: "refloat_plan_blockers", Help: "Number of blockers and warnings that the last check found.",
 	}, []string{"namespace", "plan", "severity"})
 	planExpiry = prometheus.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "refloat_plan_expiry_timestamp_seconds", Help: "When something that the cluster needs expires. blocks is true if a rebuild fails after that.",
+		Name: "refloat_plan_expiry_timestamp_seconds",
+		Help: "When something that the cluster needs expires. blocks is true if a rebuild fails after that.",
 	}, []string{"namespace", "plan", "subject", "blocks"})
 )
 
@@ -45,7 +46,8 @@ func observePlan(plan *v1alpha1.RecoveryPlan, now time.Time) {
 		return
 	}
 	for _, severity := range []v1alpha1.BlockerSeverity{v1alpha1.SeverityBlocker, v1alpha1.SeverityWarning} {
-		planBlockers.WithLabelValues(plan.Namespace, plan.Name, string(severity)).Set(float64(recoverability.Count(plan.Status.Recoverability.Blockers, severity)))
+		count := recoverability.Count(plan.Status.Recoverability.Blockers, severity)
+		planBlockers.WithLabelValues(plan.Namespace, plan.Name, string(severity)).Set(float64(count))
 	}
 	planExpiry.DeletePartialMatch(prometheus.Labels{"namespace": plan.Namespace, "plan": plan.Name})
 	for _, e := range slices.Backward(plan.Status.Recoverability.Expiries) { // of a subject's dates, the earliest counts

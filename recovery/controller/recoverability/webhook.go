@@ -65,7 +65,9 @@ func (h *Webhook) ServeHTTP(w http.ResponseWriter, request *http.Request) {
 		err = client.IgnoreNotFound(h.Reader.Get(ctx, key, secret))
 	}
 	if err == nil && !authentic(request.Header, http.MaxBytesReader(w, request.Body, maxPush), secret.Data["token"]) {
-		http.Error(w, "the request is not signed with the key \"token\" of a Secret that a plan names in spec.evaluate.webhookSecretRef", http.StatusUnauthorized)
+		http.Error(w,
+			"the request is not signed with the key \"token\" of a Secret that a plan names in spec.evaluate.webhookSecretRef",
+			http.StatusUnauthorized)
 		return
 	}
 	for _, plan := range plans {
@@ -94,7 +96,9 @@ func authentic(header http.Header, body io.Reader, token []byte) bool {
 		return false
 	}
 	want := []byte("sha256=" + hex.EncodeToString(signature.Sum(nil)))
-	return slices.ContainsFunc([]string{"X-Hub-Signature-256", "X-Hub-Signature"}, func(name string) bool { return hmac.Equal([]byte(header.Get(name)), want) })
+	return slices.ContainsFunc([]string{"X-Hub-Signature-256", "X-Hub-Signature"}, func(name string) bool {
+		return hmac.Equal([]byte(header.Get(name)), want)
+	})
 }
 
 // plansOf returns the plans that name a Secret, but of those with the same source and shard only two. If one of them

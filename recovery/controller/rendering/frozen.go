@@ -32,12 +32,15 @@ func (r *Renderer) Freeze(ctx context.Context, o recovery.Observation, releases 
 		return "", fmt.Errorf("store the chart output: %w", err)
 	}
 	if len(raw) > pack.Most {
-		return "", recovery.Faultf(v1alpha1.ReasonStateInvalid, "charts generate %d KiB that differ in each rendering (limit %d KiB); set passwords and certificates as chart values",
+		return "", recovery.Faultf(v1alpha1.ReasonStateInvalid,
+			"charts generate %d KiB that differ in each rendering (limit %d KiB); set passwords and certificates as chart values",
 			len(raw)>>10, pack.Most>>10)
 	}
 	secret := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace: o.Run.Namespace, Name: recovery.FrozenName(o.Run, o.Claimed), OwnerReferences: []metav1.OwnerReference{access.OwnedByRun(o.Run)},
+			Namespace:       o.Run.Namespace,
+			Name:            recovery.FrozenName(o.Run, o.Claimed),
+			OwnerReferences: []metav1.OwnerReference{access.OwnedByRun(o.Run)},
 		},
 		Data: map[string][]byte{frozenKey: raw},
 	}
@@ -73,14 +76,16 @@ func (r *Renderer) thaw(ctx context.Context, run *v1alpha1.RecoveryRun) ([]gitop
 	held := &corev1.Secret{}
 	err := r.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: name}, held)
 	if apierrors.IsNotFound(err) || err == nil && !metav1.IsControlledBy(held, run) {
-		return nil, recovery.Faultf(v1alpha1.ReasonFrozenStateLost, "Secret %s/%s with the chart output of the run no longer exists; start another run", run.Namespace, name)
+		return nil, recovery.Faultf(v1alpha1.ReasonFrozenStateLost,
+			"Secret %s/%s with the chart output of the run no longer exists; start another run", run.Namespace, name)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read Secret %s/%s: %w", run.Namespace, name, err)
 	}
 	var releases []gitops.FrozenRelease
 	if err := pack.Unpack(held.Data[frozenKey], &releases); err != nil {
-		return nil, recovery.Faultf(v1alpha1.ReasonFrozenStateLost, "Secret %s/%s with the chart output of the run was changed; start another run", run.Namespace, name)
+		return nil, recovery.Faultf(v1alpha1.ReasonFrozenStateLost,
+			"Secret %s/%s with the chart output of the run was changed; start another run", run.Namespace, name)
 	}
 	return releases, nil
 }

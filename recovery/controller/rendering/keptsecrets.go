@@ -27,10 +27,13 @@ func OutgoingQuery(run *v1alpha1.RecoveryRun) point.Query {
 	}
 }
 
-var errNoStore = recovery.Faultf(v1alpha1.ReasonSecretsNotKept, "spec.keptSecrets needs a store for recovery points, and the controller has none")
+var errNoStore = recovery.Faultf(v1alpha1.ReasonSecretsNotKept,
+	"spec.keptSecrets needs a store for recovery points, and the controller has none")
 
 // KeepSecrets saves the named Secrets of a cluster for the plan of a query.
-func (r *Renderer) KeepSecrets(ctx context.Context, run *v1alpha1.RecoveryRun, of v1alpha1.Incarnation, q point.Query, names []v1alpha1.KeptSecret) error {
+func (r *Renderer) KeepSecrets(
+	ctx context.Context, run *v1alpha1.RecoveryRun, of v1alpha1.Incarnation, q point.Query, names []v1alpha1.KeptSecret,
+) error {
 	if len(names) == 0 || run.Spec.Operation == v1alpha1.OperationDrill {
 		return nil
 	}
@@ -55,7 +58,8 @@ func (r *Renderer) KeepSecrets(ctx context.Context, run *v1alpha1.RecoveryRun, o
 func (r *Renderer) savedSecrets(ctx context.Context, q point.Query) ([]corev1.Secret, error) {
 	saved, err := r.Points.Secrets(ctx, q)
 	if errors.Is(err, point.ErrUnusable) {
-		return nil, recovery.Faultf(v1alpha1.ReasonSecretsNotKept, "the Secrets of spec.keptSecrets cannot be read: %v. To use an older copy, delete that file", err)
+		return nil, recovery.Faultf(v1alpha1.ReasonSecretsNotKept,
+			"the Secrets of spec.keptSecrets cannot be read: %v. To use an older copy, delete that file", err)
 	} else if err != nil {
 		return nil, fmt.Errorf("read the Secrets of spec.keptSecrets: %w", err)
 	}

@@ -22,7 +22,12 @@ func PlanOf(run *v1alpha1.RecoveryRun) types.NamespacedName {
 // QueryOf returns the query for the last verified recovery point that a run can use.
 func QueryOf(run *v1alpha1.RecoveryRun) point.Query {
 	plan := run.Status.Pinned.Plan
-	return point.Query{Plan: PlanOf(run), Cluster: plan.Cluster.OriginalName(), Repository: plan.Source.URL, CompromisedSince: recovery.CompromisedSince(run)}
+	return point.Query{
+		Plan:             PlanOf(run),
+		Cluster:          plan.Cluster.OriginalName(),
+		Repository:       plan.Source.URL,
+		CompromisedSince: recovery.CompromisedSince(run),
+	}
 }
 
 // ChoosePoint is point.Library.Choose. If no point can be used, the error is a Fault.

@@ -83,10 +83,14 @@ func (r *Renderer) ForLint(ctx context.Context, run *v1alpha1.RecoveryRun) (*eng
 }
 
 // request returns the request for a commit, with the Secrets that it needs.
-func (r *Renderer) request(ctx context.Context, run *v1alpha1.RecoveryRun, commit string, frozen []gitops.FrozenRelease) (request engine.RenderRequest, err error) {
+func (r *Renderer) request(
+	ctx context.Context, run *v1alpha1.RecoveryRun, commit string, frozen []gitops.FrozenRelease,
+) (request engine.RenderRequest, err error) {
 	plan := run.Status.Pinned.Plan
 	if plan.Source.AwaitsPromotion() { // without a ref, the default branch would be read
-		return request, recovery.Faultf(v1alpha1.ReasonNotPromoted, "no commit was promoted from plan %s yet (spec.source.promotedFrom). Run refloat cluster promote, or set spec.source.ref.commit", plan.Source.PromotedFrom.Plan)
+		return request, recovery.Faultf(v1alpha1.ReasonNotPromoted,
+			"no commit was promoted from plan %s yet (spec.source.promotedFrom). Run refloat cluster promote, or set spec.source.ref.commit",
+			plan.Source.PromotedFrom.Plan)
 	}
 	from, err := r.pinnedPoint(ctx, run)
 	if err != nil {
@@ -142,7 +146,9 @@ func acceptedSince(run *v1alpha1.RecoveryRun) time.Time {
 }
 
 // RenderFrozen renders a commit with the pins of the run and with the stored chart output.
-func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, commit string, frozen []gitops.FrozenRelease) (*Result, error) {
+func (r *Renderer) RenderFrozen(
+	ctx context.Context, run *v1alpha1.RecoveryRun, commit string, frozen []gitops.FrozenRelease,
+) (*Result, error) {
 	request, err := r.request(ctx, run, commit, frozen)
 	if err != nil {
 		return nil, err
@@ -161,7 +167,9 @@ func (r *Renderer) RenderFrozen(ctx context.Context, run *v1alpha1.RecoveryRun, 
 // checked refuses a rendering that no run can use.
 func checked(run *v1alpha1.RecoveryRun, request engine.RenderRequest, rendered *engine.Rendered) (*Result, error) {
 	if len(rendered.Charts) > mostCharts {
-		return nil, recovery.Faultf(v1alpha1.ReasonTooManyCharts, "commit %s needs %d charts (limit %d); split the plan, or commit charts to the repository", rendered.Commit, len(rendered.Charts), mostCharts)
+		return nil, recovery.Faultf(v1alpha1.ReasonTooManyCharts,
+			"commit %s needs %d charts (limit %d); split the plan, or commit charts to the repository",
+			rendered.Commit, len(rendered.Charts), mostCharts)
 	}
 	if len(rendered.State) == 0 {
 		return nil, recovery.Faultf(v1alpha1.ReasonNothingToApply, "commit %s has no objects in the paths of spec.state", rendered.Commit)
@@ -233,7 +241,9 @@ func (m *Result) AddOns(ctx context.Context, clusters *capi.Clusters, name strin
 
 // VerifySettings returns how the cluster that a run creates or switches to is verified. A new cluster
 // has no inventory yet.
-func (m *Result) VerifySettings(ctx context.Context, a *access.Access, run *v1alpha1.RecoveryRun, cluster string, isNew bool) (engine.VerifySettings, error) {
+func (m *Result) VerifySettings(
+	ctx context.Context, a *access.Access, run *v1alpha1.RecoveryRun, cluster string, isNew bool,
+) (engine.VerifySettings, error) {
 	plan := run.Status.Pinned.Plan
 	settings := engine.VerifySettings{Thorough: plan.Verify.Thorough, Promoted: m.Rendered.Data != nil && recovery.FailsOver(run)}
 	clusters, err := a.ClustersOf(ctx, run, cluster)

@@ -34,7 +34,10 @@ func Caches(mgr ctrl.Manager) error {
 			continue
 		}
 		if count := cachedObjects.WithLabelValues(kind); err == nil {
-			_, err = informer.AddEventHandler(toolscache.ResourceEventHandlerFuncs{AddFunc: func(any) { count.Inc() }, DeleteFunc: func(any) { count.Dec() }})
+			_, err = informer.AddEventHandler(toolscache.ResourceEventHandlerFuncs{
+				AddFunc:    func(any) { count.Inc() },
+				DeleteFunc: func(any) { count.Dec() },
+			})
 		}
 		if err != nil {
 			return fmt.Errorf("count the cached objects of kind %s: %w", kind, err)

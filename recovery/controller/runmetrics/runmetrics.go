@@ -25,7 +25,8 @@ var awaitingApproval = prometheus.NewDesc("refloat_run_awaiting_approval",
 	[]string{"namespace", "plan", "run", "policy"}, nil)
 
 var lostWrites = prometheus.NewDesc("refloat_plan_lost_writes_seconds",
-	"The time whose writes the last successful rebuild, drill or failover lost, for the worst volume. +Inf if unknown. Absent if it restored no data.",
+	"The time whose writes the last successful rebuild, drill or failover lost, for the worst volume. "+
+		"+Inf if unknown. Absent if it restored no data.",
 	[]string{"namespace", "plan", "operation"}, nil)
 
 // Collector collects the metrics of runs.

@@ -42,9 +42,12 @@ func granted(plan *v1alpha1.RecoveryPlan, user string, groups []string) ([]capi.
 	})
 	switch {
 	case len(named) == 0:
-		return nil, fmt.Errorf("plan %s gives no group access to its cluster. Add one of your groups to spec.access. List them: kubectl auth whoami", plan.Name)
+		return nil, fmt.Errorf(
+			"plan %s gives no group access to its cluster. Add one of your groups to spec.access. List them: kubectl auth whoami",
+			plan.Name)
 	case len(grants) == 0:
-		return nil, fmt.Errorf("user %s is in none of the groups that plan %s gives access to (%s). Add one of your groups to spec.access. List them: kubectl auth whoami",
+		return nil, fmt.Errorf("user %s is in none of the groups that plan %s gives access to (%s). "+
+			"Add one of your groups to spec.access. List them: kubectl auth whoami",
 			user, plan.Name, strings.Join(slices.Compact(slices.Sorted(slices.Values(named))), ", "))
 	}
 	return grants, nil
@@ -55,7 +58,9 @@ func granted(plan *v1alpha1.RecoveryPlan, user string, groups []string) ([]capi.
 //
 // The roles come from the plan that the cluster belongs to. Any operator can fail over to any plan, and must not
 // take the roles of another cluster along.
-func (i Issuer) Issue(ctx context.Context, plan *v1alpha1.RecoveryPlan, request v1alpha1.PlanRequestSpec, drill string) (a planrequest.Answer, err error) {
+func (i Issuer) Issue(
+	ctx context.Context, plan *v1alpha1.RecoveryPlan, request v1alpha1.PlanRequestSpec, drill string,
+) (a planrequest.Answer, err error) {
 	var admin *rest.Config
 	var unavailable error
 	if drill == "" {
@@ -94,7 +99,8 @@ func (i Issuer) candidates(ctx context.Context, plan *v1alpha1.RecoveryPlan) (pl
 		}
 	}
 	if len(plans) == 0 {
-		return nil, fmt.Errorf("plan %s, whose cluster is active in place of that of plan %s, does not exist. Create it again", record.Plan, plan.Name)
+		return nil, fmt.Errorf("plan %s, whose cluster is active in place of that of plan %s, does not exist. Create it again",
+			record.Plan, plan.Name)
 	}
 	return plans, nil
 }
@@ -109,13 +115,15 @@ func (i Issuer) activeCluster(ctx context.Context, plan *v1alpha1.RecoveryPlan) 
 	for _, p := range plans {
 		admin, _, err := i.Live(ctx, p)
 		if err != nil {
-			return nil, p, fmt.Errorf("cluster %s is not available: %w. Details: refloat why %s -n %s", p.Spec.Cluster.Name, err, plan.Name, plan.Namespace)
+			return nil, p, fmt.Errorf("cluster %s is not available: %w. Details: refloat why %s -n %s",
+				p.Spec.Cluster.Name, err, plan.Name, plan.Namespace)
 		}
 		if admin != nil {
 			return admin, p, nil
 		}
 	}
-	return nil, plans[0], fmt.Errorf("cluster %s is not running. To start it: refloat schedule wake %s -n %s", plans[0].Spec.Cluster.Name, plans[0].Name, plan.Namespace)
+	return nil, plans[0], fmt.Errorf("cluster %s is not running. To start it: refloat schedule wake %s -n %s",
+		plans[0].Spec.Cluster.Name, plans[0].Name, plan.Namespace)
 }
 
 // hasCopy reports whether a run is a drill of the plan that has created and identified its copy, and is not deleting it.

@@ -31,7 +31,13 @@ type lost struct {
 
 // NewClaims returns the claims of a process that owns no run.
 func NewClaims() *Claims {
-	return &Claims{epoch: map[types.UID]int64{}, wrote: map[types.UID]time.Time{}, unfenced: map[types.UID][]string{}, lost: map[types.UID]lost{}, unobservedSince: map[types.UID]time.Time{}}
+	return &Claims{
+		epoch:           map[types.UID]int64{},
+		wrote:           map[types.UID]time.Time{},
+		unfenced:        map[types.UID][]string{},
+		lost:            map[types.UID]lost{},
+		unobservedSince: map[types.UID]time.Time{},
+	}
 }
 
 // Of returns the epoch under which this process owns a run; 0 if it does not.

@@ -150,7 +150,11 @@ func (w *Pool) State(key Key) recovery.Work {
 	j := w.jobs[key]
 	switch d := w.demands[key]; {
 	case d != nil && !d.admitted:
-		return recovery.Work{State: recovery.WorkRunning, Reason: v1alpha1.ReasonNoMemory, Waiting: "its turn, because other runs use the memory of the controller"}
+		return recovery.Work{
+			State:   recovery.WorkRunning,
+			Reason:  v1alpha1.ReasonNoMemory,
+			Waiting: "its turn, because other runs use the memory of the controller",
+		}
 	case j == nil:
 		return recovery.Work{}
 	case j.state == recovery.WorkBackoff && !w.clock.Now().Before(j.retryAt):
@@ -158,7 +162,15 @@ func (w *Pool) State(key Key) recovery.Work {
 	case j.state == recovery.WorkBackoff:
 		return recovery.Work{State: j.state, Waiting: j.lastErr, RetryAt: j.retryAt}
 	}
-	return recovery.Work{State: j.state, Fault: j.fault, Waiting: j.advance.Waiting, Reason: j.advance.Reason, Since: j.advance.Since, Until: j.advance.Until, LastError: j.lastErr}
+	return recovery.Work{
+		State:     j.state,
+		Fault:     j.fault,
+		Waiting:   j.advance.Waiting,
+		Reason:    j.advance.Reason,
+		Since:     j.advance.Since,
+		Until:     j.advance.Until,
+		LastError: j.lastErr,
+	}
 }
 
 // Progress returns the progress of running work; nil if it reports none.

@@ -109,7 +109,11 @@ func Find(ctx context.Context, cluster Cluster, policy v1alpha1.InUsePolicy, now
 }
 
 // pages reads a list page by page until one page has a use, or the limit is reached.
-func (l *look) pages(ctx context.Context, what, labels string, list func(context.Context, metav1.ListOptions) (found string, read int, next string, err error)) (string, error) {
+func (l *look) pages(
+	ctx context.Context,
+	what, labels string,
+	list func(context.Context, metav1.ListOptions) (found string, read int, next string, err error),
+) (string, error) {
 	o := metav1.ListOptions{LabelSelector: labels}
 	for {
 		if l.left <= 0 {
@@ -129,7 +133,8 @@ func (l *look) pages(ctx context.Context, what, labels string, list func(context
 }
 
 func (l *look) leases(ctx context.Context) (string, error) {
-	return l.pages(ctx, "leases", LabelInUse+","+LabelInUse+"!=false", func(ctx context.Context, o metav1.ListOptions) (string, int, string, error) {
+	selector := LabelInUse + "," + LabelInUse + "!=false"
+	return l.pages(ctx, "leases", selector, func(ctx context.Context, o metav1.ListOptions) (string, int, string, error) {
 		list, err := l.Kube.CoordinationV1().Leases("").List(ctx, o)
 		if err != nil {
 			return "", 0, "", err

@@ -56,7 +56,9 @@ func byHand(kind string, of *metav1.PartialObjectMetadata, now time.Time, within
 
 // tools are tools that users work with, in addition to those of verify.ByHand, which leaves out
 // tools that may also have installed the object.
-var tools = []string{"helm", "Lens", "OpenLens", "Freelens", "Headlamp", "headlamp-server", "kubernetes-dashboard", "tilt", "skaffold", "devspace"}
+var tools = []string{
+	"helm", "Lens", "OpenLens", "Freelens", "Headlamp", "headlamp-server", "kubernetes-dashboard", "tilt", "skaffold", "devspace",
+}
 
 // Tool reports whether a field manager is a user's tool. Unknown managers do not count, so that an
 // unknown controller does not keep clusters running. A script that calls kubectl counts as a user.

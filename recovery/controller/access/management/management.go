@@ -74,7 +74,9 @@ func (f *Finder) Find(ctx context.Context, at Place) (*capi.Clusters, types.UID,
 		return nil, "", err
 	}
 	if at.UID != "" && uid != at.UID {
-		return nil, "", recovery.Faultf(v1alpha1.ReasonManagementClusterChanged, "the kubeconfig in %s connects to a different management cluster than before (kube-system UID %s, not %s); nothing was changed there. Restore the Secret",
+		return nil, "", recovery.Faultf(v1alpha1.ReasonManagementClusterChanged,
+			"the kubeconfig in %s connects to a different management cluster than before (kube-system UID %s, not %s); "+
+				"nothing was changed there. Restore the Secret",
 			secretOf(at), uid, at.UID)
 	}
 	own, err := f.Here.Management(ctx)
@@ -82,7 +84,10 @@ func (f *Finder) Find(ctx context.Context, at Place) (*capi.Clusters, types.UID,
 		return nil, "", err
 	}
 	if uid == own {
-		return nil, "", recovery.Faultf(v1alpha1.ReasonSameManagementCluster, "the kubeconfig in %s connects to the management cluster of the plan itself; use the kubeconfig of another one, or recreate the plan without spec.cluster.managementCluster", secretOf(at))
+		return nil, "", recovery.Faultf(v1alpha1.ReasonSameManagementCluster,
+			"the kubeconfig in %s connects to the management cluster of the plan itself; "+
+				"use the kubeconfig of another one, or recreate the plan without spec.cluster.managementCluster",
+			secretOf(at))
 	}
 	return clusters, uid, nil
 }
@@ -96,7 +101,8 @@ func (f *Finder) open(ctx context.Context, at Place) (*capi.Clusters, error) {
 	ref, held := at.Named.KubeConfig.SecretRef, &corev1.Secret{}
 	err := f.Reader.Get(ctx, client.ObjectKey{Namespace: at.Namespace, Name: ref.Name}, held)
 	if apierrors.IsNotFound(err) {
-		return nil, recovery.Faultf(v1alpha1.ReasonSecretNotFound, "%s does not exist; create it with the kubeconfig of the other management cluster", secretOf(at))
+		return nil, recovery.Faultf(v1alpha1.ReasonSecretNotFound,
+			"%s does not exist; create it with the kubeconfig of the other management cluster", secretOf(at))
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", secretOf(at), err)
