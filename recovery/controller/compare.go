@@ -3,6 +3,7 @@ package controller
 import (
 	"errors"
 	"maps"
+	"slices"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -40,20 +41,12 @@ func compared(before *comparison, found *engine.Verified, pinned int, now time.T
 	if before != nil {
 		c.differs = before.differs
 		age := now.Sub(c.differs)
-		if !progressing(v) && (age >= settling || age >= standing && same(before.verification, v)) {
+		progressing := slices.ContainsFunc(v.Details.Unhealthy, func(f report.Finding) bool { return f.Progressing })
+		if !progressing && (age >= settling || age >= standing && same(before.verification, v)) {
 			return c, nil
 		}
 	}
 	return c, errors.New(report.Mismatch(v, pinned))
-}
-
-func progressing(v *report.Verification) bool {
-	for _, f := range v.Details.Unhealthy {
-		if f.Progressing {
-			return true
-		}
-	}
-	return false
 }
 
 func same(a, b *report.Verification) bool {

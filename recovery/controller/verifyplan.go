@@ -43,15 +43,6 @@ type VerifyOptions struct {
 	storesNoPoint bool
 }
 
-func (o *VerifyOptions) setDefaults() {
-	if o.Tell == nil {
-		o.Tell = func(engine.ApplyProgress) {}
-	}
-	if o.Note == nil {
-		o.Note = func(string) {}
-	}
-}
-
 // stores reports whether the result for an imported cluster makes a recovery point.
 func (o *VerifyOptions) stores(v *engine.Verified) bool {
 	return !o.storesNoPoint && v.Matches() && (v.Extra == 0 || o.AllowExtra)
@@ -65,7 +56,12 @@ func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.
 }
 
 func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine.Verified, error) {
-	o.setDefaults()
+	if o.Tell == nil {
+		o.Tell = func(engine.ApplyProgress) {}
+	}
+	if o.Note == nil {
+		o.Note = func(string) {}
+	}
 	plan, run, err := lastApplied(ctx, a, o)
 	if err != nil {
 		return nil, err

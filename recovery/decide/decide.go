@@ -84,10 +84,9 @@ func inPhase(o recovery.Observation) recovery.Decision {
 	case v1alpha1.PhaseCleanup:
 		return steps.DeleteCluster(o, o.Run.Status.Target)
 	}
-	return inFailover(o, current.Name)
-}
 
-func inFailover(o recovery.Observation, phase v1alpha1.Phase) recovery.Decision {
+	// The other phases are those of a failover.
+	phase := current.Name
 	if o.Run.Status.Rehearsal != nil && (phase == v1alpha1.PhaseFence || phase == v1alpha1.PhaseSwitch) {
 		return failover.Rehearse(o)
 	}

@@ -145,7 +145,11 @@ func Bootstrap(o recovery.Observation) recovery.Decision {
 		want := recovery.MinReadyNodes(o.Run.Status.Pinned.Plan)
 		switch {
 		case health == nil && o.Cluster.HealthErr != nil:
-			return waitOrFail(o, o.Cluster.HealthErr)
+			if fault := recovery.AsFault(o.Cluster.HealthErr); fault != nil {
+				return recovery.Failed(o, fault)
+			}
+			waiting := fmt.Sprintf("the API server of %s (%v)", target.Name, o.Cluster.HealthErr)
+			return recovery.Decision{Action: recovery.Wait, Waiting: waiting, Again: lookSoon(o)}
 		case health == nil:
 			return recovery.Decision{Action: recovery.Wait, Waiting: fmt.Sprintf("the API server of %s", target.Name), Again: lookSoon(o)}
 		case target.KubeSystemUID == "":
@@ -185,17 +189,6 @@ func awaitNodes(o recovery.Observation, want int) recovery.Decision {
 		d.Waiting += "; if the pod network is installed from Git, set spec.cluster.ready.minReadyNodes of the plan to 0"
 	}
 	return d
-}
-
-func waitOrFail(o recovery.Observation, err error) recovery.Decision {
-	if fault := recovery.AsFault(err); fault != nil {
-		return recovery.Failed(o, fault)
-	}
-	return recovery.Decision{
-		Action:  recovery.Wait,
-		Waiting: fmt.Sprintf("the API server of %s (%v)", o.Run.Status.Target.Name, err),
-		Again:   lookSoon(o),
-	}
 }
 
 // lookSoon returns when to check a new cluster again. It checks often at first, because what is

@@ -183,12 +183,8 @@ func (r *Records) ObserveSides(ctx context.Context, o *recovery.Observation) err
 	if run.Spec.Failover == nil {
 		return nil
 	}
-	return r.observePlans(ctx, o)
-}
 
-// observePlans reads the two plans of a failover, and whether their clusters may take part in it.
-func (r *Records) observePlans(ctx context.Context, o *recovery.Observation) (err error) {
-	run, record := o.Run, o.Active
+	// Read the two plans of the failover, and whether their clusters may take part in it.
 	to := run.Spec.Failover.To.Name
 	if o.Sides.FromName, o.Sides.Fault = failover.Outgoing(o.Plan.Name, record, to); o.Sides.Fault != nil {
 		return nil
@@ -209,7 +205,11 @@ func (r *Records) observePlans(ctx context.Context, o *recovery.Observation) (er
 	if err := r.refuseTaken(ctx, o); err != nil || o.Sides.Fault != nil {
 		return err
 	}
-	return r.refuseFenced(ctx, o)
+	// A cluster that has itself failed over cannot take over. Only its own failback brings it back.
+	if plan := o.Sides.To; plan != nil && plan.Spec.Cluster.Name != o.Plan.Spec.Cluster.Name {
+		o.Sides.Fault, err = r.Replaced(ctx, plan)
+	}
+	return err
 }
 
 // findPlans replaces the names in a record with those of the plans that its clusters have now.
@@ -271,14 +271,6 @@ func (r *Records) primariesOf(ctx context.Context, namespace, cluster string) (p
 		}
 	}, queue.PlansServedBy(cluster))
 	return primaries, err
-}
-
-// refuseFenced refuses a failover to a cluster that has itself failed over. Only its own failback brings it back.
-func (r *Records) refuseFenced(ctx context.Context, o *recovery.Observation) (err error) {
-	if to := o.Sides.To; to != nil && to.Spec.Cluster.Name != o.Plan.Spec.Cluster.Name {
-		o.Sides.Fault, err = r.Replaced(ctx, to)
-	}
-	return err
 }
 
 // Of reads the active-cluster record of a primary plan, with the plans that its clusters have now; nil if

@@ -29,7 +29,9 @@ func (r *Budgets) Read(ctx context.Context, o recovery.Observation, phase v1alph
 	if !recovery.Deletes(phase) || !gates.NeedsSlot(o.Run) || !recovery.DeletesPrevious(o.Run) {
 		return nil, nil
 	}
-	all, err := r.allBudgets(ctx, o.Run.Namespace)
+	var all []v1alpha1.TeardownBudget
+	page := &v1alpha1.TeardownBudgetList{}
+	err := r.Pages(ctx, o.Run.Namespace, page, func() { all = append(all, page.Items...) })
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
@@ -67,15 +69,6 @@ func (r *Budgets) Read(ctx context.Context, o recovery.Observation, phase v1alph
 		}
 	}
 	return found, nil
-}
-
-func (r *Budgets) allBudgets(ctx context.Context, namespace string) ([]v1alpha1.TeardownBudget, error) {
-	var all []v1alpha1.TeardownBudget
-	page := &v1alpha1.TeardownBudgetList{}
-	err := r.Pages(ctx, namespace, page, func() {
-		all = append(all, page.Items...)
-	})
-	return all, err
 }
 
 // Facts reads the facts in the order that BudgetFacts requires.

@@ -110,7 +110,11 @@ func (r *Observer) underWay(ctx context.Context, o *recovery.Observation, phase 
 	if o.MoreUrgent, err = r.MoreUrgent(ctx, o.Run); err != nil {
 		return err
 	}
-	r.observeWork(o, phase)
+	o.Work = r.Work.State(work.CurrentKey(o.Run, phase))
+	o.Materials = r.Work.State(work.RenderKey(o.Run.UID))
+	if m, err := rendering.Held(r.Work, o.Run.UID); err == nil {
+		o.Rerendered = m.Differs(o.Run)
+	}
 	known := *o
 	err = work.Parallel(ctx,
 		func() (err error) { o.Lock, err = r.Locks.Read(ctx, known); return err },
@@ -222,14 +226,6 @@ func (r *Observer) planAndLocks(ctx context.Context, o *recovery.Observation) (e
 	}
 	o.Lock, err = r.Locks.Read(ctx, *o)
 	return err
-}
-
-func (r *Observer) observeWork(o *recovery.Observation, phase v1alpha1.Phase) {
-	o.Work = r.Work.State(work.CurrentKey(o.Run, phase))
-	o.Materials = r.Work.State(work.RenderKey(o.Run.UID))
-	if m, err := rendering.Held(r.Work, o.Run.UID); err == nil {
-		o.Rerendered = m.Differs(o.Run)
-	}
 }
 
 // MoreUrgent returns the run that a drill has to yield to. It reads the cache, because a watch

@@ -125,19 +125,13 @@ var commitChecks = []step{
 
 func (e *evaluation) take(ctx context.Context, steps []step) {
 	for _, step := range steps {
-		err := within(ctx, step.limit, func(ctx context.Context) error {
-			return work.Safely(ctx, func() error { return step.do(e, ctx) })
-		})
+		bounded, cancel := context.WithTimeout(ctx, step.limit)
+		err := work.Safely(bounded, func() error { return step.do(e, bounded) })
+		cancel()
 		if err != nil {
 			e.fault(err, step.check)
 		}
 	}
-}
-
-func within(ctx context.Context, limit time.Duration, do func(context.Context) error) error {
-	ctx, cancel := context.WithTimeout(ctx, limit)
-	defer cancel()
-	return do(ctx)
 }
 
 // rebuildOf returns the rebuild that would be started now.
