@@ -84,7 +84,7 @@ func (r *Restorer) Run(ctx context.Context, b *Backup) (Restored, error) {
 
 // takeOver unpauses, unless the clusters say that the old management cluster still runs.
 func (r *Restorer) takeOver(ctx context.Context, b *Backup, checked []Checked) error {
-	r.Say("watching for up to %s whether the old management cluster still manages a cluster", text.Duration(heartbeat.Patience))
+	r.Say("watching for up to %s whether the old management cluster still manages a cluster", text.Duration(heartbeat.Timeout))
 	if err := r.Into.Listen(ctx, checked, clock.RealClock{}); err != nil {
 		return r.Explain(err, "check the clusters")
 	}

@@ -121,7 +121,7 @@ func (m *Management) connect(ctx context.Context, cluster *object) (*capi.Cluste
 	return clusters, config, err
 }
 
-// Listen watches the clusters that passed the check, for heartbeat.Patience, and gives those a
+// Listen watches the clusters that passed the check, for heartbeat.Timeout, and gives those a
 // problem that another Refloat still manages. It works if the old management cluster cannot be reached.
 func (m *Management) Listen(ctx context.Context, checked []Checked, c clock.Clock) error {
 	self, err := m.UID(ctx)

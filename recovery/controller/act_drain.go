@@ -117,7 +117,7 @@ func (r *Reconciler) drain(ctx context.Context, o recovery.Observation, d recove
 		return nil
 	case recovery.DrainCluster:
 		r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
-			return r.giveBack(ctx, o, tell)
+			return r.drainUntilDeadline(ctx, o, tell)
 		})
 		return nil
 	case recovery.RecordSurveyed:
@@ -176,8 +176,8 @@ func (r *Reconciler) survey(ctx context.Context, o recovery.Observation) (steps.
 	return steps.Surveyed{Outcome: v1alpha1.DrainUnreachable, Message: "not drained: " + err.Error()}, nil
 }
 
-// giveBack drains until the plan's time limit, which counts from the first attempt.
-func (r *Reconciler) giveBack(ctx context.Context, o recovery.Observation, tell func(work.Progress)) (drain.Outcome, error) {
+// drainUntilDeadline drains until the plan's time limit, which counts from the first attempt.
+func (r *Reconciler) drainUntilDeadline(ctx context.Context, o recovery.Observation, tell func(work.Progress)) (drain.Outcome, error) {
 	record := recovery.Outgoing(o.Run).Drain
 	limit := recovery.DrainTimeout(recovery.OutgoingPlan(o.Run))
 	until := recovery.DrainEnd(record, limit)
@@ -233,9 +233,9 @@ func (r *Reconciler) outgoing(ctx context.Context, o recovery.Observation) (engi
 const (
 	// resumeTimeout limits one attempt to restart what a drain stopped.
 	resumeTimeout = 30 * time.Second
-	// resumePatience is how long a failed run tries. A short outage must not leave a cluster
+	// resumeRetryTimeout is how long a failed run tries. A short outage must not leave a cluster
 	// without its controllers, but the run has to end.
-	resumePatience = 5 * time.Minute
+	resumeRetryTimeout = 5 * time.Minute
 )
 
 // resumeDrained restarts what a drain stopped. It retries after errors that may pass.
@@ -255,7 +255,7 @@ func (r *Reconciler) resumeDrained(ctx context.Context, o recovery.Observation) 
 	timer := work.Key{Run: o.Run.UID, What: "resume workloads"}
 	var gone *capi.NotFoundError
 	lasts := errors.As(err, &gone) || recovery.AsFault(err) != nil
-	if err != nil && !lasts && r.Clock.Since(r.work.Since(timer)) < resumePatience {
+	if err != nil && !lasts && r.Clock.Since(r.work.Since(timer)) < resumeRetryTimeout {
 		return fmt.Errorf("restart the stopped workloads of Cluster %s: %w", o.Run.Status.Previous.Name, err)
 	}
 	if err != nil {

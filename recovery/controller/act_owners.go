@@ -15,9 +15,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
-// busyPatience is how long a suspended owner gets to finish applying. After that, its controller is
+// busyOwnerTimeout is how long a suspended owner gets to finish applying. After that, its controller is
 // down or only waits for health checks.
-const busyPatience = 30 * time.Second
+const busyOwnerTimeout = 30 * time.Second
 
 // suspendOwners suspends the Flux and Argo CD objects that would recreate the outgoing cluster.
 func (r *Reconciler) suspendOwners(ctx context.Context, o recovery.Observation) error {
@@ -36,7 +36,7 @@ func (r *Reconciler) suspendOwners(ctx context.Context, o recovery.Observation) 
 		if err != nil {
 			return err
 		}
-		if busy && r.Clock.Since(r.work.Since(work.Key{Run: o.Run.UID, What: ref.String()})) < busyPatience {
+		if busy && r.Clock.Since(r.work.Since(work.Key{Run: o.Run.UID, What: ref.String()})) < busyOwnerTimeout {
 			return &capi.NotReadyError{Reason: v1alpha1.ReasonOwnerBusy, Message: ref.String() + " is suspended, but may still be applying objects"}
 		}
 		all[i].Suspended = true
@@ -59,7 +59,7 @@ func (r *Reconciler) resumeOwners(ctx context.Context, o recovery.Observation) e
 		}
 		if err != nil {
 			timer := work.Key{Run: o.Run.UID, What: "resume owners"}
-			if r.Clock.Since(r.work.Since(timer)) < steps.ResumePatience {
+			if r.Clock.Since(r.work.Since(timer)) < steps.ResumeTimeout {
 				return err
 			}
 			reason = "Warning"

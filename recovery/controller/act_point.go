@@ -16,10 +16,10 @@ import (
 )
 
 const (
-	// pointPatience is how long a verified run keeps its lock to store a recovery point.
-	pointPatience = 2 * time.Minute
-	// recallPatience is short, because a new cluster waits for it.
-	recallPatience = 10 * time.Second
+	// storePointTimeout is how long a verified run keeps its lock to store a recovery point.
+	storePointTimeout = 2 * time.Minute
+	// recallTimeout is short, because a new cluster waits for it.
+	recallTimeout = 10 * time.Second
 	// pruneEvery is the time between two searches for expired points.
 	pruneEvery = time.Hour
 )
@@ -32,7 +32,7 @@ type storedPoint struct {
 
 func (r *Reconciler) beginPoint(run *v1alpha1.RecoveryRun) {
 	r.work.Begin(work.PointKey(run.UID), client.ObjectKeyFromObject(run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
-		bounded, cancel := context.WithTimeout(ctx, pointPatience)
+		bounded, cancel := context.WithTimeout(ctx, storePointTimeout)
 		defer cancel()
 		var s storedPoint
 		s.err = work.Safely(bounded, func() (err error) {
@@ -80,7 +80,7 @@ func (r *Reconciler) storeData(ctx context.Context, run *v1alpha1.RecoveryRun) {
 	if r.renderer.Points == nil || recovery.OutgoingPlan(run).Data == nil {
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, pointPatience)
+	ctx, cancel := context.WithTimeout(ctx, storePointTimeout)
 	defer cancel()
 	m, err := r.DataMemory(ctx, run.Namespace, recovery.OutgoingSide(run).Cluster)
 	if err == nil && m != nil && !m.Unfilled {
@@ -100,7 +100,7 @@ func (r *Reconciler) recallData(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	if err != nil || r.renderer.Points == nil {
 		return err
 	}
-	bounded, cancel := context.WithTimeout(ctx, recallPatience)
+	bounded, cancel := context.WithTimeout(ctx, recallTimeout)
 	defer cancel()
 	switch stored, err := r.renderer.Points.Recall(bounded, rendering.OutgoingQuery(run), known); {
 	case err != nil && known == nil && mayBeFirst:

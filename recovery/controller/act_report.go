@@ -66,15 +66,15 @@ func (r *Reconciler) storeDetails(ctx context.Context, o recovery.Observation) (
 	return stored, nil
 }
 
-// archivePatience is how long a run keeps its lock to write its report to the store.
-const archivePatience = 20 * time.Second
+// archiveTimeout is how long a run keeps its lock to write its report to the store.
+const archiveTimeout = 20 * time.Second
 
 // archived is the result of the one attempt to write a report to the store.
 type archived struct{ err error }
 
 func (r *Reconciler) beginArchive(run *v1alpha1.RecoveryRun) {
 	r.work.Begin(work.ArchiveKey(run.UID), client.ObjectKeyFromObject(run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
-		bounded, cancel := context.WithTimeout(ctx, archivePatience)
+		bounded, cancel := context.WithTimeout(ctx, archiveTimeout)
 		defer cancel()
 		err := work.Safely(bounded, func() error { return r.history.Archive(bounded, run) })
 		// These runs can let writes go on, and store no verified point for the plan that has the last backup.

@@ -45,7 +45,7 @@ func (r *Reconciler) writeBootstrapSecrets(ctx context.Context, o recovery.Obser
 
 // keptSecrets returns the saved Secrets, and a note with those that the cluster does not get.
 func (r *Reconciler) keptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun) (saved []corev1.Secret, note string, err error) {
-	bounded, cancel := context.WithTimeout(ctx, recallPatience)
+	bounded, cancel := context.WithTimeout(ctx, recallTimeout)
 	defer cancel()
 	saved, err = r.renderer.KeptSecrets(bounded, run)
 	if err != nil && recovery.FailsOver(run) && !recovery.Graceful(run) { // the store may have failed with the cluster
@@ -70,7 +70,7 @@ func (r *Reconciler) keptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun)
 // keepSecretsAgain saves what controllers have changed since the preflight, such as a password that the last backup
 // already has. It only warns, because the preflight has saved a copy.
 func (r *Reconciler) keepSecretsAgain(ctx context.Context, run *v1alpha1.RecoveryRun) {
-	ctx, cancel := context.WithTimeout(ctx, recallPatience)
+	ctx, cancel := context.WithTimeout(ctx, recallTimeout)
 	defer cancel()
 	names := recovery.OutgoingPlan(run).KeptSecrets
 	if err := r.renderer.KeepSecrets(ctx, run, *recovery.Outgoing(run), rendering.OutgoingQuery(run), names); err != nil {

@@ -106,7 +106,7 @@ func TestBudget(t *testing.T) {
 		"freeze of others":   {budget: []func(*v1alpha1.TeardownBudgetSpec){perHour(0), elsewhere}, operation: v1alpha1.OperationTeardown},
 		"sibling is down":    {budget: []func(*v1alpha1.TeardownBudgetSpec){mostDown("1")}, world: func(w *world) { w.sibling("third", false) }, operation: v1alpha1.OperationTeardown, reason: "BudgetExceeded", says: "down or about to be: third"},
 		"malformed":          {budget: []func(*v1alpha1.TeardownBudgetSpec){perHour(9), invalid}, operation: v1alpha1.OperationTeardown, reason: "BudgetInvalid", says: "spec.planSelector"},
-		"no patience": {budget: []func(*v1alpha1.TeardownBudgetSpec){perHour(0), waitFor(0)}, operation: v1alpha1.OperationTeardown, reason: "BudgetExceeded",
+		"no wait": {budget: []func(*v1alpha1.TeardownBudgetSpec){perHour(0), waitFor(0)}, operation: v1alpha1.OperationTeardown, reason: "BudgetExceeded",
 			says: "TeardownBudget nightly had no free slot within 0s"},
 	} {
 		t.Run(name, func(t *testing.T) {

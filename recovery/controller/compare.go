@@ -12,13 +12,13 @@ import (
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
-// settling is how long a cluster may take to match after its objects became healthy, while
+// settleTimeout is how long a cluster may take to match after its objects became healthy, while
 // controllers still write and delete. Objects that still progress, such as a DaemonSet on a new
 // node, have until the deadline of the phase.
-const settling = time.Minute
+const settleTimeout = time.Minute
 
-// standing is how long the same mismatch has to last before it counts.
-const standing = 10 * time.Second
+// stableMismatch is how long the same mismatch has to last before it counts.
+const stableMismatch = 10 * time.Second
 
 type comparison struct {
 	verification *report.Verification
@@ -42,7 +42,7 @@ func compared(before *comparison, found *engine.Verified, pinned int, now time.T
 		c.differs = before.differs
 		age := now.Sub(c.differs)
 		progressing := slices.ContainsFunc(v.Details.Unhealthy, func(f report.Finding) bool { return f.Progressing })
-		if !progressing && (age >= settling || age >= standing && same(before.verification, v)) {
+		if !progressing && (age >= settleTimeout || age >= stableMismatch && same(before.verification, v)) {
 			return c, nil
 		}
 	}

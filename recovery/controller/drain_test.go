@@ -308,7 +308,7 @@ func TestResumeIsTriedAgain(t *testing.T) {
 		if comes {
 			w.drains.resumeErr = nil
 		} else {
-			w.clock.Step(resumePatience)
+			w.clock.Step(resumeRetryTimeout)
 		}
 		run := w.finish("run")
 		if got := len(w.drains.stopped) == 0; got != comes {

@@ -24,9 +24,9 @@ func NewExists(mgr ctrl.Manager, o Options) (func(context.Context, *v1alpha1.Rec
 	return existing(a, mgr.GetCache()), nil
 }
 
-// remotePatience is how long to wait for another management cluster, because other plans wait, too.
+// remoteTimeout is how long to wait for another management cluster, because other plans wait, too.
 // If it does not answer, it is not asked again for a minute.
-const remotePatience = 5 * time.Second
+const remoteTimeout = 5 * time.Second
 
 func existing(a *access.Access, cached client.Reader) func(context.Context, *v1alpha1.RecoveryPlan) (bool, error) {
 	var mu sync.Mutex
@@ -52,7 +52,7 @@ func existing(a *access.Access, cached client.Reader) func(context.Context, *v1a
 		if last.err != nil && a.Clock.Since(last.at) < time.Minute {
 			return false, fmt.Errorf("the last attempt failed: %w", last.err)
 		}
-		ctx, cancel := context.WithTimeout(ctx, remotePatience)
+		ctx, cancel := context.WithTimeout(ctx, remoteTimeout)
 		defer cancel()
 		clusters, err := a.ManagementOf(ctx, plan)
 		var obs capi.Observation

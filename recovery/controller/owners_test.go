@@ -104,7 +104,7 @@ func TestDeletionWaitsForABusyOwner(t *testing.T) {
 	w.must(w.store.Store.Patch(t.Context(), w.owner().Unstructured, client.RawPatch(types.MergePatchType, []byte(`{"status":{"lastHandledReconcileAt":null}}`))))
 	w.requestRun("run", v1alpha1.OperationTeardown)
 	w.succeeds("run")
-	if s := w.run("run").Status; s.Previous.DeleteRequestedAt.Sub(s.StartedAt.Time) < busyPatience {
+	if s := w.run("run").Status; s.Previous.DeleteRequestedAt.Sub(s.StartedAt.Time) < busyOwnerTimeout {
 		t.Errorf("the run started at %v and deleted at %v", s.StartedAt, s.Previous.DeleteRequestedAt)
 	}
 }
@@ -122,7 +122,7 @@ func TestOwnerGetsItsOwnRetries(t *testing.T) {
 	waitsWith("overloaded")
 	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "no"} })
 	waitsWith("restart the stopped workloads")
-	w.clock.Step(resumePatience)
+	w.clock.Step(resumeRetryTimeout)
 	failed := false
 	w.fail = func(verb string, o client.Object) error {
 		if failed || verb != "patch" || o.GetName() != "clusters" {

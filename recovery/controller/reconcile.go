@@ -191,8 +191,8 @@ func (r *Reconciler) wait(ctx context.Context, o recovery.Observation, d recover
 	if err := r.Client.Status().Update(ctx, run); err != nil {
 		return ctrl.Result{}, fmt.Errorf("update the status of run %s: %w", run.Name, err)
 	}
-	told := o.Run.Status.Waiting
-	if o.Cluster.Blocker != nil && !o.Cluster.Blocker.AtWork && (told == nil || told.For != run.Status.Waiting.For) {
+	reported := o.Run.Status.Waiting
+	if o.Cluster.Blocker != nil && !o.Cluster.Blocker.AtWork && (reported == nil || reported.For != run.Status.Waiting.For) {
 		r.event(run, v1alpha1.ReasonDeletionBlocked, "the deletion of Cluster %s is blocked by %s", o.Cluster.Name, o.Cluster.Blocker)
 	}
 	return ctrl.Result{RequeueAfter: again}, nil

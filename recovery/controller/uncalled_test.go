@@ -28,7 +28,7 @@ func (w *world) endsAllTheSame(reason, why string) *v1alpha1.RecoveryRun {
 	w.clock.Step(2 * time.Hour)
 	w.until("run", "its failure", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Failure != nil })
 	w.step("run")
-	w.clock.Step(resumePatience)
+	w.clock.Step(resumeRetryTimeout)
 	run := w.finish("run")
 	if f := run.Status.Failure; f == nil || f.Reason != reason || !strings.Contains(f.Message, why) {
 		w.t.Errorf("failure %+v, want %s that says %q", f, reason, why)

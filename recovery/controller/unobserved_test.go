@@ -209,7 +209,7 @@ func TestEndedWithoutManagementCluster(t *testing.T) {
 				end(w)
 				limit := 2 * recovery.SilenceTimeout
 				if when == "deletion" {
-					limit += resumePatience // it was drained
+					limit += resumeRetryTimeout // it was drained
 				}
 				w.endsBy("run", began.Add(limit))
 				if len(w.deletes) != deleted {

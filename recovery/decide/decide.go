@@ -38,7 +38,7 @@ func aroundPhase(o recovery.Observation) *recovery.Decision {
 	for _, rule := range []func(recovery.Observation) *recovery.Decision{
 		whenFinished,        // Inform the plan, release the lock, remove the finalizer.
 		whenQueued,          // Wait for the lock and for a place among the active runs.
-		whenDeposed,         // Another process has the run.
+		whenTakenOver,       // Another process has the run.
 		whenDeleted,         // A user deleted the run.
 		whenCancelled,       // A user cancelled it.
 		whenMarked,          // A user reported an attack.

@@ -133,7 +133,7 @@ func TestDecide(t *testing.T) {
 		"queued: deleted and tidied":  {in(rebuild, "", unstarted, deleted, lock(recovery.LockTaken), func(o *recovery.Observation) { o.Run.Finalizers = nil }), recovery.Rest, ""},
 		"queued: failed":              {in(rebuild, "", unstarted, failedIn(v1alpha1.PhasePreflight)), recovery.StoreReport, ""},
 		"taken over by another":       {in(rebuild, v1alpha1.PhaseWaves, func(o *recovery.Observation) { o.Run.Status.Epoch = 2 }), recovery.Rest, ""},
-		"and left alone by that":      {in(rebuild, v1alpha1.PhaseWaves, func(o *recovery.Observation) { o.Run.Status.Epoch, o.Untended = 2, untendedPatience }), recovery.Claim, ""},
+		"and left alone by that":      {in(rebuild, v1alpha1.PhaseWaves, func(o *recovery.Observation) { o.Run.Status.Epoch, o.Untended = 2, takeBackTimeout }), recovery.Claim, ""},
 		"new process":                 {in(rebuild, v1alpha1.PhaseWaves, func(o *recovery.Observation) { o.Claimed = 0 }), recovery.Claim, ""},
 		"deposed process":             {in(rebuild, v1alpha1.PhaseWaves, func(o *recovery.Observation) { o.Run.Status.Epoch = 2 }), recovery.Rest, ""},
 		"lock removed by a user":      {in(rebuild, v1alpha1.PhaseWaves, lock(recovery.LockFree)), recovery.TakeLock, ""},

@@ -230,7 +230,7 @@ func TestDecideFailover(t *testing.T) {
 	full := func(o *recovery.Observation) {
 		o.Budgets = []recovery.Budget{{Budget: &v1alpha1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Name: "b"}}, Full: "1 of 1 is taken"}}
 	}
-	patient := record(func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Timeout.Duration = time.Hour })
+	longFence := record(func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Timeout.Duration = time.Hour })
 	paused := func(o *recovery.Observation) { // for three days, and no hook has stopped the cluster
 		o.Run.Status.Failover.Policy.Fence.Method = v1alpha1.FenceDelete
 		recovery.Current(o.Run).Paused = &metav1.Duration{Duration: 72 * time.Hour}
@@ -295,9 +295,9 @@ func TestDecideFailover(t *testing.T) {
 		"a hold comes before the epoch":                  {takingOver(v1alpha1.PhaseFence, graceful, held), recovery.Fail, "protects cluster dev"},
 		"a budget comes too late for a fence that began": {takingOver(v1alpha1.PhaseFence, graceful, epoch, answered("fence"), full), recovery.RecordDelete, ""},
 		"a budget comes before the epoch":                {takingOver(v1alpha1.PhaseFence, graceful, full), recovery.Wait, "a slot"},
-		"a loss is not listed again after the hook":      {takingOver(v1alpha1.PhaseFence, graceful, epoch, answered("fence"), patient, at(20*time.Minute)), recovery.RecordDelete, ""},
+		"a loss is not listed again after the hook":      {takingOver(v1alpha1.PhaseFence, graceful, epoch, answered("fence"), longFence, at(20*time.Minute)), recovery.RecordDelete, ""},
 		"a loss is listed again after a pause":           {takingOver(v1alpha1.PhaseFence, graceful, epoch, paused), recovery.PreviewLoss, ""},
-		"a loss is listed again before the epoch":        {takingOver(v1alpha1.PhaseFence, graceful, patient, at(20*time.Minute)), recovery.PreviewLoss, ""},
+		"a loss is listed again before the epoch":        {takingOver(v1alpha1.PhaseFence, graceful, longFence, at(20*time.Minute)), recovery.PreviewLoss, ""},
 		"cancelled after the epoch":                      {takingOver(v1alpha1.PhaseFence, epoch, func(o *recovery.Observation) { o.Run.Spec.Cancel = &v1alpha1.Cancellation{Reason: "no"} }), recovery.Fail, "undo it (refloat failover back a)"},
 		"another cluster of the name":                    {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), func(o *recovery.Observation) { o.Cluster = alive("third") }), recovery.Fail, "third"},
 		"the first switch hook":                          {takingOver(v1alpha1.PhaseSwitch), recovery.RecordCall, ""},

@@ -92,7 +92,7 @@ func TestProposalsWait(t *testing.T) {
 	if !recovery.NeedsApproval(o.Run) {
 		t.Error("a proposal without approval needs one")
 	}
-	if gates.Patience(o.Run, gates.LossFound{}) != 0 {
+	if gates.LossCheckTimeout(o.Run, gates.LossFound{}) != 0 {
 		t.Error("a proposal waits to see that its cluster is silent")
 	}
 	found := gates.LossFound{Unreadable: "no answer", Silent: true}

@@ -182,25 +182,25 @@ func latestStart(run *v1alpha1.RecoveryRun) time.Time {
 	if by := run.Spec.Schedule; by != nil && by.StartBy != nil {
 		return by.StartBy.Time
 	}
-	return run.CreationTimestamp.Add(queuePatience)
+	return run.CreationTimestamp.Add(queueTimeout)
 }
 
-// queuePatience is how long a run waits for its turn. A run that deletes a cluster must not start
+// queueTimeout is how long a run waits for its turn. A run that deletes a cluster must not start
 // long after the user forgot it.
-const queuePatience = 24 * time.Hour
+const queueTimeout = 24 * time.Hour
 
-// untendedPatience is how long a run may stay unchanged before this process takes it back from
+// takeBackTimeout is how long a run may stay unchanged before this process takes it back from
 // another one. A frozen leader may take runs over before it notices that it lost its lease and
 // exits. The process that is left after more than a lease is the leader.
-const untendedPatience = 20 * time.Second
+const takeBackTimeout = 20 * time.Second
 
-// whenDeposed makes sure that only the latest process works on the run.
-func whenDeposed(o recovery.Observation) *recovery.Decision {
+// whenTakenOver makes sure that only the latest process works on the run.
+func whenTakenOver(o recovery.Observation) *recovery.Decision {
 	switch {
-	case o.Claimed == 0 || o.Untended >= untendedPatience:
+	case o.Claimed == 0 || o.Untended >= takeBackTimeout:
 		return &recovery.Decision{Action: recovery.Claim}
 	case o.Claimed != o.Run.Status.Epoch:
-		return &recovery.Decision{Action: recovery.Rest, Again: untendedPatience - o.Untended}
+		return &recovery.Decision{Action: recovery.Rest, Again: takeBackTimeout - o.Untended}
 	case markedAhead(o) > o.Claimed:
 		return &recovery.Decision{Action: recovery.Claim}
 	}

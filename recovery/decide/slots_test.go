@@ -119,8 +119,8 @@ func TestLossOfADeletedCluster(t *testing.T) {
 		if got != test.want {
 			t.Errorf("%s: %v, want %q", name, fault, test.want)
 		}
-		if patient := gates.Patience(test.o.Run, found) == recovery.SilenceTimeout; patient != (test.want != "") {
-			t.Errorf("%s: patience %s", name, gates.Patience(test.o.Run, found))
+		if waits := gates.LossCheckTimeout(test.o.Run, found) == recovery.SilenceTimeout; waits != (test.want != "") {
+			t.Errorf("%s: timeout %s", name, gates.LossCheckTimeout(test.o.Run, found))
 		}
 	}
 }

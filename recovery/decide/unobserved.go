@@ -8,9 +8,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// registerPatience is how long the Register phase waits for a read. The phase has no deadline and
+// registerReadTimeout is how long the Register phase waits for a read. The phase has no deadline and
 // cannot be cancelled, so the run would otherwise keep its lock forever.
-const registerPatience = 10 * time.Minute
+const registerReadTimeout = 10 * time.Minute
 
 // Unobserved decides if a run cannot read something, usually its cluster. That may or may not exist, so
 // nothing is created or deleted because of it. The run can still be ended, or unblock others;
@@ -20,8 +20,9 @@ func Unobserved(o recovery.Observation, waiting string) recovery.Decision {
 	if d := aroundPhase(o); d != nil && (d.Action != recovery.Fail || !mayArrive(o)) {
 		return *d
 	}
-	if current := recovery.Current(o.Run); current != nil && current.Name == v1alpha1.PhaseRegister && o.UnobservedFor >= registerPatience {
-		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonTimedOut, "Register waited %s for %s", text.Duration(registerPatience), waiting))
+	if current := recovery.Current(o.Run); current != nil && current.Name == v1alpha1.PhaseRegister && o.UnobservedFor >= registerReadTimeout {
+		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonTimedOut,
+			"Register waited %s for %s", text.Duration(registerReadTimeout), waiting))
 	}
 	return recovery.Decision{Action: recovery.Wait, Reason: v1alpha1.ReasonRetrying, Waiting: waiting}
 }

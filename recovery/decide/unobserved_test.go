@@ -38,7 +38,7 @@ func TestUnobserved(t *testing.T) {
 		"a cleanup that blocks":  {in(drilling, v1alpha1.PhaseCleanup, blind(0), outranked), recovery.ReleaseLock, ""},
 		"a cleanup is never cut": {in(drilling, v1alpha1.PhaseCleanup, blind(0), cancelled, deleted), recovery.Wait, "an answer"},
 		"Register waits":         {in(rebuild, v1alpha1.PhaseVerify, registering, blind(time.Minute)), recovery.Wait, "an answer"},
-		"Register ends":          {in(rebuild, v1alpha1.PhaseVerify, registering, blind(registerPatience)), recovery.Fail, "for an answer"},
+		"Register ends":          {in(rebuild, v1alpha1.PhaseVerify, registering, blind(registerReadTimeout)), recovery.Fail, "for an answer"},
 		"not taken over yet":     {in(rebuild, v1alpha1.PhaseWaves, blind(0), cancelled, func(o *recovery.Observation) { o.Claimed = 0 }), recovery.Claim, ""},
 		"taken over":             {in(rebuild, v1alpha1.PhaseWaves, blind(0), cancelled, func(o *recovery.Observation) { o.Run.Status.Epoch = 9 }), recovery.Rest, ""},
 	} {

@@ -47,7 +47,7 @@ func mustBeUp(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited *v1a
 	up := other.Cluster.Exists && !other.Outage
 	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1alpha1.RecoveryRun) bool {
 		// A queued teardown may itself wait for the plan of this run.
-		return isDrill(r) || r.Spec.Operation == v1alpha1.OperationTeardown && r.Status.StartedAt == nil || up && parked(r, run)
+		return isDrill(r) || r.Spec.Operation == v1alpha1.OperationTeardown && r.Status.StartedAt == nil || up && idleForLong(r, run)
 	})
 	if awaited = underWay(runs); awaited != nil {
 		return awaited, ""
@@ -55,9 +55,9 @@ func mustBeUp(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited *v1a
 	return nil, whyNotUp(run, other, runs)
 }
 
-// parked reports whether a run has not touched its cluster and may not do so for hours. It must not hold up a recovery.
+// idleForLong reports whether a run has not touched its cluster and may not do so for hours. It must not hold up a recovery.
 // Scheduled runs keep their order among themselves.
-func parked(run, waiting *v1alpha1.RecoveryRun) bool {
+func idleForLong(run, waiting *v1alpha1.RecoveryRun) bool {
 	if run.Status.StartedAt == nil {
 		return run.Spec.Schedule != nil && waiting.Spec.Schedule == nil
 	}

@@ -36,7 +36,7 @@ func (l *linter) check(ok bool, format string, args ...any) {
 
 func (l *linter) conditions() {
 	for _, c := range l.run.Status.Conditions {
-		// Cancelling a run raises its generation.
+		// Canceling a run raises its generation.
 		behind := l.run.Status.FinishedAt == nil && c.ObservedGeneration < l.run.Generation
 		l.check(behind || c.ObservedGeneration == l.run.Generation,
 			"condition %s has observedGeneration %d, want %d", c.Type, c.ObservedGeneration, l.run.Generation)

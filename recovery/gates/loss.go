@@ -20,17 +20,17 @@ func PatternOf(p v1alpha1.ObjectPattern) manifests.Pattern {
 	return manifests.Pattern{Group: p.Group, Kind: p.Kind, Namespace: p.Namespace, Name: p.Name}
 }
 
-// goingPatience is the same for a cluster that is already being deleted.
-const goingPatience = 10 * time.Second
+// deletingTimeout is how long a run waits for a silent cluster that is already being deleted.
+const deletingTimeout = 10 * time.Second
 
-// Patience returns how long a run waits for a silent cluster. It does not wait for one that a
+// LossCheckTimeout returns how long a run waits for a silent cluster. It does not wait for one that a
 // FailoverPolicy found dead.
-func Patience(run *v1alpha1.RecoveryRun, found LossFound) time.Duration {
+func LossCheckTimeout(run *v1alpha1.RecoveryRun, found LossFound) time.Duration {
 	switch {
 	case run.Spec.Proposal != nil && recovery.TakenForDead(run):
 		return 0
-	case found.moot(run):
-		return goingPatience
+	case found.irrelevant(run):
+		return deletingTimeout
 	}
 	return recovery.SilenceTimeout
 }
@@ -45,13 +45,13 @@ type LossFound struct {
 	Silent bool
 	// Going is true if the Cluster is already being deleted.
 	Going bool
-	// Stood is true if a failed run left the cluster so long ago that users may have fixed it and worked in it.
-	Stood bool
+	// LongAfterFailure is true if a failed run left the cluster so long ago that users may have fixed it and worked in it.
+	LongAfterFailure bool
 }
 
-// moot reports whether unknown losses do not matter, because the cluster is being deleted anyway.
+// irrelevant reports whether unknown losses do not matter, because the cluster is being deleted anyway.
 // In a failover they do.
-func (f LossFound) moot(run *v1alpha1.RecoveryRun) bool {
+func (f LossFound) irrelevant(run *v1alpha1.RecoveryRun) bool {
 	return f.Preview == nil && f.Going && !recovery.FailsOver(run)
 }
 
@@ -148,7 +148,7 @@ func JudgeLoss(run *v1alpha1.RecoveryRun, cluster string, found LossFound) (*rec
 	policy, plan := recovery.OutgoingPlan(run).Teardown.Loss, recovery.OutgoingSide(run).Plan
 	// The data of a dead cluster is already lost, and often it is unknown what it was.
 	warn := policy.Policy == v1alpha1.LossWarn || !recovery.Graceful(run)
-	if found.moot(run) {
+	if found.irrelevant(run) {
 		return nil, fmt.Sprintf("Cluster %s is already being deleted; data loss unknown: %s", cluster, found.Unreadable)
 	}
 	if found.Preview == nil {
@@ -156,13 +156,13 @@ func JudgeLoss(run *v1alpha1.RecoveryRun, cluster string, found LossFound) (*rec
 		allowed := found.Silent && run.Spec.Operation == v1alpha1.OperationRebuild && run.Spec.Schedule == nil &&
 			(policy.Unreachable == v1alpha1.UnreachableAllowRebuild || recovery.Proposed(run)) // the approver sees that the losses are unknown
 		// A repetition replaces only what its first run left half built, often with an API that has no backend.
-		halfBuilt := recovery.Repeats(run) != nil && !recovery.FailsOver(run) && !found.Stood
+		halfBuilt := recovery.Repeats(run) != nil && !recovery.FailsOver(run) && !found.LongAfterFailure
 		if warn || allowed || halfBuilt {
 			return nil, fmt.Sprintf("data loss unknown for Cluster %s: %s", cluster, found.Unreadable)
 		}
 		return recovery.Faultf(v1alpha1.ReasonLossUnknown,
 			"data loss unknown for Cluster %s, so it was not deleted: %s; %s",
-			cluster, found.Unreadable, wayOut(run.Spec.Operation, found.Silent)), ""
+			cluster, found.Unreadable, remedy(run.Spec.Operation, found.Silent)), ""
 	}
 	if found.Preview.Clean() {
 		return nil, ""
@@ -183,9 +183,9 @@ func keepOutside(p *loss.Preview) string {
 	return "; to keep an external resource, change its deletion policy; to let Refloat delete it, add a waiver for its kind"
 }
 
-// wayOut says what to do if the losses are unknown. A cluster that answers in part is not dead: one
+// remedy says what to do if the losses are unknown. A cluster that answers in part is not dead: one
 // of its API services is broken.
-func wayOut(operation v1alpha1.Operation, silent bool) string {
+func remedy(operation v1alpha1.Operation, silent bool) string {
 	if !silent {
 		return "make all of its APIs readable (delete APIServices without a backend: kubectl get apiservices), " +
 			"or set spec.teardown.loss.policy of the plan to Warn"
@@ -274,7 +274,7 @@ func LossLine(i loss.Item) string {
 func RecordLoss(run *v1alpha1.RecoveryRun, found LossFound) {
 	if found.Preview == nil {
 		if found.Unreadable != "" {
-			run.Status.Loss = &v1alpha1.LossSummary{Unreadable: text.Shorten(found.Unreadable, recovery.MaxWaiting), Going: found.moot(run)}
+			run.Status.Loss = &v1alpha1.LossSummary{Unreadable: text.Shorten(found.Unreadable, recovery.MaxWaiting), Going: found.irrelevant(run)}
 		}
 		return
 	}

@@ -47,7 +47,7 @@ func (d AtStake) Protected(run *v1alpha1.RecoveryRun) bool {
 		return false
 	case d.Loss.Preview == nil && d.Loss.Unreadable == "": // it never became a cluster
 		return false
-	case d.Loss.moot(run):
+	case d.Loss.irrelevant(run):
 		return false
 	case d.NeverUp && run.Spec.Proposal == nil:
 		return false

@@ -8,9 +8,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// refusalPatience is how long a silent cluster is asked again before a user's Rebuild is refused.
+// refusalTimeout is how long a silent cluster is asked again before a user's Rebuild is refused.
 // It is short, because the user waits.
-const refusalPatience = 5 * time.Second
+const refusalTimeout = 5 * time.Second
 
 // asksIfDead reports whether a failover has no mode: it continues only if the active cluster does not
 // answer. That does not matter for a cluster that was never active.
@@ -51,11 +51,11 @@ func JudgeAnswer(run *v1alpha1.RecoveryRun, cluster, answer string, found LossFo
 		return nil
 	}
 	fault, _ := JudgeLoss(run, cluster, found)
-	patience := Patience(run, found)
+	timeout := LossCheckTimeout(run, found)
 	if current := recovery.Current(run); fault != nil && !Automated(run) && (current == nil || current.Name == v1alpha1.PhasePreflight) {
-		patience = min(patience, refusalPatience)
+		timeout = min(timeout, refusalTimeout)
 	}
-	if silent < patience {
+	if silent < timeout {
 		return fmt.Errorf("the API server of Cluster %s does not answer; if the cluster is dead, cancel this run and add --ungraceful (%s)",
 			cluster, found.Unreadable)
 	}

@@ -146,10 +146,10 @@ func MustLeaveCAKeys(o recovery.Observation) bool {
 	if plan == nil || plan.DeletionTimestamp != nil || plan.UID != s.Pinned.PlanUID {
 		return false // no plan needs it any more
 	}
-	stands := s.Previous != nil && s.Previous.UID != "" && s.Previous.DeleteRequestedAt == nil &&
+	oldRemains := s.Previous != nil && s.Previous.UID != "" && s.Previous.DeleteRequestedAt == nil &&
 		recovery.Entered(o.Run, v1alpha1.PhaseProvision) == nil
 	made := s.Target != nil && s.Target.UID != ""
-	return !stands && !made && o.Now.Before(s.FinishedAt.Add(recovery.ReportTimeout))
+	return !oldRemains && !made && o.Now.Before(s.FinishedAt.Add(recovery.ReportTimeout))
 }
 
 // HandedOn returns a deleted run with the data that it left to its plan.

@@ -9,9 +9,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// ResumePatience is how long a run tries to resume its GitOps owners. The lock
+// ResumeTimeout is how long a run tries to resume its GitOps owners. The lock
 // of the cluster must not depend on them forever, and the next run tries again.
-const ResumePatience = 2 * time.Minute
+const ResumeTimeout = 2 * time.Minute
 
 // Replaced returns the cluster that a run deletes or isolates; nil if there is none.
 func Replaced(run *v1alpha1.RecoveryRun) *v1alpha1.Incarnation {

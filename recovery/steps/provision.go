@@ -175,8 +175,8 @@ func nodesReady(n int) string {
 	return fmt.Sprintf("%d nodes are Ready", n)
 }
 
-// nodesPatience is how long nodes may take before the message names a common cause.
-const nodesPatience = time.Minute
+// nodesHintAfter is how long nodes may take before the message names a common cause.
+const nodesHintAfter = time.Minute
 
 func awaitNodes(o recovery.Observation, want int) recovery.Decision {
 	d := recovery.Decision{Action: recovery.Wait, Again: lookSoon(o)}
@@ -184,7 +184,7 @@ func awaitNodes(o recovery.Observation, want int) recovery.Decision {
 	if why := o.Cluster.Health.NotReady; why != "" {
 		d.Waiting += "; " + why
 	}
-	if o.Now.Sub(recovery.Current(o.Run).StartedAt.Time) > nodesPatience {
+	if o.Now.Sub(recovery.Current(o.Run).StartedAt.Time) > nodesHintAfter {
 		d.Reason = v1alpha1.ReasonNodesLate
 		d.Waiting += "; if the pod network is installed from Git, set spec.cluster.ready.minReadyNodes of the plan to 0"
 	}
@@ -205,9 +205,9 @@ func Waves(o recovery.Observation) recovery.Decision {
 	return recovery.During(o, o.Work, recovery.Apply, recovery.RecordWaves, "the manifests to be applied")
 }
 
-// markPatience is how long a verified run tries, at least once, to set the condition on the
+// markTimeout is how long a verified run tries, at least once, to set the condition on the
 // Cluster. The cluster is recovered either way.
-const markPatience = time.Minute
+const markTimeout = time.Minute
 
 // Verification compares the cluster with the manifests and marks the Cluster as applied.
 func Verification(o recovery.Observation) recovery.Decision {
@@ -215,7 +215,7 @@ func Verification(o recovery.Observation) recovery.Decision {
 		if meta.IsStatusConditionTrue(o.Cluster.Conditions, v1alpha1.ConditionGitStateApplied) {
 			return recovery.Decision{Action: recovery.Advance, Message: recovery.Verdict(o.Run.Status.Verification) + checked(o.Run.Status.Checks)}
 		}
-		if o.Run.Status.Waiting != nil && !o.Now.Before(o.Run.Status.RecoveredAt.Add(markPatience)) {
+		if o.Run.Status.Waiting != nil && !o.Now.Before(o.Run.Status.RecoveredAt.Add(markTimeout)) {
 			return recovery.Decision{Action: recovery.Advance, Message: fmt.Sprintf("%s; the condition %s could not be set on Cluster %s",
 				recovery.Verdict(o.Run.Status.Verification), v1alpha1.ConditionGitStateApplied, o.Run.Status.Target.Name)}
 		}

@@ -158,7 +158,7 @@ func (r *Records) Commit(ctx context.Context, o recovery.Observation) error {
 	if err != nil || plan == nil {
 		return err
 	}
-	if told := plan.Status.Active; told != nil && told.Epoch >= epoch {
+	if reported := plan.Status.Active; reported != nil && reported.Epoch >= epoch {
 		return nil
 	}
 	plan.Status.Active = &v1alpha1.ActiveStatus{Plan: side.Plan, Cluster: side.Cluster, UID: uid, Epoch: epoch, Since: at, Run: run.Name}

@@ -28,8 +28,8 @@ import (
 const (
 	// Interval is the time between two renewals.
 	Interval = 30 * time.Second
-	// Patience is how long a manager has to be silent to count as stopped. It may miss one renewal.
-	Patience = 2*Interval + requestTimeout
+	// Timeout is how long a manager has to be silent to count as stopped. It may miss one renewal.
+	Timeout = 2*Interval + requestTimeout
 	// longAgo is an age of a renewal that no difference between clocks explains.
 	longAgo        = 15 * time.Minute
 	requestTimeout = 5 * time.Second
@@ -119,7 +119,7 @@ func (r *Renewer) connect(ctx context.Context, cluster *metav1.PartialObjectMeta
 	return &connection{uid: obs.UID, generation: obs.Generation, holder: string(holder), leases: api.Leases(metav1.NamespaceSystem)}, nil
 }
 
-// RenewedByAnother reads the Lease of a cluster twice, Patience apart, and reports whether a management
+// RenewedByAnother reads the Lease of a cluster twice, Timeout apart, and reports whether a management
 // cluster other than self has renewed it in between. It does not wait if the Lease is very old. No
 // event shows that a manager has stopped, and a stalled watch would look the same.
 func RenewedByAnother(ctx context.Context, leases coordinationclient.LeaseInterface, self types.UID, c clock.Clock) (bool, error) {
@@ -128,7 +128,7 @@ func RenewedByAnother(ctx context.Context, leases coordinationclient.LeaseInterf
 		return false, err
 	}
 	select {
-	case <-c.After(Patience):
+	case <-c.After(Timeout):
 	case <-ctx.Done():
 		return false, ctx.Err()
 	}

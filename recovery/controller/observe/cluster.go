@@ -54,7 +54,7 @@ func (r *Observer) cluster(ctx context.Context, run *v1alpha1.RecoveryRun, phase
 		return recovery.Cluster{}, nil
 	}
 	clusters, err := r.Fenced(ctx, run, pinned)
-	if maySilence(run, phase) && capi.Silent(err) && ctx.Err() == nil {
+	if toleratesSilence(run, phase) && capi.Silent(err) && ctx.Err() == nil {
 		return recovery.Cluster{Silent: err.Error()}, nil
 	}
 	if err != nil {
@@ -79,15 +79,15 @@ func (r *Observer) cluster(ctx context.Context, run *v1alpha1.RecoveryRun, phase
 	return cluster, err
 }
 
-// maySilence reports whether the run continues although the management cluster does not answer: a
+// toleratesSilence reports whether the run continues although the management cluster does not answer: a
 // failover does, because both may be in the region that is lost.
-func maySilence(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) bool {
+func toleratesSilence(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) bool {
 	return phase == v1alpha1.PhaseFence || phase == v1alpha1.PhaseApproval && recovery.FailsOver(run)
 }
 
-// patience is how long a deletion may take before Refloat looks for what blocks it. That takes one
+// blockedAfter is how long a deletion may take before Refloat looks for what blocks it. That takes one
 // request for each kind.
-const patience = 3 * time.Second
+const blockedAfter = 3 * time.Second
 
 func (r *Observer) remains(ctx context.Context, clusters *capi.Clusters, cluster *recovery.Cluster, inc capi.Incarnation) error {
 	if !cluster.Exists {
@@ -95,7 +95,7 @@ func (r *Observer) remains(ctx context.Context, clusters *capi.Clusters, cluster
 		cluster.Leftovers = items
 		return err
 	}
-	if cluster.DeletingSince.IsZero() || r.Clock.Since(cluster.DeletingSince) < patience {
+	if cluster.DeletingSince.IsZero() || r.Clock.Since(cluster.DeletingSince) < blockedAfter {
 		return nil
 	}
 	blocker, err := clusters.Blocker(ctx, inc)

@@ -86,7 +86,7 @@ func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Obs
 	if o.Run.Status.StartedAt == nil {
 		err = r.queued(ctx, &o)
 	} else if steps.ResumesOwners(o.Run) || steps.Reattach(o) != nil {
-		err = r.givingBack(ctx, &o)
+		err = r.handBackBlockers(ctx, &o)
 	}
 	if err == nil {
 		r.ending(ctx, &o)
@@ -94,8 +94,8 @@ func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Obs
 	return o, err
 }
 
-// givingBack reads what keeps a run that ends from giving a cluster back to its hubs, or to Flux or Argo CD.
-func (r *Observer) givingBack(ctx context.Context, o *recovery.Observation) (err error) {
+// handBackBlockers reads what keeps a run that ends from giving a cluster back to its hubs, or to Flux or Argo CD.
+func (r *Observer) handBackBlockers(ctx context.Context, o *recovery.Observation) (err error) {
 	previous := o.Run.Status.Previous
 	if o.Marked, err = r.marked(ctx, o.Run, ""); err != nil || previous == nil {
 		return err

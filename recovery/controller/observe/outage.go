@@ -129,12 +129,12 @@ func (r *Observer) answers(ctx context.Context, run *v1alpha1.RecoveryRun) strin
 	// An API server that reports itself as not ready may still have users, so it only has to
 	// identify itself.
 	_, err = clusters.Identify(ctx, config)
-	return spoke(err)
+	return describeAnswer(err)
 }
 
-// spoke returns how an API server answered, given the error of a request; empty if the cluster that
+// describeAnswer returns how an API server answered, given the error of a request; empty if the cluster that
 // was declared dead does not answer.
-func spoke(err error) string {
+func describeAnswer(err error) string {
 	switch {
 	case err == nil:
 		return "its API server answers"
@@ -153,10 +153,10 @@ func (r *Observer) answersWith(ctx context.Context, clusters *capi.Clusters, inc
 	}
 	health, err := clusters.Probe(ctx, config, nodes)
 	if err != nil {
-		return spoke(err), false
+		return describeAnswer(err), false
 	}
 	if health.ReadyNodes < nodes {
 		return fmt.Sprintf("its API server answers, with %d of %d nodes Ready", health.ReadyNodes, nodes), false
 	}
-	return spoke(nil), true
+	return describeAnswer(nil), true
 }

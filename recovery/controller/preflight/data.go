@@ -88,7 +88,7 @@ func (c *Checker) objectiveKept(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	if f.Previous == nil || f.Previous.KubeSystemUID == "" {
 		return nil
 	}
-	ctx, cancel := hurried(ctx, run, ungracefulLook)
+	ctx, cancel := withTimeoutIfDead(ctx, run, ungracefulLook)
 	defer cancel()
 	if why := c.missedObjective(ctx, run, f); why != "" {
 		return recovery.Faultf(v1alpha1.ReasonWouldLose,

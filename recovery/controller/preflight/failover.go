@@ -203,8 +203,8 @@ func lookAtOld(run *v1alpha1.RecoveryRun) time.Duration {
 	return rebuildProbe
 }
 
-// hurried limits a check of the old cluster if the run declares it dead, because users wait.
-func hurried(ctx context.Context, run *v1alpha1.RecoveryRun, limit time.Duration) (context.Context, context.CancelFunc) {
+// withTimeoutIfDead limits a check of the old cluster if the run declares it dead, because users wait.
+func withTimeoutIfDead(ctx context.Context, run *v1alpha1.RecoveryRun, limit time.Duration) (context.Context, context.CancelFunc) {
 	if recovery.Graceful(run) {
 		return context.WithCancel(ctx)
 	}
@@ -223,7 +223,7 @@ func (c *Checker) lossOfOld(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	if f.skipsLoss(run) {
 		return nil
 	}
-	bounded, cancel := hurried(ctx, run, ungracefulLook)
+	bounded, cancel := withTimeoutIfDead(ctx, run, ungracefulLook)
 	defer cancel()
 	old := &Findings{Previous: f.Previous, successor: successorOf(run, f)}
 	var err error

@@ -45,20 +45,20 @@ type ImageOptions struct {
 type fetched struct {
 	// query says which earlier answers of registries count.
 	query images.Query
-	// hurry is a shorter limit for the requests; 0 for none. The nodes are then not asked either.
-	hurry time.Duration
+	// shortTimeout is a shorter limit for the requests; 0 for none. The nodes are then not asked either.
+	shortTimeout time.Duration
 	// renderErr is why the commit did not render.
 	renderErr error
 }
 
 // forRun lets a run see an image that was deleted or pushed since the last evaluation.
 func forRun(run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) fetched {
-	return fetched{query: images.Query{MaxAge: answerForRun, Retry: true}, hurry: hurryOf(run, previous)}
+	return fetched{query: images.Query{MaxAge: answerForRun, Retry: true}, shortTimeout: shortTimeoutOf(run, previous)}
 }
 
-// hurryOf limits how long a slow registry can delay a recovery. It returns 0 if the run deletes a
+// shortTimeoutOf limits how long a slow registry can delay a recovery. It returns 0 if the run deletes a
 // cluster that may work.
-func hurryOf(run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) time.Duration {
+func shortTimeoutOf(run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) time.Duration {
 	switch {
 	case recovery.TakenForDead(run):
 		return ungracefulProbe
@@ -90,7 +90,7 @@ func (e *evaluation) pullable(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, cmp.Or(e.fetched.hurry, imagesLimit))
+	ctx, cancel := context.WithTimeout(ctx, cmp.Or(e.fetched.shortTimeout, imagesLimit))
 	defer cancel()
 	query, rendered := e.fetched.query, e.manifests.Rendered
 	query.Offline = e.Images.Offline || e.Images.Simulated && policy == ""
@@ -108,7 +108,7 @@ func (e *evaluation) pullable(ctx context.Context) error {
 
 // platforms returns those of the nodes that the plan's cluster has now; none if it cannot be asked.
 func (e *evaluation) platforms(ctx context.Context) (all []images.Platform) {
-	if e.plan == nil || e.fetched.hurry > 0 {
+	if e.plan == nil || e.fetched.shortTimeout > 0 {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, stageLimit)
@@ -146,12 +146,12 @@ func (r imageRules) faults(all []images.Image) (out []recoverability.Fault) {
 	var blocking, tolerated, unknown []string
 	for _, image := range all {
 		use := image.UsedBy[max(slices.IndexFunc(image.UsedBy, func(u images.Use) bool { return u.Dispensable == "" }), 0)]
-		switch excuse := r.excuse(image, use); {
+		switch exemption := r.exemption(image, use); {
 		case image.Status == images.NoAccess || image.Status.Unknown():
 			unknown = append(unknown, fmt.Sprintf("%s (%s)", image.Name, reasonOf(image)))
 		case image.Status != images.NotFound && image.Status != images.WrongPlatform:
-		case excuse != "":
-			tolerated = append(tolerated, fmt.Sprintf("%s of %s (%s; %s)", image.Name, use.Object, excuse, reasonOf(image)))
+		case exemption != "":
+			tolerated = append(tolerated, fmt.Sprintf("%s of %s (%s; %s)", image.Name, use.Object, exemption, reasonOf(image)))
 		default:
 			blocking = append(blocking, blockerOf(image, use))
 		}
@@ -176,8 +176,8 @@ func (r imageRules) faults(all []images.Image) (out []recoverability.Fault) {
 	return out
 }
 
-// excuse returns why an image that cannot be pulled does not block; empty if it does.
-func (r imageRules) excuse(image images.Image, use images.Use) string {
+// exemption returns why an image that cannot be pulled does not block; empty if it does.
+func (r imageRules) exemption(image images.Image, use images.Use) string {
 	switch {
 	case r.warn:
 		return "spec.evaluate.images is Warn"

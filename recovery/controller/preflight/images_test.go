@@ -69,7 +69,7 @@ func TestHowLongARunWaitsForRegistries(t *testing.T) {
 		"ungraceful":                      {spec{Ungraceful: true}, silent, ungracefulProbe},
 		"no cluster":                      {scheduled, nil, imagesOfNew},
 	} {
-		if got := hurryOf(&v1alpha1.RecoveryRun{Spec: c.spec}, c.previous); got != c.want {
+		if got := shortTimeoutOf(&v1alpha1.RecoveryRun{Spec: c.spec}, c.previous); got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}
 	}

@@ -49,10 +49,10 @@ func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	if !found.Silent { // a partial answer that took long is as good as several
 		silent = max(silent, c.Clock.Since(began))
 	}
-	if found.Preview == nil && recovery.Graceful(run) && silent < gates.Patience(run, found) {
+	if found.Preview == nil && recovery.Graceful(run) && silent < gates.LossCheckTimeout(run, found) {
 		return fmt.Errorf("check Cluster %s for data loss: %s", f.Previous.Name, found.Unreadable)
 	}
-	found.Stood = c.stood(ctx, run)
+	found.LongAfterFailure = c.longAfterFailure(ctx, run)
 	fault, note := gates.JudgeLoss(run, f.Previous.Name, found)
 	f.Loss = found
 	if note != "" {
@@ -87,9 +87,9 @@ func (c *Checker) keepSecrets(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 	return err
 }
 
-// stood reports whether a repetition started long after the run that failed, for example because of a hold. It is
+// longAfterFailure reports whether a repetition started long after the run that failed, for example because of a hold. It is
 // also true if that is unknown.
-func (c *Checker) stood(ctx context.Context, run *v1alpha1.RecoveryRun) bool {
+func (c *Checker) longAfterFailure(ctx context.Context, run *v1alpha1.RecoveryRun) bool {
 	if recovery.Repeats(run) == nil {
 		return false
 	}

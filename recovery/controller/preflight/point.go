@@ -23,8 +23,8 @@ import (
 // storeLimit limits one use of the store, so that a slow one does not take the time of the preflight.
 const storeLimit = 2 * time.Minute
 
-// fetchPatience is how long a run waits for Git or a chart server before it falls back.
-const fetchPatience = time.Minute
+// fetchTimeout is how long a run waits for Git or a chart server before it falls back.
+const fetchTimeout = time.Minute
 
 // checkSource makes the checks of a run with Git or with a recovery point.
 func (c *Checker) checkSource(ctx context.Context, run *v1alpha1.RecoveryRun) (*Findings, error) {

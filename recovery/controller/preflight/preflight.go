@@ -160,7 +160,7 @@ func (c *Checker) render(ctx context.Context, run *v1alpha1.RecoveryRun, f *Find
 	f.badCommit = recovery.AsFault(err) != nil
 	if !f.badCommit && f.silent && run.Status.StartedAt != nil {
 		waited := c.Clock.Since(run.Status.StartedAt.Time) - recovery.Paused(run, v1alpha1.PhasePreflight)
-		f.badCommit = waited >= fetchPatience
+		f.badCommit = waited >= fetchTimeout
 	}
 	return err
 }

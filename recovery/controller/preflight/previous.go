@@ -25,8 +25,8 @@ func (c *Checker) Previous(ctx context.Context, run *v1alpha1.RecoveryRun, plan 
 	if err != nil {
 		return nil, err
 	}
-	goes := recovery.DeletesPrevious(run)
-	if goes {
+	deletes := recovery.DeletesPrevious(run)
+	if deletes {
 		if err := c.hasRights(ctx, clusters, run.Namespace, nil); err != nil {
 			return nil, err
 		}
@@ -38,10 +38,10 @@ func (c *Checker) Previous(ctx context.Context, run *v1alpha1.RecoveryRun, plan 
 		return remainder(ctx, clusters, obs.Incarnation)
 	}
 	switch {
-	case goes && plan.Teardown.Policy == v1alpha1.TeardownForbidden:
+	case deletes && plan.Teardown.Policy == v1alpha1.TeardownForbidden:
 		return nil, recovery.Faultf(v1alpha1.ReasonTeardownForbidden,
 			"the plan forbids deleting Cluster %s (spec.teardown.policy)", obs.Incarnation)
-	case goes:
+	case deletes:
 		if err := c.mayDelete(ctx, run, plan, obs); err != nil {
 			return nil, err
 		}
@@ -53,7 +53,7 @@ func (c *Checker) Previous(ctx context.Context, run *v1alpha1.RecoveryRun, plan 
 	if run.Status.Failover != nil {
 		run.Status.Failover.Answered = answer.alive != ""
 	}
-	if err != nil || !goes && !recovery.FailsOver(run) || answer.never || run.Spec.KeepExisting {
+	if err != nil || !deletes && !recovery.FailsOver(run) || answer.never || run.Spec.KeepExisting {
 		return inc, err
 	}
 	found := gates.LossFound{Unreadable: answer.missing, Silent: true, Going: !obs.DeletingSince.IsZero()}

@@ -118,7 +118,7 @@ func (c *Checker) namesTakenOver(ctx context.Context, run *v1alpha1.RecoveryRun,
 	if len(run.Status.Failover.Policy.Switch) > 0 || published == nil {
 		return nil
 	}
-	ctx, cancel := hurried(ctx, run, ungracefulLook)
+	ctx, cancel := withTimeoutIfDead(ctx, run, ungracefulLook)
 	defer cancel()
 	outgoing, err := c.OutgoingManifests(ctx, run, incoming)
 	if err != nil {
