@@ -89,7 +89,8 @@ func Paused(run *v1alpha1.RecoveryRun, from v1alpha1.Phase) time.Duration {
 	var sum time.Duration
 	counts := false
 	for _, p := range run.Status.Phases {
-		if counts = counts || p.Name == from; counts && p.Paused != nil {
+		counts = counts || p.Name == from
+		if counts && p.Paused != nil {
 			sum += p.Paused.Duration
 		}
 	}

@@ -274,7 +274,7 @@ type Active struct {
 	// started. They allow to complete the transition even if that run was deleted.
 	PendingDigest string
 	PendingSince  time.Time
-	// PendingIdle is true unless an earlier run left a transition open that may have touched the
-	// cluster that takes over.
+	// PendingIdle is true if earlier runs left the cluster that takes over untouched. It is false if
+	// an earlier, unfinished failover may have created that cluster or sent users to it.
 	PendingIdle bool
 }

@@ -66,7 +66,8 @@ func Exhausts(lives []Life, burst int, refill time.Duration) (n int, at time.Tim
 		if n++; full.Before(l.Created) {
 			full = l.Created
 		}
-		if full = full.Add(refill); full.Sub(l.Created) > time.Duration(burst)*refill {
+		full = full.Add(refill)
+		if full.Sub(l.Created) > time.Duration(burst)*refill {
 			return n, l.Created
 		}
 	}

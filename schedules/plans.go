@@ -63,7 +63,9 @@ func History(runs []v1alpha1.RecoveryRun, plan string) []time.Duration {
 	for i := range runs {
 		run := &runs[i]
 		s := run.Status
-		if run.Spec.PlanRef.Name != plan || !measures(run.Spec.Operation) || run.Spec.RetryOf != "" ||
+		// A drill takes as long as a rebuild. A failover has other steps.
+		likeRebuild := run.Spec.Operation == v1alpha1.OperationRebuild || run.Spec.Operation == v1alpha1.OperationDrill
+		if run.Spec.PlanRef.Name != plan || !likeRebuild || run.Spec.RetryOf != "" ||
 			s.FinishedAt == nil || s.Failure != nil || s.StartedAt == nil || s.RecoveredAt == nil {
 			continue
 		}
@@ -75,11 +77,6 @@ func History(runs []v1alpha1.RecoveryRun, plan string) []time.Duration {
 		history = append(history, r.takes)
 	}
 	return history
-}
-
-// measures reports whether an operation takes as long as a rebuild. A failover has other steps.
-func measures(o v1alpha1.Operation) bool {
-	return o == v1alpha1.OperationRebuild || o == v1alpha1.OperationDrill
 }
 
 // waitingTime returns how long a run waited for an approval, a budget or the controller before the cluster was

@@ -69,7 +69,8 @@ func Compile(spec *v1alpha1.RecoveryScheduleSpec, exceptions Exceptions) (*Timet
 		deadline: orDefault(spec.StartingDeadline, defaultDeadline), wakes: spec.Teardown != nil,
 	}
 	if spec.Calendar != nil {
-		if t.excepts = spec.Calendar.Skips; len(t.excepts) == 0 {
+		t.excepts = spec.Calendar.Skips
+		if len(t.excepts) == 0 {
 			t.excepts = []v1alpha1.Direction{v1alpha1.DirectionRebuild}
 		}
 	}

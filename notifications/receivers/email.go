@@ -85,7 +85,8 @@ func (m *mailbox) message(events []notifications.Event, now time.Time) *gomail.M
 func (r *Receiver) email(ctx context.Context, events []notifications.Event, now time.Time) error {
 	config := &tls.Config{ServerName: r.url.Hostname(), MinVersion: tls.VersionTLS12}
 	if ca := r.credentials.CA; len(ca) > 0 {
-		if config.RootCAs = x509.NewCertPool(); !config.RootCAs.AppendCertsFromPEM(ca) {
+		config.RootCAs = x509.NewCertPool()
+		if !config.RootCAs.AppendCertsFromPEM(ca) {
 			return errors.New("ca.crt in the Secret contains no PEM certificate")
 		}
 	}

@@ -128,7 +128,8 @@ func (t task) bodies(v *view, a kinds.Action, body kinds.Value) (all []map[strin
 		err = a.Each.Into(&items, variables)
 	}
 	for _, item := range items {
-		if variables["item"] = item; err == nil && wanted {
+		variables["item"] = item
+		if err == nil && wanted {
 			all = append(all, nil)
 			err = body.Into(&all[len(all)-1], variables)
 		}

@@ -108,7 +108,8 @@ func (v *view) list(q query) (all []*unstructured.Unstructured) {
 			page.Items[i].SetManagedFields(nil)
 			all = append(all, &page.Items[i])
 		}
-		if o.Continue, v.versions[q] = page.GetContinue(), page.GetResourceVersion(); o.Continue == "" {
+		o.Continue, v.versions[q] = page.GetContinue(), page.GetResourceVersion()
+		if o.Continue == "" {
 			break
 		}
 	}
@@ -123,7 +124,8 @@ func (v *view) changed(watchable bool) {
 	for q, version := range v.versions {
 		options := metav1.ListOptions{LabelSelector: q.labels, FieldSelector: q.fields, ResourceVersion: version}
 		w, err := v.resource(q.kind, q.namespace).Watch(ctx, options)
-		if watchable = watchable && err == nil; err == nil {
+		watchable = watchable && err == nil
+		if err == nil {
 			go cancelOnEvent(w, cancel)
 		}
 	}
@@ -246,7 +248,8 @@ func (c *Cluster) cleanUp(ctx context.Context, untilGone bool) error {
 	return c.await(ctx, stepLimit, func(v *view) (waiting string, err error) {
 		for _, kind := range []schema.GroupVersionKind{jobKind, configMapKind, podKind} {
 			for _, u := range v.list(query{kind: kind, labels: label + "," + label + "!=" + recordLabel}) {
-				if waiting = fmt.Sprintf("%s %s to be deleted", u.GetKind(), key(u)); u.GetDeletionTimestamp() == nil {
+				waiting = fmt.Sprintf("%s %s to be deleted", u.GetKind(), key(u))
+				if u.GetDeletionTimestamp() == nil {
 					if err := c.guard(ctx); err != nil {
 						return "", err
 					}

@@ -181,7 +181,8 @@ func (p *Plan) InDrill(drilled []manifests.Object, namespaces []string) (*Plan, 
 	volumes := volumesOf(in.objects) // a drill changes claims, too
 	for _, s := range p.sources {
 		copied := *s
-		if copied.manifest = byID[s.ID()]; copied.manifest == nil || !s.drillable(namespaces) {
+		copied.manifest = byID[s.ID()]
+		if copied.manifest == nil || !s.drillable(namespaces) {
 			continue
 		}
 		variables, store := p.inGit(s), ""
@@ -295,7 +296,8 @@ func (p *Plan) CheckOrder(g *order.Graph) error {
 	var blocker func(i int) *order.Node
 	blocker = func(i int) *order.Node {
 		if n := &g.Nodes[i]; !seen[i] {
-			if seen[i] = true; !n.Virtual() && held[n.Object.ID()] {
+			seen[i] = true
+			if !n.Virtual() && held[n.Object.ID()] {
 				waitsFor[i] = n
 			}
 			for _, edge := range n.Needs {

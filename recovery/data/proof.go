@@ -118,7 +118,8 @@ func (v *view) factsOf(job *unstructured.Unstructured, proof string) (facts map[
 		if err != nil {
 			return nil, "", fmt.Errorf("read the log of proof %s: %w", proof, err)
 		}
-		if facts = parseFacts(line); len(facts) == 0 { // the line may be anything, so it is not quoted
+		facts = parseFacts(line)
+		if len(facts) == 0 { // the line may be anything, so it is not quoted
 			return nil, "", failf("the last line of proof %s is not a JSON object with facts, or has more than %d bytes", proof, maxFacts)
 		}
 		return facts, "", nil
@@ -145,7 +146,8 @@ func differences(p v1alpha1.DataProof) (compared bool, err error) {
 	var changed []string
 	for _, name := range slices.Sorted(maps.Keys(p.Before)) {
 		after, printed := p.After[name]
-		if compared = compared || printed; printed && after != p.Before[name] {
+		compared = compared || printed
+		if printed && after != p.Before[name] {
 			changed = append(changed, fmt.Sprintf("%s was %s and is %s", name, p.Before[name], after))
 		}
 	}

@@ -110,7 +110,8 @@ func (l *live) add(v *view, s *source, volumes []*volume, next Successor) error 
 		}
 		verdict := loss.Backup{By: s.String(), Address: address, WhyNot: whyNot(volume, next)}
 		if verdict.WhyNot == "" && !next.Unfilled && !s.standby {
-			if l.volumes = append(l.volumes, volume); !slices.Contains(l.sources, s) {
+			l.volumes = append(l.volumes, volume)
+			if !slices.Contains(l.sources, s) {
 				l.sources = append(l.sources, s)
 			}
 			if unready != "" {

@@ -138,7 +138,8 @@ func assign(volumes []*volume, sources []*source, variablesOf func(*source) map[
 		variables := variablesOf(s)
 		for _, v := range volumes {
 			var protects bool
-			if variables["claim"] = v.claim.Object; v.source != nil || v.claim.Object["spec"] == nil {
+			variables["claim"] = v.claim.Object
+			if v.source != nil || v.claim.Object["spec"] == nil {
 				continue
 			}
 			if err := s.tool.Protects.Into(&protects, variables); err != nil {

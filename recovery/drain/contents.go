@@ -108,7 +108,8 @@ func into[T any, L metav1.ListInterface](target *[]T, list func(context.Context,
 				return "", err
 			}
 			*target = append(*target, items(part)...)
-			if next = part.GetContinue(); next == "" || len(*target) >= most {
+			next = part.GetContinue()
+			if next == "" || len(*target) >= most {
 				return part.GetResourceVersion(), nil
 			}
 		}

@@ -129,7 +129,8 @@ func (c Client) listExternals(ctx context.Context, kind served, namespaces map[s
 		for i := range part.Items {
 			out = append(out, externalObjectOf(&part.Items[i], kind, namespaces[part.Items[i].GetNamespace()]))
 		}
-		if next = part.GetContinue(); next == "" || len(out) >= most {
+		next = part.GetContinue()
+		if next == "" || len(out) >= most {
 			return out, part.GetResourceVersion(), nil
 		}
 	}

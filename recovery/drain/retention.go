@@ -41,7 +41,8 @@ func retentions(c Contents, newest time.Time, m Mandate) map[types.UID]retention
 		// An object that only creates others respects the policy of each.
 		all := f.spared
 		for up := above[t.UID]; up != nil && (f.kept || f.spared); up = above[up.UID] {
-			if all = all || !up.kind.Composes; all {
+			all = all || !up.kind.Composes
+			if all {
 				held[up.UID] = t.String()
 			}
 		}

@@ -27,7 +27,8 @@ func Wants(u *unstructured.Unstructured) []Wanted {
 	var out []Wanted
 	add := func(kind, field string, ids ...string) {
 		for _, id := range ids {
-			if id = strings.TrimSpace(id); id != "" {
+			id = strings.TrimSpace(id)
+			if id != "" {
 				out = append(out, Wanted{Kind: kind, ID: id, Field: field})
 			}
 		}

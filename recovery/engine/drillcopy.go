@@ -39,7 +39,8 @@ func newCopy(cluster *ClusterPath, liveName string, o drill.Options) *drillCopy 
 	}
 	c.LiveServers = slices.Sorted(maps.Keys(c.moved))
 	for _, src := range c.sources {
-		if c.Elsewhere = append(c.Elsewhere, manifests.IDOf(src.Object)); src.Object.GetKind() == "Cluster" {
+		c.Elsewhere = append(c.Elsewhere, manifests.IDOf(src.Object))
+		if src.Object.GetKind() == "Cluster" {
 			c.name = src.Object.GetName()
 		}
 	}
@@ -172,7 +173,8 @@ func (c *drillCopy) addOns(r *drill.Result) error {
 			o := manifests.Object{Unstructured: u, Origin: manifests.ParseOrigin(f.From)}
 			o.Origin.Unit = fmt.Sprint(i)
 			objects = append(objects, o)
-			if firstFile[u.GetNamespace()] = cmp.Or(firstFile[u.GetNamespace()], o.Origin.Unit); u.GetKind() == "Namespace" {
+			firstFile[u.GetNamespace()] = cmp.Or(firstFile[u.GetNamespace()], o.Origin.Unit)
+			if u.GetKind() == "Namespace" {
 				firstFile[u.GetName()] = o.Origin.Unit
 			}
 		}

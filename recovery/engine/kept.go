@@ -48,7 +48,8 @@ func (e *engine) expandOrReuse(
 	if kept, found := e.kept.Get(of); found {
 		bounded, cancel := context.WithTimeout(ctx, reuseLimit)
 		defer cancel()
-		if earlier = kept.Reuse(bounded, snapshot, options()); earlier != nil && (kept.Steady || !request.Confirm) {
+		earlier = kept.Reuse(bounded, snapshot, options())
+		if earlier != nil && (kept.Steady || !request.Confirm) {
 			return earlier, nil
 		}
 		e.kept.Remove(of)

@@ -191,7 +191,8 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 // configure reads the findings that the repository ignores. A rebuild does not depend on that file.
 func (r *Rendered) configure(snapshot *source.Snapshot) {
 	config, err := repoconfig.Read(snapshot.FS)
-	if r.ignore = config.Ignore; err != nil {
+	r.ignore = config.Ignore
+	if err != nil {
 		r.Warnings = append(r.Warnings, "no finding is ignored: "+err.Error())
 	}
 }

@@ -100,7 +100,8 @@ func (c *inFlight) await(ctx context.Context) error {
 func (s *sharing) enter(of sharedKey) (other, own *inFlight) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if other = s.inFlight[of]; other != nil {
+	other = s.inFlight[of]
+	if other != nil {
 		return other, nil
 	}
 	own = &inFlight{done: make(chan struct{}), queued: make(chan struct{}), err: context.Canceled} // the result if rendering panics

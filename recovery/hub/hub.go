@@ -182,7 +182,8 @@ func (s *session) each(
 		for i := range page.Items {
 			visit(&page.Items[i])
 		}
-		if options.Continue = page.GetContinue(); options.Continue == "" {
+		options.Continue = page.GetContinue()
+		if options.Continue == "" {
 			return nil
 		}
 	}

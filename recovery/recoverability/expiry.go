@@ -31,7 +31,12 @@ func sorted(expiries []Expiry) []v1alpha1.Expiry {
 			all = append(all, v1alpha1.Expiry{Subject: text.Shorten(oneLine(e.Subject), maxSubject), At: metav1.NewTime(at), Blocks: e.Blocks})
 		}
 	}
-	blocking := func(e v1alpha1.Expiry) int { return map[bool]int{false: 1}[e.Blocks] }
+	blocking := func(e v1alpha1.Expiry) int {
+		if e.Blocks {
+			return 0
+		}
+		return 1
+	}
 	slices.SortFunc(all, func(a, b v1alpha1.Expiry) int {
 		return cmp.Or(a.At.Compare(b.At.Time), cmp.Compare(a.Subject, b.Subject), cmp.Compare(blocking(a), blocking(b)))
 	})

@@ -23,7 +23,8 @@ type DataObjective struct {
 const maxDataRows, maxDataText, maxFact = 100, 1000, 80
 
 func (r *Report) data(run *v1alpha1.RecoveryRun) {
-	if r.Data = run.Status.Data.DeepCopy(); r.Data != nil {
+	r.Data = run.Status.Data.DeepCopy()
+	if r.Data != nil {
 		for i := range r.Data.Backups {
 			r.Data.Backups[i].Saved = "" // it is large, and only for the next cluster
 		}

@@ -32,7 +32,11 @@ func (t *Trend) writeText(w io.Writer) error {
 	for _, p := range slices.Backward(t.Runs) {
 		took, objective := cmp.Or(p.Took(), "<none>"), "<none>"
 		if p.ObjectiveSeconds > 0 && p.Operation != v1alpha1.OperationTeardown {
-			objective = Seconds(p.ObjectiveSeconds) + map[bool]string{true: " met", false: " missed"}[p.ObjectiveMet]
+			result := " missed"
+			if p.ObjectiveMet {
+				result = " met"
+			}
+			objective = Seconds(p.ObjectiveSeconds) + result
 		}
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\n", p.Run, p.Operation, p.FinishedAt.UTC().Format(time.RFC3339), p.How(), took, objective)
 	}

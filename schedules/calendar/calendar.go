@@ -70,7 +70,8 @@ func (c *Calendar) Between(from, until time.Time, zone *time.Location) ([]Entry,
 		if err != nil {
 			return nil, err
 		}
-		if entries = append(entries, more...); len(entries) > maxEntries {
+		entries = append(entries, more...)
+		if len(entries) > maxEntries {
 			return nil, errTooMany
 		}
 	}

@@ -139,7 +139,10 @@ func (p *pass) history(runs []v1alpha1.RecoveryRun, plan string, seen *schedules
 		late := meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionCleanedUp) ||
 			slices.ContainsFunc(run.Status.Phases, func(p v1alpha1.PhaseRecord) bool { return p.Name == v1alpha1.PhaseKeep })
 		if run.Spec.Operation == v1alpha1.OperationDrill && run.Status.FinishedAt == nil && !late {
-			p.observeDrill(run, seen)
+			// Drills of the schedule itself take precedence.
+			if b := p.busyOf(run); seen.Drilling == nil || b.Ours && b.Nominal > seen.Drilling.Nominal {
+				seen.Drilling = b
+			}
 		}
 		if run.Spec.Operation != v1alpha1.OperationRebuild && run.Spec.Operation != v1alpha1.OperationTeardown {
 			continue
@@ -191,13 +194,6 @@ func (p *pass) busyOf(run *v1alpha1.RecoveryRun) *schedules.Busy {
 		b.Ours, b.Operation, b.Nominal = true, v1alpha1.Direction(run.Spec.Operation), by.Nominal
 	}
 	return b
-}
-
-// observeDrill stores an unfinished drill. Drills of the schedule itself take precedence.
-func (p *pass) observeDrill(run *v1alpha1.RecoveryRun, seen *schedules.Observed) {
-	if b := p.busyOf(run); seen.Drilling == nil || b.Ours && b.Nominal > seen.Drilling.Nominal {
-		seen.Drilling = b
-	}
 }
 
 // observeUnfinished stores an unfinished run. A started run takes precedence over a queued one. Other runs of

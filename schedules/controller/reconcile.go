@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
@@ -73,7 +74,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	if recorded := r.record(ctx, schedule, next.schedule); recorded != nil {
 		return ctrl.Result{}, recorded
 	}
-	next.emitEvents()
+	for _, emit := range next.pendingEvents { // only after the status was written
+		emit()
+	}
 	r.call(request.NamespacedName, deadline.Earlier(again, next.now.Add(refresh)))
 	return ctrl.Result{}, err
 }
@@ -89,7 +92,7 @@ func (r *Reconciler) forget(key client.ObjectKey) {
 }
 
 func (r *Reconciler) record(ctx context.Context, before, after *v1alpha1.RecoverySchedule) error {
-	if equalStatus(&before.Status, &after.Status) {
+	if equality.Semantic.DeepEqual(&before.Status, &after.Status) {
 		return nil
 	}
 	if err := r.Client.Status().Update(ctx, after); err != nil {
@@ -246,11 +249,4 @@ func (p *pass) upAndDown(
 		}
 	}
 	return p.now.Add(time.Second), nil
-}
-
-// emitEvents sends the events, after the status was written.
-func (p *pass) emitEvents() {
-	for _, pendingEvents := range p.pendingEvents {
-		pendingEvents()
-	}
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -154,11 +153,6 @@ func (u upcoming) into(status *v1alpha1.RecoveryScheduleStatus) {
 	}
 	status.NextTeardown, status.NextRebuild = at(v1alpha1.DirectionTeardown), at(v1alpha1.DirectionRebuild)
 	status.NextDrill = at(v1alpha1.DirectionDrill)
-}
-
-// equalStatus ignores how times are represented in memory.
-func equalStatus(a, b *v1alpha1.RecoveryScheduleStatus) bool {
-	return equality.Semantic.DeepEqual(a, b)
 }
 
 // cachedRun returns a function that reads a run from the cache. It returns nil for an unknown run.

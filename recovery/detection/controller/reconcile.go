@@ -74,8 +74,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 		if err != nil {
 			return ctrl.Result{}, err
 		}
-		if err := r.record(ctx, policy, after); err != nil {
-			return ctrl.Result{}, err
+		if !equality.Semantic.DeepEqual(policy.Status, after.Status) {
+			if err := r.Client.Status().Update(ctx, after); err != nil {
+				return ctrl.Result{}, fmt.Errorf("update the status of FailoverPolicy %s: %w", after.Name, err)
+			}
 		}
 		r.emitEvent(policy, plan, pending)
 		observe(after, d)
@@ -267,16 +269,6 @@ func (r *Reconciler) withdraw(ctx context.Context, namespace, name, reason strin
 	run.Spec.Cancel = &v1alpha1.Cancellation{Reason: detection.Clip(reason)}
 	if err := r.Client.Update(ctx, run); err != nil {
 		return fmt.Errorf("cancel run %s: %w", name, err)
-	}
-	return nil
-}
-
-func (r *Reconciler) record(ctx context.Context, before, after *v1alpha1.FailoverPolicy) error {
-	if equality.Semantic.DeepEqual(before.Status, after.Status) {
-		return nil
-	}
-	if err := r.Client.Status().Update(ctx, after); err != nil {
-		return fmt.Errorf("update the status of FailoverPolicy %s: %w", after.Name, err)
 	}
 	return nil
 }

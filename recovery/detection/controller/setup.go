@@ -91,10 +91,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		end()
 		return fmt.Errorf("set up the shutdown of probes: %w", err)
 	}
-	return r.setup(mgr, called)
-}
 
-func (r *Reconciler) setup(mgr ctrl.Manager, called chan event.GenericEvent) error {
 	cached := mgr.GetCache()
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named("failoverpolicy").

@@ -25,7 +25,9 @@ const (
 func Write(w io.Writer, r *report.Report) error {
 	b := &bytes.Buffer{}
 	head(b, r)
-	failure(b, r)
+	if f := r.Failure; f != nil {
+		fmt.Fprintf(b, "\n**Failed in %s (%s):** %s\n", code(string(f.Phase)), code(f.Reason), code(f.Message))
+	}
 	path(b, r)
 	verification(b, r.Verification)
 	deviations(b, r.Notable())
@@ -49,12 +51,6 @@ func head(b *bytes.Buffer, r *report.Report) {
 	}
 	if changed := r.DrilledByRule(); changed != "" {
 		fmt.Fprintf(b, "| changed by the drill | %s |\n", code(changed))
-	}
-}
-
-func failure(b *bytes.Buffer, r *report.Report) {
-	if f := r.Failure; f != nil {
-		fmt.Fprintf(b, "\n**Failed in %s (%s):** %s\n", code(string(f.Phase)), code(f.Reason), code(f.Message))
 	}
 }
 
@@ -140,7 +136,8 @@ func code(s string) string {
 		}
 		return r
 	}, strings.ToValidUTF8(s, "\ufffd"))
-	if s = strings.TrimSpace(s); s == "" {
+	s = strings.TrimSpace(s)
+	if s == "" {
 		return ""
 	}
 	s = text.Shorten(s, maxText)

@@ -97,7 +97,11 @@ func Outcome(run *v1alpha1.RecoveryRun) string {
 }
 
 func objective(limit time.Duration, met bool) string {
-	return fmt.Sprintf(" (objective %s %s)", text.Duration(limit), map[bool]string{true: "met", false: "missed"}[met])
+	result := "missed"
+	if met {
+		result = "met"
+	}
+	return fmt.Sprintf(" (objective %s %s)", text.Duration(limit), result)
 }
 
 // shownInPhase reports whether the line of the failed phase already has the message.

@@ -183,24 +183,19 @@ func (by adviser) beforeDeletion(run *v1alpha1.RecoveryRun) []string {
 		if run.Status.Pinned != nil {
 			plan = recovery.OutgoingSide(run).Plan // a failback deletes the cluster of another plan
 		}
-		if reason == v1alpha1.ReasonLossUnknown && recovery.FailsOver(run) {
-			return []string{
-				"if the cluster works, fix access to it and check again: " + by.refloat("loss", plan),
-				"if the cluster is dead, start this run again with --ungraceful",
+		if reason == v1alpha1.ReasonLossUnknown {
+			ifAlive := "if the cluster works, fix access to it and check again: " + by.refloat("loss", plan)
+			if recovery.FailsOver(run) {
+				return []string{ifAlive, "if the cluster is dead, start this run again with --ungraceful"}
 			}
+			return []string{ifAlive, "if the cluster is dead, rebuild it: " + by.refloat("rebuild", plan, "--ungraceful")}
 		}
-		return by.aboutLoss(reason, plan)
+		return []string{
+			"see what would be lost, and who wrote it: " + by.refloat("loss", plan),
+			"commit the objects that you need to the repository (see docs/guides/loss.md)",
+			"or accept the loss: spec.teardown.loss.waivers of plan " + plan,
+		}
 	}
-}
-
-func (by adviser) aboutLoss(reason, plan string) []string {
-	if reason == v1alpha1.ReasonLossUnknown {
-		return []string{"if the cluster works, fix access to it and check again: " + by.refloat("loss", plan),
-			"if the cluster is dead, rebuild it: " + by.refloat("rebuild", plan, "--ungraceful")}
-	}
-	return []string{"see what would be lost, and who wrote it: " + by.refloat("loss", plan),
-		"commit the objects that you need to the repository (see docs/guides/loss.md)",
-		"or accept the loss: spec.teardown.loss.waivers of plan " + plan}
 }
 
 // guided has the advice for reasons whose message names the fault, and whose guide explains it.
