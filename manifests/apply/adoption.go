@@ -85,7 +85,11 @@ func (e *engine) adoptKind(ctx context.Context, r cluster.Resource) error {
 }
 
 // listForAdoption reads only what mayAdopt needs.
-func (e *engine) listForAdoption(ctx context.Context, r cluster.Resource, each func(manifests.ID, metav1.Object, *unstructured.Unstructured)) (version string, err error) {
+func (e *engine) listForAdoption(
+	ctx context.Context,
+	r cluster.Resource,
+	each func(manifests.ID, metav1.Object, *unstructured.Unstructured),
+) (version string, err error) {
 	id := func(m metav1.Object) manifests.ID {
 		return manifests.ID{Group: r.Group, Kind: r.Kind, Namespace: m.GetNamespace(), Name: m.GetName()}
 	}

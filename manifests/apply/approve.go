@@ -92,7 +92,12 @@ func (e *engine) approvePinned(ctx context.Context, a *approval, namespace strin
 	}
 	patch := &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": plan.GetAPIVersion(), "kind": plan.GetKind(), "spec": map[string]any{"approved": true},
-		"metadata": map[string]any{"namespace": namespace, "name": a.plan, "uid": string(plan.GetUID()), "resourceVersion": plan.GetResourceVersion()},
+		"metadata": map[string]any{
+			"namespace":       namespace,
+			"name":            a.plan,
+			"uid":             string(plan.GetUID()),
+			"resourceVersion": plan.GetResourceVersion(),
+		},
 	}}
 	body, err := patch.MarshalJSON()
 	if err != nil {

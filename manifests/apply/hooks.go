@@ -204,8 +204,12 @@ func (e *engine) writeRecord(ctx context.Context, object manifests.Object) error
 	}
 	body, err := json.Marshal(map[string]any{
 		"apiVersion": "v1", "kind": "ConfigMap",
-		"metadata": map[string]any{"namespace": recordNamespace, "name": recordName, "labels": map[string]string{manifests.BootstrapSecretLabel: "true"}},
-		"data":     map[string]string{key: object.ID().String() + " at " + e.Clock.Now().UTC().Format(time.RFC3339)},
+		"metadata": map[string]any{
+			"namespace": recordNamespace,
+			"name":      recordName,
+			"labels":    map[string]string{manifests.BootstrapSecretLabel: "true"},
+		},
+		"data": map[string]string{key: object.ID().String() + " at " + e.Clock.Now().UTC().Format(time.RFC3339)},
 	})
 	if err != nil {
 		return fmt.Errorf("encode the record: %w", err)

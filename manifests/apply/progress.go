@@ -93,7 +93,14 @@ func (e *engine) report(last bool) {
 	}
 	e.reported, e.tally.changed = e.Clock.Now(), false
 	t := &e.tally
-	p := Progress{Total: t.total, Applied: t.applied, Healthy: t.healthy, NotProvable: t.notProvable, NotReported: t.notReported, GivenUp: t.givenUp}
+	p := Progress{
+		Total:       t.total,
+		Applied:     t.applied,
+		Healthy:     t.healthy,
+		NotProvable: t.notProvable,
+		NotReported: t.notReported,
+		GivenUp:     t.givenUp,
+	}
 	if w, ok := e.tally.earliest(); ok {
 		p.Wave = w + 1
 		p.Waiting, p.Since, p.Until = e.waitingFor(w)

@@ -113,7 +113,12 @@ func (e *engine) assessUnwatched(object manifests.Object, r cluster.Resource) he
 
 // put sends one request: apply by default, or create if server-side apply rejected the object
 // or an existing object must not be changed.
-func (e *engine) put(ctx context.Context, object manifests.Object, w cluster.Write, create bool) (live *unstructured.Unstructured, note string, err error) {
+func (e *engine) put(
+	ctx context.Context,
+	object manifests.Object,
+	w cluster.Write,
+	create bool,
+) (live *unstructured.Unstructured, note string, err error) {
 	lenient := rulesOf(object).Write == manifests.WriteCreate
 	if !create && !lenient {
 		live, err = e.client.Apply(ctx, w)
@@ -130,7 +135,8 @@ func (e *engine) put(ctx context.Context, object manifests.Object, w cluster.Wri
 		return nil, "", getErr
 	case managed(found.GetManagedFields(), w.Manager):
 		if !lenient && e.Inherited && !verify.Holds(object, w.Resource, found) {
-			return nil, "", &finalError{errors.New("server-side apply refuses the object, and an earlier run created it with other content. Delete it from the cluster, or fix the manifest")}
+			return nil, "", &finalError{errors.New("server-side apply refuses the object, and an earlier run created it with other content. " +
+				"Delete it from the cluster, or fix the manifest")}
 		}
 		return found, "", nil
 	case len(found.GetManagedFields()) == 0 && verify.Holds(object, w.Resource, found):

@@ -102,7 +102,8 @@ func (q *quarantine) outsideServices() map[manifests.ID]bool {
 		if id.GroupKind() != (schema.GroupKind{Kind: "Service"}) || q.o.Keeps(id) {
 			continue
 		}
-		away[id] = nested.String(o.Object, "spec", "type") == "ExternalName" || written[id] && len(nested.StringMap(o.Object, "spec", "selector")) == 0
+		externalName := nested.String(o.Object, "spec", "type") == "ExternalName"
+		away[id] = externalName || written[id] && len(nested.StringMap(o.Object, "spec", "selector")) == 0
 	}
 	return away
 }
@@ -172,7 +173,8 @@ func (q *quarantine) unanswered() {
 		// No override keeps it, because the rules of the drill would not reach the objects that it creates.
 		if kinds.Of(gk).Restore != nil && !q.gone[i] {
 			q.omit(i, "Data", "it would create objects that the drill cannot make harmless")
-			q.warnings = append(q.warnings, fmt.Sprintf("the drill does not test the data of %s; let the run restore it, with spec.data in the plan", o.ID()))
+			q.warnings = append(q.warnings, fmt.Sprintf("the drill does not test the data of %s; "+
+				"let the run restore it, with spec.data in the plan", o.ID()))
 		}
 		if q.gone[i] || q.o.Keeps(o.ID()) {
 			continue

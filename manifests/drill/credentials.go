@@ -26,8 +26,10 @@ var identities = []string{
 // Those of AWS and Azure are matched by prefix.
 var secretNames = []string{
 	"google_application_credentials", "google_credentials", "google_backend_credentials", "cloudsdk_auth_access_token",
-	"arm_client_id", "arm_client_secret", "cf_api_token", "cf_api_key", "cloudflare_api_token", "cloudflare_api_key", "do_token", "digitalocean_token",
-	"digitalocean_access_token", "hcloud_token", "hetzner_token", "linode_token", "vultr_api_key", "scw_secret_key", "civo_token", "exoscale_api_secret",
+	"arm_client_id", "arm_client_secret", "cf_api_token", "cf_api_key",
+	"cloudflare_api_token", "cloudflare_api_key", "do_token", "digitalocean_token",
+	"digitalocean_access_token", "hcloud_token", "hetzner_token", "linode_token",
+	"vultr_api_key", "scw_secret_key", "civo_token", "exoscale_api_secret",
 	"ovh_application_secret", "alicloud_secret_key", "alibaba_cloud_access_key_secret", "tencentcloud_secret_key", "oci_private_key",
 	"os_password", "os_application_credential_secret", "vsphere_password", "ns1_apikey", "infoblox_wapi_password",
 }
@@ -130,10 +132,12 @@ func (q *quarantine) keys(id manifests.ID) []string {
 			}
 		}
 	}
-	if i, ok := q.index[manifests.ID{Group: "bitnami.com", Kind: "SealedSecret", Namespace: id.Namespace, Name: id.Name}]; ok && id.Kind == "Secret" {
+	sealedID := manifests.ID{Group: "bitnami.com", Kind: "SealedSecret", Namespace: id.Namespace, Name: id.Name}
+	if i, ok := q.index[sealedID]; ok && id.Kind == "Secret" {
 		keys = slices.AppendSeq(keys, maps.Keys(nested.Map(q.objects[i].Object, "spec", "encryptedData")))
 	}
-	if i, ok := q.index[manifests.ID{Group: "external-secrets.io", Kind: "ExternalSecret", Namespace: id.Namespace, Name: id.Name}]; ok && id.Kind == "Secret" {
+	externalID := manifests.ID{Group: "external-secrets.io", Kind: "ExternalSecret", Namespace: id.Namespace, Name: id.Name}
+	if i, ok := q.index[externalID]; ok && id.Kind == "Secret" {
 		for _, d := range nested.Maps(q.objects[i].Object, "spec", "data") {
 			keys = append(keys, nested.String(d, "secretKey"))
 		}
@@ -182,7 +186,13 @@ func (q *quarantine) armed(i int, unknown bool) string {
 		return "could write to the store in " + field + " with its credentials"
 	}
 	for _, template := range workloads.Templates(o.Unstructured) {
-		w := &workload{at: i, id: o.ID(), podLabels: nested.StringMap(template, "metadata", "labels"), annotations: nested.StringMap(template, "metadata", "annotations"), pod: nested.Map(template, "spec")}
+		w := &workload{
+			at:          i,
+			id:          o.ID(),
+			podLabels:   nested.StringMap(template, "metadata", "labels"),
+			annotations: nested.StringMap(template, "metadata", "annotations"),
+			pod:         nested.Map(template, "spec"),
+		}
 		if why := q.credentials(w); why != "" {
 			return why
 		}

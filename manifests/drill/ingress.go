@@ -75,7 +75,9 @@ func (q *quarantine) cloudClass(name string) bool {
 func (q *quarantine) defaultClass() bool {
 	return slices.ContainsFunc(q.classes, func(i int) bool {
 		o := q.objects[i]
-		return o.GetKind() == "IngressClass" && o.GetAnnotations()["ingressclass.kubernetes.io/is-default-class"] == "true" && !q.cloudClass(o.GetName())
+		return o.GetKind() == "IngressClass" &&
+			o.GetAnnotations()["ingressclass.kubernetes.io/is-default-class"] == "true" &&
+			!q.cloudClass(o.GetName())
 	})
 }
 
@@ -113,7 +115,12 @@ func (q *quarantine) routes() {
 			continue
 		}
 		for _, parent := range nested.Maps(o.Object, "spec", "parentRefs") {
-			gateway := manifests.ID{Group: id.Group, Kind: "Gateway", Namespace: cmp.Or(nested.String(parent, "namespace"), id.Namespace), Name: nested.String(parent, "name")}
+			gateway := manifests.ID{
+				Group:     id.Group,
+				Kind:      "Gateway",
+				Namespace: cmp.Or(nested.String(parent, "namespace"), id.Namespace),
+				Name:      nested.String(parent, "name"),
+			}
 			if at, ok := q.index[gateway]; ok && nested.String(q.objects[at].Object, "spec", "gatewayClassName") == unserved {
 				q.rules(i).HealthIgnored = true
 				q.record(i, "LoadBalancer", "is not checked for health", gateway.String()+" has no controller")

@@ -71,12 +71,18 @@ func (q *quarantine) unknownKinds() {
 	for i, o := range q.objects {
 		id := o.ID()
 		gk := id.GroupKind()
-		if q.gone[i] || named[gk] || q.o.OverrideOf(id) != nil || builtin.Lookup(gk) != nil || workloadOf(o, i) != nil || kinds.KnownInDrills(gk) {
+		if q.gone[i] ||
+			named[gk] ||
+			q.o.OverrideOf(id) != nil ||
+			builtin.Lookup(gk) != nil ||
+			workloadOf(o, i) != nil ||
+			kinds.KnownInDrills(gk) {
 			continue
 		}
 		named[gk] = true
 		q.refuse(i, "has a kind without a drill rule, and spec.drill.egress lets its operator reach real systems",
-			fmt.Sprintf("add {group: %s, kind: %s, action: Omit} to spec.drill.overrides of the plan, or use action: Keep and a reason", id.Group, id.Kind))
+			fmt.Sprintf("add {group: %s, kind: %s, action: Omit} to spec.drill.overrides of the plan, or use action: Keep and a reason",
+				id.Group, id.Kind))
 	}
 }
 

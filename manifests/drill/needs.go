@@ -67,7 +67,8 @@ func (q *quarantine) withoutStorageClasses() {
 // The test is nil if it has them all.
 func (q *quarantine) missingLabels() (missing func(key string) bool, why string) {
 	if q.o.OtherNodes {
-		return func(key string) bool { return key != corev1.LabelOSStable && key != corev1.LabelArchStable }, "the sandbox has other nodes than the cluster"
+		notPlatform := func(key string) bool { return key != corev1.LabelOSStable && key != corev1.LabelArchStable }
+		return notPlatform, "the sandbox has other nodes than the cluster"
 	}
 	if q.stoppedControllers["Karpenter"] == nil {
 		return nil, ""
@@ -78,7 +79,8 @@ func (q *quarantine) missingLabels() (missing func(key string) bool, why string)
 			maps.Copy(labels, nested.Map(o.Object, "spec", "template", "metadata", "labels"))
 		}
 	}
-	return func(key string) bool { return strings.HasPrefix(key, "karpenter.") || labels[key] != nil }, "Karpenter is stopped, so no node gets it"
+	ofKarpenter := func(key string) bool { return strings.HasPrefix(key, "karpenter.") || labels[key] != nil }
+	return ofKarpenter, "Karpenter is stopped, so no node gets it"
 }
 
 // unselect removes the requirements of a pod for some node labels, and returns these labels.
@@ -105,10 +107,17 @@ func unselect(pod map[string]any, matches func(key string) bool) []string {
 // withoutRestores gives empty volumes to the claims that VolSync would fill, unless the plan keeps the
 // ReplicationDestination.
 func (q *quarantine) withoutRestores() {
-	const group, why = "volsync.backube", "a drill cannot reach the backup; to restore it, keep the ReplicationDestination in spec.drill.overrides and add the store to spec.drill.egress"
+	const group = "volsync.backube"
+	const why = "a drill cannot reach the backup; " +
+		"to restore it, keep the ReplicationDestination in spec.drill.overrides and add the store to spec.drill.egress"
 	for i, o := range q.objects {
 		ref := nested.Map(o.Object, "spec", "dataSourceRef")
-		from := manifests.ID{Group: nested.String(ref, "apiGroup"), Kind: nested.String(ref, "kind"), Namespace: o.GetNamespace(), Name: nested.String(ref, "name")}
+		from := manifests.ID{
+			Group:     nested.String(ref, "apiGroup"),
+			Kind:      nested.String(ref, "kind"),
+			Namespace: o.GetNamespace(),
+			Name:      nested.String(ref, "name"),
+		}
 		if from.Group != group || !q.mine(i) || q.o.Keeps(from) {
 			continue
 		}
@@ -129,7 +138,8 @@ func (q *quarantine) withoutFlux(units []manifests.Unit) {
 	for _, u := range units {
 		if i, exists := q.index[u.Definition]; exists && u.Delegated() && !q.o.Keeps(u.Definition) {
 			untested[u.Definition] = true
-			q.record(i, "GitOps", "is not tested", "only Flux can render it; to test it, add "+u.Input.String()+" to spec.bootstrapSecrets of the plan")
+			q.record(i, "GitOps", "is not tested",
+				"only Flux can render it; to test it, add "+u.Input.String()+" to spec.bootstrapSecrets of the plan")
 		}
 	}
 	if len(untested) == 0 {
@@ -139,7 +149,9 @@ func (q *quarantine) withoutFlux(units []manifests.Unit) {
 	for i, o := range q.objects {
 		gk := o.ID().GroupKind()
 		_, defined := q.defined[gk]
-		if by, _ := all.Installer(gk.Group); (untested[by] || by.Kind == "FluxInstance" && untested[o.ID()]) && !defined && builtin.Lookup(gk) == nil && q.mine(i) {
+		by, _ := all.Installer(gk.Group)
+		installerUntested := untested[by] || by.Kind == "FluxInstance" && untested[o.ID()]
+		if installerUntested && !defined && builtin.Lookup(gk) == nil && q.mine(i) {
 			q.omit(i, "GitOps", by.String()+" installs its CRD and is suspended")
 		}
 	}

@@ -85,12 +85,19 @@ type quarantine struct {
 func newQuarantine(objects []manifests.Object, o Options) *quarantine {
 	q := &quarantine{
 		o: o, objects: slices.Clone(objects), copied: map[int]bool{}, gone: map[int]bool{}, index: map[manifests.ID]int{},
-		changes: map[int][]Change{}, stoppedControllers: map[string]*kinds.Controller{}, defined: map[schema.GroupKind]int{}, inNamespace: map[string][]*workload{},
+		changes:            map[int][]Change{},
+		stoppedControllers: map[string]*kinds.Controller{},
+		defined:            map[schema.GroupKind]int{},
+		inNamespace:        map[string][]*workload{},
 	}
 	for i, obj := range q.objects {
 		q.index[obj.ID()] = i
 		if obj.ID().GroupKind() == definitionKind {
-			q.defined[schema.GroupKind{Group: nested.String(obj.Object, "spec", "group"), Kind: nested.String(obj.Object, "spec", "names", "kind")}] = i
+			definedKind := schema.GroupKind{
+				Group: nested.String(obj.Object, "spec", "group"),
+				Kind:  nested.String(obj.Object, "spec", "names", "kind"),
+			}
+			q.defined[definedKind] = i
 		}
 		if kind := obj.GetKind(); kind == "HorizontalPodAutoscaler" || kind == "ScaledObject" {
 			q.scalers = append(q.scalers, i)

@@ -11,7 +11,8 @@ import (
 // loadBalancerFields are fields of a Service that are invalid or have no effect without a load
 // balancer.
 var loadBalancerFields = []string{
-	"loadBalancerIP", "loadBalancerClass", "allocateLoadBalancerNodePorts", "loadBalancerSourceRanges", "externalTrafficPolicy", "healthCheckNodePort",
+	"loadBalancerIP", "loadBalancerClass", "allocateLoadBalancerNodePorts",
+	"loadBalancerSourceRanges", "externalTrafficPolicy", "healthCheckNodePort",
 }
 
 // service changes the type LoadBalancer to ClusterIP. NodePorts stay, because they only open
@@ -31,7 +32,8 @@ func service(q *quarantine, i int) {
 	for _, port := range nested.Maps(q.edit(i), "spec", "ports") {
 		delete(port, "nodePort")
 	}
-	q.record(i, "LoadBalancer", "is of type ClusterIP instead of LoadBalancer", "a load balancer costs money and could take the address of the real one")
+	q.record(i, "LoadBalancer", "is of type ClusterIP instead of LoadBalancer",
+		"a load balancer costs money and could take the address of the real one")
 }
 
 // networkPolicy removes egress rules that allow connections outside of the cluster. A single

@@ -21,7 +21,8 @@ import (
 func (q *quarantine) run(i int, steps ...kinds.Step) {
 	changes, err := q.steps(i, steps, kinds.Step{})
 	if err != nil {
-		q.refuse(i, fmt.Sprintf("cannot be made harmless (%v)", err), "fix the object or the file of its product, or "+disableOrKeep(q.objects[i].ID(), Omit))
+		instead := "fix the object or the file of its product, or " + disableOrKeep(q.objects[i].ID(), Omit)
+		q.refuse(i, fmt.Sprintf("cannot be made harmless (%v)", err), instead)
 		return
 	}
 	for _, c := range changes {
@@ -245,7 +246,8 @@ func (q *quarantine) bootstrapSecrets() {
 		for _, c := range trial.changes[0] {
 			q.refusals = append(q.refusals, Refusal{
 				Object: id, Why: "would be copied unchanged, and " + c.Why,
-				Instead: fmt.Sprintf("remove it from spec.bootstrapSecrets of the plan or move it to the repository, or add %s with a reason to spec.drill.overrides", entryFor(id, Keep)),
+				Instead: fmt.Sprintf("remove it from spec.bootstrapSecrets of the plan or move it to the repository, "+
+					"or add %s with a reason to spec.drill.overrides", entryFor(id, Keep)),
 			})
 		}
 	}

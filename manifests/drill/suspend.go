@@ -95,7 +95,8 @@ func ResumePatch(u *unstructured.Unstructured) ([]byte, error) {
 	}
 	var before map[string]any
 	if err := json.Unmarshal([]byte(undo), &before); err != nil {
-		return nil, fmt.Errorf("annotation %s of %s is not a JSON object; resume the object yourself, and remove the annotation", AnnotationResume, manifests.IDOf(u))
+		return nil, fmt.Errorf("annotation %s of %s is not a JSON object; resume the object yourself, and remove the annotation",
+			AnnotationResume, manifests.IDOf(u))
 	}
 	return withResume(valuesOf(before, kinds.Of(u.GroupVersionKind().GroupKind()).Suspend), nil)
 }

@@ -56,9 +56,14 @@ func (q *quarantine) workloads() {
 		if w.product != nil && w.product.InitializesNodes && q.o.MayInitialize != nil && q.o.OverrideOf(w.id) == nil {
 			if !q.o.MayInitialize(q.objects[w.at]) {
 				q.refuse(w.at, "could delete the routes of the real cluster, and nodes wait for it",
-					"give it ${CLUSTER_NAME} or --configure-cloud-routes=false, or add "+entryFor(w.id, Keep)+" with a reason to spec.drill.overrides of the plan")
+					"give it ${CLUSTER_NAME} or --configure-cloud-routes=false, or add "+entryFor(w.id, Keep)+
+						" with a reason to spec.drill.overrides of the plan")
 			}
-			w.product = &kinds.Controller{Name: w.product.Name, Drill: kinds.RunWithEgress, Why: "nodes wait for it, and it leaves the real cluster alone"}
+			w.product = &kinds.Controller{
+				Name:  w.product.Name,
+				Drill: kinds.RunWithEgress,
+				Why:   "nodes wait for it, and it leaves the real cluster alone",
+			}
 		}
 		q.judge(w)
 	}
@@ -93,7 +98,11 @@ func (q *quarantine) judge(w *workload) {
 		w.treatment = stopped
 		q.suspend(w, "CronJob", "scheduled jobs do not run in drills")
 	case peers(w) != "" && (p == nil || p.Drill != kinds.Stop):
-		q.refusals = append(q.refusals, Refusal{Object: w.id, Origin: q.objects[w.at].Origin, Why: "would exchange routes with real routers (" + peers(w) + ")"})
+		q.refusals = append(q.refusals, Refusal{
+			Object: w.id,
+			Origin: q.objects[w.at].Origin,
+			Why:    "would exchange routes with real routers (" + peers(w) + ")",
+		})
 	case p == nil:
 		if why := q.credentials(w); why != "" {
 			q.refusals = append(q.refusals, Refusal{Object: w.id, Origin: q.objects[w.at].Origin, Why: why, Action: q.stops(w)})
@@ -147,11 +156,13 @@ func (q *quarantine) neutralize(w *workload, action Action, rule, why string) {
 	case w.id.Group == "batch" || action == Suspend && !known:
 		q.suspend(w, rule, why)
 	case action == Suspend:
-		q.refuse(w.at, "has no spec.suspend, so it does not support action: Suspend in spec.drill.overrides of the plan", "use action: ScaleToZero or Omit")
+		q.refuse(w.at, "has no spec.suspend, so it does not support action: Suspend in spec.drill.overrides of the plan",
+			"use action: ScaleToZero or Omit")
 	case known || nested.Map(q.objects[w.at].Object, "spec")["replicas"] != nil:
 		q.scaleToZero(w, rule, why)
 	case rule == byPlan:
-		q.refuse(w.at, "has no spec.replicas, so it does not support action: ScaleToZero in spec.drill.overrides of the plan", "use action: Omit, or Suspend if its kind has spec.suspend")
+		q.refuse(w.at, "has no spec.replicas, so it does not support action: ScaleToZero in spec.drill.overrides of the plan",
+			"use action: Omit, or Suspend if its kind has spec.suspend")
 	default:
 		q.omit(w.at, rule, why)
 	}

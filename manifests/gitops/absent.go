@@ -53,7 +53,9 @@ func (c *Charts) withoutToken(r flux.ChartRequest, err error) error {
 	}
 	if unreachable, ok := errors.AsType[*manifests.UnreachableError](err); ok && unreachable.Why == manifests.Denied {
 		// The cause is not wrapped, so that there is no retry.
-		err = &flux.SkippedError{Err: fmt.Errorf("needs a %s token that only Flux gets, which is %w: %s", shortened(provider), manifests.Unsupported, err.Error())}
+		err = &flux.SkippedError{
+			Err: fmt.Errorf("needs a %s token that only Flux gets, which is %w: %s", shortened(provider), manifests.Unsupported, err.Error()),
+		}
 	}
 	return remembered(c.fetcher.Inputs, "the chart of "+r.Unit, err)
 }

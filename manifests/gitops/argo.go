@@ -78,7 +78,8 @@ func newBasis(version string) *basis {
 func (*argoTool) name() string { return "Argo CD" }
 
 func (*argoTool) owns(gk schema.GroupKind) bool {
-	return gk.Group == argocd.Group && slices.Contains([]string{argocd.KindApplication, argocd.KindApplicationSet, argocd.KindAppProject}, gk.Kind)
+	definitions := []string{argocd.KindApplication, argocd.KindApplicationSet, argocd.KindAppProject}
+	return gk.Group == argocd.Group && slices.Contains(definitions, gk.Kind)
 }
 
 func (*argoTool) defines(gk schema.GroupKind) bool {

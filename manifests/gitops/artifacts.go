@@ -88,7 +88,8 @@ func (r *remotes) pull(ctx context.Context, key sourceKey, q flux.OCIReference) 
 	r.unpacked -= files.Bytes
 	out := &flux.OCIArtifact{Files: files.Files, Digest: layer.Manifest}
 	if files.Links > 0 {
-		out.Warnings = append(out.Warnings, fmt.Sprintf("artifact %s@%.19s: %d links are ignored, as in Flux, for example %s", key.url, layer.Manifest, files.Links, files.First))
+		out.Warnings = append(out.Warnings, fmt.Sprintf("artifact %s@%.19s: %d links are ignored, as in Flux, for example %s",
+			key.url, layer.Manifest, files.Links, files.First))
 	}
 	return out, layer, nil
 }

@@ -120,7 +120,9 @@ func authOf(address string, credentials, certificates map[string][]byte) (helm.A
 			into *[]byte
 			keys []string
 		}{
-			{&auth.CABundle, []string{"caFile", "ca.crt"}}, {&auth.ClientCert, []string{"certFile", "tls.crt"}}, {&auth.ClientKey, []string{"keyFile", "tls.key"}},
+			{&auth.CABundle, []string{"caFile", "ca.crt"}},
+			{&auth.ClientCert, []string{"certFile", "tls.crt"}},
+			{&auth.ClientKey, []string{"keyFile", "tls.key"}},
 		} {
 			for _, key := range names.keys {
 				if value := data[key]; len(value) > 0 {

@@ -116,7 +116,12 @@ func (c *Charts) Frozen() []FrozenRelease {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return slices.SortedFunc(maps.Values(c.frozen), func(a, b FrozenRelease) int {
-		return cmp.Or(strings.Compare(a.Unit, b.Unit), strings.Compare(a.Namespace, b.Namespace), strings.Compare(a.Release, b.Release), strings.Compare(a.Chart, b.Chart))
+		return cmp.Or(
+			strings.Compare(a.Unit, b.Unit),
+			strings.Compare(a.Namespace, b.Namespace),
+			strings.Compare(a.Release, b.Release),
+			strings.Compare(a.Chart, b.Chart),
+		)
 	})
 }
 
@@ -187,7 +192,10 @@ func (c *Charts) shortDigest(ctx context.Context, o flux.OCIReference) (string, 
 func rendered(r flux.ChartRequest, from *helm.Chart, result *helm.Result) *flux.Chart {
 	unsteady(result, from)
 	out := &flux.Chart{
-		CRDs: result.Objects[:result.Definitions:result.Definitions], IdleHooks: result.IdleHooks, Summary: result.Chart, Warnings: result.Warnings,
+		CRDs:      result.Objects[:result.Definitions:result.Definitions],
+		IdleHooks: result.IdleHooks,
+		Summary:   result.Chart,
+		Warnings:  result.Warnings,
 	}
 	for _, o := range result.Objects[result.Definitions:] {
 		if r.NoHooks && o.Rules != nil && o.Rules.Hook != nil {
@@ -280,7 +288,9 @@ func ociRef(o flux.OCIReference) (helm.Ref, error) {
 	case o.Digest != "":
 		ref.Manifest = o.Digest
 	case o.SemVer != "" && o.SemverFilter != "":
-		return ref, &flux.SkippedError{Err: fmt.Errorf("has a semverFilter, which is %w for charts: use a range in semver", manifests.Unsupported)}
+		return ref, &flux.SkippedError{
+			Err: fmt.Errorf("has a semverFilter, which is %w for charts: use a range in semver", manifests.Unsupported),
+		}
 	case o.SemVer != "":
 		ref.Version = o.SemVer
 	default:
@@ -299,7 +309,11 @@ func (c *Charts) fetchOnce(ctx context.Context, ref helm.Ref) (*helm.Fetched, er
 	// A chart that one source read with its credentials must not be served to a source without
 	// them.
 	key := fetchedKey{want, sealOf("chart", map[string][]byte{
-		"username": []byte(ref.Auth.Username), "password": []byte(ref.Auth.Password), "token": []byte(ref.Auth.BearerToken), "key": ref.Auth.ClientKey, "pass": []byte(fmt.Sprint(ref.PassCredentials)),
+		"username": []byte(ref.Auth.Username),
+		"password": []byte(ref.Auth.Password),
+		"token":    []byte(ref.Auth.BearerToken),
+		"key":      ref.Auth.ClientKey,
+		"pass":     []byte(fmt.Sprint(ref.PassCredentials)),
 	})}
 	if found := c.fetched[key]; found != nil {
 		return found, nil

@@ -130,7 +130,8 @@ func encryptedFiles(objects []manifests.Object) (warnings []string) {
 			continue
 		}
 		for _, c := range ciphertexts(o) {
-			warnings = append(warnings, fmt.Sprintf("%s: %s of %s is a file that is encrypted with SOPS, and is applied as it is; if a program decrypts it, annotate the object with %s: disabled",
+			warnings = append(warnings, fmt.Sprintf("%s: %s of %s is a file that is encrypted with SOPS, and is applied as it is; "+
+				"if a program decrypts it, annotate the object with %s: disabled",
 				o.Origin, sops.Printable(c.field), o.ID(), sops.Switch))
 		}
 	}
@@ -145,7 +146,9 @@ func undecryptable(objects []manifests.Object) (faults []error) {
 	for i, o := range objects {
 		found[i] = ciphertexts(o)
 		// A generator makes a key of each line of an encrypted env file, also of its metadata.
-		whole := render.Sealed(o.Object) || slices.ContainsFunc(found[i], func(c ciphertext) bool { return strings.HasSuffix(c.field, ".sops_mac") })
+		whole := render.Sealed(o.Object) || slices.ContainsFunc(found[i], func(c ciphertext) bool {
+			return strings.HasSuffix(c.field, ".sops_mac")
+		})
 		for _, c := range found[i] {
 			for _, value := range c.values {
 				documented[value] = documented[value] || whole || c.file

@@ -31,7 +31,8 @@ func (r *remotes) confirm(ctx context.Context, key sourceKey, o source.Options, 
 	}
 	answers, _ := source.Probe(ctx, o, confirmTime) // the fetch accepted the same options
 	if len(answers) > 0 && !slices.ContainsFunc(answers, func(a source.Probed) bool { return a.Err == nil }) {
-		r.onlyCached = append(r.onlyCached, fmt.Sprintf("commit %.12s of %s is only in the cache of Refloat: %v", got.Commit, key.url, answers[0].Err))
+		r.onlyCached = append(r.onlyCached, fmt.Sprintf("commit %.12s of %s is only in the cache of Refloat: %v",
+			got.Commit, key.url, answers[0].Err))
 	}
 }
 

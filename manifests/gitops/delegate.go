@@ -34,7 +34,8 @@ func (d *driver) delegate(ctx context.Context) error {
 		switch maker, ok := made.Maker(input); {
 		case !ok:
 		case a.made():
-			d.warn(fmt.Sprintf("%s: %s is rendered without the optional %s, which %s creates later. If Flux then changes the objects, the verification fails; make the reference required",
+			d.warn(fmt.Sprintf("%s: %s is rendered without the optional %s, which %s creates later. "+
+				"If Flux then changes the objects, the verification fails; make the reference required",
 				a.origin, unitName(id), input, maker))
 		case slices.ContainsFunc(d.paths, func(u manifests.Unit) bool { return syncs(u.Name)(def) }):
 			// Refloat applies a state path itself, so it needs the variables of that.
@@ -94,8 +95,10 @@ func namespacesOf(u manifests.Unit) (all []manifests.Object) {
 	for _, id := range u.Outline {
 		if id.GroupKind().String() == "Namespace" && !strings.Contains(id.Name, "$") {
 			all = append(all, manifests.Object{
-				Unstructured: &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": id.Kind, "metadata": map[string]any{"name": id.Name}}},
-				Origin:       manifests.Origin{Unit: u.Name, File: u.Origin.File, Line: u.Origin.Line},
+				Unstructured: &unstructured.Unstructured{
+					Object: map[string]any{"apiVersion": "v1", "kind": id.Kind, "metadata": map[string]any{"name": id.Name}},
+				},
+				Origin: manifests.Origin{Unit: u.Name, File: u.Origin.File, Line: u.Origin.Line},
 			})
 		}
 	}

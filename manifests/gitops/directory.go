@@ -37,7 +37,13 @@ func RenderDirectory(ctx context.Context, snap *source.Snapshot, path, release s
 	return result, err
 }
 
-func renderChart(ctx context.Context, snap *source.Snapshot, dir, release string, o render.Options, charts *Charts) (*render.Result, error) {
+func renderChart(
+	ctx context.Context,
+	snap *source.Snapshot,
+	dir, release string,
+	o render.Options,
+	charts *Charts,
+) (*render.Result, error) {
 	made, err := charts.Render(ctx, flux.ChartRequest{
 		Unit: dir, Release: release, Namespace: o.DefaultNamespace, Source: flux.ChartSource{From: dir, Files: snap.FS, Path: dir},
 	})

@@ -19,7 +19,13 @@ import (
 
 // renderReadable is renderEntries, but a partial rendering continues without the remote bases that were not read, so
 // that they do not hide the problems of the rest.
-func (d *driver) renderReadable(ctx context.Context, snap *source.Snapshot, paths []string, o render.Options, charts *Charts) (*render.Result, error) {
+func (d *driver) renderReadable(
+	ctx context.Context,
+	snap *source.Snapshot,
+	paths []string,
+	o render.Options,
+	charts *Charts,
+) (*render.Result, error) {
 	all, failure := d.renderEntries(ctx, snap, paths, o, charts)
 	if d.options.Mode == Strict || !errors.Is(failure, render.ErrRemote) {
 		return all, failure
@@ -42,7 +48,13 @@ func (d *driver) renderReadable(ctx context.Context, snap *source.Snapshot, path
 
 // renderEntries renders the state paths. A path that Flux syncs need not be valid without its
 // variables and ignore rules. If it is not, the expansion starts with what leads to Flux.
-func (d *driver) renderEntries(ctx context.Context, snap *source.Snapshot, paths []string, o render.Options, charts *Charts) (*render.Result, error) {
+func (d *driver) renderEntries(
+	ctx context.Context,
+	snap *source.Snapshot,
+	paths []string,
+	o render.Options,
+	charts *Charts,
+) (*render.Result, error) {
 	o.Ignored = flux.Ignored(snap.FS)
 	all, failure := renderPaths(ctx, snap, paths, o, charts)
 	if _, invalid := errors.AsType[*render.InputError](failure); !invalid {

@@ -115,7 +115,11 @@ func (d *driver) withManagedNamespaces(ctx context.Context, objects []manifests.
 		made, warnings := t.ManagedNamespaces(ctx, o, d.state)
 		d.warnings = append(d.warnings, warnings...)
 		for _, namespace := range made {
-			at, found := slices.BinarySearchFunc(objects, namespace.ID(), func(o manifests.Object, id manifests.ID) int { return o.ID().Compare(id) })
+			at, found := slices.BinarySearchFunc(
+				objects,
+				namespace.ID(),
+				func(o manifests.Object, id manifests.ID) int { return o.ID().Compare(id) },
+			)
 			if !found && !d.ordinary(namespace.ID()) {
 				objects = slices.Insert(objects, at, namespace)
 			}

@@ -33,7 +33,13 @@ func (r *argoRenderer) Helm(ctx context.Context, q argocd.HelmRequest) (argocd.R
 		return argocd.Rendered{}, err
 	}
 	out, err := r.template(ctx, helm.Request{
-		Chart: c, ReleaseName: q.Release, Namespace: q.Namespace, Into: q.Into, Values: merged, KubeVersion: q.KubeVersion, APIVersions: q.APIVersions,
+		Chart:       c,
+		ReleaseName: q.Release,
+		Namespace:   q.Namespace,
+		Into:        q.Into,
+		Values:      merged,
+		KubeVersion: q.KubeVersion,
+		APIVersions: q.APIVersions,
 		IncludeCRDs: !q.SkipCRDs, SkipTests: q.SkipTests, SkipSchemaValidation: q.SkipSchemaValidation,
 	})
 	if q.Chart == "" {
@@ -114,7 +120,8 @@ func chartFiles(c *helm.Chart, v argocd.HelmValues) (all []argocd.HelmValues, _ 
 		}
 	}
 	if len(all) == 0 && !v.Optional {
-		return nil, fmt.Errorf("helm.valueFiles: %s has no file %q; fix the name or set ignoreMissingValueFiles: %w", c, shortened(v.ChartFile), fs.ErrNotExist)
+		return nil, fmt.Errorf("helm.valueFiles: %s has no file %q; fix the name or set ignoreMissingValueFiles: %w",
+			c, shortened(v.ChartFile), fs.ErrNotExist)
 	}
 	return all, nil
 }

@@ -31,7 +31,9 @@ func (r *argoRenderer) inflate(
 	case h.Name == "":
 		return nil, nil, errors.New("an entry has no name")
 	case strings.Contains(release, "{{"):
-		return nil, nil, &flux.SkippedError{Err: fmt.Errorf("chart %s has a template as nameTemplate, so its objects may get new names each time", shortened(h.Name))}
+		return nil, nil, &flux.SkippedError{
+			Err: fmt.Errorf("chart %s has a template as nameTemplate, so its objects may get new names each time", shortened(h.Name)),
+		}
 	}
 	c, err := r.chartOfEntry(ctx, h)
 	if err != nil {
@@ -134,7 +136,8 @@ func withInline(file []byte, h render.HelmChart) (map[string]any, error) {
 	case "replace":
 		return h.ValuesInline, nil
 	default:
-		return nil, fmt.Errorf("chart %s has an unknown valuesMerge %q; use merge, override or replace", shortened(h.Name), shortened(h.ValuesMerge))
+		return nil, fmt.Errorf("chart %s has an unknown valuesMerge %q; use merge, override or replace",
+			shortened(h.Name), shortened(h.ValuesMerge))
 	}
 	if err = cmp.Or(unparsed, err); err == nil {
 		below, err = merge2.Merge(above, below.Copy(), kyaml.MergeOptions{})
@@ -145,7 +148,8 @@ func withInline(file []byte, h render.HelmChart) (map[string]any, error) {
 	}
 	text, unwritten := yaml.Marshal(values)
 	if err != nil || unwritten != nil { // these errors quote values
-		return nil, fmt.Errorf("valuesInline of chart %s cannot be merged with its values file: give each key the same type in both, or use additionalValuesFiles", shortened(h.Name))
+		return nil, fmt.Errorf("valuesInline of chart %s cannot be merged with its values file: "+
+			"give each key the same type in both, or use additionalValuesFiles", shortened(h.Name))
 	}
 	return helm.ParseValues("valuesInline", text)
 }

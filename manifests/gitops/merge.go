@@ -50,7 +50,15 @@ func (d *driver) result(ctx context.Context, rendered *render.Result, charts []C
 	if err := d.valid(objects); err != nil {
 		return nil, err
 	}
-	r := &Result{Objects: objects, Skipped: skipped, Digest: rendered.Digest, Charts: charts, Faults: d.faults, Unfinished: unfinished, Empty: d.empty()}
+	r := &Result{
+		Objects:    objects,
+		Skipped:    skipped,
+		Digest:     rendered.Digest,
+		Charts:     charts,
+		Faults:     d.faults,
+		Unfinished: unfinished,
+		Empty:      d.empty(),
+	}
 	r.Makers = d.makers()
 	confine(units, r.Objects)
 	d.bootstrapped(units, r.Objects)
@@ -189,7 +197,8 @@ func (d *driver) again(first, second claim, kept *manifests.Object) error {
 	}
 	a, b := where(first), where(second)
 	if same {
-		d.warn(fmt.Sprintf("%s is rendered twice, identically, by %s and by %s: it is applied once, with %s", second.id, a, b, first.object.Origin.Unit))
+		d.warn(fmt.Sprintf("%s is rendered twice, identically, by %s and by %s: it is applied once, with %s",
+			second.id, a, b, first.object.Origin.Unit))
 		return nil
 	}
 	if first.ifAbsent() || second.ifAbsent() {
@@ -199,14 +208,16 @@ func (d *driver) again(first, second claim, kept *manifests.Object) error {
 	if first.ofFlux() && (second.ofFlux() || second.unit == nil) {
 		// The object keeps its place in the first unit, which may need it. A definition keeps the
 		// content that was expanded.
-		if second.unit != nil && (d.tool(second.id.GroupKind()) == nil || d.state.objects[second.id].object.Unstructured == second.object.Unstructured) {
+		if second.unit != nil &&
+			(d.tool(second.id.GroupKind()) == nil || d.state.objects[second.id].object.Unstructured == second.object.Unstructured) {
 			kept.Unstructured, kept.Origin.File, kept.Origin.Line = second.object.Unstructured, second.object.Origin.File, second.object.Origin.Line
 		}
 		d.warn(fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: in Flux the last one wins; keep one", second.id, a, b))
 		return nil
 	}
 	if first.ofArgoCD() && second.ofArgoCD() {
-		d.warn(fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: Refloat applies the first, and in Argo CD the last sync wins; keep one", second.id, a, b))
+		d.warn(fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: "+
+			"Refloat applies the first, and in Argo CD the last sync wins; keep one", second.id, a, b))
 		return nil
 	}
 	return fmt.Errorf("%s: %s is rendered twice with different content, by %s and by %s: keep one", second.object.Origin, second.id, a, b)
@@ -218,7 +229,8 @@ func sharedCRD(first, second claim, kept *manifests.Object) string {
 	if !second.ifAbsent() {
 		kept.Unstructured, kept.Origin.File, kept.Origin.Line = second.object.Unstructured, second.object.Origin.File, second.object.Origin.Line
 	}
-	return fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: Flux skips a CRD in crds that exists, so the one at %s is applied; keep one",
+	return fmt.Sprintf("%s is rendered twice with different content, by %s and by %s: "+
+		"Flux skips a CRD in crds that exists, so the one at %s is applied; keep one",
 		second.id, where(first), where(second), kept.Origin)
 }
 
@@ -274,9 +286,11 @@ func (d *driver) applicable(objects []manifests.Object) []manifests.Object {
 	for _, o := range objects {
 		gk := o.ID().GroupKind()
 		if t := d.owner(gk); t != nil && !d.known(gk) && !d.awaited(o.ID()) {
-			why := fmt.Sprintf("because the manifests do not install %[1]s; the workloads are applied, but the new cluster will not sync from Git until you add %[1]s", t.name())
+			why := fmt.Sprintf("because the manifests do not install %[1]s; "+
+				"the workloads are applied, but the new cluster will not sync from Git until you add %[1]s", t.name())
 			if t.name() == flux.Tool && d.known(schema.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}) {
-				why = "because the Flux in the manifests has no controller for this kind; add it (for images: flux bootstrap --components-extra=image-reflector-controller,image-automation-controller)"
+				why = "because the Flux in the manifests has no controller for this kind; " +
+					"add it (for images: flux bootstrap --components-extra=image-reflector-controller,image-automation-controller)"
 			}
 			if d.operated(gk) {
 				why = "because the Flux Operator installs its kind; Flux creates the objects of a FluxInstance when it starts"

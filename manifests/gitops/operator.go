@@ -140,7 +140,12 @@ func synced(def manifests.Object, api, kind, name string, spec map[string]any) m
 
 // patched applies the patches for the synced objects. Most patches are for the controllers, which
 // only the operator renders.
-func (t operatorTool) patched(ctx context.Context, def manifests.Object, objects []manifests.Object, patches []types.Patch) ([]manifests.Object, error) {
+func (t operatorTool) patched(
+	ctx context.Context,
+	def manifests.Object,
+	objects []manifests.Object,
+	patches []types.Patch,
+) ([]manifests.Object, error) {
 	var ours []types.Patch
 	for _, p := range patches {
 		for _, o := range objects {

@@ -70,7 +70,8 @@ func dropSharedReleases(ofPaths map[string]Handover) (warnings []string) {
 		for _, dir := range paths[name] {
 			delete(ofPaths, dir)
 		}
-		warnings = append(warnings, fmt.Sprintf("the charts %s get no Helm release, because each would be %s: rename a directory, or use another namespace",
+		warnings = append(warnings, fmt.Sprintf("the charts %s get no Helm release, because each would be %s: "+
+			"rename a directory, or use another namespace",
 			strings.Join(paths[name], " and "), name))
 	}
 	return warnings

@@ -210,7 +210,11 @@ func (r *remotes) read(ctx context.Context, key sourceKey, q flux.GitRequest) (*
 	for _, alternative := range alternatives(q) {
 		at := o
 		at.Tags = q.Tags
-		at.Branch, at.Tag, at.SemVer, at.Name, at.Commit = alternative.Branch, alternative.Tag, alternative.SemVer, alternative.Name, alternative.Commit
+		at.Branch = alternative.Branch
+		at.Tag = alternative.Tag
+		at.SemVer = alternative.SemVer
+		at.Name = alternative.Name
+		at.Commit = alternative.Commit
 		if pin, ok := r.pinned(key); ok {
 			at.Commit = pin.Revision
 			if at.Verify == nil { // a signature check may need the reference
@@ -241,13 +245,20 @@ func (r *remotes) explain(ctx context.Context, o source.Options, err error) erro
 	case ctx.Err() != nil:
 		return err
 	case errors.Is(err, context.DeadlineExceeded):
-		return &manifests.UnreachableError{URL: flux.Redacted(o.URL), Reason: fmt.Sprintf("it did not answer within %s", text.Duration(o.Limits.Duration)), Why: manifests.NoAnswer}
+		return &manifests.UnreachableError{
+			URL:    flux.Redacted(o.URL),
+			Reason: fmt.Sprintf("it did not answer within %s", text.Duration(o.Limits.Duration)),
+			Why:    manifests.NoAnswer,
+		}
 	case !errors.As(err, &unreachable) || unreachable.Silent():
 		return err
 	}
 	message := err.Error()
-	if a := o.Auth; (unreachable.Why == manifests.Denied || unreachable.Why == manifests.Absent) && a.Username == "" && a.Password == "" && a.BearerToken == "" && len(a.SSHIdentity) == 0 {
-		message += "; no credentials were sent: add a Secret with them to spec.bootstrapSecrets of the plan, and name it in the definition of the repository"
+	a := o.Auth
+	anonymous := a.Username == "" && a.Password == "" && a.BearerToken == "" && len(a.SSHIdentity) == 0
+	if anonymous && (unreachable.Why == manifests.Denied || unreachable.Why == manifests.Absent) {
+		message += "; no credentials were sent: " +
+			"add a Secret with them to spec.bootstrapSecrets of the plan, and name it in the definition of the repository"
 	}
 	return &unreadError{message}
 }

@@ -75,7 +75,12 @@ func (r *argoRenderer) here() argocd.Tree {
 
 // fetch reads another repository and resolves the revision there.
 func (r *argoRenderer) fetch(ctx context.Context, repoURL, revision string, tags source.Tags) (argocd.Tree, error) {
-	snap, err := r.options.Git.Fetch(ctx, flux.GitRequest{URL: repoURL, Revision: revision, Tags: tags, Credentials: r.trust.gitCredentials(repoURL, r.credentialFor(repoURL))})
+	snap, err := r.options.Git.Fetch(ctx, flux.GitRequest{
+		URL:         repoURL,
+		Revision:    revision,
+		Tags:        tags,
+		Credentials: r.trust.gitCredentials(repoURL, r.credentialFor(repoURL)),
+	})
 	if err != nil {
 		return argocd.Tree{}, unfetchedTree(repoURL, revision, err)
 	}
@@ -152,7 +157,8 @@ func (r *argoRenderer) Kustomize(ctx context.Context, q argocd.KustomizeRequest)
 	}
 	switch {
 	case errors.Is(err, render.ErrProgram) && !q.EnableHelm:
-		return argocd.Rendered{}, fmt.Errorf("%w: %w (to render charts, add --enable-helm to kustomize.buildOptions of argocd-cm)", argocd.ErrUnavailable, err)
+		return argocd.Rendered{}, fmt.Errorf("%w: %w (to render charts, add --enable-helm to kustomize.buildOptions of argocd-cm)",
+			argocd.ErrUnavailable, err)
 	case errors.Is(err, render.ErrProgram):
 		return argocd.Rendered{}, fmt.Errorf("%w: %w", argocd.ErrUnavailable, err)
 	case err != nil:

@@ -232,9 +232,10 @@ func (t trust) gitCredentials(address string, data map[string]string) map[string
 	} else if err == nil && t.authorities[u.Hostname()] != "" {
 		out["caFile"] = []byte(t.authorities[u.Hostname()])
 	}
-	for theirs, ours := range map[string]string{"username": "username", "password": "password", "bearerToken": "bearerToken", "sshPrivateKey": "identity"} {
-		if data[theirs] != "" {
-			out[ours] = []byte(data[theirs])
+	fluxKeys := map[string]string{"username": "username", "password": "password", "bearerToken": "bearerToken", "sshPrivateKey": "identity"}
+	for argoKey, fluxKey := range fluxKeys {
+		if data[argoKey] != "" {
+			out[fluxKey] = []byte(data[argoKey])
 		}
 	}
 	if len(out) == 0 {
@@ -249,7 +250,8 @@ func (r *argoRenderer) revisionWarning(revision string) string {
 	if c := r.tool.snapshot.Commit; c != "" {
 		at = fmt.Sprintf("commit %.12s", c)
 	}
-	return fmt.Sprintf("%s names revision %q of this repository, but is rendered from %s like everything else", r.unit, shortened(revision), at)
+	return fmt.Sprintf("%s names revision %q of this repository, but is rendered from %s like everything else",
+		r.unit, shortened(revision), at)
 }
 
 func shortened(s string) string {

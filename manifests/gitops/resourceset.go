@@ -165,11 +165,13 @@ func (spec resourceSetSpec) inputs(def manifests.Object, where string, s flux.St
 		}
 		switch {
 		case name == "":
-			return nil, leave("spec.inputsFrom[%d] selects its providers by label, which is %w: write the inputs to spec.inputs", i, manifests.Unsupported)
+			return nil, leave("spec.inputsFrom[%d] selects its providers by label, which is %w: write the inputs to spec.inputs",
+				i, manifests.Unsupported)
 		case !known:
 			return nil, &notYetError{Theirs: true, Err: fmt.Errorf("%s: spec.inputsFrom[%d] names %s, which is not in the repository", where, i, id)}
 		case content["type"] != "Static":
-			return nil, leave("spec.inputsFrom[%d] names %s, which gets its inputs from a service (%v): write them to spec.inputs", i, id, content["type"])
+			return nil, leave("spec.inputsFrom[%d] names %s, which gets its inputs from a service (%v): write them to spec.inputs",
+				i, id, content["type"])
 		}
 		values, _ := content["defaultValues"].(map[string]any)
 		all = append(all, provided(values, provider))
@@ -187,13 +189,22 @@ func (spec resourceSetSpec) inputs(def manifests.Object, where string, s flux.St
 func provided(values map[string]any, by manifests.Object) map[string]any {
 	all := map[string]any{}
 	maps.Copy(all, values)
-	all["provider"] = map[string]any{"apiVersion": by.GetAPIVersion(), "kind": by.GetKind(), "name": by.GetName(), "namespace": by.GetNamespace()}
+	all["provider"] = map[string]any{
+		"apiVersion": by.GetAPIVersion(),
+		"kind":       by.GetKind(),
+		"name":       by.GetName(),
+		"namespace":  by.GetNamespace(),
+	}
 	return all
 }
 
 // filled returns the rendered templates as files, one for each set of inputs, and their names in
 // order of precedence.
-func (spec resourceStep) filled(ctx context.Context, at string, inputs []map[string]any) (files map[string][]byte, names []string, err error) {
+func (spec resourceStep) filled(
+	ctx context.Context,
+	at string,
+	inputs []map[string]any,
+) (files map[string][]byte, names []string, err error) {
 	files = map[string][]byte{}
 	texts := argocd.NewTexts(ctx, "<<", ">>", "inputs")
 	add := func(field, template string) error {

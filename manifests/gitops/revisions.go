@@ -24,7 +24,8 @@ func (r *argoRenderer) otherRevision(ctx context.Context, q argocd.TreeRequest) 
 	remotes := r.options.Remotes
 	if r.options.Git == nil || remotes == nil || remotes.Own.URL == "" || r.tool.snapshot.Commit == "" {
 		if q.Hydrated {
-			return argocd.Tree{}, fmt.Errorf("%w: branch %s, which the hydrator writes, was not fetched", argocd.ErrUnavailable, shortened(q.Revision))
+			return argocd.Tree{}, fmt.Errorf("%w: branch %s, which the hydrator writes, was not fetched",
+				argocd.ErrUnavailable, shortened(q.Revision))
 		}
 		return r.standIn(q)
 	}
@@ -39,7 +40,8 @@ func (r *argoRenderer) otherRevision(ctx context.Context, q argocd.TreeRequest) 
 		case err == nil:
 			return r.at(snap), nil
 		case errors.As(err, &gone) && q.Hydrated:
-			return argocd.Tree{}, fmt.Errorf("%w: branch %s does not exist until the hydrator of Argo CD writes it", argocd.ErrUnavailable, shortened(q.Revision))
+			return argocd.Tree{}, fmt.Errorf("%w: branch %s does not exist until the hydrator of Argo CD writes it",
+				argocd.ErrUnavailable, shortened(q.Revision))
 		case errors.As(err, &gone) && !onlyRange(q.Revision):
 			continue
 		}
@@ -56,7 +58,8 @@ var mainBranches = []string{"main", "master", "trunk", "develop"}
 func (r *argoRenderer) standIn(q argocd.TreeRequest) (argocd.Tree, error) {
 	isMain := slices.Contains(mainBranches, strings.TrimPrefix(q.Revision, "refs/heads/"))
 	if r.options.Mode.skips() && q.Top && !isVersion(q.Revision) && !isMain {
-		return argocd.Tree{}, fmt.Errorf("%w: revision %s of this repository is %w", argocd.ErrUnavailable, shortened(q.Revision), manifests.OtherBranch)
+		return argocd.Tree{}, fmt.Errorf("%w: revision %s of this repository is %w",
+			argocd.ErrUnavailable, shortened(q.Revision), manifests.OtherBranch)
 	}
 	r.warn(r.revisionWarning(q.Revision))
 	return r.here(), nil

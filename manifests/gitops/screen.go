@@ -57,12 +57,14 @@ func (s *screening) check(repository string, proxied bool, more ...string) error
 	}
 	for _, part := range append(more, repository) {
 		if redact.Output(part, s.private, s.opened) != redact.Output(part) && !s.inRepository(part) {
-			return skip("is not fetched, because its address or version contains the value of a Secret. Take that value from a ConfigMap, or check it with refloat plan")
+			return skip("is not fetched, because its address or version contains the value of a Secret. " +
+				"Take that value from a ConfigMap, or check it with refloat plan")
 		}
 	}
 	repository = withoutCredentials(repository)
 	if s.Trusted != nil && (proxied || !slices.Contains(s.Trusted, repository)) {
-		return skip("is not fetched, because the base commit does not read its source, which could receive the given Secrets. To check it, omit --bootstrap-file or --base")
+		return skip("is not fetched, because the base commit does not read its source, which could receive the given Secrets. " +
+			"To check it, omit --bootstrap-file or --base")
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -31,7 +31,12 @@ type entry struct {
 }
 
 func newState() *state {
-	return &state{objects: map[manifests.ID]entry{}, kinds: map[schema.GroupKind]map[manifests.ID]bool{}, scopes: map[schema.GroupKind]bool{}, digests: map[schema.GroupKind]string{}}
+	return &state{
+		objects: map[manifests.ID]entry{},
+		kinds:   map[schema.GroupKind]map[manifests.ID]bool{},
+		scopes:  map[schema.GroupKind]bool{},
+		digests: map[schema.GroupKind]string{},
+	}
 }
 
 // Get implements flux.State.

@@ -114,9 +114,15 @@ func (d *driver) resolve(all []*planned, byName map[string]*planned) error {
 			case skipped[dep.Unit]:
 				d.warn(fmt.Sprintf("%s: %s: %s names %s, which is skipped: Refloat does not wait for it", p.Origin, p.Name, dep.Reason, dep.Unit))
 			case d.mayDeclare(dep.Unit):
-				d.warn(fmt.Sprintf("%s: %s: %s names %s, which may be in a unit that is left to Flux: Refloat does not wait for it", p.Origin, p.Name, dep.Reason, dep.Unit))
+				d.warn(fmt.Sprintf("%s: %s: %s names %s, which may be in a unit that is left to Flux: Refloat does not wait for it",
+					p.Origin, p.Name, dep.Reason, dep.Unit))
 			default:
-				faults = append(faults, &flux.DefinitionError{Origin: p.Origin, Unit: p.Name, Field: dep.Reason, Err: fmt.Errorf("names %s, %w", dep.Unit, render.ErrNoDependency)})
+				faults = append(faults, &flux.DefinitionError{
+					Origin: p.Origin,
+					Unit:   p.Name,
+					Field:  dep.Reason,
+					Err:    fmt.Errorf("names %s, %w", dep.Unit, render.ErrNoDependency),
+				})
 			}
 		}
 		p.After = kept

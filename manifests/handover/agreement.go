@@ -264,7 +264,10 @@ func atRevision(s subject, revisions ...string) opinion {
 	if slices.ContainsFunc(revisions, func(r string) bool { return strings.HasSuffix(r, s.commit) }) {
 		return opinion{stance: agreed}
 	}
-	return opinion{stance: elsewhere, message: fmt.Sprintf("%s is at %.80s, not at commit %.12s", toolOf(s.id), cmp.Or(revisions...), s.commit)}
+	return opinion{
+		stance:  elsewhere,
+		message: fmt.Sprintf("%s is at %.80s, not at commit %.12s", toolOf(s.id), cmp.Or(revisions...), s.commit),
+	}
 }
 
 // condition returns nil if the object or its condition does not exist.

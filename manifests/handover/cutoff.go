@@ -61,7 +61,12 @@ func sourcesOf(u *unstructured.Unstructured) (all []manifests.ID) {
 	for _, field := range []string{"sourceRef", "chartRef"} {
 		if ref := nested.Map(u.Object, "spec", field); ref != nil {
 			namespace := cmp.Or(nested.String(ref, "namespace"), u.GetNamespace())
-			all = append(all, manifests.ID{Group: sourceGroup, Kind: nested.String(ref, "kind"), Namespace: namespace, Name: nested.String(ref, "name")})
+			all = append(all, manifests.ID{
+				Group:     sourceGroup,
+				Kind:      nested.String(ref, "kind"),
+				Namespace: namespace,
+				Name:      nested.String(ref, "name"),
+			})
 		}
 	}
 	if namespace, name, found := strings.Cut(nested.String(u.Object, "status", "helmChart"), "/"); found {

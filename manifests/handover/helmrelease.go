@@ -26,7 +26,13 @@ import (
 // prepareHelmRelease makes helm-controller find an installed release. It upgrades a release that the status of the
 // HelmRelease does not name, and a status can only be written after the object. So the object is suspended until
 // the write that follows this call. Each step can be repeated.
-func (r *releases) prepareHelmRelease(ctx context.Context, c *cluster.Client, h gitops.Handover, o manifests.Object, res cluster.Resource) error {
+func (r *releases) prepareHelmRelease(
+	ctx context.Context,
+	c *cluster.Client,
+	h gitops.Handover,
+	o manifests.Object,
+	res cluster.Resource,
+) error {
 	if finished, err := isFinished(ctx, c, o, res); finished || err != nil {
 		return err // helm-controller has the release already
 	}

@@ -97,7 +97,9 @@ func reported(u *unstructured.Unstructured, env Environment) Assessment {
 // onlyDefaults reports whether no client has written the status. The API server records no manager for defaults.
 func onlyDefaults(u *unstructured.Unstructured) bool {
 	managers := nested.Maps(u.Object, "metadata", "managedFields")
-	return len(managers) > 0 && !slices.ContainsFunc(managers, func(m map[string]any) bool { return nested.Field(m, "fieldsV1", "f:status") != nil })
+	return len(managers) > 0 && !slices.ContainsFunc(managers, func(m map[string]any) bool {
+		return nested.Field(m, "fieldsV1", "f:status") != nil
+	})
 }
 
 // silent reports whether the object has no status.

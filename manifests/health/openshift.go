@@ -26,7 +26,8 @@ func subscription(u *unstructured.Unstructured, env Environment) Assessment {
 	}
 	if c := conditionOf(u, "InstallPlanPending"); c.Status == "True" && c.Reason == "RequiresApproval" {
 		name := nested.String(u.Object, "status", "installPlanRef", "name")
-		a := progressing(`its InstallPlan needs approval: oc -n %s patch installplan %s --type merge -p '{"spec":{"approved":true}}'`, u.GetNamespace(), name)
+		a := progressing(`its InstallPlan needs approval: oc -n %s patch installplan %s --type merge -p '{"spec":{"approved":true}}'`,
+			u.GetNamespace(), name)
 		a.InstallPlan = name
 		return a
 	}
@@ -87,7 +88,10 @@ func deploymentConfig(u *unstructured.Unstructured) Assessment {
 func machineConfigPool(u *unstructured.Unstructured) Assessment {
 	switch degraded := conditionOf(u, "Degraded"); {
 	case degraded.Status == "True":
-		return progressing("the pool is degraded%s", because(degraded.why(), conditionOf(u, "NodeDegraded").Message, conditionOf(u, "RenderDegraded").Message))
+		return progressing(
+			"the pool is degraded%s",
+			because(degraded.why(), conditionOf(u, "NodeDegraded").Message, conditionOf(u, "RenderDegraded").Message),
+		)
 	case nested.Bool(u.Object, "spec", "paused"):
 		return healthy("paused")
 	case conditionOf(u, "Updated").Status != "True":

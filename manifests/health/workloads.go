@@ -94,7 +94,10 @@ func pod(u *unstructured.Unstructured, _ Environment) Assessment {
 	case phase == "Succeeded":
 		return healthy("")
 	case phase == "Failed":
-		return failed("the pod failed%s", because(nested.String(u.Object, "status", "reason"), nested.String(u.Object, "status", "message"), trouble.message))
+		return failed(
+			"the pod failed%s",
+			because(nested.String(u.Object, "status", "reason"), nested.String(u.Object, "status", "message"), trouble.message),
+		)
 	case phase == "Running" && conditionOf(u, "Ready").Status == "True":
 		return healthy("")
 	case trouble.terminal:

@@ -79,7 +79,10 @@ type Action struct {
 }
 
 // builtInVariables are the variables besides those of Reads. Package recovery/data sets them.
-var builtInVariables = []string{"source", "manifest", "live", "claims", "pods", "claim", "volumes", "namespaces", "name", "keep", "point", "item"}
+var builtInVariables = []string{
+	"source", "manifest", "live", "claims", "pods", "claim", "volumes",
+	"namespaces", "name", "keep", "point", "item",
+}
 
 // Read returns the kind that a variable of Reads lists.
 func (b *Backup) Read(variable string) schema.GroupVersionKind {

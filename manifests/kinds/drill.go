@@ -80,7 +80,8 @@ func SharedSteps(gk schema.GroupKind) (steps []Step) {
 // KnownInDrills reports whether a file says what a drill does with a kind, even if that is nothing.
 func KnownInDrills(gk schema.GroupKind) bool {
 	return Of(gk).Harmless ||
-		slices.ContainsFunc(current().entries, func(e *Entry) bool { return e.Drill != nil && e.Match.Match(gk) }) || // its exceptions are harmless
+		// The exceptions of an entry are harmless.
+		slices.ContainsFunc(current().entries, func(e *Entry) bool { return e.Drill != nil && e.Match.Match(gk) }) ||
 		slices.ContainsFunc(Controllers(), func(c *Controller) bool { return c.Drill != "" && c.Handles.Match(gk) })
 }
 

@@ -118,7 +118,8 @@ var plain = []string{
 	"Policy", "PolicyAttachment", "Attachment", "Association", "Rule", "Role", "RoleAssignment", "Binding", "Member", "Permission", "Grant",
 	"InstanceProfile", "ServiceAccount", "AssignedIdentity", "FederatedIdentityCredential", "OpenIDConnectProvider",
 	"ParameterGroup", "SubnetGroup", "OptionGroup", "SecurityGroup", "TargetGroup", "PlacementGroup",
-	"Network", "Subnet", "Subnetwork", "VPC", "Vpc", "VPCEndpoint", "VPCPeeringConnection", "RouteTable", "Route", "Router", "RouterNAT", "InternetGateway", "NATGateway", "NatGateway",
+	"Network", "Subnet", "Subnetwork", "VPC", "Vpc", "VPCEndpoint", "VPCPeeringConnection", "RouteTable",
+	"Route", "Router", "RouterNAT", "InternetGateway", "NATGateway", "NatGateway",
 	"NetworkACL", "NetworkInterface", "NetworkPeering", "Firewall",
 	"LB", "ELB", "LoadBalancer", "Listener", "HealthCheck", "LaunchTemplate", "LaunchConfiguration", "Alarm", "Dashboard",
 }

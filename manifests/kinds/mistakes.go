@@ -62,7 +62,8 @@ func (m Mistake) validate() error {
 	case m.Message == "" || m.Fix == "":
 		return errors.New("it needs message and fix")
 	case !slices.Contains([]string{"", DoesNotComeBack, KeptButNotFound, GeneratedValue, TrustsOldCluster, RateLimited}, m.Rule):
-		return fmt.Errorf("unknown rule %q; use %s, %s, %s, %s or %s", m.Rule, DoesNotComeBack, KeptButNotFound, GeneratedValue, TrustsOldCluster, RateLimited)
+		return fmt.Errorf("unknown rule %q; use %s, %s, %s, %s or %s",
+			m.Rule, DoesNotComeBack, KeptButNotFound, GeneratedValue, TrustsOldCluster, RateLimited)
 	case (m.Rule == RateLimited) != (m.Limit != nil && m.Limit.Burst > 0 && m.Limit.Refill.Duration > 0):
 		return fmt.Errorf("the rule %s and a limit with burst and refill require each other", RateLimited)
 	}

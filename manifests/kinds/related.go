@@ -200,7 +200,8 @@ type DefinedKind struct {
 func DefinedBy(u *unstructured.Unstructured) (all []DefinedKind) {
 	for _, d := range Of(u.GroupVersionKind().GroupKind()).Defines {
 		k := DefinedKind{
-			GroupKind: schema.GroupKind{Group: cmp.Or(d.Group.Text(u.Object), d.DefaultGroup), Kind: d.Kind.Text(u.Object)}, Plural: d.Plural.Text(u.Object),
+			GroupKind:  schema.GroupKind{Group: cmp.Or(d.Group.Text(u.Object), d.DefaultGroup), Kind: d.Kind.Text(u.Object)},
+			Plural:     d.Plural.Text(u.Object),
 			Namespaced: d.Namespaced.given() && d.Namespaced.allows(u.Object, nil, false),
 		}
 		for _, v := range d.Versions {

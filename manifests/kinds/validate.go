@@ -24,7 +24,8 @@ func (p *Product) validate() error {
 		if err := c.validate(); err != nil {
 			return fmt.Errorf("controllers[%d]: %w", i, err)
 		}
-		if c.Drill == Stop && slices.ContainsFunc(p.Controllers[:i], func(other *Controller) bool { return other.Drill == Stop && other.Name == c.Name }) {
+		sameStopped := func(other *Controller) bool { return other.Drill == Stop && other.Name == c.Name }
+		if c.Drill == Stop && slices.ContainsFunc(p.Controllers[:i], sameStopped) {
 			return fmt.Errorf("controllers[%d]: give each controller that a drill stops its own name", i)
 		}
 	}
@@ -38,9 +39,15 @@ func (p *Product) validate() error {
 			return fmt.Errorf("drillSteps[%d]: %w", i, err)
 		}
 	}
-	balancers := slices.Concat(p.LoadBalancers.Controllers, p.LoadBalancers.IngressClasses, p.LoadBalancers.GatewayClasses, p.LoadBalancers.Annotations)
+	balancers := slices.Concat(
+		p.LoadBalancers.Controllers,
+		p.LoadBalancers.IngressClasses,
+		p.LoadBalancers.GatewayClasses,
+		p.LoadBalancers.Annotations,
+	)
 	if slices.Contains(slices.Concat(p.EnvPrefixes, p.NodeDirectories, p.CreatesGatewayClasses, balancers), "") {
-		return errors.New("envPrefixes, nodeDirectories, createsGatewayClasses and loadBalancers cannot have an empty value, which would match everything")
+		return errors.New("envPrefixes, nodeDirectories, createsGatewayClasses and loadBalancers cannot have an empty value, " +
+			"which would match everything")
 	}
 	return cmp.Or(validateAll("pruners", p.Pruners), validateAll("clusterAddresses", p.ClusterAddresses))
 }

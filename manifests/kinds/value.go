@@ -38,12 +38,14 @@ var valueEnvironment = sync.OnceValues(func() (*cel.Env, error) {
 			}
 			return types.String(text)
 		}))),
-		cel.Function("glob", cel.Overload("glob", []*cel.Type{cel.StringType, cel.StringType}, cel.BoolType, cel.BinaryBinding(func(pattern, name ref.Val) ref.Val {
-			return types.Bool(glob(fmt.Sprint(pattern.Value()), fmt.Sprint(name.Value())))
-		}))),
-		cel.Function("externalDriver", cel.Overload("externalDriver", []*cel.Type{cel.StringType}, cel.BoolType, cel.UnaryBinding(func(driver ref.Val) ref.Val {
-			return types.Bool(slices.Contains(Collect(func(p *Product) []string { return p.ExternalDrivers }), fmt.Sprint(driver.Value())))
-		}))))
+		cel.Function("glob", cel.Overload("glob", []*cel.Type{cel.StringType, cel.StringType}, cel.BoolType,
+			cel.BinaryBinding(func(pattern, name ref.Val) ref.Val {
+				return types.Bool(glob(fmt.Sprint(pattern.Value()), fmt.Sprint(name.Value())))
+			}))),
+		cel.Function("externalDriver", cel.Overload("externalDriver", []*cel.Type{cel.StringType}, cel.BoolType,
+			cel.UnaryBinding(func(driver ref.Val) ref.Val {
+				return types.Bool(slices.Contains(Collect(func(p *Product) []string { return p.ExternalDrivers }), fmt.Sprint(driver.Value())))
+			}))))
 })
 
 func jsonOf(v ref.Val) ([]byte, error) {

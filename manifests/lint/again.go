@@ -98,7 +98,10 @@ func (c *checker) generatedFields() {
 		if len(fields) == 0 {
 			continue
 		}
-		f := finding{rule: "nondeterministic-render", message: "{} gets a new value in " + strings.Join(fields[:min(len(fields), 3)], ", ") + " each time it is rendered"}
+		f := finding{
+			rule:    "nondeterministic-render",
+			message: "{} gets a new value in " + strings.Join(fields[:min(len(fields), 3)], ", ") + " each time it is rendered",
+		}
 		isValue := func(field string) bool { return !slices.Contains([]string{".crt", ".key", ".pem"}, path.Ext(field)) }
 		if !it.is(secretKind) || !slices.ContainsFunc(fields, isValue) {
 			f.severity = Note

@@ -166,7 +166,9 @@ func (c *checker) neededFromPlatform(f Finding) Need {
 // groupsOf returns the API groups that a cluster of these manifests gets from a platform.
 func (c *checker) groupsOf(p kinds.Platform) []string {
 	sign := func(it *item) bool {
-		return contains(p.Groups, it.id.Group) || contains(p.Namespaces, it.id.Namespace) || contains(p.StorageClasses, nested.String(it.spec, "storageClassName"))
+		return contains(p.Groups, it.id.Group) ||
+			contains(p.Namespaces, it.id.Namespace) ||
+			contains(p.StorageClasses, nested.String(it.spec, "storageClassName"))
 	}
 	if slices.ContainsFunc(c.items, sign) {
 		return slices.Concat(p.Groups, p.AlsoGroups)

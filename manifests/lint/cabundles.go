@@ -70,13 +70,26 @@ func (c *checker) callees() (all []callee) {
 	}
 	for _, it := range c.byKind[apiServiceKind] {
 		if nested.Map(it.spec, "service") != nil && !nested.Bool(it.spec, "insecureSkipTLSVerify") {
-			all = append(all, callee{of: it, name: "the API " + it.id.Name, config: it.spec, field: "spec.caBundle", pointer: "/spec/caBundle", needed: true})
+			all = append(all, callee{
+				of:      it,
+				name:    "the API " + it.id.Name,
+				config:  it.spec,
+				field:   "spec.caBundle",
+				pointer: "/spec/caBundle",
+				needed:  true,
+			})
 		}
 	}
 	for _, it := range c.byKind[definitionKind] {
 		if nested.String(it.spec, "conversion", "strategy") == "Webhook" {
-			all = append(all, callee{of: it, name: "the conversion webhook of " + it.id.Name, config: nested.Map(it.spec, "conversion", "webhook", "clientConfig"),
-				field: "spec.conversion.webhook.clientConfig.caBundle", pointer: "/spec/conversion/webhook/clientConfig/caBundle", needed: c.converted(it)})
+			all = append(all, callee{
+				of:      it,
+				name:    "the conversion webhook of " + it.id.Name,
+				config:  nested.Map(it.spec, "conversion", "webhook", "clientConfig"),
+				field:   "spec.conversion.webhook.clientConfig.caBundle",
+				pointer: "/spec/conversion/webhook/clientConfig/caBundle",
+				needed:  c.converted(it),
+			})
 		}
 	}
 	return all
@@ -86,7 +99,8 @@ func (c *checker) callees() (all []callee) {
 func (c *checker) converted(crd *item) bool {
 	objects := c.byKind[schema.GroupKind{Group: nested.String(crd.spec, "group"), Kind: nested.String(crd.spec, "names", "kind")}]
 	return slices.ContainsFunc(nested.Maps(crd.spec, "versions"), func(v map[string]any) bool {
-		return nested.Bool(v, "storage") && slices.ContainsFunc(objects, func(it *item) bool { return it.gvk.Version != nested.String(v, "name") })
+		otherVersion := func(it *item) bool { return it.gvk.Version != nested.String(v, "name") }
+		return nested.Bool(v, "storage") && slices.ContainsFunc(objects, otherVersion)
 	})
 }
 
@@ -99,7 +113,8 @@ func (c *checker) replaces(to callee) (surely, maybe bool) {
 	for _, role := range c.byKind[clusterRoleKind] {
 		for _, r := range nested.Maps(role.raw, "rules") {
 			resources, names := nested.Strings(r, "resources"), nested.Strings(r, "resourceNames")
-			if !contains(nested.Strings(r, "verbs"), "update", "patch", "*") || !contains(nested.Strings(r, "apiGroups"), id.Group, "*") || !contains(resources, resource, "*") {
+			mayWrite := contains(nested.Strings(r, "verbs"), "update", "patch", "*")
+			if !mayWrite || !contains(nested.Strings(r, "apiGroups"), id.Group, "*") || !contains(resources, resource, "*") {
 				continue
 			}
 			general := len(names) == 0 && near[role.id.Name]

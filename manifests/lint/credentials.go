@@ -69,7 +69,8 @@ func (r reader) credentials(value any, field, namespace string) {
 // holder returns the kind of a reference. The default is Secret.
 func holder(part map[string]any, field string) (schema.GroupKind, bool) {
 	lower := strings.ToLower(field)
-	if nested.String(part, "name") == "" || nested.String(part, "key") == "" && !strings.HasSuffix(lower, "secretref") && lower != "secret" && lower != "superusersecret" {
+	wholeSecret := strings.HasSuffix(lower, "secretref") || lower == "secret" || lower == "superusersecret"
+	if nested.String(part, "name") == "" || nested.String(part, "key") == "" && !wholeSecret {
 		return schema.GroupKind{}, false
 	}
 	if strings.Contains(lower, "configmap") || strings.EqualFold(nested.String(part, "type"), "ConfigMap") {

@@ -151,7 +151,9 @@ func (c *checker) faults() {
 		}
 		r := rule(name)
 		switch {
-		case name == "missing-dependency" && slices.ContainsFunc(c.items, func(it *item) bool { return it.Origin.File == f.File && len(fluxDependencies(it)) > 0 }):
+		case name == "missing-dependency" && slices.ContainsFunc(c.items, func(it *item) bool {
+			return it.Origin.File == f.File && len(fluxDependencies(it)) > 0
+		}):
 			continue // dependsOn reports it with the object
 		case f.Fix != "":
 			r.Fix = f.Fix

@@ -58,7 +58,8 @@ func (r reader) source(ref map[string]any) {
 	kind := nested.String(ref, "kind")
 	group, _, _ := strings.Cut(cmp.Or(nested.String(ref, "apiVersion"), sourceGroup), "/")
 	if kind != "" && group == sourceGroup {
-		r.add(schema.GroupKind{Group: group, Kind: kind}, cmp.Or(nested.String(ref, "namespace"), r.from.id.Namespace), nested.String(ref, "name"), "its source is")
+		sourceNamespace := cmp.Or(nested.String(ref, "namespace"), r.from.id.Namespace)
+		r.add(schema.GroupKind{Group: group, Kind: kind}, sourceNamespace, nested.String(ref, "name"), "its source is")
 	}
 }
 

@@ -42,7 +42,8 @@ func (c *checker) registries() {
 				}
 				f.severity = Warning
 			}
-			f.message = fmt.Sprintf("%s runs image %s, whose registry is served through %s (%s) of the same repository", x.name, image, by.id, by.Origin)
+			f.message = fmt.Sprintf("%s runs image %s, whose registry is served through %s (%s) of the same repository",
+				x.name, image, by.id, by.Origin)
 			c.report(w.item, f)
 		}
 	}

@@ -89,7 +89,10 @@ func (c *checker) kind(it *item) (finding, bool) {
 	case k == nil:
 		return c.undefined(it)
 	case !slices.Contains(k.Versions(c.in.Release), version):
-		return finding{rule: "version-not-served", message: fmt.Sprintf("version %s of {} is not served: %s", version, k.Served(c.in.Release, version))}, true
+		return finding{
+			rule:    "version-not-served",
+			message: fmt.Sprintf("version %s of {} is not served: %s", version, k.Served(c.in.Release, version)),
+		}, true
 	case prerelease(version):
 		return finding{rule: "api-not-enabled", message: fmt.Sprintf("version %s of {} is disabled by default", version)}, true
 	}
@@ -109,7 +112,8 @@ func (c *checker) undefined(it *item) (finding, bool) {
 	}
 	if openshift.Own(it.id.GroupKind()) {
 		return finding{rule: "missing-definition", by: c.definedBy(it.id.Group), message: "the kind of {} exists only on OpenShift",
-			fix: "If the cluster runs OpenShift, add " + openshift.ClusterVersion.Group + "/ClusterVersion (cluster-scoped) to spec.knownKinds of the plan."}, true
+			fix: "If the cluster runs OpenShift, add " + openshift.ClusterVersion.Group +
+				"/ClusterVersion (cluster-scoped) to spec.knownKinds of the plan."}, true
 	}
 	// If a chart probably has the CRD, one finding for the kind is enough.
 	by := c.definedBy(it.id.Group)
@@ -129,7 +133,11 @@ func scoped(it *item, namespaced bool) (finding, bool) {
 	case namespaced && it.id.Namespace == "":
 		return finding{rule: "namespace-required", subject: "namespace", message: "no namespace is set for {}"}, true
 	case !namespaced && it.id.Namespace != "":
-		return finding{rule: "namespace-forbidden", subject: "namespace", message: "the kind of {} is cluster-scoped, but metadata.namespace is set"}, true
+		return finding{
+			rule:    "namespace-forbidden",
+			subject: "namespace",
+			message: "the kind of {} is cluster-scoped, but metadata.namespace is set",
+		}, true
 	}
 	return finding{}, false
 }
@@ -141,7 +149,8 @@ func (c *checker) removed(it *item, r removal) (finding, bool) {
 		fix = "Remove it; there is no replacement."
 	}
 	if c.release >= r.in {
-		return c.removedIn(r.in, finding{rule: "removed-api", fix: fix}, fmt.Sprintf("apiVersion %s of {}", it.gvk.GroupVersion()), "removed"), true
+		subject := fmt.Sprintf("apiVersion %s of {}", it.gvk.GroupVersion())
+		return c.removedIn(r.in, finding{rule: "removed-api", fix: fix}, subject, "removed"), true
 	}
 	return finding{rule: "deprecated-api", fix: fix, message: fmt.Sprintf("apiVersion %s of {} will be removed in Kubernetes %s",
 		it.gvk.GroupVersion(), r.in)}, true
@@ -152,7 +161,8 @@ func (c *checker) namespaces() {
 	var all groups
 	made := c.madeNamespaces()
 	for _, it := range c.items {
-		if ns := it.id.Namespace; ns != "" && !builtin.Namespace(ns) && !made[ns] && !c.givenNamespace(ns) && c.uninstalled(it.id.GroupKind()) == nil {
+		ns := it.id.Namespace
+		if ns != "" && !builtin.Namespace(ns) && !made[ns] && !c.givenNamespace(ns) && c.uninstalled(it.id.GroupKind()) == nil {
 			all.add(it, finding{rule: "missing-namespace", subject: ns, missing: manifests.ID{Kind: "Namespace", Name: ns}, by: c.createdBy(ns),
 				message: fmt.Sprintf("Namespace %s of {} is missing", ns)})
 		}

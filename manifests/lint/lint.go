@@ -115,7 +115,14 @@ func Run(in Input) (*Report, error) {
 		check(c)
 	}
 	needs := c.assume()
-	report := &Report{Findings: settle(c.found), Ignored: settle(c.ignored), Needs: needs, Expiries: byDate(c.expiries), Remarks: c.remarks, Objects: len(c.items)}
+	report := &Report{
+		Findings: settle(c.found),
+		Ignored:  settle(c.ignored),
+		Needs:    needs,
+		Expiries: byDate(c.expiries),
+		Remarks:  c.remarks,
+		Objects:  len(c.items),
+	}
 	report.Ignore(in.Ignore)
 	return report, nil
 }

@@ -138,7 +138,13 @@ func (c *checker) references() {
 			continue
 		}
 		by := c.brings(r.to.Namespace, append(c.strangers(r.to), needing[r.to]...)...)
-		f := finding{rule: e.rule, subject: r.subject(), missing: r.to, by: likeliest(by, r.to.Name), message: fmt.Sprintf("%s %s, which is missing", r.how, r.to)}
+		f := finding{
+			rule:    e.rule,
+			subject: r.subject(),
+			missing: r.to,
+			by:      likeliest(by, r.to.Name),
+			message: fmt.Sprintf("%s %s, which is missing", r.how, r.to),
+		}
 		if r.soft {
 			f.severity = e.soft
 		}
@@ -150,7 +156,8 @@ func (c *checker) references() {
 			f.message += "; " + caveat
 		}
 		if r.to.Kind == "Secret" {
-			f.fix = fmt.Sprintf("Add %s/%s to spec.bootstrapSecrets of the plan, or add a SealedSecret, ExternalSecret or Certificate that creates it.", r.to.Namespace, r.to.Name)
+			f.fix = fmt.Sprintf("Add %s/%s to spec.bootstrapSecrets of the plan, "+
+				"or add a SealedSecret, ExternalSecret or Certificate that creates it.", r.to.Namespace, r.to.Name)
 		}
 		c.report(r.from, f)
 	}

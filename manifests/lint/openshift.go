@@ -47,7 +47,10 @@ func (c *checker) manualApproval(it *item) {
 	case openshift.Manual(it.Unstructured):
 		c.report(it, finding{rule: "manual-install-plan", message: "{} has installPlanApproval: Manual and no startingCSV"})
 	default:
-		c.report(it, finding{rule: "manual-install-plan", message: fmt.Sprintf("{} has no startingCSV, and %s makes approval manual in its namespace", manual.id)})
+		c.report(it, finding{
+			rule:    "manual-install-plan",
+			message: fmt.Sprintf("{} has no startingCSV, and %s makes approval manual in its namespace", manual.id),
+		})
 	}
 }
 
@@ -64,9 +67,18 @@ func (c *checker) operatorGroup(subscription *item) {
 	switch {
 	case ns == "":
 	case count > 1:
-		c.report(subscription, finding{rule: "operator-group", subject: ns, message: fmt.Sprintf("namespace %s of {} has %d OperatorGroups", ns, count)})
+		c.report(subscription, finding{
+			rule:    "operator-group",
+			subject: ns,
+			message: fmt.Sprintf("namespace %s of {} has %d OperatorGroups", ns, count),
+		})
 	case count == 0 && !openshift.Namespace(ns): // some of these have their own
-		c.report(subscription, finding{rule: "operator-group", subject: ns, by: c.brings(ns), message: fmt.Sprintf("namespace %s of {} has no OperatorGroup", ns)})
+		c.report(subscription, finding{
+			rule:    "operator-group",
+			subject: ns,
+			by:      c.brings(ns),
+			message: fmt.Sprintf("namespace %s of {} has no OperatorGroup", ns),
+		})
 	}
 }
 

@@ -86,7 +86,10 @@ func (c *checker) networkPolicies() {
 			}
 		}
 		if len(cut) > 0 {
-			c.report(it, finding{rule: "egress-blocks-dns", message: fmt.Sprintf("%s denies all egress, and no other policy allows %s to use DNS", it.id, some(cut))})
+			c.report(it, finding{
+				rule:    "egress-blocks-dns",
+				message: fmt.Sprintf("%s denies all egress, and no other policy allows %s to use DNS", it.id, some(cut)),
+			})
 		}
 	}
 	c.blockedBackends()

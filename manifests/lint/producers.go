@@ -37,7 +37,12 @@ var born = map[string][]string{
 }
 
 func (s *state) findProducts(in Input) *products {
-	p := &products{made: map[manifests.ID]bool{}, Index: known.Of(in.Objects, in.Units), arguments: map[string][]string{}, granted: map[manifests.ID]bool{}}
+	p := &products{
+		made:      map[manifests.ID]bool{},
+		Index:     known.Of(in.Objects, in.Units),
+		arguments: map[string][]string{},
+		granted:   map[manifests.ID]bool{},
+	}
 	for namespace, names := range born {
 		for _, name := range names {
 			p.make(configMapKind, namespace, name)
@@ -112,7 +117,8 @@ var producers = map[schema.GroupKind]func(*products, *item){
 	statefulSetKind: templateClaims, roleKind: grantedWrites, clusterRoleKind: grantedWrites,
 	flux.GeneratorKind: func(p *products, it *item) { p.generators = append(p.generators, it.Object) },
 	fluxInstanceKind: func(p *products, it *item) {
-		p.make(schema.GroupKind{Group: sourceGroup, Kind: nested.String(it.spec, "sync", "kind")}, it.id.Namespace, cmp.Or(nested.String(it.spec, "sync", "name"), it.id.Namespace))
+		syncName := cmp.Or(nested.String(it.spec, "sync", "name"), it.id.Namespace)
+		p.make(schema.GroupKind{Group: sourceGroup, Kind: nested.String(it.spec, "sync", "kind")}, it.id.Namespace, syncName)
 	},
 }
 

@@ -40,7 +40,14 @@ func (s *state) defaults(namespace string) map[string]map[string]any {
 			if nested.String(l, "type") != "Container" {
 				continue
 			}
-			for _, from := range [][2]string{{"default", "limits"}, {"defaultRequest", "requests"}, {"default", "requests"}, {"max", "limits"}, {"max", "requests"}} {
+			defaults := [][2]string{
+				{"default", "limits"},
+				{"defaultRequest", "requests"},
+				{"default", "requests"},
+				{"max", "limits"},
+				{"max", "requests"},
+			}
+			for _, from := range defaults {
 				for name, v := range nested.Map(l, from[0]) {
 					if out[from[1]][name] == nil {
 						out[from[1]][name] = v
@@ -208,7 +215,8 @@ func (c *checker) withinRange(it *item, limit map[string]any, w *workload, x con
 				outside := bound == "max" && q.Cmp(most) > 0 || bound == "min" && q.Cmp(most) < 0
 				if given && outside && !slices.Contains([]string{"min limits"}, bound+" "+part) {
 					c.report(w.item, finding{rule: "limit-range-refuses", subject: x.name + " " + part + "." + res,
-						message: fmt.Sprintf("%s has %s of %s %s, and %s (%s) has the %s %s", x.name, part, res, q.String(), it.id, it.Origin, bound, most.String())})
+						message: fmt.Sprintf("%s has %s of %s %s, and %s (%s) has the %s %s",
+							x.name, part, res, q.String(), it.id, it.Origin, bound, most.String())})
 				}
 			}
 		}

@@ -18,7 +18,11 @@ type Rule struct {
 // Rules returns all rules, sorted by ID.
 func Rules() []Rule {
 	var all []Rule
-	for _, group := range [][]Rule{kindRules, releaseRules, sourceRules, referenceRules, orderRules, backendRules, olmRules, admissionRules, keyRules, expiryRules, noteRules, pitfallRules, coverageRules, againRules} {
+	groups := [][]Rule{
+		kindRules, releaseRules, sourceRules, referenceRules, orderRules, backendRules, olmRules,
+		admissionRules, keyRules, expiryRules, noteRules, pitfallRules, coverageRules, againRules,
+	}
+	for _, group := range groups {
 		all = append(all, group...)
 	}
 	slices.SortFunc(all, func(a, b Rule) int {

@@ -12,7 +12,8 @@ var kindRules = []Rule{
 		"Keep one of them."},
 	{"missing-definition", Error, "The CRD of a kind is missing",
 		"The CRD was probably installed by hand. A new API server does not know the kind.",
-		"Add the CustomResourceDefinition, or the path that has it. If something else installs it, use --known-kind or spec.knownKinds of the plan."},
+		"Add the CustomResourceDefinition, or the path that has it. " +
+			"If something else installs it, use --known-kind or spec.knownKinds of the plan."},
 	{"version-not-served", Error, "A version of a kind is not served",
 		"The running cluster already stores the object. A new API server refuses this version.",
 		"Use an apiVersion that is served."},

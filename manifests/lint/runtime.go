@@ -63,12 +63,16 @@ func (c *checker) besideRelease() {
 	for _, it := range c.items {
 		crd, defined := c.definitions[it.id.GroupKind()]
 		// The kinds of Flux exist before it reads a Kustomization.
-		if !defined || crd.by.Origin.Unit == it.Origin.Unit || tool(it.id.Group) == "fluxcd.io" || units[it.Origin.Unit].Definition.GroupKind() != fluxKind {
+		if !defined ||
+			crd.by.Origin.Unit == it.Origin.Unit ||
+			tool(it.id.Group) == "fluxcd.io" ||
+			units[it.Origin.Unit].Definition.GroupKind() != fluxKind {
 			continue
 		}
 		if by := c.byID[units[crd.by.Origin.Unit].Definition]; by != nil && by.Origin.Unit == it.Origin.Unit {
 			all.add(it, finding{rule: "resource-beside-its-release", subject: by.id.String(),
-				message: fmt.Sprintf("Flux would be stuck on a new cluster: %s has {}, but the CRD comes from %s, which it has not applied yet", it.Origin.Unit, by.id)})
+				message: fmt.Sprintf("Flux would be stuck on a new cluster: "+
+					"%s has {}, but the CRD comes from %s, which it has not applied yet", it.Origin.Unit, by.id)})
 		}
 	}
 	all.report(c)
@@ -89,9 +93,12 @@ func (c *checker) startChecks() {
 		f := finding{rule: "crd-needed-at-start", subject: check.CRD}
 		switch crd, defined := c.definitions[check.GroupKind()]; {
 		case !defined:
-			f.by, f.message = c.definedBy(check.GroupKind().Group), fmt.Sprintf("%s ignores {}, because the CRD %s is missing", operator.Name, check.CRD)
+			f.by = c.definedBy(check.GroupKind().Group)
+			f.message = fmt.Sprintf("%s ignores {}, because the CRD %s is missing", operator.Name, check.CRD)
 		case !c.precedes(crd.by, c.items[at]):
-			f.severity, f.message = Warning, fmt.Sprintf("%s ignores {} if it starts before the CRD %s exists, and no declared order prevents that", operator.Name, check.CRD)
+			f.severity = Warning
+			f.message = fmt.Sprintf("%s ignores {} if it starts before the CRD %s exists, and no declared order prevents that",
+				operator.Name, check.CRD)
 		default:
 			continue
 		}

@@ -217,7 +217,8 @@ func (c *checker) loaded(key *item) {
 	case len(namespaces) > 0 && !contains(namespaces, key.id.Namespace):
 		f.message, f.fix = "the sealing key in {} is not in the namespace of the controller", "Move it to namespace "+namespaces[0]+"."
 	case key.labels[sealedsecrets.KeyLabel] != sealedsecrets.Active && key.id.Name != sealedsecrets.DefaultKeyName && !c.keyPrefix(key.id):
-		f.message, f.fix = "the controller does not load the sealing key in {}", "Add the label "+sealedsecrets.KeyLabel+"="+sealedsecrets.Active+" to the Secret."
+		f.message = "the controller does not load the sealing key in {}"
+		f.fix = "Add the label " + sealedsecrets.KeyLabel + "=" + sealedsecrets.Active + " to the Secret."
 	default:
 		return
 	}

@@ -28,13 +28,19 @@ func (c *checker) decryption() {
 			if missing == nil {
 				continue
 			}
-			f := finding{rule: "sops-key", message: fmt.Sprintf("%s is encrypted with SOPS, and the bootstrap Secrets lack its key (%s)", it.id, missing.Wanted())}
+			f := finding{
+				rule:    "sops-key",
+				message: fmt.Sprintf("%s is encrypted with SOPS, and the bootstrap Secrets lack its key (%s)", it.id, missing.Wanted()),
+			}
 			if more {
 				f.severity, f.message = Warning, f.message+"; it may be in a Secret that lint cannot read"
 			}
 			c.report(it, f)
 		case !named:
-			c.report(it, finding{rule: "sops-key", message: fmt.Sprintf("%s is encrypted with SOPS, and its key is not in spec.bootstrapSecrets of the plan", it.id)})
+			c.report(it, finding{
+				rule:    "sops-key",
+				message: fmt.Sprintf("%s is encrypted with SOPS, and its key is not in spec.bootstrapSecrets of the plan", it.id),
+			})
 		}
 	}
 }

@@ -46,7 +46,10 @@ func (c *checker) unread() {
 			it = &item{id: u.Definition, Object: manifests.Object{Origin: u.Origin}}
 		}
 		c.report(it, finding{
-			rule: NotChecked, subject: sharedCause(u.Obstacle), fix: uncheckedFix(u.Obstacle), message: strings.TrimPrefix(u.Reason, u.Origin.String()+": "),
+			rule:    NotChecked,
+			subject: sharedCause(u.Obstacle),
+			fix:     uncheckedFix(u.Obstacle),
+			message: strings.TrimPrefix(u.Reason, u.Origin.String()+": "),
 		})
 	}
 	for _, it := range c.items {
@@ -75,7 +78,9 @@ func (c *checker) empty() {
 		if !written { // a generator makes it
 			it = &item{id: o.ID(), Object: o}
 		}
-		inPath := slices.ContainsFunc(c.in.Units, func(u manifests.Unit) bool { return u.Name == o.Origin.Unit && u.Definition == manifests.ID{} })
+		inPath := slices.ContainsFunc(c.in.Units, func(u manifests.Unit) bool {
+			return u.Name == o.Origin.Unit && u.Definition == manifests.ID{}
+		})
 		switch {
 		case written && inPath && it.is(applicationKind) && !strings.Contains("/"+o.Origin.File, "/templates/"): // else a chart is the root
 			c.report(it, finding{rule: "empty-root", message: "{} finds no manifests in its source"})

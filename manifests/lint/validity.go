@@ -94,7 +94,10 @@ func (c *checker) selectors() {
 		raw := nested.Map(w.spec, "selector")
 		selector, ok := parseSelector(raw)
 		if len(raw) == 0 || ok && !selector.Matches(labels.Set(w.podLabel)) {
-			c.report(w.item, finding{rule: "selector-mismatch", message: fmt.Sprintf("the selector of %s does not select the labels of its own pod template", w.id)})
+			c.report(w.item, finding{
+				rule:    "selector-mismatch",
+				message: fmt.Sprintf("the selector of %s does not select the labels of its own pod template", w.id),
+			})
 		}
 	}
 }
@@ -142,7 +145,10 @@ func encodedSize(it *item) int {
 }
 
 func (c *checker) tooLarge(it *item, has, most int) {
-	c.report(it, finding{rule: "object-too-large", message: fmt.Sprintf("%s has %d KiB, more than the %d KiB that an API server stores", it.id, has>>10, most>>10)})
+	c.report(it, finding{
+		rule:    "object-too-large",
+		message: fmt.Sprintf("%s has %d KiB, more than the %d KiB that an API server stores", it.id, has>>10, most>>10),
+	})
 }
 
 // payload returns the size of a Secret or ConfigMap as the API server calculates it.

@@ -34,10 +34,22 @@ func (c *checker) volumeOf(it *item, claim map[string]any, name string) {
 	switch volume := nested.String(claim, "spec", "volumeName"); {
 	case slices.ContainsFunc(c.byKind[volumeKind], func(pv *item) bool { return fits(pv, claim, it.id.Namespace, name) }):
 	case volume != "":
-		c.report(it, finding{rule: "missing-volume", subject: name, by: c.brings(""), message: "{} names PersistentVolume " + volume + ", which is missing"})
+		c.report(it, finding{
+			rule:    "missing-volume",
+			subject: name,
+			by:      c.brings(""),
+			message: "{} names PersistentVolume " + volume + ", which is missing",
+		})
 	case len(nested.Map(claim, "spec", "selector")) > 0: // a program can create the volumes of nodes, but provisioners refuse a selector
-		c.report(it, finding{rule: "missing-volume", severity: Warning, subject: name, by: c.brings(""), message: "{} selects no PersistentVolume of the repository"})
-	case provisions && class.text("reclaimPolicy") == "Retain" && !c.in.Restored && !c.disposable(it) && nested.Field(claim, "spec", "dataSourceRef") == nil:
+		c.report(it, finding{
+			rule:     "missing-volume",
+			severity: Warning,
+			subject:  name,
+			by:       c.brings(""),
+			message:  "{} selects no PersistentVolume of the repository",
+		})
+	case provisions && class.text("reclaimPolicy") == "Retain" && !c.in.Restored && !c.disposable(it) &&
+		nested.Field(claim, "spec", "dataSourceRef") == nil:
 		c.report(it, finding{rule: kinds.KeptButNotFound, severity: Note, subject: name,
 			message: "{} gets an empty volume in each new cluster, and StorageClass " + class.id.Name + " keeps the old ones",
 			fix:     "Set spec.data in the plan, or commit the PersistentVolume and name it in the claim."})
@@ -46,7 +58,8 @@ func (c *checker) volumeOf(it *item, claim map[string]any, name string) {
 
 func (c *checker) disposable(it *item) bool {
 	namespace := c.find(namespaceKind, "", it.id.Namespace)
-	return it.annotations[manifests.AnnotationDisposable] != "" || namespace != nil && namespace.annotations[manifests.AnnotationDisposable] != ""
+	return it.annotations[manifests.AnnotationDisposable] != "" ||
+		namespace != nil && namespace.annotations[manifests.AnnotationDisposable] != ""
 }
 
 // classOf returns the StorageClass of a claim; nil if the repository lacks it.

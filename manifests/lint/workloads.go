@@ -28,7 +28,12 @@ func (s *state) findWorkloads() {
 			templates = []map[string]any{nil} // it has a selector that matches no pods
 		}
 		for _, template := range templates {
-			w := &workload{item: it, template: template, pod: nested.Map(template, "spec"), podLabel: nested.StringMap(template, "metadata", "labels")}
+			w := &workload{
+				item:     it,
+				template: template,
+				pod:      nested.Map(template, "spec"),
+				podLabel: nested.StringMap(template, "metadata", "labels"),
+			}
 			s.workloads = append(s.workloads, w)
 			if plain {
 				s.inNamespace[it.id.Namespace] = append(s.inNamespace[it.id.Namespace], w)

@@ -47,7 +47,14 @@ func (b *builder) graph() *Graph {
 		return cmp.Compare(max(x, len(b.items)-1), max(y, len(b.items)-1))
 	})
 	final := make([]int, len(order))
-	g := &Graph{Nodes: make([]Node, len(order)), Warnings: b.warnings, Units: b.units.sorted(), LeftOut: b.leftOut, Deadlocks: b.deadlocks, Refusals: b.refusals}
+	g := &Graph{
+		Nodes:     make([]Node, len(order)),
+		Warnings:  b.warnings,
+		Units:     b.units.sorted(),
+		LeftOut:   b.leftOut,
+		Deadlocks: b.deadlocks,
+		Refusals:  b.refusals,
+	}
 	for at, n := range order {
 		final[n] = at
 		node := Node{Wave: level[n]}

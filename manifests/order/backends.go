@@ -24,7 +24,8 @@ func (b *builder) backends(x *labelIndex) {
 
 // answered makes an item wait for the Service at a path and for the workloads behind it.
 func (b *builder) answered(x *labelIndex, i int, at map[string]any, path ...string) {
-	namespace, name := nested.String(at, append(path[:len(path):len(path)], "namespace")...), nested.String(at, append(path[:len(path):len(path)], "name")...)
+	namespace := nested.String(at, append(path[:len(path):len(path)], "namespace")...)
+	name := nested.String(at, append(path[:len(path):len(path)], "name")...)
 	service := b.find(serviceKind, namespace, name)
 	if service < 0 {
 		return

@@ -45,7 +45,14 @@ func (b *builder) declaredUnits() {
 		end := b.end(u, start, members[u.Name], definitions)
 		done[u.Name] = end
 		if handed {
-			b.soft = append(b.soft, link{from: end, to: definition, gate: Ready, kind: Declared, reason: "handover to Flux or Argo CD", strength: handover})
+			b.soft = append(b.soft, link{
+				from:     end,
+				to:       definition,
+				gate:     Ready,
+				kind:     Declared,
+				reason:   "handover to Flux or Argo CD",
+				strength: handover,
+			})
 			b.innerFirst(definition, members[u.Name], definitions)
 		}
 	}
@@ -155,7 +162,14 @@ func (b *builder) handedLast() {
 	}
 	done := b.barrier(text.Count(len(rest), "other object") + " applied")
 	for _, i := range rest {
-		b.soft = append(b.soft, link{from: i, to: done, gate: Applied, kind: Declared, reason: "before the sync from Git starts", strength: handover})
+		b.soft = append(b.soft, link{
+			from:     i,
+			to:       done,
+			gate:     Applied,
+			kind:     Declared,
+			reason:   "before the sync from Git starts",
+			strength: handover,
+		})
 	}
 	for _, d := range b.whole {
 		b.soft = append(b.soft, link{from: done, to: d, gate: Ready, kind: Declared, reason: "start of the sync from Git", strength: handover})

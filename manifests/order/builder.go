@@ -59,7 +59,14 @@ type builder struct {
 }
 
 func newBuilder(s *set, o Options) *builder {
-	b := &builder{set: s, simulated: o.Simulated, late: make([]bool, len(s.items)), waved: map[string]bool{}, ahead: map[int]bool{}, counted: make([]bool, len(s.items))}
+	b := &builder{
+		set:       s,
+		simulated: o.Simulated,
+		late:      make([]bool, len(s.items)),
+		waved:     map[string]bool{},
+		ahead:     map[int]bool{},
+		counted:   make([]bool, len(s.items)),
+	}
 	if !o.Simulated {
 		return b
 	}

@@ -117,7 +117,8 @@ func (c *checker) object(i int) {
 	case sc == clusterScope && it.id.Namespace != "":
 		c.complain(i, cause{after: " is cluster-scoped and cannot have a metadata.namespace. Remove the namespace"})
 	case sc == namespacedScope && it.id.Namespace == "":
-		c.complain(i, cause{after: " has no metadata.namespace. Set it in the file or the kustomization, for the path in the plan (spec.state), or with --default-namespace"})
+		c.complain(i, cause{after: " has no metadata.namespace. " +
+			"Set it in the file or the kustomization, for the path in the plan (spec.state), or with --default-namespace"})
 	case it.id.Namespace != "" && !c.namespaceExists(it.id.Namespace):
 		c.complain(i, cause{before: "namespace " + it.id.Namespace + " not found in the repository. Add a Namespace. Needed by "})
 	}
@@ -176,7 +177,10 @@ func unserved(gvk schema.GroupVersionKind, served []string, instead func() strin
 	if slices.Contains(served, gvk.Version) {
 		return cause{}
 	}
-	return cause{before: fmt.Sprintf("version %s of %s is not served: %s. Change the apiVersion of ", gvk.Version, kindName(gvk.GroupKind()), instead())}
+	return cause{
+		before: fmt.Sprintf("version %s of %s is not served: %s. Change the apiVersion of ",
+			gvk.Version, kindName(gvk.GroupKind()), instead()),
+	}
 }
 
 func kindName(gk schema.GroupKind) string {

@@ -46,7 +46,11 @@ func (b *builder) findDeadlocks(all []workload) {
 			if by < 0 || slices.ContainsFunc(providers, inTime) {
 				return
 			}
-			d := Deadlock{it.id, needs, fmt.Sprintf("%s can never become ready: it needs %s, but %s", it.where(), b.name(by), b.declaredBetween(w.index, by))}
+			d := Deadlock{
+				it.id,
+				needs,
+				fmt.Sprintf("%s can never become ready: it needs %s, but %s", it.where(), b.name(by), b.declaredBetween(w.index, by)),
+			}
 			if !slices.Contains(b.deadlocks, d) {
 				b.deadlocks = append(b.deadlocks, d)
 			}
@@ -76,7 +80,9 @@ func (s *set) startsPods(i int) bool {
 	if it.id.Kind == "DaemonSet" { // it may select no node
 		return nested.Field(spec, "template", "spec", "nodeSelector") == nil && nested.Field(spec, "template", "spec", "affinity") == nil
 	}
-	return slices.Contains([]string{"Deployment", "StatefulSet", "Job", "Pod"}, it.id.Kind) && spec["replicas"] != int64(0) && spec["suspend"] != true
+	return slices.Contains([]string{"Deployment", "StatefulSet", "Job", "Pod"}, it.id.Kind) &&
+		spec["replicas"] != int64(0) &&
+		spec["suspend"] != true
 }
 
 // awaits reports whether declared and hard edges make a node wait until an object is ready.

@@ -66,7 +66,8 @@ func parseReference(text string) (manifests.ID, error) {
 		id = manifests.ID{Group: f[0], Namespace: f[2], Kind: f[3], Name: f[4]}
 	}
 	if id.Kind == "" || id.Name == "" {
-		return id, fmt.Errorf("invalid reference %q; use group/kind/name or group/namespaces/namespace/kind/name, with an empty group for core kinds", text)
+		return id, fmt.Errorf("invalid reference %q; "+
+			"use group/kind/name or group/namespaces/namespace/kind/name, with an empty group for core kinds", text)
 	}
 	return id, nil
 }

@@ -66,7 +66,8 @@ func (b *builder) storage() {
 		}
 		for _, from := range []string{"dataSource", "dataSourceRef"} {
 			kind := schema.GroupKind{Group: nested.String(spec, from, "apiGroup"), Kind: nested.String(spec, from, "kind")}
-			b.prefer(i, b.find(kind, cmp.Or(nested.String(spec, from, "namespace"), b.items[i].id.Namespace), nested.String(spec, from, "name")), Applied, reference, "data source")
+			sourceNamespace := cmp.Or(nested.String(spec, from, "namespace"), b.items[i].id.Namespace)
+			b.prefer(i, b.find(kind, sourceNamespace, nested.String(spec, from, "name")), Applied, reference, "data source")
 		}
 		if volume := nested.String(spec, "volumeName"); volume != "" {
 			b.prefer(i, b.find(volumeKind, "", volume), Applied, reference, "volume")

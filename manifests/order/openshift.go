@@ -72,7 +72,8 @@ func (b *builder) operators() {
 	}
 	for _, i := range b.byKind[openshift.ClusterExtension] {
 		spec := nested.Map(b.items[i].Unstructured.Object, "spec")
-		b.prefer(i, b.find(serviceAccountKind, nested.String(spec, "namespace"), nested.String(spec, "serviceAccount", "name")), Applied, reference, "ServiceAccount")
+		account := b.find(serviceAccountKind, nested.String(spec, "namespace"), nested.String(spec, "serviceAccount", "name"))
+		b.prefer(i, account, Applied, reference, "ServiceAccount")
 		for _, catalog := range b.byKind[openshift.ClusterCatalog] {
 			b.prefer(i, catalog, Applied, reference, "catalog")
 		}

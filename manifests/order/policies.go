@@ -24,7 +24,8 @@ func (b *builder) admissionPolicies(workloads []workload) {
 			rules := nested.Map(b.items[policy].Unstructured.Object, "spec")
 			needed := append(b.parameters(nested.Map(rules, "paramKind"), nested.Map(spec, "paramRef")), policy)
 			b.join([]int{binding}, needed, Applied, reference, "a policy with its parameters", "admission policy")
-			matched := slices.DeleteFunc(b.admitted(workloads, nested.Map(rules, "matchConstraints"), nested.Map(spec, "matchResources")), func(i int) bool {
+			candidates := b.admitted(workloads, nested.Map(rules, "matchConstraints"), nested.Map(spec, "matchResources"))
+			matched := slices.DeleteFunc(candidates, func(i int) bool {
 				// safeUpgrades orders CRDs, and the API server applies no policy to policies.
 				return slices.Contains(needed, i) || b.items[i].id.Group == admissionGroup || b.items[i].id.GroupKind() == definitionKind
 			})
@@ -45,7 +46,9 @@ func (b *builder) parameters(kind, ref map[string]any) []int {
 	all := b.byKind[schema.FromAPIVersionAndKind(nested.String(kind, "apiVersion"), nested.String(kind, "kind")).GroupKind()]
 	return slices.DeleteFunc(slices.Clone(all), func(i int) bool {
 		it := b.items[i]
-		return name != "" && name != it.id.Name || namespace != "" && namespace != it.id.Namespace || selector != nil && !selector.Matches(labels.Set(it.labels))
+		return name != "" && name != it.id.Name ||
+			namespace != "" && namespace != it.id.Namespace ||
+			selector != nil && !selector.Matches(labels.Set(it.labels))
 	})
 }
 
@@ -57,7 +60,11 @@ func (b *builder) admitted(workloads []workload, policy, binding map[string]any)
 		if rules == nil {
 			rules = policy["resourceRules"]
 		}
-		in, _ := readWebhook(map[string]any{"rules": rules, "namespaceSelector": resources["namespaceSelector"], "objectSelector": resources["objectSelector"]}, true)
+		in, _ := readWebhook(map[string]any{
+			"rules":             rules,
+			"namespaceSelector": resources["namespaceSelector"],
+			"objectSelector":    resources["objectSelector"],
+		}, true)
 		return slices.Compact(slices.Sorted(slices.Values(m.matches(in))))
 	}
 	bound := matches(binding)

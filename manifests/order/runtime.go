@@ -43,7 +43,8 @@ func (b *builder) delegated(u manifests.Unit, start int) int {
 			fmt.Sprintf("%s can never become ready: it needs %s, but %s waits for it", b.name(definition), b.name(maker), b.unit[maker])})
 	}
 	b.prefer(definition, maker, Ready, reference, "creates "+u.Input.String())
-	for _, on := range slices.Sorted(maps.Keys(b.units.closure(b.units.index[u.Name]))) { // Flux waits for their definitions, not for their objects
+	// Flux waits for their definitions, not for their objects.
+	for _, on := range slices.Sorted(maps.Keys(b.units.closure(b.units.index[u.Name]))) {
 		b.prefer(definition, b.at(b.units.list[on].Definition, true), Applied, handover, "spec.dependsOn")
 	}
 	b.soft = append(b.soft, link{from: definition, to: done, gate: Ready, kind: Declared, reason: "left to Flux", strength: handover})
@@ -201,7 +202,8 @@ func (s *set) nodePoolOf(w workload) int {
 // requiredValue returns the one value that a label must have on the nodes of a workload; empty if there is none.
 func requiredValue(w workload, label string) string {
 	name := nested.String(w.spec, "nodeSelector", label)
-	if terms := nested.Maps(w.spec, "affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms"); len(terms) == 1 {
+	terms := nested.Maps(w.spec, "affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms")
+	if len(terms) == 1 {
 		for _, e := range nested.Maps(terms[0], "matchExpressions") {
 			if values := nested.Strings(e, "values"); e["key"] == label && e["operator"] == "In" && len(values) == 1 {
 				name = values[0]

@@ -117,7 +117,8 @@ func index(objects []manifests.Object, known *units) (*set, []error) {
 	for _, i := range s.byKind[apiServiceKind] {
 		u := s.items[i].Unstructured
 		if backend := nested.Field(u.Object, "spec", "service"); backend != nil {
-			s.aggregated[schema.GroupVersion{Group: nested.String(u.Object, "spec", "group"), Version: nested.String(u.Object, "spec", "version")}] = i
+			served := schema.GroupVersion{Group: nested.String(u.Object, "spec", "group"), Version: nested.String(u.Object, "spec", "version")}
+			s.aggregated[served] = i
 		}
 	}
 	return s, faults
@@ -136,7 +137,8 @@ func (s *set) compareItems(a, b item) int {
 func (s *set) add(it item) error {
 	if first, ok := s.byID[it.id]; ok {
 		if reflect.DeepEqual(s.items[first].Object.Unstructured.Object, it.Unstructured.Object) {
-			s.warnings = append(s.warnings, fmt.Sprintf("%s is defined twice with the same content: in %s and %s", it.id, s.items[first].Origin, it.Origin))
+			s.warnings = append(s.warnings, fmt.Sprintf("%s is defined twice with the same content: in %s and %s",
+				it.id, s.items[first].Origin, it.Origin))
 			if unit := it.Origin.Unit; unit != s.items[first].Origin.Unit {
 				s.copies[unit] = append(s.copies[unit], first)
 			}

@@ -54,7 +54,8 @@ func (u *units) links() (links []link, faults []error) {
 			on, ok := u.index[d.Unit]
 			switch {
 			case !ok:
-				faults = append(faults, fmt.Errorf("%s: %s: %s not found in the repository. Add it, or remove the dependency", whereUnit(unit), d.Reason, d.Unit))
+				faults = append(faults, fmt.Errorf("%s: %s: %s not found in the repository. Add it, or remove the dependency",
+					whereUnit(unit), d.Reason, d.Unit))
 			case on == i:
 				faults = append(faults, fmt.Errorf("%s: %s refers to the unit itself. Remove the dependency", whereUnit(unit), d.Reason))
 			default:

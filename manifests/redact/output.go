@@ -21,7 +21,8 @@ const (
 // CredentialName matches the names of variables and fields that usually have a credential.
 var CredentialName = regexp.MustCompile(`(?i)` + credentialWords)
 
-const credentialWords = `(?:pass(?:word|wd|phrase)|pwd|secret|token|credential|(?:api|access|private|account)[_-]?key)` //nolint:gosec // a pattern
+//nolint:gosec // a pattern
+const credentialWords = `(?:pass(?:word|wd|phrase)|pwd|secret|token|credential|(?:api|access|private|account)[_-]?key)`
 
 // credentials match credentials by their form. The first group is hidden.
 var credentials = []*regexp.Regexp{

@@ -19,7 +19,8 @@ type Decrypter interface {
 }
 
 // ErrEncrypted is wrapped by the error for an encrypted document when Options.Decrypt is not set.
-var ErrEncrypted = errors.New("is encrypted with SOPS, and the key is missing: add the Secret with the age or OpenPGP key to spec.bootstrapSecrets of the plan")
+var ErrEncrypted = errors.New("is encrypted with SOPS, and the key is missing: " +
+	"add the Secret with the age or OpenPGP key to spec.bootstrapSecrets of the plan")
 
 // ErrFullyEncrypted is returned by a Decrypter without keys. The document is then skipped with a warning.
 var ErrFullyEncrypted = errors.New("is completely encrypted, including kind and name: skipped")

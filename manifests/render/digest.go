@@ -43,7 +43,8 @@ func (r *renderer) deduplicate(all []manifests.Object) ([]manifests.Object, erro
 		}
 		if !same {
 			fault := inputErrorf(k.obj.Origin.File, k.obj.Origin.Line,
-				"%s is defined twice with different content, at %s and at %s: keep one, or use a path that contains only one", k.id, r.location(first), r.location(k.obj))
+				"%s is defined twice with different content, at %s and at %s: keep one, or use a path that contains only one",
+				k.id, r.location(first), r.location(k.obj))
 			fault.Err = ErrDuplicate
 			faults = append(faults, fault)
 			continue

@@ -21,7 +21,8 @@ var (
 	// numbers matches a line that is not text.
 	numbers = regexp.MustCompile(`line \[[\d ]*\] has`)
 	// tried matches the note that a directory is not a file, which precedes the real error.
-	tried = regexp.MustCompile(`(?:accumulating (?:resources|components): )?accumulation err='accumulating resources from '[^']*': [^']* is not a regular file': ` +
+	tried = regexp.MustCompile(`(?:accumulating (?:resources|components): )?` +
+		`accumulation err='accumulating resources from '[^']*': [^']* is not a regular file': ` +
 		`(?:couldn't make target for path|recursed accumulation of path) '([^']*)': `)
 	// unfit matches the complaint about a file with the name of a kustomization, whose reason is on the next line.
 	unfit = regexp.MustCompile(`(?s)Failed to read kustomization file under ([^\n]*):\n((?:apiVersion|kind) [^\n']*).*`)

@@ -34,7 +34,9 @@ func (s *survey) fetch(ctx context.Context, k *kustomization, dir string, n *yam
 	}
 	// Two URLs can differ only in a query, which is left out of messages.
 	sum := sha256.Sum256([]byte(n.Value))
-	content, err := s.r.options.Inputs.File(fmt.Sprintf("file %x", sum), func() ([]byte, error) { return download(ctx, n.Value, s.r.limits.FileBytes) })
+	content, err := s.r.options.Inputs.File(fmt.Sprintf("file %x", sum), func() ([]byte, error) {
+		return download(ctx, n.Value, s.r.limits.FileBytes)
+	})
 	digest := ""
 	if err == nil {
 		digest = fmt.Sprintf("sha256:%x", sha256.Sum256(content))

@@ -57,7 +57,8 @@ func (s *survey) field(ctx context.Context, k *kustomization, dir, name string, 
 	case "configMapGenerator", "secretGenerator":
 		s.generator(k, dir, name, value)
 	case "helmChartInflationGenerator":
-		s.faultBy(ErrProgram, k.at(value, name), "is not supported, because it runs the helm program: use helmCharts, or commit the rendered chart")
+		s.faultBy(ErrProgram, k.at(value, name), "is not supported, because it runs the helm program: "+
+			"use helmCharts, or commit the rendered chart")
 	case "sortOptions":
 		s.sorts = true
 	}
@@ -129,7 +130,8 @@ func (s *survey) cloneBase(ctx context.Context, k *kustomization, dir string, n 
 		s.remote(at, n.Value)
 		return false
 	case !s.r.options.AllowRemoteBases:
-		s.faultBy(errNotAllowed, at, "refers to the remote %q: copy the directory into the repository, %s", redacted(n.Value), manifests.RemoteBase)
+		s.faultBy(errNotAllowed, at, "refers to the remote %q: copy the directory into the repository, %s",
+			redacted(n.Value), manifests.RemoteBase)
 		return false
 	}
 	local, ok := s.clone(ctx, at, dir, b)
@@ -191,7 +193,11 @@ func isClone(value string) bool {
 	if err != nil {
 		return true
 	}
-	if path.Ext(u.Path) == ".git" || strings.Contains(u.Path, ".git/") || strings.Contains(u.Path, "//") || u.Query().Has("ref") || u.Query().Has("version") {
+	if path.Ext(u.Path) == ".git" ||
+		strings.Contains(u.Path, ".git/") ||
+		strings.Contains(u.Path, "//") ||
+		u.Query().Has("ref") ||
+		u.Query().Has("version") {
 		return true
 	}
 	host := strings.ToLower(u.Hostname())
@@ -205,7 +211,8 @@ func (s *survey) onlyResources(k *kustomization) {
 		switch name := k.root.Content[i].Value; name {
 		case "apiVersion", "kind", "metadata", "resources":
 		default:
-			s.fault(k.at(k.root.Content[i], name), "is not supported in a kustomization that configures generators, transformers or validators: list plain files")
+			s.fault(k.at(k.root.Content[i], name), "is not supported in a kustomization that configures generators, "+
+				"transformers or validators: list plain files")
 		}
 	}
 }

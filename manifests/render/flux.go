@@ -190,7 +190,8 @@ func (s *survey) compare(k *kustomization, written, read *yaml.Node, key string)
 			s.r.warnings.addf("%s: Flux ignores the unknown field %q", at, short(key))
 		}
 	case written.Kind == yaml.ScalarNode && written.Tag != "!!null" && read.Tag == "!!str" && read.Value != written.Value:
-		s.r.warnings.add(manifests.UnquotedNumber.Warningf(at, "Flux reads the value of %s as a number or boolean and changes it, like 1.30 to 1.3: quote it", short(key)))
+		s.r.warnings.add(manifests.UnquotedNumber.Warningf(at, "Flux reads the value of %s as a number or boolean and changes it, "+
+			"like 1.30 to 1.3: quote it", short(key)))
 	}
 	if read != nil {
 		eachChild(written, read, func(name string, a, b *yaml.Node) { s.compare(k, a, b, cmp.Or(name, key)) })
@@ -230,7 +231,11 @@ var fluxAPI = []byte(".toolkit.fluxcd.io/v")
 
 // eachEntryFile is eachFile for a plain directory. If it has a Kustomization of Flux, Flux most likely
 // syncs it, so the other files are read again as Flux decodes them.
-func (r *renderer) eachEntryFile(ctx context.Context, files []string, parse func(string, []byte) ([]manifests.Object, error)) ([]manifests.Object, error) {
+func (r *renderer) eachEntryFile(
+	ctx context.Context,
+	files []string,
+	parse func(string, []byte) ([]manifests.Object, error),
+) ([]manifests.Object, error) {
 	var synced, others atomic.Bool
 	objects, err := r.eachFile(ctx, files, func(file string, data []byte) ([]manifests.Object, error) {
 		if !bytes.Contains(data, fluxAPI) {

@@ -230,7 +230,8 @@ func programIn(at place, root *yaml.Node) error {
 	case api != "builtin":
 		message = fmt.Sprintf("%s of %s is a kustomize plugin, which is not run: commit its output", short(kind), short(api))
 	case kind == "HelmChartInflationGenerator":
-		message = "HelmChartInflationGenerator is not supported, because it runs the helm program: use helmCharts in the kustomization, or commit the rendered chart"
+		message = "HelmChartInflationGenerator is not supported, because it runs the helm program: " +
+			"use helmCharts in the kustomization, or commit the rendered chart"
 	}
 	if message == "" {
 		return nil

@@ -148,9 +148,11 @@ func (s *survey) object(res *resource.Resource) (manifests.Object, error) {
 	c, unwritable, err := convert(res)
 	switch {
 	case unwritable:
-		return manifests.Object{}, inputErrorf(s.root, 0, "kustomize built %s, which cannot be written as JSON: %s", res.CurId(), kustomizeReason(err.Error()))
+		return manifests.Object{}, inputErrorf(s.root, 0, "kustomize built %s, which cannot be written as JSON: %s",
+			res.CurId(), kustomizeReason(err.Error()))
 	case err != nil:
-		return manifests.Object{}, inputErrorf(s.root, 0, "kustomize built %s, which cannot be read: %s", res.CurId(), kustomizeReason(err.Error()))
+		return manifests.Object{}, inputErrorf(s.root, 0, "kustomize built %s, which cannot be read: %s",
+			res.CurId(), kustomizeReason(err.Error()))
 	}
 	content := c.content
 	if err := s.restore(content, c.placeholders); err != nil {

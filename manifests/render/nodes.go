@@ -51,7 +51,9 @@ var errorLine = regexp.MustCompile(`line (\d+):? ?`)
 
 // structural matches the errors for which the parser counts lines from 0. For errors about single
 // tokens it counts from 1.
-var structural = regexp.MustCompile(`^did not find expected (key|node content|'-' indicator|',' or '[}\]]'|<document start>|<stream-start>)`)
+var structural = regexp.MustCompile(
+	`^did not find expected (key|node content|'-' indicator|',' or '[}\]]'|<document start>|<stream-start>)`,
+)
 
 // syntaxError converts the message of the parser, which counts lines from the start of the
 // document.
@@ -137,7 +139,8 @@ func (c *checker) check(n *yaml.Node, depth int) (weight, error) {
 		sum.bytes += w.bytes
 		sum.depth = max(sum.depth, 1+w.depth)
 		if sum.nodes > int64(c.limits.Nodes) || sum.bytes > 2*c.limits.FileBytes {
-			return weight{}, c.fault(child, "has more than %d values or %d bytes after its aliases are expanded", c.limits.Nodes, 2*c.limits.FileBytes)
+			return weight{}, c.fault(child, "has more than %d values or %d bytes after its aliases are expanded",
+				c.limits.Nodes, 2*c.limits.FileBytes)
 		}
 	}
 	if n.Anchor != "" {

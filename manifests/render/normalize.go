@@ -11,7 +11,10 @@ import (
 
 // setByServer are metadata fields that only an API server can set. Exported manifests contain them.
 // The API server would reject them, or they would never match.
-var setByServer = []string{"managedFields", "uid", "resourceVersion", "generation", "selfLink", "deletionTimestamp", "deletionGracePeriodSeconds"}
+var setByServer = []string{
+	"managedFields", "uid", "resourceVersion", "generation", "selfLink",
+	"deletionTimestamp", "deletionGracePeriodSeconds",
+}
 
 // lastApplied is an annotation that contains a copy of the whole object, including Secrets.
 const lastApplied = "kubectl.kubernetes.io/last-applied-configuration"

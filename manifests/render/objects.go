@@ -66,9 +66,12 @@ func decode(file string, d document, strict bool) (map[string]any, error) {
 var configures = map[string]string{
 	"kind.x-k8s.io": "kind", "k3d.io": "k3d", "skaffold": "Skaffold", "eksctl.io": "eksctl", "k0sctl.k0sproject.io": "k0sctl",
 	"kubeadm.k8s.io": "kubeadm", "kubelet.config.k8s.io": "kubelet", "kubeproxy.config.k8s.io": "kube-proxy",
-	"kubescheduler.config.k8s.io": "kube-scheduler", "apiserver.config.k8s.io": "kube-apiserver", "audit.k8s.io": "the audit log of kube-apiserver",
-	"tanka.dev": "Tanka", "scorecard.operatorframework.io": "the Operator SDK",
-	"backstage.io": "Backstage", "ctlptl.dev": "ctlptl", "client.authentication.k8s.io": "kubectl",
+	"kubescheduler.config.k8s.io":    "kube-scheduler",
+	"apiserver.config.k8s.io":        "kube-apiserver",
+	"audit.k8s.io":                   "the audit log of kube-apiserver",
+	"tanka.dev":                      "Tanka",
+	"scorecard.operatorframework.io": "the Operator SDK",
+	"backstage.io":                   "Backstage", "ctlptl.dev": "ctlptl", "client.authentication.k8s.io": "kubectl",
 }
 
 // item is a mapping that should be an object or a list of objects.
@@ -163,7 +166,8 @@ func (i item) types() (apiVersion, kind string, err error) {
 		return "", "", i.fault("%s has no apiVersion", kind)
 	}
 	if strings.HasPrefix(kind, "ENC[") || strings.HasPrefix(apiVersion, "ENC[") {
-		return "", "", i.fault("is encrypted with SOPS, including its kind, and the key is missing: add the Secret with the key to spec.bootstrapSecrets of the plan; " +
+		return "", "", i.fault("is encrypted with SOPS, including its kind, and the key is missing: " +
+			"add the Secret with the key to spec.bootstrapSecrets of the plan; " +
 			"in a kustomization, encrypt only data and stringData (encrypted_regex)")
 	}
 	if _, err := schema.ParseGroupVersion(apiVersion); err != nil {

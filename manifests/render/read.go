@@ -144,7 +144,11 @@ func (r *renderer) plainFiles(ctx context.Context, unit string, files []string) 
 }
 
 // eachFile reads many files in parallel and keeps their order.
-func (r *renderer) eachFile(ctx context.Context, files []string, parse func(file string, data []byte) ([]manifests.Object, error)) ([]manifests.Object, error) {
+func (r *renderer) eachFile(
+	ctx context.Context,
+	files []string,
+	parse func(file string, data []byte) ([]manifests.Object, error),
+) ([]manifests.Object, error) {
 	perFile := make([][]manifests.Object, len(files))
 	faults := make([]error, len(files))
 	group, groupCtx := errgroup.WithContext(ctx)

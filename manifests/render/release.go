@@ -42,7 +42,8 @@ func (s *survey) asNewer(k *kustomization, dir string) {
 	}
 	if field(k.root, "images") != nil {
 		const name = ".image-volumes.yaml"
-		s.overlay[path.Join(dir, name)] = []byte(`images: [{path: "spec/jobTemplate/spec/template/spec/volumes[]/image/reference", create: true}]`)
+		const volumeImages = `images: [{path: "spec/jobTemplate/spec/template/spec/volumes[]/image/reference", create: true}]`
+		s.overlay[path.Join(dir, name)] = []byte(volumeImages)
 		e.add("configurations", name)
 	}
 }
@@ -54,7 +55,11 @@ func (e *edit) claimLabels(n *yaml.Node) *yaml.Node {
 	if n.Decode(&entry) != nil || entry[option] == nil && entry["includeTemplates"] != true {
 		return n
 	}
-	claims := types.FieldSpec{Gvk: resid.Gvk{Group: "apps", Kind: "StatefulSet"}, Path: "spec/volumeClaimTemplates[]/metadata/labels", CreateIfNotPresent: true}
+	claims := types.FieldSpec{
+		Gvk:                resid.Gvk{Group: "apps", Kind: "StatefulSet"},
+		Path:               "spec/volumeClaimTemplates[]/metadata/labels",
+		CreateIfNotPresent: true,
+	}
 	if entry[option] != true && entry["includeSelectors"] != true {
 		claims.Version = "none" // replaces the default for this path, and matches no object
 	}

@@ -82,7 +82,8 @@ func newAbridged(file string, data []byte, digest [sha256.Size]byte) abridged {
 	unchanged := abridged{size: 100}
 	// This applies the limits, and leaves a file with faults to the code that reports them.
 	strict := newRenderer(nil, "", Options{})
-	if _, err := strict.documents(file, data); err != nil || len(strict.warnings.sorted()) > 0 || bytes.Contains(data, []byte(placeholderKey)) {
+	_, err := strict.documents(file, data)
+	if err != nil || len(strict.warnings.sorted()) > 0 || bytes.Contains(data, []byte(placeholderKey)) {
 		return unchanged
 	}
 	a := abridged{text: withPlaceholders(data, digest), schemas: map[string]any{}}

@@ -10,7 +10,8 @@ import (
 
 // surveyed are the keys of a kustomization that lead to files or programs.
 var surveyed = strings.Fields(`resources bases components generators transformers validators crds configurations patchesStrategicMerge
-	patches patchesJson6902 replacements openapi configMapGenerator secretGenerator helmCharts helmChartInflationGenerator path files envs env`)
+	patches patchesJson6902 replacements openapi configMapGenerator secretGenerator helmCharts
+		helmChartInflationGenerator path files envs env`)
 
 // plainlyWritten makes sure that the survey sees each file that kustomize reads. The survey needs
 // the fields under their exact names.

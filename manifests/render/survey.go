@@ -61,8 +61,15 @@ const maxKustomizations = 5_000
 func (r *renderer) survey(ctx context.Context, unit, dir string) (*survey, error) {
 	s := &survey{
 		r: r, unit: unit, dir: dir,
-		overlay: map[string][]byte{}, fetched: map[string]string{}, inflated: map[string]map[string]manifests.Object{}, lines: map[string]outline{},
-		visited: map[string]bool{}, names: map[string][]string{}, files: map[string][]string{}, listed: map[string]bool{}, configs: map[string]bool{},
+		overlay:  map[string][]byte{},
+		fetched:  map[string]string{},
+		inflated: map[string]map[string]manifests.Object{},
+		lines:    map[string]outline{},
+		visited:  map[string]bool{},
+		names:    map[string][]string{},
+		files:    map[string][]string{},
+		listed:   map[string]bool{},
+		configs:  map[string]bool{},
 		abridged: map[string][]byte{}, schemas: map[string]any{},
 	}
 	s.directory(ctx, dir, place{file: dir}, false)

@@ -120,7 +120,8 @@ func verifySSH(signers []allowedSigner, payload, signature []byte, when time.Tim
 		return "", "", errors.New("its SSH armor cannot be read")
 	}
 	key = ssh.FingerprintSHA256(sig.PublicKey)
-	if sig.Signature.Format == ssh.KeyAlgoRSA || sig.Signature.Format == ssh.InsecureKeyAlgoDSA { //nolint:staticcheck // named in order to be refused
+	//nolint:staticcheck // named in order to be refused
+	if sig.Signature.Format == ssh.KeyAlgoRSA || sig.Signature.Format == ssh.InsecureKeyAlgoDSA {
 		return key, "", fmt.Errorf("SSH key %s used %s, which is not secure: sign with a newer key or program", key, sig.Signature.Format)
 	}
 	if err := sshsig.Verify(bytes.NewReader(payload), sig, sig.PublicKey, sig.HashAlgorithm, sshNamespace); err != nil {

@@ -137,7 +137,8 @@ func (f *fetch) pinned(ctx context.Context) (fetched, bool) {
 // from reads one remote within its share of the time.
 func (f *fetch) from(ctx context.Context, r *remote) (fetched, error) {
 	share := f.Limits.Duration / time.Duration(len(f.remotes))
-	ctx, cancel := context.WithTimeoutCause(ctx, share, fmt.Errorf("fetching took longer than %s: %w", text.Duration(share), context.DeadlineExceeded))
+	tooLong := fmt.Errorf("fetching took longer than %s: %w", text.Duration(share), context.DeadlineExceeded)
+	ctx, cancel := context.WithTimeoutCause(ctx, share, tooLong)
 	defer cancel()
 	got, err := f.read(ctx, r)
 	if err != nil && context.Cause(ctx) != nil {

@@ -108,7 +108,11 @@ func (s *store) log(ctx context.Context, tip, base plumbing.Hash) (added []LogEn
 
 // walk reads a commit and its ancestors, up to the commits in stop and the end of a shallow history.
 // reached also has the commits at which it stopped.
-func (s *store) walk(ctx context.Context, from plumbing.Hash, stop map[plumbing.Hash]bool) (read []LogEntry, reached map[plumbing.Hash]bool, err error) {
+func (s *store) walk(
+	ctx context.Context,
+	from plumbing.Hash,
+	stop map[plumbing.Hash]bool,
+) (read []LogEntry, reached map[plumbing.Hash]bool, err error) {
 	reached = map[plumbing.Hash]bool{}
 	for queue := []plumbing.Hash{from}; len(queue) > 0 && len(read) < mostWalked; queue = queue[1:] {
 		if ctx.Err() != nil {
@@ -130,7 +134,10 @@ func (s *store) walk(ctx context.Context, from plumbing.Hash, stop map[plumbing.
 		}
 		subject, _, _ := strings.Cut(c.Message, "\n")
 		read = append(read, LogEntry{
-			Commit: hash.String(), Time: c.Committer.When.UTC(), Subject: fmt.Sprintf("%.200s", subject), Author: fmt.Sprintf("%.100s <%.100s>", c.Author.Name, c.Author.Email),
+			Commit:  hash.String(),
+			Time:    c.Committer.When.UTC(),
+			Subject: fmt.Sprintf("%.200s", subject),
+			Author:  fmt.Sprintf("%.100s <%.100s>", c.Author.Name, c.Author.Email),
 		})
 		queue = append(queue, c.ParentHashes...)
 	}

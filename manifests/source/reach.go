@@ -141,7 +141,8 @@ func notGit(err error) bool {
 	if errors.As(err, &data) || errors.As(err, &record) || errors.Is(err, pktline.ErrInvalidPktLen) || errors.Is(err, packp.ErrEmptyInput) {
 		return true
 	}
-	for _, sign := range []string{"malformed HTTP", "server gave HTTP response to HTTPS client", "invalid pkt-len", "overflow reading version string"} {
+	signs := []string{"malformed HTTP", "server gave HTTP response to HTTPS client", "invalid pkt-len", "overflow reading version string"}
+	for _, sign := range signs {
 		if strings.Contains(err.Error(), sign) {
 			return true
 		}

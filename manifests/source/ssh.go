@@ -142,7 +142,8 @@ func knownHosts(text []byte) (*knownhosts.HostKeyDB, error) {
 func hostKeyAdvice(err error, address string) error {
 	switch {
 	case knownhosts.IsHostKeyChanged(err):
-		return unknownHost("the host key of %s does not match known_hosts: this can be an attack; if the host has a new key, update known_hosts", address)
+		return unknownHost("the host key of %s does not match known_hosts: this can be an attack; "+
+			"if the host has a new key, update known_hosts", address)
 	case knownhosts.IsHostUnknown(err):
 		return unknownHost("the host key of %s is not in known_hosts: compare the fingerprint, and add it", address)
 	case strings.Contains(err.Error(), "unable to authenticate"):

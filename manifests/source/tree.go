@@ -124,7 +124,8 @@ func (t *tree) unread(name string) string {
 	if t.modules != nil {
 		return fmt.Sprintf("%s is a Git submodule that is not in .gitmodules, and is not read", name)
 	}
-	return fmt.Sprintf("%s is a Git submodule and is not read: if you need its files, include submodules, or copy them into the repository", name)
+	return fmt.Sprintf("%s is a Git submodule and is not read: "+
+		"if you need its files, include submodules, or copy them into the repository", name)
 }
 
 // complete checks that every object of the commit's tree is present.

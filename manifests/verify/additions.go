@@ -38,8 +38,10 @@ func guarded(kind schema.GroupKind) [][]string {
 // unguarded are the fields of a pod that say where and how fast it runs, or that the API server
 // fills in. Any other default only costs a dry run.
 var unguarded = []string{
-	"resources", "nodeName", "nodeSelector", "affinity", "tolerations", "topologySpreadConstraints", "priority", "preemptionPolicy", "schedulerName",
-	"dnsPolicy", "restartPolicy", "terminationGracePeriodSeconds", "serviceAccount", "enableServiceLinks", "imagePullPolicy", "imagePullSecrets",
+	"resources", "nodeName", "nodeSelector", "affinity", "tolerations",
+	"topologySpreadConstraints", "priority", "preemptionPolicy", "schedulerName",
+	"dnsPolicy", "restartPolicy", "terminationGracePeriodSeconds", "serviceAccount",
+	"enableServiceLinks", "imagePullPolicy", "imagePullSecrets",
 	"terminationMessagePath", "terminationMessagePolicy", "protocol", "scheme", "apiVersion", "apiGroup", "defaultMode", "expirationSeconds",
 	"divisor", "timeoutSeconds", "periodSeconds", "successThreshold", "failureThreshold",
 }
@@ -153,7 +155,9 @@ func (v *verifier) findAdditions(c *comparison, want, have map[string]any) {
 	if len(guarded(id.GroupKind())) == 0 || createdOnly(c.object) {
 		return
 	}
-	c.additions = slices.DeleteFunc(additions(id.GroupKind(), want, nil, have), func(d difference) bool { return c.ignored.match(d.path) != nil })
+	c.additions = slices.DeleteFunc(additions(id.GroupKind(), want, nil, have), func(d difference) bool {
+		return c.ignored.match(d.path) != nil
+	})
 	if v.installed(id) {
 		c.trusted = !v.report.ByInventory && len(c.additions) > 0
 		c.additions = v.withoutInstalled(id, have, c.additions)
@@ -187,7 +191,8 @@ func (v *verifier) askAboutAdditions(ctx context.Context, c *comparison) error {
 	}
 	if err = excuse((*cluster.Client).Replace, id.Name); len(c.additions) > 0 {
 		const longest = 52 // the name of a CronJob
-		if again := excuse((*cluster.Client).Create, strings.TrimRight(id.Name[:min(len(id.Name), longest-len("-dry-run"))], ".")+"-dry-run"); err != nil {
+		otherName := strings.TrimRight(id.Name[:min(len(id.Name), longest-len("-dry-run"))], ".") + "-dry-run"
+		if again := excuse((*cluster.Client).Create, otherName); err != nil {
 			err = again
 		}
 	}
@@ -228,7 +233,15 @@ func (v *verifier) admit(ctx context.Context, c *comparison, send verb, name str
 	if err != nil {
 		return nil, err
 	}
-	result, err := v.dryRun(ctx, send, cluster.Write{Resource: c.resource, Namespace: c.live.GetNamespace(), Name: name, Body: body, Manager: Manager, DryRun: true, Answer: true})
+	result, err := v.dryRun(ctx, send, cluster.Write{
+		Resource:  c.resource,
+		Namespace: c.live.GetNamespace(),
+		Name:      name,
+		Body:      body,
+		Manager:   Manager,
+		DryRun:    true,
+		Answer:    true,
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -190,7 +190,8 @@ func (v *verifier) classify(s stray, makers *makers) (Class, string) {
 		class, reason = Derived, byOwner
 	}
 	// The operators of OpenShift create objects all the time.
-	if _, always := ofOpenShift(s, known); reason == byOwner || reason == addOn && len(s.digests) > 0 || class == System && !comesAndGoes(s) && always == "" {
+	_, always := ofOpenShift(s, known)
+	if reason == byOwner || reason == addOn && len(s.digests) > 0 || class == System && !comesAndGoes(s) && always == "" {
 		if extra := v.inventoried(s); extra != "" {
 			return Extra, extra
 		}
@@ -262,7 +263,8 @@ func classify(s stray, makers *makers, wanted map[manifests.ID]bool) (Class, str
 	switch {
 	case wanted[s.id] && !strings.HasPrefix(s.id.Name, manifests.HubAccountPrefix):
 		return Expected, addOn
-	case s.labels[manifests.BootstrapSecretLabel] != "" && (s.id.Kind == "Secret" || s.id.Kind == "Namespace" || s.id == manifests.HookRecord()):
+	case s.labels[manifests.BootstrapSecretLabel] != "" &&
+		(s.id.Kind == "Secret" || s.id.Kind == "Namespace" || s.id == manifests.HookRecord()):
 		return Expected, BootstrapSecretByLabel
 	case ofRefloat(s) && (wanted[s.id] || slices.Contains(accounts, accountOf(s.id))):
 		return Expected, ownAccess

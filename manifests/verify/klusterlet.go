@@ -33,7 +33,8 @@ func ofKlusterlet(s stray) bool {
 	case "PriorityClass.scheduling.k8s.io":
 		return name == "klusterlet-critical"
 	}
-	if s.id.Group == "rbac.authorization.k8s.io" && (name == "klusterlet" || name == "klusterlet-bootstrap-kubeconfig" || strings.HasPrefix(name, "open-cluster-management:")) {
+	agentRole := name == "klusterlet" || name == "klusterlet-bootstrap-kubeconfig" || strings.HasPrefix(name, "open-cluster-management:")
+	if s.id.Group == "rbac.authorization.k8s.io" && agentRole {
 		return true
 	}
 	return strings.HasSuffix(s.id.Group, domain) || slices.Contains(agentNamespaces, s.id.Namespace)

@@ -14,7 +14,12 @@ import (
 
 // healthOf returns the health of a live object. It also reads the objects that it follows, such as
 // the ClusterServiceVersion of a Subscription. Those in changed replace the ones that it reads.
-func (v *verifier) healthOf(ctx context.Context, i int, live *unstructured.Unstructured, changed ...health.Leader) (health.Assessment, error) {
+func (v *verifier) healthOf(
+	ctx context.Context,
+	i int,
+	live *unstructured.Unstructured,
+	changed ...health.Leader,
+) (health.Assessment, error) {
 	a := v.assessment(v.objects[i], live)
 	if reason := v.Unproven[v.objects[i].ID()]; reason != "" && a.Status != health.Healthy {
 		return health.Assessment{Status: health.NotProvable, Message: reason}, nil

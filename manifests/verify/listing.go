@@ -135,7 +135,13 @@ func writerOf(m metav1.ManagedFieldsEntry) Writer {
 
 // listed adds a live object to the listing. It returns nil if there is no listing. The
 // caller must hold the lock.
-func (v *verifier) listed(r cluster.Resource, m *metav1.PartialObjectMetadata, whole *unstructured.Unstructured, class Class, reason string) *Live {
+func (v *verifier) listed(
+	r cluster.Resource,
+	m *metav1.PartialObjectMetadata,
+	whole *unstructured.Unstructured,
+	class Class,
+	reason string,
+) *Live {
 	if v.Listing == nil {
 		return nil
 	}

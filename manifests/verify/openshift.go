@@ -49,13 +49,24 @@ func ofOLM(s stray, known map[manifests.ID]bool) string {
 	if kind == openshift.Subscription || slices.ContainsFunc(s.managers, deployed) {
 		return ""
 	}
-	if known[manifests.ID{Group: openshift.ClusterExtension.Group, Kind: s.labels["olm.operatorframework.io/owner-kind"], Name: s.labels["olm.operatorframework.io/owner-name"]}] {
+	extension := manifests.ID{
+		Group: openshift.ClusterExtension.Group,
+		Kind:  s.labels["olm.operatorframework.io/owner-kind"],
+		Name:  s.labels["olm.operatorframework.io/owner-name"],
+	}
+	if known[extension] {
 		return byOLM
 	}
 	if !slices.ContainsFunc(s.managers, func(m string) bool { return slices.Contains(managersOfOLM, m) }) {
 		return ""
 	}
-	owned := known[manifests.ID{Group: csv.Group, Kind: s.labels["olm.owner.kind"], Namespace: s.labels["olm.owner.namespace"], Name: s.labels["olm.owner"]}]
+	olmOwner := manifests.ID{
+		Group:     csv.Group,
+		Kind:      s.labels["olm.owner.kind"],
+		Namespace: s.labels["olm.owner.namespace"],
+		Name:      s.labels["olm.owner"],
+	}
+	owned := known[olmOwner]
 	copied := kind == csv && known[manifests.ID{Group: csv.Group, Kind: csv.Kind, Namespace: s.labels[copiedFrom], Name: s.id.Name}]
 	_, definition := definedGroup(s.id)
 	subscribed := slices.ContainsFunc(operatorsIn(s.labels), func(id manifests.ID) bool { return known[id] })
@@ -106,7 +117,8 @@ func (v *verifier) addSubscribed(known map[manifests.ID]bool) {
 // grantedWithOC reports whether a binding may come from "oc adm policy". The command names a binding
 // after its role, so the name can start with "system:".
 func grantedWithOC(s stray) bool {
-	return strings.HasSuffix(s.id.Kind, "Binding") && (strings.HasPrefix(s.id.Name, "system:openshift:scc:") || slices.Contains(s.managers, "oc") || slices.Contains(s.managers, "oc.exe"))
+	byOC := slices.Contains(s.managers, "oc") || slices.Contains(s.managers, "oc.exe")
+	return strings.HasSuffix(s.id.Kind, "Binding") && (strings.HasPrefix(s.id.Name, "system:openshift:scc:") || byOC)
 }
 
 // ofOpenShift returns the class and reason of an object that every OpenShift cluster has, or an

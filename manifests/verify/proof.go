@@ -140,7 +140,9 @@ func nothingToRemove(desired map[string]any, live *unstructured.Unstructured, ou
 		// There is no entry for an object that was applied with only a name.
 		return bare(desired)
 	}
-	return held(owned, desired, live) && covered(owned, live.Object, false) && covered(owned, desired, builtin.Lookup(live.GroupVersionKind().GroupKind()) != nil)
+	return held(owned, desired, live) &&
+		covered(owned, live.Object, false) &&
+		covered(owned, desired, builtin.Lookup(live.GroupVersionKind().GroupKind()) != nil)
 }
 
 // ownedBy returns the fields of a manager's last apply in the format of managedFields. It

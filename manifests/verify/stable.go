@@ -204,7 +204,13 @@ func (v *verifier) observe(ctx context.Context, events chan<- watchEvent, u *uns
 }
 
 // observeRendered reports the health of a live object if it was rendered and its health is not ignored.
-func (v *verifier) observeRendered(ctx context.Context, events chan<- watchEvent, u *unstructured.Unstructured, deleted bool, changed ...health.Leader) error {
+func (v *verifier) observeRendered(
+	ctx context.Context,
+	events chan<- watchEvent,
+	u *unstructured.Unstructured,
+	deleted bool,
+	changed ...health.Leader,
+) error {
 	i, ours := v.index[manifests.IDOf(u)]
 	if !ours {
 		return nil

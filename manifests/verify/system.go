@@ -34,11 +34,15 @@ const (
 // addons are the add-ons of kubeadm by kind. They are matched by name, because cluster upgrades
 // with other tools also write them.
 var addons = map[string][]string{
-	"Deployment.apps":                       {"coredns"},
-	"DaemonSet.apps":                        {"kube-proxy"},
-	"Service":                               {"kube-dns"},
-	"ServiceAccount":                        {"coredns", "kube-proxy"},
-	"ConfigMap":                             {"coredns", "kube-proxy", "kubeadm-config", "kubelet-config", "extension-apiserver-authentication", "kube-apiserver-legacy-service-account-token-tracking"},
+	"Deployment.apps": {"coredns"},
+	"DaemonSet.apps":  {"kube-proxy"},
+	"Service":         {"kube-dns"},
+	"ServiceAccount":  {"coredns", "kube-proxy"},
+	"ConfigMap": {
+		"coredns", "kube-proxy", "kubeadm-config", "kubelet-config",
+		"extension-apiserver-authentication",
+		"kube-apiserver-legacy-service-account-token-tracking",
+	},
 	"Secret":                                {"kubeadm-certs"},
 	"Role.rbac.authorization.k8s.io":        {"kube-proxy"},
 	"RoleBinding.rbac.authorization.k8s.io": {"kube-proxy"},

@@ -69,7 +69,9 @@ func (l local) check(ctx context.Context, o manifests.Object) (verdict, bool, er
 	}
 	v, known, err := l.checkBuiltin(ctx, o, builtin.Release)
 	if v.refusal != "" {
-		v = verdict{gap: fmt.Sprintf("the Kubernetes version of the new cluster is unknown, and %s refuses the object: %s", builtin.Release, v.refusal)}
+		v = verdict{
+			gap: fmt.Sprintf("the Kubernetes version of the new cluster is unknown, and %s refuses the object: %s", builtin.Release, v.refusal),
+		}
 	}
 	return v, known, err
 }

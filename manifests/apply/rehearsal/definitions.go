@@ -53,7 +53,9 @@ type CustomAnswer struct {
 }
 
 var definitionResource = cluster.Resource{
-	GroupVersionResource: apiextensionsv1.SchemeGroupVersion.WithResource("customresourcedefinitions"), Kind: definitionKind.Kind, StatusSubresource: true,
+	GroupVersionResource: apiextensionsv1.SchemeGroupVersion.WithResource("customresourcedefinitions"),
+	Kind:                 definitionKind.Kind,
+	StatusSubresource:    true,
 }
 
 // customKind is one version of a kind that the manifests define.
@@ -191,7 +193,8 @@ func (l local) judgeCustom(k *customKind, a CustomAnswer) verdict {
 
 // checkDefinition validates a new definition.
 func (l local) checkDefinition(ctx context.Context, o manifests.Object) (verdict, error) {
-	a, err := l.Memory.validate(fmt.Appendf(nil, "definition %s %x", l.Release, packed.DigestOf(o.Unstructured)), func() (a Answer, err error) {
+	memoKey := fmt.Appendf(nil, "definition %s %x", l.Release, packed.DigestOf(o.Unstructured))
+	a, err := l.Memory.validate(memoKey, func() (a Answer, err error) {
 		err = l.ask(ctx, DefinitionFunction, l.definitionRequest(o), &a)
 		a.Supported = true
 		return a, err

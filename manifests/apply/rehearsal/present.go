@@ -71,7 +71,10 @@ func open(ctx context.Context, o Options) (*stage, *verdict) {
 		return nil, &verdict{gap: noCluster}
 	}
 	failed := func(err error) (*stage, *verdict) {
-		return nil, &verdict{gap: "cannot test with the current cluster: " + cluster.Explain(err, schema.GroupKind{}, o.Confidential), passing: true}
+		return nil, &verdict{
+			gap:     "cannot test with the current cluster: " + cluster.Explain(err, schema.GroupKind{}, o.Confidential),
+			passing: true,
+		}
 	}
 	client, err := cluster.New(o.Present)
 	if err != nil {

@@ -32,7 +32,8 @@ const typePrefix = "io.k8s.api"
 // clientTypes are the schemas of builtin.Release. Parsing is slow, so it is done once and only when needed.
 var clientTypes = sync.OnceValue(func() []merge.TypeDef {
 	// client-go gives its schemas away only with a value.
-	value, err := applyconfigurations.NewTypeConverter(scheme.Scheme).ObjectToTyped(&corev1.Namespace{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Namespace"}})
+	sample := &corev1.Namespace{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Namespace"}}
+	value, err := applyconfigurations.NewTypeConverter(scheme.Scheme).ObjectToTyped(sample)
 	if err != nil {
 		return nil // no kind has a schema then, which the tests notice
 	}

@@ -77,7 +77,12 @@ const (
 // merged sorts the images and joins those that differ only in their uses.
 func merged(all []Image) []Image {
 	compare := func(a, b Image) int {
-		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Platform, b.Platform), cmp.Compare(a.Status, b.Status), cmp.Compare(a.Reason, b.Reason))
+		return cmp.Or(
+			cmp.Compare(a.Name, b.Name),
+			cmp.Compare(a.Platform, b.Platform),
+			cmp.Compare(a.Status, b.Status),
+			cmp.Compare(a.Reason, b.Reason),
+		)
 	}
 	slices.SortStableFunc(all, compare)
 	out := []Image{}

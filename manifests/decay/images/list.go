@@ -179,8 +179,13 @@ func (v values) unreadInput(unit string) (manifests.ID, bool) {
 			break
 		}
 		inputs := []manifests.ID{definition.ID()}
-		for _, from := range append(nested.Maps(definition.Object, "spec", "postBuild", "substituteFrom"), nested.Maps(definition.Object, "spec", "valuesFrom")...) {
-			inputs = append(inputs, manifests.ID{Kind: cmp.Or(nested.String(from, "kind"), "ConfigMap"), Namespace: definition.GetNamespace(), Name: nested.String(from, "name")})
+		substitutions := nested.Maps(definition.Object, "spec", "postBuild", "substituteFrom")
+		for _, from := range append(substitutions, nested.Maps(definition.Object, "spec", "valuesFrom")...) {
+			inputs = append(inputs, manifests.ID{
+				Kind:      cmp.Or(nested.String(from, "kind"), "ConfigMap"),
+				Namespace: definition.GetNamespace(),
+				Name:      nested.String(from, "name"),
+			})
 		}
 		for _, id := range inputs {
 			if o, ok := v.objects[id]; ok && encrypted(o) || !ok && slices.Contains(v.opaqueSecrets, id) {

@@ -46,7 +46,11 @@ func platformOf(p ocispec.Platform) Platform {
 // runs reports whether a node can run an image that was built for a platform. An image without an
 // architecture runs everywhere, and a node also runs older variants.
 func (p Platform) runs(image Platform) bool {
-	return image.Architecture == "" || p.OS == cmp.Or(image.OS, "linux") && p.Architecture == image.Architecture && (p.Variant == "" || image.Variant <= p.Variant)
+	if image.Architecture == "" {
+		return true
+	}
+	sameVariant := p.Variant == "" || image.Variant <= p.Variant
+	return p.OS == cmp.Or(image.OS, "linux") && p.Architecture == image.Architecture && sameVariant
 }
 
 // forPod returns the platform of the nodes that a pod selects; p if it can run there.

@@ -156,7 +156,8 @@ func (s *set) application(template map[string]any, p params) (manifests.Object, 
 		return manifests.Object{}, fmt.Errorf("spec.template: %w", err)
 	}
 	app, _ := tree.(map[string]any)
-	if metadata := asParams(app["metadata"]); metadata != nil && empty(metadata["finalizers"]) && !s.definition.Spec.SyncPolicy.PreserveResourcesOnDeletion {
+	preserve := s.definition.Spec.SyncPolicy.PreserveResourcesOnDeletion
+	if metadata := asParams(app["metadata"]); metadata != nil && empty(metadata["finalizers"]) && !preserve {
 		metadata["finalizers"] = []any{"resources-finalizer.argocd.argoproj.io"}
 	}
 	if patch := s.definition.Spec.TemplatePatch; patch != "" {
@@ -254,7 +255,10 @@ func (s *set) rollingSync() {
 			if len(before) > 0 {
 				s.out.After[app.ID()] = before
 			}
-			here = append(here, manifests.Dependency{Unit: UnitName(app), Reason: fmt.Sprintf("step %d of the rolling sync of %s", i+1, UnitName(s.object))})
+			here = append(here, manifests.Dependency{
+				Unit:   UnitName(app),
+				Reason: fmt.Sprintf("step %d of the rolling sync of %s", i+1, UnitName(s.object)),
+			})
 		}
 		if len(here) > 0 {
 			before = here

@@ -163,7 +163,8 @@ func (s *set) merge(body map[string]any, depth int) ([]params, error) {
 		}
 		own := keyed(all, keys)
 		if len(own) < len(all) {
-			return nil, fmt.Errorf("merge.generators[%d]: two parameter sets have the same %s: use keys that are unique and not nested", i, strings.Join(keys, ", "))
+			return nil, fmt.Errorf("merge.generators[%d]: two parameter sets have the same %s: use keys that are unique and not nested",
+				i, strings.Join(keys, ", "))
 		}
 		if i == 0 {
 			base, byKey = all, own

@@ -36,7 +36,11 @@ func (j *sourceJob) directory(ctx context.Context) (Rendered, error) {
 		j.warn("%s has no manifests", j.source.describe())
 		return Rendered{}, nil
 	}
-	q := FilesRequest{Tree: j.tree, Files: files, Programs: slices.DeleteFunc(slices.Clone(files), func(file string) bool { return !isJsonnet(file) })}
+	q := FilesRequest{
+		Tree:     j.tree,
+		Files:    files,
+		Programs: slices.DeleteFunc(slices.Clone(files), func(file string) bool { return !isJsonnet(file) }),
+	}
 	if len(q.Programs) > 0 {
 		if q.Jsonnet, err = j.jsonnet(o.Jsonnet); err != nil {
 			return Rendered{}, err

@@ -103,7 +103,9 @@ func advance(objects []manifests.Object) {
 	}
 	for _, o := range objects {
 		for _, needed := range []*manifests.Rules{namespaces[o.GetNamespace()], kinds[o.ID().GroupKind()]} {
-			if r := o.Rules; needed != nil && r.Write != manifests.WriteNever && cmp.Or(cmp.Compare(r.Phase, needed.Phase), cmp.Compare(r.Wave, needed.Wave)) < 0 {
+			r := o.Rules
+			beforeNeeded := needed != nil && cmp.Or(cmp.Compare(r.Phase, needed.Phase), cmp.Compare(r.Wave, needed.Wave)) < 0
+			if beforeNeeded && r.Write != manifests.WriteNever {
 				needed.Phase, needed.Wave = r.Phase, r.Wave
 			}
 		}

@@ -202,7 +202,8 @@ func (s *set) knownClusters() []Cluster {
 }
 
 // bookkeeping matches the annotations of a cluster Secret that are not parameters.
-var bookkeeping = regexp.MustCompile(`^(argocd\.argoproj\.io/((refresh|hydrate)(-timestamp)?|(tracking|installation)-id)|kubectl\.kubernetes\.io/last-applied-configuration)$`)
+var bookkeeping = regexp.MustCompile(`^(argocd\.argoproj\.io/((refresh|hydrate)(-timestamp)?|(tracking|installation)-id)|` +
+	`kubectl\.kubernetes\.io/last-applied-configuration)$`)
 
 func (s *set) clusterParams(c Cluster) params {
 	p := params{"name": c.Name, "nameNormalized": normalized(c.Name), "server": c.Server, "project": c.Project}

@@ -263,7 +263,8 @@ func (e *kustomizeEdit) pair(in map[string]any, field, key, value string, force 
 		pairs = map[string]any{}
 	}
 	if _, ok := pairs[key]; ok && !force {
-		return fmt.Errorf("%s already has %q, which the Application also sets: remove one, or set forceCommonLabels or forceCommonAnnotations", field, key)
+		return fmt.Errorf("%s already has %q, which the Application also sets: "+
+			"remove one, or set forceCommonLabels or forceCommonAnnotations", field, key)
 	}
 	pairs[key] = quoted.ReplaceAllString(value, "$1")
 	in[field], e.changed = pairs, true

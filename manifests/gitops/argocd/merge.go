@@ -97,7 +97,8 @@ func (f patchedField) LookupPatchMetadataForSlice(key string) (strategicpatch.Lo
 	return f.LookupPatchMetadataForStruct(key)
 }
 
-var errPatchedValues = errors.New("sets a mapping or list in valuesObject that the template also sets, which Argo CD cannot merge: set it in one place")
+var errPatchedValues = errors.New("sets a mapping or list in valuesObject that the template also sets, which Argo CD cannot merge: " +
+	"set it in one place")
 
 func empty(value any) bool {
 	if value == nil {

@@ -74,7 +74,8 @@ func Namespaces(created, rendered []manifests.Object) ([]manifests.Object, []str
 		var more []string
 		if kept[i], more = joinedNamespaces(kept[i], o); len(more) > 0 {
 			slices.Sort(more)
-			warnings = append(warnings, fmt.Sprintf("Namespace %s gets different values for %v from %s and from %s: the first one is used", name, more, kept[i].Origin, o.Origin))
+			warnings = append(warnings, fmt.Sprintf("Namespace %s gets different values for %v from %s and from %s: "+
+				"the first one is used", name, more, kept[i].Origin, o.Origin))
 		}
 	}
 	return kept, warnings

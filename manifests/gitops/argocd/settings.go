@@ -254,7 +254,10 @@ func (f resourceFilter) matches(id manifests.ID, d destination) bool {
 
 // unwatched reports whether Argo CD ignores the kind with any settings.
 func unwatched(id manifests.ID) bool {
-	return id.Group == "events.k8s.io" || id.Group == "metrics.k8s.io" || id.Group == "" && id.Kind == "Event" || id.Group == "coordination.k8s.io" && id.Kind == "Lease"
+	return id.Group == "events.k8s.io" ||
+		id.Group == "metrics.k8s.io" ||
+		id.Group == "" && id.Kind == "Event" ||
+		id.Group == "coordination.k8s.io" && id.Kind == "Lease"
 }
 
 // ignores returns why Argo CD does not apply an object; "" if it does.
@@ -269,7 +272,8 @@ func (s *Settings) ignores(o manifests.Object, d destination) string {
 	switch {
 	case unwatched(id):
 		return "Argo CD never applies its kind"
-	case slices.ContainsFunc(s.exclusions, matches), slices.ContainsFunc(s.inclusions, forCluster) && !slices.ContainsFunc(s.inclusions, matches):
+	case slices.ContainsFunc(s.exclusions, matches),
+		slices.ContainsFunc(s.inclusions, forCluster) && !slices.ContainsFunc(s.inclusions, matches):
 		return "resource.exclusions or resource.inclusions of argocd-cm exclude its kind"
 	case slices.ContainsFunc(s.selectors, rejects) && s.Release.Has(releases.ArgoSelectors):
 		return "its labels do not match resource.selectors of argocd-cm"

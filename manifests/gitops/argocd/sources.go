@@ -72,7 +72,11 @@ func withoutEmptyTools(s source) source {
 	if onlyHas(s.Helm) {
 		s.Helm = nil
 	}
-	if onlyHas(s.Kustomize, "forceCommonLabels", "forceCommonAnnotations", "labelWithoutSelector", "labelIncludeTemplates", "commonAnnotationsEnvsubst") {
+	modifiers := []string{
+		"forceCommonLabels", "forceCommonAnnotations", "labelWithoutSelector",
+		"labelIncludeTemplates", "commonAnnotationsEnvsubst",
+	}
+	if onlyHas(s.Kustomize, modifiers...) {
 		s.Kustomize = nil
 	}
 	if onlyHas(s.Directory) {
@@ -157,7 +161,11 @@ func (j *sourceJob) run(ctx context.Context) (Rendered, error) {
 	}
 	var err error
 	request := TreeRequest{
-		RepoURL: j.source.RepoURL, Revision: j.source.TargetRevision, TagPrefix: j.source.TagPrefix, Hydrated: j.source.hydrated, Top: path.Clean("./"+j.source.Path) == ".",
+		RepoURL:   j.source.RepoURL,
+		Revision:  j.source.TargetRevision,
+		TagPrefix: j.source.TagPrefix,
+		Hydrated:  j.source.hydrated,
+		Top:       path.Clean("./"+j.source.Path) == ".",
 	}
 	if j.tree, err = j.renderer.Tree(ctx, request); err != nil {
 		return Rendered{}, err
@@ -191,7 +199,8 @@ func (j *sourceJob) run(ctx context.Context) (Rendered, error) {
 // absent returns the error for a source whose directory does not exist.
 func (s source) absent() error {
 	if s.hydrated {
-		return leaveOut("directory %q does not exist until the hydrator of Argo CD writes it, and a drySource is %w", s.Path, manifests.Unsupported)
+		return leaveOut("directory %q does not exist until the hydrator of Argo CD writes it, and a drySource is %w",
+			s.Path, manifests.Unsupported)
 	}
 	return fmt.Errorf("directory %q does not exist in the repository", s.Path)
 }

@@ -38,7 +38,13 @@ type templater struct {
 }
 
 func newTemplater(ctx context.Context, goMode bool, d dialect, limits Limits) *templater {
-	return &templater{ctx: ctx, limits: limits, goMode: goMode, dialect: d, output: outputLimit{Each: limits.TemplateBytes, Total: limits.OutputBytes}}
+	return &templater{
+		ctx:     ctx,
+		limits:  limits,
+		goMode:  goMode,
+		dialect: d,
+		output:  outputLimit{Each: limits.TemplateBytes, Total: limits.OutputBytes},
+	}
 }
 
 // dialectOf returns the dialect for spec.goTemplateOptions. The last option wins.
@@ -154,7 +160,11 @@ func (t *templater) execute(templates []string, p params) (result batchResult, e
 		defer t.deadline.pause()()
 	}
 	// The answer also has the lengths of the texts, and an error.
-	limits := subprocess.Limits{CPU: t.limits.Time - t.cpu, Memory: t.limits.Memory, Answer: int64(t.limits.OutputBytes + t.limits.TemplateBytes)}
+	limits := subprocess.Limits{
+		CPU:    t.limits.Time - t.cpu,
+		Memory: t.limits.Memory,
+		Answer: int64(t.limits.OutputBytes + t.limits.TemplateBytes),
+	}
 	result, cpu, err := child.Call(t.ctx, limits, batch{Dialect: t.dialect, Texts: templates, Values: values, Output: t.output})
 	switch t.cpu += cpu; {
 	case errors.Is(err, subprocess.ErrCPU), t.cpu > t.limits.Time:

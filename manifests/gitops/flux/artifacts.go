@@ -200,7 +200,8 @@ func excluded(patterns []string, base string) func(string) bool {
 			rel = strings.TrimPrefix(name, base+"/")
 		}
 		for _, p := range patterns {
-			if doublestar.MatchUnvalidated(p, name) || doublestar.MatchUnvalidated(p, rel) || !strings.Contains(p, "/") && doublestar.MatchUnvalidated(p, path.Base(name)) {
+			if doublestar.MatchUnvalidated(p, name) || doublestar.MatchUnvalidated(p, rel) ||
+				!strings.Contains(p, "/") && doublestar.MatchUnvalidated(p, path.Base(name)) {
 				return true
 			}
 		}

@@ -187,7 +187,8 @@ func (r *reader) inlineChart(spec ociSpec, request *ChartRequest) error {
 	case spec.Verify != nil:
 		return r.signedChart(field, Redacted(spec.URL))
 	case r.NoInlineOCI:
-		r.pitfallf(manifests.FluxWillFail, r.def.Origin, "%s: Flux will fail, because spec.chart.kind needs Flux 2.10: upgrade it, or use chartRef", r.unit)
+		r.pitfallf(manifests.FluxWillFail, r.def.Origin, "%s: Flux will fail, because spec.chart.kind needs Flux 2.10: "+
+			"upgrade it, or use chartRef", r.unit)
 	}
 	if spec.LayerSelector.MediaType+spec.LayerSelector.Operation == "" {
 		spec.LayerSelector.MediaType = helm.LayerType
@@ -199,7 +200,8 @@ func (r *reader) inlineChart(spec ociSpec, request *ChartRequest) error {
 }
 
 func (r *reader) signedChart(field, chart string) error {
-	return r.unsupportedf(field+".verify", "requires a signature of chart %s, which only Flux can check: it is %w", chart, manifests.Unsupported)
+	return r.unsupportedf(field+".verify", "requires a signature of chart %s, which only Flux can check: it is %w",
+		chart, manifests.Unsupported)
 }
 
 // InlineSource returns the spec of the OCIRepository in a HelmRelease; nil if it has none.

@@ -120,7 +120,8 @@ func (e *Expander) decrypter(r *reader, d *decryption) (render.Decrypter, error)
 			return nil, err
 		}
 		if keys == nil {
-			return switchable{locked(fmt.Sprintf("its keys are in Secret %s/%s, which is not in the repository: add it to spec.bootstrapSecrets of the plan",
+			return switchable{locked(fmt.Sprintf("its keys are in Secret %s/%s, which is not in the repository: "+
+				"add it to spec.bootstrapSecrets of the plan",
 				r.def.GetNamespace(), d.SecretRef.Name))}, nil
 		}
 	}
@@ -144,7 +145,8 @@ type beforeCommentRules struct {
 func (b *beforeCommentRules) Object(u *unstructured.Unstructured) (bool, error) {
 	if nested.String(u.Object, "sops", "encrypted_comment_regex")+nested.String(u.Object, "sops", "unencrypted_comment_regex") != "" {
 		b.once.Do(func() {
-			b.r.pitfallf(manifests.FluxWillFail, b.r.def.Origin, "%s: Flux will fail to decrypt %s %s, because comments select its encrypted values: "+
+			b.r.pitfallf(manifests.FluxWillFail, b.r.def.Origin, "%s: Flux will fail to decrypt %s %s, "+
+				"because comments select its encrypted values: "+
 				"upgrade to Flux 2.10, or use encrypted_regex", b.r.unit, u.GetKind(), u.GetName())
 		})
 	}

@@ -97,7 +97,10 @@ func (e *Expander) externalArtifact(ctx context.Context, r *reader, field string
 	if _, written := r.state.Get(id); written && unsure == nil {
 		return nil, r.unsupportedf(field, "names %s, which is %w, because it does not come from an ArtifactGenerator", id, manifests.Unsupported)
 	}
-	return nil, cmp.Or[error](unsure, &NotYetError{Theirs: true, Err: r.faultf(field, "names %s, which no ArtifactGenerator in the repository creates", id)})
+	return nil, cmp.Or[error](unsure, &NotYetError{
+		Theirs: true,
+		Err:    r.faultf(field, "names %s, which no ArtifactGenerator in the repository creates", id),
+	})
 }
 
 // sourceOf returns the files of the source with an alias; nil if the generator has no such source.
@@ -177,7 +180,8 @@ func (e *Expander) ManagedNamespaces(ctx context.Context, o manifests.Object, s 
 		}
 	}
 	if g.spec.ManagedNamespaces.Metadata.FromSource != nil {
-		r.warnf("spec.managedNamespaces.metadata.fromSource is %v: the namespaces get these labels and annotations only when Flux runs", manifests.Unsupported)
+		r.warnf("spec.managedNamespaces.metadata.fromSource is %v: "+
+			"the namespaces get these labels and annotations only when Flux runs", manifests.Unsupported)
 	}
 	return all, r.warnings
 }
@@ -200,8 +204,10 @@ func (g generator) manages(name string) (allowed bool, err error) {
 // namespace returns a managed namespace. It is only created, because source-watcher adopts it.
 func (g generator) namespace(name string) manifests.Object {
 	o := manifests.Object{
-		Unstructured: &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": name}}},
-		Origin:       g.Origin, Rules: &manifests.Rules{Write: manifests.WriteCreate},
+		Unstructured: &unstructured.Unstructured{
+			Object: map[string]any{"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": name}},
+		},
+		Origin: g.Origin, Rules: &manifests.Rules{Write: manifests.WriteCreate},
 	}
 	SetMetadata(o, g.spec.CommonMetadata.Labels, g.spec.CommonMetadata.Annotations)
 	for _, step := range g.spec.ManagedNamespaces.Metadata.From {

@@ -217,7 +217,12 @@ func scopes(s State) func(schema.GroupKind) (namespaced, known bool) {
 }
 
 // postRendered applies spec.postRenderers in order.
-func (e *Expander) postRendered(ctx context.Context, r *reader, spec helmReleaseSpec, objects []manifests.Object) ([]manifests.Object, error) {
+func (e *Expander) postRendered(
+	ctx context.Context,
+	r *reader,
+	spec helmReleaseSpec,
+	objects []manifests.Object,
+) ([]manifests.Object, error) {
 	for _, p := range spec.PostRenderers {
 		if p.Kustomize == nil {
 			continue
@@ -261,7 +266,13 @@ func (r *reader) release(spec helmReleaseSpec, request ChartRequest, chart *Char
 	if err := r.drifting(spec, all); err != nil {
 		return nil, err
 	}
-	x := &Expansion{Objects: all, Namespace: request.Namespace, Ownership: ownership(helmGroup), Warnings: chart.Warnings, AsksForKinds: chart.AsksForKinds}
+	x := &Expansion{
+		Objects:      all,
+		Namespace:    request.Namespace,
+		Ownership:    ownership(helmGroup),
+		Warnings:     chart.Warnings,
+		AsksForKinds: chart.AsksForKinds,
+	}
 	var err error
 	if x.Unit.After, err = r.after(helmReleaseKind, spec.DependsOn); err != nil {
 		return nil, err
@@ -296,7 +307,10 @@ func (r *reader) drifting(spec helmReleaseSpec, all []manifests.Object) error {
 	const key = helmGroup + "/driftDetection"
 	for i := range all {
 		if metadataSays(all[i].Object, key, "disabled") {
-			all[i].Rules.Ignore = append(all[i].Rules.Ignore, manifests.IgnoredFields{From: key + ": disabled on the object", Pointers: []string{""}})
+			all[i].Rules.Ignore = append(all[i].Rules.Ignore, manifests.IgnoredFields{
+				From:     key + ": disabled on the object",
+				Pointers: []string{""},
+			})
 		}
 	}
 	return r.ignored("spec.driftDetection.ignore", all, spec.DriftDetection.Ignore)

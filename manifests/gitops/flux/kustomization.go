@@ -81,7 +81,8 @@ func (r *reader) rendered(path string, err error) error {
 	case errors.As(err, &missing):
 		return r.faultf("spec.path", "is wrong: %w", err)
 	case errors.Is(err, render.ErrEncrypted) && errors.As(err, &input): // without spec.decryption there are no keys
-		return r.faultf("spec.decryption", "is not set, but %s is encrypted with SOPS: set it, or, if another Kustomization adds it by a patch, use the path of that one", input.File)
+		return r.faultf("spec.decryption", "is not set, but %s is encrypted with SOPS: "+
+			"set it, or, if another Kustomization adds it by a patch, use the path of that one", input.File)
 	}
 	return r.faultf("", "rendering %q: %w", path, err)
 }

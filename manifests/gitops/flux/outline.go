@@ -34,7 +34,8 @@ func outlineOf(release manifests.Object, chart *Chart) (ids []manifests.ID) {
 	if chart.MoreCRDs {
 		name, _, _ := unstructured.NestedString(release.Object, "spec", "chart", "spec", "chart")
 		ref, _, _ := unstructured.NestedString(release.Object, "spec", "chartRef", "name")
-		ids = append(ids, (&reader{def: release}).id(sourceKind("HelmChart"), "", path.Base(cmp.Or(name, ref, nested.String(InlineSource(release.Object), "url")))))
+		chartName := path.Base(cmp.Or(name, ref, nested.String(InlineSource(release.Object), "url")))
+		ids = append(ids, (&reader{def: release}).id(sourceKind("HelmChart"), "", chartName))
 	}
 	return ids
 }

@@ -70,9 +70,11 @@ func (r *reader) readyBy(field, expr string, on manifests.ID) error {
 		r.warnf("%s cannot be evaluated before Flux runs (%v): %s counts as ready when its objects are ready", field, err, UnitName(on))
 		return nil
 	case err != nil:
-		return r.unsupportedf(field, "(%s) can never be true (%w): Flux would wait forever for %s; correct the expression or the fields that it compares", shown(expr), err, UnitName(on))
+		return r.unsupportedf(field, "(%s) can never be true (%w): Flux would wait forever for %s; "+
+			"correct the expression or the fields that it compares", shown(expr), err, UnitName(on))
 	}
-	return r.unsupportedf(field, "(%s) is false even when %s is ready: Flux would wait forever; correct the expression or the fields that it compares", shown(expr), UnitName(on))
+	return r.unsupportedf(field, "(%s) is false even when %s is ready: Flux would wait forever; "+
+		"correct the expression or the fields that it compares", shown(expr), UnitName(on))
 }
 
 // reported returns a definition with the status that Flux sets on the cluster: not yet observed, or
@@ -91,7 +93,13 @@ func reported(def manifests.Object, ready bool) map[string]any {
 			if kind == "Healthy" && def.GetKind() != kustomizationKind.Kind || kind == "Released" && def.GetKind() != helmReleaseKind.Kind {
 				continue
 			}
-			conditions = append(conditions, map[string]any{"type": kind, "status": "True", "reason": "Succeeded", "message": "", "observedGeneration": int64(1)})
+			conditions = append(conditions, map[string]any{
+				"type":               kind,
+				"status":             "True",
+				"reason":             "Succeeded",
+				"message":            "",
+				"observedGeneration": int64(1),
+			})
 		}
 		status["conditions"] = conditions
 	}
@@ -100,7 +108,8 @@ func reported(def manifests.Object, ready bool) map[string]any {
 }
 
 // later matches the fields that only a running Flux or the API server can set.
-var later = regexp.MustCompile(`\b(history|inventory|last[A-Z]\w*|observed\w+Digest|storageNamespace|uid|resourceVersion|creationTimestamp|reason|message)\b`)
+var later = regexp.MustCompile(`\b(history|inventory|last[A-Z]\w*|observed\w+Digest|storageNamespace|` +
+	`uid|resourceVersion|creationTimestamp|reason|message)\b`)
 
 var missingKey = regexp.MustCompile(`no such key: (.+)`)
 

@@ -72,7 +72,8 @@ func (e *Expander) sourceWithin(ctx context.Context, r *reader, field string, re
 	case "":
 		return nil, r.faultf(field, "has no kind")
 	case "Bucket":
-		return nil, r.unsupportedf(field, "names %s, which is %w, because only Flux reads buckets: use a Git repository or an OCI registry", id, manifests.Unsupported)
+		return nil, r.unsupportedf(field, "names %s, which is %w, because only Flux reads buckets: "+
+			"use a Git repository or an OCI registry", id, manifests.Unsupported)
 	}
 	return nil, r.unsupportedf(field, "names %s, whose kind is %w", id, manifests.Unsupported)
 }
@@ -127,7 +128,8 @@ func (e *Expander) isOwn(r *reader, o manifests.Object, spec gitSpec) bool {
 		return false
 	}
 	if len(e.Repository.URLs) > 0 {
-		r.warnf("GitRepository %s/%s (%s) is treated as this repository, although its URL is different", o.GetNamespace(), o.GetName(), Redacted(spec.URL))
+		r.warnf("GitRepository %s/%s (%s) is treated as this repository, although its URL is different",
+			o.GetNamespace(), o.GetName(), Redacted(spec.URL))
 	}
 	return true
 }
@@ -200,7 +202,8 @@ func (r *reader) credentials(source manifests.ID, ref *local) (map[string][]byte
 		return nil, r.notYetf("", "%s needs the credentials in %s, which is not in the repository: %w", source, id, manifests.NoBootstrapSecret)
 	}
 	if sealed(o.Object) { // another unit may still decrypt it
-		return nil, r.notYetf("", "%s needs the credentials in %s, which is still encrypted at %s: %w", source, id, o.Origin, manifests.NoBootstrapSecret)
+		return nil, r.notYetf("", "%s needs the credentials in %s, which is still encrypted at %s: %w",
+			source, id, o.Origin, manifests.NoBootstrapSecret)
 	}
 	data, err := dataOf(o)
 	if err != nil {
@@ -210,7 +213,14 @@ func (r *reader) credentials(source manifests.ID, ref *local) (map[string][]byte
 }
 
 // included adds the files of included repositories to a tree.
-func (e *Expander) included(ctx context.Context, r *reader, t *sourceTree, id manifests.ID, spec gitSpec, above []string) (*sourceTree, error) {
+func (e *Expander) included(
+	ctx context.Context,
+	r *reader,
+	t *sourceTree,
+	id manifests.ID,
+	spec gitSpec,
+	above []string,
+) (*sourceTree, error) {
 	files := tree.New()
 	if err := graft(files, t.files, ".", ".", nil); err != nil {
 		return nil, err

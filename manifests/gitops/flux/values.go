@@ -83,7 +83,8 @@ func (r *reader) values(spec helmReleaseSpec) (map[string]any, error) {
 // not parsed.
 func setPath(values map[string]any, path, text string, literal bool) (err error) {
 	// The message of the parser would contain the value.
-	fault := errors.New("does not fit the value: write the path as a.b or a[0], or set literal if the value contains , { or =; Flux will fail too")
+	fault := errors.New("does not fit the value: write the path as a.b or a[0], or set literal if the value contains , { or =; " +
+		"Flux will fail too")
 	switch {
 	case len(path) > maxPath, strings.Count(path, "[") > maxIndexes, strings.Count(path+text, "[") > maxIndexes && !literal:
 		return fmt.Errorf("is longer than %d characters, or sets more than %d list entries", maxPath, maxIndexes)

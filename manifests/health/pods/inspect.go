@@ -167,7 +167,8 @@ func (in Inspector) describe(ctx context.Context, pod *corev1.Pod, t trouble, wi
 // events returns the events of a pod, with the oldest first. They only add details, so errors are
 // ignored.
 func (in Inspector) events(ctx context.Context, pod *corev1.Pod) []corev1.Event {
-	events, _ := list[corev1.Event](ctx, in.Client, "events", pod.Namespace, metav1.ListOptions{FieldSelector: "involvedObject.uid=" + string(pod.UID), Limit: maxEvents})
+	ofPod := metav1.ListOptions{FieldSelector: "involvedObject.uid=" + string(pod.UID), Limit: maxEvents}
+	events, _ := list[corev1.Event](ctx, in.Client, "events", pod.Namespace, ofPod)
 	slices.SortStableFunc(events, func(a, b corev1.Event) int { return a.LastTimestamp.Compare(b.LastTimestamp.Time) })
 	return events
 }

@@ -44,7 +44,10 @@ const (
 )
 
 // ranking has the most serious cause last. A container often crashes because another has no image.
-var ranking = []Cause{Starting, Unschedulable, Evicted, Probe, NotStarted, NodeAgentCrash, Crash, ImageNotPulled, ImageNotFound, ImageNotOnNode, ImageInvalid}
+var ranking = []Cause{
+	Starting, Unschedulable, Evicted, Probe, NotStarted, NodeAgentCrash, Crash,
+	ImageNotPulled, ImageNotFound, ImageNotOnNode, ImageInvalid,
+}
 
 // trouble is the problem of a pod or of one of its containers.
 type trouble struct {
@@ -110,7 +113,8 @@ func usesNode(pod *corev1.Pod) bool {
 	privileged := func(c corev1.Container) bool {
 		return c.SecurityContext != nil && c.SecurityContext.Privileged != nil && *c.SecurityContext.Privileged
 	}
-	return pod.Spec.HostNetwork || pod.Spec.HostPID || slices.ContainsFunc(slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers), privileged) ||
+	return pod.Spec.HostNetwork || pod.Spec.HostPID ||
+		slices.ContainsFunc(slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers), privileged) ||
 		slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.HostPath != nil })
 }
 

@@ -21,7 +21,8 @@ type installer struct {
 }
 
 // common are parts of API groups that name no product.
-var common = strings.Fields("io com org net dev sh k8s x-k8s kubernetes openshift coreos operator operators app apps api config cluster core")
+var common = strings.Fields("io com org net dev sh k8s x-k8s kubernetes openshift coreos " +
+	"operator operators app apps api config cluster core")
 
 func (x *Index) addInstaller(id manifests.ID, u *unstructured.Unstructured) {
 	facts := kinds.Of(id.GroupKind())

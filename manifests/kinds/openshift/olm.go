@@ -36,7 +36,12 @@ func Installs(gk schema.GroupKind) bool { return gk == Subscription || gk == Clu
 // CatalogOf returns the CatalogSource of a Subscription.
 func CatalogOf(subscription *unstructured.Unstructured) manifests.ID {
 	spec := nested.Map(subscription.Object, "spec")
-	return manifests.ID{Group: olm, Kind: CatalogSource.Kind, Namespace: nested.String(spec, "sourceNamespace"), Name: nested.String(spec, "source")}
+	return manifests.ID{
+		Group:     olm,
+		Kind:      CatalogSource.Kind,
+		Namespace: nested.String(spec, "sourceNamespace"),
+		Name:      nested.String(spec, "source"),
+	}
 }
 
 // DefaultCatalog reports whether a new OpenShift cluster has a CatalogSource.

@@ -71,8 +71,10 @@ func References(pod map[string]any) []Reference {
 	all.add(Reference{Use: Priority}, schema.GroupKind{Group: "scheduling.k8s.io", Kind: "PriorityClass"}, pod, "priorityClassName")
 	all.add(Reference{Use: Runtime}, schema.GroupKind{Group: "node.k8s.io", Kind: "RuntimeClass"}, pod, "runtimeClassName")
 	all.add(Reference{Use: ImagePull}, secret, pod, "imagePullSecrets", "*", "name")
-	all.add(Reference{Use: Device}, schema.GroupKind{Group: "resource.k8s.io", Kind: "ResourceClaim"}, pod, "resourceClaims", "*", "resourceClaimName")
-	all.add(Reference{Use: Device}, schema.GroupKind{Group: "resource.k8s.io", Kind: "ResourceClaimTemplate"}, pod, "resourceClaims", "*", "resourceClaimTemplateName")
+	claimKind := schema.GroupKind{Group: "resource.k8s.io", Kind: "ResourceClaim"}
+	all.add(Reference{Use: Device}, claimKind, pod, "resourceClaims", "*", "resourceClaimName")
+	templateKind := schema.GroupKind{Group: "resource.k8s.io", Kind: "ResourceClaimTemplate"}
+	all.add(Reference{Use: Device}, templateKind, pod, "resourceClaims", "*", "resourceClaimTemplateName")
 	for _, volume := range find(pod, "volumes", "*") {
 		all.addVolume(volume)
 	}
@@ -113,7 +115,12 @@ func (all *references) addVolume(volume map[string]any) {
 	all.add(Reference{Use: Driver, In: mount.In}, secret, volume, "csi", "nodePublishSecretRef", "name")
 	for _, claim := range find(volume, "ephemeral", "volumeClaimTemplate") {
 		if class, _ := builtin.ClaimClass(claim); class != "" {
-			*all = append(*all, Reference{Kind: schema.GroupKind{Group: "storage.k8s.io", Kind: "StorageClass"}, Name: class, Use: Storage, In: mount.In})
+			*all = append(*all, Reference{
+				Kind: schema.GroupKind{Group: "storage.k8s.io", Kind: "StorageClass"},
+				Name: class,
+				Use:  Storage,
+				In:   mount.In,
+			})
 		}
 	}
 }

@@ -58,7 +58,8 @@ func (p *printer) legend(v order.View) {
 	for _, w := range v.Waves {
 		total += len(w.Objects)
 	}
-	p.line(fmt.Sprintf("%s in %s. Each object is applied after the objects listed below it.", words.Count(total, "object"), words.Count(len(v.Waves), "wave")))
+	p.line(fmt.Sprintf("%s in %s. Each object is applied after the objects listed below it.",
+		words.Count(total, "object"), words.Count(len(v.Waves), "wave")))
 	p.line("")
 }
 

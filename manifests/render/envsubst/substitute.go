@@ -160,7 +160,8 @@ func replace(text string, values Values, lenient bool) (replaced string, err err
 	case size > maxText || len(replaced) > maxText:
 		return "", fmt.Errorf("is larger than %d bytes after its variables are replaced", maxText)
 	case err != nil && missing != "":
-		return "", fmt.Errorf("uses the variable %s, which %w: set it, write ${%s:=default}, or $${%s} for the literal text (known: %s); Flux will fail too", missing, ErrUnset, missing, missing, known(values))
+		return "", fmt.Errorf("uses the variable %s, which %w: set it, write ${%s:=default}, or $${%s} for the literal text (known: %s); "+
+			"Flux will fail too", missing, ErrUnset, missing, missing, known(values))
 	case err != nil:
 		return "", fmt.Errorf("has a variable that cannot be parsed: write $${ for a literal ${")
 	}

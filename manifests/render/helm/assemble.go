@@ -76,7 +76,12 @@ func (j *job) definitions(out *output, result *Result) ([]manifests.Object, erro
 	var all []manifests.Object
 	seen := map[manifests.ID]bool{}
 	for _, crd := range out.CRDs {
-		objects, warnings, err := render.Documents(j.Unit, j.where(crd.Filename), crd.File.Data, render.DocumentOptions{LastKeyWins: true, Limits: j.limits.Documents})
+		objects, warnings, err := render.Documents(
+			j.Unit,
+			j.where(crd.Filename),
+			crd.File.Data,
+			render.DocumentOptions{LastKeyWins: true, Limits: j.limits.Documents},
+		)
 		if err != nil {
 			return nil, err
 		}

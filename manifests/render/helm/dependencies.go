@@ -48,7 +48,8 @@ func (t *treeReader) fetch(c *Chart, lock *helmchart.Lock, want *helmchart.Depen
 	case repository == "":
 		return nil, &InvalidError{Message: "it has no repository in Chart.yaml and is not in the charts directory: commit it there"}
 	case strings.HasPrefix(repository, "@"), strings.HasPrefix(repository, "alias:"):
-		return nil, &InvalidError{Message: fmt.Sprintf("its repository %s is an alias in a local Helm configuration: use the URL, or commit the chart to the charts directory",
+		return nil, &InvalidError{Message: fmt.Sprintf("its repository %s is an alias in a local Helm configuration: "+
+			"use the URL, or commit the chart to the charts directory",
 			printable(repository))}
 	case t.options.Fetcher == nil && t.options.Fetch == nil:
 		return nil, &InvalidError{Message: "it is not in the charts directory, and charts are not fetched here: commit it there"}

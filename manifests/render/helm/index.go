@@ -40,10 +40,14 @@ func (f *Fetcher) fetchHTTP(ctx context.Context, r *address, c *client, limits L
 		return nil, err
 	}
 	data, err := f.getChanged(ctx, r, c, download{
-		url: at, authorized: r.ref.PassCredentials || sameOrigin(at, r.url), limit: limits.ArchiveBytes, what: "archive of chart " + printable(r.ref.Name),
+		url:        at,
+		authorized: r.ref.PassCredentials || sameOrigin(at, r.url),
+		limit:      limits.ArchiveBytes,
+		what:       "archive of chart " + printable(r.ref.Name),
 	})
 	if errors.Is(err, errNotThere) {
-		return nil, &InvalidError{Message: fmt.Sprintf("chart repository %s lists chart %s %s but does not have its archive: the index is out of date",
+		return nil, &InvalidError{Message: fmt.Sprintf("chart repository %s lists chart %s %s but does not have its archive: "+
+			"the index is out of date",
 			r.display, r.ref.Name, printable(entry.Version))}
 	}
 	if err != nil {
@@ -51,7 +55,13 @@ func (f *Fetcher) fetchHTTP(ctx context.Context, r *address, c *client, limits L
 	}
 	want := strings.TrimPrefix(entry.Digest, "sha256:")
 	if got := ocidigest.FromBytes(data).Encoded(); want != "" && !strings.EqualFold(want, got) {
-		return nil, &DigestError{Repository: r.display, Name: r.ref.Name, Version: printable(entry.Version), Want: "sha256:" + printable(want), Got: "sha256:" + got}
+		return nil, &DigestError{
+			Repository: r.display,
+			Name:       r.ref.Name,
+			Version:    printable(entry.Version),
+			Want:       "sha256:" + printable(want),
+			Got:        "sha256:" + got,
+		}
 	}
 	return data, nil
 }
@@ -142,7 +152,9 @@ func (f *Fetcher) index(ctx context.Context, r *address, c *client, limits Limit
 	}
 	idx, err := parseIndex(data)
 	if err != nil {
-		return nil, &InvalidError{Message: fmt.Sprintf("chart repository %s: its index.yaml is not valid: %s", r.display, r.secrets.clean(err.Error()))}
+		return nil, &InvalidError{
+			Message: fmt.Sprintf("chart repository %s: its index.yaml is not valid: %s", r.display, r.secrets.clean(err.Error())),
+		}
 	}
 	slot.index = idx
 	return idx, nil

@@ -119,7 +119,9 @@ func (r *address) fetchLayer(ctx context.Context, c *client, ref LayerRef, limit
 		return nil, err
 	}
 	if got := chosen.Digest.String(); ref.Digest != "" && got != ref.Digest {
-		return nil, &InvalidError{Message: fmt.Sprintf("registry %s: the layer of %s has the digest %s, not %s", r.display, printable(reference), got, ref.Digest)}
+		return nil, &InvalidError{
+			Message: fmt.Sprintf("registry %s: the layer of %s has the digest %s, not %s", r.display, printable(reference), got, ref.Digest),
+		}
 	}
 	data, err := r.blob(ctx, repo, chosen)
 	if err != nil {
@@ -134,7 +136,8 @@ func (r *address) chosen(layers []ocispec.Descriptor, mediaType string, limits L
 	if at < 0 {
 		message := fmt.Sprintf("registry %s: the artifact has no layer", r.display)
 		if len(layers) > 0 {
-			message = fmt.Sprintf("registry %s: the artifact has no layer of type %s, but one of type %s", r.display, printable(mediaType), printable(layers[0].MediaType))
+			message = fmt.Sprintf("registry %s: the artifact has no layer of type %s, but one of type %s",
+				r.display, printable(mediaType), printable(layers[0].MediaType))
 		}
 		return ocispec.Descriptor{}, &InvalidError{Message: message}
 	}

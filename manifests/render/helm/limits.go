@@ -42,7 +42,13 @@ func (l Limits) withDefaults() Limits {
 	for _, d := range []struct {
 		value    *int64
 		fallback int64
-	}{{&l.IndexBytes, 64 << 20}, {&l.ArchiveBytes, 20 << 20}, {&l.ExpandedBytes, 100 << 20}, {&l.Memory, 1 << 30}, {&l.OutputBytes, 64 << 20}} {
+	}{
+		{&l.IndexBytes, 64 << 20},
+		{&l.ArchiveBytes, 20 << 20},
+		{&l.ExpandedBytes, 100 << 20},
+		{&l.Memory, 1 << 30},
+		{&l.OutputBytes, 64 << 20},
+	} {
 		if *d.value <= 0 {
 			*d.value = d.fallback
 		}

@@ -53,7 +53,8 @@ func (j *job) idleNulls(own map[string]any, seen common.Values) []string {
 		return nil
 	}
 	slices.Sort(keys)
-	return []string{fmt.Sprintf("%s: null has no effect on %s with Helm 4; to remove a default of a subchart, set null in the values of the release",
+	return []string{fmt.Sprintf("%s: null has no effect on %s with Helm 4; "+
+		"to remove a default of a subchart, set null in the values of the release",
 		path.Join(j.Chart.Dir, "values.yaml"), printable(strings.Join(keys, ", ")))}
 }
 

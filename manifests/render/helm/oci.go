@@ -163,11 +163,14 @@ func (r *address) layer(ctx context.Context, repo *remote.Repository, desc ocisp
 		return none, err
 	}
 	for _, l := range layers {
-		if want := r.ref.MediaType; want != "" && l.MediaType != want || want == "" && l.MediaType != LayerType && l.MediaType != legacyChartLayer {
+		want := r.ref.MediaType
+		isChart := l.MediaType == LayerType || l.MediaType == legacyChartLayer
+		if want != "" && l.MediaType != want || want == "" && !isChart {
 			continue
 		}
 		if l.Size > limits.ArchiveBytes {
-			return none, fmt.Errorf("%s %s: the archive of chart %s is larger than %d bytes: %w", r.what, r.display, printable(r.ref.Name), limits.ArchiveBytes, ErrLimit)
+			return none, fmt.Errorf("%s %s: the archive of chart %s is larger than %d bytes: %w",
+				r.what, r.display, printable(r.ref.Name), limits.ArchiveBytes, ErrLimit)
 		}
 		if l.Digest.Validate() != nil || l.Digest.Algorithm() != ocidigest.SHA256 || l.Size < 0 {
 			return none, r.malformed()
@@ -175,7 +178,9 @@ func (r *address) layer(ctx context.Context, repo *remote.Repository, desc ocisp
 		return l, nil
 	}
 	if r.ref.MediaType != "" {
-		return none, &InvalidError{Message: fmt.Sprintf("%s %s: %s has no layer of type %s", r.what, r.display, printable(r.ociName()), printable(r.ref.MediaType))}
+		return none, &InvalidError{
+			Message: fmt.Sprintf("%s %s: %s has no layer of type %s", r.what, r.display, printable(r.ociName()), printable(r.ref.MediaType)),
+		}
 	}
 	return none, &InvalidError{Message: fmt.Sprintf("%s %s: %s is not a Helm chart but %s",
 		r.what, r.display, printable(r.ociName()), printable(desc.MediaType))}
@@ -189,8 +194,11 @@ func (r *address) ociFailed(ctx context.Context, err error) error {
 	if errors.Is(err, errdef.ErrSizeExceedsLimit) {
 		return fmt.Errorf("%s %s: it sent more than %d bytes of metadata: %w", r.what, r.display, mostMetadata, ErrLimit)
 	}
-	if errors.Is(err, content.ErrMismatchedDigest) || errors.Is(err, content.ErrInvalidDescriptorSize) || errors.Is(err, content.ErrTrailingData) {
-		return &InvalidError{Message: fmt.Sprintf("%s %s sent data that does not match its digest: the repository is damaged, or a proxy changes the data", r.what, r.display)}
+	if errors.Is(err, content.ErrMismatchedDigest) ||
+		errors.Is(err, content.ErrInvalidDescriptorSize) ||
+		errors.Is(err, content.ErrTrailingData) {
+		return &InvalidError{Message: fmt.Sprintf("%s %s sent data that does not match its digest: "+
+			"the repository is damaged, or a proxy changes the data", r.what, r.display)}
 	}
 	if errors.Is(err, auth.ErrBasicCredentialNotFound) {
 		return r.status(http.StatusUnauthorized, false)

@@ -161,7 +161,8 @@ const longestName = 53
 
 func (j *job) check() error {
 	if problems := content.IsDNS1123Subdomain(j.ReleaseName); len(problems) > 0 || len(j.ReleaseName) > longestName {
-		return &InvalidError{Message: fmt.Sprintf("%s: %q is not a valid release name: use at most %d lowercase letters, digits, - and .", j.Chart, printable(j.ReleaseName), longestName)}
+		return &InvalidError{Message: fmt.Sprintf("%s: %q is not a valid release name: "+
+			"use at most %d lowercase letters, digits, - and .", j.Chart, printable(j.ReleaseName), longestName)}
 	}
 	if problems := content.IsDNS1123Label(j.Namespace); j.Namespace != "" && len(problems) > 0 {
 		return &InvalidError{Message: fmt.Sprintf("%s: %q is not a valid namespace name", j.Chart, printable(j.Namespace))}
@@ -181,7 +182,14 @@ func (j *job) shown(err error) error {
 	case text == err.Error():
 		return err
 	case errors.As(err, &template):
-		return &TemplateError{Chart: template.Chart, File: template.File, Line: template.Line, Message: j.hidden.clean(template.Message), Syntax: template.Syntax, cause: template.cause}
+		return &TemplateError{
+			Chart:   template.Chart,
+			File:    template.File,
+			Line:    template.Line,
+			Message: j.hidden.clean(template.Message),
+			Syntax:  template.Syntax,
+			cause:   template.cause,
+		}
 	case errors.As(err, &values):
 		faults := make([]string, len(values.Faults))
 		for i, f := range values.Faults {
@@ -228,7 +236,9 @@ func (j *job) templates(now time.Time) (output, error) {
 	case "library":
 		return none, &InvalidError{Message: fmt.Sprintf("%s is a library chart, which cannot be installed", j.Chart)}
 	default:
-		return none, &InvalidError{Message: fmt.Sprintf("%s has the type %q, which is neither application nor library", j.Chart, printable(c.Metadata.Type))}
+		return none, &InvalidError{
+			Message: fmt.Sprintf("%s has the type %q, which is neither application nor library", j.Chart, printable(c.Metadata.Type)),
+		}
 	}
 	values, own := j.values(), copied(c.Values)
 	if err := helmutil.ProcessDependencies(c, values); err != nil {

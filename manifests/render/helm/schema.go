@@ -58,9 +58,11 @@ func validate(c *helmchart.Chart, values map[string]any, warn func(string)) (fau
 	compiler.UseLoader(elsewhere(func(address string) {
 		partial = true
 		if file, relative := strings.CutPrefix(address, "chart:///"); relative {
-			warn(fmt.Sprintf("chart %s: Helm cannot load the relative reference %s in values.schema.json, so Flux and Argo CD fail; inline it", c.Name(), printable(file)))
+			warn(fmt.Sprintf("chart %s: Helm cannot load the relative reference %s in values.schema.json, so Flux and Argo CD fail; "+
+				"inline it", c.Name(), printable(file)))
 		}
-		warn(fmt.Sprintf("chart %s: its values.schema.json refers to %s, which is not read: some values are not checked, and Helm 4.3.3 or later refuses the chart", c.Name(), printable(address)))
+		warn(fmt.Sprintf("chart %s: its values.schema.json refers to %s, which is not read: "+
+			"some values are not checked, and Helm 4.3.3 or later refuses the chart", c.Name(), printable(address)))
 	}))
 	const here = "chart:///values.schema.json"
 	if err := compiler.AddResource(here, document); err != nil {

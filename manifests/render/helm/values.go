@@ -145,7 +145,8 @@ func listSafe(value string) string {
 
 // guarded calls a parser of parameters. It drops the parser's error, because it contains the value.
 func guarded(name string, parse func() error) (err error) {
-	fault := &InvalidError{Message: fmt.Sprintf("parameter %s cannot be set: its name must be a path such as a.b or a[0], and must fit the type of the other values",
+	fault := &InvalidError{Message: fmt.Sprintf("parameter %s cannot be set: "+
+		"its name must be a path such as a.b or a[0], and must fit the type of the other values",
 		printable(name))}
 	defer func() {
 		if p := recover(); p != nil {

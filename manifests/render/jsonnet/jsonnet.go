@@ -57,7 +57,11 @@ func Evaluate(ctx context.Context, files fs.FS, names []string, o Options) (map[
 	if len(o.Libraries) > mostLibraries {
 		return nil, &render.InputError{File: names[0], Message: fmt.Sprintf("directory.jsonnet.libs has more than %d entries", mostLibraries)}
 	}
-	c := &collector{canceled: ctx.Err, files: files, task: task{Options: o, Names: names, Imports: map[request]found{}, Files: map[string][]byte{}}}
+	c := &collector{
+		canceled: ctx.Err,
+		files:    files,
+		task:     task{Options: o, Names: names, Imports: map[request]found{}, Files: map[string][]byte{}},
+	}
 	for _, name := range names {
 		c.add(request{".", name})
 	}
@@ -80,7 +84,10 @@ func Evaluate(ctx context.Context, files fs.FS, names []string, o Options) (map[
 		limits.CPU -= used
 		c.add(*a.Needs)
 	}
-	return nil, &render.InputError{File: names[0], Message: fmt.Sprintf("has more than %d imports with comments or escapes in them: write them as import 'FILE'", mostRounds)}
+	return nil, &render.InputError{
+		File:    names[0],
+		Message: fmt.Sprintf("has more than %d imports with comments or escapes in them: write them as import 'FILE'", mostRounds),
+	}
 }
 
 // stopped returns the error for an evaluation that did not finish.

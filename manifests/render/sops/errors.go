@@ -33,7 +33,8 @@ func (e *MissingKeyError) Error() string {
 			subject = "the key groups that it still needs are"
 		}
 		b.WriteString(": " + subject + " encrypted only for " + List(e.Unsupported) +
-			", which is not supported: add an age or OpenPGP recipient (sops updatekeys), and the Secret with its key to spec.bootstrapSecrets of the plan")
+			", which is not supported: " +
+			"add an age or OpenPGP recipient (sops updatekeys), and the Secret with its key to spec.bootstrapSecrets of the plan")
 	}
 	if len(e.Notes) > 0 {
 		b.WriteString(" (" + List(e.Notes) + ")")

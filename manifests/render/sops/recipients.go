@@ -82,7 +82,9 @@ func (k *Keys) Has(r Recipient) bool {
 		return len(want) >= 16 && strings.HasSuffix(hex.EncodeToString(fingerprint), want)
 	}
 	return slices.ContainsFunc(k.ring, func(e *openpgp.Entity) bool {
-		return matches(e.PrimaryKey.Fingerprint) || slices.ContainsFunc(e.Subkeys, func(sub openpgp.Subkey) bool { return matches(sub.PublicKey.Fingerprint) })
+		return matches(e.PrimaryKey.Fingerprint) || slices.ContainsFunc(e.Subkeys, func(sub openpgp.Subkey) bool {
+			return matches(sub.PublicKey.Fingerprint)
+		})
 	})
 }
 

@@ -223,7 +223,8 @@ func (w *writer) entry(ctx context.Context, name string, ignore []gitignore.Patt
 
 func (w *writer) blob(content []byte) (plumbing.Hash, error) {
 	if w.files, w.bytes = w.files+1, w.bytes+len(content); w.files > maxFiles || w.bytes > maxBytes {
-		return plumbing.ZeroHash, fmt.Errorf("%s has more than %d files or %d MiB; use the directory of one repository", w.root, maxFiles, maxBytes>>20)
+		return plumbing.ZeroHash, fmt.Errorf("%s has more than %d files or %d MiB; use the directory of one repository",
+			w.root, maxFiles, maxBytes>>20)
 	}
 	blob := &plumbing.MemoryObject{}
 	blob.SetType(plumbing.BlobObject)

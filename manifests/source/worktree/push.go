@@ -30,7 +30,8 @@ func Push(repository, name, content string, now time.Time) (string, error) {
 		return "", err
 	}
 	w := &writer{put: repo.Storer.SetEncodedObject}
-	commit, err := w.commit(before.Entries, map[string]string{name: content}, object.Commit{Message: "Change " + name + "\n", ParentHashes: []plumbing.Hash{parent.Hash}}, now)
+	change := object.Commit{Message: "Change " + name + "\n", ParentHashes: []plumbing.Hash{parent.Hash}}
+	commit, err := w.commit(before.Entries, map[string]string{name: content}, change, now)
 	if err != nil {
 		return "", err
 	}

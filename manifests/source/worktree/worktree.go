@@ -144,7 +144,10 @@ func (t *Tree) Addresses() (all []string) {
 	}
 	remotes, _ := t.repo.Remotes()                        // without them, the repository has no address
 	slices.SortFunc(remotes, func(a, b *git.Remote) int { // origin sorts as the empty name
-		return strings.Compare(strings.TrimPrefix(a.Config().Name, git.DefaultRemoteName), strings.TrimPrefix(b.Config().Name, git.DefaultRemoteName))
+		return strings.Compare(
+			strings.TrimPrefix(a.Config().Name, git.DefaultRemoteName),
+			strings.TrimPrefix(b.Config().Name, git.DefaultRemoteName),
+		)
 	})
 	for _, remote := range remotes {
 		for _, address := range remote.Config().URLs {

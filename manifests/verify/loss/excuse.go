@@ -28,7 +28,12 @@ func (w Waiver) pattern() string {
 		}
 		return s
 	}
-	return manifests.ID{Group: w.Pattern.Group, Kind: star(w.Pattern.Kind), Namespace: star(w.Pattern.Namespace), Name: star(w.Pattern.Name)}.String()
+	return manifests.ID{
+		Group:     w.Pattern.Group,
+		Kind:      star(w.Pattern.Kind),
+		Namespace: star(w.Pattern.Namespace),
+		Name:      star(w.Pattern.Name),
+	}.String()
 }
 
 // excuse returns why a lost item does not count, or an empty string.

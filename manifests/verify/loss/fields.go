@@ -90,7 +90,8 @@ var passing = []string{
 // which are replaced with the cluster, and short-lived objects.
 func handMade(l *verify.Live) []Field {
 	owned := l.Class == verify.Derived && len(l.Owners) > 0
-	if l.Class != verify.System && l.Class != verify.Expected && !owned && l.Reason != verify.Altered || shortLived[l.ID.GroupKind().String()] {
+	if l.Class != verify.System && l.Class != verify.Expected && !owned && l.Reason != verify.Altered ||
+		shortLived[l.ID.GroupKind().String()] {
 		return nil
 	}
 	out := unrecorded(l)
@@ -110,7 +111,8 @@ func unrecorded(l *verify.Live) []Field {
 		return nil
 	}
 	var out []Field
-	for _, path := range [][]string{{"automountServiceAccountToken"}, {"imagePullSecrets"}, {"metadata", "annotations"}, {"metadata", "labels"}} {
+	accountFields := [][]string{{"automountServiceAccountToken"}, {"imagePullSecrets"}, {"metadata", "annotations"}, {"metadata", "labels"}}
+	for _, path := range accountFields {
 		if _, set, _ := unstructured.NestedFieldNoCopy(l.Object.Object, path...); set {
 			out = append(out, Field{Path: strings.Join(path, ".")})
 		}

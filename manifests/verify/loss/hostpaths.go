@@ -48,7 +48,8 @@ func (j *judge) onNodes(l *verify.Live, paths []string, fields []Field) Item {
 		item.Class, item.Reason = class, reason
 		return item
 	}
-	item.Reason = "its pods may store data in " + bounded(strings.Join(paths, ", ")) + " on their nodes (hostPath), which are deleted with the cluster"
+	item.Reason = "its pods may store data in " + bounded(strings.Join(paths, ", ")) +
+		" on their nodes (hostPath), which are deleted with the cluster"
 	return item
 }
 
@@ -90,6 +91,8 @@ func written(pod map[string]any, volume any) bool {
 		}
 	}
 	return slices.ContainsFunc(containers, func(c map[string]any) bool {
-		return slices.ContainsFunc(nested.Maps(c, "volumeMounts"), func(m map[string]any) bool { return m["name"] == volume && m["readOnly"] != true })
+		return slices.ContainsFunc(nested.Maps(c, "volumeMounts"), func(m map[string]any) bool {
+			return m["name"] == volume && m["readOnly"] != true
+		})
 	})
 }

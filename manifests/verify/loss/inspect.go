@@ -44,9 +44,16 @@ const (
 func Inspect(ctx context.Context, objects []manifests.Object, o Options) (*Preview, error) {
 	c := Contents{Managers: managers(objects), Manifests: objects, Makers: o.Makers}
 	report, err := verify.Verify(ctx, objects, verify.Options{
-		Config: o.Config, Ask: o.Ask, Simulated: o.Simulated, Expected: o.Expected, Inventory: o.Inventory, Confidential: o.Confidential, Clock: o.Clock, Log: o.Log,
-		Makers:  o.Makers,
-		Listing: &verify.Listing{Whole: whole, Keep: needed, Each: func(l verify.Live) { c.Live = append(c.Live, l) }},
+		Config:       o.Config,
+		Ask:          o.Ask,
+		Simulated:    o.Simulated,
+		Expected:     o.Expected,
+		Inventory:    o.Inventory,
+		Confidential: o.Confidential,
+		Clock:        o.Clock,
+		Log:          o.Log,
+		Makers:       o.Makers,
+		Listing:      &verify.Listing{Whole: whole, Keep: needed, Each: func(l verify.Live) { c.Live = append(c.Live, l) }},
 	})
 	if err != nil {
 		return nil, fmt.Errorf("check for data loss: %w", err)

@@ -167,7 +167,9 @@ func (j *judge) class(l *verify.Live) (Class, string) {
 
 // ofHub reports whether an object is the account of a hub, or its binding.
 func ofHub(l *verify.Live) bool {
-	return l.Labels[manifests.AccessLabel] != "" && strings.HasPrefix(l.ID.Name, manifests.HubAccountPrefix) && (l.ID.Kind == "ServiceAccount" || l.ID.Kind == "ClusterRoleBinding")
+	return l.Labels[manifests.AccessLabel] != "" &&
+		strings.HasPrefix(l.ID.Name, manifests.HubAccountPrefix) &&
+		(l.ID.Kind == "ServiceAccount" || l.ID.Kind == "ClusterRoleBinding")
 }
 
 // extraClass returns the class and reason of an object that a rebuild does not bring back as it is.

@@ -34,7 +34,8 @@ func (p *Preview) WriteText(b *bytes.Buffer) {
 	}
 	for _, g := range p.Groups {
 		if g.Class != Lost {
-			fmt.Fprintf(b, "%-8s  %d: %s, for example %s\n", strings.Replace(strings.ToLower(string(g.Class)), "ingit", "in Git", 1), g.Count, g.Reason, g.Example)
+			className := strings.Replace(strings.ToLower(string(g.Class)), "ingit", "in Git", 1)
+			fmt.Fprintf(b, "%-8s  %d: %s, for example %s\n", className, g.Count, g.Reason, g.Example)
 		}
 	}
 	for _, note := range p.Notes {

@@ -43,9 +43,12 @@ func (j *judge) volumes() []Item {
 	for i := range j.Live {
 		// The claim is bound, but its volume was not found.
 		l := &j.Live[i]
-		if l.ID.GroupKind().String() == "PersistentVolumeClaim" && l.Object != nil && !seen[l.ID] && nested.String(l.Object.Object, "status", "phase") == "Bound" {
+		isClaim := l.ID.GroupKind().String() == "PersistentVolumeClaim"
+		if isClaim && l.Object != nil && !seen[l.ID] && nested.String(l.Object.Object, "status", "phase") == "Bound" {
 			out = append(out, j.data(volume{claim: l, Volume: Volume{
-				Name: nested.String(l.Object.Object, "spec", "volumeName"), Class: nested.String(l.Object.Object, "spec", "storageClassName"), Size: nested.String(l.Object.Object, "status", "capacity", "storage"),
+				Name:  nested.String(l.Object.Object, "spec", "volumeName"),
+				Class: nested.String(l.Object.Object, "spec", "storageClassName"),
+				Size:  nested.String(l.Object.Object, "status", "capacity", "storage"),
 			}}))
 		}
 	}
@@ -57,7 +60,9 @@ func (j *judge) volumes() []Item {
 func (j *judge) volumeOf(pv *verify.Live) (volume, bool) {
 	o := pv.Object
 	v := volume{pv: pv, Volume: Volume{
-		Name: pv.ID.Name, Class: nested.String(o.Object, "spec", "storageClassName"), Size: nested.String(o.Object, "spec", "capacity", "storage"),
+		Name:    pv.ID.Name,
+		Class:   nested.String(o.Object, "spec", "storageClassName"),
+		Size:    nested.String(o.Object, "spec", "capacity", "storage"),
 		Reclaim: nested.String(o.Object, "spec", "persistentVolumeReclaimPolicy"),
 	}}
 	v.Driver, v.Handle, v.caveat = j.storage(o)
@@ -66,7 +71,8 @@ func (j *judge) volumeOf(pv *verify.Live) (volume, bool) {
 		return v, false
 	}
 	id := manifests.ID{Kind: "PersistentVolumeClaim", Namespace: nested.String(o.Object, "spec", "claimRef", "namespace"), Name: name}
-	if claim := j.byID[id]; claim != nil && (nested.String(o.Object, "spec", "claimRef", "uid") == "" || nested.String(o.Object, "spec", "claimRef", "uid") == string(claim.UID)) {
+	claimUID := nested.String(o.Object, "spec", "claimRef", "uid")
+	if claim := j.byID[id]; claim != nil && (claimUID == "" || claimUID == string(claim.UID)) {
 		v.claim = claim
 	}
 	return v, nested.String(o.Object, "status", "phase") != "Available"
@@ -107,7 +113,8 @@ func retained(v volume) (Class, string) {
 	case v.claim == nil:
 		return Retained, keeps + "which no claim uses"
 	}
-	return Lost, keeps + "but the next cluster would get an empty one; set spec.data in the plan, or commit PersistentVolume " + v.Name + " without the UID of its claim"
+	return Lost, keeps + "but the next cluster would get an empty one; " +
+		"set spec.data in the plan, or commit PersistentVolume " + v.Name + " without the UID of its claim"
 }
 
 // harmless returns the class and reason if the data is not needed.

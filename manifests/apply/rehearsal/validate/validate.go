@@ -97,7 +97,8 @@ var strategies = func() map[schema.GroupKind]rest.RESTCreateStrategy {
 			"Secret": secret.Strategy, "Service": service.Strategy, "ServiceAccount": serviceaccount.Strategy,
 		},
 		"admissionregistration.k8s.io": {
-			"MutatingWebhookConfiguration": mutatingwebhookconfiguration.Strategy, "ValidatingWebhookConfiguration": validatingwebhookconfiguration.Strategy,
+			"MutatingWebhookConfiguration":   mutatingwebhookconfiguration.Strategy,
+			"ValidatingWebhookConfiguration": validatingwebhookconfiguration.Strategy,
 			// The resolver is not used without an authorizer.
 			"ValidatingAdmissionPolicy":        validatingadmissionpolicy.NewStrategy(nil, unresolved),
 			"ValidatingAdmissionPolicyBinding": validatingadmissionpolicybinding.NewStrategy(nil, nil, unresolved),
@@ -115,12 +116,18 @@ var strategies = func() map[schema.GroupKind]rest.RESTCreateStrategy {
 			"FlowSchema": flowschema.Strategy, "PriorityLevelConfiguration": prioritylevelconfiguration.Strategy,
 		},
 		"networking.k8s.io": {
-			"Ingress": ingress.Strategy, "IngressClass": ingressclass.Strategy, "NetworkPolicy": networkpolicy.Strategy, "ServiceCIDR": servicecidr.Strategy,
+			"Ingress":       ingress.Strategy,
+			"IngressClass":  ingressclass.Strategy,
+			"NetworkPolicy": networkpolicy.Strategy,
+			"ServiceCIDR":   servicecidr.Strategy,
 		},
 		"node.k8s.io": {"RuntimeClass": runtimeclass.Strategy},
 		"policy":      {"PodDisruptionBudget": poddisruptionbudget.Strategy},
 		"rbac.authorization.k8s.io": {
-			"ClusterRole": clusterrole.Strategy, "ClusterRoleBinding": clusterrolebinding.Strategy, "Role": role.Strategy, "RoleBinding": rolebinding.Strategy,
+			"ClusterRole":        clusterrole.Strategy,
+			"ClusterRoleBinding": clusterrolebinding.Strategy,
+			"Role":               role.Strategy,
+			"RoleBinding":        rolebinding.Strategy,
 		},
 		"scheduling.k8s.io": {"PriorityClass": priorityclass.Strategy},
 		"storage.k8s.io": {
@@ -182,7 +189,12 @@ func create(ctx context.Context, r rehearsal.Request, strategy rest.RESTCreateSt
 	ctx = klog.NewContext(ctx, logr.Discard()) // the validation code can log values
 	ctx = request.WithNamespace(ctx, metadata.GetNamespace())
 	ctx = request.WithRequestInfo(ctx, &request.RequestInfo{
-		IsResourceRequest: true, Verb: "create", APIGroup: r.Of.Group, APIVersion: r.Of.Version, Resource: r.Of.Resource, Namespace: metadata.GetNamespace(),
+		IsResourceRequest: true,
+		Verb:              "create",
+		APIGroup:          r.Of.Group,
+		APIVersion:        r.Of.Version,
+		Resource:          r.Of.Resource,
+		Namespace:         metadata.GetNamespace(),
 	})
 	return rest.BeforeCreate(strategy, ctx, object)
 }
