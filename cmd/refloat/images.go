@@ -88,7 +88,7 @@ func checkImages(ctx context.Context, t terminal, rendered *preview, query image
 	for _, fault := range rendered.Faults {
 		say(t.Err, "skipped: %v", rendered.Private.ScrubError(fault))
 	}
-	unread := slices.DeleteFunc(slices.Clone(rendered.Skipped), func(s gitops.Skipped) bool { return s.Meant })
+	unread := slices.DeleteFunc(slices.Clone(rendered.Skipped), func(s gitops.Skipped) bool { return s.OnPurpose })
 	found := images.NewRegistries(time.Now).Check(ctx, in, query)
 	images.Explain(found)
 	for i := range found {

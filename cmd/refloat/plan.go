@@ -292,7 +292,7 @@ func (o *planOptions) showOrder(t terminal, snapshot *source.Snapshot, rendered 
 
 // withSkipped adds to an error about missing CRDs that the skipped charts may have them.
 func withSkipped(err error, rendered *gitops.Result, offline bool) error {
-	if !errors.Is(err, order.ErrUndefined) || !slices.ContainsFunc(rendered.Skipped, func(s gitops.Skipped) bool { return !s.Meant }) {
+	if !errors.Is(err, order.ErrUndefined) || !slices.ContainsFunc(rendered.Skipped, func(s gitops.Skipped) bool { return !s.OnPurpose }) {
 		return err
 	}
 	hint := "The skipped charts and sources probably have the missing CRDs."

@@ -273,7 +273,7 @@ func argoRefloat(ctx context.Context, in Input, theirs Answer) (Answer, error) {
 		out.Failed[argoUnit.ReplaceAllString(argoUnit.FindString(fault.Error()), "$1$2")] = fault.Error()
 	}
 	for _, s := range result.Skipped {
-		if id := s.Definition; !s.Meant {
+		if id := s.Definition; !s.OnPurpose {
 			out.Failed[id.Kind+" "+id.Namespace+"/"+id.Name] = s.Reason
 		}
 	}

@@ -175,7 +175,7 @@ func fluxFailures(result *gitops.Result, theirs Answer) map[string]string {
 		failed[unit] = fault.Error()
 	}
 	for _, s := range result.Skipped {
-		if unit := namedUnit.FindString(s.Reason); !s.Meant && !slices.Contains(theirs.Skipped, unit) {
+		if unit := namedUnit.FindString(s.Reason); !s.OnPurpose && !slices.Contains(theirs.Skipped, unit) {
 			failed[unit] = s.Reason
 		}
 	}

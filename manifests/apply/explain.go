@@ -68,7 +68,7 @@ func (e *engine) look(i int, verdict string) {
 	it := &e.items[i]
 	if it.explaining {
 		if verdict != "" {
-			it.doom = verdict
+			it.pendingFailure = verdict
 		}
 		return
 	}
@@ -96,13 +96,13 @@ func (e *engine) look(i int, verdict string) {
 // explainedNow handles the result of a check, unless the object became ready in the meantime.
 func (e *engine) explainedNow(x *explained) {
 	it := &e.items[x.item]
-	doom := it.doom
-	it.explaining, it.doom = false, ""
+	pendingFailure := it.pendingFailure
+	it.explaining, it.pendingFailure = false, ""
 	if it.phase != applied || it.done() {
 		return
 	}
 	// The pods of a failed Job may be gone, and a crashing container may be ready for a moment.
-	if x.pods.Cause != "" || x.verdict+doom == "" && it.pods.Cause != pods.Crash {
+	if x.pods.Cause != "" || x.verdict+pendingFailure == "" && it.pods.Cause != pods.Crash {
 		it.pods, e.tally.changed = x.pods, true
 	}
 	for _, i := range e.unpulled.Add(x.item, x.pods) {
@@ -114,8 +114,8 @@ func (e *engine) explainedNow(x *explained) {
 	case it.done():
 	case x.verdict != "":
 		e.fail(x.item, it.pods.After(x.verdict))
-	case doom != "":
-		e.look(x.item, doom) // with the log
+	case pendingFailure != "":
+		e.look(x.item, pendingFailure) // with the log
 	case e.hopeless(x.item, x.pods):
 		e.fail(x.item, "waiting does not help: "+x.pods.Why)
 	}

@@ -106,8 +106,8 @@ func TestReadinessBetweenCrashesDoesNotCount(t *testing.T) {
 			clock.Step(map[rune]time.Duration{'.': steadiness, ',': 2 * time.Second, '>': e.timeout(0) - time.Second}[step])
 			e.expire(clock.Now())
 		}
-		// No check of the pods ends here, so a timeout stays in doom.
-		if e.tally.complete() != tt.done || (e.items[0].doom != "") != tt.late {
+		// No check of the pods ends here, so a timeout stays in pendingFailure.
+		if e.tally.complete() != tt.done || (e.items[0].pendingFailure != "") != tt.late {
 			t.Errorf("%+v: %+v", tt, e.items[0].seen)
 		}
 	}

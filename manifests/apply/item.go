@@ -34,9 +34,9 @@ type item struct {
 	// accepted.
 	watched bool
 	adopted bool
-	// doomed objects were being deleted when they were applied. They are applied again after
+	// terminating objects were being deleted when they were applied. They are applied again after
 	// the deletion.
-	doomed bool
+	terminating bool
 	// create is true if server-side apply rejected the object. refusal is the reason.
 	create  bool
 	refusal string
@@ -53,10 +53,10 @@ type item struct {
 	served, probing bool
 	// failed objects end the run, except given ones, which are optional.
 	failed, given bool
-	// explaining is true while the pods are checked. doom is a failure that was found in the
+	// explaining is true while the pods are checked. pendingFailure is a failure that was found in the
 	// meantime.
-	explaining bool
-	doom       string
+	explaining     bool
+	pendingFailure string
 	// pods is the result of the last check of the pods.
 	pods pods.Finding
 	// crashed is true if the object is a Job that failed because its pods did.

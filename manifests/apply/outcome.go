@@ -17,7 +17,7 @@ func (e *engine) accepted(a *answer) {
 	now := e.Clock.Now()
 	it.phase, it.appliedAt, it.lastError, it.rejection = applied, now, "", ""
 	it.resource, it.mapped, it.watched = a.resource, true, a.watched
-	it.doomed, it.deadline, it.note = a.doomed, now.Add(e.timeout(a.item)), a.note
+	it.terminating, it.deadline, it.note = a.terminating, now.Add(e.timeout(a.item)), a.note
 	e.timers.add(it.deadline, a.item)
 	e.watchPods(a.item, now)
 	e.tally.applied++
@@ -64,15 +64,15 @@ func (e *engine) observed(o *observed) {
 	if !newer(it.seen.version, o.version) {
 		return
 	}
-	if it.retired || o.Status == health.Missing && !it.doomed && !it.readyAt.IsZero() && helps(e.graph.Nodes[o.item].Object) {
+	if it.retired || o.Status == health.Missing && !it.terminating && !it.readyAt.IsZero() && helps(e.graph.Nodes[o.item].Object) {
 		return // it has finished its work, so its deletion is expected, also by Flux or Argo CD
 	}
 	it.seen = o.observation
 	switch {
 	case it.phase != applied:
-	case o.Status == health.Missing && it.doomed:
+	case o.Status == health.Missing && it.terminating:
 		e.Log.V(1).Info("the deletion of an object is complete; applying it again", "object", e.name(o.item))
-		it.doomed = false
+		it.terminating = false
 		e.tally.applied--
 		e.delay(o.item, e.Clock.Now())
 	default:

@@ -18,9 +18,9 @@ import (
 const (
 	veleroGroup   = "velero.io"
 	labelSchedule = "velero.io/schedule-name"
-	// backupPatience is how long a backup can take to appear. Velero syncs the backups of its
+	// backupTimeout is how long a backup can take to appear. Velero syncs the backups of its
 	// storage location once a minute, not all at once.
-	backupPatience = 3 * time.Minute
+	backupTimeout = 3 * time.Minute
 )
 
 // backupError means that there is no suitable backup yet.

@@ -68,7 +68,7 @@ func judge(err error) verdict {
 	case errors.As(err, &noMatch):
 		return verdict{action: retry, unmapped: true}
 	case errors.As(err, &unbacked):
-		return verdict{action: retry, within: backupPatience}
+		return verdict{action: retry, within: backupTimeout}
 	case errors.As(err, &badName), errors.As(err, &final):
 		return verdict{action: fail}
 	case errors.As(err, &status):

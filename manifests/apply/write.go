@@ -31,8 +31,8 @@ type answer struct {
 	resource cluster.Resource
 	watched  bool
 	latency  time.Duration
-	// doomed is true if the object was being deleted.
-	doomed bool
+	// terminating is true if the object was being deleted.
+	terminating bool
 	// seen is the health of the object in the response.
 	seen observation
 	err  error
@@ -92,7 +92,7 @@ func (e *engine) write(ctx context.Context, j job) *answer {
 	case err != nil:
 		return e.judged(a, object)
 	case live != nil:
-		a.doomed = live.GetDeletionTimestamp() != nil
+		a.terminating = live.GetDeletionTimestamp() != nil
 		a.seen = observation{version: live.GetResourceVersion(), uid: live.GetUID(), Assessment: health.Assess(live, e.environment())}
 		if unminded(object) { // it existed already, and no watch would see it become healthy
 			a.seen.Assessment = e.assessUnwatched(object, a.resource)

@@ -47,16 +47,16 @@ var secretFiles = []string{
 // audiences are token audiences that cloud providers accept as credentials.
 var audiences = []string{"sts.amazonaws.com", "api://AzureADTokenExchange", "iam.googleapis.com", "sts.aliyuncs.com"}
 
-// telling reports whether a name is typical for cloud credentials.
-func telling(name string) bool {
+// isCredentialName reports whether a name is typical for cloud credentials.
+func isCredentialName(name string) bool {
 	name = strings.ReplaceAll(strings.ToLower(name), "-", "_")
 	return slices.Contains(secretNames, name) ||
 		slices.ContainsFunc(secretPrefixes, func(p string) bool { return strings.HasPrefix(name, p) })
 }
 
-// tellingKey reports whether a key of a Secret is typical for cloud credentials.
-func tellingKey(key string) bool {
-	return telling(key) || slices.Contains(secretFiles, strings.ToLower(key))
+// isCredentialKey reports whether a key of a Secret is typical for cloud credentials.
+func isCredentialKey(key string) bool {
+	return isCredentialName(key) || slices.Contains(secretFiles, strings.ToLower(key))
 }
 
 // credentials describes how a workload gets cloud credentials, or returns an empty string if it
@@ -89,7 +89,7 @@ func named(object map[string]any, key string) bool {
 func credentialsInSpec(w *workload) string {
 	for _, c := range workloads.Containers(w.pod) {
 		for _, e := range nested.Maps(c, "env") {
-			if name := nested.String(e, "name"); telling(name) {
+			if name := nested.String(e, "name"); isCredentialName(name) {
 				return fmt.Sprintf("has cloud credentials in %s of container %s", name, nested.String(c, "name"))
 			}
 		}
@@ -111,9 +111,9 @@ func (q *quarantine) referencedCredentials(w *workload) string {
 		id := manifests.ID{Group: r.Kind.Group, Kind: r.Kind.Kind, Namespace: r.Namespace(w.id.Namespace), Name: r.Name}
 		for _, key := range q.keys(id) {
 			switch {
-			case r.Use == workloads.Environment && telling(r.Variable+key):
+			case r.Use == workloads.Environment && isCredentialName(r.Variable+key):
 				return fmt.Sprintf("has cloud credentials in %s of %s (environment of container %s)", key, id, r.In)
-			case r.Use == workloads.Mount && id.Kind == "Secret" && tellingKey(key):
+			case r.Use == workloads.Mount && id.Kind == "Secret" && isCredentialKey(key):
 				return fmt.Sprintf("has cloud credentials in %s of %s (volume %s)", key, id, r.In)
 			}
 		}
@@ -154,7 +154,7 @@ func (q *quarantine) disarm(w *workload) {
 		all, _ := c["env"].([]any)
 		kept := slices.DeleteFunc(slices.Clone(all), func(e any) bool {
 			entry, _ := e.(map[string]any)
-			return telling(nested.String(entry, "name"))
+			return isCredentialName(nested.String(entry, "name"))
 		})
 		if len(kept) < len(all) {
 			c["env"] = kept
@@ -209,7 +209,7 @@ func (q *quarantine) armed(i int, unknown bool) string {
 func armedIn(object map[string]any) (name string) {
 	eachMap(object, "", deepest, func(_ string, fields map[string]any) {
 		for _, e := range slices.Concat(nested.Maps(fields, "env"), nested.Maps(fields, "extraEnv"), nested.Maps(fields, "extraEnvs")) {
-			if name == "" && telling(nested.String(e, "name")) {
+			if name == "" && isCredentialName(nested.String(e, "name")) {
 				name = nested.String(e, "name")
 			}
 		}

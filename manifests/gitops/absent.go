@@ -26,8 +26,8 @@ func (r *remotes) remembered(key sourceKey, err error) error {
 	return remembered(r.fetcher.Inputs, key.url+", "+key.requested, err)
 }
 
-// forgiven returns the error of a fetch. Unless the mode is Strict, it skips a chart whose server does not answer.
-func (c *Charts) forgiven(ctx context.Context, ref helm.Ref, err error) error {
+// skipIfUnavailable returns the error of a fetch. Unless the mode is Strict, it skips a chart whose server does not answer.
+func (c *Charts) skipIfUnavailable(ctx context.Context, ref helm.Ref, err error) error {
 	if !c.partial || ctx.Err() != nil {
 		return unfetched(ref, err)
 	}

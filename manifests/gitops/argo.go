@@ -295,7 +295,7 @@ func (t *argoTool) application(ctx context.Context, def manifests.Object) (*decl
 		if unfetched := (*flux.UnfetchedError)(nil); errors.As(x.Cause, &unfetched) {
 			err = &flux.UnfetchedError{Message: err.Error()}
 		}
-		return nil, &skippedError{Meant: x.Meant, Err: err, Cause: x.Cause}
+		return nil, &skippedError{OnPurpose: x.OnPurpose, Err: err, Cause: x.Cause}
 	}
 	d := &declaration{waved: true, apart: !t.settings.ApplicationHealth}
 	d.Unit, d.Objects = *x.Unit, x.Objects

@@ -152,13 +152,13 @@ func TestDefinitionsWithoutArgoCDAreNotApplied(t *testing.T) {
 	repo["s/other.yaml"] = elsewhere
 	refused(t, repo, Options{}, "s", "s/other.yaml:2: Application argocd/other", "is another repository", "its objects would be missing, because the manifests do not install Argo CD")
 	r = expanded(t, repo.with(files{"s/argo.yaml": installArgo()}), Options{}, "s")
-	if len(r.Skipped) != 1 || r.Skipped[0].Meant || !strings.Contains(r.Skipped[0].Reason, "is another repository") {
+	if len(r.Skipped) != 1 || r.Skipped[0].OnPurpose || !strings.Contains(r.Skipped[0].Reason, "is another repository") {
 		t.Errorf("skipped %+v", r.Skipped)
 	}
 
 	repo["s/other.yaml"] = strings.Replace(application("other", "x"), "https://kubernetes.default.svc", "https://10.0.0.1", 1)
 	r = expanded(t, repo, Options{}, "s")
-	if len(r.Skipped) != 1 || !r.Skipped[0].Meant || !strings.Contains(r.Skipped[0].Reason, "another cluster") || r.Skipped[0].Origin.File != "s/other.yaml" {
+	if len(r.Skipped) != 1 || !r.Skipped[0].OnPurpose || !strings.Contains(r.Skipped[0].Reason, "another cluster") || r.Skipped[0].Origin.File != "s/other.yaml" {
 		t.Errorf("skipped %+v", r.Skipped)
 	}
 	repo["s/other.yaml"] = application("other", "gone")
@@ -201,7 +201,7 @@ func TestApplicationSets(t *testing.T) {
 
 	repo["s/git.yaml"] = argoObject("ApplicationSet", "addons", "", "generators: [{scmProvider: {github: {organization: x}}}]", fmt.Sprintf(template, "x", "x", "x"))
 	r = expanded(t, repo, Options{}, "s")
-	if len(r.Skipped) != 1 || r.Skipped[0].Definition.Name != "addons" || r.Skipped[0].Meant || !strings.Contains(r.Skipped[0].Reason, "scmProvider") {
+	if len(r.Skipped) != 1 || r.Skipped[0].Definition.Name != "addons" || r.Skipped[0].OnPurpose || !strings.Contains(r.Skipped[0].Reason, "scmProvider") {
 		t.Errorf("skipped %+v", r.Skipped)
 	}
 	delete(repo, "s/argo.yaml")

@@ -17,7 +17,7 @@ func (d *driver) bootstrapped(units []*planned, objects []manifests.Object) {
 	for _, o := range objects {
 		p := byName[o.Origin.Unit]
 		if p != nil && len(p.After) > 0 && d.ownInstallation(p, o) {
-			first := byName[unhindered(p, units)]
+			first := byName[unblockedAncestor(p, units)]
 			first.First = append(first.First, o.ID())
 		}
 	}

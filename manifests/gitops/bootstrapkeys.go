@@ -10,13 +10,13 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render/sops"
 )
 
-// willing decrypts what its keys can decrypt and keeps the rest. Another unit that renders the same
+// partialDecryptor decrypts what its keys can decrypt and keeps the rest. Another unit that renders the same
 // file may have the key. Objects that stay encrypted are an error at the end, see opened.
-type willing struct{ keys *sops.Keys }
+type partialDecryptor struct{ keys *sops.Keys }
 
 // withKeysOf reads the keys of all bootstrap Secrets. It ignores invalid keys, so that the others
 // still work.
-func withKeysOf(secrets []BootstrapSecret) willing {
+func withKeysOf(secrets []BootstrapSecret) partialDecryptor {
 	var all []*sops.Keys
 	for _, s := range secrets {
 		if s.Kind != "Secret" {
@@ -26,11 +26,11 @@ func withKeysOf(secrets []BootstrapSecret) willing {
 			all = append(all, keys)
 		}
 	}
-	return willing{keys: sops.Join(all...)}
+	return partialDecryptor{keys: sops.Join(all...)}
 }
 
 // Object implements render.Decrypter.
-func (w willing) Object(u *unstructured.Unstructured) (bool, error) {
+func (w partialDecryptor) Object(u *unstructured.Unstructured) (bool, error) {
 	if !render.Sealed(u.Object) && u.GetKind() != "Secret" {
 		return false, nil
 	}
@@ -48,7 +48,7 @@ func notNow(err error) error {
 }
 
 // File implements render.Decrypter.
-func (w willing) File(name string, content []byte) ([]byte, bool, error) {
+func (w partialDecryptor) File(name string, content []byte) ([]byte, bool, error) {
 	plain, changed, err := w.keys.File(name, content)
 	if err == nil && changed {
 		return plain, true, nil
@@ -57,7 +57,7 @@ func (w willing) File(name string, content []byte) ([]byte, bool, error) {
 }
 
 // opened returns an error for each object that is still encrypted, as a whole or in a value, with the reason.
-func (w willing) opened(objects []manifests.Object) error {
+func (w partialDecryptor) opened(objects []manifests.Object) error {
 	var faults []error
 	for _, o := range objects {
 		if render.Sealed(o.Object) && (o.Rules == nil || o.Rules.Write != manifests.WriteNever) {

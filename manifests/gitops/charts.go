@@ -335,7 +335,7 @@ func (c *Charts) fetchOnce(ctx context.Context, ref helm.Ref) (*helm.Fetched, er
 	ref.InputName = fmt.Sprintf("chart %s of %s", strings.TrimSpace(want.name+" "+want.requested), want.repository)
 	got, err := c.fetcher.Fetch(ctx, ref)
 	if err != nil {
-		return nil, c.forgiven(ctx, ref, err)
+		return nil, c.skipIfUnavailable(ctx, ref, err)
 	}
 	c.fetched[key] = got
 	c.taken[want] = ChartPin{

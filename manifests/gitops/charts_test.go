@@ -213,7 +213,7 @@ func TestChartsThatHaveToBeSignedAreLeftToFlux(t *testing.T) {
 			repo := files{"s/all.yaml": c.text}
 			refused(t, repo, o, "s", c.want, "the manifests do not install Flux")
 			r := expanded(t, repo.with(files{"s/flux.yaml": installFlux()}), o, "s")
-			if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, c.want) || r.Skipped[0].Meant {
+			if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, c.want) || r.Skipped[0].OnPurpose {
 				t.Errorf("skipped %+v", r.Skipped)
 			}
 		})

@@ -110,7 +110,7 @@ func stillEncrypted(o manifests.Object, c ciphertext) error {
 // leftEncrypted returns the fault of a decrypted object that still has an encrypted value; nil if
 // it has none. A whole file outside of a Secret is not a fault, because Flux never decrypts it
 // there and a program may; see encryptedFiles.
-func (w willing) leftEncrypted(o manifests.Object) error {
+func (w partialDecryptor) leftEncrypted(o manifests.Object) error {
 	for _, c := range ciphertexts(o) {
 		if c.file && o.GetKind() != "Secret" || o.GetKind() == "CustomResourceDefinition" { // a description can have an example
 			continue

@@ -35,7 +35,10 @@ func (t operatorTool) copied(objects []manifests.Object, where string, s flux.St
 			why = fmt.Sprintf("which is still encrypted at %s", source.Origin)
 		}
 		if why != "" {
-			return &notYetError{Theirs: true, Err: fmt.Errorf("%s: %s is a copy of %s, %s: %w", where, o.ID(), id, why, manifests.NoBootstrapSecret)}
+			return &notYetError{
+				LeftToTool: true,
+				Err:        fmt.Errorf("%s: %s is a copy of %s, %s: %w", where, o.ID(), id, why, manifests.NoBootstrapSecret),
+			}
 		}
 		fill(o, source)
 	}

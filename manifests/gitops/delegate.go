@@ -74,7 +74,7 @@ func (a *attempt) leave(def manifests.Object, input, maker manifests.ID, outline
 	}
 	a.fault, a.delegated = nil, new(flux.Delegated(def, input))
 	a.delegated.Outline = outline
-	a.waiting = &notYetError{Theirs: true, Err: fmt.Errorf("%s: %s is left to Flux, because it needs %s, which %s creates on the cluster",
+	a.waiting = &notYetError{LeftToTool: true, Err: fmt.Errorf("%s: %s is left to Flux, because it needs %s, which %s creates on the cluster",
 		a.origin, a.delegated.Name, input, maker)}
 }
 

@@ -125,9 +125,9 @@ func (d *driver) expandAll(ctx context.Context) error {
 	}
 }
 
-// round tries all new and changed definitions. If patient is false, it stops after the first
+// round tries all new and changed definitions. If waitForOptional is false, it stops after the first
 // definition that was expanded.
-func (d *driver) round(ctx context.Context, patient bool) (progress bool, err error) {
+func (d *driver) round(ctx context.Context, waitForOptional bool) (progress bool, err error) {
 	for _, t := range d.tools {
 		t.begin(d.state)
 	}
@@ -135,12 +135,12 @@ func (d *driver) round(ctx context.Context, patient bool) (progress bool, err er
 		if ctx.Err() != nil {
 			return false, context.Cause(ctx)
 		}
-		done, err := d.try(ctx, id, patient)
+		done, err := d.try(ctx, id, waitForOptional)
 		if err != nil {
 			return false, err
 		}
 		progress = progress || done
-		if done && !patient {
+		if done && !waitForOptional {
 			return true, nil
 		}
 	}
@@ -170,7 +170,7 @@ func (d *driver) definitions() []manifests.ID {
 
 // try expands one definition if it is new or its input changed. It reports whether anything
 // changed.
-func (d *driver) try(ctx context.Context, id manifests.ID, patient bool) (bool, error) {
+func (d *driver) try(ctx context.Context, id manifests.ID, waitForOptional bool) (bool, error) {
 	def, known := d.state.objects[id]
 	if !known {
 		return false, nil // its parent was rendered again in this round and no longer contains it
@@ -191,7 +191,7 @@ func (d *driver) try(ctx context.Context, id manifests.ID, patient bool) (bool, 
 	if err := d.bounded(id, a, changed); err != nil {
 		return false, err
 	}
-	a.declared, err = t.expand(ctx, def.object, d.state, patient && !before.made())
+	a.declared, err = t.expand(ctx, def.object, d.state, waitForOptional && !before.made())
 	switch err = d.lenient(err); {
 	case err == nil:
 	case errors.As(err, &a.waiting):
@@ -199,7 +199,7 @@ func (d *driver) try(ctx context.Context, id manifests.ID, patient bool) (bool, 
 		d.forget(before)
 		return false, nil
 	case errors.As(err, &a.skipped):
-		a.skipped = &skippedError{Err: err, Meant: a.skipped.Meant, Cause: a.skipped.Cause} // adds the location
+		a.skipped = &skippedError{Err: err, OnPurpose: a.skipped.OnPurpose, Cause: a.skipped.Cause} // adds the location
 	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
 		return false, err
 	default:

@@ -223,8 +223,8 @@ type Skipped struct {
 	Reason string
 	// Obstacle classifies the reason, if possible.
 	Obstacle manifests.Obstacle
-	// Meant is true if the definition itself disables its expansion.
-	Meant bool
+	// OnPurpose is true if the definition itself disables its expansion.
+	OnPurpose bool
 }
 
 // Expand renders paths of a snapshot and expands the definitions in them. The paths are those of

@@ -112,7 +112,7 @@ func TestDefinitionsThatAreSkipped(t *testing.T) {
 			repo := files{"s/k.yaml": c.text, "apps/a.yaml": cm("a")}
 			refused(t, repo, Options{Helm: ChartOptions{Offline: true}}, "s", c.want, "the manifests do not install Flux")
 			r := expanded(t, repo.with(files{"s/flux.yaml": installFlux()}), Options{Helm: ChartOptions{Offline: true}}, "s")
-			if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, c.want) || r.Skipped[0].Meant {
+			if len(r.Skipped) != 1 || !strings.Contains(r.Skipped[0].Reason, c.want) || r.Skipped[0].OnPurpose {
 				t.Errorf("skipped %+v", r.Skipped)
 			}
 			if s := r.Skipped[0]; s.Origin.File != "s/k.yaml" || s.Definition.Namespace != "flux-system" {
@@ -125,7 +125,7 @@ func TestDefinitionsThatAreSkipped(t *testing.T) {
 func TestDisabledDefinitionsAreSkipped(t *testing.T) {
 	for field, want := range map[string]string{"suspend: true": "spec.suspend is true", "kubeConfig: {secretRef: {name: x}}": "another cluster"} {
 		r := expanded(t, files{"s/k.yaml": kustomization("apps", "apps", field) + helmRelease("web", field) + "---\n" + cm("z"), "apps/a.yaml": cm("a")}, Options{}, "s")
-		if len(r.Skipped) != 2 || !r.Skipped[0].Meant || !strings.Contains(r.Skipped[0].Reason, want) {
+		if len(r.Skipped) != 2 || !r.Skipped[0].OnPurpose || !strings.Contains(r.Skipped[0].Reason, want) {
 			t.Errorf("%s: skipped %+v", field, r.Skipped)
 		}
 	}

@@ -130,7 +130,7 @@ func (d *driver) created(claims []claim, units []*planned) []claim {
 	var all []claim
 	for _, o := range kept {
 		i := owner[o.GetName()]
-		o.Origin.Unit = unhindered(units[i], units)
+		o.Origin.Unit = unblockedAncestor(units[i], units)
 		all = append(all, claim{o.ID(), o, units[i], i})
 	}
 	return all
@@ -161,9 +161,9 @@ func (d *driver) forPath(p *planned, rendered []manifests.Object) []manifests.Ob
 	return nil
 }
 
-// unhindered returns the nearest ancestor of a unit that waits for nothing. The namespace belongs
+// unblockedAncestor returns the nearest ancestor of a unit that waits for nothing. The namespace belongs
 // to that unit, because earlier units may have objects in it too.
-func unhindered(p *planned, units []*planned) string {
+func unblockedAncestor(p *planned, units []*planned) string {
 	for range units {
 		i := slices.IndexFunc(units, func(u *planned) bool { return u.Name == p.parent })
 		if len(p.After) == 0 || i < 0 || units[i] == p {

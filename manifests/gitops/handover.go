@@ -36,7 +36,7 @@ func (d *driver) handovers(objects []manifests.Object, charts *Charts) (all []Ha
 		switch {
 		case id.Kind == argocd.KindApplication && a.made():
 			all = append(all, Handover{Unit: unitName(id), Definition: id, AtCommit: a.declared.atCommit, HasWindow: a.declared.hasWindow})
-		case id.Kind == argocd.KindApplication && a.skipped != nil && !a.skipped.Meant: // only Argo CD can render it
+		case id.Kind == argocd.KindApplication && a.skipped != nil && !a.skipped.OnPurpose: // only Argo CD can render it
 			all = append(all, Handover{Unit: unitName(id), Definition: id})
 		case byFlux && a.made():
 			def := d.state.objects[id].object

@@ -96,7 +96,7 @@ func TestKustomizationsThatNeedAProgramAreSkipped(t *testing.T) {
 			repo["s/other.yaml"], repo["plain/a.yaml"] = other, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n"
 			c.change(repo)
 			r := expanded(t, repo, Options{}, "s")
-			if len(r.Skipped) != 1 || r.Skipped[0].Meant || !strings.Contains(r.Skipped[0].Reason, c.want) {
+			if len(r.Skipped) != 1 || r.Skipped[0].OnPurpose || !strings.Contains(r.Skipped[0].Reason, c.want) {
 				t.Errorf("skipped %+v, want %q", r.Skipped, c.want)
 			}
 			object(t, r, "ConfigMap shop/a")

@@ -98,7 +98,7 @@ type Kept struct {
 // Keep returns a copy of a result for Reuse. It returns nil if the same files, options and sources might give
 // another result: with generated values, the time, remote files, or definitions that could not be expanded.
 func Keep(r *Result, pool *packed.Pool) *Kept {
-	if r.asked == nil || r.read == nil || len(r.Frozen) > 0 || slices.ContainsFunc(r.Skipped, func(s Skipped) bool { return !s.Meant }) ||
+	if r.asked == nil || r.read == nil || len(r.Frozen) > 0 || slices.ContainsFunc(r.Skipped, func(s Skipped) bool { return !s.OnPurpose }) ||
 		slices.ContainsFunc(r.asked.all, func(e exchange) bool { return e.request == any(unrepeatable{}) }) {
 		return nil
 	}

@@ -20,14 +20,14 @@ func (d *driver) outcome() ([]Skipped, error) {
 	for _, id := range slices.SortedFunc(maps.Keys(d.attempt), manifests.ID.Compare) {
 		a := d.attempt[id]
 		var reason, cause error
-		meant, theirs := false, true
+		onPurpose, leftToTool := false, true
 		switch {
 		case a.fault != nil:
-			reason, theirs = d.located(a), false
+			reason, leftToTool = d.located(a), false
 		case a.waiting != nil:
-			reason, theirs = a.waiting, a.waiting.Theirs || d.options.Mode.skips()
+			reason, leftToTool = a.waiting, a.waiting.LeftToTool || d.options.Mode.skips()
 		case a.skipped != nil:
-			reason, cause, meant = a.skipped, a.skipped.Cause, a.skipped.Meant
+			reason, cause, onPurpose = a.skipped, a.skipped.Cause, a.skipped.OnPurpose
 		case len(a.declared.leftOut) > 0:
 			reason, cause = errors.New(strings.Join(a.declared.leftOut, "; ")), a.declared.leftOutCause
 		default:
@@ -35,8 +35,8 @@ func (d *driver) outcome() ([]Skipped, error) {
 		}
 		hasTool := d.known(id.GroupKind()) || d.operated(id.GroupKind())
 		skippable := hasTool || d.options.Mode.skips() && !d.final(a)
-		if !meant && !(theirs && skippable) {
-			if theirs {
+		if !onPurpose && !(leftToTool && skippable) {
+			if leftToTool {
 				reason = d.unmade(id, a.origin, reason)
 			}
 			faults = append(faults, reason)
@@ -44,7 +44,7 @@ func (d *driver) outcome() ([]Skipped, error) {
 		}
 		cause = cmp.Or(cause, reason)
 		skipped = append(skipped, Skipped{
-			Definition: id, Origin: a.origin, Reason: reason.Error(), Obstacle: manifests.ObstacleOf(cause), Meant: meant,
+			Definition: id, Origin: a.origin, Reason: reason.Error(), Obstacle: manifests.ObstacleOf(cause), OnPurpose: onPurpose,
 		})
 	}
 	return skipped, d.tolerated(causes(faults))

@@ -172,7 +172,7 @@ func (r *remotes) fetchOnce(ctx context.Context, q flux.GitRequest) (*source.Sna
 	}
 	snapshot, err := r.read(ctx, key, q)
 	unread := (*unreadError)(nil)
-	err = r.remembered(key, r.forgiven(ctx, err, errors.As(err, &unread), q.Provider))
+	err = r.remembered(key, r.skipIfUnavailable(ctx, err, errors.As(err, &unread), q.Provider))
 	if ctx.Err() != nil || temporary(err) {
 		return nil, err // a retry may succeed
 	}
@@ -268,9 +268,9 @@ type unreadError struct{ message string }
 
 func (e *unreadError) Error() string { return e.message }
 
-// forgiven converts an error into a skipped definition in two cases: the mode is not Strict, or
+// skipIfUnavailable converts an error into a skipped definition in two cases: the mode is not Strict, or
 // only the tool on the cluster gets the token that the server requires.
-func (r *remotes) forgiven(ctx context.Context, err error, denied bool, provider string) error {
+func (r *remotes) skipIfUnavailable(ctx context.Context, err error, denied bool, provider string) error {
 	switch tokens := provider != "" && provider != "generic"; {
 	case err == nil, ctx.Err() != nil:
 		return err

@@ -69,7 +69,7 @@ func (t operatorTool) resourceSet(ctx context.Context, def manifests.Object, s f
 	unit := unitName(def.ID())
 	where := fmt.Sprintf("%s: %s", def.Origin, unit)
 	if strings.EqualFold(def.GetAnnotations()[reconciles], "disabled") {
-		return nil, &skippedError{Meant: true, Err: fmt.Errorf("%s: disabled by annotation %s", where, reconciles)}
+		return nil, &skippedError{OnPurpose: true, Err: fmt.Errorf("%s: disabled by annotation %s", where, reconciles)}
 	}
 	var spec resourceSetSpec
 	text, err := json.Marshal(def.Object["spec"])
@@ -168,7 +168,10 @@ func (spec resourceSetSpec) inputs(def manifests.Object, where string, s flux.St
 			return nil, leave("spec.inputsFrom[%d] selects its providers by label, which is %w: write the inputs to spec.inputs",
 				i, manifests.Unsupported)
 		case !known:
-			return nil, &notYetError{Theirs: true, Err: fmt.Errorf("%s: spec.inputsFrom[%d] names %s, which is not in the repository", where, i, id)}
+			return nil, &notYetError{
+				LeftToTool: true,
+				Err:        fmt.Errorf("%s: spec.inputsFrom[%d] names %s, which is not in the repository", where, i, id),
+			}
 		case content["type"] != "Static":
 			return nil, leave("spec.inputsFrom[%d] names %s, which gets its inputs from a service (%v): write them to spec.inputs",
 				i, id, content["type"])

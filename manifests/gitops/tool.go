@@ -25,7 +25,7 @@ type tool interface {
 	// none.
 	stale(manifests.ID, *state) string
 	// expand renders one definition. It returns the same errors as flux.Expander.
-	expand(ctx context.Context, def manifests.Object, s *state, patient bool) (*declaration, error)
+	expand(ctx context.Context, def manifests.Object, s *state, waitForOptional bool) (*declaration, error)
 	// warnings returns warnings that belong to no single definition.
 	warnings() []string
 }
@@ -82,9 +82,9 @@ func (t fluxTool) content(def manifests.Object) any { return []any{flux.Content(
 
 func (t fluxTool) stale(id manifests.ID, s *state) string { return t.read[id].changed(s) }
 
-func (t fluxTool) expand(ctx context.Context, def manifests.Object, s *state, patient bool) (*declaration, error) {
+func (t fluxTool) expand(ctx context.Context, def manifests.Object, s *state, waitForOptional bool) (*declaration, error) {
 	seen := &reads{state: s, objects: map[manifests.ID]reading{}, lists: map[schema.GroupKind]string{}}
-	x, err := t.Expand(ctx, def, seen, patient)
+	x, err := t.Expand(ctx, def, seen, waitForOptional)
 	seen.state = nil // the state is replaced; the record of what was read is kept
 	t.read[def.ID()] = seen
 	if err != nil {

@@ -64,7 +64,7 @@ func (d *driver) units(static []manifests.Object) ([]*planned, error) {
 // before the end.
 func (d *driver) leaves() bool {
 	for _, a := range d.attempt {
-		if a.waiting != nil || a.skipped != nil && !a.skipped.Meant {
+		if a.waiting != nil || a.skipped != nil && !a.skipped.OnPurpose {
 			return true
 		}
 	}

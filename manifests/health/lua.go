@@ -77,7 +77,7 @@ func runLua(program *lua.FunctionProto, object map[string]any) (status, message 
 	m := &meter{Context: ctx, steps: maxSteps, text: maxText}
 	l := lua.NewState(lua.Options{SkipOpenLibs: true, CallStackSize: callDepth, RegistrySize: registers})
 	defer l.Close()
-	m.furnish(l)
+	m.openLibraries(l)
 	l.SetGlobal("obj", toLua(l, object, 0))
 	l.SetContext(m)
 	l.Push(l.NewFunctionFromProto(program))

@@ -16,9 +16,9 @@ var reach = map[string][]string{
 	"math":   {"random", "randomseed"},
 }
 
-// furnish opens the libraries that only compute. It adds limits to functions that create or
+// openLibraries opens the libraries that only compute. It adds limits to functions that create or
 // search text, because a single call can use any amount of memory or time.
-func (m *meter) furnish(l *lua.LState) {
+func (m *meter) openLibraries(l *lua.LState) {
 	call(l, lua.OpenBase, lua.BaseLibName)
 	call(l, lua.OpenTable, lua.TabLibName)
 	call(l, lua.OpenString, lua.StringLibName)

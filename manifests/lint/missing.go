@@ -137,7 +137,7 @@ func (c *checker) references() {
 		if !ok || r.optional || r.key != "" || c.unasked(r) || c.satisfied(e, r.to) {
 			continue
 		}
-		by := c.brings(r.to.Namespace, append(c.strangers(r.to), needing[r.to]...)...)
+		by := c.brings(r.to.Namespace, append(c.cannotContain(r.to), needing[r.to]...)...)
 		f := finding{
 			rule:    e.rule,
 			subject: r.subject(),

@@ -50,7 +50,7 @@ func (c *checker) dependsOn() {
 		}
 		for _, id := range append(ids, fluxDependencies(it)...) {
 			if c.target(id) == nil {
-				c.report(it, finding{rule: "missing-dependency", subject: id.String(), by: c.brings(id.Namespace, append(c.strangers(id), it)...),
+				c.report(it, finding{rule: "missing-dependency", subject: id.String(), by: c.brings(id.Namespace, append(c.cannotContain(id), it)...),
 					message: fmt.Sprintf("%s declares that it depends on %s, which is missing", it.id, id)})
 			}
 		}

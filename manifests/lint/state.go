@@ -254,9 +254,9 @@ func likeliest(candidates []*item, name string) []*item {
 	return candidates
 }
 
-// strangers returns objects that cannot contain the given one. A Helm chart does not contain
+// cannotContain returns objects that cannot contain the given one. A Helm chart does not contain
 // the Flux objects that it needs to be installed.
-func (s *state) strangers(to manifests.ID) []*item {
+func (s *state) cannotContain(to manifests.ID) []*item {
 	if !flux.Owns(to.GroupKind()) {
 		return nil
 	}

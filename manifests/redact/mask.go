@@ -97,7 +97,7 @@ func (t *Texts) Scrub(message string) string {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	longestFirst := func(a, b string) int { return cmp.Or(len(b)-len(a), cmp.Compare(a, b)) }
-	for _, text := range slices.SortedFunc(maps.Keys(t.telling), longestFirst) {
+	for _, text := range slices.SortedFunc(maps.Keys(t.distinctive), longestFirst) {
 		message = strings.ReplaceAll(message, text, masked)
 	}
 	return message

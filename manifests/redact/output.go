@@ -97,7 +97,7 @@ func (t *Texts) coverIn(c *cover) {
 	}
 	t.mu.RLock()
 	defer t.mu.RUnlock()
-	for _, set := range []map[string]bool{t.telling, t.plain, t.whole} {
+	for _, set := range []map[string]bool{t.distinctive, t.plain, t.whole} {
 		for value := range set {
 			for form := range forms(value) {
 				c.find(form)

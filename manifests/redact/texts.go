@@ -26,8 +26,8 @@ const (
 // Texts is a set of confidential texts. A nil *Texts is empty. It is safe for concurrent use.
 type Texts struct {
 	mu sync.RWMutex
-	// telling texts do not occur by chance, so they are hidden anywhere in a message.
-	telling map[string]bool
+	// distinctive texts do not occur by chance, so they are hidden anywhere in a message.
+	distinctive map[string]bool
 	// plain texts are common words. They are hidden only if they are the whole value.
 	// Otherwise, messages would become unreadable.
 	plain map[string]bool
@@ -40,8 +40,8 @@ type Texts struct {
 func (t *Texts) Add(texts ...string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.telling == nil {
-		t.telling, t.plain = map[string]bool{}, map[string]bool{}
+	if t.distinctive == nil {
+		t.distinctive, t.plain = map[string]bool{}, map[string]bool{}
 	}
 	for _, text := range texts {
 		switch {
@@ -49,9 +49,9 @@ func (t *Texts) Add(texts ...string) {
 		case ordinary.MatchString(text):
 			t.plain[text] = true
 		default:
-			t.telling[text] = true
+			t.distinctive[text] = true
 			if escaped := strconv.Quote(text); len(escaped) != len(text)+2 {
-				t.telling[escaped[1:len(escaped)-1]] = true
+				t.distinctive[escaped[1:len(escaped)-1]] = true
 			}
 		}
 	}
@@ -61,14 +61,14 @@ func (t *Texts) Add(texts ...string) {
 func (t *Texts) Clone() *Texts {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
-	return &Texts{telling: maps.Clone(t.telling), plain: maps.Clone(t.plain), whole: maps.Clone(t.whole)}
+	return &Texts{distinctive: maps.Clone(t.distinctive), plain: maps.Clone(t.plain), whole: maps.Clone(t.whole)}
 }
 
 // Size returns the bytes of the texts.
 func (t *Texts) Size() (size int) {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
-	for _, texts := range []map[string]bool{t.telling, t.plain, t.whole} {
+	for _, texts := range []map[string]bool{t.distinctive, t.plain, t.whole} {
 		for text := range texts {
 			size += len(text)
 		}
@@ -78,13 +78,13 @@ func (t *Texts) Size() (size int) {
 
 // Union returns a new set with the texts of all sets.
 func Union(sets ...*Texts) *Texts {
-	out := &Texts{telling: map[string]bool{}, plain: map[string]bool{}, whole: map[string]bool{}}
+	out := &Texts{distinctive: map[string]bool{}, plain: map[string]bool{}, whole: map[string]bool{}}
 	for _, t := range sets {
 		if t == nil {
 			continue
 		}
 		t.mu.RLock()
-		maps.Copy(out.telling, t.telling)
+		maps.Copy(out.distinctive, t.distinctive)
 		maps.Copy(out.plain, t.plain)
 		maps.Copy(out.whole, t.whole)
 		t.mu.RUnlock()
@@ -128,7 +128,7 @@ func (t *Texts) Quoted(message string) bool {
 	}
 	t.mu.RLock()
 	defer t.mu.RUnlock()
-	for text := range t.telling {
+	for text := range t.distinctive {
 		if len(text) <= len(message) && strings.Contains(message, text) {
 			return true
 		}

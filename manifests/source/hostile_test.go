@@ -192,7 +192,7 @@ func TestGarbageIsOneClearError(t *testing.T) {
 	garbage := bytes.Repeat([]byte("\x1b]0;owned\x07\xff\x00"), 500)
 	address := raw(t, garbage)
 	_, known := sshServer(t, t.TempDir(), func() ssh.PublicKey { _, p := identity(t, ""); return p }())
-	advert := func(body string) string { return answering(t, http.StatusOK, body) }
+	advert := func(body string) string { return serverReturning(t, http.StatusOK, body) }
 	pack := "001e# service=git-upload-pack\n0000"
 	for name, o := range map[string]Options{
 		"http":           {URL: "http://" + address + "/x.git"},

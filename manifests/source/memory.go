@@ -55,8 +55,8 @@ type look struct {
 const (
 	// failureLasts is how long a failed request stands in for others.
 	failureLasts = 10 * time.Second
-	// turnPatience is how long a caller without Options.Since waits for the download of another.
-	turnPatience = 10 * time.Second
+	// turnTimeout is how long a caller without Options.Since waits for the download of another.
+	turnTimeout = 10 * time.Second
 )
 
 // serves reports whether the look stands in for a request at now, of a caller who accepts answers after since.
@@ -101,7 +101,7 @@ func (f *fetch) turn(ctx context.Context, r *remote) (done func(), err error) {
 	if !f.Since.IsZero() {
 		return f.Memory.turns.Lock(ctx, f.keyOf(r))
 	}
-	bounded, cancel := context.WithTimeout(ctx, turnPatience)
+	bounded, cancel := context.WithTimeout(ctx, turnTimeout)
 	defer cancel()
 	if done, err = f.Memory.turns.Lock(bounded, f.keyOf(r)); err != nil {
 		return func() {}, context.Cause(ctx)

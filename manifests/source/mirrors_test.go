@@ -15,8 +15,8 @@ import (
 
 const noServer = "http://127.0.0.1:1/repo.git"
 
-// answering starts a server that returns the same response to every request.
-func answering(t *testing.T, status int, body string) string {
+// serverReturning starts a server that returns the same response to every request.
+func serverReturning(t *testing.T, status int, body string) string {
 	t.Helper()
 	return serve(t, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "application/x-git-upload-pack-advertisement")
@@ -41,15 +41,15 @@ func warned(snap *Snapshot, parts ...string) bool {
 func TestMirrorsAreTriedInOrder(t *testing.T) {
 	r, first, second, _ := history(t)
 	good := serve(t, gitHandler(t, r.dir)) + "/repo.git"
-	missing := answering(t, http.StatusNotFound, "")
+	missing := serverReturning(t, http.StatusNotFound, "")
 	for name, test := range map[string]struct {
 		main, why string
 	}{
 		"nothing listens": {noServer, "refused"},
-		"denied":          {answering(t, http.StatusUnauthorized, ""), "credentials"},
+		"denied":          {serverReturning(t, http.StatusUnauthorized, ""), "credentials"},
 		"absent":          {missing, "not found"},
-		"out of order":    {answering(t, http.StatusNotImplemented, ""), "status 501"},
-		"not Git":         {answering(t, http.StatusOK, "<html>welcome</html>"), "not from a Git server"},
+		"out of order":    {serverReturning(t, http.StatusNotImplemented, ""), "status 501"},
+		"not Git":         {serverReturning(t, http.StatusOK, "<html>welcome</html>"), "not from a Git server"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			snap := fetchOK(t, Options{URL: test.main, Mirrors: []Mirror{{URL: missing}, {URL: good}}})

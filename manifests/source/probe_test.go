@@ -14,7 +14,7 @@ func TestProbe(t *testing.T) {
 	hangs := serve(t, http.HandlerFunc(func(_ http.ResponseWriter, request *http.Request) { <-request.Context().Done() })) + "/repo.git"
 	answers, err := Probe(t.Context(), Options{
 		URL: noServer, Auth: Auth{Username: "robot", Password: "s3cret-token"},
-		Mirrors: []Mirror{{URL: good}, {URL: hangs}, {URL: "file://" + r.dir}, {URL: answering(t, http.StatusUnauthorized, "")}},
+		Mirrors: []Mirror{{URL: good}, {URL: hangs}, {URL: "file://" + r.dir}, {URL: serverReturning(t, http.StatusUnauthorized, "")}},
 	}, time.Second)
 	if err != nil || len(answers) != 5 {
 		t.Fatalf("%+v, %v", answers, err)

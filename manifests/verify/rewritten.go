@@ -18,19 +18,19 @@ func withoutRewritten(want, have map[string]any, except []string) (w, h map[stri
 func sharedOrFilled(value, other any, except []string) any {
 	switch value := value.(type) {
 	case map[string]any:
-		theirs, _ := other.(map[string]any)
+		inOther, _ := other.(map[string]any)
 		out := make(map[string]any, len(value))
 		for key, below := range value {
-			if _, shared := theirs[key]; shared || filled(key, below, except) {
-				out[key] = sharedOrFilled(below, theirs[key], except)
+			if _, shared := inOther[key]; shared || filled(key, below, except) {
+				out[key] = sharedOrFilled(below, inOther[key], except)
 			}
 		}
 		return out
 	case []any:
-		theirs, _ := other.([]any)
+		inOther, _ := other.([]any)
 		out := slices.Clone(value)
-		for i := range min(len(value), len(theirs)) {
-			out[i] = sharedOrFilled(value[i], theirs[i], except)
+		for i := range min(len(value), len(inOther)) {
+			out[i] = sharedOrFilled(value[i], inOther[i], except)
 		}
 		return out
 	}

@@ -55,9 +55,9 @@ func TestAwaitStable(t *testing.T) {
 	}{
 		"undisturbed":          {[]func(){listed}, 31 * time.Second, ""},
 		"a relapse":            {[]func(){listed, down, up}, 33 * time.Second, ""},
-		"never seen":           {nil, patience(30 * time.Second), "cannot watch whether"},
-		"ill to the end":       {[]func(){listed, down}, patience(30 * time.Second), "became unhealthy 1 times, last: Failed: it crashed"},
-		"up and down all long": {flapping(listed, down, up), patience(30 * time.Second), "last: Failed: it crashed"},
+		"never seen":           {nil, stabilityTimeout(30 * time.Second), "cannot watch whether"},
+		"ill to the end":       {[]func(){listed, down}, stabilityTimeout(30 * time.Second), "became unhealthy 1 times, last: Failed: it crashed"},
+		"up and down all long": {flapping(listed, down, up), stabilityTimeout(30 * time.Second), "last: Failed: it crashed"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

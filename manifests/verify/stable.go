@@ -24,8 +24,8 @@ type Wait struct {
 	Since, Until time.Time
 }
 
-// patience returns the time limit for the whole wait.
-func patience(need time.Duration) time.Duration { return 3*need + time.Minute }
+// stabilityTimeout returns the time limit for the whole wait.
+func stabilityTimeout(need time.Duration) time.Duration { return 3*need + time.Minute }
 
 // watchEvent is a message from a watch to the loop.
 type watchEvent struct {
@@ -59,7 +59,7 @@ func (v *verifier) settle(ctx context.Context) ([]Finding, error) {
 
 func (v *verifier) awaitStable(ctx context.Context, w *stabilityCheck, events <-chan watchEvent) ([]Finding, error) {
 	started := v.Clock.Now()
-	until := started.Add(patience(v.StableFor))
+	until := started.Add(stabilityTimeout(v.StableFor))
 	w.begin(started)
 	for {
 		now := v.Clock.Now()

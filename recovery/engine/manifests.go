@@ -201,7 +201,7 @@ func (r *Rendered) configure(snapshot *source.Snapshot) {
 func unreadOf(expanded *gitops.Result) (unread []manifests.Warning) {
 	const most = 50 // they go into the report, which has a limit
 	for _, s := range expanded.Skipped {
-		if !s.Meant {
+		if !s.OnPurpose {
 			reason := text.Line(strings.TrimPrefix(s.Reason, s.Origin.String()+": "), 2000)
 			unread = append(unread, manifests.NotChecked.Warningf(s.Origin, "%s", reason))
 		}

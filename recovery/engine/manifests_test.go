@@ -12,7 +12,7 @@ func TestUnreadAreThePartsThatAreMissing(t *testing.T) {
 	got := manifests.Lines(unreadOf(&gitops.Result{
 		Warnings: []manifests.Warning{manifests.Warningf("other"), manifests.NotChecked.Warningf(manifests.Origin{File: "chart"}, "offline")},
 		Skipped: []gitops.Skipped{
-			{Reason: "suspended", Meant: true},
+			{Reason: "suspended", OnPurpose: true},
 			{Origin: manifests.Origin{File: "a.yaml", Line: 3}, Reason: "a.yaml:3: needs\na ConfigMap"},
 		},
 	}))

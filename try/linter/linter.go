@@ -125,7 +125,7 @@ func (r *Result) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 	in := lint.Input{Objects: rendered.Objects, Units: rendered.Units, Faults: pitfalls, OpaqueSecrets: OpaqueSecrets(o.BootstrapSecrets), Private: rendered.Private}
 	in.Given, in.Empty = o.BootstrapSecrets, rendered.Empty
 	for _, s := range rendered.Skipped {
-		if s.Meant {
+		if s.OnPurpose {
 			warnings = append(warnings, "skipped: "+s.Reason)
 		} else {
 			in.Unread = append(in.Unread, lint.Unread{Definition: s.Definition, Origin: s.Origin, Reason: s.Reason, Obstacle: s.Obstacle})

@@ -118,8 +118,8 @@ type Expansion struct {
 	LeftOut string
 	// Cause is the underlying error, if a Renderer returned one.
 	Cause error
-	// Meant is true if the definition itself disables its expansion.
-	Meant bool
+	// OnPurpose is true if the definition itself disables its expansion.
+	OnPurpose bool
 	// Elsewhere is the other cluster that the Application deploys to; "" if it was not left out for
 	// this reason.
 	Elsewhere string
@@ -134,7 +134,7 @@ func UnitName(o manifests.Object) string {
 // leftOut is the error for a definition that is left out.
 type leftOut struct {
 	reason    string
-	meant     bool
+	onPurpose bool
 	elsewhere string
 	err       error
 }
@@ -149,7 +149,7 @@ func leaveOut(format string, args ...any) error {
 
 // leaveAlone returns the error for a definition that disables itself or targets another cluster.
 func leaveAlone(format string, args ...any) error {
-	return &leftOut{reason: fmt.Sprintf(format, args...), meant: true}
+	return &leftOut{reason: fmt.Sprintf(format, args...), onPurpose: true}
 }
 
 // reasonOf returns why an error leaves a definition out; "" if the error ends the rendering.
@@ -175,7 +175,7 @@ func (e *Expander) Application(ctx context.Context, o manifests.Object, after []
 		if reason := reasonOf(err); reason != "" {
 			out := &Expansion{LeftOut: reason, Cause: err, Warnings: x.warnings}
 			if l := (*leftOut)(nil); errors.As(err, &l) {
-				out.Meant, out.Elsewhere = l.meant, l.elsewhere
+				out.OnPurpose, out.Elsewhere = l.onPurpose, l.elsewhere
 			}
 			return out, nil
 		}

@@ -39,7 +39,7 @@ func (r *reader) data(field, kind, name string, optional bool) (map[string][]byt
 			return nil, r.faultf(field, "names %s, which cannot be read: %w", id, err)
 		}
 		return data, nil
-	case optional && !r.patient:
+	case optional && !r.waitForOptional:
 		return nil, nil
 	}
 	return nil, &NotYetError{Optional: optional, Needs: id, Err: r.faultf(field,

@@ -84,7 +84,7 @@ func (r *reader) notFetched(field string, id manifests.ID, spec gitSpec, err err
 	)
 	switch {
 	case errors.As(err, &skipped):
-		return &SkippedError{Meant: skipped.Meant, Err: r.faultf(field, "names %s, which %w", id, skipped.Err)}
+		return &SkippedError{OnPurpose: skipped.OnPurpose, Err: r.faultf(field, "names %s, which %w", id, skipped.Err)}
 	case errors.As(err, &unreachable): // a retry may succeed
 		return r.faultf(field, "names %s: %w", id, err)
 	case errors.As(err, &gone) && spec.Ref == (gitRef{}):
@@ -109,7 +109,7 @@ func (e *Expander) ociRepository(ctx context.Context, r *reader, field string, i
 	if err != nil {
 		var skipped *SkippedError
 		if errors.As(err, &skipped) {
-			return nil, &SkippedError{Meant: skipped.Meant, Err: r.faultf(field, "names %s, which %w", id, skipped.Err)}
+			return nil, &SkippedError{OnPurpose: skipped.OnPurpose, Err: r.faultf(field, "names %s, which %w", id, skipped.Err)}
 		}
 		return nil, r.faultf(field, "names %s, which cannot be pulled: %w", id, err)
 	}

@@ -193,13 +193,13 @@ type Expansion struct {
 	AsksForKinds bool
 }
 
-// Expand renders one definition. If patient is true, it waits for optional input that another unit
+// Expand renders one definition. If waitForOptional is true, it waits for optional input that another unit
 // may still render.
 //
 // It returns *NotYetError if an input is missing, *SkippedError if the definition cannot or must
 // not be expanded here, and *DefinitionError if the definition is invalid.
-func (e *Expander) Expand(ctx context.Context, def manifests.Object, s State, patient bool) (*Expansion, error) {
-	r := &reader{def: def, unit: UnitName(def.ID()), state: s, patient: patient, closed: e.Closed}
+func (e *Expander) Expand(ctx context.Context, def manifests.Object, s State, waitForOptional bool) (*Expansion, error) {
+	r := &reader{def: def, unit: UnitName(def.ID()), state: s, waitForOptional: waitForOptional, closed: e.Closed}
 	r.Behavior = e.Behavior
 	var x *Expansion
 	var err error
@@ -232,9 +232,9 @@ type NotYetError struct {
 	Err error
 	// Optional is true if the definition can be expanded without the input.
 	Optional bool
-	// Theirs is true if the input is not a bootstrap Secret, so that the tool itself may find it. If
+	// LeftToTool is true if the input is not a bootstrap Secret, so that the tool itself may find it. If
 	// the manifests install the tool, the unit can be left to it.
-	Theirs bool
+	LeftToTool bool
 	// Needs is the missing Secret or ConfigMap, if that is the input.
 	Needs manifests.ID
 }
@@ -245,9 +245,9 @@ func (e *NotYetError) Unwrap() error { return e.Err }
 // SkippedError means that a definition is not expanded.
 type SkippedError struct {
 	Err error
-	// Meant is true if the definition disables itself. Otherwise its objects are missing until Flux
+	// OnPurpose is true if the definition disables itself. Otherwise its objects are missing until Flux
 	// creates them.
-	Meant bool
+	OnPurpose bool
 	// Cause is the error that Err only quotes, if any. It is not wrapped, because it no longer ends the
 	// rendering.
 	Cause error
@@ -284,12 +284,12 @@ func (e *DefinitionError) Unwrap() error { return e.Err }
 // reader reads one definition.
 type reader struct {
 	Behavior
-	def      manifests.Object
-	unit     string
-	state    State
-	patient  bool
-	closed   bool // same as Expander.Closed
-	warnings []manifests.Warning
+	def             manifests.Object
+	unit            string
+	state           State
+	waitForOptional bool
+	closed          bool // same as Expander.Closed
+	warnings        []manifests.Warning
 	// redact lists the values from Secrets in the values of a chart.
 	redact []string
 }

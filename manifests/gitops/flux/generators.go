@@ -98,8 +98,8 @@ func (e *Expander) externalArtifact(ctx context.Context, r *reader, field string
 		return nil, r.unsupportedf(field, "names %s, which is %w, because it does not come from an ArtifactGenerator", id, manifests.Unsupported)
 	}
 	return nil, cmp.Or[error](unsure, &NotYetError{
-		Theirs: true,
-		Err:    r.faultf(field, "names %s, which no ArtifactGenerator in the repository creates", id),
+		LeftToTool: true,
+		Err:        r.faultf(field, "names %s, which no ArtifactGenerator in the repository creates", id),
 	})
 }
 

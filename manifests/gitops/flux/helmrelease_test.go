@@ -188,7 +188,7 @@ func TestFaultsOfAHelmRelease(t *testing.T) {
 	fails(t, e, hr(chart, "values: [1]")+repository, "spec cannot be read")
 	e.Charts = nil
 	err := fails(t, e, hr(chart)+repository, "Helm charts are not rendered here")
-	if skipped := (*SkippedError)(nil); !errors.As(err, &skipped) || skipped.Meant {
+	if skipped := (*SkippedError)(nil); !errors.As(err, &skipped) || skipped.OnPurpose {
 		t.Errorf("error %#v", err)
 	}
 }

@@ -54,7 +54,7 @@ func (r *reader) readyBy(field, expr string, on manifests.ID) error {
 	}
 	dep, ok := r.state.Get(on)
 	if !ok {
-		if r.patient {
+		if r.waitForOptional {
 			return &NotYetError{Optional: true, Err: r.faultf(field, "refers to %s, which is not in the repository", on)}
 		}
 		return nil // the code that orders the units reports the missing one

@@ -37,7 +37,7 @@ func TestReadyExpressions(t *testing.T) {
 			x, err := expand(t, expander(app()), text)
 			if c.skipped != "" {
 				var skipped *SkippedError
-				if !errors.As(err, &skipped) || skipped.Meant || !strings.Contains(err.Error(), c.skipped) || !strings.Contains(err.Error(), "s/k.yaml:1: Kustomization flux-system/app: spec.dependsOn[0].readyExpr") {
+				if !errors.As(err, &skipped) || skipped.OnPurpose || !strings.Contains(err.Error(), c.skipped) || !strings.Contains(err.Error(), "s/k.yaml:1: Kustomization flux-system/app: spec.dependsOn[0].readyExpr") {
 					t.Fatalf("got %v, want it left out: %s", err, c.skipped)
 				}
 				return

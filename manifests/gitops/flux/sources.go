@@ -80,7 +80,7 @@ func (e *Expander) sourceWithin(ctx context.Context, r *reader, field string, re
 
 // missing returns the error for a source that no unit has rendered so far.
 func missing(r *reader, field string, id manifests.ID) error {
-	return &NotYetError{Theirs: true, Err: r.faultf(field, "names %s, which is not in the repository", id)}
+	return &NotYetError{LeftToTool: true, Err: r.faultf(field, "names %s, which is not in the repository", id)}
 }
 
 func (e *Expander) gitRepository(ctx context.Context, r *reader, field string, id manifests.ID, above []string) (*sourceTree, error) {
@@ -89,7 +89,7 @@ func (e *Expander) gitRepository(ctx context.Context, r *reader, field string, i
 		if id.Name != Bootstrap {
 			return nil, missing(r, field, id)
 		}
-		if r.patient {
+		if r.waitForOptional {
 			return nil, &NotYetError{Optional: true, Err: missing(r, field, id)}
 		}
 		return e.own(r, gitSpec{}, id)

@@ -49,13 +49,13 @@ func TestGitRepositoryForThisRepository(t *testing.T) {
 				e.Snapshot.Ref = c.ref
 			}
 			_, err := expand(t, e, c.text)
-			if skipped := (*SkippedError)(nil); c.own != (err == nil) || !c.own && (!errors.As(err, &skipped) || skipped.Meant) {
+			if skipped := (*SkippedError)(nil); c.own != (err == nil) || !c.own && (!errors.As(err, &skipped) || skipped.OnPurpose) {
 				t.Errorf("error %v", err)
 			}
 		})
 	}
 	err := fails(t, expander(nil), from("gone"), "names GitRepository.source.toolkit.fluxcd.io flux-system/gone, which is not in the repository")
-	if missing := (*NotYetError)(nil); !errors.As(err, &missing) || !missing.Theirs {
+	if missing := (*NotYetError)(nil); !errors.As(err, &missing) || !missing.LeftToTool {
 		t.Errorf("error %#v", err)
 	}
 }

@@ -32,7 +32,7 @@ func TestChartInTheRepository(t *testing.T) {
 		t.Errorf("origin is %v", o)
 	}
 	if _, err := c.ReadFile("secret/key"); err == nil {
-		t.Error(".helmignore is not heeded")
+		t.Error(".helmignore is not respected")
 	}
 	if data, err := c.ReadFile("values-other.yaml"); err != nil || string(data) != "replicas: 7\n" {
 		t.Errorf("got %q, %v", data, err)
