@@ -213,7 +213,7 @@ func (c *checker) withinRange(it *item, limit map[string]any, w *workload, x con
 			for _, part := range []string{"limits", "requests"} {
 				q, given := quantity(nested.Map(x.raw, "resources", part)[res])
 				outside := bound == "max" && q.Cmp(most) > 0 || bound == "min" && q.Cmp(most) < 0
-				if given && outside && !slices.Contains([]string{"min limits"}, bound+" "+part) {
+				if given && outside && (bound != "min" || part != "limits") {
 					c.report(w.item, finding{rule: "limit-range-refuses", subject: x.name + " " + part + "." + res,
 						message: fmt.Sprintf("%s has %s of %s %s, and %s (%s) has the %s %s",
 							x.name, part, res, q.String(), it.id, it.Origin, bound, most.String())})

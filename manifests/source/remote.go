@@ -80,11 +80,7 @@ func (r *remote) parseURL(raw string) error {
 	default:
 		return fmt.Errorf("repository URL scheme %q is not supported: use https, ssh or file", printable(scheme))
 	}
-	r.setURL(u, scheme)
-	return r.check()
-}
 
-func (r *remote) setURL(u *url.URL, scheme string) {
 	port, _ := strconv.Atoi(u.Port())
 	r.endpoint = transport.Endpoint{Protocol: scheme, Host: u.Hostname(), Port: port, Path: u.Path}
 	clean := url.URL{Scheme: scheme, Host: strings.ToLower(u.Host), Path: u.Path}
@@ -104,6 +100,7 @@ func (r *remote) setURL(u *url.URL, scheme string) {
 	}
 	r.display, r.identity = clean.String(), clean.String()
 	r.clearText = scheme == "http" && (r.auth.Password != "" || r.auth.BearerToken != "" || r.auth.Username != "")
+	return r.check()
 }
 
 func (r *remote) setPath(path string) error {

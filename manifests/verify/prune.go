@@ -225,31 +225,26 @@ func (p *pruner) owned(from string, path []string, fields map[string]any, want, 
 			p.both(from, at, []string{name}, want, have)
 			continue
 		}
-		p.ownedBelow(from, at, deeper, want, have)
-	}
-}
-
-// ownedBelow does the same for a nested field. It also removes the field if nothing is left.
-func (p *pruner) ownedBelow(from string, path []string, fields map[string]any, want, have map[string]any) {
-	name := path[len(path)-1]
-	left := -1
-	switch h := have[name].(type) {
-	case map[string]any:
-		w, _ := want[name].(map[string]any)
-		if w == nil {
-			w = map[string]any{}
+		// A nested field is removed too if nothing is left in it.
+		left := -1
+		switch h := have[name].(type) {
+		case map[string]any:
+			w, _ := want[name].(map[string]any)
+			if w == nil {
+				w = map[string]any{}
+			}
+			p.owned(from, at, deeper, w, h)
+			if deeper["."] != nil {
+				left = len(h)
+			}
+		case []any:
+			w, _ := want[name].([]any)
+			h = p.elements(from, at, deeper, w, h)
+			have[name], left = h, len(h)
 		}
-		p.owned(from, path, fields, w, h)
-		if fields["."] != nil {
-			left = len(h)
+		if left == 0 && want[name] == nil {
+			delete(have, name)
 		}
-	case []any:
-		w, _ := want[name].([]any)
-		h = p.elements(from, path, fields, w, h)
-		have[name], left = h, len(h)
-	}
-	if left == 0 && want[name] == nil {
-		delete(have, name)
 	}
 }
 

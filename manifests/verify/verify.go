@@ -192,19 +192,9 @@ func Verify(ctx context.Context, objects []manifests.Object, o Options) (*Report
 	if err != nil || o.StableFor <= 0 || !report.Clean() {
 		return report, err
 	}
-	return verifyAgain(ctx, objects, o, client)
-}
 
-func verifyOnce(ctx context.Context, v *verifier) (*Report, error) {
-	if err := v.run(klog.NewContext(ctx, v.Log.V(1))); err != nil {
-		return nil, fmt.Errorf("verify the cluster: %w", err)
-	}
-	return v.finish(), nil
-}
-
-// verifyAgain waits until the objects have stayed healthy and compares them again. Objects that
-// became unhealthy are reported as unhealthy, even if they have recovered.
-func verifyAgain(ctx context.Context, objects []manifests.Object, o Options, client *cluster.Client) (*Report, error) {
+	// Wait until the objects have stayed healthy, and compare them again. Objects that became
+	// unhealthy are reported as unhealthy, even if they have recovered.
 	v := newVerifier(objects, o, client)
 	if err := v.prepare(klog.NewContext(ctx, o.Log.V(1))); err != nil {
 		return nil, fmt.Errorf("verify the cluster: %w", err)
@@ -213,7 +203,7 @@ func verifyAgain(ctx context.Context, objects []manifests.Object, o Options, cli
 	if err != nil {
 		return nil, fmt.Errorf("wait until the cluster is stable: %w", err)
 	}
-	report, err := verifyOnce(ctx, newVerifier(objects, o, client))
+	report, err = verifyOnce(ctx, newVerifier(objects, o, client))
 	if err != nil {
 		return nil, err
 	}
@@ -223,6 +213,13 @@ func verifyAgain(ctx context.Context, objects []manifests.Object, o Options, cli
 	}
 	report.StableFor = o.StableFor
 	return report, nil
+}
+
+func verifyOnce(ctx context.Context, v *verifier) (*Report, error) {
+	if err := v.run(klog.NewContext(ctx, v.Log.V(1))); err != nil {
+		return nil, fmt.Errorf("verify the cluster: %w", err)
+	}
+	return v.finish(), nil
 }
 
 // defaultConcurrency saturates a control plane with 2 cores.

@@ -176,12 +176,9 @@ func (s *set) application(template map[string]any, p params) (manifests.Object, 
 		return manifests.Object{}, fmt.Errorf("two Applications get the name %q: add a parameter that makes the name unique", cut(name))
 	}
 	s.names[name] = true
-	return s.finished(app, metadata)
-}
 
-// finished returns the Application as the ApplicationSet controller would create it. The conversion
-// to JSON and back gives the values the same types as in other objects.
-func (s *set) finished(app, metadata map[string]any) (manifests.Object, error) {
+	// Build the Application as the ApplicationSet controller would. The conversion to JSON and back
+	// gives the values the same types as in other objects.
 	text, err := json.Marshal(map[string]any{
 		"apiVersion": Group + "/v1alpha1", "kind": KindApplication, "metadata": metadata, "spec": app["spec"],
 	})
