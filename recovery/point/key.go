@@ -154,7 +154,7 @@ const (
 		`"cluster":{"name":"","path":"cluster","ca":"Rotate","ready":{"timeout":"20m0s","minReadyNodes":1}},"state":[{"path":"clusters/"}],"waves":{"timeout":"10m0s"},` +
 		`"teardown":{"policy":"Allowed","timeout":"30m0s","loss":{"policy":"Refuse","unreachable":"Refuse"}},"objective":{},"drill":{"profile":"Quarantine"},` +
 		`"evaluate":{"every":"30m0s"},"runHistoryLimit":100},"run":"-rebuild-20","time":"20Z","verified":true,"operation":"Rebuild","ref":"refs/heads/main",` +
-		`"commit":"","previous":"","packs":["",""],"setting":""}`
+		`"commit":"","imageTags":"","previous":"","packs":["",""],"setting":""}`
 )
 
 // seal compresses and encrypts content.
