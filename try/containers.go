@@ -39,7 +39,8 @@ func (c *Cluster) addUnpulled(r *report.Report) {
 }
 
 // networkError matches what programs print when they cannot reach another machine.
-var networkError = regexp.MustCompile(`(?i)dial (tcp|udp)|no such host|unreachable|no route to host|timed out|timeout|deadline exceeded|server misbehaving|` +
+var networkError = regexp.MustCompile(`(?i)dial (tcp|udp)|no such host|unreachable|no route to host|` +
+	`timed out|timeout|deadline exceeded|server misbehaving|` +
 	`name resolution|(not|unable to|n't) (resolve|connect)|unknownhost|getaddrinfo|ENOTFOUND|EAI_AGAIN|bad address|name or service not known`)
 
 const placeholderCaveat = "--bootstrap-secret creates Secrets without their content; use --bootstrap-file"

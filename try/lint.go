@@ -145,7 +145,9 @@ func (t *Trial) checkTogether(ctx context.Context, c target, faults []lint.Fault
 		left, c.Paths = append(slices.Clip(left), c.Paths[i]), without(c.Paths, c.Paths[i])
 		return t.checkTogether(ctx, c, append(slices.Clip(faults), f), left)
 	}
-	if out.left = left; !slices.Contains(out.Gaps, linter.Unfinished) && slices.ContainsFunc(faults, func(f lint.Fault) bool { return f.Hides && f.Rule != lint.NotChecked }) {
+	out.left = left
+	hides := func(f lint.Fault) bool { return f.Hides && f.Rule != lint.NotChecked }
+	if !slices.Contains(out.Gaps, linter.Unfinished) && slices.ContainsFunc(faults, hides) {
 		out.Gaps = append(out.Gaps, linter.Unfinished)
 	}
 	return out, err
@@ -159,7 +161,8 @@ func (t *Trial) ofPath(c target, p string, found []lint.Fault) []lint.Fault {
 		found[0].Hides = true
 		return found
 	}
-	f.Rule, f.Fix = lint.NotChecked, "If a cluster deploys it, correct it. Otherwise delete it, or list the clusters in .refloat.yaml (refloat try --init)."
+	f.Rule = lint.NotChecked
+	f.Fix = "If a cluster deploys it, correct it. Otherwise delete it, or list the clusters in .refloat.yaml (refloat try --init)."
 	if isChart {
 		f.Fix = "If the chart needs values, pass them: refloat try --path " + p + " --values FILE."
 	}
@@ -248,7 +251,8 @@ func (t *Trial) findSkipped(now checked) {
 		if ext := path.Ext(name); (ext == ".yaml" || ext == ".yml") && !used[name] && !strings.HasPrefix(path.Base(name), "kustomization.") {
 			if data, _ := fs.ReadFile(t.current.FS, name); content.Match(data) {
 				now.Report.Add(lint.NotChecked, lint.Warning, manifests.Origin{File: name}, "no object was read from this file")
-				now.Report.Findings[slices.IndexFunc(now.Report.Findings, func(f lint.Finding) bool { return f.Origin.File == name })].Fix = "Check the command that wrote it."
+				at := slices.IndexFunc(now.Report.Findings, func(f lint.Finding) bool { return f.Origin.File == name })
+				now.Report.Findings[at].Fix = "Check the command that wrote it."
 			}
 		}
 		return nil

@@ -56,11 +56,16 @@ func Plan(r Request) (plan *v1alpha1.RecoveryPlan, omitted int) {
 	spec.Drill.Overrides, omitted = overrides(r.Objects)
 	if r.Egress { // the workloads could harm production, as in any other drill
 		spec.Teardown = v1alpha1.TeardownPolicy{}
-		spec.Drill.Overrides = slices.DeleteFunc(spec.Drill.Overrides, func(o v1alpha1.DrillOverride) bool { return o.Action == v1alpha1.DrillKeep })
+		spec.Drill.Overrides = slices.DeleteFunc(spec.Drill.Overrides, func(o v1alpha1.DrillOverride) bool {
+			return o.Action == v1alpha1.DrillKeep
+		})
 	}
 	for _, s := range r.Options.BootstrapSecrets {
 		if s.Kind == "Secret" {
-			spec.BootstrapSecrets = append(spec.BootstrapSecrets, v1alpha1.BootstrapSecret{SecretRef: v1alpha1.LocalSecretReference{Name: s.Name}, Namespace: s.Namespace})
+			spec.BootstrapSecrets = append(spec.BootstrapSecrets, v1alpha1.BootstrapSecret{
+				SecretRef: v1alpha1.LocalSecretReference{Name: s.Name},
+				Namespace: s.Namespace,
+			})
 		}
 	}
 	for _, m := range r.Options.Helm.Mirrors {
@@ -104,8 +109,8 @@ func Secrets(bootstrap []gitops.BootstrapSecret) (secrets []*corev1.Secret, err 
 		case len(other.Data) == 0:
 			byName[s.Name] = s
 		case len(s.Data) > 0 && !(maps.EqualFunc(s.Data, other.Data, bytes.Equal) && maps.Equal(s.Labels, other.Labels)):
-			return nil, fmt.Errorf("the bootstrap Secrets %s/%s and %s/%s differ, but a drill can have only one Secret with this name. Rename one, or use --lint-only",
-				other.Namespace, s.Name, s.Namespace, s.Name)
+			return nil, fmt.Errorf("the bootstrap Secrets %s/%s and %s/%s differ, but a drill can have only one Secret with this name. "+
+				"Rename one, or use --lint-only", other.Namespace, s.Name, s.Namespace, s.Name)
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(byName)) {

@@ -115,7 +115,14 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 	c.addSkipped(r.Unread)
 	c.addUnpulled(r)
 	if v := r.Verification; v.Matches() && r.RecoveryTimeSeconds != nil {
-		c.Verdict, c.Drill = Yes, &Drill{Kubernetes: kubernetes, Seconds: *r.RecoveryTimeSeconds, Matched: v.Matched, NotProvable: v.NotProvable, Containers: c.Sandbox.Containers}
+		c.Verdict = Yes
+		c.Drill = &Drill{
+			Kubernetes:  kubernetes,
+			Seconds:     *r.RecoveryTimeSeconds,
+			Matched:     v.Matched,
+			NotProvable: v.NotProvable,
+			Containers:  c.Sandbox.Containers,
+		}
 		c.Drill.Reclassed, c.Drill.Keyless = changes(r, drill.StorageClassRule), c.Sandbox.Keyless
 		if omitted > 0 {
 			c.Gaps = append(c.Gaps, "the drill left out "+text.Count(omitted, "object")+" with CRDs from elsewhere")

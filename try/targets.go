@@ -119,7 +119,8 @@ func (t *Trial) configured() []target {
 			p := path.Clean("./" + s.Path)
 			one.Paths, one.Values[p], one.namespaces[p] = append(one.Paths, p), s.ValuesFiles, s.Namespace
 		}
-		if all = append(all, one); slices.ContainsFunc(one.Paths, func(p string) bool { return entry.Within(p, t.Tree.Dir) || entry.Within(t.Tree.Dir, p) }) {
+		all = append(all, one)
+		if slices.ContainsFunc(one.Paths, func(p string) bool { return entry.Within(p, t.Tree.Dir) || entry.Within(t.Tree.Dir, p) }) {
 			near = append(near, one)
 		}
 	}
@@ -232,7 +233,8 @@ func (t *Trial) unreadFaults(c target) (faults []lint.Fault) {
 	files := map[string][]string{}
 	var first []entry.Unread
 	for _, u := range t.survey.Unread {
-		if t.Rendered || len(t.Paths) > 0 && !slices.ContainsFunc(c.Paths, func(p string) bool { return entry.Within(u.File, p) }) || t.ignores(lint.NotChecked, u.File) {
+		contains := func(p string) bool { return entry.Within(u.File, p) }
+		if t.Rendered || len(t.Paths) > 0 && !slices.ContainsFunc(c.Paths, contains) || t.ignores(lint.NotChecked, u.File) {
 			continue
 		}
 		if len(files[u.Name()]) == 0 {
@@ -241,7 +243,11 @@ func (t *Trial) unreadFaults(c target) (faults []lint.Fault) {
 		files[u.Name()] = append(files[u.Name()], u.File)
 	}
 	for _, u := range first {
-		f := lint.Fault{Rule: lint.NotChecked, File: u.File, Fix: "Write its manifests to a directory, and check that: refloat try --rendered DIR."}
+		f := lint.Fault{
+			Rule: lint.NotChecked,
+			File: u.File,
+			Fix:  "Write its manifests to a directory, and check that: refloat try --rendered DIR.",
+		}
 		f.Message = fmt.Sprintf("Refloat does not run %s, so it has not checked %s", u.Name(), some(files[u.Name()]))
 		if u.Tool != nil && u.Tool.Command != "" {
 			f.Fix = "Check its output: " + u.Tool.Command + " | refloat try -"
@@ -256,7 +262,12 @@ func (t *Trial) ignoredFiles() (all []lint.Finding) {
 	for _, u := range t.survey.Unread {
 		if t.ignores(lint.NotChecked, u.File) {
 			all = append(all, lint.Finding{
-				Rule: lint.NotChecked, Severity: lint.Warning, Origin: manifests.Origin{File: u.File}, Message: "it is for " + u.Name(), Fingerprint: u.File, IgnoredByFile: true,
+				Rule:          lint.NotChecked,
+				Severity:      lint.Warning,
+				Origin:        manifests.Origin{File: u.File},
+				Message:       "it is for " + u.Name(),
+				Fingerprint:   u.File,
+				IgnoredByFile: true,
 			})
 		}
 	}

@@ -164,7 +164,10 @@ func (t *Trial) Plan(c *Cluster, version string) (plan *v1alpha1.RecoveryPlan, o
 	}
 	request := t.drills[c]
 	request.URL, request.Timeout, request.Egress = "file://"+t.repository(), t.Timeout, t.Sandbox.Egress
-	request.Cluster = v1alpha1.ClusterTemplate{Path: ClusterFile, Variables: map[string]string{"KUBERNETES_VERSION": version, "NODE_RUNTIME": string(runtime)}}
+	request.Cluster = v1alpha1.ClusterTemplate{
+		Path:      ClusterFile,
+		Variables: map[string]string{"KUBERNETES_VERSION": version, "NODE_RUNTIME": string(runtime)},
+	}
 	return Plan(request)
 }
 
@@ -211,7 +214,8 @@ func (t *Trial) drill(ctx context.Context, d Driller, c *Cluster, version string
 		return err
 	}
 	c.Sandbox = t.Sandbox
-	c.Sandbox.Keyless = c.keyless() && slices.ContainsFunc(t.drills[c].Objects, func(o manifests.Object) bool { return render.Sealed(o.Object) })
+	c.Sandbox.Keyless = c.keyless() &&
+		slices.ContainsFunc(t.drills[c].Objects, func(o manifests.Object) bool { return render.Sealed(o.Object) })
 	c.Sandbox.Placeholders = c.Sandbox.Placeholders || c.Sandbox.Keyless || len(t.config.Assume.Secrets) > 0
 	c.Drilled(r, version, omitted)
 	return nil

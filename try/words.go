@@ -36,7 +36,8 @@ func reworded(findings []lint.Finding) []lint.Finding {
 	out := make([]lint.Finding, 0, len(findings))
 	for _, f := range findings {
 		if name, ok := strings.CutPrefix(f.Subject, "Secret "); ok && f.Rule == "missing-secret" {
-			f.Fix = "Add a SealedSecret, ExternalSecret or Certificate that creates it. If you create it by hand, add --bootstrap-secret " + name + "."
+			f.Fix = "Add a SealedSecret, ExternalSecret or Certificate that creates it. " +
+				"If you create it by hand, add --bootstrap-secret " + name + "."
 		}
 		if f.Rule == "missing-namespace" {
 			f.Fix += " If every cluster has it, add it to assume.namespaces in .refloat.yaml."

@@ -16,7 +16,8 @@ type approvalOptions struct {
 
 func (o *approvalOptions) add(flags *pflag.FlagSet) {
 	flags.BoolVar(&o.required, "require-approval", false, "require approval for every deletion of a cluster, even if its plan does not")
-	flags.StringSliceVar(&o.accounts, "approval-service-accounts", nil, "with --require-approval, the only service accounts that may request and approve runs: NAMESPACE/NAME,...")
+	flags.StringSliceVar(&o.accounts, "approval-service-accounts", nil,
+		"with --require-approval, the only service accounts that may request and approve runs: NAMESPACE/NAME,...")
 }
 
 var accountPattern = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]*[a-z0-9])?/[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`)

@@ -95,7 +95,8 @@ func (o *verifyOptions) baselinePlans(ctx context.Context, c client.Client, name
 		return nil, explain(err, "list plans")
 	}
 	if len(list.Items) == 0 && o.selector != "" {
-		return nil, usageError("no plans in namespace %q match %s. List their labels: kubectl get recoveryplans -n %[1]s --show-labels", namespace, o.selector)
+		return nil, usageError("no plans in namespace %q match %s. List their labels: kubectl get recoveryplans -n %[1]s --show-labels",
+			namespace, o.selector)
 	}
 	if len(list.Items) == 0 {
 		return nil, usageError("no plans found in namespace %q. List plans: refloat get plans", namespace)

@@ -83,7 +83,9 @@ func (f *recipientsFlag) read() ([]agecrypt.Recipient, error) {
 	return recipients, nil
 }
 
-func exportCA(ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan, to string, recipients []agecrypt.Recipient) error {
+func exportCA(
+	ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan, to string, recipients []agecrypt.Recipient,
+) error {
 	id, from, err := cakeys.Export(ctx, c, plan)
 	if err != nil {
 		return explain(err, "read the CA keys")
@@ -181,7 +183,9 @@ type sealedFile struct {
 	content []byte
 }
 
-func importCA(ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan, file sealedFile, keys []agecrypt.Identity) error {
+func importCA(
+	ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan, file sealedFile, keys []agecrypt.Identity,
+) error {
 	header, id, err := identity.Open(file.content, keys...)
 	if err != nil {
 		return usageError("%s cannot be used: %w", file.name, err)
@@ -189,7 +193,8 @@ func importCA(ctx context.Context, t terminal, c client.Client, plan *v1alpha1.R
 	cluster := plan.Spec.Cluster.Name
 	switch about := plan.Namespace + "/" + plan.Name; {
 	case header.Plan != about || header.Cluster != cluster:
-		return usageError("%s holds the CA keys of cluster %s of plan %s, not of cluster %s of plan %s", file.name, header.Cluster, header.Plan, cluster, about)
+		return usageError("%s holds the CA keys of cluster %s of plan %s, not of cluster %s of plan %s",
+			file.name, header.Cluster, header.Plan, cluster, about)
 	case header.Expired(time.Now()):
 		return usageError("%s holds a CA that expired at %s, so no cluster can use it", file.name, header.Expires)
 	}

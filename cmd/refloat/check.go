@@ -90,9 +90,12 @@ func check(ctx context.Context, t terminal, c client.WithWatch, key client.Objec
 }
 
 // evaluateNow requests an evaluation and waits for the result.
-func evaluateNow(ctx context.Context, c client.WithWatch, plan *v1alpha1.RecoveryPlan, timeout time.Duration) (*v1alpha1.RecoveryPlan, error) {
+func evaluateNow(
+	ctx context.Context, c client.WithWatch, plan *v1alpha1.RecoveryPlan, timeout time.Duration,
+) (*v1alpha1.RecoveryPlan, error) {
 	request := time.Now().UTC().Format(time.RFC3339Nano)
-	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": map[string]string{v1alpha1.AnnotationEvaluate: request}}})
+	annotations := map[string]string{v1alpha1.AnnotationEvaluate: request}
+	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": annotations}})
 	if err != nil {
 		return nil, err
 	}
@@ -113,7 +116,9 @@ func evaluateNow(ctx context.Context, c client.WithWatch, plan *v1alpha1.Recover
 		case found != nil:
 			return found, nil
 		case errors.Is(waitCtx.Err(), context.DeadlineExceeded):
-			return nil, fmt.Errorf("plan %s was not checked within %s. Is the controller running? Does a run of the plan block it? See refloat get runs", plan.Name, text.Duration(timeout))
+			return nil, fmt.Errorf("plan %s was not checked within %s. "+
+				"Is the controller running? Does a run of the plan block it? See refloat get runs",
+				plan.Name, text.Duration(timeout))
 		case err != nil:
 			return nil, explain(err, "wait for the evaluation")
 		}
@@ -174,7 +179,12 @@ type checkAnswer struct {
 }
 
 func checkAnswerOf(plan *v1alpha1.RecoveryPlan, now time.Time) checkAnswer {
-	return checkAnswer{Plan: plan.Namespace + "/" + plan.Name, Health: recoverability.HealthOf(plan, now), LastDrill: plan.Status.LastDrill, now: now}
+	return checkAnswer{
+		Plan:      plan.Namespace + "/" + plan.Name,
+		Health:    recoverability.HealthOf(plan, now),
+		LastDrill: plan.Status.LastDrill,
+		now:       now,
+	}
 }
 
 func (a checkAnswer) print(w io.Writer) error {
@@ -191,7 +201,8 @@ func (a checkAnswer) print(w io.Writer) error {
 		text += "Commit      " + a.Commit + "\n"
 	}
 	if d := a.LastDrill; d != nil {
-		text += fmt.Sprintf("%-10s  %s, %s ago, took %s\n", "Last "+strings.ToLower(cmp.Or(string(d.Operation), "drill")), d.Name, age(d.FinishedAt.Time), d.RecoveryTime)
+		text += fmt.Sprintf("%-10s  %s, %s ago, took %s\n",
+			"Last "+strings.ToLower(cmp.Or(string(d.Operation), "drill")), d.Name, age(d.FinishedAt.Time), d.RecoveryTime)
 	}
 	for i, b := range a.Blockers {
 		if i == 0 {

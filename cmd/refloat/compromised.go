@@ -34,7 +34,9 @@ func (o *runOptions) checkCompromised(op operationCommand) error {
 
 // rebuildCompromised marks a plan as compromised, and then rebuilds its cluster. The run itself is an
 // ordinary one, so that schedules and policies follow the same rules.
-func rebuildCompromised(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) error {
+func rebuildCompromised(
+	ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions,
+) error {
 	since := *o.point.Before
 	if plan.Spec.CompromisedSince == nil {
 		op.does = "isolates and replaces"
@@ -45,7 +47,8 @@ func rebuildCompromised(ctx context.Context, t terminal, c client.WithWatch, pla
 	if err := request.MarkCompromised(ctx, c, plan, since, time.Now()); err != nil {
 		return explain(err, "mark the plan as compromised")
 	}
-	say(t.Err, "plan %s now has spec.compromisedSince: %s, spec.cluster.name: %s and spec.cluster.nameInGit: %s. If the plan is in Git, commit the same",
+	say(t.Err, "plan %s now has spec.compromisedSince: %s, spec.cluster.name: %s and spec.cluster.nameInGit: %s. "+
+		"If the plan is in Git, commit the same",
 		plan.Name, plan.Spec.CompromisedSince.UTC().Format(time.RFC3339), plan.Spec.Cluster.Name, plan.Spec.Cluster.NameInGit)
 	if plan.Spec.CompromisedSince.Before(&since) {
 		say(t.Err, "warning: the plan keeps its earlier time. If that was too early, change spec.compromisedSince with kubectl")

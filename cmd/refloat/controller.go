@@ -89,8 +89,9 @@ it to the plans and runs of one namespace.`,
 	flags.StringVar(&o.metricsAddr, "metrics-addr", "0", "address of /metrics, served with TLS to users who may get it; 0 for none")
 	flags.StringVar(&o.webhookAddr, "webhook-addr", "", "address for the webhooks that Git servers send after a push; empty for none")
 	flags.BoolVar(&o.elect, "leader-elect", true, "elect a leader, so that only one of several controllers is active")
-	flags.StringVar(&o.accountsIn, "act-as-accounts-in", "", "namespace of the service accounts "+deploy.Planner+", "+deploy.Applier+", "+deploy.Destroyer+" and "+deploy.Scheduler+
-		" to impersonate (default: the user of the kubeconfig)")
+	flags.StringVar(&o.accountsIn, "act-as-accounts-in", "",
+		"namespace of the service accounts "+deploy.Planner+", "+deploy.Applier+", "+deploy.Destroyer+" and "+deploy.Scheduler+
+			" to impersonate (default: the user of the kubeconfig)")
 	flags.IntVar(&o.maxActive, "max-active-runs", 0, "maximum concurrent scheduled runs; 0 = unlimited. Manual runs are not limited")
 	addRole(flags, &o.role)
 	o.approval.add(flags)
@@ -98,7 +99,8 @@ it to the plans and runs of one namespace.`,
 	o.ui.add(flags)
 	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
 	flags.BoolVarP(&o.verbose, "verbose", "v", false, "log more")
-	flags.BoolVar(&o.partial, "sandbox-partial", false, "for refloat try: skip charts, sources and images that cannot be read, and give every run the drill profile")
+	flags.BoolVar(&o.partial, "sandbox-partial", false,
+		"for refloat try: skip charts, sources and images that cannot be read, and give every run the drill profile")
 	flags.BoolVar(&o.offline, "sandbox-offline", false, "for refloat try: fetch no charts and other sources")
 	flags.StringArrayVar(&o.trusted, "sandbox-trusted", nil, "for refloat try: a source that may be read although there are bootstrap Secrets")
 	_, _, _ = flags.MarkHidden("sandbox-partial"), flags.MarkHidden("sandbox-offline"), flags.MarkHidden("sandbox-trusted") // the flags exist

@@ -92,6 +92,7 @@ func (d *difference) write(w io.Writer, format outputFormat) error {
 	for _, f := range d.Removed {
 		fmt.Fprintf(&b, "- %s\n", f.ID)
 	}
-	_, err := fmt.Fprintf(w, "%scommit %.12s: %d to add, %d to change, %d to remove\n", &b, d.Commit, len(d.Added), len(d.Changed), len(d.Removed))
+	_, err := fmt.Fprintf(w, "%scommit %.12s: %d to add, %d to change, %d to remove\n",
+		&b, d.Commit, len(d.Added), len(d.Changed), len(d.Removed))
 	return err
 }

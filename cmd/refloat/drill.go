@@ -38,7 +38,9 @@ func (o *runOptions) checkDrill(op operationCommand) error {
 }
 
 // rehearsal returns the standby of a plan, and the drill of it that rehearses the failover.
-func (o *runOptions) rehearsal(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (*v1alpha1.RecoveryPlan, operationCommand, error) {
+func (o *runOptions) rehearsal(
+	ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan,
+) (*v1alpha1.RecoveryPlan, operationCommand, error) {
 	op := drillCommand
 	op.customize = func(s *v1alpha1.RecoveryRunSpec) { s.Rehearses = &v1alpha1.PlanReference{Name: plan.Name} }
 	standby, err := o.standby(ctx, c, plan)
@@ -53,7 +55,9 @@ func (o *runOptions) rehearsal(ctx context.Context, c client.Client, plan *v1alp
 
 // keptUntil returns when the copy of a drill is deleted, if the drill has its result and waits for that.
 func keptUntil(run *v1alpha1.RecoveryRun) (time.Time, bool) {
-	if w := run.Status.Waiting; recovery.Keeping(run) && w != nil && w.Reason == v1alpha1.ReasonKept && w.Until != nil && run.Spec.Cancel == nil {
+	w := run.Status.Waiting
+	kept := recovery.Keeping(run) && w != nil && w.Reason == v1alpha1.ReasonKept
+	if kept && w.Until != nil && run.Spec.Cancel == nil {
 		return w.Until.Time, true
 	}
 	return time.Time{}, false
@@ -67,7 +71,8 @@ func withResult(run *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
 	}
 	run = run.DeepCopy()
 	recovery.RecordFinish(run, recovery.Current(run).StartedAt.Time)
-	run.Status.Phases[len(run.Status.Phases)-1].Message = "Cluster " + run.Status.Target.Name + " stays until " + status.When(until, time.Now()) + until.Local().Format(" MST")
+	when := status.When(until, time.Now()) + until.Local().Format(" MST")
+	run.Status.Phases[len(run.Status.Phases)-1].Message = "Cluster " + run.Status.Target.Name + " stays until " + when
 	return run
 }
 

@@ -20,14 +20,16 @@ func explain(err error, doing string) error {
 	switch {
 	case err == nil:
 		return nil
-	case meta.IsNoMatchError(err) || apierrors.IsNotFound(err) && strings.Contains(err.Error(), "the server could not find the requested resource"):
+	case meta.IsNoMatchError(err),
+		apierrors.IsNotFound(err) && strings.Contains(err.Error(), "the server could not find the requested resource"):
 		return fmt.Errorf("%s: the cluster does not serve Refloat's API. Is it the management cluster, and is Refloat installed?", doing)
 	case apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
 		return usageError("%s: %w", doing, err)
 	case errors.Is(err, context.Canceled):
 		return fmt.Errorf("%s: interrupted", doing)
 	case utilnet.IsConnectionRefused(err):
-		return fmt.Errorf("%s: the management cluster does not answer. To start a stopped sandbox: refloat sandbox up (%w)", doing, refusedBy(err))
+		return fmt.Errorf("%s: the management cluster does not answer. To start a stopped sandbox: refloat sandbox up (%w)",
+			doing, refusedBy(err))
 	default:
 		return fmt.Errorf("%s: %w", doing, err)
 	}

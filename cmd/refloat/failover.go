@@ -69,7 +69,8 @@ If a plan has the name of a subcommand, give it last: refloat failover --to STAN
 // No subcommand has that flag.
 func planLikeSubcommand(cmd *cobra.Command, err error) error {
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok && unknown.GetSpecifiedName() == "to" {
-		return usageError("%s has no flag --to. To fail over a plan named %s: refloat failover --to STANDBY -- %[2]s", cmd.CommandPath(), cmd.Name())
+		return usageError("%s has no flag --to. To fail over a plan named %s: refloat failover --to STANDBY -- %[2]s",
+			cmd.CommandPath(), cmd.Name())
 	}
 	return wrongFlag(cmd, err)
 }
@@ -132,7 +133,8 @@ func startFailover(ctx context.Context, t terminal, a *access, op operationComma
 			if err != nil {
 				return planRequest{}, err
 			}
-			return planRequest{stops: from.Spec.Cluster.Name, start: func() (*v1alpha1.RecoveryRun, error) { return request.Run(ctx, c, plan, op.use, o.spec(op)) }}, nil
+			start := func() (*v1alpha1.RecoveryRun, error) { return request.Run(ctx, c, plan, op.use, o.spec(op)) }
+			return planRequest{stops: from.Spec.Cluster.Name, start: start}, nil
 		})
 	}
 	plan, err := findPlan(ctx, c, namespace, name)
@@ -150,7 +152,9 @@ func startFailover(ctx context.Context, t terminal, a *access, op operationComma
 }
 
 // prepare returns the plan whose cluster a failover stops, and the command with both sides.
-func (o *failoverOptions) prepare(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, op operationCommand) (*v1alpha1.RecoveryPlan, operationCommand, error) {
+func (o *failoverOptions) prepare(
+	ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, op operationCommand,
+) (*v1alpha1.RecoveryPlan, operationCommand, error) {
 	to, err := o.standby(ctx, c, plan)
 	if err != nil {
 		return nil, op, err
@@ -211,7 +215,8 @@ func (o *failoverOptions) meant(ctx context.Context, c client.Reader, from *v1al
 	if err != nil || !meta.IsStatusConditionTrue(cluster.Status.Conditions, clusterv1.ClusterAvailableCondition) {
 		return nil //nolint:nilerr // see above
 	}
-	return usageError("the active cluster %s is available. Add --graceful to drain it first, or --ungraceful to take over without that", cluster.Name)
+	return usageError("the active cluster %s is available. Add --graceful to drain it first, or --ungraceful to take over without that",
+		cluster.Name)
 }
 
 // activePlan returns the plan whose cluster must be fenced, and whether this plan was only about to

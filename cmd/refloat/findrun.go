@@ -30,7 +30,9 @@ func findRun(ctx context.Context, t terminal, c client.Reader, key client.Object
 	for i := range list.Items {
 		runs = append(runs, &list.Items[i])
 	}
-	ended := slices.DeleteFunc(slices.Clone(runs), func(r *v1alpha1.RecoveryRun) bool { return r.Status.FinishedAt == nil && !recovery.Keeping(r) })
+	ended := slices.DeleteFunc(slices.Clone(runs), func(r *v1alpha1.RecoveryRun) bool {
+		return r.Status.FinishedAt == nil && !recovery.Keeping(r)
+	})
 	if finished && len(ended) > 0 {
 		runs = ended
 	}
@@ -52,7 +54,8 @@ func findRun(ctx context.Context, t terminal, c client.Reader, key client.Object
 func onlyOneMeant(ctx context.Context, c client.Reader, key client.ObjectKey, found *v1alpha1.RecoveryRun) error {
 	if found.Name == key.Name {
 		if found.Spec.PlanRef.Name != key.Name && c.Get(ctx, key, &v1alpha1.RecoveryPlan{}) == nil {
-			return usageError("%s is the name of a plan, and also of a run of plan %s. Cancel that run: refloat run cancel %[1]s", key.Name, found.Spec.PlanRef.Name)
+			return usageError("%s is the name of a plan, and also of a run of plan %s. Cancel that run: refloat run cancel %[1]s",
+				key.Name, found.Spec.PlanRef.Name)
 		}
 		return nil
 	}

@@ -69,7 +69,8 @@ func follow(ctx context.Context, t terminal, c client.WithWatch, key client.Obje
 		say(t.Err, "stopped waiting; the run continues: refloat run watch %s -n %s", key.Name, key.Namespace)
 		return &exitError{code: exitStillRunning}
 	case errors.Is(waitCtx.Err(), context.DeadlineExceeded):
-		say(t.Err, "still running after %s: %s. Continue waiting: refloat run watch %s -n %s", text.Duration(o.timeout), view.standing, key.Name, key.Namespace)
+		say(t.Err, "still running after %s: %s. Continue waiting: refloat run watch %s -n %s",
+			text.Duration(o.timeout), view.standing, key.Name, key.Namespace)
 		return &exitError{code: exitStillRunning}
 	default:
 		return err

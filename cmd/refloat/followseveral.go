@@ -37,7 +37,9 @@ func followSeveral(ctx context.Context, t terminal, c client.WithWatch, runs []*
 	var group sync.WaitGroup
 	for i, run := range runs {
 		group.Go(func() {
-			if ended[i], errs[i] = watchRun(waitCtx, c, client.ObjectKeyFromObject(run), newRunView(progressOf{shared, planOf(run)}, false)); errs[i] == nil {
+			view := newRunView(progressOf{shared, planOf(run)}, false)
+			ended[i], errs[i] = watchRun(waitCtx, c, client.ObjectKeyFromObject(run), view)
+			if errs[i] == nil {
 				shared.finish()
 			} else {
 				errs[i] = fmt.Errorf("run %s: %w", run.Name, errs[i])
@@ -109,7 +111,9 @@ func (p progressOf) Write(line []byte) (int, error) {
 }
 
 // reportSeveral prints one report for finished runs. With a directory, it also writes that and the report of each run.
-func reportSeveral(ctx context.Context, t terminal, c client.Client, runs []*v1alpha1.RecoveryRun, format reportFormat, dir string) (err error) {
+func reportSeveral(
+	ctx context.Context, t terminal, c client.Client, runs []*v1alpha1.RecoveryRun, format reportFormat, dir string,
+) (err error) {
 	reports := make([]*report.Report, len(runs))
 	for i, run := range runs {
 		if reports[i], err = loadReport(ctx, c, run); err != nil {
@@ -167,7 +171,10 @@ func reportSelected(ctx context.Context, t terminal, a *access, o *reportOptions
 		case run == nil:
 			say(t.Err, "plan %s has no run", plans[i].Name)
 		case run.Status.FinishedAt == nil:
-			return &exitError{code: exitStillRunning, err: fmt.Errorf("run %s has not finished. Wait for it: refloat run watch %[1]s -n %s", run.Name, namespace)}
+			return &exitError{
+				code: exitStillRunning,
+				err:  fmt.Errorf("run %s has not finished. Wait for it: refloat run watch %[1]s -n %s", run.Name, namespace),
+			}
 		default:
 			runs = append(runs, run)
 		}

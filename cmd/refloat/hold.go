@@ -58,7 +58,10 @@ To end a hold: kubectl delete hold NAME`,
 }
 
 func (o *holdOptions) hold(ctx context.Context, t terminal, c client.Client, namespace string, plans []string) error {
-	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, GenerateName: "all-"}, Spec: v1alpha1.HoldSpec{Reason: o.reason}}
+	hold := &v1alpha1.Hold{
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, GenerateName: "all-"},
+		Spec:       v1alpha1.HoldSpec{Reason: o.reason},
+	}
 	what := "every cluster in namespace " + namespace
 	if system, _ := deploy.InstalledIn(ctx, c); namespace == system { // most users may not read it
 		what = "every cluster (if the controller serves all namespaces)"

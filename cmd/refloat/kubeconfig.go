@@ -109,7 +109,8 @@ func contextOf(t terminal, a *access, state *forwarder.State, name string) (*kub
 	server := cmp.Or(raw.Clusters[used.Cluster], &clientcmdapi.Cluster{}).Server
 	return &kubeconfig.Context{
 		State: state, Management: c, Key: client.ObjectKey{Namespace: namespace, Name: name},
-		Identity: fmt.Sprintf("%q %q %q %q", server, used.AuthInfo, a.user, a.groups), Warn: func(warning string) { say(t.Err, "warning: %s", warning) },
+		Identity: fmt.Sprintf("%q %q %q %q", server, used.AuthInfo, a.user, a.groups),
+		Warn:     func(warning string) { say(t.Err, "warning: %s", warning) },
 	}, management, nil
 }
 
@@ -180,7 +181,8 @@ func (o *kubeconfigOptions) plugin(ctx context.Context, t terminal, a *access, s
 	if err != nil {
 		return err
 	}
-	credential, err := c.Credential(ctx, exec.CommandContext(context.WithoutCancel(ctx), program, "kubeconfig", "--forward", "--state-dir="+o.dir))
+	forward := exec.CommandContext(context.WithoutCancel(ctx), program, "kubeconfig", "--forward", "--state-dir="+o.dir)
+	credential, err := c.Credential(ctx, forward)
 	if errors.Is(err, kubeconfig.ErrRepeated) {
 		return &exitError{code: exitFailed}
 	}

@@ -72,7 +72,8 @@ cannot be read; 3 no such finding, but charts or other sources could not be read
 	flags.StringArrayVar(&o.secrets, "bootstrap-secret", nil, "Secret created outside Git, as NAMESPACE/NAME (repeatable)")
 	o.state.addFlags(flags)
 	o.state.addOffline(flags)
-	flags.StringVar(&o.state.version, "kubernetes-version", "", "Kubernetes version of the new cluster, such as 1.36 or v1.36.3 (default: that of the plan, or "+builtin.Release+")")
+	flags.StringVar(&o.state.version, "kubernetes-version", "",
+		"Kubernetes version of the new cluster, such as 1.36 or v1.36.3 (default: that of the plan, or "+builtin.Release+")")
 	flags.StringVar(&o.failOn, "fail-on", string(lint.Error), "exit with 1 at this severity or above: error, warning or note")
 	flags.BoolVar(&o.rules, "rules", false, "list the rules")
 	flags.StringVarP(&o.output, "output", "o", "text", "output format: text, json or sarif")
@@ -167,7 +168,10 @@ func (o *lintOptions) run(ctx context.Context, t terminal) error {
 	case checked.Report.Worst(lint.Severity(o.failOn)):
 		return &exitError{code: exitFailed}
 	case checked.Report.Unchecked() != "":
-		return &exitError{code: exitUnknown, err: fmt.Errorf("exit code %d, because %s; see the not-checked findings", exitUnknown, checked.Report.Unchecked())}
+		return &exitError{
+			code: exitUnknown,
+			err:  fmt.Errorf("exit code %d, because %s; see the not-checked findings", exitUnknown, checked.Report.Unchecked()),
+		}
 	}
 	return nil
 }
@@ -227,7 +231,11 @@ func (o *lintOptions) expandOptions(secrets []manifests.ID) (gitops.Options, err
 	}
 	for _, id := range secrets {
 		if !slices.Contains(gitops.IDs(options.BootstrapSecrets), id) {
-			options.BootstrapSecrets = append(options.BootstrapSecrets, gitops.BootstrapSecret{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name})
+			options.BootstrapSecrets = append(options.BootstrapSecrets, gitops.BootstrapSecret{
+				Kind:      id.Kind,
+				Namespace: id.Namespace,
+				Name:      id.Name,
+			})
 		}
 	}
 	return options, err

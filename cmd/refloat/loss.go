@@ -99,7 +99,8 @@ func printLoss(t terminal, p *preflight.PlanLoss) error {
 	if p.Clean() {
 		fmt.Fprintf(&b, "nothing would be lost with cluster %s: compared %d live objects with commit %.12s\n", cluster, p.Live, p.Rendered.Commit)
 	} else {
-		fmt.Fprintf(&b, "%s would be lost with cluster %s: compared %d live objects with commit %.12s\n", gates.Losses(p.Preview), cluster, p.Live, p.Rendered.Commit)
+		fmt.Fprintf(&b, "%s would be lost with cluster %s: compared %d live objects with commit %.12s\n",
+			gates.Losses(p.Preview), cluster, p.Live, p.Rendered.Commit)
 	}
 	p.WriteText(&b)
 	b.WriteString(ownership(p.Plan))

@@ -82,7 +82,8 @@ Nothing is paused or changed. You need the right to read Secrets in all namespac
 				return err
 			}
 			if signingKey == "" {
-				return usageError("--signing-key is required, because anyone can encrypt a file for you. Create one: openssl genpkey -algorithm ed25519 -out key.pem")
+				return usageError("--signing-key is required, because anyone can encrypt a file for you. " +
+					"Create one: openssl genpkey -algorithm ed25519 -out key.pem")
 			}
 			if w.Key, err = readSigningKey(signingKey); err != nil {
 				return err
@@ -193,7 +194,8 @@ func openBackup(ctx context.Context, t terminal, m *backup.Management, path stri
 	if err != nil {
 		return nil, usageError("%w", err)
 	}
-	say(t.Err, "%s has %s of %s, taken %s ago", path, text.Count(len(b.Objects), "object"), b.Source.Server, text.Duration(max(m.Clock.Since(b.TakenAt), 0).Round(time.Second)))
+	say(t.Err, "%s has %s of %s, taken %s ago",
+		path, text.Count(len(b.Objects), "object"), b.Source.Server, text.Duration(max(m.Clock.Since(b.TakenAt), 0).Round(time.Second)))
 	return b, nil
 }
 
@@ -222,7 +224,8 @@ func (o *restoreOptions) report(t terminal, checked []backup.Checked) error {
 		say(t.Err, "make sure that the old management cluster cannot come back, then repeat this command with --unpause")
 	}
 	if problems > 0 {
-		return fmt.Errorf("the check failed for %s. Fix the cause and repeat this command, or remove spec.paused from the Cluster yourself", text.Count(problems, "cluster"))
+		return fmt.Errorf("the check failed for %s. Fix the cause and repeat this command, or remove spec.paused from the Cluster yourself",
+			text.Count(problems, "cluster"))
 	}
 	return nil
 }

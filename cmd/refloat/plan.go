@@ -88,7 +88,8 @@ func (o *planOptions) addFlags(flags *pflag.FlagSet) {
 	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
 	o.state.addFlags(flags)
 	o.state.addOffline(flags)
-	flags.StringVar(&o.state.version, "kubernetes-version", "", "Kubernetes version for charts, such as 1.36 or v1.36.3; a run uses that of its cluster")
+	flags.StringVar(&o.state.version, "kubernetes-version", "",
+		"Kubernetes version for charts, such as 1.36 or v1.36.3; a run uses that of its cluster")
 	o.output.addFlag(flags)
 }
 
@@ -136,7 +137,8 @@ func (o *planOptions) open(ctx context.Context, a *access, args []string) (*sour
 		return nil, nil, usageError("plan %s has no promoted commit. Promote one: refloat cluster promote %[1]s", plan.Name)
 	}
 	if secret := secretOf(src); secret != "" && o.file == "" {
-		return nil, nil, usageError("plan %s needs Secret %s to read its repository, and the Secret stays in the cluster. Clone the repository and use --git DIR", plan.Name, secret)
+		return nil, nil, usageError("plan %s needs Secret %s to read its repository, and the Secret stays in the cluster. "+
+			"Clone the repository and use --git DIR", plan.Name, secret)
 	}
 	options := source.Options{
 		URL: src.URL, Branch: src.Ref.Branch, Tag: src.Ref.Tag, SemVer: src.Ref.SemVer, Commit: src.Ref.Commit, Submodules: src.Submodules,
@@ -147,7 +149,8 @@ func (o *planOptions) open(ctx context.Context, a *access, args []string) (*sour
 	o.own = options
 	snapshot, err := source.Fetch(ctx, options)
 	if err == nil && src.Verify != nil {
-		snapshot.Warnings = append(snapshot.Warnings, fmt.Sprintf("signatures are not checked, because the keys are in Secret %s of the cluster", src.Verify.SecretRef.Name))
+		snapshot.Warnings = append(snapshot.Warnings,
+			fmt.Sprintf("signatures are not checked, because the keys are in Secret %s of the cluster", src.Verify.SecretRef.Name))
 	}
 	return snapshot, paths, unread(err, src.URL)
 }
@@ -275,7 +278,14 @@ func (o *planOptions) showOrder(t terminal, snapshot *source.Snapshot, rendered 
 	}
 	view := graph.View()
 	if o.output.structured() {
-		return o.output.write(t.Out, planView{Commit: snapshot.Commit, Digest: rendered.Digest, Follows: rendered.Follows, Cluster: clusterView(cluster), Drill: changes, View: view})
+		return o.output.write(t.Out, planView{
+			Commit:  snapshot.Commit,
+			Digest:  rendered.Digest,
+			Follows: rendered.Follows,
+			Cluster: clusterView(cluster),
+			Drill:   changes,
+			View:    view,
+		})
 	}
 	from := snapshot.Ref
 	if snapshot.Commit != "" {
@@ -284,7 +294,8 @@ func (o *planOptions) showOrder(t terminal, snapshot *source.Snapshot, rendered 
 	if err := o.showDrill(t, changes); err != nil {
 		return err
 	}
-	if _, err := fmt.Fprintf(t.Out, "read from %s%s\n%s\n%s", from, addedBy(changes), followsText(rendered.Follows), clusterText(cluster)); err != nil {
+	_, err = fmt.Fprintf(t.Out, "read from %s%s\n%s\n%s", from, addedBy(changes), followsText(rendered.Follows), clusterText(cluster))
+	if err != nil {
 		return err
 	}
 	return text.Write(t.Out, view)

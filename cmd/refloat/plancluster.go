@@ -20,12 +20,15 @@ import (
 
 // clusterPath renders and checks the cluster path of a plan as far as that is possible without a
 // management cluster.
-func clusterPath(ctx context.Context, snapshot *source.Snapshot, plan *v1alpha1.RecoveryPlan, drill bool, o gitops.Options) (*capi.Manifests, error) {
+func clusterPath(
+	ctx context.Context, snapshot *source.Snapshot, plan *v1alpha1.RecoveryPlan, drill bool, o gitops.Options,
+) (*capi.Manifests, error) {
 	run := &v1alpha1.RecoveryRun{}
 	if drill {
 		run.Spec.Operation = v1alpha1.OperationDrill
 	}
-	request := engine.RequestFor(plan.Spec, cmp.Or(plan.Namespace, "default"), recovery.TargetName(run, plan.Spec.Cluster.Name), "", engine.Access{})
+	request := engine.RequestFor(plan.Spec, cmp.Or(plan.Namespace, "default"),
+		recovery.TargetName(run, plan.Spec.Cluster.Name), "", engine.Access{})
 	if len(o.BootstrapSecrets) == 0 {
 		o.Decrypt = lint.Closed{} // the keys are in the cluster, and the checks need only names
 	}
@@ -48,7 +51,9 @@ func clusterPath(ctx context.Context, snapshot *source.Snapshot, plan *v1alpha1.
 }
 
 // cluster returns the Cluster API manifests of the plan; none without a plan.
-func (o *planOptions) cluster(ctx context.Context, t terminal, snapshot *source.Snapshot, options gitops.Options) (*engine.ClusterPath, error) {
+func (o *planOptions) cluster(
+	ctx context.Context, t terminal, snapshot *source.Snapshot, options gitops.Options,
+) (*engine.ClusterPath, error) {
 	if o.plan == nil {
 		return &engine.ClusterPath{}, nil
 	}
@@ -89,7 +94,9 @@ func clusterText(sources []capi.Source) string {
 
 // lintCluster returns the manifests in the cluster path of a plan, or their errors. Errors that affect
 // only drills are warnings.
-func lintCluster(ctx context.Context, snapshot *source.Snapshot, plan *v1alpha1.RecoveryPlan, o gitops.Options) (m *capi.Manifests, faults []lint.Fault, warnings []string) {
+func lintCluster(
+	ctx context.Context, snapshot *source.Snapshot, plan *v1alpha1.RecoveryPlan, o gitops.Options,
+) (m *capi.Manifests, faults []lint.Fault, warnings []string) {
 	if plan == nil {
 		return nil, nil, nil
 	}

@@ -12,7 +12,9 @@ import (
 
 // drilled applies the changes of a drill to the manifests, with --drill. If the plan has spec.data, it also says what
 // is kept.
-func (o *planOptions) drilled(t terminal, state *gitops.Result, cluster *engine.ClusterPath, options gitops.Options) (changes []drill.Change, err error) {
+func (o *planOptions) drilled(
+	t terminal, state *gitops.Result, cluster *engine.ClusterPath, options gitops.Options,
+) (changes []drill.Change, err error) {
 	request := engine.RenderRequest{BootstrapSecrets: options.BootstrapSecrets}
 	if o.drill && o.profile.Profile != v1alpha1.ProfileNone {
 		if request.Drill, err = steps.DrillOptions(o.profile); err != nil {

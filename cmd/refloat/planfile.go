@@ -94,7 +94,8 @@ func parsePlan(data []byte, kind metav1.TypeMeta) (*v1alpha1.RecoveryPlan, error
 	plan := &v1alpha1.RecoveryPlan{}
 	if err := yamldoc.Decode(data, plan); err != nil {
 		if spec, _ := yamldoc.Spec(data); nested.String(spec, "teardown", "loss", "maxBackupAge") != "" {
-			return nil, errors.New("spec.teardown.loss.maxBackupAge was removed. Use spec.data instead, so that runs take a last backup and restore it")
+			return nil, errors.New("spec.teardown.loss.maxBackupAge was removed. " +
+				"Use spec.data instead, so that runs take a last backup and restore it")
 		}
 		return nil, err
 	}

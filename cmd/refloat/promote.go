@@ -94,7 +94,12 @@ func (o *promoteOptions) run(ctx context.Context, t terminal, a *access, name st
 	if err != nil {
 		return orUnknown(err)
 	}
-	v := &promotionView{Plan: name, From: origin.Name, Current: src.Ref.Commit, Candidates: promotion.Candidates(src, origin, running, time.Now())}
+	v := &promotionView{
+		Plan:       name,
+		From:       origin.Name,
+		Current:    src.Ref.Commit,
+		Candidates: promotion.Candidates(src, origin, running, time.Now()),
+	}
 	err = o.promote(ctx, t, c, plan, v)
 	if written := v.write(t.Out, o.output); err != nil || written != nil {
 		return cmp.Or(err, written)
@@ -121,8 +126,8 @@ func (o *promoteOptions) promote(ctx context.Context, t terminal, c client.Clien
 		return orUnknown(err)
 	}
 	if !preview.Forward && !o.rollback {
-		return fmt.Errorf("commit %.12s does not contain commit %.12s of plan %s, or is more than %d commits ahead of it. To promote it anyway, add --rollback",
-			to.Commit, v.Current, v.Plan, source.LogDepth)
+		return fmt.Errorf("commit %.12s does not contain commit %.12s of plan %s, or is more than %d commits ahead of it. "+
+			"To promote it anyway, add --rollback", to.Commit, v.Current, v.Plan, source.LogDepth)
 	}
 	if err := warnOfStandbys(ctx, t, c, plan, to.Commit); err != nil {
 		return orUnknown(err)
@@ -191,7 +196,8 @@ func (v *promotionView) write(w io.Writer, format outputFormat) error {
 		if c.Refused != "" {
 			say(&b, "  %.12s  refused: %s", c.Commit, c.Refused)
 		} else {
-			say(&b, "  %.12s  verified for %s, recovery point %s", c.Commit, text.Duration(time.Duration(c.VerifiedSeconds)*time.Second), c.Points[0])
+			say(&b, "  %.12s  verified for %s, recovery point %s",
+				c.Commit, text.Duration(time.Duration(c.VerifiedSeconds)*time.Second), c.Points[0])
 		}
 	}
 	if v.Commit != "" {

@@ -70,7 +70,9 @@ func register(ctx context.Context, t terminal, a *access, name, only string) err
 }
 
 // registrarFor returns a function that registers the cluster of a plan with one hub.
-func registrarFor(ctx context.Context, t terminal, a *access, c client.Client, plan *v1alpha1.RecoveryPlan) (func(v1alpha1.Hub) (hub.Result, error), error) {
+func registrarFor(
+	ctx context.Context, t terminal, a *access, c client.Client, plan *v1alpha1.RecoveryPlan,
+) (func(v1alpha1.Hub) (hub.Result, error), error) {
 	if ask := askerFor(ctx, c, plan); ask != nil {
 		return func(h v1alpha1.Hub) (hub.Result, error) {
 			answer, err := ask(v1alpha1.RequestRegister, planrequest.Options{Hub: h.Name})

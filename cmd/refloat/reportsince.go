@@ -57,7 +57,8 @@ func reportSince(ctx context.Context, t terminal, a *access, o *reportOptions, p
 	case len(found.rows) == 0:
 		return orUnknown(fmt.Errorf("the store has no reports of %s since %s", cmp.Or(plan, "any plan")+inNamespace(q.Plan.Namespace), o.since))
 	}
-	say(t.Err, "Checked %s: each signature is valid, and no link is broken. This cannot show whether a report was removed before its plan's next run, or whether a run could not store its report.",
+	say(t.Err, "Checked %s: each signature is valid, and no link is broken. "+
+		"This cannot show whether a report was removed before its plan's next run, or whether a run could not store its report.",
 		text.Count(len(found.rows), "report"))
 	return nil
 }
@@ -92,7 +93,8 @@ func (s *storedReports) addRow(stored point.Report) error {
 	}
 	took := "-"
 	if r.RecoveryTimeSeconds != nil {
-		took = recovery.WithLoss(text.Duration(time.Duration(*r.RecoveryTimeSeconds*float64(time.Second)).Round(time.Second)), recovery.LostWrites(r.Data))
+		recoveryTime := time.Duration(*r.RecoveryTimeSeconds * float64(time.Second)).Round(time.Second)
+		took = recovery.WithLoss(text.Duration(recoveryTime), recovery.LostWrites(r.Data))
 	}
 	result := cmp.Or(string(r.Outcome), string(r.Result))
 	s.rows = append(s.rows, []string{

@@ -62,7 +62,8 @@ func trendOfFiles(files []string) (*report.Trend, error) {
 			return nil, err
 		}
 		if i > 0 && (r.Namespace != namespace || r.Plan != plan) {
-			return nil, usageError("--filename %s is for plan %s/%s, and %s for plan %s/%s. A trend needs reports of one plan", file, r.Namespace, r.Plan, files[0], namespace, plan)
+			return nil, usageError("--filename %s is for plan %s/%s, and %s for plan %s/%s. A trend needs reports of one plan",
+				file, r.Namespace, r.Plan, files[0], namespace, plan)
 		}
 		if r.FinishedAt == nil {
 			return nil, usageError("--filename %s: the run %s is not finished", file, r.Run)

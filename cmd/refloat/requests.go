@@ -37,5 +37,9 @@ func (ask asker) loss(plan *v1alpha1.RecoveryPlan) (*preflight.PlanLoss, error) 
 	if err == nil && answer.Loss == nil {
 		err = fmt.Errorf("Cluster %s/%s %w", plan.Namespace, plan.Spec.Cluster.Name, preflight.ErrNothingToLose)
 	}
-	return &preflight.PlanLoss{Preview: answer.Loss, Plan: plan, Rendered: &engine.Rendered{Commit: answer.Commit, Warnings: answer.Warnings}}, err
+	return &preflight.PlanLoss{
+		Preview:  answer.Loss,
+		Plan:     plan,
+		Rendered: &engine.Rendered{Commit: answer.Commit, Warnings: answer.Warnings},
+	}, err
 }

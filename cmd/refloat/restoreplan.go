@@ -82,6 +82,7 @@ func restorePlan(ctx context.Context, t terminal, a *access, points *point.Libra
 	if selector != nil {
 		from = fmt.Sprintf("--before %s (after an attack, add --compromised)", choice.before)
 	}
-	say(t.Err, "make sure that the old cluster %s is gone, because a new one takes over its cloud resources. Then: refloat rebuild %s -n %s %s", p.Spec.Cluster.Name, name, namespace, from)
+	say(t.Err, "make sure that the old cluster %s is gone, because a new one takes over its cloud resources. "+
+		"Then: refloat rebuild %s -n %s %s", p.Spec.Cluster.Name, name, namespace, from)
 	return nil
 }

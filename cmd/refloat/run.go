@@ -175,7 +175,9 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 		return startFile(ctx, t, c, namespace, op, o)
 	}
 	if o.selector != "" {
-		return startSeveral(ctx, t, c, namespace, op, o, func(plan *v1alpha1.RecoveryPlan) (planRequest, error) { return o.requestFor(ctx, c, plan, op) })
+		return startSeveral(ctx, t, c, namespace, op, o, func(plan *v1alpha1.RecoveryPlan) (planRequest, error) {
+			return o.requestFor(ctx, c, plan, op)
+		})
 	}
 	plan, err := findPlan(ctx, c, namespace, planName)
 	if err == nil && o.rehearse {
@@ -200,7 +202,8 @@ func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alph
 	down := op.confirm && request.Down(ctx, c, plan)
 	switch unconfirmed := down && o.confirmed == ""; {
 	case unconfirmed && op.operation == v1alpha1.OperationTeardown:
-		say(t.Err, "cluster %s does not exist; nothing was changed. To delete objects that it left behind, add --confirm %[1]s", plan.Spec.Cluster.Name)
+		say(t.Err, "cluster %s does not exist; nothing was changed. To delete objects that it left behind, add --confirm %[1]s",
+			plan.Spec.Cluster.Name)
 		return nil
 	case unconfirmed:
 		// The user confirmed no deletion, so the run must fail if the cluster appears before it starts.
@@ -221,7 +224,9 @@ func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alph
 }
 
 // requestFromFile requests a run of a plan that was read from a file. A drill leaves the stored plan as it is.
-func requestFromFile(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) error {
+func requestFromFile(
+	ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions,
+) error {
 	if op.operation == v1alpha1.OperationDrill {
 		return drillFile(ctx, t, c, plan, op, o)
 	}
@@ -233,7 +238,15 @@ func requestFromFile(ctx context.Context, t terminal, c client.WithWatch, plan *
 }
 
 // requestRun creates the run and watches it.
-func requestRun(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions, retryOf string) error {
+func requestRun(
+	ctx context.Context,
+	t terminal,
+	c client.WithWatch,
+	plan *v1alpha1.RecoveryPlan,
+	op operationCommand,
+	o *runOptions,
+	retryOf string,
+) error {
 	if op.keep {
 		return wake(ctx, t, c, plan, op, o)
 	}
@@ -247,7 +260,14 @@ func requestRun(ctx context.Context, t terminal, c client.WithWatch, plan *v1alp
 }
 
 func (o *runOptions) spec(op operationCommand) v1alpha1.RecoveryRunSpec {
-	spec := v1alpha1.RecoveryRunSpec{Operation: op.operation, Reason: o.reason, Overrides: o.overrides, Again: o.again, Ungraceful: o.ungraceful, Point: o.point}
+	spec := v1alpha1.RecoveryRunSpec{
+		Operation:  op.operation,
+		Reason:     o.reason,
+		Overrides:  o.overrides,
+		Again:      o.again,
+		Ungraceful: o.ungraceful,
+		Point:      o.point,
+	}
 	if o.keep > 0 {
 		spec.Keep = &metav1.Duration{Duration: o.keep}
 	}

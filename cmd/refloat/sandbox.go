@@ -36,7 +36,8 @@ pods are simulated, unless you set --nodes containers. The API servers listen on
 		Args: noArgsOr("command"),
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
-	cmd.AddCommand(newSandboxUp(t), newSandboxStatus(t), newSandboxDown(t), newSandboxBreak(t), newSandboxAssets(t), newSandboxRegistry(t), newSandboxSupervise(t))
+	cmd.AddCommand(newSandboxUp(t), newSandboxStatus(t), newSandboxDown(t), newSandboxBreak(t),
+		newSandboxAssets(t), newSandboxRegistry(t), newSandboxSupervise(t))
 	cmd.AddCommand(newSandboxCleanDrill())
 	return cmd
 }
@@ -63,8 +64,10 @@ func (d sandboxDir) resolve() (string, error) {
 type withKubeadm bool
 
 func (w *withKubeadm) addFlag(flags *pflag.FlagSet) {
-	flags.Func("with", "add `kubeadm`: KubeadmControlPlane, kubeadm bootstrap and the development provider of Cluster API", func(value string) error {
-		if *w = value == "kubeadm"; !*w {
+	const usage = "add `kubeadm`: KubeadmControlPlane, kubeadm bootstrap and the development provider of Cluster API"
+	flags.Func("with", usage, func(value string) error {
+		*w = value == "kubeadm"
+		if !*w {
 			return errors.New("use kubeadm")
 		}
 		return nil

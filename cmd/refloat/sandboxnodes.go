@@ -38,7 +38,9 @@ func (f *nodeFlags) addFlags(flags *pflag.FlagSet) {
 		f.mirrors = append(f.mirrors, mirror)
 		return err
 	})
-	flags.BoolFunc("egress", "let containers connect to the networks of this machine; with =PORT, only to this loopback port, at "+controlplane.RouterIP, f.setEgress)
+	flags.BoolFunc("egress",
+		"let containers connect to the networks of this machine; with =PORT, only to this loopback port, at "+controlplane.RouterIP,
+		f.setEgress)
 }
 
 func (f *nodeFlags) setEgress(value string) error {

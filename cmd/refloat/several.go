@@ -52,7 +52,9 @@ type planRequest struct {
 }
 
 // requestFor returns the request for a rebuild, a teardown or a drill, with the rules of startPlan.
-func (o *runOptions) requestFor(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, op operationCommand) (one planRequest, err error) {
+func (o *runOptions) requestFor(
+	ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, op operationCommand,
+) (one planRequest, err error) {
 	existing := func(run *v1alpha1.RecoveryRun) (planRequest, error) {
 		return planRequest{start: func() (*v1alpha1.RecoveryRun, error) { return run, nil }}, nil
 	}
@@ -133,7 +135,9 @@ func plansInOrder(ctx context.Context, c client.Reader, namespace, selector stri
 		return nil, explain(err, "list the plans")
 	}
 	graph := planorder.Of(all.Items)
-	plans := slices.DeleteFunc(all.Items, func(p v1alpha1.RecoveryPlan) bool { return p.Temporary() || !selects.Matches(labels.Set(p.Labels)) })
+	plans := slices.DeleteFunc(all.Items, func(p v1alpha1.RecoveryPlan) bool {
+		return p.Temporary() || !selects.Matches(labels.Set(p.Labels))
+	})
 	if len(plans) == 0 {
 		return nil, usageError("no plan in namespace %q matches %s. List plans: kubectl get recoveryplans --show-labels", namespace, selector)
 	}

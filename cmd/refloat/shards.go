@@ -10,7 +10,8 @@ import (
 
 // addRole adds the flags that divide the plans between controllers.
 func addRole(flags *pflag.FlagSet, r *shard.Role) {
-	flags.IntVar(&r.Shards, "shards", 0, "number of shards that carry out runs and evaluate plans for this controller; 0 = it does that itself")
+	flags.IntVar(&r.Shards, "shards", 0,
+		"number of shards that carry out runs and evaluate plans for this controller; 0 = it does that itself")
 	flags.StringVar(&r.Name, "shard", "", "work as this shard, a number from 0, for the controller that has --shards")
 }
 
@@ -24,7 +25,8 @@ func checkRole(r shard.Role) error {
 	case r.IsShard() && !shard.Valid(r.Name):
 		return usageError("--shard must be a number from 0, not %q", r.Name)
 	case r.IsShard() && r.Coordinates():
-		return usageError("--shard and --shards exclude each other: start one controller with --shards=N, and N others with --shard=0 to --shard=N-1")
+		return usageError("--shard and --shards exclude each other: " +
+			"start one controller with --shards=N, and N others with --shard=0 to --shard=N-1")
 	}
 	return nil
 }

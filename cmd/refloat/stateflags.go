@@ -45,15 +45,20 @@ type stateFlags struct {
 
 // addOutsideGit adds the flags for what a new cluster has without Git.
 func (o *stateFlags) addOutsideGit(flags *pflag.FlagSet) {
-	flags.StringArrayVar(&o.bootstrapFiles, "bootstrap-file", nil, "file with Secrets and ConfigMaps created outside Git, for values and keys (repeatable)")
-	flags.StringArrayVar(&o.kinds, "known-kind", nil, "custom resource installed by something else: GROUP/KIND, or GROUP/KIND:cluster if cluster-scoped (repeatable)")
+	flags.StringArrayVar(&o.bootstrapFiles, "bootstrap-file", nil,
+		"file with Secrets and ConfigMaps created outside Git, for values and keys (repeatable)")
+	flags.StringArrayVar(&o.kinds, "known-kind", nil,
+		"custom resource installed by something else: GROUP/KIND, or GROUP/KIND:cluster if cluster-scoped (repeatable)")
 }
 
 func (o *stateFlags) addFlags(flags *pflag.FlagSet) {
 	o.addOutsideGit(flags)
-	flags.StringArrayVar(&o.mirrors, "mirror", nil, "mirror for charts, artifacts and repositories: oci://quay.io=oci://mirror.example.com/quay (repeatable)")
+	flags.StringArrayVar(&o.mirrors, "mirror", nil,
+		"mirror for charts, artifacts and repositories: oci://quay.io=oci://mirror.example.com/quay (repeatable)")
 	flags.StringVar(&o.namespace, "default-namespace", "", "namespace for objects that do not set one")
-	flags.StringArrayVar(&o.clusters, "argocd-cluster", nil, "name or URL of the cluster in Argo CD: NAME, https://SERVER or NAME=https://SERVER (repeatable; default: the cluster that Argo CD runs on)")
+	flags.StringArrayVar(&o.clusters, "argocd-cluster", nil,
+		"name or URL of the cluster in Argo CD: NAME, https://SERVER or NAME=https://SERVER "+
+			"(repeatable; default: the cluster that Argo CD runs on)")
 }
 
 // addOffline adds the flag for commands whose answer can say that it is incomplete.
@@ -178,7 +183,8 @@ func (o *stateFlags) argoOptions() (gitops.ArgoOptions, error) {
 		if !both && strings.Contains(text, "://") {
 			name, server = "", text
 		}
-		if text == "" || both && (name == "" || server == "") || server != "" && !strings.HasPrefix(server, "https://") || strings.ContainsAny(name, "/ ") {
+		badServer := server != "" && !strings.HasPrefix(server, "https://")
+		if text == "" || both && (name == "" || server == "") || badServer || strings.ContainsAny(name, "/ ") {
 			return out, usageError("--argocd-cluster %q: write it as NAME, as https://SERVER or as NAME=https://SERVER", text)
 		}
 		out.Clusters = append(out.Clusters, argocd.ClusterName{Name: name, Server: server})
@@ -236,7 +242,12 @@ func parseBootstrapSecret(document []byte) (gitops.BootstrapSecret, error) {
 		return gitops.BootstrapSecret{}, errors.New("is neither a Secret nor a ConfigMap")
 	}
 	out := gitops.BootstrapSecret{
-		Kind: what.Kind, Namespace: what.Namespace, Name: what.Name, Labels: what.Labels, Annotations: what.Annotations, Data: map[string][]byte{},
+		Kind:        what.Kind,
+		Namespace:   what.Namespace,
+		Name:        what.Name,
+		Labels:      what.Labels,
+		Annotations: what.Annotations,
+		Data:        map[string][]byte{},
 	}
 	if what.Name == "" || what.Namespace == "" {
 		return out, errors.New("has no name or no namespace")

@@ -88,7 +88,9 @@ func showStatus(ctx context.Context, t terminal, c client.Reader, o statusOption
 			return usageError("plan %q not found in %s. List plans: refloat status", plan, where)
 		}
 	}
-	all.Clusters = slices.DeleteFunc(all.Clusters, func(c status.Cluster) bool { return len(o.plans) > 0 && !slices.Contains(o.plans, c.Plan) })
+	all.Clusters = slices.DeleteFunc(all.Clusters, func(c status.Cluster) bool {
+		return len(o.plans) > 0 && !slices.Contains(o.plans, c.Plan)
+	})
 	if o.output.structured() {
 		return o.output.write(t.Out, all)
 	}
@@ -120,7 +122,8 @@ func writeStatus(w io.Writer, clusters []status.Cluster, namespaces bool, now ti
 			until = status.When(c.Next.At, now) + c.Next.At.In(now.Location()).Format(" MST")
 		}
 		if c.LastDrill != nil {
-			took = fmt.Sprintf("%s (%s)", recovery.WithLoss(status.Took(c.RecoveryTime()), c.LastDrill.LostWrites), status.Ago(c.LastDrill.FinishedAt.Time, now))
+			took = fmt.Sprintf("%s (%s)",
+				recovery.WithLoss(status.Took(c.RecoveryTime()), c.LastDrill.LostWrites), status.Ago(c.LastDrill.FinishedAt.Time, now))
 		}
 		rebuilt := cmp.Or(recoverable[c.Recoverable], "not known")
 		if e := c.RecoverableUntil; e != nil {

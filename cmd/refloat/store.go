@@ -26,7 +26,8 @@ type storeFlags struct{ address, keyFile string }
 
 func (f *storeFlags) add(flags *pflag.FlagSet) {
 	flags.StringVar(&f.address, "store", "", "directory or s3:// URL of the store (default: $REFLOAT_STORE, or that of the sandbox)")
-	flags.StringVar(&f.keyFile, "store-key", "", "file with the private age key of the store (default: $REFLOAT_STORE_KEY, or that of the sandbox)")
+	flags.StringVar(&f.keyFile, "store-key", "",
+		"file with the private age key of the store (default: $REFLOAT_STORE_KEY, or that of the sandbox)")
 }
 
 // given returns the flags, or else the environment.
@@ -61,7 +62,8 @@ func (f *storeFlags) of(a *access) (*point.Library, error) {
 
 func (f storeFlags) library() (*point.Library, error) {
 	if f.address == "" || f.keyFile == "" {
-		return nil, usageError("--store and --store-key require each other. Create a key with age-keygen, and keep a copy outside of this cluster")
+		return nil, usageError("--store and --store-key require each other. " +
+			"Create a key with age-keygen, and keep a copy outside of this cluster")
 	}
 	files, err := store.Open(f.address)
 	if err != nil {
@@ -84,7 +86,8 @@ func (o *storeOptions) add(flags *pflag.FlagSet) {
 	o.storeFlags.add(flags)
 	flags.Lookup("store").Usage = "directory or s3:// URL of the store " +
 		"(default: $REFLOAT_STORE, or refloat/store in $XDG_STATE_HOME or ~/.local/state)"
-	flags.Lookup("store-key").Usage = "file with the private age key of the store; created for a new store (default: $REFLOAT_STORE_KEY, or refloat/store.key there)"
+	flags.Lookup("store-key").Usage = "file with the private age key of the store; created for a new store " +
+		"(default: $REFLOAT_STORE_KEY, or refloat/store.key there)"
 	flags.IntVar(&o.retention.Count, "keep-points", 30, "how many recovery points of each plan stay, whatever their age")
 	durationVar(flags, &o.retention.Age, "keep-points-for", 30*24*time.Hour, "how long each recovery point stays")
 }
@@ -113,7 +116,8 @@ func (o *storeOptions) open(ctx context.Context, log logr.Logger, sandboxDir str
 		if err := given.createKey(ctx); err != nil {
 			return nil, err
 		}
-		log.Info("created the key of the store; keep a copy in another place, because recovery points cannot be read without it", "file", given.keyFile)
+		log.Info("created the key of the store; keep a copy in another place, because recovery points cannot be read without it",
+			"file", given.keyFile)
 	}
 	return given.library()
 }
@@ -139,7 +143,8 @@ func (f storeFlags) createKey(ctx context.Context) error {
 	case err != nil:
 		return fmt.Errorf("check that the store is new before its key is created: %w", err)
 	case used:
-		return usageError("the key is lost: %s has recovery points, but %s does not exist. Restore your copy of the key, or use an empty store", files.Address(""), f.keyFile)
+		return usageError("the key is lost: %s has recovery points, but %s does not exist. Restore your copy of the key, or use an empty store",
+			files.Address(""), f.keyFile)
 	}
 	content, err := point.NewKeyFile()
 	if err == nil {
@@ -178,7 +183,8 @@ const storeKeyCommand = "kubectl exec -n " + deploy.Namespace + " deployment/" +
 func newStoreKeyCommand(t terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "store-key", Short: "Print the key of the store, in the pod of the controller",
-		Long:    "Print the private key in the file $REFLOAT_STORE_KEY. Recovery points cannot be read without it,\nso keep a copy outside of the management cluster.",
+		Long: "Print the private key in the file $REFLOAT_STORE_KEY. Recovery points cannot be read without it,\n" +
+			"so keep a copy outside of the management cluster.",
 		Example: "  " + storeKeyCommand,
 		Args:    noArgsOr("argument"),
 		RunE: func(*cobra.Command, []string) error {

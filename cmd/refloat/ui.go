@@ -45,7 +45,8 @@ func serveUI(ctx context.Context, t terminal, a *access, all bool) error {
 type uiOptions struct{ address, certDir string }
 
 func (o *uiOptions) add(flags *pflag.FlagSet) {
-	flags.StringVar(&o.address, "ui-addr", "", "address of the web page, served with TLS to users who sign in with their own token; empty for none")
+	flags.StringVar(&o.address, "ui-addr", "",
+		"address of the web page, served with TLS to users who sign in with their own token; empty for none")
 	flags.StringVar(&o.certDir, "ui-cert-dir", "", "directory with tls.crt and tls.key for the web page (default: a self-signed certificate)")
 }
 
@@ -62,7 +63,13 @@ func (o *uiOptions) setUp(mgr ctrl.Manager, server *rest.Config, namespace strin
 		}
 	}
 	return mgr.Add(onEveryReplica(func(ctx context.Context) error {
-		page := ui.Shared(ctx, ui.Options{Config: server, Connect: clientFor, Namespace: namespace, Clock: clock.RealClock{}, Cache: mgr.GetCache()})
+		page := ui.Shared(ctx, ui.Options{
+			Config:    server,
+			Connect:   clientFor,
+			Namespace: namespace,
+			Clock:     clock.RealClock{},
+			Cache:     mgr.GetCache(),
+		})
 		return ui.ServeTLS(ctx, o.address, o.certDir, page)
 	}))
 }

@@ -13,8 +13,11 @@ import (
 
 // sameFlags returns an error unless a run does what the flags ask for.
 func (o *runOptions) sameFlags(run *v1alpha1.RecoveryRun) error {
-	if o.ungraceful != run.Spec.Ungraceful || !slices.Equal(o.overrides, run.Spec.Overrides) || o.point != nil && !equality.Semantic.DeepEqual(o.point, run.Spec.Point) {
-		return usageError("run %s is already doing this, with other flags. Cancel it first (refloat run cancel %[1]s -n %s --reason WHY), or leave out the flags to follow it", run.Name, run.Namespace)
+	otherPoint := o.point != nil && !equality.Semantic.DeepEqual(o.point, run.Spec.Point)
+	if o.ungraceful != run.Spec.Ungraceful || !slices.Equal(o.overrides, run.Spec.Overrides) || otherPoint {
+		return usageError("run %s is already doing this, with other flags. "+
+			"Cancel it first (refloat run cancel %[1]s -n %s --reason WHY), or leave out the flags to follow it",
+			run.Name, run.Namespace)
 	}
 	return nil
 }

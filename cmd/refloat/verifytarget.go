@@ -93,7 +93,13 @@ func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, config *re
 		say(t.Err, "skipped: %s", s.Reason)
 	}
 	say(t.Err, "comparing with the cluster at %s", config.Host)
-	state := &engine.Rendered{Commit: snapshot.Commit, CommitTime: snapshot.CommitTime, Digest: rendered.Digest, State: rendered.Objects, Confidential: rendered.Confidential}
+	state := &engine.Rendered{
+		Commit:       snapshot.Commit,
+		CommitTime:   snapshot.CommitTime,
+		Digest:       rendered.Digest,
+		State:        rendered.Objects,
+		Confidential: rendered.Confidential,
+	}
 	target := engine.Target{Config: config, Simulated: o.target.simulated, Guard: func(context.Context) error { return nil }}
 	return engine.New(engine.Options{}).Verify(ctx, state, target, engine.VerifySettings{Thorough: o.thorough}, teller(t.Err))
 }

@@ -18,7 +18,9 @@ import (
 
 // writePlan creates or updates the plan of a file. It shows what changes, and asks if that may weaken
 // the plan.
-func writePlan(ctx context.Context, t terminal, c client.Client, desired *v1alpha1.RecoveryPlan, file string) (*v1alpha1.RecoveryPlan, error) {
+func writePlan(
+	ctx context.Context, t terminal, c client.Client, desired *v1alpha1.RecoveryPlan, file string,
+) (*v1alpha1.RecoveryPlan, error) {
 	doing := "write the plan of " + file
 	stored, changes, err := compareStored(ctx, c, desired)
 	if err != nil {
@@ -79,7 +81,8 @@ func compareStored(ctx context.Context, c client.Client, desired *v1alpha1.Recov
 // confirmWeaker has no flag, because scripts would pass it always.
 func confirmWeaker(t terminal, plan, file string) error {
 	if !t.interactive() {
-		return usageError("this may weaken what protects the cluster of plan %s; nothing was changed. If you mean it, apply the file first: kubectl apply -f %s", plan, file)
+		return usageError("this may weaken what protects the cluster of plan %s; nothing was changed. "+
+			"If you mean it, apply the file first: kubectl apply -f %s", plan, file)
 	}
 	fmt.Fprint(t.Err, `This may weaken what protects the cluster. Type "yes" to change the plan: `)
 	if line, _ := bufio.NewReader(t.In).ReadString('\n'); strings.TrimSpace(line) != "yes" {
@@ -90,7 +93,9 @@ func confirmWeaker(t terminal, plan, file string) error {
 
 // drillFile drills the plan of a file. Unless a stored plan is the same, the drill gets a temporary one,
 // so that its result is no evidence for any other.
-func drillFile(ctx context.Context, t terminal, c client.WithWatch, desired *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) error {
+func drillFile(
+	ctx context.Context, t terminal, c client.WithWatch, desired *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions,
+) error {
 	// If the file cannot replace the stored plan, it differs.
 	if stored, changes, err := compareStored(ctx, c, desired); err == nil && stored != nil && len(changes) == 0 {
 		return requestRun(ctx, t, c, stored, op, o, "")

@@ -34,7 +34,8 @@ func (m *Management) create(ctx context.Context, want *object, replace bool) (li
 			note = fmt.Sprintf("%s created %s during the restore. Refloat replaced it with the one from the backup", by, nameOf(want))
 			live = replacement(want, live)
 			if err := m.Client.Update(ctx, live, fieldOwner, strict); err != nil {
-				return fmt.Errorf("%s created it during the restore, and it cannot be replaced; stop %[1]s and restore into an empty cluster: %w", by, err)
+				return fmt.Errorf("%s created it during the restore, and it cannot be replaced; stop %[1]s and restore into an empty cluster: %w",
+					by, err)
 			}
 		}
 		return nil

@@ -56,7 +56,8 @@ func (d *Drill) Compare(b *Backup, live *Live, checked []Checked, maxAge time.Du
 	if b.Source.UID == live.uid {
 		d.addChanges(changesOf(b.Objects, live.objects), problems, maxAge)
 	} else {
-		d.Problems = append(d.Problems, fmt.Sprintf("the backup is of another management cluster, at %s. Check the kubeconfig, or back up this one", b.Source.Server))
+		d.Problems = append(d.Problems, fmt.Sprintf("the backup is of another management cluster, at %s. "+
+			"Check the kubeconfig, or back up this one", b.Source.Server))
 	}
 	for _, name := range slices.Sorted(maps.Keys(problems)) {
 		d.Clusters = append(d.Clusters, DrilledCluster{Name: name, Problem: problems[name]})
@@ -91,7 +92,8 @@ func (d *Drill) addChanges(changes []change, ofClusters map[string]string, maxAg
 	if len(changes) == 0 {
 		return
 	}
-	summary := fmt.Sprintf("the live management cluster differs in %s, such as %s (%s)", text.Count(len(changes), "object"), nameOf(changes[0].object), changes[0].how)
+	summary := fmt.Sprintf("the live management cluster differs in %s, such as %s (%s)",
+		text.Count(len(changes), "object"), nameOf(changes[0].object), changes[0].how)
 	if d.Backup.Age.Duration > maxAge {
 		d.Problems = append(d.Problems, fmt.Sprintf("the backup is older than %s, and %s", text.Duration(maxAge), summary))
 	} else {

@@ -112,7 +112,8 @@ func Open(ctx context.Context, file io.Reader, author *attestation.VerifyingKey,
 	}
 	signature, _ := hex.DecodeString(unpacked.Comment) // the check refuses a damaged one
 	if author != nil && author.Verify(ctx, signed(plain), signature) != nil {
-		return nil, errors.New("it is not signed with the key of --public-key. Find out who wrote it, and name an older backup: refloat management list")
+		return nil, errors.New("it is not signed with the key of --public-key. " +
+			"Find out who wrote it, and name an older backup: refloat management list")
 	}
 	return decode(plain)
 }

@@ -21,7 +21,8 @@ func poolMismatch(pools []*object, nodes []corev1.Node, simulated bool) string {
 		case pool.GetDeletionTimestamp() != nil:
 			return fmt.Sprintf("MachinePool %s was being deleted when the backup was taken", pool.GetName())
 		case set && running != replicas && !simulated && !annotations.ReplicasManagedByExternalAutoscaler(pool):
-			return fmt.Sprintf("MachinePool %s has spec.replicas %d, but the number of its nodes is %d; it may have been scaled after the backup", pool.GetName(), replicas, running)
+			return fmt.Sprintf("MachinePool %s has spec.replicas %d, but the number of its nodes is %d; it may have been scaled after the backup",
+				pool.GetName(), replicas, running)
 		}
 	}
 	for i := range nodes {

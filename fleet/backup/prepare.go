@@ -85,8 +85,10 @@ func prepare(b *Backup, user string) (objects []*object, notes []string, err err
 // taken. Unpause leaves them alone, and the check reports only Clusters.
 func neverResumed(b *Backup) (notes []string) {
 	for _, o := range b.Objects {
-		if field := pauseFields[kindOf(o)]; field != nil && kindOf(o) != clusterKind && isPaused(o) && o.GetAnnotations()[annotationPaused] != "" {
-			notes = append(notes, fmt.Sprintf("%s was still paused by an earlier restore, and stays paused. To resume it, remove its %s", nameOf(o), strings.Join(field, ".")))
+		field := pauseFields[kindOf(o)]
+		if field != nil && kindOf(o) != clusterKind && isPaused(o) && o.GetAnnotations()[annotationPaused] != "" {
+			notes = append(notes, fmt.Sprintf("%s was still paused by an earlier restore, and stays paused. To resume it, remove its %s",
+				nameOf(o), strings.Join(field, ".")))
 		}
 	}
 	return notes
@@ -102,21 +104,26 @@ func withoutCluster(b *Backup, user string) (holds []*object, notes []string) {
 	var down []string
 	for _, plan := range b.ofKind(planKind) {
 		_, elsewhere, _ := unstructured.NestedFieldNoCopy(plan.Object, "spec", "cluster", "managementCluster")
-		if !elsewhere && !exists[types.NamespacedName{Namespace: plan.GetNamespace(), Name: nested.String(plan.Object, "spec", "cluster", "name")}] {
+		clusterKey := types.NamespacedName{Namespace: plan.GetNamespace(), Name: nested.String(plan.Object, "spec", "cluster", "name")}
+		if !elsewhere && !exists[clusterKey] {
 			down, holds = append(down, keyOf(plan).String()), append(holds, holdOf(plan, b, user))
 		}
 	}
 	if len(down) == 0 {
 		return nil, nil
 	}
-	return holds, []string{fmt.Sprintf("the backup has no Cluster for %s (%s), so Holds stop their automatic runs. Check at your provider that none was created after the backup, then: kubectl delete holds -A -l %s",
-		text.Count(len(down), "plan"), recovery.Some(down), labelRestored)}
+	return holds, []string{
+		fmt.Sprintf("the backup has no Cluster for %s (%s), so Holds stop their automatic runs. "+
+			"Check at your provider that none was created after the backup, then: kubectl delete holds -A -l %s",
+			text.Count(len(down), "plan"), recovery.Some(down), labelRestored),
+	}
 }
 
 func holdOf(plan *object, b *Backup, user string) *object {
 	hold := &object{Object: map[string]any{"spec": map[string]any{
 		"planRef": map[string]any{"name": plan.GetName()}, "runs": string(v1alpha1.HoldAutomatic),
-		"reason": "its cluster may have been created after the backup of " + b.TakenAt.UTC().Format(time.RFC3339) + "; check that at your provider, then delete this hold",
+		"reason": "its cluster may have been created after the backup of " + b.TakenAt.UTC().Format(time.RFC3339) +
+			"; check that at your provider, then delete this hold",
 	}}}
 	hold.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("Hold"))
 	hold.SetNamespace(plan.GetNamespace())
@@ -186,7 +193,8 @@ func forgetGenerations(status any) {
 func sign(o *object, user string) {
 	_, limited, _ := unstructured.NestedFieldNoCopy(o.Object, "spec", "teardown", "serviceAccounts")
 	guarded := kindOf(o) == planKind && (limited || nested.String(o.Object, "spec", "teardown", "policy") == "NeedsApproval")
-	promoted := nested.String(o.Object, "spec", "source", "promotedFrom", "plan") != "" && nested.String(o.Object, "spec", "source", "ref", "commit") != ""
+	promoted := nested.String(o.Object, "spec", "source", "promotedFrom", "plan") != "" &&
+		nested.String(o.Object, "spec", "source", "ref", "commit") != ""
 	signIn(o, v1alpha1.AnnotationPromotedBy, user, guarded && promoted)
 	signIn(o, v1alpha1.AnnotationChangedBy, user, guarded)
 }
@@ -371,7 +379,8 @@ func (r renamed) fresh(saved *object) *object {
 	o.SetOwnerReferences(slices.DeleteFunc(o.GetOwnerReferences(), func(ref metav1.OwnerReference) bool { return r[ref.UID] == "" }))
 	o = r.in(o)
 	delete(o.Object, "status")
-	for _, field := range []string{"uid", "generation", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "managedFields"} {
+	serverFields := []string{"uid", "generation", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "managedFields"}
+	for _, field := range serverFields {
 		unstructured.RemoveNestedField(o.Object, "metadata", field)
 	}
 	if kindOf(o) == runKind {

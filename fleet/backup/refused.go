@@ -56,8 +56,9 @@ func (r *refusals) tolerate(o *object, write func() error) error {
 // Foreign text: the API server passes on the size limits of etcd and gRPC as internal errors.
 func refused(err error) bool {
 	status, ok := errors.AsType[*apierrors.StatusError](err)
+	refusing := []int32{http.StatusBadRequest, http.StatusForbidden, http.StatusRequestEntityTooLarge, http.StatusUnprocessableEntity}
 	// The API server passes on the size limit of etcd without a reason.
-	return ok && (slices.Contains([]int32{http.StatusBadRequest, http.StatusForbidden, http.StatusRequestEntityTooLarge, http.StatusUnprocessableEntity}, status.ErrStatus.Code) ||
+	return ok && (slices.Contains(refusing, status.ErrStatus.Code) ||
 		strings.Contains(status.ErrStatus.Message, "too large") || strings.Contains(status.ErrStatus.Message, "larger than max"))
 }
 
@@ -65,7 +66,8 @@ func refused(err error) bool {
 // omit the message of the API server, which can quote values.
 func (r *refusals) result() (notes []string, err error) {
 	for _, name := range slices.Sorted(maps.Keys(r.runs)) {
-		notes = append(notes, fmt.Sprintf("%s is not restored, because the API server refuses it (%s)", name, cmp.Or(apierrors.ReasonForError(r.runs[name]), "TooLarge")))
+		notes = append(notes, fmt.Sprintf("%s is not restored, because the API server refuses it (%s)",
+			name, cmp.Or(apierrors.ReasonForError(r.runs[name]), "TooLarge")))
 	}
 	if len(r.namespaces) == 0 {
 		return notes, nil

@@ -87,7 +87,9 @@ func (m *Management) Restore(ctx context.Context, b *Backup) (notes []string, er
 	return slices.Concat(notes, more, leftOut), err
 }
 
-func (m *Management) write(ctx context.Context, objects []*object, progress *corev1.ConfigMap, refused *refusals) (notes []string, err error) {
+func (m *Management) write(
+	ctx context.Context, objects []*object, progress *corev1.ConfigMap, refused *refusals,
+) (notes []string, err error) {
 	uids := renamed{}
 	for _, level := range inOrder(objects) {
 		more, err := m.createAll(ctx, level, uids, progress.Data[keyPhase] == phaseWriting, refused)
@@ -156,7 +158,8 @@ func (m *Management) begin(ctx context.Context, b *Backup, objects []*object) (*
 	case err != nil:
 		return nil, err
 	case record != nil && record.Data[keyBackup] != digest:
-		return nil, fmt.Errorf("this cluster was restored from another backup, taken at %s; use that file or an empty cluster", record.Data["takenAt"])
+		return nil, fmt.Errorf("this cluster was restored from another backup, taken at %s; use that file or an empty cluster",
+			record.Data["takenAt"])
 	case record != nil:
 		return record, nil
 	}
@@ -188,7 +191,8 @@ func (m *Management) refuseUnfit(ctx context.Context, objects []*object) error {
 	for _, o := range objects {
 		kind := o.GroupVersionKind()
 		if _, err := m.Client.RESTMapper().RESTMapping(kind.GroupKind(), kind.Version); err != nil || !known[kind.GroupKind()] {
-			return fmt.Errorf("the backup has %s, but this cluster does not serve that kind in %s. Install the same providers and Refloat first", nameOf(o), o.GetAPIVersion())
+			return fmt.Errorf("the backup has %s, but this cluster does not serve that kind in %s. Install the same providers and Refloat first",
+				nameOf(o), o.GetAPIVersion())
 		}
 		coming[kind.Group+nameOf(o)] = !shared(o)
 	}

@@ -23,7 +23,9 @@ const RestoreTimeout = time.Hour
 
 // Load opens a backup, or the newest one in a target, for the management cluster with the UID here. It
 // also returns the address of the backup. The signature is not checked if author is nil.
-func Load(ctx context.Context, path string, here types.UID, author *attestation.VerifyingKey, identities ...agecrypt.Identity) (*Backup, string, error) {
+func Load(
+	ctx context.Context, path string, here types.UID, author *attestation.VerifyingKey, identities ...agecrypt.Identity,
+) (*Backup, string, error) {
 	file, path, err := store.Read(ctx, path, here, time.Now())
 	if err != nil {
 		return nil, "", fmt.Errorf("read the backup: %w", err)
@@ -33,7 +35,8 @@ func Load(ctx context.Context, path string, here types.UID, author *attestation.
 		return nil, "", fmt.Errorf("%s cannot be used: %w", path, err)
 	}
 	if store.Misnamed(path, b.TakenAt, b.Source.UID) {
-		return nil, "", fmt.Errorf("%s is a copy of the backup of %s under another name. Find out who wrote it, and name a backup: refloat management list", path, text.Time(b.TakenAt.Local()))
+		return nil, "", fmt.Errorf("%s is a copy of the backup of %s under another name. "+
+			"Find out who wrote it, and name a backup: refloat management list", path, text.Time(b.TakenAt.Local()))
 	}
 	if b.Source.UID == here {
 		return nil, "", fmt.Errorf("%s is a backup of this management cluster. Restore it into a new one", path)
@@ -63,7 +66,9 @@ type Restored struct {
 // Run restores a backup. It can be repeated.
 func (r *Restorer) Run(ctx context.Context, b *Backup) (Restored, error) {
 	if r.Unpause && !r.OldStopped && r.Into.OldAnswers(ctx, b) {
-		return Restored{}, fmt.Errorf("the old management cluster at %s still answers, and two must not manage the same clusters. Stop it, or stop its Cluster API and Refloat controllers and add --old-controllers-stopped", b.Source.Server)
+		return Restored{}, fmt.Errorf("the old management cluster at %s still answers, and two must not manage the same clusters. "+
+			"Stop it, or stop its Cluster API and Refloat controllers and add --old-controllers-stopped",
+			b.Source.Server)
 	}
 	notes, incomplete := r.Into.Restore(ctx, b)
 	if incomplete != nil && !errors.Is(incomplete, ErrIncomplete) {
@@ -101,10 +106,13 @@ func mayTakeOver(checked []Checked, oldStopped bool) error {
 		return nil
 	}
 	if i := slices.IndexFunc(checked, func(c Checked) bool { return c.Contested }); i >= 0 {
-		return fmt.Errorf("%s: %s, so nothing was unpaused. Stop the Cluster API and Refloat controllers of the old management cluster, and repeat this command", checked[i].Name, checked[i].Problem)
+		return fmt.Errorf("%s: %s, so nothing was unpaused. "+
+			"Stop the Cluster API and Refloat controllers of the old management cluster, and repeat this command",
+			checked[i].Name, checked[i].Problem)
 	}
 	if !slices.ContainsFunc(checked, func(c Checked) bool { return c.Problem == "" }) {
-		return fmt.Errorf("no cluster can show that the old management cluster has stopped, so nothing was unpaused (%s: %s). If it has, add --old-controllers-stopped", checked[0].Name, checked[0].Problem)
+		return fmt.Errorf("no cluster can show that the old management cluster has stopped, so nothing was unpaused (%s: %s). "+
+			"If it has, add --old-controllers-stopped", checked[0].Name, checked[0].Problem)
 	}
 	return nil
 }

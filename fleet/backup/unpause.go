@@ -262,7 +262,11 @@ func (m *Management) OldAnswers(ctx context.Context, b *Backup) bool {
 	if b.Source.Server == m.Server {
 		return false // this cluster has its address now
 	}
-	old, err := kubernetes.NewForConfig(&rest.Config{Host: b.Source.Server, Timeout: answerTimeout, TLSClientConfig: rest.TLSClientConfig{CAData: b.Source.CA}})
+	old, err := kubernetes.NewForConfig(&rest.Config{
+		Host:            b.Source.Server,
+		Timeout:         answerTimeout,
+		TLSClientConfig: rest.TLSClientConfig{CAData: b.Source.CA},
+	})
 	if err != nil {
 		return false
 	}

@@ -39,7 +39,8 @@ func Choose(plans []v1alpha1.RecoveryPlan, paths []string, from string) (*v1alph
 			return withPaths(&plan, paths), nil
 		}
 	}
-	return nil, fmt.Errorf("no plan lists all of %s. Name the plan whose repository has them: refloat verify --baseline PLAN", strings.Join(paths, ", "))
+	return nil, fmt.Errorf("no plan lists all of %s. Name the plan whose repository has them: refloat verify --baseline PLAN",
+		strings.Join(paths, ", "))
 }
 
 // shared returns the paths that more than half of the plans list, and at least two.

@@ -173,7 +173,8 @@ func (c *Context) start(ctx context.Context, forward *exec.Cmd) error {
 	}
 	line, _ := bufio.NewReader(r).ReadString('\n')
 	if c.State.Ping(ctx) != nil { // the forwarder of another command may have been faster
-		return fmt.Errorf("the forwarder did not start (%s). To use another port: refloat kubeconfig %s -n %s --port PORT", strings.TrimSpace(line), c.Key.Name, c.Key.Namespace)
+		return fmt.Errorf("the forwarder did not start (%s). To use another port: refloat kubeconfig %s -n %s --port PORT",
+			strings.TrimSpace(line), c.Key.Name, c.Key.Namespace)
 	}
 	return nil
 }
@@ -187,11 +188,14 @@ func (c *Context) Write(files clientcmd.ConfigAccess, plugin clientcmdapi.ExecCo
 	}
 	name, server := c.Name(), c.State.Server(c.id())
 	if old := config.Clusters[name]; old != nil && pathOf(old.Server) != pathOf(server) {
-		return fmt.Errorf("context %s exists for another management cluster or user. Use another file with --output-file, or first run: kubectl config delete-cluster %[1]s", name)
+		return fmt.Errorf("context %s exists for another management cluster or user. "+
+			"Use another file with --output-file, or first run: kubectl config delete-cluster %[1]s", name)
 	}
 	plugin.APIVersion, plugin.InteractiveMode = clientauthentication.SchemeGroupVersion.String(), clientcmdapi.IfAvailableExecInteractiveMode
-	plugin.InstallHint = fmt.Sprintf("Refloat was moved or removed. Write the context again: refloat kubeconfig %s -n %s", c.Key.Name, c.Key.Namespace)
-	cluster, user := &clientcmdapi.Cluster{Server: server, CertificateAuthorityData: c.State.Certificate}, &clientcmdapi.AuthInfo{Exec: &plugin}
+	plugin.InstallHint = fmt.Sprintf("Refloat was moved or removed. Write the context again: refloat kubeconfig %s -n %s",
+		c.Key.Name, c.Key.Namespace)
+	cluster := &clientcmdapi.Cluster{Server: server, CertificateAuthorityData: c.State.Certificate}
+	user := &clientcmdapi.AuthInfo{Exec: &plugin}
 	if old := config.Clusters[name]; old != nil {
 		cluster.LocationOfOrigin, user.LocationOfOrigin = old.LocationOfOrigin, old.LocationOfOrigin
 	}

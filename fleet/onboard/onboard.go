@@ -170,7 +170,8 @@ func (i *Importer) fromRepository(ctx context.Context, d *Draft) {
 	}
 	// A commit must not choose which Secrets leave the management cluster, so these are only advice.
 	for _, s := range config.Assume.Secrets {
-		d.Notes = append(d.Notes, fmt.Sprintf("%s assumes Secret %s. If the cluster needs it, add it to spec.bootstrapSecrets", repoconfig.File, s))
+		d.Notes = append(d.Notes, fmt.Sprintf("%s assumes Secret %s. If the cluster needs it, add it to spec.bootstrapSecrets",
+			repoconfig.File, s))
 	}
 	if spec.KnownKinds = config.Assume.Kinds; len(spec.KnownKinds) > 0 {
 		d.Notes = append(d.Notes, "spec.knownKinds comes from "+repoconfig.File+". Check that every new cluster has these kinds")
@@ -248,7 +249,13 @@ func (i *Importer) fetch(ctx context.Context, src v1alpha1.GitSource) (*source.S
 	key := fmt.Sprint(src.URL, src.Ref)
 	if i.fetched[key] == nil {
 		i.fetched[key] = sync.OnceValues(func() (*source.Snapshot, error) {
-			return source.Fetch(ctx, source.Options{URL: src.URL, Branch: src.Ref.Branch, Tag: src.Ref.Tag, SemVer: src.Ref.SemVer, Commit: src.Ref.Commit})
+			return source.Fetch(ctx, source.Options{
+				URL:    src.URL,
+				Branch: src.Ref.Branch,
+				Tag:    src.Ref.Tag,
+				SemVer: src.Ref.SemVer,
+				Commit: src.Ref.Commit,
+			})
 		})
 	}
 	return i.fetched[key]()
@@ -265,7 +272,8 @@ func (w withoutKeys) Object(u *unstructured.Unstructured) (bool, error) {
 	if !render.Sealed(u.Object) {
 		return false, nil
 	}
-	w.draft.lacks("Secret %s is encrypted; add its SOPS key to spec.bootstrapSecrets of the plan. Refloat copies that key to the cluster, so use one that decrypts nothing else", u.GetName())
+	w.draft.lacks("Secret %s is encrypted; add its SOPS key to spec.bootstrapSecrets of the plan. "+
+		"Refloat copies that key to the cluster, so use one that decrypts nothing else", u.GetName())
 	maps.DeleteFunc(u.Object, func(field string, _ any) bool { return field != "apiVersion" && field != "kind" && field != "metadata" })
 	return true, nil
 }

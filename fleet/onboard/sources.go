@@ -51,7 +51,8 @@ func (i *Importer) fromOwner(ctx context.Context, d *Draft, obs capi.Observation
 	}
 	for _, field := range notReproduced {
 		if _, set, _ := unstructured.NestedFieldNoCopy(owner.Object, strings.Split("spec."+field, ".")...); set {
-			d.lacks("%s sets spec.%s, which Refloat does not read; move these settings to the cluster path or to spec.cluster.variables", owner.Ref(), field)
+			d.lacks("%s sets spec.%s, which Refloat does not read; move these settings to the cluster path or to spec.cluster.variables",
+				owner.Ref(), field)
 		}
 	}
 	spec := &d.Plan.Spec
@@ -95,7 +96,8 @@ func fluxSource(ctx context.Context, c client.Reader, kustomization owners.Owner
 	}
 	repository := owners.Owner{Unstructured: &unstructured.Unstructured{}}
 	repository.SetGroupVersionKind(gitRepositories)
-	if err := c.Get(ctx, client.ObjectKey{Namespace: cmp.Or(named("namespace"), kustomization.GetNamespace()), Name: named("name")}, repository.Unstructured); err != nil {
+	repositoryKey := client.ObjectKey{Namespace: cmp.Or(named("namespace"), kustomization.GetNamespace()), Name: named("name")}
+	if err := c.Get(ctx, repositoryKey, repository.Unstructured); err != nil {
 		return v1alpha1.GitSource{}, fmt.Errorf("read the source of %s: %w", kustomization.Ref(), err)
 	}
 	src := v1alpha1.GitSource{URL: withoutCredentials(repository.Text("spec", "url")), Ref: fluxRef(repository)}

@@ -60,7 +60,8 @@ func Reject(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, rea
 	asked, err := askedOf(run, false)
 	switch {
 	case err != nil && run.Status.FinishedAt == nil:
-		return nil, RefusedError(fmt.Sprintf("run %[1]s does not need approval. To stop it: refloat run cancel %[1]s -n %s --reason WHY", run.Name, run.Namespace))
+		return nil, RefusedError(fmt.Sprintf("run %[1]s does not need approval. To stop it: refloat run cancel %[1]s -n %s --reason WHY",
+			run.Name, run.Namespace))
 	case err != nil:
 		return nil, err
 	case strings.TrimSpace(reason) == "":
@@ -79,7 +80,9 @@ func Reject(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, rea
 }
 
 // answerTo returns an approval in the name of the client's user.
-func answerTo(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, asked *v1alpha1.ApprovalRecord, reason string) (*v1alpha1.RunApproval, error) {
+func answerTo(
+	ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, asked *v1alpha1.ApprovalRecord, reason string,
+) (*v1alpha1.RunApproval, error) {
 	user, err := username.Ask(ctx, c)
 	if err != nil {
 		return nil, fmt.Errorf("ask the management cluster for your user name: %w", err)
@@ -87,7 +90,11 @@ func answerTo(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, a
 	return &v1alpha1.RunApproval{
 		ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, GenerateName: run.Name + "-"},
 		Spec: v1alpha1.RunApprovalSpec{
-			RunRef: v1alpha1.RunReference{Name: run.Name}, Digest: asked.Digest, TargetUID: string(asked.TargetUID), ApprovedBy: user, Reason: reason,
+			RunRef:     v1alpha1.RunReference{Name: run.Name},
+			Digest:     asked.Digest,
+			TargetUID:  string(asked.TargetUID),
+			ApprovedBy: user,
+			Reason:     reason,
 		},
 	}, nil
 }

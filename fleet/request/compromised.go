@@ -36,7 +36,8 @@ func Compromised(spec v1alpha1.RecoveryPlanSpec, since metav1.Time, now time.Tim
 func MarkCompromised(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, since metav1.Time, now time.Time) error {
 	changes := plan.Spec.CompromisedSince == nil || since.Before(plan.Spec.CompromisedSince)
 	if oldest := oldestPoint(plan); changes && oldest != nil && !oldest.Before(&since) {
-		return RefusedError(fmt.Sprintf("plan %s has no recovery point from before %s, so nothing was changed; its oldest is from %s. Until you know what to trust, put a Hold on the plan, so that no run deletes the cluster",
+		return RefusedError(fmt.Sprintf("plan %s has no recovery point from before %s, so nothing was changed; its oldest is from %s. "+
+			"Until you know what to trust, put a Hold on the plan, so that no run deletes the cluster",
 			plan.Name, since.UTC().Format(time.RFC3339), oldest.UTC().Format(time.RFC3339)))
 	}
 	uid, generation := plan.UID, plan.Generation
@@ -68,7 +69,8 @@ func SameRepository(ctx context.Context, c client.Client, plan *v1alpha1.Recover
 	plans := &v1alpha1.RecoveryPlanList{}
 	err = c.List(ctx, plans, client.InNamespace(plan.Namespace))
 	for i := range plans.Items {
-		if p := &plans.Items[i]; p.Name != plan.Name && p.Spec.Source.URL == plan.Spec.Source.URL && p.Spec.CompromisedSince == nil && !p.Temporary() {
+		p := &plans.Items[i]
+		if p.Name != plan.Name && p.Spec.Source.URL == plan.Spec.Source.URL && p.Spec.CompromisedSince == nil && !p.Temporary() {
 			names = append(names, p.Name)
 		}
 	}

@@ -47,7 +47,8 @@ func (c Change) Weakens() bool {
 	}
 	if c.Field == "spec.teardown.policy" {
 		strictness := func(value string) int {
-			return slices.Index([]v1alpha1.TeardownRule{v1alpha1.TeardownNeedsApproval, v1alpha1.TeardownForbidden}, v1alpha1.TeardownRule(strings.Trim(value, `"`)))
+			byStrictness := []v1alpha1.TeardownRule{v1alpha1.TeardownNeedsApproval, v1alpha1.TeardownForbidden}
+			return slices.Index(byStrictness, v1alpha1.TeardownRule(strings.Trim(value, `"`)))
 		}
 		return strictness(c.To) < strictness(c.From)
 	}
@@ -108,7 +109,9 @@ func Temporary(desired *v1alpha1.RecoveryPlan) *v1alpha1.RecoveryPlan {
 // DeleteWith makes a run the owner of its temporary plan.
 func DeleteWith(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) error {
 	before := plan.DeepCopy()
-	plan.OwnerReferences = []metav1.OwnerReference{{APIVersion: v1alpha1.GroupVersion.String(), Kind: "RecoveryRun", Name: run.Name, UID: run.UID}}
+	plan.OwnerReferences = []metav1.OwnerReference{
+		{APIVersion: v1alpha1.GroupVersion.String(), Kind: "RecoveryRun", Name: run.Name, UID: run.UID},
+	}
 	if err := c.Patch(ctx, plan, client.MergeFrom(before)); err != nil {
 		return fmt.Errorf("make run %s the owner of plan %s: %w", run.Name, plan.Name, err)
 	}

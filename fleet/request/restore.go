@@ -29,7 +29,8 @@ func Restore(ctx context.Context, c client.Client, p *point.Point, did func(stri
 		return nil
 	}
 	// A user without rights for namespaces can still restore into one that exists.
-	if err := create("namespace", &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: p.Plan.Namespace}}); err != nil && !apierrors.IsForbidden(err) {
+	err := create("namespace", &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: p.Plan.Namespace}})
+	if err != nil && !apierrors.IsForbidden(err) {
 		return err
 	}
 	for _, secret := range p.Setting.Secrets {
@@ -39,6 +40,7 @@ func Restore(ctx context.Context, c client.Client, p *point.Point, did func(stri
 		}
 	}
 	return create("recoveryplan", &v1alpha1.RecoveryPlan{
-		ObjectMeta: metav1.ObjectMeta{Namespace: p.Plan.Namespace, Name: p.Plan.Name, Labels: p.Setting.Labels}, Spec: ptr.Deref(p.Setting.Spec, p.Spec),
+		ObjectMeta: metav1.ObjectMeta{Namespace: p.Plan.Namespace, Name: p.Plan.Name, Labels: p.Setting.Labels},
+		Spec:       ptr.Deref(p.Setting.Spec, p.Spec),
 	})
 }

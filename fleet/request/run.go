@@ -35,7 +35,8 @@ type UnansweredError struct {
 }
 
 func (e *UnansweredError) Error() string {
-	return fmt.Sprintf("the management cluster did not answer, and may have created run %s. Check it before you start another one: refloat run watch %[1]s -n %s: %v",
+	return fmt.Sprintf("the management cluster did not answer, and may have created run %s. "+
+		"Check it before you start another one: refloat run watch %[1]s -n %s: %v",
 		e.Run.Name, e.Run.Namespace, e.Err)
 }
 
@@ -43,7 +44,9 @@ func (e *UnansweredError) Unwrap() error { return e.Err }
 
 // Run creates a run of a plan, named PLAN-VERB-SUFFIX. It adds the plan and the user to spec, and the
 // cluster of the plan unless spec names one.
-func Run(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, verb string, spec v1alpha1.RecoveryRunSpec) (*v1alpha1.RecoveryRun, error) {
+func Run(
+	ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, verb string, spec v1alpha1.RecoveryRunSpec,
+) (*v1alpha1.RecoveryRun, error) {
 	// The user name is only required for approvals and overrides.
 	user, err := username.Ask(ctx, c)
 	if err != nil && (plan.Spec.Teardown.Policy == v1alpha1.TeardownNeedsApproval || len(spec.Overrides) > 0) {

@@ -83,7 +83,8 @@ func (a *agenda) snooze(plan *v1alpha1.RecoveryPlan, now, until time.Time, reaso
 	case first.Schedule == "":
 		message += "; no schedule deletes it"
 	case !until.After(first.Due):
-		message = fmt.Sprintf("the snooze has no effect on the schedule: it ends %s, and cluster %s is not deleted before %s", at(until), plan.Spec.Cluster.Name, at(first.Due))
+		message = fmt.Sprintf("the snooze has no effect on the schedule: it ends %s, and cluster %s is not deleted before %s",
+			at(until), plan.Spec.Cluster.Name, at(first.Due))
 	}
 	return Snoozed{Hold: hold, Teardown: first, Message: message}, nil
 }

@@ -92,11 +92,14 @@ func (a *agenda) caveat(plan *v1alpha1.RecoveryPlan) string {
 	for _, run := range a.unfinished(plan) {
 		switch cluster := plan.Spec.Cluster.Name; {
 		case gates.Leaves(run):
-			return fmt.Sprintf("too late: run %s is already deleting cluster %s. To start it again afterward: refloat schedule wake %s", run.Name, cluster, plan.Name)
+			return fmt.Sprintf("too late: run %s is already deleting cluster %s. To start it again afterward: refloat schedule wake %s",
+				run.Name, cluster, plan.Name)
 		case run.Spec.Ignores(v1alpha1.OverrideHolds):
-			return fmt.Sprintf("the snooze does not stop run %s, which overrides holds and deletes cluster %s. To stop it: refloat run cancel %[1]s", run.Name, cluster)
+			return fmt.Sprintf("the snooze does not stop run %s, which overrides holds and deletes cluster %s. To stop it: refloat run cancel %[1]s",
+				run.Name, cluster)
 		case !gates.Untouched(run):
-			return fmt.Sprintf("run %s is already draining cluster %s, so load balancers and volumes may be gone. To see whether the snooze stopped it: refloat why %[1]s", run.Name, cluster)
+			return fmt.Sprintf("run %s is already draining cluster %s, so load balancers and volumes may be gone. "+
+				"To see whether the snooze stopped it: refloat why %[1]s", run.Name, cluster)
 		}
 	}
 	return ""

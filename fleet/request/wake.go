@@ -13,17 +13,22 @@ import (
 
 // Wake starts the cluster of a plan if it is down. It returns the run that does this, and reports
 // whether it created the run. The run is nil if the cluster is already running. point is nil for Git.
-func Wake(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, reason string, point *v1alpha1.PointSelector) (run *v1alpha1.RecoveryRun, created bool, err error) {
+func Wake(
+	ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, reason string, point *v1alpha1.PointSelector,
+) (run *v1alpha1.RecoveryRun, created bool, err error) {
 	if run := Underway(ctx, c, plan, v1alpha1.OperationRebuild); run != nil {
 		return run, false, nil
 	}
 	if cluster, _ := clusterOf(ctx, c, plan); cluster != nil && cluster.DeletionTimestamp == nil {
 		if failed := plan.Status.FailedCommit; failed != nil && failed.ClusterUID == cluster.UID {
-			return nil, false, RefusedError(fmt.Sprintf("cluster %s exists, but run %s could not bring it up. Check it with refloat verify %s, or replace it: refloat rebuild %[3]s --last-verified", cluster.Name, failed.Run, plan.Name))
+			return nil, false, RefusedError(fmt.Sprintf("cluster %s exists, but run %s could not bring it up. "+
+				"Check it with refloat verify %s, or replace it: refloat rebuild %[3]s --last-verified",
+				cluster.Name, failed.Run, plan.Name))
 		}
 		return nil, false, nil
 	}
-	run, err = Run(ctx, c, plan, "wake", v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationRebuild, Reason: reason, KeepExisting: true, Point: point})
+	spec := v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationRebuild, Reason: reason, KeepExisting: true, Point: point}
+	run, err = Run(ctx, c, plan, "wake", spec)
 	return run, err == nil, err
 }
 

@@ -44,7 +44,8 @@ func indexOf(in *Objects, now time.Time) *index {
 		limited: map[types.NamespacedName]string{}, pairs: map[types.NamespacedName]pairing{},
 	}
 	for _, resource := range in.Hidden {
-		x.warnings = append(x.warnings, fmt.Sprintf("cannot list %s, so states and times may be missing or wrong. The role refloat-viewer allows it", resource))
+		x.warnings = append(x.warnings, fmt.Sprintf("cannot list %s, so states and times may be missing or wrong. "+
+			"The role refloat-viewer allows it", resource))
 	}
 	for i := range in.Clusters {
 		x.clusters[key(in.Clusters[i].Namespace, in.Clusters[i].Name)] = &in.Clusters[i]
@@ -61,7 +62,8 @@ func indexOf(in *Objects, now time.Time) *index {
 			x.outages[key(p.Namespace, p.Spec.PlanRef.Name)] = p
 		}
 		if meta.IsStatusConditionFalse(p.Status.Conditions, v1alpha1.ConditionReady) && !p.Spec.Suspend {
-			x.limited[key(p.Namespace, p.Spec.PlanRef.Name)] = "failover policy " + p.Name + ": " + meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady).Message
+			ready := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady)
+			x.limited[key(p.Namespace, p.Spec.PlanRef.Name)] = "failover policy " + p.Name + ": " + ready.Message
 		}
 	}
 	x.addHolds(in, now)

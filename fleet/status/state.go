@@ -97,7 +97,9 @@ func phaseOf(run *v1alpha1.RecoveryRun) v1alpha1.Phase {
 
 // creates reports whether a run is creating the cluster of a plan.
 func creates(run *v1alpha1.RecoveryRun, plan string) bool {
-	phases := []v1alpha1.Phase{v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify}
+	phases := []v1alpha1.Phase{
+		v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify,
+	}
 	return changesCluster(run) && incoming(run) == plan && slices.Contains(phases, phaseOf(run)) &&
 		run.Status.RecoveredAt == nil && run.Status.Failure == nil
 }

@@ -53,7 +53,8 @@ func drill(v *visit) error {
 	if err := v.get(plan); err != nil {
 		return err
 	}
-	run, err := request.Run(v.ctx, v.viewer.client, plan, "drill", v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationDrill, Reason: v.reason()})
+	spec := v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationDrill, Reason: v.reason()}
+	run, err := request.Run(v.ctx, v.viewer.client, plan, "drill", spec)
 	if err != nil {
 		return err
 	}

@@ -145,11 +145,23 @@ func clustersView(v *visit) error {
 		if f.name == s.Show {
 			shown = matching
 		}
-		list.Tiles = append(list.Tiles, tile{Name: f.name, Label: f.label, Link: s.link(f.name, 1), Count: len(matching), Current: f.name == s.Show})
+		list.Tiles = append(list.Tiles, tile{
+			Name:    f.name,
+			Label:   f.label,
+			Link:    s.link(f.name, 1),
+			Count:   len(matching),
+			Current: f.name == s.Show,
+		})
 	}
 	number, _ := strconv.Atoi(v.r.URL.Query().Get("page")) // the first page if it is not a number
 	list.paginate(shown, number, v.now)
-	return v.show(http.StatusOK, "clusters", page{Title: "Clusters", Tab: "clusters", Refresh: refreshEvery, Warnings: some(o.Warnings), Body: list})
+	return v.show(http.StatusOK, "clusters", page{
+		Title:    "Clusters",
+		Tab:      "clusters",
+		Refresh:  refreshEvery,
+		Warnings: some(o.Warnings),
+		Body:     list,
+	})
 }
 
 func (l *clusterList) paginate(all []*status.Cluster, number int, now time.Time) {

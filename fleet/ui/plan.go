@@ -88,7 +88,13 @@ func planView(v *visit) error {
 		objective = c.Objective.Seconds()
 	}
 	details.Chart = html.ChartOf(report.TrendOf(key.Namespace, key.Name, history), objective, v.now.Location())
-	return v.show(http.StatusOK, "plan", page{Title: key.Name, Tab: "clusters", Refresh: refreshEvery, Warnings: some(o.Warnings), Body: details})
+	return v.show(http.StatusOK, "plan", page{
+		Title:    key.Name,
+		Tab:      "clusters",
+		Refresh:  refreshEvery,
+		Warnings: some(o.Warnings),
+		Body:     details,
+	})
 }
 
 // latest returns the last runs, the newest first.

@@ -66,7 +66,8 @@ func runView(v *visit) error {
 	}
 	// A user who cannot read the plan gets the page without its recovery points.
 	plan := &v1alpha1.RecoveryPlan{}
-	if run.Status.Failure != nil && v.viewer.client.Get(v.ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.PlanRef.Name}, plan) == nil {
+	planKey := client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.PlanRef.Name}
+	if run.Status.Failure != nil && v.viewer.client.Get(v.ctx, planKey, plan) == nil {
 		details.Answer.OfferPoint(run, plan, "")
 	}
 	p := page{Title: run.Name, Tab: "clusters"}
@@ -84,7 +85,12 @@ func runView(v *visit) error {
 func phasesOf(run *v1alpha1.RecoveryRun, now time.Time) []phase {
 	var phases []phase
 	for _, record := range run.Status.Phases {
-		p := phase{Name: record.Name, Progress: running, Took: max(now.Sub(record.StartedAt.Time), 0).Truncate(time.Second), Message: record.Message}
+		p := phase{
+			Name:     record.Name,
+			Progress: running,
+			Took:     max(now.Sub(record.StartedAt.Time), 0).Truncate(time.Second),
+			Message:  record.Message,
+		}
 		if record.FinishedAt != nil {
 			p.Progress, p.Took = done, record.FinishedAt.Sub(record.StartedAt.Time)
 		}

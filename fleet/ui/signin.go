@@ -108,7 +108,8 @@ func (v *visit) signIn(secret, next string) error {
 	v.setCookie(secretCookie, secret)
 	v.dropCookie(namespaceCookie)
 	// Any other target could lead to another site.
-	if !strings.HasPrefix(next, "/plans/") && !strings.HasPrefix(next, "/runs/") || strings.ContainsAny(next, `\%`) || strings.Contains(next, "..") {
+	known := strings.HasPrefix(next, "/plans/") || strings.HasPrefix(next, "/runs/")
+	if !known || strings.ContainsAny(next, `\%`) || strings.Contains(next, "..") {
 		next = "/"
 	}
 	return v.redirect(next, "")

@@ -62,9 +62,12 @@ func (a Artifact) manifest() []byte {
 	}
 	text, _ := json.Marshal(map[string]any{
 		"schemaVersion": 2, "mediaType": manifestType,
-		"config":      map[string]any{"mediaType": fluxConfig, "digest": "sha256:" + hexDigest(config), "size": len(config)},
-		"layers":      layers,
-		"annotations": map[string]any{"org.opencontainers.image.revision": a.Tag + "@sha1:0000", "org.opencontainers.image.source": "https://git.example.com/app"},
+		"config": map[string]any{"mediaType": fluxConfig, "digest": "sha256:" + hexDigest(config), "size": len(config)},
+		"layers": layers,
+		"annotations": map[string]any{
+			"org.opencontainers.image.revision": a.Tag + "@sha1:0000",
+			"org.opencontainers.image.source":   "https://git.example.com/app",
+		},
 	})
 	return text
 }

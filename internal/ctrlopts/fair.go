@@ -30,12 +30,17 @@ type lane struct {
 // Fair makes the namespaces of a controller take turns, so that one with many objects does not hold up the others.
 // classOf must not block, because the queue waits for it.
 func Fair(o *controller.Options, classOf func(types.NamespacedName) Class) {
-	o.NewQueue = func(name string, limiter workqueue.TypedRateLimiter[reconcile.Request]) workqueue.TypedRateLimitingInterface[reconcile.Request] {
+	o.NewQueue = func(
+		name string, limiter workqueue.TypedRateLimiter[reconcile.Request],
+	) workqueue.TypedRateLimitingInterface[reconcile.Request] {
 		queue := workqueue.NewTypedWithConfig(workqueue.TypedQueueConfig[reconcile.Request]{
 			Name: name, Queue: &fairOrder{classOf: classOf, waiting: map[lane][]reconcile.Request{}},
 		})
 		return workqueue.NewTypedRateLimitingQueueWithConfig(limiter, workqueue.TypedRateLimitingQueueConfig[reconcile.Request]{
-			DelayingQueue: workqueue.NewTypedDelayingQueueWithConfig(workqueue.TypedDelayingQueueConfig[reconcile.Request]{Name: name, Queue: queue}),
+			DelayingQueue: workqueue.NewTypedDelayingQueueWithConfig(workqueue.TypedDelayingQueueConfig[reconcile.Request]{
+				Name:  name,
+				Queue: queue,
+			}),
 		})
 	}
 }

@@ -91,18 +91,21 @@ func (s *State) handle(w http.ResponseWriter, r *http.Request, use *usage, stop 
 	}
 	defer use.begin()()
 	failed := func(w http.ResponseWriter, _ *http.Request, err error) {
-		refuse(w, http.StatusServiceUnavailable, metav1.StatusReasonServiceUnavailable, fmt.Sprintf("the cluster at %s does not answer: %v", entry.Server, err))
+		refuse(w, http.StatusServiceUnavailable, metav1.StatusReasonServiceUnavailable,
+			fmt.Sprintf("the cluster at %s does not answer: %v", entry.Server, err))
 	}
 	transport, err := rest.TransportFor(entry.Config())
 	if err != nil {
 		failed(w, r, err)
 		return
 	}
-	(&httputil.ReverseProxy{Transport: transport, FlushInterval: -1, ErrorHandler: failed, ErrorLog: log.New(io.Discard, "", 0), Rewrite: func(p *httputil.ProxyRequest) {
+	proxy := &httputil.ReverseProxy{Transport: transport, FlushInterval: -1, ErrorHandler: failed, ErrorLog: log.New(io.Discard, "", 0)}
+	proxy.Rewrite = func(p *httputil.ProxyRequest) {
 		p.Out.URL.Path, p.Out.URL.RawPath = contextPath.ReplaceAllString(r.URL.Path, ""), contextPath.ReplaceAllString(r.URL.RawPath, "")
 		p.SetURL(target)
 		p.Out.Header.Del("Authorization") // the transport adds that of the cluster
-	}}).ServeHTTP(w, r)
+	}
+	proxy.ServeHTTP(w, r)
 }
 
 func refuse(w http.ResponseWriter, code int32, reason metav1.StatusReason, message string) {

@@ -97,7 +97,8 @@ func (s *State) generate(ctx context.Context) error {
 		return err
 	}
 	private, err := x509.MarshalPKCS8PrivateKey(key)
-	s.Certificate, s.Key = pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate}), pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private})
+	s.Certificate = pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate})
+	s.Key = pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private})
 	return err
 }
 

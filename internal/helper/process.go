@@ -185,7 +185,8 @@ func start(ctx context.Context, path string) (*process, error) {
 		if !ok {
 			return nil, unavailable("%s ended at its start: install it again", path)
 		}
-		return nil, unavailable("%s has version %s, and refloat has version %s: install both from the same release, and restart refloat", path, g.Version, release.Version())
+		return nil, unavailable("%s has version %s, and refloat has version %s: install both from the same release, and restart refloat",
+			path, g.Version, release.Version())
 	case <-ctx.Done():
 		p.kill()
 		return nil, over(ctx, "the start")

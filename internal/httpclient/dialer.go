@@ -62,10 +62,12 @@ func (d *Dialer) check(host string, ip netip.Addr) error {
 	defer d.mu.Unlock()
 	switch reachOf(ip) {
 	case inner:
-		return Refusal(fmt.Sprintf("connections to %s are not allowed: it is an address of the machine or the cloud that Refloat runs on. An administrator can allow it with %s", ip, AllowEnv))
+		return Refusal(fmt.Sprintf("connections to %s are not allowed: it is an address of the machine or the cloud that Refloat runs on. "+
+			"An administrator can allow it with %s", ip, AllowEnv))
 	case private:
 		if host != d.first && !d.inside {
-			return Refusal(fmt.Sprintf("a public host leads to %s in a private network, which is not allowed. An administrator can allow it with %s", ip, AllowEnv))
+			return Refusal(fmt.Sprintf("a public host leads to %s in a private network, which is not allowed. An administrator can allow it with %s",
+				ip, AllowEnv))
 		}
 		d.inside = true
 	}

@@ -83,7 +83,8 @@ func Post(ctx context.Context, m Message) (answer string, err error) {
 	case 2:
 		return StatusOf(response), nil
 	case 3:
-		return "", Refusal(fmt.Sprintf("%s answers %s and redirects%s. Redirects are not followed: use the final URL", host, StatusOf(response), elsewhere(response)))
+		return "", Refusal(fmt.Sprintf("%s answers %s and redirects%s. Redirects are not followed: use the final URL",
+			host, StatusOf(response), elsewhere(response)))
 	}
 	return "", Refusal(fmt.Sprintf("%s answers %s", host, StatusOf(response)))
 }

@@ -34,7 +34,8 @@ func Parse(value string) (Mirror, error) {
 		scheme, rest = "https", to
 	}
 	host, path, _ := strings.Cut(rest, "/")
-	if from != AnyRegistry && !hostForm.MatchString(from) || !hostForm.MatchString(host) || !pathForm.MatchString(path) || scheme != "http" && scheme != "https" {
+	validFrom := from == AnyRegistry || hostForm.MatchString(from)
+	if !validFrom || !hostForm.MatchString(host) || !pathForm.MatchString(path) || scheme != "http" && scheme != "https" {
 		return Mirror{}, errors.New("use REGISTRY=URL without credentials, such as docker.io=https://mirror.example.com")
 	}
 	u := url.URL{Scheme: scheme, Host: host, Path: strings.Trim(path, "/")}

@@ -172,12 +172,17 @@ func (b *lockable) renew(ctx context.Context, c minio.Core, o minio.ObjectInfo, 
 		return nil
 	}
 	until := needed.Add(lockStep).UTC().Truncate(time.Second)
-	err := c.PutObjectRetention(ctx, b.name, o.Key, minio.PutObjectRetentionOptions{Mode: &lock.mode, RetainUntilDate: &until, VersionID: o.VersionID})
+	err := c.PutObjectRetention(ctx, b.name, o.Key, minio.PutObjectRetentionOptions{
+		Mode:            &lock.mode,
+		RetainUntilDate: &until,
+		VersionID:       o.VersionID,
+	})
 	switch {
 	case err == nil || b.lockedAt(ctx, c, o, needed): // another run may have been faster
 		return nil
 	case refused(err):
-		return problem(fmt.Sprintf("its lock cannot be renewed, which needs s3:GetObjectRetention and s3:PutObjectRetention: %v", bucketAnswer(err)))
+		return problem(fmt.Sprintf("its lock cannot be renewed, which needs s3:GetObjectRetention and s3:PutObjectRetention: %v",
+			bucketAnswer(err)))
 	}
 	return err
 }

@@ -95,7 +95,8 @@ func (p *process) exchange(ctx context.Context, call, reply any, limit int64) er
 // These match what the Go runtime, the C library and the race detector print before they give up.
 var (
 	stackOverflow = regexp.MustCompile(`goroutine stack exceeds`)
-	outOfMemory   = regexp.MustCompile(`out of memory|cannot allocate memory|failed to allocate|pthread_create failed|address space collisions`)
+	outOfMemory   = regexp.MustCompile(`out of memory|cannot allocate memory|failed to allocate|` +
+		`pthread_create failed|address space collisions`)
 )
 
 // failure ends a child that gave no reply and returns the reason. The error does not quote the

@@ -33,5 +33,6 @@ func (c *Clusters) MarkActive(ctx context.Context, inc Incarnation, epoch int64,
 	}
 	cluster.Annotations[AnnotationActiveEpoch] = strconv.FormatInt(epoch, 10)
 	cluster.Annotations[AnnotationActive] = strconv.FormatBool(serves)
-	return unlessChanged(c.Destroyer.Patch(ctx, cluster, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})), inc, "mark")
+	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
+	return unlessChanged(c.Destroyer.Patch(ctx, cluster, patch), inc, "mark")
 }

@@ -44,7 +44,8 @@ func (c *Clusters) AddOns(ctx context.Context, inc Incarnation, m *Manifests) (o
 	// From 1.14.3, Cluster API labels each Cluster with its name. Only the live one shows whether it does.
 	live := &metav1.PartialObjectMetadata{}
 	live.SetGroupVersionKind(servedVersion(c.Client.RESTMapper()).WithKind("Cluster"))
-	if err := c.Reader.Get(ctx, client.ObjectKey{Namespace: inc.Namespace, Name: inc.Name}, live); client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
+	clusterKey := client.ObjectKey{Namespace: inc.Namespace, Name: inc.Name}
+	if err := c.Reader.Get(ctx, clusterKey, live); client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
 		return nil, fmt.Errorf("read Cluster %s/%s: %w", inc.Namespace, inc.Name, err)
 	}
 	named := live.Labels[clusterv1.ClusterNameLabel] == inc.Name

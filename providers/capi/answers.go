@@ -56,7 +56,8 @@ func (b *limitedBody) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
 	b.read.Add(int64(n))
 	if b.open.Add(int64(n)) > maxAnswers {
-		return 0, fmt.Errorf("with the answer to %s, the cluster sends more than %d MiB at once; check the API that serves it", b.path, maxAnswers>>20)
+		return 0, fmt.Errorf("with the answer to %s, the cluster sends more than %d MiB at once; check the API that serves it",
+			b.path, maxAnswers>>20)
 	}
 	return n, err
 }

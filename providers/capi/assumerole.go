@@ -96,7 +96,10 @@ func (l *tokenIssuer) failed(admin *rest.Config, verb string, err error) error {
 	if wrong := unproven(err); wrong != nil {
 		return wrong
 	}
-	return &NotReadyError{Reason: v1alpha1.ReasonNoAccess, Message: fmt.Sprintf("cannot %s the service account kube-system/%s at %s: %s", verb, l.role, admin.Host, oneLine(err.Error()))}
+	return &NotReadyError{
+		Reason:  v1alpha1.ReasonNoAccess,
+		Message: fmt.Sprintf("cannot %s the service account kube-system/%s at %s: %s", verb, l.role, admin.Host, oneLine(err.Error())),
+	}
 }
 
 // ensure creates the account with the rights of this version of Refloat, if needed. The account is
@@ -144,7 +147,9 @@ func (l *tokenIssuer) await(ctx context.Context, limited *rest.Config) error {
 		return err
 	}
 	return wait.PollUntilContextTimeout(ctx, rightsEvery, rightsWithin, true, func(ctx context.Context) (bool, error) {
-		review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{ResourceAttributes: l.rights.proof.DeepCopy()}}
+		review := &authorizationv1.SelfSubjectAccessReview{
+			Spec: authorizationv1.SelfSubjectAccessReviewSpec{ResourceAttributes: l.rights.proof.DeepCopy()},
+		}
 		answer, err := account.AuthorizationV1().SelfSubjectAccessReviews().Create(ctx, review, metav1.CreateOptions{})
 		if apierrors.IsUnauthorized(err) {
 			return false, nil // the API server does not know the account yet
@@ -178,7 +183,10 @@ func (l *tokenIssuer) Token() (*oauth2.Token, error) {
 
 // undecided reports whether the same request may succeed later.
 func undecided(err error) bool {
-	for _, decided := range []func(error) bool{apierrors.IsUnauthorized, apierrors.IsForbidden, apierrors.IsNotFound, apierrors.IsBadRequest, apierrors.IsInvalid} {
+	refusals := []func(error) bool{
+		apierrors.IsUnauthorized, apierrors.IsForbidden, apierrors.IsNotFound, apierrors.IsBadRequest, apierrors.IsInvalid,
+	}
+	for _, decided := range refusals {
 		if decided(err) {
 			return false
 		}

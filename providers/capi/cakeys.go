@@ -30,7 +30,13 @@ type CAKeys map[string]map[string][]byte
 var identityParts = []struct {
 	purpose  secret.Purpose
 	optional bool
-}{{secret.APIServerEtcdClient, true}, {secret.ClusterCA, false}, {secret.EtcdCA, true}, {secret.FrontProxyCA, true}, {secret.ServiceAccount, false}}
+}{
+	{secret.APIServerEtcdClient, true},
+	{secret.ClusterCA, false},
+	{secret.EtcdCA, true},
+	{secret.FrontProxyCA, true},
+	{secret.ServiceAccount, false},
+}
 
 // maxIdentity is the maximum size of one Secret with CA keys. A key and a certificate take a few
 // KiB.
@@ -63,10 +69,17 @@ func (c *Clusters) caKeys(ctx context.Context, inc Incarnation, wanted func(*cor
 		needs := needed(p.purpose, etcdElsewhere)
 		switch {
 		case held == nil || !complete(held.Data, needs):
-			return nil, &RefusedError{Reason: v1alpha1.ReasonCAKeysUnknown, Message: fmt.Sprintf("cannot keep the CA keys of Cluster %s: Secret %s/%s is missing, or has no %s. Fix the Secret, or set spec.cluster.ca of the plan to Rotate",
-				inc, inc.Namespace, secret.Name(inc.Name, p.purpose), strings.Join(needs, " and "))}
+			return nil, &RefusedError{
+				Reason: v1alpha1.ReasonCAKeysUnknown,
+				Message: fmt.Sprintf("cannot keep the CA keys of Cluster %s: Secret %s/%s is missing, or has no %s. "+
+					"Fix the Secret, or set spec.cluster.ca of the plan to Rotate",
+					inc, inc.Namespace, secret.Name(inc.Name, p.purpose), strings.Join(needs, " and ")),
+			}
 		case sizeOf(held.Data) > maxIdentity:
-			return nil, &RefusedError{Reason: v1alpha1.ReasonCAKeysUnknown, Message: fmt.Sprintf("Secret %s/%s has more than %d KiB, the maximum for CA keys", held.Namespace, held.Name, maxIdentity>>10)}
+			return nil, &RefusedError{
+				Reason:  v1alpha1.ReasonCAKeysUnknown,
+				Message: fmt.Sprintf("Secret %s/%s has more than %d KiB, the maximum for CA keys", held.Namespace, held.Name, maxIdentity>>10),
+			}
 		case wanted(held):
 			found[string(p.purpose)] = held.Data
 		}
@@ -138,7 +151,8 @@ func (c *Clusters) identitySecret(ctx context.Context, namespace, cluster, purpo
 func (m *Manifests) HoldsCAKeys() error {
 	for _, src := range m.others {
 		if purpose := m.authority(src); purpose != "" && purpose != secret.Kubeconfig {
-			return fault(src, "contains the %s of the cluster, but the plan keeps the existing one (spec.cluster.ca). Remove the Secret from the repository; refloat cluster ca import stores keys for a plan", purpose)
+			return fault(src, "contains the %s of the cluster, but the plan keeps the existing one (spec.cluster.ca). "+
+				"Remove the Secret from the repository; refloat cluster ca import stores keys for a plan", purpose)
 		}
 	}
 	return nil
@@ -176,7 +190,10 @@ func (l *lineage) stays(ctx context.Context, live *corev1.Secret) (stays bool, e
 }
 
 func conflict(s *corev1.Secret) error {
-	return &RefusedError{Reason: v1alpha1.ReasonCAKeysConflict, Message: fmt.Sprintf("Secret %s/%s exists with other keys than the kept ones; delete it", s.Namespace, s.Name)}
+	return &RefusedError{
+		Reason:  v1alpha1.ReasonCAKeysConflict,
+		Message: fmt.Sprintf("Secret %s/%s exists with other keys than the kept ones; delete it", s.Namespace, s.Name),
+	}
 }
 
 // WithCAKeys returns the manifests with the Secrets of the CA keys. They are created before the
@@ -213,7 +230,10 @@ func standsFor(live *corev1.Secret, part map[string][]byte, stamp Stamp) (mine b
 	case live == nil:
 		return false, nil
 	case live.DeletionTimestamp != nil:
-		return false, &NotReadyError{Reason: v1alpha1.ReasonStillDeleting, Message: fmt.Sprintf("Secret %s/%s is being deleted", live.Namespace, live.Name)}
+		return false, &NotReadyError{
+			Reason:  v1alpha1.ReasonStillDeleting,
+			Message: fmt.Sprintf("Secret %s/%s is being deleted", live.Namespace, live.Name),
+		}
 	case !maps.EqualFunc(live.Data, part, bytes.Equal):
 		return false, conflict(live)
 	}

@@ -41,7 +41,8 @@ func (s *snapshot) cascade(name string, m *Manifests) *cascade {
 		}
 	}
 	for _, o := range s.objects {
-		descends := c.cluster != nil && o.kind.Group == clusterKind.Group && slices.Contains(descendantKinds, o.kind.Kind) && slices.Contains(o.clusters(), name)
+		descends := c.cluster != nil && o.kind.Group == clusterKind.Group &&
+			slices.Contains(descendantKinds, o.kind.Kind) && slices.Contains(o.clusters(), name)
 		// Refloat ties the objects of the cluster path to the Cluster, and deletes what it abandoned.
 		if descends || o.abandonedBy(name) || inPath[[2]string{o.kind.Kind, o.Name}] {
 			c.delete(o)
@@ -81,7 +82,8 @@ func (c *cascade) orphaned(o *object) bool {
 	}
 	releases := func(ref metav1.OwnerReference) bool {
 		owner := c.byUID[ref.UID]
-		return borrows(ref, o.kind.Kind) && owner != nil && slices.ContainsFunc(owner.references, func(r reference) bool { return r.objectName == o.name() })
+		return borrows(ref, o.kind.Kind) && owner != nil &&
+			slices.ContainsFunc(owner.references, func(r reference) bool { return r.objectName == o.name() })
 	}
 	owners := slices.DeleteFunc(slices.Clone(o.OwnerReferences), releases)
 	return len(owners) > 0 && !slices.ContainsFunc(owners, stays)
@@ -95,7 +97,8 @@ func borrows(owner metav1.OwnerReference, kind string) bool {
 // classInUse reports whether o is the ClusterClass of another Cluster. Cluster API refuses to delete it.
 func (c *cascade) classInUse(o *object) bool {
 	return o.kind == classKind.GroupKind() && slices.ContainsFunc(c.objects, func(other *object) bool {
-		return other.kind == clusterKind && other.Name != c.name && slices.ContainsFunc(other.references, func(ref reference) bool { return ref.objectName == o.name() })
+		return other.kind == clusterKind && other.Name != c.name &&
+			slices.ContainsFunc(other.references, func(ref reference) bool { return ref.objectName == o.name() })
 	})
 }
 

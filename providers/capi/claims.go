@@ -61,8 +61,9 @@ var (
 	// announced matches the address that kube-vip announces, in its static pod or its command line.
 	announced = regexp.MustCompile(`(?:name:\s*["']?(?:vip_)?address["']?\s*,?\s*value:\s*|--(?:address|vip)[= ]+)["']?([\w-]*[.:][\w:.-]+)`)
 	// talosVIP matches the virtual IP in a patch of Talos: a Layer2VIPConfig, or vip.ip of an interface before 1.12.
-	talosVIP = regexp.MustCompile(`(?:(?s:kind:\s*["']?Layer2VIPConfig.*?\n)\s*name:|\bvip["']?:\s*\{?\s*["']?ip["']?:)\s*["']?([0-9a-fA-F]*[.:][0-9a-fA-F:.]+)`)
-	index    = regexp.MustCompile(`\[\d+\]`)
+	talosVIP = regexp.MustCompile(`(?:(?s:kind:\s*["']?Layer2VIPConfig.*?\n)\s*name:|\bvip["']?:\s*\{?\s*["']?ip["']?:)` +
+		`\s*["']?([0-9a-fA-F]*[.:][0-9a-fA-F:.]+)`)
+	index = regexp.MustCompile(`\[\d+\]`)
 	// plain converts the path of a variable to that of a field.
 	plain = strings.NewReplacer("[", ".", "]", "")
 )
@@ -194,9 +195,11 @@ func overlap(ours, theirs []claim, whose string) error {
 		case c.is >= datastore:
 			return fault(c.src, "%s gives a drill the data or the keys of %s; change or remove it in spec.drill.patches of the plan", c.where, whose)
 		case c.is == cloudName:
-			return fault(c.src, "names %s in %s, which the provider would share with %s and may delete after the drill. %s", c.value, c.where, whose, giveAnother(c.value))
+			return fault(c.src, "names %s in %s, which the provider would share with %s and may delete after the drill. %s",
+				c.value, c.where, whose, giveAnother(c.value))
 		case c.value != theirs[at].value:
-			return fault(c.src, "%s has %s, which overlaps %s of %s; give the drill free addresses in spec.drill of the plan", c.where, c.value, theirs[at].value, whose)
+			return fault(c.src, "%s has %s, which overlaps %s of %s; give the drill free addresses in spec.drill of the plan",
+				c.where, c.value, theirs[at].value, whose)
 		default:
 			return fault(c.src, "%s has %s, an address of %s, which a drill must not use. %s", c.where, c.value, whose, giveAnother(c.value))
 		}
@@ -248,7 +251,8 @@ func (c *Clusters) liveObjects(ctx context.Context, namespace string, manifests 
 		live := &unstructured.Unstructured{}
 		live.SetGroupVersionKind(src.Object.GroupVersionKind())
 		err := c.Reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: src.Object.GetName()}, live)
-		if unread := apierrors.IsNotFound(err) || meta.IsNoMatchError(err) || apierrors.IsForbidden(err) && isShared(src.Object); err != nil && !unread {
+		unread := apierrors.IsNotFound(err) || meta.IsNoMatchError(err) || apierrors.IsForbidden(err) && isShared(src.Object)
+		if err != nil && !unread {
 			return nil, fmt.Errorf("read %s: %w", describe(src.Object), err)
 		}
 		found = append(found, Source{Object: live})
@@ -264,7 +268,8 @@ func (c *Clusters) datastoreStays(ctx context.Context, m *Manifests) error {
 		}
 		live, err := c.liveClaims(ctx, m.Namespace, []Source{store.src})
 		if err != nil || slices.ContainsFunc(live, store.overlaps) {
-			return cmp.Or(err, fault(store.src, "%s names a database that outlives the cluster, so a new cluster would not be empty; name another one", store.where))
+			return cmp.Or(err, fault(store.src, "%s names a database that outlives the cluster, so a new cluster would not be empty; "+
+				"name another one", store.where))
 		}
 	}
 	return nil

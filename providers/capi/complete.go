@@ -44,7 +44,8 @@ func (c *Clusters) remains(ctx context.Context, namespace string, src Source, ke
 		return fmt.Errorf("look for %s %s: %w", key.Kind, key.Name, err)
 	}
 	if apierrors.IsNotFound(err) && inClusterAPI(key.Group) && key.Kind != classKind.Kind {
-		return fault(src, "refers to %s %s, which is neither in the cluster path nor on the management cluster; correct the name, or add the object", key.Kind, key.Name)
+		return fault(src, "refers to %s %s, which is neither in the cluster path nor on the management cluster; "+
+			"correct the name, or add the object", key.Kind, key.Name)
 	}
 	goes, err := after.goes(ctx, live)
 	if err != nil {
@@ -57,18 +58,22 @@ func (c *Clusters) remains(ctx context.Context, namespace string, src Source, ke
 func outlivesCluster(src Source, key objectKey, live *metav1.PartialObjectMetadata, obs Observation, goes bool) error {
 	switch {
 	case appliedByAnother(live, obs) && live.Labels[clusterv1.ClusterNameLabel] == "": // its owner recreates it
-	case live.UID != "" && len(live.OwnerReferences) == 0 && (strings.HasSuffix(key.Kind, "Template") || src.Object.GetKind() == resourceSetKind):
+	case live.UID != "" && len(live.OwnerReferences) == 0 &&
+		(strings.HasSuffix(key.Kind, "Template") || src.Object.GetKind() == resourceSetKind):
 		fallthrough // Cluster API is going to make this cluster its only owner
 	case goes:
-		return fault(src, "refers to %s %s, which would be deleted with the Cluster and is not in the cluster path; add it there", key.Kind, key.Name)
+		return fault(src, "refers to %s %s, which would be deleted with the Cluster and is not in the cluster path; add it there",
+			key.Kind, key.Name)
 	case ownedOnlyBy(live, clusterv1.ClusterKind, src.Object.GetKind()):
-		return fault(src, "refers to %s %s, which would be deleted with the last cluster that uses it. Add it to the cluster path, and %s", key.Kind, key.Name, markShared)
+		return fault(src, "refers to %s %s, which would be deleted with the last cluster that uses it. Add it to the cluster path, and %s",
+			key.Kind, key.Name, markShared)
 	}
 	return nil
 }
 
 func ownedOnlyBy(live *metav1.PartialObjectMetadata, kinds ...string) bool {
-	return len(live.OwnerReferences) > 0 && !slices.ContainsFunc(live.OwnerReferences, func(o metav1.OwnerReference) bool { return !slices.Contains(kinds, o.Kind) })
+	return len(live.OwnerReferences) > 0 &&
+		!slices.ContainsFunc(live.OwnerReferences, func(o metav1.OwnerReference) bool { return !slices.Contains(kinds, o.Kind) })
 }
 
 // neededBy returns the Cluster API objects, add-ons and credentials that an object refers to and that are not
@@ -115,9 +120,11 @@ func (m *Manifests) hasParts(src Source) error {
 		switch {
 		case m.indexOf(part.kind, part.name) >= 0:
 		case m.holds(part.kind, part.name):
-			return fault(src, "%s refers to %s %s, which Cluster API deletes with the cluster, so it cannot be shared; remove the annotation %s", part.field, part.kind, part.name, AnnotationShared)
+			return fault(src, "%s refers to %s %s, which Cluster API deletes with the cluster, so it cannot be shared; remove the annotation %s",
+				part.field, part.kind, part.name, AnnotationShared)
 		default:
-			return fault(src, "%s refers to %s %s, which is not in the cluster path; correct the name, or add the object there", part.field, part.kind, part.name)
+			return fault(src, "%s refers to %s %s, which is not in the cluster path; correct the name, or add the object there",
+				part.field, part.kind, part.name)
 		}
 	}
 	return nil
@@ -139,7 +146,8 @@ func (m *Manifests) sameGroups(src Source) (err error) {
 			}
 		}
 		if len(groups) > 0 && !slices.Contains(groups, group) {
-			err = fault(src, "%s names the API group %s, but %s %s is in %q; correct the reference", path, group, ref["kind"], ref["name"], groups[0])
+			err = fault(src, "%s names the API group %s, but %s %s is in %q; correct the reference",
+				path, group, ref["kind"], ref["name"], groups[0])
 		}
 		return "", ""
 	})
@@ -158,7 +166,8 @@ func (m *Manifests) UsesParts() error {
 	for _, other := range m.others {
 		key := keyOf(other.Object)
 		for suffix, field := range map[string]string{"ControlPlane": "controlPlaneRef", "Cluster": "infrastructureRef"} {
-			if spec[field] == nil && inClusterAPI(key.Group) && strings.HasSuffix(key.Kind, suffix) && !slices.ContainsFunc(used, func(p partReference) bool { return p.kind == key.Kind }) {
+			isUsed := func(p partReference) bool { return p.kind == key.Kind }
+			if spec[field] == nil && inClusterAPI(key.Group) && strings.HasSuffix(key.Kind, suffix) && !slices.ContainsFunc(used, isUsed) {
 				return fault(src, "spec.%s is missing, so the cluster would not use %s %s; add the reference", field, key.Kind, key.Name)
 			}
 		}

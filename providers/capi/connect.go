@@ -71,7 +71,10 @@ func (c *Clusters) kubeconfig(ctx context.Context, inc Incarnation) (*rest.Confi
 		return nil, err
 	}
 	if len(holder.Data[secret.KubeconfigDataName]) == 0 {
-		return nil, &NotReadyError{Reason: v1alpha1.ReasonNoKubeconfig, Message: fmt.Sprintf("Secret %s has no key %s yet", key, secret.KubeconfigDataName)}
+		return nil, &NotReadyError{
+			Reason:  v1alpha1.ReasonNoKubeconfig,
+			Message: fmt.Sprintf("Secret %s has no key %s yet", key, secret.KubeconfigDataName),
+		}
 	}
 	config, err := restConfig(holder.Data[secret.KubeconfigDataName])
 	if err != nil {
@@ -83,7 +86,10 @@ func (c *Clusters) kubeconfig(ctx context.Context, inc Incarnation) (*rest.Confi
 // checkHolder returns an error unless the Secret belongs to this incarnation.
 func checkHolder(holder *corev1.Secret, inc Incarnation) error {
 	stale := func(format string, args ...any) error {
-		return &NotReadyError{Reason: v1alpha1.ReasonStaleKubeconfig, Message: fmt.Sprintf("Secret %s/%s: ", holder.Namespace, holder.Name) + fmt.Sprintf(format, args...)}
+		return &NotReadyError{
+			Reason:  v1alpha1.ReasonStaleKubeconfig,
+			Message: fmt.Sprintf("Secret %s/%s: ", holder.Namespace, holder.Name) + fmt.Sprintf(format, args...),
+		}
 	}
 	if label := holder.Labels[clusterv1.ClusterNameLabel]; label != inc.Name {
 		return stale("label %s is %q, not %q", clusterv1.ClusterNameLabel, label, inc.Name)
@@ -138,10 +144,16 @@ func refuse(cluster *clientcmdapi.Cluster, user *clientcmdapi.AuthInfo) error {
 	}{
 		{user.Exec != nil, "runs a program to log in (exec)"},
 		{user.AuthProvider != nil, "uses an auth-provider plugin"},
-		{user.ClientCertificate != "" || user.ClientKey != "" || user.TokenFile != "" || cluster.CertificateAuthority != "", "refers to files; use inline data"},
+		{
+			user.ClientCertificate != "" || user.ClientKey != "" || user.TokenFile != "" || cluster.CertificateAuthority != "",
+			"refers to files; use inline data",
+		},
 		{cluster.InsecureSkipTLSVerify, "does not verify the server certificate (insecure-skip-tls-verify)"},
 		{cluster.ProxyURL != "", "uses a proxy (proxy-url)"},
-		{user.Impersonate != "" || user.ImpersonateUID != "" || len(user.ImpersonateGroups) > 0 || len(user.ImpersonateUserExtra) > 0, "impersonates another user"},
+		{
+			user.Impersonate != "" || user.ImpersonateUID != "" || len(user.ImpersonateGroups) > 0 || len(user.ImpersonateUserExtra) > 0,
+			"impersonates another user",
+		},
 		{!strings.HasPrefix(cluster.Server, "https://"), "has a server URL without https"},
 		{strings.Contains(cluster.Server, "@"), "has credentials in the server URL, which is shown in messages"},
 	} {
@@ -222,12 +234,21 @@ func unready(config *rest.Config, what string, err error) error {
 		return wrong
 	}
 	if apierrors.IsUnauthorized(err) || apierrors.IsForbidden(err) {
-		return &NotReadyError{Reason: v1alpha1.ReasonDenied, Message: fmt.Sprintf("%s answers, but the credentials of its kubeconfig may not read %s: %s", config.Host, what, oneLine(err.Error()))}
+		return &NotReadyError{
+			Reason:  v1alpha1.ReasonDenied,
+			Message: fmt.Sprintf("%s answers, but the credentials of its kubeconfig may not read %s: %s", config.Host, what, oneLine(err.Error())),
+		}
 	}
 	if failing := failedCheck.FindAllString(err.Error(), -1); len(failing) > 0 {
-		return &NotReadyError{Reason: v1alpha1.ReasonNoAnswer, Message: fmt.Sprintf("%s is not ready yet: %s", config.Host, strings.Join(failing, " "))}
+		return &NotReadyError{
+			Reason:  v1alpha1.ReasonNoAnswer,
+			Message: fmt.Sprintf("%s is not ready yet: %s", config.Host, strings.Join(failing, " ")),
+		}
 	}
-	return &NotReadyError{Reason: v1alpha1.ReasonNoAnswer, Message: fmt.Sprintf("%s does not answer the request for %s: %s", config.Host, what, oneLine(err.Error()))}
+	return &NotReadyError{
+		Reason:  v1alpha1.ReasonNoAnswer,
+		Message: fmt.Sprintf("%s does not answer the request for %s: %s", config.Host, what, oneLine(err.Error())),
+	}
 }
 
 // failedCheck matches one failed check in the answer of /readyz.

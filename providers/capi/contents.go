@@ -220,7 +220,8 @@ func (c *Clusters) Blocker(ctx context.Context, inc Incarnation) (*Item, error) 
 	} else {
 		blocker.AtWork = atWork(live, c.Clock.Now())
 	}
-	if blocker.UID == inc.UID && blocker.Message == "" && (len(blocker.Finalizers) == 0 || slices.Contains(blocker.Finalizers, clusterv1.ClusterFinalizer)) {
+	ordinary := len(blocker.Finalizers) == 0 || slices.Contains(blocker.Finalizers, clusterv1.ClusterFinalizer)
+	if blocker.UID == inc.UID && blocker.Message == "" && ordinary {
 		return nil, nil // Cluster API works on it
 	}
 	return blocker, nil
@@ -230,12 +231,17 @@ func (c *Clusters) Blocker(ctx context.Context, inc Incarnation) (*Item, error) 
 const cloudPatience = 15 * time.Minute
 
 // heldUp are the reasons of the condition Deleting with which Cluster API waits for something else than a provider.
-var heldUp = []string{clusterv1.MachineDeletingDrainingNodeReason, clusterv1.MachineDeletingWaitingForVolumeDetachReason, clusterv1.InternalErrorReason}
+var heldUp = []string{
+	clusterv1.MachineDeletingDrainingNodeReason,
+	clusterv1.MachineDeletingWaitingForVolumeDetachReason,
+	clusterv1.InternalErrorReason,
+}
 
 // atWork reports whether only Cluster API or a provider holds an object, and has not had much time yet.
 func atWork(live *unstructured.Unstructured, now time.Time) bool {
 	since, foreign := live.GetDeletionTimestamp(), func(finalizer string) bool { return !strings.Contains(finalizer, "cluster.x-k8s.io") }
-	paused := hasKey(live.GetAnnotations(), clusterv1.PausedAnnotation) || conditionsOf(live)[clusterv1.PausedCondition].Status == metav1.ConditionTrue
+	paused := hasKey(live.GetAnnotations(), clusterv1.PausedAnnotation) ||
+		conditionsOf(live)[clusterv1.PausedCondition].Status == metav1.ConditionTrue
 	waits := deletionReason(live) != "" || slices.Contains(heldUp, conditionsOf(live)[clusterv1.DeletingCondition].Reason)
 	return since != nil && now.Sub(since.Time) < cloudPatience && !paused && !waits && !slices.ContainsFunc(live.GetFinalizers(), foreign)
 }

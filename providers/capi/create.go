@@ -67,7 +67,8 @@ func (c *Clusters) mapping(src Source) (*meta.RESTMapping, error) {
 	switch {
 	case meta.IsNoMatchError(err):
 		if other, otherwise := c.Client.RESTMapper().RESTMapping(gvk.GroupKind()); otherwise == nil {
-			return nil, fault(src, "the management cluster does not serve %s; convert the object to %s", gvk.GroupVersion(), other.GroupVersionKind.GroupVersion())
+			return nil, fault(src, "the management cluster does not serve %s; convert the object to %s",
+				gvk.GroupVersion(), other.GroupVersionKind.GroupVersion())
 		}
 		return nil, fault(src, "%s is not served by the management cluster; install its Cluster API provider", gvk)
 	case err != nil:
@@ -117,7 +118,8 @@ func exceedsQuota(err error) bool {
 
 // Foreign text: the API server tells the causes of Forbidden apart only by their message.
 func webhookDenies(err error) bool {
-	return apierrors.IsForbidden(err) && strings.Contains(err.Error(), "admission webhook ") && strings.Contains(err.Error(), " denied the request")
+	return apierrors.IsForbidden(err) &&
+		strings.Contains(err.Error(), "admission webhook ") && strings.Contains(err.Error(), " denied the request")
 }
 
 // deniedAgain handles an object that a webhook denies. If the object exists, the other objects
@@ -136,8 +138,12 @@ func (c *Clusters) deniedAgain(ctx context.Context, src Source, denied error) er
 	if src.Object.GetKind() == "Secret" { // the webhook may quote it
 		why = "a webhook denies it"
 	}
-	return &RefusedError{Reason: v1alpha1.ReasonDeniedAgain, Message: fmt.Sprintf("%s (%s) exists, but cannot be recreated after a deletion: %s. Change the object or the rule of the webhook. If the rule only limits the number of clusters, use --override unrecoverable",
-		describe(src.Object), src.From, why)}
+	return &RefusedError{
+		Reason: v1alpha1.ReasonDeniedAgain,
+		Message: fmt.Sprintf("%s (%s) exists, but cannot be recreated after a deletion: %s. Change the object or the rule of the webhook. "+
+			"If the rule only limits the number of clusters, use --override unrecoverable",
+			describe(src.Object), src.From, why),
+	}
 }
 
 // forbidden returns an error that a retry cannot fix. It does not quote the refusal of a Secret,
@@ -149,8 +155,11 @@ func forbidden(src Source, err error) error {
 	if src.Object.GetKind() == "Secret" && !strings.Contains(why, "cannot create resource") {
 		why = "a policy forbids it"
 	}
-	return &RefusedError{Reason: v1alpha1.ReasonForbidden, Message: fmt.Sprintf("Refloat cannot create %s (%s): %s. Grant Refloat the rights to get, create, patch and delete it, or fix the policy",
-		describe(src.Object), src.From, why)}
+	return &RefusedError{
+		Reason: v1alpha1.ReasonForbidden,
+		Message: fmt.Sprintf("Refloat cannot create %s (%s): %s. Grant Refloat the rights to get, create, patch and delete it, or fix the policy",
+			describe(src.Object), src.From, why),
+	}
 }
 
 // rejected returns the API server's error for an object. It does not quote the error for a Secret,
@@ -299,7 +308,8 @@ func notCreated(src Source, err error) error {
 		return rejected(src, err)
 	case src.Object.GetKind() == "Secret" && errors.As(err, &status):
 		// The error may quote the object.
-		return fmt.Errorf("create %s (%s): the API server refused it (%d %s)", describe(src.Object), src.From, status.Status().Code, status.Status().Reason)
+		return fmt.Errorf("create %s (%s): the API server refused it (%d %s)",
+			describe(src.Object), src.From, status.Status().Code, status.Status().Reason)
 	}
 	return fmt.Errorf("create %s (%s): %w", describe(src.Object), src.From, err)
 }
@@ -331,7 +341,10 @@ func (c *Clusters) own(ctx context.Context, src Source, inc Incarnation) error {
 			return fmt.Errorf("set the owner of %s: %w", describe(src.Object), err)
 		}
 	}
-	return &NotReadyError{Reason: v1alpha1.ReasonConflict, Message: fmt.Sprintf("%s changed %d times while its owner was being set", describe(src.Object), attempts)}
+	return &NotReadyError{
+		Reason:  v1alpha1.ReasonConflict,
+		Message: fmt.Sprintf("%s changed %d times while its owner was being set", describe(src.Object), attempts),
+	}
 }
 
 func mark(u *unstructured.Unstructured, cluster string, stamp Stamp) {

@@ -34,7 +34,10 @@ func (c *Clusters) Delete(ctx context.Context, inc Incarnation, stamp Stamp, m *
 		return errHarmless(inc)
 	}
 	if inc.UID == "" || stamp.Run == "" {
-		return &RefusedError{Reason: v1alpha1.ReasonNotPinned, Message: fmt.Sprintf("Cluster %s: a deletion needs the UID of the cluster and of the run", inc)}
+		return &RefusedError{
+			Reason:  v1alpha1.ReasonNotPinned,
+			Message: fmt.Sprintf("Cluster %s: a deletion needs the UID of the cluster and of the run", inc),
+		}
 	}
 	cluster, err := c.deletable(ctx, inc, stamp)
 	if err == nil && cluster != nil && unstarted(cluster) { // Cluster API does not delete paused Clusters
@@ -132,7 +135,10 @@ func (c *Clusters) proven(ctx context.Context, before *clusterv1.Cluster, stamp 
 	}
 	cluster, err := c.deletable(ctx, inc, stamp)
 	if cluster != nil && cluster.Generation != before.Generation {
-		return nil, &NotReadyError{Reason: v1alpha1.ReasonConflict, Message: fmt.Sprintf("Cluster %s changed before Refloat could delete it", inc)}
+		return nil, &NotReadyError{
+			Reason:  v1alpha1.ReasonConflict,
+			Message: fmt.Sprintf("Cluster %s changed before Refloat could delete it", inc),
+		}
 	}
 	return cluster, err
 }
@@ -156,7 +162,10 @@ func (c *Clusters) claim(ctx context.Context, cluster *clusterv1.Cluster, stamp 
 
 // errHarmless returns the error of a client without the right to delete.
 func errHarmless(inc Incarnation) error {
-	return &RefusedError{Reason: v1alpha1.ReasonNoDestroyer, Message: fmt.Sprintf("Cluster %s: this client of the management cluster has no right to delete it", inc)}
+	return &RefusedError{
+		Reason:  v1alpha1.ReasonNoDestroyer,
+		Message: fmt.Sprintf("Cluster %s: this client of the management cluster has no right to delete it", inc),
+	}
 }
 
 // unlessChanged turns a conflict into a NotReadyError.
@@ -191,7 +200,10 @@ func (c *Clusters) Discard(ctx context.Context, inc Incarnation, stamp Stamp) er
 		return err
 	}
 	if obs.Exists {
-		return &RefusedError{Reason: v1alpha1.ReasonClusterExists, Message: fmt.Sprintf("Cluster %s exists; its objects are deleted together with it", inc)}
+		return &RefusedError{
+			Reason:  v1alpha1.ReasonClusterExists,
+			Message: fmt.Sprintf("Cluster %s exists; its objects are deleted together with it", inc),
+		}
 	}
 	return c.discard(ctx, inc, "", stamp)
 }

@@ -104,10 +104,12 @@ func (c *cascade) prove() (Deletion, error) {
 		}
 		if other := c.otherOwner(o); other != nil {
 			return nil, c.refusal(o, v1alpha1.ReasonObjectInUse, other.String()+" owns it, too", fmt.Sprintf(
-				"two clusters cannot share it, so correct the wrong reference, and remove that Cluster from metadata.ownerReferences (kubectl edit %s %s -n %s)", o.resource(), o.Name, o.Namespace))
+				"two clusters cannot share it, so correct the wrong reference, "+
+					"and remove that Cluster from metadata.ownerReferences (kubectl edit %s %s -n %s)", o.resource(), o.Name, o.Namespace))
 		}
 		if o.external() {
-			return nil, c.refusal(o, v1alpha1.ReasonNotOwned, "Refloat could not create it again", "remove what ties it to the Cluster, such as spec.clusterName, and "+c.release(o))
+			return nil, c.refusal(o, v1alpha1.ReasonNotOwned, "Refloat could not create it again",
+				"remove what ties it to the Cluster, such as spec.clusterName, and "+c.release(o))
 		}
 		ownership := c.ownership(o)
 		if ownership == "" {
@@ -185,7 +187,8 @@ func (c *cascade) derived(o *object) bool {
 	if c.cluster == nil || o.CreationTimestamp.Add(serverSkew).Before(c.cluster.CreationTimestamp.Time) {
 		return false
 	}
-	return len(o.clusters()) > 0 || slices.ContainsFunc(o.OwnerReferences, func(ref metav1.OwnerReference) bool { return c.deleted[ref.UID] != nil })
+	return len(o.clusters()) > 0 ||
+		slices.ContainsFunc(o.OwnerReferences, func(ref metav1.OwnerReference) bool { return c.deleted[ref.UID] != nil })
 }
 
 // users returns, for the name of each deleted object, the objects that refer to it, stay and are not part of this
@@ -197,7 +200,9 @@ func (c *cascade) users() map[objectName][]*object {
 	}
 	isDeleted := func(ref reference) bool { return names[ref.objectName] }
 	for _, o := range c.objects {
-		if !slices.ContainsFunc(o.references, isDeleted) || c.deleted[o.UID] != nil || c.orphaned(o) || slices.ContainsFunc(o.clusters(), func(of string) bool { return of == c.name || ThrowAway(of) }) {
+		ownOrThrowAway := func(of string) bool { return of == c.name || ThrowAway(of) }
+		if !slices.ContainsFunc(o.references, isDeleted) || c.deleted[o.UID] != nil || c.orphaned(o) ||
+			slices.ContainsFunc(o.clusters(), ownOrThrowAway) {
 			continue
 		}
 		for _, ref := range o.references {
@@ -252,13 +257,15 @@ func (c *cascade) selectedBy(addOn *object) (*object, error) {
 		selector, err = metav1.LabelSelectorAsSelector(written)
 	}
 	if err != nil {
-		return nil, c.refusal(addOn, v1alpha1.ReasonObjectInUse, "its spec.clusterSelector is invalid, so other Clusters may use it", "correct the selector")
+		return nil, c.refusal(addOn, v1alpha1.ReasonObjectInUse, "its spec.clusterSelector is invalid, so other Clusters may use it",
+			"correct the selector")
 	}
 	if selector.Empty() && addOn.kind.Kind == resourceSetKind { // for other add-ons, it selects all
 		return nil, nil
 	}
 	for _, o := range c.objects {
-		if o.kind == clusterKind && o.Name != c.name && !ThrowAway(o.Name) && o.DeletionTimestamp == nil && selector.Matches(labels.Set(o.Labels)) {
+		otherCluster := o.kind == clusterKind && o.Name != c.name && !ThrowAway(o.Name)
+		if otherCluster && o.DeletionTimestamp == nil && selector.Matches(labels.Set(o.Labels)) {
 			return o, nil
 		}
 	}
@@ -270,13 +277,17 @@ func (c *cascade) refusal(o *object, reason, problem, advice string) error {
 	if src := c.pathOf(o); src != nil {
 		what += " (" + src.From + ")"
 	}
-	return &RefusedError{Reason: reason, Message: fmt.Sprintf("%s would be deleted with Cluster %s, but %s; %s", what, c.name, problem, advice)}
+	return &RefusedError{
+		Reason:  reason,
+		Message: fmt.Sprintf("%s would be deleted with Cluster %s, but %s; %s", what, c.name, problem, advice),
+	}
 }
 
 // release says how to keep an object out of the deletion.
 func (c *cascade) release(o *object) string {
 	if by := c.referrers[o.UID]; by != nil {
-		return fmt.Sprintf("correct the reference to it in the live %s (kubectl edit %s %s -n %s)", by.kind.Kind, by.resource(), by.Name, by.Namespace)
+		return fmt.Sprintf("correct the reference to it in the live %s (kubectl edit %s %s -n %s)",
+			by.kind.Kind, by.resource(), by.Name, by.Namespace)
 	}
 	return "release it: " + releaseCommand(o.resource(), o.Namespace, o.Name)
 }

@@ -50,7 +50,10 @@ func (c *Clusters) Management(ctx context.Context) (types.UID, error) {
 		return "", ctx.Err()
 	}
 	if err != nil {
-		return "", &NotReadyError{Reason: v1alpha1.ReasonManagementSilent, Message: fmt.Sprintf("cannot read the identity of the management cluster at %s: %s", c.Endpoint, oneLine(err.Error()))}
+		return "", &NotReadyError{
+			Reason:  v1alpha1.ReasonManagementSilent,
+			Message: fmt.Sprintf("cannot read the identity of the management cluster at %s: %s", c.Endpoint, oneLine(err.Error())),
+		}
 	}
 	return system.UID, nil
 }

@@ -65,15 +65,18 @@ type ForeignError struct {
 func (e *ForeignError) Error() string {
 	switch {
 	case e.Plan != "":
-		return fmt.Sprintf("%s belongs to plan %s. If this plan is a copy, give it its own spec.cluster.name. If it replaces plan %s, hand the Cluster over: %s", e.Object, e.Plan, e.Plan, e.Adopt)
+		return fmt.Sprintf("%s belongs to plan %s. If this plan is a copy, give it its own spec.cluster.name. "+
+			"If it replaces plan %s, hand the Cluster over: %s", e.Object, e.Plan, e.Plan, e.Adopt)
 	case e.Copied:
-		return fmt.Sprintf("%s is a copy of a Cluster that Refloat created, so Refloat does not delete it. If it was moved or restored, you can allow the deletion: %s", e.Object, e.Adopt)
+		return fmt.Sprintf("%s is a copy of a Cluster that Refloat created, so Refloat does not delete it. "+
+			"If it was moved or restored, you can allow the deletion: %s", e.Object, e.Adopt)
 	case e.Adopt != "":
 		return fmt.Sprintf("%s exists and was not created by Refloat. Delete it, or allow Refloat to delete it: %s", e.Object, e.Adopt)
 	case e.Run == "":
 		return fmt.Sprintf("%s exists and was not created by Refloat; delete it, or %s", e.Object, markShared)
 	}
-	return fmt.Sprintf("%s exists and belongs to run %s. Wait for the cleanup of that run, or delete the object. If several clusters share it, %s", e.Object, e.Run, markShared)
+	return fmt.Sprintf("%s exists and belongs to run %s. Wait for the cleanup of that run, or delete the object. "+
+		"If several clusters share it, %s", e.Object, e.Run, markShared)
 }
 
 // IdentityChangedError means that an object has another UID than expected: it was deleted and

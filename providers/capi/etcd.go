@@ -88,7 +88,8 @@ func (c *Clusters) etcdStays(ctx context.Context, m *Manifests) error {
 			return fmt.Errorf("read %s: %w", describe(src.Object), err)
 		}
 		if used := etcdOf(live.Object); used != nil && used.String() == wanted.String() {
-			return fault(src, "uses an external etcd (%s), which keeps the data of the old cluster after a deletion. Use an empty etcd or another etcd-prefix for the new cluster", wanted)
+			return fault(src, "uses an external etcd (%s), which keeps the data of the old cluster after a deletion. "+
+				"Use an empty etcd or another etcd-prefix for the new cluster", wanted)
 		}
 	}
 	return nil

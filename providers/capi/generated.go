@@ -85,7 +85,8 @@ func Borrowed(src Source) (where, id string) {
 	return find("spec", src.Object.Object["spec"], func(where, _ string, value any) (string, string) {
 		for _, f := range known.borrowed {
 			parent, _, below := strings.Cut(where+".", "."+f.path+".")
-			if below && strings.HasPrefix(src.Object.GetKind(), f.kind) && text(value) != "" && (f.within == "" || valueAt(src.Object, parent+"."+f.within) != nil) {
+			if below && strings.HasPrefix(src.Object.GetKind(), f.kind) && text(value) != "" &&
+				(f.within == "" || valueAt(src.Object, parent+"."+f.within) != nil) {
 				return where, text(value)
 			}
 		}

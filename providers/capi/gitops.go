@@ -43,7 +43,8 @@ func (c *Clusters) Owners(ctx context.Context, inc Incarnation, m *Manifests) (f
 		}
 		named := owners.Of(live)
 		if manager := owners.Manager(live); i == 0 && manager != "" && named == (owners.Ref{}) {
-			notes = append(notes, fmt.Sprintf("%s applied Cluster %s, but no label names its owner. If it still does, suspend it, or it recreates the cluster", manager, inc))
+			notes = append(notes, fmt.Sprintf("%s applied Cluster %s, but no label names its owner. "+
+				"If it still does, suspend it, or it recreates the cluster", manager, inc))
 		}
 		if seen[named] {
 			continue
@@ -75,11 +76,13 @@ func (c *Clusters) suspendable(ctx context.Context, inc Incarnation, live *metav
 	case live.Kind != clusterv1.ClusterKind && owner == nil && (err == nil || apierrors.IsForbidden(err)):
 		return nil, nil // users remove an outdated label only from the Cluster
 	case apierrors.IsForbidden(err):
-		return nil, ownerRefusal(named, inc, "Refloat may not read it. Grant the rights in deploy/gitops, or run: %s; %s", named.SuspendCommand(), named.UnmarkCommand(live))
+		return nil, ownerRefusal(named, inc, "Refloat may not read it. Grant the rights in deploy/gitops, or run: %s; %s",
+			named.SuspendCommand(), named.UnmarkCommand(live))
 	case err != nil:
 		return nil, err
 	case owner == nil:
-		return nil, ownerRefusal(named, inc, "it is not on this management cluster, or does not list the Cluster. Suspend it where it runs (%s), then run: %s", named.SuspendCommand(), named.UnmarkCommand(live))
+		return nil, ownerRefusal(named, inc, "it is not on this management cluster, or does not list the Cluster. "+
+			"Suspend it where it runs (%s), then run: %s", named.SuspendCommand(), named.UnmarkCommand(live))
 	case owner.Manual():
 		return owner, nil
 	}
@@ -94,12 +97,16 @@ func (c *Clusters) suspendable(ctx context.Context, inc Incarnation, live *metav
 }
 
 func ownerRefusal(ref owners.Ref, inc Incarnation, format string, args ...any) *RefusedError {
-	return &RefusedError{Reason: v1alpha1.ReasonGitOpsOwner, Message: fmt.Sprintf("%s would recreate Cluster %s during its deletion, and ", ref, inc) + fmt.Sprintf(format, args...)}
+	return &RefusedError{
+		Reason:  v1alpha1.ReasonGitOpsOwner,
+		Message: fmt.Sprintf("%s would recreate Cluster %s during its deletion, and ", ref, inc) + fmt.Sprintf(format, args...),
+	}
 }
 
 func ifForbidden(err error, ref owners.Ref, inc Incarnation) error {
 	if apierrors.IsForbidden(err) {
-		return ownerRefusal(ref, inc, "Refloat may not suspend it. Allow that (kubectl apply -k deploy/gitops), or suspend it yourself: %s", ref.SuspendCommand())
+		return ownerRefusal(ref, inc, "Refloat may not suspend it. Allow that (kubectl apply -k deploy/gitops), or suspend it yourself: %s",
+			ref.SuspendCommand())
 	}
 	return err
 }
@@ -111,7 +118,9 @@ func (c *Clusters) SuspendedOwners(ctx context.Context, inc Incarnation) ([]owne
 
 // SuspendOwner suspends an owner for a cluster, and reports whether it may still be applying objects.
 // It can be repeated. wanted is the same as for CreateWhile.
-func (c *Clusters) SuspendOwner(ctx context.Context, ref owners.Ref, inc Incarnation, wanted func(context.Context) error) (busy bool, err error) {
+func (c *Clusters) SuspendOwner(
+	ctx context.Context, ref owners.Ref, inc Incarnation, wanted func(context.Context) error,
+) (busy bool, err error) {
 	owner, err := c.owners().Get(ctx, ref)
 	if err != nil || owner == nil {
 		return false, ifForbidden(err, ref, inc)
@@ -126,7 +135,9 @@ func (c *Clusters) SuspendOwner(ctx context.Context, ref owners.Ref, inc Incarna
 
 // ResumeOwner ends the suspension for a cluster if the Cluster exists, and returns the outcome for
 // users. It can be repeated. wanted is the same as for CreateWhile.
-func (c *Clusters) ResumeOwner(ctx context.Context, ref owners.Ref, inc Incarnation, wanted func(context.Context) error) (outcome string, err error) {
+func (c *Clusters) ResumeOwner(
+	ctx context.Context, ref owners.Ref, inc Incarnation, wanted func(context.Context) error,
+) (outcome string, err error) {
 	owner, err := c.owners().Get(ctx, ref)
 	if err != nil || owner == nil {
 		return "no longer exists", err

@@ -47,10 +47,20 @@ func (c *Clusters) addIdentityCheck(ctx context.Context, config *rest.Config, ob
 	}
 	server, err := url.Parse(config.Host)
 	if err != nil {
-		return &RefusedError{Reason: v1alpha1.ReasonUnsafeKubeconfig, Message: fmt.Sprintf("%s has an invalid server URL", kubeconfigOf(obs.Incarnation))}
+		return &RefusedError{
+			Reason:  v1alpha1.ReasonUnsafeKubeconfig,
+			Message: fmt.Sprintf("%s has an invalid server URL", kubeconfigOf(obs.Incarnation)),
+		}
 	}
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper {
-		return &identityCheck{clusters: c, inc: obs.Incarnation, want: obs.KubeSystemUID, strange: strange, base: strings.TrimSuffix(server.Path, "/"), next: next}
+		return &identityCheck{
+			clusters: c,
+			inc:      obs.Incarnation,
+			want:     obs.KubeSystemUID,
+			strange:  strange,
+			base:     strings.TrimSuffix(server.Path, "/"),
+			next:     next,
+		}
 	})
 	return nil
 }
@@ -131,8 +141,11 @@ func (p *identityCheck) check(ctx context.Context, got types.UID) error {
 }
 
 func (p *identityCheck) wrong(format string, args ...any) error {
-	return &RefusedError{Reason: v1alpha1.ReasonIdentityChanged, Message: fmt.Sprintf("%s %s; nothing was changed there. Restore the Secret, or delete it so that Cluster API recreates it",
-		kubeconfigOf(p.inc), fmt.Sprintf(format, args...))}
+	return &RefusedError{
+		Reason: v1alpha1.ReasonIdentityChanged,
+		Message: fmt.Sprintf("%s %s; nothing was changed there. Restore the Secret, or delete it so that Cluster API recreates it",
+			kubeconfigOf(p.inc), fmt.Sprintf(format, args...)),
+	}
 }
 
 // misled returns the error for a cluster with another kube-system UID than before.

@@ -44,7 +44,8 @@ func (m *Manifests) class() types.NamespacedName {
 	topology, _, _ := unstructured.NestedMap(m.cluster.Object.Object, "spec", "topology")
 	ref, _ := topology["classRef"].(map[string]any)
 	return types.NamespacedName{
-		Namespace: cmp.Or(text(ref["namespace"]), text(topology["classNamespace"]), m.Namespace), Name: cmp.Or(text(ref["name"]), text(topology["class"])),
+		Namespace: cmp.Or(text(ref["namespace"]), text(topology["classNamespace"]), m.Namespace),
+		Name:      cmp.Or(text(ref["name"]), text(topology["class"])),
 	}
 }
 

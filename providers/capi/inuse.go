@@ -47,8 +47,12 @@ func (c *Clusters) classesFree(ctx context.Context, line *lineage) error {
 			return err
 		}
 		if item.Goes() || item.Abandoned() {
-			return &RefusedError{Reason: v1alpha1.ReasonClassInUse, Message: fmt.Sprintf("ClusterClass %s/%s would be deleted with Cluster %s, but Cluster %s uses it. Move the class out of the plan's cluster path, and release it from this Cluster",
-				inc.Namespace, name, inc, users[name])}
+			return &RefusedError{
+				Reason: v1alpha1.ReasonClassInUse,
+				Message: fmt.Sprintf("ClusterClass %s/%s would be deleted with Cluster %s, but Cluster %s uses it. "+
+					"Move the class out of the plan's cluster path, and release it from this Cluster",
+					inc.Namespace, name, inc, users[name]),
+			}
 		}
 	}
 	return nil

@@ -24,7 +24,8 @@ func RefuseOlder(cluster Observation, health Health) error {
 		return nil
 	}
 	return &RefusedError{Reason: v1alpha1.ReasonOlderCluster, Message: fmt.Sprintf(
-		"the kubeconfig of Cluster %s leads to another, older cluster (its kube-system namespace is from %s, the Cluster from %s); nothing was changed there. Check the manifests for an address or CA of that cluster",
+		"the kubeconfig of Cluster %s leads to another, older cluster (its kube-system namespace is from %s, the Cluster from %s); "+
+			"nothing was changed there. Check the manifests for an address or CA of that cluster",
 		cluster.Incarnation, health.CreatedAt.UTC().Format(time.RFC3339), cluster.CreatedAt.UTC().Format(time.RFC3339))}
 }
 
@@ -40,10 +41,12 @@ func (m *Manifests) Isolated(endpoint string) error {
 	hosts = slices.DeleteFunc(hosts, loopback)
 	for _, src := range m.Sources() {
 		if store := etcdOf(src.Object.Object); store != nil && !strings.Contains(store.prefix, m.Name) {
-			return fault(src, "uses an external etcd (%s), which a drill must not share with the live cluster; set an etcd-prefix with ${CLUSTER_NAME} for the API server", store)
+			return fault(src, "uses an external etcd (%s), which a drill must not share with the live cluster; "+
+				"set an etcd-prefix with ${CLUSTER_NAME} for the API server", store)
 		}
 		if purpose := m.authority(src); purpose != "" {
-			return fault(src, "contains the %s of the cluster, which a drill must not share with the live one; remove the Secret, and Cluster API creates a new one", purpose)
+			return fault(src, "contains the %s of the cluster, which a drill must not share with the live one; "+
+				"remove the Secret, and Cluster API creates a new one", purpose)
 		}
 		for _, host := range hosts {
 			if holds(src.Object.Object, host, src.Object.GetKind() == "Secret") {
@@ -61,7 +64,15 @@ func (m *Manifests) authority(src Source) secret.Purpose {
 	}
 	name := src.Object.GetName()
 	kind, _ := src.Object.Object["type"].(string)
-	for _, purpose := range []secret.Purpose{secret.ClusterCA, secret.ServiceAccount, secret.EtcdCA, secret.FrontProxyCA, secret.APIServerEtcdClient, secret.Kubeconfig} {
+	purposes := []secret.Purpose{
+		secret.ClusterCA,
+		secret.ServiceAccount,
+		secret.EtcdCA,
+		secret.FrontProxyCA,
+		secret.APIServerEtcdClient,
+		secret.Kubeconfig,
+	}
+	for _, purpose := range purposes {
 		if name == secret.Name(m.Name, purpose) || kind == string(clusterv1.ClusterSecretType) && strings.HasSuffix(name, "-"+string(purpose)) {
 			return purpose
 		}

@@ -99,11 +99,16 @@ func Parse(objects []Source, clusterName, namespace string) (*Manifests, error) 
 	}
 	switch len(clusters) {
 	case 0:
-		return nil, &InputError{From: first, Problem: fmt.Sprintf("no Cluster of %s among the %d objects in the cluster path", clusterv1.GroupVersion.Group, len(objects)+len(m.shared))}
+		return nil, &InputError{
+			From: first,
+			Problem: fmt.Sprintf("no Cluster of %s among the %d objects in the cluster path",
+				clusterv1.GroupVersion.Group, len(objects)+len(m.shared)),
+		}
 	case 1:
 		m.cluster = clusters[0]
 	default:
-		return nil, fault(clusters[1], "is the second Cluster (the first is %s at %s); a plan has exactly one", clusters[0].Object.GetName(), clusters[0].From)
+		return nil, fault(clusters[1], "is the second Cluster (the first is %s at %s); a plan has exactly one",
+			clusters[0].Object.GetName(), clusters[0].From)
 	}
 	if err := m.check(); err != nil {
 		return nil, err
@@ -117,8 +122,10 @@ func (m *Manifests) check() error {
 	if got := m.cluster.Object.GetName(); got != m.Name {
 		return &NameError{From: m.cluster.From, Want: m.Name, Got: got}
 	}
-	if on, _, _ := unstructured.NestedBool(m.cluster.Object.Object, "spec", "paused"); on || hasKey(m.cluster.Object.GetAnnotations(), clusterv1.PausedAnnotation) {
-		return fault(m.cluster, "is paused, so Cluster API would not create the cluster; remove spec.paused or the annotation %s", clusterv1.PausedAnnotation)
+	on, _, _ := unstructured.NestedBool(m.cluster.Object.Object, "spec", "paused")
+	if on || hasKey(m.cluster.Object.GetAnnotations(), clusterv1.PausedAnnotation) {
+		return fault(m.cluster, "is paused, so Cluster API would not create the cluster; remove spec.paused or the annotation %s",
+			clusterv1.PausedAnnotation)
 	}
 	for _, src := range m.Sources() {
 		if err := cmp.Or(m.ours(src), m.hasParts(src), m.sameGroups(src)); err != nil {
@@ -139,7 +146,8 @@ func accept(src Source, namespace string) error {
 		return fault(src, "has no apiVersion or kind")
 	case gvk.Group == "" && (gvk.Kind == "Secret" || gvk.Kind == "ConfigMap"):
 	case !inClusterAPI(gvk.Group):
-		return fault(src, "does not belong in the cluster path, which allows only kinds of *.cluster.x-k8s.io, Secrets and ConfigMaps. If it is for the workload cluster, move it to a path in spec.state; otherwise %s", markShared)
+		return fault(src, "does not belong in the cluster path, which allows only kinds of *.cluster.x-k8s.io, Secrets and ConfigMaps. "+
+			"If it is for the workload cluster, move it to a path in spec.state; otherwise %s", markShared)
 	}
 	if u.GetName() == "" {
 		return fault(src, "has no metadata.name; generateName is not supported")

@@ -169,7 +169,10 @@ func (c *Clusters) Pin(ctx context.Context, inc Incarnation, kubeSystem types.UI
 			return unlessChanged(err, inc, "mark")
 		}
 	}
-	return &NotReadyError{Reason: v1alpha1.ReasonConflict, Message: fmt.Sprintf("Cluster %s changed %d times while it was being marked", inc, attempts)}
+	return &NotReadyError{
+		Reason:  v1alpha1.ReasonConflict,
+		Message: fmt.Sprintf("Cluster %s changed %d times while it was being marked", inc, attempts),
+	}
 }
 
 // AllowDeletion hands a Cluster to the plan, as a user does with kubectl. It fails if the Cluster was

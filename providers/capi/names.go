@@ -22,10 +22,12 @@ func (m *Manifests) OwnNames() error {
 		}
 		spec := src.Object.Object["spec"]
 		if where, group := m.within("spec", spec); where != "" {
-			return fault(src, "%s is in resource group %s of the live cluster, which a drill must not use; refer to the resource by its name", where, group)
+			return fault(src, "%s is in resource group %s of the live cluster, which a drill must not use; refer to the resource by its name",
+				where, group)
 		}
 		if where, object := m.fixed("spec", spec); where != "" {
-			return fault(src, "%s creates %s, which the provider would share with the live cluster and delete after the drill; use {{ .builtin.cluster.name }} in its name", where, object)
+			return fault(src, "%s creates %s, which the provider would share with the live cluster and delete after the drill; "+
+				"use {{ .builtin.cluster.name }} in its name", where, object)
 		}
 	}
 	return overlap(claimsOf(m.Sources(), m.Name), claimsOf(m.live, m.Name), "the live cluster")

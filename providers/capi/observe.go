@@ -91,9 +91,10 @@ func (c *Clusters) Observe(ctx context.Context, namespace, name string) (Observa
 		Adopted:     adopted(cluster),
 		Owner:       owners.Of(cluster),
 		Active:      cluster.Annotations[AnnotationActive] == "true",
-		Paused:      ptr.Deref(cluster.Spec.Paused, false) && (!unstarted(cluster) || cluster.DeletionTimestamp != nil) || hasKey(cluster.Annotations, clusterv1.PausedAnnotation),
-		Phase:       cluster.Status.Phase,
-		Conditions:  cluster.Status.Conditions,
+		Paused: ptr.Deref(cluster.Spec.Paused, false) && (!unstarted(cluster) || cluster.DeletionTimestamp != nil) ||
+			hasKey(cluster.Annotations, clusterv1.PausedAnnotation),
+		Phase:      cluster.Status.Phase,
+		Conditions: cluster.Status.Conditions,
 		Initialized: ptr.Deref(cluster.Status.Initialization.InfrastructureProvisioned, false) &&
 			ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false),
 	}
@@ -265,7 +266,10 @@ func (c *Clusters) MarkApplied(ctx context.Context, inc Incarnation, condition m
 			return ifGone(err, inc, "mark")
 		}
 	}
-	return &NotReadyError{Reason: v1alpha1.ReasonConflict, Message: fmt.Sprintf("Cluster %s changed %d times while its condition was being set", inc, attempts)}
+	return &NotReadyError{
+		Reason:  v1alpha1.ReasonConflict,
+		Message: fmt.Sprintf("Cluster %s changed %d times while its condition was being set", inc, attempts),
+	}
 }
 
 func hasKey(m map[string]string, key string) bool {

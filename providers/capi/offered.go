@@ -43,5 +43,7 @@ func (c *Clusters) Offered(ctx context.Context, m *Manifests) (*Offer, error) {
 
 // holds reports whether the manifests have an object besides the Cluster.
 func (m *Manifests) holds(kind, name string) bool {
-	return slices.ContainsFunc(slices.Concat(m.others, m.shared), func(s Source) bool { return s.Object.GetKind() == kind && s.Object.GetName() == name })
+	return slices.ContainsFunc(slices.Concat(m.others, m.shared), func(s Source) bool {
+		return s.Object.GetKind() == kind && s.Object.GetName() == name
+	})
 }

@@ -87,7 +87,10 @@ var known = merge([]provider{
 		existing:      []string{"imageName", "className", "networkName", "storagePolicyName", "templateName", "vmClassName", "hostName"},
 		needEndpoint:  []string{"VSphereCluster"},
 		claims: []field{
-			{is: endpoint, path: "controlPlaneIpAddr"}, {is: address, path: "ipAddrs"}, {is: address, path: "macAddr"}, {path: "clusterModules.moduleUUID"},
+			{is: endpoint, path: "controlPlaneIpAddr"},
+			{is: address, path: "ipAddrs"},
+			{is: address, path: "macAddr"},
+			{path: "clusterModules.moduleUUID"},
 			// The provider deletes this Secret with any cluster that names it.
 			{kind: "VSphereCluster", path: "identityRef.name", within: "identityRef.kind", only: "Secret"}, {path: "credsSecretName"},
 		},
@@ -98,13 +101,19 @@ var known = merge([]provider{
 		existing:   []string{"filter", "image", "flavor", "externalNetwork", "cloudName", "availabilityZone"},
 		tags:       []string{"serverMetadata"},
 		// It replaces the gateway of the router. In both lists, the first entry is for v1beta1.
-		borrowed: []field{{kind: "OpenStack", path: "router", within: "externalRouterIPs"}, {kind: "OpenStack", path: "router", within: "managedRouter.externalIPs"}},
+		borrowed: []field{
+			{kind: "OpenStack", path: "router", within: "externalRouterIPs"},
+			{kind: "OpenStack", path: "router", within: "managedRouter.externalIPs"},
+		},
 		allocated: []allocation{
 			{"OpenStackCluster", "status.apiServerLoadBalancer.ip", "spec.apiServerFloatingIP"},
 			{"OpenStackCluster", "status.apiServerManagedLoadBalancer.ip", "spec.apiServer.floatingIP"},
 		},
 		claims: []field{
-			{is: endpoint, path: "apiServerFloatingIP"}, {is: endpoint, path: "apiServerFixedIP"}, {is: address, path: "floatingIP"}, {is: address, path: "fixedIP"},
+			{is: endpoint, path: "apiServerFloatingIP"},
+			{is: endpoint, path: "apiServerFixedIP"},
+			{is: address, path: "floatingIP"},
+			{is: address, path: "fixedIP"},
 			{is: address, path: "fixedIPs.ipAddress"}, {is: address, path: "ports.macAddress"}, {is: address, path: "preAllocatedFloatingIPs"},
 		},
 	},
@@ -141,7 +150,9 @@ var known = merge([]provider{
 		claims: []field{
 			{is: endpoint, path: "externalAddress"}, {is: endpoint, path: "ingress.apiHost"}, {is: address, path: "ingress.konnectivityHost"},
 			{is: address, kind: "RemoteMachine", path: "address"}, {is: address, kind: "PooledRemoteMachine", path: "address"},
-			{is: datastore, path: "kine.dataSourceURL"}, {is: datastore, path: "kine.dataSourceSecretName"}, {is: datastore, path: "kine.dataSource"},
+			{is: datastore, path: "kine.dataSourceURL"},
+			{is: datastore, path: "kine.dataSourceSecretName"},
+			{is: datastore, path: "kine.dataSource"},
 			{is: datastore, path: "kineDataSourceURL"}, {is: datastore, path: "kineDataSourceSecretName"},
 			{path: "externalCluster.etcdPrefix"}, {path: "persistence.hostPath"}, {is: keys, path: "certificateRefs.name"},
 		},

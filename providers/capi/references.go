@@ -56,7 +56,8 @@ type partReference struct{ field, kind, name string }
 func partsIn(spec any) (parts []partReference) {
 	find("spec", spec, func(path, field string, value any) (string, string) {
 		ref, _ := value.(map[string]any)
-		if kind, name := text(ref["kind"]), text(ref["name"]); slices.Contains(partFields, field) && name != "" && !strings.HasSuffix(kind, "Template") {
+		kind, name := text(ref["kind"]), text(ref["name"])
+		if slices.Contains(partFields, field) && name != "" && !strings.HasSuffix(kind, "Template") {
 			parts = append(parts, partReference{path, kind, name})
 		}
 		return "", ""

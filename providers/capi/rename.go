@@ -157,11 +157,14 @@ func (r *renamer) dropEndpoint(u *unstructured.Unstructured, src Source) {
 		return
 	}
 	host, found, err := unstructured.NestedString(u.Object, "spec", "controlPlaneEndpoint", "host")
-	if err != nil || !found || host == "" || !slices.Contains(r.hosts, host) && !loopback(host) || slices.Contains(known.needEndpoint, u.GetKind()) {
+	if err != nil || !found || host == "" || !slices.Contains(r.hosts, host) && !loopback(host) ||
+		slices.Contains(known.needEndpoint, u.GetKind()) {
 		return
 	}
 	unstructured.RemoveNestedField(u.Object, "spec", "controlPlaneEndpoint")
-	r.notes = append(r.notes, fmt.Sprintf("%s: %s %s: the drill does not use spec.controlPlaneEndpoint %s, because it is a loopback address or the address of the live cluster. If the provider needs an address, set another one in spec.drill.patches of the plan",
+	r.notes = append(r.notes, fmt.Sprintf("%s: %s %s: the drill does not use spec.controlPlaneEndpoint %s, "+
+		"because it is a loopback address or the address of the live cluster. "+
+		"If the provider needs an address, set another one in spec.drill.patches of the plan",
 		src.From, u.GetKind(), src.Object.GetName(), host))
 }
 
@@ -221,7 +224,8 @@ func (r *renamer) value(field string, in any) any {
 // field implies the kind. It reports whether the map is a reference.
 func (r *renamer) reference(field string, ref map[string]any) bool {
 	name, kind := text(ref["name"]), cmp.Or(text(ref["kind"]), kindOfField(field))
-	refers := kind != "" || ref["key"] != nil || field == "owner" || strings.HasSuffix(strings.TrimSuffix(field, "s"), "Ref") || slices.Contains(known.refs, field)
+	refers := kind != "" || ref["key"] != nil || field == "owner" ||
+		strings.HasSuffix(strings.TrimSuffix(field, "s"), "Ref") || slices.Contains(known.refs, field)
 	if name == "" || !refers {
 		return false
 	}

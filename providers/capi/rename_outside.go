@@ -64,7 +64,8 @@ func (r *renamer) renames(name string) bool {
 // outside renames an external resource that the infrastructure provider creates, such as a resource
 // group, network or load balancer, if its name starts with that of the Cluster.
 func (r *renamer) outside(key, value string) string {
-	named := key == "name" || strings.HasSuffix(key, "Name") || strings.HasSuffix(key, "esourceGroup") || slices.Contains([]string{"dnsPrefix", "fqdnSubdomain", "subnet"}, key)
+	named := key == "name" || strings.HasSuffix(key, "Name") || strings.HasSuffix(key, "esourceGroup") ||
+		slices.Contains([]string{"dnsPrefix", "fqdnSubdomain", "subnet"}, key)
 	if !named || slices.Contains(known.existing, key) || !r.made && !strings.HasSuffix(key, "ClusterName") {
 		return value
 	}

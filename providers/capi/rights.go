@@ -95,7 +95,13 @@ func Allowed(ctx context.Context, account client.Reader, namespace string, needs
 		for _, verb := range need.Verbs {
 			if !covered(known.Status.ResourceRules, need.GroupResource, verb) {
 				resource, sub, _ := strings.Cut(need.Resource, "/")
-				open = append(open, authorizationv1.ResourceAttributes{Namespace: namespace, Verb: verb, Group: need.Group, Resource: resource, Subresource: sub})
+				open = append(open, authorizationv1.ResourceAttributes{
+					Namespace:   namespace,
+					Verb:        verb,
+					Group:       need.Group,
+					Resource:    resource,
+					Subresource: sub,
+				})
 			}
 		}
 	}
@@ -161,5 +167,8 @@ func lacks(ctx context.Context, account client.Reader, missing []string, namespa
 	if more := len(missing) - most; more > 0 {
 		missing = append(missing[:most:most], fmt.Sprintf("%d more", more))
 	}
-	return &RefusedError{Reason: v1alpha1.ReasonMissingRights, Message: fmt.Sprintf("%s may not %s%s, which a run needs. Nothing was deleted. %s", name, strings.Join(missing, ", "), where, how)}
+	return &RefusedError{
+		Reason:  v1alpha1.ReasonMissingRights,
+		Message: fmt.Sprintf("%s may not %s%s, which a run needs. Nothing was deleted. %s", name, strings.Join(missing, ", "), where, how),
+	}
 }

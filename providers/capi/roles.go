@@ -68,7 +68,12 @@ func (r rights) with(more []rbacv1.PolicyRule) rights {
 }
 
 // own allows a role to check that it is in the right cluster.
-var own = rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"namespaces"}, ResourceNames: []string{"kube-system"}, Verbs: []string{"get"}}
+var own = rbacv1.PolicyRule{
+	APIGroups:     []string{""},
+	Resources:     []string{"namespaces"},
+	ResourceNames: []string{"kube-system"},
+	Verbs:         []string{"get"},
+}
 
 var roles = map[Role]rights{
 	RoleApplier: {
@@ -95,8 +100,14 @@ var roles = map[Role]rights{
 	RoleProber: {
 		rules: []rbacv1.PolicyRule{
 			own,
-			{APIGroups: []string{"coordination.k8s.io"}, Resources: []string{"leases"}, Verbs: []string{"create"}}, // create cannot be restricted by name
-			{APIGroups: []string{"coordination.k8s.io"}, Resources: []string{"leases"}, ResourceNames: []string{ProbeLease, ManagerLease}, Verbs: []string{"patch", "watch"}},
+			// The verb create cannot be restricted by name.
+			{APIGroups: []string{"coordination.k8s.io"}, Resources: []string{"leases"}, Verbs: []string{"create"}},
+			{
+				APIGroups:     []string{"coordination.k8s.io"},
+				Resources:     []string{"leases"},
+				ResourceNames: []string{ProbeLease, ManagerLease},
+				Verbs:         []string{"patch", "watch"},
+			},
 		},
 		proof: authorizationv1.ResourceAttributes{
 			Verb: "patch", Group: "coordination.k8s.io", Resource: "leases", Namespace: metav1.NamespaceSystem, Name: ProbeLease,

@@ -37,7 +37,8 @@ func signingKeyIn(u *unstructured.Unstructured) (cluster string) {
 func (c *Clusters) Rotates(ctx context.Context, obs Observation, m *Manifests) error {
 	for _, src := range m.others {
 		if signingKeyIn(src.Object) == m.Name {
-			return fault(src, "has a private key of the cluster, but spec.cluster.ca is Rotate. Remove the Secret from the repository; to use your own keys, set the field to Keep and run refloat cluster ca import")
+			return fault(src, "has a private key of the cluster, but spec.cluster.ca is Rotate. "+
+				"Remove the Secret from the repository; to use your own keys, set the field to Keep and run refloat cluster ca import")
 		}
 	}
 	line := c.lineage(obs.Incarnation)
@@ -60,7 +61,8 @@ func (c *Clusters) Rotates(ctx context.Context, obs Observation, m *Manifests) e
 		}
 		if stays {
 			return &RefusedError{Reason: v1alpha1.ReasonCANotRotated, Message: fmt.Sprintf(
-				"Secret %s/%s is not deleted with the Cluster, so the next one would get the same keys, although spec.cluster.ca is Rotate. If you provided these keys, set the field to Keep; otherwise delete the Secret", live.Namespace, live.Name)}
+				"Secret %s/%s is not deleted with the Cluster, so the next one would get the same keys, although spec.cluster.ca is Rotate. "+
+					"If you provided these keys, set the field to Keep; otherwise delete the Secret", live.Namespace, live.Name)}
 		}
 	}
 	return nil

@@ -12,7 +12,8 @@ import (
 // classSettings returns the flags in the templates and patches of a topology's ClusterClass, if the
 // sources have it.
 func classSettings(sources []Source, topology map[string]any) []Setting {
-	class := named(sources, map[string]any{"kind": "ClusterClass", "name": cmp.Or(nested.String(topology, "classRef", "name"), nested.String(topology, "class"))})
+	className := cmp.Or(nested.String(topology, "classRef", "name"), nested.String(topology, "class"))
+	class := named(sources, map[string]any{"kind": "ClusterClass", "name": className})
 	if class.Object == nil {
 		return nil
 	}
@@ -67,7 +68,12 @@ func patchesOf(class map[string]any, workers []string) (out []classPatch, extern
 				continue
 			}
 			for _, p := range nested.Maps(d, "jsonPatches") {
-				out = append(out, classPatch{nested.String(d, "selector", "kind"), nested.String(p, "path"), nested.String(patch, "enabledIf"), p["value"]})
+				out = append(out, classPatch{
+					nested.String(d, "selector", "kind"),
+					nested.String(p, "path"),
+					nested.String(patch, "enabledIf"),
+					p["value"],
+				})
 			}
 		}
 	}

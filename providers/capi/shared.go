@@ -24,11 +24,13 @@ const markShared = "mark it as shared in Git (annotation " + AnnotationShared + 
 func isShared(u *unstructured.Unstructured) bool {
 	kind := u.GroupVersionKind().GroupKind()
 	identity := inClusterAPI(kind.Group) && strings.HasSuffix(kind.Kind, "Identity")
-	return !isCluster(u) && (u.GetAnnotations()[AnnotationShared] == "true" || identity || clusterScoped(u) || slices.Contains(known.external, kind.String()))
+	return !isCluster(u) &&
+		(u.GetAnnotations()[AnnotationShared] == "true" || identity || clusterScoped(u) || slices.Contains(known.external, kind.String()))
 }
 
 func clusterScoped(u *unstructured.Unstructured) bool {
-	return u.GetAPIVersion() == "v1" && u.GetKind() == "Namespace" || inClusterAPI(u.GroupVersionKind().Group) && slices.Contains(known.clusterScoped, u.GetKind())
+	return u.GetAPIVersion() == "v1" && u.GetKind() == "Namespace" ||
+		inClusterAPI(u.GroupVersionKind().Group) && slices.Contains(known.clusterScoped, u.GetKind())
 }
 
 // sharedAmong returns the shared objects, and all objects that they need.
@@ -51,9 +53,11 @@ func (m *Manifests) takeShared(objects []Source) (others []Source, err error) {
 		src := Source{Object: in.Object.DeepCopy(), From: in.From}
 		switch of, _, _ := unstructured.NestedString(src.Object.Object, "spec", "clusterName"); {
 		case of != "" && src.Object.GroupVersionKind().Group == classKind.Group:
-			return nil, fault(src, "belongs to Cluster %s (spec.clusterName), so it cannot be shared; remove the annotation %s", of, AnnotationShared)
+			return nil, fault(src, "belongs to Cluster %s (spec.clusterName), so it cannot be shared; remove the annotation %s",
+				of, AnnotationShared)
 		case m.mayCreate(src.Object) && signingKeyIn(src.Object) == m.Name:
-			return nil, fault(src, "would be a signing key of the cluster, also after this commit is reverted, so it cannot be shared; remove or rename it")
+			return nil, fault(src, "would be a signing key of the cluster, also after this commit is reverted, so it cannot be shared; "+
+				"remove or rename it")
 		case m.mayCreate(src.Object):
 			if err := accept(src, m.Namespace); err != nil {
 				return nil, err
@@ -99,15 +103,19 @@ func (c *Clusters) sharedStay(ctx context.Context, m *Manifests) error {
 			return err
 		}
 		if live != nil && live.Labels[LabelCluster] == m.Name {
-			return &RefusedError{Reason: v1alpha1.ReasonObjectInUse, Message: fmt.Sprintf("%s (%s) is shared, but would still be deleted with Cluster %s. Release it: %s",
-				describe(live), src.From, m.Name, releaseCommand(strings.ToLower(keyOf(src.Object).GroupKind.String()), m.Namespace, live.Name))}
+			return &RefusedError{
+				Reason: v1alpha1.ReasonObjectInUse,
+				Message: fmt.Sprintf("%s (%s) is shared, but would still be deleted with Cluster %s. Release it: %s",
+					describe(live), src.From, m.Name, releaseCommand(strings.ToLower(keyOf(src.Object).GroupKind.String()), m.Namespace, live.Name)),
+			}
 		}
 	}
 	return nil
 }
 
 func releaseCommand(resource, namespace, name string) string {
-	return fmt.Sprintf(`kubectl patch %s %s -n %s --type merge -p '{"metadata":{"ownerReferences":null,"labels":{%q:null}}}'`, resource, name, namespace, LabelCluster)
+	return fmt.Sprintf(`kubectl patch %s %s -n %s --type merge -p '{"metadata":{"ownerReferences":null,"labels":{%q:null}}}'`,
+		resource, name, namespace, LabelCluster)
 }
 
 // mayCreate reports whether Refloat creates a shared object if it is missing. Users who can push to

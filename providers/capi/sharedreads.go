@@ -146,7 +146,8 @@ func (c *Clusters) readAgain(ctx context.Context, lister client.Reader, q query,
 		bounded, cancel := withPatience(ctx)
 		defer cancel()
 		if next.listing, err = q.catchUp(bounded, lister, earlier.listing); err != nil {
-			log.FromContext(ctx).V(1).Info("cannot read the changes of a kind, so all its objects are listed", "kind", q.kind.Kind, "detail", err.Error())
+			log.FromContext(ctx).V(1).Info("cannot read the changes of a kind, so all its objects are listed",
+				"kind", q.kind.Kind, "detail", err.Error())
 		}
 	}
 	if next.version == "" {

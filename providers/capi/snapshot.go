@@ -77,7 +77,9 @@ type snapshot struct {
 func newSnapshot(kinds []schema.GroupVersionKind, objects []*object) *snapshot {
 	s := &snapshot{
 		objects: objects, kinds: map[schema.GroupKind]bool{},
-		byUID: make(map[types.UID]*object, len(objects)), byName: make(map[objectName]*object, len(objects)), dependents: make(map[types.UID][]*object, len(objects)),
+		byUID:      make(map[types.UID]*object, len(objects)),
+		byName:     make(map[objectName]*object, len(objects)),
+		dependents: make(map[types.UID][]*object, len(objects)),
 	}
 	for _, kind := range kinds {
 		s.kinds[kind.GroupKind()] = true

@@ -52,7 +52,8 @@ func failureOf(live *unstructured.Unstructured) (summary string) {
 		for _, raw := range conditions {
 			c, _ := raw.(map[string]any)
 			reason := text(c["reason"])
-			if failed := c["severity"] == "Error" || c["severity"] == "Warning" || failedReason.MatchString(reason); c["status"] != "False" || !failed {
+			failed := c["severity"] == "Error" || c["severity"] == "Warning" || failedReason.MatchString(reason)
+			if c["status"] != "False" || !failed {
 				continue
 			}
 			described := strings.TrimSuffix(fmt.Sprintf("%s: %s: %s", c["type"], reason, oneLine(text(c["message"]))), ": ")

@@ -40,5 +40,6 @@ func (m *Manifests) ours(src Source) error {
 	if of == "" || of == m.Name || src.Object.GroupVersionKind().Group != clusterv1.GroupVersion.Group {
 		return nil
 	}
-	return fault(src, "spec.clusterName is %s, which is another Cluster; use %s or ${CLUSTER_NAME}, or move the object to the cluster path of %s", of, m.Name, of)
+	return fault(src, "spec.clusterName is %s, which is another Cluster; "+
+		"use %s or ${CLUSTER_NAME}, or move the object to the cluster path of %s", of, m.Name, of)
 }

@@ -128,7 +128,13 @@ func bind(ctx context.Context, access kubernetes.Interface, u User, g Grant) (*a
 	for _, r := range role.Rules {
 		if len(r.Resources) > 0 && len(r.ResourceNames) == 0 {
 			resource, sub, _ := strings.Cut(r.Resources[0], "/")
-			return &authorizationv1.ResourceAttributes{Namespace: g.Namespace, Verb: r.Verbs[0], Group: r.APIGroups[0], Resource: resource, Subresource: sub}, err
+			return &authorizationv1.ResourceAttributes{
+				Namespace:   g.Namespace,
+				Verb:        r.Verbs[0],
+				Group:       r.APIGroups[0],
+				Resource:    resource,
+				Subresource: sub,
+			}, err
 		}
 	}
 	return nil, err

@@ -195,7 +195,8 @@ func convertReferences(src Source) (notes []string) {
 		if slices.Contains(partFields, field) && strings.Count(text(ref["apiVersion"]), "/") == 1 && !strings.Contains(path, "[") {
 			ref["apiGroup"], _ = groupOf(ref)
 			delete(ref, "apiVersion")
-			notes = append(notes, fault(src, "%s has apiVersion, but v1beta2 needs apiGroup. Refloat converts it; kubectl and Flux do not", path).Error())
+			note := fault(src, "%s has apiVersion, but v1beta2 needs apiGroup. Refloat converts it; kubectl and Flux do not", path)
+			notes = append(notes, note.Error())
 		}
 		return "", ""
 	})

@@ -9,7 +9,8 @@ var (
 	// unset matches a value of one word with a variable.
 	unset = regexp.MustCompile(`^\S*?\$\{ *([A-Za-z_]\w*)[^}]*\}\S*$`)
 	// forNodes matches fields whose content a node evaluates.
-	forNodes = regexp.MustCompile(`(?i:config(spec|uration)|(agent|server|plane|k0s)config|commands|userdata|patches)|\b(files|script)|Files|Script`)
+	forNodes = regexp.MustCompile(`(?i:config(spec|uration)|(agent|server|plane|k0s)config|commands|userdata|patches)` +
+		`|\b(files|script)|Files|Script`)
 )
 
 // UnsetVariables returns an InputError if a field has a variable without a value, such as
@@ -23,7 +24,8 @@ func UnsetVariables(sources []Source, given map[string]string) error {
 		where, name := find("", src.Object.Object, func(path, _ string, value any) (string, string) {
 			found := unset.FindStringSubmatch(text(value))
 			// A password can contain ${…} by chance.
-			if found == nil || hasKey(given, found[1]) || forNodes.MatchString(path) || src.Object.GetKind() == "Secret" && found[0] != "${"+found[1]+"}" {
+			if found == nil || hasKey(given, found[1]) || forNodes.MatchString(path) ||
+				src.Object.GetKind() == "Secret" && found[0] != "${"+found[1]+"}" {
 				return "", ""
 			}
 			return path, found[1]
@@ -46,5 +48,8 @@ func escapedVariables(src Source) []string {
 	if where == "" {
 		return nil
 	}
-	return []string{fault(src, "%s has $${…}, which stays unchanged. If that is an escape for clusterctl or Flux, set spec.cluster.variables of the plan", where).Error()}
+	return []string{
+		fault(src, "%s has $${…}, which stays unchanged. If that is an escape for clusterctl or Flux, set spec.cluster.variables of the plan",
+			where).Error(),
+	}
 }

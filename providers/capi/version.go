@@ -24,7 +24,8 @@ func KubernetesVersion(sources []Source) string {
 		name, _, _ := unstructured.NestedString(src.Object.Object, "spec", "controlPlaneRef", "name")
 		for _, other := range sources {
 			if other.Object.GetKind() == kind && other.Object.GetName() == name {
-				return cmp.Or(versionAt(other.Object, "spec", "version"), versionAt(other.Object, "spec", "controlPlaneVersion"), versionInOpenShift(other.Object))
+				return cmp.Or(versionAt(other.Object, "spec", "version"),
+					versionAt(other.Object, "spec", "controlPlaneVersion"), versionInOpenShift(other.Object))
 			}
 		}
 	}

@@ -103,7 +103,8 @@ func (d *Demo) Run(ctx context.Context) ([]Result, error) {
 		result.Step = step.name
 		d.results = append(d.results, result)
 		if failure := result.Run.Status.Failure; failure != nil {
-			return d.results, fmt.Errorf("the demo stopped at the step %q: run %s failed in %s (%s)", step.name, result.Run.Name, failure.Phase, failure.Reason)
+			return d.results, fmt.Errorf("the demo stopped at the step %q: run %s failed in %s (%s)",
+				step.name, result.Run.Name, failure.Phase, failure.Reason)
 		}
 	}
 	return d.results, nil
@@ -137,7 +138,12 @@ func (d *Demo) drill(ctx context.Context) (Result, error) {
 func (d *Demo) start(ctx context.Context, name string, operation v1alpha1.Operation) (Result, error) {
 	run := &v1alpha1.RecoveryRun{
 		ObjectMeta: d.named(name),
-		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: d.planRef(), Operation: operation, Cluster: d.Plan.Spec.Cluster.Name, Reason: "refloat demo"},
+		Spec: v1alpha1.RecoveryRunSpec{
+			PlanRef:   d.planRef(),
+			Operation: operation,
+			Cluster:   d.Plan.Spec.Cluster.Name,
+			Reason:    "refloat demo",
+		},
 	}
 	if err := d.Client.Create(ctx, run); err != nil {
 		return Result{}, fmt.Errorf("create run %s: %w", run.Name, err)

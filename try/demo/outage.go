@@ -56,8 +56,9 @@ func (d *Demo) watchCluster(ctx context.Context) (*v1alpha1.FailoverPolicy, erro
 	if err := d.Client.Create(ctx, policy); err != nil {
 		return nil, fmt.Errorf("create FailoverPolicy %s: %w", policy.Name, err)
 	}
-	return await(ctx, d, "the policy to see a healthy cluster", time.Time{}, &v1alpha1.FailoverPolicyList{}, func(p *v1alpha1.FailoverPolicy) bool {
-		return p.UID == policy.UID && meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionClusterHealthy) &&
-			meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionArmed)
-	})
+	return await(ctx, d, "the policy to see a healthy cluster", time.Time{}, &v1alpha1.FailoverPolicyList{},
+		func(p *v1alpha1.FailoverPolicy) bool {
+			return p.UID == policy.UID && meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionClusterHealthy) &&
+				meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionArmed)
+		})
 }

@@ -20,13 +20,17 @@ import (
 const patience = 3 * time.Minute
 
 // awaitRun returns the first run that the controller creates with a matching spec.
-func (d *Demo) awaitRun(ctx context.Context, what string, due time.Time, matches func(v1alpha1.RecoveryRunSpec) bool) (*v1alpha1.RecoveryRun, error) {
+func (d *Demo) awaitRun(
+	ctx context.Context, what string, due time.Time, matches func(v1alpha1.RecoveryRunSpec) bool,
+) (*v1alpha1.RecoveryRun, error) {
 	return await(ctx, d, what, due, &v1alpha1.RecoveryRunList{}, func(run *v1alpha1.RecoveryRun) bool { return matches(run.Spec) })
 }
 
 // await watches the objects of a kind in the plan's namespace until one matches, and returns it. due is
 // when that is expected; zero for now.
-func await[T client.Object](ctx context.Context, d *Demo, what string, due time.Time, kind client.ObjectList, matches func(T) bool) (found T, err error) {
+func await[T client.Object](
+	ctx context.Context, d *Demo, what string, due time.Time, kind client.ObjectList, matches func(T) bool,
+) (found T, err error) {
 	d.Screen.Waiting(what, due)
 	limit := patience + max(due.Sub(d.Clock.Now()), 0)
 	limited, cancel := context.WithTimeout(ctx, limit)
@@ -49,7 +53,8 @@ func await[T client.Object](ctx context.Context, d *Demo, what string, due time.
 	case ctx.Err() != nil:
 		return found, context.Cause(ctx)
 	case err != nil:
-		return found, fmt.Errorf("waited %s for %s. With --web, refloat status shows the state of the sandbox", text.Duration(limit.Round(time.Second)), what)
+		return found, fmt.Errorf("waited %s for %s. With --web, refloat status shows the state of the sandbox",
+			text.Duration(limit.Round(time.Second)), what)
 	}
 	return found, nil
 }

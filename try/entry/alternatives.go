@@ -69,7 +69,8 @@ func label(entries []*entry) {
 		for i, e := range rivals { // they are sorted by path, so a neighbor is the nearest
 			for _, other := range rivals[max(i-1, 0):min(i+2, len(rivals))] {
 				// Two files in one directory are an error, which the rendering reports. Two roots there are not.
-				if name := divergence(e.path, other.path); other.part != e.part && (e.form != plainFile || e.leads || name != e.path) && len(name) > len(own[e]) {
+				name := divergence(e.path, other.path)
+				if other.part != e.part && (e.form != plainFile || e.leads || name != e.path) && len(name) > len(own[e]) {
 					own[e] = name
 				}
 			}

@@ -80,9 +80,10 @@ func (s *scanner) sources(p *part, value any) {
 
 var (
 	// writesDefinitions matches a template that writes Applications or Kustomizations, and Argo CD's chart for that.
-	writesDefinitions = regexp.MustCompile(`(?m)^kind: *["']?Application(Set)?\b|^apiVersion: *["']?kustomize\.toolkit\.fluxcd\.io/|name: *argocd-apps\s`)
-	pathField         = regexp.MustCompile(`(?m)^[ -]*path: *["']?([^"'#\n]+)`)
-	urlField          = regexp.MustCompile(`(?mi)^[ -]*\w*(?:repo|url)\w*: *(?:&\w+ +)?["']?((?:https?://|ssh://|git@)[^"'\s{]+)["']?\s`)
+	writesDefinitions = regexp.MustCompile(`(?m)^kind: *["']?Application(Set)?\b|` +
+		`^apiVersion: *["']?kustomize\.toolkit\.fluxcd\.io/|name: *argocd-apps\s`)
+	pathField = regexp.MustCompile(`(?m)^[ -]*path: *["']?([^"'#\n]+)`)
+	urlField  = regexp.MustCompile(`(?mi)^[ -]*\w*(?:repo|url)\w*: *(?:&\w+ +)?["']?((?:https?://|ssh://|git@)[^"'\s{]+)["']?\s`)
 )
 
 // chart adds a chart. Its templates are not YAML, so the paths of its definitions come from their text, and from the values.

@@ -119,7 +119,8 @@ func (v *Survey) Manifests() (paths []string) {
 // Defines returns the files that have an object with this kind and name, in any namespace.
 func (v *Survey) Defines(kind, name string) (files []string) {
 	for _, p := range v.scanner.parts {
-		if slices.ContainsFunc(slices.Concat(p.objects, p.namespaces), func(id string) bool { return strings.HasPrefix(id, kind+"/") && path.Base(id) == name }) {
+		matches := func(id string) bool { return strings.HasPrefix(id, kind+"/") && path.Base(id) == name }
+		if slices.ContainsFunc(slices.Concat(p.objects, p.namespaces), matches) {
 			files = append(files, p.path)
 		}
 	}
@@ -233,7 +234,8 @@ func (g graph) addNeighbors(found map[string]bool, known map[*part]bool) {
 	unknown := func(p *part) bool { return !known[p] && !g.included[p] && g.defines(p) }
 	for dir, parts := range g.byPath {
 		around := func(other string) bool { return Within(other, dir) || Within(dir, other) }
-		if parents[path.Dir(dir)] && (parts[0].path != dir || parts[0].form == kustomization) && !shared.MatchString(path.Base(dir)) && slices.ContainsFunc(parts, unknown) &&
+		if parents[path.Dir(dir)] && (parts[0].path != dir || parts[0].form == kustomization) &&
+			!shared.MatchString(path.Base(dir)) && slices.ContainsFunc(parts, unknown) &&
 			!slices.ContainsFunc(slices.Collect(maps.Keys(found)), around) {
 			found[dir] = true
 		}
@@ -252,13 +254,15 @@ func rooted(entries []*entry) []*entry {
 			return root.form == plainFile && e.form == plainFile && path.Dir(e.path) == path.Dir(root.path)
 		}
 		installs := func(p *part) bool { return slices.ContainsFunc(p.includes, argoInstallation.MatchString) }
-		return !e.root && !slices.ContainsFunc(roots, beside) && !bootstrap.MatchString(e.path) && !slices.ContainsFunc(slices.Collect(maps.Keys(e.reaches)), installs)
+		return !e.root && !slices.ContainsFunc(roots, beside) && !bootstrap.MatchString(e.path) &&
+			!slices.ContainsFunc(slices.Collect(maps.Keys(e.reaches)), installs)
 	})
 }
 
 var (
 	// bootstrap matches the paths of what is applied before a root.
-	bootstrap = regexp.MustCompile(`(?i)(^|/)(_?bootstrap/|(argo-?cd|projects|namespaces)/[^/]+\.ya?ml$|(_?bootstrap|argo-?cd|projects|namespaces)$)`)
+	bootstrap = regexp.MustCompile(`(?i)(^|/)(_?bootstrap/|(argo-?cd|projects|namespaces)/[^/]+\.ya?ml$|` +
+		`(_?bootstrap|argo-?cd|projects|namespaces)$)`)
 	// argoInstallation matches the URL of the manifests of Argo CD.
 	argoInstallation = regexp.MustCompile(`argoproj/argo-cd/`)
 )

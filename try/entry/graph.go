@@ -19,7 +19,13 @@ type graph struct {
 }
 
 func newGraph(parts []*part) graph {
-	g := graph{parts: parts, byPath: map[string][]*part{}, includes: map[*part][]*part{}, next: map[*part][]*part{}, included: map[*part]bool{}}
+	g := graph{
+		parts:    parts,
+		byPath:   map[string][]*part{},
+		includes: map[*part][]*part{},
+		next:     map[*part][]*part{},
+		included: map[*part]bool{},
+	}
 	for _, p := range parts {
 		for dir := p.path; !p.inner && dir != "."; {
 			dir = path.Dir(dir)
@@ -103,7 +109,11 @@ func (g graph) defines(p *part) bool {
 // syncsItself reports whether a kustomization includes a Kustomization of Flux whose path can mean its directory.
 func (g graph) syncsItself(p *part) bool {
 	for each := range closure(g.includes, p) {
-		if slices.ContainsFunc(each.syncs, func(pattern string) bool { matches, _ := path.Match(pattern, p.path); return matches && pattern != "." }) {
+		syncs := func(pattern string) bool {
+			matches, _ := path.Match(pattern, p.path)
+			return matches && pattern != "."
+		}
+		if slices.ContainsFunc(each.syncs, syncs) {
 			return true
 		}
 	}

@@ -73,9 +73,11 @@ type scanner struct {
 
 var (
 	kustomizationNames = []string{"kustomization.yaml", "kustomization.yml", "Kustomization"}
-	notDeployed        = regexp.MustCompile(`(?i)^_?(archived?|cue\.mod|deprecated|disabled|docs?|e2e|examples?|hack|node_modules|old|samples|starters|testdata|tests|vendor)$`)
+	notDeployed        = regexp.MustCompile(`(?i)^_?(archived?|cue\.mod|deprecated|disabled|docs?|e2e|examples?|` +
+		`hack|node_modules|old|samples|starters|testdata|tests|vendor)$`)
 	// foreignGroups are those of tools, and of a management cluster.
-	foreignGroups = regexp.MustCompile(`^((scaffolder\.)?backstage\.io|kops\.k8s\.io|refloat\.dev|tanka\.dev|kpt\.dev|kustomize\.config\.k8s\.io|` + clusterGroups + `)/`)
+	foreignGroups = regexp.MustCompile(`^((scaffolder\.)?backstage\.io|kops\.k8s\.io|refloat\.dev|tanka\.dev|kpt\.dev|` +
+		`kustomize\.config\.k8s\.io|` + clusterGroups + `)/`)
 	// clusterAPI finds an object of Cluster API in a file. The other objects in such a file, such as
 	// credentials and add-ons, are for the management cluster too.
 	clusterAPI   = regexp.MustCompile(`(?m)^apiVersion: *["']?` + clusterGroups + `/`)
@@ -120,7 +122,8 @@ func (s *scanner) entry(name string, e fs.DirEntry, inner, inChart bool) {
 		s.unread, s.foreign = append(s.unread, Unread{File: name, Tool: tool}), append(s.foreign, name)
 	} else if templateName.MatchString(name) && !inChart && manifest.Match(content()) {
 		s.unread = append(s.unread, Unread{File: name})
-	} else if !hidden && !inChart && slices.Contains([]string{".yaml", ".yml", ".json"}, path.Ext(name)) && !slices.Contains(kustomizationNames, e.Name()) {
+	} else if !hidden && !inChart && slices.Contains([]string{".yaml", ".yml", ".json"}, path.Ext(name)) &&
+		!slices.Contains(kustomizationNames, e.Name()) {
 		s.file(name, content(), inner)
 	}
 }

@@ -122,7 +122,13 @@ func (r *Result) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 		return lint.Input{Faults: faults}, nil
 	}
 	pitfalls, warnings := lint.Pitfalls(rendered.Warnings, o.Helm.Offline)
-	in := lint.Input{Objects: rendered.Objects, Units: rendered.Units, Faults: pitfalls, OpaqueSecrets: OpaqueSecrets(o.BootstrapSecrets), Private: rendered.Private}
+	in := lint.Input{
+		Objects:       rendered.Objects,
+		Units:         rendered.Units,
+		Faults:        pitfalls,
+		OpaqueSecrets: OpaqueSecrets(o.BootstrapSecrets),
+		Private:       rendered.Private,
+	}
 	in.Given, in.Empty = o.BootstrapSecrets, rendered.Empty
 	for _, s := range rendered.Skipped {
 		if s.OnPurpose {
@@ -137,7 +143,11 @@ func (r *Result) input(ctx context.Context, snapshot *source.Snapshot, paths []s
 	for _, fault := range rendered.Faults {
 		found := lint.FaultsOf(fault)
 		if in.Faults = append(in.Faults, found...); len(found) == 0 {
-			in.Faults = append(in.Faults, lint.Fault{Rule: string(manifests.NotChecked), Message: fault.Error(), Obstacle: manifests.ObstacleOf(fault)})
+			in.Faults = append(in.Faults, lint.Fault{
+				Rule:     string(manifests.NotChecked),
+				Message:  fault.Error(),
+				Obstacle: manifests.ObstacleOf(fault),
+			})
 		}
 	}
 	if rendered.Unfinished && slices.ContainsFunc(in.Faults, func(f lint.Fault) bool { return f.Rule == "" }) {

@@ -54,7 +54,8 @@ func unproven(ctx context.Context, installed client.Reader, created time.Time, w
 			return fmt.Sprintf("%s %s %s; reinstall it, see docs/start/installing.md", u.GetKind(), u.GetName(), why), nil
 		}
 		if !created.IsZero() && created.Before(since) {
-			return fmt.Sprintf("%s %s was installed after the %s was created, so the user of the %[3]s was not checked; start another %[3]s", u.GetKind(), u.GetName(), what), nil
+			return fmt.Sprintf("%s %s was installed after the %s was created, so the user of the %[3]s was not checked; start another %[3]s",
+				u.GetKind(), u.GetName(), what), nil
 		}
 	}
 	return "", nil
@@ -76,7 +77,13 @@ func compare(ctx context.Context, installed client.Reader, shipped *unstructured
 var same = equality.Semantic.DeepEqual
 
 // differs returns how the installed object differs from the shipped one, or "".
-func differs(ctx context.Context, installed client.Reader, shipped *unstructured.Unstructured, want, have client.Object, changed func() bool) (string, error) {
+func differs(
+	ctx context.Context,
+	installed client.Reader,
+	shipped *unstructured.Unstructured,
+	want, have client.Object,
+	changed func() bool,
+) (string, error) {
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(shipped.Object, want); err != nil {
 		return "", err
 	}

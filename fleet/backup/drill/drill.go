@@ -74,7 +74,9 @@ func (d *Drill) drill(ctx context.Context, plane *Plane, result *backup.Drill) e
 	return err
 }
 
-func (d *Drill) restore(ctx context.Context, plane *Plane, b *backup.Backup, live *backup.Live, result *backup.Drill) ([]backup.Checked, error) {
+func (d *Drill) restore(
+	ctx context.Context, plane *Plane, b *backup.Backup, live *backup.Live, result *backup.Drill,
+) ([]backup.Checked, error) {
 	done := d.Step("Definitions")
 	err := plane.Define(ctx, live, b)
 	if done(err); err != nil {

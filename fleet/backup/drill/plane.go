@@ -61,7 +61,12 @@ func (p *Plane) Start(ctx context.Context, say func(string, ...any), version str
 	if err := p.claimWork(ctx); err != nil {
 		return err
 	}
-	plane, err := controlplane.Start(ctx, controlplane.Options{Dir: planeIn(p.work), Name: "drill", Role: controlplane.Bare, Binaries: binaries})
+	plane, err := controlplane.Start(ctx, controlplane.Options{
+		Dir:      planeIn(p.work),
+		Name:     "drill",
+		Role:     controlplane.Bare,
+		Binaries: binaries,
+	})
 	if err != nil {
 		return err
 	}

@@ -36,7 +36,10 @@ func Cascade(t *testing.T, target Target, admin client.Client) {
 	}
 	secret := func(name string, refs ...metav1.OwnerReference) client.Object {
 		s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
-			Namespace: target.Namespace, Name: "cascade-" + name, OwnerReferences: refs, Labels: map[string]string{clusterv1.ClusterNameLabel: deleted},
+			Namespace:       target.Namespace,
+			Name:            "cascade-" + name,
+			OwnerReferences: refs,
+			Labels:          map[string]string{clusterv1.ClusterNameLabel: deleted},
 		}}
 		must(admin.Create(t.Context(), s))
 		return s

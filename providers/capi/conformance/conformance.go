@@ -47,7 +47,11 @@ func life(t *testing.T, target Target) {
 	}
 	firstSystem := target.usable(t, first)
 
-	err := target.Clusters.MarkApplied(t.Context(), first, metav1.Condition{Type: "refloat.dev/GitStateApplied", Status: metav1.ConditionTrue, Reason: "Applied"})
+	err := target.Clusters.MarkApplied(t.Context(), first, metav1.Condition{
+		Type:   "refloat.dev/GitStateApplied",
+		Status: metav1.ConditionTrue,
+		Reason: "Applied",
+	})
 	if err != nil {
 		t.Errorf("MarkApplied: %v", err)
 	}

@@ -95,7 +95,15 @@ func New(t testing.TB, o Options) *Management {
 			t.Fatal(err)
 		}
 	}
-	m := &Management{Clock: o.Clock, UIDFormat: "uid-%d", prefix: o.System, held: map[string]string{}, stuck: map[string]bool{}, workloads: map[types.UID]*Workload{}, t: t}
+	m := &Management{
+		Clock:     o.Clock,
+		UIDFormat: "uid-%d",
+		prefix:    o.System,
+		held:      map[string]string{},
+		stuck:     map[string]bool{},
+		workloads: map[types.UID]*Workload{},
+		t:         t,
+	}
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{{Version: "v1"}})
 	for gvk := range o.Scheme.AllKnownTypes() {
 		mapper.Add(gvk, scopeOf(gvk))

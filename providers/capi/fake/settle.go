@@ -62,7 +62,12 @@ func (m *Management) provision(ctx context.Context, cluster *clusterv1.Cluster) 
 		return err
 	}
 	reason = cmp.Or(reason, missing)
-	condition := metav1.Condition{Type: clusterv1.ClusterAvailableCondition, Status: metav1.ConditionTrue, Reason: "Available", ObservedGeneration: cluster.Generation}
+	condition := metav1.Condition{
+		Type:               clusterv1.ClusterAvailableCondition,
+		Status:             metav1.ConditionTrue,
+		Reason:             "Available",
+		ObservedGeneration: cluster.Generation,
+	}
 	if reason != "" {
 		condition.Status, condition.Reason, condition.Message = metav1.ConditionFalse, "NotAvailable", reason
 	} else {
@@ -75,7 +80,10 @@ func (m *Management) provision(ctx context.Context, cluster *clusterv1.Cluster) 
 	}
 	changed := meta.SetStatusCondition(&cluster.Status.Conditions, condition)
 	if reason == "" && cluster.Status.Initialization.ControlPlaneInitialized == nil {
-		cluster.Status.Initialization = clusterv1.ClusterInitializationStatus{InfrastructureProvisioned: ptr.To(true), ControlPlaneInitialized: ptr.To(true)}
+		cluster.Status.Initialization = clusterv1.ClusterInitializationStatus{
+			InfrastructureProvisioned: ptr.To(true),
+			ControlPlaneInitialized:   ptr.To(true),
+		}
 		changed = true
 	}
 	if !changed {
@@ -90,7 +98,8 @@ func (m *Management) addWorkload(cluster types.UID) *Workload {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for {
-		w := newWorkload("kube-system-of-"+types.UID(strings.TrimLeft(string(cluster), "0-")), m.Clock.Now()) // a restore would replace a whole UID
+		// A restore would replace a whole UID.
+		w := newWorkload("kube-system-of-"+types.UID(strings.TrimLeft(string(cluster), "0-")), m.Clock.Now())
 		taken := false
 		for _, other := range m.workloads {
 			taken = taken || other.server.URL == w.server.URL
@@ -105,7 +114,9 @@ func (m *Management) addWorkload(cluster types.UID) *Workload {
 }
 
 // partsOf returns the objects that a Cluster refers to, or which one is missing.
-func (m *Management) partsOf(ctx context.Context, cluster *clusterv1.Cluster) (parts []*unstructured.Unstructured, missing string, err error) {
+func (m *Management) partsOf(
+	ctx context.Context, cluster *clusterv1.Cluster,
+) (parts []*unstructured.Unstructured, missing string, err error) {
 	for gvk, name := range refsOf(cluster) {
 		u := &unstructured.Unstructured{}
 		u.SetGroupVersionKind(gvk)
@@ -122,7 +133,9 @@ func (m *Management) partsOf(ctx context.Context, cluster *clusterv1.Cluster) (p
 }
 
 // provider writes what an infrastructure provider and a control plane provider write.
-func (m *Management) provider(ctx context.Context, cluster *clusterv1.Cluster, parts []*unstructured.Unstructured, workload *Workload) error {
+func (m *Management) provider(
+	ctx context.Context, cluster *clusterv1.Cluster, parts []*unstructured.Unstructured, workload *Workload,
+) error {
 	for _, u := range parts {
 		// Like Cluster API v1.14.2 without a ClusterClass, it does not ask whether another Cluster has the object.
 		owns := slices.ContainsFunc(u.GetOwnerReferences(), func(ref metav1.OwnerReference) bool { return ref.UID == cluster.UID })
@@ -130,7 +143,12 @@ func (m *Management) provider(ctx context.Context, cluster *clusterv1.Cluster, p
 			continue
 		}
 		if !owns {
-			u.SetOwnerReferences(append(u.GetOwnerReferences(), metav1.OwnerReference{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: cluster.Name, UID: cluster.UID}))
+			u.SetOwnerReferences(append(u.GetOwnerReferences(), metav1.OwnerReference{
+				APIVersion: clusterv1.GroupVersion.String(),
+				Kind:       "Cluster",
+				Name:       cluster.Name,
+				UID:        cluster.UID,
+			}))
 		}
 		u.SetLabels(labels.Merge(u.GetLabels(), labels.Set{clusterv1.ClusterNameLabel: cluster.Name}))
 		if err := m.Store.Update(ctx, u); err != nil {
@@ -143,8 +161,10 @@ func (m *Management) provider(ctx context.Context, cluster *clusterv1.Cluster, p
 	}
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
 		Namespace: cluster.Namespace, Name: cluster.Name + "-kubeconfig",
-		Labels:          map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
-		OwnerReferences: []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: cluster.Name, UID: cluster.UID}},
+		Labels: map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
+		OwnerReferences: []metav1.OwnerReference{
+			{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: cluster.Name, UID: cluster.UID},
+		},
 	}, Data: map[string][]byte{"value": kubeconfig}, Type: clusterv1.ClusterSecretType}
 	if err := m.Store.Create(ctx, secret); err == nil || client.IgnoreAlreadyExists(err) != nil {
 		if err != nil {
@@ -231,7 +251,8 @@ func (m *Management) collect(ctx context.Context) error {
 	for i := range clusters.Items {
 		alive[clusters.Items[i].UID] = true
 	}
-	for _, gvk := range []schema.GroupVersionKind{InfraClusterKind, ControlPlaneKind, MachineTemplateKind, corev1.SchemeGroupVersion.WithKind("Secret")} {
+	kinds := []schema.GroupVersionKind{InfraClusterKind, ControlPlaneKind, MachineTemplateKind, corev1.SchemeGroupVersion.WithKind("Secret")}
+	for _, gvk := range kinds {
 		list := &unstructured.UnstructuredList{}
 		list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
 		if err := m.Store.List(ctx, list); err != nil {

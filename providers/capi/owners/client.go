@@ -150,5 +150,6 @@ func (c Client) Reverted(ctx context.Context, owner Owner) (string, error) {
 	if slices.Contains(kept, argoSkip) && slices.Contains(kept, AnnotationSuspendedFor) {
 		return "", nil
 	}
-	return fmt.Sprintf("%s would undo a suspension. Add %s and %s to its spec.preservedFields.annotations", set.Ref(), argoSkip, AnnotationSuspendedFor), nil
+	return fmt.Sprintf("%s would undo a suspension. Add %s and %s to its spec.preservedFields.annotations",
+		set.Ref(), argoSkip, AnnotationSuspendedFor), nil
 }

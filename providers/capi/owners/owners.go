@@ -78,7 +78,8 @@ func Protected(o metav1.Object) bool {
 	const fluxPrune = "kustomize.toolkit.fluxcd.io/prune"
 	annotations := o.GetAnnotations()
 	options := annotations["argocd.argoproj.io/sync-options"]
-	return strings.EqualFold(cmp.Or(annotations[fluxPrune], o.GetLabels()[fluxPrune]), "disabled") || annotations["helm.sh/resource-policy"] == "keep" ||
+	return strings.EqualFold(cmp.Or(annotations[fluxPrune], o.GetLabels()[fluxPrune]), "disabled") ||
+		annotations["helm.sh/resource-policy"] == "keep" ||
 		strings.Contains(options, "Prune=false") || strings.Contains(options, "Delete=false")
 }
 

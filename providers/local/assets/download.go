@@ -203,9 +203,13 @@ func (f *finder) fromConda(ctx context.Context) (version string, err error) {
 
 // condaCreate installs packages in the directory env below work, and writes its other files below work too.
 func (f *finder) condaCreate(ctx context.Context, work string, specs ...string) error {
-	args := []string{"create", "--yes", "--quiet", "--prefix", filepath.Join(work, "env"), "--override-channels", "--channel", "conda-forge", "--no-deps"}
+	args := []string{
+		"create", "--yes", "--quiet", "--prefix", filepath.Join(work, "env"),
+		"--override-channels", "--channel", "conda-forge", "--no-deps",
+	}
 	cmd := exec.CommandContext(ctx, f.From.Conda, append(args, specs...)...)
-	cmd.Env = append(os.Environ(), "CONDA_PKGS_DIRS="+filepath.Join(work, "packages"), "TMPDIR="+work, "CONDA_REGISTER_ENVS=false", "MAMBA_REGISTER_ENVS=false",
+	cmd.Env = append(os.Environ(), "CONDA_PKGS_DIRS="+filepath.Join(work, "packages"), "TMPDIR="+work,
+		"CONDA_REGISTER_ENVS=false", "MAMBA_REGISTER_ENVS=false",
 		"CONDA_REMOTE_MAX_RETRIES=0", "MAMBA_REMOTE_MAX_RETRIES=0", "CONDA_REMOTE_CONNECT_TIMEOUT_SECS=5", "MAMBA_REMOTE_CONNECT_TIMEOUT_SECS=5")
 	cmd.WaitDelay = stopDelay
 	err := cmd.Run()

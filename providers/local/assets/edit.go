@@ -34,7 +34,12 @@ const EnvListen = "LISTEN_IP"
 // loopbackClusters adds EnvListen to the development provider. Without it, the provider serves its
 // clusters on every interface, without authentication.
 var loopbackClusters = []edit{
-	{module: "sigs.k8s.io/cluster-api/test", file: inMemoryServer, old: `net.Listen("tcp", `, new: `net.Listen("tcp", os.Getenv("` + EnvListen + `")+`},
+	{
+		module: "sigs.k8s.io/cluster-api/test",
+		file:   inMemoryServer,
+		old:    `net.Listen("tcp", `,
+		new:    `net.Listen("tcp", os.Getenv("` + EnvListen + `")+`,
+	},
 	{module: "sigs.k8s.io/cluster-api/test", file: inMemoryServer, old: `"net/http"`, new: `"net/http"; "os"`},
 }
 

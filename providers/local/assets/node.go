@@ -34,7 +34,8 @@ func (f finder) node(ctx context.Context, version string) (programs map[Name]str
 	case f.Dir == "" && f.From != nil && (!pinned || !f.isBuilt(kubeletRecipe)) && f.readyMade(ctx) != "":
 		programs = f.components(version)
 	case !pinned:
-		return nil, cmp.Or(ctx.Err(), fmt.Errorf("the kubelet %s cannot be downloaded, and only %s can be built. Use --kubernetes-version %[2]s", version, KubernetesVersion))
+		return nil, cmp.Or(ctx.Err(), fmt.Errorf("the kubelet %s cannot be downloaded, and only %s can be built. Use --kubernetes-version %[2]s",
+			version, KubernetesVersion))
 	default:
 		both, err := f.find(ctx, kubeletRecipe)
 		if err != nil {

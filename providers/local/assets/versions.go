@@ -54,7 +54,9 @@ func (f *finder) kubernetes(ctx context.Context, r recipe, b *Binaries) (err err
 		}
 	}
 	if !pinned {
-		return cmp.Or(ctx.Err(), fmt.Errorf("Kubernetes %s is not available: only %s can be built or taken from %s, and other versions must be downloaded", f.Version, KubernetesVersion, EnvDir))
+		return cmp.Or(ctx.Err(), fmt.Errorf("Kubernetes %s is not available: "+
+			"only %s can be built or taken from %s, and other versions must be downloaded",
+			f.Version, KubernetesVersion, EnvDir))
 	}
 	b.Version = KubernetesVersion
 	b.Kubernetes, err = f.find(ctx, r)

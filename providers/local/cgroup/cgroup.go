@@ -148,7 +148,8 @@ func Remove(dir string) error {
 			continue
 		}
 		// The kernel can still be killing the processes of the node, and v1 has no event for an empty group.
-		if err := retry.OnError(dying, func(err error) bool { return errors.Is(err, syscall.EBUSY) }, func() error { return removeTree(path) }); err != nil {
+		busy := func(err error) bool { return errors.Is(err, syscall.EBUSY) }
+		if err := retry.OnError(dying, busy, func() error { return removeTree(path) }); err != nil {
 			return fmt.Errorf("remove a control group: %w", err)
 		}
 	}

@@ -74,7 +74,11 @@ func strip(s *apiextensionsv1.JSONSchemaProps) {
 	}
 }
 
-func install(ctx context.Context, client apiextensions.CustomResourceDefinitionInterface, definition *apiextensionsv1.CustomResourceDefinition) error {
+func install(
+	ctx context.Context,
+	client apiextensions.CustomResourceDefinitionInterface,
+	definition *apiextensionsv1.CustomResourceDefinition,
+) error {
 	wanted := definition.DeepCopy()
 	spec, err := json.Marshal(wanted.Spec)
 	if err != nil {

@@ -40,10 +40,13 @@ func (c Controller) Definitions(w Webhook) ([]*apiextensionsv1.CustomResourceDef
 	all, err := c.read()
 	for _, d := range all.definitions {
 		if len(d.Spec.Versions) > 1 {
-			d.Spec.Conversion = &apiextensionsv1.CustomResourceConversion{Strategy: apiextensionsv1.WebhookConverter, Webhook: &apiextensionsv1.WebhookConversion{
-				ClientConfig:             &apiextensionsv1.WebhookClientConfig{URL: new(w.url("/convert")), CABundle: w.CABundle},
-				ConversionReviewVersions: []string{"v1"},
-			}}
+			d.Spec.Conversion = &apiextensionsv1.CustomResourceConversion{
+				Strategy: apiextensionsv1.WebhookConverter,
+				Webhook: &apiextensionsv1.WebhookConversion{
+					ClientConfig:             &apiextensionsv1.WebhookClientConfig{URL: new(w.url("/convert")), CABundle: w.CABundle},
+					ConversionReviewVersions: []string{"v1"},
+				},
+			}
 		}
 	}
 	return all.definitions, err

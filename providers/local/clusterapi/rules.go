@@ -36,7 +36,10 @@ func InstallRules(ctx context.Context, config *rest.Config, rules []*unstructure
 		if !ok {
 			return fmt.Errorf("install policies and rights: unsupported kind %s of %s", r.GetKind(), r.GetName())
 		}
-		_, err := client.Resource(resource).Namespace(r.GetNamespace()).Apply(ctx, r.GetName(), r, metav1.ApplyOptions{FieldManager: "refloat", Force: true})
+		_, err := client.Resource(resource).Namespace(r.GetNamespace()).Apply(ctx, r.GetName(), r, metav1.ApplyOptions{
+			FieldManager: "refloat",
+			Force:        true,
+		})
 		if err != nil {
 			return fmt.Errorf("install %s %s: %w", r.GetKind(), r.GetName(), err)
 		}

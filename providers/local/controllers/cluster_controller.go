@@ -68,7 +68,9 @@ func (r *clusterReconciler) Reconcile(ctx context.Context, request reconcile.Req
 	return reconcile.Result{}, r.normal(ctx, local, cluster, key)
 }
 
-func (r *clusterReconciler) normal(ctx context.Context, local *infrav1.LocalCluster, cluster *clusterv1.Cluster, key types.NamespacedName) error {
+func (r *clusterReconciler) normal(
+	ctx context.Context, local *infrav1.LocalCluster, cluster *clusterv1.Cluster, key types.NamespacedName,
+) error {
 	controlPlane, err := r.controlPlane(ctx, cluster)
 	if err != nil {
 		return err

@@ -69,7 +69,8 @@ func (r *controlPlaneReconciler) Reconcile(ctx context.Context, request reconcil
 		controlPlane.Spec.Version = full
 		return changed
 	}
-	if taken, err := takeOn(ctx, r.client, controlPlane, controlplanev1.ControlPlaneFinalizer, runsContainers(local), addPrefix); err != nil || taken {
+	taken, err := takeOn(ctx, r.client, controlPlane, controlplanev1.ControlPlaneFinalizer, runsContainers(local), addPrefix)
+	if err != nil || taken {
 		return reconcile.Result{}, err
 	}
 	if stop, requeue, err := paused.EnsurePausedCondition(ctx, r.direct, cluster, controlPlane); err != nil || stop || requeue {
@@ -92,7 +93,13 @@ func (r *controlPlaneReconciler) Reconcile(ctx context.Context, request reconcil
 	return r.normal(ctx, controlPlane, endpointOf(cluster, local), runsContainers(local), key)
 }
 
-func (r *controlPlaneReconciler) normal(ctx context.Context, controlPlane *controlplanev1.LocalControlPlane, endpoint controlplane.Endpoint, containers bool, key types.NamespacedName) (reconcile.Result, error) {
+func (r *controlPlaneReconciler) normal(
+	ctx context.Context,
+	controlPlane *controlplanev1.LocalControlPlane,
+	endpoint controlplane.Endpoint,
+	containers bool,
+	key types.NamespacedName,
+) (reconcile.Result, error) {
 	controlPlane.Status.ExternalManagedControlPlane = ptr.To(true)
 	seen := r.planes.Observe(key)
 	if refused := obstacle(endpoint, seen.Served, controlPlane.Spec.Version, r.version); refused != nil {
@@ -157,7 +164,8 @@ func usable(kind string, err error) metav1.Condition {
 // the nodes is unknown, and the control plane must not start.
 func endpointOf(cluster *clusterv1.Cluster, local *infrav1.LocalCluster) controlplane.Endpoint {
 	switch e := cluster.Spec.ControlPlaneEndpoint; {
-	case e.IsValid() && (local != nil || !refersTo(cluster.Spec.InfrastructureRef, localClusterKind) || ptr.Deref(cluster.Status.Initialization.InfrastructureProvisioned, false)):
+	case e.IsValid() && (local != nil || !refersTo(cluster.Spec.InfrastructureRef, localClusterKind) ||
+		ptr.Deref(cluster.Status.Initialization.InfrastructureProvisioned, false)):
 		return controlplane.Endpoint{Host: e.Host, Port: int(e.Port)}
 	case local != nil:
 		return controlplane.Endpoint{Host: local.Spec.ControlPlaneEndpoint.Host, Port: int(local.Spec.ControlPlaneEndpoint.Port)}
@@ -167,7 +175,9 @@ func endpointOf(cluster *clusterv1.Cluster, local *infrav1.LocalCluster) control
 
 // delete stops the processes, and deletes their data and then the keys. It needs neither the
 // Cluster nor the API server.
-func (r *controlPlaneReconciler) delete(ctx context.Context, controlPlane *controlplanev1.LocalControlPlane, key types.NamespacedName) error {
+func (r *controlPlaneReconciler) delete(
+	ctx context.Context, controlPlane *controlplanev1.LocalControlPlane, key types.NamespacedName,
+) error {
 	conditions.Set(controlPlane, condition(controlplanev1.AvailableCondition, metav1.ConditionFalse, controlplanev1.DeletingReason, ""))
 	limited, cancel := context.WithTimeout(ctx, purgeTimeout)
 	defer cancel()

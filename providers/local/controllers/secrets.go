@@ -80,7 +80,9 @@ func (s *clusterSecrets) lookupOrSave(ctx context.Context, purpose secret.Purpos
 
 // kubeconfig creates or updates the kubeconfig Secret, and returns when its client certificate must
 // be replaced.
-func (s *clusterSecrets) kubeconfig(ctx context.Context, a *controlplane.Authorities, e controlplane.Endpoint, now time.Time) (time.Time, error) {
+func (s *clusterSecrets) kubeconfig(
+	ctx context.Context, a *controlplane.Authorities, e controlplane.Endpoint, now time.Time,
+) (time.Time, error) {
 	found, err := s.get(ctx, secret.Kubeconfig)
 	if err != nil {
 		return time.Time{}, err

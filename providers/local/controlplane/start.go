@@ -251,7 +251,8 @@ func (p *Plane) checkPort() error {
 	if _, err := process.Find(p.options.Dir, apiServer); err == nil || PortFree(p.endpoint.Port) {
 		return nil
 	}
-	return fmt.Errorf("port %d of this control plane is in use by another program; stop that program, or purge the control plane to get another port", p.endpoint.Port)
+	return fmt.Errorf("port %d of this control plane is in use by another program; "+
+		"stop that program, or purge the control plane to get another port", p.endpoint.Port)
 }
 
 // ended waits for a process that must not end, and returns its error.

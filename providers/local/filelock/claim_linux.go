@@ -41,7 +41,8 @@ func Inherit(ctx context.Context, dir string) (*Lock, error) {
 func Abandoned(dir string) *Lock {
 	var info unix.Stat_t
 	path := filepath.Join(dir, claimFile)
-	if unix.Lstat(dir, &info) != nil || info.Mode&(unix.S_IFMT|0o077) != unix.S_IFDIR || int(info.Uid) != os.Getuid() || unix.Lstat(path, &info) != nil {
+	if unix.Lstat(dir, &info) != nil || info.Mode&(unix.S_IFMT|0o077) != unix.S_IFDIR || int(info.Uid) != os.Getuid() ||
+		unix.Lstat(path, &info) != nil {
 		return nil
 	}
 	l, _ := Try(path) // nil if it is in use

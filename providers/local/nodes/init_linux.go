@@ -54,7 +54,13 @@ func (o order) run() error {
 	}
 	const config = "/" + configDir
 	for _, argv := range [][]string{
-		{"kubelet", "--config=" + config + "/kubelet.yaml", "--kubeconfig=" + config + "/kubelet.conf", "--hostname-override=" + o.Name, "--node-ip=" + o.IP},
+		{
+			"kubelet",
+			"--config=" + config + "/kubelet.yaml",
+			"--kubeconfig=" + config + "/kubelet.conf",
+			"--hostname-override=" + o.Name,
+			"--node-ip=" + o.IP,
+		},
 		{"kube-proxy", "--config=" + config + "/kube-proxy.yaml"},
 		{"coredns", "-conf", config + "/Corefile"},
 	} {

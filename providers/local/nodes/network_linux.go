@@ -164,7 +164,8 @@ func (r *router) openEgress(ctx context.Context, failed func(error)) error {
 	if err := r.run(ctx, nat, r.System["nft"], "-f", "-"); err != nil {
 		return err
 	}
-	cmd := exec.CommandContext(ctx, r.System[slirp], "--configure", "--disable-host-loopback", "--exit-fd=0", "--netns-type=path", "/proc/self/fd/3", "tap0")
+	cmd := exec.CommandContext(ctx, r.System[slirp], "--configure", "--disable-host-loopback",
+		"--exit-fd=0", "--netns-type=path", "/proc/self/fd/3", "tap0")
 	cmd.ExtraFiles, cmd.Stderr = []*os.File{r.File}, os.Stderr
 	if _, err := cmd.StdinPipe(); err != nil { // it ends when this process ends
 		return err

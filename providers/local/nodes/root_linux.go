@@ -21,7 +21,8 @@ const machine = "/.machine"
 // calls, their libraries, and the CAs of registries.
 var borrowed = []string{
 	"/usr", "/bin", "/sbin", "/lib", "/lib64", "/nix/store",
-	"/etc/alternatives", "/etc/ld.so.cache", "/etc/protocols", "/etc/ssl/certs", "/etc/pki/ca-trust", "/etc/pki/tls/certs", "/etc/ca-certificates",
+	"/etc/alternatives", "/etc/ld.so.cache", "/etc/protocols",
+	"/etc/ssl/certs", "/etc/pki/ca-trust", "/etc/pki/tls/certs", "/etc/ca-certificates",
 }
 
 // devices are all that a privileged container finds. Without disks, a storage operator formats none.

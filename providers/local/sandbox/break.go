@@ -51,7 +51,8 @@ func Break(ctx context.Context, dir, cluster string, fault Fault) (string, error
 		return "", cmp.Or(err, errors.New("all nodes are already lost"))
 	}
 	// Kubernetes would set the same condition when the heartbeats have been missing for a minute.
-	const patch = `{"metadata":{"annotations":{%q:%q}},"status":{"conditions":[{"type":"Ready","status":"Unknown","reason":"NodeStatusUnknown"}]}}`
+	const patch = `{"metadata":{"annotations":{%q:%q}},` +
+		`"status":{"conditions":[{"type":"Ready","status":"Unknown","reason":"NodeStatusUnknown"}]}}`
 	_, err = client.PatchStatus(ctx, nodes[0].name, fmt.Appendf(nil, patch, nodes[0].annotation, lost))
 	return "node " + nodes[0].name + " is lost", err
 }
@@ -120,7 +121,8 @@ func findPlane(dir, cluster string) (string, error) {
 		return err != nil || status.Name != cluster
 	})
 	if len(planes) != 1 {
-		return "", cmp.Or(err, fmt.Errorf("the sandbox in %s has %d clusters with this name. List clusters: refloat sandbox status", dir, len(planes)))
+		return "", cmp.Or(err, fmt.Errorf("the sandbox in %s has %d clusters with this name. List clusters: refloat sandbox status",
+			dir, len(planes)))
 	}
 	return planes[0], nil
 }

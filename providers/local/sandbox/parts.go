@@ -67,7 +67,11 @@ func (p parts) upstream(ctx context.Context, c clusterapi.Controller) (part, err
 	return part{health: health, spec: process.Spec{
 		Name: string(c.Name), Path: cmp.Or(p.settings.Binaries.Providers[c.Name], p.settings.Binaries.ClusterAPICore),
 		Args: c.Arguments(clusterapi.Settings{
-			Kubeconfig: p.layout.kubeconfig(), HealthPort: health, WebhookPort: webhook.Port, CertDir: p.layout.upstream(c), Processors: runtime.NumCPU(),
+			Kubeconfig:  p.layout.kubeconfig(),
+			HealthPort:  health,
+			WebhookPort: webhook.Port,
+			CertDir:     p.layout.upstream(c),
+			Processors:  runtime.NumCPU(),
 		}),
 		Env: append(p.environment(), "POD_IP="+public, assets.EnvListen+"="+private), Inputs: digestOf(p.layout.kubeconfig()),
 	}}, nil

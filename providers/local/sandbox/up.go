@@ -164,7 +164,14 @@ func (u *upper) programs(ctx context.Context) error {
 	if err := u.parts.layout.stop(ctx, Supervisor, stopGrace); err != nil {
 		return err
 	}
-	u.parts.settings = settings{Binaries: binaries, Controller: u.options.Controller, Provider: u.options.Provider, Audit: u.options.Audit, Untrusted: u.options.Untrusted, Nodes: containers}
+	u.parts.settings = settings{
+		Binaries:   binaries,
+		Controller: u.options.Controller,
+		Provider:   u.options.Provider,
+		Audit:      u.options.Audit,
+		Untrusted:  u.options.Untrusted,
+		Nodes:      containers,
+	}
 	return u.parts.layout.writeSettings(u.parts.settings)
 }
 

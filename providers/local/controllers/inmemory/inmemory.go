@@ -51,9 +51,18 @@ type reconciler struct {
 // Setup adds the controller to a manager.
 func Setup(ctx context.Context, mgr ctrl.Manager, planes *fleet.Fleet, hosts Hosts, clock clock.PassiveClock) error {
 	clusterOf := func(_ context.Context, o client.Object) []ctrl.Request {
-		return []ctrl.Request{{NamespacedName: types.NamespacedName{Namespace: o.GetNamespace(), Name: o.GetLabels()[clusterv1.ClusterNameLabel]}}}
+		return []ctrl.Request{
+			{NamespacedName: types.NamespacedName{Namespace: o.GetNamespace(), Name: o.GetLabels()[clusterv1.ClusterNameLabel]}},
+		}
 	}
-	r := &reconciler{client: mgr.GetClient(), direct: mgr.GetAPIReader(), planes: planes, hosts: hosts, clock: clock, proxies: map[types.NamespacedName]*proxy{}}
+	r := &reconciler{
+		client:  mgr.GetClient(),
+		direct:  mgr.GetAPIReader(),
+		planes:  planes,
+		hosts:   hosts,
+		clock:   clock,
+		proxies: map[types.NamespacedName]*proxy{},
+	}
 	if err := r.resume(ctx); err != nil {
 		mgr.GetLogger().Error(err, "some in-memory clusters answer only when their Cluster exists")
 	}
@@ -128,7 +137,12 @@ func (r *reconciler) port(ctx context.Context, cluster *clusterv1.Cluster) (stri
 // authorities reads the CA keys that the control plane provider created.
 func (r *reconciler) authorities(ctx context.Context, key types.NamespacedName) (*controlplane.Authorities, error) {
 	keys := &controlplane.Authorities{}
-	for purpose, pair := range map[secret.Purpose]*controlplane.Pair{secret.ClusterCA: &keys.CA, secret.FrontProxyCA: &keys.FrontProxy, secret.ServiceAccount: &keys.ServiceAccount} {
+	pairs := map[secret.Purpose]*controlplane.Pair{
+		secret.ClusterCA:      &keys.CA,
+		secret.FrontProxyCA:   &keys.FrontProxy,
+		secret.ServiceAccount: &keys.ServiceAccount,
+	}
+	for purpose, pair := range pairs {
 		found := &corev1.Secret{}
 		if err := r.direct.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: secret.Name(key.Name, purpose)}, found); err != nil {
 			return nil, fmt.Errorf("read the CA keys: %w", err)
@@ -141,7 +155,8 @@ func (r *reconciler) authorities(ctx context.Context, key types.NamespacedName) 
 // setNodes gives the real control plane one node for each Machine that the provider has created.
 func (r *reconciler) setNodes(ctx context.Context, key types.NamespacedName) error {
 	machines := &clusterv1.MachineList{}
-	if err := r.client.List(ctx, machines, client.InNamespace(key.Namespace), client.MatchingLabels{clusterv1.ClusterNameLabel: key.Name}); err != nil {
+	ofCluster := client.MatchingLabels{clusterv1.ClusterNameLabel: key.Name}
+	if err := r.client.List(ctx, machines, client.InNamespace(key.Namespace), ofCluster); err != nil {
 		return fmt.Errorf("list the Machines: %w", err)
 	}
 	pool := workload.Pool{Cluster: key.String()}

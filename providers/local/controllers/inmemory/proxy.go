@@ -113,5 +113,6 @@ func aboutMachines(agent, path string) bool {
 	if strings.Contains(agent, "cluster-api-kubeadm-") {
 		return true
 	}
-	return strings.Contains(agent, "cluster-api-") && (path == "/" || strings.HasPrefix(path, "/api/v1/nodes") || strings.HasPrefix(path, "/api/v1/pods"))
+	return strings.Contains(agent, "cluster-api-") &&
+		(path == "/" || strings.HasPrefix(path, "/api/v1/nodes") || strings.HasPrefix(path, "/api/v1/pods"))
 }
