@@ -44,8 +44,8 @@ func completeName(cmd *cobra.Command, a *access) {
 // namesOf returns the names of the objects in the namespace, or none if the management cluster does
 // not answer at once.
 func namesOf(ctx context.Context, a *access, list client.ObjectList) []string {
-	const patience, most = 2 * time.Second, 500
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	const completionTimeout, most = 2 * time.Second, 500
+	ctx, cancel := context.WithTimeout(ctx, completionTimeout)
 	defer cancel()
 	c, namespace, err := a.connect()
 	if err != nil || c.List(ctx, list, client.InNamespace(namespace), client.Limit(most)) != nil {

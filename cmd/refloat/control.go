@@ -32,7 +32,7 @@ func approverCommand(t terminal, a *access, use, short, long string,
 			key := client.ObjectKey{Namespace: namespace, Name: args[0]}
 			run, err := findRun(cmd.Context(), t, c, key, false)
 			if err == nil {
-				err = onlyOneMeant(cmd.Context(), c, key, run)
+				err = requireUnambiguous(cmd.Context(), c, key, run)
 			}
 			if err != nil {
 				return err

@@ -177,7 +177,7 @@ func (o *failoverOptions) prepare(
 		s.Cluster = from.Spec.Cluster.Name
 		s.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: to.Name}, Mode: o.mode()}
 	}
-	return from, op, o.meant(ctx, c, from, o.mode())
+	return from, op, o.requireExplicitMode(ctx, c, from, o.mode())
 }
 
 func (o *runOptions) addTo(flags *pflag.FlagSet) {
@@ -204,9 +204,11 @@ func (o *runOptions) standby(ctx context.Context, c client.Client, plan *v1alpha
 	return nil, usageError("no standby is named. Set spec.failover.to of plan %s, or give --to for a single plan", plan.Name)
 }
 
-// meant asks for --graceful or --ungraceful if the active cluster looks alive to Cluster API.
+// requireExplicitMode asks for --graceful or --ungraceful if the active cluster looks alive to Cluster API.
 // Errors are ignored, because a failover must also work when this cannot be checked.
-func (o *failoverOptions) meant(ctx context.Context, c client.Reader, from *v1alpha1.RecoveryPlan, mode v1alpha1.FailoverMode) error {
+func (o *failoverOptions) requireExplicitMode(
+	ctx context.Context, c client.Reader, from *v1alpha1.RecoveryPlan, mode v1alpha1.FailoverMode,
+) error {
 	if mode == v1alpha1.FailoverGraceful || o.ungraceful || from.Spec.Cluster.ManagementCluster != nil {
 		return nil
 	}

@@ -50,8 +50,8 @@ func findRun(ctx context.Context, t terminal, c client.Reader, key client.Object
 	return nil, explain(err, "read the plan")
 }
 
-// onlyOneMeant refuses a name that can stand for more than one run, so that no user approves a run that they have not seen.
-func onlyOneMeant(ctx context.Context, c client.Reader, key client.ObjectKey, found *v1alpha1.RecoveryRun) error {
+// requireUnambiguous refuses a name that can stand for more than one run, so that no user approves a run that they have not seen.
+func requireUnambiguous(ctx context.Context, c client.Reader, key client.ObjectKey, found *v1alpha1.RecoveryRun) error {
 	if found.Name == key.Name {
 		if found.Spec.PlanRef.Name != key.Name && c.Get(ctx, key, &v1alpha1.RecoveryPlan{}) == nil {
 			return usageError("%s is the name of a plan, and also of a run of plan %s. Cancel that run: refloat run cancel %[1]s",

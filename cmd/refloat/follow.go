@@ -95,7 +95,7 @@ func watchRun(ctx context.Context, c client.WithWatch, key client.ObjectKey, vie
 			return nil, ctx.Err()
 		case err == nil:
 			continue
-		case !view.seen() || !passing(err):
+		case !view.seen() || !isTransient(err):
 			return nil, err // the run exists, so a failed request can be retried
 		}
 		view.trouble(err)
@@ -107,8 +107,8 @@ func watchRun(ctx context.Context, c client.WithWatch, key client.ObjectKey, vie
 	}
 }
 
-// cleanupPatience limits awaitCleanup. The result of the run does not depend on it.
-const cleanupPatience = 10 * time.Second
+// cleanupTimeout limits awaitCleanup. The result of the run does not depend on it.
+const cleanupTimeout = 10 * time.Second
 
 // awaitCleanup waits until the controller removes the finalizer of a finished run, and reports whether it did. By then
 // the run has updated the status of its plan, which the next command of a script may read.
@@ -117,7 +117,7 @@ func awaitCleanup(ctx context.Context, c client.WithWatch, run *v1alpha1.Recover
 	if cleanedUp(run) || keepsCopy(run) { // such a drill has its finalizer for as long as the copy exists
 		return true
 	}
-	ctx, cancel := context.WithTimeout(ctx, cleanupPatience)
+	ctx, cancel := context.WithTimeout(ctx, cleanupTimeout)
 	defer cancel()
 	w, err := watchFrom(ctx, c, run)
 	if err != nil {
@@ -144,8 +144,8 @@ func watchFrom(ctx context.Context, c client.WithWatch, run *v1alpha1.RecoveryRu
 // tryAgain is the wait before the next request to a management cluster that does not answer.
 const tryAgain = 2 * time.Second
 
-// passing reports whether the same request can succeed later.
-func passing(err error) bool {
+// isTransient reports whether the same request can succeed later.
+func isTransient(err error) bool {
 	var usage *exitError
 	return !errors.As(err, &usage) && !errors.Is(err, errDeleted) && !apierrors.IsForbidden(err) && !apierrors.IsUnauthorized(err)
 }

@@ -53,11 +53,11 @@ func TestFollowingOutlastsTheServer(t *testing.T) {
 		// getErr and watchErr are the errors of each attempt. After them the run has finished.
 		getErr, watchErr []error
 		end              string
-		told             string
+		wantOutput       string
 	}{
-		"the watch fails first":     {getErr: []error{nil, nil}, watchErr: []error{errRefused}, told: "connection refused; trying again"},
-		"the server is away":        {getErr: []error{nil, errRefused, errRefused}, watchErr: []error{errRefused}, told: "connection refused; trying again"},
-		"a request times out":       {getErr: []error{nil, context.DeadlineExceeded}, watchErr: []error{errRefused}, told: "trying again"},
+		"the watch fails first":     {getErr: []error{nil, nil}, watchErr: []error{errRefused}, wantOutput: "connection refused; trying again"},
+		"the server is away":        {getErr: []error{nil, errRefused, errRefused}, watchErr: []error{errRefused}, wantOutput: "connection refused; trying again"},
+		"a request times out":       {getErr: []error{nil, context.DeadlineExceeded}, watchErr: []error{errRefused}, wantOutput: "trying again"},
 		"it was never seen":         {getErr: []error{errRefused}, end: "connection refused"},
 		"it may not be read longer": {getErr: []error{nil, apierrors.NewUnauthorized("token expired")}, watchErr: []error{errRefused}, end: "token expired"},
 	} {
@@ -96,8 +96,8 @@ func TestFollowingOutlastsTheServer(t *testing.T) {
 				if err != nil || run == nil || run.Status.FinishedAt == nil {
 					t.Errorf("run %v, error %v", run, err)
 				}
-				if !strings.Contains(out.String(), test.told) {
-					t.Errorf("it says nothing of %q:\n%s", test.told, out.String())
+				if !strings.Contains(out.String(), test.wantOutput) {
+					t.Errorf("it says nothing of %q:\n%s", test.wantOutput, out.String())
 				}
 			})
 		})

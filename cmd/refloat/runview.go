@@ -25,7 +25,7 @@ type runView struct {
 	ended    bool
 	beaten   string // the last line that was repeated
 	quiet    int    // heartbeats since
-	told     string // the last error that was printed
+	lastErr  string // the last error that was printed
 	standing string // the last known state of the run, for the last sentence
 	// phasesOnly leaves the result to the caller.
 	phasesOnly bool
@@ -90,8 +90,8 @@ func (v *runView) seen() bool { return v.last != "" }
 
 // trouble prints once that the management cluster does not answer.
 func (v *runView) trouble(err error) {
-	if text := err.Error(); text != v.told {
-		v.told = text
+	if text := err.Error(); text != v.lastErr {
+		v.lastErr = text
 		v.line("… " + text + "; trying again. The run continues")
 	}
 }

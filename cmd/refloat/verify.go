@@ -140,7 +140,7 @@ func (o *verifyOptions) comparePlan(ctx context.Context, t terminal, a *access, 
 		for _, note := range answer.Warnings {
 			say(t.Err, "note: %s", note)
 		}
-		return o.tell(t, answer.Verification)
+		return o.printResult(t, answer.Verification)
 	}
 	points, err := o.store.of(a)
 	if err != nil {
@@ -148,17 +148,17 @@ func (o *verifyOptions) comparePlan(ctx context.Context, t terminal, a *access, 
 	}
 	v, err := controller.VerifyPlan(ctx, c, controller.VerifyOptions{
 		Points: points,
-		Engine: e, Namespace: namespace, Plan: names[0], Thorough: o.thorough, AllowExtra: o.allowExtra, Tell: teller(t.Err),
+		Engine: e, Namespace: namespace, Plan: names[0], Thorough: o.thorough, AllowExtra: o.allowExtra, Tell: progressPrinter(t.Err),
 		Note: func(note string) { say(t.Err, "note: %s", note) },
 	})
 	if err != nil {
 		return err
 	}
-	return o.tell(t, v.Verification)
+	return o.printResult(t, v.Verification)
 }
 
-// teller returns a function that prints each reason for waiting once.
-func teller(w io.Writer) func(engine.ApplyProgress) {
+// progressPrinter returns a function that prints each reason for waiting once.
+func progressPrinter(w io.Writer) func(engine.ApplyProgress) {
 	message := ""
 	return func(p engine.ApplyProgress) {
 		if p.Waiting != message {
@@ -168,8 +168,8 @@ func teller(w io.Writer) func(engine.ApplyProgress) {
 	}
 }
 
-// tell prints the result and returns the exit code.
-func (o *verifyOptions) tell(t terminal, v *report.Verification) error {
+// printResult prints the result and returns the exit code.
+func (o *verifyOptions) printResult(t terminal, v *report.Verification) error {
 	var err error
 	if o.output.structured() {
 		err = o.output.write(t.Out, verifiedOutput{Matches: v.Matches(), Verification: v})

@@ -49,7 +49,7 @@ func (o *verifyOptions) compareTarget(ctx context.Context, t terminal, a *access
 	if err != nil {
 		return err
 	}
-	return o.tell(t, v.Verification)
+	return o.printResult(t, v.Verification)
 }
 
 // serverVersion returns the Kubernetes version of a cluster, which its charts were rendered for.
@@ -101,5 +101,5 @@ func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, config *re
 		Confidential: rendered.Confidential,
 	}
 	target := engine.Target{Config: config, Simulated: o.target.simulated, Guard: func(context.Context) error { return nil }}
-	return engine.New(engine.Options{}).Verify(ctx, state, target, engine.VerifySettings{Thorough: o.thorough}, teller(t.Err))
+	return engine.New(engine.Options{}).Verify(ctx, state, target, engine.VerifySettings{Thorough: o.thorough}, progressPrinter(t.Err))
 }

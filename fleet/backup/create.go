@@ -19,7 +19,7 @@ const strict = client.FieldValidation(metav1.FieldValidationStrict)
 // once link may have run, because link removes the field manager that identifies restored objects.
 func (m *Management) create(ctx context.Context, want *object, replace bool) (live *object, note string, err error) {
 	raced := func(err error) bool { return apierrors.IsAlreadyExists(err) || apierrors.IsConflict(err) }
-	err = retry.OnError(patience(), raced, func() (err error) {
+	err = retry.OnError(conflictBackoff(), raced, func() (err error) {
 		live, err = m.get(ctx, want)
 		switch {
 		case apierrors.IsNotFound(err):

@@ -251,8 +251,8 @@ func (m *Management) get(ctx context.Context, like *object) (*object, error) {
 	return live, m.Client.Get(ctx, keyOf(like), live)
 }
 
-// patience returns how long to retry a write that races with a controller.
-func patience() wait.Backoff {
+// conflictBackoff returns how long to retry a write that races with a controller.
+func conflictBackoff() wait.Backoff {
 	backoff := retry.DefaultBackoff
 	backoff.Steps, backoff.Factor = 8, 2
 	return backoff
@@ -260,7 +260,7 @@ func patience() wait.Backoff {
 
 // change calls write with the current object until there is no conflict with a controller.
 func (m *Management) change(ctx context.Context, like *object, write func(live *object) error) error {
-	return retry.RetryOnConflict(patience(), func() error {
+	return retry.RetryOnConflict(conflictBackoff(), func() error {
 		live, err := m.get(ctx, like)
 		if err != nil {
 			return err

@@ -20,9 +20,9 @@ const (
 	// backupRefresh is the age at which Watch writes an unchanged backup again. This finds expired
 	// credentials before a change needs them, and lets users alert on the age of the newest backup.
 	backupRefresh = time.Hour
-	// backupPatience is how long Watch tries again. Then it exits, because monitoring notices a
+	// backupRetryTimeout is how long Watch tries again. Then it exits, because monitoring notices a
 	// process that restarts, and does not notice a warning.
-	backupPatience = 5 * time.Minute
+	backupRetryTimeout = 5 * time.Minute
 )
 
 // backupProgress decides when Watch writes and when it exits.
@@ -48,7 +48,7 @@ func (p *backupProgress) givesUp(err error, now time.Time) bool {
 	if p.failingSince.IsZero() {
 		p.failingSince = now
 	}
-	return p.digest == "" || now.Sub(p.failingSince) >= backupPatience
+	return p.digest == "" || now.Sub(p.failingSince) >= backupRetryTimeout
 }
 
 // Writer writes signed and encrypted backups to a store. All fields are required.

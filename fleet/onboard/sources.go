@@ -19,8 +19,8 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
 
-// workloadPatience is how long a workload cluster gets to name its Flux source.
-const workloadPatience = 5 * time.Second
+// workloadTimeout is how long a workload cluster gets to name its Flux source.
+const workloadTimeout = 5 * time.Second
 
 var (
 	kustomizations  = schema.GroupVersionKind{Group: "kustomize.toolkit.fluxcd.io", Version: "v1", Kind: "KustomizationList"}
@@ -147,7 +147,7 @@ func (i *Importer) findState(ctx context.Context, d *Draft, obs capi.Observation
 	if err != nil || len(d.Plan.Spec.State) > 0 {
 		return
 	}
-	config.Timeout = workloadPatience
+	config.Timeout = workloadTimeout
 	if workload, err := client.New(config, client.Options{}); err == nil {
 		addState(ctx, &d.Plan.Spec, workload, "flux-system", func(k owners.Owner) bool { return k.GetName() == "flux-system" })
 	}

@@ -39,8 +39,8 @@ const (
 	maxVisits = 8
 	// maxForm limits the body of a request, in bytes.
 	maxForm = 16 << 10
-	// patience limits the requests to the API server for one view or action.
-	patience = 30 * time.Second
+	// requestTimeout limits the requests to the API server for one view or action.
+	requestTimeout = 30 * time.Second
 	// maxPreload limits how long a slow API server delays the start of a local page.
 	maxPreload = 5 * time.Second
 )
@@ -213,7 +213,7 @@ func isLoopback(address string) bool {
 // Serve serves a page until ctx ends.
 func Serve(ctx context.Context, listener net.Listener, page http.Handler) error {
 	server := &http.Server{
-		Handler: page, ReadTimeout: patience, WriteTimeout: 2 * patience, IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 64 << 10,
+		Handler: page, ReadTimeout: requestTimeout, WriteTimeout: 2 * requestTimeout, IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 64 << 10,
 		BaseContext: func(net.Listener) context.Context { return ctx },
 		ErrorLog:    klog.NewStandardLogger("INFO"), // in the format of the controller
 	}

@@ -54,11 +54,11 @@ func TestSharedPageHasNoRightsOfItsOwn(t *testing.T) {
 	o := options(plane.Config, namespace)
 	o.Cache = c
 	page := ui.Shared(t.Context(), o)
-	viewer, stranger := tokenWith(t, c, namespace, "viewer", "refloat-viewer"), tokenWith(t, c, namespace, "stranger")
+	viewer, noRights := tokenWith(t, c, namespace, "viewer", "refloat-viewer"), tokenWith(t, c, namespace, "stranger")
 	before := written(t, c, namespace)
 	for _, path := range views(namespace) {
 		send(t, page, path, nil, bearer(viewer)...).expect(t, "a viewer at "+path, http.StatusOK, "pr")
-		send(t, page, path, nil, bearer(stranger)...).expect(t, "a stranger at "+path, http.StatusForbidden, "stranger")
+		send(t, page, path, nil, bearer(noRights)...).expect(t, "a stranger at "+path, http.StatusForbidden, "stranger")
 		send(t, page, path, nil, bearer("wrong")...).expect(t, "a wrong token at "+path, http.StatusUnauthorized, "does not accept")
 		send(t, page, path, nil, "Impersonate-User", "admin").expect(t, "no token at "+path, http.StatusUnauthorized, "Enter your token")
 	}

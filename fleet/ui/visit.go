@@ -70,7 +70,7 @@ type page struct {
 // visited returns a handler that calls do, and shows its error.
 func (s *site) visited(do func(*visit) error) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		ctx, cancel := context.WithTimeout(r.Context(), patience)
+		ctx, cancel := context.WithTimeout(r.Context(), requestTimeout)
 		defer cancel()
 		v := &visit{site: s, ctx: ctx, w: w, r: r, now: s.Clock.Now()}
 		if c, err := r.Cookie(zoneCookie); err == nil {

@@ -85,9 +85,9 @@ func TestForwarder(t *testing.T) {
 	check(t, s.Save(token, entry))
 	expect(token, "GET", pods, 200, "old /api/v1/pods/a%2Fb?watch=true Bearer of-old")
 	expect(token, "GET", "https://"+s.address()+"/version", 200, "old /version")
-	for _, stranger := range []string{"", "of-old", s.Token("prod"), "../" + stateFile} {
-		expect(stranger, "GET", pods, 401, "no credentials")
-		expect(stranger, "DELETE", "https://"+s.address()+controlPath, 401, "no credentials")
+	for _, wrongToken := range []string{"", "of-old", s.Token("prod"), "../" + stateFile} {
+		expect(wrongToken, "GET", pods, 401, "no credentials")
+		expect(wrongToken, "DELETE", "https://"+s.address()+controlPath, 401, "no credentials")
 	}
 	old.Close()
 	expect(token, "GET", pods, 503, "does not answer")

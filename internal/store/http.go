@@ -46,14 +46,14 @@ func answered(status int, code, advice string) error {
 	if advice != "" {
 		text += ". " + advice
 	}
-	if refuses(status) && !passingCode.MatchString(code) {
+	if refuses(status) && !transientCode.MatchString(code) {
 		return refusal(text)
 	}
 	return problem(text)
 }
 
-// passingCode matches the errors of a busy server that have the status of a refusal.
-var passingCode = regexp.MustCompile(`Throttl|Timeout|SlowDown|LimitExceeded`)
+// transientCode matches the errors of a busy server that have the status of a refusal.
+var transientCode = regexp.MustCompile(`Throttl|Timeout|SlowDown|LimitExceeded`)
 
 // refuses reports whether a server would answer with the same status again.
 func refuses(status int) bool {

@@ -63,8 +63,8 @@ const (
 	mostParallel = 4
 	// leastShare is the least memory that a parallel call gets, in bytes.
 	leastShare = 128 << 20
-	// patience limits the wall-clock time of a call whose child gets almost no CPU time.
-	patience = 20 * time.Minute
+	// wallClockTimeout limits the wall-clock time of a call whose child gets almost no CPU time.
+	wallClockTimeout = 20 * time.Minute
 )
 
 // More calls than cores would only slow each other down.
@@ -101,7 +101,7 @@ func (f *Function[Q, A]) inTurn(ctx context.Context, limits Limits, alone bool, 
 		return reply[A]{}, context.Cause(ctx)
 	}
 	defer turns.Release(needed)
-	ctx, cancel := context.WithTimeoutCause(ctx, patience, fmt.Errorf("%w: the machine is too busy; try again", ErrUnavailable))
+	ctx, cancel := context.WithTimeoutCause(ctx, wallClockTimeout, fmt.Errorf("%w: the machine is too busy; try again", ErrUnavailable))
 	defer cancel()
 	if alone {
 		idle.stopAll()

@@ -14,7 +14,7 @@ import (
 // Cluster to update. If the Cluster changed meanwhile, it returns a NotReadyError.
 func (c *Clusters) MarkActive(ctx context.Context, inc Incarnation, epoch int64, serves bool) error {
 	if c.Destroyer == nil {
-		return errHarmless(inc)
+		return errNoDestroyer(inc)
 	}
 	cluster := &clusterv1.Cluster{}
 	if err := c.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: inc.Name}, cluster); err != nil {

@@ -40,9 +40,9 @@ const (
 	// An API server applies new rights a moment after they were written, without an event.
 	rightsEvery  = 10 * time.Millisecond
 	rightsWithin = 10 * time.Second
-	// tokenPatience is the time limit of one request for a token. Several of them fit into
+	// tokenRequestTimeout is the time limit of one request for a token. Several of them fit into
 	// probeTimeout.
-	tokenPatience = 3 * time.Second
+	tokenRequestTimeout = 3 * time.Second
 )
 
 // AssumeRole returns access to a workload cluster as the service account of a role, which has fewer
@@ -168,7 +168,7 @@ func (l *tokenIssuer) Token() (*oauth2.Token, error) {
 	// The client itself retries only reads when a connection breaks. A token request changes
 	// nothing either, so a retry is safe.
 	err := retry.OnError(retry.DefaultBackoff, undecided, func() (err error) {
-		ctx, cancel := context.WithTimeout(ctx, tokenPatience)
+		ctx, cancel := context.WithTimeout(ctx, tokenRequestTimeout)
 		defer cancel()
 		answer, err = l.access.CoreV1().ServiceAccounts(metav1.NamespaceSystem).CreateToken(ctx, string(l.role), request, metav1.CreateOptions{})
 		return err

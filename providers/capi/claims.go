@@ -187,9 +187,9 @@ func MovedEndpoints(live, drill []Source) map[string]string {
 }
 
 // overlap returns an InputError for the first claim that overlaps one of another cluster.
-func overlap(ours, theirs []claim, whose string) error {
+func overlap(ours, others []claim, whose string) error {
 	for _, c := range ours {
-		at := slices.IndexFunc(theirs, c.overlaps)
+		at := slices.IndexFunc(others, c.overlaps)
 		switch {
 		case at < 0:
 		case c.is >= datastore:
@@ -197,9 +197,9 @@ func overlap(ours, theirs []claim, whose string) error {
 		case c.is == cloudName:
 			return fault(c.src, "names %s in %s, which the provider would share with %s and may delete after the drill. %s",
 				c.value, c.where, whose, giveAnother(c.value))
-		case c.value != theirs[at].value:
+		case c.value != others[at].value:
 			return fault(c.src, "%s has %s, which overlaps %s of %s; give the drill free addresses in spec.drill of the plan",
-				c.where, c.value, theirs[at].value, whose)
+				c.where, c.value, others[at].value, whose)
 		default:
 			return fault(c.src, "%s has %s, an address of %s, which a drill must not use. %s", c.where, c.value, whose, giveAnother(c.value))
 		}
@@ -224,8 +224,8 @@ func (c *Clusters) Unclaimed(ctx context.Context, m *Manifests) error {
 	}
 	taken := overlap(ours, live, "the live cluster")
 	check := func(other *clusterv1.Cluster) {
-		theirs := []claim{{is: endpoint, value: other.Spec.ControlPlaneEndpoint.Host}}
-		taken = cmp.Or(taken, overlap(ours, theirs, "Cluster "+client.ObjectKeyFromObject(other).String()))
+		others := []claim{{is: endpoint, value: other.Spec.ControlPlaneEndpoint.Host}}
+		taken = cmp.Or(taken, overlap(ours, others, "Cluster "+client.ObjectKeyFromObject(other).String()))
 	}
 	if err = c.eachCluster(ctx, metav1.NamespaceAll, check); apierrors.IsForbidden(err) {
 		err = c.eachCluster(ctx, m.Namespace, check)

@@ -35,8 +35,8 @@ func TestClear(t *testing.T) {
 	if _, err := w.Create(t.Context(), m, stamp); !errors.Is(err, stop) {
 		t.Fatal(err)
 	}
-	theirs := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "theirs", Labels: map[string]string{clusterv1.ClusterNameLabel: "dev"}}}
-	if err := w.Store.Create(t.Context(), theirs); err != nil {
+	foreignSecret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "theirs", Labels: map[string]string{clusterv1.ClusterNameLabel: "dev"}}}
+	if err := w.Store.Create(t.Context(), foreignSecret); err != nil {
 		t.Fatal(err)
 	}
 	there := func(name string) bool {

@@ -182,7 +182,7 @@ type Health struct {
 // minNodes of them are Ready. If the API server is not healthy, Probe returns a NotReadyError, with
 // v1alpha1.ReasonDenied if it refuses the credentials. Too few nodes are not an error.
 func (c *Clusters) Probe(ctx context.Context, config *rest.Config, minNodes int) (Health, error) {
-	access, err := hurriedAccess(config)
+	access, err := probeClient(config)
 	if err != nil {
 		return Health{}, err
 	}
@@ -203,14 +203,14 @@ func (c *Clusters) Probe(ctx context.Context, config *rest.Config, minNodes int)
 // Identify asks a workload cluster only for its identity. An API server that reports itself unready
 // because of a single failed check may still have users. Errors are those of Probe.
 func (c *Clusters) Identify(ctx context.Context, config *rest.Config) (Health, error) {
-	access, err := hurriedAccess(config)
+	access, err := probeClient(config)
 	if err != nil {
 		return Health{}, err
 	}
 	return identify(ctx, config, access)
 }
 
-func hurriedAccess(config *rest.Config) (kubernetes.Interface, error) {
+func probeClient(config *rest.Config) (kubernetes.Interface, error) {
 	bounded := rest.CopyConfig(config)
 	bounded.Timeout = probeTimeout
 	access, err := kubernetes.NewForConfig(bounded)

@@ -218,7 +218,7 @@ func (c *Clusters) Blocker(ctx context.Context, inc Incarnation) (*Item, error) 
 	if failure := failureOf(live); blocker.ofProvider() && failure != "" {
 		blocker.Message = failure
 	} else {
-		blocker.AtWork = atWork(live, c.Clock.Now())
+		blocker.AtWork = deletionInProgress(live, c.Clock.Now())
 	}
 	ordinary := len(blocker.Finalizers) == 0 || slices.Contains(blocker.Finalizers, clusterv1.ClusterFinalizer)
 	if blocker.UID == inc.UID && blocker.Message == "" && ordinary {
@@ -227,8 +227,8 @@ func (c *Clusters) Blocker(ctx context.Context, inc Incarnation) (*Item, error) 
 	return blocker, nil
 }
 
-// cloudPatience is how long a provider may take to delete a machine or a network without any error.
-const cloudPatience = 15 * time.Minute
+// cloudDeletionTimeout is how long a provider may take to delete a machine or a network without any error.
+const cloudDeletionTimeout = 15 * time.Minute
 
 // heldUp are the reasons of the condition Deleting with which Cluster API waits for something else than a provider.
 var heldUp = []string{
@@ -237,13 +237,14 @@ var heldUp = []string{
 	clusterv1.InternalErrorReason,
 }
 
-// atWork reports whether only Cluster API or a provider holds an object, and has not had much time yet.
-func atWork(live *unstructured.Unstructured, now time.Time) bool {
+// deletionInProgress reports whether only Cluster API or a provider holds an object, and has not had much time yet.
+func deletionInProgress(live *unstructured.Unstructured, now time.Time) bool {
 	since, foreign := live.GetDeletionTimestamp(), func(finalizer string) bool { return !strings.Contains(finalizer, "cluster.x-k8s.io") }
 	paused := hasKey(live.GetAnnotations(), clusterv1.PausedAnnotation) ||
 		conditionsOf(live)[clusterv1.PausedCondition].Status == metav1.ConditionTrue
 	waits := deletionReason(live) != "" || slices.Contains(heldUp, conditionsOf(live)[clusterv1.DeletingCondition].Reason)
-	return since != nil && now.Sub(since.Time) < cloudPatience && !paused && !waits && !slices.ContainsFunc(live.GetFinalizers(), foreign)
+	recent := since != nil && now.Sub(since.Time) < cloudDeletionTimeout
+	return recent && !paused && !waits && !slices.ContainsFunc(live.GetFinalizers(), foreign)
 }
 
 // deepest returns the first item that is being deleted, has finalizers, and has no such item below

@@ -212,7 +212,7 @@ func (c *Clusters) Create(ctx context.Context, m *Manifests, stamp Stamp) (Incar
 // paused, so that Cluster API ignores it, too. Pin starts it after another check.
 func (c *Clusters) CreateWhile(ctx context.Context, m *Manifests, stamp Stamp, wanted func(context.Context) error) (Incarnation, error) {
 	if c.Destroyer == nil {
-		return Incarnation{}, errHarmless(Incarnation{Namespace: m.Namespace, Name: m.Name})
+		return Incarnation{}, errNoDestroyer(Incarnation{Namespace: m.Namespace, Name: m.Name})
 	}
 	uids, err := c.createShared(ctx, m)
 	if err != nil {

@@ -31,7 +31,7 @@ import (
 // was deleted.
 func (c *Clusters) Delete(ctx context.Context, inc Incarnation, stamp Stamp, m *Manifests) error {
 	if c.Destroyer == nil {
-		return errHarmless(inc)
+		return errNoDestroyer(inc)
 	}
 	if inc.UID == "" || stamp.Run == "" {
 		return &RefusedError{
@@ -75,7 +75,7 @@ func (c *Clusters) Delete(ctx context.Context, inc Incarnation, stamp Stamp, m *
 // epoch. A Cluster that Delete would refuse needs no fence.
 func (c *Clusters) Fence(ctx context.Context, inc Incarnation, stamp Stamp) error {
 	if c.Destroyer == nil {
-		return errHarmless(inc)
+		return errNoDestroyer(inc)
 	}
 	cluster, err := c.deletable(ctx, inc, stamp)
 	var gone *NotFoundError
@@ -160,8 +160,8 @@ func (c *Clusters) claim(ctx context.Context, cluster *clusterv1.Cluster, stamp 
 	return c.Destroyer.Patch(ctx, cluster, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 }
 
-// errHarmless returns the error of a client without the right to delete.
-func errHarmless(inc Incarnation) error {
+// errNoDestroyer returns the error of a client without the right to delete.
+func errNoDestroyer(inc Incarnation) error {
 	return &RefusedError{
 		Reason:  v1alpha1.ReasonNoDestroyer,
 		Message: fmt.Sprintf("Cluster %s: this client of the management cluster has no right to delete it", inc),
@@ -193,7 +193,7 @@ func ifGone(err error, inc Incarnation, verb string) error {
 // created an object, Discard returns a DeposedError.
 func (c *Clusters) Discard(ctx context.Context, inc Incarnation, stamp Stamp) error {
 	if c.Destroyer == nil {
-		return errHarmless(inc)
+		return errNoDestroyer(inc)
 	}
 	obs, err := c.Observe(ctx, inc.Namespace, inc.Name)
 	if err != nil {
@@ -212,7 +212,7 @@ func (c *Clusters) Discard(ctx context.Context, inc Incarnation, stamp Stamp) er
 // the current run would refuse to create the cluster. Clear does nothing while a Cluster exists.
 func (c *Clusters) Clear(ctx context.Context, inc Incarnation, run types.UID) error {
 	if c.Destroyer == nil {
-		return errHarmless(inc)
+		return errNoDestroyer(inc)
 	}
 	obs, err := c.Observe(ctx, inc.Namespace, inc.Name)
 	if err != nil || obs.Exists {

@@ -84,9 +84,9 @@ type Clusters struct {
 	Records Records
 	// Shared belongs to Reader and Destroyer. It can be nil.
 	Shared *SharedReads
-	// Patient callers wait a second or two for the changes of a list, even if a new list would be faster. That saves
-	// work. Scheduled runs are patient.
-	Patient bool
+	// LowPriority makes a caller wait a second or two for the changes of a list, even if a new list would be faster.
+	// That saves work. Scheduled runs set it.
+	LowPriority bool
 	// Confirm is called between the proof of a deletion and its request, because the proof takes time. An error
 	// stops the deletion. It can be nil.
 	Confirm func(context.Context) error

@@ -31,7 +31,7 @@ func (c *Clusters) KeepAsEvidence(ctx context.Context, inc Incarnation) error {
 // edit merges fields into a Cluster. It fails if the Cluster was recreated.
 func (c *Clusters) edit(ctx context.Context, inc Incarnation, verb string, set func(*unstructured.Unstructured)) error {
 	if c.Destroyer == nil {
-		return errHarmless(inc)
+		return errNoDestroyer(inc)
 	}
 	before := &unstructured.Unstructured{}
 	before.SetGroupVersionKind(servedVersion(c.Client.RESTMapper()).WithKind(clusterKind.Kind))

@@ -17,7 +17,7 @@ func Unready(host string, err error) error { return unready(&rest.Config{Host: h
 // WhyNotReady is whyNotReady.
 var WhyNotReady = whyNotReady
 
-var AtWork = atWork
+var AtWork = deletionInProgress
 
 // Listed describes the objects of a kind, as the proof of a deletion gets them.
 func (c *Clusters) Listed(ctx context.Context, kind schema.GroupVersionKind, namespace string, specs bool) (all []string, err error) {

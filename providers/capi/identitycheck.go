@@ -31,17 +31,17 @@ type identityCheck struct {
 	inc      Incarnation
 	// want is the UID of kube-system. It is empty if Refloat has never read it.
 	want types.UID
-	// strange is true if the kubeconfig trusts another CA than the one in the CA Secret of the
+	// foreignCA is true if the kubeconfig trusts another CA than the one in the CA Secret of the
 	// cluster. Then only the right UID is accepted, and a missing answer proves nothing.
-	strange bool
-	base    string
-	next    http.RoundTripper
-	done    atomic.Bool
+	foreignCA bool
+	base      string
+	next      http.RoundTripper
+	done      atomic.Bool
 }
 
 // addIdentityCheck adds the identity check to an access.
 func (c *Clusters) addIdentityCheck(ctx context.Context, config *rest.Config, obs Observation) error {
-	strange, err := c.strange(ctx, config, obs)
+	foreignCA, err := c.trustsForeignCA(ctx, config, obs)
 	if err != nil {
 		return err
 	}
@@ -54,20 +54,20 @@ func (c *Clusters) addIdentityCheck(ctx context.Context, config *rest.Config, ob
 	}
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper {
 		return &identityCheck{
-			clusters: c,
-			inc:      obs.Incarnation,
-			want:     obs.KubeSystemUID,
-			strange:  strange,
-			base:     strings.TrimSuffix(server.Path, "/"),
-			next:     next,
+			clusters:  c,
+			inc:       obs.Incarnation,
+			want:      obs.KubeSystemUID,
+			foreignCA: foreignCA,
+			base:      strings.TrimSuffix(server.Path, "/"),
+			next:      next,
 		}
 	})
 	return nil
 }
 
-// strange reports whether a kubeconfig trusts another CA than the one of the Cluster. It does not
+// trustsForeignCA reports whether a kubeconfig trusts another CA than the one of the Cluster. It does not
 // check new Clusters, because their provider may still be writing both Secrets.
-func (c *Clusters) strange(ctx context.Context, config *rest.Config, obs Observation) (bool, error) {
+func (c *Clusters) trustsForeignCA(ctx context.Context, config *rest.Config, obs Observation) (bool, error) {
 	if obs.KubeSystemUID == "" && !obs.Adopted {
 		return false, nil
 	}
@@ -105,7 +105,7 @@ func (p *identityCheck) ask(request *http.Request) (*http.Response, error) {
 	question.Header.Set("Accept", "application/json")
 	answer, err := p.next.RoundTrip(question)
 	if err != nil || answer.StatusCode != http.StatusOK {
-		if !p.strange {
+		if !p.foreignCA {
 			return answer, err
 		}
 		if err == nil {
@@ -132,10 +132,10 @@ func (p *identityCheck) check(ctx context.Context, got types.UID) error {
 		return err
 	case other != "":
 		return p.wrong("leads to the cluster of Cluster %s", other)
-	case p.strange:
+	case p.foreignCA:
 		return p.wrong("is for another cluster: its CA is not the one in Secret %s", secret.Name(p.inc.Name, secret.ClusterCA))
 	case p.want != "":
-		return misled(p.inc, p.want, got)
+		return errWrongCluster(p.inc, p.want, got)
 	}
 	return nil
 }
@@ -148,8 +148,8 @@ func (p *identityCheck) wrong(format string, args ...any) error {
 	}
 }
 
-// misled returns the error for a cluster with another kube-system UID than before.
-func misled(inc Incarnation, want, got types.UID) error {
+// errWrongCluster returns the error for a cluster with another kube-system UID than before.
+func errWrongCluster(inc Incarnation, want, got types.UID) error {
 	return &IdentityChangedError{Object: "the cluster behind " + kubeconfigOf(inc), Want: want, Got: got, Kubeconfig: true}
 }
 

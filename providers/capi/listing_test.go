@@ -64,7 +64,7 @@ func catchingUp(direct client.WithWatch, kind string) (*capi.Clusters, *atomic.I
 			return c.List(ctx, list, options...)
 		},
 	}))
-	return &capi.Clusters{Client: c, Reader: c, Shared: capi.NewSharedReads(), Patient: true, Clock: clock.RealClock{}}, lists
+	return &capi.Clusters{Client: c, Reader: c, Shared: capi.NewSharedReads(), LowPriority: true, Clock: clock.RealClock{}}, lists
 }
 
 // attempts is how often a test repeats a change. On a busy machine, a watch may end before its bookmark.

@@ -139,7 +139,7 @@ func annotateCommand(resource, namespace, name, annotation string) string {
 // IdentityChangedError.
 func (c *Clusters) Pin(ctx context.Context, inc Incarnation, kubeSystem types.UID) error {
 	if c.Destroyer == nil {
-		return errHarmless(inc)
+		return errNoDestroyer(inc)
 	}
 	for range attempts {
 		cluster := &clusterv1.Cluster{}
@@ -155,7 +155,7 @@ func (c *Clusters) Pin(ctx context.Context, inc Incarnation, kubeSystem types.UI
 		case bound != inc.UID:
 			known = ""
 		case kubeSystem != "" && known != "" && known != kubeSystem:
-			return misled(inc, known, kubeSystem)
+			return errWrongCluster(inc, known, kubeSystem)
 		case !unnamed && (kubeSystem == "" || known == kubeSystem):
 			return nil
 		}

@@ -55,7 +55,7 @@ type advisoryKey struct{}
 const adviceLasts = time.Minute
 
 // Advisory returns a context for checks on which no deletion depends. They accept lists that were requested after
-// since, and in the last minute. With a zero time, they accept none. They are also patient.
+// since, and in the last minute. With a zero time, they accept none. They also count as LowPriority.
 func Advisory(ctx context.Context, since time.Time) context.Context {
 	return context.WithValue(ctx, advisoryKey{}, since)
 }
@@ -66,8 +66,8 @@ func notAdvisory(ctx context.Context) context.Context {
 }
 
 const (
-	// turnPatience is how long a caller waits for the request of another, or for a watch. Their connection may hang.
-	turnPatience = 10 * time.Second
+	// sharedWaitTimeout is how long a caller waits for the request of another, or for a watch. Their connection may hang.
+	sharedWaitTimeout = 10 * time.Second
 	// longList is the number of objects from which a list costs more than the requests for its changes.
 	longList = 50
 	// slowList is the number of objects from which a list takes about as long as the wait for its changes.
@@ -79,13 +79,13 @@ const (
 
 // worthCatchingUp reports whether a caller reads the changes since the last read, which takes a second or two.
 func (c *Clusters) worthCatchingUp(ctx context.Context, last sharedRead) bool {
-	patient := c.Patient || ctx.Value(advisoryKey{}) != nil
-	return len(last.objects) >= slowList || patient && len(last.objects) >= longList
+	lowPriority := c.LowPriority || ctx.Value(advisoryKey{}) != nil
+	return len(last.objects) >= slowList || lowPriority && len(last.objects) >= longList
 }
 
-// withPatience limits a wait, so that most of the time of ctx is left for a list of the caller's own.
-func withPatience(ctx context.Context) (context.Context, context.CancelFunc) {
-	wait := turnPatience
+// withSharedWaitTimeout limits a wait, so that most of the time of ctx is left for a list of the caller's own.
+func withSharedWaitTimeout(ctx context.Context) (context.Context, context.CancelFunc) {
+	wait := sharedWaitTimeout
 	if deadline, bounded := ctx.Deadline(); bounded {
 		wait = min(wait, time.Until(deadline)/4)
 	}
@@ -117,7 +117,7 @@ func (c *Clusters) listShared(ctx context.Context, lister client.Reader, q query
 		return last.objects, nil
 	}
 	turn := turnKey{q, c.worthCatchingUp(ctx, last)}
-	bounded, cancel := withPatience(ctx)
+	bounded, cancel := withSharedWaitTimeout(ctx)
 	defer cancel()
 	unlock, err := s.turns.Lock(bounded, turn)
 	if err != nil {
@@ -143,7 +143,7 @@ func (c *Clusters) listShared(ctx context.Context, lister client.Reader, q query
 func (c *Clusters) readAgain(ctx context.Context, lister client.Reader, q query, earlier sharedRead) (next sharedRead, err error) {
 	next.tick, next.at, next.listedAt = c.Shared.ticks.Add(1), c.Clock.Now(), earlier.listedAt
 	if earlier.version != "" && next.at.Sub(earlier.at).Abs() < readLasts && next.at.Sub(earlier.listedAt).Abs() < listLasts {
-		bounded, cancel := withPatience(ctx)
+		bounded, cancel := withSharedWaitTimeout(ctx)
 		defer cancel()
 		if next.listing, err = q.catchUp(bounded, lister, earlier.listing); err != nil {
 			log.FromContext(ctx).V(1).Info("cannot read the changes of a kind, so all its objects are listed",

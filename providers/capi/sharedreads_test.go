@@ -127,7 +127,7 @@ func TestChangesCountOnlyIfNoneIsMissing(t *testing.T) {
 	complete := scripted{events: []watch.Event{change, bookmark(20)}}
 	for name, test := range map[string]struct {
 		server                        scripted
-		hurried                       bool
+		urgent                        bool
 		age, idle                     time.Duration
 		objects, added, version, want int
 	}{
@@ -148,11 +148,11 @@ func TestChangesCountOnlyIfNoneIsMissing(t *testing.T) {
 		"the same version":              {server: complete, objects: longList, version: 10, want: 10},
 		"an old read":                   {server: complete, objects: longList, idle: readLasts, version: 20, want: 20},
 		"an old list":                   {server: complete, objects: longList, age: listLasts, version: 20, want: 20},
-		"a caller in a hurry":           {server: complete, objects: slowList - 1, hurried: true, version: 20, want: 20},
-		"a hurry and a slow list":       {server: complete, objects: slowList, hurried: true, version: 20, want: 15},
+		"a caller in a hurry":           {server: complete, objects: slowList - 1, urgent: true, version: 20, want: 20},
+		"a hurry and a slow list":       {server: complete, objects: slowList, urgent: true, version: 20, want: 15},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			c := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}, Patient: !test.hurried}
+			c := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}, LowPriority: !test.urgent}
 			test.server.state = func(int64) (int, int) { return 10, test.objects }
 			before, _ := c.listShared(t.Context(), &test.server, query{})
 			for range test.age / time.Second { // catching up does not make the list younger
@@ -207,16 +207,16 @@ func TestCallersDuringACatchUp(t *testing.T) {
 
 // TestCallerKeepsTimeForItsOwnRequest has a caller with a second, while a watch hangs.
 func TestCallerKeepsTimeForItsOwnRequest(t *testing.T) {
-	for patient, want := range map[bool]time.Duration{true: time.Second / 4, false: 0} {
+	for lowPriority, want := range map[bool]time.Duration{true: time.Second / 4, false: 0} {
 		synctest.Test(t, func(t *testing.T) {
-			first, version := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}, Patient: true}, 0
+			first, version := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}, LowPriority: true}, 0
 			server := &scripted{hangs: true, state: func(int64) (int, int) { version++; return version, longList }}
 			_, _ = first.listShared(t.Context(), server, query{})
 			go func() { _, _ = first.listShared(t.Context(), server, query{}) }()
 			synctest.Wait()
 			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 			defer cancel()
-			second, began := &Clusters{Shared: first.Shared, Clock: first.Clock, Patient: patient}, time.Now()
+			second, began := &Clusters{Shared: first.Shared, Clock: first.Clock, LowPriority: lowPriority}, time.Now()
 			if _, err := second.listShared(ctx, server, query{}); err != nil || time.Since(began) != want {
 				t.Errorf("the caller waited %s, want %s, and got %v", time.Since(began), want, err)
 			}

@@ -72,7 +72,7 @@ func shortDigest(v any) string { return fmt.Sprintf("%.10x", sha256.Sum256(fmt.A
 // UserTokenLife. The notes name grants that have no effect. The caller must have checked that this is
 // the right cluster.
 func (c *Clusters) UserToken(ctx context.Context, admin *rest.Config, u User) (token string, notes []string, err error) {
-	access, err := hurriedAccess(admin)
+	access, err := probeClient(admin)
 	if err != nil {
 		return "", nil, err
 	}
@@ -142,7 +142,7 @@ func bind(ctx context.Context, access kubernetes.Interface, u User, g Grant) (*a
 
 // RevokeUsers deletes the bindings that UserToken created for a plan, except those for the grants that it still has.
 func RevokeUsers(ctx context.Context, admin *rest.Config, plan string, kept []Grant) error {
-	access, err := hurriedAccess(admin)
+	access, err := probeClient(admin)
 	if err != nil {
 		return err
 	}

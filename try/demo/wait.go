@@ -16,8 +16,8 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
-// patience is how much longer than expected the controller may take on a busy machine.
-const patience = 3 * time.Minute
+// extraTimeout is how much longer than expected the controller may take on a busy machine.
+const extraTimeout = 3 * time.Minute
 
 // awaitRun returns the first run that the controller creates with a matching spec.
 func (d *Demo) awaitRun(
@@ -32,7 +32,7 @@ func await[T client.Object](
 	ctx context.Context, d *Demo, what string, due time.Time, kind client.ObjectList, matches func(T) bool,
 ) (found T, err error) {
 	d.Screen.Waiting(what, due)
-	limit := patience + max(due.Sub(d.Clock.Now()), 0)
+	limit := extraTimeout + max(due.Sub(d.Clock.Now()), 0)
 	limited, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	source := &cache.ListWatch{

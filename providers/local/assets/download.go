@@ -85,15 +85,15 @@ func (f *finder) readyMade(ctx context.Context) string {
 		if source.at == "" || ctx.Err() != nil {
 			continue
 		}
-		if version, err := source.get(ctx); f.tell(strings.TrimSpace(f.bundle.title+" "+version), source.name, err) {
+		if version, err := source.get(ctx); f.reportDownload(strings.TrimSpace(f.bundle.title+" "+version), source.name, err) {
 			return version
 		}
 	}
 	return ""
 }
 
-// tell prints the result of a download and reports whether it succeeded.
-func (f *finder) tell(what, from string, err error) bool {
+// reportDownload prints the result of a download and reports whether it succeeded.
+func (f *finder) reportDownload(what, from string, err error) bool {
 	if failed, ok := errors.AsType[*url.Error](err); ok {
 		err = httpclient.Unaddressed(failed)
 	}
@@ -193,7 +193,7 @@ func (f *finder) fromConda(ctx context.Context) (version string, err error) {
 		return f.store(ctx, name, version, func(path string) error { return os.Rename(filepath.Join(prefix, "bin", string(name)), path) })
 	}
 	if withEtcd { // first, so that a process that finds the bundle finds etcd too
-		f.tell(string(etcd), "conda-forge", keep(etcd, condaEtcd))
+		f.reportDownload(string(etcd), "conda-forge", keep(etcd, condaEtcd))
 	}
 	for _, name := range f.bundle.programs {
 		err = errors.Join(err, keep(name, version))

@@ -54,14 +54,14 @@ func (o Options) complete() (Options, error) {
 	if o.Dir == "" {
 		o.Dir = os.Getenv(EnvDir)
 	}
-	if tell := o.Progress; tell == nil {
+	if progress := o.Progress; progress == nil {
 		o.Progress = func(string) {}
 	} else {
 		var mu sync.Mutex
 		o.Progress = func(line string) {
 			mu.Lock()
 			defer mu.Unlock()
-			tell(line)
+			progress(line)
 		}
 	}
 	if o.Clock == nil {

@@ -25,7 +25,7 @@ import (
 func (f *finder) fromImage(ctx context.Context, r recipe) string {
 	if f.downloaded(r.name, r.version) == "" && f.From.Images != "" {
 		err := f.store(ctx, r.name, r.version, func(path string) error { return pull(ctx, f.From.Images, r, path) })
-		if f.tell(string(r.name)+" "+r.version, f.From.Images, err) && len(r.edits) > 0 {
+		if f.reportDownload(string(r.name)+" "+r.version, f.From.Images, err) && len(r.edits) > 0 {
 			f.Progress(fmt.Sprintf("The official %s serves its webhooks on all interfaces; only a build from source limits them to loopback",
 				r.name))
 		}

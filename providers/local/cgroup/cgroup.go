@@ -27,8 +27,8 @@ const Root = "/sys/fs/cgroup"
 
 const prefix = "refloat-"
 
-// dying waits about 20 seconds in all.
-var dying = wait.Backoff{Duration: 10 * time.Millisecond, Factor: 2, Steps: 12}
+// removalBackoff waits about 20 seconds in all.
+var removalBackoff = wait.Backoff{Duration: 10 * time.Millisecond, Factor: 2, Steps: 12}
 
 // Group is the control group of a node in one hierarchy.
 type Group struct {
@@ -149,7 +149,7 @@ func Remove(dir string) error {
 		}
 		// The kernel can still be killing the processes of the node, and v1 has no event for an empty group.
 		busy := func(err error) bool { return errors.Is(err, syscall.EBUSY) }
-		if err := retry.OnError(dying, busy, func() error { return removeTree(path) }); err != nil {
+		if err := retry.OnError(removalBackoff, busy, func() error { return removeTree(path) }); err != nil {
 			return fmt.Errorf("remove a control group: %w", err)
 		}
 	}

@@ -147,8 +147,8 @@ func TestRecordOfAnotherProcessIsNeverSignalled(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			dir := directory(t)
 			// This process belongs to another directory, as if it had reused the process ID.
-			stranger := mustStart(t, directory(t), spec("child", "child"), true)
-			stale := stranger
+			unrelated := mustStart(t, directory(t), spec("child", "child"), true)
+			stale := unrelated
 			stale.Dir = dir
 			change(&stale)
 			if err := os.MkdirAll(filepath.Join(dir, recordDir), 0o700); err != nil {
@@ -166,11 +166,11 @@ func TestRecordOfAnotherProcessIsNeverSignalled(t *testing.T) {
 			if err := StopAll(within(t), dir, 0); err != nil {
 				t.Error(err)
 			}
-			if !stranger.Alive() {
+			if !unrelated.Alive() {
 				t.Fatal("the other process was killed")
 			}
 			started := mustStart(t, dir, spec("child", "child"), true)
-			if started.PID == stranger.PID {
+			if started.PID == unrelated.PID {
 				t.Fatal("the other process was adopted")
 			}
 		})

@@ -30,7 +30,7 @@ func (a *Access) ClustersOf(ctx context.Context, run *v1alpha1.RecoveryRun, clus
 		return nil, err
 	}
 	clusters = clusters.For(recovery.PlanOf(run, cluster))
-	clusters.Patient = run.Spec.Schedule != nil
+	clusters.LowPriority = run.Spec.Schedule != nil
 	return clusters, nil
 }
 
