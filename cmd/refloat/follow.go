@@ -212,7 +212,11 @@ func finish(ctx context.Context, t terminal, c client.Client, run *v1alpha1.Reco
 	}
 	nameCopy(t, run)
 	if o.output.structured() {
-		if err := printReport(ctx, t, c, run, o.output); err != nil {
+		r, err := loadReport(ctx, c, run)
+		if err != nil {
+			return err
+		}
+		if err := reportFormat(o.output).write(t.Out, r); err != nil {
 			return err
 		}
 	} else if run.Status.ReportRef != nil {

@@ -95,11 +95,6 @@ func (o *lintOptions) checkArgs(args []string) error {
 	case o.git == "" && (len(o.paths) > 0 || o.ref != ""):
 		return usageError("--path and --ref require --git")
 	}
-	return o.checkValues()
-}
-
-// checkValues checks the values of repeatable flags and of flags with a fixed set of values.
-func (o *lintOptions) checkValues() error {
 	if _, err := lint.ParseSeverity(o.failOn); err != nil {
 		return usageError("%w", err)
 	}

@@ -266,8 +266,11 @@ func (o *planOptions) show(ctx context.Context, t terminal, snapshot *source.Sna
 
 func (o *planOptions) showOrder(t terminal, snapshot *source.Snapshot, rendered *preview) error {
 	options, cluster, changes := rendered.options, rendered.cluster, rendered.changes
+	hasBootstrapSecret := func(namespace string) bool {
+		return slices.ContainsFunc(o.existing(options), func(id manifests.ID) bool { return id.Namespace == namespace })
+	}
 	graph, err := order.Build(rendered.Objects, order.Options{
-		Units: rendered.Units, ExistingNamespace: o.hasBootstrapSecret(options), KnownKind: o.state.knownKind,
+		Units: rendered.Units, ExistingNamespace: hasBootstrapSecret, KnownKind: o.state.knownKind,
 		Release: cmp.Or(o.state.version, capi.KubernetesVersion(cluster)),
 	})
 	if err == nil {
@@ -346,13 +349,6 @@ func (o *planOptions) expandOptions() (gitops.Options, error) {
 		options.Helm.Mirrors = append(options.Helm.Mirrors, gitops.Mirror{From: m.From, To: m.To})
 	}
 	return options, err
-}
-
-// hasBootstrapSecret reports whether a bootstrap Secret creates a namespace.
-func (o *planOptions) hasBootstrapSecret(options gitops.Options) func(string) bool {
-	return func(name string) bool {
-		return slices.ContainsFunc(o.existing(options), func(id manifests.ID) bool { return id.Namespace == name })
-	}
 }
 
 // existing returns the bootstrap Secrets of the flags and of the plan.

@@ -129,7 +129,11 @@ func (o *promoteOptions) promote(ctx context.Context, t terminal, c client.Clien
 		return fmt.Errorf("commit %.12s does not contain commit %.12s of plan %s, or is more than %d commits ahead of it. "+
 			"To promote it anyway, add --rollback", to.Commit, v.Current, v.Plan, source.LogDepth)
 	}
-	if err := warnOfStandbys(ctx, t, c, plan, to.Commit); err != nil {
+	standbys, err := promotion.Standbys(ctx, c, plan, to.Commit)
+	for _, name := range standbys {
+		say(t.Err, "warning: plan %s takes over in a failover, but does not have this commit; promote it, too", name)
+	}
+	if err != nil {
 		return orUnknown(err)
 	}
 	warn(t, preview.Warnings, nil)
@@ -158,14 +162,6 @@ func previewPromotion(ctx context.Context, c client.Client, plan *v1alpha1.Recov
 		return planrequest.Answer{}, err
 	}
 	return controller.PreviewPromotion(ctx, c, e, plan, commit)
-}
-
-func warnOfStandbys(ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan, commit string) error {
-	standbys, err := promotion.Standbys(ctx, c, plan, commit)
-	for _, name := range standbys {
-		say(t.Err, "warning: plan %s takes over in a failover, but does not have this commit; promote it, too", name)
-	}
-	return err
 }
 
 // next says what happened, and what the user can do now.

@@ -226,14 +226,6 @@ func (f reportFormat) write(w io.Writer, r *report.Report) error {
 	return r.WriteText(w)
 }
 
-func printReport(ctx context.Context, t terminal, c client.Client, run *v1alpha1.RecoveryRun, output outputFormat) error {
-	r, err := loadReport(ctx, c, run)
-	if err != nil {
-		return err
-	}
-	return reportFormat(output).write(t.Out, r)
-}
-
 // writeReport writes the report of a run in all formats.
 func writeReport(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, dir string) ([]string, error) {
 	r, err := loadReport(ctx, c, run)

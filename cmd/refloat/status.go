@@ -69,19 +69,12 @@ refloat management controller --ui-addr`,
 	return cmd
 }
 
-func readOverview(ctx context.Context, c client.Reader, namespace string, now time.Time) (*status.Overview, error) {
-	objects, err := status.Read(ctx, c, namespace)
-	if err != nil {
-		return nil, explain(err, "read the state of the clusters")
-	}
-	return status.Build(objects, now), nil
-}
-
 func showStatus(ctx context.Context, t terminal, c client.Reader, o statusOptions, now time.Time) error {
-	all, err := readOverview(ctx, c, o.namespace, now)
+	objects, err := status.Read(ctx, c, o.namespace)
 	if err != nil {
-		return err
+		return explain(err, "read the state of the clusters")
 	}
+	all := status.Build(objects, now)
 	where := describeNamespace(o.namespace)
 	for _, plan := range o.plans {
 		if !slices.ContainsFunc(all.Clusters, func(c status.Cluster) bool { return c.Plan == plan }) {
