@@ -13,8 +13,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/e2e/support/capi/conformance"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/providers/capi/conformance"
 )
 
 // conformanceLook is the polling interval. There are no events for the answers of a workload

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/internal/casetest"
-	"github.com/refloat-dev/refloat/internal/charttest"
+	"github.com/refloat-dev/refloat/e2e/support/casetest"
+	"github.com/refloat-dev/refloat/e2e/support/charttest"
 )
 
 // fluxRepository has only Flux objects: Kustomizations for artifacts, and releases of the charts in

@@ -76,7 +76,7 @@ func TestCommandsOf(t *testing.T) {
 
 // buildKubectl puts kubectl beside the programs under test.
 var buildKubectl = sync.OnceValue(func() error {
-	out, err := exec.Command("go", "build", "-trimpath", "-ldflags=-s -w", "-o", filepath.Dir(box.refloat)+"/", "./testenv/kubectl").CombinedOutput()
+	out, err := exec.Command("go", "build", "-trimpath", "-ldflags=-s -w", "-o", filepath.Dir(box.refloat)+"/", "./support/testenv/kubectl").CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("build kubectl: %w\n%s", err, out)
 	}

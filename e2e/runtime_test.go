@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/e2e/testenv/fluxpeer"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/fluxpeer"
 )
 
 // runTimeRepository has the files of the script that tests the same cases without a cluster.

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/internal/casetest"
-	"github.com/refloat-dev/refloat/internal/gittest"
+	"github.com/refloat-dev/refloat/e2e/support/casetest"
+	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests/lint"
 )
 

@@ -11,9 +11,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/reporttest"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/report"
-	"github.com/refloat-dev/refloat/recovery/report/reporttest"
 )
 
 // writeReports writes three reports of one plan to a directory: report-1.json to report-3.json, and the same in

@@ -20,7 +20,7 @@ import (
 
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/deploy/chart"
-	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 

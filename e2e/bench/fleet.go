@@ -15,8 +15,8 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/e2e/scheduleload"
-	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	local "github.com/refloat-dev/refloat/providers/local/crds"
 )
 

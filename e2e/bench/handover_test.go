@@ -15,9 +15,9 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/e2e/testenv"
-	"github.com/refloat-dev/refloat/internal/casetest"
-	"github.com/refloat-dev/refloat/internal/charttest"
+	"github.com/refloat-dev/refloat/e2e/support/casetest"
+	"github.com/refloat-dev/refloat/e2e/support/charttest"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/gitops"

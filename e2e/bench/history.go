@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/e2e/scheduleload"
+	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 

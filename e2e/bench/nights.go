@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/e2e/lightfleet"
+	"github.com/refloat-dev/refloat/e2e/support/lightfleet"
 )
 
 // atOnce is the concurrency of the schedule.

@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/e2e/lightfleet"
+	"github.com/refloat-dev/refloat/e2e/support/lightfleet"
 )
 
 // benchOverlays evaluates all plans three times: at first, after a commit that changes one overlay, and unchanged.

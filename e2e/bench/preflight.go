@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/e2e/scheduleload"
+	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
 )
 
 // benchPreflight measures the CPU time of morning rebuilds of kube-prometheus, until they create their Cluster. One

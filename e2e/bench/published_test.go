@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/refloat-dev/refloat/internal/casetest"
+	"github.com/refloat-dev/refloat/e2e/support/casetest"
 )
 
 // TestPublishedRepositories is TestFluxFindsNothingToChange for the repositories of other projects.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/e2e/lightfleet"
+	"github.com/refloat-dev/refloat/e2e/support/lightfleet"
 )
 
 // benchRebuilds requests a rebuild of each plan at the same time, and measures the memory until all are verified.

@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/e2e/lightfleet"
-	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/e2e/support/lightfleet"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
 // The figures of docs/scale.md use fleets with one base and an overlay for each cluster: see package lightfleet.

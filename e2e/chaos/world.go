@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	refloatcrds "github.com/refloat-dev/refloat/api/v1alpha1/crds"
-	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/clusterapi"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"

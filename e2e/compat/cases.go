@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/internal/casetest"
+	"github.com/refloat-dev/refloat/e2e/support/casetest"
 )
 
 // Cases returns the tool's recorded cases below a directory. It fails if there are none.

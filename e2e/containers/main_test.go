@@ -11,8 +11,8 @@ import (
 
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/refloat-dev/refloat/e2e/testenv"
-	"github.com/refloat-dev/refloat/e2e/testenv/realnodes"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/realnodes"
 )
 
 // toolImage has the program in testdata/tool.

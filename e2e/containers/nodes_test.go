@@ -27,7 +27,7 @@ import (
 	"k8s.io/client-go/tools/remotecommand"
 	watchtools "k8s.io/client-go/tools/watch"
 
-	"github.com/refloat-dev/refloat/e2e/testenv/realnodes"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/realnodes"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/providers/local/process"

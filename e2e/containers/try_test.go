@@ -14,7 +14,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/wait"
 
-	"github.com/refloat-dev/refloat/e2e/testenv/realnodes"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/realnodes"
 )
 
 // refloat is the program that make builds.

@@ -14,9 +14,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/wait"
 
-	"github.com/refloat-dev/refloat/e2e/testenv/realnodes"
-	"github.com/refloat-dev/refloat/e2e/testenv/user"
-	"github.com/refloat-dev/refloat/internal/gittest"
+	"github.com/refloat-dev/refloat/e2e/support/gittest"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/realnodes"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/user"
 	"github.com/refloat-dev/refloat/providers/local/registry"
 )
 

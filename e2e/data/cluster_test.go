@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/refloat-dev/refloat/e2e/testenv/user"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/user"
 )
 
 // appsOf has the applications of each state path. Each has a namespace and a Service of its name.

@@ -14,7 +14,7 @@ import (
 	"k8s.io/client-go/dynamic"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/e2e/testenv/user"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/user"
 	"github.com/refloat-dev/refloat/internal/nested"
 )
 

@@ -20,8 +20,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/e2e/testenv/fluxpeer"
-	"github.com/refloat-dev/refloat/e2e/testenv/user"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/fluxpeer"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/user"
 )
 
 const unit = `---
@@ -34,7 +34,7 @@ spec: {path: ./%[1]s, prune: true, interval: 1h, retryInterval: 2s, sourceRef: {
 // TestNothingToUndo restores a repository for Flux. Then Argo CD's diff and Flux's kustomize-controller must find
 // only the one change that the test makes by hand, which shows that they can find any.
 func TestNothingToUndo(t *testing.T) {
-	flux, err := fluxpeer.Build(t.Context(), "../testenv/fluxpeer/controller")
+	flux, err := fluxpeer.Build(t.Context(), "../support/testenv/fluxpeer/controller")
 	must(t, err)
 	argo := filepath.Join(t.TempDir(), "argocd")
 	goCommand(t, "argocd", "build", "-buildvcs=false", "-trimpath", "-gcflags=all=-dwarf=false", "-o", argo, ".")

@@ -22,10 +22,10 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/refloat-dev/refloat/e2e/testenv"
-	"github.com/refloat-dev/refloat/e2e/testenv/realnodes"
-	"github.com/refloat-dev/refloat/e2e/testenv/user"
-	"github.com/refloat-dev/refloat/internal/gittest"
+	"github.com/refloat-dev/refloat/e2e/support/gittest"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/realnodes"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/user"
 )
 
 // patience limits each wait of a command. It is long enough for a machine under load.

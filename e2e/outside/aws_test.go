@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/e2e/testenv/user"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/user"
 )
 
 func (c *cloud) rebuild() {

@@ -18,8 +18,8 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/refloat-dev/refloat/e2e/testenv/user"
-	"github.com/refloat-dev/refloat/internal/gittest"
+	"github.com/refloat-dev/refloat/e2e/support/gittest"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/user"
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
 

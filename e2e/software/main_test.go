@@ -25,9 +25,9 @@ import (
 	watchtools "k8s.io/client-go/tools/watch"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/e2e/testenv"
-	"github.com/refloat-dev/refloat/e2e/testenv/realnodes"
-	"github.com/refloat-dev/refloat/internal/gittest"
+	"github.com/refloat-dev/refloat/e2e/support/gittest"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/realnodes"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -43,7 +43,7 @@ var programs = map[string]struct{ dir, pkg string }{
 	"cert-manager":         {"programs/cert-manager", "github.com/cert-manager/cert-manager/component"},
 	"metrics-server":       {"programs/metrics-server", "sigs.k8s.io/metrics-server/cmd/metrics-server"},
 	"source-controller":    {"programs/source-controller", "github.com/fluxcd/source-controller"},
-	"kustomize-controller": {"../testenv/fluxpeer/controller", "github.com/fluxcd/kustomize-controller"},
+	"kustomize-controller": {"../support/testenv/fluxpeer/controller", "github.com/fluxcd/kustomize-controller"},
 }
 
 // work is TMPDIR of the tests. It also keeps the programs, so that the tests share them.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/internal/gittest"
+	"github.com/refloat-dev/refloat/e2e/support/gittest"
 )
 
 func TestSettingsOfTheRepository(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/internal/charttest"
+	"github.com/refloat-dev/refloat/e2e/support/charttest"
 	"github.com/refloat-dev/refloat/manifests"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/internal/charttest"
+	"github.com/refloat-dev/refloat/e2e/support/charttest"
 	"github.com/refloat-dev/refloat/manifests"
 )
 

@@ -5,7 +5,7 @@ package gitops
 import (
 	"testing"
 
-	"github.com/refloat-dev/refloat/internal/casetest"
+	"github.com/refloat-dev/refloat/e2e/support/casetest"
 )
 
 // The official example of Flux expands without changes.

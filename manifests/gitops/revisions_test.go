@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/internal/gittest"
+	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source"
 )

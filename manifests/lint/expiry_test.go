@@ -13,7 +13,7 @@ import (
 
 	"filippo.io/age"
 
-	"github.com/refloat-dev/refloat/internal/certtest"
+	"github.com/refloat-dev/refloat/e2e/support/certtest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"

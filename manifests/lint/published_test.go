@@ -5,7 +5,7 @@ package lint_test
 import (
 	"testing"
 
-	"github.com/refloat-dev/refloat/internal/casetest"
+	"github.com/refloat-dev/refloat/e2e/support/casetest"
 	"github.com/refloat-dev/refloat/manifests/lint"
 )
 

@@ -5,7 +5,7 @@ package render
 import (
 	"testing"
 
-	"github.com/refloat-dev/refloat/internal/casetest"
+	"github.com/refloat-dev/refloat/e2e/support/casetest"
 )
 
 func TestPublishedRepositories(t *testing.T) {

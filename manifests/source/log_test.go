@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/internal/gittest"
+	"github.com/refloat-dev/refloat/e2e/support/gittest"
 )
 
 func TestLog(t *testing.T) {

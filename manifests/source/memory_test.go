@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/internal/gittest"
+	"github.com/refloat-dev/refloat/e2e/support/gittest"
 )
 
 // sharedServer has a repository whose fetches share a Memory. Each step takes a second.

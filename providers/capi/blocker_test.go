@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/providers/capi/fake"
+	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 )
 
 // held is an object between a Cluster and its machines, usually with a finalizer.

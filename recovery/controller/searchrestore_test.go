@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/fleet/backup"
-	"github.com/refloat-dev/refloat/providers/capi/fake"
 )
 
 // restore backs up the management cluster, loses its objects, and restores them with new UIDs. The user

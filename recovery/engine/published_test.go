@@ -11,7 +11,7 @@ import (
 
 	"github.com/fluxcd/pkg/envsubst"
 
-	"github.com/refloat-dev/refloat/internal/casetest"
+	"github.com/refloat-dev/refloat/e2e/support/casetest"
 )
 
 // TestPublishedTemplates plans and drills each published template in two forms: as clusterctl generates it,

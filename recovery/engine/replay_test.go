@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/charttest"
+	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	_ "github.com/refloat-dev/refloat/internal/allowlocal"
-	"github.com/refloat-dev/refloat/internal/charttest"
-	"github.com/refloat-dev/refloat/internal/gittest"
 )
 
 func configMap(name string) string {

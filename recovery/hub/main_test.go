@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	_ "github.com/refloat-dev/refloat/internal/allowlocal"
 	"github.com/refloat-dev/refloat/recovery"
 )

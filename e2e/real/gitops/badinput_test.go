@@ -15,8 +15,8 @@ import (
 
 	admissionv1 "k8s.io/api/admission/v1"
 
-	"github.com/refloat-dev/refloat/e2e/testenv/user"
-	"github.com/refloat-dev/refloat/internal/casetest"
+	"github.com/refloat-dev/refloat/e2e/support/casetest"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/user"
 )
 
 // commitParts commits parts of testdata/shop.txtar.

@@ -21,7 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/e2e/testenv/user"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/user"
 )
 
 const (

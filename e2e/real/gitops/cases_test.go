@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/internal/casetest"
+	"github.com/refloat-dev/refloat/e2e/support/casetest"
 )
 
 // TestWrittenCases runs the twin test on each case in testdata/cases/TOOL. The files of a case are the first

@@ -43,7 +43,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/e2e/testenv/hostpods"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/hostpods"
 	"github.com/refloat-dev/refloat/providers/local/api"
 )
 

@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/e2e/testenv/hostpods"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/hostpods"
 	"github.com/refloat-dev/refloat/internal/nested"
 )
 

@@ -38,6 +38,6 @@ if [ "${TOOL:-}" != flux ]; then
 fi
 if [ "${TOOL:-}" != argocd ]; then
 	flux e2e/real/gitops/programs/helm-controller helm-controller
-	flux e2e/testenv/fluxpeer/controller kustomize-controller
+	flux e2e/support/testenv/fluxpeer/controller kustomize-controller
 	flux e2e/software/programs/source-controller source-controller
 fi

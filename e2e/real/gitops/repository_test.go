@@ -16,8 +16,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/refloat-dev/refloat/internal/charttest"
-	"github.com/refloat-dev/refloat/internal/gittest"
+	"github.com/refloat-dev/refloat/e2e/support/charttest"
+	"github.com/refloat-dev/refloat/e2e/support/gittest"
 )
 
 // Refloat and the tools reach these addresses through a proxy.

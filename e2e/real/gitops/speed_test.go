@@ -12,7 +12,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/refloat-dev/refloat/e2e/testenv/user"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/user"
 )
 
 // The repository of the benchmark has five stages of four units. One unit of each stage is a chart.

@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/refloat-dev/refloat/e2e/testenv/hostpods"
+	"github.com/refloat-dev/refloat/e2e/support/testenv/hostpods"
 )
 
 // tool is what the bed knows about Argo CD or Flux. Either follows the directory root of the repository.

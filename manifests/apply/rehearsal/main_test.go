@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
 var plane *testenv.Plane

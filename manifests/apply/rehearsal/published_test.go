@@ -5,7 +5,7 @@ package rehearsal_test
 import (
 	"testing"
 
-	"github.com/refloat-dev/refloat/internal/casetest"
+	"github.com/refloat-dev/refloat/e2e/support/casetest"
 )
 
 // TestPublishedRepositories checks that nothing is refused in the repositories of other projects.

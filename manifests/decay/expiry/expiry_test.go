@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/internal/certtest"
+	"github.com/refloat-dev/refloat/e2e/support/certtest"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 )
 

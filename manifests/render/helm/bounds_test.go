@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/internal/charttest"
+	"github.com/refloat-dev/refloat/e2e/support/charttest"
 )
 
 func TestDownloadsAreLimited(t *testing.T) {

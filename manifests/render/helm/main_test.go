@@ -9,8 +9,8 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 	"go.uber.org/goleak"
 
+	"github.com/refloat-dev/refloat/e2e/support/charttest"
 	_ "github.com/refloat-dev/refloat/internal/allowlocal"
-	"github.com/refloat-dev/refloat/internal/charttest"
 	"github.com/refloat-dev/refloat/manifests"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/refloat-dev/refloat/internal/charttest"
+	"github.com/refloat-dev/refloat/e2e/support/charttest"
 )
 
 func TestChartInTheRepository(t *testing.T) {

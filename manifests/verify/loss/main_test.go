@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
 // plane is the control plane for the tests with a real API server.

@@ -16,7 +16,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 )
 
-//go:generate go run ./recipegen ../../.. recipes.txtar
+//go:generate go run ../../../hack/recipegen ../../.. recipes.txtar
 
 //go:embed recipes.txtar
 var recipes []byte

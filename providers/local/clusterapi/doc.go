@@ -5,4 +5,4 @@
 // another module.
 package clusterapi
 
-//go:generate go run ./generate components
+//go:generate go run ../../../hack/componentgen components

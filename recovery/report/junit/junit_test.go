@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/reporttest"
 	"github.com/refloat-dev/refloat/internal/junit"
 	"github.com/refloat-dev/refloat/recovery/report"
-	"github.com/refloat-dev/refloat/recovery/report/reporttest"
 )
 
 func read(t *testing.T, r *report.Report) (junit.Suites, string) {

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/refloat-dev/refloat/e2e/support/reporttest"
 	"github.com/refloat-dev/refloat/recovery/report"
-	"github.com/refloat-dev/refloat/recovery/report/reporttest"
 )
 
 func render(t *testing.T, r *report.Report) string {

@@ -1,5 +1,5 @@
 // This module only pins Flux's source-controller. The exclusions keep its dependencies at the versions
-// of e2e/testenv/fluxpeer/controller, so that both share compiled packages. Tidy it with "go mod tidy -e",
+// of e2e/support/testenv/fluxpeer/controller, so that both share compiled packages. Tidy it with "go mod tidy -e",
 // because the tests of the controller need modules that the program does not.
 module github.com/refloat-dev/refloat/e2e/software/programs/source-controller
 

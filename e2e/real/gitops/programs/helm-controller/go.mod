@@ -1,4 +1,4 @@
-// This module only pins Flux's helm-controller. Its dependencies have the versions of e2e/testenv/fluxpeer/controller
+// This module only pins Flux's helm-controller. Its dependencies have the versions of e2e/support/testenv/fluxpeer/controller
 // where possible, so that both share compiled packages. It has upstream Helm, because Flux's fork is not a module.
 // Tidy it with "go mod tidy -e", because the tests of the controller need modules that the program does not.
 module github.com/refloat-dev/refloat/e2e/real/gitops/programs/helm-controller

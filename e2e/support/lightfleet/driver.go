@@ -14,7 +14,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/e2e/lightfleet/lightapi"
+	"github.com/refloat-dev/refloat/e2e/support/lightfleet/lightapi"
 	"github.com/refloat-dev/refloat/providers/local/controllers/fleet"
 	"github.com/refloat-dev/refloat/providers/local/controllers/workload"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"

@@ -1,7 +1,7 @@
 // This module only pins Flux's kustomize-controller. Its dependencies have the versions of Refloat's
 // own where possible, so that both share compiled packages. The replacements are those of the
 // controller's own module.
-module github.com/refloat-dev/refloat/e2e/testenv/fluxpeer/controller
+module github.com/refloat-dev/refloat/e2e/support/testenv/fluxpeer/controller
 
 go 1.26.0
 

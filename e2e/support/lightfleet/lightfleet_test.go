@@ -33,7 +33,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/deploy"
-	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/recovery/shard"
 )
@@ -57,7 +57,7 @@ func newWorld(t *testing.T, plans int, evaluate map[string]any) *world {
 	t.Cleanup(cancel)
 	w := &world{t: t, ctx: ctx}
 	var err error
-	w.refloat, err = filepath.Abs(cmp.Or(os.Getenv("REFLOAT_TEST_PROGRAM"), "../../bin/refloat"))
+	w.refloat, err = filepath.Abs(cmp.Or(os.Getenv("REFLOAT_TEST_PROGRAM"), "../../../bin/refloat"))
 	w.must(err)
 	w.Fleet, err = Start(ctx)
 	w.must(err)

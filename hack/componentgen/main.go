@@ -1,4 +1,4 @@
-// Command generate copies the definitions and webhook configurations of the Cluster API controllers
+// Command componentgen copies the definitions and webhook configurations of the Cluster API controllers
 // from their modules, into one file for each.
 package main
 

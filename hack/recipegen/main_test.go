@@ -7,11 +7,11 @@ import (
 )
 
 func TestRecipesAreCurrent(t *testing.T) {
-	want, err := compose("../../../..")
+	want, err := compose("../..")
 	if err != nil {
 		t.Fatal(err)
 	}
-	got, err := os.ReadFile("../recipes.txtar")
+	got, err := os.ReadFile("../../providers/local/assets/recipes.txtar")
 	if err != nil {
 		t.Fatal(err)
 	}

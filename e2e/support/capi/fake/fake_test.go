@@ -8,8 +8,8 @@ import (
 
 	"k8s.io/utils/clock"
 
-	"github.com/refloat-dev/refloat/providers/capi/conformance"
-	"github.com/refloat-dev/refloat/providers/capi/fake"
+	"github.com/refloat-dev/refloat/e2e/support/capi/conformance"
+	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 )
 
 func TestConformance(t *testing.T) {

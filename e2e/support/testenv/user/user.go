@@ -19,7 +19,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/refloat-dev/refloat/e2e/testenv"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
 // patience limits each wait. It is long enough for a machine under load.
