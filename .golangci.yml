@@ -2,7 +2,7 @@ version: "2"
 
 run:
   timeout: 30m
-  build-tags: [cases, servers]
+  build-tags: [cases, e2e, real]
 
 linters:
   default: none

@@ -26,7 +26,7 @@ if [[ ${1:-} != isolated ]]; then
   quietly micromamba create -y -p ./env --override-channels -c conda-forge \
     kubernetes-server=1.34.3 kubernetes-client=1.34.3 etcd=3.4.16 seaweedfs=4.18
   # This module pins Velero's server and its plugin.
-  module=$(dirname "$script")/../e2e/data/programs/velero
+  module=$(dirname "$script")/../e2e/real/data/programs/velero
   build() { CGO_ENABLED=0 GOFLAGS= quietly go -C "$module" build -buildvcs=false -trimpath -gcflags='all=-N -l -dwarf=false' -o "$dir/$1" "$2"; }
   build velero .
   build plugins/velero-plugin-for-aws github.com/vmware-tanzu/velero-plugin-for-aws/velero-plugin-for-aws

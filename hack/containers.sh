@@ -1,9 +1,12 @@
 #!/bin/sh
 # Installs and builds what nodes with containers need. The arguments are the path of refloat, and
-# more PROGRAM:PACKAGE to install. Without root it does nothing, because the tests then skip.
+# more PROGRAM:PACKAGE to install.
 set -eu
 
-[ "$(id -u)" = 0 ] || exit 0
+if [ "$(id -u)" != 0 ]; then
+	echo "This suite runs containers, so it needs root. Run make with sudo." >&2
+	exit 1
+fi
 
 PATH=$PATH:/usr/sbin:/sbin
 refloat=$1 missing=

@@ -4,9 +4,6 @@ IMAGE      ?= ghcr.io/refloat-dev/refloat
 # It must have CA certificates and /tmp. Add a digest to get the same image again.
 BASE_IMAGE ?= gcr.io/distroless/static-debian13:nonroot
 PLATFORMS  ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
-CHART_DIR  ?= out
-# The version before: the last tag, or an early commit.
-FROM       ?= $(shell git describe --tags --abbrev=0 HEAD^ 2>/dev/null || echo 13a308cc)
 
 # A tool that is not in PATH is compiled into bin/, which takes some minutes.
 TOOL_goreleaser := github.com/goreleaser/goreleaser/v2@v2.11.2
@@ -26,7 +23,7 @@ KO_BUILD = $(RELEASE_ENV) KO_DOCKER_REPO="$(IMAGE)" \
 	ko build --bare --image-user 65532:65532 $(addprefix --platform=,$(filter linux/%,$(PLATFORMS)))
 LABEL = --image-label org.opencontainers.image
 
-.PHONY: image chart release test-upgrade test-image
+.PHONY: image release
 
 # ko puts one program into an image, so the image of each program is the base of the next one.
 image: $(call missing,ko) ## Build the image IMAGE:VERSION and push it, without Docker
@@ -36,12 +33,11 @@ image: $(call missing,ko) ## Build the image IMAGE:VERSION and push it, without 
 	KO_DEFAULTBASEIMAGE=$$base $(KO_BUILD) --tags "$(VERSION)" $(LABEL).version="$(VERSION)" $(LABEL).revision=$$(git rev-parse HEAD) \
 		$(LABEL).source=https://github.com/refloat-dev/refloat $(LABEL).licenses=Apache-2.0 ./cmd/refloat
 
-chart: ## Package the Helm chart into out/; needs a VERSION like v1.2.3
-	@$(GO) run ./hack/chart "$(VERSION)" "$(IMAGE)" "$(CHART_DIR)"
-
 # A snapshot needs no tag and publishes nothing. GoReleaser cannot read its targets from a variable, so
 # it gets a copy of its configuration.
-release: $(call missing,goreleaser syft) ## Build the archives, SBOMs, checksums, chart and manifests in out/release, for PLATFORMS
+release: ## Build the archives, SBOMs, checksums, chart and manifests in out/release, if all real suites have passed
+	@$(GO) run ./hack/suites check
+	@$(if $(call missing,goreleaser syft),$(MAKE) --no-print-directory $(call missing,goreleaser syft))
 	@rm -rf out/generated && mkdir -p out/generated/completions
 	@$(GO) run ./hack/chart "$(VERSION)" "$(IMAGE)" out/generated
 	@$(GO) build -ldflags "-s -w" -o out/generated/refloat ./cmd/refloat
@@ -50,17 +46,3 @@ release: $(call missing,goreleaser syft) ## Build the archives, SBOMs, checksums
 	@sed "s/targets: .*/targets: [$$(echo $(PLATFORMS) | tr '/ ' '_,')]/" .goreleaser.yaml >out/generated/goreleaser.yaml
 	@$(RELEASE_ENV) goreleaser release --config out/generated/goreleaser.yaml --snapshot --clean --timeout 2h
 	@cp out/generated/*.tgz out/generated/install.yaml out/release
-
-test-upgrade: ## Upgrade from the commit FROM while a run is under way
-	@before=$$(mktemp -d) && trap 'rm -rf "$$before"' EXIT && git archive $(FROM) | tar -x -C "$$before" && \
-		$(TEST) -timeout 45m -count=1 -v -run '^TestExtendedUpgrade$$' ./e2e -upgrade-from "$$before"
-
-test-image: export GOGC = 400
-test-image: export PATH := $(PATH):$(abspath $(BIN))/image-tools/bin
-test-image: build ## Install the image with Helm in real containers, and let it rebuild a cluster; renews e2e/image/passed.sha256
-	@[ "$$(id -u)" = 0 ] || { echo "this test runs containers, so it needs root: sudo make test-image"; exit 1; }
-	@sh hack/containers.sh $(REFLOAT)
-	@{ command -v helm && command -v ko && command -v kubectl; } >/dev/null || micromamba create -q -y -p "$(abspath $(BIN))/image-tools" \
-		--override-channels -c conda-forge kubernetes-helm=4.2.0 ko=0.18.1 kubernetes-client=1.34.3 || \
-		{ echo "The test needs helm, ko and kubectl. Put them or micromamba in PATH."; exit 1; }
-	digest=$$(sh hack/digest.sh image) && TEST_IMAGE=1 $(TEST) -v -count=1 -timeout 30m ./e2e/image && echo "$$digest" >e2e/image/passed.sha256

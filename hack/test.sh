@@ -2,6 +2,7 @@
 # Runs go test with the arguments, lists the tests that were skipped or failed, and always ends with
 # the line "N passed, N failed, N skipped". Subtests count as tests. The results stay in the file
 # RESULTS, with the time of each test. PREPARE is a command to run first.
+# The linter runs the checks of go vet, which would otherwise analyze every dependency again.
 set -u
 root=$(cd "$(dirname "$0")/.." && pwd)
 results=${RESULTS:-out/test.json}
@@ -9,7 +10,7 @@ results=${RESULTS:-out/test.json}
 run() {
 	mkdir -p "$(dirname "$results")" && : >"$results" && sh -c "${PREPARE:-}" &&
 		"${GO:-go}" build -C "$root/hack/gotestsum" -o "$root/bin/" gotest.tools/gotestsum &&
-		"$root/bin/gotestsum" --format-hide-empty-pkg --jsonfile-timing-events "$results" -- "$@"
+		"$root/bin/gotestsum" --format-hide-empty-pkg --jsonfile-timing-events "$results" -- -vet=off "$@"
 }
 
 trap : INT TERM # the programs end, and the line is still printed

@@ -17,17 +17,17 @@ import (
 )
 
 // TestReference checks that the reference of commands and kinds is current. With UPDATE_REFERENCE=1, as
-// make reference sets it, it writes the pages. It is a test because no other package can import this one.
+// make generate sets it, it writes the pages. It is a test because no other package can import this one.
 func TestReference(t *testing.T) {
 	var commands, kinds strings.Builder
-	commands.WriteString("# Commands\n\n`make reference` generates this page from the help of the commands.\n")
+	commands.WriteString("# Commands\n\n`make generate` generates this page from the help of the commands.\n")
 	describeCommand(&commands, newRootCommand(terminal{In: strings.NewReader(""), Out: io.Discard, Err: io.Discard}))
 
 	definitions, err := crds.All()
 	if err != nil {
 		t.Fatal(err)
 	}
-	kinds.WriteString("# API\n\n`make reference` generates this page from the CRDs. For the status of a kind, run `kubectl explain`.\n")
+	kinds.WriteString("# API\n\n`make generate` generates this page from the CRDs. For the status of a kind, run `kubectl explain`.\n")
 	for _, d := range definitions {
 		schema := d.Spec.Versions[0].Schema.OpenAPIV3Schema
 		fmt.Fprintf(&kinds, "\n## %s\n\n%s\n\n| field | type | meaning |\n|---|---|---|\n", d.Spec.Names.Kind, schema.Description)
@@ -42,7 +42,7 @@ func TestReference(t *testing.T) {
 			}
 		}
 		if got, _ := os.ReadFile(file); string(got) != want {
-			t.Errorf("%s is outdated; run make reference:\n%s", page, cmp.Diff(string(got), want))
+			t.Errorf("%s is outdated; run make generate:\n%s", page, cmp.Diff(string(got), want))
 		}
 	}
 }

@@ -1,3 +1,5 @@
+//go:build e2e
+
 package main
 
 import (
@@ -71,13 +73,6 @@ func plane(t *testing.T) (client kubernetes.Interface, kubeconfig, repository st
 	client, err = kubernetes.NewForConfig(p.Config)
 	must(t, err)
 	return client, kubeconfig, repository
-}
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
 }
 
 func TestVerifyAnyCluster(t *testing.T) {

@@ -1,5 +1,5 @@
 # Prometheus alerts for plans, schedules, failover policies and notifiers. Each description says what to do.
-# Tests are in refloat.test.yaml: make test-alerts
+# Tests are in refloat.test.yaml: make test-real SUITE=monitoring
 groups:
   - name: refloat
     rules:

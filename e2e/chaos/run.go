@@ -208,5 +208,5 @@ func explain(out io.Writer, r Result) {
 	for _, line := range log[max(0, len(log)-lines):] {
 		fmt.Fprintf(out, "  | %s\n", brief(line, 400))
 	}
-	fmt.Fprintf(out, "  repeat it with: make chaos POINT=%s\n", r.Point)
+	fmt.Fprintf(out, "  repeat it with: make test-real SUITE=chaos POINT=%s\n", r.Point)
 }

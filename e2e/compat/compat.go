@@ -1,6 +1,6 @@
 // Package compat compares the objects that Refloat renders with those of Flux and Argo CD.
 //
-// The tests use recorded answers. "make compat" asks the tools' own code, which is in one module for
+// The tests use recorded answers. "make test-real SUITE=compat" asks the tools' own code, which is in one module for
 // each tool below peers, so that Refloat does not depend on it.
 package compat
 

@@ -1,4 +1,4 @@
-# Tests of backup.rules.yaml: make test-alerts
+# Tests of backup.rules.yaml: make test-real SUITE=monitoring
 rule_files: [backup.rules.yaml]
 tests:
   - interval: 5m

@@ -1,3 +1,5 @@
+//go:build real
+
 package ui_test
 
 import (
@@ -15,13 +17,13 @@ import (
 	"github.com/refloat-dev/refloat/fleet/ui"
 )
 
-var screenshots = flag.String("screenshots", "", "directory for the screenshots of TestExtendedBrowser")
+var screenshots = flag.String("screenshots", "", "directory for the screenshots of TestBrowser")
 
-// TestExtendedBrowser runs browser/page.test.mjs against pages on a real API server. It plays the controller
+// TestBrowser runs browser/page.test.mjs against pages on a real API server. It plays the controller
 // when the script asks for it.
-func TestExtendedBrowser(t *testing.T) {
+func TestBrowser(t *testing.T) {
 	if os.Getenv("CHROMIUM") == "" {
-		t.Skip("needs Chromium and Node.js: make test-browser")
+		t.Fatal("needs Chromium and Node.js: make test-real SUITE=browser")
 	}
 	const namespace, user = "fleet", "ana@example.com"
 	c := seed(t, team(t, namespace))

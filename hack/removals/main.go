@@ -2,7 +2,7 @@
 // It downloads the source of each release as Go modules, and compares the releases. It compiles none of them.
 //
 // To renew the tables, add the new release to releases, change builtin.Oldest and builtin.Newest, and run
-// make removals.
+// go run ./hack/removals.
 package main
 
 import (

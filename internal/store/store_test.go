@@ -19,7 +19,7 @@ import (
 	"golang.org/x/sync/errgroup"
 )
 
-// TestTargets checks that all targets behave alike. make test-stores lists real servers in
+// TestTargets checks that all targets behave alike. make test-real SUITE=stores lists real servers in
 // REFLOAT_TEST_TARGETS, separated by spaces.
 func TestTargets(t *testing.T) {
 	targets := map[string]func(*testing.T) string{

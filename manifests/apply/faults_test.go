@@ -1,3 +1,5 @@
+//go:build e2e
+
 package apply_test
 
 import (
@@ -393,20 +395,5 @@ func TestLargeObject(t *testing.T) {
 	big := testenv.ConfigMap("large", "big", strings.Repeat("0123456789abcde\n", 300*1024/16))
 	if _, err := apply.Run(t.Context(), build(t, []manifests.Object{testenv.Namespace("large"), big}), options()); err != nil {
 		t.Fatal(err)
-	}
-}
-
-// TestExtendedFiveThousandObjects sets no deadline of its own, because beside the end-to-end tests it
-// takes ten times as long as alone. make bench measures the speed.
-func TestExtendedFiveThousandObjects(t *testing.T) {
-	objects := testenv.Mixed(5000, "many")
-	o := options()
-	o.Timeout = 30 * time.Minute
-	r, err := apply.Run(t.Context(), build(t, objects), o)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if len(r.Objects) != len(objects) {
-		t.Errorf("the result has %d objects, want %d", len(r.Objects), len(objects))
 	}
 }

@@ -23,7 +23,7 @@ import (
 	"github.com/refloat-dev/refloat/notifications"
 )
 
-var update = flag.Bool("update", false, "write the files in testdata; then run make test-receivers")
+var update = flag.Bool("update", false, "write the files in testdata; then run make test-real SUITE=monitoring")
 
 const canary = "canary-7f3a"
 
@@ -95,7 +95,7 @@ func capture(t *testing.T, kind v1alpha1.ReceiverType, events ...notifications.E
 	return all
 }
 
-// TestFormats compares the requests with the files that make test-receivers checks with the code of
+// TestFormats compares the requests with the files that make test-real SUITE=monitoring checks with the code of
 // the vendors.
 func TestFormats(t *testing.T) {
 	for kind, want := range map[v1alpha1.ReceiverType]struct{ path, authorization string }{
@@ -185,46 +185,6 @@ func TestErrorsHaveNoSecrets(t *testing.T) {
 		err := send(t, test.kind, []notifications.Event{outage}, "url", test.url, "token", canary)
 		if err == nil || !strings.Contains(err.Error(), test.want) || strings.Contains(err.Error(), canary) {
 			t.Errorf("%s at %q: %v, want %q", test.kind, test.url, err, test.want)
-		}
-	}
-}
-
-// TestExtendedRealAlertmanager opens and closes an alert in the Alertmanager of make test-receivers.
-func TestExtendedRealAlertmanager(t *testing.T) {
-	url := os.Getenv("ALERTMANAGER_URL")
-	if url == "" {
-		t.Skip("run make test-receivers")
-	}
-	r, err := receiver(v1alpha1.ReceiverAlertmanager, "url", url)
-	if err != nil {
-		t.Fatal(err)
-	}
-	ahead := outage // from a clock that is ahead
-	ahead.Time = time.Now().Add(time.Hour)
-	for _, step := range []struct {
-		send []notifications.Event
-		want string
-	}{
-		{[]notifications.Event{outage, hostile}, "[RefloatOutage RefloatRunFailed]"},
-		{[]notifications.Event{ahead}, "[RefloatOutage RefloatRunFailed]"},
-		{[]notifications.Event{closed}, "[RefloatRunFailed]"},
-	} {
-		if _, err := r.Send(t.Context(), step.send, time.Now()); err != nil {
-			t.Fatal(err)
-		}
-		response, err := http.Get(url + alertsPath)
-		if err != nil {
-			t.Fatal(err)
-		}
-		var active []struct{ Labels map[string]string }
-		err = json.NewDecoder(response.Body).Decode(&active)
-		response.Body.Close()
-		var names []string
-		for _, alert := range active {
-			names = append(names, alert.Labels["alertname"])
-		}
-		if slices.Sort(names); err != nil || fmt.Sprint(names) != step.want {
-			t.Errorf("active alerts %v, want %s (%v)", names, step.want, err)
 		}
 	}
 }

@@ -34,7 +34,7 @@ func TestLeaderThatWakes(t *testing.T) {
 }
 
 // TestReplacedProcessStartsNoWork lets another process take the run over while this one gets access
-// to the new cluster. make chaos found this at Failover:freeze-late:50.
+// to the new cluster. make test-real SUITE=chaos found this at Failover:freeze-late:50.
 func TestReplacedProcessStartsNoWork(t *testing.T) {
 	for _, phase := range []v1alpha1.Phase{v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify} {
 		w := newWorld(t)

@@ -48,13 +48,6 @@ func samplers() map[string]func(*testing.T) {
 	}
 }
 
-// TestExtendedEveryWrite runs these tests for all writes.
-func TestExtendedEveryWrite(t *testing.T) {
-	for name, test := range samplers() {
-		t.Run(name, test)
-	}
-}
-
 // rarely is the distance between two writes of a sample.
 const rarely = 16
 
@@ -62,7 +55,7 @@ const rarely = 16
 func disturbed(t *testing.T, first, last int) []int {
 	t.Helper()
 	step := 1
-	if name, _, _ := strings.Cut(t.Name(), "/"); name != "TestExtendedEveryWrite" {
+	if name, _, _ := strings.Cut(t.Name(), "/"); name != "TestEveryWrite" {
 		step = rarely
 		if samplers()[name] == nil {
 			t.Fatalf("add %s to samplers, or it never runs for all writes", name)

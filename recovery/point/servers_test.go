@@ -1,4 +1,4 @@
-//go:build servers
+//go:build real
 
 package point
 
@@ -20,7 +20,7 @@ import (
 
 func needed(t *testing.T, variable string) string {
 	if os.Getenv(variable) == "" {
-		t.Fatalf("%s is not set: run make test-stores", variable)
+		t.Fatalf("%s is not set: run make test-real SUITE=stores", variable)
 	}
 	return os.Getenv(variable)
 }

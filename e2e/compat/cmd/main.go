@@ -1,4 +1,4 @@
-// Command cmd compares Refloat with the code of Flux and Argo CD. Run it with "make compat".
+// Command cmd compares Refloat with the code of Flux and Argo CD. Run it with "make test-real SUITE=compat".
 package main
 
 import (

@@ -1,4 +1,4 @@
-//go:build servers
+//go:build real
 
 package gitops
 
@@ -113,7 +113,6 @@ func start(t testing.TB, tool *tool) *bed {
 	if only := os.Getenv("TOOL"); only != "" && only != tool.name {
 		t.Skip("TOOL selects", only)
 	}
-	t.Setenv("REFLOAT_TEST_PROGRAM", cmp.Or(os.Getenv("REFLOAT_TEST_PROGRAM"), filepath.Join(bin, "refloat")))
 	b := &bed{User: user.New(t), repository: newRepository(t), t: t, tool: tool, clusters: map[string]*cluster{}}
 	b.installation, b.entry = tool.installation, tool.entry
 	b.prepare = func(*cluster) {}

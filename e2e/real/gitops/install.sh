@@ -39,5 +39,5 @@ fi
 if [ "${TOOL:-}" != argocd ]; then
 	flux e2e/real/gitops/programs/helm-controller helm-controller
 	flux e2e/support/testenv/fluxpeer/controller kustomize-controller
-	flux e2e/software/programs/source-controller source-controller
+	flux e2e/real/software/programs/source-controller source-controller
 fi

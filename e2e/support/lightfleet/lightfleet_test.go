@@ -1,3 +1,5 @@
+//go:build real
+
 package lightfleet
 
 import (
@@ -40,7 +42,7 @@ import (
 
 const plans = 4
 
-var smallPlans = flag.Int("small-plans", 3, "plans beside the large one in TestExtendedLargePlanHoldsUpNoOther")
+var smallPlans = flag.Int("small-plans", 3, "plans beside the large one in TestLargePlanHoldsUpNoOther")
 
 // world is a fleet whose controllers have the rights of an installation.
 type world struct {
@@ -143,9 +145,9 @@ func waitsFor(text string) func(*v1alpha1.RecoveryRun) bool {
 	}
 }
 
-// TestExtendedShards has a shard without a controller, one with two, labels that change during runs, shards that
+// TestShards has a shard without a controller, one with two, labels that change during runs, shards that
 // are frozen and killed, and a budget for all of them.
-func TestExtendedShards(t *testing.T) {
+func TestShards(t *testing.T) {
 	w := newWorld(t, plans, nil)
 	w.controller("--shards=2")
 	first := w.controller("--shard=0")
@@ -218,9 +220,9 @@ func (w *world) tearDownUnderOneBudget() {
 	w.await("down", plans, finished)
 }
 
-// TestExtendedBreakerCountsAllShards lets one cluster of each shard die. Neither shard has too many dead clusters, but
+// TestBreakerCountsAllShards lets one cluster of each shard die. Neither shard has too many dead clusters, but
 // the fleet has.
-func TestExtendedBreakerCountsAllShards(t *testing.T) {
+func TestBreakerCountsAllShards(t *testing.T) {
 	w := newWorld(t, plans, nil)
 	for i := range plans {
 		w.label(&v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: Name(i)}}, strconv.Itoa(i%2))
@@ -278,8 +280,8 @@ func (w *world) awaitPolicy(name string, holds func(v1alpha1.FailoverPolicyStatu
 	return policy.Status
 }
 
-// TestExtendedPlansShareARepository has a push with a webhook, and a Git server that gets too many requests.
-func TestExtendedPlansShareARepository(t *testing.T) {
+// TestPlansShareARepository has a push with a webhook, and a Git server that gets too many requests.
+func TestPlansShareARepository(t *testing.T) {
 	w := newWorld(t, plans, map[string]any{"webhookSecretRef": map[string]any{"name": "push"}})
 	w.must(w.Client.Create(w.ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: "push"}, StringData: map[string]string{"token": "right"}}))
 	address := testenv.Address(t)
@@ -331,8 +333,8 @@ func TestExtendedPlansShareARepository(t *testing.T) {
 	w.await("up", plans, finished)
 }
 
-// TestExtendedLargePlanHoldsUpNoOther has a plan whose kustomization takes much longer than the test.
-func TestExtendedLargePlanHoldsUpNoOther(t *testing.T) {
+// TestLargePlanHoldsUpNoOther has a plan whose kustomization takes much longer than the test.
+func TestLargePlanHoldsUpNoOther(t *testing.T) {
 	w := newWorld(t, 1+*smallPlans, map[string]any{"every": "0s"})
 	overlay, _ := Overlay(0, "web", 1)
 	files := map[string]string{overlay: "resources:\n"}

@@ -1,6 +1,7 @@
 package testenv
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -82,4 +83,20 @@ func EndsWithUs(dir string) (done func() error, err error) {
 		}
 		return nil
 	}, nil
+}
+
+// ProcessesOf returns the processes with this path in their command line or environment. Control
+// planes have their directory in the environment.
+func ProcessesOf(path string) []string {
+	var found []string
+	for _, name := range []string{"cmdline", "environ"} {
+		files, _ := filepath.Glob("/proc/[0-9]*/" + name)
+		for _, f := range files {
+			data, err := os.ReadFile(f)
+			if err == nil && bytes.Contains(data, []byte(path)) {
+				found = append(found, f)
+			}
+		}
+	}
+	return found
 }

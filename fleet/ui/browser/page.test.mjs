@@ -1,4 +1,4 @@
-// TestExtendedBrowser in ../browser_test.go starts the pages and runs this script.
+// TestBrowser in ../browser_test.go starts the pages and runs this script.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";

@@ -16,7 +16,7 @@ import (
 // Release is the version of the Go types of Kubernetes in this program, and the default.
 const Release = "1.36"
 
-// Oldest and Newest are the minor versions of Kubernetes that Refloat supports. Run make removals after a change.
+// Oldest and Newest are the minor versions of Kubernetes that Refloat supports. Run go run ./hack/removals after a change.
 const (
 	Oldest = 33
 	Newest = 37

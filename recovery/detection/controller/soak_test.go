@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package controller_test
 
@@ -9,13 +9,13 @@ import (
 	"time"
 )
 
-var soakFor = flag.Duration("soak", 0, "how long TestExtendedSoak disturbs clusters")
+var soakFor = flag.Duration("soak", 0, "how long TestSoak disturbs clusters")
 
-// TestExtendedSoak repeats TestTroublesAreNoOutage in real time, with real connections. Each controller watches only
+// TestSoak repeats TestTroublesAreNoOutage in real time, with real connections. Each controller watches only
 // one cluster, so that the breaker does not hide mistakes.
-func TestExtendedSoak(t *testing.T) {
+func TestSoak(t *testing.T) {
 	if *soakFor == 0 {
-		t.Skip("takes real time and a machine that does nothing else: make soak")
+		t.Skip("takes real time and a machine that does nothing else: make test-real SUITE=load")
 	}
 	for first := range 8 {
 		t.Run(strconv.Itoa(first), func(t *testing.T) {

@@ -44,12 +44,12 @@ type User struct {
 	program string
 }
 
-// New returns a user of the program in REFLOAT_TEST_PROGRAM, or else in bin. It is for packages directly below e2e.
+// New returns a user of the program in REFLOAT_TEST_PROGRAM, or else in bin. It is for packages directly below e2e/real.
 func New(t testing.TB) *User {
 	t.Helper()
 	u := &User{t: t}
 	var err error
-	u.program, err = filepath.Abs(cmp.Or(os.Getenv("REFLOAT_TEST_PROGRAM"), "../../bin/refloat"))
+	u.program, err = filepath.Abs(cmp.Or(os.Getenv("REFLOAT_TEST_PROGRAM"), "../../../bin/refloat"))
 	u.check(err)
 	u.Dir, err = os.MkdirTemp("", "refloat-user-") // that of the test is too long for sockets
 	u.check(err)

@@ -1,3 +1,0 @@
-// Package image tests the image and the chart of a release: Helm installs the controller in a cluster with real
-// containers, and that controller rebuilds another cluster. Run it with make test-image.
-package image

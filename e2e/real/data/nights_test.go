@@ -1,0 +1,79 @@
+//go:build real
+
+package data
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"os"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+func (b *bed) runs(ctx context.Context) ([]v1alpha1.RecoveryRun, error) {
+	var list v1alpha1.RecoveryRunList
+	raw, err := b.Management().RESTClient().Get().AbsPath("/apis/refloat.dev/v1alpha1/recoveryruns").DoRaw(ctx)
+	if err == nil {
+		err = json.Unmarshal(raw, &list)
+	}
+	return list.Items, err
+}
+
+// lastRun returns the run that ended last.
+func (b *bed) lastRun() *v1alpha1.RecoveryRun {
+	b.t.Helper()
+	runs, err := b.runs(b.t.Context())
+	must(b.t, err)
+	last := &runs[0]
+	for i := range runs {
+		if last.Status.FinishedAt.Before(runs[i].Status.FinishedAt) {
+			last = &runs[i]
+		}
+	}
+	return last
+}
+
+// assertData fails the test unless the summary of the last run's data has a text.
+func (b *bed) assertData(want string) *v1alpha1.DataRecord {
+	b.t.Helper()
+	record := b.lastRun().Status.Data
+	if record == nil || !strings.Contains(record.Summary, want) {
+		b.t.Fatalf("the run has the data %+v; want %q", record, want)
+	}
+	b.t.Log(record.Summary)
+	return record
+}
+
+func (r rows) add(more rows) {
+	for app, list := range more {
+		r[app] = append(r[app], list...)
+	}
+}
+
+// TestNights writes rows until each teardown stops the applications. NIGHTS sets the number of nights.
+func TestNights(t *testing.T) {
+	nights, err := strconv.Atoi(cmp.Or(os.Getenv("NIGHTS"), "2"))
+	must(t, err)
+	b := start(t, velero, postgres)
+	b.rebuild()
+	b.assertData("there was no backup yet")
+	acknowledged := rows{}
+	for night := range nights {
+		writer := b.cluster(plan).write(20)
+		t.Log(b.Must("teardown", plan, "--confirm", plan).Stderr)
+		acknowledged.add(writer.stop())
+		b.assertData("backed up 2 volumes and 1 database")
+
+		t.Log(b.rebuild().Stderr)
+		b.assertData("restored 2 volumes and 1 database, no writes lost, contents match")
+		t.Logf("after night %d:", night+1)
+		b.cluster(plan).assertHas(acknowledged)
+		if night == 0 {
+			b.Must("verify", plan, "--thorough")
+		}
+	}
+}

@@ -1,0 +1,137 @@
+//go:build e2e
+
+package stories
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/kubernetes"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// holding has a load balancer, an external volume, a volume on a node, and a workload with the
+// labels of Flux.
+const holding = `
+apiVersion: v1
+kind: Namespace
+metadata: {name: outside}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web, namespace: outside}
+spec: {type: LoadBalancer, ports: [{port: 80}], selector: {app: web}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: kustomize-controller, namespace: outside, labels: {app.kubernetes.io/part-of: flux}}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: flux}}
+  template:
+    metadata: {labels: {app: flux}}
+    spec: {containers: [{name: c, image: example.com/flux}]}
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: outside}
+spec:
+  capacity: {storage: 1Gi}
+  accessModes: [ReadWriteOnce]
+  persistentVolumeReclaimPolicy: Delete
+  storageClassName: ""
+  csi: {driver: csi.example.com, volumeHandle: vol-1}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: outside, namespace: outside}
+spec: {storageClassName: "", volumeName: outside, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: node, namespace: outside}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: db, namespace: outside}
+spec:
+  serviceName: db
+  selector: {matchLabels: {app: db}}
+  template:
+    metadata: {labels: {app: db}}
+    spec:
+      containers: [{name: c, image: example.com/db, volumeMounts: [{name: a, mountPath: /a}, {name: b, mountPath: /b}]}]
+      volumes:
+        - {name: a, persistentVolumeClaim: {claimName: outside}}
+        - {name: b, persistentVolumeClaim: {claimName: node}}
+`
+
+// TestExtendedDrain starts the teardown of a cluster with a claim that cannot be deleted, and cancels it.
+// Then it removes the finalizers and tries again, after a manual change of a volume.
+func TestExtendedDrain(t *testing.T) {
+	parallel(t)
+	const name = "holding"
+	repo := newRepository(t, map[string]string{"state/a.yaml": holding})
+	plan := repo.plan(t, name, "  teardown: {drain: {timeout: 10m}, loss: {policy: Warn}}\n", "state")
+	box.must(t, "rebuild", "-f", plan, "--confirm", name)
+	kube := kubernetes.NewForConfigOrDie(workload(t, name))
+	claims := kube.CoreV1().PersistentVolumeClaims("outside")
+	finalizer := []byte(`{"metadata":{"finalizers":["example.com/backup"]}}`)
+	if _, err := claims.Patch(t.Context(), "outside", types.StrategicMergePatchType, finalizer, metav1.PatchOptions{}); err != nil {
+		t.Fatal(err)
+	}
+
+	id := start(t, "teardown", name, "-n", "default", "--confirm", name)
+	await(t, id, "the claim", func(r *v1alpha1.RecoveryRun) bool {
+		return r.Status.Waiting != nil && strings.Contains(r.Status.Waiting.For, "PersistentVolumeClaim outside/outside to be released")
+	})
+	// The status says the same before and after the drain stops the database, so the run may not change again.
+	eventually(t, "the database to stop", func(context.Context) (bool, error) { return stopped(t, kube, "db"), nil })
+	if _, err := kube.CoreV1().Services("outside").Get(t.Context(), "web", metav1.GetOptions{}); err == nil {
+		t.Error("the load balancer is there after the drain went on to claims")
+	}
+	if why := box.run(t, "why", id, "-n", "default"); !strings.Contains(why.stdout, "PersistentVolumeClaim outside/outside") || !strings.Contains(why.stdout, "drain") {
+		t.Errorf("why:\n%s", why.stdout)
+	}
+	box.must(t, "run", "cancel", id, "-n", "default", "--reason", "wrong cluster")
+	run := await(t, id, "the end", func(r *v1alpha1.RecoveryRun) bool { return r.Status.FinishedAt != nil })
+	if run.Status.Previous.Drain.ResumedAt == nil || stopped(t, kube, "db") {
+		t.Errorf("what was stopped was not started again: %+v", run.Status.Previous.Drain)
+	}
+	flux, err := kube.AppsV1().Deployments("outside").Get(t.Context(), "kustomize-controller", metav1.GetOptions{})
+	if err != nil || *flux.Spec.Replicas != 2 {
+		t.Errorf("Flux: %v, %v", flux, err)
+	}
+
+	letGo(t, kube)
+	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
+}
+
+// stopped reports whether a StatefulSet is scaled to zero.
+func stopped(t *testing.T, kube kubernetes.Interface, name string) bool {
+	t.Helper()
+	set, err := kube.AppsV1().StatefulSets("outside").Get(t.Context(), name, metav1.GetOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return *set.Spec.Replicas == 0
+}
+
+// letGo removes the finalizers, as the driver does when a volume is deleted.
+func letGo(t *testing.T, kube kubernetes.Interface) {
+	t.Helper()
+	done := func(err error) {
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	_, err := kube.CoreV1().PersistentVolumes().Patch(t.Context(), "outside", types.MergePatchType, []byte(`{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}`), metav1.PatchOptions{})
+	done(err)
+	_, err = kube.CoreV1().PersistentVolumeClaims("outside").Patch(t.Context(), "outside", types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`), metav1.PatchOptions{})
+	done(err)
+}

@@ -1,0 +1,154 @@
+//go:build e2e
+
+package stories
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/charttest"
+	localsandbox "github.com/refloat-dev/refloat/providers/local/sandbox"
+)
+
+// TestExtendedMorningAlwaysComes takes a cluster through three nights: Git and the chart server fail and the
+// controller is replaced, a commit does not render, and a commit fails in Waves.
+func TestExtendedMorningAlwaysComes(t *testing.T) {
+	const name = "morning"
+	charts := charttest.New(t)
+	charts.Add(charttest.Pack(map[string]string{
+		"Chart.yaml": "apiVersion: v2\nname: web\nversion: 1.0.0\n", "templates/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web, namespace: default}\n",
+	}))
+	state := fmt.Sprintf("helmCharts: [{name: web, releaseName: web, version: 1.x, repo: %q}]\n", charts.Repository())
+	repo := newRepository(t, map[string]string{"state/kustomization.yaml": state})
+	good := repo.git(t, "rev-parse", "HEAD")
+	box.must(t, "rebuild", "-f", repo.plan(t, name, "  waves: {timeout: 20s}\n", "state"), "--confirm", name)
+	var points []v1alpha1.RecoveryPoint
+	if err := json.Unmarshal([]byte(box.must(t, "get", "points", name, "-o", "json").stdout), &points); err != nil || len(points) != 1 || points[0].Commit != good || !points[0].Verified {
+		t.Fatalf("the points are %+v: %v", points, err)
+	}
+	box.must(t, "teardown", name, "--confirm", name)
+	fellBack := func(run *v1alpha1.RecoveryRun, says ...string) {
+		t.Helper()
+		c := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionFromPoint)
+		if !succeeded(run) || run.Status.Pinned.Commit != good || c == nil || c.Reason != v1alpha1.ReasonFellBack {
+			t.Fatalf("run %s: %+v", run.Name, run.Status)
+		}
+		for _, command := range []string{"why", "report"} {
+			box.run(t, command, run.Name).says(t, 0, append(says, "uses recovery point")...)
+		}
+	}
+
+	charts.Answer(http.StatusServiceUnavailable)
+	gone := repo.dir + "-gone"
+	if err := os.Rename(repo.dir, gone); err != nil {
+		t.Fatal(err)
+	}
+	replaceController(t)
+	mostlyWaits(t) // only now, because the other tests share the controller
+	fellBack(morning(t, name, 1)[0])
+	box.must(t, "verify", name)
+	box.must(t, "drill", name, "--point", points[0].Name)
+	if err := os.Rename(gone, repo.dir); err != nil {
+		t.Fatal(err)
+	}
+	charts.Answer(0)
+
+	box.must(t, "teardown", name, "--confirm", name)
+	bad := repo.commit(t, map[string]string{"state/kustomization.yaml": state + "resources: [payments.yaml]\n"})
+	box.run(t, "schedule", "wake", name).says(t, 1, "payments.yaml", "--last-verified")
+	box.run(t, "why", name).says(t, 0, "refloat rebuild morning --last-verified", good[:12])
+	box.run(t, "schedule", "wake", name, "--before", "2020-01-01T00:00:00Z").says(t, 1, "has no recovery point from before 2020")
+	fellBack(morning(t, name, 1)[0], "commit "+bad[:12]+" by test cannot be used", "payments.yaml")
+
+	repo.commit(t, map[string]string{"state/kustomization.yaml": state})
+	box.must(t, "teardown", name, "--confirm", name)
+	bad = repo.commit(t, map[string]string{
+		"state/kustomization.yaml": state + "resources: [payments.yaml]\n",
+		"state/payments.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: payments, namespace: default}\n---\n" +
+			"apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: payments, namespace: default}\nspec:\n  selector: {matchLabels: {a: b}}\n" +
+			"  template:\n    metadata: {labels: {a: b}}\n    spec: {nodeSelector: {no-such: node}, containers: [{name: a, image: example.com/a:1}]}\n",
+	})
+	runs := morning(t, name, 2)
+	if f := runs[0].Status.Failure; f == nil || f.Phase != v1alpha1.PhaseWaves || runs[0].Status.Pinned.Commit != bad {
+		t.Fatalf("run %s: %+v", runs[0].Name, runs[0].Status)
+	}
+	fellBack(runs[1], "commit "+bad[:12]+" by test cannot be used")
+	box.must(t, "teardown", name, "--confirm", name) // the bad commit does not keep a cluster that came from a point
+}
+
+// replaceController leaves the controller with nothing but its store, as in a new pod.
+func replaceController(t *testing.T) {
+	t.Helper()
+	cache := localsandbox.ControllerCache(box.dir)
+	// The controller may be writing to the cache, so that it cannot be removed in place.
+	if err := os.Rename(cache, cache+"-old"); err != nil {
+		t.Fatal(err)
+	}
+	killProcesses(t, "controller")
+}
+
+// morning lets a schedule want the cluster of a plan up, and returns its first runs when they have finished.
+func morning(t *testing.T, plan string, count int) []*v1alpha1.RecoveryRun {
+	t.Helper()
+	return scheduled(t, plan, 6*time.Hour, soon, count)
+}
+
+// scheduled returns the first runs of a daily schedule, whose times are relative to now, when they have finished.
+func scheduled(t *testing.T, plan string, teardown, rebuild time.Duration, count int) (runs []*v1alpha1.RecoveryRun) {
+	t.Helper()
+	c, now := managementClient(t), time.Now().UTC()
+	schedule := &v1alpha1.RecoverySchedule{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "default", GenerateName: plan + "-"},
+		Spec: v1alpha1.RecoveryScheduleSpec{
+			PlanRef: &v1alpha1.PlanReference{Name: plan}, TimeZone: "UTC",
+			Teardown: &v1alpha1.TeardownTimes{Cron: daily(now.Add(teardown))}, Rebuild: &v1alpha1.RebuildTimes{Cron: daily(now.Add(rebuild))},
+		},
+	}
+	if err := c.Create(t.Context(), schedule); err != nil {
+		t.Fatal(err)
+	}
+	for range count { // nextOf waits for less time than a schedule does after an ordinary failure
+		runs = append(runs, await(t, nextOf(t, c, schedule, runs).Name, "its end", finished))
+	}
+	if err := c.Delete(t.Context(), schedule); err != nil {
+		t.Fatal(err)
+	}
+	return runs
+}
+
+// TestExtendedFallbackSuspendsGitOps keeps a bad commit for two mornings, and then pushes the fix.
+func TestExtendedFallbackSuspendsGitOps(t *testing.T) {
+	mostlyWaits(t)
+	const name = "suspended"
+	repo := newRepository(t, map[string]string{"state/flux.yaml": followsGit})
+	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
+	box.must(t, "teardown", name, "--confirm", name)
+	repo.commit(t, map[string]string{"state/more.yaml": "kind: ["})
+	box.run(t, "schedule", "wake", name, "--last-verified").says(t, 0, "GitOps is suspended")
+	box.must(t, "verify", name)
+	box.run(t, "cluster", "release", name).says(t, 1, "it is unknown what the newest commit would delete")
+	box.must(t, "teardown", name, "--confirm", name)
+
+	box.run(t, "why", morning(t, name, 1)[0].Name).says(t, 0, "GitOps is suspended")
+	box.run(t, "check", name, "--now").says(t, 1, "state/more.yaml")
+	if shown := box.run(t, "status").stdout; !strings.Contains(shown, "GitOps is suspended") || !suspended(t, workload(t, name)) {
+		t.Errorf("Flux follows the branch, or refloat status does not say otherwise:\n%s", shown)
+	}
+
+	repo.commit(t, map[string]string{"state/more.yaml": "# fixed\n"})
+	box.must(t, "check", name, "--now")
+	if suspended(t, workload(t, name)) {
+		t.Error("Flux is still suspended")
+	}
+	box.must(t, "verify", name)
+	box.must(t, "teardown", name, "--confirm", name)
+}

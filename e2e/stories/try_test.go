@@ -1,0 +1,131 @@
+//go:build e2e
+
+package stories
+
+import (
+	"bytes"
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
+)
+
+// TestExtendedTry runs refloat try in a folder of a repository with two uncommitted clusters. One has the
+// example, a chart that cannot be fetched, a pod for a node pool, and a Kustomization that needs a ConfigMap
+// which only lint has. The other has an object that only an API server refuses.
+func TestExtendedTry(t *testing.T) {
+	parallel(t)
+	repo := newRepository(t, map[string]string{"notes/README.md": "Nothing is deployed from here.\n"})
+	files := filesOf(t, "../testdata/shop", "clusters/good/shop/")
+	files["clusters/good/flux-system/gotk-sync.yaml"], files["clusters/bad/flux-system/gotk-sync.yaml"] = "", ""
+	files["clusters/good/chart.yaml"] = `apiVersion: source.toolkit.fluxcd.io/v1
+kind: HelmRepository
+metadata: {name: web, namespace: shop}
+spec: {interval: 1h, url: "https://charts.example.com"}
+---
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: web, namespace: shop}
+spec: {interval: 1h, chart: {spec: {chart: web, sourceRef: {kind: HelmRepository, name: web}}}}
+---
+{apiVersion: example.com/v1, kind: FromTheChart, metadata: {name: a, namespace: shop}}
+`
+	files["clusters/good/apps.yaml"] = `apiVersion: source.toolkit.fluxcd.io/v1
+kind: GitRepository
+metadata: {name: flux-system, namespace: shop}
+spec: {interval: 1h, url: "https://git.example.com/fleet"}
+---
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {name: apps, namespace: shop}
+spec: {interval: 1h, path: apps, prune: true, sourceRef: {kind: GitRepository, name: flux-system}, postBuild: {substituteFrom: [{kind: ConfigMap, name: vars}]}}
+`
+	files["clusters/good/pool.yaml"] = "{apiVersion: v1, kind: Pod, metadata: {name: pooled, namespace: shop}, spec: {nodeSelector: {pool: a}, containers: [{name: c, image: web}]}}\n"
+	files["apps/a.yaml"] = "{apiVersion: v1, kind: ConfigMap, metadata: {name: substituted, namespace: shop}}\n"
+	files["notes/vars.txt"] = "{apiVersion: v1, kind: ConfigMap, metadata: {name: vars, namespace: shop}, data: {a: b}}\n"
+	files["clusters/bad/web.yaml"] = "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{port: 70000}]}}\n"
+	for name, content := range files {
+		repo.write(t, name, content)
+	}
+	// The sandbox is below the home of the tests, so that it ends with them.
+	work, err := os.MkdirTemp(box.home, "try")
+	if err != nil {
+		t.Fatal(err)
+	}
+	reports := t.TempDir()
+	cmd := exec.CommandContext(t.Context(), box.refloat, "try", "--offline", "--kubernetes-version", "1.36",
+		"--bootstrap-secret", "default/by-hand", "--bootstrap-file", "vars.txt", "--timeout", "10m", "--report-dir", reports, "-o", "json")
+	var stderr bytes.Buffer
+	cmd.Dir, cmd.Env, cmd.Stderr = filepath.Join(repo.dir, "notes"), append(os.Environ(), "TMPDIR="+work), &stderr
+	out, _ := cmd.Output()
+	var result struct {
+		Clusters []struct {
+			Verdict  string
+			Gaps     []string
+			Findings []struct{ Rule, Message string }
+			Drill    struct{ Matched int }
+		}
+	}
+	if err := json.Unmarshal(out, &result); err != nil || len(result.Clusters) != 2 || cmd.ProcessState.ExitCode() != 1 {
+		t.Fatalf("%v, %s\n%s\n%s", err, cmd.ProcessState, out, &stderr)
+	}
+	if bad := result.Clusters[0]; bad.Verdict != "no" || len(bad.Findings) != 1 || bad.Findings[0].Rule != "drill-failed" || !strings.Contains(bad.Findings[0].Message, "65535") {
+		t.Errorf("the cluster with an invalid port: %+v\n%s", bad, &stderr)
+	}
+	if good := result.Clusters[1]; good.Verdict != "yes" || len(good.Gaps) != 4 || good.Gaps[1] != "the drill skipped 1 source" || good.Drill.Matched < 12 {
+		t.Errorf("the cluster with the example: %+v\n%s", good, &stderr)
+	}
+	if _, err := os.Stat(filepath.Join(reports, "drill-good.html")); err != nil {
+		t.Error(err)
+	}
+	if left, _ := os.ReadDir(work); len(left)+len(testenv.ProcessesOf(work)) > 0 {
+		t.Errorf("left: %v, %v", left, testenv.ProcessesOf(work))
+	}
+}
+
+// TestExtendedTryWithoutWhatIsOutsideGit drills a root chart with values, whose Application has an encrypted Secret, a
+// claim of a class of K3s, and a Role in the namespace of Argo CD. The drill has none of these.
+func TestExtendedTryWithoutWhatIsOutsideGit(t *testing.T) {
+	parallel(t)
+	const encrypted = "ENC[AES256_GCM,data:AAAA,iv:AAAA,tag:AAAA,type:str]"
+	repo := newRepository(t, map[string]string{
+		"root/Chart.yaml": "{apiVersion: v2, name: root, version: 1.0.0}", "root/values-prod.yaml": "path: apps",
+		"root/templates/apps.yaml": `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: apps, namespace: argocd}
+spec:
+  project: default
+  source: {repoURL: "https://git.example.com/fleet", path: {{ required "set path" .Values.path }}}
+  destination: {server: "https://kubernetes.default.svc", namespace: default}
+`,
+		"apps/secret.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: login}\ndata:\n  password: " + encrypted + "\nsops:\n  mac: " + encrypted + "\n",
+		"apps/role.yaml":   "apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: sync, namespace: argocd}\n",
+		"apps/web.yaml": `apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {storageClassName: local-path, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec: {containers: [{name: main, image: "web:1", envFrom: [{secretRef: {name: login}}]}], volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}
+`,
+	})
+	work, err := os.MkdirTemp(box.home, "try")
+	check(t, err)
+	cmd := exec.CommandContext(t.Context(), box.refloat, "try", repo.dir, "--offline", "--kubernetes-version", "1.36", "--timeout", "10m", "--report-dir", t.TempDir())
+	cmd.Env = append(os.Environ(), "TMPDIR="+work)
+	out, _ := cmd.CombinedOutput()
+	for _, want := range []string{
+		"Would come up: yes, but encrypted values were not checked without their key\n", "StorageClass.storage.k8s.io local-path, which comes with K3s",
+		"6 objects verified", "1 claim used the default StorageClass of the sandbox; encrypted values were placeholders",
+	} {
+		if !bytes.Contains(out, []byte(want)) || cmd.ProcessState.ExitCode() != 3 {
+			t.Fatalf("%s, want %q in:\n%s", cmd.ProcessState, want, out)
+		}
+	}
+}
