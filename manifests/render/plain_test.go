@@ -14,6 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
@@ -109,7 +110,7 @@ func TestSkippedFiles(t *testing.T) {
 		".: skipped files that are not Kubernetes manifests: values.yaml, web/fleet.yaml",
 		"web/fleet.yaml: skipped the charts that Rancher Fleet installs: use HelmReleases or Applications, or commit the rendered charts",
 	}
-	if diff := cmp.Diff(want, r.Warnings); diff != "" {
+	if diff := cmp.Diff(want, manifests.Lines(r.Warnings)); diff != "" {
 		t.Error(diff)
 	}
 	for name, c := range map[string]struct{ text, want string }{
