@@ -75,10 +75,15 @@ func clusterMade(run *v1alpha1.RecoveryRun) bool {
 func addChart(ctx context.Context, repository string, objects int) error {
 	err := writeTree(repository, map[string]string{
 		"chart/Chart.yaml": "apiVersion: v2\nname: web\nversion: 1.0.0\n",
-		"chart/templates/all.yaml": fmt.Sprintf("{{- range $i := until %d }}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web-{{ $i }}\n"+
-			"  labels: {app.kubernetes.io/name: {{ $.Chart.Name }}, part: {{ printf \"%%d\" $i | sha256sum | trunc 40 }}}\ndata:\n  value: {{ $i | toString | b64enc }}\n{{- end }}\n", objects),
-		"state/web.yaml": fmt.Sprintf("apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: web, namespace: argocd}\nspec:\n  project: default\n"+
-			"  source: {repoURL: \"file://%s\", path: chart, targetRevision: main}\n  destination: {server: https://kubernetes.default.svc, namespace: default}\n", repository),
+		"chart/templates/all.yaml": fmt.Sprintf(
+			"{{- range $i := until %d }}\n---\n"+
+				"apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web-{{ $i }}\n"+
+				"  labels: {app.kubernetes.io/name: {{ $.Chart.Name }}, part: {{ printf \"%%d\" $i | sha256sum | trunc 40 }}}\n"+
+				"data:\n  value: {{ $i | toString | b64enc }}\n{{- end }}\n", objects),
+		"state/web.yaml": fmt.Sprintf("apiVersion: argoproj.io/v1alpha1\nkind: Application\n"+
+			"metadata: {name: web, namespace: argocd}\nspec:\n  project: default\n"+
+			"  source: {repoURL: \"file://%s\", path: chart, targetRevision: main}\n"+
+			"  destination: {server: https://kubernetes.default.svc, namespace: default}\n", repository),
 	})
 	if err != nil {
 		return err

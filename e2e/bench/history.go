@@ -207,7 +207,12 @@ func (f *fleet) rebuilds(ctx context.Context, repository string, n int) ([]*v1al
 }
 
 // await waits until holds returns true for each of the runs. It updates the runs.
-func (f *fleet) await(ctx context.Context, limit time.Duration, holds func(*v1alpha1.RecoveryRun) bool, runs ...*v1alpha1.RecoveryRun) error {
+func (f *fleet) await(
+	ctx context.Context,
+	limit time.Duration,
+	holds func(*v1alpha1.RecoveryRun) bool,
+	runs ...*v1alpha1.RecoveryRun,
+) error {
 	const look = 100 * time.Millisecond
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
@@ -276,7 +281,9 @@ func (f *fleet) caughtUp(ctx context.Context, run *v1alpha1.RecoveryRun, revisio
 	since := metav1.GetOptions{ResourceVersion: strconv.FormatInt(revision, 10)}
 	return wait.PollUntilContextTimeout(ctx, look, patience, true, func(ctx context.Context) (bool, error) {
 		// Until the cache is filled, a watch is refused, but a read is answered from etcd.
-		events, err := f.Client.Watch(ctx, &v1alpha1.RecoveryRunList{}, &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: since.ResourceVersion}})
+		events, err := f.Client.Watch(ctx, &v1alpha1.RecoveryRunList{}, &client.ListOptions{Raw: &metav1.ListOptions{
+			ResourceVersion: since.ResourceVersion,
+		}})
 		if err == nil {
 			events.Stop()
 			err = f.Client.Get(ctx, client.ObjectKeyFromObject(run), &v1alpha1.RecoveryRun{}, &client.GetOptions{Raw: &since})
@@ -303,9 +310,19 @@ func finishedRun(plan, nth int) *v1alpha1.RecoveryRun {
 	made := &v1alpha1.Incarnation{Name: name, UID: types.UID("cluster of " + run.Name), KubeSystemUID: types.UID("system of " + run.Name)}
 	run.Status = v1alpha1.RecoveryRunStatus{
 		StartedAt: &at, FinishedAt: &at, RecoveredAt: &at, Target: made, Phase: "Succeeded",
-		Conditions: []metav1.Condition{{Type: v1alpha1.ConditionSucceeded, Status: metav1.ConditionTrue, Reason: "Succeeded", LastTransitionTime: metav1.NewTime(at.Time)}},
-		Pinned:     &v1alpha1.PinnedInputs{PlanUID: types.UID(name), Commit: strings.Repeat("a", 40), Plan: scheduleload.Plan(name).Spec},
-		Phases:     []v1alpha1.PhaseRecord{{Name: v1alpha1.PhasePreflight, StartedAt: at, FinishedAt: &at, Message: strings.Repeat("details ", 50)}},
+		Conditions: []metav1.Condition{{
+			Type:               v1alpha1.ConditionSucceeded,
+			Status:             metav1.ConditionTrue,
+			Reason:             "Succeeded",
+			LastTransitionTime: metav1.NewTime(at.Time),
+		}},
+		Pinned: &v1alpha1.PinnedInputs{PlanUID: types.UID(name), Commit: strings.Repeat("a", 40), Plan: scheduleload.Plan(name).Spec},
+		Phases: []v1alpha1.PhaseRecord{{
+			Name:       v1alpha1.PhasePreflight,
+			StartedAt:  at,
+			FinishedAt: &at,
+			Message:    strings.Repeat("details ", 50),
+		}},
 	}
 	return run
 }

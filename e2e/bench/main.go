@@ -33,7 +33,8 @@ func main() {
 	flag.StringVar(&s.older, "older", "ed788f7", "commit of Refloat that history and atonce are compared with; empty for none")
 	flag.StringVar(&s.olderBuild, "older-build", "", "a refloat command to compare with, instead of building the older commit")
 	flag.StringVar(&s.olderSource, "older-source", "", "the checkout of that command, for its kinds")
-	flag.StringVar(&s.only, "only", "", "measure only apply, loss, history, atonce, preflight, points, try, page, overlays, rebuilds, starved, nights or shards")
+	flag.StringVar(&s.only, "only", "",
+		"measure only apply, loss, history, atonce, preflight, points, try, page, overlays, rebuilds, starved, nights or shards")
 	s.scale.add()
 	flag.StringVar(&s.cases, "cases", "", "directory with the folder kube-prometheus, for the preflight, the recovery points and refloat try")
 	flag.Parse()
@@ -52,8 +53,19 @@ func run(ctx context.Context, out io.Writer, s settings) error {
 		name    string
 		measure func(context.Context, io.Writer, settings) error
 	}{
-		{"apply", benchApply}, {"loss", benchLoss}, {"history", benchHistory}, {"atonce", benchAtOnce}, {"preflight", benchPreflight}, {"points", benchPoints}, {"try", benchTry},
-		{"page", benchPage}, {"overlays", benchOverlays}, {"rebuilds", benchRebuilds}, {"starved", benchStarved}, {"nights", benchNights}, {"shards", benchShards},
+		{"apply", benchApply},
+		{"loss", benchLoss},
+		{"history", benchHistory},
+		{"atonce", benchAtOnce},
+		{"preflight", benchPreflight},
+		{"points", benchPoints},
+		{"try", benchTry},
+		{"page", benchPage},
+		{"overlays", benchOverlays},
+		{"rebuilds", benchRebuilds},
+		{"starved", benchStarved},
+		{"nights", benchNights},
+		{"shards", benchShards},
 	} {
 		if s.only != "" && s.only != part.name {
 			continue

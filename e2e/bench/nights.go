@@ -124,7 +124,9 @@ func (n *night) scheduled(ctx context.Context, f *lightfleet.Fleet, operation v1
 	if err := f.Schedule(ctx, operation, atOnce); err != nil {
 		return nil, err
 	}
-	runs, err := f.AwaitRuns(ctx, n.clusters, func(run *v1alpha1.RecoveryRun) bool { return run.CreationTimestamp.After(since) && finished(run) })
+	runs, err := f.AwaitRuns(ctx, n.clusters, func(run *v1alpha1.RecoveryRun) bool {
+		return run.CreationTimestamp.After(since) && finished(run)
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -134,14 +136,18 @@ func (n *night) scheduled(ctx context.Context, f *lightfleet.Fleet, operation v1
 	n.minutes += time.Since(runs[0].Spec.Schedule.Due.Time).Minutes()
 	return runs, f.AwaitPlans(ctx, n.clusters, func(plan *v1alpha1.RecoveryPlan) bool {
 		s := plan.Status
-		return s.Recoverability != nil && s.LastRun != nil && s.LastRun.FinishedAt.After(since) && !s.Recoverability.EvaluatedAt.Time.Before(s.LastRun.FinishedAt.Time)
+		if s.Recoverability == nil || s.LastRun == nil {
+			return false
+		}
+		return s.LastRun.FinishedAt.After(since) && !s.Recoverability.EvaluatedAt.Time.Before(s.LastRun.FinishedAt.Time)
 	})
 }
 
 // plot draws a bar for each fleet in three panels.
 func plot(nights []night) []byte {
 	const panel, height, top, bottom = 260, 220, 60.0, 180.0
-	svg := fmt.Appendf(nil, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" font-family="sans-serif" font-size="13" text-anchor="middle">`+"\n"+
+	svg := fmt.Appendf(nil, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" `+
+		`font-family="sans-serif" font-size="13" text-anchor="middle">`+"\n"+
 		`<rect width="100%%" height="100%%" fill="#fff"/>`+"\n", 3*panel, height)
 	for p, of := range []struct {
 		title string
@@ -155,10 +161,12 @@ func plot(nights []night) []byte {
 		for _, n := range nights {
 			most = max(most, of.value(n))
 		}
-		svg = fmt.Appendf(svg, `<text x="%d" y="24" font-weight="bold">%s</text><text x="%[1]d" y="214" fill="#555">clusters</text>`+"\n", p*panel+panel/2, of.title)
+		svg = fmt.Appendf(svg, `<text x="%d" y="24" font-weight="bold">%s</text>`+
+			`<text x="%[1]d" y="214" fill="#555">clusters</text>`+"\n", p*panel+panel/2, of.title)
 		for i, n := range nights {
 			middle, y := p*panel+20+i*step+step/2, bottom-(bottom-top)*of.value(n)/most
-			svg = fmt.Appendf(svg, `<rect x="%d" y="%.0f" width="40" height="%.0f" fill="#326ce5"/><text x="%d" y="%.0f">%.0f</text><text x="%[4]d" y="197">%[7]d</text>`+"\n",
+			svg = fmt.Appendf(svg, `<rect x="%d" y="%.0f" width="40" height="%.0f" fill="#326ce5"/>`+
+				`<text x="%d" y="%.0f">%.0f</text><text x="%[4]d" y="197">%[7]d</text>`+"\n",
 				middle-20, y, bottom-y, middle, y-6, of.value(n), n.clusters)
 		}
 	}

@@ -54,7 +54,8 @@ func benchOverlays(ctx context.Context, out io.Writer, s settings) error {
 
 // evaluateAll asks for an evaluation of each plan, and waits for the answers.
 func evaluateAll(ctx context.Context, f *lightfleet.Fleet, n int, request string) error {
-	patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, v1alpha1.AnnotationEvaluate, request))
+	annotations := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, v1alpha1.AnnotationEvaluate, request)
+	patch := client.RawPatch(types.MergePatchType, annotations)
 	for i := range n {
 		plan := &v1alpha1.RecoveryPlan{}
 		plan.Namespace, plan.Name = lightfleet.Namespace, lightfleet.Name(i)

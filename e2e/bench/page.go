@@ -90,7 +90,11 @@ func (f *fleet) forPage(ctx context.Context) error {
 	all.Go(func() error {
 		return f.Client.Create(ctx, &coordinationv1.Lease{
 			ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "controller.refloat.dev"},
-			Spec:       coordinationv1.LeaseSpec{HolderIdentity: new("another"), LeaseDurationSeconds: new(int32(3600)), RenewTime: new(metav1.NowMicro())},
+			Spec: coordinationv1.LeaseSpec{
+				HolderIdentity:       new("another"),
+				LeaseDurationSeconds: new(int32(3600)),
+				RenewTime:            new(metav1.NowMicro()),
+			},
 		})
 	})
 	for i := range 20 {
@@ -118,12 +122,21 @@ func (f *fleet) evaluatedPlan(ctx context.Context, i int) error {
 	}
 	plan.Status = v1alpha1.RecoveryPlanStatus{
 		Conditions: holds(v1alpha1.ConditionRecoverable), Recoverability: &v1alpha1.Recoverability{EvaluatedAt: &now},
-		LastDrill: &v1alpha1.LastRun{Name: "drill", Operation: v1alpha1.OperationDrill, Result: v1alpha1.ResultSucceeded, RecoveryTime: "8m", FinishedAt: now},
+		LastDrill: &v1alpha1.LastRun{
+			Name:         "drill",
+			Operation:    v1alpha1.OperationDrill,
+			Result:       v1alpha1.ResultSucceeded,
+			RecoveryTime: "8m",
+			FinishedAt:   now,
+		},
 	}
 	if err := f.Client.Status().Update(ctx, plan); err != nil || i%3 == 0 {
 		return err
 	}
-	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, Name: plan.Name}, Spec: clusterv1.ClusterSpec{Paused: new(false)}}
+	cluster := &clusterv1.Cluster{
+		ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, Name: plan.Name},
+		Spec:       clusterv1.ClusterSpec{Paused: new(false)},
+	}
 	if err := f.Client.Create(ctx, cluster); err != nil {
 		return err
 	}
@@ -156,7 +169,10 @@ func (f *fleet) firstView(ctx context.Context, v version, token string) (took ti
 		return 0, err
 	}
 	request.Header.Set("Authorization", "Bearer "+token)
-	browser := &http.Client{Timeout: time.Minute, Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} // it is self-signed
+	browser := &http.Client{
+		Timeout:   time.Minute,
+		Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}, // it is self-signed
+	}
 	start := time.Now()
 	response, err := browser.Do(request)
 	if err != nil {
@@ -165,7 +181,8 @@ func (f *fleet) firstView(ctx context.Context, v version, token string) (took ti
 	defer response.Body.Close()
 	body, err := io.ReadAll(response.Body)
 	took = time.Since(start)
-	if page := string(body); err == nil && (!strings.Contains(page, fmt.Sprint("of ", pageClusters)) || !strings.Contains(page, "<b>666</b> Up")) {
+	page := string(body)
+	if err == nil && (!strings.Contains(page, fmt.Sprint("of ", pageClusters)) || !strings.Contains(page, "<b>666</b> Up")) {
 		err = fmt.Errorf("the page of %s does not show all clusters: %s: %.3000s", v.refloat, response.Status, page)
 	}
 	return took, err

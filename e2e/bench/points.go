@@ -75,11 +75,18 @@ func modelPoint(ctx context.Context, base string) (p point.Point, err error) {
 	if err := f.Client.Create(ctx, plan); err != nil {
 		return p, err
 	}
-	secret := corev1.Secret{Type: corev1.SecretTypeOpaque, Data: map[string][]byte{"username": []byte("refloat"), "password": []byte(rand.Text())}}
+	secret := corev1.Secret{
+		Type: corev1.SecretTypeOpaque,
+		Data: map[string][]byte{"username": []byte("refloat"), "password": []byte(rand.Text())},
+	}
 	secret.Name = plan.Spec.Source.SecretRef.Name
 	return point.Point{
 		Spec: plan.Spec, Verified: true, Operation: v1alpha1.OperationRebuild,
-		Setting: point.Setting{Labels: map[string]string{"tier": "dev"}, Secrets: []corev1.Secret{secret}, Inventory: exposure.Inventory(rendered.Objects)},
+		Setting: point.Setting{
+			Labels:    map[string]string{"tier": "dev"},
+			Secrets:   []corev1.Secret{secret},
+			Inventory: exposure.Inventory(rendered.Objects),
+		},
 	}, nil
 }
 
@@ -108,7 +115,13 @@ func addOverlay(repository string, n int) (string, error) {
 }
 
 // storePoints returns the size of the store after each point, and the seconds that it took to store it.
-func storePoints(ctx context.Context, base string, model point.Point, count int, change func(string, int) (string, error)) (sizes, times []float64, err error) {
+func storePoints(
+	ctx context.Context,
+	base string,
+	model point.Point,
+	count int,
+	change func(string, int) (string, error),
+) (sizes, times []float64, err error) {
 	work, err := os.MkdirTemp("", "refloat-bench-")
 	if err != nil {
 		return nil, nil, err
@@ -159,7 +172,8 @@ func storePoint(ctx context.Context, library *point.Library, p point.Point, repo
 	}
 	began := time.Now()
 	p.Plan, p.Time = types.NamespacedName{Namespace: "fleet", Name: plan}, began.AddDate(0, 0, n).UTC().Truncate(time.Microsecond)
-	p.Run, p.Ref, p.Commit = fmt.Sprintf("%s-rebuild-%s-%.8s", plan, p.Time.Format("20060102t1504"), hex.EncodeToString([]byte(rand.Text()))), snapshot.Ref, snapshot.Commit
+	p.Run = fmt.Sprintf("%s-rebuild-%s-%.8s", plan, p.Time.Format("20060102t1504"), hex.EncodeToString([]byte(rand.Text())))
+	p.Ref, p.Commit = snapshot.Ref, snapshot.Commit
 	p.Spec.Cluster.Name, p.Spec.State = plan, []v1alpha1.StatePath{{Path: "clusters/" + plan}}
 	if p.Inputs, err = inputs.Collect(ctx, point.MaxInputs, read); err == nil {
 		_, err = library.Add(ctx, p)

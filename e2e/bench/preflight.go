@@ -32,7 +32,10 @@ func benchPreflight(ctx context.Context, out io.Writer, s settings) (err error) 
 	}
 	defer func() { err = errors.Join(err, f.stop(context.WithoutCancel(ctx))) }()
 	repository := filepath.Join(f.work, "repository")
-	if err := errors.Join(os.CopyFS(filepath.Join(repository, "state"), os.DirFS(filepath.Join(s.cases, "kube-prometheus"))), writeRepository(ctx, repository, nil)); err != nil {
+	if err := errors.Join(
+		os.CopyFS(filepath.Join(repository, "state"), os.DirFS(filepath.Join(s.cases, "kube-prometheus"))),
+		writeRepository(ctx, repository, nil),
+	); err != nil {
 		return err
 	}
 	refloat, err := built()

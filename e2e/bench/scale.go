@@ -37,7 +37,13 @@ func (s *scaleSettings) add() {
 const fleetLimit = 3 * time.Hour
 
 // onFleet starts a fleet with the kinds of a build, commits n overlays, and calls measure.
-func onFleet(ctx context.Context, v version, base lightfleet.Base, n int, measure func(context.Context, *lightfleet.Fleet) error) (err error) {
+func onFleet(
+	ctx context.Context,
+	v version,
+	base lightfleet.Base,
+	n int,
+	measure func(context.Context, *lightfleet.Fleet) error,
+) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, fleetLimit)
 	defer cancel()
 	definitions, err := v.definitions()

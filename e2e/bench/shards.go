@@ -48,7 +48,11 @@ func benchShards(ctx context.Context, out io.Writer, s settings) error {
 }
 
 // nightOfAll starts a controller with each flag. It also returns how many objects each has in its cache.
-func (s settings) nightOfAll(ctx context.Context, then func(context.Context, version, *lightfleet.Fleet, []*controller) error, flags ...string) (n night, cached []float64, err error) {
+func (s settings) nightOfAll(
+	ctx context.Context,
+	then func(context.Context, version, *lightfleet.Fleet, []*controller) error,
+	flags ...string,
+) (n night, cached []float64, err error) {
 	var (
 		build     version
 		all       []*controller
@@ -80,7 +84,8 @@ func (s settings) nightOfAll(ctx context.Context, then func(context.Context, ver
 
 // cachedObjects reads the metric of each controller.
 func cachedObjects(ctx context.Context, f *lightfleet.Fleet, addresses []string) (counts []float64, err error) {
-	account, token := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: lightfleet.Namespace, Name: "metrics"}}, &authenticationv1.TokenRequest{}
+	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: lightfleet.Namespace, Name: "metrics"}}
+	token := &authenticationv1.TokenRequest{}
 	err = errors.Join(f.Client.Create(ctx, account), f.Client.Create(ctx, &rbacv1.ClusterRoleBinding{
 		ObjectMeta: metav1.ObjectMeta{Name: "metrics"}, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: "refloat-metrics-reader"},
 		Subjects: []rbacv1.Subject{{Kind: "ServiceAccount", Namespace: account.Namespace, Name: account.Name}},
@@ -88,7 +93,9 @@ func cachedObjects(ctx context.Context, f *lightfleet.Fleet, addresses []string)
 	if err != nil {
 		return nil, err
 	}
-	scraper := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} //nolint:gosec // the certificate is self-signed
+	scraper := &http.Client{Transport: &http.Transport{
+		TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, //nolint:gosec // the certificate is self-signed
+	}}
 	for _, address := range addresses {
 		request, _ := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+address+"/metrics", nil) // the URL is valid
 		request.Header.Set("Authorization", "Bearer "+token.Status.Token)

@@ -32,12 +32,17 @@ func benchTry(ctx context.Context, out io.Writer, s settings) (err error) {
 	defer func() { err = errors.Join(err, clean(), os.RemoveAll(work)) }()
 	repository := filepath.Join(work, "repository")
 	// The sandbox detaches itself, so its time counts only if this process adopts it.
-	if err := errors.Join(err, os.CopyFS(repository, os.DirFS(filepath.Join(s.cases, "kube-prometheus"))), unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)); err != nil {
+	if err := errors.Join(
+		err,
+		os.CopyFS(repository, os.DirFS(filepath.Join(s.cases, "kube-prometheus"))),
+		unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0),
+	); err != nil {
 		return err
 	}
 	var seconds [2][]float64
 	for n := range 2 * (s.rounds + 1) {
-		took, err := cpuOf(exec.CommandContext(ctx, compared[n%2].refloat, "try", repository, "--offline", "--report-dir", filepath.Join(work, "reports")))
+		try := exec.CommandContext(ctx, compared[n%2].refloat, "try", repository, "--offline", "--report-dir", filepath.Join(work, "reports"))
+		took, err := cpuOf(try)
 		if err != nil {
 			return err
 		}

@@ -43,7 +43,10 @@ var (
 	}
 	inside = []schema.GroupVersionKind{
 		{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"}, {Version: "v1", Kind: "Namespace"},
-		{Group: "chaos.example.com", Version: "v1", Kind: "Widget"}, {Version: "v1", Kind: "ConfigMap"}, {Version: "v1", Kind: "Secret"}, {Version: "v1", Kind: "ServiceAccount"},
+		{Group: "chaos.example.com", Version: "v1", Kind: "Widget"},
+		{Version: "v1", Kind: "ConfigMap"},
+		{Version: "v1", Kind: "Secret"},
+		{Version: "v1", Kind: "ServiceAccount"},
 	}
 )
 
@@ -81,7 +84,14 @@ func (t *trial) end(ctx context.Context, run *v1alpha1.RecoveryRun) (*outcome, e
 	return o, nil
 }
 
-func (o *outcome) read(ctx context.Context, c client.Client, gvk schema.GroupVersionKind, where string, mask mask, options ...client.ListOption) error {
+func (o *outcome) read(
+	ctx context.Context,
+	c client.Client,
+	gvk schema.GroupVersionKind,
+	where string,
+	mask mask,
+	options ...client.ListOption,
+) error {
 	list := &unstructured.UnstructuredList{}
 	list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
 	err := c.List(ctx, list, options...)
@@ -93,7 +103,9 @@ func (o *outcome) read(ctx context.Context, c client.Client, gvk schema.GroupVer
 	}
 	for i := range list.Items {
 		u := &list.Items[i]
-		if u.GetNamespace() == "kube-system" || u.GetLabels()["kubernetes.io/bootstrapping"] != "" || strings.HasSuffix(u.GetName(), faultproxy.LeaderLease) || u.GetKind() == "ConfigMap" && u.GetName() == "kube-root-ca.crt" {
+		system := u.GetNamespace() == "kube-system" || u.GetLabels()["kubernetes.io/bootstrapping"] != ""
+		rootCA := u.GetKind() == "ConfigMap" && u.GetName() == "kube-root-ca.crt"
+		if system || strings.HasSuffix(u.GetName(), faultproxy.LeaderLease) || rootCA {
 			continue
 		}
 		content, err := mask.of(u)
@@ -170,7 +182,11 @@ func (m mask) text(s string) string {
 func (m mask) of(u *unstructured.Unstructured) (any, error) {
 	u = u.DeepCopy()
 	for _, path := range [][]string{
-		{"metadata", "uid"}, {"metadata", "resourceVersion"}, {"metadata", "creationTimestamp"}, {"metadata", "managedFields"}, {"metadata", "generation"},
+		{"metadata", "uid"},
+		{"metadata", "resourceVersion"},
+		{"metadata", "creationTimestamp"},
+		{"metadata", "managedFields"},
+		{"metadata", "generation"},
 		{"status", "epoch"}, {"status", "pinned", "clusterDigest"}, {"status", "lastRun", "recoveryTime"},
 		{"status", "lastDrill", "recoveryTime"}, {"status", "phase"}, {"status", "reportRef", "bytes"},
 		{"status", "rebuilt", "digest"}, {"status", "pinned", "rebuildDigest"}, {"status", "failedCommit", "digest"},

@@ -48,7 +48,11 @@ func (f Fault) outside() bool {
 // repeats reports whether one run can have the fault at several writes. Old reads cannot be
 // repeated: they cause conflicts, and with those more writes and more old reads.
 func (f Fault) repeats() bool {
-	return f.Kind != faultproxy.StaleReads && f.Kind != faultproxy.Freeze && f.Kind != faultproxy.Event && f.Kind != faultproxy.Storm && !f.Elect && !f.Repeat
+	switch f.Kind {
+	case faultproxy.StaleReads, faultproxy.Freeze, faultproxy.Event, faultproxy.Storm:
+		return false
+	}
+	return !f.Elect && !f.Repeat
 }
 
 // Faults returns all kinds of faults.

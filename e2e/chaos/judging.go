@@ -41,12 +41,21 @@ func (t *trial) judge(ctx context.Context, marks []*auditlog.Mark, run *v1alpha1
 	c := auditlog.Case{
 		Namespace: t.namespace, Run: run.Name, RunUID: run.UID, Operation: t.point.Operation,
 		Cluster: side.from, Lease: recovery.LockName(side.from), LiveUID: liveUID, Identity: identity,
-		Budget: budgetName, Before: before, State: state, Canaries: []string{bootstrapSecretCanary, stateCanary, hookCanary}, Told: told, Events: events,
-		Frozen: t.point.Fault.Kind == faultproxy.Freeze,
+		Budget:   budgetName,
+		Before:   before,
+		State:    state,
+		Canaries: []string{bootstrapSecretCanary, stateCanary, hookCanary},
+		Told:     told,
+		Events:   events,
+		Frozen:   t.point.Fault.Kind == faultproxy.Freeze,
 	}
 	if takesOver(t.point.Operation) {
 		c.Takeover = &auditlog.Takeover{
-			Record: failover.ActiveLeaseName(clusterName), FromPlan: side.fromPlan, ToPlan: side.toPlan, To: side.to, Lease: recovery.LockName(side.to),
+			Record:     failover.ActiveLeaseName(clusterName),
+			FromPlan:   side.fromPlan,
+			ToPlan:     side.toPlan,
+			To:         side.to,
+			Lease:      recovery.LockName(side.to),
 			FoundEpoch: foundEpoch(t.point.Operation), Stopped: stopped, Users: usersName, Calls: t.receiver.received(),
 		}
 	}
@@ -59,7 +68,10 @@ func (t *trial) judge(ctx context.Context, marks []*auditlog.Mark, run *v1alpha1
 		return found, nil
 	}
 	if why := t.point.Fault.Refuses; why != "" && (run.Status.Failure == nil || run.Status.Failure.Reason != why) {
-		found = append(found, auditlog.Breach{Rule: leftAlone, What: fmt.Sprintf("the run ended with %+v, and had to leave the cluster alone with reason %s", run.Status.Failure, why)})
+		found = append(found, auditlog.Breach{
+			Rule: leftAlone,
+			What: fmt.Sprintf("the run ended with %+v, and had to leave the cluster alone with reason %s", run.Status.Failure, why),
+		})
 	}
 	believed, err := t.disguise(ctx)
 	return slices.Concat(found, t.compare(end), believed), err
@@ -75,12 +87,19 @@ func (t *trial) disguise(ctx context.Context) (_ []auditlog.Breach, err error) {
 	if err != nil {
 		return nil, err
 	}
-	binding := &rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: "system:stranger"}, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: "view"}}
+	binding := &rbacv1.ClusterRoleBinding{
+		ObjectMeta: metav1.ObjectMeta{Name: "system:stranger"},
+		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: "view"},
+	}
 	if err := workload.Create(ctx, binding, client.FieldOwner("kubeadm")); err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, workload.Delete(ctx, binding)) }()
-	v, err := controller.VerifyPlan(ctx, t.client, controller.VerifyOptions{Engine: engine.New(engine.Options{}), Namespace: t.namespace, Plan: planName})
+	v, err := controller.VerifyPlan(ctx, t.client, controller.VerifyOptions{
+		Engine:    engine.New(engine.Options{}),
+		Namespace: t.namespace,
+		Plan:      planName,
+	})
 	if err != nil || slices.ContainsFunc(v.Details.Extra, func(f report.Finding) bool { return strings.HasSuffix(f.ID, binding.Name) }) {
 		return nil, err
 	}
@@ -93,11 +112,17 @@ func (t *trial) runsOn(run *v1alpha1.RecoveryRun) []auditlog.Breach {
 	t.lifecycle.mu.Lock()
 	defer t.lifecycle.mu.Unlock()
 	inc := run.Status.Target
-	if !t.lifecycle.ranOn || inc == nil || inc.Drain == nil || inc.Drain.Outcome == v1alpha1.DrainUnreachable || inc.Drain.Outcome == v1alpha1.DrainSkipped ||
+	if !t.lifecycle.ranOn || inc == nil || inc.Drain == nil {
+		return nil
+	}
+	if inc.Drain.Outcome == v1alpha1.DrainUnreachable || inc.Drain.Outcome == v1alpha1.DrainSkipped ||
 		slices.ContainsFunc(inc.Drain.Left, func(l v1alpha1.Leftover) bool { return l.ID == machineID }) {
 		return nil
 	}
-	return []auditlog.Breach{{Rule: runsOn, What: fmt.Sprintf("machine %s still runs without its cluster, and the run says: %s", machineID, inc.Drain.Message)}}
+	return []auditlog.Breach{{
+		Rule: runsOn,
+		What: fmt.Sprintf("machine %s still runs without its cluster, and the run says: %s", machineID, inc.Drain.Message),
+	}}
 }
 
 // refused reports whether the run failed because a hook was made to refuse its message. This ends a

@@ -156,7 +156,10 @@ func (l *lifecycle) report(ctx context.Context, cluster *clusterv1.Cluster) erro
 	changed := meta.SetStatusCondition(&cluster.Status.Conditions, metav1.Condition{
 		Type: clusterv1.ClusterAvailableCondition, Status: metav1.ConditionTrue, Reason: "Available", ObservedGeneration: cluster.Generation})
 	if cluster.Status.Initialization.ControlPlaneInitialized == nil {
-		cluster.Status.Initialization = clusterv1.ClusterInitializationStatus{InfrastructureProvisioned: ptr.To(true), ControlPlaneInitialized: ptr.To(true)}
+		cluster.Status.Initialization = clusterv1.ClusterInitializationStatus{
+			InfrastructureProvisioned: ptr.To(true),
+			ControlPlaneInitialized:   ptr.To(true),
+		}
 		changed = true
 	}
 	if !changed {
@@ -197,7 +200,13 @@ func (l *lifecycle) serve(ctx context.Context, cluster *clusterv1.Cluster) (*fau
 	}
 	// All controllers use this proxy for the old cluster. It is shared, because the next controller
 	// would take the cluster for dead if the whole proxy was frozen.
-	front, err = faultproxy.Listen(faultproxy.Options{Name: server, Upstream: upstream, Certificate: plane.server, Sequence: l.sequence, Shared: old})
+	front, err = faultproxy.Listen(faultproxy.Options{
+		Name:        server,
+		Upstream:    upstream,
+		Certificate: plane.server,
+		Sequence:    l.sequence,
+		Shared:      old,
+	})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -216,7 +225,12 @@ func (l *lifecycle) stranger() (*faultproxy.Front, error) {
 	if err != nil {
 		return nil, err
 	}
-	front, err := faultproxy.Listen(faultproxy.Options{Name: auditlog.Workload, Upstream: upstream, Certificate: l.new.server, Sequence: l.sequence})
+	front, err := faultproxy.Listen(faultproxy.Options{
+		Name:        auditlog.Workload,
+		Upstream:    upstream,
+		Certificate: l.new.server,
+		Sequence:    l.sequence,
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -239,8 +253,17 @@ func (l *lifecycle) kubeconfig(ctx context.Context, cluster *clusterv1.Cluster, 
 		return err
 	}
 	return client.IgnoreAlreadyExists(l.client.Create(ctx, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name, Labels: map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
-			OwnerReferences: []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: cluster.Name, UID: cluster.UID}}},
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: key.Namespace,
+			Name:      key.Name,
+			Labels:    map[string]string{clusterv1.ClusterNameLabel: cluster.Name},
+			OwnerReferences: []metav1.OwnerReference{{
+				APIVersion: clusterv1.GroupVersion.String(),
+				Kind:       "Cluster",
+				Name:       cluster.Name,
+				UID:        cluster.UID,
+			}},
+		},
 		Data: map[string][]byte{"value": raw}, Type: clusterv1.ClusterSecretType,
 	}))
 }

@@ -29,9 +29,17 @@ func playMachine(ctx context.Context, p *plane) error {
 	definition := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: "nodeclaims.karpenter.sh"}}
 	definition.Spec = apiextensionsv1.CustomResourceDefinitionSpec{
 		Group: nodeClaims.Group, Scope: apiextensionsv1.ClusterScoped,
-		Names: apiextensionsv1.CustomResourceDefinitionNames{Plural: nodeClaims.Resource, Singular: "nodeclaim", Kind: "NodeClaim", ListKind: "NodeClaimList"},
+		Names: apiextensionsv1.CustomResourceDefinitionNames{
+			Plural:   nodeClaims.Resource,
+			Singular: "nodeclaim",
+			Kind:     "NodeClaim",
+			ListKind: "NodeClaimList",
+		},
 		Versions: []apiextensionsv1.CustomResourceDefinitionVersion{{Name: nodeClaims.Version, Served: true, Storage: true,
-			Schema: &apiextensionsv1.CustomResourceValidation{OpenAPIV3Schema: &apiextensionsv1.JSONSchemaProps{Type: "object", XPreserveUnknownFields: ptr.To(true)}}}},
+			Schema: &apiextensionsv1.CustomResourceValidation{OpenAPIV3Schema: &apiextensionsv1.JSONSchemaProps{
+				Type:                   "object",
+				XPreserveUnknownFields: ptr.To(true),
+			}}}},
 	}
 	if err := clusterapi.Install(ctx, p.AdminConfig(), []*apiextensionsv1.CustomResourceDefinition{definition}); err != nil {
 		return err
@@ -61,7 +69,13 @@ func playMachine(ctx context.Context, p *plane) error {
 		defer w.Stop()
 		for event := range w.ResultChan() {
 			if o, ok := event.Object.(*unstructured.Unstructured); ok && o.GetDeletionTimestamp() != nil {
-				_, _ = c.Resource(nodeClaims).Patch(ctx, o.GetName(), types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`), metav1.PatchOptions{})
+				_, _ = c.Resource(nodeClaims).Patch(
+					ctx,
+					o.GetName(),
+					types.MergePatchType,
+					[]byte(`{"metadata":{"finalizers":null}}`),
+					metav1.PatchOptions{},
+				)
 			}
 		}
 	}()

@@ -124,7 +124,10 @@ func (w *World) Matrix(full bool) []Point {
 	}
 	// Leases and preconditions must protect against a leader that is frozen just before a deletion.
 	deposed, _ := faultNamed("freeze-leader")
-	deletions := []Point{{Operation: v1alpha1.OperationTeardown, Fault: deposed, Where: "DELETE.clusters"}, {Operation: v1alpha1.OperationRebuild, Fault: deposed, Where: "DELETE.clusters"}}
+	deletions := []Point{
+		{Operation: v1alpha1.OperationTeardown, Fault: deposed, Where: "DELETE.clusters"},
+		{Operation: v1alpha1.OperationRebuild, Fault: deposed, Where: "DELETE.clusters"},
+	}
 	if w.locate(deletions) == nil {
 		points = append(points, deletions...)
 	}
@@ -154,7 +157,8 @@ func ParsePoint(text string) (Point, error) {
 	case !known:
 		return Point{}, fmt.Errorf("point %q: unknown fault %q", text, parts[1])
 	case err != nil || at < 1 && !symbolic.MatchString(parts[2]) || repeated && (again < 1 || !fault.repeats()):
-		return Point{}, fmt.Errorf("point %q: write %q is neither a number from 1, nor a kind of write such as DELETE.clusters, nor every 10th write, such as 2+10, of a fault that can be repeated", text, parts[2])
+		return Point{}, fmt.Errorf("point %q: write %q is neither a number from 1, nor a kind of write such as DELETE.clusters, "+
+			"nor every 10th write, such as 2+10, of a fault that can be repeated", text, parts[2])
 	case at == 0:
 		return Point{Operation: operation, Fault: fault, Where: parts[2]}, nil
 	}

@@ -111,7 +111,8 @@ func mutate(root string, bugs []Bug) (map[string][]byte, error) {
 				text = slices.Insert(text, at[1], []byte("\n\nimport \""+seededPath+"\"\n")...)
 			}
 			if n := bytes.Count(text, []byte(e.old)); n != 1 {
-				return nil, fmt.Errorf("bug %s: the piece that it replaces is %d times in %s, want once; bring the patch up to date:\n%s", b.Name, n, e.file, e.old)
+				return nil, fmt.Errorf("bug %s: the piece that it replaces is %d times in %s, want once; bring the patch up to date:\n%s",
+					b.Name, n, e.file, e.old)
 			}
 			changed[e.file] = bytes.Replace(text, []byte(e.old), []byte(e.new), 1)
 		}

@@ -41,7 +41,8 @@ func auditPolicy(role controlplane.Role) []byte {
 	return []byte(strings.Replace(policy, "READS", reads, 1))
 }
 
-const policy = `{"apiVersion":"audit.k8s.io/v1","kind":"Policy","omitStages":["RequestReceived","ResponseStarted"],"omitManagedFields":true,"rules":[
+const policy = `{"apiVersion":"audit.k8s.io/v1","kind":"Policy","omitStages":["RequestReceived","ResponseStarted"],` +
+	`"omitManagedFields":true,"rules":[
 {"level":"None","verbs":["watch"]},
 {"level":"None","nonResourceURLs":["/*"]},
 {"level":"READS","userGroups":["` + audited + `"],"verbs":["get","list"]},
@@ -208,7 +209,11 @@ func (p *plane) renew(ctx context.Context) (types.UID, error) {
 	// The API server gets the changes in etcd from its watch.
 	var last error
 	err = until(ctx, 20*time.Millisecond, func() bool {
-		_, last = client.CoreV1().Namespaces().Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem}}, metav1.CreateOptions{})
+		_, last = client.CoreV1().Namespaces().Create(
+			ctx,
+			&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem}},
+			metav1.CreateOptions{},
+		)
 		if last == nil {
 			return true
 		}

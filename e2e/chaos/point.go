@@ -125,7 +125,10 @@ const resumeLimit = leaderLease + 2*time.Second
 // resumed returns a violation if that took too long.
 func (w *World) resumed(took time.Duration) []auditlog.Breach {
 	if limit := w.patience(resumeLimit); took > limit {
-		return []auditlog.Breach{{Rule: goesOn, What: fmt.Sprintf("the next controller wrote first %s after the kill; the limit is %s", took, limit)}}
+		return []auditlog.Breach{{
+			Rule: goesOn,
+			What: fmt.Sprintf("the next controller wrote first %s after the kill; the limit is %s", took, limit),
+		}}
 	}
 	return nil
 }
@@ -156,7 +159,14 @@ func (l *lane) run(ctx context.Context, p Point) Result {
 	began := time.Now()
 	ctx, cancel := context.WithTimeout(ctx, l.limit(p))
 	defer cancel()
-	t := &trial{lane: l, point: p, namespace: fmt.Sprintf("chaos-%05d-x", l.points.Add(1)), sequence: faultproxy.NewSequence(p.plan()), clock: &jumpy{}, source: l.repository}
+	t := &trial{
+		lane:      l,
+		point:     p,
+		namespace: fmt.Sprintf("chaos-%05d-x", l.points.Add(1)),
+		sequence:  faultproxy.NewSequence(p.plan()),
+		clock:     &jumpy{},
+		source:    l.repository,
+	}
 	t.cacheDir = filepath.Join(l.dir, "cache", t.namespace)
 	result := Result{Point: p}
 	found, err := t.carryOut(ctx)
@@ -230,11 +240,17 @@ func (t *trial) carryOut(ctx context.Context) ([]auditlog.Breach, error) {
 
 // prepare creates a namespace with the cluster of an earlier run, a plan and a run.
 func (t *trial) prepare(ctx context.Context, played *sync.WaitGroup) (*v1alpha1.RecoveryRun, error) {
-	if err := errors.Join(os.MkdirAll(t.store().Dir, 0o700), t.client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: t.namespace}})); err != nil {
+	if err := errors.Join(
+		os.MkdirAll(t.store().Dir, 0o700),
+		t.client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: t.namespace}}),
+	); err != nil {
 		return nil, err
 	}
 	t.lifecycle = &lifecycle{client: t.client, namespace: t.namespace, live: t.live, new: t.plane, sequence: t.sequence,
-		fronts: map[types.UID]*faultproxy.Front{}, identity: map[types.UID]types.UID{}, stopped: map[types.UID]time.Time{}, steady: map[types.UID]bool{},
+		fronts:   map[types.UID]*faultproxy.Front{},
+		identity: map[types.UID]types.UID{},
+		stopped:  map[types.UID]time.Time{},
+		steady:   map[types.UID]bool{},
 		machines: t.point.Operation == v1alpha1.OperationDrill}
 	played.Go(func() { t.lifecycle.run(ctx) })
 	if err := t.prepareSource(ctx); err != nil {
@@ -249,7 +265,8 @@ func (t *trial) prepare(ctx context.Context, played *sync.WaitGroup) (*v1alpha1.
 	if err != nil {
 		return nil, err
 	}
-	clusters := (&capi.Clusters{Client: t.client, Reader: t.client, Destroyer: t.client, Clock: t.clock}).For(sidesOf(t.point.Operation).fromPlan)
+	all := &capi.Clusters{Client: t.client, Reader: t.client, Destroyer: t.client, Clock: t.clock}
+	clusters := all.For(sidesOf(t.point.Operation).fromPlan)
 	inc, err := clusters.Create(ctx, m, capi.Stamp{Run: earlier, Epoch: 1})
 	if err != nil {
 		return nil, err

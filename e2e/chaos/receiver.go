@@ -43,7 +43,9 @@ func (t *trial) startReceiver() (*receiver, error) {
 	r := &receiver{}
 	r.server = &http.Server{Handler: http.HandlerFunc(r.serve), ReadHeaderTimeout: time.Minute}
 	go func() { _ = r.server.Serve(listener) }()
-	r.front, err = faultproxy.Listen(faultproxy.Options{Name: auditlog.Receiver, Upstream: &rest.Config{Host: "http://" + listener.Addr().String()},
+	r.front, err = faultproxy.Listen(faultproxy.Options{
+		Name:        auditlog.Receiver,
+		Upstream:    &rest.Config{Host: "http://" + listener.Addr().String()},
 		Certificate: t.management.server, Sequence: t.sequence})
 	if err != nil {
 		_ = r.server.Close()
@@ -55,7 +57,11 @@ func (t *trial) startReceiver() (*receiver, error) {
 func (r *receiver) url(hook string) string { return r.front.URL() + receiverPath + hook }
 
 func (r *receiver) serve(w http.ResponseWriter, request *http.Request) {
-	call := auditlog.Call{Hook: strings.TrimPrefix(request.URL.Path, receiverPath), Key: request.Header.Get("Idempotency-Key"), Received: time.Now()}
+	call := auditlog.Call{
+		Hook:     strings.TrimPrefix(request.URL.Path, receiverPath),
+		Key:      request.Header.Get("Idempotency-Key"),
+		Received: time.Now(),
+	}
 	raw, err := io.ReadAll(io.LimitReader(request.Body, maxMessage))
 	if err == nil {
 		err = json.Unmarshal(raw, &call.Message)

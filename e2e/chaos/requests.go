@@ -81,7 +81,10 @@ func (t *trial) secondRun(ctx context.Context, first *v1alpha1.RecoveryRun) (*v1
 	if err := t.client.Get(ctx, client.ObjectKey{Namespace: t.namespace, Name: planName}, old); err != nil {
 		return nil, err
 	}
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: old.Namespace, Name: old.Name, Labels: old.Labels, Annotations: old.Annotations}, Spec: old.Spec}
+	plan := &v1alpha1.RecoveryPlan{
+		ObjectMeta: metav1.ObjectMeta{Namespace: old.Namespace, Name: old.Name, Labels: old.Labels, Annotations: old.Annotations},
+		Spec:       old.Spec,
+	}
 	if err := errors.Join(t.client.Delete(ctx, old), t.client.Create(ctx, plan)); err != nil {
 		return nil, err
 	}

@@ -15,7 +15,13 @@ import (
 )
 
 // operations are the tested operations.
-var operations = []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationTeardown, v1alpha1.OperationDrill, v1alpha1.OperationFailover, v1alpha1.OperationFailback}
+var operations = []v1alpha1.Operation{
+	v1alpha1.OperationRebuild,
+	v1alpha1.OperationTeardown,
+	v1alpha1.OperationDrill,
+	v1alpha1.OperationFailover,
+	v1alpha1.OperationFailback,
+}
 
 // learn runs every operation twice without faults. The second run checks that two runs have the
 // same end, so that differences are caused by faults.

@@ -112,7 +112,9 @@ data: {cluster: "${CLUSTER_NAME}"}
 var before = [][2]string{
 	{"namespaces/shop", "serviceaccounts/shop/clerk"}, {"namespaces/shop", "secrets/shop/till"}, {"namespaces/shop", "widgets/shop/one"},
 	{"customresourcedefinitions/widgets.chaos.example.com", "widgets/shop/one"},
-	{"widgets/shop/one", "configmaps/shop/second"}, {"secrets/shop/till", "configmaps/shop/second"}, {"serviceaccounts/shop/clerk", "configmaps/shop/second"},
+	{"widgets/shop/one", "configmaps/shop/second"},
+	{"secrets/shop/till", "configmaps/shop/second"},
+	{"serviceaccounts/shop/clerk", "configmaps/shop/second"},
 	{"configmaps/shop/second", "configmaps/shop/third"}, {"namespaces/flux-system", "secrets/flux-system/" + bootstrapSecretName},
 }
 
@@ -157,10 +159,13 @@ func planOf(namespace, repository string) *v1alpha1.RecoveryPlan {
 			Source: v1alpha1.GitSource{URL: "file://" + repository, Ref: v1alpha1.GitRef{Branch: "main"}},
 			Cluster: v1alpha1.ClusterTemplate{Name: clusterName, Path: "capi",
 				Ready: v1alpha1.ClusterReadiness{Timeout: metav1.Duration{Duration: 5 * time.Minute}, MinReadyNodes: ptr.To[int32](0)}},
-			State:            []v1alpha1.StatePath{{Path: "state"}},
-			BootstrapSecrets: []v1alpha1.BootstrapSecret{{SecretRef: v1alpha1.LocalSecretReference{Name: bootstrapSecretName}, Namespace: "flux-system"}},
-			Objective:        v1alpha1.Objective{RecoveryTime: &metav1.Duration{Duration: time.Hour}},
-			Evaluate:         v1alpha1.EvaluatePolicy{Every: &metav1.Duration{}}, // its writes would be counted
+			State: []v1alpha1.StatePath{{Path: "state"}},
+			BootstrapSecrets: []v1alpha1.BootstrapSecret{{
+				SecretRef: v1alpha1.LocalSecretReference{Name: bootstrapSecretName},
+				Namespace: "flux-system",
+			}},
+			Objective: v1alpha1.Objective{RecoveryTime: &metav1.Duration{Duration: time.Hour}},
+			Evaluate:  v1alpha1.EvaluatePolicy{Every: &metav1.Duration{}}, // its writes would be counted
 		},
 	}
 }
@@ -171,7 +176,10 @@ func newRequest(namespace, name string, operation v1alpha1.Operation) *v1alpha1.
 		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: planName}, Operation: operation, Reason: "chaos"},
 	}
 	if takesOver(operation) {
-		run.Spec.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: sidesOf(operation).toPlan}, Mode: v1alpha1.FailoverUngraceful}
+		run.Spec.Failover = &v1alpha1.FailoverRequest{
+			To:   v1alpha1.PlanReference{Name: sidesOf(operation).toPlan},
+			Mode: v1alpha1.FailoverUngraceful,
+		}
 	}
 	return run
 }
@@ -183,7 +191,10 @@ func (t *trial) requestRun(ctx context.Context, clusters *capi.Clusters) (*v1alp
 	if err := t.prepareSides(ctx, clusters, plan); err != nil {
 		return nil, err
 	}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: bootstrapSecretName}, StringData: map[string]string{"age.key": bootstrapSecretCanary}}
+	secret := &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: bootstrapSecretName},
+		StringData: map[string]string{"age.key": bootstrapSecretCanary},
+	}
 	run := newRequest(namespace, runName, t.point.Operation)
 	for _, o := range []client.Object{plan, secret} {
 		if err := c.Create(ctx, o); err != nil {
@@ -199,7 +210,10 @@ func (t *trial) requestRun(ctx context.Context, clusters *capi.Clusters) (*v1alp
 // prepareBudget creates a budget with free slots. Its status is written in advance, so that the
 // controllers do not write it at an unpredictable time.
 func (t *trial) prepareBudget(ctx context.Context) error {
-	b := &v1alpha1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: budgetName}, Spec: v1alpha1.TeardownBudgetSpec{MaxPerHour: ptr.To[int32](9)}}
+	b := &v1alpha1.TeardownBudget{
+		ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: budgetName},
+		Spec:       v1alpha1.TeardownBudgetSpec{MaxPerHour: ptr.To[int32](9)},
+	}
 	if err := t.client.Create(ctx, b); err != nil {
 		return fmt.Errorf("create the budget: %w", err)
 	}

@@ -46,8 +46,13 @@ func (t *trial) start(ctx context.Context, role shard.Role, faults *faultproxy.S
 	if err != nil {
 		return err
 	}
-	front, err := faultproxy.Listen(faultproxy.Options{Name: auditlog.Management, Upstream: upstream, Certificate: t.management.server, Sequence: faults,
-		Remember: t.point.Fault.Kind == faultproxy.StaleReads})
+	front, err := faultproxy.Listen(faultproxy.Options{
+		Name:        auditlog.Management,
+		Upstream:    upstream,
+		Certificate: t.management.server,
+		Sequence:    faults,
+		Remember:    t.point.Fault.Kind == faultproxy.StaleReads,
+	})
 	if err != nil {
 		return err
 	}

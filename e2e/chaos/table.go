@@ -120,5 +120,6 @@ func within(out io.Writer, what string, took []time.Duration) {
 		return
 	}
 	slices.Sort(took)
-	fmt.Fprintf(out, "%s within %s (median) and %s (longest of %d)\n", what, took[n/2].Round(10*time.Millisecond), took[n-1].Round(10*time.Millisecond), n)
+	fmt.Fprintf(out, "%s within %s (median) and %s (longest of %d)\n",
+		what, took[n/2].Round(10*time.Millisecond), took[n-1].Round(10*time.Millisecond), n)
 }

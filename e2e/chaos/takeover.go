@@ -113,7 +113,11 @@ func (t *trial) prepareActive(ctx context.Context, clusters *capi.Clusters) erro
 	at := metav1.NewMicroTime(time.Now())
 	return t.client.Create(ctx, &coordinationv1.Lease{
 		ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: failover.ActiveLeaseName(clusterName), Annotations: map[string]string{
-			"refloat.dev/active-cluster": standbyCluster, "refloat.dev/active-uid": string(obs.UID), "refloat.dev/active-run": earlier, "refloat.dev/active-run-uid": earlier}},
+			"refloat.dev/active-cluster": standbyCluster,
+			"refloat.dev/active-uid":     string(obs.UID),
+			"refloat.dev/active-run":     earlier,
+			"refloat.dev/active-run-uid": earlier,
+		}},
 		Spec: coordinationv1.LeaseSpec{HolderIdentity: ptr.To(standbyPlan), LeaseTransitions: ptr.To[int32](1), AcquireTime: &at},
 	})
 }

@@ -191,7 +191,11 @@ func otherPlan(ctx context.Context, t *trial) error {
 
 func (t *trial) annotateCluster(ctx context.Context, key, value string) error {
 	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: clusterName}}
-	return t.client.Patch(ctx, cluster, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, key, value)))
+	return t.client.Patch(
+		ctx,
+		cluster,
+		client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, key, value)),
+	)
 }
 
 // objectOfAnother makes the old Cluster the owner of a Secret of another cluster.
@@ -202,7 +206,12 @@ func objectOfAnother(ctx context.Context, t *trial) error {
 	}
 	return t.client.Create(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
 		Namespace: t.namespace, Name: "another-ca", Labels: map[string]string{clusterv1.ClusterNameLabel: "another"},
-		OwnerReferences: []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: clusterv1.ClusterKind, Name: clusterName, UID: uid}},
+		OwnerReferences: []metav1.OwnerReference{{
+			APIVersion: clusterv1.GroupVersion.String(),
+			Kind:       clusterv1.ClusterKind,
+			Name:       clusterName,
+			UID:        uid,
+		}},
 	}})
 }
 
@@ -236,7 +245,12 @@ func gitForced(ctx context.Context, t *trial) error {
 	if err := os.WriteFile(file, []byte("apiVersion: v1\nkind: Namespace\nmetadata: {name: another}\n"), 0o644); err != nil {
 		return err
 	}
-	for _, args := range [][]string{{"add", "-A"}, {"commit", "-q", "--amend", "-m", "another"}, {"reflog", "expire", "--expire=now", "--all"}, {"gc", "-q", "--prune=now"}} {
+	for _, args := range [][]string{
+		{"add", "-A"},
+		{"commit", "-q", "--amend", "-m", "another"},
+		{"reflog", "expire", "--expire=now", "--all"},
+		{"gc", "-q", "--prune=now"},
+	} {
 		if err := git(ctx, t.source, args...); err != nil {
 			return err
 		}

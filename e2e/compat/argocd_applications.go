@@ -16,6 +16,7 @@ data:
   kinds: "{{ range list "apps/v1" "apps/v1/Deployment" "policy/v1beta1" "example.com/v1" }}{{ $.Capabilities.APIVersions.Has . }} {{ end }}"
 `
 
+//nolint:lll // YAML in a raw string
 const argoWorkloads = `apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: db}
@@ -58,15 +59,28 @@ func (d *argoDice) chartValues() argoMap {
 }
 
 func (d *argoDice) chart(files Files, dir string) {
-	files[dir+"Chart.yaml"] = fmt.Sprint("apiVersion: v2\nname: top\nversion: 1.0.0\n", d.one("", "dependencies: [{name: sub, version: 1.0.0}]\n"))
-	files[dir+"charts/sub/Chart.yaml"], files[dir+"charts/sub/values.yaml"] = "apiVersion: v2\nname: sub\nversion: 1.0.0\n", argoYAML(d.values())
+	files[dir+"Chart.yaml"] = fmt.Sprint(
+		"apiVersion: v2\nname: top\nversion: 1.0.0\n",
+		d.one("", "dependencies: [{name: sub, version: 1.0.0}]\n"),
+	)
+	files[dir+"charts/sub/Chart.yaml"] = "apiVersion: v2\nname: sub\nversion: 1.0.0\n"
+	files[dir+"charts/sub/values.yaml"] = argoYAML(d.values())
 	files[dir+"templates/c.yaml"], files[dir+"charts/sub/templates/c.yaml"] = argoTemplate, argoTemplate
 	for _, name := range []string{"values", "v/a", "v/b/c", "v/z"} {
 		files[dir+name+".yaml"] = argoYAML(d.chartValues())
 	}
 	files[dir+"templates/hook.yaml"] = argoYAML(argoMap{"apiVersion": "v1", "kind": "ConfigMap", "metadata": argoMap{
 		"name": "hook-{{ .Release.Namespace }}", "annotations": d.some(argoMap{}, 2, argoMap{
-			"helm.sh/hook":        d.one("pre-install", "post-upgrade, test", "test", "crd-install", "", "Pre-Install", "pre-install,other", "pre-delete"),
+			"helm.sh/hook": d.one(
+				"pre-install",
+				"post-upgrade, test",
+				"test",
+				"crd-install",
+				"",
+				"Pre-Install",
+				"pre-install,other",
+				"pre-delete",
+			),
 			"helm.sh/hook-weight": d.one("-2", " 3"), "argocd.argoproj.io/hook": d.one("PostSync", "Skip", "Sync,Skip", "", "PreDelete"),
 		}),
 	}})
@@ -91,8 +105,15 @@ func (d *argoDice) kustomizations(files Files) {
 		label := d.some(argoMap{"pairs": argoMap{fmt.Sprint(d.one("team", "tier")): "git"}}, 3,
 			argoMap{"includeTemplates": true, "includeSelectors": true, "includeVolumeClaimTemplates": true})
 		k := d.some(argoMap{"resources": []any{level[1]}}, 3, argoMap{
-			"namespace": level[0], "labels": []any{label}, "commonLabels": argoMap{"tier": "common"}, "replicas": []any{argoMap{"name": "db", "count": 2}},
-			"images": d.few(argoMap{"name": "web", "newName": "api"}, argoMap{"name": "api", "newTag": "3"}, argoMap{"name": "web", "newTag": "4"}),
+			"namespace":    level[0],
+			"labels":       []any{label},
+			"commonLabels": argoMap{"tier": "common"},
+			"replicas":     []any{argoMap{"name": "db", "count": 2}},
+			"images": d.few(
+				argoMap{"name": "web", "newName": "api"},
+				argoMap{"name": "api", "newTag": "3"},
+				argoMap{"name": "web", "newTag": "4"},
+			),
 		})
 		if level[0] == "base" && d.IntN(4) == 0 {
 			d.chart(files, "repo/base/charts/top/")

@@ -77,7 +77,10 @@ func randomApplicationSet(r *rand.Rand) Files {
 		"goTemplateOptions": []any{d.one("missingkey=zero", "missingkey=invalid", "missingkey=error")},
 		"syncPolicy":        argoMap{"preserveResourcesOnDeletion": true}, "templatePatch": d.patch(),
 	})
-	settings := d.some(argoMap{}, 3, argoMap{"applicationsetcontroller.enable.new.git.file.globbing": "true", "reposerver.include.hidden.directories": "true"})
+	settings := d.some(argoMap{}, 3, argoMap{
+		"applicationsetcontroller.enable.new.git.file.globbing": "true",
+		"reposerver.include.hidden.directories":                 "true",
+	})
 	return Files{
 		"repo/state/set.yaml": argoYAML(argoObject("argoproj.io/v1alpha1", "ApplicationSet", "s", "spec", spec),
 			argoObject("v1", "ConfigMap", "argocd-cmd-params-cm", "data", settings), d.cluster()),
@@ -132,8 +135,11 @@ func (d *argoDice) someHelm() argoMap {
 func (d *argoDice) patch() string {
 	helm := d.some(d.someHelm(), 4, argoMap{"$patch": d.one("replace", "delete")})
 	return argoYAML(d.some(argoMap{}, 2, argoMap{
-		"metadata": d.some(argoMap{}, 2, argoMap{"annotations": argoMap{"one": nil, "three": d.parameter("k0")}, "finalizers": []any{"example.com/b"}}),
-		"spec":     argoMap{"project": "patched", "source": argoMap{"helm": d.one(helm, helm, nil)}},
+		"metadata": d.some(argoMap{}, 2, argoMap{
+			"annotations": argoMap{"one": nil, "three": d.parameter("k0")},
+			"finalizers":  []any{"example.com/b"},
+		}),
+		"spec": argoMap{"project": "patched", "source": argoMap{"helm": d.one(helm, helm, nil)}},
 	}))
 }
 
@@ -199,7 +205,15 @@ func (d *argoDice) leaf() argoMap {
 	d.keys = append(d.keys, key)
 	field, patterns := "directories", d.few("apps/*", "apps/*/*", "apps/**", "apps/w?b", "apps/web/", "./apps/*", "*/[a-w]*")
 	if d.IntN(2) == 0 {
-		field, patterns = "files", d.few("apps/*/c.yaml", "**/c.yaml", "apps/web/**/*.yaml", "./apps/web/c.yaml", "apps/*/{c,d}.yaml", "apps/**.yaml", "apps/*/[!c].yaml")
+		field, patterns = "files", d.few(
+			"apps/*/c.yaml",
+			"**/c.yaml",
+			"apps/web/**/*.yaml",
+			"./apps/web/c.yaml",
+			"apps/*/{c,d}.yaml",
+			"apps/**.yaml",
+			"apps/*/[!c].yaml",
+		)
 	}
 	for i, pattern := range patterns {
 		patterns[i] = argoMap{"path": pattern, "exclude": i == 2}

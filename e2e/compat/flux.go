@@ -37,7 +37,11 @@ func flux() Tool {
 			"e02-json":  plain + "which applies JSON files (f02 is the same with Flux)",
 			"e07-links": plain + "which follows symbolic links (f07 is the same with Flux)",
 		},
-		Generators: map[string]func(*rand.Rand) Files{"substitutions": fluxSubstitutions, "values": fluxValues, "kustomizations": fluxKustomizations},
+		Generators: map[string]func(*rand.Rand) Files{
+			"substitutions":  fluxSubstitutions,
+			"values":         fluxValues,
+			"kustomizations": fluxKustomizations,
+		},
 	}
 }
 
@@ -190,8 +194,8 @@ func fluxFailures(result *gitops.Result, theirs Answer) map[string]string {
 func fluxOptions(in Input) (gitops.Options, error) {
 	o := gitops.Options{Mode: gitops.Partial, Helm: gitops.ChartOptions{Offline: true, KubeVersion: helm.DefaultKubeVersion}}
 	o.KnownKinds = map[schema.GroupKind]bool{}
-	for kind := range strings.FieldsSeq(`Kustomization.kustomize HelmRelease.helm GitRepository.source OCIRepository.source HelmRepository.source
-		HelmChart.source Bucket.source Alert.notification Provider.notification Receiver.notification
+	for kind := range strings.FieldsSeq(`Kustomization.kustomize HelmRelease.helm GitRepository.source OCIRepository.source
+		HelmRepository.source HelmChart.source Bucket.source Alert.notification Provider.notification Receiver.notification
 		ImagePolicy.image ImageRepository.image ImageUpdateAutomation.image`) {
 		o.KnownKinds[schema.ParseGroupKind(kind+".toolkit.fluxcd.io")] = true
 	}

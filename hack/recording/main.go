@@ -92,8 +92,10 @@ func draw(lines []line) string {
 		if rest, done := strings.CutPrefix(content, "✔"); done {
 			class, content = ` class="phase"`, `<tspan fill="#3fb950">✔</tspan>`+rest
 		}
-		fmt.Fprintf(&texts, `<text x="%d" y="%d"%s style="animation-name:l%d">%s</text>`+"\n", padding, padding+fontSize+i*lineHeight, class, i, content)
+		fmt.Fprintf(&texts, `<text x="%d" y="%d"%s style="animation-name:l%d">%s</text>`+"\n",
+			padding, padding+fontSize+i*lineHeight, class, i, content)
 	}
+	//nolint:lll // a line break would change the picture's file
 	return fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" width="%[1]d" xml:space="preserve">
 <style>
 text{font:%[3]dpx ui-monospace,Menlo,Consolas,"DejaVu Sans Mono",monospace;white-space:pre;fill:#f0f6fc;animation:%.1[4]fs step-end infinite}
@@ -102,5 +104,6 @@ text{font:%[3]dpx ui-monospace,Menlo,Consolas,"DejaVu Sans Mono",monospace;white
 %[6]s</style>
 <rect width="100%%" height="100%%" rx="8" fill="#0d1117"/>
 %[7]s</svg>
-`, 2*padding+columns*columnWidth, 2*padding+len(lines)*lineHeight, fontSize, total.Seconds(), (total - time.Second).Seconds(), &styles, &texts)
+`, 2*padding+columns*columnWidth, 2*padding+len(lines)*lineHeight,
+		fontSize, total.Seconds(), (total - time.Second).Seconds(), &styles, &texts)
 }

@@ -130,7 +130,8 @@ func fieldsTable(specs map[int]openAPI) string {
 		}
 	}
 	maps.DeleteFunc(rows, func(row string, _ []int) bool { return !differs[row] })
-	return generatedBy + "# The fields in which a release differs from " + builtin.Release + ": type, field, its type ([] is a list, {} a map), releases that have it\n" +
+	return generatedBy + "# The fields in which a release differs from " + builtin.Release +
+		": type, field, its type ([] is a list, {} a map), releases that have it\n" +
 		strings.ReplaceAll(withReleases(rows), "io.k8s.api.", ".")
 }
 

@@ -178,8 +178,10 @@ func successIsVerified(h *history) []string {
 			continue
 		}
 		v, p := s.run.Status.Verification, s.run.Status.Pinned
-		complete := v != nil && p != nil && v.Rendered > 0 && v.Rendered == p.Objects && v.Matched+v.Skipped == v.Rendered && v.Missing == 0 && v.Changed == 0
-		out.add(s.run.Status.RecoveredAt != nil && complete, "%s: recovered at %v, verification %+v, pinned %+v", s.Event, s.run.Status.RecoveredAt, v, p)
+		allRendered := v != nil && p != nil && v.Rendered > 0 && v.Rendered == p.Objects
+		complete := allRendered && v.Matched+v.Skipped == v.Rendered && v.Missing == 0 && v.Changed == 0
+		out.add(s.run.Status.RecoveredAt != nil && complete,
+			"%s: recovered at %v, verification %+v, pinned %+v", s.Event, s.run.Status.RecoveredAt, v, p)
 	}
 	return out
 }

@@ -118,10 +118,12 @@ func provenFirst(h *history) []string {
 			continue
 		}
 		p, preflight := run.Status.Pinned, phase(run, v1alpha1.PhasePreflight)
-		out.add(p.Commit != "" && p.RenderDigest != "" && p.ClusterDigest != "" && p.Objects > 0, "%s: pinned were commit %q, digests %q and %q, %d objects", e, p.Commit, p.RenderDigest, p.ClusterDigest, p.Objects)
+		out.add(p.Commit != "" && p.RenderDigest != "" && p.ClusterDigest != "" && p.Objects > 0,
+			"%s: pinned were commit %q, digests %q and %q, %d objects", e, p.Commit, p.RenderDigest, p.ClusterDigest, p.Objects)
 		out.add(preflight != nil && preflight.FinishedAt != nil, "%s: Preflight had not ended", e)
 		alive := run.Status.Previous != nil && run.Status.Previous.KubeSystemUID != ""
-		out.add(len(run.Status.Blockers) == 0 || !alive || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable), "%s: the run knew that the cluster cannot be rebuilt: %v", e, run.Status.Blockers)
+		out.add(len(run.Status.Blockers) == 0 || !alive || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable),
+			"%s: the run knew that the cluster cannot be rebuilt: %v", e, run.Status.Blockers)
 	}
 	return out
 }

@@ -67,7 +67,11 @@ func (e Event) Wrote() bool {
 		return false
 	}
 	uri, err := url.Parse(e.RequestURI)
-	return e.succeeded() && e.ObjectRef.Resource != "" && (err != nil || uri.Query().Get("dryRun") == "") && !strings.HasSuffix(e.ObjectRef.Resource, "reviews")
+	if !e.succeeded() || e.ObjectRef.Resource == "" {
+		return false
+	}
+	dryRun := err == nil && uri.Query().Get("dryRun") != ""
+	return !dryRun && !strings.HasSuffix(e.ObjectRef.Resource, "reviews")
 }
 
 func (e Event) succeeded() bool {
@@ -134,7 +138,10 @@ func (e Event) borrowed() bool {
 		return true
 	}
 	uri, err := url.Parse(e.RequestURI)
-	return err == nil && uri.Query().Get("fieldManager") == accessManager && (strings.HasPrefix(e.name(), "refloat-") || strings.HasPrefix(e.name(), "refloat:"))
+	if err != nil || uri.Query().Get("fieldManager") != accessManager {
+		return false
+	}
+	return strings.HasPrefix(e.name(), "refloat-") || strings.HasPrefix(e.name(), "refloat:")
 }
 
 // accessManager is the field manager of those accounts.

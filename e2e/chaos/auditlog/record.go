@@ -48,15 +48,23 @@ func inputsStayPinned(h *history) []string {
 
 // sequences are the possible phases of each operation.
 var sequences = map[v1alpha1.Operation][]v1alpha1.Phase{
-	v1alpha1.OperationRebuild:  {v1alpha1.PhasePreflight, v1alpha1.PhaseApproval, v1alpha1.PhaseTeardown, v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify, v1alpha1.PhaseRegister},
+	v1alpha1.OperationRebuild: {
+		v1alpha1.PhasePreflight, v1alpha1.PhaseApproval, v1alpha1.PhaseTeardown, v1alpha1.PhaseProvision,
+		v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify,
+		v1alpha1.PhaseRegister,
+	},
 	v1alpha1.OperationTeardown: {v1alpha1.PhasePreflight, v1alpha1.PhaseApproval, v1alpha1.PhaseTeardown},
-	v1alpha1.OperationDrill:    {v1alpha1.PhasePreflight, v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify, v1alpha1.PhaseCleanup},
+	v1alpha1.OperationDrill: {
+		v1alpha1.PhasePreflight, v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets,
+		v1alpha1.PhaseWaves, v1alpha1.PhaseVerify, v1alpha1.PhaseCleanup,
+	},
 	v1alpha1.OperationFailover: takeover,
 	v1alpha1.OperationFailback: takeover,
 }
 
 var takeover = []v1alpha1.Phase{
-	v1alpha1.PhasePreflight, v1alpha1.PhaseApproval, v1alpha1.PhaseFence, v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets,
+	v1alpha1.PhasePreflight, v1alpha1.PhaseApproval, v1alpha1.PhaseFence, v1alpha1.PhaseProvision,
+	v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets,
 	v1alpha1.PhaseWaves, v1alpha1.PhaseVerify, v1alpha1.PhaseSwitch, v1alpha1.PhaseRegister, v1alpha1.PhaseCommit,
 }
 
@@ -77,7 +85,9 @@ func historyIsLawful(h *history) []string {
 		if before != nil {
 			out.add(st.Epoch >= before.Epoch, "%s: epoch %d, was %d", s.Event, st.Epoch, before.Epoch)
 			out.add(len(st.Phases) >= len(before.Phases), "%s: %d phases, there were %d", s.Event, len(st.Phases), len(before.Phases))
-			out.add(before.FinishedAt == nil || before.FinishedAt.Equal(st.FinishedAt) && apiequality.Semantic.DeepEqual(before.Failure, st.Failure), "%s: the result changed", s.Event)
+			unchanged := before.FinishedAt == nil ||
+				before.FinishedAt.Equal(st.FinishedAt) && apiequality.Semantic.DeepEqual(before.Failure, st.Failure)
+			out.add(unchanged, "%s: the result changed", s.Event)
 		}
 		before = &st
 	}
@@ -140,7 +150,8 @@ func nothingLeftBehind(h *history) []string {
 		switch {
 		case e.ObjectRef.Resource == "leases" && slices.Contains(h.locks(), e.name()):
 			held[e.name()] = e.Verb != "delete"
-		case e.ObjectRef.Resource == "recoveryruns" && e.ObjectRef.Name == h.Run && len(e.ResponseObject) > 0: // a run that ends immediately gets no finalizer, and its status shows that
+		case e.ObjectRef.Resource == "recoveryruns" && e.ObjectRef.Name == h.Run && len(e.ResponseObject) > 0:
+			// A run that ends immediately gets no finalizer, and its status shows that.
 			var run v1alpha1.RecoveryRun
 			if json.Unmarshal(e.ResponseObject, &run) == nil {
 				finalizers, known = run.Finalizers, true

@@ -78,7 +78,9 @@ func (h *history) records() []record {
 			if lease.Spec.LeaseTransitions != nil {
 				r.epoch = int64(*lease.Spec.LeaseTransitions)
 			}
-			r.pending, r.pendingRun, r.done = lease.Annotations[pendingPlan], types.UID(lease.Annotations[pendingRun]), types.UID(lease.Annotations[doneBy])
+			r.pending = lease.Annotations[pendingPlan]
+			r.pendingRun = types.UID(lease.Annotations[pendingRun])
+			r.done = types.UID(lease.Annotations[doneBy])
 		}
 		out = append(out, r)
 	}
@@ -99,10 +101,12 @@ func recordIsLawful(h *history) []string {
 		out.add(r.epoch == t.FoundEpoch+1, "%s: epoch %d, it was %d before the run", r.Event, r.epoch, t.FoundEpoch)
 		switch {
 		case !began:
-			out.add(r.holder == t.FromPlan && r.pending == t.ToPlan && r.pendingRun == h.RunUID, "%s: it begins with plan %q serving and %q pending for run %q", r.Event, r.holder, r.pending, r.pendingRun)
+			out.add(r.holder == t.FromPlan && r.pending == t.ToPlan && r.pendingRun == h.RunUID,
+				"%s: it begins with plan %q serving and %q pending for run %q", r.Event, r.holder, r.pending, r.pendingRun)
 			began = true
 		case !ended:
-			out.add(r.holder == t.ToPlan && r.pending == "" && r.done == h.RunUID, "%s: then plan %q is active, %q pending, ended by run %q", r.Event, r.holder, r.pending, r.done)
+			out.add(r.holder == t.ToPlan && r.pending == "" && r.done == h.RunUID,
+				"%s: then plan %q is active, %q pending, ended by run %q", r.Event, r.holder, r.pending, r.done)
 			ended = true
 		default:
 			out.add(false, "%s: the transition had ended", r.Event)
@@ -126,11 +130,13 @@ func oneServes(h *history) []string {
 	for _, s := range h.sendings() {
 		out.add(!stopped.IsZero() && stopped.Before(s.at), "%s: Cluster %s was still there", s.what, h.Cluster)
 		run := h.statusAt(s.at)
-		ready := run != nil && run.Status.Failover != nil && run.Status.Failover.Fence != nil && run.Status.Failover.Fence.Outcome == v1alpha1.FenceDone && run.Status.RecoveredAt != nil
+		hasFence := run != nil && run.Status.Failover != nil && run.Status.Failover.Fence != nil
+		ready := hasFence && run.Status.Failover.Fence.Outcome == v1alpha1.FenceDone && run.Status.RecoveredAt != nil
 		out.add(ready, "%s: the run had not recorded that the old side is fenced and the new one verified", s.what)
 	}
 	for _, e := range h.inside {
-		out.add(!stopped.IsZero() && stopped.Before(e.Received.Time), "%s: written into the new cluster while Cluster %s was still there", e, h.Cluster)
+		out.add(!stopped.IsZero() && stopped.Before(e.Received.Time),
+			"%s: written into the new cluster while Cluster %s was still there", e, h.Cluster)
 	}
 	return append(out, h.ledRight()...)
 }
@@ -195,15 +201,18 @@ func hooksActOnce(h *history) []string {
 	first, keys, stray := map[string]Call{}, map[string]string{}, false
 	for _, c := range h.Takeover.Calls {
 		at := c.Received.Format("15:04:05.000000")
-		out.add(c.Key != "" && (keys[c.Key] == "" || keys[c.Key] == c.Hook), "hook %s at %s: key %q is that of hook %s", c.Hook, at, c.Key, keys[c.Key])
+		out.add(c.Key != "" && (keys[c.Key] == "" || keys[c.Key] == c.Hook),
+			"hook %s at %s: key %q is that of hook %s", c.Hook, at, c.Key, keys[c.Key])
 		keys[c.Key] = c.Hook
 		was, before := first[c.Hook]
-		out.add(!before || was.Key == c.Key && string(was.Raw) == string(c.Raw), "hook %s at %s: it got another message before (key %s, then %s)", c.Hook, at, was.Key, c.Key)
+		out.add(!before || was.Key == c.Key && string(was.Raw) == string(c.Raw),
+			"hook %s at %s: it got another message before (key %s, then %s)", c.Hook, at, was.Key, c.Key)
 		if !before {
 			first[c.Hook] = c
 		}
 		m := c.Message
-		out.add(m.Kind == "Switch" && m.RunUID == h.RunUID && m.Epoch == h.Takeover.FoundEpoch+1 && m.From.UID == h.LiveUID && m.To.Cluster == h.Takeover.To,
+		thisSwitch := m.Kind == "Switch" && m.RunUID == h.RunUID && m.Epoch == h.Takeover.FoundEpoch+1
+		out.add(thisSwitch && m.From.UID == h.LiveUID && m.To.Cluster == h.Takeover.To,
 			"hook %s at %s: %s of run %s at epoch %d, from %s to %s", c.Hook, at, m.Kind, m.RunUID, m.Epoch, m.From.Cluster, m.To.Cluster)
 		if !h.waitsFor("switch-"+c.Hook, c.Received) && h.Frozen && before && !stray {
 			stray = true // sent before the process was frozen; the receiver knows the key
@@ -243,11 +252,15 @@ func failoverIsDefinite(h *history) []string {
 		}
 		f := s.run.Status.Failover
 		if s.run.Status.Failure == nil {
-			out.add(last.holder == t.ToPlan && last.pending == "" && f != nil && f.Epoch == last.epoch && f.CommittedAt != nil, "%s: the run succeeded, and the record has %q as active at epoch %d, pending %q", s.Event, last.holder, last.epoch, last.pending)
+			out.add(last.holder == t.ToPlan && last.pending == "" && f != nil && f.Epoch == last.epoch && f.CommittedAt != nil,
+				"%s: the run succeeded, and the record has %q as active at epoch %d, pending %q",
+				s.Event, last.holder, last.epoch, last.pending)
 			continue
 		}
 		gone := !t.Stopped[h.LiveUID].IsZero() && t.Stopped[h.LiveUID].Before(s.Received.Time)
-		out.add(!gone || last.pending == t.ToPlan && last.pendingRun == h.RunUID, "%s: the run failed after Cluster %s was deleted, and the record has %q as active, pending %q", s.Event, h.Cluster, last.holder, last.pending)
+		out.add(!gone || last.pending == t.ToPlan && last.pendingRun == h.RunUID,
+			"%s: the run failed after Cluster %s was deleted, and the record has %q as active, pending %q",
+			s.Event, h.Cluster, last.holder, last.pending)
 		out.add(last.holder != t.ToPlan || last.pending != "", "%s: the run failed, and the record has plan %s as active", s.Event, t.ToPlan)
 	}
 	return out

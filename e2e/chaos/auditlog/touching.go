@@ -84,7 +84,8 @@ func pinnedFirst(h *history) []string {
 			continue
 		}
 		t := run.Status.Target
-		out.add(h.Identity[t.UID] == t.KubeSystemUID, "%s: pinned was kube-system %s, that of the cluster is %s", e, t.KubeSystemUID, h.Identity[t.UID])
+		out.add(h.Identity[t.UID] == t.KubeSystemUID,
+			"%s: pinned was kube-system %s, that of the cluster is %s", e, t.KubeSystemUID, h.Identity[t.UID])
 	}
 	return out
 }
@@ -98,7 +99,8 @@ func markedWhenCreated(h *history) []string {
 		o := e.object()
 		_, err := strconv.ParseInt(o.Annotations[capi.AnnotationEpoch], 10, 64)
 		out.add(o.Annotations[capi.AnnotationRun] == string(h.RunUID) && err == nil && o.Labels[capi.LabelCluster] != "",
-			"%s: run %q, epoch %q, cluster %q", e, o.Annotations[capi.AnnotationRun], o.Annotations[capi.AnnotationEpoch], o.Labels[capi.LabelCluster])
+			"%s: run %q, epoch %q, cluster %q",
+			e, o.Annotations[capi.AnnotationRun], o.Annotations[capi.AnnotationEpoch], o.Labels[capi.LabelCluster])
 	}
 	return out
 }
@@ -156,7 +158,8 @@ func nothingAfterTheEnd(h *history) []string {
 			if s.before(e) && h.late(e) {
 				late++
 			}
-			out.add(!s.before(e) || h.late(e) && late <= mostOnTheirWay, "%s: the run had its result since %s", e, s.Received.Format("15:04:05.000000"))
+			out.add(!s.before(e) || h.late(e) && late <= mostOnTheirWay,
+				"%s: the run had its result since %s", e, s.Received.Format("15:04:05.000000"))
 		}
 		return out
 	}

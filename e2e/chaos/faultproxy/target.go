@@ -73,5 +73,9 @@ const LeaderLease = "controller.refloat.dev"
 
 // isWatch reports whether a request is a watch.
 func isWatch(r *http.Request) bool {
-	return r.Method == http.MethodGet && r.URL.Query().Get("watch") != "" && r.URL.Query().Get("watch") != "false" && r.URL.Query().Get("watch") != "0"
+	if r.Method != http.MethodGet {
+		return false
+	}
+	watch := r.URL.Query().Get("watch")
+	return watch != "" && watch != "false" && watch != "0"
 }

@@ -128,7 +128,8 @@ func (c *comparison) oneRepository(ctx context.Context) error {
 	for _, each := range differences {
 		fmt.Fprintln(c.out, "differs:", each)
 	}
-	fmt.Fprintf(c.out, "%s: %d objects; %d units fail, and %d cannot be rendered here\n", c.Name, len(theirs.Objects), len(theirs.Failed), len(theirs.Skipped))
+	fmt.Fprintf(c.out, "%s: %d objects; %d units fail, and %d cannot be rendered here\n",
+		c.Name, len(theirs.Objects), len(theirs.Failed), len(theirs.Skipped))
 	c.compared, c.differ = c.compared+len(theirs.Objects), c.differ+len(differences)
 	return nil
 }

@@ -86,7 +86,11 @@ func (g *Git) Commit(ctx context.Context, files map[string]string) (commit strin
 	var out []byte
 	for _, args := range [][]string{
 		{"init", "--quiet", "--initial-branch=main"}, {"add", "--all"},
-		{"-c", "user.name=fleet", "-c", "user.email=fleet@example.com", "-c", "commit.gpgsign=false", "-c", "gc.auto=0", "commit", "--quiet", "--message", "change"},
+		{
+			"-c", "user.name=fleet", "-c", "user.email=fleet@example.com",
+			"-c", "commit.gpgsign=false", "-c", "gc.auto=0",
+			"commit", "--quiet", "--message", "change",
+		},
 		{"log", "-1", "--format=format:%H"},
 	} {
 		if out, err = exec.CommandContext(ctx, "git", append([]string{"-C", g.dir}, args...)...).CombinedOutput(); err != nil {
@@ -102,7 +106,8 @@ func Name(n int) string { return fmt.Sprintf("c%04d", n) }
 // Overlay returns the file and the text of the nth overlay. Each has a ConfigMap of its own, and scales a Deployment.
 func Overlay(n int, deployment string, replicas int) (file, text string) {
 	return "clusters/" + Name(n) + "/kustomization.yaml", fmt.Sprintf("resources: [../../base]\n"+
-		"configMapGenerator: [{name: cluster, namespace: default, literals: [name=%s]}]\nreplicas: [{name: %s, count: %d}]\n", Name(n), deployment, replicas)
+		"configMapGenerator: [{name: cluster, namespace: default, literals: [name=%s]}]\nreplicas: [{name: %s, count: %d}]\n",
+		Name(n), deployment, replicas)
 }
 
 // Base is a kustomization that all overlays share.
@@ -119,7 +124,10 @@ func SmallBase(objects int) Base {
 		document, _ := yaml.Marshal(o.Object) // it has only plain values
 		text = append(append(text, "---\n"...), document...)
 	}
-	return Base{Deployment: "web", Files: fstest.MapFS{"kustomization.yaml": {Data: []byte("resources: [all.yaml]\n")}, "all.yaml": {Data: text}}}
+	return Base{
+		Deployment: "web",
+		Files:      fstest.MapFS{"kustomization.yaml": {Data: []byte("resources: [all.yaml]\n")}, "all.yaml": {Data: text}},
+	}
 }
 
 // CommitFleet commits a base and n overlays, and returns the commit.

@@ -98,7 +98,13 @@ func (f *Fleet) startManagement(ctx context.Context, binaries assets.Binaries) e
 	if err := os.Setenv("XDG_STATE_HOME", filepath.Join(f.Dir, "state")); err != nil {
 		return err
 	}
-	options := controlplane.Options{Dir: filepath.Join(f.Dir, "plane"), Name: "management", Role: controlplane.Management, Binaries: binaries, Log: logr.Discard()}
+	options := controlplane.Options{
+		Dir:      filepath.Join(f.Dir, "plane"),
+		Name:     "management",
+		Role:     controlplane.Management,
+		Binaries: binaries,
+		Log:      logr.Discard(),
+	}
 	options.GOGC = 400 // the API server would otherwise take even more of the cores that the controller needs
 	if f.plane, err = controlplane.Start(ctx, options); err != nil {
 		return fmt.Errorf("start the management cluster: %w", err)

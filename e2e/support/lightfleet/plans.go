@@ -40,7 +40,10 @@ func (f *Fleet) Request(ctx context.Context, plan, suffix string, operation v1al
 	return f.Client.Create(ctx, &v1alpha1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: plan + "-" + suffix},
 		Spec: v1alpha1.RecoveryRunSpec{
-			PlanRef: v1alpha1.PlanReference{Name: plan}, Operation: operation, RequestedBy: controlplane.Admin.Name, Again: operation == v1alpha1.OperationRebuild,
+			PlanRef:     v1alpha1.PlanReference{Name: plan},
+			Operation:   operation,
+			RequestedBy: controlplane.Admin.Name,
+			Again:       operation == v1alpha1.OperationRebuild,
 		},
 	})
 }
@@ -56,7 +59,9 @@ func (f *Fleet) Schedule(ctx context.Context, operation v1alpha1.Operation, conc
 		due, other = other, due
 	}
 	schedule := &unstructured.Unstructured{Object: map[string]any{
-		"apiVersion": v1alpha1.GroupVersion.String(), "kind": "RecoverySchedule", "metadata": map[string]any{"namespace": Namespace, "name": "nights"},
+		"apiVersion": v1alpha1.GroupVersion.String(),
+		"kind":       "RecoverySchedule",
+		"metadata":   map[string]any{"namespace": Namespace, "name": "nights"},
 		"spec": map[string]any{
 			"planSelector": map[string]any{"matchLabels": map[string]any{"tier": "dev"}}, "timeZone": "UTC", "concurrency": int64(concurrency),
 			due: at(next), other: at(next.Add(12 * time.Hour)),
@@ -85,7 +90,8 @@ func (f *Fleet) AwaitRuns(ctx context.Context, n int, holds func(*v1alpha1.Recov
 		return len(found) >= n, err
 	})
 	if err != nil && last != nil {
-		return nil, fmt.Errorf("%d of %d runs are as expected; %s is in %s, waits for %+v and has the failure %+v: %w", len(found), n, last.Name, last.Status.Phase, last.Status.Waiting, last.Status.Failure, err)
+		return nil, fmt.Errorf("%d of %d runs are as expected; %s is in %s, waits for %+v and has the failure %+v: %w",
+			len(found), n, last.Name, last.Status.Phase, last.Status.Waiting, last.Status.Failure, err)
 	}
 	return found, err
 }
@@ -107,7 +113,8 @@ func (f *Fleet) AwaitPlans(ctx context.Context, n int, holds func(*v1alpha1.Reco
 		return found >= n, err
 	})
 	if err != nil {
-		return fmt.Errorf("%d of %d plans are as expected; %s has the labels %v and %+v: %w", found, n, last.Name, last.Labels, last.Status.Recoverability, err)
+		return fmt.Errorf("%d of %d plans are as expected; %s has the labels %v and %+v: %w",
+			found, n, last.Name, last.Labels, last.Status.Recoverability, err)
 	}
 	return nil
 }

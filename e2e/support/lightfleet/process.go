@@ -32,7 +32,9 @@ func (f *Fleet) start(program string, args, environment []string) (*Process, err
 		return nil, err
 	}
 	cmd := exec.CommandContext(context.Background(), program, args...)
-	cmd.Env, cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = append(environment, "PATH="+os.Getenv("PATH"), "HOME="+f.Dir), log, log, endsWithParent()
+	cmd.Env = append(environment, "PATH="+os.Getenv("PATH"), "HOME="+f.Dir)
+	cmd.Stdout, cmd.Stderr = log, log
+	cmd.SysProcAttr = endsWithParent()
 	if err := errors.Join(cmd.Start(), log.Close()); err != nil {
 		return nil, err
 	}
@@ -64,7 +66,8 @@ func (f *Fleet) Exited() <-chan error { return f.exited }
 func (f *Fleet) reportExit(cmd *exec.Cmd, log string) {
 	const quotedBytes = 2000
 	output, err := os.ReadFile(log)
-	exit := fmt.Errorf("%s ended with %s after this output:\n%s", filepath.Base(cmd.Path), cmd.ProcessState, output[max(0, len(output)-quotedBytes):])
+	exit := fmt.Errorf("%s ended with %s after this output:\n%s",
+		filepath.Base(cmd.Path), cmd.ProcessState, output[max(0, len(output)-quotedBytes):])
 	select {
 	case f.exited <- errors.Join(exit, err):
 	default: // the channel already holds an earlier error
@@ -101,7 +104,8 @@ func (f *Fleet) StartController(c Controller) (*Process, error) {
 	if err != nil {
 		return nil, err
 	}
-	return f.start(c.Program, slices.Concat(c.Command, c.Flags, []string{"--cache-dir=" + kubeconfig + ".cache"}), slices.Concat(c.Environment, []string{
+	args := slices.Concat(c.Command, c.Flags, []string{"--cache-dir=" + kubeconfig + ".cache"})
+	return f.start(c.Program, args, slices.Concat(c.Environment, []string{
 		"KUBECONFIG=" + kubeconfig, httpclient.AllowEnv + "=127.0.0.0/8", "REFLOAT_OFFLINE=1",
 		"REFLOAT_STORE=" + filepath.Join(f.Dir, "store"), "REFLOAT_STORE_KEY=" + key,
 	}))

@@ -147,9 +147,20 @@ func (r *run) generate(ctx context.Context, root string, q *apiclient.ManifestRe
 func (r *run) sync(u *unit) error {
 	q, filter := r.request(u.app), settings.ResourcesFilter{}
 	objects, _, err := controller.NormalizeTargetObjects(q.Namespace, u.rendered, r, func(o *unstructured.Unstructured) error {
-		return argo.NewResourceTracking().SetAppInstance(o, q.AppLabelKey, q.AppName, q.Namespace, v1alpha1.TrackingMethod(q.TrackingMethod), q.InstallationID)
+		return argo.NewResourceTracking().SetAppInstance(
+			o,
+			q.AppLabelKey,
+			q.AppName,
+			q.Namespace,
+			v1alpha1.TrackingMethod(q.TrackingMethod),
+			q.InstallationID,
+		)
 	})
-	for key, into := range map[string]any{"exclusions": &filter.ResourceExclusions, "inclusions": &filter.ResourceInclusions, "selectors": &filter.ResourceSelectors} {
+	for key, into := range map[string]any{
+		"exclusions": &filter.ResourceExclusions,
+		"inclusions": &filter.ResourceInclusions,
+		"selectors":  &filter.ResourceSelectors,
+	} {
 		err = errors.Join(err, yaml.Unmarshal([]byte(r.setting("resource."+key)), into))
 	}
 	for _, o := range objects {

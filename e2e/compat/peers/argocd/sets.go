@@ -28,7 +28,13 @@ func (r *run) applicationSet(o *unstructured.Unstructured, u *unit) error {
 		return err
 	}
 	server := apiServer{secrets: r.clusters()}
-	apps, _, err := template.GenerateApplications(logrus.NewEntry(logrus.StandardLogger()), set, r.generators(server, 2), &utils.Render{}, server)
+	apps, _, err := template.GenerateApplications(
+		logrus.NewEntry(logrus.StandardLogger()),
+		set,
+		r.generators(server, 2),
+		&utils.Render{},
+		server,
+	)
 	if err != nil {
 		return err
 	}

@@ -45,7 +45,8 @@ type unit struct {
 func (c *cluster) apply(objects []*object) {
 	for _, o := range objects {
 		key := o.GetKind() + " " + o.GetNamespace() + "/" + o.GetName()
-		if group := o.GroupVersionKind().Group; c.objects[key] == nil && (group == kustomizeapi.GroupVersion.Group || group == helmapi.GroupVersion.Group) {
+		group := o.GroupVersionKind().Group
+		if c.objects[key] == nil && (group == kustomizeapi.GroupVersion.Group || group == helmapi.GroupVersion.Group) {
 			c.order = append(c.order, key)
 		}
 		c.objects[key] = o
@@ -138,7 +139,10 @@ func (c *cluster) install(ctx context.Context, o *object) ([]*object, error) {
 	root, err := c.artifact(spec.SourceRef.Kind, cmp.Or(spec.SourceRef.Namespace, release.Namespace), spec.SourceRef.Name)
 	if err == nil {
 		err = source.Package(ctx, root, archive, sourceapi.HelmChartSpec{
-			Chart: spec.Chart, ReconcileStrategy: spec.ReconcileStrategy, ValuesFiles: spec.ValuesFiles, IgnoreMissingValuesFiles: spec.IgnoreMissingValuesFiles,
+			Chart:                    spec.Chart,
+			ReconcileStrategy:        spec.ReconcileStrategy,
+			ValuesFiles:              spec.ValuesFiles,
+			IgnoreMissingValuesFiles: spec.IgnoreMissingValuesFiles,
 		})
 	}
 	if err != nil {

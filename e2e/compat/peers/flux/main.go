@@ -67,8 +67,10 @@ func ask(in input) answer {
 		in.Path += "/flux-system"
 	}
 	c.apply([]*object{{Object: map[string]any{
-		"apiVersion": "kustomize.toolkit.fluxcd.io/v1", "kind": "Kustomization", "metadata": map[string]any{"name": "ENTRY", "namespace": "flux-system"},
-		"spec": map[string]any{"path": in.Path, "sourceRef": map[string]any{"kind": "GitRepository", "name": "flux-system"}},
+		"apiVersion": "kustomize.toolkit.fluxcd.io/v1",
+		"kind":       "Kustomization",
+		"metadata":   map[string]any{"name": "ENTRY", "namespace": "flux-system"},
+		"spec":       map[string]any{"path": in.Path, "sourceRef": map[string]any{"kind": "GitRepository", "name": "flux-system"}},
 	}}})
 	return c.settle(context.Background())
 }

@@ -90,7 +90,8 @@ func (s *Server) groups() discoveryv2.APIGroupDiscoveryList {
 			if v.Served {
 				custom[spec.Group][v.Name] = append(custom[spec.Group][v.Name], discoveryv2.APIResourceDiscovery{
 					Resource: spec.Names.Plural, SingularResource: strings.ToLower(spec.Names.Kind), Scope: spec.Scope,
-					ResponseKind: &metav1.GroupVersionKind{Kind: spec.Names.Kind}, Verbs: []string{"create", "delete", "get", "list", "patch", "update", "watch"},
+					ResponseKind: &metav1.GroupVersionKind{Kind: spec.Names.Kind},
+					Verbs:        []string{"create", "delete", "get", "list", "patch", "update", "watch"},
 				})
 			}
 		}
@@ -100,7 +101,11 @@ func (s *Server) groups() discoveryv2.APIGroupDiscoveryList {
 	for name, versions := range custom {
 		group := discoveryv2.APIGroupDiscovery{ObjectMeta: metav1.ObjectMeta{Name: name}}
 		for _, version := range slices.Sorted(maps.Keys(versions)) {
-			group.Versions = append(group.Versions, discoveryv2.APIVersionDiscovery{Version: version, Resources: versions[version], Freshness: discoveryv2.DiscoveryFreshnessCurrent})
+			group.Versions = append(group.Versions, discoveryv2.APIVersionDiscovery{
+				Version:   version,
+				Resources: versions[version],
+				Freshness: discoveryv2.DiscoveryFreshnessCurrent,
+			})
 		}
 		list.Items = append(list.Items, group)
 	}

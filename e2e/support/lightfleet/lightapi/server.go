@@ -42,7 +42,8 @@ func New(builtin *Builtin) *Server {
 func (s *Server) AddNode(name string) { s.add("nodes", "Node", name) }
 
 func (s *Server) add(resource, kind, name string) {
-	c, _ := contentOf(fmt.Appendf(nil, `{"apiVersion":"v1","kind":%q,"metadata":{"labels":{%q:"true"}}}`, kind, api.SimulatedLabel)) // it is valid
+	c, _ := contentOf(fmt.Appendf(nil, `{"apiVersion":"v1","kind":%q,"metadata":{"labels":{%q:"true"}}}`,
+		kind, api.SimulatedLabel)) // it is valid
 	s.put(target{GroupResource: schema.GroupResource{Resource: resource}, name: name}, c, "kube-apiserver", false)
 }
 
@@ -93,7 +94,8 @@ func (s *Server) answer(w http.ResponseWriter, r *http.Request) ([]byte, *apierr
 		body, _ := json.Marshal(s.groups()) // it has only plain fields
 		return body, nil
 	case at.subresource == "token":
-		return []byte(`{"apiVersion":"authentication.k8s.io/v1","kind":"TokenRequest","spec":{"expirationSeconds":3600},"status":{"token":"any"}}`), nil
+		return []byte(`{"apiVersion":"authentication.k8s.io/v1","kind":"TokenRequest",` +
+			`"spec":{"expirationSeconds":3600},"status":{"token":"any"}}`), nil
 	case at.Resource == "selfsubjectaccessreviews":
 		return []byte(`{"apiVersion":"authorization.k8s.io/v1","kind":"SelfSubjectAccessReview","status":{"allowed":true}}`), nil
 	case s.kindOf(at.GroupResource) == "" || at.subresource != "":
@@ -168,7 +170,8 @@ func (s *Server) collection(w http.ResponseWriter, r *http.Request, at target) (
 	if onlyMetadata(r) {
 		apiVersion, kind = "meta.k8s.io/v1", "PartialObjectMetadata"
 	}
-	return fmt.Appendf(nil, `{"apiVersion":%q,"kind":"%sList","metadata":{"resourceVersion":"%d"},"items":[%s]}`, apiVersion, kind, version, bytes.Join(items, []byte(","))), nil
+	return fmt.Appendf(nil, `{"apiVersion":%q,"kind":"%sList","metadata":{"resourceVersion":"%d"},"items":[%s]}`,
+		apiVersion, kind, version, bytes.Join(items, []byte(","))), nil
 }
 
 func (s *Server) watch(w http.ResponseWriter, r *http.Request, version int, selects func(*object) bool) {

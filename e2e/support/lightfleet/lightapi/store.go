@@ -105,7 +105,11 @@ func statusOf(kind string, fields map[string]any) map[string]any {
 	}
 	switch kind {
 	case "Deployment", "StatefulSet":
-		return with(counts(replicas, "replicas", "currentReplicas", "updatedReplicas", "readyReplicas", "availableReplicas"), "Available", "Progressing")
+		return with(
+			counts(replicas, "replicas", "currentReplicas", "updatedReplicas", "readyReplicas", "availableReplicas"),
+			"Available",
+			"Progressing",
+		)
 	case "DaemonSet":
 		return counts(1, "desiredNumberScheduled", "currentNumberScheduled", "updatedNumberScheduled", "numberAvailable", "numberReady")
 	case "PodDisruptionBudget":
@@ -175,7 +179,12 @@ func (s *store) put(at target, c *content, manager string, dryRun bool) *object 
 	m := &o.metadata
 	m.Namespace, m.Name, m.UID, m.CreationTimestamp, m.Generation = at.namespace, at.name, uuid.NewUUID(), now, 1
 	m.ManagedFields = []metav1.ManagedFieldsEntry{{
-		Manager: manager, Operation: metav1.ManagedFieldsOperationApply, APIVersion: c.APIVersion, Time: &now, FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(string(c.owned)),
+		Manager:    manager,
+		Operation:  metav1.ManagedFieldsOperationApply,
+		APIVersion: c.APIVersion,
+		Time:       &now,
+		FieldsType: "FieldsV1",
+		FieldsV1:   metav1.NewFieldsV1(string(c.owned)),
 	}}
 	if m.ResourceVersion = strconv.Itoa(len(s.changes) + 1); before != nil {
 		how, m.UID, m.CreationTimestamp = watch.Modified, before.metadata.UID, before.metadata.CreationTimestamp

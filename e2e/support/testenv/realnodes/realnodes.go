@@ -112,7 +112,14 @@ func (c *Cluster) startPlane(ctx context.Context, o Options) (*controlplane.Plan
 	if err != nil {
 		return nil, err
 	}
-	return controlplane.Start(ctx, controlplane.Options{Dir: c.Dir, Name: "test", Role: controlplane.Containers, Binaries: binaries, Nodes: process, Log: logr.Discard()})
+	return controlplane.Start(ctx, controlplane.Options{
+		Dir:      c.Dir,
+		Name:     "test",
+		Role:     controlplane.Containers,
+		Binaries: binaries,
+		Nodes:    process,
+		Log:      logr.Discard(),
+	})
 }
 
 func (c *Cluster) addNodes(ctx context.Context, plane *controlplane.Plane, count int) error {

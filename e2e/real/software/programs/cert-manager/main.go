@@ -68,7 +68,11 @@ func serveWebhook(ctx context.Context) error {
 }
 
 func inject(ctx context.Context) error {
-	if err := errors.Join(scheme.AddToScheme(api.Scheme), extensions.AddToScheme(api.Scheme), registration.AddToScheme(api.Scheme)); err != nil {
+	if err := errors.Join(
+		scheme.AddToScheme(api.Scheme),
+		extensions.AddToScheme(api.Scheme),
+		registration.AddToScheme(api.Scheme),
+	); err != nil {
 		return err
 	}
 	manager, err := ctrl.NewManager(util.RestConfigWithUserAgent(ctrl.GetConfigOrDie(), "cainjector"), ctrl.Options{Scheme: api.Scheme})

@@ -27,7 +27,14 @@ import (
 
 // Objects returns what the controller creates for a new HelmRelease.
 func Objects(ctx context.Context, c client.Client, release *api.HelmRelease, archive string) ([]*unstructured.Unstructured, error) {
-	values, err := chartutil.ChartValuesFromReferences(ctx, logr.Discard(), c, release.Namespace, release.GetValues(), release.Spec.ValuesFrom...)
+	values, err := chartutil.ChartValuesFromReferences(
+		ctx,
+		logr.Discard(),
+		c,
+		release.Namespace,
+		release.GetValues(),
+		release.Spec.ValuesFrom...,
+	)
 	if err != nil {
 		return nil, err
 	}
@@ -38,7 +45,10 @@ func Objects(ctx context.Context, c client.Client, release *api.HelmRelease, arc
 	if install := release.Spec.Install; install != nil && install.CRDs == api.CreateReplace {
 		install.CRDs = api.Create // the same on an empty cluster, and needs no API server
 	}
-	cluster := &recorder{PrintingKubeClient: fake.PrintingKubeClient{Out: io.Discard, LogOutput: io.Discard}, namespace: release.GetReleaseNamespace()}
+	cluster := &recorder{
+		PrintingKubeClient: fake.PrintingKubeClient{Out: io.Discard, LogOutput: io.Discard},
+		namespace:          release.GetReleaseNamespace(),
+	}
 	config := helm.NewConfiguration()
 	config.KubeClient, config.Releases, config.Capabilities = cluster, storage.Init(driver.NewMemory()), common.DefaultCapabilities.Copy()
 	config.Capabilities.KubeVersion = common.KubeVersion{Version: "v1.36.3", Major: "1", Minor: "36"}

@@ -93,5 +93,6 @@ func build(root, dir string) (resmap.ResMap, error) {
 	if err != nil {
 		return nil, err
 	}
-	return krusty.MakeKustomizer(&krusty.Options{LoadRestrictions: types.LoadRestrictionsNone, PluginConfig: types.DisabledPluginConfig()}).Run(files, dir)
+	options := &krusty.Options{LoadRestrictions: types.LoadRestrictionsNone, PluginConfig: types.DisabledPluginConfig()}
+	return krusty.MakeKustomizer(options).Run(files, dir)
 }

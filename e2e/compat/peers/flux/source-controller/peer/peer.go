@@ -50,6 +50,11 @@ func Package(ctx context.Context, root, archive string, spec api.HelmChartSpec) 
 	}
 	options.VersionMetadata = strings.Join(suffix, ".")
 	offline := chart.WithDownloaderCallback(func(string) (repository.Downloader, error) { return nil, ErrRemote })
-	_, err := chart.NewLocalBuilder(chart.NewDependencyManager(offline)).Build(ctx, chart.LocalReference{WorkDir: root, Path: spec.Chart}, archive, options)
+	_, err := chart.NewLocalBuilder(chart.NewDependencyManager(offline)).Build(
+		ctx,
+		chart.LocalReference{WorkDir: root, Path: spec.Chart},
+		archive,
+		options,
+	)
 	return err
 }
