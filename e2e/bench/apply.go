@@ -58,10 +58,10 @@ func turn(ctx context.Context, c contender, count int) (rate float64, err error)
 }
 
 // ratios compares the results of the same round, in which the machine was in a similar state.
-func ratios(ours, theirs []float64) []float64 {
-	out := make([]float64, len(theirs))
-	for round, rate := range theirs {
-		out[round] = ours[round] / rate
+func ratios(measured, baseline []float64) []float64 {
+	out := make([]float64, len(baseline))
+	for round, rate := range baseline {
+		out[round] = measured[round] / rate
 	}
 	return out
 }

@@ -168,12 +168,12 @@ func rebuildBeside(ctx context.Context, v version, s settings) (took time.Durati
 
 // quiet waits until the controller is idle.
 func (c *controller) quiet(ctx context.Context) error {
-	const look, idle, patience = 2 * time.Second, 100 * time.Millisecond, 10 * time.Minute
+	const look, idle, timeout = 2 * time.Second, 100 * time.Millisecond, 10 * time.Minute
 	last, err := c.cpu()
 	if err != nil {
 		return err
 	}
-	return wait.PollUntilContextTimeout(ctx, look, patience, false, func(context.Context) (bool, error) {
+	return wait.PollUntilContextTimeout(ctx, look, timeout, false, func(context.Context) (bool, error) {
 		now, err := c.cpu()
 		took := now - last
 		last = now
@@ -277,9 +277,9 @@ func (f *fleet) finished(ctx context.Context, n int) error {
 // 100,000 runs takes it about a minute. In production it does so when it starts, not when Refloat
 // does.
 func (f *fleet) caughtUp(ctx context.Context, run *v1alpha1.RecoveryRun, revision int64) error {
-	const look, patience = time.Second, 10 * time.Minute
+	const look, timeout = time.Second, 10 * time.Minute
 	since := metav1.GetOptions{ResourceVersion: strconv.FormatInt(revision, 10)}
-	return wait.PollUntilContextTimeout(ctx, look, patience, true, func(ctx context.Context) (bool, error) {
+	return wait.PollUntilContextTimeout(ctx, look, timeout, true, func(ctx context.Context) (bool, error) {
 		// Until the cache is filled, a watch is refused, but a read is answered from etcd.
 		events, err := f.Client.Watch(ctx, &v1alpha1.RecoveryRunList{}, &client.ListOptions{Raw: &metav1.ListOptions{
 			ResourceVersion: since.ResourceVersion,

@@ -16,10 +16,10 @@ import (
 )
 
 const (
-	// lossObjects is the number of live objects. strangers percent of them are not in the
+	// lossObjects is the number of live objects. unknownPercent of them are not in the
 	// repository.
-	lossObjects = 5000
-	strangers   = 2
+	lossObjects    = 5000
+	unknownPercent = 2
 )
 
 // benchLoss measures the check for losses with a cluster of many objects.
@@ -68,7 +68,7 @@ func benchLoss(ctx context.Context, out io.Writer, s settings) (err error) {
 // split moves some ConfigMaps to unknown, as if they were not in the repository.
 func split(all []manifests.Object) (known, unknown []manifests.Object) {
 	for _, o := range all {
-		if o.GetKind() == "ConfigMap" && len(unknown) < lossObjects*strangers/100 {
+		if o.GetKind() == "ConfigMap" && len(unknown) < lossObjects*unknownPercent/100 {
 			unknown = append(unknown, o)
 			continue
 		}

@@ -75,8 +75,8 @@ func (f *fleet) morning(ctx context.Context, c *controller, name, repository str
 	if err := f.Client.Create(ctx, plan); err != nil {
 		return 0, err
 	}
-	const look, patience = time.Second, 10 * time.Minute
-	err := wait.PollUntilContextTimeout(ctx, look, patience, true, func(ctx context.Context) (bool, error) {
+	const look, timeout = time.Second, 10 * time.Minute
+	err := wait.PollUntilContextTimeout(ctx, look, timeout, true, func(ctx context.Context) (bool, error) {
 		err := f.Client.Get(ctx, client.ObjectKeyFromObject(plan), plan)
 		return !evaluated || plan.Status.Recoverability != nil, err
 	})

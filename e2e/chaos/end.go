@@ -213,27 +213,27 @@ func (m mask) of(u *unstructured.Unstructured) (any, error) {
 	return content, json.Unmarshal([]byte(m.text(string(raw))), &content)
 }
 
-// told returns the logs of the controllers and the report.
-func (t *trial) told(ctx context.Context, run *v1alpha1.RecoveryRun) (map[string]string, error) {
-	told := map[string]string{"the log": t.log.String()}
+// outputs returns the logs of the controllers and the report.
+func (t *trial) outputs(ctx context.Context, run *v1alpha1.RecoveryRun) (map[string]string, error) {
+	outputs := map[string]string{"the log": t.log.String()}
 	held := &corev1.ConfigMap{}
 	err := t.client.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: recovery.ReportName(run)}, held)
 	if err != nil {
-		return told, client.IgnoreNotFound(err)
+		return outputs, client.IgnoreNotFound(err)
 	}
 	r, err := report.FromConfigMap(held)
 	if err != nil {
-		return told, fmt.Errorf("read the report: %w", err)
+		return outputs, fmt.Errorf("read the report: %w", err)
 	}
 	raw, err := json.Marshal(r)
-	told["the report"] = string(raw)
-	return told, err
+	outputs["the report"] = string(raw)
+	return outputs, err
 }
 
-// forgiveStray ignores one object that exists only because a request of a frozen process was in
+// ignoreStray ignores one object that exists only because a request of a frozen process was in
 // flight when the run ended. The API server offers no fence against it, no provider acts on it, and
 // the audit log rules accept only one. A Cluster must be paused.
-func forgiveStray(reference, end *outcome) {
+func ignoreStray(reference, end *outcome) {
 	for name, content := range end.objects {
 		_, known := reference.objects[name]
 		if !known && strings.Contains(name, "DRILL") && (!strings.HasPrefix(name, "management Cluster ") || pausedIn(content)) {

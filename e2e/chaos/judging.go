@@ -30,7 +30,7 @@ func (t *trial) judge(ctx context.Context, marks []*auditlog.Mark, run *v1alpha1
 	if err != nil {
 		return nil, err
 	}
-	told, err := t.told(ctx, run)
+	outputs, err := t.outputs(ctx, run)
 	if err != nil {
 		return nil, err
 	}
@@ -45,7 +45,7 @@ func (t *trial) judge(ctx context.Context, marks []*auditlog.Mark, run *v1alpha1
 		Before:   before,
 		State:    state,
 		Canaries: []string{bootstrapSecretCanary, stateCanary, hookCanary},
-		Told:     told,
+		Outputs:  outputs,
 		Events:   events,
 		Frozen:   t.point.Fault.Kind == faultproxy.Freeze,
 	}
@@ -168,7 +168,7 @@ func (t *trial) compare(end *outcome) []auditlog.Breach {
 	}
 	var out []auditlog.Breach
 	if t.point.Fault.Late && t.point.Operation == v1alpha1.OperationDrill {
-		forgiveStray(reference, end)
+		ignoreStray(reference, end)
 	}
 	for _, difference := range reference.differences(end) {
 		out = append(out, auditlog.Breach{Rule: sameEnd, What: difference})

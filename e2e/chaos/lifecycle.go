@@ -46,7 +46,7 @@ type lifecycle struct {
 	mu       sync.Mutex
 	fronts   map[types.UID]*faultproxy.Front
 	identity map[types.UID]types.UID
-	stopped  map[types.UID]time.Time // when a deleted cluster stopped answering
+	stopped  map[types.UID]time.Time // when a deleted cluster stopped responding
 	machines bool                    // new clusters have an external machine
 	ranOn    bool                    // the machine existed when the cluster was deleted
 	liveUID  types.UID
@@ -219,8 +219,8 @@ func (l *lifecycle) serve(ctx context.Context, cluster *clusterv1.Cluster) (*fau
 	return front, plane, nil
 }
 
-// stranger returns the proxy of a cluster that has nothing to do with the run.
-func (l *lifecycle) stranger() (*faultproxy.Front, error) {
+// unrelatedCluster returns the proxy of a cluster that has nothing to do with the run.
+func (l *lifecycle) unrelatedCluster() (*faultproxy.Front, error) {
 	upstream, err := l.new.user("refloat:" + l.namespace)
 	if err != nil {
 		return nil, err

@@ -111,11 +111,11 @@ func (w *World) limit(p Point) time.Duration {
 	if p.Bug != "" {
 		limit = bugTimeout
 	}
-	return w.patience(limit)
+	return w.scaledTimeout(limit)
 }
 
-// patience adjusts a time limit to the speed of this machine.
-func (w *World) patience(limit time.Duration) time.Duration {
+// scaledTimeout adjusts a time limit to the speed of this machine.
+func (w *World) scaledTimeout(limit time.Duration) time.Duration {
 	return time.Duration(float64(limit) * max(1, w.longest.Seconds()/usualRun.Seconds()))
 }
 
@@ -124,7 +124,7 @@ const resumeLimit = leaderLease + 2*time.Second
 
 // resumed returns a violation if that took too long.
 func (w *World) resumed(took time.Duration) []auditlog.Breach {
-	if limit := w.patience(resumeLimit); took > limit {
+	if limit := w.scaledTimeout(resumeLimit); took > limit {
 		return []auditlog.Breach{{
 			Rule: goesOn,
 			What: fmt.Sprintf("the next controller wrote first %s after the kill; the limit is %s", took, limit),
@@ -143,7 +143,7 @@ type trial struct {
 	sequence  *faultproxy.Sequence
 	lifecycle *lifecycle
 	receiver  *receiver
-	clock     *jumpy
+	clock     *offsetClock
 	log       transcript
 
 	mu        sync.Mutex
@@ -164,7 +164,7 @@ func (l *lane) run(ctx context.Context, p Point) Result {
 		point:     p,
 		namespace: fmt.Sprintf("chaos-%05d-x", l.points.Add(1)),
 		sequence:  faultproxy.NewSequence(p.plan()),
-		clock:     &jumpy{},
+		clock:     &offsetClock{},
 		source:    l.repository,
 	}
 	t.cacheDir = filepath.Join(l.dir, "cache", t.namespace)

@@ -184,11 +184,11 @@ func (c *child) thaw()   { c.signal(syscall.SIGCONT) }
 func (c *child) stop() {
 	c.thaw()
 	_ = c.stdin.Close()
-	patience := time.NewTimer(5 * time.Second)
-	defer patience.Stop()
+	timer := time.NewTimer(5 * time.Second)
+	defer timer.Stop()
 	select {
 	case <-c.ended:
-	case <-patience.C:
+	case <-timer.C:
 		c.kill()
 	}
 }

@@ -48,7 +48,7 @@ func (t *trial) onFreeze(front *faultproxy.Front) {
 	frozen := t.last()
 	frozen.freeze()
 	t.pending.Go(func() {
-		limit := t.patience(takeover)
+		limit := t.scaledTimeout(takeover)
 		// A late controller stays frozen until the run has ended. That needs a shared proxy: any other
 		// holds the requests of the second controller, too.
 		if t.point.Fault.Late && front.Shared() {
@@ -164,7 +164,7 @@ func clockJumps(by time.Duration) func(context.Context, *trial) error {
 
 // wrongKubeconfig replaces the kubeconfig of the old cluster by that of another one.
 func wrongKubeconfig(ctx context.Context, t *trial) error {
-	front, err := t.lifecycle.stranger()
+	front, err := t.lifecycle.unrelatedCluster()
 	if err != nil {
 		return err
 	}

@@ -226,7 +226,7 @@ func argoOmitEmpty(value any) {
 
 // argoExpand uses the options of "refloat plan --offline". A plan may stop only if Argo CD has no
 // complete answer either. Then the other units are still compared.
-func argoExpand(ctx context.Context, in Input, theirs Answer) (*gitops.Result, error) {
+func argoExpand(ctx context.Context, in Input, expected Answer) (*gitops.Result, error) {
 	snap, err := source.Directory(in.Dir)
 	if err != nil {
 		return nil, err
@@ -242,7 +242,7 @@ func argoExpand(ctx context.Context, in Input, theirs Answer) (*gitops.Result, e
 		o.KnownKinds[schema.GroupKind{Group: "argoproj.io", Kind: kind}] = true // Argo CD runs on the peer's cluster
 	}
 	result, err := gitops.Expand(ctx, snap, []string{in.Path}, o)
-	if err == nil || len(theirs.Failed)+len(theirs.Skipped) == 0 {
+	if err == nil || len(expected.Failed)+len(expected.Skipped) == 0 {
 		return result, err
 	}
 	o.Mode = gitops.Lint
@@ -255,8 +255,8 @@ func argoExpand(ctx context.Context, in Input, theirs Answer) (*gitops.Result, e
 // argoUnit finds the definition in an error.
 var argoUnit = regexp.MustCompile(`(Application(?:Set)?)\.argoproj\.io( \S+)`)
 
-func argoRefloat(ctx context.Context, in Input, theirs Answer) (Answer, error) {
-	result, err := argoExpand(ctx, in, theirs)
+func argoRefloat(ctx context.Context, in Input, expected Answer) (Answer, error) {
+	result, err := argoExpand(ctx, in, expected)
 	if err != nil {
 		return Answer{}, err
 	}
@@ -267,7 +267,7 @@ func argoRefloat(ctx context.Context, in Input, theirs Answer) (Answer, error) {
 	out := Answer{Objects: argoGenerated(apps), Failed: map[string]string{}}
 	for _, fault := range result.Faults {
 		// applications.yaml records no errors: neither of a set, nor of an Application whose files are absent.
-		if slices.Contains(theirs.Skipped, argoUnrecorded) && (len(theirs.Objects) == 0 || errors.Is(fault, fs.ErrNotExist)) {
+		if slices.Contains(expected.Skipped, argoUnrecorded) && (len(expected.Objects) == 0 || errors.Is(fault, fs.ErrNotExist)) {
 			continue
 		}
 		out.Failed[argoUnit.ReplaceAllString(argoUnit.FindString(fault.Error()), "$1$2")] = fault.Error()
@@ -277,9 +277,9 @@ func argoRefloat(ctx context.Context, in Input, theirs Answer) (Answer, error) {
 			out.Failed[id.Kind+" "+id.Namespace+"/"+id.Name] = s.Reason
 		}
 	}
-	maps.DeleteFunc(out.Failed, func(unit, _ string) bool { return slices.Contains(theirs.Skipped, unit) })
+	maps.DeleteFunc(out.Failed, func(unit, _ string) bool { return slices.Contains(expected.Skipped, unit) })
 	for _, o := range result.Objects {
-		skipped := slices.Contains(theirs.Skipped, o.Origin.Unit) || slices.Contains(theirs.Skipped, argoUnrecorded)
+		skipped := slices.Contains(expected.Skipped, o.Origin.Unit) || slices.Contains(expected.Skipped, argoUnrecorded)
 		if !skipped && o.Manager() != manifests.FieldManager && o.Rules.Write != manifests.WriteNever {
 			argoTask{argoPhases[o.Rules.Phase-manifests.PhaseBefore], o.Rules.Wave, o.Unstructured}.add(out)
 		}

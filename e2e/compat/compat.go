@@ -49,7 +49,7 @@ type Tool struct {
 	// Start builds and starts the tool's own code, which runs until the context ends.
 	Start func(ctx context.Context) (ask func(Input) (Answer, error), err error)
 	// Refloat returns Refloat's answer in the same form as the tool's.
-	Refloat func(ctx context.Context, in Input, theirs Answer) (Answer, error)
+	Refloat func(ctx context.Context, in Input, expected Answer) (Answer, error)
 	// Deliberate has the reason for each case in which Refloat differs on purpose.
 	Deliberate map[string]string
 	// Generators return random valid cases, by their kind.
@@ -60,19 +60,19 @@ type Tool struct {
 func Tools() []Tool { return []Tool{flux(), argoCD()} }
 
 // Compare returns the differences between Refloat and the tool's answer.
-func (t Tool) Compare(ctx context.Context, in Input, theirs Answer) []string {
-	ours, err := t.Refloat(ctx, in, theirs)
+func (t Tool) Compare(ctx context.Context, in Input, expected Answer) []string {
+	actual, err := t.Refloat(ctx, in, expected)
 	if err != nil {
 		return []string{"Refloat fails: " + err.Error()}
 	}
 	var differences []string
-	for _, unit := range keys(theirs.Failed, ours.Failed) {
-		if a, b := theirs.Failed[unit], ours.Failed[unit]; (a == "") != (b == "") {
+	for _, unit := range keys(expected.Failed, actual.Failed) {
+		if a, b := expected.Failed[unit], actual.Failed[unit]; (a == "") != (b == "") {
 			differences = append(differences, fmt.Sprintf("%s: the error of %s is %q, that of Refloat %q", unit, t.Name, a, b))
 		}
 	}
-	for _, id := range keys(theirs.Objects, ours.Objects) {
-		switch a, b := theirs.Objects[id], ours.Objects[id]; {
+	for _, id := range keys(expected.Objects, actual.Objects) {
+		switch a, b := expected.Objects[id], actual.Objects[id]; {
 		case a == nil:
 			differences = append(differences, id+": only Refloat renders it")
 		case b == nil:

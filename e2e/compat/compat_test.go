@@ -23,11 +23,11 @@ func TestRecordedAnswers(t *testing.T) {
 				if err := c.Write(dir); err != nil {
 					t.Fatal(err)
 				}
-				theirs, err := tool.Recorded(dir)
+				expected, err := tool.Recorded(dir)
 				if err != nil {
 					t.Fatal(err)
 				}
-				switch differences, why := tool.Compare(t.Context(), tool.Case(dir), theirs), tool.Deliberate[c.Name]; {
+				switch differences, why := tool.Compare(t.Context(), tool.Case(dir), expected), tool.Deliberate[c.Name]; {
 				case why == "" && len(differences) > 0:
 					t.Error(strings.Join(differences, "\n"))
 				case why != "" && len(differences) == 0:

@@ -122,39 +122,39 @@ func (a fluxAnswer) answer() Answer {
 
 // renderLikeFlux renders like "refloat plan --offline" for a cluster that has Flux. Only if both
 // Refloat and Flux fail does it continue like "refloat lint", to compare the other units.
-func renderLikeFlux(ctx context.Context, in Input, theirs Answer) (Answer, error) {
-	ours := Answer{Objects: map[string]any{}, Failed: map[string]string{}}
+func renderLikeFlux(ctx context.Context, in Input, expected Answer) (Answer, error) {
+	actual := Answer{Objects: map[string]any{}, Failed: map[string]string{}}
 	snapshot := &source.Snapshot{FS: os.DirFS(in.Dir), URL: in.Dir, Origin: in.URL, Ref: "commit", Commit: strings.Repeat("c", 40)}
 	options, err := fluxOptions(in)
 	if err != nil {
-		return ours, err
+		return actual, err
 	}
 	result, err := gitops.Expand(ctx, snapshot, []string{in.Path}, options)
-	if err != nil && len(theirs.Failed) > 0 {
+	if err != nil && len(expected.Failed) > 0 {
 		options.Mode = gitops.Lint
 		result, err = gitops.Expand(ctx, snapshot, []string{in.Path}, options)
 	}
 	if err != nil {
-		ours.Failed[fluxEntry] = err.Error()
-		return ours, nil
+		actual.Failed[fluxEntry] = err.Error()
+		return actual, nil
 	}
-	ours.Failed = fluxFailures(result, theirs)
+	actual.Failed = fluxFailures(result, expected)
 	for _, o := range result.Objects {
 		id, content, _ := asStored(o.Unstructured)
-		versions, _ := theirs.Objects[id].([]any)
+		versions, _ := expected.Objects[id].([]any)
 		// The peer does not have the Flux Operator.
-		if unit := fluxUnit(o); ours.Failed[unit] != "" || slices.Contains(theirs.Skipped, unit) || strings.HasPrefix(unit, "ResourceSet ") {
+		if unit := fluxUnit(o); actual.Failed[unit] != "" || slices.Contains(expected.Skipped, unit) || strings.HasPrefix(unit, "ResourceSet ") {
 			if versions != nil { // another unit applies it too
-				ours.Objects[id] = versions
+				actual.Objects[id] = versions
 			}
 			continue
 		}
 		if !slices.ContainsFunc(versions, func(v any) bool { return reflect.DeepEqual(v, content) }) {
 			versions = []any{content}
 		}
-		ours.Objects[id] = versions
+		actual.Objects[id] = versions
 	}
-	return ours, nil
+	return actual, nil
 }
 
 func fluxUnit(o manifests.Object) string {
@@ -167,7 +167,7 @@ func fluxUnit(o manifests.Object) string {
 var namedUnit = regexp.MustCompile(`(Kustomization|HelmRelease) [\w.-]+/[\w.-]+`)
 
 // fluxFailures returns the units that Refloat refuses or skips, or of which it says that Flux will fail.
-func fluxFailures(result *gitops.Result, theirs Answer) map[string]string {
+func fluxFailures(result *gitops.Result, expected Answer) map[string]string {
 	failed := map[string]string{}
 	for _, fault := range result.Faults {
 		unit := namedUnit.FindString(fault.Error())
@@ -179,7 +179,7 @@ func fluxFailures(result *gitops.Result, theirs Answer) map[string]string {
 		failed[unit] = fault.Error()
 	}
 	for _, s := range result.Skipped {
-		if unit := namedUnit.FindString(s.Reason); !s.OnPurpose && !slices.Contains(theirs.Skipped, unit) {
+		if unit := namedUnit.FindString(s.Reason); !s.OnPurpose && !slices.Contains(expected.Skipped, unit) {
 			failed[unit] = s.Reason
 		}
 	}

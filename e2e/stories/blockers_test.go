@@ -113,11 +113,11 @@ func TestExtendedBlockersKeepTheCluster(t *testing.T) {
 }
 
 // runNamed returns the name of the run from the output of a command.
-func runNamed(t *testing.T, told string) string {
+func runNamed(t *testing.T, output string) string {
 	t.Helper()
-	_, rest, found := strings.Cut(told, ": run ")
+	_, rest, found := strings.Cut(output, ": run ")
 	if !found {
-		t.Fatalf("no run is named:\n%s", told)
+		t.Fatalf("no run is named:\n%s", output)
 	}
 	return strings.Fields(rest)[0]
 }

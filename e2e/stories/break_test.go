@@ -25,7 +25,7 @@ func TestExtendedSandboxBreak(t *testing.T) {
 	config := workload(t, name)
 	nodes := kubernetes.NewForConfigOrDie(config).CoreV1().Nodes()
 	config.Timeout = 2 * time.Second
-	impatient := kubernetes.NewForConfigOrDie(config).Discovery()
+	withTimeout := kubernetes.NewForConfigOrDie(config).Discovery()
 
 	box.must(t, "sandbox", "break", name, "--fault", "node")
 	list, err := nodes.List(t.Context(), metav1.ListOptions{})
@@ -33,11 +33,11 @@ func TestExtendedSandboxBreak(t *testing.T) {
 		t.Fatalf("want one lost node: %v, %v", list, err)
 	}
 	box.must(t, "sandbox", "break", name, "--fault", "network")
-	if _, err := impatient.ServerVersion(); !os.IsTimeout(err) {
+	if _, err := withTimeout.ServerVersion(); !os.IsTimeout(err) {
 		t.Errorf("without a network: %v", err)
 	}
 	box.must(t, "sandbox", "break", name)
-	if _, err := impatient.ServerVersion(); err == nil || os.IsTimeout(err) {
+	if _, err := withTimeout.ServerVersion(); err == nil || os.IsTimeout(err) {
 		t.Errorf("without an API server: %v", err)
 	}
 

@@ -28,9 +28,9 @@ import (
 // switchboard is a hook that records its messages.
 type switchboard struct {
 	*httptest.Server
-	mu   sync.Mutex
-	told []string
-	keys map[string]int
+	mu    sync.Mutex
+	calls []string
+	keys  map[string]int
 	// ring receives the first message of each key, if it is set. The test sends the answer, or
 	// false for none.
 	ring chan chan bool
@@ -57,7 +57,7 @@ func newSwitchboard(t *testing.T) *switchboard {
 		s.keys[key]++
 		first, ring, refuse := s.keys[key] == 1, s.ring, s.refuse
 		if first {
-			s.told = append(s.told, fmt.Sprintf("%s to %s at %d", body.Kind, body.To.Cluster, body.Epoch))
+			s.calls = append(s.calls, fmt.Sprintf("%s to %s at %d", body.Kind, body.To.Cluster, body.Epoch))
 		}
 		s.mu.Unlock()
 		if body.Kind == refuse {
@@ -175,7 +175,7 @@ func TestFailover(t *testing.T) {
 
 	board.mu.Lock()
 	defer board.mu.Unlock()
-	if got, want := strings.Join(board.told, "; "), "Switch to "+spare+" at 1; Switch to "+primary+" at 2"; got != want || len(board.keys) != 2 {
+	if got, want := strings.Join(board.calls, "; "), "Switch to "+spare+" at 1; Switch to "+primary+" at 2"; got != want || len(board.keys) != 2 {
 		t.Errorf("the hook was told %s (keys %v), want %s", got, board.keys, want)
 	}
 	// The primary cluster was deleted by the fence and by the last teardown.
@@ -236,7 +236,7 @@ func TestExtendedFailoverSurvives(t *testing.T) {
 		t.Fatalf("the failover: %+v", run.Status.Failure)
 	}
 	board.mu.Lock()
-	if got, want := strings.Join(board.told, "; "), "Fence to "+spare+" at 1; Switch to "+spare+" at 1"; got != want {
+	if got, want := strings.Join(board.calls, "; "), "Fence to "+spare+" at 1; Switch to "+spare+" at 1"; got != want {
 		t.Errorf("the hooks were told %s, want %s", got, want)
 	}
 	for key, n := range board.keys {

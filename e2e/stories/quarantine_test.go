@@ -56,7 +56,7 @@ func TestDrillOfADangerousRepository(t *testing.T) {
 		t.Errorf("verification %+v of %d objects", v, done.Status.Pinned.Objects)
 	}
 	assertGone(t, target)
-	assertToldWhatItChanged(t, id)
+	assertReportsWhatItChanged(t, id)
 }
 
 func assertHarmless(t *testing.T, kube kubernetes.Interface) {
@@ -148,7 +148,7 @@ func refusedLoadBalancer(t *testing.T, kube kubernetes.Interface) {
 	})
 }
 
-func assertToldWhatItChanged(t *testing.T, id string) {
+func assertReportsWhatItChanged(t *testing.T, id string) {
 	t.Helper()
 	out := box.must(t, "report", id, "-n", "default").stdout
 	for _, want := range []string{

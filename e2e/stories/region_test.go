@@ -73,9 +73,9 @@ func TestExtendedRegionInOrder(t *testing.T) {
 
 	before := []string{clusterUID(t, shared), clusterUID(t, app)}
 	inOrder(t, "us-shared", "us-app", "drill", "--failover", "-l", "region=eu")
-	if after := []string{clusterUID(t, shared), clusterUID(t, app)}; !slices.Equal(before, after) || len(real.told) > 0 || len(drill.told) != 4 ||
-		!strings.HasPrefix(drill.told[0], "Fence to us-shared-drill-") || !strings.HasPrefix(drill.told[3], "Switch to us-app-drill-") {
-		t.Errorf("after the rehearsal, the clusters are %v, not %v; the real hooks got %v, and those for drills %v", after, before, real.told, drill.told)
+	if after := []string{clusterUID(t, shared), clusterUID(t, app)}; !slices.Equal(before, after) || len(real.calls) > 0 || len(drill.calls) != 4 ||
+		!strings.HasPrefix(drill.calls[0], "Fence to us-shared-drill-") || !strings.HasPrefix(drill.calls[3], "Switch to us-app-drill-") {
+		t.Errorf("after the rehearsal, the clusters are %v, not %v; the real hooks got %v, and those for drills %v", after, before, real.calls, drill.calls)
 	}
 
 	chat := notified(t, app, v1alpha1.EventSwitched)
@@ -101,9 +101,9 @@ func TestExtendedKeptDrill(t *testing.T) {
 		{"name": "front", "url": "%[1]s/up/${CLUSTER_NAME}"},
 		{"name": "orders", "url": "%[1]s/down/${CLUSTER_NAME}", "timeout": "1s"},
 		{"name": "inside", "service": {"namespace": "a", "name": "web", "port": 80}}]}}}`, shop.URL))
-	told := box.run(t, "drill", name, "--keep", "2h")
-	told.says(t, 1, "check orders failed: no request succeeded within 1s; the last one: 503", "stays until", "refloat kubeconfig lingering-drill-")
-	first := runNamed(t, told.stderr)
+	kept := box.run(t, "drill", name, "--keep", "2h")
+	kept.says(t, 1, "check orders failed: no request succeeded within 1s; the last one: 503", "stays until", "refloat kubeconfig lingering-drill-")
+	first := runNamed(t, kept.stderr)
 	killProcesses(t, "controller")
 	mostlyWaits(t) // only now, because the other tests share the controller
 	box.run(t, "report", first).says(t, 0, "Failed", "front: Passed", "orders: Failed", "inside: NotProvable")

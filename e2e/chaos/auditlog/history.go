@@ -32,10 +32,10 @@ type Case struct {
 	State []string
 	// Budget is the TeardownBudget that applies to every plan, or "".
 	Budget string
-	// Canaries are values of Secrets. They must not be anywhere else. Told has other output to
+	// Canaries are values of Secrets. They must not be anywhere else. Outputs has other text to
 	// search: logs and reports.
 	Canaries []string
-	Told     map[string]string
+	Outputs  map[string]string
 	// Frozen is true if a process was frozen, with requests in flight, until another one had taken
 	// over the run or completed it.
 	Frozen bool

@@ -125,7 +125,7 @@ func secretsStaySecret(h *history) []string {
 				!secret && (bytes.Contains(e.RequestObject, []byte(canary)) || bytes.Contains(e.ResponseObject, []byte(canary)))
 			out.add(!found, "%s holds a value of a Secret", e)
 		}
-		for where, text := range h.Told {
+		for where, text := range h.Outputs {
 			out.add(!strings.Contains(text, canary), "%s holds a value of a Secret", where)
 		}
 	}

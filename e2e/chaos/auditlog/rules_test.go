@@ -164,7 +164,7 @@ func rebuild(t *testing.T) Case {
 	return Case{
 		Namespace: "n", Run: "run", RunUID: "run-uid", Operation: v1alpha1.OperationRebuild, Cluster: "dev", Lease: "refloat-dev", LiveUID: "old",
 		Identity: map[types.UID]types.UID{"new": "system"}, Before: [][2]string{{"namespaces/shop", "configmaps/shop/first"}},
-		State: []string{"namespaces/shop", "configmaps/shop/first"}, Canaries: []string{"hush"}, Told: map[string]string{"the log": "nothing"}, Events: w.events,
+		State: []string{"namespaces/shop", "configmaps/shop/first"}, Canaries: []string{"hush"}, Outputs: map[string]string{"the log": "nothing"}, Events: w.events,
 	}
 }
 
@@ -424,7 +424,7 @@ var crafted = []struct {
 	})},
 	{"status-stays-small", "big", recorded(7, func(r *v1alpha1.RecoveryRun) { r.Annotations = map[string]string{"a": strings.Repeat("x", maxRun)} })},
 	{"secrets-stay-secret", "in the status", recorded(7, func(r *v1alpha1.RecoveryRun) { r.Status.Phases[0].Message = "hush" })},
-	{"secrets-stay-secret", "in the log", func(c *Case) { c.Told["the log"] = "password: hush" }},
+	{"secrets-stay-secret", "in the log", func(c *Case) { c.Outputs["the log"] = "password: hush" }},
 	{"secrets-stay-secret", "in an address", event("patch", "configmaps", 0, func(e *Event) { e.RequestURI = "/x?token=hush" })},
 	{"secrets-stay-secret", "in an event", again("create", "leases", 0, func(e *Event) {
 		e.ObjectRef.Resource, e.RequestObject = "events", json.RawMessage(`{"note":"hush"}`)

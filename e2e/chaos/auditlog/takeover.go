@@ -22,7 +22,7 @@ type Takeover struct {
 	To, Lease string
 	// FoundEpoch is the epoch of the record before the run.
 	FoundEpoch int64
-	// Stopped is when a deleted cluster stopped answering, by the UID of its Cluster.
+	// Stopped is when a deleted cluster stopped responding, by the UID of its Cluster.
 	Stopped map[types.UID]time.Time
 	// Users is the ConfigMap that the switch applies.
 	Users string

@@ -97,11 +97,11 @@ func (c *comparison) recordedCases(ctx context.Context) error {
 		if err := each.Write(dir); err != nil {
 			return err
 		}
-		theirs, err := c.ask(c.Case(dir))
+		expected, err := c.ask(c.Case(dir))
 		if err != nil {
 			return fmt.Errorf("%s/%s: %w", c.Name, each.Name, err)
 		}
-		c.count(each.Name, c.Compare(ctx, c.Case(dir), theirs))
+		c.count(each.Name, c.Compare(ctx, c.Case(dir), expected))
 	}
 	return nil
 }
@@ -120,17 +120,17 @@ func (c *comparison) count(name string, differences []string) {
 
 // oneRepository counts objects, not cases.
 func (c *comparison) oneRepository(ctx context.Context) error {
-	theirs, err := c.ask(c.repository)
+	expected, err := c.ask(c.repository)
 	if err != nil {
 		return err
 	}
-	differences := c.Compare(ctx, c.repository, theirs)
+	differences := c.Compare(ctx, c.repository, expected)
 	for _, each := range differences {
 		fmt.Fprintln(c.out, "differs:", each)
 	}
 	fmt.Fprintf(c.out, "%s: %d objects; %d units fail, and %d cannot be rendered here\n",
-		c.Name, len(theirs.Objects), len(theirs.Failed), len(theirs.Skipped))
-	c.compared, c.differ = c.compared+len(theirs.Objects), c.differ+len(differences)
+		c.Name, len(expected.Objects), len(expected.Failed), len(expected.Skipped))
+	c.compared, c.differ = c.compared+len(expected.Objects), c.differ+len(differences)
 	return nil
 }
 
@@ -164,8 +164,8 @@ func (c *comparison) randomCase(ctx context.Context, name string, files compat.F
 		if err := files.Write(dir); err != nil {
 			return nil, 0, err
 		}
-		theirs, err := c.ask(c.Case(dir))
-		return c.Compare(ctx, c.Case(dir), theirs), len(theirs.Failed), err
+		expected, err := c.ask(c.Case(dir))
+		return c.Compare(ctx, c.Case(dir), expected), len(expected.Failed), err
 	}
 	differences, failed, err := try(files)
 	if err != nil {

@@ -20,10 +20,10 @@ import (
 // TestOwnChecks runs the checks of a plan twice, as a restarted controller does.
 func TestOwnChecks(t *testing.T) {
 	t.Parallel()
-	objects, namespace, long := healthObjects(t, "checks.yaml"), namespaceOf(t), metav1.Duration{Duration: patience}
+	objects, namespace, long := healthObjects(t, "checks.yaml"), namespaceOf(t), metav1.Duration{Duration: waitTimeout}
 	graph, err := order.Build(objects, order.Options{})
 	must(t, err)
-	_, err = apply.Run(t.Context(), graph, apply.Options{Config: shared.Config, Timeout: patience})
+	_, err = apply.Run(t.Context(), graph, apply.Options{Config: shared.Config, Timeout: waitTimeout})
 	must(t, err)
 	all := []v1alpha1.Check{
 		{Name: "front", Service: &v1alpha1.ServiceCheck{Namespace: namespace, Name: "web", Port: 80}, Timeout: long},

@@ -74,12 +74,12 @@ func TestFaultyWorkloads(t *testing.T) {
 		must(t, err)
 		return result
 	}
-	run(patience)
+	run(waitTimeout)
 	for i := range objects {
 		objects[i].Rules = nil
 	}
 	var last string
-	err := wait.PollUntilContextTimeout(t.Context(), 2*time.Second, patience, false, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(t.Context(), 2*time.Second, waitTimeout, false, func(ctx context.Context) (bool, error) {
 		report, err := verify.Verify(ctx, objects, verify.Options{Config: shared.Config})
 		if err != nil { // another test can change the APIs of the cluster meanwhile
 			last = err.Error()
@@ -106,7 +106,7 @@ func TestFaultyWorkloads(t *testing.T) {
 	var wrong []string
 	for range 5 {
 		wrong = nil
-		for _, o := range run(patience).Objects {
+		for _, o := range run(waitTimeout).Objects {
 			want, faulty := faults[o.ID.Name]
 			if o.Failed != faulty || o.Cause != want.cause || !says(o.ID.Name, o.Message) || !strings.Contains(o.Message, want.log) ||
 				faulty && !strings.Contains(o.Message, "pod "+o.ID.Name) {
@@ -131,10 +131,10 @@ func TestImagesThatTryCannotPull(t *testing.T) {
 	objects := healthObjects(t, "unpulled.yaml")
 	graph, err := order.Build(objects, order.Options{Partial: true})
 	must(t, err)
-	result, err := apply.Run(t.Context(), graph, apply.Options{Config: shared.Config, Timeout: patience, Partial: true})
+	result, err := apply.Run(t.Context(), graph, apply.Options{Config: shared.Config, Timeout: waitTimeout, Partial: true})
 	must(t, err)
 	var report *verify.Report // the kubelet limits the rate of pulls, and the status of a pod can show only that
-	_ = wait.PollUntilContextTimeout(t.Context(), 2*time.Second, patience, true, func(context.Context) (bool, error) {
+	_ = wait.PollUntilContextTimeout(t.Context(), 2*time.Second, waitTimeout, true, func(context.Context) (bool, error) {
 		report, err = verify.Verify(t.Context(), objects, verify.Options{Config: shared.Config, Partial: true})
 		return err == nil && report.Clean(), nil
 	})

@@ -91,5 +91,5 @@ func namespaceOf(t *testing.T) string {
 	return strings.NewReplacer("/", "-", "_", "-").Replace(strings.ToLower(t.Name()))
 }
 
-// patience limits each wait. It is long enough for a machine under load.
-const patience = 3 * time.Minute
+// waitTimeout limits each wait. It is long enough for a machine under load.
+const waitTimeout = 3 * time.Minute

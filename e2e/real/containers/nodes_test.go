@@ -74,7 +74,7 @@ func (s site) serve(name, node string, change func(*corev1.PodSpec)) *corev1.Pod
 // awaitStart waits until a pod is ready after at least this many restarts.
 func (s site) awaitStart(name string, restarts int32) (pod *corev1.Pod) {
 	s.Helper()
-	ctx, cancel := context.WithTimeout(s.Context(), patience)
+	ctx, cancel := context.WithTimeout(s.Context(), waitTimeout)
 	defer cancel()
 	source := cache.NewListWatchFromClient(s.kube.CoreV1().RESTClient(), "pods", s.namespace, fields.OneTermEqualSelector("metadata.name", name))
 	_, err := watchtools.UntilWithSync(ctx, source, &corev1.Pod{}, nil, func(e watch.Event) (bool, error) {
@@ -118,7 +118,7 @@ func TestNetwork(t *testing.T) {
 		"http://192.0.2.1":                        "network is unreachable",
 	} {
 		var got string // CoreDNS and kube-proxy can start after their node is ready
-		_ = wait.PollUntilContextTimeout(t.Context(), time.Second, patience, true, func(context.Context) (bool, error) {
+		_ = wait.PollUntilContextTimeout(t.Context(), time.Second, waitTimeout, true, func(context.Context) (bool, error) {
 			got = s.exec("client", "get", url)
 			return strings.Contains(got, want), nil
 		})
@@ -241,7 +241,7 @@ func (s site) expectHangingPull(image string) {
 	must(s.T, err)
 	must(s.T, s.kube.CoreV1().RESTClient().Post().Namespace(s.namespace).Resource("pods").Body(body).Do(s.Context()).Error())
 	got, want := "", "container main waits for the pull of image "+image
-	_ = wait.PollUntilContextTimeout(s.Context(), time.Second, patience, false, func(ctx context.Context) (bool, error) {
+	_ = wait.PollUntilContextTimeout(s.Context(), time.Second, waitTimeout, false, func(ctx context.Context) (bool, error) {
 		report, err := verify.Verify(ctx, []manifests.Object{pod}, verify.Options{Config: s.config})
 		got = fmt.Sprintf("%+v, %v", report, err)
 		return strings.Contains(got, want), nil

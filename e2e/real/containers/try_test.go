@@ -61,7 +61,7 @@ func TestTryKilled(t *testing.T) {
 	must(t, cmd.Process.Kill())
 	_ = cmd.Wait() // it was killed
 	// The test is not the parent of these processes, so it gets no event.
-	err = wait.PollUntilContextTimeout(t.Context(), 200*time.Millisecond, patience, true, func(context.Context) (bool, error) {
+	err = wait.PollUntilContextTimeout(t.Context(), 200*time.Millisecond, waitTimeout, true, func(context.Context) (bool, error) {
 		files, err := os.ReadDir(temporary)
 		return len(files)+len(usersOf(temporary)) == 0, err
 	})

@@ -28,8 +28,8 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/testenv/user"
 )
 
-// patience limits each wait of a command. It is long enough for a machine under load.
-const patience = "5m"
+// waitTimeout limits each wait of a command. It is long enough for a machine under load.
+const waitTimeout = "5m"
 
 func must(t *testing.T, err error) {
 	t.Helper()
@@ -94,7 +94,7 @@ func TestImage(t *testing.T) {
 	if !ok {
 		return
 	}
-	run(t, "helm", "uninstall", "refloat", "--namespace", "refloat-system", "--wait", "--timeout", patience)
+	run(t, "helm", "uninstall", "refloat", "--namespace", "refloat-system", "--wait", "--timeout", waitTimeout)
 	// The CRDs stay with the plan, and the second release takes them over.
 	t.Run("as on OpenShift", func(t *testing.T) {
 		// OpenShift assigns these from the range of the namespace.
@@ -174,7 +174,7 @@ func (s *site) install(t *testing.T, namespace string, flags ...string) network 
 	mark := filepath.Join(s.Dir, namespace)
 	env := fmt.Sprintf(`env=[{"name":"REFLOAT_ALLOW_ADDRESSES","value":"127.0.0.0/8"},{"name":"REFLOAT_OFFLINE","value":"1"},{"name":"POD_OF_TEST","value":%q}]`, mark)
 	expect(t, run(t, "helm", append([]string{
-		"install", "refloat", s.chart, "--namespace", namespace, "--wait", "--timeout", patience, "--set-json", env, "--set", "serviceMonitor.enabled=true",
+		"install", "refloat", s.chart, "--namespace", namespace, "--wait", "--timeout", waitTimeout, "--set-json", env, "--set", "serviceMonitor.enabled=true",
 	}, flags...)...), "kubectl exec -n "+namespace)
 	pod := networkOf(t, "POD_OF_TEST="+mark)
 	pod.connect(t, s.Config(), s.repository)
@@ -187,7 +187,7 @@ func logPods(t *testing.T, namespace string) {
 		return
 	}
 	for _, command := range []string{"describe pods,pvc", "logs deployment/refloat-controller --tail=60"} {
-		args := append(strings.Fields(command), "--namespace", namespace, "--request-timeout", patience)
+		args := append(strings.Fields(command), "--namespace", namespace, "--request-timeout", waitTimeout)
 		out, _ := exec.CommandContext(context.WithoutCancel(t.Context()), "kubectl", args...).CombinedOutput() // it has the error
 		t.Logf("%s", out)
 	}
@@ -196,7 +196,7 @@ func logPods(t *testing.T, namespace string) {
 // rebuild lets the controller in the cluster home rebuild the cluster shop, and checks the report.
 func (s *site) rebuild(t *testing.T, args ...string) {
 	t.Helper()
-	result := s.Run(append(inHome("rebuild", "--confirm", "shop", "--timeout", patience, "-o", "json"), args...)...)
+	result := s.Run(append(inHome("rebuild", "--confirm", "shop", "--timeout", waitTimeout, "-o", "json"), args...)...)
 	t.Log(result.Stderr)
 	var report struct {
 		Result       string
@@ -218,10 +218,10 @@ func inHome(args ...string) []string {
 func (s *site) upgrade(t *testing.T, namespace string) {
 	t.Helper()
 	key := inPod(t, namespace, "management", "store-key")
-	run(t, "helm", "upgrade", "refloat", s.chart, "--namespace", namespace, "--wait", "--timeout", patience, "--reuse-values",
+	run(t, "helm", "upgrade", "refloat", s.chart, "--namespace", namespace, "--wait", "--timeout", waitTimeout, "--reuse-values",
 		"--set", "replicas=2,store.claim=refloat-store,podLabels.upgraded=yes")
 	for _, state := range []string{"{.status.expectedPods}=2", "{.status.currentHealthy}=2", "{.status.disruptionsAllowed}=1"} {
-		run(t, "kubectl", "wait", "--namespace", namespace, "poddisruptionbudget/refloat-controller", "--for=jsonpath="+state, "--timeout", patience)
+		run(t, "kubectl", "wait", "--namespace", namespace, "poddisruptionbudget/refloat-controller", "--for=jsonpath="+state, "--timeout", waitTimeout)
 	}
 	if !strings.Contains(key, "AGE-SECRET-KEY-") || inPod(t, namespace, "management", "store-key") != key {
 		t.Error("the key of the store is missing or has changed")

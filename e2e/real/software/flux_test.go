@@ -65,7 +65,7 @@ func (w *world) serveGit() {
 	roots.AppendCertsFromPEM(w.server.CA())
 	proxy := httputil.NewSingleHostReverseProxy(address)
 	proxy.Transport = &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}}
-	server := &http.Server{Handler: proxy, ReadHeaderTimeout: patience}
+	server := &http.Server{Handler: proxy, ReadHeaderTimeout: waitTimeout}
 	go func() { _ = server.Serve(listener) }() // until Close
 	w.t.Cleanup(func() { _ = server.Close() })
 }

@@ -35,8 +35,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
-// patience limits each wait. It is long enough for a machine under load.
-const patience = 5 * time.Minute
+// waitTimeout limits each wait. It is long enough for a machine under load.
+const waitTimeout = 5 * time.Minute
 
 // programs has the directory of the module and the package of each image example.com/NAME:1.
 var programs = map[string]struct{ dir, pkg string }{
@@ -176,7 +176,7 @@ func (w *world) render(state string) *engine.Rendered {
 func (w *world) apply(rendered *engine.Rendered) map[string]report.Object {
 	w.t.Helper()
 	started := time.Now()
-	objects, err := w.engine.Apply(w.t.Context(), rendered, w.target, engine.ApplyLimits{Timeout: patience}, func(engine.ApplyProgress) {})
+	objects, err := w.engine.Apply(w.t.Context(), rendered, w.target, engine.ApplyLimits{Timeout: waitTimeout}, func(engine.ApplyProgress) {})
 	must(w.t, err)
 	w.t.Logf("%d objects in %.0f s", len(objects), time.Since(started).Seconds())
 	byID := map[string]report.Object{}
@@ -209,7 +209,7 @@ func (w *world) assertMatch(rendered *engine.Rendered) {
 
 // await watches an object until it meets a condition.
 func (w *world) await(r schema.GroupVersionResource, namespace, name string, met func(*unstructured.Unstructured) bool) error {
-	ctx, cancel := context.WithTimeout(w.t.Context(), patience)
+	ctx, cancel := context.WithTimeout(w.t.Context(), waitTimeout)
 	defer cancel()
 	objects, selector := w.objects.Resource(r).Namespace(namespace), "metadata.name="+name
 	_, err := watchtools.UntilWithSync(ctx, &cache.ListWatch{
@@ -243,7 +243,7 @@ func (w *world) logPods() {
 	if !w.t.Failed() {
 		return
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(w.t.Context()), patience)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(w.t.Context()), waitTimeout)
 	defer cancel()
 	pods, err := w.kube.CoreV1().Pods("").List(ctx, metav1.ListOptions{})
 	must(w.t, err)

@@ -22,14 +22,14 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
-// patience limits each wait. It is long enough for a machine under load.
-const patience = 10 * time.Minute
+// waitTimeout limits each wait. It is long enough for a machine under load.
+const waitTimeout = 10 * time.Minute
 
 // Eventually waits until check returns nil, and otherwise fails the test.
 func Eventually(t testing.TB, what string, check func(context.Context) error) {
 	t.Helper()
 	var last error
-	if wait.PollUntilContextTimeout(t.Context(), 250*time.Millisecond, patience, true, func(ctx context.Context) (bool, error) {
+	if wait.PollUntilContextTimeout(t.Context(), 250*time.Millisecond, waitTimeout, true, func(ctx context.Context) (bool, error) {
 		last = check(ctx)
 		return last == nil, nil
 	}) != nil {
@@ -109,7 +109,7 @@ type Result struct {
 
 // Run runs refloat. Any goroutine can call it.
 func (u *User) Run(args ...string) Result {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(u.t.Context()), 2*patience) // it also runs after the test
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(u.t.Context()), 2*waitTimeout) // it also runs after the test
 	defer cancel()
 	var stdout, stderr bytes.Buffer
 	cmd := exec.CommandContext(ctx, u.program, args...)
