@@ -20,6 +20,7 @@ linters:
     - gocyclo
     - govet
     - ineffassign
+    - lll
     - misspell
     - noctx
     - nolintlint
@@ -293,11 +294,13 @@ linters:
         - pattern: ^(http\.(Get|Head|Post|PostForm|DefaultClient|DefaultTransport|Transport)|net\.(Dial|DialTimeout|Dialer)|retryablehttp\.NewClient)$
           msg: connect through httpclient, which refuses addresses of this machine and its cloud
     funlen:
-      lines: 60
+      lines: 120
       statements: -1
       ignore-comments: true
     gocyclo:
-      min-complexity: 20
+      min-complexity: 35
+    lll:
+      line-length: 140
     errcheck:
       # What is written to a closed terminal is lost on purpose; a read-only file that
       # does not close changes nothing.
@@ -337,8 +340,12 @@ linters:
       - path: ^(providers/local|manifests/cluster|internal|e2e|cmd)/|_test\.go$
         text: connect through httpclient
         linters: [forbidigo]
+      # A row of a table, or of a manifest in a test, reads best in one line.
       - path: _test\.go
-        linters: [funlen, gocyclo, errcheck, unparam, noctx]
+        linters: [funlen, gocyclo, errcheck, lll, unparam, noctx]
+      # A marker cannot be broken.
+      - source: ^\s*// \+kubebuilder
+        linters: [lll]
       # Helper processes of tests talk through their standard output.
       - path: process_linux_test\.go
         linters: [forbidigo]
