@@ -20,12 +20,10 @@ func TestReasonsAreConstants(t *testing.T) {
 	}
 	root := os.DirFS("../..")
 	for _, dir := range []string{"cmd", "fleet", "notifications", "providers/capi", "recovery", "schedules/controller", "try"} {
-		err := fs.WalkDir(root, dir, func(path string, entry fs.DirEntry, err error) error {
+		err := fs.WalkDir(root, dir, func(path string, _ fs.DirEntry, err error) error {
 			switch {
 			case err != nil:
 				return err
-			case entry.Name() == "fake", entry.Name() == "conformance": // they imitate other programs
-				return fs.SkipDir
 			case !strings.HasSuffix(path, ".go"), strings.HasSuffix(path, "_test.go"):
 				return nil
 			}

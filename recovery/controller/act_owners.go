@@ -62,7 +62,7 @@ func (r *Reconciler) resumeOwners(ctx context.Context, o recovery.Observation) e
 			if r.Clock.Since(r.work.Since(timer)) < steps.ResumeTimeout {
 				return err
 			}
-			reason = "Warning"
+			reason = v1alpha1.ReasonWarning
 			all[i].Outcome = fmt.Sprintf("may still be suspended (%s); resume it only while Cluster %s exists: %s",
 				text.Line(err.Error(), 200), owner.Cluster, ref.ResumeCommand())
 		}

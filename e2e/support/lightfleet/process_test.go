@@ -7,17 +7,23 @@ import (
 )
 
 func TestOnlyAnUnexpectedExitIsReported(t *testing.T) {
-	w := &world{t: t, Fleet: &Fleet{Dir: t.TempDir(), exited: make(chan error, 1)}}
-	t.Cleanup(func() { w.must(w.Stop()) })
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	fleet := &Fleet{Dir: t.TempDir(), exited: make(chan error, 1)}
+	t.Cleanup(func() { must(fleet.Stop()) })
 
-	killed, err := w.start("sleep", []string{"600"}, nil)
-	w.must(err)
-	w.must(killed.Kill())
-	_, err = w.start("sh", []string{"-c", "echo leader election lost; exit 3"}, nil)
-	w.must(err)
+	killed, err := fleet.start("sleep", []string{"600"}, nil)
+	must(err)
+	must(killed.Kill())
+	_, err = fleet.start("sh", []string{"-c", "echo leader election lost; exit 3"}, nil)
+	must(err)
 
 	select {
-	case err := <-w.Exited():
+	case err := <-fleet.Exited():
 		for _, want := range []string{"sh ended with exit status 3", "leader election lost"} {
 			if !strings.Contains(err.Error(), want) {
 				t.Errorf("the error lacks %q: %v", want, err)
