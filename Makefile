@@ -46,7 +46,7 @@ test: ## Run the tests without an API server, and one story with a rebuild, a ni
 	@$(TIER) ./e2e/demo ./recovery/controller ./cmd/refloat ./...
 
 E2E_FILES = $(shell grep -rlx --include='*_test.go' '//go:build e2e' .)
-E2E_TESTS = $(shell sed -n 's/^func \(Test[[:alnum:]_]*\)(t .*/\1/p' $(E2E_FILES) | paste -sd '|')
+E2E_TESTS = $(shell grep -ho '^func Test[[:alnum:]_]*' $(E2E_FILES) | cut -d ' ' -f 2 | paste -sd '|')
 
 # The suite "scenarios" runs the tests whose names start with TestExtended.
 test-e2e: ## Run the tests with a real API server, and the commands of the guides; RUN=pattern selects tests

@@ -52,8 +52,8 @@ func (c *Checker) checkSource(ctx context.Context, run *v1alpha1.RecoveryRun) (*
 // leaveTimeForPoint keeps a server that hangs from using up the time in which a run could fall back.
 func (c *Checker) leaveTimeForPoint(ctx context.Context, run *v1alpha1.RecoveryRun) (context.Context, context.CancelFunc) {
 	deadline := recovery.Deadline(run)
-	pointPossible := c.Renderer.Points != nil && run.Status.Pinned.Point == nil
-	if deadline.IsZero() || !pointPossible || !recovery.MayFallBack(run) || !c.hasPoint(ctx, run, "") {
+	pointPossible := !deadline.IsZero() && c.Renderer.Points != nil && run.Status.Pinned.Point == nil
+	if !pointPossible || !recovery.MayFallBack(run) || !c.hasPoint(ctx, run, "") {
 		return context.WithCancel(ctx)
 	}
 	return context.WithTimeout(ctx, deadline.Sub(c.Clock.Now())/2)
