@@ -25,10 +25,19 @@ func Unadmitted(run *v1alpha1.RecoveryRun) bool {
 	return run.Status.Waiting != nil && Pauses(run.Status.Waiting.Reason)
 }
 
+// WaitsForSlot reports whether the status of a run says that it waits for a budget.
+func WaitsForSlot(run *v1alpha1.RecoveryRun) bool {
+	return run.Status.Waiting != nil && run.Status.Waiting.Reason == v1alpha1.ReasonNoSlot
+}
+
 // RecordAdmitted ends such a wait, if there is one, and extends the limits of the phase and of a drain by it.
 func RecordAdmitted(run *v1alpha1.RecoveryRun, now time.Time) {
 	if !Unadmitted(run) {
 		return
+	}
+	// A controller that was down for days must not give the run all that time to delete its cluster.
+	if until := run.Status.Waiting.Until; until != nil && until.Time.Before(now) {
+		now = until.Time
 	}
 	waited := max(now.Sub(run.Status.Waiting.Since.Time), 0) // the clock may have been set back
 	run.Status.Waiting = nil

@@ -139,6 +139,9 @@ func Entered(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) *v1alpha1.PhaseRec
 
 // Deadline returns when the current phase times out; zero if there is no such time.
 func Deadline(run *v1alpha1.RecoveryRun) time.Time {
+	if WaitsForSlot(run) && run.Status.Waiting.Until != nil {
+		return run.Status.Waiting.Until.Time // the phase is paused, but the budget limits the wait
+	}
 	current := Current(run)
 	if current == nil || run.Status.Pinned == nil || Unadmitted(run) {
 		return time.Time{}

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery"
 )
 
 // as returns a client for another user of the management cluster.
@@ -163,7 +163,7 @@ func TestExtendedBudgetOfAGroup(t *testing.T) {
 	}
 	change(`{"spec":{"waitFor":"1h"}}`)
 	id := start(t, "teardown", name, "-n", "default", "--confirm", name)
-	await(t, id, "its turn", gates.WaitsForSlot)
+	await(t, id, "its turn", recovery.WaitsForSlot)
 	if out := box.must(t, "why", id, "-n", "default").stdout; !strings.Contains(out, "a slot of TeardownBudget bounded") || !strings.Contains(out, "refloat get budgets") {
 		t.Errorf("why of a run that waits for its turn:\n%s", out)
 	}

@@ -32,7 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery"
 )
 
 var orphanCount = flag.Int("clusters", 1, "number of clusters in TestExtendedManagementClusterLost; see make bench ONLY=restore")
@@ -208,7 +208,7 @@ func (o *orphans) blockedTeardown(t *testing.T, name string) (*v1alpha1.Teardown
 		if finished(run) {
 			t.Fatalf("the teardown did not wait for the budget: %+v", run.Status)
 		}
-		if !gates.WaitsForSlot(run) {
+		if !recovery.WaitsForSlot(run) {
 			return fmt.Sprintf("the teardown does not wait for the budget: %+v", run.Status)
 		}
 		return ""

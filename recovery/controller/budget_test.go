@@ -316,3 +316,23 @@ func TestRefreshBudget(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// TestNoTurnAfterAWeekend restarts the controller long after the limit of a wait, when the budget is free again.
+func TestNoTurnAfterAWeekend(t *testing.T) {
+	w := newWorld(t)
+	w.plan(labeled)
+	w.verified("dev")
+	w.sibling("other", true)
+	w.budget(perHour(1), waitFor(2*time.Hour))
+	w.requestFor("other", "first", v1alpha1.OperationTeardown)
+	w.finish("first")
+	w.requestRun("second", v1alpha1.OperationTeardown)
+	w.until("second", "its wait", waitsFor(v1alpha1.ReasonNoSlot))
+
+	w.clock.Step(62 * time.Hour)
+	w.replace()
+	failure := w.finish("second").Status.Failure
+	if failure == nil || failure.Reason != v1alpha1.ReasonTimedOut || len(w.deletes) != 1 {
+		t.Errorf("failure %+v after %d deletions; want a timeout, and only the deletion of the first run", failure, len(w.deletes))
+	}
+}

@@ -23,7 +23,9 @@ func (r *Reconciler) claim(ctx context.Context, o recovery.Observation) (*v1alph
 	epoch := decide.NextEpoch(o)
 	claimed, err := r.updated(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
 		run.Status.Epoch = epoch
-		recovery.RecordAdmitted(run, now)
+		if !recovery.WaitsForSlot(run) { // that wait keeps its limit
+			recovery.RecordAdmitted(run, now)
+		}
 	})
 	if err != nil {
 		return nil, err

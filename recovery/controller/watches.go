@@ -15,7 +15,6 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/shard"
 	"github.com/refloat-dev/refloat/recovery/steps"
@@ -94,7 +93,7 @@ func drillsInTheWay(cached client.Reader) handler.MapFunc {
 // runs free are found by polling.
 func waitingForTurn(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		return runsWhere(ctx, cached, o.GetNamespace(), gates.WaitsForSlot)
+		return runsWhere(ctx, cached, o.GetNamespace(), recovery.WaitsForSlot)
 	}
 }
 

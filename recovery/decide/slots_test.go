@@ -22,9 +22,9 @@ func named(name string, wait time.Duration, b recovery.Budget) recovery.Budget {
 	return b
 }
 
-// awaiting makes the run wait for a slot since t0.
+// awaiting makes the run wait for a slot since t0, for at most an hour.
 func awaiting(o *recovery.Observation) {
-	recovery.RecordWaiting(o.Run, recovery.Decision{Reason: v1alpha1.ReasonNoSlot, Waiting: "a slot"}, t0)
+	recovery.RecordWaiting(o.Run, recovery.Decision{Reason: v1alpha1.ReasonNoSlot, Waiting: "a slot", Until: t0.Add(time.Hour)}, t0)
 }
 
 // TestSlots runs one minute after the phase began.
@@ -63,6 +63,8 @@ func TestSlots(t *testing.T) {
 		"frozen after the drain": {tearDown(under(frozen), ended(v1alpha1.DrainComplete)), recovery.Fail, "its drain had begun"},
 		"deleted by a user":      {tearDown(under(full), deleting), recovery.RecordDelete, ""},
 		"cleanup of a drill":     {in(drilling, v1alpha1.PhaseCleanup, under(full)), recovery.RecordDelete, ""},
+		"free too late":          {tearDown(under(free), awaiting, at(time.Hour)), recovery.Fail, "Teardown did not end"},
+		"cannot be read":         {tearDown(awaiting, materials(recovery.Work{}), at(2*time.Hour)), recovery.Fail, "Teardown did not end"},
 		"cancelled":              {tearDown(under(full), awaiting, cancelled), recovery.Fail, "wrong cluster"},
 	} {
 		d := Next(test.o)
@@ -95,6 +97,12 @@ func TestWaitingForASlotDoesNotCount(t *testing.T) {
 	recovery.RecordAdmitted(o.Run, t0.Add(40*time.Minute))
 	if got := recovery.Deadline(o.Run).Sub(before); got != 40*time.Minute {
 		t.Errorf("the limit moved by %s", got)
+	}
+
+	o = in(teardown, v1alpha1.PhaseTeardown, awaiting)
+	recovery.RecordAdmitted(o.Run, t0.Add(62*time.Hour))
+	if got := recovery.Deadline(o.Run).Sub(before); got != time.Hour {
+		t.Errorf("after a wait of at most an hour, the limit moved by %s", got)
 	}
 }
 

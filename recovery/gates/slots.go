@@ -21,11 +21,6 @@ func NeedsSlot(run *v1alpha1.RecoveryRun) bool {
 	return !recovery.CleaningUp(run) && p != nil && p.UID != "" && p.DeleteRequestedAt == nil
 }
 
-// WaitsForSlot reports whether the status of a run says that it waits for a budget.
-func WaitsForSlot(run *v1alpha1.RecoveryRun) bool {
-	return run.Status.Waiting != nil && run.Status.Waiting.Reason == v1alpha1.ReasonNoSlot
-}
-
 // WithSlots takes a slot of each budget before the run touches its cluster; nil if it has them.
 // None is needed if the cluster is already being deleted, or after a fence began, because its hook
 // may have stopped the cluster.
@@ -50,7 +45,7 @@ func WithSlots(o recovery.Observation) *recovery.Decision {
 			return &recovery.Decision{Action: recovery.TakeSlot, Budget: b.Budget}
 		}
 	}
-	if WaitsForSlot(o.Run) {
+	if recovery.WaitsForSlot(o.Run) {
 		return &recovery.Decision{Action: recovery.EndWait}
 	}
 	return nil
