@@ -73,6 +73,13 @@ func decideCases(t *testing.T) map[string]decideCase {
 		}
 	}
 	state := func(s State) func(*Observed) { return func(o *Observed) { o.State = s } }
+	failedAt := func(when string) func(*Observed) {
+		return func(o *Observed) {
+			o.Rebuild = done(t, "2026-11-30 08:00", "Requested")
+			o.Rebuild.Run = "morning"
+			o.State, o.Failed, o.Fixed = Broken, at(t, when), true
+		}
+	}
 	inUse := func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown.InUse = &v1alpha1.InUsePolicy{Jobs: true} }
 	waited := func(o *Observed) {
 		o.Postponed = &v1alpha1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Message: "in use", Until: micro(at(t, "2026-11-30 21:30"))}
@@ -94,7 +101,19 @@ func decideCases(t *testing.T) map[string]decideCase {
 		"too late to recreate": {
 			now: "2026-11-30 09:01", want: Record, results: []string{"Rebuild Missed"}, spec: recreates, seen: state(Up),
 		},
-		"never too late to repair": {now: "2026-11-30 15:00", want: Request, spec: recreates, seen: state(Broken)},
+		"too late to replace what may serve": {
+			now: "2026-11-30 15:00", want: Record, results: []string{"Rebuild Missed"}, spec: recreates, seen: state(Broken),
+		},
+		"never too late to create":         {now: "2026-11-30 15:00", want: Request, spec: recreates, seen: state(Down)},
+		"a failed recreation is retried":   {now: "2026-11-30 08:35", want: Request, spec: recreates, seen: failedAt("2026-11-30 08:30")},
+		"but not after a fix hours later":  {now: "2026-11-30 15:00", want: Rest, spec: recreates, seen: failedAt("2026-11-30 08:30")},
+		"a short hold delays a recreation": {now: "2026-11-30 08:00", want: Postpone, spec: recreates, seen: hold("2026-11-30 08:45")},
+		"a freeze skips a recreation": {
+			now: "2026-11-30 08:00", want: Record, results: []string{"Rebuild Skipped"}, spec: recreates, seen: hold("2026-11-30 12:00"),
+		},
+		"and so does a hold without an end": {
+			now: "2026-11-30 08:00", want: Record, results: []string{"Rebuild Skipped"}, spec: recreates, seen: forever(false),
+		},
 		"once, with jitter across the creation": {now: "2026-11-30 20:30", want: Rest, seen: func(o *Observed) {
 			o.Since, o.Pace.Jitter = at(t, "2026-11-30 20:05"), 10*time.Minute
 			o.State, o.Teardown = Up, done(t, "2026-11-30 20:00", "Requested")

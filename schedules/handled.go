@@ -50,7 +50,7 @@ const (
 )
 
 // withRetry treats a rebuild that failed like one that gave way, so that it is started again. It does so only
-// until the next teardown is due, and never for a cluster that may work.
+// until the next teardown is due. Without teardowns, it replaces an existing cluster only within the deadline.
 func (t *Timetable) withRetry(o Observed) Observed {
 	if o.Failed.IsZero() || o.Rebuild == nil || o.State == Up {
 		return o
@@ -59,13 +59,17 @@ func (t *Timetable) withRetry(o Observed) Observed {
 	if o.Fixed {
 		limit = maxFixedAttempts
 	}
-	if due, ok := t.holding(o); !ok || due.Operation != v1alpha1.DirectionRebuild || o.Rebuild.Attempts >= limit {
+	due, ok := t.holding(o)
+	if !ok || due.Operation != v1alpha1.DirectionRebuild || o.Rebuild.Attempts >= limit {
 		return o
 	}
-	gaveWay := map[string]time.Time{o.Rebuild.Run: o.Failed}
-	maps.Copy(gaveWay, o.GaveWay)
-	o.GaveWay = gaveWay
-	return o
+	retried := o
+	retried.GaveWay = map[string]time.Time{o.Rebuild.Run: o.Failed}
+	maps.Copy(retried.GaveWay, o.GaveWay)
+	if t.late(retried, due) {
+		return o
+	}
+	return retried
 }
 
 // clockSlack is how far in the future a recorded time may be. If it is later, the clock was wrong

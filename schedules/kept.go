@@ -32,7 +32,7 @@ func (t *Timetable) NextTeardown(o Observed) (time.Time, bool) {
 			return due.Start, true
 		case h.Until.Equal(Forever):
 			return time.Time{}, false
-		case t.CanWait(due, h.Until, o.Pace):
+		case t.CanWait(o, due, h.Until):
 			return h.Until, true
 		}
 		after = due.Start // this teardown is skipped, because the rebuild is due before the hold ends

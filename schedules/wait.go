@@ -28,17 +28,20 @@ func (o Observed) HoldAt(operation v1alpha1.Direction, at time.Time) *Hold {
 }
 
 // CanWait reports whether a run is still started after a wait until a given time. Otherwise its time is skipped.
-func (t *Timetable) CanWait(due Due, until time.Time, p Pace) bool {
+func (t *Timetable) CanWait(o Observed, due Due, until time.Time) bool {
 	if due.Operation == v1alpha1.DirectionDrill {
 		return until.Sub(due.Start) <= drillDeadline
 	}
-	if next, ok := t.turnsAfter(due, p); ok {
+	if t.replaces(o, due) { // a nightly rebuild must not move to noon, when a freeze ends
+		return until.Sub(due.Start) <= t.deadline
+	}
+	if next, ok := t.turnsAfter(due, o.Pace); ok {
 		return until.Before(next)
 	}
 	return !until.Equal(Forever)
 }
 
-// held postpones a time because of a hold, or skips it when the opposite operation is due before the hold ends.
+// held postpones a time because of a hold, or skips it if it cannot wait until the hold ends.
 func (t *Timetable) held(o Observed, due Due, d *Decision) bool {
 	hold := o.HoldAt(due.Operation, o.Now)
 	if hold == nil {
@@ -49,10 +52,10 @@ func (t *Timetable) held(o Observed, due Due, d *Decision) bool {
 		reason = v1alpha1.ReasonSnoozed
 	}
 	switch {
-	case hold.Until.Equal(Forever):
+	case hold.Until.Equal(Forever) && !t.replaces(o, due):
 		d.postpone(due, t.nextHoldCheck(o, due), hold.String(), o)
 		d.Postponed.Reason = reason
-	case t.CanWait(due, hold.Until, o.Pace):
+	case t.CanWait(o, due, hold.Until):
 		d.postpone(due, hold.Until, hold.String(), o)
 		d.Postponed.Reason = reason
 		d.Postponed.Until, d.Again = micro(hold.Until), hold.Until // the end may have changed since it was recorded
@@ -117,7 +120,13 @@ func (t *Timetable) startBy(o Observed, due Due) time.Time {
 
 // deletes reports whether a run would delete a cluster that may be in use.
 func (t *Timetable) deletes(o Observed, due Due) bool {
-	return due.Operation == v1alpha1.DirectionTeardown || !t.wakes && o.State == Up
+	return due.Operation == v1alpha1.DirectionTeardown || t.replaces(o, due)
+}
+
+// replaces reports whether a rebuild is for a cluster that the schedule never takes down. Such a cluster may be in use
+// even if its last rebuild failed, for example because one object did not match.
+func (t *Timetable) replaces(o Observed, due Due) bool {
+	return due.Operation == v1alpha1.DirectionRebuild && !t.wakes && o.State != Down
 }
 
 // late reports whether the deadline for a deletion has passed. Time that the run had to wait does not count

@@ -109,7 +109,7 @@ func (s Schedule) transition(plan Plan, due schedules.Due, earliest time.Time, d
 	if !due.ReadyBy.IsZero() {
 		t.ReadyBy = new(due.ReadyBy.In(zone))
 	}
-	seen := schedules.Observed{Holds: plan.Holds, State: schedules.Up}
+	seen := schedules.Observed{Holds: plan.Holds, State: schedules.Up, Pace: plan.Pace}
 	if s.Timetable.Wakes() {
 		seen.State = schedules.Down // a cluster that is up would not be rebuilt
 	}
@@ -122,7 +122,7 @@ func (s Schedule) transition(plan Plan, due schedules.Due, earliest time.Time, d
 	case s.Spec.Suspend:
 		t.Skipped = "the schedule is suspended"
 	case delay == "":
-	case s.Timetable.CanWait(due, earliest, plan.Pace):
+	case s.Timetable.CanWait(seen, due, earliest):
 		t.Time = earliest.In(zone)
 		t.Reason += "; delayed (" + delay + ")"
 	default:
