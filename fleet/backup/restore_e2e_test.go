@@ -17,7 +17,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 )
 
-// classFleet has a cluster with a ClusterClass and add-ons, and a plan whose cluster is down.
 func TestRestoreClassAndKeptKeys(t *testing.T) {
 	ctx, m, objects := t.Context(), emptyManagement(t), parse(t, classFleet)
 	m.Client = racing{m.Client}

@@ -17,7 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
-// serving writes the record of the active plan.
+// active writes the record of the active plan.
 func (w *teller) active(verb, holder string, epoch int32, annotations map[string]string) {
 	l := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "refloat.active.plan", UID: "record", Annotations: annotations},
 		Spec: coordinationv1.LeaseSpec{HolderIdentity: &holder, LeaseTransitions: &epoch}}

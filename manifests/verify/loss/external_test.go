@@ -12,7 +12,7 @@ import (
 // broken marks an object whose text is invalid.
 const broken = "broken"
 
-// thing parses an object from "group/version Kind namespace/name" and YAML.
+// resource parses an object from "group/version Kind namespace/name" and YAML.
 func resource(object string, details ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 	f := strings.Fields(object)
 	u := &unstructured.Unstructured{Object: map[string]any{}}
