@@ -15,7 +15,7 @@ import (
 type action func(context.Context, recovery.Observation, recovery.Decision) error
 
 // actionTable returns everything that a run does, in the order of its phases.
-func (r *Reconciler) actionTable() map[recovery.Action]action { //nolint:funlen // one table is easier to read
+func (r *Reconciler) actionTable() map[recovery.Action]action {
 	return map[recovery.Action]action{
 		// Start and stop.
 		recovery.RememberRequest: plain(r.history.RememberRequest),

@@ -23,13 +23,13 @@ const (
 	conditionCalendar = "CalendarRead"
 )
 
-// condition sets a condition, and reports whether it changed.
-func (p *pass) condition(kind string, ok bool, reason, message string) bool {
+// condition sets a condition.
+func (p *pass) condition(kind string, ok bool, reason, message string) {
 	status := metav1.ConditionTrue
 	if !ok {
 		status = metav1.ConditionFalse
 	}
-	return meta.SetStatusCondition(&p.schedule.Status.Conditions, metav1.Condition{
+	meta.SetStatusCondition(&p.schedule.Status.Conditions, metav1.Condition{
 		Type: kind, Status: status, Reason: reason, Message: message, ObservedGeneration: p.schedule.Generation,
 		LastTransitionTime: metav1.NewTime(p.now),
 	})

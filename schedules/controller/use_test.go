@@ -41,7 +41,7 @@ func TestInUse(t *testing.T) {
 }
 
 func TestInUseForTooLong(t *testing.T) {
-	inBubble(t, func(t *testing.T, w *world) {
+	inBubble(t, func(_ *testing.T, w *world) {
 		w.use = func(context.Context, *v1alpha1.RecoveryPlan, v1alpha1.InUsePolicy) (string, error) {
 			return "Lease ci/x", nil
 		}

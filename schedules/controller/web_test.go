@@ -220,7 +220,7 @@ func TestCalendarByURL(t *testing.T) {
 // TestCalendarThatHangs checks that a slow download only delays decisions for a short time. After
 // that, clusters stay up.
 func TestCalendarThatHangs(t *testing.T) {
-	inBubble(t, func(t *testing.T, w *world) {
+	inBubble(t, func(_ *testing.T, w *world) {
 		w.r.FetchWith(hang)
 		w.plan("dev", nil)
 		s := w.schedule("dev", func(s *v1alpha1.RecoveryScheduleSpec) {
@@ -229,7 +229,7 @@ func TestCalendarThatHangs(t *testing.T) {
 		w.down["dev"] = true
 		w.at("8:00", s)
 		w.runs(0)
-		time.Sleep(time.Minute)
+		time.Sleep(time.Minute) //nolint:forbidigo // it only advances the virtual clock
 		w.triggered()
 		w.must(w.reconcile(s))
 		w.condition(s, "CalendarRead", metav1.ConditionFalse, "Unreadable", "deadline exceeded")
@@ -239,7 +239,7 @@ func TestCalendarThatHangs(t *testing.T) {
 
 // TestQueueOfCalendars checks that the same limit applies to a download that is queued.
 func TestQueueOfCalendars(t *testing.T) {
-	inBubble(t, func(t *testing.T, w *world) {
+	inBubble(t, func(_ *testing.T, w *world) {
 		w.r.FetchWith(hang)
 		var all []*v1alpha1.RecoverySchedule
 		for i := range 6 {

@@ -41,7 +41,7 @@ func inMemory(t *testing.T, test func(t *testing.T, w *world)) {
 		w.ns, w.c = "fleet", w.newFakeClient()
 		w.newManager, w.serve = w.newFakeManager, servePipes
 		w.sleep = func(d time.Duration) {
-			time.Sleep(d)
+			time.Sleep(d) //nolint:forbidigo // it only advances the virtual clock
 			synctest.Wait()
 		}
 		test(t, w)

@@ -51,7 +51,7 @@ func newRealWorld(t *testing.T) *world {
 	w.must(err)
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "failover-"}}
 	w.must(c.Create(t.Context(), ns))
-	w.ns, w.c, w.sleep, w.options.Access = ns.Name, c, time.Sleep, access
+	w.ns, w.c, w.sleep, w.options.Access = ns.Name, c, time.Sleep, access //nolint:forbidigo // signals must fail for a real time
 	w.newManager = func(o ctrl.Options) ctrl.Manager {
 		o.Cache.DefaultNamespaces = map[string]cache.Config{w.ns: {}}
 		mgr, err := ctrl.NewManager(access, o)
