@@ -253,6 +253,6 @@ func TestQueueOfCalendars(t *testing.T) {
 		w.at("8:01", all...)
 		w.runs(6)
 		w.condition(all[5], "CalendarRead", metav1.ConditionFalse, "Unreadable", "has not answered yet")
-		time.Sleep(time.Hour) // all downloads end
+		time.Sleep(time.Hour) //nolint:forbidigo // all downloads end in this virtual time
 	})
 }
