@@ -105,7 +105,7 @@ func TestExtendedLossIsAdoptedBeforeTeardown(t *testing.T) {
 		t.Errorf("after the commit, %q would be lost, want %q", got, left)
 	}
 	// The Secret goes to Git, too. The label is reverted.
-	commit("payment.yaml", "apiVersion: v1\nkind: Secret\nmetadata: {name: payment, namespace: shop}\nstringData: {key: "+secretCanary+"}\n")
+	commit("payment.yaml", "apiVersion: v1\nkind: Secret\nmetadata: {name: payment, namespace: shop}\ntype: Opaque\nstringData: {key: "+secretCanary+"}\n")
 	if _, err := kube.AppsV1().Deployments("shop").Patch(t.Context(), "catalogue", types.MergePatchType, []byte(`{"metadata":{"labels":{"owner":null}}}`), metav1.PatchOptions{FieldManager: "kubectl-label"}); err != nil {
 		t.Fatal(err)
 	}
