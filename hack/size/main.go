@@ -1,7 +1,7 @@
 // Command size counts the tokens of the product in each top folder, and fails if a folder is above its ceiling.
 // It also fails if a commit raised a ceiling together with other changes, or without a reason.
 //
-// Comments, imports and layout do not count, so that nobody gains by dense code.
+// Comments, imports and line breaks do not count. Writing denser code therefore does not lower the number.
 package main
 
 import (

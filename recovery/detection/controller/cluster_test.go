@@ -116,7 +116,7 @@ func (c *cluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_, _ = io.Copy(io.Discard, r.Body) // until then, the server does not notice a closed connection
 	now := state(c.state.Load())
 	select {
-	case <-time.After(answersAfter[now]):
+	case <-time.After(answersAfter[now]): // plays a slow server
 	case <-r.Context().Done():
 		return
 	}

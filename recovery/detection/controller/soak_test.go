@@ -9,14 +9,11 @@ import (
 	"time"
 )
 
-var soakFor = flag.Duration("soak", 0, "how long TestSoak disturbs clusters")
+var soakFor = flag.Duration("soak", 20*time.Minute, "how long TestSoak disturbs clusters")
 
 // TestSoak repeats TestTroublesAreNoOutage in real time, with real connections. Each controller watches only
 // one cluster, so that the breaker does not hide mistakes.
 func TestSoak(t *testing.T) {
-	if *soakFor == 0 {
-		t.Skip("takes real time and a machine that does nothing else: make test-real SUITE=load")
-	}
 	for first := range 8 {
 		t.Run(strconv.Itoa(first), func(t *testing.T) {
 			t.Parallel()
