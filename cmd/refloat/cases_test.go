@@ -1,14 +1,11 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -36,14 +33,10 @@ func TestCases(t *testing.T) {
 		}
 	}
 	for _, script := range scripts {
-		testscript.RunT(caseT{T: t, group: path.Base(path.Dir(script)), gap: gaps[script]}, testscript.Params{
-			Files:               []string{script},
-			RequireExplicitExec: true,
-			Cmds:                map[string]func(*testscript.TestScript, bool, []string){"exits": exits, "commit": commitCase},
+		runScripts(scriptT{T: t, group: path.Base(path.Dir(script)), gap: gaps[script]}, testscript.Params{
+			Files: []string{script},
 			Setup: func(env *testscript.Env) error {
 				env.Cd = filepath.Join(env.WorkDir, "repo")
-				env.Setenv("HOME", env.WorkDir)
-				env.Setenv("KUBECONFIG", env.WorkDir+"/no-such-kubeconfig")
 				env.Setenv("GIT_CONFIG_NOSYSTEM", "1")
 				return nil
 			},
@@ -72,24 +65,31 @@ func knownGaps(t *testing.T) map[string]string {
 	return gaps
 }
 
-// caseT runs one script. If it is a known gap, a wrong answer is a skip, and the right one is a failure.
-type caseT struct {
+// scriptT runs one script. If it is a known gap, a wrong answer is a skip, and the right one is a failure.
+type scriptT struct {
 	*testing.T
 	group, gap string
 }
 
-func (c caseT) Verbose() bool { return false }
+func (c scriptT) Verbose() bool { return false }
 
-func (c caseT) Run(name string, script func(testscript.T)) {
-	c.T.Run(c.group+"/"+name, func(t *testing.T) {
-		script(caseT{T: t, gap: c.gap})
+// Parallel does nothing if the commands run in this process, which has only one directory and one environment.
+func (c scriptT) Parallel() {
+	if *processes {
+		c.T.Parallel()
+	}
+}
+
+func (c scriptT) Run(name string, script func(testscript.T)) {
+	c.T.Run(path.Join(c.group, name), func(t *testing.T) {
+		script(scriptT{T: t, gap: c.gap})
 		if c.gap != "" {
 			t.Errorf("the case passes; remove it from %s", gapsFile)
 		}
 	})
 }
 
-func (c caseT) FailNow() {
+func (c scriptT) FailNow() {
 	if c.gap != "" {
 		c.Skip("known gap: " + c.gap)
 	}
@@ -97,31 +97,13 @@ func (c caseT) FailNow() {
 }
 
 // Log receives the transcript of a script after its end. It has the comments up to the line that failed.
-func (c caseT) Log(transcript ...any) {
+func (c scriptT) Log(transcript ...any) {
 	switch {
 	case c.Skipped() && !strings.Contains(fmt.Sprint(transcript...), rightAnswer):
 		c.Error(transcript...)
 	case c.Failed():
 		c.T.Log(transcript...)
 	}
-}
-
-// exits runs "exits CODE[,CODE] PROGRAM ARGS". Afterward, stdout has both streams of the program.
-func exits(ts *testscript.TestScript, negated bool, args []string) {
-	if negated || len(args) < 2 {
-		ts.Fatalf("usage: exits CODE[,CODE] PROGRAM ARGS")
-	}
-	code, exit := 0, &exec.ExitError{}
-	if err := ts.Exec(args[1], args[2:]...); errors.As(err, &exit) {
-		code = exit.ExitCode()
-	} else {
-		ts.Check(err)
-	}
-	if !slices.Contains(strings.Split(args[0], ","), strconv.Itoa(code)) {
-		ts.Fatalf("exit code %d, want %s", code, args[0])
-	}
-	output := ts.ReadFile("stdout") + ts.ReadFile("stderr")
-	fmt.Fprint(ts.Stdout(), output)
 }
 
 // commitCase commits the current directory, and replaces $WORK in the files that it is given.

@@ -14,7 +14,6 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/providers/local/registry"
 )
 
@@ -49,16 +48,11 @@ func TestImages(t *testing.T) {
 	must(r.Add(t.Context(), "example.com/web:1", file))
 	must(r.Add(t.Context(), "example.com/private/db:1", file))
 	filled.Store(true)
-	testscript.Run(t, testscript.Params{
-		Dir:                 "testdata/images",
-		RequireExplicitExec: true,
-		Cmds:                map[string]func(*testscript.TestScript, bool, []string){"expand": expandFiles},
+	runScripts(scriptT{T: t}, testscript.Params{
+		Dir: "testdata/images",
 		Setup: func(env *testscript.Env) error {
-			env.Setenv("HOME", env.WorkDir)
-			env.Setenv("KUBECONFIG", env.WorkDir+"/no-such-kubeconfig")
 			env.Setenv("MIRROR", "--mirror=oci://example.com=oci://"+r.Address)
 			env.Setenv("REGISTRY", r.Address)
-			env.Setenv(httpclient.AllowEnv, "127.0.0.0/8")
 			env.Setenv("DIGEST", digest.String())
 			return nil
 		},

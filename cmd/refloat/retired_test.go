@@ -15,7 +15,6 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/manifests/lint"
 )
 
@@ -23,14 +22,10 @@ import (
 func TestRetiredSources(t *testing.T) {
 	empty := httptest.NewServer(http.NotFoundHandler())
 	t.Cleanup(empty.Close)
-	testscript.Run(t, testscript.Params{
-		Dir:                 "testdata/retired",
-		RequireExplicitExec: true,
-		Cmds:                map[string]func(*testscript.TestScript, bool, []string){"marked": marked, "expand": expandFiles},
+	runScripts(scriptT{T: t}, testscript.Params{
+		Dir: "testdata/retired",
 		Setup: func(env *testscript.Env) error {
-			env.Setenv("HOME", env.WorkDir)
 			env.Setenv("EMPTY", empty.URL)
-			env.Setenv(httpclient.AllowEnv, "127.0.0.0/8")
 			return nil
 		},
 	})

@@ -52,13 +52,10 @@ func TestSources(t *testing.T) {
 		"secrets.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: lib, namespace: flux-system}\ndata:\n  username: " + encoded("reader") +
 			"\n  password: " + encoded("canary") + "\n  ca.crt: " + encoded(string(git.CA())) + "\n",
 	}
-	testscript.Run(t, testscript.Params{
-		Dir:                 "testdata/sources",
-		RequireExplicitExec: true,
+	runScripts(scriptT{T: t}, testscript.Params{
+		Dir: "testdata/sources",
 		Setup: func(env *testscript.Env) error {
-			env.Setenv("HOME", env.WorkDir)
 			env.Setenv("XDG_CACHE_HOME", env.WorkDir+"/cache")
-			env.Setenv("KUBECONFIG", env.WorkDir+"/no-such-kubeconfig")
 			env.Setenv("MIRROR", "oci://"+registry.Host())
 			env.Setenv("SHORT_DIGEST", strings.TrimPrefix(registry.ManifestDigest("web", "2.0.0"), "sha256:")[:12])
 			for name, text := range files {

@@ -25,7 +25,7 @@ git branch target HEAD~1 && git clone -q --depth=1 "file://$PWD" ../clone && cd 
 `
 	dir = t.TempDir()
 	cmd := exec.CommandContext(t.Context(), shell, "-ec", prepare+script)
-	cmd.Dir, cmd.Env = dir, append(os.Environ(), append(env, "HOME="+dir, "RUNNER_TEMP="+dir)...)
+	cmd.Dir, cmd.Env = dir, append(os.Environ(), append(env, "HOME="+dir, "RUNNER_TEMP="+dir, "PATH="+pathWithRefloat(t))...)
 	data, err := cmd.CombinedOutput()
 	if cmd.ProcessState == nil {
 		t.Fatal(err)

@@ -2,6 +2,7 @@ package cron
 
 import (
 	"archive/zip"
+	"flag"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -190,10 +191,12 @@ func lookAt(zone *time.Location, firstYear int) world {
 	return w
 }
 
+var allZones = flag.Bool("all-zones", false, "compare with the reference in all time zones, as the suite scenarios does")
+
 // TestAgreesWithNaiveReference checks that ten thousand random expressions run exactly when a naive
 // implementation says, in all zones and over thirty years. Each expression is checked in one zone,
 // and each zone with many expressions. Three of four use the years from 1990 on, one uses future
-// years.
+// years. Without -all-zones, it only takes every fifteenth zone.
 //
 // On the local days around a clock change, each minute of the reference is compared with each tick,
 // and Next and Last are also called for random instants. On plain days, the reference only needs
@@ -211,6 +214,9 @@ func TestAgreesWithNaiveReference(t *testing.T) {
 	r := rand.New(rand.NewPCG(2026, 3))
 	compared, ticks, shifted := 0, 0, 0
 	for i, zone := range all {
+		if !*allZones && i%15 != 0 {
+			continue
+		}
 		year := 1990
 		if i%4 == 3 {
 			year = 2026
@@ -225,7 +231,7 @@ func TestAgreesWithNaiveReference(t *testing.T) {
 			compared, ticks, shifted = compared+1, ticks+c.ticks, shifted+c.shifted
 		}
 	}
-	t.Logf("%d expressions in %d zones: %d ticks compared, %d of them in gaps or folds", compared, len(all), ticks, shifted)
+	t.Logf("%d expressions: %d ticks compared, %d of them in gaps or folds", compared, ticks, shifted)
 }
 
 type comparison struct {
