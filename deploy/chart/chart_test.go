@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"testing/fstest"
 
@@ -28,9 +29,12 @@ const image = "example.com/refloat:v1.2.3"
 
 type objects = []*unstructured.Unstructured
 
+// chartFiles generates the chart once, because that takes longer than to render it.
+var chartFiles = sync.OnceValues(func() (map[string][]byte, error) { return chart.Files("v1.2.3", "example.com/refloat") })
+
 func render(t *testing.T, namespace, values string, apis ...string) (objects, error) {
 	t.Helper()
-	files, err := chart.Files("v1.2.3", "example.com/refloat")
+	files, err := chartFiles()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -3,6 +3,7 @@ package order_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -106,6 +107,14 @@ func checkShape(t *testing.T, seed uint64, g *order.Graph, n int) {
 	}
 }
 
+// checkSame calls cmp.Diff only for the message, because it takes longer than to build both graphs.
+func checkSame(t *testing.T, seed uint64, g, again *order.Graph) {
+	t.Helper()
+	if !reflect.DeepEqual(g.View(), again.View()) {
+		t.Fatalf("seed %d: another sequence, another graph:\n%s", seed, cmp.Diff(g.View(), again.View()))
+	}
+}
+
 // TestMixedSourcesOfOrder combines waves, references, soft edges and webhooks. The graph must
 // be acyclic and must not depend on the order of the input.
 func TestMixedSourcesOfOrder(t *testing.T) {
@@ -121,9 +130,7 @@ func TestMixedSourcesOfOrder(t *testing.T) {
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
-		if diff := cmp.Diff(g.View(), again.View()); diff != "" {
-			t.Fatalf("seed %d: another sequence, another graph:\n%s", seed, diff)
-		}
+		checkSame(t, seed, g, again)
 	}
 }
 

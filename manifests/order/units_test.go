@@ -310,9 +310,7 @@ func TestMixedUnits(t *testing.T) {
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
-		if diff := cmp.Diff(g.View(), again.View()); diff != "" {
-			t.Fatalf("seed %d: another sequence, another graph:\n%s", seed, diff)
-		}
+		checkSame(t, seed, g, again)
 		checkUnits(t, seed, g, units)
 	}
 }
