@@ -17,7 +17,6 @@ import (
 	agecrypt "filippo.io/age"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -25,7 +24,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery/controller"
 )
 
 // authorityUntil returns a CA certificate and its key, in the format of a Secret.
@@ -63,15 +61,11 @@ func (v *vault) terminal() terminal { return terminal{Out: &v.output, Err: &v.ou
 
 func newVault(t *testing.T, ca map[string][]byte) *vault {
 	t.Helper()
-	scheme := runtime.NewScheme()
-	if err := controller.AddToScheme(scheme); err != nil {
-		t.Fatal(err)
-	}
 	key, err := agecrypt.GenerateX25519Identity()
 	if err != nil {
 		t.Fatal(err)
 	}
-	m := fake.New(t, fake.Options{Clock: clock.RealClock{}, Scheme: scheme})
+	m := fake.New(t, fake.Options{Clock: clock.RealClock{}})
 	v := &vault{c: m.Store, key: key, file: filepath.Join(t.TempDir(), "dev.ca-keys")}
 	v.plan = &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "plan"}, Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}}}
 	set, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")

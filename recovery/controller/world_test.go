@@ -107,21 +107,19 @@ func (w *world) post(_ context.Context, m httpclient.Message) (string, error) {
 	return "204 No Content", nil
 }
 
+var admissionPolicies = sync.OnceValues(admission.All)
+
 func newWorld(t testing.TB) *world {
-	scheme := runtime.NewScheme()
-	if err := AddToScheme(scheme); err != nil {
-		t.Fatal(err)
-	}
 	// The store stamps deletions with real time, so the clock begins there.
 	w := &world{t: t, clock: clocktesting.NewFakeClock(time.Now().UTC().Truncate(time.Second)), creates: map[string]int{}, deletes: map[types.UID]int{}}
 	w.store = fake.New(t, fake.Options{
-		Clock: w.clock, Scheme: scheme, StatusOf: []client.Object{&v1alpha1.RecoveryRun{}, &v1alpha1.RecoveryPlan{}, &v1alpha1.TeardownBudget{}, &v1alpha1.RecoverySchedule{}},
+		Clock: w.clock, StatusOf: []client.Object{&v1alpha1.RecoveryRun{}, &v1alpha1.RecoveryPlan{}, &v1alpha1.TeardownBudget{}, &v1alpha1.RecoverySchedule{}},
 		Indexes: map[client.Object]map[string]client.IndexerFunc{&v1alpha1.RecoveryRun{}: queue.Fields(), &v1alpha1.RecoveryPlan{}: queue.PlanFields()},
 	})
-	policies, err := admission.All()
+	policies, err := admissionPolicies()
 	w.must(err)
 	for _, policy := range policies {
-		w.must(w.store.Store.Create(t.Context(), policy))
+		w.must(w.store.Store.Create(t.Context(), policy.DeepCopy()))
 	}
 	w.engine = &scripted{w: w, objects: 3, digest: "digest", live: map[string]map[string]bool{}, wrote: map[string]int{}}
 	w.drains = &scriptedDrain{w: w, survey: drain.Survey{Needed: true}, out: drain.Outcome{Complete: true}, stopped: map[string]bool{}}

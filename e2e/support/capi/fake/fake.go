@@ -8,6 +8,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -15,22 +16,20 @@ import (
 	authorizationv1 "k8s.io/api/authorization/v1"
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/types"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
-	clienttesting "k8s.io/client-go/testing"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	crfake "sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -40,6 +39,8 @@ var (
 	MachineTemplateKind = schema.GroupVersionKind{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta2", Kind: "FakeMachineTemplate"}
 	ControlPlaneKind    = schema.GroupVersionKind{Group: "controlplane.cluster.x-k8s.io", Version: "v1beta2", Kind: "FakeControlPlane"}
 )
+
+var providerKinds = []schema.GroupVersionKind{InfraClusterKind, MachineTemplateKind, ControlPlaneKind}
 
 // otherKinds are served, but a test that wants Refloat to find them has to create their definitions.
 var otherKinds = []schema.GroupVersionKind{
@@ -54,8 +55,6 @@ const SystemUID types.UID = "management-kube-system"
 // Options configure a fake management cluster.
 type Options struct {
 	Clock clock.PassiveClock
-	// Scheme to extend. If it is nil, New creates one.
-	Scheme *runtime.Scheme
 	// StatusOf lists additional kinds with a status subresource.
 	StatusOf []client.Object
 	// Indexes are the field indexes of additional kinds, for lists with field selectors.
@@ -87,14 +86,6 @@ type Management struct {
 // New returns an empty management cluster. Its servers stop with the test.
 func New(t testing.TB, o Options) *Management {
 	t.Helper()
-	if o.Scheme == nil {
-		o.Scheme = runtime.NewScheme()
-	}
-	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, clusterv1.AddToScheme, apiextensionsv1.AddToScheme} {
-		if err := add(o.Scheme); err != nil {
-			t.Fatal(err)
-		}
-	}
 	m := &Management{
 		Clock:     o.Clock,
 		UIDFormat: "uid-%d",
@@ -104,38 +95,35 @@ func New(t testing.TB, o Options) *Management {
 		workloads: map[types.UID]*Workload{},
 		t:         t,
 	}
-	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{{Version: "v1"}})
-	for gvk := range o.Scheme.AllKnownTypes() {
-		mapper.Add(gvk, scopeOf(gvk))
+	o.StatusOf = append(o.StatusOf, &clusterv1.Cluster{})
+	store := newStore(o)
+	system := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem, UID: cmp.Or(o.System, SystemUID)}}
+	initial := []client.Object{system}
+	for _, gvk := range providerKinds {
+		initial = append(initial, &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: resourceOf(gvk).String()}})
 	}
-	builder := crfake.NewClientBuilder().WithScheme(o.Scheme).WithStatusSubresource(append(o.StatusOf, &clusterv1.Cluster{})...)
-	for kind, indexes := range o.Indexes {
-		for field, value := range indexes {
-			builder.WithIndex(kind, field, value)
+	for _, object := range initial {
+		if err := store.Create(t.Context(), object); err != nil {
+			t.Fatal(err)
 		}
 	}
-	for _, gvk := range []schema.GroupVersionKind{InfraClusterKind, MachineTemplateKind, ControlPlaneKind} {
-		o.Scheme.AddKnownTypeWithName(gvk, &unstructured.Unstructured{})
-		o.Scheme.AddKnownTypeWithName(gvk.GroupVersion().WithKind(gvk.Kind+"List"), &unstructured.UnstructuredList{})
-		mapper.Add(gvk, meta.RESTScopeNamespace)
-		plural, _ := meta.UnsafeGuessKindToResource(gvk)
-		builder.WithObjects(&apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: plural.Resource + "." + gvk.Group}})
-	}
-	for _, gvk := range otherKinds {
-		o.Scheme.AddKnownTypeWithName(gvk, &unstructured.Unstructured{})
-		o.Scheme.AddKnownTypeWithName(gvk.GroupVersion().WithKind(gvk.Kind+"List"), &unstructured.UnstructuredList{})
-		mapper.Add(gvk, meta.RESTScopeNamespace)
-	}
-	flux := schema.GroupVersion{Group: "kustomize.toolkit.fluxcd.io", Version: "v1"}
-	o.Scheme.AddKnownTypeWithName(flux.WithKind("Kustomization"), &unstructured.Unstructured{})
-	o.Scheme.AddKnownTypeWithName(flux.WithKind("KustomizationList"), &unstructured.UnstructuredList{})
-	builder.WithObjects(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem, UID: cmp.Or(o.System, SystemUID)}})
-	// The default tracker keeps managed fields, which these tests do not read. For that, it builds
-	// a mapper of the whole scheme at every write, which took 90 % of the time of the tests.
-	builder.WithObjectTracker(clienttesting.NewObjectTracker(o.Scheme, serializer.NewCodecFactory(o.Scheme).UniversalDecoder()))
-	m.Store = interceptor.NewClient(builder.WithRESTMapper(mapper).Build(),
-		interceptor.Funcs{Create: m.create, Delete: m.delete})
+	m.Store = interceptor.NewClient(store, interceptor.Funcs{Create: m.create})
 	return m
+}
+
+// servedKinds returns the scheme and the mapper of every management cluster.
+func servedKinds() (*runtime.Scheme, meta.RESTMapper) {
+	scheme := runtime.NewScheme()
+	builder := runtime.NewSchemeBuilder(clientgoscheme.AddToScheme, clusterv1.AddToScheme, apiextensionsv1.AddToScheme, v1alpha1.AddToScheme)
+	utilruntime.Must(builder.AddToScheme(scheme))
+	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{{Version: "v1"}})
+	for gvk := range scheme.AllKnownTypes() {
+		mapper.Add(gvk, scopeOf(gvk))
+	}
+	for _, gvk := range slices.Concat(providerKinds, otherKinds) {
+		mapper.Add(gvk, meta.RESTScopeNamespace)
+	}
+	return scheme, mapper
 }
 
 // Clusters returns the access to this management cluster through c, which is usually a wrapped
@@ -157,24 +145,6 @@ func (m *Management) create(ctx context.Context, c client.WithWatch, obj client.
 	obj.SetCreationTimestamp(metav1.NewTime(m.Clock.Now()))
 	obj.SetGeneration(1)
 	return c.Create(ctx, obj, opts...)
-}
-
-// delete honors the UID precondition.
-func (m *Management) delete(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.DeleteOption) error {
-	options := (&client.DeleteOptions{}).ApplyOptions(opts)
-	if options.Preconditions != nil && options.Preconditions.UID != nil {
-		live, ok := obj.DeepCopyObject().(client.Object)
-		if !ok {
-			return fmt.Errorf("%T is not an object", obj)
-		}
-		if err := c.Get(ctx, client.ObjectKeyFromObject(obj), live); err != nil {
-			return err
-		}
-		if live.GetUID() != *options.Preconditions.UID {
-			return apierrors.NewConflict(schema.GroupResource{}, obj.GetName(), fmt.Errorf("the UID in the precondition does not match"))
-		}
-	}
-	return c.Delete(ctx, obj, opts...)
 }
 
 func scopeOf(gvk schema.GroupVersionKind) meta.RESTScope {

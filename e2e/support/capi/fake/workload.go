@@ -1,9 +1,14 @@
 package fake
 
 import (
+	"crypto/ed25519"
+	"crypto/rand"
+	"crypto/tls"
+	"crypto/x509"
 	"encoding/json"
 	"encoding/pem"
 	"fmt"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"sync"
@@ -12,6 +17,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
@@ -21,6 +27,8 @@ import (
 // Workload is the API server of a workload cluster. It answers only what a probe asks.
 type Workload struct {
 	server *httptest.Server
+	// kubeconfig returns a kubeconfig for the server.
+	kubeconfig func() ([]byte, error)
 
 	mu        sync.Mutex
 	system    types.UID
@@ -34,9 +42,28 @@ type Workload struct {
 
 func newWorkload(system types.UID, created time.Time) *Workload {
 	w := &Workload{system: system, created: created, nodes: 1, simulated: true}
-	w.server = httptest.NewTLSServer(http.HandlerFunc(w.serve))
+	w.server = httptest.NewUnstartedServer(http.HandlerFunc(w.serve))
+	w.server.TLS = &tls.Config{Certificates: []tls.Certificate{certificate()}, CurvePreferences: []tls.CurveID{tls.X25519}}
+	w.server.StartTLS()
+	w.kubeconfig = sync.OnceValues(w.writeKubeconfig)
 	return w
 }
+
+// certificate returns the self-signed certificate of all workload clusters. That of httptest has an
+// RSA key, which makes each handshake several times as expensive.
+var certificate = sync.OnceValue(func() tls.Certificate {
+	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
+	template := &x509.Certificate{
+		NotBefore:             time.Unix(0, 0),
+		NotAfter:              time.Date(2084, 1, 1, 0, 0, 0, 0, time.UTC),
+		IPAddresses:           []net.IP{net.IPv4(127, 0, 0, 1), net.IPv6loopback},
+		IsCA:                  true,
+		BasicConstraintsValid: true,
+	}
+	der, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
+	utilruntime.Must(err)
+	return tls.Certificate{Certificate: [][]byte{der}, PrivateKey: key}
+})
 
 // SetIdentity changes the identity, as if another cluster answered.
 func (w *Workload) SetIdentity(system types.UID) {
@@ -127,8 +154,7 @@ func (w *Workload) serve(rw http.ResponseWriter, r *http.Request) {
 	_ = json.NewEncoder(rw).Encode(body) // the client may have disconnected
 }
 
-// kubeconfig returns a kubeconfig for the server.
-func (w *Workload) kubeconfig() ([]byte, error) {
+func (w *Workload) writeKubeconfig() ([]byte, error) {
 	config := clientcmdapi.NewConfig()
 	config.Clusters["w"] = &clientcmdapi.Cluster{
 		Server:                   w.server.URL,
