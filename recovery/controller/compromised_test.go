@@ -163,15 +163,23 @@ func TestIsolationNeedsTheApprovalOfADeletion(t *testing.T) {
 }
 
 func TestIsolationSurvivesKillAtEveryWrite(t *testing.T) {
-	for n, isolating := 1, true; isolating; n++ {
+	// isolate kills the controller at write n of the isolation, or never if n is 0. It returns the
+	// number of writes of the isolation.
+	isolate := func(n int, after bool) int {
 		w, _ := attacked(t, withFenceHook)
 		name := w.start("run", v1alpha1.OperationRebuild, nil)
 		w.stopIn(name, v1alpha1.PhaseIsolate)
-		w.killAt, w.after = w.writes+(n+1)/2, n%2 == 0
-		killAt := w.killAt
+		before := w.writes
+		w.killAt, w.after = before+n, after
 		w.stopIn(name, v1alpha1.PhaseProvision)
-		isolating = w.writes >= killAt
+		writes := w.writes - before
 		w.keptAndReplaced(w.succeeds(name))
+		return writes
+	}
+	// The last write is the first one of the next phase.
+	for _, n := range disturbed(t, 1, isolate(0, false)+1) {
+		isolate(n, false)
+		isolate(n, true)
 	}
 }
 

@@ -34,6 +34,7 @@ func samplers() map[string]func(*testing.T) {
 		"TestHubIsToldAfterEveryKill":            TestHubIsToldAfterEveryKill,
 		"TestIdentityOutlivesItsRun":             TestIdentityOutlivesItsRun,
 		"TestInterruptedDrillKilledAtEveryWrite": TestInterruptedDrillKilledAtEveryWrite,
+		"TestIsolationSurvivesKillAtEveryWrite":  TestIsolationSurvivesKillAtEveryWrite,
 		"TestKeepCAKeys":                         TestKeepCAKeys,
 		"TestKeptRehearsalKilledAtEveryWrite":    TestKeptRehearsalKilledAtEveryWrite,
 		"TestKeptSecretOutlivesEveryKill":        TestKeptSecretOutlivesEveryKill,
@@ -43,6 +44,7 @@ func samplers() map[string]func(*testing.T) {
 		"TestKillFailover":                       TestKillFailover,
 		"TestKillUnderABudget":                   TestKillUnderABudget,
 		"TestOwnerIsResumedAfterEveryKill":       TestOwnerIsResumedAfterEveryKill,
+		"TestPointSurvivesKillAtEveryWrite":      TestPointSurvivesKillAtEveryWrite,
 		"TestRetry":                              TestRetry,
 		"TestRunIsDeletedAtEveryWrite":           TestRunIsDeletedAtEveryWrite,
 	}

@@ -331,17 +331,22 @@ func TestFallback(t *testing.T) {
 
 // TestPointSurvivesKillAtEveryWrite kills a run that reads a point and stores one.
 func TestPointSurvivesKillAtEveryWrite(t *testing.T) {
-	for n, killed := 1, true; killed; n += 3 {
+	// rebuild kills the controller at write n, or never if n is 0. It returns the number of writes.
+	rebuild := func(n int, after bool) int {
 		w := newStoring(t, nil)
 		w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
 		w.stopGit()
 		name := w.start("run", v1alpha1.OperationRebuild, lastVerified)
-		killAt := w.writes + n
-		w.killAt, w.after = killAt, n%2 == 0
+		before := w.writes
+		w.killAt, w.after = before+n, after
 		w.succeeds(name)
 		if points := w.planNow().Status.Points; len(points) != 2 || points[0].Run != name || points[0].Commit != w.good {
 			t.Fatalf("killed at write %d, the points are %+v", n, points)
 		}
-		killed = w.writes >= killAt
+		return w.writes - before
+	}
+	for _, n := range disturbed(t, 1, rebuild(0, false)) {
+		rebuild(n, false)
+		rebuild(n, true)
 	}
 }

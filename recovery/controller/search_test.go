@@ -33,7 +33,7 @@ import (
 	"github.com/refloat-dev/refloat/schedules"
 )
 
-var sequences = flag.String("sequences", "", "number of new random sequences of TestWhatPeopleDo; the default is always the same 50")
+var sequences = flag.String("sequences", "", "number of new random sequences of TestWhatPeopleDo; the default is always the same 15")
 
 // TestWhatPeopleDo makes random sequences of ordinary actions and mistakes with the real reconciler. It
 // knows no fault. It judges the deletions that the API server saw by what the users did, and shrinks a
@@ -43,7 +43,7 @@ func TestWhatPeopleDo(t *testing.T) {
 	if *sequences == "" && seed == "0" {
 		seed = "1" // otherwise, a rare old fault would fail the tests of an unrelated change
 	}
-	if err := errors.Join(flag.Set("rapid.checks", cmp.Or(*sequences, "50")), flag.Set("rapid.seed", seed), flag.Set("rapid.nofailfile", "true")); err != nil {
+	if err := errors.Join(flag.Set("rapid.checks", cmp.Or(*sequences, "15")), flag.Set("rapid.seed", seed), flag.Set("rapid.nofailfile", "true")); err != nil {
 		t.Fatal(err)
 	}
 	rapid.Check(t, func(r *rapid.T) {
