@@ -48,9 +48,8 @@ test: ## Run the tests without an API server, and one story with a rebuild, a ni
 E2E_FILES = $(shell grep -rlx --include='*_test.go' '//go:build e2e' .)
 E2E_TESTS = $(shell grep -ho '^func Test[[:alnum:]_]*' $(E2E_FILES) | cut -d ' ' -f 2 | paste -sd '|')
 
-# The suite "scenarios" runs the tests whose names start with TestExtended.
 test-e2e: ## Run the tests with a real API server, and the commands of the guides; RUN=pattern selects tests
-	@RESULTS=out/test-e2e.json $(TIER) -tags e2e -run '$(or $(RUN),^($(E2E_TESTS))$$)' -skip '^TestExtended' \
+	@RESULTS=out/test-e2e.json $(TIER) -tags e2e -run '$(or $(RUN),^($(E2E_TESTS))$$)' \
 		./e2e/stories/ $(sort $(dir $(E2E_FILES)))
 
 test-real: ## Run e2e/real/SUITE with real programs, which it installs; without SUITE, all suites; RUN=pattern selects tests

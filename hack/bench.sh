@@ -35,7 +35,7 @@ data() {
 # The time to restore a management cluster with CLUSTERS kubeadm clusters.
 restore() {
 	"$BIN/refloat" sandbox assets --with kubeadm >/dev/null
-	figures '^restore\..*' "$GO" test -vet=off -tags e2e -v -count=1 -timeout 60m -run '^TestExtendedManagementClusterLost$' ./e2e/stories \
+	figures '^restore\..*' "$GO" test -vet=off -tags e2e,real -v -count=1 -timeout 60m -run '^TestManagementClusterLost$' ./e2e/stories \
 		-clusters "${CLUSTERS:-20}"
 }
 

@@ -44,7 +44,7 @@ func TestEveryRuleFires(t *testing.T) {
 	for _, name := range []string{"HOME", "XDG_CACHE_HOME", "TMPDIR"} {
 		t.Setenv(name, home)
 	}
-	covered := map[string]bool{lint.DrillFailed: casetest.HasTest(t, "../../e2e/stories", "TestExtendedTry")} // it needs a sandbox
+	covered := map[string]bool{lint.DrillFailed: casetest.HasTest(t, "../../e2e/stories", "TestTry")} // it needs a sandbox
 	for _, in := range slices.Concat(corpusInputs(t), archiveInputs(t), []ruleInput{planInput(t)}) {
 		for _, rule := range in.rules {
 			covered[rule] = true

@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -46,16 +46,16 @@ func secretInGit(name string) string {
 	return "apiVersion: v1\nkind: Secret\nmetadata: {name: " + name + ", namespace: default}\nstringData: {password: not-a-real-" + name + "}\n"
 }
 
-// TestExtendedAfterAnAttack plays an attack through with harmless objects: a commit, and a binding in the cluster.
-func TestExtendedAfterAnAttack(t *testing.T) {
+// TestAfterAnAttack plays an attack through with harmless objects: a commit, and a binding in the cluster.
+func TestAfterAnAttack(t *testing.T) {
 	mostlyWaits(t)
 	const name = "attacked"
 	ctx, c := t.Context(), managementClient(t)
 	repo := newRepository(t, map[string]string{"state/flux.yaml": followsGit, "state/database.yaml": secretInGit("database")})
 	plan := repo.plan(t, name, "", "state")
 	text, err := os.ReadFile(plan)
-	noError(t, err)
-	noError(t, os.WriteFile(plan, []byte(strings.Replace(string(text), "path: cluster,", "path: cluster, ca: Keep,", 1)), 0o600))
+	check(t, err)
+	check(t, os.WriteFile(plan, []byte(strings.Replace(string(text), "path: cluster,", "path: cluster, ca: Keep,", 1)), 0o600))
 	box.must(t, "rebuild", "-f", plan, "--confirm", name)
 	old := workload(t, name)
 
@@ -68,7 +68,7 @@ func TestExtendedAfterAnAttack(t *testing.T) {
 		RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: "view"},
 	}
 	_, err = kubernetes.NewForConfigOrDie(old).RbacV1().ClusterRoleBindings().Create(ctx, binding, metav1.CreateOptions{})
-	noError(t, err)
+	check(t, err)
 	box.must(t, "drill", name) // the last verified point is now that of the attacker
 
 	box.run(t, "rebuild", name, "--compromised", "--confirm", name).says(t, 2, "requires --before")
@@ -82,7 +82,7 @@ func TestExtendedAfterAnAttack(t *testing.T) {
 	}
 
 	stored := &v1alpha1.RecoveryPlan{}
-	noError(t, c.Get(ctx, client.ObjectKey{Namespace: "default", Name: name}, stored))
+	check(t, c.Get(ctx, client.ObjectKey{Namespace: "default", Name: name}, stored))
 	clean := stored.Spec.Cluster.Name
 	config := workload(t, clean)
 	kube := kubernetes.NewForConfigOrDie(config)
@@ -98,7 +98,7 @@ func TestExtendedAfterAnAttack(t *testing.T) {
 		t.Errorf("the old certificate: %v", err)
 	}
 	_, err = kubernetes.NewForConfigOrDie(old).RbacV1().ClusterRoleBindings().Get(ctx, "planted", metav1.GetOptions{})
-	noError(t, err)
+	check(t, err)
 	if !suspended(t, config) {
 		t.Error("Flux follows the branch")
 	}
@@ -116,34 +116,27 @@ func TestExtendedAfterAnAttack(t *testing.T) {
 	// The evidence has outlived all that. This is the guide's way to delete it.
 	clusters := dynamic.NewForConfigOrDie(box.management(t)).Resource(schema.GroupVersionResource{Group: "cluster.x-k8s.io", Version: "v1beta2", Resource: "clusters"}).Namespace("default")
 	kept, err := clusters.Get(ctx, name, metav1.GetOptions{})
-	noError(t, err)
+	check(t, err)
 	if paused, _, _ := unstructured.NestedBool(kept.Object, "spec", "paused"); !paused {
 		t.Error("the old Cluster is not paused")
 	}
-	noError(t, clusters.Delete(ctx, name, metav1.DeleteOptions{}))
+	check(t, clusters.Delete(ctx, name, metav1.DeleteOptions{}))
 	_, err = clusters.Patch(ctx, name, types.MergePatchType, []byte(`{"spec": {"paused": false}}`), metav1.PatchOptions{})
-	noError(t, client.IgnoreNotFound(err))
+	check(t, client.IgnoreNotFound(err))
 }
 
 func suspended(t *testing.T, config *rest.Config) bool {
 	t.Helper()
 	sources := schema.GroupVersionResource{Group: "source.toolkit.fluxcd.io", Version: "v1", Resource: "gitrepositories"}
 	source, err := dynamic.NewForConfigOrDie(config).Resource(sources).Namespace("default").Get(t.Context(), "fleet", metav1.GetOptions{})
-	noError(t, err)
+	check(t, err)
 	is, _, _ := unstructured.NestedBool(source.Object, "spec", "suspend")
 	return is
 }
 
-func noError(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
-// TestExtendedOnlyTheStoreIsLeft gives a cluster without a run its first point, and then rebuilds it on an empty
+// TestOnlyTheStoreIsLeft gives a cluster without a run its first point, and then rebuilds it on an empty
 // management cluster, without Git.
-func TestExtendedOnlyTheStoreIsLeft(t *testing.T) {
+func TestOnlyTheStoreIsLeft(t *testing.T) {
 	mostlyWaits(t)
 	const name = "castaway"
 	ctx, c := t.Context(), managementClient(t)
@@ -153,10 +146,10 @@ func TestExtendedOnlyTheStoreIsLeft(t *testing.T) {
 	repo := newRepository(t, settings("blue"))
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name}, StringData: map[string]string{"key": "not-a-real-key"}}
 	_, err := kubernetes.NewForConfigOrDie(box.management(t)).CoreV1().Secrets("default").Create(ctx, secret, metav1.CreateOptions{})
-	noError(t, err)
+	check(t, err)
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "  bootstrapSecrets: [{secretRef: {name: "+name+"}, namespace: default}]\n", "state"), "--confirm", name)
 	namespace, ofPlan := client.InNamespace("default"), client.MatchingFields{"spec.planRef.name": name}
-	noError(t, c.DeleteAllOf(ctx, &v1alpha1.RecoveryRun{}, namespace, ofPlan))
+	check(t, c.DeleteAllOf(ctx, &v1alpha1.RecoveryRun{}, namespace, ofPlan))
 	eventually(t, "the controller to remove the finalizer of the run", func(ctx context.Context) (bool, error) {
 		runs := &v1alpha1.RecoveryRunList{}
 		err := c.List(ctx, runs, namespace, ofPlan)
@@ -166,10 +159,10 @@ func TestExtendedOnlyTheStoreIsLeft(t *testing.T) {
 	repo.commit(t, settings("green"))
 	box.run(t, "verify", name).says(t, 1, "No recovery point was stored")
 	_, err = kubernetes.NewForConfigOrDie(workload(t, name)).CoreV1().ConfigMaps("default").Patch(ctx, "settings", types.MergePatchType, []byte(`{"data": {"color": "green"}}`), metav1.PatchOptions{})
-	noError(t, err)
+	check(t, err)
 	box.run(t, "verify", name).says(t, 0, "It is now recovery point")
 	box.must(t, "teardown", name, "--confirm", name)
-	noError(t, os.RemoveAll(repo.dir))
+	check(t, os.RemoveAll(repo.dir))
 
 	var points []v1alpha1.RecoveryPoint
 	if err := json.Unmarshal([]byte(box.must(t, "get", "points", name, "-o", "json").stdout), &points); err != nil || len(points) != 2 || !points[0].Verified {
@@ -178,11 +171,11 @@ func TestExtendedOnlyTheStoreIsLeft(t *testing.T) {
 
 	empty := anotherBox(t)
 	key, err := os.ReadFile(filepath.Join(box.dir, "store.key"))
-	noError(t, err)
-	noError(t, os.WriteFile(filepath.Join(empty.dir, "store.key"), key, 0o600))
-	noError(t, os.RemoveAll(filepath.Join(empty.dir, "store")))
-	noError(t, os.Symlink(filepath.Join(box.dir, "store"), filepath.Join(empty.dir, "store")))
-	noError(t, syscall.Kill(empty.pid(t, "controller"), syscall.SIGKILL)) // the next one reads this key
+	check(t, err)
+	check(t, os.WriteFile(filepath.Join(empty.dir, "store.key"), key, 0o600))
+	check(t, os.RemoveAll(filepath.Join(empty.dir, "store")))
+	check(t, os.Symlink(filepath.Join(box.dir, "store"), filepath.Join(empty.dir, "store")))
+	check(t, syscall.Kill(empty.pid(t, "controller"), syscall.SIGKILL)) // the next one reads this key
 	store := []string{"--store", filepath.Join(empty.dir, "store"), "--store-key", filepath.Join(empty.dir, "store.key")}
 	empty.run(t, append([]string{"cluster", "restore"}, store...)...).says(t, 0, name+" -n default")
 	empty.run(t, append([]string{"cluster", "restore", name}, store...)...).says(t, 0, "secret/"+name+" created", "recoveryplan/"+name+" created")

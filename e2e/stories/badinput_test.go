@@ -3,19 +3,18 @@
 package stories
 
 import (
+	"encoding/json"
+	"fmt"
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/dynamic"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-const aNamespace = "apiVersion: v1\nkind: Namespace\nmetadata: {name: fine}\n"
-
-// TestBadInputDestroysNothing starts runs with different invalid inputs. Each must fail with one
-// clear sentence, create nothing, and leave the existing cluster unchanged.
-func TestBadInputDestroysNothing(t *testing.T) {
-	parallel(t)
+// badInput starts runs with different invalid inputs. Each must fail with one
+// clear sentence.
+func badInput(t *testing.T, s *story) {
 	tests := map[string]struct {
 		files map[string]string
 		extra string
@@ -56,14 +55,11 @@ func TestBadInputDestroysNothing(t *testing.T) {
 			paths: []string{"state"}, want: []string{"state"},
 		},
 	}
-	const name = "untouched"
-	good := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
-	box.must(t, "rebuild", "-f", good.plan(t, name, "", "state"), "--confirm", name)
-	before := clusterUID(t, name)
+	good := managed(t, planAPI, "RecoveryPlan", s.name)
 	for title, test := range tests {
 		t.Run(title, func(t *testing.T) {
 			repo := newRepository(t, test.files)
-			r := box.run(t, "rebuild", "-f", repo.plan(t, name, test.extra, test.paths...), "--confirm", name)
+			r := box.run(t, "rebuild", "-f", repo.plan(t, s.name, test.extra, test.paths...), "--confirm", s.name)
 			if r.code != 1 && r.code != 2 {
 				t.Errorf("exit code %d, want 1 or 2\n%s", r.code, r.stderr)
 			}
@@ -72,30 +68,54 @@ func TestBadInputDestroysNothing(t *testing.T) {
 					t.Errorf("the message does not name %q:\n%s", want, r.stderr)
 				}
 			}
-			if uid := clusterUID(t, name); uid != before {
-				t.Fatalf("the cluster was replaced: UID %s, before %s", uid, before)
-			}
 		})
 	}
-	box.must(t, "rebuild", "-f", good.plan(t, name, "", "state"), "--confirm", name)
-	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
-	assertNoClusters(t, name)
+	assertNoClusters(t, "other")
+
+	// The commands have stored their plans.
+	spec, err := json.Marshal(good.Object["spec"])
+	check(t, err)
+	restore := client.RawPatch(types.JSONPatchType, fmt.Appendf(nil, `[{"op":"replace","path":"/spec","value":%s}]`, spec))
+	check(t, managementClient(t).Patch(t.Context(), good, restore))
 }
 
-// assertNoClusters checks that no Cluster with this prefix was left behind.
-func assertNoClusters(t *testing.T, prefix string) {
-	t.Helper()
-	c, err := dynamic.NewForConfig(box.management(t))
-	if err != nil {
-		t.Fatal(err)
+// shopWithCaches defines a kind with a field of 32 bits.
+const shopWithCaches = `apiVersion: v1
+kind: Namespace
+metadata: {name: shop}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: caches.example.com}
+spec:
+  group: example.com
+  names: {kind: Cache, plural: caches}
+  scope: Namespaced
+  versions:
+  - name: v1
+    served: true
+    storage: true
+    schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {bytes: {type: integer, format: int32}}}}}}
+`
+
+// newObjectsAreRehearsed uses objects that Kubernetes accepts as updates but refuses as new
+// objects. The cluster works, but no run may delete it, because it could not be rebuilt.
+func newObjectsAreRehearsed(t *testing.T, s *story) {
+	s.repo.commit(t, map[string]string{"state/office.yaml": `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: office, namespace: shop}
+spec: {podSelector: {}, ingress: [{from: [{ipBlock: {cidr: 192.168.7.5/24}}]}]}
+---
+apiVersion: example.com/v1
+kind: Cache
+metadata: {name: big, namespace: shop}
+spec: {bytes: 4294967296}
+`})
+	box.run(t, "check", s.name, "--now").says(t, 1,
+		"NetworkPolicy.networking.k8s.io shop/office (state/office.yaml:1) cannot be created, because Kubernetes v1.36",
+		"Cache.example.com shop/big (state/office.yaml:6) cannot be created, because Kubernetes v1.36")
+	for _, command := range []string{"rebuild", "teardown"} {
+		box.run(t, command, s.name, "--confirm", s.name).says(t, 1, "(state/office.yaml:")
 	}
-	list, err := c.Resource(clusters).List(t.Context(), metav1.ListOptions{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, item := range list.Items {
-		if strings.HasPrefix(item.GetName(), prefix) {
-			t.Errorf("Cluster %s was left", item.GetName())
-		}
-	}
+	s.repo.commit(t, map[string]string{"state/office.yaml": "# fixed\n"})
 }

@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -31,10 +31,10 @@ spec:
       containers: [{name: migrate, image: "registry.example.com/web:1.0.0"}]
 `
 
-// TestExtendedBlockersKeepTheCluster adds an error to the repository that prevents a rebuild. A rebuild, a
+// TestBlockersKeepTheCluster adds an error to the repository that prevents a rebuild. A rebuild, a
 // teardown, a schedule and a policy must keep the cluster and report the reason. A user can force
 // the deletion with a reason, which the report contains.
-func TestExtendedBlockersKeepTheCluster(t *testing.T) {
+func TestBlockersKeepTheCluster(t *testing.T) {
 	mostlyWaits(t)
 	const name = "precious"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
@@ -66,18 +66,7 @@ func TestExtendedBlockersKeepTheCluster(t *testing.T) {
 		refused(command, r.stderr)
 	}
 
-	schedule := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
-	schedule.Spec = v1alpha1.RecoveryScheduleSpec{
-		PlanRef: &v1alpha1.PlanReference{Name: name}, TimeZone: "Etc/UTC",
-		Teardown: &v1alpha1.TeardownTimes{Cron: daily(time.Now().UTC().Add(70 * time.Second)), Notice: v1alpha1.TeardownNotice{Before: &metav1.Duration{}}},
-	}
-	if err := c.Create(t.Context(), schedule); err != nil {
-		t.Fatal(err)
-	}
-	run := await(t, nextOf(t, c, schedule, nil).Name, "the end", finished)
-	if err := c.Delete(t.Context(), schedule); err != nil {
-		t.Fatal(err)
-	}
+	run := evening(t, name)
 	if run.Status.Failure == nil {
 		t.Fatal("the teardown of the schedule succeeded")
 	}
@@ -110,14 +99,4 @@ func TestExtendedBlockersKeepTheCluster(t *testing.T) {
 			t.Errorf("the report does not say %q:\n%s", want, forced)
 		}
 	}
-}
-
-// runNamed returns the name of the run from the output of a command.
-func runNamed(t *testing.T, output string) string {
-	t.Helper()
-	_, rest, found := strings.Cut(output, ": run ")
-	if !found {
-		t.Fatalf("no run is named:\n%s", output)
-	}
-	return strings.Fields(rest)[0]
 }

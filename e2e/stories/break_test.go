@@ -16,12 +16,9 @@ import (
 	watchtools "k8s.io/client-go/tools/watch"
 )
 
-// TestExtendedSandboxBreak causes each fault in a cluster and ends it.
-func TestExtendedSandboxBreak(t *testing.T) {
-	parallel(t)
-	const name = "brittle"
-	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
-	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
+// sandboxBreak causes each fault in a cluster and ends it.
+func sandboxBreak(t *testing.T, s *story) {
+	name := s.name
 	config := workload(t, name)
 	nodes := kubernetes.NewForConfigOrDie(config).CoreV1().Nodes()
 	config.Timeout = 2 * time.Second
@@ -54,7 +51,6 @@ func TestExtendedSandboxBreak(t *testing.T) {
 	if err != nil {
 		t.Errorf("the node stays lost: %v", err)
 	}
-	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
 }
 
 func nodeReady(node *corev1.Node) bool {

@@ -10,17 +10,30 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// TestVerifyFindsDrift manually changes a field, deletes an object and adds another one.
-func TestVerifyFindsDrift(t *testing.T) {
+// TestDriftAndLoss changes a cluster by hand. Refloat must name each change, and keep the cluster until Git has the
+// change or the plan accepts its loss.
+func TestDriftAndLoss(t *testing.T) {
 	parallel(t)
-	const name = "drifting"
-	repo := newRepository(t, filesOf(t, "../testdata/shop", "state/"))
-	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
+	createBootstrapSecret(t)
+	files := filesOf(t, "../testdata/shop", "state/")
+	files["secrets/a.yaml"] = secretWithCanary
+	// The first line continues the list of paths.
+	s := newStory(t, "shop", files, "    - path: secrets\n  bootstrapSecrets: [{secretRef: {name: bootstrap}, namespace: secrets}]\n")
+	s.stepWithoutDeletion(t, "secrets stay secret", secretsStaySecret)
+	s.stepWithoutDeletion(t, "Git adopts what would be lost", lossIsAdopted)
+	s.step(t, "the rebuild is allowed", func(t *testing.T, s *story) { s.rebuild(t, "--again") })
+	s.stepWithoutDeletion(t, "verify finds drift", verifyFindsDrift)
+	s.step(t, "the plan accepts the loss", func(t *testing.T, s *story) {
+		patchSpec(t, s.name, `{"teardown":{"loss":{"policy":"Warn"}}}`)
+		s.teardown(t)
+	})
+}
+
+// verifyFindsDrift manually changes a field, deletes an object and adds another one.
+func verifyFindsDrift(t *testing.T, s *story) {
+	name := s.name
 	box.must(t, "verify", name, "-n", "default")
 
 	kube := kubernetes.NewForConfigOrDie(workload(t, name))
@@ -55,12 +68,7 @@ func TestVerifyFindsDrift(t *testing.T) {
 		}
 	}
 	// The changes are not in the repository, so the cluster is kept until its losses are accepted.
-	r = box.run(t, "teardown", name, "-n", "default", "--confirm", name)
-	if r.code != 1 || !strings.Contains(r.stderr, "Namespace stranger") {
-		t.Errorf("teardown of a drifted cluster: exit code %d\n%s", r.code, r.stderr)
-	}
-	warnOfLosses(t, name)
-	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
+	s.tryTeardown(t).says(t, 1, "Namespace stranger")
 }
 
 // disguise makes changes under the names of Kubernetes and of its tools.
@@ -79,13 +87,4 @@ func disguise(t *testing.T, kube kubernetes.Interface) {
 	patched.Spec.Selector.MatchLabels["copy"], patched.Spec.Template.Labels["copy"] = "true", "true"
 	_, err = deployments.Create(t.Context(), patched, asKubeadm)
 	check(t, err)
-}
-
-// warnOfLosses makes a plan accept all losses.
-func warnOfLosses(t *testing.T, plan string) {
-	t.Helper()
-	o := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: plan}}
-	if err := managementClient(t).Patch(t.Context(), o, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"teardown":{"loss":{"policy":"Warn"}}}}`))); err != nil {
-		t.Fatal(err)
-	}
 }

@@ -1,60 +1,41 @@
-//go:build e2e
+//go:build real
 
 package stories
 
 import (
-	"fmt"
 	"os"
-	"strings"
+	"path/filepath"
 	"testing"
-
-	admissionv1 "k8s.io/api/admissionregistration/v1"
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/kubernetes"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// TestExtendedDrillSurvivesFaults injects faults into drills. They must succeed as if nothing had happened.
-func TestExtendedDrillSurvivesFaults(t *testing.T) {
+// TestDrillSurvivesFaults injects faults into drills. They must succeed as if nothing had happened.
+func TestDrillSurvivesFaults(t *testing.T) {
 	const name = "shaken"
-	var b strings.Builder
-	for i := range 30 {
-		fmt.Fprintf(&b, "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: item-%03d, namespace: fine}\n", i)
-	}
-	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace + b.String()})
+	repo := newRepository(t, map[string]string{"cluster/cluster.yaml": pausedCluster, "state/a.yaml": aNamespace + configMaps(30, 0)})
 	plan := repo.plan(t, name, "", "state")
-	created := func(r *v1alpha1.RecoveryRun) bool { return r.Status.Target != nil && r.Status.Target.UID != "" }
-	for fault, inject := range map[string]func(run string){
-		"the controller is killed": func(run string) {
-			await(t, run, "its cluster", created)
+	for fault, inject := range map[string]func(run, cluster string){
+		"the controller is killed": func(_, cluster string) {
 			killProcesses(t, "controller") // the provider continues
-			await(t, run, "the end", finished)
+			startControlPlane(t, cluster)
 		},
-		"the repository is gone": func(run string) { // the next controller must render without fetching
-			await(t, run, "its cluster", created)
+		"the repository is gone": func(run, cluster string) { // the next controller must render without fetching
 			moveAway(t, repo.dir, func() {
 				killController(t)
+				startControlPlane(t, cluster)
 				await(t, run, "the end", finished)
 			})
 		},
-		"every write is refused for a while": func(run string) {
-			// The run stands still until the webhook is there. Otherwise the waves could end first.
-			cluster := await(t, run, "its cluster", created).Status.Target.Name
-			thaw := freezeController(t)
-			awaitAvailable(t, cluster)
-			refuseWrites(t, cluster, func() {
-				thaw()
-				await(t, run, "a refused write", func(r *v1alpha1.RecoveryRun) bool {
-					return r.Status.Waiting != nil && strings.Contains(r.Status.Waiting.For, "refused")
-				})
-			})
-			await(t, run, "the end", finished)
+		"writes are refused for a while": func(run, cluster string) {
+			var allow func()
+			beforeFirstContact(t, cluster, func() { allow = refuseWrites(t, cluster) })
+			await(t, run, "a refused write", waitsFor("refused"))
+			allow()
 		},
 	} {
 		run := start(t, "drill", "-f", plan)
-		inject(run)
+		inject(run, awaitProvision(t, run))
 		if r := await(t, run, "the end", finished); !succeeded(r) {
 			t.Errorf("%s: %+v", fault, r.Status.Failure)
 		}
@@ -76,34 +57,39 @@ func moveAway(t *testing.T, dir string, meanwhile func()) {
 	meanwhile()
 }
 
-// refuseWrites adds a webhook without a backend to a cluster until meanwhile returns.
-func refuseWrites(t *testing.T, cluster string, meanwhile func()) {
+// TestDrillEndedInEveryPhase ends drills of a real cluster after each phase has begun, by a cancellation and by
+// a more urgent run. Nothing of them may be left.
+func TestDrillEndedInEveryPhase(t *testing.T) {
+	parallel(t)
+	const name = "ended"
+	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
+	plan := repo.plan(t, name, neverStable, "state")
+	for _, phase := range []v1alpha1.Phase{v1alpha1.PhasePreflight, v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify} {
+		id := start(t, "drill", "-f", plan)
+		await(t, id, "to get there", func(r *v1alpha1.RecoveryRun) bool { return entered(r, phase) })
+		box.must(t, "run", "cancel", id, "-n", "default", "--reason", "in "+string(phase))
+		assertInterrupted(t, id, "Cancelled")
+	}
+	id := start(t, "drill", "-f", plan)
+	await(t, id, "to be under way", inPhase(v1alpha1.PhaseVerify))
+	urgent := start(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
+	assertInterrupted(t, id, "Interrupted")
+	if r := await(t, urgent, "the end", finished); !succeeded(r) {
+		t.Errorf("the rebuild: %+v", r.Status.Failure)
+	}
+	if n := deletionsOf(readAudit(t, filepath.Join(box.dir, "management")), name); n != 0 {
+		t.Errorf("the plan's own cluster was deleted %d times", n)
+	}
+	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
+}
+
+func assertInterrupted(t *testing.T, id, reason string) {
 	t.Helper()
-	kube, err := kubernetes.NewForConfig(workload(t, cluster))
-	if err != nil {
-		t.Fatal(err)
+	r := await(t, id, "the end", finished)
+	if f := r.Status.Failure; f == nil || f.Reason != reason || r.Status.Outcome != v1alpha1.DrillInterrupted {
+		t.Errorf("%s: outcome %q, failure %+v", reason, r.Status.Outcome, f)
 	}
-	fail, none, nowhere, seconds := admissionv1.Fail, admissionv1.SideEffectClassNone, "https://127.0.0.1:1/", int32(1)
-	hooks := kube.AdmissionregistrationV1().ValidatingWebhookConfigurations()
-	_, err = hooks.Create(t.Context(), &admissionv1.ValidatingWebhookConfiguration{
-		ObjectMeta: metav1.ObjectMeta{Name: "refuse-all"},
-		Webhooks: []admissionv1.ValidatingWebhook{{
-			Name: "refuse.example.com", FailurePolicy: &fail, SideEffects: &none, TimeoutSeconds: &seconds,
-			AdmissionReviewVersions: []string{"v1"}, ClientConfig: admissionv1.WebhookClientConfig{URL: &nowhere},
-			NamespaceSelector: &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{ // the control plane needs these
-				{Key: corev1.LabelMetadataName, Operator: metav1.LabelSelectorOpNotIn, Values: []string{"kube-system", "kube-node-lease", "kube-public"}},
-			}},
-			Rules: []admissionv1.RuleWithOperations{{
-				Operations: []admissionv1.OperationType{admissionv1.Create, admissionv1.Update},
-				Rule:       admissionv1.Rule{APIGroups: []string{"", "apps", "batch", "networking.k8s.io"}, APIVersions: []string{"*"}, Resources: []string{"*"}},
-			}},
-		}},
-	}, metav1.CreateOptions{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	meanwhile()
-	if err := hooks.Delete(t.Context(), "refuse-all", metav1.DeleteOptions{}); err != nil {
-		t.Fatal(err)
+	if target := r.Status.Target; target != nil {
+		assertGone(t, target.Name)
 	}
 }

@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -87,10 +87,10 @@ func kubeconfig(t *testing.T, access *rest.Config, token string) []byte {
 	return raw
 }
 
-// TestExtendedFailoverElsewhere fails over to a cluster on another management cluster, with the rights from
+// TestFailoverElsewhere fails over to a cluster on another management cluster, with the rights from
 // deploy/elsewhere, and fails back. According to the audit logs of both management clusters, each
 // Cluster must be deleted only once.
-func TestExtendedFailoverElsewhere(t *testing.T) {
+func TestFailoverElsewhere(t *testing.T) {
 	parallel(t)
 	const primary, spare = "lagoon", "fjord"
 	far := anotherBox(t)

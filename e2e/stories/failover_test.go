@@ -3,17 +3,14 @@
 package stories
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"path/filepath"
 	"strings"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
 
@@ -22,7 +19,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
 // switchboard is a hook that records its messages.
@@ -74,42 +70,6 @@ func newSwitchboard(t *testing.T) *switchboard {
 	}))
 	t.Cleanup(s.Close)
 	return s
-}
-
-// keepDead kills every process of a cluster, and again those that its supervisor restarts, until
-// stop is called.
-func keepDead(t *testing.T, cluster string) (stop func()) {
-	t.Helper()
-	dir := box.planeDir(t, cluster)
-	if kill(dir) == 0 {
-		t.Fatalf("cluster %s has no process that could be killed", cluster)
-	}
-	ctx, cancel := context.WithCancel(t.Context())
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		tick := time.NewTicker(300 * time.Millisecond)
-		defer tick.Stop()
-		for {
-			select {
-			case <-ctx.Done():
-				return
-			case <-tick.C:
-				kill(dir)
-			}
-		}
-	}()
-	return func() { cancel(); <-done }
-}
-
-func kill(dir string) (killed int) {
-	for _, file := range testenv.ProcessesOf(dir) {
-		var pid int
-		if _, err := fmt.Sscanf(file, "/proc/%d/", &pid); err == nil && pid != os.Getpid() && syscall.Kill(pid, syscall.SIGKILL) == nil {
-			killed++
-		}
-	}
-	return killed
 }
 
 // TestFailover kills the control plane of a cluster, fails over to another one, and fails back.
@@ -193,96 +153,4 @@ func record(t *testing.T) string {
 		t.Fatal(err)
 	}
 	return held.Data["to"]
-}
-
-// likewise creates a copy of a plan for another cluster.
-func likewise(t *testing.T, c client.Client, plan, name string) {
-	t.Helper()
-	like := &v1alpha1.RecoveryPlan{}
-	if err := c.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: plan}, like); err != nil {
-		t.Fatal(err)
-	}
-	other := &v1alpha1.RecoveryPlan{Spec: like.Spec}
-	other.Namespace, other.Name, other.Spec.Cluster.Name, other.Spec.Failover = "default", name, name, nil
-	if err := c.Create(t.Context(), other); err != nil {
-		t.Fatal(err)
-	}
-}
-
-// TestExtendedFailoverSurvives kills the controller while it waits for the answer of a hook. The next
-// controller must send the same key again, and the Cluster must be deleted once. Then a hook
-// refuses the fence, and the run waits for a user.
-func TestExtendedFailoverSurvives(t *testing.T) {
-	const primary, spare = "quay", "jetty"
-	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: default}\ndata: {a: b}\n"})
-	board := newSwitchboard(t)
-	board.ring = make(chan chan bool)
-	plan := repo.plan(t, primary, fmt.Sprintf("  failover: {fence: {method: DeleteAfterHook, hook: {url: %q}}, switch: [{name: dns, url: %q}]}\n", board.URL, board.URL), "state")
-	box.must(t, "rebuild", "-f", plan, "--confirm", primary)
-	c := managementClient(t)
-	likewise(t, c, primary, spare)
-
-	id := start(t, "failover", primary, "-n", "default", "--to", spare, "--ungraceful", "--confirm", primary)
-	for range 2 { // for the fence and for the switch
-		select {
-		case answer := <-board.ring:
-			killController(t)
-			answer <- false
-		case <-time.After(4 * time.Minute):
-			t.Fatalf("no hook was called: %+v", await(t, id, "anything", func(*v1alpha1.RecoveryRun) bool { return true }).Status)
-		}
-	}
-	if run := await(t, id, "the end", finished); !succeeded(run) {
-		t.Fatalf("the failover: %+v", run.Status.Failure)
-	}
-	board.mu.Lock()
-	if got, want := strings.Join(board.calls, "; "), "Fence to "+spare+" at 1; Switch to "+spare+" at 1"; got != want {
-		t.Errorf("the hooks were told %s, want %s", got, want)
-	}
-	for key, n := range board.keys {
-		if n < 2 {
-			t.Errorf("%s was sent %d times, want again after the kill", key, n)
-		}
-	}
-	board.ring, board.refuse = nil, "Fence"
-	board.mu.Unlock()
-	assertGone(t, primary)
-	audit := filepath.Join(box.dir, "management")
-	if n := deletionsOf(readAudit(t, audit), primary); n != 1 {
-		t.Errorf("the Cluster was deleted %d times, want once", n)
-	}
-
-	id = start(t, "failover", "back", primary, "-n", "default", "--confirm", spare)
-	await(t, id, "the question", func(run *v1alpha1.RecoveryRun) bool {
-		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "403 Forbidden") && strings.Contains(run.Status.Waiting.For, "--unfenced")
-	})
-	for _, args := range [][]string{{"run", "approve", id}, {"run", "approve", id, "--unfenced"}} {
-		if r := box.run(t, append(args, "-n", "default")...); r.code != 2 {
-			t.Errorf("%v: exit code %d\n%s", args, r.code, r.stderr)
-		}
-	}
-	box.must(t, "run", "approve", id, "-n", "default", "--unfenced", "--reason", "I pulled the plug")
-	if run := await(t, id, "the end", finished); !succeeded(run) {
-		t.Fatalf("the failback: %+v", run.Status.Failure)
-	}
-	if s := served(t, c, primary); s.Plan != primary || s.Epoch != 2 {
-		t.Errorf("the plan says %+v", s)
-	}
-	if n := deletionsOf(readAudit(t, audit), spare); n != 0 {
-		t.Errorf("what was not fenced was deleted %d times", n)
-	}
-	box.must(t, "teardown", spare, "-n", "default", "--confirm", spare)
-	box.must(t, "teardown", primary, "-n", "default", "--confirm", primary)
-}
-
-func served(t *testing.T, c client.Reader, plan string) v1alpha1.ActiveStatus {
-	t.Helper()
-	p := &v1alpha1.RecoveryPlan{}
-	if err := c.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: plan}, p); err != nil {
-		t.Fatal(err)
-	}
-	if p.Status.Active == nil {
-		t.Fatalf("the status of plan %s has no active plan", plan)
-	}
-	return *p.Status.Active
 }

@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -60,117 +59,119 @@ func proposes(p *v1alpha1.FailoverPolicy) bool {
 	return p.Status.Outage != nil && p.Status.Outage.OverAt == nil && p.Status.Outage.Run != ""
 }
 
-// TestExtendedPolicyProposes watches a cluster. Its death creates a run, which is withdrawn when the cluster works again.
-// The run after the second death is approved and fails over to the cluster of another plan. Every Cluster must be
-// deleted once. A webhook must learn of the outages and proposals, and of their ends.
-func TestExtendedPolicyProposes(t *testing.T) {
-	const primary, spare = "lighthouse", "beacon"
-	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
-	box.must(t, "rebuild", "-f", repo.plan(t, primary, "", "state"), "--confirm", primary)
-	c := managementClient(t)
-	likewise(t, c, primary, spare)
-	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: primary}}
+// TestPolicy lets a watched cluster die three times. Each death creates a run. A webhook must learn of the outages
+// and proposals, and of their ends.
+func TestPolicy(t *testing.T) {
+	parallel(t)
+	s := newStory(t, "lighthouse", map[string]string{"state/a.yaml": aNamespace}, "")
+	likewise(t, managementClient(t), s.name, beacon)
+	// The policy has no cooldown and more than one attempt, so only a rejection keeps it from another run.
+	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: s.name}}
 	policy.Spec = v1alpha1.FailoverPolicySpec{
-		PlanRef:   v1alpha1.PlanReference{Name: primary},
+		PlanRef:   v1alpha1.PlanReference{Name: s.name},
 		Unhealthy: v1alpha1.UnhealthyRule{RecoverFor: &metav1.Duration{Duration: 2 * time.Second}},
 		Cooldown:  &metav1.Duration{},
-		Action:    v1alpha1.FailoverAction{Operation: v1alpha1.FailoverToStandby, To: &v1alpha1.PlanReference{Name: spare}},
+		Breaker:   noBreaker,
+		Action:    v1alpha1.FailoverAction{Operation: v1alpha1.FailoverToStandby, To: &v1alpha1.PlanReference{Name: beacon}},
 	}
-	if err := c.Create(t.Context(), policy); err != nil {
-		t.Fatal(err)
-	}
-	awaitPolicy(t, primary, "a healthy cluster", reason(v1alpha1.ConditionClusterHealthy, "Alive"))
+	check(t, managementClient(t).Create(t.Context(), policy))
+	awaitPolicy(t, s.name, "a healthy cluster", reason(v1alpha1.ConditionClusterHealthy, "Alive"))
+	chat := notified(t, s.name)
 
-	gets := notified(t, primary).gets
-	revive := keepDead(t, primary)
-	died := time.Now()
-	first := awaitPolicy(t, primary, "a proposal", proposes).Status.Outage.Run
-	t.Logf("proposed %s after the death", time.Since(died).Round(10*time.Millisecond))
-	await(t, first, "the approval", inPhase(v1alpha1.PhaseApproval))
-	gets("Outage open", "ApprovalWaiting open")
+	s.stepWithoutDeletion(t, "the cluster works again", func(t *testing.T, s *story) { proposalIsWithdrawn(t, s, chat) })
+	s.stepWithoutDeletion(t, "a user rejects the run", func(t *testing.T, s *story) { proposalIsRejected(t, s, chat) })
+	s.step(t, "a user approves the run", func(t *testing.T, s *story) { proposalIsApproved(t, s, chat) })
+	check(t, managementClient(t).Delete(t.Context(), policy))
+}
+
+// beacon is the standby in TestPolicy.
+const beacon = "beacon"
+
+// outage keeps a cluster dead until revive is called, and returns the run that its policy proposes.
+func outage(t *testing.T, name string, chat *inbox) (run *v1alpha1.RecoveryRun, revive func()) {
+	t.Helper()
+	revive = keepDead(t, name)
+	id := awaitPolicy(t, name, "a proposal", proposes).Status.Outage.Run
+	run = await(t, id, "the approval", waitsFor("to approve"))
+	chat.gets(t, "Outage open", "ApprovalWaiting open")
+	return run, revive
+}
+
+func outageIsOver(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil }
+
+func proposalIsWithdrawn(t *testing.T, s *story, chat *inbox) {
+	run, revive := outage(t, s.name, chat)
 	revive()
-	awaitPolicy(t, primary, "the end of the outage", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil })
+	awaitPolicy(t, s.name, "the end of the outage", outageIsOver)
 	// The run may see the end of the outage before it sees that the policy has cancelled it.
-	if r := await(t, first, "the end", finished); r.Status.Failure == nil || r.Status.Failure.Reason != "Cancelled" && r.Status.Failure.Reason != "OutageOver" {
-		t.Errorf("the run of a cluster that lives: %+v", r.Status.Failure)
+	failure := await(t, run.Name, "the end", finished).Status.Failure
+	if failure == nil || failure.Reason != "Cancelled" && failure.Reason != "OutageOver" {
+		t.Errorf("the run of a cluster that lives: %+v", failure)
 	}
-	gets("Outage closed", "ApprovalWaiting closed")
-	before := clusterUID(t, primary)
+	chat.gets(t, "Outage closed", "ApprovalWaiting closed")
+}
 
-	revive = keepDead(t, primary)
-	second := awaitPolicy(t, primary, "another proposal", func(p *v1alpha1.FailoverPolicy) bool { return proposes(p) && p.Status.Outage.Run != first }).Status.Outage.Run
-	run := await(t, second, "the approval", func(r *v1alpha1.RecoveryRun) bool {
-		return inPhase(v1alpha1.PhaseApproval)(r) && r.Status.Waiting != nil
-	})
+// proposalIsRejected has a user with only the role refloat-approver, who gives the name of the plan.
+func proposalIsRejected(t *testing.T, s *story, chat *inbox) {
+	const user = "only-approver"
+	applyByHand(t, "kubectl", `{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: `+user+`},
+  roleRef: {kind: ClusterRole, name: refloat-approver}, subjects: [{kind: User, name: `+user+`}]}`, "")
+	approver := func(args ...string) result { return box.run(t, append(args, "--as", user)...) }
+
+	run, revive := outage(t, s.name, chat)
+	approver("run", "reject", s.name).says(t, 2, "--reason is required")
+	approver("run", "reject", s.name, "--reason", "the network team is on it").says(t, 0, run.Name)
+	await(t, run.Name, "the end", finished)
+	chat.gets(t, "ApprovalWaiting closed")
+	policy := awaitPolicy(t, s.name, "the reason CalledOff", reason(v1alpha1.ConditionArmed, v1alpha1.ReasonCalledOff))
+	if policy.Status.Outage.Attempts != 1 {
+		t.Errorf("the policy started another run: %+v", policy.Status.Outage)
+	}
+	out := approver("report", s.name).stdout
+	if !strings.Contains(strings.Join(strings.Fields(out), " "), "rejected by "+user+": the network team is on it") {
+		t.Errorf("the report lacks the user or the reason:\n%s", out)
+	}
+	approver("run", "approve", s.name).says(t, 2, "run "+run.Name+" does not need approval")
+
+	revive()
+	awaitPolicy(t, s.name, "the end of the outage", outageIsOver)
+	chat.gets(t, "Outage closed")
+}
+
+// proposalIsApproved fails over to the standby. Each Cluster must be deleted once.
+func proposalIsApproved(t *testing.T, s *story, chat *inbox) {
+	before := clusterUID(t, s.name)
+	run, revive := outage(t, s.name, chat)
 	proposal := run.Spec.Proposal
 	if e := proposal.Evidence; len(e) != 1 || e[0].State != v1alpha1.SignalFailing || proposal.ClusterUID != run.Status.Previous.UID {
 		t.Errorf("the proposal is %+v", proposal)
 	}
-	if clusterUID(t, primary) != before {
+	awaitPolicy(t, s.name, "the reason AwaitingApproval", reason(v1alpha1.ConditionArmed, "AwaitingApproval"))
+	box.run(t, "get", "policies", s.name).says(t, 0, "False", "AwaitingApproval", run.Name)
+	if clusterUID(t, s.name) != before {
 		t.Fatal("the cluster was replaced without an approval")
 	}
-	awaitPolicy(t, primary, "the reason AwaitingApproval", func(p *v1alpha1.FailoverPolicy) bool {
-		return meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionArmed).Reason == "AwaitingApproval"
-	})
-	box.run(t, "get", "policies", primary, "-n", "default").says(t, 0, "False", "AwaitingApproval", second)
-	gets("Outage open", "ApprovalWaiting open")
-	box.must(t, "run", "approve", primary, "-n", "default", "--reason", "it is dead")
-	r := await(t, second, "the end", finished)
+
+	box.must(t, "run", "approve", s.name, "--reason", "it is dead")
+	run = await(t, run.Name, "the end", finished)
 	revive()
-	if !succeeded(r) {
-		t.Fatalf("the failover failed: %+v", r.Status.Failure)
+	if !succeeded(run) {
+		t.Fatalf("the failover failed: %+v", run.Status.Failure)
 	}
-	assertGone(t, primary)
-	if s := served(t, c, primary); s.Plan != spare {
-		t.Errorf("the plan says %+v", s)
+	assertGone(t, s.name)
+	if active := served(t, managementClient(t), s.name); active.Plan != beacon {
+		t.Errorf("the plan says %+v", active)
 	}
-	awaitPolicy(t, primary, "the end of the outage", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil })
-	gets("Outage closed", "ApprovalWaiting closed")
-	out := box.must(t, "report", second, "-n", "default").stdout
-	for _, want := range []string{"it is dead", "api-server", "downtime"} {
-		if !strings.Contains(out, want) {
-			t.Errorf("the report says nothing of %q:\n%s", want, out)
+	awaitPolicy(t, s.name, "the end of the outage", outageIsOver)
+	chat.gets(t, "Outage closed", "ApprovalWaiting closed")
+	box.run(t, "report", run.Name).says(t, 0, "it is dead", "api-server", "downtime")
+
+	box.run(t, "teardown", beacon, "--confirm", beacon).says(t, 1, "is active for another plan")
+	box.must(t, "teardown", beacon, "--confirm", beacon, "--override=holds", "--reason", "the test is over")
+	audit := readAudit(t, filepath.Join(box.dir, "management"))
+	for _, name := range []string{s.name, beacon} {
+		if n := deletionsOf(audit, name); n != 1 {
+			t.Errorf("Cluster %s was deleted %d times, want once", name, n)
 		}
 	}
-	if r := box.run(t, "teardown", spare, "-n", "default", "--confirm", spare); r.code != 1 || !strings.Contains(r.stderr, "is active for another plan") {
-		t.Errorf("a teardown of the active cluster: %d\n%s", r.code, r.stderr)
-	}
-	box.must(t, "teardown", spare, "-n", "default", "--confirm", spare, "--override=holds", "--reason", "the test is over")
-	if err := c.Delete(t.Context(), policy); err != nil {
-		t.Fatal(err)
-	}
-	audit := readAudit(t, filepath.Join(box.dir, "management"))
-	if p, s := deletionsOf(audit, primary), deletionsOf(audit, spare); p != 1 || s != 1 {
-		t.Errorf("Clusters were deleted %d and %d times, want once each", p, s)
-	}
-}
-
-// TestExtendedLastCluster checks that a budget protects the last cluster of a group from deletion.
-func TestExtendedLastCluster(t *testing.T) {
-	parallel(t)
-	const name = "last"
-	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
-	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
-	c, before := managementClient(t), clusterUID(t, name)
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
-	if err := c.Patch(t.Context(), plan, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"group":"last"}}}`))); err != nil {
-		t.Fatal(err)
-	}
-	budget := &v1alpha1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "one-serves"}}
-	budget.Spec = v1alpha1.TeardownBudgetSpec{
-		PlanSelector: metav1.LabelSelector{MatchLabels: map[string]string{"group": "last"}}, MaxDown: &intstr.IntOrString{}, WaitFor: &metav1.Duration{},
-	}
-	if err := c.Create(t.Context(), budget); err != nil {
-		t.Fatal(err)
-	}
-	if r := box.run(t, "teardown", name, "-n", "default", "--confirm", name); r.code != 1 || !strings.Contains(r.stderr, "at most 0 of 1 clusters may be down") {
-		t.Errorf("teardown of the last cluster: exit code %d\n%s", r.code, r.stderr)
-	}
-	if clusterUID(t, name) != before {
-		t.Fatal("the last cluster was replaced")
-	}
-	if err := c.Delete(t.Context(), budget); err != nil {
-		t.Fatal(err)
-	}
-	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
 }

@@ -61,13 +61,6 @@ type fluxReport struct {
 	} `json:"waves"`
 }
 
-// TestExtendedRebuildFromFlux rebuilds a cluster from Flux entry points. Flux itself is not in the
-// repository, so its objects are read but not applied.
-func TestExtendedRebuildFromFlux(t *testing.T) {
-	parallel(t)
-	rebuildFromFlux(t, ownFleet(t))
-}
-
 func rebuildFromFlux(t *testing.T, f fluxRepository) {
 	mirrors := f.serveCharts(t)
 	repo := newRepository(t, filesOf(t, f.dir, ""))
@@ -140,9 +133,9 @@ func assertFluxOrder(t *testing.T, name string) {
 	}
 }
 
-// TestExtendedFluxComesBackLast rebuilds a cluster whose repository installs the definitions of Flux. The
+// TestFluxComesBackLast rebuilds a cluster whose repository installs the definitions of Flux. The
 // Flux objects must be applied after the workloads that they declare.
-func TestExtendedFluxComesBackLast(t *testing.T) {
+func TestFluxComesBackLast(t *testing.T) {
 	parallel(t)
 	fluxComesBackLast(t, ownFleet(t))
 }

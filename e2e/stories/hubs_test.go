@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -29,9 +29,9 @@ const hubsOfSpoke = `  hubs:
     - {name: inventory, hook: {url: "%s"}}
 `
 
-// TestExtendedHubs uses the management cluster as every kind of hub, with the rights from the guides. The test
+// TestHubs uses the management cluster as every kind of hub, with the rights from the guides. The test
 // plays the controllers and agents of ACM.
-func TestExtendedHubs(t *testing.T) {
+func TestHubs(t *testing.T) {
 	parallel(t)
 	hub := newFleetHub(t)
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})

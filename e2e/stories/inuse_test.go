@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -18,9 +18,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery/gates/inuse"
 )
 
-// TestExtendedScheduleLooksForUse checks that a teardown waits while a Lease in the cluster marks it as in
+// TestScheduleLooksForUse checks that a teardown waits while a Lease in the cluster marks it as in
 // use.
-func TestExtendedScheduleLooksForUse(t *testing.T) {
+func TestScheduleLooksForUse(t *testing.T) {
 	mostlyWaits(t)
 	const name = "in-use"
 	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: default}\ndata: {a: b}\n"})
@@ -34,21 +34,11 @@ func TestExtendedScheduleLooksForUse(t *testing.T) {
 		t.Fatal(err)
 	}
 	c := managementClient(t)
-	soon := time.Now().UTC().Add(70 * time.Second)
-	schedule := &v1alpha1.RecoverySchedule{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name},
-		Spec: v1alpha1.RecoveryScheduleSpec{
-			PlanRef: &v1alpha1.PlanReference{Name: name},
-			Teardown: &v1alpha1.TeardownTimes{
-				Cron: daily(soon), Notice: v1alpha1.TeardownNotice{Before: &metav1.Duration{}},
-				InUse: &v1alpha1.InUsePolicy{Leases: true, Jobs: true, WritesWithin: &metav1.Duration{Duration: time.Minute}, Postpone: &metav1.Duration{Duration: time.Minute}},
-			},
-			Rebuild: &v1alpha1.RebuildTimes{Cron: daily(soon.Add(12 * time.Hour))},
-		},
-	}
-	if err := c.Create(t.Context(), schedule); err != nil {
-		t.Fatal(err)
-	}
+	schedule := createSchedule(t, c, name, func(schedule *v1alpha1.RecoverySchedule, next time.Time) {
+		minute := &metav1.Duration{Duration: time.Minute}
+		schedule.Spec = timetable(name, next, next.Add(12*time.Hour))
+		schedule.Spec.Teardown.InUse = &v1alpha1.InUsePolicy{Leases: true, Jobs: true, WritesWithin: minute, Postpone: minute}
+	})
 	reason := postponedFor(t, c, schedule)
 	if !strings.HasPrefix(reason, "in use: Lease default/run-42 lasts until ") {
 		t.Errorf("postponed because %q", reason)
@@ -59,9 +49,6 @@ func TestExtendedScheduleLooksForUse(t *testing.T) {
 	run := await(t, nextOf(t, c, schedule, nil).Name, "its end", finished)
 	if run.Spec.Operation != v1alpha1.OperationTeardown || run.Status.Failure != nil {
 		t.Errorf("%s, %+v", run.Spec.Operation, run.Status.Failure)
-	}
-	if err := c.Delete(t.Context(), schedule); err != nil {
-		t.Fatal(err)
 	}
 }
 

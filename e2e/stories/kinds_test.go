@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -7,14 +7,12 @@ import (
 	"errors"
 	"os"
 	"testing"
-	"time"
 
 	authorizationv1 "k8s.io/api/authorization/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -108,10 +106,10 @@ spec:
       infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: "${CLUSTER_NAME}"}
 `
 
-// TestExtendedAccountsMayHandleEveryKindOfAPlan creates and deletes every kind that a cluster path can
+// TestAccountsMayHandleEveryKindOfAPlan creates and deletes every kind that a cluster path can
 // contain, with the rights of the three accounts. It does so with a complete creation, and with one
 // that ends before the Cluster.
-func TestExtendedAccountsMayHandleEveryKindOfAPlan(t *testing.T) {
+func TestAccountsMayHandleEveryKindOfAPlan(t *testing.T) {
 	onUpstream(t)
 	example, err := os.ReadFile("../../examples/cluster/cluster.yaml")
 	if err != nil {
@@ -202,14 +200,4 @@ func nothingLeft(t *testing.T, clusters *capi.Clusters, inc capi.Incarnation) {
 		left, err := clusters.Contents(ctx, inc)
 		return len(left) == 0, err
 	})
-}
-
-// eventually polls until done returns true, because there are no events.
-func eventually(t *testing.T, what string, done func(context.Context) (bool, error)) {
-	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
-	defer cancel()
-	if err := wait.PollUntilContextCancel(ctx, conformanceLook, true, done); err != nil {
-		t.Fatalf("waited in vain for %s: %v", what, err)
-	}
 }

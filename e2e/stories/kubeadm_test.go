@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -15,8 +15,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// TestExtendedKubeadmCluster rebuilds, drills and deletes a cluster in v1beta1 on upstream's providers.
-func TestExtendedKubeadmCluster(t *testing.T) {
+// TestKubeadmCluster rebuilds, drills and deletes a cluster in v1beta1 on upstream's providers.
+func TestKubeadmCluster(t *testing.T) {
 	onUpstream(t)
 	const name, controlPlanes = "upstream", "controlplane." + clusterAPI
 	withAddress := strings.Replace(example(t, "kubeadm"), "preKubeadmCommands:", "preKubeadmCommands:\n      - kube-vip manifest pod --address 192.0.2.50", 1)
@@ -88,8 +88,8 @@ spec:
         infrastructure: {templateRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: DevMachineTemplate, name: small}}
 `
 
-// TestExtendedKubeadmClusterClass drills a cluster from a chart, with a class in another namespace.
-func TestExtendedKubeadmClusterClass(t *testing.T) {
+// TestKubeadmClusterClass drills a cluster from a chart, with a class in another namespace.
+func TestKubeadmClusterClass(t *testing.T) {
 	onUpstream(t)
 	applyByHand(t, "test", kubeadmClass, "")
 	repo := newRepository(t, map[string]string{
@@ -130,8 +130,8 @@ spec:
   resources: [{kind: ConfigMap, name: "${CLUSTER_NAME}-network"}]
 `
 
-// TestExtendedImportOfAnExistingCluster rebuilds a cluster that a user applied, with an add-on beside it.
-func TestExtendedImportOfAnExistingCluster(t *testing.T) {
+// TestImportOfAnExistingCluster rebuilds a cluster that a user applied, with an add-on beside it.
+func TestImportOfAnExistingCluster(t *testing.T) {
 	onUpstream(t)
 	const name = "imported"
 	whole := example(t, "kubeadm") + addons

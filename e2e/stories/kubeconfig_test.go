@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -22,11 +22,9 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
@@ -141,17 +139,9 @@ func (m *member) upgrades(path string) {
 	}
 }
 
-func patchSpec(t *testing.T, name, spec string) {
-	t.Helper()
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
-	if err := managementClient(t).Patch(t.Context(), plan, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":%s}`, spec))); err != nil {
-		t.Fatal(err)
-	}
-}
-
-// TestExtendedKubeconfig writes one context, and uses it through a rebuild, a failover and a change of the plan.
+// TestKubeconfig writes one context, and uses it through a rebuild, a failover and a change of the plan.
 // No user in it may read Secrets on the management cluster.
-func TestExtendedKubeconfig(t *testing.T) {
+func TestKubeconfig(t *testing.T) {
 	parallel(t)
 	const name, spare, password = "commuter", "commuter-spare", "in-git-4711"
 	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: Namespace\nmetadata: {name: a}\n---\n" +

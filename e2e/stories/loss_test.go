@@ -47,15 +47,10 @@ func lossOf(t *testing.T, name string) []string {
 
 const secretCanary = "correct-horse-battery-staple"
 
-// TestExtendedLossIsAdoptedBeforeTeardown creates objects manually in a rebuilt cluster. The cluster must
+// lossIsAdopted creates objects manually in a rebuilt cluster. The cluster must
 // not be deleted until the repository has them.
-func TestExtendedLossIsAdoptedBeforeTeardown(t *testing.T) {
-	parallel(t)
-	const name = "handmade"
-	files := filesOf(t, "../testdata/shop", "state/")
-	repo := newRepository(t, files)
-	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
-	before := clusterUID(t, name)
+func lossIsAdopted(t *testing.T, s *story) {
+	name, files := s.name, filesOf(t, "../testdata/shop", "state/")
 	if got := lossOf(t, name); len(got) > 0 {
 		t.Fatalf("of a cluster that was just rebuilt, this would be lost: %v", got)
 	}
@@ -82,9 +77,6 @@ func TestExtendedLossIsAdoptedBeforeTeardown(t *testing.T) {
 	if f := run.Status.Failure; f == nil || f.Reason != "WouldLose" || !strings.Contains(f.Message, "ConfigMap shop/promotion, written by kubectl-create") {
 		t.Errorf("the teardown: %+v", run.Status.Failure)
 	}
-	if clusterUID(t, name) != before {
-		t.Fatal("the cluster was replaced")
-	}
 	if out := box.must(t, "why", id, "-n", "default").stdout; !strings.Contains(out, "refloat loss "+name) {
 		t.Errorf("why does not tell what to do:\n%s", out)
 	}
@@ -97,7 +89,7 @@ func TestExtendedLossIsAdoptedBeforeTeardown(t *testing.T) {
 		const kustomization = "state/kustomization.yaml"
 		files["state/"+file] = object
 		files[kustomization] = strings.Replace(files[kustomization], "resources:\n", "resources:\n  - "+file+"\n", 1)
-		repo.commit(t, files)
+		s.repo.commit(t, files)
 	}
 	commit("promotion.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: promotion, namespace: shop}\ndata: {discount: '10'}\n")
 	left := []string{"Fields Deployment shop/catalogue", "Object Secret shop/payment"}
@@ -112,6 +104,4 @@ func TestExtendedLossIsAdoptedBeforeTeardown(t *testing.T) {
 	if got := lossOf(t, name); len(got) > 0 {
 		t.Errorf("in the end, %q would be lost", got)
 	}
-	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
-	assertGone(t, name)
 }

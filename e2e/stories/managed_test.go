@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -57,8 +57,8 @@ spec:
       infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: CloudMachinePool, name: "${CLUSTER_NAME}"}
 `
 
-// TestExtendedManagedControlPlane rebuilds a cluster whose kubeconfig has a token that expires within each phase.
-func TestExtendedManagedControlPlane(t *testing.T) {
+// TestManagedControlPlane rebuilds a cluster whose kubeconfig has a token that expires within each phase.
+func TestManagedControlPlane(t *testing.T) {
 	onUpstream(t)
 	const name, behind = "cloudy", "behind-the-cloud"
 	const ready = "{ready: true, replicas: 0, externalManagedControlPlane: true, initialization: {provisioned: true, controlPlaneInitialized: true}}"

@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -36,9 +36,9 @@ type backupDriller struct {
 	keys []string
 }
 
-// TestExtendedManagementDrill drills an outdated and a current backup. It has its own sandbox, because the
+// TestManagementDrill drills an outdated and a current backup. It has its own sandbox, because the
 // clusters of other tests would outdate every backup.
-func TestExtendedManagementDrill(t *testing.T) {
+func TestManagementDrill(t *testing.T) {
 	parallel(t)
 	write, read := backupKeys(t)
 	d := &backupDriller{live: anotherBox(t), backups: t.TempDir(), keys: read}

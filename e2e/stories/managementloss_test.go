@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -35,7 +35,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-var orphanCount = flag.Int("clusters", 1, "number of clusters in TestExtendedManagementClusterLost; see make bench ONLY=restore")
+var orphanCount = flag.Int("clusters", 1, "number of clusters in TestManagementClusterLost; see make bench ONLY=restore")
 
 // machinesPerOrphan is the number of Machines in examples/kubeadm.
 const machinesPerOrphan = 3
@@ -50,9 +50,9 @@ type orphans struct {
 	workloads map[string]kubernetes.Interface
 }
 
-// TestExtendedManagementClusterLost deletes the management cluster of clusters with a KubeadmControlPlane,
+// TestManagementClusterLost deletes the management cluster of clusters with a KubeadmControlPlane,
 // and restores it from a backup. It prints the time until all clusters are managed again.
-func TestExtendedManagementClusterLost(t *testing.T) {
+func TestManagementClusterLost(t *testing.T) {
 	parallel(t)
 	o := newOrphans(t, max(*orphanCount, 1))
 	first, last := o.names[0], o.names[len(o.names)-1]

@@ -9,9 +9,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -22,13 +19,11 @@ import (
 	"k8s.io/client-go/kubernetes"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/notifications"
 )
 
 // inbox has the messages that a receiver got, such as "Outage open".
 type inbox struct {
-	t   *testing.T
 	got chan message
 }
 
@@ -40,7 +35,7 @@ type message struct {
 // newInbox starts a server that converts each request to messages, and returns its address.
 func newInbox(t *testing.T, read func(*json.Decoder) ([]message, error)) (*inbox, string) {
 	t.Helper()
-	in := &inbox{t: t, got: make(chan message, 100)}
+	in := &inbox{got: make(chan message, 100)}
 	server := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		messages, err := read(json.NewDecoder(r.Body))
 		if err != nil {
@@ -56,22 +51,22 @@ func newInbox(t *testing.T, read func(*json.Decoder) ([]message, error)) (*inbox
 }
 
 // gets waits for these messages, each once and in any order, and fails at any other. It returns the first of want.
-func (in *inbox) gets(want ...string) (first message) {
-	in.t.Helper()
+func (in *inbox) gets(t *testing.T, want ...string) (first message) {
+	t.Helper()
 	left := slices.Clone(want)
 	for limit := time.After(2 * time.Minute); len(left) > 0; {
 		select {
 		case m := <-in.got:
 			i := slices.Index(left, m.what)
 			if i < 0 {
-				in.t.Fatalf("the receiver got %q (%s), want %q", m.what, m.text, left)
+				t.Fatalf("the receiver got %q (%s), want %q", m.what, m.text, left)
 			}
-			in.t.Logf("message: %s: %s", m.what, m.text)
+			t.Logf("message: %s: %s", m.what, m.text)
 			if left = slices.Delete(left, i, i+1); m.what == want[0] {
 				first = m
 			}
 		case <-limit:
-			in.t.Fatalf("the receiver did not get %q", left)
+			t.Fatalf("the receiver did not get %q", left)
 		}
 	}
 	return first
@@ -103,33 +98,5 @@ func notify(t *testing.T, plan string, kind v1alpha1.ReceiverType, url string, e
 	if err := errors.Join(err, c.Create(t.Context(), n)); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { noError(t, c.Delete(context.WithoutCancel(t.Context()), n)) })
-}
-
-// paged starts a real Alertmanager for a plan, and returns what that sends on, such as "RefloatOutage firing".
-func paged(t *testing.T, plan string, events ...v1alpha1.EventType) *inbox {
-	t.Helper()
-	in, url := newInbox(t, func(body *json.Decoder) (messages []message, err error) {
-		var page struct {
-			Alerts []struct {
-				Status              string
-				Labels, Annotations map[string]string
-			}
-		}
-		err = body.Decode(&page)
-		for _, a := range page.Alerts {
-			messages = append(messages, message{what: a.Labels["alertname"] + " " + a.Status, text: a.Annotations["description"]})
-		}
-		return messages, err
-	})
-	dir, address := t.TempDir(), testenv.Address(t)
-	config := fmt.Sprintf(`{route: {receiver: pager, group_by: ["..."], group_wait: 0s, group_interval: 1s}, receivers: [{name: pager, webhook_configs: [{url: %q}]}]}`, url)
-	noError(t, os.WriteFile(filepath.Join(dir, "config.yaml"), []byte(config), 0o600))
-	cmd := exec.CommandContext(t.Context(), "usr/bin/prometheus-alertmanager", "--config.file="+dir+"/config.yaml", "--storage.path="+dir,
-		"--web.listen-address="+address, "--cluster.listen-address=")
-	cmd.Dir = os.Getenv("ALERTMANAGER")
-	noError(t, cmd.Start())
-	t.Cleanup(func() { _ = cmd.Wait() }) // the end of the test kills it
-	notify(t, plan, v1alpha1.ReceiverAlertmanager, "http://"+address, events...)
-	return in
+	t.Cleanup(func() { check(t, c.Delete(context.WithoutCancel(t.Context()), n)) })
 }

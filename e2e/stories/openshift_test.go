@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -20,18 +20,17 @@ const (
 	grafanaCSV               = "grafana-operator.v5.21.2"
 )
 
-// TestExtendedOpenShift rebuilds examples/openshift. The test plays OLM and the controllers of OpenShift. It
+// TestOpenShift rebuilds examples/openshift. The test plays OLM and the controllers of OpenShift. It
 // takes each step only when the run reports that it waits for it. It freezes the controller, so it runs alone.
-func TestExtendedOpenShift(t *testing.T) {
+func TestOpenShift(t *testing.T) {
 	const name = "openshift"
 	files := filesOf(t, "../../examples/openshift", "")
-	const controlPlane = "kind: LocalControlPlane\nmetadata: {"
-	files["cluster/cluster.yaml"] = strings.Replace(cluster, controlPlane, controlPlane+"annotations: {cluster.x-k8s.io/paused: 'true'}, ", 1)
+	files["cluster/cluster.yaml"] = pausedCluster
 	plan := newRepository(t, files).plan(t, name, "  knownKinds: [{group: config.openshift.io, kind: ClusterVersion, clusterScoped: true}]\n", "state")
 	box.run(t, "lint", "-f", plan).says(t, 0, "0 errors")
 
 	o := &openShiftActor{t: t, run: start(t, "rebuild", "-f", plan, "--confirm", name)}
-	o.install(name, files["stand-ins/openshift.yaml"])
+	beforeFirstContact(t, awaitProvision(t, o.run), func() { o.install(name, files["stand-ins/openshift.yaml"]) })
 	created := strings.Split(files["stand-ins/created.yaml"], "\n---\n")
 	o.rollOut()
 	o.serveProject(created[0])
@@ -59,17 +58,9 @@ type openShiftActor struct {
 	client client.Client
 }
 
-// install turns the new cluster into a stand-in for OpenShift before the run first connects to it.
-// The paused control plane gives the time to freeze the controller.
+// install turns the new cluster into a stand-in for OpenShift.
 func (o *openShiftActor) install(name, definitions string) {
 	t := o.t
-	eventually(t, "the run to start the Cluster", func(context.Context) (bool, error) {
-		c := managed(t, clusterAPI, "Cluster", name)
-		return c.GetUID() != "" && fieldOf(c, "spec.paused") != "true", nil
-	})
-	thaw := freezeController(t)
-	patchByHand(t, managed(t, "controlplane.cluster.x-k8s.io/v1alpha1", "LocalControlPlane", name), `{"metadata":{"annotations":{"cluster.x-k8s.io/paused":null}}}`)
-	awaitAvailable(t, name)
 
 	var err error
 	o.client, err = client.New(workload(t, name), client.Options{})
@@ -84,7 +75,6 @@ func (o *openShiftActor) install(name, definitions string) {
 	o.create("machine-config-operator", "{apiVersion: "+machineConfigAPI+", kind: MachineConfigPool, metadata: {name: worker}, "+
 		"spec: {machineConfigSelector: {matchLabels: {machineconfiguration.openshift.io/role: worker}}}}")
 	o.report("machine-config-controller", machineConfigAPI, "MachineConfigPool", "", "worker", `{"conditions":[{"type":"Updated","status":"True"}]}`)
-	thaw()
 }
 
 func (o *openShiftActor) rollOut() {

@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -18,9 +18,9 @@ import (
 
 const fluxAPI, argoAPI = "kustomize.toolkit.fluxcd.io/v1", "argoproj.io/v1alpha1"
 
-// TestExtendedFluxManagedClustersSleep has two clusters in one Kustomization. Flux's kustomize-controller
+// TestFluxManagedClustersSleep has two clusters in one Kustomization. Flux's kustomize-controller
 // runs all the time, and applies them every few seconds.
-func TestExtendedFluxManagedClustersSleep(t *testing.T) {
+func TestFluxManagedClustersSleep(t *testing.T) {
 	flux, err := fluxpeer.Build(t.Context(), "testenv/fluxpeer/controller") // before other tests need the processors
 	if err != nil {
 		t.Fatal(err)
@@ -47,15 +47,11 @@ func nightWithFlux(t *testing.T, names []string) {
 		applyByHand(t, "kubectl", strings.TrimPrefix(imported.stdout, "---\n"), name)
 		patchByHand(t, managed(t, "refloat.dev/v1alpha1", "RecoveryPlan", name), `{"metadata":{"labels":{"tier":"fluxed"}}}`)
 	}
-	schedule := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "fluxed"}, Spec: v1alpha1.RecoveryScheduleSpec{
-		PlanSelector: &metav1.LabelSelector{MatchLabels: map[string]string{"tier": "fluxed"}}, TimeZone: "UTC",
-		Teardown: &v1alpha1.TeardownTimes{Cron: daily(time.Now().UTC().Add(70 * time.Second)), Notice: v1alpha1.TeardownNotice{Before: &metav1.Duration{}}},
-		Rebuild:  &v1alpha1.RebuildTimes{Cron: daily(time.Now().UTC().Add(10 * time.Hour))},
-	}}
 	c := managementClient(t)
-	if err := c.Create(t.Context(), schedule); err != nil {
-		t.Fatal(err)
-	}
+	schedule := createSchedule(t, c, "fluxed", func(schedule *v1alpha1.RecoverySchedule, next time.Time) {
+		schedule.Spec = timetable("", next, next.Add(10*time.Hour))
+		schedule.Spec.PlanRef, schedule.Spec.PlanSelector = nil, &metav1.LabelSelector{MatchLabels: map[string]string{"tier": "fluxed"}}
+	})
 	var runs []*v1alpha1.RecoveryRun
 	for range names {
 		runs = append(runs, nextOf(t, c, schedule, runs))
@@ -113,8 +109,8 @@ func reconcileFlux(t *testing.T, request string) {
 	})
 }
 
-// TestExtendedArgoManagedCluster uses the objects of Argo CD, without its controllers.
-func TestExtendedArgoManagedCluster(t *testing.T) {
+// TestArgoManagedCluster uses the objects of Argo CD, without its controllers.
+func TestArgoManagedCluster(t *testing.T) {
 	parallel(t)
 	const name, skip = "argoed", "argocd.argoproj.io/skip-reconcile"
 	repo := newRepository(t, map[string]string{"state/a.yaml": oneConfigMap})

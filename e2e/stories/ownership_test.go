@@ -8,33 +8,24 @@ import (
 	"strings"
 	"testing"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/providers/capi"
 )
 
-// TestOwnership makes ordinary mistakes around one healthy cluster. Each of them once destroyed it, or
+// ownership makes ordinary mistakes around a healthy cluster. Each of them once destroyed it, or
 // took away what protects it. refloat check has to report what the run then refuses.
-func TestOwnership(t *testing.T) {
-	parallel(t)
-	const (
-		name    = "owned"
-		planAPI = "refloat.dev/v1alpha1"
-		pool    = "{apiVersion: ipam.metal3.io/v1alpha1, kind: IPPool, metadata: {name: owned-nodes}, spec: {clusterName: owned}}"
-	)
-	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
-	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
-	healthy := clusterUID(t, name)
+func ownership(t *testing.T, s *story) {
+	const pool = "{apiVersion: ipam.metal3.io/v1alpha1, kind: IPPool, metadata: {name: owned-nodes}, spec: {clusterName: owned}}"
+	name, repo, healthy := s.name, s.repo, clusterUID(t, s.name)
 	refused := func(t *testing.T, plan, cluster, says string) {
 		t.Helper()
 		box.run(t, "check", plan, "--now").says(t, 1, says)
 		box.run(t, "teardown", plan, "--confirm", cluster).says(t, 1, says)
-	}
-	remove := func(t *testing.T, apiVersion, kind, name string) {
-		t.Helper()
-		if err := managementClient(t).Delete(t.Context(), managed(t, apiVersion, kind, name)); err != nil {
-			t.Fatal(err)
-		}
 	}
 
 	t.Run("a copied plan", func(t *testing.T) {
@@ -42,7 +33,7 @@ func TestOwnership(t *testing.T) {
   spec: {source: {url: "file://%s"}, cluster: {name: owned, path: cluster}, state: [{path: state}]}}`, planAPI, repo.dir), "")
 		refused(t, "owned-copy", name, "Cluster default/owned belongs to plan owned")
 		box.run(t, "loss", "owned-copy").says(t, 0, "A teardown would be refused")
-		remove(t, planAPI, "RecoveryPlan", "owned-copy")
+		deleteByHand(t, planAPI, "RecoveryPlan", "owned-copy")
 	})
 
 	t.Run("a typo in a reference", func(t *testing.T) {
@@ -61,11 +52,11 @@ func TestOwnership(t *testing.T) {
 		refused(t, other, other, "LocalControlPlane default/owned would be deleted with Cluster owned-neighbor, but it belongs to Cluster owned")
 		refused(t, name, name, "two clusters cannot share it")
 		patchByHand(t, live, `{"spec": {"controlPlaneRef": {"name": "owned-neighbor"}}}`)
-		remove(t, clusterAPI, "Cluster", other)
+		deleteByHand(t, clusterAPI, "Cluster", other)
 		eventually(t, "the garbage collector to remove the second owner", func(context.Context) (bool, error) {
 			return len(managed(t, "controlplane.cluster.x-k8s.io/v1alpha1", "LocalControlPlane", name).GetOwnerReferences()) == 1, nil
 		})
-		remove(t, planAPI, "RecoveryPlan", other)
+		deleteByHand(t, planAPI, "RecoveryPlan", other)
 	})
 
 	t.Run("an address pool goes with the cluster", func(t *testing.T) {
@@ -78,7 +69,7 @@ func TestOwnership(t *testing.T) {
 		patchByHand(t, managed(t, "ipam.metal3.io/v1alpha1", "IPPool", "owned-nodes"),
 			fmt.Sprintf(`{"metadata": {"ownerReferences": [{"apiVersion": %q, "kind": "Cluster", "name": "owned", "uid": %q}]}}`, clusterAPI, healthy))
 		refused(t, name, name, "IPPool default/owned-nodes would be deleted with Cluster owned")
-		remove(t, "ipam.metal3.io/v1alpha1", "IPPool", "owned-nodes")
+		deleteByHand(t, "ipam.metal3.io/v1alpha1", "IPPool", "owned-nodes")
 		refused(t, name, name, "IPPool owned-nodes: does not exist on the management cluster")
 		repo.git(t, "revert", "--no-edit", "HEAD")
 	})
@@ -104,14 +95,38 @@ func TestOwnership(t *testing.T) {
 		patchByHand(t, stored, `{"spec": {"teardown": {"policy": "Allowed"}}}`)
 	})
 
-	if clusterUID(t, name) != healthy {
-		t.Fatal("the cluster was replaced")
-	}
 	box.must(t, "verify", name)
-	listed := []string{"Cluster owned (created)", "LocalControlPlane owned (created)", "Secret", "(derived)"}
 	for _, args := range [][]string{{"check", name, "--now"}, {"loss", name}, {"plan", name}} {
-		box.run(t, args...).says(t, 0, listed...)
+		box.run(t, args...).says(t, 0, ownedObjects...)
 	}
-	box.must(t, "teardown", name, "--confirm", name)
-	box.run(t, "report", name).says(t, 0, listed...)
+}
+
+// ownedObjects are parts of the list of objects that go with the cluster of TestGuards.
+var ownedObjects = []string{"Cluster owned (created)", "LocalControlPlane owned (created)", "Secret", "(derived)"}
+
+// copiedCluster copies a Cluster with its annotations, as 'kubectl get -o yaml | sed | kubectl
+// apply' does.
+func copiedCluster(t *testing.T, s *story) {
+	const copied = "owned-twin"
+	c := clusterClient(t)
+	cluster := &clusterv1.Cluster{}
+	if err := c.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: s.name}, cluster); err != nil {
+		t.Fatal(err)
+	}
+	again := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: copied, Annotations: cluster.Annotations, Labels: cluster.Labels}, Spec: cluster.Spec}
+	again.Spec.Paused = new(true) // otherwise, it would use the infrastructure of the original
+	if err := c.Create(t.Context(), again); err != nil {
+		t.Fatal(err)
+	}
+	r := box.run(t, "rebuild", "-f", s.repo.plan(t, copied, "", "state"), "--confirm", copied)
+	if r.code != 1 || !strings.Contains(r.stderr, fmt.Sprintf("kubectl annotate cluster %s -n default --field-manager=refloat --overwrite %s=%s", copied, capi.AnnotationAdopt, again.UID)) {
+		t.Errorf("a rebuild of the copy: exit code %d\n%s", r.code, r.stderr)
+	}
+	if clusterUID(t, copied) != string(again.UID) {
+		t.Error("the copy was deleted")
+	}
+	// Cluster API does not remove its finalizer from a paused Cluster.
+	check(t, c.Delete(t.Context(), again))
+	check(t, client.IgnoreNotFound(c.Patch(t.Context(), again, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`)))))
+	deleteByHand(t, planAPI, "RecoveryPlan", copied)
 }

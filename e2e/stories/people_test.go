@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -17,23 +17,18 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// TestExtendedOneAccountAlone tries to delete a cluster that needs approval with a single account: with its
+// TestOneAccountAlone tries to delete a cluster that needs approval with a single account: with its
 // own schedule, through a service account, and while an admission policy is missing.
-func TestExtendedOneAccountAlone(t *testing.T) {
+func TestOneAccountAlone(t *testing.T) {
 	const name = "foureyes"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "  teardown: {policy: NeedsApproval}\n", "state"), "--confirm", name)
 	before := clusterUID(t, name)
 	eve := as(t, "eve")
-	schedule := &v1alpha1.RecoverySchedule{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name, Annotations: map[string]string{v1alpha1.AnnotationChangedBy: "eve"}},
-		Spec: v1alpha1.RecoveryScheduleSpec{
-			PlanRef: &v1alpha1.PlanReference{Name: name}, Teardown: &v1alpha1.TeardownTimes{Cron: daily(time.Now().UTC().Add(soon))},
-		},
-	}
-	if err := eve.Create(t.Context(), schedule); err != nil {
-		t.Fatal(err)
-	}
+	schedule := createSchedule(t, eve, name, func(schedule *v1alpha1.RecoverySchedule, next time.Time) {
+		schedule.Annotations = map[string]string{v1alpha1.AnnotationChangedBy: "eve"}
+		schedule.Spec = timetable(name, next, next.Add(6*time.Hour))
+	})
 	run := await(t, nextOf(t, managementClient(t), schedule, nil).Name, "the approval", func(r *v1alpha1.RecoveryRun) bool {
 		return inPhase(v1alpha1.PhaseApproval)(r) && r.Status.Waiting != nil
 	})
@@ -49,7 +44,7 @@ func TestExtendedOneAccountAlone(t *testing.T) {
 			t.Fatalf("%s alone deleted the cluster", user)
 		}
 	}
-	approve("eve", "eve last changed RecoverySchedule "+name)
+	approve("eve", "eve last changed RecoverySchedule "+schedule.Name)
 	approve("system:serviceaccount:default:default", "service account default/default cannot approve")
 
 	restore := withoutBinding(t, "refloat-approver")
@@ -74,15 +69,6 @@ func TestExtendedOneAccountAlone(t *testing.T) {
 		t.Errorf("approved by another person: %+v", r.Status)
 	}
 	assertGone(t, name)
-	if err := eve.Delete(t.Context(), schedule); err != nil {
-		t.Error(err)
-	}
-}
-
-func waitsFor(text string) func(*v1alpha1.RecoveryRun) bool {
-	return func(r *v1alpha1.RecoveryRun) bool {
-		return r.Status.Waiting != nil && strings.Contains(r.Status.Waiting.For, text)
-	}
 }
 
 // withoutBinding deletes the binding of a policy. restore creates it again.

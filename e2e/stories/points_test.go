@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -9,19 +9,17 @@ import (
 	"os"
 	"strings"
 	"testing"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
 	localsandbox "github.com/refloat-dev/refloat/providers/local/sandbox"
 )
 
-// TestExtendedMorningAlwaysComes takes a cluster through three nights: Git and the chart server fail and the
+// TestMorningAlwaysComes takes a cluster through three nights: Git and the chart server fail and the
 // controller is replaced, a commit does not render, and a commit fails in Waves.
-func TestExtendedMorningAlwaysComes(t *testing.T) {
+func TestMorningAlwaysComes(t *testing.T) {
 	const name = "morning"
 	charts := charttest.New(t)
 	charts.Add(charttest.Pack(map[string]string{
@@ -96,37 +94,8 @@ func replaceController(t *testing.T) {
 	killProcesses(t, "controller")
 }
 
-// morning lets a schedule want the cluster of a plan up, and returns its first runs when they have finished.
-func morning(t *testing.T, plan string, count int) []*v1alpha1.RecoveryRun {
-	t.Helper()
-	return scheduled(t, plan, 6*time.Hour, soon, count)
-}
-
-// scheduled returns the first runs of a daily schedule, whose times are relative to now, when they have finished.
-func scheduled(t *testing.T, plan string, teardown, rebuild time.Duration, count int) (runs []*v1alpha1.RecoveryRun) {
-	t.Helper()
-	c, now := managementClient(t), time.Now().UTC()
-	schedule := &v1alpha1.RecoverySchedule{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", GenerateName: plan + "-"},
-		Spec: v1alpha1.RecoveryScheduleSpec{
-			PlanRef: &v1alpha1.PlanReference{Name: plan}, TimeZone: "UTC",
-			Teardown: &v1alpha1.TeardownTimes{Cron: daily(now.Add(teardown))}, Rebuild: &v1alpha1.RebuildTimes{Cron: daily(now.Add(rebuild))},
-		},
-	}
-	if err := c.Create(t.Context(), schedule); err != nil {
-		t.Fatal(err)
-	}
-	for range count { // nextOf waits for less time than a schedule does after an ordinary failure
-		runs = append(runs, await(t, nextOf(t, c, schedule, runs).Name, "its end", finished))
-	}
-	if err := c.Delete(t.Context(), schedule); err != nil {
-		t.Fatal(err)
-	}
-	return runs
-}
-
-// TestExtendedFallbackSuspendsGitOps keeps a bad commit for two mornings, and then pushes the fix.
-func TestExtendedFallbackSuspendsGitOps(t *testing.T) {
+// TestFallbackSuspendsGitOps keeps a bad commit for two mornings, and then pushes the fix.
+func TestFallbackSuspendsGitOps(t *testing.T) {
 	mostlyWaits(t)
 	const name = "suspended"
 	repo := newRepository(t, map[string]string{"state/flux.yaml": followsGit})

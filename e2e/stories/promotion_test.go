@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -22,9 +22,9 @@ import (
 
 const qaPlan, prodPlan = "stage-qa", "stage-prod"
 
-// TestExtendedFromQAToProduction promotes a commit with the approval of a second user, and then compares both
+// TestFromQAToProduction promotes a commit with the approval of a second user, and then compares both
 // clusters with each other and with their baseline.
-func TestExtendedFromQAToProduction(t *testing.T) {
+func TestFromQAToProduction(t *testing.T) {
 	parallel(t)
 	s := newStages(t)
 	s.startByHand()

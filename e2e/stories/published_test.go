@@ -64,3 +64,26 @@ resources:
 	repos["flux-example"] = newRepository(t, flux)
 	return repos
 }
+
+// rebuildAndDelete rebuilds, verifies, deletes and rebuilds a cluster from the path state of a repository.
+func rebuildAndDelete(t *testing.T, name string, repo *repository) {
+	plan := repo.plan(t, name, "", "state")
+	first := parseReport(t, box.must(t, "rebuild", "-f", plan, "--confirm", name, "-o", "json").stdout)
+	assertVerified(t, first)
+	uid := clusterUID(t, name)
+
+	second := parseReport(t, box.must(t, "rebuild", name, "-n", "default", "--confirm", name, "--again", "-o", "json").stdout)
+	assertVerified(t, second)
+	if again := clusterUID(t, name); again == uid {
+		t.Errorf("the cluster still has UID %s: it was not recreated", uid)
+	}
+	box.must(t, "verify", name, "-n", "default")
+
+	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
+	assertGone(t, name)
+
+	third := parseReport(t, box.must(t, "rebuild", name, "-n", "default", "--confirm", name, "-o", "json").stdout)
+	assertVerified(t, third)
+	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
+	assertGone(t, name)
+}

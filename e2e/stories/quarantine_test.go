@@ -4,7 +4,6 @@ package stories
 
 import (
 	"context"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -24,12 +23,12 @@ func TestDrillOfADangerousRepository(t *testing.T) {
 	parallel(t)
 	const name = "teeth"
 	repo := newRepository(t, filesOf(t, "../../examples/drill", "state/"))
-	plan := repo.plan(t, name, "  verify: {stableFor: 45s}\n  objective: {recoveryTime: 10m}\n", "state")
+	plan := repo.plan(t, name, "  objective: {recoveryTime: 10m}\n", "state")
 	if out := box.must(t, "plan", "-f", plan, "--drill").stdout; !strings.Contains(out, "Service web/shop is of type ClusterIP instead of LoadBalancer (LoadBalancer)") {
 		t.Errorf("plan --drill does not show what becomes of the load balancer:\n%s", out)
 	}
-	id := start(t, "drill", "-f", plan)
-	run := await(t, id, "to be verified", inPhase(v1alpha1.PhaseVerify))
+	id := start(t, "drill", "-f", plan, "--keep", "1h")
+	run := await(t, id, "the phase Keep", inPhase(v1alpha1.PhaseKeep))
 	target := run.Status.Target.Name
 	kube, err := kubernetes.NewForConfig(workload(t, target))
 	if err != nil {
@@ -48,6 +47,7 @@ func TestDrillOfADangerousRepository(t *testing.T) {
 	}
 	refusedLoadBalancer(t, kube)
 
+	box.must(t, "run", "cancel", id, "--reason", "we have seen enough")
 	done := await(t, id, "the end", finished)
 	if !succeeded(done) || done.Status.Outcome != v1alpha1.DrillSucceeded {
 		t.Errorf("outcome %q: %+v", done.Status.Outcome, done.Status.Failure)
@@ -56,6 +56,7 @@ func TestDrillOfADangerousRepository(t *testing.T) {
 		t.Errorf("verification %+v of %d objects", v, done.Status.Pinned.Objects)
 	}
 	assertGone(t, target)
+	box.run(t, "run", "cancel", id, "--reason", "again").says(t, 2)
 	assertReportsWhatItChanged(t, id)
 }
 
@@ -165,87 +166,5 @@ func assertReportsWhatItChanged(t *testing.T, id string) {
 	}
 	if out := box.must(t, "get", "runs", id, "-n", "default").stdout; !strings.Contains(out, "Succeeded") {
 		t.Errorf("get runs: %s", out)
-	}
-}
-
-// TestExtendedUnknownControllerStopsADrill checks that an unknown controller with cloud credentials stops
-// the drill before anything is created, and that the error contains the fix.
-func TestExtendedUnknownControllerStopsADrill(t *testing.T) {
-	parallel(t)
-	const name = "unknown"
-	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace + `
----
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: mover, namespace: default}
-spec:
-  selector: {matchLabels: {app: mover}}
-  template:
-    metadata: {labels: {app: mover}}
-    spec: {containers: [{name: mover, image: "registry.example.com/mover:1", env: [{name: AWS_SECRET_ACCESS_KEY, value: geheim}]}]}
-`})
-	plan := repo.plan(t, name, "", "state")
-	for _, args := range [][]string{{"plan", "-f", plan, "--drill"}, {"drill", "-f", plan}} {
-		r := box.run(t, args...)
-		for _, want := range []string{"Deployment.apps default/mover", "AWS_SECRET_ACCESS_KEY of container mover", "state/a.yaml:", "to spec.drill.overrides of the plan"} {
-			if r.code == 0 || !strings.Contains(r.stderr, want) {
-				t.Errorf("%s: exit code %d, and it does not say %q:\n%s", args[0], r.code, want, r.stderr)
-			}
-		}
-		if strings.Contains(r.stderr+r.stdout, "geheim") {
-			t.Errorf("%s says a secret", args[0])
-		}
-	}
-	assertNoClusters(t, name)
-	plan = repo.plan(t, name, "  drill: {overrides: [{kind: Deployment, name: mover, action: ScaleToZero}]}\n", "state")
-	if r := box.run(t, "drill", "-f", plan); r.code != 0 {
-		t.Errorf("with the override: exit code %d\n%s", r.code, r.stderr)
-	}
-	assertNoClusters(t, name)
-}
-
-// TestExtendedDrillEndedInEveryPhase ends drills of a real cluster in each phase, by a cancellation and by
-// a more urgent run. Nothing of them may be left.
-func TestExtendedDrillEndedInEveryPhase(t *testing.T) {
-	parallel(t)
-	const name = "ended"
-	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
-	plan := repo.plan(t, name, neverStable, "state")
-	for _, phase := range []v1alpha1.Phase{v1alpha1.PhasePreflight, v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify} {
-		id := start(t, "drill", "-f", plan)
-		await(t, id, "to get there", func(r *v1alpha1.RecoveryRun) bool { return entered(r, phase) })
-		box.must(t, "run", "cancel", id, "-n", "default", "--reason", "in "+string(phase))
-		assertInterrupted(t, id, "Cancelled")
-	}
-	id := start(t, "drill", "-f", plan)
-	await(t, id, "to be under way", inPhase(v1alpha1.PhaseVerify))
-	urgent := start(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
-	assertInterrupted(t, id, "Interrupted")
-	if r := await(t, urgent, "the end", finished); !succeeded(r) {
-		t.Errorf("the rebuild: %+v", r.Status.Failure)
-	}
-	if n := deletionsOf(readAudit(t, filepath.Join(box.dir, "management")), name); n != 0 {
-		t.Errorf("the plan's own cluster was deleted %d times", n)
-	}
-	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
-}
-
-func entered(r *v1alpha1.RecoveryRun, phase v1alpha1.Phase) bool {
-	for _, p := range r.Status.Phases {
-		if p.Name == phase {
-			return true
-		}
-	}
-	return false
-}
-
-func assertInterrupted(t *testing.T, id, reason string) {
-	t.Helper()
-	r := await(t, id, "the end", finished)
-	if f := r.Status.Failure; f == nil || f.Reason != reason || r.Status.Outcome != v1alpha1.DrillInterrupted {
-		t.Errorf("%s: outcome %q, failure %+v", reason, r.Status.Outcome, f)
-	}
-	if target := r.Status.Target; target != nil {
-		assertGone(t, target.Name)
 	}
 }

@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -20,10 +20,10 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// TestExtendedRecoverable breaks the repository of an unchanged cluster. The plan must report that after
+// TestRecoverable breaks the repository of an unchanged cluster. The plan must report that after
 // its next regular evaluation, and must report the fix after a requested one. Evaluations must
 // change only the status of the plan.
-func TestExtendedRecoverable(t *testing.T) {
+func TestRecoverable(t *testing.T) {
 	mostlyWaits(t)
 	const name = "looked-at"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})

@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -12,25 +12,15 @@ import (
 	"testing"
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	runreport "github.com/refloat-dev/refloat/recovery/report"
 )
-
-func patchPlan(t *testing.T, name, patch string) {
-	t.Helper()
-	plan := &v1alpha1.RecoveryPlan{}
-	plan.Namespace, plan.Name = "default", name
-	noError(t, managementClient(t).Patch(t.Context(), plan, client.RawPatch(types.MergePatchType, []byte(patch))))
-}
 
 // inOrder checks that a command succeeded for two plans, and that the second run started after the first had its result.
 func inOrder(t *testing.T, first, second string, args ...string) {
 	t.Helper()
 	var all runreport.Combined
-	noError(t, json.Unmarshal([]byte(box.must(t, append(args, "-o", "json")...).stdout), &all))
+	check(t, json.Unmarshal([]byte(box.must(t, append(args, "-o", "json")...).stdout), &all))
 	if len(all.Reports) != 2 || all.Result != v1alpha1.ResultSucceeded || all.Reports[0].Plan != first || all.Reports[1].Plan != second {
 		t.Fatalf("%v: %+v", args, all)
 	}
@@ -43,9 +33,9 @@ func inOrder(t *testing.T, first, second string, args ...string) {
 	}
 }
 
-// TestExtendedRegionInOrder brings up shared services and then an application, rehearses their failover, fails over
+// TestRegionInOrder brings up shared services and then an application, rehearses their failover, fails over
 // and deletes them in reverse. The names are such that their alphabetical order is wrong.
-func TestExtendedRegionInOrder(t *testing.T) {
+func TestRegionInOrder(t *testing.T) {
 	parallel(t)
 	const shared, app, both = "eu-shared", "eu-app", "eu-app,eu-shared"
 	repo, real, drill := newRepository(t, map[string]string{"state/a.yaml": aNamespace}), newSwitchboard(t), newSwitchboard(t)
@@ -81,13 +71,13 @@ func TestExtendedRegionInOrder(t *testing.T) {
 	chat := notified(t, app, v1alpha1.EventSwitched)
 	box.run(t, "failover", "-l", "region=eu", "--graceful", "--confirm", app).says(t, 2, "--confirm does not name eu-shared")
 	inOrder(t, shared, app, "failover", "-l", "region=eu", "--graceful", "--confirm", both)
-	chat.gets("Switched once")
+	chat.gets(t, "Switched once")
 	inOrder(t, "us-app", "us-shared", "teardown", "-l", "region=us", "--confirm", "us-app,us-shared", "--override=holds", "--reason", "the test is over")
 }
 
-// TestExtendedKeptDrill fails a drill with a check of the plan. The copy must stay without blocking the plan, and must
+// TestKeptDrill fails a drill with a check of the plan. The copy must stay without blocking the plan, and must
 // be deleted when its time is over or the run is cancelled, also by another controller.
-func TestExtendedKeptDrill(t *testing.T) {
+func TestKeptDrill(t *testing.T) {
 	const name = "lingering"
 	shop := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !strings.HasPrefix(r.URL.Path, "/up/lingering-drill-") {

@@ -127,3 +127,49 @@ spec:
 	}
 	return file
 }
+
+const aNamespace = "apiVersion: v1\nkind: Namespace\nmetadata: {name: fine}\n"
+
+const oneConfigMap = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: default}, data: {a: b}}"
+
+// definition returns a definition without a schema.
+func definition(group, version, kind string) string {
+	plural := strings.TrimSuffix(strings.ToLower(kind), "y") + "s"
+	if strings.HasSuffix(kind, "y") {
+		plural = strings.TrimSuffix(plural, "s") + "ies"
+	}
+	return fmt.Sprintf(`---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: %[1]s.%[2]s, annotations: {api-approved.kubernetes.io: "unapproved, a stand-in"}}
+spec:
+  group: %[2]s
+  scope: Namespaced
+  names: {kind: %[3]s, listKind: %[3]sList, plural: %[1]s, singular: %[4]s}
+  versions:
+    - name: %[5]s
+      served: true
+      storage: true
+      subresources: {status: {}}
+      schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+`, plural, group, kind, strings.ToLower(kind), version)
+}
+
+// openKind returns the definition of a kind that accepts all fields. Its objects have a fixed status,
+// so that they need no controller.
+func openKind(group, version, kind, status string) string {
+	return fmt.Sprintf(`{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: %[4]ss.%[1]s, labels: {cluster.x-k8s.io/v1beta2: %[2]s}},
+  spec: {group: %[1]s, scope: Namespaced, names: {kind: %[3]s, plural: %[4]ss}, versions: [{name: %[2]s, served: true, storage: true, schema: {openAPIV3Schema:
+    {type: object, x-kubernetes-preserve-unknown-fields: true, properties: {status: {type: object, x-kubernetes-preserve-unknown-fields: true, default: %[5]s}}}}}]}}`,
+		group, version, kind, strings.ToLower(kind), status)
+}
+
+// example returns the manifests of a cluster in examples.
+func example(t *testing.T, dir string) string {
+	t.Helper()
+	manifests, err := os.ReadFile("../../examples/" + dir + "/cluster.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(manifests)
+}

@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -20,13 +20,9 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// withheldGroup has the kind of TestExtendedMissingRight. An evaluation that has checked its rights
-// just before that test adds the kind, or revokes the right, still tries to list it.
-const withheldGroup = "vmware.infrastructure.cluster.x-k8s.io"
-
-// TestExtendedMissingRight installs a kind of a provider that the destroyer may not list. The run must fail
+// TestMissingRight installs a kind of a provider that the destroyer may not list. The run must fail
 // before it deletes a Cluster, because it could not see which objects remain.
-func TestExtendedMissingRight(t *testing.T) {
+func TestMissingRight(t *testing.T) {
 	const name, sentence = "reef", "system:serviceaccount:refloat-system:refloat-destroyer may not list providerserviceaccounts.vmware.infrastructure.cluster.x-k8s.io in namespace default"
 	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: Namespace\nmetadata: {name: a}\n"})
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
@@ -48,7 +44,7 @@ func TestExtendedMissingRight(t *testing.T) {
 		}
 		// While discovery lists the kind, the runs of the next test miss the same right.
 		server := kubernetes.NewForConfigOrDie(access).Discovery()
-		err := wait.PollUntilContextTimeout(ctx, conformanceLook, time.Minute, true, func(context.Context) (bool, error) {
+		err := wait.PollUntilContextTimeout(ctx, pollInterval, time.Minute, true, func(context.Context) (bool, error) {
 			groups, err := server.ServerGroups()
 			return err == nil && !slices.ContainsFunc(groups.Groups, func(g metav1.APIGroup) bool { return g.Name == kind.Spec.Group }), err
 		})

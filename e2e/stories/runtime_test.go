@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -30,8 +30,8 @@ func runTimeRepository(t *testing.T) (*repository, map[string]string) {
 	return newRepository(t, files), files
 }
 
-// TestExtendedUnitThatIsLeftToFlux runs Flux's kustomize-controller on the new cluster. It also shows refloat verify --latest.
-func TestExtendedUnitThatIsLeftToFlux(t *testing.T) {
+// TestUnitThatIsLeftToFlux runs Flux's kustomize-controller on the new cluster. It also shows refloat verify --latest.
+func TestUnitThatIsLeftToFlux(t *testing.T) {
 	flux, err := fluxpeer.Build(t.Context(), "testenv/fluxpeer/controller") // before other tests need the processors
 	if err != nil {
 		t.Fatal(err)
@@ -68,20 +68,13 @@ func TestExtendedUnitThatIsLeftToFlux(t *testing.T) {
 	}
 }
 
-func TestExtendedDrillWithoutKarpenterAndBackups(t *testing.T) {
+func TestDrillWithoutKarpenterAndBackups(t *testing.T) {
 	parallel(t)
 	const name = "poolless"
 	repo, _ := runTimeRepository(t)
 	box.run(t, "rebuild", "-f", repo.plan(t, name, "", "nodes", "restore"), "--confirm", name).says(t, 1, "can never become ready")
 	assertNoClusters(t, name)
 	box.must(t, "drill", name)
-}
-
-func check(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
 }
 
 // secretComesLate plays External Secrets. The verification must follow the result of Flux.
@@ -114,4 +107,11 @@ func secretComesLate(t *testing.T, c client.Client, name string) {
 	if err := c.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: "tunnel"}, applied); err != nil || applied.Data["id"] != "id-42" {
 		t.Errorf("Flux applied %v: %v", applied.Data, err)
 	}
+}
+
+// TestRebuildFromFlux rebuilds a cluster from Flux entry points. Flux itself is not in the
+// repository, so its objects are read but not applied.
+func TestRebuildFromFlux(t *testing.T) {
+	parallel(t)
+	rebuildFromFlux(t, ownFleet(t))
 }

@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -66,7 +67,7 @@ func testMain(m *testing.M) (code int) {
 			code = 1
 		}
 	}()
-	// This directory has an additional time zone. See TestExtendedScheduleThroughDST.
+	// This directory has an additional time zone. See TestScheduleThroughDST.
 	if err := os.Setenv("ZONEINFO", filepath.Join(work, "zoneinfo")); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
@@ -215,19 +216,30 @@ type status struct {
 	} `json:"components"`
 }
 
-// pid returns the process ID of a component of the sandbox.
-func (s *sandbox) pid(t *testing.T, component string) int {
+// pid returns the process ID of a component of the sandbox. After a kill, it waits for the next process.
+func (s *sandbox) pid(t *testing.T, component string) (pid int) {
 	t.Helper()
-	var st status
-	out := s.must(t, "sandbox", "status", "--dir", s.dir, "-o", "json").stdout
-	if err := json.Unmarshal([]byte(out), &st); err != nil {
-		t.Fatalf("sandbox status: %v\n%s", err, out)
-	}
-	for _, c := range st.Components {
-		if c.Name == component && c.Running {
-			return c.PID
+	eventually(t, component+" to run", func(context.Context) (bool, error) {
+		var st status
+		r := s.run(t, "sandbox", "status", "--dir", s.dir, "-o", "json")
+		if r.code != 0 { // a process is missing
+			return false, nil
 		}
+		err := json.Unmarshal([]byte(r.stdout), &st)
+		for _, c := range st.Components {
+			if c.Name == component && c.Running {
+				pid = c.PID
+			}
+		}
+		return pid != 0, err
+	})
+	return pid
+}
+
+// says fails the test unless a command ended with this code and printed all texts.
+func (r result) says(t *testing.T, code int, texts ...string) {
+	t.Helper()
+	if r.code != code || slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(r.stdout+r.stderr, text) }) {
+		t.Fatalf("exit code %d, want %d and %q:\n%s%s", r.code, code, texts, r.stdout, r.stderr)
 	}
-	t.Fatalf("no %s is running:\n%s", component, out)
-	return 0
 }

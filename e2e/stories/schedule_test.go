@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -29,8 +29,8 @@ type jump struct {
 	offset time.Duration
 }
 
-// writeZone writes a time zone file (RFC 8536, version 1) for $ZONEINFO.
-func writeZone(t *testing.T, name string, first time.Duration, jumps []jump) {
+// writeZone writes a time zone file (RFC 8536, version 1) for $ZONEINFO. Before the jumps, its offset is 0.
+func writeZone(t *testing.T, name string, jumps ...jump) {
 	t.Helper()
 	var b bytes.Buffer
 	b.WriteString("TZif\x00" + strings.Repeat("\x00", 15))
@@ -49,8 +49,8 @@ func writeZone(t *testing.T, name string, first time.Duration, jumps []jump) {
 	for i := range jumps {
 		put(uint8(i + 1))
 	}
-	for _, offset := range append([]time.Duration{first}, offsets(jumps)...) {
-		put(int32(offset / time.Second))
+	for _, j := range append([]jump{{}}, jumps...) {
+		put(int32(j.offset / time.Second))
 		put([2]uint8{0, 0}) // no daylight saving time, the first name
 	}
 	b.WriteString(names)
@@ -63,76 +63,95 @@ func writeZone(t *testing.T, name string, first time.Duration, jumps []jump) {
 	}
 }
 
-func offsets(jumps []jump) (all []time.Duration) {
-	for _, j := range jumps {
-		all = append(all, j.offset)
-	}
-	return all
-}
-
-const (
-	// crafted is the name of the time zone. It must not be the zone of the machine that runs the
-	// tests.
-	crafted = "Antarctica/Troll"
-	// stride is the time between two jumps. It is enough for a rebuild beside other tests.
-	stride = 60 * time.Second
-)
-
-// TestExtendedScheduleThroughDST runs a schedule that deletes and rebuilds a cluster, twice. Its time zone
-// jumps by half a day at short intervals, so days pass in minutes. Every time of the schedule is in
-// a gap and must run at the jump. The last jump goes back and must not start a run.
-func TestExtendedScheduleThroughDST(t *testing.T) {
+// TestScheduleThroughDST lets schedules delete and rebuild a cluster. Their time zones jump forward by half a day, over
+// the time of the run, which must start at the jump. The jump back must not start a run.
+func TestScheduleThroughDST(t *testing.T) {
 	mostlyWaits(t)
-	const name = "nightly"
-	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: default}\ndata: {a: b}\n"})
-	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
-	begin := time.Now().Truncate(time.Second).Add(15 * time.Second)
-	var jumps []jump
-	for i := range 4 {
-		jumps = append(jumps, jump{begin.Add(time.Duration(i) * stride), time.Duration(i-1) * 12 * time.Hour})
-	}
-	jumps = append(jumps, jump{begin.Add(4 * stride), 12 * time.Hour})
-	writeZone(t, crafted, -24*time.Hour, jumps)
-	wall := time.Now().UTC().Add(-24 * time.Hour)
-	teardown, rebuild := wall.Add(6*time.Hour), wall.Add(18*time.Hour)
-	c := managementClient(t)
-	schedule := &v1alpha1.RecoverySchedule{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name},
-		Spec: v1alpha1.RecoveryScheduleSpec{
-			PlanRef: &v1alpha1.PlanReference{Name: name}, TimeZone: crafted,
-			Teardown: &v1alpha1.TeardownTimes{Cron: daily(teardown), Notice: v1alpha1.TeardownNotice{Before: &metav1.Duration{}}},
-			Rebuild:  &v1alpha1.RebuildTimes{Cron: daily(rebuild)},
-			Calendar: &v1alpha1.ExceptionCalendar{ExceptConfigMapRef: holidays(t)},
-		},
-	}
-	if err := c.Create(t.Context(), schedule); err != nil {
-		t.Fatal(err)
-	}
-	var runs []*v1alpha1.RecoveryRun
-	for i, want := range []v1alpha1.Operation{"Teardown", "Rebuild", "Teardown", "Rebuild"} {
-		requested := nextOf(t, c, schedule, runs)
-		run := await(t, requested.Name, "its end", finished)
-		runs = append(runs, run)
-		if run.Spec.Operation != want || run.Status.Failure != nil {
-			t.Fatalf("run %d of the schedule: %s, %+v; want %s", i, run.Spec.Operation, run.Status.Failure, want)
+	s := newStory(t, "nightly", map[string]string{"state/a.yaml": oneConfigMap}, "")
+	calendar := &v1alpha1.ExceptionCalendar{ExceptConfigMapRef: holidays(t)}
+	const inTheGap, afterTheGap = 6 * time.Hour, 18 * time.Hour
+	through := func(t *testing.T, want v1alpha1.Operation, teardown, rebuild time.Duration) (*v1alpha1.RecoverySchedule, *v1alpha1.RecoveryRun) {
+		c := managementClient(t)
+		var forward, back time.Time
+		schedule := createSchedule(t, c, s.name, func(schedule *v1alpha1.RecoverySchedule, next time.Time) {
+			forward, back = next, next.Add(10*time.Second)
+			schedule.Spec = timetable(s.name, next.Add(teardown), next.Add(rebuild))
+			schedule.Spec.Calendar, schedule.Spec.TimeZone = calendar, fmt.Sprint("Test/Jump", next.Unix())
+			writeZone(t, schedule.Spec.TimeZone, jump{forward, 12 * time.Hour}, jump{back, 0})
+		})
+		run := await(t, nextOf(t, c, schedule, nil).Name, "its end", finished)
+		if run.Spec.Operation != want || !succeeded(run) || !run.Spec.Schedule.Due.Time.Equal(forward) {
+			t.Fatalf("the run is %+v, with the failure %+v; want a %s that is due at %s", run.Spec, run.Status.Failure, want, forward)
 		}
-		if late := run.CreationTimestamp.Sub(run.Spec.Schedule.Due.Time); i == 0 && late > stride/2 {
-			t.Errorf("run %s was requested %s late", run.Name, late)
-		}
-		if want == "Rebuild" && run.Status.Verification == nil {
+		noMore(t, c, schedule, back.Add(10*time.Second), 1)
+		return schedule, run
+	}
+
+	s.step(t, "the evening", func(t *testing.T, _ *story) { through(t, v1alpha1.OperationTeardown, inTheGap, afterTheGap) })
+	s.step(t, "the morning", func(t *testing.T, s *story) {
+		schedule, run := through(t, v1alpha1.OperationRebuild, afterTheGap, inTheGap)
+		if run.Status.Verification == nil {
 			t.Errorf("run %s is not verified", run.Name)
 		}
+		checkSchedules(t, schedule.Name, s.name)
+	})
+	box.must(t, "teardown", s.name, "--confirm", s.name, "--override=holds", "--reason", "the test is over")
+}
+
+// createSchedule creates a schedule that fill makes for the next full minute, and deletes it at the end of the test.
+// A schedule ignores the times before its creation, so a creation that was too slow is repeated for the minute after.
+func createSchedule(t *testing.T, c client.Client, name string, fill func(schedule *v1alpha1.RecoverySchedule, next time.Time)) *v1alpha1.RecoverySchedule {
+	t.Helper()
+	for {
+		next := time.Now().UTC().Truncate(time.Minute).Add(time.Minute)
+		schedule := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "default", GenerateName: name + "-"}}
+		fill(schedule, next)
+		check(t, c.Create(t.Context(), schedule))
+		if schedule.CreationTimestamp.Time.Before(next) {
+			t.Cleanup(func() { check(t, client.IgnoreNotFound(c.Delete(context.WithoutCancel(t.Context()), schedule))) })
+			return schedule
+		}
+		check(t, c.Delete(t.Context(), schedule))
 	}
-	noMore(t, c, schedule, begin.Add(4*stride+10*time.Second), len(runs))
-	checkSchedules(t, name)
+}
+
+// timetable returns daily times for a plan, in UTC and without a notice.
+func timetable(plan string, teardown, rebuild time.Time) v1alpha1.RecoveryScheduleSpec {
+	return v1alpha1.RecoveryScheduleSpec{
+		PlanRef:  &v1alpha1.PlanReference{Name: plan},
+		TimeZone: "UTC",
+		Teardown: &v1alpha1.TeardownTimes{Cron: daily(teardown), Notice: v1alpha1.TeardownNotice{Before: &metav1.Duration{}}},
+		Rebuild:  &v1alpha1.RebuildTimes{Cron: daily(rebuild)},
+	}
+}
+
+// evening lets a schedule delete the cluster of a plan, and returns the run when it has finished.
+func evening(t *testing.T, plan string) *v1alpha1.RecoveryRun {
+	t.Helper()
+	return scheduled(t, plan, 0, 6*time.Hour, 1)[0]
+}
+
+// morning lets a schedule want the cluster of a plan up, and returns its first runs when they have finished.
+func morning(t *testing.T, plan string, count int) []*v1alpha1.RecoveryRun {
+	t.Helper()
+	return scheduled(t, plan, 6*time.Hour, 0, count)
+}
+
+// scheduled returns the first runs of a daily schedule, whose times are relative to the next full minute, when they have finished.
+func scheduled(t *testing.T, plan string, teardown, rebuild time.Duration, count int) (runs []*v1alpha1.RecoveryRun) {
+	t.Helper()
+	c := managementClient(t)
+	schedule := createSchedule(t, c, plan, func(schedule *v1alpha1.RecoverySchedule, next time.Time) {
+		schedule.Spec = timetable(plan, next.Add(teardown), next.Add(rebuild))
+	})
+	for range count { // nextOf waits for less time than a schedule does after an ordinary failure
+		runs = append(runs, await(t, nextOf(t, c, schedule, runs).Name, "its end", finished))
+	}
 	if err := c.Delete(t.Context(), schedule); err != nil {
 		t.Fatal(err)
 	}
-	box.must(t, "teardown", name, "-n", "default", "--confirm", name, "--override=holds", "--reason", "the test is over")
+	return runs
 }
-
-// soon is the distance of a time that is due next. A schedule ignores seconds, and times before its creation, which can be slow.
-const soon = 75 * time.Second
 
 // daily returns a cron expression for a time of day.
 func daily(at time.Time) v1alpha1.CronExpression {
@@ -198,18 +217,18 @@ func noMore(t *testing.T, c client.WithWatch, schedule *v1alpha1.RecoverySchedul
 	}
 }
 
-// checkSchedules checks the output of refloat get schedules.
-func checkSchedules(t *testing.T, name string) {
+// checkSchedules checks the commands for a schedule, and for its plan.
+func checkSchedules(t *testing.T, schedule, name string) {
 	t.Helper()
 	var listed v1alpha1.RecoverySchedule
-	if err := json.Unmarshal([]byte(box.must(t, "get", "schedules", name, "-o", "json").stdout), &listed); err != nil {
+	if err := json.Unmarshal([]byte(box.must(t, "get", "schedules", schedule, "-o", "json").stdout), &listed); err != nil {
 		t.Fatal(err)
 	}
 	s := listed.Status
 	if s.NextTeardown == nil || s.NextRebuild == nil || len(s.Plans) != 1 || s.Plans[0].Rebuild == nil || s.Plans[0].Rebuild.Outcome != v1alpha1.OutcomeRequested {
 		t.Errorf("status %+v", s)
 	}
-	out := box.must(t, "schedule", "simulate", name, "--days", "2").stdout
+	out := box.must(t, "schedule", "simulate", schedule, "--days", "2").stdout
 	if !strings.Contains(out, "Teardown") || !strings.Contains(out, "Rebuild") {
 		t.Errorf("simulated: %s", out)
 	}

@@ -1,13 +1,10 @@
-//go:build e2e
+//go:build real
 
 package stories
 
 import (
-	"bytes"
 	"context"
-	"encoding/base64"
 	"fmt"
-	"maps"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -17,13 +14,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/kubernetes"
-	typedcorev1 "k8s.io/client-go/kubernetes/typed/core/v1"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
-// TestExtendedSecondCluster has a repository whose first cluster comes up, and whose next ones would not be the same.
-func TestExtendedSecondCluster(t *testing.T) {
+// TestSecondCluster has a repository whose first cluster comes up, and whose next ones would not be the same.
+func TestSecondCluster(t *testing.T) {
 	parallel(t)
 	const name = "second"
 	repo := newRepository(t, filesOf(t, "../testdata/second", "state/"))
@@ -70,48 +66,9 @@ func TestExtendedSecondCluster(t *testing.T) {
 	}
 }
 
-// TestExtendedKeptSecrets has a Secret that a controller created.
-func TestExtendedKeptSecrets(t *testing.T) {
-	parallel(t)
-	const name, value = "kept", "issued-on-the-first-day"
-	repo := newRepository(t, map[string]string{"plain/a.yaml": oneConfigMap})
-	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "plain"), "--confirm", name)
-	issued := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Name: "tls", Annotations: map[string]string{"example.com/issuer": "acme"}}, Data: map[string][]byte{"key": []byte(value)},
-	}
-	secrets := func() typedcorev1.SecretInterface {
-		return kubernetes.NewForConfigOrDie(workload(t, name)).CoreV1().Secrets("default")
-	}
-	_, err := secrets().Create(t.Context(), issued, metav1.CreateOptions{})
-	check(t, err)
-	box.run(t, "teardown", name, "--confirm", name).says(t, 1, "Secret default/tls")
-
-	const keeps = "  keptSecrets: [{namespace: default, name: tls}, {namespace: later, name: state}]\n"
-	again := []string{"rebuild", "-f", repo.plan(t, name, keeps, "plain"), "--confirm", name, "--again"}
-	for _, more := range [][]string{nil, {"--ungraceful"}} {
-		if more != nil {
-			box.must(t, "sandbox", "break", name)
-		}
-		rebuilt := box.run(t, append(again, more...)...)
-		rebuilt.says(t, 0, "1 Secret written; no copy was saved yet of later/state")
-		got, err := secrets().Get(t.Context(), "tls", metav1.GetOptions{})
-		if err != nil || string(got.Data["key"]) != value || !maps.Equal(got.Annotations, issued.Annotations) {
-			t.Fatalf("the new cluster has %v, %v", got, err)
-		}
-	}
-	box.must(t, "verify", name, "--thorough")
-	box.run(t, "drill", name).says(t, 0, "0 Secrets written; a drill gets no kept Secrets")
-	for where, content := range everythingWritten(t, name) {
-		if bytes.Contains(content, []byte(value)) || bytes.Contains(content, []byte(base64.StdEncoding.EncodeToString([]byte(value)))) {
-			t.Errorf("%s has the value of the Secret", where)
-		}
-	}
-	box.must(t, "teardown", name, "--confirm", name)
-}
-
-// TestExtendedSecondClusterTakesOver has two plans without switch hooks that publish one DNS name. The first cluster
+// TestSecondClusterTakesOver has two plans without switch hooks that publish one DNS name. The first cluster
 // is not deleted, and has changed a kept Secret since its verification.
-func TestExtendedSecondClusterTakesOver(t *testing.T) {
+func TestSecondClusterTakesOver(t *testing.T) {
 	parallel(t)
 	const first, second, keeps = "taken", "taking", "  keptSecrets: [{namespace: default, name: state}]\n"
 	const dns = `apiVersion: apps/v1

@@ -12,63 +12,56 @@ import (
 	"strings"
 	"testing"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/kubernetes"
 )
 
-// TestSecretsStaySecret uses unique values in every place from which a run reads secrets, and
-// searches for them in everything that it writes.
-func TestSecretsStaySecret(t *testing.T) {
-	parallel(t)
-	const name = "discreet"
-	canaries := map[string]string{
-		"bootstrap": "canary-in-a-bootstrap-secret",
-		"state":     "canary-in-the-state",
-		"refused":   "canary-in-a-refused-secret",
-	}
-	kube := kubernetes.NewForConfigOrDie(box.management(t))
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "bootstrap", Namespace: "default"}, StringData: map[string]string{"key": canaries["bootstrap"]}}
-	if _, err := kube.CoreV1().Secrets("default").Create(t.Context(), secret, metav1.CreateOptions{}); err != nil {
-		t.Fatal(err)
-	}
-	good := map[string]string{
-		"state/a.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: inner, namespace: secrets}\nstringData: {key: " + canaries["state"] + "}\n",
-	}
-	const extra = "  bootstrapSecrets: [{secretRef: {name: bootstrap}, namespace: secrets}]\n"
-	repo := newRepository(t, good)
-	message := box.must(t, "rebuild", "-f", repo.plan(t, name, extra, "state"), "--confirm", name, "-o", "json")
-	assertVerified(t, parseReport(t, message.stdout))
+// canaries are unique values for every place from which a run reads secrets.
+var canaries = map[string]string{
+	"bootstrap": "canary-in-a-bootstrap-secret",
+	"state":     "canary-in-the-state",
+	"refused":   "canary-in-a-refused-secret",
+	"changed":   "canary-set-by-hand",
+}
+
+var secretWithCanary = "apiVersion: v1\nkind: Secret\nmetadata: {name: inner, namespace: secrets}\nstringData: {key: " + canaries["state"] + "}\n"
+
+func createBootstrapSecret(t *testing.T) {
+	t.Helper()
+	applyByHand(t, "kubectl", "{apiVersion: v1, kind: Secret, metadata: {name: bootstrap}, stringData: {key: "+canaries["bootstrap"]+"}}", "")
+}
+
+// secretsStaySecret searches for the canaries in everything that runs and commands write.
+func secretsStaySecret(t *testing.T, s *story) {
+	name, repo := s.name, s.repo
 
 	// The bootstrap Secret exists in the new cluster. A changed Secret is reported without its values.
 	inner := kubernetes.NewForConfigOrDie(workload(t, name)).CoreV1().Secrets("secrets")
-	if s, err := inner.Get(t.Context(), "bootstrap", metav1.GetOptions{}); err != nil || string(s.Data["key"]) != canaries["bootstrap"] {
+	if got, err := inner.Get(t.Context(), "bootstrap", metav1.GetOptions{}); err != nil || string(got.Data["key"]) != canaries["bootstrap"] {
 		t.Errorf("the bootstrap Secret in the new cluster: %v", err)
 	}
-	changed, err := inner.Get(t.Context(), "inner", metav1.GetOptions{})
-	if err != nil {
-		t.Fatal(err)
+	setValue := func(value string) {
+		_, err := inner.Patch(t.Context(), "inner", types.MergePatchType, []byte(`{"stringData":{"key":"`+value+`"}}`), metav1.PatchOptions{})
+		check(t, err)
 	}
-	changed.Data["key"] = []byte("canary-set-by-hand")
-	if _, err := inner.Update(t.Context(), changed, metav1.UpdateOptions{}); err != nil {
-		t.Fatal(err)
-	}
+	setValue(canaries["changed"])
 	verified := box.run(t, "verify", name, "-n", "default")
 	if verified.code != 1 || !strings.Contains(verified.stdout, "Secret secrets/inner") {
 		t.Errorf("verify of a changed Secret: exit code %d\n%s", verified.code, verified.stdout)
 	}
 
 	// The error of the API server contains the object.
-	repo.commit(t, map[string]string{"state/b.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: refused, namespace: secrets}\ntype: kubernetes.io/dockerconfigjson\nstringData: {.dockerconfigjson: " + canaries["refused"] + "}\n"})
+	repo.commit(t, map[string]string{"secrets/b.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: refused, namespace: secrets}\ntype: kubernetes.io/dockerconfigjson\nstringData: {.dockerconfigjson: " + canaries["refused"] + "}\n"})
 	refused := box.run(t, "drill", name, "-n", "default")
 	if refused.code != 1 || !strings.Contains(refused.stderr, "Secret secrets/refused") {
 		t.Errorf("a drill with a Secret that is refused: exit code %d\n%s", refused.code, refused.stderr)
 	}
 
 	// Losses are named without their values.
-	repo.git(t, "rm", "--quiet", "state/b.yaml")
+	repo.git(t, "rm", "--quiet", "secrets/b.yaml")
 	repo.commit(t, nil)
 	lost := box.run(t, "loss", name, "-n", "default")
 	kept := box.run(t, "teardown", name, "-n", "default", "--confirm", name)
@@ -79,7 +72,7 @@ func TestSecretsStaySecret(t *testing.T) {
 	}
 
 	written := everythingWritten(t, name)
-	written["output"] = []byte(message.stdout + message.stderr + verified.stdout + verified.stderr + refused.stdout + refused.stderr +
+	written["output"] = []byte(s.first.stdout + s.first.stderr + verified.stdout + verified.stderr + refused.stdout + refused.stderr +
 		lost.stdout + lost.stderr + kept.stdout + kept.stderr)
 	for place, data := range written {
 		for what, canary := range canaries {
@@ -89,12 +82,8 @@ func TestSecretsStaySecret(t *testing.T) {
 				}
 			}
 		}
-		if bytes.Contains(data, []byte("canary-set-by-hand")) {
-			t.Errorf("%s holds the value that was set by hand", place)
-		}
 	}
-	warnOfLosses(t, name)
-	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
+	setValue(canaries["state"])
 }
 
 // everythingWritten returns the logs of the sandbox, the objects that runs write on the management

@@ -1,4 +1,4 @@
-//go:build e2e
+//go:build real
 
 package stories
 
@@ -14,10 +14,10 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
-// TestExtendedTry runs refloat try in a folder of a repository with two uncommitted clusters. One has the
+// TestTry runs refloat try in a folder of a repository with two uncommitted clusters. One has the
 // example, a chart that cannot be fetched, a pod for a node pool, and a Kustomization that needs a ConfigMap
 // which only lint has. The other has an object that only an API server refuses.
-func TestExtendedTry(t *testing.T) {
+func TestTry(t *testing.T) {
 	parallel(t)
 	repo := newRepository(t, map[string]string{"notes/README.md": "Nothing is deployed from here.\n"})
 	files := filesOf(t, "../testdata/shop", "clusters/good/shop/")
@@ -87,9 +87,9 @@ spec: {interval: 1h, path: apps, prune: true, sourceRef: {kind: GitRepository, n
 	}
 }
 
-// TestExtendedTryWithoutWhatIsOutsideGit drills a root chart with values, whose Application has an encrypted Secret, a
+// TestTryWithoutWhatIsOutsideGit drills a root chart with values, whose Application has an encrypted Secret, a
 // claim of a class of K3s, and a Role in the namespace of Argo CD. The drill has none of these.
-func TestExtendedTryWithoutWhatIsOutsideGit(t *testing.T) {
+func TestTryWithoutWhatIsOutsideGit(t *testing.T) {
 	parallel(t)
 	const encrypted = "ENC[AES256_GCM,data:AAAA,iv:AAAA,tag:AAAA,type:str]"
 	repo := newRepository(t, map[string]string{

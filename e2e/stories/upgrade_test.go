@@ -30,25 +30,27 @@ func TestUpgrade(t *testing.T) {
 	upgraded := &sandbox{refloat: filepath.Join(programs, "refloat"), dir: box.dir, home: box.home}
 	repo := newRepository(t, map[string]string{"state/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: default}\n"})
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
+	repo.commit(t, map[string]string{"cluster/cluster.yaml": pausedCluster})
 	run := start(t, "rebuild", name, "-n", "default", "--again", "--confirm", name)
-	await(t, run, "Provision", inPhase(v1alpha1.PhaseProvision))
+	awaitProvision(t, run)
 
-	// The pause keeps the run under way, however long the upgrade takes.
+	// The old controller must not work with the new definitions.
 	old := box.pid(t, "controller")
 	if err := syscall.Kill(old, syscall.SIGSTOP); err != nil {
 		t.Fatal(err)
 	}
 	before := await(t, run, "its status", func(*v1alpha1.RecoveryRun) bool { return true })
 	objects, err := deploy.Objects(image)
-	noError(t, err)
+	check(t, err)
 	management := managementClient(t)
 	for _, u := range objects {
-		noError(t, management.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner("helm"), client.ForceOwnership))
+		check(t, management.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner("helm"), client.ForceOwnership))
 	}
 	// The sandbox runs the controller as a process, and restarts it.
-	noError(t, replacePrograms(programs))
-	noError(t, syscall.Kill(old, syscall.SIGKILL))
+	check(t, replacePrograms(programs))
+	check(t, syscall.Kill(old, syscall.SIGKILL))
 
+	startControlPlane(t, name)
 	after := await(t, run, "the end", func(r *v1alpha1.RecoveryRun) bool { return finished(r) && len(r.Finalizers) == 0 })
 	if after.Status.Epoch <= before.Status.Epoch {
 		t.Errorf("no new controller took the run over: epoch %d", after.Status.Epoch)

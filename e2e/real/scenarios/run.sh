@@ -1,6 +1,7 @@
 #!/bin/sh
-# The tests of e2e/stories whose names start with TestExtended. Each has clusters of its own, and some need the
-# kubeadm providers, Flux, Chromium or Alertmanager. Before them come the slow forms of the tests that make test shortens.
+# The stories of the second tier, and the longer ones that have the build tag real. Together they must use every right
+# of the controller. Some need the kubeadm providers, Flux, Chromium or Alertmanager.
+# Before them come the slow forms of two tests that make test shortens.
 set -eu
 [ -n "$RUN" ] || sh hack/test.sh -timeout 30m -run '^TestAgreesWithNaiveReference$' ./schedules/cron -all-zones
 [ -n "$RUN" ] || sh hack/test.sh -timeout 30m -run '^Test(Cases|Script|Images|RetiredSources|Sources)$' ./cmd/refloat -processes
@@ -8,4 +9,5 @@ bin/refloat sandbox assets --with kubeadm >/dev/null
 sh hack/chromium.sh >/dev/null
 ALERTMANAGER=$(sh hack/alertmanager.sh)
 export ALERTMANAGER
-sh hack/test.sh -tags e2e -timeout 90m -run "${RUN:-^TestExtended}" ./e2e/stories
+# The guides have sandboxes of their own, and the last two tests belong to the suites releases and upgrade.
+sh hack/test.sh -tags e2e,real -timeout 90m -run "$RUN" -skip '^Test(Guide.*|Readme|OldestAndNewest|Upgrade)$' ./e2e/stories

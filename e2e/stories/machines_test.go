@@ -57,14 +57,11 @@ metadata: {name: orders}
 spec: {deletionPolicy: Delete}
 `
 
-// TestExtendedMachinesInTheSandbox deletes a cluster with a machine and a database. The data counts as lost
+// machineAndDatabase deletes a cluster with a machine and a database. The data counts as lost
 // until a waiver names it. The machine must be deleted while its controller runs. Resources without
 // a controller must be reported.
-func TestExtendedMachinesInTheSandbox(t *testing.T) {
-	parallel(t)
-	const name = "costly"
-	repo := newRepository(t, map[string]string{"state/a.yaml": costly})
-	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
+func machineAndDatabase(t *testing.T, s *story) {
+	name := s.name
 	karpenter := schema.GroupVersion{Group: "karpenter.sh", Version: "v1"}
 	objects := dynamic.NewForConfigOrDie(workload(t, name))
 	claims := objects.Resource(karpenter.WithResource("nodeclaims"))

@@ -71,14 +71,22 @@ spec:
         - {name: b, persistentVolumeClaim: {claimName: node}}
 `
 
-// TestExtendedDrain starts the teardown of a cluster with a claim that cannot be deleted, and cancels it.
-// Then it removes the finalizers and tries again, after a manual change of a volume.
-func TestExtendedDrain(t *testing.T) {
+// TestTeardown deletes two clusters that have load balancers, volumes, machines and a database outside.
+func TestTeardown(t *testing.T) {
 	parallel(t)
-	const name = "holding"
-	repo := newRepository(t, map[string]string{"state/a.yaml": holding})
-	plan := repo.plan(t, name, "  teardown: {drain: {timeout: 10m}, loss: {policy: Warn}}\n", "state")
-	box.must(t, "rebuild", "-f", plan, "--confirm", name)
+	prod := newStory(t, "holding", map[string]string{"state/a.yaml": holding}, "  teardown: {drain: {timeout: 10m}, loss: {policy: Warn}}\n")
+	dev := newStory(t, "costly", map[string]string{"state/a.yaml": costly}, "")
+	dev.stepWithoutDeletion(t, "the kubeconfig of another cluster", func(t *testing.T, _ *story) {
+		kubeconfigOfAnotherCluster(t, dev.name, prod.name)
+	})
+	prod.step(t, "a drain that is cancelled", drainIsCancelled)
+	dev.step(t, "a machine and a database", machineAndDatabase)
+}
+
+// drainIsCancelled starts the teardown of a cluster with a claim that cannot be deleted, and cancels it.
+// Then it removes the finalizers and tries again, after a manual change of a volume.
+func drainIsCancelled(t *testing.T, s *story) {
+	name := s.name
 	kube := kubernetes.NewForConfigOrDie(workload(t, name))
 	claims := kube.CoreV1().PersistentVolumeClaims("outside")
 	finalizer := []byte(`{"metadata":{"finalizers":["example.com/backup"]}}`)
@@ -109,7 +117,7 @@ func TestExtendedDrain(t *testing.T) {
 	}
 
 	letGo(t, kube)
-	box.must(t, "teardown", name, "-n", "default", "--confirm", name)
+	s.teardown(t)
 }
 
 // stopped reports whether a StatefulSet is scaled to zero.
