@@ -3,13 +3,8 @@
 package stories
 
 import (
-	"encoding/json"
-	"fmt"
 	"strings"
 	"testing"
-
-	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // badInput starts runs with different invalid inputs. Each must fail with one
@@ -55,7 +50,6 @@ func badInput(t *testing.T, s *story) {
 			paths: []string{"state"}, want: []string{"state"},
 		},
 	}
-	good := managed(t, planAPI, "RecoveryPlan", s.name)
 	for title, test := range tests {
 		t.Run(title, func(t *testing.T) {
 			repo := newRepository(t, test.files)
@@ -71,12 +65,6 @@ func badInput(t *testing.T, s *story) {
 		})
 	}
 	assertNoClusters(t, "other")
-
-	// The commands have stored their plans.
-	spec, err := json.Marshal(good.Object["spec"])
-	check(t, err)
-	restore := client.RawPatch(types.JSONPatchType, fmt.Appendf(nil, `[{"op":"replace","path":"/spec","value":%s}]`, spec))
-	check(t, managementClient(t).Patch(t.Context(), good, restore))
 }
 
 // shopWithCaches defines a kind with a field of 32 bits.

@@ -34,7 +34,7 @@ func sandboxBreak(t *testing.T, s *story) {
 		t.Errorf("without a network: %v", err)
 	}
 	box.must(t, "sandbox", "break", name)
-	if _, err := withTimeout.ServerVersion(); err == nil || os.IsTimeout(err) {
+	if _, err := nodes.List(t.Context(), metav1.ListOptions{}); err == nil || os.IsTimeout(err) {
 		t.Errorf("without an API server: %v", err)
 	}
 

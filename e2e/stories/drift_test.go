@@ -23,7 +23,7 @@ func TestDriftAndLoss(t *testing.T) {
 	s := newStory(t, "shop", files, "    - path: secrets\n  bootstrapSecrets: [{secretRef: {name: bootstrap}, namespace: secrets}]\n")
 	s.stepWithoutDeletion(t, "secrets stay secret", secretsStaySecret)
 	s.stepWithoutDeletion(t, "Git adopts what would be lost", lossIsAdopted)
-	s.step(t, "the rebuild is allowed", func(t *testing.T, s *story) { s.rebuild(t, "--again") })
+	s.step(t, "the rebuild is allowed", func(t *testing.T, s *story) { s.rebuild(t) })
 	s.stepWithoutDeletion(t, "verify finds drift", verifyFindsDrift)
 	s.step(t, "the plan accepts the loss", func(t *testing.T, s *story) {
 		patchSpec(t, s.name, `{"teardown":{"loss":{"policy":"Warn"}}}`)

@@ -69,39 +69,39 @@ func TestPolicy(t *testing.T) {
 	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: s.name}}
 	policy.Spec = v1alpha1.FailoverPolicySpec{
 		PlanRef:   v1alpha1.PlanReference{Name: s.name},
-		Unhealthy: v1alpha1.UnhealthyRule{RecoverFor: &metav1.Duration{Duration: 2 * time.Second}},
+		Unhealthy: v1alpha1.UnhealthyRule{For: &metav1.Duration{Duration: 3 * time.Second}, RecoverFor: &metav1.Duration{Duration: 2 * time.Second}},
 		Cooldown:  &metav1.Duration{},
 		Breaker:   noBreaker,
-		Action:    v1alpha1.FailoverAction{Operation: v1alpha1.FailoverToStandby, To: &v1alpha1.PlanReference{Name: beacon}},
 	}
 	check(t, managementClient(t).Create(t.Context(), policy))
 	awaitPolicy(t, s.name, "a healthy cluster", reason(v1alpha1.ConditionClusterHealthy, "Alive"))
 	chat := notified(t, s.name)
 
+	s.stepWithoutDeletion(t, "a user rejects a rebuild", func(t *testing.T, s *story) { proposalIsRejected(t, s, chat) })
+	patchByHand(t, managed(t, planAPI, "FailoverPolicy", s.name), `{"spec":{"action":{"operation":"Failover","to":{"name":"`+beacon+`"}}}}`)
 	s.stepWithoutDeletion(t, "the cluster works again", func(t *testing.T, s *story) { proposalIsWithdrawn(t, s, chat) })
-	s.stepWithoutDeletion(t, "a user rejects the run", func(t *testing.T, s *story) { proposalIsRejected(t, s, chat) })
-	s.step(t, "a user approves the run", func(t *testing.T, s *story) { proposalIsApproved(t, s, chat) })
+	s.step(t, "a user approves a failover", func(t *testing.T, s *story) { proposalIsApproved(t, s, chat) })
 	check(t, managementClient(t).Delete(t.Context(), policy))
 }
 
 // beacon is the standby in TestPolicy.
 const beacon = "beacon"
 
-// outage keeps a cluster dead until revive is called, and returns the run that its policy proposes.
-func outage(t *testing.T, name string, chat *inbox) (run *v1alpha1.RecoveryRun, revive func()) {
+// outage stops the API server of a cluster, and returns the run that its policy proposes.
+func outage(t *testing.T, name string, chat *inbox) *v1alpha1.RecoveryRun {
 	t.Helper()
-	revive = keepDead(t, name)
+	box.must(t, "sandbox", "break", name)
 	id := awaitPolicy(t, name, "a proposal", proposes).Status.Outage.Run
-	run = await(t, id, "the approval", waitsFor("to approve"))
+	run := await(t, id, "the approval", waitsFor("to approve"))
 	chat.gets(t, "Outage open", "ApprovalWaiting open")
-	return run, revive
+	return run
 }
 
 func outageIsOver(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil }
 
 func proposalIsWithdrawn(t *testing.T, s *story, chat *inbox) {
-	run, revive := outage(t, s.name, chat)
-	revive()
+	run := outage(t, s.name, chat)
+	box.must(t, "sandbox", "break", s.name, "--undo")
 	awaitPolicy(t, s.name, "the end of the outage", outageIsOver)
 	// The run may see the end of the outage before it sees that the policy has cancelled it.
 	failure := await(t, run.Name, "the end", finished).Status.Failure
@@ -118,7 +118,7 @@ func proposalIsRejected(t *testing.T, s *story, chat *inbox) {
   roleRef: {kind: ClusterRole, name: refloat-approver}, subjects: [{kind: User, name: `+user+`}]}`, "")
 	approver := func(args ...string) result { return box.run(t, append(args, "--as", user)...) }
 
-	run, revive := outage(t, s.name, chat)
+	run := outage(t, s.name, chat)
 	approver("run", "reject", s.name).says(t, 2, "--reason is required")
 	approver("run", "reject", s.name, "--reason", "the network team is on it").says(t, 0, run.Name)
 	await(t, run.Name, "the end", finished)
@@ -133,7 +133,7 @@ func proposalIsRejected(t *testing.T, s *story, chat *inbox) {
 	}
 	approver("run", "approve", s.name).says(t, 2, "run "+run.Name+" does not need approval")
 
-	revive()
+	box.must(t, "sandbox", "break", s.name, "--undo")
 	awaitPolicy(t, s.name, "the end of the outage", outageIsOver)
 	chat.gets(t, "Outage closed")
 }
@@ -141,7 +141,7 @@ func proposalIsRejected(t *testing.T, s *story, chat *inbox) {
 // proposalIsApproved fails over to the standby. Each Cluster must be deleted once.
 func proposalIsApproved(t *testing.T, s *story, chat *inbox) {
 	before := clusterUID(t, s.name)
-	run, revive := outage(t, s.name, chat)
+	run := outage(t, s.name, chat)
 	proposal := run.Spec.Proposal
 	if e := proposal.Evidence; len(e) != 1 || e[0].State != v1alpha1.SignalFailing || proposal.ClusterUID != run.Status.Previous.UID {
 		t.Errorf("the proposal is %+v", proposal)
@@ -154,7 +154,6 @@ func proposalIsApproved(t *testing.T, s *story, chat *inbox) {
 
 	box.must(t, "run", "approve", s.name, "--reason", "it is dead")
 	run = await(t, run.Name, "the end", finished)
-	revive()
 	if !succeeded(run) {
 		t.Fatalf("the failover failed: %+v", run.Status.Failure)
 	}

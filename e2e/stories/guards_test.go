@@ -23,6 +23,9 @@ func TestGuards(t *testing.T) {
 	s := newStory(t, "owned", map[string]string{"state/a.yaml": aNamespace, "state/shop.yaml": shopWithCaches}, "")
 	s.stepWithoutDeletion(t, "only Refloat's own accounts wrote", ownAccountsWrote)
 	s.stepWithoutDeletion(t, "bad input", badInput)
+	s.step(t, "the good plan works again", func(t *testing.T, s *story) {
+		box.must(t, "rebuild", "-f", s.repo.plan(t, s.name, "", "state"), "--confirm", s.name)
+	})
 	s.stepWithoutDeletion(t, "objects that cannot be created", newObjectsAreRehearsed)
 	s.stepWithoutDeletion(t, "a copied Cluster", copiedCluster)
 	s.stepWithoutDeletion(t, "mistakes about ownership", ownership)
@@ -118,8 +121,8 @@ func teardownPassesGuards(t *testing.T, s *story) {
 		t.Errorf("the teardown: %+v", r.Status)
 	}
 	assertGone(t, s.name)
-	if n := deletionsOf(readAudit(t, filepath.Join(box.dir, "management")), s.name); n != 1 {
-		t.Errorf("the Cluster was deleted %d times, want once", n)
+	if n := deletionsOf(readAudit(t, filepath.Join(box.dir, "management")), s.name); n != 2 {
+		t.Errorf("the Cluster was deleted %d times, want once by the rebuild and once by the teardown", n)
 	}
 	box.run(t, "report", s.name).says(t, 0, ownedObjects...)
 }

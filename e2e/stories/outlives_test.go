@@ -15,8 +15,8 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// TestWhatOutlivesACluster replaces one cluster in every way. Its CA keys and a Secret that a controller
-// created must reach each next cluster.
+// TestWhatOutlivesACluster replaces a healthy cluster, a dead one, and one that was down for a night. Its CA keys and a
+// Secret that a controller created must reach each next cluster.
 func TestWhatOutlivesACluster(t *testing.T) {
 	parallel(t)
 	s := newStory(t, "heirloom", map[string]string{"state/a.yaml": oneConfigMap}, "")
@@ -40,7 +40,7 @@ func TestWhatOutlivesACluster(t *testing.T) {
 	})
 	s.step(t, "a rebuild", func(t *testing.T, s *story) {
 		patchSpec(t, s.name, `{"cluster":{"ca":"Keep"},"keptSecrets":[{"namespace":"default","name":"tls"},{"namespace":"later","name":"state"}]}`)
-		keeps(t, s.rebuild(t, "--again"))
+		keeps(t, s.rebuild(t))
 	})
 	s.step(t, "a dead cluster", func(t *testing.T, s *story) {
 		box.run(t, "rebuild", s.name, "--confirm", s.name, "--ungraceful").says(t, 1, "is not dead")
@@ -58,7 +58,7 @@ func TestWhatOutlivesACluster(t *testing.T) {
 	s.step(t, "keys from a file", caKeysFromAFile)
 	s.step(t, "new keys", func(t *testing.T, s *story) {
 		patchSpec(t, s.name, `{"cluster":{"ca":"Rotate"}}`)
-		s.rebuild(t, "--again")
+		s.rebuild(t)
 		if authority(t, s.name) == ca {
 			t.Error("the authority is still the same")
 		}

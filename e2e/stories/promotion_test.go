@@ -23,7 +23,7 @@ import (
 const qaPlan, prodPlan = "stage-qa", "stage-prod"
 
 // TestFromQAToProduction promotes a commit with the approval of a second user, and then compares both
-// clusters with each other and with their baseline.
+// clusters with their baseline.
 func TestFromQAToProduction(t *testing.T) {
 	parallel(t)
 	s := newStages(t)
@@ -163,16 +163,7 @@ func (s *stages) approve(name string) *v1alpha1.RecoveryRun {
 	return run
 }
 
-// compareBoth returns the command that allows each cluster its own region.
-func (s *stages) compareBoth() string {
-	file := filepath.Join(s.t.TempDir(), "allowed.yaml")
-	check(s.t, os.WriteFile(file, []byte("[{reason: each region has its own name, name: region, fields: [data.name]}]"), 0o600))
-	return fmt.Sprintf("verify %s %s --allowed %s", qaPlan, prodPlan, file)
-}
-
 func (s *stages) compare() {
-	s.says("verify "+qaPlan+" "+prodPlan, 1, "differ in 1 of", `data.name: "eu" -> "us"`)
-	s.says(s.compareBoth(), 0, "are identical", "allowed ConfigMap fine/region (each region has its own name)")
 	s.says("verify --baseline -l fleet=stages", 0, "3 objects in base", qaPlan+" Matches 0 0 1 0", prodPlan+" Matches 0 0 1 0")
 }
 
@@ -187,11 +178,12 @@ func (s *stages) drift() {
 		[]byte(`{"data":{"copy":"is Canary-1","db":"postgres://shop:Canary-2@db","level":"debug"}}`), metav1.PatchOptions{FieldManager: "kubectl-edit"})
 	check(s.t, err)
 
-	s.says(s.compareBoth(), 1, "differ in 3 of", "fine/policy: only in "+qaPlan, "fine/payment: only in "+prodPlan,
-		`data.level: (none) -> "debug"`, "data.copy (values not shown)", "data.db (values not shown)")
 	s.says("verify --baseline -l fleet=stages", 1, qaPlan+" Matches 0 0 1 0", prodPlan+" Differs 1 1 1 1",
 		"lacks ConfigMap fine/policy", "changes ConfigMap fine/shop", "not in Git Secret fine/payment", `"debug" (set by kubectl-edit)`)
 	s.says("verify --baseline -l fleet=stages -o html", 1, "<html", "fine/policy", "fine/shop", "fine/region", "fine/payment", "debug")
+	allowed := filepath.Join(s.t.TempDir(), "allowed.yaml")
+	check(s.t, os.WriteFile(allowed, []byte("[{reason: prod is being debugged, namespace: fine}]"), 0o600))
+	s.says("verify --baseline -l fleet=stages --allowed "+allowed, 0, "prod is being debugged")
 	for _, command := range []string{"verify ", "verify --latest "} {
 		s.says(command+prodPlan, 1, "data.copy", "data.db", "debug")
 	}

@@ -23,7 +23,7 @@ func TestDrillOfADangerousRepository(t *testing.T) {
 	parallel(t)
 	const name = "teeth"
 	repo := newRepository(t, filesOf(t, "../../examples/drill", "state/"))
-	plan := repo.plan(t, name, "  objective: {recoveryTime: 10m}\n", "state")
+	plan := repo.plan(t, name, "  verify: {stableFor: 5s}\n  objective: {recoveryTime: 10m}\n", "state")
 	if out := box.must(t, "plan", "-f", plan, "--drill").stdout; !strings.Contains(out, "Service web/shop is of type ClusterIP instead of LoadBalancer (LoadBalancer)") {
 		t.Errorf("plan --drill does not show what becomes of the load balancer:\n%s", out)
 	}
@@ -36,6 +36,7 @@ func TestDrillOfADangerousRepository(t *testing.T) {
 	}
 	assertHarmless(t, kube)
 	assertNoIssuerOutside(t, target)
+	refusedLoadBalancer(t, kube)
 	audit := readAudit(t, box.planeDir(t, target))
 	for _, e := range audit {
 		if e.ObjectRef.Resource == "pods" && e.Verb == "create" && e.ObjectRef.Namespace == "external-dns" {
@@ -45,7 +46,6 @@ func TestDrillOfADangerousRepository(t *testing.T) {
 			t.Errorf("a job was started: %+v", e.ObjectRef)
 		}
 	}
-	refusedLoadBalancer(t, kube)
 
 	box.must(t, "run", "cancel", id, "--reason", "we have seen enough")
 	done := await(t, id, "the end", finished)
@@ -56,7 +56,7 @@ func TestDrillOfADangerousRepository(t *testing.T) {
 		t.Errorf("verification %+v of %d objects", v, done.Status.Pinned.Objects)
 	}
 	assertGone(t, target)
-	box.run(t, "run", "cancel", id, "--reason", "again").says(t, 2)
+	box.run(t, "run", "cancel", id, "--reason", "again").says(t, 2, "is already finished")
 	assertReportsWhatItChanged(t, id)
 }
 

@@ -70,13 +70,13 @@ func TestScheduleThroughDST(t *testing.T) {
 	s := newStory(t, "nightly", map[string]string{"state/a.yaml": oneConfigMap}, "")
 	calendar := &v1alpha1.ExceptionCalendar{ExceptConfigMapRef: holidays(t)}
 	const inTheGap, afterTheGap = 6 * time.Hour, 18 * time.Hour
-	through := func(t *testing.T, want v1alpha1.Operation, teardown, rebuild time.Duration) (*v1alpha1.RecoverySchedule, *v1alpha1.RecoveryRun) {
+	through := func(t *testing.T, zone string, want v1alpha1.Operation, teardown, rebuild time.Duration) (*v1alpha1.RecoverySchedule, *v1alpha1.RecoveryRun) {
 		c := managementClient(t)
 		var forward, back time.Time
 		schedule := createSchedule(t, c, s.name, func(schedule *v1alpha1.RecoverySchedule, next time.Time) {
 			forward, back = next, next.Add(10*time.Second)
 			schedule.Spec = timetable(s.name, next.Add(teardown), next.Add(rebuild))
-			schedule.Spec.Calendar, schedule.Spec.TimeZone = calendar, fmt.Sprint("Test/Jump", next.Unix())
+			schedule.Spec.Calendar, schedule.Spec.TimeZone = calendar, zone
 			writeZone(t, schedule.Spec.TimeZone, jump{forward, 12 * time.Hour}, jump{back, 0})
 		})
 		run := await(t, nextOf(t, c, schedule, nil).Name, "its end", finished)
@@ -87,9 +87,12 @@ func TestScheduleThroughDST(t *testing.T) {
 		return schedule, run
 	}
 
-	s.step(t, "the evening", func(t *testing.T, _ *story) { through(t, v1alpha1.OperationTeardown, inTheGap, afterTheGap) })
+	// The API server accepts only real names, so the test replaces the rules of two zones that nobody else uses.
+	s.step(t, "the evening", func(t *testing.T, _ *story) {
+		through(t, "Antarctica/Troll", v1alpha1.OperationTeardown, inTheGap, afterTheGap)
+	})
 	s.step(t, "the morning", func(t *testing.T, s *story) {
-		schedule, run := through(t, v1alpha1.OperationRebuild, afterTheGap, inTheGap)
+		schedule, run := through(t, "Antarctica/Vostok", v1alpha1.OperationRebuild, afterTheGap, inTheGap)
 		if run.Status.Verification == nil {
 			t.Errorf("run %s is not verified", run.Name)
 		}

@@ -9,5 +9,5 @@ bin/refloat sandbox assets --with kubeadm >/dev/null
 sh hack/chromium.sh >/dev/null
 ALERTMANAGER=$(sh hack/alertmanager.sh)
 export ALERTMANAGER
-# The guides have sandboxes of their own, and the last two tests belong to the suites releases and upgrade.
+# The guides have sandboxes of their own. TestOldestAndNewest and TestUpgrade have suites of their own.
 sh hack/test.sh -tags e2e,real -timeout 90m -run "$RUN" -skip '^Test(Guide.*|Readme|OldestAndNewest|Upgrade)$' ./e2e/stories
