@@ -49,6 +49,7 @@ func main() {
 }
 
 func run(ctx context.Context, out io.Writer, s settings) error {
+	found := false
 	for _, part := range []struct {
 		name    string
 		measure func(context.Context, io.Writer, settings) error
@@ -70,9 +71,13 @@ func run(ctx context.Context, out io.Writer, s settings) error {
 		if s.only != "" && s.only != part.name {
 			continue
 		}
+		found = true
 		if err := part.measure(ctx, out, s); err != nil {
 			return err
 		}
+	}
+	if !found {
+		return fmt.Errorf("there is no part %q; -help lists the parts", s.only)
 	}
 	return nil
 }

@@ -27,7 +27,8 @@ var productCode = []string{
 
 // narrowing are the variables with which a suite runs only in part, or not on this checkout.
 var narrowing = []string{
-	"RUN", "TOOL", "PART", "POINT", "FAULTS", "REPO", "FROM", "SOAK", "NIGHTS", "COMMITS", "KEEP", "REFLOAT_TEST_PROGRAM",
+	"RUN", "TOOL", "PART", "POINT", "FAULTS", "REPO", "FROM", "SOAK", "NIGHTS", "COMMITS", "KEEP", "RANDOM_CASES",
+	"REFLOAT_TEST_PROGRAM",
 }
 
 // repository is a checkout of Refloat.

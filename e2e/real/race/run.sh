@@ -1,5 +1,6 @@
 #!/bin/sh
 # The concurrent packages under the race detector, which needs a C compiler.
+# RUN=pattern leaves out the tests of recovery/controller itself.
 set -eu
 export CGO_ENABLED=1
 # shellcheck disable=SC2046 # one argument for each package

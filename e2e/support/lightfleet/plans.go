@@ -52,7 +52,7 @@ func (f *Fleet) Request(ctx context.Context, plan, suffix string, operation v1al
 func (f *Fleet) Schedule(ctx context.Context, operation v1alpha1.Operation, concurrency int) error {
 	next := time.Now().UTC().Add(time.Minute + 3*time.Second)
 	at := func(t time.Time) map[string]any {
-		return map[string]any{"cron": t.Format("4 15 * * *"), "missed": map[string]any{"deadline": "6h"}}
+		return map[string]any{"cron": t.Format("4 15 * * *")}
 	}
 	due, other := "rebuild", "teardown"
 	if operation == v1alpha1.OperationTeardown {
@@ -64,7 +64,8 @@ func (f *Fleet) Schedule(ctx context.Context, operation v1alpha1.Operation, conc
 		"metadata":   map[string]any{"namespace": Namespace, "name": "nights"},
 		"spec": map[string]any{
 			"planSelector": map[string]any{"matchLabels": map[string]any{"tier": "dev"}}, "timeZone": "UTC", "concurrency": int64(concurrency),
-			due: at(next), other: at(next.Add(12 * time.Hour)),
+			"startingDeadline": "6h", // a night with 1,000 clusters can take an hour
+			due:                at(next), other: at(next.Add(12 * time.Hour)),
 		},
 	}}
 	return f.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(schedule), client.FieldOwner("lightfleet"))
