@@ -4,6 +4,7 @@ package stories
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -89,10 +90,8 @@ func testMain(m *testing.M) (code int) {
 func (s *sandbox) up() error {
 	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Minute)
 	defer cancel()
-	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-ldflags=-s -w", "-o", filepath.Dir(s.refloat)+"/", "../../cmd/...")
-	if upgradeFrom != "" {
-		build.Dir = filepath.Join(upgradeFrom, "e2e", "stories")
-	}
+	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-ldflags=-s -w", "-o", filepath.Dir(s.refloat)+"/", "./cmd/...")
+	build.Dir = cmp.Or(upgradeFrom, "../..")
 	build.Stdout, build.Stderr = os.Stderr, os.Stderr
 	if err := build.Run(); err != nil {
 		return fmt.Errorf("build: %w", err)

@@ -44,7 +44,7 @@ func TestAWSNights(t *testing.T) {
 	}
 }
 
-// drillBeside runs three drills while the cluster is up. No resource of theirs may have a tag of that.
+// drillBeside runs a drill while the cluster is up. No resource of theirs may have a tag of that.
 func (c *cloud) drillBeside() {
 	var live inventory
 	user.Eventually(c.t, "the load balancers of the API server and of the Service", func(context.Context) error {

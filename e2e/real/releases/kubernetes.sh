@@ -4,7 +4,7 @@
 set -eu
 version=$1 out=$2 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-cp "$(dirname "$0")/../providers/local/assets/kubernetes/main.go" "$work"
+cp "$(dirname "$0")/../../../providers/local/assets/kubernetes/main.go" "$work"
 cd "$work"
 export CGO_ENABLED=0 GOWORK=off
 theirs=$(go list -m -f '{{.GoMod}}' "k8s.io/kubernetes@v$version")
