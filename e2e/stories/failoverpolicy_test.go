@@ -69,7 +69,7 @@ func TestPolicy(t *testing.T) {
 	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: s.name}}
 	policy.Spec = v1alpha1.FailoverPolicySpec{
 		PlanRef:   v1alpha1.PlanReference{Name: s.name},
-		Unhealthy: v1alpha1.UnhealthyRule{For: &metav1.Duration{Duration: 3 * time.Second}, RecoverFor: &metav1.Duration{Duration: 2 * time.Second}},
+		Unhealthy: v1alpha1.UnhealthyRule{RecoverFor: &metav1.Duration{Duration: 2 * time.Second}},
 		Cooldown:  &metav1.Duration{},
 		Breaker:   noBreaker,
 	}
