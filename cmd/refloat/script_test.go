@@ -4,6 +4,7 @@ import (
 	"errors"
 	goflag "flag"
 	"fmt"
+	"log"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
+	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/refloat-dev/refloat/internal/httpclient"
 )
@@ -75,7 +77,7 @@ func runScripts(t scriptT, params testscript.Params) {
 }
 
 // refloat runs "[!] refloat ARGS" like exec does, but in this process. A script needs "exec refloat" to give it a standard
-// input, and for what a process reads only at its start, such as the path of the default kubeconfig.
+// input, and for what a process reads only at its start.
 func refloat(ts *testscript.TestScript, negated bool, args []string) {
 	code, stdout, stderr := runRefloat(ts, args)
 	fmt.Fprint(ts.Stdout(), stdout)
@@ -91,6 +93,7 @@ func lastCode(ts *testscript.TestScript, negated bool, args []string) {
 	if got := ts.Getenv("EXIT_CODE"); negated || !slices.Equal(args, []string{got}) {
 		ts.Fatalf("exit code %s", got)
 	}
+	ts.Setenv("EXIT_CODE", "") // "exec refloat" does not set it
 }
 
 // exits runs "exits CODE[,CODE] refloat ARGS". Afterward, stdout has both streams of the program.
@@ -133,6 +136,11 @@ func runInProcess(ts *testscript.TestScript, args []string) (code int, stdout, s
 		defer file.Close()
 		defer replace(stream, file)()
 	}
+	// Kustomize and Helm write to the standard logger, and scripts check that no secret gets there.
+	defer log.SetOutput(log.Writer())
+	log.SetOutput(os.Stderr)
+	// client-go has read HOME at the start. No script may reach a cluster of the user.
+	defer replace(&clientcmd.RecommendedHomeFile, filepath.Join(ts.Getenv("HOME"), ".kube", "config"))()
 	defer replace(&os.Args, append([]string{"refloat"}, args...))()
 	code = run()
 	return code, ts.ReadFile(scratch + "/stdout"), ts.ReadFile(scratch + "/stderr")

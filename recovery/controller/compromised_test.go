@@ -176,10 +176,10 @@ func TestIsolationSurvivesKillAtEveryWrite(t *testing.T) {
 		w.keptAndReplaced(w.succeeds(name))
 		return writes
 	}
-	// The last write is the first one of the next phase.
-	for _, n := range disturbed(t, 1, isolate(0, false)+1) {
-		isolate(n, false)
-		isolate(n, true)
+	// The phase has too few writes for a sample. The last write is the first one of the next phase.
+	for n := range isolate(0, false) + 1 {
+		isolate(n+1, false)
+		isolate(n+1, true)
 	}
 }
 

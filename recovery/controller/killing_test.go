@@ -34,7 +34,6 @@ func samplers() map[string]func(*testing.T) {
 		"TestHubIsToldAfterEveryKill":            TestHubIsToldAfterEveryKill,
 		"TestIdentityOutlivesItsRun":             TestIdentityOutlivesItsRun,
 		"TestInterruptedDrillKilledAtEveryWrite": TestInterruptedDrillKilledAtEveryWrite,
-		"TestIsolationSurvivesKillAtEveryWrite":  TestIsolationSurvivesKillAtEveryWrite,
 		"TestKeepCAKeys":                         TestKeepCAKeys,
 		"TestKeptRehearsalKilledAtEveryWrite":    TestKeptRehearsalKilledAtEveryWrite,
 		"TestKeptSecretOutlivesEveryKill":        TestKeptSecretOutlivesEveryKill,

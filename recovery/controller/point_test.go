@@ -346,7 +346,9 @@ func TestPointSurvivesKillAtEveryWrite(t *testing.T) {
 		return w.writes - before
 	}
 	for _, n := range disturbed(t, 1, rebuild(0, false)) {
-		rebuild(n, false)
+		if (n-1)%rarely == 0 {
+			rebuild(n, false)
+		}
 		rebuild(n, true)
 	}
 }

@@ -84,6 +84,15 @@ func newStore(o Options) client.WithWatch {
 		) error {
 			return s.update(c, o, change{subresource: sub, patch: p, dryRun: (&client.SubResourcePatchOptions{}).ApplyOptions(opts).DryRun})
 		},
+		SubResourceGet: func(context.Context, client.Client, string, client.Object, client.Object, ...client.SubResourceGetOption) error {
+			return errUnsupported
+		},
+		SubResourceCreate: func(context.Context, client.Client, string, client.Object, client.Object, ...client.SubResourceCreateOption) error {
+			return errUnsupported
+		},
+		SubResourceApply: func(context.Context, client.Client, string, runtime.ApplyConfiguration, ...client.SubResourceApplyOption) error {
+			return errUnsupported
+		},
 		Apply: func(context.Context, client.WithWatch, runtime.ApplyConfiguration, ...client.ApplyOption) error {
 			return errUnsupported
 		},
@@ -324,7 +333,7 @@ func (s *store) update(c client.Client, o client.Object, ch change) error {
 		e = old.clone()
 		statusOf(e.object).Set(status)
 	case ch.subresource != "":
-		return apierrors.NewNotFound(resourceOf(old.kind), o.GetName())
+		return errUnsupported
 	case hasStatus:
 		statusOf(e.object).Set(statusOf(old.object))
 	}
