@@ -21,7 +21,7 @@ const fluxAPI, argoAPI = "kustomize.toolkit.fluxcd.io/v1", "argoproj.io/v1alpha1
 // TestFluxManagedClustersSleep has two clusters in one Kustomization. Flux's kustomize-controller
 // runs all the time, and applies them every few seconds.
 func TestFluxManagedClustersSleep(t *testing.T) {
-	flux, err := fluxpeer.Build(t.Context(), "testenv/fluxpeer/controller") // before other tests need the processors
+	flux, err := fluxpeer.Build(t.Context(), "../support/testenv/fluxpeer/controller") // before other tests need the processors
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -32,7 +32,7 @@ func runTimeRepository(t *testing.T) (*repository, map[string]string) {
 
 // TestUnitThatIsLeftToFlux runs Flux's kustomize-controller on the new cluster. It also shows refloat verify --latest.
 func TestUnitThatIsLeftToFlux(t *testing.T) {
-	flux, err := fluxpeer.Build(t.Context(), "testenv/fluxpeer/controller") // before other tests need the processors
+	flux, err := fluxpeer.Build(t.Context(), "../support/testenv/fluxpeer/controller") // before other tests need the processors
 	if err != nil {
 		t.Fatal(err)
 	}
