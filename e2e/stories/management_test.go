@@ -25,29 +25,7 @@ import (
 
 func managementClient(t *testing.T) client.WithWatch {
 	t.Helper()
-	scheme := runtime.NewScheme()
-	if err := v1alpha1.AddToScheme(scheme); err != nil {
-		t.Fatal(err)
-	}
-	c, err := client.NewWithWatch(box.management(t), client.Options{Scheme: scheme})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return c
-}
-
-// clusterClient returns a client for Clusters on the management cluster.
-func clusterClient(t *testing.T) client.Client {
-	t.Helper()
-	scheme := runtime.NewScheme()
-	if err := controller.AddToScheme(scheme); err != nil {
-		t.Fatal(err)
-	}
-	c, err := client.New(box.management(t), client.Options{Scheme: scheme})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return c
+	return newClient(t, box.management(t))
 }
 
 // as returns a client for another user of the management cluster.
@@ -55,14 +33,16 @@ func as(t *testing.T, user string) client.Client {
 	t.Helper()
 	config := box.management(t)
 	config.Impersonate = rest.ImpersonationConfig{UserName: user, Groups: []string{"system:masters"}}
+	return newClient(t, config)
+}
+
+// newClient returns a client that knows the kinds of Kubernetes, Cluster API and Refloat.
+func newClient(t *testing.T, config *rest.Config) client.WithWatch {
+	t.Helper()
 	scheme := runtime.NewScheme()
-	if err := v1alpha1.AddToScheme(scheme); err != nil {
-		t.Fatal(err)
-	}
-	c, err := client.New(config, client.Options{Scheme: scheme})
-	if err != nil {
-		t.Fatal(err)
-	}
+	check(t, controller.AddToScheme(scheme))
+	c, err := client.NewWithWatch(config, client.Options{Scheme: scheme})
+	check(t, err)
 	return c
 }
 

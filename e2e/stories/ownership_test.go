@@ -108,7 +108,7 @@ var ownedObjects = []string{"Cluster owned (created)", "LocalControlPlane owned 
 // apply' does.
 func copiedCluster(t *testing.T, s *story) {
 	const copied = "owned-twin"
-	c := clusterClient(t)
+	c := managementClient(t)
 	cluster := &clusterv1.Cluster{}
 	if err := c.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: s.name}, cluster); err != nil {
 		t.Fatal(err)

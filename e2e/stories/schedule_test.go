@@ -87,7 +87,7 @@ func TestScheduleThroughDST(t *testing.T) {
 		return schedule, run
 	}
 
-	// The API server accepts only real names, so the test replaces the rules of two zones that nobody else uses.
+	// The API server refuses an invented time zone, so the test overwrites the rules of two real ones.
 	s.step(t, "the evening", func(t *testing.T, _ *story) {
 		through(t, "Antarctica/Troll", v1alpha1.OperationTeardown, inTheGap, afterTheGap)
 	})
