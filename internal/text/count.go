@@ -1,6 +1,9 @@
 package text
 
-import "fmt"
+import (
+	"fmt"
+	"strings"
+)
 
 // Count returns a number with a noun whose plural ends in s: "1 object", "2 objects".
 func Count(n int, noun string) string {
@@ -8,4 +11,12 @@ func Count(n int, noun string) string {
 		return "1 " + noun
 	}
 	return fmt.Sprintf("%d %ss", n, noun)
+}
+
+// List joins the first items, at most limit, and counts the others: "a, b and 3 more".
+func List(items []string, limit int, separator string) string {
+	if len(items) <= limit {
+		return strings.Join(items, separator)
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(items[:limit], separator), len(items)-limit)
 }
