@@ -22,6 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/jsonlog"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/assets"
+	"github.com/refloat-dev/refloat/providers/local/process"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 	"github.com/refloat-dev/refloat/try/workdir"
 )
@@ -226,10 +227,10 @@ func sandboxTrouble(t terminal, s sandbox.Status) error {
 		say(t.Err, "%s; then the sandbox continues", s.Disk)
 	case s.Disk != "":
 		say(t.Err, "%s; %s then", s.Disk, repair)
-	case !s.Running():
+	case !s.Components.Running():
 		say(t.Err, "some parts are not running; %s", repair)
 	}
-	if !s.Running() {
+	if !s.Components.Running() {
 		return &exitError{code: exitFailed}
 	}
 	return nil
@@ -238,7 +239,7 @@ func sandboxTrouble(t terminal, s sandbox.Status) error {
 func printSandbox(out io.Writer, s sandbox.Status) error {
 	w := tabwriter.NewWriter(out, 0, 0, 3, ' ', 0)
 	fmt.Fprintf(w, "CLUSTER\tCOMPONENT\tPID\tSTATE\tSINCE\tADDRESS\n")
-	rows := func(cluster, endpoint string, components []sandbox.Component) {
+	rows := func(cluster, endpoint string, components []process.Status) {
 		for _, c := range components {
 			pid, state, since, address := "-", "stopped", "-", ""
 			if c.Running {

@@ -170,7 +170,7 @@ func (d *backupDriller) endEarly(t *testing.T, signal os.Signal) {
 			plane = found[0]
 			status, _ = controlplane.Inspect(plane)
 		}
-		return status.Running(), nil
+		return status.Components.Running(), nil
 	})
 	if c := status.Components; len(c) != 2 || c[0].Name != "etcd" || c[1].Name != "kube-apiserver" {
 		t.Errorf("the temporary cluster runs %+v", c)

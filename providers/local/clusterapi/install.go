@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"golang.org/x/sync/errgroup"
+	"k8s.io/apiextensions-apiserver/pkg/apihelpers"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apiextensions "k8s.io/apiextensions-apiserver/pkg/client/clientset/clientset/typed/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -95,7 +96,7 @@ func install(
 			live, err = client.Update(ctx, wanted, metav1.UpdateOptions{})
 		}
 	}
-	if err != nil || established(live) {
+	if err != nil || apihelpers.IsCRDConditionTrue(live, apiextensionsv1.Established) {
 		return err
 	}
 	return awaitEstablished(ctx, client, wanted.Name)
@@ -120,21 +121,12 @@ func awaitEstablished(ctx context.Context, client apiextensions.CustomResourceDe
 			return false, fmt.Errorf("it was deleted meanwhile")
 		}
 		last = crd
-		return established(crd), nil
+		return apihelpers.IsCRDConditionTrue(crd, apiextensionsv1.Established), nil
 	})
 	if err != nil && last != nil {
 		return fmt.Errorf("wait until it is established: %w (conditions: %s)", err, conditions(last))
 	}
 	return err
-}
-
-func established(crd *apiextensionsv1.CustomResourceDefinition) bool {
-	for _, c := range crd.Status.Conditions {
-		if c.Type == apiextensionsv1.Established {
-			return c.Status == apiextensionsv1.ConditionTrue
-		}
-	}
-	return false
 }
 
 func conditions(crd *apiextensionsv1.CustomResourceDefinition) string {

@@ -3,6 +3,7 @@ package clusterapi
 import (
 	"bytes"
 	"embed"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -57,7 +58,7 @@ func (c Controller) read() (components, error) {
 	content, err := files.ReadFile("components/" + string(c.Name) + ".yaml")
 	documents := yaml.NewYAMLOrJSONDecoder(bytes.NewReader(content), 4096)
 	for err == nil {
-		var raw rawDocument
+		var raw json.RawMessage
 		if err = documents.Decode(&raw); err == nil && len(raw) > 0 {
 			err = all.add(raw)
 		}
@@ -68,16 +69,7 @@ func (c Controller) read() (components, error) {
 	return all, fmt.Errorf("read the embedded manifests of %s: %w", c.Name, err)
 }
 
-// rawDocument is one document as JSON.
-type rawDocument []byte
-
-// UnmarshalJSON keeps the document as it is.
-func (r *rawDocument) UnmarshalJSON(data []byte) error {
-	*r = append((*r)[:0], data...)
-	return nil
-}
-
-func (c *components) add(raw rawDocument) error {
+func (c *components) add(raw json.RawMessage) error {
 	var meta metav1.TypeMeta
 	if err := yaml.Unmarshal(raw, &meta); err != nil {
 		return err
@@ -96,7 +88,7 @@ func (c *components) add(raw rawDocument) error {
 	}
 }
 
-func decodeInto[T any](raw rawDocument, list *[]*T) error {
+func decodeInto[T any](raw json.RawMessage, list *[]*T) error {
 	object := new(T)
 	if err := yaml.UnmarshalStrict(raw, object); err != nil {
 		return err

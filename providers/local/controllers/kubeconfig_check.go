@@ -3,13 +3,12 @@ package controllers
 import (
 	"bytes"
 	"crypto/tls"
-	"crypto/x509"
-	"encoding/pem"
 	"errors"
 	"fmt"
 	"time"
 
 	"k8s.io/client-go/tools/clientcmd"
+	certutil "k8s.io/client-go/util/cert"
 
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
@@ -43,19 +42,12 @@ func checkClientCertificate(cert, key, authority []byte) (time.Time, error) {
 	if err != nil {
 		return time.Time{}, errors.New("its client certificate and key do not match")
 	}
-	leaf, err := x509.ParseCertificate(pair.Certificate[0])
-	if err != nil {
-		return time.Time{}, errors.New("its client certificate cannot be parsed")
-	}
-	block, _ := pem.Decode(authority)
-	if block == nil {
-		return time.Time{}, errors.New("the CA certificate is not PEM")
-	}
-	parent, err := x509.ParseCertificate(block.Bytes)
+	leaf := pair.Leaf
+	parents, err := certutil.ParseCertsPEM(authority)
 	if err != nil {
 		return time.Time{}, fmt.Errorf("the CA certificate cannot be parsed: %w", err)
 	}
-	if err := leaf.CheckSignatureFrom(parent); err != nil {
+	if err := leaf.CheckSignatureFrom(parents[0]); err != nil {
 		return time.Time{}, errors.New("its client certificate was signed by another CA")
 	}
 	return leaf.NotBefore.Add(leaf.NotAfter.Sub(leaf.NotBefore) / 2), nil

@@ -44,13 +44,6 @@ type Options struct {
 	InMemory inmemory.Hosts
 	// Driver replaces the real control planes, and then Binaries may be empty. It is for benchmarks.
 	Driver fleet.Driver
-	// Concurrency is how many objects of a kind are reconciled at the same time. 0 means 10.
-	Concurrency int
-	// ConcurrentStarts is how many control planes start at the same time. 0 means 2.
-	ConcurrentStarts int
-	// WatchFilter restricts the provider to objects with this value of the label
-	// cluster.x-k8s.io/watch-filter. Empty means all objects.
-	WatchFilter string
 	// SkipNameValidation allows a second manager with the same controllers in one process, for
 	// tests.
 	SkipNameValidation bool
@@ -77,9 +70,6 @@ func SetupWithManager(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
-	if o.Concurrency == 0 {
-		o.Concurrency = 10
-	}
 	// This client reads single Secrets by name. A cache would contain all of them.
 	direct, err := client.New(mgr.GetConfig(), client.Options{
 		HTTPClient: mgr.GetHTTPClient(), Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper(),
@@ -90,14 +80,14 @@ func SetupWithManager(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if o.Driver == nil {
 		o.Driver = &fleet.Real{Binaries: o.Binaries, Nodes: o.Nodes, AuditPolicy: o.AuditPolicy, Clock: o.Clock, Log: o.Log}
 	}
-	planes := fleet.New(fleet.Options{StateDir: o.StateDir, Concurrency: o.ConcurrentStarts, Clock: o.Clock, Log: o.Log, Driver: o.Driver})
+	planes := fleet.New(fleet.Options{StateDir: o.StateDir, Clock: o.Clock, Log: o.Log, Driver: o.Driver})
 	if err := mgr.Add(planes); err != nil {
 		return fmt.Errorf("set up the local provider: %w", err)
 	}
 	if err := setupClusters(ctx, mgr, o, planes, direct); err != nil {
 		return fmt.Errorf("set up LocalClusters: %w", err)
 	}
-	if err := setupControlPlanes(ctx, mgr, o, planes, direct); err != nil {
+	if err := setupControlPlanes(mgr, o, planes, direct); err != nil {
 		return fmt.Errorf("set up LocalControlPlanes: %w", err)
 	}
 	if o.Binaries.Providers[assets.DevInfrastructure] == "" {
@@ -108,7 +98,7 @@ func SetupWithManager(ctx context.Context, mgr ctrl.Manager, o Options) error {
 
 func (o Options) controller() controller.Options {
 	return controller.Options{
-		MaxConcurrentReconciles: o.Concurrency,
+		MaxConcurrentReconciles: 10,
 		SkipNameValidation:      ptr.To(o.SkipNameValidation),
 	}
 }
@@ -117,9 +107,7 @@ func setupClusters(ctx context.Context, mgr ctrl.Manager, o Options, planes Plan
 	log := ctrl.LoggerFrom(ctx)
 	c := mgr.GetClient()
 	return ctrl.NewControllerManagedBy(mgr).
-		For(&infrav1.LocalCluster{}, builder.WithPredicates(
-			predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, o.WatchFilter),
-			predicates.ResourceIsNotExternallyManaged(mgr.GetScheme(), log))).
+		For(&infrav1.LocalCluster{}, builder.WithPredicates(predicates.ResourceIsNotExternallyManaged(mgr.GetScheme(), log))).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(fromCluster(localClusterKind)),
 			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&controlplanev1.LocalControlPlane{}, handler.EnqueueRequestsFromMapFunc(fromSibling(c, localClusterKind))).
@@ -128,12 +116,10 @@ func setupClusters(ctx context.Context, mgr ctrl.Manager, o Options, planes Plan
 		Complete(&clusterReconciler{client: c, direct: direct, planes: planes})
 }
 
-func setupControlPlanes(ctx context.Context, mgr ctrl.Manager, o Options, planes Planes, direct client.Client) error {
-	log := ctrl.LoggerFrom(ctx)
+func setupControlPlanes(mgr ctrl.Manager, o Options, planes Planes, direct client.Client) error {
 	c := mgr.GetClient()
 	return ctrl.NewControllerManagedBy(mgr).
-		For(&controlplanev1.LocalControlPlane{}, builder.WithPredicates(
-			predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, o.WatchFilter))).
+		For(&controlplanev1.LocalControlPlane{}).
 		Owns(&corev1.Secret{}, builder.OnlyMetadata, builder.MatchEveryOwner).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(fromCluster(localControlPlaneKind)),
 			builder.WithPredicates(predicate.GenerationChangedPredicate{})).

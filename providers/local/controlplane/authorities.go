@@ -1,17 +1,15 @@
 package controlplane
 
 import (
-	"bytes"
 	"crypto"
 	"crypto/ecdsa"
 	"crypto/elliptic"
 	"crypto/rand"
+	"crypto/tls"
 	"crypto/x509"
 	"crypto/x509/pkix"
 	"encoding/pem"
-	"errors"
 	"fmt"
-	"math/big"
 	"net"
 	"time"
 
@@ -64,7 +62,7 @@ func GenerateAuthorities(name string, now time.Time) (*Authorities, error) {
 // KubeconfigFor returns a kubeconfig with a new client certificate for u. The control plane need
 // not run. The kubeconfig refers to no file or command.
 func KubeconfigFor(a *Authorities, cluster string, e Endpoint, u User, now time.Time) ([]byte, error) {
-	pair, err := a.clientPair(u, now)
+	pair, err := clientPair(a.CA, u, now)
 	if err != nil {
 		return nil, err
 	}
@@ -82,19 +80,11 @@ func KubeconfigFor(a *Authorities, cluster string, e Endpoint, u User, now time.
 	return clientcmd.Write(config)
 }
 
-func (a *Authorities) equal(b *Authorities) bool {
-	same := func(x, y Pair) bool { return bytes.Equal(x.Cert, y.Cert) && bytes.Equal(x.Key, y.Key) }
-	return same(a.CA, b.CA) && same(a.FrontProxy, b.FrontProxy) && same(a.ServiceAccount, b.ServiceAccount)
-}
-
-func (a *Authorities) clientPair(u User, now time.Time) (Pair, error) {
-	validity := u.Validity
-	if validity <= 0 {
-		validity = leafValidity
-	}
-	return sign(a.CA, &x509.Certificate{
+// clientPair returns a new client certificate for u, signed by ca.
+func clientPair(ca Pair, u User, now time.Time) (Pair, error) {
+	return sign(ca, &x509.Certificate{
 		Subject:     pkix.Name{CommonName: u.Name, Organization: u.Groups},
-		NotAfter:    now.Add(validity),
+		NotAfter:    now.Add(leafValidity),
 		KeyUsage:    x509.KeyUsageDigitalSignature,
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth},
 	}, now)
@@ -103,12 +93,7 @@ func (a *Authorities) clientPair(u User, now time.Time) (Pair, error) {
 // ProxyPair returns a new client certificate for a proxy that names its users in the headers
 // X-Remote-User and X-Remote-Group.
 func (a *Authorities) ProxyPair(now time.Time) (Pair, error) {
-	return sign(a.FrontProxy, &x509.Certificate{
-		Subject:     pkix.Name{CommonName: frontProxyName},
-		NotAfter:    now.Add(leafValidity),
-		KeyUsage:    x509.KeyUsageDigitalSignature,
-		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth},
-	}, now)
+	return clientPair(a.FrontProxy, User{Name: frontProxyName}, now)
 }
 
 // ServerPair returns a new certificate for an API server on loopback and on these addresses.
@@ -161,23 +146,18 @@ func newSigningPair() (Pair, error) {
 
 // sign returns a new key with a certificate from template, signed by ca.
 func sign(ca Pair, template *x509.Certificate, now time.Time) (Pair, error) {
-	parent, signer, err := parseAuthority(ca)
+	parent, err := tls.X509KeyPair(ca.Cert, ca.Key) // its errors never contain the key
 	if err != nil {
-		return Pair{}, err
+		return Pair{}, fmt.Errorf("read the CA: %w", err)
 	}
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return Pair{}, fmt.Errorf("create the key of %s: %w", template.Subject.CommonName, err)
 	}
-	return issue(template, parent, key, signer, now)
+	return issue(template, parent.Leaf, key, parent.PrivateKey, now)
 }
 
-func issue(template, parent *x509.Certificate, key *ecdsa.PrivateKey, signer crypto.Signer, now time.Time) (Pair, error) {
-	serial, err := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 127))
-	if err != nil {
-		return Pair{}, fmt.Errorf("create a serial number: %w", err)
-	}
-	template.SerialNumber = serial
+func issue(template, parent *x509.Certificate, key *ecdsa.PrivateKey, signer crypto.PrivateKey, now time.Time) (Pair, error) {
 	template.NotBefore = now.Add(-clockSkew)
 	der, err := x509.CreateCertificate(rand.Reader, template, parent, key.Public(), signer)
 	if err != nil {
@@ -196,48 +176,4 @@ func encodeKey(key crypto.Signer) ([]byte, error) {
 		return nil, fmt.Errorf("encode a private key: %w", err)
 	}
 	return pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der}), nil
-}
-
-// parseAuthority parses a certificate and its key. Errors never contain the key.
-func parseAuthority(p Pair) (*x509.Certificate, crypto.Signer, error) {
-	block, _ := pem.Decode(p.Cert)
-	if block == nil {
-		return nil, nil, errors.New("CA: the certificate is not PEM")
-	}
-	cert, err := x509.ParseCertificate(block.Bytes)
-	if err != nil {
-		return nil, nil, fmt.Errorf("CA: %w", err)
-	}
-	key, err := parseKey(p.Key)
-	if err != nil {
-		return nil, nil, fmt.Errorf("CA %s: %w", cert.Subject.CommonName, err)
-	}
-	public, ok := key.Public().(interface{ Equal(crypto.PublicKey) bool })
-	if !ok || !public.Equal(cert.PublicKey) {
-		return nil, nil, fmt.Errorf("CA %s: the key does not belong to the certificate", cert.Subject.CommonName)
-	}
-	return cert, key, nil
-}
-
-// parseKey parses a private key in one of the three usual PEM formats.
-func parseKey(data []byte) (crypto.Signer, error) {
-	block, _ := pem.Decode(data)
-	if block == nil {
-		return nil, errors.New("the private key is not PEM")
-	}
-	if key, err := x509.ParseECPrivateKey(block.Bytes); err == nil {
-		return key, nil
-	}
-	if key, err := x509.ParsePKCS1PrivateKey(block.Bytes); err == nil {
-		return key, nil
-	}
-	key, err := x509.ParsePKCS8PrivateKey(block.Bytes)
-	if err != nil {
-		return nil, errors.New("unknown format of the private key; use PKCS#8, SEC 1 or PKCS#1")
-	}
-	signer, ok := key.(crypto.Signer)
-	if !ok {
-		return nil, errors.New("the private key cannot sign")
-	}
-	return signer, nil
 }

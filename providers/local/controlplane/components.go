@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"runtime"
 	"strconv"
-	"strings"
 
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
@@ -208,5 +207,5 @@ func digest(parts ...[]byte) string {
 		h.Write([]byte(strconv.Itoa(len(p)) + ":"))
 		h.Write(p)
 	}
-	return strings.ToLower(hex.EncodeToString(h.Sum(nil)))
+	return hex.EncodeToString(h.Sum(nil))
 }

@@ -111,7 +111,7 @@ func TestTwoWorkloadPlanesAtOnce(t *testing.T) {
 	}
 	for _, o := range []controlplane.Options{first, second} {
 		status, err := controlplane.Inspect(o.Dir)
-		if err != nil || !status.Running() || len(status.Components) != 5 {
+		if err != nil || !status.Components.Running() || len(status.Components) != 5 {
 			t.Errorf("%s: %+v, %v", o.Name, status, err)
 		}
 	}

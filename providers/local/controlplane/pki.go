@@ -1,8 +1,6 @@
 package controlplane
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,6 +8,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"reflect"
 	"time"
 
 	"github.com/refloat-dev/refloat/providers/local/process"
@@ -21,10 +20,6 @@ const (
 	// renewBefore is the remaining lifetime at which the next start renews a certificate.
 	renewBefore = 60 * 24 * time.Hour
 )
-
-// leavesForm must change when the output of issue changes, so that existing control planes get new
-// certificates.
-const leavesForm = "3"
 
 // Identities of the components. kwok acts for every kubelet, so it needs administrator rights. A
 // separate role would be an object in the cluster that is in no repository. The controllers share
@@ -61,7 +56,7 @@ func (k pki) authorities(name string, wanted *Authorities, now time.Time) (*Auth
 		if wanted, err = GenerateAuthorities(name, now); err != nil {
 			return nil, err
 		}
-	case kept != nil && wanted.equal(kept):
+	case reflect.DeepEqual(wanted, kept):
 		return kept, nil
 	}
 	data, err := json.Marshal(wanted)
@@ -100,10 +95,13 @@ func (k pki) load(path string) (*Authorities, error) {
 // match the CA keys or the endpoint. It returns a digest that changes with them.
 func (k pki) issue(a *Authorities, cluster string, e Endpoint, now time.Time) (string, error) {
 	stamp := filepath.Join(k.dir, "leaves.json")
-	digest := leavesDigest(a, cluster, e)
+	inputs := digest(
+		a.CA.Cert, a.CA.Key, a.FrontProxy.Cert, a.FrontProxy.Key, a.ServiceAccount.Cert, a.ServiceAccount.Key,
+		[]byte(cluster), []byte(e.String()),
+	)
 	if data, err := os.ReadFile(stamp); err == nil {
 		var have leaves
-		if json.Unmarshal(data, &have) == nil && have.Digest == digest && have.NotAfter.Sub(now) > renewBefore {
+		if json.Unmarshal(data, &have) == nil && have.Digest == inputs && have.NotAfter.Sub(now) > renewBefore {
 			return leavesVersion(have), nil
 		}
 	}
@@ -118,7 +116,7 @@ func (k pki) issue(a *Authorities, cluster string, e Endpoint, now time.Time) (s
 	}
 	// This file is written last. If it is missing after a crash, all certificates are created
 	// again.
-	made := leaves{Digest: digest, NotAfter: now.Add(leafValidity).UTC().Truncate(time.Second)}
+	made := leaves{Digest: inputs, NotAfter: now.Add(leafValidity).UTC().Truncate(time.Second)}
 	data, err := json.Marshal(made)
 	if err != nil {
 		return "", err
@@ -135,7 +133,7 @@ func (k pki) files(a *Authorities, cluster string, e Endpoint, now time.Time) (m
 	if err != nil {
 		return nil, err
 	}
-	toKubelets, err := a.clientPair(User{Name: "kube-apiserver-kubelet-client", Groups: Admin.Groups}, now)
+	toKubelets, err := clientPair(a.CA, User{Name: "kube-apiserver-kubelet-client", Groups: Admin.Groups}, now)
 	if err != nil {
 		return nil, err
 	}
@@ -155,18 +153,6 @@ func (k pki) files(a *Authorities, cluster string, e Endpoint, now time.Time) (m
 		}
 	}
 	return files, nil
-}
-
-func leavesDigest(a *Authorities, cluster string, e Endpoint) string {
-	h := sha256.New()
-	for _, part := range [][]byte{
-		a.CA.Cert, a.CA.Key, a.FrontProxy.Cert, a.FrontProxy.Key,
-		a.ServiceAccount.Cert, a.ServiceAccount.Key, []byte(cluster), []byte(e.String()), []byte(leavesForm),
-	} {
-		fmt.Fprintf(h, "%d:", len(part))
-		h.Write(part)
-	}
-	return hex.EncodeToString(h.Sum(nil))
 }
 
 func leavesVersion(l leaves) string { return l.Digest + "@" + l.NotAfter.Format(time.RFC3339) }

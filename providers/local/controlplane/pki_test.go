@@ -52,7 +52,7 @@ func TestCertificateUsages(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	client, err := a.clientPair(Admin, testTime)
+	client, err := clientPair(a.CA, Admin, testTime)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -85,7 +85,7 @@ func TestCertificateUsages(t *testing.T) {
 }
 
 func TestKubeconfigIsSelfContained(t *testing.T) {
-	data, err := KubeconfigFor(testAuthorities(t), "c1", testEndpoint, User{Name: "ann", Validity: time.Hour}, testTime)
+	data, err := KubeconfigFor(testAuthorities(t), "c1", testEndpoint, User{Name: "ann"}, testTime)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -96,7 +96,7 @@ func TestKubeconfigIsSelfContained(t *testing.T) {
 	if config.Host != "https://127.0.0.1:20001" || config.CertFile != "" || config.KeyFile != "" || config.CAFile != "" {
 		t.Errorf("got %+v", config.Host)
 	}
-	if end := certificate(t, config.CertData).NotAfter; !end.Equal(testTime.Add(time.Hour)) {
+	if end := certificate(t, config.CertData).NotAfter; !end.Equal(testTime.Add(leafValidity)) {
 		t.Errorf("the certificate expires at %s", end)
 	}
 }

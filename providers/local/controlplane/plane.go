@@ -94,7 +94,7 @@ func (p *Plane) ready(ctx context.Context, client *http.Client, query string) er
 }
 
 func adminConfig(a *Authorities, e Endpoint, c clock.PassiveClock) (*rest.Config, error) {
-	pair, err := a.clientPair(Admin, c.Now())
+	pair, err := clientPair(a.CA, Admin, c.Now())
 	if err != nil {
 		return nil, err
 	}

@@ -144,7 +144,11 @@ func (r registry) reserve(ctx context.Context, dir string, had int, free func(in
 	if err != nil {
 		return 0, err
 	}
-	if err := r.forget(taken); err != nil {
+	deleted := func(owner string) bool {
+		_, err := os.Stat(owner)
+		return errors.Is(err, fs.ErrNotExist)
+	}
+	if err := r.remove(taken, deleted); err != nil {
 		return 0, err
 	}
 	for port, owner := range taken {
@@ -175,14 +179,8 @@ func (r registry) release(ctx context.Context, dir string) error {
 	if err != nil {
 		return err
 	}
-	for port, owner := range taken {
-		if owner != dir {
-			continue
-		}
-		if err := os.Remove(r.file(port)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return fmt.Errorf("release port %d: %w", port, err)
-		}
-		delete(taken, port)
+	if err := r.remove(taken, func(owner string) bool { return owner == dir }); err != nil {
+		return err
 	}
 	if len(taken) > 0 {
 		return nil
@@ -192,10 +190,10 @@ func (r registry) release(ctx context.Context, dir string) error {
 	return os.RemoveAll(r.dir)
 }
 
-// forget removes the reservations of directories that no longer exist.
-func (r registry) forget(taken map[int]string) error {
+// remove removes the reservations of the chosen directories from the registry and from taken.
+func (r registry) remove(taken map[int]string, chosen func(owner string) bool) error {
 	for port, owner := range taken {
-		if _, err := os.Stat(owner); !errors.Is(err, fs.ErrNotExist) {
+		if !chosen(owner) {
 			continue
 		}
 		if err := os.Remove(r.file(port)); err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -7,6 +7,7 @@ import (
 	"os"
 	"time"
 
+	"github.com/go-logr/logr"
 	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
@@ -28,26 +29,47 @@ func (p *Plane) Run(ctx context.Context) error {
 // keep keeps one component running.
 func (p *Plane) keep(ctx context.Context, name string) error {
 	log := p.options.Log.WithValues("plane", p.options.Name, "component", name)
-	retry := delay{backoff: p.options.Backoff, clock: p.options.Clock}
-	for {
-		began := p.options.Clock.Now()
+	return KeepRunning(ctx, p.options.Clock, log, func() error {
 		r, started, err := p.ensure(ctx, name)
-		if err == nil {
-			if started {
-				log.Info("Started a component", "pid", r.PID)
-			}
-			err = ended(ctx, r)
+		if err != nil {
+			return fmt.Errorf("control plane %s: %w", p.options.Name, err)
 		}
+		if started {
+			log.Info("Started a component", "pid", r.PID)
+		}
+		return ended(ctx, r)
+	})
+}
+
+// The pause before a restart doubles from firstPause to longestPause. It is firstPause again after a component has run
+// for longer than longestPause.
+const (
+	firstPause   = 250 * time.Millisecond
+	longestPause = 10 * time.Second
+)
+
+// KeepRunning calls run again, after a pause, whenever it returns. It returns nil when ctx ends, and the error of run
+// if that is ErrStopped.
+func KeepRunning(ctx context.Context, c clock.Clock, log logr.Logger, run func() error) error {
+	pause := firstPause
+	for {
+		began := c.Now()
+		err := run()
 		switch {
 		case ctx.Err() != nil:
 			return nil
 		case errors.Is(err, ErrStopped):
-			return fmt.Errorf("control plane %s: %w", p.options.Name, ErrStopped)
+			return err
+		case c.Since(began) > longestPause:
+			pause = firstPause
 		}
-		log.Info("A component ended and will be restarted", "reason", err.Error())
-		if !retry.wait(ctx, p.options.Clock.Since(began)) {
+		log.Info("A component ended and will be restarted", "after", pause.String(), "reason", fmt.Sprint(err))
+		select {
+		case <-c.After(pause):
+		case <-ctx.Done():
 			return nil
 		}
+		pause = min(2*pause, longestPause)
 	}
 }
 
@@ -74,35 +96,6 @@ func (p *Plane) turn(ctx context.Context, name string) error {
 	})
 }
 
-// delay is the current state of a Backoff.
-type delay struct {
-	backoff Backoff
-	clock   clock.WithTicker
-	next    time.Duration
-}
-
-// after returns the pause after an attempt that lasted for lived.
-func (d *delay) after(lived time.Duration) time.Duration {
-	if d.next == 0 || lived > d.backoff.Limit {
-		d.next = d.backoff.First
-	}
-	now := d.next
-	d.next = min(2*d.next, d.backoff.Limit)
-	return now
-}
-
-// wait waits for the pause and reports whether to continue.
-func (d *delay) wait(ctx context.Context, lived time.Duration) bool {
-	timer := d.clock.NewTimer(d.after(lived))
-	defer timer.Stop()
-	select {
-	case <-timer.C():
-		return true
-	case <-ctx.Done():
-		return false
-	}
-}
-
 // Inspect returns the status of the control plane in dir from its records, without a request. It
 // returns fs.ErrNotExist if there is none.
 func Inspect(dir string) (Status, error) {
@@ -112,11 +105,7 @@ func Inspect(dir string) (Status, error) {
 	}
 	status := Status{Name: s.Name, Role: s.Role, Endpoint: s.Endpoint}
 	for _, name := range componentsOf(s.Role) {
-		c := Component{Name: name, LogPath: process.LogPath(dir, name)}
-		if r, err := process.Find(dir, name); err == nil {
-			c.PID, c.Running, c.Since = r.PID, true, r.StartedAt
-		}
-		status.Components = append(status.Components, c)
+		status.Components = append(status.Components, process.Inspect(dir, name))
 	}
 	return status, nil
 }

@@ -7,27 +7,38 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	"github.com/go-logr/logr"
 	"github.com/google/go-cmp/cmp"
-	clocktesting "k8s.io/utils/clock/testing"
+	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/providers/local/assets"
 )
 
-func TestDelay(t *testing.T) {
-	d := delay{backoff: Backoff{First: time.Second, Limit: 5 * time.Second}, clock: clocktesting.NewFakeClock(testTime)}
-	var got []time.Duration
-	for _, lived := range []time.Duration{0, 0, 0, 0, 0, time.Minute, 0} {
-		got = append(got, d.after(lived))
-	}
-	var want []time.Duration
-	for _, seconds := range []float64{1, 2, 4, 5, 5, 1, 2} {
-		want = append(want, time.Duration(seconds*float64(time.Second)))
-	}
-	if diff := cmp.Diff(want, got); diff != "" {
-		t.Error(diff)
-	}
+func TestKeepRunning(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var pauses []float64
+		ended := time.Now()
+		err := KeepRunning(t.Context(), clock.RealClock{}, logr.Discard(), func() error {
+			pauses = append(pauses, time.Since(ended).Seconds())
+			switch len(pauses) {
+			case 9:
+				time.Sleep(time.Minute) //nolint:forbidigo // the clock of synctest
+			case 11:
+				return ErrStopped
+			}
+			ended = time.Now()
+			return errors.New("crashed")
+		})
+		if !errors.Is(err, ErrStopped) {
+			t.Errorf("got %v, want ErrStopped", err)
+		}
+		if diff := cmp.Diff([]float64{0, 0.25, 0.5, 1, 2, 4, 8, 10, 10, 0.25, 0.5}, pauses); diff != "" {
+			t.Error(diff)
+		}
+	})
 }
 
 func TestOnlyTheAPIServerListensAndOnlyOnLoopback(t *testing.T) {

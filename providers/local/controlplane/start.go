@@ -55,9 +55,6 @@ func (o *Options) complete() error {
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
-	if o.Backoff == (Backoff{}) {
-		o.Backoff = Backoff{First: 250 * time.Millisecond, Limit: 10 * time.Second}
-	}
 	return nil
 }
 

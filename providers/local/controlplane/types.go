@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"net"
 	"strconv"
-	"time"
 
 	"github.com/go-logr/logr"
 	"k8s.io/utils/clock"
@@ -50,8 +49,6 @@ func (e Endpoint) address() string { return net.JoinHostPort(e.Host, strconv.Ito
 type User struct {
 	Name   string
 	Groups []string
-	// Validity is the lifetime of the certificate. Zero means one year.
-	Validity time.Duration
 }
 
 // Admin has all rights, because authorization is skipped for its group.
@@ -82,44 +79,17 @@ type Options struct {
 	// GOGC is the garbage collection target of the components in percent. 0 means that of this
 	// process. Higher values use less processor time and more memory.
 	GOGC int
-	// Backoff sets the pauses between restarts of a component that keeps ending.
-	Backoff Backoff
-	Log     logr.Logger
+	Log  logr.Logger
 	// Clock is the real clock if nil.
 	Clock clock.WithTicker
 }
 
-// Backoff is a pause that doubles from First to Limit. It restarts at First after a component has
-// run for longer than Limit. The zero value means 250 ms to 10 s.
-type Backoff struct {
-	First, Limit time.Duration
-}
-
 // Status is the status of a control plane, from the records in its directory.
 type Status struct {
-	Name       string      `json:"name"`
-	Role       Role        `json:"role"`
-	Endpoint   Endpoint    `json:"endpoint"`
-	Components []Component `json:"components"`
-}
-
-// Running reports whether every component runs.
-func (s Status) Running() bool {
-	for _, c := range s.Components {
-		if !c.Running {
-			return false
-		}
-	}
-	return len(s.Components) > 0
-}
-
-// Component is one process of a control plane.
-type Component struct {
-	Name    string    `json:"name"`
-	PID     int       `json:"pid,omitempty"`
-	Running bool      `json:"running"`
-	Since   time.Time `json:"since,omitzero"`
-	LogPath string    `json:"logPath"`
+	Name       string           `json:"name"`
+	Role       Role             `json:"role"`
+	Endpoint   Endpoint         `json:"endpoint"`
+	Components process.Statuses `json:"components"`
 }
 
 // ComponentError means that a component ended unexpectedly.

@@ -41,7 +41,7 @@ const (
 // nameForm restricts names to valid file names.
 var nameForm = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,62}$`)
 
-// Spec describes a process to run.
+// Spec describes a process to run. Its working directory is the one that has its record.
 type Spec struct {
 	// Name of the process. It is unique in its directory.
 	Name string
@@ -51,8 +51,6 @@ type Spec struct {
 	Args []string
 	// Env is the environment of the child. This package adds its marks.
 	Env []string
-	// WorkDir is the working directory. The default is the directory of the process.
-	WorkDir string
 	// Inputs represents everything that the process reads when it starts, such as a digest of its
 	// configuration files. If it changes, the process is replaced.
 	Inputs string
@@ -63,7 +61,7 @@ func (s Spec) digest() string {
 	h := sha256.New()
 	// Another target of the garbage collector is not worth a restart.
 	env := slices.DeleteFunc(slices.Clone(s.Env), func(v string) bool { return strings.HasPrefix(v, "GOGC=") })
-	for _, list := range [][]string{{s.Path, s.WorkDir, s.Inputs}, s.Args, env} {
+	for _, list := range [][]string{{s.Path, s.Inputs}, s.Args, env} {
 		fmt.Fprintf(h, "%d\n", len(list))
 		for _, item := range list {
 			fmt.Fprintf(h, "%d:%s", len(item), item)

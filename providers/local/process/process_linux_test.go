@@ -423,12 +423,12 @@ func TestParseStat(t *testing.T) {
 func TestRecordsSurviveJSON(t *testing.T) {
 	dir := directory(t)
 	r := mustStart(t, dir, spec("child", "child"), true)
-	records, err := List(dir)
-	if err != nil || len(records) != 1 {
-		t.Fatalf("%v, %v", records, err)
+	found, err := Find(dir, "child")
+	if err != nil {
+		t.Fatal(err)
 	}
 	want, _ := json.Marshal(r)
-	got, _ := json.Marshal(records[0])
+	got, _ := json.Marshal(found)
 	if string(got) != string(want) {
 		t.Fatalf("got %s\nwant %s", got, want)
 	}

@@ -7,8 +7,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
-	"strings"
 )
 
 // maxRecord is the maximum size of a record file. Records have about a tenth of it.
@@ -85,48 +83,6 @@ func readRecord(dir, name string) (Record, error) {
 	}
 	r.Dir = dir
 	return r, nil
-}
-
-// removeRecord removes the record of the process called name.
-func removeRecord(dir, name string) error {
-	err := os.Remove(recordPath(dir, name))
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	return err
-}
-
-// List returns the records of dir, sorted by name. The list is empty if dir has none or does not
-// exist.
-func List(dir string) ([]Record, error) {
-	dir, err := Canonical(dir)
-	if err != nil {
-		return nil, err
-	}
-	entries, err := os.ReadDir(filepath.Join(dir, recordDir))
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("list process records: %w", err)
-	}
-	var records []Record
-	for _, e := range entries {
-		name, ok := strings.CutSuffix(e.Name(), ".json")
-		if !ok || strings.HasPrefix(name, ".") {
-			continue
-		}
-		r, err := readRecord(dir, name)
-		if errors.Is(err, fs.ErrNotExist) {
-			continue
-		}
-		if err != nil {
-			return nil, err
-		}
-		records = append(records, r)
-	}
-	slices.SortFunc(records, func(a, b Record) int { return strings.Compare(a.Name, b.Name) })
-	return records, nil
 }
 
 // Find returns the running process called name in dir, or ErrNotRunning.

@@ -54,8 +54,8 @@ func Start(ctx context.Context, dir string, spec Spec, now time.Time) (Record, b
 	return r, err == nil, err
 }
 
-// StopAll stops every process of dir, with or without a record, and removes the records. The groups
-// are stopped one after the other, then all processes without a group. dir need not exist any more.
+// StopAll stops every process of dir, with or without a record. The groups are stopped one after the
+// other, then all processes without a group. dir need not exist any more. The records stay, as after a crash.
 //
 // The caller must ensure that no process is started for dir meanwhile.
 func StopAll(ctx context.Context, dir string, grace time.Duration, groups ...[]string) error {
@@ -68,19 +68,7 @@ func StopAll(ctx context.Context, dir string, grace time.Duration, groups ...[]s
 			return err
 		}
 	}
-	if err := stopMarked(ctx, dir, grace, func(Record) bool { return true }); err != nil {
-		return err
-	}
-	records, err := List(dir)
-	if err != nil {
-		return err
-	}
-	for _, r := range records {
-		if err := removeRecord(dir, r.Name); err != nil {
-			return fmt.Errorf("remove the record of %s: %w", r.Name, err)
-		}
-	}
-	return nil
+	return stopMarked(ctx, dir, grace, func(Record) bool { return true })
 }
 
 // StopBelow kills every process of dir and of the directories below it. The directories need not
@@ -140,14 +128,11 @@ func launch(dir string, spec Spec, now time.Time) (Record, error) {
 		return Record{}, err
 	}
 	cmd := &exec.Cmd{
-		Path: spec.Path, Args: spec.Args, Dir: spec.WorkDir,
+		Path: spec.Path, Args: spec.Args, Dir: dir,
 		Env: append(unmarked(spec.Env), envDir+"="+dir, envName+"="+spec.Name, envToken+"="+r.Token),
 		// The log is a file, not a pipe, so that the child does not depend on this process.
 		Stdout: log, Stderr: log,
 		SysProcAttr: &syscall.SysProcAttr{Setsid: true},
-	}
-	if cmd.Dir == "" {
-		cmd.Dir = dir
 	}
 	if err := cmd.Start(); err != nil {
 		return Record{}, fmt.Errorf("start %s: %w", spec.Name, err)

@@ -108,7 +108,7 @@ func onSmallDisk(t *testing.T, root string) {
 	}
 	eventually(t, "every part", func() bool {
 		status, err := Inspect(dir)
-		return err == nil && status.Running() && status.Disk == ""
+		return err == nil && status.Components.Running() && status.Disk == ""
 	})
 
 	// The second Down has no processes to stop, so nothing frees space before it writes.

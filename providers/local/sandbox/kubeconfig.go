@@ -2,11 +2,10 @@ package sandbox
 
 import (
 	"bytes"
-	"crypto/x509"
-	"encoding/pem"
 	"time"
 
 	"k8s.io/client-go/tools/clientcmd"
+	certutil "k8s.io/client-go/util/cert"
 
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/providers/local/process"
@@ -32,13 +31,9 @@ func keepKubeconfig(path string, plane *controlplane.Plane, user controlplane.Us
 
 // validUntil returns the end of a certificate's validity, or the zero time if it cannot be parsed.
 func validUntil(certificate []byte) time.Time {
-	block, _ := pem.Decode(certificate)
-	if block == nil {
-		return time.Time{}
-	}
-	parsed, err := x509.ParseCertificate(block.Bytes)
+	parsed, err := certutil.ParseCertsPEM(certificate)
 	if err != nil {
 		return time.Time{}
 	}
-	return parsed.NotAfter
+	return parsed[0].NotAfter
 }

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"io/fs"
 	"slices"
-	"time"
 
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/providers/local/process"
@@ -15,42 +14,23 @@ type Status struct {
 	Dir        string `json:"dir"`
 	Kubeconfig string `json:"kubeconfig"`
 	// Endpoint of the API server of the management cluster.
-	Endpoint   string      `json:"endpoint,omitempty"`
-	Components []Component `json:"components"`
-	Clusters   []Cluster   `json:"clusters"`
+	Endpoint   string           `json:"endpoint,omitempty"`
+	Components process.Statuses `json:"components"`
+	Clusters   []Cluster        `json:"clusters"`
 	// Disk is a message if the disk has too little free space. Otherwise, it is empty.
 	Disk string `json:"disk,omitempty"`
 }
 
 // Supervised reports whether the supervisor runs.
 func (s Status) Supervised() bool {
-	return slices.ContainsFunc(s.Components, func(c Component) bool { return c.Name == Supervisor && c.Running })
-}
-
-// Component is one process.
-type Component struct {
-	Name    string    `json:"name"`
-	PID     int       `json:"pid,omitempty"`
-	Running bool      `json:"running"`
-	Since   time.Time `json:"since,omitzero"`
-	Log     string    `json:"log"`
+	return slices.ContainsFunc(s.Components, func(c process.Status) bool { return c.Name == Supervisor && c.Running })
 }
 
 // Cluster is a cluster of the local provider.
 type Cluster struct {
-	Name       string      `json:"name"`
-	Endpoint   string      `json:"endpoint"`
-	Components []Component `json:"components"`
-}
-
-// Running reports whether every process of the management cluster runs.
-func (s Status) Running() bool {
-	for _, c := range s.Components {
-		if !c.Running {
-			return false
-		}
-	}
-	return len(s.Components) > 0
+	Name       string           `json:"name"`
+	Endpoint   string           `json:"endpoint"`
+	Components process.Statuses `json:"components"`
 }
 
 // Inspect returns the status of the sandbox in dir, or ErrNone.
@@ -73,11 +53,7 @@ func Inspect(dir string) (Status, error) {
 		names = append(names, string(c.Name))
 	}
 	for _, name := range names {
-		c := Component{Name: name, Log: process.LogPath(dir, name)}
-		if r, err := process.Find(dir, name); err == nil {
-			c.PID, c.Running, c.Since = r.PID, true, r.StartedAt
-		}
-		s.Components = append(s.Components, c)
+		s.Components = append(s.Components, process.Inspect(dir, name))
 	}
 	plane, err := controlplane.Inspect(l.management())
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -85,7 +61,7 @@ func Inspect(dir string) (Status, error) {
 	}
 	if err == nil {
 		s.Endpoint = plane.Endpoint.String()
-		s.Components = append(s.Components, componentsOf(plane)...)
+		s.Components = append(s.Components, plane.Components...)
 	}
 	planes, err := l.clusterPlanes()
 	if err != nil {
@@ -94,16 +70,8 @@ func Inspect(dir string) (Status, error) {
 	for _, dir := range planes {
 		// A cluster can be deleted meanwhile.
 		if p, err := controlplane.Inspect(dir); err == nil {
-			s.Clusters = append(s.Clusters, Cluster{Name: p.Name, Endpoint: p.Endpoint.String(), Components: componentsOf(p)})
+			s.Clusters = append(s.Clusters, Cluster{Name: p.Name, Endpoint: p.Endpoint.String(), Components: p.Components})
 		}
 	}
 	return s, nil
-}
-
-func componentsOf(p controlplane.Status) []Component {
-	var all []Component
-	for _, c := range p.Components {
-		all = append(all, Component{Name: c.Name, PID: c.PID, Running: c.Running, Since: c.Since, Log: c.LogPath})
-	}
-	return all
 }

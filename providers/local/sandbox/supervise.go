@@ -2,9 +2,6 @@ package sandbox
 
 import (
 	"context"
-	"errors"
-	"fmt"
-	"time"
 
 	"github.com/go-logr/logr"
 	"golang.org/x/sync/errgroup"
@@ -12,12 +9,6 @@ import (
 
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/providers/local/process"
-)
-
-// The pause before a part is restarted. It doubles until a part runs for longer than the limit.
-const (
-	firstDelay = 250 * time.Millisecond
-	lastDelay  = 30 * time.Second
 )
 
 // Supervise restarts the parts of the sandbox in dir until ctx ends. Then it leaves them running.
@@ -32,7 +23,7 @@ func Supervise(ctx context.Context, dir string, log logr.Logger) error {
 	}
 	group, ctx := errgroup.WithContext(ctx)
 	group.Go(func() error {
-		return p.keep(ctx, "management", func(ctx context.Context) error {
+		return controlplane.KeepRunning(ctx, p.clock, log.WithValues("part", "management"), func() error {
 			plane, err := controlplane.Start(ctx, p.management())
 			if err != nil {
 				return err
@@ -46,7 +37,7 @@ func Supervise(ctx context.Context, dir string, log logr.Logger) error {
 	}
 	for name, describe := range all {
 		group.Go(func() error {
-			return p.keep(ctx, name, func(ctx context.Context) error { return p.run(ctx, describe) })
+			return controlplane.KeepRunning(ctx, p.clock, log.WithValues("part", name), func() error { return p.run(ctx, describe) })
 		})
 	}
 	return group.Wait()
@@ -67,31 +58,4 @@ func (p parts) run(ctx context.Context, describe func(context.Context) (part, er
 		return err
 	}
 	return controlplane.Ended(r)
-}
-
-// keep calls run repeatedly until ctx ends or the sandbox is stopped.
-func (p parts) keep(ctx context.Context, name string, run func(context.Context) error) error {
-	delay := firstDelay
-	for {
-		began := p.clock.Now()
-		err := run(ctx)
-		switch {
-		case ctx.Err() != nil:
-			return nil
-		case errors.Is(err, controlplane.ErrStopped):
-			return fmt.Errorf("%s: %w", name, err)
-		}
-		if p.clock.Since(began) > lastDelay {
-			delay = firstDelay
-		}
-		p.log.Info("A part ended and will be restarted", "part", name, "after", delay.String(), "reason", fmt.Sprint(err))
-		timer := p.clock.NewTimer(delay)
-		select {
-		case <-timer.C():
-		case <-ctx.Done():
-			timer.Stop()
-			return nil
-		}
-		delay = min(2*delay, lastDelay)
-	}
 }

@@ -7,7 +7,6 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"time"
 
@@ -274,7 +273,7 @@ func (l layout) stop(ctx context.Context, name string, grace time.Duration) erro
 // digestOf returns the digest of a file, or "" if it cannot be read.
 func digestOf(path string) string {
 	data, err := os.ReadFile(path)
-	if errors.Is(err, fs.ErrNotExist) || err != nil {
+	if err != nil {
 		return ""
 	}
 	sum := sha256.Sum256(data)

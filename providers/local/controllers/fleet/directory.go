@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
+	"github.com/refloat-dev/refloat/providers/local/process"
 )
 
 // authorityFile is next to the directory of a control plane and contains a digest of its CA. It
@@ -64,7 +65,7 @@ func (f *Fleet) claim(key types.NamespacedName, authorities *controlplane.Author
 	have, err := os.ReadFile(path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return writeFile(path, want+"\n")
+		return process.WriteFile(path, []byte(want+"\n"))
 	case err != nil:
 		return fmt.Errorf("read the owner of the data of cluster %s: %w", key, err)
 	case strings.TrimSpace(string(have)) != want:
@@ -92,17 +93,5 @@ func (f *Fleet) served(key types.NamespacedName) bool {
 }
 
 func (f *Fleet) rememberServed(key types.NamespacedName) error {
-	return writeFile(filepath.Join(f.directory(key), servedFile), "")
-}
-
-// writeFile replaces a file atomically.
-func writeFile(path, content string) error {
-	next := path + ".next"
-	if err := os.WriteFile(next, []byte(content), 0o600); err != nil {
-		return fmt.Errorf("write %s: %w", next, err)
-	}
-	if err := os.Rename(next, path); err != nil {
-		return fmt.Errorf("replace %s: %w", path, err)
-	}
-	return nil
+	return process.WriteFile(filepath.Join(f.directory(key), servedFile), nil)
 }

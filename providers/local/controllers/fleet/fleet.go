@@ -12,7 +12,6 @@ import (
 	"errors"
 	"fmt"
 	"sync"
-	"time"
 
 	"github.com/go-logr/logr"
 	"golang.org/x/sync/semaphore"
@@ -80,27 +79,9 @@ type Options struct {
 	// Concurrency is how many control planes start at the same time. 0 means 2. Each start uses a
 	// processor for some seconds.
 	Concurrency int
-	// StartTimeout is the time limit of one start. 0 means 2 minutes.
-	StartTimeout time.Duration
-	// ProbeInterval is the time between two probes of a running control plane. 0 means 2 s.
-	ProbeInterval time.Duration
-	// RetryFirst and RetryLimit are the first and the longest pause after a failed start. The pause
-	// doubles each time. 0 means 1 s and 30 s.
-	RetryFirst, RetryLimit time.Duration
 	// Clock is the real clock if nil.
 	Clock clock.WithTicker
 	Log   logr.Logger
-}
-
-func (o *Options) complete() {
-	o.Concurrency = cmp.Or(o.Concurrency, 2)
-	o.StartTimeout = cmp.Or(o.StartTimeout, 2*time.Minute)
-	o.ProbeInterval = cmp.Or(o.ProbeInterval, 2*time.Second)
-	o.RetryFirst = cmp.Or(o.RetryFirst, time.Second)
-	o.RetryLimit = cmp.Or(o.RetryLimit, 30*time.Second)
-	if o.Clock == nil {
-		o.Clock = clock.RealClock{}
-	}
 }
 
 // Fleet runs control planes. Their keys are namespace and name of the Cluster.
@@ -119,7 +100,10 @@ type Fleet struct {
 
 // New returns a fleet without control planes. End it with Start or Close.
 func New(o Options) *Fleet {
-	o.complete()
+	o.Concurrency = cmp.Or(o.Concurrency, 2)
+	if o.Clock == nil {
+		o.Clock = clock.RealClock{}
+	}
 	ctx, cancel := context.WithCancel(context.Background())
 	return &Fleet{
 		options: o, ctx: ctx, cancel: cancel,

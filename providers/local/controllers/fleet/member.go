@@ -13,8 +13,16 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
 
-// probeTimeout is the time limit of one probe.
-const probeTimeout = 5 * time.Second
+const (
+	// startTimeout is the time limit of one start.
+	startTimeout = 2 * time.Minute
+	// probeInterval is the time between two probes of a running control plane, and probeTimeout the time limit of one.
+	probeInterval = 2 * time.Second
+	probeTimeout  = 5 * time.Second
+	// The pause after a failed start doubles from firstPause to longestPause.
+	firstPause   = time.Second
+	longestPause = 30 * time.Second
+)
 
 // member is one control plane of the fleet, with the goroutine that starts and supervises it.
 type member struct {
@@ -42,7 +50,7 @@ func newMember(f *Fleet, key types.NamespacedName, want Want) *member {
 // run starts the control plane, with retries, and supervises it.
 func (m *member) run() {
 	defer m.cancel()
-	pause := m.fleet.options.RetryFirst
+	pause := firstPause
 	for {
 		err := m.startAndServe()
 		if m.ctx.Err() != nil {
@@ -54,7 +62,7 @@ func (m *member) run() {
 			return
 		case <-m.fleet.options.Clock.After(pause):
 		}
-		pause = min(2*pause, m.fleet.options.RetryLimit)
+		pause = min(2*pause, longestPause)
 		m.set(Starting, err)
 	}
 }
@@ -88,7 +96,7 @@ func (m *member) start() (Plane, error) {
 		return nil, fmt.Errorf("wait for other control planes to start: %w", err)
 	}
 	defer m.fleet.starts.Release(1)
-	ctx, cancel := context.WithTimeout(m.ctx, m.fleet.options.StartTimeout)
+	ctx, cancel := context.WithTimeout(m.ctx, startTimeout)
 	defer cancel()
 	if err := m.fleet.checkData(m.key); err != nil {
 		return nil, err
@@ -109,7 +117,7 @@ func (m *member) start() (Plane, error) {
 }
 
 func (m *member) prepare(helpers Helpers) error {
-	ctx, cancel := context.WithTimeout(m.ctx, m.fleet.options.StartTimeout)
+	ctx, cancel := context.WithTimeout(m.ctx, startTimeout)
 	defer cancel()
 	if err := helpers.Prepare(ctx); err != nil {
 		return fmt.Errorf("prepare the cluster: %w", err)
@@ -146,7 +154,7 @@ const completing = 20 * time.Second
 // until it is complete.
 func (m *member) probe(ctx context.Context, plane Plane) error {
 	began, complete := m.fleet.options.Clock.Now(), false
-	ticker := m.fleet.options.Clock.NewTicker(m.fleet.options.ProbeInterval)
+	ticker := m.fleet.options.Clock.NewTicker(probeInterval)
 	defer ticker.Stop()
 	for {
 		select {
@@ -176,7 +184,7 @@ func (m *member) help(ctx context.Context, helpers Helpers) error {
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-m.fleet.options.Clock.After(m.fleet.options.RetryFirst):
+		case <-m.fleet.options.Clock.After(firstPause):
 		}
 	}
 }

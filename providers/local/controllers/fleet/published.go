@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
+	"github.com/refloat-dev/refloat/providers/local/process"
 )
 
 // publishedFile is next to the directory of a control plane that clients reach through a proxy.
@@ -32,7 +33,7 @@ func (f *Fleet) Publish(p Published) error {
 	if err != nil {
 		return err
 	}
-	return writeFile(filepath.Join(f.directory(p.Cluster), publishedFile), string(data)+"\n")
+	return process.WriteFile(filepath.Join(f.directory(p.Cluster), publishedFile), data)
 }
 
 // Published returns the recorded proxies, also those of an earlier program. If some cannot be read,

@@ -74,7 +74,7 @@ func awaitRecords(ctx context.Context, t *testing.T, stateDir, cluster string) {
 	}
 	err = wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, awaitLimit, true, func(context.Context) (bool, error) {
 		status, err := controlplane.Inspect(planes[0])
-		return status.Running(), err
+		return status.Components.Running(), err
 	})
 	if err != nil {
 		t.Fatalf("the processes of cluster %s are not all recorded: %v", cluster, err)
