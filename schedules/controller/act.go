@@ -93,10 +93,10 @@ func (p *pass) requestRun(
 	}
 	p.result(plan, known, seen, d.Due.Operation, d.Requested(run.Name, p.now))
 	if d.Due.Operation == v1alpha1.DirectionDrill {
-		seen.Drilling = &schedules.Busy{Run: run.Name, Ours: true, Operation: d.Due.Operation, Nominal: d.Due.Nominal.String()}
-		return nil
+		seen.Drilling = p.busyOf(run)
+	} else {
+		seen.Busy = p.busyOf(run)
 	}
-	seen.Busy = &schedules.Busy{Run: run.Name, Ours: true, Operation: d.Due.Operation, Nominal: d.Due.Nominal.String()}
 	return nil
 }
 
@@ -126,12 +126,10 @@ func (p *pass) runFor(plan *v1alpha1.RecoveryPlan, state schedules.State, d sche
 		EarlierAuthors: v1alpha1.EarlierAuthors(schedule.Annotations),
 	}
 	if !d.StartBy.IsZero() {
-		by := metav1.NewMicroTime(d.StartBy.UTC().Truncate(time.Microsecond))
-		requested.StartBy = &by
+		requested.StartBy = new(metav1.NewMicroTime(d.StartBy.UTC().Truncate(time.Microsecond)))
 	}
 	if !due.ReadyBy.IsZero() {
-		by := metav1.NewTime(due.ReadyBy)
-		requested.ReadyBy = &by
+		requested.ReadyBy = new(metav1.NewTime(due.ReadyBy))
 	}
 	return &v1alpha1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{
@@ -208,14 +206,7 @@ func (p *pass) result(
 ) {
 	record := handledTime.Record()
 	seen.Record(direction, record)
-	switch direction {
-	case v1alpha1.DirectionTeardown:
-		known.Teardown = record
-	case v1alpha1.DirectionDrill:
-		known.Drill = record
-	default:
-		known.Rebuild = record
-	}
+	known.Teardown, known.Rebuild, known.Drill = seen.Teardown, seen.Rebuild, seen.Drill
 	observeHandled(p.schedule, handledTime)
 	switch handledTime.Outcome {
 	case v1alpha1.OutcomeMissed:

@@ -1,18 +1,20 @@
 package controller
 
 import (
-	"container/heap"
 	"context"
+	"slices"
 	"sync"
 	"time"
 
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/internal/deadline"
 )
 
-// maxNap limits how long the alarm sleeps. Timers do not notice when the clock is set forward or
+// maxSleep limits how long the alarm sleeps. Timers do not notice when the clock is set forward or
 // the machine was suspended.
-const maxNap = 5 * time.Second
+const maxSleep = 5 * time.Second
 
 // alarm triggers the reconcile of schedules at the requested times, by the wall clock.
 type alarm struct {
@@ -20,44 +22,28 @@ type alarm struct {
 	call  func(client.ObjectKey)
 
 	mu    sync.Mutex
-	times times
-	byKey map[client.ObjectKey]*entry
+	times map[client.ObjectKey]time.Time
+	// next is the time that run waits for; zero for none.
+	next time.Time
 	// last is when the clock was last read.
 	last   time.Time
 	sooner chan struct{} // has room for one
 }
 
-type entry struct {
-	key client.ObjectKey
-	at  time.Time
-	pos int
-}
-
 func newAlarm(c clock.Clock, call func(client.ObjectKey)) *alarm {
-	return &alarm{clock: c, call: call, byKey: map[client.ObjectKey]*entry{}, sooner: make(chan struct{}, 1)}
+	return &alarm{clock: c, call: call, times: map[client.ObjectKey]time.Time{}, sooner: make(chan struct{}, 1)}
 }
 
 // set sets when a schedule is reconciled; zero for never.
 func (a *alarm) set(key client.ObjectKey, at time.Time) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	e := a.byKey[key]
-	switch {
-	case at.IsZero():
-		if e != nil {
-			heap.Remove(&a.times, e.pos)
-			delete(a.byKey, key)
-		}
+	if at.IsZero() {
+		delete(a.times, key)
 		return
-	case e == nil:
-		e = &entry{key: key, at: at}
-		a.byKey[key] = e
-		heap.Push(&a.times, e)
-	default:
-		e.at = at
-		heap.Fix(&a.times, e.pos)
 	}
-	if a.times[0] == e {
+	a.times[key] = at
+	if a.next.IsZero() || at.Before(a.next) {
 		select {
 		case a.sooner <- struct{}{}:
 		default: // a wake-up is already pending
@@ -65,18 +51,18 @@ func (a *alarm) set(key client.ObjectKey, at time.Time) {
 	}
 }
 
-// Start triggers reconciles until the context ends.
-func (a *alarm) Start(ctx context.Context) error {
+// run triggers reconciles until the context ends.
+func (a *alarm) run(ctx context.Context) {
 	for {
-		due, nap := a.due()
+		due, sleep := a.due()
 		for _, key := range due {
 			a.call(key)
 		}
-		timer := a.clock.NewTimer(nap)
+		timer := a.clock.NewTimer(sleep)
 		select {
 		case <-ctx.Done():
 			timer.Stop()
-			return nil
+			return
 		case <-a.sooner:
 			timer.Stop()
 		case <-timer.C():
@@ -90,39 +76,23 @@ func (a *alarm) due() ([]client.ObjectKey, time.Duration) {
 	defer a.mu.Unlock()
 	now := a.clock.Now()
 	// Trigger all schedules when the clock was set back. Their times may come from the wrong clock.
-	clockWentBack := now.Before(a.last.Add(-maxNap))
+	clockWentBack := now.Before(a.last.Add(-maxSleep))
 	a.last = now
 	var keys []client.ObjectKey
-	for len(a.times) > 0 && (clockWentBack || !a.times[0].at.After(now)) {
-		e, _ := heap.Pop(&a.times).(*entry)
-		delete(a.byKey, e.key)
-		keys = append(keys, e.key)
+	a.next = time.Time{}
+	for key, at := range a.times {
+		if clockWentBack || !at.After(now) {
+			keys = append(keys, key)
+		} else {
+			a.next = deadline.Earlier(a.next, at)
+		}
 	}
-	if len(a.times) == 0 {
-		return keys, maxNap
+	slices.SortFunc(keys, func(x, y client.ObjectKey) int { return a.times[x].Compare(a.times[y]) })
+	for _, key := range keys {
+		delete(a.times, key)
 	}
-	return keys, min(a.times[0].at.Sub(now), maxNap)
-}
-
-type times []*entry
-
-func (t times) Len() int           { return len(t) }
-func (t times) Less(i, j int) bool { return t[i].at.Before(t[j].at) }
-func (t times) Swap(i, j int)      { t[i], t[j] = t[j], t[i]; t[i].pos, t[j].pos = i, j }
-
-// Push implements heap.Interface.
-func (t *times) Push(x any) {
-	if e, ok := x.(*entry); ok {
-		e.pos = len(*t)
-		*t = append(*t, e)
+	if a.next.IsZero() {
+		return keys, maxSleep
 	}
-}
-
-// Pop implements heap.Interface.
-func (t *times) Pop() any {
-	last := len(*t) - 1
-	e := (*t)[last]
-	(*t)[last] = nil
-	*t = (*t)[:last]
-	return e
+	return keys, min(a.next.Sub(now), maxSleep)
 }

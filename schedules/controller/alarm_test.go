@@ -15,7 +15,7 @@ func TestAlarmRingsOnTime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rung := make(chan string)
 		a := newAlarm(clock.RealClock{}, func(key client.ObjectKey) { rung <- key.Name })
-		go func() { _ = a.Start(t.Context()) }()
+		go a.run(t.Context())
 		synctest.Wait() // it sleeps, and must be woken for an earlier time
 		start := time.Now()
 		a.set(client.ObjectKey{Name: "1h0m1s"}, start.Add(time.Hour+time.Second))

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -16,42 +15,17 @@ import (
 	"github.com/refloat-dev/refloat/schedules/calendar"
 )
 
-// tables caches compiled schedules, because schedules are reconciled far more often than edited.
-type tables struct {
-	mu    sync.Mutex
-	byKey map[client.ObjectKey]compiled
-}
-
-type compiled struct {
+// revision identifies the input of a timetable.
+type revision struct {
 	uid        types.UID
 	generation int64
-	calendar   string // version of the calendar that was used
-	table      *schedules.Timetable
+	calendar   string
 }
 
-func (t *tables) get(key client.ObjectKey, like compiled) *schedules.Timetable {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	c, ok := t.byKey[key]
-	if !ok || c.uid != like.uid || c.generation != like.generation || c.calendar != like.calendar {
-		return nil
-	}
-	return c.table
-}
-
-func (t *tables) put(key client.ObjectKey, c compiled) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.byKey == nil {
-		t.byKey = map[client.ObjectKey]compiled{}
-	}
-	t.byKey[key] = c
-}
-
-func (t *tables) forget(key client.ObjectKey) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	delete(t.byKey, key)
+// compiled is cached, because schedules are reconciled far more often than edited.
+type compiled struct {
+	from  revision
+	table *schedules.Timetable
 }
 
 func (p *pass) compile(ctx context.Context) (*schedules.Timetable, time.Time, error) {
@@ -60,16 +34,17 @@ func (p *pass) compile(ctx context.Context) (*schedules.Timetable, time.Time, er
 		return nil, again, err
 	}
 	key := client.ObjectKeyFromObject(p.schedule)
-	like := compiled{uid: p.schedule.UID, generation: p.schedule.Generation, calendar: version}
-	if table := p.tables.get(key, like); table != nil {
-		return table, again, nil
+	current := revision{uid: p.schedule.UID, generation: p.schedule.Generation, calendar: version}
+	cached, _ := p.tables.Load(key)
+	if c, ok := cached.(compiled); ok && c.from == current {
+		return c.table, again, nil
 	}
-	like.table, err = schedules.Compile(&p.schedule.Spec, exceptions)
+	table, err := schedules.Compile(&p.schedule.Spec, exceptions)
 	if err != nil {
 		return nil, again, err
 	}
-	p.tables.put(key, like)
-	return like.table, again, nil
+	p.tables.Store(key, compiled{from: current, table: table})
+	return table, again, nil
 }
 
 // laterError means that nothing can be decided yet. The schedule itself may be valid.

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -40,7 +41,7 @@ type Reconciler struct {
 	// System is the controller's own namespace. Its holds can apply to all namespaces. Empty for
 	// none.
 	System    string
-	tables    tables
+	tables    sync.Map // client.ObjectKey to compiled
 	calendars *fetched
 	// looks checks whether clusters are in use. It is nil when that is not possible; then no
 	// teardown is postponed because of use.
@@ -84,7 +85,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 func (r *Reconciler) forget(key client.ObjectKey) {
 	r.call(key, time.Time{})
 	unobserve(key.Namespace, key.Name)
-	r.tables.forget(key)
+	r.tables.Delete(key)
 	r.calendars.forget(key)
 	if r.looks != nil {
 		r.looks.forget(key)

@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -15,7 +16,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
@@ -29,11 +29,11 @@ const (
 	// firstBackoff and lastBackoff limit the delay between retries after an error.
 	firstBackoff = 50 * time.Millisecond
 	lastBackoff  = 30 * time.Second
-	// calls is how many triggered reconciles can be queued before the alarm blocks.
-	calls = 1024
-	// defaultConcurrent is how many schedules are reconciled at the same time by default.
-	defaultConcurrent = 16
+	// workers is how many schedules are reconciled at the same time.
+	workers = 16
 )
+
+type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
 // Options configures the controller.
 type Options struct {
@@ -51,8 +51,6 @@ type Options struct {
 	// Access is the connection to the management cluster for writes and for calendars. The default
 	// is the manager's connection.
 	Access *rest.Config
-	// MaxConcurrent is how many schedules are reconciled at the same time.
-	MaxConcurrent int
 }
 
 // SetupWithManager adds the schedule controller to a manager. The manager's scheme must contain the
@@ -61,40 +59,22 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
-	if o.MaxConcurrent == 0 {
-		o.MaxConcurrent = defaultConcurrent
-	}
 	if err := indexes(mgr.GetFieldIndexer()); err != nil {
 		return err
-	}
-	called := make(chan event.GenericEvent, calls)
-	done := make(chan struct{})
-	call := func(key client.ObjectKey) {
-		e := event.GenericEvent{Object: &v1alpha1.RecoverySchedule{}}
-		e.Object.SetNamespace(key.Namespace)
-		e.Object.SetName(key.Name)
-		select {
-		case called <- e:
-		case <-done: // the controller has stopped
-		}
 	}
 	writer, reader, err := clients(mgr, o.Access)
 	if err != nil {
 		return err
 	}
-	clockwork := newAlarm(o.Clock, call)
-	recorder := mgr.GetEventRecorder("refloat-schedules")
-	r := newReconciler(writer, reader, recorder, o, clockwork.set, call)
-	stop := manager.RunnableFunc(func(ctx context.Context) error {
-		<-ctx.Done()
-		close(done)
+	var queue requestQueue // sources start before the first reconcile
+	enqueue := func(key client.ObjectKey) { queue.Add(reconcile.Request{NamespacedName: key}) }
+	timer := newAlarm(o.Clock, enqueue)
+	timed := source.Func(func(ctx context.Context, q requestQueue) error {
+		queue = q
+		go timer.run(ctx)
 		return nil
 	})
-	for _, runnable := range []manager.Runnable{stop, clockwork} {
-		if err := mgr.Add(runnable); err != nil {
-			return fmt.Errorf("set up the schedule controller: %w", err)
-		}
-	}
+	r := newReconciler(writer, reader, mgr.GetEventRecorder("refloat-schedules"), o, timer.set, enqueue)
 	cached := mgr.GetCache()
 	err = ctrl.NewControllerManagedBy(mgr).
 		Named("recoveryschedule").
@@ -102,8 +82,8 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		Watches(&v1alpha1.RecoveryPlan{}, gathered(cached, ofPlan(cached)), builder.WithPredicates(planChanged)).
 		Watches(&v1alpha1.RecoveryRun{}, gathered(cached, ofRun(cached)), builder.WithPredicates(runMoved)).
 		Watches(&v1alpha1.Hold{}, handler.EnqueueRequestsFromMapFunc(ofHold(cached, o.System))).
-		WatchesRawSource(source.Channel(called, &handler.EnqueueRequestForObject{})).
-		WithOptions(ctrlopts.New(o.MaxConcurrent, firstBackoff, lastBackoff)).
+		WatchesRawSource(timed).
+		WithOptions(ctrlopts.New(workers, firstBackoff, lastBackoff)).
 		Complete(r)
 	if err != nil {
 		return fmt.Errorf("set up the schedule controller: %w", err)
@@ -154,33 +134,18 @@ func clients(mgr ctrl.Manager, access *rest.Config) (client.Client, client.Reade
 
 // indexes adds indexes to the cache: by plan, and for plans by cluster.
 func indexes(indexer client.FieldIndexer) error {
-	for _, of := range []struct {
-		kind client.Object
-		plan func(client.Object) []string
-	}{
-		{&v1alpha1.RecoveryRun{}, func(o client.Object) []string {
-			if run, ok := o.(*v1alpha1.RecoveryRun); ok {
-				return plansOf(run)
-			}
-			return nil
-		}},
-		{&v1alpha1.Hold{}, func(o client.Object) []string {
-			hold, ok := o.(*v1alpha1.Hold)
-			return named(ok, func() string { return planOr(hold.Spec.PlanRef) })
-		}},
-		{&v1alpha1.RecoverySchedule{}, func(o client.Object) []string {
-			schedule, ok := o.(*v1alpha1.RecoverySchedule)
-			return named(ok, func() string { return planOr(schedule.Spec.PlanRef) })
-		}},
-	} {
-		if err := indexer.IndexField(context.Background(), of.kind, indexPlan, of.plan); err != nil {
-			return fmt.Errorf("add a cache index: %w", err)
-		}
-	}
-	err := indexer.IndexField(context.Background(), &v1alpha1.RecoveryPlan{}, indexCluster, func(o client.Object) []string {
-		plan, ok := o.(*v1alpha1.RecoveryPlan)
-		return named(ok, func() string { return plan.Spec.Cluster.Name })
-	})
+	return cmp.Or(
+		index(indexer, &v1alpha1.RecoveryRun{}, indexPlan, plansOf),
+		index(indexer, &v1alpha1.Hold{}, indexPlan, func(h *v1alpha1.Hold) []string { return planOrAny(h.Spec.PlanRef) }),
+		index(indexer, &v1alpha1.RecoverySchedule{}, indexPlan, func(s *v1alpha1.RecoverySchedule) []string {
+			return planOrAny(s.Spec.PlanRef)
+		}),
+		index(indexer, &v1alpha1.RecoveryPlan{}, indexCluster, func(p *v1alpha1.RecoveryPlan) []string { return []string{p.Spec.Cluster.Name} }),
+	)
+}
+
+func index[T client.Object](indexer client.FieldIndexer, kind T, field string, values func(T) []string) error {
+	err := indexer.IndexField(context.Background(), kind, field, func(o client.Object) []string { return values(o.(T)) })
 	if err != nil {
 		return fmt.Errorf("add a cache index: %w", err)
 	}
@@ -196,19 +161,11 @@ func plansOf(run *v1alpha1.RecoveryRun) []string {
 	return names
 }
 
-// planOr returns the name of a plan, or anyPlan.
-func planOr(ref *v1alpha1.PlanReference) string {
+func planOrAny(ref *v1alpha1.PlanReference) []string {
 	if ref == nil {
-		return anyPlan
+		return []string{anyPlan}
 	}
-	return ref.Name
-}
-
-func named(ok bool, name func() string) []string {
-	if !ok {
-		return nil
-	}
-	return []string{name()}
+	return []string{ref.Name}
 }
 
 // planChanged passes changes of a plan's spec and labels. Of its status, only a new verdict matters.
@@ -255,8 +212,7 @@ const delayPerPlan = 10 * time.Millisecond
 
 // gathered is like handler.EnqueueRequestsFromMapFunc, with the delay of each schedule.
 func gathered(cached client.Reader, of handler.MapFunc) handler.EventHandler {
-	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
-	add := func(ctx context.Context, o client.Object, q queue) {
+	add := func(ctx context.Context, o client.Object, q requestQueue) {
 		for _, request := range of(ctx, o) {
 			schedule := &v1alpha1.RecoverySchedule{}
 			_ = cached.Get(ctx, request.NamespacedName, schedule, client.UnsafeDisableDeepCopy) // one that is gone has no delay
@@ -264,9 +220,9 @@ func gathered(cached client.Reader, of handler.MapFunc) handler.EventHandler {
 		}
 	}
 	return handler.Funcs{
-		CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) { add(ctx, e.Object, q) },
-		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) { add(ctx, e.ObjectNew, q) },
-		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) { add(ctx, e.Object, q) },
+		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requestQueue) { add(ctx, e.Object, q) },
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) { add(ctx, e.ObjectNew, q) },
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requestQueue) { add(ctx, e.Object, q) },
 	}
 }
 

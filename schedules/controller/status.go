@@ -11,6 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/deadline"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -35,21 +36,23 @@ func (p *pass) condition(kind string, ok bool, reason, message string) {
 	})
 }
 
-func (p *pass) refuse(err error) {
-	p.schedule.Status.ObservedGeneration = p.schedule.Generation
+// inactive sets the status of a schedule that starts no runs.
+func (p *pass) inactive(reason, message string) {
 	meta.RemoveStatusCondition(&p.schedule.Status.Conditions, conditionConsistent)
 	unobserve(p.schedule.Namespace, p.schedule.Name)
-	p.condition(v1alpha1.ConditionReady, false, v1alpha1.ReasonInvalid, err.Error())
+	p.condition(v1alpha1.ConditionReady, false, reason, message)
 	upcoming{}.into(&p.schedule.Status)
+}
+
+func (p *pass) refuse(err error) {
+	p.schedule.Status.ObservedGeneration = p.schedule.Generation
+	p.inactive(v1alpha1.ReasonInvalid, err.Error())
 }
 
 // suspended sets the status of a suspended schedule. Its runs that have not started end by
 // themselves.
 func (p *pass) suspended() {
-	meta.RemoveStatusCondition(&p.schedule.Status.Conditions, conditionConsistent)
-	unobserve(p.schedule.Namespace, p.schedule.Name)
-	p.condition(v1alpha1.ConditionReady, false, v1alpha1.ReasonSuspended, "the schedule is suspended. Times that pass meanwhile are skipped")
-	upcoming{}.into(&p.schedule.Status)
+	p.inactive(v1alpha1.ReasonSuspended, "the schedule is suspended. Times that pass meanwhile are skipped")
 	for i := range p.schedule.Status.Plans {
 		p.schedule.Status.Plans[i].Postponed = nil
 	}
@@ -59,11 +62,7 @@ func (p *pass) ready(ctx context.Context, plans []*v1alpha1.RecoveryPlan) error 
 	if len(plans) == 0 {
 		p.condition(v1alpha1.ConditionReady, false, v1alpha1.ReasonNoPlan, "no plan matches the schedule")
 	} else {
-		of := fmt.Sprintf("%d plans", len(plans))
-		if len(plans) == 1 {
-			of = "1 plan"
-		}
-		p.condition(v1alpha1.ConditionReady, true, v1alpha1.ReasonScheduled, "the schedule applies to "+of)
+		p.condition(v1alpha1.ConditionReady, true, v1alpha1.ReasonScheduled, "the schedule applies to "+text.Count(len(plans), "plan"))
 	}
 	return p.consistent(ctx, plans)
 }
