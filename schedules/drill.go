@@ -1,11 +1,9 @@
 package schedules
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/schedules/cron"
 )
 
 // drillDeadline is how late a drill may start. It is long, because drills are rare and disturb
@@ -16,12 +14,7 @@ func (t *Timetable) addDrill(spec *v1alpha1.DrillTimes) error {
 	if spec == nil {
 		return nil
 	}
-	expression, err := cron.Parse(string(spec.Cron))
-	if err != nil {
-		return fmt.Errorf("spec.drill.cron: %w", err)
-	}
-	t.directions[v1alpha1.DirectionDrill] = &direction{name: v1alpha1.DirectionDrill, cron: expression}
-	return nil
+	return t.add(&direction{name: v1alpha1.DirectionDrill}, "spec.drill.cron", spec.Cron)
 }
 
 // DecideDrill returns what to do about the drills of a plan. Drills run whether the plan's cluster
@@ -57,9 +50,7 @@ func (t *Timetable) drill(o Observed, due Due, d *Decision) {
 		d.Handled[due.Operation] = due.missed(drillDeadline, "the limit for drills")
 	case b != nil || o.Busy != nil || o.HoldAt(due.Operation, o.Now) != nil:
 		d.Again = o.Now.Add(busyPause)
-		if end := due.Start.Add(drillDeadline + time.Second); end.Before(d.Again) {
-			d.Again = end
-		}
+		d.sooner(due.Start.Add(drillDeadline + time.Second))
 	default:
 		d.requestRun(t, o, due)
 	}

@@ -21,22 +21,22 @@ const (
 	maxExpected = 24 * time.Hour
 )
 
-// Expected returns the expected duration of a rebuild, and its source. history are the plan's
+// Expected returns the expected duration of a rebuild. history are the plan's
 // recovery times, the latest first. objective is the recovery-time objective; 0 for none.
-func (t *Timetable) Expected(history []time.Duration, objective time.Duration) (time.Duration, string) {
+func (t *Timetable) Expected(history []time.Duration, objective time.Duration) time.Duration {
 	if len(history) > 0 {
 		sorted := slices.Clone(history[:min(len(history), measured)])
 		slices.Sort(sorted)
 		nearest := (len(sorted)*share + 99) / 100
-		return min(sorted[nearest-1], maxExpected), fmt.Sprintf("p%d of %d measured recovery times", share, len(sorted))
+		return min(sorted[nearest-1], maxExpected)
 	}
 	switch {
 	case t.expected > 0:
-		return t.expected, "spec.rebuild.expected; nothing was measured yet"
+		return t.expected
 	case objective > 0:
-		return min(objective, maxExpected), "the plan's objective; nothing was measured yet"
+		return min(objective, maxExpected)
 	}
-	return defaultExpected, "nothing was measured yet, and the plan has no objective"
+	return defaultExpected
 }
 
 // Rounds returns how many rounds of rebuilds come after that of a plan. With more plans than concurrent runs, clusters are

@@ -94,15 +94,8 @@ func waitingTime(run *v1alpha1.RecoveryRun) (sum time.Duration) {
 	return sum
 }
 
-// PaceOf returns a plan's pace, and the source of the expected duration.
-func (t *Timetable) PaceOf(schedule *v1alpha1.RecoverySchedule, plan *v1alpha1.RecoveryPlan, runs []v1alpha1.RecoveryRun) (Pace, string) {
-	var objective, spread time.Duration
-	if d := plan.Spec.Objective.RecoveryTime; d != nil {
-		objective = d.Duration
-	}
-	if schedule.Spec.Jitter != nil {
-		spread = schedule.Spec.Jitter.Duration
-	}
-	expected, from := t.Expected(History(runs, plan.Name), objective)
-	return Pace{Expected: expected, Jitter: Jitter(schedule.UID, plan.Name, spread)}, from
+// PaceOf returns a plan's pace.
+func (t *Timetable) PaceOf(schedule *v1alpha1.RecoverySchedule, plan *v1alpha1.RecoveryPlan, runs []v1alpha1.RecoveryRun) Pace {
+	expected := t.Expected(History(runs, plan.Name), orDefault(plan.Spec.Objective.RecoveryTime, 0))
+	return Pace{Expected: expected, Jitter: Jitter(schedule.UID, plan.Name, orDefault(schedule.Spec.Jitter, 0))}
 }

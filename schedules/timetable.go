@@ -1,6 +1,7 @@
 package schedules
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"time"
@@ -56,11 +57,7 @@ func Compile(spec *v1alpha1.RecoveryScheduleSpec, exceptions Exceptions) (*Timet
 	if err := check(spec); err != nil {
 		return nil, err
 	}
-	name := spec.TimeZone
-	if name == "" {
-		name = "UTC"
-	}
-	zone, err := cron.LoadZone(name)
+	zone, err := cron.LoadZone(cmp.Or(spec.TimeZone, "UTC"))
 	if err != nil {
 		return nil, fmt.Errorf("spec.timeZone: %w", err)
 	}
@@ -152,32 +149,29 @@ func (t *Timetable) addTeardown(spec *v1alpha1.TeardownTimes) error {
 	if spec == nil {
 		return nil
 	}
-	expression, err := cron.Parse(string(spec.Cron))
-	if err != nil {
-		return fmt.Errorf("spec.teardown.cron: %w", err)
-	}
-	t.directions[v1alpha1.DirectionTeardown] = &direction{name: v1alpha1.DirectionTeardown, cron: expression}
 	t.inUse, t.notice = spec.InUse, orDefault(spec.Notice.Before, defaultNotice)
-	return nil
+	return t.add(&direction{name: v1alpha1.DirectionTeardown}, "spec.teardown.cron", spec.Cron)
 }
 
 func (t *Timetable) addRebuild(spec *v1alpha1.RebuildTimes) error {
 	if spec == nil {
 		return nil
 	}
-	text, field, readyBy := spec.Cron, "cron", false
-	if spec.ReadyBy != "" {
-		text, field, readyBy = spec.ReadyBy, "readyBy", true
+	t.expected, t.margin = orDefault(spec.Expected, 0), orDefault(spec.Margin, defaultMargin)
+	if spec.ReadyBy == "" {
+		return t.add(&direction{name: v1alpha1.DirectionRebuild}, "spec.rebuild.cron", spec.Cron)
 	}
-	if spec.Cron != "" && readyBy {
+	if spec.Cron != "" {
 		return errors.New("spec.rebuild: set either cron (when to start) or readyBy (when to be ready)")
 	}
-	expression, err := cron.Parse(string(text))
-	if err != nil {
-		return fmt.Errorf("spec.rebuild.%s: %w", field, err)
+	return t.add(&direction{name: v1alpha1.DirectionRebuild, readyBy: true}, "spec.rebuild.readyBy", spec.ReadyBy)
+}
+
+func (t *Timetable) add(d *direction, field string, times v1alpha1.CronExpression) (err error) {
+	if d.cron, err = cron.Parse(string(times)); err != nil {
+		return fmt.Errorf("%s: %w", field, err)
 	}
-	t.directions[v1alpha1.DirectionRebuild] = &direction{name: v1alpha1.DirectionRebuild, cron: expression, readyBy: readyBy}
-	t.expected, t.margin = orDefault(spec.Expected, 0), orDefault(spec.Margin, defaultMargin)
+	t.directions[d.name] = d
 	return nil
 }
 

@@ -53,16 +53,15 @@ func TestExpected(t *testing.T) {
 		history   []time.Duration
 		objective time.Duration
 		want      time.Duration
-		from      string
 	}{
-		{nil, 0, 30 * time.Minute, "nothing was measured"},
-		{nil, 10 * time.Minute, 10 * time.Minute, "objective"},
-		{minutes(5), 10 * time.Minute, 5 * time.Minute, "p90 of 1"},
-		{minutes(1, 2, 3, 4, 5, 6, 7, 8, 9, 10), 0, 9 * time.Minute, "p90 of 10"},
-		{append(minutes(1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1), minutes(99, 99, 99)...), 0, time.Minute, "p90 of 20"}, // only the latest 20 count
+		{nil, 0, 30 * time.Minute},
+		{nil, 10 * time.Minute, 10 * time.Minute},
+		{minutes(5), 10 * time.Minute, 5 * time.Minute},
+		{minutes(1, 2, 3, 4, 5, 6, 7, 8, 9, 10), 0, 9 * time.Minute},
+		{append(minutes(1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1), minutes(99, 99, 99)...), 0, time.Minute}, // only the latest 20 count
 	} {
-		if got, from := table.Expected(test.history, test.objective); got != test.want || !strings.Contains(from, test.from) {
-			t.Errorf("%v: %s from %q, want %s from %q", test.history, got, from, test.want, test.from)
+		if got := table.Expected(test.history, test.objective); got != test.want {
+			t.Errorf("%v: %s, want %s", test.history, got, test.want)
 		}
 	}
 }

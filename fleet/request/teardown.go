@@ -114,7 +114,7 @@ func teardownOf(s *v1alpha1.RecoverySchedule, plan *v1alpha1.RecoveryPlan, now t
 	if err != nil {
 		return time.Time{}, false
 	}
-	pace, _ := table.PaceOf(s, plan, nil)
+	pace := table.PaceOf(s, plan, nil)
 	for _, known := range s.Status.Plans {
 		if p := known.Postponed; known.Name == plan.Name && p != nil && p.Operation == v1alpha1.DirectionTeardown {
 			if due, ok := table.LastOf(v1alpha1.DirectionTeardown, now.Add(-inGrace), now, pace); ok {

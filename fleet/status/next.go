@@ -56,7 +56,7 @@ func (s *schedule) observe(c *Cluster, now time.Time) schedules.Observed {
 		seen.Since, seen.Postponed = schedules.Counted(&s.object.Status, known), known.Postponed
 		seen.Teardown, seen.Rebuild = known.Teardown, known.Rebuild
 	}
-	seen.Pace, _ = s.table.PaceOf(s.object, c.plan, nil)
+	seen.Pace = s.table.PaceOf(s.object, c.plan, nil)
 	if took := c.RecoveryTime(); took > 0 {
 		seen.Pace.Expected = took
 	}

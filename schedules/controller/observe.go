@@ -69,7 +69,7 @@ func (p *pass) observe(ctx context.Context, plan *v1alpha1.RecoveryPlan, known *
 	if err := p.Client.List(ctx, runs, of...); err != nil {
 		return seen, fmt.Errorf("list the runs: %w", err)
 	}
-	seen.Pace, _ = p.table.PaceOf(p.schedule, plan, runs.Items)
+	seen.Pace = p.table.PaceOf(p.schedule, plan, runs.Items)
 	seen.Pace.Behind = max(schedules.Behind(p.behind, seen.Pace.Expected), p.chained)
 	failed := p.history(runs.Items, plan.Name, &seen)
 	if run := failedRebuild(runs.Items, known.Rebuild); run != nil {

@@ -194,7 +194,7 @@ func (in *Input) compile(object *v1alpha1.RecoverySchedule, warn func(format str
 	chains := schedules.Chains{}
 	for _, i := range schedules.DependentsFirst(plans) {
 		plan := Plan{RecoveryPlan: plans[i]}
-		plan.Pace, _ = s.Timetable.PaceOf(object, plans[i], in.Runs)
+		plan.Pace = s.Timetable.PaceOf(object, plans[i], in.Runs)
 		rounds := schedules.Rounds(i, len(plans), schedules.Concurrency(&s.Spec), 0)
 		plan.Pace.Behind = max(schedules.Behind(rounds, plan.Pace.Expected), chains[plan.Name])
 		chains.Add(plans[i], plan.Pace)
