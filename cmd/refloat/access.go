@@ -16,6 +16,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/controller"
 )
@@ -104,6 +105,16 @@ func (a *access) connect() (client.WithWatch, string, error) {
 	}
 	c, err := clientFor(config)
 	return c, namespace, err
+}
+
+// plan connects to the management cluster and reads a plan.
+func (a *access) plan(ctx context.Context, name string) (client.WithWatch, *v1alpha1.RecoveryPlan, error) {
+	c, namespace, err := a.connect()
+	if err != nil {
+		return nil, nil, err
+	}
+	plan, err := findPlan(ctx, c, namespace, name)
+	return c, plan, err
 }
 
 // clientFor returns a client for a connection to the management cluster.

@@ -50,11 +50,7 @@ Secrets. An existing file is not overwritten.`,
 			if err != nil {
 				return err
 			}
-			c, namespace, err := a.connect()
-			if err != nil {
-				return err
-			}
-			plan, err := findPlan(cmd.Context(), c, namespace, args[0])
+			c, plan, err := a.plan(cmd.Context(), args[0])
 			if err != nil {
 				return err
 			}
@@ -122,8 +118,11 @@ func writeNew(name string, content []byte) error {
 	return err
 }
 
-// readAgeKeys reads age keys from a file, by recipient.
-func readAgeKeys(file string) (map[string]agecrypt.Identity, error) {
+// readAgeKeys reads the file of --identity.
+func readAgeKeys(file string) ([]agecrypt.Identity, error) {
+	if file == "" {
+		return nil, usageError("--identity is required: the file with the private age key (AGE-SECRET-KEY-1…)")
+	}
 	text, err := readSmall(file)
 	if err != nil {
 		return nil, usageError("--identity: %w", err)
@@ -135,7 +134,7 @@ func readAgeKeys(file string) (map[string]agecrypt.Identity, error) {
 	if err != nil {
 		return nil, usageError("--identity: %w", err)
 	}
-	return keys, nil
+	return slices.Collect(maps.Values(keys)), nil
 }
 
 func newCAImportCommand(t terminal, a *access) *cobra.Command {
@@ -152,9 +151,6 @@ uses them if spec.cluster.ca is Keep. The current cluster is not changed.`,
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if keyFile == "" {
-				return usageError("--identity is required: the file with the private age key (AGE-SECRET-KEY-1…)")
-			}
 			keys, err := readAgeKeys(keyFile)
 			if err != nil {
 				return err
@@ -163,15 +159,11 @@ uses them if spec.cluster.ca is Keep. The current cluster is not changed.`,
 			if err != nil {
 				return usageError("read the backup: %w", err)
 			}
-			c, namespace, err := a.connect()
+			c, plan, err := a.plan(cmd.Context(), args[0])
 			if err != nil {
 				return err
 			}
-			plan, err := findPlan(cmd.Context(), c, namespace, args[0])
-			if err != nil {
-				return err
-			}
-			return importCA(cmd.Context(), t, c, plan, sealedFile{args[1], file}, slices.Collect(maps.Values(keys)))
+			return importCA(cmd.Context(), t, c, plan, sealedFile{args[1], file}, keys)
 		},
 	}
 	cmd.Flags().StringVar(&keyFile, "identity", "", "file with the private age keys (AGE-SECRET-KEY-1…)")

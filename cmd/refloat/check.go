@@ -14,7 +14,6 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -128,13 +127,13 @@ func evaluateNow(
 // awaitAnswer watches the plan until the request is answered. It returns nil when the watch ends.
 func awaitAnswer(ctx context.Context, c client.WithWatch, key client.ObjectKey, request string) (*v1alpha1.RecoveryPlan, error) {
 	plan := &v1alpha1.RecoveryPlan{}
-	if err := c.Get(ctx, key, plan); err != nil || answered(plan, request) {
-		return found(plan, err)
+	if err := c.Get(ctx, key, plan); err != nil {
+		return nil, err
 	}
-	w, err := c.Watch(ctx, &v1alpha1.RecoveryPlanList{}, &client.ListOptions{
-		Namespace: key.Namespace, FieldSelector: fields.OneTermEqualSelector("metadata.name", key.Name),
-		Raw: &metav1.ListOptions{ResourceVersion: plan.ResourceVersion},
-	})
+	if answered(plan, request) {
+		return plan, nil
+	}
+	w, err := watchFrom(ctx, c, &v1alpha1.RecoveryPlanList{}, plan)
 	if err != nil {
 		return nil, err
 	}
@@ -155,13 +154,6 @@ func awaitAnswer(ctx context.Context, c client.WithWatch, key client.ObjectKey, 
 			}
 		}
 	}
-}
-
-func found(plan *v1alpha1.RecoveryPlan, err error) (*v1alpha1.RecoveryPlan, error) {
-	if err != nil {
-		return nil, err
-	}
-	return plan, nil
 }
 
 func answered(plan *v1alpha1.RecoveryPlan, request string) bool {

@@ -57,7 +57,7 @@ func rebuildCompromised(
 		say(t.Err, "warning: these plans still trust the same repository: %s", recovery.Some(others))
 	}
 	o.point = nil
-	return requestRun(ctx, t, c, plan, op, o, "")
+	return requestRun(ctx, t, c, plan, op, o)
 }
 
 // nameExposure shows what to do after an attack.
@@ -91,11 +91,7 @@ Otherwise it asks the controller, which needs the role refloat-administrator.`,
 }
 
 func releasePlan(ctx context.Context, t terminal, a *access, name string) error {
-	c, namespace, err := a.connect()
-	if err != nil {
-		return err
-	}
-	plan, err := findPlan(ctx, c, namespace, name)
+	c, plan, err := a.plan(ctx, name)
 	if err != nil {
 		return err
 	}
@@ -106,7 +102,7 @@ func releasePlan(ctx context.Context, t terminal, a *access, name string) error 
 	say(t.Out, "plan %s follows Git again", name)
 	if plan.Spec.CompromisedSince != nil {
 		say(t.Err, "warning: the last recovery point still has the exposed Secrets from Git, and so does the cluster "+
-			"unless Flux or Argo CD replaces them. Now run: refloat rebuild %s -n %s", name, namespace)
+			"unless Flux or Argo CD replaces them. Now run: refloat rebuild %s -n %s", name, plan.Namespace)
 	}
 	if !running || len(plan.Spec.Hubs) == 0 {
 		return nil

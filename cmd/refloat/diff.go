@@ -9,7 +9,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery/controller"
-	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -46,26 +45,22 @@ func diffPlan(ctx context.Context, t terminal, a *access, name string) (*differe
 	if ask := askerFor(ctx, c, plan); ask != nil {
 		answer, err := ask(v1alpha1.RequestVerifyLatest, planrequest.Options{})
 		warn(t, answer.Warnings, nil)
-		return differenceIn(answer), err
+		return differenceOf(answer.Commit, answer.Verification), err
 	}
 	rendered, v, err := controller.DiffPlan(ctx, c, e, plan)
 	if err != nil {
 		return nil, err
 	}
 	warn(t, rendered.Warnings, nil)
-	return differenceOf(rendered, v), nil
+	return differenceOf(rendered.Commit, v.Verification), nil
 }
 
-// differenceIn returns nil if nothing was compared.
-func differenceIn(a planrequest.Answer) *difference {
-	if a.Verification == nil {
+// differenceOf returns nil if nothing was compared.
+func differenceOf(commit string, v *report.Verification) *difference {
+	if v == nil {
 		return nil
 	}
-	return differenceOf(&engine.Rendered{Commit: a.Commit}, &engine.Verified{Verification: a.Verification})
-}
-
-func differenceOf(rendered *engine.Rendered, v *engine.Verified) *difference {
-	return &difference{Commit: rendered.Commit, Added: v.Details.Missing, Changed: v.Details.Changed, Removed: v.Details.Extra}
+	return &difference{Commit: commit, Added: v.Details.Missing, Changed: v.Details.Changed, Removed: v.Details.Extra}
 }
 
 func (d *difference) write(w io.Writer, format outputFormat) error {

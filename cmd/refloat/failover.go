@@ -41,7 +41,7 @@ The default for --to is spec.failover.to of the plan, or else the standby of its
 If a plan has the name of a subcommand, give it last: refloat failover --to STANDBY -- back
 
 ` + forSeveral + "\n\n" + waitsForRun,
-		Args: func(cmd *cobra.Command, args []string) error { return o.onePlanOrMore(cmd, args) },
+		Args: o.onePlanOrMore,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if o.graceful && o.ungraceful {
 				return usageError("--graceful cannot be combined with --ungraceful")
@@ -148,7 +148,7 @@ func startFailover(ctx context.Context, t terminal, a *access, op operationComma
 	if err := confirm(t, op, from, o.confirmed); err != nil {
 		return err
 	}
-	return requestRun(ctx, t, c, plan, op, &o.runOptions, "")
+	return requestRun(ctx, t, c, plan, op, &o.runOptions)
 }
 
 // prepare returns the plan whose cluster a failover stops, and the command with both sides.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/watch"
@@ -34,7 +35,7 @@ func newWatchCommand(t terminal, a *access) *cobra.Command {
 		Use:   "watch RUN",
 		Short: "Wait for a run to finish",
 		Long:  "Show the progress of a run.\n\n" + waitsForRun,
-		Args:  oneArg("the name of a run. List runs: refloat get runs"),
+		Args:  oneArg(whichRun),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, namespace, err := a.connect()
 			if err != nil {
@@ -61,7 +62,7 @@ func follow(ctx context.Context, t terminal, c client.WithWatch, key client.Obje
 	}
 	view := newRunView(t.Err, smart(t.Err, t.Getenv))
 	run, err := watchRun(waitCtx, c, key, view)
-	view.close()
+	view.erase()
 	switch {
 	case err == nil:
 		return finish(ctx, t, c, run, o)
@@ -119,7 +120,7 @@ func awaitCleanup(ctx context.Context, c client.WithWatch, run *v1alpha1.Recover
 	}
 	ctx, cancel := context.WithTimeout(ctx, cleanupTimeout)
 	defer cancel()
-	w, err := watchFrom(ctx, c, run)
+	w, err := watchFrom(ctx, c, &v1alpha1.RecoveryRunList{}, run)
 	if err != nil {
 		return false
 	}
@@ -132,12 +133,12 @@ func awaitCleanup(ctx context.Context, c client.WithWatch, run *v1alpha1.Recover
 	return false
 }
 
-// watchFrom watches a run from the version that was read. Otherwise, a change in between would be missed.
-func watchFrom(ctx context.Context, c client.WithWatch, run *v1alpha1.RecoveryRun) (watch.Interface, error) {
-	return c.Watch(ctx, &v1alpha1.RecoveryRunList{}, &client.ListOptions{
-		Namespace:     run.Namespace,
-		FieldSelector: fields.OneTermEqualSelector("metadata.name", run.Name),
-		Raw:           &metav1.ListOptions{ResourceVersion: run.ResourceVersion},
+// watchFrom watches an object from the version that was read. Otherwise, a change in between would be missed.
+func watchFrom(ctx context.Context, c client.WithWatch, kind client.ObjectList, o client.Object) (watch.Interface, error) {
+	return c.Watch(ctx, kind, &client.ListOptions{
+		Namespace:     o.GetNamespace(),
+		FieldSelector: fields.OneTermEqualSelector("metadata.name", o.GetName()),
+		Raw:           &metav1.ListOptions{ResourceVersion: o.GetResourceVersion()},
 	})
 }
 
@@ -154,39 +155,27 @@ func isTransient(err error) bool {
 func watchOnce(ctx context.Context, c client.WithWatch, key client.ObjectKey, view *runView) (*v1alpha1.RecoveryRun, error) {
 	ticker := time.NewTicker(stillWaiting)
 	defer ticker.Stop()
-	run := &v1alpha1.RecoveryRun{}
-	if err := c.Get(ctx, key, run); err != nil {
-		if apierrors.IsNotFound(err) {
-			return nil, usageError("run %q not found in namespace %q. List runs: refloat get runs", key.Name, key.Namespace)
-		}
-		return nil, explain(err, "read the run")
+	run, err := readRun(ctx, c, key)
+	if err != nil {
+		return nil, err
 	}
 	if run = withResult(run); view.show(run) {
 		return run, nil
 	}
-	w, err := watchFrom(ctx, c, run)
+	w, err := watchFrom(ctx, c, &v1alpha1.RecoveryRunList{}, run)
 	if err != nil {
 		return nil, explain(err, "watch the run")
 	}
 	defer w.Stop()
-	return drainWatch(ctx, w, ticker, view)
-}
-
-// drainWatch shows events until the run has finished, and then returns it. It returns nil when the
-// server ends the watch.
-func drainWatch(ctx context.Context, w watch.Interface, ticker *time.Ticker, view *runView) (*v1alpha1.RecoveryRun, error) {
 	for {
 		select {
 		case <-ctx.Done():
 			return nil, ctx.Err()
 		case <-ticker.C:
 			view.beat()
-		case event, open := <-w.ResultChan():
-			if !open {
-				return nil, nil
-			}
+		case event := <-w.ResultChan():
 			run, ok := event.Object.(*v1alpha1.RecoveryRun)
-			if !ok {
+			if !ok { // the watch has ended or failed
 				return nil, nil
 			}
 			if run = withResult(run); view.show(run) {
@@ -269,9 +258,9 @@ func nameUnproven(t terminal, v *report.Verification) {
 // outcome returns the exit code for a finished run. The result was already printed.
 func outcome(run *v1alpha1.RecoveryRun) error {
 	switch {
-	case !conditionTrue(run, v1alpha1.ConditionSucceeded):
+	case !meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionSucceeded):
 		return &exitError{code: exitFailed}
-	case conditionFalse(run, v1alpha1.ConditionObjectiveMet):
+	case meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionObjectiveMet):
 		return &exitError{code: exitObjectiveMissed}
 	default:
 		return nil

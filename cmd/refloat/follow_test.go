@@ -219,7 +219,7 @@ func TestALostAnswerMakesNoSecondRun(t *testing.T) {
 			},
 		})
 		plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
-		err := requestRun(ctx, terminal{Out: io.Discard, Err: io.Discard}, c, plan, drillCommand, &runOptions{detach: true}, "")
+		err := requestRun(ctx, terminal{Out: io.Discard, Err: io.Discard}, c, plan, drillCommand, &runOptions{detach: true})
 		if got := exitCode(err); got != test.code || creates != 1 {
 			t.Errorf("%s: exit code %d, want %d; requested %d times", name, got, test.code, creates)
 		}

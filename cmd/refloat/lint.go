@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -25,16 +26,12 @@ import (
 )
 
 type lintOptions struct {
-	git     string
-	ref     string
-	paths   []string
+	repositoryFlags
 	file    string
-	remote  bool
 	secrets []string
 	failOn  string
 	rules   bool
 	output  string
-	state   stateFlags
 	// plan is nil with --git.
 	plan *v1alpha1.RecoveryPlan
 }
@@ -64,14 +61,9 @@ cannot be read; 3 no such finding, but charts or other sources could not be read
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.git, "git", "", "repository: a directory, or an https, ssh or file URL")
-	flags.StringVar(&o.ref, "ref", "", "branch, tag or full commit (default: the default branch)")
-	flags.StringArrayVar(&o.paths, "path", nil, "directory of the repository (repeatable)")
+	o.addRepository(flags)
 	flags.StringVarP(&o.file, "filename", "f", "", "file with a RecoveryPlan to read source, paths and bootstrap Secrets from")
-	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
 	flags.StringArrayVar(&o.secrets, "bootstrap-secret", nil, "Secret created outside Git, as NAMESPACE/NAME (repeatable)")
-	o.state.addFlags(flags)
-	o.state.addOffline(flags)
 	flags.StringVar(&o.state.version, "kubernetes-version", "",
 		"Kubernetes version of the new cluster, such as 1.36 or v1.36.3 (default: that of the plan, or "+builtin.Release+")")
 	flags.StringVar(&o.failOn, "fail-on", string(lint.Error), "exit with 1 at this severity or above: error, warning or note")
@@ -90,15 +82,9 @@ func (o *lintOptions) checkArgs(args []string) error {
 		return nil
 	case (o.git == "") == (o.file == ""):
 		return usageError("nothing to lint. Try: refloat lint --git . --path DIR")
-	case o.git != "" && len(o.paths) == 0:
-		return usageError("--path is required (use '.' for the whole repository)")
-	case o.git == "" && (len(o.paths) > 0 || o.ref != ""):
-		return usageError("--path and --ref require --git")
 	}
-	if _, err := lint.ParseSeverity(o.failOn); err != nil {
-		return usageError("%w", err)
-	}
-	return o.checkSecrets()
+	_, err := lint.ParseSeverity(o.failOn)
+	return cmp.Or(o.checkPaths(), badInput(err), o.checkSecrets())
 }
 
 func (o *lintOptions) checkSecrets() error {

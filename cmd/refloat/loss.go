@@ -49,9 +49,7 @@ func showLoss(ctx context.Context, t terminal, c client.Client, namespace, plan 
 	if err != nil {
 		return err
 	}
-	for _, warning := range p.Rendered.Warnings {
-		say(t.Err, "warning: %s", warning)
-	}
+	warn(t, p.Rendered.Warnings, nil)
 	if output.structured() {
 		err = output.write(t.Out, lossOutput{
 			Plan: plan, Cluster: p.Plan.Spec.Cluster.Name, Commit: p.Rendered.Commit, Clean: p.Clean(), Preview: p.Preview,
@@ -95,13 +93,12 @@ func previewPlan(ctx context.Context, c client.Client, namespace, name string) (
 
 func printLoss(t terminal, p *preflight.PlanLoss) error {
 	var b bytes.Buffer
-	cluster := p.Plan.Spec.Cluster.Name
-	if p.Clean() {
-		fmt.Fprintf(&b, "nothing would be lost with cluster %s: compared %d live objects with commit %.12s\n", cluster, p.Live, p.Rendered.Commit)
-	} else {
-		fmt.Fprintf(&b, "%s would be lost with cluster %s: compared %d live objects with commit %.12s\n",
-			gates.Losses(p.Preview), cluster, p.Live, p.Rendered.Commit)
+	lost := "nothing"
+	if !p.Clean() {
+		lost = gates.Losses(p.Preview)
 	}
+	say(&b, "%s would be lost with cluster %s: compared %d live objects with commit %.12s",
+		lost, p.Plan.Spec.Cluster.Name, p.Live, p.Rendered.Commit)
 	p.WriteText(&b)
 	b.WriteString(ownership(p.Plan))
 	_, err := t.Out.Write(b.Bytes())

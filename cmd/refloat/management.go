@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"time"
 
 	agecrypt "filippo.io/age"
@@ -122,14 +120,12 @@ func (k *backupKeys) addFlags(flags *pflag.FlagSet) {
 }
 
 func (k *backupKeys) read() error {
-	if k.identityFile == "" {
-		return usageError("--identity is required: the file with the private age key (AGE-SECRET-KEY-1…)")
-	}
 	keys, err := readAgeKeys(k.identityFile)
 	if err != nil {
 		return err
 	}
-	if k.identities = slices.Collect(maps.Values(keys)); k.unchecked {
+	k.identities = keys
+	if k.unchecked {
 		return nil
 	}
 	if k.publicFile == "" {

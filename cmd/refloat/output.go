@@ -12,8 +12,6 @@ import (
 // outputFormat is the value of -o: json, yaml, or empty for text.
 type outputFormat string
 
-var _ pflag.Value = (*outputFormat)(nil)
-
 func (o *outputFormat) addFlag(flags *pflag.FlagSet) {
 	flags.VarP(o, "output", "o", "output format: text, json or yaml")
 }

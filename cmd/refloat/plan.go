@@ -29,26 +29,46 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
-type planOptions struct {
+// repositoryFlags say what lint, plan and render read.
+type repositoryFlags struct {
 	git    string
 	ref    string
 	paths  []string
-	file   string
 	remote bool
-	drill  bool
 	state  stateFlags
-	kinds  []v1alpha1.KnownKind
+}
+
+func (o *repositoryFlags) addRepository(flags *pflag.FlagSet) {
+	flags.StringVar(&o.git, "git", "", "repository: a directory, or an https, ssh or file URL")
+	flags.StringVar(&o.ref, "ref", "", "branch, tag or full commit (default: the default branch)")
+	flags.StringArrayVar(&o.paths, "path", nil, "directory of the repository (repeatable)")
+	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
+	o.state.addFlags(flags)
+	o.state.addOffline(flags)
+}
+
+func (o *repositoryFlags) checkPaths() error {
+	switch {
+	case o.git != "" && len(o.paths) == 0:
+		return usageError("--path is required (use '.' for the whole repository)")
+	case o.git == "" && (len(o.paths) > 0 || o.ref != ""):
+		return usageError("--path and --ref require --git")
+	}
+	return nil
+}
+
+type planOptions struct {
+	repositoryFlags
+	file  string
+	drill bool
 	// unapplied is true for render.
 	unapplied bool
 	// lenient is true for render --images, which lists as much as it can render.
 	lenient bool
 	// plan is nil with --git.
 	plan *v1alpha1.RecoveryPlan
-	// mirrors and secrets are those of the plan.
-	mirrors []v1alpha1.Mirror
-	secrets []v1alpha1.BootstrapSecret
-	// profile is the drill policy of the plan.
-	profile v1alpha1.DrillPolicy
+	// spec is that of the plan; empty with --git.
+	spec v1alpha1.RecoveryPlanSpec
 	// own are the options of the repository, for definitions that use another revision of it.
 	own    source.Options
 	output outputFormat
@@ -81,13 +101,8 @@ work tree at its HEAD commit.`,
 
 // addFlags adds the flags that plan and render share.
 func (o *planOptions) addFlags(flags *pflag.FlagSet) {
-	flags.StringVar(&o.git, "git", "", "repository: a directory, or an https, ssh or file URL")
-	flags.StringVar(&o.ref, "ref", "", "branch, tag or full commit (default: the default branch)")
-	flags.StringArrayVar(&o.paths, "path", nil, "directory of the repository (repeatable)")
+	o.addRepository(flags)
 	flags.StringVarP(&o.file, "filename", "f", "", "file with a RecoveryPlan to read source and paths from")
-	flags.BoolVar(&o.remote, "allow-remote-bases", false, "allow remote kustomize bases")
-	o.state.addFlags(flags)
-	o.state.addOffline(flags)
 	flags.StringVar(&o.state.version, "kubernetes-version", "",
 		"Kubernetes version for charts, such as 1.36 or v1.36.3; a run uses that of its cluster")
 	o.output.addFlag(flags)
@@ -105,12 +120,8 @@ func (o *planOptions) checkArgs(args []string) error {
 		return usageError("give at most one argument: the name of a plan")
 	case given != 1:
 		return usageError("give one of these: a plan name, -f FILE, or --git . --path DIR")
-	case o.git != "" && len(o.paths) == 0:
-		return usageError("--path is required (use '.' for the whole repository)")
-	case o.git == "" && (len(o.paths) > 0 || o.ref != ""):
-		return usageError("--path and --ref require --git")
 	}
-	return notPath(args, "Use")
+	return cmp.Or(o.checkPaths(), notPath(args, "Use"))
 }
 
 // open fetches the repository.
@@ -124,9 +135,8 @@ func (o *planOptions) open(ctx context.Context, a *access, args []string) (*sour
 	if err != nil {
 		return nil, nil, err
 	}
-	o.mirrors, o.secrets, o.kinds = plan.Spec.Mirrors, plan.Spec.BootstrapSecrets, plan.Spec.KnownKinds
 	o.state.planned(plan.Spec.ArgoCD)
-	o.plan, o.profile = plan, plan.Spec.Drill
+	o.plan, o.spec = plan, plan.Spec
 	paths := make([]string, len(plan.Spec.State))
 	o.state.byPath = map[string]v1alpha1.StatePath{}
 	for i, s := range plan.Spec.State {
@@ -157,13 +167,12 @@ func (o *planOptions) open(ctx context.Context, a *access, args []string) (*sour
 
 // secretOf returns the name of the first Secret that a source needs; empty if it needs none.
 func secretOf(src v1alpha1.GitSource) string {
-	refs := []*v1alpha1.LocalSecretReference{src.SecretRef}
-	for _, m := range src.Mirrors {
-		refs = append(refs, m.SecretRef)
+	if src.SecretRef != nil {
+		return src.SecretRef.Name
 	}
-	for _, ref := range refs {
-		if ref != nil {
-			return ref.Name
+	for _, m := range src.Mirrors {
+		if m.SecretRef != nil {
+			return m.SecretRef.Name
 		}
 	}
 	return ""
@@ -173,11 +182,8 @@ func (o *planOptions) readPlan(ctx context.Context, a *access, args []string) (*
 	if o.file != "" {
 		return readPlanFile(o.file)
 	}
-	c, namespace, err := a.connect()
-	if err != nil {
-		return nil, err
-	}
-	return findPlan(ctx, c, namespace, args[0])
+	_, plan, err := a.plan(ctx, args[0])
+	return plan, err
 }
 
 var fullCommit = regexp.MustCompile(`^[0-9a-f]{40}([0-9a-f]{24})?$`)
@@ -294,10 +300,8 @@ func (o *planOptions) showOrder(t terminal, snapshot *source.Snapshot, rendered 
 	if snapshot.Commit != "" {
 		from = fmt.Sprintf("%s at commit %.12s", snapshot.Ref, snapshot.Commit)
 	}
-	if err := o.showDrill(t, changes); err != nil {
-		return err
-	}
-	_, err = fmt.Fprintf(t.Out, "read from %s%s\n%s\n%s", from, addedBy(changes), followsText(rendered.Follows), clusterText(cluster))
+	_, err = fmt.Fprintf(t.Out, "%sread from %s%s\n%s\n%s",
+		o.drillText(changes), from, addedBy(changes), followsText(rendered.Follows), clusterText(cluster))
 	if err != nil {
 		return err
 	}
@@ -334,7 +338,7 @@ func (o *planOptions) expandOptions() (gitops.Options, error) {
 		return options, err
 	}
 	options.AllowRemoteBases = o.remote
-	for _, k := range o.kinds {
+	for _, k := range o.spec.KnownKinds {
 		o.state.known[schema.GroupKind{Group: k.Group, Kind: k.Kind}] = !k.ClusterScoped
 	}
 	o.state.known = openshift.Complete(o.state.known)
@@ -345,7 +349,7 @@ func (o *planOptions) expandOptions() (gitops.Options, error) {
 	if o.lenient {
 		options = lenient(options, o.existing(options))
 	}
-	for _, m := range o.mirrors {
+	for _, m := range o.spec.Mirrors {
 		options.Helm.Mirrors = append(options.Helm.Mirrors, gitops.Mirror{From: m.From, To: m.To})
 	}
 	return options, err
@@ -354,7 +358,7 @@ func (o *planOptions) expandOptions() (gitops.Options, error) {
 // existing returns the bootstrap Secrets of the flags and of the plan.
 func (o *planOptions) existing(options gitops.Options) []manifests.ID {
 	ids := gitops.IDs(options.BootstrapSecrets)
-	for _, s := range o.secrets {
+	for _, s := range o.spec.BootstrapSecrets {
 		ids = append(ids, manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.SecretRef.Name})
 	}
 	return ids

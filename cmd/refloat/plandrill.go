@@ -2,8 +2,10 @@ package main
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -16,8 +18,8 @@ func (o *planOptions) drilled(
 	t terminal, state *gitops.Result, cluster *engine.ClusterPath, options gitops.Options,
 ) (changes []drill.Change, err error) {
 	request := engine.RenderRequest{BootstrapSecrets: options.BootstrapSecrets}
-	if o.drill && o.profile.Profile != v1alpha1.ProfileNone {
-		if request.Drill, err = steps.DrillOptions(o.profile); err != nil {
+	if o.drill && o.spec.Drill.Profile != v1alpha1.ProfileNone {
+		if request.Drill, err = steps.DrillOptions(o.spec.Drill); err != nil {
 			return nil, badInput(err)
 		}
 	}
@@ -41,25 +43,20 @@ func (o *planOptions) drilled(
 	return changes, nil
 }
 
-// showDrill prints the changes of a drill.
-func (o *planOptions) showDrill(t terminal, changes []drill.Change) error {
+// drillText lists the changes of a drill.
+func (o *planOptions) drillText(changes []drill.Change) string {
 	if !o.drill {
-		return nil
+		return ""
 	}
-	if o.profile.Profile == v1alpha1.ProfileNone {
-		_, err := fmt.Fprintf(t.Out, "a drill changes nothing, because spec.drill.profile is None\n\n")
-		return err
+	if o.spec.Drill.Profile == v1alpha1.ProfileNone {
+		return "a drill changes nothing, because spec.drill.profile is None\n\n"
 	}
-	if _, err := fmt.Fprintf(t.Out, "a drill makes %d changes\n", len(changes)); err != nil {
-		return err
-	}
+	var b strings.Builder
+	say(&b, "a drill makes %d changes", len(changes))
 	for _, c := range changes {
-		if _, err := fmt.Fprintf(t.Out, "  %s\n", c); err != nil {
-			return err
-		}
+		say(&b, "  %s", c)
 	}
-	_, err := fmt.Fprintln(t.Out)
-	return err
+	return b.String() + "\n"
 }
 
 // addedBy returns a text with the number of objects that a drill adds to those of the repository.
@@ -70,11 +67,8 @@ func addedBy(changes []drill.Change) string {
 			added++
 		}
 	}
-	switch added {
-	case 0:
+	if added == 0 {
 		return ""
-	case 1:
-		return ", and 1 object that the drill adds"
 	}
-	return fmt.Sprintf(", and %d objects that the drill adds", added)
+	return ", and " + text.Count(added, "object") + " that the drill adds"
 }

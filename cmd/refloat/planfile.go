@@ -146,14 +146,14 @@ var (
 	parametersOfURL = regexp.MustCompile(`(://(?:[^\s"\\?]|\\.)*\?)(?:[^\s"\\]|\\.)+`)
 )
 
-// keptError is an error whose text has no secrets.
-type keptError struct {
+// rewordedError is an error with another text.
+type rewordedError struct {
 	text string
 	err  error
 }
 
-func (e *keptError) Error() string { return e.text }
-func (e *keptError) Unwrap() error { return e.err }
+func (e *rewordedError) Error() string { return e.text }
+func (e *rewordedError) Unwrap() error { return e.err }
 
 // withoutSecrets removes secrets from errors of an API server, which repeat the refused values.
 func withoutSecrets(err error) error {
@@ -162,5 +162,5 @@ func withoutSecrets(err error) error {
 		return err
 	}
 	text := userOfURL.ReplaceAllString(err.Error(), "://***@")
-	return &keptError{parametersOfURL.ReplaceAllString(text, "${1}***"), err}
+	return &rewordedError{parametersOfURL.ReplaceAllString(text, "${1}***"), err}
 }

@@ -65,11 +65,7 @@ func getPoints(ctx context.Context, t terminal, a *access, o getOptions) error {
 	if o.name == "" || o.all {
 		return usageError("give the name of one plan, without --all-namespaces: refloat get points PLAN")
 	}
-	c, namespace, err := a.connect()
-	if err != nil {
-		return err
-	}
-	plan, err := findPlan(ctx, c, namespace, o.name)
+	_, plan, err := a.plan(ctx, o.name)
 	if err != nil {
 		return err
 	}

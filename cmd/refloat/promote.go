@@ -74,11 +74,7 @@ Exit codes: 0 the commit can be or was promoted, or the plan already has it; 1 r
 }
 
 func (o *promoteOptions) run(ctx context.Context, t terminal, a *access, name string) error {
-	c, namespace, err := a.connect()
-	if err != nil {
-		return orUnknown(err)
-	}
-	plan, err := findPlan(ctx, c, namespace, name)
+	c, plan, err := a.plan(ctx, name)
 	if err != nil {
 		return orUnknown(err)
 	}
@@ -104,7 +100,7 @@ func (o *promoteOptions) run(ctx context.Context, t terminal, a *access, name st
 	if written := v.write(t.Out, o.output); err != nil || written != nil {
 		return cmp.Or(err, written)
 	}
-	say(t.Err, "%s", o.next(v, namespace))
+	say(t.Err, "%s", o.next(v, plan.Namespace))
 	return nil
 }
 
@@ -137,7 +133,7 @@ func (o *promoteOptions) promote(ctx context.Context, t terminal, c client.Clien
 		return orUnknown(err)
 	}
 	warn(t, preview.Warnings, nil)
-	v.Commit, v.Commits, v.Objects = to.Commit, preview.Added, differenceIn(preview)
+	v.Commit, v.Commits, v.Objects = to.Commit, preview.Added, differenceOf(preview.Commit, preview.Verification)
 	if !o.approve {
 		return nil
 	}

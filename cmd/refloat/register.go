@@ -34,11 +34,7 @@ Exit codes: 0 all hubs have the cluster; 1 one does not; 2 wrong usage.`,
 }
 
 func register(ctx context.Context, t terminal, a *access, name, only string) error {
-	c, namespace, err := a.connect()
-	if err != nil {
-		return err
-	}
-	plan, err := findPlan(ctx, c, namespace, name)
+	c, plan, err := a.plan(ctx, name)
 	if err != nil {
 		return err
 	}

@@ -10,7 +10,6 @@ import (
 	"slices"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -48,7 +47,7 @@ yaml, it also shows whether the cluster can be rebuilt, what expires, and how th
 the store and its key, but no management cluster. It checks the signature of each report and its
 link to the one before. With -o json or yaml, it prints the full reports.
 Exit codes: 0 intact; 1 a report is missing or damaged; 2 wrong usage; 3 unknown.`,
-		Args: func(cmd *cobra.Command, args []string) error { return o.check(cmd, args) },
+		Args: o.check,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			name := ""
 			if len(args) > 0 {
@@ -132,8 +131,6 @@ func (o *reportOptions) source(cmd *cobra.Command, args []string) error {
 // reportFormat is the value of -o of refloat report; empty for text.
 type reportFormat string
 
-var _ pflag.Value = (*reportFormat)(nil)
-
 // String implements pflag.Value.
 func (f *reportFormat) String() string { return string(*f) }
 
@@ -213,6 +210,9 @@ func (f reportFormat) write(w io.Writer, r *report.Report) error {
 		return markdown.Write(w, r)
 	case "junit":
 		return junit.Write(w, r)
+	case "attestation": // only for files
+		_, err := w.Write(r.Attestation)
+		return err
 	case "yaml":
 		return outputFormat("yaml").write(w, r)
 	case "json":
@@ -243,17 +243,12 @@ func writeForms(r *report.Report, dir string) ([]string, error) {
 	var files []string
 	for _, f := range []struct {
 		extension string
-		write     func(io.Writer) error
+		format    reportFormat
 	}{
-		{".json", func(w io.Writer) error { return reportFormat("json").write(w, r) }},
-		{".txt", func(w io.Writer) error { return reportFormat("").write(w, r) }},
-		{".html", func(w io.Writer) error { return reportFormat("html").write(w, r) }},
-		{".md", func(w io.Writer) error { return reportFormat("markdown").write(w, r) }},
-		{".junit.xml", func(w io.Writer) error { return reportFormat("junit").write(w, r) }},
-		{".attestation.json", func(w io.Writer) error { _, err := w.Write(r.Attestation); return err }},
+		{".json", "json"}, {".txt", ""}, {".html", "html"}, {".md", "markdown"}, {".junit.xml", "junit"}, {".attestation.json", "attestation"},
 	} {
 		var b bytes.Buffer
-		if err := f.write(&b); err != nil {
+		if err := f.format.write(&b, r); err != nil {
 			return files, err
 		}
 		if b.Len() == 0 {

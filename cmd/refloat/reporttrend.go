@@ -35,19 +35,15 @@ func (o *reportOptions) trendOf(ctx context.Context, a *access, plan string) (*r
 	if len(o.files) > 0 {
 		return trendOfFiles(o.files)
 	}
-	c, namespace, err := a.connect()
-	if err != nil {
-		return nil, err
-	}
-	found, err := findPlan(ctx, c, namespace, plan)
+	c, found, err := a.plan(ctx, plan)
 	if err != nil {
 		return nil, err
 	}
 	runs := &v1alpha1.RecoveryRunList{}
-	if err := c.List(ctx, runs, client.InNamespace(namespace)); err != nil {
+	if err := c.List(ctx, runs, client.InNamespace(found.Namespace)); err != nil {
 		return nil, explain(err, "list runs")
 	}
-	trend := report.TrendOf(namespace, plan, report.HistoryOf(runs.Items, plan, time.Now(), maxTrend))
+	trend := report.TrendOf(found.Namespace, plan, report.HistoryOf(runs.Items, plan, time.Now(), maxTrend))
 	trend.Health = new(recoverability.HealthOf(found, time.Now()))
 	return trend, nil
 }

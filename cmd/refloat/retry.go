@@ -56,5 +56,6 @@ func retryRun(ctx context.Context, t terminal, c client.WithWatch, key client.Ob
 	}
 	op := rebuildCommand
 	op.use = "retry"
-	return requestRun(ctx, t, c, plan, op, o, failed.Name)
+	op.customize = func(s *v1alpha1.RecoveryRunSpec) { s.RetryOf = failed.Name }
+	return requestRun(ctx, t, c, plan, op, o)
 }

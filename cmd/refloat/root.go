@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"iter"
 	"os"
 	"strconv"
 	"strings"
@@ -84,7 +83,7 @@ the objective was missed.`,
 		root.SetHelpCommandGroupID(g.title) // the last group wins
 		root.SetCompletionCommandGroupID(g.title)
 	}
-	for cmd := range below(root) {
+	for _, cmd := range below(root) {
 		completeName(cmd, access)
 	}
 	return root
@@ -134,22 +133,14 @@ func noun(name, short string, subcommands ...*cobra.Command) *cobra.Command {
 }
 
 // below returns the visible commands below a command, at any depth.
-func below(parent *cobra.Command) iter.Seq[*cobra.Command] {
-	return func(yield func(*cobra.Command) bool) {
-		for _, cmd := range parent.Commands() {
-			if cmd.Hidden {
-				continue
-			}
-			if !yield(cmd) {
-				return
-			}
-			for sub := range below(cmd) {
-				if !yield(sub) {
-					return
-				}
-			}
+func below(parent *cobra.Command) (all []*cobra.Command) {
+	for _, cmd := range parent.Commands() {
+		if !cmd.Hidden {
+			all = append(all, cmd)
+			all = append(all, below(cmd)...)
 		}
 	}
+	return all
 }
 
 // wrongFlag returns the error for an unknown flag or an invalid value.
@@ -197,7 +188,7 @@ func suggestions(cmd *cobra.Command, name string) (names []string) {
 	if !cmd.HasSubCommands() {
 		return nil
 	}
-	for other := range below(cmd.Root()) {
+	for _, other := range below(cmd.Root()) {
 		if other.Name() == name {
 			names = append(names, "'"+other.CommandPath()+"'")
 		}

@@ -45,7 +45,7 @@ func TestCommandsFitOnOneScreen(t *testing.T) {
 	if n := len(root.Commands()); n > 25 {
 		t.Errorf("%d top-level commands; put the new one below a noun", n)
 	}
-	for cmd := range below(root) {
+	for _, cmd := range below(root) {
 		if len(cmd.Aliases) > 0 {
 			t.Errorf("%s has the aliases %v", cmd.CommandPath(), cmd.Aliases)
 		}
@@ -105,7 +105,7 @@ func TestFlagsHaveOneMeaning(t *testing.T) {
 		}
 	}
 	root := newRootCommand(terminal{})
-	for _, cmd := range append(slices.Collect(below(root)), root) {
+	for _, cmd := range append(below(root), root) {
 		cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
 			if !f.Hidden {
 				check(cmd, f)

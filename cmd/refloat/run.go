@@ -82,6 +82,7 @@ Exit codes: 0 the run succeeded; 1 it failed; 2 wrong usage; 4 stopped waiting, 
 5 it succeeded, but missed the objective.`
 
 type runOptions struct {
+	followOptions
 	file string
 	// selector chooses several plans by their labels.
 	selector  string
@@ -90,9 +91,6 @@ type runOptions struct {
 	overrides []v1alpha1.Override
 	again     bool
 	detach    bool
-	timeout   time.Duration
-	reportDir string
-	output    outputFormat
 	// ungraceful rebuilds a cluster that is dead.
 	ungraceful bool
 	// point is what pointFlags select; nil for Git.
@@ -113,7 +111,7 @@ func newRunCommand(t terminal, a *access, op operationCommand) *cobra.Command {
 		Use:   op.use + " PLAN | -l SELECTOR | -f FILE",
 		Short: op.short,
 		Long:  op.long + "\n\n" + forSeveral + "\n\n" + waitsForRun,
-		Args:  func(cmd *cobra.Command, args []string) error { return o.onePlanOrMore(cmd, args) },
+		Args:  o.onePlanOrMore,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return startRun(cmd.Context(), t, a, op, o, append(args, "")[0])
 		},
@@ -217,42 +215,27 @@ func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alph
 			say(t.Err, "cluster %s does not exist; the run only deletes objects that it left behind", plan.Spec.Cluster.Name)
 		}
 	}
-	if o.file != "" {
-		return requestFromFile(ctx, t, c, plan, op, o)
+	if o.file == "" {
+		return requestRun(ctx, t, c, plan, op, o)
 	}
-	return requestRun(ctx, t, c, plan, op, o, "")
-}
-
-// requestFromFile requests a run of a plan that was read from a file. A drill leaves the stored plan as it is.
-func requestFromFile(
-	ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions,
-) error {
-	if op.operation == v1alpha1.OperationDrill {
+	if op.operation == v1alpha1.OperationDrill { // it leaves the stored plan as it is
 		return drillFile(ctx, t, c, plan, op, o)
 	}
 	stored, err := writePlan(ctx, t, c, plan, o.file)
 	if err != nil {
 		return err
 	}
-	return requestRun(ctx, t, c, stored, op, o, "")
+	return requestRun(ctx, t, c, stored, op, o)
 }
 
 // requestRun creates the run and watches it.
 func requestRun(
-	ctx context.Context,
-	t terminal,
-	c client.WithWatch,
-	plan *v1alpha1.RecoveryPlan,
-	op operationCommand,
-	o *runOptions,
-	retryOf string,
+	ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions,
 ) error {
 	if op.keep {
 		return wake(ctx, t, c, plan, op, o)
 	}
-	spec := o.spec(op)
-	spec.RetryOf = retryOf
-	run, err := request.Run(ctx, c, plan, op.use, spec)
+	run, err := request.Run(ctx, c, plan, op.use, o.spec(op))
 	if err != nil {
 		return notCreated(err)
 	}
@@ -302,17 +285,20 @@ func notCreated(err error) error {
 // followNew announces a run that the command created, and watches it.
 func followNew(ctx context.Context, t terminal, c client.WithWatch, run *v1alpha1.RecoveryRun, op operationCommand, o *runOptions) error {
 	say(t.Err, "%s of plan %s/%s: run %s", op.use, run.Namespace, run.Spec.PlanRef.Name, run.Name)
-	if o.detach {
-		if o.output.structured() {
-			run.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("RecoveryRun"))
-			return o.output.write(t.Out, run)
-		}
-		_, err := fmt.Fprintf(t.Out, "recoveryrun/%s created\n", run.Name)
-		return err
+	return o.followOrPrint(ctx, t, c, run, "created")
+}
+
+// followOrPrint follows a run. With --detach, it only prints the run and its state.
+func (o *runOptions) followOrPrint(ctx context.Context, t terminal, c client.WithWatch, run *v1alpha1.RecoveryRun, state string) error {
+	if !o.detach {
+		return follow(ctx, t, c, client.ObjectKeyFromObject(run), o.followOptions)
 	}
-	return follow(ctx, t, c, client.ObjectKeyFromObject(run), followOptions{
-		timeout: o.timeout, reportDir: o.reportDir, output: o.output,
-	})
+	if o.output.structured() {
+		run.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("RecoveryRun"))
+		return o.output.write(t.Out, run)
+	}
+	_, err := fmt.Fprintf(t.Out, "recoveryrun/%s %s\n", run.Name, state)
+	return err
 }
 
 // findPlan returns the named plan.

@@ -5,8 +5,6 @@ import (
 	"io"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -96,8 +94,6 @@ func (v *runView) trouble(err error) {
 	}
 }
 
-func (v *runView) close() { v.erase() }
-
 func (v *runView) line(s string) {
 	v.erase()
 	fmt.Fprintln(v.w, s)
@@ -108,12 +104,4 @@ func (v *runView) erase() {
 		paint(v.w, "")
 		v.painted = false
 	}
-}
-
-func conditionTrue(run *v1alpha1.RecoveryRun, kind string) bool {
-	return meta.IsStatusConditionTrue(run.Status.Conditions, kind)
-}
-
-func conditionFalse(run *v1alpha1.RecoveryRun, kind string) bool {
-	return meta.IsStatusConditionFalse(run.Status.Conditions, kind)
 }

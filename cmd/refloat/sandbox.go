@@ -28,18 +28,12 @@ import (
 )
 
 func newSandboxCommand(t terminal) *cobra.Command {
-	cmd := &cobra.Command{
-		Use:   "sandbox",
-		Short: "Run a management cluster and real control planes on this machine",
-		Long: `Run a management cluster on this machine: a Kubernetes control plane, Cluster API
+	cmd := noun("sandbox", "Run a management cluster and real control planes on this machine",
+		newSandboxUp(t), newSandboxStatus(t), newSandboxDown(t), newSandboxBreak(t),
+		newSandboxAssets(t), newSandboxRegistry(t), newSandboxSupervise(t), newSandboxCleanDrill())
+	cmd.Long = `Run a management cluster on this machine: a Kubernetes control plane, Cluster API
 and Refloat, with a provider whose clusters are real control planes too. Nodes and
-pods are simulated, unless you set --nodes containers. The API servers listen on loopback only.`,
-		Args: noArgsOr("command"),
-		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
-	}
-	cmd.AddCommand(newSandboxUp(t), newSandboxStatus(t), newSandboxDown(t), newSandboxBreak(t),
-		newSandboxAssets(t), newSandboxRegistry(t), newSandboxSupervise(t))
-	cmd.AddCommand(newSandboxCleanDrill())
+pods are simulated, unless you set --nodes containers. The API servers listen on loopback only.`
 	return cmd
 }
 
@@ -198,9 +192,6 @@ func newSandboxStatus(t terminal) *cobra.Command {
 				return err
 			}
 			status, err := sandbox.Inspect(path)
-			if errors.Is(err, sandbox.ErrNone) {
-				return &exitError{code: exitFailed, err: err}
-			}
 			if err != nil {
 				return err
 			}

@@ -189,9 +189,7 @@ func (o *simulateOptions) simulate(t terminal, in []simulation.Schedule, now tim
 	if !o.output.structured() {
 		return result.WriteTable(t.Out, o.skipped)
 	}
-	for _, text := range result.Warnings { // the table includes them
-		say(t.Err, "warning: %s", text)
-	}
+	warn(t, result.Warnings, nil) // the table includes them
 	return o.output.write(t.Out, result.Listed(o.skipped))
 }
 

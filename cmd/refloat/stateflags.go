@@ -145,23 +145,11 @@ func withFlag(err error) error {
 	for i, line := range lines {
 		if strings.Contains(line, "to spec.bootstrapSecrets") {
 			lines[i] += " (here by --bootstrap-file)"
-			return &flagError{error: err, text: strings.Join(lines, "\n")}
+			return &rewordedError{err: err, text: strings.Join(lines, "\n")}
 		}
 	}
 	return err
 }
-
-// flagError is an error with such a hint.
-type flagError struct {
-	error
-	text string
-}
-
-// Error implements error.
-func (e *flagError) Error() string { return e.text }
-
-// Unwrap returns the error without the hint.
-func (e *flagError) Unwrap() error { return e.error }
 
 // planned adds the Argo CD settings of a plan.
 func (o *stateFlags) planned(a *v1alpha1.ArgoCDPolicy) {

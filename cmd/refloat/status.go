@@ -87,9 +87,7 @@ func showStatus(ctx context.Context, t terminal, c client.Reader, o statusOption
 	if o.output.structured() {
 		return o.output.write(t.Out, all)
 	}
-	for _, warning := range all.Warnings {
-		say(t.Err, "warning: %s", warning)
-	}
+	warn(t, all.Warnings, nil)
 	if len(all.Clusters) == 0 {
 		say(t.Err, "no plans found in %s", where)
 		return nil

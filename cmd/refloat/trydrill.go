@@ -89,7 +89,7 @@ func (r *tryCall) Start(ctx context.Context) (string, error) {
 // watchInSandbox shows the phases of a run, and returns the run when it has finished.
 func watchInSandbox(ctx context.Context, t terminal, c client.WithWatch, run client.ObjectKey) (*v1alpha1.RecoveryRun, error) {
 	view := newRunView(t.Err, smart(t.Err, t.Getenv))
-	defer view.close()
+	defer view.erase()
 	view.phasesOnly, view.omitted = true, steps.Undrained // a sandbox has no external resources
 	return watchRun(ctx, c, run, view)
 }

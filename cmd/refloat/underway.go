@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -34,13 +33,5 @@ func attach(ctx context.Context, t terminal, c client.WithWatch, run *v1alpha1.R
 	if o.file != "" {
 		say(t.Err, "%s was not applied", o.file)
 	}
-	if o.detach {
-		if o.output.structured() {
-			run.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("RecoveryRun"))
-			return o.output.write(t.Out, run)
-		}
-		_, err := fmt.Fprintf(t.Out, "recoveryrun/%s is running\n", run.Name)
-		return err
-	}
-	return follow(ctx, t, c, client.ObjectKeyFromObject(run), followOptions{timeout: o.timeout, reportDir: o.reportDir, output: o.output})
+	return o.followOrPrint(ctx, t, c, run, "is running")
 }

@@ -10,6 +10,7 @@ import (
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/rest"
 
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
@@ -86,12 +87,7 @@ func (o *verifyOptions) verifyTarget(ctx context.Context, t terminal, config *re
 	if len(rendered.Objects) == 0 {
 		return nil, usageError("no Kubernetes objects found in %s", strings.Join(o.target.paths, ", "))
 	}
-	for _, warning := range rendered.Warnings {
-		say(t.Err, "warning: %s", warning)
-	}
-	for _, s := range rendered.Skipped {
-		say(t.Err, "skipped: %s", s.Reason)
-	}
+	warn(t, manifests.Lines(rendered.Warnings), rendered.Skipped)
 	say(t.Err, "comparing with the cluster at %s", config.Host)
 	state := &engine.Rendered{
 		Commit:       snapshot.Commit,

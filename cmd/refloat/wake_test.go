@@ -26,7 +26,7 @@ func TestWakeOfARunningCluster(t *testing.T) {
 	} {
 		c := managementOf(t, interceptor.Funcs{}, test.objects...)
 		var out, output strings.Builder
-		err := requestRun(t.Context(), terminal{Out: &out, Err: &output}, c, plan, wakeCommand, &runOptions{detach: true}, "")
+		err := requestRun(t.Context(), terminal{Out: &out, Err: &output}, c, plan, wakeCommand, &runOptions{detach: true})
 		runs := &v1alpha1.RecoveryRunList{}
 		if listed := c.List(t.Context(), runs); err != nil || listed != nil || len(runs.Items) != test.runs {
 			t.Errorf("%s: %v, %v, %d runs", name, err, listed, len(runs.Items))
@@ -42,7 +42,7 @@ func TestWakeOfAClusterThatNeverCameUp(t *testing.T) {
 	plan.Spec.Cluster.Name, plan.Status.FailedCommit = "dev", &v1alpha1.FailedCommit{ClusterUID: "broken"}
 	c := managementOf(t, interceptor.Funcs{}, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev", UID: "broken"}})
 	var output strings.Builder
-	err := requestRun(t.Context(), terminal{Out: &output, Err: &output}, c, plan, wakeCommand, &runOptions{detach: true}, "")
+	err := requestRun(t.Context(), terminal{Out: &output, Err: &output}, c, plan, wakeCommand, &runOptions{detach: true})
 	if err == nil || !strings.Contains(err.Error(), "refloat rebuild dev --last-verified") {
 		t.Errorf("%v: %s", err, &output)
 	}

@@ -98,7 +98,7 @@ func drillFile(
 ) error {
 	// If the file cannot replace the stored plan, it differs.
 	if stored, changes, err := compareStored(ctx, c, desired); err == nil && stored != nil && len(changes) == 0 {
-		return requestRun(ctx, t, c, stored, op, o, "")
+		return requestRun(ctx, t, c, stored, op, o)
 	}
 	plan := request.Temporary(desired)
 	if err := createPlan(ctx, c, plan); err != nil {
