@@ -14,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
 	"github.com/refloat-dev/refloat/api/v1alpha1/crds"
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // Part is a group of objects that is installed or left out as a whole.
@@ -139,10 +140,8 @@ func Container(deployment *unstructured.Unstructured) map[string]any {
 }
 
 func named(object map[string]any, name string, list ...string) map[string]any {
-	value, _, _ := unstructured.NestedFieldNoCopy(object, list...)
-	items, _ := value.([]any)
-	for _, item := range items {
-		if m, ok := item.(map[string]any); ok && m["name"] == name {
+	for _, m := range nested.Maps(object, list...) {
+		if m["name"] == name {
 			return m
 		}
 	}

@@ -150,11 +150,7 @@ func RepeatOpen(n *v1alpha1.Notifier) {
 	if n.Status.ObservedGeneration == n.Generation {
 		return
 	}
-	sent := sets.New(n.Status.Sent...)
-	for _, e := range n.Status.Open {
-		sent.Delete(e.ID)
-	}
-	n.Status.Sent = sets.List(sent)
+	n.Status.Sent = sets.List(sets.New(n.Status.Sent...).Difference(openIDs(n)))
 }
 
 // RecordReady sets the Ready condition of a Notifier that works.

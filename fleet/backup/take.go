@@ -128,10 +128,8 @@ func (m *Management) kinds(ctx context.Context) (kinds, error) {
 		if !read {
 			continue
 		}
-		field, _, _ := unstructured.NestedFieldNoCopy(d.Object, "spec", "versions")
-		versions, _ := field.([]any)
-		for _, v := range versions {
-			if version, _ := v.(map[string]any); version["storage"] == true {
+		for _, version := range nested.Maps(d.Object, "spec", "versions") {
+			if nested.Bool(version, "storage") {
 				k[kind.WithVersion(fmt.Sprint(version["name"]))] = all
 			}
 		}

@@ -19,6 +19,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -244,10 +245,7 @@ func (m *Management) Unpause(ctx context.Context, b *Backup, checked []Checked) 
 				sign(live, user)
 				return m.Client.Update(ctx, live, fieldOwner)
 			})
-			if apierrors.IsNotFound(err) {
-				return nil
-			}
-			return err
+			return client.IgnoreNotFound(err)
 		})
 		if err != nil {
 			return err

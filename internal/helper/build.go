@@ -108,26 +108,17 @@ func (p *pool) prepare(ctx context.Context) error {
 func (p *pool) underWay() *build {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.build == nil || p.build.over() {
+	if p.build == nil || closed(p.build.done) {
 		return nil
 	}
 	return p.build
-}
-
-func (b *build) over() bool {
-	select {
-	case <-b.done:
-		return true
-	default:
-		return false
-	}
 }
 
 // startBuild returns the build that is under way or has just ended, or else starts one.
 func (p *pool) startBuild() *build {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if b := p.build; b != nil && (!b.over() || b.err != nil && time.Since(b.ended) < buildPause) {
+	if b := p.build; b != nil && (!closed(b.done) || b.err != nil && time.Since(b.ended) < buildPause) {
 		return b
 	}
 	b := &build{done: make(chan struct{})}

@@ -73,7 +73,7 @@ func (p *pool) begin(ctx context.Context) (*process, error) {
 	if p.rest != nil {
 		p.rest.Stop()
 	}
-	if p.running == nil || p.running.gone() {
+	if p.running == nil || closed(p.running.ended) {
 		path, err := p.find()
 		if err != nil {
 			return nil, err
@@ -234,9 +234,9 @@ func over(ctx context.Context, what string) error {
 	return fmt.Errorf("wait for %s of %s: %w", what, Name, ctx.Err())
 }
 
-func (p *process) gone() bool {
+func closed(c <-chan struct{}) bool {
 	select {
-	case <-p.ended:
+	case <-c:
 		return true
 	default:
 		return false
