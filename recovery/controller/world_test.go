@@ -33,6 +33,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
+	"github.com/refloat-dev/refloat/e2e/support/runtest"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
@@ -46,7 +47,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/drain"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/failover"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -381,7 +381,7 @@ func (w *world) finish(name string) *v1alpha1.RecoveryRun {
 	run := w.until(name, "its end", func(run *v1alpha1.RecoveryRun) bool {
 		return run.Status.FinishedAt != nil && len(run.Finalizers) == 0
 	})
-	for _, fault := range gates.Lint(run) {
+	for _, fault := range runtest.Lint(run) {
 		w.t.Errorf("run %s: %s", name, fault)
 	}
 	for uid, n := range w.deletes {

@@ -11,9 +11,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/runtest"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 func TestTargetName(t *testing.T) {
@@ -133,7 +133,7 @@ func TestLintFindsFaults(t *testing.T) {
 		recovery.RecordFinish(run, t0)
 		return run
 	}
-	if faults := gates.Lint(good()); len(faults) > 0 {
+	if faults := runtest.Lint(good()); len(faults) > 0 {
 		t.Fatalf("a good status: %v", faults)
 	}
 	for name, spoil := range map[string]func(*v1alpha1.RecoveryRunStatus){
@@ -154,7 +154,7 @@ func TestLintFindsFaults(t *testing.T) {
 	} {
 		run := good()
 		spoil(&run.Status)
-		if len(gates.Lint(run)) == 0 {
+		if len(runtest.Lint(run)) == 0 {
 			t.Errorf("%s: not found", name)
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	apiequality "k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/e2e/support/runtest"
 )
 
 func inputsStayPinned(h *history) []string {
@@ -79,7 +79,7 @@ func historyIsLawful(h *history) []string {
 			out.add(at > last, "%s: phase %s comes after %v", s.Event, p.Name, st.Phases[:i])
 			last = at
 		}
-		for _, fault := range gates.Lint(&s.run) {
+		for _, fault := range runtest.Lint(&s.run) {
 			out.add(false, "%s: %s", s.Event, fault)
 		}
 		if before != nil {

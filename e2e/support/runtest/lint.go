@@ -1,4 +1,5 @@
-package gates
+// Package runtest checks the status of runs in tests.
+package runtest
 
 import (
 	"fmt"
