@@ -54,11 +54,7 @@ func existing(a *access.Access, cached client.Reader) func(context.Context, *v1a
 		}
 		ctx, cancel := context.WithTimeout(ctx, remoteTimeout)
 		defer cancel()
-		clusters, err := a.ManagementOf(ctx, plan)
-		var obs capi.Observation
-		if err == nil {
-			obs, err = clusters.Observe(ctx, plan.Namespace, plan.Spec.Cluster.Name)
-		}
+		_, obs, err := a.ObservePlan(ctx, plan)
 		mu.Lock()
 		defer mu.Unlock()
 		if delete(failed, at); err != nil {

@@ -141,11 +141,7 @@ func (r *Registrar) guard(ctx context.Context) (cluster capi.Observation, err er
 		return cluster, recovery.Faultf(v1alpha1.ReasonRunInProgress,
 			"run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
 	}
-	clusters, err := r.access.ManagementOf(ctx, r.plan)
-	if err != nil {
-		return cluster, err
-	}
-	cluster, err = clusters.Observe(ctx, r.plan.Namespace, r.plan.Spec.Cluster.Name)
+	_, cluster, err = r.access.ObservePlan(ctx, r.plan)
 	if err == nil && (!cluster.Exists || cluster.UID != r.cluster.UID || !cluster.DeletingSince.IsZero()) {
 		err = recovery.Faultf(v1alpha1.ReasonClusterDeleted, "Cluster %s was deleted or replaced in the meantime", r.cluster)
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
@@ -131,7 +132,7 @@ func (r releaser) replacesAvoided(ctx context.Context, plan *v1alpha1.RecoveryPl
 	if s.Avoid == "" || newest.Commit == s.Commit {
 		return nil
 	}
-	avoided, err := (&rendering.Renderer{Access: r.Access, Engine: r.engine}).RenderFrozen(ctx, asRun(plan), s.Avoid, nil)
+	avoided, err := (&rendering.Renderer{Access: r.Access, Engine: r.engine}).RenderFrozen(ctx, access.AsRun(plan), s.Avoid, nil)
 	switch {
 	case recovery.AsFault(err) != nil: // it is gone or does not render, unlike the newest one
 		return nil

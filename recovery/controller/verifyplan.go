@@ -204,15 +204,11 @@ func RenderPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1a
 }
 
 func renderNewest(ctx context.Context, a *access.Access, e engine.Engine, plan *v1alpha1.RecoveryPlan) (*rendering.Result, error) {
-	return (&rendering.Renderer{Access: a, Engine: e}).Render(ctx, asRun(plan), "")
+	return (&rendering.Renderer{Access: a, Engine: e}).Render(ctx, access.AsRun(plan), "")
 }
 
 func runningCluster(ctx context.Context, a *access.Access, plan *v1alpha1.RecoveryPlan) (*capi.Clusters, capi.Observation, error) {
-	clusters, err := a.ManagementOf(ctx, plan)
-	if err != nil {
-		return nil, capi.Observation{}, err
-	}
-	obs, err := clusters.Observe(ctx, plan.Namespace, plan.Spec.Cluster.Name)
+	clusters, obs, err := a.ObservePlan(ctx, plan)
 	if err == nil && !obs.Exists {
 		err = fmt.Errorf("cluster %s is not running", plan.Spec.Cluster.Name)
 	}

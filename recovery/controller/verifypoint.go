@@ -7,16 +7,9 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 )
-
-// asRun returns a run that has pinned a plan, and is stored nowhere.
-func asRun(plan *v1alpha1.RecoveryPlan) *v1alpha1.RecoveryRun {
-	run := &v1alpha1.RecoveryRun{}
-	run.Namespace, run.Spec.PlanRef.Name = plan.Namespace, plan.Name
-	run.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, Plan: plan.Spec}
-	return run
-}
 
 // asImported returns a run that stands for the creation of a cluster by someone else.
 func asImported(
@@ -27,7 +20,7 @@ func asImported(
 		return nil, err
 	}
 	health, err := clusters.Identify(ctx, config)
-	run := asRun(plan)
+	run := access.AsRun(plan)
 	run.Status.Target = &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, KubeSystemUID: health.KubeSystemUID, Simulated: health.Simulated}
 	return run, err
 }

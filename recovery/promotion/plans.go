@@ -33,11 +33,7 @@ func Origin(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (
 // Running returns the UID of the plan's Cluster; empty if its cluster may be gone. A restored Cluster
 // stays paused until the restore has found its cluster.
 func Running(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (types.UID, error) {
-	clusters, err := access.ForUser(c, "").ManagementOf(ctx, plan)
-	if err != nil {
-		return "", err
-	}
-	obs, err := clusters.Observe(ctx, plan.Namespace, plan.Spec.Cluster.Name)
+	_, obs, err := access.ForUser(c, "").ObservePlan(ctx, plan)
 	if obs.Exists && apierrors.IsForbidden(err) {
 		err = nil // only the kubeconfig Secret is unknown, and a promotion does not need it
 	}
@@ -83,8 +79,7 @@ func Log(
 	if plan.Spec.Source.AwaitsPromotion() {
 		return nil, true, nil
 	}
-	run := &v1alpha1.RecoveryRun{}
-	run.Namespace, run.Status.Pinned = plan.Namespace, &v1alpha1.PinnedInputs{PlanUID: plan.UID, Plan: plan.Spec}
+	run := access.AsRun(plan)
 	credentials, err := access.ForUser(c, "").Source(ctx, run, plan.Spec.Source)
 	if err != nil {
 		return nil, false, err

@@ -2,7 +2,6 @@ package access
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -52,6 +51,16 @@ func (a *Access) ManagementOf(ctx context.Context, plan *v1alpha1.RecoveryPlan) 
 		return nil, err
 	}
 	return clusters.For(plan.Name), nil
+}
+
+// ObservePlan is like Observe, for the cluster of a plan.
+func (a *Access) ObservePlan(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*capi.Clusters, capi.Observation, error) {
+	clusters, err := a.ManagementOf(ctx, plan)
+	if err != nil {
+		return nil, capi.Observation{}, err
+	}
+	observed, err := clusters.Observe(ctx, plan.Namespace, plan.Spec.Cluster.Name)
+	return clusters, observed, err
 }
 
 // Located returns the run with the identities of its management clusters, which are pinned after
@@ -111,17 +120,12 @@ func (a *Access) NeverManagement(
 // Live returns access to the plan's cluster, after a check that it is the right one; nil if there
 // is none, it is being deleted or never came up.
 func (a *Access) Live(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*rest.Config, capi.Incarnation, error) {
-	clusters, err := a.ManagementOf(ctx, plan)
-	if err != nil {
-		return nil, capi.Incarnation{}, err
-	}
-	obs, err := clusters.Observe(ctx, plan.Namespace, plan.Spec.Cluster.Name)
+	clusters, obs, err := a.ObservePlan(ctx, plan)
 	if err != nil || !obs.Exists || !obs.DeletingSince.IsZero() {
 		return nil, capi.Incarnation{}, err
 	}
 	config, err := clusters.Connect(ctx, obs.Incarnation)
-	var notReady *capi.NotReadyError
-	if errors.As(err, &notReady) && notReady.Reason == v1alpha1.ReasonNoKubeconfig && !obs.Initialized {
+	if LacksKubeconfig(err) && !obs.Initialized {
 		return nil, capi.Incarnation{}, nil // it never became a cluster
 	}
 	if err != nil {

@@ -79,6 +79,19 @@ func (a *Access) Pages(ctx context.Context, namespace string, list client.Object
 	}
 }
 
+// Optional reads an object and returns it; nil if it does not exist. kind names it in errors.
+func Optional[T client.Object](ctx context.Context, reader client.Reader, kind string, key client.ObjectKey, into T) (T, error) {
+	var none T
+	err := reader.Get(ctx, key, into)
+	if apierrors.IsNotFound(err) {
+		return none, nil
+	}
+	if err != nil {
+		return none, fmt.Errorf("read %s %s: %w", kind, key, err)
+	}
+	return into, nil
+}
+
 // Plan returns the plan of the run; nil if it does not exist.
 func (a *Access) Plan(ctx context.Context, run *v1alpha1.RecoveryRun) (*v1alpha1.RecoveryPlan, error) {
 	return a.PlanNamed(ctx, run.Namespace, run.Spec.PlanRef.Name)
@@ -86,16 +99,7 @@ func (a *Access) Plan(ctx context.Context, run *v1alpha1.RecoveryRun) (*v1alpha1
 
 // PlanNamed returns a plan by its name; nil if it does not exist.
 func (a *Access) PlanNamed(ctx context.Context, namespace, name string) (*v1alpha1.RecoveryPlan, error) {
-	plan := &v1alpha1.RecoveryPlan{}
-	key := client.ObjectKey{Namespace: namespace, Name: name}
-	err := a.Reader.Get(ctx, key, plan)
-	if apierrors.IsNotFound(err) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("read plan %s: %w", key, err)
-	}
-	return plan, nil
+	return Optional(ctx, a.Reader, "plan", client.ObjectKey{Namespace: namespace, Name: name}, &v1alpha1.RecoveryPlan{})
 }
 
 // ClusterOf returns a function that looks up the cluster of a plan in a cache; empty if it has none.
@@ -171,30 +175,23 @@ func (a *Access) RunsThat(
 
 // Policy returns the policy of a proposal; nil if it does not exist.
 func (a *Access) Policy(ctx context.Context, namespace, name string) (*v1alpha1.FailoverPolicy, error) {
-	policy := &v1alpha1.FailoverPolicy{}
-	key := client.ObjectKey{Namespace: namespace, Name: name}
-	err := a.Reader.Get(ctx, key, policy)
-	if apierrors.IsNotFound(err) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("read FailoverPolicy %s: %w", key, err)
-	}
-	return policy, nil
+	return Optional(ctx, a.Reader, "FailoverPolicy", client.ObjectKey{Namespace: namespace, Name: name}, &v1alpha1.FailoverPolicy{})
 }
 
 // Report returns the ConfigMap with the run's report; nil if there is none.
 func (a *Access) Report(ctx context.Context, run *v1alpha1.RecoveryRun) (*corev1.ConfigMap, error) {
 	key := client.ObjectKey{Namespace: run.Namespace, Name: recovery.ReportName(run)}
-	held := &corev1.ConfigMap{}
-	err := a.Reader.Get(ctx, key, held)
-	switch {
-	case apierrors.IsNotFound(err):
-		return nil, nil
-	case err != nil:
-		return nil, fmt.Errorf("read ConfigMap %s: %w", key, err)
-	case !metav1.IsControlledBy(held, run):
+	held, err := Optional(ctx, a.Reader, "ConfigMap", key, &corev1.ConfigMap{})
+	if held != nil && !metav1.IsControlledBy(held, run) {
 		return nil, fmt.Errorf("ConfigMap %s is not the report of this run; delete it", key)
 	}
-	return held, nil
+	return held, err
+}
+
+// AsRun returns a run that has pinned a plan, and is stored nowhere.
+func AsRun(plan *v1alpha1.RecoveryPlan) *v1alpha1.RecoveryRun {
+	run := &v1alpha1.RecoveryRun{}
+	run.Namespace, run.Spec.PlanRef.Name = plan.Namespace, plan.Name
+	run.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, Plan: plan.Spec}
+	return run
 }

@@ -23,16 +23,12 @@ import (
 // Secret reads a Secret that the plan of the run names. field is where the plan names it, for the
 // message.
 func (a *Access) Secret(ctx context.Context, run *v1alpha1.RecoveryRun, name, field string) (*corev1.Secret, error) {
-	namespace, found := run.Namespace, &corev1.Secret{}
-	err := a.Reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, found)
-	if apierrors.IsNotFound(err) {
-		fault := recovery.Faultf(v1alpha1.ReasonSecretNotFound, "Secret %s/%s (%s) does not exist", namespace, name, field)
-		return nil, unlessDestroyed(run, fault)
+	key := client.ObjectKey{Namespace: run.Namespace, Name: name}
+	found, err := Optional(ctx, a.Reader, "Secret", key, &corev1.Secret{})
+	if err == nil && found == nil {
+		return nil, unlessDestroyed(run, recovery.Faultf(v1alpha1.ReasonSecretNotFound, "Secret %s (%s) does not exist", key, field))
 	}
-	if err != nil {
-		return nil, fmt.Errorf("read Secret %s/%s: %w", namespace, name, err)
-	}
-	return found, nil
+	return found, err
 }
 
 // unlessDestroyed lets a run retry after a fault once the previous cluster is being deleted. Giving

@@ -54,21 +54,17 @@ func primaryOfRun(run *v1alpha1.RecoveryRun) primary {
 
 // lease returns the Lease of a primary and its content; nil if there is none.
 func (r *Records) lease(ctx context.Context, namespace string, of primary) (*coordinationv1.Lease, *recovery.Active, error) {
-	lease, plan := &coordinationv1.Lease{}, of.plan
 	key := client.ObjectKey{Namespace: namespace, Name: failover.ActiveLeaseName(of.cluster)}
-	err := r.Reader.Get(ctx, key, lease)
-	if apierrors.IsNotFound(err) {
-		return nil, nil, nil
-	}
-	if err != nil {
-		return nil, nil, fmt.Errorf("read Lease %s: %w", key, err)
+	lease, err := access.Optional(ctx, r.Reader, "Lease", key, &coordinationv1.Lease{})
+	if err != nil || lease == nil {
+		return nil, nil, err
 	}
 	a := lease.Annotations
 	if lease.Spec.HolderIdentity == nil || *lease.Spec.HolderIdentity == "" || lease.Spec.LeaseTransitions == nil {
 		return nil, nil, recovery.Faultf(v1alpha1.ReasonActiveUnknown,
 			"Lease %s, which records the active cluster of plan %s, has no holder or no transitions, probably because it was edited. "+
 				"Restore both, or delete it if the cluster of plan %s itself is active",
-			key, plan, plan)
+			key, of.plan, of.plan)
 	}
 	s := &recovery.Active{
 		Lease:          key.Name,

@@ -144,11 +144,7 @@ func (r *Budgets) downElsewhere(ctx context.Context, plans []*v1alpha1.RecoveryP
 		if lost[at] {
 			continue
 		}
-		clusters, err := r.ManagementOf(ctx, plan)
-		var obs capi.Observation
-		if err == nil {
-			obs, err = clusters.Observe(ctx, plan.Namespace, cluster)
-		}
+		_, obs, err := r.ObservePlan(ctx, plan)
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}

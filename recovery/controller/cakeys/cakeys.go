@@ -60,14 +60,10 @@ func (s *Store) Stored(ctx context.Context, run *v1alpha1.RecoveryRun, previous 
 
 // imported returns the CA keys that a user imported for the plan; nil if there are none.
 func (s *Store) imported(ctx context.Context, run *v1alpha1.RecoveryRun) (*steps.HeldCA, error) {
-	held := &corev1.Secret{}
 	key := client.ObjectKey{Namespace: run.Namespace, Name: steps.ImportedName(run.Spec.PlanRef.Name)}
-	err := s.Reader.Get(ctx, key, held)
-	if apierrors.IsNotFound(err) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("read Secret %s: %w", key, err)
+	held, err := access.Optional(ctx, s.Reader, "Secret", key, &corev1.Secret{})
+	if err != nil || held == nil {
+		return nil, err
 	}
 	owner := metav1.GetControllerOf(held)
 	if held.Type != SecretType || owner == nil || owner.UID != run.Status.Pinned.PlanUID {

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -55,14 +54,10 @@ func (s *Store) HandOver(ctx context.Context, run *v1alpha1.RecoveryRun, plan *v
 // handedOver returns the run that left CA keys to the plan when it was deleted; empty if there is
 // none.
 func (s *Store) handedOver(ctx context.Context, run *v1alpha1.RecoveryRun) ([]v1alpha1.RecoveryRun, error) {
-	held := &corev1.Secret{}
 	key := client.ObjectKey{Namespace: run.Namespace, Name: steps.HandedOnName(run.Spec.PlanRef.Name)}
-	err := s.Reader.Get(ctx, key, held)
-	if apierrors.IsNotFound(err) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("read Secret %s: %w", key, err)
+	held, err := access.Optional(ctx, s.Reader, "Secret", key, &corev1.Secret{})
+	if err != nil || held == nil {
+		return nil, err
 	}
 	plan, a := run.Status.Pinned.PlanUID, held.Annotations
 	at, err := time.Parse(time.RFC3339Nano, a[annotationKeptAt])

@@ -24,11 +24,7 @@ func Export(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (
 // OfPlan returns the CA keys of a plan's cluster, or those that the next cluster would get. from says
 // which.
 func (s *Store) OfPlan(ctx context.Context, plan *v1alpha1.RecoveryPlan) (id capi.CAKeys, from string, err error) {
-	clusters, err := s.ManagementOf(ctx, plan)
-	if err != nil {
-		return nil, "", err
-	}
-	obs, err := clusters.Observe(ctx, plan.Namespace, plan.Spec.Cluster.Name)
+	clusters, obs, err := s.ObservePlan(ctx, plan)
 	if err != nil {
 		return nil, "", err
 	}
@@ -36,9 +32,7 @@ func (s *Store) OfPlan(ctx context.Context, plan *v1alpha1.RecoveryPlan) (id cap
 		id, err = clusters.WholeCAKeys(ctx, obs.Incarnation)
 		return id, "the CA keys of Cluster " + obs.Incarnation.String(), err
 	}
-	run := &v1alpha1.RecoveryRun{}
-	run.Namespace, run.Spec.PlanRef.Name = plan.Namespace, plan.Name
-	run.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, Plan: plan.Spec}
+	run := access.AsRun(plan)
 	held, err := s.Stored(ctx, run, nil)
 	if err != nil {
 		return nil, "", err

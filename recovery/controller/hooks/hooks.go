@@ -103,11 +103,7 @@ func (c *Caller) bodyOf(ctx context.Context, run *v1alpha1.RecoveryRun, call *re
 			return h
 		}
 		// The message is valid without the address, and the other cluster may be unreachable.
-		clusters, err := c.ClustersOf(ctx, run, inc.Name)
-		if err != nil {
-			return h
-		}
-		if obs, err := clusters.Observe(ctx, run.Namespace, inc.Name); err == nil && obs.UID == inc.UID {
+		if _, obs, err := c.Observe(ctx, run, inc.Name); err == nil && obs.UID == inc.UID {
 			h.Endpoint = obs.Endpoint
 		}
 		return h

@@ -80,16 +80,8 @@ func (l *Locks) holder(ctx context.Context, run *v1alpha1.RecoveryRun, lease *co
 }
 
 func (l *Locks) lease(ctx context.Context, run *v1alpha1.RecoveryRun, cluster string) (*coordinationv1.Lease, error) {
-	lease := &coordinationv1.Lease{}
 	key := client.ObjectKey{Namespace: run.Namespace, Name: recovery.LockName(cluster)}
-	err := l.Reader.Get(ctx, key, lease)
-	if apierrors.IsNotFound(err) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("read Lease %s: %w", key, err)
-	}
-	return lease, nil
+	return access.Optional(ctx, l.Reader, "Lease", key, &coordinationv1.Lease{})
 }
 
 // Take takes the first lock that the run does not hold, if it is free.
@@ -171,9 +163,6 @@ func (l *Locks) releaseOne(ctx context.Context, o recovery.Observation, cluster 
 func setHolder(lease *coordinationv1.Lease, run *v1alpha1.RecoveryRun, now time.Time) {
 	holder, at := string(run.UID), metav1.NewMicroTime(now)
 	lease.Spec.HolderIdentity, lease.Spec.AcquireTime = &holder, &at
-	if lease.Annotations == nil {
-		lease.Annotations = map[string]string{}
-	}
-	lease.Annotations[annotationHolder] = run.Name
+	metav1.SetMetaDataAnnotation(&lease.ObjectMeta, annotationHolder, run.Name)
 	lease.OwnerReferences = []metav1.OwnerReference{access.OwnedByRun(run)}
 }

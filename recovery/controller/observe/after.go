@@ -142,10 +142,8 @@ func serving(plan *v1alpha1.RecoveryPlan, runs []v1alpha1.RecoveryRun) string {
 func (r *Observer) clusterOf(ctx context.Context, plan *v1alpha1.RecoveryPlan) (cluster recovery.Cluster) {
 	ctx, cancel := context.WithTimeout(ctx, otherLook)
 	defer cancel()
-	clusters, err := r.ManagementOf(ctx, plan)
-	if err == nil {
-		cluster.Observation, err = clusters.Observe(ctx, plan.Namespace, plan.Spec.Cluster.Name)
-	}
+	_, obs, err := r.ObservePlan(ctx, plan)
+	cluster.Observation = obs
 	if err != nil {
 		cluster.Silent = err.Error()
 	}

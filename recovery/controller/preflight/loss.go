@@ -189,7 +189,7 @@ func reached(
 	going := !obs.DeletingSince.IsZero()
 	var notReady *capi.NotReadyError
 	switch {
-	case errors.As(err, &notReady) && notReady.Reason == v1alpha1.ReasonNoKubeconfig && !obs.Initialized:
+	case access.LacksKubeconfig(err) && !obs.Initialized:
 		return nil, health, unreadable, nil // it never became a cluster
 	case errors.As(err, &notReady):
 		return nil, health, gates.LossFound{Unreadable: notReady.Error(), Silent: true, Going: going}, nil

@@ -52,21 +52,15 @@ func PreviewPlan(ctx context.Context, c client.Client, o LossOptions) (*PlanLoss
 // PreviewLoss is PreviewPlan with any access.
 func PreviewLoss(ctx context.Context, a *access.Access, e engine.Engine, plan *v1alpha1.RecoveryPlan) (*PlanLoss, error) {
 	r := &Checker{Access: a, Engine: e, Renderer: &rendering.Renderer{Access: a, Engine: e}}
-	clusters, err := r.ManagementOf(ctx, plan)
-	if err != nil {
-		return nil, err
-	}
-	obs, err := clusters.Observe(ctx, plan.Namespace, plan.Spec.Cluster.Name)
+	_, obs, err := r.ObservePlan(ctx, plan)
 	if err != nil {
 		return nil, err
 	}
 	if !obs.Exists {
 		return nil, fmt.Errorf("Cluster %s %w", obs.Incarnation, ErrNothingToLose)
 	}
-	run := &v1alpha1.RecoveryRun{}
-	run.Namespace, run.Name = plan.Namespace, "preview"
-	run.Spec = v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationTeardown}
-	run.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, Plan: plan.Spec}
+	run := access.AsRun(plan)
+	run.Name, run.Spec.Operation = "preview", v1alpha1.OperationTeardown
 	m, err := r.Renderer.Render(ctx, run, "")
 	if err != nil {
 		return nil, err
