@@ -124,6 +124,9 @@ type Rendered struct {
 	served map[string]bool
 }
 
+// Warn adds a warning before the others, because a report keeps only the first ones.
+func (r *Rendered) Warn(warning string) { r.Warnings = append([]string{warning}, r.Warnings...) }
+
 // Inputs returns what a rendering with RenderRequest.Record has read, up to limit bytes.
 func (r *Rendered) Inputs(ctx context.Context, limit int) (*inputs.Content, error) {
 	if r.Read == nil {

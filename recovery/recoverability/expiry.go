@@ -68,9 +68,9 @@ func nextBlocking(all []v1alpha1.Expiry, after time.Time) *v1alpha1.Expiry {
 }
 
 // nearExpiries warns of the dates in the next 30 days.
-func nearExpiries(f Facts) []found {
+func nearExpiries(f Facts) []Fault {
 	near := slices.DeleteFunc(sorted(f.Expiries), func(e v1alpha1.Expiry) bool { return !e.At.After(f.Now) || e.At.Sub(f.Now) > notice })
-	var out []found
+	var out []Fault
 	for i, e := range near {
 		message := fmt.Sprintf("%s expires on %s, %s", e.Subject, Day(e.At.Time), Left(f.Now, e.At.Time))
 		if e.Blocks {
@@ -80,7 +80,7 @@ func nearExpiries(f Facts) []found {
 			message = fmt.Sprintf("%d more dates in the next 30 days", len(near)-maxNear)
 		}
 		if i <= maxNear {
-			out = append(out, found{check: CheckExpiry, severity: v1alpha1.SeverityWarning, message: message})
+			out = append(out, warning(CheckExpiry, message))
 		}
 	}
 	return out

@@ -54,31 +54,37 @@ func (v Verdict) Passed() string {
 	return v.Commit
 }
 
-type found struct {
-	check    Check
-	severity v1alpha1.BlockerSeverity
-	message  string
-	unsure   bool
+func blocker(check Check, message string) Fault { return Fault{Check: check, Message: message} }
+
+func warning(check Check, message string) Fault {
+	return Fault{Check: check, Message: message, Warning: true}
 }
 
-func blocker(check Check, message string) found {
-	return found{check: check, severity: v1alpha1.SeverityBlocker, message: message}
+func (f Fault) severity() v1alpha1.BlockerSeverity {
+	if f.Warning || f.Unsure {
+		return v1alpha1.SeverityWarning
+	}
+	return v1alpha1.SeverityBlocker
 }
 
-func warning(check Check, message string) found {
-	return found{check: check, severity: v1alpha1.SeverityWarning, message: message}
+// Truncate replaces the messages beyond a limit, unless that is only one. The format more gets their number.
+func Truncate(messages []string, limit int, more string) []string {
+	if len(messages) <= limit+1 {
+		return messages
+	}
+	return append(slices.Clip(messages[:limit]), fmt.Sprintf(more, len(messages)-limit))
 }
 
 // Judge returns the verdict for the facts.
 func Judge(f Facts) Verdict {
-	var all []found
-	for _, part := range []func(Facts) []found{
+	var all []Fault
+	for _, part := range []func(Facts) []Fault{
 		remotes, faults, rendering, lintErrors, refusals, version, nearExpiries, approvals, drill, recoveryTime,
 	} {
 		all = append(all, part(f)...)
 	}
-	slices.SortStableFunc(all, func(a, b found) int {
-		return cmp.Or(cmp.Compare(weight(a.severity), weight(b.severity)), cmp.Compare(order[a.check], order[b.check]))
+	slices.SortStableFunc(all, func(a, b Fault) int {
+		return cmp.Or(cmp.Compare(weight(a.severity()), weight(b.severity())), cmp.Compare(order[a.Check], order[b.Check]))
 	})
 	v := Verdict{
 		Status:    metav1.ConditionTrue,
@@ -93,12 +99,12 @@ func Judge(f Facts) Verdict {
 	unsure := ""
 	for _, one := range all {
 		v.Blockers = append(v.Blockers, v1alpha1.RecoverabilityBlocker{
-			Check:    string(one.check),
-			Severity: one.severity,
-			Message:  oneLine(one.message),
+			Check:    string(one.Check),
+			Severity: one.severity(),
+			Message:  oneLine(one.Message),
 		})
-		if one.unsure && unsure == "" {
-			unsure = fmt.Sprintf("%s: %s", one.check, oneLine(one.message))
+		if one.Unsure && unsure == "" {
+			unsure = fmt.Sprintf("%s: %s", one.Check, oneLine(one.Message))
 		}
 	}
 	blockers := Count(v.Blockers, v1alpha1.SeverityBlocker)
@@ -124,7 +130,7 @@ func Judge(f Facts) Verdict {
 
 // remotes checks the repository and its mirrors. An unreachable one is a warning if another one or
 // the cache has the commit, which the plan must then name by its hash.
-func remotes(f Facts) []found {
+func remotes(f Facts) []Fault {
 	var dead, texts []string
 	served := ""
 	for _, r := range f.Remotes {
@@ -138,12 +144,12 @@ func remotes(f Facts) []found {
 	case len(f.Remotes) == 0:
 		return nil
 	case served == "" && f.Rendered == nil:
-		return []found{blocker(CheckGit, "neither the repository nor a mirror can be read: "+strings.Join(texts, "; "))}
+		return []Fault{blocker(CheckGit, "neither the repository nor a mirror can be read: "+strings.Join(texts, "; "))}
 	case served == "":
-		return []found{warning(CheckGit, fmt.Sprintf("neither the repository nor a mirror can be read; commit %.12s is only in the cache: %s",
+		return []Fault{warning(CheckGit, fmt.Sprintf("neither the repository nor a mirror can be read; commit %.12s is only in the cache: %s",
 			f.Rendered.Commit, strings.Join(texts, "; ")))}
 	}
-	var out []found
+	var out []Fault
 	for i, url := range dead {
 		out = append(out, warning(CheckGit, fmt.Sprintf("%s; a rebuild would use %s instead of %s", texts[i], served, url)))
 	}
@@ -151,8 +157,8 @@ func remotes(f Facts) []found {
 }
 
 // behind returns a warning for each mirror that differs from the first remote that answers.
-func behind(all []Remote) []found {
-	var out []found
+func behind(all []Remote) []Fault {
+	var out []Fault
 	var first *Remote
 	for i := range all {
 		r := &all[i]
@@ -169,41 +175,31 @@ func behind(all []Remote) []found {
 	return out
 }
 
-func faults(f Facts) []found {
-	var out []found
-	for _, one := range f.Faults {
-		severity, message := v1alpha1.SeverityBlocker, one.Message
-		switch {
-		case one.Unsure:
-			severity, message = v1alpha1.SeverityWarning, "could not be checked; retrying: "+one.Message
-		case one.Warning:
-			severity = v1alpha1.SeverityWarning
+func faults(f Facts) []Fault {
+	out := slices.Clone(f.Faults)
+	for i, one := range out {
+		if one.Unsure {
+			out[i].Message = "could not be checked; retrying: " + one.Message
 		}
-		out = append(out, found{check: one.Check, severity: severity, message: message, unsure: one.Unsure})
 	}
 	return out
 }
 
-func rendering(f Facts) []found {
+func rendering(f Facts) []Fault {
 	if r := f.Rendered; r != nil && r.Unsteady {
-		return []found{blocker(CheckRendering,
+		return []Fault{blocker(CheckRendering,
 			fmt.Sprintf("commit %.12s renders differently each time, so a run may fail after a restart of the controller; "+
 				"look for a remote base or a chart with random values", r.Commit))}
 	}
 	return nil
 }
 
-func lintErrors(f Facts) []found {
+func lintErrors(f Facts) []Fault {
 	if f.Lint == nil {
 		return nil
 	}
-	var out []found
-	for i, text := range f.Lint.Errors {
-		if i == maxLint && len(f.Lint.Errors) > maxLint+1 {
-			out = append(out, blocker(CheckLint,
-				fmt.Sprintf("%d more errors: see refloat lint", len(f.Lint.Errors)-maxLint)))
-			break
-		}
+	var out []Fault
+	for _, text := range Truncate(f.Lint.Errors, maxLint, "%d more errors: see refloat lint") {
 		out = append(out, blocker(CheckLint, text))
 	}
 	if n := f.Lint.Warnings; n > 0 {
@@ -213,15 +209,10 @@ func lintErrors(f Facts) []found {
 }
 
 // refusals returns the objects that the API server would refuse. An unknown result is a warning.
-func refusals(f Facts) []found {
-	var out []found
-	for i, text := range f.Refusals {
-		if i == maxRefusals && len(f.Refusals) > maxRefusals+1 {
-			text = fmt.Sprintf("%d more objects would be refused", len(f.Refusals)-maxRefusals)
-		}
-		if i <= maxRefusals {
-			out = append(out, blocker(CheckValidation, text))
-		}
+func refusals(f Facts) []Fault {
+	var out []Fault
+	for _, text := range Truncate(f.Refusals, maxRefusals, "%d more objects would be refused") {
+		out = append(out, blocker(CheckValidation, text))
 	}
 	for _, text := range f.Unrehearsed[:min(len(f.Unrehearsed), maxGaps)] {
 		out = append(out, warning(CheckValidation, text))
@@ -229,32 +220,32 @@ func refusals(f Facts) []found {
 	return out
 }
 
-func version(f Facts) []found {
+func version(f Facts) []Fault {
 	v := f.Version
 	if v == nil || v.Wanted == "" || len(v.Offered) == 0 || slices.Contains(v.Offered, v.Wanted) {
 		return nil
 	}
 	shown := v.Offered[:min(len(v.Offered), 8)]
-	return []found{blocker(CheckVersion,
+	return []Fault{blocker(CheckVersion,
 		fmt.Sprintf("ClusterClass %s does not offer Kubernetes %s, only %s; choose one of them in the cluster's manifests",
 			v.Class, v.Wanted, strings.Join(shown, ", ")))}
 }
 
 // approvals that do not count are a warning: a lost cluster can be rebuilt without one.
-func approvals(f Facts) []found {
+func approvals(f Facts) []Fault {
 	if f.Approvals == nil || f.Approvals.Unproven == "" {
 		return nil
 	}
-	return []found{warning(CheckApprovals, "no run can delete the cluster, because approvals do not count: "+f.Approvals.Unproven)}
+	return []Fault{warning(CheckApprovals, "no run can delete the cluster, because approvals do not count: "+f.Approvals.Unproven)}
 }
 
-func drill(f Facts) []found {
+func drill(f Facts) []Fault {
 	if failed := f.Failed; failed != nil && f.Rendered != nil && failed.Has(f.Rendered.Commit, f.Rendered.Digest) {
 		same := ""
 		if failed.Commit != f.Rendered.Commit {
 			same = ", which has the same manifests"
 		}
-		return []found{blocker(CheckLastDrill,
+		return []Fault{blocker(CheckLastDrill,
 			fmt.Sprintf("run %s could not bring up commit %.12s%s, %s: %s; fix it, or test it again with refloat drill",
 				failed.Run, failed.Commit, same, ago(f.Now, failed.FinishedAt.Time), failed.Message))}
 	}
@@ -262,20 +253,20 @@ func drill(f Facts) []found {
 	case f.MaxDrillAge <= 0:
 		return nil
 	case f.LastDrill.IsZero():
-		return []found{warning(CheckLastDrill, "no rebuild or drill has succeeded yet: run refloat drill")}
+		return []Fault{warning(CheckLastDrill, "no rebuild or drill has succeeded yet: run refloat drill")}
 	case f.Now.Sub(f.LastDrill) > f.MaxDrillAge:
-		return []found{warning(CheckLastDrill,
+		return []Fault{warning(CheckLastDrill,
 			fmt.Sprintf("the last rebuild or drill that succeeded was %s, and spec.evaluate.maxDrillAge is %s: run refloat drill",
 				ago(f.Now, f.LastDrill), text.Duration(f.MaxDrillAge)))}
 	}
 	return nil
 }
 
-func recoveryTime(f Facts) []found {
+func recoveryTime(f Facts) []Fault {
 	if f.Objective <= 0 || f.RecoveryTime <= f.Objective {
 		return nil
 	}
-	return []found{warning(CheckRecoveryTime,
+	return []Fault{warning(CheckRecoveryTime,
 		fmt.Sprintf("the last recovery took %s, longer than the objective of %s: "+
 			"see where the time goes with refloat report, or change spec.objective.recoveryTime",
 			text.Duration(f.RecoveryTime), text.Duration(f.Objective)))}

@@ -25,7 +25,7 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 			recovery.IncomingSide(run).Plan)
 	}
 	e := &evaluation{Checker: c, run: run, facts: objectives(plan, c.Clock.Now()), plan: plan, fetched: forRun(run, f.Previous), found: f}
-	e.deletes = recovery.DeletesPrevious(run) && f.Previous != nil && f.Previous.UID != ""
+	e.deletes = recovery.DeletesPrevious(run) && f.previousExists()
 	e.rendered(f.Manifests)
 	if failed := e.facts.Failed; failed != nil && run.Status.Pinned.Point != nil && failed.Digest != f.Manifests.Rendered.RebuildDigest {
 		e.facts.Failed = nil // see FailedCommit.IsAbout

@@ -36,7 +36,7 @@ func (c *Checker) caKeepable(ctx context.Context, run *v1alpha1.RecoveryRun, f *
 		return err
 	}
 	held, err := c.CAKeys.Stored(ctx, run, f.Previous)
-	live := f.Previous != nil && f.Previous.UID != ""
+	live := f.previousExists()
 	switch {
 	case err != nil:
 		return err

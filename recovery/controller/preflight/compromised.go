@@ -25,7 +25,7 @@ import (
 // new cluster exists, there is none.
 func (c *Checker) findCompromised(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
 	plan := run.Status.Pinned.Plan
-	if !recovery.AfterAttack(run) || run.Spec.Operation != v1alpha1.OperationRebuild || f.Previous != nil && f.Previous.UID != "" {
+	if !recovery.AfterAttack(run) || run.Spec.Operation != v1alpha1.OperationRebuild || f.previousExists() {
 		return nil
 	}
 	clusters, old, err := c.earlierCluster(ctx, run)
@@ -33,9 +33,8 @@ func (c *Checker) findCompromised(ctx context.Context, run *v1alpha1.RecoveryRun
 		return err
 	}
 	if !old.Exists {
-		rendered := f.Manifests.Rendered // unlike f.Notes, its warnings reach the report
 		warning := "this management cluster has no earlier Cluster of the plan, so nothing was fenced or detached"
-		rendered.Warnings = append([]string{warning}, rendered.Warnings...)
+		f.Manifests.Rendered.Warn(warning) // unlike f.Notes, its warnings reach the report
 		return nil
 	}
 	if old.Foreign != nil && !old.Kept() {
@@ -113,10 +112,10 @@ func (*Checker) standbyDistrusts(_ context.Context, run *v1alpha1.RecoveryRun, _
 // compromised reminds users that runs ignore the commit that an evaluation checks.
 func (e *evaluation) compromised(context.Context) error {
 	if recovery.AfterAttack(e.run) {
-		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckOwnership, Warning: true, Message: fmt.Sprintf(
+		e.warn(recoverability.CheckOwnership, fmt.Sprintf(
 			"the plan is marked as compromised since %s, so runs use an earlier recovery point instead of Git. "+
 				"When the repository is clean: refloat cluster release %s",
-			recovery.CompromisedSince(e.run).UTC().Format(time.RFC3339), e.plan.Name)})
+			recovery.CompromisedSince(e.run).UTC().Format(time.RFC3339), e.plan.Name))
 	}
 	return nil
 }

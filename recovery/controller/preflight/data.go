@@ -162,11 +162,7 @@ func (e *evaluation) dataProtected(ctx context.Context) error {
 		return nil
 	}
 	if why := e.missedObjective(ctx, e.run, &Findings{Manifests: e.manifests}); why != "" {
-		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{
-			Check:   recoverability.CheckData,
-			Message: "if the cluster failed now, data would be lost: " + why,
-			Warning: true,
-		})
+		e.warn(recoverability.CheckData, "if the cluster failed now, data would be lost: "+why)
 	}
 	return nil
 }

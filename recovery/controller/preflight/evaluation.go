@@ -280,11 +280,7 @@ func (e *evaluation) lint(ctx context.Context) error {
 		}
 	}
 	if i := slices.IndexFunc(report.Ignored, func(f lint.Finding) bool { return f.Severity == lint.Error && f.IgnoredByFile }); i >= 0 {
-		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{
-			Check:   recoverability.CheckLint,
-			Warning: true,
-			Message: ".refloat.yaml ignores errors, such as: " + sentence(report.Ignored[i]),
-		})
+		e.warn(recoverability.CheckLint, ".refloat.yaml ignores errors, such as: "+sentence(report.Ignored[i]))
 	}
 	e.facts.Lint, e.findings, e.expired = found, report.Findings, expiredInLint(report, e.facts.Now)
 	e.facts.Faults = append(e.facts.Faults, staleTable(report)...)
@@ -327,11 +323,7 @@ func (e *evaluation) drillable(ctx context.Context) error {
 		err = cmp.Or(e.noMisdirectedDrill(ctx, drill), e.isolated(ctx, drill, &Findings{Manifests: m}))
 	}
 	if fault := recovery.AsFault(err); fault != nil {
-		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{
-			Check:   recoverability.CheckDrill,
-			Warning: true,
-			Message: "a drill would be refused: " + fault.Message,
-		})
+		e.warn(recoverability.CheckDrill, "a drill would be refused: "+fault.Message)
 	}
 	return nil // other errors say nothing about a rebuild
 }
@@ -411,4 +403,9 @@ func (e *evaluation) fault(err error, otherwise recoverability.Check) {
 	if !slices.ContainsFunc(e.facts.Faults, func(f recoverability.Fault) bool { return f.Message == err.Error() }) {
 		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: check, Message: err.Error(), Unsure: unsure})
 	}
+}
+
+// warn records a problem that does not stop a rebuild.
+func (e *evaluation) warn(check recoverability.Check, message string) {
+	e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: check, Message: message, Warning: true})
 }

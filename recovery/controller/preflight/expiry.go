@@ -13,7 +13,6 @@ import (
 	"sigs.k8s.io/cluster-api/util/secret"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -37,12 +36,8 @@ func (e *evaluation) expiring(ctx context.Context) error {
 	for _, one := range found {
 		e.record(one)
 	}
-	for i, message := range e.expired {
-		if i == maxExpired && len(e.expired) > maxExpired+1 {
-			e.warnExpired(fmt.Sprintf("%s expired, too", text.Count(len(e.expired)-maxExpired, "other credential")))
-			break
-		}
-		e.warnExpired(message)
+	for _, message := range recoverability.Truncate(e.expired, maxExpired, "%d other credentials expired, too") {
+		e.warn(recoverability.CheckExpiry, message)
 	}
 	return err
 }
@@ -57,10 +52,6 @@ func (e *evaluation) record(one recoverability.Expiry) {
 
 func expiredMessage(subject string, at, now time.Time) string {
 	return expiry.Sentence(subject, at, now) + "; replace it"
-}
-
-func (e *evaluation) warnExpired(message string) {
-	e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckExpiry, Message: message, Warning: true})
 }
 
 // expiredInLint returns the lint warnings about dates that have passed. They are listed and not only
@@ -128,7 +119,7 @@ func (e *evaluation) secretDates(ctx context.Context) (found []recoverability.Ex
 		name := fmt.Sprintf("Secret %s/%s of %s", s.Namespace, s.Name, named.field)
 		stated, invalid := expiry.Stated(s.Annotations)
 		if invalid != nil {
-			e.warnExpired(fmt.Sprintf("%s: %v", name, invalid))
+			e.warn(recoverability.CheckExpiry, fmt.Sprintf("%s: %v", name, invalid))
 		}
 		for _, d := range lint.Unsuppressed(append(stated, expiry.Data(inUse(s.Data, named.needed))...), s.Annotations) {
 			blocks := slices.Contains(named.needed, d.Field) || d.Kind == expiry.Credential && len(named.needed) > 0

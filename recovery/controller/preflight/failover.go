@@ -214,7 +214,7 @@ func withTimeoutIfDead(ctx context.Context, run *v1alpha1.RecoveryRun, limit tim
 // lossOfOld lists what would be lost with the old cluster, by the manifests of its own plan. In an
 // ungraceful failover these are only notes.
 func (c *Checker) lossOfOld(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if f.Previous == nil || f.Previous.UID == "" {
+	if !f.previousExists() {
 		return nil
 	}
 	if !recovery.DeletesPrevious(run) {

@@ -156,9 +156,7 @@ func (r imageRules) faults(all []images.Image) (out []recoverability.Fault) {
 			blocking = append(blocking, blockerOf(image, use))
 		}
 	}
-	if more := len(blocking) - mostImageBlockers; more > 1 {
-		blocking = append(blocking[:mostImageBlockers], fmt.Sprintf("%d more images cannot be pulled: see refloat render --images", more))
-	}
+	blocking = recoverability.Truncate(blocking, mostImageBlockers, "%d more images cannot be pulled: see refloat render --images")
 	for _, message := range blocking {
 		out = append(out, recoverability.Fault{Check: recoverability.CheckImages, Message: message})
 	}

@@ -30,7 +30,7 @@ const lossTimeout = 3 * time.Minute
 // apart. One that is already being deleted counts sooner, and one that a FailoverPolicy found dead
 // at once.
 func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if f.Previous == nil || f.Previous.UID == "" || f.skipsLoss(run) {
+	if !f.previousExists() || f.skipsLoss(run) {
 		return nil // there is nothing to lose, or it is unknown what
 	}
 	began := c.Clock.Now()

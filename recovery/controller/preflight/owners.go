@@ -38,7 +38,7 @@ func (c *Checker) findOwners(ctx context.Context, run *v1alpha1.RecoveryRun, f *
 }
 
 func (c *Checker) ownersOfPrevious(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if f.Previous == nil || f.Previous.UID == "" || !recovery.DeletesPrevious(run) {
+	if !f.previousExists() || !recovery.DeletesPrevious(run) {
 		return nil
 	}
 	clusters, err := c.ClustersOf(ctx, run, f.Previous.Name)
@@ -70,9 +70,8 @@ func (c *Checker) ownersOfCompromised(ctx context.Context, run *v1alpha1.Recover
 		found, _, err = clusters.Owners(ctx, capi.Incarnation{Namespace: run.Namespace, Name: old.Name, UID: old.UID}, nil)
 	}
 	if err = cmp.Or(err, f.addOwners(old.Name, found)); err != nil {
-		rendered := f.Manifests.Rendered
 		warning := fmt.Sprintf("if Flux or Argo CD applies Cluster %s, suspend it yourself: %v", old.Name, err)
-		rendered.Warnings = append([]string{warning}, rendered.Warnings...)
+		f.Manifests.Rendered.Warn(warning)
 	}
 }
 

@@ -128,10 +128,6 @@ func (e *evaluation) identity(ctx context.Context, clusters *capi.Clusters, obs 
 		}
 	}
 	if fault := recovery.AsFault(err); fault != nil {
-		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{
-			Check:   recoverability.CheckOwnership,
-			Warning: true,
-			Message: "a graceful run would be refused: " + fault.Message,
-		})
+		e.warn(recoverability.CheckOwnership, "a graceful run would be refused: "+fault.Message)
 	}
 }

@@ -85,8 +85,7 @@ func (c *Checker) checkPoint(
 	pinned.Suspension = recovery.SuspensionFor(run, func() string { return c.head(ctx, fromGit) })
 	f := &Findings{Located: run, point: p}
 	if err = c.all(ctx, run, f, checksOf(run)...); err == nil && damaged != nil {
-		rendered := f.Manifests.Rendered
-		rendered.Warnings = append([]string{"a recovery point was passed over: " + damaged.Error()}, rendered.Warnings...)
+		f.Manifests.Rendered.Warn("a recovery point was passed over: " + damaged.Error())
 	}
 	if err == nil && !f.Manifests.Suspends(run) {
 		pinned.Suspension = nil
@@ -142,7 +141,7 @@ func (c *Checker) onlyOpenFailover(ctx context.Context, run *v1alpha1.RecoveryRu
 
 // onlyFailedCluster keeps a schedule or a policy from replacing a cluster that may work with an older one.
 func (c *Checker) onlyFailedCluster(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if recovery.TakenForDead(run) || f.Previous == nil || f.Previous.UID == "" {
+	if recovery.TakenForDead(run) || !f.previousExists() {
 		return nil
 	}
 	plan, err := c.Plan(ctx, run)

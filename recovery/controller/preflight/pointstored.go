@@ -103,11 +103,7 @@ func (e *evaluation) pointReadable(ctx context.Context) error {
 		return nil
 	}
 	if _, err := e.Renderer.KeptSecrets(ctx, e.run); recovery.AsFault(err) != nil { // the next copy may replace it
-		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{
-			Check:   recoverability.CheckRecoveryPoint,
-			Message: err.Error(),
-			Warning: true,
-		})
+		e.warn(recoverability.CheckRecoveryPoint, err.Error())
 	}
 	err := points.CheckKey(ctx)
 	if err == nil {

@@ -91,6 +91,9 @@ type Findings struct {
 	caDates []recoverability.Expiry
 }
 
+// previousExists reports whether the run found a Cluster, and not only the remains of one.
+func (f *Findings) previousExists() bool { return f.Previous != nil && f.Previous.UID != "" }
+
 // check is one step of a preflight. It adds to the findings. A Fault ends the run; after any other
 // error, the preflight starts again.
 type check func(*Checker, context.Context, *v1alpha1.RecoveryRun, *Findings) error
@@ -129,7 +132,7 @@ func (c *Checker) findPrevious(ctx context.Context, run *v1alpha1.RecoveryRun, f
 	} else if err != nil {
 		return err
 	}
-	if run.Spec.KeepExisting && f.Previous != nil && f.Previous.UID != "" {
+	if run.Spec.KeepExisting && f.previousExists() {
 		return recovery.Faultf(v1alpha1.ReasonClusterExists,
 			"Cluster %s/%s already exists, and the run must keep it (spec.keepExisting); nothing was deleted. To replace it: refloat rebuild %s",
 			run.Namespace, plan.Cluster.Name, run.Spec.PlanRef.Name)
@@ -168,7 +171,7 @@ func (c *Checker) render(ctx context.Context, run *v1alpha1.RecoveryRun, f *Find
 // applyOrderFinishes refuses to create a cluster that can never become ready. If there is a cluster to
 // delete, noBlockers decides.
 func (*Checker) applyOrderFinishes(_ context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	stuck, replaces := f.Manifests.Rendered.Stuck, f.Previous != nil && f.Previous.UID != ""
+	stuck, replaces := f.Manifests.Rendered.Stuck, f.previousExists()
 	if stuck == nil || replaces || run.Spec.Operation == v1alpha1.OperationTeardown || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
 		return nil
 	}

@@ -20,7 +20,7 @@ func (*Checker) samePromotion(_ context.Context, run *v1alpha1.RecoveryRun, f *F
 	if from.PromotedFrom != nil && from.Ref.Commit != "" && from.Ref.Commit != to.Commit {
 		note := fmt.Sprintf("plan %s was promoted to commit %.12s, but plan %s takes over at commit %.12s",
 			recovery.OutgoingSide(run).Plan, from.Ref.Commit, recovery.IncomingSide(run).Plan, to.Commit)
-		to.Warnings = append([]string{note}, to.Warnings...) // unlike f.Notes, these reach the report
+		to.Warn(note) // unlike f.Notes, these reach the report
 	}
 	return nil
 }
@@ -49,7 +49,7 @@ func (e *evaluation) promoted(ctx context.Context) error {
 		return err
 	}
 	if warning := recovery.UnpromotedWarning(e.run); warning != "" {
-		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{Check: recoverability.CheckGit, Warning: true, Message: warning})
+		e.warn(recoverability.CheckGit, warning)
 	}
 	return nil
 }

@@ -147,9 +147,7 @@ func (e *evaluation) namesOfOthers(ctx context.Context) error {
 			continue
 		}
 		if warnings := recoverability.NamesLeftBehind(e.facts.DNS, other.Status.Recoverability.DNS); len(warnings) > 0 {
-			e.facts.Faults = append(e.facts.Faults, recoverability.Fault{
-				Check: recoverability.CheckOldCluster, Warning: true, Message: fmt.Sprintf("after a failover to plan %s, %s", other.Name, warnings[0]),
-			})
+			e.warn(recoverability.CheckOldCluster, fmt.Sprintf("after a failover to plan %s, %s", other.Name, warnings[0]))
 			break
 		}
 	}

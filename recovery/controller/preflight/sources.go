@@ -13,10 +13,7 @@ import (
 func (e *evaluation) onlyCached(context.Context) error {
 	if e.manifests != nil && len(e.manifests.Rendered.OnlyCached) > 0 {
 		r := e.manifests.Rendered
-		e.facts.Faults = append(e.facts.Faults, recoverability.Fault{
-			Check: recoverability.CheckSources, Warning: true,
-			Message: r.Scrub(someOf(r.OnlyCached)) + "; fix the address, or add a mirror to spec.mirrors",
-		})
+		e.warn(recoverability.CheckSources, r.Scrub(someOf(r.OnlyCached))+"; fix the address, or add a mirror to spec.mirrors")
 	}
 	return nil
 }

@@ -63,7 +63,7 @@ func (c *Checker) likeStandby(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 	m, err := c.Renderer.With(f.point).RenderFrozen(ctx, as, f.Manifests.Rendered.Commit, f.Manifests.Rendered.Frozen)
 	if err == nil && drops {
 		const follows = "GitOps is not suspended in the standby, which was running before. Revert the commit that the run passed over"
-		m.Rendered.Warnings = append([]string{follows}, m.Rendered.Warnings...)
+		m.Rendered.Warn(follows)
 	}
 	return has, m, err
 }

@@ -180,10 +180,10 @@ func checked(run *v1alpha1.RecoveryRun, request engine.RenderRequest, rendered *
 	}
 	m := &Result{Rendered: rendered, Cluster: cluster}
 	if note := recovery.SuspensionNote(run); note != "" && m.Suspends(run) {
-		rendered.Warnings = append([]string{note}, rendered.Warnings...)
+		rendered.Warn(note)
 	}
 	if warning := cmp.Or(recovery.PointNote(run.Status.Pinned), recovery.UnpromotedWarning(run)); warning != "" {
-		rendered.Warnings = append([]string{warning}, rendered.Warnings...)
+		rendered.Warn(warning)
 	}
 	return m, nil
 }
