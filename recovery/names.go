@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // CAKeysName returns the name of the Secret in which a run keeps the CA keys of the cluster that
@@ -63,9 +64,5 @@ func Some(names []string) string { return SomeOf(names, ", ") }
 
 // SomeOf is like Some, with another separator.
 func SomeOf(names []string, between string) string {
-	const limit = 5
-	if len(names) <= limit {
-		return strings.Join(names, between)
-	}
-	return fmt.Sprintf("%s and %d more", strings.Join(names[:limit], between), len(names)-limit)
+	return text.List(names, 5, between)
 }

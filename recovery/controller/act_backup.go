@@ -26,7 +26,7 @@ import (
 const untilRestore = time.Hour
 
 func (r *Reconciler) beginBackup(_ context.Context, o recovery.Observation) error {
-	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(o.Run.UID))
+	m, err := rendering.Held(r.work, o.Run.UID)
 	if err != nil {
 		return err
 	}

@@ -160,19 +160,13 @@ func (r *Reconciler) notAnother(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	if p := run.Status.Previous; p != nil && p.KubeSystemUID == system {
 		return taken("the cluster that it replaces")
 	}
-	creator, runs := "", &v1alpha1.RecoveryRunList{}
-	err := r.Pages(ctx, run.Namespace, runs, func() {
-		for i := range runs.Items {
-			if other := &runs.Items[i]; other.UID != run.UID {
-				creator = other.Name
-			}
-		}
-	}, queue.ThatFound(system))
+	isOther := func(other *v1alpha1.RecoveryRun) bool { return other.UID != run.UID }
+	others, err := r.RunsThat(ctx, run.Namespace, isOther, queue.ThatFound(system))
 	switch {
 	case err != nil:
 		return err
-	case creator != "":
-		return taken("the cluster that run " + creator + " created")
+	case len(others) > 0:
+		return taken("the cluster that run " + others[len(others)-1].Name + " created")
 	}
 	live := run.Status.Pinned.Plan.Cluster.Name
 	if live == run.Status.Target.Name {

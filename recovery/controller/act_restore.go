@@ -193,7 +193,7 @@ func (r *Reconciler) restored(run *v1alpha1.RecoveryRun) *v1alpha1.DataRecord {
 // rememberStores records that a verified cluster has data, so that no later one starts empty. An earlier time
 // would be wrong: until then, a database may have found the archive of another cluster.
 func (r *Reconciler) rememberStores(ctx context.Context, run *v1alpha1.RecoveryRun, verified bool) error {
-	m, err := work.Result[*rendering.Result](r.work, work.RenderKey(run.UID))
+	m, err := rendering.Held(r.work, run.UID)
 	if err != nil || !verified || m.Rendered.Data == nil || run.Spec.Operation == v1alpha1.OperationDrill {
 		return err
 	}

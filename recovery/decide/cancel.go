@@ -40,8 +40,7 @@ func failCancelled(o recovery.Observation, why string) *recovery.Decision {
 	if f := run.Status.Failover; f != nil && f.Epoch > 0 && recovery.Entered(run, v1alpha1.PhaseRegister) == nil {
 		fault.Message += "; " + recovery.LeftOpen(run)
 	}
-	d := recovery.Failed(o, fault)
-	return &d
+	return new(recovery.Failed(o, fault))
 }
 
 // Cancellable reports whether a cancellation ends the run: it has no result yet, and is not

@@ -44,8 +44,7 @@ func whenQueued(o recovery.Observation) *recovery.Decision {
 	}
 	switch {
 	case o.Run.Status.Failure != nil:
-		d := finishing(o)
-		return &d
+		return new(finishing(o))
 	case o.Run.Spec.Cancel != nil:
 		return whenCancelled(o)
 	}
@@ -87,16 +86,14 @@ func lockAndStart(o recovery.Observation) recovery.Decision {
 // the record of its cluster; nil if neither is needed.
 func accept(o recovery.Observation) *recovery.Decision {
 	if fault := gates.Repeated(o); fault != nil {
-		d := recovery.Failed(o, fault)
-		return &d
+		return new(recovery.Failed(o, fault))
 	}
 	if o.Plan != nil && !gates.Remembers(o.Record, o.Run) {
 		return &recovery.Decision{Action: recovery.RememberRequest}
 	}
 	// The name is stored first, so that the run stays refused if a tool creates it again.
 	if fault := cmp.Or(gates.RepeatedAfterRestore(o), pointless(o)); fault != nil {
-		d := recovery.Failed(o, fault)
-		return &d
+		return new(recovery.Failed(o, fault))
 	}
 	return nil
 }
@@ -236,13 +233,11 @@ func whenLockLost(o recovery.Observation) *recovery.Decision {
 	case recovery.LockFree:
 		return &recovery.Decision{Action: recovery.TakeLock}
 	case recovery.LockUnreadable:
-		d := recovery.Failed(o, lockUnreadable(o))
-		return &d
+		return new(recovery.Failed(o, lockUnreadable(o)))
 	case recovery.LockTaken:
-		d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonLockLost,
+		return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonLockLost,
 			"run %s took the lock of cluster %s, probably because the Lease was edited or deleted",
-			o.Lock.Holder, o.Run.Status.Pinned.Plan.Cluster.Name))
-		return &d
+			o.Lock.Holder, o.Run.Status.Pinned.Plan.Cluster.Name)))
 	}
 	return nil
 }
@@ -251,8 +246,7 @@ func whenDeleted(o recovery.Observation) *recovery.Decision {
 	if o.Run.DeletionTimestamp == nil || o.Run.Status.Failure != nil || recovery.CleaningUp(o.Run) {
 		return nil
 	}
-	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonRunDeleted, "the run was deleted"))
-	return &d
+	return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonRunDeleted, "the run was deleted")))
 }
 
 // Mistaken reports whether a cluster answered that the run did not create. The provider may have
@@ -281,8 +275,7 @@ func whenFailed(o recovery.Observation) *recovery.Decision {
 	if gates.DrainInterrupted(o.Run) || steps.LivesOn(o) {
 		return &recovery.Decision{Action: recovery.ResumeDrained}
 	}
-	d := finishing(o)
-	return &d
+	return new(finishing(o))
 }
 
 // ReportGivenUp reports whether a run finishes without its report. A full disk or a quota must not
@@ -316,8 +309,7 @@ func WhenLate(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 		current.Name, text.Duration(deadline.Sub(current.StartedAt.Time).Round(time.Second)), waited.For)
 	fault.Cause = waited.Reason
 	if !CleanupPending(o) {
-		late := recovery.Failed(o, fault)
-		return &late
+		return new(recovery.Failed(o, fault))
 	}
 	switch {
 	case !recovery.CleansUpLate(o.Run):

@@ -40,5 +40,5 @@ func deletionRecorded(run *v1alpha1.RecoveryRun) bool {
 	if current == nil || p == nil {
 		return false
 	}
-	return (current.Name == v1alpha1.PhaseTeardown || current.Name == v1alpha1.PhaseFence) && p.DeleteRequestedAt != nil
+	return recovery.Deletes(current.Name) && p.DeleteRequestedAt != nil
 }

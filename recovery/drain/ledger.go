@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -85,13 +86,10 @@ func addresses(c Contents) []held {
 }
 
 func values(u *unstructured.Unstructured, section, list, field string) []string {
-	items, _, _ := unstructured.NestedSlice(u.Object, section, list)
 	var out []string
-	for _, item := range items {
-		if m, ok := item.(map[string]any); ok {
-			if s, ok := m[field].(string); ok {
-				out = append(out, s)
-			}
+	for _, item := range nested.Maps(u.Object, section, list) {
+		if s, ok := item[field].(string); ok {
+			out = append(out, s)
 		}
 	}
 	return out

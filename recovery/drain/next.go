@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
@@ -127,10 +128,7 @@ type workload struct {
 func workloads(c Contents) []workload {
 	var out []workload
 	add := func(ref Ref, o metav1.Object, wanted *int32, running int32) {
-		ref.Replicas = 1 // the default of the API server
-		if wanted != nil {
-			ref.Replicas = *wanted
-		}
+		ref.Replicas = ptr.Deref(wanted, 1) // the default of the API server
 		out = append(out, workload{Ref: ref, labels: o.GetLabels(), running: running > 0, before: o.GetAnnotations()[AnnotationReplicas]})
 	}
 	for i := range c.Deployments {

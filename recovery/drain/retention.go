@@ -131,22 +131,20 @@ func parents(c Contents) map[types.UID]*externalObject {
 	return out
 }
 
+// addExternal adds an object to delete, or to wait for if its deletion has begun.
+func (s *Step) addExternal(t *externalObject) {
+	if t.deleting {
+		s.Awaited = append(s.Awaited, t.Ref)
+	} else {
+		s.Delete = append(s.Delete, t.Ref)
+	}
+}
+
 // resources deletes the objects that represent cloud resources and clusters. If an object was created
 // by another object, that object is deleted instead and deletes the object.
 func resources(c Contents, newest time.Time, m Mandate) Step {
 	var step Step
 	stay, above, seen := retentions(c, newest, m), parents(c), map[types.UID]bool{}
-	add := func(t *externalObject) {
-		switch {
-		case seen[t.UID]:
-			return
-		case t.deleting:
-			step.Awaited = append(step.Awaited, t.Ref)
-		default:
-			step.Delete = append(step.Delete, t.Ref)
-		}
-		seen[t.UID] = true
-	}
 	for i := range c.externals {
 		t := &c.externals[i]
 		if _, stays := stay[t.UID]; stays || t.kind.Composes || t.kind.Type == kinds.Machine {
@@ -158,7 +156,10 @@ func resources(c Contents, newest time.Time, m Mandate) Step {
 				top = up
 			}
 		}
-		add(top)
+		if !seen[top.UID] {
+			seen[top.UID] = true
+			step.addExternal(top)
+		}
 		if top != t && !seen[t.UID] {
 			seen[t.UID] = true
 			step.Awaited = append(step.Awaited, t.Ref)
@@ -172,16 +173,9 @@ func resources(c Contents, newest time.Time, m Mandate) Step {
 // is being deleted.
 func machines(c Contents, newest time.Time) Step {
 	var step Step
-	add := func(t *externalObject) {
-		if t.deleting {
-			step.Awaited = append(step.Awaited, t.Ref)
-		} else {
-			step.Delete = append(step.Delete, t.Ref)
-		}
-	}
 	for i := range c.externals {
 		if t := &c.externals[i]; t.kind.Type == kinds.Machine && t.kind.Composes && !t.created.After(newest) {
-			add(t)
+			step.addExternal(t)
 		}
 	}
 	if len(step.Delete) > 0 {
@@ -194,7 +188,7 @@ func machines(c Contents, newest time.Time) Step {
 		case !t.hurried:
 			step.Hurry = append(step.Hurry, t.Ref)
 		default:
-			add(t)
+			step.addExternal(t)
 		}
 	}
 	return step

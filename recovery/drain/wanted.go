@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -36,10 +37,10 @@ func Wants(u *unstructured.Unstructured) []Wanted {
 	gvk := u.GroupVersionKind()
 	switch {
 	case gvk.Group == "" && gvk.Kind == "Service":
-		if kind, _, _ := unstructured.NestedString(u.Object, "spec", "type"); kind != string(corev1.ServiceTypeLoadBalancer) {
+		if nested.String(u.Object, "spec", "type") != string(corev1.ServiceTypeLoadBalancer) {
 			return nil
 		}
-		address, _, _ := unstructured.NestedString(u.Object, "spec", "loadBalancerIP")
+		address := nested.String(u.Object, "spec", "loadBalancerIP")
 		add(LoadBalancer, "spec.loadBalancerIP", address)
 	case gvk.Group == "gateway.networking.k8s.io" && gvk.Kind == "Gateway":
 		add(LoadBalancer, "spec.addresses", values(u, "spec", "addresses", "value")...)

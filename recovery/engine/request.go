@@ -113,7 +113,7 @@ func RequestFor(plan v1alpha1.RecoveryPlanSpec, namespace, cluster, commit strin
 		}
 	}
 	for _, p := range plan.Waves.Optional {
-		request.Optional = append(request.Optional, manifests.Pattern{Group: p.Group, Kind: p.Kind, Namespace: p.Namespace, Name: p.Name})
+		request.Optional = append(request.Optional, manifests.Pattern(p))
 	}
 	return request
 }

@@ -120,8 +120,7 @@ func withdrawn(o recovery.Observation) *recovery.Decision {
 			why = no
 		}
 	}
-	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonApprovalWithdrawn,
+	return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonApprovalWithdrawn,
 		"approval %s by %s no longer counts: %s; %s. Start another run and have it approved",
-		asked.Name, asked.ApprovedBy, why, notDeleted(o.Run)))
-	return &d
+		asked.Name, asked.ApprovedBy, why, notDeleted(o.Run))))
 }

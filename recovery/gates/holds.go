@@ -68,8 +68,7 @@ func held(o recovery.Observation) *recovery.Decision {
 		return nil
 	}
 	if fault := HeldBy(o, recovery.OutgoingSide(o.Run).Cluster); fault != nil {
-		d := recovery.Failed(o, fault)
-		return &d
+		return new(recovery.Failed(o, fault))
 	}
 	return nil
 }
@@ -79,11 +78,10 @@ func standsIn(o recovery.Observation) *recovery.Decision {
 	if !o.ActiveForAnother || declaredDead(o.Run) || o.Run.Spec.Ignores(v1alpha1.OverrideHolds) {
 		return nil
 	}
-	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonActive,
+	return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonActive,
 		"cluster %s is active for another plan, or a failover to it is unfinished; %s. "+
 			"Fail back that plan when its own cluster can serve users again, or use --override holds",
-		recovery.OutgoingSide(o.Run).Cluster, notDeleted(o.Run)))
-	return &d
+		recovery.OutgoingSide(o.Run).Cluster, notDeleted(o.Run))))
 }
 
 // declaredDead reports whether a user started a failover away from a dead cluster.

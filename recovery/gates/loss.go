@@ -75,8 +75,7 @@ func PreviewFirst(o recovery.Observation) *recovery.Decision {
 		return nil
 	}
 	waiting := fmt.Sprintf("a new loss check of Cluster %s, because the last one is outdated", o.Run.Status.Previous.Name)
-	d := recovery.During(o, o.Preview, recovery.PreviewLoss, recovery.RecordPreview, waiting)
-	return &d
+	return new(recovery.During(o, o.Preview, recovery.PreviewLoss, recovery.RecordPreview, waiting))
 }
 
 // pausedInFence reports whether a fence was paused while users could keep working in the old

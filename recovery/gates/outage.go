@@ -42,8 +42,7 @@ func calledOff(o recovery.Observation) *recovery.Decision {
 		if !MustBeDead(o.Run) || o.OutageOver == "" {
 			return nil
 		}
-		d := recovery.Failed(o, notDead(o.Run, recovery.OutgoingSide(o.Run).Cluster, o.OutageOver))
-		return &d
+		return new(recovery.Failed(o, notDead(o.Run, recovery.OutgoingSide(o.Run).Cluster, o.OutageOver)))
 	}
 	why := o.OutageOver
 	previous := o.Run.Status.Previous
@@ -56,10 +55,9 @@ func calledOff(o recovery.Observation) *recovery.Decision {
 	if why == "" {
 		return nil
 	}
-	d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonOutageOver,
+	return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonOutageOver,
 		"the run was requested because cluster %s was dead, which no longer applies: %s; %s",
-		recovery.OutgoingSide(o.Run).Cluster, why, notDeleted(o.Run)))
-	return &d
+		recovery.OutgoingSide(o.Run).Cluster, why, notDeleted(o.Run))))
 }
 
 // Leaves reports whether a run has begun to take a cluster out of service.

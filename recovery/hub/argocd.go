@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -101,7 +102,7 @@ func (s *session) stranded(ctx context.Context, secret *corev1.Secret) string {
 	}
 	var names []string
 	err := s.each(ctx, applications, secret.Namespace, func(app *unstructured.Unstructured) {
-		server, _, _ := unstructured.NestedString(app.Object, "spec", "destination", "server")
+		server := nested.String(app.Object, "spec", "destination", "server")
 		owner := metav1.GetControllerOf(app)
 		if sameServer(server, old) && (owner == nil || owner.Kind != "ApplicationSet") {
 			names = append(names, app.GetName())

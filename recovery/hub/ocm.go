@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -189,8 +190,7 @@ func (s *session) heartbeat(ctx context.Context, namespace string) (string, erro
 	if err != nil {
 		return "", failed("read", "Lease "+namespace+"/"+ocmLease, err)
 	}
-	renewed, _, _ := unstructured.NestedString(lease.Object, "spec", "renewTime")
-	return renewed, nil
+	return nested.String(lease.Object, "spec", "renewTime"), nil
 }
 
 // joined returns an error until the new cluster is available. The conditions alone do not prove
@@ -213,9 +213,8 @@ func (s *session) joined(ctx context.Context, cluster *unstructured.Unstructured
 }
 
 func isTrue(cluster *unstructured.Unstructured, condition string) bool {
-	all, _, _ := unstructured.NestedSlice(cluster.Object, "status", "conditions")
-	for _, entry := range all {
-		if c, ok := entry.(map[string]any); ok && c["type"] == condition {
+	for _, c := range nested.Maps(cluster.Object, "status", "conditions") {
+		if c["type"] == condition {
 			return c["status"] == "True"
 		}
 	}
@@ -229,7 +228,7 @@ func (s *session) compliance(ctx context.Context, name string) Result {
 	total, compliant := 0, 0
 	err := s.each(ctx, policies, name, func(policy *unstructured.Unstructured) {
 		total++
-		switch state, _, _ := unstructured.NestedString(policy.Object, "status", "compliant"); state {
+		switch nested.String(policy.Object, "status", "compliant") {
 		case "Compliant":
 			compliant++
 		case "NonCompliant":

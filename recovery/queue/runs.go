@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -56,10 +57,7 @@ func Fields() map[string]client.IndexerFunc {
 		}
 	}
 	target := func(run *v1alpha1.RecoveryRun) v1alpha1.Incarnation {
-		if run.Status.Target == nil {
-			return v1alpha1.Incarnation{}
-		}
-		return *run.Status.Target
+		return ptr.Deref(run.Status.Target, v1alpha1.Incarnation{})
 	}
 	return map[string]client.IndexerFunc{
 		fieldFinished: of(func(run *v1alpha1.RecoveryRun) string {

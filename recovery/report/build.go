@@ -70,14 +70,12 @@ func Current(run *v1alpha1.RecoveryRun, stored *Report) *Report {
 func (r *Report) asked(run *v1alpha1.RecoveryRun) {
 	r.RequestedBy, r.Overrides = run.Spec.RequestedBy, run.Spec.Overrides
 	if !run.CreationTimestamp.IsZero() {
-		at := run.CreationTimestamp.UTC()
-		r.RequestedAt = &at
+		r.RequestedAt = new(run.CreationTimestamp.UTC())
 	}
 	if by := run.Spec.Schedule; by != nil {
 		r.Schedule = &Schedule{Name: by.Name, Nominal: by.Nominal, Due: by.Due.UTC()}
 		if by.ReadyBy != nil {
-			at := by.ReadyBy.UTC()
-			r.Schedule.ReadyBy = &at
+			r.Schedule.ReadyBy = new(by.ReadyBy.UTC())
 		}
 	}
 	if p := run.Spec.Proposal; p != nil {
@@ -103,14 +101,9 @@ func (r *Report) asked(run *v1alpha1.RecoveryRun) {
 func (r *Report) outcome(run *v1alpha1.RecoveryRun) {
 	s := run.Status
 	r.Outcome, r.DownSince = s.Outcome, timeOf(s.DownSince)
-	if s.FinishedAt != nil {
-		r.Result = v1alpha1.ResultSucceeded
-	}
+	r.Result = recovery.ResultOf(run)
 	if f := s.Failure; f != nil {
 		r.Failure = &Failure{Phase: f.Phase, Reason: f.Reason, Message: f.Message}
-		if s.FinishedAt != nil {
-			r.Result = v1alpha1.ResultFailed
-		}
 	}
 	if s.StartedAt != nil && recovery.RecoveredAt(run) != nil {
 		took := recovery.RecoveryTime(run).Seconds()
@@ -126,8 +119,7 @@ func (r *Report) outcome(run *v1alpha1.RecoveryRun) {
 		r.Rehearsed = of.Name
 	}
 	if cleaned := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionCleanedUp); cleaned != nil {
-		ok := cleaned.Status == metav1.ConditionTrue
-		r.CleanedUp = &ok
+		r.CleanedUp = new(cleaned.Status == metav1.ConditionTrue)
 	}
 }
 
@@ -147,8 +139,7 @@ func (r *Report) pinned(run *v1alpha1.RecoveryRun) {
 		at := s.Pinned.CommitTime.UTC()
 		r.CommitTime = &at
 		if s.StartedAt != nil {
-			age := max(s.StartedAt.Sub(at).Seconds(), 0)
-			r.CommitAgeSeconds = &age
+			r.CommitAgeSeconds = new(max(s.StartedAt.Sub(at).Seconds(), 0))
 		}
 	}
 	for _, c := range s.Pinned.Charts {
@@ -160,8 +151,7 @@ func (r *Report) pinned(run *v1alpha1.RecoveryRun) {
 	if o := s.Pinned.Origin; o != nil {
 		r.Origin = &Origin{From: o.From, Ref: o.Ref, SignedBy: slices.Clone(o.SignedBy)}
 		if o.FetchedAt != nil {
-			at := o.FetchedAt.UTC()
-			r.Origin.FetchedAt = &at
+			r.Origin.FetchedAt = new(o.FetchedAt.UTC())
 		}
 	}
 	if limit := s.Pinned.Plan.Objective.RecoveryTime; limit != nil {

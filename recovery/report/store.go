@@ -118,13 +118,7 @@ func shortenDetails(r *Report) {
 func dropUneventful(r *Report) {
 	r.Truncated += "; objects that became healthy at the first attempt are left out"
 	for i := range r.Waves {
-		kept := r.Waves[i].Objects[:0]
-		for _, o := range r.Waves[i].Objects {
-			if o.Status != "Healthy" || o.Attempts > 1 {
-				kept = append(kept, o)
-			}
-		}
-		r.Waves[i].Objects = kept
+		r.Waves[i].Objects = slices.DeleteFunc(r.Waves[i].Objects, func(o Object) bool { return o.Status == StatusHealthy && o.Attempts <= 1 })
 	}
 }
 

@@ -28,8 +28,7 @@ func detachFirst(o recovery.Observation) *recovery.Decision {
 			return d
 		}
 		if h := task.Record(o.Run); h.Outcome == v1alpha1.HubRefused && !recovery.TakenForDead(o.Run) && !recovery.FailsOver(o.Run) {
-			d := recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonHubRefused, "hub %s: %s. Nothing was deleted", hub.Name, h.Message))
-			return &d
+			return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonHubRefused, "hub %s: %s. Nothing was deleted", hub.Name, h.Message)))
 		}
 	}
 	return nil

@@ -2,6 +2,8 @@ package controller
 
 import (
 	"context"
+	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -129,10 +131,7 @@ func (b *board) forget(key client.ObjectKey) {
 
 func (b *board) clear() {
 	b.mu.Lock()
-	keys := make([]client.ObjectKey, 0, len(b.known))
-	for key := range b.known {
-		keys = append(keys, key)
-	}
+	keys := slices.Collect(maps.Keys(b.known))
 	b.mu.Unlock()
 	for _, key := range keys {
 		b.forget(key)

@@ -22,6 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/username"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -122,7 +123,7 @@ func (r *Reconciler) act(
 	switch d.Action {
 	case detection.Confirm:
 		s.EarlierOutages = detection.Earlier(s)
-		s.Outage = &v1alpha1.Outage{ClusterUID: o.Cluster, Since: micros(d.Since), ConfirmedAt: now}
+		s.Outage = &v1alpha1.Outage{ClusterUID: o.Cluster, Since: *recovery.Micro(d.Since), ConfirmedAt: now}
 		return policy, &policyEvent{corev1.EventTypeWarning, v1alpha1.ReasonClusterDead, d.Message}, nil
 	case detection.Request, detection.Repeat:
 		name, err := r.requestRun(ctx, policy, plan, o, d)
@@ -206,11 +207,6 @@ func signalsOf(o detection.Observation, before []v1alpha1.SignalStatus) []v1alph
 		}
 	}
 	return out
-}
-
-// micros truncates a time like the API server, so that stored values compare equal.
-func micros(at time.Time) metav1.MicroTime {
-	return metav1.NewMicroTime(at.Truncate(time.Microsecond))
 }
 
 // requestRun creates the run for an attempt. Its name ensures that there is only one.
