@@ -228,8 +228,6 @@ type Work struct {
 	RetryAt         time.Time
 	// LastError, with WorkRunning, is why the attempt before this one failed.
 	LastError string
-	// Matched is the result of a verification.
-	Matched bool
 }
 
 // StoredReport is what is known of the report's ConfigMap.
@@ -254,14 +252,12 @@ type Revived struct {
 type Active struct {
 	// Lease is the name of the Lease.
 	Lease string
-	// Plan and Cluster are active. UID is the one that the Cluster had when it became active.
+	// Plan and Cluster are active.
 	Plan, Cluster string
-	UID           types.UID
 	// Epoch rises with each transition, before any cluster is touched.
 	Epoch int64
-	// Run that made the cluster active, and when.
-	Run   string
-	Since time.Time
+	// Run that made the cluster active.
+	Run string
 	// Pending is the plan that is taking over, or should have in an unfinished run. PendingRun is
 	// the UID of that run. Plan may already be fenced then.
 	Pending, PendingCluster string

@@ -32,18 +32,10 @@ func (r *Reconciler) cleanUp(ctx context.Context, o recovery.Observation) error 
 	return r.update(ctx, o, recovery.RecordCleanup)
 }
 
-func (r *Reconciler) addFinalizer(ctx context.Context, o recovery.Observation) error {
-	return r.finalizer(ctx, o, true)
-}
-
-func (r *Reconciler) removeFinalizer(ctx context.Context, o recovery.Observation) error {
-	return r.finalizer(ctx, o, false)
-}
-
-func (r *Reconciler) finalizer(ctx context.Context, o recovery.Observation, add bool) error {
+func (r *Reconciler) setFinalizer(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
 	run := o.Run.DeepCopy()
 	change := controllerutil.RemoveFinalizer
-	if add {
+	if d.Action == recovery.AddFinalizer {
 		change = controllerutil.AddFinalizer
 		metav1.SetMetaDataAnnotation(&run.ObjectMeta, gates.AnnotationRequestUID, string(run.UID))
 	}
@@ -114,7 +106,7 @@ func (r *Reconciler) fail(ctx context.Context, o recovery.Observation, d recover
 	}
 	err := r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
 		if stored {
-			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
+			linkReport(run)
 		}
 		if f, none := work.Result[*preflight.Findings](r.work, work.PhaseKey(run.UID, v1alpha1.PhasePreflight)); none == nil && f != nil {
 			gates.RecordLoss(run, f.Loss)

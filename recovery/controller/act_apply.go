@@ -73,7 +73,7 @@ func (r *Reconciler) recordWaves(ctx context.Context, o recovery.Observation) er
 	}
 	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
 		if stored {
-			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
+			linkReport(run)
 		}
 		run.Status.Data = r.restored(run)
 		recovery.RecordAdvance(run, fmt.Sprintf("%d objects applied and settled", len(objects)), now)
@@ -163,7 +163,7 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 	var failure *v1alpha1.Failure
 	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
 		if stored {
-			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
+			linkReport(run)
 		}
 		run.Status.Data = r.restored(run)
 		run.Status.Verification = &v1alpha1.VerificationSummary{

@@ -78,7 +78,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 		run.Status.Blockers, run.Status.GitOpsOwners = f.Blockers, f.Owners
 		gates.RecordLoss(run, f.Loss)
 		if stored {
-			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
+			linkReport(run)
 		}
 		run.Status.Target, run.Status.Retried = f.Target, f.Retried
 		if run.Status.Failover != nil {
@@ -181,7 +181,7 @@ func (r *Reconciler) recordPreview(ctx context.Context, o recovery.Observation) 
 	}
 	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) {
 		if stored {
-			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
+			linkReport(run)
 		}
 		if p := run.Status.Previous; p != nil {
 			p.KubeSystemUID, p.Deletes = cmp.Or(p.KubeSystemUID, f.Previous.KubeSystemUID), f.Previous.Deletes

@@ -50,6 +50,11 @@ func (r *Reconciler) storeInterim(ctx context.Context, o recovery.Observation) (
 	})
 }
 
+// linkReport names the ConfigMap of an interim report in the status of its run.
+func linkReport(run *v1alpha1.RecoveryRun) {
+	run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
+}
+
 // storeDetails stores the results for an existing cluster. If that keeps failing, the run continues
 // without them: the cluster matters more than its report.
 func (r *Reconciler) storeDetails(ctx context.Context, o recovery.Observation) (bool, error) {

@@ -19,7 +19,7 @@ func (r *Reconciler) actionTable() map[recovery.Action]action {
 	return map[recovery.Action]action{
 		// Start and stop.
 		recovery.RememberRequest: plain(r.history.RememberRequest),
-		recovery.AddFinalizer:    plain(r.addFinalizer),
+		recovery.AddFinalizer:    r.setFinalizer,
 		recovery.TakeLock:        plain(r.locks.Take),
 		recovery.AssignShard:     plain(r.assignShard),
 		recovery.Start:           plain(r.start),
@@ -94,7 +94,7 @@ func (r *Reconciler) actionTable() map[recovery.Action]action {
 		recovery.InformPlan:        plain(r.history.InformPlan),
 		recovery.HandCAOn:          plain(r.handOverCA),
 		recovery.ReleaseLock:       plain(r.locks.Release),
-		recovery.RemoveFinalizer:   plain(r.removeFinalizer),
+		recovery.RemoveFinalizer:   r.setFinalizer,
 	}
 }
 

@@ -50,9 +50,6 @@ type Options struct {
 	Trusted []string
 	// Images sets how the images of plans are checked. The zero value asks no registry.
 	Images preflight.ImageOptions
-	// MaxConcurrent is how many runs are reconciled at a time; 0 means 32. Most of them wait for an
-	// API server.
-	MaxConcurrent int
 	// MaxActive is how many runs may work at a time before scheduled ones wait; 0 for no limit.
 	MaxActive int
 	// Memory is for the work of all runs together, in bytes; 0 for no limit. More work waits for its turn.
@@ -76,9 +73,6 @@ func (o Options) withDefaults() Options {
 	}
 	if o.Log.GetSink() == nil {
 		o.Log = logr.Discard()
-	}
-	if o.MaxConcurrent <= 0 {
-		o.MaxConcurrent = 32
 	}
 	if o.Engine == nil {
 		o.Engine = engine.New(engine.Options{

@@ -45,6 +45,8 @@ const (
 	// workEvents is how many events of background work can wait for the queue. More than that block
 	// the work.
 	workEvents = 1024
+	// concurrent is how many runs are reconciled at a time. Most of them wait for an API server.
+	concurrent = 32
 )
 
 // SetupWithManager adds the controller of runs to a manager. The manager's scheme needs
@@ -62,7 +64,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		case <-done: // the controller has stopped
 		}
 	}
-	clusters, err := clustersOf(mgr, o)
+	clusters, err := NewClusters(mgr, o)
 	if err != nil {
 		return err
 	}
@@ -101,7 +103,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 
 // watch adds the controller with all that can let a run continue.
 func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported <-chan event.GenericEvent) error {
-	cached, options := mgr.GetCache(), ctrlopts.New(o.MaxConcurrent, firstBackoff, lastBackoff)
+	cached, options := mgr.GetCache(), ctrlopts.New(concurrent, firstBackoff, lastBackoff)
 	ctrlopts.Fair(&options, func(key types.NamespacedName) ctrlopts.Class {
 		run := &v1alpha1.RecoveryRun{}
 		_ = cached.Get(context.Background(), key, run, client.UnsafeDisableDeepCopy) // one that is gone is normal
@@ -150,10 +152,7 @@ func SetupHeartbeat(mgr ctrl.Manager, o Options) error {
 
 // NewClusters returns the access to clusters that runs use, for other controllers that watch them.
 func NewClusters(mgr ctrl.Manager, o Options) (*capi.Clusters, error) {
-	return clustersOf(mgr, o.withDefaults())
-}
-
-func clustersOf(mgr ctrl.Manager, o Options) (*capi.Clusters, error) {
+	o = o.withDefaults()
 	own := rest.CopyConfig(mgr.GetConfig())
 	if err := rest.LoadTLSFiles(own); err != nil {
 		return nil, fmt.Errorf("read the certificates of the management cluster: %w", err)

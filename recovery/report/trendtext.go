@@ -15,17 +15,15 @@ import (
 // WriteText writes the runs as a table, the newest first, and how the recovery time changed.
 func (t *Trend) WriteText(w io.Writer) error {
 	var b bytes.Buffer
-	if err := t.writeText(&b); err != nil {
-		return err
-	}
+	t.writeText(&b)
 	_, err := w.Write(Printable(b.Bytes()))
 	return err
 }
 
-func (t *Trend) writeText(w io.Writer) error {
+func (t *Trend) writeText(w *bytes.Buffer) {
 	if len(t.Runs) == 0 {
-		_, err := fmt.Fprintf(w, "no run of plan %s has finished yet\n", t.Plan)
-		return err
+		fmt.Fprintf(w, "no run of plan %s has finished yet\n", t.Plan)
+		return
 	}
 	table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
 	fmt.Fprintln(table, "RUN\tOPERATION\tFINISHED\tRESULT\tRECOVERY TIME\tOBJECTIVE")
@@ -40,11 +38,9 @@ func (t *Trend) writeText(w io.Writer) error {
 		}
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\n", p.Run, p.Operation, p.FinishedAt.UTC().Format(time.RFC3339), p.How(), took, objective)
 	}
-	if err := table.Flush(); err != nil {
-		return err
-	}
+	_ = table.Flush() // a bytes.Buffer never fails
 	if t.Measured == 0 {
-		return nil
+		return
 	}
 	fmt.Fprintf(w, "\n%d measured: p50 %s, p90 %s\n", t.Measured, Seconds(*t.P50Seconds), Seconds(*t.P90Seconds))
 	if c := t.Change; c != nil {
@@ -54,5 +50,4 @@ func (t *Trend) writeText(w io.Writer) error {
 		}
 		fmt.Fprintln(w, line)
 	}
-	return nil
 }

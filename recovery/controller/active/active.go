@@ -70,7 +70,6 @@ func (r *Records) lease(ctx context.Context, namespace string, of primary) (*coo
 		Lease:          key.Name,
 		Plan:           *lease.Spec.HolderIdentity,
 		Cluster:        a[annotationActiveCluster],
-		UID:            types.UID(a[annotationActiveUID]),
 		Epoch:          int64(*lease.Spec.LeaseTransitions),
 		Run:            a[annotationActiveRun],
 		Done:           types.UID(a[annotationActiveDone]),
@@ -89,9 +88,6 @@ func (r *Records) lease(ctx context.Context, namespace string, of primary) (*coo
 	}
 	if since, err := time.Parse(time.RFC3339Nano, a[annotationPendingSince]); err == nil {
 		s.PendingSince = since
-	}
-	if at := lease.Spec.AcquireTime; at != nil {
-		s.Since = at.Time
 	}
 	return lease, s, nil
 }

@@ -132,12 +132,9 @@ func (s *Store) write(
 	if err != nil {
 		return err
 	}
-	write := s.Client.Create
 	cm := &corev1.ConfigMap{}
 	if held != nil {
-		cm, write = held.DeepCopy(), func(ctx context.Context, o client.Object, _ ...client.CreateOption) error {
-			return s.Client.Update(ctx, o)
-		}
+		cm = held.DeepCopy()
 	}
 	cm.Namespace, cm.Name = run.Namespace, recovery.ReportName(run)
 	cm.OwnerReferences = []metav1.OwnerReference{access.OwnedByRun(run)}
@@ -146,7 +143,12 @@ func (s *Store) write(
 	if finishedAt != "" {
 		cm.Annotations[annotationFinishedAt] = finishedAt
 	}
-	if err := write(ctx, cm); err != nil {
+	if held == nil {
+		err = s.Client.Create(ctx, cm)
+	} else {
+		err = s.Client.Update(ctx, cm)
+	}
+	if err != nil {
 		return fmt.Errorf("store the report in ConfigMap %s/%s: %w", cm.Namespace, cm.Name, err)
 	}
 	return nil

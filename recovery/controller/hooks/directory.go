@@ -25,7 +25,7 @@ func (c *Caller) CheckDirectories(ctx context.Context, namespace string, directo
 		if len(objects) == 0 {
 			return recovery.Faultf(v1alpha1.ReasonSwitchInvalid, "the directory of switch %s has no objects (spec.failover.switch)", name)
 		}
-		if err := c.applyAll(ctx, namespace, objects, client.DryRunAll); err != nil {
+		if err := c.dryRunAll(ctx, namespace, objects); err != nil {
 			return err
 		}
 	}
@@ -59,14 +59,14 @@ func (c *Caller) applyDirectory(ctx context.Context, o recovery.Observation, cal
 	return fmt.Sprintf("%d objects applied", len(objects)), nil
 }
 
-func (c *Caller) applyAll(ctx context.Context, namespace string, objects []capi.Source, options ...client.ApplyOption) error {
+func (c *Caller) dryRunAll(ctx context.Context, namespace string, objects []capi.Source) error {
 	for _, src := range objects {
 		if err := c.checkAllowed(src, namespace); err != nil {
 			return err
 		}
 	}
 	for _, src := range objects {
-		if _, err := c.applyOne(ctx, namespace, src, "", options...); err != nil {
+		if _, err := c.applyOne(ctx, namespace, src, "", client.DryRunAll); err != nil {
 			return err
 		}
 	}

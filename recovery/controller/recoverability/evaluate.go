@@ -83,9 +83,9 @@ func (r *Evaluator) SetupWithManager(mgr ctrl.Manager) error {
 	r.news.plans = mgr.GetCache()
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named("recoverability").
-		Watches(&v1alpha1.RecoveryPlan{}, r.settled(itself),
+		Watches(&v1alpha1.RecoveryPlan{}, r.debounced(),
 			builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, asks))).
-		Watches(&v1alpha1.RecoveryRun{}, r.settled(planOf), builder.WithPredicates(ends)).
+		Watches(&v1alpha1.RecoveryRun{}, r.debounced(), builder.WithPredicates(ends)).
 		WatchesRawSource(source.Channel(woken, &handler.EnqueueRequestForObject{})).
 		WithOptions(options).
 		Complete(r)
@@ -126,13 +126,13 @@ var ends = predicate.Funcs{
 	},
 }
 
-// settled triggers an evaluation a moment after the first change, so that it covers the changes
+// debounced triggers an evaluation a moment after the first change, so that it covers the changes
 // that follow at once.
-func (r *Evaluator) settled(plan func(client.Object) client.ObjectKey) handler.EventHandler {
+func (r *Evaluator) debounced() handler.EventHandler {
 	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 	after := func(q queue, o client.Object) {
-		r.news.changed(plan(o), r.Clock.Now())
-		q.AddAfter(reconcile.Request{NamespacedName: plan(o)}, debounce)
+		r.news.changed(planOf(o), r.Clock.Now())
+		q.AddAfter(reconcile.Request{NamespacedName: planOf(o)}, debounce)
 	}
 	return handler.Funcs{
 		CreateFunc:  func(_ context.Context, e event.CreateEvent, q queue) { after(q, e.Object) },
@@ -142,13 +142,12 @@ func (r *Evaluator) settled(plan func(client.Object) client.ObjectKey) handler.E
 	}
 }
 
-func itself(o client.Object) client.ObjectKey { return client.ObjectKeyFromObject(o) }
-
+// planOf returns the key of a plan, or of the plan of a run.
 func planOf(o client.Object) client.ObjectKey {
 	if run, ok := o.(*v1alpha1.RecoveryRun); ok {
 		return client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.PlanRef.Name}
 	}
-	return itself(o)
+	return client.ObjectKeyFromObject(o)
 }
 
 // Reconcile evaluates a plan if it is due, and returns when it is due next.

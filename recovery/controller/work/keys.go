@@ -39,9 +39,9 @@ func CurrentDrainKey(run *v1alpha1.RecoveryRun) (Key, bool) {
 		return BackupKey(run.UID), true
 	}
 	if inc := recovery.Outgoing(run); inc != nil && inc.Drain != nil {
-		return DrainingKey(run.UID, phase), true
+		return Key{run.UID, string(phase) + "/drain"}, true
 	}
-	return SurveyKey(run.UID, phase), true
+	return Key{run.UID, string(phase) + "/survey"}, true
 }
 
 // BackupKey is the key of the last backup.
@@ -49,16 +49,6 @@ func BackupKey(run types.UID) Key { return Key{run, "backup"} }
 
 // RestoredKey is the key of what a run has restored, until it records that.
 func RestoredKey(run types.UID) Key { return Key{run, "restored"} }
-
-// SurveyKey is the key of the search for external resources before a drain.
-func SurveyKey(run types.UID, phase v1alpha1.Phase) Key {
-	return Key{run, string(phase) + "/survey"}
-}
-
-// DrainingKey is the key of the drain itself.
-func DrainingKey(run types.UID, phase v1alpha1.Phase) Key {
-	return Key{run, string(phase) + "/drain"}
-}
 
 // CallKey is the key of the call of a hook.
 func CallKey(run types.UID, call *recovery.Call) Key { return Key{run, "hook/" + call.Name} }

@@ -67,7 +67,7 @@ func newBoard() *board {
 }
 
 // starter starts probes and returns a function that waits for their end.
-type starter func(ctx context.Context, report func(signal string, r detection.Reading)) (wait func())
+type starter func(ctx context.Context) (wait func())
 
 // ensure starts the probes of a policy, unless they already run. It stops older ones.
 func (b *board) ensure(ctx context.Context, key client.ObjectKey, what subject, timings map[string]detection.ProbeTiming, start starter) {
@@ -85,7 +85,7 @@ func (b *board) ensure(ctx context.Context, key client.ObjectKey, what subject, 
 	if now != nil {
 		now.stop()
 	}
-	wait := start(probing, func(signal string, r detection.Reading) { b.report(key, what, signal, r) })
+	wait := start(probing)
 	go func() {
 		wait()
 		close(ended)

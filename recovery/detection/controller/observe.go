@@ -55,8 +55,8 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolic
 	}
 	o.Cluster = seen.UID
 	what := subject{policy: policy.UID, generation: policy.Generation, cluster: seen.Incarnation}
-	r.board.ensure(r.life, key, what, timingsOf(policy), func(ctx context.Context, report func(string, detection.Reading)) func() {
-		return r.probe(ctx, policy.DeepCopy(), probe.AccessTo(clusters, r.Client, seen), report)
+	r.board.ensure(r.life, key, what, timingsOf(policy), func(ctx context.Context) func() {
+		return r.probe(ctx, policy.DeepCopy(), probe.AccessTo(clusters, r.Client, seen), what)
 	})
 	if o.Barrier, err = r.barrier(ctx, policy, plan, seen, o.Now); err != nil {
 		return o, plan, err

@@ -27,9 +27,7 @@ func effectiveSignals(policy *v1alpha1.FailoverPolicy) []v1alpha1.Signal {
 
 // probe starts the probes of a policy. A reading that changes a signal triggers a reconcile of the
 // policy.
-func (r *Reconciler) probe(
-	ctx context.Context, policy *v1alpha1.FailoverPolicy, access probe.Access, report func(string, detection.Reading),
-) (wait func()) {
+func (r *Reconciler) probe(ctx context.Context, policy *v1alpha1.FailoverPolicy, access probe.Access, what subject) (wait func()) {
 	var running sync.WaitGroup
 	key := client.ObjectKeyFromObject(policy)
 	for _, signal := range effectiveSignals(policy) {
@@ -37,7 +35,7 @@ func (r *Reconciler) probe(
 		onReading := func(reading detection.Reading) {
 			before := r.board.track(key, signal.Name)
 			was := before.Sample(signal.Name, how, reading.At)
-			report(signal.Name, reading)
+			r.board.report(key, what, signal.Name, reading)
 			is := before.Next(reading).Sample(signal.Name, how, reading.At)
 			if was.Pending || was.State != is.State || was.Message != is.Message {
 				r.call(key)

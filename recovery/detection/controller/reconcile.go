@@ -15,7 +15,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -30,16 +29,11 @@ import (
 
 // Reconciler reconciles failover policies.
 type Reconciler struct {
+	Options
 	// Client reads policies, plans, holds and runs from a cache, and creates runs.
-	Client client.Client
-	Reader client.Reader
-	// Clusters and Elsewhere are documented in Options.
-	Clusters  probe.Clusters
-	Elsewhere probe.Elsewhere
-	Recorder  events.EventRecorder
-	Clock     clock.WithTicker
-	// System is documented in Options.
-	System string
+	Client   client.Client
+	Reader   client.Reader
+	Recorder events.EventRecorder
 
 	board  *board
 	prober *probe.Prober

@@ -68,8 +68,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	called := make(chan event.GenericEvent, calls)
 	life, end := context.WithCancel(context.Background())
 	r := &Reconciler{
-		Client: writer, Reader: mgr.GetAPIReader(), Clusters: o.Clusters, Elsewhere: o.Elsewhere,
-		Recorder: mgr.GetEventRecorder("refloat-failover"), Clock: o.Clock, System: o.System,
+		Options: o, Client: writer, Reader: mgr.GetAPIReader(), Recorder: mgr.GetEventRecorder("refloat-failover"),
 		board: newBoard(), prober: probe.NewProber(o.Clock), life: life,
 		call: func(key client.ObjectKey) {
 			e := event.GenericEvent{Object: &v1alpha1.FailoverPolicy{}}
@@ -148,12 +147,8 @@ func watching(cached client.Reader, plans func(client.Object) []string) handler.
 // plan.
 func sibling(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		policy, ok := o.(*v1alpha1.FailoverPolicy)
-		if !ok {
-			return nil
-		}
 		return policiesWhere(ctx, cached, o.GetNamespace(), func(p *v1alpha1.FailoverPolicy) bool {
-			return p.Name != policy.Name
+			return p.Name != o.GetName()
 		})
 	}
 }
