@@ -173,6 +173,11 @@ func Failed(o Observation, fault *Fault) Decision {
 	return Decision{Action: Fail, Failure: &v1alpha1.Failure{Phase: phase, Reason: fault.Reason, Cause: fault.Cause, Message: fault.Message}}
 }
 
+// Failedf is like Failed, with the arguments of Faultf.
+func Failedf(o Observation, reason, format string, args ...any) Decision {
+	return Failed(o, Faultf(reason, format, args...))
+}
+
 // During decides by the state of background work: begin starts the work, and ready follows when it
 // succeeds.
 func During(o Observation, work Work, begin, ready Action, what string) Decision {

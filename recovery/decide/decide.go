@@ -91,8 +91,8 @@ func inPhase(o recovery.Observation) recovery.Decision {
 		return failover.Rehearse(o)
 	}
 	if o.Run.Status.Failover == nil && (phase == v1alpha1.PhaseFence || phase == v1alpha1.PhaseSwitch || phase == v1alpha1.PhaseCommit) {
-		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonFailoverUnknown,
-			"status.failover of the run is missing, probably because its status was edited; start another run"))
+		return recovery.Failedf(o, v1alpha1.ReasonFailoverUnknown,
+			"status.failover of the run is missing, probably because its status was edited; start another run")
 	}
 	switch phase {
 	case v1alpha1.PhaseFence:
@@ -102,8 +102,8 @@ func inPhase(o recovery.Observation) recovery.Decision {
 	case v1alpha1.PhaseCommit:
 		return steps.OnTarget(o, func() recovery.Decision { return recovery.Decision{Action: recovery.CommitActive} })
 	}
-	return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonUnknownPhase,
-		"the run's status has phase %q, which this version of Refloat does not know", phase))
+	return recovery.Failedf(o, v1alpha1.ReasonUnknownPhase,
+		"the run's status has phase %q, which this version of Refloat does not know", phase)
 }
 
 func finishing(o recovery.Observation) recovery.Decision {

@@ -235,9 +235,9 @@ func whenLockLost(o recovery.Observation) *recovery.Decision {
 	case recovery.LockUnreadable:
 		return new(recovery.Failed(o, lockUnreadable(o)))
 	case recovery.LockTaken:
-		return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonLockLost,
+		return new(recovery.Failedf(o, v1alpha1.ReasonLockLost,
 			"run %s took the lock of cluster %s, probably because the Lease was edited or deleted",
-			o.Lock.Holder, o.Run.Status.Pinned.Plan.Cluster.Name)))
+			o.Lock.Holder, o.Run.Status.Pinned.Plan.Cluster.Name))
 	}
 	return nil
 }
@@ -246,7 +246,7 @@ func whenDeleted(o recovery.Observation) *recovery.Decision {
 	if o.Run.DeletionTimestamp == nil || o.Run.Status.Failure != nil || recovery.CleaningUp(o.Run) {
 		return nil
 	}
-	return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonRunDeleted, "the run was deleted")))
+	return new(recovery.Failedf(o, v1alpha1.ReasonRunDeleted, "the run was deleted"))
 }
 
 // Mistaken reports whether a cluster answered that the run did not create. The provider may have

@@ -21,8 +21,8 @@ func Unobserved(o recovery.Observation, waiting string) recovery.Decision {
 		return *d
 	}
 	if current := recovery.Current(o.Run); current != nil && current.Name == v1alpha1.PhaseRegister && o.UnobservedFor >= registerReadTimeout {
-		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonTimedOut,
-			"Register waited %s for %s", text.Duration(registerReadTimeout), waiting))
+		return recovery.Failedf(o, v1alpha1.ReasonTimedOut,
+			"Register waited %s for %s", text.Duration(registerReadTimeout), waiting)
 	}
 	return recovery.Decision{Action: recovery.Wait, Reason: v1alpha1.ReasonRetrying, Waiting: waiting}
 }

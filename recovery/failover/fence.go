@@ -21,8 +21,7 @@ import (
 // Fence stops the active cluster. It raises the epoch of the active-cluster record, then calls the hook
 // and deletes the Cluster, as the plan sets.
 func Fence(o recovery.Observation) recovery.Decision {
-	f, previous := o.Run.Status.Failover, o.Run.Status.Previous
-	d := fencing(o, f, previous)
+	d := fencing(o)
 	if recovery.AskedUnfenced(o.Run) {
 		return unfenced(o, d)
 	}
@@ -38,7 +37,8 @@ func LateFence(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 	return &recovery.Decision{Action: recovery.AskUnfenced, Message: message}
 }
 
-func fencing(o recovery.Observation, f *v1alpha1.FailoverRecord, previous *v1alpha1.Incarnation) recovery.Decision {
+func fencing(o recovery.Observation) recovery.Decision {
+	f, previous := o.Run.Status.Failover, o.Run.Status.Previous
 	if f.Epoch == 0 {
 		return steps.CheckFirst(o, recovery.Decision{Action: recovery.RaiseEpoch})
 	}

@@ -130,9 +130,9 @@ func Switch(o recovery.Observation) recovery.Decision {
 		if call.Kind == "Fence" {
 			return recovery.Decision{Action: recovery.GiveUpCall, Message: f.Message}
 		}
-		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonSwitchFailed,
+		return recovery.Failedf(o, v1alpha1.ReasonSwitchFailed,
 			"%s; Cluster %s is verified but not active. Fix the hook and start the failover again; it continues from here",
-			f.Message, o.Run.Status.Target.Name))
+			f.Message, o.Run.Status.Target.Name)
 	})
 }
 

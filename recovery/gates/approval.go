@@ -20,8 +20,8 @@ func Approval(o recovery.Observation) recovery.Decision {
 	}
 	asked, previous := o.Run.Status.Approval, recovery.OutgoingTarget(o.Run)
 	if asked == nil {
-		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonApprovalUnknown,
-			"status.approval of the run is missing, probably because its status was edited; start another run"))
+		return recovery.Failedf(o, v1alpha1.ReasonApprovalUnknown,
+			"status.approval of the run is missing, probably because its status was edited; start another run")
 	}
 	if o.Cluster.Exists && o.Cluster.UID != previous.UID {
 		return recovery.Failed(o, IdentityChanged(o, &previous))
@@ -48,7 +48,7 @@ func awaitApproval(o recovery.Observation, refused []string) recovery.Decision {
 		what = "the replacement of the compromised Cluster " + old.Name
 	}
 	if _, why := requestedBy(o.Run); why != "" && SecondPerson(o.Run) {
-		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonNotApprovable, "%s cannot be approved: %s; nothing was deleted", what, why))
+		return recovery.Failedf(o, v1alpha1.ReasonNotApprovable, "%s cannot be approved: %s; nothing was deleted", what, why)
 	}
 	waiting := fmt.Sprintf("%s to approve %s: refloat run approve %s -n %s", approver(o.Run), what, o.Run.Name, o.Run.Namespace)
 	d := recovery.Decision{Action: recovery.Wait, Waiting: waiting}
@@ -120,7 +120,7 @@ func withdrawn(o recovery.Observation) *recovery.Decision {
 			why = no
 		}
 	}
-	return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonApprovalWithdrawn,
+	return new(recovery.Failedf(o, v1alpha1.ReasonApprovalWithdrawn,
 		"approval %s by %s no longer counts: %s; %s. Start another run and have it approved",
-		asked.Name, asked.ApprovedBy, why, notDeleted(o.Run))))
+		asked.Name, asked.ApprovedBy, why, notDeleted(o.Run)))
 }

@@ -36,10 +36,10 @@ func demanded(o recovery.Observation) *recovery.Decision {
 	if previous == nil || previous.UID == "" || recovery.OutgoingPlan(o.Run).Teardown.Policy == v1alpha1.TeardownNeedsApproval {
 		return nil
 	}
-	return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonApprovalDemanded,
+	return new(recovery.Failedf(o, v1alpha1.ReasonApprovalDemanded,
 		"the controller requires approval for every deletion (--require-approval), but the run started without it; %s. "+
 			"Start another run and have it approved",
-		notDeleted(o.Run))))
+		notDeleted(o.Run)))
 }
 
 // unprovenOverride fails a run that ignores a protection if the API server does not check that the
@@ -48,8 +48,8 @@ func unprovenOverride(o recovery.Observation) *recovery.Decision {
 	if o.Unproven == "" || len(o.Run.Spec.Overrides) == 0 {
 		return nil
 	}
-	return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonOverrideUnproven,
-		"spec.overrides does not count: %s; %s", o.Unproven, notDeleted(o.Run))))
+	return new(recovery.Failedf(o, v1alpha1.ReasonOverrideUnproven,
+		"spec.overrides does not count: %s; %s", o.Unproven, notDeleted(o.Run)))
 }
 
 // SecondPerson reports whether the requester cannot approve the run. Any user can approve a

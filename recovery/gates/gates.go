@@ -40,7 +40,7 @@ func HeldBack(o recovery.Observation) *recovery.Decision {
 
 // notDeleted says for the message of a refusal what has happened to the cluster.
 func notDeleted(run *v1alpha1.RecoveryRun) string {
-	if p := run.Status.Previous; p != nil && p.Drain != nil && DrainInterrupted(run) {
+	if p := run.Status.Previous; DrainInterrupted(run) {
 		return fmt.Sprintf("Cluster %s was not deleted, but its drain had begun and may have released load balancers and volumes", p.Name)
 	}
 	return "nothing was deleted"

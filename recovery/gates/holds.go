@@ -78,10 +78,10 @@ func standsIn(o recovery.Observation) *recovery.Decision {
 	if !o.ActiveForAnother || declaredDead(o.Run) || o.Run.Spec.Ignores(v1alpha1.OverrideHolds) {
 		return nil
 	}
-	return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonActive,
+	return new(recovery.Failedf(o, v1alpha1.ReasonActive,
 		"cluster %s is active for another plan, or a failover to it is unfinished; %s. "+
 			"Fail back that plan when its own cluster can serve users again, or use --override holds",
-		recovery.OutgoingSide(o.Run).Cluster, notDeleted(o.Run))))
+		recovery.OutgoingSide(o.Run).Cluster, notDeleted(o.Run)))
 }
 
 // declaredDead reports whether a user started a failover away from a dead cluster.

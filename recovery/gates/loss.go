@@ -17,7 +17,7 @@ import (
 
 // PatternOf converts a pattern of the API.
 func PatternOf(p v1alpha1.ObjectPattern) manifests.Pattern {
-	return manifests.Pattern{Group: p.Group, Kind: p.Kind, Namespace: p.Namespace, Name: p.Name}
+	return manifests.Pattern(p)
 }
 
 // deletingTimeout is how long a run waits for a silent cluster that is already being deleted.
@@ -108,9 +108,8 @@ func StillWhole(run *v1alpha1.RecoveryRun) bool {
 // anything.
 func Untouched(run *v1alpha1.RecoveryRun) bool {
 	s := run.Status
-	fenced := s.Failover != nil && s.Failover.Epoch != 0
 	touched := s.Previous != nil && (s.Previous.DeleteRequestedAt != nil || s.Previous.Drain != nil)
-	return recovery.Entered(run, v1alpha1.PhaseProvision) == nil && !fenced && !touched
+	return recovery.Entered(run, v1alpha1.PhaseProvision) == nil && !recovery.FenceBegan(run) && !touched
 }
 
 // lookedAt returns when the losses were last checked, or when the preflight ended.
@@ -208,27 +207,18 @@ func Losses(p *loss.Preview) string {
 	}
 	var parts []string
 	for _, part := range []struct {
-		what      loss.What
-		one, many string
-	}{
-		{loss.Object, "object", "objects"},
-		{loss.Fields, "changed object", "changed objects"},
-		{loss.Data, "volume", "volumes"},
-		{outside, "external resource", "external resources"},
-	} {
-		switch n := counts[part.what]; n {
-		case 0:
-		case 1:
-			parts = append(parts, "1 "+part.one)
-		default:
-			parts = append(parts, fmt.Sprintf("%d %s", n, part.many))
+		what loss.What
+		noun string
+	}{{loss.Object, "object"}, {loss.Fields, "changed object"}, {loss.Data, "volume"}, {outside, "external resource"}} {
+		if n := counts[part.what]; n > 0 {
+			parts = append(parts, text.Count(n, part.noun))
 		}
 	}
-	text := strings.Join(parts, ", ")
+	summary := strings.Join(parts, ", ")
 	if rest := p.Total - len(p.Counting()); rest > 0 {
-		text += fmt.Sprintf(" and %d more", rest)
+		summary += fmt.Sprintf(" and %d more", rest)
 	}
-	return text
+	return summary
 }
 
 // namesOf returns the first losses, with the manager that last wrote each.

@@ -55,9 +55,9 @@ func calledOff(o recovery.Observation) *recovery.Decision {
 	if why == "" {
 		return nil
 	}
-	return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonOutageOver,
+	return new(recovery.Failedf(o, v1alpha1.ReasonOutageOver,
 		"the run was requested because cluster %s was dead, which no longer applies: %s; %s",
-		recovery.OutgoingSide(o.Run).Cluster, why, notDeleted(o.Run))))
+		recovery.OutgoingSide(o.Run).Cluster, why, notDeleted(o.Run)))
 }
 
 // Leaves reports whether a run has begun to take a cluster out of service.

@@ -38,9 +38,9 @@ func EndRevived(o recovery.Observation) *recovery.Decision {
 		waiting := fmt.Sprintf("Cluster %s to prove that it is alive again; it is not fenced meanwhile: %s", f.From.Cluster, o.Revived.Why)
 		return &recovery.Decision{Action: recovery.Wait, Reason: v1alpha1.ReasonMayBeAlive, Waiting: waiting, Again: 5 * recovery.LookAgain}
 	}
-	return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonLivesAgain,
+	return new(recovery.Failedf(o, v1alpha1.ReasonLivesAgain,
 		"Cluster %s could not be fenced and is alive again: %s; it was not deleted. %s",
-		f.From.Cluster, o.Revived.Why, recovery.LeftOpen(o.Run))))
+		f.From.Cluster, o.Revived.Why, recovery.LeftOpen(o.Run)))
 }
 
 // SeenAlive returns why the policy that requested a run sees its cluster alive again; empty if it

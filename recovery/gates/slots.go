@@ -82,5 +82,5 @@ func TooLateToWait(o recovery.Observation, slot string) recovery.Decision {
 
 func overBudget(o recovery.Observation, why string) recovery.Decision {
 	const remedy = "Start the run again later, or change the budget"
-	return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonBudgetExceeded, "%s; %s. %s", why, notDeleted(o.Run), remedy))
+	return recovery.Failedf(o, v1alpha1.ReasonBudgetExceeded, "%s; %s. %s", why, notDeleted(o.Run), remedy)
 }

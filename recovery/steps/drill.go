@@ -88,9 +88,9 @@ func WhenOutranked(o recovery.Observation) *recovery.Decision {
 	case recovery.CleaningUp(o.Run), o.Run.Status.Failure != nil, recovery.RecoveredAt(o.Run) != nil, recovery.Current(o.Run) == nil:
 		return nil
 	}
-	return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonInterrupted,
+	return new(recovery.Failedf(o, v1alpha1.ReasonInterrupted,
 		"the drill was stopped for run %s of the same plan, which is more urgent; its temporary cluster, if any, is deleted",
-		o.MoreUrgent)))
+		o.MoreUrgent))
 }
 
 // Keep leaves the copy of a drill to users until its time is over. The drill has its result, so it needs no lock.

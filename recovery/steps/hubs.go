@@ -28,7 +28,7 @@ func detachFirst(o recovery.Observation) *recovery.Decision {
 			return d
 		}
 		if h := task.Record(o.Run); h.Outcome == v1alpha1.HubRefused && !recovery.TakenForDead(o.Run) && !recovery.FailsOver(o.Run) {
-			return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonHubRefused, "hub %s: %s. Nothing was deleted", hub.Name, h.Message)))
+			return new(recovery.Failedf(o, v1alpha1.ReasonHubRefused, "hub %s: %s. Nothing was deleted", hub.Name, h.Message))
 		}
 	}
 	return nil
@@ -68,8 +68,8 @@ func announce(o recovery.Observation) *recovery.Decision {
 			return d
 		}
 		if h := task.Record(o.Run); h.Outcome != v1alpha1.HubDone {
-			return new(recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonHookFailed,
-				"the new cluster was not announced to hub %s, so no workloads were applied: %s", hub.Name, h.Message)))
+			return new(recovery.Failedf(o, v1alpha1.ReasonHookFailed,
+				"the new cluster was not announced to hub %s, so no workloads were applied: %s", hub.Name, h.Message))
 		}
 	}
 	return nil

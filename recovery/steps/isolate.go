@@ -13,8 +13,8 @@ import (
 // nothing to that cluster. A hub that fails does not stop the run, because users wait for the new cluster.
 func Isolate(o recovery.Observation) recovery.Decision {
 	if o.Run.Status.Compromised == nil {
-		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonUnknownPhase,
-			"status.compromised of the run is missing, probably because its status was edited; start another run"))
+		return recovery.Failedf(o, v1alpha1.ReasonUnknownPhase,
+			"status.compromised of the run is missing, probably because its status was edited; start another run")
 	}
 	if d := suspendFirst(o); d != nil {
 		return *d

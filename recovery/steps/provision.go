@@ -53,10 +53,10 @@ func rerendered(o recovery.Observation, then func() recovery.Decision) recovery.
 	case o.Run.Spec.Operation != v1alpha1.OperationDrill && !mayWork(o, phase):
 		return recovery.Decision{Action: recovery.RecordRender}
 	}
-	return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonRenderChanged,
+	return recovery.Failedf(o, v1alpha1.ReasonRenderChanged,
 		"commit %.12s renders differently than in the preflight of the run, "+
 			"because Refloat was upgraded, or a bootstrap Secret or a remote base changed. %s",
-		o.Run.Status.Pinned.Commit, instead))
+		o.Run.Status.Pinned.Commit, instead)
 }
 
 // mayWork reports whether the cluster that the phase deletes may still work: it is not being
@@ -118,13 +118,13 @@ func OnTarget(o recovery.Observation, then func() recovery.Decision) recovery.De
 	target := o.Run.Status.Target
 	switch {
 	case !o.Cluster.Exists:
-		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonClusterVanished,
-			"Cluster %s/%s was deleted during the run by a user or another tool", o.Run.Namespace, target.Name))
+		return recovery.Failedf(o, v1alpha1.ReasonClusterVanished,
+			"Cluster %s/%s was deleted during the run by a user or another tool", o.Run.Namespace, target.Name)
 	case o.Cluster.UID != target.UID:
 		return recovery.Failed(o, gates.IdentityChanged(o, target))
 	case !o.Cluster.DeletingSince.IsZero():
-		return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonClusterDeleted,
-			"Cluster %s/%s is being deleted by a user or another tool", o.Run.Namespace, target.Name))
+		return recovery.Failedf(o, v1alpha1.ReasonClusterDeleted,
+			"Cluster %s/%s is being deleted by a user or another tool", o.Run.Namespace, target.Name)
 	}
 	return then()
 }
@@ -155,9 +155,9 @@ func Bootstrap(o recovery.Observation) recovery.Decision {
 		case target.KubeSystemUID == "":
 			return recovery.Decision{Action: recovery.PinSystem}
 		case health.KubeSystemUID != target.KubeSystemUID:
-			return recovery.Failed(o, recovery.Faultf(v1alpha1.ReasonIdentityChanged,
+			return recovery.Failedf(o, v1alpha1.ReasonIdentityChanged,
 				"the kubeconfig of Cluster %s/%s connects to a different cluster than before (kube-system UID %s, not %s)",
-				o.Run.Namespace, target.Name, health.KubeSystemUID, target.KubeSystemUID))
+				o.Run.Namespace, target.Name, health.KubeSystemUID, target.KubeSystemUID)
 		case health.ReadyNodes < want:
 			return awaitNodes(o, want)
 		}
