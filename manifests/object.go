@@ -21,6 +21,7 @@
 package manifests
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"strconv"
@@ -41,6 +42,11 @@ type ID struct {
 	Name      string `json:"name"`
 }
 
+// NewID returns the ID of an object of a kind.
+func NewID(gk schema.GroupKind, namespace, name string) ID {
+	return ID{Group: gk.Group, Kind: gk.Kind, Namespace: namespace, Name: name}
+}
+
 // GroupKind returns the group and kind of the object.
 func (i ID) GroupKind() schema.GroupKind { return schema.GroupKind{Group: i.Group, Kind: i.Kind} }
 
@@ -58,16 +64,12 @@ func (i ID) String() string {
 
 // Compare orders IDs by namespace, group, kind and name.
 func (i ID) Compare(other ID) int {
-	for _, c := range []int{
+	return cmp.Or(
 		strings.Compare(i.Namespace, other.Namespace),
 		strings.Compare(i.Group, other.Group),
 		strings.Compare(i.Kind, other.Kind),
-	} {
-		if c != 0 {
-			return c
-		}
-	}
-	return strings.Compare(i.Name, other.Name)
+		strings.Compare(i.Name, other.Name),
+	)
 }
 
 // Origin is the place in the repository where an object is defined.
@@ -86,6 +88,14 @@ func (o Origin) String() string {
 		return o.File
 	}
 	return fmt.Sprintf("%s:%d", o.File, o.Line)
+}
+
+// Describe returns "name (file:line)", or only the name if the origin is unknown.
+func (o Origin) Describe(name string) string {
+	if at := o.String(); at != "" {
+		return name + " (" + at + ")"
+	}
+	return name
 }
 
 // ParseOrigin reverses Origin.String.
@@ -119,6 +129,9 @@ func (o Object) Manager() string {
 	}
 	return FieldManager
 }
+
+// NeverWritten reports whether the object has the rule WriteNever.
+func (o Object) NeverWritten() bool { return o.Rules != nil && o.Rules.Write == WriteNever }
 
 // IDOf returns the ID of an object. If the object has only a generateName, the name is that
 // prefix and a star, for example "Job.batch shop/migrate-*". No real name can contain a star.

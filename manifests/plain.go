@@ -9,7 +9,10 @@ import (
 	"strconv"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
 )
 
 // SyncWave is the annotation that sets the wave of an object without Rules. For other objects,
@@ -79,7 +82,8 @@ func Optional(objects []Object, patterns []Pattern) []Object {
 	for i, o := range objects {
 		for _, p := range patterns {
 			if p.Matches(o.ID()) {
-				o.Rules = optional(o)
+				o.Rules = new(o.EffectiveRules())
+				o.Rules.Optional = true
 				break
 			}
 		}
@@ -88,13 +92,22 @@ func Optional(objects []Object, patterns []Pattern) []Object {
 	return out
 }
 
-func optional(o Object) *Rules {
+// EffectiveRules returns a copy of the rules. An object without rules gets the wave of its annotation,
+// because the annotation is ignored once it has rules.
+func (o Object) EffectiveRules() Rules {
 	if o.Rules != nil {
-		r := *o.Rules
-		r.Optional = true
-		return &r
+		return *o.Rules
 	}
-	// The annotation is ignored when an object has Rules, so copy the wave.
-	wave, _ := WaveOf(o.Unstructured)
-	return &Rules{Optional: true, Wave: wave}
+	wave, _ := WaveOf(o.Unstructured) // order warns about an invalid one
+	return Rules{Wave: wave}
+}
+
+// ParseSelector parses a LabelSelector. It returns false if the selector is invalid.
+func ParseSelector(raw map[string]any) (labels.Selector, bool) {
+	var ls metav1.LabelSelector
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(raw, &ls); err != nil {
+		return nil, false
+	}
+	selector, err := metav1.LabelSelectorAsSelector(&ls)
+	return selector, err == nil
 }

@@ -12,6 +12,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/discovery"
+
+	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
 // Kinds maps kinds to resources by group, version and kind. It reads the server's discovery and
@@ -33,6 +37,24 @@ func (k *Kinds) Lookup(gvk schema.GroupVersionKind) (Resource, bool) {
 	}
 	r, ok := k.announced[gvk]
 	return r, ok
+}
+
+// HasStatus reports whether a kind is known to have a status subresource.
+func (k *Kinds) HasStatus(gvk schema.GroupVersionKind) bool {
+	r, _ := k.Lookup(gvk)
+	return r.StatusSubresource
+}
+
+// LiveID returns the ID of the live object. A rendered object of a cluster-scoped kind can have a
+// namespace, which the API server drops.
+func (k *Kinds) LiveID(o manifests.Object) manifests.ID {
+	id := o.ID()
+	if kind := builtin.Lookup(id.GroupKind()); kind != nil && !kind.Namespaced {
+		id.Namespace = ""
+	} else if r, ok := k.Lookup(o.GroupVersionKind()); ok && !r.Namespaced {
+		id.Namespace = ""
+	}
+	return id
 }
 
 // Served reports whether the last discovery contained the kind.
@@ -72,25 +94,18 @@ func (k *Kinds) Announce(definition *unstructured.Unstructured) []Resource {
 }
 
 func definedBy(definition *unstructured.Unstructured) []Resource {
-	text := func(fields ...string) string {
-		s, _, _ := unstructured.NestedString(definition.Object, fields...)
-		return s
-	}
-	versions, _, _ := unstructured.NestedFieldNoCopy(definition.Object, "spec", "versions")
-	list, _ := versions.([]any)
+	spec := nested.Map(definition.Object, "spec")
 	var out []Resource
-	for _, item := range list {
-		v, _ := item.(map[string]any)
-		if served, _ := v["served"].(bool); !served {
+	for _, v := range nested.Maps(spec, "versions") {
+		if !nested.Bool(v, "served") {
 			continue
 		}
-		name, _ := v["name"].(string)
-		_, status, _ := unstructured.NestedFieldNoCopy(v, "subresources", "status")
-		gv := schema.GroupVersion{Group: text("spec", "group"), Version: name}
+		_, status := nested.Map(v, "subresources")["status"]
+		gv := schema.GroupVersion{Group: nested.String(spec, "group"), Version: nested.String(v, "name")}
 		out = append(out, Resource{
-			GroupVersionResource: gv.WithResource(text("spec", "names", "plural")),
-			Kind:                 text("spec", "names", "kind"),
-			Namespaced:           text("spec", "scope") == "Namespaced",
+			GroupVersionResource: gv.WithResource(nested.String(spec, "names", "plural")),
+			Kind:                 nested.String(spec, "names", "kind"),
+			Namespaced:           nested.String(spec, "scope") == "Namespaced",
 			StatusSubresource:    status,
 			Listable:             true,
 			Watchable:            true,

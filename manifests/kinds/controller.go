@@ -61,9 +61,14 @@ type Flag struct {
 	Default string `json:"default"`
 }
 
+// CommandLine returns the command and the arguments of a container.
+func CommandLine(container map[string]any) []string {
+	return append(nested.Strings(container, "command"), nested.Strings(container, "args")...)
+}
+
 // In returns the value of the flag for a container.
 func (f Flag) In(container map[string]any) string {
-	args := append(nested.Strings(container, "command"), nested.Strings(container, "args")...)
+	args := CommandLine(container)
 	for i, arg := range args {
 		if value, found := strings.CutPrefix(arg, f.Name+"="); found {
 			return value
@@ -160,7 +165,7 @@ func (c *Controller) HasLabels(labels map[string]string) bool {
 // HasContainer reports whether a container has an image or the flags of the controller.
 func (c *Controller) HasContainer(container map[string]any) bool {
 	missing := func(flags []string) bool {
-		return !slices.ContainsFunc(append(nested.Strings(container, "command"), nested.Strings(container, "args")...), func(arg string) bool {
+		return !slices.ContainsFunc(CommandLine(container), func(arg string) bool {
 			name, _, _ := strings.Cut(arg, "=")
 			return slices.Contains(flags, name)
 		})

@@ -48,7 +48,7 @@ func (r Related) ids(object map[string]any, namespace string, ifFailed bool) (id
 		gk := schema.ParseGroupKind(r.Kind.Text(item))
 		for _, in := range r.namespaces(item, namespace) {
 			for _, name := range names {
-				id := manifests.ID{Group: gk.Group, Kind: gk.Kind, Namespace: in, Name: name}
+				id := manifests.NewID(gk, in, name)
 				if before, after, qualified := strings.Cut(name, "/"); qualified {
 					id.Namespace, id.Name = before, after
 				}

@@ -29,15 +29,8 @@ func (p *Product) validate() error {
 			return fmt.Errorf("controllers[%d]: give each controller that a drill stops its own name", i)
 		}
 	}
-	for i, e := range p.Kinds {
-		if err := e.validate(); err != nil {
-			return fmt.Errorf("kinds[%d]: %w", i, err)
-		}
-	}
-	for i, s := range p.DrillSteps {
-		if err := s.validate(); err != nil {
-			return fmt.Errorf("drillSteps[%d]: %w", i, err)
-		}
+	if err := cmp.Or(validateAll("kinds", p.Kinds), validateAll("drillSteps", p.DrillSteps)); err != nil {
+		return err
 	}
 	balancers := slices.Concat(
 		p.LoadBalancers.Controllers,
