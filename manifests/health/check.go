@@ -118,21 +118,21 @@ func guarded(f func() error) (err error) {
 
 // programs caches compiled checks by their text.
 type programs[P any] struct {
-	mu    sync.Mutex
-	kept  map[string]P
-	wrong map[string]error
+	mu   sync.Mutex
+	kept map[string]compiled[P]
+}
+
+type compiled[P any] struct {
+	program P
+	err     error
 }
 
 // get compiles a text once. When the cache is full, new texts are compiled each time.
 func (p *programs[P]) get(text string, compile func(string) (P, error)) (P, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if program, ok := p.kept[text]; ok {
-		return program, nil
-	}
-	if err, ok := p.wrong[text]; ok {
-		var none P
-		return none, err
+	if c, ok := p.kept[text]; ok {
+		return c.program, c.err
 	}
 	var program P
 	err := error(&invalidCheckError{fmt.Sprintf("it is longer than %d bytes", maxCheck)})
@@ -142,18 +142,11 @@ func (p *programs[P]) get(text string, compile func(string) (P, error)) (P, erro
 			return err
 		})
 	}
-	switch {
-	case len(p.kept)+len(p.wrong) >= maxPrograms:
-	case err != nil:
-		if p.wrong == nil {
-			p.wrong = map[string]error{}
-		}
-		p.wrong[text] = err
-	default:
-		if p.kept == nil {
-			p.kept = map[string]P{}
-		}
-		p.kept[text] = program
+	if p.kept == nil {
+		p.kept = map[string]compiled[P]{}
+	}
+	if len(p.kept) < maxPrograms {
+		p.kept[text] = compiled[P]{program, err}
 	}
 	return program, err
 }

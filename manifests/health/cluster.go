@@ -76,8 +76,7 @@ func ingress(u *unstructured.Unstructured, _ Environment) Assessment {
 }
 
 func hasAddress(u *unstructured.Unstructured) bool {
-	list, _, _ := unstructured.NestedFieldNoCopy(u.Object, "status", "loadBalancer", "ingress")
-	for _, i := range maps(list) {
+	for _, i := range nested.Maps(u.Object, "status", "loadBalancer", "ingress") {
 		if text(i["ip"]) != "" || text(i["hostname"]) != "" {
 			return true
 		}
@@ -138,15 +137,14 @@ func mutatingPolicy(u *unstructured.Unstructured, env Environment) Assessment {
 }
 
 func webhooks(u *unstructured.Unstructured, env Environment) Assessment {
-	list, _, _ := unstructured.NestedFieldNoCopy(u.Object, "webhooks")
 	var backends, bare []string
-	for _, w := range maps(list) {
+	for _, w := range nested.Maps(u.Object, "webhooks") {
 		backend, ok, _ := unstructured.NestedMap(w, "clientConfig", "service")
 		if !ok {
 			continue
 		}
 		backends = append(backends, text(backend["namespace"])+"/"+text(backend["name"]))
-		if ca, _, _ := unstructured.NestedString(w, "clientConfig", "caBundle"); strings.TrimSpace(ca) == "" {
+		if strings.TrimSpace(nested.String(w, "clientConfig", "caBundle")) == "" {
 			bare = append(bare, text(w["name"]))
 		}
 	}

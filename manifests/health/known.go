@@ -63,15 +63,13 @@ func byProduct(u *unstructured.Unstructured, h *kinds.Health) Assessment {
 
 // route requires that all Gateways in the status accept the route.
 func route(u *unstructured.Unstructured) Assessment {
-	list, _, _ := unstructured.NestedFieldNoCopy(u.Object, "status", "parents")
-	parents := maps(list)
+	parents := nested.Maps(u.Object, "status", "parents")
 	if len(parents) == 0 {
 		return progressing("no Gateway has processed it yet")
 	}
 	for _, p := range parents {
-		of := &unstructured.Unstructured{Object: map[string]any{"status": p}}
-		name, _, _ := unstructured.NestedString(p, "parentRef", "name")
-		if c := conditionOf(of, "Accepted"); c.Status != "True" {
+		name := nested.String(p, "parentRef", "name")
+		if c := conditionIn(p, "Accepted"); c.Status != "True" {
 			return progressing("Gateway %s does not accept it%s", name, because(c.why()))
 		}
 	}

@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -57,12 +55,8 @@ func LeaderOf(u *unstructured.Unstructured, env Environment) (Leader, bool) {
 
 // configSelector selects nothing if the selector of a pool is empty or invalid.
 func configSelector(pool *unstructured.Unstructured) labels.Selector {
-	var written metav1.LabelSelector
-	if runtime.DefaultUnstructuredConverter.FromUnstructured(nested.Map(pool.Object, "spec", "machineConfigSelector"), &written) != nil {
-		return labels.Nothing()
-	}
-	selector, err := metav1.LabelSelectorAsSelector(&written)
-	if err != nil || selector.Empty() {
+	selector, ok := manifests.ParseSelector(nested.Map(pool.Object, "spec", "machineConfigSelector"))
+	if !ok || selector.Empty() {
 		return labels.Nothing()
 	}
 	return selector

@@ -2,6 +2,7 @@ package health
 
 import (
 	"reflect"
+	"slices"
 	"strings"
 
 	"github.com/yuin/gopher-lua/ast"
@@ -61,17 +62,15 @@ func called(c *ast.FuncCallExpr) (library, name string) {
 	if !isName || !isText {
 		return "", ""
 	}
-	given, isClosed := closed[of.Value]
-	for _, g := range given {
-		isClosed = isClosed && g != key.Value
-	}
-	if !isClosed {
+	allowed, isClosed := closed[of.Value]
+	if !isClosed || slices.Contains(allowed, key.Value) {
 		return "", ""
 	}
 	return of.Value, key.Value
 }
 
-// visit calls see for each pointer in a syntax tree.
+// visit calls see for each node of a syntax tree, parents first. Before an expression, see also gets
+// the *ast.Expr that holds it, and may replace the expression.
 func visit(v reflect.Value, see func(node any)) {
 	switch v.Kind() { //nolint:exhaustive // nothing else contains nodes
 	case reflect.Pointer:
@@ -80,6 +79,7 @@ func visit(v reflect.Value, see func(node any)) {
 			visit(v.Elem(), see)
 		}
 	case reflect.Interface:
+		see(v.Addr().Interface())
 		visit(v.Elem(), see)
 	case reflect.Slice:
 		for i := range v.Len() {

@@ -15,7 +15,7 @@ func subscription(u *unstructured.Unstructured, env Environment) Assessment {
 	if name := nested.String(u.Object, "status", "installedCSV"); name != "" {
 		kind := openshift.ClusterServiceVersion
 		a := progressing("ClusterServiceVersion %s does not exist yet", name)
-		a.Follows = manifests.ID{Group: kind.Group, Kind: kind.Kind, Namespace: u.GetNamespace(), Name: name}
+		a.Follows = manifests.NewID(kind, u.GetNamespace(), name)
 		return a
 	}
 	if env.Simulated {
@@ -57,10 +57,9 @@ func clusterExtension(u *unstructured.Unstructured) Assessment {
 
 // admitted requires that one router admits a Route. Other routers may be meant for other Routes.
 func admitted(u *unstructured.Unstructured) Assessment {
-	list, _, _ := unstructured.NestedFieldNoCopy(u.Object, "status", "ingress")
 	a := progressing("no router has admitted it yet")
-	for _, router := range maps(list) {
-		switch c := conditionOf(&unstructured.Unstructured{Object: map[string]any{"status": router}}, "Admitted"); c.Status {
+	for _, router := range nested.Maps(u.Object, "status", "ingress") {
+		switch c := conditionIn(router, "Admitted"); c.Status {
 		case "True":
 			return healthy("")
 		case "False":

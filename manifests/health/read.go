@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	words "github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -55,25 +56,16 @@ func (c condition) why() string {
 }
 
 func conditionOf(u *unstructured.Unstructured, kind string) condition {
-	list, _, _ := unstructured.NestedFieldNoCopy(u.Object, "status", "conditions")
-	for _, c := range maps(list) {
+	return conditionIn(nested.Map(u.Object, "status"), kind)
+}
+
+func conditionIn(status map[string]any, kind string) condition {
+	for _, c := range nested.Maps(status, "conditions") {
 		if c["type"] == kind {
 			return condition{Status: text(c["status"]), Reason: text(c["reason"]), Message: text(c["message"])}
 		}
 	}
 	return condition{}
-}
-
-// maps returns the maps in a list and skips other elements.
-func maps(v any) []map[string]any {
-	list, _ := v.([]any)
-	out := make([]map[string]any, 0, len(list))
-	for _, e := range list {
-		if m, ok := e.(map[string]any); ok {
-			out = append(out, m)
-		}
-	}
-	return out
 }
 
 func text(v any) string {
@@ -83,8 +75,7 @@ func text(v any) string {
 
 // intAt reads an integer in any decoded form.
 func intAt(u *unstructured.Unstructured, or int64, path ...string) int64 {
-	v, _, _ := unstructured.NestedFieldNoCopy(u.Object, path...)
-	switch n := v.(type) {
+	switch n := nested.Field(u.Object, path...).(type) {
 	case int64:
 		return n
 	case int:

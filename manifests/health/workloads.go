@@ -135,8 +135,7 @@ type trouble struct {
 // containerTrouble describes the first container with a problem.
 func containerTrouble(u *unstructured.Unstructured) trouble {
 	for _, field := range []string{"initContainerStatuses", "containerStatuses"} {
-		list, _, _ := unstructured.NestedFieldNoCopy(u.Object, "status", field)
-		for _, c := range maps(list) {
+		for _, c := range nested.Maps(u.Object, "status", field) {
 			if t := inContainer(c); t.message != "" {
 				return t
 			}
@@ -147,7 +146,7 @@ func containerTrouble(u *unstructured.Unstructured) trouble {
 
 func inContainer(c map[string]any) trouble {
 	name := text(c["name"])
-	waiting, _, _ := unstructured.NestedMap(c, "state", "waiting")
+	waiting := nested.Map(c, "state", "waiting")
 	reason := text(waiting["reason"])
 	switch reason {
 	case "", "ContainerCreating", "PodInitializing":

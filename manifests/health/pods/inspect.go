@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
@@ -95,13 +96,7 @@ func Selector(object manifests.Object) (metav1.ListOptions, bool) {
 		set, _, _ := unstructured.NestedStringMap(object.Object, "spec", "template", "metadata", "labels")
 		o.LabelSelector = labels.Set(set).String()
 	case "Deployment.apps", "StatefulSet.apps", "DaemonSet.apps", "ReplicaSet.apps":
-		raw, _, _ := unstructured.NestedFieldNoCopy(object.Object, "spec", "selector")
-		fields, _ := raw.(map[string]any)
-		var ls metav1.LabelSelector
-		if runtime.DefaultUnstructuredConverter.FromUnstructured(fields, &ls) != nil {
-			break
-		}
-		if selector, err := metav1.LabelSelectorAsSelector(&ls); err == nil {
+		if selector, ok := manifests.ParseSelector(nested.Map(object.Object, "spec", "selector")); ok {
 			o.LabelSelector = selector.String()
 		}
 	}

@@ -75,7 +75,7 @@ func templatesOf(i int, o manifests.Object) (all []template) {
 // makers returns the objects from which an operator creates something that the pods require.
 func (x *index) makers(t template, made *generated.Index) (all []int) {
 	for _, r := range workload.References(t.spec) {
-		id := manifests.ID{Group: r.Kind.Group, Kind: r.Kind.Kind, Namespace: t.namespace, Name: r.Name}
+		id := manifests.NewID(r.Kind, t.namespace, r.Name)
 		_, rendered := x.byID[id]
 		maker, _ := made.LikelyMaker(id)
 		if i, ok := x.byID[maker]; ok && !rendered && !r.Optional {
@@ -87,19 +87,17 @@ func (x *index) makers(t template, made *generated.Index) (all []int) {
 
 // backends returns the Services that the API server calls because of an object.
 func backends(o manifests.Object) (services []manifests.ID) {
-	add := func(from any, path ...string) {
-		fields, _ := from.(map[string]any)
-		if name := nested.String(fields, append(path, "name")...); name != "" {
-			services = append(services, manifests.ID{Kind: "Service", Namespace: nested.String(fields, append(path, "namespace")...), Name: name})
+	add := func(service map[string]any) {
+		if name := nested.String(service, "name"); name != "" {
+			services = append(services, manifests.ID{Kind: "Service", Namespace: nested.String(service, "namespace"), Name: name})
 		}
 	}
 	switch o.ID().Group {
 	case "apiregistration.k8s.io":
-		add(o.Object, "spec", "service")
+		add(nested.Map(o.Object, "spec", "service"))
 	case "admissionregistration.k8s.io":
-		webhooks, _ := o.Object["webhooks"].([]any)
-		for _, w := range webhooks {
-			add(w, "clientConfig", "service")
+		for _, w := range nested.Maps(o.Object, "webhooks") {
+			add(nested.Map(w, "clientConfig", "service"))
 		}
 	}
 	return services
