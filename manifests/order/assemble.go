@@ -33,8 +33,8 @@ func (b *builder) simulatedLast() {
 
 // graph computes the levels and sets the final order of the nodes.
 func (b *builder) graph() *Graph {
-	links := append(append([]link{}, b.strong...), b.soft...)
-	level := b.levels(links)
+	links := slices.Concat(b.strong, b.soft)
+	level := levels(b.nodes(), len(b.items), links)
 	order := make([]int, b.nodes())
 	for n := range order {
 		order[n] = n
@@ -73,15 +73,15 @@ func (b *builder) graph() *Graph {
 	return g
 }
 
-// levels returns the length of the longest path to each node, counted in objects. The links
-// must be acyclic.
-func (b *builder) levels(links []link) []int {
-	level, waiting := make([]int, b.nodes()), make([]int, b.nodes())
+// levels returns the length of the longest path to each node, counted in objects. The nodes
+// after the objects are barriers. The links must be acyclic.
+func levels(nodes, objects int, links []link) []int {
+	level, waiting := make([]int, nodes), make([]int, nodes)
 	for _, l := range links {
 		waiting[l.to]++
 	}
-	out := adjacency(b.nodes(), links)
-	queue := make([]int, 0, b.nodes())
+	out := adjacency(nodes, links)
+	queue := make([]int, 0, nodes)
 	for n, w := range waiting {
 		if w == 0 {
 			queue = append(queue, n)
@@ -90,7 +90,7 @@ func (b *builder) levels(links []link) []int {
 	for len(queue) > 0 {
 		n := queue[0]
 		queue = queue[1:]
-		if n < len(b.items) {
+		if n < objects {
 			level[n]++ // until now the highest level of its dependencies
 		}
 		for _, k := range out[n] {

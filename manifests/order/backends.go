@@ -13,19 +13,18 @@ func (b *builder) backends(x *labelIndex) {
 	for _, gk := range []schema.GroupKind{mutatingKind, validatingKind} {
 		for _, i := range b.byKind[gk] {
 			for _, w := range nested.Maps(b.items[i].Unstructured.Object, "webhooks") {
-				b.answered(x, i, w, "clientConfig", "service")
+				b.waitForService(x, i, nested.Map(w, "clientConfig", "service"))
 			}
 		}
 	}
 	for _, i := range b.byKind[apiServiceKind] {
-		b.answered(x, i, b.items[i].Unstructured.Object, "spec", "service")
+		b.waitForService(x, i, nested.Map(b.items[i].Unstructured.Object, "spec", "service"))
 	}
 }
 
-// answered makes an item wait for the Service at a path and for the workloads behind it.
-func (b *builder) answered(x *labelIndex, i int, at map[string]any, path ...string) {
-	namespace := nested.String(at, append(path[:len(path):len(path)], "namespace")...)
-	name := nested.String(at, append(path[:len(path):len(path)], "name")...)
+// waitForService makes an item wait for the Service of a reference and for the workloads behind it.
+func (b *builder) waitForService(x *labelIndex, i int, ref map[string]any) {
+	namespace, name := nested.String(ref, "namespace"), nested.String(ref, "name")
 	service := b.find(serviceKind, namespace, name)
 	if service < 0 {
 		return
@@ -42,11 +41,7 @@ func (b *builder) answered(x *labelIndex, i int, at map[string]any, path ...stri
 func (b *builder) conversions(x *labelIndex) {
 	for _, gk := range b.definedKinds() {
 		d := b.definitions[gk]
-		webhook := nested.Field(b.items[d.index].Unstructured.Object, "spec", "conversion", "webhook", "clientConfig", "service")
-		service, ok := webhook.(map[string]any)
-		if !ok {
-			continue
-		}
+		service := nested.Map(b.items[d.index].Unstructured.Object, "spec", "conversion", "webhook", "clientConfig", "service")
 		at := b.find(serviceKind, nested.String(service, "namespace"), nested.String(service, "name"))
 		if at < 0 {
 			continue
@@ -66,7 +61,7 @@ func (b *builder) conversions(x *labelIndex) {
 func (b *builder) definedKinds() []schema.GroupKind {
 	out := make([]schema.GroupKind, 0, len(b.definitions))
 	for _, i := range b.byKind[definitionKind] {
-		spec, _ := nested.Field(b.items[i].Unstructured.Object, "spec").(map[string]any)
+		spec := nested.Map(b.items[i].Unstructured.Object, "spec")
 		gk := schema.GroupKind{Group: nested.String(spec, "group"), Kind: nested.String(spec, "names", "kind")}
 		if b.definitions[gk].index == i {
 			out = append(out, gk)

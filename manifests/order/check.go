@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
@@ -85,14 +86,10 @@ func agreeing(wrong string, of int) string {
 // sample returns the name of the first object and the number of the others.
 func (s *set) sample(items []int) string {
 	first := s.items[items[0]].where()
-	switch n := len(items) - 1; n {
-	case 0:
+	if len(items) == 1 {
 		return first
-	case 1:
-		return first + " and 1 more object"
-	default:
-		return fmt.Sprintf("%s and %d more objects", first, n)
 	}
+	return first + " and " + text.Count(len(items)-1, "more object")
 }
 
 func (c *checker) object(i int) {

@@ -8,15 +8,7 @@ type partition struct {
 }
 
 func cyclic(p partition) bool {
-	if p.self {
-		return true
-	}
-	for _, n := range p.size {
-		if n > 1 {
-			return true
-		}
-	}
-	return false
+	return p.self || len(p.size) < len(p.id) // some nodes share a component
 }
 
 // adjacency returns the outgoing links of each node.
@@ -148,8 +140,9 @@ func shortestCycles(nodes int, links []link) [][]int {
 	paths := make([][]int, 0, len(found))
 	for _, c := range found {
 		var best []int
+		inComponent := func(n int) bool { return comp.id[n] == c }
 		for _, start := range members[c][:min(len(members[c]), maxStarts)] {
-			if path := shortest(start, links, out, comp.id); best == nil || len(path) < len(best) {
+			if path := shortestPath(start, start, links, out, inComponent); best == nil || len(path) < len(best) {
 				best = path
 			}
 		}
@@ -158,8 +151,9 @@ func shortestCycles(nodes int, links []link) [][]int {
 	return paths
 }
 
-// shortest returns the shortest cycle through a node, as links. It uses breadth-first search.
-func shortest(start int, links []link, out [][]int, component []int) []int {
+// shortestPath returns the links of a shortest path over allowed nodes, last link first; nil if there is none.
+// If start is end, the path is a cycle.
+func shortestPath(start, end int, links []link, out [][]int, allowed func(node int) bool) []int {
 	via := map[int]int{} // node -> link that reached it
 	queue := []int{start}
 	for len(queue) > 0 {
@@ -167,26 +161,21 @@ func shortest(start int, links []link, out [][]int, component []int) []int {
 		queue = queue[1:]
 		for _, k := range out[n] {
 			to := links[k].to
-			if _, seen := via[to]; seen || component[to] != component[start] {
+			if _, seen := via[to]; seen || !allowed(to) {
 				continue
 			}
 			via[to] = k
-			if to == start {
-				return unwind(start, links, via)
+			if to == end {
+				path := []int{k}
+				for at := n; at != start; at = links[via[at]].from {
+					path = append(path, via[at])
+				}
+				return path
 			}
 			queue = append(queue, to)
 		}
 	}
 	return nil
-}
-
-// unwind walks back from start to start. Each step is followed by its dependency.
-func unwind(start int, links []link, via map[int]int) []int {
-	path := []int{via[start]}
-	for n := links[via[start]].from; n != start; n = links[via[n]].from {
-		path = append(path, via[n])
-	}
-	return path
 }
 
 func (b *builder) cycleError(path []int) *CycleError {

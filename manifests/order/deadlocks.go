@@ -56,7 +56,7 @@ func (b *builder) findDeadlocks(all []workload) {
 			}
 		}
 		for _, r := range workloads.References(w.spec) {
-			if id := (manifests.ID{Group: r.Kind.Group, Kind: r.Kind.Kind, Namespace: r.Namespace(it.id.Namespace), Name: r.Name}); required(r) {
+			if id := manifests.NewID(r.Kind, r.Namespace(it.id.Namespace), r.Name); required(r) {
 				check(id, b.at(id, true), b.at(b.products.Maker(id)))
 			}
 		}
@@ -89,6 +89,6 @@ func (s *set) startsPods(i int) bool {
 func (b *builder) awaits(node, object int, out [][]int) bool {
 	return slices.ContainsFunc(out[object], func(k int) bool {
 		l := b.strong[k]
-		return l.gate == Ready && (l.to == node || b.firstOnPath(l.to, node, out) != nil)
+		return l.gate == Ready && (l.to == node || b.lastOnPath(l.to, node, out) != nil)
 	})
 }

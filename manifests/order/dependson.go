@@ -37,7 +37,7 @@ func (b *builder) dependsOn() []error {
 }
 
 func (b *builder) dependOn(i int, reference string) error {
-	id, err := parseReference(reference)
+	id, err := ParseReference(reference)
 	if err != nil {
 		return err
 	}
@@ -55,9 +55,9 @@ func (b *builder) dependOn(i int, reference string) error {
 	return nil
 }
 
-// parseReference parses group/kind/name or group/namespaces/namespace/kind/name. The group is
+// ParseReference parses group/kind/name or group/namespaces/namespace/kind/name. The group is
 // empty for core kinds.
-func parseReference(text string) (manifests.ID, error) {
+func ParseReference(text string) (manifests.ID, error) {
 	var id manifests.ID
 	switch f := strings.Split(text, "/"); {
 	case len(f) == 3:

@@ -84,10 +84,7 @@ func (c *CycleError) Error() string {
 	var b strings.Builder
 	b.WriteString("dependency cycle:")
 	for i, s := range c.Steps {
-		fmt.Fprintf(&b, "\n  %s", s.name())
-		if at := s.Origin.String(); at != "" {
-			fmt.Fprintf(&b, " (%s)", at)
-		}
+		fmt.Fprintf(&b, "\n  %s", s.Origin.Describe(s.name()))
 		next := c.Steps[(i+1)%len(c.Steps)]
 		fmt.Fprintf(&b, "\n    after %s: %s (%s)", next.name(), s.Reason, strings.ToLower(string(s.Kind)))
 	}

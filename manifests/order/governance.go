@@ -8,6 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/manifests"
 )
 
 var (
@@ -27,14 +28,14 @@ func (b *builder) governance(x *labelIndex) {
 	}
 	for _, i := range b.byKind[networkPolicyKind] {
 		it := b.items[i]
-		raw, _ := nested.Field(it.Unstructured.Object, "spec", "podSelector").(map[string]any)
-		selector, required, ok := parseSelector(raw)
+		raw := nested.Map(it.Unstructured.Object, "spec", "podSelector")
+		selector, ok := manifests.ParseSelector(raw)
 		switch {
 		case !ok: // the API server reports the invalid selector
 		case selector.Empty():
 			rules[it.id.Namespace] = append(rules[it.id.Namespace], i)
 		default:
-			for _, w := range x.matching(it.id.Namespace, selector, required) {
+			for _, w := range x.matching(it.id.Namespace, selector, nested.StringMap(raw, "matchLabels")) {
 				b.prefer(w, i, Applied, governance, "network policy")
 			}
 		}

@@ -60,7 +60,7 @@ func (b *builder) accounts() {
 
 func (b *builder) storage() {
 	for _, i := range b.byKind[claimKind] {
-		spec, _ := nested.Field(b.items[i].Unstructured.Object, "spec").(map[string]any)
+		spec := nested.Map(b.items[i].Unstructured.Object, "spec")
 		if class, _ := builtin.ClaimClass(b.items[i].Unstructured.Object); class != "" {
 			b.prefer(i, b.find(storageClassKind, "", class), Applied, reference, "StorageClass")
 		}

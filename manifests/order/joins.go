@@ -118,9 +118,9 @@ func predecessors(nodes int, links []link) [][]int {
 	return out
 }
 
-// among returns the nodes of a list that come before a node.
-func among(nodes []int, node int, before [][]int) []int {
-	seen := map[int]bool{node: true}
+// ancestors returns the direct and indirect dependencies of a node.
+func ancestors(node int, before [][]int) map[int]bool {
+	seen := map[int]bool{}
 	queue := []int{node}
 	for len(queue) > 0 {
 		n := queue[0]
@@ -135,6 +135,12 @@ func among(nodes []int, node int, before [][]int) []int {
 			}
 		}
 	}
+	return seen
+}
+
+// among returns the nodes of a list that come before a node.
+func among(nodes []int, node int, before [][]int) []int {
+	seen := ancestors(node, before)
 	var out []int
 	for _, n := range nodes {
 		if n != node && seen[n] {

@@ -1,9 +1,7 @@
 package order
 
 import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/refloat-dev/refloat/internal/nested"
 )
@@ -54,7 +52,7 @@ func (x *labelIndex) matching(namespace string, selector labels.Selector, requir
 // because they do not run permanently.
 func (x *labelIndex) behind(service int) []int {
 	it := x.set.items[service]
-	raw, _ := nested.Field(it.Unstructured.Object, "spec", "selector").(map[string]any)
+	raw := nested.Map(it.Unstructured.Object, "spec", "selector")
 	required := labels.Set{}
 	for k, v := range raw {
 		text, _ := v.(string)
@@ -70,14 +68,4 @@ func (x *labelIndex) behind(service int) []int {
 		}
 	}
 	return out
-}
-
-// parseSelector parses a LabelSelector. It also returns the labels that every match must have.
-func parseSelector(raw map[string]any) (labels.Selector, map[string]string, bool) {
-	var ls metav1.LabelSelector
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(raw, &ls); err != nil {
-		return nil, nil, false
-	}
-	selector, err := metav1.LabelSelectorAsSelector(&ls)
-	return selector, ls.MatchLabels, err == nil
 }

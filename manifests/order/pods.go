@@ -22,15 +22,7 @@ func (s *set) findWorkloads() []workload {
 	var out []workload
 	for i, it := range s.items {
 		for _, template := range workloads.Templates(it.Unstructured) {
-			spec, _ := template["spec"].(map[string]any)
-			w := workload{index: i, spec: spec, labels: map[string]string{}}
-			labels, _ := nested.Field(template, "metadata", "labels").(map[string]any)
-			for k, v := range labels {
-				if text, ok := v.(string); ok {
-					w.labels[k] = text
-				}
-			}
-			out = append(out, w)
+			out = append(out, workload{index: i, spec: nested.Map(template, "spec"), labels: nested.StringMap(template, "metadata", "labels")})
 		}
 	}
 	return out
@@ -62,24 +54,18 @@ func (b *builder) podReferences(w workload) {
 		after(r.Kind, r.Namespace(ns), r.Name, cmp.Or(reasons[r.Use], r.Kind.Kind))
 	}
 	if b.items[w.index].id.GroupKind() == statefulSetKind {
-		b.statefulReferences(w.index, ns, after)
+		spec := nested.Map(b.items[w.index].Unstructured.Object, "spec")
+		after(serviceKind, ns, nested.String(spec, "serviceName"), "host names")
+		for _, t := range nested.Maps(spec, "volumeClaimTemplates") {
+			class, _ := builtin.ClaimClass(t)
+			after(storageClassKind, "", class, "StorageClass")
+		}
 	}
 }
-
-type referrer func(gk schema.GroupKind, namespace, name, reason string)
 
 // reasons explain a reference, where its kind alone does not.
 var reasons = map[workloads.Use]string{
 	workloads.ImagePull: "image pull Secret",
 	workloads.Mount:     "volume", workloads.Driver: "volume",
 	workloads.Environment: "environment variables", workloads.Variable: "environment variables",
-}
-
-func (b *builder) statefulReferences(i int, ns string, after referrer) {
-	spec, _ := nested.Field(b.items[i].Unstructured.Object, "spec").(map[string]any)
-	after(serviceKind, ns, nested.String(spec, "serviceName"), "host names")
-	for _, t := range nested.Maps(spec, "volumeClaimTemplates") {
-		class, _ := builtin.ClaimClass(t)
-		after(storageClassKind, "", class, "StorageClass")
-	}
 }

@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 	workloads "github.com/refloat-dev/refloat/manifests/kinds/workload"
 )
 
@@ -74,12 +75,12 @@ func (b *builder) aggregation() {
 	byLabel := b.labeled(roles)
 	for _, i := range roles {
 		for _, raw := range nested.Maps(b.items[i].Unstructured.Object, "aggregationRule", "clusterRoleSelectors") {
-			selector, required, ok := parseSelector(raw)
+			selector, ok := manifests.ParseSelector(raw)
 			if !ok || selector.Empty() {
 				continue
 			}
 			candidates := roles
-			for k, v := range required {
+			for k, v := range nested.StringMap(raw, "matchLabels") {
 				if with := byLabel[label{key: k, value: v}]; len(with) < len(candidates) {
 					candidates = with
 				}

@@ -44,7 +44,7 @@ func (b *builder) delegated(u manifests.Unit, start int) int {
 	}
 	b.prefer(definition, maker, Ready, reference, "creates "+u.Input.String())
 	// Flux waits for their definitions, not for their objects.
-	for _, on := range slices.Sorted(maps.Keys(b.units.closure(b.units.index[u.Name]))) {
+	for _, on := range slices.Sorted(maps.Keys(ancestors(b.units.index[u.Name], b.units.before))) {
 		b.prefer(definition, b.at(b.units.list[on].Definition, true), Applied, handover, "spec.dependsOn")
 	}
 	b.soft = append(b.soft, link{from: definition, to: done, gate: Ready, kind: Declared, reason: "left to Flux", strength: handover})

@@ -25,10 +25,7 @@ type item struct {
 
 // where returns the name of the object and its place in the repository.
 func (i item) where() string {
-	if at := i.Origin.String(); at != "" {
-		return i.id.String() + " (" + at + ")"
-	}
-	return i.id.String()
+	return i.Origin.Describe(i.id.String())
 }
 
 // set contains the rendered objects with indexes.
@@ -86,7 +83,7 @@ func index(objects []manifests.Object, known *units) (*set, []error) {
 	for _, o := range objects {
 		switch {
 		case o.Unstructured == nil:
-		case o.Rules != nil && o.Rules.Write == manifests.WriteNever:
+		case o.NeverWritten():
 			s.leftOut = append(s.leftOut, o)
 		default:
 			o = manifests.Named(o)
@@ -155,13 +152,13 @@ func (s *set) add(it item) error {
 }
 
 func (s *set) define(i int) {
-	spec, _ := nested.Field(s.items[i].Unstructured.Object, "spec").(map[string]any)
+	spec := nested.Map(s.items[i].Unstructured.Object, "spec")
 	d := definition{index: i, plural: nested.String(spec, "names", "plural"), namespaced: nested.String(spec, "scope") == "Namespaced"}
 	for _, v := range nested.Maps(spec, "versions") {
-		if served, _ := v["served"].(bool); served {
+		if nested.Bool(v, "served") {
 			d.served = append(d.served, nested.String(v, "name"))
 		}
-		if storage, _ := v["storage"].(bool); storage {
+		if nested.Bool(v, "storage") {
 			d.storage = nested.String(v, "name")
 		}
 	}
@@ -182,7 +179,7 @@ func (s *set) resource(gk schema.GroupKind) string {
 
 // find returns the index of an object, or -1 if it is not in the set.
 func (s *set) find(gk schema.GroupKind, namespace, name string) int {
-	if i, ok := s.byID[manifests.ID{Group: gk.Group, Kind: gk.Kind, Namespace: namespace, Name: name}]; ok {
+	if i, ok := s.byID[manifests.NewID(gk, namespace, name)]; ok {
 		return i
 	}
 	return -1

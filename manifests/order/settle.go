@@ -2,6 +2,7 @@ package order
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/refloat-dev/refloat/internal/text"
 )
@@ -30,7 +31,7 @@ func (b *builder) settle() {
 // dropCycles adds the soft edges in order of strength. It drops edges that form a cycle with
 // stronger ones. Usually there is no cycle, and one check is enough.
 func (b *builder) dropCycles() {
-	all := append(append([]link{}, b.strong...), b.soft...)
+	all := slices.Concat(b.strong, b.soft)
 	if !cyclic(components(b.nodes(), all)) {
 		return
 	}
@@ -43,7 +44,7 @@ func (b *builder) dropCycles() {
 			trial = b.with(kept, st)
 			comp = components(b.nodes(), trial)
 		}
-		next := kept[:len(kept):len(kept)]
+		next := slices.Clip(kept)
 		for _, l := range trial[len(kept):] {
 			if comp.id[l.from] == comp.id[l.to] {
 				dropped = append(dropped, l)
@@ -58,7 +59,7 @@ func (b *builder) dropCycles() {
 }
 
 func (b *builder) with(kept []link, st strength) []link {
-	out := kept[:len(kept):len(kept)]
+	out := slices.Clip(kept)
 	for _, l := range b.soft {
 		if l.strength == st {
 			out = append(out, l)
@@ -86,34 +87,21 @@ func (b *builder) reportCycles(st strength, dropped []link) {
 		if why := b.declaredBetween(l.to, l.from); why != "" {
 			return why
 		}
-		if first := b.firstOnPath(l.to, l.from, out); first != nil {
+		if first := b.lastOnPath(l.to, l.from, out); first != nil {
 			return "that creates a cycle with " + b.because(first.to, first.reason)
 		}
 		return "that creates a cycle of inferred dependencies"
 	})
 }
 
-// firstOnPath returns the last link of a path from start to end, or nil if declared and hard
+// lastOnPath returns the last link of a path from start to end, or nil if declared and hard
 // links alone do not connect them.
-func (b *builder) firstOnPath(start, end int, out [][]int) *link {
-	via := map[int]int{start: -1}
-	queue := []int{start}
-	for len(queue) > 0 {
-		n := queue[0]
-		queue = queue[1:]
-		for _, k := range out[n] {
-			to := b.strong[k].to
-			if _, seen := via[to]; seen {
-				continue
-			}
-			via[to] = k
-			if to == end {
-				return &b.strong[k]
-			}
-			queue = append(queue, to)
-		}
+func (b *builder) lastOnPath(start, end int, out [][]int) *link {
+	path := shortestPath(start, end, b.strong, out, func(n int) bool { return n != start })
+	if path == nil {
+		return nil
 	}
-	return nil
+	return &b.strong[path[0]]
 }
 
 // because returns the name of a node with a reason and its place in the repository.

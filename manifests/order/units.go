@@ -11,8 +11,10 @@ import (
 type units struct {
 	list  []manifests.Unit
 	index map[string]int
-	// level is the length of the longest chain of units before each unit.
+	// level is the length of the longest chain of units that ends with each unit.
 	level []int
+	// before has the direct dependencies of each unit.
+	before [][]int
 	// dependants of each unit.
 	dependants [][]int
 	// waits caches the direct and indirect dependencies of each unit.
@@ -21,7 +23,7 @@ type units struct {
 
 // readUnits returns an error for units with the same name, missing dependencies and cycles.
 func readUnits(list []manifests.Unit) (*units, []error) {
-	u := &units{list: list, index: make(map[string]int, len(list)), level: make([]int, len(list)),
+	u := &units{list: list, index: make(map[string]int, len(list)),
 		dependants: make([][]int, len(list)), waits: make([]map[int]bool, len(list))}
 	var faults []error
 	for i, unit := range list {
@@ -44,7 +46,8 @@ func readUnits(list []manifests.Unit) (*units, []error) {
 	if len(faults) > 0 {
 		return nil, faults
 	}
-	u.measure(links)
+	u.level = levels(len(list), len(list), links)
+	u.before = predecessors(len(list), links)
 	return u, nil
 }
 
@@ -68,10 +71,7 @@ func (u *units) links() (links []link, faults []error) {
 }
 
 func whereUnit(unit manifests.Unit) string {
-	if at := unit.Origin.String(); at != "" {
-		return unit.Name + " (" + at + ")"
-	}
-	return unit.Name
+	return unit.Origin.Describe(unit.Name)
 }
 
 func (u *units) cycleError(path []int, links []link) *CycleError {
@@ -83,34 +83,10 @@ func (u *units) cycleError(path []int, links []link) *CycleError {
 	return c
 }
 
-// measure computes the level of each unit. The links must be acyclic.
-func (u *units) measure(links []link) {
-	waiting := make([]int, len(u.list))
-	for _, l := range links {
-		waiting[l.to]++
-	}
-	var queue []int
-	for i, n := range waiting {
-		if n == 0 {
-			queue = append(queue, i)
-		}
-	}
-	for len(queue) > 0 {
-		i := queue[0]
-		queue = queue[1:]
-		for _, d := range u.dependants[i] {
-			u.level[d] = max(u.level[d], u.level[i]+1)
-			if waiting[d]--; waiting[d] == 0 {
-				queue = append(queue, d)
-			}
-		}
-	}
-}
-
-// rank returns the level of a unit. A unit has a higher level than its dependencies.
+// rank is 0 for a unit without dependencies. A unit has a higher rank than its dependencies.
 func (u *units) rank(name string) int {
 	if i, ok := u.index[name]; ok {
-		return u.level[i]
+		return u.level[i] - 1
 	}
 	return 0
 }
@@ -123,25 +99,9 @@ func (u *units) after(name, other string) bool {
 		return false
 	}
 	if u.waits[i] == nil {
-		u.waits[i] = u.closure(i)
+		u.waits[i] = ancestors(i, u.before)
 	}
 	return u.waits[i][on]
-}
-
-func (u *units) closure(i int) map[int]bool {
-	seen := map[int]bool{}
-	queue := []int{i}
-	for len(queue) > 0 {
-		n := queue[0]
-		queue = queue[1:]
-		for _, d := range u.list[n].After {
-			if on := u.index[d.Unit]; !seen[on] {
-				seen[on] = true
-				queue = append(queue, on)
-			}
-		}
-	}
-	return seen
 }
 
 // sorted returns the units, each after its dependencies.

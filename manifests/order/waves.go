@@ -151,11 +151,7 @@ func (b *builder) later(dep, user int) bool {
 
 // chain adds a barrier after each place of a unit except the last one.
 func (b *builder) chain(unit string, places map[place][]int) {
-	sequence := make([]place, 0, len(places))
-	for p := range places {
-		sequence = append(sequence, p)
-	}
-	slices.SortFunc(sequence, place.compare)
+	sequence := slices.SortedFunc(maps.Keys(places), place.compare)
 	for k, p := range sequence[:len(sequence)-1] {
 		next := sequence[k+1]
 		members := places[p]

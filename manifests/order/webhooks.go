@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
@@ -114,8 +115,7 @@ func selectorAt(w map[string]any, key string) (labels.Selector, bool) {
 	if len(raw) == 0 {
 		return nil, true
 	}
-	selector, _, ok := parseSelector(raw)
-	return selector, ok
+	return manifests.ParseSelector(raw)
 }
 
 func sees(rule map[string]any, gvk schema.GroupVersionKind, resource string, namespaced bool) bool {

@@ -68,11 +68,7 @@ func (p *printer) units(v order.View) {
 	declared := slices.ContainsFunc(v.Units, func(u order.UnitView) bool { return u.Definition != nil || len(u.After) > 0 })
 	if declared {
 		p.line("Units")
-		rows := make([][2]string, 0, len(v.Units))
-		for _, u := range v.Units {
-			rows = append(rows, [2]string{u.Name, ""})
-		}
-		width := columnWidth(rows)
+		width := columnWidth(v.Units, func(u order.UnitView) string { return u.Name })
 		for _, u := range v.Units {
 			content := words.Count(u.Objects, "object")
 			if u.Input.Name != "" {
@@ -96,11 +92,7 @@ func (p *printer) units(v order.View) {
 
 func (p *printer) wave(w order.WaveView) {
 	p.line(fmt.Sprintf("Wave %d (%s)", w.Number, words.Count(len(w.Objects), "object")))
-	rows := make([][2]string, 0, len(w.Objects))
-	for _, o := range w.Objects {
-		rows = append(rows, [2]string{name(o.ID), ""})
-	}
-	width := columnWidth(rows)
+	width := columnWidth(w.Objects, func(o order.ObjectView) string { return name(o.ID) })
 	for _, b := range group(w.Objects) {
 		for _, o := range b {
 			p.line(fmt.Sprintf("  %-*s  %s", width, name(o.ID), o.Origin))
@@ -158,7 +150,7 @@ func (p *printer) needs(needs []order.NeedView, waiting int) {
 		word = "each after"
 	}
 	rows := p.rows(needs)
-	width := columnWidth(rows)
+	width := columnWidth(rows, func(r [2]string) string { return r[0] })
 	for _, r := range rows {
 		p.line(fmt.Sprintf("    %s %-*s  %s", word, width, r[0], r[1]))
 	}
@@ -195,13 +187,7 @@ func similar(a, b order.NeedView) bool {
 }
 
 func because(n order.NeedView) string {
-	return fmt.Sprintf("%s (%s)", n.Reason, gates[n.Gate])
-}
-
-var gates = map[order.Gate]string{
-	order.Applied: "applied",
-	order.Served:  "served",
-	order.Ready:   "ready",
+	return fmt.Sprintf("%s (%s)", n.Reason, strings.ToLower(string(n.Gate)))
 }
 
 func (p *printer) barrier(b order.BarrierView) {
@@ -219,10 +205,10 @@ func kindOf(n order.NeedView) string {
 	return n.Object.GroupKind().String()
 }
 
-func columnWidth(rows [][2]string) int {
+func columnWidth[T any](rows []T, cell func(T) string) int {
 	width := 0
 	for _, r := range rows {
-		width = max(width, len(r[0]))
+		width = max(width, len(cell(r)))
 	}
 	return min(width, widest)
 }
