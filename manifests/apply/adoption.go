@@ -24,14 +24,13 @@ const listsAtOnce = 8
 // It sends one list request for each served kind. The lists also return the versions from which
 // watches can start.
 func (e *engine) adopt(ctx context.Context) error {
-	byKind := map[schema.GroupVersionKind][]int{}
+	kinds := map[schema.GroupVersionKind]bool{}
 	for i := range e.items {
-		gvk := e.graph.Nodes[i].Object.GroupVersionKind()
-		byKind[gvk] = append(byKind[gvk], i)
+		kinds[e.graph.Nodes[i].Object.GroupVersionKind()] = true
 	}
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(listsAtOnce)
-	for gvk := range byKind {
+	for gvk := range kinds {
 		if !e.kinds.Served(gvk) {
 			continue
 		}
@@ -62,8 +61,8 @@ func (e *engine) adoptKind(ctx context.Context, r cluster.Resource) error {
 		return nil
 	}
 	found := false
-	adopt := func(id manifests.ID, m metav1.Object, live *unstructured.Unstructured) {
-		i, ok := e.index[id]
+	adopt := func(m metav1.Object, live *unstructured.Unstructured) {
+		i, ok := e.index[manifests.ID{Group: r.Group, Kind: r.Kind, Namespace: m.GetNamespace(), Name: m.GetName()}]
 		if !ok || e.graph.Nodes[i].Object.GroupVersionKind() != r.GroupVersionKind() {
 			return
 		}
@@ -88,19 +87,16 @@ func (e *engine) adoptKind(ctx context.Context, r cluster.Resource) error {
 func (e *engine) listForAdoption(
 	ctx context.Context,
 	r cluster.Resource,
-	each func(manifests.ID, metav1.Object, *unstructured.Unstructured),
+	each func(metav1.Object, *unstructured.Unstructured),
 ) (version string, err error) {
-	id := func(m metav1.Object) manifests.ID {
-		return manifests.ID{Group: r.Group, Kind: r.Kind, Namespace: m.GetNamespace(), Name: m.GetName()}
-	}
 	if e.Inherited {
 		return e.client.List(ctx, r, func(u *unstructured.Unstructured) error {
-			each(id(u), u, u)
+			each(u, u)
 			return nil
 		})
 	}
 	return e.client.ListMetadata(ctx, r, func(m *metav1.PartialObjectMetadata) error {
-		each(id(m), m, nil)
+		each(m, nil)
 		return nil
 	})
 }
@@ -175,7 +171,7 @@ func (e *engine) start(ctx context.Context) {
 			continue
 		}
 		e.sched.take(i)
-		e.tally.applied++
+		e.tally.Applied++
 		e.sched.observe(i, order.Applied)
 		if it.retired {
 			e.assessed(i)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"strings"
 	"time"
 
@@ -133,25 +134,18 @@ type Error struct {
 const maxNamed = 10
 
 func (e *Error) Error() string {
-	var b strings.Builder
-	for i, f := range e.Failed {
-		if i == maxNamed {
-			fmt.Fprintf(&b, "; and %d more", len(e.Failed)-maxNamed)
-			break
-		}
-		if i > 0 {
-			b.WriteString("; ")
-		}
-		b.WriteString(f.ID.String())
-		if origin := f.Origin.String(); origin != "" {
-			fmt.Fprintf(&b, " (%s)", origin)
-		}
-		b.WriteString(": " + f.Message)
+	var parts []string
+	for _, f := range e.Failed[:min(len(e.Failed), maxNamed)] {
+		parts = append(parts, f.Origin.Describe(f.ID.String())+": "+f.Message)
 	}
+	if more := len(e.Failed) - maxNamed; more > 0 {
+		parts = append(parts, fmt.Sprintf("and %d more", more))
+	}
+	message := strings.Join(parts, "; ")
 	if e.Skipped > 0 {
-		fmt.Fprintf(&b, "; not applied: %s", text.Count(e.Skipped, "other object"))
+		message += "; not applied: " + text.Count(e.Skipped, "other object")
 	}
-	return b.String()
+	return message
 }
 
 // Run applies all objects of the graph. It returns when each object is healthy, not provable on
@@ -193,11 +187,8 @@ func (o Options) withDefaults() Options {
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
-	if o.Log.GetSink() == nil {
-		o.Log = logr.Discard()
-	}
 	if o.Random == nil {
-		o.Random = random
+		o.Random = rand.Float64
 	}
 	return o
 }

@@ -16,7 +16,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/health"
 	"github.com/refloat-dev/refloat/manifests/health/unpulled"
-	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/order"
 )
 
@@ -113,7 +112,7 @@ func newEngine(g *order.Graph, o Options, client *cluster.Client) (*engine, erro
 	objects := make([]manifests.Object, len(e.items))
 	for i := range e.items {
 		objects[i] = g.Nodes[i].Object
-		e.index[e.key(objects[i])] = i
+		e.index[e.kinds.LiveID(objects[i])] = i
 	}
 	if o.Partial && !o.Simulated {
 		e.unpulled = unpulled.New(objects)
@@ -123,18 +122,6 @@ func newEngine(g *order.Graph, o Options, client *cluster.Client) (*engine, erro
 	}
 	e.tally = newTally(g)
 	return e, nil
-}
-
-// key returns the ID of the live object. A rendered object of a cluster-scoped kind can have a
-// namespace, which the API server drops.
-func (e *engine) key(object manifests.Object) manifests.ID {
-	id := object.ID()
-	if k := builtin.Lookup(id.GroupKind()); k != nil && !k.Namespaced {
-		id.Namespace = ""
-	} else if r, ok := e.kinds.Lookup(object.GroupVersionKind()); ok && !r.Namespaced {
-		id.Namespace = ""
-	}
-	return id
 }
 
 // run returns nil when all objects are healthy or not provable.

@@ -1,7 +1,6 @@
 package apply
 
 import (
-	"math/rand/v2"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -11,8 +10,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/health"
 	"github.com/refloat-dev/refloat/manifests/health/pods"
 )
-
-func random() float64 { return rand.Float64() }
 
 type phase int
 

@@ -20,7 +20,7 @@ func (e *engine) accepted(a *answer) {
 	it.terminating, it.deadline, it.note = a.terminating, now.Add(e.timeout(a.item)), a.note
 	e.timers.add(it.deadline, a.item)
 	e.watchPods(a.item, now)
-	e.tally.applied++
+	e.tally.Applied++
 	e.sched.observe(a.item, order.Applied)
 	if newer(it.seen.version, a.seen.version) {
 		it.seen = a.seen
@@ -73,7 +73,7 @@ func (e *engine) observed(o *observed) {
 	case o.Status == health.Missing && it.terminating:
 		e.Log.V(1).Info("the deletion of an object is complete; applying it again", "object", e.name(o.item))
 		it.terminating = false
-		e.tally.applied--
+		e.tally.Applied--
 		e.delay(o.item, e.Clock.Now())
 	default:
 		e.assessed(o.item)
@@ -237,8 +237,5 @@ func (e *engine) setTimer() {
 
 func (e *engine) name(i int) string {
 	object := e.graph.Nodes[i].Object
-	if origin := object.Origin.String(); origin != "" {
-		return object.ID().String() + " (" + origin + ")"
-	}
-	return object.ID().String()
+	return object.Origin.Describe(object.ID().String())
 }

@@ -16,7 +16,8 @@ const progressEvery = 250 * time.Millisecond
 
 // tally counts objects by status and the remaining objects of each wave.
 type tally struct {
-	total, applied, healthy, notProvable, notReported, givenUp int
+	// Progress has only the counts.
+	Progress
 
 	status []health.Status
 	wave   []int // of each object, starting at 0
@@ -27,7 +28,8 @@ type tally struct {
 }
 
 func newTally(g *order.Graph) tally {
-	t := tally{total: g.Len(), status: make([]health.Status, g.Len()), wave: make([]int, g.Len()), left: make([]int, len(g.Waves))}
+	t := tally{status: make([]health.Status, g.Len()), wave: make([]int, g.Len()), left: make([]int, len(g.Waves))}
+	t.Total = g.Len()
 	for w, members := range g.Waves {
 		t.left[w] = len(members)
 		for _, i := range members {
@@ -54,11 +56,11 @@ func (t *tally) set(i int, s health.Status) {
 func (t *tally) count(s health.Status, by int) {
 	switch s {
 	case health.Healthy:
-		t.healthy += by
+		t.Healthy += by
 	case health.NotProvable:
-		t.notProvable += by
+		t.NotProvable += by
 	case health.NotReported:
-		t.notReported += by
+		t.NotReported += by
 	}
 }
 
@@ -66,16 +68,16 @@ func (t *tally) count(s health.Status, by int) {
 func (t *tally) giveUp(i int, yes bool) {
 	t.changed = true
 	if yes {
-		t.givenUp++
+		t.GivenUp++
 		t.left[t.wave[i]]--
 		return
 	}
-	t.givenUp--
+	t.GivenUp--
 	t.left[t.wave[i]]++
 	t.first = min(t.first, t.wave[i])
 }
 
-func (t *tally) complete() bool { return t.healthy+t.notProvable+t.notReported+t.givenUp == t.total }
+func (t *tally) complete() bool { return t.Healthy+t.NotProvable+t.NotReported+t.GivenUp == t.Total }
 
 // earliest returns the first incomplete wave, starting at 0. The second result is false if all
 // are complete.
@@ -92,15 +94,7 @@ func (e *engine) report(last bool) {
 		return
 	}
 	e.reported, e.tally.changed = e.Clock.Now(), false
-	t := &e.tally
-	p := Progress{
-		Total:       t.total,
-		Applied:     t.applied,
-		Healthy:     t.healthy,
-		NotProvable: t.notProvable,
-		NotReported: t.notReported,
-		GivenUp:     t.givenUp,
-	}
+	p := e.tally.Progress
 	if w, ok := e.tally.earliest(); ok {
 		p.Wave = w + 1
 		p.Waiting, p.Since, p.Until = e.waitingFor(w)

@@ -32,7 +32,7 @@ func TestMissingReportsSettleByTimer(t *testing.T) {
 				t.Fatalf("the timer is set for %v", due)
 			}
 			e.expire(at.Add(-time.Nanosecond))
-			if e.tally.healthy != 0 || e.stopping {
+			if e.tally.Healthy != 0 || e.stopping {
 				t.Fatal("settled too early")
 			}
 			e.expire(at)
@@ -63,7 +63,7 @@ func TestNewReportsReplaceThePendingStatus(t *testing.T) {
 	e.observed(&observed{item: 0, observation: observation{version: "2", Assessment: health.Assessment{
 		Status: health.Progressing, Message: "at work"}}})
 	e.expire(at)
-	if e.tally.healthy != 0 || e.items[0].seen.Message != "at work" {
+	if e.tally.Healthy != 0 || e.items[0].seen.Message != "at work" {
 		t.Errorf("%s %q", e.items[0].seen.Status, e.items[0].seen.Message)
 	}
 }

@@ -36,8 +36,6 @@ type verdict struct {
 	after time.Duration
 	// overloaded tells the limiter to send fewer requests.
 	overloaded bool
-	// unmapped is true if discovery should run again.
-	unmapped bool
 }
 
 // briefly limits retries of errors that are probably permanent.
@@ -66,16 +64,14 @@ func judge(err error) verdict {
 	var status apierrors.APIStatus
 	switch {
 	case errors.As(err, &noMatch):
-		return verdict{action: retry, unmapped: true}
+		return verdict{action: retry}
 	case errors.As(err, &unbacked):
 		return verdict{action: retry, within: backupTimeout}
 	case errors.As(err, &badName), errors.As(err, &final):
 		return verdict{action: fail}
 	case errors.As(err, &status):
 		return judgeStatus(status.Status())
-	case untrusted(err):
-		return verdict{action: fail}
-	case errors.Is(err, context.Canceled):
+	case untrusted(err), errors.Is(err, context.Canceled):
 		return verdict{action: fail}
 	}
 	// The remaining errors are refused, reset or timed-out connections.
@@ -108,7 +104,7 @@ func judgeStatus(s metav1.Status) verdict {
 	return v
 }
 
-// Foreign text: the API server names a denying webhook or a missing namespace in its message, and a
+// Foreign text: the API server names a denying webhook in its message, and a
 // webhook can return any code and details.
 func judgeCode(s metav1.Status) verdict {
 	switch code := int(s.Code); {
@@ -116,7 +112,7 @@ func judgeCode(s metav1.Status) verdict {
 		return judgeForbidden(s)
 	case code == http.StatusNotFound:
 		// A namespace or a kind may not exist yet. Writes refer to nothing else.
-		return verdict{action: retry, unmapped: !strings.Contains(s.Message, "namespaces ")}
+		return verdict{action: retry}
 	case code == http.StatusMethodNotAllowed, code == http.StatusUnsupportedMediaType:
 		return verdict{action: fallBack}
 	case code == http.StatusTooManyRequests:
@@ -158,25 +154,14 @@ var ambiguous = []string{
 }
 
 func judgeForbidden(s metav1.Status) verdict {
-	if terminating(s) || containsAny(s.Message, transient) {
+	terminating := apierrors.HasStatusCause(&apierrors.StatusError{ErrStatus: s}, "NamespaceTerminating")
+	if terminating || containsAny(s.Message, transient) {
 		return verdict{action: retry}
 	}
 	if containsAny(s.Message, ambiguous) {
 		return verdict{action: retry, within: briefly}
 	}
 	return verdict{action: fail}
-}
-
-func terminating(s metav1.Status) bool {
-	if s.Details == nil {
-		return false
-	}
-	for _, c := range s.Details.Causes {
-		if c.Type == "NamespaceTerminating" {
-			return true
-		}
-	}
-	return false
 }
 
 // schemaRefusals are messages of server-side apply for objects that do not match the schema.

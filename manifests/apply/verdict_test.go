@@ -30,8 +30,8 @@ func TestJudge(t *testing.T) {
 		want verdict
 	}{
 		"namespace not there yet": {statusError(404, metav1.StatusReasonNotFound, `namespaces "nope" not found`), verdict{action: retry}},
-		"kind not served yet":     {statusError(404, metav1.StatusReasonNotFound, "the server could not find the requested resource"), verdict{action: retry, unmapped: true}},
-		"kind unknown":            {&noMatchError{kind: "foo.io/v1, Kind=Bar"}, verdict{action: retry, unmapped: true}},
+		"kind not served yet":     {statusError(404, metav1.StatusReasonNotFound, "the server could not find the requested resource"), verdict{action: retry}},
+		"kind unknown":            {&noMatchError{kind: "foo.io/v1, Kind=Bar"}, verdict{action: retry}},
 		"namespace terminating": {statusError(403, metav1.StatusReasonForbidden, `configmaps "y" is forbidden: unable to create new content in namespace term because it is being terminated`,
 			metav1.StatusCause{Type: "NamespaceTerminating", Field: "metadata.namespace"}), verdict{action: retry}},
 		"quota not counted yet":     {statusError(403, metav1.StatusReasonForbidden, `pods "x" is forbidden: status unknown for quota: q, resources: pods`), verdict{action: retry}},

@@ -136,26 +136,19 @@ func (w *watcher) list(ctx context.Context, r cluster.Resource) (string, error) 
 // follow watches until the watch cannot continue.
 func (w *watcher) follow(ctx context.Context, r cluster.Resource, version string) error {
 	return w.e.client.Follow(ctx, r, version, func(u *unstructured.Unstructured, deleted bool) error {
-		w.take(ctx, u, deleted)
+		w.tellFollowers(ctx, u, deleted)
+		switch i, ours := w.e.index[manifests.IDOf(u)]; {
+		case ours && deleted:
+			w.gone(ctx, i, u.GetResourceVersion())
+		case ours:
+			w.tell(ctx, i, u)
+		}
 		return nil
 	}, func(p any) error {
 		err := w.e.fault(p)
 		w.broken(ctx, err)
 		return err
 	})
-}
-
-func (w *watcher) take(ctx context.Context, u *unstructured.Unstructured, deleted bool) {
-	w.tellFollowers(ctx, u, deleted)
-	i, ours := w.e.index[manifests.IDOf(u)]
-	if !ours {
-		return
-	}
-	if deleted {
-		w.gone(ctx, i, u.GetResourceVersion())
-		return
-	}
-	w.tell(ctx, i, u)
 }
 
 func (w *watcher) tell(ctx context.Context, item int, u *unstructured.Unstructured) {

@@ -45,22 +45,28 @@ type answer struct {
 
 // attempt calls write. A panic only fails this object.
 func (e *engine) attempt(ctx context.Context, j job) (a *answer) {
+	object := e.graph.Nodes[j.item].Object
+	a = &answer{item: j.item, resource: j.resource, watched: j.watched}
 	defer func() {
 		if p := recover(); p != nil {
-			a = &answer{item: j.item, resource: j.resource, watched: j.watched, err: e.fault(p)}
-			e.judged(a, e.graph.Nodes[j.item].Object)
+			a.err = e.fault(p)
+			e.classifyError(a, object)
 		}
 	}()
-	return e.write(ctx, j)
+	a.err = e.write(ctx, j, a)
+	if a.err != nil {
+		e.classifyError(a, object)
+	}
+	return a
 }
 
-// write runs in its own goroutine and does not access the mutable state of the engine.
-func (e *engine) write(ctx context.Context, j job) *answer {
+// write fills in the answer. It runs in its own goroutine and does not access the mutable state of the engine.
+func (e *engine) write(ctx context.Context, j job, a *answer) (err error) {
 	object := e.graph.Nodes[j.item].Object
-	a := &answer{item: j.item, resource: j.resource, watched: j.watched}
 	if !j.mapped {
-		if a.resource, a.err = e.lookup(ctx, object.GroupVersionKind()); a.err != nil {
-			return e.judged(a, object)
+		a.resource, err = e.lookup(ctx, object.GroupVersionKind())
+		if err != nil {
+			return err
 		}
 		a.watched = e.needsWatch(object, a.resource)
 		if a.watched {
@@ -69,28 +75,25 @@ func (e *engine) write(ctx context.Context, j job) *answer {
 	}
 	body, err := cluster.Body(object.Unstructured, a.resource)
 	if err != nil {
-		a.err = &finalError{err}
-		return e.judged(a, object)
+		return &finalError{err}
 	}
 	w := cluster.Write{Resource: a.resource, Namespace: object.GetNamespace(), Name: object.GetName(),
 		Body: body, Manager: object.Manager(), Answer: a.watched}
-	a.err = e.awaitBackup(ctx, object)
-	if a.err != nil {
-		return e.judged(a, object)
+	if err := e.awaitBackup(ctx, object); err != nil {
+		return err
 	}
 	if e.Before != nil {
-		a.err = e.Before(ctx, e.client, object, a.resource)
-		if a.err != nil {
-			return e.judged(a, object)
+		if err := e.Before(ctx, e.client, object, a.resource); err != nil {
+			return err
 		}
 	}
 	started := e.Clock.Now()
 	live, note, err := e.put(ctx, object, w, j.create)
 	a.note = note
-	a.latency, a.err = e.Clock.Since(started), err
+	a.latency = e.Clock.Since(started)
 	switch {
 	case err != nil:
-		return e.judged(a, object)
+		return err
 	case live != nil:
 		a.terminating = live.GetDeletionTimestamp() != nil
 		a.seen = observation{version: live.GetResourceVersion(), uid: live.GetUID(), Assessment: health.Assess(live, e.environment())}
@@ -100,7 +103,7 @@ func (e *engine) write(ctx context.Context, j job) *answer {
 	default:
 		a.seen = observation{Assessment: e.assessUnwatched(object, a.resource)}
 	}
-	return a
+	return nil
 }
 
 // assessUnwatched returns the health of an object that is not watched.
@@ -165,35 +168,29 @@ func (e *engine) lookup(ctx context.Context, gvk schema.GroupVersionKind) (clust
 }
 
 // Foreign text: the API server has no cause of its own for an immutable field.
-func (e *engine) judged(a *answer, object manifests.Object) *answer {
+func (e *engine) classifyError(a *answer, object manifests.Object) {
 	a.verdict = judge(a.err)
 	a.message = cluster.Explain(a.err, object.GroupVersionKind().GroupKind(), e.Confidential)
 	if apierrors.IsInvalid(a.err) && strings.Contains(a.err.Error(), "immutable") {
 		a.message += "; Refloat does not delete objects to change them. Delete it, or set the value that it has"
 	}
-	return a
 }
 
 func (e *engine) environment() health.Environment {
 	return health.Environment{
-		Simulated: e.Simulated,
-		StatusSubresource: func(gvk schema.GroupVersionKind) bool {
-			r, ok := e.kinds.Lookup(gvk)
-			return ok && r.StatusSubresource
-		},
-		WaitsForConsumer: e.classes.WaitsForConsumer,
-		Check:            e.check,
-		Now:              e.Clock.Now(),
-		Settle:           e.Settle,
+		Simulated:         e.Simulated,
+		StatusSubresource: e.kinds.HasStatus,
+		WaitsForConsumer:  e.classes.WaitsForConsumer,
+		Check:             e.check,
+		Now:               e.Clock.Now(),
+		Settle:            e.Settle,
 	}
 }
 
 // check returns the health rule of the repository for an object.
 func (e *engine) check(id manifests.ID) *manifests.HealthCheck {
 	if i, ok := e.index[id]; ok {
-		if r := e.graph.Nodes[i].Object.Rules; r != nil {
-			return r.Health
-		}
+		return e.rules(i).Health
 	}
 	return nil
 }

@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/version"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
@@ -193,12 +194,8 @@ func withoutGiven(service map[string]any) map[string]any {
 	for _, field := range []string{"clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy", "healthCheckNodePort"} {
 		unstructured.RemoveNestedField(u.Object, "spec", field)
 	}
-	ports, _, _ := unstructured.NestedFieldNoCopy(u.Object, "spec", "ports")
-	list, _ := ports.([]any)
-	for _, port := range list {
-		if port, ok := port.(map[string]any); ok {
-			delete(port, "nodePort")
-		}
+	for _, port := range nested.Maps(u.Object, "spec", "ports") {
+		delete(port, "nodePort")
 	}
 	return u.Object
 }

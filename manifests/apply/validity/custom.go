@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
 	"github.com/refloat-dev/refloat/internal/memo"
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/packed"
@@ -34,16 +35,13 @@ func definitionsIn(objects []manifests.Object) *definitions {
 		if o.GroupVersionKind() != apiextensionsv1.SchemeGroupVersion.WithKind("CustomResourceDefinition") {
 			continue
 		}
-		group, _, _ := unstructured.NestedString(o.Object, "spec", "group")
-		kind, _, _ := unstructured.NestedString(o.Object, "spec", "names", "kind")
-		loose, _, _ := unstructured.NestedBool(o.Object, "spec", "preserveUnknownFields")
-		versions, _, _ := unstructured.NestedFieldNoCopy(o.Object, "spec", "versions")
-		list, _ := versions.([]any)
-		for _, v := range list {
-			entry, _ := v.(map[string]any)
-			name, _ := entry["name"].(string)
-			if content, ok, _ := unstructured.NestedFieldNoCopy(entry, "schema", "openAPIV3Schema"); ok && !loose {
-				d.written[schema.GroupVersionKind{Group: group, Version: name, Kind: kind}], _ = content.(map[string]any)
+		if nested.Bool(o.Object, "spec", "preserveUnknownFields") {
+			continue
+		}
+		gk := schema.GroupKind{Group: nested.String(o.Object, "spec", "group"), Kind: nested.String(o.Object, "spec", "names", "kind")}
+		for _, v := range nested.Maps(o.Object, "spec", "versions") {
+			if content := nested.Map(v, "schema", "openAPIV3Schema"); content != nil {
+				d.written[gk.WithVersion(nested.String(v, "name"))] = content
 			}
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -100,7 +101,7 @@ func words(e typed.ValidationError) string {
 
 // encoded returns an error message if the data of a Secret is not base64.
 func encoded(o manifests.Object) string {
-	data, _, _ := unstructured.NestedMap(o.Object, "data")
+	data := nested.Map(o.Object, "data")
 	if o.GetKind() != "Secret" {
 		return ""
 	}
