@@ -13,7 +13,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
@@ -151,7 +150,7 @@ func counterpart(list any, live []any, i int) any {
 
 // findAdditions notes the additions of a live object that no rule and no inventory explains.
 func (v *verifier) findAdditions(c *comparison, want, have map[string]any) {
-	id := v.key(c.object)
+	id := v.kinds.LiveID(c.object)
 	if len(guarded(id.GroupKind())) == 0 || createdOnly(c.object) {
 		return
 	}
@@ -181,7 +180,7 @@ func (v *verifier) askAboutAdditions(ctx context.Context, c *comparison) error {
 	if err != nil {
 		return v.unprunable(ctx, c, err)
 	}
-	id := v.key(c.object)
+	id := v.kinds.LiveID(c.object)
 	excuse := func(send verb, name string) error {
 		admitted, err := v.admit(ctx, c, send, name)
 		if err == nil {
@@ -204,7 +203,7 @@ func (v *verifier) askAboutAdditions(ctx context.Context, c *comparison) error {
 		return v.unanswered(ctx, c, err)
 	}
 	found := slices.DeleteFunc(c.additions, func(d difference) bool { return slices.ContainsFunc(c.found, d.overlaps) })
-	attribute(found, have, c.live.GetManagedFields(), managerOf(c.object))
+	attribute(found, have, c.live.GetManagedFields(), c.object.Manager())
 	c.found = append(c.found, found[:min(len(found), max(v.most()-len(c.found), 0))]...)
 	return nil
 }
@@ -227,7 +226,7 @@ func narrowed(a, b []difference) (both []difference) {
 
 // admit returns what the API server makes of the rendered object if it is sent under a name.
 func (v *verifier) admit(ctx context.Context, c *comparison, send verb, name string) (admitted map[string]any, err error) {
-	renamed := &unstructured.Unstructured{Object: runtime.DeepCopyJSON(plain(c.desired))}
+	renamed := &unstructured.Unstructured{Object: plain(c.desired)}
 	renamed.SetName(name)
 	body, err := json.Marshal(renamed.Object)
 	if err != nil {

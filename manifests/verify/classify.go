@@ -2,6 +2,7 @@ package verify
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -113,7 +114,7 @@ func (v *verifier) group(class Class, reason string, id manifests.ID) {
 func metadataOf(u *unstructured.Unstructured) *metav1.PartialObjectMetadata {
 	return &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{
 		Namespace: u.GetNamespace(), Name: u.GetName(), UID: u.GetUID(), Labels: u.GetLabels(), Annotations: u.GetAnnotations(),
-		CreationTimestamp: u.GetCreationTimestamp(), DeletionTimestamp: u.GetDeletionTimestamp(), Generation: u.GetGeneration(),
+		DeletionTimestamp: u.GetDeletionTimestamp(), Generation: u.GetGeneration(),
 		GenerateName: u.GetGenerateName(), OwnerReferences: u.GetOwnerReferences(), ManagedFields: u.GetManagedFields(),
 	}}
 }
@@ -160,10 +161,7 @@ func (v *verifier) sortOut() {
 		}
 		v.group(class, reason, s.id)
 	}
-	for _, g := range v.groups {
-		v.report.Others = append(v.report.Others, g)
-	}
-	slices.SortFunc(v.report.Others, func(a, b Group) int {
+	v.report.Others = slices.SortedFunc(maps.Values(v.groups), func(a, b Group) int {
 		return cmp.Or(strings.Compare(string(a.Class), string(b.Class)), strings.Compare(a.Reason, b.Reason))
 	})
 }

@@ -53,7 +53,7 @@ func (v *verifier) comparison(ctx context.Context, i int, live *unstructured.Uns
 	r, _ := v.kinds.Lookup(o.GroupVersionKind())
 	c := &comparison{item: i, resource: r, object: o, desired: cluster.Desired(o.Unstructured, r), live: live,
 		ignored: ignoredIn(o, v.scaled), secret: o.ID().GroupKind() == cluster.Secret, used: uses{}}
-	c.proven = !v.Thorough && proven(c.applied(), live, managerOf(o))
+	c.proven = !v.Thorough && proven(c.applied(), live, o.Manager())
 	want, have, err := v.pruned(ctx, c, c.desired, c.used)
 	if err != nil {
 		return c, v.unprunable(ctx, c, err)
@@ -67,7 +67,7 @@ func (v *verifier) comparison(ctx context.Context, i int, live *unstructured.Uns
 	if createdOnly(o) && (c.whole || len(c.found) == 0) {
 		d := differ{subset: true, lenient: true, ignored: c.ignored, used: c.used, most: v.most()}
 		d.walk(nil, want, have)
-		attribute(d.found, have, live.GetManagedFields(), managerOf(o))
+		attribute(d.found, have, live.GetManagedFields(), o.Manager())
 		if c.whole { // changes by programs are intended for such objects
 			d.found = slices.DeleteFunc(d.found, func(f difference) bool { return !ByHand(f.manager) })
 		}
@@ -84,7 +84,7 @@ func (c *comparison) applied() map[string]any {
 	if record == "" {
 		return c.desired
 	}
-	owned, _ := ownedBy(c.live, managerOf(c.object))
+	owned, _ := ownedBy(c.live, c.object.Manager())
 	if nested.Field(owned, "f:metadata", "f:annotations", "f:"+lastAppliedAnnotation) == nil {
 		return c.desired
 	}
@@ -181,7 +181,7 @@ func (v *verifier) ask(ctx context.Context, c *comparison) error {
 	if c.settled() {
 		return nil
 	}
-	ours := managerOf(c.object)
+	ours := c.object.Manager()
 	if !v.Thorough {
 		return v.askAs(ctx, c, ours)
 	}
@@ -235,7 +235,7 @@ func (v *verifier) compare(ctx context.Context, c *comparison, should map[string
 	}
 	d.ignored, d.used, d.most = c.ignored, used, v.most()
 	d.walk(nil, want, have)
-	attribute(d.found, have, c.live.GetManagedFields(), managerOf(c.object))
+	attribute(d.found, have, c.live.GetManagedFields(), c.object.Manager())
 	c.found = slices.Concat(c.added, d.found)
 	maps.Copy(c.used, used)
 	return nil

@@ -76,16 +76,10 @@ func ofStatefulSet(id manifests.ID, known map[manifests.ID]bool) bool {
 		return false
 	}
 	base := id.Name[:strings.LastIndexByte(id.Name, '-')]
-	for at := strings.IndexByte(base, '-'); at >= 0; {
-		set := manifests.ID{Group: "apps", Kind: "StatefulSet", Namespace: id.Namespace, Name: base[at+1:]}
-		if known[set] {
+	for at, c := range base {
+		if c == '-' && known[manifests.ID{Group: "apps", Kind: "StatefulSet", Namespace: id.Namespace, Name: base[at+1:]}] {
 			return true
 		}
-		next := strings.IndexByte(base[at+1:], '-')
-		if next < 0 {
-			return false
-		}
-		at += 1 + next
 	}
 	return false
 }

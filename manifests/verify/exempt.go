@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -26,18 +27,10 @@ const (
 
 var jobKind = schema.GroupKind{Group: "batch", Kind: "Job"}
 
-// managerOf returns the field manager that applied the object.
-func managerOf(o manifests.Object) string {
-	if o.Rules != nil && o.Rules.Manager != "" {
-		return o.Rules.Manager
-	}
-	return manifests.FieldManager
-}
-
 // unsought returns the rule by which an object is not looked up, or an empty string.
 func unsought(o manifests.Object) (rule, detail string) {
 	switch {
-	case o.Rules != nil && o.Rules.Write == manifests.WriteNever:
+	case o.NeverWritten():
 		return ruleNever, "not checked"
 	case o.GetName() == "":
 		return ruleNameless, "its name is generated, so it was not checked"
@@ -48,7 +41,7 @@ func unsought(o manifests.Object) (rule, detail string) {
 // mayBeGone returns the rule by which an object can be missing, or an empty string. For
 // example, a Job with a TTL is deleted after it finishes.
 func mayBeGone(o manifests.Object) (rule, detail string) {
-	if ttl, ok := ttlOf(o); ok {
+	if ttl := nested.Field(o.Object, "spec", "ttlSecondsAfterFinished"); ttl != nil && o.ID().GroupKind() == jobKind {
 		return ruleTTL, fmt.Sprintf("not found. It is deleted %v s after it finishes, so its result is unknown", ttl)
 	}
 	if restores(o) {
@@ -67,15 +60,6 @@ func mayBeGone(o manifests.Object) (rule, detail string) {
 		return ruleOptional, "it does not exist"
 	}
 	return "", ""
-}
-
-func ttlOf(o manifests.Object) (any, bool) {
-	if o.ID().GroupKind() != jobKind {
-		return nil, false
-	}
-	spec, _ := o.Object["spec"].(map[string]any)
-	ttl, ok := spec["ttlSecondsAfterFinished"]
-	return ttl, ok && ttl != nil
 }
 
 // excused returns the rule by which an object can be unhealthy, or an empty string.

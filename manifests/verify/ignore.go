@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
@@ -90,10 +91,8 @@ func scaled(objects []manifests.Object) map[manifests.ID]manifests.ID {
 		if path == "" {
 			continue
 		}
-		ref, _, _ := unstructured.NestedMap(o.Object, path.Fields()...)
-		kind, _ := ref["kind"].(string)
-		name, _ := ref["name"].(string)
-		version, _ := ref["apiVersion"].(string)
+		ref := nested.Map(o.Object, path.Fields()...)
+		kind, name, version := nested.String(ref, "kind"), nested.String(ref, "name"), nested.String(ref, "apiVersion")
 		if kind == "" { // the default of KEDA
 			kind, version = "Deployment", "apps/v1"
 		}
@@ -157,11 +156,7 @@ func hasBundle(v any) bool {
 			}
 		}
 	case []any:
-		for _, below := range x {
-			if hasBundle(below) {
-				return true
-			}
-		}
+		return slices.ContainsFunc(x, hasBundle)
 	}
 	return false
 }

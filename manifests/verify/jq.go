@@ -83,7 +83,7 @@ func (c *jqCache) paths(ctx context.Context, expression string, object map[strin
 			paths, err = nil, errors.New("it cannot be evaluated")
 		}
 	}()
-	result, ok := code.RunWithContext(ctx, forJQ(object)).Next()
+	result, ok := code.RunWithContext(ctx, convertIntegers[int64, int](object)).Next() // gojq does not accept int64
 	if !ok {
 		return nil, nil
 	}
@@ -132,25 +132,4 @@ func selectedPaths(result any) ([][]string, error) {
 		}
 	}
 	return out, nil
-}
-
-// forJQ copies an object and converts numbers to the types that gojq accepts.
-func forJQ(v any) any {
-	switch x := v.(type) {
-	case map[string]any:
-		out := make(map[string]any, len(x))
-		for k, below := range x {
-			out[k] = forJQ(below)
-		}
-		return out
-	case []any:
-		out := make([]any, len(x))
-		for i, below := range x {
-			out[i] = forJQ(below)
-		}
-		return out
-	case int64:
-		return int(x)
-	}
-	return v
 }

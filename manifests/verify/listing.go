@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -27,9 +28,8 @@ type Listing struct {
 
 // Live is a live object and the reason why it exists.
 type Live struct {
-	ID      manifests.ID
-	UID     types.UID
-	Created time.Time
+	ID  manifests.ID
+	UID types.UID
 	// Deleting is true if the object is being deleted.
 	Deleting bool
 	Class    Class
@@ -100,7 +100,7 @@ func eachLeaf(path []string, fields map[string]any, visit func([]string) bool) b
 	for key, below := range fields {
 		name, isField := strings.CutPrefix(key, "f:")
 		switch {
-		case key == "." || slices.Contains(manualAnnotations, name):
+		case key == "." || name == lastAppliedAnnotation:
 			continue
 		case !isField:
 			_, rest, _ := strings.Cut(key, ":")
@@ -108,7 +108,7 @@ func eachLeaf(path []string, fields map[string]any, visit func([]string) bool) b
 		}
 		at := append(slices.Clone(path), name)
 		deeper, _ := below.(map[string]any)
-		if onlySelf(deeper) {
+		if !granular(deeper) {
 			if !visit(at) {
 				return false
 			}
@@ -117,12 +117,6 @@ func eachLeaf(path []string, fields map[string]any, visit func([]string) bool) b
 		}
 	}
 	return true
-}
-
-// onlySelf reports whether a recorded path ends here.
-func onlySelf(fields map[string]any) bool {
-	_, self := fields["."]
-	return len(fields) == 0 || self && len(fields) == 1
 }
 
 func writerOf(m metav1.ManagedFieldsEntry) Writer {
@@ -147,7 +141,7 @@ func (v *verifier) listed(
 	}
 	l := &Live{
 		ID:  manifests.ID{Group: r.Group, Kind: r.Kind, Namespace: m.Namespace, Name: m.Name},
-		UID: m.UID, Created: m.CreationTimestamp.Time, Deleting: m.DeletionTimestamp != nil,
+		UID: m.UID, Deleting: m.DeletionTimestamp != nil,
 		Class: class, Reason: reason, Labels: m.Labels, Annotations: m.Annotations, Owners: m.OwnerReferences, Categories: r.Categories,
 	}
 	for _, entry := range m.ManagedFields {
@@ -176,13 +170,8 @@ func (v *verifier) tellListing() {
 	if v.Listing == nil || v.Listing.Each == nil {
 		return
 	}
-	all := make([]*Live, 0, len(v.live))
-	for _, l := range v.live {
-		all = append(all, l)
-	}
-	slices.SortFunc(all, func(a, b *Live) int { return a.ID.Compare(b.ID) })
-	for _, l := range all {
-		v.Listing.Each(*l)
+	for _, id := range slices.SortedFunc(maps.Keys(v.live), manifests.ID.Compare) {
+		v.Listing.Each(*v.live[id])
 	}
 }
 

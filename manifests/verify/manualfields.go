@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -28,9 +28,6 @@ func ByHand(manager string) bool {
 	return false
 }
 
-// manualAnnotations are annotations that kubectl writes for itself.
-var manualAnnotations = []string{lastAppliedAnnotation}
-
 // setByHand returns the fields that a user set and that desired does not contain, at most this
 // many.
 func setByHand(desired, live map[string]any, record []metav1.ManagedFieldsEntry, ignored ignores, used uses, most int) []difference {
@@ -40,7 +37,7 @@ func setByHand(desired, live map[string]any, record []metav1.ManagedFieldsEntry,
 			continue
 		}
 		if fields, ok := fieldsOf(m); ok {
-			h := hand{manager: m, ignored: ignored, used: used}
+			h := hand{writer: writerOf(m), ignored: ignored, used: used}
 			h.walk(nil, fields, desired, live, sentBy(m.Manager, live))
 			found = append(found, h.found...)
 		}
@@ -56,7 +53,7 @@ func sentBy(manager string, live map[string]any) map[string]any {
 		return live
 	}
 	var sent map[string]any
-	text, _, _ := unstructured.NestedString(live, "metadata", "annotations", manualAnnotations[0])
+	text := nested.String(live, "metadata", "annotations", lastAppliedAnnotation)
 	if utiljson.Unmarshal([]byte(text), &sent) != nil || sent["apiVersion"] == nil || sent["apiVersion"] != live["apiVersion"] {
 		return live
 	}
@@ -80,7 +77,7 @@ func ownFields(id manifests.ID) (own ignores) {
 }
 
 type hand struct {
-	manager metav1.ManagedFieldsEntry
+	writer  Writer
 	ignored ignores
 	used    uses
 	found   []difference
@@ -89,7 +86,7 @@ type hand struct {
 func (h *hand) walk(path []string, fields map[string]any, desired, live, sent any) {
 	for key, below := range fields {
 		at := append(slices.Clone(path), placeOf(key, live))
-		if key == "." || slices.Contains(manualAnnotations, at[len(at)-1]) || onlyName(key, below) {
+		if key == "." || at[len(at)-1] == lastAppliedAnnotation || onlyName(key, below) {
 			continue
 		}
 		have, exists := step(key, live, true)
@@ -110,7 +107,7 @@ func (h *hand) walk(path []string, fields map[string]any, desired, live, sent an
 		}
 		switch {
 		case !rendered && have != nil:
-			h.found = append(h.found, h.difference(at, have))
+			h.found = append(h.found, difference{path: at, have: have, wantAbsent: true, manager: h.writer.Manager, time: h.writer.Time})
 		case rendered && len(deeper) > 0:
 			h.walk(at, deeper, want, have, written)
 		}
@@ -124,14 +121,6 @@ func onlyName(key string, below any) bool {
 	_, named := fields["f:kubernetes.io/metadata.name"]
 	_, self := fields["."]
 	return key == "f:kubernetes.io/metadata.name" || key == "f:labels" && named && (len(fields) == 1 || self && len(fields) == 2)
-}
-
-func (h *hand) difference(path []string, have any) difference {
-	d := difference{path: path, have: have, wantAbsent: true, manager: h.manager.Manager}
-	if h.manager.Time != nil {
-		d.time = h.manager.Time.Time
-	}
-	return d
 }
 
 // placeOf converts an element of managedFields to a field name or a list index of the live

@@ -34,7 +34,7 @@ func setByTriggers(o manifests.Object) ignores {
 
 // ofProject reports whether an object is the Namespace of a rendered Project.
 func (v *verifier) ofProject(id manifests.ID) bool {
-	_, rendered := v.rendered(manifests.ID{Group: openshift.Project.Group, Kind: openshift.Project.Kind, Name: id.Name})
+	_, rendered := v.rendered(manifests.NewID(openshift.Project, "", id.Name))
 	return rendered && id.GroupKind().String() == "Namespace"
 }
 
@@ -67,7 +67,7 @@ func ofOLM(s stray, known map[manifests.ID]bool) string {
 		Name:      s.labels["olm.owner"],
 	}
 	owned := known[olmOwner]
-	copied := kind == csv && known[manifests.ID{Group: csv.Group, Kind: csv.Kind, Namespace: s.labels[copiedFrom], Name: s.id.Name}]
+	copied := kind == csv && known[manifests.NewID(csv, s.labels[copiedFrom], s.id.Name)]
 	_, definition := definedGroup(s.id)
 	subscribed := slices.ContainsFunc(operatorsIn(s.labels), func(id manifests.ID) bool { return known[id] })
 	return when(owned || copied || (kind == csv || definition) && subscribed || authReader(s, known), byOLM)
@@ -124,7 +124,7 @@ func grantedWithOC(s stray) bool {
 // ofOpenShift returns the class and reason of an object that every OpenShift cluster has, or an
 // empty reason. A namespace of OpenShift is not enough, because users put Secrets and settings there.
 func ofOpenShift(s stray, known map[manifests.ID]bool) (Class, string) {
-	version := manifests.ID{Group: openshift.ClusterVersion.Group, Kind: openshift.ClusterVersion.Kind, Name: "version"}
+	version := manifests.NewID(openshift.ClusterVersion, "", "version")
 	if !known[version] {
 		return Extra, ""
 	}

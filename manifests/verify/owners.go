@@ -30,10 +30,7 @@ func lastOwner(path []string, live map[string]any, record []metav1.ManagedFields
 		if !ok || len(fields) == 0 || !owns(fields, path, live) {
 			continue
 		}
-		var when time.Time
-		if m.Time != nil {
-			when = m.Time.Time
-		}
+		when := writerOf(m).Time
 		if manager == "" || manager == ours || m.Manager != ours && when.After(at) {
 			manager, at = m.Manager, when
 		}

@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 )
 
@@ -41,32 +42,18 @@ func proven(desired map[string]any, live *unstructured.Unstructured, ours string
 // held reports whether managedFields contains all fields of desired.
 func held(owned, desired map[string]any, live *unstructured.Unstructured) bool {
 	kubernetes := builtin.Lookup(live.GroupVersionKind().GroupKind()) != nil
-	for field, v := range desired {
-		switch field {
-		case "apiVersion", "kind":
-			continue
-		case "metadata":
-			if !heldMetadata(owned, v, live.Object[field], kubernetes) {
-				return false
-			}
-			continue
-		}
-		below, recorded := owned["f:"+field].(map[string]any)
-		if v != nil && (!recorded || !heldBelow(below, v, live.Object[field], kubernetes)) {
-			return false
-		}
+	if !heldFields(owned, desired, live.Object, kubernetes, "apiVersion", "kind", "metadata") {
+		return false
 	}
-	return true
+	want, have := nested.Map(desired, "metadata"), nested.Map(live.Object, "metadata")
+	// managedFields does not contain name and namespace.
+	return heldFields(nested.Map(owned, "f:metadata"), want, have, kubernetes, "name", "namespace")
 }
 
-// heldMetadata does the same for the metadata. It skips name and namespace, because
-// managedFields does not contain them.
-func heldMetadata(owned map[string]any, desired, live any, kubernetes bool) bool {
-	want, _ := desired.(map[string]any)
-	have, _ := live.(map[string]any)
-	record, _ := owned["f:metadata"].(map[string]any)
+// heldFields does the same for the fields of one map.
+func heldFields(record, want, have map[string]any, kubernetes bool, skipped ...string) bool {
 	for field, v := range want {
-		if field == "name" || field == "namespace" || v == nil {
+		if v == nil || slices.Contains(skipped, field) {
 			continue
 		}
 		below, recorded := record["f:"+field].(map[string]any)
@@ -86,13 +73,7 @@ func heldBelow(record map[string]any, desired, live any, kubernetes bool) bool {
 			return equal(desired, live)
 		}
 		have, _ := live.(map[string]any)
-		for field, v := range want {
-			below, recorded := record["f:"+field].(map[string]any)
-			if v != nil && (!recorded || !heldBelow(below, v, have[field], kubernetes)) {
-				return false
-			}
-		}
-		return true
+		return heldFields(record, want, have, kubernetes)
 	case []any:
 		if !granular(record) {
 			return equal(desired, live)

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/refloat-dev/refloat/manifests"
 )
@@ -30,7 +29,7 @@ func (p *pruner) prune(ctx context.Context, want, have map[string]any) (map[stri
 	if len(p.rules) == 0 {
 		return want, have, nil
 	}
-	want, have = runtime.DeepCopyJSON(plain(want)), runtime.DeepCopyJSON(plain(have))
+	want, have = plain(want), plain(have)
 	for _, rule := range p.rules {
 		for _, pointer := range rule.Pointers {
 			if err := p.pointer(rule.From, pointer, want, have); err != nil {
@@ -53,28 +52,29 @@ func (p *pruner) prune(ctx context.Context, want, have map[string]any) (map[stri
 	return want, have, nil
 }
 
-// plain converts numbers to the types that DeepCopyJSON accepts.
+// plain returns a deep copy in which all integers are int64, as in a decoded object.
 func plain(object map[string]any) map[string]any {
-	out, _ := plainValue(object).(map[string]any)
+	out, _ := convertIntegers[int, int64](object).(map[string]any)
 	return out
 }
 
-func plainValue(v any) any {
+// convertIntegers returns a deep copy with another type of integers.
+func convertIntegers[From, To int | int64](v any) any {
 	switch x := v.(type) {
 	case map[string]any:
 		out := make(map[string]any, len(x))
 		for k, below := range x {
-			out[k] = plainValue(below)
+			out[k] = convertIntegers[From, To](below)
 		}
 		return out
 	case []any:
 		out := make([]any, len(x))
 		for i, below := range x {
-			out[i] = plainValue(below)
+			out[i] = convertIntegers[From, To](below)
 		}
 		return out
-	case int:
-		return int64(x)
+	case From:
+		return To(x)
 	}
 	return v
 }
@@ -255,7 +255,7 @@ func (p *pruner) elements(from string, path []string, fields map[string]any, wan
 		if i < 0 {
 			continue
 		}
-		at := append(slices.Clone(path), "["+strconv.Itoa(i)+"]")
+		at := atIndex(path, i)
 		j := slices.IndexFunc(want, func(e any) bool { return names(key, e, -1) })
 		if j < 0 {
 			p.used.add(from, at)

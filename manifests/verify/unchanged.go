@@ -10,7 +10,7 @@ import (
 // Unchanged reports whether applying a rendered object would not change the live one. It sends
 // no request. It can return false if nothing would change, but never true if something would.
 func Unchanged(o manifests.Object, r cluster.Resource, live *unstructured.Unstructured) bool {
-	return proven(cluster.Desired(o.Unstructured, r), live, managerOf(o))
+	return proven(cluster.Desired(o.Unstructured, r), live, o.Manager())
 }
 
 // Holds reports whether a live object contains all rendered fields with the same values. It

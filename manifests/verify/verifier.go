@@ -17,7 +17,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/health"
 	"github.com/refloat-dev/refloat/manifests/health/unpulled"
-	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/redact"
 )
 
@@ -67,7 +66,7 @@ func newVerifier(objects []manifests.Object, o Options, client *cluster.Client) 
 		scaled:   scaled(objects),
 		prefixes: map[manifests.ID]bool{},
 		expected: map[manifests.ID]bool{},
-		lane:     make(chan struct{}, o.Concurrency),
+		lane:     make(chan struct{}, dryRunsAtOnce),
 		jq:       newJQCache(),
 		seen:     make([]bool, len(objects)),
 		groups:   map[Group]Group{},
@@ -124,7 +123,7 @@ func (v *verifier) run(ctx context.Context) error {
 // indexAll indexes the rendered objects and skips those that are not looked up.
 func (v *verifier) indexAll() error {
 	for i, o := range v.objects {
-		id := v.key(o)
+		id := v.kinds.LiveID(o)
 		if rule, detail := unsought(o); rule != "" {
 			v.seen[i] = true
 			v.skip(i, rule, detail)
@@ -163,17 +162,6 @@ func (v *verifier) discover(ctx context.Context) error {
 func (v *verifier) canDoWithout(gv schema.GroupVersion) bool {
 	inGroup := func(o manifests.Object) bool { return o.ID().Group == gv.Group }
 	return servesMetrics(gv.Group) && !slices.ContainsFunc(v.objects, inGroup) || v.unserved(gv)
-}
-
-// key returns the ID of the live object.
-func (v *verifier) key(o manifests.Object) manifests.ID {
-	id := o.ID()
-	if r, ok := v.kinds.Lookup(o.GroupVersionKind()); ok && !r.Namespaced {
-		id.Namespace = ""
-	} else if k := builtin.Lookup(id.GroupKind()); k != nil && !k.Namespaced {
-		id.Namespace = ""
-	}
-	return id
 }
 
 // pass is one list request. Each kind is listed once for extra objects, and once for each
@@ -352,12 +340,9 @@ func (v *verifier) assess(i int, a health.Assessment) {
 
 func (v *verifier) assessment(o manifests.Object, live *unstructured.Unstructured) health.Assessment {
 	return health.Assess(live, health.Environment{
-		Simulated: v.Simulated,
-		StatusSubresource: func(gvk schema.GroupVersionKind) bool {
-			r, ok := v.kinds.Lookup(gvk)
-			return ok && r.StatusSubresource
-		},
-		WaitsForConsumer: v.classes.WaitsForConsumer,
+		Simulated:         v.Simulated,
+		StatusSubresource: v.kinds.HasStatus,
+		WaitsForConsumer:  v.classes.WaitsForConsumer,
 		Check: func(manifests.ID) *manifests.HealthCheck {
 			if o.Rules == nil {
 				return nil

@@ -33,8 +33,6 @@ type Options struct {
 	Thorough bool
 	// AllChanges lists up to 200 fields of a changed object, not five.
 	AllChanges bool
-	// Concurrency is the number of dry runs in flight. 0 means 16.
-	Concurrency int
 	// Simulated is true if the cluster runs no containers.
 	Simulated bool
 	// Partial is as in apply.Options.
@@ -176,7 +174,9 @@ func Verify(ctx context.Context, objects []manifests.Object, o Options) (*Report
 	if len(objects) == 0 {
 		return nil, ErrNothing
 	}
-	o = o.withDefaults()
+	if o.Clock == nil {
+		o.Clock = clock.RealClock{}
+	}
 	client, err := cluster.New(o.Config)
 	if err != nil {
 		return nil, err
@@ -222,21 +222,8 @@ func verifyOnce(ctx context.Context, v *verifier) (*Report, error) {
 	return v.finish(), nil
 }
 
-// defaultConcurrency saturates a control plane with 2 cores.
-const defaultConcurrency = 16
-
-func (o Options) withDefaults() Options {
-	if o.Concurrency <= 0 {
-		o.Concurrency = defaultConcurrency
-	}
-	if o.Clock == nil {
-		o.Clock = clock.RealClock{}
-	}
-	if o.Log.GetSink() == nil {
-		o.Log = logr.Discard()
-	}
-	return o
-}
+// dryRunsAtOnce saturates a control plane with 2 cores.
+const dryRunsAtOnce = 16
 
 func (v *verifier) finish() *Report {
 	for _, list := range [][]Finding{v.report.Missing, v.report.Changed, v.report.Extra,

@@ -1,6 +1,7 @@
 package loss
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -22,17 +23,11 @@ func (w Waiver) covers(i Item) bool {
 }
 
 func (w Waiver) pattern() string {
-	star := func(s string) string {
-		if s == "" {
-			return "*"
-		}
-		return s
-	}
 	return manifests.ID{
 		Group:     w.Pattern.Group,
-		Kind:      star(w.Pattern.Kind),
-		Namespace: star(w.Pattern.Namespace),
-		Name:      star(w.Pattern.Name),
+		Kind:      cmp.Or(w.Pattern.Kind, "*"),
+		Namespace: cmp.Or(w.Pattern.Namespace, "*"),
+		Name:      cmp.Or(w.Pattern.Name, "*"),
 	}.String()
 }
 

@@ -31,8 +31,7 @@ func (j *judge) hostPaths() []Item {
 // directories returns the directories of nodes in which a workload may store data, and the
 // fields that define them.
 func directories(workload *unstructured.Unstructured) (paths []string, fields []Field) {
-	spec, _, _ := unstructured.NestedFieldNoCopy(workload.Object, "spec", "template", "spec")
-	pod, _ := spec.(map[string]any)
+	pod := nested.Map(workload.Object, "spec", "template", "spec")
 	for _, v := range nested.Maps(pod, "volumes") {
 		if at := dataPath(v); at != "" && written(pod, v["name"]) {
 			paths = append(paths, at)

@@ -2,6 +2,7 @@ package loss
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -104,10 +105,7 @@ func (j *judge) add(item Item) {
 
 func (j *judge) finish() *Preview {
 	p := j.preview
-	for _, g := range j.groups {
-		p.Groups = append(p.Groups, g)
-	}
-	slices.SortFunc(p.Groups, func(a, b Group) int {
+	p.Groups = slices.SortedFunc(maps.Values(j.groups), func(a, b Group) int {
 		return cmp.Or(cmp.Compare(a.Class, b.Class), strings.Compare(a.Reason, b.Reason))
 	})
 	slices.SortStableFunc(p.Lost, compare)
@@ -247,10 +245,8 @@ func (j *judge) orDisposable(l *verify.Live, reason string) (Class, string) {
 	if why := strings.TrimSpace(l.Annotations[AnnotationDisposable]); why != "" {
 		return Disposable, "declared disposable: " + bounded(why)
 	}
-	if ns := j.byID[manifests.ID{Kind: "Namespace", Name: l.ID.Namespace}]; l.ID.Namespace != "" && ns != nil {
-		if why := strings.TrimSpace(ns.Annotations[AnnotationDisposable]); why != "" {
-			return Disposable, "its namespace is declared disposable: " + bounded(why)
-		}
+	if why := strings.TrimSpace(j.namespaceAnnotations(l)[AnnotationDisposable]); why != "" && l.ID.Namespace != "" {
+		return Disposable, "its namespace is declared disposable: " + bounded(why)
 	}
 	return Lost, reason
 }

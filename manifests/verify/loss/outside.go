@@ -54,9 +54,7 @@ func servedAt(live []verify.Live) map[string]bool {
 				out[address] = true
 			}
 		}
-		balancers, _, _ := unstructured.NestedSlice(l.Object.Object, "status", "loadBalancer", "ingress")
-		for _, b := range balancers {
-			ingress, _ := b.(map[string]any)
+		for _, ingress := range nested.Maps(l.Object.Object, "status", "loadBalancer", "ingress") {
 			for _, field := range []string{"ip", "hostname"} {
 				if address, _ := ingress[field].(string); address != "" {
 					out[address] = true

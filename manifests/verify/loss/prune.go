@@ -142,7 +142,7 @@ func (p pruning) parents(l *verify.Live) []*verify.Live {
 	for _, ref := range l.Owners {
 		gk := schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind()
 		for _, namespace := range []string{l.ID.Namespace, ""} {
-			all = append(all, p.byID[manifests.ID{Group: gk.Group, Kind: gk.Kind, Namespace: namespace, Name: ref.Name}])
+			all = append(all, p.byID[manifests.NewID(gk, namespace, ref.Name)])
 		}
 	}
 	if len(prunersOf(l)) > 0 {

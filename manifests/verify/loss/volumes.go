@@ -147,24 +147,24 @@ func (j *judge) harmless(v volume, subject *verify.Live) (Class, string, bool) {
 // storage returns the driver and handle of a PersistentVolume, and why the data may be deleted
 // with the cluster.
 func (j *judge) storage(pv *unstructured.Unstructured) (driver, handle, caveat string) {
-	spec, _, _ := unstructured.NestedMap(pv.Object, "spec")
+	spec := nested.Map(pv.Object, "spec")
 	switch {
 	case spec["csi"] != nil:
-		driver = nested.String(pv.Object, "spec", "csi", "driver")
-		return driver, nested.String(pv.Object, "spec", "csi", "volumeHandle"), j.caveatOfCSI(pv, driver)
+		driver = nested.String(spec, "csi", "driver")
+		return driver, nested.String(spec, "csi", "volumeHandle"), j.caveatOfCSI(pv, driver)
 	case spec["hostPath"] != nil:
-		return "hostPath", nested.String(pv.Object, "spec", "hostPath", "path"), onNode
+		return "hostPath", nested.String(spec, "hostPath", "path"), onNode
 	case spec["local"] != nil:
-		return "local", nested.String(pv.Object, "spec", "local", "path"), onNode
+		return "local", nested.String(spec, "local", "path"), onNode
 	case spec["nfs"] != nil:
-		server := nested.String(pv.Object, "spec", "nfs", "server")
-		return "nfs", server + ":" + nested.String(pv.Object, "spec", "nfs", "path"), j.caveatOfServer(server)
+		server := nested.String(spec, "nfs", "server")
+		return "nfs", server + ":" + nested.String(spec, "nfs", "path"), j.caveatOfServer(server)
 	case spec["awsElasticBlockStore"] != nil:
-		return "awsElasticBlockStore", nested.String(pv.Object, "spec", "awsElasticBlockStore", "volumeID"), ""
+		return "awsElasticBlockStore", nested.String(spec, "awsElasticBlockStore", "volumeID"), ""
 	case spec["gcePersistentDisk"] != nil:
-		return "gcePersistentDisk", nested.String(pv.Object, "spec", "gcePersistentDisk", "pdName"), ""
+		return "gcePersistentDisk", nested.String(spec, "gcePersistentDisk", "pdName"), ""
 	case spec["azureDisk"] != nil:
-		return "azureDisk", nested.String(pv.Object, "spec", "azureDisk", "diskURI"), ""
+		return "azureDisk", nested.String(spec, "azureDisk", "diskURI"), ""
 	}
 	return "", "", "" // without a handle, the volume cannot be found
 }
