@@ -2,9 +2,11 @@ package drill
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -126,7 +128,7 @@ func (q *quarantine) deadServices() map[manifests.ID]string {
 		by, alive := "", false
 		for _, w := range q.inNamespace[id.Namespace] {
 			switch {
-			case w.id.Kind == "CronJob" || w.id.Kind == "Job" || !selects(selector, w.podLabels):
+			case w.id.Kind == "CronJob" || w.id.Kind == "Job" || !labels.ValidatedSetSelector(selector).Matches(labels.Set(w.podLabels)):
 			case w.treatment == stopped:
 				by = w.id.String()
 			default:
@@ -140,23 +142,10 @@ func (q *quarantine) deadServices() map[manifests.ID]string {
 	return dead
 }
 
-func selects(selector, labels map[string]string) bool {
-	for k, v := range selector {
-		if have, ok := labels[k]; !ok || have != v {
-			return false
-		}
-	}
-	return true
-}
-
 // unanswered handles the objects of stopped controllers. It omits objects whose kind the
 // controller would define. It ignores the health of the others.
 func (q *quarantine) unanswered() {
-	names := make([]string, 0, len(q.stoppedControllers))
-	for name := range q.stoppedControllers {
-		names = append(names, name)
-	}
-	slices.Sort(names)
+	names := slices.Sorted(maps.Keys(q.stoppedControllers))
 	// made has the controller that would create the CRD of a kind from another object, as Crossplane does.
 	made := map[schema.GroupKind]string{}
 	for _, o := range q.objects {

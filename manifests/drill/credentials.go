@@ -108,7 +108,7 @@ func credentialsInSpec(w *workload) string {
 // referencedCredentials finds credentials among the keys of the Secrets and ConfigMaps of the pods.
 func (q *quarantine) referencedCredentials(w *workload) string {
 	for _, r := range workloads.References(w.pod) {
-		id := manifests.ID{Group: r.Kind.Group, Kind: r.Kind.Kind, Namespace: r.Namespace(w.id.Namespace), Name: r.Name}
+		id := manifests.NewID(r.Kind, r.Namespace(w.id.Namespace), r.Name)
 		for _, key := range q.keys(id) {
 			switch {
 			case r.Use == workloads.Environment && isCredentialName(r.Variable+key):

@@ -61,7 +61,7 @@ func (q *quarantine) guards() []manifests.Object {
 		return nil
 	}
 	expression := "!has(object.spec.type) || object.spec.type != 'LoadBalancer'"
-	var names []any
+	var names []string
 	for _, o := range q.objects {
 		if id := o.ID(); id.Kind == "Service" && id.Group == "" && q.o.Keeps(id) && nested.String(o.Object, "spec", "type") == "LoadBalancer" {
 			names = append(names, fmt.Sprintf("'%s/%s'", id.Namespace, id.Name))
@@ -71,7 +71,7 @@ func (q *quarantine) guards() []manifests.Object {
 		names = append(names, "'openshift-ingress/router-default'") // it belongs to the drill's own cluster
 	}
 	if len(names) > 0 {
-		expression += fmt.Sprintf(" || (object.metadata.namespace + '/' + object.metadata.name) in %v", "["+joined(names)+"]")
+		expression += fmt.Sprintf(" || (object.metadata.namespace + '/' + object.metadata.name) in [%s]", strings.Join(names, ", "))
 	}
 	const group = "admissionregistration.k8s.io/v1"
 	guards := []manifests.Object{
@@ -92,14 +92,6 @@ func (q *quarantine) guards() []manifests.Object {
 		guards[i].Origin.Unit = UnitName
 	}
 	return guards
-}
-
-func joined(names []any) string {
-	out := make([]string, len(names))
-	for i, n := range names {
-		out[i] = fmt.Sprint(n)
-	}
-	return strings.Join(out, ", ")
 }
 
 // systemNamespace contains pods that the cluster needs but that are not in the manifests.

@@ -183,16 +183,9 @@ func (q *quarantine) annotate(i int, key, value string) {
 	q.set(i, value, "metadata", "annotations", key)
 }
 
-// rules returns rules that can be modified. An object with rules ignores its sync-wave
-// annotation, so the wave is copied.
+// rules returns rules that can be modified.
 func (q *quarantine) rules(i int) *manifests.Rules {
-	if r := q.objects[i].Rules; r != nil {
-		c := *r
-		q.objects[i].Rules = &c
-	} else {
-		wave, _ := manifests.WaveOf(q.objects[i].Unstructured)
-		q.objects[i].Rules = &manifests.Rules{Wave: wave}
-	}
+	q.objects[i].Rules = new(q.objects[i].EffectiveRules())
 	return q.objects[i].Rules
 }
 

@@ -33,9 +33,6 @@ func workloadOf(o manifests.Object, at int) *workload {
 		where = []string{"spec", "template"}
 	}
 	template := nested.Map(o.Object, where...)
-	if len(where) == 0 {
-		template = o.Object
-	}
 	pod := nested.Map(template, "spec")
 	if !known && len(nested.Maps(pod, "containers")) == 0 {
 		return nil
@@ -98,11 +95,7 @@ func (q *quarantine) judge(w *workload) {
 		w.treatment = stopped
 		q.suspend(w, "CronJob", "scheduled jobs do not run in drills")
 	case peers(w) != "" && (p == nil || p.Drill != kinds.Stop):
-		q.refusals = append(q.refusals, Refusal{
-			Object: w.id,
-			Origin: q.objects[w.at].Origin,
-			Why:    "would exchange routes with real routers (" + peers(w) + ")",
-		})
+		q.refuse(w.at, "would exchange routes with real routers ("+peers(w)+")", "")
 	case p == nil:
 		if why := q.credentials(w); why != "" {
 			q.refusals = append(q.refusals, Refusal{Object: w.id, Origin: q.objects[w.at].Origin, Why: why, Action: q.stops(w)})
@@ -125,7 +118,7 @@ func (q *quarantine) judge(w *workload) {
 func peers(w *workload) string {
 	peering := kinds.Collect(func(p *kinds.Product) []string { return p.PeeringFlags })
 	for _, c := range workloads.Containers(w.pod) {
-		for _, arg := range append(nested.Strings(c, "command"), nested.Strings(c, "args")...) {
+		for _, arg := range kinds.CommandLine(c) {
 			if name, _, _ := strings.Cut(arg, "="); slices.Contains(peering, name) {
 				return name
 			}
@@ -158,7 +151,7 @@ func (q *quarantine) neutralize(w *workload, action Action, rule, why string) {
 	case action == Suspend:
 		q.refuse(w.at, "has no spec.suspend, so it does not support action: Suspend in spec.drill.overrides of the plan",
 			"use action: ScaleToZero or Omit")
-	case known || nested.Map(q.objects[w.at].Object, "spec")["replicas"] != nil:
+	case q.stops(w) == ScaleToZero:
 		q.scaleToZero(w, rule, why)
 	case rule == byPlan:
 		q.refuse(w.at, "has no spec.replicas, so it does not support action: ScaleToZero in spec.drill.overrides of the plan",

@@ -52,7 +52,7 @@ func (p Plan) subjects() (all []subject) {
 	}
 	withOptional := map[string]bool{}
 	for _, o := range p.Objects {
-		withOptional[o.Origin.Unit] = withOptional[o.Origin.Unit] || rulesOf(o).Optional
+		withOptional[o.Origin.Unit] = withOptional[o.Origin.Unit] || o.EffectiveRules().Optional
 		if o.ID().Group == sourceGroup && isAwaited(o) && !nested.Bool(o.Object, "spec", "suspend") {
 			all = append(all, subject{id: o.ID(), origin: o.Origin})
 		}
@@ -76,7 +76,7 @@ func (p Plan) subjects() (all []subject) {
 }
 
 func isAwaited(o manifests.Object) bool {
-	rules := rulesOf(o)
+	rules := o.EffectiveRules()
 	return rules.Write != manifests.WriteNever && !rules.Optional
 }
 

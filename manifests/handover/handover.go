@@ -174,17 +174,9 @@ func byID(objects []manifests.Object) map[manifests.ID]manifests.Object {
 	return all
 }
 
-func rulesOf(o manifests.Object) manifests.Rules {
-	if o.Rules != nil {
-		return *o.Rules
-	}
-	wave, _ := manifests.WaveOf(o.Unstructured) // order warns about an invalid one
-	return manifests.Rules{Wave: wave}
-}
-
 // withRules changes a copy of the rules, because other runs share them.
 func withRules(o manifests.Object, change func(*manifests.Rules)) manifests.Object {
-	o.Rules = new(rulesOf(o))
+	o.Rules = new(o.EffectiveRules())
 	change(o.Rules)
 	return o
 }

@@ -78,7 +78,7 @@ func suspendWithStatus(ctx context.Context, c *cluster.Client, o manifests.Objec
 	if err := c.Patch(ctx, w, "status"); err != nil {
 		return err
 	}
-	if rulesOf(o).Write == manifests.WriteCreate { // the write that follows changes no existing object
+	if o.EffectiveRules().Write == manifests.WriteCreate { // the write that follows changes no existing object
 		return applyAs(ctx, c, o.Unstructured, res, o.Manager())
 	}
 	return nil
@@ -131,7 +131,7 @@ func (r *releases) inventory(definition manifests.ID) map[string]any {
 	for _, o := range r.objects {
 		labels := nested.Map(o.Object, "metadata", "labels")
 		isMember := labels[definition.Group+"/name"] == definition.Name && labels[definition.Group+"/namespace"] == definition.Namespace
-		if rules := rulesOf(o); isMember && rules.Hook == nil && rules.Write != manifests.WriteNever {
+		if rules := o.EffectiveRules(); isMember && rules.Hook == nil && rules.Write != manifests.WriteNever {
 			entries = append(entries, map[string]any{
 				"id": object.UnstructuredToObjMetadata(o.Unstructured).String(), "v": o.GroupVersionKind().Version,
 			})

@@ -59,7 +59,7 @@ func (p Plan) unrepeatable() (units []string) {
 
 // syncsAgain reports whether Argo CD would sync an Application after Refloat has applied it, with a visible effect.
 func syncsAgain(app manifests.Object, objects []manifests.Object) bool {
-	isHook := func(o manifests.Object) bool { return rulesOf(o).Hook != nil }
+	isHook := func(o manifests.Object) bool { return o.EffectiveRules().Hook != nil }
 	isRequested := nested.Field(app.Object, "operation", "sync") != nil
 	if isRequested && slices.ContainsFunc(objects, isHook) {
 		return true
@@ -69,7 +69,7 @@ func syncsAgain(app manifests.Object, objects []manifests.Object) bool {
 
 // differsForArgoCD reports whether an object has a generated value that Argo CD compares. It does not compare hooks.
 func differsForArgoCD(o manifests.Object) bool {
-	if rules := rulesOf(o); rules.Hook != nil || rules.Write == manifests.WriteNever {
+	if rules := o.EffectiveRules(); rules.Hook != nil || rules.Write == manifests.WriteNever {
 		return false
 	}
 	return slices.ContainsFunc(gitops.GeneratedFields(o), func(field string) bool {
@@ -134,7 +134,7 @@ func (p Plan) ToVerify() []manifests.Object {
 	}
 	objects := slices.Clone(p.Objects)
 	for i, o := range objects {
-		if rulesOf(o).Hook != nil && slices.Contains(units, o.Origin.Unit) {
+		if o.EffectiveRules().Hook != nil && slices.Contains(units, o.Origin.Unit) {
 			objects[i] = withRules(o, func(r *manifests.Rules) { r.Optional = true })
 		}
 	}

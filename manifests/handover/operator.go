@@ -60,7 +60,7 @@ func (r *releases) createNamespaces(ctx context.Context, c *cluster.Client, name
 		if o.ID().GroupKind() != namespaces.GroupVersionKind().GroupKind() || !slices.Contains(names, o.GetName()) {
 			continue
 		}
-		if rulesOf(o).Write == manifests.WriteNever {
+		if o.NeverWritten() {
 			continue
 		}
 		if err := applyAs(ctx, c, o.Unstructured, namespaces, o.Manager()); err != nil {

@@ -36,7 +36,7 @@ func (s *state) credentialsOf(it *item) (namespace string, reads bool) {
 }
 
 // made contains fields with the name of a Secret that the operator writes.
-var made = set("privateKeySecretRef", "target", "writeConnectionSecretToRef")
+var made = []string{"privateKeySecretRef", "target", "writeConnectionSecretToRef"}
 
 // credentials finds the Secrets that a part of a spec refers to.
 func (r reader) credentials(value any, field, namespace string) {
@@ -48,7 +48,7 @@ func (r reader) credentials(value any, field, namespace string) {
 	}
 	part, _ := value.(map[string]any)
 	last := field[strings.LastIndex(field, ".")+1:]
-	if made[last] {
+	if slices.Contains(made, last) {
 		return
 	}
 	if gk, ok := holder(part, last); ok {

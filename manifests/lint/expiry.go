@@ -55,7 +55,7 @@ func (c *checker) expiring() {
 		rendered[u.Definition] = !u.Delegated()
 	}
 	for _, it := range c.items {
-		if it.Rules != nil && it.Rules.Write == manifests.WriteNever {
+		if it.NeverWritten() {
 			continue
 		}
 		c.stated(it, it.id.String())

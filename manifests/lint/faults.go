@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"errors"
-	"fmt"
 	"maps"
 	"path"
 	"slices"
@@ -14,6 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -130,16 +130,10 @@ func Encrypted(objects []manifests.Object) string {
 			names = append(names, o.ID().String())
 		}
 	}
-	const shown = 5
-	more := ""
 	if len(names) == 0 {
 		return ""
 	}
-	if len(names) > shown {
-		more = fmt.Sprintf(" and %d more", len(names)-shown)
-		names = names[:shown]
-	}
-	return "encrypted, so only names and keys were checked: " + strings.Join(names, ", ") + more
+	return "encrypted, so only names and keys were checked: " + text.List(names, 5, ", ")
 }
 
 // faults adds the faults of files as findings.

@@ -123,14 +123,10 @@ func (r *Report) Worst(s Severity) bool {
 // Only returns the report without findings below this severity. Parts that could not be read stay.
 func (r *Report) Only(s Severity) *Report {
 	weaker := func(f Finding) bool { return !f.Severity.AtLeast(s) && !f.Unchecked() }
-	return &Report{
-		Findings: slices.DeleteFunc(slices.Clone(r.Findings), weaker),
-		Ignored:  slices.DeleteFunc(slices.Clone(r.Ignored), weaker),
-		Needs:    r.Needs,
-		Expiries: r.Expiries,
-		Remarks:  r.Remarks,
-		Objects:  r.Objects,
-	}
+	only := *r
+	only.Findings = slices.DeleteFunc(slices.Clone(r.Findings), weaker)
+	only.Ignored = slices.DeleteFunc(slices.Clone(r.Ignored), weaker)
+	return &only
 }
 
 // Ignore selects findings. Empty fields match everything.

@@ -16,42 +16,37 @@ import (
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
-// groups collects items with the same cause, in the order in which the causes are found.
-type groups struct {
-	causes []finding
-	items  map[string][]*item
+// groups collects the items for each rule and subject. The first finding stands for all of them.
+type groups map[string]*group
+
+type group struct {
+	finding
+	byUnit map[string][]*item
 }
 
-func (g *groups) add(it *item, f finding) {
-	key := f.rule + "\x00" + f.subject + "\x00"
-	if !f.once {
-		key += it.Origin.Unit
+func (g groups) add(it *item, f finding) {
+	key := f.rule + "\x00" + f.subject
+	if g[key] == nil {
+		g[key] = &group{f, map[string][]*item{}}
 	}
-	if g.items == nil {
-		g.items = map[string][]*item{}
+	unit := it.Origin.Unit
+	if f.once {
+		unit = ""
 	}
-	if len(g.items[key]) == 0 {
-		g.causes = append(g.causes, f)
-	}
-	g.items[key] = append(g.items[key], it)
+	g[key].byUnit[unit] = append(g[key].byUnit[unit], it)
 }
 
-func (g *groups) report(c *checker) {
-	for _, key := range slices.Sorted(maps.Keys(g.items)) {
-		rule, rest, _ := strings.Cut(key, "\x00")
-		subject, _, _ := strings.Cut(rest, "\x00")
-		for _, f := range g.causes {
-			if f.rule == rule && f.subject == subject {
-				c.reportAll(g.items[key], f)
-				break
-			}
+func (g groups) report(c *checker) {
+	for _, key := range slices.Sorted(maps.Keys(g)) {
+		for _, unit := range slices.Sorted(maps.Keys(g[key].byUnit)) {
+			c.reportAll(g[key].byUnit[unit], g[key].finding)
 		}
 	}
 }
 
 // kinds checks that the API server knows the kind and version of each object.
 func (c *checker) kinds() {
-	var all groups
+	all := groups{}
 	for _, it := range c.items {
 		if f, ok := c.kind(it); ok {
 			f.subject = cmp.Or(f.subject, it.gvk.GroupVersion().String()+" "+it.id.Kind)
@@ -150,7 +145,7 @@ func (c *checker) removed(it *item, r removal) (finding, bool) {
 	}
 	if c.release >= r.in {
 		subject := fmt.Sprintf("apiVersion %s of {}", it.gvk.GroupVersion())
-		return c.removedIn(r.in, finding{rule: "removed-api", fix: fix}, subject, "removed"), true
+		return removedIn(c.release, r.in, finding{rule: "removed-api", fix: fix}, subject, "removed"), true
 	}
 	return finding{rule: "deprecated-api", fix: fix, message: fmt.Sprintf("apiVersion %s of {} will be removed in Kubernetes %s",
 		it.gvk.GroupVersion(), r.in)}, true
@@ -158,7 +153,7 @@ func (c *checker) removed(it *item, r removal) (finding, bool) {
 
 // namespaces finds objects in namespaces that nothing creates.
 func (c *checker) namespaces() {
-	var all groups
+	all := groups{}
 	made := c.madeNamespaces()
 	for _, it := range c.items {
 		ns := it.id.Namespace

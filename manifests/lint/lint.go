@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -154,7 +155,7 @@ type finding struct {
 	missing manifests.ID
 	// by are the objects that were not rendered and could contain the missing object.
 	by []*item
-	// removal is set if a release of Kubernetes causes the problem.
+	// limit is as in Finding.
 	limit *kinds.Limit
 }
 
@@ -165,16 +166,13 @@ func (c *checker) report(it *item, f finding) { c.reportAll([]*item{it}, f) }
 // stands for the objects that do not suppress the rule.
 func (c *checker) reportAll(items []*item, f finding) {
 	f.subject, f.message = c.in.Private.Scrub(f.subject), c.in.Private.Scrub(f.message)
-	var rest, hushed []*item
+	var rest []*item
 	for _, it := range items {
 		if it.ignores(f.rule) {
-			hushed = append(hushed, it)
+			c.ignored = append(c.ignored, f.about([]*item{it}))
 		} else {
 			rest = append(rest, it)
 		}
-	}
-	for _, it := range hushed {
-		c.ignored = append(c.ignored, f.about([]*item{it}))
 	}
 	if len(rest) > 0 {
 		c.found = append(c.found, f.about(rest))
@@ -184,15 +182,9 @@ func (c *checker) reportAll(items []*item, f finding) {
 func (f finding) about(items []*item) Finding {
 	r := rule(f.rule)
 	out := Finding{
-		Rule: f.rule, Severity: f.severity, Object: items[0].id, Origin: items[0].Origin,
-		Subject: f.subject, Message: strings.ReplaceAll(f.message, "{}", sample(items)), Why: cmp.Or(f.why, r.Why), Fix: f.fix,
-		Limit: f.limit, missing: f.missing,
-	}
-	if out.Severity == "" {
-		out.Severity = r.Severity
-	}
-	if out.Fix == "" {
-		out.Fix = r.Fix
+		Rule: f.rule, Severity: cmp.Or(f.severity, r.Severity), Object: items[0].id, Origin: items[0].Origin,
+		Subject: f.subject, Message: strings.ReplaceAll(f.message, "{}", sample(items)), Why: cmp.Or(f.why, r.Why),
+		Fix: cmp.Or(f.fix, r.Fix), Limit: f.limit, missing: f.missing,
 	}
 	if len(f.by) > 0 {
 		from := "one of the charts or sources that were not rendered"
@@ -212,14 +204,11 @@ func (f finding) about(items []*item) Finding {
 
 // sample returns the name of the first object and the number of the others.
 func sample(items []*item) string {
-	switch n := len(items) - 1; n {
-	case 0:
-		return items[0].id.String()
-	case 1:
-		return items[0].id.String() + " and 1 more object"
-	default:
-		return fmt.Sprintf("%s and %d more objects", items[0].id, n)
+	first := items[0].id.String()
+	if len(items) == 1 {
+		return first
 	}
+	return first + " and " + text.Count(len(items)-1, "more object")
 }
 
 // ignores reports whether the annotation of the object suppresses a rule.

@@ -140,7 +140,7 @@ func (c *checker) references() {
 		by := c.brings(r.to.Namespace, append(c.cannotContain(r.to), needing[r.to]...)...)
 		f := finding{
 			rule:    e.rule,
-			subject: r.subject(),
+			subject: r.to.String(),
 			missing: r.to,
 			by:      likeliest(by, r.to.Name),
 			message: fmt.Sprintf("%s %s, which is missing", r.how, r.to),
@@ -188,7 +188,7 @@ func (c *checker) keys() {
 			}
 		}
 		if target != nil {
-			f := finding{rule: "missing-key", subject: r.subject() + " " + r.key,
+			f := finding{rule: "missing-key", subject: r.to.String() + " " + r.key,
 				message: fmt.Sprintf("%s key %s of %s (%s), which has no such key", r.how, r.key, target.id, target.Origin)}
 			if r.guessed {
 				f.severity = Warning

@@ -26,14 +26,11 @@ func declared(it *item) (ids []manifests.ID, unreadable []string) {
 		return nil, nil
 	}
 	for _, text := range strings.Split(value, ",") {
-		f := strings.Split(strings.TrimSpace(text), "/")
-		switch {
-		case len(f) == 3 && f[1] != "" && f[2] != "":
-			ids = append(ids, manifests.ID{Group: f[0], Kind: f[1], Name: f[2]})
-		case len(f) == 5 && f[1] == "namespaces" && f[2] != "" && f[3] != "" && f[4] != "":
-			ids = append(ids, manifests.ID{Group: f[0], Namespace: f[2], Kind: f[3], Name: f[4]})
-		default:
-			unreadable = append(unreadable, strings.TrimSpace(text))
+		text = strings.TrimSpace(text)
+		if id, err := order.ParseReference(text); err == nil {
+			ids = append(ids, id)
+		} else {
+			unreadable = append(unreadable, text)
 		}
 	}
 	return ids, unreadable

@@ -2,6 +2,7 @@ package lint
 
 import (
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -11,6 +12,7 @@ import (
 	"k8s.io/pod-security-admission/policy"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
 )
 
@@ -102,14 +104,12 @@ func (c *checker) opens(w *workload, direction string, allows func(map[string]an
 		if it.id.Namespace != w.id.Namespace {
 			continue
 		}
-		selector, ok := parseSelector(nested.Map(it.spec, "podSelector"))
+		selector, ok := manifests.ParseSelector(nested.Map(it.spec, "podSelector"))
 		if !ok || !selector.Matches(labels.Set(w.podLabel)) {
 			continue
 		}
-		for _, r := range nested.Maps(it.spec, direction) {
-			if allows(r) {
-				return true
-			}
+		if slices.ContainsFunc(nested.Maps(it.spec, direction), allows) {
+			return true
 		}
 	}
 	return false
@@ -158,7 +158,7 @@ func (c *checker) blockedBackend(it *item, ref map[string]any) {
 // restricted reports whether a policy limits incoming connections to the workload.
 func (c *checker) restricted(w *workload) bool {
 	for _, it := range c.byKind[networkPolicyKind] {
-		selector, ok := parseSelector(nested.Map(it.spec, "podSelector"))
+		selector, ok := manifests.ParseSelector(nested.Map(it.spec, "podSelector"))
 		if it.id.Namespace == w.id.Namespace && ok && restricts(it, "Ingress") && selector.Matches(labels.Set(w.podLabel)) {
 			return true
 		}
@@ -168,13 +168,5 @@ func (c *checker) restricted(w *workload) bool {
 
 func openToAll(r map[string]any) bool {
 	peers := nested.Maps(r, "from")
-	if len(peers) == 0 {
-		return true
-	}
-	for _, p := range peers {
-		if p["ipBlock"] != nil {
-			return true
-		}
-	}
-	return false
+	return len(peers) == 0 || slices.ContainsFunc(peers, func(p map[string]any) bool { return p["ipBlock"] != nil })
 }

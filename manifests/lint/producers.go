@@ -94,7 +94,7 @@ func (p *products) add(object map[string]any, namespace string, creations ...kin
 
 func (p *products) make(gk schema.GroupKind, namespace, name string) {
 	if name != "" {
-		p.made[manifests.ID{Group: gk.Group, Kind: gk.Kind, Namespace: namespace, Name: name}] = true
+		p.made[manifests.NewID(gk, namespace, name)] = true
 	}
 }
 
@@ -155,7 +155,7 @@ func grantedWrites(p *products, it *item) {
 func (w *workload) secretArguments() []string {
 	var out []string
 	for _, c := range w.containers() {
-		args := append(nested.Strings(c.raw, "command"), nested.Strings(c.raw, "args")...)
+		args := kinds.CommandLine(c.raw)
 		for i, a := range args {
 			if !strings.HasPrefix(a, "-") || !strings.Contains(a, "secret") {
 				continue

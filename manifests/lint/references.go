@@ -34,8 +34,6 @@ type reference struct {
 	declared bool
 }
 
-func (r reference) subject() string { return r.to.String() }
-
 type reader struct {
 	from *item
 	out  *[]reference
@@ -45,7 +43,7 @@ func (r reader) add(gk schema.GroupKind, namespace, name, how string, options ..
 	if name == "" || strings.ContainsAny(name, "${}") {
 		return // the name contains a variable that is not replaced yet
 	}
-	ref := reference{from: r.from, how: how, to: manifests.ID{Group: gk.Group, Kind: gk.Kind, Namespace: namespace, Name: name}}
+	ref := reference{from: r.from, how: how, to: manifests.NewID(gk, namespace, name)}
 	for _, o := range options {
 		o(&ref)
 	}
@@ -54,10 +52,6 @@ func (r reader) add(gk schema.GroupKind, namespace, name, how string, options ..
 
 func (r reader) local(gk schema.GroupKind, name, how string, options ...func(*reference)) {
 	r.add(gk, r.from.id.Namespace, name, how, options...)
-}
-
-func (r reader) global(gk schema.GroupKind, name, how string) {
-	r.add(gk, "", name, how)
 }
 
 func soft(r *reference) { r.soft = true }
@@ -155,7 +149,7 @@ func describeUse(ref workloads.Reference) string {
 
 func (r reader) storage(claim map[string]any, how string) {
 	class, _ := builtin.ClaimClass(claim)
-	r.global(storageClassKind, class, how)
+	r.add(storageClassKind, "", class, how)
 }
 
 func accountReferences(r reader) {
@@ -168,14 +162,14 @@ func accountReferences(r reader) {
 }
 
 func ingressReferences(r reader) {
-	r.global(ingressClassKind, nested.String(r.from.spec, "ingressClassName"), "its class is")
+	r.add(ingressClassKind, "", nested.String(r.from.spec, "ingressClassName"), "its class is")
 	for _, t := range nested.Maps(r.from.spec, "tls") {
 		r.local(secretKind, nested.String(t, "secretName"), "it answers TLS with", soft)
 	}
 }
 
 func gatewayReferences(r reader) {
-	r.global(gatewayClassKind, nested.String(r.from.spec, "gatewayClassName"), "its class is")
+	r.add(gatewayClassKind, "", nested.String(r.from.spec, "gatewayClassName"), "its class is")
 	for _, l := range nested.Maps(r.from.spec, "listeners") {
 		for _, c := range nested.Maps(l, "tls", "certificateRefs") {
 			if kind := cmp.Or(nested.String(c, "kind"), "Secret"); kind == "Secret" && nested.String(c, "group") == "" {
@@ -191,7 +185,7 @@ func bindingReferences(r reader) {
 	case "Role":
 		r.local(roleKind, name, "it grants")
 	case "ClusterRole":
-		r.global(clusterRoleKind, name, "it grants")
+		r.add(clusterRoleKind, "", name, "it grants")
 	}
 }
 

@@ -25,8 +25,8 @@ var releaseRules = []Rule{
 
 // removedIn completes the finding for something that a release removes. In what, {} stands for the
 // objects. A removal after the release of the new cluster is a note.
-func (c *checker) removedIn(in minor, f finding, what, how string) finding {
-	if in > c.release {
+func removedIn(release, in minor, f finding, what, how string) finding {
+	if in > release {
 		f.severity, f.why = Note, "The next release of Kubernetes makes this change."
 		f.message = fmt.Sprintf("%s will be %s in Kubernetes %s", what, how, in)
 		return f
@@ -59,7 +59,7 @@ func (c *checker) nextAPIs() {
 		if r.Detail != "" {
 			f.fix = fmt.Sprintf("Write it as %s when you upgrade.", r.Detail)
 		}
-		c.reportAll(users, c.removedIn(minor(r.In), f, "apiVersion "+r.Scope+" of {}", "removed"))
+		c.reportAll(users, removedIn(c.release, minor(r.In), f, "apiVersion "+r.Scope+" of {}", "removed"))
 	}
 }
 
@@ -119,7 +119,7 @@ func (c *checker) removedVolume(it *item, source string, caveat func() string) {
 			in = minor(lock.In)
 		}
 	}
-	c.report(it, c.removedIn(in, f, "volume type "+source+" of {}", how))
+	c.report(it, removedIn(c.release, in, f, "volume type "+source+" of {}", how))
 }
 
 func (c *checker) removedAnnotation(w *workload, name string) {
@@ -129,7 +129,7 @@ func (c *checker) removedAnnotation(w *workload, name string) {
 			continue
 		}
 		f := finding{rule: "removed-field", severity: Note, subject: r.Name, fix: "Set " + r.Detail + " instead."}
-		c.report(w.item, c.removedIn(minor(r.In), f, "annotation "+strings.TrimSuffix(r.Name, "/")+" of {}", "disabled"))
+		c.report(w.item, removedIn(c.release, minor(r.In), f, "annotation "+strings.TrimSuffix(r.Name, "/")+" of {}", "disabled"))
 	}
 }
 

@@ -108,7 +108,7 @@ func (it *item) runsJobsLater() bool {
 }
 
 func (c *checker) retiredAddresses(it *item) {
-	if it.Rules != nil && it.Rules.Write == manifests.WriteNever {
+	if it.NeverWritten() {
 		return
 	}
 	caveat := ""
@@ -177,7 +177,7 @@ func (c *checker) operatorAPIs() {
 	if c.in.Now.IsZero() {
 		return
 	}
-	var all groups
+	all := groups{}
 	for i, it := range c.withCluster() {
 		_, defined := c.definitions[it.id.GroupKind()]
 		if applied := i < len(c.items); applied && defined {

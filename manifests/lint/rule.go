@@ -1,6 +1,9 @@
 package lint
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Rule is a lint rule.
 type Rule struct {
@@ -17,20 +20,11 @@ type Rule struct {
 
 // Rules returns all rules, sorted by ID.
 func Rules() []Rule {
-	var all []Rule
-	groups := [][]Rule{
+	all := slices.Concat(
 		kindRules, releaseRules, sourceRules, referenceRules, orderRules, backendRules, olmRules,
 		admissionRules, keyRules, expiryRules, noteRules, pitfallRules, coverageRules, againRules,
-	}
-	for _, group := range groups {
-		all = append(all, group...)
-	}
-	slices.SortFunc(all, func(a, b Rule) int {
-		if a.ID < b.ID {
-			return -1
-		}
-		return 1
-	})
+	)
+	slices.SortFunc(all, func(a, b Rule) int { return strings.Compare(a.ID, b.ID) })
 	return all
 }
 

@@ -58,7 +58,7 @@ func (c *checker) units() map[string]manifests.Unit {
 
 // besideRelease reports custom resources whose CRD comes from a unit that their own Kustomization declares.
 func (c *checker) besideRelease() {
-	var all groups
+	all := groups{}
 	units := c.units()
 	for _, it := range c.items {
 		crd, defined := c.definitions[it.id.GroupKind()]

@@ -143,7 +143,7 @@ func (c *checker) unseal(sealed []*item, keys *sealingKeys) {
 		case err == nil:
 		case errors.Is(err, sealedsecrets.ErrLimit):
 			untried = append(untried, it)
-		case it.dispensable() != "" || it.Rules != nil && it.Rules.Write == manifests.WriteNever:
+		case it.dispensable() != "" || it.NeverWritten():
 			spare = append(spare, it)
 		default:
 			needed = append(needed, it)

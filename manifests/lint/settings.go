@@ -25,19 +25,19 @@ type Setting struct {
 // settings finds flags and values that keep a component from starting.
 func (c *checker) settings() {
 	for _, s := range c.in.Settings {
-		at := &checker{state: c.state, in: c.in, release: c.release}
+		release := c.release
 		if own, err := parseRelease(s.Release); s.Release != "" && err == nil {
-			at.release = own
+			release = own
 		}
 		it := &item{Object: s.Object, id: s.Object.ID(), annotations: s.Object.GetAnnotations()}
-		for _, r := range s.refused(at.release) {
-			if minor(r.In) > at.release+1 || r.Kind == removals.Locked && c.emulates(s) {
+		for _, r := range s.refused(release) {
+			if minor(r.In) > release+1 || r.Kind == removals.Locked && c.emulates(s) {
 				continue
 			}
 			what, how, fix := describeSetting(r)
 			what += " of " + s.Component
 			f := finding{rule: "removed-setting", subject: what, fix: fix}.withCaveat(s.Caveat)
-			c.report(it, at.removedIn(minor(r.In), f, what, how))
+			c.report(it, removedIn(release, minor(r.In), f, what, how))
 		}
 	}
 }

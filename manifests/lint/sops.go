@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
 )
@@ -47,7 +46,7 @@ func (c *checker) decryption() {
 
 // decrypted reports whether a run decrypts the object before it applies it.
 func (it *item) decrypted() bool {
-	return render.Sealed(it.raw) && sops.Encrypted(it.Unstructured) && (it.Rules == nil || it.Rules.Write != manifests.WriteNever)
+	return render.Sealed(it.raw) && sops.Encrypted(it.Unstructured) && !it.NeverWritten()
 }
 
 // sopsKeys returns the valid keys in the bootstrap Secrets.

@@ -36,7 +36,7 @@ func (it *item) text(p kinds.Path) string { return cmp.Or(p.Strings(it.raw)...) 
 
 // in returns the ID of an object in the same namespace.
 func (it *item) in(gk schema.GroupKind, name string) manifests.ID {
-	return manifests.ID{Group: gk.Group, Kind: gk.Kind, Namespace: it.id.Namespace, Name: name}
+	return manifests.NewID(gk, it.id.Namespace, name)
 }
 
 // definition describes a kind that an object of the repository defines.
@@ -116,7 +116,7 @@ func index(in Input) *state {
 		if o.Unstructured == nil || o.GetKind() == "" || o.GetName() == "" {
 			continue // rendering reports these objects
 		}
-		if o.Rules != nil && o.Rules.Write == manifests.WriteNever && o.Rules.Hook != nil {
+		if o.NeverWritten() && o.Rules.Hook != nil {
 			continue // a new cluster has neither this hook nor what it creates
 		}
 		s.items = append(s.items, &item{
@@ -177,7 +177,7 @@ func (s *state) define(it *item) {
 
 // find returns an object, or nil if it does not exist.
 func (s *state) find(gk schema.GroupKind, namespace, name string) *item {
-	return s.byID[manifests.ID{Group: gk.Group, Kind: gk.Kind, Namespace: namespace, Name: name}]
+	return s.byID[manifests.NewID(gk, namespace, name)]
 }
 
 // target returns the object that a reference points to, or nil. kustomize can add a namespace

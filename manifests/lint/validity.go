@@ -8,14 +8,15 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/memo"
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/packed"
 )
 
 // keyed is a list that is merged by keys. Each entry must have a unique key.
 type keyed struct {
-	path []string
-	keys []string
+	field string
+	keys  []string
 	// refused is true if the API server always rejects duplicates. Otherwise, only server-side
 	// apply does.
 	refused bool
@@ -23,18 +24,18 @@ type keyed struct {
 
 var (
 	podLists = []keyed{
-		{[]string{"volumes"}, []string{"name"}, true},
-		{[]string{"imagePullSecrets"}, []string{"name"}, false},
-		{[]string{"topologySpreadConstraints"}, []string{"topologyKey", "whenUnsatisfiable"}, true},
-		{[]string{"hostAliases"}, []string{"ip"}, false},
+		{"volumes", []string{"name"}, true},
+		{"imagePullSecrets", []string{"name"}, false},
+		{"topologySpreadConstraints", []string{"topologyKey", "whenUnsatisfiable"}, true},
+		{"hostAliases", []string{"ip"}, false},
 	}
 	containerLists = []keyed{
-		{[]string{"env"}, []string{"name"}, false},
-		{[]string{"ports"}, []string{"containerPort", "protocol"}, false},
-		{[]string{"volumeMounts"}, []string{"mountPath"}, true},
-		{[]string{"volumeDevices"}, []string{"devicePath"}, true},
+		{"env", []string{"name"}, false},
+		{"ports", []string{"containerPort", "protocol"}, false},
+		{"volumeMounts", []string{"mountPath"}, true},
+		{"volumeDevices", []string{"devicePath"}, true},
 	}
-	servicePorts = keyed{[]string{"ports"}, []string{"port", "protocol"}, true}
+	servicePorts = keyed{"ports", []string{"port", "protocol"}, true}
 )
 
 // listKeys finds duplicate entries.
@@ -53,7 +54,7 @@ func (c *checker) listKeys() {
 				c.repeated(w.item, x.raw, k, x.name)
 			}
 		}
-		c.repeated(w.item, names, keyed{[]string{"containers"}, []string{"name"}, true}, "its pods")
+		c.repeated(w.item, names, keyed{"containers", []string{"name"}, true}, "its pods")
 	}
 	for _, it := range c.byKind[serviceKind] {
 		c.repeated(it, it.spec, servicePorts, "it")
@@ -62,7 +63,7 @@ func (c *checker) listKeys() {
 
 func (c *checker) repeated(it *item, of map[string]any, k keyed, who string) {
 	seen := map[string]bool{}
-	for _, e := range nested.Maps(of, k.path...) {
+	for _, e := range nested.Maps(of, k.field) {
 		key := ""
 		for _, name := range k.keys {
 			value := e[name]
@@ -76,8 +77,8 @@ func (c *checker) repeated(it *item, of map[string]any, k keyed, who string) {
 			seen[key] = true
 			continue
 		}
-		f := finding{rule: "duplicate-list-key", subject: who + " " + k.path[0] + " " + key,
-			message: fmt.Sprintf("%s of %s has %s twice in %s", who, it.id, key, k.path[0])}
+		f := finding{rule: "duplicate-list-key", subject: who + " " + k.field + " " + key,
+			message: fmt.Sprintf("%s of %s has %s twice in %s", who, it.id, key, k.field)}
 		if !k.refused {
 			f.severity = Warning
 		}
@@ -92,7 +93,7 @@ func (c *checker) selectors() {
 			continue
 		}
 		raw := nested.Map(w.spec, "selector")
-		selector, ok := parseSelector(raw)
+		selector, ok := manifests.ParseSelector(raw)
 		if len(raw) == 0 || ok && !selector.Matches(labels.Set(w.podLabel)) {
 			c.report(w.item, finding{
 				rule:    "selector-mismatch",

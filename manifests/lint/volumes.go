@@ -3,9 +3,7 @@ package lint
 import (
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -81,11 +79,10 @@ func fits(pv *item, claim map[string]any, namespace, name string) bool {
 	if reserved := pv.text("spec.claimRef.name"); reserved != "" {
 		return reserved == name && pv.text("spec.claimRef.namespace") == namespace
 	}
-	var wanted metav1.LabelSelector
-	if runtime.DefaultUnstructuredConverter.FromUnstructured(nested.Map(claim, "spec", "selector"), &wanted) != nil {
+	selector, ok := manifests.ParseSelector(nested.Map(claim, "spec", "selector"))
+	if !ok {
 		return true // the API server reports it
 	}
-	selector, err := metav1.LabelSelectorAsSelector(&wanted)
 	class, given := builtin.ClaimClass(claim)
-	return err != nil || selector.Matches(labels.Set(pv.labels)) && (!given || class == pv.text("spec.storageClassName"))
+	return selector.Matches(labels.Set(pv.labels)) && (!given || class == pv.text("spec.storageClassName"))
 }

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
 
@@ -77,7 +78,7 @@ func (c *checker) patched(it *item) bool {
 func (c *checker) inArguments(name string) bool {
 	for _, w := range c.workloads {
 		for _, x := range w.containers() {
-			for _, a := range append(nested.Strings(x.raw, "command"), nested.Strings(x.raw, "args")...) {
+			for _, a := range kinds.CommandLine(x.raw) {
 				if strings.Contains(a, name) {
 					return true
 				}
@@ -134,6 +135,6 @@ func selects(w map[string]any, key string, of labels.Set) bool {
 	if len(raw) == 0 {
 		return true
 	}
-	selector, ok := parseSelector(raw)
+	selector, ok := manifests.ParseSelector(raw)
 	return ok && selector.Matches(of)
 }

@@ -60,9 +60,6 @@ func (w *workload) containers() []container {
 	return out
 }
 
-// lasting reports whether the workload runs permanently. Jobs and CronJobs do not.
-func (w *workload) lasting() bool { return w.id.Group != "batch" }
-
 // replicas returns the minimum number of pods. It is 1 for a DaemonSet, because the number of
 // nodes is unknown.
 func (s *state) replicas(w *workload) int64 {
@@ -75,26 +72,16 @@ func (s *state) replicas(w *workload) int64 {
 	return nested.Int(w.spec, 1, "replicas")
 }
 
-// matching returns the workloads in a namespace whose pods match a selector.
-func (s *state) matching(namespace string, selector labels.Selector) []*workload {
-	var out []*workload
-	for _, w := range s.inNamespace[namespace] {
-		if selector.Matches(labels.Set(w.podLabel)) {
-			out = append(out, w)
-		}
-	}
-	return out
-}
-
-// behind returns the permanent workloads behind a Service.
+// behind returns the workloads behind a Service, without Jobs and CronJobs.
 func (s *state) behind(service *item) []*workload {
 	required := labels.Set(nested.StringMap(service.spec, "selector"))
 	if len(required) == 0 {
 		return nil
 	}
 	var out []*workload
-	for _, w := range s.matching(service.id.Namespace, required.AsSelectorPreValidated()) {
-		if w.lasting() {
+	selector := required.AsSelectorPreValidated()
+	for _, w := range s.inNamespace[service.id.Namespace] {
+		if w.id.Group != "batch" && selector.Matches(labels.Set(w.podLabel)) {
 			out = append(out, w)
 		}
 	}
@@ -140,23 +127,11 @@ func (s *state) podMaker(namespace string) *item {
 	return nil
 }
 
-func set(names ...string) map[string]bool {
-	m := make(map[string]bool, len(names))
-	for _, n := range names {
-		m[n] = true
-	}
-	return m
-}
-
 // builtinGroup reports whether an API group is part of Kubernetes.
 func builtinGroup(group string) bool {
 	if !strings.Contains(group, ".") {
 		return true
 	}
-	for _, own := range []string{"gateway.networking.k8s.io", "snapshot.storage.k8s.io"} {
-		if group == own {
-			return false
-		}
-	}
+	// Add-ons have longer names, such as gateway.networking.k8s.io.
 	return strings.HasSuffix(group, ".k8s.io") && strings.Count(group, ".") == 2
 }

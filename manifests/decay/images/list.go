@@ -51,7 +51,7 @@ func List(in Input) []Use { return valuesOf(in).uses(in.Objects) }
 
 func (v values) uses(objects []manifests.Object) (all []Use) {
 	for _, o := range objects {
-		if o.Unstructured == nil || o.Rules != nil && o.Rules.Write == manifests.WriteNever {
+		if o.Unstructured == nil || o.NeverWritten() {
 			continue
 		}
 		_, plain := workload.Path(o.GroupVersionKind().GroupKind())
