@@ -2,6 +2,7 @@ package assets
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -51,22 +52,20 @@ func findGo(o Options) (*goCommand, error) {
 	return &goCommand{path: path, clock: o.Clock, progress: o.Progress}, nil
 }
 
-// environment returns the user's environment without variables that would change pinned versions or
-// the target platform. cgo is off, as for Refloat itself, so that the builds share compiled
-// packages in the cache. GOGC=200 makes the build about 10 % faster.
-func (g *goCommand) environment() []string {
-	environment := append(os.Environ(), "GOFLAGS=", "GOWORK=off", "GO111MODULE=on", "GOEXPERIMENT=", "CGO_ENABLED=0",
-		"GOOS="+runtime.GOOS, "GOARCH="+runtime.GOARCH)
-	if os.Getenv("GOGC") == "" {
-		environment = append(environment, "GOGC=200")
-	}
-	return environment
+// command returns a Go command with the user's environment, except for variables that would change
+// pinned versions or the target platform. cgo is off, as for Refloat itself, so that the builds share
+// compiled packages in the cache. GOGC=200 makes the build about 10 % faster.
+func (g *goCommand) command(ctx context.Context, dir string, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, g.path, args...)
+	cmd.Dir = dir
+	cmd.Env = append(os.Environ(), "GOFLAGS=", "GOWORK=off", "GO111MODULE=on", "GOEXPERIMENT=", "CGO_ENABLED=0",
+		"GOOS="+runtime.GOOS, "GOARCH="+runtime.GOARCH, "GOGC="+cmp.Or(os.Getenv("GOGC"), "200"))
+	return cmd
 }
 
 // toolchain describes all inputs of the build besides the recipe.
 func (g *goCommand) toolchain(ctx context.Context, dir string) (string, error) {
-	cmd := exec.CommandContext(ctx, g.path, "env", "-json", "GOVERSION", "GOOS", "GOARCH", "CGO_ENABLED", "GOAMD64", "GOARM64")
-	cmd.Dir, cmd.Env = dir, g.environment()
+	cmd := g.command(ctx, dir, "env", "-json", "GOVERSION", "GOOS", "GOARCH", "CGO_ENABLED", "GOAMD64", "GOARM64")
 	out, err := cmd.Output()
 	if err != nil {
 		return "", fmt.Errorf("ask %s for its version: %w", g.path, err)
@@ -84,18 +83,20 @@ func (g *goCommand) toolchain(ctx context.Context, dir string) (string, error) {
 
 // build compiles the recipe in dir into output. dir contains the files of the recipe.
 func (g *goCommand) build(ctx context.Context, r recipe, dir, output string) error {
-	if err := g.applyEdits(ctx, r, dir); err != nil {
-		return err
+	for _, e := range r.edits {
+		if err := g.apply(ctx, e, dir); err != nil {
+			return fmt.Errorf("edit %s of %s for %s: %w", e.file, e.module, r.name, err)
+		}
 	}
 	if r.sharesPackages() {
 		g.compiling.Lock() // the build that has it ends with the same context
 		defer g.compiling.Unlock()
 	}
 	// The compiler flags are those of the Makefile, so that both share the cache.
-	cmd := exec.CommandContext(ctx, g.path, "build", "-mod=readonly", "-trimpath", "-gcflags=all=-dwarf=false", "-v",
+	cmd := g.command(ctx, dir, "build", "-mod=readonly", "-trimpath", "-gcflags=all=-dwarf=false", "-v",
 		"-ldflags", r.ldflags(), "-o", output, r.target)
 	// An interrupted Go command leaves its temporary files, so they go where the caller removes them.
-	cmd.Dir, cmd.Env = dir, append(g.environment(), "GOTMPDIR="+filepath.Dir(dir))
+	cmd.Env = append(cmd.Env, "GOTMPDIR="+filepath.Dir(dir))
 	cmd.WaitDelay = stopDelay
 	inGroup(cmd)
 	stderr, err := cmd.StderrPipe()

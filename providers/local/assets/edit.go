@@ -6,7 +6,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 )
@@ -45,22 +44,16 @@ var loopbackClusters = []edit{
 
 const inMemoryServer = "infrastructure/inmemory/pkg/server/mux.go"
 
-// applyEdits copies the modules to edit below dir, edits the copies, and replaces the modules with
-// them.
-func (g *goCommand) applyEdits(ctx context.Context, r recipe, dir string) error {
-	for _, e := range r.edits {
-		if err := g.apply(ctx, e, dir); err != nil {
-			return fmt.Errorf("edit %s of %s for %s: %w", e.file, e.module, r.name, err)
-		}
-	}
-	return nil
-}
-
+// apply copies a module below dir, edits the copy, and replaces the module with it.
 func (g *goCommand) apply(ctx context.Context, e edit, dir string) error {
-	original, err := g.moduleDir(ctx, e.module, dir)
-	if err != nil {
+	if err := g.run(ctx, dir, "mod", "download", e.module); err != nil {
 		return err
 	}
+	out, err := g.command(ctx, dir, "list", "-mod=readonly", "-m", "-f", "{{.Dir}}", e.module).Output()
+	if err != nil {
+		return fmt.Errorf("find the sources: %w", err)
+	}
+	original := strings.TrimSpace(string(out))
 	name := filepath.Base(e.module)
 	replacement := filepath.Join(dir, name)
 	if _, err := os.Stat(replacement); err != nil { // an earlier edit may have copied it
@@ -86,22 +79,8 @@ func (g *goCommand) apply(ctx context.Context, e edit, dir string) error {
 	return g.run(ctx, dir, "mod", "edit", "-replace="+e.module+"=./"+name)
 }
 
-func (g *goCommand) moduleDir(ctx context.Context, module, dir string) (string, error) {
-	if err := g.run(ctx, dir, "mod", "download", module); err != nil {
-		return "", err
-	}
-	cmd := exec.CommandContext(ctx, g.path, "list", "-mod=readonly", "-m", "-f", "{{.Dir}}", module)
-	cmd.Dir, cmd.Env = dir, g.environment()
-	out, err := cmd.Output()
-	if err != nil {
-		return "", fmt.Errorf("find the sources: %w", err)
-	}
-	return strings.TrimSpace(string(out)), nil
-}
-
 func (g *goCommand) run(ctx context.Context, dir string, args ...string) error {
-	cmd := exec.CommandContext(ctx, g.path, args...)
-	cmd.Dir, cmd.Env = dir, g.environment()
+	cmd := g.command(ctx, dir, args...)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("go %s: %w", strings.Join(args, " "), cmp.Or(ctx.Err(), goError(err, string(out))))
 	}
