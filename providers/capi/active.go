@@ -4,8 +4,6 @@ import (
 	"context"
 	"strconv"
 
-	"k8s.io/apimachinery/pkg/types"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -16,12 +14,9 @@ func (c *Clusters) MarkActive(ctx context.Context, inc Incarnation, epoch int64,
 	if c.Destroyer == nil {
 		return errNoDestroyer(inc)
 	}
-	cluster := &clusterv1.Cluster{}
-	if err := c.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: inc.Name}, cluster); err != nil {
-		return ifGone(err, inc, "read")
-	}
-	if cluster.UID != inc.UID {
-		return &IdentityChangedError{Object: "Cluster " + inc.String(), Want: inc.UID, Got: cluster.UID}
+	cluster, err := c.getCluster(ctx, inc)
+	if err != nil {
+		return err
 	}
 	found, err := strconv.ParseInt(cluster.Annotations[AnnotationActiveEpoch], 10, 64)
 	if err == nil && found > epoch || err == nil && found == epoch && cluster.Annotations[AnnotationActive] == strconv.FormatBool(serves) {

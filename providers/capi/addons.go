@@ -20,6 +20,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 const resourceSetKind = "ClusterResourceSet"
@@ -42,22 +44,18 @@ func (c *Clusters) AddOns(ctx context.Context, inc Incarnation, m *Manifests) (o
 		return u.Object
 	}
 	// From 1.14.3, Cluster API labels each Cluster with its name. Only the live one shows whether it does.
-	live := &metav1.PartialObjectMetadata{}
-	live.SetGroupVersionKind(servedVersion(c.Client.RESTMapper()).WithKind("Cluster"))
+	live := ClusterMetadata(c.Client.RESTMapper())
 	clusterKey := client.ObjectKey{Namespace: inc.Namespace, Name: inc.Name}
 	if err := c.Reader.Get(ctx, clusterKey, live); client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
 		return nil, fmt.Errorf("read Cluster %s/%s: %w", inc.Namespace, inc.Name, err)
 	}
 	named := live.Labels[clusterv1.ClusterNameLabel] == inc.Name
 	version := "addons." + servedVersion(c.Client.RESTMapper()).String()
-	bindings, _, _ := unstructured.NestedSlice(read(version, resourceSetKind+"Binding", inc.Name), "spec", "bindings")
-	for _, each := range bindings {
-		binding, _ := each.(map[string]any)
+	for _, binding := range nested.Maps(read(version, resourceSetKind+"Binding", inc.Name), "spec", "bindings") {
 		for _, ref := range m.resourcesOf(read(version, resourceSetKind, text(binding["clusterResourceSetName"])), named) {
 			resource := read("v1", ref.Kind, ref.Name)
 			for _, field := range []string{"data", "stringData"} {
-				data, _ := resource[field].(map[string]any)
-				for _, content := range data {
+				for _, content := range nested.Map(resource, field) {
 					objects = append(objects, objectsIn(text(content), ref.Kind == "Secret" && field == "data")...)
 				}
 			}
@@ -98,15 +96,15 @@ type AddOnFile struct {
 func AddOnFiles(sources []Source) (files []AddOnFile) {
 	for _, src := range sources {
 		kind, name := src.Object.GetKind(), src.Object.GetName()
-		refers := func(ref any) bool { r, _ := ref.(map[string]any); return r["kind"] == kind && r["name"] == name }
+		refers := func(ref map[string]any) bool { return ref["kind"] == kind && ref["name"] == name }
 		if !slices.ContainsFunc(sources, func(set Source) bool {
-			refs, _, _ := unstructured.NestedSlice(set.Object.Object, "spec", "resources")
+			refs := nested.Maps(set.Object.Object, "spec", "resources")
 			return set.Object.GetKind() == resourceSetKind && slices.ContainsFunc(refs, refers)
 		}) {
 			continue
 		}
 		for _, field := range []string{"data", "stringData"} {
-			data, _ := src.Object.Object[field].(map[string]any)
+			data := nested.Map(src.Object.Object, field)
 			for _, key := range slices.Sorted(maps.Keys(data)) {
 				files = append(files, AddOnFile{src, objectsIn(text(data[key]), kind == "Secret" && field == "data"), field, key})
 			}

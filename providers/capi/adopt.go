@@ -3,7 +3,6 @@ package capi
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -80,11 +79,9 @@ func adoptable(ctx context.Context, src Source, live *metav1.PartialObjectMetada
 	case appliedByAnother(live, obs):
 		return inUse(src, obs.Name, owners.Of(live).String()+" applies it")
 	case owners.Protected(live) && src.Object.GetAnnotations()[AnnotationShared] != "false":
-		return &RefusedError{
-			Reason: v1alpha1.ReasonObjectInUse,
-			Message: fmt.Sprintf(`%s (%s) is protected from pruning. To keep it, %s; to delete it with the Cluster, use "false"`,
-				describe(live), src.From, markShared),
-		}
+		return refusedf(v1alpha1.ReasonObjectInUse,
+			`%s (%s) is protected from pruning. To keep it, %s; to delete it with the Cluster, use "false"`,
+			describe(live), src.From, markShared)
 	}
 	return nil
 }
@@ -101,11 +98,8 @@ func (m *Manifests) indexOf(kind, name string) int {
 }
 
 func inUse(src Source, cluster, because string) error {
-	return &RefusedError{
-		Reason: v1alpha1.ReasonObjectInUse,
-		Message: fmt.Sprintf("%s (%s) would be deleted with Cluster %s, but %s; %s",
-			describe(src.Object), src.From, cluster, because, markShared),
-	}
+	return refusedf(v1alpha1.ReasonObjectInUse, "%s (%s) would be deleted with Cluster %s, but %s; %s",
+		describe(src.Object), src.From, cluster, because, markShared)
 }
 
 // comesWith reports whether the permission to delete a Cluster includes an object of its cluster

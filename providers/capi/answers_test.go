@@ -20,7 +20,7 @@ func (size longAnswer) RoundTrip(*http.Request) (*http.Response, error) {
 func (longAnswer) Read(p []byte) (int, error) { return len(p), nil }
 
 func TestAnswersAreLimited(t *testing.T) {
-	config, err := restConfig([]byte(`{apiVersion: v1, kind: Config, current-context: a, contexts: [{name: a, context: {cluster: a, user: a}}],
+	config, err := ParseKubeconfig([]byte(`{apiVersion: v1, kind: Config, current-context: a, contexts: [{name: a, context: {cluster: a, user: a}}],
   clusters: [{name: a, cluster: {server: "https://dev.example.com"}}], users: [{name: a, user: {token: a}}]}`))
 	if err != nil {
 		t.Fatal(err)

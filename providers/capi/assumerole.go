@@ -57,14 +57,12 @@ func (c *Clusters) AssumeRole(ctx context.Context, admin *rest.Config, role Role
 func (c *Clusters) AssumeRoleWith(ctx context.Context, admin *rest.Config, role Role, more ...rbacv1.PolicyRule) (*rest.Config, error) {
 	rights, ok := roles[role]
 	if !ok {
-		return nil, &RefusedError{Reason: v1alpha1.ReasonUnknownRole, Message: fmt.Sprintf("unknown role %q", role)}
+		return nil, refusedf(v1alpha1.ReasonUnknownRole, "unknown role %q", role)
 	}
 	rights = rights.with(more)
-	bounded := rest.CopyConfig(admin)
-	bounded.Timeout = probeTimeout
-	access, err := kubernetes.NewForConfig(bounded)
+	access, err := probeClient(admin)
 	if err != nil {
-		return nil, &NotReadyError{Reason: v1alpha1.ReasonBadCredentials, Message: "the kubeconfig has invalid credentials"}
+		return nil, err
 	}
 	l := &tokenIssuer{access: access, role: role, rights: rights, life: tokenLife, now: c.Clock.Now}
 	made, err := l.ensure(ctx)
@@ -96,10 +94,8 @@ func (l *tokenIssuer) failed(admin *rest.Config, verb string, err error) error {
 	if wrong := unproven(err); wrong != nil {
 		return wrong
 	}
-	return &NotReadyError{
-		Reason:  v1alpha1.ReasonNoAccess,
-		Message: fmt.Sprintf("cannot %s the service account kube-system/%s at %s: %s", verb, l.role, admin.Host, oneLine(err.Error())),
-	}
+	return notReadyf(v1alpha1.ReasonNoAccess,
+		"cannot %s the service account kube-system/%s at %s: %s", verb, l.role, admin.Host, oneLine(err.Error()))
 }
 
 // ensure creates the account with the rights of this version of Refloat, if needed. The account is

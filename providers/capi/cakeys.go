@@ -69,17 +69,13 @@ func (c *Clusters) caKeys(ctx context.Context, inc Incarnation, wanted func(*cor
 		needs := needed(p.purpose, etcdElsewhere)
 		switch {
 		case held == nil || !complete(held.Data, needs):
-			return nil, &RefusedError{
-				Reason: v1alpha1.ReasonCAKeysUnknown,
-				Message: fmt.Sprintf("cannot keep the CA keys of Cluster %s: Secret %s/%s is missing, or has no %s. "+
+			return nil, refusedf(v1alpha1.ReasonCAKeysUnknown,
+				"cannot keep the CA keys of Cluster %s: Secret %s/%s is missing, or has no %s. "+
 					"Fix the Secret, or set spec.cluster.ca of the plan to Rotate",
-					inc, inc.Namespace, secret.Name(inc.Name, p.purpose), strings.Join(needs, " and ")),
-			}
+				inc, inc.Namespace, secret.Name(inc.Name, p.purpose), strings.Join(needs, " and "))
 		case sizeOf(held.Data) > maxIdentity:
-			return nil, &RefusedError{
-				Reason:  v1alpha1.ReasonCAKeysUnknown,
-				Message: fmt.Sprintf("Secret %s/%s has more than %d KiB, the maximum for CA keys", held.Namespace, held.Name, maxIdentity>>10),
-			}
+			return nil, refusedf(v1alpha1.ReasonCAKeysUnknown,
+				"Secret %s/%s has more than %d KiB, the maximum for CA keys", held.Namespace, held.Name, maxIdentity>>10)
 		case wanted(held):
 			found[string(p.purpose)] = held.Data
 		}
@@ -190,10 +186,8 @@ func (l *lineage) stays(ctx context.Context, live *corev1.Secret) (stays bool, e
 }
 
 func conflict(s *corev1.Secret) error {
-	return &RefusedError{
-		Reason:  v1alpha1.ReasonCAKeysConflict,
-		Message: fmt.Sprintf("Secret %s/%s exists with other keys than the kept ones; delete it", s.Namespace, s.Name),
-	}
+	return refusedf(v1alpha1.ReasonCAKeysConflict,
+		"Secret %s/%s exists with other keys than the kept ones; delete it", s.Namespace, s.Name)
 }
 
 // WithCAKeys returns the manifests with the Secrets of the CA keys. They are created before the
@@ -230,10 +224,7 @@ func standsFor(live *corev1.Secret, part map[string][]byte, stamp Stamp) (mine b
 	case live == nil:
 		return false, nil
 	case live.DeletionTimestamp != nil:
-		return false, &NotReadyError{
-			Reason:  v1alpha1.ReasonStillDeleting,
-			Message: fmt.Sprintf("Secret %s/%s is being deleted", live.Namespace, live.Name),
-		}
+		return false, notReadyf(v1alpha1.ReasonStillDeleting, "Secret %s/%s is being deleted", live.Namespace, live.Name)
 	case !maps.EqualFunc(live.Data, part, bytes.Equal):
 		return false, conflict(live)
 	}

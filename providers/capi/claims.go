@@ -14,9 +14,10 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // claimType is what the value of a field stands for.
@@ -90,27 +91,26 @@ func claimsOf(sources []Source, own string) (all []claim) {
 
 func claimsIn(src Source) (all []claim) {
 	u := src.Object
-	find("", u.Object, func(where, _ string, value any) (string, string) {
-		if number, ok := value.(int64); ok {
-			value = strconv.FormatInt(number, 10)
+	for n := range walk("", u.Object) {
+		written := text(n.value)
+		if number, ok := n.value.(int64); ok {
+			written = strconv.FormatInt(number, 10)
 		}
-		written := text(value)
-		all = append(all, virtualIPs(src, where, written)...)
-		if written == "" || !strings.HasPrefix(where, "spec.") || strings.Contains(written, "{{") {
-			return "", ""
+		all = append(all, virtualIPs(src, n.path, written)...)
+		if written == "" || !strings.HasPrefix(n.path, "spec.") || strings.Contains(written, "{{") {
+			continue
 		}
-		path := "." + plain.Replace(index.ReplaceAllString(where, ""))
+		path := "." + plain.Replace(index.ReplaceAllString(n.path, ""))
 		for _, f := range known.claims {
 			if !strings.HasSuffix(path, "."+f.path) || !strings.HasPrefix(u.GetKind(), f.kind) {
 				continue
 			}
-			scope, _, _ := unstructured.NestedString(u.Object, strings.Split("spec."+f.within, ".")...)
+			scope := nested.String(u.Object, strings.Split("spec."+f.within, ".")...)
 			if f.within == "" || scope != "" && cmp.Or(f.only, scope) == scope {
-				all = append(all, claim{is: f.is, src: src, where: where, value: written, scope: scope})
+				all = append(all, claim{is: f.is, src: src, where: n.path, value: written, scope: scope})
 			}
 		}
-		return "", ""
-	})
+	}
 	return all
 }
 
@@ -218,11 +218,11 @@ func (c *Clusters) Unclaimed(ctx context.Context, m *Manifests) error {
 	if len(ours) == 0 {
 		return nil
 	}
-	live, err := c.liveClaims(ctx, m.Namespace, m.live)
+	live, err := c.liveObjects(ctx, m.Namespace, m.live)
 	if err != nil {
 		return err
 	}
-	taken := overlap(ours, live, "the live cluster")
+	taken := overlap(ours, claimsOf(live, ""), "the live cluster")
 	check := func(other *clusterv1.Cluster) {
 		others := []claim{{is: endpoint, value: other.Spec.ControlPlaneEndpoint.Host}}
 		taken = cmp.Or(taken, overlap(ours, others, "Cluster "+client.ObjectKeyFromObject(other).String()))
@@ -236,20 +236,13 @@ func (c *Clusters) Unclaimed(ctx context.Context, m *Manifests) error {
 	return taken
 }
 
-// liveClaims returns the claims of the objects that exist for manifests.
-func (c *Clusters) liveClaims(ctx context.Context, namespace string, manifests []Source) ([]claim, error) {
-	found, err := c.liveObjects(ctx, namespace, manifests)
-	return claimsOf(found, ""), err
-}
-
 // liveObjects returns the objects of Cluster API that exist for manifests. One that does not exist has only its kind.
 func (c *Clusters) liveObjects(ctx context.Context, namespace string, manifests []Source) (found []Source, _ error) {
 	for _, src := range manifests {
 		if !inClusterAPI(src.Object.GroupVersionKind().Group) {
 			continue
 		}
-		live := &unstructured.Unstructured{}
-		live.SetGroupVersionKind(src.Object.GroupVersionKind())
+		live := newUnstructured(src.Object.GroupVersionKind())
 		err := c.Reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: src.Object.GetName()}, live)
 		unread := apierrors.IsNotFound(err) || meta.IsNoMatchError(err) || apierrors.IsForbidden(err) && isShared(src.Object)
 		if err != nil && !unread {
@@ -266,8 +259,8 @@ func (c *Clusters) datastoreStays(ctx context.Context, m *Manifests) error {
 		if store.is != datastore {
 			continue
 		}
-		live, err := c.liveClaims(ctx, m.Namespace, []Source{store.src})
-		if err != nil || slices.ContainsFunc(live, store.overlaps) {
+		live, err := c.liveObjects(ctx, m.Namespace, []Source{store.src})
+		if err != nil || slices.ContainsFunc(claimsOf(live, ""), store.overlaps) {
 			return cmp.Or(err, fault(store.src, "%s names a database that outlives the cluster, so a new cluster would not be empty; "+
 				"name another one", store.where))
 		}

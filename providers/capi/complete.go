@@ -13,6 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // complete returns an InputError if the manifests refer to an object that is not among them and is
@@ -37,8 +39,7 @@ func (c *Clusters) remains(ctx context.Context, namespace string, src Source, ke
 	if err != nil {
 		return fmt.Errorf("look up %s: %w", key.GroupKind, err)
 	}
-	live := &metav1.PartialObjectMetadata{}
-	live.SetGroupVersionKind(mapping.GroupVersionKind)
+	live := newMetadata(mapping.GroupVersionKind)
 	err = c.Reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: key.Name}, live)
 	if client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
 		return fmt.Errorf("look for %s %s: %w", key.Kind, key.Name, err)
@@ -51,11 +52,7 @@ func (c *Clusters) remains(ctx context.Context, namespace string, src Source, ke
 	if err != nil {
 		return err
 	}
-	return outlivesCluster(src, key, live, obs, goes)
-}
-
-// outlivesCluster returns an InputError if the live object goes with this cluster or with the last one that uses it.
-func outlivesCluster(src Source, key objectKey, live *metav1.PartialObjectMetadata, obs Observation, goes bool) error {
+	// The object must go neither with this cluster nor with the last one that uses it.
 	switch {
 	case appliedByAnother(live, obs) && live.Labels[clusterv1.ClusterNameLabel] == "": // its owner recreates it
 	case live.UID != "" && len(live.OwnerReferences) == 0 &&
@@ -79,17 +76,16 @@ func ownedOnlyBy(live *metav1.PartialObjectMetadata, kinds ...string) bool {
 // neededBy returns the Cluster API objects, add-ons and credentials that an object refers to and that are not
 // in the manifests. Providers generate other Secrets themselves.
 func (m *Manifests) neededBy(src Source) (keys []objectKey) {
-	find("spec", src.Object.Object["spec"], func(_, field string, value any) (string, string) {
-		ref, _ := value.(map[string]any)
+	for n := range walk("spec", src.Object.Object["spec"]) {
+		ref, _ := n.value.(map[string]any)
 		group, _ := groupOf(ref)
-		key := objectKey{schema.GroupKind{Group: group, Kind: cmp.Or(text(ref["kind"]), kindOfField(field))}, text(ref["name"])}
-		wanted := inClusterAPI(group) && key.Kind != "Cluster" || key.Kind == "Secret" && slices.Contains(known.secretRefs, field) ||
+		key := objectKey{schema.GroupKind{Group: group, Kind: cmp.Or(text(ref["kind"]), kindOfField(n.key))}, text(ref["name"])}
+		wanted := inClusterAPI(group) && key.Kind != "Cluster" || key.Kind == "Secret" && slices.Contains(known.secretRefs, n.key) ||
 			key.Kind != "" && src.Object.GetKind() == resourceSetKind
 		if wanted && key.Name != "" && cmp.Or(text(ref["namespace"]), m.Namespace) == m.Namespace && !m.holds(key.Kind, key.Name) {
 			keys = append(keys, key)
 		}
-		return "", ""
-	})
+	}
 	return keys
 }
 
@@ -132,12 +128,12 @@ func (m *Manifests) hasParts(src Source) error {
 
 // sameGroups returns an InputError if a reference has the kind and name of an object in the cluster path,
 // but another API group. Cluster API would neither start nor delete that cluster.
-func (m *Manifests) sameGroups(src Source) (err error) {
-	find("spec", src.Object.Object["spec"], func(path, _ string, value any) (string, string) {
-		ref, _ := value.(map[string]any)
+func (m *Manifests) sameGroups(src Source) error {
+	for n := range walk("spec", src.Object.Object["spec"]) {
+		ref, _ := n.value.(map[string]any)
 		group, _ := groupOf(ref)
-		if group == "" || err != nil {
-			return "", ""
+		if group == "" {
+			continue
 		}
 		var groups []string
 		for _, other := range slices.Concat(m.others, m.shared) {
@@ -146,19 +142,18 @@ func (m *Manifests) sameGroups(src Source) (err error) {
 			}
 		}
 		if len(groups) > 0 && !slices.Contains(groups, group) {
-			err = fault(src, "%s names the API group %s, but %s %s is in %q; correct the reference",
-				path, group, ref["kind"], ref["name"], groups[0])
+			return fault(src, "%s names the API group %s, but %s %s is in %q; correct the reference",
+				n.path, group, ref["kind"], ref["name"], groups[0])
 		}
-		return "", ""
-	})
-	return err
+	}
+	return nil
 }
 
 // UsesParts returns an InputError if the Cluster lacks the reference to a control plane or infrastructure
 // that the cluster path has. Cluster API accepts such a Cluster, and it never starts.
 func (m *Manifests) UsesParts() error {
 	src := m.cluster
-	spec, _ := src.Object.Object["spec"].(map[string]any)
+	spec := nested.Map(src.Object.Object, "spec")
 	if spec["topology"] != nil {
 		return nil
 	}

@@ -62,7 +62,7 @@ func (c *Clusters) kubeconfig(ctx context.Context, inc Incarnation) (*rest.Confi
 	holder := &corev1.Secret{}
 	err := c.Client.Get(ctx, key, holder)
 	if apierrors.IsNotFound(err) {
-		return nil, &NotReadyError{Reason: v1alpha1.ReasonNoKubeconfig, Message: fmt.Sprintf("Secret %s does not exist yet", key)}
+		return nil, notReadyf(v1alpha1.ReasonNoKubeconfig, "Secret %s does not exist yet", key)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read Secret %s: %w", key, err)
@@ -71,14 +71,11 @@ func (c *Clusters) kubeconfig(ctx context.Context, inc Incarnation) (*rest.Confi
 		return nil, err
 	}
 	if len(holder.Data[secret.KubeconfigDataName]) == 0 {
-		return nil, &NotReadyError{
-			Reason:  v1alpha1.ReasonNoKubeconfig,
-			Message: fmt.Sprintf("Secret %s has no key %s yet", key, secret.KubeconfigDataName),
-		}
+		return nil, notReadyf(v1alpha1.ReasonNoKubeconfig, "Secret %s has no key %s yet", key, secret.KubeconfigDataName)
 	}
-	config, err := restConfig(holder.Data[secret.KubeconfigDataName])
+	config, err := ParseKubeconfig(holder.Data[secret.KubeconfigDataName])
 	if err != nil {
-		return nil, &RefusedError{Reason: v1alpha1.ReasonUnsafeKubeconfig, Message: fmt.Sprintf("Secret %s: %v", key, err)}
+		return nil, refusedf(v1alpha1.ReasonUnsafeKubeconfig, "Secret %s: %v", key, err)
 	}
 	return config, nil
 }
@@ -86,10 +83,7 @@ func (c *Clusters) kubeconfig(ctx context.Context, inc Incarnation) (*rest.Confi
 // checkHolder returns an error unless the Secret belongs to this incarnation.
 func checkHolder(holder *corev1.Secret, inc Incarnation) error {
 	stale := func(format string, args ...any) error {
-		return &NotReadyError{
-			Reason:  v1alpha1.ReasonStaleKubeconfig,
-			Message: fmt.Sprintf("Secret %s/%s: ", holder.Namespace, holder.Name) + fmt.Sprintf(format, args...),
-		}
+		return notReadyf(v1alpha1.ReasonStaleKubeconfig, "Secret %s/%s: %s", holder.Namespace, holder.Name, fmt.Sprintf(format, args...))
 	}
 	if label := holder.Labels[clusterv1.ClusterNameLabel]; label != inc.Name {
 		return stale("label %s is %q, not %q", clusterv1.ClusterNameLabel, label, inc.Name)
@@ -106,9 +100,9 @@ func checkHolder(holder *corev1.Secret, inc Incarnation) error {
 	return nil
 }
 
-// restConfig builds the access from the current context of a kubeconfig. It uses only inline data.
+// ParseKubeconfig builds the access from the current context of a kubeconfig. It uses only inline data.
 // Its errors never contain anything from the kubeconfig.
-func restConfig(raw []byte) (*rest.Config, error) {
+func ParseKubeconfig(raw []byte) (*rest.Config, error) {
 	if len(raw) > maxKubeconfig {
 		return nil, fmt.Errorf("the kubeconfig has %d bytes; the maximum is %d", len(raw), maxKubeconfig)
 	}
@@ -215,7 +209,7 @@ func probeClient(config *rest.Config) (kubernetes.Interface, error) {
 	bounded.Timeout = probeTimeout
 	access, err := kubernetes.NewForConfig(bounded)
 	if err != nil {
-		return nil, &NotReadyError{Reason: v1alpha1.ReasonBadCredentials, Message: "the kubeconfig has invalid credentials"}
+		return nil, notReadyf(v1alpha1.ReasonBadCredentials, "the kubeconfig has invalid credentials")
 	}
 	return access, nil
 }
@@ -234,21 +228,13 @@ func unready(config *rest.Config, what string, err error) error {
 		return wrong
 	}
 	if apierrors.IsUnauthorized(err) || apierrors.IsForbidden(err) {
-		return &NotReadyError{
-			Reason:  v1alpha1.ReasonDenied,
-			Message: fmt.Sprintf("%s answers, but the credentials of its kubeconfig may not read %s: %s", config.Host, what, oneLine(err.Error())),
-		}
+		return notReadyf(v1alpha1.ReasonDenied,
+			"%s answers, but the credentials of its kubeconfig may not read %s: %s", config.Host, what, oneLine(err.Error()))
 	}
 	if failing := failedCheck.FindAllString(err.Error(), -1); len(failing) > 0 {
-		return &NotReadyError{
-			Reason:  v1alpha1.ReasonNoAnswer,
-			Message: fmt.Sprintf("%s is not ready yet: %s", config.Host, strings.Join(failing, " ")),
-		}
+		return notReadyf(v1alpha1.ReasonNoAnswer, "%s is not ready yet: %s", config.Host, strings.Join(failing, " "))
 	}
-	return &NotReadyError{
-		Reason:  v1alpha1.ReasonNoAnswer,
-		Message: fmt.Sprintf("%s does not answer the request for %s: %s", config.Host, what, oneLine(err.Error())),
-	}
+	return notReadyf(v1alpha1.ReasonNoAnswer, "%s does not answer the request for %s: %s", config.Host, what, oneLine(err.Error()))
 }
 
 // failedCheck matches one failed check in the answer of /readyz.

@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/nested"
 	words "github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -202,10 +203,9 @@ func (c *Clusters) Blocker(ctx context.Context, inc Incarnation) (*Item, error) 
 	}
 	blocker := deepest(items)
 	if blocker == nil {
-		blocker = &Item{Kind: "Cluster", Name: inc.Name, UID: inc.UID, gvk: servedVersion(c.Client.RESTMapper()).WithKind("Cluster")}
+		blocker = &Item{Kind: "Cluster", Name: inc.Name, UID: inc.UID, gvk: c.clusterGVK()}
 	}
-	live := &unstructured.Unstructured{}
-	live.SetGroupVersionKind(blocker.gvk)
+	live := newUnstructured(blocker.gvk)
 	err = c.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: blocker.Name}, live)
 	if apierrors.IsNotFound(err) || err == nil && live.GetUID() != blocker.UID {
 		return nil, nil // gone meanwhile
@@ -317,12 +317,12 @@ func deletionReason(live *unstructured.Unstructured) string {
 // conditionsOf returns the conditions of an object of any kind, by type.
 func conditionsOf(live *unstructured.Unstructured) map[string]metav1.Condition {
 	found := map[string]metav1.Condition{}
-	conditions, _, _ := unstructured.NestedSlice(live.Object, "status", "conditions")
-	newer, _, _ := unstructured.NestedSlice(live.Object, "status", "v1beta2", "conditions") // of v1beta1 objects
-	for _, raw := range append(conditions, newer...) {
-		fields, _ := raw.(map[string]any)
-		text := func(key string) string { s, _ := fields[key].(string); return s }
-		found[text("type")] = metav1.Condition{Status: metav1.ConditionStatus(text("status")), Reason: text("reason"), Message: text("message")}
+	conditions := nested.Maps(live.Object, "status", "conditions")
+	newer := nested.Maps(live.Object, "status", "v1beta2", "conditions") // of v1beta1 objects
+	for _, c := range append(conditions, newer...) {
+		found[text(c["type"])] = metav1.Condition{
+			Status: metav1.ConditionStatus(text(c["status"])), Reason: text(c["reason"]), Message: text(c["message"]),
+		}
 	}
 	return found
 }

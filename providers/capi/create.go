@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // attempts is the maximum number of updates after conflicts. Cluster API writes the status of a
@@ -78,8 +79,8 @@ func (c *Clusters) mapping(src Source) (*meta.RESTMapping, error) {
 }
 
 func (c *Clusters) preflightEndpoint(src Source) error {
-	host, _, _ := unstructured.NestedString(src.Object.Object, "spec", "controlPlaneEndpoint", "host")
-	port, _, _ := unstructured.NestedFieldNoCopy(src.Object.Object, "spec", "controlPlaneEndpoint", "port")
+	host := nested.String(src.Object.Object, "spec", "controlPlaneEndpoint", "host")
+	port := nested.Field(src.Object.Object, "spec", "controlPlaneEndpoint", "port")
 	if host != "" && sameEndpoint(c.Endpoint, net.JoinHostPort(host, fmt.Sprint(port))) {
 		return fault(src, "spec.controlPlaneEndpoint is the address of the management cluster; use another one")
 	}
@@ -125,8 +126,7 @@ func webhookDenies(err error) bool {
 // deniedAgain handles an object that a webhook denies. If the object exists, the other objects
 // exist, too, so the webhook would deny it again after the deletion.
 func (c *Clusters) deniedAgain(ctx context.Context, src Source, denied error) error {
-	existing := &unstructured.Unstructured{}
-	existing.SetGroupVersionKind(src.Object.GroupVersionKind())
+	existing := newUnstructured(src.Object.GroupVersionKind())
 	err := c.Reader.Get(ctx, client.ObjectKeyFromObject(src.Object), existing)
 	if apierrors.IsNotFound(err) {
 		return nil
@@ -138,12 +138,10 @@ func (c *Clusters) deniedAgain(ctx context.Context, src Source, denied error) er
 	if src.Object.GetKind() == "Secret" { // the webhook may quote it
 		why = "a webhook denies it"
 	}
-	return &RefusedError{
-		Reason: v1alpha1.ReasonDeniedAgain,
-		Message: fmt.Sprintf("%s (%s) exists, but cannot be recreated after a deletion: %s. Change the object or the rule of the webhook. "+
+	return refusedf(v1alpha1.ReasonDeniedAgain,
+		"%s (%s) exists, but cannot be recreated after a deletion: %s. Change the object or the rule of the webhook. "+
 			"If the rule only limits the number of clusters, use --override unrecoverable",
-			describe(src.Object), src.From, why),
-	}
+		describe(src.Object), src.From, why)
 }
 
 // forbidden returns an error that a retry cannot fix. It does not quote the refusal of a Secret,
@@ -155,11 +153,9 @@ func forbidden(src Source, err error) error {
 	if src.Object.GetKind() == "Secret" && !strings.Contains(why, "cannot create resource") {
 		why = "a policy forbids it"
 	}
-	return &RefusedError{
-		Reason: v1alpha1.ReasonForbidden,
-		Message: fmt.Sprintf("Refloat cannot create %s (%s): %s. Grant Refloat the rights to get, create, patch and delete it, or fix the policy",
-			describe(src.Object), src.From, why),
-	}
+	return refusedf(v1alpha1.ReasonForbidden,
+		"Refloat cannot create %s (%s): %s. Grant Refloat the rights to get, create, patch and delete it, or fix the policy",
+		describe(src.Object), src.From, why)
 }
 
 // rejected returns the API server's error for an object. It does not quote the error for a Secret,
@@ -256,13 +252,8 @@ func (c *Clusters) CreateWhile(ctx context.Context, m *Manifests, stamp Stamp, w
 // paused returns the manifest of a Cluster with spec.paused and AnnotationUnstarted.
 func paused(cluster Source) Source {
 	out := Source{Object: cluster.Object.DeepCopy(), From: cluster.From}
-	annotations := out.Object.GetAnnotations()
-	if annotations == nil {
-		annotations = map[string]string{}
-	}
-	annotations[AnnotationUnstarted] = out.Object.GetName()
-	out.Object.SetAnnotations(annotations)
-	spec, _ := out.Object.Object["spec"].(map[string]any)
+	annotate(out.Object, AnnotationUnstarted, out.Object.GetName())
+	spec := nested.Map(out.Object.Object, "spec")
 	if spec == nil {
 		spec = map[string]any{}
 		out.Object.Object["spec"] = spec
@@ -284,8 +275,7 @@ func (c *Clusters) createOne(ctx context.Context, m *Manifests, src Source, stam
 	if !apierrors.IsAlreadyExists(err) {
 		return nil, notCreated(src, err)
 	}
-	live := &unstructured.Unstructured{}
-	live.SetGroupVersionKind(u.GroupVersionKind())
+	live := newUnstructured(u.GroupVersionKind())
 	if err := c.Reader.Get(ctx, client.ObjectKeyFromObject(u), live); err != nil {
 		if apierrors.IsNotFound(err) {
 			return nil, &NotReadyError{Reason: v1alpha1.ReasonVanished, Message: describe(u) + " was deleted during its creation"}
@@ -318,8 +308,7 @@ func notCreated(src Source, err error) error {
 // with the Cluster. Cluster API does this only for some kinds, and not if the Cluster is deleted
 // before Cluster API saw it.
 func (c *Clusters) own(ctx context.Context, src Source, inc Incarnation) error {
-	live := &unstructured.Unstructured{}
-	live.SetGroupVersionKind(src.Object.GroupVersionKind())
+	live := newUnstructured(src.Object.GroupVersionKind())
 	key := types.NamespacedName{Namespace: inc.Namespace, Name: src.Object.GetName()}
 	for range attempts {
 		if err := c.Reader.Get(ctx, key, live); err != nil {
@@ -341,19 +330,14 @@ func (c *Clusters) own(ctx context.Context, src Source, inc Incarnation) error {
 			return fmt.Errorf("set the owner of %s: %w", describe(src.Object), err)
 		}
 	}
-	return &NotReadyError{
-		Reason:  v1alpha1.ReasonConflict,
-		Message: fmt.Sprintf("%s changed %d times while its owner was being set", describe(src.Object), attempts),
-	}
+	return notReadyf(v1alpha1.ReasonConflict, "%s changed %d times while its owner was being set", describe(src.Object), attempts)
 }
 
 func mark(u *unstructured.Unstructured, cluster string, stamp Stamp) {
-	annotations := u.GetAnnotations()
-	if annotations == nil {
-		annotations = map[string]string{}
-	}
-	annotations[AnnotationRun] = string(stamp.Run)
-	annotations[AnnotationEpoch] = strconv.FormatInt(stamp.Epoch, 10)
+	annotations := labels.Merge(u.GetAnnotations(), labels.Set{
+		AnnotationRun:   string(stamp.Run),
+		AnnotationEpoch: strconv.FormatInt(stamp.Epoch, 10),
+	})
 	delete(annotations, corev1.LastAppliedConfigAnnotation)
 	u.SetAnnotations(annotations)
 	u.SetLabels(labels.Merge(u.GetLabels(), labels.Set{LabelCluster: cluster}))
@@ -376,4 +360,8 @@ func stampOf(annotations map[string]string) (stamp Stamp, ok bool) {
 func describe(o client.Object) string {
 	kind := o.GetObjectKind().GroupVersionKind().Kind
 	return kind + " " + o.GetNamespace() + "/" + o.GetName()
+}
+
+func annotate(u *unstructured.Unstructured, key, value string) {
+	u.SetAnnotations(labels.Merge(u.GetAnnotations(), labels.Set{key: value}))
 }

@@ -34,10 +34,7 @@ func (c *Clusters) Delete(ctx context.Context, inc Incarnation, stamp Stamp, m *
 		return errNoDestroyer(inc)
 	}
 	if inc.UID == "" || stamp.Run == "" {
-		return &RefusedError{
-			Reason:  v1alpha1.ReasonNotPinned,
-			Message: fmt.Sprintf("Cluster %s: a deletion needs the UID of the cluster and of the run", inc),
-		}
+		return refusedf(v1alpha1.ReasonNotPinned, "Cluster %s: a deletion needs the UID of the cluster and of the run", inc)
 	}
 	cluster, err := c.deletable(ctx, inc, stamp)
 	if err == nil && cluster != nil && unstarted(cluster) { // Cluster API does not delete paused Clusters
@@ -94,18 +91,28 @@ func (c *Clusters) Fence(ctx context.Context, inc Incarnation, stamp Stamp) erro
 	return err
 }
 
+// getCluster reads the Cluster of an incarnation. It returns a NotFoundError if that is gone, and an
+// IdentityChangedError if another Cluster has its name.
+func (c *Clusters) getCluster(ctx context.Context, inc Incarnation) (*clusterv1.Cluster, error) {
+	cluster := &clusterv1.Cluster{}
+	if err := c.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: inc.Name}, cluster); err != nil {
+		return nil, ifGone(err, inc, "read")
+	}
+	if cluster.UID != inc.UID {
+		return nil, &IdentityChangedError{Object: "Cluster " + inc.String(), Want: inc.UID, Got: cluster.UID}
+	}
+	return cluster, nil
+}
+
 // deletable reads the Cluster and checks that this run may delete it. If it returns nil without an
 // error, the Cluster is already being deleted.
 func (c *Clusters) deletable(ctx context.Context, inc Incarnation, stamp Stamp) (*clusterv1.Cluster, error) {
-	cluster := &clusterv1.Cluster{}
-	err := c.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: inc.Name}, cluster)
+	cluster, err := c.getCluster(ctx, inc)
 	if err != nil {
-		return nil, ifGone(err, inc, "read")
+		return nil, err
 	}
 	found, _ := stampOf(cluster.Annotations)
 	switch {
-	case cluster.UID != inc.UID:
-		return nil, &IdentityChangedError{Object: "Cluster " + inc.String(), Want: inc.UID, Got: cluster.UID}
 	case cluster.DeletionTimestamp != nil:
 		return nil, nil
 	case found.Run == stamp.Run && found.Epoch > stamp.Epoch:
@@ -135,10 +142,7 @@ func (c *Clusters) proven(ctx context.Context, before *clusterv1.Cluster, stamp 
 	}
 	cluster, err := c.deletable(ctx, inc, stamp)
 	if cluster != nil && cluster.Generation != before.Generation {
-		return nil, &NotReadyError{
-			Reason:  v1alpha1.ReasonConflict,
-			Message: fmt.Sprintf("Cluster %s changed before Refloat could delete it", inc),
-		}
+		return nil, notReadyf(v1alpha1.ReasonConflict, "Cluster %s changed before Refloat could delete it", inc)
 	}
 	return cluster, err
 }
@@ -162,10 +166,7 @@ func (c *Clusters) claim(ctx context.Context, cluster *clusterv1.Cluster, stamp 
 
 // errNoDestroyer returns the error of a client without the right to delete.
 func errNoDestroyer(inc Incarnation) error {
-	return &RefusedError{
-		Reason:  v1alpha1.ReasonNoDestroyer,
-		Message: fmt.Sprintf("Cluster %s: this client of the management cluster has no right to delete it", inc),
-	}
+	return refusedf(v1alpha1.ReasonNoDestroyer, "Cluster %s: this client of the management cluster has no right to delete it", inc)
 }
 
 // unlessChanged turns a conflict into a NotReadyError.
@@ -174,7 +175,7 @@ func unlessChanged(err error, inc Incarnation, verb string) error {
 	case err == nil:
 		return nil
 	case apierrors.IsConflict(err):
-		return &NotReadyError{Reason: v1alpha1.ReasonConflict, Message: fmt.Sprintf("Cluster %s changed before Refloat could %s it", inc, verb)}
+		return notReadyf(v1alpha1.ReasonConflict, "Cluster %s changed before Refloat could %s it", inc, verb)
 	}
 	return ifGone(err, inc, verb)
 }
@@ -200,10 +201,7 @@ func (c *Clusters) Discard(ctx context.Context, inc Incarnation, stamp Stamp) er
 		return err
 	}
 	if obs.Exists {
-		return &RefusedError{
-			Reason:  v1alpha1.ReasonClusterExists,
-			Message: fmt.Sprintf("Cluster %s exists; its objects are deleted together with it", inc),
-		}
+		return refusedf(v1alpha1.ReasonClusterExists, "Cluster %s exists; its objects are deleted together with it", inc)
 	}
 	return c.discard(ctx, inc, "", stamp)
 }

@@ -277,10 +277,7 @@ func (c *cascade) refusal(o *object, reason, problem, advice string) error {
 	if src := c.pathOf(o); src != nil {
 		what += " (" + src.From + ")"
 	}
-	return &RefusedError{
-		Reason:  reason,
-		Message: fmt.Sprintf("%s would be deleted with Cluster %s, but %s; %s", what, c.name, problem, advice),
-	}
+	return refusedf(reason, "%s would be deleted with Cluster %s, but %s; %s", what, c.name, problem, advice)
 }
 
 // release says how to keep an object out of the deletion.

@@ -3,7 +3,6 @@ package capi
 import (
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -23,7 +22,7 @@ const elsewhereTimeout = 40 * time.Second
 // provides. A kubeconfig that Connect would refuse is a RefusedError, without any quotes from it.
 // Connections follow the address rules of httpclient. Elsewhere sends no request.
 func (c *Clusters) Elsewhere(kubeconfig []byte) (*Clusters, error) {
-	config, err := restConfig(kubeconfig)
+	config, err := ParseKubeconfig(kubeconfig)
 	if err != nil {
 		return nil, &RefusedError{Reason: v1alpha1.ReasonUnsafeKubeconfig, Message: err.Error()}
 	}
@@ -31,7 +30,7 @@ func (c *Clusters) Elsewhere(kubeconfig []byte) (*Clusters, error) {
 	config.Timeout, config.Dial, config.Proxy = elsewhereTimeout, dialer.DialContext, dialer.Proxy
 	far, err := client.New(config, client.Options{Scheme: c.Client.Scheme()})
 	if err != nil { // the cause may quote a certificate or a key
-		return nil, &RefusedError{Reason: v1alpha1.ReasonUnsafeKubeconfig, Message: "the kubeconfig has an invalid certificate or key"}
+		return nil, refusedf(v1alpha1.ReasonUnsafeKubeconfig, "the kubeconfig has an invalid certificate or key")
 	}
 	far = AnyVersion(far)
 	return &Clusters{
@@ -50,10 +49,8 @@ func (c *Clusters) Management(ctx context.Context) (types.UID, error) {
 		return "", ctx.Err()
 	}
 	if err != nil {
-		return "", &NotReadyError{
-			Reason:  v1alpha1.ReasonManagementSilent,
-			Message: fmt.Sprintf("cannot read the identity of the management cluster at %s: %s", c.Endpoint, oneLine(err.Error())),
-		}
+		return "", notReadyf(v1alpha1.ReasonManagementSilent,
+			"cannot read the identity of the management cluster at %s: %s", c.Endpoint, oneLine(err.Error()))
 	}
 	return system.UID, nil
 }

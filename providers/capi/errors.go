@@ -18,15 +18,14 @@ type InputError struct {
 }
 
 func (e *InputError) Error() string {
-	switch {
-	case e.From != "" && e.Object != "":
-		return e.From + ": " + e.Object + ": " + e.Problem
-	case e.From != "":
-		return e.From + ": " + e.Problem
-	case e.Object != "":
-		return e.Object + ": " + e.Problem
+	message := e.Problem
+	if e.Object != "" {
+		message = e.Object + ": " + message
 	}
-	return e.Problem
+	if e.From != "" {
+		message = e.From + ": " + message
+	}
+	return message
 }
 
 // NameError means that the manifests have a Cluster with another name than expected.
@@ -121,3 +120,11 @@ type RefusedError struct {
 }
 
 func (e *RefusedError) Error() string { return e.Message }
+
+func notReadyf(reason, format string, args ...any) error {
+	return &NotReadyError{Reason: reason, Message: fmt.Sprintf(format, args...)}
+}
+
+func refusedf(reason, format string, args ...any) error {
+	return &RefusedError{Reason: reason, Message: fmt.Sprintf(format, args...)}
+}

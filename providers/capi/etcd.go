@@ -9,6 +9,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // etcd is an external etcd that a kubeadm control plane uses.
@@ -53,18 +55,9 @@ func etcdOf(in any) *etcd {
 // etcdPrefix returns the etcd-prefix argument of the API server. The arguments are a list, or a map
 // before v1beta2.
 func etcdPrefix(config map[string]any) string {
-	const name = "etcd-prefix"
-	args, _, _ := unstructured.NestedFieldNoCopy(config, "apiServer", "extraArgs")
-	switch args := args.(type) {
-	case map[string]any:
-		value, _ := args[name].(string)
-		return value
-	case []any:
-		for _, raw := range args {
-			if arg, ok := raw.(map[string]any); ok && arg["name"] == name {
-				value, _ := arg["value"].(string)
-				return value
-			}
+	for _, arg := range arguments(nested.Field(config, "apiServer", "extraArgs")) {
+		if arg[0] == "etcd-prefix" {
+			return arg[1]
 		}
 	}
 	return ""
@@ -78,8 +71,7 @@ func (c *Clusters) etcdStays(ctx context.Context, m *Manifests) error {
 		if wanted == nil {
 			continue
 		}
-		live := &unstructured.Unstructured{}
-		live.SetGroupVersionKind(src.Object.GroupVersionKind())
+		live := newUnstructured(src.Object.GroupVersionKind())
 		err := c.Reader.Get(ctx, client.ObjectKeyFromObject(src.Object), live)
 		if apierrors.IsNotFound(err) {
 			continue

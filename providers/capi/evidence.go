@@ -33,10 +33,7 @@ func (c *Clusters) edit(ctx context.Context, inc Incarnation, verb string, set f
 	if c.Destroyer == nil {
 		return errNoDestroyer(inc)
 	}
-	before := &unstructured.Unstructured{}
-	before.SetGroupVersionKind(servedVersion(c.Client.RESTMapper()).WithKind(clusterKind.Kind))
-	before.SetNamespace(inc.Namespace)
-	before.SetName(inc.Name)
+	before := c.clusterNamed(inc)
 	cluster := before.DeepCopy()
 	cluster.SetUID(inc.UID)
 	set(cluster)

@@ -10,6 +10,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // cloudID matches an ID that a cloud generates, unlike the name that a user gives to a subnet in the same field.
@@ -53,24 +55,22 @@ func allocatedHost(u *unstructured.Unstructured) string {
 }
 
 func valueAt(u *unstructured.Unstructured, path string) any {
-	value, _, _ := unstructured.NestedFieldNoCopy(u.Object, strings.Split(path, ".")...)
-	return value
+	return nested.Field(u.Object, strings.Split(path, ".")...)
 }
 
 // ownedIDs returns the IDs in those parts of a spec whose tags say that a cluster owns them.
 func ownedIDs(u *unstructured.Unstructured, cluster string) map[string]string {
 	ids := map[string]string{}
-	find("spec", u.Object["spec"], func(_, _ string, value any) (string, string) {
-		part, _ := value.(map[string]any)
-		tags, _ := part["tags"].(map[string]any)
+	for n := range walk("spec", u.Object["spec"]) {
+		part, _ := n.value.(map[string]any)
+		tags := nested.Map(part, "tags")
 		owned := slices.ContainsFunc(known.ownerTags, func(prefix string) bool { return tags[prefix+cluster] == "owned" })
 		for _, field := range part {
 			if owned && cloudID.MatchString(text(field)) {
 				ids[text(field)] = "a cloud resource that is deleted with it"
 			}
 		}
-		return "", ""
-	})
+	}
 	return ids
 }
 
@@ -82,14 +82,14 @@ func Mentions(u *unstructured.Unstructured, host string) bool {
 // Borrowed returns the ID or name of an existing cloud resource that the provider changes for good when it creates the
 // cluster of an object, and its field. Both are empty if there is none.
 func Borrowed(src Source) (where, id string) {
-	return find("spec", src.Object.Object["spec"], func(where, _ string, value any) (string, string) {
+	for n := range walk("spec", src.Object.Object["spec"]) {
 		for _, f := range known.borrowed {
-			parent, _, below := strings.Cut(where+".", "."+f.path+".")
-			if below && strings.HasPrefix(src.Object.GetKind(), f.kind) && text(value) != "" &&
+			parent, _, below := strings.Cut(n.path+".", "."+f.path+".")
+			if below && strings.HasPrefix(src.Object.GetKind(), f.kind) && text(n.value) != "" &&
 				(f.within == "" || valueAt(src.Object, parent+"."+f.within) != nil) {
-				return where, text(value)
+				return n.path, text(n.value)
 			}
 		}
-		return "", ""
-	})
+	}
+	return "", ""
 }

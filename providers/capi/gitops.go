@@ -96,11 +96,9 @@ func (c *Clusters) suspendable(ctx context.Context, inc Incarnation, live *metav
 	return owner, ifForbidden(err, owner.Ref(), inc)
 }
 
-func ownerRefusal(ref owners.Ref, inc Incarnation, format string, args ...any) *RefusedError {
-	return &RefusedError{
-		Reason:  v1alpha1.ReasonGitOpsOwner,
-		Message: fmt.Sprintf("%s would recreate Cluster %s during its deletion, and ", ref, inc) + fmt.Sprintf(format, args...),
-	}
+func ownerRefusal(ref owners.Ref, inc Incarnation, format string, args ...any) error {
+	return refusedf(v1alpha1.ReasonGitOpsOwner,
+		"%s would recreate Cluster %s during its deletion, and %s", ref, inc, fmt.Sprintf(format, args...))
 }
 
 func ifForbidden(err error, ref owners.Ref, inc Incarnation) error {
@@ -200,8 +198,7 @@ func (c *Clusters) handOver(ctx context.Context, cluster *metav1.PartialObjectMe
 }
 
 func (c *Clusters) clusterNamed(inc Incarnation) *unstructured.Unstructured {
-	u := &unstructured.Unstructured{}
-	u.SetGroupVersionKind(servedVersion(c.Client.RESTMapper()).WithKind(clusterv1.ClusterKind))
+	u := newUnstructured(c.clusterGVK())
 	u.SetNamespace(inc.Namespace)
 	u.SetName(inc.Name)
 	return u

@@ -47,10 +47,7 @@ func (c *Clusters) addIdentityCheck(ctx context.Context, config *rest.Config, ob
 	}
 	server, err := url.Parse(config.Host)
 	if err != nil {
-		return &RefusedError{
-			Reason:  v1alpha1.ReasonUnsafeKubeconfig,
-			Message: fmt.Sprintf("%s has an invalid server URL", kubeconfigOf(obs.Incarnation)),
-		}
+		return refusedf(v1alpha1.ReasonUnsafeKubeconfig, "%s has an invalid server URL", kubeconfigOf(obs.Incarnation))
 	}
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper {
 		return &identityCheck{
@@ -141,11 +138,9 @@ func (p *identityCheck) check(ctx context.Context, got types.UID) error {
 }
 
 func (p *identityCheck) wrong(format string, args ...any) error {
-	return &RefusedError{
-		Reason: v1alpha1.ReasonIdentityChanged,
-		Message: fmt.Sprintf("%s %s; nothing was changed there. Restore the Secret, or delete it so that Cluster API recreates it",
-			kubeconfigOf(p.inc), fmt.Sprintf(format, args...)),
-	}
+	return refusedf(v1alpha1.ReasonIdentityChanged,
+		"%s %s; nothing was changed there. Restore the Secret, or delete it so that Cluster API recreates it",
+		kubeconfigOf(p.inc), fmt.Sprintf(format, args...))
 }
 
 // errWrongCluster returns the error for a cluster with another kube-system UID than before.
@@ -172,19 +167,14 @@ func kubeconfigOf(inc Incarnation) string {
 // markedAs returns the other Cluster with this kube-system UID in its annotation, or "". If it may
 // not list Clusters in all namespaces, it lists those in the namespace of the Cluster.
 func (c *Clusters) markedAs(ctx context.Context, inc Incarnation, kubeSystem types.UID) (string, error) {
-	other, err := c.markedIn(ctx, "", inc, kubeSystem)
+	ctx = notAdvisory(ctx)
+	list, err := c.listShared(ctx, c.Reader, query{kind: c.clusterGVK()})
 	if apierrors.IsForbidden(err) {
-		other, err = c.markedIn(ctx, inc.Namespace, inc, kubeSystem)
+		list, err = c.listShared(ctx, c.Reader, query{kind: c.clusterGVK(), namespace: inc.Namespace})
 	}
 	if apierrors.IsForbidden(err) {
 		return "", nil // the user may read only this Cluster
 	}
-	return other, err
-}
-
-func (c *Clusters) markedIn(ctx context.Context, namespace string, inc Incarnation, kubeSystem types.UID) (string, error) {
-	gvk := servedVersion(c.Client.RESTMapper()).WithKind(clusterKind.Kind)
-	list, err := c.listShared(notAdvisory(ctx), c.Reader, query{kind: gvk, namespace: namespace})
 	for _, o := range list {
 		if bound, known := markOf(o.Annotations); known == kubeSystem && bound == o.UID && o.UID != inc.UID {
 			return o.Namespace + "/" + o.Name, nil

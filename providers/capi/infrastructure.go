@@ -7,7 +7,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // maxInfrastructure is the maximum length of a kind and its group in the API.
@@ -26,8 +27,7 @@ func (m *Manifests) Infrastructure() string {
 		return ""
 	}
 	for _, o := range m.others {
-		gvk := o.Object.GroupVersionKind()
-		if gvk.Group != clusterv1.GroupVersion.Group || gvk.Kind != "ClusterClass" || o.Object.GetName() != class {
+		if keyOf(o.Object) != (objectKey{classKind.GroupKind(), class}) {
 			continue
 		}
 		template := cmp.Or(referred(o.Object, "spec", "infrastructure", "templateRef"), referred(o.Object, "spec", "infrastructure", "ref"),
@@ -41,8 +41,8 @@ func (m *Manifests) Infrastructure() string {
 // class returns the ClusterClass of the Cluster, in the format of v1beta2 or v1beta1. It is empty
 // if there is none.
 func (m *Manifests) class() types.NamespacedName {
-	topology, _, _ := unstructured.NestedMap(m.cluster.Object.Object, "spec", "topology")
-	ref, _ := topology["classRef"].(map[string]any)
+	topology := nested.Map(m.cluster.Object.Object, "spec", "topology")
+	ref := nested.Map(topology, "classRef")
 	return types.NamespacedName{
 		Namespace: cmp.Or(text(ref["namespace"]), text(topology["classNamespace"]), m.Namespace),
 		Name:      cmp.Or(text(ref["name"]), text(topology["class"])),
@@ -51,7 +51,7 @@ func (m *Manifests) class() types.NamespacedName {
 
 // referred returns kind and group of a reference. References to templates include a version.
 func referred(o *unstructured.Unstructured, path ...string) string {
-	ref, _, _ := unstructured.NestedMap(o.Object, path...)
+	ref := nested.Map(o.Object, path...)
 	kind, _ := ref["kind"].(string)
 	group, _ := ref["apiGroup"].(string)
 	if version, _ := ref["apiVersion"].(string); group == "" && version != "" {

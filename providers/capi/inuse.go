@@ -33,8 +33,7 @@ func (c *Clusters) classesFree(ctx context.Context, line *lineage) error {
 		return err
 	}
 	for _, name := range slices.Sorted(maps.Keys(users)) {
-		class := &metav1.PartialObjectMetadata{}
-		class.SetGroupVersionKind(classKind)
+		class := newMetadata(classKind)
 		err := c.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: name}, class)
 		if apierrors.IsNotFound(err) || err == nil && !belongs(&class.ObjectMeta, classKind, inc, nil) {
 			continue
@@ -47,12 +46,9 @@ func (c *Clusters) classesFree(ctx context.Context, line *lineage) error {
 			return err
 		}
 		if item.Goes() || item.Abandoned() {
-			return &RefusedError{
-				Reason: v1alpha1.ReasonClassInUse,
-				Message: fmt.Sprintf("ClusterClass %s/%s would be deleted with Cluster %s, but Cluster %s uses it. "+
-					"Move the class out of the plan's cluster path, and release it from this Cluster",
-					inc.Namespace, name, inc, users[name]),
-			}
+			return refusedf(v1alpha1.ReasonClassInUse, "ClusterClass %s/%s would be deleted with Cluster %s, but Cluster %s uses it. "+
+				"Move the class out of the plan's cluster path, and release it from this Cluster",
+				inc.Namespace, name, inc, users[name])
 		}
 	}
 	return nil
@@ -61,26 +57,23 @@ func (c *Clusters) classesFree(ctx context.Context, line *lineage) error {
 // classUsers returns, for each ClusterClass in the namespace of the incarnation, another Cluster
 // that uses it. It includes Clusters of other namespaces if it may list them.
 func (c *Clusters) classUsers(ctx context.Context, inc Incarnation) (map[string]string, error) {
-	users, err := c.classUsersIn(ctx, inc, metav1.NamespaceAll)
-	if apierrors.IsForbidden(err) {
-		users, err = c.classUsersIn(ctx, inc, inc.Namespace)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("list the Clusters that use a ClusterClass: %w", err)
-	}
-	return users, nil
-}
-
-func (c *Clusters) classUsersIn(ctx context.Context, inc Incarnation, namespace string) (map[string]string, error) {
 	users := map[string]string{}
-	err := c.eachCluster(ctx, namespace, func(cluster *clusterv1.Cluster) {
+	add := func(cluster *clusterv1.Cluster) {
 		class := cluster.GetClassKey()
 		itself := cluster.Namespace == inc.Namespace && cluster.Name == inc.Name
 		if class.Namespace == inc.Namespace && !itself {
 			users[class.Name] = client.ObjectKeyFromObject(cluster).String()
 		}
-	})
-	return users, err
+	}
+	err := c.eachCluster(ctx, metav1.NamespaceAll, add)
+	if apierrors.IsForbidden(err) {
+		clear(users)
+		err = c.eachCluster(ctx, inc.Namespace, add)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("list the Clusters that use a ClusterClass: %w", err)
+	}
+	return users, nil
 }
 
 // eachCluster calls each for all Clusters of a namespace, or of all namespaces.
@@ -123,8 +116,7 @@ func (c *Clusters) Leftovers(ctx context.Context, inc Incarnation) ([]Item, erro
 // not exist.
 func (c *Clusters) classExists(ctx context.Context, m *Manifests) error {
 	if class := m.class(); class.Name != "" && !m.holds("ClusterClass", class.Name) {
-		about := &metav1.PartialObjectMetadata{}
-		about.SetGroupVersionKind(classKind)
+		about := newMetadata(classKind)
 		err := c.Reader.Get(ctx, class, about)
 		if apierrors.IsNotFound(err) {
 			return fault(m.cluster, "uses ClusterClass %s, which does not exist; apply the class first", class)

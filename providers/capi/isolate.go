@@ -2,7 +2,6 @@ package capi
 
 import (
 	"encoding/base64"
-	"fmt"
 	"net"
 	"slices"
 	"strings"
@@ -23,10 +22,10 @@ func RefuseOlder(cluster Observation, health Health) error {
 	if !health.CreatedAt.Before(cluster.CreatedAt.Add(-skew)) {
 		return nil
 	}
-	return &RefusedError{Reason: v1alpha1.ReasonOlderCluster, Message: fmt.Sprintf(
+	return refusedf(v1alpha1.ReasonOlderCluster,
 		"the kubeconfig of Cluster %s leads to another, older cluster (its kube-system namespace is from %s, the Cluster from %s); "+
 			"nothing was changed there. Check the manifests for an address or CA of that cluster",
-		cluster.Incarnation, health.CreatedAt.UTC().Format(time.RFC3339), cluster.CreatedAt.UTC().Format(time.RFC3339))}
+		cluster.Incarnation, health.CreatedAt.UTC().Format(time.RFC3339), cluster.CreatedAt.UTC().Format(time.RFC3339))
 }
 
 // Isolated returns an InputError if a drill's cluster could share something with the live one: an

@@ -26,10 +26,8 @@ func (c *Clusters) RefuseManagement(ctx context.Context, config *rest.Config, ku
 		}
 	}
 	refused := func(how string) error {
-		return &RefusedError{
-			Reason:  v1alpha1.ReasonManagementCluster,
-			Message: fmt.Sprintf("the cluster at %s is the management cluster itself (%s); Refloat never deletes or rebuilds it", config.Host, how),
-		}
+		return refusedf(v1alpha1.ReasonManagementCluster,
+			"the cluster at %s is the management cluster itself (%s); Refloat never deletes or rebuilds it", config.Host, how)
 	}
 	if sameEndpoint(c.Endpoint, config.Host) {
 		return refused("same endpoint")
@@ -68,9 +66,9 @@ func (c *Clusters) RefuseHome(ctx context.Context, inc Incarnation) error {
 		for i := range nodes.Items {
 			a := nodes.Items[i].Annotations
 			if a[clusterv1.ClusterNameAnnotation] == inc.Name && a[clusterv1.ClusterNamespaceAnnotation] == inc.Namespace {
-				return &RefusedError{Reason: v1alpha1.ReasonManagementCluster, Message: fmt.Sprintf(
+				return refusedf(v1alpha1.ReasonManagementCluster,
 					"node %s of the management cluster belongs to Cluster %s, so this is the management cluster itself; "+
-						"Refloat never deletes or rebuilds it", nodes.Items[i].Name, inc)}
+						"Refloat never deletes or rebuilds it", nodes.Items[i].Name, inc)
 			}
 		}
 		if next = nodes.Continue; next == "" {

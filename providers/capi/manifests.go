@@ -10,6 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/validation"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // MaxObjects is the maximum number of objects for one cluster.
@@ -51,12 +53,7 @@ func (m *Manifests) Live() []Source { return m.live }
 func (m *Manifests) Annotated(key, value string) *Manifests {
 	annotated := *m
 	annotated.cluster.Object = m.cluster.Object.DeepCopy()
-	annotations := annotated.cluster.Object.GetAnnotations()
-	if annotations == nil {
-		annotations = map[string]string{}
-	}
-	annotations[key] = value
-	annotated.cluster.Object.SetAnnotations(annotations)
+	annotate(annotated.cluster.Object, key, value)
 	return &annotated
 }
 
@@ -122,7 +119,7 @@ func (m *Manifests) check() error {
 	if got := m.cluster.Object.GetName(); got != m.Name {
 		return &NameError{From: m.cluster.From, Want: m.Name, Got: got}
 	}
-	on, _, _ := unstructured.NestedBool(m.cluster.Object.Object, "spec", "paused")
+	on := nested.Bool(m.cluster.Object.Object, "spec", "paused")
 	if on || hasKey(m.cluster.Object.GetAnnotations(), clusterv1.PausedAnnotation) {
 		return fault(m.cluster, "is paused, so Cluster API would not create the cluster; remove spec.paused or the annotation %s",
 			clusterv1.PausedAnnotation)
@@ -177,8 +174,7 @@ func fault(src Source, format string, args ...any) error {
 }
 
 func isCluster(u *unstructured.Unstructured) bool {
-	gvk := u.GroupVersionKind()
-	return gvk.Group == clusterv1.GroupVersion.Group && gvk.Kind == "Cluster"
+	return u.GroupVersionKind().GroupKind() == clusterKind
 }
 
 // rank returns the position in the order of creation. Referenced objects come first, so that

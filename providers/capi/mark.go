@@ -81,7 +81,7 @@ func HandOverCommand(inc Incarnation, plan string) string {
 
 // OfPlan returns a Cluster of a namespace that names a plan and is not that of a drill; nil if there is none.
 func (c *Clusters) OfPlan(ctx context.Context, namespace, plan string) (*Incarnation, error) {
-	list, err := c.metadataOfKind(ctx, servedVersion(c.Client.RESTMapper()).WithKind(clusterKind.Kind), namespace)
+	list, err := c.metadataOfKind(ctx, c.clusterGVK(), namespace)
 	for _, o := range list {
 		if o.Annotations[AnnotationPlan] == plan && !ThrowAway(o.Name) && o.DeletionTimestamp == nil {
 			return &Incarnation{Namespace: namespace, Name: o.Name, UID: o.UID}, nil
@@ -142,12 +142,9 @@ func (c *Clusters) Pin(ctx context.Context, inc Incarnation, kubeSystem types.UI
 		return errNoDestroyer(inc)
 	}
 	for range attempts {
-		cluster := &clusterv1.Cluster{}
-		if err := c.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: inc.Name}, cluster); err != nil {
-			return ifGone(err, inc, "read")
-		}
-		if cluster.UID != inc.UID {
-			return &IdentityChangedError{Object: "Cluster " + inc.String(), Want: inc.UID, Got: cluster.UID}
+		cluster, err := c.getCluster(ctx, inc)
+		if err != nil {
+			return err
 		}
 		bound, known := markOf(cluster.Annotations)
 		unnamed := c.plan != "" && cluster.Annotations[AnnotationPlan] == ""
@@ -164,15 +161,12 @@ func (c *Clusters) Pin(ctx context.Context, inc Incarnation, kubeSystem types.UI
 		if unnamed {
 			cluster.Annotations[AnnotationPlan] = c.plan
 		}
-		err := c.Destroyer.Patch(ctx, cluster, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
+		err = c.Destroyer.Patch(ctx, cluster, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 		if !apierrors.IsConflict(err) {
 			return unlessChanged(err, inc, "mark")
 		}
 	}
-	return &NotReadyError{
-		Reason:  v1alpha1.ReasonConflict,
-		Message: fmt.Sprintf("Cluster %s changed %d times while it was being marked", inc, attempts),
-	}
+	return notReadyf(v1alpha1.ReasonConflict, "Cluster %s changed %d times while it was being marked", inc, attempts)
 }
 
 // AllowDeletion hands a Cluster to the plan, as a user does with kubectl. It fails if the Cluster was

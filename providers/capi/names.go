@@ -1,14 +1,17 @@
 package capi
 
 import (
+	"cmp"
+	"iter"
 	"maps"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // OwnNames returns an InputError if the manifests of a drill have names or fixed addresses by which
@@ -20,60 +23,60 @@ func (m *Manifests) OwnNames() error {
 		if !inClusterAPI(src.Object.GroupVersionKind().Group) {
 			continue
 		}
-		spec := src.Object.Object["spec"]
-		if where, group := m.within("spec", spec); where != "" {
-			return fault(src, "%s is in resource group %s of the live cluster, which a drill must not use; refer to the resource by its name",
-				where, group)
-		}
-		if where, object := m.fixed("spec", spec); where != "" {
-			return fault(src, "%s creates %s, which the provider would share with the live cluster and delete after the drill; "+
-				"use {{ .builtin.cluster.name }} in its name", where, object)
+		if err := cmp.Or(m.checkResourceGroups(src), m.checkTemplateNames(src)); err != nil {
+			return err
 		}
 	}
 	return overlap(claimsOf(m.Sources(), m.Name), claimsOf(m.live, m.Name), "the live cluster")
 }
 
-// find returns the first match below a value. A map with name and value, such as a variable of a
-// ClusterClass, counts as a field of that name.
-func find(path string, in any, match func(path, key string, value any) (where, what string)) (where, what string) {
-	look := func(path, key string, value any) bool {
-		if where, what = match(path, key, value); where == "" {
-			where, what = find(path, value, match)
-		}
-		return where != ""
-	}
-	switch v := in.(type) {
+// node is a value at any depth of an object. Most elements of a list have no key.
+type node struct {
+	path, key string
+	value     any
+}
+
+// walk yields all values below root, parents first and keys in order. In a list, a map with name and
+// value, such as a variable of a ClusterClass, counts as a field of that name.
+func walk(path string, root any) iter.Seq[node] {
+	return func(yield func(node) bool) { node{path: path, value: root}.descend(yield) }
+}
+
+func (n node) descend(yield func(node) bool) bool {
+	switch v := n.value.(type) {
 	case map[string]any:
 		for _, key := range slices.Sorted(maps.Keys(v)) {
-			if look(below(path, key), key, v[key]) {
-				return where, what
+			child := node{below(n.path, key), key, v[key]}
+			if !yield(child) || !child.descend(yield) {
+				return false
 			}
 		}
 	case []any:
 		for i, each := range v {
-			at, key := path+"["+strconv.Itoa(i)+"]", ""
-			if pair, ok := each.(map[string]any); ok && text(pair["name"]) != "" && pair["value"] != nil {
-				key, each = text(pair["name"]), pair["value"]
-				at = path + "[" + key + "]"
+			child := node{n.path + "[" + strconv.Itoa(i) + "]", "", each}
+			pair, _ := each.(map[string]any)
+			if name := text(pair["name"]); name != "" && pair["value"] != nil {
+				child = node{n.path + "[" + name + "]", name, pair["value"]}
 			}
-			if look(at, key, each) {
-				return where, what
+			if !yield(child) || !child.descend(yield) {
+				return false
 			}
 		}
 	}
-	return "", ""
+	return true
 }
 
-// within returns the first resource ID in a resource group of the live cluster, and its path.
-func (m *Manifests) within(path string, in any) (where, group string) {
-	return find(path, in, func(path, _ string, value any) (string, string) {
+// checkResourceGroups returns an InputError for the first resource ID in a resource group of the live cluster.
+func (m *Manifests) checkResourceGroups(src Source) error {
+	for n := range walk("spec", src.Object.Object["spec"]) {
 		for _, group := range m.groups {
-			if strings.Contains(strings.ToLower(text(value)), "/resourcegroups/"+strings.ToLower(group)+"/") {
-				return path, group
+			if strings.Contains(strings.ToLower(text(n.value)), "/resourcegroups/"+strings.ToLower(group)+"/") {
+				return fault(src, "%s is in resource group %s of the live cluster, which a drill must not use; refer to the resource by its name",
+					n.path, group)
 			}
 		}
-		return "", ""
-	})
+	}
+	return nil
 }
 
 var (
@@ -82,24 +85,25 @@ var (
 	alone = regexp.MustCompile(`(?m)^\s*(\{\{[^}]*\}\}\s*)+$`)
 )
 
-// fixed returns the first object with a fixed name in the templates of a ClusterClass. Such a
-// template creates the same object for each Cluster.
-func (m *Manifests) fixed(path string, in any) (where, object string) {
-	return find(path, in, func(path, key string, value any) (string, string) {
-		if key != "template" || !strings.Contains(text(value), "apiVersion:") {
-			return "", ""
+// checkTemplateNames returns an InputError for the first object with a fixed name in the templates of a
+// ClusterClass. Such a template creates the same object for each Cluster.
+func (m *Manifests) checkTemplateNames(src Source) error {
+	for n := range walk("spec", src.Object.Object["spec"]) {
+		if n.key != "template" || !strings.Contains(text(n.value), "apiVersion:") {
+			continue
 		}
 		var made any
-		if yaml.Unmarshal([]byte(action.ReplaceAllString(alone.ReplaceAllString(text(value), ""), m.Name)), &made) != nil {
-			return "", "" // Cluster API does not create an object from it either
+		if yaml.Unmarshal([]byte(action.ReplaceAllString(alone.ReplaceAllString(text(n.value), ""), m.Name)), &made) != nil {
+			continue // Cluster API does not create an object from it either
 		}
 		for _, p := range partsOf("", made) {
-			if name, _, _ := unstructured.NestedString(p.object, "metadata", "name"); name != "" && !strings.Contains(name, m.Name) {
-				return path, text(p.object["kind"]) + " " + name
+			if name := nested.String(p.object, "metadata", "name"); name != "" && !strings.Contains(name, m.Name) {
+				return fault(src, "%s creates %s %s, which the provider would share with the live cluster and delete after the drill; "+
+					"use {{ .builtin.cluster.name }} in its name", n.path, p.object["kind"], name)
 			}
 		}
-		return "", ""
-	})
+	}
+	return nil
 }
 
 func text(v any) string {

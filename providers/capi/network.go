@@ -7,6 +7,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/version"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // Network is the network configuration in a cluster's manifests.
@@ -33,10 +35,10 @@ func NetworkOf(sources []Source) Network {
 			}
 		}
 		// Managed control planes use the HTTPS port.
-		if kind, _, _ := unstructured.NestedString(src.Object.Object, "spec", "controlPlaneRef", "kind"); isManaged(kind) {
+		if kind := nested.String(src.Object.Object, "spec", "controlPlaneRef", "kind"); isManaged(kind) {
 			n.APIPort = 443
 		}
-		port, _, _ := unstructured.NestedFieldNoCopy(src.Object.Object, "spec", "clusterNetwork", "apiServerPort")
+		port := nested.Field(src.Object.Object, "spec", "clusterNetwork", "apiServerPort")
 		const highest = 65535
 		if p, ok := port.(int64); ok && p > 0 && p <= highest {
 			n.APIPort = int32(p)

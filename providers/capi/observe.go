@@ -121,8 +121,7 @@ func (c *Clusters) Observe(ctx context.Context, namespace, name string) (Observa
 
 func (c *Clusters) hasKubeconfig(ctx context.Context, namespace, name string) (bool, error) {
 	key := types.NamespacedName{Namespace: namespace, Name: secret.Name(name, secret.Kubeconfig)}
-	about := &metav1.PartialObjectMetadata{}
-	about.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
+	about := newMetadata(corev1.SchemeGroupVersion.WithKind("Secret"))
 	err := c.Reader.Get(ctx, key, about)
 	if err != nil && !apierrors.IsNotFound(err) {
 		return false, fmt.Errorf("look for Secret %s: %w", key, err)
@@ -142,7 +141,7 @@ func (o Observation) Reachable() (bool, string) {
 			clusterv1.ClusterInfrastructureReadyCondition, clusterv1.ClusterControlPlaneInitializedCondition, clusterv1.ClusterAvailableCondition))
 	}
 	if !o.Kubeconfig {
-		return false, o.kubeconfigSecret()
+		return false, kubeconfigOf(o.Incarnation)
 	}
 	return true, ""
 }
@@ -169,10 +168,6 @@ func (o Observation) heldUpBy(kinds ...string) string {
 	return ""
 }
 
-func (o Observation) kubeconfigSecret() string {
-	return fmt.Sprintf("Secret %s/%s", o.Namespace, secret.Name(o.Name, secret.Kubeconfig))
-}
-
 // Available reports whether the cluster is available according to Cluster API, for its current
 // spec, and why not. Also call Probe, because the condition alone does not prove it.
 func (o Observation) Available() (bool, string) {
@@ -190,7 +185,7 @@ func (o Observation) Available() (bool, string) {
 		return false, fmt.Sprintf("Cluster %s to be Available (%s: %s)", o.Incarnation, available.Reason, oneLine(available.Message))
 	}
 	if !o.Kubeconfig {
-		return false, o.kubeconfigSecret()
+		return false, kubeconfigOf(o.Incarnation)
 	}
 	return true, ""
 }
@@ -228,7 +223,7 @@ func (c *Clusters) gates(ctx context.Context, cluster *clusterv1.Cluster) ([]clu
 	if len(cluster.Spec.AvailabilityGates) > 0 || !topology.IsDefined() || topology.ClassRef.Name == "" {
 		return cluster.Spec.AvailabilityGates, nil
 	}
-	key := types.NamespacedName{Namespace: cmp.Or(topology.ClassRef.Namespace, cluster.Namespace), Name: topology.ClassRef.Name}
+	key := cluster.GetClassKey()
 	class := &clusterv1.ClusterClass{}
 	err := c.Reader.Get(ctx, key, class)
 	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
@@ -244,13 +239,9 @@ func (c *Clusters) gates(ctx context.Context, cluster *clusterv1.Cluster) ([]clu
 // API keeps conditions of other controllers.
 func (c *Clusters) MarkApplied(ctx context.Context, inc Incarnation, condition metav1.Condition) error {
 	for range attempts {
-		cluster := &clusterv1.Cluster{}
-		err := c.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: inc.Name}, cluster)
+		cluster, err := c.getCluster(ctx, inc)
 		if err != nil {
-			return ifGone(err, inc, "read")
-		}
-		if cluster.UID != inc.UID {
-			return &IdentityChangedError{Object: "Cluster " + inc.String(), Want: inc.UID, Got: cluster.UID}
+			return err
 		}
 		before := cluster.DeepCopy()
 		condition.ObservedGeneration = cluster.Generation
@@ -266,10 +257,7 @@ func (c *Clusters) MarkApplied(ctx context.Context, inc Incarnation, condition m
 			return ifGone(err, inc, "mark")
 		}
 	}
-	return &NotReadyError{
-		Reason:  v1alpha1.ReasonConflict,
-		Message: fmt.Sprintf("Cluster %s changed %d times while its condition was being set", inc, attempts),
-	}
+	return notReadyf(v1alpha1.ReasonConflict, "Cluster %s changed %d times while its condition was being set", inc, attempts)
 }
 
 func hasKey(m map[string]string, key string) bool {

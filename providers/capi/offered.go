@@ -6,8 +6,9 @@ import (
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // Offer has the Kubernetes versions of a ClusterClass.
@@ -22,7 +23,7 @@ type Offer struct {
 // cluster has no class, the class is in the manifests, it lists no versions, or Refloat may not
 // read it.
 func (c *Clusters) Offered(ctx context.Context, m *Manifests) (*Offer, error) {
-	wanted, _, _ := unstructured.NestedString(m.cluster.Object.Object, "spec", "topology", "version")
+	wanted := nested.String(m.cluster.Object.Object, "spec", "topology", "version")
 	key := m.class()
 	if key.Name == "" || wanted == "" || m.holds("ClusterClass", key.Name) {
 		return nil, nil

@@ -28,11 +28,9 @@ func (c *Clusters) HasRoom(ctx context.Context, m *Manifests, deletion Deletion)
 			for _, name := range []corev1.ResourceName{corev1.ResourceName("count/" + resource.String()), corev1.ResourceName(resource.String())} {
 				hard, limited := quota.Status.Hard[name]
 				if used := quota.Status.Used[name]; limited && used.Value()+more > hard.Value() {
-					return &RefusedError{
-						Reason: v1alpha1.ReasonQuotaExceeded,
-						Message: fmt.Sprintf("ResourceQuota %s/%s allows %d of %s, and with the new cluster there would be %d; raise the quota",
-							m.Namespace, quota.Name, hard.Value(), name, used.Value()+more),
-					}
+					return refusedf(v1alpha1.ReasonQuotaExceeded,
+						"ResourceQuota %s/%s allows %d of %s, and with the new cluster there would be %d; raise the quota",
+						m.Namespace, quota.Name, hard.Value(), name, used.Value()+more)
 				}
 			}
 		}

@@ -27,16 +27,15 @@ func referencesIn(spec any) (references []reference) {
 			references = append(references, reference{nameOf(kind, name), namespace})
 		}
 	}
-	find("spec", spec, func(path, key string, value any) (string, string) {
-		ref, _ := value.(map[string]any)
-		implied := kindOfField(cmp.Or(key, path[strings.LastIndex(path, ".")+1:]))
+	for n := range walk("spec", spec) {
+		ref, _ := n.value.(map[string]any)
+		implied := kindOfField(cmp.Or(n.key, n.path[strings.LastIndex(n.path, ".")+1:]))
 		add(cmp.Or(text(ref["kind"]), implied), text(ref["name"]), text(ref["namespace"]))
-		add(implied, text(value), "")
-		if kind, named := strings.CutSuffix(strings.ToLower(key), "name"); named {
-			add(kind, text(value), "")
+		add(implied, text(n.value), "")
+		if kind, named := strings.CutSuffix(strings.ToLower(n.key), "name"); named {
+			add(kind, text(n.value), "")
 		}
-		return "", ""
-	})
+	}
 	return references
 }
 
@@ -54,13 +53,12 @@ type partReference struct{ field, kind, name string }
 
 // partsIn returns such references in the spec of one of Cluster API's own kinds.
 func partsIn(spec any) (parts []partReference) {
-	find("spec", spec, func(path, field string, value any) (string, string) {
-		ref, _ := value.(map[string]any)
+	for n := range walk("spec", spec) {
+		ref, _ := n.value.(map[string]any)
 		kind, name := text(ref["kind"]), text(ref["name"])
-		if slices.Contains(partFields, field) && name != "" && !strings.HasSuffix(kind, "Template") {
-			parts = append(parts, partReference{path, kind, name})
+		if slices.Contains(partFields, n.key) && name != "" && !strings.HasSuffix(kind, "Template") {
+			parts = append(parts, partReference{n.path, kind, name})
 		}
-		return "", ""
-	})
+	}
 	return parts
 }

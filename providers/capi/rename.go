@@ -10,6 +10,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // maxName is the longest name that Rename gives to an object. Cluster API copies names into labels,
@@ -69,13 +71,6 @@ type renamer struct {
 	made bool
 }
 
-func (r *renamer) nameFor(u *unstructured.Unstructured) string {
-	if isCluster(u) {
-		return r.newName
-	}
-	return r.rename(u.GetName())
-}
-
 // follow replaces the name of the Cluster at the start of a name, and reports whether the result
 // belongs to the new Cluster.
 func (r *renamer) follow(name string) (string, bool) {
@@ -117,9 +112,9 @@ func (r *renamer) object(src Source) Source {
 	if spec, ok := u.Object["spec"].(map[string]any); ok && u.GetKind() == "AzureManagedMachinePool" && spec["name"] == nil {
 		spec["name"] = src.Object.GetName()
 	}
-	if class, _, _ := unstructured.NestedString(u.Object, "spec", "topology", "class"); class != "" { // v1beta1
+	if class := nested.String(u.Object, "spec", "topology", "class"); class != "" { // v1beta1
 		if renamed, ours := r.names[objectKey{classKind.GroupKind(), class}]; ours {
-			u.Object["spec"].(map[string]any)["topology"].(map[string]any)["class"] = renamed
+			nested.Map(u.Object, "spec", "topology")["class"] = renamed
 		}
 	}
 	for field, value := range u.Object {
@@ -137,17 +132,16 @@ func (r *renamer) object(src Source) Source {
 // confine restricts an add-on to the drill's cluster. Both clusters have the same labels, so the
 // add-on would also be installed on the live cluster, and uninstalled after the drill.
 func (r *renamer) confine(u *unstructured.Unstructured) {
-	selector, selects, _ := unstructured.NestedMap(u.Object, "spec", "clusterSelector")
-	if !selects || !inClusterAPI(u.GroupVersionKind().Group) {
+	selector := nested.Map(u.Object, "spec", "clusterSelector")
+	if selector == nil || !inClusterAPI(u.GroupVersionKind().Group) {
 		return
 	}
-	labels, _ := selector["matchLabels"].(map[string]any)
+	labels := nested.Map(selector, "matchLabels")
 	if labels == nil {
 		labels = map[string]any{}
 	}
 	labels[LabelCluster] = r.newName
 	selector["matchLabels"] = labels
-	u.Object["spec"].(map[string]any)["clusterSelector"] = selector
 }
 
 // dropEndpoint removes spec.controlPlaneEndpoint if it is that of the live cluster, and the
@@ -156,8 +150,8 @@ func (r *renamer) dropEndpoint(u *unstructured.Unstructured, src Source) {
 	if !inClusterAPI(u.GroupVersionKind().Group) {
 		return
 	}
-	host, found, err := unstructured.NestedString(u.Object, "spec", "controlPlaneEndpoint", "host")
-	if err != nil || !found || host == "" || !slices.Contains(r.hosts, host) && !loopback(host) ||
+	host := nested.String(u.Object, "spec", "controlPlaneEndpoint", "host")
+	if host == "" || !slices.Contains(r.hosts, host) && !loopback(host) ||
 		slices.Contains(known.needEndpoint, u.GetKind()) {
 		return
 	}

@@ -9,6 +9,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // written are the fields with the names of Secrets and ConfigMaps that Azure Service Operator
@@ -22,9 +24,13 @@ func (r *renamer) learn(p part) {
 	if u.GetName() == "" {
 		return
 	}
-	r.names[keyOf(u)] = r.nameFor(u)
+	name := r.newName
+	if !isCluster(u) {
+		name = r.rename(u.GetName())
+	}
+	r.names[keyOf(u)] = name
 	for field, kind := range written {
-		into, _, _ := unstructured.NestedMap(p.object, "spec", "operatorSpec", field)
+		into := nested.Map(p.object, "spec", "operatorSpec", field)
 		for _, raw := range into {
 			if one, _ := raw.(map[string]any); text(one["name"]) != "" {
 				r.names[objectKey{schema.GroupKind{Kind: kind}, text(one["name"])}] = r.rename(text(one["name"]))
@@ -42,8 +48,8 @@ func (r *renamer) inner(object map[string]any) {
 	was := u.GetName()
 	u.SetName(r.names[keyOf(u)])
 	// A resource within a renamed resource can keep its name. Names of pools must be short.
-	owner, _, _ := unstructured.NestedString(object, "spec", "owner", "name")
-	outside, _, _ := unstructured.NestedString(object, "spec", "azureName")
+	owner := nested.String(object, "spec", "owner", "name")
+	outside := nested.String(object, "spec", "azureName")
 	if outside != "" && !r.renames(owner) {
 		_ = unstructured.SetNestedField(object, r.rename(outside), "spec", "azureName") // the field exists
 	}

@@ -167,8 +167,6 @@ func lacks(ctx context.Context, account client.Reader, missing []string, namespa
 	if more := len(missing) - most; more > 0 {
 		missing = append(missing[:most:most], fmt.Sprintf("%d more", more))
 	}
-	return &RefusedError{
-		Reason:  v1alpha1.ReasonMissingRights,
-		Message: fmt.Sprintf("%s may not %s%s, which a run needs. Nothing was deleted. %s", name, strings.Join(missing, ", "), where, how),
-	}
+	return refusedf(v1alpha1.ReasonMissingRights,
+		"%s may not %s%s, which a run needs. Nothing was deleted. %s", name, strings.Join(missing, ", "), where, how)
 }

@@ -2,7 +2,6 @@ package capi
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -60,9 +59,9 @@ func (c *Clusters) Rotates(ctx context.Context, obs Observation, m *Manifests) e
 			return err
 		}
 		if stays {
-			return &RefusedError{Reason: v1alpha1.ReasonCANotRotated, Message: fmt.Sprintf(
+			return refusedf(v1alpha1.ReasonCANotRotated,
 				"Secret %s/%s is not deleted with the Cluster, so the next one would get the same keys, although spec.cluster.ca is Rotate. "+
-					"If you provided these keys, set the field to Keep; otherwise delete the Secret", live.Namespace, live.Name)}
+					"If you provided these keys, set the field to Keep; otherwise delete the Secret", live.Namespace, live.Name)
 		}
 	}
 	return nil

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // markShared is the advice for an object that does not belong to one cluster.
@@ -51,7 +52,7 @@ func (m *Manifests) takeShared(objects []Source) (others []Source, err error) {
 	shared := sharedAmong(objects)
 	for _, in := range shared {
 		src := Source{Object: in.Object.DeepCopy(), From: in.From}
-		switch of, _, _ := unstructured.NestedString(src.Object.Object, "spec", "clusterName"); {
+		switch of := nested.String(src.Object.Object, "spec", "clusterName"); {
 		case of != "" && src.Object.GroupVersionKind().Group == classKind.Group:
 			return nil, fault(src, "belongs to Cluster %s (spec.clusterName), so it cannot be shared; remove the annotation %s",
 				of, AnnotationShared)
@@ -103,11 +104,8 @@ func (c *Clusters) sharedStay(ctx context.Context, m *Manifests) error {
 			return err
 		}
 		if live != nil && live.Labels[LabelCluster] == m.Name {
-			return &RefusedError{
-				Reason: v1alpha1.ReasonObjectInUse,
-				Message: fmt.Sprintf("%s (%s) is shared, but would still be deleted with Cluster %s. Release it: %s",
-					describe(live), src.From, m.Name, releaseCommand(strings.ToLower(keyOf(src.Object).GroupKind.String()), m.Namespace, live.Name)),
-			}
+			return refusedf(v1alpha1.ReasonObjectInUse, "%s (%s) is shared, but would still be deleted with Cluster %s. Release it: %s",
+				describe(live), src.From, m.Name, releaseCommand(strings.ToLower(keyOf(src.Object).GroupKind.String()), m.Namespace, live.Name))
 		}
 	}
 	return nil
@@ -181,8 +179,7 @@ func (c *Clusters) createShared(ctx context.Context, m *Manifests) (uids []strin
 
 // metadataOf reads the metadata of the live object for a manifest; nil if there is none.
 func (c *Clusters) metadataOf(ctx context.Context, u *unstructured.Unstructured) (*metav1.PartialObjectMetadata, error) {
-	live := &metav1.PartialObjectMetadata{}
-	live.SetGroupVersionKind(u.GroupVersionKind())
+	live := newMetadata(u.GroupVersionKind())
 	err := c.Reader.Get(ctx, client.ObjectKeyFromObject(u), live)
 	if apierrors.IsNotFound(err) {
 		return nil, nil

@@ -13,6 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 var clusterKind = clusterv1.GroupVersion.WithKind(clusterv1.ClusterKind).GroupKind()
@@ -103,7 +105,7 @@ func (c *Clusters) snapshot(ctx context.Context, namespace string, m *Manifests)
 		return nil, err
 	}
 	if !hasKind(kinds, clusterKind) {
-		kinds = append(kinds, servedVersion(c.Client.RESTMapper()).WithKind(clusterKind.Kind))
+		kinds = append(kinds, c.clusterGVK())
 	}
 	lists := make([][]*object, len(kinds)+1)
 	group, ctx := errgroup.WithContext(ctx)
@@ -128,7 +130,7 @@ func (c *Clusters) snapshot(ctx context.Context, namespace string, m *Manifests)
 }
 
 func objectOf(u *unstructured.Unstructured) *object {
-	spec, _ := u.Object["spec"].(map[string]any)
+	spec := nested.Map(u.Object, "spec")
 	return &object{kind: u.GroupVersionKind().GroupKind(), spec: spec, references: referencesIn(spec), ObjectMeta: metav1.ObjectMeta{
 		Namespace: u.GetNamespace(), Name: u.GetName(), UID: u.GetUID(), ResourceVersion: u.GetResourceVersion(),
 		CreationTimestamp: u.GetCreationTimestamp(), DeletionTimestamp: u.GetDeletionTimestamp(),
@@ -157,4 +159,16 @@ func (c *Clusters) externalObjects(ctx context.Context, m *Manifests, listed []s
 
 func hasKind(kinds []schema.GroupVersionKind, kind schema.GroupKind) bool {
 	return slices.ContainsFunc(kinds, func(gvk schema.GroupVersionKind) bool { return gvk.GroupKind() == kind })
+}
+
+func newUnstructured(gvk schema.GroupVersionKind) *unstructured.Unstructured {
+	u := &unstructured.Unstructured{}
+	u.SetGroupVersionKind(gvk)
+	return u
+}
+
+func newMetadata(gvk schema.GroupVersionKind) *metav1.PartialObjectMetadata {
+	o := &metav1.PartialObjectMetadata{}
+	o.SetGroupVersionKind(gvk)
+	return o
 }

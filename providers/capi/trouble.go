@@ -11,6 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // maxTroubled limits the objects that Trouble reads.
@@ -22,8 +24,7 @@ func (c *Clusters) Trouble(ctx context.Context, inc Incarnation) (string, error)
 	items, err := c.Contents(ctx, inc)
 	items = slices.DeleteFunc(items, func(i Item) bool { return !i.ofProvider() || strings.HasSuffix(i.Kind, "Template") })
 	for _, item := range items[:min(len(items), maxTroubled)] {
-		live := &unstructured.Unstructured{}
-		live.SetGroupVersionKind(item.gvk)
+		live := newUnstructured(item.gvk)
 		if err := c.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: item.Name}, live); client.IgnoreNotFound(err) != nil {
 			return "", fmt.Errorf("read %s %s: %w", item.Kind, item.Name, err)
 		}
@@ -47,10 +48,9 @@ var failedReason = regexp.MustCompile(`Fail|Error|Invalid|NotFound|Unreachable`)
 //
 // Foreign text: conditions of v1beta2 have no severity, so only their reason tells.
 func failureOf(live *unstructured.Unstructured) (summary string) {
-	for _, status := range []string{"status", "status.deprecated.v1beta1"} {
-		conditions, _ := valueAt(live, status+".conditions").([]any)
-		for _, raw := range conditions {
-			c, _ := raw.(map[string]any)
+	current := nested.Map(live.Object, "status")
+	for _, status := range []map[string]any{current, nested.Map(current, "deprecated", "v1beta1")} {
+		for _, c := range nested.Maps(status, "conditions") {
 			reason := text(c["reason"])
 			failed := c["severity"] == "Error" || c["severity"] == "Warning" || failedReason.MatchString(reason)
 			if c["status"] != "False" || !failed {
@@ -62,7 +62,7 @@ func failureOf(live *unstructured.Unstructured) (summary string) {
 			}
 			summary = cmp.Or(summary, described)
 		}
-		if message := cmp.Or(text(valueAt(live, status+".failureMessage")), text(valueAt(live, status+".errorMessage"))); message != "" {
+		if message := cmp.Or(text(status["failureMessage"]), text(status["errorMessage"])); message != "" {
 			return "an error: " + oneLine(message)
 		}
 	}

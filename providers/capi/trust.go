@@ -2,8 +2,9 @@ package capi
 
 import (
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // credentials are types of Secrets that give access to the management cluster.
@@ -24,11 +25,7 @@ func trusted(src Source) error {
 		if danger == "" {
 			continue
 		}
-		field := "type"
-		if p.path != "" {
-			field = p.path + ".type"
-		}
-		return fault(src, "%s is %s: %s. Remove it from the cluster path", field, kind, danger)
+		return fault(src, "%s is %s: %s. Remove it from the cluster path", below(p.path, "type"), kind, danger)
 	}
 	return nil
 }
@@ -36,7 +33,7 @@ func trusted(src Source) error {
 // ours returns an error for an object that belongs to another Cluster, because Cluster API would
 // change that Cluster.
 func (m *Manifests) ours(src Source) error {
-	of, _, _ := unstructured.NestedString(src.Object.Object, "spec", "clusterName")
+	of := nested.String(src.Object.Object, "spec", "clusterName")
 	if of == "" || of == m.Name || src.Object.GroupVersionKind().Group != clusterv1.GroupVersion.Group {
 		return nil
 	}

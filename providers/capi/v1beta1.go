@@ -24,20 +24,22 @@ import (
 // servedVersion returns v1beta1 if the management cluster serves no newer version of Clusters, as
 // with Cluster API 1.10. Otherwise it returns v1beta2.
 func servedVersion(mapper meta.RESTMapper) schema.GroupVersion {
-	kind := schema.GroupKind{Group: clusterv1.GroupVersion.Group, Kind: clusterv1.ClusterKind}
-	if _, err := mapper.RESTMapping(kind, clusterv1.GroupVersion.Version); meta.IsNoMatchError(err) {
-		if _, err := mapper.RESTMapping(kind, clusterv1beta1.GroupVersion.Version); err == nil {
+	if _, err := mapper.RESTMapping(clusterKind, clusterv1.GroupVersion.Version); meta.IsNoMatchError(err) {
+		if _, err := mapper.RESTMapping(clusterKind, clusterv1beta1.GroupVersion.Version); err == nil {
 			return clusterv1beta1.GroupVersion
 		}
 	}
 	return clusterv1.GroupVersion
 }
 
+// clusterGVK returns the kind of Clusters in the version that is served.
+func (c *Clusters) clusterGVK() schema.GroupVersionKind {
+	return servedVersion(c.Client.RESTMapper()).WithKind(clusterv1.ClusterKind)
+}
+
 // ClusterMetadata returns an object to watch or cache Clusters in a version that is served.
 func ClusterMetadata(mapper meta.RESTMapper) *metav1.PartialObjectMetadata {
-	o := &metav1.PartialObjectMetadata{}
-	o.SetGroupVersionKind(servedVersion(mapper).WithKind(clusterv1.ClusterKind))
-	return o
+	return newMetadata(servedVersion(mapper).WithKind(clusterv1.ClusterKind))
 }
 
 // AnyVersion returns a client that reads, patches and deletes the v1beta2 types of Clusters also if
@@ -61,8 +63,7 @@ func (a *anyVersion) asOld(o runtime.Object) *unstructured.Unstructured {
 		return nil
 	}
 	a.old.Store(true)
-	u := &unstructured.Unstructured{}
-	u.SetGroupVersionKind(clusterv1beta1.GroupVersion.WithKind(gvk.Kind))
+	u := newUnstructured(clusterv1beta1.GroupVersion.WithKind(gvk.Kind))
 	if named, ok := o.(client.Object); ok {
 		u.SetNamespace(named.GetNamespace())
 		u.SetName(named.GetName())
@@ -190,15 +191,14 @@ func convertReferences(src Source) (notes []string) {
 	if gvk.Version != clusterv1.GroupVersion.Version || gvk.Group != clusterv1.GroupVersion.Group && gvk.Kind != "KubeadmControlPlane" {
 		return nil
 	}
-	find("spec", src.Object.Object["spec"], func(path, field string, value any) (string, string) {
-		ref, _ := value.(map[string]any)
-		if slices.Contains(partFields, field) && strings.Count(text(ref["apiVersion"]), "/") == 1 && !strings.Contains(path, "[") {
+	for n := range walk("spec", src.Object.Object["spec"]) {
+		ref, _ := n.value.(map[string]any)
+		if slices.Contains(partFields, n.key) && strings.Count(text(ref["apiVersion"]), "/") == 1 && !strings.Contains(n.path, "[") {
 			ref["apiGroup"], _ = groupOf(ref)
 			delete(ref, "apiVersion")
-			note := fault(src, "%s has apiVersion, but v1beta2 needs apiGroup. Refloat converts it; kubectl and Flux do not", path)
+			note := fault(src, "%s has apiVersion, but v1beta2 needs apiGroup. Refloat converts it; kubectl and Flux do not", n.path)
 			notes = append(notes, note.Error())
 		}
-		return "", ""
-	})
+	}
 	return notes
 }

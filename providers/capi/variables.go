@@ -21,17 +21,14 @@ func UnsetVariables(sources []Source, given map[string]string) error {
 		if strings.HasPrefix(src.Object.GroupVersionKind().Group, "bootstrap.") {
 			continue
 		}
-		where, name := find("", src.Object.Object, func(path, _ string, value any) (string, string) {
-			found := unset.FindStringSubmatch(text(value))
+		for n := range walk("", src.Object.Object) {
+			found := unset.FindStringSubmatch(text(n.value))
 			// A password can contain ${…} by chance.
-			if found == nil || hasKey(given, found[1]) || forNodes.MatchString(path) ||
+			if found == nil || hasKey(given, found[1]) || forNodes.MatchString(n.path) ||
 				src.Object.GetKind() == "Secret" && found[0] != "${"+found[1]+"}" {
-				return "", ""
+				continue
 			}
-			return path, found[1]
-		})
-		if where != "" {
-			return fault(src, "%s uses the variable %s, which has no value; add it to spec.cluster.variables of the plan", where, name)
+			return fault(src, "%s uses the variable %s, which has no value; add it to spec.cluster.variables of the plan", n.path, found[1])
 		}
 	}
 	return nil
@@ -39,17 +36,12 @@ func UnsetVariables(sources []Source, given map[string]string) error {
 
 // escapedVariables returns a note if an object still has $${, which a shell reads as its process ID.
 func escapedVariables(src Source) []string {
-	where, _ := find("spec", src.Object.Object["spec"], func(path, _ string, value any) (string, string) {
-		if strings.Contains(text(value), "$${") {
-			return path, ""
+	for n := range walk("spec", src.Object.Object["spec"]) {
+		if strings.Contains(text(n.value), "$${") {
+			note := fault(src,
+				"%s has $${…}, which stays unchanged. If that is an escape for clusterctl or Flux, set spec.cluster.variables of the plan", n.path)
+			return []string{note.Error()}
 		}
-		return "", ""
-	})
-	if where == "" {
-		return nil
 	}
-	return []string{
-		fault(src, "%s has $${…}, which stays unchanged. If that is an escape for clusterctl or Flux, set spec.cluster.variables of the plan",
-			where).Error(),
-	}
+	return nil
 }

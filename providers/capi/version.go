@@ -7,6 +7,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/version"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // KubernetesVersion returns the Kubernetes version in the manifests of a cluster, with a leading v.
@@ -20,13 +22,8 @@ func KubernetesVersion(sources []Source) string {
 		if v := versionAt(src.Object, "spec", "topology", "version"); v != "" {
 			return v
 		}
-		kind, _, _ := unstructured.NestedString(src.Object.Object, "spec", "controlPlaneRef", "kind")
-		name, _, _ := unstructured.NestedString(src.Object.Object, "spec", "controlPlaneRef", "name")
-		for _, other := range sources {
-			if other.Object.GetKind() == kind && other.Object.GetName() == name {
-				return cmp.Or(versionAt(other.Object, "spec", "version"),
-					versionAt(other.Object, "spec", "controlPlaneVersion"), versionInOpenShift(other.Object))
-			}
+		if plane := named(sources, nested.Map(src.Object.Object, "spec", "controlPlaneRef")).Object; plane != nil {
+			return cmp.Or(versionAt(plane, "spec", "version"), versionAt(plane, "spec", "controlPlaneVersion"), versionInOpenShift(plane))
 		}
 	}
 	return ""
@@ -39,7 +36,7 @@ var openShiftVersions = map[string]string{"ROSAControlPlane": "version", "Opensh
 // 4.12 has Kubernetes 1.25, and both count up together until 4.22. Other releases are unknown.
 func versionInOpenShift(controlPlane *unstructured.Unstructured) string {
 	const first, last, offset = 12, 22, 13
-	text, _, _ := unstructured.NestedString(controlPlane.Object, "spec", openShiftVersions[controlPlane.GetKind()])
+	text := nested.String(controlPlane.Object, "spec", openShiftVersions[controlPlane.GetKind()])
 	v, err := version.ParseGeneric(text)
 	if err != nil || v.Major() != 4 || v.Minor() < first || v.Minor() > last {
 		return ""
@@ -49,7 +46,7 @@ func versionInOpenShift(controlPlane *unstructured.Unstructured) string {
 
 // versionAt accepts 1.34 (EKS) and v1.34.1-k0s.0, which is not a prerelease.
 func versionAt(u *unstructured.Unstructured, path ...string) string {
-	text, _, _ := unstructured.NestedString(u.Object, path...)
+	text := nested.String(u.Object, path...)
 	if strings.Count(text, ".") == 1 {
 		text += ".0"
 	}

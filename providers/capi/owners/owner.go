@@ -7,6 +7,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // Owner is a live Kustomization, HelmRelease or Application. Its methods send no requests.
@@ -17,8 +19,7 @@ func (o Owner) Ref() Ref { return Ref{o.GetKind(), o.GetNamespace(), o.GetName()
 
 // Text returns the value of a field, or "".
 func (o Owner) Text(fields ...string) string {
-	s, _, _ := unstructured.NestedString(o.Object, fields...)
-	return s
+	return nested.String(o.Object, fields...)
 }
 
 // entry is an object that an owner applied.
@@ -70,8 +71,7 @@ func (o Owner) Suspended() bool {
 	if o.GetKind() == Application {
 		return o.GetAnnotations()[argoSkip] == "true"
 	}
-	on, _, _ := unstructured.NestedBool(o.Object, "spec", "suspend")
-	return on
+	return nested.Bool(o.Object, "spec", "suspend")
 }
 
 // Clusters returns the clusters for which Refloat suspended the owner. There are none after a user
