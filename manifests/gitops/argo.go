@@ -108,7 +108,7 @@ func (t *argoTool) begin(s *state) {
 	// If Argo CD is installed from outside, its options are unknown. A user whose kustomizations have charts has this one.
 	isSettings := func(o manifests.Object) bool { return o.GetName() == argocd.SettingsName }
 	if t.renderer.options.Mode.skips() && !slices.ContainsFunc(objects, isSettings) {
-		settings.Kustomize.EnableHelm = true
+		settings.EnableHelm = true
 	}
 	if !release.Has(releases.ArgoTracksByAnnotation) {
 		settings.TrackingMethod = cmp.Or(settings.TrackingMethod, "label")

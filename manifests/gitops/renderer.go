@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/render/jsonnet"
 	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
 // argoRenderer renders Applications, one at a time.
@@ -128,7 +129,7 @@ func (r *argoRenderer) Files(ctx context.Context, q argocd.FilesRequest) (argocd
 		if err != nil {
 			return argocd.Rendered{}, err
 		}
-		target.Files = render.Overlay(q.Tree.FS, evaluated)
+		target.Files = tree.Over(q.Tree.FS, evaluated)
 	}
 	result, err := render.Files(ctx, target, q.Files, r.inner)
 	if err != nil {
@@ -140,7 +141,7 @@ func (r *argoRenderer) Files(ctx context.Context, q argocd.FilesRequest) (argocd
 // Kustomize implements argocd.Renderer.
 func (r *argoRenderer) Kustomize(ctx context.Context, q argocd.KustomizeRequest) (argocd.Rendered, error) {
 	target, inner := r.target(q.Tree, q.Path), r.inner
-	target.Files = render.Overlay(q.Tree.FS, q.Overlay)
+	target.Files = tree.Over(q.Tree.FS, q.Overlay)
 	if release := r.tool.settings.Release; releases.ArgoHasNewKustomize(release) {
 		inner.Kustomize = render.NewerKustomize
 	} else if !release.Has(releases.ArgoChartNamespaces) {

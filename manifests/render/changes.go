@@ -14,18 +14,14 @@ import (
 type Changes struct {
 	// Namespace, NamePrefix and NameSuffix replace the values in the kustomization.
 	Namespace, NamePrefix, NameSuffix string
-	// Images and Replicas replace the entry with the same name, or are added.
-	Images   []types.Image
-	Replicas []types.Replica
-	// Patches, Labels and Components are added after those of the kustomization.
+	// Images change the entry with the same name, or are added. Kustomization reads them only if Flux is set.
+	Images []types.Image
+	// Patches and Components are added after those of the kustomization.
 	Patches    []types.Patch
-	Labels     []types.Label
 	Components []string
 	// IgnoreMissingComponents skips components whose directory does not exist.
 	IgnoreMissingComponents bool
-	// CommonLabels and CommonAnnotations are added and override existing keys.
-	CommonLabels, CommonAnnotations map[string]string
-	// BuildMetadata adds options, for example originAnnotations.
+	// BuildMetadata replaces the options of the kustomization, for example originAnnotations, if Flux is set.
 	BuildMetadata []string
 	// Flux is set if Flux makes the changes.
 	Flux *Flux
@@ -39,27 +35,13 @@ func (s *survey) change(k *kustomization, dir string) {
 	e.text("namespace", c.Namespace)
 	e.text("namePrefix", c.NamePrefix)
 	e.text("nameSuffix", c.NameSuffix)
-	for _, i := range c.Images {
-		e.entry("images", i.Name, i)
-	}
-	for _, r := range c.Replicas {
-		e.entry("replicas", r.Name, r)
-	}
 	for _, p := range c.Patches {
 		e.add("patches", p)
-	}
-	for _, l := range c.Labels {
-		e.add("labels", l)
 	}
 	for _, component := range c.Components {
 		if !c.IgnoreMissingComponents || s.isDirectory(path.Join(dir, component)) {
 			e.add("components", component)
 		}
-	}
-	e.pairs("commonLabels", c.CommonLabels)
-	e.pairs("commonAnnotations", c.CommonAnnotations)
-	for _, option := range c.BuildMetadata {
-		e.add("buildMetadata", option)
 	}
 }
 
@@ -112,34 +94,6 @@ func (e *edit) add(name string, v any) {
 	list := e.value(name, yaml.SequenceNode)
 	list.Style = 0
 	list.Content = append(list.Content, e.node(v))
-}
-
-// entry replaces the list entry with the given name, or adds it.
-func (e *edit) entry(list, name string, v any) {
-	n := e.value(list, yaml.SequenceNode)
-	n.Style = 0
-	for i, element := range n.Content {
-		if at := field(resolved(element), "name"); at != nil && at.Value == name {
-			n.Content[i] = e.node(v)
-			return
-		}
-	}
-	n.Content = append(n.Content, e.node(v))
-}
-
-func (e *edit) pairs(name string, values map[string]string) {
-	if len(values) == 0 {
-		return
-	}
-	n := e.value(name, yaml.MappingNode)
-	merged := map[string]string{}
-	for i := 0; i+1 < len(n.Content); i += 2 {
-		merged[n.Content[i].Value] = resolved(n.Content[i+1]).Value
-	}
-	for key, v := range values {
-		merged[key] = v
-	}
-	n.Content, n.Style = e.node(merged).Content, 0
 }
 
 // node converts a value to YAML through JSON, because kustomize uses the JSON field names.

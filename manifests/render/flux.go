@@ -171,7 +171,6 @@ func (s *survey) changeAsFlux(k *types.Kustomization) {
 		}
 		k.Images[at] = image
 	}
-	c.BuildMetadata, c.Images = nil, nil
 }
 
 // emptyNamespace is the namespace that Flux sets for a directory without manifests. The objects of

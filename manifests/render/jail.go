@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path"
 	"path/filepath"
 	"strings"
@@ -32,6 +31,8 @@ var _ filesys.FileSystem = (*jail)(nil)
 var (
 	errOutside  = errors.New("is outside the repository")
 	errReadOnly = errors.New("the repository is read-only")
+	// errNotForBuilds is the error of the methods that only other commands of kustomize call.
+	errNotForBuilds = errors.New("a build can only read files by name")
 )
 
 // name converts a path of kustomize to a path in the repository.
@@ -150,32 +151,6 @@ func (r *renderer) substituted(name string, content []byte) ([]byte, error) {
 	return substitute(name, 1, content, r.options, r.limits.FileBytes)
 }
 
-// Open implements filesys.FileSystem.
-func (j *jail) Open(p string) (filesys.File, error) {
-	content, err := j.ReadFile(p)
-	if err != nil {
-		return nil, err
-	}
-	return &jailFile{Reader: bytes.NewReader(content), j: j, path: p}, nil
-}
-
-type jailFile struct {
-	*bytes.Reader
-	j    *jail
-	path string
-}
-
-func (*jailFile) Write([]byte) (int, error) { return 0, errReadOnly }
-func (*jailFile) Close() error              { return nil }
-
-func (f *jailFile) Stat() (os.FileInfo, error) {
-	name, err := f.j.name(f.path)
-	if err != nil {
-		return nil, err
-	}
-	return fs.Stat(f.j.r.files, name)
-}
-
 // Exists implements filesys.FileSystem.
 func (j *jail) Exists(p string) bool {
 	name, err := j.name(p)
@@ -199,53 +174,17 @@ func (j *jail) IsDir(p string) bool {
 	return err == nil && info.IsDir()
 }
 
+// Open implements filesys.FileSystem.
+func (*jail) Open(string) (filesys.File, error) { return nil, errNotForBuilds }
+
 // ReadDir implements filesys.FileSystem.
-func (j *jail) ReadDir(p string) ([]string, error) {
-	name, err := j.name(p)
-	if err != nil {
-		return nil, err
-	}
-	entries, err := fs.ReadDir(j.r.files, name)
-	if err != nil {
-		return nil, err
-	}
-	names := make([]string, len(entries))
-	for i, e := range entries {
-		names[i] = e.Name()
-	}
-	return names, nil
-}
+func (*jail) ReadDir(string) ([]string, error) { return nil, errNotForBuilds }
 
 // Glob implements filesys.FileSystem.
-func (j *jail) Glob(pattern string) ([]string, error) {
-	name, err := j.name(pattern)
-	if err != nil {
-		return nil, err
-	}
-	found, err := fs.Glob(j.r.files, name)
-	if err != nil {
-		return nil, err
-	}
-	for i := range found {
-		found[i] = inJail(found[i])
-	}
-	return found, nil
-}
+func (*jail) Glob(string) ([]string, error) { return nil, errNotForBuilds }
 
 // Walk implements filesys.FileSystem.
-func (j *jail) Walk(p string, walk filepath.WalkFunc) error {
-	name, err := j.name(p)
-	if err != nil {
-		return err
-	}
-	return fs.WalkDir(j.r.files, name, func(name string, d fs.DirEntry, err error) error {
-		if err != nil {
-			return walk(inJail(name), nil, err)
-		}
-		info, err := d.Info()
-		return walk(inJail(name), info, err)
-	})
-}
+func (*jail) Walk(string, filepath.WalkFunc) error { return errNotForBuilds }
 
 // Create implements filesys.FileSystem.
 func (*jail) Create(string) (filesys.File, error) { return nil, errReadOnly }

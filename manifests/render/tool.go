@@ -16,9 +16,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
-// Overlay adds files to a tree or replaces them. The keys are paths in the repository.
-func Overlay(files fs.FS, over map[string][]byte) fs.FS { return tree.Over(files, over) }
-
 // Target is the directory of a tree that a tool renders for one of its units.
 type Target struct {
 	// Files is the tree. A *tree.Tree also contains the origins of its files, which then appear in
@@ -61,7 +58,7 @@ func Kustomization(ctx context.Context, t Target, c Changes, o Options) (*Result
 			empty := manifests.Warningf("%s: contains no manifests", tree.OriginIn(t.Files, dir))
 			return &Result{Warnings: append(r.warnings.sorted(), empty)}, nil
 		}
-		r.files = Overlay(t.Files, map[string][]byte{path.Join(dir, kustomizationNames[0]): text})
+		r.files = tree.Over(t.Files, map[string][]byte{path.Join(dir, kustomizationNames[0]): text})
 	}
 	objects, err := r.kustomize(ctx, t.Unit, dir)
 	if err != nil {

@@ -46,15 +46,13 @@ func TestChangesToAKustomization(t *testing.T) {
 	}
 	res := built(t, repo, "app", Changes{
 		Namespace: "new", NamePrefix: "a-", NameSuffix: "-z",
-		Images:   []types.Image{{Name: "example.com/web", NewTag: "3"}},
-		Replicas: []types.Replica{{Name: "web", Count: 4}},
+		Images: []types.Image{{Name: "example.com/web", NewTag: "3"}},
+		Flux:   &Flux{},
 		Patches: []types.Patch{{
 			Patch:  `[{"op": "add", "path": "/spec/paused", "value": true}]`,
 			Target: &types.Selector{ResId: resid.ResId{Gvk: resid.Gvk{Kind: "Deployment"}}},
 		}},
 		Components: []string{"../part", "../missing"}, IgnoreMissingComponents: true,
-		CommonAnnotations: map[string]string{"team": "x"},
-		Labels:            []types.Label{{Pairs: map[string]string{"tier": "web"}}},
 	})
 	if len(res.Objects) != 1 {
 		t.Fatalf("%d objects", len(res.Objects))
@@ -63,15 +61,14 @@ func TestChangesToAKustomization(t *testing.T) {
 	if got := o.ID().String() + " @ " + o.Origin.String(); got != "Deployment.apps new/a-web-z @ app/web.yaml:1" {
 		t.Errorf("got %s", got)
 	}
-	replicas, _, _ := unstructured.NestedInt64(o.Object, "spec", "replicas")
 	paused, _, _ := unstructured.NestedBool(o.Object, "spec", "paused")
 	containers, _, _ := unstructured.NestedSlice(o.Object, "spec", "template", "spec", "containers")
 	image := containers[0].(map[string]any)["image"]
-	if replicas != 4 || !paused || image != "example.com/web:3" {
-		t.Errorf("replicas %d, paused %v, image %v", replicas, paused, image)
+	if !paused || image != "example.com/web:3" {
+		t.Errorf("paused %v, image %v", paused, image)
 	}
-	if l := o.GetLabels(); l["part"] != "here" || l["tier"] != "web" || o.GetAnnotations()["team"] != "x" {
-		t.Errorf("labels %v, annotations %v", l, o.GetAnnotations())
+	if l := o.GetLabels(); l["part"] != "here" {
+		t.Errorf("labels %v", l)
 	}
 }
 

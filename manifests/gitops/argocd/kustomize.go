@@ -40,7 +40,7 @@ func (j *sourceJob) kustomize(ctx context.Context) (Rendered, error) {
 	}
 	request := KustomizeRequest{
 		Tree: j.tree, Path: j.dir, KubeVersion: plainVersion(o.KubeVersion), APIVersions: o.APIVersions,
-		LoadAnywhere: j.settings.Kustomize.LoadAnywhere, EnableHelm: j.settings.Kustomize.EnableHelm,
+		EnableHelm: j.settings.EnableHelm,
 	}
 	name := j.kustomization()
 	if name == "" {

@@ -72,8 +72,6 @@ type KustomizeRequest struct {
 	// Overlay replaces files of the tree. It contains the kustomization with the changes from the
 	// definition.
 	Overlay map[string][]byte
-	// LoadAnywhere allows files above Path, within the repository.
-	LoadAnywhere bool
 	// EnableHelm allows charts.
 	EnableHelm  bool
 	KubeVersion string

@@ -41,7 +41,8 @@ type Settings struct {
 	InstanceLabelKey string
 	// InstallationID is written next to the tracking annotation.
 	InstallationID string
-	Kustomize      KustomizeSettings
+	// EnableHelm is true if the build options of kustomize allow charts.
+	EnableHelm bool
 	// Clusters come from the cluster Secrets.
 	Clusters []Cluster
 	// ApplicationHealth is true if there is a health check for Applications. Only then do the sync
@@ -58,12 +59,6 @@ type Settings struct {
 	inclusions        []resourceFilter
 	selectors         []resourceFilter
 	projects          []*project
-}
-
-// KustomizeSettings are the build options of kustomize that Refloat supports.
-type KustomizeSettings struct {
-	EnableHelm   bool
-	LoadAnywhere bool
 }
 
 // Cluster is a cluster that Argo CD knows. It contains only the parts of the Secret that generators
@@ -203,11 +198,9 @@ func (r *settingsReader) buildOptions(o manifests.Object, values map[string]stri
 	for i := 0; i < len(words); i++ {
 		switch words[i] {
 		case "--enable-helm":
-			r.settings.Kustomize.EnableHelm = true
+			r.settings.EnableHelm = true
 		case "--load-restrictor", "--load_restrictor":
-			if i++; i < len(words) {
-				r.settings.Kustomize.LoadAnywhere = strings.HasSuffix(words[i], "None")
-			}
+			i++ // skip its value: a build may always read the whole repository
 		default:
 			r.warn(o, "kustomize.buildOptions: %q is not supported and is ignored", cut(words[i]))
 		}

@@ -214,12 +214,12 @@ resources:
 	if diff := cmp.Diff(want, string(q.Overlay["kust/kustomization.yaml"])); diff != "" {
 		t.Error(diff)
 	}
-	if !q.EnableHelm || !q.LoadAnywhere || q.Path != "kust" {
+	if !q.EnableHelm || q.Path != "kust" {
 		t.Errorf("request %+v", q)
 	}
 	r = files(map[string]string{"kust/kustomization.yaml": "resources: [a.yaml]\n"})
 	expand(t, r, nil, app(t, here+"source: {repoURL: "+repo+", path: kust}\n"))
-	if q := r.kustomize[0]; q.Overlay != nil || q.EnableHelm || q.LoadAnywhere {
+	if q := r.kustomize[0]; q.Overlay != nil || q.EnableHelm {
 		t.Errorf("unchanged, but asked for %+v", q)
 	}
 }

@@ -26,10 +26,6 @@ type Chart struct {
 	Name, Version string
 	// Dir is the directory in the repository; "" if the chart was fetched.
 	Dir string
-	// Digest is the digest of the archive, sha256:…; "" if the chart is in the repository.
-	Digest string
-	// Dependencies were fetched because the repository does not contain them.
-	Dependencies []Pinned
 
 	files  []file
 	limits Limits
@@ -60,7 +56,7 @@ func FromArchive(data []byte, limits Limits) (*Chart, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &Chart{Digest: digestOf(data), files: files, limits: limits}
+	c := &Chart{files: files, limits: limits}
 	return c, c.identify()
 }
 

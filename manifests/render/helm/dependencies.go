@@ -36,7 +36,6 @@ func (t *treeReader) dependencies(c *Chart, depth int) error {
 		for _, f := range sub.files {
 			c.files = append(c.files, file{path.Join(at, f.name), f.data})
 		}
-		c.Dependencies = append(c.Dependencies, sub.Dependencies...)
 	}
 	return nil
 }
@@ -51,7 +50,7 @@ func (t *treeReader) fetch(c *Chart, lock *helmchart.Lock, want *helmchart.Depen
 		return nil, &InvalidError{Message: fmt.Sprintf("its repository %s is an alias in a local Helm configuration: "+
 			"use the URL, or commit the chart to the charts directory",
 			printable(repository))}
-	case t.options.Fetcher == nil && t.options.Fetch == nil:
+	case t.options.Fetch == nil:
 		return nil, &InvalidError{Message: "it is not in the charts directory, and charts are not fetched here: commit it there"}
 	}
 	ref := Ref{Repository: repository, Name: want.Name, Version: locked(lock, want)}
@@ -61,16 +60,11 @@ func (t *treeReader) fetch(c *Chart, lock *helmchart.Lock, want *helmchart.Depen
 			return nil, err
 		}
 	}
-	get := t.options.Fetch
-	if get == nil {
-		get = t.options.Fetcher.Fetch
-	}
-	fetched, err := get(t.ctx, ref)
+	fetched, err := t.options.Fetch(t.ctx, ref)
 	if err != nil {
 		return nil, err
 	}
-	own := *fetched.Chart // the chart may be shared with other callers
-	sub := &own
+	sub := fetched.Chart
 	t.unpack.files += len(sub.files)
 	for _, f := range sub.files {
 		t.unpack.bytes -= int64(len(f.data))
@@ -78,7 +72,6 @@ func (t *treeReader) fetch(c *Chart, lock *helmchart.Lock, want *helmchart.Depen
 	if t.unpack.files > t.unpack.limits.Files || t.unpack.bytes < 0 {
 		return nil, fmt.Errorf("%s is too large with its dependencies: %w", c, ErrLimit)
 	}
-	sub.Dependencies = []Pinned{fetched.Pinned}
 	return sub, nil
 }
 

@@ -15,9 +15,7 @@ import (
 type Fetcher struct {
 	// CacheDir stores archives by digest; "" disables the cache.
 	CacheDir string
-	// CacheBytes limits the size of CacheDir. 0 means 512 MiB.
-	CacheBytes int64
-	Limits     Limits
+	Limits   Limits
 	// Seen avoids downloads of files that are in CacheDir; it may be nil.
 	Seen *Seen
 	// Inputs records the archives and layers, or replays them; it may be nil.
@@ -32,6 +30,9 @@ type indexSlot struct {
 	busy  chan struct{}
 	index *index
 }
+
+// maxCacheBytes limits the size of Fetcher.CacheDir.
+const maxCacheBytes = 512 << 20
 
 var errFetchTime = errors.New("fetching the chart took too long")
 
@@ -103,11 +104,7 @@ func (r *address) fetched(data []byte, manifest string, limits Limits) (*Fetched
 }
 
 func (f *Fetcher) cache() cache {
-	most := f.CacheBytes
-	if most <= 0 {
-		most = 512 << 20
-	}
-	return cache{dir: f.CacheDir, most: most}
+	return cache{dir: f.CacheDir, most: maxCacheBytes}
 }
 
 // slot returns the slot for the index of one repository and one set of credentials.

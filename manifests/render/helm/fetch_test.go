@@ -369,3 +369,11 @@ func TestTheIndexIsReadOnce(t *testing.T) {
 		t.Errorf("the index was read %d times", read)
 	}
 }
+
+// Ref returns a reference to exactly the pinned chart.
+func (p Pinned) Ref(auth Auth, passCredentials bool) Ref {
+	return Ref{
+		Repository: p.Repository, Name: p.Name, Version: p.Version, Digest: p.Digest, Manifest: p.Manifest,
+		PlainHTTP: p.PlainHTTP, Auth: auth, PassCredentials: passCredentials,
+	}
+}

@@ -71,19 +71,6 @@ type Pinned struct {
 	PlainHTTP bool   `json:"plainHTTP,omitempty"`
 }
 
-// Ref returns a reference to exactly the pinned chart.
-func (p Pinned) Ref(auth Auth, passCredentials bool) Ref {
-	return Ref{
-		Repository: p.Repository, Name: p.Name, Version: p.Version, Digest: p.Digest, Manifest: p.Manifest,
-		PlainHTTP: p.PlainHTTP, Auth: auth, PassCredentials: passCredentials,
-	}
-}
-
-// String returns a name for messages: podinfo 6.7.0 from https://….
-func (p Pinned) String() string {
-	return fmt.Sprintf("%s %s from %s", p.Name, p.Version, p.Repository)
-}
-
 // address is a checked Ref: its address without credentials, and the secrets that must not be
 // printed.
 type address struct {

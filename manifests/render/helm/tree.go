@@ -19,10 +19,7 @@ func IsChart(files fs.FS, dir string) bool {
 
 // TreeOptions configure FromFS.
 type TreeOptions struct {
-	// Fetcher fetches dependencies that the repository does not contain. If it is nil, they are an
-	// error.
-	Fetcher *Fetcher
-	// Fetch fetches dependencies instead of the Fetcher, if set.
+	// Fetch fetches dependencies that the repository does not contain. If it is nil, they are an error.
 	Fetch func(ctx context.Context, ref Ref) (*Fetched, error)
 	// Auth returns the credentials for a dependency's repository; nil means none.
 	Auth   func(repository string) (auth Auth, passCredentials bool, err error)

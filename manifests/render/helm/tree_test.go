@@ -65,7 +65,7 @@ func TestMissingDependenciesAreFetched(t *testing.T) {
 	})
 	f := &Fetcher{}
 	for dir, want := range map[string]string{"app": "1.1.0", "free": "1.2.0", "local": "free", "packed": "1.0.0"} {
-		c, err := FromFS(t.Context(), files, dir, TreeOptions{Fetcher: f})
+		c, err := FromFS(t.Context(), files, dir, TreeOptions{Fetch: f.Fetch})
 		if err != nil {
 			t.Errorf("%s: %v", dir, err)
 			continue
@@ -74,16 +74,11 @@ func TestMissingDependenciesAreFetched(t *testing.T) {
 		if data := result.Objects[0].Object["data"].(map[string]any); data["version"] != want {
 			t.Errorf("%s renders version %v, not %s", dir, data["version"], want)
 		}
-		if fetched := dir == "app" || dir == "free"; fetched != (len(c.Dependencies) == 1) {
-			t.Errorf("%s pins %v", dir, c.Dependencies)
-		} else if fetched && c.Dependencies[0].Version != want {
-			t.Errorf("%s pins %v", dir, c.Dependencies)
-		}
 	}
 	for dir, want := range map[string]string{
 		"none": "has no repository in Chart.yaml", "alias": "is an alias", "out": "leaves the repository", "loop": "nested deeper than 10", "parts": "has no Chart.yaml",
 	} {
-		_, err := FromFS(t.Context(), files, dir, TreeOptions{Fetcher: f})
+		_, err := FromFS(t.Context(), files, dir, TreeOptions{Fetch: f.Fetch})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v", dir, err)
 		}
@@ -111,7 +106,7 @@ func TestDependencyCredentials(t *testing.T) {
 		}
 		return Auth{Username: username, Password: password}, false, nil
 	}
-	if _, err := FromFS(t.Context(), files, "app", TreeOptions{Fetcher: &Fetcher{}, Auth: auth}); err != nil {
+	if _, err := FromFS(t.Context(), files, "app", TreeOptions{Fetch: new(Fetcher).Fetch, Auth: auth}); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -38,8 +38,6 @@ type Parameter struct {
 	Name, Value string
 	// ForceString prevents the conversion of values such as 1 and true to a number or a boolean.
 	ForceString bool
-	// Literal uses the value unchanged, without lists in braces or escapes.
-	Literal bool
 }
 
 // FileParameter sets one value to a text.
@@ -117,10 +115,7 @@ func MergeValues(layers ...map[string]any) map[string]any {
 
 func (p Parameter) into(values map[string]any) error {
 	return guarded(p.Name, func() error {
-		switch {
-		case p.Literal:
-			return strvals.ParseLiteralInto(p.Name+"="+p.Value, values)
-		case p.ForceString:
+		if p.ForceString {
 			return strvals.ParseIntoString(p.Name+"="+listSafe(p.Value), values)
 		}
 		return strvals.ParseInto(p.Name+"="+listSafe(p.Value), values)

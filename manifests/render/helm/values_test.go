@@ -35,9 +35,9 @@ func TestValuesInHelmsOrder(t *testing.T) {
 		},
 		"commas and lists": {
 			Values{Parameters: []Parameter{
-				{Name: "a", Value: "x,y"}, {Name: "b", Value: "{x,y}"}, {Name: "c", Value: `x\,y`}, {Name: "d", Value: `{x},\y`, Literal: true}, {Name: `e\.f`, Value: "1"},
+				{Name: "a", Value: "x,y"}, {Name: "b", Value: "{x,y}"}, {Name: "c", Value: `x\,y`}, {Name: `e\.f`, Value: "1"},
 			}},
-			map[string]any{"a": "x,y", "b": []any{"x", "y"}, "c": "x,y", "d": `{x},\y`, "e.f": int64(1)},
+			map[string]any{"a": "x,y", "b": []any{"x", "y"}, "c": "x,y", "e.f": int64(1)},
 		},
 		"files as values last": {
 			Values{Parameters: []Parameter{{Name: "a", Value: "p", ForceString: true}}, FileParameters: []FileParameter{{"a", []byte("line 1\nline, 2\n")}}},
