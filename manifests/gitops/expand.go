@@ -9,6 +9,7 @@
 package gitops
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io/fs"
@@ -135,14 +136,11 @@ type Bounds struct {
 }
 
 func (b Bounds) withDefaults() Bounds {
-	for _, d := range []struct {
-		value    *int
-		fallback int
-	}{{&b.Depth, 10}, {&b.Units, 2_000}, {&b.Objects, 100_000}, {&b.Repositories, 32}, {&b.Artifacts, 64}} {
-		if *d.value <= 0 {
-			*d.value = d.fallback
-		}
-	}
+	b.Depth = cmp.Or(b.Depth, 10)
+	b.Units = cmp.Or(b.Units, 2_000)
+	b.Objects = cmp.Or(b.Objects, 100_000)
+	b.Repositories = cmp.Or(b.Repositories, 32)
+	b.Artifacts = cmp.Or(b.Artifacts, 64)
 	return b
 }
 

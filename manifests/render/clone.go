@@ -118,8 +118,8 @@ func (r *renderer) mount(root string, files fs.FS) error {
 		if info, err := fs.Stat(files, name); err != nil || !info.Mode().IsRegular() {
 			return nil // a link to a directory or to a missing file, or a submodule
 		}
-		if all.Link(path.Join(root, name), files, name); all.Len() > r.limits.Files {
-			return fmt.Errorf("it has more than %d files", r.limits.Files)
+		if all.Link(path.Join(root, name), files, name); all.Len() > maxFiles {
+			return fmt.Errorf("it has more than %d files", maxFiles)
 		}
 		return nil
 	})

@@ -120,8 +120,8 @@ func (r *renderer) consider(all *found, name string, d fs.DirEntry) error {
 		return nil
 	}
 	if isManifestName(name) {
-		if len(all.files) >= r.limits.Files {
-			return inputErrorf(name, 0, "more than %d files: use a smaller directory", r.limits.Files)
+		if len(all.files) >= maxFiles {
+			return inputErrorf(name, 0, "more than %d files: use a smaller directory", maxFiles)
 		}
 		all.files = append(all.files, name)
 	}
@@ -150,7 +150,7 @@ func (r *renderer) typeOf(file string) (t typeMeta) {
 		if err != nil {
 			return err
 		}
-		if docs, fault := split(file, data, r.limits.Documents); fault == nil && len(docs) == 1 {
+		if docs, fault := split(file, data); fault == nil && len(docs) == 1 {
 			if _, err := r.parse(file, docs[0]); err == nil {
 				return yaml.Unmarshal(docs[0].text, &t)
 			}

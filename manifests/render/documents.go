@@ -42,10 +42,10 @@ func (r *renderer) documents(file string, data []byte) ([]document, error) {
 	}
 	var docs []document
 	if looksLikeJSON(data) {
-		docs, err = splitJSON(file, data, r.limits)
+		docs, err = splitJSON(file, data)
 	}
 	if !looksLikeJSON(data) || err != nil && r.lastKeyWins { // only YAML may have a key twice
-		docs, err = split(file, data, r.limits.Documents)
+		docs, err = split(file, data)
 	}
 	if err != nil {
 		return nil, err
@@ -53,7 +53,7 @@ func (r *renderer) documents(file string, data []byte) ([]document, error) {
 	kept := docs[:0]
 	for _, d := range docs {
 		if r.options.Variables != nil {
-			if d.text, err = substitute(file, d.line, d.text, r.options, r.limits.FileBytes); err != nil {
+			if d.text, err = substitute(file, d.line, d.text, r.options, maxFileBytes); err != nil {
 				return nil, err
 			}
 		}
@@ -69,7 +69,7 @@ func (r *renderer) documents(file string, data []byte) ([]document, error) {
 
 // split cuts a YAML stream at its document markers. A line that starts with --- or ... and a space
 // or nothing after it is always a marker, because scalars cannot contain it.
-func split(file string, data []byte, most int) ([]document, error) {
+func split(file string, data []byte) ([]document, error) {
 	var docs []document
 	start, startLine := 0, 1
 	flush := func(end int) {
@@ -86,8 +86,8 @@ func split(file string, data []byte, most int) ([]document, error) {
 		}
 		if isMarker(data[at:end], "---") || isMarker(data[at:end], "...") {
 			flush(at)
-			if len(docs) >= most {
-				return nil, inputErrorf(file, line, "more than %d documents in one file", most)
+			if len(docs) >= maxDocuments {
+				return nil, inputErrorf(file, line, "more than %d documents in one file", maxDocuments)
 			}
 			// The rest of the marker's line belongs to the next document.
 			start, startLine = at+3, line

@@ -35,7 +35,7 @@ func (s *survey) fetch(ctx context.Context, k *kustomization, dir string, n *yam
 	// Two URLs can differ only in a query, which is left out of messages.
 	sum := sha256.Sum256([]byte(n.Value))
 	content, err := s.r.options.Inputs.File(fmt.Sprintf("file %x", sum), func() ([]byte, error) {
-		return download(ctx, n.Value, s.r.limits.FileBytes)
+		return download(ctx, n.Value)
 	})
 	digest := ""
 	if err == nil {
@@ -61,7 +61,7 @@ func (s *survey) fetch(ctx context.Context, k *kustomization, dir string, n *yam
 	}
 }
 
-func download(ctx context.Context, address string, most int64) ([]byte, error) {
+func download(ctx context.Context, address string) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
 	client := httpclient.NewClient(httpclient.Options{})
@@ -82,11 +82,11 @@ func download(ctx context.Context, address string, most int64) ([]byte, error) {
 		return nil, fmt.Errorf("the server answered %d", res.StatusCode)
 	}
 	var content bytes.Buffer
-	if _, err := content.ReadFrom(io.LimitReader(res.Body, most+1)); err != nil {
+	if _, err := content.ReadFrom(io.LimitReader(res.Body, maxFileBytes+1)); err != nil {
 		return nil, errors.New("the connection was interrupted")
 	}
-	if int64(content.Len()) > most {
-		return nil, fmt.Errorf("it is larger than %d bytes", most)
+	if content.Len() > maxFileBytes {
+		return nil, fmt.Errorf("it is larger than %d bytes", maxFileBytes)
 	}
 	if page.Match(content.Bytes()) {
 		return nil, errors.New("the server answered with a web page, not with a manifest")

@@ -217,7 +217,7 @@ func (s *survey) onlyResources(k *kustomization) {
 
 // inlineConfig checks a transformer that is written inside the kustomization.
 func (s *survey) inlineConfig(at place, text string) {
-	docs, err := split(at.file, []byte(text), s.r.limits.Documents)
+	docs, err := split(at.file, []byte(text))
 	if err != nil {
 		s.faults = append(s.faults, err)
 		return

@@ -83,8 +83,8 @@ func (r *renderer) scan(ctx context.Context, dir string) (names []string, err er
 		if err = cmp.Or(context.Cause(ctx), err); err != nil || name == dir {
 			return err
 		}
-		if len(names) >= r.limits.Files {
-			return inputErrorf(name, 0, "more than %d files: use a smaller directory", r.limits.Files)
+		if len(names) >= maxFiles {
+			return inputErrorf(name, 0, "more than %d files: use a smaller directory", maxFiles)
 		}
 		switch ext := path.Ext(name); {
 		case d.IsDir() && r.hasKustomization(name):

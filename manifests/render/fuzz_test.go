@@ -13,10 +13,9 @@ func FuzzPlainYAML(f *testing.F) {
 	} {
 		f.Add(seed)
 	}
-	limits := Limits{Nodes: 10_000, FileBytes: 1 << 16}
 	f.Fuzz(func(t *testing.T, text string) {
 		snap := files{"f.yaml": text}.snapshot()
-		res, err := Render(context.Background(), snap, nil, Options{Limits: limits})
+		res, err := Render(context.Background(), snap, nil, Options{})
 		if err != nil {
 			return
 		}

@@ -148,7 +148,7 @@ func (r *renderer) substituted(name string, content []byte) ([]byte, error) {
 	if r.options.Variables == nil || (!isManifestName(name) && !isKustomizationName(path.Base(name))) {
 		return content, nil
 	}
-	return substitute(name, 1, content, r.options, r.limits.FileBytes)
+	return substitute(name, 1, content, r.options, maxFileBytes)
 }
 
 // Exists implements filesys.FileSystem.

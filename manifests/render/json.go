@@ -20,14 +20,14 @@ func looksLikeJSON(data []byte) bool {
 
 // splitJSON cuts a stream of JSON values. It also checks depth and keys, token by token, so that
 // nothing recurses. Text that turns out not to be JSON is returned as YAML.
-func splitJSON(file string, data []byte, limits Limits) ([]document, error) {
+func splitJSON(file string, data []byte) ([]document, error) {
 	decoder := json.NewDecoder(bytes.NewReader(data))
 	decoder.UseNumber()
 	var docs []document
 	line, counted := 1, 0 // of the last value's start; counting from the beginning each time would take quadratic time
 	for {
 		start := int(decoder.InputOffset())
-		err := skipValue(file, data, decoder, limits)
+		err := skipValue(file, data, decoder)
 		if errors.Is(err, io.EOF) {
 			return docs, nil
 		}
@@ -37,7 +37,7 @@ func splitJSON(file string, data []byte, limits Limits) ([]document, error) {
 		}
 		if err != nil {
 			if len(docs) == 0 {
-				return split(file, data, limits.Documents)
+				return split(file, data)
 			}
 			return nil, inputErrorf(file, lineAt(data, int(decoder.InputOffset())), "is not valid JSON: %v", err)
 		}
@@ -47,8 +47,8 @@ func splitJSON(file string, data []byte, limits Limits) ([]document, error) {
 		}
 		line += bytes.Count(data[counted:start], []byte("\n"))
 		counted = start
-		if len(docs) >= limits.Documents {
-			return nil, inputErrorf(file, line, "more than %d documents in one file", limits.Documents)
+		if len(docs) >= maxDocuments {
+			return nil, inputErrorf(file, line, "more than %d documents in one file", maxDocuments)
 		}
 		docs = append(docs, document{text: data[start:end], line: line, json: true})
 	}
@@ -61,7 +61,7 @@ type level struct {
 }
 
 // skipValue reads one value. io.EOF means that there are no more values.
-func skipValue(file string, data []byte, decoder *json.Decoder, limits Limits) error {
+func skipValue(file string, data []byte, decoder *json.Decoder) error {
 	var open []level
 	for nodes := 0; ; nodes++ {
 		token, err := decoder.Token()
@@ -72,16 +72,16 @@ func skipValue(file string, data []byte, decoder *json.Decoder, limits Limits) e
 			return err
 		}
 		at := func() int { return lineAt(data, int(decoder.InputOffset())) }
-		if nodes > limits.Nodes {
-			return inputErrorf(file, at(), "has more than %d values", limits.Nodes)
+		if nodes > maxNodes {
+			return inputErrorf(file, at(), "has more than %d values", maxNodes)
 		}
 		top := len(open) - 1
 		switch t := token.(type) {
 		case json.Delim:
 			switch t {
 			case '{', '[':
-				if len(open) >= limits.Depth {
-					return inputErrorf(file, at(), "is nested deeper than %d levels", limits.Depth)
+				if len(open) >= maxDepth {
+					return inputErrorf(file, at(), "is nested deeper than %d levels", maxDepth)
 				}
 				l := level{}
 				if t == '{' {

@@ -62,8 +62,8 @@ func (r *renderer) built(ctx context.Context, pre *survey, dir string) ([]manife
 		return nil, err
 	}
 	resources := built.Resources()
-	if len(resources) > r.limits.Objects {
-		return nil, inputErrorf(pre.root, 0, "builds more than %d objects", r.limits.Objects)
+	if len(resources) > maxObjects {
+		return nil, inputErrorf(pre.root, 0, "builds more than %d objects", maxObjects)
 	}
 	objects := make([]manifests.Object, len(resources))
 	faults := make([]error, len(resources))

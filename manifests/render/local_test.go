@@ -15,7 +15,7 @@ func TestRemoteFileOnThisMachine(t *testing.T) {
 	t.Setenv(httpclient.AllowEnv, "")
 	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { t.Error("it was asked") }))
 	t.Cleanup(server.Close)
-	if _, err := download(t.Context(), server.URL+"/all.yaml", 1<<20); err == nil || !strings.Contains(err.Error(), httpclient.AllowEnv) {
+	if _, err := download(t.Context(), server.URL+"/all.yaml"); err == nil || !strings.Contains(err.Error(), httpclient.AllowEnv) {
 		t.Errorf("the error: %v", err)
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -34,7 +33,7 @@ func (r *renderer) parse(file string, d document) (*yaml.Node, error) {
 	if root.Kind == yaml.ScalarNode && root.Tag == "!!null" {
 		return nil, nil
 	}
-	c := checker{file: file, doc: d, limits: r.limits, expanded: map[*yaml.Node]weight{}}
+	c := checker{file: file, doc: d, expanded: map[*yaml.Node]weight{}}
 	if r.lastKeyWins {
 		c.twice = func(fault error) { r.warnings.addf("%v; the last one is used", fault) }
 	}
@@ -99,21 +98,20 @@ type weight struct {
 type checker struct {
 	file     string
 	doc      document
-	limits   Limits
 	expanded map[*yaml.Node]weight
 	// twice is called for duplicate keys. If it is nil, they are an error.
 	twice func(fault error)
 }
 
 func (c *checker) fault(n *yaml.Node, format string, args ...any) error {
-	return inputErrorf(c.file, c.doc.at(n), "%s", fmt.Sprintf(format, args...))
+	return inputErrorf(c.file, c.doc.at(n), format, args...)
 }
 
 // check computes the size of a node as if its aliases were expanded. It computes the size of each
 // anchor only once.
 func (c *checker) check(n *yaml.Node, depth int) (weight, error) {
-	if depth > c.limits.Depth {
-		return weight{}, c.fault(n, "is nested deeper than %d levels", c.limits.Depth)
+	if depth > maxDepth {
+		return weight{}, c.fault(n, "is nested deeper than %d levels", maxDepth)
 	}
 	if n.Kind == yaml.AliasNode {
 		return c.alias(n, depth)
@@ -138,9 +136,9 @@ func (c *checker) check(n *yaml.Node, depth int) (weight, error) {
 		sum.nodes += w.nodes
 		sum.bytes += w.bytes
 		sum.depth = max(sum.depth, 1+w.depth)
-		if sum.nodes > int64(c.limits.Nodes) || sum.bytes > 2*c.limits.FileBytes {
+		if sum.nodes > maxNodes || sum.bytes > 2*maxFileBytes {
 			return weight{}, c.fault(child, "has more than %d values or %d bytes after its aliases are expanded",
-				c.limits.Nodes, 2*c.limits.FileBytes)
+				maxNodes, 2*maxFileBytes)
 		}
 	}
 	if n.Anchor != "" {
@@ -156,8 +154,8 @@ func (c *checker) alias(n *yaml.Node, depth int) (weight, error) {
 		return c.check(n.Alias, depth+1)
 	case w.open:
 		return weight{}, c.fault(n, "alias *%s contains itself", n.Value)
-	case depth+w.depth > c.limits.Depth:
-		return weight{}, c.fault(n, "is nested deeper than %d levels", c.limits.Depth)
+	case depth+w.depth > maxDepth:
+		return weight{}, c.fault(n, "is nested deeper than %d levels", maxDepth)
 	}
 	return w, nil
 }

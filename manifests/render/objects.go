@@ -86,7 +86,7 @@ type item struct {
 }
 
 func (i item) fault(format string, args ...any) error {
-	return inputErrorf(i.file, i.line, "%s", fmt.Sprintf(format, args...))
+	return inputErrorf(i.file, i.line, format, args...)
 }
 
 // expand returns the object of an item, or the items of a List.

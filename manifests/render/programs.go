@@ -12,7 +12,7 @@ import (
 // nil.
 func (r *renderer) programmed(dir string) error {
 	var fault error
-	left := r.limits.Files
+	left := maxFiles
 	_ = fs.WalkDir(r.files, dir, func(name string, d fs.DirEntry, err error) error {
 		if left--; err != nil || left < 0 {
 			return fs.SkipAll

@@ -44,12 +44,12 @@ func (r *renderer) read(file string) ([]byte, error) {
 		return nil, inputErrorf(file, 0, "cannot be read: %v", reason(err))
 	}
 	tooLarge := func(size string) error {
-		return inputErrorf(file, 0, "is %s bytes, more than the limit of %d for a manifest", size, r.limits.FileBytes)
+		return inputErrorf(file, 0, "is %s bytes, more than the limit of %d for a manifest", size, maxFileBytes)
 	}
 	if !info.Mode().IsRegular() {
 		return nil, inputErrorf(file, 0, "is not a regular file")
 	}
-	if info.Size() > r.limits.FileBytes {
+	if info.Size() > maxFileBytes {
 		return nil, tooLarge(fmt.Sprint(info.Size()))
 	}
 	f, err := r.files.Open(file)
@@ -59,14 +59,14 @@ func (r *renderer) read(file string) ([]byte, error) {
 	defer func() { _ = f.Close() }()
 	var content bytes.Buffer
 	content.Grow(int(info.Size()) + bytes.MinRead)
-	if _, err := content.ReadFrom(io.LimitReader(f, r.limits.FileBytes+1)); err != nil {
+	if _, err := content.ReadFrom(io.LimitReader(f, maxFileBytes+1)); err != nil {
 		return nil, inputErrorf(file, 0, "cannot be read: %v", reason(err))
 	}
-	if int64(content.Len()) > r.limits.FileBytes {
+	if content.Len() > maxFileBytes {
 		return nil, tooLarge("more") // the file grew during the read
 	}
-	if r.budget.add(file, content.Len()) > r.limits.TotalBytes {
-		return nil, inputErrorf(file, 0, "more than %d bytes of manifests in all", r.limits.TotalBytes)
+	if r.budget.add(file, content.Len()) > maxTotalBytes {
+		return nil, inputErrorf(file, 0, "more than %d bytes of manifests in all", maxTotalBytes)
 	}
 	return content.Bytes(), nil
 }

@@ -69,44 +69,18 @@ type Options struct {
 	ForArgoCD bool
 	// Kustomize is the release of kustomize to follow.
 	Kustomize KustomizeRelease
-	Limits    Limits
 }
 
-// Limits limit the cost of a rendering. Zero values mean the defaults.
-type Limits struct {
-	// FileBytes limits the size of a manifest file. Default 10 MiB.
-	FileBytes int64
-	// TotalBytes limits the size of all manifest files together. Default 512 MiB.
-	TotalBytes int64
-	// Files limits the number of files. Default 50,000.
-	Files int
-	// Documents limits the documents in one file. Default 10,000.
-	Documents int
-	// Depth limits the nesting in a document. Default 100.
-	Depth int
-	// Nodes limits the nodes of one document after its aliases are expanded. Default 1,000,000.
-	Nodes int
-	// Objects limits the number of rendered objects. Default 100,000.
-	Objects int
-}
-
-func (l Limits) withDefaults() Limits {
-	for _, d := range []struct {
-		value    *int
-		fallback int
-	}{{&l.Files, 50_000}, {&l.Documents, 10_000}, {&l.Depth, 100}, {&l.Nodes, 1_000_000}, {&l.Objects, 100_000}} {
-		if *d.value <= 0 {
-			*d.value = d.fallback
-		}
-	}
-	if l.FileBytes <= 0 {
-		l.FileBytes = 10 << 20
-	}
-	if l.TotalBytes <= 0 {
-		l.TotalBytes = 512 << 20
-	}
-	return l
-}
+// These limit the cost of a rendering.
+const (
+	maxFileBytes  = 10 << 20  // of one manifest file
+	maxTotalBytes = 512 << 20 // of all manifest files
+	maxFiles      = 50_000
+	maxDocuments  = 10_000    // in one file
+	maxDepth      = 100       // of one document
+	maxNodes      = 1_000_000 // in one document, after its aliases are expanded
+	maxObjects    = 100_000
+)
 
 // Result contains the rendered objects of a set of paths.
 type Result struct {
@@ -145,8 +119,8 @@ func Render(ctx context.Context, snap *source.Snapshot, paths []string, o Option
 			return nil, r.empty(unit)
 		}
 		named[unit] = o.PathNamespaces[p]
-		if all = append(all, objects...); len(all) > r.limits.Objects {
-			return nil, &InputError{File: unit, Message: fmt.Sprintf("more than %d objects in all", r.limits.Objects)}
+		if all = append(all, objects...); len(all) > maxObjects {
+			return nil, &InputError{File: unit, Message: fmt.Sprintf("more than %d objects in all", maxObjects)}
 		}
 	}
 	Place(all, func(o manifests.Object) string { return named[o.Origin.Unit] })
@@ -176,7 +150,7 @@ func (r *renderer) result(all []manifests.Object) (*Result, error) {
 
 func newRenderer(files fs.FS, where string, o Options) *renderer {
 	return &renderer{
-		files: files, where: where, options: o, limits: o.Limits.withDefaults(),
+		files: files, where: where, options: o,
 		builtBy: map[*unstructured.Unstructured]string{},
 	}
 }
@@ -186,7 +160,6 @@ type renderer struct {
 	files    fs.FS
 	where    string
 	options  Options
-	limits   Limits
 	budget   budget
 	warnings warnings
 	unread   []error

@@ -24,7 +24,6 @@ var (
 // outlineKey has all that the outline of a resource file depends on, if the file has no fault.
 type outlineKey struct {
 	digest   [sha256.Size]byte
-	limits   Limits
 	decrypts bool
 }
 
@@ -33,12 +32,12 @@ func (s *survey) sharedOutline(file string, data []byte) (outline, error) {
 	if s.configs[file] || s.r.options.Variables != nil {
 		return s.outlineOf(file, data)
 	}
-	key := outlineKey{sha256.Sum256(data), s.r.limits, s.r.options.Decrypt != nil}
+	key := outlineKey{sha256.Sum256(data), s.r.options.Decrypt != nil}
 	if o, found := knownOutlines.Get(key); found {
 		return o, nil
 	}
 	// What passes the strictest reading causes no warning in any other.
-	strict := &survey{r: newRenderer(nil, "", Options{Limits: s.r.limits, Decrypt: s.r.options.Decrypt})}
+	strict := &survey{r: newRenderer(nil, "", Options{Decrypt: s.r.options.Decrypt})}
 	o, err := strict.outlineOf(file, data)
 	if err != nil {
 		return s.outlineOf(file, data)

@@ -1,10 +1,6 @@
 package render
 
 import (
-	"fmt"
-
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -19,19 +15,16 @@ type DocumentOptions struct {
 	ForArgoCD bool
 	// PostRendered decodes like kustomize and the post-renderer of Flux. RawHooks exempts the hooks of Helm.
 	PostRendered, RawHooks bool
-	Limits                 Limits
 }
 
 // Documents decodes generated text, such as the output of a template or a decrypted file. It
 // applies the same limits and checks, and skips the same documents, as for files of the repository.
 // file names the text in errors, and lines refer to the text. Errors about content are *InputError.
 func Documents(unit, file string, text []byte, o DocumentOptions) (objects []manifests.Object, warnings []manifests.Warning, err error) {
-	r := &renderer{
-		limits: o.Limits.withDefaults(), lastKeyWins: o.LastKeyWins, options: Options{GeneratedNames: o.GeneratedNames, ForArgoCD: o.ForArgoCD},
-		builtBy: map[*unstructured.Unstructured]string{},
-	}
-	if int64(len(text)) > r.limits.FileBytes {
-		return nil, nil, inputErrorf(file, 0, "is %d bytes, more than the limit of %d for a manifest", len(text), r.limits.FileBytes)
+	r := newRenderer(nil, "", Options{GeneratedNames: o.GeneratedNames, ForArgoCD: o.ForArgoCD})
+	r.lastKeyWins = o.LastKeyWins
+	if len(text) > maxFileBytes {
+		return nil, nil, inputErrorf(file, 0, "is %d bytes, more than the limit of %d for a manifest", len(text), maxFileBytes)
 	}
 	err = recovered(file, func() error {
 		docs, err := r.documents(file, text)
@@ -47,8 +40,8 @@ func Documents(unit, file string, text []byte, o DocumentOptions) (objects []man
 			if d.forFlux && len(found) == 1 && found[0].GetKind() == d.kind() {
 				found[0].Written = string(d.text)
 			}
-			if objects = append(objects, found...); len(objects) > r.limits.Objects {
-				return inputErrorf(file, 0, "%s", fmt.Sprintf("more than %d objects", r.limits.Objects))
+			if objects = append(objects, found...); len(objects) > maxObjects {
+				return inputErrorf(file, 0, "more than %d objects", maxObjects)
 			}
 		}
 		return nil

@@ -29,15 +29,15 @@ var (
 // and $${NAME} by ${NAME}. Other variables stay, because scripts for nodes use the same syntax. The
 // exception is a variable with a default as the value of a field, which gets its default, as with
 // clusterctl.
-func substitute(file string, line int, text []byte, o Options, most int64) ([]byte, error) {
+func substitute(file string, line int, text []byte, o Options, most int) ([]byte, error) {
 	var out []byte
 	block := -1 // the indentation of the line that started a block of text
 	for each := range strings.Lines(string(text)) {
 		if content := strings.TrimLeft(each, " "); strings.TrimSpace(content) != "" && len(each)-len(content) <= block {
 			block = -1
 		}
-		out = append(out, substitution{values: o.Variables, unescape: o.Unescape, most: int(most), inText: block >= 0}.expand(each, 0)...)
-		if int64(len(out)) > most {
+		out = append(out, substitution{values: o.Variables, unescape: o.Unescape, most: most, inText: block >= 0}.expand(each, 0)...)
+		if len(out) > most {
 			return nil, inputErrorf(file, line, "is larger than %d bytes after its variables are replaced", most)
 		}
 		if start := blockStart.FindStringSubmatch(each); start != nil && block < 0 {
@@ -63,7 +63,7 @@ func Substitute(in any, values map[string]string) any {
 		}
 		return out
 	case string:
-		return substitution{values: values, most: int(Limits{}.withDefaults().FileBytes), inText: true}.expand(v, 0)
+		return substitution{values: values, most: maxFileBytes, inText: true}.expand(v, 0)
 	}
 	return in
 }

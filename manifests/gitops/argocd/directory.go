@@ -80,7 +80,7 @@ func (j *sourceJob) manifests(o *directoryOptions) ([]string, error) {
 		return nil, fmt.Errorf("directory.exclude: %w", err)
 	}
 	var files []string
-	err = walk(j.tree.FS, j.dir, j.options.Limits.Files, func(file string, d fs.DirEntry) error {
+	err = walk(j.tree.FS, j.dir, func(file string, d fs.DirEntry) error {
 		switch {
 		case d.IsDir() && !o.Recurse, d.IsDir() && d.Name() == ".git":
 			return fs.SkipDir
@@ -118,7 +118,7 @@ func (j *sourceJob) wanted(file string) (bool, error) {
 		j.warn("%s is skipped, as in Argo CD, because it is a symbolic link that does not lead to a file", file)
 		return false, nil
 	}
-	data, err := readFile(j.tree.FS, file, j.options.Limits.FileBytes)
+	data, err := readFile(j.tree.FS, file)
 	if err != nil {
 		return false, err
 	}
@@ -141,14 +141,14 @@ func looksLikeManifest(file string, data []byte) bool {
 
 // walk visits the files below a directory in the order of their names. Paths are relative to the
 // root.
-func walk(files fs.FS, dir string, most int, visit func(string, fs.DirEntry) error) error {
+func walk(files fs.FS, dir string, visit func(string, fs.DirEntry) error) error {
 	seen := 0
 	return fs.WalkDir(files, dir, func(name string, d fs.DirEntry, err error) error {
 		if err != nil {
 			return fmt.Errorf("%s cannot be read: %w", name, plain(err))
 		}
-		if seen++; seen > most {
-			return fmt.Errorf("more than %d files below %s: use a smaller directory", most, dir)
+		if seen++; seen > maxFiles {
+			return fmt.Errorf("more than %d files below %s: use a smaller directory", maxFiles, dir)
 		}
 		if name == dir {
 			return nil

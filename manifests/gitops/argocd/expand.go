@@ -1,6 +1,7 @@
 package argocd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -45,41 +46,27 @@ type Limits struct {
 	Applications int
 	// TemplateBytes limits the output of a template. Default 1 MiB.
 	TemplateBytes int
-	// OutputBytes limits the output of all templates of one ApplicationSet together. Default 64
-	// MiB.
-	OutputBytes int
 	// Memory limits the memory of Go templates, in bytes. Default 1 GiB.
 	Memory int64
 	// Time limits the CPU time of the Go templates of one ApplicationSet, and separately the
 	// wall-clock time of all else, such as reading repositories. Default 30 s.
 	Time time.Duration
-	// FileBytes limits the size of files with values or parameters. Default 10 MiB.
-	FileBytes int64
-	// Files limits how many files of one repository are examined. Default 100,000.
-	Files int
 }
 
+const (
+	// maxOutputBytes limits the output of all templates of one ApplicationSet together.
+	maxOutputBytes = 64 << 20
+	// maxFileBytes limits the size of files with values or parameters.
+	maxFileBytes = 10 << 20
+	// maxFiles limits how many files of one repository are examined.
+	maxFiles = 100_000
+)
+
 func (l Limits) withDefaults() Limits {
-	for _, d := range []struct {
-		value    *int
-		fallback int
-	}{
-		{&l.Applications, 10_000}, {&l.TemplateBytes, 1 << 20}, {&l.OutputBytes, 64 << 20},
-		{&l.Files, 100_000},
-	} {
-		if *d.value <= 0 {
-			*d.value = d.fallback
-		}
-	}
-	if l.Time <= 0 {
-		l.Time = 30 * time.Second
-	}
-	if l.Memory <= 0 {
-		l.Memory = 1 << 30
-	}
-	if l.FileBytes <= 0 {
-		l.FileBytes = 10 << 20
-	}
+	l.Applications = cmp.Or(l.Applications, 10_000)
+	l.TemplateBytes = cmp.Or(l.TemplateBytes, 1<<20)
+	l.Memory = cmp.Or(l.Memory, 1<<30)
+	l.Time = cmp.Or(l.Time, 30*time.Second)
 	return l
 }
 

@@ -84,7 +84,7 @@ func (s *set) gitDirectories(tree Tree, items []gitItem, prefix string) ([]param
 		}
 	}
 	var all []params
-	err := walk(tree.FS, ".", s.options.Limits.Files, func(name string, d fs.DirEntry) error {
+	err := walk(tree.FS, ".", func(name string, d fs.DirEntry) error {
 		if !d.IsDir() {
 			return nil
 		}
@@ -191,7 +191,7 @@ func (s *set) matchingFiles(tree Tree, items []gitItem) ([]string, error) {
 		}
 	}
 	var names []string
-	err := walk(tree.FS, ".", s.options.Limits.Files, func(name string, d fs.DirEntry) error {
+	err := walk(tree.FS, ".", func(name string, d fs.DirEntry) error {
 		if d.IsDir() {
 			return nil
 		}
@@ -212,7 +212,7 @@ func (s *set) matchingFiles(tree Tree, items []gitItem) ([]string, error) {
 
 // fileParams reads a file with one mapping or a list of mappings.
 func (s *set) fileParams(tree Tree, name string) ([]params, error) {
-	data, err := readFile(tree.FS, name, s.options.Limits.FileBytes)
+	data, err := readFile(tree.FS, name)
 	if err != nil {
 		return nil, err
 	}

@@ -151,7 +151,7 @@ func (j *sourceJob) valueFile(ctx context.Context, file string, optional bool) (
 	}
 	var all []HelmValues
 	for _, f := range files {
-		data, err := readFile(p.tree.FS, f, j.options.Limits.FileBytes)
+		data, err := readFile(p.tree.FS, f)
 		switch {
 		case errors.Is(err, fs.ErrNotExist) && optional:
 			continue
@@ -178,7 +178,7 @@ func (j *sourceJob) matching(p place, pattern string) ([]string, error) {
 	// Only the directory before the first wildcard can contain matches.
 	dir := path.Dir(p.file[:strings.IndexAny(p.file, "*?[")] + "x")
 	var files []string
-	err = walk(p.tree.FS, dir, j.options.Limits.Files, func(name string, d fs.DirEntry) error {
+	err = walk(p.tree.FS, dir, func(name string, d fs.DirEntry) error {
 		if !d.IsDir() && match(name) {
 			files = append(files, name)
 		}
@@ -223,7 +223,7 @@ func (j *sourceJob) parameters(ctx context.Context, o *helmOptions) ([]HelmParam
 			all = append(all, HelmParameter{Name: p.Name, Literal: true, ChartFile: at.file})
 			continue
 		}
-		data, err := readFile(at.tree.FS, at.file, j.options.Limits.FileBytes)
+		data, err := readFile(at.tree.FS, at.file)
 		if err != nil {
 			return nil, fmt.Errorf("helm.fileParameters: %w", err)
 		}

@@ -70,7 +70,7 @@ type kustomizeEdit struct {
 
 // run returns the changed file; nil if nothing changes.
 func (e *kustomizeEdit) run(file string) ([]byte, error) {
-	data, err := readFile(e.job.tree.FS, file, e.job.options.Limits.FileBytes)
+	data, err := readFile(e.job.tree.FS, file)
 	if err != nil {
 		return nil, err
 	}

@@ -278,7 +278,7 @@ func (j *sourceJob) overrides() error {
 		if !j.exists(name) {
 			continue
 		}
-		data, err := readFile(j.tree.FS, file, j.options.Limits.FileBytes)
+		data, err := readFile(j.tree.FS, file)
 		if err != nil {
 			return err
 		}
@@ -314,13 +314,13 @@ func patched(s source, patch map[string]any) (merged source, err error) {
 }
 
 // readFile reads a file of a repository and limits its size.
-func readFile(files fs.FS, name string, most int64) ([]byte, error) {
+func readFile(files fs.FS, name string) ([]byte, error) {
 	info, err := fs.Stat(files, name)
 	if err != nil {
 		return nil, fmt.Errorf("%s cannot be read: %w", name, plain(err))
 	}
-	if info.Size() > most {
-		return nil, fmt.Errorf("%s is larger than %d bytes", name, most)
+	if info.Size() > maxFileBytes {
+		return nil, fmt.Errorf("%s is larger than %d bytes", name, maxFileBytes)
 	}
 	data, err := fs.ReadFile(files, name)
 	if err != nil {

@@ -43,7 +43,7 @@ func newTemplater(ctx context.Context, goMode bool, d dialect, limits Limits) *t
 		limits:  limits,
 		goMode:  goMode,
 		dialect: d,
-		output:  outputLimit{Each: limits.TemplateBytes, Total: limits.OutputBytes},
+		output:  outputLimit{Each: limits.TemplateBytes, Total: maxOutputBytes},
 	}
 }
 
@@ -163,7 +163,7 @@ func (t *templater) execute(templates []string, p params) (result batchResult, e
 	limits := subprocess.Limits{
 		CPU:    t.limits.Time - t.cpu,
 		Memory: t.limits.Memory,
-		Answer: int64(t.limits.OutputBytes + t.limits.TemplateBytes),
+		Answer: int64(maxOutputBytes + t.limits.TemplateBytes),
 	}
 	result, cpu, err := child.Call(t.ctx, limits, batch{Dialect: t.dialect, Texts: templates, Values: values, Output: t.output})
 	switch t.cpu += cpu; {

@@ -76,12 +76,7 @@ func (j *job) definitions(out *output, result *Result) ([]manifests.Object, erro
 	var all []manifests.Object
 	seen := map[manifests.ID]bool{}
 	for _, crd := range out.CRDs {
-		objects, warnings, err := render.Documents(
-			j.Unit,
-			j.where(crd.Filename),
-			crd.File.Data,
-			render.DocumentOptions{LastKeyWins: true, Limits: j.limits.Documents},
-		)
+		objects, warnings, err := render.Documents(j.Unit, j.where(crd.Filename), crd.File.Data, render.DocumentOptions{LastKeyWins: true})
 		if err != nil {
 			return nil, err
 		}
@@ -113,7 +108,7 @@ func (j *job) documents(file, text string, result *Result) ([]manifests.Object, 
 		text = render.Terminated(text)
 	}
 	objects, warnings, err := render.Documents(j.Unit, file, []byte(text), render.DocumentOptions{
-		LastKeyWins: true, GeneratedNames: j.Hooks == HooksOfSync, Limits: j.limits.Documents,
+		LastKeyWins: true, GeneratedNames: j.Hooks == HooksOfSync,
 		ForArgoCD: j.Command, PostRendered: j.Flux != "" || j.Unplaced, RawHooks: j.Flux == NoHooks,
 	})
 	var fault *render.InputError

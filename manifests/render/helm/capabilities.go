@@ -41,12 +41,7 @@ func (j *job) capabilities(crds []helmchart.CRD) (*common.Capabilities, error) {
 		versions = append(versions, caps.APIVersions...)
 	}
 	for _, crd := range crds {
-		objects, _, err := render.Documents(
-			"",
-			crd.Filename,
-			crd.File.Data,
-			render.DocumentOptions{LastKeyWins: true, Limits: j.limits.Documents},
-		)
+		objects, _, err := render.Documents("", crd.Filename, crd.File.Data, render.DocumentOptions{LastKeyWins: true})
 		if err == nil { // otherwise the error is reported when the file is rendered
 			versions = append(versions, APIVersionsOf(objects)...)
 		}

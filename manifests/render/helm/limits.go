@@ -1,9 +1,8 @@
 package helm
 
 import (
+	"cmp"
 	"time"
-
-	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // Limits limit the cost of a chart. Zero values mean the defaults.
@@ -25,8 +24,6 @@ type Limits struct {
 	Memory int64
 	// OutputBytes limits the output of all templates. Default 64 MiB.
 	OutputBytes int64
-	// Documents limits the documents in the output.
-	Documents render.Limits
 }
 
 const (
@@ -39,28 +36,13 @@ const (
 )
 
 func (l Limits) withDefaults() Limits {
-	for _, d := range []struct {
-		value    *int64
-		fallback int64
-	}{
-		{&l.IndexBytes, 64 << 20},
-		{&l.ArchiveBytes, 20 << 20},
-		{&l.ExpandedBytes, 100 << 20},
-		{&l.Memory, 1 << 30},
-		{&l.OutputBytes, 64 << 20},
-	} {
-		if *d.value <= 0 {
-			*d.value = d.fallback
-		}
-	}
-	if l.Files <= 0 {
-		l.Files = 10_000
-	}
-	if l.FetchTime <= 0 {
-		l.FetchTime = 5 * time.Minute
-	}
-	if l.RenderTime <= 0 {
-		l.RenderTime = time.Minute
-	}
+	l.IndexBytes = cmp.Or(l.IndexBytes, 64<<20)
+	l.ArchiveBytes = cmp.Or(l.ArchiveBytes, 20<<20)
+	l.ExpandedBytes = cmp.Or(l.ExpandedBytes, 100<<20)
+	l.Files = cmp.Or(l.Files, 10_000)
+	l.FetchTime = cmp.Or(l.FetchTime, 5*time.Minute)
+	l.RenderTime = cmp.Or(l.RenderTime, time.Minute)
+	l.Memory = cmp.Or(l.Memory, 1<<30)
+	l.OutputBytes = cmp.Or(l.OutputBytes, 64<<20)
 	return l
 }
