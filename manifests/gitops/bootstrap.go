@@ -4,6 +4,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // bootstrapped applies the CRDs and the namespace of a tool that manages itself before everything
@@ -31,8 +32,8 @@ func (d *driver) ownInstallation(p *planned, o manifests.Object) bool {
 		return false
 	}
 	switch id := o.ID(); id.GroupKind() {
-	case crdKind:
-		return reader.owns(definedBy(o))
+	case render.CRDKind:
+		return reader.owns(render.DefinedKind(o))
 	case schema.GroupKind{Kind: "Namespace"}:
 		return reader.name() == d.argo.name() && id.Name == d.argo.home(d.state)
 	}

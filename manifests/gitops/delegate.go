@@ -9,11 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/kinds/generated"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/envsubst"
 )
 
@@ -95,10 +94,8 @@ func namespacesOf(u manifests.Unit) (all []manifests.Object) {
 	for _, id := range u.Outline {
 		if id.GroupKind().String() == "Namespace" && !strings.Contains(id.Name, "$") {
 			all = append(all, manifests.Object{
-				Unstructured: &unstructured.Unstructured{
-					Object: map[string]any{"apiVersion": "v1", "kind": id.Kind, "metadata": map[string]any{"name": id.Name}},
-				},
-				Origin: manifests.Origin{Unit: u.Name, File: u.Origin.File, Line: u.Origin.Line},
+				Unstructured: render.NewNamespace(id.Name),
+				Origin:       manifests.Origin{Unit: u.Name, File: u.Origin.File, Line: u.Origin.Line},
 			})
 		}
 	}

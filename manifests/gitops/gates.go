@@ -4,10 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // gates make units wait for the waves that come before their definitions.
@@ -145,11 +144,9 @@ func (d *driver) forPath(p *planned, rendered []manifests.Object) []manifests.Ob
 			continue
 		}
 		made := manifests.Object{
-			Unstructured: &unstructured.Unstructured{Object: map[string]any{
-				"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": name},
-			}},
-			Origin: manifests.Origin{Unit: p.Name, File: p.Name},
-			Rules:  &manifests.Rules{Write: manifests.WriteCreate},
+			Unstructured: render.NewNamespace(name),
+			Origin:       manifests.Origin{Unit: p.Name, File: p.Name},
+			Rules:        &manifests.Rules{Write: manifests.WriteCreate},
 		}
 		for _, o := range rendered { // the namespace belongs to the wave of the first of them
 			if r := o.Rules; r != nil && inside(o) && cmp.Or(cmp.Compare(r.Phase, made.Rules.Phase), cmp.Compare(r.Wave, made.Rules.Wave)) < 0 {

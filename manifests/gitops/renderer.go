@@ -171,7 +171,7 @@ func (r *argoRenderer) Kustomize(ctx context.Context, q argocd.KustomizeRequest)
 // kinds returns the kinds that other units install, in the format that charts see.
 func (t *argoTool) kinds(unit string) []string {
 	var others []manifests.Object
-	for _, o := range t.state.List(crdKind) {
+	for _, o := range t.state.List(render.CRDKind) {
 		if o.Origin.Unit != unit {
 			others = append(others, o)
 		}

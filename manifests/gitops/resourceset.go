@@ -247,8 +247,8 @@ func (spec resourceSetSpec) kept(def manifests.Object, unit string, all []manife
 			continue
 		}
 		seen[id] = true
-		flux.SetMetadata(o, map[string]string{ownerName: def.GetName(), ownerNamespace: def.GetNamespace()}, nil)
-		flux.SetMetadata(o, spec.CommonMetadata.Labels, spec.CommonMetadata.Annotations)
+		render.SetMetadata(o, map[string]string{ownerName: def.GetName(), ownerNamespace: def.GetNamespace()}, nil)
+		render.SetMetadata(o, spec.CommonMetadata.Labels, spec.CommonMetadata.Annotations)
 		o.Origin = manifests.Origin{Unit: unit, File: def.Origin.File, Line: def.Origin.Line}
 		out = append(out, o)
 	}
@@ -271,7 +271,7 @@ func (spec resourceSetSpec) order(def manifests.Object, where string, d *declara
 		switch {
 		case gk == resourceSet || flux.Defines(gk):
 			d.Unit.After = append(d.Unit.After, manifests.Dependency{Unit: unitName(id), Reason: "spec.dependsOn"})
-		case gk != crdKind:
+		case gk != render.CRDKind:
 			d.Warnings = append(d.Warnings, manifests.Warningf("%s: spec.dependsOn[%d]: Refloat waits for %s %s only if an object refers "+
 				"to it", where, i, dep.Kind, dep.Name))
 			continue

@@ -9,10 +9,12 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // state contains the current rendering of each object while definitions are expanded. It implements
@@ -71,26 +73,16 @@ func (s *state) add(o manifests.Object, turn int) {
 	s.define(o)
 }
 
-var crdKind = schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
-
 // define records the scope of the kinds that an object defines.
 func (s *state) define(o manifests.Object) {
 	for _, k := range kinds.DefinedBy(o.Unstructured) {
 		s.scopes[k.GroupKind] = k.Namespaced
 	}
 	s.subscribe(o)
-	if o.ID().GroupKind() != crdKind {
+	if o.ID().GroupKind() != render.CRDKind {
 		return
 	}
-	scope, _, _ := unstructured.NestedString(o.Object, "spec", "scope")
-	s.scopes[definedBy(o)] = scope == "Namespaced"
-}
-
-// definedBy returns the kind that a CustomResourceDefinition defines.
-func definedBy(crd manifests.Object) schema.GroupKind {
-	group, _, _ := unstructured.NestedString(crd.Object, "spec", "group")
-	kind, _, _ := unstructured.NestedString(crd.Object, "spec", "names", "kind")
-	return schema.GroupKind{Group: group, Kind: kind}
+	s.scopes[render.DefinedKind(o)] = nested.String(o.Object, "spec", "scope") == "Namespaced"
 }
 
 // namespaced reports whether a kind is namespaced. It returns false for unknown kinds.

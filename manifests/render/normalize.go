@@ -89,7 +89,7 @@ func dropEmpty(metadata map[string]any) {
 // isCRD reports whether the object is a CustomResourceDefinition. Generated ones often have an
 // empty status, which is removed without a warning.
 func isCRD(o *manifests.Object) bool {
-	return o.ID().GroupKind() == schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
+	return o.ID().GroupKind() == CRDKind
 }
 
 // clusterScoped reports whether the object is of a built-in cluster-scoped kind that may occur next
@@ -97,7 +97,7 @@ func isCRD(o *manifests.Object) bool {
 func clusterScoped(o *manifests.Object) bool {
 	switch o.ID().GroupKind() {
 	case schema.GroupKind{Kind: "Namespace"}, schema.GroupKind{Kind: "Node"}, schema.GroupKind{Kind: "PersistentVolume"},
-		schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"},
+		CRDKind,
 		schema.GroupKind{Group: "apiregistration.k8s.io", Kind: "APIService"},
 		schema.GroupKind{Group: "rbac.authorization.k8s.io", Kind: "ClusterRole"},
 		schema.GroupKind{Group: "rbac.authorization.k8s.io", Kind: "ClusterRoleBinding"},

@@ -130,7 +130,7 @@ func TestSkippedApplications(t *testing.T) {
 		})
 	}
 	skipped := app(t, here+source)
-	setAnnotation(skipped, annotationSkipReconcile, "true")
+	skipped.SetAnnotations(map[string]string{annotationSkipReconcile: "true"})
 	if x := expand(t, files(nil), nil, skipped); !strings.Contains(x.LeftOut, "skip-reconcile") {
 		t.Errorf("left out for %q", x.LeftOut)
 	}

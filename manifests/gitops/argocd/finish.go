@@ -6,25 +6,16 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
-
-var crdKind = schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
 
 // Scopes returns the scopes of the built-in kinds and of the kinds that the objects define.
 func Scopes(objects []manifests.Object) Scope {
-	defined := map[schema.GroupKind]bool{}
-	for _, o := range objects {
-		if o.Unstructured == nil || o.ID().GroupKind() != crdKind {
-			continue
-		}
-		spec, _ := o.Object["spec"].(map[string]any)
-		defined[definedKind(o)] = spec["scope"] == "Namespaced"
-	}
+	defined := render.DefinedScopes(objects)
 	return func(gk schema.GroupKind) (namespaced, known bool) {
 		if k := builtin.Lookup(gk); k != nil {
 			return k.Namespaced, true
@@ -97,8 +88,8 @@ func advance(objects []manifests.Object) {
 		switch o.ID().GroupKind() {
 		case schema.GroupKind{Kind: "Namespace"}:
 			namespaces[o.GetName()] = o.Rules
-		case crdKind:
-			kinds[definedKind(o)] = o.Rules
+		case render.CRDKind:
+			kinds[render.DefinedKind(o)] = o.Rules
 		}
 	}
 	for _, o := range objects {
@@ -112,52 +103,27 @@ func advance(objects []manifests.Object) {
 	}
 }
 
-func definedKind(crd manifests.Object) (gk schema.GroupKind) {
-	gk.Group, _, _ = unstructured.NestedString(crd.Object, "spec", "group")
-	gk.Kind, _, _ = unstructured.NestedString(crd.Object, "spec", "names", "kind")
-	return gk
-}
-
 // track marks an object as Argo CD does, so that Argo CD changes nothing. As in Argo CD, the mark
 // of a cluster-scoped object contains the namespace of the destination, and CRDs have no mark.
 func (x *expansion) track(o manifests.Object) {
 	id := o.ID()
-	if id.GroupKind() == crdKind {
+	if id.GroupKind() == render.CRDKind {
 		return
 	}
 	method, name := x.settings.TrackingMethod, x.instance()
 	if method == trackLabel || method == trackBoth {
-		setLabel(o, x.settings.instanceLabel(), strings.TrimRight(short(name, 63), "-_."))
+		value := strings.TrimRight(short(name, 63), "-_.")
+		render.SetMetadata(o, map[string]string{x.settings.instanceLabel(): value}, nil)
 	}
 	if method == trackLabel {
 		return
 	}
-	ns := id.Namespace
-	if ns == "" {
-		ns = x.app.Spec.Destination.Namespace
-	}
-	setAnnotation(o, annotationTracking, fmt.Sprintf("%s:%s/%s:%s/%s", name, id.Group, id.Kind, ns, o.GetName()))
+	ns := cmp.Or(id.Namespace, x.app.Spec.Destination.Namespace)
+	annotations := map[string]string{annotationTracking: fmt.Sprintf("%s:%s/%s:%s/%s", name, id.Group, id.Kind, ns, o.GetName())}
 	if x.settings.InstallationID != "" {
-		setAnnotation(o, annotationInstallation, x.settings.InstallationID)
+		annotations[annotationInstallation] = x.settings.InstallationID
 	}
-}
-
-func setAnnotation(o manifests.Object, key, value string) {
-	all := o.GetAnnotations()
-	if all == nil {
-		all = map[string]string{}
-	}
-	all[key] = value
-	o.SetAnnotations(all)
-}
-
-func setLabel(o manifests.Object, key, value string) {
-	all := o.GetLabels()
-	if all == nil {
-		all = map[string]string{}
-	}
-	all[key] = value
-	o.SetLabels(all)
+	render.SetMetadata(o, nil, annotations)
 }
 
 // differences returns the checked ignoreDifferences of the Application.

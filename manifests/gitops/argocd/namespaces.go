@@ -5,9 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // namespace returns the namespace for CreateNamespace=true. It is applied before all other objects
@@ -24,24 +23,15 @@ func (x *expansion) namespace() *manifests.Object {
 		}
 	}
 	o := manifests.Object{
-		Unstructured: &unstructured.Unstructured{Object: map[string]any{
-			"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": name},
-		}},
-		Origin: manifests.Origin{Unit: x.unit, File: x.object.Origin.File, Line: x.object.Origin.Line},
-		Rules:  &manifests.Rules{Manager: Manager, Phase: manifests.PhaseBefore, Write: manifests.WriteCreate},
+		Unstructured: render.NewNamespace(name),
+		Origin:       manifests.Origin{Unit: x.unit, File: x.object.Origin.File, Line: x.object.Origin.Line},
+		Rules:        &manifests.Rules{Manager: Manager, Phase: manifests.PhaseBefore, Write: manifests.WriteCreate},
 	}
 	if m := policy.ManagedNamespaceMetadata; m != nil {
 		o.Rules.Write = manifests.WriteApply
-		annotations := maps.Clone(m.Annotations)
-		if annotations == nil {
-			annotations = map[string]string{}
-		}
+		render.SetMetadata(o, m.Labels, m.Annotations)
 		// Argo CD sets this annotation on namespaces whose metadata it manages.
-		annotations[annotationSyncOptions] = "ServerSideApply=true"
-		o.SetAnnotations(annotations)
-		if len(m.Labels) > 0 {
-			o.SetLabels(m.Labels)
-		}
+		render.SetMetadata(o, nil, map[string]string{annotationSyncOptions: "ServerSideApply=true"})
 	}
 	return &o
 }

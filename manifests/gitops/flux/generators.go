@@ -11,11 +11,11 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/health"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // GeneratorKind is the kind that makes ExternalArtifacts from other sources.
@@ -204,12 +204,10 @@ func (g generator) manages(name string) (allowed bool, err error) {
 // namespace returns a managed namespace. It is only created, because source-watcher adopts it.
 func (g generator) namespace(name string) manifests.Object {
 	o := manifests.Object{
-		Unstructured: &unstructured.Unstructured{
-			Object: map[string]any{"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": name}},
-		},
-		Origin: g.Origin, Rules: &manifests.Rules{Write: manifests.WriteCreate},
+		Unstructured: render.NewNamespace(name),
+		Origin:       g.Origin, Rules: &manifests.Rules{Write: manifests.WriteCreate},
 	}
-	SetMetadata(o, g.spec.CommonMetadata.Labels, g.spec.CommonMetadata.Annotations)
+	render.SetMetadata(o, g.spec.CommonMetadata.Labels, g.spec.CommonMetadata.Annotations)
 	for _, step := range g.spec.ManagedNamespaces.Metadata.From {
 		if step.Namespace != "*" && step.Namespace != name {
 			continue
@@ -219,8 +217,8 @@ func (g generator) namespace(name string) manifests.Object {
 			o.SetLabels(nil)
 			o.SetAnnotations(nil)
 		}
-		if SetMetadata(o, step.Labels, step.Annotations); step.Strategy == "Merge" { // existing values stay
-			SetMetadata(o, labels, annotations)
+		if render.SetMetadata(o, step.Labels, step.Annotations); step.Strategy == "Merge" { // existing values stay
+			render.SetMetadata(o, labels, annotations)
 		}
 	}
 	return o

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/kustomize/api/types"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
@@ -186,15 +187,11 @@ func releaseName(def manifests.Object, spec helmReleaseSpec) string {
 // installed lists the kinds that the manifests define, in the format that templates use.
 func installed(s State) []string {
 	var all []string
-	for _, crd := range s.List(schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}) {
-		group, _, _ := unstructured.NestedString(crd.Object, "spec", "group")
-		kind, _, _ := unstructured.NestedString(crd.Object, "spec", "names", "kind")
-		versions, _, _ := unstructured.NestedSlice(crd.Object, "spec", "versions")
-		for _, v := range versions {
-			version, _ := v.(map[string]any)
-			name, _ := version["name"].(string)
-			if served, _ := version["served"].(bool); served && name != "" {
-				all = append(all, group+"/"+name, group+"/"+name+"/"+kind)
+	for _, crd := range s.List(render.CRDKind) {
+		gk := render.DefinedKind(crd)
+		for _, version := range nested.Maps(crd.Object, "spec", "versions") {
+			if name := nested.String(version, "name"); name != "" && nested.Bool(version, "served") {
+				all = append(all, gk.Group+"/"+name, gk.Group+"/"+name+"/"+gk.Kind)
 			}
 		}
 	}
@@ -203,13 +200,7 @@ func installed(s State) []string {
 
 // scopes returns the scopes of the kinds that the manifests define.
 func scopes(s State) func(schema.GroupKind) (namespaced, known bool) {
-	all := map[schema.GroupKind]bool{}
-	for _, crd := range s.List(schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}) {
-		group, _, _ := unstructured.NestedString(crd.Object, "spec", "group")
-		kind, _, _ := unstructured.NestedString(crd.Object, "spec", "names", "kind")
-		scope, _, _ := unstructured.NestedString(crd.Object, "spec", "scope")
-		all[schema.GroupKind{Group: group, Kind: kind}] = scope == "Namespaced"
-	}
+	all := render.DefinedScopes(s.List(render.CRDKind))
 	return func(gk schema.GroupKind) (namespaced, known bool) {
 		namespaced, known = all[gk]
 		return namespaced, known

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"path"
 	"strings"
 	"time"
@@ -191,23 +190,3 @@ func ownerLabels(group string, id manifests.ID) map[string]string {
 }
 
 func ownership(group string) []string { return []string{group + "/name", group + "/namespace"} }
-
-// SetMetadata adds labels and annotations and overrides existing ones.
-func SetMetadata(o manifests.Object, labels, annotations map[string]string) {
-	if len(labels) > 0 {
-		merged := o.GetLabels()
-		if merged == nil {
-			merged = map[string]string{}
-		}
-		maps.Copy(merged, labels)
-		o.SetLabels(merged)
-	}
-	if len(annotations) > 0 {
-		merged := o.GetAnnotations()
-		if merged == nil {
-			merged = map[string]string{}
-		}
-		maps.Copy(merged, annotations)
-		o.SetAnnotations(merged)
-	}
-}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/envsubst"
 )
 
@@ -56,7 +57,7 @@ func (r *reader) overwrite(o manifests.Object, id manifests.ID, labels, annotati
 			}
 		}
 	}
-	SetMetadata(o, labels, annotations)
+	render.SetMetadata(o, labels, annotations)
 }
 
 func metadataOf(o manifests.Object, field string) map[string]any {

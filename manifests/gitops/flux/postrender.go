@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 
@@ -19,7 +20,7 @@ func (r *reader) labeled(spec helmReleaseSpec, request ChartRequest, chart *Char
 			r.warnf("Flux ignores %s at %s, because it is in a crds directory: move it to templates", o.ID(), o.Origin)
 			continue
 		}
-		SetMetadata(o, owner, nil)
+		render.SetMetadata(o, owner, nil)
 		all = append(all, o)
 	}
 	all = append(all, withoutTwins(chart.Objects)...)

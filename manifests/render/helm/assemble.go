@@ -140,18 +140,9 @@ func (j *job) own(o manifests.Object) {
 	if o.GetAnnotations()[hookAnnotation] != "" {
 		return
 	}
-	labels, annotations := o.GetLabels(), o.GetAnnotations()
-	if labels == nil {
-		labels = map[string]string{}
-	}
-	if annotations == nil {
-		annotations = map[string]string{}
-	}
-	labels["app.kubernetes.io/managed-by"] = "Helm"
-	annotations["meta.helm.sh/release-name"] = j.ReleaseName
-	annotations["meta.helm.sh/release-namespace"] = j.Namespace
-	o.SetLabels(labels)
-	o.SetAnnotations(annotations)
+	render.SetMetadata(o, map[string]string{"app.kubernetes.io/managed-by": "Helm"}, map[string]string{
+		"meta.helm.sh/release-name": j.ReleaseName, "meta.helm.sh/release-namespace": j.Namespace,
+	})
 }
 
 // namespaces sets the release namespace on namespaced objects without one and removes it from

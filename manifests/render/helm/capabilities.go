@@ -8,9 +8,9 @@ import (
 
 	"helm.sh/helm/v4/pkg/chart/common"
 	helmchart "helm.sh/helm/v4/pkg/chart/v2"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -81,9 +81,7 @@ func APIVersionsOf(objects []manifests.Object) []string {
 		if !ok {
 			continue
 		}
-		versions, _, _ := unstructured.NestedSlice(o.Object, "spec", "versions")
-		for _, v := range versions {
-			m, _ := v.(map[string]any)
+		for _, m := range nested.Maps(o.Object, "spec", "versions") {
 			name, _ := m["name"].(string)
 			if served, isBool := m["served"].(bool); name != "" && (served || !isBool) {
 				all = appendVersions(all, d.kind, name)
@@ -153,11 +151,9 @@ type definition struct {
 }
 
 func definitionOf(o manifests.Object) (definition, bool) {
-	if o.GroupVersionKind().GroupKind() != (schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}) {
+	if o.GroupVersionKind().GroupKind() != render.CRDKind {
 		return definition{}, false
 	}
-	group, _, _ := unstructured.NestedString(o.Object, "spec", "group")
-	kind, _, _ := unstructured.NestedString(o.Object, "spec", "names", "kind")
-	scope, _, _ := unstructured.NestedString(o.Object, "spec", "scope")
-	return definition{schema.GroupKind{Group: group, Kind: kind}, scope != "Cluster"}, kind != ""
+	gk := render.DefinedKind(o)
+	return definition{gk, nested.String(o.Object, "spec", "scope") != "Cluster"}, gk.Kind != ""
 }
