@@ -31,7 +31,7 @@ func (c *Charts) skipIfUnavailable(ctx context.Context, ref helm.Ref, err error)
 	if !c.partial || ctx.Err() != nil {
 		return unfetched(ref, err)
 	}
-	if temporary(err) {
+	if helm.Temporary(err) {
 		err = &flux.SkippedError{Err: &flux.UnfetchedError{Message: "is skipped: " + err.Error()}}
 	}
 	if skipped, ok := errors.AsType[*flux.SkippedError](remembered(c.fetcher.Inputs, ref.InputName, err)); ok {

@@ -340,10 +340,7 @@ func (t *argoTool) applicationSet(ctx context.Context, def manifests.Object) (*d
 
 // ownership returns the labels and annotations that tie an object to its Application.
 func (t *argoTool) ownership() []string {
-	label := t.settings.InstanceLabelKey
-	if label == "" {
-		label = "app.kubernetes.io/instance"
-	}
+	label := cmp.Or(t.settings.InstanceLabelKey, "app.kubernetes.io/instance")
 	keys := []string{"argocd.argoproj.io/tracking-id", "argocd.argoproj.io/installation-id"}
 	if t.settings.TrackingMethod == "label" || t.settings.TrackingMethod == "annotation+label" {
 		keys = append(keys, label)

@@ -6,9 +6,9 @@ import (
 	"regexp"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 )
@@ -22,9 +22,7 @@ func argoRelease(s *state, namespace string) releases.Version {
 		if !strings.HasSuffix(o.GetName(), "repo-server") || cmp.Or(o.GetNamespace(), namespace) != namespace {
 			continue
 		}
-		containers, _, _ := unstructured.NestedSlice(o.Object, "spec", "template", "spec", "containers")
-		for _, c := range containers {
-			container, _ := c.(map[string]any)
+		for _, container := range nested.Maps(o.Object, "spec", "template", "spec", "containers") {
 			if found := argoImage.FindStringSubmatch(fmt.Sprint(container["image"])); found != nil {
 				return releases.Version(found[1])
 			}

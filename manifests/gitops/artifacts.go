@@ -29,7 +29,7 @@ func (r *remotes) pullOnce(ctx context.Context, q flux.OCIReference) (*flux.OCIA
 	pulled, layer, err := r.pull(ctx, key, q)
 	unreachable, ok := errors.AsType[*manifests.UnreachableError](err)
 	err = r.remembered(key, r.skipIfUnavailable(ctx, err, ok && unreachable.Why == manifests.Denied, q.Provider))
-	if ctx.Err() != nil || temporary(err) {
+	if ctx.Err() != nil || helm.Temporary(err) {
 		return nil, err // a retry may succeed
 	}
 	r.artifacts[held] = fetchedArtifact{pulled, err}

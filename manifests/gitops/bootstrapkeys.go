@@ -1,6 +1,7 @@
 package gitops
 
 import (
+	"cmp"
 	"errors"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -62,20 +63,11 @@ func (w partialDecryptor) opened(objects []manifests.Object) error {
 	for _, o := range objects {
 		if render.Sealed(o.Object) && (o.Rules == nil || o.Rules.Write != manifests.WriteNever) {
 			_, err := w.keys.Object(o.DeepCopy())
-			err = unopened(err)
+			err = cmp.Or(err, render.ErrEncrypted)
 			faults = append(faults, &render.InputError{File: o.Origin.File, Line: o.Origin.Line, Message: err.Error(), Err: err})
 		} else if err := w.leftEncrypted(o); err != nil {
 			faults = append(faults, err)
 		}
 	}
 	return joined(faults)
-}
-
-// unopened returns the reason why a document stays encrypted, even if the keys find nothing to
-// decrypt.
-func unopened(err error) error {
-	if err == nil {
-		return render.ErrEncrypted
-	}
-	return err
 }

@@ -59,14 +59,7 @@ func loopback(u *url.URL) bool {
 
 // redirected replaces the repository by its mirror, if there is one.
 func redirected(ref helm.Ref, mirrors []Mirror) (helm.Ref, error) {
-	var best *Mirror
-	rest := ""
-	for i, m := range mirrors {
-		after, ok := below(ref.Repository, m.From)
-		if ok && (best == nil || len(m.From) > len(best.From)) {
-			best, rest = &mirrors[i], after
-		}
-	}
+	best, address := bestMirror(mirrors, ref.Repository)
 	if best == nil {
 		return ref, nil
 	}
@@ -74,7 +67,7 @@ func redirected(ref helm.Ref, mirrors []Mirror) (helm.Ref, error) {
 		return ref, err
 	}
 	ref.Original = withoutCredentials(ref.Repository)
-	ref.Repository = strings.TrimRight(best.To, "/") + rest
+	ref.Repository = address
 	to, err := url.Parse(ref.Repository)
 	if err != nil {
 		return ref, fmt.Errorf("the mirror of %s does not give a valid URL for %s", best.From, withoutCredentials(ref.Repository))
@@ -90,6 +83,17 @@ func redirected(ref helm.Ref, mirrors []Mirror) (helm.Ref, error) {
 func Mirrored(address string, mirrors []Mirror) (helm.Ref, bool) {
 	ref, err := redirected(helm.Ref{Repository: address}, mirrors)
 	return ref, err == nil && ref.Original != ""
+}
+
+// bestMirror returns the mirror with the longest matching prefix and the address in it; nil if none matches.
+func bestMirror(mirrors []Mirror, address string) (best *Mirror, mirrored string) {
+	for i, m := range mirrors {
+		rest, ok := below(address, m.From)
+		if ok && (best == nil || len(m.From) > len(best.From)) {
+			best, mirrored = &mirrors[i], strings.TrimRight(m.To, "/")+rest
+		}
+	}
+	return best, mirrored
 }
 
 // below returns the rest of an address after the prefix from. The prefix must end at a path

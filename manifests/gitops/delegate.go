@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/kinds/generated"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/envsubst"
+	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 
 // delegate leaves those definitions to Flux whose input a controller creates on the cluster, such as
@@ -40,7 +41,7 @@ func (d *driver) delegate(ctx context.Context) error {
 			// Refloat applies a state path itself, so it needs the variables of that.
 		default:
 			outline, err := t.Outline(ctx, def, d.state)
-			if temporary(err) || ctx.Err() != nil {
+			if helm.Temporary(err) || ctx.Err() != nil {
 				return cmp.Or(context.Cause(ctx), withMirrors(err))
 			}
 			a.leave(def, input, maker, outline, err)

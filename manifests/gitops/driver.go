@@ -203,7 +203,7 @@ func (d *driver) try(ctx context.Context, id manifests.ID, waitForOptional bool)
 	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
 		return false, err
 	default:
-		if temporary(err) {
+		if helm.Temporary(err) {
 			return false, withMirrors(err)
 		}
 		a.fault = err
@@ -235,9 +235,6 @@ func (d *driver) replace(id manifests.ID, before, a *attempt) {
 	}
 	d.forget(before)
 }
-
-// temporary reports whether a retry may succeed.
-func temporary(err error) bool { return errors.Is(err, manifests.ErrTemporary) || helm.Temporary(err) }
 
 // withMirrors adds a hint to use a mirror if another repository does not answer.
 func withMirrors(err error) error {

@@ -11,6 +11,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -110,7 +111,7 @@ func syncs(dir string) func(manifests.Object) bool {
 		} else if !flux.Defines(gk) || gk.Kind != "Kustomization" {
 			return false
 		}
-		named, _, _ := unstructured.NestedString(o.Object, field...)
+		named := nested.String(o.Object, field...)
 		return cleaned(named) == dir
 	}
 }

@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"github.com/Masterminds/semver/v3"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
@@ -53,7 +53,7 @@ func findController(s *state, name string, behind int) (c fluxController) {
 	}
 	for _, o := range s.List(fluxInstance) {
 		c.settings = fmt.Sprint(o.Object["spec"])
-		version, _, _ := unstructured.NestedString(o.Object, "spec", "distribution", "version")
+		version := nested.String(o.Object, "spec", "distribution", "version")
 		if m := fixedMinor.FindStringSubmatch(version); m != nil {
 			minor, _ := strconv.Atoi(m[1])
 			c.version = releases.Version(fmt.Sprintf("1.%d.999", max(0, minor-behind))) // its last patch release

@@ -150,19 +150,8 @@ func (r *remotes) isOwn(address string) bool {
 // mirrorOf returns the mirror for an address and the address in the mirror. It ignores mirrors in
 // OCI registries, because they contain no Git repositories.
 func (r *remotes) mirrorOf(address string) (*Mirror, string) {
-	address = asURL(address)
-	var best *Mirror
-	rest := ""
-	for i, m := range r.mirrors {
-		after, ok := below(address, m.From)
-		if ok && !strings.HasPrefix(m.To, "oci:") && (best == nil || len(m.From) > len(best.From)) {
-			best, rest = &r.mirrors[i], after
-		}
-	}
-	if best == nil {
-		return nil, ""
-	}
-	return best, strings.TrimRight(best.To, "/") + rest
+	forGit := slices.DeleteFunc(slices.Clone(r.mirrors), func(m Mirror) bool { return strings.HasPrefix(m.To, "oci:") })
+	return bestMirror(forGit, asURL(address))
 }
 
 // asURL converts user@host:path to a URL, and adds oci:// to registries, which Argo CD writes

@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 	"github.com/refloat-dev/refloat/manifests/redact"
+	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 )
 
@@ -194,7 +195,7 @@ func (r *argoRenderer) opened(name string, text []byte) ([]byte, error) {
 	plain, changed, err := r.inner.Decrypt.File(name, text)
 	if err == nil && !changed {
 		_, _, err = withKeysOf(r.options.BootstrapSecrets).keys.File(name, text)
-		err = unopened(err)
+		err = cmp.Or(err, render.ErrEncrypted)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("the values file %s %w", name, err)

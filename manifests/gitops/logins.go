@@ -71,11 +71,8 @@ func (d *driver) worthTrying(l Login, fetched []SourcePin) bool {
 		return true
 	}
 	read := slices.ContainsFunc(fetched, func(p SourcePin) bool { return p.URL == flux.Redacted(l.URL) })
-	mirrored := slices.ContainsFunc(d.options.Helm.Mirrors, func(m Mirror) bool {
-		_, covered := below(asURL(l.URL), m.From)
-		return covered
-	})
-	return !read && !mirrored
+	mirror, _ := bestMirror(d.options.Helm.Mirrors, asURL(l.URL))
+	return !read && mirror == nil
 }
 
 // hostOf returns the host of a repository on another machine; empty for any other address.

@@ -173,7 +173,7 @@ func (r *remotes) fetchOnce(ctx context.Context, q flux.GitRequest) (*source.Sna
 	snapshot, err := r.read(ctx, key, q)
 	unread := (*unreadError)(nil)
 	err = r.remembered(key, r.skipIfUnavailable(ctx, err, errors.As(err, &unread), q.Provider))
-	if ctx.Err() != nil || temporary(err) {
+	if ctx.Err() != nil || helm.Temporary(err) {
 		return nil, err // a retry may succeed
 	}
 	r.repositories[held] = fetchedRepository{snapshot, err}
@@ -276,7 +276,7 @@ func (r *remotes) skipIfUnavailable(ctx context.Context, err error, denied bool,
 		return err
 	case denied && tokens:
 		err = fmt.Errorf("needs a %s token that only the tool on the cluster gets: %w", shortened(provider), err)
-	case r.partial && (denied || temporary(err)):
+	case r.partial && (denied || helm.Temporary(err)):
 		return &flux.SkippedError{Err: &flux.UnfetchedError{Message: "is skipped: " + err.Error()}}
 	default:
 		return err

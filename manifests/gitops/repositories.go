@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io/fs"
 	"net/url"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -69,10 +68,8 @@ func (r *argoRenderer) atHand(address string) bool {
 	if u, err := url.Parse(address); err == nil && (u.Scheme == "file" || loopback(u)) || filepath.IsAbs(address) {
 		return true
 	}
-	return slices.ContainsFunc(r.options.Helm.Mirrors, func(m Mirror) bool {
-		_, ok := below(address, m.From)
-		return ok
-	})
+	mirror, _ := bestMirror(r.options.Helm.Mirrors, address)
+	return mirror != nil
 }
 
 // namedRepository is a repository that definitions name: its address and the paths in it.
@@ -115,7 +112,7 @@ func (t *argoTool) holdsAll(paths []string) bool {
 		if strings.Contains(p, "{{") {
 			continue
 		}
-		p = path.Clean("./" + strings.TrimLeft(p, "/"))
+		p = cleaned(p)
 		if !fs.ValidPath(p) {
 			return false
 		}

@@ -109,18 +109,15 @@ func (s *state) place(objects []manifests.Object, namespace string) {
 }
 
 func dataObject(s BootstrapSecret) *unstructured.Unstructured {
-	plain, encoded := map[string]any{}, map[string]any{}
+	data := map[string]any{}
 	for key, value := range s.Data {
 		if s.Kind == "Secret" {
-			encoded[key] = base64.StdEncoding.EncodeToString(value)
+			data[key] = base64.StdEncoding.EncodeToString(value)
 		} else {
-			plain[key] = string(value)
+			data[key] = string(value)
 		}
 	}
-	u := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": s.Kind, "data": plain}}
-	if s.Kind == "Secret" {
-		u.Object["data"] = encoded
-	}
+	u := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": s.Kind, "data": data}}
 	u.SetName(s.Name)
 	u.SetNamespace(s.Namespace)
 	u.SetLabels(s.Labels)

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -65,12 +65,7 @@ func leftAlone(objects []manifests.Object) []string {
 	var all []string
 	for unit, names := range byUnit {
 		const shown = 5
-		more := ""
-		if len(names) > shown {
-			more = fmt.Sprintf(" and %d more", len(names)-shown)
-			names = names[:shown]
-		}
-		all = append(all, fmt.Sprintf("%s: not applied, because of annotations or settings: %s%s", unit, strings.Join(names, ", "), more))
+		all = append(all, fmt.Sprintf("%s: not applied, because of annotations or settings: %s", unit, text.List(names, shown, ", ")))
 	}
 	slices.Sort(all)
 	return all

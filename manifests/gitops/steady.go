@@ -15,17 +15,13 @@ import (
 // steady returns the content of an object without the fields that differ in each rendering, so that
 // two renderings of the same input have the same digest.
 func steady(o manifests.Object) map[string]any {
-	if o.Rules == nil || !slices.ContainsFunc(o.Rules.Ignore, isUnsteady) {
+	pointers := GeneratedFields(o)
+	if len(pointers) == 0 {
 		return o.Object
 	}
 	object := runtime.DeepCopyJSON(o.Object)
-	for _, ignored := range o.Rules.Ignore {
-		if !isUnsteady(ignored) {
-			continue
-		}
-		for _, pointer := range ignored.Pointers {
-			blank(object, strings.Split(strings.TrimPrefix(pointer, "/"), "/"))
-		}
+	for _, pointer := range pointers {
+		blank(object, strings.Split(strings.TrimPrefix(pointer, "/"), "/"))
 	}
 	return object
 }

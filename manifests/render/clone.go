@@ -124,7 +124,7 @@ func (r *renderer) mount(root string, files fs.FS) error {
 		return nil
 	})
 	if err != nil {
-		return reason(err)
+		return PathCause(err)
 	}
 	r.files = all
 	if r.cloned == nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 
 	"sigs.k8s.io/yaml"
@@ -19,12 +20,7 @@ type found struct {
 var kustomizationNames = []string{"kustomization.yaml", "kustomization.yml", "Kustomization"}
 
 func isKustomizationName(name string) bool {
-	for _, k := range kustomizationNames {
-		if name == k {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(kustomizationNames, name)
 }
 
 func isManifestName(name string) bool {
@@ -45,7 +41,7 @@ func (r *renderer) discover(ctx context.Context, dir string) (found, error) {
 		case ctx.Err() != nil:
 			return context.Cause(ctx)
 		case err != nil:
-			return inputErrorf(name, 0, "cannot be read: %v", reason(err))
+			return inputErrorf(name, 0, "cannot be read: %v", PathCause(err))
 		case name != dir && (strings.HasPrefix(d.Name(), ".") || ignored(name, d)):
 			if d.IsDir() {
 				return fs.SkipDir
@@ -105,7 +101,7 @@ func (r *renderer) consider(all *found, name string, d fs.DirEntry) error {
 		info, err := fs.Stat(r.files, name)
 		if err != nil {
 			if isManifestName(name) {
-				return inputErrorf(name, 0, "the symbolic link cannot be followed: %v", reason(err))
+				return inputErrorf(name, 0, "the symbolic link cannot be followed: %v", PathCause(err))
 			}
 			return nil
 		}

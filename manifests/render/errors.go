@@ -71,16 +71,6 @@ func (e *MissingPathError) Error() string {
 	return fmt.Sprintf("path %q does not exist in %s; %s contains: %s", e.Path, e.Where, parent, e.Entries)
 }
 
-// reason removes the operation and the path from a file system error, because the caller adds a
-// better file name.
-func reason(err error) error {
-	var pathErr *fs.PathError
-	if errors.As(err, &pathErr) {
-		return pathErr.Err
-	}
-	return err
-}
-
 // shownErrors limits how many problems of a repository one error lists.
 const shownErrors = 10
 
@@ -131,4 +121,12 @@ func (w *warnings) sorted() []manifests.Warning {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return manifests.SortedWarnings(w.all)
+}
+
+// PathCause removes the operation and the path from a file system error, for callers that add a better file name.
+func PathCause(err error) error {
+	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
+		return pathErr.Err
+	}
+	return err
 }

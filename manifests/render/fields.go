@@ -168,7 +168,7 @@ func (s *survey) stat(at place, dir, value string) (string, fs.FileInfo, bool) {
 	}
 	info, err := fs.Stat(s.r.files, target)
 	if err != nil {
-		s.fault(at, "refers to %q: %v", short(value), reason(err))
+		s.fault(at, "refers to %q: %v", short(value), PathCause(err))
 		return "", nil, false
 	}
 	return target, info, true

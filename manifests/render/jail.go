@@ -66,7 +66,7 @@ func (j *jail) CleanedAbs(p string) (filesys.ConfirmedDir, string, error) {
 	}
 	info, err := fs.Stat(j.r.files, name)
 	if err != nil {
-		return "", "", fmt.Errorf("%s: %w", name, reason(err))
+		return "", "", fmt.Errorf("%s: %w", name, PathCause(err))
 	}
 	if info.IsDir() {
 		return filesys.ConfirmedDir(inJail(name)), "", nil
@@ -90,7 +90,7 @@ func Delink(files fs.FS, name string) (string, error) {
 		}
 		info, err := linker.Lstat(next)
 		if err != nil {
-			return "", fmt.Errorf("%s: %w", next, reason(err))
+			return "", fmt.Errorf("%s: %w", next, PathCause(err))
 		}
 		if info.Mode()&fs.ModeSymlink == 0 {
 			resolved = next

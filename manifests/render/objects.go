@@ -15,6 +15,7 @@ import (
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 	sigsyaml "sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -130,8 +131,7 @@ func (r *renderer) expand(i item) ([]manifests.Object, error) {
 
 // emptyLabels replaces null in labels by the empty value that an API server stores.
 func (r *renderer) emptyLabels(i item) {
-	metadata, _ := i.content["metadata"].(map[string]any)
-	labels, _ := metadata["labels"].(map[string]any)
+	labels := nested.Map(i.content, "metadata", "labels")
 	for key, value := range labels {
 		if value == nil && r.options.ForArgoCD {
 			labels[key] = ""
@@ -143,9 +143,7 @@ func (r *renderer) emptyLabels(i item) {
 const localConfig = "config.kubernetes.io/local-config"
 
 func (i item) local() bool {
-	metadata, _ := i.content["metadata"].(map[string]any)
-	annotations, _ := metadata["annotations"].(map[string]any)
-	return annotations[localConfig] == "true"
+	return nested.String(i.content, "metadata", "annotations", localConfig) == "true"
 }
 
 // types returns apiVersion and kind. If they are missing, the error suggests what the document may

@@ -18,6 +18,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/tools"
 )
@@ -41,7 +42,7 @@ func (b *budget) add(file string, bytes int) int64 {
 func (r *renderer) read(file string) ([]byte, error) {
 	info, err := fs.Stat(r.files, file)
 	if err != nil {
-		return nil, inputErrorf(file, 0, "cannot be read: %v", reason(err))
+		return nil, inputErrorf(file, 0, "cannot be read: %v", PathCause(err))
 	}
 	tooLarge := func(size string) error {
 		return inputErrorf(file, 0, "is %s bytes, more than the limit of %d for a manifest", size, maxFileBytes)
@@ -54,13 +55,13 @@ func (r *renderer) read(file string) ([]byte, error) {
 	}
 	f, err := r.files.Open(file)
 	if err != nil {
-		return nil, inputErrorf(file, 0, "cannot be read: %v", reason(err))
+		return nil, inputErrorf(file, 0, "cannot be read: %v", PathCause(err))
 	}
 	defer func() { _ = f.Close() }()
 	var content bytes.Buffer
 	content.Grow(int(info.Size()) + bytes.MinRead)
 	if _, err := content.ReadFrom(io.LimitReader(f, maxFileBytes+1)); err != nil {
-		return nil, inputErrorf(file, 0, "cannot be read: %v", reason(err))
+		return nil, inputErrorf(file, 0, "cannot be read: %v", PathCause(err))
 	}
 	if content.Len() > maxFileBytes {
 		return nil, tooLarge("more") // the file grew during the read
@@ -103,18 +104,9 @@ func (r *renderer) mixedFiles(ctx context.Context, unit string, all found) ([]ma
 		}
 		return r.plainFiles(ctx, unit, all.files)
 	}
-	r.warnings.addf("%s", passedOver(unit, names))
-	return objects, nil
-}
-
-// passedOver lists the skipped files, up to a limit.
-func passedOver(unit string, names []string) string {
 	const shown = 10
-	list := strings.Join(names[:min(shown, len(names))], ", ")
-	if more := len(names) - shown; more > 0 {
-		list += fmt.Sprintf(" and %d more", more)
-	}
-	return fmt.Sprintf("%s: skipped files that are not Kubernetes manifests: %s", unit, list)
+	r.warnings.addf("%s: skipped files that are not Kubernetes manifests: %s", unit, text.List(names, shown, ", "))
+	return objects, nil
 }
 
 // manifestKey matches a field that every object has, at the start of a document or list item.
@@ -149,20 +141,32 @@ func (r *renderer) eachFile(
 	files []string,
 	parse func(file string, data []byte) ([]manifests.Object, error),
 ) ([]manifests.Object, error) {
-	perFile := make([][]manifests.Object, len(files))
+	perFile, err := mapFiles(ctx, files, func(file string) ([]manifests.Object, error) {
+		data, err := r.read(file)
+		if err != nil {
+			return nil, err
+		}
+		return parse(file, data)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return slices.Concat(perFile...), nil
+}
+
+// mapFiles calls parse for many files in parallel. It returns the results in order, and the errors of all files.
+func mapFiles[T any](ctx context.Context, files []string, parse func(file string) (T, error)) ([]T, error) {
+	results := make([]T, len(files))
 	faults := make([]error, len(files))
-	group, groupCtx := errgroup.WithContext(ctx)
+	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for i, file := range files {
 		group.Go(func() error {
-			if groupCtx.Err() != nil {
-				return context.Cause(groupCtx)
+			if ctx.Err() != nil {
+				return context.Cause(ctx)
 			}
-			faults[i] = recovered(file, func() error {
-				data, err := r.read(file)
-				if err == nil {
-					perFile[i], err = parse(file, data)
-				}
+			faults[i] = recovered(file, func() (err error) {
+				results[i], err = parse(file)
 				return err
 			})
 			return nil
@@ -171,14 +175,7 @@ func (r *renderer) eachFile(
 	if err := group.Wait(); err != nil {
 		return nil, err
 	}
-	if err := joined(faults); err != nil {
-		return nil, err
-	}
-	var all []manifests.Object
-	for _, objects := range perFile {
-		all = append(all, objects...)
-	}
-	return all, nil
+	return results, joined(faults)
 }
 
 func (r *renderer) manifests(unit, file string, data []byte) ([]manifests.Object, error) {

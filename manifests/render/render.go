@@ -238,7 +238,7 @@ func (r *renderer) unit(ctx context.Context, unit string) ([]manifests.Object, e
 // missing explains why a path cannot be read and lists the entries next to it.
 func (r *renderer) missing(unit string, err error) error {
 	if !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("path %q in %s: %w", unit, r.where, reason(err))
+		return fmt.Errorf("path %q in %s: %w", unit, r.where, PathCause(err))
 	}
 	parent := path.Dir(unit)
 	entries, readErr := fs.ReadDir(r.files, parent)

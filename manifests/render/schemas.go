@@ -6,15 +6,16 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"maps"
 	"reflect"
 	"regexp"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/kustomize/api/provider"
 
 	"github.com/refloat-dev/refloat/internal/memo"
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // The schemas of CustomResourceDefinitions are most of the text of a typical base, and kustomize would parse, copy
@@ -59,9 +60,7 @@ func (s *survey) abridge(file string, data []byte) []byte {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		s.abridged[file] = a.text
-		for name, schema := range a.schemas {
-			s.schemas[name] = schema
-		}
+		maps.Copy(s.schemas, a.schemas)
 	}
 	return a.text
 }
@@ -142,10 +141,7 @@ func decoded(data []byte) (objects []map[string]any) {
 
 // schemaHolders returns the maps of a CustomResourceDefinition that have a schema.
 func schemaHolders(object map[string]any) (holders []map[string]any) {
-	value, _, _ := unstructured.NestedFieldNoCopy(object, "spec", "versions")
-	versions, _ := value.([]any)
-	for _, item := range versions {
-		version, _ := item.(map[string]any)
+	for _, version := range nested.Maps(object, "spec", "versions") {
 		if holder, ok := version["schema"].(map[string]any); ok && object["kind"] == "CustomResourceDefinition" {
 			holders = append(holders, holder)
 		}

@@ -5,13 +5,11 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
-	"runtime"
 	"slices"
 	"strings"
 	"sync"
 
 	"go.yaml.in/yaml/v3"
-	"golang.org/x/sync/errgroup"
 
 	"github.com/refloat-dev/refloat/manifests"
 )
@@ -259,29 +257,14 @@ func uncomment(n *yaml.Node) {
 
 // outlines parses the resource files in parallel and records where each object is.
 func (s *survey) outlines(ctx context.Context) error {
-	results := make([]outline, len(s.resources))
-	faults := make([]error, len(s.resources))
-	var group errgroup.Group
-	group.SetLimit(runtime.GOMAXPROCS(0))
-	for i, file := range s.resources {
-		group.Go(func() error {
-			if ctx.Err() != nil {
-				return context.Cause(ctx)
-			}
-			faults[i] = recovered(file, func() (err error) {
-				results[i], err = s.outline(file)
-				return err
-			})
-			return nil
-		})
-	}
-	if err := group.Wait(); err != nil {
+	results, err := mapFiles(ctx, s.resources, s.outline)
+	if err != nil {
 		return err
 	}
 	for i, file := range s.resources {
 		s.lines[file] = results[i]
 	}
-	return joined(faults)
+	return nil
 }
 
 func (s *survey) outline(file string) (outline, error) {

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -36,10 +37,7 @@ func (r *remote) sshSession(ctx context.Context, limits Limits) (_ *sshSession, 
 	if r.auth.Proxy != "" {
 		return nil, denied("a proxy is set, but the URL uses ssh: proxies are supported only for https and http")
 	}
-	port := r.endpoint.Port
-	if port == 0 {
-		port = 22
-	}
+	port := cmp.Or(r.endpoint.Port, 22)
 	address := net.JoinHostPort(r.endpoint.Host, strconv.Itoa(port))
 	config, err := r.sshConfig(address)
 	if err != nil {

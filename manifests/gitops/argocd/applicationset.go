@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/internal/defect"
+	"github.com/refloat-dev/refloat/internal/nested"
 	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
@@ -206,7 +207,7 @@ func applyPatch(app map[string]any, patch string, fill filler) (map[string]any, 
 	if err := yaml.Unmarshal([]byte(text), &parsed); err != nil {
 		return nil, fmt.Errorf("not a YAML mapping: %s", defect.YAML(err.Error()))
 	}
-	project, _, _ := unstructured.NestedString(app, "spec", "project")
+	project := nested.String(app, "spec", "project")
 	switch app, err = strategicpatch.StrategicMergeMapPatchUsingLookupPatchMeta(app, parsed, patchedField("")); {
 	case errors.Is(err, errPatchedValues):
 		return nil, err

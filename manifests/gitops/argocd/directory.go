@@ -2,6 +2,7 @@ package argocd
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,10 +21,7 @@ var skipMarker = []byte("+argocd:skip-file-rendering")
 
 // directory renders plain manifests and Jsonnet from a directory.
 func (j *sourceJob) directory(ctx context.Context) (Rendered, error) {
-	o := j.source.Directory
-	if o == nil {
-		o = &directoryOptions{}
-	}
+	o := cmp.Or(j.source.Directory, &directoryOptions{})
 	if j.linked() {
 		j.warn("%s is a symbolic link, in which Argo CD finds no manifests: use the directory itself", j.source.describe())
 		return Rendered{}, nil
@@ -145,7 +143,7 @@ func walk(files fs.FS, dir string, visit func(string, fs.DirEntry) error) error 
 	seen := 0
 	return fs.WalkDir(files, dir, func(name string, d fs.DirEntry, err error) error {
 		if err != nil {
-			return fmt.Errorf("%s cannot be read: %w", name, plain(err))
+			return fmt.Errorf("%s cannot be read: %w", name, render.PathCause(err))
 		}
 		if seen++; seen > maxFiles {
 			return fmt.Errorf("more than %d files below %s: use a smaller directory", maxFiles, dir)

@@ -18,10 +18,7 @@ import (
 
 // helm renders a chart from the Git repository or from a chart repository.
 func (j *sourceJob) helm(ctx context.Context) (Rendered, error) {
-	o := j.source.Helm
-	if o == nil {
-		o = &helmOptions{}
-	}
+	o := cmp.Or(j.source.Helm, &helmOptions{})
 	request := HelmRequest{
 		// Templates see helm.namespace. Objects go to the namespace of the destination.
 		Release: o.ReleaseName, Namespace: o.Namespace, Into: j.app.Spec.Destination.Namespace,

@@ -2,6 +2,7 @@ package argocd
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -34,10 +35,7 @@ func (j *sourceJob) kustomization() string {
 
 // kustomize builds the directory with the changes that the definition makes to its kustomization.
 func (j *sourceJob) kustomize(ctx context.Context) (Rendered, error) {
-	o := j.source.Kustomize
-	if o == nil {
-		o = &kustomizeOptions{}
-	}
+	o := cmp.Or(j.source.Kustomize, &kustomizeOptions{})
 	request := KustomizeRequest{
 		Tree: j.tree, Path: j.dir, KubeVersion: plainVersion(o.KubeVersion), APIVersions: o.APIVersions,
 		EnableHelm: j.settings.EnableHelm,

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops/releases"
 )
@@ -155,14 +156,7 @@ func (r *settingsReader) warn(o manifests.Object, format string, args ...any) {
 
 // data returns the data of a ConfigMap.
 func data(o manifests.Object) map[string]string {
-	out := map[string]string{}
-	m, _ := o.Object["data"].(map[string]any)
-	for key, value := range m {
-		if text, ok := value.(string); ok {
-			out[key] = text
-		}
-	}
-	return out
+	return nested.StringMap(o.Object, "data")
 }
 
 func (r *settingsReader) configMap(o manifests.Object) {
@@ -289,12 +283,10 @@ func (r *settingsReader) cluster(o manifests.Object) {
 
 // secretText returns one value of a Secret from stringData or data.
 func secretText(o manifests.Object, key string) string {
-	plain, _ := o.Object["stringData"].(map[string]any)
-	if text, ok := plain[key].(string); ok {
+	if text, ok := nested.Field(o.Object, "stringData", key).(string); ok {
 		return text
 	}
-	encoded, _ := o.Object["data"].(map[string]any)
-	text, _ := encoded[key].(string)
+	text := nested.String(o.Object, "data", key)
 	decoded, err := base64.StdEncoding.DecodeString(strings.TrimSpace(text))
 	if err != nil {
 		return ""

@@ -1,6 +1,7 @@
 package argocd
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -15,6 +16,7 @@ import (
 
 	"github.com/refloat-dev/refloat/internal/defect"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // sources renders all sources of the Application. If two sources render the same object, the later
@@ -53,10 +55,7 @@ func (x *expansion) listed() ([]source, error) {
 	switch {
 	case spec.SourceHydrator != nil:
 		h := spec.SourceHydrator
-		url := h.SyncSource.RepoURL
-		if url == "" {
-			url = h.DrySource.RepoURL
-		}
+		url := cmp.Or(h.SyncSource.RepoURL, h.DrySource.RepoURL)
 		return []source{{RepoURL: url, TargetRevision: h.SyncSource.TargetBranch, Path: h.SyncSource.Path, hydrated: true}}, nil
 	case len(spec.Sources) > 0:
 		return spec.Sources, nil
@@ -242,7 +241,7 @@ func (j *sourceJob) kind() (string, error) {
 func (j *sourceJob) detected() (string, error) {
 	entries, err := fs.ReadDir(j.tree.FS, j.dir)
 	if err != nil || j.linked() {
-		return "directory", plain(err)
+		return "directory", render.PathCause(err)
 	}
 	for _, e := range slices.Backward(entries) {
 		switch {
@@ -317,23 +316,14 @@ func patched(s source, patch map[string]any) (merged source, err error) {
 func readFile(files fs.FS, name string) ([]byte, error) {
 	info, err := fs.Stat(files, name)
 	if err != nil {
-		return nil, fmt.Errorf("%s cannot be read: %w", name, plain(err))
+		return nil, fmt.Errorf("%s cannot be read: %w", name, render.PathCause(err))
 	}
 	if info.Size() > maxFileBytes {
 		return nil, fmt.Errorf("%s is larger than %d bytes", name, maxFileBytes)
 	}
 	data, err := fs.ReadFile(files, name)
 	if err != nil {
-		return nil, fmt.Errorf("%s cannot be read: %w", name, plain(err))
+		return nil, fmt.Errorf("%s cannot be read: %w", name, render.PathCause(err))
 	}
 	return data, nil
-}
-
-// plain removes the operation and the path from a file system error.
-func plain(err error) error {
-	var p *fs.PathError
-	if errors.As(err, &p) {
-		return p.Err
-	}
-	return err
 }

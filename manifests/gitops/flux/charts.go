@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/nested"
@@ -311,7 +310,7 @@ func (r *reader) chartRepository(o manifests.Object) (*ChartRepository, error) {
 func (r *reader) declared(namespace, address string) (*ChartRepository, error) {
 	same := func(text string) string { return strings.TrimRight(strings.TrimSpace(text), "/") }
 	for _, o := range r.state.List(sourceKind("HelmRepository")) {
-		url, _, _ := unstructured.NestedString(o.Object, "spec", "url")
+		url := nested.String(o.Object, "spec", "url")
 		if o.GetNamespace() == namespace && same(url) == same(address) {
 			return r.chartRepository(o)
 		}

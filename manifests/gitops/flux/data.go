@@ -182,8 +182,7 @@ func (l locked) Object(u *unstructured.Unstructured) (bool, error) {
 
 // sealed reports whether an object is encrypted.
 func sealed(object map[string]any) bool {
-	sops, ok := object["sops"].(map[string]any)
-	return ok && sops["mac"] != nil
+	return nested.Field(object, "sops", "mac") != nil
 }
 
 // Delegated returns the unit of a definition that is left to Flux because of an input.

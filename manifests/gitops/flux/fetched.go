@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
@@ -27,10 +29,7 @@ func (e *Expander) other(ctx context.Context, r *reader, field string, id manife
 	if err != nil {
 		return nil, r.notFetched(field, id, spec, err)
 	}
-	ignore := ""
-	if spec.Ignore != nil {
-		ignore = *spec.Ignore
-	}
+	ignore := ptr.Deref(spec.Ignore, "")
 	key := fmt.Sprintf("git\x00%s\x00%s\x00%v\x00%s\x00%v", url, snap.Commit, request.Submodules, ignore, spec.SparseCheckout)
 	if t := e.trees[key]; t != nil {
 		return t, nil
@@ -101,8 +100,7 @@ func (e *Expander) ociRepository(ctx context.Context, r *reader, field string, i
 		return nil, err
 	}
 	url := Redacted(ref.URL)
-	switch {
-	case e.OCI == nil:
+	if e.OCI == nil {
 		return nil, r.unsupportedf(field, "names %s, which is an OCI artifact (%s) and is %w", id, url, manifests.Offline)
 	}
 	got, err := e.OCI.Pull(ctx, ref)
@@ -124,12 +122,6 @@ func (e *Expander) ociRepository(ctx context.Context, r *reader, field string, i
 	return t, nil
 }
 
-// unverified leaves sources with a signature of cosign or notation to Flux. Refloat does not read
-// them without verification.
-func (r *reader) unverified(field string, id manifests.ID, at string) error {
-	return r.unsupportedf(field, "names %s, whose %s requires a signature, which only Flux can check: it is %w", id, at, manifests.Unsupported)
-}
-
 func (r *reader) readOCI(field string, id manifests.ID) (OCIReference, ociSpec, error) {
 	var spec ociSpec
 	o, ok := r.state.Get(id)
@@ -146,7 +138,9 @@ func (r *reader) readOCI(field string, id manifests.ID) (OCIReference, ociSpec, 
 // ociReference converts the spec of an OCIRepository. id is the object that has it.
 func (r *reader) ociReference(field string, id manifests.ID, spec ociSpec) (OCIReference, error) {
 	if spec.Verify != nil {
-		return OCIReference{}, r.unverified(field, id, "spec.verify")
+		// Refloat cannot check signatures of cosign or notation, and does not read the source without that.
+		return OCIReference{}, r.unsupportedf(field, "names %s, whose spec.verify requires a signature, which only Flux can check: it is %w",
+			id, manifests.Unsupported)
 	}
 	credentials, err := r.credentials(id, spec.SecretRef)
 	if err != nil {

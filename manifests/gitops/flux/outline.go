@@ -32,8 +32,8 @@ func outlineOf(release manifests.Object, chart *Chart) (ids []manifests.ID) {
 		ids = append(ids, manifests.ID{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition", Name: name})
 	}
 	if chart.MoreCRDs {
-		name, _, _ := unstructured.NestedString(release.Object, "spec", "chart", "spec", "chart")
-		ref, _, _ := unstructured.NestedString(release.Object, "spec", "chartRef", "name")
+		name := nested.String(release.Object, "spec", "chart", "spec", "chart")
+		ref := nested.String(release.Object, "spec", "chartRef", "name")
 		chartName := path.Base(cmp.Or(name, ref, nested.String(InlineSource(release.Object), "url")))
 		ids = append(ids, (&reader{def: release}).id(sourceKind("HelmChart"), "", chartName))
 	}

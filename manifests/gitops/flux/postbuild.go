@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/kubernetes/scheme"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -49,7 +50,7 @@ func (e *Expander) postBuild(r *reader, spec kustomizationSpec, values envsubst.
 // that is not a string hides all existing entries.
 func (r *reader) overwrite(o manifests.Object, id manifests.ID, labels, annotations map[string]string) {
 	for field, added := range map[string]int{"labels": len(labels), "annotations": len(annotations)} {
-		entries := metadataOf(o, field)
+		entries := nested.Map(o.Object, "metadata", field)
 		for _, key := range slices.Sorted(maps.Keys(entries)) {
 			if _, text := entries[key].(string); added > 0 && !text && entries[key] != nil {
 				r.pitfallf(manifests.MetadataDropped, o.Origin, "Flux drops all %s of %s, because the value of %q is not a string", field, id, key)
@@ -58,12 +59,6 @@ func (r *reader) overwrite(o manifests.Object, id manifests.ID, labels, annotati
 		}
 	}
 	render.SetMetadata(o, labels, annotations)
-}
-
-func metadataOf(o manifests.Object, field string) map[string]any {
-	metadata, _ := o.Object["metadata"].(map[string]any)
-	entries, _ := metadata[field].(map[string]any)
-	return entries
 }
 
 // retype has the effects of Flux's conversion of built-in kinds to their Go types and back: null

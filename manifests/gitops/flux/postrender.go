@@ -6,6 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
@@ -46,7 +47,7 @@ func isHook(o manifests.Object) bool { return o.Rules != nil && o.Rules.Hook != 
 // insert adds labels or annotations like kustomize, which keeps values that are not strings.
 func insert(o manifests.Object, field string, entries map[string]string) {
 	for key, value := range entries {
-		if metadataOf(o, field) == nil {
+		if nested.Map(o.Object, "metadata", field) == nil {
 			unstructured.RemoveNestedField(o.Object, "metadata", field)
 		}
 		_ = unstructured.SetNestedField(o.Object, value, "metadata", field, key) // its parents are mappings

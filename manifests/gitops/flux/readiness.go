@@ -6,9 +6,9 @@ import (
 	"regexp"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/health"
@@ -80,11 +80,10 @@ func (r *reader) readyBy(field, expr string, on manifests.ID) error {
 // reported returns a definition with the status that Flux sets on the cluster: not yet observed, or
 // ready.
 func reported(def manifests.Object, ready bool) map[string]any {
-	u := &unstructured.Unstructured{Object: maps.Clone(def.Object)}
-	metadata, _ := def.Object["metadata"].(map[string]any)
-	metadata = maps.Clone(metadata)
+	object := maps.Clone(def.Object)
+	metadata := maps.Clone(nested.Map(object, "metadata"))
 	metadata["generation"] = int64(1)
-	u.Object["metadata"] = metadata
+	object["metadata"] = metadata
 	status := map[string]any{"observedGeneration": int64(-1)}
 	if ready {
 		status["observedGeneration"] = int64(1)
@@ -103,8 +102,8 @@ func reported(def manifests.Object, ready bool) map[string]any {
 		}
 		status["conditions"] = conditions
 	}
-	u.Object["status"] = status
-	return u.Object
+	object["status"] = status
+	return object
 }
 
 // later matches the fields that only a running Flux or the API server can set.
@@ -135,10 +134,8 @@ func shown(expr string) string {
 
 // Content returns the parts of a definition that its expansion depends on.
 func Content(def manifests.Object) any {
-	depends, _, _ := unstructured.NestedFieldNoCopy(def.Object, "spec", "dependsOn")
-	list, _ := depends.([]any)
-	for _, d := range list {
-		if entry, ok := d.(map[string]any); ok && entry["readyExpr"] != nil {
+	for _, entry := range nested.Maps(def.Object, "spec", "dependsOn") {
+		if entry["readyExpr"] != nil {
 			return []any{def.Object["spec"], ReadableMetadata(def)}
 		}
 	}

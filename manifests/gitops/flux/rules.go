@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/kustomize/api/types"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/health"
 )
@@ -26,10 +27,8 @@ func annotated(o manifests.Object, rules *manifests.Rules) *manifests.Rules {
 
 // metadataSays reports whether a label or an annotation has the value. It ignores case.
 func metadataSays(object map[string]any, key, value string) bool {
-	metadata, _ := object["metadata"].(map[string]any)
 	for _, field := range []string{"labels", "annotations"} {
-		entries, _ := metadata[field].(map[string]any)
-		if message, ok := entries[key].(string); ok && strings.EqualFold(message, value) {
+		if strings.EqualFold(nested.String(object, "metadata", field, key), value) {
 			return true
 		}
 	}

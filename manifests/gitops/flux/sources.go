@@ -1,6 +1,7 @@
 package flux
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io/fs"
@@ -8,6 +9,7 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source/tree"
@@ -168,10 +170,7 @@ func (e *Expander) sameRef(ref gitRef) bool {
 
 // own returns the files of the snapshot that source-controller would archive.
 func (e *Expander) own(r *reader, spec gitSpec, id manifests.ID) (*sourceTree, error) {
-	ignore := ""
-	if spec.Ignore != nil {
-		ignore = *spec.Ignore
-	}
+	ignore := ptr.Deref(spec.Ignore, "")
 	key := "own\x00" + ignore + "\x00" + strings.Join(spec.SparseCheckout, "\x00")
 	if t := e.trees[key]; t != nil {
 		return t, nil
@@ -231,10 +230,7 @@ func (e *Expander) included(
 		if err != nil {
 			return nil, err
 		}
-		to := inc.ToPath
-		if to == "" {
-			to = inc.Repository.Name
-		}
+		to := cmp.Or(inc.ToPath, inc.Repository.Name)
 		if err := graft(files, from.files, clean(inc.FromPath), clean(to), nil); err != nil {
 			return nil, r.faultf("spec.sourceRef", "names %s, which includes %s: %w", id, inc.Repository.Name, err)
 		}

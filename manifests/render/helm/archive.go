@@ -142,7 +142,7 @@ func (c *Chart) load() (loaded *helmchart.Chart, err error) {
 	discreetly()
 	defer func() {
 		if p := recover(); p != nil {
-			loaded, err = nil, &InvalidError{Message: fmt.Sprintf("%s cannot be read: %s", c, defect.Words(p))}
+			loaded, err = nil, invalidf("%s cannot be read: %s", c, defect.Words(p))
 		}
 	}()
 	files := make([]*archive.BufferedFile, len(c.files))
@@ -151,7 +151,7 @@ func (c *Chart) load() (loaded *helmchart.Chart, err error) {
 	}
 	loaded, err = helmloader.LoadFiles(files)
 	if err != nil {
-		return nil, &InvalidError{Message: fmt.Sprintf("%s cannot be read: %s", c.loadName(), printable(err.Error()))}
+		return nil, invalidf("%s cannot be read: %s", c.loadName(), printable(err.Error()))
 	}
 	arrange(loaded)
 	return loaded, nil

@@ -1,7 +1,7 @@
 package helm
 
 import (
-	"fmt"
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -23,13 +23,10 @@ const DefaultKubeVersion = "v" + builtin.Release + ".3"
 // the caller adds, and those of the chart's own CRDs. Helm's default is only used with Command,
 // because it lists versions that clusters no longer serve.
 func (j *job) capabilities(crds []helmchart.CRD) (*common.Capabilities, error) {
-	text := j.KubeVersion
-	if text == "" {
-		text = DefaultKubeVersion
-	}
+	text := cmp.Or(j.KubeVersion, DefaultKubeVersion)
 	version, err := common.ParseKubeVersion(text)
 	if err != nil {
-		return nil, &InvalidError{Message: fmt.Sprintf("%q is not a Kubernetes version", printable(text))}
+		return nil, invalidf("%q is not a Kubernetes version", printable(text))
 	}
 	caps := common.DefaultCapabilities.Copy()
 	caps.KubeVersion = *version

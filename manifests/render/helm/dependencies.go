@@ -29,8 +29,8 @@ func (t *treeReader) dependencies(c *Chart, depth int) error {
 			return fmt.Errorf("%s needs chart %s: %w", c, printable(want.Name), err)
 		}
 		if !compatible(want.Version, sub.Version) || sub.Name != want.Name {
-			return &InvalidError{Message: fmt.Sprintf("%s needs chart %s %s, but %s contains %s %s",
-				c, printable(want.Name), printable(want.Version), printable(want.Repository), sub.Name, sub.Version)}
+			return invalidf("%s needs chart %s %s, but %s contains %s %s",
+				c, printable(want.Name), printable(want.Version), printable(want.Repository), sub.Name, sub.Version)
 		}
 		at := path.Join("charts", sub.Name+"-"+sub.Version+"~")
 		for _, f := range sub.files {
@@ -47,9 +47,9 @@ func (t *treeReader) fetch(c *Chart, lock *helmchart.Lock, want *helmchart.Depen
 	case repository == "":
 		return nil, &InvalidError{Message: "it has no repository in Chart.yaml and is not in the charts directory: commit it there"}
 	case strings.HasPrefix(repository, "@"), strings.HasPrefix(repository, "alias:"):
-		return nil, &InvalidError{Message: fmt.Sprintf("its repository %s is an alias in a local Helm configuration: "+
+		return nil, invalidf("its repository %s is an alias in a local Helm configuration: "+
 			"use the URL, or commit the chart to the charts directory",
-			printable(repository))}
+			printable(repository))
 	case t.options.Fetch == nil:
 		return nil, &InvalidError{Message: "it is not in the charts directory, and charts are not fetched here: commit it there"}
 	}
@@ -98,7 +98,7 @@ func complete(c *Chart, loaded *helmchart.Chart) error {
 	if len(names) == 0 {
 		return nil
 	}
-	return &InvalidError{Message: fmt.Sprintf("%s was packed without its dependencies (%s)", c, strings.Join(names, ", "))}
+	return invalidf("%s was packed without its dependencies (%s)", c, strings.Join(names, ", "))
 }
 
 // Temporary reports whether a retry may succeed.

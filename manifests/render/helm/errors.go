@@ -32,6 +32,10 @@ type InvalidError struct {
 
 func (e *InvalidError) Error() string { return e.Message }
 
+func invalidf(format string, args ...any) error {
+	return &InvalidError{Message: fmt.Sprintf(format, args...)}
+}
+
 // NotFoundError means that a repository does not have the chart or the version.
 type NotFoundError struct {
 	Repository, Name, Version string

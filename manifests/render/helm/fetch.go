@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"sync"
 
+	"github.com/refloat-dev/refloat/internal/memo"
 	"github.com/refloat-dev/refloat/manifests/inputs"
 )
 
@@ -21,14 +22,9 @@ type Fetcher struct {
 	// Inputs records the archives and layers, or replays them; it may be nil.
 	Inputs *inputs.Set
 
-	mu      sync.Mutex
-	indexes map[string]*indexSlot
-}
-
-// indexSlot contains one index. Its channel busy acts as a lock.
-type indexSlot struct {
-	busy  chan struct{}
-	index *index
+	// indexes has an *index for each repository and set of credentials.
+	indexes    sync.Map
+	indexLocks memo.Locks[string]
 }
 
 // maxCacheBytes limits the size of Fetcher.CacheDir.
@@ -105,20 +101,4 @@ func (r *address) fetched(data []byte, manifest string, limits Limits) (*Fetched
 
 func (f *Fetcher) cache() cache {
 	return cache{dir: f.CacheDir, most: maxCacheBytes}
-}
-
-// slot returns the slot for the index of one repository and one set of credentials.
-func (f *Fetcher) slot(r *address) *indexSlot {
-	key := r.url.String() + " " + r.ref.Auth.fingerprint()
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	s := f.indexes[key]
-	if s == nil {
-		s = &indexSlot{busy: make(chan struct{}, 1)}
-		if f.indexes == nil {
-			f.indexes = map[string]*indexSlot{}
-		}
-		f.indexes[key] = s
-	}
-	return s
 }

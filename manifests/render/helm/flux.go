@@ -8,6 +8,7 @@ import (
 	helmchart "helm.sh/helm/v4/pkg/chart/v2"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -78,10 +79,8 @@ func (j *job) duplicates(objects []manifests.Object) (warnings []manifests.Warni
 
 // annotationsOf also returns annotations that are not strings, as Helm reads them.
 func annotationsOf(o manifests.Object) map[string]string {
-	metadata, _ := o.Object["metadata"].(map[string]any)
-	written, _ := metadata["annotations"].(map[string]any)
 	all := map[string]string{}
-	for key, value := range written {
+	for key, value := range nested.Map(o.Object, "metadata", "annotations") {
 		all[key] = fmt.Sprint(value)
 	}
 	return all

@@ -1,11 +1,14 @@
 package helm
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"net/url"
+	"slices"
 	"strings"
 
 	ocidigest "github.com/opencontainers/go-digest"
@@ -46,9 +49,9 @@ func (f *Fetcher) fetchHTTP(ctx context.Context, r *address, c *client, limits L
 		what:       "archive of chart " + printable(r.ref.Name),
 	})
 	if errors.Is(err, errNotThere) {
-		return nil, &InvalidError{Message: fmt.Sprintf("chart repository %s lists chart %s %s but does not have its archive: "+
+		return nil, invalidf("chart repository %s lists chart %s %s but does not have its archive: "+
 			"the index is out of date",
-			r.display, r.ref.Name, printable(entry.Version))}
+			r.display, r.ref.Name, printable(entry.Version))
 	}
 	if err != nil {
 		return nil, err
@@ -70,10 +73,7 @@ func (f *Fetcher) fetchHTTP(ctx context.Context, r *address, c *client, limits L
 func (r *address) choose(idx *index) (indexEntry, error) {
 	entries := idx.Entries[r.ref.Name]
 	if len(entries) == 0 {
-		names := make([]string, 0, len(idx.Entries))
-		for name := range idx.Entries {
-			names = append(names, name)
-		}
+		names := slices.Collect(maps.Keys(idx.Entries))
 		return indexEntry{}, &NotFoundError{Repository: r.display, Name: printable(r.ref.Name), Near: nearNames(names, r.ref.Name)}
 	}
 	versions := make([]string, len(entries))
@@ -87,20 +87,12 @@ func (r *address) choose(idx *index) (indexEntry, error) {
 	if !ok {
 		return indexEntry{}, r.noVersion(versions)
 	}
-	for _, e := range entries {
-		if e.Version == version {
-			return e, nil
-		}
-	}
-	return indexEntry{}, r.noVersion(versions)
+	return entries[slices.Index(versions, version)], nil
 }
 
 func (r *address) noVersion(versions []string) error {
 	near, prerelease := nearVersions(versions)
-	want := r.ref.Version
-	if want == "" {
-		want = "*"
-	}
+	want := cmp.Or(r.ref.Version, "*")
 	return &NotFoundError{Repository: r.display, Name: printable(r.ref.Name), Version: printable(want), Near: near, Prerelease: prerelease}
 }
 
@@ -125,38 +117,35 @@ func (r *address) archiveURL(e indexEntry) (*url.URL, error) {
 			return at, nil
 		}
 	}
-	return nil, &InvalidError{Message: fmt.Sprintf("chart repository %s has no usable URL for chart %s %s: "+
-		"it must be https, or http if the repository uses http", r.display, printable(r.ref.Name), printable(e.Version))}
+	return nil, invalidf("chart repository %s has no usable URL for chart %s %s: "+
+		"it must be https, or http if the repository uses http", r.display, printable(r.ref.Name), printable(e.Version))
 }
 
 // index reads the repository's index once.
 func (f *Fetcher) index(ctx context.Context, r *address, c *client, limits Limits) (*index, error) {
-	slot := f.slot(r)
-	select {
-	case slot.busy <- struct{}{}:
-	case <-ctx.Done():
-		return nil, r.failed(ctx, ctx.Err())
+	key := r.url.String() + " " + r.ref.Auth.fingerprint()
+	unlock, err := f.indexLocks.Lock(ctx, key)
+	if err != nil {
+		return nil, r.failed(ctx, err)
 	}
-	defer func() { <-slot.busy }()
-	if slot.index != nil {
-		return slot.index, nil
+	defer unlock()
+	if known, ok := f.indexes.Load(key); ok {
+		return known.(*index), nil
 	}
 	at := *r.url
 	at.Path = strings.TrimRight(at.Path, "/") + "/index.yaml"
 	data, err := f.getChanged(ctx, r, c, download{url: &at, authorized: true, limit: limits.IndexBytes, what: "index", changes: true})
 	if errors.Is(err, errNotThere) {
-		return nil, &InvalidError{Message: fmt.Sprintf("chart repository %s has no index.yaml: check the address", r.display)}
+		return nil, invalidf("chart repository %s has no index.yaml: check the address", r.display)
 	}
 	if err != nil {
 		return nil, err
 	}
 	idx, err := parseIndex(data)
 	if err != nil {
-		return nil, &InvalidError{
-			Message: fmt.Sprintf("chart repository %s: its index.yaml is not valid: %s", r.display, r.secrets.clean(err.Error())),
-		}
+		return nil, invalidf("chart repository %s: its index.yaml is not valid: %s", r.display, r.secrets.clean(err.Error()))
 	}
-	slot.index = idx
+	f.indexes.Store(key, idx)
 	return idx, nil
 }
 

@@ -70,7 +70,7 @@ func (f *Fetcher) cachedLayer(ctx context.Context, ref LayerRef) (*Layer, error)
 	}
 	r.what = artifacts
 	if r.url.Scheme != "oci" {
-		return nil, &InvalidError{Message: fmt.Sprintf("registry %s: its address must start with oci://", r.display)}
+		return nil, invalidf("registry %s: its address must start with oci://", r.display)
 	}
 	limits := f.Limits.withDefaults()
 	ctx, cancel := context.WithTimeoutCause(ctx, limits.FetchTime, errFetchTime)
@@ -119,9 +119,7 @@ func (r *address) fetchLayer(ctx context.Context, c *client, ref LayerRef, limit
 		return nil, err
 	}
 	if got := chosen.Digest.String(); ref.Digest != "" && got != ref.Digest {
-		return nil, &InvalidError{
-			Message: fmt.Sprintf("registry %s: the layer of %s has the digest %s, not %s", r.display, printable(reference), got, ref.Digest),
-		}
+		return nil, invalidf("registry %s: the layer of %s has the digest %s, not %s", r.display, printable(reference), got, ref.Digest)
 	}
 	data, err := r.blob(ctx, repo, chosen)
 	if err != nil {
@@ -178,15 +176,15 @@ func (r *address) artifact(ctx context.Context, repo *remote.Repository, ref Lay
 // a full version, with or without a v, and match the filter.
 func newest(text, filter string) (func(tags []string) string, error) {
 	if len(text) > mostPattern || len(filter) > mostPattern {
-		return nil, &InvalidError{Message: fmt.Sprintf("the version range or the tag filter is longer than %d characters", mostPattern)}
+		return nil, invalidf("the version range or the tag filter is longer than %d characters", mostPattern)
 	}
 	within, err := semver.NewConstraint(text)
 	if err != nil {
-		return nil, &InvalidError{Message: fmt.Sprintf("%q is not a version range", printable(text))}
+		return nil, invalidf("%q is not a version range", printable(text))
 	}
 	matches, err := regexp.Compile(filter)
 	if err != nil {
-		return nil, &InvalidError{Message: fmt.Sprintf("%q is not a regular expression", printable(filter))}
+		return nil, invalidf("%q is not a regular expression", printable(filter))
 	}
 	return func(tags []string) string {
 		var best *semver.Version

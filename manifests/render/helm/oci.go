@@ -27,8 +27,8 @@ const legacyChartLayer = "application/tar+gzip"
 func (r *address) repository(c *client) (*remote.Repository, error) {
 	ref, err := registry.ParseReference(r.ociPath())
 	if err != nil || ref.Reference != "" {
-		return nil, &InvalidError{Message: fmt.Sprintf("%s %s: %q is not a valid repository: do not add the version to the address",
-			r.what, r.display, printable(r.ociPath()))}
+		return nil, invalidf("%s %s: %q is not a valid repository: do not add the version to the address",
+			r.what, r.display, printable(r.ociPath()))
 	}
 	return &remote.Repository{
 		Reference: ref, PlainHTTP: r.ref.PlainHTTP, MaxMetadataBytes: mostMetadata, SkipReferrersGC: true,
@@ -152,7 +152,7 @@ func (r *address) layers(ctx context.Context, repo *remote.Repository, desc ocis
 }
 
 func (r *address) malformed() error {
-	return &InvalidError{Message: fmt.Sprintf("%s %s: the manifest of %s is malformed", r.what, r.display, printable(r.ociName()))}
+	return invalidf("%s %s: the manifest of %s is malformed", r.what, r.display, printable(r.ociName()))
 }
 
 // layer returns the layer with the chart's archive.
@@ -178,12 +178,10 @@ func (r *address) layer(ctx context.Context, repo *remote.Repository, desc ocisp
 		return l, nil
 	}
 	if r.ref.MediaType != "" {
-		return none, &InvalidError{
-			Message: fmt.Sprintf("%s %s: %s has no layer of type %s", r.what, r.display, printable(r.ociName()), printable(r.ref.MediaType)),
-		}
+		return none, invalidf("%s %s: %s has no layer of type %s", r.what, r.display, printable(r.ociName()), printable(r.ref.MediaType))
 	}
-	return none, &InvalidError{Message: fmt.Sprintf("%s %s: %s is not a Helm chart but %s",
-		r.what, r.display, printable(r.ociName()), printable(desc.MediaType))}
+	return none, invalidf("%s %s: %s is not a Helm chart but %s",
+		r.what, r.display, printable(r.ociName()), printable(desc.MediaType))
 }
 
 // ociFailed converts an error from a registry.
@@ -197,8 +195,8 @@ func (r *address) ociFailed(ctx context.Context, err error) error {
 	if errors.Is(err, content.ErrMismatchedDigest) ||
 		errors.Is(err, content.ErrInvalidDescriptorSize) ||
 		errors.Is(err, content.ErrTrailingData) {
-		return &InvalidError{Message: fmt.Sprintf("%s %s sent data that does not match its digest: "+
-			"the repository is damaged, or a proxy changes the data", r.what, r.display)}
+		return invalidf("%s %s sent data that does not match its digest: "+
+			"the repository is damaged, or a proxy changes the data", r.what, r.display)
 	}
 	if errors.Is(err, auth.ErrBasicCredentialNotFound) {
 		return r.status(http.StatusUnauthorized, false)

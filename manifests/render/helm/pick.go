@@ -2,7 +2,6 @@ package helm
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -21,7 +20,7 @@ func pick(versions []string, want string) (string, bool, error) {
 	}
 	inRange, err := semver.NewConstraint(want)
 	if err != nil {
-		return "", false, &InvalidError{Message: fmt.Sprintf("%q is neither a version nor a version range", printable(want))}
+		return "", false, invalidf("%q is neither a version nor a version range", printable(want))
 	}
 	var best *semver.Version
 	chosen := ""

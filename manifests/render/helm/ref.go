@@ -84,7 +84,7 @@ type address struct {
 func newAddress(ref Ref) (*address, error) {
 	u, err := url.Parse(ref.Repository)
 	if err != nil {
-		return nil, &InvalidError{Message: fmt.Sprintf("the chart repository of %q has an invalid URL", printable(ref.Name))}
+		return nil, invalidf("the chart repository of %q has an invalid URL", printable(ref.Name))
 	}
 	r := &address{ref: ref, url: u}
 	if u.User != nil {
@@ -106,27 +106,24 @@ func newAddress(ref Ref) (*address, error) {
 }
 
 func (r *address) check() error {
-	invalid := func(format string, args ...any) error {
-		return &InvalidError{Message: fmt.Sprintf(format, args...)}
-	}
 	switch r.url.Scheme {
 	case "https", "http":
 		if r.ref.Name == "" {
-			return invalid("chart repository %s: the chart name is missing", r.display)
+			return invalidf("chart repository %s: the chart name is missing", r.display)
 		}
 	case "oci":
 	default:
-		return invalid("chart repository %s: only https, http and oci addresses are supported", r.display)
+		return invalidf("chart repository %s: only https, http and oci addresses are supported", r.display)
 	}
 	if r.url.Host == "" {
-		return invalid("chart repository %s: the address has no host", r.display)
+		return invalidf("chart repository %s: the address has no host", r.display)
 	}
 	for _, d := range []string{r.ref.Digest, r.ref.Manifest} {
 		if d == "" {
 			continue
 		}
 		if parsed, err := ocidigest.Parse(d); err != nil || parsed.Algorithm() != ocidigest.SHA256 {
-			return invalid("chart %s of %s: %q is not a digest of the form sha256:…", printable(r.ref.Name), r.display, printable(d))
+			return invalidf("chart %s of %s: %q is not a digest of the form sha256:…", printable(r.ref.Name), r.display, printable(d))
 		}
 	}
 	return nil

@@ -161,11 +161,11 @@ const longestName = 53
 
 func (j *job) check() error {
 	if problems := content.IsDNS1123Subdomain(j.ReleaseName); len(problems) > 0 || len(j.ReleaseName) > longestName {
-		return &InvalidError{Message: fmt.Sprintf("%s: %q is not a valid release name: "+
-			"use at most %d lowercase letters, digits, - and .", j.Chart, printable(j.ReleaseName), longestName)}
+		return invalidf("%s: %q is not a valid release name: "+
+			"use at most %d lowercase letters, digits, - and .", j.Chart, printable(j.ReleaseName), longestName)
 	}
 	if problems := content.IsDNS1123Label(j.Namespace); j.Namespace != "" && len(problems) > 0 {
-		return &InvalidError{Message: fmt.Sprintf("%s: %q is not a valid namespace name", j.Chart, printable(j.Namespace))}
+		return invalidf("%s: %q is not a valid namespace name", j.Chart, printable(j.Namespace))
 	}
 	return nil
 }
@@ -182,14 +182,9 @@ func (j *job) shown(err error) error {
 	case text == err.Error():
 		return err
 	case errors.As(err, &template):
-		return &TemplateError{
-			Chart:   template.Chart,
-			File:    template.File,
-			Line:    template.Line,
-			Message: j.hidden.clean(template.Message),
-			Syntax:  template.Syntax,
-			cause:   template.cause,
-		}
+		redacted := *template
+		redacted.Message = j.hidden.clean(template.Message)
+		return &redacted
 	case errors.As(err, &values):
 		faults := make([]string, len(values.Faults))
 		for i, f := range values.Faults {
@@ -234,15 +229,13 @@ func (j *job) templates(now time.Time) (output, error) {
 	switch c.Metadata.Type {
 	case "", "application":
 	case "library":
-		return none, &InvalidError{Message: fmt.Sprintf("%s is a library chart, which cannot be installed", j.Chart)}
+		return none, invalidf("%s is a library chart, which cannot be installed", j.Chart)
 	default:
-		return none, &InvalidError{
-			Message: fmt.Sprintf("%s has the type %q, which is neither application nor library", j.Chart, printable(c.Metadata.Type)),
-		}
+		return none, invalidf("%s has the type %q, which is neither application nor library", j.Chart, printable(c.Metadata.Type))
 	}
 	values, own := j.values(), copied(c.Values)
 	if err := helmutil.ProcessDependencies(c, values); err != nil {
-		return none, &InvalidError{Message: fmt.Sprintf("%s: its dependencies cannot be processed: %s", j.Chart, printable(err.Error()))}
+		return none, invalidf("%s: its dependencies cannot be processed: %s", j.Chart, printable(err.Error()))
 	}
 	observed := observations{existing: j.existing}
 	out := output{CRDs: c.CRDObjects()}
@@ -270,7 +263,7 @@ func (j *job) templates(now time.Time) (output, error) {
 	out.Warnings, out.Clock = append(out.Warnings, observed.warnings(j.Chart.String())...), observed.clock
 	notes := out.Templates[path.Join(c.Name(), "templates", "NOTES.txt")]
 	if out.Summary, err = json.Marshal(chartSummary{Metadata: c.Metadata, Values: own, Notes: notes}); err != nil {
-		return none, &InvalidError{Message: fmt.Sprintf("%s has default values that cannot be written as JSON", j.Chart)}
+		return none, invalidf("%s has default values that cannot be written as JSON", j.Chart)
 	}
 	return out, nil
 }
@@ -283,8 +276,8 @@ func (j *job) merged(c *helmchart.Chart, values map[string]any, out *output) (co
 		return nil, err
 	}
 	if c.Metadata.KubeVersion != "" && !helmutil.IsCompatibleRange(c.Metadata.KubeVersion, caps.KubeVersion.String()) {
-		return nil, &InvalidError{Message: fmt.Sprintf("%s requires Kubernetes %s, but the cluster has %s: use another version of the chart",
-			j.Chart, printable(c.Metadata.KubeVersion), caps.KubeVersion.Version)}
+		return nil, invalidf("%s requires Kubernetes %s, but the cluster has %s: use another version of the chart",
+			j.Chart, printable(c.Metadata.KubeVersion), caps.KubeVersion.Version)
 	}
 	release := common.ReleaseOptions{Name: j.ReleaseName, Namespace: j.Namespace, Revision: 1, IsInstall: true}
 	all, err := commonutil.ToRenderValuesWithSchemaValidation(c, values, release, caps, true)

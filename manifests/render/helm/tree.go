@@ -2,13 +2,14 @@ package helm
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io/fs"
 	"path"
 	"strings"
 
 	"helm.sh/helm/v4/pkg/ignore"
+
+	"github.com/refloat-dev/refloat/manifests/render"
 )
 
 // IsChart reports whether a directory contains a Chart.yaml.
@@ -50,15 +51,15 @@ func (t *treeReader) chart(dir string, depth int) (*Chart, error) {
 		return nil, fmt.Errorf("chart %s: dependencies are nested deeper than %d: %w", dir, mostDepth, ErrLimit)
 	}
 	if !fs.ValidPath(dir) {
-		return nil, &InvalidError{Message: fmt.Sprintf("chart %s: the path leaves the repository", printable(dir))}
+		return nil, invalidf("chart %s: the path leaves the repository", printable(dir))
 	}
 	if !IsChart(t.files, dir) {
-		return nil, &InvalidError{Message: fmt.Sprintf("%s is not a chart: it has no Chart.yaml", printable(dir))}
+		return nil, invalidf("%s is not a chart: it has no Chart.yaml", printable(dir))
 	}
 	rules := ignore.Empty()
 	if text, err := fs.ReadFile(t.files, path.Join(dir, ".helmignore")); err == nil {
 		if rules, err = ignore.Parse(strings.NewReader(string(text))); err != nil {
-			return nil, &InvalidError{Message: fmt.Sprintf("%s/.helmignore: %s", dir, printable(err.Error()))}
+			return nil, invalidf("%s/.helmignore: %s", dir, printable(err.Error()))
 		}
 	}
 	rules.AddDefaults()
@@ -80,7 +81,7 @@ func (t *treeReader) walk(c *Chart, rules *ignore.Rules, at string, depth int) e
 	}
 	entries, err := fs.ReadDir(t.files, path.Join(c.Dir, at))
 	if err != nil {
-		return fmt.Errorf("%s cannot be read: %w", at, reason(err))
+		return fmt.Errorf("%s cannot be read: %w", at, render.PathCause(err))
 	}
 	for _, e := range entries {
 		if t.ctx.Err() != nil {
@@ -89,7 +90,7 @@ func (t *treeReader) walk(c *Chart, rules *ignore.Rules, at string, depth int) e
 		name := path.Join(at, e.Name())
 		info, err := fs.Stat(t.files, path.Join(c.Dir, name))
 		if err != nil {
-			return fmt.Errorf("%s cannot be read: %w", name, reason(err))
+			return fmt.Errorf("%s cannot be read: %w", name, render.PathCause(err))
 		}
 		switch {
 		case rules.Ignore(name, info):
@@ -116,19 +117,9 @@ func (t *treeReader) file(c *Chart, name string, info fs.FileInfo) error {
 	}
 	data, err := fs.ReadFile(t.files, path.Join(c.Dir, name))
 	if err != nil {
-		return fmt.Errorf("%s cannot be read: %w", name, reason(err))
+		return fmt.Errorf("%s cannot be read: %w", name, render.PathCause(err))
 	}
 	more, err := u.add(file{name, data}, 0)
 	c.files = append(c.files, more...)
-	return err
-}
-
-// reason removes the operation and the path from a file system error, because the caller adds a
-// better file name.
-func reason(err error) error {
-	var pathErr *fs.PathError
-	if errors.As(err, &pathErr) {
-		return pathErr.Err
-	}
 	return err
 }

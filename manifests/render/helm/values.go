@@ -88,7 +88,7 @@ func ParseValues(name string, data []byte) (values map[string]any, err error) {
 	}()
 	values, err = helmloader.LoadValues(bytes.NewReader(data))
 	if err != nil {
-		return nil, &InvalidError{Message: fmt.Sprintf("%s is not a valid values file: %s", name, yamlReason(err))}
+		return nil, invalidf("%s is not a valid values file: %s", name, yamlReason(err))
 	}
 	return values, nil
 }
@@ -140,9 +140,9 @@ func listSafe(value string) string {
 
 // guarded calls a parser of parameters. It drops the parser's error, because it contains the value.
 func guarded(name string, parse func() error) (err error) {
-	fault := &InvalidError{Message: fmt.Sprintf("parameter %s cannot be set: "+
+	fault := invalidf("parameter %s cannot be set: "+
 		"its name must be a path such as a.b or a[0], and must fit the type of the other values",
-		printable(name))}
+		printable(name))
 	defer func() {
 		if p := recover(); p != nil {
 			err = fault

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+
+	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // MissingKeyError means that none of the given keys decrypts a document.
@@ -63,10 +65,7 @@ func (e *MissingKeyError) Wanted() string {
 
 // List returns names for an error. It shortens long lists.
 func List(names []string) string {
-	if more := len(names) - shownKeys; more > 0 {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:shownKeys], ", "), more)
-	}
-	return strings.Join(names, ", ")
+	return text.List(names, shownKeys, ", ")
 }
 
 // ErrDamaged is wrapped by errors about documents that a given key should decrypt, but that SOPS
