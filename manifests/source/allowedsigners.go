@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"path"
-	"strconv"
 	"strings"
 	"time"
 
@@ -157,5 +156,3 @@ func (s allowedSigner) objection(when time.Time) string {
 	}
 	return fmt.Sprintf(" for namespace %q", sshNamespace)
 }
-
-func parseSeconds(text string) (int64, error) { return strconv.ParseInt(text, 10, 64) }

@@ -31,6 +31,10 @@ type fetch struct {
 }
 
 func newFetch(o Options) (*fetch, error) {
+	o.Limits = o.Limits.withDefaults()
+	if o.Now == nil {
+		o.Now = time.Now
+	}
 	f := &fetch{Options: o}
 	if len(o.Mirrors) > maxMirrors {
 		return nil, fmt.Errorf("%d mirrors, more than %d", len(o.Mirrors), maxMirrors)
@@ -178,7 +182,7 @@ func (f *fetch) read(ctx context.Context, r *remote) (fetched, error) {
 		return fetched{}, err
 	}
 	if got.pack != nil { // the cache checks its own
-		if err := got.store.complete(ctx, got.commit); err != nil {
+		if err := got.store.complete(ctx, got.commit, limits); err != nil {
 			return fetched{}, fmt.Errorf("repository %s: commit %s is incomplete: %w", r.display, got.commit, err)
 		}
 	}

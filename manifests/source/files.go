@@ -2,13 +2,14 @@ package source
 
 import (
 	"bytes"
-	"io"
 	"io/fs"
 	"path"
 	"time"
 
 	"github.com/go-git/go-git/v5/plumbing"
 	"github.com/go-git/go-git/v5/plumbing/filemode"
+
+	filetree "github.com/refloat-dev/refloat/manifests/source/tree"
 )
 
 var (
@@ -43,9 +44,10 @@ func (t *tree) Open(name string) (fs.File, error) {
 		if err != nil {
 			return nil, &fs.PathError{Op: "open", Path: name, Err: err}
 		}
-		return &openDir{info: t.info(n, name), name: name, entries: t.dirEntries(name, nodes)}, nil
+		readErr := &fs.PathError{Op: "read", Path: name, Err: errIsDir}
+		return filetree.OpenDirectory(t.info(n, name), t.dirEntries(name, nodes), readErr), nil
 	}
-	content, err := t.content("open", name, n)
+	content, err := t.content(name, n)
 	if err != nil {
 		return nil, err
 	}
@@ -61,16 +63,16 @@ func (t *tree) ReadFile(name string) ([]byte, error) {
 	if n.isDir() {
 		return nil, &fs.PathError{Op: "read", Path: name, Err: errIsDir}
 	}
-	return t.content("open", name, n)
+	return t.content(name, n)
 }
 
-func (t *tree) content(op, name string, n node) ([]byte, error) {
+func (t *tree) content(name string, n node) ([]byte, error) {
 	if n.isSubmodule() {
-		return nil, &fs.PathError{Op: op, Path: name, Err: errSubmodule}
+		return nil, &fs.PathError{Op: "open", Path: name, Err: errSubmodule}
 	}
 	content, err := t.store.read(plumbing.BlobObject, n.hash, t.limits.FileBytes)
 	if err != nil {
-		return nil, &fs.PathError{Op: op, Path: name, Err: err}
+		return nil, &fs.PathError{Op: "open", Path: name, Err: err}
 	}
 	return content, nil
 }
@@ -126,13 +128,7 @@ func (t *tree) ReadLink(name string) (string, error) {
 }
 
 func (t *tree) info(n node, name string) *fileInfo {
-	for i := len(name) - 1; i >= 0; i-- {
-		if name[i] == '/' {
-			name = name[i+1:]
-			break
-		}
-	}
-	return &fileInfo{tree: t, node: n, name: name}
+	return &fileInfo{tree: t, node: n, name: path.Base(name)}
 }
 
 func (t *tree) dirEntries(dir string, nodes []node) []fs.DirEntry {
@@ -206,31 +202,3 @@ func (f *openFile) Stat() (fs.FileInfo, error) {
 	return &info, nil
 }
 func (f *openFile) Close() error { return nil }
-
-type openDir struct {
-	info    *fileInfo
-	name    string
-	entries []fs.DirEntry
-}
-
-func (d *openDir) Stat() (fs.FileInfo, error) { return d.info, nil }
-func (d *openDir) Close() error               { return nil }
-
-func (d *openDir) Read([]byte) (int, error) {
-	return 0, &fs.PathError{Op: "read", Path: d.name, Err: errIsDir}
-}
-
-func (d *openDir) ReadDir(n int) ([]fs.DirEntry, error) {
-	if n <= 0 {
-		all := d.entries
-		d.entries = nil
-		return all, nil
-	}
-	if len(d.entries) == 0 {
-		return nil, io.EOF
-	}
-	n = min(n, len(d.entries))
-	some := d.entries[:n]
-	d.entries = d.entries[n:]
-	return some, nil
-}

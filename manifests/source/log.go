@@ -37,7 +37,7 @@ func Log(ctx context.Context, o Options, base string) (added []LogEntry, contain
 	if err != nil {
 		return nil, false, err
 	}
-	o.Limits, o.Verify = o.Limits.withDefaults(), nil
+	o.Verify = nil
 	f, err := newFetch(o)
 	if err != nil {
 		return nil, false, err

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 
@@ -84,10 +85,7 @@ func (r *remote) open(ctx context.Context, limits Limits) (transport.UploadPackS
 // resolve returns the object to request, which is the tag object for an annotated tag, and the name
 // of the reference.
 func (r *remote) resolve(adv *packp.AdvRefs, want target) (plumbing.Hash, string, error) {
-	names := make([]string, 0, len(adv.References))
-	for name := range adv.References {
-		names = append(names, name)
-	}
+	names := slices.Collect(maps.Keys(adv.References))
 	ref := want.ref
 	switch {
 	case want.semver != nil:
@@ -220,16 +218,14 @@ func (r *remote) fromHistory(ctx context.Context, want target, limits Limits) (f
 // tips returns the objects that branches and tags point to, without duplicates and in a fixed
 // order.
 func tips(adv *packp.AdvRefs) []plumbing.Hash {
-	seen := map[plumbing.Hash]bool{}
 	var all []plumbing.Hash
 	for name, hash := range adv.References {
-		if (strings.HasPrefix(name, "refs/heads/") || strings.HasPrefix(name, "refs/tags/")) && !seen[hash] {
-			seen[hash] = true
+		if strings.HasPrefix(name, "refs/heads/") || strings.HasPrefix(name, "refs/tags/") {
 			all = append(all, hash)
 		}
 	}
 	plumbing.HashesSort(all)
-	return all
+	return slices.Compact(all)
 }
 
 // receive requests objects and returns the pack. depth 0 means the complete history.

@@ -62,7 +62,7 @@ func (c packCache) load(ctx context.Context, commit plumbing.Hash, budget *budge
 		if st, err = openPack(ctx, pack, c.limits); err != nil {
 			return err
 		}
-		return st.complete(ctx, commit)
+		return st.complete(ctx, commit, c.limits)
 	})
 	if err != nil {
 		if ctx.Err() == nil && !errors.Is(err, ErrLimit) {

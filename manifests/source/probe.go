@@ -25,10 +25,6 @@ type Probed struct {
 // Probe asks the repository and each mirror where the wanted reference points. It downloads and
 // writes nothing. Each remote gets the time in each. An error means that the options are invalid.
 func Probe(ctx context.Context, o Options, each time.Duration) ([]Probed, error) {
-	if o.Now == nil {
-		o.Now = time.Now
-	}
-	o.Limits = o.Limits.withDefaults()
 	f, err := newFetch(o)
 	if err != nil {
 		return nil, err

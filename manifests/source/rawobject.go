@@ -43,13 +43,9 @@ func parseTag(raw []byte) (tagObject, error) {
 // bytes.
 func splitCommit(raw []byte) (payload, signature []byte, err error) {
 	found, inSignature, inOther := 0, false, false
-	for rest := raw; len(rest) > 0; {
-		end := bytes.IndexByte(rest, '\n') + 1
-		if end == 0 {
-			end = len(rest)
-		}
-		line := rest[:end]
-		rest = rest[end:]
+	rest := raw
+	for line := range bytes.Lines(raw) {
+		rest = rest[len(line):]
 		continued := line[0] == ' '
 		switch {
 		case continued && inSignature:
@@ -83,17 +79,12 @@ func splitCommit(raw []byte) (payload, signature []byte, err error) {
 
 // splitTag separates the signature from the end of a tag's message.
 func splitTag(raw []byte) (payload, signature []byte) {
-	start := -1
-	for at := 0; at < len(raw); {
-		line := raw[at:]
+	start, at := -1, 0
+	for line := range bytes.Lines(raw) {
 		if bytes.HasPrefix(line, []byte(openPGPArmor)) || bytes.HasPrefix(line, []byte(sshArmor)) {
 			start = at
 		}
-		end := bytes.IndexByte(line, '\n')
-		if end < 0 {
-			break
-		}
-		at += end + 1
+		at += len(line)
 	}
 	if start < 0 {
 		return raw, nil

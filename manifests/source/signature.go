@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"strconv"
 	"time"
 
 	"github.com/go-git/go-git/v5/plumbing"
@@ -299,7 +300,7 @@ func committed(raw []byte) time.Time {
 		}
 		fields := bytes.Fields(line[bytes.LastIndexByte(line, '>')+1:])
 		if len(fields) > 0 {
-			if seconds, err := parseSeconds(string(fields[0])); err == nil {
+			if seconds, err := strconv.ParseInt(string(fields[0]), 10, 64); err == nil {
 				return time.Unix(seconds, 0).UTC()
 			}
 		}

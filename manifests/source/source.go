@@ -74,10 +74,6 @@ func (s *Snapshot) Reference() string {
 // Callers can handle these errors: *manifests.UnreachableError, *RefNotFoundError, *CommitNotFoundError,
 // *SignatureError, ErrEmptyRepository, ErrLimit, and those of ctx.
 func Fetch(ctx context.Context, o Options) (*Snapshot, error) {
-	o.Limits = o.Limits.withDefaults()
-	if o.Now == nil {
-		o.Now = time.Now
-	}
 	f, err := newFetch(o)
 	if err != nil {
 		return nil, err

@@ -129,36 +129,23 @@ func (t *tree) unread(name string) string {
 }
 
 // complete checks that every object of the commit's tree is present.
-func (s *store) complete(ctx context.Context, commit plumbing.Hash) error {
-	c, err := s.commit(commit)
+func (s *store) complete(ctx context.Context, commit plumbing.Hash, limits Limits) error {
+	objects, err := s.reachable(ctx, commit, limits)
 	if err != nil {
 		return err
 	}
-	seen := map[plumbing.Hash]bool{}
-	queue := []plumbing.Hash{c.TreeHash}
-	for len(queue) > 0 && ctx.Err() == nil {
-		hash := queue[len(queue)-1]
-		queue = queue[:len(queue)-1]
-		if seen[hash] {
-			continue
+	for _, o := range objects {
+		if ctx.Err() != nil {
+			return ctx.Err()
 		}
-		seen[hash] = true
-		t, err := s.tree(hash)
-		if err != nil {
+		if o.kind != plumbing.BlobObject {
+			continue // reachable has read it
+		}
+		if _, err := s.sizeOf(o.hash); err != nil {
 			return err
 		}
-		for _, e := range t.Entries {
-			if e.Mode == filemode.Dir {
-				queue = append(queue, e.Hash)
-			} else if e.Mode != filemode.Submodule && !seen[e.Hash] {
-				seen[e.Hash] = true
-				if _, err := s.sizeOf(e.Hash); err != nil {
-					return err
-				}
-			}
-		}
 	}
-	return ctx.Err()
+	return nil
 }
 
 // entries returns the entries of a directory, sorted by name.

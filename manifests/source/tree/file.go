@@ -60,16 +60,22 @@ type memory struct {
 func (m *memory) Stat() (fs.FileInfo, error) { return m.info, nil }
 func (*memory) Close() error                 { return nil }
 
+// OpenDirectory returns an open directory with the given entries. Reading it as a file returns readErr.
+func OpenDirectory(info fs.FileInfo, entries []fs.DirEntry, readErr error) fs.File {
+	return &directory{info, entries, readErr}
+}
+
 type directory struct {
-	info    info
+	info    fs.FileInfo
 	entries []fs.DirEntry
+	readErr error
 }
 
 func (d *directory) Stat() (fs.FileInfo, error) { return d.info, nil }
 func (*directory) Close() error                 { return nil }
 
 func (d *directory) Read([]byte) (int, error) {
-	return 0, &fs.PathError{Op: "read", Path: d.info.name, Err: fs.ErrInvalid}
+	return 0, d.readErr
 }
 
 // ReadDir implements fs.ReadDirFile.

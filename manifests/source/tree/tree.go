@@ -102,7 +102,8 @@ func (t *Tree) Open(name string) (fs.File, error) {
 	}
 	if t.dirs[name] != nil {
 		entries, err := t.ReadDir(name)
-		return &directory{info: info{name: path.Base(name), dir: true}, entries: entries}, err
+		dir := info{name: path.Base(name), dir: true}
+		return OpenDirectory(dir, entries, &fs.PathError{Op: "read", Path: dir.name, Err: fs.ErrInvalid}), err
 	}
 	if t.base != nil {
 		return t.base.Open(name)

@@ -78,11 +78,9 @@ func (t *Tree) Clean(ctx context.Context) bool {
 // submodules returns the commits of the submodules in the index.
 func (t *Tree) submodules() map[string]plumbing.Hash {
 	commits := map[string]plumbing.Hash{}
-	if index, err := t.repo.Storer.Index(); err == nil {
-		for _, e := range index.Entries {
-			if e.Mode == filemode.Submodule {
-				commits[e.Name] = e.Hash
-			}
+	for _, e := range t.index() {
+		if e.Mode == filemode.Submodule {
+			commits[e.Name] = e.Hash
 		}
 	}
 	return commits
