@@ -64,7 +64,7 @@ func (w partialDecryptor) opened(objects []manifests.Object) error {
 		if render.Sealed(o.Object) && (o.Rules == nil || o.Rules.Write != manifests.WriteNever) {
 			_, err := w.keys.Object(o.DeepCopy())
 			err = cmp.Or(err, render.ErrEncrypted)
-			faults = append(faults, &render.InputError{File: o.Origin.File, Line: o.Origin.Line, Message: err.Error(), Err: err})
+			faults = append(faults, errorAt(o.Origin, err))
 		} else if err := w.leftEncrypted(o); err != nil {
 			faults = append(faults, err)
 		}

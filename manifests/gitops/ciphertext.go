@@ -116,7 +116,7 @@ func (w partialDecryptor) leftEncrypted(o manifests.Object) error {
 			continue
 		}
 		if _, err := w.keys.Object(o.DeepCopy()); err != nil && c.file {
-			return &render.InputError{File: o.Origin.File, Line: o.Origin.Line, Message: err.Error(), Err: err}
+			return errorAt(o.Origin, err)
 		}
 		return stillEncrypted(o, c)
 	}

@@ -20,11 +20,7 @@ import (
 // delegate leaves those definitions to Flux whose input a controller creates on the cluster, such as
 // the Secret of an ExternalSecret. Their rendering would depend on more than the commit.
 func (d *driver) delegate(ctx context.Context) error {
-	objects := make([]manifests.Object, 0, len(d.state.objects))
-	for _, e := range d.state.objects {
-		objects = append(objects, e.object)
-	}
-	made := generated.Of(objects, nil)
+	made := generated.Of(d.state.all(), nil)
 	for id, a := range d.attempt {
 		t, byFlux := d.tool(id.GroupKind()).(fluxTool)
 		if !byFlux {

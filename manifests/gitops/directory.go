@@ -54,7 +54,7 @@ func renderChart(
 	for _, each := range made.Objects {
 		each.Unstructured = &unstructured.Unstructured{Object: render.Substitute(each.Object, o.Variables).(map[string]any)}
 		if _, err := o.Decrypt.Object(each.Unstructured); err != nil {
-			return nil, &render.InputError{File: each.Origin.File, Line: each.Origin.Line, Message: err.Error(), Err: err}
+			return nil, errorAt(each.Origin, err)
 		}
 		result.Objects = append(result.Objects, each)
 	}

@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/internal/text"
@@ -264,18 +263,17 @@ func (c claim) ownership() []string {
 
 func unowned(o manifests.Object, keys []string) map[string]any {
 	u := o.DeepCopy()
-	labels, annotations := u.GetLabels(), u.GetAnnotations()
-	for _, key := range keys {
-		delete(labels, key)
-		delete(annotations, key)
-	}
-	u.SetLabels(labels)
-	u.SetAnnotations(annotations)
-	for field, entries := range map[string]map[string]string{"labels": labels, "annotations": annotations} {
-		if len(entries) == 0 {
-			unstructured.RemoveNestedField(u.Object, "metadata", field)
+	without := func(entries map[string]string) map[string]string {
+		for _, key := range keys {
+			delete(entries, key)
 		}
+		if len(entries) == 0 {
+			return nil // removes the field
+		}
+		return entries
 	}
+	u.SetLabels(without(u.GetLabels()))
+	u.SetAnnotations(without(u.GetAnnotations()))
 	return u.Object
 }
 

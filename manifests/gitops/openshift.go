@@ -28,11 +28,7 @@ func (d *driver) openShiftSign() (manifests.ID, bool) {
 	if !d.options.DetectOpenShift || openshift.Declared(d.options.KnownKinds) {
 		return manifests.ID{}, false
 	}
-	objects := make([]manifests.Object, 0, len(d.state.objects))
-	for _, e := range d.state.objects {
-		objects = append(objects, e.object)
-	}
-	return openshift.Sign(objects)
+	return openshift.Sign(d.state.all())
 }
 
 // expandForOpenShift starts again, because the kinds of the cluster can change what charts render.

@@ -62,7 +62,7 @@ type instanceSpec struct {
 // them, so Refloat never applies them.
 func (t operatorTool) expand(ctx context.Context, def manifests.Object, s *state, _ bool) (*declaration, error) {
 	if def.ID().GroupKind() == resourceSet {
-		seen := &reads{state: s, objects: map[manifests.ID]reading{}, lists: map[schema.GroupKind]string{}}
+		seen := newReads(s)
 		d, err := t.resourceSet(ctx, def, seen)
 		seen.state = nil // the state is replaced; the record of what was read is kept
 		t.read[def.ID()] = seen

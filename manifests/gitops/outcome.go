@@ -69,7 +69,12 @@ func (d *driver) located(a *attempt) error {
 	if d.options.Mode != Lint || errors.As(a.fault, &input) || errors.As(a.fault, &definition) {
 		return a.fault
 	}
-	return &render.InputError{File: a.origin.File, Line: a.origin.Line, Message: a.fault.Error(), Err: a.fault}
+	return errorAt(a.origin, a.fault)
+}
+
+// errorAt adds a location to an error.
+func errorAt(at manifests.Origin, err error) error {
+	return &render.InputError{File: at.File, Line: at.Line, Message: err.Error(), Err: err}
 }
 
 // unmade returns the error for a definition whose tool is not on the cluster.

@@ -24,6 +24,10 @@ type reads struct {
 	lists   map[schema.GroupKind]string // digests
 }
 
+func newReads(s *state) *reads {
+	return &reads{state: s, objects: map[manifests.ID]reading{}, lists: map[schema.GroupKind]string{}}
+}
+
 // reading is the result of a lookup. It is empty if there was no object.
 type reading struct {
 	object *unstructured.Unstructured

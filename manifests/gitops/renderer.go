@@ -37,9 +37,6 @@ func newArgoRenderer(t *argoTool, o Options, inner render.Options, charts *Chart
 	// Argo CD has no decryption keys. A plugin decrypts files with the keys from the
 	// bootstrap Secrets.
 	inner.Decrypt = o.Decrypt
-	if inner.Decrypt == nil {
-		inner.Decrypt = withKeysOf(o.BootstrapSecrets)
-	}
 	return &argoRenderer{tool: t, options: o, inner: inner, charts: charts}
 }
 

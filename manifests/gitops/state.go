@@ -56,6 +56,14 @@ func (s *state) List(gk schema.GroupKind) []manifests.Object {
 	return all
 }
 
+// all returns the objects in no particular order.
+func (s *state) all() (objects []manifests.Object) {
+	for _, e := range s.objects {
+		objects = append(objects, e.object)
+	}
+	return objects
+}
+
 // add stores an object. Objects from a tool win over those in a state path. Among tools, the first
 // one wins.
 func (s *state) add(o manifests.Object, turn int) {

@@ -83,7 +83,7 @@ func (t fluxTool) content(def manifests.Object) any { return []any{flux.Content(
 func (t fluxTool) stale(id manifests.ID, s *state) string { return t.read[id].changed(s) }
 
 func (t fluxTool) expand(ctx context.Context, def manifests.Object, s *state, waitForOptional bool) (*declaration, error) {
-	seen := &reads{state: s, objects: map[manifests.ID]reading{}, lists: map[schema.GroupKind]string{}}
+	seen := newReads(s)
 	x, err := t.Expand(ctx, def, seen, waitForOptional)
 	seen.state = nil // the state is replaced; the record of what was read is kept
 	t.read[def.ID()] = seen

@@ -28,10 +28,7 @@ func (d document) at(n *yaml.Node) int {
 
 // kind returns the kind field; "" if it is missing.
 func (d document) kind() string {
-	if n := field(d.root, "kind"); n != nil {
-		return n.Value
-	}
-	return ""
+	return scalar(d.root, "kind")
 }
 
 // documents splits a file and parses each document. It skips empty ones.

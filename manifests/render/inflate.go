@@ -217,13 +217,7 @@ func (s *survey) program(at place, root *yaml.Node) bool {
 // programIn returns an error for the configuration of a plugin. All plugins that are not built in
 // are programs. One of the built-in plugins runs helm.
 func programIn(at place, root *yaml.Node) error {
-	api, kind := "", ""
-	if n := field(root, "apiVersion"); n != nil {
-		api = n.Value
-	}
-	if n := field(root, "kind"); n != nil {
-		kind = n.Value
-	}
+	api, kind := scalar(root, "apiVersion"), scalar(root, "kind")
 	message := ""
 	switch {
 	case api == "" || kind == "" || kind == "List": // kustomize reports the problem

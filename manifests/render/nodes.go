@@ -82,7 +82,7 @@ func syntaxError(file string, d document, err error) error {
 	if line == 0 {
 		line = 1
 	}
-	if strings.Contains(message, "exceeded max depth") || strings.Contains(message, "max depth") {
+	if strings.Contains(message, "max depth") {
 		message = "is nested too deep"
 	}
 	return inputErrorf(file, d.line+line-1, "is not valid YAML: %s", defect.YAML(message))
@@ -212,6 +212,14 @@ func field(n *yaml.Node, name string) *yaml.Node {
 		}
 	}
 	return nil
+}
+
+// scalar returns the text of a key in a mapping; "" if it is missing.
+func scalar(n *yaml.Node, name string) string {
+	if value := field(n, name); value != nil {
+		return value.Value
+	}
+	return ""
 }
 
 // resolved follows an alias.

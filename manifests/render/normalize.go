@@ -74,14 +74,13 @@ func dropServerFields(metadata map[string]any) (dropped []string) {
 
 // dropEmpty removes empty metadata fields.
 func dropEmpty(metadata map[string]any) {
-	for _, empty := range []string{"labels", "annotations"} {
-		if m, ok := metadata[empty]; ok {
-			if entries, isMap := m.(map[string]any); m == nil || (isMap && len(entries) == 0) {
-				delete(metadata, empty)
-			}
+	for _, name := range []string{"labels", "annotations"} {
+		entries, isMap := metadata[name].(map[string]any)
+		if metadata[name] == nil || isMap && len(entries) == 0 {
+			delete(metadata, name)
 		}
 	}
-	if ns, ok := metadata["namespace"]; ok && (ns == nil || ns == "") {
+	if ns := metadata["namespace"]; ns == nil || ns == "" {
 		delete(metadata, "namespace")
 	}
 }

@@ -313,12 +313,7 @@ func (o outline) add(file string, d document, n *yaml.Node) error {
 	if n.Kind != yaml.MappingNode {
 		return inputErrorf(file, d.at(n), "is %s, not a Kubernetes object", kindOfNode(n))
 	}
-	i := item{file: file, line: d.at(n), content: map[string]any{}}
-	for _, name := range []string{"apiVersion", "kind"} {
-		if v := field(n, name); v != nil {
-			i.content[name] = v.Value
-		}
-	}
+	i := item{file: file, line: d.at(n), content: map[string]any{"apiVersion": scalar(n, "apiVersion"), "kind": scalar(n, "kind")}}
 	_, kind, err := i.types()
 	if err != nil {
 		return err

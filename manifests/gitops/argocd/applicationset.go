@@ -122,16 +122,12 @@ func (s *set) generator(i int, g map[string]any) error {
 		if err != nil {
 			return err
 		}
-		if len(s.out.Applications) >= s.options.Limits.Applications {
-			return s.tooMany()
+		if err := s.checkCount(len(s.out.Applications) + 1); err != nil {
+			return err
 		}
 		s.out.Applications = append(s.out.Applications, app)
 	}
 	return nil
-}
-
-func (s *set) tooMany() error {
-	return fmt.Errorf("generates more than %d Applications: limit its generators", s.options.Limits.Applications)
 }
 
 // templateOf returns the generator's own template; nil if it has none.

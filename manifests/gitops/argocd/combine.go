@@ -48,7 +48,7 @@ func (s *set) matrix(body map[string]any, depth int) ([]params, error) {
 		if err != nil {
 			return nil, fmt.Errorf("matrix.generators[1]: %w", err)
 		}
-		if err := s.enough(len(all) + len(second)); err != nil {
+		if err := s.checkCount(len(all) + len(second)); err != nil {
 			return nil, err
 		}
 		for _, b := range second {

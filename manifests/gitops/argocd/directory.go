@@ -151,10 +151,6 @@ func walk(files fs.FS, dir string, visit func(string, fs.DirEntry) error) error 
 		if name == dir {
 			return nil
 		}
-		err = visit(name, d)
-		if errors.Is(err, fs.SkipDir) && !d.IsDir() {
-			return nil
-		}
-		return err
+		return visit(name, d)
 	})
 }

@@ -134,11 +134,6 @@ func leaveOut(format string, args ...any) error {
 	return &leftOut{reason: err.Error(), err: err}
 }
 
-// leaveAlone returns the error for a definition that disables itself or targets another cluster.
-func leaveAlone(format string, args ...any) error {
-	return &leftOut{reason: fmt.Sprintf(format, args...), onPurpose: true}
-}
-
 // reasonOf returns why an error leaves a definition out; "" if the error ends the rendering.
 func reasonOf(err error) string {
 	var l *leftOut
@@ -201,7 +196,7 @@ func (x *expansion) render(ctx context.Context) error {
 		return errors.New("metadata.name is missing")
 	}
 	if strings.EqualFold(x.app.Metadata.Annotations[annotationSkipReconcile], "true") {
-		return leaveAlone("disabled by annotation %s", annotationSkipReconcile)
+		return &leftOut{reason: "disabled by annotation " + annotationSkipReconcile, onPurpose: true}
 	}
 	if err := x.checkDestination(); err != nil {
 		return err

@@ -54,8 +54,8 @@ func (s *set) generate(g map[string]any, depth int) ([]params, error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(all) > s.options.Limits.Applications {
-		return nil, s.tooMany()
+	if err := s.checkCount(len(all)); err != nil {
+		return nil, err
 	}
 	return s.selected(g, all)
 }

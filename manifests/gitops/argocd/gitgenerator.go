@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // gitItem is one pattern of a git generator.
@@ -24,9 +26,7 @@ func gitItems(value any, field string) ([]gitItem, error) {
 	items := make([]gitItem, 0, len(list))
 	for i, entry := range list {
 		m, _ := entry.(map[string]any)
-		item := gitItem{}
-		item.path, _ = m["path"].(string)
-		item.exclude, _ = m["exclude"].(bool)
+		item := gitItem{path: nested.String(m, "path"), exclude: nested.Bool(m, "exclude")}
 		if item.path == "" {
 			return nil, fmt.Errorf("%s[%d].path is missing", field, i)
 		}
@@ -102,14 +102,14 @@ func (s *set) gitDirectories(tree Tree, items []gitItem, prefix string) ([]param
 			s.addPath(p, prefix, name, "")
 			all = append(all, p)
 		}
-		return s.enough(len(all))
+		return s.checkCount(len(all))
 	})
 	return all, err
 }
 
-func (s *set) enough(n int) error {
+func (s *set) checkCount(n int) error {
 	if n > s.options.Limits.Applications {
-		return s.tooMany()
+		return fmt.Errorf("generates more than %d Applications: limit its generators", s.options.Limits.Applications)
 	}
 	return nil
 }
@@ -169,7 +169,7 @@ func (s *set) gitFiles(tree Tree, items []gitItem, prefix string) ([]params, err
 			s.addPath(p, prefix, path.Dir(name), path.Base(name))
 			all = append(all, p)
 		}
-		if err := s.enough(len(all)); err != nil {
+		if err := s.checkCount(len(all)); err != nil {
 			return nil, err
 		}
 	}

@@ -21,15 +21,10 @@ func (j *sourceJob) helm(ctx context.Context) (Rendered, error) {
 	o := cmp.Or(j.source.Helm, &helmOptions{})
 	request := HelmRequest{
 		// Templates see helm.namespace. Objects go to the namespace of the destination.
-		Release: o.ReleaseName, Namespace: o.Namespace, Into: j.app.Spec.Destination.Namespace,
+		Namespace: cmp.Or(o.Namespace, j.app.Spec.Destination.Namespace, "default"),
+		Release:   cmp.Or(o.ReleaseName, j.app.Metadata.Name), Into: j.app.Spec.Destination.Namespace,
 		SkipCRDs: o.SkipCrds, SkipTests: o.SkipTests, SkipSchemaValidation: o.SkipSchemaValidation, PassCredentials: o.PassCredentials,
 		KubeVersion: plainVersion(o.KubeVersion), APIVersions: o.APIVersions,
-	}
-	if request.Release == "" {
-		request.Release = j.app.Metadata.Name
-	}
-	if request.Namespace == "" {
-		request.Namespace = cmp.Or(j.app.Spec.Destination.Namespace, "default")
 	}
 	if j.source.Chart != "" {
 		request.RepoURL, request.Chart, request.Version = j.source.RepoURL, j.source.Chart, j.source.TargetRevision

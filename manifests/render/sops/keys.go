@@ -49,29 +49,26 @@ func ReadKeys(data map[string][]byte) (*Keys, error) {
 	k := &Keys{age: map[string]age.Identity{}}
 	for _, name := range slices.Sorted(maps.Keys(data)) {
 		content := data[name]
-		if len(content) > maxKeyFile {
-			if ext := path.Ext(name); ext == ".agekey" || ext == ".asc" {
-				return nil, fmt.Errorf("%s: is larger than %d bytes, the limit for a key file", name, maxKeyFile)
-			}
+		if what, ok := clouds[name]; ok && len(content) <= maxKeyFile {
+			k.notes = append(k.notes, fmt.Sprintf("%s is not supported: %s", name, what))
+		}
+		switch ext := path.Ext(name); {
+		case ext != ".agekey" && ext != ".asc":
 			continue
-		}
-		var err error
-		switch path.Ext(name) {
-		case ".agekey":
-			err = k.addAge(name, content)
-		case ".asc":
-			err = k.addPGP(name, content)
+		case len(content) > maxKeyFile:
+			return nil, fmt.Errorf("%s: is larger than %d bytes, the limit for a key file", name, maxKeyFile)
+		case ext == ".agekey":
+			found, err := AgeIdentities(name, content)
+			if err != nil {
+				return nil, err
+			}
+			maps.Copy(k.age, found)
 		default:
-			if what, ok := clouds[name]; ok {
-				k.notes = append(k.notes, fmt.Sprintf("%s is not supported: %s", name, what))
+			if err := k.addPGP(name, content); err != nil {
+				return nil, err
 			}
 		}
-		if err != nil {
-			return nil, err
-		}
-		if ext := path.Ext(name); ext == ".agekey" || ext == ".asc" {
-			k.files = append(k.files, KeyFile{Name: name, Content: content})
-		}
+		k.files = append(k.files, KeyFile{Name: name, Content: content})
 	}
 	return k, nil
 }
@@ -109,12 +106,6 @@ func (k Keys) String() string { return "keys " + strings.Join(k.Names(), ", ") }
 
 // GoString returns the same as String.
 func (k Keys) GoString() string { return k.String() }
-
-func (k *Keys) addAge(name string, content []byte) error {
-	found, err := AgeIdentities(name, content)
-	maps.Copy(k.age, found)
-	return err
-}
 
 // AgeIdentities reads a file of age identities and returns them by recipient. It parses line by
 // line, because an error of the library could contain a line. Errors start with the name.

@@ -86,7 +86,7 @@ func (t *Tree) Origin(name string) string {
 
 // OriginIn returns the original name of a file, also through nested trees.
 func OriginIn(files fs.FS, name string) string {
-	if t, ok := files.(interface{ Origin(string) string }); ok {
+	if t, ok := files.(*Tree); ok {
 		return t.Origin(name)
 	}
 	return name
