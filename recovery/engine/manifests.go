@@ -137,7 +137,6 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 			given:      request.BootstrapSecrets,
 			expanded:   expanded,
 		}
-		r.configure(snapshot)
 		return r, nil
 	}
 	state := new(*expanded) // other runs may share expanded, so only the copy may change
@@ -174,11 +173,11 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 	}
 	fromMirror := len(request.Mirrors) > 0 || len(src.Mirrors) > 0 && snapshot.From != snapshot.URL
 	r.forDrill, r.fromCopy = request.Drill != nil, request.Replay != nil || fromMirror
-	r.configure(snapshot)
 	r.Warnings = slices.Concat(
 		pastPromotionInRun(src, state.Sources, state.Private.Scrub), pastPromotion(src, state.Objects, state.Private.Scrub),
 		snapshot.Warnings, manifests.Lines(state.Warnings), graph.warnings,
 	)
+	r.configure(snapshot)
 	for _, s := range state.Skipped {
 		r.Warnings = append(r.Warnings, "not expanded: "+s.Reason)
 	}

@@ -2,8 +2,11 @@ package engine
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 )
@@ -18,5 +21,25 @@ func TestUnreadAreThePartsThatAreMissing(t *testing.T) {
 	}))
 	if want := []string{"a.yaml:3: needs a ConfigMap [not-checked]", "chart: offline [not-checked]"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestInvalidConfigurationIsAWarning(t *testing.T) {
+	repo := gittest.NewRepo(t)
+	repo.Commit(map[string]string{
+		".refloat.yaml":     "ignore: everything\n",
+		"capi/cluster.yaml": oneCluster,
+		"state/a.yaml":      "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n",
+	})
+	plan := v1alpha1.RecoveryPlanSpec{
+		Source:  v1alpha1.GitSource{URL: "file://" + strings.TrimSpace(repo.Git("rev-parse", "--show-toplevel"))},
+		Cluster: v1alpha1.ClusterTemplate{Name: "prod", Path: "capi"}, State: []v1alpha1.StatePath{{Path: "state"}},
+	}
+	r, err := New(Options{CacheDir: t.TempDir()}).Render(t.Context(), RequestFor(plan, "default", "prod", "", Access{}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(strings.Join(r.Warnings, "\n"), "no finding is ignored: .refloat.yaml") {
+		t.Errorf("warnings %q", r.Warnings)
 	}
 }
