@@ -74,7 +74,7 @@ func (a *alarm) run(ctx context.Context) {
 func (a *alarm) due() ([]client.ObjectKey, time.Duration) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	now := a.clock.Now()
+	now := a.clock.Now().Round(0) // without the monotonic reading, which hides changes of the wall clock
 	// Trigger all schedules when the clock was set back. Their times may come from the wrong clock.
 	clockWentBack := now.Before(a.last.Add(-maxSleep))
 	a.last = now

@@ -54,3 +54,13 @@ func TestAlarmOfAClockThatWasAhead(t *testing.T) {
 	a.set(one, clock.Now().Add(time.Hour))
 	calls()
 }
+
+// TestAlarmComparesWallClocks completes the test above, whose fake clock has no monotonic reading. With one, Go would
+// compare only that, and never see that the clock of the machine was set back.
+func TestAlarmComparesWallClocks(t *testing.T) {
+	a := newAlarm(clock.RealClock{}, nil)
+	a.due()
+	if got, want := a.last.String(), a.last.Round(0).String(); got != want {
+		t.Errorf("the alarm keeps the time %s, want %s", got, want)
+	}
+}
