@@ -42,7 +42,7 @@ func observe(policy *v1alpha1.FailoverPolicy, d detection.Decision) {
 	}
 	set(clusterDead, detection.Unresolved(policy) != nil)
 	set(policyArmed, meta.IsStatusConditionTrue(policy.Status.Conditions, v1alpha1.ConditionArmed))
-	if d.Action == detection.Request {
+	if d.Action == detection.Request || d.Action == detection.Repeat {
 		runsRequested.WithLabelValues(policy.Namespace, policy.Name).Inc()
 	}
 }
