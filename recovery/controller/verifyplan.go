@@ -26,8 +26,6 @@ type VerifyOptions struct {
 	Engine engine.Engine
 	// Namespace and Plan name what to verify.
 	Namespace, Plan string
-	// Endpoint of the management cluster, which is never verified as the plan's cluster.
-	Endpoint string
 	// Thorough compares every object with a dry run, even if the plan does not ask for it.
 	Thorough bool
 	// AllowExtra stores the recovery point of an imported cluster although the cluster has extra objects.
@@ -52,7 +50,7 @@ func (o *VerifyOptions) stores(v *engine.Verified) bool {
 // with the newest commit. It changes nothing in a cluster. An error means that it is unknown whether the
 // cluster matches.
 func VerifyPlan(ctx context.Context, c client.Client, o VerifyOptions) (*engine.Verified, error) {
-	return verifyPlan(ctx, access.ForUser(c, o.Endpoint), o)
+	return verifyPlan(ctx, access.ForUser(c, ""), o)
 }
 
 func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine.Verified, error) {

@@ -24,8 +24,6 @@ type LossOptions struct {
 	Engine engine.Engine
 	// Namespace and Plan name the cluster.
 	Namespace, Plan string
-	// Endpoint of the management cluster, which is never read as the plan's cluster.
-	Endpoint string
 }
 
 // PlanLoss is what would be lost with a plan's cluster now.
@@ -46,7 +44,7 @@ func PreviewPlan(ctx context.Context, c client.Client, o LossOptions) (*PlanLoss
 		}
 		return nil, fmt.Errorf("read the plan: %w", err)
 	}
-	return PreviewLoss(ctx, access.ForUser(c, o.Endpoint), o.Engine, plan)
+	return PreviewLoss(ctx, access.ForUser(c, ""), o.Engine, plan)
 }
 
 // PreviewLoss is PreviewPlan with any access.
