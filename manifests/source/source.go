@@ -7,8 +7,6 @@
 // the remote was rewritten or no longer exists. A branch or a tag is asked for, unless Options.Since
 // accepts an earlier answer.
 //
-// Only Repository writes to a remote: it creates and deletes tags.
-//
 // Errors of this package never contain credentials.
 package source
 

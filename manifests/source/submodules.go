@@ -258,17 +258,21 @@ func entryAt(st *store, root plumbing.Hash, at string) (node, error) {
 	return found, nil
 }
 
-// union combines several stores into one.
+// union combines several stores into one. Other fetches may read from them at the same time.
 func union(stores []*store) *store {
 	if len(stores) == 1 {
 		return stores[0]
 	}
 	return &store{
 		object: func(h plumbing.Hash) (plumbing.EncodedObject, error) {
-			return firstOf(stores, func(s *store) (plumbing.EncodedObject, error) { return s.object(h) })
+			return firstOf(stores, func(s *store) (plumbing.EncodedObject, error) {
+				s.mu.Lock()
+				defer s.mu.Unlock()
+				return s.object(h)
+			})
 		},
 		size: func(h plumbing.Hash) (int64, error) {
-			return firstOf(stores, func(s *store) (int64, error) { return s.size(h) })
+			return firstOf(stores, func(s *store) (int64, error) { return s.sizeOf(h) })
 		},
 	}
 }
