@@ -10,6 +10,7 @@ import (
 
 // literalReason matches the usual ways to set or compare a reason with a string literal.
 var literalReason = regexp.MustCompile(`(Faultf\(|Failedf\(o, |InputFault\(|\b[rR]eason(:| ==| !=| =) +|metav1\.Condition(True|False|Unknown), |` +
+	`refusedf\(|notReadyf\(|\.inactive\(|` +
 	`corev1\.EventType\w+, |\.event\([\w.]+, |[rR]eason \{\s+case |v1alpha1\.Reason\w+[:,]\s+case )"[A-Z]\w+"`)
 
 // TestReasonsAreConstants keeps reasons.go complete. With a literal, the compiler would not notice

@@ -57,7 +57,7 @@ Exit codes: 0 done; 1 an image cannot be pulled; 2 wrong usage, or the repositor
 			if images.enabled {
 				return images.show(cmd.Context(), t, o, rendered, snapshot.Commit)
 			}
-			objects := slices.DeleteFunc(rendered.Objects, neverWritten)
+			objects := slices.DeleteFunc(rendered.Objects, manifests.Object.NeverWritten)
 			return writeManifests(t.Out, o.output, rendered.printable(objects, showSecrets))
 		},
 	}
@@ -103,10 +103,6 @@ func (o *planOptions) render(ctx context.Context, t terminal, snapshot *source.S
 	}
 	warn(t, manifests.Lines(rendered.Warnings), rendered.Skipped)
 	return &preview{Result: rendered, options: options, cluster: cluster.Objects, changes: changes}, nil
-}
-
-func neverWritten(o manifests.Object) bool {
-	return o.Rules != nil && o.Rules.Write == manifests.WriteNever
 }
 
 // printable returns the content of objects.

@@ -128,7 +128,7 @@ func (o *reportOptions) source(cmd *cobra.Command, args []string) error {
 	return nil
 }
 
-// reportFormat is the value of -o of refloat report; empty for text.
+// reportFormat is the value of -o of refloat report; empty for text. Files can also have the format "attestation".
 type reportFormat string
 
 // String implements pflag.Value.
@@ -245,7 +245,12 @@ func writeForms(r *report.Report, dir string) ([]string, error) {
 		extension string
 		format    reportFormat
 	}{
-		{".json", "json"}, {".txt", ""}, {".html", "html"}, {".md", "markdown"}, {".junit.xml", "junit"}, {".attestation.json", "attestation"},
+		{".json", "json"},
+		{".txt", ""},
+		{".html", "html"},
+		{".md", "markdown"},
+		{".junit.xml", "junit"},
+		{".attestation.json", "attestation"},
 	} {
 		var b bytes.Buffer
 		if err := f.format.write(&b, r); err != nil {

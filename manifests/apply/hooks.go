@@ -12,6 +12,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
@@ -111,6 +112,15 @@ func (e *engine) workDone(i int) {
 	it.seen.Assessment = health.Assessment{Status: health.Healthy, Message: "already finished and deleted"}
 }
 
+// retirement describes what to do with an object that has finished its work.
+type retirement struct {
+	item     int
+	resource cluster.Resource
+	uid      types.UID
+	record   bool // the work succeeded
+	remove   bool
+}
+
 type retired struct {
 	item int
 	err  error
@@ -124,34 +134,15 @@ func (e *engine) retire(i int, succeeded bool) {
 		return
 	}
 	it.retired = true
-	record := succeeded && !it.recorded && works(object)
-	remove := false
+	r := retirement{item: i, resource: it.resource, uid: it.seen.uid, record: succeeded && !it.recorded && works(object)}
 	if hook := e.rules(i).Hook; hook != nil {
-		remove = succeeded && hook.DeleteSucceeded || !succeeded && hook.DeleteFailed
+		r.remove = succeeded && hook.DeleteSucceeded || !succeeded && hook.DeleteFailed
 	}
-	if !record && !remove {
-		return
+	if r.record || r.remove {
+		e.queued = append(e.queued, task{item: i, do: func(ctx context.Context) event {
+			return event{retired: &retired{item: i, err: e.recordAndDelete(ctx, r)}}
+		}})
 	}
-	resource, uid := it.resource, it.seen.uid // the task must not read the item
-	finish := func(ctx context.Context) error {
-		// The record comes first, because recording twice is harmless.
-		if record {
-			if err := e.withRetries(ctx, func() error { return e.writeRecord(ctx, object) }); err != nil {
-				return fmt.Errorf("finished, but this was not recorded: %w", err)
-			}
-		}
-		if !remove {
-			return nil
-		}
-		err := e.withRetries(ctx, func() error { return e.client.Delete(ctx, resource, object.GetNamespace(), object.GetName(), uid) })
-		if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsConflict(err) {
-			return fmt.Errorf("finished, but not deleted: %s", cluster.Explain(err, object.GroupVersionKind().GroupKind(), e.Confidential))
-		}
-		return nil
-	}
-	e.queued = append(e.queued, task{item: i, do: func(ctx context.Context) event {
-		return event{retired: &retired{item: i, err: finish(ctx)}}
-	}})
 }
 
 // sweep retires the objects that supported hooks, after everything else is done. It reports
@@ -170,6 +161,26 @@ func (e *engine) sweep() bool {
 
 // retireAttempts limits the attempts for each request of a retirement.
 const retireAttempts = 5
+
+// recordAndDelete first records the work and then deletes the object. Recording twice is harmless.
+func (e *engine) recordAndDelete(ctx context.Context, r retirement) error {
+	object := e.graph.Nodes[r.item].Object
+	if r.record {
+		if err := e.withRetries(ctx, func() error { return e.writeRecord(ctx, object) }); err != nil {
+			return fmt.Errorf("finished, but this was not recorded: %w", err)
+		}
+	}
+	if !r.remove {
+		return nil
+	}
+	err := e.withRetries(ctx, func() error {
+		return e.client.Delete(ctx, r.resource, object.GetNamespace(), object.GetName(), r.uid)
+	})
+	if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsConflict(err) {
+		return fmt.Errorf("finished, but not deleted: %s", cluster.Explain(err, object.GroupVersionKind().GroupKind(), e.Confidential))
+	}
+	return nil
+}
 
 // withRetries retries temporary errors.
 func (e *engine) withRetries(ctx context.Context, do func() error) error {

@@ -151,7 +151,7 @@ func (q *quarantine) neutralize(w *workload, action Action, rule, why string) {
 	case action == Suspend:
 		q.refuse(w.at, "has no spec.suspend, so it does not support action: Suspend in spec.drill.overrides of the plan",
 			"use action: ScaleToZero or Omit")
-	case q.stops(w) == ScaleToZero:
+	case known || nested.Map(q.objects[w.at].Object, "spec")["replicas"] != nil:
 		q.scaleToZero(w, rule, why)
 	case rule == byPlan:
 		q.refuse(w.at, "has no spec.replicas, so it does not support action: ScaleToZero in spec.drill.overrides of the plan",

@@ -61,7 +61,7 @@ func (w partialDecryptor) File(name string, content []byte) ([]byte, bool, error
 func (w partialDecryptor) opened(objects []manifests.Object) error {
 	var faults []error
 	for _, o := range objects {
-		if render.Sealed(o.Object) && (o.Rules == nil || o.Rules.Write != manifests.WriteNever) {
+		if render.Sealed(o.Object) && !o.NeverWritten() {
 			_, err := w.keys.Object(o.DeepCopy())
 			err = cmp.Or(err, render.ErrEncrypted)
 			faults = append(faults, errorAt(o.Origin, err))

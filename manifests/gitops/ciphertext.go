@@ -46,7 +46,7 @@ type ciphertext struct {
 // ciphertexts returns the strings with encrypted values, sorted by field. It omits objects that
 // are applied encrypted on purpose, or not at all.
 func ciphertexts(o manifests.Object) (all []ciphertext) {
-	if sops.Spared(o.Unstructured) || o.Rules != nil && o.Rules.Write == manifests.WriteNever {
+	if sops.Spared(o.Unstructured) || o.NeverWritten() {
 		return nil
 	}
 	encoded := map[string]string{"Secret": "data", "ConfigMap": "binaryData"}[o.GetKind()]

@@ -57,7 +57,8 @@ func (s *state) List(gk schema.GroupKind) []manifests.Object {
 }
 
 // all returns the objects in no particular order.
-func (s *state) all() (objects []manifests.Object) {
+func (s *state) all() []manifests.Object {
+	objects := make([]manifests.Object, 0, len(s.objects))
 	for _, e := range s.objects {
 		objects = append(objects, e.object)
 	}

@@ -58,7 +58,7 @@ func twice(objects []manifests.Object) error {
 func leftAlone(objects []manifests.Object) []string {
 	byUnit := map[string][]string{}
 	for _, o := range objects {
-		if o.Rules != nil && o.Rules.Write == manifests.WriteNever {
+		if o.NeverWritten() {
 			byUnit[o.Origin.Unit] = append(byUnit[o.Origin.Unit], fmt.Sprintf("%s (%s)", o.ID(), o.Origin))
 		}
 	}

@@ -70,7 +70,8 @@ func called(c *ast.FuncCallExpr) (library, name string) {
 }
 
 // visit calls see for each node of a syntax tree, parents first. Before an expression, see also gets
-// the *ast.Expr that holds it, and may replace the expression.
+// the *ast.Expr that holds it, and may replace the expression. The replacement is visited next, so that
+// each operator of a..b..c is metered.
 func visit(v reflect.Value, see func(node any)) {
 	switch v.Kind() { //nolint:exhaustive // nothing else contains nodes
 	case reflect.Pointer:

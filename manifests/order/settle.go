@@ -87,8 +87,8 @@ func (b *builder) reportCycles(st strength, dropped []link) {
 		if why := b.declaredBetween(l.to, l.from); why != "" {
 			return why
 		}
-		if first := b.lastOnPath(l.to, l.from, out); first != nil {
-			return "that creates a cycle with " + b.because(first.to, first.reason)
+		if last := b.lastOnPath(l.to, l.from, out); last != nil {
+			return "that creates a cycle with " + b.because(last.to, last.reason)
 		}
 		return "that creates a cycle of inferred dependencies"
 	})

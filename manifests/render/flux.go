@@ -148,7 +148,7 @@ func (s *survey) openAsFlux(file string, docs []document) (*kustomization, bool)
 	return k, true
 }
 
-// changeAsFlux makes those changes in which Flux differs from "kustomize edit".
+// changeAsFlux applies Changes.Images and Changes.BuildMetadata by the rules of Flux.
 func (s *survey) changeAsFlux(k *types.Kustomization) {
 	c := s.r.changes
 	switch {

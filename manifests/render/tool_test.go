@@ -38,6 +38,11 @@ func built(t *testing.T, f files, dir string, c Changes) *Result {
 }
 
 func TestChangesToAKustomization(t *testing.T) {
+	t.Run("by Flux", func(t *testing.T) { testChanges(t, &Flux{}, "example.com/web:3") })
+	t.Run("by another tool", func(t *testing.T) { testChanges(t, nil, "example.com/web:2") })
+}
+
+func testChanges(t *testing.T, flux *Flux, wantImage string) {
 	repo := files{
 		"app/kustomization.yaml": "namespace: old\nresources: [web.yaml]\nimages: [{name: example.com/web, newTag: '2'}]\n",
 		"app/web.yaml":           deployment,
@@ -47,7 +52,7 @@ func TestChangesToAKustomization(t *testing.T) {
 	res := built(t, repo, "app", Changes{
 		Namespace: "new", NamePrefix: "a-", NameSuffix: "-z",
 		Images: []types.Image{{Name: "example.com/web", NewTag: "3"}},
-		Flux:   &Flux{},
+		Flux:   flux,
 		Patches: []types.Patch{{
 			Patch:  `[{"op": "add", "path": "/spec/paused", "value": true}]`,
 			Target: &types.Selector{ResId: resid.ResId{Gvk: resid.Gvk{Kind: "Deployment"}}},
@@ -64,7 +69,7 @@ func TestChangesToAKustomization(t *testing.T) {
 	paused, _, _ := unstructured.NestedBool(o.Object, "spec", "paused")
 	containers, _, _ := unstructured.NestedSlice(o.Object, "spec", "template", "spec", "containers")
 	image := containers[0].(map[string]any)["image"]
-	if !paused || image != "example.com/web:3" {
+	if !paused || image != wantImage {
 		t.Errorf("paused %v, image %v", paused, image)
 	}
 	if l := o.GetLabels(); l["part"] != "here" {

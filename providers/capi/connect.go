@@ -101,7 +101,7 @@ func checkHolder(holder *corev1.Secret, inc Incarnation) error {
 }
 
 // ParseKubeconfig builds the access from the current context of a kubeconfig. It uses only inline data.
-// Its errors never contain anything from the kubeconfig.
+// It refuses the same kubeconfigs as Connect. Its errors never contain anything from the kubeconfig.
 func ParseKubeconfig(raw []byte) (*rest.Config, error) {
 	if len(raw) > maxKubeconfig {
 		return nil, fmt.Errorf("the kubeconfig has %d bytes; the maximum is %d", len(raw), maxKubeconfig)

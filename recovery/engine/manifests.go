@@ -137,6 +137,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 			given:      request.BootstrapSecrets,
 			expanded:   expanded,
 		}
+		r.configure(snapshot)
 		return r, nil
 	}
 	state := new(*expanded) // other runs may share expanded, so only the copy may change

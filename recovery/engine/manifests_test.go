@@ -35,11 +35,15 @@ func TestInvalidConfigurationIsAWarning(t *testing.T) {
 		Source:  v1alpha1.GitSource{URL: "file://" + strings.TrimSpace(repo.Git("rev-parse", "--show-toplevel"))},
 		Cluster: v1alpha1.ClusterTemplate{Name: "prod", Path: "capi"}, State: []v1alpha1.StatePath{{Path: "state"}},
 	}
-	r, err := New(Options{CacheDir: t.TempDir()}).Render(t.Context(), RequestFor(plan, "default", "prod", "", Access{}))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if !strings.Contains(strings.Join(r.Warnings, "\n"), "no finding is ignored: .refloat.yaml") {
-		t.Errorf("warnings %q", r.Warnings)
+	for _, onlyForLint := range []bool{false, true} {
+		request := RequestFor(plan, "default", "prod", "", Access{})
+		request.OnlyForLint = onlyForLint
+		r, err := New(Options{CacheDir: t.TempDir()}).Render(t.Context(), request)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !strings.Contains(strings.Join(r.Warnings, "\n"), "no finding is ignored: .refloat.yaml") {
+			t.Errorf("with OnlyForLint %t, the warnings are %q", onlyForLint, r.Warnings)
+		}
 	}
 }

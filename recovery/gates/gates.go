@@ -40,8 +40,9 @@ func HeldBack(o recovery.Observation) *recovery.Decision {
 
 // notDeleted says for the message of a refusal what has happened to the cluster.
 func notDeleted(run *v1alpha1.RecoveryRun) string {
-	if p := run.Status.Previous; DrainInterrupted(run) {
-		return fmt.Sprintf("Cluster %s was not deleted, but its drain had begun and may have released load balancers and volumes", p.Name)
+	if DrainInterrupted(run) {
+		return fmt.Sprintf("Cluster %s was not deleted, but its drain had begun and may have released load balancers and volumes",
+			run.Status.Previous.Name)
 	}
 	return "nothing was deleted"
 }

@@ -15,11 +15,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// PatternOf converts a pattern of the API.
-func PatternOf(p v1alpha1.ObjectPattern) manifests.Pattern {
-	return manifests.Pattern(p)
-}
-
 // deletingTimeout is how long a run waits for a silent cluster that is already being deleted.
 const deletingTimeout = 10 * time.Second
 
@@ -209,7 +204,12 @@ func Losses(p *loss.Preview) string {
 	for _, part := range []struct {
 		what loss.What
 		noun string
-	}{{loss.Object, "object"}, {loss.Fields, "changed object"}, {loss.Data, "volume"}, {outside, "external resource"}} {
+	}{
+		{loss.Object, "object"},
+		{loss.Fields, "changed object"},
+		{loss.Data, "volume"},
+		{outside, "external resource"},
+	} {
 		if n := counts[part.what]; n > 0 {
 			parts = append(parts, text.Count(n, part.noun))
 		}
@@ -293,7 +293,7 @@ func LossRules(plan v1alpha1.RecoveryPlanSpec, now time.Time) loss.Rules {
 		if w.Leftover != "" {
 			continue // its empty pattern would match every object
 		}
-		rules.Waivers = append(rules.Waivers, loss.Waiver{Pattern: PatternOf(w.Object), Reason: w.Reason, Until: w.Until.Time})
+		rules.Waivers = append(rules.Waivers, loss.Waiver{Pattern: manifests.Pattern(w.Object), Reason: w.Reason, Until: w.Until.Time})
 	}
 	rules.Kept = recovery.KeptSecrets(plan)
 	rules.Undrained = plan.Teardown.Drain.Policy == v1alpha1.DrainSkip

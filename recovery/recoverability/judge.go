@@ -67,12 +67,13 @@ func (f Fault) severity() v1alpha1.BlockerSeverity {
 	return v1alpha1.SeverityBlocker
 }
 
-// Truncate replaces the messages beyond a limit, unless that is only one. The format more gets their number.
-func Truncate(messages []string, limit int, more string) []string {
+// Truncate replaces the messages beyond a limit by one that counts them, unless there is only one of them.
+// moreFormat is that message, with one %d.
+func Truncate(messages []string, limit int, moreFormat string) []string {
 	if len(messages) <= limit+1 {
 		return messages
 	}
-	return append(slices.Clip(messages[:limit]), fmt.Sprintf(more, len(messages)-limit))
+	return append(slices.Clip(messages[:limit]), fmt.Sprintf(moreFormat, len(messages)-limit))
 }
 
 // Judge returns the verdict for the facts.

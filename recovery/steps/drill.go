@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 // DrillOptions converts the drill policy of a plan to options for the drill profile.
@@ -17,7 +17,7 @@ func DrillOptions(policy v1alpha1.DrillPolicy) (*drill.Options, error) {
 	o := &drill.Options{}
 	for _, e := range policy.Overrides {
 		o.Overrides = append(o.Overrides, drill.Override{
-			Pattern: gates.PatternOf(e.ObjectPattern),
+			Pattern: manifests.Pattern(e.ObjectPattern),
 			Action:  drill.Action(e.Action),
 			Reason:  e.Reason,
 		})

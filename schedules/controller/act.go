@@ -206,7 +206,14 @@ func (p *pass) result(
 ) {
 	record := handledTime.Record()
 	seen.Record(direction, record)
-	known.Teardown, known.Rebuild, known.Drill = seen.Teardown, seen.Rebuild, seen.Drill
+	switch direction {
+	case v1alpha1.DirectionTeardown:
+		known.Teardown = record
+	case v1alpha1.DirectionDrill:
+		known.Drill = record
+	default:
+		known.Rebuild = record
+	}
 	observeHandled(p.schedule, handledTime)
 	switch handledTime.Outcome {
 	case v1alpha1.OutcomeMissed:

@@ -9,4 +9,4 @@ sh hack/test.sh -race -tags e2e -timeout 30m -run "$RUN" -p $(($(nproc) + 2)) \
 	./providers/capi/... $("$GO" list ./recovery/controller/... | tail -n +2)
 [ -z "$RUN" ] || exit 0
 # In the tests of recovery/controller only reads are concurrent, so a few runs of each operation suffice.
-sh hack/test.sh -race -run '^Test(KillAtEveryWrite|ErrorAtEveryWrite|FailoverElsewhere)$' ./recovery/controller
+sh hack/test.sh -race -timeout 30m -run '^Test(KillAtEveryWrite|ErrorAtEveryWrite|FailoverElsewhere)$' ./recovery/controller

@@ -78,7 +78,7 @@ func TestPinReturnsTheSameChart(t *testing.T) {
 			t.Errorf("manifest %s is pinned", first.Pinned.Manifest)
 		}
 		versions(s, "1.1.0")
-		pin := first.Pinned.Ref(Auth{}, false)
+		pin := pinnedRef(first.Pinned)
 		asked := len(s.Requests())
 		again, err := f.Fetch(t.Context(), pin)
 		if err != nil {
@@ -105,7 +105,7 @@ func TestReplacedChartIsRejected(t *testing.T) {
 			t.Fatal(err)
 		}
 		s.Add(charttest.Pack(map[string]string{"Chart.yaml": "apiVersion: v2\nname: demo\nversion: 1.0.0\ndescription: other\n"}))
-		pin := first.Pinned.Ref(Auth{}, false)
+		pin := pinnedRef(first.Pinned)
 		pin.Manifest = ""
 		_, err = (&Fetcher{}).Fetch(t.Context(), pin)
 		var digest *DigestError
@@ -138,7 +138,7 @@ func TestDamagedCacheIsReplaced(t *testing.T) {
 	if err := os.WriteFile(file, []byte("something else"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	again, err := f.Fetch(t.Context(), first.Pinned.Ref(Auth{}, false))
+	again, err := f.Fetch(t.Context(), pinnedRef(first.Pinned))
 	if err != nil || again.Pinned != first.Pinned {
 		t.Fatalf("got %+v, %v", again, err)
 	}
@@ -370,10 +370,10 @@ func TestTheIndexIsReadOnce(t *testing.T) {
 	}
 }
 
-// Ref returns a reference to exactly the pinned chart.
-func (p Pinned) Ref(auth Auth, passCredentials bool) Ref {
+// pinnedRef returns a reference to exactly the pinned chart.
+func pinnedRef(p Pinned) Ref {
 	return Ref{
 		Repository: p.Repository, Name: p.Name, Version: p.Version, Digest: p.Digest, Manifest: p.Manifest,
-		PlainHTTP: p.PlainHTTP, Auth: auth, PassCredentials: passCredentials,
+		PlainHTTP: p.PlainHTTP,
 	}
 }

@@ -49,26 +49,29 @@ func ReadKeys(data map[string][]byte) (*Keys, error) {
 	k := &Keys{age: map[string]age.Identity{}}
 	for _, name := range slices.Sorted(maps.Keys(data)) {
 		content := data[name]
-		if what, ok := clouds[name]; ok && len(content) <= maxKeyFile {
-			k.notes = append(k.notes, fmt.Sprintf("%s is not supported: %s", name, what))
-		}
-		switch ext := path.Ext(name); {
-		case ext != ".agekey" && ext != ".asc":
+		if len(content) > maxKeyFile {
+			if ext := path.Ext(name); ext == ".agekey" || ext == ".asc" {
+				return nil, fmt.Errorf("%s: is larger than %d bytes, the limit for a key file", name, maxKeyFile)
+			}
 			continue
-		case len(content) > maxKeyFile:
-			return nil, fmt.Errorf("%s: is larger than %d bytes, the limit for a key file", name, maxKeyFile)
-		case ext == ".agekey":
-			found, err := AgeIdentities(name, content)
-			if err != nil {
-				return nil, err
-			}
-			maps.Copy(k.age, found)
+		}
+		var err error
+		switch path.Ext(name) {
+		case ".agekey":
+			err = k.addAge(name, content)
+		case ".asc":
+			err = k.addPGP(name, content)
 		default:
-			if err := k.addPGP(name, content); err != nil {
-				return nil, err
+			if what, ok := clouds[name]; ok {
+				k.notes = append(k.notes, fmt.Sprintf("%s is not supported: %s", name, what))
 			}
 		}
-		k.files = append(k.files, KeyFile{Name: name, Content: content})
+		if err != nil {
+			return nil, err
+		}
+		if ext := path.Ext(name); ext == ".agekey" || ext == ".asc" {
+			k.files = append(k.files, KeyFile{Name: name, Content: content})
+		}
 	}
 	return k, nil
 }
@@ -106,6 +109,12 @@ func (k Keys) String() string { return "keys " + strings.Join(k.Names(), ", ") }
 
 // GoString returns the same as String.
 func (k Keys) GoString() string { return k.String() }
+
+func (k *Keys) addAge(name string, content []byte) error {
+	found, err := AgeIdentities(name, content)
+	maps.Copy(k.age, found)
+	return err
+}
 
 // AgeIdentities reads a file of age identities and returns them by recipient. It parses line by
 // line, because an error of the library could contain a line. Errors start with the name.

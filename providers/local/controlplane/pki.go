@@ -21,6 +21,10 @@ const (
 	renewBefore = 60 * 24 * time.Hour
 )
 
+// leavesForm must change when the output of issue changes, so that existing control planes get new
+// certificates.
+const leavesForm = "3"
+
 // Identities of the components. kwok acts for every kubelet, so it needs administrator rights. A
 // separate role would be an object in the cluster that is in no repository. The controllers share
 // one identity, because creating forty service accounts with tokens takes as long as the rest of
@@ -97,7 +101,7 @@ func (k pki) issue(a *Authorities, cluster string, e Endpoint, now time.Time) (s
 	stamp := filepath.Join(k.dir, "leaves.json")
 	inputs := digest(
 		a.CA.Cert, a.CA.Key, a.FrontProxy.Cert, a.FrontProxy.Key, a.ServiceAccount.Cert, a.ServiceAccount.Key,
-		[]byte(cluster), []byte(e.String()),
+		[]byte(cluster), []byte(e.String()), []byte(leavesForm),
 	)
 	if data, err := os.ReadFile(stamp); err == nil {
 		var have leaves

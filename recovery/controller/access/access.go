@@ -46,7 +46,8 @@ func New(c client.Client, reader client.Reader, clusters *capi.Clusters) *Access
 }
 
 // ForUser returns an Access for the command line, with the rights of its user. It cannot delete
-// clusters. endpoint is the address of the management cluster.
+// clusters. endpoint is the address of the management cluster. If it is empty, that cluster is recognized only by its
+// namespace kube-system.
 func ForUser(c client.Client, endpoint string) *Access {
 	return New(c, c, &capi.Clusters{Client: c, Reader: c, Clock: clock.RealClock{}, Endpoint: endpoint, Records: probe.Records(c)})
 }
