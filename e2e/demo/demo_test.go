@@ -41,7 +41,7 @@ func startDemo(t *testing.T, refloat string, args ...string) *demo {
 		t.Fatal(err)
 	}
 	d := &demo{work: work, reports: t.TempDir()}
-	d.cmd = exec.CommandContext(t.Context(), refloat, append([]string{"demo", "--kubernetes-version", "1.36", "--timeout", "10m", "--report-dir", d.reports}, args...)...)
+	d.cmd = exec.CommandContext(t.Context(), refloat, append([]string{"demo", "--timeout", "10m", "--report-dir", d.reports}, args...)...)
 	d.cmd.Dir, d.cmd.Env = work, append(os.Environ(), "TMPDIR="+work)
 	d.cmd.Cancel = func() error { return d.cmd.Process.Signal(os.Interrupt) }
 	output, err := d.cmd.StdoutPipe()

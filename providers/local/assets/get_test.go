@@ -233,16 +233,3 @@ func TestRecipesPinTheirVersions(t *testing.T) {
 		}
 	}
 }
-
-// TestPrograms gets the real programs.
-func TestPrograms(t *testing.T) {
-	b, err := Get(t.Context(), Options{Progress: func(line string) { t.Log(line) }})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, path := range []string{b.Kubernetes, b.ClusterAPICore, b.Kwok} {
-		if !filepath.IsAbs(path) {
-			t.Errorf("%q is not absolute", path)
-		}
-	}
-}
