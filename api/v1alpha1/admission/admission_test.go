@@ -131,6 +131,7 @@ func TestPolicies(t *testing.T) {
 	named := func(user string) string { return strings.ReplaceAll(by, "%", user) }
 	restored := named("root, refloat.dev/earlier-authors: ada")
 	for name, c := range map[string]struct{ policy, resource, user, was, is, says string }{
+		"snooze by an annotation":         {"refloat-changed-by", "recoveryplans", "ada", "", named("ada, refloat.dev/snooze-until: later") + allowed, "snooze-until has no effect"},
 		"own name":                        {"refloat-run-requester", "recoveryruns", "ada", "", "spec: {requestedBy: ada}", ""},
 		"another's name":                  {"refloat-run-requester", "recoveryruns", "ada", "", "spec: {requestedBy: bob}", "must be the user who creates the run, ada"},
 		"in a schedule's name":            {"refloat-run-requester", "recoveryruns", "ada", "", "spec: {requestedBy: ada, schedule: {changedBy: bob}}", "only the controller can set spec.schedule"},

@@ -90,6 +90,9 @@ spec:
     # A restore moves the last author here. That user must not get out of both annotations.
     - expression: "variables.changed || variables.by == request.userInfo.username || object.metadata.?annotations[?'refloat.dev/earlier-authors'].orValue('') == oldObject.metadata.?annotations[?'refloat.dev/earlier-authors'].orValue('')"
       messageExpression: "'to change the annotation refloat.dev/earlier-authors, refloat.dev/changed-by must be the user who makes this change: ' + request.userInfo.username"
+    # No schema refuses an annotation, and a user who sets this one expects the cluster to stay.
+    - expression: "!object.metadata.?annotations[?'refloat.dev/snooze-until'].hasValue()"
+      message: the annotation refloat.dev/snooze-until has no effect; remove it, and create a Hold or run refloat schedule snooze
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
