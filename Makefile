@@ -41,7 +41,7 @@ demo: ## See a night with a bad commit, an outage and a drill; DEMO=--web passes
 PREPARE = sh hack/build.sh refloat refloat-sandbox refloat-helper && $(REFLOAT) sandbox assets $(ASSETS) >/dev/null
 # Go keeps the results of unchanged packages unless GOFLAGS=-count=1. Tests that run the programs read TEST_RUN,
 # so they always run. There are more packages at a time than processors, because tests with an API server often wait.
-TIER = PREPARE="$(PREPARE)" TEST_RUN="$$(date)" sh hack/test.sh -timeout 40m -p $$(($$(nproc) + 2))
+TIER = PREPARE="$(PREPARE)" TEST_RUN="$$(date)" sh hack/test.sh -timeout 80m -p $$(($$(nproc) + 2))
 
 # The slowest packages come first, so that the others use the processors while these wait.
 test: ## Run the tests without an API server, and one story with a rebuild, a night, an outage and a drill

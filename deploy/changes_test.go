@@ -4,6 +4,7 @@ package deploy_test
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"time"
 
@@ -124,8 +125,18 @@ func (u *users) inPlace() {
 func (u *users) filledIn() {
 	ctx, adam, admin := u.t.Context(), u.as("adam"), u.as("")
 	u.must(testenv.Apply(ctx, u.config, built(u.t, "changed-by")))
-	u.tries("adam", planWith(v1alpha1.TeardownNeedsApproval), "")
 	schedule, plan := scheduleOf("0 6 * * *"), planWith(v1alpha1.TeardownNeedsApproval)
+	testenv.Eventually(u.t, "the mutating policy", func() error {
+		for _, probe := range []client.Object{schedule.DeepCopy(), plan.DeepCopy()} {
+			if err := adam.Create(ctx, probe, client.DryRunAll); err != nil {
+				return err
+			}
+			if probe.GetAnnotations()[v1alpha1.AnnotationChangedBy] == "" {
+				return fmt.Errorf("%T names no user", probe)
+			}
+		}
+		return nil
+	})
 	u.must(adam.Create(ctx, schedule))
 	u.must(adam.Create(ctx, plan))
 	by := func(o client.Object, what, want string) {

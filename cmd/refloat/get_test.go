@@ -18,12 +18,11 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/api/v1alpha1/crds"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
-	"github.com/refloat-dev/refloat/providers/local/clusterapi"
 )
 
 // TestGet uses a real API server, because that makes the tables.
 func TestGet(t *testing.T) {
-	plane, err := testenv.Start(t.Context(), testenv.Options{})
+	plane, err := testenv.Start(t.Context(), testenv.Options{Bare: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,7 +47,7 @@ func TestGet(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := clusterapi.Install(t.Context(), plane.Config, definitions); err != nil {
+	if err := testenv.InstallCRDs(t.Context(), plane.Config, definitions); err != nil {
 		t.Fatal(err)
 	}
 	for noun := range resources {

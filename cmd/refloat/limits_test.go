@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
 // limitOfTheController lets a schedule create three runs. The controller works on two, and starts the third when one ends.
@@ -78,7 +79,7 @@ func settledRuns(t *testing.T, c client.WithWatch) (working, waiting []*v1alpha1
 
 func awaitRuns(t *testing.T, c client.WithWatch, enough func(map[string]*v1alpha1.RecoveryRun) bool) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	w, err := c.Watch(ctx, &v1alpha1.RecoveryRunList{}, client.InNamespace("fleet"))
 	if err != nil {

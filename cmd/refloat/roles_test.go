@@ -63,7 +63,7 @@ func installForFleet(t *testing.T, config *rest.Config) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := clusterapi.Install(t.Context(), config, definitions); err != nil {
+	if err := testenv.InstallCRDs(t.Context(), config, definitions); err != nil {
 		t.Fatal(err)
 	}
 	objects, err := testenv.Kustomize("../../deploy/one-namespace")
@@ -76,9 +76,12 @@ func installForFleet(t *testing.T, config *rest.Config) {
 	if err := testenv.Apply(t.Context(), config, objects); err != nil {
 		t.Fatal(err)
 	}
+	if err := testenv.AwaitKinds(t.Context(), config); err != nil {
+		t.Fatal(err)
+	}
 }
 
-// served waits until the API server serves the kinds of Refloat.
+// served returns a client that knows the kinds of Refloat.
 func served(t *testing.T, config *rest.Config) client.WithWatch {
 	t.Helper()
 	scheme := runtime.NewScheme()

@@ -14,6 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/kubernetes"
 	watchtools "k8s.io/client-go/tools/watch"
+
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
 // sandboxBreak causes each fault in a cluster and ends it.
@@ -39,7 +41,7 @@ func sandboxBreak(t *testing.T, s *story) {
 	}
 
 	box.must(t, "sandbox", "break", name, "--undo")
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	w, err := nodes.Watch(ctx, metav1.ListOptions{FieldSelector: "metadata.name=" + list.Items[0].Name})
 	if err == nil {

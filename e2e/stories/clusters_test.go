@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -39,7 +38,7 @@ func clusterUID(t *testing.T, name string) string {
 
 func awaitAvailable(t *testing.T, name string) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	events, err := managementClient(t).Watch(ctx, &unstructured.UnstructuredList{Object: map[string]any{"apiVersion": clusterAPI, "kind": "ClusterList"}},
 		client.InNamespace("default"), client.MatchingFields{"metadata.name": name})

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
 // noBreaker is for the policies of parallel tests. The breaker counts the clusters of all policies, and would open if two
@@ -25,7 +26,7 @@ var noBreaker = v1alpha1.BreakerRule{MaxUnhealthyClusters: new(intstr.FromString
 // awaitPolicy watches a policy until holds returns true.
 func awaitPolicy(t *testing.T, name, what string, holds func(*v1alpha1.FailoverPolicy) bool) *v1alpha1.FailoverPolicy {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	c := managementClient(t)
 	last := &v1alpha1.FailoverPolicy{}

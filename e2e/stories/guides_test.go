@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	localsandbox "github.com/refloat-dev/refloat/providers/local/sandbox"
 )
 
@@ -99,7 +100,7 @@ func followGuide(t *testing.T, file, heading string) *sandbox {
 		t.Fatalf("%s: %v", file, err)
 	}
 	s, state := sandboxOfUser(t)
-	ctx, cancel := context.WithTimeout(t.Context(), 15*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), 3*testenv.Timeout) // a guide has several runs
 	defer cancel()
 	cmd := exec.CommandContext(ctx, "sh", "-eux", "-c", script)
 	cmd.Dir = newRepository(t, filesOf(t, "../../examples", "examples/")).dir

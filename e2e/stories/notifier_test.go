@@ -19,6 +19,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/notifications"
 )
 
@@ -54,7 +55,7 @@ func newInbox(t *testing.T, read func(*json.Decoder) ([]message, error)) (*inbox
 func (in *inbox) gets(t *testing.T, want ...string) (first message) {
 	t.Helper()
 	left := slices.Clone(want)
-	for limit := time.After(2 * time.Minute); len(left) > 0; {
+	for limit := time.After(testenv.Timeout); len(left) > 0; {
 		select {
 		case m := <-in.got:
 			i := slices.Index(left, m.what)

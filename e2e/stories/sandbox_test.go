@@ -155,7 +155,7 @@ type result struct {
 // run runs refloat with the sandbox as its management cluster.
 func (s *sandbox) run(t *testing.T, args ...string) result {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, s.refloat, args...)
 	var stdout, stderr bytes.Buffer

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/wait"
+
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
 // story is a cluster that the steps of one test share, because starting a cluster costs more than most steps.
@@ -87,7 +89,7 @@ const pollInterval = 100 * time.Millisecond
 // eventually polls until done returns true, because there are no events.
 func eventually(t *testing.T, what string, done func(context.Context) (bool, error)) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	if err := wait.PollUntilContextCancel(ctx, pollInterval, true, done); err != nil {
 		t.Fatalf("waited in vain for %s: %v", what, err)

@@ -85,7 +85,7 @@ var installed = sync.OnceValue(func() error {
 // eventually waits for a change that has no event, such as new rights in the API server.
 func eventually(t testing.TB, what string, is func() bool) {
 	t.Helper()
-	if wait.PollUntilContextTimeout(t.Context(), 100*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) { return is(), nil }) != nil {
+	if wait.PollUntilContextTimeout(t.Context(), 100*time.Millisecond, testenv.Timeout, true, func(context.Context) (bool, error) { return is(), nil }) != nil {
 		t.Fatalf("timed out waiting for %s", what)
 	}
 }

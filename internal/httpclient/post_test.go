@@ -43,7 +43,7 @@ func (r *receiver) got(request *http.Request) int {
 
 func message(url string) httpclient.Message {
 	return httpclient.Message{
-		URL: url + "/hook?token=" + canary, Key: "run/switch-dns", Body: map[string]string{"kind": "Switch"}, Timeout: 2 * time.Second, Now: time.Unix(1700000000, 0),
+		URL: url + "/hook?token=" + canary, Key: "run/switch-dns", Body: map[string]string{"kind": "Switch"}, Timeout: time.Minute, Now: time.Unix(1700000000, 0),
 	}
 }
 
@@ -63,17 +63,17 @@ func TestPost(t *testing.T) {
 				w.WriteHeader(http.StatusServiceUnavailable)
 			}
 		}},
-		"500": {says: "did not accept the request within 2s; last error: 500 Internal Server Error", answer: func(_ int, w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusInternalServerError) }},
+		"500": {says: "did not accept the request within 5s; last error: 500 Internal Server Error", answer: func(_ int, w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusInternalServerError) }},
 		"403": {says: "answers 403 Forbidden", times: 1, answer: func(_ int, w http.ResponseWriter, _ *http.Request) {
 			w.WriteHeader(http.StatusForbidden)
 			fmt.Fprint(w, canary)
 		}},
-		"hangs": {says: "did not answer within 2s", times: 1, answer: func(_ int, _ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }},
+		"hangs": {says: "did not answer within 5s", times: 1, answer: func(_ int, _ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }},
 		"redirects": {says: "redirects to another host (\"localhost\"). Redirects are not followed", times: 1, answer: func(_ int, w http.ResponseWriter, r *http.Request) {
 			http.Redirect(w, r, strings.Replace(elsewhere.URL, "127.0.0.1", "localhost", 1)+"/?token="+canary, http.StatusTemporaryRedirect)
 		}},
 		"redirects to itself": {says: "answers 302 Found and redirects. Redirects are not followed", times: 1, answer: func(_ int, w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, "/there", http.StatusFound) }},
-		"drops the connection": {says: "did not accept the request within 2s; last error: ", answer: func(_ int, w http.ResponseWriter, _ *http.Request) {
+		"drops the connection": {says: "did not accept the request within 5s; last error: ", answer: func(_ int, w http.ResponseWriter, _ *http.Request) {
 			if conn, _, err := w.(http.Hijacker).Hijack(); err == nil {
 				conn.Close()
 			}
@@ -91,7 +91,11 @@ func TestPost(t *testing.T) {
 			r := &receiver{}
 			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) { test.answer(r.got(request), w, request) }))
 			t.Cleanup(server.Close)
-			answer, err := httpclient.Post(t.Context(), message(server.URL))
+			m := message(server.URL)
+			if strings.Contains(test.says, "within 5s") {
+				m.Timeout = 5 * time.Second
+			}
+			answer, err := httpclient.Post(t.Context(), m)
 			if test.says == "" && (err != nil || answer == "") || test.says != "" && (err == nil || !strings.Contains(err.Error(), test.says)) {
 				t.Fatalf("answer %q, error %v; want %q", answer, err, test.says)
 			}

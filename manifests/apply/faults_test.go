@@ -18,7 +18,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/dynamic"
 
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
@@ -288,7 +287,7 @@ func whenRefused(t *testing.T, then func()) (apply.Options, func() bool) {
 func TestExceededQuotaIsRetried(t *testing.T) {
 	c, ctx := client(t), t.Context()
 	quota := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "ResourceQuota",
-		"metadata": map[string]any{"name": "few"}, "spec": map[string]any{"hard": map[string]any{"count/configmaps": "1"}}}}
+		"metadata": map[string]any{"name": "few"}, "spec": map[string]any{"hard": map[string]any{"count/configmaps": "0"}}}}
 	objects := []manifests.Object{testenv.Namespace("quota"), testenv.ConfigMap("quota", "one", "x"), testenv.ConfigMap("quota", "two", "x")}
 	if _, err := c.Resource(namespaces).Create(ctx, testenv.Namespace("quota").Unstructured, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
@@ -296,6 +295,7 @@ func TestExceededQuotaIsRetried(t *testing.T) {
 	if _, err := c.Resource(quotas).Namespace("quota").Create(ctx, quota, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
+	awaitRefusal(t, "quota")
 	o, refused := whenRefused(t, func() {
 		if err := c.Resource(quotas).Namespace("quota").Delete(ctx, "few", metav1.DeleteOptions{}); err != nil {
 			t.Error(err)
@@ -307,6 +307,20 @@ func TestExceededQuotaIsRetried(t *testing.T) {
 	if !refused() {
 		t.Error("the quota refused nothing")
 	}
+}
+
+// awaitRefusal waits until the API server refuses ConfigMaps in a namespace. It does not report when
+// it starts to enforce a quota or to call a webhook.
+func awaitRefusal(t *testing.T, namespace string) {
+	t.Helper()
+	maps := client(t).Resource(configMaps).Namespace(namespace)
+	probe := testenv.ConfigMap(namespace, "probe", "x").Unstructured
+	testenv.Eventually(t, "a refusal", func() error {
+		if _, err := maps.Create(t.Context(), probe, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}}); err == nil {
+			return errors.New("the ConfigMap was admitted")
+		}
+		return nil
+	})
 }
 
 func TestWebhookWithoutBackendIsRetried(t *testing.T) {
@@ -326,15 +340,7 @@ func TestWebhookWithoutBackendIsRetried(t *testing.T) {
 	if _, err := c.Resource(namespaces).Create(ctx, testenv.Namespace("hooked").Unstructured, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	// The API server does not report when it starts to call a webhook.
-	err := wait.PollUntilContextTimeout(ctx, 20*time.Millisecond, 30*time.Second, true, func(ctx context.Context) (bool, error) {
-		try := testenv.ConfigMap("hooked", "try", "x")
-		_, err := c.Resource(configMaps).Namespace("hooked").Create(ctx, try.Unstructured, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
-		return err != nil, nil
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	awaitRefusal(t, "hooked")
 	o, refused := whenRefused(t, func() {
 		if err := c.Resource(webhooks).Delete(ctx, "no-backend", metav1.DeleteOptions{}); err != nil {
 			t.Error(err)

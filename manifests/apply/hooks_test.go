@@ -209,7 +209,7 @@ func TestJobWithATimeToLive(t *testing.T) {
 		if got := resultsByName(r)["migrate-ttl"]; got.Status != health.Healthy || got.Adopted != (round == 1) {
 			t.Errorf("round %d: %+v", round, got)
 		}
-		err = wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, 30*time.Second, true, func(ctx context.Context) (bool, error) {
+		err = wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, testenv.Timeout, true, func(ctx context.Context) (bool, error) {
 			_, err := client(t).Resource(jobs).Namespace("ttl").Get(ctx, "migrate-ttl", metav1.GetOptions{})
 			return apierrors.IsNotFound(err), nil
 		})
@@ -242,7 +242,7 @@ func TestAFailedHookIsRemovedAndEndsTheRun(t *testing.T) {
 func setContainers(t *testing.T, namespace string, waiting map[string]any) {
 	t.Helper()
 	c := client(t).Resource(schema.GroupVersionResource{Version: "v1", Resource: "pods"}).Namespace(namespace)
-	err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, 30*time.Second, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, testenv.Timeout, true, func(ctx context.Context) (bool, error) {
 		list, err := c.List(ctx, metav1.ListOptions{})
 		if err != nil || len(list.Items) == 0 {
 			return false, nil
@@ -280,11 +280,15 @@ func TestFailedWorkloadReportsItsPods(t *testing.T) {
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
 			web := unschedulable(t, testenv.Deployment("pods-"+name, "web", 1))
-			var patched sync.WaitGroup
-			patched.Go(func() { setContainers(t, "pods-"+name, tt.waiting) })
+			// The time limit starts with the answer to the Deployment's write, which waits for the pod's status.
+			o, writes := options(), 0
+			o.Config = wrapped(func() {
+				if writes++; writes == 2 {
+					setContainers(t, "pods-"+name, tt.waiting)
+				}
+			})
 			graph := build(t, []manifests.Object{testenv.Namespace("pods-" + name), ruled(web, manifests.Rules{Timeout: tt.timeout})})
-			_, err := apply.Run(t.Context(), graph, options())
-			patched.Wait()
+			_, err := apply.Run(t.Context(), graph, o)
 			if name == "hopeless" { // the pods of an adopted workload are checked too
 				if _, err := apply.Run(t.Context(), graph, options()); err == nil || !strings.Contains(err.Error(), tt.want[0]) {
 					t.Errorf("adopted: error %v, want %q", err, tt.want[0])

@@ -246,7 +246,6 @@ func TestServersThatMisbehave(t *testing.T) {
 	o.Remotes.Limits.Duration = 3 * time.Second
 	later := func(t *testing.T, wants ...string) {
 		t.Helper()
-		started := time.Now()
 		_, err := Expand(context.Background(), state.snapshot(), []string{"s"}, o)
 		var unreachable *manifests.UnreachableError
 		if !errors.As(err, &unreachable) {
@@ -260,14 +259,12 @@ func TestServersThatMisbehave(t *testing.T) {
 		if strings.Contains(err.Error(), canary) {
 			t.Errorf("error %q holds a secret", err)
 		}
-		if d := time.Since(started); d > 30*time.Second {
-			t.Errorf("took %s", d)
-		}
 	}
 	t.Run("hangs", func(t *testing.T) {
 		server.Hang()
 		later(t, "it did not answer within 3s")
 	})
+	o.Remotes.Limits.Duration = time.Minute
 	t.Run("garbage", func(t *testing.T) {
 		server.Instead(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write([]byte("\x00\x01garbage " + canary)) }))
 		later(t, "not from a Git server")

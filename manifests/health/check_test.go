@@ -3,6 +3,7 @@ package health_test
 import (
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -76,17 +77,15 @@ func TestCEL(t *testing.T) {
 	}
 }
 
-// stops evaluates a faulty check. It must end in time and must not return healthy.
+// stops evaluates a faulty check. The clock stands still, so a limit on steps or size must end it.
 func stops(t *testing.T, object string, c manifests.HealthCheck, want health.Status, say string) {
 	t.Helper()
-	begun := time.Now()
-	a := health.Assess(live(t, object), by(c))
-	if took := time.Since(begun); took > 5*time.Second {
-		t.Errorf("took %s", took)
-	}
-	if a.Status != want || !strings.Contains(a.Message, say) {
-		t.Errorf("got %s %q, want %s and %q", a.Status, a.Message, want, say)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		a := health.Assess(live(t, object), by(c))
+		if a.Status != want || !strings.Contains(a.Message, say) {
+			t.Errorf("got %s %q, want %s and %q", a.Status, a.Message, want, say)
+		}
+	})
 }
 
 // argo is a script in the style of Argo CD.

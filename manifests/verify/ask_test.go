@@ -42,6 +42,10 @@ func TestReadOnlyAccess(t *testing.T) {
 	}
 	reader := rest.CopyConfig(plane.Config)
 	reader.Impersonate.UserName = "reader"
+	testenv.Eventually(t, "the rights of the reader", func() error {
+		_, err := kubernetes.NewForConfigOrDie(reader).CoreV1().Namespaces().List(t.Context(), metav1.ListOptions{})
+		return err
+	})
 
 	ask, dry, real := counted()
 	for _, thorough := range []bool{false, true} {

@@ -106,6 +106,11 @@ func TestNamesProveNothingAfterTheInventory(t *testing.T) {
   spec: {nodeName: %[3]s, terminationGracePeriodSeconds: 0, automountServiceAccountToken: false, containers: [{name: main, image: example.com/a:1}]}}`,
 				name, annotations, nodes.Items[0].GetName(), nodes.Items[0].GetUID())
 		}
+		accounts := client(t).Resource(schema.GroupVersionResource{Version: "v1", Resource: "serviceaccounts"}).Namespace("claims")
+		testenv.Eventually(t, "the account of the pods", func() error {
+			_, err := accounts.Get(t.Context(), "default", metav1.GetOptions{})
+			return err
+		})
 		createAs(t, "kubelet", pod("mirror", "kubernetes.io/config.mirror: a"))
 		id := createAs(t, "kubelet", pod("other", "")).ID().String()
 		only(t, "extra", verified(t, objects, o).Extra, id, verify.NotInInventory)

@@ -15,7 +15,7 @@ import (
 )
 
 func TestLentAccess(t *testing.T) {
-	plane, err := testenv.Start(t.Context(), testenv.Options{})
+	plane, err := testenv.Start(t.Context(), testenv.Options{Bare: true})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -26,7 +26,7 @@ import (
 
 // TestCatchingUpEqualsAList changes objects on a real API server, and compares each answer with a list.
 func TestCatchingUpEqualsAList(t *testing.T) {
-	plane, err := testenv.Start(t.Context(), testenv.Options{})
+	plane, err := testenv.Start(t.Context(), testenv.Options{Bare: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -35,7 +35,7 @@ func TestCatchingUpEqualsAList(t *testing.T) {
 	for _, d := range definitions {
 		d.Spec.Conversion = nil
 	}
-	succeed(t, err, clusterapi.Install(t.Context(), plane.Config, definitions))
+	succeed(t, err, testenv.InstallCRDs(t.Context(), plane.Config, definitions))
 	direct, err := client.NewWithWatch(plane.Config, client.Options{})
 	succeed(t, err)
 	t.Run("proof", func(t *testing.T) {

@@ -29,7 +29,7 @@ func TestOnlyV1beta1IsServed(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	plane, err := testenv.Start(t.Context(), testenv.Options{})
+	plane, err := testenv.Start(t.Context(), testenv.Options{Bare: true})
 	must(err)
 	t.Cleanup(func() { must(plane.Stop(context.Background())) })
 	definitions, err := clusterapi.Core.Definitions(clusterapi.Webhook{})
@@ -38,7 +38,7 @@ func TestOnlyV1beta1IsServed(t *testing.T) {
 		d.Spec.Versions[0].Storage = true
 	}
 	scheme := runtime.NewScheme()
-	must(err, clusterapi.Install(t.Context(), plane.Config, definitions), clientgoscheme.AddToScheme(scheme), clusterv1.AddToScheme(scheme))
+	must(err, testenv.InstallCRDs(t.Context(), plane.Config, definitions), clientgoscheme.AddToScheme(scheme), clusterv1.AddToScheme(scheme))
 	direct, err := client.New(plane.Config, client.Options{Scheme: scheme})
 	must(err)
 	c := capi.AnyVersion(direct)

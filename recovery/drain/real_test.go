@@ -96,14 +96,13 @@ func start(t *testing.T) (*testenv.Plane, *cloud, drain.Client) {
 spec: {group: %[2]s, scope: Cluster, names: {kind: %[1]s, plural: %[3]s, singular: %[5]s, categories: [%[4]s]}, versions: [{name: v1, served: true, storage: true,
 schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}`, d[0], d[1], d[2], d[3], strings.ToLower(d[0])))
 	}
+	if err := testenv.AwaitKinds(t.Context(), plane.Config); err != nil {
+		t.Fatal(err)
+	}
 	objects, c := dynamic.NewForConfigOrDie(plane.Config), kubernetes.NewForConfigOrDie(plane.Config)
 	played := &cloud{client: objects}
 	for _, d := range definitions {
-		for err := played.run(t.Context(), d); err != nil; err = played.run(t.Context(), d) {
-			if t.Context().Err() != nil {
-				t.Fatalf("%s is not served: %v", d[2], err)
-			}
-		}
+		testenv.Eventually(t, "the resource "+d[2], func() error { return played.run(t.Context(), d) })
 	}
 	served := func(context.Context) ([]*metav1.APIResourceList, error) {
 		return c.Discovery().ServerPreferredResources()
@@ -152,7 +151,7 @@ func TestMachinesAndDatabases(t *testing.T) {
 		t.Fatalf("%+v, %v", found, err)
 	}
 	kept := slices.DeleteFunc(slices.Clone(found.Ledger), func(e drain.Entry) bool { return !e.Kept })
-	o := drain.Options{Newest: found.Newest, Mandate: mandate, Kept: kept, Limit: time.Minute, Guard: func(context.Context) error { return nil }, Progress: func(_, s string) { t.Log("waits for " + s) }}
+	o := drain.Options{Newest: found.Newest, Mandate: mandate, Kept: kept, Limit: testenv.Timeout, Guard: func(context.Context) error { return nil }, Progress: func(_, s string) { t.Log("waits for " + s) }}
 	ctx, cancel := context.WithTimeout(t.Context(), o.Limit)
 	defer cancel()
 	out, err := c.Drain(ctx, o)

@@ -47,7 +47,7 @@ func TestResumeWaitsForTheSources(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	plane, err := testenv.Start(t.Context(), testenv.Options{})
+	plane, err := testenv.Start(t.Context(), testenv.Options{Bare: true})
 	check(err)
 	t.Cleanup(func() { check(plane.Stop(context.Background())) })
 	var objects []*unstructured.Unstructured

@@ -7,12 +7,10 @@ import (
 	"os"
 	"strings"
 	"testing"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
@@ -38,13 +36,7 @@ func must(t *testing.T, err error) {
 
 func eventually(t *testing.T, try func() error) {
 	t.Helper()
-	var last error
-	if wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, 2*time.Minute, true, func(context.Context) (bool, error) {
-		last = try()
-		return last == nil, nil
-	}) != nil {
-		t.Fatal(last)
-	}
+	testenv.Eventually(t, "the API server", try)
 }
 
 // apply applies objects as soon as their kinds are served.

@@ -23,7 +23,7 @@ import (
 // TestRunsAreFound selects runs on an API server and in a cache, which leaves out runs with
 // LabelPast.
 func TestRunsAreFound(t *testing.T) {
-	plane, err := testenv.Start(t.Context(), testenv.Options{})
+	plane, err := testenv.Start(t.Context(), testenv.Options{Bare: true})
 	if err != nil {
 		t.Fatal(err)
 	}

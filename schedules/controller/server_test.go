@@ -29,7 +29,7 @@ import (
 // TestWithServer checks what a client in memory cannot show.
 func TestWithServer(t *testing.T) {
 	ctrl.SetLogger(logr.Discard())
-	plane, err := testenv.Start(t.Context(), testenv.Options{})
+	plane, err := testenv.Start(t.Context(), testenv.Options{Bare: true})
 	if err != nil {
 		t.Fatal(err)
 	}

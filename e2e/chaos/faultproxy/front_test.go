@@ -239,6 +239,12 @@ func TestStaleReads(t *testing.T) {
 	if _, _, err := post(t, client, f); err != nil {
 		t.Fatal(err)
 	}
+	// The fault has begun if it has an end. A slow machine must not reach that end.
+	f.memory.mu.Lock()
+	if !f.memory.until.IsZero() {
+		f.memory.until = time.Now().Add(time.Hour)
+	}
+	f.memory.mu.Unlock()
 	if n := read(); n != 0 {
 		t.Errorf("version %d right after the write, want the one before", n)
 	}

@@ -11,7 +11,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -25,6 +24,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/api/v1alpha1/crds"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/schedules/controller"
 )
 
@@ -46,7 +46,7 @@ const parallel = 16
 func New(ctx context.Context, config *rest.Config) (*World, error) {
 	w := &World{Config: rest.CopyConfig(config), Clock: &Clock{}, scheme: runtime.NewScheme()}
 	w.Config.QPS = -1
-	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, apiextensionsv1.AddToScheme, v1alpha1.AddToScheme} {
+	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, v1alpha1.AddToScheme} {
 		if err := add(w.scheme); err != nil {
 			return nil, err
 		}
@@ -59,30 +59,14 @@ func New(ctx context.Context, config *rest.Config) (*World, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, d := range definitions {
-		if err := w.Client.Create(ctx, d); err != nil && !apierrors.IsAlreadyExists(err) {
-			return nil, fmt.Errorf("install %s: %w", d.Name, err)
-		}
-		if err := w.established(ctx, d.Name); err != nil {
-			return nil, err
-		}
+	if err := testenv.InstallCRDs(ctx, w.Config, definitions); err != nil {
+		return nil, err
 	}
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: Namespace}}
 	if err := w.Client.Create(ctx, ns); err != nil && !apierrors.IsAlreadyExists(err) {
 		return nil, fmt.Errorf("create the namespace: %w", err)
 	}
 	return w, nil
-}
-
-// established waits until a definition is served.
-func (w *World) established(ctx context.Context, name string) error {
-	list := &apiextensionsv1.CustomResourceDefinitionList{}
-	return w.until(ctx, list, client.MatchingFields{"metadata.name": name}, func(e watch.Event) bool {
-		d, ok := e.Object.(*apiextensionsv1.CustomResourceDefinition)
-		return ok && slices.ContainsFunc(d.Status.Conditions, func(c apiextensionsv1.CustomResourceDefinitionCondition) bool {
-			return c.Type == apiextensionsv1.Established && c.Status == apiextensionsv1.ConditionTrue
-		})
-	})
 }
 
 // until watches until enough returns true. Events include existing objects. They are repeated if

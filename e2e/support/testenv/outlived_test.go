@@ -44,7 +44,7 @@ func TestKilledTestLeavesNothing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), startTimeout)
+	ctx, cancel := context.WithTimeout(t.Context(), Timeout)
 	defer cancel()
 	binary := exec.CommandContext(ctx, self)
 	binary.Env, binary.Stderr = append(os.Environ(), startsPlane+"=yes"), t.Output()

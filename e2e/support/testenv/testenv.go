@@ -7,17 +7,18 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"time"
 
 	"github.com/go-logr/logr"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
+	"github.com/refloat-dev/refloat/providers/local/process"
 )
 
 // Plane is a running control plane.
@@ -37,15 +38,15 @@ type Options struct {
 	Nodes int
 	// Audit enables AuditLog.
 	Audit bool
+	// Bare starts only etcd and the API server, for tests that need no controller of Kubernetes.
+	Bare bool
 }
-
-const startTimeout = 2 * time.Minute
 
 // writesOnly is an audit policy for writes, without bodies.
 const writesOnly = `{"apiVersion":"audit.k8s.io/v1","kind":"Policy","omitStages":["RequestReceived"],
 "rules":[{"level":"Metadata","verbs":["create","update","patch","delete"]},{"level":"None"}]}`
 
-// Start starts a workload control plane in a new temporary directory. Call Stop to end it. It also
+// Start starts a control plane in a new temporary directory. Call Stop to end it. It also
 // ends if this program is killed.
 func Start(ctx context.Context, o Options) (*Plane, error) {
 	// Outside of the time limit, because the first call builds them.
@@ -53,7 +54,7 @@ func Start(ctx context.Context, o Options) (*Plane, error) {
 	if err != nil {
 		return nil, fmt.Errorf("get the Kubernetes binaries: %w", err)
 	}
-	ctx, cancel := context.WithTimeout(ctx, startTimeout)
+	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 	dir, err := os.MkdirTemp("", "testenv-")
 	if err != nil {
@@ -78,6 +79,9 @@ func (p *Plane) start(ctx context.Context, binaries assets.Binaries, o Options) 
 	}
 	options := controlplane.Options{Dir: filepath.Join(p.dir, "plane"), Name: "test",
 		Role: controlplane.Workload, Binaries: binaries, Log: logr.Discard()}
+	if o.Bare {
+		options.Role = controlplane.Bare
+	}
 	if o.Audit {
 		options.AuditPolicy = []byte(writesOnly)
 	}
@@ -86,7 +90,35 @@ func (p *Plane) start(ctx context.Context, binaries assets.Binaries, o Options) 
 		return fmt.Errorf("start a control plane: %w", err)
 	}
 	p.Config = plane.AdminConfig()
+	if err := p.awaitDefaults(ctx, options); err != nil {
+		return err
+	}
 	return addNodes(ctx, p.Config, o.Nodes)
+}
+
+// awaitDefaults waits for the objects that Kubernetes creates after its start, so that the first test
+// does not spend its own time limits on them.
+func (p *Plane) awaitDefaults(ctx context.Context, options controlplane.Options) error {
+	client, err := corev1client.NewForConfig(p.Config)
+	if err != nil {
+		return err
+	}
+	if options.Role == controlplane.Bare {
+		return retry(ctx, "the Namespace default", func() error {
+			_, err := client.Namespaces().Get(ctx, "default", metav1.GetOptions{})
+			return err
+		})
+	}
+	return retry(ctx, "the controller manager to create the ServiceAccount default", func() error {
+		// The controller manager exits if the API server is not healthy within ten seconds. Start restarts it.
+		if _, err := process.Find(options.Dir, "kube-controller-manager"); err != nil {
+			if _, err := controlplane.Start(ctx, options); err != nil {
+				return err
+			}
+		}
+		_, err := client.ServiceAccounts("default").Get(ctx, "default", metav1.GetOptions{})
+		return err
+	})
 }
 
 // Stop stops every process of the control plane and removes its files.

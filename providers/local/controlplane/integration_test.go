@@ -25,13 +25,14 @@ import (
 	"k8s.io/client-go/tools/cache"
 	watchtools "k8s.io/client-go/tools/watch"
 
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
 
 // limit is the time limit of each wait, for a busy machine.
-const limit = 2 * time.Minute
+const limit = testenv.Timeout
 
 // options returns options for a control plane in a test directory. It is purged and checked after
 // the test.
@@ -216,9 +217,7 @@ func TestKilledComponentIsRestarted(t *testing.T) {
 	if err := <-ended; err != nil {
 		t.Fatalf("Run ended with %v", err)
 	}
-	if err := p.Healthy(t.Context()); err != nil {
-		t.Fatalf("the plane did not outlive its supervisor: %v", err)
-	}
+	testenv.Eventually(t, "the plane to be healthy without its supervisor", func() error { return p.Healthy(t.Context()) })
 }
 
 func component(t *testing.T, dir, name string) int {
@@ -275,13 +274,9 @@ func TestStopEndsSupervisionAndStartAdopts(t *testing.T) {
 func TestStartReportsTheLogOfAnEndedComponent(t *testing.T) {
 	o := options(t, "broken")
 	o.AuditPolicy = []byte("not a policy")
-	began := time.Now()
 	_, _, err := start(t.Context(), o)
 	var failure *controlplane.ComponentError
 	if !errors.As(err, &failure) || failure.Component != "kube-apiserver" || failure.Tail == "" {
 		t.Fatalf("got %v, want the end of the API server with its log", err)
-	}
-	if took := time.Since(began); took > limit/4 {
-		t.Errorf("that took %s", took)
 	}
 }

@@ -15,10 +15,12 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/clientcmd"
 
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
 
@@ -81,16 +83,23 @@ func onSmallDisk(t *testing.T, root string) {
 		_, err := maps.Create(t.Context(), &corev1.ConfigMap{
 			ObjectMeta: metav1.ObjectMeta{Name: name}, Data: map[string]string{"text": strings.Repeat("x", 500<<10)},
 		}, metav1.CreateOptions{})
+		if apierrors.IsAlreadyExists(err) { // an earlier attempt was stored after its timeout
+			return nil
+		}
 		return err
 	}
-	if err := write("before"); err != nil {
-		t.Fatal(err)
-	}
+	testenv.Eventually(t, "the first write", func() error { return write("before") })
 
 	filler := filepath.Join(root, "filler")
 	fill(t, filler)
 	n := 0
-	eventually(t, "a write to fail", func() bool { n++; return write(fmt.Sprintf("late-%d", n)) != nil })
+	testenv.Eventually(t, "a write to fail", func() error {
+		n++
+		if write(fmt.Sprintf("late-%d", n)) == nil {
+			return fmt.Errorf("write %d succeeded", n)
+		}
+		return nil
+	})
 	if status, err := Inspect(dir); err != nil || !strings.Contains(status.Disk, "is full") || !status.Supervised() {
 		t.Errorf("status %+v, %v", status, err)
 	}
@@ -102,13 +111,20 @@ func onSmallDisk(t *testing.T, root string) {
 	if err := os.Remove(filler); err != nil {
 		t.Fatal(err)
 	}
-	eventually(t, "the sandbox to work again", func() bool { return write("after") == nil })
-	if _, err := maps.Get(t.Context(), "before", metav1.GetOptions{}); err != nil {
-		t.Errorf("the ConfigMap from before: %v", err)
-	}
-	eventually(t, "every part", func() bool {
+	testenv.Eventually(t, "the sandbox to work again", func() error { return write("after") })
+	testenv.Eventually(t, "the ConfigMap from before", func() error {
+		_, err := maps.Get(t.Context(), "before", metav1.GetOptions{})
+		return err
+	})
+	testenv.Eventually(t, "every part", func() error {
 		status, err := Inspect(dir)
-		return err == nil && status.Components.Running() && status.Disk == ""
+		if err != nil {
+			return err
+		}
+		if !status.Components.Running() || status.Disk != "" {
+			return fmt.Errorf("status %+v", status)
+		}
+		return nil
 	})
 
 	// The second Down has no processes to stop, so nothing frees space before it writes.
@@ -133,20 +149,5 @@ func fill(t *testing.T, path string) {
 	}
 	if !errors.Is(err, syscall.ENOSPC) {
 		t.Fatal(err)
-	}
-}
-
-// eventually polls until holds returns true, because there are no events for other processes.
-func eventually(t *testing.T, what string, holds func() bool) {
-	t.Helper()
-	deadline := time.After(2 * time.Minute)
-	tick := time.NewTicker(100 * time.Millisecond)
-	defer tick.Stop()
-	for !holds() {
-		select {
-		case <-tick.C:
-		case <-deadline:
-			t.Fatalf("timed out waiting for %s", what)
-		}
 	}
 }

@@ -3,6 +3,7 @@
 package sandbox
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,6 +27,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/clientcmd"
 
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/providers/local/process"
 )
@@ -90,6 +92,19 @@ func kill(t *testing.T, pid int) {
 	t.Helper()
 	if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
 		t.Fatal(err)
+	}
+}
+
+// killAndWait returns when the processes have ended. Up would adopt one that is still dying.
+func killAndWait(t *testing.T, processes ...process.Record) {
+	t.Helper()
+	for _, p := range processes {
+		kill(t, p.PID)
+	}
+	for _, p := range processes {
+		if err := p.Wait(t.Context()); err != nil {
+			t.Fatal(err)
+		}
 	}
 }
 
@@ -160,11 +175,18 @@ func TestSandboxSurvives(t *testing.T) {
 		}
 	})
 	t.Run("up restarts all killed parts", func(t *testing.T) {
-		running := pids(t, dir)
-		kill(t, running[Supervisor]) // first, or it would restart the others meanwhile
-		delete(running, Supervisor)
-		for _, pid := range running {
-			kill(t, pid)
+		// First, or it would restart the others meanwhile.
+		supervisor, err := process.Find(dir, Supervisor)
+		if err != nil {
+			t.Fatal(err)
+		}
+		killAndWait(t, supervisor)
+		for _, below := range []string{dir, layout(dir).management()} {
+			running, err := process.Running(below)
+			if err != nil {
+				t.Fatal(err)
+			}
+			killAndWait(t, running...)
 		}
 		if err := Up(t.Context(), o); err != nil {
 			t.Fatal(err)
@@ -215,7 +237,7 @@ func TestSandboxSurvives(t *testing.T) {
 // another process.
 func awaitOther(t *testing.T, dir, name string, old int) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()
@@ -231,8 +253,9 @@ func awaitOther(t *testing.T, dir, name string, old int) {
 	}
 }
 
-// assertCoreServes creates a Cluster, checks that the webhook and the reconciler of the core
-// controller handle it, and deletes it.
+// assertCoreServes checks that the webhook of the core controller refuses an invalid Cluster. The
+// Cluster has no topology: Cluster API v1.14.2 gives up on reading a ClusterClass after two seconds,
+// and on a busy machine its cache takes longer to start.
 func assertCoreServes(t *testing.T, dir string) {
 	t.Helper()
 	config, err := clientcmd.BuildConfigFromFlags("", Kubeconfig(dir))
@@ -249,11 +272,15 @@ func assertCoreServes(t *testing.T, dir string) {
 		"metadata": map[string]any{"name": "invalid"},
 		"spec": map[string]any{"infrastructureRef": map[string]any{
 			"apiGroup": "infrastructure.cluster.x-k8s.io", "kind": "LocalCluster", "name": "invalid"},
-			"topology": map[string]any{"classRef": map[string]any{"name": "none"}, "version": "not-a-version"}},
+			"clusterNetwork": map[string]any{"pods": map[string]any{"cidrBlocks": []any{"not-a-range"}}}},
 	}}
-	if _, err := clusters.Create(t.Context(), invalid, metav1.CreateOptions{}); !apierrors.IsInvalid(err) {
-		t.Errorf("a Cluster that the webhook must refuse: %v", err)
-	}
+	testenv.Eventually(t, "the webhook to refuse a Cluster", func() error {
+		_, err := clusters.Create(t.Context(), invalid, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
+		if apierrors.IsInvalid(err) && strings.Contains(err.Error(), "admission webhook") {
+			return nil
+		}
+		return cmp.Or(err, errors.New("the Cluster was admitted"))
+	})
 	namespaces, err := kubernetes.NewForConfigOrDie(config).CoreV1().Namespaces().List(t.Context(), metav1.ListOptions{})
 	if err != nil || len(namespaces.Items) < 3 {
 		t.Errorf("namespaces: %v, %v", namespaces, err)

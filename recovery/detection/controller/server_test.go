@@ -30,7 +30,7 @@ import (
 
 var plane *testenv.Plane
 
-func TestMain(m *testing.M) { os.Exit(testenv.Main(m, &plane, testenv.Options{})) }
+func TestMain(m *testing.M) { os.Exit(testenv.Main(m, &plane, testenv.Options{Bare: true})) }
 
 // install installs the CRDs of Refloat and Cluster API once for all tests.
 var install = sync.OnceValue(func() error {

@@ -36,7 +36,7 @@ var plane *testenv.Plane
 
 func TestMain(m *testing.M) {
 	ctrl.SetLogger(logr.Discard())
-	os.Exit(testenv.Main(m, &plane, testenv.Options{}))
+	os.Exit(testenv.Main(m, &plane, testenv.Options{Bare: true}))
 }
 
 // TestFind checks a real cluster with the permissions of a verifier.

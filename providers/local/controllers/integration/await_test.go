@@ -5,7 +5,6 @@ package integration
 import (
 	"context"
 	"testing"
-	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -15,10 +14,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
 // awaitLimit is the time limit of each wait.
-const awaitLimit = 2 * time.Minute
+const awaitLimit = testenv.Timeout
 
 // await watches an object until done returns true. Before each call of done, o has the newest
 // state.
