@@ -198,7 +198,18 @@ func (w *world) verify(rendered *engine.Rendered, thorough bool) *report.Verific
 func (w *world) assertMatch(rendered *engine.Rendered) {
 	w.t.Helper()
 	for _, thorough := range []bool{false, true} {
-		v := w.verify(rendered, thorough)
+		// Flux can reconcile a Kustomization a second time right after it became Ready. A run then compares
+		// again. All other objects must be healthy at once.
+		var v *report.Verification
+		testenv.Eventually(w.t, "Flux to finish", func() error {
+			v = w.verify(rendered, thorough)
+			for _, finding := range v.Details.Unhealthy {
+				if finding.Progressing && strings.HasPrefix(finding.ID, "Kustomization.") {
+					return fmt.Errorf("%s: %s", finding.ID, finding.Detail)
+				}
+			}
+			return nil
+		})
 		w.t.Log(v.Summary())
 		if !v.Matches() || v.Healthy != v.Rendered || v.Extra > 0 {
 			details, _ := json.MarshalIndent(v.Details, "", "  ")
