@@ -140,7 +140,7 @@ func managementRestarts(_ context.Context, t *trial) error {
 		}
 	}
 	t.pending.Go(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+		ctx, cancel := context.WithTimeout(context.Background(), t.scaledTimeout(pointTimeout))
 		defer cancel()
 		var last error
 		err := until(ctx, 200*time.Millisecond, func() bool { // the killed process may still be ending
