@@ -90,6 +90,9 @@ func pids(t *testing.T, dir string) map[string]int {
 
 func kill(t *testing.T, pid int) {
 	t.Helper()
+	if pid == 0 { // this would kill the whole process group
+		t.Fatal("the part to kill does not run")
+	}
 	if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
 		t.Fatal(err)
 	}
@@ -195,6 +198,12 @@ func TestSandboxSurvives(t *testing.T) {
 		assertCoreServes(t, dir)
 	})
 	t.Run("down stops processes whose files are gone", func(t *testing.T) {
+		// A supervisor creates files while it starts. That is over when it has restarted a part of each directory.
+		for _, name := range []string{"kube-controller-manager", Provider} {
+			old := pids(t, dir)[name]
+			kill(t, old)
+			awaitOther(t, dir, name, old)
+		}
 		if err := os.RemoveAll(dir); err != nil {
 			t.Fatal(err)
 		}
