@@ -102,10 +102,7 @@ func kill(t *testing.T, pid int) {
 func killAndWait(t *testing.T, processes ...process.Record) {
 	t.Helper()
 	for _, p := range processes {
-		kill(t, p.PID)
-	}
-	for _, p := range processes {
-		if err := p.Wait(t.Context()); err != nil {
+		if err := p.Stop(t.Context(), 0); err != nil {
 			t.Fatal(err)
 		}
 	}
