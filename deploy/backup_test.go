@@ -41,7 +41,7 @@ func backsUp(t *testing.T, admin *rest.Config, clientset kubernetes.Interface) {
 	}
 	m := &backup.Management{Client: c, Clock: clock.RealClock{}}
 	var last error
-	if wait.PollUntilContextTimeout(t.Context(), time.Second, 2*time.Minute, true, func(ctx context.Context) (bool, error) {
+	if wait.PollUntilContextTimeout(t.Context(), time.Second, testenv.Timeout, true, func(ctx context.Context) (bool, error) {
 		if _, last = m.Take(ctx); last == nil { // it fails while objects come and go
 			_, last = m.Changed(ctx)
 		}

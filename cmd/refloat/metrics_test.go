@@ -15,6 +15,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/refloat-dev/refloat/deploy"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
 // metricsAreGuarded reads /metrics without credentials, as an account without the right, and as one
@@ -41,7 +42,7 @@ func metricsAreGuarded(t *testing.T, config *rest.Config, address string) {
 	answers := func(who, token string, want int) {
 		t.Helper()
 		last := 0
-		err := wait.PollUntilContextTimeout(t.Context(), 200*time.Millisecond, 45*time.Second, true, func(ctx context.Context) (bool, error) {
+		err := wait.PollUntilContextTimeout(t.Context(), 200*time.Millisecond, testenv.Timeout, true, func(ctx context.Context) (bool, error) {
 			request, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+address+"/metrics", nil)
 			if err != nil {
 				return false, err

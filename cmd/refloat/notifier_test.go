@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	_ "github.com/refloat-dev/refloat/internal/allowlocal"
 	"github.com/refloat-dev/refloat/notifications"
 )
@@ -53,7 +54,7 @@ func failureIsSent(t *testing.T, c client.WithWatch, run *v1alpha1.RecoveryRun, 
 		t.Fatal(err)
 	}
 	defer w.Stop()
-	n, limit := &v1alpha1.Notifier{}, time.After(time.Minute)
+	n, limit := &v1alpha1.Notifier{}, time.After(testenv.Timeout)
 	for len(n.Status.Sent) == 0 {
 		select {
 		case e := <-w.ResultChan():

@@ -63,7 +63,7 @@ func (s *sandbox) grant(t *testing.T) []byte {
 		t.Fatal(err)
 	}
 	secrets, token := kubernetes.NewForConfigOrDie(access).CoreV1().Secrets("default"), ""
-	err = wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
+	err = wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, testenv.Timeout, true, func(ctx context.Context) (bool, error) {
 		held, err := secrets.Get(ctx, "refloat-elsewhere-token", metav1.GetOptions{})
 		if err == nil {
 			token = string(held.Data[corev1.ServiceAccountTokenKey])

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
 // TestFailoverSurvives kills the controller while it waits for the answer of a hook. The next
@@ -31,7 +32,7 @@ func TestFailoverSurvives(t *testing.T) {
 		case answer := <-board.ring:
 			killController(t)
 			answer <- false
-		case <-time.After(4 * time.Minute):
+		case <-time.After(testenv.Timeout):
 			t.Fatalf("no hook was called: %+v", await(t, id, "anything", func(*v1alpha1.RecoveryRun) bool { return true }).Status)
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/recovery/gates/inuse"
 )
 
@@ -55,7 +56,7 @@ func TestScheduleLooksForUse(t *testing.T) {
 // postponedFor waits until a teardown of the schedule is delayed, and returns the reason.
 func postponedFor(t *testing.T, c client.WithWatch, schedule *v1alpha1.RecoverySchedule) string {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	events, err := c.Watch(ctx, &v1alpha1.RecoveryScheduleList{}, client.InNamespace(schedule.Namespace))
 	if err != nil {

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
 // TestRecoverable breaks the repository of an unchanged cluster. The plan must report that after
@@ -89,7 +90,7 @@ func TestRecoverable(t *testing.T) {
 // becomes waits until the Recoverable condition of a plan has this status.
 func becomes(t *testing.T, c client.WithWatch, name string, status metav1.ConditionStatus) *v1alpha1.RecoveryPlan {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	events, err := c.Watch(ctx, &v1alpha1.RecoveryPlanList{}, &client.ListOptions{
 		Namespace: "default", FieldSelector: fields.OneTermEqualSelector("metadata.name", name)})

@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
 // jump is a change of a time zone's offset from UTC.
@@ -179,7 +180,7 @@ func holidays(t *testing.T) *v1alpha1.ConfigMapKeyReference {
 // nextOf waits for a run of the schedule that is not in known.
 func nextOf(t *testing.T, c client.WithWatch, schedule *v1alpha1.RecoverySchedule, known []*v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	events, err := c.Watch(ctx, &v1alpha1.RecoveryRunList{}, client.InNamespace(schedule.Namespace))
 	if err != nil {

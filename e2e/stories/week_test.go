@@ -163,7 +163,7 @@ func opensInBrowser(t *testing.T, page string) {
 	if browser == "" {
 		t.Fatal("no Chromium is installed: apt-get install chromium")
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	picture := filepath.Join(t.TempDir(), "page.png")
 	profile := t.TempDir()

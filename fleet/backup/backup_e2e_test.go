@@ -13,7 +13,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/util/wait"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	clocktesting "k8s.io/utils/clock/testing"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -44,10 +43,10 @@ func emptyManagement(t *testing.T) *Management {
 	c, err := client.NewWithWatch(plane.Config, client.Options{Scheme: scheme})
 	must(t, err)
 	m := &Management{Client: c, Server: plane.Config.Host, CA: plane.Config.CAData, Clock: clocktesting.NewFakePassiveClock(time.Unix(1e9, 0))}
-	must(t, wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
-		_, err := m.Take(ctx) // it fails until all kinds are served
-		return err == nil, nil
-	}))
+	testenv.Eventually(t, "all kinds to be served", func() error {
+		_, err := m.Take(ctx)
+		return err
+	})
 	return m
 }
 

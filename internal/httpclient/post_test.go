@@ -15,6 +15,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	_ "github.com/refloat-dev/refloat/internal/allowlocal"
@@ -63,17 +64,16 @@ func TestPost(t *testing.T) {
 				w.WriteHeader(http.StatusServiceUnavailable)
 			}
 		}},
-		"500": {says: "did not accept the request within 5s; last error: 500 Internal Server Error", answer: func(_ int, w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusInternalServerError) }},
+		"500": {says: "did not accept the request within 1m; last error: 500 Internal Server Error", answer: func(_ int, w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusInternalServerError) }},
 		"403": {says: "answers 403 Forbidden", times: 1, answer: func(_ int, w http.ResponseWriter, _ *http.Request) {
 			w.WriteHeader(http.StatusForbidden)
 			fmt.Fprint(w, canary)
 		}},
-		"hangs": {says: "did not answer within 5s", times: 1, answer: func(_ int, _ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }},
 		"redirects": {says: "redirects to another host (\"localhost\"). Redirects are not followed", times: 1, answer: func(_ int, w http.ResponseWriter, r *http.Request) {
 			http.Redirect(w, r, strings.Replace(elsewhere.URL, "127.0.0.1", "localhost", 1)+"/?token="+canary, http.StatusTemporaryRedirect)
 		}},
 		"redirects to itself": {says: "answers 302 Found and redirects. Redirects are not followed", times: 1, answer: func(_ int, w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, "/there", http.StatusFound) }},
-		"drops the connection": {says: "did not accept the request within 5s; last error: ", answer: func(_ int, w http.ResponseWriter, _ *http.Request) {
+		"drops the connection": {says: "did not accept the request within 1m; last error: ", answer: func(_ int, w http.ResponseWriter, _ *http.Request) {
 			if conn, _, err := w.(http.Hijacker).Hijack(); err == nil {
 				conn.Close()
 			}
@@ -91,11 +91,11 @@ func TestPost(t *testing.T) {
 			r := &receiver{}
 			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) { test.answer(r.got(request), w, request) }))
 			t.Cleanup(server.Close)
-			m := message(server.URL)
-			if strings.Contains(test.says, "within 5s") {
-				m.Timeout = 5 * time.Second
-			}
-			answer, err := httpclient.Post(t.Context(), m)
+			// The clock of synctest stands still while a connection is open.
+			server.Config.SetKeepAlivesEnabled(false)
+			var answer string
+			var err error
+			synctest.Test(t, func(t *testing.T) { answer, err = httpclient.Post(t.Context(), message(server.URL)) })
 			if test.says == "" && (err != nil || answer == "") || test.says != "" && (err == nil || !strings.Contains(err.Error(), test.says)) {
 				t.Fatalf("answer %q, error %v; want %q", answer, err, test.says)
 			}
@@ -114,6 +114,18 @@ func TestPost(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestPostToAReceiverThatHangs(t *testing.T) {
+	// It has a port, but accepts no connection.
+	server := httptest.NewUnstartedServer(nil)
+	defer server.Close()
+	host := server.Listener.Addr().String()
+	m := message("http://" + host)
+	m.Timeout = time.Second
+	if _, err := httpclient.Post(t.Context(), m); !errors.Is(err, httpclient.Refusal(host+" did not answer within 1s")) {
+		t.Errorf("got %v", err)
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -25,7 +24,7 @@ import (
 // runUntil interrupts a run on a cluster that is not simulated when its progress meets a condition.
 func runUntil(t *testing.T, config *rest.Config, objects []manifests.Object, holds func(apply.Progress) bool) *apply.Result {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	met := false
 	r, err := apply.Run(ctx, build(t, objects), apply.Options{Config: config, Progress: func(p apply.Progress) {

@@ -35,7 +35,7 @@ func TestHold(t *testing.T) {
 	namespace := "hold-" + strings.ToLower(rand.Text())
 	held := testenv.ConfigMap(namespace, "held", "x")
 	maps := client(t).Resource(corev1.SchemeGroupVersion.WithResource("configmaps")).Namespace(namespace)
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	o, now, release := options(), &jumpingClock{}, make(chan manifests.ID)
 	o.Clock, o.Hold = now, &apply.Hold{Objects: map[manifests.ID]bool{held.ID(): true}, Released: release, Reason: "waits for its data"}

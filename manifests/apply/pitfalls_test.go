@@ -4,6 +4,7 @@ package apply_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"strings"
@@ -135,6 +136,16 @@ func TestUnavailableAPIService(t *testing.T) {
 			}
 		}
 	}
+	testenv.Eventually(t, "the condition of the APIService", func() error {
+		live, err := c.Get(t.Context(), api.GetName(), metav1.GetOptions{})
+		if err != nil {
+			return err
+		}
+		if _, found, _ := unstructured.NestedSlice(live.Object, "status", "conditions"); !found {
+			return errors.New("it has none")
+		}
+		return nil
+	})
 	o := options()
 	o.Simulated, objects[1] = false, givenUpOn(api)
 	g, err := order.Build(objects, order.Options{})
@@ -166,7 +177,7 @@ func TestAggregatedRoleKeepsItsRules(t *testing.T) {
 	}
 	r, err := apply.Run(t.Context(), build(t, []manifests.Object{role, part}), options())
 	allAtOnce(t, r, err)
-	err = wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, 30*time.Second, true, func(context.Context) (bool, error) { return collected() == 1, nil })
+	err = wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, testenv.Timeout, true, func(context.Context) (bool, error) { return collected() == 1, nil })
 	if err != nil {
 		t.Fatal("no controller collected the rules")
 	}

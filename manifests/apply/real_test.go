@@ -102,7 +102,7 @@ var unauthorized = roundTripper(func(r *http.Request) (*http.Response, error) {
 func TestRunAppliesMixedObjects(t *testing.T) {
 	objects := testenv.Mixed(150, "mixed")
 	objects = append(objects, testenv.Deployment("mixed-0", "web", 2))
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	started := time.Now()
 	r, err := apply.Run(ctx, build(t, objects), options())

@@ -119,7 +119,7 @@ func TestRestoreWaitsUntilTheBucketIsRead(t *testing.T) {
 func completeRestore(t *testing.T, namespace string) (at time.Time) {
 	restored := client(t).Resource(restores).Namespace(namespace)
 	seen := 0
-	err := wait.PollUntilContextTimeout(t.Context(), 200*time.Millisecond, time.Minute, false, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(t.Context(), 200*time.Millisecond, testenv.Timeout, false, func(ctx context.Context) (bool, error) {
 		live, err := restored.Get(ctx, "data", metav1.GetOptions{})
 		if err != nil {
 			return false, nil //nolint:nilerr // it is on its way

@@ -207,7 +207,6 @@ func TestGarbageIsOneClearError(t *testing.T) {
 		"endless prefix": {URL: advert(strings.Repeat("0008####", 20000))},
 	} {
 		t.Run(name, func(t *testing.T) {
-			o.Limits.Duration = 10 * time.Second
 			err := mustAs[*manifests.UnreachableError](t, fetchFails(t, o, "cannot be read"))
 			if !err.Silent() || containsAny(err.Error(), "\x1b", "\x07", "\x00") || len(err.Error()) > 2500 {
 				t.Errorf("%+q", err.Error())
@@ -233,8 +232,7 @@ func TestGarbageForAPack(t *testing.T) {
 				w.Header().Set("Content-Type", "application/x-git-upload-pack-result")
 				_, _ = w.Write([]byte(body))
 			})) + "/repo.git"
-			o := Options{URL: url, Limits: Limits{Duration: 10 * time.Second}}
-			err := fetchFails(t, o, url)
+			err := fetchFails(t, Options{URL: url}, url)
 			if errors.Is(err, context.DeadlineExceeded) {
 				t.Errorf("it took all the time: %v", err)
 			}

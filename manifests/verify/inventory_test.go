@@ -207,7 +207,7 @@ spec:
 	objects := []manifests.Object{testenv.Namespace("admitted"), web}
 	applied(t, objects[:1])
 	// An API server starts to use a policy without an event.
-	err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, testenv.Timeout, true, func(ctx context.Context) (bool, error) {
 		u, err := resourceOf(t, web).Create(ctx, web.Unstructured, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 		if err != nil {
 			return false, nil //nolint:nilerr // the policy is not ready

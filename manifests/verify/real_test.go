@@ -82,7 +82,7 @@ func removeNamespace(t *testing.T, name string) {
 		return
 	}
 	var last error
-	err := wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, testenv.Timeout, true, func(ctx context.Context) (bool, error) {
 		if last = deleteContents(ctx, name); last != nil {
 			return false, nil
 		}
@@ -152,7 +152,7 @@ func unserved(t *testing.T, definition string) {
 	t.Helper()
 	resource, group, _ := strings.Cut(definition, ".")
 	served := discovery.NewDiscoveryClientForConfigOrDie(plane.Config)
-	err := wait.PollUntilContextTimeout(context.Background(), 50*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(context.Background(), 50*time.Millisecond, testenv.Timeout, true, func(context.Context) (bool, error) {
 		lists, err := served.ServerPreferredResources()
 		if err != nil {
 			return false, nil //nolint:nilerr // it is between the two

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/clock"
 
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/manifests"
@@ -246,30 +247,42 @@ func TestUnreportedObjectsAreNotHealthy(t *testing.T) {
 	only(t, "not reported", r.NotReported, "Quiet.test.example.com q", "no controller has reported its status")
 }
 
+// stoppedClock shows the time that a test sets. Its timers are real, so that retries work.
+type stoppedClock struct {
+	clock.RealClock
+	now time.Time
+}
+
+func (c *stoppedClock) Now() time.Time { return c.now }
+
+// No time passes until the watch has seen the Deployment fail and recover.
 func TestHealthMustLast(t *testing.T) {
 	objects := []manifests.Object{testenv.Namespace("stable"), testenv.Deployment("stable", "web", 1)}
 	applied(t, objects)
-	disturbed := false
-	var messages []string
-	started := time.Now()
-	r := verified(t, objects, verify.Options{StableFor: 3 * time.Second, Tell: func(w verify.Wait) {
-		messages = append(messages, w.For)
-		if !disturbed && len(messages) > 1 {
-			disturbed = true
-			// Its controller corrects this. The loss of a pod might reach the status only after the
-			// three seconds.
+	c := &stoppedClock{now: time.Now()}
+	var failedAt time.Time
+	patches := 0
+	r := verified(t, objects, verify.Options{Clock: c, StableFor: 3 * time.Second, Tell: func(w verify.Wait) {
+		switch {
+		case strings.Contains(w.For, "2 objects to stay healthy for 3s; Deployment.apps stable/web is not"):
+			failedAt = c.now
+		case failedAt.IsZero() && patches < 20:
+			// Its controller corrects this, perhaps before the watch has started.
+			patches++
 			unready := []byte(`{"status":{"readyReplicas":0,"availableReplicas":0}}`)
-			if _, err := client(t).Resource(deployments).Namespace("stable").Patch(t.Context(), "web", types.MergePatchType, unready, metav1.PatchOptions{}, "status"); err != nil {
+			_, err := client(t).Resource(deployments).Namespace("stable").Patch(t.Context(), "web", types.MergePatchType, unready, metav1.PatchOptions{}, "status")
+			if err != nil {
 				t.Error(err)
 			}
+		default:
+			c.now = c.now.Add(2 * time.Second)
 		}
 	}})
-	if !r.Clean() || r.StableFor != 3*time.Second || time.Since(started) < 3*time.Second {
-		t.Errorf("report %+v after %s", r, time.Since(started))
+	if !r.Clean() || r.StableFor != 3*time.Second {
+		t.Errorf("report %+v", r)
 	}
-	all := strings.Join(messages, "\n")
-	if !strings.Contains(all, "2 objects to stay healthy for 3s") || !strings.Contains(all, "Deployment.apps stable/web is not") {
-		t.Errorf("waited for:\n%s", all)
+	if failedAt.IsZero() || c.now.Sub(failedAt) < 3*time.Second {
+		t.Errorf("the Deployment last failed at %s, and the wait ended at %s", failedAt, c.now)
 	}
 }
 

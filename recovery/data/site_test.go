@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 )
@@ -168,7 +169,7 @@ func (s *site) observe(next http.RoundTripper, r *http.Request) (*http.Response,
 
 // call makes a call that must not take forever.
 func (s *site) call(f func(context.Context) error) error {
-	ctx, cancel := context.WithTimeout(s.t.Context(), 3*time.Minute)
+	ctx, cancel := context.WithTimeout(s.t.Context(), testenv.Timeout)
 	defer cancel()
 	return f(ctx)
 }

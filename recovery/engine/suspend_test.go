@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/dynamic"
 	"sigs.k8s.io/yaml"
 
@@ -59,9 +58,8 @@ func TestResumeWaitsForTheSources(t *testing.T) {
 		objects = append(objects, u)
 	}
 	check(testenv.Apply(t.Context(), plane.Config, []*unstructured.Unstructured{objects[0], objects[2]}))
-	check(wait.PollUntilContextTimeout(t.Context(), 100*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
-		return testenv.Apply(ctx, plane.Config, objects) == nil, nil // the kinds are served a moment later
-	}))
+	check(testenv.AwaitKinds(t.Context(), plane.Config))
+	check(testenv.Apply(t.Context(), plane.Config, objects))
 	resource := schema.GroupVersionResource{Group: fluxSourceGroup, Version: "v1", Resource: "gitrepositories"}
 	sources := dynamic.NewForConfigOrDie(plane.Config).Resource(resource).Namespace("default")
 	fetch := func(generation int) error {

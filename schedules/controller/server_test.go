@@ -50,7 +50,7 @@ func TestWithServer(t *testing.T) {
 // storm has many schedules that are due in the same second, and stops the controller in the middle.
 func storm(t *testing.T, w *scheduleload.World) {
 	const n = 100
-	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	result, err := w.Run(ctx, n, true)
 	if err != nil {
@@ -139,7 +139,7 @@ func warnings(t *testing.T, w *scheduleload.World) {
 	} {
 		got := ""
 		// New policies take effect after a short delay.
-		err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, 30*time.Second, true, func(ctx context.Context) (bool, error) {
+		err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, testenv.Timeout, true, func(ctx context.Context) (bool, error) {
 			err := c.Create(ctx, test.of.DeepCopyObject().(client.Object), client.DryRunAll)
 			got = says.take()
 			return err != nil || test.want == "" || got != "", err

@@ -10,6 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/wait"
 
+	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 )
 
@@ -21,7 +22,7 @@ func TestBeforeTheHelperIsBuilt(t *testing.T) {
 	stricter := strings.Replace(definition, "most: {type: integer}", "most: {type: integer, maximum: 3}", 1)
 	const widget = "\n{apiVersion: example.org/v1, kind: Widget, metadata: {name: w, namespace: none}, spec: "
 	created(t, parsed(t, definition))
-	err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(t.Context(), 50*time.Millisecond, testenv.Timeout, true, func(context.Context) (bool, error) {
 		r := run(t, parsed(t, definition+widget+"{most: 5}}"), nil)
 		return len(r.Gaps)+len(r.Refusals) == 0, nil
 	})

@@ -100,7 +100,7 @@ func await(t *testing.T, gvr schema.GroupVersionResource, name string, path []st
 		t.Fatal(err)
 	}
 	defer w.Stop()
-	late := time.After(time.Minute)
+	late := time.After(testenv.Timeout)
 	for {
 		select {
 		case e := <-w.ResultChan():

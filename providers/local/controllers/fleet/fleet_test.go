@@ -56,7 +56,7 @@ func (b *bench) mustEnsure() {
 // await waits for an observation.
 func (b *bench) await(what string, done func(Observation) bool) {
 	b.t.Helper()
-	limit := time.After(10 * time.Second)
+	limit := time.After(time.Minute)
 	for !done(b.fleet.Observe(key)) {
 		select {
 		case <-b.changed:
@@ -70,7 +70,7 @@ func (b *bench) await(what string, done func(Observation) bool) {
 // goroutine waits for it, so some steps have no effect.
 func (b *bench) advance(step time.Duration, what string, done func(Observation) bool) {
 	b.t.Helper()
-	limit := time.After(10 * time.Second)
+	limit := time.After(time.Minute)
 	for !done(b.fleet.Observe(key)) {
 		b.clock.Step(step)
 		select {
