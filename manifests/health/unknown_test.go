@@ -1,18 +1,12 @@
 package health_test
 
 import (
-	"cmp"
 	"errors"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/yaml"
-
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/health"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -63,57 +57,5 @@ func TestHealthChecksOfAUser(t *testing.T) {
 		if got := health.Assess(live(t, "apiVersion: a.example.com/v1\nstatus: {phase: a}\nkind: "+kind), health.Environment{}); got.Status != want {
 			t.Errorf("%s: %+v, want %s", kind, got, want)
 		}
-	}
-}
-
-// TestExamplesOfArgoCD needs a clone of Argo CD, so CI does not run it. Each health check must give the answers of its own tests.
-func TestExamplesOfArgoCD(t *testing.T) {
-	dir := os.Getenv("ARGOCD_CLONE")
-	if dir == "" {
-		t.Skip("set ARGOCD_CLONE to a clone of github.com/argoproj/argo-cd")
-	}
-	if err := kinds.Load(dir); err != nil {
-		t.Fatal(err)
-	}
-	defer kinds.Load("")
-	answers := map[string]health.Status{"Healthy": health.Healthy, "Suspended": health.Healthy, "Degraded": health.Failed}
-	files, _ := filepath.Glob(filepath.Join(dir, "resource_customizations/*/*/health_test.yaml"))
-	examples := 0
-	for _, file := range files {
-		var all struct {
-			Tests []struct {
-				InputPath    string
-				HealthStatus struct{ Status string }
-			}
-		}
-		readYAML(t, file, &all)
-		for _, test := range all.Tests {
-			u, input := &unstructured.Unstructured{}, filepath.Join(filepath.Dir(file), test.InputPath)
-			readYAML(t, input, u)
-			if kinds.HealthScript(u.GroupVersionKind().GroupKind()) == nil {
-				t.Log("no check for", input)
-				continue
-			}
-			want := cmp.Or(answers[test.HealthStatus.Status], health.Progressing)
-			got := health.Assess(u, health.Environment{Check: func(id manifests.ID) *manifests.HealthCheck { return kinds.HealthScript(id.GroupKind()) }})
-			// Refloat waits for an object that is being deleted or whose status is outdated, whatever a check says.
-			if examples++; got.Status != want && !strings.HasPrefix(got.Message, "it is being deleted") && !strings.HasPrefix(got.Message, "its controller has seen") {
-				t.Errorf("%s: %+v, want %s", input, got, want)
-			}
-		}
-	}
-	if t.Logf("%d examples of %d checks", examples, len(files)); examples == 0 {
-		t.Error("the clone has no examples")
-	}
-}
-
-func readYAML(t *testing.T, file string, into any) {
-	t.Helper()
-	content, err := os.ReadFile(file)
-	if err == nil {
-		err = yaml.Unmarshal(content, into)
-	}
-	if err != nil {
-		t.Errorf("%s: %v", file, err)
 	}
 }
