@@ -73,10 +73,6 @@ func Start(ctx context.Context, o Options) (*Plane, error) {
 }
 
 func (p *Plane) start(ctx context.Context, binaries assets.Binaries, o Options) error {
-	// Otherwise, reserved ports would be recorded in the user's state directory.
-	if err := os.Setenv("XDG_STATE_HOME", filepath.Join(p.dir, "state")); err != nil {
-		return err
-	}
 	options := controlplane.Options{Dir: filepath.Join(p.dir, "plane"), Name: "test",
 		Role: controlplane.Workload, Binaries: binaries, Log: logr.Discard()}
 	if o.Bare {

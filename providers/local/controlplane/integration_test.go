@@ -38,7 +38,6 @@ const limit = testenv.Timeout
 // the test.
 func options(t *testing.T, name string) controlplane.Options {
 	t.Helper()
-	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	binaries, err := assets.Get(t.Context(), assets.Options{
 		Only:     []assets.Name{assets.Kubernetes, assets.Kwok},
 		Progress: func(line string) { t.Log(line) },

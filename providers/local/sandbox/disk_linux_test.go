@@ -62,7 +62,6 @@ func onSmallDisk(t *testing.T, root string) {
 	if err := syscall.Mount("tmpfs", root, "tmpfs", 0, "size=400m"); err != nil {
 		t.Skipf("%s: %v", noMount, err)
 	}
-	t.Setenv("XDG_STATE_HOME", filepath.Join(root, "registry"))
 	dir := filepath.Join(root, "box")
 	t.Cleanup(func() {
 		if err := Down(context.Background(), dir, true); err != nil {

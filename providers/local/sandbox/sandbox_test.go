@@ -131,7 +131,6 @@ func TestSandboxSurvives(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { os.RemoveAll(root) })
-	t.Setenv("XDG_STATE_HOME", filepath.Join(root, "registry"))
 	dir := filepath.Join(root, "box")
 	t.Cleanup(func() {
 		if err := Down(context.Background(), dir, true); err != nil {

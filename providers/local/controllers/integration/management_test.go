@@ -68,7 +68,6 @@ func startManagement(ctx context.Context, t *testing.T) *management {
 			t.Error(err)
 		}
 	})
-	t.Setenv("XDG_STATE_HOME", filepath.Join(root, "registry"))
 	binaries, err := findBinaries(ctx)
 	if err != nil {
 		t.Fatal(err)
