@@ -51,15 +51,19 @@ func TestExamplesOfArgoCD(t *testing.T) {
 				t.Log("no check for", input)
 				continue
 			}
+			examples++
 			want := cmp.Or(answers[test.HealthStatus.Status], health.Progressing)
 			got := health.Assess(u, health.Environment{Check: func(id manifests.ID) *manifests.HealthCheck { return kinds.HealthScript(id.GroupKind()) }})
 			// Refloat waits for an object that is being deleted or whose status is outdated, whatever a check says.
-			if examples++; got.Status != want && !strings.HasPrefix(got.Message, "it is being deleted") && !strings.HasPrefix(got.Message, "its controller has seen") {
+			deleting := strings.HasPrefix(got.Message, "it is being deleted")
+			outdated := strings.HasPrefix(got.Message, "its controller has seen")
+			if got.Status != want && !deleting && !outdated {
 				t.Errorf("%s: %+v, want %s", input, got, want)
 			}
 		}
 	}
-	if t.Logf("%d examples of %d checks", examples, len(files)); examples == 0 {
+	t.Logf("%d examples of %d checks", examples, len(files))
+	if examples == 0 {
 		t.Error(source, "has no examples")
 	}
 }
