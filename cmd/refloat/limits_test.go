@@ -37,13 +37,21 @@ func limitOfTheController(t *testing.T, c client.WithWatch) {
 			t.Fatal(err)
 		}
 	}
-	schedule := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "always-up"}}
-	soon := time.Now().UTC().Add(70 * time.Second).Format("15:04") // a schedule ignores times before its creation
-	schedule.Spec = v1alpha1.RecoveryScheduleSpec{
-		PlanSelector: &metav1.LabelSelector{}, Rebuild: &v1alpha1.RebuildTimes{Cron: v1alpha1.CronExpression(soon)},
-	}
-	if err := c.Create(t.Context(), schedule); err != nil {
-		t.Fatal(err)
+	// A schedule ignores the times before its creation, so a creation that was too slow is repeated for the minute after.
+	for {
+		next := time.Now().UTC().Truncate(time.Minute).Add(time.Minute)
+		schedule := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", GenerateName: "always-up-"}}
+		schedule.Spec.PlanSelector = &metav1.LabelSelector{}
+		schedule.Spec.Rebuild = &v1alpha1.RebuildTimes{Cron: v1alpha1.CronExpression(next.Format("15:04"))}
+		if err := c.Create(t.Context(), schedule); err != nil {
+			t.Fatal(err)
+		}
+		if schedule.CreationTimestamp.Time.Before(next) {
+			break
+		}
+		if err := c.Delete(t.Context(), schedule); err != nil {
+			t.Fatal(err)
+		}
 	}
 	working, waiting := settledRuns(t, c)
 	if len(working) != 2 || len(waiting) != 1 || !strings.Contains(waiting[0].Status.Waiting.For, "the queue of the controller") {

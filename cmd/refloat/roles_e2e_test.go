@@ -17,8 +17,9 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
-// TestRolesOnTheWire checks the impersonation header of each request. Without it, the request would
-// have the rights of the account that can impersonate all others.
+// TestControllersElectALeader runs the controller with the token of its service account and the
+// rights of deploy/one-namespace. It must become the leader and only reconcile its namespace, with
+// its limits for schedules and runs. A failed run must reach the webhook of a Notifier.
 func TestControllersElectALeader(t *testing.T) {
 	plane, err := testenv.Start(t.Context(), testenv.Options{})
 	if err != nil {

@@ -53,10 +53,6 @@ func TestRolesOnTheWire(t *testing.T) {
 	}
 }
 
-// TestControllersElectALeader runs the controller with the token of its service account and the
-// rights of deploy/one-namespace. It must become the leader and only reconcile its namespace, with
-// its limits for schedules and runs. A failed run must reach the webhook of a Notifier.
-
 func installForFleet(t *testing.T, config *rest.Config) {
 	t.Helper()
 	definitions, err := clusterapi.Definitions()

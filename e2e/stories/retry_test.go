@@ -20,24 +20,19 @@ func TestRetry(t *testing.T) {
 		failed = runNamed(t, r.stderr)
 		box.run(t, "why", failed).says(t, 0, "refloat run retry "+failed)
 	})
-	s.stepWithoutDeletion(t, "a Deployment that no node can run", func(t *testing.T, s *story) {
-		commit := s.repo.commit(t, map[string]string{"state/service.yaml": service(7000), "state/web.yaml": web("{no-such: node}")})
-		patchSpec(t, s.name, `{"waves":{"timeout":"20s"}}`)
+	s.stepWithoutDeletion(t, "an invalid Deployment", func(t *testing.T, s *story) {
+		commit := s.repo.commit(t, map[string]string{"state/service.yaml": service(7000), "state/web.yaml": web(-1)})
 		r := box.run(t, "run", "retry", failed)
 		r.says(t, 1, commit[:12], "Deployment.apps default/web")
 		failed = runNamed(t, r.stderr)
 		box.run(t, "verify", s.name).says(t, 1, "run "+failed+", which failed in Waves")
 	})
-	s.stepWithoutDeletion(t, "only the fixed object is written", func(t *testing.T, s *story) {
-		s.repo.commit(t, map[string]string{"state/web.yaml": web("{}")})
-		patchSpec(t, s.name, `{"waves":null}`)
+	s.stepWithoutDeletion(t, "only the changed objects are written", func(t *testing.T, s *story) {
+		s.repo.commit(t, map[string]string{"state/web.yaml": web(1)})
 		report := parseReport(t, box.must(t, "run", "retry", failed, "-o", "json").stdout)
 		assertVerified(t, report)
 		for _, wave := range report.Waves {
 			for _, o := range wave.Objects {
-				if strings.Contains(o.ID, "front") { // on a busy machine, the last run may have timed out before it
-					continue
-				}
 				if changed := strings.Contains(o.ID, "web"); o.Adopted == changed {
 					t.Errorf("%s: adopted %t", o.ID, o.Adopted)
 				}
@@ -56,7 +51,11 @@ func service(port int) string {
 	return fmt.Sprintf("{apiVersion: v1, kind: Service, metadata: {name: front, namespace: default}, spec: {ports: [{port: %d}]}}", port)
 }
 
-func web(nodeSelector string) string {
-	return `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: default}, spec: {selector: {matchLabels: {app: web}},
-  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: web}], nodeSelector: ` + nodeSelector + `}}}}`
+// web returns a ConfigMap, and a Deployment that is applied after all other objects. Both change with the replicas.
+func web(replicas int) string {
+	return fmt.Sprintf(`{apiVersion: v1, kind: ConfigMap, metadata: {name: web, namespace: default}, data: {replicas: "%[1]d"}}
+---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: default, annotations: {argocd.argoproj.io/sync-wave: "1"}},
+  spec: {replicas: %[1]d, selector: {matchLabels: {app: web}},
+    template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: web}]}}}}`, replicas)
 }

@@ -17,18 +17,27 @@ func TestShortestNight(t *testing.T) {
 	begin := time.Date(2026, time.December, 31, 23, 58, 0, 500e6, time.UTC).In(time.FixedZone("Kathmandu", 20700))
 	for _, rebuild := range []time.Duration{time.Second, 8300 * time.Millisecond, 38 * time.Second, 11 * time.Minute} {
 		for now := begin; now.Before(begin.Add(2 * time.Minute)); now = now.Add(time.Second) {
-			n := shortestNight(now, rebuild)
-			spec := n.spec(v1alpha1.PlanReference{Name: "dev"})
-			table, err := schedules.Compile(&spec, nil)
-			if err != nil {
-				t.Fatal(err)
+			n := night{rebuild: rebuild}
+			next := func(after time.Time) schedules.Due {
+				spec := n.spec(v1alpha1.PlanReference{Name: "dev"})
+				table, err := schedules.Compile(&spec, nil)
+				if err != nil {
+					t.Fatal(err)
+				}
+				due, _ := table.Next(after, schedules.Pace{Expected: rebuild})
+				return due
 			}
-			pace := schedules.Pace{Expected: rebuild}
-			down, _ := table.Next(now, pace)
+			n.begin(now.Add(lead))
+			down := next(now)
 			if wait := down.Start.Sub(now); down.Operation != v1alpha1.DirectionTeardown || wait < lead || wait > lead+time.Minute {
 				t.Fatalf("at %s, rebuild in %s: the first run is %+v", now, rebuild, down)
 			}
-			up, _ := table.Next(down.Start, pace)
+			if early := next(down.Start); early.Start.Sub(down.Start) < time.Hour {
+				t.Fatalf("at %s, rebuild in %s: the morning could overtake the night: %+v", now, rebuild, early)
+			}
+			asleep := lead + now.Sub(begin)
+			n.end(down.Start.Add(asleep))
+			up := next(down.Start)
 			if gap := up.Start.Sub(down.Start); up.Operation != v1alpha1.DirectionRebuild || gap < asleep || gap > asleep+time.Second {
 				t.Fatalf("at %s, rebuild in %s: after the teardown at %s comes %+v", now, rebuild, down.Start, up)
 			}

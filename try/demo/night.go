@@ -6,15 +6,14 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
 
 const (
-	// lead is the time to create the schedule. A schedule ignores times before its creation.
+	// lead is the time that the controller usually needs at most to read a schedule.
 	lead = 3 * time.Second
-	// asleep is the time from the start of the teardown to the start of the rebuild.
-	asleep = 12 * time.Second
 	// leastMargin lets a rebuild be a little slower than the first one and still be in time.
 	leastMargin = 10 * time.Second
 )
@@ -26,21 +25,29 @@ type night struct {
 	// margin is spec.rebuild.margin. The schedule starts the rebuild earlier than readyBy by this and
 	// by the measured recovery time.
 	margin time.Duration
+	// rebuild is the measured recovery time.
+	rebuild time.Duration
 }
 
-// shortestNight returns the first night that a schedule created now can have, for a cluster whose
-// rebuild took the given time.
-func shortestNight(now time.Time, rebuild time.Duration) night {
-	teardown := nextMinute(now.Add(lead))
-	back := teardown.Add(asleep + rebuild)
-	readyBy := nextMinute(back.Add(leastMargin))
-	return night{teardown: teardown, readyBy: readyBy, margin: readyBy.Sub(back).Truncate(time.Second)}
+// begin sets the first possible teardown after a time, and returns it. The morning stays far away until end is called.
+func (n *night) begin(after time.Time) time.Time {
+	n.teardown = nextMinute(after)
+	n.readyBy = n.teardown.Add(12 * time.Hour)
+	return n.teardown
+}
+
+// end lets the rebuild start within a second after a time, and returns that time.
+func (n *night) end(start time.Time) time.Time {
+	back := start.Add(n.rebuild)
+	n.readyBy = nextMinute(back.Add(leastMargin))
+	n.margin = n.readyBy.Sub(back).Truncate(time.Second)
+	return start
 }
 
 func nextMinute(after time.Time) time.Time { return after.Truncate(time.Minute).Add(time.Minute) }
 
 // spec returns a schedule that has this night every day.
-func (n night) spec(plan v1alpha1.PlanReference) v1alpha1.RecoveryScheduleSpec {
+func (n *night) spec(plan v1alpha1.PlanReference) v1alpha1.RecoveryScheduleSpec {
 	daily := func(at time.Time) v1alpha1.CronExpression { return v1alpha1.CronExpression(at.UTC().Format("15:04")) }
 	return v1alpha1.RecoveryScheduleSpec{
 		PlanRef: &plan, TimeZone: "UTC",
@@ -49,17 +56,36 @@ func (n night) spec(plan v1alpha1.PlanReference) v1alpha1.RecoveryScheduleSpec {
 	}
 }
 
+// setTime writes the schedule with the time that choose sets, and returns that time. A schedule ignores a time that passed
+// before the controller read it, so a busy machine gets a later one.
+func (d *Demo) setTime(ctx context.Context, choose func(after time.Time) time.Time) (time.Time, error) {
+	for ahead := lead; ; ahead *= 2 {
+		due := choose(d.Clock.Now().Add(ahead))
+		_, err := controllerutil.CreateOrPatch(ctx, d.Client, d.schedule, func() error {
+			d.schedule.Spec = d.night.spec(d.planRef())
+			return nil
+		})
+		if err != nil {
+			return due, fmt.Errorf("write RecoverySchedule %s: %w", d.schedule.Name, err)
+		}
+		read, err := await(ctx, d, "the controller", time.Time{}, &v1alpha1.RecoveryScheduleList{}, func(s *v1alpha1.RecoverySchedule) bool {
+			return s.Status.Since != nil && s.Status.ObservedGeneration == d.schedule.Generation
+		})
+		if err != nil || read.Status.Since.Time.Before(due) {
+			return due, err
+		}
+	}
+}
+
 func (d *Demo) tearDown(ctx context.Context) (Result, error) {
-	d.night = shortestNight(d.Clock.Now(), d.results[0].Took)
-	d.schedule = &v1alpha1.RecoverySchedule{ObjectMeta: d.named("nights"), Spec: d.night.spec(d.planRef())}
-	if err := d.Client.Create(ctx, d.schedule); err != nil {
-		return Result{}, fmt.Errorf("create RecoverySchedule %s: %w", d.schedule.Name, err)
+	d.night.rebuild = d.results[0].Took
+	d.schedule = &v1alpha1.RecoverySchedule{ObjectMeta: d.named("nights")}
+	due, err := d.setTime(ctx, d.night.begin)
+	if err != nil {
+		return Result{}, err
 	}
-	d.announce("a RecoverySchedule deletes the cluster at %s.", d.timeOfDay(d.night.teardown))
-	run, err := d.scheduled(ctx, v1alpha1.OperationTeardown, d.night.teardown)
-	if err == nil {
-		err = d.pushDuring(ctx, run)
-	}
+	d.announce("a RecoverySchedule deletes the cluster at %s.", d.timeOfDay(due))
+	run, err := d.scheduled(ctx, v1alpha1.OperationTeardown, due)
 	if err != nil {
 		return Result{}, err
 	}
@@ -68,30 +94,22 @@ func (d *Demo) tearDown(ctx context.Context) (Result, error) {
 	return result, err
 }
 
-// pushDuring pushes the bad commit as soon as the teardown has pinned the good one. Any later, the rebuild
-// could come first on a slow machine.
-func (d *Demo) pushDuring(ctx context.Context, teardown *v1alpha1.RecoveryRun) error {
-	_, err := await(ctx, d, "the checks before the deletion", time.Time{}, &v1alpha1.RecoveryRunList{}, func(run *v1alpha1.RecoveryRun) bool {
-		s := run.Status
-		return run.UID == teardown.UID && (s.FinishedAt != nil || s.Pinned != nil && s.Pinned.Commit != "")
-	})
-	if err != nil {
-		return err
-	}
-	if d.bad, err = d.Sandbox.Push(true); err != nil {
-		return fmt.Errorf("push a commit: %w", err)
-	}
-	return nil
-}
-
 func (d *Demo) badCommit(context.Context) (Result, error) {
+	var err error
+	if d.bad, err = d.Sandbox.Push(true); err != nil {
+		return Result{}, fmt.Errorf("push a commit: %w", err)
+	}
 	d.announce("meanwhile, commit %.12s was pushed. It does not render.", d.bad)
 	return Result{}, nil
 }
 
 func (d *Demo) bringBack(ctx context.Context) (Result, error) {
+	due, err := d.setTime(ctx, d.night.end)
+	if err != nil {
+		return Result{}, err
+	}
 	d.announce("the schedule has it back by %s, from the last recovery point.", d.timeOfDay(d.night.readyBy))
-	run, err := d.scheduled(ctx, v1alpha1.OperationRebuild, d.night.teardown.Add(asleep))
+	run, err := d.scheduled(ctx, v1alpha1.OperationRebuild, due)
 	if err != nil {
 		return Result{}, err
 	}
