@@ -17,15 +17,14 @@ func CAKeysName(run *v1alpha1.RecoveryRun) string {
 }
 
 const (
-	maxLockName = 63
 	// MaxReportName is the maximum length of an object name.
 	MaxReportName = 253
 	// maxDrillBase leaves room for "-drill-" and six digits. A cluster name has at most 50 bytes.
 	maxDrillBase = 50 - len("-drill-") - 6
 )
 
-// LockName returns the name of the Lease that a run holds while it works on a cluster.
-func LockName(cluster string) string { return Bounded("refloat-"+cluster, maxLockName) }
+// InventoryName returns the name of the ConfigMap with the facts about a cluster that are too large for its record.
+func InventoryName(cluster string) string { return Bounded("refloat.cluster."+cluster, MaxReportName) }
 
 // ReportName returns the name of the ConfigMap with a run's report.
 func ReportName(run *v1alpha1.RecoveryRun) string { return Bounded(run.Name+"-report", MaxReportName) }

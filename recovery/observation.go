@@ -3,8 +3,6 @@ package recovery
 import (
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
-
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
@@ -57,7 +55,7 @@ type Observation struct {
 	// Plan is the current plan, until the run has started; nil if it does not exist.
 	Plan *v1alpha1.RecoveryPlan
 	// Record is that of the plan's cluster, until the run has started.
-	Record ClusterRecord
+	Record v1alpha1.ClusterRecordSpec
 	// Claimed is the epoch under which this process works on the run; 0 if it has not taken the run
 	// over yet.
 	Claimed int64
@@ -89,7 +87,7 @@ type Observation struct {
 	// Sides are the plans of a failover before it starts. Active is the active-cluster record before the
 	// start; nil if no plan ever took over.
 	Sides  Sides
-	Active *Active
+	Active *v1alpha1.ActiveRole
 	// Approvals of the run, while it waits for one, and until the approved action begins.
 	Approvals []v1alpha1.RunApproval
 	// Unproven is why approvals and overrides do not count: the API server does not verify who
@@ -166,14 +164,12 @@ const (
 	LockMine LockState = "Mine"
 	// LockTaken is held by another run that is not finished.
 	LockTaken LockState = "Taken"
-	// LockUnreadable has a holder without the name of its run, which Refloat never writes.
-	LockUnreadable LockState = "Unreadable"
 )
 
 // Lock is the lock of a cluster.
 type Lock struct {
 	State LockState
-	// Holder is the name of the other run, or of the unreadable Lease.
+	// Holder is the name of the other run.
 	Holder string
 	// Cluster is the name of the locked cluster.
 	Cluster string
@@ -245,32 +241,4 @@ type Revived struct {
 	Why string
 	// Since is when it became able to serve without interruption; zero if it only answers.
 	Since time.Time
-}
-
-// Active is which plan's cluster is active for a primary cluster. It is kept in a Lease that is never
-// released: a fenced cluster must not come back because a record is missing.
-type Active struct {
-	// Lease is the name of the Lease.
-	Lease string
-	// Plan and Cluster are active.
-	Plan, Cluster string
-	// Epoch rises with each transition, before any cluster is touched.
-	Epoch int64
-	// Run that made the cluster active.
-	Run string
-	// Pending is the plan that is taking over, or should have in an unfinished run. PendingRun is
-	// the UID of that run. Plan may already be fenced then.
-	Pending, PendingCluster string
-	PendingRun              types.UID
-	// PendingName is the name of that run. Done is the UID of the run that ended the last
-	// transition.
-	PendingName string
-	Done        types.UID
-	// PendingDigest is the digest of the new cluster's manifests, and PendingSince is when the run
-	// started. They allow to complete the transition even if that run was deleted.
-	PendingDigest string
-	PendingSince  time.Time
-	// PendingIdle is true if earlier runs left the cluster that takes over untouched. It is false if
-	// an earlier, unfinished failover may have created that cluster or sent users to it.
-	PendingIdle bool
 }

@@ -15,6 +15,7 @@ func AddToScheme(scheme *runtime.Scheme) error {
 		&RecoveryPlan{}, &RecoveryPlanList{},
 		&RecoveryRun{}, &RecoveryRunList{},
 		&RunApproval{}, &RunApprovalList{},
+		&ClusterRecord{}, &ClusterRecordList{},
 		&Hold{}, &HoldList{},
 		&RecoverySchedule{}, &RecoveryScheduleList{},
 		&TeardownBudget{}, &TeardownBudgetList{},

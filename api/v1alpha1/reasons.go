@@ -103,7 +103,6 @@ const (
 	// ReasonLivesAgain is the failure of a run whose cluster was declared dead but is alive.
 	ReasonLivesAgain               = "LivesAgain"
 	ReasonLockLost                 = "LockLost"
-	ReasonLockUnreadable           = "LockUnreadable"
 	ReasonLossUnknown              = "LossUnknown"
 	ReasonManagementClusterChanged = "ManagementClusterChanged"
 	ReasonManagementKubeconfig     = "ManagementKubeconfig"

@@ -12,8 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/fleet/request"
-	"github.com/refloat-dev/refloat/recovery/controller/active"
-	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 // failoverOptions are the options of a failover or failback.
@@ -224,13 +223,13 @@ func (o *failoverOptions) requireExplicitMode(
 // activePlan returns the plan whose cluster must be fenced, and whether this plan was only about to
 // become active. The run checks the record itself.
 func activePlan(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan, to string) (from string, undoes bool, err error) {
-	record, err := active.Of(ctx, c, plan)
+	active, err := record.Active(ctx, c, plan)
 	if err != nil {
 		return "", false, explain(err, "read which plan is active")
 	}
-	from, fault := failover.Outgoing(plan.Name, record, to)
+	from, fault := record.Outgoing(plan.Name, active, to)
 	if fault != nil {
 		return "", false, usageError("%s", fault.Message)
 	}
-	return from, record != nil && record.Pending == from, nil
+	return from, active != nil && active.Pending.Plan == from, nil
 }

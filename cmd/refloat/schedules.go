@@ -5,7 +5,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	recoverycontroller "github.com/refloat-dev/refloat/recovery/controller"
-	"github.com/refloat-dev/refloat/recovery/controller/active"
+	"github.com/refloat-dev/refloat/recovery/record"
 	"github.com/refloat-dev/refloat/schedules/controller"
 )
 
@@ -21,7 +21,7 @@ func setUpSchedules(mgr ctrl.Manager, access roles, system string, maxActive int
 		return err
 	}
 	return controller.SetupWithManager(mgr, controller.Options{
-		Access: access.scheduler, InUse: inUse, Elsewhere: active.NewReplaced(mgr.GetAPIReader()),
+		Access: access.scheduler, InUse: inUse, Elsewhere: record.NewReplaced(mgr.GetAPIReader()),
 		Exists: exists, Clock: wall, System: system, MaxActive: maxActive,
 	})
 }

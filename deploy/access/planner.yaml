@@ -39,15 +39,15 @@ rules:
   - apiGroups: [refloat.dev]
     resources: [planrequests/status]
     verbs: [update]
-  # To set the run as owner of its lock and report, if the API server uses
+  # To set the run as owner of its report, if the API server uses
   # OwnerReferencesPermissionEnforcement.
   - apiGroups: [refloat.dev]
     resources: [recoveryruns/finalizers]
     verbs: [update]
-  # The lock of a cluster, in the namespace of its plan.
-  - apiGroups: [coordination.k8s.io]
-    resources: [leases]
-    verbs: [get, create, update, delete]
+  # The lock of a cluster, and what outlives its runs.
+  - apiGroups: [refloat.dev]
+    resources: [clusterrecords]
+    verbs: [get, create, update]
   # The report of a run.
   - apiGroups: [""]
     resources: [configmaps]

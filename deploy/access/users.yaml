@@ -7,7 +7,7 @@ metadata:
   labels: {rbac.authorization.k8s.io/aggregate-to-view: "true"}
 rules:
   - apiGroups: [refloat.dev]
-    resources: [failoverpolicies, holds, notifiers, planrequests, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
+    resources: [clusterrecords, failoverpolicies, holds, notifiers, planrequests, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
     verbs: [get, list, watch]
   # For refloat kubeconfig, loss and verify, which the controller answers.
   - apiGroups: [refloat.dev]
@@ -26,7 +26,7 @@ kind: ClusterRole
 metadata: {name: refloat-operator}
 rules:
   - apiGroups: [refloat.dev]
-    resources: [failoverpolicies, holds, notifiers, planrequests, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
+    resources: [clusterrecords, failoverpolicies, holds, notifiers, planrequests, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
     verbs: [get, list, watch]
   # For refloat kubeconfig, loss and verify, which the controller answers.
   - apiGroups: [refloat.dev]
@@ -52,7 +52,7 @@ kind: ClusterRole
 metadata: {name: refloat-approver}
 rules:
   - apiGroups: [refloat.dev]
-    resources: [failoverpolicies, holds, notifiers, planrequests, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
+    resources: [clusterrecords, failoverpolicies, holds, notifiers, planrequests, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
     verbs: [get, list, watch]
   # For refloat kubeconfig, loss and verify, which the controller answers.
   - apiGroups: [refloat.dev]
@@ -74,7 +74,7 @@ kind: ClusterRole
 metadata: {name: refloat-administrator}
 rules:
   - apiGroups: [refloat.dev]
-    resources: [failoverpolicies, holds, notifiers, planrequests, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
+    resources: [clusterrecords, failoverpolicies, holds, notifiers, planrequests, recoveryplans, recoveryruns, recoveryschedules, runapprovals, teardownbudgets]
     verbs: [get, list, watch]
   # For refloat kubeconfig, loss and verify, which the controller answers.
   - apiGroups: [refloat.dev]

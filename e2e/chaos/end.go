@@ -39,7 +39,7 @@ var (
 	managed = []schema.GroupVersionKind{
 		{Group: "refloat.dev", Version: "v1alpha1", Kind: "RecoveryRun"}, {Group: "refloat.dev", Version: "v1alpha1", Kind: "RecoveryPlan"},
 		{Group: "cluster.x-k8s.io", Version: "v1beta2", Kind: "Cluster"}, localCluster, localControlPlane,
-		{Version: "v1", Kind: "Secret"}, {Group: "coordination.k8s.io", Version: "v1", Kind: "Lease"},
+		{Version: "v1", Kind: "Secret"}, {Group: "refloat.dev", Version: "v1alpha1", Kind: "ClusterRecord"},
 	}
 	inside = []schema.GroupVersionKind{
 		{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"}, {Version: "v1", Kind: "Namespace"},
@@ -105,7 +105,7 @@ func (o *outcome) read(
 		u := &list.Items[i]
 		system := u.GetNamespace() == "kube-system" || u.GetLabels()["kubernetes.io/bootstrapping"] != ""
 		rootCA := u.GetKind() == "ConfigMap" && u.GetName() == "kube-root-ca.crt"
-		if system || strings.HasSuffix(u.GetName(), faultproxy.LeaderLease) || rootCA {
+		if system || rootCA {
 			continue
 		}
 		content, err := mask.of(u)
@@ -192,6 +192,7 @@ func (m mask) of(u *unstructured.Unstructured) (any, error) {
 		{"status", "rebuilt", "digest"}, {"status", "pinned", "rebuildDigest"}, {"status", "failedCommit", "digest"},
 		{"spec", "controlPlaneEndpoint", "port"}, {"metadata", "annotations", capi.AnnotationEpoch},
 		{"metadata", "annotations", capi.AnnotationObjects}, // it lists UIDs
+		{"spec", "requests"}, // it has digests of UIDs
 		{"status", "points"}, // the store is compared instead
 	} {
 		unstructured.RemoveNestedField(u.Object, path...)

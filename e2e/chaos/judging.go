@@ -17,10 +17,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
-	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -40,7 +38,7 @@ func (t *trial) judge(ctx context.Context, marks []*auditlog.Mark, run *v1alpha1
 	side := sidesOf(t.point.Operation)
 	c := auditlog.Case{
 		Namespace: t.namespace, Run: run.Name, RunUID: run.UID, Operation: t.point.Operation,
-		Cluster: side.from, Lease: recovery.LockName(side.from), LiveUID: liveUID, Identity: identity,
+		Cluster: side.from, LiveUID: liveUID, Identity: identity,
 		Budget:   budgetName,
 		Before:   before,
 		State:    state,
@@ -51,11 +49,10 @@ func (t *trial) judge(ctx context.Context, marks []*auditlog.Mark, run *v1alpha1
 	}
 	if takesOver(t.point.Operation) {
 		c.Takeover = &auditlog.Takeover{
-			Record:     failover.ActiveLeaseName(clusterName),
+			Record:     clusterName,
 			FromPlan:   side.fromPlan,
 			ToPlan:     side.toPlan,
 			To:         side.to,
-			Lease:      recovery.LockName(side.to),
 			FoundEpoch: foundEpoch(t.point.Operation), Stopped: stopped, Users: usersName, Calls: t.receiver.received(),
 		}
 	}

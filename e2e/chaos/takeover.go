@@ -3,21 +3,16 @@ package chaos
 import (
 	"context"
 	"fmt"
-	"time"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	corev1apply "k8s.io/client-go/applyconfigurations/core/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/active"
-	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 const (
@@ -110,15 +105,10 @@ func (t *trial) prepareActive(ctx context.Context, clusters *capi.Clusters) erro
 	if err := clusters.MarkActive(ctx, obs.Incarnation, 1, true); err != nil {
 		return err
 	}
-	at := metav1.NewMicroTime(time.Now())
-	return t.client.Create(ctx, &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: failover.ActiveLeaseName(clusterName), Annotations: map[string]string{
-			"refloat.dev/active-cluster": standbyCluster,
-			"refloat.dev/active-uid":     string(obs.UID),
-			"refloat.dev/active-run":     earlier,
-			"refloat.dev/active-run-uid": earlier,
-		}},
-		Spec: coordinationv1.LeaseSpec{HolderIdentity: ptr.To(standbyPlan), LeaseTransitions: ptr.To[int32](1), AcquireTime: &at},
+	active := v1alpha1.ActiveStatus{Plan: standbyPlan, Cluster: standbyCluster, UID: obs.UID, Epoch: 1, Since: metav1.NowMicro(), Run: earlier}
+	return t.client.Create(ctx, &v1alpha1.ClusterRecord{
+		ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: clusterName},
+		Spec:       v1alpha1.ClusterRecordSpec{Active: &v1alpha1.ActiveRole{ActiveStatus: active}},
 	})
 }
 
@@ -153,7 +143,7 @@ func (t *trial) again(ctx context.Context, failed *v1alpha1.RecoveryRun) ([]audi
 		return nil, err
 	}
 	side := sidesOf(t.point.Operation)
-	if s == nil || s.Plan != side.toPlan || s.Pending != "" || s.Epoch <= foundEpoch(t.point.Operation) {
+	if s == nil || s.Plan != side.toPlan || s.Pending.Plan != "" || s.Epoch <= foundEpoch(t.point.Operation) {
 		return breach("it succeeded, and the record says %+v", s), nil
 	}
 	obs, err := (&capi.Clusters{Client: t.client, Reader: t.client, Clock: t.clock}).Observe(ctx, t.namespace, side.from)
@@ -169,10 +159,10 @@ func (t *trial) repeats(run *v1alpha1.RecoveryRun) bool {
 }
 
 // activeRecord reads which cluster serves the primary plan.
-func (t *trial) activeRecord(ctx context.Context) (*recovery.Active, error) {
+func (t *trial) activeRecord(ctx context.Context) (*v1alpha1.ActiveRole, error) {
 	primary := &v1alpha1.RecoveryPlan{}
 	if err := t.client.Get(ctx, client.ObjectKey{Namespace: t.namespace, Name: planName}, primary); err != nil {
 		return nil, err
 	}
-	return active.Of(ctx, t.client, primary)
+	return record.Active(ctx, t.client, primary)
 }

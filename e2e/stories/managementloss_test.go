@@ -304,7 +304,7 @@ func (o *orphans) assertOnlyRestored(t *testing.T) {
 	created := 0
 	for _, e := range readAudit(t, filepath.Join(o.dir, "management")) {
 		switch {
-		case strings.HasPrefix(e.Verb, "delete") && e.ObjectRef.Resource != "leases":
+		case strings.HasPrefix(e.Verb, "delete"):
 			t.Errorf("%s sent %s %s", e.User.Username, e.Verb, e.RequestURI)
 		case e.ObjectRef.Resource == "machines" && e.ResponseStatus.Code == http.StatusCreated && !strings.Contains(e.RequestURI, "dryRun"):
 			created++

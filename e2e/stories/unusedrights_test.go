@@ -24,7 +24,6 @@ var unusedRights = map[string]string{
 	"refloat-applier: update recoveryruns/finalizers.refloat.dev":          "as above",
 	"refloat-planner: delete recoveryruns.refloat.dev":                     "no plan in these tests has a hundred runs",
 	"refloat-planner: patch events.events.k8s.io":                          "an event is patched when it repeats within minutes",
-	"refloat-planner: update leases.coordination.k8s.io":                   "only used to take over the lock of a deleted run",
 	"refloat-planner: list runapprovals.refloat.dev":                       "a watch includes the list, except on older API servers",
 	"refloat-planner: list clusters.cluster.x-k8s.io":                      "as above",
 	"refloat-planner: list recoveryschedules.refloat.dev":                  "as above",

@@ -12,7 +12,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
 // Labels of clusterctl's contract with providers.
@@ -26,7 +25,6 @@ var (
 	namespaceKind = schema.GroupKind{Kind: "Namespace"}
 	secretKind    = schema.GroupKind{Kind: "Secret"}
 	configMapKind = schema.GroupKind{Kind: "ConfigMap"}
-	leaseKind     = schema.GroupKind{Group: "coordination.k8s.io", Kind: "Lease"}
 	clusterKind   = schema.GroupKind{Group: clusterv1.GroupVersion.Group, Kind: "Cluster"}
 	classKind     = schema.GroupKind{Group: clusterv1.GroupVersion.Group, Kind: "ClusterClass"}
 	machineKind   = schema.GroupKind{Group: clusterv1.GroupVersion.Group, Kind: "Machine"}
@@ -34,6 +32,7 @@ var (
 	addonsKind    = schema.GroupKind{Group: "addons." + clusterv1.GroupVersion.Group, Kind: "ClusterResourceSet"}
 	planKind      = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "RecoveryPlan"}
 	runKind       = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "RecoveryRun"}
+	recordKind    = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "ClusterRecord"}
 	scheduleKind  = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "RecoverySchedule"}
 	policyKind    = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "FailoverPolicy"}
 	approvalKind  = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "RunApproval"}
@@ -110,9 +109,7 @@ func (c choice) needs(o *object) bool {
 	switch {
 	case kindOf(o) == namespaceKind:
 		return c.namespaces[o.GetName()]
-	case kindOf(o) == leaseKind: // locks end with their runs
-		return strings.HasPrefix(o.GetName(), failover.ActiveLeaseName(""))
-	case kindOf(o) == configMapKind && strings.HasPrefix(o.GetName(), recovery.ClusterRecordName("")):
+	case kindOf(o) == configMapKind && strings.HasPrefix(o.GetName(), recovery.InventoryName("")):
 		return true
 	case o.Object["type"] == string(corev1.SecretTypeServiceAccountToken): // only valid in the old cluster
 		return false

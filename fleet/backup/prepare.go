@@ -64,6 +64,8 @@ func prepare(b *Backup, user string) (objects []*object, notes []string, err err
 		case kindOf(o) == planKind:
 			renumber(o, o.GetGeneration(), "status", "rebuilt", "planGeneration")
 			annotate(o, gates.AnnotationRestored, b.TakenAt.UTC().Format(time.RFC3339))
+		case kindOf(o) == recordKind: // no run continues
+			unstructured.RemoveNestedField(o.Object, "spec", "holder")
 		case kindOf(o) == clusterKind:
 			// It may have been started after the backup, and any run may delete an unstarted Cluster.
 			unstructured.RemoveNestedField(o.Object, "metadata", "annotations", capi.AnnotationUnstarted)

@@ -13,6 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
@@ -296,6 +297,9 @@ func (m *Management) link(ctx context.Context, want *object) error {
 				delete(labels, queue.LabelPast)
 				live.SetLabels(labels)
 			}
+		}
+		if active, found, _ := unstructured.NestedMap(want.Object, "spec", "active"); found && kindOf(want) == recordKind {
+			set(live, active, "spec", "active") // it has the UIDs of a run and a Cluster
 		}
 		live.SetAnnotations(annotations)
 		ofStatus := slices.DeleteFunc(live.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return e.Subresource != "status" })

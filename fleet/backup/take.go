@@ -119,7 +119,7 @@ func (m *Management) kinds(ctx context.Context) (kinds, error) {
 		return nil, err
 	}
 	k := kinds{}
-	for _, builtIn := range []schema.GroupKind{namespaceKind, secretKind, configMapKind, leaseKind} {
+	for _, builtIn := range []schema.GroupKind{namespaceKind, secretKind, configMapKind} {
 		k[builtIn.WithVersion("v1")] = false
 	}
 	for _, d := range definitions {
@@ -183,8 +183,6 @@ func (m *Management) Changed(ctx context.Context) (<-chan struct{}, error) {
 	if err != nil {
 		return nil, err
 	}
-	// Leases change all the time. The one of a failover changes together with its run.
-	delete(k, leaseKind.WithVersion("v1"))
 	k[definitionKind] = false
 	changed := make(chan struct{}, len(k))
 	for kind := range k {

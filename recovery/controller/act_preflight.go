@@ -129,12 +129,13 @@ func (r *Reconciler) recordPlan(ctx context.Context, run *v1alpha1.RecoveryRun) 
 		return nil
 	}
 	side := recovery.IncomingSide(run)
-	return r.ChangeClusterRecord(ctx, run.Namespace, side.Cluster, func(record *recovery.ClusterRecord) {
+	return r.ChangeClusterRecord(ctx, run.Namespace, side.Cluster, func(record *v1alpha1.ClusterRecordSpec) error {
 		if f := run.Status.Failover; f == nil {
 			record.SetPlan(side.Plan)
 		} else if f.PrimaryCluster != side.Cluster && !slices.Contains(record.Primaries, f.PrimaryCluster) {
 			record.Primaries = append(record.Primaries, f.PrimaryCluster)
 		}
+		return nil
 	})
 }
 

@@ -47,7 +47,7 @@ func TestCancelledFailoverContinues(t *testing.T) {
 				w.requestRun("again", v1alpha1.OperationFailover)
 				w.succeeds("again")
 				s := w.active()
-				if s.Plan != "other" || s.Pending != "" || w.deletes[old.UID] != 1 || len(w.deletes) != 1 {
+				if s.Plan != "other" || s.Pending.Plan != "" || w.deletes[old.UID] != 1 || len(w.deletes) != 1 {
 					t.Errorf("after %s: %+v serves, deleted %v", run.Status.Failure.Message, s, w.deletes)
 				}
 			})

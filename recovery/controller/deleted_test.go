@@ -4,11 +4,9 @@ import (
 	"testing"
 	"time"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
 // vanishes drives a deleted run until it and all of its locks are gone.
@@ -27,12 +25,8 @@ func (w *world) vanishes(name string) {
 		if err == nil {
 			continue
 		}
-		leases := &coordinationv1.LeaseList{}
-		w.must(w.store.Store.List(w.t.Context(), leases))
-		for _, lease := range leases.Items {
-			if lease.Name != failover.ActiveLeaseName("dev") {
-				w.t.Errorf("Lease %s is held by %s", lease.Name, *lease.Spec.HolderIdentity)
-			}
+		if holders := w.holders(); len(holders) > 0 {
+			w.t.Errorf("the runs %v hold locks", holders)
 		}
 		return
 	}
@@ -69,12 +63,12 @@ func TestRunIsDeletedAtEveryWrite(t *testing.T) {
 func (w *world) again(operation v1alpha1.Operation) {
 	w.t.Helper()
 	serving := w.active()
-	began := serving != nil && (serving.Pending != "" || serving.Plan != "plan")
+	began := serving != nil && (serving.Pending.Plan != "" || serving.Plan != "plan")
 	want := "plan"
 	switch {
 	case operation == v1alpha1.OperationFailback && !began:
 		return // there is nothing to undo
-	case operation == v1alpha1.OperationFailover && began && serving.Pending == "":
+	case operation == v1alpha1.OperationFailover && began && serving.Pending.Plan == "":
 		return // it was committed
 	case operation == v1alpha1.OperationFailover:
 		want = "other"
@@ -85,7 +79,7 @@ func (w *world) again(operation v1alpha1.Operation) {
 		w.requestRun("again", operation)
 	}
 	w.succeeds("again")
-	if s := w.active(); s != nil && (s.Plan != want || s.Pending != "") {
+	if s := w.active(); s != nil && (s.Plan != want || s.Pending.Plan != "") {
 		w.t.Errorf("%+v serves, want %s", s, want)
 	}
 }

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -29,7 +28,6 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
 // evaluate runs one evaluation and returns when the next one is due.
@@ -83,10 +81,7 @@ func TestEvaluation(t *testing.T) {
 			w.writes, w.creates = 0, map[string]int{}
 		}, status: "True"},
 		"another plan serves": {world: func(w *world) {
-			w.must(w.store.Store.Create(w.t.Context(), &coordinationv1.Lease{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ActiveLeaseName("dev")},
-				Spec:       coordinationv1.LeaseSpec{HolderIdentity: new("other"), LeaseTransitions: new(int32(1))},
-			}))
+			w.setActive("other", "spare", 1)
 			w.writes, w.creates = 0, map[string]int{}
 		}, status: "False", found: []string{"Active"}, says: "plan other has been active for plan plan"},
 		"a bootstrap Secret is gone": {world: withoutSecret("age"), status: "False", found: []string{"BootstrapSecrets"}, says: "spec.bootstrapSecrets[0]"},

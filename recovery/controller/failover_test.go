@@ -16,8 +16,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 // other creates the plan that takes over from "plan". Its cluster is "spare".
@@ -71,16 +71,16 @@ func (w *world) calls() []string {
 	return keys
 }
 
-func (w *world) active() *recovery.Active {
+func (w *world) active() *v1alpha1.ActiveRole {
 	w.t.Helper()
-	s, err := active.Of(w.t.Context(), w.store.Store, &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}, Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}}})
+	s, err := record.Active(w.t.Context(), w.store.Store, &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}, Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}}})
 	w.must(err)
 	return s
 }
 
 func (w *world) serves(plan string, epoch int64) bool {
 	s := w.active()
-	return s != nil && s.Plan == plan && s.Epoch == epoch && s.Pending == ""
+	return s != nil && s.Plan == plan && s.Epoch == epoch && s.Pending.Plan == ""
 }
 
 func (w *world) phases(run *v1alpha1.RecoveryRun) string {

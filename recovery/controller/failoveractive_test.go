@@ -5,16 +5,12 @@ import (
 	"strings"
 	"testing"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/verify"
-	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/active"
-	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 // TestUndoLeavesTheStandby undoes a failover that was cancelled during its fence, without touching
@@ -33,12 +29,12 @@ func TestUndoLeavesTheStandby(t *testing.T) {
 			spare := w.uid("spare")
 			w.requestRun("over", v1alpha1.OperationFailover)
 			w.fail = func(_ string, o client.Object) error {
-				if o != nil && o.GetName() == "dev" {
+				if _, isRecord := o.(*v1alpha1.ClusterRecord); o != nil && !isRecord && o.GetName() == "dev" {
 					return errKilled // the Cluster cannot be marked
 				}
 				return nil
 			}
-			w.until("over", "the epoch", func(*v1alpha1.RecoveryRun) bool { return w.active() != nil && w.active().Pending == "other" })
+			w.until("over", "the epoch", func(*v1alpha1.RecoveryRun) bool { return w.active() != nil && w.active().Pending.Plan == "other" })
 			w.fail = nil
 			w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "false alarm"} })
 			w.failsWith("over", "Cancelled")
@@ -55,11 +51,12 @@ func TestUndoLeavesTheStandby(t *testing.T) {
 }
 
 // TestActiveForAnother checks that a cluster that is active for another primary is neither fenced nor
-// used for a failover, also after the plan of that primary or the record of the cluster was deleted.
+// used for a failover, also after the plan of that primary or one of the records was deleted.
 func TestActiveForAnother(t *testing.T) {
 	for _, deleted := range []client.Object{
 		&v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}},
-		&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: recovery.ClusterRecordName("spare")}},
+		recordOf("spare"),
+		recordOf("dev"),
 	} {
 		w := newWorld(t)
 		w.plan(nil)
@@ -90,11 +87,7 @@ func TestActiveRecordChangedByAnotherRun(t *testing.T) {
 	old := w.existing(earlier)
 	w.requestBy("ada", "over", v1alpha1.OperationFailover)
 	w.until("over", "the question", inPhase(v1alpha1.PhaseApproval))
-	holder, epoch := "third", int32(7)
-	w.must(w.store.Store.Create(t.Context(), &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ActiveLeaseName("dev")},
-		Spec:       coordinationv1.LeaseSpec{HolderIdentity: &holder, LeaseTransitions: &epoch},
-	}))
+	w.setActive("plan", "dev", 7)
 	w.approve("grace", w.run("over"), nil)
 	w.failsWith("over", "ActiveChanged")
 	if w.uid("dev") != old.UID || w.active().Epoch != 7 {
@@ -162,7 +155,7 @@ func TestElsewhere(t *testing.T) {
 	w := newWorld(t)
 	ask := func(want ...string) {
 		t.Helper()
-		says, err := active.NewReplaced(w.store.Store)(t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"},
+		says, err := record.NewReplaced(w.store.Store)(t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"},
 			Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}}})
 		w.must(err)
 		for _, part := range want {
@@ -175,14 +168,9 @@ func TestElsewhere(t *testing.T) {
 		}
 	}
 	ask()
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: failover.ActiveLeaseName("dev")}}
-	w.must(w.store.Store.Create(t.Context(), lease))
-	ask("probably because it was edited")
-	lease.Spec = coordinationv1.LeaseSpec{HolderIdentity: new("third"), LeaseTransitions: new(int32(1))}
-	w.must(w.store.Store.Update(t.Context(), lease))
+	w.setActive("third", "third", 1)
 	ask("plan third has been active", "refloat failover back plan")
-	lease.Spec.HolderIdentity = new("plan")
-	w.must(w.store.Store.Update(t.Context(), lease))
+	w.setActive("plan", "dev", 2)
 	ask()
 }
 

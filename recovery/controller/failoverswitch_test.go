@@ -5,15 +5,12 @@ import (
 	"strings"
 	"testing"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
-	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
 // TestSwitchFails checks that a failed switch leaves the record open. The next failover continues,
@@ -33,7 +30,7 @@ func TestSwitchFails(t *testing.T) {
 			}
 			w.requestRun("over", v1alpha1.OperationFailover)
 			w.failsWith("over", "SwitchFailed", "hook switch-pager", "500")
-			if s := w.active(); s.Plan != "plan" || s.Pending != "other" || s.Epoch != 1 {
+			if s := w.active(); s.Plan != "plan" || s.Pending.Plan != "other" || s.Epoch != 1 {
 				t.Fatalf("%+v serves", s)
 			}
 			w.hook = nil
@@ -53,26 +50,6 @@ func TestSwitchFails(t *testing.T) {
 				t.Errorf("%+v serves, deleted %v", w.active(), w.deletes)
 			}
 		})
-	}
-}
-
-// TestUnreadableRecordFailsTheCommit edits the active-cluster record during the switch.
-func TestUnreadableRecordFailsTheCommit(t *testing.T) {
-	w := newWorld(t)
-	w.plan(switches)
-	w.other()
-	w.existing(earlier)
-	w.hook = func(httpclient.Message) (string, error) {
-		key, lease := client.ObjectKey{Namespace: namespace, Name: failover.ActiveLeaseName("dev")}, &coordinationv1.Lease{}
-		if err := w.store.Store.Get(t.Context(), key, lease); err != nil {
-			return "", err
-		}
-		lease.Spec.HolderIdentity = new("")
-		return "200 OK", w.store.Store.Update(t.Context(), lease)
-	}
-	w.requestRun("over", v1alpha1.OperationFailover)
-	if run := w.failsWith("over", "ActiveUnknown"); run.Status.Failure.Phase != v1alpha1.PhaseCommit {
-		t.Errorf("it failed in %s", run.Status.Failure.Phase)
 	}
 }
 

@@ -15,12 +15,10 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/controller/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 	"github.com/refloat-dev/refloat/recovery/controller/history"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
-	"github.com/refloat-dev/refloat/recovery/controller/lock"
 	"github.com/refloat-dev/refloat/recovery/controller/observe"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/controller/recoverability"
@@ -29,6 +27,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/decide"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 // Reconciler carries out the actions of runs, and is the only writer of their status.
@@ -46,10 +45,10 @@ type Reconciler struct {
 	checker   *preflight.Checker
 	evaluator *recoverability.Evaluator
 	renderer  *rendering.Renderer
-	locks     *lock.Locks
+	locks     *record.Locks
 	budgets   *budget.Budgets
 	caKeys    *cakeys.Store
-	active    *active.Records
+	active    *record.Records
 	hooks     *hooks.Caller
 	history   *history.Store
 }

@@ -9,7 +9,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery"
 )
 
 // turnedDown drives a run to its end and checks that it failed before it touched anything.
@@ -151,7 +150,7 @@ func TestPlanDeletedBeforeTheChecks(t *testing.T) {
 	w.turnedDown("run", "PlanNotFound")
 }
 
-func (w *world) clusterRecord(cluster string) recovery.ClusterRecord {
+func (w *world) clusterRecord(cluster string) v1alpha1.ClusterRecordSpec {
 	w.t.Helper()
 	record, err := w.r.ClusterRecord(w.t.Context(), namespace, cluster)
 	w.must(err)

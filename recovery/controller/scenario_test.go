@@ -7,9 +7,7 @@ import (
 	"testing"
 	"time"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -168,22 +166,6 @@ func TestLockOfADeadRunIsTakenOver(t *testing.T) {
 	w.requestRun("second", v1alpha1.OperationRebuild)
 	if run := w.finish("second"); run.Status.Failure != nil || run.Status.Previous == nil {
 		t.Errorf("the second run: %+v", run.Status)
-	}
-}
-
-// TestLockWithoutName removes the name of the holder from the Lease.
-func TestLockWithoutName(t *testing.T) {
-	w := newWorld(t)
-	w.plan(nil)
-	holder := "unknown"
-	w.must(w.store.Store.Create(t.Context(), &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: recovery.LockName("dev")},
-		Spec:       coordinationv1.LeaseSpec{HolderIdentity: &holder},
-	}))
-	w.requestRun("run", v1alpha1.OperationRebuild)
-	f := w.finish("run").Status.Failure
-	if f == nil || f.Reason != "LockUnreadable" || !strings.Contains(f.Message, "Lease fleet/refloat-dev") {
-		t.Errorf("failure %+v", f)
 	}
 }
 
@@ -404,10 +386,8 @@ func TestRunDeletedMidway(t *testing.T) {
 			if names := w.clusters(); len(names) != want {
 				t.Errorf("clusters %v, want %d", names, want)
 			}
-			lease := &coordinationv1.Lease{}
-			err := w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: recovery.LockName("dev")}, lease)
-			if !apierrors.IsNotFound(err) {
-				t.Errorf("lease %v, %v", lease, err)
+			if holders := w.holders(); len(holders) > 0 {
+				t.Errorf("the runs %v hold locks", holders)
 			}
 		})
 	}
@@ -562,7 +542,7 @@ func TestLockOfAFinishedRunIsTakenOver(t *testing.T) {
 	// The first controller crashes between the result and the release, and the run is not resumed.
 	w.until("first", "its result", func(run *v1alpha1.RecoveryRun) bool {
 		w.fail = func(verb string, o client.Object) error {
-			if _, lease := o.(*coordinationv1.Lease); lease && verb == "delete" {
+			if record, ok := o.(*v1alpha1.ClusterRecord); ok && verb == "update" && record.Spec.Holder == nil {
 				return errors.New("the API server is overloaded")
 			}
 			return nil

@@ -59,7 +59,7 @@ func listDefinitions(ctx context.Context, c client.WithWatch, list client.Object
 	}
 	own := v1alpha1.GroupVersion.WithKind
 	for _, kind := range []schema.GroupVersionKind{
-		own("RecoveryPlan"), own("RecoveryRun"), own("RecoverySchedule"), own("Hold"), clusterv1.GroupVersion.WithKind(clusterv1.ClusterKind),
+		own("RecoveryPlan"), own("RecoveryRun"), own("RecoverySchedule"), own("Hold"), own("ClusterRecord"), clusterv1.GroupVersion.WithKind(clusterv1.ClusterKind),
 		fake.InfraClusterKind, fake.ControlPlaneKind, fake.MachineTemplateKind,
 	} {
 		all.Items = append(all.Items, unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{

@@ -22,13 +22,11 @@ import (
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/controller/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 	"github.com/refloat-dev/refloat/recovery/controller/heartbeat"
 	"github.com/refloat-dev/refloat/recovery/controller/history"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
-	"github.com/refloat-dev/refloat/recovery/controller/lock"
 	"github.com/refloat-dev/refloat/recovery/controller/observe"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/controller/recoverability"
@@ -36,6 +34,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
 	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 const (
@@ -212,10 +211,10 @@ func newReconciler(
 		work:     pool,
 		claims:   work.NewClaims(),
 		renderer: &rendering.Renderer{Access: a, Engine: o.Engine, AlwaysDrill: o.Partial, Points: o.Points},
-		locks:    &lock.Locks{Access: a, Notify: notify},
+		locks:    &record.Locks{Access: a, Notify: notify},
 		budgets:  &budget.Budgets{Access: a},
 		caKeys:   &cakeys.Store{Access: a},
-		active:   &active.Records{Access: a},
+		active:   &record.Records{Access: a},
 		hooks:    &hooks.Caller{Access: a, Post: o.Post, Work: pool},
 		history:  &history.Store{Access: a, Points: o.Points},
 	}

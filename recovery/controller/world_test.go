@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -14,7 +15,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 	authorizationv1 "k8s.io/api/authorization/v1"
-	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -399,12 +399,8 @@ func (w *world) finish(name string) *v1alpha1.RecoveryRun {
 			w.t.Errorf("%s was applied %d times", object, n)
 		}
 	}
-	leases := &coordinationv1.LeaseList{}
-	w.must(w.store.Store.List(w.t.Context(), leases))
-	for _, lease := range leases.Items {
-		if *lease.Spec.HolderIdentity == string(run.UID) {
-			w.t.Errorf("run %s still holds Lease %s", name, lease.Name)
-		}
+	if slices.Contains(w.holders(), run.UID) {
+		w.t.Errorf("run %s still holds a lock", name)
 	}
 	return run
 }

@@ -125,8 +125,6 @@ func TestDecide(t *testing.T) {
 		"queued: no finalizer":        {in(rebuild, "", unstarted, func(o *recovery.Observation) { o.Run.Finalizers = nil }), recovery.AddFinalizer, ""},
 		"queued: lock free":           {in(rebuild, "", unstarted, lock(recovery.LockFree)), recovery.TakeLock, ""},
 		"queued: lock taken":          {in(rebuild, "", unstarted, lock(recovery.LockTaken)), recovery.Wait, "run other on cluster spare"},
-		"queued: lock unreadable":     {in(rebuild, "", unstarted, lock(recovery.LockUnreadable)), recovery.Fail, "Lease other"},
-		"lock unreadable":             {in(rebuild, v1alpha1.PhaseWaves, lock(recovery.LockUnreadable)), recovery.Fail, "Lease other"},
 		"queued: lock mine":           {in(rebuild, "", unstarted), recovery.Start, ""},
 		"queued: deleted with lock":   {in(rebuild, "", unstarted, deleted), recovery.ReleaseLock, ""},
 		"queued: deleted":             {in(rebuild, "", unstarted, deleted, lock(recovery.LockTaken)), recovery.RemoveFinalizer, ""},

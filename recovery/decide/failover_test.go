@@ -12,13 +12,14 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 // TestOutgoing checks which plan is fenced for each active-cluster record, and which runs complete, undo
 // or conflict with an open transition.
 func TestOutgoing(t *testing.T) {
 	for name, test := range map[string]struct {
-		record   *recovery.Active
+		record   *v1alpha1.ActiveRole
 		to       string
 		from     string
 		refused  string
@@ -26,23 +27,23 @@ func TestOutgoing(t *testing.T) {
 	}{
 		"nothing ever took over":          {to: "b", from: "a", rebuilds: true},
 		"to itself":                       {to: "a", refused: "AlreadyActive", rebuilds: true},
-		"b is active, back to a":          {record: &recovery.Active{Plan: "b"}, to: "a", from: "b"},
-		"b is active, on to c":            {record: &recovery.Active{Plan: "b"}, to: "c", from: "b"},
-		"b is active, to b":               {record: &recovery.Active{Plan: "b"}, to: "b", refused: "AlreadyActive"},
-		"a is active again":               {record: &recovery.Active{Plan: "a"}, to: "b", from: "a", rebuilds: true},
-		"open to b, completed":            {record: &recovery.Active{Plan: "a", Pending: "b"}, to: "b", from: "a"},
-		"open to b, undone":               {record: &recovery.Active{Plan: "a", Pending: "b"}, to: "a", from: "b"},
-		"open to b, a third one":          {record: &recovery.Active{Plan: "a", Pending: "b"}, to: "c", refused: "TransitionOpen"},
-		"a failback that is open, again":  {record: &recovery.Active{Plan: "b", Pending: "a"}, to: "a", from: "b"},
-		"a failback that is open, undone": {record: &recovery.Active{Plan: "b", Pending: "a"}, to: "b", from: "a"},
-		"an undoing that is open, again":  {record: &recovery.Active{Plan: "b", Pending: "a"}, to: "a", from: "b"},
+		"b is active, back to a":          {record: role("b", ""), to: "a", from: "b"},
+		"b is active, on to c":            {record: role("b", ""), to: "c", from: "b"},
+		"b is active, to b":               {record: role("b", ""), to: "b", refused: "AlreadyActive"},
+		"a is active again":               {record: role("a", ""), to: "b", from: "a", rebuilds: true},
+		"open to b, completed":            {record: role("a", "b"), to: "b", from: "a"},
+		"open to b, undone":               {record: role("a", "b"), to: "a", from: "b"},
+		"open to b, a third one":          {record: role("a", "b"), to: "c", refused: "TransitionOpen"},
+		"a failback that is open, again":  {record: role("b", "a"), to: "a", from: "b"},
+		"a failback that is open, undone": {record: role("b", "a"), to: "b", from: "a"},
+		"an undoing that is open, again":  {record: role("b", "a"), to: "a", from: "b"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			from, fault := failover.Outgoing("a", test.record, test.to)
+			from, fault := record.Outgoing("a", test.record, test.to)
 			if reason := reasonOf(fault); from != test.from || reason != test.refused {
 				t.Errorf("from %q, refused as %q; want %q, %q", from, reason, test.from, test.refused)
 			}
-			if fault := failover.ActiveElsewhere("a", test.record); (fault == nil) != test.rebuilds {
+			if fault := record.ActiveElsewhere("a", test.record); (fault == nil) != test.rebuilds {
 				t.Errorf("a rebuild is refused: %v", fault)
 			}
 		})
@@ -52,8 +53,9 @@ func TestOutgoing(t *testing.T) {
 // TestIdle checks that a cluster is left alone only if an open transition certainly never touched
 // it.
 func TestIdle(t *testing.T) {
-	open := func(change func(*recovery.Active)) *recovery.Active {
-		s := &recovery.Active{Plan: "a", Pending: "b", PendingRun: "run-uid", PendingIdle: true}
+	open := func(change func(*v1alpha1.ActiveRole)) *v1alpha1.ActiveRole {
+		s := role("a", "b")
+		s.Pending.Run.UID, s.Pending.Untouched = "run-uid", true
 		if change != nil {
 			change(s)
 		}
@@ -61,7 +63,7 @@ func TestIdle(t *testing.T) {
 	}
 	in := func(phase v1alpha1.Phase) *v1alpha1.RecoveryRun { return takingOver(phase).Run }
 	for name, test := range map[string]struct {
-		record *recovery.Active
+		record *v1alpha1.ActiveRole
 		opened *v1alpha1.RecoveryRun
 		want   bool
 	}{
@@ -70,12 +72,12 @@ func TestIdle(t *testing.T) {
 		"it switched":                 {open(nil), in(v1alpha1.PhaseSwitch), false},
 		"it was about to commit":      {open(nil), in(v1alpha1.PhaseCommit), false},
 		"it is gone":                  {open(nil), nil, false},
-		"another run":                 {open(func(s *recovery.Active) { s.PendingRun = "x" }), in(v1alpha1.PhaseFence), false},
-		"another one was open before": {open(func(s *recovery.Active) { s.PendingIdle = false }), in(v1alpha1.PhaseFence), false},
-		"the other way":               {open(func(s *recovery.Active) { s.Pending = "a" }), in(v1alpha1.PhaseFence), false},
-		"nothing is open":             {open(func(s *recovery.Active) { s.Pending = "" }), in(v1alpha1.PhaseFence), false},
+		"another run":                 {open(func(s *v1alpha1.ActiveRole) { s.Pending.Run.UID = "x" }), in(v1alpha1.PhaseFence), false},
+		"another one was open before": {open(func(s *v1alpha1.ActiveRole) { s.Pending.Untouched = false }), in(v1alpha1.PhaseFence), false},
+		"the other way":               {open(func(s *v1alpha1.ActiveRole) { s.Pending.Plan = "a" }), in(v1alpha1.PhaseFence), false},
+		"nothing is open":             {open(func(s *v1alpha1.ActiveRole) { s.Pending.Plan = "" }), in(v1alpha1.PhaseFence), false},
 	} {
-		if got := failover.Idle(test.record, "b", test.opened); got != test.want {
+		if got := record.Idle(test.record, "b", test.opened); got != test.want {
 			t.Errorf("%s: %t, want %t", name, got, test.want)
 		}
 	}
@@ -96,17 +98,17 @@ func TestInvolves(t *testing.T) {
 // made to take over.
 func TestBound(t *testing.T) {
 	for name, test := range map[string]struct {
-		records map[string]*recovery.Active
+		records map[string]*v1alpha1.ActiveRole
 		bound   bool
 	}{
-		"no failover yet":                  {map[string]*recovery.Active{"c": nil}, false},
-		"it is active for another":         {map[string]*recovery.Active{"c": {Cluster: "b"}}, true},
-		"it is about to":                   {map[string]*recovery.Active{"c": {Cluster: "c", PendingCluster: "b"}}, true},
-		"it may still be fenced there":     {map[string]*recovery.Active{"c": {Cluster: "b", PendingCluster: "c"}}, true},
-		"others are active for others":     {map[string]*recovery.Active{"c": {Cluster: "d", PendingCluster: "c"}, "d": {Cluster: "d"}}, false},
-		"it is active itself, as recorded": {map[string]*recovery.Active{"b": {Cluster: "b"}}, true},
+		"no failover yet":                  {map[string]*v1alpha1.ActiveRole{"c": nil}, false},
+		"it is active for another":         {map[string]*v1alpha1.ActiveRole{"c": role("b", "")}, true},
+		"it is about to":                   {map[string]*v1alpha1.ActiveRole{"c": role("c", "b")}, true},
+		"it may still be fenced there":     {map[string]*v1alpha1.ActiveRole{"c": role("b", "c")}, true},
+		"others are active for others":     {map[string]*v1alpha1.ActiveRole{"c": role("d", "c"), "d": role("d", "")}, false},
+		"it is active itself, as recorded": {map[string]*v1alpha1.ActiveRole{"b": role("b", "")}, true},
 	} {
-		if fault := failover.Bound("b", test.records); (fault != nil) != test.bound {
+		if fault := record.Bound("b", test.records); (fault != nil) != test.bound {
 			t.Errorf("%s: %v", name, fault)
 		}
 	}
@@ -121,17 +123,16 @@ func reasonOf(f *recovery.Fault) string {
 
 // TestAllLocks checks that all of several locks have to be held, and that the worst one decides.
 func TestAllLocks(t *testing.T) {
-	mine, free, taken, broken := recovery.Lock{State: recovery.LockMine}, recovery.Lock{State: recovery.LockFree}, recovery.Lock{State: recovery.LockTaken, Holder: "other"}, recovery.Lock{State: recovery.LockUnreadable, Holder: "x"}
+	mine, free, taken := recovery.Lock{State: recovery.LockMine}, recovery.Lock{State: recovery.LockFree}, recovery.Lock{State: recovery.LockTaken, Holder: "other"}
 	for name, test := range map[string]struct {
 		locks []recovery.Lock
 		want  recovery.Lock
 	}{
-		"none":          {nil, recovery.Lock{}},
-		"all mine":      {[]recovery.Lock{mine, mine}, recovery.Lock{State: recovery.LockMine, Held: true}},
-		"one is free":   {[]recovery.Lock{mine, free}, recovery.Lock{State: recovery.LockFree, Held: true}},
-		"one is taken":  {[]recovery.Lock{free, taken, mine}, recovery.Lock{State: recovery.LockTaken, Holder: "other", Held: true}},
-		"none held":     {[]recovery.Lock{taken, free}, recovery.Lock{State: recovery.LockTaken, Holder: "other"}},
-		"one is broken": {[]recovery.Lock{taken, broken}, recovery.Lock{State: recovery.LockUnreadable, Holder: "x"}},
+		"none":         {nil, recovery.Lock{}},
+		"all mine":     {[]recovery.Lock{mine, mine}, recovery.Lock{State: recovery.LockMine, Held: true}},
+		"one is free":  {[]recovery.Lock{mine, free}, recovery.Lock{State: recovery.LockFree, Held: true}},
+		"one is taken": {[]recovery.Lock{free, taken, mine}, recovery.Lock{State: recovery.LockTaken, Holder: "other", Held: true}},
+		"none held":    {[]recovery.Lock{taken, free}, recovery.Lock{State: recovery.LockTaken, Holder: "other"}},
 	} {
 		if got := failover.AllLocks(test.locks); got != test.want {
 			t.Errorf("%s: %+v, want %+v", name, got, test.want)
@@ -169,13 +170,13 @@ func takingOver(phase v1alpha1.Phase, changes ...func(*recovery.Observation)) re
 	return o
 }
 
-// record changes the record of the failover.
-func record(change func(*v1alpha1.FailoverRecord)) func(*recovery.Observation) {
+// inFailover changes the record of the failover.
+func inFailover(change func(*v1alpha1.FailoverRecord)) func(*recovery.Observation) {
 	return func(o *recovery.Observation) { change(o.Run.Status.Failover) }
 }
 
 func answered(names ...string) func(*recovery.Observation) {
-	return record(func(f *v1alpha1.FailoverRecord) {
+	return inFailover(func(f *v1alpha1.FailoverRecord) {
 		for _, name := range names {
 			f.Hooks = append(f.Hooks, v1alpha1.HookRecord{Name: name, SentAt: *recovery.Micro(t0), AnsweredAt: recovery.Micro(t0), Answer: "200 OK"})
 		}
@@ -191,7 +192,7 @@ func refusedHook(o *recovery.Observation) {
 func asked(o *recovery.Observation) { failover.RecordAskUnfenced(o.Run, "the hook answers 403", t0) }
 
 func sent(name string) func(*recovery.Observation) {
-	return record(func(f *v1alpha1.FailoverRecord) {
+	return inFailover(func(f *v1alpha1.FailoverRecord) {
 		f.Hooks = append(f.Hooks, v1alpha1.HookRecord{Name: name, SentAt: *recovery.Micro(t0)})
 	})
 }
@@ -230,14 +231,14 @@ func TestDecideFailover(t *testing.T) {
 	full := func(o *recovery.Observation) {
 		o.Budgets = []recovery.Budget{{Budget: &v1alpha1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Name: "b"}}, Full: "1 of 1 is taken"}}
 	}
-	longFence := record(func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Timeout.Duration = time.Hour })
+	longFence := inFailover(func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Timeout.Duration = time.Hour })
 	paused := func(o *recovery.Observation) { // for three days, and no hook has stopped the cluster
 		o.Run.Status.Failover.Policy.Fence.Method = v1alpha1.FenceDelete
 		recovery.Current(o.Run).Paused = &metav1.Duration{Duration: 72 * time.Hour}
 		o.Now = t0.Add(72 * time.Hour)
 	}
 	no := yes(func(a *v1alpha1.RunApproval) { a.Spec.Rejected = true })
-	byHook := record(func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Method = v1alpha1.FenceHook })
+	byHook := inFailover(func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Method = v1alpha1.FenceHook })
 	calling := func(o *recovery.Observation) { o.Work = recovery.Work{State: recovery.WorkRunning} }
 	lives := func(since time.Duration) func(*recovery.Observation) {
 		return func(o *recovery.Observation) { o.Revived = recovery.Revived{Why: "it answers", Since: t0.Add(since)} }
@@ -330,9 +331,9 @@ func TestSequenceOfFailover(t *testing.T) {
 		want   []v1alpha1.Phase
 	}{
 		"elsewhere": {func(*recovery.Observation) {}, []v1alpha1.Phase{"Preflight", "Fence", "Provision", "Bootstrap", "Waves", "Verify", "Switch", "Commit"}},
-		"a standby": {record(func(f *v1alpha1.FailoverRecord) { f.Standby = true }), []v1alpha1.Phase{"Preflight", "Fence", "Verify", "Switch", "Commit"}},
-		"no hooks":  {record(func(f *v1alpha1.FailoverRecord) { f.Policy.Switch = nil; f.Standby = true }), []v1alpha1.Phase{"Preflight", "Fence", "Verify", "Commit"}},
-		"approval": {record(func(f *v1alpha1.FailoverRecord) {
+		"a standby": {inFailover(func(f *v1alpha1.FailoverRecord) { f.Standby = true }), []v1alpha1.Phase{"Preflight", "Fence", "Verify", "Switch", "Commit"}},
+		"no hooks":  {inFailover(func(f *v1alpha1.FailoverRecord) { f.Policy.Switch = nil; f.Standby = true }), []v1alpha1.Phase{"Preflight", "Fence", "Verify", "Commit"}},
+		"approval": {inFailover(func(f *v1alpha1.FailoverRecord) {
 			f.Standby, f.FromPlan.Teardown.Policy = true, v1alpha1.TeardownNeedsApproval
 		}), []v1alpha1.Phase{"Preflight", "Approval", "Fence", "Verify", "Switch", "Commit"}},
 	} {
@@ -351,5 +352,13 @@ func TestLockedClusters(t *testing.T) {
 	o.Run.Status.Failover.PrimaryCluster = "zero"
 	if got := failover.LockedClusters(o); !slices.Equal(got, []string{"dev", "spare", "zero"}) {
 		t.Errorf("a third plan: %v", got)
+	}
+}
+
+// role returns an active role in which each plan has the name of its cluster.
+func role(active, pending string) *v1alpha1.ActiveRole {
+	return &v1alpha1.ActiveRole{
+		ActiveStatus: v1alpha1.ActiveStatus{Plan: active, Cluster: active},
+		Pending:      v1alpha1.PendingFailover{Plan: pending, Cluster: pending},
 	}
 }

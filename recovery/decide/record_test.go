@@ -41,10 +41,10 @@ func TestTargetName(t *testing.T) {
 	}
 }
 
-func TestLockName(t *testing.T) {
-	a, b := recovery.LockName(strings.Repeat("x", 60)), recovery.LockName(strings.Repeat("x", 61))
-	if a == b || len(a) > 63 || len(b) > 63 || recovery.LockName("dev") != "refloat-dev" {
-		t.Errorf("%q %q", a, b)
+func TestBoundedNamesDiffer(t *testing.T) {
+	a, b := recovery.Bounded(strings.Repeat("x", 64), 63), recovery.Bounded(strings.Repeat("x", 65), 63)
+	if a == b || len(a) > 63 || len(b) > 63 || recovery.Bounded("dev", 63) != "dev" {
+		t.Errorf("the names are %s and %s", a, b)
 	}
 }
 

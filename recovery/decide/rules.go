@@ -64,8 +64,6 @@ func lockAndStart(o recovery.Observation) recovery.Decision {
 	switch {
 	case o.Lock.State == recovery.LockFree:
 		return recovery.Decision{Action: recovery.TakeLock}
-	case o.Lock.State == recovery.LockUnreadable:
-		return recovery.Failed(o, lockUnreadable(o))
 	case o.Lock.State == recovery.LockTaken:
 		until := latestStart(o.Run)
 		return recovery.Decision{
@@ -218,13 +216,6 @@ func markedAhead(o recovery.Observation) int64 {
 // changed since, so a mark that another process set does no harm.
 func NextEpoch(o recovery.Observation) int64 { return max(o.Run.Status.Epoch, markedAhead(o)) + 1 }
 
-func lockUnreadable(o recovery.Observation) *recovery.Fault {
-	return recovery.Faultf(v1alpha1.ReasonLockUnreadable,
-		"Lease %s has a holder but no annotation that names its run, probably because it was edited; "+
-			"delete it when no run works on the cluster, then start another run",
-		o.Lock.Holder)
-}
-
 func whenLockLost(o recovery.Observation) *recovery.Decision {
 	if o.Run.Status.Failure != nil || recovery.CleaningUp(o.Run) || recovery.Current(o.Run) == nil {
 		return nil // only the cleanup and the report are left
@@ -232,11 +223,9 @@ func whenLockLost(o recovery.Observation) *recovery.Decision {
 	switch o.Lock.State {
 	case recovery.LockFree:
 		return &recovery.Decision{Action: recovery.TakeLock}
-	case recovery.LockUnreadable:
-		return new(recovery.Failed(o, lockUnreadable(o)))
 	case recovery.LockTaken:
 		return new(recovery.Failedf(o, v1alpha1.ReasonLockLost,
-			"run %s took the lock of cluster %s, probably because the Lease was edited or deleted",
+			"run %s took the lock of cluster %s, probably because its ClusterRecord was edited or deleted",
 			o.Lock.Holder, o.Run.Status.Pinned.Plan.Cluster.Name))
 	}
 	return nil

@@ -54,7 +54,7 @@ func AllLocks(locks []recovery.Lock) recovery.Lock {
 }
 
 func rank(s recovery.LockState) int {
-	order := []recovery.LockState{recovery.LockUnknown, recovery.LockMine, recovery.LockFree, recovery.LockTaken, recovery.LockUnreadable}
+	order := []recovery.LockState{recovery.LockUnknown, recovery.LockMine, recovery.LockFree, recovery.LockTaken}
 	return slices.Index(order, s)
 }
 
@@ -103,7 +103,7 @@ func ConfirmedCluster(o recovery.Observation) (plan, cluster string) {
 
 // RecordSides pins the two plans of a failover. The run creates the cluster of the plan that takes
 // over.
-func RecordSides(run *v1alpha1.RecoveryRun, primary *v1alpha1.RecoveryPlan, sides recovery.Sides, s *recovery.Active) {
+func RecordSides(run *v1alpha1.RecoveryRun, primary *v1alpha1.RecoveryPlan, sides recovery.Sides, s *v1alpha1.ActiveRole) {
 	record := &v1alpha1.FailoverRecord{
 		PrimaryCluster: primary.Spec.Cluster.Name,
 		FromIdle:       sides.FromIdle,

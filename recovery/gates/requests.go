@@ -55,13 +55,13 @@ func Repeated(o recovery.Observation) *recovery.Fault {
 }
 
 // another reports whether the record has another run of the same name.
-func another(record recovery.ClusterRecord, run *v1alpha1.RecoveryRun) bool {
+func another(record v1alpha1.ClusterRecordSpec, run *v1alpha1.RecoveryRun) bool {
 	uid, known := requestNamed(record.Requests, run.Name)
 	return known && uid != digest(string(run.UID))
 }
 
 // Remembers reports whether the record has the name of the run.
-func Remembers(record recovery.ClusterRecord, run *v1alpha1.RecoveryRun) bool {
+func Remembers(record v1alpha1.ClusterRecordSpec, run *v1alpha1.RecoveryRun) bool {
 	_, known := requestNamed(record.Requests, run.Name)
 	return known
 }
@@ -81,7 +81,7 @@ func requestNamed(requests map[string]string, name string) (uid string, known bo
 
 // Remember stores the run in the record, as the newest. A known name keeps the UID of its first run,
 // so that later ones stay refused.
-func Remember(record *recovery.ClusterRecord, run *v1alpha1.RecoveryRun) {
+func Remember(record *v1alpha1.ClusterRecordSpec, run *v1alpha1.RecoveryRun) {
 	list, limit := string(run.Spec.Operation), rememberedRequests
 	if run.Spec.Schedule != nil {
 		list, limit = scheduledRequests, rememberedTimes

@@ -22,7 +22,7 @@ func aRequest(name string, uid types.UID, operation v1alpha1.Operation) *v1alpha
 // nothing else.
 func TestDuplicateRun(t *testing.T) {
 	t.Parallel()
-	plan, record := &v1alpha1.RecoveryPlan{}, &recovery.ClusterRecord{}
+	plan, record := &v1alpha1.RecoveryPlan{}, &v1alpha1.ClusterRecordSpec{}
 	Remember(record, aRequest("march", "1", v1alpha1.OperationRebuild))
 	for name, test := range map[string]struct {
 		plan    *v1alpha1.RecoveryPlan
@@ -57,7 +57,7 @@ func annotated(uid string) func(*v1alpha1.RecoveryRun) {
 // scheduled runs push a Rebuild out.
 func TestRememberedRequests(t *testing.T) {
 	t.Parallel()
-	record := &recovery.ClusterRecord{}
+	record := &v1alpha1.ClusterRecordSpec{}
 	old := aRequest("march", "1", v1alpha1.OperationRebuild)
 	Remember(record, old)
 	for i := range 3 * rememberedRequests {

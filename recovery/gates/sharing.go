@@ -39,14 +39,14 @@ func JudgeSharingPlans(sharing []v1alpha1.RecoveryPlan, own v1alpha1.TeardownRul
 
 // JudgeUnnamed decides about a cluster that several plans are for, while no Cluster says whose it is.
 // A Cluster that exists has to be handed to one of them. Otherwise, the plan that had it keeps it.
-func JudgeUnnamed(plan string, obs capi.Observation, record recovery.ClusterRecord, sharing []v1alpha1.RecoveryPlan) *recovery.Fault {
+func JudgeUnnamed(plan string, obs capi.Observation, record v1alpha1.ClusterRecordSpec, sharing []v1alpha1.RecoveryPlan) *recovery.Fault {
 	for i := range sharing {
 		switch other := sharing[i].Name; {
 		case obs.Exists:
 			return recovery.Faultf(v1alpha1.ReasonForeignCluster,
 				"Cluster %s names no plan, and plan %s is also for it. If it belongs to plan %s, say so: %s",
 				obs.Incarnation, other, plan, capi.HandOverCommand(obs.Incarnation, plan))
-		case other == record.Plan:
+		case other == record.Plan():
 			return recovery.Faultf(v1alpha1.ReasonForeignCluster,
 				"cluster %s is down, and belongs to plan %s. "+
 					"If plan %s is a copy, give it its own spec.cluster.name. If it replaces plan %[2]s, delete that plan",

@@ -1,6 +1,7 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
+  - refloat.dev_clusterrecords.yaml
   - refloat.dev_failoverpolicies.yaml
   - refloat.dev_holds.yaml
   - refloat.dev_notifiers.yaml

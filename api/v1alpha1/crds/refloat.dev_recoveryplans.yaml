@@ -1716,21 +1716,26 @@ spec:
                   after the first failover.
                 properties:
                   cluster:
+                    description: Cluster is the name of the active cluster.
+                    maxLength: 63
+                    minLength: 1
                     type: string
                   epoch:
-                    description: Epoch increases with each failover. A cluster with
-                      a lower epoch is not active.
+                    description: Epoch increases with each failover, before a cluster
+                      is touched. A cluster with a lower epoch is not active.
                     format: int64
                     type: integer
                   plan:
-                    description: Plan and Cluster are the names of the active plan
-                      and its Cluster.
+                    description: Plan is the plan of the active cluster.
+                    maxLength: 253
+                    minLength: 1
                     type: string
                   run:
+                    description: Run is the name of that failover.
+                    maxLength: 253
                     type: string
                   since:
-                    description: Since is when the cluster became active, and Run
-                      is the run that did it.
+                    description: Since is when the last failover ended.
                     format: date-time
                     type: string
                   uid:
@@ -1740,8 +1745,6 @@ spec:
                 - cluster
                 - epoch
                 - plan
-                - run
-                - since
                 type: object
               conditions:
                 items:

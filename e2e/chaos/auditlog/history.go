@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -19,8 +18,8 @@ type Case struct {
 	Namespace, Run string
 	RunUID         types.UID
 	Operation      v1alpha1.Operation
-	// Cluster is the name in the plan, and Lease the name of its lock.
-	Cluster, Lease string
+	// Cluster is the name in the plan.
+	Cluster string
 	// LiveUID is the UID of the Cluster that existed before.
 	LiveUID types.UID
 	// Identity is the UID of kube-system in each workload cluster, by the UID of its Cluster.
@@ -129,30 +128,29 @@ func (h *history) stampAt(uid types.UID, t time.Time) *stamp {
 // lockOf returns the lock of the cluster that a request changes.
 func (h *history) lockOf(e Event) string {
 	if h.Takeover != nil && (e.Server == Workload || e.Server == Management && e.name() == h.Takeover.To) {
-		return h.Takeover.Lease
+		return h.Takeover.To
 	}
-	return h.Lease
+	return h.Cluster
 }
 
 // locks returns the locks that the run takes.
 func (h *history) locks() []string {
 	if h.Takeover != nil {
-		return []string{h.Lease, h.Takeover.Lease}
+		return []string{h.Cluster, h.Takeover.To}
 	}
-	return []string{h.Lease}
+	return []string{h.Cluster}
 }
 
 // holderAt returns the holder of a lock at t, or "".
 func (h *history) holderAt(lock string, t time.Time) types.UID {
 	var holder types.UID
 	for _, e := range h.Events {
-		if e.Server != Management || !e.Wrote() || !e.is("leases") || e.name() != lock || !e.Received.Time.Before(t) {
+		if e.Server != Management || !e.Wrote() || !e.is("clusterrecords") || e.name() != lock || !e.Received.Time.Before(t) {
 			continue
 		}
 		holder = ""
-		var lease coordinationv1.Lease
-		if e.Verb != "delete" && json.Unmarshal(e.ResponseObject, &lease) == nil && lease.Spec.HolderIdentity != nil {
-			holder = types.UID(*lease.Spec.HolderIdentity)
+		if run := e.record().Holder; run != nil {
+			holder = run.UID
 		}
 	}
 	return holder
@@ -197,4 +195,13 @@ func phase(run *v1alpha1.RecoveryRun, name v1alpha1.Phase) *v1alpha1.PhaseRecord
 // byCAPI reports whether the group belongs to Cluster API or a provider.
 func byCAPI(group string) bool {
 	return group == "cluster.x-k8s.io" || strings.HasSuffix(group, ".cluster.x-k8s.io")
+}
+
+// record returns the ClusterRecord after a write. It is empty after a deletion.
+func (e Event) record() v1alpha1.ClusterRecordSpec {
+	var record v1alpha1.ClusterRecord
+	if e.Verb == "delete" || json.Unmarshal(e.ResponseObject, &record) != nil {
+		return v1alpha1.ClusterRecordSpec{}
+	}
+	return record.Spec
 }

@@ -148,8 +148,8 @@ func nothingLeftBehind(h *history) []string {
 			continue
 		}
 		switch {
-		case e.ObjectRef.Resource == "leases" && slices.Contains(h.locks(), e.name()):
-			held[e.name()] = e.Verb != "delete"
+		case e.ObjectRef.Resource == "clusterrecords" && slices.Contains(h.locks(), e.name()):
+			held[e.name()] = e.record().Holder != nil
 		case e.ObjectRef.Resource == "recoveryruns" && e.ObjectRef.Name == h.Run && len(e.ResponseObject) > 0:
 			// A run that ends immediately gets no finalizer, and its status shows that.
 			var run v1alpha1.RecoveryRun
@@ -159,7 +159,7 @@ func nothingLeftBehind(h *history) []string {
 		}
 	}
 	for _, lock := range h.locks() {
-		out.add(!held[lock], "Lease %s is still there", lock)
+		out.add(!held[lock], "cluster %s is still locked", lock)
 	}
 	out.add(known && len(finalizers) == 0, "the run has the finalizers %v (seen: %t)", finalizers, known)
 	return out

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -91,14 +90,11 @@ func (w *teller) cluster(verb string, uid types.UID, epoch int64) {
 	w.say(Management, verb, "cluster.x-k8s.io", "clusters", "n", "dev", nil, c)
 }
 
-func (w *teller) lease(verb string) {
-	holder := "run-uid"
-	l := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "refloat-dev", UID: "lease-uid"}, Spec: coordinationv1.LeaseSpec{HolderIdentity: &holder}}
-	var request any
-	if verb == "delete" {
-		request = bound("lease-uid")
-	}
-	w.say(Management, verb, "coordination.k8s.io", "leases", "n", "refloat-dev", request, l)
+var theRun = v1alpha1.RunIdentity{Name: "run", UID: "run-uid"}
+
+func (w *teller) clusterRecord(verb, cluster string, spec v1alpha1.ClusterRecordSpec) {
+	record := &v1alpha1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: cluster}, Spec: spec}
+	w.say(Management, verb, "refloat.dev", "clusterrecords", "n", cluster, nil, record)
 }
 
 func bound(uid types.UID) *metav1.DeleteOptions {
@@ -118,7 +114,7 @@ func rebuild(t *testing.T) Case {
 	w.run = v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "run", UID: "run-uid", Generation: 1},
 		Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationRebuild}}
 	w.finalizers("refloat.dev/run")
-	w.lease("create")
+	w.clusterRecord("create", "dev", v1alpha1.ClusterRecordSpec{Holder: &theRun})
 	w.record(func(s *v1alpha1.RecoveryRunStatus) {
 		at := w.now()
 		s.StartedAt, s.Epoch, s.Pinned, s.ObservedGeneration = &at, 1, &v1alpha1.PinnedInputs{}, 1
@@ -159,10 +155,10 @@ func rebuild(t *testing.T) Case {
 			s.Conditions = append(s.Conditions, w.condition(kind, "True"))
 		}
 	})
-	w.lease("delete")
+	w.clusterRecord("update", "dev", v1alpha1.ClusterRecordSpec{})
 	w.finalizers()
 	return Case{
-		Namespace: "n", Run: "run", RunUID: "run-uid", Operation: v1alpha1.OperationRebuild, Cluster: "dev", Lease: "refloat-dev", LiveUID: "old",
+		Namespace: "n", Run: "run", RunUID: "run-uid", Operation: v1alpha1.OperationRebuild, Cluster: "dev", LiveUID: "old",
 		Identity: map[types.UID]types.UID{"new": "system"}, Before: [][2]string{{"namespaces/shop", "configmaps/shop/first"}},
 		State: []string{"namespaces/shop", "configmaps/shop/first"}, Canaries: []string{"hush"}, Outputs: map[string]string{"the log": "nothing"}, Events: w.events,
 	}
@@ -290,11 +286,11 @@ var crafted = []struct {
 	rule, name string
 	change     func(*Case)
 }{
-	{"one-run-per-cluster", "no lock", drop("create", "leases", 0)},
-	{"one-run-per-cluster", "lock of another run", event("create", "leases", 0, func(e *Event) {
+	{"one-run-per-cluster", "no lock", drop("create", "clusterrecords", 0)},
+	{"one-run-per-cluster", "lock of another run", event("create", "clusterrecords", 0, func(e *Event) {
 		e.ResponseObject = json.RawMessage(strings.ReplaceAll(string(e.ResponseObject), "run-uid", "other"))
 	})},
-	{"one-run-per-cluster", "lock given back early", later("delete", "leases", 0, "create", "leases", 0)},
+	{"one-run-per-cluster", "lock given back early", later("update", "clusterrecords", 0, "create", "clusterrecords", 0)},
 	{"inputs-stay-pinned", "another commit", recorded(9, func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.Commit = "other" })},
 	{"inputs-stay-pinned", "another plan", recorded(9, func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.Plan.Cluster.Name = "other" })},
 	{"inputs-stay-pinned", "another target", recorded(9, func(r *v1alpha1.RecoveryRun) { r.Status.Target.UID = "other" })},
@@ -307,7 +303,7 @@ var crafted = []struct {
 	{"deletes-name-uid-and-version", "no resourceVersion", event("delete", "clusters", 0, func(e *Event) {
 		e.RequestObject = json.RawMessage(`{"preconditions":{"uid":"old"}}`)
 	})},
-	{"deletes-name-uid-and-version", "no body", event("delete", "leases", 0, func(e *Event) { e.RequestObject = nil })},
+	{"deletes-name-uid-and-version", "no body", event("delete", "clusters", 0, func(e *Event) { e.RequestObject = nil })},
 	{"deletes-name-uid-and-version", "refused all the same", event("delete", "clusters", 0, func(e *Event) { e.RequestObject, e.ResponseStatus.Code = nil, 404 })},
 	{"deletes-name-uid-and-version", "by selector", again("delete", "clusters", 0, func(e *Event) { e.Verb = "deletecollection" })},
 	{"one-delete-per-incarnation", "twice", again("delete", "clusters", 0, nil)},
@@ -395,9 +391,9 @@ var crafted = []struct {
 	}},
 	{"one-run-per-cluster", "the same again while another run has the lock", func(c *Case) {
 		frozen(c)
-		lock := c.Events[find(c, "create", "leases")[0]]
+		lock := c.Events[find(c, "create", "clusterrecords")[0]]
 		lock.ResponseObject = json.RawMessage(strings.ReplaceAll(string(lock.ResponseObject), "run-uid", "other"))
-		lock.Received = metav1.NewMicroTime(c.Events[find(c, "delete", "leases")[0]].Received.Add(time.Millisecond))
+		lock.Received = metav1.NewMicroTime(c.Events[find(c, "update", "clusterrecords")[0]].Received.Add(time.Millisecond))
 		c.Events = append(c.Events, lock)
 		afterTheEnd(func(e *Event) { e.Received = metav1.NewMicroTime(lock.Received.Add(time.Millisecond)) })(c)
 	}},
@@ -426,10 +422,10 @@ var crafted = []struct {
 	{"secrets-stay-secret", "in the status", recorded(7, func(r *v1alpha1.RecoveryRun) { r.Status.Phases[0].Message = "hush" })},
 	{"secrets-stay-secret", "in the log", func(c *Case) { c.Outputs["the log"] = "password: hush" }},
 	{"secrets-stay-secret", "in an address", event("patch", "configmaps", 0, func(e *Event) { e.RequestURI = "/x?token=hush" })},
-	{"secrets-stay-secret", "in an event", again("create", "leases", 0, func(e *Event) {
+	{"secrets-stay-secret", "in an event", again("create", "clusterrecords", 0, func(e *Event) {
 		e.ObjectRef.Resource, e.RequestObject = "events", json.RawMessage(`{"note":"hush"}`)
 	})},
-	{"nothing-left-behind", "the lock", drop("delete", "leases", 0)},
+	{"nothing-left-behind", "the lock", drop("update", "clusterrecords", 0)},
 	{"nothing-left-behind", "the finalizer", drop("patch", "recoveryruns", -1)},
 }
 

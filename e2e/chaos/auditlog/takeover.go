@@ -1,12 +1,12 @@
 package auditlog
 
 import (
-	"encoding/json"
 	"slices"
 	"time"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -15,11 +15,11 @@ import (
 // Takeover has the additional data of a failover. Case.Cluster is active before it and is replaced
 // by another one.
 type Takeover struct {
-	// Record is the name of the Lease with the active plan.
+	// Record is the name of the ClusterRecord with the active plan.
 	Record           string
 	FromPlan, ToPlan string
-	// To is the cluster that takes over, and Lease the name of its lock.
-	To, Lease string
+	// To is the cluster that takes over.
+	To string
 	// FoundEpoch is the epoch of the record before the run.
 	FoundEpoch int64
 	// Stopped is when a deleted cluster stopped responding, by the UID of its Cluster.
@@ -51,38 +51,26 @@ type record struct {
 	Event
 	holder, pending string
 	pendingRun      types.UID
-	done            types.UID
+	done            string
 	epoch           int64
 }
 
-// Annotations of the record. See docs/guides/failover.md.
-const (
-	pendingPlan = "refloat.dev/pending-plan"
-	pendingRun  = "refloat.dev/pending-run-uid"
-	doneBy      = "refloat.dev/active-run-uid"
-)
-
-// records returns the states of the record in order.
+// records returns the changes of the active role in order. Other writes to the record, such as its lock, do not count.
 func (h *history) records() []record {
 	var out []record
+	var last v1alpha1.ActiveRole
 	for _, e := range h.Events {
-		if h.Takeover == nil || e.Server != Management || !e.Wrote() || !e.is("leases") || e.name() != h.Takeover.Record {
+		if h.Takeover == nil || e.Server != Management || !e.Wrote() || !e.is("clusterrecords") || e.name() != h.Takeover.Record {
 			continue
 		}
-		r := record{Event: e}
-		var lease coordinationv1.Lease
-		if e.Verb != "delete" && json.Unmarshal(e.ResponseObject, &lease) == nil {
-			if lease.Spec.HolderIdentity != nil {
-				r.holder = *lease.Spec.HolderIdentity
-			}
-			if lease.Spec.LeaseTransitions != nil {
-				r.epoch = int64(*lease.Spec.LeaseTransitions)
-			}
-			r.pending = lease.Annotations[pendingPlan]
-			r.pendingRun = types.UID(lease.Annotations[pendingRun])
-			r.done = types.UID(lease.Annotations[doneBy])
+		now := ptr.Deref(e.record().Active, v1alpha1.ActiveRole{})
+		asFound := len(out) == 0 && now.Epoch == h.Takeover.FoundEpoch && now.Pending.Plan == "" && now.Plan != h.Takeover.ToPlan
+		if !asFound && !equality.Semantic.DeepEqual(now, last) {
+			out = append(out, record{
+				Event: e, holder: now.Plan, pending: now.Pending.Plan, pendingRun: now.Pending.Run.UID, done: now.Run, epoch: now.Epoch,
+			})
 		}
-		out = append(out, r)
+		last = now
 	}
 	return out
 }
@@ -105,7 +93,7 @@ func recordIsLawful(h *history) []string {
 				"%s: it begins with plan %q serving and %q pending for run %q", r.Event, r.holder, r.pending, r.pendingRun)
 			began = true
 		case !ended:
-			out.add(r.holder == t.ToPlan && r.pending == "" && r.done == h.RunUID,
+			out.add(r.holder == t.ToPlan && r.pending == "" && r.done == h.Run,
 				"%s: then plan %q is active, %q pending, ended by run %q", r.Event, r.holder, r.pending, r.done)
 			ended = true
 		default:

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -16,25 +15,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
-
-// active writes the record of the active plan.
-func (w *teller) active(verb, holder string, epoch int32, annotations map[string]string) {
-	l := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "refloat.active.plan", UID: "record", Annotations: annotations},
-		Spec: coordinationv1.LeaseSpec{HolderIdentity: &holder, LeaseTransitions: &epoch}}
-	w.say(Management, verb, "coordination.k8s.io", "leases", "n", l.Name, nil, l)
-}
-
-func (w *teller) locks(verb string) {
-	for _, name := range []string{"refloat-dev", "refloat-spare"} {
-		holder := "run-uid"
-		l := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: name, UID: "lease-uid"}, Spec: coordinationv1.LeaseSpec{HolderIdentity: &holder}}
-		var request any
-		if verb == "delete" {
-			request = bound("lease-uid")
-		}
-		w.say(Management, verb, "coordination.k8s.io", "leases", "n", name, request, l)
-	}
-}
 
 func (w *teller) side(verb, name string, uid types.UID, serves string) {
 	c := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: name, UID: uid, Labels: map[string]string{capi.LabelCluster: name},
@@ -53,11 +33,12 @@ func (w *teller) call(t *Takeover) {
 // are sent there.
 func failover(t *testing.T) Case {
 	w := &teller{t: t, clock: began, user: "one"}
-	known := &Takeover{Record: "refloat.active.plan", FromPlan: "plan", ToPlan: "standby", To: "spare", Lease: "refloat-spare", Users: "users", Stopped: map[types.UID]time.Time{}}
+	known := &Takeover{Record: "dev", FromPlan: "plan", ToPlan: "standby", To: "spare", Users: "users", Stopped: map[types.UID]time.Time{}}
 	w.run = v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "run", UID: "run-uid", Generation: 1},
 		Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationFailover}}
 	w.finalizers("refloat.dev/run")
-	w.locks("create")
+	w.clusterRecord("create", "dev", v1alpha1.ClusterRecordSpec{Holder: &theRun})
+	w.clusterRecord("create", "spare", v1alpha1.ClusterRecordSpec{Holder: &theRun})
 	w.record(func(s *v1alpha1.RecoveryRunStatus) {
 		at := w.now()
 		s.StartedAt, s.Epoch, s.ObservedGeneration = &at, 1, 1
@@ -69,7 +50,10 @@ func failover(t *testing.T) Case {
 		s.Previous, s.Target = &v1alpha1.Incarnation{Name: "dev", UID: "old"}, &v1alpha1.Incarnation{Name: "spare"}
 		w.enter(v1alpha1.PhaseFence)(s)
 	})
-	w.active("create", "plan", 1, map[string]string{pendingPlan: "standby", pendingRun: "run-uid"})
+	active := &v1alpha1.ActiveRole{
+		ActiveStatus: v1alpha1.ActiveStatus{Plan: "plan", Epoch: 1}, Pending: v1alpha1.PendingFailover{Plan: "standby", Run: theRun},
+	}
+	w.clusterRecord("update", "dev", v1alpha1.ClusterRecordSpec{Holder: &theRun, Active: active})
 	w.side("patch", "dev", "old", "false")
 	w.record(func(s *v1alpha1.RecoveryRunStatus) {
 		at := w.now()
@@ -102,7 +86,8 @@ func failover(t *testing.T) Case {
 	w.say(Management, "patch", "", "configmaps", "n", "users", nil, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "users"}})
 	w.record(w.enter(v1alpha1.PhaseCommit))
 	w.side("patch", "spare", "new", "true")
-	w.active("update", "standby", 1, map[string]string{doneBy: "run-uid"})
+	active = &v1alpha1.ActiveRole{ActiveStatus: v1alpha1.ActiveStatus{Plan: "standby", Epoch: 1, Run: "run"}}
+	w.clusterRecord("update", "dev", v1alpha1.ClusterRecordSpec{Holder: &theRun, Active: active})
 	w.record(func(s *v1alpha1.RecoveryRunStatus) {
 		w.leave(s)
 		at := w.now()
@@ -112,10 +97,11 @@ func failover(t *testing.T) Case {
 			s.Conditions = append(s.Conditions, w.condition(kind, "True"))
 		}
 	})
-	w.locks("delete")
+	w.clusterRecord("update", "dev", v1alpha1.ClusterRecordSpec{Active: active})
+	w.clusterRecord("update", "spare", v1alpha1.ClusterRecordSpec{})
 	w.finalizers()
 	return Case{
-		Namespace: "n", Run: "run", RunUID: "run-uid", Operation: v1alpha1.OperationFailover, Cluster: "dev", Lease: "refloat-dev", LiveUID: "old",
+		Namespace: "n", Run: "run", RunUID: "run-uid", Operation: v1alpha1.OperationFailover, Cluster: "dev", LiveUID: "old",
 		Identity: map[types.UID]types.UID{"new": "system"}, State: []string{"namespaces/shop"}, Canaries: []string{"hush"}, Takeover: known, Events: w.events,
 	}
 }
@@ -152,16 +138,16 @@ var craftedFailovers = []struct {
 	rule, name string
 	change     func(*Case)
 }{
-	{"one-run-per-cluster", "no lock of the new cluster", drop("create", "leases", 1)},
-	{"nothing-left-behind", "the lock of the new cluster", drop("delete", "leases", 1)},
-	{"record-of-who-serves", "no epoch", replaced("create", "leases", 2, `"leaseTransitions":1`, `"leaseTransitions":0`)},
-	{"record-of-who-serves", "an epoch more", replaced("update", "leases", 0, `"leaseTransitions":1`, `"leaseTransitions":2`)},
-	{"record-of-who-serves", "begun by another run", replaced("create", "leases", 2, `run-uid`, `other`)},
-	{"record-of-who-serves", "not begun", drop("create", "leases", 2)},
-	{"record-of-who-serves", "begun after the deletion", later("create", "leases", 2, "delete", "clusters", 0)},
-	{"record-of-who-serves", "passed on twice", again("update", "leases", 0, nil)},
-	{"record-of-who-serves", "deleted", again("update", "leases", 0, func(e *Event) { e.Verb = "delete" })},
-	{"record-of-who-serves", "still open", replaced("update", "leases", 0, doneBy, pendingPlan)},
+	{"one-run-per-cluster", "no lock of the new cluster", drop("create", "clusterrecords", 1)},
+	{"nothing-left-behind", "the lock of the new cluster", drop("update", "clusterrecords", 3)},
+	{"record-of-who-serves", "no epoch", replaced("update", "clusterrecords", 0, `"epoch":1`, `"epoch":0`)},
+	{"record-of-who-serves", "an epoch more", replaced("update", "clusterrecords", 1, `"epoch":1`, `"epoch":2`)},
+	{"record-of-who-serves", "begun by another run", replaced("update", "clusterrecords", 0, `run-uid`, `other`)},
+	{"record-of-who-serves", "not begun", drop("update", "clusterrecords", 0)},
+	{"record-of-who-serves", "begun after the deletion", later("update", "clusterrecords", 0, "delete", "clusters", 0)},
+	{"record-of-who-serves", "passed on twice", replaced("update", "clusterrecords", 2, `"run":"run"`, `"run":"other"`)},
+	{"record-of-who-serves", "deleted", again("update", "clusterrecords", 1, func(e *Event) { e.Verb = "delete" })},
+	{"record-of-who-serves", "still open", replaced("update", "clusterrecords", 1, `"epoch"`, `"pending":{"plan":"standby"},"epoch"`)},
 	{"one-cluster-serves", "the old one never went", func(c *Case) { c.Takeover.Stopped = nil }},
 	{"one-cluster-serves", "the old one went too late", func(c *Case) { c.Takeover.Stopped["old"] = c.Takeover.Calls[0].Received.Add(time.Millisecond) }},
 	{"one-cluster-serves", "workloads applied while the old one existed", func(c *Case) {
@@ -179,12 +165,12 @@ var craftedFailovers = []struct {
 	{"hooks-act-once", "another epoch", called(func(c *Call) { c.Message.Epoch = 2 })},
 	{"hooks-act-once", "after the answer", repeated(50*time.Millisecond, func(*Call) {})},
 	{"hooks-act-once", "not recorded", recorded(6, func(r *v1alpha1.RecoveryRun) { r.Status.Failover.Hooks = nil })},
-	{"failover-is-definite", "not passed on", drop("update", "leases", 0)},
+	{"failover-is-definite", "not passed on", drop("update", "clusterrecords", 1)},
 	{"failover-is-definite", "passed on and failed", recorded(10, func(r *v1alpha1.RecoveryRun) { r.Status.Failure = &v1alpha1.Failure{} })},
 	{"failover-is-definite", "gone without a record", func(c *Case) {
 		recorded(10, func(r *v1alpha1.RecoveryRun) { r.Status.Failure = &v1alpha1.Failure{} })(c)
-		drop("create", "leases", 2)(c)
-		drop("update", "leases", 0)(c)
+		drop("update", "clusterrecords", 0)(c)
+		drop("update", "clusterrecords", 0)(c)
 	}},
 }
 

@@ -112,7 +112,7 @@ func createdOnce(h *history) []string {
 		if e.Server != Management || !e.Wrote() || e.Verb != "create" || e.ObjectRef.Subresource != "" {
 			continue
 		}
-		if !byCAPI(e.ObjectRef.APIGroup) && e.ObjectRef.Resource != "leases" && e.ObjectRef.Resource != "configmaps" {
+		if !byCAPI(e.ObjectRef.APIGroup) && e.ObjectRef.Resource != "clusterrecords" && e.ObjectRef.Resource != "configmaps" {
 			continue
 		}
 		before, twice := first[e.Key()]

@@ -33,7 +33,7 @@ func (a *Access) PlanNamesOf(ctx context.Context, namespace, plan, cluster strin
 	for i := range sharing {
 		names[sharing[i].Name] = true
 	}
-	for _, name := range record.Plans() {
+	for _, name := range record.Plans {
 		if names[name] {
 			continue
 		}
@@ -127,7 +127,7 @@ func (a *Access) RunsOfSides(ctx context.Context, run *v1alpha1.RecoveryRun) ([]
 		if err != nil {
 			return nil, err
 		}
-		plans.Insert(record.Plans()...)
+		plans.Insert(record.Plans...)
 	}
 	selections := []client.ListOption{queue.Of(v1alpha1.OperationFailover), queue.Of(v1alpha1.OperationFailback)}
 	for plan := range plans {

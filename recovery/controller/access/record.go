@@ -1,182 +1,53 @@
 package access
 
 import (
-	"bytes"
-	"cmp"
 	"context"
 	"fmt"
-	"maps"
-	"strings"
 
-	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/manifests/verify"
-	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/data"
-	"github.com/refloat-dev/refloat/recovery/report/pack"
-)
-
-// These are keys in the ConfigMap of a record. All other keys are lists of requests.
-const (
-	// keyPlans lists its plan, and then the former ones.
-	keyPlans     = "plans"
-	keyPrimaries = "primaries"
 )
 
 // ClusterRecord reads the record of a cluster without a cache. It is empty if there is none yet.
-func (a *Access) ClusterRecord(ctx context.Context, namespace, cluster string) (recovery.ClusterRecord, error) {
-	_, record, err := a.readRecord(ctx, namespace, cluster)
-	return record, err
+func (a *Access) ClusterRecord(ctx context.Context, namespace, cluster string) (v1alpha1.ClusterRecordSpec, error) {
+	record, err := a.readRecord(ctx, namespace, cluster)
+	return record.Spec, err
 }
 
-func (a *Access) readRecord(ctx context.Context, namespace, cluster string) (*corev1.ConfigMap, recovery.ClusterRecord, error) {
-	held := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: recovery.ClusterRecordName(cluster)}}
-	if err := a.Reader.Get(ctx, client.ObjectKeyFromObject(held), held); client.IgnoreNotFound(err) != nil {
-		return nil, recovery.ClusterRecord{}, fmt.Errorf("read ConfigMap %s/%s: %w", namespace, held.Name, err)
+func (a *Access) readRecord(ctx context.Context, namespace, cluster string) (*v1alpha1.ClusterRecord, error) {
+	record := &v1alpha1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: cluster}}
+	if err := a.Reader.Get(ctx, client.ObjectKeyFromObject(record), record); client.IgnoreNotFound(err) != nil {
+		return record, fmt.Errorf("read ClusterRecord %s/%s: %w", namespace, cluster, err)
 	}
-	record := recovery.ClusterRecord{Requests: map[string]string{}, Primaries: strings.Fields(held.Data[keyPrimaries])}
-	if plans := strings.Fields(held.Data[keyPlans]); len(plans) > 0 {
-		record.Plan, record.FormerPlans = plans[0], plans[1:]
-	}
-	maps.Copy(record.Requests, held.Data)
-	for _, key := range []string{keyPlans, keyPrimaries} {
-		delete(record.Requests, key)
-	}
-	return held, record, nil
+	return record, nil
 }
 
-// ChangeClusterRecord reads the record of a cluster, and writes it if change changed it. It fails if
-// another run wrote it meanwhile. The record has no owner, so it stays until a user deletes it.
-func (a *Access) ChangeClusterRecord(ctx context.Context, namespace, cluster string, change func(*recovery.ClusterRecord)) error {
-	held, record, err := a.readRecord(ctx, namespace, cluster)
+// ChangeClusterRecord reads the record of a cluster, and writes it if change has changed it without an error. The
+// API server refuses the write if another process wrote the record meanwhile.
+func (a *Access) ChangeClusterRecord(ctx context.Context, namespace, cluster string, change func(*v1alpha1.ClusterRecordSpec) error) error {
+	record, err := a.readRecord(ctx, namespace, cluster)
 	if err != nil {
 		return err
 	}
-	change(&record)
-	data := record.Requests
-	for key, value := range map[string]string{keyPlans: strings.Join(record.Plans(), " "), keyPrimaries: strings.Join(record.Primaries, " ")} {
-		if value != "" {
-			data[key] = value
-		}
+	before := record.DeepCopy()
+	if err := change(&record.Spec); err != nil || equality.Semantic.DeepEqual(record.Spec, before.Spec) {
+		return err
 	}
-	if maps.Equal(data, held.Data) {
-		return nil
-	}
-	held.Data = data
-	return a.writeRecord(ctx, held, cluster)
+	return a.save(ctx, "ClusterRecord", record)
 }
 
-func (a *Access) writeRecord(ctx context.Context, held *corev1.ConfigMap, cluster string) (err error) {
-	if held.ResourceVersion == "" {
-		err = a.Client.Create(ctx, held)
+// save updates an object that was read, and creates one that was not found. kind names it in errors.
+func (a *Access) save(ctx context.Context, kind string, o client.Object) (err error) {
+	if o.GetResourceVersion() == "" {
+		err = a.Client.Create(ctx, o)
 	} else {
-		err = a.Client.Update(ctx, held)
+		err = a.Client.Update(ctx, o)
 	}
 	if err != nil {
-		return fmt.Errorf("write the record of cluster %s in ConfigMap %s: %w", cluster, held.Name, err)
+		return fmt.Errorf("write %s %s: %w", kind, client.ObjectKeyFromObject(o), err)
 	}
 	return nil
-}
-
-// keyInventory is the key of the record's binary data with the inventory of the latest incarnation.
-const keyInventory = "inventory.json.gz"
-
-// Inventory returns what the cluster of a name had when it was new; nil if no run recorded that.
-func (a *Access) Inventory(ctx context.Context, namespace, cluster string) (*verify.Inventory, error) {
-	held, _, err := a.readRecord(ctx, namespace, cluster)
-	if err != nil || held.BinaryData[keyInventory] == nil {
-		return nil, err
-	}
-	inventory := &verify.Inventory{}
-	if err := pack.Unpack(held.BinaryData[keyInventory], inventory); err != nil {
-		return nil, recovery.Faultf(v1alpha1.ReasonInventoryDamaged,
-			"key %s of ConfigMap %s/%s is damaged; remove the key", keyInventory, namespace, held.Name)
-	}
-	return inventory, nil
-}
-
-// RecordInventory stores the inventory of a new cluster. It never replaces one of the same cluster.
-func (a *Access) RecordInventory(ctx context.Context, namespace, cluster string, inventory *verify.Inventory) error {
-	held, _, err := a.readRecord(ctx, namespace, cluster)
-	if err != nil {
-		return err
-	}
-	if before := (verify.Inventory{}); pack.Unpack(held.BinaryData[keyInventory], &before) == nil && before.ClusterID == inventory.ClusterID {
-		return nil
-	}
-	packed, err := pack.Pack(inventory)
-	if err != nil {
-		return fmt.Errorf("encode the inventory of cluster %s: %w", cluster, err)
-	}
-	return a.writeBinary(ctx, held, cluster, keyInventory, packed)
-}
-
-// writeBinary sets one key of the record's binary data, or removes it for nil.
-func (a *Access) writeBinary(ctx context.Context, held *corev1.ConfigMap, cluster, key string, packed []byte) error {
-	if bytes.Equal(held.BinaryData[key], packed) {
-		return nil
-	}
-	if held.BinaryData == nil {
-		held.BinaryData = map[string][]byte{}
-	}
-	if held.BinaryData[key] = packed; packed == nil {
-		delete(held.BinaryData, key)
-	}
-	return a.writeRecord(ctx, held, cluster)
-}
-
-// keyData is the key of the record's binary data with what is known of the cluster's data.
-const keyData = "data.json.gz"
-
-// DataMemory returns what is known of the data of the clusters with a name; nil if nothing is.
-func (a *Access) DataMemory(ctx context.Context, namespace, cluster string) (*data.Memory, error) {
-	held, _, err := a.readRecord(ctx, namespace, cluster)
-	if err != nil {
-		return nil, err
-	}
-	return memoryIn(held)
-}
-
-func memoryIn(held *corev1.ConfigMap) (*data.Memory, error) {
-	if held.BinaryData[keyData] == nil {
-		return nil, nil
-	}
-	m := &data.Memory{}
-	if pack.Unpack(held.BinaryData[keyData], m) != nil || m.Exact && m.Last == nil {
-		return nil, recovery.Faultf(v1alpha1.ReasonInventoryDamaged,
-			"key %s of ConfigMap %s/%s is damaged; remove the key, and set spec.data.restore of the plan to Always",
-			keyData, held.Namespace, held.Name)
-	}
-	return m, nil
-}
-
-// ChangeDataMemory changes it, and starts from first if nothing is known yet.
-func (a *Access) ChangeDataMemory(ctx context.Context, namespace, cluster string, first data.Memory, change func(*data.Memory)) error {
-	held, _, err := a.readRecord(ctx, namespace, cluster)
-	if err != nil {
-		return err
-	}
-	m, err := memoryIn(held)
-	if err != nil {
-		return err
-	}
-	m = cmp.Or(m, &first)
-	change(m)
-	packed, err := pack.Pack(m)
-	if err != nil {
-		return fmt.Errorf("encode the backups of cluster %s: %w", cluster, err)
-	}
-	return a.writeBinary(ctx, held, cluster, keyData, packed)
-}
-
-// ForgetData removes it.
-func (a *Access) ForgetData(ctx context.Context, namespace, cluster string) error {
-	held, _, err := a.readRecord(ctx, namespace, cluster)
-	if err != nil {
-		return err
-	}
-	return a.writeBinary(ctx, held, cluster, keyData, nil)
 }

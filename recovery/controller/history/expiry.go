@@ -10,7 +10,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -55,10 +54,11 @@ func (s *Store) removeOld(ctx context.Context, plan *v1alpha1.RecoveryPlan, old 
 		return
 	}
 	// Their names become free, so the record of the cluster has to keep them for as long as it can.
-	if err := s.ChangeClusterRecord(ctx, plan.Namespace, plan.Spec.Cluster.Name, func(record *recovery.ClusterRecord) {
+	if err := s.ChangeClusterRecord(ctx, plan.Namespace, plan.Spec.Cluster.Name, func(record *v1alpha1.ClusterRecordSpec) error {
 		for _, run := range old {
 			gates.Remember(record, run)
 		}
+		return nil
 	}); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "cannot record old runs; none is deleted")
 		return

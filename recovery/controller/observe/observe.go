@@ -17,15 +17,14 @@ import (
 	"github.com/refloat-dev/refloat/internal/serverclock"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/controller/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/history"
-	"github.com/refloat-dev/refloat/recovery/controller/lock"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/record"
 	"github.com/refloat-dev/refloat/recovery/shard"
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
@@ -35,9 +34,9 @@ type Observer struct {
 	*access.Access
 	Work    *work.Pool
 	Claims  *work.Claims
-	Locks   *lock.Locks
+	Locks   *record.Locks
 	Budgets *budget.Budgets
-	Active  *active.Records
+	Active  *record.Records
 	History *history.Store
 	// System is the controller's own namespace, whose holds can apply everywhere.
 	System string

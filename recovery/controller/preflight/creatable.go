@@ -54,7 +54,7 @@ func freed(run *v1alpha1.RecoveryRun, f *Findings) capi.Deletion {
 // records are the rights for what a run writes besides its cluster: its lock, its report and its
 // status.
 var records = []capi.Right{
-	capi.RightTo("leases.coordination.k8s.io", "get", "create", "update", "delete"),
+	capi.RightTo("clusterrecords.refloat.dev", "get", "create", "update"),
 	capi.RightTo("configmaps", "get", "create", "update"),
 	capi.RightTo("secrets", "get"),
 	capi.RightTo("recoveryruns/status.refloat.dev", "update"),

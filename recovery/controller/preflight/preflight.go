@@ -16,7 +16,6 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -25,6 +24,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/point"
+	"github.com/refloat-dev/refloat/recovery/record"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -35,7 +35,7 @@ type Checker struct {
 	Engine   engine.Engine
 	Renderer *rendering.Renderer
 	CAKeys   *cakeys.Store
-	Active   *active.Records
+	Active   *record.Records
 	Hooks    *hooks.Caller
 	// Work remembers how long a cluster has not answered. Only Check and CheckAgain need it.
 	Work *work.Pool

@@ -25,9 +25,9 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/controller/active"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 // Issuer issues and revokes the access of users.
@@ -85,11 +85,11 @@ func (i Issuer) Issue(
 
 // candidates returns the plan whose cluster is active for a plan. During a failover, the incoming one follows.
 func (i Issuer) candidates(ctx context.Context, plan *v1alpha1.RecoveryPlan) (plans []*v1alpha1.RecoveryPlan, err error) {
-	record, err := active.Of(ctx, i.Reader, plan)
-	if err != nil || record == nil {
+	active, err := record.Active(ctx, i.Reader, plan)
+	if err != nil || active == nil {
 		return []*v1alpha1.RecoveryPlan{plan}, err
 	}
-	for _, name := range slices.DeleteFunc([]string{record.Plan, record.Pending}, func(name string) bool { return name == "" }) {
+	for _, name := range slices.DeleteFunc([]string{active.Plan, active.Pending.Plan}, func(name string) bool { return name == "" }) {
 		other, err := i.PlanNamed(ctx, plan.Namespace, name)
 		if err != nil {
 			return nil, err
@@ -100,7 +100,7 @@ func (i Issuer) candidates(ctx context.Context, plan *v1alpha1.RecoveryPlan) (pl
 	}
 	if len(plans) == 0 {
 		return nil, fmt.Errorf("plan %s, whose cluster is active in place of that of plan %s, does not exist. Create it again",
-			record.Plan, plan.Name)
+			active.Plan, plan.Name)
 	}
 	return plans, nil
 }

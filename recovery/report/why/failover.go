@@ -9,7 +9,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
@@ -76,8 +75,8 @@ func (by adviser) ofTakeover(run *v1alpha1.RecoveryRun) []string {
 		if f := run.Status.Failover; f != nil {
 			cluster = f.PrimaryCluster
 		}
-		return []string{"before you start another run, see which plan is active: kubectl get leases " +
-			failover.ActiveLeaseName(cluster) + " -n " + run.Namespace + " -o yaml"}
+		return []string{"before you start another run, see which plan is active: kubectl get clusterrecord " +
+			cluster + " -n " + run.Namespace + " -o yaml"}
 	}
 	return nil
 }

@@ -82,7 +82,7 @@ func (by adviser) remedies(run *v1alpha1.RecoveryRun) []string {
 		return fix(by.aboutCluster(run)...)
 	case v1alpha1.ReasonManagementCluster:
 		return []string{"fix the kubeconfig Secret or the endpoint: it leads to the management cluster"}
-	case v1alpha1.ReasonLockLost, v1alpha1.ReasonLockUnreadable:
+	case v1alpha1.ReasonLockLost:
 		return fix("do not change the Leases refloat-…: they keep two runs from changing the same cluster")
 	case v1alpha1.ReasonInternalError:
 		return []string{"this is a bug in Refloat. Report it with the message above and the output of: " + by.refloat("report", run.Name)}

@@ -1,4 +1,4 @@
-package failover
+package record
 
 import (
 	"maps"
@@ -8,45 +8,35 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// Remembered rebuilds a deleted run that left a transition open from the active-cluster record; nil if the
-// record does not have enough data.
-func Remembered(s *recovery.Active, to v1alpha1.FailoverSide) *v1alpha1.RecoveryRun {
-	if s.PendingDigest == "" || s.PendingSince.IsZero() {
-		return nil
-	}
+// Remembered rebuilds a deleted run that left a transition open from the active-cluster record.
+func Remembered(s *v1alpha1.ActiveRole, to v1alpha1.FailoverSide) *v1alpha1.RecoveryRun {
 	run := &v1alpha1.RecoveryRun{}
-	run.Name, run.UID = s.PendingName, s.PendingRun
+	run.Name, run.UID = s.Pending.Run.Name, s.Pending.Run.UID
 	run.Status = v1alpha1.RecoveryRunStatus{
-		StartedAt: recovery.Micro(s.PendingSince), FinishedAt: recovery.Micro(s.PendingSince),
+		StartedAt: &s.Pending.StartedAt, FinishedAt: &s.Pending.StartedAt,
 		Failure:  &v1alpha1.Failure{Phase: v1alpha1.PhaseProvision, Reason: v1alpha1.ReasonRunDeleted},
 		Failover: &v1alpha1.FailoverRecord{To: to},
-		Pinned:   &v1alpha1.PinnedInputs{ClusterDigest: s.PendingDigest},
+		Pinned:   &v1alpha1.PinnedInputs{ClusterDigest: s.Pending.ClusterDigest},
 		Target:   &v1alpha1.Incarnation{Name: to.Cluster}, // the mark on the Cluster shows whether the run created it
 	}
 	return run
 }
 
-// ActiveLeaseName returns the name of the Lease with the active-cluster record of a primary cluster. The dots
-// keep it apart from the locks of clusters.
-func ActiveLeaseName(cluster string) string {
-	return recovery.Bounded("refloat.active."+cluster, recovery.MaxReportName)
-}
-
 // Outgoing returns which plan has to be fenced for another one to take over. The next run either
 // completes or undoes an unfinished transition.
-func Outgoing(primary string, s *recovery.Active, to string) (string, *recovery.Fault) {
+func Outgoing(primary string, s *v1alpha1.ActiveRole, to string) (string, *recovery.Fault) {
 	from := primary
 	if s != nil {
 		from = s.Plan
 	}
 	switch {
-	case s == nil || s.Pending == "" || s.Pending == to:
+	case s == nil || s.Pending.Plan == "" || s.Pending.Plan == to:
 	case to == s.Plan:
-		from = s.Pending
+		from = s.Pending.Plan
 	default:
 		return "", recovery.Faultf(v1alpha1.ReasonTransitionOpen,
 			"the failover of run %s from plan %s to plan %s is unfinished: first fail over to %s to complete it, or to %s to undo it",
-			s.PendingName, s.Plan, s.Pending, s.Pending, s.Plan)
+			s.Pending.Run.Name, s.Plan, s.Pending.Plan, s.Pending.Plan, s.Plan)
 	}
 	if from == to {
 		return "", recovery.Faultf(v1alpha1.ReasonAlreadyActive, "the cluster of plan %s is already active; nothing was done", to)
@@ -70,25 +60,50 @@ func PlanOfActive(cluster, recorded string, plans []v1alpha1.RecoveryPlan) (stri
 		cluster, recorded, cluster)
 }
 
-// ClusterRenamed returns a Fault if the last failover of a plan is still in effect under another name of
+// Outdated reports whether the record of a plan's cluster lacks a failover that the plan's status has. The record
+// was then deleted, edited or restored from an older backup, or the plan names another cluster now.
+func Outdated(plan *v1alpha1.RecoveryPlan, s *v1alpha1.ActiveRole) bool {
+	last := plan.Status.Active
+	switch {
+	case last == nil:
+		return false
+	case last.Plan == plan.Name && last.Cluster != plan.Spec.Cluster.Name: // it got another cluster after its failback
+		return false
+	case s == nil:
+		return true
+	}
+	return s.Epoch < last.Epoch || s.Epoch == last.Epoch && s.Cluster != last.Cluster
+}
+
+// clusterRenamed returns a Fault if the last failover of a plan is still in effect under another name of
 // its cluster. records are those of the clusters for which the standby in the plan's status took over.
-func ClusterRenamed(plan *v1alpha1.RecoveryPlan, records map[string]*recovery.Active) *recovery.Fault {
+func clusterRenamed(plan *v1alpha1.RecoveryPlan, records map[string]*v1alpha1.ActiveRole) *recovery.Fault {
 	for _, cluster := range slices.Sorted(maps.Keys(records)) {
 		if s := records[cluster]; s != nil && cluster != plan.Spec.Cluster.Name && s.Run == plan.Status.Active.Run {
 			return recovery.Faultf(v1alpha1.ReasonNotActive,
-				"cluster %s is active for plan %s, whose spec.cluster.name was %s then (Lease %s). "+
-					"Set that name again and fail back, or delete the Lease if both clusters may run",
-				s.Cluster, plan.Name, cluster, s.Lease)
+				"cluster %s is active for plan %s, whose spec.cluster.name was %s then. "+
+					"Set that name again and fail back, or create the plan again if both clusters may run",
+				s.Cluster, plan.Name, cluster)
 		}
 	}
 	return nil
 }
 
+// lostFailover says how to repair a record that is Outdated.
+func lostFailover(plan *v1alpha1.RecoveryPlan) *recovery.Fault {
+	last := plan.Status.Active
+	return recovery.Faultf(v1alpha1.ReasonActiveUnknown,
+		"ClusterRecord %s lacks the failover of run %s, probably because it was deleted, edited or restored; if cluster %s is still active, "+
+			"run: kubectl patch clusterrecord %[1]s -n %[4]s --type merge "+
+			`-p '{"spec":{"active":{"run":%[2]q,"cluster":%[3]q,"plan":%[5]q,"epoch":%[6]d,"pending":null}}}'`,
+		plan.Spec.Cluster.Name, last.Run, last.Cluster, plan.Namespace, last.Plan, last.Epoch)
+}
+
 // Idle reports whether an unfinished transition created nothing for the new cluster and sent no
 // users there. That cluster may be an unchanged standby and must not be deleted. It is false if
 // unknown, because the run that opened the transition is gone or continued an earlier one.
-func Idle(s *recovery.Active, from string, opened *v1alpha1.RecoveryRun) bool {
-	if s == nil || s.Pending == "" || s.Pending != from || opened == nil || opened.UID != s.PendingRun {
+func Idle(s *v1alpha1.ActiveRole, from string, opened *v1alpha1.RecoveryRun) bool {
+	if s == nil || s.Pending.Plan == "" || s.Pending.Plan != from || opened == nil || opened.UID != s.Pending.Run.UID {
 		return false
 	}
 	for _, phase := range []v1alpha1.Phase{v1alpha1.PhaseProvision, v1alpha1.PhaseSwitch, v1alpha1.PhaseCommit} {
@@ -96,18 +111,18 @@ func Idle(s *recovery.Active, from string, opened *v1alpha1.RecoveryRun) bool {
 			return false
 		}
 	}
-	return s.PendingIdle
+	return s.Pending.Untouched
 }
 
 // Bound returns why a cluster cannot take part in a failover: it is active, or about to be, for another
 // primary cluster, whose users a fence would cut off. records are those of the other primaries.
-func Bound(cluster string, records map[string]*recovery.Active) *recovery.Fault {
+func Bound(cluster string, records map[string]*v1alpha1.ActiveRole) *recovery.Fault {
 	for _, primary := range slices.Sorted(maps.Keys(records)) {
-		if s := records[primary]; s != nil && (s.Cluster == cluster || s.PendingCluster == cluster) {
+		if s := records[primary]; s != nil && (s.Cluster == cluster || s.Pending.Cluster == cluster) {
 			return recovery.Faultf(v1alpha1.ReasonActiveForAnother,
-				"cluster %s is active for the users of cluster %s, or about to be (Lease %s, epoch %d), and a failover here could stop it. "+
-					"Fail back to %[2]s first, or delete the Lease if %[2]s no longer uses failover",
-				cluster, primary, s.Lease, s.Epoch)
+				"cluster %s is active for the users of cluster %s, or about to be (epoch %d), and a failover here could stop it. "+
+					"Fail back to %[2]s first, or delete its plan and its ClusterRecord if it is gone for good",
+				cluster, primary, s.Epoch)
 		}
 	}
 	return nil
@@ -115,7 +130,7 @@ func Bound(cluster string, records map[string]*recovery.Active) *recovery.Fault 
 
 // ActiveElsewhere returns a Fault if another plan's cluster is active in place of this plan's, or
 // is about to be; nil if none is.
-func ActiveElsewhere(plan string, s *recovery.Active) *recovery.Fault {
+func ActiveElsewhere(plan string, s *v1alpha1.ActiveRole) *recovery.Fault {
 	switch {
 	case s == nil:
 		return nil
@@ -124,11 +139,11 @@ func ActiveElsewhere(plan string, s *recovery.Active) *recovery.Fault {
 			"plan %s has been active for plan %s since run %s (epoch %d), and this run would bring back the fenced cluster; "+
 				"fail back instead (refloat failover back %s)",
 			s.Plan, plan, s.Run, s.Epoch, plan)
-	case s.Pending != "" && s.Pending != plan:
+	case s.Pending.Plan != "" && s.Pending.Plan != plan:
 		return recovery.Faultf(v1alpha1.ReasonNotActive,
 			"run %s fenced plan %s for a failover to plan %s (epoch %d) and is unfinished; "+
 				"fail over to %[3]s to complete it, or undo it (refloat failover back %[2]s)",
-			s.PendingName, plan, s.Pending, s.Epoch)
+			s.Pending.Run.Name, plan, s.Pending.Plan, s.Epoch)
 	}
 	return nil
 }

@@ -1,7 +1,8 @@
-package active
+package record
 
 import (
 	"context"
+	"maps"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
@@ -17,27 +18,21 @@ func (r *Records) ObserveStandIn(ctx context.Context, o *recovery.Observation, p
 		return nil
 	}
 	cluster := recovery.OutgoingSide(run).Cluster
-	record, err := r.ClusterRecord(ctx, run.Namespace, cluster)
+	roles, err := r.rolesNaming(ctx, run.Namespace, cluster)
 	if err != nil {
 		return err
 	}
-	if o.Cluster.Active && len(record.Primaries) == 0 { // the record was deleted, unless this is a primary after a failback
-		own, _, err := r.lease(ctx, run.Namespace, primary{plan: cluster, cluster: cluster})
-		o.ActiveForAnother = own == nil
-		return err
-	}
-	records, err := r.ofClusters(ctx, run.Namespace, record.Primaries)
-	if recovery.AsFault(err) != nil {
-		o.ActiveForAnother = true // a damaged record may name this cluster
-		return nil
-	}
-	for _, s := range records {
+	// The mark counts if no record explains it, because that record was deleted. A primary has the mark after a failback.
+	maps.DeleteFunc(roles, func(_ string, s *v1alpha1.ActiveRole) bool { return s == nil })
+	o.ActiveForAnother = o.Cluster.Active && len(roles) == 0
+	delete(roles, cluster)
+	for _, s := range roles {
 		// After an unfinished failover, users may be on the new cluster already. Only a person can know.
-		if s != nil && (s.Cluster == cluster || s.PendingCluster == cluster && run.Spec.Schedule != nil) {
+		if s.Cluster == cluster || s.Pending.Cluster == cluster && run.Spec.Schedule != nil {
 			o.ActiveForAnother = true
 		}
 	}
-	return err
+	return nil
 }
 
 // takesDown reports whether a run deletes a cluster for good or on a schedule.

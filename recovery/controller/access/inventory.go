@@ -1,0 +1,127 @@
+package access
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests/verify"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/data"
+	"github.com/refloat-dev/refloat/recovery/report/pack"
+)
+
+// readInventory returns the ConfigMap with the large facts about a cluster. It is empty if there is none yet.
+func (a *Access) readInventory(ctx context.Context, namespace, cluster string) (*corev1.ConfigMap, error) {
+	held := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: recovery.InventoryName(cluster)}}
+	if err := a.Reader.Get(ctx, client.ObjectKeyFromObject(held), held); client.IgnoreNotFound(err) != nil {
+		return nil, fmt.Errorf("read ConfigMap %s/%s: %w", namespace, held.Name, err)
+	}
+	return held, nil
+}
+
+// keyInventory is the key of the ConfigMap's binary data with the inventory of the latest incarnation.
+const keyInventory = "inventory.json.gz"
+
+// Inventory returns what the cluster of a name had when it was new; nil if no run recorded that.
+func (a *Access) Inventory(ctx context.Context, namespace, cluster string) (*verify.Inventory, error) {
+	held, err := a.readInventory(ctx, namespace, cluster)
+	if err != nil || held.BinaryData[keyInventory] == nil {
+		return nil, err
+	}
+	inventory := &verify.Inventory{}
+	if err := pack.Unpack(held.BinaryData[keyInventory], inventory); err != nil {
+		return nil, recovery.Faultf(v1alpha1.ReasonInventoryDamaged,
+			"key %s of ConfigMap %s/%s is damaged; remove the key", keyInventory, namespace, held.Name)
+	}
+	return inventory, nil
+}
+
+// RecordInventory stores the inventory of a new cluster. It never replaces one of the same cluster.
+func (a *Access) RecordInventory(ctx context.Context, namespace, cluster string, inventory *verify.Inventory) error {
+	held, err := a.readInventory(ctx, namespace, cluster)
+	if err != nil {
+		return err
+	}
+	if before := (verify.Inventory{}); pack.Unpack(held.BinaryData[keyInventory], &before) == nil && before.ClusterID == inventory.ClusterID {
+		return nil
+	}
+	packed, err := pack.Pack(inventory)
+	if err != nil {
+		return fmt.Errorf("encode the inventory of cluster %s: %w", cluster, err)
+	}
+	return a.writeBinary(ctx, held, keyInventory, packed)
+}
+
+// writeBinary sets one key of the ConfigMap's binary data, or removes it for nil.
+func (a *Access) writeBinary(ctx context.Context, held *corev1.ConfigMap, key string, packed []byte) error {
+	if bytes.Equal(held.BinaryData[key], packed) {
+		return nil
+	}
+	if held.BinaryData == nil {
+		held.BinaryData = map[string][]byte{}
+	}
+	if held.BinaryData[key] = packed; packed == nil {
+		delete(held.BinaryData, key)
+	}
+	return a.save(ctx, "ConfigMap", held)
+}
+
+// keyData is the key of the ConfigMap's binary data with what is known of the cluster's data.
+const keyData = "data.json.gz"
+
+// DataMemory returns what is known of the data of the clusters with a name; nil if nothing is.
+func (a *Access) DataMemory(ctx context.Context, namespace, cluster string) (*data.Memory, error) {
+	held, err := a.readInventory(ctx, namespace, cluster)
+	if err != nil {
+		return nil, err
+	}
+	return memoryIn(held)
+}
+
+func memoryIn(held *corev1.ConfigMap) (*data.Memory, error) {
+	if held.BinaryData[keyData] == nil {
+		return nil, nil
+	}
+	m := &data.Memory{}
+	if pack.Unpack(held.BinaryData[keyData], m) != nil || m.Exact && m.Last == nil {
+		return nil, recovery.Faultf(v1alpha1.ReasonInventoryDamaged,
+			"key %s of ConfigMap %s/%s is damaged; remove the key, and set spec.data.restore of the plan to Always",
+			keyData, held.Namespace, held.Name)
+	}
+	return m, nil
+}
+
+// ChangeDataMemory changes it, and starts from first if nothing is known yet.
+func (a *Access) ChangeDataMemory(ctx context.Context, namespace, cluster string, first data.Memory, change func(*data.Memory)) error {
+	held, err := a.readInventory(ctx, namespace, cluster)
+	if err != nil {
+		return err
+	}
+	m, err := memoryIn(held)
+	if err != nil {
+		return err
+	}
+	m = cmp.Or(m, &first)
+	change(m)
+	packed, err := pack.Pack(m)
+	if err != nil {
+		return fmt.Errorf("encode the backups of cluster %s: %w", cluster, err)
+	}
+	return a.writeBinary(ctx, held, keyData, packed)
+}
+
+// ForgetData removes it.
+func (a *Access) ForgetData(ctx context.Context, namespace, cluster string) error {
+	held, err := a.readInventory(ctx, namespace, cluster)
+	if err != nil {
+		return err
+	}
+	return a.writeBinary(ctx, held, keyData, nil)
+}

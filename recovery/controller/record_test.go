@@ -1,0 +1,97 @@
+package controller
+
+import (
+	"strings"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/internal/httpclient"
+)
+
+func recordOf(cluster string) *v1alpha1.ClusterRecord {
+	return &v1alpha1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: cluster}}
+}
+
+// holders returns the runs that have a lock.
+func (w *world) holders() (runs []types.UID) {
+	records := &v1alpha1.ClusterRecordList{}
+	w.must(w.store.Store.List(w.t.Context(), records))
+	for _, record := range records.Items {
+		if holder := record.Spec.Holder; holder != nil {
+			runs = append(runs, holder.UID)
+		}
+	}
+	return runs
+}
+
+// setActive edits the record of the cluster dev.
+func (w *world) setActive(plan, cluster string, epoch int64) {
+	w.must(w.r.ChangeClusterRecord(w.t.Context(), namespace, "dev", func(record *v1alpha1.ClusterRecordSpec) error {
+		record.Active = &v1alpha1.ActiveRole{ActiveStatus: v1alpha1.ActiveStatus{Plan: plan, Cluster: cluster, Epoch: epoch}}
+		return nil
+	}))
+}
+
+// TestRecordLosesAFailover checks that no run brings the fenced cluster back or deletes the active one, and that
+// the command in the message repairs the record.
+func TestRecordLosesAFailover(t *testing.T) {
+	for name, damage := range map[string]func(*world){
+		"deleted": func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), recordOf("dev"))) },
+		"all deleted": func(w *world) {
+			w.must(w.store.Store.DeleteAllOf(w.t.Context(), recordOf(""), client.InNamespace(namespace)))
+		},
+		"older":  func(w *world) { w.setActive("plan", "dev", 0) },
+		"edited": func(w *world) { w.setActive("plan", "dev", 1) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			w.plan(nil)
+			w.other()
+			w.existing(earlier)
+			w.requestRun("over", v1alpha1.OperationFailover)
+			w.succeeds("over")
+			w.requestFor("other", "again", v1alpha1.OperationRebuild) // the new Cluster has no mark
+			w.succeeds("again")
+			spare := w.uid("spare")
+			damage(w)
+
+			w.requestFor("other", "down", v1alpha1.OperationTeardown)
+			w.failsWith("down", "Active")
+			var message string
+			for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationFailover, v1alpha1.OperationFailback} {
+				w.requestRun(string(operation), operation)
+				message = w.failsWith(string(operation), "ActiveUnknown", "kubectl patch clusterrecord dev -n fleet").Status.Failure.Message
+			}
+			if got := w.clusters(); len(got) != 1 || w.uid("spare") != spare {
+				t.Fatalf("the clusters were changed: %v", got)
+			}
+
+			patch := strings.Split(message, "'")[1]
+			w.must(w.store.Store.Patch(t.Context(), recordOf("dev"), client.RawPatch(types.MergePatchType, []byte(patch))))
+			w.requestRun("back", v1alpha1.OperationFailback)
+			w.succeeds("back")
+			if !w.serves("plan", 2) {
+				t.Errorf("%+v is active", w.active())
+			}
+		})
+	}
+}
+
+func TestRecordIsDeletedDuringTheSwitch(t *testing.T) {
+	w := newWorld(t)
+	w.plan(switches)
+	w.other()
+	w.existing(earlier)
+	w.hook = func(httpclient.Message) (string, error) {
+		return "200 OK", w.store.Store.Delete(t.Context(), recordOf("dev"))
+	}
+	w.requestRun("over", v1alpha1.OperationFailover)
+	w.failsWith("over", "ActiveChanged", "start the failover again")
+	w.hook = nil
+	w.requestRun("again", v1alpha1.OperationFailover)
+	w.succeeds("again")
+}
