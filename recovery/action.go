@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"strings"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -31,45 +32,22 @@ const (
 	Claim Action = "Claim"
 	// TakeApproval records the approval that counts and enters the next phase.
 	TakeApproval Action = "TakeApproval"
-	// Preflight starts the checks that run before anything is deleted.
-	Preflight Action = "Preflight"
-	// RecordPreflight pins the results of the preflight and enters the next phase.
-	RecordPreflight Action = "RecordPreflight"
-	// Prepare renders the manifests again after a restart.
-	Prepare Action = "Prepare"
-	// RecordRender pins manifests that differ from those of the preflight.
-	RecordRender Action = "RecordRender"
-	// Isolate starts to pause and fence a compromised cluster. RecordIsolated enters the next phase.
-	Isolate        Action = "Isolate"
-	RecordIsolated Action = "RecordIsolated"
-	// SurveyDrain and DrainCluster start the steps before a deletion. RecordSurveyed and
-	// RecordDrained store their results.
-	SurveyDrain    Action = "SurveyDrain"
-	RecordSurveyed Action = "RecordSurveyed"
-	DrainCluster   Action = "DrainCluster"
-	RecordDrained  Action = "RecordDrained"
-	// BackUp starts the last backup, between the survey and the drain. RecordBackup stores its result.
-	BackUp       Action = "BackUp"
-	RecordBackup Action = "RecordBackup"
+	// StartJob starts an attempt of Decision.Job in the background. RecordJob writes its result into the status.
+	StartJob  Action = "StartJob"
+	RecordJob Action = "RecordJob"
+	// RecordCall records the call of a hook or a hub before its job starts.
+	RecordCall Action = "RecordCall"
 	// ResumeDrained restarts what a drain stopped in a cluster that is not deleted after all.
 	ResumeDrained Action = "ResumeDrained"
 	// SuspendOwners suspends the Flux and Argo CD objects that would recreate the cluster.
 	// ResumeOwners resumes them at the end of the run, if the cluster exists.
 	SuspendOwners Action = "SuspendOwners"
 	ResumeOwners  Action = "ResumeOwners"
-	// RecordHubStep records a step on a hub before it begins, CallHub starts an attempt, and
-	// RecordHubOutcome ends the step.
-	RecordHubStep    Action = "RecordHubStep"
-	CallHub          Action = "CallHub"
-	RecordHubOutcome Action = "RecordHubOutcome"
 	// RecordHeld stores the external resources of a deleted cluster that was not drained.
 	RecordHeld Action = "RecordHeld"
 	// TakeSlot takes a slot of a budget. EndWait records that the run no longer waits for one.
 	TakeSlot Action = "TakeSlot"
 	EndWait  Action = "EndWait"
-	// PreviewLoss checks again what the deletion would lose. RecordPreview stores the result.
-	PreviewLoss   Action = "PreviewLoss"
-	RecordPreview Action = "RecordPreview"
 	// KeepCA copies the CA keys of a cluster for the next one.
 	KeepCA Action = "KeepCA"
 	// HandCAOn leaves the CA keys to the plan if the run is deleted before a new cluster has
@@ -89,21 +67,8 @@ const (
 	PinSystem Action = "PinSystem"
 	// WriteBootstrapSecrets writes the bootstrap Secrets and enters the next phase.
 	WriteBootstrapSecrets Action = "WriteBootstrapSecrets"
-	// Apply starts the waves. Verify starts the comparison with Git.
-	Apply  Action = "Apply"
-	Verify Action = "Verify"
-	// RecordWaves and RecordVerification store the results.
-	RecordWaves        Action = "RecordWaves"
-	RecordVerification Action = "RecordVerification"
 	// RaiseEpoch gives the active-cluster record its next epoch before the run touches the active cluster.
 	RaiseEpoch Action = "RaiseEpoch"
-	// RecordCall records a hook before its call, CallHook starts the call, and RecordAnswer stores
-	// a successful answer.
-	RecordCall   Action = "RecordCall"
-	CallHook     Action = "CallHook"
-	RecordAnswer Action = "RecordAnswer"
-	// GiveUpCall continues without the answer of a hook that does not block the run.
-	GiveUpCall Action = "GiveUpCall"
 	// RecordFence ends the fence. AskUnfenced records that the fence failed. TakeUnfenced continues
 	// without a fence after a user approved that.
 	RecordFence  Action = "RecordFence"
@@ -124,11 +89,6 @@ const (
 	MarkLate Action = "MarkLate"
 	// StoreReport stores the final report in its ConfigMap.
 	StoreReport Action = "StoreReport"
-	// ArchiveReport starts to write the final report to the store. Finish records the result.
-	ArchiveReport Action = "ArchiveReport"
-	// StorePoint starts to store the recovery point of a verified run. RecordStoredPoint records the result.
-	StorePoint        Action = "StorePoint"
-	RecordStoredPoint Action = "RecordStoredPoint"
 	// Finish records the result.
 	Finish Action = "Finish"
 	// InformPlan writes the result into the plan's status.
@@ -138,8 +98,10 @@ const (
 // Decision is one action and its parameters.
 type Decision struct {
 	Action Action
+	// Job is set with StartJob and RecordJob.
+	Job Job
 	// Message is the result of the phase that an Advance ends, or the text of MarkLate,
-	// RecordFence, AskUnfenced or GiveUpCall.
+	// RecordFence or AskUnfenced.
 	Message string
 	// Waiting, with Wait, completes the sentence "waiting for …". Since and Until are zero if the
 	// times of the phase apply.
@@ -160,6 +122,9 @@ type Decision struct {
 	Failure *v1alpha1.Failure
 }
 
+// Step names the action and its job, such as "StartJob Apply".
+func (d Decision) Step() string { return strings.TrimSpace(string(d.Action) + " " + string(d.Job)) }
+
 // LookAgain is how often to check what no watch reports: answers of workload clusters, and objects
 // of kinds that only the plan knows.
 const LookAgain = time.Second
@@ -176,33 +141,6 @@ func Failed(o Observation, fault *Fault) Decision {
 // Failedf is like Failed, with the arguments of Faultf.
 func Failedf(o Observation, reason, format string, args ...any) Decision {
 	return Failed(o, Faultf(reason, format, args...))
-}
-
-// During decides by the state of background work: begin starts the work, and ready follows when it
-// succeeds.
-func During(o Observation, work Work, begin, ready Action, what string) Decision {
-	switch work.State {
-	case WorkRunning:
-		d := Decision{Action: Wait, Reason: work.Reason, Waiting: what, Since: work.Since, Until: work.Until}
-		if work.Waiting != "" {
-			d.Waiting = work.Waiting
-		} else if work.LastError != "" { // an attempt can take longer than the pause before it, and must not hide the cause
-			d.Waiting += "; the last attempt failed: " + work.LastError
-		}
-		return d
-	case WorkBackoff:
-		return Decision{
-			Action:  Wait,
-			Reason:  v1alpha1.ReasonRetrying,
-			Waiting: what + ", retrying: " + work.Waiting,
-			Again:   max(work.RetryAt.Sub(o.Now), time.Millisecond),
-		}
-	case WorkFailed:
-		return Failed(o, work.Fault)
-	case WorkReady:
-		return Decision{Action: ready}
-	}
-	return Decision{Action: begin}
 }
 
 // LookInQueue is how often a run that has not started checks what no watch reports.

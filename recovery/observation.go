@@ -105,24 +105,16 @@ type Observation struct {
 	// ActiveForAnother is true if the cluster that the run deletes is active in place of another
 	// plan's cluster.
 	ActiveForAnother bool
-	// Preview is the repeated check for losses.
-	Preview Work
 	// Budgets of the plan, until something is deleted.
 	Budgets []Budget
 	// Cluster of the current phase.
 	Cluster Cluster
-	// Materials is the work that renders the manifests. It is Ready while they are in memory.
-	Materials Work
-	// Rerendered is true if they differ from the pinned ones: a restarted Refloat rendered them.
+	// Jobs has the jobs of the run that this process has started.
+	Jobs map[Job]Work
+	// Rerendered is true if the manifests in memory differ from the pinned ones: a restarted Refloat rendered them.
 	Rerendered bool
-	// Work is the background work of the current phase, such as preflight, waves or verification.
-	Work Work
-	// Hub is the work for the step on a hub that is in progress.
-	Hub Work
 	// HasStore is true if the controller has a store, and KeepsPoints if that is for the recovery points of this plan, too.
 	HasStore, KeepsPoints bool
-	// Point is the work that writes the recovery point of the run to the store, and Archive the one for its report.
-	Point, Archive Work
 	// Report as stored.
 	Report StoredReport
 	// PlanInformed is true if the plan's status has this run's result, or the plan is gone.
@@ -195,35 +187,6 @@ type Cluster struct {
 	// nil with HealthErr if it could not be asked.
 	Health    *capi.Health
 	HealthErr error
-}
-
-// WorkState is the state of background work.
-type WorkState string
-
-const (
-	// WorkNone has not started in this process.
-	WorkNone WorkState = ""
-	// WorkRunning is under way.
-	WorkRunning WorkState = "Running"
-	// WorkReady succeeded. The result is in memory.
-	WorkReady WorkState = "Ready"
-	// WorkFailed ended with a Fault.
-	WorkFailed WorkState = "Failed"
-	// WorkBackoff ended with an error that may pass. It starts again at RetryAt.
-	WorkBackoff WorkState = "Backoff"
-)
-
-// Work is background work. It is lost with the process and then started again.
-type Work struct {
-	State WorkState
-	// Fault is why the work failed.
-	Fault *Fault
-	// Waiting is what the work waits for, or why it will start again. Reason classifies the wait.
-	Waiting, Reason string
-	Since, Until    time.Time
-	RetryAt         time.Time
-	// LastError, with WorkRunning, is why the attempt before this one failed.
-	LastError string
 }
 
 // StoredReport is what is known of the report's ConfigMap.

@@ -13,7 +13,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
-	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -108,10 +107,10 @@ func (r *Reconciler) fail(ctx context.Context, o recovery.Observation, d recover
 		if stored {
 			linkReport(run)
 		}
-		if f, none := work.Result[*preflight.Findings](r.work, work.PhaseKey(run.UID, v1alpha1.PhasePreflight)); none == nil && f != nil {
+		if f, none := resultOf[*preflight.Findings](r, run, recovery.JobPreflight); none == nil && f != nil {
 			gates.RecordLoss(run, f.Loss)
 		}
-		f, none := work.Result[*preflight.Findings](r.work, work.PreviewKey(run.UID))
+		f, none := resultOf[*preflight.Findings](r, run, recovery.JobRecheck)
 		if none == nil && f != nil && f.Loss != (gates.LossFound{}) {
 			gates.RecordLossAgain(run, f.Loss, f.LookedAt)
 		}
@@ -147,7 +146,7 @@ func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
 		}
 		recovery.RecordFinish(run, at)
 		run.Status.FallbackDue = gates.FallbackDue(run)
-		if archive, none := work.Result[archived](r.work, work.ArchiveKey(run.UID)); none == nil {
+		if archive, none := resultOf[archived](r, run, recovery.JobArchive); none == nil {
 			recovery.RecordArchived(run, archive.err, at)
 		} else if run.DeletionTimestamp == nil && !o.Report.Final {
 			recovery.RecordNoReport(run, at)

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -28,34 +27,30 @@ func (r *Reconciler) ownedTarget(ctx context.Context, o recovery.Observation, re
 	return target, r.OwnsRun(ctx, o)
 }
 
-// beginApply starts the waves. After a restart it starts them again, without writing anything
+// apply applies the waves. After a restart it starts them again, without writing anything
 // twice. On the cluster of a failed run, it also updates what that run applied.
-func (r *Reconciler) beginApply(_ context.Context, o recovery.Observation) error {
-	run := o.Run
+func (r *Reconciler) apply(ctx context.Context, a attempt) (any, error) {
+	run := a.Run
 	m, err := rendering.Unpacked(r.work, run.UID)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	plan := run.Status.Pinned.Plan
 	limits := engine.ApplyLimits{
 		Timeout:   recovery.WaveTimeout(plan),
 		Inherited: run.Status.Retried != nil || run.Status.Pinned.ReplacedDigest != "",
 	}
-	key := work.PhaseKey(run.UID, v1alpha1.PhaseWaves)
-	r.work.Begin(key, client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
-		target, err := r.ownedTarget(ctx, o)
-		if err != nil {
-			return nil, err
-		}
-		if err := r.alignInherited(ctx, run, target); err != nil {
-			return nil, err
-		}
-		if m.Rendered.Data != nil && !target.Simulated {
-			return r.applyAndRestore(ctx, o, m, target, limits, tell)
-		}
-		return r.Engine.Apply(ctx, m.Rendered, target, limits, func(p engine.ApplyProgress) { tell(progressOf(p)) })
-	})
-	return nil
+	target, err := r.ownedTarget(ctx, a.Observation)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.alignInherited(ctx, run, target); err != nil {
+		return nil, err
+	}
+	if m.Rendered.Data != nil && !target.Simulated {
+		return r.applyAndRestore(ctx, a.Observation, m, target, limits, a.tell)
+	}
+	return r.Engine.Apply(ctx, m.Rendered, target, limits, func(p engine.ApplyProgress) { a.tell(progressOf(p)) })
 }
 
 func progressOf(p engine.ApplyProgress) work.Progress {
@@ -63,7 +58,7 @@ func progressOf(p engine.ApplyProgress) work.Progress {
 }
 
 func (r *Reconciler) recordWaves(ctx context.Context, o recovery.Observation) error {
-	objects, err := work.Result[[]report.Object](r.work, work.PhaseKey(o.Run.UID, v1alpha1.PhaseWaves))
+	objects, err := resultOf[[]report.Object](r, o.Run, recovery.JobApply)
 	if err != nil {
 		return err
 	}
@@ -80,45 +75,38 @@ func (r *Reconciler) recordWaves(ctx context.Context, o recovery.Observation) er
 	})
 }
 
-// beginVerify compares the cluster with the manifests, and repeats that while differences may still
+// verify compares the cluster with the manifests, and repeats that while differences may still
 // disappear.
-func (r *Reconciler) beginVerify(_ context.Context, o recovery.Observation) error {
-	run := o.Run
+func (r *Reconciler) verify(ctx context.Context, a attempt) (any, error) {
+	run := a.Run
 	m, err := rendering.Unpacked(r.work, run.UID)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	key := work.PhaseKey(run.UID, v1alpha1.PhaseVerify)
-	before, err := work.Result[*comparison](r.work, key)
+	before, _ := a.previous.(*comparison)
+	isNew := run.Status.Retried == nil && !recovery.FailsOver(run)
+	settings, err := m.VerifySettings(ctx, r.Access, run, run.Status.Target.Name, isNew)
 	if err != nil {
-		before = nil // this is the first comparison
+		return nil, err
 	}
-	r.work.Begin(key, client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
-		isNew := run.Status.Retried == nil && !recovery.FailsOver(run)
-		settings, err := m.VerifySettings(ctx, r.Access, run, run.Status.Target.Name, isNew)
-		if err != nil {
-			return nil, err
-		}
-		settings.StableFor = recovery.StableFor(run.Status.Pinned.Plan)
-		target, err := r.ownedTarget(ctx, o, capi.RoleVerifier)
-		if err != nil {
-			return nil, err
-		}
-		if err := r.promoteStandby(ctx, o, m, target, tell); err != nil {
-			return nil, err
-		}
-		v, err := r.Engine.Verify(ctx, m.Rendered, target, settings, func(p engine.ApplyProgress) { tell(progressOf(p)) })
-		if err != nil {
-			return nil, err
-		}
-		c, err := compared(before, v, int(run.Status.Pinned.Objects), r.Clock.Now())
-		if err == nil && c.verification.Matches() {
-			r.work.Resize(key, r.memoryFor(run, copiesHeld)) // the checks can take minutes, and compare nothing
-			c.checks, err = r.ownChecks(run, m, target, tell).All(ctx, run.Status.Pinned.Plan.Verify.Checks)
-		}
-		return c, err
-	})
-	return nil
+	settings.StableFor = recovery.StableFor(run.Status.Pinned.Plan)
+	target, err := r.ownedTarget(ctx, a.Observation, capi.RoleVerifier)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.promoteStandby(ctx, a.Observation, m, target, a.tell); err != nil {
+		return nil, err
+	}
+	v, err := r.Engine.Verify(ctx, m.Rendered, target, settings, func(p engine.ApplyProgress) { a.tell(progressOf(p)) })
+	if err != nil {
+		return nil, err
+	}
+	c, err := compared(before, v, int(run.Status.Pinned.Objects), r.Clock.Now())
+	if err == nil && c.verification.Matches() {
+		r.work.Resize(a.key, r.memoryFor(run, copiesHeld)) // the checks can take minutes, and compare nothing
+		c.checks, err = r.ownChecks(run, m, target, a.tell).All(ctx, run.Status.Pinned.Plan.Verify.Checks)
+	}
+	return c, err
 }
 
 func (r *Reconciler) ownChecks(
@@ -138,7 +126,7 @@ func (r *Reconciler) ownChecks(
 }
 
 func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observation) error {
-	c, err := work.Result[*comparison](r.work, work.PhaseKey(o.Run.UID, v1alpha1.PhaseVerify))
+	c, err := resultOf[*comparison](r, o.Run, recovery.JobVerify)
 	if err != nil {
 		return err
 	}

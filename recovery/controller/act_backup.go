@@ -25,29 +25,25 @@ import (
 // untilRestore is the time that a rebuild gets to reach its restore.
 const untilRestore = time.Hour
 
-func (r *Reconciler) beginBackup(_ context.Context, o recovery.Observation) error {
-	m, err := rendering.Held(r.work, o.Run.UID)
+func (r *Reconciler) lastBackup(ctx context.Context, a attempt) (any, error) {
+	m, err := rendering.Held(r.work, a.Run.UID)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	until := recovery.DrainEnd(o.Run.Status.Previous.Drain, recovery.DataTimeout(recovery.OutgoingPlan(o.Run)))
-	key := work.BackupKey(o.Run.UID)
-	r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
-		bounded, cancel := context.WithTimeout(ctx, until.Sub(r.Clock.Now()))
-		defer cancel()
-		since := r.Clock.Now()
-		record, err := r.backUp(bounded, o, m, func(waiting string) { tell(work.Progress{Waiting: waiting, Since: since, Until: until}) })
-		if _, final := errors.AsType[*data.Error](err); final || err != nil && errors.Is(bounded.Err(), context.DeadlineExceeded) {
-			err = recovery.Faultf(v1alpha1.ReasonNotBackedUp,
-				"Cluster %s was not deleted, because its last backup failed: %s",
-				o.Run.Status.Previous.Name, m.Rendered.Confidential.Scrub(err.Error()))
-		}
-		if err == nil && record != nil {
-			r.storeData(ctx, o.Run)
-		}
-		return record, err
-	})
-	return nil
+	until := recovery.DrainEnd(a.Run.Status.Previous.Drain, recovery.DataTimeout(recovery.OutgoingPlan(a.Run)))
+	bounded, cancel := context.WithTimeout(ctx, until.Sub(r.Clock.Now()))
+	defer cancel()
+	since := r.Clock.Now()
+	record, err := r.backUp(bounded, a.Observation, m, func(waiting string) { a.tell(work.Progress{Waiting: waiting, Since: since, Until: until}) })
+	if _, final := errors.AsType[*data.Error](err); final || err != nil && errors.Is(bounded.Err(), context.DeadlineExceeded) {
+		err = recovery.Faultf(v1alpha1.ReasonNotBackedUp,
+			"Cluster %s was not deleted, because its last backup failed: %s",
+			a.Run.Status.Previous.Name, m.Rendered.Confidential.Scrub(err.Error()))
+	}
+	if err == nil && record != nil {
+		r.storeData(ctx, a.Run)
+	}
+	return record, err
 }
 
 // backUp returns nil if the cluster has no data of its own.
@@ -133,7 +129,7 @@ func (r *Reconciler) neededAt(ctx context.Context, run *v1alpha1.RecoveryRun) (t
 }
 
 func (r *Reconciler) recordBackup(ctx context.Context, o recovery.Observation) error {
-	record, err := work.Result[*v1alpha1.DataRecord](r.work, work.BackupKey(o.Run.UID))
+	record, err := resultOf[*v1alpha1.DataRecord](r, o.Run, recovery.JobBackup)
 	if err != nil {
 		return err
 	}

@@ -12,7 +12,6 @@ import (
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -104,42 +103,25 @@ func (drainer) Resume(ctx context.Context, target engine.Target) error {
 	return c.Resume(ctx)
 }
 
-func (r *Reconciler) drain(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	key, ok := work.CurrentDrainKey(o.Run)
-	if !ok {
-		return fmt.Errorf("phase %s has no drain", recovery.Current(o.Run).Name)
+func (r *Reconciler) recordSurvey(ctx context.Context, o recovery.Observation) error {
+	found, err := resultOf[steps.Surveyed](r, o.Run, recovery.JobSurvey)
+	if err != nil {
+		return err
 	}
-	switch d.Action {
-	case recovery.SurveyDrain:
-		r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
-			return r.survey(ctx, o)
-		})
-		return nil
-	case recovery.DrainCluster:
-		r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
-			return r.drainUntilDeadline(ctx, o, tell)
-		})
-		return nil
-	case recovery.RecordSurveyed:
-		found, err := work.Result[steps.Surveyed](r.work, key)
-		if err != nil {
-			return err
-		}
-		return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordSurvey(run, found, now) })
-	default:
-		out, err := work.Result[drain.Outcome](r.work, key)
-		if err != nil {
-			return err
-		}
-		if err := r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordDrain(run, out, now) }); err != nil {
-			return err
-		}
-		if !out.Complete {
-			r.event(o.Run, v1alpha1.ReasonWarning,
-				"the drain of Cluster %s timed out while waiting for %s", recovery.Outgoing(o.Run).Name, out.Waiting)
-		}
-		return nil
+	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordSurvey(run, found, now) })
+}
+
+func (r *Reconciler) recordDrain(ctx context.Context, o recovery.Observation) error {
+	out, err := resultOf[drain.Outcome](r, o.Run, recovery.JobDrain)
+	if err != nil {
+		return err
 	}
+	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordDrain(run, out, now) })
+	if err == nil && !out.Complete {
+		r.event(o.Run, v1alpha1.ReasonWarning,
+			"the drain of Cluster %s timed out while waiting for %s", recovery.Outgoing(o.Run).Name, out.Waiting)
+	}
+	return err
 }
 
 func (r *Reconciler) recordHeld(ctx context.Context, o recovery.Observation) error {
@@ -148,61 +130,61 @@ func (r *Reconciler) recordHeld(ctx context.Context, o recovery.Observation) err
 
 // survey lists the external resources of the cluster. A dead cluster is deleted without a drain. So
 // is a drill's after any fault, because nothing else would delete it.
-func (r *Reconciler) survey(ctx context.Context, o recovery.Observation) (steps.Surveyed, error) {
+func (r *Reconciler) survey(ctx context.Context, a attempt) (any, error) {
 	began := r.Clock.Now()
-	target, err := r.outgoing(ctx, o)
+	target, err := r.outgoing(ctx, a.Observation)
 	var found drain.Survey
 	if err == nil {
 		bounded, cancel := context.WithTimeout(ctx, recovery.SilenceTimeout)
 		defer cancel()
-		found, err = r.Drainer.Survey(bounded, target, steps.DrainMandate(o.Run, r.Clock.Now()))
+		found, err = r.Drainer.Survey(bounded, target, steps.DrainMandate(a.Run, r.Clock.Now()))
 	}
-	silent := r.work.Silence(o.Run.UID, err != nil, began)
+	silent := r.work.Silence(a.Run.UID, err != nil, began)
 	if err == nil {
 		return steps.Surveyed{Survey: found}, nil
 	}
 	fault := recovery.AsFault(err)
 	switch {
-	case fault != nil && recovery.Current(o.Run).Name == v1alpha1.PhaseCleanup:
+	case fault != nil && recovery.Current(a.Run).Name == v1alpha1.PhaseCleanup:
 		return steps.Surveyed{Outcome: v1alpha1.DrainSkipped, Message: "not drained: " + fault.Message}, nil
 	case fault != nil || ctx.Err() != nil || silent < recovery.SilenceTimeout:
 		return steps.Surveyed{}, err
 	}
-	if l := o.Run.Status.Loss; recovery.BacksUp(o.Run) && (l == nil || l.Unreadable == "") { // the check for losses counted on the backup
+	if l := a.Run.Status.Loss; recovery.BacksUp(a.Run) && (l == nil || l.Unreadable == "") { // the check for losses counted on the backup
 		return steps.Surveyed{}, recovery.Faultf(v1alpha1.ReasonNotBackedUp,
 			"Cluster %s was not deleted, because it does not answer and so got no last backup: %v",
-			o.Run.Status.Previous.Name, err)
+			a.Run.Status.Previous.Name, err)
 	}
 	return steps.Surveyed{Outcome: v1alpha1.DrainUnreachable, Message: "not drained: " + err.Error()}, nil
 }
 
-// drainUntilDeadline drains until the plan's time limit, which counts from the first attempt.
-func (r *Reconciler) drainUntilDeadline(ctx context.Context, o recovery.Observation, tell func(work.Progress)) (drain.Outcome, error) {
-	record := recovery.Outgoing(o.Run).Drain
-	limit := recovery.DrainTimeout(recovery.OutgoingPlan(o.Run))
+// drain drains until the plan's time limit, which counts from the first attempt.
+func (r *Reconciler) drain(ctx context.Context, a attempt) (any, error) {
+	record := recovery.Outgoing(a.Run).Drain
+	limit := recovery.DrainTimeout(recovery.OutgoingPlan(a.Run))
 	until := recovery.DrainEnd(record, limit)
 	left := until.Sub(r.Clock.Now())
 	if left <= 0 {
 		return drain.Outcome{Unreadable: true, Waiting: "a running controller"}, nil
 	}
-	target, err := r.outgoing(ctx, o)
+	target, err := r.outgoing(ctx, a.Observation)
 	if err != nil {
 		return drain.Outcome{}, err
 	}
 	// The new epoch is set before the drain, so a process that lost the run notices at its next
 	// step.
-	if err := r.Stamp(ctx, o.Run, recovery.Outgoing(o.Run), access.StampOf(o)); err != nil {
+	if err := r.Stamp(ctx, a.Run, recovery.Outgoing(a.Run), access.StampOf(a.Observation)); err != nil {
 		return drain.Outcome{}, err
 	}
 	bounded, cancel := context.WithTimeout(ctx, left)
 	defer cancel()
-	r.keepSecretsAgain(bounded, o.Run)
+	r.keepSecretsAgain(bounded, a.Run)
 	since := r.Clock.Now()
 	return r.Drainer.Drain(bounded, target, drain.Options{
-		Newest: newest(record), Limit: limit, Mandate: steps.DrainMandate(o.Run, r.Clock.Now()), Kept: steps.KeptOutside(record),
-		Guard: r.guard(o, target),
+		Newest: newest(record), Limit: limit, Mandate: steps.DrainMandate(a.Run, r.Clock.Now()), Kept: steps.KeptOutside(record),
+		Guard: r.guard(a.Observation, target),
 		Progress: func(reason, waiting string) {
-			tell(work.Progress{Reason: reason, Waiting: waiting, Since: since, Until: until})
+			a.tell(work.Progress{Reason: reason, Waiting: waiting, Since: since, Until: until})
 		},
 	})
 }

@@ -2,10 +2,7 @@ package controller
 
 import (
 	"context"
-	"errors"
 	"time"
-
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
@@ -24,9 +21,7 @@ func (r *Reconciler) askUnfenced(ctx context.Context, o recovery.Observation, d 
 		return err
 	}
 	r.event(o.Run, v1alpha1.ReasonCouldNotFence, "%s", d.Message)
-	if call := failover.PendingCall(o.Run); call != nil {
-		r.work.Forget(work.CallKey(o.Run.UID, call)) // it is tried again while the user decides
-	}
+	r.work.Forget(work.KeyOf(o.Run, recovery.JobHook)) // it is tried again while the user decides
 	return nil
 }
 
@@ -35,24 +30,17 @@ func (r *Reconciler) takeUnfenced(ctx context.Context, o recovery.Observation, d
 	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { failover.RecordUnfenced(run, d.Approval, now) })
 }
 
-func (r *Reconciler) actOnHooks(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
+func (r *Reconciler) callHook(ctx context.Context, a attempt) (any, error) {
+	return r.hooks.Call(ctx, a.Observation, failover.PendingCall(a.Run))
+}
+
+// recordAnswer records the answer of a hook, or the failure of one that does not block the run.
+func (r *Reconciler) recordAnswer(ctx context.Context, o recovery.Observation) error {
 	call := failover.PendingCall(o.Run)
-	if call == nil {
-		return errors.New("no hook to call; retrying")
+	if fault := o.Jobs[recovery.JobHook].Fault; fault != nil {
+		return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { failover.RecordGivenUp(run, call.Name, fault.Message) })
 	}
-	switch d.Action {
-	case recovery.GiveUpCall:
-		return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { failover.RecordGivenUp(run, call.Name, d.Message) })
-	case recovery.RecordCall:
-		return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { failover.RecordCalled(run, call.Name, now) })
-	case recovery.CallHook:
-		key := work.CallKey(o.Run.UID, call)
-		r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
-			return r.hooks.Call(ctx, o, call)
-		})
-		return nil
-	}
-	answer, err := work.Result[string](r.work, work.CallKey(o.Run.UID, call))
+	answer, err := resultOf[string](r, o.Run, recovery.JobHook)
 	if err != nil {
 		return err
 	}

@@ -6,11 +6,9 @@ import (
 	"time"
 
 	"k8s.io/client-go/rest"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
@@ -18,23 +16,16 @@ import (
 // hubAttempt limits one attempt on the API server of a hub.
 const hubAttempt = 30 * time.Second
 
-func (r *Reconciler) recordHubStep(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordHubStep(run, *d.Hub, now) })
-}
-
-// callHub starts one attempt in the background, so that a dead hub blocks no other run.
-func (r *Reconciler) callHub(_ context.Context, o recovery.Observation, d recovery.Decision) error {
-	task := *d.Hub
-	r.work.Begin(work.HubKey(o.Run), client.ObjectKeyFromObject(o.Run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
-		ctx, cancel := context.WithTimeout(ctx, task.Limit(o.Run))
-		defer cancel()
-		result, err := r.attemptHub(ctx, o, task)
-		if fault := recovery.AsFault(err); fault != nil && task.ForNewCluster() {
-			return nil, errors.New(fault.Message) // a user may fix it within the limit
-		}
-		return result, err
-	})
-	return nil
+// callHub makes one attempt within the limit of the step.
+func (r *Reconciler) callHub(ctx context.Context, a attempt) (any, error) {
+	task := *a.hub
+	ctx, cancel := context.WithTimeout(ctx, task.Limit(a.Run))
+	defer cancel()
+	result, err := r.attemptHub(ctx, a.Observation, task)
+	if fault := recovery.AsFault(err); fault != nil && task.ForNewCluster() {
+		return nil, errors.New(fault.Message) // a user may fix it within the limit
+	}
+	return result, err
 }
 
 // attemptHub makes one attempt of a step.
@@ -80,13 +71,13 @@ func (r *Reconciler) identityFor(ctx context.Context, o recovery.Observation, ta
 
 func (r *Reconciler) recordHubOutcome(ctx context.Context, o recovery.Observation, d recovery.Decision) (err error) {
 	var result hub.Result
-	if o.Hub.State == recovery.WorkReady {
-		if result, err = work.Result[hub.Result](r.work, work.HubKey(o.Run)); err != nil {
+	if o.Jobs[recovery.JobHub].State == recovery.WorkReady {
+		if result, err = resultOf[hub.Result](r, o.Run, recovery.JobHub); err != nil {
 			return err
 		}
 	}
 	run, err := r.updated(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
-		steps.RecordHubOutcome(run, *d.Hub, o.Hub, result.Message, result.Warning, now)
+		steps.RecordHubOutcome(run, *d.Hub, o.Jobs[recovery.JobHub], result.Message, result.Warning, now)
 	})
 	if err != nil {
 		return err

@@ -36,7 +36,8 @@ func (r *Reconciler) suspendOwners(ctx context.Context, o recovery.Observation) 
 		if err != nil {
 			return err
 		}
-		if busy && r.Clock.Since(r.work.Since(work.Key{Run: o.Run.UID, What: ref.String()})) < busyOwnerTimeout {
+		timer := work.Key{Run: o.Run.UID, What: "suspend owner", Of: ref.String()}
+		if busy && r.Clock.Since(r.work.Since(timer)) < busyOwnerTimeout {
 			return &capi.NotReadyError{Reason: v1alpha1.ReasonOwnerBusy, Message: ref.String() + " is suspended, but may still be applying objects"}
 		}
 		all[i].Suspended = true

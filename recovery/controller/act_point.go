@@ -30,17 +30,15 @@ type storedPoint struct {
 	err  error
 }
 
-func (r *Reconciler) beginPoint(run *v1alpha1.RecoveryRun) {
-	r.work.Begin(work.PointKey(run.UID), client.ObjectKeyFromObject(run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
-		bounded, cancel := context.WithTimeout(ctx, storePointTimeout)
-		defer cancel()
-		var s storedPoint
-		s.err = work.Safely(bounded, func() (err error) {
-			s.name, err = r.storePoint(bounded, run)
-			return err
-		})
-		return s, ctx.Err()
+func (r *Reconciler) tryToStorePoint(ctx context.Context, a attempt) (any, error) {
+	bounded, cancel := context.WithTimeout(ctx, storePointTimeout)
+	defer cancel()
+	var s storedPoint
+	s.err = work.Safely(bounded, func() (err error) {
+		s.name, err = r.storePoint(bounded, a.Run)
+		return err
 	})
+	return s, ctx.Err()
 }
 
 func (r *Reconciler) storePoint(ctx context.Context, run *v1alpha1.RecoveryRun) (string, error) {
@@ -114,7 +112,7 @@ func (r *Reconciler) recallData(ctx context.Context, run *v1alpha1.RecoveryRun, 
 }
 
 func (r *Reconciler) recordPoint(ctx context.Context, o recovery.Observation) error {
-	s, err := work.Result[storedPoint](r.work, work.PointKey(o.Run.UID))
+	s, err := resultOf[storedPoint](r, o.Run, recovery.JobPoint)
 	if err != nil {
 		return err
 	}

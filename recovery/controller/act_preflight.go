@@ -10,7 +10,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
@@ -23,10 +22,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
-func (r *Reconciler) beginPreflight(run *v1alpha1.RecoveryRun) {
-	r.beginRendering(work.PhaseKey(run.UID, v1alpha1.PhasePreflight), run, func(ctx context.Context) (any, error) {
-		return packed(r.checker.Check(ctx, run))
-	})
+func (r *Reconciler) preflight(ctx context.Context, a attempt) (any, error) {
+	return packed(r.checker.Check(r.forRendering(ctx, a), a.Run))
 }
 
 // packed packs the manifests of findings, which stay in memory for the whole run.
@@ -38,7 +35,7 @@ func packed(f *preflight.Findings, err error) (*preflight.Findings, error) {
 }
 
 func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation) error {
-	f, err := work.Result[*preflight.Findings](r.work, work.PhaseKey(o.Run.UID, v1alpha1.PhasePreflight))
+	f, err := resultOf[*preflight.Findings](r, o.Run, recovery.JobPreflight)
 	if err != nil {
 		return err
 	}
@@ -59,7 +56,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 	if err != nil {
 		return err
 	}
-	r.work.Put(work.RenderKey(o.Run.UID), f.Manifests)
+	r.work.Put(work.KeyOf(o.Run, recovery.JobRender), f.Manifests)
 	stored, err := r.storeInterim(ctx, o)
 	if err != nil {
 		return err
@@ -155,23 +152,18 @@ func (r *Reconciler) pinFound(ctx context.Context, f *preflight.Findings) error 
 	return err
 }
 
-// previewAgain repeats the last checks of the preflight with the pinned rendering, and stores the
-// result.
-func (r *Reconciler) previewAgain(_ context.Context, o recovery.Observation) error {
-	key := work.PreviewKey(o.Run.UID)
-	m, err := rendering.Unpacked(r.work, o.Run.UID)
+// recheck repeats the last checks of the preflight with the pinned rendering.
+func (r *Reconciler) recheck(ctx context.Context, a attempt) (any, error) {
+	m, err := rendering.Unpacked(r.work, a.Run.UID)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
-		return packed(r.checker.CheckAgain(ctx, o.Run, m))
-	})
-	return nil
+	return packed(r.checker.CheckAgain(ctx, a.Run, m))
 }
 
-// recordPreview stores what the repeated checks found.
-func (r *Reconciler) recordPreview(ctx context.Context, o recovery.Observation) error {
-	key := work.PreviewKey(o.Run.UID)
+// recordRecheck stores what the repeated checks found.
+func (r *Reconciler) recordRecheck(ctx context.Context, o recovery.Observation) error {
+	key := work.KeyOf(o.Run, recovery.JobRecheck)
 	f, err := work.Result[*preflight.Findings](r.work, key)
 	if err != nil {
 		return err
@@ -210,21 +202,20 @@ func deletedOne(run *v1alpha1.RecoveryRun) bool {
 	return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
 }
 
-// beginPrepare renders the pinned commit again, after a restart. The next observation shows whether
+// renderAgain renders the pinned commit again, after a restart. The next observation shows whether
 // the result differs.
-func (r *Reconciler) beginPrepare(run *v1alpha1.RecoveryRun) {
-	r.beginRendering(work.RenderKey(run.UID), run, func(ctx context.Context) (any, error) {
-		m, err := r.renderer.Render(ctx, run, run.Status.Pinned.Commit)
-		if errors.Is(err, helm.ErrLimit) || err != nil && deletedOne(run) {
-			// The same commit was rendered before, so the error may pass, and the cluster must come
-			// back: try again until the phase times out.
-			return nil, fmt.Errorf("render commit %s again: %s", short(run.Status.Pinned.Commit), err.Error())
-		}
-		if err != nil {
-			return nil, err
-		}
-		return m.Pack(), nil
-	})
+func (r *Reconciler) renderAgain(ctx context.Context, a attempt) (any, error) {
+	run := a.Run
+	m, err := r.renderer.Render(r.forRendering(ctx, a), run, run.Status.Pinned.Commit)
+	if errors.Is(err, helm.ErrLimit) || err != nil && deletedOne(run) {
+		// The same commit was rendered before, so the error may pass, and the cluster must come
+		// back: try again until the phase times out.
+		return nil, fmt.Errorf("render commit %s again: %s", short(run.Status.Pinned.Commit), err.Error())
+	}
+	if err != nil {
+		return nil, err
+	}
+	return m.Pack(), nil
 }
 
 // recordRender pins manifests that differ from those of the preflight.

@@ -5,8 +5,6 @@ import (
 	"context"
 	"time"
 
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
@@ -16,6 +14,14 @@ import (
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
+// detailsOf has the job of each phase whose result goes into the report.
+var detailsOf = map[v1alpha1.Phase]recovery.Job{
+	v1alpha1.PhasePreflight: recovery.JobPreflight,
+	v1alpha1.PhaseTeardown:  recovery.JobRecheck,
+	v1alpha1.PhaseWaves:     recovery.JobApply,
+	v1alpha1.PhaseVerify:    recovery.JobVerify,
+}
+
 // storeInterim stores the results of background work before the status changes, because they would
 // be lost with the process. It reports whether there were any.
 func (r *Reconciler) storeInterim(ctx context.Context, o recovery.Observation) (bool, error) {
@@ -23,7 +29,7 @@ func (r *Reconciler) storeInterim(ctx context.Context, o recovery.Observation) (
 	if current == nil {
 		return false, nil
 	}
-	key := work.PhaseKey(o.Run.UID, current.Name)
+	key := work.KeyOf(o.Run, detailsOf[current.Name])
 	objects, noObjects := work.Result[[]report.Object](r.work, key)
 	compared, noVerdict := work.Result[*comparison](r.work, key)
 	found, noFindings := work.Result[*preflight.Findings](r.work, key)
@@ -77,15 +83,14 @@ const archiveTimeout = 20 * time.Second
 // archived is the result of the one attempt to write a report to the store.
 type archived struct{ err error }
 
-func (r *Reconciler) beginArchive(run *v1alpha1.RecoveryRun) {
-	r.work.Begin(work.ArchiveKey(run.UID), client.ObjectKeyFromObject(run), func(ctx context.Context, _ func(work.Progress)) (any, error) {
-		bounded, cancel := context.WithTimeout(ctx, archiveTimeout)
-		defer cancel()
-		err := work.Safely(bounded, func() error { return r.history.Archive(bounded, run) })
-		// These runs can let writes go on, and store no verified point for the plan that has the last backup.
-		if s := run.Status; s.Target != nil && run.Spec.Operation != v1alpha1.OperationDrill && (s.Failure != nil || recovery.FailsOver(run)) {
-			r.storeData(bounded, run)
-		}
-		return archived{err}, ctx.Err()
-	})
+func (r *Reconciler) archive(ctx context.Context, a attempt) (any, error) {
+	run := a.Run
+	bounded, cancel := context.WithTimeout(ctx, archiveTimeout)
+	defer cancel()
+	err := work.Safely(bounded, func() error { return r.history.Archive(bounded, run) })
+	// These runs can let writes go on, and store no verified point for the plan that has the last backup.
+	if s := run.Status; s.Target != nil && run.Spec.Operation != v1alpha1.OperationDrill && (s.Failure != nil || recovery.FailsOver(run)) {
+		r.storeData(bounded, run)
+	}
+	return archived{err}, ctx.Err()
 }

@@ -19,6 +19,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
+// restoredData names what a run has restored, which is in memory until the run records it.
+const restoredData = "restored"
+
 // expectData records that the cluster that a run is about to create has no data yet.
 func (r *Reconciler) expectData(ctx context.Context, run *v1alpha1.RecoveryRun) error {
 	s, name := run.Status, run.Status.Target.Name
@@ -139,7 +142,7 @@ func (r *Reconciler) restore(
 		return recovery.Faultf(v1alpha1.ReasonNotRestored, "the data was not restored: %s", m.Rendered.Confidential.Scrub(err.Error()))
 	}
 	if err == nil {
-		r.work.Put(work.RestoredKey(o.Run.UID), record)
+		r.work.Put(work.KeyOf(o.Run, restoredData), record)
 	}
 	return err
 }
@@ -176,7 +179,7 @@ func (r *Reconciler) restoreOptions(ctx context.Context, o recovery.Observation)
 
 // restored returns what a run has restored, for its status; nil if its plan has no data.
 func (r *Reconciler) restored(run *v1alpha1.RecoveryRun) *v1alpha1.DataRecord {
-	record, none := work.Result[*v1alpha1.DataRecord](r.work, work.RestoredKey(run.UID))
+	record, none := work.Result[*v1alpha1.DataRecord](r.work, work.KeyOf(run, restoredData))
 	switch s := run.Status; {
 	case none == nil:
 		return record

@@ -1,43 +1,44 @@
 package controller
 
 import (
+	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"strconv"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// TestEveryActionIsCarriedOut compares the constants of recovery.Action with the table of actions.
 func TestEveryActionIsCarriedOut(t *testing.T) {
-	file, err := parser.ParseFile(token.NewFileSet(), "../action.go", nil, 0)
+	inTable := append(slices.Collect(maps.Keys(newWorld(t).r.actions)), recovery.Rest, recovery.Wait)
+	sameAsConstants(t, "../action.go", inTable)
+}
+
+func TestEveryJobIsCarriedOut(t *testing.T) {
+	sameAsConstants(t, "../job.go", slices.Collect(maps.Keys(newWorld(t).r.jobs)))
+}
+
+// sameAsConstants compares values with the constants of their type in a file.
+func sameAsConstants[T ~string](t *testing.T, name string, values []T) {
+	t.Helper()
+	file, err := parser.ParseFile(token.NewFileSet(), name, nil, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
-	actions, found := newWorld(t).r.actions, 0
-	ast.Inspect(file, func(n ast.Node) bool {
-		spec, ok := n.(*ast.ValueSpec)
-		if !ok || spec.Type == nil {
-			return true
+	var constants []T
+	for node := range ast.Preorder(file) {
+		if spec, ok := node.(*ast.ValueSpec); ok && fmt.Sprint(spec.Type) == reflect.TypeFor[T]().Name() {
+			constants = append(constants, T(strings.Trim(spec.Values[0].(*ast.BasicLit).Value, `"`)))
 		}
-		if kind, ok := spec.Type.(*ast.Ident); !ok || kind.Name != "Action" {
-			return true
-		}
-		for _, value := range spec.Values {
-			text, err := strconv.Unquote(value.(*ast.BasicLit).Value)
-			if err != nil {
-				t.Fatal(err)
-			}
-			action := recovery.Action(text)
-			if found++; actions[action] == nil && action != recovery.Rest && action != recovery.Wait {
-				t.Errorf("action %s is not in the table", action)
-			}
-		}
-		return true
-	})
-	if found < len(actions) {
-		t.Errorf("%d constants for %d actions", found, len(actions))
+	}
+	slices.Sort(constants)
+	slices.Sort(values)
+	if !slices.Equal(values, constants) {
+		t.Errorf("the table has %v, and %s has %v", values, name, constants)
 	}
 }

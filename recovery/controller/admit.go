@@ -5,12 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/render"
-	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 )
@@ -38,33 +34,13 @@ func (r *Reconciler) memoryFor(run *v1alpha1.RecoveryRun, copies int) int {
 	return toConnect + copies*held.Packed.Size()
 }
 
-// admitted returns an action that starts its work only when the controller has memory for it. Until then, the limit of
-// the phase is paused.
-func (r *Reconciler) admitted(keyOf func(recovery.Observation) work.Key, start action) action {
-	return func(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-		copies := copiesCompared
-		if d.Action == recovery.Apply {
-			copies = copiesHeld
-		}
-		switch {
-		case !r.work.Admit(keyOf(o), o.Run, r.memoryFor(o.Run, copies)):
-			return nil // the next observation shows the wait
-		case recovery.Unadmitted(o.Run): // the work computes its limits from the status
-			return r.update(ctx, o, recovery.RecordAdmitted)
-		}
-		return start(ctx, o, d)
+// forRendering returns the context for an attempt that renders. The run shows its large builds and its waits for them.
+func (r *Reconciler) forRendering(ctx context.Context, a attempt) context.Context {
+	if work.EndsOutage(a.Run) {
+		ctx = render.Urgent(ctx)
 	}
-}
-
-// beginRendering starts work that renders for a run. The run shows its large builds and its waits for them.
-func (r *Reconciler) beginRendering(key work.Key, run *v1alpha1.RecoveryRun, do func(context.Context) (any, error)) {
-	r.work.Begin(key, client.ObjectKeyFromObject(run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
-		if work.EndsOutage(run) {
-			ctx = render.Urgent(ctx)
-		}
-		b := &largeBuilds{tell: tell, resize: func(bytes int) { r.work.Resize(key, bytes) }}
-		return do(render.OnLarge(render.OnQueue(ctx, b.queue), b.begin))
-	})
+	b := &largeBuilds{tell: a.tell, resize: func(bytes int) { r.work.Resize(a.key, bytes) }}
+	return render.OnLarge(render.OnQueue(ctx, b.queue), b.begin)
 }
 
 // largeBuilds follows the large builds of one run. While they all wait for their turn, the limit of its phase is paused,
@@ -107,12 +83,4 @@ func (b *largeBuilds) change(do func()) {
 	}
 	b.resize(bytes)
 	b.tell(progress)
-}
-
-func ofPhase(o recovery.Observation) work.Key {
-	return work.PhaseKey(o.Run.UID, recovery.Current(o.Run).Name)
-}
-
-func ofRun(key func(types.UID) work.Key) func(recovery.Observation) work.Key {
-	return func(o recovery.Observation) work.Key { return key(o.Run.UID) }
 }

@@ -30,7 +30,7 @@ import (
 func (w *world) occupy() {
 	other := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationFailover}}
 	for _, what := range []string{"one half", "the other"} {
-		w.r.work.Admit(work.Key{Run: "other", What: what}, other, w.r.work.Budget)
+		w.r.work.Admit(work.Key{Run: "other", Of: what}, other, w.r.work.Budget)
 	}
 }
 
@@ -251,7 +251,7 @@ func TestWaitForAControllerPausesTheBackup(t *testing.T) {
 	run.Status.Previous = &v1alpha1.Incarnation{Simulated: true, Drain: &v1alpha1.DrainRecord{
 		StartedAt: *recovery.Micro(w.clock.Now().Add(-24 * time.Hour)), Paused: &metav1.Duration{Duration: 24 * time.Hour},
 	}}
-	w.r.work.Begin(work.RenderKey(run.UID), client.ObjectKey{}, func(context.Context, func(work.Progress)) (any, error) { return &rendering.Result{}, nil })
+	w.r.work.Begin(work.KeyOf(run, recovery.JobRender), client.ObjectKey{}, func(context.Context, func(work.Progress)) (any, error) { return &rendering.Result{}, nil })
 	var left time.Duration
 	w.r.Reader = interceptor.NewClient(w.store.Store, interceptor.Funcs{
 		Get: func(ctx context.Context, _ client.WithWatch, _ client.ObjectKey, _ client.Object, _ ...client.GetOption) error {
@@ -260,7 +260,7 @@ func TestWaitForAControllerPausesTheBackup(t *testing.T) {
 			return nil
 		},
 	})
-	if w.must(w.r.beginBackup(t.Context(), recovery.Observation{Run: run})); left < recovery.DefaultDataTimeout/2 {
+	if w.must(w.r.startJob(t.Context(), recovery.Observation{Run: run}, recovery.JobBackup.Start())); left < recovery.DefaultDataTimeout/2 {
 		t.Errorf("the backup has %s left", left)
 	}
 }
@@ -316,7 +316,7 @@ func TestOwnChecksGiveBackTheMemoryOfTheComparison(t *testing.T) {
 	var run *v1alpha1.RecoveryRun
 	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
 		admit := func(what string, bytes int) bool {
-			return w.r.work.Admit(work.Key{Run: "other", What: what}, run, bytes)
+			return w.r.work.Admit(work.Key{Run: "other", Of: what}, run, bytes)
 		}
 		defer w.r.work.Drop("other")
 		if !admit("a half", budget/2) || !admit("the rest", budget/2-w.r.memoryFor(run, copiesHeld)) || admit("one more byte", 1) {
@@ -340,11 +340,8 @@ func TestOnlyAnOutageRendersUrgently(t *testing.T) {
 		"rebuild of a dead cluster": {Operation: v1alpha1.OperationRebuild, Ungraceful: true},
 		"failover":                  {Operation: v1alpha1.OperationFailover},
 	} {
-		urgent := false
-		newWorld(t).r.beginRendering(work.Key{}, &v1alpha1.RecoveryRun{Spec: spec}, func(ctx context.Context) (any, error) {
-			urgent = render.IsUrgent(ctx)
-			return nil, nil
-		})
+		o := recovery.Observation{Run: &v1alpha1.RecoveryRun{Spec: spec}}
+		urgent := render.IsUrgent(newWorld(t).r.forRendering(t.Context(), attempt{Observation: o}))
 		if urgent == (name == "rebuild") {
 			t.Errorf("for a %s, urgent is %t", name, urgent)
 		}

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/tools/events"
+	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -38,6 +39,7 @@ type Reconciler struct {
 	Events  events.EventRecorder
 
 	actions map[recovery.Action]action
+	jobs    map[recovery.Job]job
 	work    *work.Pool
 	claims  *work.Claims
 
@@ -85,7 +87,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 		began := r.Clock.Now()
 		if err := r.act(ctx, o, decision); err == nil {
 			r.logAction(ctx, o, decision, began)
-		} else if err := r.actionFailed(ctx, o, decision.Action, err); err != nil {
+		} else if err := r.actionFailed(ctx, o, decision, err); err != nil {
 			return ctrl.Result{}, err
 		}
 	}
@@ -100,12 +102,13 @@ func (r *Reconciler) logAction(ctx context.Context, o recovery.Observation, d re
 		phase = current.Name
 	}
 	ctrl.LoggerFrom(ctx).Info("run continues",
-		"action", d.Action, "phase", phase, "plan", o.Run.Spec.PlanRef.Name, "cluster", recovery.OutgoingSide(o.Run).Cluster,
+		"action", d.Step(), "phase", phase, "plan", o.Run.Spec.PlanRef.Name, "cluster", recovery.OutgoingSide(o.Run).Cluster,
 		"took", r.Clock.Since(began).Round(time.Millisecond).String())
 }
 
 // actionFailed handles a failed action. It returns nil to observe again at once.
-func (r *Reconciler) actionFailed(ctx context.Context, o recovery.Observation, action recovery.Action, err error) error {
+func (r *Reconciler) actionFailed(ctx context.Context, o recovery.Observation, d recovery.Decision, err error) error {
+	action := d.Step()
 	var gone *capi.NotFoundError
 	var deposed *capi.DeposedError
 	if errors.As(err, &gone) {
@@ -115,7 +118,7 @@ func (r *Reconciler) actionFailed(ctx context.Context, o recovery.Observation, a
 		r.work.Drop(o.Run.UID)
 		return fmt.Errorf("%s: %w", action, err)
 	}
-	if action == recovery.StoreReport && decide.ReportGivenUp(o) {
+	if d.Action == recovery.StoreReport && decide.ReportGivenUp(o) {
 		ctrl.LoggerFrom(ctx).Error(err, "cannot store the report; the run finishes without it")
 		return r.finish(ctx, o)
 	}
@@ -123,7 +126,7 @@ func (r *Reconciler) actionFailed(ctx context.Context, o recovery.Observation, a
 		return fmt.Errorf("%s: %w", action, err)
 	}
 	fault := recovery.AsFault(err)
-	if fault != nil && recovery.Current(o.Run) != nil && !decide.CleanupPending(o) && action != recovery.MarkApplied {
+	if fault != nil && recovery.Current(o.Run) != nil && !decide.CleanupPending(o) && d.Action != recovery.MarkApplied {
 		return r.fail(ctx, o, recovery.Failed(o, fault))
 	}
 	if o.Run.Status.FinishedAt != nil {
@@ -175,10 +178,10 @@ func (r *Reconciler) wait(ctx context.Context, o recovery.Observation, d recover
 		r.work.Decline(run.UID)
 	}
 	news := recovery.RecordWaiting(run, d, o.Now)
-	if current := recovery.Current(run); current != nil {
-		progress := r.work.Progress(work.PhaseKey(run.UID, current.Name))
-		if progress != nil && (run.Status.Progress == nil || *progress != *run.Status.Progress) {
-			run.Status.Progress, news = progress, true
+	for _, job := range o.Jobs {
+		counts := job.State == recovery.WorkRunning && job.Progress.Total > 0
+		if counts && !ptr.Equal(run.Status.Progress, &job.Progress) {
+			run.Status.Progress, news = &job.Progress, true
 		}
 	}
 	if !news {

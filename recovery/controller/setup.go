@@ -228,6 +228,6 @@ func newReconciler(
 	}
 	r.evaluator = &recoverability.Evaluator{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey, Role: o.Role}
 	r.evaluator.Release = releaser{Access: a, engine: o.Engine, post: o.Post}.afterCheck
-	r.actions = r.actionTable()
+	r.actions, r.jobs = r.actionTable(), r.jobTable()
 	return r
 }

@@ -10,6 +10,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -87,13 +88,13 @@ func TestWorkOfARunThatIsGone(t *testing.T) {
 		return nil, ctx.Err()
 	}
 	pool.Begin(work.Key{Run: "uid", What: "waves"}, client.ObjectKey{Namespace: namespace, Name: "gone"}, until)
-	pool.Put(work.RenderKey("uid"), &rendering.Result{})
+	pool.Put(work.Key{Run: "uid", What: recovery.JobRender}, &rendering.Result{})
 	pool.Put(other, &rendering.Result{})
 	w.r.work = pool
 	w.must(w.reconcile("gone"))
 	<-ended
-	for key, want := range map[work.Key]recovery.WorkState{{Run: "uid", What: "waves"}: recovery.WorkNone, work.RenderKey("uid"): recovery.WorkNone, other: recovery.WorkReady} {
-		if got := pool.State(key).State; got != want {
+	for key, want := range map[work.Key]recovery.WorkState{{Run: "uid", What: "waves"}: recovery.WorkNone, work.Key{Run: "uid", What: recovery.JobRender}: recovery.WorkNone, other: recovery.WorkReady} {
+		if got := pool.Jobs(&v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{UID: key.Run}})[key.What].State; got != want {
 			t.Errorf("%v is in state %v, want %v", key, got, want)
 		}
 	}

@@ -87,7 +87,7 @@ func TestApproval(t *testing.T) {
 			if d.Failure != nil {
 				text = d.Failure.Message
 			}
-			if d.Action != test.want || !strings.Contains(text, test.says) {
+			if step(d) != test.want || !strings.Contains(text, test.says) {
 				t.Errorf("decided %s, it says %q", d.Action, text)
 			}
 		})
@@ -141,7 +141,7 @@ func TestHeldBack(t *testing.T) {
 		if want := map[bool]int{true: 1}[name == "overridden"]; len(gates.Overridden(test.o)) != want {
 			t.Errorf("%s: overridden %+v", name, gates.Overridden(test.o))
 		}
-		if d.Action != test.want || d.Action == recovery.Fail && d.Failure.Reason != "Held" {
+		if step(d) != test.want || d.Action == recovery.Fail && d.Failure.Reason != "Held" {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
 		}
 	}

@@ -45,7 +45,7 @@ func TestIdentityIsKeptFirst(t *testing.T) {
 		"taken":                  {in(rebuild, v1alpha1.PhaseProvision, keep, unmade, kept), recovery.Create},
 		"taken from an import":   {in(rebuild, v1alpha1.PhaseProvision, keep, unmade, elsewhere), recovery.KeepCA},
 	} {
-		if d := Next(test.o); d.Action != test.want {
+		if d := Next(test.o); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
 		}
 	}
@@ -184,7 +184,7 @@ func TestIdentityIsHandedOn(t *testing.T) {
 		"another plan":         {func(o *recovery.Observation) { o.Plan.UID = "another" }, recovery.ReleaseLock},
 		"tried long enough":    {func(o *recovery.Observation) { o.Now = t0.Add(recovery.ReportTimeout) }, recovery.ReleaseLock},
 	} {
-		if d := Next(in(rebuild, v1alpha1.PhaseTeardown, gone, test.change)); d.Action != test.want {
+		if d := Next(in(rebuild, v1alpha1.PhaseTeardown, gone, test.change)); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
 		}
 	}

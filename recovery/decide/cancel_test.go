@@ -35,7 +35,7 @@ func TestCancelled(t *testing.T) {
 		"finished":            {in(rebuild, "", finished, cancelled, finalReport), recovery.InformPlan, ""},
 	} {
 		d := Next(test.o)
-		if d.Action != test.want {
+		if step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
 		}
 		if d.Action == recovery.Fail && (d.Failure.Reason != "Cancelled" || !strings.Contains(d.Failure.Message, test.says)) {

@@ -95,7 +95,7 @@ func TestOneAccountAlone(t *testing.T) {
 			if d.Failure != nil {
 				text = d.Failure.Message
 			}
-			if d.Action != test.want || !strings.Contains(text, test.says) {
+			if step(d) != test.want || !strings.Contains(text, test.says) {
 				t.Errorf("decided %s, it says %q", d.Action, text)
 			}
 		})

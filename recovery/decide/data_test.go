@@ -22,16 +22,17 @@ func withData(o *recovery.Observation) {
 // untilDeletion returns the actions up to the deletion of the cluster, if all work succeeds.
 func untilDeletion(o recovery.Observation, survey drain.Survey) (actions []recovery.Action) {
 	for range 10 {
-		action := Next(o).Action
-		actions, o.Work = append(actions, action), recovery.Work{}
+		d := Next(o)
+		action := step(d)
+		actions = append(actions, action)
 		switch action {
-		case recovery.SurveyDrain, recovery.BackUp, recovery.DrainCluster:
-			o.Work.State = recovery.WorkReady
-		case recovery.RecordSurveyed:
+		case starts(recovery.JobSurvey), starts(recovery.JobBackup), starts(recovery.JobDrain):
+			o.Jobs[d.Job] = recovery.Work{State: recovery.WorkReady}
+		case records(recovery.JobSurvey):
 			steps.RecordSurvey(o.Run, steps.Surveyed{Survey: survey}, o.Now)
-		case recovery.RecordBackup:
+		case records(recovery.JobBackup):
 			steps.RecordBackup(o.Run, &v1alpha1.DataRecord{}, o.Now)
-		case recovery.RecordDrained:
+		case records(recovery.JobDrain):
 			steps.RecordDrain(o.Run, drain.Outcome{Complete: true}, o.Now)
 		default:
 			return actions
@@ -42,8 +43,8 @@ func untilDeletion(o recovery.Observation, survey drain.Survey) (actions []recov
 
 func TestBackupComesBeforeTheDrain(t *testing.T) {
 	type actions = []recovery.Action
-	survey, backUp := actions{recovery.SurveyDrain, recovery.RecordSurveyed}, actions{recovery.BackUp, recovery.RecordBackup}
-	release, end := actions{recovery.DrainCluster, recovery.RecordDrained}, actions{recovery.RecordDelete}
+	survey, backUp := actions{starts(recovery.JobSurvey), records(recovery.JobSurvey)}, actions{starts(recovery.JobBackup), records(recovery.JobBackup)}
+	release, end := actions{starts(recovery.JobDrain), records(recovery.JobDrain)}, actions{recovery.RecordDelete}
 	all, noBackup := slices.Concat(survey, backUp, release, end), slices.Concat(survey, release, end)
 	undrained := func(o *recovery.Observation) { o.Run.Status.Target.Drain = nil }
 	ungraceful := func(o *recovery.Observation) { o.Run.Spec.Ungraceful = true }
@@ -76,10 +77,10 @@ func TestNothingGoesBeforeTheBackup(t *testing.T) {
 		"longer than a drain takes": {[]change{running, at(time.Hour)}, recovery.Wait},
 		"late":                      {[]change{running, at(2 * time.Hour)}, recovery.Fail},
 		"held meanwhile":            {[]change{hold(t0.Add(time.Hour))}, recovery.Fail},
-		"another process":           {[]change{materials(recovery.Work{})}, recovery.Prepare},
+		"another process":           {[]change{materials(recovery.Work{})}, starts(recovery.JobRender)},
 	} {
 		o := in(teardown, v1alpha1.PhaseTeardown, append(test.changes, withData, drained(func(*v1alpha1.DrainRecord) {}))...)
-		if d := Next(o); d.Action != test.want {
+		if d := Next(o); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
 		}
 	}
@@ -93,7 +94,7 @@ func TestFailedBackupKeepsTheCluster(t *testing.T) {
 		t.Fatalf("decided %+v", d)
 	}
 	recovery.RecordFailure(o.Run, *d.Failure, o.Now)
-	o.Work = recovery.Work{}
+	o.Jobs = rendered()
 	if d := Next(o); d.Action != recovery.ResumeDrained {
 		t.Fatalf("after the failure: decided %+v", d)
 	}

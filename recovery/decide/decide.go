@@ -119,9 +119,9 @@ func finishing(o recovery.Observation) recovery.Decision {
 	case !deleted && !o.Report.Final:
 		return recovery.Decision{Action: recovery.StoreReport}
 	case !deleted && o.KeepsPoints && recovery.NeedsPoint(o.Run):
-		return recovery.During(o, o.Point, recovery.StorePoint, recovery.RecordStoredPoint, "the recovery point to be stored")
+		return recovery.JobPoint.Await(o, "the recovery point to be stored")
 	case o.HasStore:
-		return recovery.During(o, o.Archive, recovery.ArchiveReport, recovery.Finish, "the report to be stored")
+		return recovery.JobArchive.Await(o, "the report to be stored")
 	}
 	return recovery.Decision{Action: recovery.Finish}
 }

@@ -39,7 +39,7 @@ func in(operation v1alpha1.Operation, phase v1alpha1.Phase, changes ...func(*rec
 	for recovery.Current(run) != nil && recovery.Current(run).Name != phase {
 		recovery.RecordAdvance(run, "", t0)
 	}
-	o := recovery.Observation{Now: t0.Add(time.Minute), Run: run, Claimed: 1, Lock: recovery.Lock{State: recovery.LockMine}, Materials: recovery.Work{State: recovery.WorkReady}}
+	o := recovery.Observation{Now: t0.Add(time.Minute), Run: run, Claimed: 1, Lock: recovery.Lock{State: recovery.LockMine}, Jobs: rendered()}
 	if phase == v1alpha1.PhaseTeardown {
 		o.Cluster = alive("old")
 	} else {
@@ -75,8 +75,41 @@ func deleted(o *recovery.Observation) { at := metav1.NewTime(t0); o.Run.Deletion
 func lock(s recovery.LockState) change {
 	return func(o *recovery.Observation) { o.Lock = recovery.Lock{State: s, Holder: "other", Cluster: "spare"} }
 }
-func work(w recovery.Work) change         { return func(o *recovery.Observation) { o.Work = w } }
-func materials(w recovery.Work) change    { return func(o *recovery.Observation) { o.Materials = w } }
+
+// work sets the state of every job that does the work of a phase.
+func work(w recovery.Work) change {
+	return func(o *recovery.Observation) {
+		phase := recovery.Current(o.Run)
+		switch {
+		case phase == nil:
+		case phase.Name == v1alpha1.PhasePreflight:
+			o.Jobs[recovery.JobPreflight] = w
+		case phase.Name == v1alpha1.PhaseWaves:
+			o.Jobs[recovery.JobApply] = w
+		case phase.Name == v1alpha1.PhaseVerify:
+			o.Jobs[recovery.JobVerify] = w
+		default:
+			o.Jobs[recovery.JobSurvey], o.Jobs[recovery.JobBackup], o.Jobs[recovery.JobDrain] = w, w, w
+		}
+	}
+}
+
+func rendered() map[recovery.Job]recovery.Work {
+	return map[recovery.Job]recovery.Work{recovery.JobRender: {State: recovery.WorkReady}}
+}
+
+// step returns the action of a decision together with its job, for a comparison with an action, starts or records.
+func step(d recovery.Decision) recovery.Action { return recovery.Action(d.Step()) }
+
+func starts(job recovery.Job) recovery.Action { return step(job.Start()) }
+
+func records(job recovery.Job) recovery.Action {
+	return step(recovery.Decision{Action: recovery.RecordJob, Job: job})
+}
+
+func materials(w recovery.Work) change {
+	return func(o *recovery.Observation) { o.Jobs[recovery.JobRender] = w }
+}
 func differently(o *recovery.Observation) { o.Rerendered = true }
 func cluster(f func(*recovery.Cluster)) change {
 	return func(o *recovery.Observation) { f(&o.Cluster) }
@@ -165,9 +198,9 @@ func TestDecide(t *testing.T) {
 		"unknown phase":   {in(rebuild, v1alpha1.PhaseWaves, func(o *recovery.Observation) { recovery.Current(o.Run).Name = "Dance" }), recovery.Fail, `phase "Dance"`},
 		"all phases done": {in(rebuild, "", func(*recovery.Observation) {}), recovery.StoreReport, ""},
 
-		"preflight: not begun": {in(rebuild, v1alpha1.PhasePreflight), recovery.Preflight, ""},
+		"preflight: not begun": {in(rebuild, v1alpha1.PhasePreflight), starts(recovery.JobPreflight), ""},
 		"preflight: running":   {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning})), recovery.Wait, "the repository"},
-		"preflight: done":      {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkReady})), recovery.RecordPreflight, ""},
+		"preflight: done":      {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobPreflight), ""},
 		"preflight: fault":     {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "a.yaml:3")})), recovery.Fail, "a.yaml:3"},
 		"preflight: hiccup": {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkBackoff, Waiting: "no route", RetryAt: t0.Add(2 * time.Minute)})),
 			recovery.Wait, "retrying: no route"},
@@ -177,10 +210,10 @@ func TestDecide(t *testing.T) {
 			recovery.Wait, "a large build"},
 
 		"teardown: alive":                  {in(teardown, v1alpha1.PhaseTeardown), recovery.RecordDelete, ""},
-		"teardown: inputs lost":            {in(teardown, v1alpha1.PhaseTeardown, materials(recovery.Work{})), recovery.Prepare, ""},
-		"teardown: recorded, inputs lost":  {in(rebuild, v1alpha1.PhaseTeardown, requested, materials(recovery.Work{})), recovery.Prepare, ""},
+		"teardown: inputs lost":            {in(teardown, v1alpha1.PhaseTeardown, materials(recovery.Work{})), starts(recovery.JobRender), ""},
+		"teardown: recorded, inputs lost":  {in(rebuild, v1alpha1.PhaseTeardown, requested, materials(recovery.Work{})), starts(recovery.JobRender), ""},
 		"teardown: inputs changed":         {in(teardown, v1alpha1.PhaseTeardown, materials(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "digest")})), recovery.Fail, "digest"},
-		"teardown: remains, inputs lost":   {in(rebuild, v1alpha1.PhaseTeardown, materials(recovery.Work{}), gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), recovery.Prepare, ""},
+		"teardown: remains, inputs lost":   {in(rebuild, v1alpha1.PhaseTeardown, materials(recovery.Work{}), gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), starts(recovery.JobRender), ""},
 		"teardown: leftovers, inputs lost": {in(rebuild, v1alpha1.PhaseTeardown, requested, materials(recovery.Work{}), gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), recovery.Discard, ""},
 		"cleanup: inputs lost":             {in(drilling, v1alpha1.PhaseCleanup, materials(recovery.Work{})), recovery.RecordDelete, ""},
 		"teardown: recorded":               {in(teardown, v1alpha1.PhaseTeardown, requested), recovery.Delete, ""},
@@ -199,12 +232,12 @@ func TestDecide(t *testing.T) {
 		"cleanup: of another": {in(drilling, v1alpha1.PhaseCleanup, func(o *recovery.Observation) { o.Run.Status.Target.UID = "" }), recovery.Fail, "was not changed"},
 
 		"provision: nothing made":                 {in(rebuild, v1alpha1.PhaseProvision, unmade), recovery.Create, ""},
-		"provision: inputs lost":                  {in(rebuild, v1alpha1.PhaseProvision, unmade, materials(recovery.Work{})), recovery.Prepare, ""},
+		"provision: inputs lost":                  {in(rebuild, v1alpha1.PhaseProvision, unmade, materials(recovery.Work{})), starts(recovery.JobRender), ""},
 		"provision: inputs on way":                {in(rebuild, v1alpha1.PhaseProvision, unmade, materials(recovery.Work{State: recovery.WorkRunning})), recovery.Wait, "rendered again"},
 		"provision: inputs changed":               {in(rebuild, v1alpha1.PhaseProvision, unmade, materials(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "digest")})), recovery.Fail, "digest"},
-		"provision: renders differently":          {in(rebuild, v1alpha1.PhaseProvision, unmade, differently), recovery.RecordRender, ""},
+		"provision: renders differently":          {in(rebuild, v1alpha1.PhaseProvision, unmade, differently), records(recovery.JobRender), ""},
 		"drill: renders differently":              {in(drilling, v1alpha1.PhaseProvision, unmade, differently), recovery.Fail, "renders differently"},
-		"waves: renders differently":              {in(rebuild, v1alpha1.PhaseWaves, differently), recovery.RecordRender, ""},
+		"waves: renders differently":              {in(rebuild, v1alpha1.PhaseWaves, differently), records(recovery.JobRender), ""},
 		"verify: renders differently":             {in(rebuild, v1alpha1.PhaseVerify, differently), recovery.Fail, "renders differently"},
 		"teardown: renders differently":           {in(rebuild, v1alpha1.PhaseTeardown, differently), recovery.Fail, "renders differently"},
 		"teardown: recorded, renders differently": {in(rebuild, v1alpha1.PhaseTeardown, requested, differently), recovery.Fail, "renders differently"},
@@ -228,18 +261,18 @@ func TestDecide(t *testing.T) {
 		"bootstrap: usable":           {in(rebuild, v1alpha1.PhaseBootstrap, health(1, "system")), recovery.Advance, ""},
 		"secrets":                     {in(rebuild, v1alpha1.PhaseSecrets), recovery.WriteBootstrapSecrets, ""},
 		"secrets: vanished":           {in(rebuild, v1alpha1.PhaseSecrets, gone()), recovery.Fail, "was deleted during the run"},
-		"waves: not begun":            {in(rebuild, v1alpha1.PhaseWaves), recovery.Apply, ""},
-		"waves: inputs lost":          {in(rebuild, v1alpha1.PhaseWaves, materials(recovery.Work{})), recovery.Prepare, ""},
+		"waves: not begun":            {in(rebuild, v1alpha1.PhaseWaves), starts(recovery.JobApply), ""},
+		"waves: inputs lost":          {in(rebuild, v1alpha1.PhaseWaves, materials(recovery.Work{})), starts(recovery.JobRender), ""},
 		"waves: running":              {in(rebuild, v1alpha1.PhaseWaves, work(recovery.Work{State: recovery.WorkRunning, Waiting: "Deployment x"})), recovery.Wait, "Deployment x"},
-		"waves: done":                 {in(rebuild, v1alpha1.PhaseWaves, work(recovery.Work{State: recovery.WorkReady})), recovery.RecordWaves, ""},
+		"waves: done":                 {in(rebuild, v1alpha1.PhaseWaves, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobApply), ""},
 		"waves: failed":               {in(rebuild, v1alpha1.PhaseWaves, work(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "Deployment x")})), recovery.Fail, "Deployment x"},
 		"waves: vanished":             {in(rebuild, v1alpha1.PhaseWaves, gone(), work(recovery.Work{State: recovery.WorkReady})), recovery.Fail, "was deleted during the run"},
 		"bootstrap: long without":     {in(rebuild, v1alpha1.PhaseBootstrap, health(0, "system"), func(o *recovery.Observation) { o.Now = t0.Add(2 * time.Minute) }), recovery.Wait, "minReadyNodes of the plan to 0"},
 		"verify: no workers yet":      {in(rebuild, v1alpha1.PhaseVerify, wanting), recovery.Wait, "WorkersNotAvailable"},
-		"verify: workers went":        {in(rebuild, v1alpha1.PhaseVerify, wanting, work(recovery.Work{State: recovery.WorkReady})), recovery.RecordVerification, ""},
-		"verify: not begun":           {in(rebuild, v1alpha1.PhaseVerify), recovery.Verify, ""},
-		"verify: inputs lost":         {in(rebuild, v1alpha1.PhaseVerify, materials(recovery.Work{})), recovery.Prepare, ""},
-		"verify: done":                {in(rebuild, v1alpha1.PhaseVerify, work(recovery.Work{State: recovery.WorkReady})), recovery.RecordVerification, ""},
+		"verify: workers went":        {in(rebuild, v1alpha1.PhaseVerify, wanting, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify), ""},
+		"verify: not begun":           {in(rebuild, v1alpha1.PhaseVerify), starts(recovery.JobVerify), ""},
+		"verify: inputs lost":         {in(rebuild, v1alpha1.PhaseVerify, materials(recovery.Work{})), starts(recovery.JobRender), ""},
+		"verify: done":                {in(rebuild, v1alpha1.PhaseVerify, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify), ""},
 		"verify: not marked yet":      {in(rebuild, v1alpha1.PhaseVerify, recovered, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.MarkApplied, ""},
 		"verify: recorded":            {in(rebuild, v1alpha1.PhaseVerify, recovered, func(o *recovery.Observation) { o.Now = t0.Add(time.Minute - 1) }), recovery.MarkApplied, ""},
 		"verify: marked": {in(rebuild, v1alpha1.PhaseVerify, recovered, cluster(func(c *recovery.Cluster) {
@@ -248,7 +281,7 @@ func TestDecide(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := Next(test.o)
-			if got.Action != test.want {
+			if step(got) != test.want {
 				t.Fatalf("decided %+v, want %s (failure %+v)", got, test.want, got.Failure)
 			}
 			text := got.Waiting
@@ -341,16 +374,16 @@ func TestEndSeenLate(t *testing.T) {
 		o    recovery.Observation
 		want recovery.Action
 	}{
-		"preflight done":          {in(rebuild, v1alpha1.PhasePreflight, late, work(recovery.Work{State: recovery.WorkReady})), recovery.RecordPreflight},
+		"preflight done":          {in(rebuild, v1alpha1.PhasePreflight, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobPreflight)},
 		"preflight not begun":     {in(rebuild, v1alpha1.PhasePreflight, late), recovery.Fail},
 		"teardown done":           {in(rebuild, v1alpha1.PhaseTeardown, late, gone()), recovery.Advance},
 		"teardown not begun":      {in(rebuild, v1alpha1.PhaseTeardown, late), recovery.Fail},
 		"serving":                 {in(rebuild, v1alpha1.PhaseProvision, late), recovery.Advance},
 		"cluster not made":        {in(rebuild, v1alpha1.PhaseProvision, late, unmade), recovery.Fail},
 		"bootstrapped":            {in(rebuild, v1alpha1.PhaseBootstrap, late, health(1, "system")), recovery.Advance},
-		"applied":                 {in(rebuild, v1alpha1.PhaseWaves, late, work(recovery.Work{State: recovery.WorkReady})), recovery.RecordWaves},
+		"applied":                 {in(rebuild, v1alpha1.PhaseWaves, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobApply)},
 		"apply not begun":         {in(rebuild, v1alpha1.PhaseWaves, late), recovery.Fail},
-		"verified":                {in(rebuild, v1alpha1.PhaseVerify, late, work(recovery.Work{State: recovery.WorkReady})), recovery.RecordVerification},
+		"verified":                {in(rebuild, v1alpha1.PhaseVerify, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify)},
 		"cleanup not begun":       {in(drilling, v1alpha1.PhaseCleanup, late), recovery.RecordDelete},
 		"cleanup not sent":        {in(drilling, v1alpha1.PhaseCleanup, late, requested), recovery.Delete},
 		"cleanup stuck":           {in(drilling, v1alpha1.PhaseCleanup, late, requested, deleting), recovery.MarkLate},
@@ -360,7 +393,7 @@ func TestEndSeenLate(t *testing.T) {
 		"cleanup done":            {in(drilling, v1alpha1.PhaseCleanup, late, requested, gone()), recovery.Advance},
 		"cleanup leftovers stuck": {in(drilling, v1alpha1.PhaseCleanup, late, requested, gone(capi.Item{Kind: "Machine", Name: "m", Deleting: true})), recovery.Fail},
 	} {
-		if d := Next(test.o); d.Action != test.want {
+		if d := Next(test.o); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
 		}
 	}

@@ -43,27 +43,27 @@ func TestDrainFirst(t *testing.T) {
 		o    recovery.Observation
 		want recovery.Action
 	}{
-		"asked first":               {in(teardown, v1alpha1.PhaseTeardown, known), recovery.SurveyDrain},
-		"before a rebuild":          {in(rebuild, v1alpha1.PhaseTeardown, known), recovery.SurveyDrain},
-		"after a drill":             {in(drilling, v1alpha1.PhaseCleanup, undrained), recovery.SurveyDrain},
+		"asked first":               {in(teardown, v1alpha1.PhaseTeardown, known), starts(recovery.JobSurvey)},
+		"before a rebuild":          {in(rebuild, v1alpha1.PhaseTeardown, known), starts(recovery.JobSurvey)},
+		"after a drill":             {in(drilling, v1alpha1.PhaseCleanup, undrained), starts(recovery.JobSurvey)},
 		"it never answered":         {in(teardown, v1alpha1.PhaseTeardown), recovery.RecordDelete},
 		"not wanted":                {in(teardown, v1alpha1.PhaseTeardown, known, skip), recovery.RecordDelete},
 		"deleted by a user":         {in(teardown, v1alpha1.PhaseTeardown, known, deleting), recovery.RecordDelete},
 		"held":                      {in(teardown, v1alpha1.PhaseTeardown, known, held), recovery.Fail},
 		"held meanwhile":            {in(teardown, v1alpha1.PhaseTeardown, begun, held), recovery.Fail},
-		"another process":           {in(teardown, v1alpha1.PhaseTeardown, known, materials(recovery.Work{})), recovery.Prepare},
-		"asked":                     {in(teardown, v1alpha1.PhaseTeardown, known, ready), recovery.RecordSurveyed},
-		"begun":                     {in(teardown, v1alpha1.PhaseTeardown, begun), recovery.DrainCluster},
+		"another process":           {in(teardown, v1alpha1.PhaseTeardown, known, materials(recovery.Work{})), starts(recovery.JobRender)},
+		"asked":                     {in(teardown, v1alpha1.PhaseTeardown, known, ready), records(recovery.JobSurvey)},
+		"begun":                     {in(teardown, v1alpha1.PhaseTeardown, begun), starts(recovery.JobDrain)},
 		"under way":                 {in(teardown, v1alpha1.PhaseTeardown, begun, running), recovery.Wait},
-		"over":                      {in(teardown, v1alpha1.PhaseTeardown, begun, ready), recovery.RecordDrained},
+		"over":                      {in(teardown, v1alpha1.PhaseTeardown, begun, ready), records(recovery.JobDrain)},
 		"nothing to do":             {in(teardown, v1alpha1.PhaseTeardown, ended(v1alpha1.DrainNothing)), recovery.RecordDelete},
 		"drained":                   {in(teardown, v1alpha1.PhaseTeardown, ended(v1alpha1.DrainComplete)), recovery.RecordDelete},
 		"out of time":               {in(teardown, v1alpha1.PhaseTeardown, ended(v1alpha1.DrainTimedOut)), recovery.RecordDelete},
 		"deletion recorded already": {in(teardown, v1alpha1.PhaseTeardown, ended(v1alpha1.DrainComplete), requested), recovery.Delete},
 		"late":                      {in(teardown, v1alpha1.PhaseTeardown, begun, running, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.Fail},
-		"a drill is never late":     {in(drilling, v1alpha1.PhaseCleanup, undrained, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.SurveyDrain},
+		"a drill is never late":     {in(drilling, v1alpha1.PhaseCleanup, undrained, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), starts(recovery.JobSurvey)},
 	} {
-		if d := Next(test.o); d.Action != test.want {
+		if d := Next(test.o); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
 		}
 	}
@@ -94,7 +94,7 @@ func TestInterruptedDrain(t *testing.T) {
 		"done":                {[]change{ended(v1alpha1.DrainComplete), failing, func(o *recovery.Observation) { steps.RecordResumed(o.Run, nil, t0) }}, recovery.StoreReport},
 		"in vain":             {[]change{ended(v1alpha1.DrainComplete), failing, func(o *recovery.Observation) { steps.RecordResumed(o.Run, errors.New("dead"), t0) }}, recovery.StoreReport},
 	} {
-		if d := Next(in(teardown, v1alpha1.PhaseTeardown, test.changes...)); d.Action != test.want {
+		if d := Next(in(teardown, v1alpha1.PhaseTeardown, test.changes...)); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
 		}
 	}

@@ -86,7 +86,7 @@ func TestOutranked(t *testing.T) {
 		})
 		o := recovery.Observation{Now: at.Time, Run: run, Claimed: 1, Lock: recovery.Lock{State: recovery.LockMine}, MoreUrgent: "failover"}
 		d := Next(o)
-		if d.Action != want || want == recovery.Fail && d.Failure.Reason != "Interrupted" {
+		if step(d) != want || want == recovery.Fail && d.Failure.Reason != "Interrupted" {
 			t.Errorf("in %s: %+v, want %s", phase, d, want)
 		}
 		if o.MoreUrgent = ""; steps.WhenOutranked(o) != nil {

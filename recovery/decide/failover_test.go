@@ -160,7 +160,7 @@ func takingOver(phase v1alpha1.Phase, changes ...func(*recovery.Observation)) re
 	for recovery.Current(run) != nil && recovery.Current(run).Name != phase {
 		recovery.RecordAdvance(run, "", t0)
 	}
-	o := recovery.Observation{Now: t0.Add(time.Minute), Run: run, Claimed: 1, Lock: recovery.Lock{State: recovery.LockMine}, Materials: recovery.Work{State: recovery.WorkReady}, Cluster: alive("new")}
+	o := recovery.Observation{Now: t0.Add(time.Minute), Run: run, Claimed: 1, Lock: recovery.Lock{State: recovery.LockMine}, Jobs: rendered(), Cluster: alive("new")}
 	if phase == v1alpha1.PhaseFence {
 		o.Cluster = alive("old")
 	}
@@ -186,7 +186,7 @@ func answered(names ...string) func(*recovery.Observation) {
 func epoch(o *recovery.Observation) { o.Run.Status.Failover.Epoch = 1 }
 
 func refusedHook(o *recovery.Observation) {
-	o.Work = recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("HookFailed", "answers 403")}
+	o.Jobs[recovery.JobHook] = recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("HookFailed", "answers 403")}
 }
 
 func asked(o *recovery.Observation) { failover.RecordAskUnfenced(o.Run, "the hook answers 403", t0) }
@@ -239,7 +239,7 @@ func TestDecideFailover(t *testing.T) {
 	}
 	no := yes(func(a *v1alpha1.RunApproval) { a.Spec.Rejected = true })
 	byHook := inFailover(func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Method = v1alpha1.FenceHook })
-	calling := func(o *recovery.Observation) { o.Work = recovery.Work{State: recovery.WorkRunning} }
+	calling := func(o *recovery.Observation) { o.Jobs[recovery.JobHook] = recovery.Work{State: recovery.WorkRunning} }
 	lives := func(since time.Duration) func(*recovery.Observation) {
 		return func(o *recovery.Observation) { o.Revived = recovery.Revived{Why: "it answers", Since: t0.Add(since)} }
 	}
@@ -251,21 +251,21 @@ func TestDecideFailover(t *testing.T) {
 		"it may live again":               {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(time.Hour-time.Second)), recovery.Wait, "to prove that it is alive again"},
 		"it lives again":                  {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0)), recovery.Fail, "undo it (refloat failover back a)"},
 		"it lives, a hook is on its way":  {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), calling), recovery.Wait, "a decision, because Cluster dev could not be fenced"},
-		"it lives, the hook has answered": {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), func(o *recovery.Observation) { o.Work = recovery.Work{State: recovery.WorkReady} }), recovery.RecordAnswer, ""},
+		"it lives, the hook has answered": {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), func(o *recovery.Observation) { o.Jobs[recovery.JobHook] = recovery.Work{State: recovery.WorkReady} }), records(recovery.JobHook), ""},
 		"it only answers":                 {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), func(o *recovery.Observation) { o.Revived.Why = "0 of 1 nodes" }), recovery.Wait, "0 of 1 nodes"},
 		"it lives, a user knows":          {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), yes(nil)), recovery.TakeUnfenced, ""},
 		"it lives, the hook was told":     {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), asked, at(time.Hour), lives(0)), recovery.RecordDelete, ""},
-		"it lives, its deletion was sent": {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, deleting, at(time.Hour), lives(0)), recovery.CallHook, ""},
+		"it lives, its deletion was sent": {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, deleting, at(time.Hour), lives(0)), starts(recovery.JobHook), ""},
 		"it lived when the run began": {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), func(o *recovery.Observation) {
 			o.Run.Status.Previous.KubeSystemUID = "system"
-		}), recovery.CallHook, ""},
+		}), starts(recovery.JobHook), ""},
 		"the epoch comes first":         {takingOver(v1alpha1.PhaseFence), recovery.RaiseEpoch, ""},
 		"renders differently, may work": {takingOver(v1alpha1.PhaseFence, graceful, differently), recovery.Fail, "renders differently"},
-		"renders differently, dead":     {takingOver(v1alpha1.PhaseFence, differently), recovery.RecordRender, ""},
-		"not without a render":          {takingOver(v1alpha1.PhaseFence, func(o *recovery.Observation) { o.Materials = recovery.Work{} }), recovery.Prepare, ""},
+		"renders differently, dead":     {takingOver(v1alpha1.PhaseFence, differently), records(recovery.JobRender), ""},
+		"not without a render":          {takingOver(v1alpha1.PhaseFence, func(o *recovery.Observation) { o.Jobs[recovery.JobRender] = recovery.Work{} }), starts(recovery.JobRender), ""},
 		"then the hook is recorded":     {takingOver(v1alpha1.PhaseFence, epoch), recovery.RecordCall, ""},
-		"and called":                    {takingOver(v1alpha1.PhaseFence, epoch, sent("fence")), recovery.CallHook, ""},
-		"its answer is kept":            {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), func(o *recovery.Observation) { o.Work = recovery.Work{State: recovery.WorkReady} }), recovery.RecordAnswer, ""},
+		"and called":                    {takingOver(v1alpha1.PhaseFence, epoch, sent("fence")), starts(recovery.JobHook), ""},
+		"its answer is kept":            {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), func(o *recovery.Observation) { o.Jobs[recovery.JobHook] = recovery.Work{State: recovery.WorkReady} }), records(recovery.JobHook), ""},
 		"a refusal is a question":       {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook), recovery.AskUnfenced, "answers 403"},
 		"then the Cluster goes":         {takingOver(v1alpha1.PhaseFence, epoch, answered("fence")), recovery.RecordDelete, ""},
 		"and the fence waits for it":    {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), deleting), recovery.Wait, "Cluster API to delete"},
@@ -275,10 +275,10 @@ func TestDecideFailover(t *testing.T) {
 		"the fence continues meanwhile": {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), asked, at(time.Hour)), recovery.RecordDelete, ""},
 		"and may end it":                {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), asked, func(o *recovery.Observation) { o.Cluster = recovery.Cluster{} }), recovery.RecordFence, "deleted"},
 		"too long before the epoch": {takingOver(v1alpha1.PhaseFence, at(10*time.Minute), func(o *recovery.Observation) {
-			o.Materials = recovery.Work{State: recovery.WorkBackoff, Waiting: "no route", RetryAt: t0.Add(11 * time.Minute)}
+			o.Jobs[recovery.JobRender] = recovery.Work{State: recovery.WorkBackoff, Waiting: "no route", RetryAt: t0.Add(11 * time.Minute)}
 		}), recovery.Fail, "did not end within 10m"},
 		"no yes counts before the epoch": {takingOver(v1alpha1.PhaseFence, asked, yes(nil), func(o *recovery.Observation) {
-			o.Materials = recovery.Work{State: recovery.WorkRunning}
+			o.Jobs[recovery.JobRender] = recovery.Work{State: recovery.WorkRunning}
 		}), recovery.Wait, "to be rendered again"},
 		"a yes":                     {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(nil)), recovery.TakeUnfenced, ""},
 		"a no":                      {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, asked, no), recovery.Wait, "it is a rejection"},
@@ -297,12 +297,12 @@ func TestDecideFailover(t *testing.T) {
 		"a budget comes too late for a fence that began": {takingOver(v1alpha1.PhaseFence, graceful, epoch, answered("fence"), full), recovery.RecordDelete, ""},
 		"a budget comes before the epoch":                {takingOver(v1alpha1.PhaseFence, graceful, full), recovery.Wait, "a slot"},
 		"a loss is not listed again after the hook":      {takingOver(v1alpha1.PhaseFence, graceful, epoch, answered("fence"), longFence, at(20*time.Minute)), recovery.RecordDelete, ""},
-		"a loss is listed again after a pause":           {takingOver(v1alpha1.PhaseFence, graceful, epoch, paused), recovery.PreviewLoss, ""},
-		"a loss is listed again before the epoch":        {takingOver(v1alpha1.PhaseFence, graceful, longFence, at(20*time.Minute)), recovery.PreviewLoss, ""},
+		"a loss is listed again after a pause":           {takingOver(v1alpha1.PhaseFence, graceful, epoch, paused), starts(recovery.JobRecheck), ""},
+		"a loss is listed again before the epoch":        {takingOver(v1alpha1.PhaseFence, graceful, longFence, at(20*time.Minute)), starts(recovery.JobRecheck), ""},
 		"cancelled after the epoch":                      {takingOver(v1alpha1.PhaseFence, epoch, func(o *recovery.Observation) { o.Run.Spec.Cancel = &v1alpha1.Cancellation{Reason: "no"} }), recovery.Fail, "undo it (refloat failover back a)"},
 		"another cluster of the name":                    {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), func(o *recovery.Observation) { o.Cluster = alive("third") }), recovery.Fail, "third"},
 		"the first switch hook":                          {takingOver(v1alpha1.PhaseSwitch), recovery.RecordCall, ""},
-		"the second":                                     {takingOver(v1alpha1.PhaseSwitch, answered("switch-dns"), sent("switch-lb")), recovery.CallHook, ""},
+		"the second":                                     {takingOver(v1alpha1.PhaseSwitch, answered("switch-dns"), sent("switch-lb")), starts(recovery.JobHook), ""},
 		"a switch hook fails":                            {takingOver(v1alpha1.PhaseSwitch, sent("switch-dns"), refusedHook), recovery.Fail, "start the failover again"},
 		"all have answered":                              {takingOver(v1alpha1.PhaseSwitch, answered("switch-dns", "switch-lb")), recovery.Advance, ""},
 		"the new side is gone":                           {takingOver(v1alpha1.PhaseSwitch, func(o *recovery.Observation) { o.Cluster = recovery.Cluster{} }), recovery.Fail, "deleted during the run"},
@@ -316,7 +316,7 @@ func TestDecideFailover(t *testing.T) {
 			if d.Failure != nil {
 				text += d.Failure.Message
 			}
-			if d.Action != test.want || !strings.Contains(text+".", test.says) {
+			if step(d) != test.want || !strings.Contains(text+".", test.says) {
 				t.Errorf("%s %q, want %s that says %q", d.Action, text, test.want, test.says)
 			}
 		})

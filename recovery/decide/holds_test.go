@@ -45,7 +45,7 @@ func TestHoldOfAllPlans(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := Next(c.o)
-			if d.Action != c.want || d.Failure != nil && (d.Failure.Reason != v1alpha1.ReasonHeld ||
+			if step(d) != c.want || d.Failure != nil && (d.Failure.Reason != v1alpha1.ReasonHeld ||
 				!strings.Contains(d.Failure.Message, "Hold refloat-system/stop protects cluster dev: the data center moves; nothing was deleted. Wait, or ask an administrator")) {
 				t.Errorf("%s %+v, want %s", d.Action, d.Failure, c.want)
 			}
@@ -81,7 +81,7 @@ func TestHoldInTheQueue(t *testing.T) {
 			change(&o)
 		}
 		d := Next(o)
-		if d.Action != c.want || d.Action == recovery.Wait && (!strings.Contains(d.Waiting, "Hold refloat-system/stop stops automatic runs: the data center moves") || d.Again == 0) {
+		if step(d) != c.want || d.Action == recovery.Wait && (!strings.Contains(d.Waiting, "Hold refloat-system/stop stops automatic runs: the data center moves") || d.Again == 0) {
 			t.Errorf("%s: %+v, want %s", name, d, c.want)
 		}
 	}

@@ -40,7 +40,7 @@ func TestOutageOver(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := Next(c.o)
-			if d.Action != c.want {
+			if step(d) != c.want {
 				t.Fatalf("%s, want %s (%+v)", d.Action, c.want, d.Failure)
 			}
 			if d.Action == recovery.Fail && (d.Failure.Reason != "OutageOver" || !strings.Contains(d.Failure.Message, "nothing was deleted")) {

@@ -27,7 +27,7 @@ func TestRecall(t *testing.T) {
 	}{
 		"nothing":                  {nil, recovery.Delete, "", ""},
 		"another process":          {[]change{func(o *recovery.Observation) { o.Claimed = 0 }}, recovery.Claim, "", ""},
-		"it has to render":         {[]change{materials(recovery.Work{})}, recovery.Prepare, "", ""},
+		"it has to render":         {[]change{materials(recovery.Work{})}, starts(recovery.JobRender), "", ""},
 		"it renders again":         {[]change{materials(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("RenderChanged", "another digest")})}, recovery.Fail, "RenderChanged", ""},
 		"a hold":                   {[]change{hold(t0.Add(time.Hour))}, recovery.Fail, "Held", "its drain had begun"},
 		"a hold, overridden":       {[]change{hold(t0.Add(time.Hour)), func(o *recovery.Observation) { o.Run.Spec.Overrides = []v1alpha1.Override{v1alpha1.OverrideHolds} }}, recovery.Delete, "", ""},
@@ -43,7 +43,7 @@ func TestRecall(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			o := in(teardown, v1alpha1.PhaseTeardown, append([]change{ended(v1alpha1.DrainComplete), requested}, test.between...)...)
 			d := Next(o)
-			if d.Action != test.want || test.reason != "" && (d.Failure.Reason != test.reason || !strings.Contains(d.Failure.Message, test.says) || strings.Contains(d.Failure.Message, "has begun and continues")) {
+			if step(d) != test.want || test.reason != "" && (d.Failure.Reason != test.reason || !strings.Contains(d.Failure.Message, test.says) || strings.Contains(d.Failure.Message, "has begun and continues")) {
 				t.Errorf("decided %+v, %+v, want %s %s", d, d.Failure, test.want, test.reason)
 			}
 			if o.Run.Status.Previous.DeleteRequestedAt == nil {
@@ -69,7 +69,7 @@ func TestRecallInAFence(t *testing.T) {
 		"a hold":    {hold(t0.Add(time.Hour)), recovery.Delete},
 		"cancelled": {cancelled, recovery.Fail},
 	} {
-		if d := Next(takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), recorded, test.change)); d.Action != test.want || d.Failure != nil && strings.Contains(d.Failure.Message, "has begun and continues") {
+		if d := Next(takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), recorded, test.change)); step(d) != test.want || d.Failure != nil && strings.Contains(d.Failure.Message, "has begun and continues") {
 			t.Errorf("%s: decided %+v, %+v, want %s", name, d, d.Failure, test.want)
 		}
 	}

@@ -282,7 +282,7 @@ func ReportGivenUp(o recovery.Observation) bool {
 // still an end. Pass a failed action as a Wait.
 func WhenLate(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 	deadline := recovery.Deadline(o.Run)
-	if deadline.IsZero() || o.Now.Before(deadline) || !begins(o, d.Action) || recovery.Pauses(d.Reason) {
+	if deadline.IsZero() || o.Now.Before(deadline) || !begins(o, d) || recovery.Pauses(d.Reason) {
 		return nil
 	}
 	current := recovery.Current(o.Run)
@@ -300,10 +300,11 @@ func WhenLate(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 	if !CleanupPending(o) {
 		return new(recovery.Failed(o, fault))
 	}
+	draining := o.Jobs[recovery.JobSurvey].State == recovery.WorkRunning || o.Jobs[recovery.JobDrain].State == recovery.WorkRunning
 	switch {
 	case !recovery.CleansUpLate(o.Run):
 		return &recovery.Decision{Action: recovery.MarkLate, Message: fault.Message + "; the deletion continues"}
-	case o.Lock.State == recovery.LockMine && o.Work.State != recovery.WorkRunning: // a drain has its own limit
+	case o.Lock.State == recovery.LockMine && !draining: // a drain has its own limit
 		return &recovery.Decision{Action: recovery.ReleaseLock}
 	}
 	if d.Waiting != "" {
@@ -312,16 +313,14 @@ func WhenLate(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 	return &d
 }
 
-// begins reports whether an action waits or begins something. The deletion of what a drill created
-// is never too late.
-func begins(o recovery.Observation, action recovery.Action) bool {
-	switch action {
-	case recovery.Wait, recovery.RecordCall, recovery.CallHook, recovery.Prepare, recovery.Preflight, recovery.Isolate,
-		recovery.TakeSlot, recovery.PreviewLoss, recovery.KeepCA, recovery.SuspendOwners,
-		recovery.Create, recovery.Apply, recovery.Verify:
+// begins reports whether a decision waits or begins something. The deletion of what a drill created
+// is never too late, and a hub has a limit of its own.
+func begins(o recovery.Observation, d recovery.Decision) bool {
+	switch d.Action {
+	case recovery.Wait, recovery.TakeSlot, recovery.KeepCA, recovery.SuspendOwners, recovery.Create:
 		return true
-	case recovery.RecordDelete, recovery.Delete, recovery.SurveyDrain, recovery.BackUp, recovery.DrainCluster:
-		return !recovery.CleaningUp(o.Run)
+	case recovery.StartJob, recovery.RecordCall, recovery.RecordDelete, recovery.Delete:
+		return !recovery.CleaningUp(o.Run) && d.Hub == nil
 	}
 	return false
 }

@@ -56,7 +56,7 @@ func TestSlots(t *testing.T) {
 		"budgets were deleted":   {tearDown(awaiting), recovery.EndWait, ""},
 		"malformed":              {tearDown(under(free, broken)), recovery.Fail, "broken"},
 		"held":                   {tearDown(under(free), hold(t0.Add(time.Hour))), recovery.Fail, "a load test runs"},
-		"not rendered":           {tearDown(under(free), materials(recovery.Work{})), recovery.Prepare, ""},
+		"not rendered":           {tearDown(under(free), materials(recovery.Work{})), starts(recovery.JobRender), ""},
 		"deletion recorded":      {tearDown(under(full), requested), recovery.Fail, "cannot wait for a slot of TeardownBudget full"},
 		"deletion sent":          {tearDown(under(full), requested, deleting), recovery.Wait, "Cluster API to delete"},
 		"frozen with its slot":   {tearDown(under(frozen)), recovery.Wait, "it allows no deletions"},
@@ -72,7 +72,7 @@ func TestSlots(t *testing.T) {
 		if d.Failure != nil {
 			text = d.Failure.Message
 		}
-		if d.Action != test.want || !strings.Contains(text, test.says) {
+		if step(d) != test.want || !strings.Contains(text, test.says) {
 			t.Errorf("%s: decided %+v (%s), want %s that says %q", name, d, text, test.want, test.says)
 		}
 	}
@@ -138,7 +138,7 @@ func TestOldPreviews(t *testing.T) {
 	old := func(o *recovery.Observation) {
 		o.Now = t0.Add(gates.PreviewHolds)
 	}
-	preview := func(w recovery.Work) change { return func(o *recovery.Observation) { o.Preview = w } }
+	preview := func(w recovery.Work) change { return func(o *recovery.Observation) { o.Jobs[recovery.JobRecheck] = w } }
 	looked := func(o *recovery.Observation) { gates.RecordLossAgain(o.Run, gates.LossFound{}, t0.Add(time.Minute)) }
 	unreadable := func(o *recovery.Observation) {
 		gates.RecordLossAgain(o.Run, gates.LossFound{Unreadable: "silent"}, t0.Add(time.Minute))
@@ -155,31 +155,31 @@ func TestOldPreviews(t *testing.T) {
 		want recovery.Action
 	}{
 		"fresh":                {in(teardown, v1alpha1.PhaseTeardown), recovery.RecordDelete},
-		"old":                  {in(teardown, v1alpha1.PhaseTeardown, old), recovery.PreviewLoss},
-		"approved since":       {in(teardown, v1alpha1.PhaseTeardown, asking, approvedBy("grace"), approved), recovery.PreviewLoss},
-		"old, rebuild":         {in(rebuild, v1alpha1.PhaseTeardown, old), recovery.PreviewLoss},
-		"before the drain":     {in(teardown, v1alpha1.PhaseTeardown, old, pinnedSystem), recovery.PreviewLoss},
-		"a clock set back":     {in(teardown, v1alpha1.PhaseTeardown, func(o *recovery.Observation) { o.Now = t0.Add(-time.Hour) }), recovery.PreviewLoss},
+		"old":                  {in(teardown, v1alpha1.PhaseTeardown, old), starts(recovery.JobRecheck)},
+		"approved since":       {in(teardown, v1alpha1.PhaseTeardown, asking, approvedBy("grace"), approved), starts(recovery.JobRecheck)},
+		"old, rebuild":         {in(rebuild, v1alpha1.PhaseTeardown, old), starts(recovery.JobRecheck)},
+		"before the drain":     {in(teardown, v1alpha1.PhaseTeardown, old, pinnedSystem), starts(recovery.JobRecheck)},
+		"a clock set back":     {in(teardown, v1alpha1.PhaseTeardown, func(o *recovery.Observation) { o.Now = t0.Add(-time.Hour) }), starts(recovery.JobRecheck)},
 		"after the turn":       {in(teardown, v1alpha1.PhaseTeardown, old, under(named("free", time.Hour, recovery.Budget{}))), recovery.TakeSlot},
 		"under way":            {in(teardown, v1alpha1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkRunning})), recovery.Wait},
-		"found nothing":        {in(teardown, v1alpha1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkReady})), recovery.RecordPreview},
+		"found nothing":        {in(teardown, v1alpha1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkReady})), records(recovery.JobRecheck)},
 		"found something":      {in(teardown, v1alpha1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("WouldLose", "1 object")})), recovery.Fail},
 		"looked again":         {in(teardown, v1alpha1.PhaseTeardown, old, looked), recovery.RecordDelete},
 		"looked again in vain": {in(teardown, v1alpha1.PhaseTeardown, old, unreadable), recovery.RecordDelete},
-		"nothing to drain":     {in(teardown, v1alpha1.PhaseTeardown, old, draining), recovery.PreviewLoss},
+		"nothing to drain":     {in(teardown, v1alpha1.PhaseTeardown, old, draining), starts(recovery.JobRecheck)},
 		"drained":              {in(teardown, v1alpha1.PhaseTeardown, old, ended(v1alpha1.DrainComplete)), recovery.RecordDelete},
-		"deletion recorded":    {in(teardown, v1alpha1.PhaseTeardown, old, requested), recovery.PreviewLoss},
+		"deletion recorded":    {in(teardown, v1alpha1.PhaseTeardown, old, requested), starts(recovery.JobRecheck)},
 		"drill":                {in(drilling, v1alpha1.PhaseCleanup, old), recovery.RecordDelete},
-		"went, and stands":     {in(teardown, v1alpha1.PhaseTeardown, going), recovery.PreviewLoss},
-		"went, and recorded":   {in(teardown, v1alpha1.PhaseTeardown, going, requested), recovery.PreviewLoss},
+		"went, and stands":     {in(teardown, v1alpha1.PhaseTeardown, going), starts(recovery.JobRecheck)},
+		"went, and recorded":   {in(teardown, v1alpha1.PhaseTeardown, going, requested), starts(recovery.JobRecheck)},
 		"still goes":           {in(teardown, v1alpha1.PhaseTeardown, going, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.RecordDelete},
 		"deleted by a user":    {in(teardown, v1alpha1.PhaseTeardown, old, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.RecordDelete},
 		"preview of the record": {in(teardown, v1alpha1.PhaseTeardown, func(o *recovery.Observation) {
 			at := metav1.NewTime(t0.Add(-gates.PreviewHolds))
 			o.Run.Status.Loss = &v1alpha1.LossSummary{At: &at}
-		}), recovery.PreviewLoss},
+		}), starts(recovery.JobRecheck)},
 	} {
-		if d := Next(test.o); d.Action != test.want {
+		if d := Next(test.o); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
 		}
 	}

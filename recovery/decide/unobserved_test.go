@@ -47,7 +47,7 @@ func TestUnobserved(t *testing.T) {
 		if d.Failure != nil {
 			message = d.Failure.Message
 		}
-		if d.Action != test.want || !strings.Contains(message, test.says) {
+		if step(d) != test.want || !strings.Contains(message, test.says) {
 			t.Errorf("%s: %+v says %q, want %s and %q", name, d, message, test.want, test.says)
 		}
 	}

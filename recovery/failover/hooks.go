@@ -84,13 +84,13 @@ func calling(o recovery.Observation, call *recovery.Call, fail func(*recovery.Fa
 	if recovery.HookRecord(recovery.Hooked(o.Run), call.Name) == nil {
 		return recovery.Decision{Action: recovery.RecordCall}
 	}
-	if o.Work.State == recovery.WorkFailed {
-		return fail(o.Work.Fault)
+	if o.Jobs[recovery.JobHook].State == recovery.WorkFailed {
+		return fail(o.Jobs[recovery.JobHook].Fault)
 	}
-	if call.Apply != "" && o.Work.State == recovery.WorkNone {
-		return steps.WithMaterials(o, func() recovery.Decision { return recovery.Decision{Action: recovery.CallHook} })
+	if call.Apply != "" && o.Jobs[recovery.JobHook].State == recovery.WorkNone {
+		return steps.WithMaterials(o, recovery.JobHook.Start)
 	}
-	return recovery.During(o, o.Work, recovery.CallHook, recovery.RecordAnswer, "hook "+call.Name+" to answer")
+	return recovery.JobHook.Await(o, "hook "+call.Name+" to answer")
 }
 
 // RecordCalled records that a hook is about to be called.
@@ -128,7 +128,7 @@ func Switch(o recovery.Observation) recovery.Decision {
 	}
 	return calling(o, call, func(f *recovery.Fault) recovery.Decision {
 		if call.Kind == "Fence" {
-			return recovery.Decision{Action: recovery.GiveUpCall, Message: f.Message}
+			return recovery.Decision{Action: recovery.RecordJob, Job: recovery.JobHook}
 		}
 		return recovery.Failedf(o, v1alpha1.ReasonSwitchFailed,
 			"%s; Cluster %s is verified but not active. Fix the hook and start the failover again; it continues from here",

@@ -30,8 +30,8 @@ func HoldsBack(run *v1alpha1.RecoveryRun) bool {
 // EndRevived ends a failover whose old cluster has been alive for SilenceTimeout, because a single
 // answer proves little. It waits while a hook is being called, which may stop the cluster.
 func EndRevived(o recovery.Observation) *recovery.Decision {
-	f := o.Run.Status.Failover
-	if o.Revived.Why == "" || !MayRevive(o.Run) || o.Work.State == recovery.WorkRunning || o.Work.State == recovery.WorkReady {
+	f, hook := o.Run.Status.Failover, o.Jobs[recovery.JobHook].State
+	if o.Revived.Why == "" || !MayRevive(o.Run) || hook == recovery.WorkRunning || hook == recovery.WorkReady {
 		return nil
 	}
 	if since := o.Revived.Since; since.IsZero() || o.Now.Before(since.Add(recovery.SilenceTimeout)) {

@@ -45,12 +45,12 @@ func Draining(o recovery.Observation, inc *v1alpha1.Incarnation) *recovery.Decis
 	switch {
 	case inc.Drain == nil:
 		waiting := fmt.Sprintf("the list of external resources of Cluster %s", inc.Name)
-		d = recovery.During(o, o.Work, recovery.SurveyDrain, recovery.RecordSurveyed, waiting)
+		d = recovery.JobSurvey.Await(o, waiting)
 	case recovery.AwaitsBackup(o.Run):
-		d = recovery.During(o, o.Work, recovery.BackUp, recovery.RecordBackup, "the last backup of Cluster "+inc.Name)
+		d = recovery.JobBackup.Await(o, "the last backup of Cluster "+inc.Name)
 	case inc.Drain.FinishedAt == nil:
 		waiting := fmt.Sprintf("Cluster %s to release its external resources", inc.Name)
-		d = recovery.During(o, o.Work, recovery.DrainCluster, recovery.RecordDrained, waiting)
+		d = recovery.JobDrain.Await(o, waiting)
 	default:
 		return nil
 	}

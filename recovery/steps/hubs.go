@@ -91,17 +91,17 @@ func Register(o recovery.Observation) recovery.Decision {
 func onHub(o recovery.Observation, task recovery.HubTask) *recovery.Decision {
 	record := task.Record(o.Run)
 	if record == nil {
-		return &recovery.Decision{Action: recovery.RecordHubStep, Hub: &task}
+		return &recovery.Decision{Action: recovery.RecordCall, Hub: &task}
 	}
 	if record.Outcome != "" {
 		return nil
 	}
 	until := record.StartedAt.Add(task.Limit(o.Run))
-	if o.Hub.State == recovery.WorkFailed || o.Hub.State == recovery.WorkBackoff && !o.Now.Before(until) {
-		return &recovery.Decision{Action: recovery.RecordHubOutcome, Hub: &task}
+	if o.Jobs[recovery.JobHub].State == recovery.WorkFailed || o.Jobs[recovery.JobHub].State == recovery.WorkBackoff && !o.Now.Before(until) {
+		return &recovery.Decision{Action: recovery.RecordJob, Job: recovery.JobHub, Hub: &task}
 	}
 	waiting := fmt.Sprintf("hub %s to %s the cluster", task.Hub.Name, strings.ToLower(string(task.Step)))
-	d := recovery.During(o, o.Hub, recovery.CallHub, recovery.RecordHubOutcome, waiting)
+	d := recovery.JobHub.Await(o, waiting)
 	d.Hub, d.Since, d.Until = &task, record.StartedAt.Time, until
 	return &d
 }

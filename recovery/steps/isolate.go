@@ -25,7 +25,7 @@ func Isolate(o recovery.Observation) recovery.Decision {
 		}
 	}
 	waiting := "Cluster " + o.Run.Status.Compromised.Name + " to be paused and fenced"
-	return recovery.During(o, o.Work, recovery.Isolate, recovery.RecordIsolated, waiting)
+	return recovery.JobIsolate.Await(o, waiting)
 }
 
 // RecordIsolated ends the phase. answer is that of the fence hook; empty if the plan has none.

@@ -22,17 +22,17 @@ import (
 // Preflight waits for the checks that run before anything changes.
 func Preflight(o recovery.Observation) recovery.Decision {
 	what := "the repository to be fetched, rendered and checked"
-	if o.Work.State == recovery.WorkBackoff { // the work may have failed because of a cluster, not the repository
+	if o.Jobs[recovery.JobPreflight].State == recovery.WorkBackoff { // the work may have failed because of a cluster, not the repository
 		what = "the preflight checks"
 	}
-	return recovery.During(o, o.Work, recovery.Preflight, recovery.RecordPreflight, what)
+	return recovery.JobPreflight.Await(o, what)
 }
 
 // WithMaterials makes sure that the rendered manifests are in memory.
 func WithMaterials(o recovery.Observation, then func() recovery.Decision) recovery.Decision {
 	switch {
-	case o.Materials.State != recovery.WorkReady:
-		return recovery.During(o, o.Materials, recovery.Prepare, recovery.Prepare, "the pinned commit to be rendered again")
+	case o.Jobs[recovery.JobRender].State != recovery.WorkReady:
+		return recovery.JobRender.Await(o, "the pinned commit to be rendered again")
 	case o.Rerendered:
 		return rerendered(o, then)
 	}
@@ -51,7 +51,7 @@ func rerendered(o recovery.Observation, then func() recovery.Decision) recovery.
 	case phase == v1alpha1.PhaseVerify:
 		instead = fmt.Sprintf("To continue with the new cluster: refloat run retry %s -n %s", o.Run.Name, o.Run.Namespace)
 	case o.Run.Spec.Operation != v1alpha1.OperationDrill && !mayWork(o, phase):
-		return recovery.Decision{Action: recovery.RecordRender}
+		return recovery.Decision{Action: recovery.RecordJob, Job: recovery.JobRender}
 	}
 	return recovery.Failedf(o, v1alpha1.ReasonRenderChanged,
 		"commit %.12s renders differently than in the preflight of the run, "+
@@ -199,10 +199,10 @@ func lookSoon(o recovery.Observation) time.Duration {
 
 // Waves applies the workloads.
 func Waves(o recovery.Observation) recovery.Decision {
-	if o.Work.State == recovery.WorkNone {
-		return WithMaterials(o, func() recovery.Decision { return recovery.Decision{Action: recovery.Apply} })
+	if o.Jobs[recovery.JobApply].State == recovery.WorkNone {
+		return WithMaterials(o, recovery.JobApply.Start)
 	}
-	return recovery.During(o, o.Work, recovery.Apply, recovery.RecordWaves, "the manifests to be applied")
+	return recovery.JobApply.Await(o, "the manifests to be applied")
 }
 
 // markTimeout is how long a verified run tries, at least once, to set the condition on the
@@ -221,15 +221,15 @@ func Verification(o recovery.Observation) recovery.Decision {
 		}
 		return recovery.Decision{Action: recovery.MarkApplied}
 	}
-	if o.Work.State == recovery.WorkNone {
+	if o.Jobs[recovery.JobVerify].State == recovery.WorkNone {
 		// Manifests can be applied before all nodes exist, but a cluster is not recovered until
 		// Cluster API calls it available.
 		if ok, why := o.Cluster.Available(); !ok {
 			return awaitCluster(o, why)
 		}
-		return WithMaterials(o, func() recovery.Decision { return recovery.Decision{Action: recovery.Verify} })
+		return WithMaterials(o, recovery.JobVerify.Start)
 	}
-	return recovery.During(o, o.Work, recovery.Verify, recovery.RecordVerification, "the comparison of the cluster with Git")
+	return recovery.JobVerify.Await(o, "the comparison of the cluster with Git")
 }
 
 // checked counts the plan's own checks of a verified run, for the end of a message.

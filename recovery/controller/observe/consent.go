@@ -25,9 +25,6 @@ func (r *Observer) objections(ctx context.Context, o *recovery.Observation, phas
 	run := o.Run
 	o.Run = decide.Unrecorded(*o)
 	defer func() { o.Run = run }()
-	if gates.StillWhole(o.Run) {
-		o.Preview = r.Work.State(work.PreviewKey(o.Run.UID))
-	}
 	known := *o
 	return work.Parallel(ctx,
 		func() error { return r.consent(ctx, o, phase) },

@@ -73,7 +73,7 @@ func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Obs
 		return o, ErrElsewhere
 	}
 	o.Claimed, o.Untended = r.Claims.Of(o.Run.UID), r.Claims.Untended(o.Run, o.Now)
-	o.Hub = r.Work.State(work.HubKey(o.Run))
+	o.Jobs = r.Work.Jobs(o.Run)
 	if current := recovery.Current(o.Run); current != nil && o.Run.Status.StartedAt != nil && o.Run.Status.FinishedAt == nil {
 		err := r.underWay(ctx, &o, current.Name)
 		return o, err
@@ -109,8 +109,6 @@ func (r *Observer) underWay(ctx context.Context, o *recovery.Observation, phase 
 	if o.MoreUrgent, err = r.MoreUrgent(ctx, o.Run); err != nil {
 		return err
 	}
-	o.Work = r.Work.State(work.CurrentKey(o.Run, phase))
-	o.Materials = r.Work.State(work.RenderKey(o.Run.UID))
 	if m, err := rendering.Held(r.Work, o.Run.UID); err == nil {
 		o.Rerendered = m.Differs(o.Run)
 	}
@@ -166,7 +164,6 @@ func (r *Observer) drillsFile(ctx context.Context, run *v1alpha1.RecoveryRun) bo
 func (r *Observer) ending(ctx context.Context, o *recovery.Observation) {
 	o.HasStore = r.History.Points != nil
 	o.KeepsPoints = o.HasStore && !r.drillsFile(ctx, o.Run)
-	o.Point, o.Archive = r.Work.State(work.PointKey(o.Run.UID)), r.Work.State(work.ArchiveKey(o.Run.UID))
 	var err error
 	if o.Report, err = r.History.StoredReport(ctx, o.Run); err != nil {
 		// Storing the report reads it as well, and that is given up after a while.

@@ -62,7 +62,7 @@ func (r *Observer) revived(ctx context.Context, o *recovery.Observation) {
 		return
 	}
 	whole := o.Revived.Why != ""
-	if !whole && o.Work.State == recovery.WorkNone {
+	if !whole && o.Jobs[recovery.JobHook].State == recovery.WorkNone {
 		bounded, cancel := context.WithTimeout(ctx, reviveLook)
 		defer cancel()
 		o.Revived.Why, whole = r.oldSide(bounded, o.Run)

@@ -3,6 +3,7 @@ package rendering
 import (
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 )
 
@@ -15,7 +16,7 @@ func (m *Result) Pack() *Result {
 
 // Held returns the packed manifests of a run; an error if this process does not have them.
 func Held(pool *work.Pool, run types.UID) (*Result, error) {
-	return work.Result[*Result](pool, work.RenderKey(run))
+	return work.Result[*Result](pool, work.Key{Run: run, What: recovery.JobRender})
 }
 
 // Unpacked returns the manifests of a run with their workload objects.

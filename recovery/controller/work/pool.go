@@ -5,6 +5,8 @@ package work
 import (
 	"context"
 	"fmt"
+	"iter"
+	"maps"
 	"sync"
 	"time"
 
@@ -143,10 +145,22 @@ func (w *Pool) end(j *job, result any, err error) {
 	j.retryAt = w.clock.Now().Add(min(firstRetry<<min(j.failures-1, 10), lastRetry))
 }
 
-// State returns the state of the work; the zero value if it has to be started.
-func (w *Pool) State(key Key) recovery.Work {
+// Jobs returns the states of the jobs of a run. One that has to be started has the zero value.
+func (w *Pool) Jobs(run *v1alpha1.RecoveryRun) map[recovery.Job]recovery.Work {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	states := map[recovery.Job]recovery.Work{}
+	for _, keys := range []iter.Seq[Key]{maps.Keys(w.jobs), maps.Keys(w.demands)} {
+		for key := range keys {
+			if key.Run == run.UID {
+				states[key.What] = w.state(KeyOf(run, key.What))
+			}
+		}
+	}
+	return states
+}
+
+func (w *Pool) state(key Key) recovery.Work {
 	j := w.jobs[key]
 	switch d := w.demands[key]; {
 	case d != nil && !d.admitted:
@@ -170,19 +184,8 @@ func (w *Pool) State(key Key) recovery.Work {
 		Since:     j.advance.Since,
 		Until:     j.advance.Until,
 		LastError: j.lastErr,
+		Progress:  j.advance.Progress,
 	}
-}
-
-// Progress returns the progress of running work; nil if it reports none.
-func (w *Pool) Progress(key Key) *v1alpha1.Progress {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	j := w.jobs[key]
-	if j == nil || j.state != recovery.WorkRunning || j.advance.Progress.Total == 0 {
-		return nil
-	}
-	p := j.advance.Progress
-	return &p
 }
 
 // Put stores a result as if work had returned it.
@@ -291,7 +294,7 @@ const silenceGap = 5 * time.Minute
 // Silence records one check of the cluster that a run deletes. It returns how long the cluster has
 // not answered, over all checks in the phase. began is when this check began.
 func (w *Pool) Silence(run types.UID, silent bool, began time.Time) time.Duration {
-	key := Key{run, "silence"}
+	key := Key{Run: run, What: "silence"}
 	if !silent {
 		w.Forget(key)
 		return 0

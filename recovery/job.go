@@ -1,0 +1,103 @@
+package recovery
+
+import (
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// Job names work that a run does in the background, because it can take long. A job is lost with its process
+// and then started again, so it must be safe to repeat. See docs/decisions/jobs.md.
+type Job string
+
+// The jobs of a run.
+const (
+	// JobPreflight makes the checks before anything changes.
+	JobPreflight Job = "Preflight"
+	// JobRender renders the pinned commit again after a restart. It is ready while the manifests are in memory.
+	JobRender Job = "Render"
+	// JobRecheck repeats the last checks of the preflight after a wait.
+	JobRecheck Job = "Recheck"
+	// JobIsolate pauses and fences a compromised cluster.
+	JobIsolate Job = "Isolate"
+	// JobSurvey lists the external resources of a cluster before its deletion.
+	JobSurvey Job = "Survey"
+	// JobBackup takes the last backup, between the survey and the drain.
+	JobBackup Job = "Backup"
+	// JobDrain releases the external resources.
+	JobDrain Job = "Drain"
+	// JobApply applies the waves, and restores the data.
+	JobApply Job = "Apply"
+	// JobVerify compares the cluster with the manifests.
+	JobVerify Job = "Verify"
+	// JobHook calls the next hook of a failover.
+	JobHook Job = "Hook"
+	// JobHub takes the last step on a hub that the run has recorded.
+	JobHub Job = "Hub"
+	// JobPoint stores the recovery point of a verified run.
+	JobPoint Job = "Point"
+	// JobArchive writes the final report to the store. The run finishes when that is recorded.
+	JobArchive Job = "Archive"
+)
+
+// Start returns the decision to start the job.
+func (job Job) Start() Decision { return Decision{Action: StartJob, Job: job} }
+
+// Await returns the next step of the job: start it, wait for it, record its result, or fail the run with its
+// Fault. what completes the sentence "waiting for …".
+func (job Job) Await(o Observation, what string) Decision {
+	work := o.Jobs[job]
+	switch work.State {
+	case WorkRunning:
+		d := Decision{Action: Wait, Reason: work.Reason, Waiting: what, Since: work.Since, Until: work.Until}
+		if work.Waiting != "" {
+			d.Waiting = work.Waiting
+		} else if work.LastError != "" { // an attempt can take longer than the pause before it, and must not hide the cause
+			d.Waiting += "; the last attempt failed: " + work.LastError
+		}
+		return d
+	case WorkBackoff:
+		return Decision{
+			Action:  Wait,
+			Reason:  v1alpha1.ReasonRetrying,
+			Waiting: what + ", retrying: " + work.Waiting,
+			Again:   max(work.RetryAt.Sub(o.Now), time.Millisecond),
+		}
+	case WorkFailed:
+		return Failed(o, work.Fault)
+	case WorkReady:
+		return Decision{Action: RecordJob, Job: job}
+	}
+	return job.Start()
+}
+
+// WorkState is the state of background work.
+type WorkState string
+
+const (
+	// WorkNone has not started in this process.
+	WorkNone WorkState = ""
+	// WorkRunning is under way.
+	WorkRunning WorkState = "Running"
+	// WorkReady succeeded. The result is in memory.
+	WorkReady WorkState = "Ready"
+	// WorkFailed ended with a Fault.
+	WorkFailed WorkState = "Failed"
+	// WorkBackoff ended with an error that may pass. It starts again at RetryAt.
+	WorkBackoff WorkState = "Backoff"
+)
+
+// Work is the state of a job in this process.
+type Work struct {
+	State WorkState
+	// Fault is why the work failed.
+	Fault *Fault
+	// Waiting is what the work waits for, or why it will start again. Reason classifies the wait.
+	Waiting, Reason string
+	Since, Until    time.Time
+	RetryAt         time.Time
+	// LastError, with WorkRunning, is why the attempt before this one failed.
+	LastError string
+	// Progress, with WorkRunning, counts objects. It is zero for a job that has none.
+	Progress v1alpha1.Progress
+}
