@@ -22,7 +22,8 @@ func DataTimeout(plan v1alpha1.RecoveryPlanSpec) time.Duration {
 
 // BacksUp reports whether a run takes a last backup of the cluster that it replaces, if that answers.
 func BacksUp(run *v1alpha1.RecoveryRun) bool {
-	return OutgoingPlan(run).Data != nil && run.Spec.Operation != v1alpha1.OperationDrill && Drains(run) && DeletesPrevious(run)
+	intent := IntentOf(run)
+	return OutgoingPlan(run).Data != nil && run.Spec.Operation != v1alpha1.OperationDrill && intent.Drains && intent.Deletes()
 }
 
 // AwaitsBackup reports whether the drain of a run has begun, and may release nothing yet.
@@ -37,7 +38,7 @@ func WritesStopped(run *v1alpha1.RecoveryRun) time.Time {
 	switch s := run.Status; {
 	case run.Spec.Proposal != nil:
 		return run.Spec.Proposal.OutageSince.Time
-	case s.Failover != nil && Entered(run, v1alpha1.PhaseFence) != nil && Graceful(run):
+	case s.Failover != nil && Entered(run, v1alpha1.PhaseFence) != nil && IntentOf(run).Graceful():
 		if fence := Entered(run, v1alpha1.PhaseFence); fence.FinishedAt != nil {
 			return fence.FinishedAt.Time
 		}

@@ -51,6 +51,7 @@ func failoverDeadline(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase, from time
 
 // FenceTimeout returns the time limit of the whole fence. The default is the sum of its parts.
 func FenceTimeout(run *v1alpha1.RecoveryRun) time.Duration {
+	intent := IntentOf(run)
 	f := Hooked(run)
 	if d := f.Policy.Fence.Timeout.Duration; d > 0 {
 		return min(d, LongestLimit)
@@ -59,10 +60,10 @@ func FenceTimeout(run *v1alpha1.RecoveryRun) time.Duration {
 	if hook := FenceHook(f); hook != nil {
 		limit += HookTimeout(*hook) + hookSlack
 	}
-	if DeletesOld(f) {
+	if intent.Deletes() {
 		plan := f.FromPlan
 		limit += orDefault(plan.Teardown.Timeout.Duration, DefaultTeardownTimeout) + detachTime(run)
-		if Drains(run) {
+		if intent.Drains {
 			limit += SilenceTimeout + DataTimeout(plan) + DrainTimeout(plan)
 		}
 	}

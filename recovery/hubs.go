@@ -40,7 +40,7 @@ func (t HubTask) Limit(run *v1alpha1.RecoveryRun) time.Duration {
 	switch {
 	case t.ForNewCluster():
 		return orDefault(t.Hub.Timeout.Duration, defaultRegisterTimeout)
-	case t.Step == v1alpha1.HubDetach && TakenForDead(run):
+	case t.Step == v1alpha1.HubDetach && IntentOf(run).Dead():
 		return deadDetachTimeout
 	}
 	return detachTimeout

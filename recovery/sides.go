@@ -21,21 +21,6 @@ func FailsOver(run *v1alpha1.RecoveryRun) bool {
 	return run.Spec.Operation == v1alpha1.OperationFailover || run.Spec.Operation == v1alpha1.OperationFailback
 }
 
-// Graceful reports whether the cluster that the run deletes is assumed to be alive, so that all
-// teardown rules apply.
-func Graceful(run *v1alpha1.RecoveryRun) bool {
-	if !FailsOver(run) {
-		return !run.Spec.Ungraceful
-	}
-	return run.Spec.Failover != nil && run.Spec.Failover.Mode == v1alpha1.FailoverGraceful
-}
-
-// TakenForDead reports whether a user or a FailoverPolicy declared the cluster dead. The cluster that
-// the first rebuild of a policy left is not dead.
-func TakenForDead(run *v1alpha1.RecoveryRun) bool {
-	return !Graceful(run) || run.Spec.Proposal != nil && Repeats(run) == nil
-}
-
 // OutgoingPlan returns the pinned plan of the cluster that the run deletes. In a failover, the new
 // cluster has another plan.
 func OutgoingPlan(run *v1alpha1.RecoveryRun) v1alpha1.RecoveryPlanSpec {
@@ -81,22 +66,6 @@ func ownSide(run *v1alpha1.RecoveryRun) v1alpha1.FailoverSide {
 		side.UID, side.Generation, side.Cluster = p.PlanUID, p.PlanGeneration, p.Plan.Cluster.Name
 	}
 	return side
-}
-
-// Drains reports whether the run drains the cluster that it deletes. A dead cluster cannot release
-// anything.
-func Drains(run *v1alpha1.RecoveryRun) bool {
-	return !TakenForDead(run) && OutgoingPlan(run).Teardown.Drain.Policy != v1alpha1.DrainSkip
-}
-
-// DeletesPrevious reports whether the run deletes the cluster that it found.
-func DeletesPrevious(run *v1alpha1.RecoveryRun) bool {
-	return run.Status.Failover == nil || DeletesOld(run.Status.Failover)
-}
-
-// DeletesOld reports whether the fence deletes the old cluster.
-func DeletesOld(f *v1alpha1.FailoverRecord) bool {
-	return f.Policy.Fence.Method != v1alpha1.FenceHook && !f.FromIdle
 }
 
 // FenceBegan reports whether the active-cluster record already has the new epoch. Before that, nothing was

@@ -157,7 +157,7 @@ func (r *Reconciler) restoreOptions(ctx context.Context, o recovery.Observation)
 		Always:  failsOver || run.Status.Pinned.Plan.Data.Restore == v1alpha1.RestoreAlways,
 		Older:   run.Spec.Ignores(v1alpha1.OverrideUnrecoverable),
 		Promote: failsOver, Exists: failsOver && run.Status.Failover.Standby,
-		Shared: recovery.AfterAttack(run) || failsOver && (!recovery.DeletesPrevious(run) || recovery.Waived(run.Status.Failover)),
+		Shared: recovery.AfterAttack(run) || failsOver && (!recovery.IntentOf(run).Deletes() || recovery.Waived(run.Status.Failover)),
 	}
 	if options.Exists { // a standby can be promoted more than once
 		options.Attempt += fmt.Sprint("-", run.Status.Failover.Epoch)

@@ -48,7 +48,7 @@ func (r *Reconciler) keptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun)
 	bounded, cancel := context.WithTimeout(ctx, recallTimeout)
 	defer cancel()
 	saved, err = r.renderer.KeptSecrets(bounded, run)
-	if err != nil && recovery.FailsOver(run) && !recovery.Graceful(run) { // the store may have failed with the cluster
+	if err != nil && recovery.FailsOver(run) && !recovery.IntentOf(run).Graceful() { // the store may have failed with the cluster
 		r.event(run, v1alpha1.ReasonWarning, "the failover continues without the kept Secrets: %v", err)
 		return nil, fmt.Sprintf("; none was kept: %v", err), nil
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 )
@@ -36,7 +37,7 @@ func (r *Reconciler) memoryFor(run *v1alpha1.RecoveryRun, copies int) int {
 
 // forRendering returns the context for an attempt that renders. The run shows its large builds and its waits for them.
 func (r *Reconciler) forRendering(ctx context.Context, a attempt) context.Context {
-	if work.EndsOutage(a.Run) {
+	if recovery.IntentOf(a.Run).Urgent {
 		ctx = render.Urgent(ctx)
 	}
 	b := &largeBuilds{tell: a.tell, resize: func(bytes int) { r.work.Resize(a.key, bytes) }}

@@ -21,6 +21,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
@@ -107,7 +108,7 @@ func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported <-chan event.Ge
 		run := &v1alpha1.RecoveryRun{}
 		_ = cached.Get(context.Background(), key, run, client.UnsafeDisableDeepCopy) // one that is gone is normal
 		switch {
-		case work.EndsOutage(run):
+		case recovery.IntentOf(run).Urgent:
 			return ctrlopts.Urgent
 		case run.Spec.Schedule != nil && run.Status.StartedAt == nil: // it has no time limit yet, and there may be thousands
 			return ctrlopts.Bulk

@@ -11,7 +11,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/shard"
 )
@@ -85,7 +84,7 @@ func (r *Reconciler) elsewhere(ctx context.Context, o recovery.Observation) (ctr
 func (r *Reconciler) abandoned(ctx context.Context, o recovery.Observation, inTheWay bool) (ctrl.Result, error) {
 	run := o.Run.DeepCopy()
 	ends := run.Status.FinishedAt != nil || run.Spec.Cancel != nil || run.DeletionTimestamp != nil
-	if inTheWay || ends || work.EndsOutage(run) {
+	if inTheWay || ends || recovery.IntentOf(run).Urgent {
 		return ctrl.Result{}, r.unshard(ctx, run)
 	}
 	if recovery.RecordWaiting(run, recovery.Decision{Reason: v1alpha1.ReasonNoController, Waiting: shard.Awaited(shard.Of(run))}, o.Now) {

@@ -59,7 +59,7 @@ func fencing(o recovery.Observation) recovery.Decision {
 	if h := recovery.HookRecord(f, "fence"); h != nil {
 		message = "hook fence answered " + h.Answer
 	}
-	if previous == nil || !recovery.DeletesOld(f) {
+	if previous == nil || !recovery.IntentOf(o.Run).Deletes() {
 		return recovery.Decision{Action: recovery.RecordFence, Message: message}
 	}
 	if o.Cluster.Silent != "" {

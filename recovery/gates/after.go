@@ -32,7 +32,7 @@ func AfterOthers(o recovery.Observation) (recovery.Decision, *recovery.Fault) {
 			d.Holder, d.Waiting = awaited.Name, wanted+": run "+awaited.Name+" is in progress"
 		case obstacle == "":
 			continue
-		case !Automated(o.Run):
+		case !recovery.IntentOf(o.Run).Automated():
 			return recovery.Decision{}, recovery.Faultf(v1alpha1.ReasonAfterNotMet, "nothing was done, because the run needs %s", d.Waiting)
 		}
 		if first.Waiting == "" {
@@ -71,7 +71,7 @@ func whyNotUp(run *v1alpha1.RecoveryRun, other recovery.OtherPlan, runs []*v1alp
 	switch {
 	case other.Missing:
 		return "that plan does not exist. Create it, or remove it from spec.after"
-	case failed != nil && (!Automated(run) || !cluster.Exists):
+	case failed != nil && (!recovery.IntentOf(run).Automated() || !cluster.Exists):
 		return didFail(failed)
 	case cluster.Silent != "":
 		return "its cluster cannot be read: " + cluster.Silent
@@ -111,7 +111,7 @@ func mustBeDown(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited *v
 // mustBeDrilled orders the drills that users start together. A copy needs no other cluster.
 func mustBeDrilled(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited *v1alpha1.RecoveryRun, obstacle string) {
 	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1alpha1.RecoveryRun) bool {
-		return !isDrill(r) || Automated(r) || Automated(run)
+		return !isDrill(r) || recovery.IntentOf(r).Automated() || recovery.IntentOf(run).Automated()
 	})
 	if failed := failedSince(run, runs); failed != nil {
 		return nil, didFail(failed)

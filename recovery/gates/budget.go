@@ -231,7 +231,7 @@ func overHour(b *v1alpha1.TeardownBudget, now time.Time) (why string, free time.
 // and creates do not count. A user can always replace a dead cluster, because no more clusters are
 // down then.
 func overDown(b *v1alpha1.TeardownBudget, facts BudgetFacts, run *v1alpha1.RecoveryRun) string {
-	byUser := !recovery.Graceful(run) && run.Spec.Proposal == nil
+	byUser := !recovery.IntentOf(run).Graceful() && run.Spec.Proposal == nil
 	if b.Spec.MaxDown == nil || facts.Clusters[recovery.OutgoingSide(run).Cluster] && byUser {
 		return ""
 	}

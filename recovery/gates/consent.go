@@ -12,7 +12,7 @@ import (
 // RecordDemand makes the pinned teardown rules of the cluster that the run deletes as strict as the
 // demand.
 func RecordDemand(run *v1alpha1.RecoveryRun, d *recovery.Demand) {
-	if d == nil || !recovery.DeletesPrevious(run) {
+	if d == nil || !recovery.IntentOf(run).Deletes() {
 		return
 	}
 	rules := &recovery.OutgoingPlanInStatus(run).Teardown // changes the status
@@ -30,7 +30,7 @@ func RecordDemand(run *v1alpha1.RecoveryRun, d *recovery.Demand) {
 // demanded fails a run that started without approval before an administrator required it.
 func demanded(o recovery.Observation) *recovery.Decision {
 	previous := o.Run.Status.Previous
-	if o.Demand == nil || o.Run.Spec.Operation == v1alpha1.OperationDrill || !recovery.DeletesPrevious(o.Run) {
+	if o.Demand == nil || o.Run.Spec.Operation == v1alpha1.OperationDrill || !recovery.IntentOf(o.Run).Deletes() {
 		return nil
 	}
 	if previous == nil || previous.UID == "" || recovery.OutgoingPlan(o.Run).Teardown.Policy == v1alpha1.TeardownNeedsApproval {

@@ -9,12 +9,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// Automated reports whether a schedule or a policy requested the run, even if a user approved it: a
-// user who creates a hold does not know what was approved.
-func Automated(run *v1alpha1.RecoveryRun) bool {
-	return run.Spec.Schedule != nil || run.Spec.Proposal != nil
-}
-
 // SayHold describes a hold and what it holds.
 func SayHold(h *v1alpha1.Hold, what string) string {
 	until := ""
@@ -52,7 +46,7 @@ func HeldBy(o recovery.Observation, cluster string) *recovery.Fault {
 
 // binds reports whether a hold of the run's plan is in force and applies to the run.
 func binds(h *v1alpha1.Hold, o recovery.Observation) bool {
-	return h.InForce(o.Now) && (h.Spec.Runs != v1alpha1.HoldAutomatic || Automated(o.Run))
+	return h.InForce(o.Now) && (h.Spec.Runs != v1alpha1.HoldAutomatic || recovery.IntentOf(o.Run).Automated())
 }
 
 // overrides reports whether the run ignores a hold. The API server checked the right to do so only
@@ -64,7 +58,8 @@ func overrides(run *v1alpha1.RecoveryRun, h *v1alpha1.Hold) bool {
 // held fails a run if a hold protects its cluster. A hold does not protect a cluster that a user
 // declared dead and that does not answer.
 func held(o recovery.Observation) *recovery.Decision {
-	if declaredDead(o.Run) && !o.Run.Status.Failover.Answered {
+	intent := recovery.IntentOf(o.Run)
+	if f := o.Run.Status.Failover; f != nil && !f.Answered && intent.Dead() && intent.By == recovery.ByUser {
 		return nil
 	}
 	if fault := HeldBy(o, recovery.OutgoingSide(o.Run).Cluster); fault != nil {
@@ -75,18 +70,13 @@ func held(o recovery.Observation) *recovery.Decision {
 
 // standsIn fails a run that would delete a cluster that is active in place of another plan's.
 func standsIn(o recovery.Observation) *recovery.Decision {
-	if !o.ActiveForAnother || declaredDead(o.Run) || o.Run.Spec.Ignores(v1alpha1.OverrideHolds) {
+	if !o.ActiveForAnother || o.Run.Spec.Ignores(v1alpha1.OverrideHolds) {
 		return nil
 	}
 	return new(recovery.Failedf(o, v1alpha1.ReasonActive,
 		"cluster %s is active for another plan, or a failover to it is unfinished; %s. "+
 			"Fail back that plan when its own cluster can serve users again, or use --override holds",
 		recovery.OutgoingSide(o.Run).Cluster, notDeleted(o.Run)))
-}
-
-// declaredDead reports whether a user started a failover away from a dead cluster.
-func declaredDead(run *v1alpha1.RecoveryRun) bool {
-	return recovery.FailsOver(run) && !recovery.Graceful(run) && run.Spec.Proposal == nil
 }
 
 // maxOverridden limits how many holds a run's record names.

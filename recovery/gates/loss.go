@@ -22,7 +22,7 @@ const deletingTimeout = 10 * time.Second
 // FailoverPolicy found dead.
 func LossCheckTimeout(run *v1alpha1.RecoveryRun, found LossFound) time.Duration {
 	switch {
-	case run.Spec.Proposal != nil && recovery.TakenForDead(run):
+	case run.Spec.Proposal != nil && recovery.IntentOf(run).Dead():
 		return 0
 	case found.irrelevant(run):
 		return deletingTimeout
@@ -61,7 +61,7 @@ func PreviewFirst(o recovery.Observation) *recovery.Decision {
 	if recovery.FenceBegan(o.Run) && !pausedInFence(o.Run) {
 		return nil
 	}
-	if !StillWhole(o.Run) || !recovery.Graceful(o.Run) || !o.Cluster.DeletingSince.IsZero() {
+	if !StillWhole(o.Run) || !recovery.IntentOf(o.Run).Graceful() || !o.Cluster.DeletingSince.IsZero() {
 		return nil
 	}
 	l := o.Run.Status.Loss
@@ -140,7 +140,7 @@ func RecordLossAgain(run *v1alpha1.RecoveryRun, found LossFound, at time.Time) {
 func JudgeLoss(run *v1alpha1.RecoveryRun, cluster string, found LossFound) (*recovery.Fault, string) {
 	policy, plan := recovery.OutgoingPlan(run).Teardown.Loss, recovery.OutgoingSide(run).Plan
 	// The data of a dead cluster is already lost, and often it is unknown what it was.
-	warn := policy.Policy == v1alpha1.LossWarn || !recovery.Graceful(run)
+	warn := policy.Policy == v1alpha1.LossWarn || !recovery.IntentOf(run).Graceful()
 	if found.irrelevant(run) {
 		return nil, fmt.Sprintf("Cluster %s is already being deleted; data loss unknown: %s", cluster, found.Unreadable)
 	}

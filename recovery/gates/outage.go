@@ -39,7 +39,7 @@ func OutageOver(p *v1alpha1.Proposal, policy *v1alpha1.FailoverPolicy) string {
 func calledOff(o recovery.Observation) *recovery.Decision {
 	p, f := o.Run.Spec.Proposal, o.Run.Status.Failover
 	if p == nil {
-		if !MustBeDead(o.Run) || o.OutageOver == "" {
+		if recovery.IntentOf(o.Run).Old != recovery.DeadIfSilent || recovery.FenceBegan(o.Run) || o.OutageOver == "" {
 			return nil
 		}
 		return new(recovery.Failed(o, notDead(o.Run, recovery.OutgoingSide(o.Run).Cluster, o.OutageOver)))

@@ -41,9 +41,10 @@ func JudgeBlockers(run *v1alpha1.RecoveryRun, d AtStake, blockers []v1alpha1.Rec
 // being deleted, left by a failed run, or dead and rebuilt by a user: refusing would save nothing.
 // A silent cluster may still work, so it is protected from schedules and policies.
 func (d AtStake) Protected(run *v1alpha1.RecoveryRun) bool {
+	intent := recovery.IntentOf(run)
 	inc := d.Incarnation
 	switch {
-	case inc == nil || inc.UID == "" || !recovery.DeletesPrevious(run):
+	case inc == nil || inc.UID == "" || !intent.Deletes():
 		return false
 	case d.Loss.Preview == nil && d.Loss.Unreadable == "": // it never became a cluster
 		return false
@@ -56,7 +57,7 @@ func (d AtStake) Protected(run *v1alpha1.RecoveryRun) bool {
 	case run.Spec.Operation == v1alpha1.OperationTeardown:
 		return true
 	}
-	return inc.KubeSystemUID != "" || !d.Loss.Silent && recovery.Graceful(run)
+	return inc.KubeSystemUID != "" || !d.Loss.Silent && intent.Graceful()
 }
 
 // RecordFailedCommit records in the plan's status that its commit did not come up, until it does. A

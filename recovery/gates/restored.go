@@ -25,7 +25,7 @@ const (
 // MayBeOld reports whether a run was applied from a file and does not prove that it is newer than its
 // plan.
 func MayBeOld(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan) bool {
-	return plan != nil && !Automated(run) && applied(run) && run.Annotations[AnnotationAfterRestore] != string(plan.UID)
+	return plan != nil && !recovery.IntentOf(run).Automated() && applied(run) && run.Annotations[AnnotationAfterRestore] != string(plan.UID)
 }
 
 // applied reports whether a tool wrote the run that creates objects again if they are missing.

@@ -12,17 +12,6 @@ import (
 // It is short, because the user waits.
 const refusalTimeout = 5 * time.Second
 
-// asksIfDead reports whether a failover has no mode: it continues only if the active cluster does not
-// answer. That does not matter for a cluster that was never active.
-func asksIfDead(run *v1alpha1.RecoveryRun) bool {
-	return recovery.FailsOver(run) && run.Spec.Failover != nil && run.Spec.Failover.Mode == "" && !run.Status.Failover.FromIdle
-}
-
-// MustBeDead reports whether the run may continue only while the cluster to delete does not answer.
-func MustBeDead(run *v1alpha1.RecoveryRun) bool {
-	return run.Spec.Ungraceful || asksIfDead(run) && !recovery.FenceBegan(run)
-}
-
 // notDead refuses a run because its cluster answers.
 func notDead(run *v1alpha1.RecoveryRun, cluster, why string) *recovery.Fault {
 	if recovery.FailsOver(run) {
@@ -40,19 +29,18 @@ func notDead(run *v1alpha1.RecoveryRun, cluster, why string) *recovery.Fault {
 // how its API server answered, or silent is how long it has not. An error that is not a Fault means
 // to ask again.
 func JudgeAnswer(run *v1alpha1.RecoveryRun, cluster, answer string, found LossFound, silent time.Duration) error {
+	intent := recovery.IntentOf(run)
 	switch {
-	case asksIfDead(run) && answer != "":
+	case intent.Old == recovery.DeadIfSilent && answer != "":
 		return notDead(run, cluster, answer)
 	case run.Spec.Operation != v1alpha1.OperationRebuild:
 		return nil
-	case answer != "" && !recovery.Graceful(run):
-		return notDead(run, cluster, answer)
-	case answer != "" || !recovery.Graceful(run):
+	case answer != "" || !intent.Graceful():
 		return nil
 	}
 	fault, _ := JudgeLoss(run, cluster, found)
 	timeout := LossCheckTimeout(run, found)
-	if current := recovery.Current(run); fault != nil && !Automated(run) && (current == nil || current.Name == v1alpha1.PhasePreflight) {
+	if current := recovery.Current(run); fault != nil && !intent.Automated() && (current == nil || current.Name == v1alpha1.PhasePreflight) {
 		timeout = min(timeout, refusalTimeout)
 	}
 	if silent < timeout {

@@ -25,7 +25,7 @@ const maxWhy = 256
 // drainFirst drains the cluster before its deletion is recorded; nil if that is done or not needed.
 // A cluster that never answered has no external resources that Refloat could know of.
 func drainFirst(o recovery.Observation, inc *v1alpha1.Incarnation) *recovery.Decision {
-	if inc.DeleteRequestedAt != nil || !o.Cluster.DeletingSince.IsZero() || inc.KubeSystemUID == "" || !recovery.Drains(o.Run) {
+	if inc.DeleteRequestedAt != nil || !o.Cluster.DeletingSince.IsZero() || inc.KubeSystemUID == "" || !recovery.IntentOf(o.Run).Drains {
 		return nil
 	}
 	return Draining(o, inc)
@@ -35,8 +35,13 @@ func drainFirst(o recovery.Observation, inc *v1alpha1.Incarnation) *recovery.Dec
 // hook, which may power it off. A cluster that only a hook fences is not drained.
 func DrainsYet(run *v1alpha1.RecoveryRun) bool {
 	f, p := run.Status.Failover, run.Status.Previous
-	return recovery.FenceBegan(run) && recovery.FenceHook(f) != nil && recovery.DeletesOld(f) && recovery.HookRecord(f, "fence") == nil &&
-		p != nil && p.KubeSystemUID != "" && (p.Drain == nil || p.Drain.FinishedAt == nil) && recovery.Drains(run)
+	if !recovery.FenceBegan(run) || p == nil || p.KubeSystemUID == "" {
+		return false
+	}
+	intent := recovery.IntentOf(run)
+	hookAhead := recovery.FenceHook(f) != nil && recovery.HookRecord(f, "fence") == nil
+	drained := p.Drain != nil && p.Drain.FinishedAt != nil
+	return intent.Deletes() && intent.Drains && hookAhead && !drained
 }
 
 // Draining returns the next step of a drain; nil if it ended.

@@ -19,7 +19,8 @@ const maxHubText = 1024
 // deletion. One that refuses stops it, because it would refuse the next cluster, too. That does not
 // apply to failovers and dead clusters, for which users are waiting.
 func detachFirst(o recovery.Observation) *recovery.Decision {
-	if o.Run.Status.Previous == nil || !o.Cluster.Exists || !recovery.DeletesPrevious(o.Run) {
+	intent := recovery.IntentOf(o.Run)
+	if o.Run.Status.Previous == nil || !o.Cluster.Exists || !intent.Deletes() {
 		return nil
 	}
 	for _, hub := range recovery.OutgoingPlan(o.Run).Hubs {
@@ -27,7 +28,7 @@ func detachFirst(o recovery.Observation) *recovery.Decision {
 		if d := onHub(o, task); d != nil {
 			return d
 		}
-		if h := task.Record(o.Run); h.Outcome == v1alpha1.HubRefused && !recovery.TakenForDead(o.Run) && !recovery.FailsOver(o.Run) {
+		if h := task.Record(o.Run); h.Outcome == v1alpha1.HubRefused && !intent.Dead() && !recovery.FailsOver(o.Run) {
 			return new(recovery.Failedf(o, v1alpha1.ReasonHubRefused, "hub %s: %s. Nothing was deleted", hub.Name, h.Message))
 		}
 	}

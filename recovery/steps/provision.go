@@ -67,7 +67,7 @@ func mayWork(o recovery.Observation, phase v1alpha1.Phase) bool {
 	}
 	stopped := o.Run.Status.Failover != nil && len(o.Run.Status.Failover.Hooks) > 0
 	gone := o.Cluster.Silent == "" && (!o.Cluster.Exists || !o.Cluster.DeletingSince.IsZero())
-	return !gone && !stopped && !recovery.TakenForDead(o.Run)
+	return !gone && !stopped && !recovery.IntentOf(o.Run).Dead()
 }
 
 // Provision creates the Cluster and waits for its control plane.

@@ -79,7 +79,7 @@ func (a *Access) Located(ctx context.Context, run *v1alpha1.RecoveryRun) (*v1alp
 	if f == nil {
 		return run, nil
 	}
-	if f.FromManagementUID, err = find(f.FromPlan); capi.Silent(err) && !recovery.Graceful(run) {
+	if f.FromManagementUID, err = find(f.FromPlan); capi.Silent(err) && !recovery.IntentOf(run).Graceful() {
 		err = ctx.Err()
 	}
 	return run, err

@@ -26,7 +26,7 @@ type Budgets struct{ *access.Access }
 // Read returns the budgets that apply to a run while it is about to delete its cluster. The
 // current labels of all plans for the cluster count.
 func (r *Budgets) Read(ctx context.Context, o recovery.Observation, phase v1alpha1.Phase) ([]recovery.Budget, error) {
-	if !recovery.Deletes(phase) || !gates.NeedsSlot(o.Run) || !recovery.DeletesPrevious(o.Run) {
+	if !recovery.Deletes(phase) || !gates.NeedsSlot(o.Run) || !recovery.IntentOf(o.Run).Deletes() {
 		return nil, nil
 	}
 	var all []v1alpha1.TeardownBudget

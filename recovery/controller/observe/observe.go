@@ -130,7 +130,7 @@ func (r *Observer) marked(ctx context.Context, run *v1alpha1.RecoveryRun, phase 
 	var reader client.Reader = r.Client
 	pinned := map[string]v1alpha1.RecoveryPlanSpec{recovery.IncomingSide(run).Plan: run.Status.Pinned.Plan}
 	p, from := run.Status.Previous, recovery.OutgoingPlan(run)
-	whole := p != nil && p.DeleteRequestedAt == nil && recovery.DeletesPrevious(run)
+	whole := p != nil && p.DeleteRequestedAt == nil && recovery.IntentOf(run).Deletes()
 	if whole || !recovery.AfterAttack(run) && engine.IsRepository(from.Source, run.Status.Pinned.Plan.Source.URL) {
 		pinned[recovery.OutgoingSide(run).Plan] = from
 	}
@@ -185,7 +185,7 @@ func (r *Observer) queued(ctx context.Context, o *recovery.Observation) (err err
 	if o.Behind, err = r.turn(ctx, *o); err != nil {
 		return err
 	}
-	if gates.Automated(o.Run) && o.Plan != nil && o.Behind == "" {
+	if recovery.IntentOf(o.Run).Automated() && o.Plan != nil && o.Behind == "" {
 		planNames, err := r.PlanNamesOf(ctx, o.Run.Namespace, o.Plan.Name, o.Plan.Spec.Cluster.Name)
 		if err != nil {
 			return err
@@ -246,7 +246,7 @@ func (r *Observer) shardFor(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPl
 		switch name := shard.Of(plan); {
 		case r.Role.Has(name) && !r.ShardDown(name):
 			s.Name = name
-		case work.EndsOutage(run):
+		case recovery.IntentOf(run).Urgent:
 		case r.Role.Has(name):
 			s.Missing = shard.Awaited(name)
 		default:

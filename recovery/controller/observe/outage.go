@@ -92,17 +92,18 @@ func (r *Observer) oldSide(ctx context.Context, run *v1alpha1.RecoveryRun) (why 
 
 // outage checks whether the outage that caused a run is over, before the run deletes anything.
 func (r *Observer) outage(ctx context.Context, o *recovery.Observation, phase v1alpha1.Phase) error {
+	intent := recovery.IntentOf(o.Run)
 	if proposal := o.Run.Spec.Proposal; proposal != nil {
 		policy, err := r.Policy(ctx, o.Run.Namespace, proposal.PolicyRef.Name)
 		if err != nil {
 			return err
 		}
 		o.OutageOver = gates.OutageOver(proposal, policy)
-		if recovery.Deletes(phase) && o.OutageOver == "" && !gates.Leaves(o.Run) && recovery.TakenForDead(o.Run) {
+		if recovery.Deletes(phase) && o.OutageOver == "" && !gates.Leaves(o.Run) && intent.Dead() {
 			o.OutageOver = r.answers(ctx, o.Run)
 		}
 		o.Revived.Why = gates.SeenAlive(proposal, policy)
-	} else if gates.MustBeDead(o.Run) && recovery.Deletes(phase) {
+	} else if intent.Old == recovery.DeadIfSilent && !recovery.FenceBegan(o.Run) && recovery.Deletes(phase) {
 		bounded, cancel := context.WithTimeout(ctx, reviveLook)
 		defer cancel()
 		o.OutageOver = r.answers(bounded, o.Run)

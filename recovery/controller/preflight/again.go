@@ -46,7 +46,7 @@ func (c *Checker) stillCreatable(ctx context.Context, run *v1alpha1.RecoveryRun,
 	if err != nil {
 		return err
 	}
-	if plan != nil && recovery.DeletesPrevious(run) && plan.Spec.Teardown.Policy == v1alpha1.TeardownForbidden {
+	if plan != nil && recovery.IntentOf(run).Deletes() && plan.Spec.Teardown.Policy == v1alpha1.TeardownForbidden {
 		return recovery.Faultf(v1alpha1.ReasonTeardownForbidden,
 			"plan %s now forbids deleting Cluster %s (spec.teardown.policy); nothing was deleted",
 			plan.Name, f.Previous.Name)

@@ -15,6 +15,7 @@ import (
 // findBlockers checks the commit of a run like refloat check. All other checks of that command are already
 // part of the preflight.
 func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	intent := recovery.IntentOf(run)
 	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
 	if err != nil {
 		return err
@@ -25,7 +26,7 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 			recovery.IncomingSide(run).Plan)
 	}
 	e := &evaluation{Checker: c, run: run, facts: objectives(plan, c.Clock.Now()), plan: plan, fetched: forRun(run, f.Previous), found: f}
-	e.deletes = recovery.DeletesPrevious(run) && f.previousExists()
+	e.deletes = intent.Deletes() && f.previousExists()
 	e.rendered(f.Manifests)
 	if failed := e.facts.Failed; failed != nil && run.Status.Pinned.Point != nil && failed.Digest != f.Manifests.Rendered.RebuildDigest {
 		e.facts.Failed = nil // see FailedCommit.IsAbout
@@ -37,7 +38,7 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 	}
 	// A user who says that the cluster is dead cannot wait for a helper that may never come, but a build
 	// ends soon. A policy can be wrong about a silent cluster.
-	waits := recovery.Graceful(run) || run.Spec.Proposal != nil && e.deletes
+	waits := intent.Graceful() || run.Spec.Proposal != nil && e.deletes
 	if e.unavailable != nil && waits || errors.Is(e.unavailable, helper.ErrBuilding) {
 		return e.unavailable // the preflight tries again
 	}

@@ -79,7 +79,8 @@ func (c *Checker) dataRestorable(ctx context.Context, run *v1alpha1.RecoveryRun,
 // objectiveKept is for an ungraceful failover, which is the only run that deletes a cluster that answers without a
 // last backup. It lets a policy go on, because that cannot ask a user.
 func (c *Checker) objectiveKept(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if recovery.Graceful(run) || !recovery.FailsOver(run) || !recovery.DeletesPrevious(run) || run.Spec.Proposal != nil {
+	intent := recovery.IntentOf(run)
+	if intent.Graceful() || !recovery.FailsOver(run) || !intent.Deletes() || run.Spec.Proposal != nil {
 		return nil
 	}
 	if run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) || run.Status.Pinned.Plan.Objective.RecoveryPoint == nil {
@@ -101,15 +102,16 @@ func (c *Checker) objectiveKept(ctx context.Context, run *v1alpha1.RecoveryRun, 
 // keptOldCluster refuses what is unsafe if the fence of a failover does not delete the old cluster. It then takes no
 // last backup, and a failback can start the old database again.
 func keptOldCluster(run *v1alpha1.RecoveryRun, f *Findings) error {
+	intent := recovery.IntentOf(run)
 	const instead = "set spec.failover.fence.method to DeleteAfterHook"
 	switch shared := f.Manifests.Rendered.Data.SharedArchives(); {
-	case recovery.DeletesPrevious(run) || run.Status.Failover.FromIdle:
+	case intent.Deletes() || run.Status.Failover.FromIdle:
 		return nil
 	case len(shared) > 0 && !f.Standby:
 		return recovery.Faultf(v1alpha1.ReasonNotRestored,
 			"%s would continue the archive of a cluster that is kept; make it a standby database, or %s",
 			recovery.Some(shared), instead)
-	case recovery.Graceful(run):
+	case intent.Graceful():
 		return recovery.Faultf(v1alpha1.ReasonWouldLose,
 			"the last writes would be lost, because a fence that keeps the cluster takes no last backup; %s, or add --ungraceful",
 			instead)

@@ -197,7 +197,7 @@ const (
 
 // lookAtOld returns how long the cluster that a run has to delete may take to identify itself.
 func lookAtOld(run *v1alpha1.RecoveryRun) time.Duration {
-	if recovery.FailsOver(run) && !recovery.Graceful(run) {
+	if recovery.FailsOver(run) && !recovery.IntentOf(run).Graceful() {
 		return ungracefulProbe
 	}
 	return rebuildProbe
@@ -205,7 +205,7 @@ func lookAtOld(run *v1alpha1.RecoveryRun) time.Duration {
 
 // withTimeoutIfDead limits a check of the old cluster if the run declares it dead, because users wait.
 func withTimeoutIfDead(ctx context.Context, run *v1alpha1.RecoveryRun, limit time.Duration) (context.Context, context.CancelFunc) {
-	if recovery.Graceful(run) {
+	if recovery.IntentOf(run).Graceful() {
 		return context.WithCancel(ctx)
 	}
 	return context.WithTimeout(ctx, limit)
@@ -214,10 +214,11 @@ func withTimeoutIfDead(ctx context.Context, run *v1alpha1.RecoveryRun, limit tim
 // lossOfOld lists what would be lost with the old cluster, by the manifests of its own plan. In an
 // ungraceful failover these are only notes.
 func (c *Checker) lossOfOld(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	intent := recovery.IntentOf(run)
 	if !f.previousExists() {
 		return nil
 	}
-	if !recovery.DeletesPrevious(run) {
+	if !intent.Deletes() {
 		return c.keepSecrets(ctx, run, f)
 	}
 	if f.skipsLoss(run) {
@@ -234,7 +235,7 @@ func (c *Checker) lossOfOld(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	f.Loss, f.Notes = old.Loss, append(f.Notes, old.Notes...)
 	fault := recovery.AsFault(err)
 	switch {
-	case err == nil, recovery.Graceful(run), ctx.Err() != nil, fault != nil && fault.Reason == v1alpha1.ReasonIdentityChanged:
+	case err == nil, intent.Graceful(), ctx.Err() != nil, fault != nil && fault.Reason == v1alpha1.ReasonIdentityChanged:
 		return err
 	}
 	note := fmt.Sprintf("data loss unknown for Cluster %s: %v", f.Previous.Name, err)

@@ -60,7 +60,7 @@ func forRun(run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) fetched {
 // cluster that may work.
 func shortTimeoutOf(run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) time.Duration {
 	switch {
-	case recovery.TakenForDead(run):
+	case recovery.IntentOf(run).Dead():
 		return ungracefulProbe
 	case previous == nil || previous.UID == "":
 		return imagesOfNew

@@ -49,7 +49,7 @@ func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 	if !found.Silent { // a partial answer that took long is as good as several
 		silent = max(silent, c.Clock.Since(began))
 	}
-	if found.Preview == nil && recovery.Graceful(run) && silent < gates.LossCheckTimeout(run, found) {
+	if found.Preview == nil && recovery.IntentOf(run).Graceful() && silent < gates.LossCheckTimeout(run, found) {
 		return fmt.Errorf("check Cluster %s for data loss: %s", f.Previous.Name, found.Unreadable)
 	}
 	found.LongAfterFailure = c.longAfterFailure(ctx, run)
@@ -70,17 +70,18 @@ func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 // keepSecrets saves the Secrets of the cluster that a run replaces, if it answers. If that fails, only an
 // ungraceful run continues.
 func (c *Checker) keepSecrets(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	intent := recovery.IntentOf(run)
 	if f.Previous.KubeSystemUID == "" {
 		return nil
 	}
 	limit := storeLimit
-	if !recovery.Graceful(run) {
+	if !intent.Graceful() {
 		limit = ungracefulLook
 	}
 	bounded, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	err := c.Renderer.KeepSecrets(bounded, run, *f.Previous, rendering.OutgoingQuery(run), recovery.OutgoingPlan(run).KeptSecrets)
-	if err != nil && !recovery.Graceful(run) {
+	if err != nil && !intent.Graceful() {
 		f.Notes = append(f.Notes, fmt.Sprintf("the kept Secrets may be outdated: %v", err))
 		return ctx.Err()
 	}
@@ -99,7 +100,7 @@ func (c *Checker) longAfterFailure(ctx context.Context, run *v1alpha1.RecoveryRu
 
 // skipsLoss skips the check for a cluster that was declared dead and did not answer, and notes that.
 func (f *Findings) skipsLoss(run *v1alpha1.RecoveryRun) bool {
-	if recovery.Graceful(run) || f.Previous.KubeSystemUID != "" {
+	if recovery.IntentOf(run).Graceful() || f.Previous.KubeSystemUID != "" {
 		return false
 	}
 	f.Loss.Unreadable = "it does not answer"
@@ -198,7 +199,7 @@ func reached(
 	}
 	health, err = clusters.Identify(ctx, config)
 	_, lost := errors.AsType[*capi.IdentityChangedError](err)
-	if recovery.AsFault(err) != nil && !(lost && recovery.TakenForDead(run)) {
+	if recovery.AsFault(err) != nil && !(lost && recovery.IntentOf(run).Dead()) {
 		return nil, health, unreadable, err
 	}
 	if err != nil {

@@ -38,7 +38,7 @@ func (c *Checker) findOwners(ctx context.Context, run *v1alpha1.RecoveryRun, f *
 }
 
 func (c *Checker) ownersOfPrevious(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if !f.previousExists() || !recovery.DeletesPrevious(run) {
+	if !f.previousExists() || !recovery.IntentOf(run).Deletes() {
 		return nil
 	}
 	clusters, err := c.ClustersOf(ctx, run, f.Previous.Name)

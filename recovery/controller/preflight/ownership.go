@@ -67,7 +67,7 @@ func (c *Checker) onlyCluster(ctx context.Context, run *v1alpha1.RecoveryRun, pl
 // proveOwnership makes the proof that the deletion makes again, so that a run fails before it drains or
 // fences anything.
 func (c *Checker) proveOwnership(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if f.Previous == nil || !recovery.DeletesPrevious(run) {
+	if f.Previous == nil || !recovery.IntentOf(run).Deletes() {
 		return nil
 	}
 	m := f.Manifests.Cluster

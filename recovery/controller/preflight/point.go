@@ -43,7 +43,7 @@ func (c *Checker) checkSource(ctx context.Context, run *v1alpha1.RecoveryRun) (*
 		return f, err
 	case recovery.MayFallBack(run):
 		return c.fallBack(ctx, run, f, err)
-	case (f.badCommit || f.silent) && !gates.Automated(run) && run.Spec.Operation != v1alpha1.OperationTeardown && c.hasPoint(ctx, run, ""):
+	case (f.badCommit || f.silent) && !recovery.IntentOf(run).Automated() && run.Spec.Operation != v1alpha1.OperationTeardown && c.hasPoint(ctx, run, ""):
 		return f, withRemark(err, "To use the last verified recovery point instead, start a run with --last-verified")
 	}
 	return f, err
@@ -141,7 +141,7 @@ func (c *Checker) onlyOpenFailover(ctx context.Context, run *v1alpha1.RecoveryRu
 
 // onlyFailedCluster keeps a schedule or a policy from replacing a cluster that may work with an older one.
 func (c *Checker) onlyFailedCluster(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if recovery.TakenForDead(run) || !f.previousExists() {
+	if recovery.IntentOf(run).Dead() || !f.previousExists() {
 		return nil
 	}
 	plan, err := c.Plan(ctx, run)

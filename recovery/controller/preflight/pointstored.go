@@ -51,7 +51,7 @@ func (f *Findings) needsPoint(ctx context.Context, run *v1alpha1.RecoveryRun, po
 	case len(f.Blockers) > 0 && !run.Spec.Ignores(v1alpha1.OverrideUnrecoverable): // the run ends anyway
 		return false
 	case recovery.FailsOver(run): // a store that failed together with the cluster must not stop its failover
-		return recovery.Graceful(run) || f.Previous.KubeSystemUID != ""
+		return recovery.IntentOf(run).Graceful() || f.Previous.KubeSystemUID != ""
 	}
 	return f.point == nil || points.CheckKey(ctx) != nil // otherwise this preflight has just rendered one
 }

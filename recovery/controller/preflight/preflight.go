@@ -127,7 +127,7 @@ func (c *Checker) all(ctx context.Context, run *v1alpha1.RecoveryRun, f *Finding
 func (c *Checker) findPrevious(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) (err error) {
 	plan := recovery.OutgoingPlan(run)
 	f.Previous, err = c.Previous(ctx, run, plan)
-	if capi.Silent(err) && recovery.FailsOver(run) && !recovery.Graceful(run) && ctx.Err() == nil {
+	if capi.Silent(err) && recovery.FailsOver(run) && !recovery.IntentOf(run).Graceful() && ctx.Err() == nil {
 		f.lost(run, err)
 	} else if err != nil {
 		return err

@@ -25,7 +25,7 @@ func (c *Checker) Previous(ctx context.Context, run *v1alpha1.RecoveryRun, plan 
 	if err != nil {
 		return nil, err
 	}
-	deletes := recovery.DeletesPrevious(run)
+	deletes := recovery.IntentOf(run).Deletes()
 	if deletes {
 		if err := c.hasRights(ctx, clusters, run.Namespace, nil); err != nil {
 			return nil, err
@@ -130,6 +130,7 @@ func (c *Checker) identifyPrevious(
 func (c *Checker) identified(
 	ctx context.Context, clusters *capi.Clusters, config *rest.Config, endpoint string, run *v1alpha1.RecoveryRun,
 ) (a answer, seen types.UID, err error) {
+	intent := recovery.IntentOf(run)
 	bounded, cancel := context.WithTimeout(ctx, lookAtOld(run))
 	defer cancel()
 	began := c.Clock.Now()
@@ -138,13 +139,13 @@ func (c *Checker) identified(
 	switch {
 	case err == nil:
 		return answer{uid: health.KubeSystemUID, alive: "its API server answers"}, health.KubeSystemUID, nil
-	case lost && recovery.TakenForDead(run) && (!run.Spec.Ungraceful || leadsTo(config, endpoint)):
+	case lost && intent.Dead() && (!run.Spec.Ungraceful || leadsTo(config, endpoint)):
 		return answer{missing: err.Error()}, changed.Got, nil
 	case recovery.AsFault(err) != nil || ctx.Err() != nil:
 		return answer{}, "", err
 	case access.Denied(err):
 		return answer{alive: err.Error()}, "", nil
-	case recovery.TakenForDead(run):
+	case intent.Dead():
 		if err := staleAddress(ctx, clusters, config, endpoint, lookAtOld(run)); err != nil {
 			return answer{}, "", err
 		}

@@ -60,7 +60,7 @@ func refused(r rehearsal.Refusal, release string) string {
 // dryRunCluster returns access to the cluster that a run would replace, for dry runs; nil if there is none
 // or it cannot be asked.
 func (c *Checker) dryRunCluster(ctx context.Context, run *v1alpha1.RecoveryRun) (*rest.Config, error) {
-	if !recovery.Graceful(run) {
+	if !recovery.IntentOf(run).Graceful() {
 		return nil, nil //nolint:nilnil // the run takes the cluster for dead
 	}
 	ctx, cancel := context.WithTimeout(ctx, stageLimit)

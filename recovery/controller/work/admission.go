@@ -33,11 +33,6 @@ func init() { //nolint:gochecknoinits // the registry of controller-runtime is g
 	metrics.Registry.MustRegister(waitingWork, admittedBytes, budgetBytes)
 }
 
-// EndsOutage reports whether users wait for a run because a cluster is down. Such a run waits for no other.
-func EndsOutage(run *v1alpha1.RecoveryRun) bool {
-	return recovery.FailsOver(run) || run.Spec.Proposal != nil || run.Spec.Ungraceful
-}
-
 // demand is a request for memory.
 type demand struct {
 	run client.ObjectKey
@@ -91,7 +86,7 @@ func (w *Pool) Admit(key Key, run *v1alpha1.RecoveryRun, bytes int) bool {
 	w.mu.Lock()
 	d := w.demands[key]
 	if d == nil {
-		d = &demand{run: client.ObjectKeyFromObject(run), outage: EndsOutage(run), bytes: min(bytes, w.Budget/2)}
+		d = &demand{run: client.ObjectKeyFromObject(run), outage: recovery.IntentOf(run).Urgent, bytes: min(bytes, w.Budget/2)}
 		if run.Status.StartedAt != nil {
 			d.started = run.Status.StartedAt.Time
 		}

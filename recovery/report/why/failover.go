@@ -18,7 +18,7 @@ func (by adviser) takeover(run *v1alpha1.RecoveryRun) string {
 		return by.refloat("failover back", run.Spec.PlanRef.Name)
 	}
 	as := "--ungraceful" // otherwise a cluster that looks alive by now would not be taken over
-	if recovery.Graceful(run) {
+	if recovery.IntentOf(run).Graceful() {
 		as = "--graceful"
 	}
 	return by.refloat("failover", run.Spec.PlanRef.Name, "--to", run.Spec.Failover.To.Name, as)
