@@ -33,7 +33,7 @@ func Repeats(run *v1alpha1.RecoveryRun) *v1alpha1.SkippedCommit {
 	return nil
 }
 
-// UsePoint returns a plan that renders like an earlier version with the same repository. All that protects
+// UsePoint returns a plan that renders like an earlier version. All that protects
 // the cluster or names a Secret stays as it is now: an old point must not bring back an old permission.
 func UsePoint(now, then v1alpha1.RecoveryPlanSpec) v1alpha1.RecoveryPlanSpec {
 	plan := now

@@ -60,6 +60,18 @@ type ClusterRecordSpec struct {
 	// +kubebuilder:validation:items:MinLength=1
 	// +kubebuilder:validation:items:MaxLength=63
 	Primaries []string `json:"primaries,omitempty"`
+	// StoreID identifies the recovery points and the kept Secrets of the cluster in the store. The first run derives it
+	// from the UID of the namespace. The command refloat cluster restore sets that of an earlier cluster.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=200
+	StoreID string `json:"storeID,omitempty"`
+	// KeptSecrets are the Secrets of which the store must have a copy.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=256
+	KeptSecrets []KeptSecret `json:"keptSecrets,omitempty"`
 	// Requests has digests of the names and UIDs of earlier runs, by operation. Refloat refuses a run
 	// that is created again.
 	//

@@ -344,6 +344,11 @@ func (in *ClusterRecordSpec) DeepCopyInto(out *ClusterRecordSpec) {
 		*out = make([]string, len(*in))
 		copy(*out, *in)
 	}
+	if in.KeptSecrets != nil {
+		in, out := &in.KeptSecrets, &out.KeptSecrets
+		*out = make([]KeptSecret, len(*in))
+		copy(*out, *in)
+	}
 	if in.Requests != nil {
 		in, out := &in.Requests, &out.Requests
 		*out = make(map[string]string, len(*in))

@@ -12,19 +12,6 @@ import (
 	"github.com/refloat-dev/refloat/internal/username"
 )
 
-// createPlan creates a plan and records the user in its annotations. If the user name is unknown,
-// admission refuses plans that need an approval.
-func createPlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) error {
-	if user, err := username.Ask(ctx, c); err == nil {
-		metav1.SetMetaDataAnnotation(&plan.ObjectMeta, v1alpha1.AnnotationChangedBy, user)
-		delete(plan.Annotations, v1alpha1.AnnotationPromotedBy) // the file may name another user
-		if src := plan.Spec.Source; src.PromotedFrom != nil && src.Ref.Commit != "" {
-			plan.Annotations[v1alpha1.AnnotationPromotedBy] = user
-		}
-	}
-	return c.Create(ctx, plan)
-}
-
 // updatePlan changes the spec of a plan, and records the user if spec.teardown or the promoted commit
 // changes. A dry run shows whether spec.teardown does, because the API server adds defaults.
 func updatePlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, spec v1alpha1.RecoveryPlanSpec, dryRun bool) error {

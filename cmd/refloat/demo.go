@@ -18,6 +18,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/examples"
+	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
@@ -115,7 +116,7 @@ func (r *tryCall) demo(ctx context.Context, cluster *try.Cluster, keep bool) err
 	c := r.client
 	plan, _ := r.trial.Plan(cluster, version)
 	demo.Prepare(plan)
-	if err := createPlan(ctx, c, plan); err != nil {
+	if err := request.CreatePlan(ctx, c, plan); err != nil {
 		return explain(err, "create the plan")
 	}
 	box := &demoSandbox{dir: workdir.Sandbox(r.trial.Work), trial: &r.trial}

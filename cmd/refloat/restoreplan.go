@@ -17,7 +17,8 @@ func newRestorePlanCommand(t terminal, a *access) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "restore [PLAN] --store URL --store-key FILE", Short: "Get a plan and its Secrets back from the store",
 		Long: `Create a plan and the Secrets that it names from its newest recovery point. Without PLAN, list the
-plans in the store. Nothing that exists is changed, and no cluster is created.
+plans in the store. The cluster gets its recovery points and kept Secrets back, also in a new namespace.
+Plans and Secrets that exist are not changed, and no cluster is created.
 
 Install Cluster API, its providers and Refloat first, and give the controller the same store and key.
 Then create the cluster: refloat rebuild PLAN --last-verified
@@ -63,9 +64,12 @@ func restorePlan(ctx context.Context, t terminal, a *access, points *point.Libra
 	if err != nil {
 		return err
 	}
-	q := point.Query{Plan: types.NamespacedName{Namespace: namespace, Name: name}, Newest: true, AnySource: true}
+	q := point.Query{Plan: types.NamespacedName{Namespace: namespace, Name: name}, Newest: true}
 	if selector != nil {
 		q.PointSelector = *selector
+	}
+	if q.ID, err = points.Find(ctx, q); err != nil {
+		return err
 	}
 	p, skipped, err := points.Choose(ctx, q)
 	if err != nil {
@@ -74,7 +78,8 @@ func restorePlan(ctx context.Context, t terminal, a *access, points *point.Libra
 	if skipped != nil {
 		say(t.Err, "warning: a newer recovery point was passed over: %v", skipped)
 	}
-	say(t.Err, "recovery point %s has plan %s as of %s", p.Name, name, p.Time.UTC().Format(time.RFC3339))
+	say(t.Err, "recovery point %s has plan %s as of %s", p.Name, p.Plan.Name, p.Time.UTC().Format(time.RFC3339))
+	name = p.Plan.Name // the plan may have been renamed since
 	if err := request.Restore(ctx, c, p, func(line string) { say(t.Out, "%s", line) }); err != nil {
 		return explain(err, "restore plan "+name)
 	}

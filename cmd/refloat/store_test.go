@@ -31,7 +31,7 @@ func TestControllerCreatesOneKeyForItsStore(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if entries, err := points.List(t.Context(), point.Point{}.Plan); err != nil || len(entries) != 1 || entries[0].Err != nil {
+		if entries, err := points.List(t.Context(), ""); err != nil || len(entries) != 1 || entries[0].Err != nil {
 			t.Fatalf("the points are %+v: %v", entries, err)
 		}
 	}

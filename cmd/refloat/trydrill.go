@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
@@ -96,7 +97,7 @@ func watchInSandbox(ctx context.Context, t terminal, c client.WithWatch, run cli
 
 // Drill implements try.Driller. It also writes the report to --report-dir.
 func (r *tryCall) Drill(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*report.Report, error) {
-	if err := createPlan(ctx, r.client, plan); err != nil {
+	if err := request.CreatePlan(ctx, r.client, plan); err != nil {
 		return nil, explain(err, "create the plan")
 	}
 	run := &v1alpha1.RecoveryRun{

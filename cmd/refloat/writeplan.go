@@ -28,7 +28,7 @@ func writePlan(
 	}
 	if stored == nil {
 		plan := desired.DeepCopy()
-		return plan, explain(createPlan(ctx, c, plan), doing)
+		return plan, explain(request.CreatePlan(ctx, c, plan), doing)
 	}
 	if len(changes) == 0 {
 		return stored, nil
@@ -101,7 +101,7 @@ func drillFile(
 		return requestRun(ctx, t, c, stored, op, o)
 	}
 	plan := request.Temporary(desired)
-	if err := createPlan(ctx, c, plan); err != nil {
+	if err := request.CreatePlan(ctx, c, plan); err != nil {
 		return explain(err, "use the plan of "+o.file)
 	}
 	run, err := request.Run(ctx, c, plan, op.use, o.spec(op))

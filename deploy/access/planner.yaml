@@ -47,7 +47,11 @@ rules:
   # The lock of a cluster, and what outlives its runs.
   - apiGroups: [refloat.dev]
     resources: [clusterrecords]
-    verbs: [get, create, update]
+    verbs: [get, list, create, update]
+  # The UID of a plan's namespace is a part of the identity of its cluster in the store.
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]
   # The report of a run.
   - apiGroups: [""]
     resources: [configmaps]

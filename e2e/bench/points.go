@@ -171,6 +171,7 @@ func storePoint(ctx context.Context, library *point.Library, p point.Point, repo
 		return 0, err
 	}
 	began := time.Now()
+	p.ID = point.NewID("fleet", plan, "")
 	p.Plan, p.Time = types.NamespacedName{Namespace: "fleet", Name: plan}, began.AddDate(0, 0, n).UTC().Truncate(time.Microsecond)
 	p.Run = fmt.Sprintf("%s-rebuild-%s-%.8s", plan, p.Time.Format("20060102t1504"), hex.EncodeToString([]byte(rand.Text())))
 	p.Ref, p.Commit = snapshot.Ref, snapshot.Commit

@@ -192,7 +192,7 @@ func (m mask) of(u *unstructured.Unstructured) (any, error) {
 		{"status", "rebuilt", "digest"}, {"status", "pinned", "rebuildDigest"}, {"status", "failedCommit", "digest"},
 		{"spec", "controlPlaneEndpoint", "port"}, {"metadata", "annotations", capi.AnnotationEpoch},
 		{"metadata", "annotations", capi.AnnotationObjects}, // it lists UIDs
-		{"spec", "requests"}, // it has digests of UIDs
+		{"spec", "requests"}, {"spec", "storeID"}, // they have digests of UIDs
 		{"status", "points"}, // the store is compared instead
 	} {
 		unstructured.RemoveNestedField(u.Object, path...)

@@ -45,7 +45,8 @@ func (s pointStore) load(ctx context.Context, plan types.NamespacedName) (points
 	if err != nil {
 		return nil, err
 	}
-	entries, err := library.List(ctx, plan)
+	id, _ := library.Find(ctx, point.Query{Plan: plan}) // without a point, the list is empty
+	entries, err := library.List(ctx, id)
 	for _, e := range entries {
 		p, failed := library.Load(ctx, e)
 		if err = errors.Join(err, failed); failed == nil {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -116,4 +117,17 @@ func DeleteWith(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPla
 		return fmt.Errorf("make run %s the owner of plan %s: %w", run.Name, plan.Name, err)
 	}
 	return nil
+}
+
+// CreatePlan creates a plan and records the user in its annotations. If the user name is unknown,
+// admission refuses plans that need an approval.
+func CreatePlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) error {
+	if user, err := username.Ask(ctx, c); err == nil {
+		metav1.SetMetaDataAnnotation(&plan.ObjectMeta, v1alpha1.AnnotationChangedBy, user)
+		delete(plan.Annotations, v1alpha1.AnnotationPromotedBy) // the file may name another user
+		if src := plan.Spec.Source; src.PromotedFrom != nil && src.Ref.Commit != "" {
+			plan.Annotations[v1alpha1.AnnotationPromotedBy] = user
+		}
+	}
+	return c.Create(ctx, plan)
 }

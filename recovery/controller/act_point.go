@@ -10,9 +10,11 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/data"
+	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 const (
@@ -66,11 +68,11 @@ func (r *Reconciler) storePoint(ctx context.Context, run *v1alpha1.RecoveryRun) 
 	}
 	// These copies are for a failure of the cluster, so the point does not depend on them.
 	if target := run.Status.Target; target != nil {
-		if err := r.renderer.KeepSecrets(ctx, run, *target, rendering.QueryOf(run), p.Spec.KeptSecrets); err != nil {
+		if err := r.renderer.KeepSecrets(ctx, run, *target); err != nil {
 			r.event(run, v1alpha1.ReasonWarning, "%v", err)
 		}
 	}
-	return r.renderer.Points.Add(ctx, p)
+	return r.renderer.AddPoint(ctx, p)
 }
 
 // storeData copies what is known of that data to the store. It only warns, because Preflight has read a point back.
@@ -81,8 +83,12 @@ func (r *Reconciler) storeData(ctx context.Context, run *v1alpha1.RecoveryRun) {
 	ctx, cancel := context.WithTimeout(ctx, storePointTimeout)
 	defer cancel()
 	m, err := r.DataMemory(ctx, run.Namespace, recovery.OutgoingSide(run).Cluster)
+	var q point.Query
+	if err == nil {
+		q, err = r.renderer.OutgoingQuery(ctx, run)
+	}
 	if err == nil && m != nil && !m.Unfilled {
-		err = r.renderer.Points.AddData(ctx, rendering.OutgoingQuery(run), run.Name, *m, r.Clock.Now())
+		err = r.renderer.Points.AddData(ctx, q, run.Name, *m, r.Clock.Now())
 	}
 	if err != nil {
 		r.event(run, v1alpha1.ReasonWarning,
@@ -98,9 +104,13 @@ func (r *Reconciler) recallData(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	if err != nil || r.renderer.Points == nil {
 		return err
 	}
+	q, err := r.renderer.OutgoingQuery(ctx, run)
+	if err != nil {
+		return err
+	}
 	bounded, cancel := context.WithTimeout(ctx, recallTimeout)
 	defer cancel()
-	switch stored, err := r.renderer.Points.Recall(bounded, rendering.OutgoingQuery(run), known); {
+	switch stored, err := r.renderer.Points.Recall(bounded, q, known); {
 	case err != nil && known == nil && mayBeFirst:
 		return fmt.Errorf("look for the last backup of cluster %s in the recovery points: %w", cluster, err)
 	case err != nil:
@@ -124,7 +134,7 @@ func (r *Reconciler) recordPoint(ctx context.Context, o recovery.Observation) er
 }
 
 // prunePoints deletes expired recovery points until ctx ends.
-func prunePoints(ctx context.Context, plans client.Reader, o Options) error {
+func prunePoints(ctx context.Context, a *access.Access, o Options) error {
 	ticker := o.Clock.NewTicker(pruneEvery)
 	defer ticker.Stop()
 	for {
@@ -134,7 +144,7 @@ func prunePoints(ctx context.Context, plans client.Reader, o Options) error {
 		case <-ticker.C():
 		}
 		bounded, cancel := context.WithTimeout(ctx, pruneEvery/2)
-		if err := pruneOnce(bounded, plans, o); err != nil && ctx.Err() == nil {
+		if err := pruneOnce(bounded, a, o); err != nil && ctx.Err() == nil {
 			o.Log.Error(err, "cannot delete expired recovery points")
 		}
 		cancel()
@@ -142,14 +152,21 @@ func prunePoints(ctx context.Context, plans client.Reader, o Options) error {
 }
 
 // pruneOnce keeps all points of compromised plans: only an old one is clean, and the later ones are evidence.
-func pruneOnce(ctx context.Context, reader client.Reader, o Options) error {
+func pruneOnce(ctx context.Context, a *access.Access, o Options) error {
 	plans := &v1alpha1.RecoveryPlanList{}
-	if err := reader.List(ctx, plans, client.UnsafeDisableDeepCopy); err != nil {
+	if err := a.Client.List(ctx, plans, client.UnsafeDisableDeepCopy); err != nil {
 		return fmt.Errorf("list the plans: %w", err)
 	}
-	o.Retention.Exempt = map[client.ObjectKey]bool{}
-	for i := range plans.Items {
-		o.Retention.Exempt[client.ObjectKeyFromObject(&plans.Items[i])] = plans.Items[i].Spec.CompromisedSince != nil
+	o.Retention.Exempt = map[point.ID]bool{}
+	for _, plan := range plans.Items {
+		if plan.Spec.CompromisedSince == nil {
+			continue
+		}
+		id, err := a.StoreID(ctx, client.ObjectKeyFromObject(&plan), plan.Spec)
+		if err != nil {
+			return err
+		}
+		o.Retention.Exempt[id] = true
 	}
 	return o.Points.Prune(ctx, o.Retention, o.Clock.Now())
 }

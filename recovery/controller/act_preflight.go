@@ -119,17 +119,21 @@ func pinRendering(p *v1alpha1.PinnedInputs, f *preflight.Findings, drill bool) {
 	}
 }
 
-// recordPlan stores whose cluster it is, for the time in which no Cluster says so. A failover stores
-// which cluster its standby takes over from.
+// recordPlan stores the identity of the cluster in the store, and whose cluster it is, for the time in which no
+// Cluster says so. A failover stores which cluster its standby takes over from.
 func (r *Reconciler) recordPlan(ctx context.Context, run *v1alpha1.RecoveryRun) error {
-	if run.Spec.Operation == v1alpha1.OperationDrill {
-		return nil
+	side, f := recovery.IncomingSide(run), run.Status.Failover
+	q, err := r.renderer.Query(ctx, run)
+	if err != nil {
+		return err
 	}
-	side := recovery.IncomingSide(run)
 	return r.ChangeClusterRecord(ctx, run.Namespace, side.Cluster, func(record *v1alpha1.ClusterRecordSpec) error {
-		if f := run.Status.Failover; f == nil {
+		record.StoreID = cmp.Or(record.StoreID, string(q.ID))
+		switch {
+		case run.Spec.Operation == v1alpha1.OperationDrill:
+		case f == nil:
 			record.SetPlan(side.Plan)
-		} else if f.PrimaryCluster != side.Cluster && !slices.Contains(record.Primaries, f.PrimaryCluster) {
+		case f.PrimaryCluster != side.Cluster && !slices.Contains(record.Primaries, f.PrimaryCluster):
 			record.Primaries = append(record.Primaries, f.PrimaryCluster)
 		}
 		return nil

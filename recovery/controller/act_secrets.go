@@ -72,8 +72,7 @@ func (r *Reconciler) keptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun)
 func (r *Reconciler) keepSecretsAgain(ctx context.Context, run *v1alpha1.RecoveryRun) {
 	ctx, cancel := context.WithTimeout(ctx, recallTimeout)
 	defer cancel()
-	names := recovery.OutgoingPlan(run).KeptSecrets
-	if err := r.renderer.KeepSecrets(ctx, run, *recovery.Outgoing(run), rendering.OutgoingQuery(run), names); err != nil {
+	if err := r.renderer.KeepSecrets(ctx, run, *recovery.Outgoing(run)); err != nil {
 		r.event(run, v1alpha1.ReasonWarning, "the kept Secrets are those of the preflight: %v", err)
 	}
 }

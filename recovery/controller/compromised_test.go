@@ -11,7 +11,6 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
@@ -291,8 +290,8 @@ func TestPointsOfACompromisedPlanDoNotExpire(t *testing.T) {
 	o := Options{Clock: w.clock}
 	w.configure(&o)
 	left := func() int {
-		w.must(pruneOnce(t.Context(), w.store.Store, o))
-		entries, err := o.Points.List(t.Context(), client.ObjectKeyFromObject(w.planNow()))
+		w.must(pruneOnce(t.Context(), w.r.Access, o))
+		entries, err := o.Points.List(t.Context(), w.storeID("dev"))
 		w.must(err)
 		return len(entries)
 	}

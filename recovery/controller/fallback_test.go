@@ -8,7 +8,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/fleet/request"
@@ -288,7 +287,7 @@ func TestPlanThatBreaksAGoodCommit(t *testing.T) {
 
 	var o Options
 	w.configure(&o)
-	p, _, err := o.Points.Choose(t.Context(), point.Query{Plan: client.ObjectKeyFromObject(w.planNow()), AnySource: true, Newest: true})
+	p, _, err := o.Points.Choose(t.Context(), point.Query{ID: w.storeID("dev"), Newest: true})
 	w.must(err)
 	w.must(w.store.Store.Delete(t.Context(), w.planNow()))
 	w.must(request.Restore(t.Context(), w.store.Store, p, func(string) {}))

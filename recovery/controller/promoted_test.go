@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -65,7 +66,11 @@ func TestNoDefaultBranchBeforeTheFirstPromotion(t *testing.T) {
 // plan ends the warning, also after that point is deleted.
 func TestCommitSetByHand(t *testing.T) {
 	w := newStoring(t, nil)
+	origin := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "qa"}}
+	origin.Spec.Cluster.Name = "qa"
+	w.must(w.store.Store.Create(t.Context(), origin))
 	qa := point.Point{
+		ID:   w.storeID("qa"),
 		Plan: client.ObjectKey{Namespace: namespace, Name: "qa"}, Spec: w.planned().Spec, Time: w.clock.Now(),
 		Commit: w.good, Verified: true, Operation: v1alpha1.OperationRebuild, Inputs: &inputs.Content{},
 	}

@@ -62,7 +62,7 @@ func (t *team) useRepositoryAndStore() {
 
 // loadPoint returns an error unless a new process can load a point for a cluster.
 func (t *team) loadPoint(plan, cluster string) error {
-	q := point.Query{Plan: types.NamespacedName{Namespace: namespace, Name: plan}, Cluster: cluster, Repository: "https://git.example.com/fleet.git"}
+	q := point.Query{ID: t.storeID(cluster), Plan: types.NamespacedName{Namespace: namespace, Name: plan}}
 	_, _, err := point.New(t.files, t.key).Choose(t.t.Context(), q)
 	return err
 }

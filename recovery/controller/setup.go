@@ -80,7 +80,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		return fmt.Errorf("set up the shutdown of background work: %w", err)
 	}
 	if o.Points != nil && !o.Role.IsShard() {
-		if err := mgr.Add(manager.RunnableFunc(func(ctx context.Context) error { return prunePoints(ctx, mgr.GetClient(), o) })); err != nil {
+		if err := mgr.Add(manager.RunnableFunc(func(ctx context.Context) error { return prunePoints(ctx, r.Access, o) })); err != nil {
 			return fmt.Errorf("set up the retention of recovery points: %w", err)
 		}
 	}

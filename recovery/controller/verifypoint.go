@@ -37,7 +37,7 @@ func firstPoint(ctx context.Context, renderer *rendering.Renderer, run *v1alpha1
 	p, err := renderer.Point(ctx, run, m, renderer.Clock.Now())
 	if err == nil {
 		p.Verified = true
-		p.Name, err = renderer.Points.Add(ctx, p)
+		p.Name, err = renderer.AddPoint(ctx, p)
 	}
 	if err != nil {
 		return note + "No recovery point was stored: " + err.Error()

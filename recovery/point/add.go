@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 )
 
@@ -14,7 +15,7 @@ import (
 func (l *Library) Add(ctx context.Context, p Point) (string, error) {
 	l.adding.RLock()
 	defer l.adding.RUnlock()
-	entries, err := l.List(ctx, p.Plan)
+	entries, err := l.List(ctx, p.ID)
 	if err != nil {
 		return "", err
 	}
@@ -73,8 +74,9 @@ func (p *Point) repeats(e Entry) bool {
 // related returns the known points of the same namespace and repository, the newest first. The first point of a
 // plan shares their packs.
 func (l *Library) related(p *Point) (entries []Entry) {
+	namespace := path.Base(string(p.ID))
 	for _, known := range l.entries.Range {
-		if e := known.(Entry); e.plan.Namespace == p.Plan.Namespace && e.Repository == p.Spec.Source.URL {
+		if e := known.(Entry); path.Base(string(e.id)) == namespace && e.Repository == p.Spec.Source.URL {
 			entries = append(entries, e)
 		}
 	}

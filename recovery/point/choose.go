@@ -17,12 +17,9 @@ import (
 
 // Query says which points a run can use.
 type Query struct {
+	ID ID
+	// Plan is the plan of that cluster now, for messages.
 	Plan types.NamespacedName
-	// Cluster and Repository are those of the plan now. A plan that names another repository must not get the
-	// content of the earlier one, for which it may have no credentials.
-	Cluster, Repository string
-	// AnySource ignores both. It is for holders of the key, who can read everything anyway.
-	AnySource bool
 	v1alpha1.PointSelector
 	// Newest does not prefer verified points.
 	Newest bool
@@ -37,9 +34,8 @@ func (q Query) Allows(e Entry) bool {
 	if (e.Suspect || e.IsCopy()) && q.Name == "" || !e.Predates(q.CompromisedSince) || q.excludes(e) {
 		return false
 	}
-	sameSource := e.Cluster == q.Cluster && e.Repository == q.Repository
 	early := q.Before == nil || e.Time.Before(q.Before.Time)
-	return (q.AnySource || sameSource) && strings.HasPrefix(e.Commit, q.Commit) && early
+	return strings.HasPrefix(e.Commit, q.Commit) && early
 }
 
 func (q Query) excludes(e Entry) bool { return q.Failed != "" && e.Commit == q.Failed && !e.Verified }
@@ -50,7 +46,7 @@ func (e Entry) Predates(attack time.Time) bool {
 }
 
 // markSuspects keeps the points of an attack from being chosen after the plan is released. entries has the
-// points of one plan, the newest first.
+// points of one cluster, the newest first.
 func markSuspects(entries []Entry) {
 	var attack time.Time
 	for i, e := range entries {
@@ -84,7 +80,7 @@ func candidates(entries []Entry, q Query) []Entry {
 // used; nil if there was none. If no point can be used, the error wraps ErrUnusable. Other errors may pass,
 // so they never lead to an older point.
 func (l *Library) Choose(ctx context.Context, q Query) (p *Point, skipped, err error) {
-	entries, err := l.List(ctx, q.Plan)
+	entries, err := l.List(ctx, q.ID)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -111,12 +107,7 @@ func (e *NoPointError) Error() string {
 	if !q.CompromisedSince.IsZero() && (q.Before == nil || q.Before.After(q.CompromisedSince)) {
 		q.Before = &metav1.Time{Time: q.CompromisedSince}
 	}
-	if q.AnySource {
-		return fmt.Sprintf("the store has no recovery point%s of plan %s. To list its plans: refloat cluster restore",
-			describe(q.PointSelector), q.Plan)
-	}
-	return fmt.Sprintf("plan %s has no recovery point%s for its current repository and cluster. "+
-		"To list its points: refloat get points %[1]s -n %[3]s",
+	return fmt.Sprintf("plan %s has no recovery point%s. To list its points: refloat get points %[1]s -n %[3]s",
 		q.Plan.Name, describe(q.PointSelector), q.Plan.Namespace)
 }
 

@@ -37,7 +37,7 @@ func (l *Library) AddData(ctx context.Context, q Query, run string, m data.Memor
 	if m.Exact {
 		now = m.At // a repeated call stores nothing
 	} else {
-		entries, err := l.List(ctx, q.Plan)
+		entries, err := l.List(ctx, q.ID)
 		if i := slices.IndexFunc(entries, Entry.decidesData); err != nil || i < 0 || entries[i].Data != v1alpha1.PointBackedUp {
 			return err
 		}
@@ -56,12 +56,12 @@ func (l *Library) AddData(ctx context.Context, q Query, run string, m data.Memor
 	return err
 }
 
-// Recall returns what the points know of the data of q.Cluster; nil if that is nothing, or not newer than known,
+// Recall returns what the points know of the data of a cluster; nil if that is nothing, or not newer than known,
 // which can be nil. It passes over the points of an attack and those that cannot be read, but an earlier backup is
 // then not exact.
 func (l *Library) Recall(ctx context.Context, q Query, known *data.Memory) (*data.Memory, error) {
-	entries, err := l.List(ctx, q.Plan)
-	entries = slices.DeleteFunc(entries, func(e Entry) bool { return e.Err == nil && (e.Cluster != q.Cluster || !e.decidesData()) })
+	entries, err := l.List(ctx, q.ID)
+	entries = slices.DeleteFunc(entries, func(e Entry) bool { return e.Err == nil && !e.decidesData() })
 	i := slices.IndexFunc(entries, func(e Entry) bool { return e.Err == nil && !e.Suspect && e.Predates(q.CompromisedSince) })
 	if err != nil || i < 0 {
 		return nil, err

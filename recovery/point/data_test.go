@@ -1,6 +1,7 @@
 package point
 
 import (
+	"cmp"
 	"slices"
 	"testing"
 	"time"
@@ -16,7 +17,7 @@ func backupOf(n int, exact bool) *data.Memory {
 }
 
 func backUp(t *testing.T, l *Library, n int) {
-	must(t, l.AddData(t.Context(), Query{Plan: shop}, "night", *backupOf(n, true), time.Time{}))
+	must(t, l.AddData(t.Context(), Query{ID: shopID, Plan: shop}, "night", *backupOf(n, true), time.Time{}))
 }
 
 func verifiedWith(n int, operation v1alpha1.Operation, m *data.Memory) Point {
@@ -29,7 +30,7 @@ func TestRecall(t *testing.T) {
 	then := func(p Point) func(*Library) { return func(l *Library) { add(t, l, p) } }
 	morning := then(verifiedWith(3, v1alpha1.OperationRebuild, backupOf(2, false)))
 	resume := func(l *Library) {
-		must(t, l.AddData(t.Context(), Query{Plan: shop}, "night", *backupOf(2, false), night(3)))
+		must(t, l.AddData(t.Context(), Query{ID: shopID, Plan: shop}, "night", *backupOf(2, false), night(3)))
 	}
 	for name, test := range map[string]struct {
 		after       func(*Library)
@@ -46,7 +47,7 @@ func TestRecall(t *testing.T) {
 		"a drill was verified":     {after: then(verifiedWith(3, v1alpha1.OperationDrill, nil)), want: backupOf(2, true)},
 		"the plan gave up on data": {after: then(verifiedWith(3, v1alpha1.OperationRebuild, nil))},
 		"an attack":                {q: Query{CompromisedSince: night(2)}, want: backupOf(1, false)},
-		"another cluster":          {q: Query{Cluster: "other"}},
+		"another cluster":          {q: Query{ID: "other"}},
 	} {
 		l, _ := newLibrary(t)
 		add(t, l, pointOn(1))
@@ -55,7 +56,7 @@ func TestRecall(t *testing.T) {
 		if test.after != nil {
 			test.after(l)
 		}
-		test.q.Plan = shop
+		test.q.ID = cmp.Or(test.q.ID, shopID)
 		got, err := l.Recall(t.Context(), test.q, test.known)
 		if want := test.want; err != nil || (got == nil) != (want == nil) || got != nil && (got.Exact != want.Exact || !got.At.Equal(want.At)) {
 			t.Errorf("%s: got %+v, %v, want %+v", name, got, err, want)
@@ -72,19 +73,19 @@ func TestBackupsChangeNoChoice(t *testing.T) {
 		backUp(t, l, n)
 	}
 	must(t, l.Prune(t.Context(), Retention{Count: 1}, night(9)))
-	entries, err := l.List(t.Context(), shop)
+	entries, err := l.List(t.Context(), shopID)
 	must(t, err)
 	if len(entries) != 4 || entries[0].Listed().Data != v1alpha1.PointBackedUp || entries[0].Commit != proven.Commit {
 		t.Fatalf("the points are %+v", entries)
 	}
 	for newest, want := range map[bool]string{false: "run-1", true: "run-2"} {
-		if p, _, err := l.Choose(t.Context(), Query{Plan: shop, Newest: newest}); err != nil || p.Run != want {
+		if p, _, err := l.Choose(t.Context(), Query{ID: shopID, Plan: shop, Newest: newest}); err != nil || p.Run != want {
 			t.Errorf("got %+v, %v, want %s", p, err, want)
 		}
 	}
 	add(t, l, verifiedWith(5, v1alpha1.OperationDrill, nil))
 	must(t, l.Prune(t.Context(), Retention{Count: 1}, night(9)))
-	if entries, err = l.List(t.Context(), shop); err != nil || len(entries) != 2 || !entries[1].Time.Equal(night(3)) {
+	if entries, err = l.List(t.Context(), shopID); err != nil || len(entries) != 2 || !entries[1].Time.Equal(night(3)) {
 		t.Errorf("want the drill and the last backup, got %+v, %v", entries, err)
 	}
 }
@@ -92,8 +93,8 @@ func TestBackupsChangeNoChoice(t *testing.T) {
 func TestBackupAfterAnAttackCopiesACleanPoint(t *testing.T) {
 	l, _ := newLibrary(t)
 	add(t, l, pointOn(1), pointOn(2))
-	must(t, l.AddData(t.Context(), Query{Plan: shop, CompromisedSince: night(1)}, "night", *backupOf(3, true), time.Time{}))
-	entries, err := l.List(t.Context(), shop)
+	must(t, l.AddData(t.Context(), Query{ID: shopID, Plan: shop, CompromisedSince: night(1)}, "night", *backupOf(3, true), time.Time{}))
+	entries, err := l.List(t.Context(), shopID)
 	must(t, err)
 	if suspect := slices.IndexFunc(entries, func(e Entry) bool { return e.Suspect }); entries[0].Commit != pointOn(1).Commit || suspect != 1 {
 		t.Errorf("the points are %+v", entries)

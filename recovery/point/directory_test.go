@@ -35,7 +35,7 @@ func TestUnreadableFileAffectsOnlyItsPoint(t *testing.T) {
 			last, aside := lastFile(t, l, pointPrefix), filepath.Join(dir, "aside")
 			must(t, errors.Join(os.Rename(last, aside), replace(last)))
 			l = New(l.files, l.key)
-			p, skipped, err := l.Choose(t.Context(), Query{Plan: shop})
+			p, skipped, err := l.Choose(t.Context(), Query{ID: shopID, Plan: shop})
 			if err != nil || p.Run != "run-0" || skipped == nil || !strings.Contains(skipped.Error(), last) {
 				t.Fatalf("got %+v, %v; passed over %v", p, err, skipped)
 			}
@@ -61,7 +61,7 @@ func TestLargeFilesAreNotRead(t *testing.T) {
 	must(t, errors.Join(os.Truncate(lastFile(t, l, pointPrefix), size), os.Truncate(lastFile(t, l, reportPrefix), size)))
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
-	entries, err := New(l.files, l.key).List(t.Context(), shop)
+	entries, err := New(l.files, l.key).List(t.Context(), shopID)
 	_, problems := audit(t, l, ReportQuery{})
 	runtime.ReadMemStats(&after)
 	if err != nil || entries[0].Err == nil || len(problems) != 1 {
@@ -90,10 +90,10 @@ func TestPointThatIsTooLargeIsNeitherWrittenNorRead(t *testing.T) {
 func TestDirectoryThatIsGoneIsNotEmpty(t *testing.T) {
 	l, dir := libraryOnDisk(t)
 	add(t, l, pointOn(0))
-	entries, err := l.List(t.Context(), shop)
+	entries, err := l.List(t.Context(), shopID)
 	must(t, errors.Join(err, os.RemoveAll(dir)))
 	_, load := l.Load(t.Context(), entries[0])
-	_, _, choose := l.Choose(t.Context(), Query{Plan: shop})
+	_, _, choose := l.Choose(t.Context(), Query{ID: shopID, Plan: shop})
 	_, added := l.Add(t.Context(), pointOn(1))
 	for i, err := range []error{load, choose, added, l.AddReport(t.Context(), reportOn(0)), l.files.Put(t.Context(), "a", nil)} {
 		if err == nil || errors.Is(err, ErrUnusable) || !strings.Contains(err.Error(), dir+" does not exist") {

@@ -66,13 +66,13 @@ func InUse(ctx context.Context, files Files) (bool, error) {
 type Entry struct {
 	// These are as in Point. With Err, only Name is set.
 	Name, Run, Commit string
-	// Cluster and Repository are those of the plan at that time.
-	Cluster, Repository string
-	Time                time.Time
-	Verified            bool
-	Operation           v1alpha1.Operation
-	Simulated           bool
-	Promoted            string
+	// Repository is that of the plan at that time.
+	Repository string
+	Time       time.Time
+	Verified   bool
+	Operation  v1alpha1.Operation
+	Simulated  bool
+	Promoted   string
 	// Data is as in v1alpha1.RecoveryPoint.
 	Data v1alpha1.PointData
 	// Suspect is true if a later point says that the plan was compromised when this one was stored.
@@ -82,6 +82,7 @@ type Entry struct {
 
 	file  fileName
 	blobs []string
+	id    ID
 	plan  types.NamespacedName
 	// compromisedSince is that of the plan at that time. All inputs of the point are older.
 	compromisedSince time.Time
@@ -107,9 +108,9 @@ func (e Entry) Listed() v1alpha1.RecoveryPoint {
 	return p
 }
 
-// List returns the points of a plan, the newest first. It reads no blobs.
-func (l *Library) List(ctx context.Context, plan types.NamespacedName) ([]Entry, error) {
-	entries, err := l.list(ctx, pointPrefix+planID(plan)+"-")
+// List returns the points of a cluster, the newest first. It reads no blobs.
+func (l *Library) List(ctx context.Context, id ID) ([]Entry, error) {
+	entries, err := l.list(ctx, pointPrefix+id.inNames()+"-")
 	markSuspects(entries)
 	return entries, err
 }
@@ -142,7 +143,7 @@ func (l *Library) describe(ctx context.Context, e *Entry) error {
 	}
 	e.Run, e.Commit, e.Time, e.Verified = m.Run, m.Commit, m.Time, m.Verified
 	e.Operation, e.Simulated, e.Promoted = m.Operation, m.Simulated, m.Promoted
-	e.plan, e.Cluster, e.Repository = m.Plan, m.Spec.Cluster.OriginalName(), m.Spec.Source.URL
+	e.id, e.plan, e.Repository = m.ID, m.Plan, m.Spec.Source.URL
 	if since := m.Spec.CompromisedSince; since != nil {
 		e.compromisedSince = since.Time
 	}
@@ -193,7 +194,7 @@ func (l *Library) manifest(ctx context.Context, file fileName) (*manifest, error
 	case err != nil:
 		return nil, fmt.Errorf("recovery point %s: %w", file.short(), errDamaged)
 	case fileNameOf(&m.Point, file.signature) != file:
-		return nil, fmt.Errorf("recovery point %s: %w", file.short(), unusable("it is a renamed copy of a point of another plan or time"))
+		return nil, fmt.Errorf("recovery point %s: %w", file.short(), unusable("it is a renamed copy of a point of another cluster or time"))
 	}
 	return m, nil
 }

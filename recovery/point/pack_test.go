@@ -30,7 +30,7 @@ func TestPointHasNoObjectsOfAnEarlierRepository(t *testing.T) {
 	moved := pointOn(1)
 	moved.Spec.Source.URL = "https://example.com/other.git"
 	add(t, l, pointOn(0), moved)
-	p, _, err := l.Choose(t.Context(), Query{Plan: shop, Repository: moved.Spec.Source.URL})
+	p, _, err := l.Choose(t.Context(), Query{ID: shopID, Plan: shop})
 	if must(t, err); len(p.Inputs.Objects) != len(moved.Inputs.Objects) {
 		t.Errorf("the point has %q", p.Inputs.Objects)
 	}

@@ -9,8 +9,6 @@
 package point
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"maps"
 	"regexp"
@@ -31,6 +29,8 @@ const format = 1
 type Point struct {
 	// Name is the time and the start of the signature. The Library sets it.
 	Name string `json:"-"`
+	// ID is that of the cluster.
+	ID ID `json:"id"`
 	// Plan is the namespace and name of the plan, and Spec what that plan was then.
 	Plan types.NamespacedName      `json:"plan"`
 	Spec v1alpha1.RecoveryPlanSpec `json:"spec"`
@@ -80,8 +80,9 @@ func (m *manifest) blobs() []string {
 	return slices.Concat(m.Packs, slices.Collect(maps.Values(m.Files)), []string{m.SettingBlob})
 }
 
-// fileName is the name of a point or a report in the store. It shows neither the plan nor the commit.
-type fileName struct{ prefix, plan, time, signature string }
+// fileName is the name of a point or a report in the store. It shows neither the plan nor the commit. The owner
+// is the cluster of a point, and the plan of a report.
+type fileName struct{ prefix, owner, time, signature string }
 
 const (
 	pointPrefix   = "point-"
@@ -99,27 +100,21 @@ func parseFileName(prefix, s string) (fileName, bool) {
 	if match == nil || match[1] != prefix {
 		return fileName{}, false
 	}
-	return fileName{prefix: prefix, plan: match[2], time: match[3], signature: match[4]}, true
+	return fileName{prefix: prefix, owner: match[2], time: match[3], signature: match[4]}, true
 }
 
 func fileNameOf(p *Point, signature string) fileName {
-	return fileName{prefix: pointPrefix, plan: planID(p.Plan), time: stamp(p.Time), signature: signature}
+	return fileName{prefix: pointPrefix, owner: p.ID.inNames(), time: stamp(p.Time), signature: signature}
 }
 
 // stamp returns a time for a name. Stamps sort like their times.
 func stamp(t time.Time) string { return t.UTC().Format(timeLayout) }
 
 func (n fileName) String() string {
-	return fmt.Sprintf("%s%s-%s-%s", n.prefix, n.plan, n.time, n.signature)
+	return fmt.Sprintf("%s%s-%s-%s", n.prefix, n.owner, n.time, n.signature)
 }
 
 // short returns Point.Name.
 func (n fileName) short() string {
 	return n.time[:len("20060102T150405")] + "Z-" + n.signature[:shortSignature]
-}
-
-// planID does not depend on the key, so that a wrong key gives an error instead of an empty list.
-func planID(plan types.NamespacedName) string {
-	sum := sha256.Sum256([]byte(plan.String()))
-	return hex.EncodeToString(sum[:16])
 }

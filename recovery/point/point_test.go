@@ -24,8 +24,9 @@ import (
 )
 
 var (
-	shop  = types.NamespacedName{Namespace: "fleet", Name: "shop"}
-	start = time.Date(2026, 3, 1, 6, 0, 0, 0, time.UTC)
+	shopID = ID("fleet/shop/1")
+	shop   = types.NamespacedName{Namespace: "fleet", Name: "shop"}
+	start  = time.Date(2026, 3, 1, 6, 0, 0, 0, time.UTC)
 )
 
 const day = 24 * time.Hour
@@ -116,7 +117,7 @@ func objectsOf(contents ...string) map[string][]byte {
 // pointOn returns the verified point of a day. All days have one object and one chart in common.
 func pointOn(n int) Point {
 	return Point{
-		Plan: shop, Run: fmt.Sprint("run-", n), Time: start.Add(time.Duration(n) * day), Verified: true, Commit: strings.Repeat(fmt.Sprint(n%10), 40),
+		ID: shopID, Plan: shop, Run: fmt.Sprint("run-", n), Time: start.Add(time.Duration(n) * day), Verified: true, Commit: strings.Repeat(fmt.Sprint(n%10), 40),
 		Inputs: &inputs.Content{Objects: objectsOf("password: canary, in every commit", fmt.Sprint("commit ", n)), Files: map[string][]byte{"chart web": []byte("canary chart")}},
 	}
 }
@@ -134,7 +135,7 @@ func add(t *testing.T, l *Library, points ...Point) (name string) {
 // wantWhole checks with a new process that the best point is the wanted one.
 func wantWhole(t *testing.T, l *Library, want Point) {
 	t.Helper()
-	got, _, err := New(l.files, l.key).Choose(t.Context(), Query{Plan: want.Plan})
+	got, _, err := New(l.files, l.key).Choose(t.Context(), Query{ID: want.ID})
 	must(t, err)
 	for hash, object := range want.Inputs.Objects {
 		if string(got.Inputs.Objects[hash]) != string(object) {
@@ -167,20 +168,20 @@ func TestAddAndChoose(t *testing.T) {
 		{v1alpha1.PointSelector{Before: new(metav1.NewTime(start))}, "has no recovery point from before 2026-03-01T06:00:00Z"},
 		{v1alpha1.PointSelector{Name: first, Commit: "1111111"}, "refloat get points shop -n fleet"},
 	} {
-		p, _, err := l.Choose(t.Context(), Query{Plan: shop, PointSelector: test.selector})
+		p, _, err := l.Choose(t.Context(), Query{ID: shopID, Plan: shop, PointSelector: test.selector})
 		if err == nil && p.Run != test.want || err != nil && (!errors.Is(err, ErrUnusable) || !strings.Contains(err.Error(), test.want)) {
 			t.Errorf("%+v gave %+v, %v; want %s", test.selector, p, err, test.want)
 		}
 	}
-	if p, _, err := l.Choose(t.Context(), Query{Plan: shop, Newest: true}); err != nil || p.Run != "run-3" {
+	if p, _, err := l.Choose(t.Context(), Query{ID: shopID, Plan: shop, Newest: true}); err != nil || p.Run != "run-3" {
 		t.Errorf("the newest point is %+v: %v", p, err)
 	}
-	for _, q := range []Query{{Plan: shop, Cluster: "renamed"}, {Plan: shop, Repository: "https://example.com/other.git"}} {
+	for _, q := range []Query{{ID: "fleet/other/1", Plan: shop}, {ID: "fleet/shop/2", Plan: shop}} {
 		if p, _, err := l.Choose(t.Context(), q); !errors.Is(err, ErrUnusable) {
 			t.Errorf("%+v gave %+v, %v", q, p, err)
 		}
 	}
-	second, _, err := l.Choose(t.Context(), Query{Plan: shop, PointSelector: v1alpha1.PointSelector{Commit: "1111111"}})
+	second, _, err := l.Choose(t.Context(), Query{ID: shopID, Plan: shop, PointSelector: v1alpha1.PointSelector{Commit: "1111111"}})
 	if err != nil || !strings.HasSuffix(first, second.Previous[:shortSignature]) {
 		t.Errorf("the point after %s is %+v: %v", first, second, err)
 	}
@@ -217,7 +218,7 @@ func TestUnusablePointIsPassedOverAndNamed(t *testing.T) {
 			replace(l, files, last, newKey(t), func(*manifest) {})
 		}, "was not written by Refloat"},
 		"of another plan": {func(l *Library, files *memory, last, _ string) {
-			replace(l, files, last, l.key, func(m *manifest) { m.Plan.Namespace = "other" })
+			replace(l, files, last, l.key, func(m *manifest) { m.ID = "other/shop/1" })
 		}, "renamed copy"},
 		"of another time": {func(l *Library, files *memory, last, _ string) {
 			replace(l, files, last, l.key, func(m *manifest) { m.Time = start.Add(-day) })
@@ -239,7 +240,7 @@ func TestUnusablePointIsPassedOverAndNamed(t *testing.T) {
 			for range 2 {
 				_ = l.Prune(t.Context(), Retention{Count: 1}, start.Add(100*day)) // it may report the point
 			}
-			p, skipped, err := l.Choose(t.Context(), Query{Plan: shop})
+			p, skipped, err := l.Choose(t.Context(), Query{ID: shopID, Plan: shop})
 			if err != nil || p.Run != "run-0" || skipped == nil || !strings.Contains(skipped.Error(), test.want) {
 				t.Fatalf("got %+v, %v; passed over %v, want %q", p, err, skipped, test.want)
 			}
@@ -253,7 +254,7 @@ func TestOtherKey(t *testing.T) {
 	l, files := newLibrary(t)
 	add(t, l, pointOn(0))
 	other := New(files, newKey(t))
-	if _, _, err := other.Choose(t.Context(), Query{Plan: shop}); !errors.Is(err, ErrUnusable) || !strings.Contains(err.Error(), "another key") {
+	if _, _, err := other.Choose(t.Context(), Query{ID: shopID, Plan: shop}); !errors.Is(err, ErrUnusable) || !strings.Contains(err.Error(), "another key") {
 		t.Errorf("got %v", err)
 	}
 	add(t, other, pointOn(1))
@@ -276,7 +277,7 @@ func TestStoreThatDoesNotAnswerGivesNoOlderPoint(t *testing.T) {
 		}
 		return nil
 	}
-	if p, _, err := l.Choose(t.Context(), Query{Plan: shop}); !errors.Is(err, silent) {
+	if p, _, err := l.Choose(t.Context(), Query{ID: shopID, Plan: shop}); !errors.Is(err, silent) {
 		t.Errorf("got %+v, %v", p, err)
 	}
 }
@@ -311,12 +312,12 @@ func TestKillAtEveryOperation(t *testing.T) {
 		killed = work(l) != nil
 		files.before = nil
 		l = New(files, l.key)
-		if p, skipped, err := l.Choose(t.Context(), Query{Plan: shop}); err != nil || skipped != nil || p.Run == "run-0" {
+		if p, skipped, err := l.Choose(t.Context(), Query{ID: shopID, Plan: shop}); err != nil || skipped != nil || p.Run == "run-0" {
 			t.Fatalf("after %d operations: %+v, %v, %v", operations, p, skipped, err)
 		}
 		must(t, work(l))
 		wantWhole(t, l, pointOn(2))
-		entries, err := l.List(t.Context(), shop)
+		entries, err := l.List(t.Context(), shopID)
 		if err != nil || len(entries) != 1 || len(files.files) != 1+len(entries[0].blobs) {
 			t.Fatalf("after %d operations, %v are left: %v", operations, files.named(""), err)
 		}
@@ -387,9 +388,9 @@ func TestPointsShareBlobs(t *testing.T) {
 			for n := range 3 * maxSmallPacks {
 				p = pointOn(n)
 				contents[n] = repositoryOf(1, 1000)[0]
-				p.Plan, p.Inputs.Objects = planOf(n), objectsOf(contents...)
+				p.ID, p.Inputs.Objects = ID(planOf(n).String()+"/1"), objectsOf(contents...)
 				add(t, l, p)
-				entries, err := New(files, l.key).List(t.Context(), p.Plan)
+				entries, err := New(files, l.key).List(t.Context(), p.ID)
 				if must(t, err); len(entries[0].blobs) > maxSmallPacks+5 {
 					t.Fatalf("point %d needs %d blobs", n, len(entries[0].blobs))
 				}

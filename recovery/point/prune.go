@@ -7,27 +7,25 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"k8s.io/apimachinery/pkg/types"
 )
 
 // Retention says how long points stay. A point is deleted only if both limits allow it.
 type Retention struct {
-	// Count is how many of the newest points of each plan stay.
+	// Count is how many of the newest points of each cluster stay.
 	Count int
 	// Age is how long each point stays.
 	Age time.Duration
-	// Exempt are plans whose points all stay.
-	Exempt map[types.NamespacedName]bool
+	// Exempt are clusters whose points all stay.
+	Exempt map[ID]bool
 }
 
-// expired returns the points of one plan that may be deleted. entries has the newest first. The last verified
+// expired returns the points of one cluster that may be deleted. entries has the newest first. The last verified
 // point stays, and the one that Recall needs. A copy does not count, and goes with the point before it. Each point
 // that cannot be read stays and does not count, so forged files push nothing out.
 func (r Retention) expired(entries []Entry, now time.Time) (old []Entry) {
 	count, verified, decided := 0, false, false
 	for _, e := range entries {
-		if e.Err != nil || r.Exempt[e.plan] {
+		if e.Err != nil || r.Exempt[e.id] {
 			continue
 		}
 		last := e.Verified && !verified || e.remembers && !decided
@@ -42,27 +40,27 @@ func (r Retention) expired(entries []Entry, now time.Time) (old []Entry) {
 	return old
 }
 
-// Prune deletes the expired points of all plans. It deletes a blob if no point has named it in this call and in
+// Prune deletes the expired points of all clusters. It deletes a blob if no point has named it in this call and in
 // the one before, which leaves another process time to finish a point. It stops at the first error.
 func (l *Library) Prune(ctx context.Context, r Retention, now time.Time) error {
 	all, err := l.list(ctx, pointPrefix)
 	if err != nil {
 		return err
 	}
-	byPlan := map[string][]Entry{}
+	byCluster := map[string][]Entry{}
 	for _, e := range all {
-		byPlan[e.file.plan] = append(byPlan[e.file.plan], e)
+		byCluster[e.file.owner] = append(byCluster[e.file.owner], e)
 	}
-	for _, entries := range byPlan {
-		if err := l.prunePlan(ctx, entries, r.expired(entries, now)); err != nil {
+	for _, entries := range byCluster {
+		if err := l.pruneCluster(ctx, entries, r.expired(entries, now)); err != nil {
 			return err
 		}
 	}
 	return errors.Join(l.pruneSecrets(ctx, r, now), l.pruneBlobs(ctx))
 }
 
-// prunePlan deletes old points, unless the best of those that stay is damaged.
-func (l *Library) prunePlan(ctx context.Context, entries, old []Entry) error {
+// pruneCluster deletes old points, unless the best of those that stay is damaged.
+func (l *Library) pruneCluster(ctx context.Context, entries, old []Entry) error {
 	if len(old) == 0 {
 		return nil
 	}

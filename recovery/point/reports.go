@@ -35,7 +35,7 @@ type reportFile struct {
 }
 
 func (f *reportFile) name(signature string) fileName {
-	return fileName{prefix: reportPrefix, plan: planID(f.Plan), time: stamp(f.Time), signature: signature}
+	return fileName{prefix: reportPrefix, owner: digest(f.Plan.String()), time: stamp(f.Time), signature: signature}
 }
 
 // AddReport stores a report and reads it back, unless the store has it. So a process can repeat the call
@@ -44,7 +44,7 @@ func (l *Library) AddReport(ctx context.Context, r Report) error {
 	turn, _ := l.reporting.LoadOrStore(r.Plan, &sync.Mutex{})
 	turn.(*sync.Mutex).Lock()
 	defer turn.(*sync.Mutex).Unlock()
-	files, err := l.filesOf(ctx, reportPrefix, planID(r.Plan))
+	files, err := l.filesOf(ctx, reportPrefix, digest(r.Plan.String()))
 	if err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ type ReportQuery struct {
 func (l *Library) Reports(ctx context.Context, q ReportQuery, visit func(Report) error) (problems []error, err error) {
 	var only string
 	if q.Plan.Name != "" {
-		only = planID(q.Plan)
+		only = digest(q.Plan.String())
 	}
 	files, err := l.filesOf(ctx, reportPrefix, only)
 	if err != nil {
@@ -97,7 +97,7 @@ func (l *Library) Reports(ctx context.Context, q ReportQuery, visit func(Report)
 	byPlan := map[string][]fileName{}
 	for _, file := range files {
 		if file.time >= stamp(q.Since) {
-			byPlan[file.plan] = append(byPlan[file.plan], file)
+			byPlan[file.owner] = append(byPlan[file.owner], file)
 		}
 	}
 	for _, plan := range slices.Sorted(maps.Keys(byPlan)) {

@@ -10,7 +10,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
@@ -18,21 +17,20 @@ import (
 // secretsFile has the Secrets of spec.keptSecrets at one time. They are not a part of a point, because a run that
 // uses an old point still needs the newest ones.
 type secretsFile struct {
-	Format  int                  `json:"format"`
-	Plan    types.NamespacedName `json:"plan"`
-	Cluster string               `json:"cluster"`
-	Time    time.Time            `json:"time"`
+	Format int       `json:"format"`
+	ID     ID        `json:"id"`
+	Time   time.Time `json:"time"`
 	// CompromisedSince is that of the plan at that time. The Secrets are then from the cluster after the attack.
 	CompromisedSince time.Time       `json:"compromisedSince,omitzero"`
 	Secrets          []corev1.Secret `json:"secrets"`
 }
 
 func (f *secretsFile) name(signature string) fileName {
-	return fileName{prefix: secretsPrefix, plan: planID(f.Plan), time: stamp(f.Time), signature: signature}
+	return fileName{prefix: secretsPrefix, owner: f.ID.inNames(), time: stamp(f.Time), signature: signature}
 }
 
 func (f *secretsFile) allowedBy(q Query) bool {
-	return f.Cluster == q.Cluster && Entry{Time: f.Time, compromisedSince: f.CompromisedSince}.Predates(q.CompromisedSince)
+	return Entry{Time: f.Time, compromisedSince: f.CompromisedSince}.Predates(q.CompromisedSince)
 }
 
 // Pick returns for each name the first Secret that has it, if there is one.
@@ -45,17 +43,16 @@ func Pick(names []v1alpha1.KeptSecret, from []corev1.Secret) (picked []corev1.Se
 	return picked
 }
 
-// AddSecrets stores the named Secrets of q.Cluster and reads them back, unless they are the newest ones already. For a
+// AddSecrets stores the named Secrets of a cluster and reads them back, unless they are the newest ones already. For a
 // name that live lacks, the earlier copy stays: the cluster may have failed before it got that.
 func (l *Library) AddSecrets(ctx context.Context, q Query, names []v1alpha1.KeptSecret, live []corev1.Secret, now time.Time) error {
-	files, err := l.filesOf(ctx, secretsPrefix, planID(q.Plan))
+	files, err := l.filesOf(ctx, secretsPrefix, q.ID.inNames())
 	if err != nil {
 		return err
 	}
 	next := &secretsFile{
 		Format:           format,
-		Plan:             q.Plan,
-		Cluster:          q.Cluster,
+		ID:               q.ID,
 		Time:             now.UTC(),
 		CompromisedSince: q.CompromisedSince,
 		Secrets:          Pick(names, live),
@@ -86,10 +83,10 @@ func (l *Library) AddSecrets(ctx context.Context, q Query, names []v1alpha1.Kept
 	return l.write(ctx, file.String(), forSecrets, file.signature, content)
 }
 
-// Secrets returns the newest Secrets of q.Cluster that were not saved during an attack. If their file cannot be used,
+// Secrets returns the newest Secrets of a cluster that were not saved during an attack. If their file cannot be used,
 // the error wraps ErrUnusable: older ones could be an outdated Terraform state.
 func (l *Library) Secrets(ctx context.Context, q Query) ([]corev1.Secret, error) {
-	files, err := l.filesOf(ctx, secretsPrefix, planID(q.Plan))
+	files, err := l.filesOf(ctx, secretsPrefix, q.ID.inNames())
 	for _, file := range slices.Backward(files) {
 		if held, err := l.secrets(ctx, file); err != nil {
 			return nil, err
@@ -111,10 +108,10 @@ func (l *Library) pruneSecrets(ctx context.Context, r Retention, now time.Time) 
 	newer := map[string]int{}
 	for _, file := range slices.Backward(files) {
 		held, err := l.secrets(ctx, file)
-		if errors.Is(err, ErrUnusable) || err == nil && r.Exempt[held.Plan] {
+		if errors.Is(err, ErrUnusable) || err == nil && r.Exempt[held.ID] {
 			continue
 		}
-		if newer[file.plan]++; err == nil && newer[file.plan] > max(r.Count, 1) && now.Sub(held.Time) > r.Age {
+		if newer[file.owner]++; err == nil && newer[file.owner] > max(r.Count, 1) && now.Sub(held.Time) > r.Age {
 			err = l.files.Delete(ctx, file.String())
 		}
 		if err != nil {

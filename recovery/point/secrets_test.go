@@ -8,7 +8,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 )
@@ -40,7 +39,7 @@ func wantKept(t *testing.T, l *Library, q Query, want string) {
 
 func TestNewestSecretsComeBack(t *testing.T) {
 	l, store := newLibrary(t)
-	q := Query{Plan: shop, Cluster: "shop"}
+	q := Query{ID: shopID, Plan: shop}
 	wantKept(t, l, q, "")
 	keep(t, l, q, night(1), "tls=a", "state=1", "unlisted=x")
 	keep(t, l, q, night(2), "tls=a", "state=1")
@@ -49,10 +48,10 @@ func TestNewestSecretsComeBack(t *testing.T) {
 	}
 	keep(t, l, q, night(0), "state=2") // the clock went back, and the cluster lacks one
 	wantKept(t, l, q, "tls=a state=2")
-	wantKept(t, l, Query{Plan: shop, Cluster: "other"}, "")
+	wantKept(t, l, Query{ID: "fleet/other/1"}, "")
 
 	keep(t, l, q, night(4), "tls=forged", "state=2")
-	attacked := Query{Plan: shop, Cluster: "shop", CompromisedSince: night(3)}
+	attacked := Query{ID: shopID, Plan: shop, CompromisedSince: night(3)}
 	wantKept(t, l, attacked, "tls=a state=2")
 	keep(t, l, attacked, night(5))
 	wantKept(t, l, q, "tls=a state=2")
@@ -60,7 +59,7 @@ func TestNewestSecretsComeBack(t *testing.T) {
 
 func TestDamagedSecretsGiveNoOlderOnes(t *testing.T) {
 	l, store := newLibrary(t)
-	q := Query{Plan: shop}
+	q := Query{ID: shopID, Plan: shop}
 	keep(t, l, q, night(1), "state=1")
 	keep(t, l, q, night(2), "state=2")
 	must(t, store.Put(t.Context(), store.named(secretsPrefix)[1], []byte("damaged")))
@@ -73,14 +72,14 @@ func TestDamagedSecretsGiveNoOlderOnes(t *testing.T) {
 
 func TestOldSecretsArePruned(t *testing.T) {
 	l, store := newLibrary(t)
-	q := Query{Plan: shop}
+	q := Query{ID: shopID, Plan: shop}
 	for n, value := range []string{"1", "2", "3"} {
 		keep(t, l, q, night(n), "state="+value)
 	}
 	for _, step := range []struct {
 		Retention
 		left int
-	}{{Retention{Exempt: map[types.NamespacedName]bool{shop: true}}, 3}, {Retention{Age: 100 * day}, 3}, {Retention{Count: 2}, 2}, {Retention{}, 1}} {
+	}{{Retention{Exempt: map[ID]bool{shopID: true}}, 3}, {Retention{Age: 100 * day}, 3}, {Retention{Count: 2}, 2}, {Retention{}, 1}} {
 		must(t, l.Prune(t.Context(), step.Retention, night(50)))
 		if files := store.named(secretsPrefix); len(files) != step.left {
 			t.Errorf("%+v leaves %q", step.Retention, files)

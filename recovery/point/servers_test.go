@@ -37,7 +37,7 @@ func pruned(t *testing.T, l *Library) (points, files int) {
 	for range 2 {
 		must(t, l.Prune(t.Context(), Retention{Count: 1}, start.Add(100*day)))
 	}
-	entries, err := l.List(t.Context(), shop)
+	entries, err := l.List(t.Context(), shopID)
 	names, failed := l.files.List(t.Context(), "")
 	must(t, errors.Join(err, failed))
 	return len(entries), len(names)
@@ -53,7 +53,7 @@ func TestRealServers(t *testing.T) {
 			first := pointOn(0)
 			first.Inputs.Files["chart old"] = []byte("only in the first point")
 			add(t, l, first, pointOn(1), pointOn(2))
-			entries, err := l.List(t.Context(), shop)
+			entries, err := l.List(t.Context(), shopID)
 			must(t, err)
 			if points, files := pruned(t, l); points != 1 || files != 1+len(entries[0].blobs) {
 				t.Errorf("%d points and %d files are left", points, files)

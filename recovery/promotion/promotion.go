@@ -136,7 +136,7 @@ func Record(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) {
 
 // Prove returns why the store does not prove the promoted commit of a plan; nil if it does. The store returns
 // only points with a valid signature, and each only for its own plan. points is nil without a store.
-func Prove(ctx context.Context, points *point.Library, plan types.NamespacedName, src v1alpha1.GitSource) error {
+func Prove(ctx context.Context, points *point.Library, originID, ownID point.ID, src v1alpha1.GitSource) error {
 	from := src.PromotedFrom
 	switch {
 	case from.Point == "":
@@ -144,7 +144,7 @@ func Prove(ctx context.Context, points *point.Library, plan types.NamespacedName
 	case points == nil:
 		return errors.New("the controller has no store")
 	}
-	originPoints, err := points.List(ctx, types.NamespacedName{Namespace: plan.Namespace, Name: from.Plan})
+	originPoints, err := points.List(ctx, originID)
 	if err != nil {
 		return err
 	}
@@ -152,7 +152,7 @@ func Prove(ctx context.Context, points *point.Library, plan types.NamespacedName
 		return proves(originPoints[i], src)
 	}
 	// Retention deletes the points of the other plan. Then one of this plan vouches for the check that its run made.
-	own, err := points.List(ctx, plan)
+	own, err := points.List(ctx, ownID)
 	if err != nil || slices.ContainsFunc(own, func(e point.Entry) bool {
 		return e.Promoted == from.Point && e.Commit == src.Ref.Commit && engine.IsRepository(src, e.Repository)
 	}) {

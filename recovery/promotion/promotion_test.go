@@ -108,14 +108,14 @@ func TestProve(t *testing.T) {
 	for want, change := range map[string]func(*point.Point){
 		"<nil>":                     func(*point.Point) {},
 		"another key":               func(*point.Point) {},
-		"qa has no recovery point":  func(p *point.Point) { p.Plan.Namespace = "other" },
+		"qa has no recovery point":  func(p *point.Point) { p.ID = "other" },
 		"another repository":        func(p *point.Point) { p.Spec.Source.URL += "/fork" },
 		"is of commit b":            func(p *point.Point) { p.Commit = "b" },
 		"not of a verified rebuild": func(p *point.Point) { p.Operation = v1alpha1.OperationDrill },
 		"simulated":                 func(p *point.Point) { p.Simulated = true },
 	} {
 		qa, prod, dir := planFrom("qa", ""), At(planFrom("prod", "qa"), "a"), t.TempDir()
-		p := point.Point{Plan: client.ObjectKeyFromObject(qa), Spec: qa.Spec, Commit: "a", Verified: true, Operation: v1alpha1.OperationRebuild, Inputs: &inputs.Content{}}
+		p := point.Point{ID: "qa", Plan: client.ObjectKeyFromObject(qa), Spec: qa.Spec, Commit: "a", Verified: true, Operation: v1alpha1.OperationRebuild, Inputs: &inputs.Content{}}
 		change(&p)
 		library := libraryIn(t, dir)
 		name, err := library.Add(t.Context(), p)
@@ -124,7 +124,7 @@ func TestProve(t *testing.T) {
 			library = libraryIn(t, dir)
 		}
 		prod.Spec.Source.PromotedFrom.Point = name
-		if err := Prove(t.Context(), library, client.ObjectKeyFromObject(prod), prod.Spec.Source); !strings.Contains(fmt.Sprint(err), want) {
+		if err := Prove(t.Context(), library, "qa", "prod", prod.Spec.Source); !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("error %v, want %s", err, want)
 		}
 	}

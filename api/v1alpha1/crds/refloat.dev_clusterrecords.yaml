@@ -163,6 +163,30 @@ spec:
                 - name
                 - uid
                 type: object
+              keptSecrets:
+                description: KeptSecrets are the Secrets of which the store must have
+                  a copy.
+                items:
+                  description: KeptSecret names a Secret of the workload cluster.
+                  properties:
+                    name:
+                      description: Name of the Secret.
+                      maxLength: 253
+                      pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                      type: string
+                    namespace:
+                      description: Namespace of the Secret. Refloat creates it if
+                        it does not exist.
+                      maxLength: 63
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                  required:
+                  - name
+                  - namespace
+                  type: object
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: atomic
               plans:
                 description: Plans are the plans that have rebuilt or deleted the
                   cluster, the latest first. Their holds outlive them.
@@ -191,6 +215,12 @@ spec:
                   that is created again.
                 maxProperties: 16
                 type: object
+              storeID:
+                description: |-
+                  StoreID identifies the recovery points and the kept Secrets of the cluster in the store. The first run derives it
+                  from the UID of the namespace. The command refloat cluster restore sets that of an earlier cluster.
+                maxLength: 200
+                type: string
             type: object
         type: object
     served: true

@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 const (
@@ -28,7 +29,11 @@ func (s *Store) ListPoints(ctx context.Context, plan *v1alpha1.RecoveryPlan) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, listLimit)
 	defer cancel()
-	entries, err := s.Points.List(ctx, client.ObjectKeyFromObject(plan))
+	var entries []point.Entry
+	id, err := s.StoreID(ctx, client.ObjectKeyFromObject(plan), plan.Spec)
+	if err == nil {
+		entries, err = s.Points.List(ctx, id)
+	}
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "cannot list the recovery points", "plan", plan.Name)
 		return

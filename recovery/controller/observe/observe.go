@@ -87,6 +87,12 @@ func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Obs
 	} else if steps.ResumesOwners(o.Run) || steps.Reattach(o) != nil {
 		err = r.handBackBlockers(ctx, &o)
 	}
+	o.HasStore = r.History.Points != nil
+	if err == nil && o.HasStore {
+		var another bool
+		another, err = r.drillsForAnother(ctx, o.Run)
+		o.KeepsPoints = !another
+	}
 	if err == nil {
 		r.ending(ctx, &o)
 	}
@@ -149,21 +155,28 @@ func (r *Observer) marked(ctx context.Context, run *v1alpha1.RecoveryRun, phase 
 	return "", nil
 }
 
-// drillsFile reports whether a run drills a temporary plan, or one that is gone. No run could use its recovery
-// point, and the last point of a plan is never deleted.
-func (r *Observer) drillsFile(ctx context.Context, run *v1alpha1.RecoveryRun) bool {
+// drillsForAnother reports whether a run drills a plan that is temporary, gone, or a second plan for its cluster.
+// Its recovery point would become the one that the real cluster falls back to.
+func (r *Observer) drillsForAnother(ctx context.Context, run *v1alpha1.RecoveryRun) (bool, error) {
 	if run.Spec.Operation != v1alpha1.OperationDrill || !recovery.NeedsPoint(run) {
-		return false
+		return false, nil
 	}
 	plan, err := r.Plan(ctx, run)
-	return err == nil && (plan == nil || plan.Temporary())
+	if err != nil || plan == nil || plan.Temporary() {
+		return true, err
+	}
+	cluster := recovery.IncomingSide(run).Cluster
+	record, err := r.ClusterRecord(ctx, run.Namespace, cluster)
+	if err == nil && record.Plan() == plan.Name {
+		return false, nil
+	}
+	others, err := r.SharingPlans(ctx, run.Namespace, plan.Name, cluster)
+	return len(others) > 0, err
 }
 
 // ending reads what is needed after the last phase. Read errors are not returned, because they must
 // not keep a run from ending.
 func (r *Observer) ending(ctx context.Context, o *recovery.Observation) {
-	o.HasStore = r.History.Points != nil
-	o.KeepsPoints = o.HasStore && !r.drillsFile(ctx, o.Run)
 	var err error
 	if o.Report, err = r.History.StoredReport(ctx, o.Run); err != nil {
 		// Storing the report reads it as well, and that is given up after a while.

@@ -104,6 +104,8 @@ var checks = []struct {
 	// The new cluster can be created, and no data is lost with the old one.
 	{failovers, (*Checker).bothClusters, aboutTheRequest},
 	{failovers | rehearsals, (*Checker).samePromotion, aboutTheRequest},
+	// The store still has the kept Secrets. It follows the check for losses, which saves them again.
+	{deletions, (*Checker).storeHasItsFiles, []step{{checkEach, recoverability.CheckRecoveryPoint, (*evaluation).storeComplete}}},
 	// A recovery point can bring the deleted cluster back.
 	{deletions | failovers, (*Checker).pointStored, []step{{storeLimit, recoverability.CheckRecoveryPoint, (*evaluation).pointReadable}}},
 	// It is last, because blockers do not protect a dead cluster.

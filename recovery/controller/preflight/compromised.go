@@ -12,7 +12,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/exposure"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -147,7 +146,11 @@ func (c *Checker) findExposure(ctx context.Context, run *v1alpha1.RecoveryRun, f
 func (c *Checker) laterObjects(ctx context.Context, run *v1alpha1.RecoveryRun) ([]manifests.ID, error) {
 	ctx, cancel := context.WithTimeout(ctx, exposureLimit)
 	defer cancel()
-	entries, err := c.Renderer.Points.List(ctx, rendering.PlanOf(run))
+	q, err := c.Renderer.Query(ctx, run)
+	if err != nil {
+		return nil, err
+	}
+	entries, err := c.Renderer.Points.List(ctx, q.ID)
 	var all []manifests.ID
 	pinned := slices.IndexFunc(entries, func(e point.Entry) bool { return e.Name == run.Status.Pinned.Point.Name })
 	for i, e := range entries {

@@ -260,7 +260,7 @@ func (c *Checker) OutgoingManifests(ctx context.Context, run *v1alpha1.RecoveryR
 func (c *Checker) renderOld(ctx context.Context, run *v1alpha1.RecoveryRun) (*rendering.Result, error) {
 	old := asOutgoing(run)
 	if distrusted := recovery.AfterAttack(old); distrusted || run.Status.Pinned.Point != nil {
-		if m, err := c.replay(ctx, old, rendering.QueryOf(old)); err == nil || distrusted {
+		if m, err := c.replay(ctx, old, ""); err == nil || distrusted {
 			return m, err
 		}
 	}

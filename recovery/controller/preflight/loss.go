@@ -80,7 +80,7 @@ func (c *Checker) keepSecrets(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 	}
 	bounded, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	err := c.Renderer.KeepSecrets(bounded, run, *f.Previous, rendering.OutgoingQuery(run), recovery.OutgoingPlan(run).KeptSecrets)
+	err := c.Renderer.KeepSecrets(bounded, run, *f.Previous)
 	if err != nil && !intent.Graceful() {
 		f.Notes = append(f.Notes, fmt.Sprintf("the kept Secrets may be outdated: %v", err))
 		return ctx.Err()

@@ -29,7 +29,10 @@ const fetchTimeout = time.Minute
 // checkSource makes the checks of a run with Git or with a recovery point.
 func (c *Checker) checkSource(ctx context.Context, run *v1alpha1.RecoveryRun) (*Findings, error) {
 	if run.Spec.Point != nil || recovery.AfterAttack(run) {
-		q := rendering.QueryOf(run)
+		q, err := c.Renderer.Query(ctx, run)
+		if err != nil {
+			return &Findings{}, err
+		}
 		q.PointSelector = ptr.Deref(run.Spec.Point, v1alpha1.PointSelector{})
 		return c.checkPoint(ctx, run, q, nil)
 	}
@@ -97,7 +100,10 @@ func (c *Checker) checkPoint(
 // checkLastPoint checks the last verified point. If that no longer renders, for example with a rotated key, it
 // checks the newest, which the last deletion has stored for this reason.
 func (c *Checker) checkLastPoint(ctx context.Context, run *v1alpha1.RecoveryRun, skipped *v1alpha1.SkippedCommit) (*Findings, error) {
-	q := rendering.QueryOf(run)
+	q, err := c.Renderer.Query(ctx, run)
+	if err != nil {
+		return &Findings{}, err
+	}
 	if recovery.Repeats(run) != nil {
 		q.Failed = skipped.Commit
 	}
@@ -260,8 +266,11 @@ func (c *Checker) lossBesideGit(
 func (c *Checker) hasPoint(ctx context.Context, run *v1alpha1.RecoveryRun, commit string) bool {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
-	q := rendering.QueryOf(run)
+	q, err := c.Renderer.Query(ctx, run)
+	if err != nil {
+		return false
+	}
 	q.Failed = commit
-	entries, err := c.Renderer.Points.List(ctx, q.Plan)
+	entries, err := c.Renderer.Points.List(ctx, q.ID)
 	return err == nil && slices.ContainsFunc(entries, func(e point.Entry) bool { return e.Err == nil && q.Allows(e) })
 }

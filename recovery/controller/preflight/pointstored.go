@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -63,8 +64,7 @@ func (c *Checker) ensurePoint(ctx context.Context, run *v1alpha1.RecoveryRun, m 
 	if err := c.Renderer.Points.CheckKey(ctx); err != nil {
 		return err
 	}
-	q := rendering.QueryOf(run)
-	last, err := c.replay(ctx, run, q)
+	last, err := c.replay(ctx, run, "")
 	switch {
 	case err != nil && recovery.AsFault(err) == nil:
 		return err
@@ -80,14 +80,21 @@ func (c *Checker) ensurePoint(ctx context.Context, run *v1alpha1.RecoveryRun, m 
 	if err != nil {
 		return err
 	}
-	if q.Name, err = c.Renderer.Points.Add(ctx, p); err != nil {
+	name, err := c.Renderer.AddPoint(ctx, p)
+	if err != nil {
 		return err
 	}
-	_, err = c.replay(ctx, run, q)
+	_, err = c.replay(ctx, run, name)
 	return err
 }
 
-func (c *Checker) replay(ctx context.Context, run *v1alpha1.RecoveryRun, q point.Query) (*rendering.Result, error) {
+// replay renders the point of a name, or the last verified one if the name is empty.
+func (c *Checker) replay(ctx context.Context, run *v1alpha1.RecoveryRun, name string) (*rendering.Result, error) {
+	q, err := c.Renderer.Query(ctx, run)
+	if err != nil {
+		return nil, err
+	}
+	q.Name = name
 	p, _, err := c.Renderer.ChoosePoint(ctx, q)
 	if err != nil {
 		return nil, err
@@ -102,12 +109,13 @@ func (e *evaluation) pointReadable(ctx context.Context) error {
 	if points == nil {
 		return nil
 	}
-	if _, err := e.Renderer.KeptSecrets(ctx, e.run); recovery.AsFault(err) != nil { // the next copy may replace it
-		e.warn(recoverability.CheckRecoveryPoint, err.Error())
+	q, err := e.Renderer.Query(ctx, e.run)
+	if err != nil {
+		return err
 	}
-	err := points.CheckKey(ctx)
+	err = points.CheckKey(ctx)
 	if err == nil {
-		_, damaged, failed := points.Choose(ctx, rendering.QueryOf(e.run))
+		_, damaged, failed := points.Choose(ctx, q)
 		err = cmp.Or(failed, damaged)
 	}
 	_, none := errors.AsType[*point.NoPointError](err)
@@ -123,4 +131,40 @@ func (e *evaluation) pointReadable(ctx context.Context) error {
 	}
 	e.facts.Faults = append(e.facts.Faults, fault)
 	return nil
+}
+
+// storeHasItsFiles refuses a run after which the cluster would lack a kept Secret. It warns if the files are those
+// of an earlier cluster, as after the plans were applied to a new management cluster. A store that does not answer is
+// left to the steps that need it.
+func (c *Checker) storeHasItsFiles(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	if c.Renderer.Points == nil {
+		return nil
+	}
+	q, err := c.Renderer.Query(ctx, run)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	if earlier, _ := c.Renderer.Points.OnlyOfNamesake(ctx, q.ID); earlier {
+		f.Warnings = append(f.Warnings, fmt.Sprintf("the recovery points and kept Secrets of an earlier cluster with this name are not used. "+
+			"If they are yours: refloat cluster restore %s -n %s", q.Plan.Name, q.Plan.Namespace))
+	}
+	if _, err := c.Renderer.KeptSecrets(ctx, run); recovery.AsFault(err) != nil {
+		return err
+	}
+	return nil
+}
+
+// storeComplete only warns while the cluster exists, because its deletion saves the Secrets again.
+func (e *evaluation) storeComplete(ctx context.Context) error {
+	f := &Findings{}
+	err := e.storeHasItsFiles(ctx, e.run, f)
+	if recovery.AsFault(err) != nil && e.found.previousExists() {
+		f.Warnings, err = append(f.Warnings, err.Error()), nil
+	}
+	for _, warning := range f.Warnings {
+		e.warn(recoverability.CheckRecoveryPoint, warning)
+	}
+	return err
 }

@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"time"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/promotion"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
@@ -34,10 +36,22 @@ func (c *Checker) provePromotion(ctx context.Context, run *v1alpha1.RecoveryRun,
 	if src := pinned.Plan.Source; src.PromotedFrom == nil || src.AwaitsPromotion() {
 		return nil
 	}
+	q, err := c.Renderer.Query(ctx, run)
+	if err != nil {
+		return err
+	}
+	var originID point.ID
+	origin, err := c.PlanNamed(ctx, run.Namespace, pinned.Plan.Source.PromotedFrom.Plan)
+	if origin != nil {
+		originID, err = c.StoreID(ctx, client.ObjectKeyFromObject(origin), origin.Spec)
+	}
+	if err != nil {
+		return err
+	}
 	bounded, cancel := context.WithTimeout(ctx, promotionTimeout)
 	defer cancel()
 	pinned.Unpromoted = ""
-	if err := promotion.Prove(bounded, c.Renderer.Points, rendering.PlanOf(run), pinned.Plan.Source); err != nil {
+	if err := promotion.Prove(bounded, c.Renderer.Points, originID, q.ID, pinned.Plan.Source); err != nil {
 		pinned.Unpromoted = text.Shorten(err.Error(), recovery.MaxWaiting)
 	}
 	return ctx.Err()

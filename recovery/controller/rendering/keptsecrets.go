@@ -7,9 +7,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -18,27 +16,31 @@ import (
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
-// OutgoingQuery allows the points of the cluster whose data and Secrets a run saves or restores.
-func OutgoingQuery(run *v1alpha1.RecoveryRun) point.Query {
-	plan := recovery.OutgoingPlan(run)
-	return point.Query{
-		Plan:    types.NamespacedName{Namespace: run.Namespace, Name: recovery.OutgoingSide(run).Plan},
-		Cluster: plan.Cluster.OriginalName(), Repository: plan.Source.URL, CompromisedSince: ptr.Deref(plan.CompromisedSince, metav1.Time{}).Time,
-	}
-}
-
 var errNoStore = recovery.Faultf(v1alpha1.ReasonSecretsNotKept,
 	"spec.keptSecrets needs a store for recovery points, and the controller has none")
 
-// KeepSecrets saves the named Secrets of a cluster for the plan of a query.
-func (r *Renderer) KeepSecrets(
-	ctx context.Context, run *v1alpha1.RecoveryRun, of v1alpha1.Incarnation, q point.Query, names []v1alpha1.KeptSecret,
-) error {
+// planFor returns the pinned plan of one of the two clusters of a run.
+func planFor(run *v1alpha1.RecoveryRun, cluster string) (types.NamespacedName, v1alpha1.RecoveryPlanSpec) {
+	plan := types.NamespacedName{Namespace: run.Namespace, Name: recovery.PlanOf(run, cluster)}
+	if cluster == recovery.OutgoingSide(run).Cluster {
+		return plan, recovery.OutgoingPlan(run)
+	}
+	return plan, run.Status.Pinned.Plan
+}
+
+// KeepSecrets saves the Secrets of spec.keptSecrets from one of the clusters of a run, and lists them in its record.
+func (r *Renderer) KeepSecrets(ctx context.Context, run *v1alpha1.RecoveryRun, of v1alpha1.Incarnation) error {
+	plan, spec := planFor(run, of.Name)
+	names := spec.KeptSecrets
 	if len(names) == 0 || run.Spec.Operation == v1alpha1.OperationDrill {
 		return nil
 	}
 	if r.Points == nil {
 		return errNoStore
+	}
+	q, err := r.query(ctx, plan, spec)
+	if err != nil {
+		return err
 	}
 	target, err := r.Reach(ctx, run, of, capi.RoleVerifier)
 	var live []corev1.Secret
@@ -51,8 +53,20 @@ func (r *Renderer) KeepSecrets(
 	if err != nil {
 		return fmt.Errorf("save the Secrets of spec.keptSecrets: %w", err)
 	}
-	_, err = r.savedSecrets(ctx, q) // a damaged file with a later time would hide the new one
-	return err
+	saved, err := r.savedSecrets(ctx, q) // a damaged file with a later time would hide the new one
+	if err != nil {
+		return err
+	}
+	return r.ChangeClusterRecord(ctx, run.Namespace, of.Name, func(record *v1alpha1.ClusterRecordSpec) error {
+		record.KeptSecrets = slices.DeleteFunc(slices.Clone(names), func(name v1alpha1.KeptSecret) bool {
+			return lacks(saved, name) && !slices.Contains(record.KeptSecrets, name)
+		})
+		return nil
+	})
+}
+
+func lacks(saved []corev1.Secret, name v1alpha1.KeptSecret) bool {
+	return len(point.Pick([]v1alpha1.KeptSecret{name}, saved)) == 0
 }
 
 func (r *Renderer) savedSecrets(ctx context.Context, q point.Query) ([]corev1.Secret, error) {
@@ -67,7 +81,7 @@ func (r *Renderer) savedSecrets(ctx context.Context, q point.Query) ([]corev1.Se
 }
 
 // KeptSecrets returns the saved Secrets that the new cluster of a run gets. In a failover, those of the cluster that
-// it replaces come first.
+// it replaces come first. It returns a Fault if a record lists a copy that the store does not have (design rule 20).
 func (r *Renderer) KeptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun) ([]corev1.Secret, error) {
 	names := run.Status.Pinned.Plan.KeptSecrets
 	if len(names) == 0 || run.Spec.Operation == v1alpha1.OperationDrill {
@@ -77,12 +91,28 @@ func (r *Renderer) KeptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun) (
 		return nil, errNoStore
 	}
 	var all []corev1.Secret
-	for _, q := range slices.Compact([]point.Query{OutgoingQuery(run), QueryOf(run)}) {
+	for _, cluster := range slices.Compact([]string{recovery.OutgoingSide(run).Cluster, recovery.IncomingSide(run).Cluster}) {
+		plan, spec := planFor(run, cluster)
+		q, err := r.query(ctx, plan, spec)
+		if err != nil {
+			return nil, err
+		}
+		record, err := r.ClusterRecord(ctx, run.Namespace, cluster)
+		if err != nil {
+			return nil, err
+		}
 		saved, err := r.savedSecrets(ctx, q)
 		if err != nil {
 			return nil, err
 		}
 		all = append(all, saved...)
+		for _, name := range record.KeptSecrets {
+			if slices.Contains(names, name) && lacks(all, name) && spec.CompromisedSince == nil { // a copy can be from the attack
+				return nil, recovery.Faultf(v1alpha1.ReasonSecretsNotKept,
+					"the store has lost its copy of Secret %s/%s of cluster %s; bring the files of the store back, or remove it from spec.keptSecrets",
+					name.Namespace, name.Name, cluster)
+			}
+		}
 	}
 	return point.Pick(names, all), nil
 }

@@ -1,12 +1,14 @@
 package rendering
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
@@ -19,15 +21,20 @@ func PlanOf(run *v1alpha1.RecoveryRun) types.NamespacedName {
 	return types.NamespacedName{Namespace: run.Namespace, Name: recovery.IncomingSide(run).Plan}
 }
 
-// QueryOf returns the query for the last verified recovery point that a run can use.
-func QueryOf(run *v1alpha1.RecoveryRun) point.Query {
-	plan := run.Status.Pinned.Plan
-	return point.Query{
-		Plan:             PlanOf(run),
-		Cluster:          plan.Cluster.OriginalName(),
-		Repository:       plan.Source.URL,
-		CompromisedSince: recovery.CompromisedSince(run),
-	}
+// Query returns the query for the last verified recovery point that a run can use.
+func (r *Renderer) Query(ctx context.Context, run *v1alpha1.RecoveryRun) (point.Query, error) {
+	return r.query(ctx, PlanOf(run), run.Status.Pinned.Plan)
+}
+
+// OutgoingQuery is like Query, for the cluster whose data and Secrets a run saves or restores.
+func (r *Renderer) OutgoingQuery(ctx context.Context, run *v1alpha1.RecoveryRun) (point.Query, error) {
+	plan := types.NamespacedName{Namespace: run.Namespace, Name: recovery.OutgoingSide(run).Plan}
+	return r.query(ctx, plan, recovery.OutgoingPlan(run))
+}
+
+func (r *Renderer) query(ctx context.Context, plan types.NamespacedName, spec v1alpha1.RecoveryPlanSpec) (point.Query, error) {
+	id, err := r.StoreID(ctx, plan, spec)
+	return point.Query{ID: id, Plan: plan, CompromisedSince: ptr.Deref(spec.CompromisedSince, metav1.Time{}).Time}, err
 }
 
 // ChoosePoint is point.Library.Choose. If no point can be used, the error is a Fault.
@@ -64,7 +71,10 @@ func (r *Renderer) pinnedPoint(ctx context.Context, run *v1alpha1.RecoveryRun) (
 	if used == nil || r.Points == nil || r.loaded != nil {
 		return r.loaded, nil
 	}
-	q := QueryOf(run)
+	q, err := r.Query(ctx, run)
+	if err != nil {
+		return nil, err
+	}
 	q.Name = used.Name
 	p, _, err := r.ChoosePoint(ctx, q)
 	return p, err
@@ -79,11 +89,19 @@ func (r *Renderer) Point(ctx context.Context, run *v1alpha1.RecoveryRun, m *Resu
 	if err != nil {
 		return point.Point{}, err
 	}
+	q, err := r.Query(ctx, run)
+	if err != nil {
+		return point.Point{}, err
+	}
+	spec := run.Status.Pinned.Plan
+	if from, _ := r.pinnedPoint(ctx, run); from != nil { // if that point is gone, the new one is needed all the more
+		spec.Source.URL = from.Spec.Source.URL
+	}
 	pins := &v1alpha1.PinnedInputs{}
 	m.PinSources(pins)
 	content, err := m.Rendered.Inputs(ctx, point.MaxInputs)
 	return point.Point{
-		Plan: PlanOf(run), Spec: run.Status.Pinned.Plan, Run: run.Name, Time: at.UTC(), Inputs: content, Setting: setting,
+		ID: q.ID, Plan: q.Plan, Spec: spec, Run: run.Name, Time: at.UTC(), Inputs: content, Setting: setting,
 		Ref: refOf(m.Rendered.Origin), Commit: m.Rendered.Commit, Charts: pins.Charts, Sources: pins.Sources,
 	}, err
 }
@@ -102,4 +120,17 @@ func (r *Renderer) setting(ctx context.Context, run *v1alpha1.RecoveryRun, m *Re
 	}
 	s.Secrets, err = r.SecretsOfPlan(ctx, run)
 	return s, err
+}
+
+// AddPoint stores a point, and returns its name. The record gets the ID first, or the point would be lost when a
+// restore gives the namespace another UID.
+func (r *Renderer) AddPoint(ctx context.Context, p point.Point) (string, error) {
+	err := r.ChangeClusterRecord(ctx, p.Plan.Namespace, p.Spec.Cluster.Name, func(record *v1alpha1.ClusterRecordSpec) error {
+		record.StoreID = cmp.Or(record.StoreID, string(p.ID))
+		return nil
+	})
+	if err != nil {
+		return "", err
+	}
+	return r.Points.Add(ctx, p)
 }

@@ -99,6 +99,7 @@ func (r *Renderer) request(
 	src := plan.Source
 	if from != nil { // only the keys for signatures are needed
 		src.SecretRef, src.Mirrors = nil, nil
+		plan.Source.URL = from.Spec.Source.URL // the repository may have moved, and the manifests refer to it by its old URL
 	}
 	credentials, err := r.Source(ctx, run, src)
 	if err != nil {
