@@ -33,7 +33,7 @@ func ofPolicy(policy *v1alpha1.FailoverPolicy, now time.Time) []Event {
 func aboutPolicy(policy *v1alpha1.FailoverPolicy, outage *v1alpha1.Outage) Event {
 	return Event{
 		ID: idOf(v1alpha1.EventOutage, policy.UID, outage.Since.UnixMicro()), Type: v1alpha1.EventOutage, State: Open, Time: outage.Since.Time,
-		Namespace: policy.Namespace, Plan: policy.Spec.PlanRef.Name, Policy: policy.Name, Run: outage.Run,
+		Namespace: policy.Namespace, Plan: detection.PlanOf(policy, outage), Policy: policy.Name, Run: outage.Run,
 		Command: fmt.Sprintf("refloat get policies %s -n %s", policy.Name, policy.Namespace),
 	}
 }
@@ -60,6 +60,9 @@ func ofOutage(policy *v1alpha1.FailoverPolicy) []Event {
 	e.Message = fmt.Sprintf("The signals of policy %s have failed since %s.", policy.Name, stamp(e.Time))
 	if armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed); e.Run != "" {
 		e.Message += fmt.Sprintf(" The policy created run %s.", e.Run)
+	} else if armed != nil && armed.Reason == v1alpha1.ReasonNoCluster {
+		e.Message = fmt.Sprintf("Policy %s has reported an outage since %s. The Cluster no longer exists.", policy.Name, stamp(e.Time))
+		e.Command = fmt.Sprintf("refloat schedule wake %s -n %s", e.Plan, e.Namespace)
 	} else if armed != nil && armed.Status == metav1.ConditionFalse {
 		e.Message += " The policy does not start a run: " + armed.Message + "."
 	}

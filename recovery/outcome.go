@@ -151,7 +151,11 @@ func saysNothing(reason string) bool {
 // LastDrill returns the last successful rebuild or drill of a plan; nil if there was none.
 func LastDrill(plan *v1alpha1.RecoveryPlan) *v1alpha1.LastRun {
 	last := plan.Status.LastRun
-	if last != nil && last.Result == v1alpha1.ResultSucceeded && last.Operation != v1alpha1.OperationTeardown {
+	if last == nil || last.Result != v1alpha1.ResultSucceeded {
+		return plan.Status.LastDrill
+	}
+	// A failover proves the plan that took over, which has it in status.lastDrill.
+	if last.Operation != v1alpha1.OperationTeardown && last.Operation != v1alpha1.OperationFailover {
 		return last
 	}
 	return plan.Status.LastDrill

@@ -37,8 +37,8 @@ type FailoverPolicyStatus struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=16
 	Signals []SignalStatus `json:"signals,omitempty"`
-	// Cluster is where a cluster on another management cluster was last seen working. Refloat
-	// continues to watch it there if that management cluster does not answer.
+	// Cluster is the watched cluster while it is expected to be up. Refloat reports an outage if it disappears,
+	// and continues to watch it if its management cluster does not answer.
 	//
 	// +optional
 	Cluster *WatchedCluster `json:"cluster,omitempty"`
@@ -60,6 +60,10 @@ type FailoverPolicyStatus struct {
 
 // WatchedCluster identifies a cluster and its API server.
 type WatchedCluster struct {
+	// Name of the Cluster object.
+	//
+	// +kubebuilder:validation:MaxLength=63
+	Name string `json:"name"`
 	// UID of the Cluster object.
 	UID types.UID `json:"uid"`
 	// Endpoint of the API server, as host:port.
@@ -82,6 +86,11 @@ type SignalStatus struct {
 
 // Outage is an outage of a cluster.
 type Outage struct {
+	// Plan is the plan of the dead cluster: that of the policy, or the standby that was active for it.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Plan string `json:"plan,omitempty"`
 	// ClusterUID is the UID of the dead Cluster.
 	ClusterUID types.UID `json:"clusterUID"`
 	// Since is when enough signals started to fail.

@@ -1,6 +1,7 @@
 package status
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -10,6 +11,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -58,8 +60,8 @@ func indexOf(in *Objects, now time.Time) *index {
 	}
 	for i := range in.Policies {
 		p := &in.Policies[i]
-		if p.Status.Outage != nil && meta.IsStatusConditionFalse(p.Status.Conditions, v1alpha1.ConditionClusterHealthy) {
-			x.outages[key(p.Namespace, p.Spec.PlanRef.Name)] = p
+		if outage := cmp.Or(detection.Unresolved(p), detection.Current(p)); outage != nil {
+			x.outages[key(p.Namespace, detection.PlanOf(p, outage))] = p
 		}
 		if meta.IsStatusConditionFalse(p.Status.Conditions, v1alpha1.ConditionReady) && !p.Spec.Suspend {
 			ready := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady)

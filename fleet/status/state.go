@@ -34,7 +34,7 @@ const (
 // maxReason limits messages of Cluster API, in bytes.
 const maxReason = 300
 
-// state returns the state of a plan's cluster, and the reason if it is Unhealthy or Unknown.
+// state returns the state of a plan's cluster, and the reason if it is Unhealthy, Unknown, or Down in an outage.
 func (x *index) state(plan *v1alpha1.RecoveryPlan, runs []*v1alpha1.RecoveryRun) (State, string) {
 	cluster := x.clusters[key(plan.Namespace, plan.Spec.Cluster.Name)]
 	elsewhere := plan.Spec.Cluster.ManagementCluster != nil
@@ -44,6 +44,9 @@ func (x *index) state(plan *v1alpha1.RecoveryPlan, runs []*v1alpha1.RecoveryRun)
 	case slices.ContainsFunc(runs, func(r *v1alpha1.RecoveryRun) bool { return creates(r, plan.Name) }):
 		return Starting, ""
 	case cluster == nil && !elsewhere && !x.clustersHidden:
+		if policy != nil {
+			return Down, "the Cluster is gone, and failover policy " + policy.Name + " reports an outage"
+		}
 		return Down, ""
 	case deleting:
 		return Stopping, ""

@@ -169,7 +169,7 @@ func (c *Cluster) Problem() string {
 	switch {
 	case c.Run != nil && c.Run.NeedsApproval:
 		return c.Run.String()
-	case c.State == Unhealthy:
+	case c.State == Unhealthy, c.State == Down && c.Reason != "":
 		return c.Reason
 	case c.Suspended != nil:
 		return c.whySuspended()

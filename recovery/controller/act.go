@@ -81,7 +81,7 @@ func (r *Reconciler) downSince(ctx context.Context, run *v1alpha1.RecoveryRun, p
 		ctrl.LoggerFrom(ctx).Error(err, "cannot list failover policies; the report has no downtime")
 	}
 	for i := range policies.Items {
-		if outage := detection.Unresolved(&policies.Items[i]); outage != nil && policies.Items[i].Spec.PlanRef.Name == plan {
+		if outage := detection.Unresolved(&policies.Items[i]); outage != nil && detection.PlanOf(&policies.Items[i], outage) == plan {
 			return &outage.Since
 		}
 	}

@@ -40,10 +40,16 @@ type Observation struct {
 	Cluster types.UID
 	// Unreadable is why it is unknown whether the cluster exists. Cluster is empty then.
 	Unreadable string
-	// Barrier is why an outage would not count now: for example provisioning, a rollout, a hold or
-	// another run. Empty when there is none.
+	// Vanished is the UID of the watched Cluster if it is gone, and no run has deleted it.
+	Vanished types.UID
+	// Planned is true while the cluster is not expected to be up, as when a run deletes or creates it. Nothing else
+	// keeps an outage from being reported (design rule 23). UpFrom is when that ended; earlier failures do not count.
+	Planned bool
+	UpFrom  time.Time
+	// Barrier is why an outage would start no run now: for example a rollout, a hold or another run.
+	// Empty when there is none.
 	Barrier Barrier
-	// From is when the last barrier ended. Earlier failures do not count.
+	// From is when the last barrier ended. Earlier failures start no run.
 	From    time.Time
 	Samples []Sample
 	Breaker Breaker
@@ -168,14 +174,18 @@ func Current(policy *v1alpha1.FailoverPolicy) *v1alpha1.Outage {
 	return nil
 }
 
-// decideWithoutOutage decides when there is no outage. The breaker stops runs, but the outage is still recorded.
-// When a region fails, users have to hear of it, and of its end.
+// decideWithoutOutage decides when there is no outage. A barrier or the breaker stops runs, but the outage is still
+// recorded, because users have to hear of it.
 func decideWithoutOutage(o Observation, v Verdict, d Decision) Decision {
 	d.Armed = armed(o, nil, v.Dead)
-	if !v.Dead || o.Problem != "" || o.Policy.Spec.Suspend || o.Cluster == "" || o.Barrier.Reason != "" {
+	if o.Vanished != "" {
+		d.Action, d.Since, d.Message = Confirm, o.Now, "the Cluster was deleted, and not by a run"
 		return d
 	}
-	if due := deadEnough(o, v.Since); o.Now.Before(due) {
+	if !v.Dead || o.Problem != "" || o.Policy.Spec.Suspend || o.Cluster == "" || o.Planned {
+		return d
+	}
+	if due := deadEnough(o, later(v.Since, o.UpFrom)); o.Now.Before(due) {
 		d.Again = deadline.Earlier(d.Again, due)
 		return d
 	}
@@ -184,9 +194,9 @@ func decideWithoutOutage(o Observation, v Verdict, d Decision) Decision {
 	return d
 }
 
-// deadEnough returns when the cluster has been dead for long enough. Time before the last barrier ended does not count.
+// deadEnough returns when the cluster has been dead for long enough.
 func deadEnough(o Observation, since time.Time) time.Time {
-	return later(since, o.From).Add(OrDefault(o.Policy.Spec.Unhealthy.For, DefaultFor))
+	return since.Add(OrDefault(o.Policy.Spec.Unhealthy.For, DefaultFor))
 }
 
 // lookDuringRun is how often the breaker is checked during a run, which reads the result right before it deletes the cluster.
@@ -208,7 +218,7 @@ func decideDuringOutage(o Observation, outage *v1alpha1.Outage, v Verdict, d Dec
 		d.Again = deadline.Earlier(d.Again, o.Now.Add(lookDuringRun))
 	}
 	// The time starts again after a barrier or an open breaker.
-	due := deadEnough(o, later(v.Since, o.Breaker.Thawed))
+	due := deadEnough(o, later(v.Since, later(o.From, o.Breaker.Thawed)))
 	if v.Dead && o.Now.Before(due) {
 		d.Again = deadline.Earlier(d.Again, due)
 	}

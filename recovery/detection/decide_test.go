@@ -67,10 +67,12 @@ func TestDecide(t *testing.T) {
 		"as the policy says": {with(dead(3), func(o *detection.Observation) {
 			o.Policy.Spec.Unhealthy.For = &metav1.Duration{Duration: 3 * time.Second}
 		}), detection.Confirm, "Watching", metav1.ConditionUnknown, 0},
-		"counts from the barrier":             {with(dead(100), func(o *detection.Observation) { o.From = at(95) }), detection.Rest, "Watching", metav1.ConditionUnknown, 107},
-		"a barrier":                           {with(dead(100), func(o *detection.Observation) { o.Barrier = detection.Barrier{Reason: "Held", Message: "m"} }), detection.Rest, "Held", metav1.ConditionUnknown, 0},
+		"counts from the planned downtime":    {with(dead(100), func(o *detection.Observation) { o.UpFrom = at(95) }), detection.Rest, "Watching", metav1.ConditionUnknown, 107},
+		"a barrier":                           {with(dead(100), func(o *detection.Observation) { o.Barrier = detection.Barrier{Reason: "Held", Message: "m"} }), detection.Confirm, "Held", metav1.ConditionUnknown, 0},
 		"the breaker":                         {with(dead(100), func(o *detection.Observation) { o.Breaker.Since = at(50) }), detection.Confirm, "BreakerOpen", metav1.ConditionUnknown, 105},
 		"suspended":                           {with(dead(100), func(o *detection.Observation) { o.Policy.Spec.Suspend = true }), detection.Rest, "Suspended", metav1.ConditionUnknown, 0},
+		"planned downtime":                    {with(dead(100), func(o *detection.Observation) { o.Planned = true }), detection.Rest, "Watching", metav1.ConditionUnknown, 0},
+		"the Cluster vanished":                {with(dead(100), func(o *detection.Observation) { o.Cluster, o.Vanished = "", "uid" }), detection.Confirm, "NoCluster", metav1.ConditionUnknown, 0},
 		"no cluster":                          {with(dead(100), func(o *detection.Observation) { o.Cluster = "" }), detection.Rest, "NoCluster", metav1.ConditionUnknown, 0},
 		"no plan":                             {with(dead(100), func(o *detection.Observation) { o.Problem, o.ProblemReason = "none", "PlanNotFound" }), detection.Rest, "PlanNotFound", metav1.ConditionUnknown, 0},
 		"all signals unknown":                 {with(dead(100), func(o *detection.Observation) { o.Samples = []detection.Sample{sample(v1alpha1.SignalUnknown, 0)} }), detection.Rest, "Watching", metav1.ConditionUnknown, 0},
@@ -104,7 +106,7 @@ func TestDecide(t *testing.T) {
 		"a breaker that closed a moment ago": {with(outage(dead(100), 0), func(o *detection.Observation) { o.Breaker.Thawed = at(95) }), detection.Rest, "Watching", metav1.ConditionFalse, 107},
 		"a barrier that ends by itself": {with(dead(100), func(o *detection.Observation) {
 			o.Barrier = detection.Barrier{Reason: "Held", Message: "m", Until: at(200)}
-		}), detection.Rest, "Held", metav1.ConditionUnknown, 200},
+		}), detection.Confirm, "Held", metav1.ConditionUnknown, 200},
 		"the run was cancelled":             {requestedAt(outage(dead(9999), 1), 12, detection.Run{Name: "r", Finished: true, Cancelled: true}), detection.Rest, "CalledOff", metav1.ConditionFalse, 0},
 		"the run was deleted":               {requestedAt(outage(dead(9999), 1), 12, detection.Run{Name: "r", Finished: true, Gone: true}), detection.Rest, "CalledOff", metav1.ConditionFalse, 0},
 		"suspended with an open proposal":   {with(requestedAt(outage(dead(20), 1), 12, untouched), func(o *detection.Observation) { o.Policy.Spec.Suspend = true }), detection.Withdraw, "", metav1.ConditionUnknown, 0},

@@ -59,6 +59,8 @@ func resolved(o Observation, outage *v1alpha1.Outage, v Verdict) string {
 		return "The cluster may still be down, but the policy is suspended."
 	case o.Barrier.Reason == v1alpha1.ReasonNotActive:
 		return "The cluster of another plan is active."
+	case PlanOf(o.Policy, outage) != o.Policy.Spec.PlanRef.Name:
+		return fmt.Sprintf("The policy now watches the cluster of plan %s.", o.Policy.Spec.PlanRef.Name)
 	case tornDown >= 0:
 		return fmt.Sprintf("The cluster is down on purpose: run %s deleted it.", o.Since[tornDown].Name)
 	case outage.OverAt == nil || !v.Alive || slices.ContainsFunc(o.Since, o.unverified):

@@ -97,12 +97,14 @@ func (r *Report) Past() Past {
 	return p
 }
 
-// HistoryOf returns the latest runs of a plan that finished before a time, the oldest first.
+// HistoryOf returns the latest runs of a plan that finished before a time, the oldest first. A failover
+// also counts for the plan that took over.
 func HistoryOf(runs []v1alpha1.RecoveryRun, plan string, before time.Time, most int) []Past {
 	var all []*v1alpha1.RecoveryRun
 	for i := range runs {
 		s := &runs[i].Status
-		if runs[i].Spec.PlanRef.Name == plan && s.StartedAt != nil && s.FinishedAt != nil && s.FinishedAt.Time.Before(before) {
+		ofPlan := runs[i].Spec.PlanRef.Name == plan || recovery.IncomingSide(&runs[i]).Plan == plan
+		if ofPlan && s.StartedAt != nil && s.FinishedAt != nil && s.FinishedAt.Time.Before(before) {
 			all = append(all, &runs[i])
 		}
 	}

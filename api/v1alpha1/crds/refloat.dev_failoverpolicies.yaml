@@ -328,17 +328,22 @@ spec:
             properties:
               cluster:
                 description: |-
-                  Cluster is where a cluster on another management cluster was last seen working. Refloat
-                  continues to watch it there if that management cluster does not answer.
+                  Cluster is the watched cluster while it is expected to be up. Refloat reports an outage if it disappears,
+                  and continues to watch it if its management cluster does not answer.
                 properties:
                   endpoint:
                     description: Endpoint of the API server, as host:port.
                     maxLength: 300
                     type: string
+                  name:
+                    description: Name of the Cluster object.
+                    maxLength: 63
+                    type: string
                   uid:
                     description: UID of the Cluster object.
                     type: string
                 required:
+                - name
                 - uid
                 type: object
               conditions:
@@ -428,6 +433,11 @@ spec:
                         long enough, or no longer existed.
                       format: date-time
                       type: string
+                    plan:
+                      description: 'Plan is the plan of the dead cluster: that of
+                        the policy, or the standby that was active for it.'
+                      maxLength: 253
+                      type: string
                     resolution:
                       description: Resolution says how the outage ended.
                       maxLength: 1024
@@ -487,6 +497,11 @@ spec:
                     description: OverAt is when the cluster had worked again for long
                       enough, or no longer existed.
                     format: date-time
+                    type: string
+                  plan:
+                    description: 'Plan is the plan of the dead cluster: that of the
+                      policy, or the standby that was active for it.'
+                    maxLength: 253
                     type: string
                   resolution:
                     description: Resolution says how the outage ended.

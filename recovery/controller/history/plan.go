@@ -39,9 +39,9 @@ func resultAt(run *v1alpha1.RecoveryRun) time.Time {
 	return run.Status.FinishedAt.Time
 }
 
-// informStandby lists the new recovery point in the plan that took over. It also removes the failed commit
-// from that plan, if the failover brought that commit up.
-func (s *Store) informStandby(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+// informStandby writes the result and the new recovery point into the plan that took over. It also removes
+// the failed commit from that plan, if the failover brought that commit up.
+func (s *Store) informStandby(ctx context.Context, run *v1alpha1.RecoveryRun, result *v1alpha1.LastRun) error {
 	if !recovery.FailsOver(run) || run.Status.RecoveredAt == nil {
 		return nil
 	}
@@ -55,6 +55,10 @@ func (s *Store) informStandby(ctx context.Context, run *v1alpha1.RecoveryRun) er
 	}
 	if plan.Name != run.Spec.PlanRef.Name { // InformPlan lists those of the run's own plan
 		s.ListPoints(ctx, plan)
+		newer := plan.Status.LastRun == nil || !plan.Status.LastRun.FinishedAt.After(resultAt(run))
+		if newer && result.Result == v1alpha1.ResultSucceeded {
+			plan.Status.LastRun, plan.Status.LastDrill = result, result
+		}
 	}
 	if equality.Semantic.DeepEqual(plan.Status, before.Status) {
 		return nil
@@ -84,6 +88,7 @@ func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
 		plan.Status.LastRun.RecoveryTime = text.Duration(took.Round(100 * time.Millisecond))
 		plan.Status.LastRun.LostWrites = recovery.LostWrites(status.Data)
 	}
+	result := plan.Status.LastRun
 	if proof := recovery.LastDrill(plan); proof != nil {
 		plan.Status.LastDrill = proof.DeepCopy()
 	}
@@ -96,7 +101,7 @@ func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
 		promotion.Record(plan, o.Run)
 		gates.RecordRebuilt(plan, o.Run)
 	}
-	if err := s.informStandby(ctx, o.Run); err != nil {
+	if err := s.informStandby(ctx, o.Run, result); err != nil {
 		return err
 	}
 	err := s.Client.Status().Update(ctx, plan)

@@ -117,7 +117,7 @@ func (r *Observer) other(
 		}
 	}
 	for i := range policies {
-		if outage := detection.Unresolved(&policies[i]); outage != nil && policies[i].Spec.PlanRef.Name == plan.Name {
+		if outage := detection.Unresolved(&policies[i]); outage != nil && detection.PlanOf(&policies[i], outage) == plan.Name {
 			other.Outage = detection.EndedBy(outage, other.Runs) == nil // the policy may not have seen that run yet
 		}
 	}

@@ -53,6 +53,8 @@ type watch struct {
 	barred bool
 	// from is since when nothing blocks a run; zero while something does.
 	from time.Time
+	// upFrom is since when the cluster is expected to be up; zero while it is not.
+	upFrom time.Time
 }
 
 // subject identifies what is probed.
@@ -195,6 +197,22 @@ func (b *board) judge(key client.ObjectKey, j judgment, now time.Time) (detectio
 	}
 	own.Breaker = own.Next(fleet.For(own.automatic), own.most, now)
 	return own.Breaker, from
+}
+
+// expectedUp returns since when the cluster of a policy is expected to be up; zero if its downtime is planned.
+func (b *board) expectedUp(key client.ObjectKey, planned bool, now time.Time) time.Time {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	w := b.known[key]
+	switch {
+	case w == nil:
+		return now
+	case planned:
+		w.upFrom = time.Time{}
+	case w.upFrom.IsZero():
+		w.upFrom = now
+	}
+	return w.upFrom
 }
 
 // fleet counts the watched clusters, each once.

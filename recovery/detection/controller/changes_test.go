@@ -36,8 +36,8 @@ func TestHoldRunsOut(t *testing.T) {
 		w.until(p, "held", has(v1alpha1.ConditionArmed, "Held"))
 		w.set("prod", refused)
 		w.until(p, "requested", requested)
-		if at := p.Status.Outage.ConfirmedAt; !at.Time.Equal(until.Add(p.Spec.Unhealthy.For.Duration)) {
-			t.Errorf("it was confirmed at %s, the hold ended at %s", at, until)
+		if at := p.Status.LastRequestedAt; !at.Time.Equal(until.Add(p.Spec.Unhealthy.For.Duration)) {
+			t.Errorf("the run was requested at %s, the hold ended at %s", at, until)
 		}
 	})
 }

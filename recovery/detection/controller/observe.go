@@ -10,7 +10,9 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -18,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
+	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -35,6 +38,9 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolic
 		return o, nil, err
 	}
 	if plan == nil || policy.Spec.Suspend {
+		if plan == nil || plan.Spec.Cluster.ManagementCluster == nil {
+			policy.Status.Cluster = nil // a cluster that is deleted meanwhile is no outage
+		}
 		r.board.rest(key)
 		return o, plan, nil
 	}
@@ -46,7 +52,9 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolic
 	}
 	if unreadable == "" {
 		r.remade(policy, seen)
-		policy.Status.Cluster = remembered(plan, seen, o.Now)
+		if err := r.remember(ctx, &o, plan, seen); err != nil {
+			return o, plan, err
+		}
 	}
 	if !seen.Exists {
 		o.Unreadable = unreadable
@@ -58,9 +66,15 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolic
 	r.board.ensure(r.life, key, what, timingsOf(policy), func(ctx context.Context) func() {
 		return r.probe(ctx, policy.DeepCopy(), probe.AccessTo(clusters, r.Client, seen), what)
 	})
-	if o.Barrier, err = r.barrier(ctx, policy, plan, seen, o.Now); err != nil {
+	runs, err := r.runsInTheWay(ctx, policy)
+	if err != nil {
 		return o, plan, err
 	}
+	if o.Barrier, err = r.barrier(ctx, plan, seen, runs, o.Now); err != nil {
+		return o, plan, err
+	}
+	o.Planned = o.Planned || slices.ContainsFunc(runs, func(run *v1alpha1.RecoveryRun) bool { return !gates.Untouched(run) })
+	o.UpFrom = r.board.expectedUp(key, o.Planned, o.Now)
 	o.Samples = r.samples(policy, seen, o.Now)
 	armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
 	o.Breaker, o.From = r.board.judge(key, judgment{
@@ -71,16 +85,41 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolic
 	return o, plan, nil
 }
 
-// remembered returns what the status keeps of a cluster on another management cluster, because both
-// may fail together. It is nil when the cluster is not expected to be up.
-func remembered(plan *v1alpha1.RecoveryPlan, seen capi.Observation, now time.Time) *v1alpha1.WatchedCluster {
-	if plan.Spec.Cluster.ManagementCluster == nil || !seen.Exists {
-		return nil
+// remember keeps the cluster in the status while it is expected to be up, and notices when it has vanished.
+// A paused Cluster is forgotten, because clusterctl move pauses a Cluster before it deletes it.
+func (r *Reconciler) remember(ctx context.Context, o *detection.Observation, plan *v1alpha1.RecoveryPlan, seen capi.Observation) (err error) {
+	status, last := &o.Policy.Status, o.Policy.Status.Cluster
+	status.Cluster = nil
+	switch reason := ofCluster(plan, seen, o.Now).Reason; {
+	case !seen.Exists && last != nil && last.Name == plan.Spec.Cluster.Name:
+		if o.Planned, err = r.deletedByRun(ctx, plan.Namespace, last.UID); !o.Planned {
+			o.Vanished = last.UID
+		}
+	case reason == v1alpha1.ReasonDeleting:
+		o.Planned, err = r.deletedByRun(ctx, plan.Namespace, seen.UID)
+	default:
+		o.Planned = reason == v1alpha1.ReasonNotActive || !seen.Initialized
 	}
-	if b := ofCluster(plan, seen, now); b.Reason != "" && b.Reason != v1alpha1.ReasonBusy {
-		return nil
+	if seen.Exists && !seen.Paused && !o.Planned {
+		status.Cluster = &v1alpha1.WatchedCluster{Name: seen.Name, UID: seen.UID, Endpoint: seen.Endpoint}
 	}
-	return &v1alpha1.WatchedCluster{UID: seen.UID, Endpoint: seen.Endpoint}
+	return err
+}
+
+// deletedByRun reports whether a run has requested the deletion of a Cluster. The cache may not have that
+// request yet, so a run in the phase that sends it counts, too.
+func (r *Reconciler) deletedByRun(ctx context.Context, namespace string, cluster types.UID) (bool, error) {
+	all := &v1alpha1.RecoveryRunList{}
+	if err := r.Client.List(ctx, all, client.InNamespace(namespace), client.UnsafeDisableDeepCopy); err != nil {
+		return false, fmt.Errorf("list runs: %w", err)
+	}
+	return slices.ContainsFunc(all.Items, func(run v1alpha1.RecoveryRun) bool {
+		previous, phase := run.Status.Previous, recovery.Current(&run)
+		if previous == nil || previous.UID != cluster {
+			return false
+		}
+		return previous.DeleteRequestedAt != nil || phase != nil && recovery.Deletes(phase.Name)
+	}), nil
 }
 
 // remade tells the board when a run of the policy replaced a dead cluster.
@@ -91,7 +130,8 @@ func (r *Reconciler) remade(policy *v1alpha1.FailoverPolicy, seen capi.Observati
 	}
 }
 
-// plan returns the plan of a policy; nil when the policy cannot watch its cluster.
+// plan returns the plan whose cluster a policy watches; nil when it cannot watch any. For a standby, it changes the
+// spec of the observed policy, which is never written.
 func (r *Reconciler) plan(ctx context.Context, o *detection.Observation) (*v1alpha1.RecoveryPlan, error) {
 	policy := o.Policy
 	problem := func(reason, format string, args ...any) (*v1alpha1.RecoveryPlan, error) {
@@ -116,7 +156,31 @@ func (r *Reconciler) plan(ctx context.Context, o *detection.Observation) (*v1alp
 			return problem(v1alpha1.ReasonAnotherPolicy, "FailoverPolicy %s already watches this plan; delete one of the two", other.Name)
 		}
 	}
+	// A standby with a policy of its own is left to that one.
+	standby := activeStandby(ctx, r.Client, plan)
+	watches := func(p v1alpha1.FailoverPolicy) bool { return p.Spec.PlanRef.Name == standby.Name && !p.Spec.Suspend }
+	if standby != nil && !slices.ContainsFunc(policies.Items, watches) {
+		plan, policy.Spec = standby, detection.Following(policy.Spec, standby.Name)
+	}
 	return plan, r.limits(ctx, o, plan)
+}
+
+// activeStandby returns the plan whose cluster is active in the place of a plan's own; nil if there is none.
+func activeStandby(ctx context.Context, cached client.Reader, plan *v1alpha1.RecoveryPlan) *v1alpha1.RecoveryPlan {
+	active, plans := plan.Status.Active, &v1alpha1.RecoveryPlanList{}
+	if active == nil || active.Plan == plan.Name {
+		return nil
+	}
+	if err := cached.List(ctx, plans, client.InNamespace(plan.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "list plans from the cache")
+	}
+	// The plan may have another name by now, so its cluster decides.
+	found := gates.SharingPlans(plans.Items, plan.Name, active.Cluster)
+	if len(found) == 0 {
+		return nil
+	}
+	same := slices.IndexFunc(found, func(p v1alpha1.RecoveryPlan) bool { return p.Name == active.Plan })
+	return found[max(same, 0)].DeepCopy()
 }
 
 // before reports which of two policies for the same plan acts.
@@ -180,7 +244,7 @@ func (r *Reconciler) runsSince(ctx context.Context, o *detection.Observation) er
 		return fmt.Errorf("list runs: %w", err)
 	}
 	for i := range all.Items {
-		run, plan := &all.Items[i], o.Policy.Spec.PlanRef.Name
+		run, plan := &all.Items[i], detection.PlanOf(o.Policy, outage)
 		concerns := recovery.OutgoingSide(run).Plan == plan || recovery.IncomingSide(run).Plan == plan
 		end := run.Status.FinishedAt
 		if concerns && run.Spec.Operation != v1alpha1.OperationDrill && (end == nil || end.After(outage.ConfirmedAt.Time)) {
@@ -207,7 +271,7 @@ func bar(reason, format string, args ...any) detection.Barrier {
 }
 
 func (r *Reconciler) barrier(
-	ctx context.Context, policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, seen capi.Observation, now time.Time,
+	ctx context.Context, plan *v1alpha1.RecoveryPlan, seen capi.Observation, runs []*v1alpha1.RecoveryRun, now time.Time,
 ) (detection.Barrier, error) {
 	if b := ofCluster(plan, seen, now); b.Reason != "" {
 		return b, nil
@@ -221,19 +285,26 @@ func (r *Reconciler) barrier(
 			return heldBy(&holds[i], v1alpha1.ReasonHeld), nil
 		}
 	}
-	all := &v1alpha1.RecoveryRunList{}
-	if err := r.Client.List(ctx, all, client.InNamespace(policy.Namespace), queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
-		return detection.Barrier{}, fmt.Errorf("list runs: %w", err)
-	}
-	for i := range all.Items {
-		if run := &all.Items[i]; inTheWay(policy, run) {
-			return bar(v1alpha1.ReasonRunUnderWay, "%s run %s is in progress", run.Spec.Operation, run.Name), nil
-		}
+	if len(runs) > 0 {
+		return bar(v1alpha1.ReasonRunUnderWay, "%s run %s is in progress", runs[0].Spec.Operation, runs[0].Name), nil
 	}
 	if len(holds) > 0 {
 		return heldBy(&holds[0], v1alpha1.ReasonAllHeld), nil
 	}
 	return detection.Barrier{}, nil
+}
+
+func (r *Reconciler) runsInTheWay(ctx context.Context, policy *v1alpha1.FailoverPolicy) (runs []*v1alpha1.RecoveryRun, err error) {
+	all := &v1alpha1.RecoveryRunList{}
+	if err := r.Client.List(ctx, all, client.InNamespace(policy.Namespace), queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
+		return nil, fmt.Errorf("list runs: %w", err)
+	}
+	for i := range all.Items {
+		if run := &all.Items[i]; inTheWay(policy, run) {
+			runs = append(runs, run)
+		}
+	}
+	return runs, nil
 }
 
 func heldBy(hold *v1alpha1.Hold, reason string) detection.Barrier {
@@ -313,7 +384,7 @@ func inTheWay(policy *v1alpha1.FailoverPolicy, run *v1alpha1.RecoveryRun) bool {
 	if outage != nil && (outage.Run == run.Name || requestedFor(policy, outage, run)) {
 		return false
 	}
-	return run.Spec.PlanRef == policy.Spec.PlanRef || run.Spec.Failover != nil && run.Spec.Failover.To == policy.Spec.PlanRef
+	return failover.Involves(run, policy.Spec.PlanRef.Name)
 }
 
 // requestedFor reports whether a run was started for an outage, even if the policy's status does not

@@ -4,6 +4,7 @@
 package controller
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -117,7 +118,7 @@ func (r *Reconciler) act(
 	switch d.Action {
 	case detection.Confirm:
 		s.EarlierOutages = detection.Earlier(s)
-		s.Outage = &v1alpha1.Outage{ClusterUID: o.Cluster, Since: *recovery.Micro(d.Since), ConfirmedAt: now}
+		s.Outage = &v1alpha1.Outage{Plan: plan.Name, ClusterUID: cmp.Or(o.Cluster, o.Vanished), Since: *recovery.Micro(d.Since), ConfirmedAt: now}
 		return policy, &policyEvent{corev1.EventTypeWarning, v1alpha1.ReasonClusterDead, d.Message}, nil
 	case detection.Request, detection.Repeat:
 		name, err := r.requestRun(ctx, policy, plan, o, d)

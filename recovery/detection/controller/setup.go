@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -138,6 +139,9 @@ func watching(cached client.Reader, plans func(client.Object) []string) handler.
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		names := plans(o)
 		return policiesWhere(ctx, cached, o.GetNamespace(), func(p *v1alpha1.FailoverPolicy) bool {
+			if watched := activePlan(ctx, cached, p); watched != nil && slices.Contains(names, watched.Name) {
+				return true
+			}
 			return slices.Contains(names, p.Spec.PlanRef.Name) || p.Spec.Action.To != nil && slices.Contains(names, p.Spec.Action.To.Name)
 		})
 	}
@@ -176,11 +180,19 @@ func heldWith(cached client.Reader, system string) handler.MapFunc {
 func madeBy(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		return policiesWhere(ctx, cached, o.GetNamespace(), func(p *v1alpha1.FailoverPolicy) bool {
-			plan := &v1alpha1.RecoveryPlan{}
-			err := cached.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: p.Spec.PlanRef.Name}, plan)
-			return err == nil && plan.Spec.Cluster.Name == o.GetName()
+			plan := activePlan(ctx, cached, p)
+			return plan != nil && plan.Spec.Cluster.Name == o.GetName()
 		})
 	}
+}
+
+// activePlan returns the plan of a policy, or the standby that is active for it; nil if the plan does not exist.
+func activePlan(ctx context.Context, cached client.Reader, policy *v1alpha1.FailoverPolicy) *v1alpha1.RecoveryPlan {
+	plan, key := &v1alpha1.RecoveryPlan{}, client.ObjectKey{Namespace: policy.Namespace, Name: policy.Spec.PlanRef.Name}
+	if err := cached.Get(ctx, key, plan, client.UnsafeDisableDeepCopy); err != nil {
+		return nil
+	}
+	return cmp.Or(activeStandby(ctx, cached, plan), plan)
 }
 
 func policiesWhere(

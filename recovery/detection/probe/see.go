@@ -67,7 +67,7 @@ func (l *Prober) See(
 		}
 	}
 	seen = capi.Observation{Incarnation: capi.Incarnation{Namespace: plan.Namespace, Name: name}}
-	if last := policy.Status.Cluster; last != nil {
+	if last := policy.Status.Cluster; last != nil && last.Name == name {
 		seen.Exists, seen.UID, seen.Endpoint, seen.Initialized = true, last.UID, last.Endpoint, true
 	}
 	return seen, fmt.Sprintf("the management cluster of Cluster %s (Secret %s) does not answer", name, managed.KubeConfig.SecretRef.Name), nil

@@ -1,0 +1,24 @@
+package detection
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// PlanOf returns the plan whose cluster had an outage.
+func PlanOf(policy *v1alpha1.FailoverPolicy, outage *v1alpha1.Outage) string {
+	return cmp.Or(outage.Plan, policy.Spec.PlanRef.Name)
+}
+
+// Following returns what a policy does while the cluster of a standby is active for its plan. It watches that
+// cluster, and proposes its rebuild. It never acts alone, because its author chose the mode for another cluster.
+// HTTP signals are left out, because their URLs may lead to the fenced cluster.
+func Following(spec v1alpha1.FailoverPolicySpec, standby string) v1alpha1.FailoverPolicySpec {
+	spec.PlanRef.Name = standby
+	spec.Mode = v1alpha1.FailoverPropose
+	spec.Action = v1alpha1.FailoverAction{}
+	spec.Unhealthy.Signals = slices.DeleteFunc(slices.Clone(spec.Unhealthy.Signals), func(s v1alpha1.Signal) bool { return s.HTTP != nil })
+	return spec
+}
