@@ -116,6 +116,7 @@ func OfRun(run *v1alpha1.RecoveryRun, now time.Time) []Event {
 		if recovery.AskedUnfenced(run) {
 			e.Message += " The old cluster could not be fenced and may still run."
 		} else {
+			e.Message = strings.Join(append([]string{e.Message}, run.Status.Consequences...), " ")
 			e.Command = fmt.Sprintf("refloat run approve %s -n %s", run.Name, run.Namespace)
 		}
 		if run.Spec.Reason != "" {

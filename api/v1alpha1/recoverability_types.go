@@ -1,8 +1,6 @@
 package v1alpha1
 
-import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // ConditionRecoverable of a plan is True if the last evaluation found nothing that blocks a
 // rebuild.
@@ -119,6 +117,25 @@ type RecoverabilityChange struct {
 	Message string `json:"message,omitempty"`
 }
 
+// Volumes names the claims and databases of a commit, apart from those that are marked as disposable. In a
+// long list, the last entry counts the rest.
+type Volumes struct {
+	// Restored are those that get their data from a backup, an archive or another database.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	// +kubebuilder:validation:items:MaxLength=400
+	Restored []string `json:"restored,omitempty"`
+	// Empty are those for which Refloat restores nothing.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	// +kubebuilder:validation:items:MaxLength=400
+	Empty []string `json:"empty,omitempty"`
+}
+
 // PublishedNames are DNS names, and the owner IDs under which a cluster publishes them.
 type PublishedNames struct {
 	// Owners has the values of --txt-owner-id.
@@ -156,6 +173,10 @@ type Recoverability struct {
 	//
 	// +optional
 	More int32 `json:"more,omitempty"`
+	// Volumes says what a rebuild does with the claims and databases of the commit.
+	//
+	// +optional
+	Volumes *Volumes `json:"volumes,omitempty"`
 	// DNS is what external-dns publishes for the cluster. The evaluations of other plans read it.
 	//
 	// +optional

@@ -265,6 +265,14 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Retried *RetriedRun `json:"retried,omitempty"`
+	// Consequences say what the run deletes, what takes over, and what happens to each volume. The preflight
+	// writes them if the run needs approval.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MaxLength=4096
+	Consequences []string `json:"consequences,omitempty"`
 	// Approval that the run needs, if its plan requires one.
 	//
 	// +optional

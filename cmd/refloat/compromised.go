@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -38,10 +39,11 @@ func rebuildCompromised(
 	ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions,
 ) error {
 	since := *o.point.Before
+	statement := consent.OfPlans(plan, plan, op.operation, true)
 	if plan.Spec.CompromisedSince == nil {
-		op.does = "isolates and replaces"
+		op.does, statement.Compromised = "isolates and replaces", true
 	}
-	if err := confirm(t, op, plan, o.confirmed); err != nil {
+	if err := confirm(t, op, plan.Namespace, statement, o.confirmed); err != nil {
 		return err
 	}
 	if err := request.MarkCompromised(ctx, c, plan, since, time.Now()); err != nil {

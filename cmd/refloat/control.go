@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -63,17 +64,24 @@ func readRun(ctx context.Context, c client.Reader, key client.ObjectKey) (*v1alp
 }
 
 func newApproveCommand(t terminal, a *access) *cobra.Command {
-	var reason string
+	var reason, confirmed string
 	var unfenced bool
 	cmd := approverCommand(t, a, "approve", "Approve a run",
 		`Approve a run that waits for a second user. The name of a plan stands for its waiting run.
 
+It shows the consequences, and asks for the name of a cluster that would be deleted.
 Valid for one hour, and only for this run and commit. You cannot approve your own run.
 
 --unfenced continues a failover that could not stop the old cluster. First make sure that
 it is stopped: two active clusters destroy data.`,
 		func(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) (*v1alpha1.RunApproval, error) {
 			consent := request.Consent{Reason: reason, Unfenced: unfenced, Expires: time.Now().Add(request.ApprovalLifetime)}
+			consent.Confirm = func(cluster string) error {
+				return confirmName(t, "the run deletes", run.Namespace, cluster, confirmed)
+			}
+			if recovery.AwaitedApproval(run) != nil && !unfenced {
+				say(t.Err, "%s", strings.Join(run.Status.Consequences, "\n"))
+			}
 			approval, err := request.Approve(ctx, c, run, consent)
 			if err == nil {
 				say(t.Err, "%s approved the %s of cluster %s at commit %.12s. Watch: refloat run watch %s -n %s",
@@ -82,6 +90,7 @@ it is stopped: two active clusters destroy data.`,
 			return approval, err
 		})
 	cmd.Flags().StringVar(&reason, "reason", "", "reason, stored in the report")
+	cmd.Flags().StringVar(&confirmed, "confirm", "", "skip the prompt; must match the name of the cluster that the run deletes")
 	cmd.Flags().BoolVar(&unfenced, "unfenced", false, "continue a failover although the old cluster could not be stopped")
 	return cmd
 }

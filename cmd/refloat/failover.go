@@ -12,6 +12,8 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/fleet/request"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/record"
 )
 
@@ -128,32 +130,32 @@ func startFailover(ctx context.Context, t terminal, a *access, op operationComma
 	}
 	if o.selector != "" {
 		return startSeveral(ctx, t, c, namespace, op, &o.runOptions, func(plan *v1alpha1.RecoveryPlan) (planRequest, error) {
-			from, op, err := o.prepare(ctx, c, plan, op)
+			statement, op, err := o.prepare(ctx, c, plan, op)
 			if err != nil {
 				return planRequest{}, err
 			}
 			start := func() (*v1alpha1.RecoveryRun, error) { return request.Run(ctx, c, plan, op.use, o.spec(op)) }
-			return planRequest{stops: from.Spec.Cluster.Name, start: start}, nil
+			return planRequest{stops: statement.Cluster, start: start}, nil
 		})
 	}
 	plan, err := findPlan(ctx, c, namespace, name)
 	if err != nil {
 		return err
 	}
-	from, op, err := o.prepare(ctx, c, plan, op)
+	statement, op, err := o.prepare(ctx, c, plan, op)
 	if err != nil {
 		return err
 	}
-	if err := confirm(t, op, from, o.confirmed); err != nil {
+	if err := confirm(t, op, namespace, *statement, o.confirmed); err != nil {
 		return err
 	}
 	return requestRun(ctx, t, c, plan, op, &o.runOptions)
 }
 
-// prepare returns the plan whose cluster a failover stops, and the command with both sides.
+// prepare returns the consequences of a failover, and the command with both sides.
 func (o *failoverOptions) prepare(
 	ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, op operationCommand,
-) (*v1alpha1.RecoveryPlan, operationCommand, error) {
+) (*consent.Statement, operationCommand, error) {
 	to, err := o.standby(ctx, c, plan)
 	if err != nil {
 		return nil, op, err
@@ -166,9 +168,11 @@ func (o *failoverOptions) prepare(
 	if err != nil {
 		return nil, op, err
 	}
+	statement := consent.OfPlans(from, to, op.operation, o.graceful)
+	statement.Exists = request.Exists(ctx, c, to)
 	switch f := plan.Spec.Failover; {
 	case f != nil && f.Fence.Method == v1alpha1.FenceHook:
-		op.does = "fences"
+		op.does, statement.Fate = "fences", recovery.Fenced
 	case undoes:
 		op.does = "may delete"
 	}
@@ -176,7 +180,7 @@ func (o *failoverOptions) prepare(
 		s.Cluster = from.Spec.Cluster.Name
 		s.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: to.Name}, Mode: o.mode()}
 	}
-	return from, op, o.requireExplicitMode(ctx, c, from, o.mode())
+	return &statement, op, o.requireExplicitMode(ctx, c, from, o.mode())
 }
 
 func (o *runOptions) addTo(flags *pflag.FlagSet) {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/fleet/request"
+	"github.com/refloat-dev/refloat/recovery/consent"
 )
 
 // operationCommand has the differences between the commands that create a run.
@@ -208,7 +209,8 @@ func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alph
 		op.customize = func(s *v1alpha1.RecoveryRunSpec) { s.KeepExisting = true }
 		say(t.Err, "cluster %s does not exist; creating it", plan.Spec.Cluster.Name)
 	case op.confirm:
-		if err := confirm(t, op, plan, o.confirmed); err != nil {
+		statement := consent.OfPlans(plan, plan, op.operation, !o.ungraceful)
+		if err := confirm(t, op, plan.Namespace, statement, o.confirmed); err != nil {
 			return err
 		}
 		if down && op.operation == v1alpha1.OperationTeardown {
@@ -313,9 +315,16 @@ func findPlan(ctx context.Context, c client.Client, namespace, name string) (*v1
 	return plan, nil
 }
 
-// confirm asks for the name of the cluster, to prevent that the wrong one is deleted.
-func confirm(t terminal, op operationCommand, plan *v1alpha1.RecoveryPlan, given string) error {
-	cluster, does := plan.Spec.Cluster.Name, cmp.Or(op.does, "deletes")
+// confirm states the consequences of a command and asks for the name of the cluster, unless --confirm has given it.
+func confirm(t terminal, op operationCommand, namespace string, s consent.Statement, given string) error {
+	if given == "" {
+		say(t.Err, "%s", strings.Join(s.Lines(), "\n"))
+	}
+	return confirmName(t, op.use+" "+cmp.Or(op.does, "deletes"), namespace, s.Cluster, given)
+}
+
+// confirmName asks for the name of a cluster, to prevent that the wrong one is deleted. does is for example "teardown deletes".
+func confirmName(t terminal, does, namespace, cluster, given string) error {
 	if given == cluster {
 		return nil
 	}
@@ -323,9 +332,9 @@ func confirm(t terminal, op operationCommand, plan *v1alpha1.RecoveryPlan, given
 		return usageError("--confirm %s does not match cluster %q; nothing was changed", given, cluster)
 	}
 	if !t.interactive() {
-		return usageError("%s %s cluster %q. Confirm with --confirm %s", op.use, does, cluster, cluster)
+		return usageError("%s cluster %q. Confirm with --confirm %s", does, cluster, cluster)
 	}
-	fmt.Fprintf(t.Err, "This %s cluster %s/%s. Type %q to continue: ", does, plan.Namespace, cluster, cluster)
+	fmt.Fprintf(t.Err, "Type %q to continue in namespace %s: ", cluster, namespace)
 	line, err := bufio.NewReader(t.In).ReadString('\n')
 	if err != nil {
 		return usageError("cancelled; nothing was changed")

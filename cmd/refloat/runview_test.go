@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/report/progress"
 )
 
@@ -175,7 +176,7 @@ func TestConfirm(t *testing.T) {
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			tty := terminal{In: &bytes.Buffer{}, Out: &bytes.Buffer{}, Err: &bytes.Buffer{}, Getenv: func(string) string { return "" }}
-			err := confirm(tty, teardownCommand, plan, test.given)
+			err := confirm(tty, teardownCommand, "fleet", consent.OfPlans(plan, plan, v1alpha1.OperationTeardown, true), test.given)
 			if (err == nil) != test.ok {
 				t.Errorf("confirm: %v, want ok %v", err, test.ok)
 			}

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -70,6 +71,9 @@ func writeAnswer(w io.Writer, a why.Answer, zone *time.Location) error {
 			label = "Do     "
 		}
 		out += label + do + "\n"
+	}
+	if len(a.Consequences) > 0 {
+		out += "\nIf the run is approved:\n  " + strings.Join(a.Consequences, "\n  ") + "\n"
 	}
 	_, err := io.WriteString(w, out)
 	return err

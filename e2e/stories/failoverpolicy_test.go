@@ -60,7 +60,7 @@ func proposes(p *v1alpha1.FailoverPolicy) bool {
 	return p.Status.Outage != nil && p.Status.Outage.OverAt == nil && p.Status.Outage.Run != ""
 }
 
-// TestPolicy lets a watched cluster die three times. Each death creates a run. A webhook must learn of the outages
+// TestPolicy lets a watched cluster die three times, and then its standby. Each death creates a run. A webhook must learn of the outages
 // and proposals, and of their ends.
 func TestPolicy(t *testing.T) {
 	parallel(t)
@@ -153,7 +153,10 @@ func proposalIsApproved(t *testing.T, s *story, chat *inbox) {
 		t.Fatal("the cluster was replaced without an approval")
 	}
 
-	box.must(t, "run", "approve", s.name, "--reason", "it is dead")
+	consequences := []string{"Cluster " + s.name + " is deleted", "Cluster beacon takes over, and has to be created", "never rebuilt or drilled"}
+	box.run(t, "why", s.name).says(t, 0, consequences...)
+	box.run(t, "run", "approve", s.name).says(t, 2, append(consequences, "--confirm "+s.name)...)
+	box.must(t, "run", "approve", s.name, "--confirm", s.name, "--reason", "it is dead")
 	run = await(t, run.Name, "the end", finished)
 	if !succeeded(run) {
 		t.Fatalf("the failover failed: %+v", run.Status.Failure)
@@ -165,6 +168,16 @@ func proposalIsApproved(t *testing.T, s *story, chat *inbox) {
 	awaitPolicy(t, s.name, "the end of the outage", outageIsOver)
 	chat.gets(t, "Outage closed", "ApprovalWaiting closed")
 	box.run(t, "report", run.Name).says(t, 0, "it is dead", "api-server", "downtime")
+
+	// The policy now watches the standby.
+	awaitPolicy(t, s.name, "a healthy standby", reason(v1alpha1.ConditionClusterHealthy, "Alive"))
+	box.must(t, "sandbox", "break", beacon)
+	second := awaitPolicy(t, s.name, "a proposal", proposes).Status.Outage
+	if second.Plan != beacon {
+		t.Errorf("the second outage is %+v", second)
+	}
+	box.must(t, "sandbox", "break", beacon, "--undo")
+	await(t, second.Run, "the end", finished)
 
 	box.run(t, "teardown", beacon, "--confirm", beacon).says(t, 1, "is active for another plan")
 	box.must(t, "teardown", beacon, "--confirm", beacon, "--override=holds", "--reason", "the test is over")

@@ -155,7 +155,7 @@ func (s *stages) awaitsApproval(operation string) string {
 
 // approve lets a user who neither promoted nor started the run approve it.
 func (s *stages) approve(name string) *v1alpha1.RecoveryRun {
-	s.says("run approve "+name+" --as bob --as-group system:masters", 0)
+	s.says("run approve "+name+" --confirm "+prodPlan+" --as bob --as-group system:masters", 0)
 	run := await(s.t, name, "the end", finished)
 	if !succeeded(run) {
 		s.t.Fatalf("run %s: %+v", name, run.Status)

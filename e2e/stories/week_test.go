@@ -99,7 +99,7 @@ func (w *week) outage() {
 	w.pager.gets(t, "RefloatOutage firing")
 	outage := awaitPolicy(t, w.plan, "a proposal", proposes).Status.Outage
 	t.Logf("the first message came %s after the first failed probe", opened.at.Sub(outage.Since.Time).Round(10*time.Millisecond))
-	box.must(t, "run", "approve", outage.Run, "--reason", "it is dead")
+	box.must(t, "run", "approve", outage.Run, "--confirm", w.plan, "--reason", "it is dead")
 	run := await(t, outage.Run, "its end", finished)
 	if !succeeded(run) {
 		t.Fatalf("the rebuild failed: %+v", run.Status.Failure)

@@ -25,6 +25,16 @@ type Consent struct {
 	Unfenced bool
 	// Expires is zero for an approval that does not expire.
 	Expires time.Time
+	// Confirm returns an error unless the user gives the name of the cluster that the run deletes.
+	Confirm func(cluster string) error
+}
+
+// ToConfirm returns the cluster that a run deletes if it is approved; empty if there is none.
+func ToConfirm(run *v1alpha1.RecoveryRun) string {
+	if previous := run.Status.Previous; previous != nil && recovery.IntentOf(run).Deletes() {
+		return previous.Name
+	}
+	return ""
 }
 
 // Approve approves a run as it was read. It returns a RefusedError if the run needs no approval, or
@@ -43,6 +53,11 @@ func Approve(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, co
 	}
 	if why := gates.WhyNotBy(run, approval.Spec.ApprovedBy); why != "" {
 		return nil, RefusedError(fmt.Sprintf("you cannot approve run %s: %s. Ask another user", run.Name, why))
+	}
+	if cluster := ToConfirm(run); cluster != "" && !consent.Unfenced {
+		if err := consent.Confirm(cluster); err != nil {
+			return nil, RefusedError(err.Error())
+		}
 	}
 	approval.Spec.Unfenced = consent.Unfenced
 	if !consent.Expires.IsZero() {

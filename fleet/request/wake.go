@@ -38,6 +38,12 @@ func Down(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) boo
 	return known && cluster == nil && Underway(ctx, c, plan, v1alpha1.OperationRebuild) == nil
 }
 
+// Exists reports whether the cluster of a plan is known to exist.
+func Exists(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) bool {
+	cluster, _ := clusterOf(ctx, c, plan)
+	return cluster != nil
+}
+
 // clusterOf returns the Cluster of a plan; nil if there is none. This is unknown if the user cannot
 // read it, or if it is on another management cluster. The run checks it then.
 func clusterOf(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) (cluster *clusterv1.Cluster, known bool) {

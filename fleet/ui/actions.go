@@ -80,6 +80,12 @@ func approve(v *visit) error {
 		return err
 	}
 	consent := request.Consent{Reason: v.reason(), Expires: v.now.Add(request.ApprovalLifetime)}
+	consent.Confirm = func(cluster string) error {
+		if v.r.PostFormValue("cluster") != cluster {
+			return request.RefusedError("the run was not approved. Type the name of the cluster that it deletes: " + cluster)
+		}
+		return nil
+	}
 	if _, err := request.Approve(v.ctx, v.viewer.client, run, consent); err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/html"
@@ -38,6 +39,8 @@ type runDetails struct {
 	// Asked is the approval that the run waits for, and Outgoing the cluster that it is about.
 	Asked    *v1alpha1.ApprovalRecord
 	Outgoing string
+	// ToConfirm is the name that the approver has to type; empty if the run deletes no cluster.
+	ToConfirm string
 }
 
 type phase struct {
@@ -75,6 +78,7 @@ func runView(v *visit) error {
 		p.Refresh = 1
 		if a := run.Status.Approval; a != nil && a.ApprovedAt == nil {
 			details.Asked, details.Outgoing = a, recovery.OutgoingSide(run).Cluster
+			details.ToConfirm = request.ToConfirm(run)
 		}
 	}
 	p.Body = details

@@ -27,7 +27,7 @@ func actions(namespace string) map[string]url.Values {
 		"/plans/" + namespace + "/dev-eu/snooze":          {"until": {"2026-12-01T21:20:00Z"}, "reason": {"demo"}},
 		"/plans/" + namespace + "/dev-us/wake":            {},
 		"/plans/" + namespace + "/qa/drill":               {},
-		"/runs/" + namespace + "/staging-rebuild/approve": {"digest": {"sha256:1"}},
+		"/runs/" + namespace + "/staging-rebuild/approve": {"digest": {"sha256:1"}, "cluster": {"staging"}},
 		"/runs/" + namespace + "/prod-eu-outage/reject":   {"digest": {"sha256:2"}, "reason": {"it is alive"}},
 	}
 }
@@ -113,6 +113,7 @@ func TestLocalPage(t *testing.T) {
 	send(t, page, reject, url.Values{"digest": {"sha256:2"}, "reason": {" "}}, bearer(key)...).expect(t, "a rejection without a reason", refused, "needs a reason")
 	send(t, page, "/runs/local/preview-wake/reject", url.Values{"reason": {"no"}}, bearer(key)...).expect(t, "a run that does not wait", refused, "refloat run cancel")
 	send(t, page, approve, url.Values{"digest": {"sha256:0"}}, bearer(key)...).expect(t, "another digest", refused, "has changed")
+	send(t, page, approve, url.Values{"digest": {"sha256:1"}, "cluster": {"qa"}}, bearer(key)...).expect(t, "another name", refused, "Type the name")
 	send(t, as("ben@example.com", "refloat-approver"), approve, valid, bearer(key)...).expect(t, "the own run", refused, "requested the run")
 	send(t, as("otto", "refloat-operator"), approve, valid, bearer(key)...).expect(t, "an operator", http.StatusForbidden, "cannot create")
 	send(t, page, snooze, url.Values{"until": {"2026-12-02T13:00:00Z"}, "reason": {"demo"}}, bearer(key)...).expect(t, "beyond maxSnooze", refused, "at most 12h")

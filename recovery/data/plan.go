@@ -230,6 +230,29 @@ func (p *Plan) Describe() (kept, lost []string) {
 	return kept, lost
 }
 
+// Restores names the claims and databases of manifests: those that a Plan restores, and the others. The Plan may be nil.
+func Restores(p *Plan, objects []manifests.Object) (restored, others []string) {
+	p = cmp.Or(p, &Plan{})
+	add := func(name string, isRestored bool) {
+		if isRestored {
+			restored = append(restored, name)
+		} else {
+			others = append(others, name)
+		}
+	}
+	var all []*unstructured.Unstructured
+	for _, o := range objects {
+		all = append(all, o.Unstructured)
+		if tool := kinds.Of(o.ID().GroupKind()).Backup; tool != nil && tool.Database {
+			add("database "+key(o.Unstructured), p.source(o.ID().String()) != nil)
+		}
+	}
+	for _, v := range volumesOf(all) {
+		add(key(v.claim), p.volume(key(v.claim)) != nil)
+	}
+	return restored, others
+}
+
 // Without names the sources of p that a part of it lacks.
 func (p *Plan) Without(part *Plan) (names []string) {
 	for _, s := range p.sources {

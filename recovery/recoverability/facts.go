@@ -79,6 +79,8 @@ type Facts struct {
 	Deletes []string
 	// DNS is what the cluster publishes; nil if that is nothing.
 	DNS *v1alpha1.PublishedNames
+	// Volumes is nil when rendering failed.
+	Volumes *v1alpha1.Volumes
 	// Lint is nil when lint did not run.
 	Lint *Lint
 	// Refusals are objects that the API server of a new cluster would refuse, one sentence each.

@@ -35,9 +35,10 @@ type Verdict struct {
 	Commit, Infrastructure string
 	// Expiries has the earliest date first, and at most as many as the status can hold.
 	Expiries []v1alpha1.Expiry
-	// Approvals, Deletes and DNS are copied from Facts.
+	// Approvals, Deletes, Volumes and DNS are copied from Facts.
 	Approvals *Approvals
 	Deletes   []string
+	Volumes   *v1alpha1.Volumes
 	DNS       *v1alpha1.PublishedNames
 }
 
@@ -91,6 +92,7 @@ func Judge(f Facts) Verdict {
 		Status:    metav1.ConditionTrue,
 		Approvals: f.Approvals,
 		Deletes:   f.Deletes,
+		Volumes:   f.Volumes,
 		DNS:       bounded(f.DNS),
 		Expiries:  listed(sorted(f.Expiries), f.Now),
 	}

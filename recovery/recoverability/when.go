@@ -143,6 +143,7 @@ func Record(plan *v1alpha1.RecoveryPlan, v Verdict, generation int64, asked stri
 		Commit:      v.Commit,
 		Blockers:    v.Blockers,
 		Deletes:     v.Deletes,
+		Volumes:     v.Volumes,
 		DNS:         v.DNS,
 		Expiries:    v.Expiries,
 		Asked:       asked,

@@ -87,6 +87,7 @@ func (r *Report) asked(run *v1alpha1.RecoveryRun) {
 	}
 	if a := run.Status.Approval; a != nil {
 		r.Approval = &Approval{RequestedAt: a.RequestedAt.UTC(), By: a.ApprovedBy, At: timeOf(a.ApprovedAt), Reason: a.Reason}
+		r.Approval.Consequences = run.Status.Consequences
 	}
 	for _, h := range run.Status.OverriddenHolds {
 		one := Hold{Name: h.Name, Reason: h.Reason}

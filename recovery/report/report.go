@@ -157,10 +157,12 @@ type Schedule struct {
 
 // Approval is the approval of the run. By and At are empty when it was not given.
 type Approval struct {
-	RequestedAt time.Time  `json:"requestedAt"`
-	By          string     `json:"by,omitempty"`
-	At          *time.Time `json:"at,omitempty"`
-	Reason      string     `json:"reason,omitempty"`
+	// Consequences are what the approver was told.
+	Consequences []string   `json:"consequences,omitempty"`
+	RequestedAt  time.Time  `json:"requestedAt"`
+	By           string     `json:"by,omitempty"`
+	At           *time.Time `json:"at,omitempty"`
+	Reason       string     `json:"reason,omitempty"`
 }
 
 // Proposal is the outage that caused the run, with the state of each signal.

@@ -2279,6 +2279,28 @@ spec:
                       request.
                     format: date-time
                     type: string
+                  volumes:
+                    description: Volumes says what a rebuild does with the claims
+                      and databases of the commit.
+                    properties:
+                      empty:
+                        description: Empty are those for which Refloat restores nothing.
+                        items:
+                          maxLength: 400
+                          type: string
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      restored:
+                        description: Restored are those that get their data from a
+                          backup, an archive or another database.
+                        items:
+                          maxLength: 400
+                          type: string
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
                 type: object
               suspended:
                 description: Suspended is the cluster of the plan while GitOps is

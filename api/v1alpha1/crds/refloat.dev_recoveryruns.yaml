@@ -666,6 +666,16 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              consequences:
+                description: |-
+                  Consequences say what the run deletes, what takes over, and what happens to each volume. The preflight
+                  writes them if the run needs approval.
+                items:
+                  maxLength: 4096
+                  type: string
+                maxItems: 8
+                type: array
+                x-kubernetes-list-type: atomic
               data:
                 description: Data has the last backup that the run took, and later
                   what it restored.

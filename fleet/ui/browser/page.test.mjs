@@ -147,10 +147,11 @@ test("every view fits on a phone, where a user with only the role of an approver
     await page.goto(new URL(".?show=attention", APPROVER_URL).href);
     if (SCREENSHOTS && plan === "staging") await page.screenshot({ path: join(SCREENSHOTS, "ui-phone.png"), fullPage: true });
     await page.getByRole("link", { name: `Review ${plan}` }).tap();
-    await page.getByText(`deletes cluster ${plan}`).waitFor();
+    await page.getByText(`Cluster ${plan} is deleted`).waitFor();
     await fits(page);
     await button(page, verb).tap();
     await fits(page);
+    if (verb === "Approve") await page.getByLabel(`Type ${plan}`).fill(plan);
     await page.getByRole("dialog").getByLabel("Reason").fill("it is alive");
     await button(page, `${verb} the run`).tap();
     await page.getByText(`You ${past} this run.`).waitFor();

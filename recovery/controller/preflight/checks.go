@@ -108,6 +108,7 @@ var checks = []struct {
 	{deletions, (*Checker).storeHasItsFiles, []step{{checkEach, recoverability.CheckRecoveryPoint, (*evaluation).storeComplete}}},
 	// A recovery point can bring the deleted cluster back.
 	{deletions | failovers, (*Checker).pointStored, []step{{storeLimit, recoverability.CheckRecoveryPoint, (*evaluation).pointReadable}}},
+	{deletions | failovers, (*Checker).findConsequences, aboutTheRequest},
 	// It is last, because blockers do not protect a dead cluster.
 	{deletions | failovers, (*Checker).noBlockers, aboutTheRequest},
 }

@@ -168,3 +168,26 @@ func (e *evaluation) dataProtected(ctx context.Context) error {
 	}
 	return nil
 }
+
+// volumesOf returns what a rebuild from the manifests does with their claims and databases.
+func volumesOf(m *rendering.Result) *v1alpha1.Volumes {
+	listed := func(names []string) []string {
+		const maxListed, maxName = 31, 400
+		for i, name := range names {
+			names[i] = text.Line(m.Rendered.Scrub(name), maxName)
+		}
+		return recoverability.Truncate(names, maxListed, "%d more")
+	}
+	restored, empty := data.Restores(m.Rendered.Data, m.Rendered.State)
+	return &v1alpha1.Volumes{Restored: listed(restored), Empty: listed(empty)}
+}
+
+// findConsequences finds what users have to know before they approve the run.
+func (c *Checker) findConsequences(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	f.Volumes = volumesOf(f.Manifests)
+	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
+	if plan != nil {
+		f.Proof = recovery.LastDrill(plan)
+	}
+	return err
+}

@@ -231,6 +231,7 @@ func (e *evaluation) renderTwice(ctx context.Context) error {
 	}
 	e.rendered(m)
 	e.found.Manifests = m
+	e.facts.Volumes = volumesOf(m)
 	first := m.Rendered
 	pinned := e.run.DeepCopy()
 	m.PinSources(pinned.Status.Pinned)

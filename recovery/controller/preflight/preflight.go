@@ -66,6 +66,9 @@ type Findings struct {
 	LookedAt time.Time
 	// Owners are the Flux and Argo CD objects that the run suspends or resumes.
 	Owners []v1alpha1.GitOpsOwner
+	// Proof and Volumes are as in consent.Statement.
+	Proof   *v1alpha1.LastRun
+	Volumes *v1alpha1.Volumes
 	// HasFallback is as in PinnedInputs.
 	HasFallback bool
 	// Notes become events. Warnings are those that users must act on during the run, so its phase shows them, too.

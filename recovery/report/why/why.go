@@ -3,6 +3,7 @@
 package why
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -53,6 +54,8 @@ type Answer struct {
 	Until *time.Time `json:"until,omitempty"`
 	// Next is what happens without user action.
 	Next string `json:"next"`
+	// Consequences are those of the approval that the run waits for.
+	Consequences []string `json:"consequences,omitempty"`
 	// Do lists what the user can do.
 	Do []string `json:"do,omitempty"`
 }
@@ -233,6 +236,10 @@ func (by adviser) underWay(run *v1alpha1.RecoveryRun, a Answer, now time.Time) A
 		a.Until = &deadline
 	}
 	w := run.Status.Waiting
+	if a.Phase == v1alpha1.PhaseApproval { // the controller writes for whom it waits a moment later
+		a.Consequences = run.Status.Consequences
+		w = cmp.Or(w, &v1alpha1.Waiting{For: "approval", Since: recovery.Current(run).StartedAt})
+	}
 	if w == nil {
 		a.Cause = fmt.Sprintf("%s is running", a.Phase)
 		return a

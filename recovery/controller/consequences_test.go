@@ -1,0 +1,67 @@
+package controller
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/notifications"
+	"github.com/refloat-dev/refloat/recovery/consent"
+	"github.com/refloat-dev/refloat/recovery/report/why"
+)
+
+// TestApproverIsToldTheConsequences checks design rule 23 for a repository with one claim and no backups.
+func TestApproverIsToldTheConsequences(t *testing.T) {
+	const deleted, empty = "Cluster dev is deleted. This cannot be undone.", "start empty, because Refloat restores nothing for them: orders/db."
+	for name, test := range map[string]struct {
+		operation v1alpha1.Operation
+		warm      bool
+		want      []string
+	}{
+		"teardown":     {v1alpha1.OperationTeardown, false, []string{deleted, "Nothing replaces it", empty}},
+		"rebuild":      {v1alpha1.OperationRebuild, false, []string{deleted, "A new cluster replaces it", empty}},
+		"cold standby": {v1alpha1.OperationFailover, false, []string{deleted, "spare takes over, and has to be created first", "never rebuilt", empty}},
+		"warm standby and a hook": {v1alpha1.OperationFailover, true, []string{
+			"hook stops cluster dev", "spare exists", "by run standby", "no data from the old cluster: orders/db",
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			w.engine.state = []manifests.Object{{Unstructured: &unstructured.Unstructured{Object: map[string]any{
+				"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": map[string]any{"namespace": "orders", "name": "db"},
+			}}}}
+			w.ready(func(p *v1alpha1.RecoveryPlan) {
+				if needsApproval(p); test.warm {
+					byHook(p)
+				}
+			})
+			w.other()
+			w.existing(earlier)
+			w.evaluate()
+			if test.warm {
+				w.requestFor("other", "standby", v1alpha1.OperationRebuild)
+				w.succeeds("standby")
+			}
+			w.requestBy("ada", "run", test.operation)
+			run := w.until("run", "the question", inPhase(v1alpha1.PhaseApproval))
+			shown := map[string]any{
+				"why":              why.Explain(run, w.clock.Now(), namespace).Consequences,
+				"the notification": notifications.OfRun(run, w.clock.Now())[0].Message,
+			}
+			if test.operation != v1alpha1.OperationFailover {
+				shown["the prompt"] = consent.OfPlans(w.planned(), w.planned(), test.operation, true).Lines()
+			}
+			for where, statement := range shown {
+				for _, want := range test.want {
+					if !strings.Contains(fmt.Sprint(statement), want) {
+						t.Errorf("%s lacks %q: %s", where, want, statement)
+					}
+				}
+			}
+		})
+	}
+}
