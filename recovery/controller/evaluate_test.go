@@ -28,6 +28,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // evaluate runs one evaluation and returns when the next one is due.
@@ -64,17 +65,19 @@ func probing(answers ...source.Probed) func(*world) {
 	return func(w *world) { w.engine.probed = answers }
 }
 
-// TestEvaluation breaks one thing at a time. Only the status of the plan is written, once.
-func TestEvaluation(t *testing.T) {
+type breakage struct {
+	plan   func(*v1alpha1.RecoveryPlan)
+	world  func(*world)
+	status metav1.ConditionStatus
+	found  []string // checks, warnings with a w in front
+	says   string
+}
+
+// breakages returns one way after the other to break a plan, and what refloat check says then.
+func breakages() map[string]breakage {
 	const url = "https://git.example.com/fleet.git"
 	dead := source.Probed{URL: url, Err: errors.New("no route to host")}
-	for name, test := range map[string]struct {
-		plan   func(*v1alpha1.RecoveryPlan)
-		world  func(*world)
-		status metav1.ConditionStatus
-		found  []string // checks, warnings with a w in front
-		says   string
-	}{
+	return map[string]breakage{
 		"all is well": {status: "True"},
 		"the cluster is there": {world: func(w *world) {
 			w.verified("dev")
@@ -83,7 +86,7 @@ func TestEvaluation(t *testing.T) {
 		"another plan serves": {world: func(w *world) {
 			w.setActive("other", "spare", 1)
 			w.writes, w.creates = 0, map[string]int{}
-		}, status: "False", found: []string{"Active"}, says: "plan other has been active for plan plan"},
+		}, status: "True", found: []string{"wActive"}, says: "plan other has been active for plan plan"},
 		"a bootstrap Secret is gone": {world: withoutSecret("age"), status: "False", found: []string{"BootstrapSecrets"}, says: "spec.bootstrapSecrets[0]"},
 		"two bootstrap Secrets are gone": {plan: func(p *v1alpha1.RecoveryPlan) {
 			p.Spec.BootstrapSecrets = append(p.Spec.BootstrapSecrets, v1alpha1.BootstrapSecret{SecretRef: v1alpha1.LocalSecretReference{Name: "other"}, Namespace: "x"})
@@ -160,11 +163,81 @@ func TestEvaluation(t *testing.T) {
 				o = fake.Sources("dev")[1].Object.DeepCopy()
 			}
 			o.SetNamespace(namespace)
-			w.must(w.store.Store.Create(w.t.Context(), o))
+			w.must(client.IgnoreAlreadyExists(w.store.Store.Create(w.t.Context(), o)))
 		}, status: "False", found: []string{"ClusterAPI"}},
+		"it waits for a plan that is gone": {plan: func(p *v1alpha1.RecoveryPlan) { p.Spec.After = []v1alpha1.PlanReference{{Name: "gone"}} },
+			status: "False", found: []string{"After"}, says: "spec.after[0]"},
+		"its record has lost a failback": {world: func(w *world) {
+			plan := w.planned()
+			plan.Status.Active = &v1alpha1.ActiveStatus{Plan: "plan", Cluster: "dev", Epoch: 2}
+			w.must(w.store.Store.Status().Update(w.t.Context(), plan))
+		}, status: "False", found: []string{"Active"}, says: "kubectl patch"},
+		"its hub has no Secret": {plan: func(p *v1alpha1.RecoveryPlan) {
+			p.Spec.Hubs = []v1alpha1.Hub{{Name: "hub", Hook: &v1alpha1.Hook{URL: "https://hub.example.com", SecretRef: &v1alpha1.LocalSecretReference{Name: "gone"}}}}
+		}, status: "True", found: []string{"wHubs"}},
 		"never drilled": {plan: func(p *v1alpha1.RecoveryPlan) { p.Spec.Evaluate.MaxDrillAge = &metav1.Duration{Duration: time.Hour} },
 			status: "True", found: []string{"wLastDrill"}},
-	} {
+	}
+}
+
+// TestEveryBlockerStopsADeletion breaks the plan of a running cluster in each way. If refloat check finds a
+// blocker, neither a teardown nor a rebuild may delete the cluster (design rules 12 and 17).
+func TestEveryBlockerStopsADeletion(t *testing.T) {
+	for name, test := range breakages() {
+		if test.status != metav1.ConditionFalse && test.plan == nil {
+			continue
+		}
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			w.ready(test.plan)
+			w.existing(earlier)
+			if test.world != nil {
+				test.world(w)
+			}
+			w.evaluate()
+			blocked := meta.IsStatusConditionFalse(w.planned().Status.Conditions, v1alpha1.ConditionRecoverable)
+			for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationTeardown} {
+				w.requestRun(string(operation), operation)
+				w.until(string(operation), "its end", func(run *v1alpha1.RecoveryRun) bool {
+					w.clock.Step(time.Minute)
+					return run.Status.FinishedAt != nil
+				})
+			}
+			if deleted := len(w.deletes) > 0; deleted == blocked {
+				t.Errorf("deleted: %t; refloat check found %v", deleted, w.planned().Status.Recoverability.Blockers)
+			}
+		})
+	}
+}
+
+func TestLaterRunDisprovesBlockers(t *testing.T) {
+	w := newWorld(t)
+	w.ready(func(p *v1alpha1.RecoveryPlan) {
+		for _, name := range []string{"one", "two"} {
+			secret := v1alpha1.BootstrapSecret{SecretRef: v1alpha1.LocalSecretReference{Name: name}, Namespace: "x"}
+			p.Spec.BootstrapSecrets = append(p.Spec.BootstrapSecrets, secret)
+		}
+	})
+	w.requestRun("first", v1alpha1.OperationRebuild)
+	message := w.finish("first").Status.Failure.Message
+	w.evaluate()
+	for _, name := range []string{"one", "two"} {
+		if !strings.Contains(message, "Secret fleet/"+name) {
+			t.Errorf("the run does not name Secret %s: %s", name, message)
+		}
+		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Data: map[string][]byte{"a": {1}}}
+		w.must(w.store.Store.Create(t.Context(), secret))
+	}
+	w.requestRun("second", v1alpha1.OperationRebuild)
+	w.succeeds("second")
+	if status, why := recoverability.Standing(w.planned(), w.clock.Now()); status != metav1.ConditionUnknown {
+		t.Errorf("recoverable: %s %s", status, why)
+	}
+}
+
+// TestEvaluation breaks one thing at a time. Only the status of the plan is written, once.
+func TestEvaluation(t *testing.T) {
+	for name, test := range breakages() {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.ready(test.plan)

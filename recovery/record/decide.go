@@ -136,7 +136,7 @@ func ActiveElsewhere(plan string, s *v1alpha1.ActiveRole) *recovery.Fault {
 		return nil
 	case s.Plan != plan:
 		return recovery.Faultf(v1alpha1.ReasonNotActive,
-			"plan %s has been active for plan %s since run %s (epoch %d), and this run would bring back the fenced cluster; "+
+			"plan %s has been active for plan %s since run %s (epoch %d), and a rebuild would bring back the fenced cluster; "+
 				"fail back instead (refloat failover back %s)",
 			s.Plan, plan, s.Run, s.Epoch, plan)
 	case s.Pending.Plan != "" && s.Pending.Plan != plan:

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/recovery"
 )
 
 const (
@@ -206,10 +207,10 @@ func FoundUnsteady(plan *v1alpha1.RecoveryPlan, commit string) bool {
 const overdue = 2 * time.Hour
 
 // Standing returns the current status of a plan, and why it is Unknown. An evaluation that is too
-// old, of another generation, or from before an expiry does not count.
+// old, of another generation, or from before an expiry does not count. Nor do blockers that a later run has disproved.
 func Standing(plan *v1alpha1.RecoveryPlan, now time.Time) (status metav1.ConditionStatus, why string) {
 	c := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionRecoverable)
-	r := plan.Status.Recoverability
+	r, proof := plan.Status.Recoverability, recovery.LastDrill(plan)
 	switch {
 	case c == nil || r == nil || r.EvaluatedAt == nil:
 		return metav1.ConditionUnknown, "it has not been evaluated yet"
@@ -217,6 +218,8 @@ func Standing(plan *v1alpha1.RecoveryPlan, now time.Time) (status metav1.Conditi
 		return metav1.ConditionUnknown, "the plan has changed since its evaluation"
 	case r.NextAt != nil && now.Sub(r.NextAt.Time) > Every(plan)+overdue:
 		return metav1.ConditionUnknown, "its evaluation is overdue: is the controller running?"
+	case c.Status == metav1.ConditionFalse && proof != nil && proof.Point == "" && proof.FinishedAt.After(r.EvaluatedAt.Time):
+		return metav1.ConditionUnknown, "run " + proof.Name + " has succeeded since its evaluation"
 	case c.Status == metav1.ConditionUnknown:
 		return c.Status, c.Message
 	}

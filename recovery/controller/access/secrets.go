@@ -43,12 +43,22 @@ func unlessDestroyed(run *v1alpha1.RecoveryRun, fault *recovery.Fault) error {
 // BootstrapSecrets reads the bootstrap Secrets, which Git cannot contain.
 func (a *Access) BootstrapSecrets(ctx context.Context, run *v1alpha1.RecoveryRun) ([]engine.BootstrapSecret, error) {
 	var secrets []engine.BootstrapSecret
+	var faults *recovery.Fault // all of them, so that a user needs only one more run
 	for i := range run.Status.Pinned.Plan.BootstrapSecrets {
 		secret, err := a.BootstrapSecretAt(ctx, run, i)
-		if err != nil {
+		switch fault := recovery.AsFault(err); {
+		case err == nil:
+			secrets = append(secrets, secret)
+		case fault == nil:
 			return nil, err
+		case faults == nil:
+			faults = fault
+		default:
+			faults.Message += ". " + fault.Message
 		}
-		secrets = append(secrets, secret)
+	}
+	if faults != nil {
+		return nil, faults
 	}
 	return secrets, nil
 }

@@ -2,6 +2,7 @@ package preflight
 
 import (
 	"context"
+	"time"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/recovery"
@@ -19,11 +20,13 @@ const (
 	failovers
 	// rehearsals are drills of a failover. They make those checks of the failover that change and drain nothing.
 	rehearsals
+	// detaching is for a check that no preflight makes, because a run learns the same when it detaches the cluster from its hubs.
+	detaching
 )
 
 // checks is the one list for preflights and for refloat check (design rule 17). A preflight makes those
 // of its operation, and stops at the first fault. An evaluation takes the steps of all that a rebuild
-// or a drill makes, so that it reports what they would refuse.
+// or a drill makes, so that it reports what they would refuse. A check that stops no deletion can only warn.
 var checks = []struct {
 	of        operations
 	preflight check
@@ -111,6 +114,15 @@ var checks = []struct {
 	{deletions | failovers, (*Checker).findConsequences, aboutTheRequest},
 	// It is last, because blockers do not protect a dead cluster.
 	{deletions | failovers, (*Checker).noBlockers, aboutTheRequest},
+	// Each hub would let the cluster go.
+	{of: detaching, evaluated: []step{{2 * time.Minute, recoverability.CheckHubs, (*evaluation).hubs}}},
+	// Advice.
+	{evaluated: []step{
+		{checkEach, recoverability.CheckApprovals, (*evaluation).approvable},
+		{checkEach, recoverability.CheckSources, (*evaluation).onlyCached},
+		{checkEach, recoverability.CheckSchedule, (*evaluation).underSchedules},
+		{checkEach, recoverability.CheckOldCluster, (*evaluation).namesOfOthers},
+	}},
 }
 
 // aboutTheRequest marks a check that an evaluation cannot make, because its answer depends on who

@@ -81,16 +81,15 @@ func (c *Checker) Evaluate(ctx context.Context, plan *v1alpha1.RecoveryPlan, sin
 		fetched: forPlan(plan),
 		found:   &Findings{},
 	}
-	e.take(ctx, startChecks)
 	for _, one := range checks {
+		before := len(e.facts.Faults)
 		e.take(ctx, one.evaluated)
+		if one.of&(deletions|detaching) == 0 { // what stops no deletion is no blocker
+			for i := before; i < len(e.facts.Faults); i++ {
+				e.facts.Faults[i].Warning = true
+			}
+		}
 	}
-	e.take(ctx, []step{{checkEach, recoverability.CheckSources, (*evaluation).onlyCached}})
-	e.take(ctx, hubChecks)
-	e.take(ctx, []step{
-		{checkEach, recoverability.CheckSchedule, (*evaluation).underSchedules},
-		{checkEach, recoverability.CheckOldCluster, (*evaluation).namesOfOthers},
-	})
 	e.facts.Deletes = e.found.deletion.Summary()
 	return e.facts
 }
@@ -102,16 +101,11 @@ type step struct {
 	do    func(*evaluation, context.Context) error
 }
 
-// startChecks are for what stops a run before or after its preflight.
-var startChecks = []step{
-	{checkEach, recoverability.CheckActive, (*evaluation).serves},
-	{checkEach, recoverability.CheckAfter, (*evaluation).ordered},
-	{checkEach, recoverability.CheckApprovals, (*evaluation).approvable},
-}
-
-// commitChecks check a rendered commit. Evaluations and the preflights of runs that delete a cluster
+// commitChecks check a plan and its rendered commit. Evaluations and the preflights of runs that delete a cluster
 // share them, so both find the same blockers.
 var commitChecks = []step{
+	{checkEach, recoverability.CheckActive, (*evaluation).serves},
+	{checkEach, recoverability.CheckAfter, (*evaluation).ordered},
 	{checkEach, recoverability.CheckClusterAPI, (*evaluation).earlierFindings},
 	{checkEach, recoverability.CheckSources, (*evaluation).logins},
 	{imagesLimit, recoverability.CheckImages, (*evaluation).pullable},
@@ -162,14 +156,17 @@ func objectives(plan *v1alpha1.RecoveryPlan, now time.Time) recoverability.Facts
 	return f
 }
 
-// serves checks the plan itself: a rebuild is refused while another plan's cluster is active in its
-// place.
+// serves checks that it is known which cluster is active. After a failover that is another one, which is a normal state.
 func (e *evaluation) serves(ctx context.Context) error {
 	fault, err := e.Active.Replaced(ctx, e.plan)
-	if err == nil && fault != nil {
+	switch {
+	case fault == nil:
+		return err
+	case fault.Reason != v1alpha1.ReasonNotActive:
 		return fault
 	}
-	return err
+	e.warn(recoverability.CheckActive, fault.Message)
+	return nil
 }
 
 // lookUpSecrets checks the Secrets that the plan names, except the bootstrap Secrets.

@@ -14,9 +14,6 @@ import (
 // checkHub limits the requests to one hub.
 const checkHub = 10 * time.Second
 
-// hubChecks are only for evaluations. A run learns the same when it detaches the cluster.
-var hubChecks = []step{{2 * time.Minute, recoverability.CheckHubs, (*evaluation).hubs}}
-
 // hubs checks that each hub answers and allows what a rebuild needs. It calls no hook.
 func (e *evaluation) hubs(ctx context.Context) error {
 	plan := e.run.Status.Pinned.Plan

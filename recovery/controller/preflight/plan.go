@@ -2,10 +2,7 @@ package preflight
 
 import (
 	"context"
-	"fmt"
 	"slices"
-
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/api/v1alpha1/planorder"
@@ -18,22 +15,31 @@ func (*Checker) checksDefined(_ context.Context, run *v1alpha1.RecoveryRun, f *F
 	return ownchecks.Defined(run.Status.Pinned.Plan.Verify.Checks, f.Manifests.Rendered.State)
 }
 
-// ordered checks that the plans in spec.after exist, and do not wait for each other.
+// ordered checks that the plans in spec.after exist, and do not wait for each other. It asks the API server, because
+// a shard caches only its own plans. A failover has passed the order of its own plan before it starts.
 func (e *evaluation) ordered(ctx context.Context) error {
-	if len(e.plan.Spec.After) == 0 {
+	if recovery.FailsOver(e.run) {
 		return nil
 	}
-	plans := &v1alpha1.RecoveryPlanList{}
-	if err := e.Client.List(ctx, plans, client.InNamespace(e.plan.Namespace), client.UnsafeDisableDeepCopy); err != nil {
-		return fmt.Errorf("list the plans: %w", err)
-	}
-	for i, ref := range e.plan.Spec.After {
-		if !slices.ContainsFunc(plans.Items, func(p v1alpha1.RecoveryPlan) bool { return p.Name == ref.Name }) {
+	graph := planorder.Graph{e.plan.Name: e.plan.Spec.After}
+	refs := slices.Clone(e.plan.Spec.After)
+	for i := 0; i < len(refs); i++ {
+		name := refs[i].Name
+		if _, seen := graph[name]; seen {
+			continue
+		}
+		switch plan, err := e.PlanNamed(ctx, e.plan.Namespace, name); {
+		case err != nil:
+			return err
+		case plan != nil:
+			graph[name] = plan.Spec.After
+			refs = append(refs, plan.Spec.After...)
+		case i < len(e.plan.Spec.After):
 			return recovery.Faultf(v1alpha1.ReasonAfterNotMet,
-				"spec.after[%d] names plan %s, which does not exist in namespace %s", i, ref.Name, e.plan.Namespace)
+				"spec.after[%d] names plan %s, which does not exist in namespace %s", i, name, e.plan.Namespace)
 		}
 	}
-	if err := planorder.Of(plans.Items).Cycle(e.plan.Name); err != nil {
+	if err := graph.Cycle(e.plan.Name); err != nil {
 		return recovery.Faultf(v1alpha1.ReasonAfterCycle, "%v", err)
 	}
 	return nil

@@ -107,6 +107,9 @@ func planProblem(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, p
 			return fmt.Sprintf("the cluster of RecoveryPlan %s cannot be created: %s", makes, c.Message)
 		}
 		s := p.Status.Active
+		if p.Name == makes && s != nil && s.Plan != makes {
+			return fmt.Sprintf("RecoveryPlan %s has failed over to RecoveryPlan %s", makes, s.Plan)
+		}
 		if p.Name != plan.Name && s != nil && makes != plan.Name && (s.Plan == makes || s.Plan == plan.Name) {
 			return fmt.Sprintf("RecoveryPlan %s is active for RecoveryPlan %s, and can take part in the failovers of only one plan", s.Plan, p.Name)
 		}
