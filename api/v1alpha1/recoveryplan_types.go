@@ -45,6 +45,7 @@ type RecoveryPlanList struct {
 // starts, so later edits do not affect it.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.compromisedSince) || has(oldSelf.compromisedSince) == (self.cluster.name == oldSelf.cluster.name)",message="the compromised cluster is kept, so cluster.name must change when compromisedSince is set, and then stay; use refloat rebuild --compromised"
+// +kubebuilder:validation:XValidation:rule="!has(oldSelf.compromisedSince) || self.cluster.name == oldSelf.cluster.name",message="the compromised cluster is kept as evidence, so cluster.name cannot change until refloat cluster release has removed compromisedSince"
 // +kubebuilder:validation:XValidation:rule="!has(self.compromisedSince) || has(self.cluster.nameInGit) && self.cluster.nameInGit != self.cluster.name",message="compromisedSince requires a cluster.nameInGit that differs from cluster.name"
 // +kubebuilder:validation:XValidation:rule="!has(self.data) || !has(self.teardown) || !has(self.teardown.drain) || !has(self.teardown.drain.policy) || self.teardown.drain.policy != 'Skip'",message="the last backup is a part of the drain, so spec.data cannot be used with teardown.drain.policy Skip"
 // +kubebuilder:validation:XValidation:rule="has(self.data) || !has(self.objective) || !has(self.objective.recoveryPoint)",message="objective.recoveryPoint is measured when a run restores data, so it needs spec.data"

@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -32,28 +30,6 @@ type Change struct {
 func (c Change) String() string {
 	const width = 100
 	return fmt.Sprintf("%s: %s -> %s", c.Field, text.Line(cmp.Or(c.From, "not set"), width), text.Line(cmp.Or(c.To, "not set"), width))
-}
-
-// protections are the fields that decide whether a cluster may be deleted, and which commits count.
-var protections = []string{"spec.teardown.", "spec.source.verify.", "spec.source.promotedFrom.", "spec.failover."}
-
-// Weakens reports whether a change may weaken a protection. All changes to them do, except a stricter
-// teardown policy. So does giving up the CA keys or the data, because the next run deletes them.
-func (c Change) Weakens() bool {
-	if c.Field == "spec.cluster.ca" {
-		return c.From == strconv.Quote(string(v1alpha1.CAKeep))
-	}
-	if c.Field == "spec.data.restore" {
-		return !strings.HasPrefix(c.To, `"`) // it has a default, so it goes only with spec.data
-	}
-	if c.Field == "spec.teardown.policy" {
-		strictness := func(value string) int {
-			byStrictness := []v1alpha1.TeardownRule{v1alpha1.TeardownNeedsApproval, v1alpha1.TeardownForbidden}
-			return slices.Index(byStrictness, v1alpha1.TeardownRule(strings.Trim(value, `"`)))
-		}
-		return strictness(c.To) < strictness(c.From)
-	}
-	return slices.ContainsFunc(protections, func(prefix string) bool { return strings.HasPrefix(c.Field, prefix) })
 }
 
 // Changes returns the differences between two plans, by field. A list is one field.

@@ -2,7 +2,10 @@ package request
 
 import (
 	"fmt"
+	"maps"
+	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"sigs.k8s.io/yaml"
@@ -27,6 +30,10 @@ func TestChanges(t *testing.T) {
 		{"data: {restore: Always}", "{}", `[spec.data.restore: "Always" -> not set]`, true},
 		{"{}", "data: {restore: Always}", `[spec.data.restore: not set -> "Always"]`, false},
 		{"{}", "cluster: {ca: Keep}", `[spec.cluster.ca: not set -> "Keep"]`, false},
+		{"after: [{name: a}]", "after: [{name: a}, {name: b}]", `[spec.after: [{"name":"a"}] -> [{"name":"a"},{"name":"b"}]]`, false},
+		{"after: [{name: a}]", "after: [{name: b}]", `[spec.after: [{"name":"a"}] -> [{"name":"b"}]]`, true},
+		{"keptSecrets: [{namespace: a, name: b}]", "{}", `[spec.keptSecrets: [{"name":"b","namespace":"a"}] -> not set]`, true},
+		{"compromisedSince: 2026-01-01T00:00:00Z", "{}", `[spec.compromisedSince: "2026-01-01T00:00:00Z" -> not set]`, true},
 		{"state: [{path: a}]", "state: [{path: b}]", `[spec.state: [{"path":"a"}] -> [{"path":"b"}]]`, false},
 	} {
 		var specs [2]v1alpha1.RecoveryPlanSpec
@@ -39,5 +46,32 @@ func TestChanges(t *testing.T) {
 		if weakens := slices.ContainsFunc(changes, Change.Weakens); err != nil || fmt.Sprint(changes) != test.want || weakens != test.weakens {
 			t.Errorf("%s to %s: %v, weakens: %t, %v; want %s, %t", test.from, test.to, changes, weakens, err, test.want, test.weakens)
 		}
+	}
+}
+
+// TestEveryFieldHasARule walks the fields of a plan. Whoever adds one has to decide whether a file may drop it unasked.
+func TestEveryFieldHasARule(t *testing.T) {
+	unused := maps.Clone(weakens)
+	var walk func(path string, of reflect.Type)
+	walk = func(path string, of reflect.Type) {
+		delete(unused, path)
+		switch {
+		case of.Kind() == reflect.Pointer:
+			walk(path, of.Elem())
+		case of.Kind() == reflect.Struct && of.PkgPath() == reflect.TypeFor[v1alpha1.RecoveryPlan]().PkgPath():
+			for field := range of.Fields() {
+				name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+				walk(strings.TrimSuffix(path+"."+name, "."), field.Type)
+			}
+		case ruleFor(path) == nil:
+			t.Errorf("%s has no rule in the table weakens", path)
+		}
+	}
+	walk("spec", reflect.TypeFor[v1alpha1.RecoveryPlanSpec]())
+	for path := range unused {
+		t.Errorf("the table weakens has %s, which is no field", path)
+	}
+	if !(Change{Field: "spec.new", From: "1"}).Weakens() {
+		t.Error("a field without a rule can be dropped")
 	}
 }

@@ -2,6 +2,7 @@ package capi
 
 import (
 	"fmt"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/types"
 )
@@ -63,6 +64,8 @@ type ForeignError struct {
 
 func (e *ForeignError) Error() string {
 	switch {
+	case strings.HasPrefix(e.Plan, keptPrefix):
+		return e.Object + " is kept as evidence of an attack. Set spec.cluster.name to the cluster that has replaced it"
 	case e.Plan != "":
 		return fmt.Sprintf("%s belongs to plan %s. If this plan is a copy, give it its own spec.cluster.name. "+
 			"If it replaces plan %s, hand the Cluster over: %s", e.Object, e.Plan, e.Plan, e.Adopt)

@@ -28,6 +28,7 @@ func TestCompromisedClusterKeepsItsName(t *testing.T) {
 	}{
 		"marked with a new name":           {trusted, marked, false},
 		"restored with the mark":           {nil, marked, false},
+		"replaced by the file from before": {marked, trusted, true},
 		"released":                         {marked, plan(false, "dev-2", "dev"), false},
 		"marked with the same name":        {plan(false, "dev-2", "dev"), marked, true},
 		"marked without the name in Git":   {trusted, plan(true, "dev-2", ""), true},

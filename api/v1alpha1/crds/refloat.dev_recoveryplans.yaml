@@ -1696,6 +1696,9 @@ spec:
                 when compromisedSince is set, and then stay; use refloat rebuild --compromised
               rule: '!has(self.compromisedSince) || has(oldSelf.compromisedSince)
                 == (self.cluster.name == oldSelf.cluster.name)'
+            - message: the compromised cluster is kept as evidence, so cluster.name
+                cannot change until refloat cluster release has removed compromisedSince
+              rule: '!has(oldSelf.compromisedSince) || self.cluster.name == oldSelf.cluster.name'
             - message: compromisedSince requires a cluster.nameInGit that differs
                 from cluster.name
               rule: '!has(self.compromisedSince) || has(self.cluster.nameInGit) &&

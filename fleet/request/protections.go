@@ -1,0 +1,94 @@
+package request
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"github.com/refloat-dev/refloat/api/v1alpha1"
+)
+
+// weakens says for each field of a plan which changes may weaken what protects its cluster, its data or its
+// evidence. The longest path applies. Every change of a field without a rule counts, so a new field is protected
+// until someone decides otherwise.
+var weakens = map[string]func(Change) bool{
+	"spec.cluster.managementCluster": always,
+	"spec.cluster.name":              always,
+	"spec.cluster.nameInGit":         always,
+	"spec.compromisedSince":          always,
+	"spec.drill.egress":              always,
+	"spec.drill.overrides":           always,
+	"spec.evaluate.images":           always,
+	"spec.failover":                  always,
+	"spec.source.promotedFrom":       always,
+	"spec.source.verify":             always,
+	"spec.teardown":                  always,
+
+	"spec.after":                   drops,
+	"spec.drill":                   drops,
+	"spec.hubs":                    drops,
+	"spec.keptSecrets":             drops,
+	"spec.objective.recoveryPoint": drops,
+	"spec.verify":                  drops,
+
+	"spec.cluster.ca":      lowers(v1alpha1.CAKeep),
+	"spec.data.restore":    lowers(v1alpha1.RestoreIfBackedUp, v1alpha1.RestoreAlways),
+	"spec.source.fallback": lowers(v1alpha1.FallbackNever),
+	"spec.teardown.policy": lowers(v1alpha1.TeardownNeedsApproval, v1alpha1.TeardownForbidden),
+
+	// These describe the cluster and how to build it. The preflight checks them.
+	"spec.access":                    never,
+	"spec.argoCD":                    never,
+	"spec.bootstrapSecrets":          never,
+	"spec.cluster.path":              never,
+	"spec.cluster.ready":             never,
+	"spec.cluster.variables":         never,
+	"spec.data.timeout":              never,
+	"spec.evaluate.every":            never,
+	"spec.evaluate.maxDrillAge":      never,
+	"spec.evaluate.webhookSecretRef": never,
+	"spec.hourlyPrice":               never,
+	"spec.knownKinds":                never,
+	"spec.mirrors":                   never,
+	"spec.objective.recoveryTime":    never,
+	"spec.runHistoryLimit":           never,
+	"spec.source.mirrors":            never,
+	"spec.source.ref":                never,
+	"spec.source.secretRef":          never,
+	"spec.source.submodules":         never,
+	"spec.source.url":                never,
+	"spec.state":                     never,
+	"spec.waves":                     never,
+}
+
+// Weakens reports whether a change may weaken a protection.
+func (c Change) Weakens() bool {
+	rule := ruleFor(c.Field)
+	return rule == nil || rule(c)
+}
+
+func ruleFor(field string) func(Change) bool {
+	for weakens[field] == nil && field != "" {
+		field = field[:max(strings.LastIndex(field, "."), 0)]
+	}
+	return weakens[field]
+}
+
+func always(Change) bool { return true }
+
+func never(Change) bool { return false }
+
+// drops reports whether a change replaces or removes a value, or an item of a list.
+func drops(c Change) bool {
+	var items []json.RawMessage
+	if err := json.Unmarshal([]byte(c.From), &items); err != nil { // it is not a list
+		return c.From != ""
+	}
+	return slices.ContainsFunc(items, func(item json.RawMessage) bool { return !strings.Contains(c.To, string(item)) })
+}
+
+// lowers returns the rule for a field whose values protect more and more. Other values protect nothing.
+func lowers[T ~string](values ...T) func(Change) bool {
+	rank := func(value string) int { return slices.Index(values, T(strings.Trim(value, `"`))) }
+	return func(c Change) bool { return rank(c.To) < rank(c.From) }
+}
