@@ -61,7 +61,7 @@ type ClusterRecordSpec struct {
 	// +kubebuilder:validation:items:MaxLength=63
 	Primaries []string `json:"primaries,omitempty"`
 	// StoreID identifies the recovery points and the kept Secrets of the cluster in the store. The first run derives it
-	// from the UID of the namespace. The command refloat cluster restore sets that of an earlier cluster.
+	// from the UID of this record. The command refloat cluster restore sets that of an earlier cluster.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=200

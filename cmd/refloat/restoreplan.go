@@ -68,8 +68,14 @@ func restorePlan(ctx context.Context, t terminal, a *access, points *point.Libra
 	if selector != nil {
 		q.PointSelector = *selector
 	}
-	if q.ID, err = points.Find(ctx, q); err != nil {
+	clusters, err := points.Clusters(ctx, q)
+	if err != nil {
 		return err
+	}
+	q.ID = clusters[0].ID
+	for _, earlier := range clusters[1:] {
+		say(t.Err, "warning: the store also has an earlier cluster of this plan, with its own kept Secrets. To get that one, add --before %s",
+			earlier.Time.Add(time.Second).UTC().Format(time.RFC3339))
 	}
 	p, skipped, err := points.Choose(ctx, q)
 	if err != nil {

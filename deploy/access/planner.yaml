@@ -48,10 +48,6 @@ rules:
   - apiGroups: [refloat.dev]
     resources: [clusterrecords]
     verbs: [get, list, create, update]
-  # The UID of a plan's namespace is a part of the identity of its cluster in the store.
-  - apiGroups: [""]
-    resources: [namespaces]
-    verbs: [get]
   # The report of a run.
   - apiGroups: [""]
     resources: [configmaps]

@@ -45,7 +45,10 @@ func (s pointStore) load(ctx context.Context, plan types.NamespacedName) (points
 	if err != nil {
 		return nil, err
 	}
-	id, _ := library.Find(ctx, point.Query{Plan: plan}) // without a point, the list is empty
+	var id point.ID
+	if clusters, _ := library.Clusters(ctx, point.Query{Plan: plan}); len(clusters) > 0 { // otherwise the list is empty
+		id = clusters[0].ID
+	}
 	entries, err := library.List(ctx, id)
 	for _, e := range entries {
 		p, failed := library.Load(ctx, e)

@@ -48,6 +48,10 @@ func Restore(ctx context.Context, c client.Client, p *point.Point, did func(stri
 	// The record comes first, because a schedule can start a run as soon as the plan exists.
 	record := &v1alpha1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, Name: plan.Spec.Cluster.Name}}
 	result, err := controllerutil.CreateOrUpdate(ctx, c, record, func() error {
+		if id := record.Spec.StoreID; id != "" && id != string(p.ID) {
+			return fmt.Errorf("the cluster has other recovery points by now. To give them up, wait until it has no run, and first: "+
+				`kubectl patch clusterrecord %s -n %s --type merge -p '{"spec":{"storeID":null}}'`, record.Name, record.Namespace)
+		}
 		record.Spec.StoreID = string(p.ID)
 		return nil
 	})

@@ -49,8 +49,8 @@ func (r *Reconciler) keptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun)
 	defer cancel()
 	saved, err = r.renderer.KeptSecrets(bounded, run)
 	if err != nil && recovery.FailsOver(run) && !recovery.IntentOf(run).Graceful() { // the store may have failed with the cluster
-		r.event(run, v1alpha1.ReasonWarning, "the failover continues without the kept Secrets: %v", err)
-		return nil, fmt.Sprintf("; none was kept: %v", err), nil
+		r.event(run, v1alpha1.ReasonWarning, "the failover continues without some kept Secrets: %v", err)
+		return saved, fmt.Sprintf("; not all were kept: %v", err), nil
 	}
 	var missing []string
 	for _, n := range run.Status.Pinned.Plan.KeptSecrets {

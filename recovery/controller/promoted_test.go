@@ -69,6 +69,7 @@ func TestCommitSetByHand(t *testing.T) {
 	origin := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "qa"}}
 	origin.Spec.Cluster.Name = "qa"
 	w.must(w.store.Store.Create(t.Context(), origin))
+	w.must(w.store.Store.Create(t.Context(), recordOf("qa")))
 	qa := point.Point{
 		ID:   w.storeID("qa"),
 		Plan: client.ObjectKey{Namespace: namespace, Name: "qa"}, Spec: w.planned().Spec, Time: w.clock.Now(),

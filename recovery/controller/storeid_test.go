@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -46,7 +45,6 @@ func TestPointsOutliveTheNameOfThePlanAndTheRepository(t *testing.T) {
 	w := keptAndDown(t)
 	ofRenamed := w.secondPlan("renamed", func(s *v1alpha1.RecoveryPlanSpec) { s.Source.URL = w.git.URL("moved.git") })
 	w.must(w.store.Store.Delete(t.Context(), w.planned()))
-	w.must(w.store.Store.Delete(t.Context(), recordOf("dev")))
 	w.stopGit()
 	w.succeeds(w.start("morning", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) { ofRenamed(s); lastVerified(s) }))
 	if !w.gotKeptSecret() {
@@ -57,19 +55,17 @@ func TestPointsOutliveTheNameOfThePlanAndTheRepository(t *testing.T) {
 func TestNextUserOfANamespaceGetsNothing(t *testing.T) {
 	for _, hasKey := range []bool{false, true} {
 		w := keptAndDown(t)
-		fresh := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}
-		w.must(w.store.Store.Delete(t.Context(), recordOf("dev")))
-		w.must(w.store.Store.Delete(t.Context(), fresh.DeepCopy()))
-		w.must(w.store.Store.Create(t.Context(), fresh))
+		w.must(w.store.Store.Delete(t.Context(), recordOf("dev"))) // it goes with its namespace
 		w.failsWith(w.start("old", v1alpha1.OperationRebuild, lastVerified), v1alpha1.ReasonPointUnusable)
+		w.failsWith(w.start("morning", v1alpha1.OperationRebuild, w.scheduled), v1alpha1.ReasonPointUnusable, "cluster restore")
 		if v := w.checked("plan"); len(v.Blocking()) > 0 || !strings.Contains(fmt.Sprint(v.Blockers), "refloat cluster restore plan") {
 			t.Errorf("refloat check says %v", v.Blockers)
 		}
 		if hasKey {
 			points := w.r.renderer.Points
-			id, err := points.Find(t.Context(), point.Query{Plan: client.ObjectKeyFromObject(w.planned())})
+			clusters, err := points.Clusters(t.Context(), point.Query{Plan: client.ObjectKeyFromObject(w.planned())})
 			w.must(err)
-			p, _, err := points.Choose(t.Context(), point.Query{ID: id})
+			p, _, err := points.Choose(t.Context(), point.Query{ID: clusters[0].ID})
 			w.must(err)
 			w.must(request.Restore(t.Context(), w.store.Store, p, func(string) {}))
 		}
@@ -107,5 +103,31 @@ func TestDrillOfACopiedPlanStoresNoPoint(t *testing.T) {
 	w.succeeds(w.start("drill", v1alpha1.OperationDrill, w.secondPlan("copy", func(*v1alpha1.RecoveryPlanSpec) {})))
 	if entries, err := w.r.renderer.Points.List(t.Context(), w.storeID("dev")); err != nil || len(entries) != 1 {
 		t.Errorf("the points are %+v: %v", entries, err)
+	}
+}
+
+func TestDeletedRecordStopsADeletion(t *testing.T) {
+	w := newStoring(t, nil)
+	w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+	old, _, err := w.r.renderer.Points.Choose(t.Context(), point.Query{ID: w.storeID("dev")})
+	w.must(err)
+	w.must(w.store.Store.Delete(t.Context(), recordOf("dev")))
+	w.refusedBoth("plan", v1alpha1.OperationTeardown, v1alpha1.ReasonPointUnusable, "otherwise refloat drill plan")
+	w.succeeds(w.start("drill", v1alpha1.OperationDrill, nil))
+	w.succeeds(w.start("night", v1alpha1.OperationTeardown, nil))
+	if err := request.Restore(t.Context(), w.store.Store, old, func(string) {}); !strings.Contains(fmt.Sprint(err), "other recovery points") {
+		t.Errorf("a restore replaced the new identity: %v", err)
+	}
+}
+
+func TestClusterWithAnotherNameKeepsItsSecrets(t *testing.T) {
+	w := keptAndDown(t)
+	w.assumeRole = nil
+	w.replace()
+	plan := w.planned()
+	plan.Spec.Cluster.Name, plan.Spec.Cluster.NameInGit = "next", "dev"
+	w.must(w.store.Store.Update(t.Context(), plan))
+	if w.succeeds(w.start("morning", v1alpha1.OperationRebuild, nil)); !w.gotKeptSecret() {
+		t.Errorf("the cluster got %+v", w.engine.secrets)
 	}
 }

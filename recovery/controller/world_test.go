@@ -116,7 +116,6 @@ func newWorld(t testing.TB) *world {
 		Clock: w.clock, StatusOf: []client.Object{&v1alpha1.RecoveryRun{}, &v1alpha1.RecoveryPlan{}, &v1alpha1.TeardownBudget{}, &v1alpha1.RecoverySchedule{}},
 		Indexes: map[client.Object]map[string]client.IndexerFunc{&v1alpha1.RecoveryRun{}: queue.Fields(), &v1alpha1.RecoveryPlan{}: queue.PlanFields()},
 	})
-	w.must(w.store.Store.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}))
 	policies, err := admissionPolicies()
 	w.must(err)
 	for _, policy := range policies {

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"path"
 	"slices"
 )
 
@@ -74,9 +73,8 @@ func (p *Point) repeats(e Entry) bool {
 // related returns the known points of the same namespace and repository, the newest first. The first point of a
 // plan shares their packs.
 func (l *Library) related(p *Point) (entries []Entry) {
-	namespace := path.Base(string(p.ID))
 	for _, known := range l.entries.Range {
-		if e := known.(Entry); path.Base(string(e.id)) == namespace && e.Repository == p.Spec.Source.URL {
+		if e := known.(Entry); e.plan.Namespace == p.Plan.Namespace && e.Repository == p.Spec.Source.URL {
 			entries = append(entries, e)
 		}
 	}

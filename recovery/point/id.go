@@ -15,13 +15,13 @@ import (
 )
 
 // ID identifies a cluster in the store, as NAMESPACE/CLUSTER/SUFFIX. Its ClusterRecord keeps it. It does not depend on
-// the name of the plan or on the repository, and a later namespace of the same name has another one.
+// the name of the plan or on the repository, and a later record of the same name has another one.
 type ID string
 
 // NewID returns the ID of a cluster that has none yet. The suffix is a digest, because the restore of a
 // management cluster replaces UIDs.
-func NewID(namespace, cluster string, namespaceUID types.UID) ID {
-	return ID(path.Join(namespace, cluster, digest(string(namespaceUID))))
+func NewID(namespace, cluster string, recordUID types.UID) ID {
+	return ID(path.Join(namespace, cluster, digest(string(recordUID))))
 }
 
 // inNames returns the part of a file name that stands for the ID. It does not depend on the key, so that a wrong key
@@ -43,21 +43,22 @@ func (l *Library) OnlyOfNamesake(ctx context.Context, id ID) (bool, error) {
 	return len(names) > 0 && !own, err
 }
 
-// Find returns the ID of the newest point that a query allows among those that its plan has stored, whatever ID
-// the query has. It is for holders of the key, who can read everything anyway.
-func (l *Library) Find(ctx context.Context, q Query) (ID, error) {
+// Clusters returns the newest point that a query allows of each cluster that its plan has had, the newest first. It ignores
+// the ID of the query, so it is only for holders of the key, who can read everything anyway. It fails if there is none.
+func (l *Library) Clusters(ctx context.Context, q Query) (found []Entry, err error) {
 	entries, err := l.list(ctx, pointPrefix)
-	var newest Entry
+	slices.SortFunc(entries, func(a, b Entry) int { return b.Time.Compare(a.Time) })
 	var unreadable error
 	for _, e := range entries {
 		unreadable = cmp.Or(unreadable, e.Err)
-		if e.plan == q.Plan && q.Allows(e) && e.Time.After(newest.Time) {
-			newest = e
+		known := slices.ContainsFunc(found, func(newer Entry) bool { return newer.ID == e.ID })
+		if e.plan == q.Plan && q.Allows(e) && !known {
+			found = append(found, e)
 		}
 	}
-	if err != nil || newest.id != "" {
-		return newest.id, err
+	if err != nil || len(found) > 0 {
+		return found, err
 	}
-	return "", errors.Join(unreadable, fmt.Errorf("the store has no recovery point%s of plan %s. To list its plans: refloat cluster restore",
+	return nil, errors.Join(unreadable, fmt.Errorf("the store has no recovery point%s of plan %s. To list its plans: refloat cluster restore",
 		describe(q.PointSelector), q.Plan))
 }

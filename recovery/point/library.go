@@ -66,6 +66,7 @@ func InUse(ctx context.Context, files Files) (bool, error) {
 type Entry struct {
 	// These are as in Point. With Err, only Name is set.
 	Name, Run, Commit string
+	ID                ID
 	// Repository is that of the plan at that time.
 	Repository string
 	Time       time.Time
@@ -82,7 +83,6 @@ type Entry struct {
 
 	file  fileName
 	blobs []string
-	id    ID
 	plan  types.NamespacedName
 	// compromisedSince is that of the plan at that time. All inputs of the point are older.
 	compromisedSince time.Time
@@ -143,7 +143,7 @@ func (l *Library) describe(ctx context.Context, e *Entry) error {
 	}
 	e.Run, e.Commit, e.Time, e.Verified = m.Run, m.Commit, m.Time, m.Verified
 	e.Operation, e.Simulated, e.Promoted = m.Operation, m.Simulated, m.Promoted
-	e.id, e.plan, e.Repository = m.ID, m.Plan, m.Spec.Source.URL
+	e.ID, e.plan, e.Repository = m.ID, m.Plan, m.Spec.Source.URL
 	if since := m.Spec.CompromisedSince; since != nil {
 		e.compromisedSince = since.Time
 	}

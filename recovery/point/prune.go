@@ -25,7 +25,7 @@ type Retention struct {
 func (r Retention) expired(entries []Entry, now time.Time) (old []Entry) {
 	count, verified, decided := 0, false, false
 	for _, e := range entries {
-		if e.Err != nil || r.Exempt[e.id] {
+		if e.Err != nil || r.Exempt[e.ID] {
 			continue
 		}
 		last := e.Verified && !verified || e.remembers && !decided

@@ -218,7 +218,7 @@ spec:
               storeID:
                 description: |-
                   StoreID identifies the recovery points and the kept Secrets of the cluster in the store. The first run derives it
-                  from the UID of the namespace. The command refloat cluster restore sets that of an earlier cluster.
+                  from the UID of this record. The command refloat cluster restore sets that of an earlier cluster.
                 maxLength: 200
                 type: string
             type: object

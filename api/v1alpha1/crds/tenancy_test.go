@@ -12,6 +12,7 @@ import (
 // names one of the management cluster, except those of hubs, where Refloat uses only the rights of
 // a kubeconfig from the plan's own namespace.
 var inTheWorkloadCluster = []string{
+	"ClusterRecord.spec.keptSecrets[].namespace",
 	"RecoveryPlan.spec.argoCD.namespace", // only compared with rendered objects
 	"RecoveryPlan.spec.bootstrapSecrets[].namespace",
 	"RecoveryPlan.spec.drill.overrides[].namespace",      // only compared with rendered objects

@@ -1,11 +1,11 @@
 package access
 
 import (
+	"cmp"
 	"context"
-	"fmt"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/uuid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
@@ -15,29 +15,27 @@ import (
 
 // StoreID returns the identity in the store of a plan's cluster: that of its record, or the one that the record will get.
 func (a *Access) StoreID(ctx context.Context, plan client.ObjectKey, spec v1alpha1.RecoveryPlanSpec) (point.ID, error) {
-	record, err := a.ClusterRecord(ctx, plan.Namespace, spec.Cluster.Name)
-	if err == nil && record.StoreID == "" && spec.CompromisedSince != nil {
-		record, err = a.compromisedRecord(ctx, plan, spec.Cluster.OriginalName())
+	record, err := a.readRecord(ctx, plan.Namespace, spec.Cluster.Name)
+	id := record.Spec.StoreID
+	if err == nil && id == "" && spec.Cluster.NameInGit != "" {
+		id, err = a.formerStoreID(ctx, plan, spec)
 	}
 	switch {
 	case err != nil:
 		return "", err
-	case strings.HasPrefix(record.StoreID, plan.Namespace+"/"):
-		return point.ID(record.StoreID), nil
-	case record.StoreID != "":
+	case id == "": // without a record, the ID has to match nothing
+		return point.NewID(plan.Namespace, record.Name, cmp.Or(record.UID, uuid.NewUUID())), nil
+	case !strings.HasPrefix(id, plan.Namespace+"/"):
 		return "", recovery.Faultf(v1alpha1.ReasonPointUnusable,
-			"spec.storeID of ClusterRecord %s/%s is not that of a cluster in its namespace; remove the field", plan.Namespace, spec.Cluster.Name)
+			"spec.storeID of ClusterRecord %s/%s is not that of a cluster in its namespace; remove the field", plan.Namespace, record.Name)
 	}
-	namespace := &corev1.Namespace{}
-	if err := a.Reader.Get(ctx, client.ObjectKey{Name: plan.Namespace}, namespace); err != nil {
-		return "", fmt.Errorf("read the UID of namespace %s: %w", plan.Namespace, err)
-	}
-	return point.NewID(plan.Namespace, spec.Cluster.Name, namespace.UID), nil
+	return point.ID(id), nil
 }
 
-// compromisedRecord returns the record of the cluster that a plan had before an attack gave it another name. That is the
-// newest record of the plan. A plan that was renamed or never rebuilt has none, so then the name in Git decides.
-func (a *Access) compromisedRecord(ctx context.Context, plan client.ObjectKey, nameInGit string) (v1alpha1.ClusterRecordSpec, error) {
+// formerStoreID returns the ID that a plan's cluster had under an earlier name: that of the plan's newest record. A plan
+// that was renamed or never rebuilt has none. After an attack, the name in Git decides then. The result can be empty.
+func (a *Access) formerStoreID(ctx context.Context, plan client.ObjectKey, spec v1alpha1.RecoveryPlanSpec) (string, error) {
+	nameInGit := spec.Cluster.NameInGit
 	var newest, original v1alpha1.ClusterRecord
 	page := &v1alpha1.ClusterRecordList{}
 	err := a.Pages(ctx, plan.Namespace, page, func() {
@@ -50,12 +48,12 @@ func (a *Access) compromisedRecord(ctx context.Context, plan client.ObjectKey, n
 			}
 		}
 	})
-	if err != nil || newest.Name != "" {
-		return newest.Spec, err
+	if err != nil || newest.Name != "" || spec.CompromisedSince == nil {
+		return newest.Spec.StoreID, err
 	}
 	others, err := a.SharingPlans(ctx, plan.Namespace, plan.Name, nameInGit)
 	if len(others) > 0 { // the plan only has the manifests in common with that cluster
-		return v1alpha1.ClusterRecordSpec{}, err
+		return "", err
 	}
-	return original.Spec, err
+	return original.Spec.StoreID, err
 }

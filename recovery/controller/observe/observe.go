@@ -167,8 +167,8 @@ func (r *Observer) drillsForAnother(ctx context.Context, run *v1alpha1.RecoveryR
 	}
 	cluster := recovery.IncomingSide(run).Cluster
 	record, err := r.ClusterRecord(ctx, run.Namespace, cluster)
-	if err == nil && record.Plan() == plan.Name {
-		return false, nil
+	if err != nil || record.Plan() == plan.Name {
+		return false, err
 	}
 	others, err := r.SharingPlans(ctx, run.Namespace, plan.Name, cluster)
 	return len(others) > 0, err

@@ -37,6 +37,8 @@ var checks = []struct {
 		{checkEach, recoverability.CheckManagement, (*evaluation).managed},
 		{checkEach, recoverability.CheckOwnership, (*evaluation).previous},
 	}},
+	// The record of the cluster was not lost.
+	{deletions | drills, (*Checker).recordKnowsTheStore, []step{{checkEach, recoverability.CheckRecoveryPoint, (*evaluation).recordComplete}}},
 	// The Secrets that Git cannot hold are there.
 	{deletions | drills | failovers | rehearsals, (*Checker).secretsExist, []step{
 		{checkEach, recoverability.CheckSecrets, (*evaluation).lookUpSecrets},
@@ -108,7 +110,7 @@ var checks = []struct {
 	{failovers, (*Checker).bothClusters, aboutTheRequest},
 	{failovers | rehearsals, (*Checker).samePromotion, aboutTheRequest},
 	// The store still has the kept Secrets. It follows the check for losses, which saves them again.
-	{deletions, (*Checker).storeHasItsFiles, []step{{checkEach, recoverability.CheckRecoveryPoint, (*evaluation).storeComplete}}},
+	{deletions | failovers, (*Checker).storeHasItsFiles, []step{{checkEach, recoverability.CheckRecoveryPoint, (*evaluation).storeComplete}}},
 	// A recovery point can bring the deleted cluster back.
 	{deletions | failovers, (*Checker).pointStored, []step{{storeLimit, recoverability.CheckRecoveryPoint, (*evaluation).pointReadable}}},
 	{deletions | failovers, (*Checker).findConsequences, aboutTheRequest},

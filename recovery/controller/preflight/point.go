@@ -264,7 +264,7 @@ func (c *Checker) lossBesideGit(
 // hasPoint reports whether a run could use a point that is verified, or that has another commit than the given one.
 // It has little time, because the answer must not delay the run.
 func (c *Checker) hasPoint(ctx context.Context, run *v1alpha1.RecoveryRun, commit string) bool {
-	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	ctx, cancel := context.WithTimeout(ctx, storeLook)
 	defer cancel()
 	q, err := c.Renderer.Query(ctx, run)
 	if err != nil {

@@ -133,10 +133,36 @@ func (e *evaluation) pointReadable(ctx context.Context) error {
 	return nil
 }
 
-// storeHasItsFiles refuses a run after which the cluster would lack a kept Secret. It warns if the files are those
-// of an earlier cluster, as after the plans were applied to a new management cluster. A store that does not answer is
-// left to the steps that need it.
-func (c *Checker) storeHasItsFiles(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+// storeHasItsFiles refuses a run after which the cluster would lack a kept Secret. A store that does not answer is
+// left to the steps that need it, and nothing of this delays the failover from a dead cluster.
+func (c *Checker) storeHasItsFiles(ctx context.Context, run *v1alpha1.RecoveryRun, _ *Findings) error {
+	if c.Renderer.Points == nil || recovery.FailsOver(run) && recovery.IntentOf(run).Dead() {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, storeLook)
+	defer cancel()
+	if _, err := c.Renderer.KeptSecrets(ctx, run); recovery.AsFault(err) != nil {
+		return err
+	}
+	return nil
+}
+
+// storeLook limits a question to the store whose answer a run can do without.
+const storeLook = 10 * time.Second
+
+// storeComplete only warns while the cluster exists, because its deletion saves the Secrets again.
+func (e *evaluation) storeComplete(ctx context.Context) error {
+	err := e.storeHasItsFiles(ctx, e.run, e.found)
+	if err != nil && e.found.previousExists() {
+		e.warn(recoverability.CheckRecoveryPoint, err.Error())
+		return nil
+	}
+	return err
+}
+
+// recordKnowsTheStore notices a new record for a name that the store knows: the old one was deleted, alone or with its
+// namespace or management cluster. No working cluster is deleted then, and only a user may start one without its state.
+func (c *Checker) recordKnowsTheStore(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
 	if c.Renderer.Points == nil {
 		return nil
 	}
@@ -144,25 +170,26 @@ func (c *Checker) storeHasItsFiles(ctx context.Context, run *v1alpha1.RecoveryRu
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	ctx, cancel := context.WithTimeout(ctx, storeLook)
 	defer cancel()
-	if earlier, _ := c.Renderer.Points.OnlyOfNamesake(ctx, q.ID); earlier {
-		f.Warnings = append(f.Warnings, fmt.Sprintf("the recovery points and kept Secrets of an earlier cluster with this name are not used. "+
-			"If they are yours: refloat cluster restore %s -n %s", q.Plan.Name, q.Plan.Namespace))
+	if earlier, _ := c.Renderer.Points.OnlyOfNamesake(ctx, q.ID); !earlier { // other checks report a store that fails
+		return nil
 	}
-	if _, err := c.Renderer.KeptSecrets(ctx, run); recovery.AsFault(err) != nil {
-		return err
+	plan, intent := run.Status.Pinned.Plan, recovery.IntentOf(run)
+	message := fmt.Sprintf("ClusterRecord %s is newer than the recovery points and kept Secrets of that name, so they are not used; "+
+		"if they are yours, run refloat cluster restore %s -n %s", plan.Cluster.Name, q.Plan.Name, q.Plan.Namespace)
+	deletes := f.previousExists() && intent.Graceful()
+	hasState := plan.Data != nil || len(plan.KeptSecrets) > 0
+	if (deletes || hasState && intent.Automated()) && !run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
+		return recovery.Faultf(v1alpha1.ReasonPointUnusable, "%s, and otherwise refloat drill %s", message, q.Plan.Name)
 	}
+	f.Warnings = append(f.Warnings, message)
 	return nil
 }
 
-// storeComplete only warns while the cluster exists, because its deletion saves the Secrets again.
-func (e *evaluation) storeComplete(ctx context.Context) error {
-	f := &Findings{}
-	err := e.storeHasItsFiles(ctx, e.run, f)
-	if recovery.AsFault(err) != nil && e.found.previousExists() {
-		f.Warnings, err = append(f.Warnings, err.Error()), nil
-	}
+func (e *evaluation) recordComplete(ctx context.Context) error {
+	f := &Findings{Previous: e.found.Previous}
+	err := e.recordKnowsTheStore(ctx, e.run, f)
 	for _, warning := range f.Warnings {
 		e.warn(recoverability.CheckRecoveryPoint, warning)
 	}

@@ -81,7 +81,7 @@ func (r *Renderer) savedSecrets(ctx context.Context, q point.Query) ([]corev1.Se
 }
 
 // KeptSecrets returns the saved Secrets that the new cluster of a run gets. In a failover, those of the cluster that
-// it replaces come first. It returns a Fault if a record lists a copy that the store does not have (design rule 20).
+// it replaces come first. If a record lists a copy that the store lacks, it returns the others with a Fault (design rule 20).
 func (r *Renderer) KeptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun) ([]corev1.Secret, error) {
 	names := run.Status.Pinned.Plan.KeptSecrets
 	if len(names) == 0 || run.Spec.Operation == v1alpha1.OperationDrill {
@@ -91,6 +91,7 @@ func (r *Renderer) KeptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun) (
 		return nil, errNoStore
 	}
 	var all []corev1.Secret
+	var lost error
 	for _, cluster := range slices.Compact([]string{recovery.OutgoingSide(run).Cluster, recovery.IncomingSide(run).Cluster}) {
 		plan, spec := planFor(run, cluster)
 		q, err := r.query(ctx, plan, spec)
@@ -108,11 +109,11 @@ func (r *Renderer) KeptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun) (
 		all = append(all, saved...)
 		for _, name := range record.KeptSecrets {
 			if slices.Contains(names, name) && lacks(all, name) && spec.CompromisedSince == nil { // a copy can be from the attack
-				return nil, recovery.Faultf(v1alpha1.ReasonSecretsNotKept,
+				lost = recovery.Faultf(v1alpha1.ReasonSecretsNotKept,
 					"the store has lost its copy of Secret %s/%s of cluster %s; bring the files of the store back, or remove it from spec.keptSecrets",
 					name.Namespace, name.Name, cluster)
 			}
 		}
 	}
-	return point.Pick(names, all), nil
+	return point.Pick(names, all), lost
 }

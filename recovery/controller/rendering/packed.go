@@ -11,7 +11,7 @@ import (
 // work that was admitted unpacks them for long, so a run that waits for its provider takes almost no memory.
 func (m *Result) Pack() *Result {
 	packed := m.Rendered.Pack()
-	return &Result{Rendered: packed.Summary(), Packed: packed, Cluster: m.Cluster}
+	return &Result{Rendered: packed.Summary(), Packed: packed, Cluster: m.Cluster, Repository: m.Repository}
 }
 
 // Held returns the packed manifests of a run; an error if this process does not have them.
@@ -25,5 +25,5 @@ func Unpacked(pool *work.Pool, run types.UID) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Result{Rendered: held.Packed.Unpack(), Cluster: held.Cluster}, nil
+	return &Result{Rendered: held.Packed.Unpack(), Cluster: held.Cluster, Repository: held.Repository}, nil
 }

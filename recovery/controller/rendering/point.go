@@ -94,9 +94,7 @@ func (r *Renderer) Point(ctx context.Context, run *v1alpha1.RecoveryRun, m *Resu
 		return point.Point{}, err
 	}
 	spec := run.Status.Pinned.Plan
-	if from, _ := r.pinnedPoint(ctx, run); from != nil { // if that point is gone, the new one is needed all the more
-		spec.Source.URL = from.Spec.Source.URL
-	}
+	spec.Source.URL = m.Repository
 	pins := &v1alpha1.PinnedInputs{}
 	m.PinSources(pins)
 	content, err := m.Rendered.Inputs(ctx, point.MaxInputs)
@@ -123,10 +121,11 @@ func (r *Renderer) setting(ctx context.Context, run *v1alpha1.RecoveryRun, m *Re
 }
 
 // AddPoint stores a point, and returns its name. The record gets the ID first, or the point would be lost when a
-// restore gives the namespace another UID.
+// restore gives the record another UID.
 func (r *Renderer) AddPoint(ctx context.Context, p point.Point) (string, error) {
 	err := r.ChangeClusterRecord(ctx, p.Plan.Namespace, p.Spec.Cluster.Name, func(record *v1alpha1.ClusterRecordSpec) error {
 		record.StoreID = cmp.Or(record.StoreID, string(p.ID))
+		p.ID = point.ID(record.StoreID)
 		return nil
 	})
 	if err != nil {

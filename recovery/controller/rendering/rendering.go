@@ -56,6 +56,8 @@ func (r *Renderer) DrillOptions(run *v1alpha1.RecoveryRun) (*drill.Options, erro
 type Result struct {
 	Rendered *engine.Rendered
 	Cluster  *capi.Manifests
+	// Repository is the URL that the manifests were rendered for. That of a recovery point can be an old one.
+	Repository string
 	// Packed is set only by Pack.
 	Packed *engine.Packed
 }
@@ -179,7 +181,7 @@ func checked(run *v1alpha1.RecoveryRun, request engine.RenderRequest, rendered *
 	if err != nil {
 		return nil, err
 	}
-	m := &Result{Rendered: rendered, Cluster: cluster}
+	m := &Result{Rendered: rendered, Cluster: cluster, Repository: request.Source.URL}
 	if note := recovery.SuspensionNote(run); note != "" && m.Suspends(run) {
 		rendered.Warn(note)
 	}
