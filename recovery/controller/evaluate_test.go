@@ -85,6 +85,7 @@ func breakages() map[string]breakage {
 		}, status: "True"},
 		"another plan serves": {world: func(w *world) {
 			w.setActive("other", "spare", 1)
+			w.must(w.r.active.Inform(w.t.Context(), w.planned()))
 			w.writes, w.creates = 0, map[string]int{}
 		}, status: "True", found: []string{"wActive"}, says: "plan other has been active for plan plan"},
 		"a bootstrap Secret is gone": {world: withoutSecret("age"), status: "False", found: []string{"BootstrapSecrets"}, says: "spec.bootstrapSecrets[0]"},

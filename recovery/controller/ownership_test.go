@@ -166,7 +166,8 @@ func TestRecordsOutliveThePlan(t *testing.T) {
 	w.succeeds("over")
 	w.copyPlan("renamed")
 	w.must(w.store.Store.Delete(t.Context(), w.planNow()))
-	w.refusedBoth("renamed", v1alpha1.OperationRebuild, "NotActive", "plan other has been active for plan renamed")
+	w.requestFor("renamed", "up", v1alpha1.OperationRebuild)
+	w.turnedDown("up", "NotActive")
 	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "back"}, Spec: v1alpha1.RecoveryRunSpec{
 		PlanRef: v1alpha1.PlanReference{Name: "renamed"}, Operation: v1alpha1.OperationFailback,
 		Failover: &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "renamed"}, Mode: v1alpha1.FailoverUngraceful},
@@ -231,9 +232,9 @@ func TestFencedClusterStaysDown(t *testing.T) {
 	renamed := w.planNow()
 	renamed.Spec.Cluster.Name = "next"
 	w.must(w.store.Store.Update(t.Context(), renamed))
-	w.refusedBoth("plan", v1alpha1.OperationRebuild, "NotActive", "whose spec.cluster.name was dev then")
+	w.refusedBoth("plan", v1alpha1.OperationRebuild, "ActiveUnknown", "whose spec.cluster.name was dev then")
 	w.requestRun("back", v1alpha1.OperationFailback)
-	w.turnedDown("back", "NotActive")
+	w.turnedDown("back", "ActiveUnknown")
 }
 
 // TestPlanHasOneCluster changes spec.cluster.name while the cluster runs. A failover would find nothing

@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
+	"github.com/refloat-dev/refloat/recovery"
 )
 
 func recordOf(cluster string) *v1alpha1.ClusterRecord {
@@ -94,4 +95,27 @@ func TestRecordIsDeletedDuringTheSwitch(t *testing.T) {
 	w.hook = nil
 	w.requestRun("again", v1alpha1.OperationFailover)
 	w.succeeds("again")
+}
+
+// TestHistoryFollowsTheActiveCluster checks what the plans say after a failover, also when the primary is created again.
+func TestHistoryFollowsTheActiveCluster(t *testing.T) {
+	w := newWorld(t)
+	w.plan(nil)
+	w.other()
+	w.existing(earlier)
+	w.requestRun("over", v1alpha1.OperationFailover)
+	w.succeeds("over")
+	standby, err := w.r.PlanNamed(t.Context(), namespace, "other")
+	w.must(err)
+	if proof := recovery.LastDrill(standby); proof == nil || proof.Name != "over" || recovery.LastDrill(w.planned()) != nil {
+		t.Errorf("the standby has the proof %+v, and the primary %+v", proof, recovery.LastDrill(w.planned()))
+	}
+
+	plan := w.planned()
+	plan.Status = v1alpha1.RecoveryPlanStatus{}
+	w.must(w.store.Store.Status().Update(t.Context(), plan))
+	w.evaluate()
+	if active := w.planned().Status.Active; active == nil || active.Plan != "other" {
+		t.Errorf("the new plan says that %+v is active", active)
+	}
 }

@@ -91,6 +91,8 @@ type world struct {
 	// true.
 	far  *fake.Management
 	lost bool
+	// ordered is true if the plan has spec.after, for which a run reads all runs of the cache.
+	ordered bool
 	// woken are the runs for which the controller was notified without a watch.
 	woken []string
 }
@@ -201,7 +203,8 @@ func (w *world) faults() interceptor.Funcs {
 			return errors.Join(w.read(), c.Get(ctx, k, o, opts...))
 		},
 		List: func(ctx context.Context, c client.WithWatch, o client.ObjectList, opts ...client.ListOption) error {
-			if _, runs := o.(*v1alpha1.RecoveryRunList); runs && (&client.ListOptions{}).ApplyOptions(opts).FieldSelector == nil {
+			_, runs := o.(*v1alpha1.RecoveryRunList)
+			if runs && !w.ordered && (&client.ListOptions{}).ApplyOptions(opts).FieldSelector == nil {
 				w.t.Error("all runs are listed, of which there may be many that finished")
 			}
 			return errors.Join(w.read(), c.List(ctx, o, opts...))
@@ -303,6 +306,7 @@ func (w *world) plan(change func(*v1alpha1.RecoveryPlan)) {
 	if change != nil {
 		change(plan)
 	}
+	w.ordered = len(plan.Spec.After) > 0
 	w.must(w.store.Store.Create(w.t.Context(), plan))
 	w.must(w.store.Store.Create(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "age"}, Data: map[string][]byte{"age.key": []byte("canary")}}))
 }

@@ -80,7 +80,7 @@ func Outdated(plan *v1alpha1.RecoveryPlan, s *v1alpha1.ActiveRole) bool {
 func clusterRenamed(plan *v1alpha1.RecoveryPlan, records map[string]*v1alpha1.ActiveRole) *recovery.Fault {
 	for _, cluster := range slices.Sorted(maps.Keys(records)) {
 		if s := records[cluster]; s != nil && cluster != plan.Spec.Cluster.Name && s.Run == plan.Status.Active.Run {
-			return recovery.Faultf(v1alpha1.ReasonNotActive,
+			return recovery.Faultf(v1alpha1.ReasonActiveUnknown,
 				"cluster %s is active for plan %s, whose spec.cluster.name was %s then. "+
 					"Set that name again and fail back, or create the plan again if both clusters may run",
 				s.Cluster, plan.Name, cluster)

@@ -122,9 +122,29 @@ func (r *Records) Commit(ctx context.Context, o recovery.Observation) error {
 	if reported := plan.Status.Active; reported != nil && reported.Epoch >= epoch {
 		return nil
 	}
+	return r.show(ctx, plan, active)
+}
+
+func (r *Records) show(ctx context.Context, plan *v1alpha1.RecoveryPlan, active v1alpha1.ActiveStatus) error {
 	plan.Status.Active = &active
 	if err := r.Client.Status().Update(ctx, plan); err != nil {
 		return fmt.Errorf("record the active cluster in the status of plan %s: %w", plan.Name, err)
 	}
 	return nil
+}
+
+// Inform copies the active cluster into the status of a plan that was renamed or created again after a failover.
+// Policies read it there. A second plan for the cluster may be a mistake, and gets no copy.
+func (r *Records) Inform(ctx context.Context, plan *v1alpha1.RecoveryPlan) error {
+	if plan.Status.Active != nil {
+		return nil
+	}
+	role, err := r.activeFor(ctx, plan)
+	if err != nil || role == nil || role.Pending.Plan != "" {
+		return err
+	}
+	if others, err := r.SharingPlans(ctx, plan.Namespace, plan.Name, plan.Spec.Cluster.Name); err != nil || len(others) > 0 {
+		return err
+	}
+	return r.show(ctx, plan, role.ActiveStatus)
 }

@@ -166,6 +166,9 @@ func (r *Evaluator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.R
 	if err := r.History.LabelPast(ctx, plan); err != nil {
 		return ctrl.Result{}, err
 	}
+	if err := r.Checker.Active.Inform(ctx, plan); err != nil {
+		return ctrl.Result{}, err
+	}
 	at, due := recoverability.Due(plan, r.Clock.Now())
 	if !due {
 		return ctrl.Result{}, nil

@@ -158,7 +158,7 @@ func (r *Reconciler) plan(ctx context.Context, o *detection.Observation) (*v1alp
 	}
 	// A standby with a policy of its own is left to that one.
 	standby := activeStandby(ctx, r.Client, plan)
-	watches := func(p v1alpha1.FailoverPolicy) bool { return p.Spec.PlanRef.Name == standby.Name && !p.Spec.Suspend }
+	watches := func(p v1alpha1.FailoverPolicy) bool { return p.Spec.PlanRef.Name == standby.Name }
 	if standby != nil && !slices.ContainsFunc(policies.Items, watches) {
 		plan, policy.Spec = standby, detection.Following(policy.Spec, standby.Name)
 	}
@@ -174,13 +174,14 @@ func activeStandby(ctx context.Context, cached client.Reader, plan *v1alpha1.Rec
 	if err := cached.List(ctx, plans, client.InNamespace(plan.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "list plans from the cache")
 	}
-	// The plan may have another name by now, so its cluster decides.
-	found := gates.SharingPlans(plans.Items, plan.Name, active.Cluster)
-	if len(found) == 0 {
-		return nil
+	// Either the plan or, after an attack, the cluster can have another name by now.
+	if i := slices.IndexFunc(plans.Items, func(p v1alpha1.RecoveryPlan) bool { return p.Name == active.Plan }); i >= 0 {
+		return plans.Items[i].DeepCopy()
 	}
-	same := slices.IndexFunc(found, func(p v1alpha1.RecoveryPlan) bool { return p.Name == active.Plan })
-	return found[max(same, 0)].DeepCopy()
+	if renamed := gates.SharingPlans(plans.Items, plan.Name, active.Cluster); len(renamed) > 0 {
+		return renamed[0].DeepCopy()
+	}
+	return nil
 }
 
 // before reports which of two policies for the same plan acts.

@@ -43,7 +43,7 @@ func TestOneAsksForAll(t *testing.T) {
 			plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
 			plan.Spec.Cluster = v1alpha1.ClusterTemplate{Name: name, ManagementCluster: &v1alpha1.ManagementCluster{KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "far"}}}}
 			policy := &v1alpha1.FailoverPolicy{}
-			policy.Status.Cluster = &v1alpha1.WatchedCluster{UID: "remembered"}
+			policy.Status.Cluster = &v1alpha1.WatchedCluster{Name: name, UID: "remembered"}
 			seen, why, err := l.See(t.Context(), far, policy, plan)
 			if err != nil || (why == "") != (seen.UID == "live") || (why != "") != (seen.UID == "remembered") {
 				t.Fatalf("%s: %+v, %q, %v", name, seen, why, err)
