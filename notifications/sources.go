@@ -116,7 +116,9 @@ func OfRun(run *v1alpha1.RecoveryRun, now time.Time) []Event {
 		if recovery.AskedUnfenced(run) {
 			e.Message += " The old cluster could not be fenced and may still run."
 		} else {
-			e.Message = strings.Join(append([]string{e.Message}, run.Status.Consequences...), " ")
+			for _, line := range run.Status.Consequences { // a long list of volumes must not push out the next line
+				e.Message += " " + text.Shorten(line, maxMessage/5)
+			}
 			e.Command = fmt.Sprintf("refloat run approve %s -n %s", run.Name, run.Namespace)
 		}
 		if run.Spec.Reason != "" {

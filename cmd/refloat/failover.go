@@ -174,7 +174,7 @@ func (o *failoverOptions) prepare(
 	case f != nil && f.Fence.Method == v1alpha1.FenceHook:
 		op.does, statement.Fate = "fences", recovery.Fenced
 	case undoes:
-		op.does = "may delete"
+		op.does, statement.Undoes = "may delete", true
 	}
 	op.customize = func(s *v1alpha1.RecoveryRunSpec) {
 		s.Cluster = from.Spec.Cluster.Name

@@ -38,10 +38,12 @@ func Down(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) boo
 	return known && cluster == nil && Underway(ctx, c, plan, v1alpha1.OperationRebuild) == nil
 }
 
-// Exists reports whether the cluster of a plan is known to exist.
-func Exists(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) bool {
-	cluster, _ := clusterOf(ctx, c, plan)
-	return cluster != nil
+// Exists reports whether the cluster of a plan exists; nil if that is unknown.
+func Exists(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) *bool {
+	if cluster, known := clusterOf(ctx, c, plan); known {
+		return new(cluster != nil)
+	}
+	return nil
 }
 
 // clusterOf returns the Cluster of a plan; nil if there is none. This is unknown if the user cannot

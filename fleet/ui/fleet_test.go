@@ -175,7 +175,7 @@ func (f *fleet) propose(p *v1alpha1.RecoveryPlan, standby string) {
 		Evidence: []v1alpha1.SignalStatus{{Name: "api-server", State: v1alpha1.SignalFailing, Since: asked, Message: "connection refused"}},
 	}
 	r.Status.Previous, r.Status.Approval = &v1alpha1.Incarnation{Name: p.Name}, &v1alpha1.ApprovalRecord{Digest: "sha256:2", TargetUID: "2", RequestedAt: asked}
-	r.Status.Consequences = consent.OfRun(r, nil, &v1alpha1.Volumes{Empty: []string{"orders/db"}}).Lines()
+	r.Status.Consequences = consent.Statement{Volumes: &v1alpha1.Volumes{Empty: []string{"orders/db"}}}.ForRun(r).Lines()
 }
 
 // team returns a small fleet with a cluster in each state.
@@ -208,7 +208,7 @@ func team(t testing.TB, namespace string) *fleet {
 	waiting.Status.Previous, waiting.Spec.Reason = &v1alpha1.Incarnation{Name: "staging"}, "move to the new network"
 	asked := *recovery.Micro(enter(waiting, v1alpha1.PhaseApproval, 5*s, "412 objects in 6 waves at commit a405b39113a4"))
 	waiting.Status.Approval = &v1alpha1.ApprovalRecord{Digest: "sha256:1", TargetUID: "1", RequestedAt: asked}
-	waiting.Status.Consequences = consent.OfRun(waiting, nil, &v1alpha1.Volumes{Empty: []string{"orders/db"}}).Lines()
+	waiting.Status.Consequences = consent.Statement{Volumes: &v1alpha1.Volumes{Empty: []string{"orders/db"}}}.ForRun(waiting).Lines()
 	waiting.Status.Waiting = &v1alpha1.Waiting{For: "an approval", Since: asked}
 	for week, took := range []int{771, 655, 640, 688, 0, 701, 742, 975, 810, 795} {
 		r := f.run(fmt.Sprintf("prod-us-drill-%d", 10-week), "prod-us", v1alpha1.OperationDrill, time.Duration(2+7*week)*oneDay+9*time.Hour+20*time.Minute)

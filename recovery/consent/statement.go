@@ -4,10 +4,12 @@ package consent
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -19,15 +21,17 @@ type Statement struct {
 	// Cluster is the one that the run replaces, and Fate what happens to it.
 	Cluster string
 	Fate    recovery.Fate
+	// Undoes is true if a failover to that cluster is undone. Only the run knows whether it deletes the cluster then.
+	Undoes bool
 	// Compromised is true if the cluster is kept as evidence instead.
 	Compromised bool
-	// Next is the cluster that takes over; empty for a teardown. Exists is true if it runs already.
+	// Next is the cluster that takes over; empty for a teardown. Exists is nil if it is unknown whether that runs.
 	Next   string
-	Exists bool
+	Exists *bool
 	// Proof is the last successful rebuild, drill or failover of the next cluster; nil if there was none.
 	Proof *v1alpha1.LastRun
-	// Volumes are those of the next cluster; nil if they are unknown.
-	Volumes *v1alpha1.Volumes
+	// Volumes are those of the next cluster, and OldVolumes those of the other one in a failover; nil if they are unknown.
+	Volumes, OldVolumes *v1alpha1.Volumes
 	// LastBackup is true if the run backs up the data before the deletion.
 	LastBackup bool
 }
@@ -48,24 +52,23 @@ func OfPlans(from, to *v1alpha1.RecoveryPlan, operation v1alpha1.Operation, grac
 	if r := to.Status.Recoverability; r != nil && c != nil && c.ObservedGeneration == to.Generation {
 		s.Volumes = r.Volumes
 	}
+	if r := from.Status.Recoverability; r != nil && from.Name != to.Name {
+		s.OldVolumes = r.Volumes
+	}
 	return s
 }
 
-// OfRun returns the statement of a run after its preflight. proof and volumes are as in Statement.
-func OfRun(run *v1alpha1.RecoveryRun, proof *v1alpha1.LastRun, volumes *v1alpha1.Volumes) Statement {
+// ForRun completes a statement with what the preflight of a run has recorded.
+func (s Statement) ForRun(run *v1alpha1.RecoveryRun) Statement {
 	previous := run.Status.Previous
-	s := Statement{
-		Cluster:    recovery.OutgoingTarget(run).Name,
-		Fate:       recovery.IntentOf(run).Fate,
-		Proof:      proof,
-		Volumes:    volumes,
-		LastBackup: recovery.BacksUp(run) && previous != nil && previous.KubeSystemUID != "",
-	}
+	s.Cluster = recovery.OutgoingTarget(run).Name
+	s.Fate = recovery.IntentOf(run).Fate
+	s.LastBackup = recovery.BacksUp(run) && previous != nil && previous.KubeSystemUID != ""
 	if old := run.Status.Compromised; old != nil {
 		s.Compromised = old.Name == s.Cluster
 	}
 	if target := run.Status.Target; target != nil {
-		s.Next, s.Exists = target.Name, target.UID != ""
+		s.Next, s.Exists = target.Name, new(target.UID != "")
 	}
 	return s
 }
@@ -88,6 +91,8 @@ func (s Statement) aboutOld() string {
 		return fmt.Sprintf("Cluster %s is isolated and kept as evidence.", s.Cluster)
 	case s.Fate == recovery.Fenced:
 		return fmt.Sprintf("The fence hook stops cluster %s. Refloat does not delete it.", s.Cluster)
+	case s.Undoes:
+		return fmt.Sprintf("Cluster %s is deleted, unless the unfinished failover never touched it.", s.Cluster)
 	case s.Fate == recovery.LeftAlone:
 		return fmt.Sprintf("Cluster %s stays as it is.", s.Cluster)
 	}
@@ -100,7 +105,9 @@ func (s Statement) aboutNext() string {
 		return "Nothing replaces it until the next rebuild."
 	case s.Next == s.Cluster:
 		return "A new cluster replaces it."
-	case s.Exists:
+	case s.Exists == nil:
+		return fmt.Sprintf("Cluster %s takes over, and is created first if it does not exist.", s.Next)
+	case *s.Exists:
 		return fmt.Sprintf("Cluster %s exists and takes over.", s.Next)
 	}
 	return fmt.Sprintf("Cluster %s takes over, and has to be created first.", s.Next)
@@ -108,7 +115,7 @@ func (s Statement) aboutNext() string {
 
 func (s Statement) aboutProof() string {
 	if s.Proof == nil {
-		return "Its plan was never rebuilt or drilled."
+		return "Its plan has never been proven by a rebuild or drill."
 	}
 	return fmt.Sprintf("Its plan was last proven at %s, by run %s.", s.Proof.FinishedAt.UTC().Format(time.RFC3339), s.Proof.Name)
 }
@@ -122,7 +129,7 @@ func (s Statement) aboutVolumes() (lines []string) {
 			lines = append(lines, fmt.Sprintf("These volumes %s: %s.", fate, strings.Join(names, ", ")))
 		}
 	}
-	if s.Exists {
+	if s.Next != s.Cluster && s.Next != "" && ptr.Deref(s.Exists, true) {
 		add("get no data from the old cluster", s.Volumes.Empty)
 	} else {
 		add("start empty, because Refloat restores nothing for them", s.Volumes.Empty)
@@ -132,8 +139,13 @@ func (s Statement) aboutVolumes() (lines []string) {
 	} else {
 		add("come from their newest backup or replica, so later writes are lost", s.Volumes.Restored)
 	}
+	if old := s.OldVolumes; old != nil {
+		next := slices.Concat(s.Volumes.Restored, s.Volumes.Empty)
+		gone := slices.DeleteFunc(slices.Concat(old.Restored, old.Empty), func(name string) bool { return slices.Contains(next, name) })
+		add("are only in the old cluster, and nothing replaces them", gone)
+	}
 	if len(lines) == 0 {
-		return []string{"The manifests have no volumes to keep."}
+		return []string{"The manifests of the next cluster have no volumes to keep."}
 	}
 	return lines
 }

@@ -15,7 +15,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -89,7 +88,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 		}
 		gates.RecordDemand(run, o.Demand)
 		if recovery.NeedsApproval(run) {
-			run.Status.Consequences = consent.OfRun(run, f.Proof, f.Volumes).Lines()
+			run.Status.Consequences = f.Statement.ForRun(run).Lines()
 		}
 		summary := fmt.Sprintf("%s at commit %s%s", recovery.Extent(p), short(p.Commit), provenance(p.Origin))
 		recovery.RecordAdvance(run, strings.Join(append([]string{summary}, f.Warnings...), "; warning: "), now)

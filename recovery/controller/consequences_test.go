@@ -10,6 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/notifications"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/report/why"
 )
@@ -24,7 +25,7 @@ func TestApproverIsToldTheConsequences(t *testing.T) {
 	}{
 		"teardown":     {v1alpha1.OperationTeardown, false, []string{deleted, "Nothing replaces it", empty}},
 		"rebuild":      {v1alpha1.OperationRebuild, false, []string{deleted, "A new cluster replaces it", empty}},
-		"cold standby": {v1alpha1.OperationFailover, false, []string{deleted, "spare takes over, and has to be created first", "never rebuilt", empty}},
+		"cold standby": {v1alpha1.OperationFailover, false, []string{deleted, "spare takes over, and has to be created first", "never been proven", empty}},
 		"warm standby and a hook": {v1alpha1.OperationFailover, true, []string{
 			"hook stops cluster dev", "spare exists", "by run standby", "no data from the old cluster: orders/db",
 		}},
@@ -63,5 +64,19 @@ func TestApproverIsToldTheConsequences(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestStatementNamesEachVolume(t *testing.T) {
+	s := consent.Statement{
+		Cluster: "eu", Fate: recovery.Deleted, Next: "us",
+		Volumes:    &v1alpha1.Volumes{Restored: []string{"shop/db"}},
+		OldVolumes: &v1alpha1.Volumes{Restored: []string{"shop/db", "shop/files"}},
+	}
+	for lastBackup, want := range map[bool]string{false: "later writes are lost: shop/db.", true: "backed up first, and restored: shop/db."} {
+		s.LastBackup = lastBackup
+		if got := fmt.Sprint(s.Lines()); !strings.Contains(got, want) || !strings.Contains(got, "nothing replaces them: shop/files.") {
+			t.Errorf("the statement is %s", got)
+		}
 	}
 }

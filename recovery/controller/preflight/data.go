@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -184,10 +185,11 @@ func volumesOf(m *rendering.Result) *v1alpha1.Volumes {
 
 // findConsequences finds what users have to know before they approve the run.
 func (c *Checker) findConsequences(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	f.Volumes = volumesOf(f.Manifests)
-	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
-	if plan != nil {
-		f.Proof = recovery.LastDrill(plan)
+	from, fromErr := c.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
+	to, toErr := c.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
+	if from != nil && to != nil {
+		f.Statement = consent.OfPlans(from, to, run.Spec.Operation, recovery.IntentOf(run).Drains)
 	}
-	return err
+	f.Statement.Volumes = volumesOf(f.Manifests)
+	return cmp.Or(fromErr, toErr)
 }

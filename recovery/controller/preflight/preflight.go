@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
@@ -66,9 +67,8 @@ type Findings struct {
 	LookedAt time.Time
 	// Owners are the Flux and Argo CD objects that the run suspends or resumes.
 	Owners []v1alpha1.GitOpsOwner
-	// Proof and Volumes are as in consent.Statement.
-	Proof   *v1alpha1.LastRun
-	Volumes *v1alpha1.Volumes
+	// Statement has the consequences of the run that its status does not show.
+	Statement consent.Statement
 	// HasFallback is as in PinnedInputs.
 	HasFallback bool
 	// Notes become events. Warnings are those that users must act on during the run, so its phase shows them, too.
