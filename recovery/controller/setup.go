@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -230,5 +232,6 @@ func newReconciler(
 	r.evaluator = &recoverability.Evaluator{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey, Role: o.Role}
 	r.evaluator.Release = releaser{Access: a, engine: o.Engine, post: o.Post}.afterCheck
 	r.actions, r.jobs = r.actionTable(), r.jobTable()
+	r.observer.Jobs = slices.Collect(maps.Keys(r.jobs))
 	return r
 }

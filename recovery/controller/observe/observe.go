@@ -38,6 +38,8 @@ type Observer struct {
 	Budgets *budget.Budgets
 	Active  *record.Records
 	History *history.Store
+	// Jobs are all that a run can have.
+	Jobs []recovery.Job
 	// System is the controller's own namespace, whose holds can apply everywhere.
 	System string
 	// Demand is the approval that every deletion needs; nil if the plans decide.
@@ -73,7 +75,7 @@ func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Obs
 		return o, ErrElsewhere
 	}
 	o.Claimed, o.Untended = r.Claims.Of(o.Run.UID), r.Claims.Untended(o.Run, o.Now)
-	o.Jobs = r.Work.Jobs(o.Run)
+	o.Jobs = r.Work.Jobs(o.Run, r.Jobs...)
 	if current := recovery.Current(o.Run); current != nil && o.Run.Status.StartedAt != nil && o.Run.Status.FinishedAt == nil {
 		err := r.underWay(ctx, &o, current.Name)
 		return o, err

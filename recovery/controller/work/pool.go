@@ -5,8 +5,6 @@ package work
 import (
 	"context"
 	"fmt"
-	"iter"
-	"maps"
 	"sync"
 	"time"
 
@@ -145,16 +143,14 @@ func (w *Pool) end(j *job, result any, err error) {
 	j.retryAt = w.clock.Now().Add(min(firstRetry<<min(j.failures-1, 10), lastRetry))
 }
 
-// Jobs returns the states of the jobs of a run. One that has to be started has the zero value.
-func (w *Pool) Jobs(run *v1alpha1.RecoveryRun) map[recovery.Job]recovery.Work {
+// Jobs returns the states of jobs of a run. One that has to be started has the zero value.
+func (w *Pool) Jobs(run *v1alpha1.RecoveryRun, jobs ...recovery.Job) map[recovery.Job]recovery.Work {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	states := map[recovery.Job]recovery.Work{}
-	for _, keys := range []iter.Seq[Key]{maps.Keys(w.jobs), maps.Keys(w.demands)} {
-		for key := range keys {
-			if key.Run == run.UID {
-				states[key.What] = w.state(KeyOf(run, key.What))
-			}
+	for _, job := range jobs {
+		if state := w.state(KeyOf(run, job)); state.State != recovery.WorkNone {
+			states[job] = state
 		}
 	}
 	return states

@@ -30,12 +30,12 @@ func TestAnAttemptKnowsWhyTheLastOneFailed(t *testing.T) {
 	pool := NewPool(clocktesting.NewFakePassiveClock(time.Unix(1, 0)), func(do func()) { do() }, func(client.ObjectKey) {})
 	pool.Begin(Key{}, client.ObjectKey{}, func(context.Context, func(Progress)) (any, error) { return nil, errors.New("no route") })
 	pool.Begin(Key{}, client.ObjectKey{}, func(context.Context, func(Progress)) (any, error) {
-		if got := pool.Jobs(&v1alpha1.RecoveryRun{})[""].LastError; got != "no route" {
+		if got := pool.Jobs(&v1alpha1.RecoveryRun{}, "")[""].LastError; got != "no route" {
 			t.Errorf("the second attempt has the last error %q", got)
 		}
 		return true, nil
 	})
-	if got := pool.Jobs(&v1alpha1.RecoveryRun{})[""].LastError; got != "" {
+	if got := pool.Jobs(&v1alpha1.RecoveryRun{}, "")[""].LastError; got != "" {
 		t.Errorf("work that succeeded has the last error %q", got)
 	}
 }
