@@ -167,6 +167,10 @@ var actions = map[string]func(*team, userStep){
 		t.hook = func(httpclient.Message) (string, error) { return "", errors.New("503 Service Unavailable") }
 		t.switchTo(s.Plan, v1alpha1.OperationFailover, "standby")
 	},
+	"fail over, and the standby dies": func(t *team, s userStep) {
+		t.switchTo(s.Plan, v1alpha1.OperationFailover, "standby")
+		t.lose("standby")
+	},
 	"fail over and cancel": func(t *team, s userStep) {
 		t.cancelAfter = 1 + s.Number
 		t.switchTo(s.Plan, v1alpha1.OperationFailover, "standby")
@@ -234,12 +238,7 @@ var actions = map[string]func(*team, userStep){
 		delete(t.held, s.Plan)
 		delete(t.heldByName, s.Plan)
 	},
-	"lose a cluster": func(t *team, s userStep) {
-		if c := t.live(s.Name); c != nil && t.store.Workload(c.UID) != nil {
-			t.store.Workload(c.UID).SetDown(true)
-			t.lost[c.UID] = true
-		}
-	},
+	"lose a cluster": func(t *team, s userStep) { t.lose(s.Name) },
 	"let another cluster answer": func(t *team, s userStep) {
 		if c := t.live(s.Name); c != nil && t.store.Workload(c.UID) != nil {
 			t.store.Workload(c.UID).SetIdentity("another")
@@ -336,6 +335,13 @@ func (t *team) live(name string) *clusterv1.Cluster {
 		return c
 	}
 	return nil
+}
+
+func (t *team) lose(cluster string) {
+	if c := t.live(cluster); c != nil && t.store.Workload(c.UID) != nil {
+		t.store.Workload(c.UID).SetDown(true)
+		t.lost[c.UID] = true
+	}
 }
 
 // applyPlan creates a plan from the file of another one, or of itself.
