@@ -7,7 +7,7 @@ import (
 )
 
 // Job names work that a run does in the background, because it can take long. A job is lost with its process
-// and then started again, so it must be safe to repeat. See docs/decisions/jobs.md.
+// and then started again, so it must be safe to repeat. See docs/decisions/run.md.
 type Job string
 
 // The jobs of a run.

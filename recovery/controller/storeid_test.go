@@ -10,6 +10,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/api/v1alpha1"
 	"github.com/refloat-dev/refloat/fleet/request"
@@ -129,5 +130,17 @@ func TestClusterWithAnotherNameKeepsItsSecrets(t *testing.T) {
 	w.must(w.store.Store.Update(t.Context(), plan))
 	if w.succeeds(w.start("morning", v1alpha1.OperationRebuild, nil)); !w.gotKeptSecret() {
 		t.Errorf("the cluster got %+v", w.engine.secrets)
+	}
+}
+
+// TestRestoredPlanNamesItsAuthor checks the annotation without which the API server refuses a plan that needs approvals.
+func TestRestoredPlanNamesItsAuthor(t *testing.T) {
+	w := newWorld(t)
+	p := &point.Point{ID: "fleet/dev/1", Plan: requestFor("plan").NamespacedName}
+	p.Spec.Cluster.Name = "dev"
+	asRoot := interceptor.NewClient(w.store.Store, interceptor.Funcs{Create: answerUser})
+	w.must(request.Restore(t.Context(), asRoot, p, func(string) {}))
+	if author := w.planned().Annotations[v1alpha1.AnnotationChangedBy]; author != "root" {
+		t.Errorf("the author is %q", author)
 	}
 }
