@@ -34,7 +34,8 @@ func (r *Reconciler) lastBackup(ctx context.Context, a attempt) (any, error) {
 	bounded, cancel := context.WithTimeout(ctx, until.Sub(r.Clock.Now()))
 	defer cancel()
 	since := r.Clock.Now()
-	record, err := r.backUp(bounded, a.Observation, m, func(waiting string) { a.tell(work.Progress{Waiting: waiting, Since: since, Until: until}) })
+	tell := func(waiting string) { a.tell(work.Progress{Waiting: waiting, Since: since, Until: until}) }
+	record, err := r.backUp(bounded, a.Observation, m, tell)
 	if _, final := errors.AsType[*data.Error](err); final || err != nil && errors.Is(bounded.Err(), context.DeadlineExceeded) {
 		err = recovery.Faultf(v1alpha1.ReasonNotBackedUp,
 			"Cluster %s was not deleted, because its last backup failed: %s",

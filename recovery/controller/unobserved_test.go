@@ -93,7 +93,7 @@ func TestWorkOfARunThatIsGone(t *testing.T) {
 	w.r.work = pool
 	w.must(w.reconcile("gone"))
 	<-ended
-	for key, want := range map[work.Key]recovery.WorkState{{Run: "uid", What: "waves"}: recovery.WorkNone, work.Key{Run: "uid", What: recovery.JobRender}: recovery.WorkNone, other: recovery.WorkReady} {
+	for key, want := range map[work.Key]recovery.WorkState{{Run: "uid", What: "waves"}: recovery.WorkNone, {Run: "uid", What: recovery.JobRender}: recovery.WorkNone, other: recovery.WorkReady} {
 		if got := pool.Jobs(&v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{UID: key.Run}}, key.What)[key.What].State; got != want {
 			t.Errorf("%v is in state %v, want %v", key, got, want)
 		}

@@ -13,7 +13,10 @@ import (
 // If it already answered when a user's failover began, that user wants it stopped.
 func MayRevive(run *v1alpha1.RecoveryRun) bool {
 	p := run.Status.Previous
-	if !recovery.AskedUnfenced(run) || !recovery.FenceBegan(run) || recovery.IntentOf(run).Graceful() || p == nil || p.DeleteRequestedAt != nil {
+	if !recovery.AskedUnfenced(run) || !recovery.FenceBegan(run) || recovery.IntentOf(run).Graceful() {
+		return false
+	}
+	if p == nil || p.DeleteRequestedAt != nil {
 		return false
 	}
 	if h := recovery.HookRecord(run.Status.Failover, "fence"); h != nil && h.AnsweredAt != nil {

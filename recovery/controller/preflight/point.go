@@ -46,7 +46,8 @@ func (c *Checker) checkSource(ctx context.Context, run *v1alpha1.RecoveryRun) (*
 		return f, err
 	case recovery.MayFallBack(run):
 		return c.fallBack(ctx, run, f, err)
-	case (f.badCommit || f.silent) && !recovery.IntentOf(run).Automated() && run.Spec.Operation != v1alpha1.OperationTeardown && c.hasPoint(ctx, run, ""):
+	case recovery.IntentOf(run).Automated(), run.Spec.Operation == v1alpha1.OperationTeardown:
+	case (f.badCommit || f.silent) && c.hasPoint(ctx, run, ""):
 		return f, withRemark(err, "To use the last verified recovery point instead, start a run with --last-verified")
 	}
 	return f, err

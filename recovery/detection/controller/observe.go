@@ -87,7 +87,8 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolic
 
 // remember keeps the cluster in the status while it is expected to be up, and notices when it has vanished.
 // A paused Cluster is forgotten, because clusterctl move pauses a Cluster before it deletes it.
-func (r *Reconciler) remember(ctx context.Context, o *detection.Observation, plan *v1alpha1.RecoveryPlan, seen capi.Observation) (err error) {
+func (r *Reconciler) remember(ctx context.Context, o *detection.Observation, plan *v1alpha1.RecoveryPlan, seen capi.Observation) error {
+	var err error
 	status, last := &o.Policy.Status, o.Policy.Status.Cluster
 	status.Cluster = nil
 	switch reason := ofCluster(plan, seen, o.Now).Reason; {
