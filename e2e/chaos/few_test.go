@@ -18,8 +18,8 @@ const few = "Rebuild:kill-before:DELETE.clusters,Rebuild:kill-after:DELETE.clust
 	"Teardown:429:DELETE.clusters,Rebuild:500:PATCH.widgets,Rebuild:cut-watches:POST.clusters,Rebuild:stale-watches:DELETE.clusters," +
 	"Teardown:stale-reads:DELETE.clusters,Rebuild:storm:1,Drill:storm:2,Rebuild:workload-gone:PATCH.secrets.3," +
 	"Rebuild:git-gone:DELETE.clusters,Teardown:git-forced:PATCH.clusters,Rebuild:clock-1m:POST.namespaces," +
-	"Failover:kill-after:PUT.clusterrecords.3,Failover:kill-before:DELETE.clusters,Failover:freeze:DELETE.clusters,Failover:kill-after:POST.hooks," +
-	"Failover:drop-response:POST.hooks,Failover:409:POST.hooks,Failover:freeze-late:PUT.clusterrecords.4,Failback:kill-after:PUT.clusterrecords.4,Failback:freeze-late:PATCH.configmaps.3," +
+	"Failover:kill-after:PUT.clusterrecords.4,Failover:kill-before:DELETE.clusters,Failover:freeze:DELETE.clusters,Failover:kill-after:POST.hooks," +
+	"Failover:drop-response:POST.hooks,Failover:409:POST.hooks,Failover:freeze-late:PUT.clusterrecords.5,Failback:kill-after:PUT.clusterrecords.6,Failback:freeze-late:PATCH.configmaps.3," +
 	"Rebuild:second-request:DELETE.clusters,Rebuild:applied-again:PUT.recoveryplans/status,Teardown:applied-again:DELETE.clusters," +
 	"Failover:409:PATCH.configmaps.3,Failover:cancel:POST.localclusters,Teardown:wrong-kubeconfig:1,Rebuild:copied-cluster:1,Teardown:store-gone:1,Failover:store-gone:1"
 
