@@ -74,5 +74,8 @@ func answerUser(ctx context.Context, c client.WithWatch, o client.Object, opts .
 		review.Status.UserInfo.Username = "root"
 		return nil
 	}
+	if review, ok := o.(*unstructured.Unstructured); ok && review.GetKind() == "SelfSubjectReview" {
+		return unstructured.SetNestedField(review.Object, "root", "status", "userInfo", "username")
+	}
 	return c.Create(ctx, o, opts...)
 }
