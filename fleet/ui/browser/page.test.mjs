@@ -161,7 +161,7 @@ test("every view fits on a phone, where a user with only the role of an approver
 test("a run asks for approval, and a double click starts one drill", async (t) => {
   const page = await open(t, LOCAL_URL);
   await page.getByRole("link", { name: "Review staging" }).click();
-  await page.getByText("deletes cluster staging").waitFor();
+  await page.getByText("Cluster staging is deleted").waitFor();
   await check(page, "approval");
 
   await page.goto(new URL("plans/fleet/qa", LOCAL_URL).href);
