@@ -15,7 +15,7 @@ import (
 	"k8s.io/apiserver/pkg/authentication/user"
 	"k8s.io/apiserver/pkg/cel/environment"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // patcher returns the policy, compiled as an API server of Kubernetes 1.36 does it.
@@ -41,10 +41,10 @@ func patcher(t *testing.T) (*plugincel.CompositedCompiler, patch.Patcher) {
 // TestChangedByIsFilledIn checks that the policy sets only the annotation with the user's name.
 func TestChangedByIsFilledIn(t *testing.T) {
 	signed := func(by string, suspend bool) *unstructured.Unstructured {
-		u := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "refloat.dev/v1alpha1", "kind": "RecoverySchedule", "spec": map[string]any{"suspend": suspend}}}
+		u := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "refloat.dev/v1beta1", "kind": "RecoverySchedule", "spec": map[string]any{"suspend": suspend}}}
 		u.SetName("nightly")
 		if by != "" {
-			u.SetAnnotations(map[string]string{v1alpha1.AnnotationChangedBy: by, "other": "kept"})
+			u.SetAnnotations(map[string]string{v1beta1.AnnotationChangedBy: by, "other": "kept"})
 		}
 		return u
 	}
@@ -61,7 +61,7 @@ func TestChangedByIsFilledIn(t *testing.T) {
 		"name taken away":           {signed("bob", true), signed("", true), "bob"},
 		"never named":               {signed("", true), signed("", true), ""},
 	} {
-		gvk := v1alpha1.GroupVersion.WithKind("RecoverySchedule")
+		gvk := v1beta1.GroupVersion.WithKind("RecoverySchedule")
 		gvr := schema.GroupVersionResource{Group: gvk.Group, Version: gvk.Version, Resource: "recoveryschedules"}
 		operation, was := admission.Create, runtime.Object(nil)
 		if c.was != nil {
@@ -76,7 +76,7 @@ func TestChangedByIsFilledIn(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 			continue
 		}
-		if got := out.(*unstructured.Unstructured).GetAnnotations()[v1alpha1.AnnotationChangedBy]; got != c.want {
+		if got := out.(*unstructured.Unstructured).GetAnnotations()[v1beta1.AnnotationChangedBy]; got != c.want {
 			t.Errorf("%s: changed by %q, want %q", name, got, c.want)
 		}
 	}

@@ -12,8 +12,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/v1beta1/admission"
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
@@ -21,8 +21,8 @@ import (
 // overrides checks that an override requires a name, a reason and a right.
 func (u *users) overrides() {
 	with := func(user, reason string) client.Object {
-		return runBy(user, func(s *v1alpha1.RecoveryRunSpec) {
-			s.Reason, s.Overrides = reason, []v1alpha1.Override{v1alpha1.OverrideHolds}
+		return runBy(user, func(s *v1beta1.RecoveryRunSpec) {
+			s.Reason, s.Overrides = reason, []v1beta1.Override{v1beta1.OverrideHolds}
 		})
 	}
 	u.tries("adam", with("adam", "the load test may end"), "")
@@ -33,23 +33,23 @@ func (u *users) overrides() {
 	u.tries(scheduler, with(scheduler, "it is late"), "needs the verb override")
 }
 
-func scheduleOf(cron string) *v1alpha1.RecoverySchedule {
-	return &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "nightly"}, Spec: v1alpha1.RecoveryScheduleSpec{
-		PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Rebuild: &v1alpha1.RebuildTimes{Cron: v1alpha1.CronExpression(cron)},
+func scheduleOf(cron string) *v1beta1.RecoverySchedule {
+	return &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "nightly"}, Spec: v1beta1.RecoveryScheduleSpec{
+		PlanRef: &v1beta1.PlanReference{Name: "dev"}, Rebuild: &v1beta1.RebuildTimes{Cron: v1beta1.CronExpression(cron)},
 	}}
 }
 
-func planWith(policy v1alpha1.TeardownRule) *v1alpha1.RecoveryPlan {
-	return &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}, Spec: v1alpha1.RecoveryPlanSpec{
-		Source:   v1alpha1.GitSource{URL: "https://git.example.com/fleet.git"},
-		Cluster:  v1alpha1.ClusterTemplate{Name: "dev", Path: "capi"},
-		State:    []v1alpha1.StatePath{{Path: "state"}},
-		Teardown: v1alpha1.TeardownPolicy{Policy: policy},
+func planWith(policy v1beta1.TeardownRule) *v1beta1.RecoveryPlan {
+	return &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}, Spec: v1beta1.RecoveryPlanSpec{
+		Source:   v1beta1.GitSource{URL: "https://git.example.com/fleet.git"},
+		Cluster:  v1beta1.ClusterTemplate{Name: "dev", Path: "capi"},
+		State:    []v1beta1.StatePath{{Path: "state"}},
+		Teardown: v1beta1.TeardownPolicy{Policy: policy},
 	}}
 }
 
 func signed[T client.Object](o T, user string) T {
-	o.SetAnnotations(map[string]string{v1alpha1.AnnotationChangedBy: user})
+	o.SetAnnotations(map[string]string{v1beta1.AnnotationChangedBy: user})
 	return o
 }
 
@@ -59,13 +59,13 @@ func (u *users) changes() {
 	const must = "must be the user who makes this change: adam"
 	u.tries("adam", signed(scheduleOf("0 6 * * *"), "anna"), must)
 	u.tries("adam", scheduleOf("0 6 * * *"), "") // users cannot approve the runs of this schedule
-	u.tries("adam", signed(planWith(v1alpha1.TeardownAllowed), "anna"), must)
-	u.tries("adam", planWith(v1alpha1.TeardownAllowed), "")
-	u.tries("adam", planWith(v1alpha1.TeardownNeedsApproval), must)
+	u.tries("adam", signed(planWith(v1beta1.TeardownAllowed), "anna"), must)
+	u.tries("adam", planWith(v1beta1.TeardownAllowed), "")
+	u.tries("adam", planWith(v1beta1.TeardownNeedsApproval), must)
 
 	adam, admin := u.as("adam"), u.as("")
 	u.must(adam.Create(u.t.Context(), signed(scheduleOf("0 6 * * *"), "adam")))
-	u.must(adam.Create(u.t.Context(), signed(planWith(v1alpha1.TeardownNeedsApproval), "adam")))
+	u.must(adam.Create(u.t.Context(), signed(planWith(v1beta1.TeardownNeedsApproval), "adam")))
 	edits := func(what, text string, o client.Object, change func()) {
 		u.t.Helper()
 		u.refused(what, text, func(ctx context.Context) error {
@@ -77,15 +77,15 @@ func (u *users) changes() {
 			return admin.Patch(ctx, o, before, client.DryRunAll)
 		})
 	}
-	schedule, plan := &v1alpha1.RecoverySchedule{}, &v1alpha1.RecoveryPlan{}
+	schedule, plan := &v1beta1.RecoverySchedule{}, &v1beta1.RecoveryPlan{}
 	schedule.Namespace, schedule.Name, plan.Namespace, plan.Name = "fleet", "nightly", "fleet", "dev"
 	edits("another time, under the old name", "must be the user", schedule, func() { schedule.Spec.Rebuild.Cron = "0 7 * * *" })
 	edits("another name alone", "must stay as it is", schedule, func() { signed(schedule, "anna") })
 	edits("name removed", "must stay as it is", schedule, func() { schedule.Annotations = nil })
 	edits("a label", "", schedule, func() { schedule.Labels = map[string]string{"a": "b"} })
-	edits("weaker rules under the old name", "must be the user", plan, func() { plan.Spec.Teardown.Policy = v1alpha1.TeardownAllowed })
+	edits("weaker rules under the old name", "must be the user", plan, func() { plan.Spec.Teardown.Policy = v1beta1.TeardownAllowed })
 	edits("weaker rules without a name", "must be the user", plan, func() {
-		plan.Annotations, plan.Spec.Teardown.Policy = nil, v1alpha1.TeardownAllowed
+		plan.Annotations, plan.Spec.Teardown.Policy = nil, v1beta1.TeardownAllowed
 	})
 	edits("another path", "", plan, func() { plan.Spec.State[0].Path = "other" })
 	u.must(admin.Delete(u.t.Context(), schedule))
@@ -125,13 +125,13 @@ func (u *users) inPlace() {
 func (u *users) filledIn() {
 	ctx, adam, admin := u.t.Context(), u.as("adam"), u.as("")
 	u.must(testenv.Apply(ctx, u.config, built(u.t, "changed-by")))
-	schedule, plan := scheduleOf("0 6 * * *"), planWith(v1alpha1.TeardownNeedsApproval)
+	schedule, plan := scheduleOf("0 6 * * *"), planWith(v1beta1.TeardownNeedsApproval)
 	testenv.Eventually(u.t, "the mutating policy", func() error {
 		for _, probe := range []client.Object{schedule.DeepCopy(), plan.DeepCopy()} {
 			if err := adam.Create(ctx, probe, client.DryRunAll); err != nil {
 				return err
 			}
-			if probe.GetAnnotations()[v1alpha1.AnnotationChangedBy] == "" {
+			if probe.GetAnnotations()[v1beta1.AnnotationChangedBy] == "" {
 				return fmt.Errorf("%T names no user", probe)
 			}
 		}
@@ -141,7 +141,7 @@ func (u *users) filledIn() {
 	u.must(adam.Create(ctx, plan))
 	by := func(o client.Object, what, want string) {
 		u.t.Helper()
-		if got := o.GetAnnotations()[v1alpha1.AnnotationChangedBy]; got != want {
+		if got := o.GetAnnotations()[v1beta1.AnnotationChangedBy]; got != want {
 			u.t.Errorf("%T, after %s: changed by %q, want %q", o, what, got, want)
 		}
 	}
@@ -158,27 +158,27 @@ func (u *users) filledIn() {
 	by(schedule, "a label and a false name", "adam")
 	by(plan, "another path", "adam")
 	patch(schedule, func() { schedule.Spec.Suspend = true })
-	patch(plan, func() { plan.Spec.Teardown.Policy = v1alpha1.TeardownAllowed })
-	me := schedule.Annotations[v1alpha1.AnnotationChangedBy]
+	patch(plan, func() { plan.Spec.Teardown.Policy = v1beta1.TeardownAllowed })
+	me := schedule.Annotations[v1beta1.AnnotationChangedBy]
 	if me == "adam" || me == "" {
 		u.t.Errorf("the administrator changed it, and it says %q", me)
 	}
 	by(plan, "weaker rules", me)
 	before := client.MergeFrom(plan.DeepCopy())
-	plan.Spec.Source.PromotedFrom = &v1alpha1.PromotedFrom{Plan: "qa"}
-	plan.Spec.Source.Ref = v1alpha1.GitRef{Commit: strings.Repeat("a", 40)}
+	plan.Spec.Source.PromotedFrom = &v1beta1.PromotedFrom{Plan: "qa"}
+	plan.Spec.Source.Ref = v1beta1.GitRef{Commit: strings.Repeat("a", 40)}
 	u.must(adam.Patch(ctx, plan, before))
 	by(plan, "a promoted commit", me)
 	promotedByAdam := func(what string) {
 		u.t.Helper()
-		if got := plan.Annotations[v1alpha1.AnnotationPromotedBy]; got != "adam" {
+		if got := plan.Annotations[v1beta1.AnnotationPromotedBy]; got != "adam" {
 			u.t.Errorf("after %s: promoted by %q, want adam", what, got)
 		}
 	}
 	promotedByAdam("a promoted commit")
-	patch(plan, func() { plan.Annotations, plan.Spec.Teardown.Policy = nil, v1alpha1.TeardownNeedsApproval })
+	patch(plan, func() { plan.Annotations, plan.Spec.Teardown.Policy = nil, v1beta1.TeardownNeedsApproval })
 	promotedByAdam("stricter rules without annotations")
-	plan = &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "copy"}, Spec: plan.Spec}
+	plan = &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "copy"}, Spec: plan.Spec}
 	u.must(adam.Create(ctx, plan, client.DryRunAll))
 	by(plan, "its creation with a commit", "adam")
 	promotedByAdam("its creation with a commit")

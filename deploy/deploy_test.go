@@ -102,11 +102,11 @@ func TestRulesNameWhatTheyAllow(t *testing.T) {
 
 // TestEveryDefinitionIsInstalled checks that every generated definition is in the kustomization.
 func TestEveryDefinitionIsInstalled(t *testing.T) {
-	files, err := filepath.Glob("../api/v1alpha1/crds/refloat.dev_*.yaml")
+	files, err := filepath.Glob("../api/v1beta1/crds/refloat.dev_*.yaml")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("definitions: %v, %v", files, err)
 	}
-	list, err := os.ReadFile("../api/v1alpha1/crds/kustomization.yaml")
+	list, err := os.ReadFile("../api/v1beta1/crds/kustomization.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,19 +11,19 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // holds checks that operators can hold single plans, and only administrators can hold all plans or
 // end the hold of another user.
 func (u *users) holds() {
-	hold := func(name string, plan *v1alpha1.PlanReference) *v1alpha1.Hold {
-		return &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}, Spec: v1alpha1.HoldSpec{PlanRef: plan, Reason: "an audit"}}
+	hold := func(name string, plan *v1beta1.PlanReference) *v1beta1.Hold {
+		return &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}, Spec: v1beta1.HoldSpec{PlanRef: plan, Reason: "an audit"}}
 	}
 	const refused = "otto cannot create, change or delete a hold without spec.planRef"
-	dev := &v1alpha1.PlanReference{Name: "dev"}
-	by := func(user string, h *v1alpha1.Hold) *v1alpha1.Hold {
-		h.Annotations = map[string]string{v1alpha1.AnnotationChangedBy: user}
+	dev := &v1beta1.PlanReference{Name: "dev"}
+	by := func(user string, h *v1beta1.Hold) *v1beta1.Hold {
+		h.Annotations = map[string]string{v1beta1.AnnotationChangedBy: user}
 		return h
 	}
 	u.tries("otto", by("otto", hold("one", dev)), "")
@@ -48,7 +48,7 @@ func (u *users) holds() {
 	ended.Spec.Until = &ended.CreationTimestamp
 	u.refused("otto shortens it", another, func(ctx context.Context) error { return otto.Update(ctx, ended) })
 	owned := others.DeepCopy()
-	owned.OwnerReferences = []metav1.OwnerReference{{APIVersion: "refloat.dev/v1alpha1", Kind: "Hold", Name: own.Name, UID: own.UID}}
+	owned.OwnerReferences = []metav1.OwnerReference{{APIVersion: "refloat.dev/v1beta1", Kind: "Hold", Name: own.Name, UID: own.UID}}
 	u.refused("otto ties it to his own", another, func(ctx context.Context) error { return otto.Update(ctx, owned) })
 	u.refused("otto deletes his own", "", func(ctx context.Context) error { return otto.Delete(ctx, own) })
 	u.refused("adam deletes his", "", func(ctx context.Context) error { return u.as("adam").Delete(ctx, others) })
@@ -56,9 +56,9 @@ func (u *users) holds() {
 
 // hubs checks that the right to edit a plan does not give access to its cluster.
 func (u *users) hubs() {
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "hubbed"}, Spec: v1alpha1.RecoveryPlanSpec{
-		Source: v1alpha1.GitSource{URL: "https://git.example.com/fleet.git"}, Cluster: v1alpha1.ClusterTemplate{Name: "hubbed", Path: "capi"},
-		State: []v1alpha1.StatePath{{Path: "state"}},
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "hubbed"}, Spec: v1beta1.RecoveryPlanSpec{
+		Source: v1beta1.GitSource{URL: "https://git.example.com/fleet.git"}, Cluster: v1beta1.ClusterTemplate{Name: "hubbed", Path: "capi"},
+		State: []v1beta1.StatePath{{Path: "state"}},
 	}}
 	u.must(json.Unmarshal([]byte(`[{"name":"a","kubeConfig":{"secretRef":{"name":"hub"}},"argoCD":{"namespace":"argocd","secretName":"a"}}]`), &plan.Spec.Hubs))
 	const refused = "adam cannot add or change a hub"

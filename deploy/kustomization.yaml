@@ -4,8 +4,8 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
-  - ../api/v1alpha1/crds
-  - ../api/v1alpha1/admission
+  - ../api/v1beta1/crds
+  - ../api/v1beta1/admission
   - access
   - everywhere
   - controller

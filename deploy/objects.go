@@ -12,8 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
-	"github.com/refloat-dev/refloat/api/v1alpha1/crds"
+	"github.com/refloat-dev/refloat/api/v1beta1/admission"
+	"github.com/refloat-dev/refloat/api/v1beta1/crds"
 	"github.com/refloat-dev/refloat/internal/nested"
 )
 

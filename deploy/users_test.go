@@ -21,7 +21,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
@@ -48,7 +48,7 @@ func TestUsers(t *testing.T) {
 	}
 	u := &users{t: t, config: plane.Config, scheme: runtime.NewScheme()}
 	u.must(clientgoscheme.AddToScheme(u.scheme))
-	u.must(v1alpha1.AddToScheme(u.scheme))
+	u.must(v1beta1.AddToScheme(u.scheme))
 	u.bind()
 	t.Run("roles", func(t *testing.T) { u.on(t).roles() })
 	t.Run("names", func(t *testing.T) { u.on(t).names() })
@@ -140,7 +140,7 @@ func (u *users) may(user, verb, resource, namespace string, allowed bool) {
 	api := kubernetes.NewForConfigOrDie(u.config).AuthorizationV1().SubjectAccessReviews()
 	resource, sub, _ := strings.Cut(resource, "/")
 	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{User: user, ResourceAttributes: &authorizationv1.ResourceAttributes{
-		Verb: verb, Group: v1alpha1.GroupVersion.Group, Resource: resource, Subresource: sub, Namespace: namespace,
+		Verb: verb, Group: v1beta1.GroupVersion.Group, Resource: resource, Subresource: sub, Namespace: namespace,
 	}}}
 	err := wait.PollUntilContextTimeout(u.t.Context(), 50*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
 		answer, err := api.Create(ctx, review, metav1.CreateOptions{})
@@ -173,9 +173,9 @@ func (u *users) tries(user string, o client.Object, text string) {
 	})
 }
 
-func runBy(user string, change func(*v1alpha1.RecoveryRunSpec)) *v1alpha1.RecoveryRun {
-	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run"}, Spec: v1alpha1.RecoveryRunSpec{
-		PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: v1alpha1.OperationTeardown, RequestedBy: user,
+func runBy(user string, change func(*v1beta1.RecoveryRunSpec)) *v1beta1.RecoveryRun {
+	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run"}, Spec: v1beta1.RecoveryRunSpec{
+		PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationTeardown, RequestedBy: user,
 	}}
 	if change != nil {
 		change(&run.Spec)
@@ -186,12 +186,12 @@ func runBy(user string, change func(*v1alpha1.RecoveryRunSpec)) *v1alpha1.Recove
 // names checks that runs and approvals must have the name of the user who creates them.
 func (u *users) names() {
 	approval := func(by string) client.Object {
-		return &v1alpha1.RunApproval{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "yes"}, Spec: v1alpha1.RunApprovalSpec{
-			RunRef: v1alpha1.RunReference{Name: "run"}, Digest: "sha256:0", TargetUID: "uid", ApprovedBy: by,
+		return &v1beta1.RunApproval{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "yes"}, Spec: v1beta1.RunApprovalSpec{
+			RunRef: v1beta1.RunReference{Name: "run"}, Digest: "sha256:0", TargetUID: "uid", ApprovedBy: by,
 		}}
 	}
-	ofSchedule := func(s *v1alpha1.RecoveryRunSpec) {
-		s.Schedule = &v1alpha1.ScheduledTime{Name: "nightly", UID: "uid", ChangedBy: "anna", Nominal: "2026-12-01T20:00", Due: metav1.NowMicro()}
+	ofSchedule := func(s *v1beta1.RecoveryRunSpec) {
+		s.Schedule = &v1beta1.ScheduledTime{Name: "nightly", UID: "uid", ChangedBy: "anna", Nominal: "2026-12-01T20:00", Due: metav1.NowMicro()}
 	}
 	const scheduler = "system:serviceaccount:" + deploy.Namespace + ":" + deploy.Scheduler
 	u.tries("otto", runBy("anna", nil), "must be the user who creates the run, otto")
@@ -205,20 +205,20 @@ func (u *users) names() {
 
 // requests checks that no user can ask as another user or group, and that only some roles can ask for a change.
 func (u *users) requests() {
-	request := func(kind v1alpha1.RequestType, user string, groups ...string) client.Object {
-		return &v1alpha1.PlanRequest{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "request"}, Spec: v1alpha1.PlanRequestSpec{
-			PlanRef: v1alpha1.PlanReference{Name: "dev"}, Type: kind, User: user, Groups: groups, Recipient: "age1" + strings.Repeat("q", 58),
+	request := func(kind v1beta1.RequestType, user string, groups ...string) client.Object {
+		return &v1beta1.PlanRequest{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "request"}, Spec: v1beta1.PlanRequestSpec{
+			PlanRef: v1beta1.PlanReference{Name: "dev"}, Type: kind, User: user, Groups: groups, Recipient: "age1" + strings.Repeat("q", 58),
 		}}
 	}
-	u.tries("vera", request(v1alpha1.RequestCredentials, "adam"), "must be the user who creates the request, vera")
-	u.tries("vera", request(v1alpha1.RequestCredentials, "vera", "system:authenticated", "sre"), "can only have groups of the user")
-	u.tries("vera", request(v1alpha1.RequestCredentials, "vera", "system:authenticated"), "")
-	lasting := request(v1alpha1.RequestLoss, "vera")
+	u.tries("vera", request(v1beta1.RequestCredentials, "adam"), "must be the user who creates the request, vera")
+	u.tries("vera", request(v1beta1.RequestCredentials, "vera", "system:authenticated", "sre"), "can only have groups of the user")
+	u.tries("vera", request(v1beta1.RequestCredentials, "vera", "system:authenticated"), "")
+	lasting := request(v1beta1.RequestLoss, "vera")
 	lasting.SetFinalizers([]string{"example.com/keep"})
 	u.tries("vera", lasting, "cannot have finalizers")
-	u.tries("vera", request(v1alpha1.RequestRegister, "vera"), "needs the role refloat-operator")
-	u.tries("otto", request(v1alpha1.RequestRegister, "otto"), "")
-	for _, kind := range []v1alpha1.RequestType{v1alpha1.RequestRelease, v1alpha1.RequestPreviewPromotion} {
+	u.tries("vera", request(v1beta1.RequestRegister, "vera"), "needs the role refloat-operator")
+	u.tries("otto", request(v1beta1.RequestRegister, "otto"), "")
+	for _, kind := range []v1beta1.RequestType{v1beta1.RequestRelease, v1beta1.RequestPreviewPromotion} {
 		u.tries("otto", request(kind, "otto"), "needs the role refloat-administrator")
 		u.tries("adam", request(kind, "adam"), "")
 	}

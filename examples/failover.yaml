@@ -1,5 +1,5 @@
 # Production runs as shop-eu. When it dies, the policy proposes a failover to shop-us.
-apiVersion: refloat.dev/v1alpha1
+apiVersion: refloat.dev/v1beta1
 kind: RecoveryPlan
 metadata:
   name: shop-eu
@@ -14,7 +14,7 @@ spec:
   objective: {recoveryTime: 5m}
 ---
 # The standby. Its cluster is created in the failover, unless you create it before.
-apiVersion: refloat.dev/v1alpha1
+apiVersion: refloat.dev/v1beta1
 kind: RecoveryPlan
 metadata:
   name: shop-us
@@ -28,7 +28,7 @@ spec:
   state: [{path: examples/shop/clusters/prod}]
   objective: {recoveryTime: 5m}
 ---
-apiVersion: refloat.dev/v1alpha1
+apiVersion: refloat.dev/v1beta1
 kind: FailoverPolicy
 metadata: {name: shop-eu, namespace: default}
 spec:

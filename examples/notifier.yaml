@@ -1,5 +1,5 @@
 # Reports outages, proposals and failed runs of production to a chat.
-apiVersion: refloat.dev/v1alpha1
+apiVersion: refloat.dev/v1beta1
 kind: Notifier
 metadata: {name: on-call, namespace: default}
 spec:

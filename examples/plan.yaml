@@ -1,6 +1,6 @@
 # Rebuilds the dev cluster of examples/shop as "shop". For your own manifests, set source.url to their
 # repository; a repository on this machine is file:///path/to/repository.
-apiVersion: refloat.dev/v1alpha1
+apiVersion: refloat.dev/v1beta1
 kind: RecoveryPlan
 metadata:
   name: shop

@@ -8,16 +8,16 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 func TestDecide(t *testing.T) {
-	outage, failure := Event{ID: "o", Type: v1alpha1.EventOutage, State: Open, Severity: Critical}, Event{ID: "f", Type: v1alpha1.EventRunFailed, State: Once}
+	outage, failure := Event{ID: "o", Type: v1beta1.EventOutage, State: Open, Severity: Critical}, Event{ID: "f", Type: v1beta1.EventRunFailed, State: Once}
 	resolved := outage
 	resolved.State = Closed
-	const slack, hook, alerts = v1alpha1.ReceiverSlack, v1alpha1.ReceiverWebhook, v1alpha1.ReceiverAlertmanager
+	const slack, hook, alerts = v1beta1.ReceiverSlack, v1beta1.ReceiverWebhook, v1beta1.ReceiverAlertmanager
 	for name, test := range map[string]struct {
-		to           v1alpha1.ReceiverType
+		to           v1beta1.ReceiverType
 		got, current []Event
 		since        time.Duration // since the receiver got the events
 		want         string
@@ -37,7 +37,7 @@ func TestDecide(t *testing.T) {
 		"an alert is refreshed":           {to: alerts, got: []Event{outage, failure}, current: []Event{outage, failure}, since: Refresh, want: "o open,"},
 		"new alerts refresh others":       {to: alerts, got: []Event{outage}, current: []Event{outage, failure}, want: "f once,o open,"},
 	} {
-		n := &v1alpha1.Notifier{Spec: v1alpha1.NotifierSpec{Type: test.to}}
+		n := &v1beta1.Notifier{Spec: v1beta1.NotifierSpec{Type: test.to}}
 		Record(&n.Status, test.got, test.got, now.Add(-test.since))
 		d, got := Decide(n, test.current, now), ""
 		for _, e := range d.Send {
@@ -54,7 +54,7 @@ func TestDecide(t *testing.T) {
 }
 
 func TestRetries(t *testing.T) {
-	n, at := &v1alpha1.Notifier{}, now
+	n, at := &v1beta1.Notifier{}, now
 	var waits []time.Duration
 	for range 8 {
 		RecordFailure(n, "Failed", errors.New("no"), at)
@@ -74,11 +74,11 @@ func TestRetries(t *testing.T) {
 }
 
 func TestWatchdog(t *testing.T) {
-	n := &v1alpha1.Notifier{Spec: v1alpha1.NotifierSpec{Type: v1alpha1.ReceiverAlertmanager}}
+	n := &v1beta1.Notifier{Spec: v1beta1.NotifierSpec{Type: v1beta1.ReceiverAlertmanager}}
 	if events, _, _ := Find(n, Objects{}, now); len(events) > 0 {
 		t.Errorf("a notifier that did not ask for it gets %v", events)
 	}
-	n.Spec.Events = []v1alpha1.EventType{v1alpha1.EventWatchdog}
+	n.Spec.Events = []v1beta1.EventType{v1beta1.EventWatchdog}
 	at := now
 	for range 3 {
 		current, again, err := Find(n, Objects{}, at)

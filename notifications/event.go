@@ -9,11 +9,11 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
-// EventTest is the type of the event that v1alpha1.AnnotationTest requests.
-const EventTest v1alpha1.EventType = "Test"
+// EventTest is the type of the event that v1beta1.AnnotationTest requests.
+const EventTest v1beta1.EventType = "Test"
 
 // Limits of the texts of an event, in bytes.
 const (
@@ -43,15 +43,15 @@ const (
 // Event is something that happened to a plan. Its JSON form is the body that a webhook gets.
 type Event struct {
 	// ID is the same in every process, so that receivers can ignore a repeated event.
-	ID        string             `json:"id"`
-	Type      v1alpha1.EventType `json:"type"`
-	State     State              `json:"state"`
-	Severity  string             `json:"severity"`
-	Namespace string             `json:"namespace"`
-	Plan      string             `json:"plan,omitempty"`
-	Run       string             `json:"run,omitempty"`
-	Schedule  string             `json:"schedule,omitempty"`
-	Policy    string             `json:"policy,omitempty"`
+	ID        string            `json:"id"`
+	Type      v1beta1.EventType `json:"type"`
+	State     State             `json:"state"`
+	Severity  string            `json:"severity"`
+	Namespace string            `json:"namespace"`
+	Plan      string            `json:"plan,omitempty"`
+	Run       string            `json:"run,omitempty"`
+	Schedule  string            `json:"schedule,omitempty"`
+	Policy    string            `json:"policy,omitempty"`
 	// Time is when the event began. For TeardownNear, it is when the teardown starts.
 	Time  time.Time `json:"time"`
 	Title string    `json:"title"`
@@ -65,11 +65,11 @@ type Event struct {
 // schedule can ask for thousands.
 func severityOf(e Event) string {
 	switch {
-	case e.Type == v1alpha1.EventOutage,
-		e.Type == v1alpha1.EventApprovalWaiting && e.Schedule == "",
-		e.Type == v1alpha1.EventRunFailed && e.Policy != "":
+	case e.Type == v1beta1.EventOutage,
+		e.Type == v1beta1.EventApprovalWaiting && e.Schedule == "",
+		e.Type == v1beta1.EventRunFailed && e.Policy != "":
 		return Critical
-	case e.Type == v1alpha1.EventTeardownNear, e.Type == v1alpha1.EventSwitched, e.Type == v1alpha1.EventWatchdog, e.Type == EventTest:
+	case e.Type == v1beta1.EventTeardownNear, e.Type == v1beta1.EventSwitched, e.Type == v1beta1.EventWatchdog, e.Type == EventTest:
 		return Info
 	}
 	return Warning
@@ -82,7 +82,7 @@ func idOf(values ...any) string {
 }
 
 // closing returns the end of an event that is no longer current. The objects that caused it may no longer exist.
-func closing(namespace string, open v1alpha1.OpenEvent) Event {
+func closing(namespace string, open v1beta1.OpenEvent) Event {
 	e := Event{
 		ID:        open.ID,
 		Type:      open.Type,
@@ -94,14 +94,14 @@ func closing(namespace string, open v1alpha1.OpenEvent) Event {
 	}
 	plan, since := namespace+"/"+open.Plan, stamp(open.Since.Time)
 	switch open.Type {
-	case v1alpha1.EventOutage:
+	case v1beta1.EventOutage:
 		e.Title = "Closed: outage of plan " + plan
 		e.Message = fmt.Sprintf("It began at %s. "+
 			"Its policy was deleted or reports a newer one, or its signals no longer fail while the breaker is open.", since)
-	case v1alpha1.EventApprovalWaiting:
+	case v1beta1.EventApprovalWaiting:
 		e.Title = "Closed: request for approval of plan " + plan
 		e.Message = fmt.Sprintf("The run that asked at %s was approved or has ended.", since)
-	case v1alpha1.EventUnrecoverable:
+	case v1beta1.EventUnrecoverable:
 		e.Title = "Closed: blockers of plan " + plan
 		e.Message = fmt.Sprintf("They were found at %s. The last check found none or had no result, or the plan was deleted.", since)
 	default:

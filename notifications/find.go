@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/text"
 )
@@ -19,23 +19,23 @@ import (
 const maxEvents = 20000
 
 // byUrgency is the order in which events are sent, after the critical ones.
-var byUrgency = []v1alpha1.EventType{
-	v1alpha1.EventOutage, v1alpha1.EventApprovalWaiting, EventTest, v1alpha1.EventRunFailed, v1alpha1.EventFellBack,
-	v1alpha1.EventUnrecoverable, v1alpha1.EventRebuildLate, v1alpha1.EventDrillMissed, v1alpha1.EventSwitched,
-	v1alpha1.EventTeardownNear, v1alpha1.EventWatchdog,
+var byUrgency = []v1beta1.EventType{
+	v1beta1.EventOutage, v1beta1.EventApprovalWaiting, EventTest, v1beta1.EventRunFailed, v1beta1.EventFellBack,
+	v1beta1.EventUnrecoverable, v1beta1.EventRebuildLate, v1beta1.EventDrillMissed, v1beta1.EventSwitched,
+	v1beta1.EventTeardownNear, v1beta1.EventWatchdog,
 }
 
 // Objects are the objects in the namespace of a Notifier. Find does not change them.
 type Objects struct {
-	Plans     []v1alpha1.RecoveryPlan
-	Runs      []v1alpha1.RecoveryRun
-	Schedules []v1alpha1.RecoverySchedule
-	Policies  []v1alpha1.FailoverPolicy
+	Plans     []v1beta1.RecoveryPlan
+	Runs      []v1beta1.RecoveryRun
+	Schedules []v1beta1.RecoverySchedule
+	Policies  []v1beta1.FailoverPolicy
 }
 
 // Find returns the current events for a Notifier, the most urgent first. again is when another event
 // is due without a change of any object; zero if none is.
-func Find(n *v1alpha1.Notifier, o Objects, now time.Time) (events []Event, again time.Time, err error) {
+func Find(n *v1beta1.Notifier, o Objects, now time.Time) (events []Event, again time.Time, err error) {
 	selects, err := selector(&n.Spec, o)
 	if err != nil {
 		return nil, time.Time{}, err
@@ -61,7 +61,7 @@ func Find(n *v1alpha1.Notifier, o Objects, now time.Time) (events []Event, again
 		return history || !wants(&n.Spec, e.Type) || !selects(e.Plan)
 	})
 	events = append(events, test(n, now)...)
-	if slices.Contains(n.Spec.Events, v1alpha1.EventWatchdog) {
+	if slices.Contains(n.Spec.Events, v1beta1.EventWatchdog) {
 		beat := now.Truncate(WatchdogEvery)
 		events, again = append(events, watchdog(n, beat)), deadline.Earlier(again, beat.Add(WatchdogEvery))
 	}
@@ -78,16 +78,16 @@ func rank(e Event) int {
 	return slices.Index(byUrgency, e.Type)
 }
 
-func wants(spec *v1alpha1.NotifierSpec, kind v1alpha1.EventType) bool {
+func wants(spec *v1beta1.NotifierSpec, kind v1beta1.EventType) bool {
 	if len(spec.Events) > 0 {
 		return slices.Contains(spec.Events, kind)
 	}
-	needsNoAction := kind == v1alpha1.EventTeardownNear || kind == v1alpha1.EventSwitched
-	return spec.Type != v1alpha1.ReceiverPagerDuty || !needsNoAction
+	needsNoAction := kind == v1beta1.EventTeardownNear || kind == v1beta1.EventSwitched
+	return spec.Type != v1beta1.ReceiverPagerDuty || !needsNoAction
 }
 
 // selector returns a function that reports whether a Notifier applies to a plan.
-func selector(spec *v1alpha1.NotifierSpec, o Objects) (func(plan string) bool, error) {
+func selector(spec *v1beta1.NotifierSpec, o Objects) (func(plan string) bool, error) {
 	names := sets.New[string]()
 	switch {
 	case spec.PlanRef != nil:
@@ -103,7 +103,7 @@ func selector(spec *v1alpha1.NotifierSpec, o Objects) (func(plan string) bool, e
 			}
 		}
 	case spec.ScheduleRef != nil:
-		i := slices.IndexFunc(o.Schedules, func(s v1alpha1.RecoverySchedule) bool { return s.Name == spec.ScheduleRef.Name })
+		i := slices.IndexFunc(o.Schedules, func(s v1beta1.RecoverySchedule) bool { return s.Name == spec.ScheduleRef.Name })
 		if i < 0 {
 			return nil, fmt.Errorf("spec.scheduleRef: schedule %s not found", spec.ScheduleRef.Name)
 		}
@@ -116,8 +116,8 @@ func selector(spec *v1alpha1.NotifierSpec, o Objects) (func(plan string) bool, e
 	return names.Has, nil
 }
 
-func test(n *v1alpha1.Notifier, now time.Time) []Event {
-	value := n.Annotations[v1alpha1.AnnotationTest]
+func test(n *v1beta1.Notifier, now time.Time) []Event {
+	value := n.Annotations[v1beta1.AnnotationTest]
 	if value == "" {
 		return nil
 	}
@@ -130,9 +130,9 @@ func test(n *v1alpha1.Notifier, now time.Time) []Event {
 // WatchdogEvery is the time between two Watchdog events.
 const WatchdogEvery = time.Minute
 
-func watchdog(n *v1alpha1.Notifier, beat time.Time) Event {
+func watchdog(n *v1beta1.Notifier, beat time.Time) Event {
 	return Event{
-		ID: idOf(v1alpha1.EventWatchdog, n.UID, beat.Unix()), Type: v1alpha1.EventWatchdog, State: Once, Namespace: n.Namespace, Time: beat,
+		ID: idOf(v1beta1.EventWatchdog, n.UID, beat.Unix()), Type: v1beta1.EventWatchdog, State: Once, Namespace: n.Namespace, Time: beat,
 		Title:   "Refloat is running",
 		Message: fmt.Sprintf("Notifier %s/%s sends this every minute. When it stops, outages are no longer reported.", n.Namespace, n.Name),
 	}.tidy()

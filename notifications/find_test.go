@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/schedules"
@@ -23,88 +23,88 @@ func named(name string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: "fleet", Name: name, UID: types.UID(name), CreationTimestamp: metav1.NewTime(now.Add(-48 * time.Hour))}
 }
 
-type change = func(*v1alpha1.RecoveryRun)
+type change = func(*v1beta1.RecoveryRun)
 
 func run(changes ...change) Objects {
-	r := v1alpha1.RecoveryRun{ObjectMeta: named("r1")}
-	r.Spec.PlanRef.Name, r.Spec.Operation, r.Status.StartedAt = "dev", v1alpha1.OperationRebuild, ago(time.Hour)
+	r := v1beta1.RecoveryRun{ObjectMeta: named("r1")}
+	r.Spec.PlanRef.Name, r.Spec.Operation, r.Status.StartedAt = "dev", v1beta1.OperationRebuild, ago(time.Hour)
 	for _, c := range changes {
 		c(&r)
 	}
-	return Objects{Runs: []v1alpha1.RecoveryRun{r}}
+	return Objects{Runs: []v1beta1.RecoveryRun{r}}
 }
 
-func ended(r *v1alpha1.RecoveryRun) { r.Status.FinishedAt = ago(time.Minute) }
+func ended(r *v1beta1.RecoveryRun) { r.Status.FinishedAt = ago(time.Minute) }
 
 func failed(reason string) change {
-	return func(r *v1alpha1.RecoveryRun) {
+	return func(r *v1beta1.RecoveryRun) {
 		ended(r)
-		r.Status.Failure = &v1alpha1.Failure{Phase: v1alpha1.PhaseWaves, Reason: reason, Message: "one\ntwo"}
+		r.Status.Failure = &v1beta1.Failure{Phase: v1beta1.PhaseWaves, Reason: reason, Message: "one\ntwo"}
 	}
 }
 
-func does(operation v1alpha1.Operation) change {
-	return func(r *v1alpha1.RecoveryRun) { r.Spec.Operation = operation }
+func does(operation v1beta1.Operation) change {
+	return func(r *v1beta1.RecoveryRun) { r.Spec.Operation = operation }
 }
 
 func readyIn(d time.Duration) change {
-	return func(r *v1alpha1.RecoveryRun) {
-		r.Spec.Schedule = &v1alpha1.ScheduledTime{Name: "office", ReadyBy: new(metav1.NewTime(now.Add(d)))}
+	return func(r *v1beta1.RecoveryRun) {
+		r.Spec.Schedule = &v1beta1.ScheduledTime{Name: "office", ReadyBy: new(metav1.NewTime(now.Add(d)))}
 	}
 }
 
-func objective(r *v1alpha1.RecoveryRun) {
-	r.Status.Pinned = &v1alpha1.PinnedInputs{}
+func objective(r *v1beta1.RecoveryRun) {
+	r.Status.Pinned = &v1beta1.PinnedInputs{}
 	r.Status.Pinned.Plan.Objective.RecoveryTime = &metav1.Duration{Duration: 30 * time.Minute}
 }
 
-func asks(r *v1alpha1.RecoveryRun) {
-	r.Status.Approval = &v1alpha1.ApprovalRecord{Digest: "a", RequestedAt: *ago(time.Minute)}
+func asks(r *v1beta1.RecoveryRun) {
+	r.Status.Approval = &v1beta1.ApprovalRecord{Digest: "a", RequestedAt: *ago(time.Minute)}
 }
 
-func approved(r *v1alpha1.RecoveryRun) { r.Status.Approval.ApprovedAt = ago(0) }
+func approved(r *v1beta1.RecoveryRun) { r.Status.Approval.ApprovedAt = ago(0) }
 
-func unfenced(r *v1alpha1.RecoveryRun) {
-	r.Status.Failover = &v1alpha1.FailoverRecord{Fence: &v1alpha1.FenceRecord{Asked: &v1alpha1.ApprovalRecord{Digest: "b", RequestedAt: *ago(0)}}}
+func unfenced(r *v1beta1.RecoveryRun) {
+	r.Status.Failover = &v1beta1.FailoverRecord{Fence: &v1beta1.FenceRecord{Asked: &v1beta1.ApprovalRecord{Digest: "b", RequestedAt: *ago(0)}}}
 }
 
-func tooSlow(r *v1alpha1.RecoveryRun) {
+func tooSlow(r *v1beta1.RecoveryRun) {
 	r.Status.RecoveredAt = ago(20 * time.Minute)
-	r.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionObjectiveMet, Status: metav1.ConditionFalse}}
+	r.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionObjectiveMet, Status: metav1.ConditionFalse}}
 }
 
-func tooOld(r *v1alpha1.RecoveryRun) {
+func tooOld(r *v1beta1.RecoveryRun) {
 	tooSlow(r)
-	r.Status.Conditions[0].Reason, r.Status.Pinned = v1alpha1.ReasonDataTooOld, &v1alpha1.PinnedInputs{}
+	r.Status.Conditions[0].Reason, r.Status.Pinned = v1beta1.ReasonDataTooOld, &v1beta1.PinnedInputs{}
 	r.Status.Pinned.Plan.Objective.RecoveryPoint = &metav1.Duration{Duration: time.Minute}
-	r.Status.Data = &v1alpha1.DataRecord{Restored: true, Loss: &metav1.Duration{Duration: time.Hour}}
+	r.Status.Data = &v1beta1.DataRecord{Restored: true, Loss: &metav1.Duration{Duration: time.Hour}}
 }
 
-func policy(outage *v1alpha1.Outage) Objects {
-	p := v1alpha1.FailoverPolicy{ObjectMeta: named("watch")}
+func policy(outage *v1beta1.Outage) Objects {
+	p := v1beta1.FailoverPolicy{ObjectMeta: named("watch")}
 	p.Spec.PlanRef.Name, p.Status.Outage = "prod", outage
-	p.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionArmed, Status: metav1.ConditionFalse, Message: "too many look dead"}}
-	return Objects{Policies: []v1alpha1.FailoverPolicy{p}}
+	p.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionArmed, Status: metav1.ConditionFalse, Message: "too many look dead"}}
+	return Objects{Policies: []v1beta1.FailoverPolicy{p}}
 }
 
 // schedule returns a schedule whose plans all have one record, stored as the controller does.
-func schedule(record v1alpha1.PlanRecord, plans ...string) Objects {
-	s := v1alpha1.RecoverySchedule{ObjectMeta: named("office")}
+func schedule(record v1beta1.PlanRecord, plans ...string) Objects {
+	s := v1beta1.RecoverySchedule{ObjectMeta: named("office")}
 	s.Spec.TimeZone = "Europe/Rome"
 	for _, name := range plans {
-		s.Status.Plans = append(s.Status.Plans, v1alpha1.ScheduledPlan{Name: name, UID: types.UID(name), PlanRecord: record})
+		s.Status.Plans = append(s.Status.Plans, v1beta1.ScheduledPlan{Name: name, UID: types.UID(name), PlanRecord: record})
 	}
 	schedules.Pack(&s.Status, s.UID)
-	return Objects{Schedules: []v1alpha1.RecoverySchedule{s}}
+	return Objects{Schedules: []v1beta1.RecoverySchedule{s}}
 }
 
-func handled(outcome v1alpha1.HandledOutcome, before time.Duration) *v1alpha1.HandledTime {
-	return &v1alpha1.HandledTime{Nominal: "2026-11-30T06:00", At: *ago(before), Outcome: outcome, Message: "more than 12h late"}
+func handled(outcome v1beta1.HandledOutcome, before time.Duration) *v1beta1.HandledTime {
+	return &v1beta1.HandledTime{Nominal: "2026-11-30T06:00", At: *ago(before), Outcome: outcome, Message: "more than 12h late"}
 }
 
-func find(t *testing.T, spec v1alpha1.NotifierSpec, o Objects, at time.Time) ([]Event, time.Time) {
+func find(t *testing.T, spec v1beta1.NotifierSpec, o Objects, at time.Time) ([]Event, time.Time) {
 	t.Helper()
-	events, again, err := Find(&v1alpha1.Notifier{ObjectMeta: named("team"), Spec: spec}, o, at)
+	events, again, err := Find(&v1beta1.Notifier{ObjectMeta: named("team"), Spec: spec}, o, at)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -112,17 +112,17 @@ func find(t *testing.T, spec v1alpha1.NotifierSpec, o Objects, at time.Time) ([]
 }
 
 func TestFind(t *testing.T) {
-	suspended := schedule(v1alpha1.PlanRecord{Notified: "2026-11-30T20:00"}, "dev")
+	suspended := schedule(v1beta1.PlanRecord{Notified: "2026-11-30T20:00"}, "dev")
 	suspended.Schedules[0].Spec.Suspend = true
 	for name, test := range map[string]struct {
 		objects Objects
 		want    string // a part of the only event; empty for no event
 		again   time.Duration
 	}{
-		"an outage":             {objects: policy(&v1alpha1.Outage{Since: *ago(time.Minute), Run: "r1"}), want: "Outage open: The cluster of plan fleet/prod is dead | The signals of policy watch have failed since 2026-11-30 18:49 UTC. The policy created run r1."},
-		"an outage without run": {objects: policy(&v1alpha1.Outage{Since: *ago(time.Minute)}), want: "does not start a run: too many look dead"},
-		"an older outage":       {objects: policy(&v1alpha1.Outage{Since: *ago(100 * time.Hour)}), want: "Outage open"},
-		"an outage that ended":  {objects: policy(&v1alpha1.Outage{Since: *ago(time.Minute), OverAt: ago(0)})},
+		"an outage":             {objects: policy(&v1beta1.Outage{Since: *ago(time.Minute), Run: "r1"}), want: "Outage open: The cluster of plan fleet/prod is dead | The signals of policy watch have failed since 2026-11-30 18:49 UTC. The policy created run r1."},
+		"an outage without run": {objects: policy(&v1beta1.Outage{Since: *ago(time.Minute)}), want: "does not start a run: too many look dead"},
+		"an older outage":       {objects: policy(&v1beta1.Outage{Since: *ago(100 * time.Hour)}), want: "Outage open"},
+		"an outage that ended":  {objects: policy(&v1beta1.Outage{Since: *ago(time.Minute), OverAt: ago(0)})},
 		"no outage":             {objects: policy(nil)},
 
 		"a run in progress": {objects: run()},
@@ -132,34 +132,34 @@ func TestFind(t *testing.T) {
 
 		"success":                  {objects: run(ended)},
 		"failure":                  {objects: run(asks, failed("TimedOut")), want: "RunFailed once: The rebuild of plan fleet/dev failed | Run r1 failed in phase Waves (TimedOut): one two | refloat why r1 -n fleet"},
-		"an old failure":           {objects: run(failed("TimedOut"), func(r *v1alpha1.RecoveryRun) { r.Status.FinishedAt = ago(25 * time.Hour) })},
+		"an old failure":           {objects: run(failed("TimedOut"), func(r *v1beta1.RecoveryRun) { r.Status.FinishedAt = ago(25 * time.Hour) })},
 		"cancelled":                {objects: run(failed("Cancelled"))},
 		"not needed":               {objects: run(failed("JustRebuilt"))},
 		"refused":                  {objects: run(failed("WouldLose"), readyIn(0)), want: "RunFailed"},
 		"held":                     {objects: run(failed("Held")), want: "RunFailed"},
 		"held, and scheduled":      {objects: run(failed("Held"), readyIn(0))},
 		"a rebuild did not start":  {objects: run(failed("NotStarted"), readyIn(0))},
-		"a teardown did not start": {objects: run(failed("NotStarted"), readyIn(0), does(v1alpha1.OperationTeardown)), want: "The teardown of plan fleet/dev failed"},
+		"a teardown did not start": {objects: run(failed("NotStarted"), readyIn(0), does(v1beta1.OperationTeardown)), want: "The teardown of plan fleet/dev failed"},
 
 		"not late yet":           {objects: run(readyIn(time.Minute), objective), again: time.Minute},
 		"late":                   {objects: run(readyIn(0)), want: "RebuildLate open: The rebuild of plan fleet/dev is late | The cluster was due at 2026-11-30 18:50 UTC."},
 		"late for the objective": {objects: run(objective), want: "due at 2026-11-30 18:20 UTC"},
 		"late, but ready now":    {objects: run(readyIn(0), tooSlow)},
-		"a slow teardown":        {objects: run(objective, does(v1alpha1.OperationTeardown))},
-		"a missed rebuild":       {objects: schedule(v1alpha1.PlanRecord{Rebuild: handled(v1alpha1.OutcomeMissed, time.Hour)}, "dev"), want: "RebuildLate once: The rebuild of plan fleet/dev did not start"},
+		"a slow teardown":        {objects: run(objective, does(v1beta1.OperationTeardown))},
+		"a missed rebuild":       {objects: schedule(v1beta1.PlanRecord{Rebuild: handled(v1beta1.OutcomeMissed, time.Hour)}, "dev"), want: "RebuildLate once: The rebuild of plan fleet/dev did not start"},
 
-		"a slow drill":               {objects: run(does(v1alpha1.OperationDrill), ended, tooSlow), want: "DrillMissed once: The drill of plan fleet/dev missed its objective | Run r1 recovered the cluster in 40m"},
-		"a drill with old data":      {objects: run(does(v1alpha1.OperationDrill), ended, tooOld), want: "in 40m. Data: lost the writes of 1h, the objective is 1m."},
-		"a missed drill":             {objects: schedule(v1alpha1.PlanRecord{Drill: handled(v1alpha1.OutcomeMissed, 30*time.Hour)}, "dev"), want: "missed 2026-11-30 06:00 Europe/Rome: more than 12h late. | refloat drill dev -n fleet"},
-		"missed before the notifier": {objects: schedule(v1alpha1.PlanRecord{Drill: handled(v1alpha1.OutcomeMissed, 50*time.Hour)}, "dev")},
-		"a skipped drill":            {objects: schedule(v1alpha1.PlanRecord{Drill: handled(v1alpha1.OutcomeSkipped, time.Hour)}, "dev")},
+		"a slow drill":               {objects: run(does(v1beta1.OperationDrill), ended, tooSlow), want: "DrillMissed once: The drill of plan fleet/dev missed its objective | Run r1 recovered the cluster in 40m"},
+		"a drill with old data":      {objects: run(does(v1beta1.OperationDrill), ended, tooOld), want: "in 40m. Data: lost the writes of 1h, the objective is 1m."},
+		"a missed drill":             {objects: schedule(v1beta1.PlanRecord{Drill: handled(v1beta1.OutcomeMissed, 30*time.Hour)}, "dev"), want: "missed 2026-11-30 06:00 Europe/Rome: more than 12h late. | refloat drill dev -n fleet"},
+		"missed before the notifier": {objects: schedule(v1beta1.PlanRecord{Drill: handled(v1beta1.OutcomeMissed, 50*time.Hour)}, "dev")},
+		"a skipped drill":            {objects: schedule(v1beta1.PlanRecord{Drill: handled(v1beta1.OutcomeSkipped, time.Hour)}, "dev")},
 
-		"a teardown":           {objects: schedule(v1alpha1.PlanRecord{Notified: "2026-11-30T20:00"}, "dev"), want: "TeardownNear once: The cluster of plan fleet/dev will be deleted at 20:00 CET"},
-		"a past teardown":      {objects: schedule(v1alpha1.PlanRecord{Notified: "2026-11-30T19:50"}, "dev")},
+		"a teardown":           {objects: schedule(v1beta1.PlanRecord{Notified: "2026-11-30T20:00"}, "dev"), want: "TeardownNear once: The cluster of plan fleet/dev will be deleted at 20:00 CET"},
+		"a past teardown":      {objects: schedule(v1beta1.PlanRecord{Notified: "2026-11-30T19:50"}, "dev")},
 		"a suspended schedule": {objects: suspended},
 	} {
 		t.Run(name, func(t *testing.T) {
-			events, again := find(t, v1alpha1.NotifierSpec{}, test.objects, now)
+			events, again := find(t, v1beta1.NotifierSpec{}, test.objects, now)
 			got := ""
 			for _, e := range events {
 				got += fmt.Sprintf("%s %s: %s | %s | %s\n", e.Type, e.State, e.Title, e.Message, e.Command)
@@ -177,7 +177,7 @@ func TestFind(t *testing.T) {
 // TestSeverity also checks the end of each event, because Alertmanager matches it by its severity.
 func TestSeverity(t *testing.T) {
 	for want, o := range map[string]Objects{Critical: run(asks), Warning: run(asks, readyIn(time.Hour))} {
-		n, events := &v1alpha1.Notifier{}, OfRun(&o.Runs[0], now)
+		n, events := &v1beta1.Notifier{}, OfRun(&o.Runs[0], now)
 		Record(&n.Status, events, events, now)
 		if end := Decide(n, nil, now).Send; events[0].Severity != want || end[0].Severity != want {
 			t.Errorf("%+v and %+v, want %s", events, end, want)
@@ -188,12 +188,12 @@ func TestSeverity(t *testing.T) {
 // TestFailedRunOfAPolicy checks that the failure pages, because the outage closed when the run
 // deleted the cluster, and that it is sent before warnings.
 func TestFailedRunOfAPolicy(t *testing.T) {
-	o := run(failed("TimedOut"), func(r *v1alpha1.RecoveryRun) {
-		r.UID, r.Spec.Proposal = "requested", &v1alpha1.Proposal{}
+	o := run(failed("TimedOut"), func(r *v1beta1.RecoveryRun) {
+		r.UID, r.Spec.Proposal = "requested", &v1beta1.Proposal{}
 		r.Spec.Proposal.PolicyRef.Name = "watch"
 	})
 	o.Runs = append(o.Runs, run(failed("TimedOut")).Runs[0], run(asks, readyIn(time.Hour)).Runs[0])
-	events, _ := find(t, v1alpha1.NotifierSpec{}, o, now)
+	events, _ := find(t, v1beta1.NotifierSpec{}, o, now)
 	got := ""
 	for _, e := range events {
 		got += fmt.Sprintf("%s %s,", e.Type, e.Severity)
@@ -212,33 +212,33 @@ func TestSecondApprovalIsAnotherEvent(t *testing.T) {
 
 // TestTeardownInARepeatedHour announces both times that are 02:30 in Rome on this day.
 func TestTeardownInARepeatedHour(t *testing.T) {
-	o := schedule(v1alpha1.PlanRecord{Notified: "2027-10-31T02:30"}, "dev")
+	o := schedule(v1beta1.PlanRecord{Notified: "2027-10-31T02:30"}, "dev")
 	for _, hour := range []int{0, 1} {
 		at := time.Date(2027, 10, 31, hour, 30, 0, 0, time.UTC)
-		if events, _ := find(t, v1alpha1.NotifierSpec{}, o, at.Add(-15*time.Minute)); len(events) != 1 || !events[0].Time.Equal(at) {
+		if events, _ := find(t, v1beta1.NotifierSpec{}, o, at.Add(-15*time.Minute)); len(events) != 1 || !events[0].Time.Equal(at) {
 			t.Errorf("before %s: %+v", at, events)
 		}
 	}
 }
 
 func TestScope(t *testing.T) {
-	o := schedule(v1alpha1.PlanRecord{Notified: "2026-11-30T20:00"}, "dev")
-	o.Runs, o.Policies = run(failed("TimedOut")).Runs, policy(&v1alpha1.Outage{Since: *ago(0)}).Policies
-	o.Plans = []v1alpha1.RecoveryPlan{{ObjectMeta: named("dev")}, {ObjectMeta: named("prod")}}
+	o := schedule(v1beta1.PlanRecord{Notified: "2026-11-30T20:00"}, "dev")
+	o.Runs, o.Policies = run(failed("TimedOut")).Runs, policy(&v1beta1.Outage{Since: *ago(0)}).Policies
+	o.Plans = []v1beta1.RecoveryPlan{{ObjectMeta: named("dev")}, {ObjectMeta: named("prod")}}
 	o.Plans[1].Labels = map[string]string{"tier": "prod"}
 	for name, test := range map[string]struct {
-		spec v1alpha1.NotifierSpec
+		spec v1beta1.NotifierSpec
 		want string
 	}{
-		"the namespace": {v1alpha1.NotifierSpec{}, "[Outage RunFailed TeardownNear]"},
-		"a plan":        {v1alpha1.NotifierSpec{PlanRef: &v1alpha1.PlanReference{Name: "prod"}}, "[Outage]"},
-		"labels":        {v1alpha1.NotifierSpec{PlanSelector: &metav1.LabelSelector{MatchLabels: o.Plans[1].Labels}}, "[Outage]"},
-		"a schedule":    {v1alpha1.NotifierSpec{ScheduleRef: &v1alpha1.ScheduleReference{Name: "office"}}, "[RunFailed TeardownNear]"},
-		"one type":      {v1alpha1.NotifierSpec{Events: []v1alpha1.EventType{v1alpha1.EventRunFailed}}, "[RunFailed]"},
-		"PagerDuty":     {v1alpha1.NotifierSpec{Type: v1alpha1.ReceiverPagerDuty}, "[Outage RunFailed]"},
+		"the namespace": {v1beta1.NotifierSpec{}, "[Outage RunFailed TeardownNear]"},
+		"a plan":        {v1beta1.NotifierSpec{PlanRef: &v1beta1.PlanReference{Name: "prod"}}, "[Outage]"},
+		"labels":        {v1beta1.NotifierSpec{PlanSelector: &metav1.LabelSelector{MatchLabels: o.Plans[1].Labels}}, "[Outage]"},
+		"a schedule":    {v1beta1.NotifierSpec{ScheduleRef: &v1beta1.ScheduleReference{Name: "office"}}, "[RunFailed TeardownNear]"},
+		"one type":      {v1beta1.NotifierSpec{Events: []v1beta1.EventType{v1beta1.EventRunFailed}}, "[RunFailed]"},
+		"PagerDuty":     {v1beta1.NotifierSpec{Type: v1beta1.ReceiverPagerDuty}, "[Outage RunFailed]"},
 	} {
 		events, _ := find(t, test.spec, o, now)
-		var got []v1alpha1.EventType
+		var got []v1beta1.EventType
 		for _, e := range events {
 			got = append(got, e.Type)
 		}
@@ -246,7 +246,7 @@ func TestScope(t *testing.T) {
 			t.Errorf("%s: %v, want %s", name, got, test.want)
 		}
 	}
-	n := &v1alpha1.Notifier{Spec: v1alpha1.NotifierSpec{ScheduleRef: &v1alpha1.ScheduleReference{Name: "ofice"}}}
+	n := &v1beta1.Notifier{Spec: v1beta1.NotifierSpec{ScheduleRef: &v1beta1.ScheduleReference{Name: "ofice"}}}
 	if _, _, err := Find(n, o, now); err == nil || !strings.Contains(err.Error(), "schedule ofice not found") {
 		t.Errorf("a misspelled schedule: %v", err)
 	}
@@ -258,8 +258,8 @@ func TestLargestSchedule(t *testing.T) {
 	for i := range schedules.MaxPlans {
 		plans = append(plans, fmt.Sprint("dev-", i))
 	}
-	o := schedule(v1alpha1.PlanRecord{Notified: "2026-11-30T20:00"}, plans...)
-	if events, _ := find(t, v1alpha1.NotifierSpec{}, o, now); len(idsOf(events)) != len(plans) {
+	o := schedule(v1beta1.PlanRecord{Notified: "2026-11-30T20:00"}, plans...)
+	if events, _ := find(t, v1beta1.NotifierSpec{}, o, now); len(idsOf(events)) != len(plans) {
 		t.Errorf("%d events for %d plans", len(idsOf(events)), len(plans))
 	}
 	if len(o.Schedules[0].Status.Records) != 1 {
@@ -268,10 +268,10 @@ func TestLargestSchedule(t *testing.T) {
 }
 
 func TestEarlierOutagesAreStillEvents(t *testing.T) {
-	p := &v1alpha1.FailoverPolicy{}
+	p := &v1beta1.FailoverPolicy{}
 	for _, age := range []time.Duration{30 * time.Hour, 3 * time.Hour, 2 * time.Hour} {
 		p.Status.EarlierOutages = detection.Earlier(&p.Status)
-		p.Status.Outage = &v1alpha1.Outage{Since: *ago(age), ResolvedAt: ago(age - time.Minute)}
+		p.Status.Outage = &v1beta1.Outage{Since: *ago(age), ResolvedAt: ago(age - time.Minute)}
 	}
 	if events := ofPolicy(p, ago(0).Time); len(events) != 2 || events[0].ID == events[1].ID {
 		t.Errorf("the ends of the last day: %+v", events)

@@ -7,29 +7,29 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 func TestBadCommitIsAnnounced(t *testing.T) {
 	at := time.Date(2026, 3, 1, 6, 0, 0, 0, time.UTC)
-	plans := make([]v1alpha1.RecoveryPlan, 3)
+	plans := make([]v1beta1.RecoveryPlan, 3)
 	for i, status := range []metav1.ConditionStatus{metav1.ConditionTrue, metav1.ConditionFalse, metav1.ConditionUnknown} {
-		plans[i].Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionRecoverable, Status: status, Message: "payments.yaml is missing", LastTransitionTime: metav1.NewTime(at)}}
+		plans[i].Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionRecoverable, Status: status, Message: "payments.yaml is missing", LastTransitionTime: metav1.NewTime(at)}}
 	}
-	runs := make([]v1alpha1.RecoveryRun, 2)
-	for i, skipped := range []*v1alpha1.SkippedCommit{nil, {Commit: "0123456789ab", Author: "Ada", Message: "payments.yaml is missing"}} {
-		runs[i].Status.Pinned = &v1alpha1.PinnedInputs{Point: &v1alpha1.RecoveryPoint{Verified: true}, Skipped: skipped}
+	runs := make([]v1beta1.RecoveryRun, 2)
+	for i, skipped := range []*v1beta1.SkippedCommit{nil, {Commit: "0123456789ab", Author: "Ada", Message: "payments.yaml is missing"}} {
+		runs[i].Status.Pinned = &v1beta1.PinnedInputs{Point: &v1beta1.RecoveryPoint{Verified: true}, Skipped: skipped}
 		recovery.RecordPointUsed(&runs[i], at)
 	}
-	events, _, err := Find(&v1alpha1.Notifier{}, Objects{Plans: plans, Runs: runs}, at)
+	events, _, err := Find(&v1beta1.Notifier{}, Objects{Plans: plans, Runs: runs}, at)
 	if err != nil || len(events) != 2 {
 		t.Fatalf("got %+v, %v", events, err)
 	}
-	if e := events[0]; e.Type != v1alpha1.EventFellBack || !strings.Contains(e.Message, "commit 0123456789ab by Ada cannot be used: payments.yaml is missing") {
+	if e := events[0]; e.Type != v1beta1.EventFellBack || !strings.Contains(e.Message, "commit 0123456789ab by Ada cannot be used: payments.yaml is missing") {
 		t.Errorf("got %+v", e)
 	}
-	if e := events[1]; e.Type != v1alpha1.EventUnrecoverable || e.State != Open || e.Message != "payments.yaml is missing" {
+	if e := events[1]; e.Type != v1beta1.EventUnrecoverable || e.State != Open || e.Message != "payments.yaml is missing" {
 		t.Errorf("got %+v", e)
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detection"
@@ -22,7 +22,7 @@ import (
 // keepResults is how long the result of a run is an event.
 const keepResults = 24 * time.Hour
 
-func ofPolicy(policy *v1alpha1.FailoverPolicy, now time.Time) []Event {
+func ofPolicy(policy *v1beta1.FailoverPolicy, now time.Time) []Event {
 	var events []Event
 	for i := range policy.Status.EarlierOutages {
 		events = append(events, ofResolved(policy, &policy.Status.EarlierOutages[i], now)...)
@@ -30,16 +30,16 @@ func ofPolicy(policy *v1alpha1.FailoverPolicy, now time.Time) []Event {
 	return slices.Concat(events, ofResolved(policy, policy.Status.Outage, now), ofOutage(policy))
 }
 
-func aboutPolicy(policy *v1alpha1.FailoverPolicy, outage *v1alpha1.Outage) Event {
+func aboutPolicy(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage) Event {
 	return Event{
-		ID: idOf(v1alpha1.EventOutage, policy.UID, outage.Since.UnixMicro()), Type: v1alpha1.EventOutage, State: Open, Time: outage.Since.Time,
+		ID: idOf(v1beta1.EventOutage, policy.UID, outage.Since.UnixMicro()), Type: v1beta1.EventOutage, State: Open, Time: outage.Since.Time,
 		Namespace: policy.Namespace, Plan: detection.PlanOf(policy, outage), Policy: policy.Name, Run: outage.Run,
 		Command: fmt.Sprintf("refloat get policies %s -n %s", policy.Name, policy.Namespace),
 	}
 }
 
 // ofResolved returns the end of an outage. A receiver that was down all that time gets it, too.
-func ofResolved(policy *v1alpha1.FailoverPolicy, outage *v1alpha1.Outage, now time.Time) []Event {
+func ofResolved(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage, now time.Time) []Event {
 	if outage == nil || outage.ResolvedAt == nil || now.Sub(outage.ResolvedAt.Time) > keepResults {
 		return nil
 	}
@@ -50,7 +50,7 @@ func ofResolved(policy *v1alpha1.FailoverPolicy, outage *v1alpha1.Outage, now ti
 	return one(e)
 }
 
-func ofOutage(policy *v1alpha1.FailoverPolicy) []Event {
+func ofOutage(policy *v1beta1.FailoverPolicy) []Event {
 	outage := detection.Unresolved(policy)
 	if outage == nil {
 		return nil
@@ -58,41 +58,41 @@ func ofOutage(policy *v1alpha1.FailoverPolicy) []Event {
 	e := aboutPolicy(policy, outage)
 	e.Title = fmt.Sprintf("The cluster of plan %s/%s is dead", e.Namespace, e.Plan)
 	e.Message = fmt.Sprintf("The signals of policy %s have failed since %s.", policy.Name, stamp(e.Time))
-	if armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed); e.Run != "" {
+	if armed := meta.FindStatusCondition(policy.Status.Conditions, v1beta1.ConditionArmed); e.Run != "" {
 		e.Message += fmt.Sprintf(" The policy created run %s.", e.Run)
-	} else if armed != nil && armed.Reason == v1alpha1.ReasonNoCluster {
+	} else if armed != nil && armed.Reason == v1beta1.ReasonNoCluster {
 		e.Message = fmt.Sprintf("Policy %s has reported an outage since %s. The Cluster no longer exists.", policy.Name, stamp(e.Time))
 		e.Command = fmt.Sprintf("refloat schedule wake %s -n %s", e.Plan, e.Namespace)
 	} else if armed != nil && armed.Status == metav1.ConditionFalse {
 		e.Message += " The policy does not start a run: " + armed.Message + "."
 	}
-	ready := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionReady)
-	if ready != nil && ready.Reason == v1alpha1.ReasonProposesOnly {
+	ready := meta.FindStatusCondition(policy.Status.Conditions, v1beta1.ConditionReady)
+	if ready != nil && ready.Reason == v1beta1.ReasonProposesOnly {
 		e.Message += " Its mode is Automatic, but " + ready.Message + "."
 	}
 	return one(e)
 }
 
 // OfPlan returns the current events of a plan. One that has failed over has none, because it must not be rebuilt.
-func OfPlan(plan *v1alpha1.RecoveryPlan) []Event {
-	c := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionRecoverable)
+func OfPlan(plan *v1beta1.RecoveryPlan) []Event {
+	c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)
 	if active := plan.Status.Active; c == nil || c.Status != metav1.ConditionFalse || active != nil && active.Plan != plan.Name {
 		return nil
 	}
 	return one(Event{
-		ID: idOf(v1alpha1.EventUnrecoverable, plan.UID, c.LastTransitionTime.Unix()), Type: v1alpha1.EventUnrecoverable, State: Open,
+		ID: idOf(v1beta1.EventUnrecoverable, plan.UID, c.LastTransitionTime.Unix()), Type: v1beta1.EventUnrecoverable, State: Open,
 		Namespace: plan.Namespace, Plan: plan.Name, Time: c.LastTransitionTime.Time,
 		Title:   fmt.Sprintf("The cluster of plan %s/%s cannot be rebuilt from Git", plan.Namespace, plan.Name),
 		Message: c.Message, Command: fmt.Sprintf("refloat check %s -n %s", plan.Name, plan.Namespace),
 	})
 }
 
-func ofFallback(run *v1alpha1.RecoveryRun) []Event {
-	c := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionFromPoint)
-	if c == nil || c.Reason != v1alpha1.ReasonFellBack {
+func ofFallback(run *v1beta1.RecoveryRun) []Event {
+	c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionFromPoint)
+	if c == nil || c.Reason != v1beta1.ReasonFellBack {
 		return nil
 	}
-	e := about(run, v1alpha1.EventFellBack, Once, c.LastTransitionTime.Time, "uses a recovery point")
+	e := about(run, v1beta1.EventFellBack, Once, c.LastTransitionTime.Time, "uses a recovery point")
 	e.Message = fmt.Sprintf("Run %s does not use the current commit: %s", run.Name, c.Message)
 	if note := recovery.SuspensionNote(run); note != "" {
 		e.Message += ". " + note
@@ -102,7 +102,7 @@ func ofFallback(run *v1alpha1.RecoveryRun) []Event {
 }
 
 // OfRun returns the current events of a run.
-func OfRun(run *v1alpha1.RecoveryRun, now time.Time) []Event {
+func OfRun(run *v1beta1.RecoveryRun, now time.Time) []Event {
 	if ended := run.Status.FinishedAt; ended != nil {
 		if now.Sub(ended.Time) > keepResults {
 			return nil
@@ -111,7 +111,7 @@ func OfRun(run *v1alpha1.RecoveryRun, now time.Time) []Event {
 	}
 	events := ofFallback(run)
 	if asked := recovery.AwaitedApproval(run); asked != nil {
-		e := about(run, v1alpha1.EventApprovalWaiting, Open, asked.RequestedAt.Time, "waits for approval")
+		e := about(run, v1beta1.EventApprovalWaiting, Open, asked.RequestedAt.Time, "waits for approval")
 		e.ID = idOf(e.Type, run.UID, asked.Digest) // a failover can ask twice
 		if recovery.AskedUnfenced(run) {
 			e.Message += " The old cluster could not be fenced and may still run."
@@ -127,7 +127,7 @@ func OfRun(run *v1alpha1.RecoveryRun, now time.Time) []Event {
 		events = append(events, e.tidy())
 	}
 	if due := Due(run); !due.IsZero() && !now.Before(due) {
-		e := about(run, v1alpha1.EventRebuildLate, Open, due, "is late")
+		e := about(run, v1beta1.EventRebuildLate, Open, due, "is late")
 		e.Message = fmt.Sprintf("The cluster was due at %s.", stamp(due))
 		if waiting := run.Status.Waiting; waiting != nil {
 			e.Message += fmt.Sprintf(" Run %s waits for %s", run.Name, waiting.For)
@@ -139,10 +139,10 @@ func OfRun(run *v1alpha1.RecoveryRun, now time.Time) []Event {
 
 // Due returns when a rebuild in progress must have its cluster ready: by the time of its schedule,
 // or else within the objective of its plan. It is zero for all other runs.
-func Due(run *v1alpha1.RecoveryRun) time.Time {
+func Due(run *v1beta1.RecoveryRun) time.Time {
 	s := &run.Status
 	switch by := run.Spec.Schedule; {
-	case run.Spec.Operation != v1alpha1.OperationRebuild || s.FinishedAt != nil || s.RecoveredAt != nil:
+	case run.Spec.Operation != v1beta1.OperationRebuild || s.FinishedAt != nil || s.RecoveredAt != nil:
 		return time.Time{}
 	case by != nil && by.ReadyBy != nil:
 		return by.ReadyBy.Time
@@ -152,10 +152,10 @@ func Due(run *v1alpha1.RecoveryRun) time.Time {
 	return time.Time{}
 }
 
-func ofResult(run *v1alpha1.RecoveryRun) []Event {
+func ofResult(run *v1beta1.RecoveryRun) []Event {
 	ended := run.Status.FinishedAt.Time
-	if recovery.OutcomeOf(run) == v1alpha1.DrillMissed {
-		e := about(run, v1alpha1.EventDrillMissed, Once, ended, "missed its objective")
+	if recovery.OutcomeOf(run) == v1beta1.DrillMissed {
+		e := about(run, v1beta1.EventDrillMissed, Once, ended, "missed its objective")
 		e.Message = fmt.Sprintf("Run %s recovered the cluster in %s", run.Name, text.Duration(recovery.RecoveryTime(run).Round(time.Second)))
 		if !recovery.InTime(run) {
 			e.Message += ", which is too slow"
@@ -169,7 +169,7 @@ func ofResult(run *v1alpha1.RecoveryRun) []Event {
 	}
 	failure := run.Status.Failure
 	if f := run.Status.Failover; f != nil && failure == nil {
-		e := about(run, v1alpha1.EventSwitched, Once, ended, "is complete")
+		e := about(run, v1beta1.EventSwitched, Once, ended, "is complete")
 		e.Message = fmt.Sprintf("Cluster %s of plan %s is verified, and active instead of Cluster %s.", f.To.Cluster, f.To.Plan, f.From.Cluster)
 		e.Command = fmt.Sprintf("refloat report %s -n %s", run.Name, run.Namespace)
 		return one(e)
@@ -177,7 +177,7 @@ func ofResult(run *v1alpha1.RecoveryRun) []Event {
 	if failure == nil || expected(run) {
 		return nil
 	}
-	e := about(run, v1alpha1.EventRunFailed, Once, ended, "failed")
+	e := about(run, v1beta1.EventRunFailed, Once, ended, "failed")
 	e.Message = fmt.Sprintf("Run %s failed in phase %s (%s)", run.Name, failure.Phase, failure.Reason)
 	if failure.Message != "" {
 		e.Message += ": " + failure.Message
@@ -187,21 +187,21 @@ func ofResult(run *v1alpha1.RecoveryRun) []Event {
 
 // expected reports whether a failure needs no attention: the run was stopped on purpose, was not
 // needed, or gave way to a hold and will be repeated by its schedule.
-func expected(run *v1alpha1.RecoveryRun) bool {
+func expected(run *v1beta1.RecoveryRun) bool {
 	failure, scheduled := run.Status.Failure, run.Spec.Schedule != nil
 	switch failure.Reason {
-	case v1alpha1.ReasonOvertaken, v1alpha1.ReasonJustRebuilt:
+	case v1beta1.ReasonOvertaken, v1beta1.ReasonJustRebuilt:
 		return true
-	case v1alpha1.ReasonHeld:
+	case v1beta1.ReasonHeld:
 		return scheduled
-	case v1alpha1.ReasonNotStarted:
-		return scheduled && run.Spec.Operation != v1alpha1.OperationTeardown // ofSchedule reports it as missed
+	case v1beta1.ReasonNotStarted:
+		return scheduled && run.Spec.Operation != v1beta1.OperationTeardown // ofSchedule reports it as missed
 	}
 	return report.EndingOf(failure.Phase, failure.Reason) == report.EndingInterrupted
 }
 
 // about returns an event of a run. what completes the title.
-func about(run *v1alpha1.RecoveryRun, kind v1alpha1.EventType, state State, at time.Time, what string) Event {
+func about(run *v1beta1.RecoveryRun, kind v1beta1.EventType, state State, at time.Time, what string) Event {
 	e := Event{
 		ID: idOf(kind, run.UID), Type: kind, State: state, Namespace: run.Namespace, Plan: run.Spec.PlanRef.Name, Run: run.Name, Time: at,
 		Title:   fmt.Sprintf("The %s of plan %s/%s %s", strings.ToLower(string(run.Spec.Operation)), run.Namespace, run.Spec.PlanRef.Name, what),
@@ -217,7 +217,7 @@ func about(run *v1alpha1.RecoveryRun, kind v1alpha1.EventType, state State, at t
 	return e
 }
 
-func ofSchedule(s *v1alpha1.RecoverySchedule, now time.Time) []Event {
+func ofSchedule(s *v1beta1.RecoverySchedule, now time.Time) []Event {
 	status := s.Status.DeepCopy()
 	schedules.Unpack(status, s.UID)
 	zone, err := cron.LoadZone(cmp.Or(s.Spec.TimeZone, "UTC"))
@@ -225,8 +225,8 @@ func ofSchedule(s *v1alpha1.RecoverySchedule, now time.Time) []Event {
 	var events []Event
 	for i := range status.Plans {
 		plan := &status.Plans[i]
-		events = append(events, missed(s, plan, v1alpha1.EventRebuildLate, plan.Rebuild)...)
-		events = append(events, missed(s, plan, v1alpha1.EventDrillMissed, plan.Drill)...)
+		events = append(events, missed(s, plan, v1beta1.EventRebuildLate, plan.Rebuild)...)
+		events = append(events, missed(s, plan, v1beta1.EventDrillMissed, plan.Drill)...)
 		if announces {
 			events = append(events, near(s, plan, zone, now)...)
 		}
@@ -234,12 +234,12 @@ func ofSchedule(s *v1alpha1.RecoverySchedule, now time.Time) []Event {
 	return events
 }
 
-func missed(s *v1alpha1.RecoverySchedule, plan *v1alpha1.ScheduledPlan, kind v1alpha1.EventType, h *v1alpha1.HandledTime) []Event {
-	if h == nil || h.Outcome != v1alpha1.OutcomeMissed {
+func missed(s *v1beta1.RecoverySchedule, plan *v1beta1.ScheduledPlan, kind v1beta1.EventType, h *v1beta1.HandledTime) []Event {
+	if h == nil || h.Outcome != v1beta1.OutcomeMissed {
 		return nil
 	}
 	operation, command := "drill", "drill"
-	if kind == v1alpha1.EventRebuildLate {
+	if kind == v1beta1.EventRebuildLate {
 		operation, command = "rebuild", "schedule wake"
 	}
 	return one(Event{
@@ -257,7 +257,7 @@ func missed(s *v1alpha1.RecoverySchedule, plan *v1alpha1.ScheduledPlan, kind v1a
 }
 
 // near returns the teardown that the schedule announced, until it starts.
-func near(s *v1alpha1.RecoverySchedule, plan *v1alpha1.ScheduledPlan, zone *time.Location, now time.Time) []Event {
+func near(s *v1beta1.RecoverySchedule, plan *v1beta1.ScheduledPlan, zone *time.Location, now time.Time) []Event {
 	const layout = "2006-01-02T15:04"
 	parsed, err := time.ParseInLocation(layout, plan.Notified, zone)
 	if err != nil {
@@ -269,7 +269,7 @@ func near(s *v1alpha1.RecoverySchedule, plan *v1alpha1.ScheduledPlan, zone *time
 			continue
 		}
 		return one(Event{
-			ID: idOf(v1alpha1.EventTeardownNear, s.UID, plan.UID, plan.Notified), Type: v1alpha1.EventTeardownNear, State: Once,
+			ID: idOf(v1beta1.EventTeardownNear, s.UID, plan.UID, plan.Notified), Type: v1beta1.EventTeardownNear, State: Once,
 			Namespace: s.Namespace, Plan: plan.Name, Schedule: s.Name, Time: at,
 			Title:   fmt.Sprintf("The cluster of plan %s/%s will be deleted at %s", s.Namespace, plan.Name, at.Format("15:04 MST")),
 			Message: fmt.Sprintf("Schedule %s deletes it. To keep it longer, snooze the teardown.", s.Name),

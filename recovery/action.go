@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Action is the next thing to do. Each has one effect on the API.
@@ -107,19 +107,19 @@ type Decision struct {
 	// times of the phase apply.
 	Waiting      string
 	Since, Until time.Time
-	// Reason and Holder, with Wait, are Reason and Run of v1alpha1.Waiting.
+	// Reason and Holder, with Wait, are Reason and Run of v1beta1.Waiting.
 	Reason, Holder string
 	// Again, with Wait, is when to check again without an event. It is 0 if a watch reports every
 	// change or the deadline is enough.
 	Again time.Duration
 	// Approval is set with TakeApproval and TakeUnfenced.
-	Approval *v1alpha1.RunApproval
+	Approval *v1beta1.RunApproval
 	// Budget, with TakeSlot, has the status as counted.
-	Budget *v1alpha1.TeardownBudget
+	Budget *v1beta1.TeardownBudget
 	// Hub is set with the actions on hubs.
 	Hub *HubTask
 	// Failure is set with Fail.
-	Failure *v1alpha1.Failure
+	Failure *v1beta1.Failure
 }
 
 // Step names the action and its job, such as "StartJob Apply".
@@ -131,11 +131,11 @@ const LookAgain = time.Second
 
 // Failed returns the decision to fail the run.
 func Failed(o Observation, fault *Fault) Decision {
-	phase := v1alpha1.PhasePreflight
+	phase := v1beta1.PhasePreflight
 	if current := Current(o.Run); current != nil {
 		phase = current.Name
 	}
-	return Decision{Action: Fail, Failure: &v1alpha1.Failure{Phase: phase, Reason: fault.Reason, Cause: fault.Cause, Message: fault.Message}}
+	return Decision{Action: Fail, Failure: &v1beta1.Failure{Phase: phase, Reason: fault.Reason, Cause: fault.Cause, Message: fault.Message}}
 }
 
 // Failedf is like Failed, with the arguments of Faultf.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 )
@@ -13,7 +13,7 @@ import (
 const DefaultDataTimeout = time.Hour
 
 // DataTimeout returns the time limit of a last backup or a restore; 0 if the plan has neither.
-func DataTimeout(plan v1alpha1.RecoveryPlanSpec) time.Duration {
+func DataTimeout(plan v1beta1.RecoveryPlanSpec) time.Duration {
 	if plan.Data == nil {
 		return 0
 	}
@@ -21,25 +21,25 @@ func DataTimeout(plan v1alpha1.RecoveryPlanSpec) time.Duration {
 }
 
 // BacksUp reports whether a run takes a last backup of the cluster that it replaces, if that answers.
-func BacksUp(run *v1alpha1.RecoveryRun) bool {
+func BacksUp(run *v1beta1.RecoveryRun) bool {
 	intent := IntentOf(run)
-	return OutgoingPlan(run).Data != nil && run.Spec.Operation != v1alpha1.OperationDrill && intent.Drains && intent.Deletes()
+	return OutgoingPlan(run).Data != nil && run.Spec.Operation != v1beta1.OperationDrill && intent.Drains && intent.Deletes()
 }
 
 // AwaitsBackup reports whether the drain of a run has begun, and may release nothing yet.
-func AwaitsBackup(run *v1alpha1.RecoveryRun) bool {
+func AwaitsBackup(run *v1beta1.RecoveryRun) bool {
 	p := run.Status.Previous
 	return p != nil && p.Drain != nil && p.Drain.FinishedAt == nil && !p.Drain.BackedUp && BacksUp(run)
 }
 
 // WritesStopped returns when writes to a cluster without a last backup stopped, as far as a run knows. A later
 // time can only overstate the loss.
-func WritesStopped(run *v1alpha1.RecoveryRun) time.Time {
+func WritesStopped(run *v1beta1.RecoveryRun) time.Time {
 	switch s := run.Status; {
 	case run.Spec.Proposal != nil:
 		return run.Spec.Proposal.OutageSince.Time
-	case s.Failover != nil && Entered(run, v1alpha1.PhaseFence) != nil && IntentOf(run).Graceful():
-		if fence := Entered(run, v1alpha1.PhaseFence); fence.FinishedAt != nil {
+	case s.Failover != nil && Entered(run, v1beta1.PhaseFence) != nil && IntentOf(run).Graceful():
+		if fence := Entered(run, v1beta1.PhaseFence); fence.FinishedAt != nil {
 			return fence.FinishedAt.Time
 		}
 	case s.Retried != nil:
@@ -50,7 +50,7 @@ func WritesStopped(run *v1alpha1.RecoveryRun) time.Time {
 
 // DataObjective compares the lost writes with the objective. An unknown loss misses it. The message is empty if
 // there is nothing to compare.
-func DataObjective(run *v1alpha1.RecoveryRun) (met bool, message string) {
+func DataObjective(run *v1beta1.RecoveryRun) (met bool, message string) {
 	if run.Status.Pinned == nil || RecoveredAt(run) == nil {
 		return true, ""
 	}
@@ -58,7 +58,7 @@ func DataObjective(run *v1alpha1.RecoveryRun) (met bool, message string) {
 	switch {
 	case limit == nil || run.Status.Target != nil && run.Status.Target.Simulated:
 		return true, ""
-	case d != nil && !d.Restored && run.Spec.Operation == v1alpha1.OperationRebuild: // the first cluster had nothing to lose
+	case d != nil && !d.Restored && run.Spec.Operation == v1beta1.OperationRebuild: // the first cluster had nothing to lose
 		return true, ""
 	case d == nil || d.Loss == nil:
 		return false, "the lost writes were not measured, the objective is " + text.Duration(limit.Duration)
@@ -68,7 +68,7 @@ func DataObjective(run *v1alpha1.RecoveryRun) (met bool, message string) {
 }
 
 // KeptSecrets returns the IDs of the Secrets that a plan keeps.
-func KeptSecrets(plan v1alpha1.RecoveryPlanSpec) (ids []manifests.ID) {
+func KeptSecrets(plan v1beta1.RecoveryPlanSpec) (ids []manifests.ID) {
 	for _, s := range plan.KeptSecrets {
 		ids = append(ids, manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.Name})
 	}

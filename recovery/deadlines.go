@@ -3,7 +3,7 @@ package recovery
 import (
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // approvalTimeout is how long a run waits for an approval.
@@ -13,7 +13,7 @@ const approvalTimeout = 24 * time.Hour
 const DefaultDrainTimeout = 5 * time.Minute
 
 // DrainTimeout returns the time limit for the drain.
-func DrainTimeout(plan v1alpha1.RecoveryPlanSpec) time.Duration {
+func DrainTimeout(plan v1beta1.RecoveryPlanSpec) time.Duration {
 	return orDefault(plan.Teardown.Drain.Timeout.Duration, DefaultDrainTimeout)
 }
 
@@ -25,32 +25,32 @@ const (
 )
 
 // HookTimeout returns the time limit of a hook.
-func HookTimeout(h v1alpha1.Hook) time.Duration {
+func HookTimeout(h v1beta1.Hook) time.Duration {
 	return orDefault(h.Timeout.Duration, DefaultHookTimeout)
 }
 
-func failoverDeadline(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase, from time.Time) time.Time {
+func failoverDeadline(run *v1beta1.RecoveryRun, phase v1beta1.Phase, from time.Time) time.Time {
 	f := Hooked(run)
 	if f == nil {
 		return time.Time{}
 	}
 	switch phase {
-	case v1alpha1.PhaseFence:
+	case v1beta1.PhaseFence:
 		return from.Add(FenceTimeout(run))
-	case v1alpha1.PhaseSwitch:
+	case v1beta1.PhaseSwitch:
 		limit := hooksTimeout(SwitchCalls(f))
 		if Waived(f) {
 			limit += HookTimeout(*FenceHook(f))
 		}
 		return from.Add(limit)
-	case v1alpha1.PhaseCommit:
+	case v1beta1.PhaseCommit:
 		return from.Add(LongestLimit) // users are on the new cluster already, so giving up would not help them
 	}
 	return time.Time{}
 }
 
 // FenceTimeout returns the time limit of the whole fence. The default is the sum of its parts.
-func FenceTimeout(run *v1alpha1.RecoveryRun) time.Duration {
+func FenceTimeout(run *v1beta1.RecoveryRun) time.Duration {
 	intent := IntentOf(run)
 	f := Hooked(run)
 	if d := f.Policy.Fence.Timeout.Duration; d > 0 {
@@ -86,7 +86,7 @@ const SilenceTimeout = time.Minute
 const ReportTimeout = 2 * time.Minute
 
 // Paused returns how long the phases were paused, starting with the named one.
-func Paused(run *v1alpha1.RecoveryRun, from v1alpha1.Phase) time.Duration {
+func Paused(run *v1beta1.RecoveryRun, from v1beta1.Phase) time.Duration {
 	var sum time.Duration
 	counts := false
 	for _, p := range run.Status.Phases {

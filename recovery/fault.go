@@ -3,7 +3,7 @@ package recovery
 import (
 	"errors"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -23,13 +23,13 @@ func AsFault(err error) *Fault {
 	)
 	switch {
 	case errors.As(err, &input), errors.As(err, &name):
-		return &Fault{Reason: v1alpha1.ReasonBadClusterManifests, Message: err.Error()}
+		return &Fault{Reason: v1beta1.ReasonBadClusterManifests, Message: err.Error()}
 	case errors.As(err, &foreign):
-		return &Fault{Reason: v1alpha1.ReasonForeignCluster, Message: err.Error()}
-	case errors.As(err, &identity) && identity.Kubeconfig, errors.As(err, &refused) && refused.Reason == v1alpha1.ReasonIdentityChanged:
-		return &Fault{Reason: v1alpha1.ReasonIdentityChanged, Cause: v1alpha1.ReasonWrongKubeconfig, Message: err.Error()}
+		return &Fault{Reason: v1beta1.ReasonForeignCluster, Message: err.Error()}
+	case errors.As(err, &identity) && identity.Kubeconfig, errors.As(err, &refused) && refused.Reason == v1beta1.ReasonIdentityChanged:
+		return &Fault{Reason: v1beta1.ReasonIdentityChanged, Cause: v1beta1.ReasonWrongKubeconfig, Message: err.Error()}
 	case errors.As(err, &identity):
-		return &Fault{Reason: v1alpha1.ReasonIdentityChanged, Message: err.Error()}
+		return &Fault{Reason: v1beta1.ReasonIdentityChanged, Message: err.Error()}
 	case errors.As(err, &refused):
 		return &Fault{Reason: refused.Reason, Message: err.Error()}
 	}

@@ -3,7 +3,7 @@ package recovery
 import (
 	"k8s.io/utils/ptr"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Intent says what a run is: who asked for it, what it assumes about the old cluster, and what it does with
@@ -57,8 +57,8 @@ const (
 )
 
 // FateBy returns the fate of a cluster that a failover fences with a method.
-func FateBy(method v1alpha1.FenceMethod) Fate {
-	if method == v1alpha1.FenceHook {
+func FateBy(method v1beta1.FenceMethod) Fate {
+	if method == v1beta1.FenceHook {
 		return Fenced
 	}
 	return Deleted
@@ -66,7 +66,7 @@ func FateBy(method v1alpha1.FenceMethod) Fate {
 
 // IntentOf returns the intent of a run. It reads only the spec and what the start has pinned, so the result
 // does not change after the start. Before that, only By and Urgent are final.
-func IntentOf(run *v1alpha1.RecoveryRun) Intent {
+func IntentOf(run *v1beta1.RecoveryRun) Intent {
 	spec := &run.Spec
 	in := Intent{By: ByUser, Old: Alive, Fate: Deleted}
 	switch {
@@ -82,18 +82,18 @@ func IntentOf(run *v1alpha1.RecoveryRun) Intent {
 		in.Fate = FateBy(f.Policy.Fence.Method)
 	}
 
-	mode := ptr.Deref(spec.Failover, v1alpha1.FailoverRequest{}).Mode
+	mode := ptr.Deref(spec.Failover, v1beta1.FailoverRequest{}).Mode
 	switch {
 	case spec.Ungraceful, FailsOver(run) && mode == "" && in.Fate != LeftAlone:
 		in.Old = DeadIfSilent
-	case FailsOver(run) && mode != v1alpha1.FailoverGraceful:
+	case FailsOver(run) && mode != v1beta1.FailoverGraceful:
 		in.Old = DeclaredDead
 	case in.By == ByPolicy && Repeats(run) == nil: // a repetition replaces the cluster that the first run left
 		in.Old = FoundDead
 	}
 
 	if in.Old == Alive && run.Status.Pinned != nil {
-		in.Drains = OutgoingPlanInStatus(run).Teardown.Drain.Policy != v1alpha1.DrainSkip
+		in.Drains = OutgoingPlanInStatus(run).Teardown.Drain.Policy != v1beta1.DrainSkip
 	}
 	in.Urgent = FailsOver(run) || in.By == ByPolicy || in.Dead()
 	return in

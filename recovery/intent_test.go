@@ -5,7 +5,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 func TestIntentOf(t *testing.T) {
@@ -21,7 +21,7 @@ func TestIntentOf(t *testing.T) {
 		failover + "{}}, status: {failover: {fromIdle: true}}":                  {By: ByUser, Old: DeclaredDead, Fate: LeftAlone, Urgent: true},
 		failover + "{}}, status: {failover: {policy: {fence: {method: Hook}}}}": {By: ByUser, Old: DeadIfSilent, Fate: Fenced, Urgent: true},
 	} {
-		run := &v1alpha1.RecoveryRun{Status: v1alpha1.RecoveryRunStatus{Pinned: &v1alpha1.PinnedInputs{}}}
+		run := &v1beta1.RecoveryRun{Status: v1beta1.RecoveryRunStatus{Pinned: &v1beta1.PinnedInputs{}}}
 		if err := yaml.UnmarshalStrict([]byte("{"+file+"}"), run); err != nil {
 			t.Fatal(err)
 		}

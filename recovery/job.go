@@ -3,7 +3,7 @@ package recovery
 import (
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Job names work that a run does in the background, because it can take long. A job is lost with its process
@@ -59,7 +59,7 @@ func (job Job) Await(o Observation, what string) Decision {
 	case WorkBackoff:
 		return Decision{
 			Action:  Wait,
-			Reason:  v1alpha1.ReasonRetrying,
+			Reason:  v1beta1.ReasonRetrying,
 			Waiting: what + ", retrying: " + work.Waiting,
 			Again:   max(work.RetryAt.Sub(o.Now), time.Millisecond),
 		}
@@ -99,5 +99,5 @@ type Work struct {
 	// LastError, with WorkRunning, is why the attempt before this one failed.
 	LastError string
 	// Progress, with WorkRunning, counts objects. It is zero for a job that has none.
-	Progress v1alpha1.Progress
+	Progress v1beta1.Progress
 }

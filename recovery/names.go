@@ -6,13 +6,13 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // CAKeysName returns the name of the Secret in which a run keeps the CA keys of the cluster that
 // it deletes.
-func CAKeysName(run *v1alpha1.RecoveryRun) string {
+func CAKeysName(run *v1beta1.RecoveryRun) string {
 	return Bounded(run.Name+"-ca-keys", MaxReportName)
 }
 
@@ -27,18 +27,18 @@ const (
 func InventoryName(cluster string) string { return Bounded("refloat.cluster."+cluster, MaxReportName) }
 
 // ReportName returns the name of the ConfigMap with a run's report.
-func ReportName(run *v1alpha1.RecoveryRun) string { return Bounded(run.Name+"-report", MaxReportName) }
+func ReportName(run *v1beta1.RecoveryRun) string { return Bounded(run.Name+"-report", MaxReportName) }
 
 // FrozenName returns the name of the Secret with chart output that differs with each rendering.
 // Every process that takes the run over writes its own.
-func FrozenName(run *v1alpha1.RecoveryRun, epoch int64) string {
+func FrozenName(run *v1beta1.RecoveryRun, epoch int64) string {
 	return Bounded(fmt.Sprintf("%s-frozen-%d", run.Name, epoch), MaxReportName)
 }
 
 // TargetName returns the name of the Cluster that a run creates: the plan's, or a temporary one for
 // a drill, derived from the run's UID.
-func TargetName(run *v1alpha1.RecoveryRun, cluster string) string {
-	if run.Spec.Operation != v1alpha1.OperationDrill {
+func TargetName(run *v1beta1.RecoveryRun, cluster string) string {
+	if run.Spec.Operation != v1beta1.OperationDrill {
 		return cluster
 	}
 	sum := sha256.Sum256([]byte(run.UID))

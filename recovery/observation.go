@@ -3,14 +3,14 @@ package recovery
 import (
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
 // Budget is a TeardownBudget as it applies to one run.
 type Budget struct {
 	// Budget is the object with its current status.
-	Budget *v1alpha1.TeardownBudget
+	Budget *v1beta1.TeardownBudget
 	// Fault is set if the budget is invalid and limits nothing.
 	Fault *Fault
 	// Mine is true when the run has a slot.
@@ -35,7 +35,7 @@ type Demand struct {
 // Sides are the two plans of a failover before it starts.
 type Sides struct {
 	// From is active and To takes over; nil if the plan does not exist.
-	From, To *v1alpha1.RecoveryPlan
+	From, To *v1beta1.RecoveryPlan
 	// FromName is the name of the active plan, even if it does not exist.
 	FromName string
 	// FromIdle is true if the run undoes an unfinished failover to From that ended before From
@@ -51,11 +51,11 @@ type Observation struct {
 	// ClocksDiffer is how far another clock is ahead of Now, which is the earlier of the two.
 	ClocksDiffer time.Duration
 	// Run is the run as the API server has it now.
-	Run *v1alpha1.RecoveryRun
+	Run *v1beta1.RecoveryRun
 	// Plan is the current plan, until the run has started; nil if it does not exist.
-	Plan *v1alpha1.RecoveryPlan
+	Plan *v1beta1.RecoveryPlan
 	// Record is that of the plan's cluster, until the run has started.
-	Record v1alpha1.ClusterRecordSpec
+	Record v1beta1.ClusterRecordSpec
 	// Claimed is the epoch under which this process works on the run; 0 if it has not taken the run
 	// over yet.
 	Claimed int64
@@ -87,16 +87,16 @@ type Observation struct {
 	// Sides are the plans of a failover before it starts. Active is the active-cluster record before the
 	// start; nil if no plan ever took over.
 	Sides  Sides
-	Active *v1alpha1.ActiveRole
+	Active *v1beta1.ActiveRole
 	// Approvals of the run, while it waits for one, and until the approved action begins.
-	Approvals []v1alpha1.RunApproval
+	Approvals []v1beta1.RunApproval
 	// Unproven is why approvals and overrides do not count: the API server does not verify who
 	// gives them. Empty if it does, or if nothing depends on it.
 	Unproven string
 	// Demand is the approval that the controller requires; nil if the plans decide.
 	Demand *Demand
 	// Holds for the plan, until something is deleted.
-	Holds []v1alpha1.Hold
+	Holds []v1beta1.Hold
 	// OutageOver is why the outage that caused the run is over; empty if it is not, or if the run
 	// has no such cause.
 	OutageOver string
@@ -137,7 +137,7 @@ type OtherPlan struct {
 	// Missing is true if the plan does not exist.
 	Missing bool
 	// Runs are those that involve the plan.
-	Runs []*v1alpha1.RecoveryRun
+	Runs []*v1beta1.RecoveryRun
 	// Cluster is the active cluster of the plan. Silent is why it is unknown.
 	Cluster Cluster
 	// Outage is true while a FailoverPolicy reports that it is down.
@@ -182,7 +182,7 @@ type Cluster struct {
 	// Leftovers are the objects that remain once the Cluster is gone.
 	Leftovers []capi.Item
 	// Ledger lists the external resources of a cluster that is gone and was not drained.
-	Ledger *v1alpha1.OutsideLedger
+	Ledger *v1beta1.OutsideLedger
 	// Health is what the cluster itself reports, in Bootstrap once Cluster API calls it available;
 	// nil with HealthErr if it could not be asked.
 	Health    *capi.Health

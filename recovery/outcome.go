@@ -8,40 +8,40 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // OutcomeOf returns the outcome of a finished drill; empty for other runs.
-func OutcomeOf(run *v1alpha1.RecoveryRun) v1alpha1.DrillOutcome {
-	if run.Spec.Operation != v1alpha1.OperationDrill || run.Status.FinishedAt == nil {
+func OutcomeOf(run *v1beta1.RecoveryRun) v1beta1.DrillOutcome {
+	if run.Spec.Operation != v1beta1.OperationDrill || run.Status.FinishedAt == nil {
 		return ""
 	}
 	if f := run.Status.Failure; f != nil {
 		switch f.Reason {
-		case v1alpha1.ReasonInterrupted, v1alpha1.ReasonCancelled, v1alpha1.ReasonRunDeleted:
-			return v1alpha1.DrillInterrupted
+		case v1beta1.ReasonInterrupted, v1beta1.ReasonCancelled, v1beta1.ReasonRunDeleted:
+			return v1beta1.DrillInterrupted
 		}
-		return v1alpha1.DrillFailed
+		return v1beta1.DrillFailed
 	}
-	met := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionObjectiveMet)
+	met := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionObjectiveMet)
 	if met != nil && met.Status == metav1.ConditionFalse {
-		return v1alpha1.DrillMissed
+		return v1beta1.DrillMissed
 	}
-	return v1alpha1.DrillSucceeded
+	return v1beta1.DrillSucceeded
 }
 
-func verdictOf(run *v1alpha1.RecoveryRun) string {
+func verdictOf(run *v1beta1.RecoveryRun) string {
 	f := run.Status.Failover
 	s := fmt.Sprintf("Cluster %s of plan %s is active (epoch %d), %s", f.To.Cluster, f.To.Plan, f.Epoch, Verdict(run.Status.Verification))
-	if f.Fence != nil && f.Fence.Outcome == v1alpha1.FenceWaived {
+	if f.Fence != nil && f.Fence.Outcome == v1beta1.FenceWaived {
 		s += fmt.Sprintf("; Cluster %s of plan %s could not be fenced and may still run", f.From.Cluster, f.From.Plan)
 	}
 	return s
 }
 
 // Verdict summarizes a verification in one line; empty without one.
-func Verdict(v *v1alpha1.VerificationSummary) string {
+func Verdict(v *v1beta1.VerificationSummary) string {
 	if v == nil {
 		return ""
 	}
@@ -73,26 +73,26 @@ func Verdict(v *v1alpha1.VerificationSummary) string {
 
 // RecoveredAt returns when the run recovered its cluster; nil if it has not. With switch hooks, a
 // failover has recovered when users are sent to the new cluster. A failed one never has.
-func RecoveredAt(run *v1alpha1.RecoveryRun) *metav1.MicroTime {
+func RecoveredAt(run *v1beta1.RecoveryRun) *metav1.MicroTime {
 	switch f := Hooked(run); {
 	case f == nil:
 		return run.Status.RecoveredAt
-	case run.Status.Failure != nil && run.Status.Failure.Phase != v1alpha1.PhaseCleanup:
+	case run.Status.Failure != nil && run.Status.Failure.Phase != v1beta1.PhaseCleanup:
 		return nil
-	case slices.Contains(Sequence(run), v1alpha1.PhaseSwitch):
+	case slices.Contains(Sequence(run), v1beta1.PhaseSwitch):
 		return f.SwitchedAt
 	}
 	return run.Status.RecoveredAt
 }
 
 // InTime reports whether a run met its objective for the recovery time, whatever became of the data.
-func InTime(run *v1alpha1.RecoveryRun) bool {
-	c := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionObjectiveMet)
-	return c != nil && (c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.ReasonDataTooOld)
+func InTime(run *v1beta1.RecoveryRun) bool {
+	c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionObjectiveMet)
+	return c != nil && (c.Status == metav1.ConditionTrue || c.Reason == v1beta1.ReasonDataTooOld)
 }
 
 // LostWrites returns the worst loss of a restore as a duration or "unknown"; empty if nothing was restored.
-func LostWrites(d *v1alpha1.DataRecord) string {
+func LostWrites(d *v1beta1.DataRecord) string {
 	switch {
 	case d == nil || !d.Restored:
 		return ""
@@ -111,7 +111,7 @@ func WithLoss(took, lost string) string {
 }
 
 // RecoveryTime returns how long a run took to recover; 0 if it has not.
-func RecoveryTime(run *v1alpha1.RecoveryRun) time.Duration {
+func RecoveryTime(run *v1beta1.RecoveryRun) time.Duration {
 	from, to := run.Status.StartedAt, RecoveredAt(run)
 	if from == nil || to == nil {
 		return 0
@@ -123,57 +123,57 @@ func RecoveryTime(run *v1alpha1.RecoveryRun) time.Duration {
 }
 
 // ResultOf returns the result of a run; empty until it finishes.
-func ResultOf(run *v1alpha1.RecoveryRun) v1alpha1.Result {
+func ResultOf(run *v1beta1.RecoveryRun) v1beta1.Result {
 	switch {
 	case run.Status.FinishedAt == nil:
 		return ""
 	case run.Status.Failure != nil:
-		return v1alpha1.ResultFailed
+		return v1beta1.ResultFailed
 	}
-	return v1alpha1.ResultSucceeded
+	return v1beta1.ResultSucceeded
 }
 
 // saysNothing reports whether a failure is not about the plan: the run was ended, only a drill is
 // impossible, or a cluster was protected.
 func saysNothing(reason string) bool {
 	switch reason {
-	case v1alpha1.ReasonInterrupted, v1alpha1.ReasonCancelled, v1alpha1.ReasonRunDeleted, v1alpha1.ReasonNameTaken,
-		v1alpha1.ReasonDrillRefused, v1alpha1.ReasonDrillProfileInvalid, v1alpha1.ReasonSecretsNotKept,
-		v1alpha1.ReasonTeardownForbidden, v1alpha1.ReasonHeld, v1alpha1.ReasonWouldLose, v1alpha1.ReasonLossUnknown, v1alpha1.ReasonNotBackedUp,
-		v1alpha1.ReasonLeftoverCollides, v1alpha1.ReasonOvertaken, v1alpha1.ReasonJustRebuilt,
-		v1alpha1.ReasonOutageOver, v1alpha1.ReasonLivesAgain, v1alpha1.ReasonNotActive,
-		v1alpha1.ReasonUnrecoverable, v1alpha1.ReasonCannotRehearse:
+	case v1beta1.ReasonInterrupted, v1beta1.ReasonCancelled, v1beta1.ReasonRunDeleted, v1beta1.ReasonNameTaken,
+		v1beta1.ReasonDrillRefused, v1beta1.ReasonDrillProfileInvalid, v1beta1.ReasonSecretsNotKept,
+		v1beta1.ReasonTeardownForbidden, v1beta1.ReasonHeld, v1beta1.ReasonWouldLose, v1beta1.ReasonLossUnknown, v1beta1.ReasonNotBackedUp,
+		v1beta1.ReasonLeftoverCollides, v1beta1.ReasonOvertaken, v1beta1.ReasonJustRebuilt,
+		v1beta1.ReasonOutageOver, v1beta1.ReasonLivesAgain, v1beta1.ReasonNotActive,
+		v1beta1.ReasonUnrecoverable, v1beta1.ReasonCannotRehearse:
 		return true
 	}
 	return false
 }
 
 // LastDrill returns the last successful rebuild or drill of a plan; nil if there was none.
-func LastDrill(plan *v1alpha1.RecoveryPlan) *v1alpha1.LastRun {
+func LastDrill(plan *v1beta1.RecoveryPlan) *v1beta1.LastRun {
 	last := plan.Status.LastRun
-	if last == nil || last.Result != v1alpha1.ResultSucceeded {
+	if last == nil || last.Result != v1beta1.ResultSucceeded {
 		return plan.Status.LastDrill
 	}
 	// A failover proves the plan that took over, which has it in status.lastDrill.
-	if last.Operation != v1alpha1.OperationTeardown && last.Operation != v1alpha1.OperationFailover {
+	if last.Operation != v1beta1.OperationTeardown && last.Operation != v1beta1.OperationFailover {
 		return last
 	}
 	return plan.Status.LastDrill
 }
 
 // RecordPlanReady records in the plan's status whether its last preflight found a fault.
-func RecordPlanReady(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun, now time.Time) {
+func RecordPlanReady(plan *v1beta1.RecoveryPlan, run *v1beta1.RecoveryRun, now time.Time) {
 	pinned := run.Status.Pinned
 	if pinned == nil || pinned.PlanGeneration != plan.Generation ||
 		run.Status.Failover != nil || run.Spec.Point != nil || pinned.Point != nil {
 		return // the run says nothing about the plan in its current version
 	}
 	ready := metav1.Condition{
-		Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonRendered,
+		Type: v1beta1.ConditionReady, Status: metav1.ConditionTrue, Reason: v1beta1.ReasonRendered,
 		Message:            fmt.Sprintf("%s at commit %s", Extent(pinned), pinned.Commit),
 		ObservedGeneration: plan.Generation, LastTransitionTime: metav1.NewTime(now),
 	}
-	if f := run.Status.Failure; f != nil && f.Phase == v1alpha1.PhasePreflight {
+	if f := run.Status.Failure; f != nil && f.Phase == v1beta1.PhasePreflight {
 		if saysNothing(f.Reason) {
 			return
 		}
@@ -184,6 +184,6 @@ func RecordPlanReady(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun, now
 }
 
 // Extent describes how much a run applies.
-func Extent(pinned *v1alpha1.PinnedInputs) string {
+func Extent(pinned *v1beta1.PinnedInputs) string {
 	return text.Count(int(pinned.Objects), "object") + " in " + text.Count(int(pinned.Waves), "wave")
 }

@@ -5,7 +5,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Waiting is not failing: no limit of a phase runs while a run waits for Refloat itself, or for a budget. The time
@@ -14,24 +14,24 @@ import (
 // Pauses reports whether a wait with this reason is for Refloat itself, or for a budget.
 func Pauses(reason string) bool {
 	switch reason {
-	case v1alpha1.ReasonNoMemory, v1alpha1.ReasonNoController, v1alpha1.ReasonLargeBuild, v1alpha1.ReasonNoSlot:
+	case v1beta1.ReasonNoMemory, v1beta1.ReasonNoController, v1beta1.ReasonLargeBuild, v1beta1.ReasonNoSlot:
 		return true
 	}
 	return false
 }
 
 // Unadmitted reports whether the status of a run has such a wait.
-func Unadmitted(run *v1alpha1.RecoveryRun) bool {
+func Unadmitted(run *v1beta1.RecoveryRun) bool {
 	return run.Status.Waiting != nil && Pauses(run.Status.Waiting.Reason)
 }
 
 // WaitsForSlot reports whether the status of a run says that it waits for a budget.
-func WaitsForSlot(run *v1alpha1.RecoveryRun) bool {
-	return run.Status.Waiting != nil && run.Status.Waiting.Reason == v1alpha1.ReasonNoSlot
+func WaitsForSlot(run *v1beta1.RecoveryRun) bool {
+	return run.Status.Waiting != nil && run.Status.Waiting.Reason == v1beta1.ReasonNoSlot
 }
 
 // RecordAdmitted ends such a wait, if there is one, and extends the limits of the phase and of a drain by it.
-func RecordAdmitted(run *v1alpha1.RecoveryRun, now time.Time) {
+func RecordAdmitted(run *v1beta1.RecoveryRun, now time.Time) {
 	if !Unadmitted(run) {
 		return
 	}
@@ -51,7 +51,7 @@ func RecordAdmitted(run *v1alpha1.RecoveryRun, now time.Time) {
 }
 
 // DrainEnd returns when a time limit of a drain, or of the last backup before it, is reached.
-func DrainEnd(record *v1alpha1.DrainRecord, limit time.Duration) time.Time {
+func DrainEnd(record *v1beta1.DrainRecord, limit time.Duration) time.Time {
 	return record.StartedAt.Add(plus(record.Paused, limit).Duration)
 }
 

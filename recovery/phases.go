@@ -6,18 +6,18 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // NeedsApproval reports whether a user has to approve the deletion. Drills and the remains of a
 // deleted cluster need no approval. A failover does even if the old cluster cannot be seen, because
 // it fences it.
-func NeedsApproval(run *v1alpha1.RecoveryRun) bool {
+func NeedsApproval(run *v1beta1.RecoveryRun) bool {
 	s := run.Status
-	if s.Pinned == nil || run.Spec.Operation == v1alpha1.OperationDrill {
+	if s.Pinned == nil || run.Spec.Operation == v1beta1.OperationDrill {
 		return false
 	}
-	if OutgoingPlan(run).Teardown.Policy != v1alpha1.TeardownNeedsApproval && !Proposed(run) {
+	if OutgoingPlan(run).Teardown.Policy != v1beta1.TeardownNeedsApproval && !Proposed(run) {
 		return false
 	}
 	if FailsOver(run) {
@@ -28,34 +28,34 @@ func NeedsApproval(run *v1alpha1.RecoveryRun) bool {
 
 // failoverSequence returns the phases of a failover. rebuild are those that create and verify a
 // cluster.
-func failoverSequence(run *v1alpha1.RecoveryRun, before, rebuild []v1alpha1.Phase) []v1alpha1.Phase {
-	phases := append(before, v1alpha1.PhaseFence)
+func failoverSequence(run *v1beta1.RecoveryRun, before, rebuild []v1beta1.Phase) []v1beta1.Phase {
+	phases := append(before, v1beta1.PhaseFence)
 	f := run.Status.Failover
 	if f != nil && f.Standby {
-		phases = append(phases, v1alpha1.PhaseVerify)
+		phases = append(phases, v1beta1.PhaseVerify)
 	} else {
 		phases = append(phases, rebuild...)
 	}
 	if f != nil && (len(f.Policy.Switch) > 0 || Waived(f)) {
-		phases = append(phases, v1alpha1.PhaseSwitch)
+		phases = append(phases, v1beta1.PhaseSwitch)
 	}
-	return append(withRegister(run, phases), v1alpha1.PhaseCommit) // users do not wait for a hub
+	return append(withRegister(run, phases), v1beta1.PhaseCommit) // users do not wait for a hub
 }
 
 // drillSequence returns the phases of a drill, with those of the failover that it rehearses.
-func drillSequence(run *v1alpha1.RecoveryRun, phases, rebuild []v1alpha1.Phase) []v1alpha1.Phase {
+func drillSequence(run *v1beta1.RecoveryRun, phases, rebuild []v1beta1.Phase) []v1beta1.Phase {
 	rehearsal := run.Status.Rehearsal
 	if rehearsal != nil {
-		phases = append(phases, v1alpha1.PhaseFence)
+		phases = append(phases, v1beta1.PhaseFence)
 	}
 	phases = append(phases, rebuild...)
 	if rehearsal != nil && len(rehearsal.Policy.Switch) > 0 {
-		phases = append(phases, v1alpha1.PhaseSwitch)
+		phases = append(phases, v1beta1.PhaseSwitch)
 	}
 	if run.Spec.Keep != nil {
-		phases = append(phases, v1alpha1.PhaseKeep)
+		phases = append(phases, v1beta1.PhaseKeep)
 	}
-	return append(phases, v1alpha1.PhaseCleanup)
+	return append(phases, v1beta1.PhaseCleanup)
 }
 
 // The default limits, for plans that were created without the API server's defaults.
@@ -80,30 +80,30 @@ const (
 )
 
 // Sequence returns the phases of a run, given the results of its preflight.
-func Sequence(run *v1alpha1.RecoveryRun) []v1alpha1.Phase {
-	rebuild := []v1alpha1.Phase{
-		v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify,
+func Sequence(run *v1beta1.RecoveryRun) []v1beta1.Phase {
+	rebuild := []v1beta1.Phase{
+		v1beta1.PhaseProvision, v1beta1.PhaseBootstrap, v1beta1.PhaseSecrets, v1beta1.PhaseWaves, v1beta1.PhaseVerify,
 	}
 	if run.Status.Pinned != nil && len(run.Status.Pinned.Plan.BootstrapSecrets)+len(run.Status.Pinned.Plan.KeptSecrets) == 0 {
-		rebuild = slices.DeleteFunc(rebuild, func(p v1alpha1.Phase) bool { return p == v1alpha1.PhaseSecrets })
+		rebuild = slices.DeleteFunc(rebuild, func(p v1beta1.Phase) bool { return p == v1beta1.PhaseSecrets })
 	}
-	phases := []v1alpha1.Phase{v1alpha1.PhasePreflight}
+	phases := []v1beta1.Phase{v1beta1.PhasePreflight}
 	if NeedsApproval(run) {
-		phases = append(phases, v1alpha1.PhaseApproval)
+		phases = append(phases, v1beta1.PhaseApproval)
 	}
 	if FailsOver(run) {
 		return failoverSequence(run, phases, rebuild)
 	}
 	if run.Status.Compromised != nil {
-		phases = append(phases, v1alpha1.PhaseIsolate)
+		phases = append(phases, v1beta1.PhaseIsolate)
 	}
 	if run.Status.Previous != nil {
-		phases = append(phases, v1alpha1.PhaseTeardown)
+		phases = append(phases, v1beta1.PhaseTeardown)
 	}
 	switch run.Spec.Operation {
-	case v1alpha1.OperationRebuild:
+	case v1beta1.OperationRebuild:
 		return withRegister(run, append(phases, rebuild...))
-	case v1alpha1.OperationDrill:
+	case v1beta1.OperationDrill:
 		return drillSequence(run, phases, rebuild)
 	default:
 		return phases
@@ -111,7 +111,7 @@ func Sequence(run *v1alpha1.RecoveryRun) []v1alpha1.Phase {
 }
 
 // next returns the phase after the given one; empty after the last.
-func next(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) v1alpha1.Phase {
+func next(run *v1beta1.RecoveryRun, phase v1beta1.Phase) v1beta1.Phase {
 	phases := Sequence(run)
 	if i := slices.Index(phases, phase); i >= 0 && i+1 < len(phases) {
 		return phases[i+1]
@@ -120,7 +120,7 @@ func next(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) v1alpha1.Phase {
 }
 
 // Current returns the record of the current phase; nil if there is none.
-func Current(run *v1alpha1.RecoveryRun) *v1alpha1.PhaseRecord {
+func Current(run *v1beta1.RecoveryRun) *v1beta1.PhaseRecord {
 	if n := len(run.Status.Phases); n > 0 && run.Status.Phases[n-1].FinishedAt == nil {
 		return &run.Status.Phases[n-1]
 	}
@@ -128,7 +128,7 @@ func Current(run *v1alpha1.RecoveryRun) *v1alpha1.PhaseRecord {
 }
 
 // Entered returns the record of a phase; nil if the run has not been in it.
-func Entered(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) *v1alpha1.PhaseRecord {
+func Entered(run *v1beta1.RecoveryRun, phase v1beta1.Phase) *v1beta1.PhaseRecord {
 	for i := range run.Status.Phases {
 		if run.Status.Phases[i].Name == phase {
 			return &run.Status.Phases[i]
@@ -138,7 +138,7 @@ func Entered(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) *v1alpha1.PhaseRec
 }
 
 // Deadline returns when the current phase times out; zero if there is no such time.
-func Deadline(run *v1alpha1.RecoveryRun) time.Time {
+func Deadline(run *v1beta1.RecoveryRun) time.Time {
 	if WaitsForSlot(run) && run.Status.Waiting.Until != nil {
 		return run.Status.Waiting.Until.Time // the phase is paused, but the budget limits the wait
 	}
@@ -149,30 +149,30 @@ func Deadline(run *v1alpha1.RecoveryRun) time.Time {
 	return deadlineOf(run, current)
 }
 
-func deadlineOf(run *v1alpha1.RecoveryRun, current *v1alpha1.PhaseRecord) time.Time {
+func deadlineOf(run *v1beta1.RecoveryRun, current *v1beta1.PhaseRecord) time.Time {
 	plan, from := run.Status.Pinned.Plan, current.StartedAt.Add(Paused(run, current.Name))
 	switch current.Name {
-	case v1alpha1.PhasePreflight:
+	case v1beta1.PhasePreflight:
 		return from.Add(preflightTimeout)
-	case v1alpha1.PhaseApproval:
+	case v1beta1.PhaseApproval:
 		return from.Add(approvalTimeout)
-	case v1alpha1.PhaseIsolate:
+	case v1beta1.PhaseIsolate:
 		return from.Add(isolateTimeout(run))
-	case v1alpha1.PhaseTeardown, v1alpha1.PhaseCleanup:
+	case v1beta1.PhaseTeardown, v1beta1.PhaseCleanup:
 		return from.Add(deletionTimeout(plan) + detachTime(run))
-	case v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets:
+	case v1beta1.PhaseProvision, v1beta1.PhaseBootstrap, v1beta1.PhaseSecrets:
 		// One limit covers the time from the creation of the cluster until manifests can be
 		// applied.
 		if by := readyBy(run); !by.IsZero() {
 			return by
 		}
 		return from.Add(orDefault(plan.Cluster.Ready.Timeout.Duration, DefaultReadyTimeout))
-	case v1alpha1.PhaseWaves:
+	case v1beta1.PhaseWaves:
 		// Each object can use the timeout twice, to be accepted and to become healthy, in each
 		// wave. The extra timeout is for restarts of the controller.
 		timeout := WaveTimeout(plan)
 		return from.Add(atMost(2*int64(run.Status.Pinned.Waves)+1, timeout, timeout+wavesBeyond) + DataTimeout(plan))
-	case v1alpha1.PhaseVerify:
+	case v1beta1.PhaseVerify:
 		// The last nodes may still be starting, within the limit for the cluster.
 		if ready := readyBy(run); from.Before(ready) {
 			from = ready
@@ -183,9 +183,9 @@ func deadlineOf(run *v1alpha1.RecoveryRun, current *v1alpha1.PhaseRecord) time.T
 }
 
 // deletionTimeout returns how long the drain and the deletion of a cluster may take together.
-func deletionTimeout(plan v1alpha1.RecoveryPlanSpec) time.Duration {
+func deletionTimeout(plan v1beta1.RecoveryPlanSpec) time.Duration {
 	limit := orDefault(plan.Teardown.Timeout.Duration, DefaultTeardownTimeout)
-	if plan.Teardown.Drain.Policy != v1alpha1.DrainSkip {
+	if plan.Teardown.Drain.Policy != v1beta1.DrainSkip {
 		limit += SilenceTimeout + DataTimeout(plan) + DrainTimeout(plan)
 	}
 	return limit
@@ -193,18 +193,18 @@ func deletionTimeout(plan v1alpha1.RecoveryPlanSpec) time.Duration {
 
 // readyBy returns when the cluster has to be ready, counted from its creation; zero if the creation
 // has not begun.
-func readyBy(run *v1alpha1.RecoveryRun) time.Time {
-	provision := Entered(run, v1alpha1.PhaseProvision)
+func readyBy(run *v1beta1.RecoveryRun) time.Time {
+	provision := Entered(run, v1beta1.PhaseProvision)
 	if provision == nil {
 		return time.Time{}
 	}
 	readyTimeout := orDefault(run.Status.Pinned.Plan.Cluster.Ready.Timeout.Duration, DefaultReadyTimeout)
-	return provision.StartedAt.Add(Paused(run, v1alpha1.PhaseProvision)).Add(readyTimeout)
+	return provision.StartedAt.Add(Paused(run, v1beta1.PhaseProvision)).Add(readyTimeout)
 }
 
 // StableFor returns how long objects have to stay healthy to be verified; 0 if that is not
 // required.
-func StableFor(plan v1alpha1.RecoveryPlanSpec) time.Duration {
+func StableFor(plan v1beta1.RecoveryPlanSpec) time.Duration {
 	if d := plan.Verify.StableFor; d != nil && d.Duration > 0 {
 		return min(d.Duration, longestStable)
 	}
@@ -212,11 +212,11 @@ func StableFor(plan v1alpha1.RecoveryPlanSpec) time.Duration {
 }
 
 // CheckTimeout returns the time limit of one of the plan's own checks.
-func CheckTimeout(check v1alpha1.Check) time.Duration {
+func CheckTimeout(check v1beta1.Check) time.Duration {
 	return orDefault(check.Timeout.Duration, 2*time.Minute)
 }
 
-func checksTimeout(plan v1alpha1.RecoveryPlanSpec) (sum time.Duration) {
+func checksTimeout(plan v1beta1.RecoveryPlanSpec) (sum time.Duration) {
 	for _, check := range plan.Verify.Checks {
 		sum += CheckTimeout(check)
 	}
@@ -224,12 +224,12 @@ func checksTimeout(plan v1alpha1.RecoveryPlanSpec) (sum time.Duration) {
 }
 
 // WaveTimeout returns the time limit for one object.
-func WaveTimeout(plan v1alpha1.RecoveryPlanSpec) time.Duration {
+func WaveTimeout(plan v1beta1.RecoveryPlanSpec) time.Duration {
 	return orDefault(plan.Waves.Timeout.Duration, DefaultWaveTimeout)
 }
 
 // MinReadyNodes returns how many nodes have to be Ready.
-func MinReadyNodes(plan v1alpha1.RecoveryPlanSpec) int {
+func MinReadyNodes(plan v1beta1.RecoveryPlanSpec) int {
 	if n := plan.Cluster.Ready.MinReadyNodes; n != nil {
 		return int(*n)
 	}
@@ -254,29 +254,29 @@ func atMost(n int64, d, limit time.Duration) time.Duration {
 
 // CleaningUp reports whether a drill has its result, and keeps or deletes what it created. Nothing may keep it
 // from deleting that.
-func CleaningUp(run *v1alpha1.RecoveryRun) bool {
+func CleaningUp(run *v1beta1.RecoveryRun) bool {
 	current := Current(run)
-	return current != nil && current.Name == v1alpha1.PhaseCleanup || Keeping(run)
+	return current != nil && current.Name == v1beta1.PhaseCleanup || Keeping(run)
 }
 
 // Keeping reports whether a drill is in the phase in which users can look at its copy.
-func Keeping(run *v1alpha1.RecoveryRun) bool {
+func Keeping(run *v1beta1.RecoveryRun) bool {
 	current := Current(run)
-	return current != nil && current.Name == v1alpha1.PhaseKeep
+	return current != nil && current.Name == v1beta1.PhaseKeep
 }
 
 // CleansUpLate reports whether a drill's cluster is kept, or still exists after the limit. Other runs no longer
 // wait for it, because only what the drill created is left.
-func CleansUpLate(run *v1alpha1.RecoveryRun) bool {
-	return Keeping(run) || CleaningUp(run) && meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionCleanedUp)
+func CleansUpLate(run *v1beta1.RecoveryRun) bool {
+	return Keeping(run) || CleaningUp(run) && meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionCleanedUp)
 }
 
 // Proposed reports whether a run needs approval whatever the plan sets.
-func Proposed(run *v1alpha1.RecoveryRun) bool {
+func Proposed(run *v1beta1.RecoveryRun) bool {
 	return run.Spec.Proposal != nil && run.Spec.Proposal.NeedsApproval
 }
 
 // Deletes reports whether a phase deletes what the run did not create.
-func Deletes(phase v1alpha1.Phase) bool {
-	return phase == v1alpha1.PhaseTeardown || phase == v1alpha1.PhaseFence
+func Deletes(phase v1beta1.Phase) bool {
+	return phase == v1beta1.PhaseTeardown || phase == v1beta1.PhaseFence
 }

@@ -7,23 +7,23 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // MayFallBack reports whether a run may use a recovery point instead of a commit that does not work. A user
 // who wants a cluster can choose a point, and a drill is there to find such a commit. A teardown creates
 // nothing from the point, so it does not matter who starts it.
-func MayFallBack(run *v1alpha1.RecoveryRun) bool {
+func MayFallBack(run *v1beta1.RecoveryRun) bool {
 	s := run.Spec
-	if s.Operation == v1alpha1.OperationDrill || s.RetryOf != "" || run.Status.Pinned.Plan.Source.Fallback == v1alpha1.FallbackNever {
+	if s.Operation == v1beta1.OperationDrill || s.RetryOf != "" || run.Status.Pinned.Plan.Source.Fallback == v1beta1.FallbackNever {
 		return false
 	}
-	return s.Schedule != nil || s.Proposal != nil || s.Operation == v1alpha1.OperationTeardown
+	return s.Schedule != nil || s.Proposal != nil || s.Operation == v1beta1.OperationTeardown
 }
 
 // Repeats returns the commit that an earlier run could not bring up, if its schedule or its policy started this
 // run in its place; otherwise nil.
-func Repeats(run *v1alpha1.RecoveryRun) *v1alpha1.SkippedCommit {
+func Repeats(run *v1beta1.RecoveryRun) *v1beta1.SkippedCommit {
 	switch s := run.Spec; {
 	case s.Schedule != nil:
 		return s.Schedule.Skipped
@@ -35,7 +35,7 @@ func Repeats(run *v1alpha1.RecoveryRun) *v1alpha1.SkippedCommit {
 
 // UsePoint returns a plan that renders like an earlier version. All that protects
 // the cluster or names a Secret stays as it is now: an old point must not bring back an old permission.
-func UsePoint(now, then v1alpha1.RecoveryPlanSpec) v1alpha1.RecoveryPlanSpec {
+func UsePoint(now, then v1beta1.RecoveryPlanSpec) v1beta1.RecoveryPlanSpec {
 	plan := now
 	plan.Source.Ref, plan.Source.Submodules, plan.Source.PromotedFrom = then.Source.Ref, then.Source.Submodules, nil
 	plan.Cluster.Path, plan.Cluster.Variables = then.Cluster.Path, then.Cluster.Variables
@@ -44,7 +44,7 @@ func UsePoint(now, then v1alpha1.RecoveryPlanSpec) v1alpha1.RecoveryPlanSpec {
 }
 
 // PointNote says which recovery point a run uses, and why; empty if it uses none.
-func PointNote(pinned *v1alpha1.PinnedInputs) string {
+func PointNote(pinned *v1beta1.PinnedInputs) string {
 	if pinned == nil || pinned.Point == nil {
 		return ""
 	}
@@ -62,7 +62,7 @@ func PointNote(pinned *v1alpha1.PinnedInputs) string {
 }
 
 // WhySkipped names the commit that a run could not use, with its author and the error.
-func WhySkipped(s *v1alpha1.SkippedCommit) string {
+func WhySkipped(s *v1beta1.SkippedCommit) string {
 	if s.Commit == "" {
 		return "the current commit cannot be fetched: " + s.Message
 	}
@@ -70,33 +70,33 @@ func WhySkipped(s *v1alpha1.SkippedCommit) string {
 }
 
 // RecordPointUsed sets the condition of a run that uses a recovery point.
-func RecordPointUsed(run *v1alpha1.RecoveryRun, now time.Time) {
-	reason := v1alpha1.ReasonPointRequested
+func RecordPointUsed(run *v1beta1.RecoveryRun, now time.Time) {
+	reason := v1beta1.ReasonPointRequested
 	if run.Status.Pinned.Skipped != nil {
-		reason = v1alpha1.ReasonFellBack
+		reason = v1beta1.ReasonFellBack
 	}
 	if note := PointNote(run.Status.Pinned); note != "" {
-		SetCondition(run, now, v1alpha1.ConditionFromPoint, metav1.ConditionTrue, reason, note)
+		SetCondition(run, now, v1beta1.ConditionFromPoint, metav1.ConditionTrue, reason, note)
 	}
 }
 
 // NeedsPoint reports whether a run has yet to store a recovery point. The drill of an old point stores none,
 // because that point would become the last verified one while the cluster runs a newer commit.
-func NeedsPoint(run *v1alpha1.RecoveryRun) bool {
+func NeedsPoint(run *v1beta1.RecoveryRun) bool {
 	s := run.Status
-	if s.RecoveredAt == nil || meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionPointStored) != nil {
+	if s.RecoveredAt == nil || meta.FindStatusCondition(s.Conditions, v1beta1.ConditionPointStored) != nil {
 		return false
 	}
-	return run.Spec.Operation != v1alpha1.OperationDrill || s.Pinned.Point == nil
+	return run.Spec.Operation != v1beta1.OperationDrill || s.Pinned.Point == nil
 }
 
 // RecordPoint records the name of the stored point, or the error. The run succeeds either way: its cluster
 // works, and the next deletion checks the store again.
-func RecordPoint(run *v1alpha1.RecoveryRun, name string, err error, now time.Time) {
+func RecordPoint(run *v1beta1.RecoveryRun, name string, err error, now time.Time) {
 	if err != nil {
-		SetCondition(run, now, v1alpha1.ConditionPointStored, metav1.ConditionFalse, v1alpha1.ReasonNotStored,
+		SetCondition(run, now, v1beta1.ConditionPointStored, metav1.ConditionFalse, v1beta1.ReasonNotStored,
 			"no recovery point was stored: "+err.Error())
 		return
 	}
-	SetCondition(run, now, v1alpha1.ConditionPointStored, metav1.ConditionTrue, v1alpha1.ReasonStored, "recovery point "+name)
+	SetCondition(run, now, v1beta1.ConditionPointStored, metav1.ConditionTrue, v1beta1.ReasonStored, "recovery point "+name)
 }

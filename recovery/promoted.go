@@ -3,12 +3,12 @@ package recovery
 import (
 	"fmt"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // UnpromotedWarning returns the warning of a run whose commit no recovery point
 // proves; empty for other runs. Such a run continues, because the commit may be an urgent fix.
-func UnpromotedWarning(run *v1alpha1.RecoveryRun) string {
+func UnpromotedWarning(run *v1beta1.RecoveryRun) string {
 	pinned := run.Status.Pinned
 	src := pinned.Plan.Source
 	if pinned.Unpromoted == "" || src.PromotedFrom == nil {

@@ -12,26 +12,26 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // ApprovalDigest covers everything that a user approves. If any of it changes, older approvals do
 // not count.
-func ApprovalDigest(run *v1alpha1.RecoveryRun) string {
+func ApprovalDigest(run *v1beta1.RecoveryRun) string {
 	pinned, outgoing := run.Status.Pinned, OutgoingTarget(run)
-	var to *v1alpha1.FailoverSide
+	var to *v1beta1.FailoverSide
 	if f := run.Status.Failover; f != nil {
 		to = &f.To
 	}
 	raw, err := json.Marshal(struct {
 		Run, Plan                           types.UID
 		PlanGeneration                      int64
-		Operation                           v1alpha1.Operation
+		Operation                           v1beta1.Operation
 		Commit, RenderDigest, ClusterDigest string
 		Cluster                             string
 		ClusterUID                          types.UID
-		To                                  *v1alpha1.FailoverSide `json:",omitempty"`
+		To                                  *v1beta1.FailoverSide `json:",omitempty"`
 	}{
 		run.UID, pinned.PlanUID, pinned.PlanGeneration, run.Spec.Operation,
 		pinned.Commit, pinned.RenderDigest, pinned.ClusterDigest, outgoing.Name, outgoing.UID, to,
@@ -54,24 +54,24 @@ const (
 )
 
 // setPhase sets the summary that users see. Decisions do not depend on it.
-func setPhase(run *v1alpha1.RecoveryRun, phase string) { run.Status.Phase = v1alpha1.RunPhase(phase) }
+func setPhase(run *v1beta1.RecoveryRun, phase string) { run.Status.Phase = v1beta1.RunPhase(phase) }
 
 // RecordStart copies the plan into the run and enters Preflight.
-func RecordStart(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, now time.Time) {
+func RecordStart(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan, now time.Time) {
 	s := &run.Status
 	s.ObservedGeneration = run.Generation
 	s.Epoch++
 	s.StartedAt = Micro(now)
-	s.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, PlanGeneration: plan.Generation, Plan: *plan.Spec.DeepCopy()}
+	s.Pinned = &v1beta1.PinnedInputs{PlanUID: plan.UID, PlanGeneration: plan.Generation, Plan: *plan.Spec.DeepCopy()}
 	if p := run.Spec.Point; p != nil && p.Compromised && (!AfterAttack(run) || p.Before.Before(s.Pinned.Plan.CompromisedSince)) {
 		s.Pinned.Plan.CompromisedSince = p.Before
 	}
-	SetCondition(run, now, v1alpha1.ConditionSucceeded, metav1.ConditionUnknown, v1alpha1.ReasonRunning, "the run is in progress")
-	enter(run, v1alpha1.PhasePreflight, now)
+	SetCondition(run, now, v1beta1.ConditionSucceeded, metav1.ConditionUnknown, v1beta1.ReasonRunning, "the run is in progress")
+	enter(run, v1beta1.PhasePreflight, now)
 }
 
 // RecordAdvance ends the current phase and enters the next one.
-func RecordAdvance(run *v1alpha1.RecoveryRun, message string, now time.Time) {
+func RecordAdvance(run *v1beta1.RecoveryRun, message string, now time.Time) {
 	current := Current(run)
 	if current == nil {
 		return
@@ -79,20 +79,20 @@ func RecordAdvance(run *v1alpha1.RecoveryRun, message string, now time.Time) {
 	name := current.Name
 	leave(run, message, now)
 	switch name {
-	case v1alpha1.PhaseBootstrap:
-		SetCondition(run, now, v1alpha1.ConditionClusterProvisioned, metav1.ConditionTrue, v1alpha1.ReasonUsable, message)
-	case v1alpha1.PhaseTeardown, v1alpha1.PhaseCleanup:
-		SetCondition(run, now, v1alpha1.ConditionCleanedUp, metav1.ConditionTrue, v1alpha1.ReasonDeleted, message)
-	case v1alpha1.PhaseWaves:
-		SetCondition(run, now, v1alpha1.ConditionStateApplied, metav1.ConditionTrue, v1alpha1.ReasonApplied, message)
-	case v1alpha1.PhaseSwitch:
+	case v1beta1.PhaseBootstrap:
+		SetCondition(run, now, v1beta1.ConditionClusterProvisioned, metav1.ConditionTrue, v1beta1.ReasonUsable, message)
+	case v1beta1.PhaseTeardown, v1beta1.PhaseCleanup:
+		SetCondition(run, now, v1beta1.ConditionCleanedUp, metav1.ConditionTrue, v1beta1.ReasonDeleted, message)
+	case v1beta1.PhaseWaves:
+		SetCondition(run, now, v1beta1.ConditionStateApplied, metav1.ConditionTrue, v1beta1.ReasonApplied, message)
+	case v1beta1.PhaseSwitch:
 		Hooked(run).SwitchedAt = Micro(onward(run, now))
-		SetCondition(run, now, v1alpha1.ConditionSwitched, metav1.ConditionTrue, v1alpha1.ReasonSwitched, message)
+		SetCondition(run, now, v1beta1.ConditionSwitched, metav1.ConditionTrue, v1beta1.ReasonSwitched, message)
 		recordObjective(run, now)
 	}
 	following := next(run, name)
-	if following == v1alpha1.PhaseApproval {
-		run.Status.Approval = &v1alpha1.ApprovalRecord{Digest: ApprovalDigest(run), TargetUID: OutgoingTarget(run).UID, RequestedAt: *Micro(now)}
+	if following == v1beta1.PhaseApproval {
+		run.Status.Approval = &v1beta1.ApprovalRecord{Digest: ApprovalDigest(run), TargetUID: OutgoingTarget(run).UID, RequestedAt: *Micro(now)}
 	}
 	if following != "" {
 		enter(run, following, now)
@@ -101,11 +101,11 @@ func RecordAdvance(run *v1alpha1.RecoveryRun, message string, now time.Time) {
 
 // RecordFailure ends the current phase with the reason why the run cannot succeed. If the cleanup
 // fails after an earlier failure, the message names both.
-func RecordFailure(run *v1alpha1.RecoveryRun, failure v1alpha1.Failure, now time.Time) {
+func RecordFailure(run *v1beta1.RecoveryRun, failure v1beta1.Failure, now time.Time) {
 	failure.Message = text.Shorten(failure.Message, MaxFailure)
-	if first := run.Status.Failure; first != nil && failure.Phase == v1alpha1.PhaseCleanup {
+	if first := run.Status.Failure; first != nil && failure.Phase == v1beta1.PhaseCleanup {
 		failure.Message = text.Shorten(first.Message+"; then the cleanup failed: "+failure.Message, MaxFailure)
-		failure.Reason = v1alpha1.ReasonCleanupFailed
+		failure.Reason = v1beta1.ReasonCleanupFailed
 	}
 	run.Status.ObservedGeneration = run.Generation
 	run.Status.Failure = &failure
@@ -113,62 +113,62 @@ func RecordFailure(run *v1alpha1.RecoveryRun, failure v1alpha1.Failure, now time
 		SetCondition(run, now, kind, metav1.ConditionFalse, failure.Reason, failure.Message)
 	}
 	objective := run.Status.Pinned != nil && run.Status.Pinned.Plan.Objective.RecoveryTime != nil
-	if objective && run.Spec.Operation != v1alpha1.OperationTeardown && RecoveredAt(run) == nil {
-		SetCondition(run, now, v1alpha1.ConditionObjectiveMet, metav1.ConditionFalse, v1alpha1.ReasonNotRecovered,
+	if objective && run.Spec.Operation != v1beta1.OperationTeardown && RecoveredAt(run) == nil {
+		SetCondition(run, now, v1beta1.ConditionObjectiveMet, metav1.ConditionFalse, v1beta1.ReasonNotRecovered,
 			"the cluster was not recovered")
 	}
 	leave(run, failure.Message, now)
 }
 
 // RecordCleanup enters the Keep or Cleanup phase of a failed drill.
-func RecordCleanup(run *v1alpha1.RecoveryRun, now time.Time) {
+func RecordCleanup(run *v1beta1.RecoveryRun, now time.Time) {
 	leave(run, "", now)
-	if run.Spec.Keep != nil && Entered(run, v1alpha1.PhaseKeep) == nil {
-		enter(run, v1alpha1.PhaseKeep, now)
+	if run.Spec.Keep != nil && Entered(run, v1beta1.PhaseKeep) == nil {
+		enter(run, v1beta1.PhaseKeep, now)
 		return
 	}
-	enter(run, v1alpha1.PhaseCleanup, now)
+	enter(run, v1beta1.PhaseCleanup, now)
 }
 
 // RecordLate records that the cluster of a drill still exists after the limit.
-func RecordLate(run *v1alpha1.RecoveryRun, message string, now time.Time) {
-	SetCondition(run, now, v1alpha1.ConditionCleanedUp, metav1.ConditionFalse, v1alpha1.ReasonTimedOut, message)
+func RecordLate(run *v1beta1.RecoveryRun, message string, now time.Time) {
+	SetCondition(run, now, v1beta1.ConditionCleanedUp, metav1.ConditionFalse, v1beta1.ReasonTimedOut, message)
 }
 
 // RecordVerified records a complete match. It also records the recovery time, unless users still
 // have to be sent to the cluster.
-func RecordVerified(run *v1alpha1.RecoveryRun, now time.Time) {
+func RecordVerified(run *v1beta1.RecoveryRun, now time.Time) {
 	s := &run.Status
 	now = onward(run, now)
 	s.RecoveredAt, s.Waiting = Micro(now), nil
-	SetCondition(run, now, v1alpha1.ConditionVerified, metav1.ConditionTrue, v1alpha1.ReasonMatches, Verdict(s.Verification))
+	SetCondition(run, now, v1beta1.ConditionVerified, metav1.ConditionTrue, v1beta1.ReasonMatches, Verdict(s.Verification))
 	recordObjective(run, now)
 }
 
-func recordObjective(run *v1alpha1.RecoveryRun, now time.Time) {
+func recordObjective(run *v1beta1.RecoveryRun, now time.Time) {
 	if RecoveredAt(run) == nil {
 		return
 	}
 	met, message := DataObjective(run)
-	status, reason := metav1.ConditionTrue, v1alpha1.ReasonInTime
+	status, reason := metav1.ConditionTrue, v1beta1.ReasonInTime
 	if !met {
-		status, reason = metav1.ConditionFalse, v1alpha1.ReasonDataTooOld
+		status, reason = metav1.ConditionFalse, v1beta1.ReasonDataTooOld
 	}
 	if limit := run.Status.Pinned.Plan.Objective.RecoveryTime; limit != nil {
 		took := RecoveryTime(run)
 		if took > limit.Duration {
-			status, reason = metav1.ConditionFalse, v1alpha1.ReasonTooLate
+			status, reason = metav1.ConditionFalse, v1beta1.ReasonTooLate
 		}
 		times := fmt.Sprintf("recovered in %s, the objective is %s", text.Duration(took.Round(time.Millisecond)), text.Duration(limit.Duration))
 		message = strings.TrimSuffix(times+"; "+message, "; ")
 	}
 	if message != "" {
-		SetCondition(run, now, v1alpha1.ConditionObjectiveMet, status, reason, message)
+		SetCondition(run, now, v1beta1.ConditionObjectiveMet, status, reason, message)
 	}
 }
 
 // RecordFinish sets the result of the run.
-func RecordFinish(run *v1alpha1.RecoveryRun, at time.Time) {
+func RecordFinish(run *v1beta1.RecoveryRun, at time.Time) {
 	s := &run.Status
 	at = onward(run, at)
 	s.ObservedGeneration = run.Generation
@@ -185,12 +185,12 @@ func RecordFinish(run *v1alpha1.RecoveryRun, at time.Time) {
 		}
 	}()
 	if s.Failure != nil {
-		SetCondition(run, at, v1alpha1.ConditionSucceeded, metav1.ConditionFalse, s.Failure.Reason, s.Failure.Message)
-		setPhase(run, string(v1alpha1.ResultFailed))
+		SetCondition(run, at, v1beta1.ConditionSucceeded, metav1.ConditionFalse, s.Failure.Reason, s.Failure.Message)
+		setPhase(run, string(v1beta1.ResultFailed))
 		return
 	}
 	message := "the cluster is deleted; it can be rebuilt from commit " + s.Pinned.Commit
-	if run.Spec.Operation != v1alpha1.OperationTeardown {
+	if run.Spec.Operation != v1beta1.OperationTeardown {
 		message = Verdict(s.Verification)
 	}
 	if s.Failover != nil {
@@ -199,39 +199,39 @@ func RecordFinish(run *v1alpha1.RecoveryRun, at time.Time) {
 	if s.Data != nil {
 		message += "; " + s.Data.Summary
 	}
-	SetCondition(run, at, v1alpha1.ConditionSucceeded, metav1.ConditionTrue, v1alpha1.ReasonDone, message)
-	if c := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionPointStored); c != nil && c.Status == metav1.ConditionFalse {
+	SetCondition(run, at, v1beta1.ConditionSucceeded, metav1.ConditionTrue, v1beta1.ReasonDone, message)
+	if c := meta.FindStatusCondition(s.Conditions, v1beta1.ConditionPointStored); c != nil && c.Status == metav1.ConditionFalse {
 		addToVerdict(run, at, "; "+text.Shorten(c.Message, MaxFailure/2))
 	}
-	setPhase(run, string(v1alpha1.ResultSucceeded))
+	setPhase(run, string(v1beta1.ResultSucceeded))
 }
 
 // RecordNoReport records that a finished run has no report.
-func RecordNoReport(run *v1alpha1.RecoveryRun, at time.Time) {
+func RecordNoReport(run *v1beta1.RecoveryRun, at time.Time) {
 	const message = "the report could not be stored"
-	SetCondition(run, at, v1alpha1.ConditionReportStored, metav1.ConditionFalse, v1alpha1.ReasonNotStored, message)
+	SetCondition(run, at, v1beta1.ConditionReportStored, metav1.ConditionFalse, v1beta1.ReasonNotStored, message)
 	addToVerdict(run, at, "; "+message)
 }
 
 // RecordArchived records whether the store has the report of a finished run. The result of the run stays as it is.
-func RecordArchived(run *v1alpha1.RecoveryRun, err error, at time.Time) {
+func RecordArchived(run *v1beta1.RecoveryRun, err error, at time.Time) {
 	if err != nil {
-		SetCondition(run, at, v1alpha1.ConditionReportStored, metav1.ConditionFalse, v1alpha1.ReasonNotStored,
+		SetCondition(run, at, v1beta1.ConditionReportStored, metav1.ConditionFalse, v1beta1.ReasonNotStored,
 			text.Shorten("the report is not in the store, so it will be deleted with the run: "+err.Error(), MaxWaiting))
 		addToVerdict(run, at, "; the report could not be written to the store")
 		return
 	}
-	SetCondition(run, at, v1alpha1.ConditionReportStored, metav1.ConditionTrue, v1alpha1.ReasonStored, "the report is in the store")
+	SetCondition(run, at, v1beta1.ConditionReportStored, metav1.ConditionTrue, v1beta1.ReasonStored, "the report is in the store")
 }
 
-func addToVerdict(run *v1alpha1.RecoveryRun, at time.Time, remark string) {
-	if c := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionSucceeded); c != nil {
+func addToVerdict(run *v1beta1.RecoveryRun, at time.Time, remark string) {
+	if c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionSucceeded); c != nil {
 		SetCondition(run, at, c.Type, c.Status, c.Reason, text.Shorten(c.Message, MaxFailure-len(remark))+remark)
 	}
 }
 
 // RecordWaiting records what the run waits for. It reports whether that changed.
-func RecordWaiting(run *v1alpha1.RecoveryRun, d Decision, now time.Time) bool {
+func RecordWaiting(run *v1beta1.RecoveryRun, d Decision, now time.Time) bool {
 	s := &run.Status
 	waiting := text.Shorten(d.Waiting, MaxWaiting)
 	if len(s.Phases) == 0 && s.Phase == "" {
@@ -248,7 +248,7 @@ func RecordWaiting(run *v1alpha1.RecoveryRun, d Decision, now time.Time) bool {
 	if until.IsZero() && !AskedUnfenced(run) && !Pauses(d.Reason) { // a user has no time limit
 		until = Deadline(run)
 	}
-	s.Waiting = &v1alpha1.Waiting{Reason: d.Reason, Run: d.Holder, For: waiting, Since: *Micro(since)}
+	s.Waiting = &v1beta1.Waiting{Reason: d.Reason, Run: d.Holder, For: waiting, Since: *Micro(since)}
 	if !until.IsZero() {
 		s.Waiting.Until = Micro(until)
 	}
@@ -257,7 +257,7 @@ func RecordWaiting(run *v1alpha1.RecoveryRun, d Decision, now time.Time) bool {
 
 // onward returns the time to record for now, but never one before a recorded time. Clocks can be
 // set back, and differ between processes.
-func onward(run *v1alpha1.RecoveryRun, now time.Time) time.Time {
+func onward(run *v1beta1.RecoveryRun, now time.Time) time.Time {
 	latest := func(t *metav1.MicroTime) {
 		if t != nil && t.After(now) {
 			now = t.Time
@@ -272,13 +272,13 @@ func onward(run *v1alpha1.RecoveryRun, now time.Time) time.Time {
 	return now
 }
 
-func enter(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase, now time.Time) {
+func enter(run *v1beta1.RecoveryRun, phase v1beta1.Phase, now time.Time) {
 	now = onward(run, now)
-	run.Status.Phases = append(run.Status.Phases, v1alpha1.PhaseRecord{Name: phase, StartedAt: *Micro(now)})
+	run.Status.Phases = append(run.Status.Phases, v1beta1.PhaseRecord{Name: phase, StartedAt: *Micro(now)})
 	setPhase(run, string(phase))
 }
 
-func leave(run *v1alpha1.RecoveryRun, message string, now time.Time) {
+func leave(run *v1beta1.RecoveryRun, message string, now time.Time) {
 	RecordAdmitted(run, now)
 	run.Status.Waiting, run.Status.Progress = nil, nil
 	if current := Current(run); current != nil {
@@ -288,27 +288,27 @@ func leave(run *v1alpha1.RecoveryRun, message string, now time.Time) {
 }
 
 // conditionOf returns the condition that is set to False if the phase fails.
-func conditionOf(phase v1alpha1.Phase) string {
+func conditionOf(phase v1beta1.Phase) string {
 	switch phase {
-	case v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap:
-		return v1alpha1.ConditionClusterProvisioned
-	case v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves:
-		return v1alpha1.ConditionStateApplied
-	case v1alpha1.PhaseVerify:
-		return v1alpha1.ConditionVerified
-	case v1alpha1.PhaseTeardown, v1alpha1.PhaseCleanup:
-		return v1alpha1.ConditionCleanedUp
-	case v1alpha1.PhaseFence, v1alpha1.PhaseIsolate:
-		return v1alpha1.ConditionFenced
-	case v1alpha1.PhaseSwitch, v1alpha1.PhaseCommit:
-		return v1alpha1.ConditionSwitched
-	case v1alpha1.PhasePreflight, v1alpha1.PhaseApproval, v1alpha1.PhaseRegister, v1alpha1.PhaseKeep:
+	case v1beta1.PhaseProvision, v1beta1.PhaseBootstrap:
+		return v1beta1.ConditionClusterProvisioned
+	case v1beta1.PhaseSecrets, v1beta1.PhaseWaves:
+		return v1beta1.ConditionStateApplied
+	case v1beta1.PhaseVerify:
+		return v1beta1.ConditionVerified
+	case v1beta1.PhaseTeardown, v1beta1.PhaseCleanup:
+		return v1beta1.ConditionCleanedUp
+	case v1beta1.PhaseFence, v1beta1.PhaseIsolate:
+		return v1beta1.ConditionFenced
+	case v1beta1.PhaseSwitch, v1beta1.PhaseCommit:
+		return v1beta1.ConditionSwitched
+	case v1beta1.PhasePreflight, v1beta1.PhaseApproval, v1beta1.PhaseRegister, v1beta1.PhaseKeep:
 	}
 	return ""
 }
 
 // SetCondition sets a condition of the run for its present generation.
-func SetCondition(run *v1alpha1.RecoveryRun, now time.Time, kind string, status metav1.ConditionStatus, reason, message string) {
+func SetCondition(run *v1beta1.RecoveryRun, now time.Time, kind string, status metav1.ConditionStatus, reason, message string) {
 	meta.SetStatusCondition(&run.Status.Conditions, metav1.Condition{
 		Type: kind, Status: status, Reason: reason, Message: text.Shorten(message, MaxFailure),
 		ObservedGeneration: run.Generation, LastTransitionTime: metav1.NewTime(now),

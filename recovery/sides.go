@@ -3,13 +3,13 @@ package recovery
 import (
 	"fmt"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
 
 // Outgoing returns the cluster that the current phase deletes: in Cleanup the one that the run
 // created, otherwise the previous one.
-func Outgoing(run *v1alpha1.RecoveryRun) *v1alpha1.Incarnation {
+func Outgoing(run *v1beta1.RecoveryRun) *v1beta1.Incarnation {
 	if CleaningUp(run) {
 		return run.Status.Target
 	}
@@ -17,18 +17,18 @@ func Outgoing(run *v1alpha1.RecoveryRun) *v1alpha1.Incarnation {
 }
 
 // FailsOver reports whether the run is a failover or a failback.
-func FailsOver(run *v1alpha1.RecoveryRun) bool {
-	return run.Spec.Operation == v1alpha1.OperationFailover || run.Spec.Operation == v1alpha1.OperationFailback
+func FailsOver(run *v1beta1.RecoveryRun) bool {
+	return run.Spec.Operation == v1beta1.OperationFailover || run.Spec.Operation == v1beta1.OperationFailback
 }
 
 // OutgoingPlan returns the pinned plan of the cluster that the run deletes. In a failover, the new
 // cluster has another plan.
-func OutgoingPlan(run *v1alpha1.RecoveryRun) v1alpha1.RecoveryPlanSpec {
+func OutgoingPlan(run *v1beta1.RecoveryRun) v1beta1.RecoveryPlanSpec {
 	return *OutgoingPlanInStatus(run)
 }
 
 // OutgoingPlanInStatus is like OutgoingPlan, but changes to it change the status of the run.
-func OutgoingPlanInStatus(run *v1alpha1.RecoveryRun) *v1alpha1.RecoveryPlanSpec {
+func OutgoingPlanInStatus(run *v1beta1.RecoveryRun) *v1beta1.RecoveryPlanSpec {
 	if f := run.Status.Failover; f != nil && !CleaningUp(run) {
 		return &f.FromPlan
 	}
@@ -36,7 +36,7 @@ func OutgoingPlanInStatus(run *v1alpha1.RecoveryRun) *v1alpha1.RecoveryPlanSpec 
 }
 
 // OutgoingSide returns the name of that plan, its UID and its cluster.
-func OutgoingSide(run *v1alpha1.RecoveryRun) v1alpha1.FailoverSide {
+func OutgoingSide(run *v1beta1.RecoveryRun) v1beta1.FailoverSide {
 	if f := run.Status.Failover; f != nil {
 		return f.From
 	}
@@ -44,7 +44,7 @@ func OutgoingSide(run *v1alpha1.RecoveryRun) v1alpha1.FailoverSide {
 }
 
 // IncomingSide returns the same for the cluster that the run creates.
-func IncomingSide(run *v1alpha1.RecoveryRun) v1alpha1.FailoverSide {
+func IncomingSide(run *v1beta1.RecoveryRun) v1beta1.FailoverSide {
 	if f := run.Status.Failover; f != nil {
 		return f.To
 	}
@@ -52,7 +52,7 @@ func IncomingSide(run *v1alpha1.RecoveryRun) v1alpha1.FailoverSide {
 }
 
 // PlanOf returns the name of the plan for one of the run's clusters.
-func PlanOf(run *v1alpha1.RecoveryRun, cluster string) string {
+func PlanOf(run *v1beta1.RecoveryRun, cluster string) string {
 	if from := OutgoingSide(run); from.Cluster == cluster {
 		return from.Plan
 	}
@@ -60,8 +60,8 @@ func PlanOf(run *v1alpha1.RecoveryRun, cluster string) string {
 }
 
 // ownSide returns the plan of the run. Before the plan is pinned, only its name is known.
-func ownSide(run *v1alpha1.RecoveryRun) v1alpha1.FailoverSide {
-	side := v1alpha1.FailoverSide{Plan: run.Spec.PlanRef.Name}
+func ownSide(run *v1beta1.RecoveryRun) v1beta1.FailoverSide {
+	side := v1beta1.FailoverSide{Plan: run.Spec.PlanRef.Name}
 	if p := run.Status.Pinned; p != nil {
 		side.UID, side.Generation, side.Cluster = p.PlanUID, p.PlanGeneration, p.Plan.Cluster.Name
 	}
@@ -70,12 +70,12 @@ func ownSide(run *v1alpha1.RecoveryRun) v1alpha1.FailoverSide {
 
 // FenceBegan reports whether the active-cluster record already has the new epoch. Before that, nothing was
 // touched and the old cluster stays the active one.
-func FenceBegan(run *v1alpha1.RecoveryRun) bool {
+func FenceBegan(run *v1beta1.RecoveryRun) bool {
 	return run.Status.Failover != nil && run.Status.Failover.Epoch != 0
 }
 
 // LeftOpen says how to complete or undo a failover that ended after its fence began.
-func LeftOpen(run *v1alpha1.RecoveryRun) string {
+func LeftOpen(run *v1beta1.RecoveryRun) string {
 	f, undo := run.Status.Failover, "refloat failover back "+run.Spec.PlanRef.Name
 	if f.From.Plan != run.Spec.PlanRef.Name {
 		undo = fmt.Sprintf("refloat failover %s --to %s", run.Spec.PlanRef.Name, f.From.Plan)
@@ -85,13 +85,13 @@ func LeftOpen(run *v1alpha1.RecoveryRun) string {
 }
 
 // AskedUnfenced reports whether the run waits for a user to let it continue without a fence.
-func AskedUnfenced(run *v1alpha1.RecoveryRun) bool {
+func AskedUnfenced(run *v1beta1.RecoveryRun) bool {
 	f := run.Status.Failover
 	return f != nil && f.Fence != nil && f.Fence.Asked != nil && f.Fence.Outcome == ""
 }
 
 // AwaitedApproval returns the approval that a run waits for; nil if it waits for none.
-func AwaitedApproval(run *v1alpha1.RecoveryRun) *v1alpha1.ApprovalRecord {
+func AwaitedApproval(run *v1beta1.RecoveryRun) *v1beta1.ApprovalRecord {
 	switch asked := run.Status.Approval; {
 	case run.Status.FinishedAt != nil || run.Status.Failure != nil:
 		return nil
@@ -105,17 +105,17 @@ func AwaitedApproval(run *v1alpha1.RecoveryRun) *v1alpha1.ApprovalRecord {
 
 // OutgoingTarget returns what an approval is for: the cluster that the run deletes, or the run itself
 // if there is none.
-func OutgoingTarget(run *v1alpha1.RecoveryRun) v1alpha1.Incarnation {
+func OutgoingTarget(run *v1beta1.RecoveryRun) v1beta1.Incarnation {
 	if p := run.Status.Previous; p != nil && p.UID != "" {
 		return *p
 	}
 	if old := Isolated(run); old != nil {
 		return *old
 	}
-	return v1alpha1.Incarnation{Name: OutgoingSide(run).Cluster, UID: run.UID}
+	return v1beta1.Incarnation{Name: OutgoingSide(run).Cluster, UID: run.UID}
 }
 
 // OwnerRef returns the name of a GitOps owner.
-func OwnerRef(o v1alpha1.GitOpsOwner) owners.Ref {
+func OwnerRef(o v1beta1.GitOpsOwner) owners.Ref {
 	return owners.Ref{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
 }

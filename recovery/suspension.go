@@ -5,34 +5,34 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // SuspensionFor returns the suspension of GitOps for a run that uses a recovery point; nil if it needs none. head
 // returns the commit that the plan refers to now, or an empty string if that is unknown.
-func SuspensionFor(run *v1alpha1.RecoveryRun, head func() string) *v1alpha1.GitOpsSuspension {
+func SuspensionFor(run *v1beta1.RecoveryRun, head func() string) *v1beta1.GitOpsSuspension {
 	pinned, operation := run.Status.Pinned, run.Spec.Operation
 	switch {
-	case operation == v1alpha1.OperationTeardown:
+	case operation == v1beta1.OperationTeardown:
 		return nil
 	case AfterAttack(run):
-		return &v1alpha1.GitOpsSuspension{AfterAttack: true}
-	case operation == v1alpha1.OperationDrill && pinned.Plan.Drill.Profile != v1alpha1.ProfileNone: // the profile does it
+		return &v1beta1.GitOpsSuspension{AfterAttack: true}
+	case operation == v1beta1.OperationDrill && pinned.Plan.Drill.Profile != v1beta1.ProfileNone: // the profile does it
 		return nil
 	case pinned.Skipped != nil && FailsOver(run): // no plan remembers a commit that failed in a failover
-		return &v1alpha1.GitOpsSuspension{Avoid: pinned.Skipped.Commit}
+		return &v1beta1.GitOpsSuspension{Avoid: pinned.Skipped.Commit}
 	case pinned.Skipped != nil: // the check of the plan fails for as long as the reason lasts
-		return &v1alpha1.GitOpsSuspension{}
+		return &v1beta1.GitOpsSuspension{}
 	}
 	if commit := head(); commit != pinned.Point.Commit {
-		return &v1alpha1.GitOpsSuspension{Avoid: commit}
+		return &v1beta1.GitOpsSuspension{Avoid: commit}
 	}
 	return nil
 }
 
 // SuspensionNote says that a run suspends GitOps, and how that ends; empty if it does not.
-func SuspensionNote(run *v1alpha1.RecoveryRun) string {
-	if run.Status.Pinned == nil || run.Status.Pinned.Suspension == nil || run.Spec.Operation == v1alpha1.OperationDrill {
+func SuspensionNote(run *v1beta1.RecoveryRun) string {
+	if run.Status.Pinned == nil || run.Status.Pinned.Suspension == nil || run.Spec.Operation == v1beta1.OperationDrill {
 		return ""
 	}
 	release := fmt.Sprintf("refloat cluster release %s -n %s", IncomingSide(run).Plan, run.Namespace)
@@ -44,8 +44,8 @@ func SuspensionNote(run *v1alpha1.RecoveryRun) string {
 }
 
 // Suspended returns the record of a plan if it is about this cluster, and no user has released that; otherwise nil.
-func Suspended(plan *v1alpha1.RecoveryPlan, cluster types.UID) *v1alpha1.SuspendedCluster {
-	if plan == nil || plan.Annotations[v1alpha1.AnnotationReleased] == string(cluster) {
+func Suspended(plan *v1beta1.RecoveryPlan, cluster types.UID) *v1beta1.SuspendedCluster {
+	if plan == nil || plan.Annotations[v1beta1.AnnotationReleased] == string(cluster) {
 		return nil
 	}
 	if s := plan.Status.Suspended; s != nil && s.ClusterUID == cluster {
@@ -56,7 +56,7 @@ func Suspended(plan *v1alpha1.RecoveryPlan, cluster types.UID) *v1alpha1.Suspend
 
 // StaysSuspended returns why a check of a plan does not release its suspended cluster; empty if it does. passed is
 // the commit that passed the check, or empty.
-func StaysSuspended(plan *v1alpha1.RecoveryPlan, passed string) string {
+func StaysSuspended(plan *v1beta1.RecoveryPlan, passed string) string {
 	switch s := plan.Status.Suspended; {
 	case s.AfterAttack || plan.Spec.CompromisedSince != nil:
 		return "when the repository is clean: refloat cluster release " + plan.Name

@@ -7,38 +7,38 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 func TestSuspensionFor(t *testing.T) {
-	type suspension = v1alpha1.GitOpsSuspension
-	bad := &v1alpha1.SkippedCommit{Commit: "bad"}
+	type suspension = v1beta1.GitOpsSuspension
+	bad := &v1beta1.SkippedCommit{Commit: "bad"}
 	for name, test := range map[string]struct {
-		operation v1alpha1.Operation
-		plan      v1alpha1.RecoveryPlanSpec
-		skipped   *v1alpha1.SkippedCommit
+		operation v1beta1.Operation
+		plan      v1beta1.RecoveryPlanSpec
+		skipped   *v1beta1.SkippedCommit
 		head      string
 		want      *suspension
 	}{
-		"the branch has the commit": {operation: v1alpha1.OperationRebuild, head: "good"},
-		"the branch is ahead":       {operation: v1alpha1.OperationRebuild, head: "bad", want: &suspension{Avoid: "bad"}},
-		"Git does not answer":       {operation: v1alpha1.OperationRebuild, want: &suspension{}},
-		"a fallback":                {operation: v1alpha1.OperationRebuild, skipped: bad, head: "good", want: &suspension{}},
-		"a failover falls back":     {operation: v1alpha1.OperationFailover, skipped: bad, want: &suspension{Avoid: "bad"}},
-		"a teardown":                {operation: v1alpha1.OperationTeardown, skipped: bad},
-		"a drill":                   {operation: v1alpha1.OperationDrill, head: "bad"},
+		"the branch has the commit": {operation: v1beta1.OperationRebuild, head: "good"},
+		"the branch is ahead":       {operation: v1beta1.OperationRebuild, head: "bad", want: &suspension{Avoid: "bad"}},
+		"Git does not answer":       {operation: v1beta1.OperationRebuild, want: &suspension{}},
+		"a fallback":                {operation: v1beta1.OperationRebuild, skipped: bad, head: "good", want: &suspension{}},
+		"a failover falls back":     {operation: v1beta1.OperationFailover, skipped: bad, want: &suspension{Avoid: "bad"}},
+		"a teardown":                {operation: v1beta1.OperationTeardown, skipped: bad},
+		"a drill":                   {operation: v1beta1.OperationDrill, head: "bad"},
 		"a drill without a profile": {
-			operation: v1alpha1.OperationDrill, plan: v1alpha1.RecoveryPlanSpec{Drill: v1alpha1.DrillPolicy{Profile: v1alpha1.ProfileNone}},
+			operation: v1beta1.OperationDrill, plan: v1beta1.RecoveryPlanSpec{Drill: v1beta1.DrillPolicy{Profile: v1beta1.ProfileNone}},
 			head: "bad", want: &suspension{Avoid: "bad"},
 		},
 		"an attack": {
-			operation: v1alpha1.OperationRebuild, plan: v1alpha1.RecoveryPlanSpec{CompromisedSince: new(metav1.Unix(1e9, 0))},
+			operation: v1beta1.OperationRebuild, plan: v1beta1.RecoveryPlanSpec{CompromisedSince: new(metav1.Unix(1e9, 0))},
 			head: "good", want: &suspension{AfterAttack: true},
 		},
 	} {
-		run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: test.operation}}
-		run.Status.Pinned = &v1alpha1.PinnedInputs{Plan: test.plan, Point: &v1alpha1.RecoveryPoint{Commit: "good"}, Skipped: test.skipped}
+		run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: test.operation}}
+		run.Status.Pinned = &v1beta1.PinnedInputs{Plan: test.plan, Point: &v1beta1.RecoveryPoint{Commit: "good"}, Skipped: test.skipped}
 		if got := recovery.SuspensionFor(run, func() string { return test.head }); !reflect.DeepEqual(got, test.want) {
 			t.Errorf("%s: got %+v, want %+v", name, got, test.want)
 		}
@@ -60,8 +60,8 @@ func TestStaysSuspended(t *testing.T) {
 		"a release has begun":           {releasedAt: at},
 		"marked while it was under way": {marked: at, releasedAt: at, want: "refloat cluster release"},
 	} {
-		plan := &v1alpha1.RecoveryPlan{Spec: v1alpha1.RecoveryPlanSpec{CompromisedSince: test.marked}}
-		plan.Status.Suspended = &v1alpha1.SuspendedCluster{ReleasedAt: test.releasedAt}
+		plan := &v1beta1.RecoveryPlan{Spec: v1beta1.RecoveryPlanSpec{CompromisedSince: test.marked}}
+		plan.Status.Suspended = &v1beta1.SuspendedCluster{ReleasedAt: test.releasedAt}
 		plan.Status.Suspended.AfterAttack, plan.Status.Suspended.Avoid = test.afterAttack, "bad"
 		if got := recovery.StaysSuspended(plan, test.passed); (got == "") != (test.want == "") || !strings.Contains(got, test.want) {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)

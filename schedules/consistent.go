@@ -5,13 +5,13 @@ import (
 	"encoding/hex"
 	"fmt"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Digest covers the fields that determine the scheduled times. When it changes, earlier times no
 // longer count.
-func Digest(spec *v1alpha1.RecoveryScheduleSpec) string {
-	var teardown, rebuild, readyBy, drill v1alpha1.CronExpression
+func Digest(spec *v1beta1.RecoveryScheduleSpec) string {
+	var teardown, rebuild, readyBy, drill v1beta1.CronExpression
 	if spec.Teardown != nil {
 		teardown = spec.Teardown.Cron
 	}
@@ -26,13 +26,13 @@ func Digest(spec *v1alpha1.RecoveryScheduleSpec) string {
 }
 
 // OnlyDrills reports whether a schedule contains neither teardowns nor rebuilds.
-func OnlyDrills(spec *v1alpha1.RecoveryScheduleSpec) bool {
+func OnlyDrills(spec *v1beta1.RecoveryScheduleSpec) bool {
 	return spec.Teardown == nil && spec.Rebuild == nil
 }
 
 // Overlap returns a plan of a schedule that another schedule selects too, and the name of that
 // schedule. Suspended schedules, and those that only drill, do not conflict.
-func Overlap(schedule *v1alpha1.RecoverySchedule, all []v1alpha1.RecoverySchedule, plans []*v1alpha1.RecoveryPlan) (plan, other string) {
+func Overlap(schedule *v1beta1.RecoverySchedule, all []v1beta1.RecoverySchedule, plans []*v1beta1.RecoveryPlan) (plan, other string) {
 	if OnlyDrills(&schedule.Spec) {
 		return "", ""
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // State is the state of a plan's cluster.
@@ -26,13 +26,13 @@ type Observed struct {
 	// Since is when the timetable began to apply to the plan. Earlier times do not count.
 	Since time.Time
 	// Teardown and Rebuild are the last scheduled times that were handled.
-	Teardown, Rebuild *v1alpha1.HandledTime
+	Teardown, Rebuild *v1beta1.HandledTime
 	// Drill is the last time of a drill that was handled, and Drilling an unfinished drill of the
 	// plan.
-	Drill     *v1alpha1.HandledTime
+	Drill     *v1beta1.HandledTime
 	Drilling  *Busy
 	Notified  string
-	Postponed *v1alpha1.Postponement
+	Postponed *v1beta1.Postponement
 	Pace      Pace
 	State     State
 	// Busy is an unfinished rebuild or teardown of the plan.
@@ -66,7 +66,7 @@ type Observed struct {
 // Skipped is a commit that a recovery point replaces for one scheduled time.
 type Skipped struct {
 	Nominal string
-	Commit  *v1alpha1.SkippedCommit
+	Commit  *v1beta1.SkippedCommit
 }
 
 // Busy is an unfinished run.
@@ -74,7 +74,7 @@ type Busy struct {
 	Run string
 	// Ours is true when this schedule started the run.
 	Ours      bool
-	Operation v1alpha1.Direction
+	Operation v1beta1.Direction
 	Nominal   string
 	Started   bool
 	// Cancelled is true when the run was cancelled but has not ended.
@@ -137,9 +137,9 @@ type Decision struct {
 	// Run is the run to withdraw.
 	Run string
 	// Handled are the results of scheduled times, by operation.
-	Handled map[v1alpha1.Direction]Handled
+	Handled map[v1beta1.Direction]Handled
 	// Postponed is the time that waits; nil when none does.
-	Postponed *v1alpha1.Postponement
+	Postponed *v1beta1.Postponement
 	// Retract is true when the announced teardown no longer starts at that time, as after a snooze.
 	Retract bool
 	// Message explains the action to the user.
@@ -159,7 +159,7 @@ const (
 
 // Decide returns what to do about a plan. If several times are due, only the latest counts.
 func (t *Timetable) Decide(o Observed) Decision {
-	d := Decision{Action: Rest, Handled: map[v1alpha1.Direction]Handled{}}
+	d := Decision{Action: Rest, Handled: map[v1beta1.Direction]Handled{}}
 	o = t.withRetry(o)
 	due, ok := t.latest(o, &d)
 	if ok {
@@ -180,16 +180,16 @@ func (t *Timetable) Decide(o Observed) Decision {
 // latest returns the latest of the due times, and records the results of the others.
 func (t *Timetable) latest(o Observed, d *Decision) (Due, bool) {
 	var chosen *Due
-	for _, name := range []v1alpha1.Direction{v1alpha1.DirectionRebuild, v1alpha1.DirectionTeardown} {
+	for _, name := range []v1beta1.Direction{v1beta1.DirectionRebuild, v1beta1.DirectionTeardown} {
 		last := o.handled(name)
 		due, ok := t.LastOf(name, o.Since, o.Now, o.Pace)
 		if ok && o.open(due, last) && t.overtaken(o, due) {
-			d.Handled[name] = due.result(v1alpha1.OutcomeSuperseded, fmt.Sprintf("a later %s replaces it", opposite(name)))
+			d.Handled[name] = due.result(v1beta1.OutcomeSuperseded, fmt.Sprintf("a later %s replaces it", opposite(name)))
 			continue
 		}
 		if !ok || !o.open(due, last) {
 			if raw, ok := t.lastAny(name, o.Since, o.Now, o.Pace); ok && raw.Skipped != "" && o.newer(raw, last) {
-				d.Handled[name] = raw.result(v1alpha1.OutcomeSkipped, raw.Skipped)
+				d.Handled[name] = raw.result(v1beta1.OutcomeSkipped, raw.Skipped)
 			}
 			continue
 		}
@@ -210,8 +210,8 @@ func (t *Timetable) latest(o Observed, d *Decision) (Due, bool) {
 
 // holding returns the latest teardown or rebuild time, whether it was handled or not.
 func (t *Timetable) holding(o Observed) (Due, bool) {
-	rebuild, up := t.LastOf(v1alpha1.DirectionRebuild, o.Since, o.Now, o.Pace)
-	teardown, down := t.LastOf(v1alpha1.DirectionTeardown, o.Since, o.Now, o.Pace)
+	rebuild, up := t.LastOf(v1beta1.DirectionRebuild, o.Since, o.Now, o.Pace)
+	teardown, down := t.LastOf(v1beta1.DirectionTeardown, o.Since, o.Now, o.Pace)
 	if down && (!up || teardown.Start.After(rebuild.Start)) {
 		return teardown, true
 	}
@@ -227,7 +227,7 @@ func (t *Timetable) overtaken(o Observed, due Due) bool {
 
 // Holding returns whether the timetable wants the cluster up (Rebuild) or down (Teardown). It
 // returns false before the first time.
-func (t *Timetable) Holding(now, since time.Time, p Pace) (v1alpha1.Direction, bool) {
+func (t *Timetable) Holding(now, since time.Time, p Pace) (v1beta1.Direction, bool) {
 	if early := now.Add(-lookBack); since.Before(early) {
 		since = early
 	}
@@ -236,7 +236,7 @@ func (t *Timetable) Holding(now, since time.Time, p Pace) (v1alpha1.Direction, b
 }
 
 func (d *Decision) supersede(old, by Due) {
-	d.Handled[old.Operation] = old.result(v1alpha1.OutcomeSuperseded, fmt.Sprintf("the %s of %s replaces it", by.Operation, by.Nominal))
+	d.Handled[old.Operation] = old.result(v1beta1.OutcomeSuperseded, fmt.Sprintf("the %s of %s replaces it", by.Operation, by.Nominal))
 }
 
 func (t *Timetable) act(o Observed, due Due, d *Decision) {
@@ -245,7 +245,7 @@ func (t *Timetable) act(o Observed, due Due, d *Decision) {
 	case o.Busy != nil && (t.requested(o, due) || !t.late(o, due)):
 		t.decideWhileBusy(o, due, d)
 	case t.satisfied(due, o.State):
-		d.Handled[due.Operation] = due.result(v1alpha1.OutcomeUnchanged, "the cluster was already "+strings.ToLower(string(o.State)))
+		d.Handled[due.Operation] = due.result(v1beta1.OutcomeUnchanged, "the cluster was already "+strings.ToLower(string(o.State)))
 	case t.late(o, due):
 		d.Handled[due.Operation] = due.missed(t.deadline, "spec.startingDeadline")
 	case t.blocked(o, due, d):
@@ -283,7 +283,7 @@ func (t *Timetable) decideWhileBusy(o Observed, due Due, d *Decision) {
 	switch {
 	case t.requested(o, due):
 		if last := o.handled(due.Operation); last == nil || last.Nominal != busy.Nominal || last.Run != busy.Run {
-			h := due.result(v1alpha1.OutcomeRequested, "")
+			h := due.result(v1beta1.OutcomeRequested, "")
 			h.Run, h.Attempt = busy.Run, o.attempts(due)+1
 			d.Handled[due.Operation] = h
 		}
@@ -312,7 +312,7 @@ func (d *Decision) withdrawOutdated(o Observed, due Due) bool {
 }
 
 func (t *Timetable) satisfied(due Due, state State) bool {
-	if due.Operation == v1alpha1.DirectionTeardown {
+	if due.Operation == v1beta1.DirectionTeardown {
 		return state == Down
 	}
 	return state == Up && t.wakes
@@ -330,10 +330,10 @@ func (t *Timetable) again(o Observed, d *Decision) {
 	if d.Action == Notify {
 		after = d.Due.Start
 	}
-	if next, ok := t.NextOf(v1alpha1.DirectionTeardown, after, o.Pace); ok {
+	if next, ok := t.NextOf(v1beta1.DirectionTeardown, after, o.Pace); ok {
 		if at := next.Start.Add(-t.notice); at.After(o.Now) {
 			d.sooner(at)
-		} else if next, ok := t.NextOf(v1alpha1.DirectionTeardown, next.Start, o.Pace); ok {
+		} else if next, ok := t.NextOf(v1beta1.DirectionTeardown, next.Start, o.Pace); ok {
 			d.sooner(next.Start.Add(-t.notice))
 		}
 	}
@@ -345,9 +345,9 @@ func (d *Decision) sooner(at time.Time) {
 	}
 }
 
-func opposite(d v1alpha1.Direction) v1alpha1.Direction {
-	if d == v1alpha1.DirectionTeardown {
-		return v1alpha1.DirectionRebuild
+func opposite(d v1beta1.Direction) v1beta1.Direction {
+	if d == v1beta1.DirectionTeardown {
+		return v1beta1.DirectionRebuild
 	}
-	return v1alpha1.DirectionTeardown
+	return v1beta1.DirectionTeardown
 }

@@ -7,21 +7,21 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules/calendar"
 )
 
 // office returns a schedule for office hours in Rome. Monday is 2026-11-30, when Rome is one hour
 // ahead of UTC.
-func office() *v1alpha1.RecoveryScheduleSpec {
-	return &v1alpha1.RecoveryScheduleSpec{
-		PlanRef: &v1alpha1.PlanReference{Name: "dev"}, TimeZone: "Europe/Rome",
-		Teardown: &v1alpha1.TeardownTimes{Cron: "0 20 * * 1-5", Notice: v1alpha1.TeardownNotice{Before: &metav1.Duration{}}},
-		Rebuild:  &v1alpha1.RebuildTimes{Cron: "0 8 * * 1-5"},
+func office() *v1beta1.RecoveryScheduleSpec {
+	return &v1beta1.RecoveryScheduleSpec{
+		PlanRef: &v1beta1.PlanReference{Name: "dev"}, TimeZone: "Europe/Rome",
+		Teardown: &v1beta1.TeardownTimes{Cron: "0 20 * * 1-5", Notice: v1beta1.TeardownNotice{Before: &metav1.Duration{}}},
+		Rebuild:  &v1beta1.RebuildTimes{Cron: "0 8 * * 1-5"},
 	}
 }
 
-func compiled(t testing.TB, spec *v1alpha1.RecoveryScheduleSpec, exceptions Exceptions) *Timetable {
+func compiled(t testing.TB, spec *v1beta1.RecoveryScheduleSpec, exceptions Exceptions) *Timetable {
 	t.Helper()
 	table, err := Compile(spec, exceptions)
 	if err != nil {
@@ -43,16 +43,16 @@ func at(t testing.TB, text string) time.Time {
 	return parsed
 }
 
-func done(t testing.TB, when string, outcome v1alpha1.HandledOutcome) *v1alpha1.HandledTime {
+func done(t testing.TB, when string, outcome v1beta1.HandledOutcome) *v1beta1.HandledTime {
 	t.Helper()
-	return &v1alpha1.HandledTime{Nominal: strings.Replace(when, " ", "T", 1), At: micro(at(t, when)), Outcome: outcome, Attempts: 1}
+	return &v1beta1.HandledTime{Nominal: strings.Replace(when, " ", "T", 1), At: micro(at(t, when)), Outcome: outcome, Attempts: 1}
 }
 
 func within(d time.Duration) *metav1.Duration { return &metav1.Duration{Duration: d} }
 
 type decideCase struct {
 	now  string
-	spec func(*v1alpha1.RecoveryScheduleSpec)
+	spec func(*v1beta1.RecoveryScheduleSpec)
 	seen func(*Observed)
 	want Action
 	// due is the operation and the nominal time of the action.
@@ -80,9 +80,9 @@ func decideCases(t *testing.T) map[string]decideCase {
 			o.State, o.Failed, o.Fixed = Broken, at(t, when), true
 		}
 	}
-	inUse := func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown.InUse = &v1alpha1.InUsePolicy{Jobs: true} }
+	inUse := func(s *v1beta1.RecoveryScheduleSpec) { s.Teardown.InUse = &v1beta1.InUsePolicy{Jobs: true} }
 	waited := func(o *Observed) {
-		o.Postponed = &v1alpha1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Message: "in use", Until: micro(at(t, "2026-11-30 21:30"))}
+		o.Postponed = &v1beta1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Message: "in use", Until: micro(at(t, "2026-11-30 21:30"))}
 	}
 	return map[string]decideCase{
 		"nothing is due":    {now: "2026-11-30 12:00", want: Rest, again: "2026-11-30 20:00", seen: func(o *Observed) { o.Since = at(t, "2026-11-30 09:00") }},
@@ -128,12 +128,12 @@ func decideCases(t *testing.T) map[string]decideCase {
 			o.Holds = []Hold{{From: at(t, "2026-12-01 07:20"), Until: at(t, "2026-12-01 07:45")}}
 		}},
 		"before the plan came":   {now: "2026-11-30 20:30", want: Rest, again: "2026-12-01 08:00", seen: func(o *Observed) { o.Since = at(t, "2026-11-30 20:10") }},
-		"both at once":           {now: "2026-11-30 20:00", want: Request, due: "Rebuild 2026-11-30T20:00", results: []string{"Teardown Superseded"}, spec: func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.Cron = "0 20 * * 1" }},
+		"both at once":           {now: "2026-11-30 20:00", want: Request, due: "Rebuild 2026-11-30T20:00", results: []string{"Teardown Superseded"}, spec: func(s *v1beta1.RecoveryScheduleSpec) { s.Rebuild.Cron = "0 20 * * 1" }},
 		"held":                   {now: "2026-11-30 20:00", want: Postpone, due: "Teardown 2026-11-30T20:00", seen: hold("2026-11-30 22:00"), again: "2026-11-30 22:00", says: "hold demo: a demo"},
 		"held into the next day": {now: "2026-11-30 20:00", want: Record, results: []string{"Teardown Skipped", "Rebuild Superseded"}, seen: hold("2026-12-01 09:00"), again: "2026-12-01 08:00"},
 		"after a hold":           {now: "2026-11-30 22:30", want: Request, due: "Teardown 2026-11-30T20:00", seen: hold("2026-11-30 22:00")},
 		"after a hold that was deleted": {now: "2026-11-30 21:30", want: Request, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) {
-			o.Postponed = &v1alpha1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:00"))}
+			o.Postponed = &v1beta1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:00"))}
 		}},
 		"a hold in the past":                     {now: "2026-11-30 20:00", want: Request, due: "Teardown 2026-11-30T20:00", seen: hold("2026-11-30 19:00")},
 		"held without an end":                    {now: "2026-11-30 20:00", want: Postpone, due: "Teardown 2026-11-30T20:00", again: "2026-12-01 08:00", says: "hold demo: a demo", seen: forever(false)},
@@ -144,7 +144,7 @@ func decideCases(t *testing.T) map[string]decideCase {
 		"behind another run":                     {now: "2026-11-30 20:00", want: Postpone, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) { o.Busy = &Busy{Run: "by-hand", Started: true} }, says: "run by-hand is active"},
 		"after another run": {now: "2026-11-30 23:00", want: Request, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) {
 			o.Finished = at(t, "2026-11-30 22:59")
-			o.Postponed = &v1alpha1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:10"))}
+			o.Postponed = &v1beta1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:10"))}
 		}},
 		"missed, then a run by hand":          {now: "2026-12-01 07:30", want: Record, results: []string{"Teardown Missed"}, seen: func(o *Observed) { o.Busy = &Busy{Run: "by-hand"} }},
 		"missed, then a run was done by hand": {now: "2026-12-01 07:50", want: Record, results: []string{"Teardown Missed"}, seen: func(o *Observed) { o.Finished = at(t, "2026-12-01 07:49") }},
@@ -183,7 +183,7 @@ func decideCases(t *testing.T) map[string]decideCase {
 		"not in use":           {now: "2026-11-30 20:00", want: Request, due: "Teardown 2026-11-30T20:00", spec: inUse, seen: func(o *Observed) { o.Use = &Use{} }},
 		"in use for too long": {now: "2026-11-30 23:00", want: Request, due: "Teardown 2026-11-30T20:00", spec: inUse, seen: func(o *Observed) {
 			o.Use = &Use{"Job ci/build runs"}
-			o.Postponed = &v1alpha1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:00"))}
+			o.Postponed = &v1beta1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:00"))}
 		}},
 		"in use, looked at once more": {now: "2026-11-30 21:30", want: Look, due: "Teardown 2026-11-30T20:00", spec: inUse, says: "in use", seen: waited},
 		"in use, and late by that": {now: "2026-11-30 21:30", want: Postpone, due: "Teardown 2026-11-30T20:00", spec: inUse, again: "2026-11-30 21:45", seen: func(o *Observed) {
@@ -202,11 +202,11 @@ func decideCases(t *testing.T) map[string]decideCase {
 		"notice":          {now: "2026-11-30 19:50", want: Notify, due: "Teardown 2026-11-30T20:00", again: "2026-11-30 20:00", says: "(in 10m)", spec: noticed, seen: func(o *Observed) { o.Since = at(t, "2026-11-30 09:00") }},
 		"notice, given":   {now: "2026-11-30 19:50", want: Rest, again: "2026-11-30 20:00", spec: noticed, seen: func(o *Observed) { o.Notified, o.Since = "2026-11-30T20:00", at(t, "2026-11-30 09:00") }},
 		"notice, not yet": {now: "2026-11-30 12:00", want: Rest, again: "2026-11-30 19:45", spec: noticed, seen: func(o *Observed) { o.Since = at(t, "2026-11-30 09:00") }},
-		"ready by": {now: "2026-11-30 07:25", want: Request, due: "Rebuild 2026-11-30T08:00", spec: func(s *v1alpha1.RecoveryScheduleSpec) {
-			s.Rebuild = &v1alpha1.RebuildTimes{ReadyBy: "0 8 * * 1-5", Margin: within(5 * time.Minute)}
+		"ready by": {now: "2026-11-30 07:25", want: Request, due: "Rebuild 2026-11-30T08:00", spec: func(s *v1beta1.RecoveryScheduleSpec) {
+			s.Rebuild = &v1beta1.RebuildTimes{ReadyBy: "0 8 * * 1-5", Margin: within(5 * time.Minute)}
 		}, seen: func(o *Observed) { o.Pace.Expected, o.State = 30*time.Minute, Down }},
-		"ready by, once": {now: "2026-11-30 07:40", want: Rest, again: "2026-11-30 20:00", spec: func(s *v1alpha1.RecoveryScheduleSpec) {
-			s.Rebuild = &v1alpha1.RebuildTimes{ReadyBy: "0 8 * * 1-5"}
+		"ready by, once": {now: "2026-11-30 07:40", want: Rest, again: "2026-11-30 20:00", spec: func(s *v1beta1.RecoveryScheduleSpec) {
+			s.Rebuild = &v1beta1.RebuildTimes{ReadyBy: "0 8 * * 1-5"}
 		}, seen: func(o *Observed) {
 			o.Pace.Expected, o.Rebuild = 15*time.Minute, done(t, "2026-11-30 08:00", "Requested")
 			o.Teardown = done(t, "2026-11-27 20:00", "Requested")
@@ -214,14 +214,14 @@ func decideCases(t *testing.T) map[string]decideCase {
 	}
 }
 
-func deadline(d time.Duration) func(*v1alpha1.RecoveryScheduleSpec) {
-	return func(s *v1alpha1.RecoveryScheduleSpec) { s.StartingDeadline = within(d) }
+func deadline(d time.Duration) func(*v1beta1.RecoveryScheduleSpec) {
+	return func(s *v1beta1.RecoveryScheduleSpec) { s.StartingDeadline = within(d) }
 }
 
 // recreates lets each rebuild delete the cluster first.
-func recreates(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown = nil }
+func recreates(s *v1beta1.RecoveryScheduleSpec) { s.Teardown = nil }
 
-func noticed(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown.Notice.Before = within(15 * time.Minute) }
+func noticed(s *v1beta1.RecoveryScheduleSpec) { s.Teardown.Notice.Before = within(15 * time.Minute) }
 
 func TestDecide(t *testing.T) {
 	for name, test := range decideCases(t) {
@@ -258,7 +258,7 @@ func TestDecide(t *testing.T) {
 	}
 }
 
-func sameResults(t *testing.T, got map[v1alpha1.Direction]Handled, want []string) {
+func sameResults(t *testing.T, got map[v1beta1.Direction]Handled, want []string) {
 	t.Helper()
 	left := map[string]bool{}
 	for _, w := range want {
@@ -287,18 +287,18 @@ func TestHolidays(t *testing.T) {
 		t.Fatal(err)
 	}
 	spec := office()
-	spec.Calendar = &v1alpha1.ExceptionCalendar{ExceptConfigMapRef: &v1alpha1.ConfigMapKeyReference{Name: "x", Key: "y"}}
+	spec.Calendar = &v1beta1.ExceptionCalendar{ExceptConfigMapRef: &v1beta1.ConfigMapKeyReference{Name: "x", Key: "y"}}
 	table := compiled(t, spec, holidays)
 	d := table.Decide(Observed{Now: at(t, "2026-12-08 08:00"), Since: at(t, "2026-12-08 07:00")})
-	if d.Action != Record || d.Handled["Rebuild"].Outcome != v1alpha1.OutcomeSkipped || d.Handled["Rebuild"].Message != "calendar: Immacolata" {
+	if d.Action != Record || d.Handled["Rebuild"].Outcome != v1beta1.OutcomeSkipped || d.Handled["Rebuild"].Message != "calendar: Immacolata" {
 		t.Errorf("%s %+v", d.Action, d.Handled)
 	}
 	if d = table.Decide(Observed{Now: at(t, "2026-12-08 20:00"), Since: at(t, "2026-12-08 19:00")}); d.Action != Request {
 		t.Errorf("the teardown on a holiday: %s", d.Action)
 	}
-	spec.Calendar.Skips = []v1alpha1.Direction{"Teardown"}
+	spec.Calendar.Skips = []v1beta1.Direction{"Teardown"}
 	table = compiled(t, spec, silent{})
-	if d = table.Decide(Observed{Now: at(t, "2026-12-08 20:00"), Since: at(t, "2026-12-08 19:00")}); d.Action != Record || d.Handled["Teardown"].Outcome != v1alpha1.OutcomeSkipped {
+	if d = table.Decide(Observed{Now: at(t, "2026-12-08 20:00"), Since: at(t, "2026-12-08 19:00")}); d.Action != Record || d.Handled["Teardown"].Outcome != v1beta1.OutcomeSkipped {
 		t.Errorf("a teardown with a calendar that cannot be read: %s", d.Action)
 	}
 	if d = table.Decide(Observed{Now: at(t, "2026-12-08 08:00"), Since: at(t, "2026-12-08 07:00")}); d.Action != Request {

@@ -3,38 +3,38 @@ package schedules
 import (
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // drillDeadline is how late a drill may start. It is long, because drills are rare and disturb
 // nothing.
 const drillDeadline = 12 * time.Hour
 
-func (t *Timetable) addDrill(spec *v1alpha1.DrillTimes) error {
+func (t *Timetable) addDrill(spec *v1beta1.DrillTimes) error {
 	if spec == nil {
 		return nil
 	}
-	return t.add(&direction{name: v1alpha1.DirectionDrill}, "spec.drill.cron", spec.Cron)
+	return t.add(&direction{name: v1beta1.DirectionDrill}, "spec.drill.cron", spec.Cron)
 }
 
 // DecideDrill returns what to do about the drills of a plan. Drills run whether the plan's cluster
 // is up or not. Until their deadline, they wait for other runs of the plan, and for holds that stop
 // all automatic runs.
 func (t *Timetable) DecideDrill(o Observed) Decision {
-	d := Decision{Action: Rest, Handled: map[v1alpha1.Direction]Handled{}}
-	if !t.Has(v1alpha1.DirectionDrill) {
+	d := Decision{Action: Rest, Handled: map[v1beta1.Direction]Handled{}}
+	if !t.Has(v1beta1.DirectionDrill) {
 		return d
 	}
-	due, ok := t.LastOf(v1alpha1.DirectionDrill, o.Since, o.Now, o.Pace)
+	due, ok := t.LastOf(v1beta1.DirectionDrill, o.Since, o.Now, o.Pace)
 	if ok && o.open(due, o.Drill) {
 		t.drill(o, due, &d)
-	} else if raw, ok := t.lastAny(v1alpha1.DirectionDrill, o.Since, o.Now, o.Pace); ok && raw.Skipped != "" && o.newer(raw, o.Drill) {
-		d.Handled[v1alpha1.DirectionDrill] = raw.result(v1alpha1.OutcomeSkipped, raw.Skipped)
+	} else if raw, ok := t.lastAny(v1beta1.DirectionDrill, o.Since, o.Now, o.Pace); ok && raw.Skipped != "" && o.newer(raw, o.Drill) {
+		d.Handled[v1beta1.DirectionDrill] = raw.result(v1beta1.OutcomeSkipped, raw.Skipped)
 	}
 	if d.Action == Rest && len(d.Handled) > 0 {
 		d.Action = Record
 	}
-	if next, ok := t.NextOf(v1alpha1.DirectionDrill, o.Now, o.Pace); ok && d.Action != Request {
+	if next, ok := t.NextOf(v1beta1.DirectionDrill, o.Now, o.Pace); ok && d.Action != Request {
 		d.sooner(next.Start)
 	}
 	return d
@@ -43,7 +43,7 @@ func (t *Timetable) DecideDrill(o Observed) Decision {
 func (t *Timetable) drill(o Observed, due Due, d *Decision) {
 	switch b := o.Drilling; {
 	case b != nil && b.Ours && b.Nominal == due.Nominal.String():
-		h := due.result(v1alpha1.OutcomeRequested, "")
+		h := due.result(v1beta1.OutcomeRequested, "")
 		h.Run, h.Attempt = b.Run, 1
 		d.Handled[due.Operation] = h
 	case o.Now.Sub(due.Start) > drillDeadline:

@@ -6,13 +6,13 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // monthly returns a schedule with office hours and a monthly drill.
-func monthly() *v1alpha1.RecoveryScheduleSpec {
+func monthly() *v1beta1.RecoveryScheduleSpec {
 	spec := office()
-	spec.Drill = &v1alpha1.DrillTimes{Cron: "0 3 1 * *"}
+	spec.Drill = &v1beta1.DrillTimes{Cron: "0 3 1 * *"}
 	return spec
 }
 
@@ -20,17 +20,17 @@ func TestDecideDrill(t *testing.T) {
 	first := "2026-12-01 03:00"
 	for name, test := range map[string]struct {
 		now     string
-		spec    func(*v1alpha1.RecoveryScheduleSpec)
+		spec    func(*v1beta1.RecoveryScheduleSpec)
 		seen    func(*Observed)
 		want    Action
-		outcome v1alpha1.HandledOutcome
+		outcome v1beta1.HandledOutcome
 		again   string
 	}{
 		"before its time":                   {now: "2026-12-01 02:59", want: Rest, again: first},
 		"at its time":                       {now: first, want: Request},
 		"once":                              {now: "2026-12-01 03:01", want: Rest, seen: func(o *Observed) { o.Drill = done(t, first, "Requested") }, again: "2027-01-01 03:00"},
 		"late, within":                      {now: "2026-12-01 14:59", want: Request},
-		"late, beyond":                      {now: "2026-12-01 15:01", want: Record, outcome: v1alpha1.OutcomeMissed, again: "2027-01-01 03:00"},
+		"late, beyond":                      {now: "2026-12-01 15:01", want: Record, outcome: v1beta1.OutcomeMissed, again: "2027-01-01 03:00"},
 		"with a deadline for deletions":     {now: "2026-12-01 04:01", spec: deadline(time.Minute), want: Request},
 		"before the plan":                   {now: "2026-12-01 03:30", seen: func(o *Observed) { o.Since = at(t, "2026-12-01 03:10") }, want: Rest},
 		"with a hold":                       {now: first, seen: func(o *Observed) { o.Holds = []Hold{{Name: "h", Until: at(t, "2026-12-02 00:00")}} }, want: Request},
@@ -40,8 +40,8 @@ func TestDecideDrill(t *testing.T) {
 		"after another drill":               {now: first, seen: func(o *Observed) { o.Drilling = &Busy{Run: "r"} }, want: Rest, again: "2026-12-01 03:30"},
 		"not recorded yet": {now: first, seen: func(o *Observed) {
 			o.Drilling = &Busy{Run: "r", Ours: true, Operation: "Drill", Nominal: "2026-12-01T03:00"}
-		}, want: Record, outcome: v1alpha1.OutcomeRequested},
-		"none": {now: first, spec: func(s *v1alpha1.RecoveryScheduleSpec) { s.Drill = nil }, want: Rest},
+		}, want: Record, outcome: v1beta1.OutcomeRequested},
+		"none": {now: first, spec: func(s *v1beta1.RecoveryScheduleSpec) { s.Drill = nil }, want: Rest},
 	} {
 		t.Run(name, func(t *testing.T) {
 			spec := monthly()
@@ -53,13 +53,13 @@ func TestDecideDrill(t *testing.T) {
 				test.seen(&o)
 			}
 			d := compiled(t, spec, nil).DecideDrill(o)
-			if d.Action != test.want || d.Handled[v1alpha1.DirectionDrill].Outcome != test.outcome {
+			if d.Action != test.want || d.Handled[v1beta1.DirectionDrill].Outcome != test.outcome {
 				t.Errorf("%s, dealt %+v; want %s, %q", d.Action, d.Handled, test.want, test.outcome)
 			}
 			if test.again != "" && !d.Again.Equal(at(t, test.again)) {
 				t.Errorf("again at %s, want %s", d.Again, test.again)
 			}
-			if d.Action == Request && (d.Due.Operation != v1alpha1.DirectionDrill || d.Due.Nominal.String() != "2026-12-01T03:00") {
+			if d.Action == Request && (d.Due.Operation != v1beta1.DirectionDrill || d.Due.Nominal.String() != "2026-12-01T03:00") {
 				t.Errorf("due %+v", d.Due)
 			}
 		})
@@ -83,12 +83,12 @@ func TestDrillsLeaveTheTimetableAlone(t *testing.T) {
 }
 
 func TestOnlyDrillsOverlapWithNothing(t *testing.T) {
-	drills := v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Name: "drills"}, Spec: *monthly()}
+	drills := v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Name: "drills"}, Spec: *monthly()}
 	drills.Spec.Teardown, drills.Spec.Rebuild = nil, nil
-	hours := v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Name: "hours"}, Spec: *office()}
-	plans := []*v1alpha1.RecoveryPlan{{ObjectMeta: metav1.ObjectMeta{Name: "dev"}}}
-	for _, s := range []*v1alpha1.RecoverySchedule{&drills, &hours} {
-		if plan, other := Overlap(s, []v1alpha1.RecoverySchedule{drills, hours}, plans); plan != "" {
+	hours := v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Name: "hours"}, Spec: *office()}
+	plans := []*v1beta1.RecoveryPlan{{ObjectMeta: metav1.ObjectMeta{Name: "dev"}}}
+	for _, s := range []*v1beta1.RecoverySchedule{&drills, &hours} {
+		if plan, other := Overlap(s, []v1beta1.RecoverySchedule{drills, hours}, plans); plan != "" {
 			t.Errorf("%s overlaps with %s", s.Name, other)
 		}
 	}

@@ -7,13 +7,13 @@ import (
 
 	"github.com/prometheus/common/model"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
 
 // Due is one scheduled time for one plan.
 type Due struct {
-	Operation v1alpha1.Direction
+	Operation v1beta1.Direction
 	// Nominal is the local time, and Tick the corresponding instant.
 	Nominal cron.Nominal
 	Tick    time.Time
@@ -57,7 +57,7 @@ func (t *Timetable) offset(d *direction, p Pace) time.Duration {
 func (t *Timetable) Next(after time.Time, p Pace) (Due, bool) {
 	var first Due
 	found := false
-	for _, name := range []v1alpha1.Direction{v1alpha1.DirectionRebuild, v1alpha1.DirectionTeardown} {
+	for _, name := range []v1beta1.Direction{v1beta1.DirectionRebuild, v1beta1.DirectionTeardown} {
 		if due, ok := t.NextOf(name, after, p); ok && (!found || due.Start.Before(first.Start)) {
 			first, found = due, true
 		}
@@ -67,7 +67,7 @@ func (t *Timetable) Next(after time.Time, p Pace) (Due, bool) {
 
 // NextOf returns the first time of an operation that starts after the given time and is not
 // skipped.
-func (t *Timetable) NextOf(name v1alpha1.Direction, after time.Time, p Pace) (Due, bool) {
+func (t *Timetable) NextOf(name v1beta1.Direction, after time.Time, p Pace) (Due, bool) {
 	for range maxSkipped {
 		due, ok := t.NextAny(name, after, p)
 		if !ok || due.Skipped == "" {
@@ -88,7 +88,7 @@ func (t *Timetable) turnsAfter(due Due, p Pace) (time.Time, bool) {
 }
 
 // NextAny returns the first time of an operation that starts after the given time, skipped or not.
-func (t *Timetable) NextAny(name v1alpha1.Direction, after time.Time, p Pace) (Due, bool) {
+func (t *Timetable) NextAny(name v1beta1.Direction, after time.Time, p Pace) (Due, bool) {
 	d := t.directions[name]
 	if d == nil {
 		return Due{}, false
@@ -104,7 +104,7 @@ func (t *Timetable) NextAny(name v1alpha1.Direction, after time.Time, p Pace) (D
 
 // LastOf returns the latest time of an operation that is not skipped and starts between after
 // (exclusive) and until (inclusive).
-func (t *Timetable) LastOf(name v1alpha1.Direction, after, until time.Time, p Pace) (Due, bool) {
+func (t *Timetable) LastOf(name v1beta1.Direction, after, until time.Time, p Pace) (Due, bool) {
 	for range maxSkipped {
 		due, ok := t.lastAny(name, after, until, p)
 		if !ok || due.Skipped == "" {
@@ -119,7 +119,7 @@ func (t *Timetable) LastOf(name v1alpha1.Direction, after, until time.Time, p Pa
 }
 
 // lastAny is like LastOf, but includes skipped times.
-func (t *Timetable) lastAny(name v1alpha1.Direction, after, until time.Time, p Pace) (Due, bool) {
+func (t *Timetable) lastAny(name v1beta1.Direction, after, until time.Time, p Pace) (Due, bool) {
 	d := t.directions[name]
 	if d == nil || !until.After(after) {
 		return Due{}, false
@@ -140,7 +140,7 @@ func (t *Timetable) due(d *direction, tick cron.Tick, p Pace) Due {
 		due.ReadyBy = tick.At
 	}
 	t.skip(&due, offset)
-	if due.Skipped == "" && d.name == v1alpha1.DirectionTeardown {
+	if due.Skipped == "" && d.name == v1beta1.DirectionTeardown {
 		t.skipIfNoTimeToRebuild(&due, p)
 	}
 	return due
@@ -149,7 +149,7 @@ func (t *Timetable) due(d *direction, tick cron.Tick, p Pace) Due {
 // skipIfNoTimeToRebuild skips a teardown when the cluster could not be back in time, because its rebuild would
 // have to start before the teardown.
 func (t *Timetable) skipIfNoTimeToRebuild(due *Due, p Pace) {
-	back := t.directions[v1alpha1.DirectionRebuild]
+	back := t.directions[v1beta1.DirectionRebuild]
 	if back == nil || !back.readyBy {
 		return
 	}
@@ -169,7 +169,7 @@ func (t *Timetable) skip(due *Due, offset time.Duration) {
 	switch {
 	case err != nil:
 		// If the calendar is unknown, the cluster stays up.
-		if due.Operation == v1alpha1.DirectionTeardown {
+		if due.Operation == v1beta1.DirectionTeardown {
 			due.Skipped = fmt.Sprintf("cannot read the calendar: %v", err)
 		}
 	case ok:

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
 
@@ -20,9 +20,9 @@ type Life struct{ Created, Deleted time.Time }
 // Lives returns the clusters that a timetable creates and deletes between two times, if nothing fails. The last
 // one ends with the second time. A cluster that must be ready at a time counts from then.
 func (t *Timetable) Lives(from, until time.Time) (lives []Life) {
-	ends := v1alpha1.DirectionRebuild
-	if t.Has(v1alpha1.DirectionTeardown) {
-		ends = v1alpha1.DirectionTeardown
+	ends := v1beta1.DirectionRebuild
+	if t.Has(v1beta1.DirectionTeardown) {
+		ends = v1beta1.DirectionTeardown
 	}
 	for created, after := (time.Time{}), from; len(lives) < maxLives; {
 		end, ok := t.NextOf(ends, after, Pace{})
@@ -30,8 +30,8 @@ func (t *Timetable) Lives(from, until time.Time) (lives []Life) {
 			return append(lives, Life{created, until})
 		}
 		lives = append(lives, Life{created, end.Start})
-		if ends == v1alpha1.DirectionTeardown {
-			if end, ok = t.NextOf(v1alpha1.DirectionRebuild, end.Start, Pace{}); !ok || end.Start.After(until) {
+		if ends == v1beta1.DirectionTeardown {
+			if end, ok = t.NextOf(v1beta1.DirectionRebuild, end.Start, Pace{}); !ok || end.Start.After(until) {
 				break
 			}
 		}

@@ -4,15 +4,15 @@ import (
 	"maps"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
 
-func (o Observed) handled(name v1alpha1.Direction) *v1alpha1.HandledTime {
+func (o Observed) handled(name v1beta1.Direction) *v1beta1.HandledTime {
 	switch name {
-	case v1alpha1.DirectionTeardown:
+	case v1beta1.DirectionTeardown:
 		return o.Teardown
-	case v1alpha1.DirectionDrill:
+	case v1beta1.DirectionDrill:
 		return o.Drill
 	}
 	return o.Rebuild
@@ -21,7 +21,7 @@ func (o Observed) handled(name v1alpha1.Direction) *v1alpha1.HandledTime {
 // newer reports whether a time is later than the last one that was handled. It also compares local
 // times, so that a repeated hour or a clock that was set back repeats nothing. Times from before a
 // change of the timetable do not count: they may be in another time zone.
-func (o Observed) newer(due Due, last *v1alpha1.HandledTime) bool {
+func (o Observed) newer(due Due, last *v1beta1.HandledTime) bool {
 	if last != nil && last.At.Time.Equal(due.Tick) {
 		return false // with jitter, it can be from before the change and start after it
 	}
@@ -33,11 +33,11 @@ func (o Observed) newer(due Due, last *v1alpha1.HandledTime) bool {
 }
 
 // open reports whether a time must be handled: it was not yet, or its run gave way.
-func (o Observed) open(due Due, last *v1alpha1.HandledTime) bool {
+func (o Observed) open(due Due, last *v1beta1.HandledTime) bool {
 	return o.newer(due, last) || o.gaveWay(due, last)
 }
 
-func (o Observed) gaveWay(due Due, last *v1alpha1.HandledTime) bool {
+func (o Observed) gaveWay(due Due, last *v1beta1.HandledTime) bool {
 	return last != nil && last.Nominal == due.Nominal.String() && !o.GaveWay[last.Run].IsZero()
 }
 
@@ -60,7 +60,7 @@ func (t *Timetable) withRetry(o Observed) Observed {
 		limit = maxFixedAttempts
 	}
 	due, ok := t.holding(o)
-	if !ok || due.Operation != v1alpha1.DirectionRebuild || o.Rebuild.Attempts >= limit {
+	if !ok || due.Operation != v1beta1.DirectionRebuild || o.Rebuild.Attempts >= limit {
 		return o
 	}
 	retried := o
@@ -86,11 +86,11 @@ func (o Observed) mistaken(at time.Time, due Due) bool {
 func Mistaken(since, now time.Time) bool { return since.After(now.Add(clockSlack)) }
 
 // Record stores the result of a scheduled time.
-func (o *Observed) Record(d v1alpha1.Direction, h *v1alpha1.HandledTime) {
+func (o *Observed) Record(d v1beta1.Direction, h *v1beta1.HandledTime) {
 	switch d {
-	case v1alpha1.DirectionTeardown:
+	case v1beta1.DirectionTeardown:
 		o.Teardown = h
-	case v1alpha1.DirectionDrill:
+	case v1beta1.DirectionDrill:
 		o.Drill = h
 	default:
 		o.Rebuild = h

@@ -3,7 +3,7 @@ package schedules
 import (
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // maxKept limits how many teardowns that a hold prevents are searched.
@@ -12,7 +12,7 @@ const maxKept = 400
 // NextTeardown returns when the cluster will be torn down. It takes holds and postponed teardowns
 // into account, and returns false if a hold has no end.
 func (t *Timetable) NextTeardown(o Observed) (time.Time, bool) {
-	const teardown = v1alpha1.DirectionTeardown
+	const teardown = v1beta1.DirectionTeardown
 	if p := o.Postponed; p != nil && p.Operation == teardown && p.Until.After(o.Now) {
 		at := p.Until.Time
 		if h := o.HoldAt(teardown, at); h != nil {

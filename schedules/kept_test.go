@@ -6,7 +6,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestNextTeardown checks that the predicted teardown is the one that Decide starts.
@@ -14,7 +14,7 @@ func TestNextTeardown(t *testing.T) {
 	day := func(d, hour int) time.Time { return time.Date(2026, 11, d, hour, 0, 0, 0, time.UTC) }
 	for name, test := range map[string]struct {
 		until     []time.Time
-		postponed *v1alpha1.Postponement
+		postponed *v1beta1.Postponement
 		want      time.Time
 	}{
 		"no hold":                   {want: day(23, 20)},
@@ -22,13 +22,13 @@ func TestNextTeardown(t *testing.T) {
 		"a snooze":                  {until: []time.Time{day(23, 22), day(23, 21)}, want: day(23, 22)},
 		"a night":                   {until: []time.Time{day(24, 8)}, want: day(24, 20)},
 		"three nights and a bit":    {until: []time.Time{day(26, 21)}, want: day(26, 21)},
-		"put off already":           {postponed: &v1alpha1.Postponement{Operation: v1alpha1.DirectionTeardown, Until: metav1.NewMicroTime(day(23, 13))}, want: day(23, 13)},
-		"put off long ago":          {postponed: &v1alpha1.Postponement{Operation: v1alpha1.DirectionTeardown, Until: metav1.NewMicroTime(day(23, 11))}, want: day(23, 20)},
-		"a rebuild that is put off": {postponed: &v1alpha1.Postponement{Operation: v1alpha1.DirectionRebuild, Until: metav1.NewMicroTime(day(23, 13))}, want: day(23, 20)},
+		"put off already":           {postponed: &v1beta1.Postponement{Operation: v1beta1.DirectionTeardown, Until: metav1.NewMicroTime(day(23, 13))}, want: day(23, 13)},
+		"put off long ago":          {postponed: &v1beta1.Postponement{Operation: v1beta1.DirectionTeardown, Until: metav1.NewMicroTime(day(23, 11))}, want: day(23, 20)},
+		"a rebuild that is put off": {postponed: &v1beta1.Postponement{Operation: v1beta1.DirectionRebuild, Until: metav1.NewMicroTime(day(23, 13))}, want: day(23, 20)},
 	} {
-		table, err := Compile(&v1alpha1.RecoveryScheduleSpec{
-			PlanRef:  &v1alpha1.PlanReference{Name: "dev"},
-			Teardown: &v1alpha1.TeardownTimes{Cron: "0 20 * * *"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 8 * * *"},
+		table, err := Compile(&v1beta1.RecoveryScheduleSpec{
+			PlanRef:  &v1beta1.PlanReference{Name: "dev"},
+			Teardown: &v1beta1.TeardownTimes{Cron: "0 20 * * *"}, Rebuild: &v1beta1.RebuildTimes{Cron: "0 8 * * *"},
 		}, nil)
 		if err != nil {
 			t.Fatal(err)
@@ -41,8 +41,8 @@ func TestNextTeardown(t *testing.T) {
 			t.Errorf("%s: %s, want %s", name, got, test.want)
 		}
 	}
-	both, err := Compile(&v1alpha1.RecoveryScheduleSpec{
-		PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Teardown: &v1alpha1.TeardownTimes{Cron: "0 20 * * *"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 8 * * *"},
+	both, err := Compile(&v1beta1.RecoveryScheduleSpec{
+		PlanRef: &v1beta1.PlanReference{Name: "dev"}, Teardown: &v1beta1.TeardownTimes{Cron: "0 20 * * *"}, Rebuild: &v1beta1.RebuildTimes{Cron: "0 8 * * *"},
 	}, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -53,7 +53,7 @@ func TestNextTeardown(t *testing.T) {
 	if at, ok := both.NextTeardown(Observed{Now: day(23, 12), Holds: []Hold{{Until: Forever}}}); ok {
 		t.Errorf("with a hold without an end: %s", at)
 	}
-	table, err := Compile(&v1alpha1.RecoveryScheduleSpec{PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 8 * * *"}}, nil)
+	table, err := Compile(&v1beta1.RecoveryScheduleSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Rebuild: &v1beta1.RebuildTimes{Cron: "0 8 * * *"}}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

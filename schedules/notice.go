@@ -6,7 +6,7 @@ import (
 
 	"github.com/prometheus/common/model"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
 
@@ -41,7 +41,7 @@ func (t *Timetable) nextTeardown(o Observed, d *Decision) (Due, bool) {
 		due.Start = d.goes
 		return due, !d.goes.IsZero()
 	}
-	due, ok := t.NextOf(v1alpha1.DirectionTeardown, o.Now, o.Pace)
+	due, ok := t.NextOf(v1beta1.DirectionTeardown, o.Now, o.Pace)
 	return due, ok && o.HoldAt(due.Operation, due.Start) == nil
 }
 

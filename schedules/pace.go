@@ -8,8 +8,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/api/v1alpha1/planorder"
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/v1beta1/planorder"
 )
 
 const (
@@ -62,14 +62,14 @@ func Behind(rounds int, expected time.Duration) time.Duration {
 type Chains map[string]time.Duration
 
 // Add records the time that a plan needs after those that it waits for. Add the plans that wait for it before.
-func (c Chains) Add(plan *v1alpha1.RecoveryPlan, p Pace) {
+func (c Chains) Add(plan *v1beta1.RecoveryPlan, p Pace) {
 	for _, before := range plan.Spec.After {
 		c[before.Name] = max(c[before.Name], min(p.Expected+p.Behind, maxExpected))
 	}
 }
 
 // DependentsFirst returns the indexes of plans, each before those that it waits for, and otherwise in their order.
-func DependentsFirst(plans []*v1alpha1.RecoveryPlan) []int {
+func DependentsFirst(plans []*v1beta1.RecoveryPlan) []int {
 	graph, order := planorder.Graph{}, make([]int, len(plans))
 	for i, plan := range plans {
 		graph[plan.Name], order[i] = plan.Spec.After, i

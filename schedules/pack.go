@@ -6,7 +6,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
@@ -24,7 +24,7 @@ const (
 
 // Pack stores the records that many plans have in common only once. Names of runs are left out if
 // they follow from the schedule's UID and the time.
-func Pack(status *v1alpha1.RecoveryScheduleStatus, schedule types.UID) {
+func Pack(status *v1beta1.RecoveryScheduleStatus, schedule types.UID) {
 	status.Records = nil
 	if len(status.Plans) > manyPlans {
 		for i := range status.Plans {
@@ -57,19 +57,19 @@ func Pack(status *v1alpha1.RecoveryScheduleStatus, schedule types.UID) {
 		latest(record.Teardown, plan.Teardown)
 		latest(record.Rebuild, plan.Rebuild)
 		latest(record.Drill, plan.Drill)
-		plan.Record, plan.PlanRecord = numbers[key], v1alpha1.PlanRecord{}
+		plan.Record, plan.PlanRecord = numbers[key], v1beta1.PlanRecord{}
 	}
 }
 
 // Unpack reverses Pack.
-func Unpack(status *v1alpha1.RecoveryScheduleStatus, schedule types.UID) {
+func Unpack(status *v1beta1.RecoveryScheduleStatus, schedule types.UID) {
 	for i := range status.Plans {
 		plan := &status.Plans[i]
 		if n := int(plan.Record); n > 0 && n <= len(status.Records) {
 			plan.PlanRecord = *status.Records[n-1].DeepCopy()
-			named(schedule, plan.Name, v1alpha1.DirectionTeardown, plan.Teardown)
-			named(schedule, plan.Name, v1alpha1.DirectionRebuild, plan.Rebuild)
-			named(schedule, plan.Name, v1alpha1.DirectionDrill, plan.Drill)
+			named(schedule, plan.Name, v1beta1.DirectionTeardown, plan.Teardown)
+			named(schedule, plan.Name, v1beta1.DirectionRebuild, plan.Rebuild)
+			named(schedule, plan.Name, v1beta1.DirectionDrill, plan.Drill)
 		}
 		plan.Record = 0
 	}
@@ -85,15 +85,15 @@ type recordKey struct {
 type handledKey struct {
 	nominal string
 	at      int64
-	outcome v1alpha1.HandledOutcome
+	outcome v1beta1.HandledOutcome
 	run     string // empty if it follows from the other fields
 	tries   int32
 	reason  string
 	message string
 }
 
-func keyOf(schedule types.UID, plan *v1alpha1.ScheduledPlan) recordKey {
-	of := func(d v1alpha1.Direction, h *v1alpha1.HandledTime) handledKey {
+func keyOf(schedule types.UID, plan *v1beta1.ScheduledPlan) recordKey {
+	of := func(d v1beta1.Direction, h *v1beta1.HandledTime) handledKey {
 		if h == nil {
 			return handledKey{}
 		}
@@ -104,32 +104,32 @@ func keyOf(schedule types.UID, plan *v1alpha1.ScheduledPlan) recordKey {
 		return k
 	}
 	return recordKey{
-		of(v1alpha1.DirectionTeardown, plan.Teardown),
-		of(v1alpha1.DirectionRebuild, plan.Rebuild),
-		of(v1alpha1.DirectionDrill, plan.Drill),
+		of(v1beta1.DirectionTeardown, plan.Teardown),
+		of(v1beta1.DirectionRebuild, plan.Rebuild),
+		of(v1beta1.DirectionDrill, plan.Drill),
 		plan.Notified,
 	}
 }
 
 // runOf returns the name of the run for a handled time; empty without one.
-func runOf(schedule types.UID, plan string, d v1alpha1.Direction, h *v1alpha1.HandledTime) string {
+func runOf(schedule types.UID, plan string, d v1beta1.Direction, h *v1beta1.HandledTime) string {
 	nominal, err := cron.ParseNominal(h.Nominal)
-	if err != nil || h.Outcome != v1alpha1.OutcomeRequested {
+	if err != nil || h.Outcome != v1beta1.OutcomeRequested {
 		return ""
 	}
 	return RunName(schedule, plan, Due{Operation: d, Nominal: nominal}, h.Attempts)
 }
 
-func named(schedule types.UID, plan string, d v1alpha1.Direction, h *v1alpha1.HandledTime) {
+func named(schedule types.UID, plan string, d v1beta1.Direction, h *v1beta1.HandledTime) {
 	if h != nil {
 		h.Run = runOf(schedule, plan, d, h)
 	}
 }
 
 // common returns a record without the names of runs, which differ for each plan.
-func common(record v1alpha1.PlanRecord) v1alpha1.PlanRecord {
+func common(record v1beta1.PlanRecord) v1beta1.PlanRecord {
 	all := *record.DeepCopy()
-	for _, h := range []*v1alpha1.HandledTime{all.Teardown, all.Rebuild, all.Drill} {
+	for _, h := range []*v1beta1.HandledTime{all.Teardown, all.Rebuild, all.Drill} {
 		if h != nil {
 			h.Run = ""
 		}
@@ -138,14 +138,14 @@ func common(record v1alpha1.PlanRecord) v1alpha1.PlanRecord {
 }
 
 // latest keeps the larger delay.
-func latest(all, one *v1alpha1.HandledTime) {
+func latest(all, one *v1beta1.HandledTime) {
 	if all != nil && one.Late != nil && (all.Late == nil || one.Late.Duration > all.Late.Duration) {
 		all.Late = &metav1.Duration{Duration: one.Late.Duration}
 	}
 }
 
-func shorten(plan *v1alpha1.ScheduledPlan) {
-	for _, h := range []*v1alpha1.HandledTime{plan.Teardown, plan.Rebuild, plan.Drill} {
+func shorten(plan *v1beta1.ScheduledPlan) {
+	for _, h := range []*v1beta1.HandledTime{plan.Teardown, plan.Rebuild, plan.Drill} {
 		if h != nil {
 			h.Message = text.Shorten(h.Message, briefly)
 		}
@@ -156,7 +156,7 @@ func shorten(plan *v1alpha1.ScheduledPlan) {
 }
 
 // Counted returns since when the times of a plan count.
-func Counted(status *v1alpha1.RecoveryScheduleStatus, plan *v1alpha1.ScheduledPlan) time.Time {
+func Counted(status *v1beta1.RecoveryScheduleStatus, plan *v1beta1.ScheduledPlan) time.Time {
 	var since time.Time
 	if status.Since != nil {
 		since = status.Since.Time

@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 const (
@@ -20,7 +20,7 @@ const (
 )
 
 // Concurrency returns how many runs of a schedule may be active at the same time; 0 for no limit.
-func Concurrency(spec *v1alpha1.RecoveryScheduleSpec) int32 {
+func Concurrency(spec *v1beta1.RecoveryScheduleSpec) int32 {
 	if spec.Concurrency == nil {
 		return defaultConcurrency
 	}
@@ -31,7 +31,7 @@ func Concurrency(spec *v1alpha1.RecoveryScheduleSpec) int32 {
 const defaultMaxSnooze = 12 * time.Hour
 
 // MaxSnooze returns how long users may delay a teardown.
-func MaxSnooze(spec *v1alpha1.RecoveryScheduleSpec) time.Duration {
+func MaxSnooze(spec *v1beta1.RecoveryScheduleSpec) time.Duration {
 	if spec.Teardown == nil {
 		return 0
 	}
@@ -42,19 +42,19 @@ func MaxSnooze(spec *v1alpha1.RecoveryScheduleSpec) time.Duration {
 func SnoozePrefix(plan string) string { return plan + "-snooze-" }
 
 // Selector returns a function that reports whether a schedule selects a plan.
-func Selector(spec *v1alpha1.RecoveryScheduleSpec) (func(*v1alpha1.RecoveryPlan) bool, error) {
+func Selector(spec *v1beta1.RecoveryScheduleSpec) (func(*v1beta1.RecoveryPlan) bool, error) {
 	if ref := spec.PlanRef; ref != nil {
-		return func(p *v1alpha1.RecoveryPlan) bool { return p.Name == ref.Name }, nil
+		return func(p *v1beta1.RecoveryPlan) bool { return p.Name == ref.Name }, nil
 	}
 	selector, err := metav1.LabelSelectorAsSelector(spec.PlanSelector)
 	if err != nil {
 		return nil, fmt.Errorf("spec.planSelector: %w", err)
 	}
-	return func(p *v1alpha1.RecoveryPlan) bool { return !p.Temporary() && selector.Matches(labels.Set(p.Labels)) }, nil
+	return func(p *v1beta1.RecoveryPlan) bool { return !p.Temporary() && selector.Matches(labels.Set(p.Labels)) }, nil
 }
 
 // History returns the recovery times of a plan's successful rebuilds and drills, the latest first.
-func History(runs []v1alpha1.RecoveryRun, plan string) []time.Duration {
+func History(runs []v1beta1.RecoveryRun, plan string) []time.Duration {
 	type recovered struct {
 		at    time.Time
 		takes time.Duration
@@ -64,7 +64,7 @@ func History(runs []v1alpha1.RecoveryRun, plan string) []time.Duration {
 		run := &runs[i]
 		s := run.Status
 		// A drill takes as long as a rebuild. A failover has other steps.
-		likeRebuild := run.Spec.Operation == v1alpha1.OperationRebuild || run.Spec.Operation == v1alpha1.OperationDrill
+		likeRebuild := run.Spec.Operation == v1beta1.OperationRebuild || run.Spec.Operation == v1beta1.OperationDrill
 		if run.Spec.PlanRef.Name != plan || !likeRebuild || run.Spec.RetryOf != "" ||
 			s.FinishedAt == nil || s.Failure != nil || s.StartedAt == nil || s.RecoveredAt == nil {
 			continue
@@ -81,11 +81,11 @@ func History(runs []v1alpha1.RecoveryRun, plan string) []time.Duration {
 
 // waitingTime returns how long a run waited for an approval, a budget or the controller before the cluster was
 // recovered. This time does not predict the next rebuild.
-func waitingTime(run *v1alpha1.RecoveryRun) (sum time.Duration) {
+func waitingTime(run *v1beta1.RecoveryRun) (sum time.Duration) {
 	for _, p := range run.Status.Phases {
 		switch {
 		case p.StartedAt.After(run.Status.RecoveredAt.Time):
-		case p.Name == v1alpha1.PhaseApproval && p.FinishedAt != nil:
+		case p.Name == v1beta1.PhaseApproval && p.FinishedAt != nil:
 			sum += p.FinishedAt.Sub(p.StartedAt.Time)
 		case p.Paused != nil:
 			sum += p.Paused.Duration
@@ -95,7 +95,7 @@ func waitingTime(run *v1alpha1.RecoveryRun) (sum time.Duration) {
 }
 
 // PaceOf returns a plan's pace.
-func (t *Timetable) PaceOf(schedule *v1alpha1.RecoverySchedule, plan *v1alpha1.RecoveryPlan, runs []v1alpha1.RecoveryRun) Pace {
+func (t *Timetable) PaceOf(schedule *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan, runs []v1beta1.RecoveryRun) Pace {
 	expected := t.Expected(History(runs, plan.Name), orDefault(plan.Spec.Objective.RecoveryTime, 0))
 	return Pace{Expected: expected, Jitter: Jitter(schedule.UID, plan.Name, orDefault(schedule.Spec.Jitter, 0))}
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/prometheus/common/model"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -17,8 +17,8 @@ const maxMessage = 256
 // Handled is the result of a scheduled time.
 type Handled struct {
 	Due     Due
-	Outcome v1alpha1.HandledOutcome
-	// Reason and Message are those of v1alpha1.HandledTime.
+	Outcome v1beta1.HandledOutcome
+	// Reason and Message are those of v1beta1.HandledTime.
 	Reason, Message string
 	// Run is the run that was created, and Attempt its number.
 	Run     string
@@ -27,22 +27,22 @@ type Handled struct {
 	At time.Time
 }
 
-func (due Due) result(outcome v1alpha1.HandledOutcome, message string) Handled {
+func (due Due) result(outcome v1beta1.HandledOutcome, message string) Handled {
 	return Handled{Due: due, Outcome: outcome, Message: text.Shorten(message, maxMessage)}
 }
 
 func (due Due) missed(deadline time.Duration, source string) Handled {
-	return due.result(v1alpha1.OutcomeMissed, fmt.Sprintf("more than %s late (%s)", model.Duration(deadline), source))
+	return due.result(v1beta1.OutcomeMissed, fmt.Sprintf("more than %s late (%s)", model.Duration(deadline), source))
 }
 
 // Requested returns the result of a Request whose run was created.
 func (d Decision) Requested(run string, now time.Time) Handled {
-	return Handled{Due: d.Due, Outcome: v1alpha1.OutcomeRequested, Run: run, Attempt: d.Attempt, At: now}
+	return Handled{Due: d.Due, Outcome: v1beta1.OutcomeRequested, Run: run, Attempt: d.Attempt, At: now}
 }
 
 // Record returns the result in the format of the status.
-func (d Handled) Record() *v1alpha1.HandledTime {
-	h := &v1alpha1.HandledTime{
+func (d Handled) Record() *v1beta1.HandledTime {
+	h := &v1beta1.HandledTime{
 		Nominal:  d.Due.Nominal.String(),
 		At:       micro(d.Due.Tick),
 		Outcome:  d.Outcome,

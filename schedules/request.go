@@ -1,13 +1,13 @@
 package schedules
 
 import (
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Unwanted returns why a run of a schedule that has not started is no longer wanted; empty when it
 // is. schedule is nil when it was deleted. This finds changes that were made while the controller
 // was not running.
-func Unwanted(by *v1alpha1.ScheduledTime, schedule *v1alpha1.RecoverySchedule, plan *v1alpha1.RecoveryPlan) string {
+func Unwanted(by *v1beta1.ScheduledTime, schedule *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan) string {
 	switch {
 	case schedule == nil || schedule.UID != by.UID || schedule.DeletionTimestamp != nil:
 		return "was deleted"
@@ -23,10 +23,10 @@ func Unwanted(by *v1alpha1.ScheduledTime, schedule *v1alpha1.RecoverySchedule, p
 }
 
 // HoldOf returns a hold as schedules see it.
-func HoldOf(h *v1alpha1.Hold) Hold {
+func HoldOf(h *v1beta1.Hold) Hold {
 	hold := Hold{
 		Name: h.Name, Reason: h.Spec.Reason, Created: h.CreationTimestamp.Time, Until: Forever,
-		Automatic: h.Spec.Runs == v1alpha1.HoldAutomatic,
+		Automatic: h.Spec.Runs == v1beta1.HoldAutomatic,
 	}
 	if h.Spec.PlanRef == nil { // it may be in the controller's namespace
 		hold.Name = h.Namespace + "/" + h.Name

@@ -9,22 +9,22 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestStartBy checks that a run may wait in the queue until the opposite operation is due. Without one,
 // a run that deletes a cluster waits only until the deadline.
 func TestStartBy(t *testing.T) {
-	oneWay := func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild = nil }
+	oneWay := func(s *v1beta1.RecoveryScheduleSpec) { s.Rebuild = nil }
 	up := func(o *Observed) { o.State = Up }
 	gaveWay := func(o *Observed) {
 		o.Teardown = done(t, "2026-11-30 20:00", "Requested")
 		o.Teardown.Run, o.GaveWay = "first", map[string]time.Time{"first": at(t, "2026-11-30 20:30")}
-		o.Postponed = &v1alpha1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:00"))}
+		o.Postponed = &v1beta1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:00"))}
 	}
 	for name, test := range map[string]struct {
 		now  string
-		spec func(*v1alpha1.RecoveryScheduleSpec)
+		spec func(*v1beta1.RecoveryScheduleSpec)
 		seen func(*Observed)
 		want string // empty: no limit
 	}{
@@ -119,30 +119,30 @@ func TestNoticeAndHolds(t *testing.T) {
 
 // TestUnwanted checks runs whose schedule changed while no controller was running.
 func TestUnwanted(t *testing.T) {
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "dev"}}
-	schedule := func(change func(*v1alpha1.RecoverySchedule)) *v1alpha1.RecoverySchedule {
-		s := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Name: "night", UID: "night"}, Spec: *office()}
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "dev"}}
+	schedule := func(change func(*v1beta1.RecoverySchedule)) *v1beta1.RecoverySchedule {
+		s := &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Name: "night", UID: "night"}, Spec: *office()}
 		change(s)
 		return s
 	}
-	by := &v1alpha1.ScheduledTime{Name: "night", UID: "night", Timetable: Digest(office())}
+	by := &v1beta1.ScheduledTime{Name: "night", UID: "night", Timetable: Digest(office())}
 	now := metav1.NewTime(at(t, "2026-11-30 20:00"))
 	for name, test := range map[string]struct {
-		schedule *v1alpha1.RecoverySchedule
+		schedule *v1beta1.RecoverySchedule
 		says     string
 	}{
-		"as it was":        {schedule(func(*v1alpha1.RecoverySchedule) {}), ""},
-		"fewer at a time":  {schedule(func(s *v1alpha1.RecoverySchedule) { s.Spec.Concurrency = new(int32) }), ""},
+		"as it was":        {schedule(func(*v1beta1.RecoverySchedule) {}), ""},
+		"fewer at a time":  {schedule(func(s *v1beta1.RecoverySchedule) { s.Spec.Concurrency = new(int32) }), ""},
 		"deleted":          {nil, "was deleted"},
-		"being deleted":    {schedule(func(s *v1alpha1.RecoverySchedule) { s.DeletionTimestamp = &now }), "was deleted"},
-		"recreated":        {schedule(func(s *v1alpha1.RecoverySchedule) { s.UID = "another" }), "was deleted"},
-		"suspended":        {schedule(func(s *v1alpha1.RecoverySchedule) { s.Spec.Suspend = true }), "is suspended"},
-		"edited":           {schedule(func(s *v1alpha1.RecoverySchedule) { s.Spec.Teardown.Cron = "0 22 * * *" }), "another timetable"},
-		"for another plan": {schedule(func(s *v1alpha1.RecoverySchedule) { s.Spec.PlanRef.Name = "test" }), "no longer selects plan dev"},
-		"for other plans": {schedule(func(s *v1alpha1.RecoverySchedule) {
+		"being deleted":    {schedule(func(s *v1beta1.RecoverySchedule) { s.DeletionTimestamp = &now }), "was deleted"},
+		"recreated":        {schedule(func(s *v1beta1.RecoverySchedule) { s.UID = "another" }), "was deleted"},
+		"suspended":        {schedule(func(s *v1beta1.RecoverySchedule) { s.Spec.Suspend = true }), "is suspended"},
+		"edited":           {schedule(func(s *v1beta1.RecoverySchedule) { s.Spec.Teardown.Cron = "0 22 * * *" }), "another timetable"},
+		"for another plan": {schedule(func(s *v1beta1.RecoverySchedule) { s.Spec.PlanRef.Name = "test" }), "no longer selects plan dev"},
+		"for other plans": {schedule(func(s *v1beta1.RecoverySchedule) {
 			s.Spec.PlanRef, s.Spec.PlanSelector = nil, &metav1.LabelSelector{MatchLabels: map[string]string{"a": "b"}}
 		}), "no longer selects plan dev"},
-		"for all the plans": {schedule(func(s *v1alpha1.RecoverySchedule) { s.Spec.PlanRef, s.Spec.PlanSelector = nil, &metav1.LabelSelector{} }), ""},
+		"for all the plans": {schedule(func(s *v1beta1.RecoverySchedule) { s.Spec.PlanRef, s.Spec.PlanSelector = nil, &metav1.LabelSelector{} }), ""},
 	} {
 		if got := Unwanted(by, test.schedule, plan); (got == "") != (test.says == "") || !strings.Contains(got, test.says) {
 			t.Errorf("%s: %q, want %q", name, got, test.says)
@@ -155,7 +155,7 @@ func TestUnwanted(t *testing.T) {
 func TestExcused(t *testing.T) {
 	now := at(t, "2026-11-30 21:00")
 	over, on := []Hold{{Until: now}}, []Hold{{Until: now.Add(time.Hour)}}
-	ours := func(d v1alpha1.Direction) *Busy { return &Busy{Ours: true, Operation: d} }
+	ours := func(d v1beta1.Direction) *Busy { return &Busy{Ours: true, Operation: d} }
 	for i, test := range []struct {
 		o    Observed
 		want bool
@@ -168,7 +168,7 @@ func TestExcused(t *testing.T) {
 		{Observed{State: Broken, Holds: on}, false},
 		{Observed{State: Up, Busy: ours("Teardown")}, true},
 		{Observed{State: Down, Busy: ours("Rebuild")}, false},
-		{Observed{State: Up, Postponed: &v1alpha1.Postponement{}}, true},
+		{Observed{State: Up, Postponed: &v1beta1.Postponement{}}, true},
 	} {
 		if test.o.Now = now; test.o.Excused() != test.want {
 			t.Errorf("%d: %+v", i, test.o)

@@ -7,22 +7,22 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 var (
-	outcomeWords = map[v1alpha1.HandledOutcome]string{
-		v1alpha1.OutcomeRequested: "started", v1alpha1.OutcomeSkipped: "skipped", v1alpha1.OutcomeMissed: "missed",
-		v1alpha1.OutcomeSuperseded: "replaced", v1alpha1.OutcomeUnchanged: "unchanged",
+	outcomeWords = map[v1beta1.HandledOutcome]string{
+		v1beta1.OutcomeRequested: "started", v1beta1.OutcomeSkipped: "skipped", v1beta1.OutcomeMissed: "missed",
+		v1beta1.OutcomeSuperseded: "replaced", v1beta1.OutcomeUnchanged: "unchanged",
 	}
-	successWords = map[v1alpha1.Direction]string{
-		v1alpha1.DirectionTeardown: "deleted", v1alpha1.DirectionRebuild: "rebuilt", v1alpha1.DirectionDrill: "passed",
+	successWords = map[v1beta1.Direction]string{
+		v1beta1.DirectionTeardown: "deleted", v1beta1.DirectionRebuild: "rebuilt", v1beta1.DirectionDrill: "passed",
 	}
 )
 
 // Summary returns the result of the latest scheduled time for all plans, such as
 // "Teardown 2026-11-30T20:00: 2 deleted, 1 snoozed". find returns nil for an unknown run.
-func Summary(plans []v1alpha1.ScheduledPlan, find func(run string) *v1alpha1.RecoveryRun) string {
+func Summary(plans []v1beta1.ScheduledPlan, find func(run string) *v1beta1.RecoveryRun) string {
 	operation, nominal := latestTime(plans)
 	if operation == "" {
 		return ""
@@ -47,24 +47,24 @@ func Summary(plans []v1alpha1.ScheduledPlan, find func(run string) *v1alpha1.Rec
 	return fmt.Sprintf("%s %s: %s", operation, nominal, strings.Join(parts, ", "))
 }
 
-func resultOf(run *v1alpha1.RecoveryRun, operation v1alpha1.Direction) string {
+func resultOf(run *v1beta1.RecoveryRun, operation v1beta1.Direction) string {
 	switch {
 	case run == nil || run.Status.FinishedAt == nil:
 		return "started"
 	case run.Status.Failure != nil:
 		return "failed"
-	case run.Status.Outcome == v1alpha1.DrillMissed &&
-		slices.ContainsFunc(run.Status.Conditions, func(c metav1.Condition) bool { return c.Reason == v1alpha1.ReasonDataTooOld }):
+	case run.Status.Outcome == v1beta1.DrillMissed &&
+		slices.ContainsFunc(run.Status.Conditions, func(c metav1.Condition) bool { return c.Reason == v1beta1.ReasonDataTooOld }):
 		return "with old data"
-	case run.Status.Outcome == v1alpha1.DrillMissed:
+	case run.Status.Outcome == v1beta1.DrillMissed:
 		return "too slow"
 	}
 	return successWords[operation]
 }
 
-func latestTime(plans []v1alpha1.ScheduledPlan) (operation v1alpha1.Direction, nominal string) {
+func latestTime(plans []v1beta1.ScheduledPlan) (operation v1beta1.Direction, nominal string) {
 	for i := range plans {
-		for _, d := range []v1alpha1.Direction{v1alpha1.DirectionTeardown, v1alpha1.DirectionRebuild, v1alpha1.DirectionDrill} {
+		for _, d := range []v1beta1.Direction{v1beta1.DirectionTeardown, v1beta1.DirectionRebuild, v1beta1.DirectionDrill} {
 			if h := handledOf(&plans[i], d); h != nil && h.Nominal >= nominal {
 				operation, nominal = d, h.Nominal
 			}
@@ -77,7 +77,7 @@ func latestTime(plans []v1alpha1.ScheduledPlan) (operation v1alpha1.Direction, n
 }
 
 // outcomeAt returns what happened to a plan at a scheduled time; "" if the time did not apply to it.
-func outcomeAt(plan *v1alpha1.ScheduledPlan, operation v1alpha1.Direction, nominal string) (word, run string) {
+func outcomeAt(plan *v1beta1.ScheduledPlan, operation v1beta1.Direction, nominal string) (word, run string) {
 	reason := ""
 	if p := plan.Postponed; p != nil && p.Operation == operation && p.Nominal == nominal {
 		word, reason = "delayed", p.Reason
@@ -85,14 +85,14 @@ func outcomeAt(plan *v1alpha1.ScheduledPlan, operation v1alpha1.Direction, nomin
 		word, reason, run = outcomeWords[h.Outcome], h.Reason, h.Run
 	}
 	switch reason {
-	case v1alpha1.ReasonSnoozed:
+	case v1beta1.ReasonSnoozed:
 		word = "snoozed"
-	case v1alpha1.ReasonHeld:
+	case v1beta1.ReasonHeld:
 		word = "held"
 	}
 	return word, run
 }
 
-func handledOf(plan *v1alpha1.ScheduledPlan, d v1alpha1.Direction) *v1alpha1.HandledTime {
+func handledOf(plan *v1beta1.ScheduledPlan, d v1beta1.Direction) *v1beta1.HandledTime {
 	return Observed{Teardown: plan.Teardown, Rebuild: plan.Rebuild, Drill: plan.Drill}.handled(d)
 }

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules/calendar"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
@@ -20,12 +20,12 @@ type Exceptions interface {
 // Timetable is the compiled spec of a schedule.
 type Timetable struct {
 	zone       *time.Location
-	directions map[v1alpha1.Direction]*direction
+	directions map[v1beta1.Direction]*direction
 	exceptions Exceptions
-	excepts    []v1alpha1.Direction
+	excepts    []v1beta1.Direction
 	deadline   time.Duration // for runs that delete a running cluster
 	notice     time.Duration
-	inUse      *v1alpha1.InUsePolicy
+	inUse      *v1beta1.InUsePolicy
 	expected   time.Duration // of a rebuild if none was measured; 0 if not set
 	margin     time.Duration
 	// wakes is true when a rebuild only brings back a cluster after a teardown. It then keeps a
@@ -35,7 +35,7 @@ type Timetable struct {
 
 // direction has the scheduled times of one operation.
 type direction struct {
-	name    v1alpha1.Direction
+	name    v1beta1.Direction
 	cron    cron.Expression
 	readyBy bool
 }
@@ -53,7 +53,7 @@ const (
 
 // Compile checks and compiles a spec. exceptions is its calendar; nil for none. Errors name the
 // invalid field.
-func Compile(spec *v1alpha1.RecoveryScheduleSpec, exceptions Exceptions) (*Timetable, error) {
+func Compile(spec *v1beta1.RecoveryScheduleSpec, exceptions Exceptions) (*Timetable, error) {
 	if err := check(spec); err != nil {
 		return nil, err
 	}
@@ -62,13 +62,13 @@ func Compile(spec *v1alpha1.RecoveryScheduleSpec, exceptions Exceptions) (*Timet
 		return nil, fmt.Errorf("spec.timeZone: %w", err)
 	}
 	t := &Timetable{
-		zone: zone, directions: map[v1alpha1.Direction]*direction{}, exceptions: exceptions,
+		zone: zone, directions: map[v1beta1.Direction]*direction{}, exceptions: exceptions,
 		deadline: orDefault(spec.StartingDeadline, defaultDeadline), wakes: spec.Teardown != nil,
 	}
 	if spec.Calendar != nil {
 		t.excepts = spec.Calendar.Skips
 		if len(t.excepts) == 0 {
-			t.excepts = []v1alpha1.Direction{v1alpha1.DirectionRebuild}
+			t.excepts = []v1beta1.Direction{v1beta1.DirectionRebuild}
 		}
 	}
 	if err := t.addTeardown(spec.Teardown); err != nil {
@@ -91,8 +91,8 @@ const compared = 50
 
 // sameMinutes refuses rebuilds that are always at the same minute as teardowns. It compares times,
 // because expressions can be written differently.
-func (t *Timetable) sameMinutes(spec *v1alpha1.RecoveryScheduleSpec) error {
-	down, up := t.directions[v1alpha1.DirectionTeardown], t.directions[v1alpha1.DirectionRebuild]
+func (t *Timetable) sameMinutes(spec *v1beta1.RecoveryScheduleSpec) error {
+	down, up := t.directions[v1beta1.DirectionTeardown], t.directions[v1beta1.DirectionRebuild]
 	if down == nil || up == nil {
 		return nil
 	}
@@ -117,7 +117,7 @@ func (t *Timetable) sameMinutes(spec *v1alpha1.RecoveryScheduleSpec) error {
 // Clash returns a warning when a teardown and a rebuild are at the same minute on some days, which
 // is probably a mistake. It is empty when that never happens.
 func (t *Timetable) Clash(from time.Time) string {
-	down, up := t.directions[v1alpha1.DirectionTeardown], t.directions[v1alpha1.DirectionRebuild]
+	down, up := t.directions[v1beta1.DirectionTeardown], t.directions[v1beta1.DirectionRebuild]
 	if down == nil || up == nil {
 		return ""
 	}
@@ -132,7 +132,7 @@ func (t *Timetable) Clash(from time.Time) string {
 }
 
 // check repeats checks of the API server, for schedules that are only read from a file.
-func check(spec *v1alpha1.RecoveryScheduleSpec) error {
+func check(spec *v1beta1.RecoveryScheduleSpec) error {
 	if (spec.PlanRef == nil) == (spec.PlanSelector == nil) {
 		return errors.New("spec: set either planRef or planSelector")
 	}
@@ -145,29 +145,29 @@ func check(spec *v1alpha1.RecoveryScheduleSpec) error {
 	return nil
 }
 
-func (t *Timetable) addTeardown(spec *v1alpha1.TeardownTimes) error {
+func (t *Timetable) addTeardown(spec *v1beta1.TeardownTimes) error {
 	if spec == nil {
 		return nil
 	}
 	t.inUse, t.notice = spec.InUse, orDefault(spec.Notice.Before, defaultNotice)
-	return t.add(&direction{name: v1alpha1.DirectionTeardown}, "spec.teardown.cron", spec.Cron)
+	return t.add(&direction{name: v1beta1.DirectionTeardown}, "spec.teardown.cron", spec.Cron)
 }
 
-func (t *Timetable) addRebuild(spec *v1alpha1.RebuildTimes) error {
+func (t *Timetable) addRebuild(spec *v1beta1.RebuildTimes) error {
 	if spec == nil {
 		return nil
 	}
 	t.expected, t.margin = orDefault(spec.Expected, 0), orDefault(spec.Margin, defaultMargin)
 	if spec.ReadyBy == "" {
-		return t.add(&direction{name: v1alpha1.DirectionRebuild}, "spec.rebuild.cron", spec.Cron)
+		return t.add(&direction{name: v1beta1.DirectionRebuild}, "spec.rebuild.cron", spec.Cron)
 	}
 	if spec.Cron != "" {
 		return errors.New("spec.rebuild: set either cron (when to start) or readyBy (when to be ready)")
 	}
-	return t.add(&direction{name: v1alpha1.DirectionRebuild, readyBy: true}, "spec.rebuild.readyBy", spec.ReadyBy)
+	return t.add(&direction{name: v1beta1.DirectionRebuild, readyBy: true}, "spec.rebuild.readyBy", spec.ReadyBy)
 }
 
-func (t *Timetable) add(d *direction, field string, times v1alpha1.CronExpression) (err error) {
+func (t *Timetable) add(d *direction, field string, times v1beta1.CronExpression) (err error) {
 	if d.cron, err = cron.Parse(string(times)); err != nil {
 		return fmt.Errorf("%s: %w", field, err)
 	}
@@ -179,11 +179,11 @@ func (t *Timetable) add(d *direction, field string, times v1alpha1.CronExpressio
 func (t *Timetable) Zone() *time.Location { return t.zone }
 
 // Has reports whether the schedule has an operation.
-func (t *Timetable) Has(d v1alpha1.Direction) bool { return t.directions[d] != nil }
+func (t *Timetable) Has(d v1beta1.Direction) bool { return t.directions[d] != nil }
 
 // ReadyBy reports whether clusters must be ready by the scheduled times, instead of starting then.
 func (t *Timetable) ReadyBy() bool {
-	d := t.directions[v1alpha1.DirectionRebuild]
+	d := t.directions[v1beta1.DirectionRebuild]
 	return d != nil && d.readyBy
 }
 

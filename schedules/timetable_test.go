@@ -9,7 +9,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 var errUnreadable = errors.New("it cannot be read")
@@ -17,21 +17,21 @@ var errUnreadable = errors.New("it cannot be read")
 // TestBadSchedules checks the error for each kind of invalid schedule.
 func TestBadSchedules(t *testing.T) {
 	for name, test := range map[string]struct {
-		change func(*v1alpha1.RecoveryScheduleSpec)
+		change func(*v1beta1.RecoveryScheduleSpec)
 		says   string
 	}{
-		"zone":                 {func(s *v1alpha1.RecoveryScheduleSpec) { s.TimeZone = "Europe/Roma" }, `spec.timeZone: time zone "Europe/Roma" is unknown; use an IANA name such as Europe/Rome, or UTC`},
-		"zone in cron":         {func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown.Cron = "TZ=UTC 0 8 * * *" }, `spec.teardown.cron: cron "TZ=UTC 0 8 * * *" contains a time zone; set spec.timeZone instead`},
-		"six fields":           {func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.Cron = "0 0 8 * * *" }, `spec.rebuild.cron: cron "0 0 8 * * *" has six fields; want five: minute hour day-of-month month day-of-week`},
-		"30 February":          {func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.Cron = "0 8 30 2 *" }, `never fires`},
-		"same minute":          {func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.Cron = "0  20 * * 1-5" }, `teardown and rebuild are at the same time`},
-		"same minutes":         {func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.Cron = "00 20 * * mon-fri" }, `teardown and rebuild are at the same time`},
-		"ready when torn down": {func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild = &v1alpha1.RebuildTimes{ReadyBy: "0 20 * * 1-5"} }, `teardown.cron and rebuild.readyBy are at the same time`},
-		"both":                 {func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.ReadyBy = "0 8 * * *" }, `spec.rebuild: set either cron (when to start) or readyBy`},
-		"no plan":              {func(s *v1alpha1.RecoveryScheduleSpec) { s.PlanRef = nil }, `set either planRef or planSelector`},
-		"nothing":              {func(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown, s.Rebuild = nil, nil }, `set at least one of`},
-		"drill cron":           {func(s *v1alpha1.RecoveryScheduleSpec) { s.Drill = &v1alpha1.DrillTimes{Cron: "0 3 30 2 *"} }, `spec.drill.cron: `},
-		"empty calendar":       {func(s *v1alpha1.RecoveryScheduleSpec) { s.Calendar = &v1alpha1.ExceptionCalendar{} }, `spec.calendar: set either exceptConfigMapRef or url`},
+		"zone":                 {func(s *v1beta1.RecoveryScheduleSpec) { s.TimeZone = "Europe/Roma" }, `spec.timeZone: time zone "Europe/Roma" is unknown; use an IANA name such as Europe/Rome, or UTC`},
+		"zone in cron":         {func(s *v1beta1.RecoveryScheduleSpec) { s.Teardown.Cron = "TZ=UTC 0 8 * * *" }, `spec.teardown.cron: cron "TZ=UTC 0 8 * * *" contains a time zone; set spec.timeZone instead`},
+		"six fields":           {func(s *v1beta1.RecoveryScheduleSpec) { s.Rebuild.Cron = "0 0 8 * * *" }, `spec.rebuild.cron: cron "0 0 8 * * *" has six fields; want five: minute hour day-of-month month day-of-week`},
+		"30 February":          {func(s *v1beta1.RecoveryScheduleSpec) { s.Rebuild.Cron = "0 8 30 2 *" }, `never fires`},
+		"same minute":          {func(s *v1beta1.RecoveryScheduleSpec) { s.Rebuild.Cron = "0  20 * * 1-5" }, `teardown and rebuild are at the same time`},
+		"same minutes":         {func(s *v1beta1.RecoveryScheduleSpec) { s.Rebuild.Cron = "00 20 * * mon-fri" }, `teardown and rebuild are at the same time`},
+		"ready when torn down": {func(s *v1beta1.RecoveryScheduleSpec) { s.Rebuild = &v1beta1.RebuildTimes{ReadyBy: "0 20 * * 1-5"} }, `teardown.cron and rebuild.readyBy are at the same time`},
+		"both":                 {func(s *v1beta1.RecoveryScheduleSpec) { s.Rebuild.ReadyBy = "0 8 * * *" }, `spec.rebuild: set either cron (when to start) or readyBy`},
+		"no plan":              {func(s *v1beta1.RecoveryScheduleSpec) { s.PlanRef = nil }, `set either planRef or planSelector`},
+		"nothing":              {func(s *v1beta1.RecoveryScheduleSpec) { s.Teardown, s.Rebuild = nil, nil }, `set at least one of`},
+		"drill cron":           {func(s *v1beta1.RecoveryScheduleSpec) { s.Drill = &v1beta1.DrillTimes{Cron: "0 3 30 2 *"} }, `spec.drill.cron: `},
+		"empty calendar":       {func(s *v1beta1.RecoveryScheduleSpec) { s.Calendar = &v1beta1.ExceptionCalendar{} }, `spec.calendar: set either exceptConfigMapRef or url`},
 	} {
 		spec := office()
 		test.change(spec)
@@ -94,19 +94,19 @@ func TestRunName(t *testing.T) {
 func TestHistory(t *testing.T) {
 	begun := at(t, "2026-11-30 08:00")
 	after := func(m int) metav1.MicroTime { return metav1.NewMicroTime(begun.Add(time.Duration(m) * time.Minute)) }
-	run := func(operation v1alpha1.Operation, recovered int, phases ...v1alpha1.PhaseRecord) v1alpha1.RecoveryRun {
+	run := func(operation v1beta1.Operation, recovered int, phases ...v1beta1.PhaseRecord) v1beta1.RecoveryRun {
 		start, done := after(0), after(recovered)
-		return v1alpha1.RecoveryRun{
-			Spec:   v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: operation},
-			Status: v1alpha1.RecoveryRunStatus{StartedAt: &start, RecoveredAt: &done, FinishedAt: &done, Phases: phases},
+		return v1beta1.RecoveryRun{
+			Spec:   v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: operation},
+			Status: v1beta1.RecoveryRunStatus{StartedAt: &start, RecoveredAt: &done, FinishedAt: &done, Phases: phases},
 		}
 	}
 	agreed := after(1210)
-	got := History([]v1alpha1.RecoveryRun{
-		run(v1alpha1.OperationRebuild, 1230, v1alpha1.PhaseRecord{Name: v1alpha1.PhaseApproval, StartedAt: after(10), FinishedAt: &agreed}),
-		run(v1alpha1.OperationRebuild, 100, v1alpha1.PhaseRecord{Name: v1alpha1.PhaseTeardown, StartedAt: after(10), Paused: within(time.Hour)}),
-		run(v1alpha1.OperationDrill, 20, v1alpha1.PhaseRecord{Name: v1alpha1.PhaseCleanup, StartedAt: after(21), Paused: within(time.Hour)}),
-		run(v1alpha1.OperationFailover, 10), run(v1alpha1.OperationTeardown, 5),
+	got := History([]v1beta1.RecoveryRun{
+		run(v1beta1.OperationRebuild, 1230, v1beta1.PhaseRecord{Name: v1beta1.PhaseApproval, StartedAt: after(10), FinishedAt: &agreed}),
+		run(v1beta1.OperationRebuild, 100, v1beta1.PhaseRecord{Name: v1beta1.PhaseTeardown, StartedAt: after(10), Paused: within(time.Hour)}),
+		run(v1beta1.OperationDrill, 20, v1beta1.PhaseRecord{Name: v1beta1.PhaseCleanup, StartedAt: after(21), Paused: within(time.Hour)}),
+		run(v1beta1.OperationFailover, 10), run(v1beta1.OperationTeardown, 5),
 	}, "dev")
 	if want := []time.Duration{30 * time.Minute, 40 * time.Minute, 20 * time.Minute}; !slices.Equal(got, want) {
 		t.Errorf("got %s, want %s", got, want)

@@ -4,19 +4,19 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // stops reports whether a hold stops an operation. Most holds only prevent the deletion of a
 // cluster that exists.
-func (o Observed) stops(h Hold, operation v1alpha1.Direction) bool {
-	return h.Automatic || operation == v1alpha1.DirectionTeardown || operation == v1alpha1.DirectionRebuild && o.State != Down
+func (o Observed) stops(h Hold, operation v1beta1.Direction) bool {
+	return h.Automatic || operation == v1beta1.DirectionTeardown || operation == v1beta1.DirectionRebuild && o.State != Down
 }
 
 // HoldAt returns the hold that stops an operation at a time; nil if none does. Of holds that overlap or follow
 // each other without a gap, it returns the one that ends last.
-func (o Observed) HoldAt(operation v1alpha1.Direction, at time.Time) *Hold {
+func (o Observed) HoldAt(operation v1beta1.Direction, at time.Time) *Hold {
 	var last *Hold
 	for {
 		i := slices.IndexFunc(o.Holds, func(h Hold) bool { return !h.From.After(at) && h.Until.After(at) && o.stops(h, operation) })
@@ -29,7 +29,7 @@ func (o Observed) HoldAt(operation v1alpha1.Direction, at time.Time) *Hold {
 
 // CanWait reports whether a run is still started after a wait until a given time. Otherwise its time is skipped.
 func (t *Timetable) CanWait(o Observed, due Due, until time.Time) bool {
-	if due.Operation == v1alpha1.DirectionDrill {
+	if due.Operation == v1beta1.DirectionDrill {
 		return until.Sub(due.Start) <= drillDeadline
 	}
 	if t.replaces(o, due) { // a nightly rebuild must not move to noon, when a freeze ends
@@ -47,9 +47,9 @@ func (t *Timetable) held(o Observed, due Due, d *Decision) bool {
 	if hold == nil {
 		return false
 	}
-	reason := v1alpha1.ReasonHeld
+	reason := v1beta1.ReasonHeld
 	if hold.Snooze {
-		reason = v1alpha1.ReasonSnoozed
+		reason = v1beta1.ReasonSnoozed
 	}
 	switch {
 	case hold.Until.Equal(Forever) && !t.replaces(o, due):
@@ -59,11 +59,11 @@ func (t *Timetable) held(o Observed, due Due, d *Decision) bool {
 		d.postpone(due, hold.Until, hold.String(), o)
 		d.Postponed.Reason = reason
 		d.Postponed.Until, d.Again = micro(hold.Until), hold.Until // the end may have changed since it was recorded
-		if due.Operation == v1alpha1.DirectionTeardown {
+		if due.Operation == v1beta1.DirectionTeardown {
 			d.goes = hold.Until
 		}
 	default:
-		skipped := due.result(v1alpha1.OutcomeSkipped, hold.String())
+		skipped := due.result(v1beta1.OutcomeSkipped, hold.String())
 		skipped.Reason = reason
 		d.Handled[due.Operation] = skipped
 	}
@@ -89,7 +89,7 @@ func paused(o Observed, due Due, d *Decision) bool {
 		return false
 	}
 	until := o.GaveWay[last.Run].Add(wayPause)
-	if due.Operation == v1alpha1.DirectionRebuild && !o.Failed.IsZero() && !o.Fixed {
+	if due.Operation == v1beta1.DirectionRebuild && !o.Failed.IsZero() && !o.Fixed {
 		until = o.Failed.Add(retryPause)
 	}
 	if !o.Now.Before(until) {
@@ -102,7 +102,7 @@ func paused(o Observed, due Due, d *Decision) bool {
 // startBy returns how long a run may wait in the queue: until the opposite operation is due. If it never is, the deadline
 // keeps the run from deleting a cluster on the next day. The result is zero if the schedule sets no limit.
 func (t *Timetable) startBy(o Observed, due Due) time.Time {
-	if due.Operation == v1alpha1.DirectionDrill {
+	if due.Operation == v1beta1.DirectionDrill {
 		return time.Time{}
 	}
 	if next, ok := t.turnsAfter(due, o.Pace); ok {
@@ -120,13 +120,13 @@ func (t *Timetable) startBy(o Observed, due Due) time.Time {
 
 // deletes reports whether a run would delete a cluster that may be in use.
 func (t *Timetable) deletes(o Observed, due Due) bool {
-	return due.Operation == v1alpha1.DirectionTeardown || t.replaces(o, due)
+	return due.Operation == v1beta1.DirectionTeardown || t.replaces(o, due)
 }
 
 // replaces reports whether a rebuild is for a cluster that the schedule never takes down. Such a cluster may be in use
 // even if its last rebuild failed, for example because one object did not match.
 func (t *Timetable) replaces(o Observed, due Due) bool {
-	return due.Operation == v1alpha1.DirectionRebuild && !t.wakes && o.State != Down
+	return due.Operation == v1beta1.DirectionRebuild && !t.wakes && o.State != Down
 }
 
 // late reports whether the deadline for a deletion has passed. Time that the run had to wait does not count
@@ -160,7 +160,7 @@ func (t *Timetable) waited(o Observed, due Due) time.Time {
 // elsewhere reports whether a rebuild must wait or is skipped, because another plan's cluster is or
 // may be active. Only a failback brings a fenced cluster back, never a schedule.
 func (t *Timetable) elsewhere(o Observed, due Due, d *Decision) bool {
-	if due.Operation != v1alpha1.DirectionRebuild {
+	if due.Operation != v1beta1.DirectionRebuild {
 		return false
 	}
 	switch {
@@ -169,7 +169,7 @@ func (t *Timetable) elsewhere(o Observed, due Due, d *Decision) bool {
 	case o.Elsewhere == "":
 		return false
 	default:
-		d.Handled[due.Operation] = due.result(v1alpha1.OutcomeSkipped, o.Elsewhere)
+		d.Handled[due.Operation] = due.result(v1beta1.OutcomeSkipped, o.Elsewhere)
 	}
 	return true
 }
@@ -177,7 +177,7 @@ func (t *Timetable) elsewhere(o Observed, due Due, d *Decision) bool {
 // used reports whether a teardown must wait, because the cluster is in use or because this is not
 // known yet.
 func (t *Timetable) used(o Observed, due Due, d *Decision) bool {
-	if t.inUse == nil || due.Operation != v1alpha1.DirectionTeardown {
+	if t.inUse == nil || due.Operation != v1beta1.DirectionTeardown {
 		return false
 	}
 	end := due.Start.Add(orDefault(t.inUse.AtMost, defaultAtMost))
@@ -208,7 +208,7 @@ func (t *Timetable) used(o Observed, due Due, d *Decision) bool {
 func (d *Decision) postpone(due Due, until time.Time, message string, o Observed) {
 	message = text.Shorten(message, maxMessage)
 	d.Action, d.Due = Postpone, due
-	d.Postponed = &v1alpha1.Postponement{Operation: due.Operation, Nominal: due.Nominal.String(), Message: message, Until: micro(until)}
+	d.Postponed = &v1beta1.Postponement{Operation: due.Operation, Nominal: due.Nominal.String(), Message: message, Until: micro(until)}
 	if p := o.Postponed; p != nil && p.Until.After(o.Now) {
 		sameTime := p.Nominal == d.Postponed.Nominal && p.Operation == due.Operation
 		sameMessage := p.Message == message || p.Message == text.Shorten(message, briefly)
@@ -222,14 +222,14 @@ func (d *Decision) postpone(due Due, until time.Time, message string, o Observed
 // Excused reports whether there is a known reason why a cluster is not as the schedule wants it: a
 // hold, an unfinished teardown or a postponement.
 func (o Observed) Excused() bool {
-	if o.Postponed != nil || o.Busy != nil && o.Busy.Ours && o.Busy.Operation == v1alpha1.DirectionTeardown {
+	if o.Postponed != nil || o.Busy != nil && o.Busy.Ours && o.Busy.Operation == v1beta1.DirectionTeardown {
 		return true
 	}
 	switch o.State {
 	case Up:
-		return o.HoldAt(v1alpha1.DirectionTeardown, o.Now) != nil
+		return o.HoldAt(v1beta1.DirectionTeardown, o.Now) != nil
 	case Down:
-		return o.HoldAt(v1alpha1.DirectionRebuild, o.Now) != nil
+		return o.HoldAt(v1beta1.DirectionRebuild, o.Now) != nil
 	}
 	return false
 }

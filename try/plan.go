@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -28,7 +28,7 @@ import (
 type Request struct {
 	Name, URL string
 	// Cluster has the path and the variables of the Cluster API manifests.
-	Cluster v1alpha1.ClusterTemplate
+	Cluster v1beta1.ClusterTemplate
 	Paths   []string
 	// Options and Objects are the input and the result of the rendering for lint.
 	Options gitops.Options
@@ -40,61 +40,61 @@ type Request struct {
 }
 
 // Plan returns the plan for a drill in a sandbox, and the number of objects that it leaves out.
-func Plan(r Request) (plan *v1alpha1.RecoveryPlan, omitted int) {
-	spec := v1alpha1.RecoveryPlanSpec{
-		Source: v1alpha1.GitSource{URL: r.URL}, Cluster: r.Cluster,
-		Waves:    v1alpha1.WavePolicy{Timeout: metav1.Duration{Duration: r.Timeout}},
-		Evaluate: v1alpha1.EvaluatePolicy{Every: &metav1.Duration{}},
+func Plan(r Request) (plan *v1beta1.RecoveryPlan, omitted int) {
+	spec := v1beta1.RecoveryPlanSpec{
+		Source: v1beta1.GitSource{URL: r.URL}, Cluster: r.Cluster,
+		Waves:    v1beta1.WavePolicy{Timeout: metav1.Duration{Duration: r.Timeout}},
+		Evaluate: v1beta1.EvaluatePolicy{Every: &metav1.Duration{}},
 		// Without egress, the sandbox has no external resources. Its operators may not run, so finalizers would stay.
-		Teardown: v1alpha1.TeardownPolicy{Drain: v1alpha1.DrainPolicy{Policy: v1alpha1.DrainSkip}},
+		Teardown: v1beta1.TeardownPolicy{Drain: v1beta1.DrainPolicy{Policy: v1beta1.DrainSkip}},
 		// The sandbox does not enforce NetworkPolicies. The profile stays on, because the API server is
 		// real and would call webhooks at URLs.
-		Drill:  v1alpha1.DrillPolicy{Egress: &v1alpha1.DrillEgress{Policy: v1alpha1.EgressAllow}},
+		Drill:  v1beta1.DrillPolicy{Egress: &v1beta1.DrillEgress{Policy: v1beta1.EgressAllow}},
 		ArgoCD: argoPolicy(r.Options.ArgoCD), State: statePaths(r.Paths, r.Options), KnownKinds: knownKinds(r.Options.KnownKinds),
 	}
 	spec.Cluster.Name = r.Name
 	spec.Drill.Overrides, omitted = overrides(r.Objects)
 	if r.Egress { // the workloads could harm production, as in any other drill
-		spec.Teardown = v1alpha1.TeardownPolicy{}
-		spec.Drill.Overrides = slices.DeleteFunc(spec.Drill.Overrides, func(o v1alpha1.DrillOverride) bool {
-			return o.Action == v1alpha1.DrillKeep
+		spec.Teardown = v1beta1.TeardownPolicy{}
+		spec.Drill.Overrides = slices.DeleteFunc(spec.Drill.Overrides, func(o v1beta1.DrillOverride) bool {
+			return o.Action == v1beta1.DrillKeep
 		})
 	}
 	for _, s := range r.Options.BootstrapSecrets {
 		if s.Kind == "Secret" {
-			spec.BootstrapSecrets = append(spec.BootstrapSecrets, v1alpha1.BootstrapSecret{
-				SecretRef: v1alpha1.LocalSecretReference{Name: s.Name},
+			spec.BootstrapSecrets = append(spec.BootstrapSecrets, v1beta1.BootstrapSecret{
+				SecretRef: v1beta1.LocalSecretReference{Name: s.Name},
 				Namespace: s.Namespace,
 			})
 		}
 	}
 	for _, m := range r.Options.Helm.Mirrors {
-		spec.Mirrors = append(spec.Mirrors, v1alpha1.Mirror{From: m.From, To: m.To})
+		spec.Mirrors = append(spec.Mirrors, v1beta1.Mirror{From: m.From, To: m.To})
 	}
-	return &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: r.Name}, Spec: spec}, omitted
+	return &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: r.Name}, Spec: spec}, omitted
 }
 
-func statePaths(paths []string, o gitops.Options) (all []v1alpha1.StatePath) {
+func statePaths(paths []string, o gitops.Options) (all []v1beta1.StatePath) {
 	for _, p := range paths {
-		all = append(all, v1alpha1.StatePath{Path: p, Namespace: o.PathNamespaces[p], ValuesFiles: o.PathValues[p]})
+		all = append(all, v1beta1.StatePath{Path: p, Namespace: o.PathNamespaces[p], ValuesFiles: o.PathValues[p]})
 	}
 	return all
 }
 
-func knownKinds(kinds map[schema.GroupKind]bool) (all []v1alpha1.KnownKind) {
+func knownKinds(kinds map[schema.GroupKind]bool) (all []v1beta1.KnownKind) {
 	for gk, namespaced := range kinds {
-		all = append(all, v1alpha1.KnownKind{Group: gk.Group, Kind: gk.Kind, ClusterScoped: !namespaced})
+		all = append(all, v1beta1.KnownKind{Group: gk.Group, Kind: gk.Kind, ClusterScoped: !namespaced})
 	}
-	slices.SortFunc(all, func(a, b v1alpha1.KnownKind) int {
+	slices.SortFunc(all, func(a, b v1beta1.KnownKind) int {
 		return cmp.Or(cmp.Compare(a.Group, b.Group), cmp.Compare(a.Kind, b.Kind))
 	})
 	return all
 }
 
-func argoPolicy(o gitops.ArgoOptions) *v1alpha1.ArgoCDPolicy {
-	policy := &v1alpha1.ArgoCDPolicy{Namespace: o.Namespace, Sync: o.Sync}
+func argoPolicy(o gitops.ArgoOptions) *v1beta1.ArgoCDPolicy {
+	policy := &v1beta1.ArgoCDPolicy{Namespace: o.Namespace, Sync: o.Sync}
 	for _, c := range o.Clusters {
-		policy.Clusters = append(policy.Clusters, v1alpha1.ArgoCDCluster(c))
+		policy.Clusters = append(policy.Clusters, v1beta1.ArgoCDCluster(c))
 	}
 	return policy
 }
@@ -129,7 +129,7 @@ var workloads = []string{"Deployment", "StatefulSet", "DaemonSet", "ReplicaSet",
 // overrides keeps workloads as they are, and leaves out the kinds that an API server would not know
 // without an operator or a missing chart. Objects of Flux and Argo CD are not counted, because
 // Refloat applies their contents.
-func overrides(objects []manifests.Object) (list []v1alpha1.DrillOverride, omitted int) {
+func overrides(objects []manifests.Object) (list []v1beta1.DrillOverride, omitted int) {
 	defined := map[schema.GroupKind]bool{}
 	for _, o := range objects {
 		if o.GetKind() == "CustomResourceDefinition" {
@@ -140,12 +140,12 @@ func overrides(objects []manifests.Object) (list []v1alpha1.DrillOverride, omitt
 	}
 	for _, o := range objects {
 		gk := o.ID().GroupKind()
-		entry := v1alpha1.DrillOverride{ObjectPattern: v1alpha1.ObjectPattern{Group: gk.Group, Kind: gk.Kind}}
+		entry := v1beta1.DrillOverride{ObjectPattern: v1beta1.ObjectPattern{Group: gk.Group, Kind: gk.Kind}}
 		switch builtIn := builtin.Lookup(gk) != nil; {
 		case builtIn && slices.Contains(workloads, gk.Kind):
-			entry.Action, entry.Reason = v1alpha1.DrillKeep, "pods in the sandbox cannot connect to other machines"
+			entry.Action, entry.Reason = v1beta1.DrillKeep, "pods in the sandbox cannot connect to other machines"
 		case !builtIn && !defined[gk]:
-			entry.Action, entry.Reason = v1alpha1.DrillOmit, "the sandbox does not have its CRD"
+			entry.Action, entry.Reason = v1beta1.DrillOmit, "the sandbox does not have its CRD"
 			if !isDefinition(gk) {
 				omitted++
 			}

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
@@ -132,7 +132,7 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 		}
 		return
 	}
-	failure := report.Failure{Phase: v1alpha1.PhaseVerify, Message: "the cluster was not verified"}
+	failure := report.Failure{Phase: v1beta1.PhaseVerify, Message: "the cluster was not verified"}
 	if r.Failure != nil {
 		failure = *r.Failure
 	}
@@ -141,7 +141,7 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 	for _, wave := range r.Waves {
 		for _, o := range wave.Objects {
 			// The phase can time out before a workload whose pods have a problem does.
-			late := failure.Reason == v1alpha1.ReasonTimedOut && failure.Phase == v1alpha1.PhaseWaves && o.Cause != "" && o.ReadyAt == nil
+			late := failure.Reason == v1beta1.ReasonTimedOut && failure.Phase == v1beta1.PhaseWaves && o.Cause != "" && o.ReadyAt == nil
 			if (o.Failed || late) && !o.Optional {
 				explained = c.addFailed(o, kubernetes, len(c.Gaps)+omitted == 0) || explained
 			}

@@ -12,7 +12,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -29,7 +29,7 @@ type target struct {
 	entry.Cluster
 	// namespaces, by path, and argoCD come from .refloat.yaml.
 	namespaces map[string]string
-	argoCD     *v1alpha1.ArgoCDPolicy
+	argoCD     *v1beta1.ArgoCDPolicy
 }
 
 // targets returns the cluster that the user gave, else those of .refloat.yaml, else those that were detected. A target

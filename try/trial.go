@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/flux"
@@ -74,7 +74,7 @@ type Driller interface {
 	// Start starts the sandbox, and returns its version of Kubernetes.
 	Start(ctx context.Context) (version string, err error)
 	// Drill creates a plan, drills it and returns the report.
-	Drill(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*report.Report, error)
+	Drill(ctx context.Context, plan *v1beta1.RecoveryPlan) (*report.Report, error)
 }
 
 // Lint commits the working tree, finds its clusters and lints them.
@@ -157,14 +157,14 @@ func (t *Trial) uniqueName(p string) string {
 
 // Plan returns the plan for a cluster in which lint found no error, and the number of objects that its
 // drills leave out. version is that of Kubernetes in the sandbox.
-func (t *Trial) Plan(c *Cluster, version string) (plan *v1alpha1.RecoveryPlan, omitted int) {
+func (t *Trial) Plan(c *Cluster, version string) (plan *v1beta1.RecoveryPlan, omitted int) {
 	runtime := infrav1.RuntimeSimulated
 	if t.Sandbox.Containers {
 		runtime = infrav1.RuntimeContainers
 	}
 	request := t.drills[c]
 	request.URL, request.Timeout, request.Egress = "file://"+t.repository(), t.Timeout, t.Sandbox.Egress
-	request.Cluster = v1alpha1.ClusterTemplate{
+	request.Cluster = v1beta1.ClusterTemplate{
 		Path:      ClusterFile,
 		Variables: map[string]string{"KUBERNETES_VERSION": version, "NODE_RUNTIME": string(runtime)},
 	}

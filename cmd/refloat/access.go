@@ -16,7 +16,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/controller"
 )
@@ -108,7 +108,7 @@ func (a *access) connect() (client.WithWatch, string, error) {
 }
 
 // plan connects to the management cluster and reads a plan.
-func (a *access) plan(ctx context.Context, name string) (client.WithWatch, *v1alpha1.RecoveryPlan, error) {
+func (a *access) plan(ctx context.Context, name string) (client.WithWatch, *v1beta1.RecoveryPlan, error) {
 	c, namespace, err := a.connect()
 	if err != nil {
 		return nil, nil, err

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -36,7 +36,7 @@ run did not succeed; 2 wrong usage, or the file is not an attestation.`,
 			if err := reportFormat(output).write(t.Out, r); err != nil {
 				return err
 			}
-			if r.Result != v1alpha1.ResultSucceeded {
+			if r.Result != v1beta1.ResultSucceeded {
 				return &exitError{code: exitFailed}
 			}
 			return nil

@@ -13,7 +13,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -62,8 +62,8 @@ func TestAttestationCheck(t *testing.T) {
 	_, other := keyPair(t, dir, "other")
 	exempt := report.Details{Exempt: []report.Finding{{ID: "Job x", Rule: "a hook", Detail: "it is gone"}}}
 	verification := &report.Verification{Rendered: 2, Matched: 1, Skipped: 1, Details: exempt}
-	match := attestationFile(t, private, &report.Report{Run: "morning", Result: v1alpha1.ResultSucceeded, Verification: verification})
-	failed := attestationFile(t, private, &report.Report{Run: "morning", Result: v1alpha1.ResultFailed})
+	match := attestationFile(t, private, &report.Report{Run: "morning", Result: v1beta1.ResultSucceeded, Verification: verification})
+	failed := attestationFile(t, private, &report.Report{Run: "morning", Result: v1beta1.ResultFailed})
 	garbage := filepath.Join(dir, "garbage.json")
 	if err := os.WriteFile(garbage, []byte("hello"), 0o600); err != nil {
 		t.Fatal(err)

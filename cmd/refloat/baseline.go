@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/baseline"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
@@ -83,14 +83,14 @@ func (o *pageFormat) Set(s string) error {
 }
 
 // baselinePlans returns the selected plans, sorted by name.
-func (o *verifyOptions) baselinePlans(ctx context.Context, c client.Client, namespace string) ([]v1alpha1.RecoveryPlan, error) {
+func (o *verifyOptions) baselinePlans(ctx context.Context, c client.Client, namespace string) ([]v1beta1.RecoveryPlan, error) {
 	ctx, cancel := context.WithTimeout(ctx, baseline.Timeout)
 	defer cancel()
 	selector, err := labels.Parse(o.selector)
 	if err != nil {
 		return nil, usageError("--selector: %w", err)
 	}
-	list := &v1alpha1.RecoveryPlanList{}
+	list := &v1beta1.RecoveryPlanList{}
 	if err := c.List(ctx, list, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
 		return nil, explain(err, "list plans")
 	}
@@ -101,6 +101,6 @@ func (o *verifyOptions) baselinePlans(ctx context.Context, c client.Client, name
 	if len(list.Items) == 0 {
 		return nil, usageError("no plans found in namespace %q. List plans: refloat get plans", namespace)
 	}
-	slices.SortFunc(list.Items, func(a, b v1alpha1.RecoveryPlan) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortFunc(list.Items, func(a, b v1beta1.RecoveryPlan) int { return strings.Compare(a.Name, b.Name) })
 	return list.Items, nil
 }

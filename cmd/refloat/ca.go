@@ -16,7 +16,7 @@ import (
 	"github.com/spf13/pflag"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/backup/identity"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
@@ -80,7 +80,7 @@ func (f *recipientsFlag) read() ([]agecrypt.Recipient, error) {
 }
 
 func exportCA(
-	ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan, to string, recipients []agecrypt.Recipient,
+	ctx context.Context, t terminal, c client.Client, plan *v1beta1.RecoveryPlan, to string, recipients []agecrypt.Recipient,
 ) error {
 	id, from, err := cakeys.Export(ctx, c, plan)
 	if err != nil {
@@ -176,7 +176,7 @@ type sealedFile struct {
 }
 
 func importCA(
-	ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan, file sealedFile, keys []agecrypt.Identity,
+	ctx context.Context, t terminal, c client.Client, plan *v1beta1.RecoveryPlan, file sealedFile, keys []agecrypt.Identity,
 ) error {
 	header, id, err := identity.Open(file.content, keys...)
 	if err != nil {
@@ -195,7 +195,7 @@ func importCA(
 		return explain(err, "restore the CA keys")
 	}
 	say(t.Err, "the next rebuild of plan %s creates cluster %s with CA %s", plan.Name, cluster, header.Authority)
-	if plan.Spec.Cluster.CA != v1alpha1.CAKeep {
+	if plan.Spec.Cluster.CA != v1beta1.CAKeep {
 		say(t.Err, "note: the keys are not used yet, because spec.cluster.ca of plan %s is not Keep", plan.Name)
 	}
 	_, err = fmt.Fprintf(t.Out, "secret/%s created\n", name)

@@ -21,7 +21,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
@@ -51,7 +51,7 @@ func authorityUntil(t *testing.T, expires time.Time) map[string][]byte {
 // vault is a management cluster with a plan and its cluster.
 type vault struct {
 	c      client.Client
-	plan   *v1alpha1.RecoveryPlan
+	plan   *v1beta1.RecoveryPlan
 	file   string
 	key    *agecrypt.X25519Identity
 	output bytes.Buffer
@@ -67,7 +67,7 @@ func newVault(t *testing.T, ca map[string][]byte) *vault {
 	}
 	m := fake.New(t, fake.Options{Clock: clock.RealClock{}})
 	v := &vault{c: m.Store, key: key, file: filepath.Join(t.TempDir(), "dev.ca-keys")}
-	v.plan = &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "plan"}, Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}}}
+	v.plan = &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "plan"}, Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}}}
 	set, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")
 	if err != nil {
 		t.Fatal(err)
@@ -96,7 +96,7 @@ func (v *vault) export(t *testing.T) error {
 	return exportCA(t.Context(), v.terminal(), v.c, v.plan, v.file, recipients)
 }
 
-func (v *vault) bring(t *testing.T, plan *v1alpha1.RecoveryPlan, key agecrypt.Identity) error {
+func (v *vault) bring(t *testing.T, plan *v1beta1.RecoveryPlan, key agecrypt.Identity) error {
 	t.Helper()
 	content, err := os.ReadFile(v.file)
 	if err != nil {
@@ -150,12 +150,12 @@ func TestImportRefuses(t *testing.T) {
 	}
 	for name, test := range map[string]struct {
 		expires time.Duration
-		change  func(*v1alpha1.RecoveryPlan)
+		change  func(*v1beta1.RecoveryPlan)
 		key     agecrypt.Identity
 		want    string
 	}{
-		"another plan":    {time.Hour, func(p *v1alpha1.RecoveryPlan) { p.Name = "prod" }, nil, "holds the CA keys of cluster dev of plan fleet/plan, not of cluster dev of plan fleet/prod"},
-		"another cluster": {time.Hour, func(p *v1alpha1.RecoveryPlan) { p.Spec.Cluster.Name = "prod" }, nil, "not of cluster prod"},
+		"another plan":    {time.Hour, func(p *v1beta1.RecoveryPlan) { p.Name = "prod" }, nil, "holds the CA keys of cluster dev of plan fleet/plan, not of cluster dev of plan fleet/prod"},
+		"another cluster": {time.Hour, func(p *v1beta1.RecoveryPlan) { p.Spec.Cluster.Name = "prod" }, nil, "not of cluster prod"},
 		"expired":         {-time.Hour, nil, nil, "expired at"},
 		"another key":     {time.Hour, nil, other, "dev.ca-keys cannot be used: none of the given age identities can decrypt it"},
 	} {

@@ -8,13 +8,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/username"
 )
 
 // updatePlan changes the spec of a plan, and records the user if spec.teardown or the promoted commit
 // changes. A dry run shows whether spec.teardown does, because the API server adds defaults.
-func updatePlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, spec v1alpha1.RecoveryPlanSpec, dryRun bool) error {
+func updatePlan(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, spec v1beta1.RecoveryPlanSpec, dryRun bool) error {
 	if plan.Spec.CompromisedSince != nil && spec.CompromisedSince == nil {
 		return usageError("plan %s is marked as compromised, and its old Cluster is kept as evidence; nothing was changed. "+
 			"Leave out the file, or remove the mark when the repository is clean: refloat cluster release %[1]s", plan.Name)
@@ -36,10 +36,10 @@ func updatePlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPla
 		return c.Update(ctx, plan)
 	}
 	if !samePromotion(spec.Source, live.Spec.Source) {
-		metav1.SetMetaDataAnnotation(&plan.ObjectMeta, v1alpha1.AnnotationPromotedBy, user)
+		metav1.SetMetaDataAnnotation(&plan.ObjectMeta, v1beta1.AnnotationPromotedBy, user)
 	}
 	unsigned := maps.Clone(plan.Annotations)
-	metav1.SetMetaDataAnnotation(&plan.ObjectMeta, v1alpha1.AnnotationChangedBy, user)
+	metav1.SetMetaDataAnnotation(&plan.ObjectMeta, v1beta1.AnnotationChangedBy, user)
 	tried := plan.DeepCopy()
 	if err := c.Update(ctx, tried, client.DryRunAll); err != nil {
 		return err
@@ -51,7 +51,7 @@ func updatePlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPla
 }
 
 // samePromotion reports whether neither source has promotedFrom, or both have it with the same commit.
-func samePromotion(a, b v1alpha1.GitSource) bool {
+func samePromotion(a, b v1beta1.GitSource) bool {
 	if a.PromotedFrom == nil || b.PromotedFrom == nil {
 		return a.PromotedFrom == b.PromotedFrom
 	}

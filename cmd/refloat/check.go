@@ -18,7 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
@@ -90,10 +90,10 @@ func check(ctx context.Context, t terminal, c client.WithWatch, key client.Objec
 
 // evaluateNow requests an evaluation and waits for the result.
 func evaluateNow(
-	ctx context.Context, c client.WithWatch, plan *v1alpha1.RecoveryPlan, timeout time.Duration,
-) (*v1alpha1.RecoveryPlan, error) {
+	ctx context.Context, c client.WithWatch, plan *v1beta1.RecoveryPlan, timeout time.Duration,
+) (*v1beta1.RecoveryPlan, error) {
 	request := time.Now().UTC().Format(time.RFC3339Nano)
-	annotations := map[string]string{v1alpha1.AnnotationEvaluate: request}
+	annotations := map[string]string{v1beta1.AnnotationEvaluate: request}
 	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": annotations}})
 	if err != nil {
 		return nil, err
@@ -102,7 +102,7 @@ func evaluateNow(
 	defer cancel()
 	err = c.Patch(ctx, plan, client.RawPatch(types.MergePatchType, patch))
 	if apierrors.IsForbidden(err) { // only administrators may change plans
-		if _, err = planrequest.Ask(waitCtx, c, plan, v1alpha1.RequestCheck, planrequest.Options{}); err == nil {
+		if _, err = planrequest.Ask(waitCtx, c, plan, v1beta1.RequestCheck, planrequest.Options{}); err == nil {
 			return findPlan(ctx, c, plan.Namespace, plan.Name)
 		}
 	}
@@ -125,15 +125,15 @@ func evaluateNow(
 }
 
 // awaitAnswer watches the plan until the request is answered. It returns nil when the watch ends.
-func awaitAnswer(ctx context.Context, c client.WithWatch, key client.ObjectKey, request string) (*v1alpha1.RecoveryPlan, error) {
-	plan := &v1alpha1.RecoveryPlan{}
+func awaitAnswer(ctx context.Context, c client.WithWatch, key client.ObjectKey, request string) (*v1beta1.RecoveryPlan, error) {
+	plan := &v1beta1.RecoveryPlan{}
 	if err := c.Get(ctx, key, plan); err != nil {
 		return nil, err
 	}
 	if answered(plan, request) {
 		return plan, nil
 	}
-	w, err := watchFrom(ctx, c, &v1alpha1.RecoveryPlanList{}, plan)
+	w, err := watchFrom(ctx, c, &v1beta1.RecoveryPlanList{}, plan)
 	if err != nil {
 		return nil, err
 	}
@@ -143,7 +143,7 @@ func awaitAnswer(ctx context.Context, c client.WithWatch, key client.ObjectKey, 
 		case <-ctx.Done():
 			return nil, ctx.Err()
 		case e, open := <-w.ResultChan():
-			plan, ok := e.Object.(*v1alpha1.RecoveryPlan)
+			plan, ok := e.Object.(*v1beta1.RecoveryPlan)
 			switch {
 			case !open || !ok:
 				return nil, nil
@@ -156,7 +156,7 @@ func awaitAnswer(ctx context.Context, c client.WithWatch, key client.ObjectKey, 
 	}
 }
 
-func answered(plan *v1alpha1.RecoveryPlan, request string) bool {
+func answered(plan *v1beta1.RecoveryPlan, request string) bool {
 	r := plan.Status.Recoverability
 	return r != nil && r.Asked == request
 }
@@ -165,12 +165,12 @@ func answered(plan *v1alpha1.RecoveryPlan, request string) bool {
 type checkAnswer struct {
 	Plan string `json:"plan"`
 	recoverability.Health
-	LastDrill *v1alpha1.LastRun `json:"lastDrill,omitempty"`
+	LastDrill *v1beta1.LastRun `json:"lastDrill,omitempty"`
 
 	now time.Time
 }
 
-func checkAnswerOf(plan *v1alpha1.RecoveryPlan, now time.Time) checkAnswer {
+func checkAnswerOf(plan *v1beta1.RecoveryPlan, now time.Time) checkAnswer {
 	return checkAnswer{
 		Plan:      plan.Namespace + "/" + plan.Name,
 		Health:    recoverability.HealthOf(plan, now),
@@ -222,7 +222,7 @@ func deletes(objects []string, when string) string {
 
 // ownership returns what the last check of a plan says about the deletion of its cluster. Users may
 // lack the rights to make the proof themselves.
-func ownership(plan *v1alpha1.RecoveryPlan) string {
+func ownership(plan *v1beta1.RecoveryPlan) string {
 	if plan == nil || plan.Status.Recoverability == nil || plan.Status.Recoverability.EvaluatedAt == nil {
 		return ""
 	}

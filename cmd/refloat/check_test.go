@@ -8,12 +8,12 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
-func evaluatedPlan(change func(*recoverability.Facts)) *v1alpha1.RecoveryPlan {
-	plan := &v1alpha1.RecoveryPlan{}
+func evaluatedPlan(change func(*recoverability.Facts)) *v1beta1.RecoveryPlan {
+	plan := &v1beta1.RecoveryPlan{}
 	plan.Namespace, plan.Name, plan.UID, plan.Generation = "fleet", "dev", "u", 3
 	facts := recoverability.Facts{Now: noon, Rendered: &recoverability.Rendered{Commit: strings.Repeat("ab", 20), Objects: 3}}
 	change(&facts)
@@ -45,18 +45,18 @@ func TestCheckPrintsProblems(t *testing.T) {
 		t.Error(diff)
 	}
 	out.Reset()
-	if err := checkAnswerOf(&v1alpha1.RecoveryPlan{}, noon).print(&out); err != nil || !strings.Contains(out.String(), "unknown: it has not been evaluated yet") {
+	if err := checkAnswerOf(&v1beta1.RecoveryPlan{}, noon).print(&out); err != nil || !strings.Contains(out.String(), "unknown: it has not been evaluated yet") {
 		t.Errorf("%v %q", err, out.String())
 	}
 }
 
 // TestCheckNamesTheRun checks that the output has the last run that recovered the cluster.
 func TestCheckNamesTheRun(t *testing.T) {
-	for operation, want := range map[v1alpha1.Operation]string{
-		"": "Last drill  dev-1,", v1alpha1.OperationDrill: "Last drill  dev-1,", v1alpha1.OperationRebuild: "Last rebuild  dev-1,", v1alpha1.OperationFailover: "Last failover  dev-1,",
+	for operation, want := range map[v1beta1.Operation]string{
+		"": "Last drill  dev-1,", v1beta1.OperationDrill: "Last drill  dev-1,", v1beta1.OperationRebuild: "Last rebuild  dev-1,", v1beta1.OperationFailover: "Last failover  dev-1,",
 	} {
 		plan := evaluatedPlan(func(*recoverability.Facts) {})
-		plan.Status.LastDrill = &v1alpha1.LastRun{Name: "dev-1", Operation: operation}
+		plan.Status.LastDrill = &v1beta1.LastRun{Name: "dev-1", Operation: operation}
 		var out bytes.Buffer
 		if err := checkAnswerOf(plan, noon).print(&out); err != nil || !strings.Contains(out.String(), "\n"+want) {
 			t.Errorf("%s: %v %q", operation, err, out.String())

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // completeName completes the first argument of a command with names from the management cluster.
@@ -22,8 +22,8 @@ func completeName(cmd *cobra.Command, a *access) {
 		return
 	}
 	lists := map[string]client.ObjectList{
-		"PLAN": &v1alpha1.RecoveryPlanList{}, "RUN": &v1alpha1.RecoveryRunList{},
-		"SCHEDULE": &v1alpha1.RecoveryScheduleList{}, "POLICY": &v1alpha1.FailoverPolicyList{},
+		"PLAN": &v1beta1.RecoveryPlanList{}, "RUN": &v1beta1.RecoveryRunList{},
+		"SCHEDULE": &v1beta1.RecoveryScheduleList{}, "POLICY": &v1beta1.FailoverPolicyList{},
 	}
 	kinds := slices.DeleteFunc(strings.Split(strings.Trim(words[1], "[.]"), "|"), func(kind string) bool { return lists[kind] == nil })
 	if len(kinds) == 0 {

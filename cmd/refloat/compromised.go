@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
@@ -28,7 +28,7 @@ func (o *runOptions) checkCompromised(op operationCommand) error {
 	case o.file != "" || o.ungraceful:
 		return usageError("--compromised cannot be combined with --filename or --ungraceful")
 	default:
-		o.point.Compromised = op.operation == v1alpha1.OperationDrill
+		o.point.Compromised = op.operation == v1beta1.OperationDrill
 	}
 	return nil
 }
@@ -36,7 +36,7 @@ func (o *runOptions) checkCompromised(op operationCommand) error {
 // rebuildCompromised marks a plan as compromised, and then rebuilds its cluster. The run itself is an
 // ordinary one, so that schedules and policies follow the same rules.
 func rebuildCompromised(
-	ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions,
+	ctx context.Context, t terminal, c client.WithWatch, plan *v1beta1.RecoveryPlan, op operationCommand, o *runOptions,
 ) error {
 	since := *o.point.Before
 	statement := consent.OfPlans(plan, plan, op.operation, true)
@@ -112,7 +112,7 @@ func releasePlan(ctx context.Context, t terminal, a *access, name string) error 
 	return register(ctx, t, a, name, "")
 }
 
-func resumeAndTrust(ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan) (running bool, err error) {
+func resumeAndTrust(ctx context.Context, t terminal, c client.Client, plan *v1beta1.RecoveryPlan) (running bool, err error) {
 	ask := askerFor(ctx, c, plan)
 	if ask == nil {
 		e, err := userEngine()
@@ -121,7 +121,7 @@ func resumeAndTrust(ctx context.Context, t terminal, c client.Client, plan *v1al
 		}
 		return controller.ReleasePlan(ctx, c, e, plan, func(id manifests.ID) { say(t.Out, "resumed %s", id) })
 	}
-	answer, err := ask(v1alpha1.RequestRelease, planrequest.Options{})
+	answer, err := ask(v1beta1.RequestRelease, planrequest.Options{})
 	if err != nil {
 		return false, err
 	}

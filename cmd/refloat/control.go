@@ -11,7 +11,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/decide"
@@ -21,7 +21,7 @@ const whichRun = "the name of a run. List runs: refloat get runs"
 
 // approverCommand returns a command that answers a run that waits for approval. It also takes the name of the plan.
 func approverCommand(t terminal, a *access, use, short, long string,
-	answer func(context.Context, client.Client, *v1alpha1.RecoveryRun) (*v1alpha1.RunApproval, error),
+	answer func(context.Context, client.Client, *v1beta1.RecoveryRun) (*v1beta1.RunApproval, error),
 ) *cobra.Command {
 	return &cobra.Command{
 		Use: use + " RUN|PLAN", Short: short, Long: long, Args: oneArg(whichRunOrPlan),
@@ -51,8 +51,8 @@ func approverCommand(t terminal, a *access, use, short, long string,
 	}
 }
 
-func readRun(ctx context.Context, c client.Reader, key client.ObjectKey) (*v1alpha1.RecoveryRun, error) {
-	run := &v1alpha1.RecoveryRun{}
+func readRun(ctx context.Context, c client.Reader, key client.ObjectKey) (*v1beta1.RecoveryRun, error) {
+	run := &v1beta1.RecoveryRun{}
 	err := c.Get(ctx, key, run)
 	if apierrors.IsNotFound(err) {
 		return nil, usageError("run %q not found in namespace %q. List runs: refloat get runs", key.Name, key.Namespace)
@@ -74,7 +74,7 @@ Valid for one hour, and only for this run and commit. You cannot approve your ow
 
 --unfenced continues a failover that could not stop the old cluster. First make sure that
 it is stopped: two active clusters destroy data.`,
-		func(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) (*v1alpha1.RunApproval, error) {
+		func(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun) (*v1beta1.RunApproval, error) {
 			consent := request.Consent{Reason: reason, Unfenced: unfenced, Expires: time.Now().Add(request.ApprovalLifetime)}
 			consent.Confirm = func(cluster string) error {
 				return confirmName(t, "the run deletes", run.Namespace, cluster, confirmed)
@@ -101,7 +101,7 @@ func newRejectCommand(t terminal, a *access) *cobra.Command {
 		`Reject a run that waits for approval. The name of a plan stands for its waiting run.
 
 If a failover policy proposed the run, it starts no other one for this outage.`,
-		func(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) (*v1alpha1.RunApproval, error) {
+		func(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun) (*v1beta1.RunApproval, error) {
 			if reason == "" {
 				return nil, request.RefusedError("--reason is required")
 			}
@@ -138,7 +138,7 @@ deletes its temporary cluster. A drill that only keeps its copy retains its resu
 	return cmd
 }
 
-func cancel(ctx context.Context, t terminal, c client.Client, run *v1alpha1.RecoveryRun, reason string) error {
+func cancel(ctx context.Context, t terminal, c client.Client, run *v1beta1.RecoveryRun, reason string) error {
 	switch {
 	case reason == "":
 		return usageError("--reason is required")
@@ -148,7 +148,7 @@ func cancel(ctx context.Context, t terminal, c client.Client, run *v1alpha1.Reco
 		return usageError("run %s can no longer be cancelled. What you can do: refloat why %s", run.Name, run.Name)
 	}
 	before := run.DeepCopy()
-	run.Spec.Cancel = &v1alpha1.Cancellation{Reason: reason}
+	run.Spec.Cancel = &v1beta1.Cancellation{Reason: reason}
 	if err := c.Patch(ctx, run, client.MergeFrom(before)); err != nil {
 		return explain(err, "update the run")
 	}

@@ -16,7 +16,7 @@ import (
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/examples"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/helper"
@@ -204,7 +204,7 @@ func (s *demoScreen) Step(sentence string) {
 	say(s.t.Err, "\n%s", sentence)
 }
 
-func (s *demoScreen) Follow(ctx context.Context, run client.ObjectKey) (*v1alpha1.RecoveryRun, error) {
+func (s *demoScreen) Follow(ctx context.Context, run client.ObjectKey) (*v1beta1.RecoveryRun, error) {
 	s.clear()
 	return watchInSandbox(ctx, s.t, s.client, run)
 }

@@ -7,7 +7,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -43,7 +43,7 @@ func diffPlan(ctx context.Context, t terminal, a *access, name string) (*differe
 		return nil, err
 	}
 	if ask := askerFor(ctx, c, plan); ask != nil {
-		answer, err := ask(v1alpha1.RequestVerifyLatest, planrequest.Options{})
+		answer, err := ask(v1beta1.RequestVerifyLatest, planrequest.Options{})
 		warn(t, answer.Warnings, nil)
 		return differenceOf(answer.Commit, answer.Verification), err
 	}

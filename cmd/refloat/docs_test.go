@@ -12,7 +12,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/casetest"
 	"github.com/refloat-dev/refloat/internal/yamldoc"
 )
@@ -91,7 +91,7 @@ func TestReadmeNeedsNoNetwork(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	if err := yamldoc.Decode(regexp.MustCompile(string(edit[1])).ReplaceAll(example, []byte("file:///clone")), plan); err != nil {
 		t.Fatal(err)
 	}
@@ -105,11 +105,11 @@ var blocks = regexp.MustCompile("(?ms)^```yaml\n(.*?)^```$")
 // TestGuidesNameFields checks that the objects in the guides only have existing fields.
 func TestGuidesNameFields(t *testing.T) {
 	kinds := map[string]func() any{
-		"RecoveryPlan":     func() any { return &v1alpha1.RecoveryPlan{} },
-		"RecoveryRun":      func() any { return &v1alpha1.RecoveryRun{} },
-		"RecoverySchedule": func() any { return &v1alpha1.RecoverySchedule{} },
-		"FailoverPolicy":   func() any { return &v1alpha1.FailoverPolicy{} },
-		"Notifier":         func() any { return &v1alpha1.Notifier{} },
+		"RecoveryPlan":     func() any { return &v1beta1.RecoveryPlan{} },
+		"RecoveryRun":      func() any { return &v1beta1.RecoveryRun{} },
+		"RecoverySchedule": func() any { return &v1beta1.RecoverySchedule{} },
+		"FailoverPolicy":   func() any { return &v1beta1.FailoverPolicy{} },
+		"Notifier":         func() any { return &v1beta1.Notifier{} },
 	}
 	checked := 0
 	for file, text := range guides(t) {

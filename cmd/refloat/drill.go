@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/failover"
@@ -24,7 +24,7 @@ func (o *runOptions) addDrillFlags(cmd *cobra.Command) {
 
 func (o *runOptions) checkDrill(op operationCommand) error {
 	switch {
-	case op.operation != v1alpha1.OperationDrill:
+	case op.operation != v1beta1.OperationDrill:
 	case o.file != "" && o.point != nil:
 		return usageError("the plans of -f are temporary and have no recovery points; name a stored plan")
 	case o.rehearse && (o.file != "" || o.compromised):
@@ -39,10 +39,10 @@ func (o *runOptions) checkDrill(op operationCommand) error {
 
 // rehearsal returns the standby of a plan, and the drill of it that rehearses the failover.
 func (o *runOptions) rehearsal(
-	ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan,
-) (*v1alpha1.RecoveryPlan, operationCommand, error) {
+	ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan,
+) (*v1beta1.RecoveryPlan, operationCommand, error) {
 	op := drillCommand
-	op.customize = func(s *v1alpha1.RecoveryRunSpec) { s.Rehearses = &v1alpha1.PlanReference{Name: plan.Name} }
+	op.customize = func(s *v1beta1.RecoveryRunSpec) { s.Rehearses = &v1beta1.PlanReference{Name: plan.Name} }
 	standby, err := o.standby(ctx, c, plan)
 	if err != nil {
 		return nil, op, err
@@ -54,9 +54,9 @@ func (o *runOptions) rehearsal(
 }
 
 // keptUntil returns when the copy of a drill is deleted, if the drill has its result and waits for that.
-func keptUntil(run *v1alpha1.RecoveryRun) (time.Time, bool) {
+func keptUntil(run *v1beta1.RecoveryRun) (time.Time, bool) {
 	w := run.Status.Waiting
-	kept := recovery.Keeping(run) && w != nil && w.Reason == v1alpha1.ReasonKept
+	kept := recovery.Keeping(run) && w != nil && w.Reason == v1beta1.ReasonKept
 	if kept && w.Until != nil && run.Spec.Cancel == nil {
 		return w.Until.Time, true
 	}
@@ -64,7 +64,7 @@ func keptUntil(run *v1alpha1.RecoveryRun) (time.Time, bool) {
 }
 
 // withResult returns a run as it ends. A drill that keeps its copy has its result before its end.
-func withResult(run *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
+func withResult(run *v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 	until, kept := keptUntil(run)
 	if !kept {
 		return run
@@ -76,12 +76,12 @@ func withResult(run *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
 	return run
 }
 
-func keepsCopy(run *v1alpha1.RecoveryRun) bool {
-	return recovery.Entered(run, v1alpha1.PhaseKeep) != nil && recovery.Entered(run, v1alpha1.PhaseCleanup) == nil
+func keepsCopy(run *v1beta1.RecoveryRun) bool {
+	return recovery.Entered(run, v1beta1.PhaseKeep) != nil && recovery.Entered(run, v1beta1.PhaseCleanup) == nil
 }
 
 // nameCopy says what users can do with the copy that a drill keeps.
-func nameCopy(t terminal, run *v1alpha1.RecoveryRun) {
+func nameCopy(t terminal, run *v1beta1.RecoveryRun) {
 	if keepsCopy(run) {
 		say(t.Err, "to use the copy: refloat kubeconfig %s -n %s", run.Name, run.Namespace)
 		say(t.Err, "to delete it sooner: refloat run cancel %s -n %s --reason WHY", run.Name, run.Namespace)

@@ -10,7 +10,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/consent"
@@ -51,7 +51,7 @@ If a plan has the name of a subcommand, give it last: refloat failover --to STAN
 			if o.to != "" && o.to == name {
 				return usageError("plan %s cannot take over from itself. To return to it: refloat failover back %s", o.to, o.to)
 			}
-			op := operationCommand{operation: v1alpha1.OperationFailover, use: "failover"}
+			op := operationCommand{operation: v1beta1.OperationFailover, use: "failover"}
 			return startFailover(cmd.Context(), t, a, op, o, name)
 		},
 	}
@@ -89,7 +89,7 @@ It also undoes a failover that stopped the plan's cluster and then failed.
 		Args: oneArg("the name of the primary plan. List plans: refloat get plans"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.to = args[0]
-			op := operationCommand{operation: v1alpha1.OperationFailback, use: "failback"}
+			op := operationCommand{operation: v1beta1.OperationFailback, use: "failback"}
 			o.graceful = !o.ungraceful
 			return startFailover(cmd.Context(), t, a, op, o, args[0])
 		},
@@ -101,12 +101,12 @@ It also undoes a failover that stopped the plan's cluster and then failed.
 
 // mode returns the mode of the failover. Without a flag, the run checks whether the active cluster
 // is dead.
-func (o *failoverOptions) mode() v1alpha1.FailoverMode {
+func (o *failoverOptions) mode() v1beta1.FailoverMode {
 	switch {
 	case o.graceful:
-		return v1alpha1.FailoverGraceful
+		return v1beta1.FailoverGraceful
 	case o.ungraceful:
-		return v1alpha1.FailoverUngraceful
+		return v1beta1.FailoverUngraceful
 	}
 	return ""
 }
@@ -129,12 +129,12 @@ func startFailover(ctx context.Context, t terminal, a *access, op operationComma
 		return err
 	}
 	if o.selector != "" {
-		return startSeveral(ctx, t, c, namespace, op, &o.runOptions, func(plan *v1alpha1.RecoveryPlan) (planRequest, error) {
+		return startSeveral(ctx, t, c, namespace, op, &o.runOptions, func(plan *v1beta1.RecoveryPlan) (planRequest, error) {
 			statement, op, err := o.prepare(ctx, c, plan, op)
 			if err != nil {
 				return planRequest{}, err
 			}
-			start := func() (*v1alpha1.RecoveryRun, error) { return request.Run(ctx, c, plan, op.use, o.spec(op)) }
+			start := func() (*v1beta1.RecoveryRun, error) { return request.Run(ctx, c, plan, op.use, o.spec(op)) }
 			return planRequest{stops: statement.Cluster, start: start}, nil
 		})
 	}
@@ -154,7 +154,7 @@ func startFailover(ctx context.Context, t terminal, a *access, op operationComma
 
 // prepare returns the consequences of a failover, and the command with both sides.
 func (o *failoverOptions) prepare(
-	ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, op operationCommand,
+	ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, op operationCommand,
 ) (*consent.Statement, operationCommand, error) {
 	to, err := o.standby(ctx, c, plan)
 	if err != nil {
@@ -171,14 +171,14 @@ func (o *failoverOptions) prepare(
 	statement := consent.OfPlans(from, to, op.operation, o.graceful)
 	statement.Exists = request.Exists(ctx, c, to)
 	switch f := plan.Spec.Failover; {
-	case f != nil && f.Fence.Method == v1alpha1.FenceHook:
+	case f != nil && f.Fence.Method == v1beta1.FenceHook:
 		op.does, statement.Fate = "fences", recovery.Fenced
 	case undoes:
 		op.does, statement.Undoes = "may delete", true
 	}
-	op.customize = func(s *v1alpha1.RecoveryRunSpec) {
+	op.customize = func(s *v1beta1.RecoveryRunSpec) {
 		s.Cluster = from.Spec.Cluster.Name
-		s.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: to.Name}, Mode: o.mode()}
+		s.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: to.Name}, Mode: o.mode()}
 	}
 	return &statement, op, o.requireExplicitMode(ctx, c, from, o.mode())
 }
@@ -188,14 +188,14 @@ func (o *runOptions) addTo(flags *pflag.FlagSet) {
 }
 
 // standby returns the plan that takes over: that of --to, of the plan itself, or of its FailoverPolicy.
-func (o *runOptions) standby(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (*v1alpha1.RecoveryPlan, error) {
+func (o *runOptions) standby(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan) (*v1beta1.RecoveryPlan, error) {
 	if o.to != "" {
 		return findPlan(ctx, c, plan.Namespace, o.to)
 	}
 	if f := plan.Spec.Failover; f != nil && f.To != nil {
 		return findPlan(ctx, c, plan.Namespace, f.To.Name)
 	}
-	policies := &v1alpha1.FailoverPolicyList{}
+	policies := &v1beta1.FailoverPolicyList{}
 	if err := c.List(ctx, policies, client.InNamespace(plan.Namespace)); err != nil {
 		return nil, explain(err, "find the standby of plan "+plan.Name)
 	}
@@ -210,9 +210,9 @@ func (o *runOptions) standby(ctx context.Context, c client.Client, plan *v1alpha
 // requireExplicitMode asks for --graceful or --ungraceful if the active cluster looks alive to Cluster API.
 // Errors are ignored, because a failover must also work when this cannot be checked.
 func (o *failoverOptions) requireExplicitMode(
-	ctx context.Context, c client.Reader, from *v1alpha1.RecoveryPlan, mode v1alpha1.FailoverMode,
+	ctx context.Context, c client.Reader, from *v1beta1.RecoveryPlan, mode v1beta1.FailoverMode,
 ) error {
-	if mode == v1alpha1.FailoverGraceful || o.ungraceful || from.Spec.Cluster.ManagementCluster != nil {
+	if mode == v1beta1.FailoverGraceful || o.ungraceful || from.Spec.Cluster.ManagementCluster != nil {
 		return nil
 	}
 	cluster := &clusterv1.Cluster{}
@@ -226,7 +226,7 @@ func (o *failoverOptions) requireExplicitMode(
 
 // activePlan returns the plan whose cluster must be fenced, and whether this plan was only about to
 // become active. The run checks the record itself.
-func activePlan(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan, to string) (from string, undoes bool, err error) {
+func activePlan(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan, to string) (from string, undoes bool, err error) {
 	active, err := record.Active(ctx, c, plan)
 	if err != nil {
 		return "", false, explain(err, "read which plan is active")

@@ -7,7 +7,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -17,20 +17,20 @@ const whichRunOrPlan = "the name of a run or a plan. List plans: refloat status"
 
 // findRun returns the run with a name, or else a run of the plan with that name: its current or last
 // one. With finished, it prefers the last one that has a result.
-func findRun(ctx context.Context, t terminal, c client.Reader, key client.ObjectKey, finished bool) (*v1alpha1.RecoveryRun, error) {
-	run := &v1alpha1.RecoveryRun{}
+func findRun(ctx context.Context, t terminal, c client.Reader, key client.ObjectKey, finished bool) (*v1beta1.RecoveryRun, error) {
+	run := &v1beta1.RecoveryRun{}
 	if err := c.Get(ctx, key, run); !apierrors.IsNotFound(err) {
 		return run, explain(err, "read the run")
 	}
-	list := &v1alpha1.RecoveryRunList{}
+	list := &v1beta1.RecoveryRunList{}
 	if err := c.List(ctx, list, client.InNamespace(key.Namespace), queue.OfPlan(key.Name)); err != nil {
 		return nil, explain(err, "list the runs")
 	}
-	var runs []*v1alpha1.RecoveryRun
+	var runs []*v1beta1.RecoveryRun
 	for i := range list.Items {
 		runs = append(runs, &list.Items[i])
 	}
-	ended := slices.DeleteFunc(slices.Clone(runs), func(r *v1alpha1.RecoveryRun) bool {
+	ended := slices.DeleteFunc(slices.Clone(runs), func(r *v1beta1.RecoveryRun) bool {
 		return r.Status.FinishedAt == nil && !recovery.Keeping(r)
 	})
 	if finished && len(ended) > 0 {
@@ -40,7 +40,7 @@ func findRun(ctx context.Context, t terminal, c client.Reader, key client.Object
 		say(t.Err, "run %s of plan %s", run.Name, key.Name)
 		return run, nil
 	}
-	err := c.Get(ctx, key, &v1alpha1.RecoveryPlan{})
+	err := c.Get(ctx, key, &v1beta1.RecoveryPlan{})
 	switch {
 	case err == nil:
 		return nil, usageError("plan %[1]s has no runs. To see whether it can be rebuilt: refloat check %[1]s", key.Name)
@@ -51,15 +51,15 @@ func findRun(ctx context.Context, t terminal, c client.Reader, key client.Object
 }
 
 // requireUnambiguous refuses a name that can stand for more than one run, so that no user approves a run that they have not seen.
-func requireUnambiguous(ctx context.Context, c client.Reader, key client.ObjectKey, found *v1alpha1.RecoveryRun) error {
+func requireUnambiguous(ctx context.Context, c client.Reader, key client.ObjectKey, found *v1beta1.RecoveryRun) error {
 	if found.Name == key.Name {
-		if found.Spec.PlanRef.Name != key.Name && c.Get(ctx, key, &v1alpha1.RecoveryPlan{}) == nil {
+		if found.Spec.PlanRef.Name != key.Name && c.Get(ctx, key, &v1beta1.RecoveryPlan{}) == nil {
 			return usageError("%s is the name of a plan, and also of a run of plan %s. Cancel that run: refloat run cancel %[1]s",
 				key.Name, found.Spec.PlanRef.Name)
 		}
 		return nil
 	}
-	list := &v1alpha1.RecoveryRunList{}
+	list := &v1beta1.RecoveryRunList{}
 	if err := c.List(ctx, list, client.InNamespace(key.Namespace), queue.OfPlan(key.Name)); err != nil {
 		return explain(err, "list the runs")
 	}

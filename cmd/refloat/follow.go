@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -80,7 +80,7 @@ func follow(ctx context.Context, t terminal, c client.WithWatch, key client.Obje
 
 // watchRun shows each state of the run and returns the finished run. It restarts the watch when the
 // server ends it.
-func watchRun(ctx context.Context, c client.WithWatch, key client.ObjectKey, view *runView) (*v1alpha1.RecoveryRun, error) {
+func watchRun(ctx context.Context, c client.WithWatch, key client.ObjectKey, view *runView) (*v1beta1.RecoveryRun, error) {
 	for {
 		run, err := watchOnce(ctx, c, key, view)
 		switch {
@@ -113,20 +113,20 @@ const cleanupTimeout = 10 * time.Second
 
 // awaitCleanup waits until the controller removes the finalizer of a finished run, and reports whether it did. By then
 // the run has updated the status of its plan, which the next command of a script may read.
-func awaitCleanup(ctx context.Context, c client.WithWatch, run *v1alpha1.RecoveryRun) bool {
-	cleanedUp := func(run *v1alpha1.RecoveryRun) bool { return !slices.Contains(run.Finalizers, recovery.Finalizer) }
+func awaitCleanup(ctx context.Context, c client.WithWatch, run *v1beta1.RecoveryRun) bool {
+	cleanedUp := func(run *v1beta1.RecoveryRun) bool { return !slices.Contains(run.Finalizers, recovery.Finalizer) }
 	if cleanedUp(run) || keepsCopy(run) { // such a drill has its finalizer for as long as the copy exists
 		return true
 	}
 	ctx, cancel := context.WithTimeout(ctx, cleanupTimeout)
 	defer cancel()
-	w, err := watchFrom(ctx, c, &v1alpha1.RecoveryRunList{}, run)
+	w, err := watchFrom(ctx, c, &v1beta1.RecoveryRunList{}, run)
 	if err != nil {
 		return false
 	}
 	defer w.Stop()
 	for event := range w.ResultChan() { // ctx or an error closes it
-		if now, ok := event.Object.(*v1alpha1.RecoveryRun); ok && (event.Type == watch.Deleted || cleanedUp(now)) {
+		if now, ok := event.Object.(*v1beta1.RecoveryRun); ok && (event.Type == watch.Deleted || cleanedUp(now)) {
 			return true
 		}
 	}
@@ -152,7 +152,7 @@ func isTransient(err error) bool {
 }
 
 // watchOnce shows the run until it has finished, and then returns it, or until the watch ends.
-func watchOnce(ctx context.Context, c client.WithWatch, key client.ObjectKey, view *runView) (*v1alpha1.RecoveryRun, error) {
+func watchOnce(ctx context.Context, c client.WithWatch, key client.ObjectKey, view *runView) (*v1beta1.RecoveryRun, error) {
 	ticker := time.NewTicker(stillWaiting)
 	defer ticker.Stop()
 	run, err := readRun(ctx, c, key)
@@ -162,7 +162,7 @@ func watchOnce(ctx context.Context, c client.WithWatch, key client.ObjectKey, vi
 	if run = withResult(run); view.show(run) {
 		return run, nil
 	}
-	w, err := watchFrom(ctx, c, &v1alpha1.RecoveryRunList{}, run)
+	w, err := watchFrom(ctx, c, &v1beta1.RecoveryRunList{}, run)
 	if err != nil {
 		return nil, explain(err, "watch the run")
 	}
@@ -174,7 +174,7 @@ func watchOnce(ctx context.Context, c client.WithWatch, key client.ObjectKey, vi
 		case <-ticker.C:
 			view.beat()
 		case event := <-w.ResultChan():
-			run, ok := event.Object.(*v1alpha1.RecoveryRun)
+			run, ok := event.Object.(*v1beta1.RecoveryRun)
 			if !ok { // the watch has ended or failed
 				return nil, nil
 			}
@@ -189,7 +189,7 @@ func watchOnce(ctx context.Context, c client.WithWatch, key client.ObjectKey, vi
 }
 
 // finish prints the result and returns it as an exit code.
-func finish(ctx context.Context, t terminal, c client.Client, run *v1alpha1.RecoveryRun, o followOptions) error {
+func finish(ctx context.Context, t terminal, c client.Client, run *v1beta1.RecoveryRun, o followOptions) error {
 	if o.reportDir != "" {
 		files, err := writeReport(ctx, c, run, o.reportDir)
 		if err != nil { // the run can succeed without a report file
@@ -223,7 +223,7 @@ func finish(ctx context.Context, t terminal, c client.Client, run *v1alpha1.Reco
 
 // nameNotes shows the first notes of the report: a successful run may have skipped parts of the
 // repository.
-func nameNotes(t terminal, run *v1alpha1.RecoveryRun, notes []string) {
+func nameNotes(t terminal, run *v1beta1.RecoveryRun, notes []string) {
 	const shown = 5
 	for _, note := range notes[:min(len(notes), shown)] {
 		say(t.Err, "note: %s", report.Printable([]byte(note)))
@@ -256,11 +256,11 @@ func nameUnproven(t terminal, v *report.Verification) {
 }
 
 // outcome returns the exit code for a finished run. The result was already printed.
-func outcome(run *v1alpha1.RecoveryRun) error {
+func outcome(run *v1beta1.RecoveryRun) error {
 	switch {
-	case !meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionSucceeded):
+	case !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionSucceeded):
 		return &exitError{code: exitFailed}
-	case meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionObjectiveMet):
+	case meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionObjectiveMet):
 		return &exitError{code: exitObjectiveMissed}
 	default:
 		return nil

@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -36,12 +36,12 @@ func managementOf(t *testing.T, funcs interceptor.Funcs, objects ...client.Objec
 	}
 	builder := fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithInterceptorFuncs(funcs)
 	for field, value := range queue.Fields() {
-		builder.WithIndex(&v1alpha1.RecoveryRun{}, field, value)
+		builder.WithIndex(&v1beta1.RecoveryRun{}, field, value)
 	}
 	return builder.Build()
 }
 
-func named(run *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
+func named(run *v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 	run.Namespace, run.Name = "fleet", "dev-1"
 	return run
 }
@@ -66,7 +66,7 @@ func TestFollowingOutlastsTheServer(t *testing.T) {
 				gets, watches := 0, 0
 				c := managementOf(t, interceptor.Funcs{
 					Get: func(_ context.Context, _ client.WithWatch, _ client.ObjectKey, o client.Object, _ ...client.GetOption) error {
-						run, _ := o.(*v1alpha1.RecoveryRun)
+						run, _ := o.(*v1beta1.RecoveryRun)
 						step := 1
 						if gets++; gets > len(test.getErr) {
 							step = 3
@@ -163,7 +163,7 @@ func TestFollowingEndsAfterTheCleanup(t *testing.T) {
 // were skipped.
 func TestTheEndNamesWarnings(t *testing.T) {
 	run := named(drillAt(3))
-	run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: "dev-1-report"}
+	run.Status.ReportRef = &v1beta1.LocalConfigMapReference{Name: "dev-1-report"}
 	stored := &report.Report{Run: "dev-1", Notes: []string{"apps.yaml:1: ApplicationSet argocd/all generates no Applications\x1b[2J", "2", "3", "4", "5", "6", "7"}}
 	raw, err := stored.Compress()
 	if err != nil {
@@ -196,7 +196,7 @@ func TestALostAnswerMakesNoSecondRun(t *testing.T) {
 		creates := 0
 		c := managementOf(t, interceptor.Funcs{
 			Create: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
-				if _, ok := o.(*v1alpha1.RecoveryRun); !ok {
+				if _, ok := o.(*v1beta1.RecoveryRun); !ok {
 					return errRefused
 				}
 				creates++
@@ -218,7 +218,7 @@ func TestALostAnswerMakesNoSecondRun(t *testing.T) {
 				return errors.Join(ctx.Err(), c.Get(ctx, k, o, opts...))
 			},
 		})
-		plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+		plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
 		err := requestRun(ctx, terminal{Out: io.Discard, Err: io.Discard}, c, plan, drillCommand, &runOptions{detach: true})
 		if got := exitCode(err); got != test.code || creates != 1 {
 			t.Errorf("%s: exit code %d, want %d; requested %d times", name, got, test.code, creates)

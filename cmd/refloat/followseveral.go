@@ -12,13 +12,13 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 // followSeveral prints the progress of runs until all have ended, and then one report.
-func followSeveral(ctx context.Context, t terminal, c client.WithWatch, runs []*v1alpha1.RecoveryRun, o *runOptions) error {
+func followSeveral(ctx context.Context, t terminal, c client.WithWatch, runs []*v1beta1.RecoveryRun, o *runOptions) error {
 	if len(runs) == 0 {
 		return nil
 	}
@@ -30,7 +30,7 @@ func followSeveral(ctx context.Context, t terminal, c client.WithWatch, runs []*
 		waitCtx, cancel = context.WithTimeout(ctx, o.timeout)
 	}
 	defer cancel()
-	shared, ended, errs := &sharedProgress{w: t.Err, runs: len(runs)}, make([]*v1alpha1.RecoveryRun, len(runs)), make([]error, len(runs))
+	shared, ended, errs := &sharedProgress{w: t.Err, runs: len(runs)}, make([]*v1beta1.RecoveryRun, len(runs)), make([]error, len(runs))
 	for _, run := range runs {
 		shared.width = max(shared.width, len(planOf(run)))
 	}
@@ -67,13 +67,13 @@ func followSeveral(ctx context.Context, t terminal, c client.WithWatch, runs []*
 }
 
 // planOf returns the plan that the user selected.
-func planOf(run *v1alpha1.RecoveryRun) string {
+func planOf(run *v1beta1.RecoveryRun) string {
 	return cmp.Or(run.Spec.Rehearses, &run.Spec.PlanRef).Name
 }
 
-func listRuns(t terminal, runs []*v1alpha1.RecoveryRun, output outputFormat) error {
+func listRuns(t terminal, runs []*v1beta1.RecoveryRun, output outputFormat) error {
 	for _, run := range runs {
-		if run.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("RecoveryRun")); !output.structured() {
+		if run.SetGroupVersionKind(v1beta1.GroupVersion.WithKind("RecoveryRun")); !output.structured() {
 			say(t.Out, "recoveryrun/%s", run.Name)
 		}
 	}
@@ -112,7 +112,7 @@ func (p progressOf) Write(line []byte) (int, error) {
 
 // reportSeveral prints one report for finished runs. With a directory, it also writes that and the report of each run.
 func reportSeveral(
-	ctx context.Context, t terminal, c client.Client, runs []*v1alpha1.RecoveryRun, format reportFormat, dir string,
+	ctx context.Context, t terminal, c client.Client, runs []*v1beta1.RecoveryRun, format reportFormat, dir string,
 ) (err error) {
 	reports := make([]*report.Report, len(runs))
 	for i, run := range runs {
@@ -156,7 +156,7 @@ func reportSelected(ctx context.Context, t terminal, a *access, o *reportOptions
 	if err != nil {
 		return err
 	}
-	all, newest := &v1alpha1.RecoveryRunList{}, map[string]*v1alpha1.RecoveryRun{}
+	all, newest := &v1beta1.RecoveryRunList{}, map[string]*v1beta1.RecoveryRun{}
 	if err := c.List(ctx, all, client.InNamespace(namespace), queue.Present()); err != nil {
 		return explain(err, "list the runs")
 	}
@@ -165,7 +165,7 @@ func reportSelected(ctx context.Context, t terminal, a *access, o *reportOptions
 			newest[planOf(run)] = withResult(run)
 		}
 	}
-	var runs []*v1alpha1.RecoveryRun
+	var runs []*v1beta1.RecoveryRun
 	for i := range plans {
 		switch run := newest[plans[i].Name]; {
 		case run == nil:

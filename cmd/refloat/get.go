@@ -16,7 +16,7 @@ import (
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -87,7 +87,7 @@ func getObjects(ctx context.Context, t terminal, a *access, noun string, o getOp
 	if err != nil {
 		return fmt.Errorf("reach the management cluster at %s: %w", config.Host, err)
 	}
-	request := api.Get().AbsPath("apis", v1alpha1.GroupVersion.String()).NamespaceIfScoped(namespace, !o.all).Resource(resources[noun])
+	request := api.Get().AbsPath("apis", v1beta1.GroupVersion.String()).NamespaceIfScoped(namespace, !o.all).Resource(resources[noun])
 	if o.name != "" {
 		request.Name(o.name)
 	}

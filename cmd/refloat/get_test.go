@@ -15,8 +15,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/api/v1alpha1/crds"
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/v1beta1/crds"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
@@ -63,9 +63,9 @@ func TestGet(t *testing.T) {
 		t.Fatal(err)
 	}
 	name := metav1.ObjectMeta{Namespace: "kube-public", Name: "dev"}
-	hold := &v1alpha1.Hold{ObjectMeta: name, Spec: v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "qa"}, Reason: "load\ttest"}}
-	run := &v1alpha1.RecoveryRun{ObjectMeta: name}
-	run.Spec.PlanRef.Name, run.Spec.Operation = "qa", v1alpha1.OperationDrill
+	hold := &v1beta1.Hold{ObjectMeta: name, Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "qa"}, Reason: "load\ttest"}}
+	run := &v1beta1.RecoveryRun{ObjectMeta: name}
+	run.Spec.PlanRef.Name, run.Spec.Operation = "qa", v1beta1.OperationDrill
 	if err := errors.Join(c.Create(t.Context(), hold), c.Create(t.Context(), run)); err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/fleet/request"
 )
@@ -58,9 +58,9 @@ To end a hold: kubectl delete hold NAME`,
 }
 
 func (o *holdOptions) hold(ctx context.Context, t terminal, c client.Client, namespace string, plans []string) error {
-	hold := &v1alpha1.Hold{
+	hold := &v1beta1.Hold{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, GenerateName: "all-"},
-		Spec:       v1alpha1.HoldSpec{Reason: o.reason},
+		Spec:       v1beta1.HoldSpec{Reason: o.reason},
 	}
 	what := "every cluster in namespace " + namespace
 	if system, _ := deploy.InstalledIn(ctx, c); namespace == system { // most users may not read it
@@ -71,21 +71,21 @@ func (o *holdOptions) hold(ctx context.Context, t terminal, c client.Client, nam
 		if err != nil {
 			return err
 		}
-		hold.GenerateName, hold.Spec.PlanRef = plan.Name+"-", &v1alpha1.PlanReference{Name: plan.Name}
+		hold.GenerateName, hold.Spec.PlanRef = plan.Name+"-", &v1beta1.PlanReference{Name: plan.Name}
 		hold.Spec.Cluster, what = plan.Spec.Cluster.Name, "cluster "+plan.Spec.Cluster.Name
 	}
 	if o.length > 0 {
 		hold.Spec.Until = &metav1.Time{Time: time.Now().Add(o.length)}
 	}
 	if o.automatic {
-		hold.Spec.Runs = v1alpha1.HoldAutomatic
+		hold.Spec.Runs = v1beta1.HoldAutomatic
 		return createHold(ctx, t, c, hold, "schedules and failover policies start no runs for "+what)
 	}
 	return createHold(ctx, t, c, hold, what+" is protected")
 }
 
 // createHold creates a hold and tells the user its effect.
-func createHold(ctx context.Context, t terminal, c client.Client, hold *v1alpha1.Hold, effect string) error {
+func createHold(ctx context.Context, t terminal, c client.Client, hold *v1beta1.Hold, effect string) error {
 	if err := request.Hold(ctx, c, hold); err != nil {
 		return explain(err, "create the hold")
 	}

@@ -10,13 +10,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/deploy"
 )
 
 // TestHold checks the hold that each option creates, and what the user is told.
 func TestHold(t *testing.T) {
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
 	plan.Spec.Cluster.Name = "dev-eu"
 	for name, test := range map[string]struct {
 		options    holdOptions
@@ -35,12 +35,12 @@ func TestHold(t *testing.T) {
 		if err := test.options.hold(t.Context(), terminal{Out: &out, Err: &errs}, c, test.namespace, []string{"dev"}); err != nil || !strings.Contains(errs.String(), test.says) {
 			t.Errorf("%s: %v, it says %q", name, err, errs.String())
 		}
-		holds := &v1alpha1.HoldList{}
+		holds := &v1beta1.HoldList{}
 		if err := c.List(t.Context(), holds, client.InNamespace(test.namespace)); err != nil || len(holds.Items) != 1 {
 			t.Fatalf("%s: %d holds, %v", name, len(holds.Items), err)
 		}
 		spec := holds.Items[0].Spec
-		if held := ptr.Deref(spec.PlanRef, v1alpha1.PlanReference{}).Name; held != test.plan || spec.Reason != "audit" {
+		if held := ptr.Deref(spec.PlanRef, v1beta1.PlanReference{}).Name; held != test.plan || spec.Reason != "audit" {
 			t.Errorf("%s: plan %q, %+v", name, held, spec)
 		}
 		if (spec.Runs == "Automatic") != test.options.automatic || (spec.Until != nil) != (test.options.length > 0) {

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
@@ -30,9 +30,9 @@ func limitOfTheController(t *testing.T, c client.WithWatch) {
 	defer repository.Close()
 	defer close(silence)
 	for _, name := range []string{"a", "b", "c"} {
-		plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
+		plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
 		plan.Spec.Source.URL = repository.URL + "/" + name + ".git"
-		plan.Spec.Cluster, plan.Spec.State = v1alpha1.ClusterTemplate{Name: name, Path: "capi"}, []v1alpha1.StatePath{{Path: "state"}}
+		plan.Spec.Cluster, plan.Spec.State = v1beta1.ClusterTemplate{Name: name, Path: "capi"}, []v1beta1.StatePath{{Path: "state"}}
 		if err := c.Create(t.Context(), plan); err != nil {
 			t.Fatal(err)
 		}
@@ -40,9 +40,9 @@ func limitOfTheController(t *testing.T, c client.WithWatch) {
 	// A schedule ignores the times before its creation, so a creation that was too slow is repeated for the minute after.
 	for {
 		next := time.Now().UTC().Truncate(time.Minute).Add(time.Minute)
-		schedule := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", GenerateName: "always-up-"}}
+		schedule := &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", GenerateName: "always-up-"}}
 		schedule.Spec.PlanSelector = &metav1.LabelSelector{}
-		schedule.Spec.Rebuild = &v1alpha1.RebuildTimes{Cron: v1alpha1.CronExpression(next.Format("15:04"))}
+		schedule.Spec.Rebuild = &v1beta1.RebuildTimes{Cron: v1beta1.CronExpression(next.Format("15:04"))}
 		if err := c.Create(t.Context(), schedule); err != nil {
 			t.Fatal(err)
 		}
@@ -61,16 +61,16 @@ func limitOfTheController(t *testing.T, c client.WithWatch) {
 	if err := c.Patch(t.Context(), working[0], cancel); err != nil {
 		t.Fatal(err)
 	}
-	awaitRuns(t, c, func(runs map[string]*v1alpha1.RecoveryRun) bool {
+	awaitRuns(t, c, func(runs map[string]*v1beta1.RecoveryRun) bool {
 		next := runs[waiting[0].Name]
 		return next != nil && next.Status.StartedAt != nil
 	})
 }
 
 // settledRuns returns the active and the queued runs, when there are three.
-func settledRuns(t *testing.T, c client.WithWatch) (working, waiting []*v1alpha1.RecoveryRun) {
+func settledRuns(t *testing.T, c client.WithWatch) (working, waiting []*v1beta1.RecoveryRun) {
 	t.Helper()
-	awaitRuns(t, c, func(runs map[string]*v1alpha1.RecoveryRun) bool {
+	awaitRuns(t, c, func(runs map[string]*v1beta1.RecoveryRun) bool {
 		working, waiting = nil, nil
 		for _, run := range runs {
 			switch {
@@ -85,18 +85,18 @@ func settledRuns(t *testing.T, c client.WithWatch) (working, waiting []*v1alpha1
 	return working, waiting
 }
 
-func awaitRuns(t *testing.T, c client.WithWatch, enough func(map[string]*v1alpha1.RecoveryRun) bool) {
+func awaitRuns(t *testing.T, c client.WithWatch, enough func(map[string]*v1beta1.RecoveryRun) bool) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
-	w, err := c.Watch(ctx, &v1alpha1.RecoveryRunList{}, client.InNamespace("fleet"))
+	w, err := c.Watch(ctx, &v1beta1.RecoveryRunList{}, client.InNamespace("fleet"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer w.Stop()
-	runs := map[string]*v1alpha1.RecoveryRun{}
+	runs := map[string]*v1beta1.RecoveryRun{}
 	for e := range w.ResultChan() {
-		if run, ok := e.Object.(*v1alpha1.RecoveryRun); ok && run.Spec.Schedule != nil {
+		if run, ok := e.Object.(*v1beta1.RecoveryRun); ok && run.Spec.Schedule != nil {
 			runs[run.Name] = run
 		}
 		if enough(runs) {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -33,7 +33,7 @@ type lintOptions struct {
 	rules   bool
 	output  string
 	// plan is nil with --git.
-	plan *v1alpha1.RecoveryPlan
+	plan *v1beta1.RecoveryPlan
 }
 
 func newLintCommand(t terminal) *cobra.Command {

@@ -7,12 +7,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestLossOfNoCluster checks that a cluster that does not exist loses nothing.
 func TestLossOfNoCluster(t *testing.T) {
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
 	plan.Spec.Cluster.Name = "dev"
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	for output, says := range map[outputFormat]string{"": "Cluster fleet/dev", "json": `"clean": true`} {

@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	_ "github.com/refloat-dev/refloat/internal/allowlocal"
 	"github.com/refloat-dev/refloat/notifications"
@@ -34,8 +34,8 @@ func notifier(t *testing.T, c client.Client) <-chan notifications.Event {
 	name := metav1.ObjectMeta{Namespace: "fleet", Name: "team"}
 	for _, o := range []client.Object{
 		&corev1.Secret{ObjectMeta: name, StringData: map[string]string{"url": server.URL, "key": "the-key"}},
-		&v1alpha1.Notifier{ObjectMeta: name, Spec: v1alpha1.NotifierSpec{
-			Type: v1alpha1.ReceiverWebhook, SecretRef: v1alpha1.LocalSecretReference{Name: name.Name}, PlanRef: &v1alpha1.PlanReference{Name: "none"},
+		&v1beta1.Notifier{ObjectMeta: name, Spec: v1beta1.NotifierSpec{
+			Type: v1beta1.ReceiverWebhook, SecretRef: v1beta1.LocalSecretReference{Name: name.Name}, PlanRef: &v1beta1.PlanReference{Name: "none"},
 		}},
 	} {
 		if err := c.Create(t.Context(), o); err != nil {
@@ -47,28 +47,28 @@ func notifier(t *testing.T, c client.Client) <-chan notifications.Event {
 
 // failureIsSent waits until the Notifier has recorded a delivery. The webhook must have got the
 // failed run, once.
-func failureIsSent(t *testing.T, c client.WithWatch, run *v1alpha1.RecoveryRun, got <-chan notifications.Event) {
+func failureIsSent(t *testing.T, c client.WithWatch, run *v1beta1.RecoveryRun, got <-chan notifications.Event) {
 	t.Helper()
-	w, err := c.Watch(t.Context(), &v1alpha1.NotifierList{}, client.InNamespace(run.Namespace))
+	w, err := c.Watch(t.Context(), &v1beta1.NotifierList{}, client.InNamespace(run.Namespace))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer w.Stop()
-	n, limit := &v1alpha1.Notifier{}, time.After(testenv.Timeout)
+	n, limit := &v1beta1.Notifier{}, time.After(testenv.Timeout)
 	for len(n.Status.Sent) == 0 {
 		select {
 		case e := <-w.ResultChan():
-			if now, ok := e.Object.(*v1alpha1.Notifier); ok {
+			if now, ok := e.Object.(*v1beta1.Notifier); ok {
 				n = now
 			}
 		case <-limit:
 			t.Fatalf("the notifier sent nothing within a minute: %+v", n.Status)
 		}
 	}
-	if len(got) != 1 || !meta.IsStatusConditionTrue(n.Status.Conditions, v1alpha1.ConditionReady) {
+	if len(got) != 1 || !meta.IsStatusConditionTrue(n.Status.Conditions, v1beta1.ConditionReady) {
 		t.Fatalf("%d requests, status %+v", len(got), n.Status)
 	}
-	if e := <-got; e.Type != v1alpha1.EventRunFailed || e.Run != run.Name || e.ID != n.Status.Sent[0] || !strings.Contains(e.Message, run.Status.Failure.Message) {
+	if e := <-got; e.Type != v1beta1.EventRunFailed || e.Run != run.Name || e.ID != n.Status.Sent[0] || !strings.Contains(e.Message, run.Status.Failure.Message) {
 		t.Errorf("the webhook got %+v", e)
 	}
 }

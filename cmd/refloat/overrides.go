@@ -7,12 +7,12 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // addOverrides adds the flag that ignores protections of a cluster.
 func (o *runOptions) addOverrides(flags *pflag.FlagSet) {
-	known := map[string]v1alpha1.Override{"holds": v1alpha1.OverrideHolds, "unrecoverable": v1alpha1.OverrideUnrecoverable}
+	known := map[string]v1beta1.Override{"holds": v1beta1.OverrideHolds, "unrecoverable": v1beta1.OverrideUnrecoverable}
 	const usage = "`protections` to ignore: holds, or unrecoverable to delete a cluster that cannot be rebuilt (requires --reason)"
 	flags.Func("override", usage, func(list string) error {
 		for name := range strings.SplitSeq(list, ",") {

@@ -18,7 +18,7 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -66,9 +66,9 @@ type planOptions struct {
 	// lenient is true for render --images, which lists as much as it can render.
 	lenient bool
 	// plan is nil with --git.
-	plan *v1alpha1.RecoveryPlan
+	plan *v1beta1.RecoveryPlan
 	// spec is that of the plan; empty with --git.
-	spec v1alpha1.RecoveryPlanSpec
+	spec v1beta1.RecoveryPlanSpec
 	// own are the options of the repository, for definitions that use another revision of it.
 	own    source.Options
 	output outputFormat
@@ -138,7 +138,7 @@ func (o *planOptions) open(ctx context.Context, a *access, args []string) (*sour
 	o.state.planned(plan.Spec.ArgoCD)
 	o.plan, o.spec = plan, plan.Spec
 	paths := make([]string, len(plan.Spec.State))
-	o.state.byPath = map[string]v1alpha1.StatePath{}
+	o.state.byPath = map[string]v1beta1.StatePath{}
 	for i, s := range plan.Spec.State {
 		paths[i], o.state.byPath[s.Path] = s.Path, s
 	}
@@ -166,7 +166,7 @@ func (o *planOptions) open(ctx context.Context, a *access, args []string) (*sour
 }
 
 // secretOf returns the name of the first Secret that a source needs; empty if it needs none.
-func secretOf(src v1alpha1.GitSource) string {
+func secretOf(src v1beta1.GitSource) string {
 	if src.SecretRef != nil {
 		return src.SecretRef.Name
 	}
@@ -178,7 +178,7 @@ func secretOf(src v1alpha1.GitSource) string {
 	return ""
 }
 
-func (o *planOptions) readPlan(ctx context.Context, a *access, args []string) (*v1alpha1.RecoveryPlan, error) {
+func (o *planOptions) readPlan(ctx context.Context, a *access, args []string) (*v1beta1.RecoveryPlan, error) {
 	if o.file != "" {
 		return readPlanFile(o.file)
 	}

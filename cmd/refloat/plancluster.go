@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -21,11 +21,11 @@ import (
 // clusterPath renders and checks the cluster path of a plan as far as that is possible without a
 // management cluster.
 func clusterPath(
-	ctx context.Context, snapshot *source.Snapshot, plan *v1alpha1.RecoveryPlan, drill bool, o gitops.Options,
+	ctx context.Context, snapshot *source.Snapshot, plan *v1beta1.RecoveryPlan, drill bool, o gitops.Options,
 ) (*capi.Manifests, error) {
-	run := &v1alpha1.RecoveryRun{}
+	run := &v1beta1.RecoveryRun{}
 	if drill {
-		run.Spec.Operation = v1alpha1.OperationDrill
+		run.Spec.Operation = v1beta1.OperationDrill
 	}
 	request := engine.RequestFor(plan.Spec, cmp.Or(plan.Namespace, "default"),
 		recovery.TargetName(run, plan.Spec.Cluster.Name), "", engine.Access{})
@@ -95,7 +95,7 @@ func clusterText(sources []capi.Source) string {
 // lintCluster returns the manifests in the cluster path of a plan, or their errors. Errors that affect
 // only drills are warnings.
 func lintCluster(
-	ctx context.Context, snapshot *source.Snapshot, plan *v1alpha1.RecoveryPlan, o gitops.Options,
+	ctx context.Context, snapshot *source.Snapshot, plan *v1beta1.RecoveryPlan, o gitops.Options,
 ) (m *capi.Manifests, faults []lint.Fault, warnings []string) {
 	if plan == nil {
 		return nil, nil, nil

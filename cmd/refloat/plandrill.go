@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -18,7 +18,7 @@ func (o *planOptions) drilled(
 	t terminal, state *gitops.Result, cluster *engine.ClusterPath, options gitops.Options,
 ) (changes []drill.Change, err error) {
 	request := engine.RenderRequest{BootstrapSecrets: options.BootstrapSecrets}
-	if o.drill && o.spec.Drill.Profile != v1alpha1.ProfileNone {
+	if o.drill && o.spec.Drill.Profile != v1beta1.ProfileNone {
 		if request.Drill, err = steps.DrillOptions(o.spec.Drill); err != nil {
 			return nil, badInput(err)
 		}
@@ -48,7 +48,7 @@ func (o *planOptions) drillText(changes []drill.Change) string {
 	if !o.drill {
 		return ""
 	}
-	if o.spec.Drill.Profile == v1alpha1.ProfileNone {
+	if o.spec.Drill.Profile == v1beta1.ProfileNone {
 		return "a drill changes nothing, because spec.drill.profile is None\n\n"
 	}
 	var b strings.Builder

@@ -18,7 +18,7 @@ import (
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/yamldoc"
 )
@@ -27,7 +27,7 @@ import (
 const maxPlanFile = 1 << 20
 
 // readPlanFile returns the only plan of a file.
-func readPlanFile(file string) (*v1alpha1.RecoveryPlan, error) {
+func readPlanFile(file string) (*v1beta1.RecoveryPlan, error) {
 	plans, _, err := readPlans(file)
 	if err != nil {
 		return nil, err
@@ -36,7 +36,7 @@ func readPlanFile(file string) (*v1alpha1.RecoveryPlan, error) {
 }
 
 // onePlan refuses a file with several plans.
-func onePlan(file string, plans []*v1alpha1.RecoveryPlan) error {
+func onePlan(file string, plans []*v1beta1.RecoveryPlan) error {
 	if len(plans) == 1 {
 		return nil
 	}
@@ -44,7 +44,7 @@ func onePlan(file string, plans []*v1alpha1.RecoveryPlan) error {
 }
 
 // readPlans returns the plans of a file, at least one, and the kinds of its other objects.
-func readPlans(file string) (plans []*v1alpha1.RecoveryPlan, others []string, err error) {
+func readPlans(file string) (plans []*v1beta1.RecoveryPlan, others []string, err error) {
 	info, err := os.Stat(file)
 	if err != nil {
 		return nil, nil, usageError("read plan: %w", err)
@@ -87,11 +87,11 @@ func readPlans(file string) (plans []*v1alpha1.RecoveryPlan, others []string, er
 	return plans, others, nil
 }
 
-func parsePlan(data []byte, kind metav1.TypeMeta) (*v1alpha1.RecoveryPlan, error) {
-	if want := v1alpha1.GroupVersion.String(); kind.APIVersion != want || kind.Kind == "" {
+func parsePlan(data []byte, kind metav1.TypeMeta) (*v1beta1.RecoveryPlan, error) {
+	if want := v1beta1.GroupVersion.String(); kind.APIVersion != want || kind.Kind == "" {
 		return nil, fmt.Errorf("expected apiVersion %s and kind RecoveryPlan, got %q and %q", want, kind.APIVersion, kind.Kind)
 	}
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	if err := yamldoc.Decode(data, plan); err != nil {
 		if spec, _ := yamldoc.Spec(data); nested.String(spec, "teardown", "loss", "maxBackupAge") != "" {
 			return nil, errors.New("spec.teardown.loss.maxBackupAge was removed. " +

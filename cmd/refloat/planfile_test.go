@@ -7,13 +7,13 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestRefusalShowsNoSecrets checks that no secrets are printed from an error of the API server,
 // which repeats the refused values.
 func TestRefusalShowsNoSecrets(t *testing.T) {
-	kind := v1alpha1.GroupVersion.WithKind("RecoveryPlan").GroupKind()
+	kind := v1beta1.GroupVersion.WithKind("RecoveryPlan").GroupKind()
 	for _, url := range []string{
 		"https://bot:hunter2@git.example.com/fleet.git",
 		"https://hunter2@git.example.com/fleet.git",

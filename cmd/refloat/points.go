@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/pflag"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -41,8 +41,8 @@ var (
 )
 
 // selector returns nil if no flag is set.
-func (p *pointFlags) selector() (*v1alpha1.PointSelector, error) {
-	s := &v1alpha1.PointSelector{Name: p.name, Commit: strings.ToLower(p.commit)}
+func (p *pointFlags) selector() (*v1beta1.PointSelector, error) {
+	s := &v1beta1.PointSelector{Name: p.name, Commit: strings.ToLower(p.commit)}
 	switch {
 	case *p == pointFlags{}:
 		return nil, nil
@@ -69,7 +69,7 @@ func getPoints(ctx context.Context, t terminal, a *access, o getOptions) error {
 	if err != nil {
 		return err
 	}
-	points := append([]v1alpha1.RecoveryPoint{}, plan.Status.Points...)
+	points := append([]v1beta1.RecoveryPoint{}, plan.Status.Points...)
 	if o.output.structured() {
 		return o.output.write(t.Out, points)
 	}

@@ -4,7 +4,7 @@ import (
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	recoverycontroller "github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/controller/access/management"
 	"github.com/refloat-dev/refloat/recovery/detection/controller"
@@ -21,6 +21,6 @@ func setUpFailover(mgr ctrl.Manager, access roles, system string, wall clock.Wit
 	finder := &management.Finder{Here: clusters, Reader: mgr.GetAPIReader()}
 	return controller.SetupWithManager(mgr, controller.Options{
 		Access: access.scheduler, Clusters: clusters, Clock: wall, System: system,
-		Elsewhere: func(plan *v1alpha1.RecoveryPlan) probe.Clusters { return finder.Watch(management.PlaceOf(plan)) },
+		Elsewhere: func(plan *v1beta1.RecoveryPlan) probe.Clusters { return finder.Watch(management.PlaceOf(plan)) },
 	})
 }

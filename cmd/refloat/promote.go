@@ -13,7 +13,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -105,7 +105,7 @@ func (o *promoteOptions) run(ctx context.Context, t terminal, a *access, name st
 }
 
 // promote fills in the view, and writes the commit to the plan if the user approved it.
-func (o *promoteOptions) promote(ctx context.Context, t terminal, c client.Client, plan *v1alpha1.RecoveryPlan, v *promotionView) error {
+func (o *promoteOptions) promote(ctx context.Context, t terminal, c client.Client, plan *v1beta1.RecoveryPlan, v *promotionView) error {
 	to := promotion.Choose(v.Candidates, o.commit)
 	switch {
 	case to == nil && o.commit == "":
@@ -147,9 +147,9 @@ func (o *promoteOptions) promote(ctx context.Context, t terminal, c client.Clien
 }
 
 // previewPromotion asks the controller only for an administrator. Other users can preview a repository that needs no Secret.
-func previewPromotion(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, commit string) (planrequest.Answer, error) {
+func previewPromotion(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, commit string) (planrequest.Answer, error) {
 	if ask := askerFor(ctx, c, plan); ask != nil {
-		if answer, err := ask(v1alpha1.RequestPreviewPromotion, planrequest.Options{Commit: commit}); !apierrors.IsForbidden(err) {
+		if answer, err := ask(v1beta1.RequestPreviewPromotion, planrequest.Options{Commit: commit}); !apierrors.IsForbidden(err) {
 			return answer, err
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1/crds"
+	"github.com/refloat-dev/refloat/api/v1beta1/crds"
 )
 
 // TestReference checks that the reference of commands and kinds is current. With UPDATE_REFERENCE=1, as

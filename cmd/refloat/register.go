@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
@@ -38,7 +38,7 @@ func register(ctx context.Context, t terminal, a *access, name, only string) err
 	if err != nil {
 		return err
 	}
-	hubs := slices.DeleteFunc(slices.Clone(plan.Spec.Hubs), func(h v1alpha1.Hub) bool { return only != "" && h.Name != only })
+	hubs := slices.DeleteFunc(slices.Clone(plan.Spec.Hubs), func(h v1beta1.Hub) bool { return only != "" && h.Name != only })
 	if len(hubs) == 0 {
 		return usageError("plan %s has no %s in spec.hubs", name, strings.TrimSpace("hub "+only))
 	}
@@ -67,11 +67,11 @@ func register(ctx context.Context, t terminal, a *access, name, only string) err
 
 // registrarFor returns a function that registers the cluster of a plan with one hub.
 func registrarFor(
-	ctx context.Context, t terminal, a *access, c client.Client, plan *v1alpha1.RecoveryPlan,
-) (func(v1alpha1.Hub) (hub.Result, error), error) {
+	ctx context.Context, t terminal, a *access, c client.Client, plan *v1beta1.RecoveryPlan,
+) (func(v1beta1.Hub) (hub.Result, error), error) {
 	if ask := askerFor(ctx, c, plan); ask != nil {
-		return func(h v1alpha1.Hub) (hub.Result, error) {
-			answer, err := ask(v1alpha1.RequestRegister, planrequest.Options{Hub: h.Name})
+		return func(h v1beta1.Hub) (hub.Result, error) {
+			answer, err := ask(v1beta1.RequestRegister, planrequest.Options{Hub: h.Name})
 			return hub.Result{Message: strings.Join(answer.Lines, "; "), Warning: strings.Join(answer.Warnings, "; ")}, err
 		}, nil
 	}
@@ -80,7 +80,7 @@ func registrarFor(
 		return nil, err
 	}
 	registrar, err := controller.NewRegistrar(ctx, c, management, plan)
-	return func(h v1alpha1.Hub) (hub.Result, error) {
+	return func(h v1beta1.Hub) (hub.Result, error) {
 		return registrar.Register(ctx, h, func(reason string) { say(t.Err, "hub %s: waiting: %s", h.Name, reason) })
 	}, err
 }

@@ -13,7 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/html"
 	"github.com/refloat-dev/refloat/recovery/report/junit"
@@ -153,7 +153,7 @@ func (f *reportFormat) Set(s string) error {
 }
 
 // loadReport reads the stored report. Without one, it creates a report from the status of the run.
-func loadReport(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) (*report.Report, error) {
+func loadReport(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun) (*report.Report, error) {
 	if run.Status.ReportRef == nil {
 		return report.Current(run, nil), nil
 	}
@@ -227,7 +227,7 @@ func (f reportFormat) write(w io.Writer, r *report.Report) error {
 }
 
 // writeReport writes the report of a run in all formats.
-func writeReport(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, dir string) ([]string, error) {
+func writeReport(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun, dir string) ([]string, error) {
 	r, err := loadReport(ctx, c, run)
 	if err != nil {
 		return nil, err

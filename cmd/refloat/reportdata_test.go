@@ -11,7 +11,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -21,21 +21,21 @@ import (
 	"github.com/refloat-dev/refloat/recovery/report/why"
 )
 
-func dataThatLost(lost *metav1.Duration) *v1alpha1.DataRecord {
+func dataThatLost(lost *metav1.Duration) *v1beta1.DataRecord {
 	taken := metav1.NewTime(time.Date(2026, 3, 1, 2, 0, 0, 0, time.UTC))
-	return &v1alpha1.DataRecord{
+	return &v1beta1.DataRecord{
 		Summary: "restored 1 volume, contents not checked", Restored: true, Loss: lost,
-		Backups: []v1alpha1.DataBackup{{Source: "Schedule velero/daily", Name: "daily-7", Time: &taken, Volumes: []string{"shop/files"}, Loss: lost, Saved: "handles"}},
-		Proofs:  []v1alpha1.DataProof{{Name: "shop/count", Before: map[string]string{"rows": "120"}, After: map[string]string{"rows": "121"}}},
+		Backups: []v1beta1.DataBackup{{Source: "Schedule velero/daily", Name: "daily-7", Time: &taken, Volumes: []string{"shop/files"}, Loss: lost, Saved: "handles"}},
+		Proofs:  []v1beta1.DataProof{{Name: "shop/count", Before: map[string]string{"rows": "120"}, After: map[string]string{"rows": "121"}}},
 	}
 }
 
 // shownRun returns everything that users can read about a rebuild that took 9 seconds.
-func shownRun(t *testing.T, objective v1alpha1.Objective, d *v1alpha1.DataRecord) map[string]string {
-	run := &v1alpha1.RecoveryRun{}
-	run.Name, run.Spec.Operation = "morning", v1alpha1.OperationRebuild
-	run.Status = v1alpha1.RecoveryRunStatus{StartedAt: new(at(0)), Data: d, Pinned: &v1alpha1.PinnedInputs{Plan: v1alpha1.RecoveryPlanSpec{Objective: objective}}}
-	run.Status.Phases = []v1alpha1.PhaseRecord{{Name: v1alpha1.PhaseVerify, StartedAt: at(0)}}
+func shownRun(t *testing.T, objective v1beta1.Objective, d *v1beta1.DataRecord) map[string]string {
+	run := &v1beta1.RecoveryRun{}
+	run.Name, run.Spec.Operation = "morning", v1beta1.OperationRebuild
+	run.Status = v1beta1.RecoveryRunStatus{StartedAt: new(at(0)), Data: d, Pinned: &v1beta1.PinnedInputs{Plan: v1beta1.RecoveryPlanSpec{Objective: objective}}}
+	run.Status.Phases = []v1beta1.PhaseRecord{{Name: v1beta1.PhaseVerify, StartedAt: at(0)}}
 	recovery.RecordVerified(run, at(9*time.Second).Time)
 	recovery.RecordFinish(run, at(9*time.Second).Time)
 	r := report.Build(run, &report.Report{Loss: &loss.Preview{}})
@@ -73,7 +73,7 @@ func wantShown(t *testing.T, shown map[string]string, forms string, parts ...str
 func TestOldDataIsNoSlowRecovery(t *testing.T) {
 	minute, hour := &metav1.Duration{Duration: time.Minute}, &metav1.Duration{Duration: time.Hour}
 	for _, recoveryTime := range []*metav1.Duration{nil, hour} {
-		shown := shownRun(t, v1alpha1.Objective{RecoveryPoint: minute, RecoveryTime: recoveryTime}, dataThatLost(hour))
+		shown := shownRun(t, v1beta1.Objective{RecoveryPoint: minute, RecoveryTime: recoveryTime}, dataThatLost(hour))
 		wantShown(t, shown, "text json html markdown junit", "contents not checked", "daily-7", "2026-03-01", "shop/files", "shop/count", "120", "121", "!handles", "!ObjectiveMissed")
 		wantShown(t, shown, "json html markdown junit", "DataTooOld")
 		wantShown(t, shown, "text", "lost writes 1h (objective 1m: missed)", "!1h: missed", "!restored no data")
@@ -86,9 +86,9 @@ func TestOldDataIsNoSlowRecovery(t *testing.T) {
 
 func TestUnknownLossIsNotZero(t *testing.T) {
 	forms := "text html markdown junit follow trend"
-	wantShown(t, shownRun(t, v1alpha1.Objective{}, dataThatLost(nil)), forms, "lost writes unknown", "!lost writes 0")
-	wantShown(t, shownRun(t, v1alpha1.Objective{}, dataThatLost(&metav1.Duration{})), forms, "lost writes 0s", "!lost writes unknown")
-	none := shownRun(t, v1alpha1.Objective{}, nil)
+	wantShown(t, shownRun(t, v1beta1.Objective{}, dataThatLost(nil)), forms, "lost writes unknown", "!lost writes 0")
+	wantShown(t, shownRun(t, v1beta1.Objective{}, dataThatLost(&metav1.Duration{})), forms, "lost writes 0s", "!lost writes unknown")
+	none := shownRun(t, v1beta1.Objective{}, nil)
 	wantShown(t, none, forms, "!lost writes")
 	wantShown(t, none, "text html", "run restored no data")
 }
@@ -98,7 +98,7 @@ func TestFactsAreEscapedAndLimited(t *testing.T) {
 	for i := range 500 {
 		d.Proofs[0].After[fmt.Sprint("x\x1b[2J", i)] = "\u202e\n<script>" + strings.Repeat("y", 1000)
 	}
-	shown := shownRun(t, v1alpha1.Objective{}, d)
+	shown := shownRun(t, v1beta1.Objective{}, d)
 	wantShown(t, shown, "text html markdown junit", "401 more", "!\x1b", "!\u202e", "!"+strings.Repeat("y", 81))
 	wantShown(t, shown, "html junit", "!<script>")
 }

@@ -7,7 +7,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/html"
@@ -39,7 +39,7 @@ func (o *reportOptions) trendOf(ctx context.Context, a *access, plan string) (*r
 	if err != nil {
 		return nil, err
 	}
-	runs := &v1alpha1.RecoveryRunList{}
+	runs := &v1beta1.RecoveryRunList{}
 	if err := c.List(ctx, runs, client.InNamespace(found.Namespace)); err != nil {
 		return nil, explain(err, "list runs")
 	}

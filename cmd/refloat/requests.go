@@ -7,18 +7,18 @@ import (
 	authorizationv1 "k8s.io/api/authorization/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 )
 
 // asker asks the controller to do the work of a command for a plan.
-type asker func(v1alpha1.RequestType, planrequest.Options) (planrequest.Answer, error)
+type asker func(v1beta1.RequestType, planrequest.Options) (planrequest.Answer, error)
 
 // askerFor returns nil if the user may read the Secrets of the plan. Then the command works by itself,
 // also while the controller is down.
-func askerFor(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) asker {
+func askerFor(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan) asker {
 	review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{
 		ResourceAttributes: &authorizationv1.ResourceAttributes{Namespace: plan.Namespace, Verb: "get", Resource: "secrets"},
 	}}
@@ -26,14 +26,14 @@ func askerFor(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan)
 	if !ok || c.Create(ctx, review) != nil || review.Status.Allowed {
 		return nil
 	}
-	return func(t v1alpha1.RequestType, o planrequest.Options) (planrequest.Answer, error) {
+	return func(t v1beta1.RequestType, o planrequest.Options) (planrequest.Answer, error) {
 		return planrequest.Ask(ctx, watching, plan, t, o)
 	}
 }
 
 // loss returns the losses of a plan, without access to its cluster.
-func (ask asker) loss(plan *v1alpha1.RecoveryPlan) (*preflight.PlanLoss, error) {
-	answer, err := ask(v1alpha1.RequestLoss, planrequest.Options{})
+func (ask asker) loss(plan *v1beta1.RecoveryPlan) (*preflight.PlanLoss, error) {
+	answer, err := ask(v1beta1.RequestLoss, planrequest.Options{})
 	if err == nil && answer.Loss == nil {
 		err = fmt.Errorf("Cluster %s/%s %w", plan.Namespace, plan.Spec.Cluster.Name, preflight.ErrNothingToLose)
 	}

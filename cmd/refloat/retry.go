@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -40,7 +40,7 @@ func retryRun(ctx context.Context, t terminal, c client.WithWatch, key client.Ob
 	if err != nil {
 		return err
 	}
-	if failed.Spec.Operation != v1alpha1.OperationRebuild || failed.Status.FinishedAt == nil || failed.Status.Failure == nil {
+	if failed.Spec.Operation != v1beta1.OperationRebuild || failed.Status.FinishedAt == nil || failed.Status.Failure == nil {
 		return usageError("run %s is not a failed rebuild. Details: refloat why %s", failed.Name, failed.Name)
 	}
 	plan, err := findPlan(ctx, c, key.Namespace, failed.Spec.PlanRef.Name)
@@ -56,6 +56,6 @@ func retryRun(ctx context.Context, t terminal, c client.WithWatch, key client.Ob
 	}
 	op := rebuildCommand
 	op.use = "retry"
-	op.customize = func(s *v1alpha1.RecoveryRunSpec) { s.RetryOf = failed.Name }
+	op.customize = func(s *v1beta1.RecoveryRunSpec) { s.RetryOf = failed.Name }
 	return requestRun(ctx, t, c, plan, op, o)
 }

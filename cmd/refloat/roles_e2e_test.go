@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
@@ -32,10 +32,10 @@ func TestControllersElectALeader(t *testing.T) {
 	})
 	installForFleet(t, plane.Config)
 	c := served(t, plane.Config)
-	request := func(namespace string) *v1alpha1.RecoveryRun {
-		run := &v1alpha1.RecoveryRun{
+	request := func(namespace string) *v1beta1.RecoveryRun {
+		run := &v1beta1.RecoveryRun{
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"},
-			Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "none"}, Operation: v1alpha1.OperationRebuild},
+			Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "none"}, Operation: v1beta1.OperationRebuild},
 		}
 		if err := c.Create(t.Context(), run); err != nil {
 			t.Fatal(err)

@@ -18,7 +18,7 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/providers/local/clusterapi"
@@ -111,9 +111,9 @@ func tokenOf(t *testing.T, config *rest.Config, account string) string {
 	return path
 }
 
-func finishedRun(t *testing.T, c client.WithWatch, run *v1alpha1.RecoveryRun, ended chan int, log *bytes.Buffer) *v1alpha1.RecoveryRun {
+func finishedRun(t *testing.T, c client.WithWatch, run *v1beta1.RecoveryRun, ended chan int, log *bytes.Buffer) *v1beta1.RecoveryRun {
 	t.Helper()
-	w, err := c.Watch(t.Context(), &v1alpha1.RecoveryRunList{}, client.InNamespace(run.Namespace))
+	w, err := c.Watch(t.Context(), &v1beta1.RecoveryRunList{}, client.InNamespace(run.Namespace))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -123,7 +123,7 @@ func finishedRun(t *testing.T, c client.WithWatch, run *v1alpha1.RecoveryRun, en
 	for {
 		select {
 		case e := <-w.ResultChan():
-			now, ok := e.Object.(*v1alpha1.RecoveryRun)
+			now, ok := e.Object.(*v1beta1.RecoveryRun)
 			if ok && now.Status.FinishedAt != nil {
 				return now
 			}

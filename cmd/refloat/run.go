@@ -15,14 +15,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/recovery/consent"
 )
 
 // operationCommand has the differences between the commands that create a run.
 type operationCommand struct {
-	operation v1alpha1.Operation
+	operation v1beta1.Operation
 	use       string
 	short     string
 	long      string
@@ -33,12 +33,12 @@ type operationCommand struct {
 	// does is what happens to the cluster, in one word; the default is deletes.
 	does string
 	// customize changes the spec of the run for this command; it can be nil.
-	customize func(*v1alpha1.RecoveryRunSpec)
+	customize func(*v1beta1.RecoveryRunSpec)
 }
 
 var (
 	rebuildCommand = operationCommand{
-		operation: v1alpha1.OperationRebuild, use: "rebuild", confirm: true,
+		operation: v1beta1.OperationRebuild, use: "rebuild", confirm: true,
 		short: "Delete and recreate a cluster from Git",
 		long: `Delete and recreate a cluster from Git, then compare it with the commit.
 
@@ -48,13 +48,13 @@ a new one through Cluster API and applies the workloads in waves.
 If a rebuild of the plan is running, the command follows it instead of starting another one.`,
 	}
 	teardownCommand = operationCommand{
-		operation: v1alpha1.OperationTeardown, use: "teardown", confirm: true,
+		operation: v1beta1.OperationTeardown, use: "teardown", confirm: true,
 		short: "Delete a cluster (checks first that it can be rebuilt)",
 		long: `Delete a cluster. Refloat first checks that it can be rebuilt from Git, and then waits
 until nothing of the cluster is left.`,
 	}
 	drillCommand = operationCommand{
-		operation: v1alpha1.OperationDrill, use: "drill",
+		operation: v1beta1.OperationDrill, use: "drill",
 		short: "Test a rebuild on a temporary copy",
 		long: `Test a rebuild on a temporary copy of the cluster: create it, compare it with the commit,
 measure the recovery time, and delete it.
@@ -69,7 +69,7 @@ and the controller deletes the copy when the time is over.
 of the standby, and calls the drillURL of each hook. It changes neither of the two clusters.`,
 	}
 	wakeCommand = operationCommand{
-		operation: v1alpha1.OperationRebuild, use: "wake", keep: true,
+		operation: v1beta1.OperationRebuild, use: "wake", keep: true,
 		short: "Start a cluster that is down",
 		long: `Start a cluster that is down: Refloat recreates it from Git, as 'refloat rebuild' does. It
 leaves a cluster that exists alone, so there is nothing to confirm.`,
@@ -89,14 +89,14 @@ type runOptions struct {
 	selector  string
 	reason    string
 	confirmed string
-	overrides []v1alpha1.Override
+	overrides []v1beta1.Override
 	again     bool
 	detach    bool
 	// ungraceful rebuilds a cluster that is dead.
 	ungraceful bool
 	// point is what pointFlags select; nil for Git.
 	pointFlags pointFlags
-	point      *v1alpha1.PointSelector
+	point      *v1beta1.PointSelector
 	// compromised trusts nothing since the time of the point.
 	compromised bool
 	// keep is how long a drill keeps its copy.
@@ -121,24 +121,24 @@ func newRunCommand(t terminal, a *access, op operationCommand) *cobra.Command {
 	o.addFlags(flags)
 	o.addSelector(flags)
 	switch {
-	case op.keep || op.operation == v1alpha1.OperationTeardown:
+	case op.keep || op.operation == v1beta1.OperationTeardown:
 		cmd.Use = op.use + " PLAN | -l SELECTOR"
-	case op.operation == v1alpha1.OperationDrill:
+	case op.operation == v1beta1.OperationDrill:
 		o.addDrillFlags(cmd)
 	default:
 		flags.StringVarP(&o.file, "filename", "f", "", "apply this plan file first")
 	}
-	if op.operation != v1alpha1.OperationTeardown {
+	if op.operation != v1beta1.OperationTeardown {
 		o.pointFlags.add(cmd)
 	}
-	if op.operation != v1alpha1.OperationTeardown && !op.keep {
+	if op.operation != v1beta1.OperationTeardown && !op.keep {
 		flags.BoolVar(&o.compromised, "compromised", false, "after an attack: trust nothing since --before, and keep the old cluster")
 	}
 	if op.confirm {
 		o.addOverrides(flags)
 		flags.StringVar(&o.confirmed, "confirm", "", "skip the prompt; must match the cluster name, or with -l all names, separated by commas")
 	}
-	if op.confirm && op.operation == v1alpha1.OperationRebuild {
+	if op.confirm && op.operation == v1beta1.OperationRebuild {
 		flags.BoolVar(&o.again, "again", false, "rebuild again, even if the cluster is being rebuilt or was rebuilt within the last hour")
 		flags.BoolVar(&o.ungraceful, "ungraceful", false, "the cluster is dead: do not drain it, and accept data loss")
 	}
@@ -174,7 +174,7 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 		return startFile(ctx, t, c, namespace, op, o)
 	}
 	if o.selector != "" {
-		return startSeveral(ctx, t, c, namespace, op, o, func(plan *v1alpha1.RecoveryPlan) (planRequest, error) {
+		return startSeveral(ctx, t, c, namespace, op, o, func(plan *v1beta1.RecoveryPlan) (planRequest, error) {
 			return o.requestFor(ctx, c, plan, op)
 		})
 	}
@@ -185,14 +185,14 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 	if err != nil {
 		return err
 	}
-	if o.compromised && op.operation == v1alpha1.OperationRebuild {
+	if o.compromised && op.operation == v1beta1.OperationRebuild {
 		return rebuildCompromised(ctx, t, c, plan, op, o)
 	}
 	return startPlan(ctx, t, c, plan, op, o)
 }
 
 // startPlan starts the run of one plan, unless it is already running or has nothing to do.
-func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) error {
+func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1beta1.RecoveryPlan, op operationCommand, o *runOptions) error {
 	if (op.confirm || op.keep) && !o.again {
 		if run := request.Underway(ctx, c, plan, op.operation); run != nil {
 			return attach(ctx, t, c, run, op, o)
@@ -200,27 +200,27 @@ func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alph
 	}
 	down := op.confirm && request.Down(ctx, c, plan)
 	switch unconfirmed := down && o.confirmed == ""; {
-	case unconfirmed && op.operation == v1alpha1.OperationTeardown:
+	case unconfirmed && op.operation == v1beta1.OperationTeardown:
 		say(t.Err, "cluster %s does not exist; nothing was changed. To delete objects that it left behind, add --confirm %[1]s",
 			plan.Spec.Cluster.Name)
 		return nil
 	case unconfirmed:
 		// The user confirmed no deletion, so the run must fail if the cluster appears before it starts.
-		op.customize = func(s *v1alpha1.RecoveryRunSpec) { s.KeepExisting = true }
+		op.customize = func(s *v1beta1.RecoveryRunSpec) { s.KeepExisting = true }
 		say(t.Err, "cluster %s does not exist; creating it", plan.Spec.Cluster.Name)
 	case op.confirm:
 		statement := consent.OfPlans(plan, plan, op.operation, !o.ungraceful)
 		if err := confirm(t, op, plan.Namespace, statement, o.confirmed); err != nil {
 			return err
 		}
-		if down && op.operation == v1alpha1.OperationTeardown {
+		if down && op.operation == v1beta1.OperationTeardown {
 			say(t.Err, "cluster %s does not exist; the run only deletes objects that it left behind", plan.Spec.Cluster.Name)
 		}
 	}
 	if o.file == "" {
 		return requestRun(ctx, t, c, plan, op, o)
 	}
-	if op.operation == v1alpha1.OperationDrill { // it leaves the stored plan as it is
+	if op.operation == v1beta1.OperationDrill { // it leaves the stored plan as it is
 		return drillFile(ctx, t, c, plan, op, o)
 	}
 	stored, err := writePlan(ctx, t, c, plan, o.file)
@@ -232,7 +232,7 @@ func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1alph
 
 // requestRun creates the run and watches it.
 func requestRun(
-	ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions,
+	ctx context.Context, t terminal, c client.WithWatch, plan *v1beta1.RecoveryPlan, op operationCommand, o *runOptions,
 ) error {
 	if op.keep {
 		return wake(ctx, t, c, plan, op, o)
@@ -244,8 +244,8 @@ func requestRun(
 	return followNew(ctx, t, c, run, op, o)
 }
 
-func (o *runOptions) spec(op operationCommand) v1alpha1.RecoveryRunSpec {
-	spec := v1alpha1.RecoveryRunSpec{
+func (o *runOptions) spec(op operationCommand) v1beta1.RecoveryRunSpec {
+	spec := v1beta1.RecoveryRunSpec{
 		Operation:  op.operation,
 		Reason:     o.reason,
 		Overrides:  o.overrides,
@@ -262,7 +262,7 @@ func (o *runOptions) spec(op operationCommand) v1alpha1.RecoveryRunSpec {
 	return spec
 }
 
-func wake(ctx context.Context, t terminal, c client.WithWatch, plan *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions) error {
+func wake(ctx context.Context, t terminal, c client.WithWatch, plan *v1beta1.RecoveryPlan, op operationCommand, o *runOptions) error {
 	run, created, err := request.Wake(ctx, c, plan, o.reason, o.point)
 	switch {
 	case err != nil:
@@ -285,18 +285,18 @@ func notCreated(err error) error {
 }
 
 // followNew announces a run that the command created, and watches it.
-func followNew(ctx context.Context, t terminal, c client.WithWatch, run *v1alpha1.RecoveryRun, op operationCommand, o *runOptions) error {
+func followNew(ctx context.Context, t terminal, c client.WithWatch, run *v1beta1.RecoveryRun, op operationCommand, o *runOptions) error {
 	say(t.Err, "%s of plan %s/%s: run %s", op.use, run.Namespace, run.Spec.PlanRef.Name, run.Name)
 	return o.followOrPrint(ctx, t, c, run, "created")
 }
 
 // followOrPrint follows a run. With --detach, it only prints the run and its state.
-func (o *runOptions) followOrPrint(ctx context.Context, t terminal, c client.WithWatch, run *v1alpha1.RecoveryRun, state string) error {
+func (o *runOptions) followOrPrint(ctx context.Context, t terminal, c client.WithWatch, run *v1beta1.RecoveryRun, state string) error {
 	if !o.detach {
 		return follow(ctx, t, c, client.ObjectKeyFromObject(run), o.followOptions)
 	}
 	if o.output.structured() {
-		run.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("RecoveryRun"))
+		run.SetGroupVersionKind(v1beta1.GroupVersion.WithKind("RecoveryRun"))
 		return o.output.write(t.Out, run)
 	}
 	_, err := fmt.Fprintf(t.Out, "recoveryrun/%s %s\n", run.Name, state)
@@ -304,8 +304,8 @@ func (o *runOptions) followOrPrint(ctx context.Context, t terminal, c client.Wit
 }
 
 // findPlan returns the named plan.
-func findPlan(ctx context.Context, c client.Client, namespace, name string) (*v1alpha1.RecoveryPlan, error) {
-	plan := &v1alpha1.RecoveryPlan{}
+func findPlan(ctx context.Context, c client.Client, namespace, name string) (*v1beta1.RecoveryPlan, error) {
+	plan := &v1beta1.RecoveryPlan{}
 	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, plan); err != nil {
 		if apierrors.IsNotFound(err) {
 			return nil, usageError("plan %q not found in namespace %q. List plans: refloat get plans", name, namespace)

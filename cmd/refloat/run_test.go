@@ -17,19 +17,19 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
-func devPlan() *v1alpha1.RecoveryPlan {
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev", UID: "plan"}}
+func devPlan() *v1beta1.RecoveryPlan {
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev", UID: "plan"}}
 	plan.Spec.Cluster.Name = "dev-eu"
 	return plan
 }
 
 // newRuns returns the runs that a command created.
-func newRuns(t *testing.T, c client.Reader) (specs []v1alpha1.RecoveryRunSpec) {
+func newRuns(t *testing.T, c client.Reader) (specs []v1beta1.RecoveryRunSpec) {
 	t.Helper()
-	runs := &v1alpha1.RecoveryRunList{}
+	runs := &v1beta1.RecoveryRunList{}
 	if err := c.List(t.Context(), runs); err != nil {
 		t.Fatal(err)
 	}
@@ -44,7 +44,7 @@ func newRuns(t *testing.T, c client.Reader) (specs []v1alpha1.RecoveryRunSpec) {
 // TestConfirmOnlyADeletion checks that no run can delete a cluster unless the user confirmed it.
 func TestConfirmOnlyADeletion(t *testing.T) {
 	up := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-eu"}}
-	creating := named(&v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: v1alpha1.OperationRebuild}})
+	creating := named(&v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationRebuild}})
 	hidden := interceptor.Funcs{Get: func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {
 		return apierrors.NewForbidden(schema.GroupResource{}, "dev-eu", errors.New("no"))
 	}}
@@ -69,7 +69,7 @@ func TestConfirmOnlyADeletion(t *testing.T) {
 	} {
 		plan, c := devPlan(), managementOf(t, test.funcs, test.objects...)
 		if test.elsewhere {
-			plan.Spec.Cluster.ManagementCluster = &v1alpha1.ManagementCluster{}
+			plan.Spec.Cluster.ManagementCluster = &v1beta1.ManagementCluster{}
 		}
 		var output strings.Builder
 		err := startPlan(t.Context(), terminal{Out: io.Discard, Err: &output}, c, plan, test.op, &runOptions{detach: true, confirmed: test.confirmed})
@@ -84,14 +84,14 @@ func TestConfirmOnlyADeletion(t *testing.T) {
 }
 
 func TestRetryWithoutACluster(t *testing.T) {
-	pinned := &v1alpha1.PinnedInputs{PlanUID: "plan"}
-	for says, status := range map[string]v1alpha1.RecoveryRunStatus{
+	pinned := &v1beta1.PinnedInputs{PlanUID: "plan"}
+	for says, status := range map[string]v1beta1.RecoveryRunStatus{
 		"it never started":             {},
 		"before it created a cluster":  {Pinned: pinned},
-		"its cluster no longer exists": {Pinned: pinned, Target: &v1alpha1.Incarnation{Name: "dev-eu", UID: "gone"}},
+		"its cluster no longer exists": {Pinned: pinned, Target: &v1beta1.Incarnation{Name: "dev-eu", UID: "gone"}},
 	} {
-		status.FinishedAt, status.Failure = new(metav1.NowMicro()), &v1alpha1.Failure{Phase: v1alpha1.PhasePreflight}
-		failed := named(&v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: v1alpha1.OperationRebuild}, Status: status})
+		status.FinishedAt, status.Failure = new(metav1.NowMicro()), &v1beta1.Failure{Phase: v1beta1.PhasePreflight}
+		failed := named(&v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationRebuild}, Status: status})
 		c := managementOf(t, interceptor.Funcs{}, devPlan(), failed)
 		err := retryRun(t.Context(), terminal{Out: io.Discard, Err: io.Discard}, c, client.ObjectKeyFromObject(failed), &runOptions{detach: true})
 		if exitCode(err) != exitUsage || !strings.Contains(err.Error(), says+". Start a new one: refloat rebuild dev") || len(newRuns(t, c)) > 0 {
@@ -103,7 +103,7 @@ func TestRetryWithoutACluster(t *testing.T) {
 func TestFileWithThreePlans(t *testing.T) {
 	content := "# the fleet\n---\n{apiVersion: v1, kind: Secret}\n"
 	for _, name := range []string{"a", "b", "c"} {
-		content += fmt.Sprintf("---\n{apiVersion: refloat.dev/v1alpha1, kind: RecoveryPlan, metadata: {name: %s}, spec: {cluster: {name: %[1]s}}}\n", name)
+		content += fmt.Sprintf("---\n{apiVersion: refloat.dev/v1beta1, kind: RecoveryPlan, metadata: {name: %s}, spec: {cluster: {name: %[1]s}}}\n", name)
 	}
 	file := filepath.Join(t.TempDir(), "plans.yaml")
 	if err := os.WriteFile(file, []byte(content), 0o600); err != nil {
@@ -123,7 +123,7 @@ func TestFileWithThreePlans(t *testing.T) {
 	} {
 		c := managementOf(t, interceptor.Funcs{
 			Create: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
-				if run, ok := o.(*v1alpha1.RecoveryRun); ok && test.ofB != nil && run.Spec.Cluster == "b" {
+				if run, ok := o.(*v1beta1.RecoveryRun); ok && test.ofB != nil && run.Spec.Cluster == "b" {
 					return test.ofB
 				}
 				return c.Create(ctx, o, opts...)

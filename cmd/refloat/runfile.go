@@ -8,7 +8,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // startFile starts the runs for the plans of a file. Only drills can have several, because they
@@ -27,7 +27,7 @@ func startFile(ctx context.Context, t terminal, c client.WithWatch, namespace st
 	switch {
 	case len(plans) == 1:
 		return startPlan(ctx, t, c, plans[0], op, o)
-	case op.operation != v1alpha1.OperationDrill:
+	case op.operation != v1beta1.OperationDrill:
 		return onePlan(o.file, plans)
 	}
 	return drillAll(ctx, t, c, plans, o)
@@ -35,7 +35,7 @@ func startFile(ctx context.Context, t terminal, c client.WithWatch, namespace st
 
 // drillAll drills plans one after the other, so that there is one temporary cluster at a time. It
 // continues after a failure and returns the most severe exit code.
-func drillAll(ctx context.Context, t terminal, c client.WithWatch, plans []*v1alpha1.RecoveryPlan, o *runOptions) error {
+func drillAll(ctx context.Context, t terminal, c client.WithWatch, plans []*v1beta1.RecoveryPlan, o *runOptions) error {
 	worst := exitDone
 	var results []string
 	for _, plan := range plans {

@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/progress"
@@ -36,7 +36,7 @@ func newRunView(w io.Writer, smart bool) *runView {
 }
 
 // show prints the changes since the last call, and reports whether the run has finished.
-func (v *runView) show(run *v1alpha1.RecoveryRun) bool {
+func (v *runView) show(run *v1beta1.RecoveryRun) bool {
 	phases := run.Status.Phases
 	for ; v.finished < len(phases) && phases[v.finished].FinishedAt != nil; v.finished++ {
 		phase := phases[v.finished]

@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/report/progress"
 )
@@ -21,25 +21,25 @@ func at(d time.Duration) metav1.MicroTime { return metav1.NewMicroTime(noon.Add(
 func atp(d time.Duration) *metav1.MicroTime { t := at(d); return &t }
 
 // drillAt returns a drill after the given number of steps.
-func drillAt(step int) *v1alpha1.RecoveryRun {
-	run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationDrill}}
+func drillAt(step int) *v1beta1.RecoveryRun {
+	run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationDrill}}
 	run.Status.StartedAt = atp(0)
 	if step >= 1 {
-		run.Status.Phases = []v1alpha1.PhaseRecord{{Name: v1alpha1.PhasePreflight, StartedAt: at(0)}}
-		run.Status.Waiting = &v1alpha1.Waiting{For: "the repository"}
+		run.Status.Phases = []v1beta1.PhaseRecord{{Name: v1beta1.PhasePreflight, StartedAt: at(0)}}
+		run.Status.Waiting = &v1beta1.Waiting{For: "the repository"}
 	}
 	if step >= 2 {
 		run.Status.Phases[0].FinishedAt = atp(time.Second)
 		run.Status.Phases[0].Message = "commit 0123456, 9 objects in 3 waves"
-		run.Status.Phases = append(run.Status.Phases, v1alpha1.PhaseRecord{Name: v1alpha1.PhaseWaves, StartedAt: at(time.Second)})
-		run.Status.Waiting = &v1alpha1.Waiting{For: "Deployment.apps shop/web"}
-		run.Status.Progress = &v1alpha1.Progress{Total: 9, Applied: 4, Healthy: 3, Wave: 2}
+		run.Status.Phases = append(run.Status.Phases, v1beta1.PhaseRecord{Name: v1beta1.PhaseWaves, StartedAt: at(time.Second)})
+		run.Status.Waiting = &v1beta1.Waiting{For: "Deployment.apps shop/web"}
+		run.Status.Progress = &v1beta1.Progress{Total: 9, Applied: 4, Healthy: 3, Wave: 2}
 	}
 	if step >= 3 {
 		run.Status.Phases[1].FinishedAt = atp(9 * time.Second)
 		run.Status.FinishedAt = atp(9 * time.Second)
 		run.Status.RecoveredAt = atp(9 * time.Second)
-		run.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionSucceeded, Status: metav1.ConditionTrue}}
+		run.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionSucceeded, Status: metav1.ConditionTrue}}
 	}
 	return run
 }
@@ -69,10 +69,10 @@ func TestRunViewInALog(t *testing.T) {
 // TestStanding checks the last sentence for each state of a run.
 func TestStanding(t *testing.T) {
 	queued := drillAt(0)
-	queued.Status.Waiting = &v1alpha1.Waiting{For: "run dev-0 to finish"}
+	queued.Status.Waiting = &v1beta1.Waiting{For: "run dev-0 to finish"}
 	busy := drillAt(2)
 	busy.Status.Waiting = nil
-	for want, run := range map[string]*v1alpha1.RecoveryRun{
+	for want, run := range map[string]*v1beta1.RecoveryRun{
 		"no status yet":                            nil,
 		"queued, waiting for the controller":       drillAt(0),
 		"queued, waiting for run dev-0 to finish":  queued,
@@ -105,7 +105,7 @@ func TestRunViewOfAFinishedRunReturnsAtOnce(t *testing.T) {
 // report.
 func TestARetryIsTimedFromTheFirstRun(t *testing.T) {
 	run := named(drillAt(3))
-	run.Status.Retried = &v1alpha1.RetriedRun{Name: "first", StartedAt: at(-time.Minute)}
+	run.Status.Retried = &v1beta1.RetriedRun{Name: "first", StartedAt: at(-time.Minute)}
 	if got, want := progress.Outcome(run), "✔ drill succeeded: recovery time 1m9s"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
@@ -117,8 +117,8 @@ func TestRunViewShowsAFailureOnce(t *testing.T) {
 	run.Name, run.Namespace = "dev-1", "fleet"
 	run.Status.Phases[0].FinishedAt, run.Status.Phases[0].Message = atp(time.Second), "repository X cannot be read"
 	run.Status.FinishedAt = atp(time.Second)
-	run.Status.Failure = &v1alpha1.Failure{Phase: v1alpha1.PhasePreflight, Reason: "RepositoryUnusable", Message: "repository X cannot be read"}
-	run.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionSucceeded, Status: metav1.ConditionFalse, Message: "repository X cannot be read"}}
+	run.Status.Failure = &v1beta1.Failure{Phase: v1beta1.PhasePreflight, Reason: "RepositoryUnusable", Message: "repository X cannot be read"}
+	run.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionSucceeded, Status: metav1.ConditionFalse, Message: "repository X cannot be read"}}
 	var out bytes.Buffer
 	newRunView(&out, false).show(run)
 	want := `✗ Preflight     1.0s  repository X cannot be read
@@ -152,7 +152,7 @@ func TestOutcomeExitCode(t *testing.T) {
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			run := &v1alpha1.RecoveryRun{}
+			run := &v1beta1.RecoveryRun{}
 			run.Status.Conditions = test.conditions
 			if got := exitCode(outcome(run)); got != test.want {
 				t.Errorf("exit code %d, want %d", got, test.want)
@@ -162,7 +162,7 @@ func TestOutcomeExitCode(t *testing.T) {
 }
 
 func TestConfirm(t *testing.T) {
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	plan.Spec.Cluster.Name = "prod-eu"
 	tests := map[string]struct {
 		given string
@@ -176,7 +176,7 @@ func TestConfirm(t *testing.T) {
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			tty := terminal{In: &bytes.Buffer{}, Out: &bytes.Buffer{}, Err: &bytes.Buffer{}, Getenv: func(string) string { return "" }}
-			err := confirm(tty, teardownCommand, "fleet", consent.OfPlans(plan, plan, v1alpha1.OperationTeardown, true), test.given)
+			err := confirm(tty, teardownCommand, "fleet", consent.OfPlans(plan, plan, v1beta1.OperationTeardown, true), test.given)
 			if (err == nil) != test.ok {
 				t.Errorf("confirm: %v, want ok %v", err, test.ok)
 			}

@@ -10,7 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/reporttest"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -39,7 +39,7 @@ func writeReports(dir string) error {
 		finished := started.Add(time.Duration(took * float64(time.Second)))
 		r.RecoveryTimeSeconds, r.FinishedAt = &took, &finished
 		r.StartedAt, r.RequestedAt = &started, &started
-		r.Phases = []report.Phase{{Name: v1alpha1.PhaseProvision, StartedAt: started, FinishedAt: &finished, Seconds: took}}
+		r.Phases = []report.Phase{{Name: v1beta1.PhaseProvision, StartedAt: started, FinishedAt: &finished, Seconds: took}}
 		r.CriticalPath = nil
 		raw, err := json.Marshal(r)
 		if err != nil {

@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/api/v1alpha1/planorder"
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/v1beta1/planorder"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/text"
 )
@@ -48,18 +48,18 @@ type planRequest struct {
 	// stops is the cluster whose name the user has to confirm; empty if the run deletes and fences none.
 	stops string
 	// start returns the run to follow, or nil if there is nothing to do.
-	start func() (*v1alpha1.RecoveryRun, error)
+	start func() (*v1beta1.RecoveryRun, error)
 }
 
 // requestFor returns the request for a rebuild, a teardown or a drill, with the rules of startPlan.
 func (o *runOptions) requestFor(
-	ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, op operationCommand,
+	ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, op operationCommand,
 ) (one planRequest, err error) {
-	existing := func(run *v1alpha1.RecoveryRun) (planRequest, error) {
-		return planRequest{start: func() (*v1alpha1.RecoveryRun, error) { return run, nil }}, nil
+	existing := func(run *v1beta1.RecoveryRun) (planRequest, error) {
+		return planRequest{start: func() (*v1beta1.RecoveryRun, error) { return run, nil }}, nil
 	}
 	if op.keep {
-		return planRequest{start: func() (*v1alpha1.RecoveryRun, error) {
+		return planRequest{start: func() (*v1beta1.RecoveryRun, error) {
 			run, _, err := request.Wake(ctx, c, plan, o.reason, o.point)
 			return run, err
 		}}, nil
@@ -73,28 +73,28 @@ func (o *runOptions) requestFor(
 		}
 	}
 	switch down := op.confirm && request.Down(ctx, c, plan); {
-	case down && op.operation == v1alpha1.OperationTeardown:
+	case down && op.operation == v1beta1.OperationTeardown:
 		return existing(nil)
 	case down:
-		op.customize = func(s *v1alpha1.RecoveryRunSpec) { s.KeepExisting = true }
+		op.customize = func(s *v1beta1.RecoveryRunSpec) { s.KeepExisting = true }
 	case op.confirm:
 		one.stops = plan.Spec.Cluster.Name
 	case o.rehearse:
 		plan, op, err = o.rehearsal(ctx, c, plan)
 	}
-	one.start = func() (*v1alpha1.RecoveryRun, error) { return request.Run(ctx, c, plan, op.use, o.spec(op)) }
+	one.start = func() (*v1beta1.RecoveryRun, error) { return request.Run(ctx, c, plan, op.use, o.spec(op)) }
 	return one, err
 }
 
 // startSeveral starts a run for each selected plan, and follows them. It starts none unless all can be prepared.
 func startSeveral(ctx context.Context, t terminal, c client.WithWatch, namespace string, op operationCommand, o *runOptions,
-	prepare func(*v1alpha1.RecoveryPlan) (planRequest, error),
+	prepare func(*v1beta1.RecoveryPlan) (planRequest, error),
 ) error {
 	plans, err := plansInOrder(ctx, c, namespace, o.selector)
 	if err != nil {
 		return err
 	}
-	if op.operation == v1alpha1.OperationTeardown {
+	if op.operation == v1beta1.OperationTeardown {
 		slices.Reverse(plans)
 	}
 	requests, stopped := make([]planRequest, len(plans)), []string(nil)
@@ -109,7 +109,7 @@ func startSeveral(ctx context.Context, t terminal, c client.WithWatch, namespace
 	if err := confirmAll(t, op, stopped, o.confirmed); err != nil {
 		return err
 	}
-	var runs []*v1alpha1.RecoveryRun
+	var runs []*v1beta1.RecoveryRun
 	for i, one := range requests {
 		switch run, err := one.start(); {
 		case err != nil:
@@ -125,17 +125,17 @@ func startSeveral(ctx context.Context, t terminal, c client.WithWatch, namespace
 }
 
 // plansInOrder returns the plans with some labels, each after those that it waits for.
-func plansInOrder(ctx context.Context, c client.Reader, namespace, selector string) ([]v1alpha1.RecoveryPlan, error) {
+func plansInOrder(ctx context.Context, c client.Reader, namespace, selector string) ([]v1beta1.RecoveryPlan, error) {
 	selects, err := labels.Parse(selector)
 	if err != nil || selects.Empty() {
 		return nil, usageError("--selector %q is not a selector such as region=eu", selector)
 	}
-	all := &v1alpha1.RecoveryPlanList{}
+	all := &v1beta1.RecoveryPlanList{}
 	if err := c.List(ctx, all, client.InNamespace(namespace)); err != nil {
 		return nil, explain(err, "list the plans")
 	}
 	graph := planorder.Of(all.Items)
-	plans := slices.DeleteFunc(all.Items, func(p v1alpha1.RecoveryPlan) bool {
+	plans := slices.DeleteFunc(all.Items, func(p v1beta1.RecoveryPlan) bool {
 		return p.Temporary() || !selects.Matches(labels.Set(p.Labels))
 	})
 	if len(plans) == 0 {
@@ -147,7 +147,7 @@ func plansInOrder(ctx context.Context, c client.Reader, namespace, selector stri
 		}
 	}
 	compare := graph.Compare()
-	slices.SortStableFunc(plans, func(a, b v1alpha1.RecoveryPlan) int { return compare(a.Name, b.Name) })
+	slices.SortStableFunc(plans, func(a, b v1beta1.RecoveryPlan) int { return compare(a.Name, b.Name) })
 	return plans, nil
 }
 
@@ -156,7 +156,7 @@ func plansInOrder(ctx context.Context, c client.Reader, namespace, selector stri
 func confirmAll(t terminal, op operationCommand, clusters []string, given string) error {
 	slices.Sort(clusters)
 	names, does := strings.Split(given, ","), "deletes "
-	if op.operation == v1alpha1.OperationFailover {
+	if op.operation == v1beta1.OperationFailover {
 		does = "deletes or fences "
 	}
 	does += text.Count(len(clusters), "cluster")

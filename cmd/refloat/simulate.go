@@ -11,7 +11,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/schedules/calendar"
@@ -143,7 +143,7 @@ func (o *simulateOptions) compile(t terminal, in *simulation.Input) ([]simulatio
 			return nil, err
 		}
 		plan.Namespace = in.Schedules[0].Namespace
-		if !slices.ContainsFunc(in.Plans, func(known v1alpha1.RecoveryPlan) bool { return known.Name == plan.Name }) {
+		if !slices.ContainsFunc(in.Plans, func(known v1beta1.RecoveryPlan) bool { return known.Name == plan.Name }) {
 			in.Plans = append(in.Plans, *plan)
 		}
 	}

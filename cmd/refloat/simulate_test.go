@@ -11,13 +11,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules/simulation"
 )
 
 // TestSimulateExitCodes checks that every error in a schedule is a usage error of one line.
 func TestSimulateExitCodes(t *testing.T) {
-	good := "apiVersion: refloat.dev/v1alpha1\nkind: RecoverySchedule\nmetadata: {name: a}\nspec: {planRef: {name: dev}, teardown: {cron: \"0 20 * * *\"}, rebuild: {cron: \"0 8 * * *\"}}\n"
+	good := "apiVersion: refloat.dev/v1beta1\nkind: RecoverySchedule\nmetadata: {name: a}\nspec: {planRef: {name: dev}, teardown: {cron: \"0 20 * * *\"}, rebuild: {cron: \"0 8 * * *\"}}\n"
 	file := filepath.Join(t.TempDir(), "broken.ics")
 	if err := os.WriteFile(file, []byte("\x00\x01"), 0o600); err != nil {
 		t.Fatal(err)
@@ -61,18 +61,18 @@ func TestSimulateExitCodes(t *testing.T) {
 
 // TestSimulateLiveSchedule simulates a schedule of the management cluster with its plans and holds, from now on.
 func TestSimulateLiveSchedule(t *testing.T) {
-	schedule := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "office"}}
-	schedule.Spec = v1alpha1.RecoveryScheduleSpec{
+	schedule := &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "office"}}
+	schedule.Spec = v1beta1.RecoveryScheduleSpec{
 		PlanSelector: &metav1.LabelSelector{},
-		Teardown:     &v1alpha1.TeardownTimes{Cron: "0 11 * * *"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 8 * * *"},
+		Teardown:     &v1beta1.TeardownTimes{Cron: "0 11 * * *"}, Rebuild: &v1beta1.RebuildTimes{Cron: "0 8 * * *"},
 	}
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
-	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "stop"}, Spec: v1alpha1.HoldSpec{Reason: "audit"}}
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "stop"}, Spec: v1beta1.HoldSpec{Reason: "audit"}}
 	foreign := hold.DeepCopy()
-	foreign.Spec.PlanRef = &v1alpha1.PlanReference{Name: "qa"}
+	foreign.Spec.PlanRef = &v1beta1.PlanReference{Name: "qa"}
 	waits := schedule.DeepCopy()
-	waits.Status.Plans = []v1alpha1.ScheduledPlan{{Name: "dev", Postponed: &v1alpha1.Postponement{
-		Operation: v1alpha1.DirectionTeardown, Nominal: noon.Format(time.DateOnly) + "T11:00",
+	waits.Status.Plans = []v1beta1.ScheduledPlan{{Name: "dev", Postponed: &v1beta1.Postponement{
+		Operation: v1beta1.DirectionTeardown, Nominal: noon.Format(time.DateOnly) + "T11:00",
 		Until: metav1.NewMicroTime(noon.Add(time.Hour)), Message: "in use: Job ci/build",
 	}}}
 	for says, objects := range map[string][]client.Object{

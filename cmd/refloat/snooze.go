@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 )
 
@@ -117,7 +117,7 @@ func (p *planChoice) addTo(cmd *cobra.Command) {
 }
 
 // find connects to the management cluster and returns the chosen plans, at least one.
-func (p *planChoice) find(ctx context.Context, a *access, args []string) (client.Client, []*v1alpha1.RecoveryPlan, error) {
+func (p *planChoice) find(ctx context.Context, a *access, args []string) (client.Client, []*v1beta1.RecoveryPlan, error) {
 	selector, err := labels.Parse(p.selector)
 	if err != nil {
 		return nil, nil, usageError("--selector: %w", err)
@@ -128,16 +128,16 @@ func (p *planChoice) find(ctx context.Context, a *access, args []string) (client
 	}
 	if len(args) == 1 {
 		plan, err := findPlan(ctx, c, namespace, args[0])
-		return c, []*v1alpha1.RecoveryPlan{plan}, err
+		return c, []*v1beta1.RecoveryPlan{plan}, err
 	}
-	list := &v1alpha1.RecoveryPlanList{}
+	list := &v1beta1.RecoveryPlanList{}
 	if err := c.List(ctx, list, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
 		return nil, nil, explain(err, "list the plans")
 	}
 	if len(list.Items) == 0 {
 		return nil, nil, usageError("no plans in namespace %q match %s", namespace, selector)
 	}
-	plans := make([]*v1alpha1.RecoveryPlan, len(list.Items))
+	plans := make([]*v1beta1.RecoveryPlan, len(list.Items))
 	for i := range list.Items {
 		plans[i] = &list.Items[i]
 	}

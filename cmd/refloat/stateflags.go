@@ -22,7 +22,7 @@ import (
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 	"github.com/refloat-dev/refloat/manifests/kinds/openshift"
@@ -38,7 +38,7 @@ type stateFlags struct {
 	kinds          []string
 	known          map[schema.GroupKind]bool
 	namespace      string
-	byPath         map[string]v1alpha1.StatePath // of the plan
+	byPath         map[string]v1beta1.StatePath // of the plan
 	clusters       []string
 	argo           gitops.ArgoOptions
 }
@@ -152,7 +152,7 @@ func withFlag(err error) error {
 }
 
 // planned adds the Argo CD settings of a plan.
-func (o *stateFlags) planned(a *v1alpha1.ArgoCDPolicy) {
+func (o *stateFlags) planned(a *v1beta1.ArgoCDPolicy) {
 	if a == nil {
 		return
 	}

@@ -6,14 +6,14 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/gitops/argocd"
 )
 
 func TestClustersOfArgoCD(t *testing.T) {
 	o := &stateFlags{clusters: []string{"eu-1", "https://eu.example.com:6443", "us=https://us.example.com"}}
-	o.planned(&v1alpha1.ArgoCDPolicy{Namespace: "gitops", Clusters: []v1alpha1.ArgoCDCluster{{Name: "planned"}}})
+	o.planned(&v1beta1.ArgoCDPolicy{Namespace: "gitops", Clusters: []v1beta1.ArgoCDCluster{{Name: "planned"}}})
 	want := gitops.ArgoOptions{Namespace: "gitops", Clusters: []argocd.ClusterName{
 		{Name: "planned"}, {Name: "eu-1"}, {Server: "https://eu.example.com:6443"}, {Name: "us", Server: "https://us.example.com"},
 	}}

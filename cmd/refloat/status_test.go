@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/status"
 )
 
@@ -20,19 +20,19 @@ func inFleet(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace
 // times are in the zone of the terminal.
 func TestStatus(t *testing.T) {
 	now := time.Date(2026, 12, 1, 13, 0, 0, 0, time.FixedZone("CET", 3600))
-	plan := func(name string) *v1alpha1.RecoveryPlan {
-		p := &v1alpha1.RecoveryPlan{ObjectMeta: inFleet(name)}
+	plan := func(name string) *v1beta1.RecoveryPlan {
+		p := &v1beta1.RecoveryPlan{ObjectMeta: inFleet(name)}
 		p.Spec.Cluster.Name = name
-		p.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue}}
-		p.Status.LastDrill = &v1alpha1.LastRun{RecoveryTime: "8m2.1s", FinishedAt: metav1.NewTime(now.AddDate(0, 0, -3))}
+		p.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionReady, Status: metav1.ConditionTrue}}
+		p.Status.LastDrill = &v1beta1.LastRun{RecoveryTime: "8m2.1s", FinishedAt: metav1.NewTime(now.AddDate(0, 0, -3))}
 		return p
 	}
 	c := managementOf(t, interceptor.Funcs{}, plan("dev"), plan("qa"), &clusterv1.Cluster{ObjectMeta: inFleet("dev")},
-		&v1alpha1.Hold{ObjectMeta: inFleet("h"), Spec: v1alpha1.HoldSpec{
-			PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Reason: "load\ntest\x1b", Until: &metav1.Time{Time: now.Add(10 * time.Hour)},
+		&v1beta1.Hold{ObjectMeta: inFleet("h"), Spec: v1beta1.HoldSpec{
+			PlanRef: &v1beta1.PlanReference{Name: "dev"}, Reason: "load\ntest\x1b", Until: &metav1.Time{Time: now.Add(10 * time.Hour)},
 		}},
-		&v1alpha1.RecoverySchedule{ObjectMeta: inFleet("office"), Spec: v1alpha1.RecoveryScheduleSpec{
-			PlanSelector: &metav1.LabelSelector{}, Teardown: &v1alpha1.TeardownTimes{Cron: "0 19 * * *"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 7 * * *"},
+		&v1beta1.RecoverySchedule{ObjectMeta: inFleet("office"), Spec: v1beta1.RecoveryScheduleSpec{
+			PlanSelector: &metav1.LabelSelector{}, Teardown: &v1beta1.TeardownTimes{Cron: "0 19 * * *"}, Rebuild: &v1beta1.RebuildTimes{Cron: "0 7 * * *"},
 		}})
 	for _, test := range []struct {
 		options statusOptions
@@ -58,7 +58,7 @@ qa     Down    tomorrow 08:00 CET   not known     8m2s (3d ago)   -
 }
 
 func TestRecoverableColumn(t *testing.T) {
-	expiry := &v1alpha1.Expiry{At: metav1.Date(2027, 3, 3, 12, 0, 0, 0, time.UTC)}
+	expiry := &v1beta1.Expiry{At: metav1.Date(2027, 3, 3, 12, 0, 0, 0, time.UTC)}
 	for want, cluster := range map[string]status.Cluster{
 		"yes":                    {Recoverable: metav1.ConditionTrue},
 		"yes (until 2027-03-03)": {Recoverable: metav1.ConditionTrue, RecoverableUntil: expiry},
@@ -74,15 +74,15 @@ func TestRecoverableColumn(t *testing.T) {
 
 // TestFindRun checks which run why and report choose for a name.
 func TestFindRun(t *testing.T) {
-	run := func(name, plan string, finished int64) *v1alpha1.RecoveryRun {
-		r := &v1alpha1.RecoveryRun{ObjectMeta: inFleet(name)}
+	run := func(name, plan string, finished int64) *v1beta1.RecoveryRun {
+		r := &v1beta1.RecoveryRun{ObjectMeta: inFleet(name)}
 		if r.Spec.PlanRef.Name = plan; finished > 0 {
 			r.Status.FinishedAt = &metav1.MicroTime{Time: time.Unix(finished, 0)}
 		}
 		return r
 	}
 	c := managementOf(t, interceptor.Funcs{}, run("a-last", "dev", 2), run("b-first", "dev", 1), run("c-current", "dev", 0),
-		run("qa", "dev", 1), run("of-qa", "qa", 1), run("only", "new", 0), &v1alpha1.RecoveryPlan{ObjectMeta: inFleet("unused")})
+		run("qa", "dev", 1), run("of-qa", "qa", 1), run("only", "new", 0), &v1beta1.RecoveryPlan{ObjectMeta: inFleet("unused")})
 	for _, test := range []struct {
 		name     string
 		finished bool

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/local/assets"
@@ -88,7 +88,7 @@ func (r *tryCall) Start(ctx context.Context) (string, error) {
 }
 
 // watchInSandbox shows the phases of a run, and returns the run when it has finished.
-func watchInSandbox(ctx context.Context, t terminal, c client.WithWatch, run client.ObjectKey) (*v1alpha1.RecoveryRun, error) {
+func watchInSandbox(ctx context.Context, t terminal, c client.WithWatch, run client.ObjectKey) (*v1beta1.RecoveryRun, error) {
 	view := newRunView(t.Err, smart(t.Err, t.Getenv))
 	defer view.erase()
 	view.phasesOnly, view.omitted = true, steps.Undrained // a sandbox has no external resources
@@ -96,14 +96,14 @@ func watchInSandbox(ctx context.Context, t terminal, c client.WithWatch, run cli
 }
 
 // Drill implements try.Driller. It also writes the report to --report-dir.
-func (r *tryCall) Drill(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*report.Report, error) {
+func (r *tryCall) Drill(ctx context.Context, plan *v1beta1.RecoveryPlan) (*report.Report, error) {
 	if err := request.CreatePlan(ctx, r.client, plan); err != nil {
 		return nil, explain(err, "create the plan")
 	}
-	run := &v1alpha1.RecoveryRun{
+	run := &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, Name: "drill-" + plan.Name},
-		Spec: v1alpha1.RecoveryRunSpec{
-			PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationDrill, Cluster: plan.Name, Reason: "refloat try",
+		Spec: v1beta1.RecoveryRunSpec{
+			PlanRef: v1beta1.PlanReference{Name: plan.Name}, Operation: v1beta1.OperationDrill, Cluster: plan.Name, Reason: "refloat try",
 		},
 	}
 	if err := r.client.Create(ctx, run); err != nil {

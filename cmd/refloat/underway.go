@@ -7,11 +7,11 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // sameFlags returns an error unless a run does what the flags ask for.
-func (o *runOptions) sameFlags(run *v1alpha1.RecoveryRun) error {
+func (o *runOptions) sameFlags(run *v1beta1.RecoveryRun) error {
 	otherPoint := o.point != nil && !equality.Semantic.DeepEqual(o.point, run.Spec.Point)
 	if o.ungraceful != run.Spec.Ungraceful || !slices.Equal(o.overrides, run.Spec.Overrides) || otherPoint {
 		return usageError("run %s is already doing this, with other flags. "+
@@ -22,12 +22,12 @@ func (o *runOptions) sameFlags(run *v1alpha1.RecoveryRun) error {
 }
 
 // attach watches a run that already does what the user requested.
-func attach(ctx context.Context, t terminal, c client.WithWatch, run *v1alpha1.RecoveryRun, op operationCommand, o *runOptions) error {
+func attach(ctx context.Context, t terminal, c client.WithWatch, run *v1beta1.RecoveryRun, op operationCommand, o *runOptions) error {
 	if err := o.sameFlags(run); err != nil {
 		return err
 	}
 	say(t.Err, "run %s is already doing this; following it", run.Name)
-	if op.operation == v1alpha1.OperationRebuild && !op.keep {
+	if op.operation == v1beta1.OperationRebuild && !op.keep {
 		say(t.Err, "to rebuild the cluster again after that run, use --again")
 	}
 	if o.file != "" {

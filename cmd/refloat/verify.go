@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/pflag"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
@@ -133,7 +133,7 @@ func (o *verifyOptions) comparePlan(ctx context.Context, t terminal, a *access, 
 	}
 	// The controller uses only its own store.
 	if ask := askerFor(ctx, c, plan); ask != nil && o.store == (storeFlags{}) {
-		answer, err := ask(v1alpha1.RequestVerify, planrequest.Options{Thorough: o.thorough})
+		answer, err := ask(v1beta1.RequestVerify, planrequest.Options{Thorough: o.thorough})
 		if err != nil {
 			return err
 		}

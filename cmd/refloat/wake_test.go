@@ -9,12 +9,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestWakeOfARunningCluster checks that no run is created.
 func TestWakeOfARunningCluster(t *testing.T) {
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
 	plan.Spec.Cluster.Name = "dev-eu"
 	up := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-eu"}}
 	for name, test := range map[string]struct {
@@ -27,7 +27,7 @@ func TestWakeOfARunningCluster(t *testing.T) {
 		c := managementOf(t, interceptor.Funcs{}, test.objects...)
 		var out, output strings.Builder
 		err := requestRun(t.Context(), terminal{Out: &out, Err: &output}, c, plan, wakeCommand, &runOptions{detach: true})
-		runs := &v1alpha1.RecoveryRunList{}
+		runs := &v1beta1.RecoveryRunList{}
 		if listed := c.List(t.Context(), runs); err != nil || listed != nil || len(runs.Items) != test.runs {
 			t.Errorf("%s: %v, %v, %d runs", name, err, listed, len(runs.Items))
 		}
@@ -38,8 +38,8 @@ func TestWakeOfARunningCluster(t *testing.T) {
 }
 
 func TestWakeOfAClusterThatNeverCameUp(t *testing.T) {
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
-	plan.Spec.Cluster.Name, plan.Status.FailedCommit = "dev", &v1alpha1.FailedCommit{ClusterUID: "broken"}
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	plan.Spec.Cluster.Name, plan.Status.FailedCommit = "dev", &v1beta1.FailedCommit{ClusterUID: "broken"}
 	c := managementOf(t, interceptor.Funcs{}, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev", UID: "broken"}})
 	var output strings.Builder
 	err := requestRun(t.Context(), terminal{Out: &output, Err: &output}, c, plan, wakeCommand, &runOptions{detach: true})

@@ -12,15 +12,15 @@ import (
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 )
 
 // writePlan creates or updates the plan of a file. It shows what changes, and asks if that may weaken
 // the plan.
 func writePlan(
-	ctx context.Context, t terminal, c client.Client, desired *v1alpha1.RecoveryPlan, file string,
-) (*v1alpha1.RecoveryPlan, error) {
+	ctx context.Context, t terminal, c client.Client, desired *v1beta1.RecoveryPlan, file string,
+) (*v1beta1.RecoveryPlan, error) {
 	doing := "write the plan of " + file
 	stored, changes, err := compareStored(ctx, c, desired)
 	if err != nil {
@@ -42,7 +42,7 @@ func writePlan(
 			return nil, err
 		}
 	}
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	// The controller can update the status of the plan at any time.
 	err = retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 		if err := c.Get(ctx, client.ObjectKeyFromObject(stored), plan); err != nil {
@@ -58,9 +58,9 @@ func writePlan(
 
 // compareStored returns the stored plan with the name of desired, and what desired would change in it;
 // nil if there is none. A dry run adds the defaults.
-func compareStored(ctx context.Context, c client.Client, desired *v1alpha1.RecoveryPlan) (*v1alpha1.RecoveryPlan, []request.Change, error) {
-	stored := &v1alpha1.RecoveryPlan{}
-	var tried *v1alpha1.RecoveryPlan
+func compareStored(ctx context.Context, c client.Client, desired *v1beta1.RecoveryPlan) (*v1beta1.RecoveryPlan, []request.Change, error) {
+	stored := &v1beta1.RecoveryPlan{}
+	var tried *v1beta1.RecoveryPlan
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 		if err := c.Get(ctx, client.ObjectKeyFromObject(desired), stored); err != nil {
 			return err
@@ -94,7 +94,7 @@ func confirmWeaker(t terminal, plan, file string) error {
 // drillFile drills the plan of a file. Unless a stored plan is the same, the drill gets a temporary one,
 // so that its result is no evidence for any other.
 func drillFile(
-	ctx context.Context, t terminal, c client.WithWatch, desired *v1alpha1.RecoveryPlan, op operationCommand, o *runOptions,
+	ctx context.Context, t terminal, c client.WithWatch, desired *v1beta1.RecoveryPlan, op operationCommand, o *runOptions,
 ) error {
 	// If the file cannot replace the stored plan, it differs.
 	if stored, changes, err := compareStored(ctx, c, desired); err == nil && stored != nil && len(changes) == 0 {

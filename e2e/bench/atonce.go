@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // benchAtOnce starts many rebuilds at the same time. Their plans share a commit with a large chart.
@@ -51,7 +51,7 @@ func rebuildAtOnce(ctx context.Context, v version, s settings) (took time.Durati
 	if err != nil {
 		return 0, 0, err
 	}
-	err = f.await(ctx, time.Hour, func(run *v1alpha1.RecoveryRun) bool { return clusterMade(run) || run.Status.Failure != nil }, runs...)
+	err = f.await(ctx, time.Hour, func(run *v1beta1.RecoveryRun) bool { return clusterMade(run) || run.Status.Failure != nil }, runs...)
 	took, stopErr := c.stop()
 	if err := errors.Join(err, stopErr); err != nil {
 		return took, 0, err
@@ -67,7 +67,7 @@ func rebuildAtOnce(ctx context.Context, v version, s settings) (took time.Durati
 	return took, failed, nil
 }
 
-func clusterMade(run *v1alpha1.RecoveryRun) bool {
+func clusterMade(run *v1beta1.RecoveryRun) bool {
 	return run.Status.Target != nil && run.Status.Target.UID != ""
 }
 

@@ -19,7 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -89,8 +89,8 @@ func benchStart(ctx context.Context, out io.Writer, s settings, compared []versi
 				return err
 			}
 		}
-		run := requested(name, v1alpha1.OperationFailover)
-		run.Spec.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: name + "-spare"}, Mode: v1alpha1.FailoverUngraceful}
+		run := requested(name, v1beta1.OperationFailover)
+		run.Spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: name + "-spare"}, Mode: v1beta1.FailoverUngraceful}
 		if err := f.Client.Create(ctx, run); err != nil {
 			return err
 		}
@@ -99,7 +99,7 @@ func benchStart(ctx context.Context, out io.Writer, s settings, compared []versi
 		if err != nil {
 			return err
 		}
-		err = f.await(ctx, startLimit, func(run *v1alpha1.RecoveryRun) bool { return run.Status.StartedAt != nil }, run)
+		err = f.await(ctx, startLimit, func(run *v1beta1.RecoveryRun) bool { return run.Status.StartedAt != nil }, run)
 		took := time.Since(began)
 		mib, memoryErr := c.peak()
 		_, stopErr := c.stop()
@@ -182,22 +182,22 @@ func (c *controller) quiet(ctx context.Context) error {
 }
 
 // requested returns a new run. Its plan has the same name.
-func requested(name string, operation v1alpha1.Operation) *v1alpha1.RecoveryRun {
-	return &v1alpha1.RecoveryRun{
+func requested(name string, operation v1beta1.Operation) *v1beta1.RecoveryRun {
+	return &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: scheduleload.Namespace, Name: name},
-		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: name}, Operation: operation},
+		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: name}, Operation: operation},
 	}
 }
 
 // rebuilds creates n plans from one repository, each with its own cluster, and returns a rebuild
 // for each.
-func (f *fleet) rebuilds(ctx context.Context, repository string, n int) ([]*v1alpha1.RecoveryRun, error) {
-	var all []*v1alpha1.RecoveryRun
+func (f *fleet) rebuilds(ctx context.Context, repository string, n int) ([]*v1beta1.RecoveryRun, error) {
+	var all []*v1beta1.RecoveryRun
 	for i := range n {
 		plan := scheduleload.Plan(fmt.Sprintf("web-%03d", i))
 		plan.Spec.Source.URL, plan.Spec.Cluster.Path = "file://"+repository, "cluster"
 		plan.Spec.Evaluate.Every = &metav1.Duration{}
-		run := requested(plan.Name, v1alpha1.OperationRebuild)
+		run := requested(plan.Name, v1beta1.OperationRebuild)
 		if err := errors.Join(f.Client.Create(ctx, plan), f.Client.Create(ctx, run)); err != nil {
 			return nil, err
 		}
@@ -210,8 +210,8 @@ func (f *fleet) rebuilds(ctx context.Context, repository string, n int) ([]*v1al
 func (f *fleet) await(
 	ctx context.Context,
 	limit time.Duration,
-	holds func(*v1alpha1.RecoveryRun) bool,
-	runs ...*v1alpha1.RecoveryRun,
+	holds func(*v1beta1.RecoveryRun) bool,
+	runs ...*v1beta1.RecoveryRun,
 ) error {
 	const look = 100 * time.Millisecond
 	ctx, cancel := context.WithTimeout(ctx, limit)
@@ -242,7 +242,7 @@ func (f *fleet) finished(ctx context.Context, n int) error {
 		return err
 	}
 	defer etcd.Close()
-	var last *v1alpha1.RecoveryRun
+	var last *v1beta1.RecoveryRun
 	var revision int64
 	for first := 0; first < n; first += perRequest {
 		var puts []clientv3.Op
@@ -276,17 +276,17 @@ func (f *fleet) finished(ctx context.Context, n int) error {
 // caughtUp waits until the API server has read a run at a revision of etcd into its cache. Decoding
 // 100,000 runs takes it about a minute. In production it does so when it starts, not when Refloat
 // does.
-func (f *fleet) caughtUp(ctx context.Context, run *v1alpha1.RecoveryRun, revision int64) error {
+func (f *fleet) caughtUp(ctx context.Context, run *v1beta1.RecoveryRun, revision int64) error {
 	const look, timeout = time.Second, 10 * time.Minute
 	since := metav1.GetOptions{ResourceVersion: strconv.FormatInt(revision, 10)}
 	return wait.PollUntilContextTimeout(ctx, look, timeout, true, func(ctx context.Context) (bool, error) {
 		// Until the cache is filled, a watch is refused, but a read is answered from etcd.
-		events, err := f.Client.Watch(ctx, &v1alpha1.RecoveryRunList{}, &client.ListOptions{Raw: &metav1.ListOptions{
+		events, err := f.Client.Watch(ctx, &v1beta1.RecoveryRunList{}, &client.ListOptions{Raw: &metav1.ListOptions{
 			ResourceVersion: since.ResourceVersion,
 		}})
 		if err == nil {
 			events.Stop()
-			err = f.Client.Get(ctx, client.ObjectKeyFromObject(run), &v1alpha1.RecoveryRun{}, &client.GetOptions{Raw: &since})
+			err = f.Client.Get(ctx, client.ObjectKeyFromObject(run), &v1beta1.RecoveryRun{}, &client.GetOptions{Raw: &since})
 		}
 		// All runs of a transaction have one revision, so the cache has that revision before it has the last run.
 		if apierrors.IsTooManyRequests(err) || apierrors.IsTimeout(err) || apierrors.IsNotFound(err) {
@@ -297,28 +297,28 @@ func (f *fleet) caughtUp(ctx context.Context, run *v1alpha1.RecoveryRun, revisio
 }
 
 // finishedRun returns a successful run of a plan with many runs.
-func finishedRun(plan, nth int) *v1alpha1.RecoveryRun {
+func finishedRun(plan, nth int) *v1beta1.RecoveryRun {
 	at := metav1.NewMicroTime(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC).Add(time.Duration(nth) * 12 * time.Hour))
 	name := fmt.Sprintf("dev-%04d", plan)
-	run := requested(fmt.Sprintf("%s-%03d", name, nth), v1alpha1.OperationRebuild)
-	run.TypeMeta = metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "RecoveryRun"}
+	run := requested(fmt.Sprintf("%s-%03d", name, nth), v1beta1.OperationRebuild)
+	run.TypeMeta = metav1.TypeMeta{APIVersion: v1beta1.GroupVersion.String(), Kind: "RecoveryRun"}
 	run.UID, run.Generation, run.CreationTimestamp = types.UID("run "+run.Name), 1, metav1.NewTime(at.Time)
 	run.Spec.PlanRef.Name = name
 	if nth%2 == 1 {
-		run.Spec.Operation = v1alpha1.OperationTeardown
+		run.Spec.Operation = v1beta1.OperationTeardown
 	}
-	made := &v1alpha1.Incarnation{Name: name, UID: types.UID("cluster of " + run.Name), KubeSystemUID: types.UID("system of " + run.Name)}
-	run.Status = v1alpha1.RecoveryRunStatus{
+	made := &v1beta1.Incarnation{Name: name, UID: types.UID("cluster of " + run.Name), KubeSystemUID: types.UID("system of " + run.Name)}
+	run.Status = v1beta1.RecoveryRunStatus{
 		StartedAt: &at, FinishedAt: &at, RecoveredAt: &at, Target: made, Phase: "Succeeded",
 		Conditions: []metav1.Condition{{
-			Type:               v1alpha1.ConditionSucceeded,
+			Type:               v1beta1.ConditionSucceeded,
 			Status:             metav1.ConditionTrue,
 			Reason:             "Succeeded",
 			LastTransitionTime: metav1.NewTime(at.Time),
 		}},
-		Pinned: &v1alpha1.PinnedInputs{PlanUID: types.UID(name), Commit: strings.Repeat("a", 40), Plan: scheduleload.Plan(name).Spec},
-		Phases: []v1alpha1.PhaseRecord{{
-			Name:       v1alpha1.PhasePreflight,
+		Pinned: &v1beta1.PinnedInputs{PlanUID: types.UID(name), Commit: strings.Repeat("a", 40), Plan: scheduleload.Plan(name).Spec},
+		Phases: []v1beta1.PhaseRecord{{
+			Name:       v1beta1.PhasePreflight,
 			StartedAt:  at,
 			FinishedAt: &at,
 			Message:    strings.Repeat("details ", 50),

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/lightfleet"
 )
 
@@ -89,15 +89,15 @@ func (s settings) nightOf(ctx context.Context, clusters int, start func(context.
 }
 
 func (n *night) measure(ctx context.Context, f *lightfleet.Fleet, controllers []*controller) (err error) {
-	if _, err = n.scheduled(ctx, f, v1alpha1.OperationRebuild); err != nil {
+	if _, err = n.scheduled(ctx, f, v1beta1.OperationRebuild); err != nil {
 		return err
 	}
 	f.Git.Requests.Store(0)
 	n.minutes = 0
-	var rebuilds []*v1alpha1.RecoveryRun
+	var rebuilds []*v1beta1.RecoveryRun
 	n.cpu, err = cpuDuring(func() (err error) {
-		if _, err = n.scheduled(ctx, f, v1alpha1.OperationTeardown); err == nil {
-			rebuilds, err = n.scheduled(ctx, f, v1alpha1.OperationRebuild)
+		if _, err = n.scheduled(ctx, f, v1beta1.OperationTeardown); err == nil {
+			rebuilds, err = n.scheduled(ctx, f, v1beta1.OperationRebuild)
 		}
 		return err
 	}, controllers...)
@@ -118,13 +118,13 @@ func (n *night) measure(ctx context.Context, f *lightfleet.Fleet, controllers []
 }
 
 // scheduled lets the schedule start a run of each plan. It waits for them, and for the evaluations that follow.
-func (n *night) scheduled(ctx context.Context, f *lightfleet.Fleet, operation v1alpha1.Operation) ([]*v1alpha1.RecoveryRun, error) {
+func (n *night) scheduled(ctx context.Context, f *lightfleet.Fleet, operation v1beta1.Operation) ([]*v1beta1.RecoveryRun, error) {
 	since := time.Now()
 	fmt.Fprintf(os.Stderr, "%s: %s of %d clusters\n", since.Format(time.TimeOnly), operation, n.clusters)
 	if err := f.Schedule(ctx, operation, atOnce); err != nil {
 		return nil, err
 	}
-	runs, err := f.AwaitRuns(ctx, n.clusters, func(run *v1alpha1.RecoveryRun) bool {
+	runs, err := f.AwaitRuns(ctx, n.clusters, func(run *v1beta1.RecoveryRun) bool {
 		return run.CreationTimestamp.After(since) && finished(run)
 	})
 	if err != nil {
@@ -134,7 +134,7 @@ func (n *night) scheduled(ctx context.Context, f *lightfleet.Fleet, operation v1
 		return nil, fmt.Errorf("%d of %d runs failed", failed, len(runs))
 	}
 	n.minutes += time.Since(runs[0].Spec.Schedule.Due.Time).Minutes()
-	return runs, f.AwaitPlans(ctx, n.clusters, func(plan *v1alpha1.RecoveryPlan) bool {
+	return runs, f.AwaitPlans(ctx, n.clusters, func(plan *v1beta1.RecoveryPlan) bool {
 		s := plan.Status
 		if s.Recoverability == nil || s.LastRun == nil {
 			return false

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/lightfleet"
 )
 
@@ -54,17 +54,17 @@ func benchOverlays(ctx context.Context, out io.Writer, s settings) error {
 
 // evaluateAll asks for an evaluation of each plan, and waits for the answers.
 func evaluateAll(ctx context.Context, f *lightfleet.Fleet, n int, request string) error {
-	annotations := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, v1alpha1.AnnotationEvaluate, request)
+	annotations := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, v1beta1.AnnotationEvaluate, request)
 	patch := client.RawPatch(types.MergePatchType, annotations)
 	for i := range n {
-		plan := &v1alpha1.RecoveryPlan{}
+		plan := &v1beta1.RecoveryPlan{}
 		plan.Namespace, plan.Name = lightfleet.Namespace, lightfleet.Name(i)
 		if err := f.Client.Patch(ctx, plan, patch); err != nil {
 			return err
 		}
 	}
 	var blocked error
-	err := f.AwaitPlans(ctx, n, func(plan *v1alpha1.RecoveryPlan) bool {
+	err := f.AwaitPlans(ctx, n, func(plan *v1beta1.RecoveryPlan) bool {
 		r := plan.Status.Recoverability
 		if r != nil && r.Commit == "" {
 			blocked = fmt.Errorf("plan %s was not rendered: %+v", plan.Name, r.Blockers)

@@ -21,7 +21,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
@@ -100,7 +100,7 @@ func (f *fleet) forPage(ctx context.Context) error {
 	for i := range 20 {
 		s := scheduleload.Schedule(fmt.Sprint("team-", i), "0 20 * * 1-5")
 		s.Spec.PlanRef, s.Spec.PlanSelector = nil, &metav1.LabelSelector{MatchLabels: map[string]string{"team": s.Name}}
-		s.Spec.Rebuild = &v1alpha1.RebuildTimes{ReadyBy: "0 8 * * 1-5"}
+		s.Spec.Rebuild = &v1beta1.RebuildTimes{ReadyBy: "0 8 * * 1-5"}
 		all.Go(func() error { return f.Client.Create(ctx, s) })
 	}
 	for i := range pageClusters {
@@ -120,12 +120,12 @@ func (f *fleet) evaluatedPlan(ctx context.Context, i int) error {
 	if err := f.Client.Create(ctx, plan); err != nil {
 		return err
 	}
-	plan.Status = v1alpha1.RecoveryPlanStatus{
-		Conditions: holds(v1alpha1.ConditionRecoverable), Recoverability: &v1alpha1.Recoverability{EvaluatedAt: &now},
-		LastDrill: &v1alpha1.LastRun{
+	plan.Status = v1beta1.RecoveryPlanStatus{
+		Conditions: holds(v1beta1.ConditionRecoverable), Recoverability: &v1beta1.Recoverability{EvaluatedAt: &now},
+		LastDrill: &v1beta1.LastRun{
 			Name:         "drill",
-			Operation:    v1alpha1.OperationDrill,
-			Result:       v1alpha1.ResultSucceeded,
+			Operation:    v1beta1.OperationDrill,
+			Result:       v1beta1.ResultSucceeded,
 			RecoveryTime: "8m",
 			FinishedAt:   now,
 		},

@@ -17,7 +17,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
 	"github.com/refloat-dev/refloat/internal/store"
 	"github.com/refloat-dev/refloat/manifests/inputs"
@@ -71,7 +71,7 @@ func modelPoint(ctx context.Context, base string) (p point.Point, err error) {
 	}
 	defer func() { err = errors.Join(err, f.stop(context.WithoutCancel(ctx))) }()
 	plan := scheduleload.Plan("monitoring")
-	plan.Spec.Source.Ref.Branch, plan.Spec.Source.SecretRef = "main", &v1alpha1.LocalSecretReference{Name: "fleet-git"}
+	plan.Spec.Source.Ref.Branch, plan.Spec.Source.SecretRef = "main", &v1beta1.LocalSecretReference{Name: "fleet-git"}
 	if err := f.Client.Create(ctx, plan); err != nil {
 		return p, err
 	}
@@ -81,7 +81,7 @@ func modelPoint(ctx context.Context, base string) (p point.Point, err error) {
 	}
 	secret.Name = plan.Spec.Source.SecretRef.Name
 	return point.Point{
-		Spec: plan.Spec, Verified: true, Operation: v1alpha1.OperationRebuild,
+		Spec: plan.Spec, Verified: true, Operation: v1beta1.OperationRebuild,
 		Setting: point.Setting{
 			Labels:    map[string]string{"tier": "dev"},
 			Secrets:   []corev1.Secret{secret},
@@ -175,7 +175,7 @@ func storePoint(ctx context.Context, library *point.Library, p point.Point, repo
 	p.Plan, p.Time = types.NamespacedName{Namespace: "fleet", Name: plan}, began.AddDate(0, 0, n).UTC().Truncate(time.Microsecond)
 	p.Run = fmt.Sprintf("%s-rebuild-%s-%.8s", plan, p.Time.Format("20060102t1504"), hex.EncodeToString([]byte(rand.Text())))
 	p.Ref, p.Commit = snapshot.Ref, snapshot.Commit
-	p.Spec.Cluster.Name, p.Spec.State = plan, []v1alpha1.StatePath{{Path: "clusters/" + plan}}
+	p.Spec.Cluster.Name, p.Spec.State = plan, []v1beta1.StatePath{{Path: "clusters/" + plan}}
 	if p.Inputs, err = inputs.Collect(ctx, point.MaxInputs, read); err == nil {
 		_, err = library.Add(ctx, p)
 	}

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
 )
 
@@ -68,7 +68,7 @@ func benchPreflight(ctx context.Context, out io.Writer, s settings) (err error) 
 // morning creates a plan, and returns the CPU seconds of its rebuild.
 func (f *fleet) morning(ctx context.Context, c *controller, name, repository string, evaluated bool) (float64, error) {
 	plan := scheduleload.Plan(name)
-	plan.Spec.Source.URL, plan.Spec.Cluster.Path, plan.Spec.Evaluate.Images = "file://"+repository, "cluster", v1alpha1.ImagesSkip
+	plan.Spec.Source.URL, plan.Spec.Cluster.Path, plan.Spec.Evaluate.Images = "file://"+repository, "cluster", v1beta1.ImagesSkip
 	if !evaluated {
 		plan.Spec.Evaluate.Every = &metav1.Duration{}
 	}
@@ -84,7 +84,7 @@ func (f *fleet) morning(ctx context.Context, c *controller, name, repository str
 		return 0, fmt.Errorf("wait for the evaluation of plan %s: %w", name, err)
 	}
 	before, err := c.cpu()
-	run := requested(name, v1alpha1.OperationRebuild)
+	run := requested(name, v1beta1.OperationRebuild)
 	if err = errors.Join(err, f.Client.Create(ctx, run)); err != nil {
 		return 0, err
 	}

@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/lightfleet"
 )
 
@@ -25,7 +25,7 @@ func benchRebuilds(ctx context.Context, out io.Writer, s settings) error {
 			if err != nil {
 				return err
 			}
-			var runs []*v1alpha1.RecoveryRun
+			var runs []*v1beta1.RecoveryRun
 			seconds, err := cpuDuring(func() (err error) { runs, err = rebuildAll(ctx, f, n); return err }, c)
 			if err != nil {
 				return err
@@ -45,12 +45,12 @@ func benchRebuilds(ctx context.Context, out io.Writer, s settings) error {
 	return err
 }
 
-func rebuildAll(ctx context.Context, f *lightfleet.Fleet, n int) ([]*v1alpha1.RecoveryRun, error) {
+func rebuildAll(ctx context.Context, f *lightfleet.Fleet, n int) ([]*v1beta1.RecoveryRun, error) {
 	if err := f.CreatePlans(ctx, n, map[string]any{"every": "0s"}); err != nil {
 		return nil, err
 	}
 	for i := range n {
-		if err := f.Request(ctx, lightfleet.Name(i), "up", v1alpha1.OperationRebuild); err != nil {
+		if err := f.Request(ctx, lightfleet.Name(i), "up", v1beta1.OperationRebuild); err != nil {
 			return nil, err
 		}
 	}

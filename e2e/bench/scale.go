@@ -12,7 +12,7 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/lightfleet"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
@@ -136,12 +136,12 @@ func cpuDuring(do func() error, controllers ...*controller) ([]float64, error) {
 	return seconds, add(1)
 }
 
-func finished(run *v1alpha1.RecoveryRun) bool {
+func finished(run *v1beta1.RecoveryRun) bool {
 	return run.Status.FinishedAt != nil && len(run.Finalizers) == 0
 }
 
 // failures counts the runs that did not succeed, and prints the first.
-func failures(runs []*v1alpha1.RecoveryRun) (failed int) {
+func failures(runs []*v1beta1.RecoveryRun) (failed int) {
 	for _, run := range runs {
 		if run.Status.Failure != nil {
 			if failed++; failed == 1 {

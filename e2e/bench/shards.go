@@ -16,7 +16,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/lightfleet"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 	"github.com/refloat-dev/refloat/recovery/shard"
@@ -129,12 +129,12 @@ func afterKill(ctx context.Context, v version, f *lightfleet.Fleet, first *contr
 	defer resume()
 	plans = min(plans, atOnce)
 	for i := range plans {
-		if err := f.Request(ctx, lightfleet.Name(i), "drill", v1alpha1.OperationDrill); err != nil {
+		if err := f.Request(ctx, lightfleet.Name(i), "drill", v1beta1.OperationDrill); err != nil {
 			return 0, err
 		}
 	}
-	isDrill := func(run *v1alpha1.RecoveryRun) bool { return run.Spec.Operation == v1alpha1.OperationDrill }
-	before, err := f.AwaitRuns(ctx, plans, func(run *v1alpha1.RecoveryRun) bool { return isDrill(run) && (clusterMade(run) || finished(run)) })
+	isDrill := func(run *v1beta1.RecoveryRun) bool { return run.Spec.Operation == v1beta1.OperationDrill }
+	before, err := f.AwaitRuns(ctx, plans, func(run *v1beta1.RecoveryRun) bool { return isDrill(run) && (clusterMade(run) || finished(run)) })
 	if err != nil {
 		return 0, err
 	}
@@ -148,14 +148,14 @@ func afterKill(ctx context.Context, v version, f *lightfleet.Fleet, first *contr
 	if err := first.kill(); err != nil || len(epochs) == 0 {
 		return 0, errors.Join(err, fmt.Errorf("shard 0 had %d runs, and %d failed", len(epochs), failures(before)))
 	}
-	if _, err := f.AwaitRuns(ctx, len(epochs), func(run *v1alpha1.RecoveryRun) bool {
+	if _, err := f.AwaitRuns(ctx, len(epochs), func(run *v1beta1.RecoveryRun) bool {
 		return epochs[run.Name] > 0 && run.Status.Epoch > epochs[run.Name]
 	}); err != nil {
 		return 0, err
 	}
 	took := time.Since(killed)
 	resume()
-	after, err := f.AwaitRuns(ctx, plans, func(run *v1alpha1.RecoveryRun) bool { return isDrill(run) && finished(run) })
+	after, err := f.AwaitRuns(ctx, plans, func(run *v1beta1.RecoveryRun) bool { return isDrill(run) && finished(run) })
 	if failed := failures(after); failed > 0 {
 		return 0, fmt.Errorf("%d runs failed after the kill", failed)
 	}

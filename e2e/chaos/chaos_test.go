@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
 )
@@ -80,8 +80,8 @@ func TestParsePoint(t *testing.T) {
 // TestMatrixIsBigEnough checks that the matrix has the documented number of points.
 func TestMatrixIsBigEnough(t *testing.T) {
 	w := &World{references: map[string]*outcome{}}
-	for operation, writes := range map[v1alpha1.Operation]int{v1alpha1.OperationRebuild: 56, v1alpha1.OperationTeardown: 18, v1alpha1.OperationDrill: 55,
-		v1alpha1.OperationFailover: 71, v1alpha1.OperationFailback: 71} {
+	for operation, writes := range map[v1beta1.Operation]int{v1beta1.OperationRebuild: 56, v1beta1.OperationTeardown: 18, v1beta1.OperationDrill: 55,
+		v1beta1.OperationFailover: 71, v1beta1.OperationFailback: 71} {
 		w.references[string(operation)] = &outcome{writes: make([]faultproxy.Request, writes)}
 	}
 	const usual, full, more = 400, 1250, 4

@@ -17,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -37,9 +37,9 @@ type outcome struct {
 // except for objects of the API server itself.
 var (
 	managed = []schema.GroupVersionKind{
-		{Group: "refloat.dev", Version: "v1alpha1", Kind: "RecoveryRun"}, {Group: "refloat.dev", Version: "v1alpha1", Kind: "RecoveryPlan"},
+		{Group: "refloat.dev", Version: "v1beta1", Kind: "RecoveryRun"}, {Group: "refloat.dev", Version: "v1beta1", Kind: "RecoveryPlan"},
 		{Group: "cluster.x-k8s.io", Version: "v1beta2", Kind: "Cluster"}, localCluster, localControlPlane,
-		{Version: "v1", Kind: "Secret"}, {Group: "refloat.dev", Version: "v1alpha1", Kind: "ClusterRecord"},
+		{Version: "v1", Kind: "Secret"}, {Group: "refloat.dev", Version: "v1beta1", Kind: "ClusterRecord"},
 	}
 	inside = []schema.GroupVersionKind{
 		{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"}, {Version: "v1", Kind: "Namespace"},
@@ -51,7 +51,7 @@ var (
 )
 
 // end reads the current state.
-func (t *trial) end(ctx context.Context, run *v1alpha1.RecoveryRun) (*outcome, error) {
+func (t *trial) end(ctx context.Context, run *v1beta1.RecoveryRun) (*outcome, error) {
 	o := &outcome{result: string(recovery.ResultOf(run)), objects: map[string]any{}}
 	mask := newMask(run, t.namespace)
 	for _, gvk := range managed {
@@ -69,7 +69,7 @@ func (t *trial) end(ctx context.Context, run *v1alpha1.RecoveryRun) (*outcome, e
 		}
 		o.objects["where users are led"] = users.Data["cluster"]
 	}
-	if t.point.Operation != v1alpha1.OperationRebuild && !takesOver(t.point.Operation) {
+	if t.point.Operation != v1beta1.OperationRebuild && !takesOver(t.point.Operation) {
 		return o, nil
 	}
 	workload, err := client.New(t.plane.AdminConfig(), client.Options{})
@@ -148,7 +148,7 @@ type mask []struct {
 	by      string
 }
 
-func newMask(run *v1alpha1.RecoveryRun, namespace string) mask {
+func newMask(run *v1beta1.RecoveryRun, namespace string) mask {
 	m := mask{}
 	add := func(pattern, by string) {
 		m = append(m, struct {
@@ -156,7 +156,7 @@ func newMask(run *v1alpha1.RecoveryRun, namespace string) mask {
 			by      string
 		}{regexp.MustCompile(pattern), by})
 	}
-	if run.Status.Target != nil && run.Spec.Operation == v1alpha1.OperationDrill {
+	if run.Status.Target != nil && run.Spec.Operation == v1beta1.OperationDrill {
 		add(regexp.QuoteMeta(run.Status.Target.Name), "DRILL")
 	}
 	add(`(file://)?[^" ]*/(repository|sources/[^" /]+)\b`, "SOURCE")
@@ -215,7 +215,7 @@ func (m mask) of(u *unstructured.Unstructured) (any, error) {
 }
 
 // outputs returns the logs of the controllers and the report.
-func (t *trial) outputs(ctx context.Context, run *v1alpha1.RecoveryRun) (map[string]string, error) {
+func (t *trial) outputs(ctx context.Context, run *v1beta1.RecoveryRun) (map[string]string, error) {
 	outputs := map[string]string{"the log": t.log.String()}
 	held := &corev1.ConfigMap{}
 	err := t.client.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: recovery.ReportName(run)}, held)

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
 )
@@ -86,11 +86,11 @@ func Faults() []Fault {
 		{Name: "clock+1d", Kind: faultproxy.Event, action: clockJumps(24 * time.Hour), Anyhow: true},
 		{Name: "second-request", Kind: faultproxy.Event, action: secondRequest, Repeat: true, Anyhow: true},
 		{Name: "applied-again", Kind: faultproxy.KillAfter, Repeat: true},
-		{Name: "wrong-kubeconfig", Kind: faultproxy.Event, action: wrongKubeconfig, Refuses: v1alpha1.ReasonIdentityChanged},
+		{Name: "wrong-kubeconfig", Kind: faultproxy.Event, action: wrongKubeconfig, Refuses: v1beta1.ReasonIdentityChanged},
 		{Name: "copied-cluster", Kind: faultproxy.Event, action: copiedCluster, Refuses: "ForeignCluster"},
 		{Name: "other-plan", Kind: faultproxy.Event, action: otherPlan, Refuses: "ForeignCluster"},
-		{Name: "object-of-another", Kind: faultproxy.Event, action: objectOfAnother, Refuses: v1alpha1.ReasonNotOwned},
-		{Name: "store-gone", Kind: faultproxy.Event, action: storeGone, Refuses: v1alpha1.ReasonUnrecoverable},
+		{Name: "object-of-another", Kind: faultproxy.Event, action: objectOfAnother, Refuses: v1beta1.ReasonNotOwned},
+		{Name: "store-gone", Kind: faultproxy.Event, action: storeGone, Refuses: v1beta1.ReasonUnrecoverable},
 		{Name: "disguised", Kind: faultproxy.Event, action: func(context.Context, *trial) error { return nil }, Disguises: true},
 		{Name: "cancel", Kind: faultproxy.Event, action: cancel, Anyhow: true},
 	}
@@ -112,14 +112,14 @@ func (f Fault) lawful(p Point, reference *outcome) bool {
 
 // misses reports whether a fault has no effect on an operation, because it concerns a cluster that
 // this operation does not delete.
-func (f Fault) misses(operation v1alpha1.Operation) bool {
+func (f Fault) misses(operation v1beta1.Operation) bool {
 	if f.Disguises {
-		return operation != v1alpha1.OperationRebuild
+		return operation != v1beta1.OperationRebuild
 	}
-	if f.Refuses == v1alpha1.ReasonUnrecoverable && takesOver(operation) { // the old cluster of either direction needs the store
+	if f.Refuses == v1beta1.ReasonUnrecoverable && takesOver(operation) { // the old cluster of either direction needs the store
 		return false
 	}
-	return f.Refuses != "" && operation != v1alpha1.OperationTeardown && operation != v1alpha1.OperationRebuild
+	return f.Refuses != "" && operation != v1beta1.OperationTeardown && operation != v1beta1.OperationRebuild
 }
 
 // preflighted returns the number of a write at which the preflight has been recorded: the first

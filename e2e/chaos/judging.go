@@ -14,7 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
 	"github.com/refloat-dev/refloat/recovery/controller"
@@ -23,7 +23,7 @@ import (
 )
 
 // judge checks the run by the audit logs, and compares its end with that of a run without faults.
-func (t *trial) judge(ctx context.Context, marks []*auditlog.Mark, run *v1alpha1.RecoveryRun) ([]auditlog.Breach, error) {
+func (t *trial) judge(ctx context.Context, marks []*auditlog.Mark, run *v1beta1.RecoveryRun) ([]auditlog.Breach, error) {
 	events, err := t.events(ctx, marks)
 	if err != nil {
 		return nil, err
@@ -105,15 +105,15 @@ func (t *trial) disguise(ctx context.Context) (_ []auditlog.Breach, err error) {
 
 // runsOn returns a violation if a machine remains after its cluster was deleted, and the run does
 // not report it.
-func (t *trial) runsOn(run *v1alpha1.RecoveryRun) []auditlog.Breach {
+func (t *trial) runsOn(run *v1beta1.RecoveryRun) []auditlog.Breach {
 	t.lifecycle.mu.Lock()
 	defer t.lifecycle.mu.Unlock()
 	inc := run.Status.Target
 	if !t.lifecycle.ranOn || inc == nil || inc.Drain == nil {
 		return nil
 	}
-	if inc.Drain.Outcome == v1alpha1.DrainUnreachable || inc.Drain.Outcome == v1alpha1.DrainSkipped ||
-		slices.ContainsFunc(inc.Drain.Left, func(l v1alpha1.Leftover) bool { return l.ID == machineID }) {
+	if inc.Drain.Outcome == v1beta1.DrainUnreachable || inc.Drain.Outcome == v1beta1.DrainSkipped ||
+		slices.ContainsFunc(inc.Drain.Left, func(l v1beta1.Leftover) bool { return l.ID == machineID }) {
 		return nil
 	}
 	return []auditlog.Breach{{
@@ -124,7 +124,7 @@ func (t *trial) runsOn(run *v1alpha1.RecoveryRun) []auditlog.Breach {
 
 // refused reports whether the run failed because a hook was made to refuse its message. This ends a
 // failover, and a new run continues it.
-func (t *trial) refused(run *v1alpha1.RecoveryRun) bool {
+func (t *trial) refused(run *v1beta1.RecoveryRun) bool {
 	kind, f := t.point.Fault.Kind, run.Status.Failure
 	if f == nil || f.Reason != "SwitchFailed" || kind != faultproxy.Conflict && kind != faultproxy.Storm {
 		return false
@@ -164,7 +164,7 @@ func (t *trial) compare(end *outcome) []auditlog.Breach {
 		return t.adopt(end)
 	}
 	var out []auditlog.Breach
-	if t.point.Fault.Late && t.point.Operation == v1alpha1.OperationDrill {
+	if t.point.Fault.Late && t.point.Operation == v1beta1.OperationDrill {
 		ignoreStray(reference, end)
 	}
 	for _, difference := range reference.differences(end) {
@@ -192,7 +192,7 @@ func (t *trial) adopt(end *outcome) []auditlog.Breach {
 	references.Lock()
 	defer references.Unlock()
 	t.references[string(t.point.Operation)] = end
-	if end.result != string(v1alpha1.ResultSucceeded) {
+	if end.result != string(v1beta1.ResultSucceeded) {
 		return []auditlog.Breach{{Rule: sameEnd, What: "without faults the run ended as " + end.result}}
 	}
 	return nil

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
 )
 
@@ -72,12 +72,12 @@ var density = map[string]struct{ usual, full every }{
 
 // rarer reduces the number of points for failovers, in the default matrix by these factors, because most of a
 // failover is the same as a rebuild. Kills before and after a write alternate.
-var rarer = map[v1alpha1.Operation]struct{ kills, others int }{
-	v1alpha1.OperationFailover: {2, 3}, v1alpha1.OperationFailback: {24, 24},
+var rarer = map[v1beta1.Operation]struct{ kills, others int }{
+	v1beta1.OperationFailover: {2, 3}, v1beta1.OperationFailback: {24, 24},
 }
 
 // usual returns the selected writes of a fault for an operation.
-func usual(fault Fault, operation v1alpha1.Operation) every {
+func usual(fault Fault, operation v1beta1.Operation) every {
 	step := density[fault.Name].usual
 	less, known := rarer[operation]
 	switch {
@@ -94,7 +94,7 @@ func usual(fault Fault, operation v1alpha1.Operation) every {
 
 // whole returns the selected writes of a fault in the full matrix. A failover has the faults that
 // need a run each at every third write.
-func whole(fault Fault, operation v1alpha1.Operation) every {
+func whole(fault Fault, operation v1beta1.Operation) every {
 	step := density[fault.Name].full
 	if _, known := rarer[operation]; known && !fault.repeats() {
 		step.n *= 3
@@ -125,8 +125,8 @@ func (w *World) Matrix(full bool) []Point {
 	// Leases and preconditions must protect against a leader that is frozen just before a deletion.
 	deposed, _ := faultNamed("freeze-leader")
 	deletions := []Point{
-		{Operation: v1alpha1.OperationTeardown, Fault: deposed, Where: "DELETE.clusters"},
-		{Operation: v1alpha1.OperationRebuild, Fault: deposed, Where: "DELETE.clusters"},
+		{Operation: v1beta1.OperationTeardown, Fault: deposed, Where: "DELETE.clusters"},
+		{Operation: v1beta1.OperationRebuild, Fault: deposed, Where: "DELETE.clusters"},
 	}
 	if w.locate(deletions) == nil {
 		points = append(points, deletions...)
@@ -140,7 +140,7 @@ func ParsePoint(text string) (Point, error) {
 	if len(parts) != 3 {
 		return Point{}, fmt.Errorf("point %q: want OPERATION:FAULT:WRITE, such as Rebuild:kill-after:17", text)
 	}
-	operation := v1alpha1.Operation(parts[0])
+	operation := v1beta1.Operation(parts[0])
 	fault, known := faultNamed(parts[1])
 	first, every, repeated := strings.Cut(parts[2], "+")
 	at, err := strconv.Atoi(first)

@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -24,7 +24,7 @@ import (
 
 // Point is one operation with one fault at one write.
 type Point struct {
-	Operation v1alpha1.Operation
+	Operation v1beta1.Operation
 	Fault     Fault
 	// At is the number of the write, starting with 1. For a Storm, it is the seed. 0 means no
 	// fault.
@@ -239,7 +239,7 @@ func (t *trial) carryOut(ctx context.Context) ([]auditlog.Breach, error) {
 }
 
 // prepare creates a namespace with the cluster of an earlier run, a plan and a run.
-func (t *trial) prepare(ctx context.Context, played *sync.WaitGroup) (*v1alpha1.RecoveryRun, error) {
+func (t *trial) prepare(ctx context.Context, played *sync.WaitGroup) (*v1beta1.RecoveryRun, error) {
 	if err := errors.Join(
 		os.MkdirAll(t.store().Dir, 0o700),
 		t.client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: t.namespace}}),
@@ -251,7 +251,7 @@ func (t *trial) prepare(ctx context.Context, played *sync.WaitGroup) (*v1alpha1.
 		identity: map[types.UID]types.UID{},
 		stopped:  map[types.UID]time.Time{},
 		steady:   map[types.UID]bool{},
-		machines: t.point.Operation == v1alpha1.OperationDrill}
+		machines: t.point.Operation == v1beta1.OperationDrill}
 	played.Go(func() { t.lifecycle.run(ctx) })
 	if err := t.prepareSource(ctx); err != nil {
 		return nil, err
@@ -292,17 +292,17 @@ func (t *trial) prepare(ctx context.Context, played *sync.WaitGroup) (*v1alpha1.
 }
 
 // await waits until the run has ended and its finalizers are removed.
-func (t *trial) await(ctx context.Context, run *v1alpha1.RecoveryRun) (*v1alpha1.RecoveryRun, error) {
+func (t *trial) await(ctx context.Context, run *v1beta1.RecoveryRun) (*v1beta1.RecoveryRun, error) {
 	live := run.DeepCopy()
 	ended := func() bool { return live.Status.FinishedAt != nil && len(live.Finalizers) == 0 }
 	err := until(ctx, 100*time.Millisecond, func() bool { // another try after an error
-		events, err := t.client.Watch(ctx, &v1alpha1.RecoveryRunList{}, client.InNamespace(run.Namespace))
+		events, err := t.client.Watch(ctx, &v1beta1.RecoveryRunList{}, client.InNamespace(run.Namespace))
 		if err != nil {
 			return false
 		}
 		defer events.Stop()
 		for event := range events.ResultChan() {
-			if seen, ok := event.Object.(*v1alpha1.RecoveryRun); ok && seen.Name == run.Name {
+			if seen, ok := event.Object.(*v1beta1.RecoveryRun); ok && seen.Name == run.Name {
 				if live = seen; ended() {
 					return true
 				}

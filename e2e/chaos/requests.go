@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -30,7 +30,7 @@ func secondRequest(ctx context.Context, t *trial) error {
 
 // repeat repeats a run that succeeded: it reveals the run of the second user, or deletes the run
 // and creates it again. Neither may change the cluster, and the recreated run must fail.
-func (t *trial) repeat(ctx context.Context, first *v1alpha1.RecoveryRun) ([]auditlog.Breach, error) {
+func (t *trial) repeat(ctx context.Context, first *v1beta1.RecoveryRun) ([]auditlog.Breach, error) {
 	if !t.point.Fault.Repeat || first.Status.FinishedAt == nil || first.Status.Failure != nil {
 		return nil, nil
 	}
@@ -68,7 +68,7 @@ func (t *trial) repeat(ctx context.Context, first *v1alpha1.RecoveryRun) ([]audi
 }
 
 // secondRun reveals the run of the other user, or creates the first one again, with its plan.
-func (t *trial) secondRun(ctx context.Context, first *v1alpha1.RecoveryRun) (*v1alpha1.RecoveryRun, error) {
+func (t *trial) secondRun(ctx context.Context, first *v1beta1.RecoveryRun) (*v1beta1.RecoveryRun, error) {
 	if t.point.Fault.action != nil {
 		second := newRequest(t.namespace, secondName, t.point.Operation)
 		patch := fmt.Appendf(nil, `{"metadata":{"labels":{%q:null}}}`, queue.LabelPast)
@@ -77,11 +77,11 @@ func (t *trial) secondRun(ctx context.Context, first *v1alpha1.RecoveryRun) (*v1
 	if err := t.client.Delete(ctx, first); err != nil {
 		return nil, err
 	}
-	old := &v1alpha1.RecoveryPlan{}
+	old := &v1beta1.RecoveryPlan{}
 	if err := t.client.Get(ctx, client.ObjectKey{Namespace: t.namespace, Name: planName}, old); err != nil {
 		return nil, err
 	}
-	plan := &v1alpha1.RecoveryPlan{
+	plan := &v1beta1.RecoveryPlan{
 		ObjectMeta: metav1.ObjectMeta{Namespace: old.Namespace, Name: old.Name, Labels: old.Labels, Annotations: old.Annotations},
 		Spec:       old.Spec,
 	}

@@ -11,16 +11,16 @@ import (
 	"sync"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // operations are the tested operations.
-var operations = []v1alpha1.Operation{
-	v1alpha1.OperationRebuild,
-	v1alpha1.OperationTeardown,
-	v1alpha1.OperationDrill,
-	v1alpha1.OperationFailover,
-	v1alpha1.OperationFailback,
+var operations = []v1beta1.Operation{
+	v1beta1.OperationRebuild,
+	v1beta1.OperationTeardown,
+	v1beta1.OperationDrill,
+	v1beta1.OperationFailover,
+	v1beta1.OperationFailback,
 }
 
 // learn runs every operation twice without faults. The second run checks that two runs have the
@@ -44,7 +44,7 @@ func (w *World) learn(ctx context.Context) ([]Result, error) {
 }
 
 // Writes returns the number of writes of an operation without faults.
-func (w *World) Writes(operation v1alpha1.Operation) int {
+func (w *World) Writes(operation v1beta1.Operation) int {
 	if reference := w.references[string(operation)]; reference != nil {
 		return len(reference.writes)
 	}

@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
@@ -152,40 +152,40 @@ func git(ctx context.Context, dir string, args ...string) error {
 
 // planOf returns the plan of the cluster. The plans of other clusters in a failover are copies of
 // it.
-func planOf(namespace, repository string) *v1alpha1.RecoveryPlan {
-	return &v1alpha1.RecoveryPlan{
+func planOf(namespace, repository string) *v1beta1.RecoveryPlan {
+	return &v1beta1.RecoveryPlan{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: planName},
-		Spec: v1alpha1.RecoveryPlanSpec{
-			Source: v1alpha1.GitSource{URL: "file://" + repository, Ref: v1alpha1.GitRef{Branch: "main"}},
-			Cluster: v1alpha1.ClusterTemplate{Name: clusterName, Path: "capi",
-				Ready: v1alpha1.ClusterReadiness{Timeout: metav1.Duration{Duration: 5 * time.Minute}, MinReadyNodes: ptr.To[int32](0)}},
-			State: []v1alpha1.StatePath{{Path: "state"}},
-			BootstrapSecrets: []v1alpha1.BootstrapSecret{{
-				SecretRef: v1alpha1.LocalSecretReference{Name: bootstrapSecretName},
+		Spec: v1beta1.RecoveryPlanSpec{
+			Source: v1beta1.GitSource{URL: "file://" + repository, Ref: v1beta1.GitRef{Branch: "main"}},
+			Cluster: v1beta1.ClusterTemplate{Name: clusterName, Path: "capi",
+				Ready: v1beta1.ClusterReadiness{Timeout: metav1.Duration{Duration: 5 * time.Minute}, MinReadyNodes: ptr.To[int32](0)}},
+			State: []v1beta1.StatePath{{Path: "state"}},
+			BootstrapSecrets: []v1beta1.BootstrapSecret{{
+				SecretRef: v1beta1.LocalSecretReference{Name: bootstrapSecretName},
 				Namespace: "flux-system",
 			}},
-			Objective: v1alpha1.Objective{RecoveryTime: &metav1.Duration{Duration: time.Hour}},
-			Evaluate:  v1alpha1.EvaluatePolicy{Every: &metav1.Duration{}}, // its writes would be counted
+			Objective: v1beta1.Objective{RecoveryTime: &metav1.Duration{Duration: time.Hour}},
+			Evaluate:  v1beta1.EvaluatePolicy{Every: &metav1.Duration{}}, // its writes would be counted
 		},
 	}
 }
 
-func newRequest(namespace, name string, operation v1alpha1.Operation) *v1alpha1.RecoveryRun {
-	run := &v1alpha1.RecoveryRun{
+func newRequest(namespace, name string, operation v1beta1.Operation) *v1beta1.RecoveryRun {
+	run := &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: planName}, Operation: operation, Reason: "chaos"},
+		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: planName}, Operation: operation, Reason: "chaos"},
 	}
 	if takesOver(operation) {
-		run.Spec.Failover = &v1alpha1.FailoverRequest{
-			To:   v1alpha1.PlanReference{Name: sidesOf(operation).toPlan},
-			Mode: v1alpha1.FailoverUngraceful,
+		run.Spec.Failover = &v1beta1.FailoverRequest{
+			To:   v1beta1.PlanReference{Name: sidesOf(operation).toPlan},
+			Mode: v1beta1.FailoverUngraceful,
 		}
 	}
 	return run
 }
 
 // requestRun creates the plans, the bootstrap Secret and the run.
-func (t *trial) requestRun(ctx context.Context, clusters *capi.Clusters) (*v1alpha1.RecoveryRun, error) {
+func (t *trial) requestRun(ctx context.Context, clusters *capi.Clusters) (*v1beta1.RecoveryRun, error) {
 	c, namespace := t.client, t.namespace
 	plan := planOf(namespace, t.source)
 	if err := t.prepareSides(ctx, clusters, plan); err != nil {
@@ -210,14 +210,14 @@ func (t *trial) requestRun(ctx context.Context, clusters *capi.Clusters) (*v1alp
 // prepareBudget creates a budget with free slots. Its status is written in advance, so that the
 // controllers do not write it at an unpredictable time.
 func (t *trial) prepareBudget(ctx context.Context) error {
-	b := &v1alpha1.TeardownBudget{
+	b := &v1beta1.TeardownBudget{
 		ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: budgetName},
-		Spec:       v1alpha1.TeardownBudgetSpec{MaxPerHour: ptr.To[int32](9)},
+		Spec:       v1beta1.TeardownBudgetSpec{MaxPerHour: ptr.To[int32](9)},
 	}
 	if err := t.client.Create(ctx, b); err != nil {
 		return fmt.Errorf("create the budget: %w", err)
 	}
-	plans := &v1alpha1.RecoveryPlanList{}
+	plans := &v1beta1.RecoveryPlanList{}
 	if err := t.client.List(ctx, plans, client.InNamespace(t.namespace)); err != nil {
 		return err
 	}

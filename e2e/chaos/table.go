@@ -8,7 +8,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 )
 
@@ -31,14 +31,14 @@ type table struct {
 	points                 int
 	passed, failed, missed int
 	hits                   int // writes with a fault
-	cells                  map[string]map[v1alpha1.Operation]cell
+	cells                  map[string]map[v1beta1.Operation]cell
 	breaches               map[string]int
 	resumed                []time.Duration // times from a kill to the first write of the next controller
 	led                    []time.Duration // the same with leader election, after the Lease has expired
 }
 
 func newTable(points []Point) *table {
-	return &table{points: len(points), cells: map[string]map[v1alpha1.Operation]cell{}, breaches: map[string]int{}}
+	return &table{points: len(points), cells: map[string]map[v1beta1.Operation]cell{}, breaches: map[string]int{}}
 }
 
 func (t *table) done() int { return t.passed + t.failed + t.missed }
@@ -48,7 +48,7 @@ func (t *table) done() int { return t.passed + t.failed + t.missed }
 func (t *table) add(r Result) {
 	row := t.cells[r.Fault.Name]
 	if row == nil {
-		row = map[v1alpha1.Operation]cell{}
+		row = map[v1beta1.Operation]cell{}
 		t.cells[r.Fault.Name] = row
 	}
 	c := row[r.Operation]

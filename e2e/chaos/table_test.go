@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 )
 
@@ -49,8 +49,8 @@ func TestResumedInTime(t *testing.T) {
 // TestMaskLeavesWhatCounts compares ends with random differences and ends with real ones.
 func TestMaskLeavesWhatCounts(t *testing.T) {
 	end := func(namespace, drill, uid, value string) *outcome {
-		run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationDrill},
-			Status: v1alpha1.RecoveryRunStatus{Target: &v1alpha1.Incarnation{Name: drill}}}
+		run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationDrill},
+			Status: v1beta1.RecoveryRunStatus{Target: &v1beta1.Incarnation{Name: drill}}}
 		u := &unstructured.Unstructured{Object: map[string]any{"kind": "ConfigMap", "data": map[string]any{"value": value, "of": drill + " in " + namespace, "at": "2026-01-01T00:00:0" + uid[:1] + "Z"}}}
 		u.SetUID("01234567-89ab-cdef-0123-4567890abcd" + "1")
 		u.SetOwnerReferences([]metav1.OwnerReference{{UID: "01234567-89ab-cdef-0123-4567890abcd2", Name: drill}})

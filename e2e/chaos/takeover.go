@@ -9,7 +9,7 @@ import (
 	corev1apply "k8s.io/client-go/applyconfigurations/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/record"
@@ -29,23 +29,23 @@ const (
 // failover or failback.
 type sides struct{ fromPlan, from, toPlan, to string }
 
-func sidesOf(operation v1alpha1.Operation) sides {
+func sidesOf(operation v1beta1.Operation) sides {
 	switch operation {
-	case v1alpha1.OperationFailover:
+	case v1beta1.OperationFailover:
 		return sides{planName, clusterName, standbyPlan, standbyCluster}
-	case v1alpha1.OperationFailback:
+	case v1beta1.OperationFailback:
 		return sides{standbyPlan, standbyCluster, planName, clusterName}
 	}
 	return sides{planName, clusterName, planName, clusterName}
 }
 
-func takesOver(operation v1alpha1.Operation) bool {
-	return operation == v1alpha1.OperationFailover || operation == v1alpha1.OperationFailback
+func takesOver(operation v1beta1.Operation) bool {
+	return operation == v1beta1.OperationFailover || operation == v1beta1.OperationFailback
 }
 
 // foundEpoch returns the epoch of the active cluster's record before the operation.
-func foundEpoch(operation v1alpha1.Operation) int64 {
-	if operation == v1alpha1.OperationFailback {
+func foundEpoch(operation v1beta1.Operation) int64 {
+	if operation == v1beta1.OperationFailback {
 		return 1
 	}
 	return 0
@@ -53,19 +53,19 @@ func foundEpoch(operation v1alpha1.Operation) int64 {
 
 // policyOf returns the failover policy: the old cluster is deleted, and the switch uses a hook and
 // a directory.
-func policyOf(r *receiver) *v1alpha1.PlanFailover {
-	return &v1alpha1.PlanFailover{
-		Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceDelete},
-		Switch: []v1alpha1.SwitchHook{
-			{Name: "dns", URL: r.url("dns"), SecretRef: &v1alpha1.LocalSecretReference{Name: hookSecret}},
-			{Name: usersName, Apply: &v1alpha1.SwitchDirectory{Path: "names"}},
+func policyOf(r *receiver) *v1beta1.PlanFailover {
+	return &v1beta1.PlanFailover{
+		Fence: v1beta1.FencePolicy{Method: v1beta1.FenceDelete},
+		Switch: []v1beta1.SwitchHook{
+			{Name: "dns", URL: r.url("dns"), SecretRef: &v1beta1.LocalSecretReference{Name: hookSecret}},
+			{Name: usersName, Apply: &v1beta1.SwitchDirectory{Path: "names"}},
 		},
 	}
 }
 
 // prepareSides creates what a failover needs besides the primary plan: the receiver, the second
 // plan and, before a failback, the record that the second plan is active.
-func (t *trial) prepareSides(ctx context.Context, clusters *capi.Clusters, plan *v1alpha1.RecoveryPlan) error {
+func (t *trial) prepareSides(ctx context.Context, clusters *capi.Clusters, plan *v1beta1.RecoveryPlan) error {
 	operation := t.point.Operation
 	if !takesOver(operation) {
 		return nil
@@ -89,7 +89,7 @@ func (t *trial) prepareSides(ctx context.Context, clusters *capi.Clusters, plan 
 	if err := t.client.Apply(ctx, users, client.FieldOwner("refloat-switch")); err != nil { // as an earlier switch did
 		return fmt.Errorf("send users to the active cluster: %w", err)
 	}
-	if operation == v1alpha1.OperationFailback {
+	if operation == v1beta1.OperationFailback {
 		return t.prepareActive(ctx, clusters)
 	}
 	return nil
@@ -105,16 +105,16 @@ func (t *trial) prepareActive(ctx context.Context, clusters *capi.Clusters) erro
 	if err := clusters.MarkActive(ctx, obs.Incarnation, 1, true); err != nil {
 		return err
 	}
-	active := v1alpha1.ActiveStatus{Plan: standbyPlan, Cluster: standbyCluster, UID: obs.UID, Epoch: 1, Since: metav1.NowMicro(), Run: earlier}
-	return t.client.Create(ctx, &v1alpha1.ClusterRecord{
+	active := v1beta1.ActiveStatus{Plan: standbyPlan, Cluster: standbyCluster, UID: obs.UID, Epoch: 1, Since: metav1.NowMicro(), Run: earlier}
+	return t.client.Create(ctx, &v1beta1.ClusterRecord{
 		ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: clusterName},
-		Spec:       v1alpha1.ClusterRecordSpec{Active: &v1alpha1.ActiveRole{ActiveStatus: active}},
+		Spec:       v1beta1.ClusterRecordSpec{Active: &v1beta1.ActiveRole{ActiveStatus: active}},
 	})
 }
 
 // again starts a failed failover again. It must succeed, because a failure must leave nothing that
 // blocks it. Faults that last are left out.
-func (t *trial) again(ctx context.Context, failed *v1alpha1.RecoveryRun) ([]auditlog.Breach, error) {
+func (t *trial) again(ctx context.Context, failed *v1beta1.RecoveryRun) ([]auditlog.Breach, error) {
 	if !t.repeats(failed) {
 		return nil, nil
 	}
@@ -153,14 +153,14 @@ func (t *trial) again(ctx context.Context, failed *v1alpha1.RecoveryRun) ([]audi
 	return nil, err
 }
 
-func (t *trial) repeats(run *v1alpha1.RecoveryRun) bool {
+func (t *trial) repeats(run *v1beta1.RecoveryRun) bool {
 	lasts := t.point.Fault.OwnSource || t.point.Fault.Refuses != ""
 	return takesOver(t.point.Operation) && run.Status.FinishedAt != nil && run.Status.Failure != nil && !lasts
 }
 
 // activeRecord reads which cluster serves the primary plan.
-func (t *trial) activeRecord(ctx context.Context) (*v1alpha1.ActiveRole, error) {
-	primary := &v1alpha1.RecoveryPlan{}
+func (t *trial) activeRecord(ctx context.Context) (*v1beta1.ActiveRole, error) {
+	primary := &v1beta1.RecoveryPlan{}
 	if err := t.client.Get(ctx, client.ObjectKey{Namespace: t.namespace, Name: planName}, primary); err != nil {
 		return nil, err
 	}

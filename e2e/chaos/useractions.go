@@ -13,7 +13,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
@@ -80,8 +80,8 @@ func (t *trial) onFreeze(front *faultproxy.Front) {
 	})
 }
 
-func (t *trial) current(ctx context.Context) *v1alpha1.RecoveryRun {
-	run := &v1alpha1.RecoveryRun{}
+func (t *trial) current(ctx context.Context) *v1beta1.RecoveryRun {
+	run := &v1beta1.RecoveryRun{}
 	if err := t.client.Get(ctx, client.ObjectKey{Namespace: t.namespace, Name: runName}, run); err != nil {
 		return nil
 	}
@@ -217,7 +217,7 @@ func objectOfAnother(ctx context.Context, t *trial) error {
 
 // cancel cancels the run, as a user does.
 func cancel(ctx context.Context, t *trial) error {
-	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: runName}}
+	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: runName}}
 	request := `{"spec":{"cancel":{"reason":"chaos"}}}`
 	return t.client.Patch(ctx, run, client.RawPatch(types.MergePatchType, []byte(request)))
 }

@@ -19,7 +19,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
@@ -158,8 +158,8 @@ func checkDemoRuns(t *testing.T, kubeconfig string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	scheme, runs := runtime.NewScheme(), &v1alpha1.RecoveryRunList{}
-	if err := v1alpha1.AddToScheme(scheme); err != nil {
+	scheme, runs := runtime.NewScheme(), &v1beta1.RecoveryRunList{}
+	if err := v1beta1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)
 	}
 	c, err := client.New(config, client.Options{Scheme: scheme})
@@ -172,7 +172,7 @@ func checkDemoRuns(t *testing.T, kubeconfig string) {
 	var got []string
 	clusters := map[string]bool{}
 	for _, run := range runs.Items {
-		succeeded := meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionSucceeded)
+		succeeded := meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionSucceeded)
 		got = append(got, fmt.Sprintf("%s schedule=%t policy=%t point=%t succeeded=%t",
 			run.Spec.Operation, run.Spec.Schedule != nil, run.Spec.Proposal != nil, run.Status.Pinned != nil && run.Status.Pinned.Point != nil, succeeded))
 		if run.Status.Verification != nil {

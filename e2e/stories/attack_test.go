@@ -24,7 +24,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 const followsGit = `apiVersion: apiextensions.k8s.io/v1
@@ -81,7 +81,7 @@ func TestAfterAnAttack(t *testing.T) {
 		t.Error("the output has the value of a Secret")
 	}
 
-	stored := &v1alpha1.RecoveryPlan{}
+	stored := &v1beta1.RecoveryPlan{}
 	check(t, c.Get(ctx, client.ObjectKey{Namespace: "default", Name: name}, stored))
 	clean := stored.Spec.Cluster.Name
 	config := workload(t, clean)
@@ -149,9 +149,9 @@ func TestOnlyTheStoreIsLeft(t *testing.T) {
 	check(t, err)
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "  bootstrapSecrets: [{secretRef: {name: "+name+"}, namespace: default}]\n", "state"), "--confirm", name)
 	namespace, ofPlan := client.InNamespace("default"), client.MatchingFields{"spec.planRef.name": name}
-	check(t, c.DeleteAllOf(ctx, &v1alpha1.RecoveryRun{}, namespace, ofPlan))
+	check(t, c.DeleteAllOf(ctx, &v1beta1.RecoveryRun{}, namespace, ofPlan))
 	eventually(t, "the controller to remove the finalizer of the run", func(ctx context.Context) (bool, error) {
-		runs := &v1alpha1.RecoveryRunList{}
+		runs := &v1beta1.RecoveryRunList{}
 		err := c.List(ctx, runs, namespace, ofPlan)
 		return len(runs.Items) == 0, err
 	})
@@ -164,7 +164,7 @@ func TestOnlyTheStoreIsLeft(t *testing.T) {
 	box.must(t, "teardown", name, "--confirm", name)
 	check(t, os.RemoveAll(repo.dir))
 
-	var points []v1alpha1.RecoveryPoint
+	var points []v1beta1.RecoveryPoint
 	if err := json.Unmarshal([]byte(box.must(t, "get", "points", name, "-o", "json").stdout), &points); err != nil || len(points) != 2 || !points[0].Verified {
 		t.Fatalf("the points are %+v: %v", points, err)
 	}

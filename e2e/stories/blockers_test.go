@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // earlyHook never runs on a new cluster, because Argo CD creates its ServiceAccount after it. An
@@ -41,7 +41,7 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
 	before, c := clusterUID(t, name), managementClient(t)
 	// Otherwise the policy would propose to rebuild the dead cluster from its recovery point.
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
 	if err := c.Patch(t.Context(), plan, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"source":{"fallback":"Never"}}}`))); err != nil {
 		t.Fatal(err)
 	}
@@ -72,17 +72,17 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 	}
 	refused("the schedule", run.Status.Failure.Message)
 
-	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
+	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
 	policy.Spec.PlanRef.Name, policy.Spec.Breaker = name, noBreaker
 	policy.Spec.Unhealthy.RecoverFor = &metav1.Duration{Duration: 2 * time.Second}
 	if err := c.Create(t.Context(), policy); err != nil {
 		t.Fatal(err)
 	}
-	awaitPolicy(t, name, "a healthy cluster", reason(v1alpha1.ConditionClusterHealthy, "Alive"))
+	awaitPolicy(t, name, "a healthy cluster", reason(v1beta1.ConditionClusterHealthy, "Alive"))
 	revive := keepDead(t, name)
 	run = await(t, awaitPolicy(t, name, "a proposal", proposes).Status.Outage.Run, "the end", finished)
 	revive()
-	awaitPolicy(t, name, "a healthy cluster", reason(v1alpha1.ConditionClusterHealthy, "Alive"))
+	awaitPolicy(t, name, "a healthy cluster", reason(v1beta1.ConditionClusterHealthy, "Alive"))
 	if err := c.Delete(t.Context(), policy); err != nil {
 		t.Fatal(err)
 	}

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestDrillSurvivesFaults injects faults into drills. They must succeed as if nothing had happened.
@@ -64,14 +64,14 @@ func TestDrillEndedInEveryPhase(t *testing.T) {
 	const name = "ended"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	plan := repo.plan(t, name, neverStable, "state")
-	for _, phase := range []v1alpha1.Phase{v1alpha1.PhasePreflight, v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify} {
+	for _, phase := range []v1beta1.Phase{v1beta1.PhasePreflight, v1beta1.PhaseProvision, v1beta1.PhaseBootstrap, v1beta1.PhaseWaves, v1beta1.PhaseVerify} {
 		id := start(t, "drill", "-f", plan)
-		await(t, id, "to get there", func(r *v1alpha1.RecoveryRun) bool { return entered(r, phase) })
+		await(t, id, "to get there", func(r *v1beta1.RecoveryRun) bool { return entered(r, phase) })
 		box.must(t, "run", "cancel", id, "-n", "default", "--reason", "in "+string(phase))
 		assertInterrupted(t, id, "Cancelled")
 	}
 	id := start(t, "drill", "-f", plan)
-	await(t, id, "to be under way", inPhase(v1alpha1.PhaseVerify))
+	await(t, id, "to be under way", inPhase(v1beta1.PhaseVerify))
 	urgent := start(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
 	assertInterrupted(t, id, "Interrupted")
 	if r := await(t, urgent, "the end", finished); !succeeded(r) {
@@ -86,7 +86,7 @@ func TestDrillEndedInEveryPhase(t *testing.T) {
 func assertInterrupted(t *testing.T, id, reason string) {
 	t.Helper()
 	r := await(t, id, "the end", finished)
-	if f := r.Status.Failure; f == nil || f.Reason != reason || r.Status.Outcome != v1alpha1.DrillInterrupted {
+	if f := r.Status.Failure; f == nil || f.Reason != reason || r.Status.Outcome != v1beta1.DrillInterrupted {
 		t.Errorf("%s: outcome %q, failure %+v", reason, r.Status.Outcome, f)
 	}
 	if target := r.Status.Target; target != nil {

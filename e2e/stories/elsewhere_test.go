@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
@@ -103,13 +103,13 @@ func TestFailoverElsewhere(t *testing.T) {
 	if _, err := kubernetes.NewForConfigOrDie(box.management(t)).CoreV1().Secrets("default").Create(t.Context(), held, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	if err := c.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: primary}, plan); err != nil {
 		t.Fatal(err)
 	}
-	other := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: spare}, Spec: plan.Spec}
+	other := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: spare}, Spec: plan.Spec}
 	other.Spec.Cluster.Name = spare
-	other.Spec.Cluster.ManagementCluster = &v1alpha1.ManagementCluster{KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "far"}}}
+	other.Spec.Cluster.ManagementCluster = &v1beta1.ManagementCluster{KubeConfig: v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "far"}}}
 	if err := c.Create(t.Context(), other); err != nil {
 		t.Fatal(err)
 	}

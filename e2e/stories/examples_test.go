@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
@@ -48,34 +48,34 @@ func TestExamplesFitTogether(t *testing.T) {
 			t.Errorf("%s refers to %s %s %v, which is not in its namespace", from.GetName(), kind, name, field)
 		}
 	}
-	plans := objectsOf[v1alpha1.RecoveryPlan](t, all, "RecoveryPlan")
+	plans := objectsOf[v1beta1.RecoveryPlan](t, all, "RecoveryPlan")
 	selects := func(from metav1.Object, by *metav1.LabelSelector) {
 		t.Helper()
 		selector, err := metav1.LabelSelectorAsSelector(by)
-		if err != nil || !slices.ContainsFunc(plans, func(p *v1alpha1.RecoveryPlan) bool {
+		if err != nil || !slices.ContainsFunc(plans, func(p *v1beta1.RecoveryPlan) bool {
 			return p.Namespace == from.GetNamespace() && selector.Matches(labels.Set(p.Labels))
 		}) {
 			t.Errorf("%s selects no plan with %s", from.GetName(), metav1.FormatLabelSelector(by))
 		}
 	}
 	for _, plan := range plans {
-		for _, dir := range append(plan.Spec.State, v1alpha1.StatePath{Path: plan.Spec.Cluster.Path}) {
+		for _, dir := range append(plan.Spec.State, v1beta1.StatePath{Path: plan.Spec.Cluster.Path}) {
 			if _, err := os.Stat(filepath.Join("../..", dir.Path)); err != nil {
 				t.Errorf("plan %s: %v", plan.Name, err)
 			}
 		}
 	}
-	for _, schedule := range objectsOf[v1alpha1.RecoverySchedule](t, all, "RecoverySchedule") {
+	for _, schedule := range objectsOf[v1beta1.RecoverySchedule](t, all, "RecoverySchedule") {
 		selects(schedule, schedule.Spec.PlanSelector)
 		if c := schedule.Spec.Calendar; c != nil {
 			refers(schedule, "ConfigMap", c.ExceptConfigMapRef.Name, "data", c.ExceptConfigMapRef.Key)
 		}
 	}
-	for _, policy := range objectsOf[v1alpha1.FailoverPolicy](t, all, "FailoverPolicy") {
+	for _, policy := range objectsOf[v1beta1.FailoverPolicy](t, all, "FailoverPolicy") {
 		refers(policy, "RecoveryPlan", policy.Spec.PlanRef.Name)
 		refers(policy, "RecoveryPlan", policy.Spec.Action.To.Name)
 	}
-	for _, notifier := range objectsOf[v1alpha1.Notifier](t, all, "Notifier") {
+	for _, notifier := range objectsOf[v1beta1.Notifier](t, all, "Notifier") {
 		selects(notifier, notifier.Spec.PlanSelector)
 		refers(notifier, "Secret", notifier.Spec.SecretRef.Name, "stringData", "url")
 	}

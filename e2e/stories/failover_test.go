@@ -18,7 +18,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // switchboard is a hook that records its messages.
@@ -97,7 +97,7 @@ func TestFailover(t *testing.T) {
 	out := box.must(t, "failover", primary, "-n", "default", "--to", spare, "--ungraceful", "--confirm", primary, "--reason", "the control plane is dead", "-o", "json").stdout
 	assertVerified(t, parseReport(t, out))
 	stop()
-	runs := &v1alpha1.RecoveryRunList{}
+	runs := &v1beta1.RecoveryRunList{}
 	if err := c.List(t.Context(), runs, client.InNamespace("default")); err != nil {
 		t.Fatal(err)
 	}

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
@@ -33,7 +33,7 @@ func TestFailoverSurvives(t *testing.T) {
 			killController(t)
 			answer <- false
 		case <-time.After(testenv.Timeout):
-			t.Fatalf("no hook was called: %+v", await(t, id, "anything", func(*v1alpha1.RecoveryRun) bool { return true }).Status)
+			t.Fatalf("no hook was called: %+v", await(t, id, "anything", func(*v1beta1.RecoveryRun) bool { return true }).Status)
 		}
 	}
 	if run := await(t, id, "the end", finished); !succeeded(run) {
@@ -57,7 +57,7 @@ func TestFailoverSurvives(t *testing.T) {
 	}
 
 	id = start(t, "failover", "back", primary, "-n", "default", "--confirm", spare)
-	await(t, id, "the question", func(run *v1alpha1.RecoveryRun) bool {
+	await(t, id, "the question", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "403 Forbidden") && strings.Contains(run.Status.Waiting.For, "--unfenced")
 	})
 	for _, args := range [][]string{{"run", "approve", id}, {"run", "approve", id, "--unfenced"}} {

@@ -15,29 +15,29 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
 // noBreaker is for the policies of parallel tests. The breaker counts the clusters of all policies, and would open if two
 // tests killed theirs at the same time.
-var noBreaker = v1alpha1.BreakerRule{MaxUnhealthyClusters: new(intstr.FromString("100%"))}
+var noBreaker = v1beta1.BreakerRule{MaxUnhealthyClusters: new(intstr.FromString("100%"))}
 
 // awaitPolicy watches a policy until holds returns true.
-func awaitPolicy(t *testing.T, name, what string, holds func(*v1alpha1.FailoverPolicy) bool) *v1alpha1.FailoverPolicy {
+func awaitPolicy(t *testing.T, name, what string, holds func(*v1beta1.FailoverPolicy) bool) *v1beta1.FailoverPolicy {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	c := managementClient(t)
-	last := &v1alpha1.FailoverPolicy{}
+	last := &v1beta1.FailoverPolicy{}
 	for ctx.Err() == nil {
-		w, err := c.Watch(ctx, &v1alpha1.FailoverPolicyList{}, &client.ListOptions{
+		w, err := c.Watch(ctx, &v1beta1.FailoverPolicyList{}, &client.ListOptions{
 			Namespace: "default", FieldSelector: fields.OneTermEqualSelector("metadata.name", name)})
 		if err != nil {
 			t.Fatal(err)
 		}
 		for event := range w.ResultChan() {
-			if policy, ok := event.Object.(*v1alpha1.FailoverPolicy); ok {
+			if policy, ok := event.Object.(*v1beta1.FailoverPolicy); ok {
 				if last = policy; holds(policy) {
 					w.Stop()
 					return policy
@@ -49,14 +49,14 @@ func awaitPolicy(t *testing.T, name, what string, holds func(*v1alpha1.FailoverP
 	return nil
 }
 
-func reason(kind, want string) func(*v1alpha1.FailoverPolicy) bool {
-	return func(p *v1alpha1.FailoverPolicy) bool {
+func reason(kind, want string) func(*v1beta1.FailoverPolicy) bool {
+	return func(p *v1beta1.FailoverPolicy) bool {
 		c := meta.FindStatusCondition(p.Status.Conditions, kind)
 		return c != nil && c.Reason == want
 	}
 }
 
-func proposes(p *v1alpha1.FailoverPolicy) bool {
+func proposes(p *v1beta1.FailoverPolicy) bool {
 	return p.Status.Outage != nil && p.Status.Outage.OverAt == nil && p.Status.Outage.Run != ""
 }
 
@@ -67,15 +67,15 @@ func TestPolicy(t *testing.T) {
 	s := newStory(t, "lighthouse", map[string]string{"state/a.yaml": aNamespace}, "")
 	likewise(t, managementClient(t), s.name, beacon)
 	// The policy has no cooldown and more than one attempt, so only a rejection keeps it from another run.
-	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: s.name}}
-	policy.Spec = v1alpha1.FailoverPolicySpec{
-		PlanRef:   v1alpha1.PlanReference{Name: s.name},
-		Unhealthy: v1alpha1.UnhealthyRule{RecoverFor: &metav1.Duration{Duration: 2 * time.Second}},
+	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: s.name}}
+	policy.Spec = v1beta1.FailoverPolicySpec{
+		PlanRef:   v1beta1.PlanReference{Name: s.name},
+		Unhealthy: v1beta1.UnhealthyRule{RecoverFor: &metav1.Duration{Duration: 2 * time.Second}},
 		Cooldown:  &metav1.Duration{},
 		Breaker:   noBreaker,
 	}
 	check(t, managementClient(t).Create(t.Context(), policy))
-	awaitPolicy(t, s.name, "a healthy cluster", reason(v1alpha1.ConditionClusterHealthy, "Alive"))
+	awaitPolicy(t, s.name, "a healthy cluster", reason(v1beta1.ConditionClusterHealthy, "Alive"))
 	chat := notified(t, s.name)
 
 	s.stepWithoutDeletion(t, "a user rejects a rebuild", func(t *testing.T, s *story) { proposalIsRejected(t, s, chat) })
@@ -89,7 +89,7 @@ func TestPolicy(t *testing.T) {
 const beacon = "beacon"
 
 // outage stops the API server of a cluster, and returns the run that its policy proposes.
-func outage(t *testing.T, name string, chat *inbox) *v1alpha1.RecoveryRun {
+func outage(t *testing.T, name string, chat *inbox) *v1beta1.RecoveryRun {
 	t.Helper()
 	box.must(t, "sandbox", "break", name)
 	id := awaitPolicy(t, name, "a proposal", proposes).Status.Outage.Run
@@ -98,7 +98,7 @@ func outage(t *testing.T, name string, chat *inbox) *v1alpha1.RecoveryRun {
 	return run
 }
 
-func outageIsOver(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil }
+func outageIsOver(p *v1beta1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil }
 
 func proposalIsWithdrawn(t *testing.T, s *story, chat *inbox) {
 	run := outage(t, s.name, chat)
@@ -124,7 +124,7 @@ func proposalIsRejected(t *testing.T, s *story, chat *inbox) {
 	approver("run", "reject", s.name, "--reason", "the network team is on it").says(t, 0, run.Name)
 	await(t, run.Name, "the end", finished)
 	chat.gets(t, "ApprovalWaiting closed")
-	policy := awaitPolicy(t, s.name, "the reason CalledOff", reason(v1alpha1.ConditionArmed, v1alpha1.ReasonCalledOff))
+	policy := awaitPolicy(t, s.name, "the reason CalledOff", reason(v1beta1.ConditionArmed, v1beta1.ReasonCalledOff))
 	if policy.Status.Outage.Attempts != 1 {
 		t.Errorf("the policy started another run: %+v", policy.Status.Outage)
 	}
@@ -144,10 +144,10 @@ func proposalIsApproved(t *testing.T, s *story, chat *inbox) {
 	before := clusterUID(t, s.name)
 	run := outage(t, s.name, chat)
 	proposal := run.Spec.Proposal
-	if e := proposal.Evidence; len(e) != 1 || e[0].State != v1alpha1.SignalFailing || proposal.ClusterUID != run.Status.Previous.UID {
+	if e := proposal.Evidence; len(e) != 1 || e[0].State != v1beta1.SignalFailing || proposal.ClusterUID != run.Status.Previous.UID {
 		t.Errorf("the proposal is %+v", proposal)
 	}
-	awaitPolicy(t, s.name, "the reason AwaitingApproval", reason(v1alpha1.ConditionArmed, "AwaitingApproval"))
+	awaitPolicy(t, s.name, "the reason AwaitingApproval", reason(v1beta1.ConditionArmed, "AwaitingApproval"))
 	box.run(t, "get", "policies", s.name).says(t, 0, "False", "AwaitingApproval", run.Name)
 	if clusterUID(t, s.name) != before {
 		t.Fatal("the cluster was replaced without an approval")
@@ -170,7 +170,7 @@ func proposalIsApproved(t *testing.T, s *story, chat *inbox) {
 	box.run(t, "report", run.Name).says(t, 0, "it is dead", "api-server", "downtime")
 
 	// The policy now watches the standby.
-	awaitPolicy(t, s.name, "a healthy standby", reason(v1alpha1.ConditionClusterHealthy, "Alive"))
+	awaitPolicy(t, s.name, "a healthy standby", reason(v1beta1.ConditionClusterHealthy, "Alive"))
 	box.must(t, "sandbox", "break", beacon)
 	second := awaitPolicy(t, s.name, "a proposal", proposes).Status.Outage
 	if second.Plan != beacon {

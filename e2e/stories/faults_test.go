@@ -17,7 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
@@ -95,7 +95,7 @@ var pausedCluster = strings.Replace(cluster,
 // awaitProvision waits until a run has created a pausedCluster and has nothing more to do. It returns the cluster's name.
 func awaitProvision(t *testing.T, run string) string {
 	t.Helper()
-	target := await(t, run, "its Cluster", func(r *v1alpha1.RecoveryRun) bool {
+	target := await(t, run, "its Cluster", func(r *v1beta1.RecoveryRun) bool {
 		return r.Status.Target != nil && r.Status.Target.UID != ""
 	}).Status.Target
 	eventually(t, "the run to start the Cluster", func(context.Context) (bool, error) {

@@ -25,7 +25,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 const ocmAPI = "cluster.open-cluster-management.io/v1"
@@ -147,8 +147,8 @@ func (h *fleetHub) rebuild(plan string, flags ...string) result {
 	t := h.t
 	t.Helper()
 	run := start(t, append([]string{"rebuild", "-f", plan, "--confirm", spoke}, flags...)...)
-	await(t, run, "the import to begin", func(r *v1alpha1.RecoveryRun) bool {
-		return finished(r) || slices.ContainsFunc(r.Status.Hubs, func(s v1alpha1.HubRecord) bool { return s.Name == "acm" && s.Step == v1alpha1.HubRegister })
+	await(t, run, "the import to begin", func(r *v1beta1.RecoveryRun) bool {
+		return finished(r) || slices.ContainsFunc(r.Status.Hubs, func(s v1beta1.HubRecord) bool { return s.Name == "acm" && s.Step == v1beta1.HubRegister })
 	})
 	h.importAsACM()
 	if r := await(t, run, "the end", finished); !succeeded(r) {

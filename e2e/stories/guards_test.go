@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -93,8 +93,8 @@ func teardownPassesGuards(t *testing.T, s *story) {
 	check(t, as(t, "eve").Patch(t.Context(), managed(t, planAPI, "RecoveryPlan", s.name), client.RawPatch(types.MergePatchType, []byte(guard))))
 
 	id := start(t, "teardown", s.name, "--confirm", s.name, "--override=holds", "--reason", "the load test may end")
-	run := await(t, id, "the approval", func(r *v1alpha1.RecoveryRun) bool {
-		return inPhase(v1alpha1.PhaseApproval)(r) && r.Status.Waiting != nil
+	run := await(t, id, "the approval", func(r *v1beta1.RecoveryRun) bool {
+		return inPhase(v1beta1.PhaseApproval)(r) && r.Status.Waiting != nil
 	})
 	box.run(t, "why", id).says(t, 0, "Waiting in Approval", "a user other than", "refloat run approve "+id)
 	box.run(t, "run", "approve", id).says(t, 2, "Ask another user")
@@ -102,9 +102,9 @@ func teardownPassesGuards(t *testing.T, s *story) {
 	if err := managementClient(t).Create(t.Context(), own); err == nil || !strings.Contains(err.Error(), "must be the user who creates the approval") {
 		t.Errorf("approving under another name: %v", err)
 	}
-	requested := &v1alpha1.RecoveryRun{
+	requested := &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "forged"},
-		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: run.Spec.PlanRef, Operation: v1alpha1.OperationTeardown, RequestedBy: "grace"},
+		Spec:       v1beta1.RecoveryRunSpec{PlanRef: run.Spec.PlanRef, Operation: v1beta1.OperationTeardown, RequestedBy: "grace"},
 	}
 	if err := managementClient(t).Create(t.Context(), requested); err == nil || !strings.Contains(err.Error(), "must be the user who creates the run") {
 		t.Errorf("requesting under another name: %v", err)

@@ -18,7 +18,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	localsandbox "github.com/refloat-dev/refloat/providers/local/sandbox"
 )
@@ -140,11 +140,11 @@ func sandboxOfUser(t *testing.T) (s *sandbox, state string) {
 // hasRuns checks that the sandbox has these runs, the oldest first, and that all have succeeded.
 func (s *sandbox) hasRuns(t *testing.T, want ...string) {
 	t.Helper()
-	var runs v1alpha1.RecoveryRunList
+	var runs v1beta1.RecoveryRunList
 	if err := json.Unmarshal([]byte(s.must(t, "get", "runs", "-o", "json").stdout), &runs); err != nil {
 		t.Fatal(err)
 	}
-	slices.SortStableFunc(runs.Items, func(a, b v1alpha1.RecoveryRun) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	slices.SortStableFunc(runs.Items, func(a, b v1beta1.RecoveryRun) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	var got []string
 	for _, run := range runs.Items {
 		by := "a user"

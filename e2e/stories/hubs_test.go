@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // spoke is the name of the plan, of its cluster, and of the namespace with its objects on the hub.
@@ -49,7 +49,7 @@ func TestHubs(t *testing.T) {
 	checked.says(t, 1, "does not belong to this plan")
 	patchByHand(t, hub.read("v1", "Secret", "argo"), `{"metadata":{"annotations":{"refloat.dev/registered-by":"default/spoke"}}}`)
 	longer := client.RawPatch(types.JSONPatchType, []byte(`[{"op":"remove","path":"/spec/hubs/0/timeout"}]`))
-	check(t, hub.client.Patch(t.Context(), managed(t, v1alpha1.GroupVersion.String(), "RecoveryPlan", spoke), longer))
+	check(t, hub.client.Patch(t.Context(), managed(t, v1beta1.GroupVersion.String(), "RecoveryPlan", spoke), longer))
 	box.run(t, "cluster", "register", spoke, "-n", "default", "--hub", "argo").says(t, 0, "hub argo: Secret spoke/argo points to https://")
 	first := hub.assertReachesSpoke()
 	patchByHand(t, hub.read(ocmAPI, "ManagedCluster", spoke), `{"metadata":{"labels":{"vendor":"Other"}}}`)

@@ -14,7 +14,7 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/recovery/gates/inuse"
 )
@@ -35,10 +35,10 @@ func TestScheduleLooksForUse(t *testing.T) {
 		t.Fatal(err)
 	}
 	c := managementClient(t)
-	schedule := createSchedule(t, c, name, func(schedule *v1alpha1.RecoverySchedule, next time.Time) {
+	schedule := createSchedule(t, c, name, func(schedule *v1beta1.RecoverySchedule, next time.Time) {
 		minute := &metav1.Duration{Duration: time.Minute}
 		schedule.Spec = timetable(name, next, next.Add(12*time.Hour))
-		schedule.Spec.Teardown.InUse = &v1alpha1.InUsePolicy{Leases: true, Jobs: true, WritesWithin: minute, Postpone: minute}
+		schedule.Spec.Teardown.InUse = &v1beta1.InUsePolicy{Leases: true, Jobs: true, WritesWithin: minute, Postpone: minute}
 	})
 	reason := postponedFor(t, c, schedule)
 	if !strings.HasPrefix(reason, "in use: Lease default/run-42 lasts until ") {
@@ -48,23 +48,23 @@ func TestScheduleLooksForUse(t *testing.T) {
 		t.Fatal(err)
 	}
 	run := await(t, nextOf(t, c, schedule, nil).Name, "its end", finished)
-	if run.Spec.Operation != v1alpha1.OperationTeardown || run.Status.Failure != nil {
+	if run.Spec.Operation != v1beta1.OperationTeardown || run.Status.Failure != nil {
 		t.Errorf("%s, %+v", run.Spec.Operation, run.Status.Failure)
 	}
 }
 
 // postponedFor waits until a teardown of the schedule is delayed, and returns the reason.
-func postponedFor(t *testing.T, c client.WithWatch, schedule *v1alpha1.RecoverySchedule) string {
+func postponedFor(t *testing.T, c client.WithWatch, schedule *v1beta1.RecoverySchedule) string {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
-	events, err := c.Watch(ctx, &v1alpha1.RecoveryScheduleList{}, client.InNamespace(schedule.Namespace))
+	events, err := c.Watch(ctx, &v1beta1.RecoveryScheduleList{}, client.InNamespace(schedule.Namespace))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer events.Stop()
 	for e := range events.ResultChan() {
-		s, ok := e.Object.(*v1alpha1.RecoverySchedule)
+		s, ok := e.Object.(*v1beta1.RecoverySchedule)
 		if ok && s.UID == schedule.UID && len(s.Status.Plans) == 1 && s.Status.Plans[0].Postponed != nil {
 			return s.Status.Plans[0].Postponed.Message
 		}

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestKillController kills the controller during a provision, a wave and a teardown. The next
@@ -36,7 +36,7 @@ spec:
 	killController(t)
 	var allow func()
 	beforeFirstContact(t, name, func() { allow = refuseWrites(t, name) })
-	await(t, run, "a part of the wave", func(r *v1alpha1.RecoveryRun) bool {
+	await(t, run, "a part of the wave", func(r *v1beta1.RecoveryRun) bool {
 		return waitsFor("refused")(r) && r.Status.Progress != nil && r.Status.Progress.Applied > 1
 	})
 	killController(t)

@@ -12,7 +12,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestKubeadmCluster rebuilds, drills and deletes a cluster in v1beta1 on upstream's providers.
@@ -35,7 +35,7 @@ func TestKubeadmCluster(t *testing.T) {
 
 	live := clusterUID(t, name)
 	id := start(t, "drill", "-f", repo.plan(t, name, "  drill: {patches: [{from: 192.0.2.50, to: 192.0.2.51}]}\n", "state"))
-	run := await(t, id, "its Cluster", func(r *v1alpha1.RecoveryRun) bool {
+	run := await(t, id, "its Cluster", func(r *v1beta1.RecoveryRun) bool {
 		return finished(r) || r.Status.Target != nil && r.Status.Target.UID != ""
 	})
 	if finished(run) || !strings.Contains(fieldOf(managed(t, controlPlanes, "KubeadmControlPlane", run.Status.Target.Name), "spec"), "--address 192.0.2.51") {

@@ -26,7 +26,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/internal/forwarder"
 )
@@ -196,7 +196,7 @@ func TestKubeconfig(t *testing.T) {
 	otto.kubectl(name, true, "", identity...)
 
 	patchSpec(t, spare, `{"access":[{"group":"dev","clusterRole":"view"}]}`)
-	drill := await(t, start(t, "drill", spare, "-n", "default", "--keep", "1h"), "the copy", inPhase(v1alpha1.PhaseKeep))
+	drill := await(t, start(t, "drill", spare, "-n", "default", "--keep", "1h"), "the copy", inPhase(v1beta1.PhaseKeep))
 	vera.kubeconfig(0, "refloat/default/"+drill.Name, drill.Name)
 	vera.kubectl(drill.Name, true, string(drill.Status.Target.KubeSystemUID), identity...)
 	otto.says(0, "", "run", "cancel", drill.Name, "--reason", "seen")

@@ -15,7 +15,7 @@ import (
 	"k8s.io/client-go/dynamic"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // costly has the definitions of Karpenter and of a database, a NodePool and a database.
@@ -89,17 +89,17 @@ func machineAndDatabase(t *testing.T, s *story) {
 		t.Logf("teardown:\n%s%s", refused.stdout, refused.stderr)
 	}
 
-	plan, management := &v1alpha1.RecoveryPlan{}, managementClient(t)
+	plan, management := &v1beta1.RecoveryPlan{}, managementClient(t)
 	if err := management.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: name}, plan); err != nil {
 		t.Fatal(err)
 	}
 	before := plan.DeepCopy()
-	plan.Spec.Teardown.Loss.Waivers = []v1alpha1.LossWaiver{{Object: v1alpha1.ObjectPattern{Kind: "Instance"}, Reason: "empty every morning", Until: metav1.NewTime(time.Now().Add(time.Hour))}}
+	plan.Spec.Teardown.Loss.Waivers = []v1beta1.LossWaiver{{Object: v1beta1.ObjectPattern{Kind: "Instance"}, Reason: "empty every morning", Until: metav1.NewTime(time.Now().Add(time.Hour))}}
 	if err := management.Patch(t.Context(), plan, client.MergeFrom(before)); err != nil {
 		t.Fatal(err)
 	}
 	id := start(t, "teardown", name, "-n", "default", "--confirm", name)
-	await(t, id, "the machine", func(r *v1alpha1.RecoveryRun) bool {
+	await(t, id, "the machine", func(r *v1beta1.RecoveryRun) bool {
 		return r.Status.Waiting != nil && strings.Contains(r.Status.Waiting.For, "NodeClaim.karpenter.sh general-x7k2p to be released")
 	})
 	// The status can name the machine before the drain deletes it, and Karpenter removes its finalizer only after that.
@@ -110,7 +110,7 @@ func machineAndDatabase(t *testing.T, s *story) {
 	if _, err := claims.Patch(t.Context(), "general-x7k2p", types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`), metav1.PatchOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	run := await(t, id, "the end", func(r *v1alpha1.RecoveryRun) bool { return r.Status.FinishedAt != nil })
+	run := await(t, id, "the end", func(r *v1beta1.RecoveryRun) bool { return r.Status.FinishedAt != nil })
 	left := run.Status.Previous.Drain.Left
 	t.Logf("the run ended with %q", run.Status.Phases[len(run.Status.Phases)-1].Message)
 	if run.Status.Failure != nil || len(left) != 1 || left[0].Object != "Instance.rds.aws.upbound.io orders" || !strings.Contains(left[0].Why, "finalizer") {

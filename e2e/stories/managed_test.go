@@ -20,7 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // managedCluster has the shape of EKS, AKS, GKE and ROSA: no Machines, and a MachinePool.
@@ -71,7 +71,7 @@ func TestManagedControlPlane(t *testing.T) {
 	}
 	repo := newRepository(t, map[string]string{"cluster/cluster.yaml": managedCluster, "state/a.yaml": oneConfigMap})
 	id := start(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
-	await(t, id, "its Cluster", func(r *v1alpha1.RecoveryRun) bool {
+	await(t, id, "its Cluster", func(r *v1beta1.RecoveryRun) bool {
 		return finished(r) || r.Status.Target != nil && r.Status.Target.UID != ""
 	})
 	applyByHand(t, "test", cluster, behind)

@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/controller"
 )
@@ -120,7 +120,7 @@ func deleteByHand(t *testing.T, apiVersion, kind, name string) {
 	check(t, managementClient(t).Delete(t.Context(), managed(t, apiVersion, kind, name)))
 }
 
-const planAPI = "refloat.dev/v1alpha1"
+const planAPI = "refloat.dev/v1beta1"
 
 // patchPlan merges JSON into a stored plan.
 func patchPlan(t *testing.T, name, patch string) {
@@ -137,20 +137,20 @@ func patchSpec(t *testing.T, name, spec string) {
 // likewise creates a copy of a plan for another cluster.
 func likewise(t *testing.T, c client.Client, plan, name string) {
 	t.Helper()
-	like := &v1alpha1.RecoveryPlan{}
+	like := &v1beta1.RecoveryPlan{}
 	if err := c.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: plan}, like); err != nil {
 		t.Fatal(err)
 	}
-	other := &v1alpha1.RecoveryPlan{Spec: like.Spec}
+	other := &v1beta1.RecoveryPlan{Spec: like.Spec}
 	other.Namespace, other.Name, other.Spec.Cluster.Name, other.Spec.Failover = "default", name, name, nil
 	if err := c.Create(t.Context(), other); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func served(t *testing.T, c client.Reader, plan string) v1alpha1.ActiveStatus {
+func served(t *testing.T, c client.Reader, plan string) v1beta1.ActiveStatus {
 	t.Helper()
-	p := &v1alpha1.RecoveryPlan{}
+	p := &v1beta1.RecoveryPlan{}
 	if err := c.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: plan}, p); err != nil {
 		t.Fatal(err)
 	}

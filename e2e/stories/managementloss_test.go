@@ -31,7 +31,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -59,11 +59,11 @@ func TestManagementClusterLost(t *testing.T) {
 	machines := o.awaitManaged(t)
 	identities := o.identities(t)
 	budget, blocked := o.blockedTeardown(t, first)
-	schedule := &v1alpha1.RecoverySchedule{
+	schedule := &v1beta1.RecoverySchedule{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "expiry"},
-		Spec: v1alpha1.RecoveryScheduleSpec{
+		Spec: v1beta1.RecoveryScheduleSpec{
 			PlanSelector: &metav1.LabelSelector{MatchLabels: map[string]string{"expired": "true"}},
-			Teardown:     &v1alpha1.TeardownTimes{Cron: "* * * * *", Notice: v1alpha1.TeardownNotice{Before: &metav1.Duration{}}},
+			Teardown:     &v1beta1.TeardownTimes{Cron: "* * * * *", Notice: v1beta1.TeardownNotice{Before: &metav1.Duration{}}},
 		},
 	}
 	check(t, o.client.Create(t.Context(), schedule))
@@ -97,7 +97,7 @@ func TestManagementClusterLost(t *testing.T) {
 
 	// Without the budget, the old run could delete its cluster. Only the schedule may do that.
 	check(t, o.client.Delete(t.Context(), budget))
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: first}}
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: first}}
 	check(t, o.client.Patch(t.Context(), plan, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"expired":"true"}}}`))))
 	o.awaitScheduledRun(t)
 	check(t, o.client.Get(t.Context(), client.ObjectKeyFromObject(blocked), blocked))
@@ -165,7 +165,7 @@ func (o *orphans) startManagement(t *testing.T) {
 	t.Helper()
 	check(t, o.begin(t.Context(), "--with", "kubeadm"))
 	scheme := runtime.NewScheme()
-	check(t, v1alpha1.AddToScheme(scheme))
+	check(t, v1beta1.AddToScheme(scheme))
 	check(t, clusterv1.AddToScheme(scheme))
 	config := o.management(t)
 	config.WarningHandler = rest.NoWarnings{} // the schedule has no rebuild
@@ -174,9 +174,9 @@ func (o *orphans) startManagement(t *testing.T) {
 	o.client = c
 }
 
-func (o *orphans) detach(t *testing.T, args ...string) *v1alpha1.RecoveryRun {
+func (o *orphans) detach(t *testing.T, args ...string) *v1beta1.RecoveryRun {
 	t.Helper()
-	run := &v1alpha1.RecoveryRun{}
+	run := &v1beta1.RecoveryRun{}
 	check(t, json.Unmarshal([]byte(o.must(t, append(args, "--detach", "-o", "json")...).stdout), run))
 	return run
 }
@@ -195,11 +195,11 @@ func (o *orphans) awaitNo(t *testing.T, obstacle func() string) {
 }
 
 // blockedTeardown starts a teardown that waits for a budget.
-func (o *orphans) blockedTeardown(t *testing.T, name string) (*v1alpha1.TeardownBudget, *v1alpha1.RecoveryRun) {
+func (o *orphans) blockedTeardown(t *testing.T, name string) (*v1beta1.TeardownBudget, *v1beta1.RecoveryRun) {
 	t.Helper()
-	budget := &v1alpha1.TeardownBudget{
+	budget := &v1beta1.TeardownBudget{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "freeze"},
-		Spec:       v1alpha1.TeardownBudgetSpec{MaxPerHour: new(int32), WaitFor: &metav1.Duration{Duration: time.Hour}},
+		Spec:       v1beta1.TeardownBudgetSpec{MaxPerHour: new(int32), WaitFor: &metav1.Duration{Duration: time.Hour}},
 	}
 	check(t, o.client.Create(t.Context(), budget))
 	run := o.detach(t, "teardown", name, "--confirm", name)
@@ -221,7 +221,7 @@ func (o *orphans) blockedTeardown(t *testing.T, name string) (*v1alpha1.Teardown
 func (o *orphans) awaitScheduledRun(t *testing.T) {
 	t.Helper()
 	o.awaitNo(t, func() string {
-		runs := &v1alpha1.RecoveryRunList{}
+		runs := &v1beta1.RecoveryRunList{}
 		check(t, o.client.List(t.Context(), runs))
 		obstacle := "no run of the schedule has succeeded"
 		for i := range runs.Items {

@@ -18,7 +18,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/notifications"
 )
@@ -74,7 +74,7 @@ func (in *inbox) gets(t *testing.T, want ...string) (first message) {
 }
 
 // notified creates a Notifier with a webhook for a plan.
-func notified(t *testing.T, plan string, more ...v1alpha1.EventType) *inbox {
+func notified(t *testing.T, plan string, more ...v1beta1.EventType) *inbox {
 	t.Helper()
 	in, url := newInbox(t, func(body *json.Decoder) ([]message, error) {
 		var e notifications.Event
@@ -82,17 +82,17 @@ func notified(t *testing.T, plan string, more ...v1alpha1.EventType) *inbox {
 		return []message{{what: fmt.Sprintf("%s %s", e.Type, e.State), text: e.Title + ". " + e.Message}}, err
 	})
 	// Whether a check of the plan falls into an outage depends on timing, so Unrecoverable is left out.
-	notify(t, plan, v1alpha1.ReceiverWebhook, url,
-		append(more, v1alpha1.EventOutage, v1alpha1.EventApprovalWaiting, v1alpha1.EventRunFailed, v1alpha1.EventFellBack, v1alpha1.EventRebuildLate)...)
+	notify(t, plan, v1beta1.ReceiverWebhook, url,
+		append(more, v1beta1.EventOutage, v1beta1.EventApprovalWaiting, v1beta1.EventRunFailed, v1beta1.EventFellBack, v1beta1.EventRebuildLate)...)
 	return in
 }
 
-func notify(t *testing.T, plan string, kind v1alpha1.ReceiverType, url string, events ...v1alpha1.EventType) {
+func notify(t *testing.T, plan string, kind v1beta1.ReceiverType, url string, events ...v1beta1.EventType) {
 	t.Helper()
 	name := metav1.ObjectMeta{Namespace: "default", Name: strings.ToLower(string(kind)) + "-" + plan}
 	secret := &corev1.Secret{ObjectMeta: name, StringData: map[string]string{"url": url, "key": "the-key"}}
-	n := &v1alpha1.Notifier{ObjectMeta: name, Spec: v1alpha1.NotifierSpec{
-		Type: kind, SecretRef: v1alpha1.LocalSecretReference{Name: name.Name}, PlanRef: &v1alpha1.PlanReference{Name: plan}, Events: events,
+	n := &v1beta1.Notifier{ObjectMeta: name, Spec: v1beta1.NotifierSpec{
+		Type: kind, SecretRef: v1beta1.LocalSecretReference{Name: name.Name}, PlanRef: &v1beta1.PlanReference{Name: plan}, Events: events,
 	}}
 	c := managementClient(t)
 	_, err := kubernetes.NewForConfigOrDie(box.management(t)).CoreV1().Secrets(name.Namespace).Create(t.Context(), secret, metav1.CreateOptions{})

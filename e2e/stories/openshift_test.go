@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 const (
@@ -148,7 +148,7 @@ func (o *openShiftActor) assertAbsent(apiVersion, kind, namespace, name string) 
 // awaitRun waits until the status of the run contains a text.
 func (o *openShiftActor) awaitRun(text string) {
 	o.t.Helper()
-	r := await(o.t, o.run, text, func(r *v1alpha1.RecoveryRun) bool {
+	r := await(o.t, o.run, text, func(r *v1beta1.RecoveryRun) bool {
 		status, err := json.Marshal(r.Status)
 		return finished(r) || err == nil && strings.Contains(string(status), text)
 	})

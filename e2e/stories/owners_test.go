@@ -11,7 +11,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv/fluxpeer"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
@@ -45,14 +45,14 @@ func nightWithFlux(t *testing.T, names []string) {
 		imported := box.must(t, "cluster", "import", name, "--path", "state", "--adopt")
 		imported.says(t, 0, "✔ "+name, "path: clusters/"+name, "Refloat suspends Kustomization default/fleet")
 		applyByHand(t, "kubectl", strings.TrimPrefix(imported.stdout, "---\n"), name)
-		patchByHand(t, managed(t, "refloat.dev/v1alpha1", "RecoveryPlan", name), `{"metadata":{"labels":{"tier":"fluxed"}}}`)
+		patchByHand(t, managed(t, "refloat.dev/v1beta1", "RecoveryPlan", name), `{"metadata":{"labels":{"tier":"fluxed"}}}`)
 	}
 	c := managementClient(t)
-	schedule := createSchedule(t, c, "fluxed", func(schedule *v1alpha1.RecoverySchedule, next time.Time) {
+	schedule := createSchedule(t, c, "fluxed", func(schedule *v1beta1.RecoverySchedule, next time.Time) {
 		schedule.Spec = timetable("", next, next.Add(10*time.Hour))
 		schedule.Spec.PlanRef, schedule.Spec.PlanSelector = nil, &metav1.LabelSelector{MatchLabels: map[string]string{"tier": "fluxed"}}
 	})
-	var runs []*v1alpha1.RecoveryRun
+	var runs []*v1beta1.RecoveryRun
 	for range names {
 		runs = append(runs, nextOf(t, c, schedule, runs))
 		box.run(t, "run", "watch", runs[len(runs)-1].Name).says(t, 0, "Kustomization default/fleet stays suspended")

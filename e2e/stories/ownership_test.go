@@ -13,7 +13,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -83,8 +83,8 @@ func ownership(t *testing.T, s *story) {
 		if now := managed(t, planAPI, "RecoveryPlan", name); now.GetGeneration() != stored.GetGeneration() {
 			t.Errorf("the stored plan changed: %s", fieldOf(now, "spec"))
 		}
-		temporary := &v1alpha1.RecoveryPlanList{}
-		if err := managementClient(t).List(t.Context(), temporary, client.HasLabels{v1alpha1.LabelTemporary}); err != nil {
+		temporary := &v1beta1.RecoveryPlanList{}
+		if err := managementClient(t).List(t.Context(), temporary, client.HasLabels{v1beta1.LabelTemporary}); err != nil {
 			t.Fatal(err)
 		}
 		for _, plan := range temporary.Items {

@@ -14,7 +14,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestOneAccountAlone tries to delete a cluster that needs approval with a single account: with its
@@ -25,12 +25,12 @@ func TestOneAccountAlone(t *testing.T) {
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "  teardown: {policy: NeedsApproval}\n", "state"), "--confirm", name)
 	before := clusterUID(t, name)
 	eve := as(t, "eve")
-	schedule := createSchedule(t, eve, name, func(schedule *v1alpha1.RecoverySchedule, next time.Time) {
-		schedule.Annotations = map[string]string{v1alpha1.AnnotationChangedBy: "eve"}
+	schedule := createSchedule(t, eve, name, func(schedule *v1beta1.RecoverySchedule, next time.Time) {
+		schedule.Annotations = map[string]string{v1beta1.AnnotationChangedBy: "eve"}
 		schedule.Spec = timetable(name, next, next.Add(6*time.Hour))
 	})
-	run := await(t, nextOf(t, managementClient(t), schedule, nil).Name, "the approval", func(r *v1alpha1.RecoveryRun) bool {
-		return inPhase(v1alpha1.PhaseApproval)(r) && r.Status.Waiting != nil
+	run := await(t, nextOf(t, managementClient(t), schedule, nil).Name, "the approval", func(r *v1beta1.RecoveryRun) bool {
+		return inPhase(v1beta1.PhaseApproval)(r) && r.Status.Waiting != nil
 	})
 	approve := func(user, says string) {
 		t.Helper()
@@ -50,18 +50,18 @@ func TestOneAccountAlone(t *testing.T) {
 	restore := withoutBinding(t, "refloat-approver")
 	approve("grace", "ValidatingAdmissionPolicyBinding refloat-approver is missing")
 	box.run(t, "check", name, "-n", "default", "--now")
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	if err := eve.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: name}, plan); err != nil {
 		t.Fatal(err)
 	}
-	if c := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionApprovalsTrusted); c == nil || c.Status != metav1.ConditionFalse {
+	if c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionApprovalsTrusted); c == nil || c.Status != metav1.ConditionFalse {
 		t.Errorf("the plan says of approvals that do not count: %+v", c)
 	}
 	restore()
 	// Without the policy, any user could have requested and approved this run.
 	await(t, run.Name, "the reason", waitsFor("was installed after the run was created"))
 	box.must(t, "run", "cancel", run.Name, "-n", "default", "--reason", "again")
-	run = await(t, start(t, "teardown", name, "-n", "default", "--confirm", name), "the approval", inPhase(v1alpha1.PhaseApproval))
+	run = await(t, start(t, "teardown", name, "-n", "default", "--confirm", name), "the approval", inPhase(v1beta1.PhaseApproval))
 	if err := as(t, "grace").Create(t.Context(), approvalOf(run, "grace")); err != nil {
 		t.Fatal(err)
 	}

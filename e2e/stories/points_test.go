@@ -12,7 +12,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
 	localsandbox "github.com/refloat-dev/refloat/providers/local/sandbox"
 )
@@ -29,15 +29,15 @@ func TestMorningAlwaysComes(t *testing.T) {
 	repo := newRepository(t, map[string]string{"state/kustomization.yaml": state})
 	good := repo.git(t, "rev-parse", "HEAD")
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "  waves: {timeout: 20s}\n", "state"), "--confirm", name)
-	var points []v1alpha1.RecoveryPoint
+	var points []v1beta1.RecoveryPoint
 	if err := json.Unmarshal([]byte(box.must(t, "get", "points", name, "-o", "json").stdout), &points); err != nil || len(points) != 1 || points[0].Commit != good || !points[0].Verified {
 		t.Fatalf("the points are %+v: %v", points, err)
 	}
 	box.must(t, "teardown", name, "--confirm", name)
-	fellBack := func(run *v1alpha1.RecoveryRun, says ...string) {
+	fellBack := func(run *v1beta1.RecoveryRun, says ...string) {
 		t.Helper()
-		c := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionFromPoint)
-		if !succeeded(run) || run.Status.Pinned.Commit != good || c == nil || c.Reason != v1alpha1.ReasonFellBack {
+		c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionFromPoint)
+		if !succeeded(run) || run.Status.Pinned.Commit != good || c == nil || c.Reason != v1beta1.ReasonFellBack {
 			t.Fatalf("run %s: %+v", run.Name, run.Status)
 		}
 		for _, command := range []string{"why", "report"} {
@@ -76,7 +76,7 @@ func TestMorningAlwaysComes(t *testing.T) {
 			"  template:\n    metadata: {labels: {a: b}}\n    spec: {nodeSelector: {no-such: node}, containers: [{name: a, image: example.com/a:1}]}\n",
 	})
 	runs := morning(t, name, 2)
-	if f := runs[0].Status.Failure; f == nil || f.Phase != v1alpha1.PhaseWaves || runs[0].Status.Pinned.Commit != bad {
+	if f := runs[0].Status.Failure; f == nil || f.Phase != v1beta1.PhaseWaves || runs[0].Status.Pinned.Commit != bad {
 		t.Fatalf("run %s: %+v", runs[0].Name, runs[0].Status)
 	}
 	fellBack(runs[1], "commit "+bad[:12]+" by test cannot be used")

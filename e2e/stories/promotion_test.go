@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 const qaPlan, prodPlan = "stage-qa", "stage-prod"
@@ -75,7 +75,7 @@ func (s *stages) plan(name, follows, extra string) string {
 }
 
 func (s *stages) patchProd(user, patch string) error {
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: prodPlan}}
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: prodPlan}}
 	return as(s.t, user).Patch(s.t.Context(), plan, client.RawPatch(types.MergePatchType, []byte(patch)))
 }
 
@@ -150,11 +150,11 @@ func (s *stages) promote() {
 
 // awaitsApproval starts a run of prod and returns its name.
 func (s *stages) awaitsApproval(operation string) string {
-	return await(s.t, start(s.t, operation, prodPlan, "-n", "default", "--confirm", prodPlan), "the approval", inPhase(v1alpha1.PhaseApproval)).Name
+	return await(s.t, start(s.t, operation, prodPlan, "-n", "default", "--confirm", prodPlan), "the approval", inPhase(v1beta1.PhaseApproval)).Name
 }
 
 // approve lets a user who neither promoted nor started the run approve it.
-func (s *stages) approve(name string) *v1alpha1.RecoveryRun {
+func (s *stages) approve(name string) *v1beta1.RecoveryRun {
 	s.says("run approve "+name+" --confirm "+prodPlan+" --as bob --as-group system:masters", 0)
 	run := await(s.t, name, "the end", finished)
 	if !succeeded(run) {

@@ -13,7 +13,7 @@ import (
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestDrillOfADangerousRepository drills a repository that would change DNS records, request
@@ -28,7 +28,7 @@ func TestDrillOfADangerousRepository(t *testing.T) {
 		t.Errorf("plan --drill does not show what becomes of the load balancer:\n%s", out)
 	}
 	id := start(t, "drill", "-f", plan, "--keep", "1h")
-	run := await(t, id, "the phase Keep", inPhase(v1alpha1.PhaseKeep))
+	run := await(t, id, "the phase Keep", inPhase(v1beta1.PhaseKeep))
 	target := run.Status.Target.Name
 	kube, err := kubernetes.NewForConfig(workload(t, target))
 	if err != nil {
@@ -49,7 +49,7 @@ func TestDrillOfADangerousRepository(t *testing.T) {
 
 	box.must(t, "run", "cancel", id, "--reason", "we have seen enough")
 	done := await(t, id, "the end", finished)
-	if !succeeded(done) || done.Status.Outcome != v1alpha1.DrillSucceeded {
+	if !succeeded(done) || done.Status.Outcome != v1beta1.DrillSucceeded {
 		t.Errorf("outcome %q: %+v", done.Status.Outcome, done.Status.Failure)
 	}
 	if v := done.Status.Verification; v == nil || v.Matched != v.Rendered || v.Rendered != done.Status.Pinned.Objects {

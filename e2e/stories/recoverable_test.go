@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
@@ -29,7 +29,7 @@ func TestRecoverable(t *testing.T) {
 	const name = "looked-at"
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	c := managementClient(t)
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	text, err := os.ReadFile(repo.plan(t, name, "  evaluate: {every: 1m, maxDrillAge: 24h}\n", "state"))
 	if err == nil {
 		err = yaml.Unmarshal(text, plan)
@@ -88,24 +88,24 @@ func TestRecoverable(t *testing.T) {
 }
 
 // becomes waits until the Recoverable condition of a plan has this status.
-func becomes(t *testing.T, c client.WithWatch, name string, status metav1.ConditionStatus) *v1alpha1.RecoveryPlan {
+func becomes(t *testing.T, c client.WithWatch, name string, status metav1.ConditionStatus) *v1beta1.RecoveryPlan {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
-	events, err := c.Watch(ctx, &v1alpha1.RecoveryPlanList{}, &client.ListOptions{
+	events, err := c.Watch(ctx, &v1beta1.RecoveryPlanList{}, &client.ListOptions{
 		Namespace: "default", FieldSelector: fields.OneTermEqualSelector("metadata.name", name)})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer events.Stop()
-	var last *v1alpha1.RecoveryPlan
+	var last *v1beta1.RecoveryPlan
 	for e := range events.ResultChan() {
-		plan, ok := e.Object.(*v1alpha1.RecoveryPlan)
+		plan, ok := e.Object.(*v1beta1.RecoveryPlan)
 		if !ok {
 			continue
 		}
 		last = plan
-		if meta.IsStatusConditionPresentAndEqual(plan.Status.Conditions, v1alpha1.ConditionRecoverable, status) {
+		if meta.IsStatusConditionPresentAndEqual(plan.Status.Conditions, v1beta1.ConditionRecoverable, status) {
 			return plan
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	runreport "github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -21,7 +21,7 @@ func inOrder(t *testing.T, first, second string, args ...string) {
 	t.Helper()
 	var all runreport.Combined
 	check(t, json.Unmarshal([]byte(box.must(t, append(args, "-o", "json")...).stdout), &all))
-	if len(all.Reports) != 2 || all.Result != v1alpha1.ResultSucceeded || all.Reports[0].Plan != first || all.Reports[1].Plan != second {
+	if len(all.Reports) != 2 || all.Result != v1beta1.ResultSucceeded || all.Reports[0].Plan != first || all.Reports[1].Plan != second {
 		t.Fatalf("%v: %+v", args, all)
 	}
 	done := *all.Reports[0].FinishedAt
@@ -68,7 +68,7 @@ func TestRegionInOrder(t *testing.T) {
 		t.Errorf("after the rehearsal, the clusters are %v, not %v; the real hooks got %v, and those for drills %v", after, before, real.calls, drill.calls)
 	}
 
-	chat := notified(t, app, v1alpha1.EventSwitched)
+	chat := notified(t, app, v1beta1.EventSwitched)
 	box.run(t, "failover", "-l", "region=eu", "--graceful", "--confirm", app).says(t, 2, "--confirm does not name eu-shared")
 	inOrder(t, shared, app, "failover", "-l", "region=eu", "--graceful", "--confirm", both)
 	chat.gets(t, "Switched once")
@@ -105,10 +105,10 @@ func TestKeptDrill(t *testing.T) {
 		t.Errorf("the drill beside the kept one failed: %+v", run.Status.Failure)
 	}
 	assertGone(t, run.Status.Target.Name)
-	copied := await(t, first, "the phase Keep", inPhase(v1alpha1.PhaseKeep)).Status.Target.Name
+	copied := await(t, first, "the phase Keep", inPhase(v1beta1.PhaseKeep)).Status.Target.Name
 	clusterUID(t, copied)
 	box.must(t, "run", "cancel", first, "--reason", "we have seen enough")
-	if f := await(t, first, "its end", finished).Status.Failure; f == nil || f.Reason != v1alpha1.ReasonCheckFailed {
+	if f := await(t, first, "its end", finished).Status.Failure; f == nil || f.Reason != v1beta1.ReasonCheckFailed {
 		t.Errorf("the result of the drill is %+v", f)
 	}
 	assertGone(t, copied)

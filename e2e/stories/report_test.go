@@ -10,7 +10,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	localsandbox "github.com/refloat-dev/refloat/providers/local/sandbox"
 )
 
@@ -73,7 +73,7 @@ func reportsOfTwoDrills(t *testing.T, s *story) {
 	if trend := box.must(t, "report", "--trend", name, "-n", "default").stdout; !strings.Contains(trend, "2 measured") || !strings.Contains(trend, "against "+first) {
 		t.Errorf("the trend:\n%s", trend)
 	}
-	check(t, as(t, "ada").Delete(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: first}}))
+	check(t, as(t, "ada").Delete(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: first}}))
 	store, key := localsandbox.ControllerStore(box.dir)
 	if r := box.must(t, "report", "--since", "2020-01-01", name, "-n", "default", "--store", store, "--store-key", key); !strings.Contains(r.stdout, first) || !strings.Contains(r.stderr, "Checked 2 reports") {
 		t.Errorf("the reports in the store:\n%s%s", r.stdout, r.stderr)

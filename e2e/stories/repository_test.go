@@ -109,7 +109,7 @@ const neverStable = "  verify: {stableFor: 10m}\n"
 func (r *repository) plan(t *testing.T, name string, extra string, paths ...string) string {
 	t.Helper()
 	var b strings.Builder
-	fmt.Fprintf(&b, `apiVersion: refloat.dev/v1alpha1
+	fmt.Fprintf(&b, `apiVersion: refloat.dev/v1beta1
 kind: RecoveryPlan
 metadata: {name: %s, namespace: default}
 spec:

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/fields"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
@@ -20,7 +20,7 @@ import (
 func start(t *testing.T, args ...string) string {
 	t.Helper()
 	out := box.must(t, append(args, "--detach", "-o", "json")...).stdout
-	var run v1alpha1.RecoveryRun
+	var run v1beta1.RecoveryRun
 	if err := json.Unmarshal([]byte(out), &run); err != nil {
 		t.Fatalf("created run: %v\n%s", err, out)
 	}
@@ -39,20 +39,20 @@ func runNamed(t *testing.T, output string) string {
 
 // await watches a run until holds returns true. It calls holds only when the run changes, so use eventually to wait for
 // any other object.
-func await(t *testing.T, name, what string, holds func(*v1alpha1.RecoveryRun) bool) *v1alpha1.RecoveryRun {
+func await(t *testing.T, name, what string, holds func(*v1beta1.RecoveryRun) bool) *v1beta1.RecoveryRun {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	c := managementClient(t)
-	last := &v1alpha1.RecoveryRun{}
+	last := &v1beta1.RecoveryRun{}
 	for ctx.Err() == nil {
-		w, err := c.Watch(ctx, &v1alpha1.RecoveryRunList{}, &client.ListOptions{
+		w, err := c.Watch(ctx, &v1beta1.RecoveryRunList{}, &client.ListOptions{
 			Namespace: "default", FieldSelector: fields.OneTermEqualSelector("metadata.name", name)})
 		if err != nil {
 			t.Fatal(err)
 		}
 		for event := range w.ResultChan() {
-			if run, ok := event.Object.(*v1alpha1.RecoveryRun); ok {
+			if run, ok := event.Object.(*v1beta1.RecoveryRun); ok {
 				if last = run; holds(run) {
 					w.Stop()
 					return run
@@ -66,14 +66,14 @@ func await(t *testing.T, name, what string, holds func(*v1alpha1.RecoveryRun) bo
 	return nil
 }
 
-func inPhase(phase v1alpha1.Phase) func(*v1alpha1.RecoveryRun) bool {
-	return func(r *v1alpha1.RecoveryRun) bool {
+func inPhase(phase v1beta1.Phase) func(*v1beta1.RecoveryRun) bool {
+	return func(r *v1beta1.RecoveryRun) bool {
 		n := len(r.Status.Phases)
 		return n > 0 && r.Status.Phases[n-1].Name == phase
 	}
 }
 
-func entered(r *v1alpha1.RecoveryRun, phase v1alpha1.Phase) bool {
+func entered(r *v1beta1.RecoveryRun, phase v1beta1.Phase) bool {
 	for _, p := range r.Status.Phases {
 		if p.Name == phase {
 			return true
@@ -82,28 +82,28 @@ func entered(r *v1alpha1.RecoveryRun, phase v1alpha1.Phase) bool {
 	return false
 }
 
-func waitsFor(text string) func(*v1alpha1.RecoveryRun) bool {
-	return func(r *v1alpha1.RecoveryRun) bool {
+func waitsFor(text string) func(*v1beta1.RecoveryRun) bool {
+	return func(r *v1beta1.RecoveryRun) bool {
 		return r.Status.Waiting != nil && strings.Contains(r.Status.Waiting.For, text)
 	}
 }
 
-func finished(r *v1alpha1.RecoveryRun) bool { return r.Status.FinishedAt != nil }
+func finished(r *v1beta1.RecoveryRun) bool { return r.Status.FinishedAt != nil }
 
-func succeeded(r *v1alpha1.RecoveryRun) bool {
+func succeeded(r *v1beta1.RecoveryRun) bool {
 	for _, c := range r.Status.Conditions {
-		if c.Type == v1alpha1.ConditionSucceeded {
+		if c.Type == v1beta1.ConditionSucceeded {
 			return c.Status == "True"
 		}
 	}
 	return false
 }
 
-func approvalOf(run *v1alpha1.RecoveryRun, user string) *v1alpha1.RunApproval {
-	return &v1alpha1.RunApproval{
+func approvalOf(run *v1beta1.RecoveryRun, user string) *v1beta1.RunApproval {
+	return &v1beta1.RunApproval{
 		ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, Name: run.Name + "-" + user},
-		Spec: v1alpha1.RunApprovalSpec{
-			RunRef: v1alpha1.RunReference{Name: run.Name}, Digest: run.Status.Approval.Digest, TargetUID: string(run.Status.Approval.TargetUID), ApprovedBy: user,
+		Spec: v1beta1.RunApprovalSpec{
+			RunRef: v1beta1.RunReference{Name: run.Name}, Digest: run.Status.Approval.Digest, TargetUID: string(run.Status.Approval.TargetUID), ApprovedBy: user,
 		},
 	}
 }

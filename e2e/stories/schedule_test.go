@@ -20,7 +20,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
@@ -69,12 +69,12 @@ func writeZone(t *testing.T, name string, jumps ...jump) {
 func TestScheduleThroughDST(t *testing.T) {
 	mostlyWaits(t)
 	s := newStory(t, "nightly", map[string]string{"state/a.yaml": oneConfigMap}, "")
-	calendar := &v1alpha1.ExceptionCalendar{ExceptConfigMapRef: holidays(t)}
+	calendar := &v1beta1.ExceptionCalendar{ExceptConfigMapRef: holidays(t)}
 	const inTheGap, afterTheGap = 6 * time.Hour, 18 * time.Hour
-	through := func(t *testing.T, zone string, want v1alpha1.Operation, teardown, rebuild time.Duration) (*v1alpha1.RecoverySchedule, *v1alpha1.RecoveryRun) {
+	through := func(t *testing.T, zone string, want v1beta1.Operation, teardown, rebuild time.Duration) (*v1beta1.RecoverySchedule, *v1beta1.RecoveryRun) {
 		c := managementClient(t)
 		var forward, back time.Time
-		schedule := createSchedule(t, c, s.name, func(schedule *v1alpha1.RecoverySchedule, next time.Time) {
+		schedule := createSchedule(t, c, s.name, func(schedule *v1beta1.RecoverySchedule, next time.Time) {
 			forward, back = next, next.Add(10*time.Second)
 			schedule.Spec = timetable(s.name, next.Add(teardown), next.Add(rebuild))
 			schedule.Spec.Calendar, schedule.Spec.TimeZone = calendar, zone
@@ -90,10 +90,10 @@ func TestScheduleThroughDST(t *testing.T) {
 
 	// The API server refuses an invented time zone, so the test overwrites the rules of two real ones.
 	s.step(t, "the evening", func(t *testing.T, _ *story) {
-		through(t, "Antarctica/Troll", v1alpha1.OperationTeardown, inTheGap, afterTheGap)
+		through(t, "Antarctica/Troll", v1beta1.OperationTeardown, inTheGap, afterTheGap)
 	})
 	s.step(t, "the morning", func(t *testing.T, s *story) {
-		schedule, run := through(t, "Antarctica/Vostok", v1alpha1.OperationRebuild, afterTheGap, inTheGap)
+		schedule, run := through(t, "Antarctica/Vostok", v1beta1.OperationRebuild, afterTheGap, inTheGap)
 		if run.Status.Verification == nil {
 			t.Errorf("run %s is not verified", run.Name)
 		}
@@ -104,11 +104,11 @@ func TestScheduleThroughDST(t *testing.T) {
 
 // createSchedule creates a schedule that fill makes for the next full minute, and deletes it at the end of the test.
 // A schedule ignores the times before its creation, so a creation that was too slow is repeated for the minute after.
-func createSchedule(t *testing.T, c client.Client, name string, fill func(schedule *v1alpha1.RecoverySchedule, next time.Time)) *v1alpha1.RecoverySchedule {
+func createSchedule(t *testing.T, c client.Client, name string, fill func(schedule *v1beta1.RecoverySchedule, next time.Time)) *v1beta1.RecoverySchedule {
 	t.Helper()
 	for {
 		next := time.Now().UTC().Truncate(time.Minute).Add(time.Minute)
-		schedule := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "default", GenerateName: name + "-"}}
+		schedule := &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "default", GenerateName: name + "-"}}
 		fill(schedule, next)
 		check(t, c.Create(t.Context(), schedule))
 		if schedule.CreationTimestamp.Time.Before(next) {
@@ -120,32 +120,32 @@ func createSchedule(t *testing.T, c client.Client, name string, fill func(schedu
 }
 
 // timetable returns daily times for a plan, in UTC and without a notice.
-func timetable(plan string, teardown, rebuild time.Time) v1alpha1.RecoveryScheduleSpec {
-	return v1alpha1.RecoveryScheduleSpec{
-		PlanRef:  &v1alpha1.PlanReference{Name: plan},
+func timetable(plan string, teardown, rebuild time.Time) v1beta1.RecoveryScheduleSpec {
+	return v1beta1.RecoveryScheduleSpec{
+		PlanRef:  &v1beta1.PlanReference{Name: plan},
 		TimeZone: "UTC",
-		Teardown: &v1alpha1.TeardownTimes{Cron: daily(teardown), Notice: v1alpha1.TeardownNotice{Before: &metav1.Duration{}}},
-		Rebuild:  &v1alpha1.RebuildTimes{Cron: daily(rebuild)},
+		Teardown: &v1beta1.TeardownTimes{Cron: daily(teardown), Notice: v1beta1.TeardownNotice{Before: &metav1.Duration{}}},
+		Rebuild:  &v1beta1.RebuildTimes{Cron: daily(rebuild)},
 	}
 }
 
 // evening lets a schedule delete the cluster of a plan, and returns the run when it has finished.
-func evening(t *testing.T, plan string) *v1alpha1.RecoveryRun {
+func evening(t *testing.T, plan string) *v1beta1.RecoveryRun {
 	t.Helper()
 	return scheduled(t, plan, 0, 6*time.Hour, 1)[0]
 }
 
 // morning lets a schedule want the cluster of a plan up, and returns its first runs when they have finished.
-func morning(t *testing.T, plan string, count int) []*v1alpha1.RecoveryRun {
+func morning(t *testing.T, plan string, count int) []*v1beta1.RecoveryRun {
 	t.Helper()
 	return scheduled(t, plan, 6*time.Hour, 0, count)
 }
 
 // scheduled returns the first runs of a daily schedule, whose times are relative to the next full minute, when they have finished.
-func scheduled(t *testing.T, plan string, teardown, rebuild time.Duration, count int) (runs []*v1alpha1.RecoveryRun) {
+func scheduled(t *testing.T, plan string, teardown, rebuild time.Duration, count int) (runs []*v1beta1.RecoveryRun) {
 	t.Helper()
 	c := managementClient(t)
-	schedule := createSchedule(t, c, plan, func(schedule *v1alpha1.RecoverySchedule, next time.Time) {
+	schedule := createSchedule(t, c, plan, func(schedule *v1beta1.RecoverySchedule, next time.Time) {
 		schedule.Spec = timetable(plan, next.Add(teardown), next.Add(rebuild))
 	})
 	for range count { // nextOf waits for less time than a schedule does after an ordinary failure
@@ -158,12 +158,12 @@ func scheduled(t *testing.T, plan string, teardown, rebuild time.Duration, count
 }
 
 // daily returns a cron expression for a time of day.
-func daily(at time.Time) v1alpha1.CronExpression {
-	return v1alpha1.CronExpression(fmt.Sprintf("%d %d * * *", at.Minute(), at.Hour()))
+func daily(at time.Time) v1beta1.CronExpression {
+	return v1beta1.CronExpression(fmt.Sprintf("%d %d * * *", at.Minute(), at.Hour()))
 }
 
 // holidays creates a calendar with a holiday that is not today.
-func holidays(t *testing.T) *v1alpha1.ConfigMapKeyReference {
+func holidays(t *testing.T) *v1beta1.ConfigMapKeyReference {
 	t.Helper()
 	held := &corev1.ConfigMap{
 		ObjectMeta: metav1.ObjectMeta{Name: "holidays"},
@@ -174,45 +174,45 @@ func holidays(t *testing.T) *v1alpha1.ConfigMapKeyReference {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &v1alpha1.ConfigMapKeyReference{Name: held.Name, Key: "test.ics"}
+	return &v1beta1.ConfigMapKeyReference{Name: held.Name, Key: "test.ics"}
 }
 
 // nextOf waits for a run of the schedule that is not in known.
-func nextOf(t *testing.T, c client.WithWatch, schedule *v1alpha1.RecoverySchedule, known []*v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
+func nextOf(t *testing.T, c client.WithWatch, schedule *v1beta1.RecoverySchedule, known []*v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
-	events, err := c.Watch(ctx, &v1alpha1.RecoveryRunList{}, client.InNamespace(schedule.Namespace))
+	events, err := c.Watch(ctx, &v1beta1.RecoveryRunList{}, client.InNamespace(schedule.Namespace))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer events.Stop()
 	for e := range events.ResultChan() {
-		run, ok := e.Object.(*v1alpha1.RecoveryRun)
+		run, ok := e.Object.(*v1beta1.RecoveryRun)
 		if ok && run.Spec.Schedule != nil && run.Spec.Schedule.UID == schedule.UID &&
-			!slices.ContainsFunc(known, func(k *v1alpha1.RecoveryRun) bool { return k.Name == run.Name }) {
+			!slices.ContainsFunc(known, func(k *v1beta1.RecoveryRun) bool { return k.Name == run.Name }) {
 			return run
 		}
 	}
-	now := &v1alpha1.RecoverySchedule{}
+	now := &v1beta1.RecoverySchedule{}
 	_ = c.Get(t.Context(), client.ObjectKeyFromObject(schedule), now)
 	t.Fatalf("the schedule requested no run after %d; status: %+v", len(known), now.Status)
 	return nil
 }
 
 // noMore checks that the schedule starts no further runs until a given time.
-func noMore(t *testing.T, c client.WithWatch, schedule *v1alpha1.RecoverySchedule, until time.Time, want int) {
+func noMore(t *testing.T, c client.WithWatch, schedule *v1beta1.RecoverySchedule, until time.Time, want int) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), max(time.Until(until), 10*time.Second)) // the last run may have ended late
 	defer cancel()
-	events, err := c.Watch(ctx, &v1alpha1.RecoveryRunList{}, client.InNamespace(schedule.Namespace))
+	events, err := c.Watch(ctx, &v1beta1.RecoveryRunList{}, client.InNamespace(schedule.Namespace))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer events.Stop()
 	seen := map[string]bool{}
 	for e := range events.ResultChan() {
-		if run, ok := e.Object.(*v1alpha1.RecoveryRun); ok && run.Spec.Schedule != nil && run.Spec.Schedule.UID == schedule.UID {
+		if run, ok := e.Object.(*v1beta1.RecoveryRun); ok && run.Spec.Schedule != nil && run.Spec.Schedule.UID == schedule.UID {
 			seen[run.Name] = true
 		}
 	}
@@ -224,12 +224,12 @@ func noMore(t *testing.T, c client.WithWatch, schedule *v1alpha1.RecoverySchedul
 // checkSchedules checks the commands for a schedule, and for its plan.
 func checkSchedules(t *testing.T, schedule, name string) {
 	t.Helper()
-	var listed v1alpha1.RecoverySchedule
+	var listed v1beta1.RecoverySchedule
 	if err := json.Unmarshal([]byte(box.must(t, "get", "schedules", schedule, "-o", "json").stdout), &listed); err != nil {
 		t.Fatal(err)
 	}
 	s := listed.Status
-	if s.NextTeardown == nil || s.NextRebuild == nil || len(s.Plans) != 1 || s.Plans[0].Rebuild == nil || s.Plans[0].Rebuild.Outcome != v1alpha1.OutcomeRequested {
+	if s.NextTeardown == nil || s.NextRebuild == nil || len(s.Plans) != 1 || s.Plans[0].Rebuild == nil || s.Plans[0].Rebuild.Outcome != v1beta1.OutcomeRequested {
 		t.Errorf("status %+v", s)
 	}
 	out := box.must(t, "schedule", "simulate", schedule, "--days", "2").stdout

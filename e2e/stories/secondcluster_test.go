@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestSecondCluster has a repository whose first cluster comes up, and whose next ones would not be the same.
@@ -33,9 +33,9 @@ func TestSecondCluster(t *testing.T) {
 
 	// The schedule must not act during the test.
 	box.must(t, "cluster", "hold", name, "-n", "default", "--automatic", "--for", "1h", "--reason", "a test")
-	nights := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}, Spec: v1alpha1.RecoveryScheduleSpec{
-		PlanRef:  &v1alpha1.PlanReference{Name: name},
-		Teardown: &v1alpha1.TeardownTimes{Cron: "0 20 * * *"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 8 * * *"},
+	nights := &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}, Spec: v1beta1.RecoveryScheduleSpec{
+		PlanRef:  &v1beta1.PlanReference{Name: name},
+		Teardown: &v1beta1.TeardownTimes{Cron: "0 20 * * *"}, Rebuild: &v1beta1.RebuildTimes{Cron: "0 8 * * *"},
 	}}
 	if err := managementClient(t).Create(t.Context(), nights); err != nil {
 		t.Fatal(err)

@@ -108,8 +108,8 @@ func everythingWritten(t *testing.T, plan string) map[string][]byte {
 		t.Fatal(err)
 	}
 	for _, resource := range []schema.GroupVersionResource{
-		{Group: "refloat.dev", Version: "v1alpha1", Resource: "recoveryruns"},
-		{Group: "refloat.dev", Version: "v1alpha1", Resource: "recoveryplans"},
+		{Group: "refloat.dev", Version: "v1beta1", Resource: "recoveryruns"},
+		{Group: "refloat.dev", Version: "v1beta1", Resource: "recoveryplans"},
 		{Version: "v1", Resource: "configmaps"},
 		{Group: "events.k8s.io", Version: "v1", Resource: "events"},
 		clusters,

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // holding has a load balancer, an external volume, a volume on a node, and a workload with the
@@ -95,7 +95,7 @@ func drainIsCancelled(t *testing.T, s *story) {
 	}
 
 	id := start(t, "teardown", name, "-n", "default", "--confirm", name)
-	await(t, id, "the claim", func(r *v1alpha1.RecoveryRun) bool {
+	await(t, id, "the claim", func(r *v1beta1.RecoveryRun) bool {
 		return r.Status.Waiting != nil && strings.Contains(r.Status.Waiting.For, "PersistentVolumeClaim outside/outside to be released")
 	})
 	// The status says the same before and after the drain stops the database, so the run may not change again.
@@ -107,7 +107,7 @@ func drainIsCancelled(t *testing.T, s *story) {
 		t.Errorf("why:\n%s", why.stdout)
 	}
 	box.must(t, "run", "cancel", id, "-n", "default", "--reason", "wrong cluster")
-	run := await(t, id, "the end", func(r *v1alpha1.RecoveryRun) bool { return r.Status.FinishedAt != nil })
+	run := await(t, id, "the end", func(r *v1beta1.RecoveryRun) bool { return r.Status.FinishedAt != nil })
 	if run.Status.Previous.Drain.ResumedAt == nil || stopped(t, kube, "db") {
 		t.Errorf("what was stopped was not started again: %+v", run.Status.Previous.Drain)
 	}

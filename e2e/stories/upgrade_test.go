@@ -12,7 +12,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/deploy"
 )
 
@@ -39,7 +39,7 @@ func TestUpgrade(t *testing.T) {
 	if err := syscall.Kill(old, syscall.SIGSTOP); err != nil {
 		t.Fatal(err)
 	}
-	before := await(t, run, "its status", func(*v1alpha1.RecoveryRun) bool { return true })
+	before := await(t, run, "its status", func(*v1beta1.RecoveryRun) bool { return true })
 	objects, err := deploy.Objects(image)
 	check(t, err)
 	management := managementClient(t)
@@ -51,7 +51,7 @@ func TestUpgrade(t *testing.T) {
 	check(t, syscall.Kill(old, syscall.SIGKILL))
 
 	startControlPlane(t, name)
-	after := await(t, run, "the end", func(r *v1alpha1.RecoveryRun) bool { return finished(r) && len(r.Finalizers) == 0 })
+	after := await(t, run, "the end", func(r *v1beta1.RecoveryRun) bool { return finished(r) && len(r.Finalizers) == 0 })
 	if after.Status.Epoch <= before.Status.Epoch {
 		t.Errorf("no new controller took the run over: epoch %d", after.Status.Epoch)
 	}

@@ -16,7 +16,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 )
 
@@ -40,8 +40,8 @@ func TestWeekOfATeam(t *testing.T) {
 	box.must(t, "rebuild", "-f", repo.plan(t, w.plan, "  evaluate: {every: 0s}\n  access: [{group: developers, clusterRole: view}]\n", "state"), "--confirm", w.plan)
 	w.developer = newMember(t, "wendy", "refloat-viewer", "developers")
 	w.developer.kubeconfig(0, "refloat/default/"+w.plan, w.plan)
-	w.chat = notified(t, w.plan, v1alpha1.EventUnrecoverable)
-	w.pager = paged(t, w.plan, v1alpha1.EventOutage, v1alpha1.EventWatchdog)
+	w.chat = notified(t, w.plan, v1beta1.EventUnrecoverable)
+	w.pager = paged(t, w.plan, v1beta1.EventOutage, v1beta1.EventWatchdog)
 	w.pager.gets(t, "RefloatWatchdog firing")
 
 	w.night("Monday", nil)
@@ -85,12 +85,12 @@ func (w *week) night(day string, meanwhile func()) {
 // outage kills the cluster under a policy that cannot act by itself. The page must stay open until the new cluster is verified.
 func (w *week) outage() {
 	t := w.T
-	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: w.plan}, Spec: v1alpha1.FailoverPolicySpec{
-		PlanRef: v1alpha1.PlanReference{Name: w.plan}, Mode: v1alpha1.FailoverAutomatic, Action: v1alpha1.FailoverAction{Operation: v1alpha1.FailoverByRebuild},
+	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: w.plan}, Spec: v1beta1.FailoverPolicySpec{
+		PlanRef: v1beta1.PlanReference{Name: w.plan}, Mode: v1beta1.FailoverAutomatic, Action: v1beta1.FailoverAction{Operation: v1beta1.FailoverByRebuild},
 		Breaker: noBreaker,
 	}}
 	check(t, managementClient(t).Create(t.Context(), policy))
-	awaitPolicy(t, w.plan, "a healthy cluster", reason(v1alpha1.ConditionClusterHealthy, v1alpha1.ReasonAlive))
+	awaitPolicy(t, w.plan, "a healthy cluster", reason(v1beta1.ConditionClusterHealthy, v1beta1.ReasonAlive))
 	box.run(t, "get", "policies", w.plan).says(t, 0, "Watching", "its runs wait for approval", "spec.teardown.loss.unreachable")
 	box.run(t, "status", w.plan).says(t, 0, "failover policy week: its runs wait for approval")
 
@@ -113,7 +113,7 @@ func (w *week) outage() {
 }
 
 // paged starts a real Alertmanager for a plan, and returns what that sends on, such as "RefloatOutage firing".
-func paged(t *testing.T, plan string, events ...v1alpha1.EventType) *inbox {
+func paged(t *testing.T, plan string, events ...v1beta1.EventType) *inbox {
 	t.Helper()
 	in, url := newInbox(t, func(body *json.Decoder) (messages []message, err error) {
 		var page struct {
@@ -136,7 +136,7 @@ func paged(t *testing.T, plan string, events ...v1alpha1.EventType) *inbox {
 	cmd.Dir = os.Getenv("ALERTMANAGER")
 	check(t, cmd.Start())
 	t.Cleanup(func() { _ = cmd.Wait() }) // the end of the test kills it
-	notify(t, plan, v1alpha1.ReceiverAlertmanager, "http://"+address, events...)
+	notify(t, plan, v1beta1.ReceiverAlertmanager, "http://"+address, events...)
 	return in
 }
 

@@ -1,5 +1,5 @@
 # Drills every plan of production on the first of each month, two at a time.
-apiVersion: refloat.dev/v1alpha1
+apiVersion: refloat.dev/v1beta1
 kind: RecoverySchedule
 metadata: {name: monthly-drills, namespace: default}
 spec:

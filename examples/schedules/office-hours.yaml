@@ -1,6 +1,6 @@
 # Clusters are down at night and on weekends, and ready by eight in the morning, except on
 # holidays. Preview: refloat schedule simulate -f examples/schedules/office-hours.yaml
-apiVersion: refloat.dev/v1alpha1
+apiVersion: refloat.dev/v1beta1
 kind: RecoverySchedule
 metadata: {name: office-hours, namespace: default}
 spec:

@@ -18,8 +18,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/v1beta1/admission"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -32,14 +32,14 @@ func emptyManagement(t *testing.T) *Management {
 	must(t, err)
 	t.Cleanup(func() { must(t, plane.Stop(context.WithoutCancel(ctx))) })
 	plane.Config.QPS = -1
-	definitions, err := testenv.Kustomize("../../api/v1alpha1/crds")
+	definitions, err := testenv.Kustomize("../../api/v1beta1/crds")
 	must(t, err)
 	rules, err := admission.All()
 	must(t, err)
 	must(t, testenv.Apply(ctx, plane.Config, append(definitions, rules...)))
 	must(t, testenv.InstallClusterAPI(ctx, plane.Config))
 	scheme := runtime.NewScheme()
-	must(t, errors.Join(clientgoscheme.AddToScheme(scheme), clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)))
+	must(t, errors.Join(clientgoscheme.AddToScheme(scheme), clusterv1.AddToScheme(scheme), v1beta1.AddToScheme(scheme)))
 	c, err := client.NewWithWatch(plane.Config, client.Options{Scheme: scheme})
 	must(t, err)
 	m := &Management{Client: c, Server: plane.Config.Host, CA: plane.Config.CAData, Clock: clocktesting.NewFakePassiveClock(time.Unix(1e9, 0))}
@@ -91,7 +91,7 @@ func TestRestore(t *testing.T) {
 		"cluster of the plan":   {nested.String(plan.Object, "status", "rebuilt", "clusterUID"), uid},
 		"time of the backup":    {plan.GetAnnotations()[gates.AnnotationRestored], "2001-09-09T01:46:40Z"},
 		"earlier author":        {plan.GetAnnotations()["refloat.dev/earlier-authors"], "ana"},
-		"failure of the run":    {nested.String(run.Object, "status", "failure", "reason"), v1alpha1.ReasonRestored},
+		"failure of the run":    {nested.String(run.Object, "status", "failure", "reason"), v1beta1.ReasonRestored},
 		"first UID of the run":  {run.GetAnnotations()[gates.AnnotationRequestUID], uidPrefix + "4"},
 		"label of the run":      {run.GetLabels()[queue.LabelPast], ""},
 		"password":              {nested.String(read(6).Object, "data", "password"), "Y2FuYXJ5"},

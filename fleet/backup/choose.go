@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -30,13 +30,13 @@ var (
 	machineKind   = schema.GroupKind{Group: clusterv1.GroupVersion.Group, Kind: "Machine"}
 	poolKind      = schema.GroupKind{Group: clusterv1.GroupVersion.Group, Kind: "MachinePool"}
 	addonsKind    = schema.GroupKind{Group: "addons." + clusterv1.GroupVersion.Group, Kind: "ClusterResourceSet"}
-	planKind      = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "RecoveryPlan"}
-	runKind       = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "RecoveryRun"}
-	recordKind    = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "ClusterRecord"}
-	scheduleKind  = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "RecoverySchedule"}
-	policyKind    = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "FailoverPolicy"}
-	approvalKind  = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "RunApproval"}
-	requestKind   = schema.GroupKind{Group: v1alpha1.GroupVersion.Group, Kind: "PlanRequest"}
+	planKind      = schema.GroupKind{Group: v1beta1.GroupVersion.Group, Kind: "RecoveryPlan"}
+	runKind       = schema.GroupKind{Group: v1beta1.GroupVersion.Group, Kind: "RecoveryRun"}
+	recordKind    = schema.GroupKind{Group: v1beta1.GroupVersion.Group, Kind: "ClusterRecord"}
+	scheduleKind  = schema.GroupKind{Group: v1beta1.GroupVersion.Group, Kind: "RecoverySchedule"}
+	policyKind    = schema.GroupKind{Group: v1beta1.GroupVersion.Group, Kind: "FailoverPolicy"}
+	approvalKind  = schema.GroupKind{Group: v1beta1.GroupVersion.Group, Kind: "RunApproval"}
+	requestKind   = schema.GroupKind{Group: v1beta1.GroupVersion.Group, Kind: "PlanRequest"}
 )
 
 // kinds has the kinds that a backup reads. The value is true if it keeps all their objects.
@@ -53,7 +53,7 @@ func wanted(kind schema.GroupKind, labels map[string]string) (read, all bool) {
 		return false, false
 	case ofClusterAPI && slices.Contains([]string{".clusterctl", ".operator", ".runtime"}, provider): // they describe the installation
 		return false, false
-	case ofClusterAPI, kind.Group == v1alpha1.GroupVersion.Group, moves(labels):
+	case ofClusterAPI, kind.Group == v1beta1.GroupVersion.Group, moves(labels):
 		return true, true
 	}
 	_, read = labels[labelClusterctl]
@@ -68,7 +68,7 @@ func moves(labels map[string]string) bool {
 
 func kindOf(o *object) schema.GroupKind { return o.GroupVersionKind().GroupKind() }
 
-func ours(o *object) bool { return kindOf(o).Group == v1alpha1.GroupVersion.Group }
+func ours(o *object) bool { return kindOf(o).Group == v1beta1.GroupVersion.Group }
 
 func holdsData(o *object) bool { return kindOf(o) == secretKind || kindOf(o) == configMapKind }
 

@@ -14,7 +14,7 @@ import (
 func TestDrillCompare(t *testing.T) {
 	const (
 		cluster = `{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: dev, namespace: fleet, uid: "@1"}, spec: {a: 1}}` + "\n"
-		plan    = `{apiVersion: refloat.dev/v1alpha1, kind: RecoveryPlan, metadata: {name: dev, namespace: fleet, uid: "@2"}, status: {a: old}}` + "\n"
+		plan    = `{apiVersion: refloat.dev/v1beta1, kind: RecoveryPlan, metadata: {name: dev, namespace: fleet, uid: "@2"}, status: {a: old}}` + "\n"
 		secret  = `{apiVersion: v1, kind: Secret, metadata: {name: git, namespace: fleet, uid: "@3"}, data: {password: canary1}}` + "\n"
 		machine = `{apiVersion: cluster.x-k8s.io/v1beta2, kind: Machine, metadata: {name: m, namespace: fleet, uid: "@5"}, spec: {clusterName: dev}}` + "\n"
 		saved   = cluster + plan + secret

@@ -27,8 +27,8 @@ func TestUnstartedClusterStaysPaused(t *testing.T) {
 
 func TestSecondLossBeforeUnpause(t *testing.T) {
 	b := &Backup{Objects: parse(t, `
-{apiVersion: refloat.dev/v1alpha1, kind: RecoverySchedule, metadata: {name: running, namespace: fleet}, spec: {}}
-{apiVersion: refloat.dev/v1alpha1, kind: RecoverySchedule, metadata: {name: by-user, namespace: fleet}, spec: {suspend: true}}`)}
+{apiVersion: refloat.dev/v1beta1, kind: RecoverySchedule, metadata: {name: running, namespace: fleet}, spec: {}}
+{apiVersion: refloat.dev/v1beta1, kind: RecoverySchedule, metadata: {name: by-user, namespace: fleet}, spec: {suspend: true}}`)}
 	restored, notes, err := prepare(b, "ana")
 	must(t, err)
 	if len(notes) != 0 {

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 )
 
@@ -44,7 +44,7 @@ func (m *Management) ReadLive(ctx context.Context) (*Live, error) {
 
 // Definitions returns the definitions that a cluster without providers needs to restore and check b.
 func (l *Live) Definitions(b *Backup) ([]*apiextensionsv1.CustomResourceDefinition, error) {
-	used := map[schema.GroupKind]bool{v1alpha1.GroupVersion.WithKind("Hold").GroupKind(): true} // a restore holds plans whose cluster is down
+	used := map[schema.GroupKind]bool{v1beta1.GroupVersion.WithKind("Hold").GroupKind(): true} // a restore holds plans whose cluster is down
 	for _, o := range b.Objects {
 		used[kindOf(o)] = true
 	}

@@ -17,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -123,27 +123,27 @@ func withoutCluster(b *Backup, user string) (holds []*object, notes []string) {
 
 func holdOf(plan *object, b *Backup, user string) *object {
 	hold := &object{Object: map[string]any{"spec": map[string]any{
-		"planRef": map[string]any{"name": plan.GetName()}, "runs": string(v1alpha1.HoldAutomatic),
+		"planRef": map[string]any{"name": plan.GetName()}, "runs": string(v1beta1.HoldAutomatic),
 		"reason": "its cluster may have been created after the backup of " + b.TakenAt.UTC().Format(time.RFC3339) +
 			"; check that at your provider, then delete this hold",
 	}}}
-	hold.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("Hold"))
+	hold.SetGroupVersionKind(v1beta1.GroupVersion.WithKind("Hold"))
 	hold.SetNamespace(plan.GetNamespace())
 	hold.SetName("restored-" + string(plan.GetUID()))
 	hold.SetUID(types.UID(hold.GetName())) // objects are ordered by UID
 	hold.SetLabels(map[string]string{labelRestored: "true"})
-	annotate(hold, v1alpha1.AnnotationChangedBy, user)
+	annotate(hold, v1beta1.AnnotationChangedBy, user)
 	return hold
 }
 
 // endRun makes a run a finished record that any administrator can create.
 func endRun(o *object, at time.Time) error {
-	run := &v1alpha1.RecoveryRun{}
+	run := &v1beta1.RecoveryRun{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, run); err != nil {
 		return err
 	}
 	if run.Status.FinishedAt == nil {
-		failure := v1alpha1.Failure{Phase: v1alpha1.PhasePreflight, Reason: v1alpha1.ReasonRestored,
+		failure := v1beta1.Failure{Phase: v1beta1.PhasePreflight, Reason: v1beta1.ReasonRestored,
 			Message: "the run was not finished when the management cluster was backed up, and a restored run never continues"}
 		if current := recovery.Current(run); current != nil {
 			failure.Phase = current.Name
@@ -197,19 +197,19 @@ func sign(o *object, user string) {
 	guarded := kindOf(o) == planKind && (limited || nested.String(o.Object, "spec", "teardown", "policy") == "NeedsApproval")
 	promoted := nested.String(o.Object, "spec", "source", "promotedFrom", "plan") != "" &&
 		nested.String(o.Object, "spec", "source", "ref", "commit") != ""
-	signIn(o, v1alpha1.AnnotationPromotedBy, user, guarded && promoted)
-	signIn(o, v1alpha1.AnnotationChangedBy, user, guarded)
+	signIn(o, v1beta1.AnnotationPromotedBy, user, guarded && promoted)
+	signIn(o, v1beta1.AnnotationChangedBy, user, guarded)
 }
 
 // signIn names the user in an annotation that is required or already set. It keeps the name that it
 // replaces, because that user still must not approve.
 func signIn(o *object, annotation, user string, required bool) {
 	annotations := o.GetAnnotations()
-	last, earlier := annotations[annotation], v1alpha1.EarlierAuthors(annotations)
+	last, earlier := annotations[annotation], v1beta1.EarlierAuthors(annotations)
 	if ours(o) && last != "" && last != user {
 		// The newest comes first, because a run takes only the first names of a long list.
 		earlier = slices.DeleteFunc(earlier, func(name string) bool { return name == last })
-		annotate(o, v1alpha1.AnnotationEarlierAuthors, strings.Join(slices.Insert(earlier, 0, last), "\n"))
+		annotate(o, v1beta1.AnnotationEarlierAuthors, strings.Join(slices.Insert(earlier, 0, last), "\n"))
 	}
 	if required || ours(o) && last != "" {
 		annotate(o, annotation, user)
@@ -345,7 +345,7 @@ func (r renamed) in(saved *object) *object {
 	for _, field := range []string{"labels", "annotations"} {
 		values, _ := metadata[field].(map[string]any)
 		for key, value := range values {
-			if strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/") {
+			if strings.HasPrefix(key, v1beta1.GroupVersion.Group+"/") {
 				values[key] = r.replace(value)
 			}
 		}

@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 )
@@ -42,13 +42,13 @@ func TestRestoreClassAndKeptKeys(t *testing.T) {
 		t.Error("the topology controller lost its fields")
 	}
 
-	holds := &v1alpha1.HoldList{}
+	holds := &v1beta1.HoldList{}
 	must(t, m.Client.List(ctx, holds))
-	if len(holds.Items) != 1 || holds.Items[0].Spec.PlanRef.Name != "down" || holds.Items[0].Spec.Runs != v1alpha1.HoldAutomatic {
+	if len(holds.Items) != 1 || holds.Items[0].Spec.PlanRef.Name != "down" || holds.Items[0].Spec.Runs != v1beta1.HoldAutomatic {
 		t.Errorf("want a hold that keeps schedules from creating the cluster that was down, got %+v", holds.Items)
 	}
 
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	must(t, m.Client.Get(ctx, keyOf(objects[7]), plan))
 	if keys, from, err := cakeys.Export(ctx, m.Client, plan); err != nil || string(keys["sa"]["tls.key"]) != "kept" {
 		t.Errorf("the next cluster does not get the kept keys: from %q, error %v", from, err)

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // classFleet has a cluster with a ClusterClass and add-ons, and a plan whose cluster is down.
@@ -22,10 +22,10 @@ const classFleet = `
 {apiVersion: addons.cluster.x-k8s.io/v1beta2, kind: ClusterResourceSet, metadata: {name: cni, namespace: fleet, uid: "@4"}, spec: {clusterSelector: {matchLabels: {a: b}}, resources: [{kind: ConfigMap, name: cni}]}}
 {apiVersion: v1, kind: Secret, metadata: {name: up-ca, namespace: fleet, uid: "@5", ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, name: up, uid: "@2"}]}, data: {tls.key: b2xk}}
 {apiVersion: v1, kind: Secret, metadata: {name: git, namespace: fleet, uid: "@6"}, data: {tls.key: b2xk}}
-{apiVersion: refloat.dev/v1alpha1, kind: RecoveryPlan, metadata: {name: down, namespace: fleet, uid: "@7", generation: 1}, spec: {source: {url: "https://git.example.com/a", ref: {branch: main}}, cluster: {name: down, path: c, ca: Keep}, state: [{path: s}]}}
-{apiVersion: refloat.dev/v1alpha1, kind: RecoveryRun, metadata: {name: night, namespace: fleet, uid: "@8"}, spec: {planRef: {name: down}, operation: Teardown, schedule: {name: nights, uid: "@e", nominal: "2020-01-01T00:00", due: "2020-01-01T00:00:00.000000Z", earlierAuthors: [ana]}}, status: {finishedAt: "2020-01-01T00:01:00.000000Z", pinned: {planUID: "@7", planGeneration: 1, commit: abc, clusterDigest: a, renderDigest: a, objects: 1, waves: 1, plan: {}}, ca: {secretName: night-ca-keys, parts: [sa], keptAt: "2020-01-01T00:00:00.000000Z"}}}
-{apiVersion: v1, kind: Secret, metadata: {name: night-ca-keys, namespace: fleet, uid: "@9", ownerReferences: [{apiVersion: refloat.dev/v1alpha1, kind: RecoveryRun, name: night, uid: "@8", controller: true}]}, type: refloat.dev/ca-keys, data: {sa.tls.key: a2VwdA==}}
-{apiVersion: refloat.dev/v1alpha1, kind: RecoveryPlan, metadata: {name: up, namespace: fleet, uid: "@a", generation: 1}, spec: {source: {url: "https://git.example.com/a", ref: {branch: main}}, cluster: {name: up, path: c}, state: [{path: s}]}}`
+{apiVersion: refloat.dev/v1beta1, kind: RecoveryPlan, metadata: {name: down, namespace: fleet, uid: "@7", generation: 1}, spec: {source: {url: "https://git.example.com/a", ref: {branch: main}}, cluster: {name: down, path: c, ca: Keep}, state: [{path: s}]}}
+{apiVersion: refloat.dev/v1beta1, kind: RecoveryRun, metadata: {name: night, namespace: fleet, uid: "@8"}, spec: {planRef: {name: down}, operation: Teardown, schedule: {name: nights, uid: "@e", nominal: "2020-01-01T00:00", due: "2020-01-01T00:00:00.000000Z", earlierAuthors: [ana]}}, status: {finishedAt: "2020-01-01T00:01:00.000000Z", pinned: {planUID: "@7", planGeneration: 1, commit: abc, clusterDigest: a, renderDigest: a, objects: 1, waves: 1, plan: {}}, ca: {secretName: night-ca-keys, parts: [sa], keptAt: "2020-01-01T00:00:00.000000Z"}}}
+{apiVersion: v1, kind: Secret, metadata: {name: night-ca-keys, namespace: fleet, uid: "@9", ownerReferences: [{apiVersion: refloat.dev/v1beta1, kind: RecoveryRun, name: night, uid: "@8", controller: true}]}, type: refloat.dev/ca-keys, data: {sa.tls.key: a2VwdA==}}
+{apiVersion: refloat.dev/v1beta1, kind: RecoveryPlan, metadata: {name: up, namespace: fleet, uid: "@a", generation: 1}, spec: {source: {url: "https://git.example.com/a", ref: {branch: main}}, cluster: {name: up, path: c}, state: [{path: s}]}}`
 
 // racing creates the Secrets up-ca and git just before the restore does, like a controller.
 type racing struct{ client.WithWatch }
@@ -46,11 +46,11 @@ func (r racing) Create(ctx context.Context, o client.Object, options ...client.C
 // TestAuthorCannotLeaveThroughALongList has an author who put their own name last in a full list. One
 // user restores the schedule, and another one unpauses it.
 func TestAuthorCannotLeaveThroughALongList(t *testing.T) {
-	schedule := parse(t, `{apiVersion: refloat.dev/v1alpha1, kind: RecoverySchedule, metadata: {name: nights, annotations: {refloat.dev/changed-by: ada}}}`)[0]
-	annotate(schedule, v1alpha1.AnnotationEarlierAuthors, strings.ReplaceAll("a b c d e f g h i j k l m n o ada", " ", "\n"))
+	schedule := parse(t, `{apiVersion: refloat.dev/v1beta1, kind: RecoverySchedule, metadata: {name: nights, annotations: {refloat.dev/changed-by: ada}}}`)[0]
+	annotate(schedule, v1beta1.AnnotationEarlierAuthors, strings.ReplaceAll("a b c d e f g h i j k l m n o ada", " ", "\n"))
 	sign(schedule, "root")
 	sign(schedule, "grace")
-	if got := v1alpha1.EarlierAuthors(schedule.GetAnnotations()); !slices.Equal(got[:3], []string{"root", "ada", "a"}) {
+	if got := v1beta1.EarlierAuthors(schedule.GetAnnotations()); !slices.Equal(got[:3], []string{"root", "ada", "a"}) {
 		t.Errorf("the earlier authors are %q", got)
 	}
 }
@@ -71,9 +71,9 @@ func TestSignPromotedPlan(t *testing.T) {
 		"promotedFrom removed":   {both, guarded + "source: {}", "root", "ada\nbob"},
 		"no approval":            {both, promoted, "root", "ada\nbob"},
 	} {
-		plan := parse(t, "{apiVersion: refloat.dev/v1alpha1, kind: RecoveryPlan, metadata: {name: prod, annotations: {"+c.annotations+"}}, spec: {"+c.spec+"}}")[0]
+		plan := parse(t, "{apiVersion: refloat.dev/v1beta1, kind: RecoveryPlan, metadata: {name: prod, annotations: {"+c.annotations+"}}, spec: {"+c.spec+"}}")[0]
 		sign(plan, "root")
-		if a := plan.GetAnnotations(); a[v1alpha1.AnnotationChangedBy] != "root" || a[v1alpha1.AnnotationPromotedBy] != c.promotedBy || a[v1alpha1.AnnotationEarlierAuthors] != c.earlier {
+		if a := plan.GetAnnotations(); a[v1beta1.AnnotationChangedBy] != "root" || a[v1beta1.AnnotationPromotedBy] != c.promotedBy || a[v1beta1.AnnotationEarlierAuthors] != c.earlier {
 			t.Errorf("%s: annotations %q", name, a)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
@@ -25,12 +25,12 @@ func TestChoose(t *testing.T) {
 		{plans: "a b", paths: "base", from: "p1", want: "p1 [{base  []}]"},
 		{plans: "a a", from: "other", want: "not one of the selected plans"},
 	} {
-		var plans []v1alpha1.RecoveryPlan
+		var plans []v1beta1.RecoveryPlan
 		for i, paths := range strings.Fields(c.plans) {
-			plan := v1alpha1.RecoveryPlan{}
+			plan := v1beta1.RecoveryPlan{}
 			plan.Name = fmt.Sprint("p", i)
 			for p := range strings.SplitSeq(paths, ",") {
-				plan.Spec.State = append(plan.Spec.State, v1alpha1.StatePath{Path: p, Namespace: plan.Name})
+				plan.Spec.State = append(plan.Spec.State, v1beta1.StatePath{Path: p, Namespace: plan.Name})
 			}
 			plans = append(plans, plan)
 		}
@@ -46,10 +46,10 @@ func TestChoose(t *testing.T) {
 }
 
 func TestChoosePrefersAPlanWithACommit(t *testing.T) {
-	plans := make([]v1alpha1.RecoveryPlan, 2)
-	plans[0].Spec.Source.PromotedFrom, plans[1].Name = &v1alpha1.PromotedFrom{}, "qa"
+	plans := make([]v1beta1.RecoveryPlan, 2)
+	plans[0].Spec.Source.PromotedFrom, plans[1].Name = &v1beta1.PromotedFrom{}, "qa"
 	for i := range plans {
-		plans[i].Spec.State = []v1alpha1.StatePath{{Path: "base"}}
+		plans[i].Spec.State = []v1beta1.StatePath{{Path: "base"}}
 	}
 	if plan, err := Choose(plans, nil, ""); err != nil || plan.Name != "qa" {
 		t.Errorf("got %v, %v", plan, err)

@@ -9,14 +9,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Choose returns the plan that renders the baseline: a copy of one of the plans, with only the
 // paths of the baseline. Without given paths, these are the paths that more than half of the plans
 // list. from names the plan to copy. If it is empty, Choose takes the first that lists all paths.
-func Choose(plans []v1alpha1.RecoveryPlan, paths []string, from string) (*v1alpha1.RecoveryPlan, error) {
-	if from != "" && !slices.ContainsFunc(plans, func(p v1alpha1.RecoveryPlan) bool { return p.Name == from }) {
+func Choose(plans []v1beta1.RecoveryPlan, paths []string, from string) (*v1beta1.RecoveryPlan, error) {
+	if from != "" && !slices.ContainsFunc(plans, func(p v1beta1.RecoveryPlan) bool { return p.Name == from }) {
 		return nil, fmt.Errorf("plan %q is not one of the selected plans", from)
 	}
 	if len(paths) == 0 {
@@ -26,7 +26,7 @@ func Choose(plans []v1alpha1.RecoveryPlan, paths []string, from string) (*v1alph
 		return nil, errors.New("no path is shared by more than half of the plans. Select plans with --selector, or name the baseline with --path")
 	}
 	// A plan that was never promoted has no commit, so it comes last.
-	var ready, waiting []v1alpha1.RecoveryPlan
+	var ready, waiting []v1beta1.RecoveryPlan
 	for _, plan := range plans {
 		if plan.Spec.Source.AwaitsPromotion() {
 			waiting = append(waiting, plan)
@@ -44,7 +44,7 @@ func Choose(plans []v1alpha1.RecoveryPlan, paths []string, from string) (*v1alph
 }
 
 // shared returns the paths that more than half of the plans list, and at least two.
-func shared(plans []v1alpha1.RecoveryPlan) []string {
+func shared(plans []v1beta1.RecoveryPlan) []string {
 	counts := map[string]int{}
 	var all []string
 	for _, plan := range plans {
@@ -61,16 +61,16 @@ func shared(plans []v1alpha1.RecoveryPlan) []string {
 	return slices.DeleteFunc(all, func(p string) bool { return counts[p] < 2 || 2*counts[p] <= len(plans) })
 }
 
-func indexOf(state []v1alpha1.StatePath, p string) int {
-	return slices.IndexFunc(state, func(s v1alpha1.StatePath) bool { return path.Clean(s.Path) == path.Clean(p) })
+func indexOf(state []v1beta1.StatePath, p string) int {
+	return slices.IndexFunc(state, func(s v1beta1.StatePath) bool { return path.Clean(s.Path) == path.Clean(p) })
 }
 
 // withPaths keeps the default namespaces of the paths that the plan lists.
-func withPaths(plan *v1alpha1.RecoveryPlan, paths []string) *v1alpha1.RecoveryPlan {
+func withPaths(plan *v1beta1.RecoveryPlan, paths []string) *v1beta1.RecoveryPlan {
 	out := plan.DeepCopy()
 	out.Spec.State = nil
 	for _, p := range paths {
-		s := v1alpha1.StatePath{Path: p}
+		s := v1beta1.StatePath{Path: p}
 		if i := indexOf(plan.Spec.State, p); i >= 0 {
 			s = plan.Spec.State[i]
 		}

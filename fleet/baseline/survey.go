@@ -9,7 +9,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery/controller"
@@ -34,7 +34,7 @@ type Survey struct {
 
 // Report compares the clusters of plans with the baseline that from renders, which is a result of Choose.
 // The result of a cluster that cannot be read is Unknown.
-func (s *Survey) Report(ctx context.Context, plans []v1alpha1.RecoveryPlan, from *v1alpha1.RecoveryPlan) (*Report, error) {
+func (s *Survey) Report(ctx context.Context, plans []v1beta1.RecoveryPlan, from *v1beta1.RecoveryPlan) (*Report, error) {
 	limited, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 	shared, err := controller.RenderPlan(limited, s.Client, s.Engine, from)
@@ -64,7 +64,7 @@ func (s *Survey) Report(ctx context.Context, plans []v1alpha1.RecoveryPlan, from
 
 // cluster verifies a cluster against the baseline together with the other objects of its plan, so
 // that these and what they create do not count as extra.
-func (s *Survey) cluster(ctx context.Context, plan *v1alpha1.RecoveryPlan, shared *engine.Rendered) (Cluster, error) {
+func (s *Survey) cluster(ctx context.Context, plan *v1beta1.RecoveryPlan, shared *engine.Rendered) (Cluster, error) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 	live, err := controller.OpenPlan(ctx, s.Client, s.Engine, plan)

@@ -24,7 +24,7 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/forwarder"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 )
@@ -65,12 +65,12 @@ func (c *Context) Name() string { return "refloat/" + c.Key.String() }
 func (c *Context) id() string { return c.Identity + " " + c.Key.String() }
 
 // find returns the plan, and the name of the drill if the context is for one.
-func (c *Context) find(ctx context.Context) (plan *v1alpha1.RecoveryPlan, drill string, err error) {
-	plan, run := &v1alpha1.RecoveryPlan{}, &v1alpha1.RecoveryRun{}
+func (c *Context) find(ctx context.Context) (plan *v1beta1.RecoveryPlan, drill string, err error) {
+	plan, run := &v1beta1.RecoveryPlan{}, &v1beta1.RecoveryRun{}
 	if err = c.Management.Get(ctx, c.Key, plan); !apierrors.IsNotFound(err) {
 		return plan, "", err
 	}
-	if err = c.Management.Get(ctx, c.Key, run); err == nil && run.Spec.Operation == v1alpha1.OperationDrill {
+	if err = c.Management.Get(ctx, c.Key, run); err == nil && run.Spec.Operation == v1beta1.OperationDrill {
 		err = c.Management.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.PlanRef.Name}, plan)
 		drill = run.Name
 	}
@@ -81,13 +81,13 @@ func (c *Context) find(ctx context.Context) (plan *v1alpha1.RecoveryPlan, drill 
 }
 
 // version changes when a plan may lead to another cluster or give other roles.
-func (c *Context) version(ctx context.Context, plan *v1alpha1.RecoveryPlan) string {
+func (c *Context) version(ctx context.Context, plan *v1beta1.RecoveryPlan) string {
 	v := fmt.Sprint(plan.UID, " ", plan.Generation)
 	if last := plan.Status.LastRun; last != nil {
 		v += " " + string(last.UID)
 	}
 	if active := plan.Status.Active; active != nil {
-		standby := &v1alpha1.RecoveryPlan{} // it has the roles; if it cannot be read, the credentials are renewed
+		standby := &v1beta1.RecoveryPlan{} // it has the roles; if it cannot be read, the credentials are renewed
 		if active.Plan != plan.Name && c.Management.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: active.Plan}, standby) == nil {
 			v += fmt.Sprint(" ", standby.Generation)
 		}
@@ -104,7 +104,7 @@ func (c *Context) Renew(ctx context.Context) (later bool, err error) {
 		return false, err
 	}
 	asked, version := time.Now(), c.version(ctx, plan)
-	answer, err := planrequest.Ask(ctx, c.Management, plan, v1alpha1.RequestCredentials, planrequest.Options{Run: drill})
+	answer, err := planrequest.Ask(ctx, c.Management, plan, v1beta1.RequestCredentials, planrequest.Options{Run: drill})
 	if err != nil {
 		return answer.Error != "" && !answer.Denied && drill == "", err
 	}

@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -41,7 +41,7 @@ type Options struct {
 
 // Draft is a plan for an existing Cluster.
 type Draft struct {
-	Plan *v1alpha1.RecoveryPlan
+	Plan *v1beta1.RecoveryPlan
 	// Missing lists what a user has to do first, and Notes what else the user should know.
 	Missing, Notes []string
 }
@@ -61,10 +61,10 @@ func (d *Draft) YAML() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if spec.Source.Ref == (v1alpha1.GitRef{}) {
+	if spec.Source.Ref == (v1beta1.GitRef{}) {
 		delete(source, "ref")
 	}
-	fields := map[string]any{"source": source, "cluster": cluster, "state": append([]v1alpha1.StatePath{}, spec.State...)}
+	fields := map[string]any{"source": source, "cluster": cluster, "state": append([]v1beta1.StatePath{}, spec.State...)}
 	if spec.ArgoCD != nil {
 		fields["argoCD"] = spec.ArgoCD
 	}
@@ -72,7 +72,7 @@ func (d *Draft) YAML() ([]byte, error) {
 		fields["knownKinds"] = spec.KnownKinds
 	}
 	return yaml.Marshal(map[string]any{
-		"apiVersion": v1alpha1.GroupVersion.String(), "kind": "RecoveryPlan",
+		"apiVersion": v1beta1.GroupVersion.String(), "kind": "RecoveryPlan",
 		"metadata": map[string]any{"name": d.Plan.Name, "namespace": d.Plan.Namespace},
 		"spec":     fields,
 	})
@@ -98,13 +98,13 @@ func New(c client.Client, namespace string, o Options) *Importer {
 
 // WithoutPlan returns the Clusters that no plan names, except those of drills.
 func (i *Importer) WithoutPlan(ctx context.Context) (names []string, err error) {
-	plans, clusters := &v1alpha1.RecoveryPlanList{}, &clusterv1.ClusterList{}
+	plans, clusters := &v1beta1.RecoveryPlanList{}, &clusterv1.ClusterList{}
 	if err := i.client.List(ctx, plans, client.InNamespace(i.namespace)); err != nil && !meta.IsNoMatchError(err) {
 		return nil, err
 	}
 	err = i.client.List(ctx, clusters, client.InNamespace(i.namespace))
 	for _, cluster := range clusters.Items {
-		planned := slices.ContainsFunc(plans.Items, func(p v1alpha1.RecoveryPlan) bool { return p.Spec.Cluster.Name == cluster.Name })
+		planned := slices.ContainsFunc(plans.Items, func(p v1beta1.RecoveryPlan) bool { return p.Spec.Cluster.Name == cluster.Name })
 		if !planned && !capi.ThrowAway(cluster.Name) && cluster.DeletionTimestamp == nil {
 			names = append(names, cluster.Name)
 		}
@@ -120,7 +120,7 @@ func (i *Importer) Import(ctx context.Context, name string, adopt bool) (*Draft,
 	if err != nil || !obs.Exists {
 		return nil, cmp.Or[error](err, &capi.NotFoundError{Namespace: i.namespace, Name: name})
 	}
-	d := &Draft{Plan: &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: i.namespace, Name: name}}}
+	d := &Draft{Plan: &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: i.namespace, Name: name}}}
 	d.Plan.Spec.Cluster.Name = name
 	if err := i.fromOwner(ctx, d, obs); err != nil {
 		d.Notes = append(d.Notes, err.Error())
@@ -140,14 +140,14 @@ func (i *Importer) Import(ctx context.Context, name string, adopt bool) (*Draft,
 	return d, nil
 }
 
-func (i *Importer) fromOptions(spec *v1alpha1.RecoveryPlanSpec) {
+func (i *Importer) fromOptions(spec *v1beta1.RecoveryPlanSpec) {
 	named := strings.NewReplacer("${CLUSTER_NAME}", spec.Cluster.Name, "${NAMESPACE}", i.namespace).Replace
 	spec.Source.URL, spec.Cluster.Path = cmp.Or(i.options.URL, spec.Source.URL), cmp.Or(named(i.options.Path), spec.Cluster.Path)
 	if i.options.Branch != "" {
-		spec.Source.Ref = v1alpha1.GitRef{Branch: i.options.Branch}
+		spec.Source.Ref = v1beta1.GitRef{Branch: i.options.Branch}
 	}
 	for _, path := range i.options.State {
-		spec.State = append(spec.State, v1alpha1.StatePath{Path: named(path)})
+		spec.State = append(spec.State, v1beta1.StatePath{Path: named(path)})
 	}
 }
 
@@ -245,7 +245,7 @@ func exists(snapshot *source.Snapshot, dir string) bool {
 	return err == nil
 }
 
-func (i *Importer) fetch(ctx context.Context, src v1alpha1.GitSource) (*source.Snapshot, error) {
+func (i *Importer) fetch(ctx context.Context, src v1beta1.GitSource) (*source.Snapshot, error) {
 	key := fmt.Sprint(src.URL, src.Ref)
 	if i.fetched[key] == nil {
 		i.fetched[key] = sync.OnceValues(func() (*source.Snapshot, error) {

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 )
 
@@ -14,7 +14,7 @@ func TestSettingsOfTheRepository(t *testing.T) {
 clusters: [{name: prod, state: [{path: other}]}, {name: dev, state: [{path: root, valuesFiles: [dev.yaml]}]}]
 assume: {secrets: [shop/prod-kubeconfig], kinds: [{group: example.com, kind: Widget}]}
 `})
-	d := &Draft{Plan: &v1alpha1.RecoveryPlan{}}
+	d := &Draft{Plan: &v1beta1.RecoveryPlan{}}
 	d.Plan.Spec.Source.URL, d.Plan.Spec.Cluster.Name = "file://"+repo.Git("rev-parse", "--show-toplevel"), "dev"
 	New(nil, "fleet", Options{}).fromRepository(t.Context(), d)
 	plan, err := d.YAML()

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
@@ -72,8 +72,8 @@ func (i *Importer) fromOwner(ctx context.Context, d *Draft, obs capi.Observation
 	return err
 }
 
-func argoSource(application owners.Owner) v1alpha1.GitSource {
-	src := v1alpha1.GitSource{URL: withoutCredentials(application.Text("spec", "source", "repoURL"))}
+func argoSource(application owners.Owner) v1beta1.GitSource {
+	src := v1beta1.GitSource{URL: withoutCredentials(application.Text("spec", "source", "repoURL"))}
 	switch revision := application.Text("spec", "source", "targetRevision"); {
 	case fullCommit.MatchString(revision):
 		src.Ref.Commit = revision
@@ -89,40 +89,40 @@ func fluxPath(kustomization owners.Owner) string {
 	return path.Clean("./" + kustomization.Text("spec", "path"))
 }
 
-func fluxSource(ctx context.Context, c client.Reader, kustomization owners.Owner) (v1alpha1.GitSource, error) {
+func fluxSource(ctx context.Context, c client.Reader, kustomization owners.Owner) (v1beta1.GitSource, error) {
 	named := func(field string) string { return kustomization.Text("spec", "sourceRef", field) }
 	if named("kind") != gitRepositories.Kind {
-		return v1alpha1.GitSource{}, fmt.Errorf("the source of %s is not a GitRepository", kustomization.Ref())
+		return v1beta1.GitSource{}, fmt.Errorf("the source of %s is not a GitRepository", kustomization.Ref())
 	}
 	repository := owners.Owner{Unstructured: &unstructured.Unstructured{}}
 	repository.SetGroupVersionKind(gitRepositories)
 	repositoryKey := client.ObjectKey{Namespace: cmp.Or(named("namespace"), kustomization.GetNamespace()), Name: named("name")}
 	if err := c.Get(ctx, repositoryKey, repository.Unstructured); err != nil {
-		return v1alpha1.GitSource{}, fmt.Errorf("read the source of %s: %w", kustomization.Ref(), err)
+		return v1beta1.GitSource{}, fmt.Errorf("read the source of %s: %w", kustomization.Ref(), err)
 	}
-	src := v1alpha1.GitSource{URL: withoutCredentials(repository.Text("spec", "url")), Ref: fluxRef(repository)}
+	src := v1beta1.GitSource{URL: withoutCredentials(repository.Text("spec", "url")), Ref: fluxRef(repository)}
 	if name := repository.Text("spec", "secretRef", "name"); name != "" {
-		src.SecretRef = &v1alpha1.LocalSecretReference{Name: name}
+		src.SecretRef = &v1beta1.LocalSecretReference{Name: name}
 	}
 	return src, nil
 }
 
 // fluxRef returns the field that takes precedence in a GitRepository.
-func fluxRef(repository owners.Owner) v1alpha1.GitRef {
+func fluxRef(repository owners.Owner) v1beta1.GitRef {
 	ref := func(field string) string { return repository.Text("spec", "ref", field) }
 	switch tag, tagged := strings.CutPrefix(ref("name"), "refs/tags/"); {
 	case ref("commit") != "":
-		return v1alpha1.GitRef{Commit: ref("commit")}
+		return v1beta1.GitRef{Commit: ref("commit")}
 	case tagged:
-		return v1alpha1.GitRef{Tag: tag}
+		return v1beta1.GitRef{Tag: tag}
 	case ref("name") != "":
-		return v1alpha1.GitRef{Branch: strings.TrimPrefix(ref("name"), "refs/heads/")}
+		return v1beta1.GitRef{Branch: strings.TrimPrefix(ref("name"), "refs/heads/")}
 	case ref("semver") != "":
-		return v1alpha1.GitRef{SemVer: ref("semver")}
+		return v1beta1.GitRef{SemVer: ref("semver")}
 	case ref("tag") != "":
-		return v1alpha1.GitRef{Tag: ref("tag")}
+		return v1beta1.GitRef{Tag: ref("tag")}
 	}
-	return v1alpha1.GitRef{Branch: cmp.Or(ref("branch"), "master")}
+	return v1beta1.GitRef{Branch: cmp.Or(ref("branch"), "master")}
 }
 
 func withoutCredentials(address string) string {
@@ -153,7 +153,7 @@ func (i *Importer) findState(ctx context.Context, d *Draft, obs capi.Observation
 	}
 }
 
-func addState(ctx context.Context, spec *v1alpha1.RecoveryPlanSpec, c client.Reader, namespace string, matches func(owners.Owner) bool) {
+func addState(ctx context.Context, spec *v1beta1.RecoveryPlanSpec, c client.Reader, namespace string, matches func(owners.Owner) bool) {
 	list := &unstructured.UnstructuredList{}
 	list.SetGroupVersionKind(kustomizations)
 	if c.List(ctx, list, client.InNamespace(namespace)) != nil {
@@ -165,7 +165,7 @@ func addState(ctx context.Context, spec *v1alpha1.RecoveryPlanSpec, c client.Rea
 			continue
 		}
 		if src, err := fluxSource(ctx, c, k); err == nil && src.URL == spec.Source.URL {
-			spec.State = append(spec.State, v1alpha1.StatePath{Path: fluxPath(k), Namespace: k.Text("spec", "targetNamespace")})
+			spec.State = append(spec.State, v1beta1.StatePath{Path: fluxPath(k), Namespace: k.Text("spec", "targetNamespace")})
 		}
 	}
 }

@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -30,7 +30,7 @@ type Consent struct {
 }
 
 // ToConfirm returns the cluster that a run deletes if it is approved; empty if there is none.
-func ToConfirm(run *v1alpha1.RecoveryRun) string {
+func ToConfirm(run *v1beta1.RecoveryRun) string {
 	if previous := run.Status.Previous; previous != nil && recovery.IntentOf(run).Deletes() {
 		return previous.Name
 	}
@@ -39,7 +39,7 @@ func ToConfirm(run *v1alpha1.RecoveryRun) string {
 
 // Approve approves a run as it was read. It returns a RefusedError if the run needs no approval, or
 // if an approval by this user would not count.
-func Approve(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, consent Consent) (*v1alpha1.RunApproval, error) {
+func Approve(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun, consent Consent) (*v1beta1.RunApproval, error) {
 	asked, err := askedOf(run, consent.Unfenced)
 	if err != nil {
 		return nil, err
@@ -71,7 +71,7 @@ func Approve(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, co
 
 // Reject ends a run that waits for approval. It needs the same rights as Approve. It returns a RefusedError if the
 // run does not wait, or if there is no reason.
-func Reject(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, reason string) (*v1alpha1.RunApproval, error) {
+func Reject(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun, reason string) (*v1beta1.RunApproval, error) {
 	asked, err := askedOf(run, false)
 	switch {
 	case err != nil && run.Status.FinishedAt == nil:
@@ -96,16 +96,16 @@ func Reject(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, rea
 
 // answerTo returns an approval in the name of the client's user.
 func answerTo(
-	ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun, asked *v1alpha1.ApprovalRecord, reason string,
-) (*v1alpha1.RunApproval, error) {
+	ctx context.Context, c client.Client, run *v1beta1.RecoveryRun, asked *v1beta1.ApprovalRecord, reason string,
+) (*v1beta1.RunApproval, error) {
 	user, err := username.Ask(ctx, c)
 	if err != nil {
 		return nil, fmt.Errorf("ask the management cluster for your user name: %w", err)
 	}
-	return &v1alpha1.RunApproval{
+	return &v1beta1.RunApproval{
 		ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, GenerateName: run.Name + "-"},
-		Spec: v1alpha1.RunApprovalSpec{
-			RunRef:     v1alpha1.RunReference{Name: run.Name},
+		Spec: v1beta1.RunApprovalSpec{
+			RunRef:     v1beta1.RunReference{Name: run.Name},
 			Digest:     asked.Digest,
 			TargetUID:  string(asked.TargetUID),
 			ApprovedBy: user,
@@ -115,7 +115,7 @@ func answerTo(
 }
 
 // askedOf returns what the run needs an approval for.
-func askedOf(run *v1alpha1.RecoveryRun, unfenced bool) (*v1alpha1.ApprovalRecord, error) {
+func askedOf(run *v1beta1.RecoveryRun, unfenced bool) (*v1beta1.ApprovalRecord, error) {
 	switch {
 	case run.Status.FinishedAt != nil:
 		return nil, RefusedError(fmt.Sprintf("run %s does not need approval: it has finished", run.Name))

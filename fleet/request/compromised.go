@@ -10,7 +10,7 @@ import (
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // maxClusterName is the limit of spec.cluster.name.
@@ -19,7 +19,7 @@ const maxClusterName = 50
 // Compromised returns the spec of a plan that is not trusted since a time. Its cluster gets a name with the
 // date of now, because the old cluster is kept. A plan that is already marked keeps its name, and
 // the earlier of both times.
-func Compromised(spec v1alpha1.RecoveryPlanSpec, since metav1.Time, now time.Time) v1alpha1.RecoveryPlanSpec {
+func Compromised(spec v1beta1.RecoveryPlanSpec, since metav1.Time, now time.Time) v1beta1.RecoveryPlanSpec {
 	if spec.CompromisedSince == nil {
 		original, suffix := spec.Cluster.OriginalName(), now.UTC().Format("-0102-150405")
 		spec.Cluster.NameInGit = original
@@ -33,7 +33,7 @@ func Compromised(spec v1alpha1.RecoveryPlanSpec, since metav1.Time, now time.Tim
 
 // MarkCompromised stores the spec of Compromised in plan. It fails if the spec has changed since plan was read, and
 // with a RefusedError if no run could use the plan afterward.
-func MarkCompromised(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, since metav1.Time, now time.Time) error {
+func MarkCompromised(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, since metav1.Time, now time.Time) error {
 	changes := plan.Spec.CompromisedSince == nil || since.Before(plan.Spec.CompromisedSince)
 	if oldest := oldestPoint(plan); changes && oldest != nil && !oldest.Before(&since) {
 		return RefusedError(fmt.Sprintf("plan %s has no recovery point from before %s, so nothing was changed; its oldest is from %s. "+
@@ -56,17 +56,17 @@ func MarkCompromised(ctx context.Context, c client.Client, plan *v1alpha1.Recove
 }
 
 // oldestPoint returns the time of the oldest recovery point of a plan; nil if the status does not tell.
-func oldestPoint(plan *v1alpha1.RecoveryPlan) *metav1.Time {
+func oldestPoint(plan *v1beta1.RecoveryPlan) *metav1.Time {
 	points := plan.Status.Points
-	if len(points) == 0 || len(points) >= v1alpha1.ListedPoints {
+	if len(points) == 0 || len(points) >= v1beta1.ListedPoints {
 		return nil
 	}
 	return points[len(points)-1].Time
 }
 
 // SameRepository returns the other plans of the namespace that still trust the repository of a plan.
-func SameRepository(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (names []string, err error) {
-	plans := &v1alpha1.RecoveryPlanList{}
+func SameRepository(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan) (names []string, err error) {
+	plans := &v1beta1.RecoveryPlanList{}
 	err = c.List(ctx, plans, client.InNamespace(plan.Namespace))
 	for i := range plans.Items {
 		p := &plans.Items[i]

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/rand"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/recovery"
@@ -33,9 +33,9 @@ func (c Change) String() string {
 }
 
 // Changes returns the differences between two plans, by field. A list is one field.
-func Changes(from, to v1alpha1.RecoveryPlanSpec) ([]Change, error) {
+func Changes(from, to v1beta1.RecoveryPlanSpec) ([]Change, error) {
 	values := [2]map[string]string{{}, {}}
-	for i, spec := range []v1alpha1.RecoveryPlanSpec{from, to} {
+	for i, spec := range []v1beta1.RecoveryPlanSpec{from, to} {
 		fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&spec)
 		if err == nil {
 			err = flatten("spec", fields, values[i])
@@ -71,23 +71,23 @@ func flatten(path string, value any, into map[string]string) error {
 }
 
 // Temporary returns a plan for one drill of a spec. It has a name of its own and none of the labels by
-// which schedules select plans. See v1alpha1.LabelTemporary.
-func Temporary(desired *v1alpha1.RecoveryPlan) *v1alpha1.RecoveryPlan {
+// which schedules select plans. See v1beta1.LabelTemporary.
+func Temporary(desired *v1beta1.RecoveryPlan) *v1beta1.RecoveryPlan {
 	const longest = 40
-	return &v1alpha1.RecoveryPlan{
+	return &v1beta1.RecoveryPlan{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: desired.Namespace, Name: recovery.Bounded(desired.Name, longest) + "-file-" + rand.String(5),
-			Labels: map[string]string{v1alpha1.LabelTemporary: "true"},
+			Labels: map[string]string{v1beta1.LabelTemporary: "true"},
 		},
 		Spec: *desired.Spec.DeepCopy(),
 	}
 }
 
 // DeleteWith makes a run the owner of its temporary plan.
-func DeleteWith(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) error {
+func DeleteWith(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, run *v1beta1.RecoveryRun) error {
 	before := plan.DeepCopy()
 	plan.OwnerReferences = []metav1.OwnerReference{
-		{APIVersion: v1alpha1.GroupVersion.String(), Kind: "RecoveryRun", Name: run.Name, UID: run.UID},
+		{APIVersion: v1beta1.GroupVersion.String(), Kind: "RecoveryRun", Name: run.Name, UID: run.UID},
 	}
 	if err := c.Patch(ctx, plan, client.MergeFrom(before)); err != nil {
 		return fmt.Errorf("make run %s the owner of plan %s: %w", run.Name, plan.Name, err)
@@ -97,12 +97,12 @@ func DeleteWith(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPla
 
 // CreatePlan creates a plan and records the user in its annotations. If the user name is unknown,
 // admission refuses plans that need an approval.
-func CreatePlan(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) error {
+func CreatePlan(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan) error {
 	if user, err := username.Ask(ctx, c); err == nil {
-		metav1.SetMetaDataAnnotation(&plan.ObjectMeta, v1alpha1.AnnotationChangedBy, user)
-		delete(plan.Annotations, v1alpha1.AnnotationPromotedBy) // the file may name another user
+		metav1.SetMetaDataAnnotation(&plan.ObjectMeta, v1beta1.AnnotationChangedBy, user)
+		delete(plan.Annotations, v1beta1.AnnotationPromotedBy) // the file may name another user
 		if src := plan.Spec.Source; src.PromotedFrom != nil && src.Ref.Commit != "" {
-			plan.Annotations[v1alpha1.AnnotationPromotedBy] = user
+			plan.Annotations[v1beta1.AnnotationPromotedBy] = user
 		}
 	}
 	return c.Create(ctx, plan)

@@ -10,7 +10,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 func TestChanges(t *testing.T) {
@@ -36,7 +36,7 @@ func TestChanges(t *testing.T) {
 		{"compromisedSince: 2026-01-01T00:00:00Z", "{}", `[spec.compromisedSince: "2026-01-01T00:00:00Z" -> not set]`, true},
 		{"state: [{path: a}]", "state: [{path: b}]", `[spec.state: [{"path":"a"}] -> [{"path":"b"}]]`, false},
 	} {
-		var specs [2]v1alpha1.RecoveryPlanSpec
+		var specs [2]v1beta1.RecoveryPlanSpec
 		for i, text := range []string{test.from, test.to} {
 			if err := yaml.UnmarshalStrict([]byte(text), &specs[i]); err != nil {
 				t.Fatal(err)
@@ -58,7 +58,7 @@ func TestEveryFieldHasARule(t *testing.T) {
 		switch {
 		case of.Kind() == reflect.Pointer:
 			walk(path, of.Elem())
-		case of.Kind() == reflect.Struct && of.PkgPath() == reflect.TypeFor[v1alpha1.RecoveryPlan]().PkgPath():
+		case of.Kind() == reflect.Struct && of.PkgPath() == reflect.TypeFor[v1beta1.RecoveryPlan]().PkgPath():
 			for field := range of.Fields() {
 				name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 				walk(strings.TrimSuffix(path+"."+name, "."), field.Type)
@@ -67,7 +67,7 @@ func TestEveryFieldHasARule(t *testing.T) {
 			t.Errorf("%s has no rule in the table weakens", path)
 		}
 	}
-	walk("spec", reflect.TypeFor[v1alpha1.RecoveryPlanSpec]())
+	walk("spec", reflect.TypeFor[v1beta1.RecoveryPlanSpec]())
 	for path := range unused {
 		t.Errorf("the table weakens has %s, which is no field", path)
 	}

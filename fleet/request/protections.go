@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // weakens says for each field of a plan which changes may weaken what protects its cluster, its data or its
@@ -31,10 +31,10 @@ var weakens = map[string]func(Change) bool{
 	"spec.objective.recoveryPoint": drops,
 	"spec.verify":                  drops,
 
-	"spec.cluster.ca":      lowers(v1alpha1.CAKeep),
-	"spec.data.restore":    lowers(v1alpha1.RestoreIfBackedUp, v1alpha1.RestoreAlways),
-	"spec.source.fallback": lowers(v1alpha1.FallbackNever),
-	"spec.teardown.policy": lowers(v1alpha1.TeardownNeedsApproval, v1alpha1.TeardownForbidden),
+	"spec.cluster.ca":      lowers(v1beta1.CAKeep),
+	"spec.data.restore":    lowers(v1beta1.RestoreIfBackedUp, v1beta1.RestoreAlways),
+	"spec.source.fallback": lowers(v1beta1.FallbackNever),
+	"spec.teardown.policy": lowers(v1beta1.TeardownNeedsApproval, v1beta1.TeardownForbidden),
 
 	// These describe the cluster and how to build it. The preflight checks them.
 	"spec.access":                    never,

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
@@ -41,12 +41,12 @@ func Restore(ctx context.Context, c client.Client, p *point.Point, did func(stri
 			return err
 		}
 	}
-	plan := &v1alpha1.RecoveryPlan{
+	plan := &v1beta1.RecoveryPlan{
 		ObjectMeta: metav1.ObjectMeta{Namespace: p.Plan.Namespace, Name: p.Plan.Name, Labels: p.Setting.Labels},
 		Spec:       ptr.Deref(p.Setting.Spec, p.Spec),
 	}
 	// The record comes first, because a schedule can start a run as soon as the plan exists.
-	record := &v1alpha1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, Name: plan.Spec.Cluster.Name}}
+	record := &v1beta1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, Name: plan.Spec.Cluster.Name}}
 	result, err := controllerutil.CreateOrUpdate(ctx, c, record, func() error {
 		if id := record.Spec.StoreID; id != "" && id != string(p.ID) {
 			return fmt.Errorf("the cluster has other recovery points by now. To give them up, wait until it has no run, and first: "+

@@ -15,7 +15,7 @@ import (
 	utilrand "k8s.io/apimachinery/pkg/util/rand"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -45,18 +45,18 @@ func (e *UnansweredError) Unwrap() error { return e.Err }
 // Run creates a run of a plan, named PLAN-VERB-SUFFIX. It adds the plan and the user to spec, and the
 // cluster of the plan unless spec names one.
 func Run(
-	ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, verb string, spec v1alpha1.RecoveryRunSpec,
-) (*v1alpha1.RecoveryRun, error) {
+	ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, verb string, spec v1beta1.RecoveryRunSpec,
+) (*v1beta1.RecoveryRun, error) {
 	// The user name is only required for approvals and overrides.
 	user, err := username.Ask(ctx, c)
-	if err != nil && (plan.Spec.Teardown.Policy == v1alpha1.TeardownNeedsApproval || len(spec.Overrides) > 0) {
+	if err != nil && (plan.Spec.Teardown.Policy == v1beta1.TeardownNeedsApproval || len(spec.Overrides) > 0) {
 		return nil, fmt.Errorf("ask the management cluster for your user name: %w", err)
 	}
-	spec.PlanRef, spec.RequestedBy = v1alpha1.PlanReference{Name: plan.Name}, user
+	spec.PlanRef, spec.RequestedBy = v1beta1.PlanReference{Name: plan.Name}, user
 	spec.Cluster = cmp.Or(spec.Cluster, plan.Spec.Cluster.Name)
 	// The name is chosen here, so that the run can be found if the answer gets lost.
 	name := text.NamePrefix(plan.Name, maxPrefix) + "-" + verb + "-" + utilrand.String(5)
-	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, Name: name}, Spec: spec}
+	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, Name: name}, Spec: spec}
 	if err := create(ctx, c, run); err != nil {
 		return nil, err
 	}
@@ -65,7 +65,7 @@ func Run(
 
 // create creates the run. If no answer arrives, it checks whether the run exists. Sending the
 // request again under another name could create two runs.
-func create(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) error {
+func create(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun) error {
 	err := c.Create(ctx, run)
 	var answer apierrors.APIStatus
 	if err == nil || errors.As(err, &answer) || meta.IsNoMatchError(err) {
@@ -85,12 +85,12 @@ func create(ctx context.Context, c client.Client, run *v1alpha1.RecoveryRun) err
 // Underway returns an unfinished run with the same operation for the plan; nil if there is none. A
 // started run takes precedence over a queued one. Users who cannot list runs get nil, because the
 // controller refuses a second deletion anyway.
-func Underway(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan, operation v1alpha1.Operation) *v1alpha1.RecoveryRun {
-	runs := &v1alpha1.RecoveryRunList{}
+func Underway(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan, operation v1beta1.Operation) *v1beta1.RecoveryRun {
+	runs := &v1beta1.RecoveryRunList{}
 	if err := c.List(ctx, runs, client.InNamespace(plan.Namespace), queue.Unfinished(), queue.Present()); err != nil {
 		return nil
 	}
-	var found *v1alpha1.RecoveryRun
+	var found *v1beta1.RecoveryRun
 	for i := range runs.Items {
 		r := &runs.Items[i]
 		if r.Status.StartedAt == nil && (r.Spec.Schedule != nil || r.Spec.Proposal != nil) {

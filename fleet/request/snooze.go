@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/schedules"
@@ -23,7 +23,7 @@ func (e RefusedError) Error() string { return string(e) }
 
 // Snoozed is the result of a snooze for one plan.
 type Snoozed struct {
-	Hold *v1alpha1.Hold
+	Hold *v1beta1.Hold
 	// Teardown is the first scheduled teardown of the plan.
 	Teardown Teardown
 	// Message tells the user the effect.
@@ -33,7 +33,7 @@ type Snoozed struct {
 // Snooze delays the scheduled teardown of plans of one namespace, with one hold for each. If a
 // schedule does not allow this for one of them, it creates no hold and returns a RefusedError. With
 // other errors it returns the holds that it created. Messages use the time zone of now.
-func Snooze(ctx context.Context, c client.Client, now, until time.Time, reason string, plans ...*v1alpha1.RecoveryPlan) ([]Snoozed, error) {
+func Snooze(ctx context.Context, c client.Client, now, until time.Time, reason string, plans ...*v1beta1.RecoveryPlan) ([]Snoozed, error) {
 	if len(plans) == 0 {
 		return nil, nil
 	}
@@ -56,15 +56,15 @@ func Snooze(ctx context.Context, c client.Client, now, until time.Time, reason s
 }
 
 // Hold creates a hold in the name of the user, who may then end it without the right to override holds.
-func Hold(ctx context.Context, c client.Client, hold *v1alpha1.Hold) error {
+func Hold(ctx context.Context, c client.Client, hold *v1beta1.Hold) error {
 	if user, err := username.Ask(ctx, c); err == nil { // otherwise, admission decides
-		metav1.SetMetaDataAnnotation(&hold.ObjectMeta, v1alpha1.AnnotationChangedBy, user)
+		metav1.SetMetaDataAnnotation(&hold.ObjectMeta, v1beta1.AnnotationChangedBy, user)
 	}
 	return c.Create(ctx, hold)
 }
 
 // snooze decides on the snooze of one plan.
-func (a *agenda) snooze(plan *v1alpha1.RecoveryPlan, now, until time.Time, reason string) (Snoozed, error) {
+func (a *agenda) snooze(plan *v1beta1.RecoveryPlan, now, until time.Time, reason string) (Snoozed, error) {
 	at := func(t time.Time) string { return text.Time(t.In(now.Location())) }
 	if !until.After(now) {
 		return Snoozed{}, RefusedError("the end of the snooze, " + at(until) + ", is in the past")
@@ -74,8 +74,8 @@ func (a *agenda) snooze(plan *v1alpha1.RecoveryPlan, now, until time.Time, reaso
 		return Snoozed{}, RefusedError(fmt.Sprintf("too long: schedule %s can delay the teardown of plan %s by at most %s (until %s)",
 			strictest.Schedule, plan.Name, text.Duration(strictest.Limit), at(strictest.Latest())))
 	}
-	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, GenerateName: schedules.SnoozePrefix(plan.Name)}}
-	hold.Spec = v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: plan.Name}, Until: &metav1.Time{Time: until}, Reason: reason}
+	hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, GenerateName: schedules.SnoozePrefix(plan.Name)}}
+	hold.Spec = v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: plan.Name}, Until: &metav1.Time{Time: until}, Reason: reason}
 	message := fmt.Sprintf("cluster %s is protected until %s", plan.Spec.Cluster.Name, at(until))
 	switch caveat := a.caveat(plan); {
 	case caveat != "": // no refusal, which would also leave the other plans of a selector unprotected

@@ -12,20 +12,20 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestSnoozeInTheQueue checks that a snooze applies to a queued teardown, and not to the next
 // one.
 func TestSnoozeInTheQueue(t *testing.T) {
 	due := time.Date(2026, 11, 30, 20, 0, 0, 0, time.UTC)
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
-	schedule := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "night", UID: "night"}}
-	schedule.Spec.PlanRef, schedule.Spec.Teardown = &v1alpha1.PlanReference{Name: "dev"}, &v1alpha1.TeardownTimes{Cron: "0 20 * * *"}
-	queued := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "waits"}}
-	queued.Spec = v1alpha1.RecoveryRunSpec{
-		PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: v1alpha1.OperationTeardown,
-		Schedule: &v1alpha1.ScheduledTime{Name: "night", UID: "night", Due: metav1.NewMicroTime(due)},
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	schedule := &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "night", UID: "night"}}
+	schedule.Spec.PlanRef, schedule.Spec.Teardown = &v1beta1.PlanReference{Name: "dev"}, &v1beta1.TeardownTimes{Cron: "0 20 * * *"}
+	queued := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "waits"}}
+	queued.Spec = v1beta1.RecoveryRunSpec{
+		PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationTeardown,
+		Schedule: &v1beta1.ScheduledTime{Name: "night", UID: "night", Due: metav1.NewMicroTime(due)},
 	}
 	for name, test := range map[string]struct {
 		objects []client.Object
@@ -45,26 +45,26 @@ func TestSnoozeInTheQueue(t *testing.T) {
 func TestSnoozeAfterTheStart(t *testing.T) {
 	due := evening.Add(3 * time.Hour)
 	started := metav1.NewMicroTime(due)
-	deleting := func(r *v1alpha1.RecoveryRun) { r.Status.Previous = &v1alpha1.Incarnation{DeleteRequestedAt: &started} }
+	deleting := func(r *v1beta1.RecoveryRun) { r.Status.Previous = &v1beta1.Incarnation{DeleteRequestedAt: &started} }
 	const late = "too late: run first is already deleting cluster dev. To start it again afterward: refloat schedule wake dev"
 	for name, test := range map[string]struct {
-		change func(*v1alpha1.RecoveryRun)
+		change func(*v1beta1.RecoveryRun)
 		says   string
 	}{
-		"nothing is deleted yet": {func(*v1alpha1.RecoveryRun) {}, "cluster dev is protected until Nov 30 23:00 CET"},
+		"nothing is deleted yet": {func(*v1beta1.RecoveryRun) {}, "cluster dev is protected until Nov 30 23:00 CET"},
 		"deleting":               {deleting, late},
-		"a user is deleting":     {func(r *v1alpha1.RecoveryRun) { deleting(r); r.Spec.Schedule = nil }, late},
-		"ended":                  {func(r *v1alpha1.RecoveryRun) { deleting(r); r.Status.FinishedAt = &started }, "not deleted before Dec 1 20:00 CET"},
-		"draining": {func(r *v1alpha1.RecoveryRun) {
-			r.Status.Previous = &v1alpha1.Incarnation{Drain: &v1alpha1.DrainRecord{}}
+		"a user is deleting":     {func(r *v1beta1.RecoveryRun) { deleting(r); r.Spec.Schedule = nil }, late},
+		"ended":                  {func(r *v1beta1.RecoveryRun) { deleting(r); r.Status.FinishedAt = &started }, "not deleted before Dec 1 20:00 CET"},
+		"draining": {func(r *v1beta1.RecoveryRun) {
+			r.Status.Previous = &v1beta1.Incarnation{Drain: &v1beta1.DrainRecord{}}
 		}, "already draining"},
-		"holds are overridden": {func(r *v1alpha1.RecoveryRun) {
-			r.Spec.Schedule, r.Spec.Overrides = nil, []v1alpha1.Override{v1alpha1.OverrideHolds}
+		"holds are overridden": {func(r *v1beta1.RecoveryRun) {
+			r.Spec.Schedule, r.Spec.Overrides = nil, []v1beta1.Override{v1beta1.OverrideHolds}
 		}, "does not stop run first"},
 	} {
-		run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "first"}}
-		run.Spec.PlanRef.Name, run.Spec.Operation, run.Status.StartedAt = "dev", v1alpha1.OperationTeardown, &started
-		run.Spec.Schedule = &v1alpha1.ScheduledTime{Name: "night", Due: started}
+		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "first"}}
+		run.Spec.PlanRef.Name, run.Spec.Operation, run.Status.StartedAt = "dev", v1beta1.OperationTeardown, &started
+		run.Spec.Schedule = &v1beta1.ScheduledTime{Name: "night", Due: started}
 		test.change(run)
 		done, err := Snooze(t.Context(), management(t, nightly(), run), due.Add(time.Minute), due.Add(3*time.Hour), "release", planNamed("dev"))
 		if err != nil || !strings.Contains(done[0].Message, test.says) {
@@ -76,22 +76,22 @@ func TestSnoozeAfterTheStart(t *testing.T) {
 // evening is Monday at 17:00 in Rome.
 var evening = time.Date(2026, 11, 30, 17, 0, 0, 0, time.FixedZone("CET", 3600))
 
-func planNamed(name string) *v1alpha1.RecoveryPlan {
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
+func planNamed(name string) *v1beta1.RecoveryPlan {
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
 	plan.Spec.Cluster.Name = name
 	return plan
 }
 
 // nightly deletes the cluster of plan dev at 20:00 in Rome.
-func nightly() *v1alpha1.RecoverySchedule {
-	return &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "night"}, Spec: v1alpha1.RecoveryScheduleSpec{
-		PlanRef: &v1alpha1.PlanReference{Name: "dev"}, TimeZone: "Europe/Rome", Teardown: &v1alpha1.TeardownTimes{Cron: "20:00"},
+func nightly() *v1beta1.RecoverySchedule {
+	return &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "night"}, Spec: v1beta1.RecoveryScheduleSpec{
+		PlanRef: &v1beta1.PlanReference{Name: "dev"}, TimeZone: "Europe/Rome", Teardown: &v1beta1.TeardownTimes{Cron: "20:00"},
 	}}
 }
 
 func countHolds(t *testing.T, c client.Client) int {
 	t.Helper()
-	holds := &v1alpha1.HoldList{}
+	holds := &v1beta1.HoldList{}
 	if err := c.List(t.Context(), holds); err != nil {
 		t.Fatal(err)
 	}
@@ -134,13 +134,13 @@ func TestSnooze(t *testing.T) {
 
 func TestUnsnooze(t *testing.T) {
 	delayed := nightly()
-	delayed.Status.Plans = []v1alpha1.ScheduledPlan{{Name: "dev", Postponed: &v1alpha1.Postponement{Operation: v1alpha1.DirectionTeardown}}}
-	audit := &v1alpha1.Hold{
+	delayed.Status.Plans = []v1beta1.ScheduledPlan{{Name: "dev", Postponed: &v1beta1.Postponement{Operation: v1beta1.DirectionTeardown}}}
+	audit := &v1beta1.Hold{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-x7k2p", GenerateName: "dev-"},
-		Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Reason: "audit"},
+		Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Reason: "audit"},
 	}
 	for says, test := range map[string]struct {
-		plan    *v1alpha1.RecoveryPlan
+		plan    *v1beta1.RecoveryPlan
 		objects []client.Object
 		later   time.Duration
 		left    int
@@ -164,7 +164,7 @@ func TestUnsnooze(t *testing.T) {
 func management(t *testing.T, objects ...client.Object) client.Client {
 	t.Helper()
 	scheme := runtime.NewScheme()
-	if err := errors.Join(v1alpha1.AddToScheme(scheme), clusterv1.AddToScheme(scheme)); err != nil {
+	if err := errors.Join(v1beta1.AddToScheme(scheme), clusterv1.AddToScheme(scheme)); err != nil {
 		t.Fatal(err)
 	}
 	return fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).Build()

@@ -7,7 +7,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/schedules"
 )
@@ -27,8 +27,8 @@ func (t Teardown) Latest() time.Time { return t.Due.Add(t.Limit) }
 
 // agenda has the schedules and runs of one namespace.
 type agenda struct {
-	schedules v1alpha1.RecoveryScheduleList
-	runs      v1alpha1.RecoveryRunList
+	schedules v1beta1.RecoveryScheduleList
+	runs      v1beta1.RecoveryRunList
 }
 
 func readAgenda(ctx context.Context, c client.Reader, namespace string) (*agenda, error) {
@@ -44,7 +44,7 @@ func readAgenda(ctx context.Context, c client.Reader, namespace string) (*agenda
 
 // teardowns returns the first teardown of all schedules of a plan, and the one with the strictest
 // limit.
-func (a *agenda) teardowns(plan *v1alpha1.RecoveryPlan, now time.Time) (first, strictest Teardown) {
+func (a *agenda) teardowns(plan *v1beta1.RecoveryPlan, now time.Time) (first, strictest Teardown) {
 	for i := range a.schedules.Items {
 		s := &a.schedules.Items[i]
 		selects, err := schedules.Selector(&s.Spec)
@@ -67,10 +67,10 @@ func (a *agenda) teardowns(plan *v1alpha1.RecoveryPlan, now time.Time) (first, s
 }
 
 // unfinished returns the teardowns of a plan that are queued or in progress.
-func (a *agenda) unfinished(plan *v1alpha1.RecoveryPlan) (runs []*v1alpha1.RecoveryRun) {
+func (a *agenda) unfinished(plan *v1beta1.RecoveryPlan) (runs []*v1beta1.RecoveryRun) {
 	for i := range a.runs.Items {
 		run := &a.runs.Items[i]
-		if run.Spec.PlanRef.Name == plan.Name && run.Spec.Operation == v1alpha1.OperationTeardown && run.Status.FinishedAt == nil {
+		if run.Spec.PlanRef.Name == plan.Name && run.Spec.Operation == v1beta1.OperationTeardown && run.Status.FinishedAt == nil {
 			runs = append(runs, run)
 		}
 	}
@@ -78,7 +78,7 @@ func (a *agenda) unfinished(plan *v1alpha1.RecoveryPlan) (runs []*v1alpha1.Recov
 }
 
 // requestedTeardown returns the scheduled time of an unfinished teardown, if the schedule has one.
-func (a *agenda) requestedTeardown(s *v1alpha1.RecoverySchedule, plan *v1alpha1.RecoveryPlan) (time.Time, bool) {
+func (a *agenda) requestedTeardown(s *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan) (time.Time, bool) {
 	for _, run := range a.unfinished(plan) {
 		if by := run.Spec.Schedule; by != nil && by.UID == s.UID {
 			return by.Due.Time, true
@@ -88,13 +88,13 @@ func (a *agenda) requestedTeardown(s *v1alpha1.RecoverySchedule, plan *v1alpha1.
 }
 
 // caveat says why a new hold may not keep the cluster as it is; empty if it does.
-func (a *agenda) caveat(plan *v1alpha1.RecoveryPlan) string {
+func (a *agenda) caveat(plan *v1beta1.RecoveryPlan) string {
 	for _, run := range a.unfinished(plan) {
 		switch cluster := plan.Spec.Cluster.Name; {
 		case gates.Leaves(run):
 			return fmt.Sprintf("too late: run %s is already deleting cluster %s. To start it again afterward: refloat schedule wake %s",
 				run.Name, cluster, plan.Name)
-		case run.Spec.Ignores(v1alpha1.OverrideHolds):
+		case run.Spec.Ignores(v1beta1.OverrideHolds):
 			return fmt.Sprintf("the snooze does not stop run %s, which overrides holds and deletes cluster %s. To stop it: refloat run cancel %[1]s",
 				run.Name, cluster)
 		case !gates.Untouched(run):
@@ -109,19 +109,19 @@ func (a *agenda) caveat(plan *v1alpha1.RecoveryPlan) string {
 const inGrace = 8 * 24 * time.Hour
 
 // teardownOf returns the teardown that a snooze now applies to: a delayed one, or the next one.
-func teardownOf(s *v1alpha1.RecoverySchedule, plan *v1alpha1.RecoveryPlan, now time.Time) (time.Time, bool) {
+func teardownOf(s *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan, now time.Time) (time.Time, bool) {
 	table, err := schedules.Compile(&s.Spec, nil)
 	if err != nil {
 		return time.Time{}, false
 	}
 	pace := table.PaceOf(s, plan, nil)
 	for _, known := range s.Status.Plans {
-		if p := known.Postponed; known.Name == plan.Name && p != nil && p.Operation == v1alpha1.DirectionTeardown {
-			if due, ok := table.LastOf(v1alpha1.DirectionTeardown, now.Add(-inGrace), now, pace); ok {
+		if p := known.Postponed; known.Name == plan.Name && p != nil && p.Operation == v1beta1.DirectionTeardown {
+			if due, ok := table.LastOf(v1beta1.DirectionTeardown, now.Add(-inGrace), now, pace); ok {
 				return due.Start, true
 			}
 		}
 	}
-	due, ok := table.NextOf(v1alpha1.DirectionTeardown, now, pace)
+	due, ok := table.NextOf(v1beta1.DirectionTeardown, now, pace)
 	return due.Start, ok
 }

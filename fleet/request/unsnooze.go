@@ -8,7 +8,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/schedules"
 )
@@ -23,7 +23,7 @@ type Unsnoozed struct {
 
 // Unsnooze ends the snoozes of plans of one namespace, as far as the user may. It leaves all other
 // holds alone. With an error it returns what it did. Messages use the time zone of now.
-func Unsnooze(ctx context.Context, c client.Client, now time.Time, plans ...*v1alpha1.RecoveryPlan) ([]Unsnoozed, error) {
+func Unsnooze(ctx context.Context, c client.Client, now time.Time, plans ...*v1beta1.RecoveryPlan) ([]Unsnoozed, error) {
 	if len(plans) == 0 {
 		return nil, nil
 	}
@@ -31,7 +31,7 @@ func Unsnooze(ctx context.Context, c client.Client, now time.Time, plans ...*v1a
 	if err != nil {
 		return nil, err
 	}
-	holds := &v1alpha1.HoldList{}
+	holds := &v1beta1.HoldList{}
 	if err := c.List(ctx, holds, client.InNamespace(plans[0].Namespace)); err != nil {
 		return nil, fmt.Errorf("list the holds: %w", err)
 	}
@@ -55,7 +55,7 @@ func Unsnooze(ctx context.Context, c client.Client, now time.Time, plans ...*v1a
 }
 
 // holdsOf returns the holds that apply to a plan now: its snoozes, and the others.
-func holdsOf(plan *v1alpha1.RecoveryPlan, holds []v1alpha1.Hold, now time.Time) (snoozes, others []*v1alpha1.Hold) {
+func holdsOf(plan *v1beta1.RecoveryPlan, holds []v1beta1.Hold, now time.Time) (snoozes, others []*v1beta1.Hold) {
 	names := map[string]bool{plan.Name: true}
 	for i := range holds {
 		switch hold := &holds[i]; {
@@ -70,7 +70,7 @@ func holdsOf(plan *v1alpha1.RecoveryPlan, holds []v1alpha1.Hold, now time.Time) 
 }
 
 // afterUnsnooze says what happens to a cluster next.
-func (a *agenda) afterUnsnooze(plan *v1alpha1.RecoveryPlan, ended bool, others []*v1alpha1.Hold, now time.Time) string {
+func (a *agenda) afterUnsnooze(plan *v1beta1.RecoveryPlan, ended bool, others []*v1beta1.Hold, now time.Time) string {
 	cluster := "cluster " + plan.Spec.Cluster.Name
 	message := cluster + " is no longer snoozed"
 	if !ended {

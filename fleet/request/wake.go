@@ -8,15 +8,15 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Wake starts the cluster of a plan if it is down. It returns the run that does this, and reports
 // whether it created the run. The run is nil if the cluster is already running. point is nil for Git.
 func Wake(
-	ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, reason string, point *v1alpha1.PointSelector,
-) (run *v1alpha1.RecoveryRun, created bool, err error) {
-	if run := Underway(ctx, c, plan, v1alpha1.OperationRebuild); run != nil {
+	ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, reason string, point *v1beta1.PointSelector,
+) (run *v1beta1.RecoveryRun, created bool, err error) {
+	if run := Underway(ctx, c, plan, v1beta1.OperationRebuild); run != nil {
 		return run, false, nil
 	}
 	if cluster, _ := clusterOf(ctx, c, plan); cluster != nil && cluster.DeletionTimestamp == nil {
@@ -27,19 +27,19 @@ func Wake(
 		}
 		return nil, false, nil
 	}
-	spec := v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationRebuild, Reason: reason, KeepExisting: true, Point: point}
+	spec := v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationRebuild, Reason: reason, KeepExisting: true, Point: point}
 	run, err = Run(ctx, c, plan, "wake", spec)
 	return run, err == nil, err
 }
 
 // Down reports whether the cluster of a plan is known not to exist, and no rebuild is creating it.
-func Down(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) bool {
+func Down(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan) bool {
 	cluster, known := clusterOf(ctx, c, plan)
-	return known && cluster == nil && Underway(ctx, c, plan, v1alpha1.OperationRebuild) == nil
+	return known && cluster == nil && Underway(ctx, c, plan, v1beta1.OperationRebuild) == nil
 }
 
 // Exists reports whether the cluster of a plan exists; nil if that is unknown.
-func Exists(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) *bool {
+func Exists(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan) *bool {
 	if cluster, known := clusterOf(ctx, c, plan); known {
 		return new(cluster != nil)
 	}
@@ -48,7 +48,7 @@ func Exists(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) *
 
 // clusterOf returns the Cluster of a plan; nil if there is none. This is unknown if the user cannot
 // read it, or if it is on another management cluster. The run checks it then.
-func clusterOf(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) (cluster *clusterv1.Cluster, known bool) {
+func clusterOf(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan) (cluster *clusterv1.Cluster, known bool) {
 	if plan.Spec.Cluster.ManagementCluster != nil {
 		return nil, false
 	}

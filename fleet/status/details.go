@@ -4,14 +4,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Details are the facts about one cluster that a list has no room for.
 type Details struct {
-	Spec *v1alpha1.RecoveryPlanSpec
+	Spec *v1beta1.RecoveryPlanSpec
 	// Rebuilt is nil unless Refloat created the cluster that exists now.
-	Rebuilt *v1alpha1.RebuiltCluster
+	Rebuilt *v1beta1.RebuiltCluster
 	// NextCommit is the commit that the last evaluation rendered; empty if there is none.
 	NextCommit string
 	// Versions of Kubernetes on the control plane. There are several during an upgrade, and none if the Cluster
@@ -19,7 +19,7 @@ type Details struct {
 	Versions []string
 	// Provider is the kind of the infrastructure object; empty if it is not known.
 	Provider string
-	Points   []v1alpha1.RecoveryPoint
+	Points   []v1beta1.RecoveryPoint
 	// Sleeps is true if a schedule deletes the cluster.
 	Sleeps bool
 }
@@ -51,7 +51,7 @@ func (c *Cluster) Details() Details {
 }
 
 // rebuilt returns the rebuild that created the cluster that exists now; nil if none did.
-func (c *Cluster) rebuilt() *v1alpha1.RebuiltCluster {
+func (c *Cluster) rebuilt() *v1beta1.RebuiltCluster {
 	if made := c.plan.Status.Rebuilt; made != nil && c.live != nil && made.ClusterUID == c.live.UID {
 		return made
 	}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules/simulation"
 )
 
@@ -26,7 +26,7 @@ type Event struct {
 	// At is when the runs start, without jitter, or with ReadyBy when the clusters must be ready.
 	At        time.Time
 	ReadyBy   bool
-	Operation v1alpha1.Direction
+	Operation v1beta1.Direction
 	// Skipped is why no run starts; empty if runs start.
 	Skipped string
 	// Named has the first few clusters, and Others is the number of the rest.
@@ -46,7 +46,7 @@ func (o *Overview) Events(clusters []*Cluster, until time.Time) ([]Event, error)
 	type same struct {
 		at        int64
 		readyBy   bool
-		operation v1alpha1.Direction
+		operation v1beta1.Direction
 		skipped   string
 	}
 	var events []Event
@@ -111,7 +111,7 @@ func (g *group) simulate(now, until time.Time) []Event {
 		if t.ReadyBy != nil && t.ReadyBy.After(t.Time) {
 			e.At, e.ReadyBy = *t.ReadyBy, true
 		}
-		if c.ActivePlan != "" && e.Operation == v1alpha1.DirectionRebuild {
+		if c.ActivePlan != "" && e.Operation == v1beta1.DirectionRebuild {
 			e.Skipped = "another cluster is active"
 		}
 		if e.At.Before(until) {

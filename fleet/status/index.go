@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/schedules"
 )
@@ -21,16 +21,16 @@ type index struct {
 	clusters       map[types.NamespacedName]*clusterv1.Cluster
 	clustersHidden bool
 	// runs, schedules and outages are by plan.
-	runs      map[types.NamespacedName][]*v1alpha1.RecoveryRun
+	runs      map[types.NamespacedName][]*v1beta1.RecoveryRun
 	schedules map[types.NamespacedName][]*schedule
-	outages   map[types.NamespacedName]*v1alpha1.FailoverPolicy
+	outages   map[types.NamespacedName]*v1beta1.FailoverPolicy
 	// limited has, by plan, why its failover policy cannot do what it says.
 	limited map[types.NamespacedName]string
 	// pairs are by plan.
 	pairs map[types.NamespacedName]pairing
 	// holds are by cluster, because runs respect the holds on all plans of a cluster.
 	holds    map[types.NamespacedName][]schedules.Hold
-	global   []*v1alpha1.Hold
+	global   []*v1beta1.Hold
 	warnings []string
 }
 
@@ -41,8 +41,8 @@ func key(namespace, name string) types.NamespacedName {
 func indexOf(in *Objects, now time.Time) *index {
 	x := &index{
 		clusters: map[types.NamespacedName]*clusterv1.Cluster{}, clustersHidden: slices.Contains(in.Hidden, clustersResource),
-		runs: map[types.NamespacedName][]*v1alpha1.RecoveryRun{}, schedules: map[types.NamespacedName][]*schedule{},
-		outages: map[types.NamespacedName]*v1alpha1.FailoverPolicy{}, holds: map[types.NamespacedName][]schedules.Hold{},
+		runs: map[types.NamespacedName][]*v1beta1.RecoveryRun{}, schedules: map[types.NamespacedName][]*schedule{},
+		outages: map[types.NamespacedName]*v1beta1.FailoverPolicy{}, holds: map[types.NamespacedName][]schedules.Hold{},
 		limited: map[types.NamespacedName]string{}, pairs: map[types.NamespacedName]pairing{},
 	}
 	for _, resource := range in.Hidden {
@@ -63,8 +63,8 @@ func indexOf(in *Objects, now time.Time) *index {
 		if outage := cmp.Or(detection.Unresolved(p), detection.Current(p)); outage != nil {
 			x.outages[key(p.Namespace, detection.PlanOf(p, outage))] = p
 		}
-		if meta.IsStatusConditionFalse(p.Status.Conditions, v1alpha1.ConditionReady) && !p.Spec.Suspend {
-			ready := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady)
+		if meta.IsStatusConditionFalse(p.Status.Conditions, v1beta1.ConditionReady) && !p.Spec.Suspend {
+			ready := meta.FindStatusCondition(p.Status.Conditions, v1beta1.ConditionReady)
 			x.limited[key(p.Namespace, p.Spec.PlanRef.Name)] = "failover policy " + p.Name + ": " + ready.Message
 		}
 	}
@@ -79,7 +79,7 @@ func indexOf(in *Objects, now time.Time) *index {
 
 func (x *index) addHolds(in *Objects, now time.Time) {
 	// A hold that begins later counts too, because it changes what schedules will do.
-	counts := func(h *v1alpha1.Hold) bool { return h.DeletionTimestamp == nil && schedules.HoldOf(h).Until.After(now) }
+	counts := func(h *v1beta1.Hold) bool { return h.DeletionTimestamp == nil && schedules.HoldOf(h).Until.After(now) }
 	clusterOf := make(map[types.NamespacedName]string, len(in.Plans))
 	for i := range in.Plans {
 		clusterOf[key(in.Plans[i].Namespace, in.Plans[i].Name)] = in.Plans[i].Spec.Cluster.Name
@@ -102,7 +102,7 @@ func (x *index) addHolds(in *Objects, now time.Time) {
 }
 
 // holdsOf returns the holds of a plan that have not ended, the one that ends last first.
-func (x *index) holdsOf(plan *v1alpha1.RecoveryPlan) []schedules.Hold {
+func (x *index) holdsOf(plan *v1beta1.RecoveryPlan) []schedules.Hold {
 	holds := slices.Concat(x.holds[key(plan.Namespace, plan.Spec.Cluster.Name)], x.holds[key(plan.Namespace, "")])
 	for _, h := range x.global {
 		if h.Namespace != plan.Namespace {
@@ -113,7 +113,7 @@ func (x *index) holdsOf(plan *v1alpha1.RecoveryPlan) []schedules.Hold {
 	return holds
 }
 
-func (x *index) addSchedule(object *v1alpha1.RecoverySchedule, calendar schedules.Exceptions) {
+func (x *index) addSchedule(object *v1beta1.RecoverySchedule, calendar schedules.Exceptions) {
 	if object.Spec.Suspend || object.DeletionTimestamp != nil {
 		return
 	}
@@ -133,7 +133,7 @@ func (x *index) addSchedule(object *v1alpha1.RecoverySchedule, calendar schedule
 	x.schedules[on] = append(x.schedules[on], s)
 }
 
-func (x *index) schedulesOf(plan *v1alpha1.RecoveryPlan) []*schedule {
+func (x *index) schedulesOf(plan *v1beta1.RecoveryPlan) []*schedule {
 	all := slices.Concat(x.schedules[key(plan.Namespace, plan.Name)], x.schedules[key(plan.Namespace, "")])
 	return slices.DeleteFunc(all, func(s *schedule) bool { return !s.selects(plan) })
 }

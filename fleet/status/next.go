@@ -4,14 +4,14 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
 // Change is a scheduled teardown or rebuild.
 type Change struct {
-	Operation v1alpha1.Direction `json:"operation"`
-	Schedule  string             `json:"schedule"`
+	Operation v1beta1.Direction `json:"operation"`
+	Schedule  string            `json:"schedule"`
 	// At is when the run starts or, with ReadyBy, when the cluster must be ready.
 	At      time.Time `json:"at"`
 	ReadyBy bool      `json:"readyBy,omitempty"`
@@ -19,14 +19,14 @@ type Change struct {
 
 // schedule is a compiled schedule.
 type schedule struct {
-	object  *v1alpha1.RecoverySchedule
+	object  *v1beta1.RecoverySchedule
 	table   *schedules.Timetable
-	selects func(*v1alpha1.RecoveryPlan) bool
+	selects func(*v1beta1.RecoveryPlan) bool
 	// known has the status of each plan, by name.
-	known map[string]*v1alpha1.ScheduledPlan
+	known map[string]*v1beta1.ScheduledPlan
 }
 
-func compile(object *v1alpha1.RecoverySchedule, calendar schedules.Exceptions) (*schedule, error) {
+func compile(object *v1beta1.RecoverySchedule, calendar schedules.Exceptions) (*schedule, error) {
 	table, err := schedules.Compile(&object.Spec, calendar)
 	if err != nil {
 		return nil, err
@@ -38,7 +38,7 @@ func compile(object *v1alpha1.RecoverySchedule, calendar schedules.Exceptions) (
 	status := object.Status
 	status.Plans = slices.Clone(status.Plans) // Unpack changes them
 	schedules.Unpack(&status, object.UID)
-	s := &schedule{object: object, table: table, selects: selects, known: make(map[string]*v1alpha1.ScheduledPlan, len(status.Plans))}
+	s := &schedule{object: object, table: table, selects: selects, known: make(map[string]*v1beta1.ScheduledPlan, len(status.Plans))}
 	for i := range status.Plans {
 		s.known[status.Plans[i].Name] = &status.Plans[i]
 	}
@@ -94,11 +94,11 @@ func (s *schedule) teardown(seen schedules.Observed) *Change {
 	if !ok {
 		return nil
 	}
-	return &Change{Operation: v1alpha1.DirectionTeardown, Schedule: s.object.Name, At: at.UTC()}
+	return &Change{Operation: v1beta1.DirectionTeardown, Schedule: s.object.Name, At: at.UTC()}
 }
 
 func (s *schedule) rebuild(seen schedules.Observed) *Change {
-	const rebuild = v1alpha1.DirectionRebuild
+	const rebuild = v1beta1.DirectionRebuild
 	at := func(t time.Time, readyBy bool) *Change {
 		return &Change{Operation: rebuild, Schedule: s.object.Name, At: t.UTC(), ReadyBy: readyBy}
 	}

@@ -12,7 +12,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/schedules"
@@ -29,12 +29,12 @@ const (
 // plans. Other resources that cannot be listed are named in Hidden.
 func Read(ctx context.Context, c client.Reader, namespace string) (*Objects, error) {
 	var (
-		plans         v1alpha1.RecoveryPlanList
+		plans         v1beta1.RecoveryPlanList
 		clusters      clusterv1.ClusterList
-		runs          v1alpha1.RecoveryRunList
-		timetables    v1alpha1.RecoveryScheduleList
-		holds, global v1alpha1.HoldList
-		policies      v1alpha1.FailoverPolicyList
+		runs          v1beta1.RecoveryRunList
+		timetables    v1beta1.RecoveryScheduleList
+		holds, global v1beta1.HoldList
+		policies      v1beta1.FailoverPolicyList
 	)
 	here := []client.ListOption{client.InNamespace(namespace)}
 	lists := []struct {
@@ -83,10 +83,10 @@ func Read(ctx context.Context, c client.Reader, namespace string) (*Objects, err
 
 // readCalendars reads the calendars in ConfigMaps. Build warns about those that are missing. URLs
 // are not fetched, because only the controller may connect to them.
-func readCalendars(ctx context.Context, c client.Reader, all []v1alpha1.RecoverySchedule) map[types.NamespacedName]schedules.Exceptions {
+func readCalendars(ctx context.Context, c client.Reader, all []v1beta1.RecoverySchedule) map[types.NamespacedName]schedules.Exceptions {
 	type source struct {
 		namespace string
-		ref       v1alpha1.ConfigMapKeyReference
+		ref       v1beta1.ConfigMapKeyReference
 	}
 	found, read := map[types.NamespacedName]schedules.Exceptions{}, map[source]*calendar.Calendar{}
 	for i := range all {
@@ -105,7 +105,7 @@ func readCalendars(ctx context.Context, c client.Reader, all []v1alpha1.Recovery
 	return found
 }
 
-func readCalendar(ctx context.Context, c client.Reader, namespace string, ref v1alpha1.ConfigMapKeyReference) *calendar.Calendar {
+func readCalendar(ctx context.Context, c client.Reader, namespace string, ref v1beta1.ConfigMapKeyReference) *calendar.Calendar {
 	stored := &corev1.ConfigMap{}
 	if c.Get(ctx, key(namespace, ref.Name), stored) != nil {
 		return nil

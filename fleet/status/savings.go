@@ -9,7 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -36,7 +36,7 @@ type change struct {
 
 // SavingsOf returns the savings that the runs of one plan prove; nil if none of them has deleted or created the
 // cluster. down is true if the cluster does not exist now.
-func SavingsOf(runs []v1alpha1.RecoveryRun, down bool, now time.Time) *Savings {
+func SavingsOf(runs []v1beta1.RecoveryRun, down bool, now time.Time) *Savings {
 	changes := unbroken(runs)
 	if len(changes) == 0 {
 		return nil
@@ -57,7 +57,7 @@ func SavingsOf(runs []v1alpha1.RecoveryRun, down bool, now time.Time) *Savings {
 }
 
 // unbroken returns the last changes, the oldest first, as far back as each one found what the one before had left.
-func unbroken(runs []v1alpha1.RecoveryRun) []change {
+func unbroken(runs []v1beta1.RecoveryRun) []change {
 	var changes []change
 	for i := range runs {
 		if c := changeOf(&runs[i]); !c.at.IsZero() {
@@ -74,13 +74,13 @@ func unbroken(runs []v1alpha1.RecoveryRun) []change {
 }
 
 // changeOf returns what a run did to the cluster of its plan; zero if it neither deleted nor created one.
-func changeOf(run *v1alpha1.RecoveryRun) (c change) {
+func changeOf(run *v1beta1.RecoveryRun) (c change) {
 	s := &run.Status
 	if s.Previous != nil {
 		c.before = s.Previous.UID
 	}
-	switch began := recovery.Entered(run, v1alpha1.PhaseProvision); {
-	case run.Spec.Operation == v1alpha1.OperationTeardown && c.before != "" && s.FinishedAt != nil && s.Failure == nil:
+	switch began := recovery.Entered(run, v1beta1.PhaseProvision); {
+	case run.Spec.Operation == v1beta1.OperationTeardown && c.before != "" && s.FinishedAt != nil && s.Failure == nil:
 		c.at, c.scheduled, c.hasKeys = s.FinishedAt.Time, run.Spec.Schedule != nil, s.CA != nil
 	case began != nil && s.Target != nil && changesCluster(run):
 		c.at, c.after = began.StartedAt.Time, s.Target.UID

@@ -8,11 +8,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/status"
 )
 
-type run = v1alpha1.RecoveryRun
+type run = v1beta1.RecoveryRun
 
 func hoursAgo(n int) *metav1.MicroTime {
 	return &metav1.MicroTime{Time: now.Add(-time.Duration(n) * time.Hour)}
@@ -20,8 +20,8 @@ func hoursAgo(n int) *metav1.MicroTime {
 
 // slept returns a scheduled teardown of a cluster that ended some hours ago.
 func slept(ago int, cluster types.UID, changes ...func(*run)) run {
-	r := run{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationTeardown, Schedule: &v1alpha1.ScheduledTime{}}}
-	r.Status.Previous, r.Status.FinishedAt = &v1alpha1.Incarnation{UID: cluster}, hoursAgo(ago)
+	r := run{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationTeardown, Schedule: &v1beta1.ScheduledTime{}}}
+	r.Status.Previous, r.Status.FinishedAt = &v1beta1.Incarnation{UID: cluster}, hoursAgo(ago)
 	for _, change := range changes {
 		change(&r)
 	}
@@ -29,15 +29,15 @@ func slept(ago int, cluster types.UID, changes ...func(*run)) run {
 }
 
 // created returns a run that began to create a cluster some hours ago.
-func created(ago int, cluster types.UID, operation v1alpha1.Operation) run {
-	r := run{Spec: v1alpha1.RecoveryRunSpec{Operation: operation}}
-	r.Status.Target, r.Status.Phases = &v1alpha1.Incarnation{UID: cluster}, []v1alpha1.PhaseRecord{{Name: v1alpha1.PhaseProvision, StartedAt: *hoursAgo(ago)}}
+func created(ago int, cluster types.UID, operation v1beta1.Operation) run {
+	r := run{Spec: v1beta1.RecoveryRunSpec{Operation: operation}}
+	r.Status.Target, r.Status.Phases = &v1beta1.Incarnation{UID: cluster}, []v1beta1.PhaseRecord{{Name: v1beta1.PhaseProvision, StartedAt: *hoursAgo(ago)}}
 	return r
 }
 
 func TestSavings(t *testing.T) {
-	woke := func(ago int, cluster types.UID) run { return created(ago, cluster, v1alpha1.OperationRebuild) }
-	keys := func(r *run) { r.Status.CA = &v1alpha1.KeptCA{} }
+	woke := func(ago int, cluster types.UID) run { return created(ago, cluster, v1beta1.OperationRebuild) }
+	keys := func(r *run) { r.Status.CA = &v1beta1.KeptCA{} }
 	for name, test := range map[string]struct {
 		runs []run
 		down bool
@@ -49,8 +49,8 @@ func TestSavings(t *testing.T) {
 		"created without a run":      {[]run{slept(5, "a")}, false, "0h of 5h, short"},
 		"a night before the period":  {[]run{slept(760, "a"), woke(750, "b"), slept(725, "b"), woke(715, "c")}, false, "5h of 720h"},
 		"deleted by a user":          {[]run{slept(5, "a", func(r *run) { r.Spec.Schedule = nil })}, true, "0h of 5h, short"},
-		"a teardown that failed":     {[]run{woke(9, "a"), slept(5, "a", func(r *run) { r.Status.Failure = &v1alpha1.Failure{} })}, true, "0h of 9h, short"},
-		"a drill at night":           {[]run{slept(16, "a"), created(10, "copy", v1alpha1.OperationDrill), woke(4, "b")}, false, "12h of 16h, short"},
+		"a teardown that failed":     {[]run{woke(9, "a"), slept(5, "a", func(r *run) { r.Status.Failure = &v1beta1.Failure{} })}, true, "0h of 9h, short"},
+		"a drill at night":           {[]run{slept(16, "a"), created(10, "copy", v1beta1.OperationDrill), woke(4, "b")}, false, "12h of 16h, short"},
 		"a rebuild is missing":       {[]run{slept(900, "a"), slept(16, "x"), woke(4, "y")}, false, "12h of 16h, short"},
 		"an old rebuild is kept":     {[]run{woke(900, "a"), woke(28, "x"), slept(16, "x"), woke(4, "y")}, false, "12h of 28h, short"},
 		"an old teardown keeps keys": {[]run{slept(900, "a", keys), woke(28, "x"), slept(16, "x", keys), woke(4, "y")}, false, "12h of 28h, short"},
@@ -72,14 +72,14 @@ func TestSavings(t *testing.T) {
 }
 
 func TestRoles(t *testing.T) {
-	spare := &v1alpha1.PlanReference{Name: "spare"}
-	byPlan := func(in *objects) { in.Plans[0].Spec.Failover = &v1alpha1.PlanFailover{To: spare} }
+	spare := &v1beta1.PlanReference{Name: "spare"}
+	byPlan := func(in *objects) { in.Plans[0].Spec.Failover = &v1beta1.PlanFailover{To: spare} }
 	byPolicy := func(in *objects) {
-		in.Policies = []v1alpha1.FailoverPolicy{{ObjectMeta: named("p")}}
+		in.Policies = []v1beta1.FailoverPolicy{{ObjectMeta: named("p")}}
 		in.Policies[0].Spec.PlanRef.Name, in.Policies[0].Spec.Action.To = "dev", spare
 	}
 	active := func(plan string) func(*objects) {
-		return func(in *objects) { in.Plans[0].Status.Active = &v1alpha1.ActiveStatus{Plan: plan} }
+		return func(in *objects) { in.Plans[0].Status.Active = &v1beta1.ActiveStatus{Plan: plan} }
 	}
 	for name, test := range map[string]struct {
 		in   *objects
@@ -94,7 +94,7 @@ func TestRoles(t *testing.T) {
 		"the primary is down": {office(byPlan, down), "/Standby"},
 	} {
 		in := test.in
-		in.Plans = append(in.Plans, v1alpha1.RecoveryPlan{ObjectMeta: named("spare"), Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "spare"}}})
+		in.Plans = append(in.Plans, v1beta1.RecoveryPlan{ObjectMeta: named("spare"), Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "spare"}}})
 		in.Clusters = append(in.Clusters, office().Clusters[0])
 		in.Clusters[len(in.Clusters)-1].Name = "spare"
 		o := status.Build(in, now)

@@ -9,7 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -35,13 +35,13 @@ const (
 const maxReason = 300
 
 // state returns the state of a plan's cluster, and the reason if it is Unhealthy, Unknown, or Down in an outage.
-func (x *index) state(plan *v1alpha1.RecoveryPlan, runs []*v1alpha1.RecoveryRun) (State, string) {
+func (x *index) state(plan *v1beta1.RecoveryPlan, runs []*v1beta1.RecoveryRun) (State, string) {
 	cluster := x.clusters[key(plan.Namespace, plan.Spec.Cluster.Name)]
 	elsewhere := plan.Spec.Cluster.ManagementCluster != nil
-	deleting := slices.ContainsFunc(runs, func(r *v1alpha1.RecoveryRun) bool { return deletes(r, plan.Name) })
+	deleting := slices.ContainsFunc(runs, func(r *v1beta1.RecoveryRun) bool { return deletes(r, plan.Name) })
 	policy := x.outages[key(plan.Namespace, plan.Name)]
 	switch {
-	case slices.ContainsFunc(runs, func(r *v1alpha1.RecoveryRun) bool { return creates(r, plan.Name) }):
+	case slices.ContainsFunc(runs, func(r *v1beta1.RecoveryRun) bool { return creates(r, plan.Name) }):
 		return Starting, ""
 	case cluster == nil && !elsewhere && !x.clustersHidden:
 		if policy != nil {
@@ -61,7 +61,7 @@ func (x *index) state(plan *v1alpha1.RecoveryPlan, runs []*v1alpha1.RecoveryRun)
 }
 
 // health returns the state of a cluster that exists and that no run changes.
-func health(plan *v1alpha1.RecoveryPlan, cluster *clusterv1.Cluster) (State, string) {
+func health(plan *v1beta1.RecoveryPlan, cluster *clusterv1.Cluster) (State, string) {
 	failed := plan.Status.FailedCommit
 	available := meta.FindStatusCondition(cluster.Status.Conditions, clusterv1.ClusterAvailableCondition)
 	switch {
@@ -80,18 +80,18 @@ func health(plan *v1alpha1.RecoveryPlan, cluster *clusterv1.Cluster) (State, str
 }
 
 // incoming returns the plan whose cluster a run would create.
-func incoming(run *v1alpha1.RecoveryRun) string {
+func incoming(run *v1beta1.RecoveryRun) string {
 	if f := run.Spec.Failover; f != nil {
 		return f.To.Name
 	}
 	return run.Spec.PlanRef.Name
 }
 
-func changesCluster(run *v1alpha1.RecoveryRun) bool {
-	return run.Spec.Operation != v1alpha1.OperationDrill
+func changesCluster(run *v1beta1.RecoveryRun) bool {
+	return run.Spec.Operation != v1beta1.OperationDrill
 }
 
-func phaseOf(run *v1alpha1.RecoveryRun) v1alpha1.Phase {
+func phaseOf(run *v1beta1.RecoveryRun) v1beta1.Phase {
 	if current := recovery.Current(run); current != nil {
 		return current.Name
 	}
@@ -99,15 +99,15 @@ func phaseOf(run *v1alpha1.RecoveryRun) v1alpha1.Phase {
 }
 
 // creates reports whether a run is creating the cluster of a plan.
-func creates(run *v1alpha1.RecoveryRun, plan string) bool {
-	phases := []v1alpha1.Phase{
-		v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify,
+func creates(run *v1beta1.RecoveryRun, plan string) bool {
+	phases := []v1beta1.Phase{
+		v1beta1.PhaseProvision, v1beta1.PhaseBootstrap, v1beta1.PhaseSecrets, v1beta1.PhaseWaves, v1beta1.PhaseVerify,
 	}
 	return changesCluster(run) && incoming(run) == plan && slices.Contains(phases, phaseOf(run)) &&
 		run.Status.RecoveredAt == nil && run.Status.Failure == nil
 }
 
 // deletes reports whether a run is draining or deleting the cluster of a plan.
-func deletes(run *v1alpha1.RecoveryRun, plan string) bool {
-	return changesCluster(run) && incoming(run) == plan && phaseOf(run) == v1alpha1.PhaseTeardown && run.Status.Failure == nil
+func deletes(run *v1beta1.RecoveryRun, plan string) bool {
+	return changesCluster(run) && incoming(run) == plan && phaseOf(run) == v1beta1.PhaseTeardown && run.Status.Failure == nil
 }

@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/schedules"
@@ -23,15 +23,15 @@ import (
 
 // Objects are the inputs of an overview. Build does not change them.
 type Objects struct {
-	Plans    []v1alpha1.RecoveryPlan
+	Plans    []v1beta1.RecoveryPlan
 	Clusters []clusterv1.Cluster
 	// Runs are the unfinished runs.
-	Runs      []v1alpha1.RecoveryRun
-	Schedules []v1alpha1.RecoverySchedule
-	Holds     []v1alpha1.Hold
+	Runs      []v1beta1.RecoveryRun
+	Schedules []v1beta1.RecoverySchedule
+	Holds     []v1beta1.Hold
 	// GlobalHolds are the holds in the namespace of the controller.
-	GlobalHolds []v1alpha1.Hold
-	Policies    []v1alpha1.FailoverPolicy
+	GlobalHolds []v1beta1.Hold
+	Policies    []v1beta1.FailoverPolicy
 	// Calendars has the calendars that could be read, by schedule.
 	Calendars map[types.NamespacedName]schedules.Exceptions
 	// Hidden lists the resources that the user may not list, or that are not installed.
@@ -59,7 +59,7 @@ type Cluster struct {
 	// Point is the recovery point that the cluster was rebuilt from instead of Git.
 	Point string `json:"point,omitempty"`
 	// Suspended is set while Flux, Argo CD and hubs deploy nothing to the cluster.
-	Suspended *v1alpha1.SuspendedCluster `json:"suspended,omitempty"`
+	Suspended *v1beta1.SuspendedCluster `json:"suspended,omitempty"`
 	// Next is when a schedule ends the state; nil if none does.
 	Next *Change `json:"next,omitempty"`
 	// Run is the unfinished run that matters most.
@@ -76,15 +76,15 @@ type Cluster struct {
 	// WhyUnknown is why Recoverable is Unknown.
 	WhyUnknown string `json:"whyUnknown,omitempty"`
 	// RecoverableUntil is the next expiry after which a rebuild fails; nil if none is known.
-	RecoverableUntil *v1alpha1.Expiry `json:"recoverableUntil,omitempty"`
+	RecoverableUntil *v1beta1.Expiry `json:"recoverableUntil,omitempty"`
 	// Blockers lists blockers first, then warnings.
-	Blockers []v1alpha1.RecoverabilityBlocker `json:"blockers,omitempty"`
-	LastRun  *v1alpha1.LastRun                `json:"lastRun,omitempty"`
+	Blockers []v1beta1.RecoverabilityBlocker `json:"blockers,omitempty"`
+	LastRun  *v1beta1.LastRun                `json:"lastRun,omitempty"`
 	// LastDrill is the last drill or rebuild that succeeded.
-	LastDrill *v1alpha1.LastRun `json:"lastDrill,omitempty"`
-	Objective *metav1.Duration  `json:"objective,omitempty"`
+	LastDrill *v1beta1.LastRun `json:"lastDrill,omitempty"`
+	Objective *metav1.Duration `json:"objective,omitempty"`
 
-	plan      *v1alpha1.RecoveryPlan
+	plan      *v1beta1.RecoveryPlan
 	live      *clusterv1.Cluster
 	schedules []*schedule
 	holds     []schedules.Hold
@@ -122,7 +122,7 @@ func (o *Overview) Find(namespace, plan string) *Cluster {
 	return &o.Clusters[i]
 }
 
-func (x *index) cluster(plan *v1alpha1.RecoveryPlan, now time.Time) Cluster {
+func (x *index) cluster(plan *v1beta1.RecoveryPlan, now time.Time) Cluster {
 	c := Cluster{
 		Namespace: plan.Namespace, Plan: plan.Name, Name: plan.Spec.Cluster.Name, LastRun: plan.Status.LastRun,
 		LastDrill: recovery.LastDrill(plan), Objective: plan.Spec.Objective.RecoveryTime,
@@ -179,7 +179,7 @@ func (c *Cluster) Problem() string {
 		return "rebuilt from recovery point " + c.Point + ", not from Git"
 	case c.Recoverable == metav1.ConditionFalse && len(c.Blockers) > 0:
 		return c.whyUnrecoverable()
-	case !c.busy() && c.LastRun != nil && c.LastRun.Result == v1alpha1.ResultFailed && c.LastRun.Outcome != v1alpha1.DrillInterrupted:
+	case !c.busy() && c.LastRun != nil && c.LastRun.Result == v1beta1.ResultFailed && c.LastRun.Outcome != v1beta1.DrillInterrupted:
 		return fmt.Sprintf("the last %s failed", strings.ToLower(string(c.LastRun.Operation)))
 	}
 	return c.PolicyProblem
@@ -199,11 +199,11 @@ func (c *Cluster) whySuspended() string {
 }
 
 // busy reports whether a run is at work. A drill that keeps its copy is not.
-func (c *Cluster) busy() bool { return c.Run != nil && c.Run.Phase != v1alpha1.PhaseKeep }
+func (c *Cluster) busy() bool { return c.Run != nil && c.Run.Phase != v1beta1.PhaseKeep }
 
 // whyUnrecoverable names the first blocker, and the way around one that is about the commit.
 func (c *Cluster) whyUnrecoverable() string {
-	usable := func(p v1alpha1.RecoveryPoint) bool { return p.Verified && !p.Suspect }
+	usable := func(p v1beta1.RecoveryPoint) bool { return p.Verified && !p.Suspect }
 	first := c.Blockers[0]
 	ofCommit := first.Check == string(recoverability.CheckGit) || first.Check == string(recoverability.CheckRendering)
 	if ofCommit && c.plan != nil && slices.ContainsFunc(c.plan.Status.Points, usable) {
@@ -219,7 +219,7 @@ func (c *Cluster) Note() string {
 		return c.Run.String()
 	case c.Problem() != "":
 		return c.Problem()
-	case c.ActivePlan != "" && c.LastRun != nil && c.LastRun.Operation == v1alpha1.OperationFailover && c.LastRun.Point != "":
+	case c.ActivePlan != "" && c.LastRun != nil && c.LastRun.Operation == v1beta1.OperationFailover && c.LastRun.Point != "":
 		return "failed over to plan " + c.ActivePlan + ", from recovery point " + c.LastRun.Point
 	case c.ActivePlan != "":
 		return "failed over to plan " + c.ActivePlan

@@ -16,7 +16,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
@@ -33,11 +33,11 @@ func named(name string) metav1.ObjectMeta {
 // office has the plan dev, whose cluster is up, and a schedule for working hours.
 func office(changes ...func(*objects)) *objects {
 	in := &objects{
-		Plans:    []v1alpha1.RecoveryPlan{{ObjectMeta: named("dev"), Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev-eu"}}}},
+		Plans:    []v1beta1.RecoveryPlan{{ObjectMeta: named("dev"), Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev-eu"}}}},
 		Clusters: []clusterv1.Cluster{{ObjectMeta: named("dev-eu")}},
-		Schedules: []v1alpha1.RecoverySchedule{{ObjectMeta: named("office"), Spec: v1alpha1.RecoveryScheduleSpec{
+		Schedules: []v1beta1.RecoverySchedule{{ObjectMeta: named("office"), Spec: v1beta1.RecoveryScheduleSpec{
 			PlanSelector: &metav1.LabelSelector{},
-			Teardown:     &v1alpha1.TeardownTimes{Cron: "0 20 * * 1-5"}, Rebuild: &v1alpha1.RebuildTimes{ReadyBy: "0 8 * * 1-5"},
+			Teardown:     &v1beta1.TeardownTimes{Cron: "0 20 * * 1-5"}, Rebuild: &v1beta1.RebuildTimes{ReadyBy: "0 8 * * 1-5"},
 		}}},
 	}
 	for _, change := range changes {
@@ -49,10 +49,10 @@ func office(changes ...func(*objects)) *objects {
 func down(in *objects) { in.Clusters = nil }
 
 // held adds a hold on a plan, or on all. It has no end if hours is 0.
-func held(plan string, hours int, runs v1alpha1.HeldRuns) func(*objects) {
-	h := v1alpha1.Hold{ObjectMeta: named("h"), Spec: v1alpha1.HoldSpec{Reason: "demo", Runs: runs}}
+func held(plan string, hours int, runs v1beta1.HeldRuns) func(*objects) {
+	h := v1beta1.Hold{ObjectMeta: named("h"), Spec: v1beta1.HoldSpec{Reason: "demo", Runs: runs}}
 	if plan != "" {
-		h.Spec.PlanRef = &v1alpha1.PlanReference{Name: plan}
+		h.Spec.PlanRef = &v1beta1.PlanReference{Name: plan}
 	}
 	if hours != 0 {
 		h.Spec.Until = &metav1.Time{Time: now.Add(time.Duration(hours) * time.Hour)}
@@ -61,25 +61,25 @@ func held(plan string, hours int, runs v1alpha1.HeldRuns) func(*objects) {
 }
 
 // running adds a run of dev. It is queued if phase is empty.
-func running(operation v1alpha1.Operation, phase v1alpha1.Phase) func(*objects) {
-	run := v1alpha1.RecoveryRun{ObjectMeta: named("r"), Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: operation}}
+func running(operation v1beta1.Operation, phase v1beta1.Phase) func(*objects) {
+	run := v1beta1.RecoveryRun{ObjectMeta: named("r"), Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: operation}}
 	if phase != "" {
-		run.Status = v1alpha1.RecoveryRunStatus{
-			StartedAt: &metav1.MicroTime{Time: now}, Phases: []v1alpha1.PhaseRecord{{Name: phase}},
-			Pinned: &v1alpha1.PinnedInputs{Waves: 5}, Progress: &v1alpha1.Progress{Wave: 2},
+		run.Status = v1beta1.RecoveryRunStatus{
+			StartedAt: &metav1.MicroTime{Time: now}, Phases: []v1beta1.PhaseRecord{{Name: phase}},
+			Pinned: &v1beta1.PinnedInputs{Waves: 5}, Progress: &v1beta1.Progress{Wave: 2},
 		}
 	}
-	if phase == v1alpha1.PhaseApproval {
-		run.Status.Approval = &v1alpha1.ApprovalRecord{}
+	if phase == v1beta1.PhaseApproval {
+		run.Status.Approval = &v1beta1.ApprovalRecord{}
 	}
 	return func(in *objects) { in.Runs = append(in.Runs, run) }
 }
 
 func outage(of string) func(*objects) {
 	return func(in *objects) {
-		p := v1alpha1.FailoverPolicy{ObjectMeta: named("watch")}
-		p.Spec.PlanRef.Name, p.Status.Outage = "dev", &v1alpha1.Outage{ClusterUID: "uid"}
-		p.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionClusterHealthy, Status: metav1.ConditionFalse}}
+		p := v1beta1.FailoverPolicy{ObjectMeta: named("watch")}
+		p.Spec.PlanRef.Name, p.Status.Outage = "dev", &v1beta1.Outage{ClusterUID: "uid"}
+		p.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionClusterHealthy, Status: metav1.ConditionFalse}}
 		if in.Policies = append(in.Policies, p); of != "dev-eu" {
 			p.Status.Outage.ClusterUID = "another"
 		}
@@ -88,7 +88,7 @@ func outage(of string) func(*objects) {
 
 func TestBuild(t *testing.T) {
 	type changes = []func(*objects)
-	const all, automatic = v1alpha1.HoldAll, v1alpha1.HoldAutomatic
+	const all, automatic = v1beta1.HoldAll, v1beta1.HoldAutomatic
 	for name, test := range map[string]struct {
 		changes changes
 		want    string // state, until, note; "!" if it needs attention
@@ -96,27 +96,27 @@ func TestBuild(t *testing.T) {
 		"up":   {nil, "Up, today 20:00, "},
 		"down": {changes{down}, "Down, tomorrow 08:00, "},
 		"down although the plan is Ready": {changes{down, func(in *objects) {
-			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue}}
+			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionReady, Status: metav1.ConditionTrue}}
 		}}, "Down, tomorrow 08:00, "},
 		"from a point, and drilled since": {changes{func(in *objects) {
-			in.Plans[0].Status.Rebuilt = &v1alpha1.RebuiltCluster{ClusterUID: "uid", Point: "p"}
-			in.Plans[0].Status.LastRun = &v1alpha1.LastRun{Operation: v1alpha1.OperationDrill, Result: v1alpha1.ResultSucceeded}
+			in.Plans[0].Status.Rebuilt = &v1beta1.RebuiltCluster{ClusterUID: "uid", Point: "p"}
+			in.Plans[0].Status.LastRun = &v1beta1.LastRun{Operation: v1beta1.OperationDrill, Result: v1beta1.ResultSucceeded}
 		}}, "!Up, today 20:00, rebuilt from recovery point p, not from Git"},
-		"GitOps is suspended": {changes{suspended(v1alpha1.SuspendedCluster{Message: "no fix"})},
+		"GitOps is suspended": {changes{suspended(v1beta1.SuspendedCluster{Message: "no fix"})},
 			"!Up, today 20:00, GitOps is suspended at commit c0ffee of a recovery point; no fix"},
-		"after an attack": {changes{suspended(v1alpha1.SuspendedCluster{GitOpsSuspension: v1alpha1.GitOpsSuspension{AfterAttack: true}})},
+		"after an attack": {changes{suspended(v1beta1.SuspendedCluster{GitOpsSuspension: v1beta1.GitOpsSuspension{AfterAttack: true}})},
 			"!Up, today 20:00, GitOps is suspended at commit c0ffee after an attack; when the repository is clean: refloat cluster release dev"},
-		"a release has begun": {changes{suspended(v1alpha1.SuspendedCluster{ReleasedAt: &metav1.Time{Time: now}, Message: "no hub"})},
+		"a release has begun": {changes{suspended(v1beta1.SuspendedCluster{ReleasedAt: &metav1.Time{Time: now}, Message: "no hub"})},
 			"!Up, today 20:00, GitOps is being resumed; no hub"},
-		"a user has released it": {changes{suspended(v1alpha1.SuspendedCluster{}), func(in *objects) {
-			in.Plans[0].Annotations = map[string]string{v1alpha1.AnnotationReleased: "uid"}
+		"a user has released it": {changes{suspended(v1beta1.SuspendedCluster{}), func(in *objects) {
+			in.Plans[0].Annotations = map[string]string{v1beta1.AnnotationReleased: "uid"}
 		}}, "Up, today 20:00, "},
-		"the suspended cluster is gone": {changes{suspended(v1alpha1.SuspendedCluster{}), down}, "Down, tomorrow 08:00, "},
-		"suspended, and its Cluster is hidden": {changes{suspended(v1alpha1.SuspendedCluster{}), down, func(in *objects) {
+		"the suspended cluster is gone": {changes{suspended(v1beta1.SuspendedCluster{}), down}, "Down, tomorrow 08:00, "},
+		"suspended, and its Cluster is hidden": {changes{suspended(v1beta1.SuspendedCluster{}), down, func(in *objects) {
 			in.Hidden = []string{"clusters"}
 		}}, "!Unknown, , GitOps is suspended at commit c0ffee of a recovery point; a newer commit must pass refloat check"},
 		"an earlier cluster was from a point": {changes{func(in *objects) {
-			in.Plans[0].Status.Rebuilt = &v1alpha1.RebuiltCluster{ClusterUID: "earlier", Point: "p"}
+			in.Plans[0].Status.Rebuilt = &v1beta1.RebuiltCluster{ClusterUID: "earlier", Point: "p"}
 		}}, "Up, today 20:00, "},
 		"a cluster of another namespace": {changes{func(in *objects) { in.Clusters[0].Namespace = "other" }}, "Down, tomorrow 08:00, "},
 		"a suspended schedule":           {changes{func(in *objects) { in.Schedules[0].Spec.Suspend = true }}, "Up, , "},
@@ -124,13 +124,13 @@ func TestBuild(t *testing.T) {
 			in.Schedules[0].Spec.PlanSelector.MatchLabels = map[string]string{"a": "b"}
 		}}, "Up, , "},
 		"the earlier of two schedules": {changes{func(in *objects) {
-			in.Schedules = append(in.Schedules, v1alpha1.RecoverySchedule{ObjectMeta: named("nightly"), Spec: v1alpha1.RecoveryScheduleSpec{
-				PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 15 * * *"},
+			in.Schedules = append(in.Schedules, v1beta1.RecoverySchedule{ObjectMeta: named("nightly"), Spec: v1beta1.RecoveryScheduleSpec{
+				PlanRef: &v1beta1.PlanReference{Name: "dev"}, Rebuild: &v1beta1.RebuildTimes{Cron: "0 15 * * *"},
 			}})
 		}}, "Up, today 15:00, "},
 		"the rebuild already ran": {changes{down, func(in *objects) {
-			in.Schedules[0].Status.Plans = []v1alpha1.ScheduledPlan{{Name: "dev", UID: "uid", Record: 1}}
-			in.Schedules[0].Status.Records = []v1alpha1.PlanRecord{{Rebuild: &v1alpha1.HandledTime{Nominal: "2026-12-02T08:00"}}}
+			in.Schedules[0].Status.Plans = []v1beta1.ScheduledPlan{{Name: "dev", UID: "uid", Record: 1}}
+			in.Schedules[0].Status.Records = []v1beta1.PlanRecord{{Rebuild: &v1beta1.HandledTime{Nominal: "2026-12-02T08:00"}}}
 		}}, "Down, Thu 08:00, "},
 		"snoozed":                    {changes{held("dev", 11, all)}, "Up, today 23:00, held: demo"},
 		"held past the next morning": {changes{held("", 22, all)}, "Up, tomorrow 20:00, held: demo"},
@@ -149,55 +149,55 @@ func TestBuild(t *testing.T) {
 		"frozen until the night":       {changes{down, held("dev", 34, automatic)}, "Down, Thu 08:00, held: demo"},
 		"frozen without an end":        {changes{down, held("dev", 0, automatic)}, "Down, , held: demo"},
 		"failed over from a point": {changes{down, func(in *objects) {
-			in.Plans[0].Status.Active = &v1alpha1.ActiveStatus{Plan: "spare"}
-			in.Plans[0].Status.LastRun = &v1alpha1.LastRun{Operation: v1alpha1.OperationFailover, Result: v1alpha1.ResultSucceeded, Point: "p"}
+			in.Plans[0].Status.Active = &v1beta1.ActiveStatus{Plan: "spare"}
+			in.Plans[0].Status.LastRun = &v1beta1.LastRun{Operation: v1beta1.OperationFailover, Result: v1beta1.ResultSucceeded, Point: "p"}
 		}}, "Down, , failed over to plan spare, from recovery point p"},
 		"failed over": {changes{down, func(in *objects) {
-			in.Plans[0].Status.Active = &v1alpha1.ActiveStatus{Plan: "spare"}
+			in.Plans[0].Status.Active = &v1beta1.ActiveStatus{Plan: "spare"}
 		}}, "Down, , failed over to plan spare"},
-		"queued":   {changes{down, running(v1alpha1.OperationRebuild, "")}, "Down, , rebuild is queued"},
-		"starting": {changes{running(v1alpha1.OperationRebuild, v1alpha1.PhaseWaves)}, "Starting, , rebuild: wave 2 of 5"},
-		"draining": {changes{running(v1alpha1.OperationTeardown, v1alpha1.PhaseTeardown)}, "Stopping, , teardown: phase Teardown"},
-		"about to finish": {changes{running(v1alpha1.OperationRebuild, v1alpha1.PhaseVerify), func(in *objects) {
+		"queued":   {changes{down, running(v1beta1.OperationRebuild, "")}, "Down, , rebuild is queued"},
+		"starting": {changes{running(v1beta1.OperationRebuild, v1beta1.PhaseWaves)}, "Starting, , rebuild: wave 2 of 5"},
+		"draining": {changes{running(v1beta1.OperationTeardown, v1beta1.PhaseTeardown)}, "Stopping, , teardown: phase Teardown"},
+		"about to finish": {changes{running(v1beta1.OperationRebuild, v1beta1.PhaseVerify), func(in *objects) {
 			in.Runs[0].Status.Phases[0].FinishedAt = in.Runs[0].Status.StartedAt
 		}}, "Up, , rebuild: phase Verify"},
 		"a drill starts nothing": {
-			changes{down, running(v1alpha1.OperationDrill, v1alpha1.PhaseWaves)}, "Down, tomorrow 08:00, drill: wave 2 of 5",
+			changes{down, running(v1beta1.OperationDrill, v1beta1.PhaseWaves)}, "Down, tomorrow 08:00, drill: wave 2 of 5",
 		},
 		"an approval comes first": {
-			changes{running(v1alpha1.OperationDrill, v1alpha1.PhaseWaves), running(v1alpha1.OperationTeardown, v1alpha1.PhaseApproval), running(v1alpha1.OperationRebuild, "")},
+			changes{running(v1beta1.OperationDrill, v1beta1.PhaseWaves), running(v1beta1.OperationTeardown, v1beta1.PhaseApproval), running(v1beta1.OperationRebuild, "")},
 			"!Up, , teardown waits for approval",
 		},
-		"a failover starts the other cluster": {changes{running(v1alpha1.OperationFailover, v1alpha1.PhaseWaves), func(in *objects) {
-			in.Runs[0].Spec.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "spare"}}
+		"a failover starts the other cluster": {changes{running(v1beta1.OperationFailover, v1beta1.PhaseWaves), func(in *objects) {
+			in.Runs[0].Spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "spare"}}
 		}}, "Up, , failover: wave 2 of 5"},
 		"deleted by hand": {changes{func(in *objects) { in.Clusters[0].DeletionTimestamp = &metav1.Time{Time: now} }}, "Stopping, , "},
 		"not available": {changes{func(in *objects) {
 			in.Clusters[0].Status.Conditions = []metav1.Condition{{Type: "Available", Status: metav1.ConditionFalse, Message: "no\nnodes"}}
 		}}, "!Unhealthy, today 20:00, not available: no nodes"},
 		"its rebuild failed": {changes{func(in *objects) {
-			in.Plans[0].Status.FailedCommit = &v1alpha1.FailedCommit{Run: "r", ClusterUID: "uid"}
+			in.Plans[0].Status.FailedCommit = &v1beta1.FailedCommit{Run: "r", ClusterUID: "uid"}
 		}}, "!Unhealthy, today 20:00, its rebuild r failed"},
 		"a drill failed": {changes{func(in *objects) {
-			in.Plans[0].Status.FailedCommit = &v1alpha1.FailedCommit{Run: "r", ClusterUID: "copy"}
-			in.Plans[0].Status.LastRun = &v1alpha1.LastRun{Operation: v1alpha1.OperationDrill, Result: v1alpha1.ResultFailed}
+			in.Plans[0].Status.FailedCommit = &v1beta1.FailedCommit{Run: "r", ClusterUID: "copy"}
+			in.Plans[0].Status.LastRun = &v1beta1.LastRun{Operation: v1beta1.OperationDrill, Result: v1beta1.ResultFailed}
 		}}, "!Up, today 20:00, the last drill failed"},
 		"an outage":                    {changes{outage("dev-eu")}, "!Unhealthy, today 20:00, failover policy watch reports an outage"},
 		"an outage of another cluster": {changes{outage("spare")}, "Up, today 20:00, "},
 		"blocked": {changes{func(in *objects) {
-			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionRecoverable, Status: metav1.ConditionFalse}}
-			in.Plans[0].Status.Recoverability = &v1alpha1.Recoverability{EvaluatedAt: &metav1.Time{Time: now}, Blockers: []v1alpha1.RecoverabilityBlocker{{Message: "no key"}}}
+			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionRecoverable, Status: metav1.ConditionFalse}}
+			in.Plans[0].Status.Recoverability = &v1beta1.Recoverability{EvaluatedAt: &metav1.Time{Time: now}, Blockers: []v1beta1.RecoverabilityBlocker{{Message: "no key"}}}
 		}}, "!Up, today 20:00, cannot be rebuilt: no key"},
 		"blocked by Git": {changes{func(in *objects) {
-			in.Plans[0].Status.Points = []v1alpha1.RecoveryPoint{{Verified: true}}
-			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionRecoverable, Status: metav1.ConditionFalse}}
-			in.Plans[0].Status.Recoverability = &v1alpha1.Recoverability{EvaluatedAt: &metav1.Time{Time: now}, Blockers: []v1alpha1.RecoverabilityBlocker{{Check: string(recoverability.CheckGit), Message: "no branch"}}}
+			in.Plans[0].Status.Points = []v1beta1.RecoveryPoint{{Verified: true}}
+			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionRecoverable, Status: metav1.ConditionFalse}}
+			in.Plans[0].Status.Recoverability = &v1beta1.Recoverability{EvaluatedAt: &metav1.Time{Time: now}, Blockers: []v1beta1.RecoverabilityBlocker{{Check: string(recoverability.CheckGit), Message: "no branch"}}}
 		}}, "!Up, today 20:00, cannot be rebuilt from Git, but has a recovery point: no branch"},
 		"compromised": {changes{func(in *objects) { in.Plans[0].Spec.CompromisedSince = &metav1.Time{Time: now} }},
 			"!Up, today 20:00, marked as compromised; when the repository is clean: refloat cluster release dev"},
 		"no right to list clusters": {changes{down, func(in *objects) { in.Hidden = []string{"clusters"} }}, "Unknown, , cannot list clusters"},
 		"elsewhere": {changes{down, func(in *objects) {
-			in.Plans[0].Spec.Cluster.ManagementCluster = &v1alpha1.ManagementCluster{}
+			in.Plans[0].Spec.Cluster.ManagementCluster = &v1beta1.ManagementCluster{}
 		}}, "Unknown, , it is on another management cluster"},
 		"restored and still paused": {changes{func(in *objects) {
 			in.Clusters[0].Spec.Paused = new(true)
@@ -226,11 +226,11 @@ func TestBuild(t *testing.T) {
 
 // TestEvents checks that clusters share an event, except for one that is snoozed.
 func TestEvents(t *testing.T) {
-	o := status.Build(office(held("dev", 11, v1alpha1.HoldAll), func(in *objects) {
-		in.Plans = append(in.Plans, v1alpha1.RecoveryPlan{ObjectMeta: named("qa")}, v1alpha1.RecoveryPlan{ObjectMeta: named("test")})
+	o := status.Build(office(held("dev", 11, v1beta1.HoldAll), func(in *objects) {
+		in.Plans = append(in.Plans, v1beta1.RecoveryPlan{ObjectMeta: named("qa")}, v1beta1.RecoveryPlan{ObjectMeta: named("test")})
 		in.Plans[1].Spec.Cluster.Name, in.Plans[2].Spec.Cluster.Name = "qa", "test"
 		in.Schedules[0].Spec.Jitter = &metav1.Duration{Duration: 10 * time.Minute}
-		in.Holds = append(in.Holds, v1alpha1.Hold{ObjectMeta: named("freeze"), Spec: v1alpha1.HoldSpec{
+		in.Holds = append(in.Holds, v1beta1.Hold{ObjectMeta: named("freeze"), Spec: v1beta1.HoldSpec{
 			From: &metav1.Time{Time: now.Add(24 * time.Hour)}, Reason: "release",
 		}})
 	}), now)
@@ -255,9 +255,9 @@ func TestEvents(t *testing.T) {
 func TestEventsAreBounded(t *testing.T) {
 	o := status.Build(office(func(in *objects) {
 		for i := range 9 {
-			in.Plans = append(in.Plans, v1alpha1.RecoveryPlan{ObjectMeta: named(fmt.Sprint("qa-", i))})
+			in.Plans = append(in.Plans, v1beta1.RecoveryPlan{ObjectMeta: named(fmt.Sprint("qa-", i))})
 		}
-		in.Schedules[0].Spec.Drill = &v1alpha1.DrillTimes{Cron: "* * * * *"}
+		in.Schedules[0].Spec.Drill = &v1beta1.DrillTimes{Cron: "* * * * *"}
 	}), now)
 	var all []*status.Cluster
 	for i := range o.Clusters {
@@ -304,9 +304,9 @@ func (r reader) List(_ context.Context, list client.ObjectList, _ ...client.List
 		return r.err
 	}
 	switch list := list.(type) {
-	case *v1alpha1.RecoveryPlanList:
+	case *v1beta1.RecoveryPlanList:
 		list.Items = r.Plans
-	case *v1alpha1.RecoveryScheduleList:
+	case *v1beta1.RecoveryScheduleList:
 		list.Items = r.Schedules
 	}
 	return nil
@@ -316,7 +316,7 @@ func (r reader) List(_ context.Context, list client.ObjectList, _ ...client.List
 func TestRead(t *testing.T) {
 	forbidden := apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("no"))
 	in := office(func(in *objects) {
-		in.Schedules[0].Spec.Calendar = &v1alpha1.ExceptionCalendar{ExceptConfigMapRef: &v1alpha1.ConfigMapKeyReference{Name: "holidays", Key: "days"}}
+		in.Schedules[0].Spec.Calendar = &v1beta1.ExceptionCalendar{ExceptConfigMapRef: &v1beta1.ConfigMapKeyReference{Name: "holidays", Key: "days"}}
 	})
 	for _, test := range []struct {
 		reader
@@ -344,7 +344,7 @@ func TestRead(t *testing.T) {
 	}
 }
 
-func suspended(s v1alpha1.SuspendedCluster) func(*objects) {
+func suspended(s v1beta1.SuspendedCluster) func(*objects) {
 	s.ClusterUID, s.Commit = "uid", "c0ffee"
 	return func(in *objects) { in.Plans[0].Status.Suspended = &s }
 }

@@ -5,13 +5,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 )
 
 func planPath(namespace, name string) string { return "/plans/" + namespace + "/" + name }
 
-func runPath(run *v1alpha1.RecoveryRun) string { return "/runs/" + run.Namespace + "/" + run.Name }
+func runPath(run *v1beta1.RecoveryRun) string { return "/runs/" + run.Namespace + "/" + run.Name }
 
 func (v *visit) reason() string { return strings.TrimSpace(v.r.PostFormValue("reason")) }
 
@@ -20,7 +20,7 @@ func snooze(v *visit) error {
 	if err != nil || !until.After(v.now) || v.reason() == "" {
 		return request.RefusedError("a snooze needs a reason and an end in the future")
 	}
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	if err := v.get(plan); err != nil {
 		return err
 	}
@@ -32,7 +32,7 @@ func snooze(v *visit) error {
 }
 
 func wake(v *visit) error {
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	if err := v.get(plan); err != nil {
 		return err
 	}
@@ -49,11 +49,11 @@ func wake(v *visit) error {
 }
 
 func drill(v *visit) error {
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	if err := v.get(plan); err != nil {
 		return err
 	}
-	spec := v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationDrill, Reason: v.reason()}
+	spec := v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationDrill, Reason: v.reason()}
 	run, err := request.Run(v.ctx, v.viewer.client, plan, "drill", spec)
 	if err != nil {
 		return err
@@ -62,8 +62,8 @@ func drill(v *visit) error {
 }
 
 // reviewed returns the run that the viewer has read.
-func (v *visit) reviewed() (*v1alpha1.RecoveryRun, error) {
-	run := &v1alpha1.RecoveryRun{}
+func (v *visit) reviewed() (*v1beta1.RecoveryRun, error) {
+	run := &v1beta1.RecoveryRun{}
 	if err := v.get(run); err != nil {
 		return nil, err
 	}

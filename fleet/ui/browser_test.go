@@ -13,7 +13,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/ui"
 )
 
@@ -34,7 +34,7 @@ func TestBrowser(t *testing.T) {
 	shared := httptest.NewTLSServer(ui.Shared(t.Context(), options(plane.Config, "")))
 	defer shared.Close()
 	controller := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		run := &v1alpha1.RecoveryRun{}
+		run := &v1beta1.RecoveryRun{}
 		err := c.Get(r.Context(), client.ObjectKey{Namespace: namespace, Name: "preview-wake"}, run)
 		if err == nil {
 			if run.Status.Progress.Wave++; r.URL.Path == "/finish" {

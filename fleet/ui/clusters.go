@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
@@ -32,12 +32,12 @@ func (r row) Path() string { return planPath(r.Namespace, r.Plan) }
 func (r row) ID() string { return r.Namespace + "_" + r.Plan }
 
 // Blocked returns the number of findings that block a rebuild.
-func (r row) Blocked() int { return recoverability.Count(r.Blockers, v1alpha1.SeverityBlocker) }
+func (r row) Blocked() int { return recoverability.Count(r.Blockers, v1beta1.SeverityBlocker) }
 
 // CanSnooze reports whether a schedule is going to delete the cluster.
 func (r row) CanSnooze() bool {
-	teardown := r.Next != nil && r.Next.Operation == v1alpha1.DirectionTeardown
-	return teardown || r.Run != nil && r.Run.Operation == v1alpha1.OperationTeardown && r.Run.Phase == ""
+	teardown := r.Next != nil && r.Next.Operation == v1beta1.DirectionTeardown
+	return teardown || r.Run != nil && r.Run.Operation == v1beta1.OperationTeardown && r.Run.Phase == ""
 }
 
 // SnoozeEnds returns the times that a snooze offers. They count from the teardown, because an earlier
@@ -56,7 +56,7 @@ func (r row) SnoozeEnds() []time.Time {
 
 // CanWake reports whether the cluster may be down, and no run is about to start it.
 func (r row) CanWake() bool {
-	starts := r.Run != nil && r.Run.Operation != v1alpha1.OperationDrill && r.Run.Phase != ""
+	starts := r.Run != nil && r.Run.Operation != v1beta1.OperationDrill && r.Run.Phase != ""
 	return (r.State == status.Down || r.State == status.Unknown) && !starts && r.ActivePlan == ""
 }
 

@@ -33,7 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/fleet/ui"
 )
@@ -54,7 +54,7 @@ func must(t testing.TB, err error) {
 
 func scheme() *runtime.Scheme {
 	s := runtime.NewScheme()
-	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, v1alpha1.AddToScheme, clusterv1.AddToScheme} {
+	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, v1beta1.AddToScheme, clusterv1.AddToScheme} {
 		_ = add(s) // fails only for conflicting types
 	}
 	return s
@@ -70,7 +70,7 @@ var installed = sync.OnceValue(func() error {
 	if err := testenv.InstallClusterAPI(ctx, plane.Config); err != nil {
 		return err
 	}
-	for _, dir := range []string{"../../api/v1alpha1/crds", "../../deploy/access"} {
+	for _, dir := range []string{"../../api/v1beta1/crds", "../../deploy/access"} {
 		objects, err := testenv.Kustomize(dir)
 		if err != nil {
 			return err
@@ -101,8 +101,8 @@ func seed(t testing.TB, f *fleet) client.Client {
 	must(t, err)
 	eventually(t, "the definitions", func() bool {
 		for _, list := range []client.ObjectList{
-			&v1alpha1.RecoveryPlanList{}, &v1alpha1.RecoveryRunList{}, &v1alpha1.RecoveryScheduleList{}, &v1alpha1.HoldList{},
-			&v1alpha1.FailoverPolicyList{}, &v1alpha1.RunApprovalList{},
+			&v1beta1.RecoveryPlanList{}, &v1beta1.RecoveryRunList{}, &v1beta1.RecoveryScheduleList{}, &v1beta1.HoldList{},
+			&v1beta1.FailoverPolicyList{}, &v1beta1.RunApprovalList{},
 		} {
 			if c.List(t.Context(), list, client.Limit(1)) != nil {
 				return false
@@ -120,7 +120,7 @@ func seed(t testing.TB, f *fleet) client.Client {
 				return err
 			}
 			switch o.(type) {
-			case *v1alpha1.RecoveryPlan, *v1alpha1.RecoveryRun, *v1alpha1.FailoverPolicy, *clusterv1.Cluster:
+			case *v1beta1.RecoveryPlan, *v1beta1.RecoveryRun, *v1beta1.FailoverPolicy, *clusterv1.Cluster:
 				o.SetResourceVersion(created.GetResourceVersion())
 				return c.Status().Update(t.Context(), o)
 			}
@@ -129,7 +129,7 @@ func seed(t testing.TB, f *fleet) client.Client {
 	}
 	must(t, all.Wait())
 	for _, o := range f.objects { // the API server chooses the UID of a Cluster
-		if p, ok := o.(*v1alpha1.RecoveryPlan); ok && p.Status.Rebuilt != nil {
+		if p, ok := o.(*v1beta1.RecoveryPlan); ok && p.Status.Rebuilt != nil {
 			cluster := &clusterv1.Cluster{}
 			must(t, c.Get(t.Context(), client.ObjectKeyFromObject(p), cluster))
 			p.Status.Rebuilt.ClusterUID = cluster.UID
@@ -153,7 +153,7 @@ func grant(t testing.TB, c client.Client, namespace, user string, roles ...strin
 		}))
 	}
 	eventually(t, "the roles of "+user, func() bool {
-		return !apierrors.IsForbidden(as.List(t.Context(), &v1alpha1.RecoveryPlanList{}, client.InNamespace(namespace), client.Limit(1)))
+		return !apierrors.IsForbidden(as.List(t.Context(), &v1beta1.RecoveryPlanList{}, client.InNamespace(namespace), client.Limit(1)))
 	})
 	return config
 }

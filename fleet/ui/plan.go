@@ -9,7 +9,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/failover"
@@ -43,7 +43,7 @@ func (planDetails) SavingsDays() int { return status.SavingsDays }
 
 type pastRun struct {
 	Name, Path, By string
-	Operation      v1alpha1.Operation
+	Operation      v1beta1.Operation
 	State          why.State
 	At             time.Time
 	Took           time.Duration
@@ -60,7 +60,7 @@ func planView(v *visit) error {
 	}
 	c := o.Find(key.Namespace, key.Name)
 	if c == nil {
-		return apierrors.NewNotFound(v1alpha1.GroupVersion.WithResource("recoveryplans").GroupResource(), key.Name)
+		return apierrors.NewNotFound(v1beta1.GroupVersion.WithResource("recoveryplans").GroupResource(), key.Name)
 	}
 	details := planDetails{Details: c.Details(), Row: row{c, v.now}, Holds: c.Holds[:min(len(c.Holds), maxHolds)]}
 	if more := len(details.Points) - maxPoints; more > 0 {
@@ -69,7 +69,7 @@ func planView(v *visit) error {
 	if details.Days, err = v.days(o, []*status.Cluster{c}); err != nil {
 		return err
 	}
-	runs := &v1alpha1.RecoveryRunList{}
+	runs := &v1beta1.RecoveryRunList{}
 	which := []client.ListOption{client.InNamespace(key.Namespace), queue.OfPlan(key.Name)}
 	if !details.Sleeps { // only the savings need the whole history
 		which = append(which, queue.Present())
@@ -82,8 +82,8 @@ func planView(v *visit) error {
 		details.Savings = status.SavingsOf(runs.Items, c.State == status.Down, v.now)
 	}
 	// A failover is a run of the primary plan, but it also belongs to the history of the plan that took over.
-	failovers := &v1alpha1.RecoveryRunList{}
-	err = v.viewer.client.List(v.ctx, failovers, client.InNamespace(key.Namespace), queue.Of(v1alpha1.OperationFailover), queue.Present())
+	failovers := &v1beta1.RecoveryRunList{}
+	err = v.viewer.client.List(v.ctx, failovers, client.InNamespace(key.Namespace), queue.Of(v1beta1.OperationFailover), queue.Present())
 	if err != nil && !apierrors.IsForbidden(err) {
 		return err
 	}
@@ -93,7 +93,7 @@ func planView(v *visit) error {
 		}
 	}
 	details.Runs = latest(runs.Items, v.now)
-	recoveries := slices.DeleteFunc(runs.Items, func(r v1alpha1.RecoveryRun) bool { return r.Spec.Operation == v1alpha1.OperationTeardown })
+	recoveries := slices.DeleteFunc(runs.Items, func(r v1beta1.RecoveryRun) bool { return r.Spec.Operation == v1beta1.OperationTeardown })
 	history := report.HistoryOf(recoveries, key.Name, v.now.AddDate(0, 0, 1), report.MaxHistory) // clocks can differ
 	objective := 0.0
 	if c.Objective != nil {
@@ -110,7 +110,7 @@ func planView(v *visit) error {
 }
 
 // latest returns the last runs, the newest first.
-func latest(runs []v1alpha1.RecoveryRun, now time.Time) []pastRun {
+func latest(runs []v1beta1.RecoveryRun, now time.Time) []pastRun {
 	all := make([]pastRun, len(runs))
 	for i := range runs {
 		run := &runs[i]
@@ -126,7 +126,7 @@ func latest(runs []v1alpha1.RecoveryRun, now time.Time) []pastRun {
 	return all[:min(len(all), maxListed)]
 }
 
-func requester(run *v1alpha1.RecoveryRun) string {
+func requester(run *v1beta1.RecoveryRun) string {
 	switch s := run.Spec; {
 	case s.Schedule != nil:
 		return "schedule " + s.Schedule.Name

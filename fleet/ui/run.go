@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -31,26 +31,26 @@ const (
 )
 
 type runDetails struct {
-	Run                *v1alpha1.RecoveryRun
+	Run                *v1beta1.RecoveryRun
 	Path, PlanPath, By string
 	Answer             why.Answer
 	RecoveryTime       time.Duration
 	Phases             []phase
 	// Asked is the approval that the run waits for, and Outgoing the cluster that it is about.
-	Asked    *v1alpha1.ApprovalRecord
+	Asked    *v1beta1.ApprovalRecord
 	Outgoing string
 	// ToConfirm is the name that the approver has to type; empty if the run deletes no cluster.
 	ToConfirm string
 }
 
 type phase struct {
-	Name     v1alpha1.Phase
+	Name     v1beta1.Phase
 	Progress progress
 	Took     time.Duration
 	Message  string
 	// Waves and Objects are only set for the phase Waves.
 	Waves   []wave
-	Objects *v1alpha1.Progress
+	Objects *v1beta1.Progress
 }
 
 type wave struct {
@@ -59,7 +59,7 @@ type wave struct {
 }
 
 func runView(v *visit) error {
-	run := &v1alpha1.RecoveryRun{}
+	run := &v1beta1.RecoveryRun{}
 	if err := v.get(run); err != nil {
 		return err
 	}
@@ -68,7 +68,7 @@ func runView(v *visit) error {
 		Answer: why.Explain(run, v.now, ""), RecoveryTime: recovery.RecoveryTime(run), Phases: phasesOf(run, v.now),
 	}
 	// A user who cannot read the plan gets the page without its recovery points.
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	planKey := client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.PlanRef.Name}
 	if run.Status.Failure != nil && v.viewer.client.Get(v.ctx, planKey, plan) == nil {
 		details.Answer.OfferPoint(run, plan, "")
@@ -86,7 +86,7 @@ func runView(v *visit) error {
 }
 
 // phasesOf returns the phases that a run has entered and, unless it has failed, those ahead.
-func phasesOf(run *v1alpha1.RecoveryRun, now time.Time) []phase {
+func phasesOf(run *v1beta1.RecoveryRun, now time.Time) []phase {
 	var phases []phase
 	for _, record := range run.Status.Phases {
 		p := phase{
@@ -110,13 +110,13 @@ func phasesOf(run *v1alpha1.RecoveryRun, now time.Time) []phase {
 			}
 		}
 	}
-	if i := slices.IndexFunc(phases, func(p phase) bool { return p.Name == v1alpha1.PhaseWaves }); i >= 0 {
+	if i := slices.IndexFunc(phases, func(p phase) bool { return p.Name == v1beta1.PhaseWaves }); i >= 0 {
 		phases[i].addWaves(&run.Status)
 	}
 	return phases
 }
 
-func (p *phase) addWaves(s *v1alpha1.RecoveryRunStatus) {
+func (p *phase) addWaves(s *v1beta1.RecoveryRunStatus) {
 	if s.Pinned == nil || p.Progress == failed { // only the report has the wave that failed
 		return
 	}
@@ -139,7 +139,7 @@ func (p *phase) addWaves(s *v1alpha1.RecoveryRunStatus) {
 
 // reportView shows the same page as `refloat report -o html`.
 func reportView(v *visit) error {
-	run := &v1alpha1.RecoveryRun{}
+	run := &v1beta1.RecoveryRun{}
 	if err := v.get(run); err != nil {
 		return err
 	}

@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/ui"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -50,7 +50,7 @@ func inMemory(f *fleet, lists *atomic.Int32) ui.Options {
 		},
 	})
 	for field, value := range queue.Fields() {
-		builder.WithIndex(&v1alpha1.RecoveryRun{}, field, value)
+		builder.WithIndex(&v1beta1.RecoveryRun{}, field, value)
 	}
 	o := options(&rest.Config{}, "")
 	o.Connect = func(*rest.Config) (client.WithWatch, error) { return builder.Build(), nil }

@@ -17,7 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/ui"
 )
 
@@ -41,7 +41,7 @@ func views(namespace string) []string {
 // written returns the number of holds, runs and approvals in a namespace.
 func written(t *testing.T, c client.Client, namespace string) int {
 	t.Helper()
-	holds, runs, approvals := &v1alpha1.HoldList{}, &v1alpha1.RecoveryRunList{}, &v1alpha1.RunApprovalList{}
+	holds, runs, approvals := &v1beta1.HoldList{}, &v1beta1.RecoveryRunList{}, &v1beta1.RunApprovalList{}
 	for _, list := range []client.ObjectList{holds, runs, approvals} {
 		must(t, c.List(t.Context(), list, client.InNamespace(namespace)))
 	}
@@ -135,13 +135,13 @@ func TestLocalPage(t *testing.T) {
 // and approved that of staging.
 func assertActions(t *testing.T, c client.Client, namespace, user, approver string) {
 	t.Helper()
-	runs, approvals := &v1alpha1.RecoveryRunList{}, &v1alpha1.RunApprovalList{}
+	runs, approvals := &v1beta1.RecoveryRunList{}, &v1beta1.RunApprovalList{}
 	must(t, c.List(t.Context(), runs, client.InNamespace(namespace)))
 	must(t, c.List(t.Context(), approvals, client.InNamespace(namespace)))
 	var got []string
 	for _, r := range runs.Items {
 		// A rebuild without keepExisting could delete a cluster.
-		if r.Spec.RequestedBy == user && (r.Spec.KeepExisting || r.Spec.Operation == v1alpha1.OperationDrill) {
+		if r.Spec.RequestedBy == user && (r.Spec.KeepExisting || r.Spec.Operation == v1beta1.OperationDrill) {
 			got = append(got, string(r.Spec.Operation)+" "+r.Spec.Cluster)
 		}
 	}
@@ -190,8 +190,8 @@ func TestKeyStaysWithLocalPage(t *testing.T) {
 func TestFailedRebuildOffersTheLastPoint(t *testing.T) {
 	const namespace = "offer"
 	f := &fleet{namespace: namespace}
-	f.plan("dev", "dev", false, 0, 0).Status.Points = []v1alpha1.RecoveryPoint{{Name: "20261201T080000Z-0123abcd", Commit: "c0ffee0", Verified: true}}
-	finish(toWaves(f.run("morning", "dev", v1alpha1.OperationRebuild, time.Hour)), 0)
+	f.plan("dev", "dev", false, 0, 0).Status.Points = []v1beta1.RecoveryPoint{{Name: "20261201T080000Z-0123abcd", Commit: "c0ffee0", Verified: true}}
+	finish(toWaves(f.run("morning", "dev", v1beta1.OperationRebuild, time.Hour)), 0)
 	page := local(t.Context(), options(grant(t, seed(t, f), namespace, "ana", "refloat-operator"), namespace))
 	send(t, page, "/runs/offer/morning", nil, bearer(key)...).expect(t, "the failed run", http.StatusOK, "refloat rebuild dev -n offer --last-verified")
 }
@@ -234,7 +234,7 @@ func TestCacheOfTheController(t *testing.T) {
 		return ui.Shared(t.Context(), o)
 	}
 	must(t, c.Create(t.Context(), &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "only-plans"}, Rules: []rbacv1.PolicyRule{
-		{APIGroups: []string{v1alpha1.GroupVersion.Group}, Resources: []string{"recoveryplans"}, Verbs: []string{"list"}},
+		{APIGroups: []string{v1beta1.GroupVersion.Group}, Resources: []string{"recoveryplans"}, Verbs: []string{"list"}},
 	}}))
 	page, viewer := pageFor(""), bearer(tokenWith(t, c, namespace, "viewer", "refloat-viewer"))
 	send(t, page, path, nil, viewer...).expect(t, "a viewer", http.StatusOK, "a private reason")

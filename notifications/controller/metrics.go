@@ -6,7 +6,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 var (
@@ -22,9 +22,9 @@ func init() { //nolint:gochecknoinits // the registry of controller-runtime is g
 	metrics.Registry.MustRegister(notifierReady, deliveries)
 }
 
-func observe(n *v1alpha1.Notifier) {
+func observe(n *v1beta1.Notifier) {
 	value := 1.0
-	if meta.IsStatusConditionFalse(n.Status.Conditions, v1alpha1.ConditionReady) {
+	if meta.IsStatusConditionFalse(n.Status.Conditions, v1beta1.ConditionReady) {
 		value = 0
 	}
 	notifierReady.WithLabelValues(n.Namespace, n.Name).Set(value)
@@ -33,7 +33,7 @@ func observe(n *v1alpha1.Notifier) {
 	deliveries.WithLabelValues(n.Namespace, n.Name, "failed")
 }
 
-func countRequest(n *v1alpha1.Notifier, err error) {
+func countRequest(n *v1beta1.Notifier, err error) {
 	result := "accepted"
 	if err != nil {
 		result = "failed"

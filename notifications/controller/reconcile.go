@@ -18,7 +18,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/notifications"
 	"github.com/refloat-dev/refloat/notifications/receivers"
 )
@@ -57,7 +57,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 }
 
 func (r *Reconciler) reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
-	n := &v1alpha1.Notifier{}
+	n := &v1beta1.Notifier{}
 	if err := r.Reader.Get(ctx, request.NamespacedName, n); apierrors.IsNotFound(err) {
 		unobserve(request.NamespacedName)
 		return ctrl.Result{}, nil
@@ -76,7 +76,7 @@ func (r *Reconciler) reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	notifications.RepeatOpen(n)
 	current, late, err := notifications.Find(n, objects, now)
 	if err != nil {
-		notifications.RecordFailure(n, v1alpha1.ReasonInvalid, err, now)
+		notifications.RecordFailure(n, v1beta1.ReasonInvalid, err, now)
 		return r.at(n.Status.RetryAt.Time), r.record(ctx, n, before)
 	}
 	if d := notifications.Decide(n, current, now); len(d.Send) > 0 {
@@ -107,14 +107,14 @@ func (r *Reconciler) at(times ...time.Time) (result ctrl.Result) {
 	return result
 }
 
-func (r *Reconciler) objects(ctx context.Context, n *v1alpha1.Notifier) (notifications.Objects, error) {
+func (r *Reconciler) objects(ctx context.Context, n *v1beta1.Notifier) (notifications.Objects, error) {
 	list := func(into client.ObjectList) error {
 		return r.Client.List(ctx, into, client.InNamespace(n.Namespace), client.UnsafeDisableDeepCopy)
 	}
-	plans := &v1alpha1.RecoveryPlanList{}
-	runs := &v1alpha1.RecoveryRunList{}
-	schedules := &v1alpha1.RecoveryScheduleList{}
-	policies := &v1alpha1.FailoverPolicyList{}
+	plans := &v1beta1.RecoveryPlanList{}
+	runs := &v1beta1.RecoveryRunList{}
+	schedules := &v1beta1.RecoveryScheduleList{}
+	policies := &v1beta1.FailoverPolicyList{}
 	if err := errors.Join(list(plans), list(runs), list(schedules), list(policies)); err != nil {
 		return notifications.Objects{}, fmt.Errorf("list the objects of the namespace: %w", err)
 	}
@@ -122,19 +122,19 @@ func (r *Reconciler) objects(ctx context.Context, n *v1alpha1.Notifier) (notific
 }
 
 // check reports mistakes in a new or invalid Notifier before it has anything to send.
-func (r *Reconciler) check(ctx context.Context, n *v1alpha1.Notifier) {
-	ready := meta.FindStatusCondition(n.Status.Conditions, v1alpha1.ConditionReady)
-	if ready != nil && ready.ObservedGeneration == n.Generation && ready.Reason != v1alpha1.ReasonInvalid {
+func (r *Reconciler) check(ctx context.Context, n *v1beta1.Notifier) {
+	ready := meta.FindStatusCondition(n.Status.Conditions, v1beta1.ConditionReady)
+	if ready != nil && ready.ObservedGeneration == n.Generation && ready.Reason != v1beta1.ReasonInvalid {
 		return
 	}
 	if _, err := r.receiver(ctx, n); err != nil {
-		notifications.RecordFailure(n, v1alpha1.ReasonInvalid, err, r.Clock.Now())
+		notifications.RecordFailure(n, v1beta1.ReasonInvalid, err, r.Clock.Now())
 		return
 	}
-	notifications.RecordReady(n, v1alpha1.ReasonConfigured, "the notifier is valid", r.Clock.Now())
+	notifications.RecordReady(n, v1beta1.ReasonConfigured, "the notifier is valid", r.Clock.Now())
 }
 
-func (r *Reconciler) receiver(ctx context.Context, n *v1alpha1.Notifier) (*receivers.Receiver, error) {
+func (r *Reconciler) receiver(ctx context.Context, n *v1beta1.Notifier) (*receivers.Receiver, error) {
 	secret := &corev1.Secret{}
 	if err := r.Reader.Get(ctx, client.ObjectKey{Namespace: n.Namespace, Name: n.Spec.SecretRef.Name}, secret); err != nil {
 		return nil, fmt.Errorf("read Secret %s: %w", n.Spec.SecretRef.Name, err)
@@ -144,10 +144,10 @@ func (r *Reconciler) receiver(ctx context.Context, n *v1alpha1.Notifier) (*recei
 
 // attempt sends events and puts the result into the status of n. It first stores when to retry.
 // So a process that cannot write the status sends nothing, and one that keeps crashing sends seldom.
-func (r *Reconciler) attempt(ctx context.Context, n *v1alpha1.Notifier, current, events []notifications.Event) error {
+func (r *Reconciler) attempt(ctx context.Context, n *v1beta1.Notifier, current, events []notifications.Event) error {
 	to, err := r.receiver(ctx, n)
 	if err != nil {
-		notifications.RecordFailure(n, v1alpha1.ReasonInvalid, err, r.Clock.Now())
+		notifications.RecordFailure(n, v1beta1.ReasonInvalid, err, r.Clock.Now())
 		return nil
 	}
 	r.addDetails(ctx, events)
@@ -167,14 +167,14 @@ func (r *Reconciler) attempt(ctx context.Context, n *v1alpha1.Notifier, current,
 	switch {
 	case err == nil && to.Rejected() != nil:
 		message := "the last email did not reach all recipients: " + to.Rejected().Error()
-		notifications.RecordReady(n, v1alpha1.ReasonPartlyDelivered, message, r.Clock.Now())
+		notifications.RecordReady(n, v1beta1.ReasonPartlyDelivered, message, r.Clock.Now())
 	case err == nil:
-		notifications.RecordReady(n, v1alpha1.ReasonDelivered, "the receiver accepted the last notification", r.Clock.Now())
+		notifications.RecordReady(n, v1beta1.ReasonDelivered, "the receiver accepted the last notification", r.Clock.Now())
 	case ctx.Err() != nil: // this process is stopping, and the next one continues at once
 		n.Status.RetryAt = nil
 	default:
 		ctrl.LoggerFrom(ctx).Error(err, "cannot send a notification", "waiting", len(events)-sent)
-		notifications.RecordFailure(n, v1alpha1.ReasonDeliveryFailed, err, r.Clock.Now())
+		notifications.RecordFailure(n, v1beta1.ReasonDeliveryFailed, err, r.Clock.Now())
 	}
 	return nil
 }
@@ -183,11 +183,11 @@ func (r *Reconciler) attempt(ctx context.Context, n *v1alpha1.Notifier, current,
 func (r *Reconciler) addDetails(ctx context.Context, events []notifications.Event) {
 	reads := 0
 	for i, e := range events {
-		if e.Type != v1alpha1.EventRunFailed || reads == maxDetails {
+		if e.Type != v1beta1.EventRunFailed || reads == maxDetails {
 			continue
 		}
 		reads++
-		run := &v1alpha1.RecoveryRun{}
+		run := &v1beta1.RecoveryRun{}
 		if r.Reader.Get(ctx, client.ObjectKey{Namespace: e.Namespace, Name: e.Run}, run) != nil {
 			continue // the event still has the phase and the reason
 		}
@@ -201,14 +201,14 @@ func (r *Reconciler) addDetails(ctx context.Context, events []notifications.Even
 
 // record stores the status, also if the process is stopping or a user has changed the Notifier.
 // Otherwise, the events would be sent again.
-func (r *Reconciler) record(ctx context.Context, n, before *v1alpha1.Notifier) error {
+func (r *Reconciler) record(ctx context.Context, n, before *v1beta1.Notifier) error {
 	if equality.Semantic.DeepEqual(before, n) {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), recordTimeout)
 	defer cancel()
 	err := retry.OnError(retry.DefaultBackoff, func(err error) bool { return !apierrors.IsNotFound(err) }, func() error {
-		latest := &v1alpha1.Notifier{}
+		latest := &v1beta1.Notifier{}
 		if err := r.Reader.Get(ctx, client.ObjectKeyFromObject(n), latest); err != nil || latest.UID != n.UID {
 			return err
 		}

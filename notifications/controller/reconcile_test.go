@@ -25,7 +25,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	_ "github.com/refloat-dev/refloat/internal/allowlocal"
 	"github.com/refloat-dev/refloat/notifications"
 	"github.com/refloat-dev/refloat/recovery"
@@ -65,9 +65,9 @@ func newWorld(t *testing.T) *world {
 	t.Cleanup(server.Close)
 	w.url = server.URL + "/canary"
 	scheme := runtime.NewScheme()
-	w.must(errors.Join(corev1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)))
-	n := &v1alpha1.Notifier{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
-	n.Spec = v1alpha1.NotifierSpec{Type: v1alpha1.ReceiverWebhook, SecretRef: v1alpha1.LocalSecretReference{Name: "hook"}}
+	w.must(errors.Join(corev1.AddToScheme(scheme), v1beta1.AddToScheme(scheme)))
+	n := &v1beta1.Notifier{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
+	n.Spec = v1beta1.NotifierSpec{Type: v1beta1.ReceiverWebhook, SecretRef: v1beta1.LocalSecretReference{Name: "hook"}}
 	w.c = fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(n).WithObjects(n, w.secret()).WithInterceptorFuncs(interceptor.Funcs{
 		SubResourceUpdate: func(ctx context.Context, c client.Client, sub string, o client.Object, opts ...client.SubResourceUpdateOption) error {
 			if w.writes == 0 || ctx.Err() != nil {
@@ -94,8 +94,8 @@ func (w *world) must(err error) {
 func (w *world) failRuns(count int) {
 	for i := range count {
 		name := fmt.Sprint("run-", i)
-		run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: name, UID: types.UID(name)}}
-		run.Status.FinishedAt, run.Status.Failure = recovery.Micro(w.clock.Now()), &v1alpha1.Failure{Reason: "TimedOut", Message: "the details"}
+		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: name, UID: types.UID(name)}}
+		run.Status.FinishedAt, run.Status.Failure = recovery.Micro(w.clock.Now()), &v1beta1.Failure{Reason: "TimedOut", Message: "the details"}
 		w.must(w.c.Create(w.t.Context(), run))
 	}
 }
@@ -103,7 +103,7 @@ func (w *world) failRuns(count int) {
 func (w *world) reconcile(ctx context.Context) (ctrl.Result, error) {
 	cache := interceptor.NewClient(w.c, interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
 		err := c.List(ctx, list, opts...)
-		if runs, ok := list.(*v1alpha1.RecoveryRunList); ok {
+		if runs, ok := list.(*v1beta1.RecoveryRunList); ok {
 			for _, run := range runs.Items {
 				if run.Status.Failure != nil {
 					run.Status.Failure.Message = "" // as queue.Cached does
@@ -134,17 +134,17 @@ func (w *world) requests() []notifications.Event {
 
 func (w *world) ready(want string) {
 	w.t.Helper()
-	n := &v1alpha1.Notifier{}
+	n := &v1beta1.Notifier{}
 	w.must(w.c.Get(w.t.Context(), key, n))
-	c := meta.FindStatusCondition(n.Status.Conditions, v1alpha1.ConditionReady)
+	c := meta.FindStatusCondition(n.Status.Conditions, v1beta1.ConditionReady)
 	if got := fmt.Sprintf("%s %s: %s", c.Status, c.Reason, c.Message); !strings.Contains(got, want) || strings.Contains(got, "canary") {
 		w.t.Errorf("Ready is %q, want %q", got, want)
 	}
 }
 
 func (w *world) annotate(value string) error {
-	patch := fmt.Sprintf(`{"metadata":{"annotations":{%q:%q}}}`, v1alpha1.AnnotationTest, value)
-	n := &v1alpha1.Notifier{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
+	patch := fmt.Sprintf(`{"metadata":{"annotations":{%q:%q}}}`, v1beta1.AnnotationTest, value)
+	n := &v1beta1.Notifier{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
 	return w.c.Patch(w.t.Context(), n, client.RawPatch(types.MergePatchType, []byte(patch)))
 }
 
@@ -181,8 +181,8 @@ func TestReceiverFails(t *testing.T) {
 }
 
 // edit changes the spec of the Notifier.
-func (w *world) edit(change func(*v1alpha1.NotifierSpec)) {
-	n := &v1alpha1.Notifier{}
+func (w *world) edit(change func(*v1beta1.NotifierSpec)) {
+	n := &v1beta1.Notifier{}
 	w.must(w.c.Get(w.t.Context(), key, n))
 	change(&n.Spec)
 	n.Generation++ // the fake client does not count
@@ -203,8 +203,8 @@ func TestRejectedRecipientIsInTheStatus(t *testing.T) {
 	}()
 	w.url = "smtp+insecure://" + l.Addr().String()
 	w.must(w.c.Update(t.Context(), w.secret()))
-	w.edit(func(s *v1alpha1.NotifierSpec) {
-		s.Type, s.Email = v1alpha1.ReceiverEmail, &v1alpha1.EmailAddresses{From: "r@example.com", To: []string{"left@example.com", "a@example.com"}}
+	w.edit(func(s *v1beta1.NotifierSpec) {
+		s.Type, s.Email = v1beta1.ReceiverEmail, &v1beta1.EmailAddresses{From: "r@example.com", To: []string{"left@example.com", "a@example.com"}}
 	})
 	w.failRuns(1)
 	w.after(0, 0, 0)
@@ -303,27 +303,27 @@ func TestSecretIsCreatedLater(t *testing.T) {
 // that past events are not repeated.
 func TestChangedNotifierGetsOpenEvents(t *testing.T) {
 	w := newWorld(t)
-	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: "watch"}}
-	policy.Status.Outage = &v1alpha1.Outage{Since: *recovery.Micro(w.clock.Now())}
+	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: "watch"}}
+	policy.Status.Outage = &v1beta1.Outage{Since: *recovery.Micro(w.clock.Now())}
 	w.must(w.c.Create(t.Context(), policy))
 	w.failRuns(1)
 	w.after(0, 2, 0)
-	w.edit(func(s *v1alpha1.NotifierSpec) { s.SecretRef.Name = "other" })
+	w.edit(func(s *v1beta1.NotifierSpec) { s.SecretRef.Name = "other" })
 	w.after(0, 2, 5*time.Second)
 	other := w.secret()
 	other.Name = "other"
 	w.must(w.c.Create(t.Context(), other))
 	w.after(5*time.Second, 3, 0)
 	w.after(time.Hour, 3, 0)
-	if got := w.requests()[2]; got.Type != v1alpha1.EventOutage || got.State != notifications.Open {
+	if got := w.requests()[2]; got.Type != v1beta1.EventOutage || got.State != notifications.Open {
 		t.Errorf("it sent %+v", got)
 	}
 }
 
 func TestLateRebuildOpensAndCloses(t *testing.T) {
 	w := newWorld(t)
-	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: "slow"}}
-	run.Spec.Operation, run.Spec.Schedule = v1alpha1.OperationRebuild, &v1alpha1.ScheduledTime{ReadyBy: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))}
+	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: "slow"}}
+	run.Spec.Operation, run.Spec.Schedule = v1beta1.OperationRebuild, &v1beta1.ScheduledTime{ReadyBy: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))}
 	w.must(w.c.Create(t.Context(), run))
 	w.after(0, 0, time.Hour)
 	w.after(time.Hour, 1, 0)

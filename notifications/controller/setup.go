@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/notifications"
 	"github.com/refloat-dev/refloat/recovery"
@@ -40,27 +40,27 @@ func SetupWithManager(mgr ctrl.Manager, wall clock.PassiveClock) error {
 	all := notifiersOfNamespace(mgr.GetCache())
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("notifier").
-		For(&v1alpha1.Notifier{}, builder.WithPredicates(predicate.Or[client.Object](
+		For(&v1beta1.Notifier{}, builder.WithPredicates(predicate.Or[client.Object](
 			predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{},
 		))).
-		Watches(&v1alpha1.RecoveryPlan{}, all, builder.WithPredicates(predicate.Or[client.Object](
+		Watches(&v1beta1.RecoveryPlan{}, all, builder.WithPredicates(predicate.Or[client.Object](
 			predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: planChanged},
 		))).
-		Watches(&v1alpha1.RecoveryRun{}, all, builder.WithPredicates(predicate.Funcs{UpdateFunc: runChanged})).
-		Watches(&v1alpha1.RecoverySchedule{}, all).
-		Watches(&v1alpha1.FailoverPolicy{}, all).
+		Watches(&v1beta1.RecoveryRun{}, all, builder.WithPredicates(predicate.Funcs{UpdateFunc: runChanged})).
+		Watches(&v1beta1.RecoverySchedule{}, all).
+		Watches(&v1beta1.FailoverPolicy{}, all).
 		WithOptions(ctrlopts.New(workers, firstBackoff, lastBackoff)).
 		Complete(&Reconciler{Client: mgr.GetClient(), Reader: mgr.GetAPIReader(), Clock: wall})
 }
 
 // runChanged reports whether an update can change the events of a run. Most updates are progress.
 func runChanged(e event.UpdateEvent) bool {
-	was, ok := e.ObjectOld.(*v1alpha1.RecoveryRun)
-	is, isRun := e.ObjectNew.(*v1alpha1.RecoveryRun)
+	was, ok := e.ObjectOld.(*v1beta1.RecoveryRun)
+	is, isRun := e.ObjectNew.(*v1beta1.RecoveryRun)
 	if !ok || !isRun {
 		return true
 	}
-	awaited := func(run *v1alpha1.RecoveryRun) string {
+	awaited := func(run *v1beta1.RecoveryRun) string {
 		if asked := recovery.AwaitedApproval(run); asked != nil {
 			return asked.Digest
 		}
@@ -72,14 +72,14 @@ func runChanged(e event.UpdateEvent) bool {
 		fromPoint(was) != fromPoint(is)
 }
 
-func fromPoint(run *v1alpha1.RecoveryRun) bool {
+func fromPoint(run *v1beta1.RecoveryRun) bool {
 	return run.Status.Pinned != nil && run.Status.Pinned.Point != nil
 }
 
 // planChanged reports whether an update changes the events of a plan.
 func planChanged(e event.UpdateEvent) bool {
-	was, ok := e.ObjectOld.(*v1alpha1.RecoveryPlan)
-	is, isPlan := e.ObjectNew.(*v1alpha1.RecoveryPlan)
+	was, ok := e.ObjectOld.(*v1beta1.RecoveryPlan)
+	is, isPlan := e.ObjectNew.(*v1beta1.RecoveryPlan)
 	return !ok || !isPlan || !slices.Equal(notifications.OfPlan(was), notifications.OfPlan(is))
 }
 
@@ -87,13 +87,13 @@ func planChanged(e event.UpdateEvent) bool {
 func notifiersOfNamespace(cache client.Reader) handler.EventHandler {
 	type queue = workqueue.TypedRateLimitingInterface[ctrl.Request]
 	add := func(ctx context.Context, o client.Object, q queue) {
-		list := &v1alpha1.NotifierList{}
+		list := &v1beta1.NotifierList{}
 		if err := cache.List(ctx, list, client.InNamespace(o.GetNamespace()), client.UnsafeDisableDeepCopy); err != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "cannot list notifiers")
 			return
 		}
 		delay := gather
-		if policy, ok := o.(*v1alpha1.FailoverPolicy); ok && detection.Unresolved(policy) != nil {
+		if policy, ok := o.(*v1beta1.FailoverPolicy); ok && detection.Unresolved(policy) != nil {
 			delay = gatherOutages
 		}
 		for i := range list.Items {

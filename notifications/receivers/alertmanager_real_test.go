@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	_ "github.com/refloat-dev/refloat/internal/allowlocal"
 	"github.com/refloat-dev/refloat/notifications"
 )
@@ -22,7 +22,7 @@ func TestRealAlertmanager(t *testing.T) {
 	if url == "" {
 		t.Fatal("ALERTMANAGER_URL is not set: run make test-real SUITE=monitoring")
 	}
-	r, err := receiver(v1alpha1.ReceiverAlertmanager, "url", url)
+	r, err := receiver(v1beta1.ReceiverAlertmanager, "url", url)
 	if err != nil {
 		t.Fatal(err)
 	}

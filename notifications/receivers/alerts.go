@@ -5,7 +5,7 @@ import (
 	"path"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/notifications"
 )
 
@@ -36,7 +36,7 @@ func alerts(events []notifications.Event, now time.Time) []object {
 	for _, e := range events {
 		starts, ends := e.Time, now
 		switch {
-		case e.Type == v1alpha1.EventWatchdog: // all are one alert, which ends when three are missing
+		case e.Type == v1beta1.EventWatchdog: // all are one alert, which ends when three are missing
 			e.ID, ends = "", now.Add(3*notifications.WatchdogEvery)
 		case e.State == notifications.Once:
 			starts, ends = now, now.Add(onceLasts)

@@ -19,7 +19,7 @@ import (
 	gomail "github.com/wneessen/go-mail"
 	"github.com/wneessen/go-mail/smtp"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/notifications"
 )
@@ -40,7 +40,7 @@ type mailbox struct {
 	username, password string
 }
 
-func newMailbox(addresses *v1alpha1.EmailAddresses, server *url.URL, username, password string) (*mailbox, error) {
+func newMailbox(addresses *v1beta1.EmailAddresses, server *url.URL, username, password string) (*mailbox, error) {
 	switch {
 	case addresses == nil:
 		return nil, errors.New("type Email needs spec.email")

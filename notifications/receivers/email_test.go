@@ -20,7 +20,7 @@ import (
 	"github.com/emersion/go-sasl"
 	"github.com/emersion/go-smtp"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/notifications"
 )
 
@@ -144,7 +144,7 @@ func TestEmail(t *testing.T) {
 			}
 			e := hostile
 			e.Title = strings.Repeat("ü", 190) + "\r\nBcc: c@example.com"
-			err := send(t, v1alpha1.ReceiverEmail, []notifications.Event{e, outage}, "url", test.client+"://"+address, "ca.crt", ca, "username", test.username, "password", test.password)
+			err := send(t, v1beta1.ReceiverEmail, []notifications.Event{e, outage}, "url", test.client+"://"+address, "ca.crt", ca, "username", test.username, "password", test.password)
 			if err != nil {
 				if err.Error() != test.want || len(got) > 0 {
 					t.Fatalf("%v, want %s", err, test.want)
@@ -182,7 +182,7 @@ func TestRejectedRecipients(t *testing.T) {
 		"a@example.com 450@example.com":   {0, "the mail server rejects the recipient 450@example.com with code 450"},
 	} {
 		address, _, got := mailServer(t, schemeInsecure, sasl.Plain)
-		spec := &v1alpha1.NotifierSpec{Type: v1alpha1.ReceiverEmail, Email: &v1alpha1.EmailAddresses{From: "refloat@example.com", To: strings.Fields(to)}}
+		spec := &v1beta1.NotifierSpec{Type: v1beta1.ReceiverEmail, Email: &v1beta1.EmailAddresses{From: "refloat@example.com", To: strings.Fields(to)}}
 		r, err := New(spec, map[string][]byte{"url": []byte(schemeInsecure + "://" + address)})
 		if err != nil {
 			t.Fatal(err)
@@ -210,7 +210,7 @@ func TestSilentMailServer(t *testing.T) {
 			io.Copy(io.Discard, conn)
 		}
 	}()
-	r, err := receiver(v1alpha1.ReceiverEmail, "url", "smtp://"+l.Addr().String())
+	r, err := receiver(v1beta1.ReceiverEmail, "url", "smtp://"+l.Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/notifications"
 )
@@ -29,7 +29,7 @@ const (
 
 // Receiver is the destination of a Notifier.
 type Receiver struct {
-	kind        v1alpha1.ReceiverType
+	kind        v1beta1.ReceiverType
 	url         *url.URL
 	credentials httpclient.Credentials
 	routingKey  string
@@ -38,21 +38,21 @@ type Receiver struct {
 }
 
 // New returns the receiver of a Notifier with the data of its Secret.
-func New(spec *v1alpha1.NotifierSpec, secret map[string][]byte) (*Receiver, error) {
+func New(spec *v1beta1.NotifierSpec, secret map[string][]byte) (*Receiver, error) {
 	value := func(key string) string { return string(bytes.TrimSpace(secret[key])) }
 	r := &Receiver{kind: spec.Type, credentials: httpclient.Credentials{CA: secret["ca.crt"]}}
 	address, required, schemes := value("url"), []string{"url"}, []string{"https", "http"}
 	switch spec.Type {
-	case v1alpha1.ReceiverPagerDuty:
+	case v1beta1.ReceiverPagerDuty:
 		required, r.routingKey = []string{"routingKey"}, value("routingKey")
 		if address == "" {
 			address = pagerDutyURL
 		}
-	case v1alpha1.ReceiverWebhook:
+	case v1beta1.ReceiverWebhook:
 		required, r.credentials = []string{"url", "key"}, httpclient.CredentialsOf(secret)
-	case v1alpha1.ReceiverAlertmanager:
+	case v1beta1.ReceiverAlertmanager:
 		r.credentials.Token = value("token")
-	case v1alpha1.ReceiverEmail:
+	case v1beta1.ReceiverEmail:
 		schemes = []string{"smtp", "smtps", schemeInsecure}
 	}
 	for _, key := range required {
@@ -64,10 +64,10 @@ func New(spec *v1alpha1.NotifierSpec, secret map[string][]byte) (*Receiver, erro
 	if r.url, err = url.Parse(address); err != nil || r.url.Hostname() == "" || !slices.Contains(schemes, r.url.Scheme) {
 		return nil, fmt.Errorf("url in Secret %s must be a URL that starts with %s://", spec.SecretRef.Name, strings.Join(schemes, ":// or "))
 	}
-	if spec.Type == v1alpha1.ReceiverAlertmanager && !strings.HasSuffix(r.url.Path, alertsPath) {
+	if spec.Type == v1beta1.ReceiverAlertmanager && !strings.HasSuffix(r.url.Path, alertsPath) {
 		r.url = r.url.JoinPath(alertsPath)
 	}
-	if spec.Type == v1alpha1.ReceiverEmail {
+	if spec.Type == v1beta1.ReceiverEmail {
 		if r.mail, err = newMailbox(spec.Email, r.url, value("username"), value("password")); err != nil {
 			return nil, err
 		}
@@ -83,19 +83,19 @@ func (r *Receiver) Send(ctx context.Context, events []notifications.Event, now t
 	}
 	var err error
 	switch r.kind {
-	case v1alpha1.ReceiverSlack:
+	case v1beta1.ReceiverSlack:
 		err = r.post(ctx, events, slack(events), now)
-	case v1alpha1.ReceiverTeams:
+	case v1beta1.ReceiverTeams:
 		err = r.post(ctx, events, teams(events), now)
-	case v1alpha1.ReceiverAlertmanager:
+	case v1beta1.ReceiverAlertmanager:
 		err = r.post(ctx, events, alerts(events, now), now)
-	case v1alpha1.ReceiverPagerDuty:
+	case v1beta1.ReceiverPagerDuty:
 		events = events[:1]
 		err = r.post(ctx, events, pagerDuty(events[0], r.routingKey), now)
-	case v1alpha1.ReceiverWebhook:
+	case v1beta1.ReceiverWebhook:
 		events = events[:1]
 		err = r.post(ctx, events, events[0], now)
-	case v1alpha1.ReceiverEmail:
+	case v1beta1.ReceiverEmail:
 		err = r.email(ctx, events, now)
 	default:
 		err = fmt.Errorf("unknown type %s", r.kind)

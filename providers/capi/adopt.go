@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
 
@@ -79,7 +79,7 @@ func adoptable(ctx context.Context, src Source, live *metav1.PartialObjectMetada
 	case appliedByAnother(live, obs):
 		return inUse(src, obs.Name, owners.Of(live).String()+" applies it")
 	case owners.Protected(live) && src.Object.GetAnnotations()[AnnotationShared] != "false":
-		return refusedf(v1alpha1.ReasonObjectInUse,
+		return refusedf(v1beta1.ReasonObjectInUse,
 			`%s (%s) is protected from pruning. To keep it, %s; to delete it with the Cluster, use "false"`,
 			describe(live), src.From, markShared)
 	}
@@ -98,7 +98,7 @@ func (m *Manifests) indexOf(kind, name string) int {
 }
 
 func inUse(src Source, cluster, because string) error {
-	return refusedf(v1alpha1.ReasonObjectInUse, "%s (%s) would be deleted with Cluster %s, but %s; %s",
+	return refusedf(v1beta1.ReasonObjectInUse, "%s (%s) would be deleted with Cluster %s, but %s; %s",
 		describe(src.Object), src.From, cluster, because, markShared)
 }
 

@@ -125,7 +125,7 @@ func TestDrillCreatesSharedObjectsWithLiveValues(t *testing.T) {
 
 func TestSecretThatLeftGitStaysWhileItIsUsed(t *testing.T) {
 	w := newWorld(t, interceptor.Funcs{})
-	plan := decode(t, "{apiVersion: refloat.dev/v1alpha1, kind: RecoveryPlan, metadata: {name: b, namespace: fleet}, spec: {source: {secretRef: {name: cloud}}}}")[0].Object
+	plan := decode(t, "{apiVersion: refloat.dev/v1beta1, kind: RecoveryPlan, metadata: {name: b, namespace: fleet}, spec: {source: {secretRef: {name: cloud}}}}")[0].Object
 	before, _ := capi.Parse(append(fake.Sources("dev"), decode(t, "{apiVersion: v1, kind: Secret, metadata: {name: cloud}}")...), "dev", "fleet")
 	now, _ := capi.Parse(fake.Sources("dev"), "dev", "fleet")
 	_, err := w.Create(t.Context(), before, capi.Stamp{Run: "a", Epoch: 1})

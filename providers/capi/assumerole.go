@@ -23,7 +23,7 @@ import (
 	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/ptr"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 const (
@@ -57,7 +57,7 @@ func (c *Clusters) AssumeRole(ctx context.Context, admin *rest.Config, role Role
 func (c *Clusters) AssumeRoleWith(ctx context.Context, admin *rest.Config, role Role, more ...rbacv1.PolicyRule) (*rest.Config, error) {
 	rights, ok := roles[role]
 	if !ok {
-		return nil, refusedf(v1alpha1.ReasonUnknownRole, "unknown role %q", role)
+		return nil, refusedf(v1beta1.ReasonUnknownRole, "unknown role %q", role)
 	}
 	rights = rights.with(more)
 	access, err := probeClient(admin)
@@ -94,7 +94,7 @@ func (l *tokenIssuer) failed(admin *rest.Config, verb string, err error) error {
 	if wrong := unproven(err); wrong != nil {
 		return wrong
 	}
-	return notReadyf(v1alpha1.ReasonNoAccess,
+	return notReadyf(v1beta1.ReasonNoAccess,
 		"cannot %s the service account kube-system/%s at %s: %s", verb, l.role, admin.Host, oneLine(err.Error()))
 }
 

@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // CAKeys has the CA keys and other keys of a cluster, by purpose (ca, etcd, proxy, sa), each with
@@ -69,12 +69,12 @@ func (c *Clusters) caKeys(ctx context.Context, inc Incarnation, wanted func(*cor
 		needs := needed(p.purpose, etcdElsewhere)
 		switch {
 		case held == nil || !complete(held.Data, needs):
-			return nil, refusedf(v1alpha1.ReasonCAKeysUnknown,
+			return nil, refusedf(v1beta1.ReasonCAKeysUnknown,
 				"cannot keep the CA keys of Cluster %s: Secret %s/%s is missing, or has no %s. "+
 					"Fix the Secret, or set spec.cluster.ca of the plan to Rotate",
 				inc, inc.Namespace, secret.Name(inc.Name, p.purpose), strings.Join(needs, " and "))
 		case sizeOf(held.Data) > maxIdentity:
-			return nil, refusedf(v1alpha1.ReasonCAKeysUnknown,
+			return nil, refusedf(v1beta1.ReasonCAKeysUnknown,
 				"Secret %s/%s has more than %d KiB, the maximum for CA keys", held.Namespace, held.Name, maxIdentity>>10)
 		case wanted(held):
 			found[string(p.purpose)] = held.Data
@@ -186,7 +186,7 @@ func (l *lineage) stays(ctx context.Context, live *corev1.Secret) (stays bool, e
 }
 
 func conflict(s *corev1.Secret) error {
-	return refusedf(v1alpha1.ReasonCAKeysConflict,
+	return refusedf(v1beta1.ReasonCAKeysConflict,
 		"Secret %s/%s exists with other keys than the kept ones; delete it", s.Namespace, s.Name)
 }
 
@@ -224,7 +224,7 @@ func standsFor(live *corev1.Secret, part map[string][]byte, stamp Stamp) (mine b
 	case live == nil:
 		return false, nil
 	case live.DeletionTimestamp != nil:
-		return false, notReadyf(v1alpha1.ReasonStillDeleting, "Secret %s/%s is being deleted", live.Namespace, live.Name)
+		return false, notReadyf(v1beta1.ReasonStillDeleting, "Secret %s/%s is being deleted", live.Namespace, live.Name)
 	case !maps.EqualFunc(live.Data, part, bytes.Equal):
 		return false, conflict(live)
 	}

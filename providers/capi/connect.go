@@ -21,7 +21,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/secret"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 const (
@@ -62,7 +62,7 @@ func (c *Clusters) kubeconfig(ctx context.Context, inc Incarnation) (*rest.Confi
 	holder := &corev1.Secret{}
 	err := c.Client.Get(ctx, key, holder)
 	if apierrors.IsNotFound(err) {
-		return nil, notReadyf(v1alpha1.ReasonNoKubeconfig, "Secret %s does not exist yet", key)
+		return nil, notReadyf(v1beta1.ReasonNoKubeconfig, "Secret %s does not exist yet", key)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read Secret %s: %w", key, err)
@@ -71,11 +71,11 @@ func (c *Clusters) kubeconfig(ctx context.Context, inc Incarnation) (*rest.Confi
 		return nil, err
 	}
 	if len(holder.Data[secret.KubeconfigDataName]) == 0 {
-		return nil, notReadyf(v1alpha1.ReasonNoKubeconfig, "Secret %s has no key %s yet", key, secret.KubeconfigDataName)
+		return nil, notReadyf(v1beta1.ReasonNoKubeconfig, "Secret %s has no key %s yet", key, secret.KubeconfigDataName)
 	}
 	config, err := ParseKubeconfig(holder.Data[secret.KubeconfigDataName])
 	if err != nil {
-		return nil, refusedf(v1alpha1.ReasonUnsafeKubeconfig, "Secret %s: %v", key, err)
+		return nil, refusedf(v1beta1.ReasonUnsafeKubeconfig, "Secret %s: %v", key, err)
 	}
 	return config, nil
 }
@@ -83,7 +83,7 @@ func (c *Clusters) kubeconfig(ctx context.Context, inc Incarnation) (*rest.Confi
 // checkHolder returns an error unless the Secret belongs to this incarnation.
 func checkHolder(holder *corev1.Secret, inc Incarnation) error {
 	stale := func(format string, args ...any) error {
-		return notReadyf(v1alpha1.ReasonStaleKubeconfig, "Secret %s/%s: %s", holder.Namespace, holder.Name, fmt.Sprintf(format, args...))
+		return notReadyf(v1beta1.ReasonStaleKubeconfig, "Secret %s/%s: %s", holder.Namespace, holder.Name, fmt.Sprintf(format, args...))
 	}
 	if label := holder.Labels[clusterv1.ClusterNameLabel]; label != inc.Name {
 		return stale("label %s is %q, not %q", clusterv1.ClusterNameLabel, label, inc.Name)
@@ -174,7 +174,7 @@ type Health struct {
 
 // Probe asks a workload cluster for /readyz, the kube-system namespace and its nodes, until
 // minNodes of them are Ready. If the API server is not healthy, Probe returns a NotReadyError, with
-// v1alpha1.ReasonDenied if it refuses the credentials. Too few nodes are not an error.
+// v1beta1.ReasonDenied if it refuses the credentials. Too few nodes are not an error.
 func (c *Clusters) Probe(ctx context.Context, config *rest.Config, minNodes int) (Health, error) {
 	access, err := probeClient(config)
 	if err != nil {
@@ -209,7 +209,7 @@ func probeClient(config *rest.Config) (kubernetes.Interface, error) {
 	bounded.Timeout = probeTimeout
 	access, err := kubernetes.NewForConfig(bounded)
 	if err != nil {
-		return nil, notReadyf(v1alpha1.ReasonBadCredentials, "the kubeconfig has invalid credentials")
+		return nil, notReadyf(v1beta1.ReasonBadCredentials, "the kubeconfig has invalid credentials")
 	}
 	return access, nil
 }
@@ -228,13 +228,13 @@ func unready(config *rest.Config, what string, err error) error {
 		return wrong
 	}
 	if apierrors.IsUnauthorized(err) || apierrors.IsForbidden(err) {
-		return notReadyf(v1alpha1.ReasonDenied,
+		return notReadyf(v1beta1.ReasonDenied,
 			"%s answers, but the credentials of its kubeconfig may not read %s: %s", config.Host, what, oneLine(err.Error()))
 	}
 	if failing := failedCheck.FindAllString(err.Error(), -1); len(failing) > 0 {
-		return notReadyf(v1alpha1.ReasonNoAnswer, "%s is not ready yet: %s", config.Host, strings.Join(failing, " "))
+		return notReadyf(v1beta1.ReasonNoAnswer, "%s is not ready yet: %s", config.Host, strings.Join(failing, " "))
 	}
-	return notReadyf(v1alpha1.ReasonNoAnswer, "%s does not answer the request for %s: %s", config.Host, what, oneLine(err.Error()))
+	return notReadyf(v1beta1.ReasonNoAnswer, "%s does not answer the request for %s: %s", config.Host, what, oneLine(err.Error()))
 }
 
 // failedCheck matches one failed check in the answer of /readyz.

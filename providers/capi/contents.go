@@ -21,7 +21,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	words "github.com/refloat-dev/refloat/internal/text"
 )
@@ -42,7 +42,7 @@ type Item struct {
 	InUse bool
 	// Message is the condition that explains why the deletion is blocked, if any.
 	Message string
-	// Reason classifies Message, if there is a reason of v1alpha1.Waiting for it.
+	// Reason classifies Message, if there is a reason of v1beta1.Waiting for it.
 	Reason string
 	// AtWork is true if Cluster API or a provider is deleting it, and nothing shows that this fails.
 	AtWork bool
@@ -307,9 +307,9 @@ func deletionMessage(live *unstructured.Unstructured) string {
 func deletionReason(live *unstructured.Unstructured) string {
 	switch conditionsOf(live)[clusterv1.DeletingCondition].Reason {
 	case clusterv1.ClusterDeletingWaitingForBeforeDeleteHookReason:
-		return v1alpha1.ReasonClusterHook
+		return v1beta1.ReasonClusterHook
 	case clusterv1.MachineDeletingWaitingForPreDrainHookReason, clusterv1.MachineDeletingWaitingForPreTerminateHookReason:
-		return v1alpha1.ReasonMachineHook
+		return v1beta1.ReasonMachineHook
 	}
 	return ""
 }

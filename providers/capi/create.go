@@ -20,7 +20,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 )
 
@@ -33,7 +33,7 @@ const attempts = 10
 // endpoint is not that of the management cluster. It changes nothing.
 //
 // If a webhook refuses to create an object that already exists, Preflight finishes all other checks
-// first. Then it returns a RefusedError with v1alpha1.ReasonDeniedAgain.
+// first. Then it returns a RefusedError with v1beta1.ReasonDeniedAgain.
 func (c *Clusters) Preflight(ctx context.Context, m *Manifests) error {
 	shared, err := c.missingShared(ctx, m)
 	if err != nil {
@@ -52,7 +52,7 @@ func (c *Clusters) Preflight(ctx context.Context, m *Manifests) error {
 			return err
 		}
 		err = c.dryRun(ctx, src)
-		if refused, ok := errors.AsType[*RefusedError](err); ok && refused.Reason == v1alpha1.ReasonDeniedAgain {
+		if refused, ok := errors.AsType[*RefusedError](err); ok && refused.Reason == v1beta1.ReasonDeniedAgain {
 			again = cmp.Or(again, err)
 		} else if err != nil {
 			return err
@@ -138,7 +138,7 @@ func (c *Clusters) deniedAgain(ctx context.Context, src Source, denied error) er
 	if src.Object.GetKind() == "Secret" { // the webhook may quote it
 		why = "a webhook denies it"
 	}
-	return refusedf(v1alpha1.ReasonDeniedAgain,
+	return refusedf(v1beta1.ReasonDeniedAgain,
 		"%s (%s) exists, but cannot be recreated after a deletion: %s. Change the object or the rule of the webhook. "+
 			"If the rule only limits the number of clusters, use --override unrecoverable",
 		describe(src.Object), src.From, why)
@@ -153,7 +153,7 @@ func forbidden(src Source, err error) error {
 	if src.Object.GetKind() == "Secret" && !strings.Contains(why, "cannot create resource") {
 		why = "a policy forbids it"
 	}
-	return refusedf(v1alpha1.ReasonForbidden,
+	return refusedf(v1beta1.ReasonForbidden,
 		"Refloat cannot create %s (%s): %s. Grant Refloat the rights to get, create, patch and delete it, or fix the policy",
 		describe(src.Object), src.From, why)
 }
@@ -278,7 +278,7 @@ func (c *Clusters) createOne(ctx context.Context, m *Manifests, src Source, stam
 	live := newUnstructured(u.GroupVersionKind())
 	if err := c.Reader.Get(ctx, client.ObjectKeyFromObject(u), live); err != nil {
 		if apierrors.IsNotFound(err) {
-			return nil, &NotReadyError{Reason: v1alpha1.ReasonVanished, Message: describe(u) + " was deleted during its creation"}
+			return nil, &NotReadyError{Reason: v1beta1.ReasonVanished, Message: describe(u) + " was deleted during its creation"}
 		}
 		return nil, fmt.Errorf("read %s: %w", describe(u), err)
 	}
@@ -286,7 +286,7 @@ func (c *Clusters) createOne(ctx context.Context, m *Manifests, src Source, stam
 		return nil, &ForeignError{Object: describe(live), Run: found.Run}
 	}
 	if live.GetDeletionTimestamp() != nil {
-		return nil, &NotReadyError{Reason: v1alpha1.ReasonStillDeleting, Message: describe(live) + " is being deleted"}
+		return nil, &NotReadyError{Reason: v1beta1.ReasonStillDeleting, Message: describe(live) + " is being deleted"}
 	}
 	return live, nil
 }
@@ -330,7 +330,7 @@ func (c *Clusters) own(ctx context.Context, src Source, inc Incarnation) error {
 			return fmt.Errorf("set the owner of %s: %w", describe(src.Object), err)
 		}
 	}
-	return notReadyf(v1alpha1.ReasonConflict, "%s changed %d times while its owner was being set", describe(src.Object), attempts)
+	return notReadyf(v1beta1.ReasonConflict, "%s changed %d times while its owner was being set", describe(src.Object), attempts)
 }
 
 func mark(u *unstructured.Unstructured, cluster string, stamp Stamp) {

@@ -13,7 +13,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Delete deletes one incarnation through Cluster API. It first proves that all that goes with it
@@ -34,7 +34,7 @@ func (c *Clusters) Delete(ctx context.Context, inc Incarnation, stamp Stamp, m *
 		return errNoDestroyer(inc)
 	}
 	if inc.UID == "" || stamp.Run == "" {
-		return refusedf(v1alpha1.ReasonNotPinned, "Cluster %s: a deletion needs the UID of the cluster and of the run", inc)
+		return refusedf(v1beta1.ReasonNotPinned, "Cluster %s: a deletion needs the UID of the cluster and of the run", inc)
 	}
 	cluster, err := c.deletable(ctx, inc, stamp)
 	if err == nil && cluster != nil && unstarted(cluster) { // Cluster API does not delete paused Clusters
@@ -142,7 +142,7 @@ func (c *Clusters) proven(ctx context.Context, before *clusterv1.Cluster, stamp 
 	}
 	cluster, err := c.deletable(ctx, inc, stamp)
 	if cluster != nil && cluster.Generation != before.Generation {
-		return nil, notReadyf(v1alpha1.ReasonConflict, "Cluster %s changed before Refloat could delete it", inc)
+		return nil, notReadyf(v1beta1.ReasonConflict, "Cluster %s changed before Refloat could delete it", inc)
 	}
 	return cluster, err
 }
@@ -166,7 +166,7 @@ func (c *Clusters) claim(ctx context.Context, cluster *clusterv1.Cluster, stamp 
 
 // errNoDestroyer returns the error of a client without the right to delete.
 func errNoDestroyer(inc Incarnation) error {
-	return refusedf(v1alpha1.ReasonNoDestroyer, "Cluster %s: this client of the management cluster has no right to delete it", inc)
+	return refusedf(v1beta1.ReasonNoDestroyer, "Cluster %s: this client of the management cluster has no right to delete it", inc)
 }
 
 // unlessChanged turns a conflict into a NotReadyError.
@@ -175,7 +175,7 @@ func unlessChanged(err error, inc Incarnation, verb string) error {
 	case err == nil:
 		return nil
 	case apierrors.IsConflict(err):
-		return notReadyf(v1alpha1.ReasonConflict, "Cluster %s changed before Refloat could %s it", inc, verb)
+		return notReadyf(v1beta1.ReasonConflict, "Cluster %s changed before Refloat could %s it", inc, verb)
 	}
 	return ifGone(err, inc, verb)
 }
@@ -201,7 +201,7 @@ func (c *Clusters) Discard(ctx context.Context, inc Incarnation, stamp Stamp) er
 		return err
 	}
 	if obs.Exists {
-		return refusedf(v1alpha1.ReasonClusterExists, "Cluster %s exists; its objects are deleted together with it", inc)
+		return refusedf(v1beta1.ReasonClusterExists, "Cluster %s exists; its objects are deleted together with it", inc)
 	}
 	return c.discard(ctx, inc, "", stamp)
 }

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
 
@@ -100,20 +100,20 @@ func (c *cascade) prove() (Deletion, error) {
 	var deletion Deletion
 	for _, o := range c.sorted() {
 		if other := c.otherCluster(o); other != "" {
-			return nil, c.refusal(o, v1alpha1.ReasonNotOwned, "it belongs to Cluster "+other, c.release(o))
+			return nil, c.refusal(o, v1beta1.ReasonNotOwned, "it belongs to Cluster "+other, c.release(o))
 		}
 		if other := c.otherOwner(o); other != nil {
-			return nil, c.refusal(o, v1alpha1.ReasonObjectInUse, other.String()+" owns it, too", fmt.Sprintf(
+			return nil, c.refusal(o, v1beta1.ReasonObjectInUse, other.String()+" owns it, too", fmt.Sprintf(
 				"two clusters cannot share it, so correct the wrong reference, "+
 					"and remove that Cluster from metadata.ownerReferences (kubectl edit %s %s -n %s)", o.resource(), o.Name, o.Namespace))
 		}
 		if o.external() {
-			return nil, c.refusal(o, v1alpha1.ReasonNotOwned, "Refloat could not create it again",
+			return nil, c.refusal(o, v1beta1.ReasonNotOwned, "Refloat could not create it again",
 				"remove what ties it to the Cluster, such as spec.clusterName, and "+c.release(o))
 		}
 		ownership := c.ownership(o)
 		if ownership == "" {
-			return nil, c.refusal(o, v1alpha1.ReasonNotOwned, "the plan did not create it and could not create it again",
+			return nil, c.refusal(o, v1beta1.ReasonNotOwned, "the plan did not create it and could not create it again",
 				fmt.Sprintf("%s; or allow its deletion: %s", c.release(o), adoptCommand(o.resource(), o.Namespace, o.Name, o.UID)))
 		}
 		user, err := c.userOf(o, ownership, users)
@@ -121,7 +121,7 @@ func (c *cascade) prove() (Deletion, error) {
 			return nil, err
 		}
 		if user != nil {
-			return nil, c.refusal(o, v1alpha1.ReasonObjectInUse, user.String()+" uses it", c.share(o))
+			return nil, c.refusal(o, v1beta1.ReasonObjectInUse, user.String()+" uses it", c.share(o))
 		}
 		deletion = append(deletion, DeletedObject{Kind: o.kind.Kind, Name: o.Name, Ownership: ownership})
 	}
@@ -257,7 +257,7 @@ func (c *cascade) selectedBy(addOn *object) (*object, error) {
 		selector, err = metav1.LabelSelectorAsSelector(written)
 	}
 	if err != nil {
-		return nil, c.refusal(addOn, v1alpha1.ReasonObjectInUse, "its spec.clusterSelector is invalid, so other Clusters may use it",
+		return nil, c.refusal(addOn, v1beta1.ReasonObjectInUse, "its spec.clusterSelector is invalid, so other Clusters may use it",
 			"correct the selector")
 	}
 	if selector.Empty() && addOn.kind.Kind == resourceSetKind { // for other add-ons, it selects all

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 )
 
@@ -24,13 +24,13 @@ const elsewhereTimeout = 40 * time.Second
 func (c *Clusters) Elsewhere(kubeconfig []byte) (*Clusters, error) {
 	config, err := ParseKubeconfig(kubeconfig)
 	if err != nil {
-		return nil, &RefusedError{Reason: v1alpha1.ReasonUnsafeKubeconfig, Message: err.Error()}
+		return nil, &RefusedError{Reason: v1beta1.ReasonUnsafeKubeconfig, Message: err.Error()}
 	}
 	dialer := &httpclient.Dialer{}
 	config.Timeout, config.Dial, config.Proxy = elsewhereTimeout, dialer.DialContext, dialer.Proxy
 	far, err := client.New(config, client.Options{Scheme: c.Client.Scheme()})
 	if err != nil { // the cause may quote a certificate or a key
-		return nil, refusedf(v1alpha1.ReasonUnsafeKubeconfig, "the kubeconfig has an invalid certificate or key")
+		return nil, refusedf(v1beta1.ReasonUnsafeKubeconfig, "the kubeconfig has an invalid certificate or key")
 	}
 	far = AnyVersion(far)
 	return &Clusters{
@@ -39,7 +39,7 @@ func (c *Clusters) Elsewhere(kubeconfig []byte) (*Clusters, error) {
 }
 
 // Management returns the identity of this management cluster: the UID of its kube-system namespace,
-// read now. If there is no answer, it returns a NotReadyError with v1alpha1.ReasonManagementSilent.
+// read now. If there is no answer, it returns a NotReadyError with v1beta1.ReasonManagementSilent.
 func (c *Clusters) Management(ctx context.Context) (types.UID, error) {
 	bounded, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
@@ -49,14 +49,14 @@ func (c *Clusters) Management(ctx context.Context) (types.UID, error) {
 		return "", ctx.Err()
 	}
 	if err != nil {
-		return "", notReadyf(v1alpha1.ReasonManagementSilent,
+		return "", notReadyf(v1beta1.ReasonManagementSilent,
 			"cannot read the identity of the management cluster at %s: %s", c.Endpoint, oneLine(err.Error()))
 	}
 	return system.UID, nil
 }
 
-// Silent reports whether an error has v1alpha1.ReasonManagementSilent.
+// Silent reports whether an error has v1beta1.ReasonManagementSilent.
 func Silent(err error) bool {
 	notReady, ok := errors.AsType[*NotReadyError](err)
-	return ok && notReady.Reason == v1alpha1.ReasonManagementSilent
+	return ok && notReady.Reason == v1beta1.ReasonManagementSilent
 }

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
@@ -40,7 +40,7 @@ func TestDeniedAgain(t *testing.T) {
 	w.made(t)
 	denying = true
 	refused, ok := errors.AsType[*capi.RefusedError](w.Preflight(t.Context(), m))
-	if !ok || refused.Reason != v1alpha1.ReasonDeniedAgain || !strings.Contains(refused.Message, "no label team") {
+	if !ok || refused.Reason != v1beta1.ReasonDeniedAgain || !strings.Contains(refused.Message, "no label team") {
 		t.Errorf("one that exists: %v", refused)
 	}
 }

@@ -15,7 +15,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
@@ -97,7 +97,7 @@ func (c *Clusters) suspendable(ctx context.Context, inc Incarnation, live *metav
 }
 
 func ownerRefusal(ref owners.Ref, inc Incarnation, format string, args ...any) error {
-	return refusedf(v1alpha1.ReasonGitOpsOwner,
+	return refusedf(v1beta1.ReasonGitOpsOwner,
 		"%s would recreate Cluster %s during its deletion, and %s", ref, inc, fmt.Sprintf(format, args...))
 }
 

@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/cluster-api/util/secret"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // maxNamespace is the maximum size of the answer with the kube-system namespace.
@@ -47,7 +47,7 @@ func (c *Clusters) addIdentityCheck(ctx context.Context, config *rest.Config, ob
 	}
 	server, err := url.Parse(config.Host)
 	if err != nil {
-		return refusedf(v1alpha1.ReasonUnsafeKubeconfig, "%s has an invalid server URL", kubeconfigOf(obs.Incarnation))
+		return refusedf(v1beta1.ReasonUnsafeKubeconfig, "%s has an invalid server URL", kubeconfigOf(obs.Incarnation))
 	}
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper {
 		return &identityCheck{
@@ -138,7 +138,7 @@ func (p *identityCheck) check(ctx context.Context, got types.UID) error {
 }
 
 func (p *identityCheck) wrong(format string, args ...any) error {
-	return refusedf(v1alpha1.ReasonIdentityChanged,
+	return refusedf(v1beta1.ReasonIdentityChanged,
 		"%s %s; nothing was changed there. Restore the Secret, or delete it so that Cluster API recreates it",
 		kubeconfigOf(p.inc), fmt.Sprintf(format, args...))
 }

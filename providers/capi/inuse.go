@@ -13,7 +13,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 var classKind = clusterv1.GroupVersion.WithKind("ClusterClass")
@@ -46,7 +46,7 @@ func (c *Clusters) classesFree(ctx context.Context, line *lineage) error {
 			return err
 		}
 		if item.Goes() || item.Abandoned() {
-			return refusedf(v1alpha1.ReasonClassInUse, "ClusterClass %s/%s would be deleted with Cluster %s, but Cluster %s uses it. "+
+			return refusedf(v1beta1.ReasonClassInUse, "ClusterClass %s/%s would be deleted with Cluster %s, but Cluster %s uses it. "+
 				"Move the class out of the plan's cluster path, and release it from this Cluster",
 				inc.Namespace, name, inc, users[name])
 		}

@@ -10,7 +10,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/secret"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // skew is the accepted difference between the clocks of two API servers.
@@ -22,7 +22,7 @@ func RefuseOlder(cluster Observation, health Health) error {
 	if !health.CreatedAt.Before(cluster.CreatedAt.Add(-skew)) {
 		return nil
 	}
-	return refusedf(v1alpha1.ReasonOlderCluster,
+	return refusedf(v1beta1.ReasonOlderCluster,
 		"the kubeconfig of Cluster %s leads to another, older cluster (its kube-system namespace is from %s, the Cluster from %s); "+
 			"nothing was changed there. Check the manifests for an address or CA of that cluster",
 		cluster.Incarnation, health.CreatedAt.UTC().Format(time.RFC3339), cluster.CreatedAt.UTC().Format(time.RFC3339))

@@ -13,7 +13,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // RefuseManagement returns a RefusedError if the access leads to the management cluster itself,
@@ -26,7 +26,7 @@ func (c *Clusters) RefuseManagement(ctx context.Context, config *rest.Config, ku
 		}
 	}
 	refused := func(how string) error {
-		return refusedf(v1alpha1.ReasonManagementCluster,
+		return refusedf(v1beta1.ReasonManagementCluster,
 			"the cluster at %s is the management cluster itself (%s); Refloat never deletes or rebuilds it", config.Host, how)
 	}
 	if sameEndpoint(c.Endpoint, config.Host) {
@@ -66,7 +66,7 @@ func (c *Clusters) RefuseHome(ctx context.Context, inc Incarnation) error {
 		for i := range nodes.Items {
 			a := nodes.Items[i].Annotations
 			if a[clusterv1.ClusterNameAnnotation] == inc.Name && a[clusterv1.ClusterNamespaceAnnotation] == inc.Namespace {
-				return refusedf(v1alpha1.ReasonManagementCluster,
+				return refusedf(v1beta1.ReasonManagementCluster,
 					"node %s of the management cluster belongs to Cluster %s, so this is the management cluster itself; "+
 						"Refloat never deletes or rebuilds it", nodes.Items[i].Name, inc)
 			}

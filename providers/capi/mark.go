@@ -12,7 +12,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // kubectl, clusterctl move and restored backups copy annotations together with the object. So the
@@ -166,7 +166,7 @@ func (c *Clusters) Pin(ctx context.Context, inc Incarnation, kubeSystem types.UI
 			return unlessChanged(err, inc, "mark")
 		}
 	}
-	return notReadyf(v1alpha1.ReasonConflict, "Cluster %s changed %d times while it was being marked", inc, attempts)
+	return notReadyf(v1beta1.ReasonConflict, "Cluster %s changed %d times while it was being marked", inc, attempts)
 }
 
 // AllowDeletion hands a Cluster to the plan, as a user does with kubectl. It fails if the Cluster was

@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
 
@@ -257,7 +257,7 @@ func (c *Clusters) MarkApplied(ctx context.Context, inc Incarnation, condition m
 			return ifGone(err, inc, "mark")
 		}
 	}
-	return notReadyf(v1alpha1.ReasonConflict, "Cluster %s changed %d times while its condition was being set", inc, attempts)
+	return notReadyf(v1beta1.ReasonConflict, "Cluster %s changed %d times while its condition was being set", inc, attempts)
 }
 
 func hasKey(m map[string]string, key string) bool {

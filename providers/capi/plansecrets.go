@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // SecretsStay returns a RefusedError if a plan names a Secret of the manifests, which would be deleted with the
@@ -36,7 +36,7 @@ func (c *Clusters) sparesPlans(ctx context.Context, namespace string, deleted *c
 		return err
 	}
 	o := deleted.byName[nameOf("Secret", secret)]
-	return deleted.refusal(o, v1alpha1.ReasonObjectInUse, "plan "+plan+" uses it", deleted.share(o))
+	return deleted.refusal(o, v1beta1.ReasonObjectInUse, "plan "+plan+" uses it", deleted.share(o))
 }
 
 // neededByPlan returns the first of the Secrets that a plan names, and that plan. Both are empty if there is none.
@@ -45,7 +45,7 @@ func (c *Clusters) neededByPlan(ctx context.Context, namespace string, secrets [
 		return "", "", nil
 	}
 	// No cache has the plans of all shards.
-	plans, err := c.listShared(ctx, c.Reader, query{kind: v1alpha1.GroupVersion.WithKind("RecoveryPlan"), namespace: namespace, specs: true})
+	plans, err := c.listShared(ctx, c.Reader, query{kind: v1beta1.GroupVersion.WithKind("RecoveryPlan"), namespace: namespace, specs: true})
 	if err != nil {
 		return "", "", err
 	}

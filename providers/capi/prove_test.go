@@ -207,4 +207,4 @@ func TestSummaryIsBounded(t *testing.T) {
 	}
 }
 
-const planNaming = "{apiVersion: refloat.dev/v1alpha1, kind: RecoveryPlan, metadata: {name: b}, spec: {source: {secretRef: {name: %s}}}}"
+const planNaming = "{apiVersion: refloat.dev/v1beta1, kind: RecoveryPlan, metadata: {name: b}, spec: {source: {secretRef: {name: %s}}}}"

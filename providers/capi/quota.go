@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // HasRoom returns a RefusedError if the objects of the manifests would exceed a ResourceQuota, even
@@ -28,7 +28,7 @@ func (c *Clusters) HasRoom(ctx context.Context, m *Manifests, deletion Deletion)
 			for _, name := range []corev1.ResourceName{corev1.ResourceName("count/" + resource.String()), corev1.ResourceName(resource.String())} {
 				hard, limited := quota.Status.Hard[name]
 				if used := quota.Status.Used[name]; limited && used.Value()+more > hard.Value() {
-					return refusedf(v1alpha1.ReasonQuotaExceeded,
+					return refusedf(v1beta1.ReasonQuotaExceeded,
 						"ResourceQuota %s/%s allows %d of %s, and with the new cluster there would be %d; raise the quota",
 						m.Namespace, quota.Name, hard.Value(), name, used.Value()+more)
 				}

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/username"
 )
 
@@ -167,6 +167,6 @@ func lacks(ctx context.Context, account client.Reader, missing []string, namespa
 	if more := len(missing) - most; more > 0 {
 		missing = append(missing[:most:most], fmt.Sprintf("%d more", more))
 	}
-	return refusedf(v1alpha1.ReasonMissingRights,
+	return refusedf(v1beta1.ReasonMissingRights,
 		"%s may not %s%s, which a run needs. Nothing was deleted. %s", name, strings.Join(missing, ", "), where, how)
 }

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/cluster-api/util/secret"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // signingKeys are the purposes of the Secrets with which their holder can issue credentials for a
@@ -59,7 +59,7 @@ func (c *Clusters) Rotates(ctx context.Context, obs Observation, m *Manifests) e
 			return err
 		}
 		if stays {
-			return refusedf(v1alpha1.ReasonCANotRotated,
+			return refusedf(v1beta1.ReasonCANotRotated,
 				"Secret %s/%s is not deleted with the Cluster, so the next one would get the same keys, although spec.cluster.ca is Rotate. "+
 					"If you provided these keys, set the field to Keep; otherwise delete the Secret", live.Namespace, live.Name)
 		}

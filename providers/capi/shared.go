@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 )
 
@@ -104,7 +104,7 @@ func (c *Clusters) sharedStay(ctx context.Context, m *Manifests) error {
 			return err
 		}
 		if live != nil && live.Labels[LabelCluster] == m.Name {
-			return refusedf(v1alpha1.ReasonObjectInUse, "%s (%s) is shared, but would still be deleted with Cluster %s. Release it: %s",
+			return refusedf(v1beta1.ReasonObjectInUse, "%s (%s) is shared, but would still be deleted with Cluster %s. Release it: %s",
 				describe(live), src.From, m.Name, releaseCommand(strings.ToLower(keyOf(src.Object).GroupKind.String()), m.Namespace, live.Name))
 		}
 	}

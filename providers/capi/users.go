@@ -20,7 +20,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 const (
@@ -39,7 +39,7 @@ const (
 type Grant struct{ Group, ClusterRole, Namespace string }
 
 // Grants returns the entries of spec.access, one for each namespace.
-func Grants(access []v1alpha1.GroupAccess) (grants []Grant) {
+func Grants(access []v1beta1.GroupAccess) (grants []Grant) {
 	for _, a := range access {
 		if len(a.Namespaces) == 0 {
 			grants = append(grants, Grant{a.Group, a.ClusterRole, ""})

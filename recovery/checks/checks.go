@@ -13,7 +13,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/redact"
@@ -42,7 +42,7 @@ func (f failure) Error() string { return string(f) }
 
 // All runs the checks in order, also after one has failed. An error means that the results are unknown, and that the
 // caller may try again.
-func (r Runner) All(ctx context.Context, checks []v1alpha1.Check) (results []v1alpha1.CheckResult, err error) {
+func (r Runner) All(ctx context.Context, checks []v1beta1.Check) (results []v1beta1.CheckResult, err error) {
 	for _, check := range checks {
 		began := r.Clock.Now()
 		r.Progress(check.Name, began.Add(recovery.CheckTimeout(check)))
@@ -50,7 +50,7 @@ func (r Runner) All(ctx context.Context, checks []v1alpha1.Check) (results []v1a
 		if err != nil {
 			return nil, fmt.Errorf("check %s: %w", check.Name, err)
 		}
-		results = append(results, v1alpha1.CheckResult{
+		results = append(results, v1beta1.CheckResult{
 			Name: check.Name, Outcome: outcome, Message: text.Line(redact.Printable(message), recovery.MaxWaiting),
 			Took: metav1.Duration{Duration: r.Clock.Since(began).Round(time.Millisecond)},
 		})
@@ -58,12 +58,12 @@ func (r Runner) All(ctx context.Context, checks []v1alpha1.Check) (results []v1a
 	return results, nil
 }
 
-func (r Runner) one(ctx context.Context, check v1alpha1.Check) (outcome v1alpha1.CheckOutcome, message string, err error) {
+func (r Runner) one(ctx context.Context, check v1beta1.Check) (outcome v1beta1.CheckOutcome, message string, err error) {
 	switch {
 	case check.URL != "":
 		message, err = r.url(ctx, check)
 	case r.Simulated:
-		return v1alpha1.CheckNotProvable, "no container runs on simulated nodes", nil
+		return v1beta1.CheckNotProvable, "no container runs on simulated nodes", nil
 	case check.Service != nil:
 		message, err = r.service(ctx, check)
 	case check.Job != nil:
@@ -72,16 +72,16 @@ func (r Runner) one(ctx context.Context, check v1alpha1.Check) (outcome v1alpha1
 		err = failure("it has no job, service or url")
 	}
 	if failed, ok := errors.AsType[failure](err); ok && ctx.Err() == nil {
-		return v1alpha1.CheckFailed, string(failed), nil
+		return v1beta1.CheckFailed, string(failed), nil
 	}
-	return v1alpha1.CheckPassed, message, errors.Join(err, ctx.Err())
+	return v1beta1.CheckPassed, message, errors.Join(err, ctx.Err())
 }
 
 // Failed returns the message for the checks that failed; empty if none did.
-func Failed(results []v1alpha1.CheckResult) string {
+func Failed(results []v1beta1.CheckResult) string {
 	var failed []string
 	for _, r := range results {
-		if r.Outcome == v1alpha1.CheckFailed {
+		if r.Outcome == v1beta1.CheckFailed {
 			failed = append(failed, fmt.Sprintf("check %s failed: %s", r.Name, r.Message))
 		}
 	}
@@ -89,14 +89,14 @@ func Failed(results []v1alpha1.CheckResult) string {
 }
 
 // Defined returns a Fault if a check names a CronJob that the manifests do not have.
-func Defined(checks []v1alpha1.Check, objects []manifests.Object) error {
+func Defined(checks []v1beta1.Check, objects []manifests.Object) error {
 	for i, check := range checks {
 		if check.Job == nil {
 			continue
 		}
 		id := manifests.ID{Group: "batch", Kind: "CronJob", Namespace: check.Job.Namespace, Name: check.Job.FromCronJob}
 		if !slices.ContainsFunc(objects, func(o manifests.Object) bool { return o.ID() == id }) {
-			return recovery.Faultf(v1alpha1.ReasonStateInvalid,
+			return recovery.Faultf(v1beta1.ReasonStateInvalid,
 				"spec.verify.checks[%d].job names CronJob %s/%s, which the manifests do not have. Add it with suspend: true, or correct the name",
 				i, id.Namespace, id.Name)
 		}

@@ -10,7 +10,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
@@ -22,13 +22,13 @@ const (
 	pause          = time.Second
 )
 
-func (r Runner) url(ctx context.Context, check v1alpha1.Check) (string, error) {
+func (r Runner) url(ctx context.Context, check v1beta1.Check) (string, error) {
 	client := httpclient.NewPlainClient(httpclient.Options{})
 	defer client.CloseIdleConnections()
 	return untilAnswered(ctx, *client, strings.ReplaceAll(check.URL, "${CLUSTER_NAME}", r.Cluster), recovery.CheckTimeout(check))
 }
 
-func (r Runner) service(ctx context.Context, check v1alpha1.Check) (string, error) {
+func (r Runner) service(ctx context.Context, check v1beta1.Check) (string, error) {
 	client, err := rest.HTTPClientFor(r.Config)
 	if err != nil {
 		return "", err

@@ -16,7 +16,7 @@ import (
 	"k8s.io/client-go/tools/cache"
 	watchtools "k8s.io/client-go/tools/watch"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
@@ -25,7 +25,7 @@ import (
 )
 
 // job creates the Job of a check, unless an earlier process did, and waits for its end.
-func (r Runner) job(ctx context.Context, check v1alpha1.Check) (string, error) {
+func (r Runner) job(ctx context.Context, check v1beta1.Check) (string, error) {
 	client, err := batchclient.NewForConfig(r.Config)
 	if err != nil {
 		return "", err

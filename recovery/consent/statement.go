@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/utils/ptr"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -29,26 +29,26 @@ type Statement struct {
 	Next   string
 	Exists *bool
 	// Proof is the last successful rebuild, drill or failover of the next cluster; nil if there was none.
-	Proof *v1alpha1.LastRun
+	Proof *v1beta1.LastRun
 	// Volumes are those of the next cluster, and OldVolumes those of the other one in a failover; nil if they are unknown.
-	Volumes, OldVolumes *v1alpha1.Volumes
+	Volumes, OldVolumes *v1beta1.Volumes
 	// LastBackup is true if the run backs up the data before the deletion.
 	LastBackup bool
 }
 
 // OfPlans returns the statement for a run that does not exist yet, as far as the last evaluation tells. The
 // two plans are the same unless it is a failover.
-func OfPlans(from, to *v1alpha1.RecoveryPlan, operation v1alpha1.Operation, graceful bool) Statement {
+func OfPlans(from, to *v1beta1.RecoveryPlan, operation v1beta1.Operation, graceful bool) Statement {
 	s := Statement{
 		Cluster:    from.Spec.Cluster.Name,
 		Fate:       recovery.Deleted,
 		Proof:      recovery.LastDrill(to),
 		LastBackup: graceful && from.Spec.Data != nil,
 	}
-	if operation != v1alpha1.OperationTeardown {
+	if operation != v1beta1.OperationTeardown {
 		s.Next = to.Spec.Cluster.Name
 	}
-	c := meta.FindStatusCondition(to.Status.Conditions, v1alpha1.ConditionRecoverable)
+	c := meta.FindStatusCondition(to.Status.Conditions, v1beta1.ConditionRecoverable)
 	if r := to.Status.Recoverability; r != nil && c != nil && c.ObservedGeneration == to.Generation {
 		s.Volumes = r.Volumes
 	}
@@ -59,7 +59,7 @@ func OfPlans(from, to *v1alpha1.RecoveryPlan, operation v1alpha1.Operation, grac
 }
 
 // ForRun completes a statement with what the preflight of a run has recorded.
-func (s Statement) ForRun(run *v1alpha1.RecoveryRun) Statement {
+func (s Statement) ForRun(run *v1beta1.RecoveryRun) Statement {
 	previous := run.Status.Previous
 	s.Cluster = recovery.OutgoingTarget(run).Name
 	s.Fate = recovery.IntentOf(run).Fate

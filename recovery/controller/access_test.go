@@ -7,7 +7,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
@@ -31,13 +31,13 @@ func TestRolesInTheCluster(t *testing.T) {
 		config.UserAgent = string(role)
 		return config, nil
 	}
-	w.requestRun("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1beta1.OperationRebuild)
 	w.finish("first")
 	if limited[capi.RoleApplier] == 0 || limited[capi.RoleVerifier] == 0 || limited[capi.RoleDestroyer] != 0 {
 		t.Errorf("lent for a rebuild: %v", limited)
 	}
 	before := limited[capi.RoleVerifier]
-	w.requestRun("second", v1alpha1.OperationTeardown)
+	w.requestRun("second", v1beta1.OperationTeardown)
 	w.finish("second")
 	if limited[capi.RoleDestroyer] == 0 || limited[capi.RoleVerifier] == before {
 		t.Errorf("lent for a teardown: %v", limited)

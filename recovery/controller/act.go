@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/detection"
@@ -19,11 +19,11 @@ import (
 )
 
 func (r *Reconciler) takeApproval(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { gates.RecordApproval(run, d.Approval, now) })
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { gates.RecordApproval(run, d.Approval, now) })
 }
 
 func (r *Reconciler) advance(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { recovery.RecordAdvance(run, d.Message, now) })
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { recovery.RecordAdvance(run, d.Message, now) })
 }
 
 func (r *Reconciler) cleanUp(ctx context.Context, o recovery.Observation) error {
@@ -47,7 +47,7 @@ func (r *Reconciler) setFinalizer(ctx context.Context, o recovery.Observation, d
 }
 
 func (r *Reconciler) start(ctx context.Context, o recovery.Observation) error {
-	err := r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+	err := r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		recovery.RecordStart(run, o.Plan, now)
 		if run.Spec.Rehearses != nil {
 			failover.RecordRehearsal(run, o.Sides.From, o.Plan)
@@ -58,9 +58,9 @@ func (r *Reconciler) start(ctx context.Context, o recovery.Observation) error {
 			outgoing = o.Sides.From
 		}
 		run.Status.DownSince = r.downSince(ctx, run, outgoing.Name)
-		run.Status.Pinned.ChangedBy = outgoing.Annotations[v1alpha1.AnnotationChangedBy]
-		run.Status.Pinned.PromotedBy = outgoing.Annotations[v1alpha1.AnnotationPromotedBy]
-		run.Status.Pinned.EarlierAuthors = v1alpha1.EarlierAuthors(outgoing.Annotations)
+		run.Status.Pinned.ChangedBy = outgoing.Annotations[v1beta1.AnnotationChangedBy]
+		run.Status.Pinned.PromotedBy = outgoing.Annotations[v1beta1.AnnotationPromotedBy]
+		run.Status.Pinned.EarlierAuthors = v1beta1.EarlierAuthors(outgoing.Annotations)
 	})
 	if err == nil {
 		r.claims.Set(o.Run.UID, o.Run.Status.Epoch+1)
@@ -69,14 +69,14 @@ func (r *Reconciler) start(ctx context.Context, o recovery.Observation) error {
 }
 
 // downSince returns the start of the outage that a run would end; nil if no policy reports one for the plan.
-func (r *Reconciler) downSince(ctx context.Context, run *v1alpha1.RecoveryRun, plan string) *metav1.MicroTime {
+func (r *Reconciler) downSince(ctx context.Context, run *v1beta1.RecoveryRun, plan string) *metav1.MicroTime {
 	if p := run.Spec.Proposal; p != nil {
 		return &p.OutageSince
 	}
-	if run.Spec.Operation == v1alpha1.OperationDrill || run.Spec.Operation == v1alpha1.OperationTeardown {
+	if run.Spec.Operation == v1beta1.OperationDrill || run.Spec.Operation == v1beta1.OperationTeardown {
 		return nil
 	}
-	policies := &v1alpha1.FailoverPolicyList{}
+	policies := &v1beta1.FailoverPolicyList{}
 	if err := r.Client.List(ctx, policies, client.InNamespace(run.Namespace)); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "cannot list failover policies; the report has no downtime")
 	}
@@ -103,7 +103,7 @@ func (r *Reconciler) fail(ctx context.Context, o recovery.Observation, d recover
 			ctrl.LoggerFrom(ctx).Error(err, "cannot store the details of each object; the failure is recorded without them")
 		}
 	}
-	err := r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+	err := r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		if stored {
 			linkReport(run)
 		}
@@ -120,14 +120,14 @@ func (r *Reconciler) fail(ctx context.Context, o recovery.Observation, d recover
 		return err
 	}
 	r.work.Drop(o.Run.UID)
-	r.event(o.Run, v1alpha1.ReasonFailed, "%s: %s", failure.Phase, failure.Message)
+	r.event(o.Run, v1beta1.ReasonFailed, "%s: %s", failure.Phase, failure.Message)
 	return nil
 }
 
 func (r *Reconciler) markLate(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	err := r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { recovery.RecordLate(run, d.Message, now) })
+	err := r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { recovery.RecordLate(run, d.Message, now) })
 	if err == nil {
-		r.event(o.Run, v1alpha1.ReasonCleanupLate, "%s", d.Message)
+		r.event(o.Run, v1beta1.ReasonCleanupLate, "%s", d.Message)
 	}
 	return err
 }
@@ -139,10 +139,10 @@ func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
 	if at.IsZero() {
 		at = o.Now // there is no report: the run was deleted, or the report could not be stored
 	}
-	var finished *v1alpha1.RecoveryRun
-	err := r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) {
+	var finished *v1beta1.RecoveryRun
+	err := r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
 		if o.Report.Final {
-			run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run), Bytes: o.Report.Bytes}
+			run.Status.ReportRef = &v1beta1.LocalConfigMapReference{Name: recovery.ReportName(run), Bytes: o.Report.Bytes}
 		}
 		recovery.RecordFinish(run, at)
 		run.Status.FallbackDue = gates.FallbackDue(run)
@@ -153,8 +153,8 @@ func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
 		}
 		finished = run
 	})
-	if err == nil && recovery.ResultOf(finished) == v1alpha1.ResultSucceeded {
-		r.event(o.Run, v1alpha1.ReasonSucceeded, "%s of plan %s", o.Run.Spec.Operation, o.Run.Spec.PlanRef.Name)
+	if err == nil && recovery.ResultOf(finished) == v1beta1.ResultSucceeded {
+		r.event(o.Run, v1beta1.ReasonSucceeded, "%s of plan %s", o.Run.Spec.Operation, o.Run.Spec.PlanRef.Name)
 	}
 	return err
 }

@@ -7,7 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/checks"
@@ -66,7 +66,7 @@ func (r *Reconciler) recordWaves(ctx context.Context, o recovery.Observation) er
 	if err != nil {
 		return err
 	}
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		if stored {
 			linkReport(run)
 		}
@@ -110,7 +110,7 @@ func (r *Reconciler) verify(ctx context.Context, a attempt) (any, error) {
 }
 
 func (r *Reconciler) ownChecks(
-	run *v1alpha1.RecoveryRun, m *rendering.Result, target engine.Target, tell func(work.Progress),
+	run *v1beta1.RecoveryRun, m *rendering.Result, target engine.Target, tell func(work.Progress),
 ) checks.Runner {
 	return checks.Runner{
 		Config:       target.Config,
@@ -130,7 +130,7 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 	if err != nil {
 		return err
 	}
-	if c.inventory != nil && c.verification.Matches() && o.Run.Spec.Operation != v1alpha1.OperationDrill {
+	if c.inventory != nil && c.verification.Matches() && o.Run.Spec.Operation != v1beta1.OperationDrill {
 		if err := r.RecordInventory(ctx, o.Run.Namespace, o.Run.Status.Target.Name, c.inventory); err != nil {
 			return err
 		}
@@ -148,13 +148,13 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 	if err != nil {
 		return err
 	}
-	var failure *v1alpha1.Failure
-	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+	var failure *v1beta1.Failure
+	err = r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		if stored {
 			linkReport(run)
 		}
 		run.Status.Data = r.restored(run)
-		run.Status.Verification = &v1alpha1.VerificationSummary{
+		run.Status.Verification = &v1beta1.VerificationSummary{
 			Rendered: int32(v.Rendered), Matched: int32(v.Matched), Missing: int32(v.Missing), Changed: int32(v.Changed),
 			Extra: int32(v.Extra), Healthy: int32(v.Healthy), NotProvable: int32(v.NotProvable), NotReported: int32(v.NotReported),
 			Skipped: int32(v.Skipped), Exempt: int32(v.Exempt), Weak: int32(v.Weak),
@@ -166,9 +166,9 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 		run.Status.Checks = c.checks
 		switch objects := int(run.Status.Pinned.Objects); {
 		case v.Rendered != objects || !v.Matches():
-			failure = &v1alpha1.Failure{Phase: v1alpha1.PhaseVerify, Reason: v1alpha1.ReasonNotMatching, Message: report.Mismatch(v, objects)}
+			failure = &v1beta1.Failure{Phase: v1beta1.PhaseVerify, Reason: v1beta1.ReasonNotMatching, Message: report.Mismatch(v, objects)}
 		case checks.Failed(c.checks) != "":
-			failure = &v1alpha1.Failure{Phase: v1alpha1.PhaseVerify, Reason: v1alpha1.ReasonCheckFailed, Message: checks.Failed(c.checks)}
+			failure = &v1beta1.Failure{Phase: v1beta1.PhaseVerify, Reason: v1beta1.ReasonCheckFailed, Message: checks.Failed(c.checks)}
 		default:
 			recovery.RecordVerified(run, now)
 			return
@@ -176,7 +176,7 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 		recovery.RecordFailure(run, *failure, now)
 	})
 	if err == nil && failure != nil {
-		r.event(o.Run, v1alpha1.ReasonFailed, "%s: %s", failure.Phase, failure.Message)
+		r.event(o.Run, v1beta1.ReasonFailed, "%s: %s", failure.Phase, failure.Message)
 	}
 	return err
 }

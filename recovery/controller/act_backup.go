@@ -11,7 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -37,7 +37,7 @@ func (r *Reconciler) lastBackup(ctx context.Context, a attempt) (any, error) {
 	tell := func(waiting string) { a.tell(work.Progress{Waiting: waiting, Since: since, Until: until}) }
 	record, err := r.backUp(bounded, a.Observation, m, tell)
 	if _, final := errors.AsType[*data.Error](err); final || err != nil && errors.Is(bounded.Err(), context.DeadlineExceeded) {
-		err = recovery.Faultf(v1alpha1.ReasonNotBackedUp,
+		err = recovery.Faultf(v1beta1.ReasonNotBackedUp,
 			"Cluster %s was not deleted, because its last backup failed: %s",
 			a.Run.Status.Previous.Name, m.Rendered.Confidential.Scrub(err.Error()))
 	}
@@ -50,7 +50,7 @@ func (r *Reconciler) lastBackup(ctx context.Context, a attempt) (any, error) {
 // backUp returns nil if the cluster has no data of its own.
 func (r *Reconciler) backUp(
 	ctx context.Context, o recovery.Observation, incoming *rendering.Result, tell func(string),
-) (*v1alpha1.DataRecord, error) {
+) (*v1beta1.DataRecord, error) {
 	run, previous := o.Run, o.Run.Status.Previous
 	memory, err := r.DataMemory(ctx, run.Namespace, previous.Name)
 	if err != nil || previous.Simulated {
@@ -107,7 +107,7 @@ func (r *Reconciler) stopGitOps(ctx context.Context, o recovery.Observation, tel
 	options := drain.Options{OnlyGitOps: true, Guard: r.guard(o, target), Progress: func(_, waiting string) { tell(waiting) }}
 	out, err := r.Drainer.Drain(bounded, target, options)
 	if err == nil && !out.Complete {
-		return recovery.Faultf(v1alpha1.ReasonNotBackedUp,
+		return recovery.Faultf(v1beta1.ReasonNotBackedUp,
 			"Cluster %s was not deleted, because its last backup timed out while waiting for %s",
 			o.Run.Status.Previous.Name, out.Waiting)
 	}
@@ -115,9 +115,9 @@ func (r *Reconciler) stopGitOps(ctx context.Context, o recovery.Observation, tel
 }
 
 // neededAt returns when the next cluster will restore the last backup, as far as a schedule tells.
-func (r *Reconciler) neededAt(ctx context.Context, run *v1alpha1.RecoveryRun) (time.Time, error) {
-	at, schedule := r.Clock.Now(), &v1alpha1.RecoverySchedule{}
-	if run.Spec.Operation == v1alpha1.OperationTeardown && run.Spec.Schedule != nil {
+func (r *Reconciler) neededAt(ctx context.Context, run *v1beta1.RecoveryRun) (time.Time, error) {
+	at, schedule := r.Clock.Now(), &v1beta1.RecoverySchedule{}
+	if run.Spec.Operation == v1beta1.OperationTeardown && run.Spec.Schedule != nil {
 		key := client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.Schedule.Name}
 		if err := r.Reader.Get(ctx, key, schedule); client.IgnoreNotFound(err) != nil {
 			return at, fmt.Errorf("read schedule %s: %w", run.Spec.Schedule.Name, err)
@@ -130,16 +130,16 @@ func (r *Reconciler) neededAt(ctx context.Context, run *v1alpha1.RecoveryRun) (t
 }
 
 func (r *Reconciler) recordBackup(ctx context.Context, o recovery.Observation) error {
-	record, err := resultOf[*v1alpha1.DataRecord](r, o.Run, recovery.JobBackup)
+	record, err := resultOf[*v1beta1.DataRecord](r, o.Run, recovery.JobBackup)
 	if err != nil {
 		return err
 	}
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordBackup(run, record, now) })
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { steps.RecordBackup(run, record, now) })
 }
 
 // resumeWriters undoes the last backup of a cluster that stays. If the drain has deleted volumes, the writers
 // would start with empty ones, so they stay stopped and the backup stays the last one.
-func (r *Reconciler) resumeWriters(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+func (r *Reconciler) resumeWriters(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	previous := run.Status.Previous
 	if !recovery.BacksUp(run) {
 		return nil
@@ -164,7 +164,7 @@ func (r *Reconciler) resumeWriters(ctx context.Context, run *v1alpha1.RecoveryRu
 	case err != nil:
 		return err
 	case !intact:
-		return recovery.Faultf(v1alpha1.ReasonDrainInterrupted,
+		return recovery.Faultf(v1beta1.ReasonDrainInterrupted,
 			"volumes were deleted after the last backup, so the workloads stay stopped; to restore it, run refloat rebuild %s",
 			recovery.OutgoingSide(run).Plan)
 	}

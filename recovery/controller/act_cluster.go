@@ -12,7 +12,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -59,7 +59,7 @@ func (r *Reconciler) create(ctx context.Context, o recovery.Observation) error {
 
 // startUnrecorded starts a Cluster that the run created but did not record before it ended, so that
 // a retry or a user can continue with it.
-func (r *Reconciler) startUnrecorded(ctx context.Context, run *v1alpha1.RecoveryRun) {
+func (r *Reconciler) startUnrecorded(ctx context.Context, run *v1beta1.RecoveryRun) {
 	target := run.Status.Target
 	if target == nil || target.UID != "" {
 		return
@@ -90,7 +90,7 @@ func (r *Reconciler) clear(ctx context.Context, o recovery.Observation) error {
 }
 
 func (r *Reconciler) pinTarget(ctx context.Context, o recovery.Observation, inc capi.Incarnation) error {
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		created := metav1.NewTime(now)
 		run.Status.Target.UID = inc.UID
 		run.Status.Target.CreatedAt = &created
@@ -125,16 +125,16 @@ func (r *Reconciler) pinSystem(ctx context.Context, o recovery.Observation) erro
 		return err
 	}
 	if note := steps.OtherAuthority(o.Run, config.CAData); note != "" {
-		r.event(o.Run, v1alpha1.ReasonWarning, "%s", note)
+		r.event(o.Run, v1beta1.ReasonWarning, "%s", note)
 	}
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) {
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
 		run.Status.Target.KubeSystemUID = health.KubeSystemUID
 		run.Status.Target.Simulated = health.Simulated
 	})
 }
 
 // rotated fails a run whose new cluster has the CA of the old one, although the plan wants a new one.
-func rotated(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.RecoveryRun) error {
+func rotated(ctx context.Context, clusters *capi.Clusters, run *v1beta1.RecoveryRun) error {
 	previous := cmp.Or(recovery.Isolated(run), run.Status.Previous)
 	if previous == nil || previous.CAFingerprint == "" {
 		return nil
@@ -143,7 +143,7 @@ func rotated(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.Recover
 	if err != nil || steps.Fingerprint(certificate) != previous.CAFingerprint {
 		return err
 	}
-	return recovery.Faultf(v1alpha1.ReasonCANotRotated,
+	return recovery.Faultf(v1beta1.ReasonCANotRotated,
 		"the new Cluster %s/%s has the CA of the old one (SHA-256 %s), so old credentials still work; no workload was applied. "+
 			"Find out what writes Secret %[2]s-ca, or set spec.cluster.ca to Keep",
 		run.Namespace, run.Status.Target.Name, previous.CAFingerprint)
@@ -151,16 +151,16 @@ func rotated(ctx context.Context, clusters *capi.Clusters, run *v1alpha1.Recover
 
 // notAnother refuses the kube-system UID of another known cluster: the previous one, the live one
 // in a drill, or one that another run created.
-func (r *Reconciler) notAnother(ctx context.Context, run *v1alpha1.RecoveryRun, system types.UID) error {
+func (r *Reconciler) notAnother(ctx context.Context, run *v1beta1.RecoveryRun, system types.UID) error {
 	taken := func(whose string) error {
-		return recovery.Faultf(v1alpha1.ReasonIdentityChanged,
+		return recovery.Faultf(v1beta1.ReasonIdentityChanged,
 			"the kubeconfig of Cluster %s/%s connects to %s (kube-system UID %s); nothing was written",
 			run.Namespace, run.Status.Target.Name, whose, system)
 	}
 	if p := run.Status.Previous; p != nil && p.KubeSystemUID == system {
 		return taken("the cluster that it replaces")
 	}
-	isOther := func(other *v1alpha1.RecoveryRun) bool { return other.UID != run.UID }
+	isOther := func(other *v1beta1.RecoveryRun) bool { return other.UID != run.UID }
 	others, err := r.RunsThat(ctx, run.Namespace, isOther, queue.ThatFound(system))
 	switch {
 	case err != nil:
@@ -181,7 +181,7 @@ func (r *Reconciler) notAnother(ctx context.Context, run *v1alpha1.RecoveryRun, 
 
 // identity returns the kube-system UID of a cluster; empty if the cluster does not exist or has not
 // answered for a minute.
-func (r *Reconciler) identity(ctx context.Context, run *v1alpha1.RecoveryRun, name string) (types.UID, error) {
+func (r *Reconciler) identity(ctx context.Context, run *v1beta1.RecoveryRun, name string) (types.UID, error) {
 	clusters, obs, err := r.Observe(ctx, run, name)
 	if err != nil || !obs.Exists {
 		return "", err
@@ -209,7 +209,7 @@ func (r *Reconciler) identity(ctx context.Context, run *v1alpha1.RecoveryRun, na
 
 // outgoingManifests returns the cluster path of the cluster that a run deletes; nil for a failover,
 // which has only that of the incoming cluster, and for the cleanup, which must work without Git.
-func (r *Reconciler) outgoingManifests(run *v1alpha1.RecoveryRun) (*capi.Manifests, error) {
+func (r *Reconciler) outgoingManifests(run *v1beta1.RecoveryRun) (*capi.Manifests, error) {
 	if recovery.CleaningUp(run) || recovery.FailsOver(run) {
 		return nil, nil
 	}
@@ -238,7 +238,7 @@ func (r *Reconciler) recordDelete(ctx context.Context, o recovery.Observation) e
 	if err := r.adopt(ctx, o); err != nil {
 		return err
 	}
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		at := metav1.NewMicroTime(now)
 		recovery.Outgoing(run).DeleteRequestedAt = &at
 		if overridden := gates.Overridden(o); len(overridden) > 0 {
@@ -271,7 +271,7 @@ func (r *Reconciler) stillDecided(ctx context.Context, before recovery.Observati
 	o, err := r.observer.Read(ctx, client.ObjectKeyFromObject(before.Run))
 	if err == nil && (o.Run.UID != before.Run.UID || decide.Next(o).Action != action) {
 		return &capi.NotReadyError{
-			Reason:  v1alpha1.ReasonConflict,
+			Reason:  v1beta1.ReasonConflict,
 			Message: "something changed before Refloat could delete Cluster " + before.Cluster.Name,
 		}
 	}
@@ -286,7 +286,7 @@ func (r *Reconciler) markApplied(ctx context.Context, o recovery.Observation) er
 		return err
 	}
 	return clusters.MarkApplied(ctx, access.Incarnation(o.Run, o.Run.Status.Target), metav1.Condition{
-		Type: v1alpha1.ConditionGitStateApplied, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonVerified,
+		Type: v1beta1.ConditionGitStateApplied, Status: metav1.ConditionTrue, Reason: v1beta1.ReasonVerified,
 		Message: fmt.Sprintf("run %s applied and verified commit %s", o.Run.Name, o.Run.Status.Pinned.Commit),
 	})
 }
@@ -309,7 +309,7 @@ func (r *Reconciler) keepCA(ctx context.Context, o recovery.Observation) error {
 	if err != nil {
 		return err
 	}
-	if err := r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { steps.RecordCAKeys(run, kept) }); err != nil {
+	if err := r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) { steps.RecordCAKeys(run, kept) }); err != nil {
 		return err
 	}
 	r.caKeys.RemoveHandedOver(ctx, o.Run)
@@ -320,11 +320,11 @@ func (r *Reconciler) keepCA(ctx context.Context, o recovery.Observation) error {
 func (r *Reconciler) handOverCA(ctx context.Context, o recovery.Observation) error {
 	keys, err := r.caKeys.Read(ctx, o.Run, o.Run.Status.CA)
 	if recovery.AsFault(err) != nil {
-		r.event(o.Run, v1alpha1.ReasonWarning, "%v", err)
+		r.event(o.Run, v1beta1.ReasonWarning, "%v", err)
 	} else if err != nil {
 		return err
 	} else if err := r.caKeys.HandOver(ctx, o.Run, o.Plan, keys); err != nil {
 		return err
 	}
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { run.Status.CA = nil })
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) { run.Status.CA = nil })
 }

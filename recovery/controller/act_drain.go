@@ -13,7 +13,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -108,7 +108,7 @@ func (r *Reconciler) recordSurvey(ctx context.Context, o recovery.Observation) e
 	if err != nil {
 		return err
 	}
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordSurvey(run, found, now) })
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { steps.RecordSurvey(run, found, now) })
 }
 
 func (r *Reconciler) recordDrain(ctx context.Context, o recovery.Observation) error {
@@ -116,16 +116,16 @@ func (r *Reconciler) recordDrain(ctx context.Context, o recovery.Observation) er
 	if err != nil {
 		return err
 	}
-	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordDrain(run, out, now) })
+	err = r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { steps.RecordDrain(run, out, now) })
 	if err == nil && !out.Complete {
-		r.event(o.Run, v1alpha1.ReasonWarning,
+		r.event(o.Run, v1beta1.ReasonWarning,
 			"the drain of Cluster %s timed out while waiting for %s", recovery.Outgoing(o.Run).Name, out.Waiting)
 	}
 	return err
 }
 
 func (r *Reconciler) recordHeld(ctx context.Context, o recovery.Observation) error {
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordLedger(run, o.Cluster.Ledger, now) })
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { steps.RecordLedger(run, o.Cluster.Ledger, now) })
 }
 
 // survey lists the external resources of the cluster. A dead cluster is deleted without a drain. So
@@ -145,17 +145,17 @@ func (r *Reconciler) survey(ctx context.Context, a attempt) (any, error) {
 	}
 	fault := recovery.AsFault(err)
 	switch {
-	case fault != nil && recovery.Current(a.Run).Name == v1alpha1.PhaseCleanup:
-		return steps.Surveyed{Outcome: v1alpha1.DrainSkipped, Message: "not drained: " + fault.Message}, nil
+	case fault != nil && recovery.Current(a.Run).Name == v1beta1.PhaseCleanup:
+		return steps.Surveyed{Outcome: v1beta1.DrainSkipped, Message: "not drained: " + fault.Message}, nil
 	case fault != nil || ctx.Err() != nil || silent < recovery.SilenceTimeout:
 		return steps.Surveyed{}, err
 	}
 	if l := a.Run.Status.Loss; recovery.BacksUp(a.Run) && (l == nil || l.Unreadable == "") { // the check for losses counted on the backup
-		return steps.Surveyed{}, recovery.Faultf(v1alpha1.ReasonNotBackedUp,
+		return steps.Surveyed{}, recovery.Faultf(v1beta1.ReasonNotBackedUp,
 			"Cluster %s was not deleted, because it does not answer and so got no last backup: %v",
 			a.Run.Status.Previous.Name, err)
 	}
-	return steps.Surveyed{Outcome: v1alpha1.DrainUnreachable, Message: "not drained: " + err.Error()}, nil
+	return steps.Surveyed{Outcome: v1beta1.DrainUnreachable, Message: "not drained: " + err.Error()}, nil
 }
 
 // drain drains until the plan's time limit, which counts from the first attempt.
@@ -199,7 +199,7 @@ func (r *Reconciler) guard(o recovery.Observation, target engine.Target) func(co
 	}
 }
 
-func newest(record *v1alpha1.DrainRecord) time.Time {
+func newest(record *v1beta1.DrainRecord) time.Time {
 	if record.Newest == nil {
 		return time.Time{}
 	}
@@ -241,7 +241,7 @@ func (r *Reconciler) resumeDrained(ctx context.Context, o recovery.Observation) 
 		return fmt.Errorf("restart the stopped workloads of Cluster %s: %w", o.Run.Status.Previous.Name, err)
 	}
 	if err != nil {
-		r.event(o.Run, v1alpha1.ReasonWarning, "cannot restart the stopped workloads of Cluster %s: %v", o.Run.Status.Previous.Name, err)
+		r.event(o.Run, v1beta1.ReasonWarning, "cannot restart the stopped workloads of Cluster %s: %v", o.Run.Status.Previous.Name, err)
 	}
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordResumed(run, err, now) })
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { steps.RecordResumed(run, err, now) })
 }

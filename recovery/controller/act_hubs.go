@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/steps"
@@ -57,7 +57,7 @@ func (r *Reconciler) attemptHub(ctx context.Context, o recovery.Observation, tas
 
 // identityFor returns the identity of the new cluster for an announcement, and none for other steps.
 func (r *Reconciler) identityFor(ctx context.Context, o recovery.Observation, task recovery.HubTask) (hub.Identity, error) {
-	if task.Step != v1alpha1.HubAnnounce {
+	if task.Step != v1beta1.HubAnnounce {
 		return hub.Identity{}, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, hubAttempt)
@@ -76,14 +76,14 @@ func (r *Reconciler) recordHubOutcome(ctx context.Context, o recovery.Observatio
 			return err
 		}
 	}
-	run, err := r.updated(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+	run, err := r.updated(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		steps.RecordHubOutcome(run, *d.Hub, o.Jobs[recovery.JobHub], result.Message, result.Warning, now)
 	})
 	if err != nil {
 		return err
 	}
-	if h := d.Hub.Record(run); h.Outcome != v1alpha1.HubDone {
-		r.event(run, v1alpha1.ReasonWarning, "%s on hub %s did not succeed: %s", h.Step, h.Name, h.Message)
+	if h := d.Hub.Record(run); h.Outcome != v1beta1.HubDone {
+		r.event(run, v1beta1.ReasonWarning, "%s on hub %s did not succeed: %s", h.Step, h.Name, h.Message)
 	}
 	return nil
 }

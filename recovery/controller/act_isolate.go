@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/steps"
@@ -39,5 +39,5 @@ func (r *Reconciler) recordIsolated(ctx context.Context, o recovery.Observation)
 	if err != nil {
 		return err
 	}
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { steps.RecordIsolated(run, answer, now) })
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { steps.RecordIsolated(run, answer, now) })
 }

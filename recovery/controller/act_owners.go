@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -38,19 +38,19 @@ func (r *Reconciler) suspendOwners(ctx context.Context, o recovery.Observation) 
 		}
 		timer := work.Key{Run: o.Run.UID, What: "suspend owner", Of: ref.String()}
 		if busy && r.Clock.Since(r.work.Since(timer)) < busyOwnerTimeout {
-			return &capi.NotReadyError{Reason: v1alpha1.ReasonOwnerBusy, Message: ref.String() + " is suspended, but may still be applying objects"}
+			return &capi.NotReadyError{Reason: v1beta1.ReasonOwnerBusy, Message: ref.String() + " is suspended, but may still be applying objects"}
 		}
 		all[i].Suspended = true
-		r.event(o.Run, v1alpha1.ReasonOwnerSuspended, "%s is suspended, so that it leaves Cluster %s alone", ref, inc.Name)
+		r.event(o.Run, v1beta1.ReasonOwnerSuspended, "%s is suspended, so that it leaves Cluster %s alone", ref, inc.Name)
 	}
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { run.Status.GitOpsOwners = all })
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) { run.Status.GitOpsOwners = all })
 }
 
 // resumeOwners resumes the owners of clusters that exist, and records the outcome for each.
 func (r *Reconciler) resumeOwners(ctx context.Context, o recovery.Observation) error {
 	all := slices.Clone(o.Run.Status.GitOpsOwners)
 	for i, owner := range all {
-		ref, reason := recovery.OwnerRef(owner), v1alpha1.ReasonGitOpsOwner
+		ref, reason := recovery.OwnerRef(owner), v1beta1.ReasonGitOpsOwner
 		clusters, err := r.ClustersOf(ctx, o.Run, owner.Cluster)
 		if old := o.Run.Status.Compromised; o.Marked != "" || old != nil && old.Name == owner.Cluster {
 			all[i].Outcome, err = "is not resumed, because a commit could delete the evidence. After the investigation: "+ref.ResumeCommand(), nil
@@ -63,11 +63,11 @@ func (r *Reconciler) resumeOwners(ctx context.Context, o recovery.Observation) e
 			if r.Clock.Since(r.work.Since(timer)) < steps.ResumeTimeout {
 				return err
 			}
-			reason = v1alpha1.ReasonWarning
+			reason = v1beta1.ReasonWarning
 			all[i].Outcome = fmt.Sprintf("may still be suspended (%s); resume it only while Cluster %s exists: %s",
 				text.Line(err.Error(), 200), owner.Cluster, ref.ResumeCommand())
 		}
 		r.event(o.Run, reason, "%s %s", ref, all[i].Outcome)
 	}
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) { run.Status.GitOpsOwners = all })
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) { run.Status.GitOpsOwners = all })
 }

@@ -8,7 +8,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -43,7 +43,7 @@ func (r *Reconciler) tryToStorePoint(ctx context.Context, a attempt) (any, error
 	return s, ctx.Err()
 }
 
-func (r *Reconciler) storePoint(ctx context.Context, run *v1alpha1.RecoveryRun) (string, error) {
+func (r *Reconciler) storePoint(ctx context.Context, run *v1beta1.RecoveryRun) (string, error) {
 	m, err := rendering.Unpacked(r.work, run.UID)
 	if err != nil { // another process verified the cluster
 		if m, err = r.renderer.Render(ctx, run, run.Status.Pinned.Commit); err != nil {
@@ -61,7 +61,7 @@ func (r *Reconciler) storePoint(ctx context.Context, run *v1alpha1.RecoveryRun) 
 	if from := p.Spec.Source.PromotedFrom; from != nil && run.Status.Pinned.Unpromoted == "" {
 		p.Promoted = from.Point
 	}
-	if p.Restored = run.Status.Data; run.Spec.Operation != v1alpha1.OperationDrill && p.Spec.Data != nil {
+	if p.Restored = run.Status.Data; run.Spec.Operation != v1beta1.OperationDrill && p.Spec.Data != nil {
 		if p.Data, err = r.DataMemory(ctx, run.Namespace, recovery.IncomingSide(run).Cluster); err != nil {
 			return "", err
 		}
@@ -69,14 +69,14 @@ func (r *Reconciler) storePoint(ctx context.Context, run *v1alpha1.RecoveryRun) 
 	// These copies are for a failure of the cluster, so the point does not depend on them.
 	if target := run.Status.Target; target != nil {
 		if err := r.renderer.KeepSecrets(ctx, run, *target); err != nil {
-			r.event(run, v1alpha1.ReasonWarning, "%v", err)
+			r.event(run, v1beta1.ReasonWarning, "%v", err)
 		}
 	}
 	return r.renderer.AddPoint(ctx, p)
 }
 
 // storeData copies what is known of that data to the store. It only warns, because Preflight has read a point back.
-func (r *Reconciler) storeData(ctx context.Context, run *v1alpha1.RecoveryRun) {
+func (r *Reconciler) storeData(ctx context.Context, run *v1beta1.RecoveryRun) {
 	if r.renderer.Points == nil || recovery.OutgoingPlan(run).Data == nil {
 		return
 	}
@@ -91,7 +91,7 @@ func (r *Reconciler) storeData(ctx context.Context, run *v1alpha1.RecoveryRun) {
 		err = r.renderer.Points.AddData(ctx, q, run.Name, *m, r.Clock.Now())
 	}
 	if err != nil {
-		r.event(run, v1alpha1.ReasonWarning,
+		r.event(run, v1beta1.ReasonWarning,
 			"the state of the last backup was not stored in a recovery point, so only this management cluster knows it: %v",
 			err)
 	}
@@ -99,7 +99,7 @@ func (r *Reconciler) storeData(ctx context.Context, run *v1alpha1.RecoveryRun) {
 
 // recallData brings what is known of the data of a cluster up to the recovery points, because the management cluster
 // may have been lost or restored. A store that fails stops only a cluster that could otherwise start empty.
-func (r *Reconciler) recallData(ctx context.Context, run *v1alpha1.RecoveryRun, cluster string, mayBeFirst bool) error {
+func (r *Reconciler) recallData(ctx context.Context, run *v1beta1.RecoveryRun, cluster string, mayBeFirst bool) error {
 	known, err := r.DataMemory(ctx, run.Namespace, cluster)
 	if err != nil || r.renderer.Points == nil {
 		return err
@@ -114,7 +114,7 @@ func (r *Reconciler) recallData(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	case err != nil && known == nil && mayBeFirst:
 		return fmt.Errorf("look for the last backup of cluster %s in the recovery points: %w", cluster, err)
 	case err != nil:
-		r.event(run, v1alpha1.ReasonWarning, "the recovery points were not searched for a newer last backup: %v", err)
+		r.event(run, v1beta1.ReasonWarning, "the recovery points were not searched for a newer last backup: %v", err)
 	case stored != nil:
 		return r.ChangeDataMemory(ctx, run.Namespace, cluster, *stored, func(m *data.Memory) { *m = *stored })
 	}
@@ -126,9 +126,9 @@ func (r *Reconciler) recordPoint(ctx context.Context, o recovery.Observation) er
 	if err != nil {
 		return err
 	}
-	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) { recovery.RecordPoint(run, s.name, s.err, now) })
+	err = r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { recovery.RecordPoint(run, s.name, s.err, now) })
 	if err == nil && s.err != nil {
-		r.event(o.Run, v1alpha1.ReasonWarning, "no recovery point was stored: %v", s.err)
+		r.event(o.Run, v1beta1.ReasonWarning, "no recovery point was stored: %v", s.err)
 	}
 	return err
 }
@@ -153,7 +153,7 @@ func prunePoints(ctx context.Context, a *access.Access, o Options) error {
 
 // pruneOnce keeps all points of compromised plans: only an old one is clean, and the later ones are evidence.
 func pruneOnce(ctx context.Context, a *access.Access, o Options) error {
-	plans := &v1alpha1.RecoveryPlanList{}
+	plans := &v1beta1.RecoveryPlanList{}
 	if err := a.Client.List(ctx, plans, client.UnsafeDisableDeepCopy); err != nil {
 		return fmt.Errorf("list the plans: %w", err)
 	}

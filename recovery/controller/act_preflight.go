@@ -11,7 +11,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -61,9 +61,9 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 	if err != nil {
 		return err
 	}
-	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+	err = r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		p := run.Status.Pinned
-		pinRendering(p, f, run.Spec.Operation == v1alpha1.OperationDrill)
+		pinRendering(p, f, run.Spec.Operation == v1beta1.OperationDrill)
 		p.FrozenSecret = frozen
 		p.OtherServers, p.Suspension = f.Located.Status.Pinned.OtherServers, f.Located.Status.Pinned.Suspension
 		p.ManagementUID, p.Unpromoted = f.Located.Status.Pinned.ManagementUID, f.Located.Status.Pinned.Unpromoted
@@ -83,8 +83,8 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 			run.Status.Failover.FromManagementUID = f.Located.Status.Failover.FromManagementUID
 			run.Status.Failover.Answered = f.Located.Status.Failover.Answered
 		}
-		if f.Target == nil && run.Spec.Operation != v1alpha1.OperationTeardown {
-			run.Status.Target = &v1alpha1.Incarnation{Name: f.Manifests.Cluster.Name}
+		if f.Target == nil && run.Spec.Operation != v1beta1.OperationTeardown {
+			run.Status.Target = &v1beta1.Incarnation{Name: f.Manifests.Cluster.Name}
 		}
 		gates.RecordDemand(run, o.Demand)
 		if recovery.NeedsApproval(run) {
@@ -98,13 +98,13 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 	}
 	r.work.Silence(o.Run.UID, false, o.Now) // an approval may take a day, and a dead cluster may come back in that time
 	for _, note := range append(f.Manifests.Notes(), f.Notes...) {
-		r.event(o.Run, v1alpha1.ReasonWarning, "%s", note)
+		r.event(o.Run, v1beta1.ReasonWarning, "%s", note)
 	}
 	return nil
 }
 
 // pinRendering records what the Preflight rendered, so that later phases apply the same objects.
-func pinRendering(p *v1alpha1.PinnedInputs, f *preflight.Findings, drill bool) {
+func pinRendering(p *v1beta1.PinnedInputs, f *preflight.Findings, drill bool) {
 	rendered := f.Manifests.Rendered
 	p.Commit, p.RenderDigest, p.ClusterDigest = rendered.Commit, rendered.Digest, rendered.ClusterDigest
 	p.RebuildDigest, p.Author = rendered.RebuildDigest, rendered.Author
@@ -124,16 +124,16 @@ func pinRendering(p *v1alpha1.PinnedInputs, f *preflight.Findings, drill bool) {
 
 // recordPlan stores the identity of the cluster in the store, and whose cluster it is, for the time in which no
 // Cluster says so. A failover stores which cluster its standby takes over from.
-func (r *Reconciler) recordPlan(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+func (r *Reconciler) recordPlan(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	side, f := recovery.IncomingSide(run), run.Status.Failover
 	q, err := r.renderer.Query(ctx, run)
 	if err != nil {
 		return err
 	}
-	return r.ChangeClusterRecord(ctx, run.Namespace, side.Cluster, func(record *v1alpha1.ClusterRecordSpec) error {
+	return r.ChangeClusterRecord(ctx, run.Namespace, side.Cluster, func(record *v1beta1.ClusterRecordSpec) error {
 		record.StoreID = cmp.Or(record.StoreID, string(q.ID))
 		switch {
-		case run.Spec.Operation == v1alpha1.OperationDrill:
+		case run.Spec.Operation == v1beta1.OperationDrill:
 		case f == nil:
 			record.SetPlan(side.Plan)
 		case f.PrimaryCluster != side.Cluster && !slices.Contains(record.Primaries, f.PrimaryCluster):
@@ -179,7 +179,7 @@ func (r *Reconciler) recordRecheck(ctx context.Context, o recovery.Observation) 
 	if err != nil {
 		return err
 	}
-	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) {
+	err = r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
 		if stored {
 			linkReport(run)
 		}
@@ -194,7 +194,7 @@ func (r *Reconciler) recordRecheck(ctx context.Context, o recovery.Observation) 
 	}
 	r.work.Forget(key)
 	for _, note := range f.Notes {
-		r.event(o.Run, v1alpha1.ReasonWarning, "%s", note)
+		r.event(o.Run, v1beta1.ReasonWarning, "%s", note)
 	}
 	return nil
 }
@@ -205,7 +205,7 @@ func short(hash string) string {
 }
 
 // deletedOne reports whether the run has requested the deletion of a cluster.
-func deletedOne(run *v1alpha1.RecoveryRun) bool {
+func deletedOne(run *v1beta1.RecoveryRun) bool {
 	return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
 }
 
@@ -236,7 +236,7 @@ func (r *Reconciler) recordRender(ctx context.Context, o recovery.Observation) e
 	if err != nil {
 		return err
 	}
-	err = r.update(ctx, o, func(run *v1alpha1.RecoveryRun, _ time.Time) {
+	err = r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
 		p := run.Status.Pinned
 		if p.ReplacedDigest == "" {
 			p.ReplacedDigest = p.RenderDigest
@@ -251,14 +251,14 @@ func (r *Reconciler) recordRender(ctx context.Context, o recovery.Observation) e
 	if err != nil {
 		return err
 	}
-	r.event(o.Run, v1alpha1.ReasonWarning,
+	r.event(o.Run, v1beta1.ReasonWarning,
 		"commit %s renders differently since Refloat restarted; the run continues with the new manifests",
 		short(rendered.Commit))
 	return nil
 }
 
 // provenance returns the end of the preflight's message: who signed the commit.
-func provenance(o *v1alpha1.CommitOrigin) string {
+func provenance(o *v1beta1.CommitOrigin) string {
 	if o == nil {
 		return ""
 	}

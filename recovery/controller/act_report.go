@@ -5,7 +5,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -15,11 +15,11 @@ import (
 )
 
 // detailsOf has the job of each phase whose result goes into the report.
-var detailsOf = map[v1alpha1.Phase]recovery.Job{
-	v1alpha1.PhasePreflight: recovery.JobPreflight,
-	v1alpha1.PhaseTeardown:  recovery.JobRecheck,
-	v1alpha1.PhaseWaves:     recovery.JobApply,
-	v1alpha1.PhaseVerify:    recovery.JobVerify,
+var detailsOf = map[v1beta1.Phase]recovery.Job{
+	v1beta1.PhasePreflight: recovery.JobPreflight,
+	v1beta1.PhaseTeardown:  recovery.JobRecheck,
+	v1beta1.PhaseWaves:     recovery.JobApply,
+	v1beta1.PhaseVerify:    recovery.JobVerify,
 }
 
 // storeInterim stores the results of background work before the status changes, because they would
@@ -57,8 +57,8 @@ func (r *Reconciler) storeInterim(ctx context.Context, o recovery.Observation) (
 }
 
 // linkReport names the ConfigMap of an interim report in the status of its run.
-func linkReport(run *v1alpha1.RecoveryRun) {
-	run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: recovery.ReportName(run)}
+func linkReport(run *v1beta1.RecoveryRun) {
+	run.Status.ReportRef = &v1beta1.LocalConfigMapReference{Name: recovery.ReportName(run)}
 }
 
 // storeDetails stores the results for an existing cluster. If that keeps failing, the run continues
@@ -71,7 +71,7 @@ func (r *Reconciler) storeDetails(ctx context.Context, o recovery.Observation) (
 	}
 	r.work.Forget(key)
 	if err != nil {
-		r.event(o.Run, v1alpha1.ReasonWarning, "the run continues, but its report has no details of each object: %v", err)
+		r.event(o.Run, v1beta1.ReasonWarning, "the run continues, but its report has no details of each object: %v", err)
 		return false, nil
 	}
 	return stored, nil
@@ -89,7 +89,7 @@ func (r *Reconciler) archive(ctx context.Context, a attempt) (any, error) {
 	defer cancel()
 	err := work.Safely(bounded, func() error { return r.history.Archive(bounded, run) })
 	// These runs can let writes go on, and store no verified point for the plan that has the last backup.
-	if s := run.Status; s.Target != nil && run.Spec.Operation != v1alpha1.OperationDrill && (s.Failure != nil || recovery.FailsOver(run)) {
+	if s := run.Status; s.Target != nil && run.Spec.Operation != v1beta1.OperationDrill && (s.Failure != nil || recovery.FailsOver(run)) {
 		r.storeData(bounded, run)
 	}
 	return archived{err}, ctx.Err()

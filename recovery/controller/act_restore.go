@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/utils/ptr"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/recovery"
@@ -23,10 +23,10 @@ import (
 const restoredData = "restored"
 
 // expectData records that the cluster that a run is about to create has no data yet.
-func (r *Reconciler) expectData(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+func (r *Reconciler) expectData(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	s, name := run.Status, run.Status.Target.Name
 	switch {
-	case run.Spec.Operation == v1alpha1.OperationDrill:
+	case run.Spec.Operation == v1beta1.OperationDrill:
 		return nil
 	case s.Pinned.Plan.Data == nil: // the user has chosen an empty cluster
 		return r.ForgetData(ctx, run.Namespace, name)
@@ -35,7 +35,7 @@ func (r *Reconciler) expectData(ctx context.Context, run *v1alpha1.RecoveryRun) 
 	if s.Compromised != nil {
 		from = s.Compromised.Name
 	}
-	recall := !hadOne && !recovery.FailsOver(run) && s.Pinned.Plan.Data.Restore != v1alpha1.RestoreAlways
+	recall := !hadOne && !recovery.FailsOver(run) && s.Pinned.Plan.Data.Restore != v1beta1.RestoreAlways
 	if err := r.recallData(ctx, run, from, recall); err != nil {
 		return err
 	}
@@ -139,7 +139,7 @@ func (r *Reconciler) restore(
 	defer cancel()
 	record, err := cluster.Restore(bounded, m.Rendered.Data, options)
 	if _, final := errors.AsType[*data.Error](err); final {
-		return recovery.Faultf(v1alpha1.ReasonNotRestored, "the data was not restored: %s", m.Rendered.Confidential.Scrub(err.Error()))
+		return recovery.Faultf(v1beta1.ReasonNotRestored, "the data was not restored: %s", m.Rendered.Confidential.Scrub(err.Error()))
 	}
 	if err == nil {
 		r.work.Put(work.KeyOf(o.Run, restoredData), record)
@@ -151,11 +151,11 @@ func (r *Reconciler) restoreOptions(ctx context.Context, o recovery.Observation)
 	run, failsOver := o.Run, recovery.FailsOver(o.Run)
 	from, to := recovery.OutgoingSide(run).Cluster, recovery.IncomingSide(run).Cluster
 	memory, err := r.DataMemory(ctx, run.Namespace, from)
-	drill := run.Spec.Operation == v1alpha1.OperationDrill
+	drill := run.Spec.Operation == v1beta1.OperationDrill
 	options := data.RestoreOptions{
 		Attempt: string(run.Status.Target.KubeSystemUID), Memory: ptr.Deref(memory, data.Memory{}), StoppedAt: recovery.WritesStopped(run),
-		Always:  failsOver || run.Status.Pinned.Plan.Data.Restore == v1alpha1.RestoreAlways,
-		Older:   run.Spec.Ignores(v1alpha1.OverrideUnrecoverable),
+		Always:  failsOver || run.Status.Pinned.Plan.Data.Restore == v1beta1.RestoreAlways,
+		Older:   run.Spec.Ignores(v1beta1.OverrideUnrecoverable),
 		Promote: failsOver, Exists: failsOver && run.Status.Failover.Standby,
 		Shared: recovery.AfterAttack(run) || failsOver && (!recovery.IntentOf(run).Deletes() || recovery.Waived(run.Status.Failover)),
 	}
@@ -178,26 +178,26 @@ func (r *Reconciler) restoreOptions(ctx context.Context, o recovery.Observation)
 }
 
 // restored returns what a run has restored, for its status; nil if its plan has no data.
-func (r *Reconciler) restored(run *v1alpha1.RecoveryRun) *v1alpha1.DataRecord {
-	record, none := work.Result[*v1alpha1.DataRecord](r.work, work.KeyOf(run, restoredData))
+func (r *Reconciler) restored(run *v1beta1.RecoveryRun) *v1beta1.DataRecord {
+	record, none := work.Result[*v1beta1.DataRecord](r.work, work.KeyOf(run, restoredData))
 	switch s := run.Status; {
 	case none == nil:
 		return record
 	case s.Pinned.Plan.Data == nil:
 		return nil
 	case s.Target.Simulated:
-		return &v1alpha1.DataRecord{Summary: "no data was restored, because no containers run in the cluster"}
-	case s.Data == nil && run.Spec.Operation == v1alpha1.OperationDrill:
-		return &v1alpha1.DataRecord{Summary: "no data was restored, because that needs the drill profile and a drillSecretRef"}
+		return &v1beta1.DataRecord{Summary: "no data was restored, because no containers run in the cluster"}
+	case s.Data == nil && run.Spec.Operation == v1beta1.OperationDrill:
+		return &v1beta1.DataRecord{Summary: "no data was restored, because that needs the drill profile and a drillSecretRef"}
 	}
 	return run.Status.Data
 }
 
 // rememberStores records that a verified cluster has data, so that no later one starts empty. An earlier time
 // would be wrong: until then, a database may have found the archive of another cluster.
-func (r *Reconciler) rememberStores(ctx context.Context, run *v1alpha1.RecoveryRun, verified bool) error {
+func (r *Reconciler) rememberStores(ctx context.Context, run *v1beta1.RecoveryRun, verified bool) error {
 	m, err := rendering.Held(r.work, run.UID)
-	if err != nil || !verified || m.Rendered.Data == nil || run.Spec.Operation == v1alpha1.OperationDrill {
+	if err != nil || !verified || m.Rendered.Data == nil || run.Spec.Operation == v1beta1.OperationDrill {
 		return err
 	}
 	return r.ChangeDataMemory(ctx, run.Namespace, run.Status.Target.Name, data.Memory{}, func(memory *data.Memory) {

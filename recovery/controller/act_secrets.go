@@ -8,7 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -38,18 +38,18 @@ func (r *Reconciler) writeBootstrapSecrets(ctx context.Context, o recovery.Obser
 	if err := r.Engine.WriteBootstrapSecrets(ctx, target, secrets); err != nil {
 		return err
 	}
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		recovery.RecordAdvance(run, text.Count(len(secrets), "Secret")+" written"+note, now)
 	})
 }
 
 // keptSecrets returns the saved Secrets, and a note with those that the cluster does not get.
-func (r *Reconciler) keptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun) (saved []corev1.Secret, note string, err error) {
+func (r *Reconciler) keptSecrets(ctx context.Context, run *v1beta1.RecoveryRun) (saved []corev1.Secret, note string, err error) {
 	bounded, cancel := context.WithTimeout(ctx, recallTimeout)
 	defer cancel()
 	saved, err = r.renderer.KeptSecrets(bounded, run)
 	if err != nil && recovery.FailsOver(run) && !recovery.IntentOf(run).Graceful() { // the store may have failed with the cluster
-		r.event(run, v1alpha1.ReasonWarning, "the failover continues without some kept Secrets: %v", err)
+		r.event(run, v1beta1.ReasonWarning, "the failover continues without some kept Secrets: %v", err)
 		return saved, fmt.Sprintf("; not all were kept: %v", err), nil
 	}
 	var missing []string
@@ -59,7 +59,7 @@ func (r *Reconciler) keptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun)
 		}
 	}
 	switch {
-	case len(missing) > 0 && run.Spec.Operation == v1alpha1.OperationDrill:
+	case len(missing) > 0 && run.Spec.Operation == v1beta1.OperationDrill:
 		note = "; a drill gets no kept Secrets"
 	case len(missing) > 0:
 		note = "; no copy was saved yet of " + recovery.Some(missing)
@@ -69,10 +69,10 @@ func (r *Reconciler) keptSecrets(ctx context.Context, run *v1alpha1.RecoveryRun)
 
 // keepSecretsAgain saves what controllers have changed since the preflight, such as a password that the last backup
 // already has. It only warns, because the preflight has saved a copy.
-func (r *Reconciler) keepSecretsAgain(ctx context.Context, run *v1alpha1.RecoveryRun) {
+func (r *Reconciler) keepSecretsAgain(ctx context.Context, run *v1beta1.RecoveryRun) {
 	ctx, cancel := context.WithTimeout(ctx, recallTimeout)
 	defer cancel()
 	if err := r.renderer.KeepSecrets(ctx, run, *recovery.Outgoing(run)); err != nil {
-		r.event(run, v1alpha1.ReasonWarning, "the kept Secrets are those of the preflight: %v", err)
+		r.event(run, v1beta1.ReasonWarning, "the kept Secrets are those of the preflight: %v", err)
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -78,7 +78,7 @@ func plain(do func(context.Context, recovery.Observation) error) action {
 }
 
 // record is an action that only changes the status of the run.
-func (r *Reconciler) record(change func(*v1alpha1.RecoveryRun, time.Time)) action {
+func (r *Reconciler) record(change func(*v1beta1.RecoveryRun, time.Time)) action {
 	return func(ctx context.Context, o recovery.Observation, _ recovery.Decision) error {
 		return r.update(ctx, o, change)
 	}

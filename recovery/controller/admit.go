@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -27,7 +27,7 @@ const (
 
 // memoryFor estimates the bytes of work that has this many copies of the objects of a run. If this process does not
 // have them, the work has to render them.
-func (r *Reconciler) memoryFor(run *v1alpha1.RecoveryRun, copies int) int {
+func (r *Reconciler) memoryFor(run *v1beta1.RecoveryRun, copies int) int {
 	held, err := rendering.Held(r.work, run.UID)
 	if err != nil {
 		return toRender
@@ -79,7 +79,7 @@ func (b *largeBuilds) change(do func()) {
 		bytes = toQueue // small builds keep theirs, because they would all need it again at once
 		fallthrough
 	case b.waiting > 0:
-		progress.Reason = v1alpha1.ReasonLargeBuild
+		progress.Reason = v1beta1.ReasonLargeBuild
 		progress.Waiting = "its turn after a kustomization that is large or has its own OpenAPI schema"
 	}
 	b.resize(bytes)

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -28,14 +28,14 @@ import (
 
 // occupy lets another run take all memory of the controller, until w.r.work.Drop("other").
 func (w *world) occupy() {
-	other := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationFailover}}
+	other := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationFailover}}
 	for _, what := range []string{"one half", "the other"} {
 		w.r.work.Admit(work.Key{Run: "other", Of: what}, other, w.r.work.Budget)
 	}
 }
 
-func waitsFor(reason string) func(*v1alpha1.RecoveryRun) bool {
-	return func(run *v1alpha1.RecoveryRun) bool {
+func waitsFor(reason string) func(*v1beta1.RecoveryRun) bool {
+	return func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && run.Status.Waiting.Reason == reason
 	}
 }
@@ -43,20 +43,20 @@ func waitsFor(reason string) func(*v1alpha1.RecoveryRun) bool {
 // TestWaitingIsNotFailing lets a run wait for longer than any limit, and restarts the controller meanwhile.
 func TestWaitingIsNotFailing(t *testing.T) {
 	const wait = 48 * time.Hour
-	for _, phase := range []v1alpha1.Phase{v1alpha1.PhasePreflight, v1alpha1.PhaseWaves} {
+	for _, phase := range []v1beta1.Phase{v1beta1.PhasePreflight, v1beta1.PhaseWaves} {
 		w := newWorld(t)
 		w.configure = func(o *Options) { o.Memory = 1 << 20 }
 		w.replace()
 		w.plan(nil)
-		w.requestRun("run", v1alpha1.OperationRebuild)
-		if phase != v1alpha1.PhasePreflight {
-			w.until("run", "its cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
+		w.requestRun("run", v1beta1.OperationRebuild)
+		if phase != v1beta1.PhasePreflight {
+			w.until("run", "its cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 			if held, err := rendering.Held(w.r.work, w.run("run").UID); err != nil || len(held.Rendered.State) > 0 || len(held.Packed.Unpack().State) == 0 {
 				t.Errorf("a run that waits for its provider holds %+v: %v", held, err)
 			}
 		}
 		w.occupy()
-		w.until("run", "a wait for memory", waitsFor(v1alpha1.ReasonNoMemory))
+		w.until("run", "a wait for memory", waitsFor(v1beta1.ReasonNoMemory))
 		w.clock.Step(wait)
 		w.step("run")
 		w.replace()
@@ -64,7 +64,7 @@ func TestWaitingIsNotFailing(t *testing.T) {
 		w.step("run")
 		w.clock.Step(wait)
 		w.step("run")
-		if w.r.work.Drop("other"); !slices.Contains(w.woken, "run") || !waitsFor(v1alpha1.ReasonNoMemory)(w.run("run")) {
+		if w.r.work.Drop("other"); !slices.Contains(w.woken, "run") || !waitsFor(v1beta1.ReasonNoMemory)(w.run("run")) {
 			t.Errorf("%s: %v were woken, and the run has %+v", phase, w.woken, w.run("run").Status)
 		}
 		run := w.finish("run")
@@ -101,7 +101,7 @@ func TestQueueOfLargeBuildsPausesThePreflight(t *testing.T) {
 		anHour := sync.OnceFunc(func() {
 			w.step("run")
 			w.clock.Step(time.Hour)
-			if w.step("run"); !waitsFor(v1alpha1.ReasonLargeBuild)(w.run("run")) {
+			if w.step("run"); !waitsFor(v1beta1.ReasonLargeBuild)(w.run("run")) {
 				t.Errorf("the run has %+v", w.run("run").Status)
 			}
 		})
@@ -109,9 +109,9 @@ func TestQueueOfLargeBuildsPausesThePreflight(t *testing.T) {
 	}
 	w.replace()
 	w.plan(nil)
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	run := w.finish("run")
-	paused := recovery.Entered(run, v1alpha1.PhasePreflight).Paused
+	paused := recovery.Entered(run, v1beta1.PhasePreflight).Paused
 	if run.Status.Failure != nil || paused == nil || paused.Duration < time.Hour {
 		t.Errorf("the preflight was paused for %v, and the run has the failure %+v", paused, run.Status.Failure)
 	}
@@ -122,7 +122,7 @@ func TestQueueOfLargeBuildsSkipsNoCommit(t *testing.T) {
 	w := newStoring(t, nil)
 	w.verifiedAndDown()
 	w.silenceGit() // the wait takes real time, so it begins only when little is left
-	name := w.start("morning", v1alpha1.OperationRebuild, w.scheduled)
+	name := w.start("morning", v1beta1.OperationRebuild, w.scheduled)
 	w.clock.SetTime(recovery.Deadline(w.retries(name)).Add(-2 * time.Second))
 	w.git.Instead(nil)
 	storing, first := w.configure, sync.Once{}
@@ -153,7 +153,7 @@ func TestRunStaysWithItsShard(t *testing.T) {
 	w, coordinator := newWorld(t), shard.Role{Shards: 2}
 	w.plan(nil)
 	w.existing(capi.Stamp{})
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	unchangedBy := func(role shard.Role) {
 		t.Helper()
 		before := w.run("run")
@@ -164,19 +164,19 @@ func TestRunStaysWithItsShard(t *testing.T) {
 	}
 	unchangedBy(shard.Role{Name: "1"})
 	w.as(coordinator, "1")
-	w.until("run", "a wait for a label", waitsFor(v1alpha1.ReasonNoController))
+	w.until("run", "a wait for a label", waitsFor(v1beta1.ReasonNoController))
 	w.labelPlan("1")
 	w.step("run")
 	if run := w.run("run"); run.Status.StartedAt != nil || run.Status.Waiting.For != shard.Awaited("1") {
 		t.Fatalf("without a controller, the run has %+v", run.Status)
 	}
 	w.as(coordinator)
-	w.until("run", "its start", func(run *v1alpha1.RecoveryRun) bool { return run.Status.StartedAt != nil })
+	w.until("run", "its start", func(run *v1beta1.RecoveryRun) bool { return run.Status.StartedAt != nil })
 	w.labelPlan("0")
 	unchangedBy(coordinator)
 	unchangedBy(shard.Role{Name: "0"})
 	w.as(coordinator, "1")
-	w.until("run", "a wait for its shard", waitsFor(v1alpha1.ReasonNoController))
+	w.until("run", "a wait for its shard", waitsFor(v1beta1.ReasonNoController))
 	w.clock.Step(time.Hour)
 	w.as(shard.Role{Name: "1"})
 	if run := w.finish("run"); run.Status.Failure != nil || shard.Of(run) != "1" {
@@ -189,15 +189,15 @@ func TestDrillYieldsAcrossShards(t *testing.T) {
 		w, coordinator := newWorld(t), shard.Role{Shards: 2}
 		w.plan(nil)
 		w.labelPlan("0")
-		w.requestRun("drill", v1alpha1.OperationDrill)
+		w.requestRun("drill", v1beta1.OperationDrill)
 		w.as(coordinator)
-		w.until("drill", "its start", func(run *v1alpha1.RecoveryRun) bool { return run.Status.StartedAt != nil })
-		w.requestRun("rebuild", v1alpha1.OperationRebuild)
+		w.until("drill", "its start", func(run *v1beta1.RecoveryRun) bool { return run.Status.StartedAt != nil })
+		w.requestRun("rebuild", v1beta1.OperationRebuild)
 		w.as(coordinator, down)
 		if w.step("drill"); down == "" {
 			w.as(shard.Role{Name: "0"})
 		}
-		if failure := w.finish("drill").Status.Failure; failure == nil || failure.Reason != v1alpha1.ReasonInterrupted {
+		if failure := w.finish("drill").Status.Failure; failure == nil || failure.Reason != v1beta1.ReasonInterrupted {
 			t.Errorf("with shard %q down, the drill ended with %+v", down, failure)
 		}
 	}
@@ -210,9 +210,9 @@ func TestRunWithoutItsShardIsTakenOver(t *testing.T) {
 		w.plan(nil)
 		w.existing(capi.Stamp{})
 		w.labelPlan("1")
-		w.requestRun("run", v1alpha1.OperationRebuild)
+		w.requestRun("run", v1beta1.OperationRebuild)
 		w.as(shard.Role{Shards: 2})
-		w.until("run", "its start", func(run *v1alpha1.RecoveryRun) bool { return run.Status.StartedAt != nil })
+		w.until("run", "its start", func(run *v1beta1.RecoveryRun) bool { return run.Status.StartedAt != nil })
 		w.as(role, "1")
 		if w.step("run"); role.Has("1") {
 			if w.step("run"); shard.Of(w.run("run")) != "1" {
@@ -227,10 +227,10 @@ func TestRunWithoutItsShardIsTakenOver(t *testing.T) {
 }
 
 func TestWaitForAControllerPausesTheDrain(t *testing.T) {
-	began, run := time.Unix(0, 0), &v1alpha1.RecoveryRun{}
-	run.Status.Phases = []v1alpha1.PhaseRecord{{Name: v1alpha1.PhaseTeardown}}
-	run.Status.Previous = &v1alpha1.Incarnation{Drain: &v1alpha1.DrainRecord{StartedAt: *recovery.Micro(began)}}
-	recovery.RecordWaiting(run, recovery.Decision{Reason: v1alpha1.ReasonNoController, Waiting: "a controller"}, began)
+	began, run := time.Unix(0, 0), &v1beta1.RecoveryRun{}
+	run.Status.Phases = []v1beta1.PhaseRecord{{Name: v1beta1.PhaseTeardown}}
+	run.Status.Previous = &v1beta1.Incarnation{Drain: &v1beta1.DrainRecord{StartedAt: *recovery.Micro(began)}}
+	recovery.RecordWaiting(run, recovery.Decision{Reason: v1beta1.ReasonNoController, Waiting: "a controller"}, began)
 	if recovery.RecordAdmitted(run, began.Add(time.Hour)); run.Status.Previous.Drain.StartedAt.Sub(began) != 0 {
 		t.Errorf("the drain now began at %s, so its backup has another name", run.Status.Previous.Drain.StartedAt)
 	}
@@ -246,9 +246,9 @@ func TestWaitForAControllerPausesTheDrain(t *testing.T) {
 
 func TestWaitForAControllerPausesTheBackup(t *testing.T) {
 	w := newWorld(t)
-	run := &v1alpha1.RecoveryRun{}
-	run.Status.Pinned = &v1alpha1.PinnedInputs{Plan: v1alpha1.RecoveryPlanSpec{Data: &v1alpha1.DataPolicy{}}}
-	run.Status.Previous = &v1alpha1.Incarnation{Simulated: true, Drain: &v1alpha1.DrainRecord{
+	run := &v1beta1.RecoveryRun{}
+	run.Status.Pinned = &v1beta1.PinnedInputs{Plan: v1beta1.RecoveryPlanSpec{Data: &v1beta1.DataPolicy{}}}
+	run.Status.Previous = &v1beta1.Incarnation{Simulated: true, Drain: &v1beta1.DrainRecord{
 		StartedAt: *recovery.Micro(w.clock.Now().Add(-24 * time.Hour)), Paused: &metav1.Duration{Duration: 24 * time.Hour},
 	}}
 	w.r.work.Begin(work.KeyOf(run, recovery.JobRender), client.ObjectKey{}, func(context.Context, func(work.Progress)) (any, error) { return &rendering.Result{}, nil })
@@ -276,11 +276,11 @@ func TestLargeBuildsOfARun(t *testing.T) {
 		}
 	}
 	b.queue(1)
-	expect("while a small build waits", v1alpha1.ReasonLargeBuild, "its turn", toRender)
+	expect("while a small build waits", v1beta1.ReasonLargeBuild, "its turn", toRender)
 	b.queue(-1)
 	end := b.begin("the first")
 	b.queue(1)
-	expect("while a large build waits", v1alpha1.ReasonLargeBuild, "its turn", toQueue)
+	expect("while a large build waits", v1beta1.ReasonLargeBuild, "its turn", toQueue)
 	b.queue(-1)
 	b.begin("the second")
 	b.queue(1)
@@ -293,7 +293,7 @@ func TestLargeBuildsOfARun(t *testing.T) {
 }
 
 func TestWorkThatShrinksLetsOthersIn(t *testing.T) {
-	w, run := newWorld(t), &v1alpha1.RecoveryRun{}
+	w, run := newWorld(t), &v1beta1.RecoveryRun{}
 	pool, first := w.r.work, work.Key{What: "first"}
 	pool.Budget = 100
 	pool.Admit(first, run, 50)
@@ -313,7 +313,7 @@ func TestOwnChecksGiveBackTheMemoryOfTheComparison(t *testing.T) {
 	w := newWorld(t)
 	w.configure = func(o *Options) { o.Memory = budget }
 	w.replace()
-	var run *v1alpha1.RecoveryRun
+	var run *v1beta1.RecoveryRun
 	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
 		admit := func(what string, bytes int) bool {
 			return w.r.work.Admit(work.Key{Run: "other", Of: what}, run, bytes)
@@ -324,10 +324,10 @@ func TestOwnChecksGiveBackTheMemoryOfTheComparison(t *testing.T) {
 		}
 	}))
 	defer server.Close()
-	w.plan(func(plan *v1alpha1.RecoveryPlan) {
-		plan.Spec.Verify.Checks = []v1alpha1.Check{{Name: "web", URL: server.URL}}
+	w.plan(func(plan *v1beta1.RecoveryPlan) {
+		plan.Spec.Verify.Checks = []v1beta1.Check{{Name: "web", URL: server.URL}}
 	})
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	run = w.run("run")
 	if status := w.finish("run").Status; status.Failure != nil || len(status.Checks) != 1 {
 		t.Errorf("the run has the checks %+v and the failure %+v", status.Checks, status.Failure)
@@ -335,12 +335,12 @@ func TestOwnChecksGiveBackTheMemoryOfTheComparison(t *testing.T) {
 }
 
 func TestOnlyAnOutageRendersUrgently(t *testing.T) {
-	for name, spec := range map[string]v1alpha1.RecoveryRunSpec{
-		"rebuild":                   {Operation: v1alpha1.OperationRebuild},
-		"rebuild of a dead cluster": {Operation: v1alpha1.OperationRebuild, Ungraceful: true},
-		"failover":                  {Operation: v1alpha1.OperationFailover},
+	for name, spec := range map[string]v1beta1.RecoveryRunSpec{
+		"rebuild":                   {Operation: v1beta1.OperationRebuild},
+		"rebuild of a dead cluster": {Operation: v1beta1.OperationRebuild, Ungraceful: true},
+		"failover":                  {Operation: v1beta1.OperationFailover},
 	} {
-		o := recovery.Observation{Run: &v1alpha1.RecoveryRun{Spec: spec}}
+		o := recovery.Observation{Run: &v1beta1.RecoveryRun{Spec: spec}}
 		urgent := render.IsUrgent(newWorld(t).r.forRendering(t.Context(), attempt{Observation: o}))
 		if urgent == (name == "rebuild") {
 			t.Errorf("for a %s, urgent is %t", name, urgent)

@@ -7,7 +7,7 @@ import (
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/report/why"
 )
 
@@ -16,11 +16,11 @@ import (
 func TestAdvice(t *testing.T) {
 	held := func(w *world) { w.store.HoldDeletion("dev", true) }
 	paused := func(w *world) {
-		w.until("run", "the deletion", func(*v1alpha1.RecoveryRun) bool { return len(w.deletes) > 0 })
+		w.until("run", "the deletion", func(*v1beta1.RecoveryRun) bool { return len(w.deletes) > 0 })
 		w.edit("dev", func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) })
 	}
 	slow := func(w *world) {
-		w.until("run", "the deletion", func(*v1alpha1.RecoveryRun) bool { return len(w.deletes) > 0 })
+		w.until("run", "the deletion", func(*v1beta1.RecoveryRun) bool { return len(w.deletes) > 0 })
 		w.clock.Step(20 * time.Minute)
 	}
 	for name, test := range map[string]struct {
@@ -32,7 +32,7 @@ func TestAdvice(t *testing.T) {
 		"a finalizer":  {world: held, meanwhile: slow, waiting: "blocked by", do: "fix the controller that owns the finalizer"},
 		"paused since": {world: held, meanwhile: paused, waiting: "paused", do: "unpause the Cluster"},
 		"no slot": {world: func(w *world) {
-			w.budget(perHour(0), func(s *v1alpha1.TeardownBudgetSpec) { s.PlanSelector.MatchLabels = nil })
+			w.budget(perHour(0), func(s *v1beta1.TeardownBudgetSpec) { s.PlanSelector.MatchLabels = nil })
 		}, waiting: "TeardownBudget", do: "get budgets"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -40,11 +40,11 @@ func TestAdvice(t *testing.T) {
 			w.plan(nil)
 			w.existing(earlier)
 			test.world(w)
-			w.requestRun("run", v1alpha1.OperationTeardown)
+			w.requestRun("run", v1beta1.OperationTeardown)
 			if test.meanwhile != nil {
 				test.meanwhile(w)
 			}
-			run := w.until("run", "the trouble", func(run *v1alpha1.RecoveryRun) bool {
+			run := w.until("run", "the trouble", func(run *v1beta1.RecoveryRun) bool {
 				return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, test.waiting)
 			})
 			advises(t, run, w.clock.Now(), test.do)
@@ -54,7 +54,7 @@ func TestAdvice(t *testing.T) {
 	}
 }
 
-func advises(t *testing.T, run *v1alpha1.RecoveryRun, now time.Time, want string) {
+func advises(t *testing.T, run *v1beta1.RecoveryRun, now time.Time, want string) {
 	t.Helper()
 	if a := why.Explain(run, now, namespace); !strings.Contains(strings.Join(a.Do, "\n"), want) {
 		t.Errorf("because of %q it says %q, want %q", a.Cause, a.Do, want)

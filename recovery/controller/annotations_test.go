@@ -7,7 +7,7 @@ import (
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -26,7 +26,7 @@ func TestMalformedAnnotations(t *testing.T) {
 						w = newWorld(t)
 						w.plan(nil)
 						w.existing(earlier)
-						w.requestRun("run", v1alpha1.OperationTeardown)
+						w.requestRun("run", v1beta1.OperationTeardown)
 					}
 					w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[key] = value })
 					w.succeeds("run")

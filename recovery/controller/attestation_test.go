@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -32,10 +32,10 @@ func certifying(t *testing.T, w *world) *attestation.VerifyingKey {
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "signing"},
 		Data:       map[string][]byte{access.SigningKeyField: pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private})},
 	}))
-	w.plan(func(p *v1alpha1.RecoveryPlan) {
-		p.Spec.Verify = v1alpha1.VerifyPolicy{
+	w.plan(func(p *v1beta1.RecoveryPlan) {
+		p.Spec.Verify = v1beta1.VerifyPolicy{
 			Thorough: true, StableFor: &metav1.Duration{Duration: 30 * time.Second},
-			Attestation: &v1alpha1.AttestationPolicy{SecretRef: v1alpha1.LocalSecretReference{Name: "signing"}},
+			Attestation: &v1beta1.AttestationPolicy{SecretRef: v1beta1.LocalSecretReference{Name: "signing"}},
 		}
 	})
 	verifying, err := attestation.ParseVerifyingKey(pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: public}))
@@ -60,7 +60,7 @@ func signedReport(t *testing.T, stored *report.Report, key *attestation.Verifyin
 func TestVerifiedRunIsCertified(t *testing.T) {
 	w := newWorld(t)
 	key := certifying(t, w)
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	run := w.finish("run")
 	if s := w.engine.settings; !s.Thorough || s.StableFor != 30*time.Second {
 		t.Errorf("settings %+v", s)
@@ -70,7 +70,7 @@ func TestVerifiedRunIsCertified(t *testing.T) {
 	if signed.Run != "run" || signed.Plan != "plan" || signed.Commit != run.Status.Pinned.Commit {
 		t.Errorf("the signed report is about something else: %+v", signed)
 	}
-	if signed.Result != v1alpha1.ResultSucceeded || !signed.Verification.Matches() {
+	if signed.Result != v1beta1.ResultSucceeded || !signed.Verification.Matches() {
 		t.Errorf("result %s, verification %+v", signed.Result, signed.Verification)
 	}
 	text, err := r.JSON()
@@ -84,9 +84,9 @@ func TestAttestationOfADifferenceSaysSo(t *testing.T) {
 	w := newWorld(t)
 	key := certifying(t, w)
 	w.engine.verdict = &report.Verification{Rendered: 3, Matched: 2, Changed: 1}
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	signed := signedReport(t, w.report(w.finish("run")), key)
-	if signed.Result != v1alpha1.ResultFailed || signed.Verification.Changed != 1 {
+	if signed.Result != v1beta1.ResultFailed || signed.Verification.Changed != 1 {
 		t.Errorf("result %s, verification %+v", signed.Result, signed.Verification)
 	}
 }
@@ -112,9 +112,9 @@ func TestSigningKeyIsCheckedBeforeAnythingIsDestroyed(t *testing.T) {
 				test.change(held)
 				w.must(w.store.Store.Update(t.Context(), held))
 			}
-			w.requestRun("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1beta1.OperationRebuild)
 			f := w.finish("run").Status.Failure
-			if f == nil || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, test.want) || strings.Contains(f.Message, "canary") {
+			if f == nil || f.Phase != v1beta1.PhasePreflight || !strings.Contains(f.Message, test.want) || strings.Contains(f.Message, "canary") {
 				t.Errorf("failure %+v, want one in Preflight with %q", f, test.want)
 			}
 			if len(w.deletes) > 0 {
@@ -128,8 +128,8 @@ func TestLostSigningKeyCostsOnlyTheAttestation(t *testing.T) {
 	w := newWorld(t)
 	certifying(t, w)
 	w.existing(earlier)
-	w.requestRun("run", v1alpha1.OperationRebuild)
-	w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
+	w.requestRun("run", v1beta1.OperationRebuild)
+	w.until("run", "the cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	w.must(w.store.Store.Delete(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "signing"}}))
 	run := w.finish("run")
 	r := w.report(run)

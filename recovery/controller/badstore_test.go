@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // stored returns the files of the store that match a pattern.
@@ -42,19 +42,19 @@ func TestFailedMorningSaysWhyItDidNotFallBack(t *testing.T) {
 	w.verifiedAndDown()
 	w.lose("blob-*")
 	w.breakCommit()
-	w.failsWith(w.start("run", v1alpha1.OperationRebuild, w.scheduled), v1alpha1.ReasonStateInvalid, "state/all.yaml", "cannot fall back", "it is missing")
+	w.failsWith(w.start("run", v1beta1.OperationRebuild, w.scheduled), v1beta1.ReasonStateInvalid, "state/all.yaml", "cannot fall back", "it is missing")
 }
 
 func TestForgedFilesPushNoPointOutOfTheList(t *testing.T) {
 	w := newStoring(t, nil)
-	w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 	plan := strings.Split(filepath.Base(w.stored("point-*")[0]), "-")[1]
 	for i := range 40 {
 		w.must(os.WriteFile(filepath.Join(w.dir, fmt.Sprintf("point-%s-29990101T0000%02d.000Z-%032d", plan, i, 0)), nil, 0o600))
 	}
-	w.succeeds(w.start("night", v1alpha1.OperationTeardown, nil))
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
 	points := w.planNow().Status.Points
-	if !slices.ContainsFunc(points, func(p v1alpha1.RecoveryPoint) bool { return p.Run == "first" }) || points[0].Problem == "" {
+	if !slices.ContainsFunc(points, func(p v1beta1.RecoveryPoint) bool { return p.Run == "first" }) || points[0].Problem == "" {
 		t.Errorf("the points are %+v", points)
 	}
 }

@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -22,7 +22,7 @@ func TestCancelledFailoverContinues(t *testing.T) {
 		w.plan(switches)
 		w.other()
 		old := w.existing(earlier)
-		w.requestRun("over", v1alpha1.OperationFailover)
+		w.requestRun("over", v1beta1.OperationFailover)
 		return w, old
 	}
 	w, _ := begin(t)
@@ -37,14 +37,14 @@ func TestCancelledFailoverContinues(t *testing.T) {
 					w.step("over")
 				}
 				if run := w.run("over"); run.Status.FinishedAt == nil {
-					w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "wrong cluster"} })
+					w.revise("over", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "wrong cluster"} })
 				}
 				run := w.finish("over")
 				if run.Status.Failure == nil {
 					return // it was too late to cancel
 				}
 				w.engine.wrote = map[string]int{}
-				w.requestRun("again", v1alpha1.OperationFailover)
+				w.requestRun("again", v1beta1.OperationFailover)
 				w.succeeds("again")
 				s := w.active()
 				if s.Plan != "other" || s.Pending.Plan != "" || w.deletes[old.UID] != 1 || len(w.deletes) != 1 {
@@ -75,8 +75,8 @@ func TestLateSwitchChangesNothingNewer(t *testing.T) {
 			w.must(w.store.Store.Status().Update(t.Context(), run))
 		}
 	}
-	w.requestRun("over", v1alpha1.OperationFailover)
-	w.until("over", "the switch", func(*v1alpha1.RecoveryRun) bool { return overtaken })
+	w.requestRun("over", v1beta1.OperationFailover)
+	w.until("over", "the switch", func(*v1beta1.RecoveryRun) bool { return overtaken })
 	for range 5 {
 		w.step("over")
 	}
@@ -107,7 +107,7 @@ func TestSwitchMeetsAConflict(t *testing.T) {
 			w.must(w.store.Store.Update(t.Context(), record))
 		}
 	}
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.succeeds("over")
 	w.must(w.store.Store.Get(t.Context(), client.ObjectKeyFromObject(record), record))
 	if record.Data["to"] != "spare" || w.applies != 2 {
@@ -122,13 +122,13 @@ func TestCompletesByTheMark(t *testing.T) {
 	w.plan(switches)
 	w.other()
 	w.existing(earlier)
-	w.requestRun("over", v1alpha1.OperationFailover)
-	w.until("over", "the new Cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
+	w.requestRun("over", v1beta1.OperationFailover)
+	w.until("over", "the new Cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	failed := w.run("over")
 	found, err := w.r.Clusters.Observe(t.Context(), namespace, "spare")
 	w.must(err)
 	failed.Status.Target.UID, failed.Status.Target.CreatedAt = "", nil
-	failed.Status.Failure, failed.Status.FinishedAt = &v1alpha1.Failure{Reason: "Cancelled"}, failed.Status.StartedAt
+	failed.Status.Failure, failed.Status.FinishedAt = &v1beta1.Failure{Reason: "Cancelled"}, failed.Status.StartedAt
 	going, _ := queue.Completes(failed, failed, failed.Status.Pinned.ClusterDigest, found)
 	if going == nil || going.UID != found.UID || going.CreatedAt == nil {
 		t.Errorf("it goes on with %+v", going)

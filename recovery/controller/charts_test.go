@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -29,12 +29,12 @@ func TestChartsArePinned(t *testing.T) {
 	other := gitops.SourcePin{URL: "https://git.example.com/lib.git", Requested: "branch main", Revision: strings.Repeat("b", 40)}
 	w.engine.pinned = []gitops.SourcePin{other, {URL: "oci://quay.io/app", Requested: "tag latest", Revision: aChart("1").Digest, Digest: aChart("1").Digest}}
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "mirror"}, Data: map[string][]byte{"password": []byte("canary-mirror")}}))
-	w.plan(func(p *v1alpha1.RecoveryPlan) {
-		p.Spec.Mirrors = []v1alpha1.Mirror{{From: "oci://quay.io", To: "oci://mirror.example.com/quay", SecretRef: &v1alpha1.LocalSecretReference{Name: "mirror"}}}
+	w.plan(func(p *v1beta1.RecoveryPlan) {
+		p.Spec.Mirrors = []v1beta1.Mirror{{From: "oci://quay.io", To: "oci://mirror.example.com/quay", SecretRef: &v1beta1.LocalSecretReference{Name: "mirror"}}}
 	})
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "wait")
-	w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
+	w.until("run", "the cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	if asked := w.engine.asked; len(asked.Charts)+len(asked.Sources) != 0 || len(asked.BootstrapSecrets) != 1 || string(asked.BootstrapSecrets[0].Data["age.key"]) != "canary" || asked.BootstrapSecrets[0].Namespace != "flux-system" {
 		t.Errorf("the preflight asks with charts %v and %d bootstrap Secrets", asked.Charts, len(asked.BootstrapSecrets))
 	}
@@ -75,11 +75,11 @@ func TestChartsArePinned(t *testing.T) {
 
 func TestMissingMirrorCredentialsAreFoundInPreflight(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) {
-		p.Spec.Mirrors = []v1alpha1.Mirror{{From: "oci://quay.io", To: "oci://mirror.example.com", SecretRef: &v1alpha1.LocalSecretReference{Name: "lost"}}}
+	w.plan(func(p *v1beta1.RecoveryPlan) {
+		p.Spec.Mirrors = []v1beta1.Mirror{{From: "oci://quay.io", To: "oci://mirror.example.com", SecretRef: &v1beta1.LocalSecretReference{Name: "lost"}}}
 	})
-	w.requestRun("run", v1alpha1.OperationRebuild)
-	if f := w.finish("run").Status.Failure; f == nil || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, "spec.mirrors[0].secretRef") {
+	w.requestRun("run", v1beta1.OperationRebuild)
+	if f := w.finish("run").Status.Failure; f == nil || f.Phase != v1beta1.PhasePreflight || !strings.Contains(f.Message, "spec.mirrors[0].secretRef") {
 		t.Errorf("failure %+v", f)
 	}
 }

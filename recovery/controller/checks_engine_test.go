@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
@@ -75,9 +75,9 @@ func TestEvaluationWithTheRealEngine(t *testing.T) {
 	w.must(err)
 	w.configure = func(o *Options) { o.Engine = engine.New(engine.Options{CacheDir: t.TempDir(), Clock: w.clock}) }
 	w.replace()
-	w.ready(func(p *v1alpha1.RecoveryPlan) {
-		p.Spec.Source = v1alpha1.GitSource{
-			URL: server.URL("fleet.git"), SecretRef: &v1alpha1.LocalSecretReference{Name: "git"}, Mirrors: []v1alpha1.GitMirror{{URL: "http://127.0.0.1:1/fleet.git"}},
+	w.ready(func(p *v1beta1.RecoveryPlan) {
+		p.Spec.Source = v1beta1.GitSource{
+			URL: server.URL("fleet.git"), SecretRef: &v1beta1.LocalSecretReference{Name: "git"}, Mirrors: []v1beta1.GitMirror{{URL: "http://127.0.0.1:1/fleet.git"}},
 		}
 		p.Spec.Evaluate.Every = &metav1.Duration{}
 	})
@@ -107,12 +107,12 @@ func TestEvaluationWithTheRealEngine(t *testing.T) {
 	} {
 		repo.Commit(map[string]string{"state/all.yaml": test.state, "capi/cluster.yaml": test.cluster, "sealed/one.yaml": sealed})
 		plan := w.planned()
-		plan.Annotations = map[string]string{v1alpha1.AnnotationEvaluate: string(rune('a' + i))}
+		plan.Annotations = map[string]string{v1beta1.AnnotationEvaluate: string(rune('a' + i))}
 		w.must(w.store.Store.Update(t.Context(), plan))
 		w.evaluate()
 		plan = w.planned()
-		c := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionRecoverable)
-		var found, dead []v1alpha1.RecoverabilityBlocker
+		c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)
+		var found, dead []v1beta1.RecoverabilityBlocker
 		for _, b := range plan.Status.Recoverability.Blockers {
 			if b.Check == "Git" {
 				dead = append(dead, b)
@@ -123,7 +123,7 @@ func TestEvaluationWithTheRealEngine(t *testing.T) {
 		if c.Status != test.status || (test.check == "") != (len(found) == 0) || len(found) > 0 && (found[0].Check != test.check || !strings.Contains(found[0].Message, test.says)) {
 			t.Errorf("%d: %s, %s: %+v, want %s %s that says %q", i, c.Status, c.Message, found, test.status, test.check, test.says)
 		}
-		if len(dead) != 1 || dead[0].Severity != v1alpha1.SeverityWarning || !strings.Contains(dead[0].Message, "127.0.0.1:1/fleet.git") {
+		if len(dead) != 1 || dead[0].Severity != v1beta1.SeverityWarning || !strings.Contains(dead[0].Message, "127.0.0.1:1/fleet.git") {
 			t.Errorf("%d: of the dead mirror it says %+v", i, dead)
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/decide"
@@ -19,9 +19,9 @@ func (r *Reconciler) takeOver(ctx context.Context, o recovery.Observation) error
 // claim raises the epoch, so that an older process stops at its next write at the latest. This
 // process owns the run only once the clusters whose deletion may be under way have the new epoch,
 // too.
-func (r *Reconciler) claim(ctx context.Context, o recovery.Observation) (*v1alpha1.RecoveryRun, error) {
+func (r *Reconciler) claim(ctx context.Context, o recovery.Observation) (*v1beta1.RecoveryRun, error) {
 	epoch := decide.NextEpoch(o)
-	claimed, err := r.updated(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+	claimed, err := r.updated(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		run.Status.Epoch = epoch
 		if !recovery.WaitsForSlot(run) { // that wait keeps its limit
 			recovery.RecordAdmitted(run, now)
@@ -40,8 +40,8 @@ func (r *Reconciler) claim(ctx context.Context, o recovery.Observation) (*v1alph
 // fenceOff sets the new epoch on the clusters whose deletion may be under way. If that fails, the
 // process still takes the run over, because its deadlines continue. The observer sets the epoch before
 // anything is decided about that cluster.
-func (r *Reconciler) fenceOff(ctx context.Context, run *v1alpha1.RecoveryRun, epoch int64) error {
-	for _, inc := range []*v1alpha1.Incarnation{run.Status.Previous, run.Status.Target} {
+func (r *Reconciler) fenceOff(ctx context.Context, run *v1beta1.RecoveryRun, epoch int64) error {
+	for _, inc := range []*v1beta1.Incarnation{run.Status.Previous, run.Status.Target} {
 		if inc == nil || inc.DeleteRequestedAt == nil && inc.Drain == nil {
 			continue
 		}

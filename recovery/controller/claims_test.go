@@ -8,7 +8,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -17,14 +17,14 @@ import (
 func TestLeaderThatWakes(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "wait")
-	run := w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
+	run := w.until("run", "the cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	w.store.HoldProvisioning("dev", "")
 	run.Status.Epoch++
 	w.must(w.store.Store.Status().Update(t.Context(), run))
 	began := w.clock.Now()
-	w.until("run", "a claim", func(now *v1alpha1.RecoveryRun) bool { return now.Status.Epoch > run.Status.Epoch })
+	w.until("run", "a claim", func(now *v1beta1.RecoveryRun) bool { return now.Status.Epoch > run.Status.Epoch })
 	if took := w.clock.Since(began); took < 15*time.Second || took > 30*time.Second {
 		t.Errorf("the run was taken back after %s", took)
 	}
@@ -36,10 +36,10 @@ func TestLeaderThatWakes(t *testing.T) {
 // TestReplacedProcessStartsNoWork lets another process take the run over while this one gets access
 // to the new cluster. make test-real SUITE=chaos found this at Failover:freeze-late:50.
 func TestReplacedProcessStartsNoWork(t *testing.T) {
-	for _, phase := range []v1alpha1.Phase{v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify} {
+	for _, phase := range []v1beta1.Phase{v1beta1.PhaseSecrets, v1beta1.PhaseWaves, v1beta1.PhaseVerify} {
 		w := newWorld(t)
 		w.plan(nil)
-		w.requestRun("run", v1alpha1.OperationRebuild)
+		w.requestRun("run", v1beta1.OperationRebuild)
 		writes := 0 // when the process was replaced
 		w.r.AssumeRole = func(_ context.Context, admin *rest.Config, _ capi.Role, _ ...rbacv1.PolicyRule) (*rest.Config, error) {
 			if run := w.run("run"); writes == 0 && inPhase(phase)(run) {
@@ -49,7 +49,7 @@ func TestReplacedProcessStartsNoWork(t *testing.T) {
 			}
 			return admin, nil
 		}
-		w.until("run", "the takeover", func(*v1alpha1.RecoveryRun) bool { return writes > 0 })
+		w.until("run", "the takeover", func(*v1beta1.RecoveryRun) bool { return writes > 0 })
 		if verified := w.engine.verifications > 0; verified || w.writes != writes {
 			t.Errorf("%s: the replaced process made %d more writes; verified: %t", phase, w.writes-writes, verified)
 		}

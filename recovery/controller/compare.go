@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -23,7 +23,7 @@ const stableMismatch = 10 * time.Second
 type comparison struct {
 	verification *report.Verification
 	// checks are the results of the plan's own checks, which follow a match.
-	checks []v1alpha1.CheckResult
+	checks []v1beta1.CheckResult
 	// inventory is to be recorded, unless it is nil.
 	inventory *verify.Inventory
 	// differs is when this process first saw that the cluster does not match.

@@ -12,43 +12,43 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 )
 
-func withFenceHook(p *v1alpha1.RecoveryPlan) {
-	p.Spec.Failover = &v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Method: v1alpha1.FenceHook, Hook: &v1alpha1.Hook{URL: "https://power.example.com/off"}}}
+func withFenceHook(p *v1beta1.RecoveryPlan) {
+	p.Spec.Failover = &v1beta1.PlanFailover{Fence: v1beta1.FencePolicy{Method: v1beta1.FenceHook, Hook: &v1beta1.Hook{URL: "https://power.example.com/off"}}}
 }
 
 // attacked verifies a good commit and then that of an attacker, and marks the plan.
-func attacked(t *testing.T, change func(*v1alpha1.RecoveryPlan)) (w *storing, bad string) {
+func attacked(t *testing.T, change func(*v1beta1.RecoveryPlan)) (w *storing, bad string) {
 	w = newStoring(t, change)
-	w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 	w.clock.Step(time.Hour)
 	since := metav1.NewTime(w.clock.Now()).Rfc3339Copy()
 	bad = w.repo.Commit(map[string]string{"state/planted.yaml": "apiVersion: v1\nkind: Secret\nmetadata: {name: planted, namespace: default}\n"})
-	w.succeeds(w.start("unaware", v1alpha1.OperationDrill, nil))
+	w.succeeds(w.start("unaware", v1beta1.OperationDrill, nil))
 	w.mark(since)
 	return w, bad
 }
 
 func (w *storing) mark(since metav1.Time) {
-	w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) {
+	w.changePlan(func(s *v1beta1.RecoveryPlanSpec) {
 		s.CompromisedSince, s.Cluster.Name, s.Cluster.NameInGit = &since, "dev-2", "dev"
 	})
 	clear(w.deletes)
 }
 
-func (w *storing) changePlan(change func(*v1alpha1.RecoveryPlanSpec)) {
+func (w *storing) changePlan(change func(*v1beta1.RecoveryPlanSpec)) {
 	plan := w.planNow()
 	change(&plan.Spec)
 	w.must(w.store.Store.Update(w.t.Context(), plan))
 }
 
 // keptAndReplaced checks the end of a rebuild after an attack.
-func (w *storing) keptAndReplaced(run *v1alpha1.RecoveryRun) {
+func (w *storing) keptAndReplaced(run *v1beta1.RecoveryRun) {
 	w.t.Helper()
 	old := w.cluster("dev")
 	if !ptr.Deref(old.Spec.Paused, false) || old.Annotations[capi.AnnotationPlan] != "compromised/plan" || len(w.deletes) > 0 {
@@ -61,8 +61,8 @@ func (w *storing) keptAndReplaced(run *v1alpha1.RecoveryRun) {
 
 func TestUnreadablePointDoesNotAllowARelease(t *testing.T) {
 	w, _ := attacked(t, nil)
-	unreadable := v1alpha1.RecoveryPoint{Name: "unreadable", Problem: "it is damaged"}
-	for want, points := range map[string][]v1alpha1.RecoveryPoint{
+	unreadable := v1beta1.RecoveryPoint{Name: "unreadable", Problem: "it is damaged"}
+	for want, points := range map[string][]v1beta1.RecoveryPoint{
 		"stored during the attack": {unreadable, {Name: "suspect", Suspect: true}},
 		"it is damaged":            {unreadable},
 	} {
@@ -75,24 +75,24 @@ func TestUnreadablePointDoesNotAllowARelease(t *testing.T) {
 }
 
 func TestRebuildAfterAnAttack(t *testing.T) {
-	w, bad := attacked(t, func(p *v1alpha1.RecoveryPlan) {
+	w, bad := attacked(t, func(p *v1beta1.RecoveryPlan) {
 		withFenceHook(p)
-		p.Spec.Cluster.CA = v1alpha1.CAKeep
+		p.Spec.Cluster.CA = v1beta1.CAKeep
 	})
-	var schedule v1alpha1.RecoveryRunSpec
+	var schedule v1beta1.RecoveryRunSpec
 	w.scheduled(&schedule)
-	scheduled := func(s *v1alpha1.RecoveryRunSpec) { s.Schedule = schedule.Schedule }
-	w.failsWith(w.start("evening", v1alpha1.OperationTeardown, scheduled), v1alpha1.ReasonClusterRenamed)
-	w.failsWith(w.start("newest", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) { s.Point = &v1alpha1.PointSelector{Commit: bad} }), v1alpha1.ReasonPointUnusable)
+	scheduled := func(s *v1beta1.RecoveryRunSpec) { s.Schedule = schedule.Schedule }
+	w.failsWith(w.start("evening", v1beta1.OperationTeardown, scheduled), v1beta1.ReasonClusterRenamed)
+	w.failsWith(w.start("newest", v1beta1.OperationRebuild, func(s *v1beta1.RecoveryRunSpec) { s.Point = &v1beta1.PointSelector{Commit: bad} }), v1beta1.ReasonPointUnusable)
 	if _, err := ReleasePlan(t.Context(), w.store.Store, w.r.Engine, w.planNow(), nil); err == nil || !strings.Contains(err.Error(), "stored during the attack") {
 		t.Errorf("a release before the rebuild: %v", err)
 	}
 	if _, err := NewRegistrar(t.Context(), w.store.Store, &rest.Config{}, w.planNow()); err == nil {
 		t.Error("a hub can get the cluster before the release")
 	}
-	run := w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil))
+	run := w.succeeds(w.start("run", v1beta1.OperationRebuild, nil))
 	w.keptAndReplaced(run)
-	if body := w.posts[0].Body.(hooks.Body); body.Kind != "Fence" || body.From.UID != w.uid("dev") || body.To.Cluster != "dev-2" || !meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionFenced) {
+	if body := w.posts[0].Body.(hooks.Body); body.Kind != "Fence" || body.From.UID != w.uid("dev") || body.To.Cluster != "dev-2" || !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced) {
 		t.Errorf("the hook got %+v; conditions: %+v", body, run.Status.Conditions)
 	}
 	if e := w.report(run).Exposure; e == nil || len(e.Secrets) != 3 || e.Secrets[2].ID != "Secret default/planted" || len(e.Commits) != 1 || e.Commits[0].Commit != bad {
@@ -101,14 +101,14 @@ func TestRebuildAfterAnAttack(t *testing.T) {
 	if points := w.planNow().Status.Points; len(points) != 3 || points[0].Suspect || !points[1].Suspect || points[2].Suspect {
 		t.Errorf("the points are %+v", points)
 	}
-	if v := w.checked("plan"); !slices.ContainsFunc(v.Blockers, func(b v1alpha1.RecoverabilityBlocker) bool {
+	if v := w.checked("plan"); !slices.ContainsFunc(v.Blockers, func(b v1beta1.RecoverabilityBlocker) bool {
 		return strings.Contains(b.Message, "refloat cluster release")
 	}) {
 		t.Errorf("refloat check: %+v", v)
 	}
 
-	w.succeeds(w.start("night", v1alpha1.OperationTeardown, scheduled))
-	morning := w.succeeds(w.start("morning", v1alpha1.OperationRebuild, scheduled))
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, scheduled))
+	morning := w.succeeds(w.start("morning", v1beta1.OperationRebuild, scheduled))
 	if morning.Status.Pinned.Commit != w.good || len(w.calls()) != 1 {
 		t.Errorf("the schedule used commit %s, and the hooks were %v", morning.Status.Pinned.Commit, w.calls())
 	}
@@ -120,9 +120,9 @@ func TestRebuildAfterAnAttack(t *testing.T) {
 func TestAttackWithoutGit(t *testing.T) {
 	w, _ := attacked(t, nil)
 	w.stopGit()
-	run := w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil))
+	run := w.succeeds(w.start("run", v1beta1.OperationRebuild, nil))
 	w.keptAndReplaced(run)
-	if lacks := strings.Join(w.report(run).Exposure.Incomplete, "; "); !strings.Contains(lacks, "the later commits") || !meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionFenced) {
+	if lacks := strings.Join(w.report(run).Exposure.Incomplete, "; "); !strings.Contains(lacks, "the later commits") || !meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionFenced) {
 		t.Errorf("not listed: %s; conditions: %+v", lacks, run.Status.Conditions)
 	}
 }
@@ -130,12 +130,12 @@ func TestAttackWithoutGit(t *testing.T) {
 func TestFailedFenceHookIsCalledByTheNextRun(t *testing.T) {
 	w, _ := attacked(t, withFenceHook)
 	w.hook = func(httpclient.Message) (string, error) { return "", httpclient.Refusal("403 Forbidden") }
-	w.failsWith(w.start("refused", v1alpha1.OperationRebuild, nil), v1alpha1.ReasonHookFailed)
+	w.failsWith(w.start("refused", v1beta1.OperationRebuild, nil), v1beta1.ReasonHookFailed)
 	if names := w.clusters(); len(names) != 1 {
 		t.Errorf("the Clusters are %v", names)
 	}
 	w.hook = nil
-	w.keptAndReplaced(w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil)))
+	w.keptAndReplaced(w.succeeds(w.start("run", v1beta1.OperationRebuild, nil)))
 	if len(w.calls()) != 2 {
 		t.Errorf("the hooks were %v", w.calls())
 	}
@@ -144,7 +144,7 @@ func TestFailedFenceHookIsCalledByTheNextRun(t *testing.T) {
 func TestOnlyTheOwnClusterIsIsolated(t *testing.T) {
 	w, _ := attacked(t, nil)
 	w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "other" })
-	w.failsWith(w.start("run", v1alpha1.OperationRebuild, nil), v1alpha1.ReasonForeignCluster)
+	w.failsWith(w.start("run", v1beta1.OperationRebuild, nil), v1beta1.ReasonForeignCluster)
 	if w.cluster("dev").Spec.Paused != nil {
 		t.Error("the Cluster of another plan was paused")
 	}
@@ -152,8 +152,8 @@ func TestOnlyTheOwnClusterIsIsolated(t *testing.T) {
 
 func TestIsolationNeedsTheApprovalOfADeletion(t *testing.T) {
 	w, _ := attacked(t, needsApproval)
-	w.requestBy("ada", "run", v1alpha1.OperationRebuild)
-	w.stopIn("run", v1alpha1.PhaseApproval)
+	w.requestBy("ada", "run", v1beta1.OperationRebuild)
+	w.stopIn("run", v1beta1.PhaseApproval)
 	if w.cluster("dev").Spec.Paused != nil {
 		t.Error("the Cluster was paused before the approval")
 	}
@@ -166,11 +166,11 @@ func TestIsolationSurvivesKillAtEveryWrite(t *testing.T) {
 	// number of writes of the isolation.
 	isolate := func(n int, after bool) int {
 		w, _ := attacked(t, withFenceHook)
-		name := w.start("run", v1alpha1.OperationRebuild, nil)
-		w.stopIn(name, v1alpha1.PhaseIsolate)
+		name := w.start("run", v1beta1.OperationRebuild, nil)
+		w.stopIn(name, v1beta1.PhaseIsolate)
 		before := w.writes
 		w.killAt, w.after = before+n, after
-		w.stopIn(name, v1alpha1.PhaseProvision)
+		w.stopIn(name, v1beta1.PhaseProvision)
 		writes := w.writes - before
 		w.keptAndReplaced(w.succeeds(name))
 		return writes
@@ -183,40 +183,40 @@ func TestIsolationSurvivesKillAtEveryWrite(t *testing.T) {
 }
 
 // toStandby creates a second plan with the same repository, and returns the request for a failover to it.
-func (w *storing) toStandby() func(*v1alpha1.RecoveryRunSpec) {
-	standby := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "standby", UID: "standby"}, Spec: w.planNow().Spec}
+func (w *storing) toStandby() func(*v1beta1.RecoveryRunSpec) {
+	standby := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "standby", UID: "standby"}, Spec: w.planNow().Spec}
 	standby.Spec.CompromisedSince, standby.Spec.Cluster.Name, standby.Spec.Cluster.NameInGit = nil, "standby", "dev"
 	w.must(w.store.Store.Create(w.t.Context(), standby))
-	return func(s *v1alpha1.RecoveryRunSpec) {
-		s.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "standby"}, Mode: v1alpha1.FailoverGraceful}
+	return func(s *v1beta1.RecoveryRunSpec) {
+		s.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "standby"}, Mode: v1beta1.FailoverGraceful}
 	}
 }
 
 func TestNoFailoverToAStandbyThatTrustsTheRepository(t *testing.T) {
 	w, _ := attacked(t, nil)
 	w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "compromised/plan" })
-	w.failsWith(w.start("run", v1alpha1.OperationFailover, w.toStandby()), v1alpha1.ReasonRepositoryUnusable, "still trusts the same repository")
+	w.failsWith(w.start("run", v1beta1.OperationFailover, w.toStandby()), v1beta1.ReasonRepositoryUnusable, "still trusts the same repository")
 }
 
 func TestMarkCancelsStartedRuns(t *testing.T) {
 	for _, test := range []struct {
-		operation v1alpha1.Operation
-		phase     v1alpha1.Phase
+		operation v1beta1.Operation
+		phase     v1beta1.Phase
 	}{
-		{v1alpha1.OperationTeardown, v1alpha1.PhaseTeardown},
-		{v1alpha1.OperationRebuild, v1alpha1.PhaseTeardown},
-		{v1alpha1.OperationRebuild, v1alpha1.PhaseProvision},
-		{v1alpha1.OperationFailover, v1alpha1.PhaseFence},
+		{v1beta1.OperationTeardown, v1beta1.PhaseTeardown},
+		{v1beta1.OperationRebuild, v1beta1.PhaseTeardown},
+		{v1beta1.OperationRebuild, v1beta1.PhaseProvision},
+		{v1beta1.OperationFailover, v1beta1.PhaseFence},
 	} {
 		w := newStoring(t, nil)
-		w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
-		var request func(*v1alpha1.RecoveryRunSpec)
-		if test.operation == v1alpha1.OperationFailover {
+		w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+		var request func(*v1beta1.RecoveryRunSpec)
+		if test.operation == v1beta1.OperationFailover {
 			request = w.toStandby()
 		}
 		w.stopIn(w.start("run", test.operation, request), test.phase)
 		w.mark(metav1.NewTime(w.clock.Now()))
-		run := w.failsWith("run", v1alpha1.ReasonCancelled, "plan plan was marked as compromised")
+		run := w.failsWith("run", v1beta1.ReasonCancelled, "plan plan was marked as compromised")
 		if len(w.deletes) > 0 || run.Status.Target != nil && run.Status.Target.UID != "" {
 			t.Errorf("%+v: the run deleted %v and created %+v", test, w.deletes, run.Status.Target)
 		}
@@ -226,18 +226,18 @@ func TestMarkCancelsStartedRuns(t *testing.T) {
 func TestOwnerOfACompromisedClusterStaysSuspended(t *testing.T) {
 	w, _ := attacked(t, nil)
 	w.appliedByFlux("{}")
-	run := w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil))
+	run := w.succeeds(w.start("run", v1beta1.OperationRebuild, nil))
 	w.keptAndReplaced(run)
-	w.succeeds(w.start("again", v1alpha1.OperationRebuild, nil))
+	w.succeeds(w.start("again", v1beta1.OperationRebuild, nil))
 	if owners := run.Status.GitOpsOwners; !w.owner().Suspended() || len(owners) != 1 || !strings.Contains(owners[0].Outcome, "evidence") {
 		t.Errorf("suspended is %t, and the run says %+v", w.owner().Suspended(), owners)
 	}
 }
 
 func TestHubLosesTheCompromisedClusterAndWaitsForTheRelease(t *testing.T) {
-	w, _ := attacked(t, func(p *v1alpha1.RecoveryPlan) { p.Spec.Hubs = []v1alpha1.Hub{hookHub} })
+	w, _ := attacked(t, func(p *v1beta1.RecoveryPlan) { p.Spec.Hubs = []v1beta1.Hub{hookHub} })
 	w.posts = nil
-	hubSteps(t, w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil)), "Detach cmdb Done")
+	hubSteps(t, w.succeeds(w.start("run", v1beta1.OperationRebuild, nil)), "Detach cmdb Done")
 	if len(w.posts) != 1 || w.posts[0].Body.(hooks.HubBody).UID != w.uid("dev") {
 		t.Errorf("the hub got %+v", w.posts)
 	}
@@ -248,14 +248,14 @@ func TestRenamedClusterSharesNoAddress(t *testing.T) {
 		"beside the old cluster": func(*storing) {},
 		"on a new management cluster": func(w *storing) {
 			since := *w.planNow().Spec.CompromisedSince
-			w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) {
+			w.changePlan(func(s *v1beta1.RecoveryPlanSpec) {
 				s.CompromisedSince, s.Cluster.Name, s.Cluster.NameInGit = nil, "dev", ""
 			})
-			w.succeeds(w.start("gone", v1alpha1.OperationTeardown, nil))
+			w.succeeds(w.start("gone", v1beta1.OperationTeardown, nil))
 			w.mark(since)
 		},
 		"after the release": func(w *storing) {
-			w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) { s.CompromisedSince = nil })
+			w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.CompromisedSince = nil })
 			w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "compromised/plan" })
 		},
 	} {
@@ -264,12 +264,12 @@ func TestRenamedClusterSharesNoAddress(t *testing.T) {
 			// Renaming removes the endpoint, but not another field with its address.
 			file := strings.Replace(w.clusterFile("dev"), "spec:\n", "spec:\n  controlPlaneEndpoint: {host: 192.0.2.10, port: 6443}\n", 1)
 			w.repo.Commit(map[string]string{"capi/cluster.yaml": strings.Replace(file, "replicas: 1", "replicas: 1\n  announce: 192.0.2.10", 1)})
-			w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+			w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 			w.clock.Step(time.Hour)
 			w.mark(metav1.NewTime(w.clock.Now()))
 			later(w)
-			run := w.until(w.start("run", v1alpha1.OperationRebuild, nil), "its end", func(run *v1alpha1.RecoveryRun) bool { return run.Status.FinishedAt != nil })
-			if f := run.Status.Failure; f == nil || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, "192.0.2.10") {
+			run := w.until(w.start("run", v1beta1.OperationRebuild, nil), "its end", func(run *v1beta1.RecoveryRun) bool { return run.Status.FinishedAt != nil })
+			if f := run.Status.Failure; f == nil || f.Phase != v1beta1.PhasePreflight || !strings.Contains(f.Message, "192.0.2.10") {
 				t.Errorf("the failure is %+v", f)
 			}
 		})
@@ -278,8 +278,8 @@ func TestRenamedClusterSharesNoAddress(t *testing.T) {
 
 func TestDrillOfARenamedPlan(t *testing.T) {
 	w, _ := attacked(t, nil)
-	w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil))
-	run := w.succeeds(w.start("drill", v1alpha1.OperationDrill, nil))
+	w.succeeds(w.start("run", v1beta1.OperationRebuild, nil))
+	run := w.succeeds(w.start("drill", v1beta1.OperationDrill, nil))
 	if names := w.clusters(); run.Status.Pinned.Commit != w.good || len(names) != 2 {
 		t.Errorf("the drill used commit %s, and left the Clusters %v", run.Status.Pinned.Commit, names)
 	}
@@ -298,7 +298,7 @@ func TestPointsOfACompromisedPlanDoNotExpire(t *testing.T) {
 	if n := left(); n != 2 {
 		t.Errorf("%d points are left during the attack", n)
 	}
-	w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) { s.CompromisedSince = nil })
+	w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.CompromisedSince = nil })
 	if n := left(); n != 1 {
 		t.Errorf("%d points are left without the mark", n)
 	}

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -22,8 +22,8 @@ func TestDemandForEveryPlan(t *testing.T) {
 	w.replace()
 	w.plan(nil)
 	inc := w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
-	w.requestBy("ada", "run", v1alpha1.OperationTeardown)
-	run := w.until("run", "approval", inPhase(v1alpha1.PhaseApproval))
+	w.requestBy("ada", "run", v1beta1.OperationTeardown)
+	run := w.until("run", "approval", inPhase(v1beta1.PhaseApproval))
 	w.approve("ada", run, nil)
 	for range 5 {
 		w.step("run")
@@ -46,10 +46,10 @@ func TestApprovalsWithoutPolicies(t *testing.T) {
 	binding := &admissionv1.ValidatingAdmissionPolicyBinding{ObjectMeta: metav1.ObjectMeta{Name: "refloat-approver"}}
 	w.must(w.store.Store.Get(t.Context(), client.ObjectKeyFromObject(binding), binding))
 	w.must(w.store.Store.Delete(t.Context(), binding))
-	w.requestBy("ada", "run", v1alpha1.OperationTeardown)
-	run := w.until("run", "approval", inPhase(v1alpha1.PhaseApproval))
+	w.requestBy("ada", "run", v1beta1.OperationTeardown)
+	run := w.until("run", "approval", inPhase(v1beta1.PhaseApproval))
 	w.approve("grace", run, nil)
-	w.until("run", "the reason", func(run *v1alpha1.RecoveryRun) bool {
+	w.until("run", "the reason", func(run *v1beta1.RecoveryRun) bool {
 		return strings.Contains(run.Status.Waiting.For, "ValidatingAdmissionPolicyBinding refloat-approver is missing")
 	})
 	if len(w.deletes) > 0 {
@@ -58,10 +58,10 @@ func TestApprovalsWithoutPolicies(t *testing.T) {
 	trusted := func(request string) *metav1.Condition {
 		t.Helper()
 		plan := w.planned()
-		metav1.SetMetaDataAnnotation(&plan.ObjectMeta, v1alpha1.AnnotationEvaluate, request)
+		metav1.SetMetaDataAnnotation(&plan.ObjectMeta, v1beta1.AnnotationEvaluate, request)
 		w.must(w.store.Store.Update(t.Context(), plan))
 		w.evaluate()
-		return meta.FindStatusCondition(w.planned().Status.Conditions, v1alpha1.ConditionApprovalsTrusted)
+		return meta.FindStatusCondition(w.planned().Status.Conditions, v1beta1.ConditionApprovalsTrusted)
 	}
 	if c := trusted("first"); c == nil || c.Status != metav1.ConditionFalse || !strings.Contains(c.Message, "refloat-approver is missing") {
 		t.Errorf("the plan says %+v", c)
@@ -71,13 +71,13 @@ func TestApprovalsWithoutPolicies(t *testing.T) {
 	if c := trusted("second"); c == nil || c.Status != metav1.ConditionTrue {
 		t.Errorf("the plan says %+v", c)
 	}
-	w.until("run", "the reason", func(run *v1alpha1.RecoveryRun) bool { // any user could have requested and approved it
+	w.until("run", "the reason", func(run *v1beta1.RecoveryRun) bool { // any user could have requested and approved it
 		return strings.Contains(run.Status.Waiting.For, "was installed after the run was created")
 	})
-	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "again"} })
+	w.revise("run", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "again"} })
 	w.finish("run")
-	w.requestBy("ada", "second", v1alpha1.OperationTeardown)
-	w.approve("grace", w.until("second", "approval", inPhase(v1alpha1.PhaseApproval)), nil)
+	w.requestBy("ada", "second", v1beta1.OperationTeardown)
+	w.approve("grace", w.until("second", "approval", inPhase(v1beta1.PhaseApproval)), nil)
 	if done := w.finish("second"); done.Status.Failure != nil || w.deletes[inc.UID] != 1 {
 		t.Errorf("failure %+v, deletions %v", done.Status.Failure, w.deletes)
 	}
@@ -93,7 +93,7 @@ func TestCheckedAgainAfterApproval(t *testing.T) {
 		"a bootstrap Secret is gone": {func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.secret("age"))) }, "SecretNotFound", "age"},
 		"the plan forbids it": {func(w *world) {
 			plan := w.planned()
-			plan.Spec.Teardown.Policy = v1alpha1.TeardownForbidden
+			plan.Spec.Teardown.Policy = v1beta1.TeardownForbidden
 			w.must(w.store.Store.Update(w.t.Context(), plan))
 		}, "TeardownForbidden", "now forbids deleting Cluster dev"},
 	} {
@@ -101,8 +101,8 @@ func TestCheckedAgainAfterApproval(t *testing.T) {
 			w := newWorld(t)
 			w.plan(needsApproval)
 			w.existing(earlier)
-			w.requestBy("ada", "run", v1alpha1.OperationRebuild)
-			run := w.until("run", "approval", inPhase(v1alpha1.PhaseApproval))
+			w.requestBy("ada", "run", v1beta1.OperationRebuild)
+			run := w.until("run", "approval", inPhase(v1beta1.PhaseApproval))
 			test.change(w)
 			w.approve("grace", run, nil)
 			w.failsWith("run", test.reason, test.says)

@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/notifications"
 	"github.com/refloat-dev/refloat/recovery"
@@ -19,14 +19,14 @@ import (
 func TestApproverIsToldTheConsequences(t *testing.T) {
 	const deleted, empty = "Cluster dev is deleted. This cannot be undone.", "start empty, because Refloat restores nothing for them: orders/db."
 	for name, test := range map[string]struct {
-		operation v1alpha1.Operation
+		operation v1beta1.Operation
 		warm      bool
 		want      []string
 	}{
-		"teardown":     {v1alpha1.OperationTeardown, false, []string{deleted, "Nothing replaces it", empty}},
-		"rebuild":      {v1alpha1.OperationRebuild, false, []string{deleted, "A new cluster replaces it", empty}},
-		"cold standby": {v1alpha1.OperationFailover, false, []string{deleted, "spare takes over, and has to be created first", "never been proven", empty}},
-		"warm standby and a hook": {v1alpha1.OperationFailover, true, []string{
+		"teardown":     {v1beta1.OperationTeardown, false, []string{deleted, "Nothing replaces it", empty}},
+		"rebuild":      {v1beta1.OperationRebuild, false, []string{deleted, "A new cluster replaces it", empty}},
+		"cold standby": {v1beta1.OperationFailover, false, []string{deleted, "spare takes over, and has to be created first", "never been proven", empty}},
+		"warm standby and a hook": {v1beta1.OperationFailover, true, []string{
 			"hook stops cluster dev", "spare exists", "by run standby", "no data from the old cluster: orders/db",
 		}},
 	} {
@@ -35,7 +35,7 @@ func TestApproverIsToldTheConsequences(t *testing.T) {
 			w.engine.state = []manifests.Object{{Unstructured: &unstructured.Unstructured{Object: map[string]any{
 				"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": map[string]any{"namespace": "orders", "name": "db"},
 			}}}}
-			w.ready(func(p *v1alpha1.RecoveryPlan) {
+			w.ready(func(p *v1beta1.RecoveryPlan) {
 				if needsApproval(p); test.warm {
 					byHook(p)
 				}
@@ -44,16 +44,16 @@ func TestApproverIsToldTheConsequences(t *testing.T) {
 			w.existing(earlier)
 			w.evaluate()
 			if test.warm {
-				w.requestFor("other", "standby", v1alpha1.OperationRebuild)
+				w.requestFor("other", "standby", v1beta1.OperationRebuild)
 				w.succeeds("standby")
 			}
 			w.requestBy("ada", "run", test.operation)
-			run := w.until("run", "the question", inPhase(v1alpha1.PhaseApproval))
+			run := w.until("run", "the question", inPhase(v1beta1.PhaseApproval))
 			shown := map[string]any{
 				"why":              why.Explain(run, w.clock.Now(), namespace).Consequences,
 				"the notification": notifications.OfRun(run, w.clock.Now())[0].Message,
 			}
-			if test.operation != v1alpha1.OperationFailover {
+			if test.operation != v1beta1.OperationFailover {
 				shown["the prompt"] = consent.OfPlans(w.planned(), w.planned(), test.operation, true).Lines()
 			}
 			for where, statement := range shown {
@@ -70,8 +70,8 @@ func TestApproverIsToldTheConsequences(t *testing.T) {
 func TestStatementNamesEachVolume(t *testing.T) {
 	s := consent.Statement{
 		Cluster: "eu", Fate: recovery.Deleted, Next: "us",
-		Volumes:    &v1alpha1.Volumes{Restored: []string{"shop/db"}},
-		OldVolumes: &v1alpha1.Volumes{Restored: []string{"shop/db", "shop/files"}},
+		Volumes:    &v1beta1.Volumes{Restored: []string{"shop/db"}},
+		OldVolumes: &v1beta1.Volumes{Restored: []string{"shop/db", "shop/files"}},
 	}
 	for lastBackup, want := range map[bool]string{false: "later writes are lost: shop/db.", true: "backed up first, and restored: shop/db."} {
 		s.LastBackup = lastBackup

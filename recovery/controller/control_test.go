@@ -8,26 +8,26 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // requestBy creates a run that a user requested.
-func (w *world) requestBy(user, name string, operation v1alpha1.Operation) {
+func (w *world) requestBy(user, name string, operation v1beta1.Operation) {
 	w.t.Helper()
-	w.must(w.store.Store.Create(w.t.Context(), &v1alpha1.RecoveryRun{
+	w.must(w.store.Store.Create(w.t.Context(), &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: operation, RequestedBy: user, Failover: takesOver(operation)},
+		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation, RequestedBy: user, Failover: takesOver(operation)},
 	}))
 }
 
-func (w *world) approve(user string, run *v1alpha1.RecoveryRun, change func(*v1alpha1.RunApproval)) {
+func (w *world) approve(user string, run *v1beta1.RecoveryRun, change func(*v1beta1.RunApproval)) {
 	w.t.Helper()
-	a := &v1alpha1.RunApproval{
+	a := &v1beta1.RunApproval{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: run.Name + "-" + user},
-		Spec: v1alpha1.RunApprovalSpec{
-			RunRef: v1alpha1.RunReference{Name: run.Name}, Digest: run.Status.Approval.Digest, TargetUID: string(run.Status.Approval.TargetUID), ApprovedBy: user,
+		Spec: v1beta1.RunApprovalSpec{
+			RunRef: v1beta1.RunReference{Name: run.Name}, Digest: run.Status.Approval.Digest, TargetUID: string(run.Status.Approval.TargetUID), ApprovedBy: user,
 		},
 	}
 	if change != nil {
@@ -36,17 +36,17 @@ func (w *world) approve(user string, run *v1alpha1.RecoveryRun, change func(*v1a
 	w.must(w.store.Store.Create(w.t.Context(), a))
 }
 
-func (w *world) revise(name string, change func(*v1alpha1.RecoveryRunSpec)) {
+func (w *world) revise(name string, change func(*v1beta1.RecoveryRunSpec)) {
 	w.t.Helper()
 	run := w.run(name)
 	change(&run.Spec)
 	w.must(w.store.Store.Update(w.t.Context(), run))
 }
 
-func needsApproval(p *v1alpha1.RecoveryPlan) { p.Spec.Teardown.Policy = v1alpha1.TeardownNeedsApproval }
+func needsApproval(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Policy = v1beta1.TeardownNeedsApproval }
 
-func inPhase(phase v1alpha1.Phase) func(*v1alpha1.RecoveryRun) bool {
-	return func(run *v1alpha1.RecoveryRun) bool {
+func inPhase(phase v1beta1.Phase) func(*v1beta1.RecoveryRun) bool {
+	return func(run *v1beta1.RecoveryRun) bool {
 		n := len(run.Status.Phases)
 		return n > 0 && run.Status.Phases[n-1].Name == phase && run.Status.Phases[n-1].FinishedAt == nil
 	}
@@ -55,16 +55,16 @@ func inPhase(phase v1alpha1.Phase) func(*v1alpha1.RecoveryRun) bool {
 // TestNothingIsDeletedBeforeApproval adds several approvals that do not count, and then
 // one that does.
 func TestNothingIsDeletedBeforeApproval(t *testing.T) {
-	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationTeardown, v1alpha1.OperationRebuild} {
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationTeardown, v1beta1.OperationRebuild} {
 		t.Run(string(operation), func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(needsApproval)
 			inc := w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
 			w.requestBy("ada", "run", operation)
-			run := w.until("run", "approval", inPhase(v1alpha1.PhaseApproval))
+			run := w.until("run", "approval", inPhase(v1beta1.PhaseApproval))
 			w.approve("ada", run, nil)
-			w.approve("eve", run, func(a *v1alpha1.RunApproval) { a.Spec.Digest = "sha256:0" })
-			w.approve("old", run, func(a *v1alpha1.RunApproval) { at := metav1.NewTime(w.clock.Now()); a.Spec.ExpiresAt = &at })
+			w.approve("eve", run, func(a *v1beta1.RunApproval) { a.Spec.Digest = "sha256:0" })
+			w.approve("old", run, func(a *v1beta1.RunApproval) { at := metav1.NewTime(w.clock.Now()); a.Spec.ExpiresAt = &at })
 			for range 5 {
 				w.step("run")
 			}
@@ -90,9 +90,9 @@ func TestNothingIsDeletedBeforeApproval(t *testing.T) {
 func TestNoApprovalWithoutCluster(t *testing.T) {
 	w := newWorld(t)
 	w.plan(needsApproval)
-	w.requestBy("ada", "run", v1alpha1.OperationRebuild)
+	w.requestBy("ada", "run", v1beta1.OperationRebuild)
 	w.finish("run")
-	w.requestBy("ada", "drill", v1alpha1.OperationDrill)
+	w.requestBy("ada", "drill", v1beta1.OperationDrill)
 	for _, name := range []string{"run", "drill"} {
 		if done := w.finish(name); done.Status.Failure != nil || done.Status.Approval != nil {
 			t.Errorf("%s: failure %+v, approval %+v", name, done.Status.Failure, done.Status.Approval)
@@ -104,17 +104,17 @@ func TestHeldClusterIsLeftAlone(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
-	w.must(w.store.Store.Create(t.Context(), &v1alpha1.Hold{
+	w.must(w.store.Store.Create(t.Context(), &v1beta1.Hold{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "load-test"},
-		Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "plan"}, Reason: "a load test runs", Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))},
+		Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, Reason: "a load test runs", Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))},
 	}))
-	w.requestRun("refused", v1alpha1.OperationTeardown)
+	w.requestRun("refused", v1beta1.OperationTeardown)
 	f := w.finish("refused").Status.Failure
 	if f == nil || f.Reason != "Held" || !strings.Contains(f.Message, "a load test runs") || len(w.deletes) > 0 {
 		t.Fatalf("failure %+v, deletions %v", f, w.deletes)
 	}
 	w.clock.Step(time.Hour)
-	w.requestRun("later", v1alpha1.OperationTeardown)
+	w.requestRun("later", v1beta1.OperationTeardown)
 	if f := w.finish("later").Status.Failure; f != nil {
 		t.Errorf("after the hold: %+v", f)
 	}
@@ -123,10 +123,10 @@ func TestHeldClusterIsLeftAlone(t *testing.T) {
 func TestCancelledDrillCleansUp(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.requestRun("run", v1alpha1.OperationDrill)
+	w.requestRun("run", v1beta1.OperationDrill)
 	w.store.HoldProvisioning(recovery.TargetName(w.run("run"), "dev"), "no quota")
-	w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
-	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "wrong cluster"} })
+	w.until("run", "the cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
+	w.revise("run", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "wrong cluster"} })
 	run := w.finish("run")
 	if f := run.Status.Failure; f == nil || f.Reason != "Cancelled" || !strings.Contains(f.Message, "wrong cluster") {
 		t.Errorf("failure %+v", f)
@@ -140,26 +140,26 @@ func TestCancelledDrillCleansUp(t *testing.T) {
 // a slot. Nothing is deleted.
 func TestApprovalThatIsWithdrawn(t *testing.T) {
 	for name, test := range map[string]struct {
-		change func(*world, *v1alpha1.RunApproval)
+		change func(*world, *v1beta1.RunApproval)
 		says   string
 	}{
-		"deleted": {func(w *world, a *v1alpha1.RunApproval) { w.must(w.store.Store.Delete(w.t.Context(), a)) }, "it was deleted"},
-		"expired": {func(w *world, _ *v1alpha1.RunApproval) { w.clock.Step(21 * time.Minute) }, "it expired at"},
-		"stands":  {func(*world, *v1alpha1.RunApproval) {}, ""},
+		"deleted": {func(w *world, a *v1beta1.RunApproval) { w.must(w.store.Store.Delete(w.t.Context(), a)) }, "it was deleted"},
+		"expired": {func(w *world, _ *v1beta1.RunApproval) { w.clock.Step(21 * time.Minute) }, "it expired at"},
+		"stands":  {func(*world, *v1beta1.RunApproval) {}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
-			w.plan(func(p *v1alpha1.RecoveryPlan) { needsApproval(p); labeled(p) })
+			w.plan(func(p *v1beta1.RecoveryPlan) { needsApproval(p); labeled(p) })
 			w.existing(earlier)
 			w.budget(perHour(0))
-			w.requestBy("ada", "run", v1alpha1.OperationTeardown)
-			run := w.until("run", "approval", inPhase(v1alpha1.PhaseApproval))
-			approval := &v1alpha1.RunApproval{}
-			w.approve("grace", run, func(a *v1alpha1.RunApproval) {
+			w.requestBy("ada", "run", v1beta1.OperationTeardown)
+			run := w.until("run", "approval", inPhase(v1beta1.PhaseApproval))
+			approval := &v1beta1.RunApproval{}
+			w.approve("grace", run, func(a *v1beta1.RunApproval) {
 				at := metav1.NewTime(w.clock.Now().Add(20 * time.Minute))
 				a.Spec.ExpiresAt, approval = &at, a
 			})
-			w.until("run", "a slot", waitsFor(v1alpha1.ReasonNoSlot))
+			w.until("run", "a slot", waitsFor(v1beta1.ReasonNoSlot))
 			test.change(w, approval)
 			w.must(w.store.Store.Delete(t.Context(), w.budgeted()))
 			f := w.finish("run").Status.Failure

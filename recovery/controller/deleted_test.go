@@ -6,7 +6,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // vanishes drives a deleted run until it and all of its locks are gone.
@@ -18,7 +18,7 @@ func (w *world) vanishes(name string) {
 		}
 		w.must(w.store.Settle(w.t.Context()))
 		w.clock.Step(time.Second)
-		err := w.store.Store.Get(w.t.Context(), requestFor(name).NamespacedName, &v1alpha1.RecoveryRun{})
+		err := w.store.Store.Get(w.t.Context(), requestFor(name).NamespacedName, &v1beta1.RecoveryRun{})
 		if client.IgnoreNotFound(err) != nil {
 			w.t.Fatal(err)
 		}
@@ -37,19 +37,19 @@ func (w *world) vanishes(name string) {
 // running. The run ends, releases its locks and leaves no drill behind. The same can be requested
 // again, and a failover can also be undone.
 func TestRunIsDeletedAtEveryWrite(t *testing.T) {
-	for name, test := range map[string]struct{ operation, then v1alpha1.Operation }{
-		"Rebuild":               {v1alpha1.OperationRebuild, v1alpha1.OperationRebuild},
-		"Teardown":              {v1alpha1.OperationTeardown, v1alpha1.OperationTeardown},
-		"Drill":                 {v1alpha1.OperationDrill, v1alpha1.OperationDrill},
-		"Failover":              {v1alpha1.OperationFailover, v1alpha1.OperationFailover},
-		"Failover, then undone": {v1alpha1.OperationFailover, v1alpha1.OperationFailback},
+	for name, test := range map[string]struct{ operation, then v1beta1.Operation }{
+		"Rebuild":               {v1beta1.OperationRebuild, v1beta1.OperationRebuild},
+		"Teardown":              {v1beta1.OperationTeardown, v1beta1.OperationTeardown},
+		"Drill":                 {v1beta1.OperationDrill, v1beta1.OperationDrill},
+		"Failover":              {v1beta1.OperationFailover, v1beta1.OperationFailover},
+		"Failover, then undone": {v1beta1.OperationFailover, v1beta1.OperationFailback},
 	} {
 		t.Run(name, func(t *testing.T) {
 			deletedAtEveryWrite(t, func(t *testing.T) *world {
 				w := newWorld(t)
 				w.plan(switches)
 				w.other()
-				w.requestRun("first", v1alpha1.OperationRebuild) // the active cluster matches the repository
+				w.requestRun("first", v1beta1.OperationRebuild) // the active cluster matches the repository
 				w.succeeds("first")
 				w.clock.Step(2 * time.Hour)
 				w.requestRun("run", test.operation)
@@ -60,20 +60,20 @@ func TestRunIsDeletedAtEveryWrite(t *testing.T) {
 }
 
 // again creates the run that follows a deleted one, and checks its result.
-func (w *world) again(operation v1alpha1.Operation) {
+func (w *world) again(operation v1beta1.Operation) {
 	w.t.Helper()
 	serving := w.active()
 	began := serving != nil && (serving.Pending.Plan != "" || serving.Plan != "plan")
 	want := "plan"
 	switch {
-	case operation == v1alpha1.OperationFailback && !began:
+	case operation == v1beta1.OperationFailback && !began:
 		return // there is nothing to undo
-	case operation == v1alpha1.OperationFailover && began && serving.Pending.Plan == "":
+	case operation == v1beta1.OperationFailover && began && serving.Pending.Plan == "":
 		return // it was committed
-	case operation == v1alpha1.OperationFailover:
+	case operation == v1beta1.OperationFailover:
 		want = "other"
 	}
-	if operation == v1alpha1.OperationRebuild {
+	if operation == v1beta1.OperationRebuild {
 		w.insist("again")
 	} else {
 		w.requestRun("again", operation)

@@ -12,7 +12,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -69,11 +69,11 @@ func (s *scriptedDrain) Resume(_ context.Context, target engine.Target) error {
 }
 
 func TestDrainBeforeDeletion(t *testing.T) {
-	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationTeardown, v1alpha1.OperationRebuild, v1alpha1.OperationDrill} {
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationTeardown, v1beta1.OperationRebuild, v1beta1.OperationDrill} {
 		t.Run(string(operation), func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
-			if operation != v1alpha1.OperationDrill {
+			if operation != v1beta1.OperationDrill {
 				w.existing(earlier)
 			}
 			at := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
@@ -82,10 +82,10 @@ func TestDrainBeforeDeletion(t *testing.T) {
 			w.requestRun("run", operation)
 			run := w.finish("run")
 			inc := run.Status.Previous
-			if operation == v1alpha1.OperationDrill {
+			if operation == v1beta1.OperationDrill {
 				inc = run.Status.Target
 			}
-			if run.Status.Failure != nil || inc.Drain == nil || inc.Drain.Outcome != v1alpha1.DrainComplete || inc.Drain.Found != 1 || inc.Drain.LeftCount != 0 {
+			if run.Status.Failure != nil || inc.Drain == nil || inc.Drain.Outcome != v1beta1.DrainComplete || inc.Drain.Found != 1 || inc.Drain.LeftCount != 0 {
 				t.Fatalf("%+v, failure %+v", inc, run.Status.Failure)
 			}
 			if w.drains.drained != 1 || !w.drains.options.Newest.Equal(at) {
@@ -104,11 +104,11 @@ func TestClusterThatDoesNotAnswer(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.drains.surveyErr = errors.New("connection refused")
-	w.requestRun("run", v1alpha1.OperationTeardown)
-	run := w.until("run", "the drain to be given up", func(run *v1alpha1.RecoveryRun) bool {
+	w.requestRun("run", v1beta1.OperationTeardown)
+	run := w.until("run", "the drain to be given up", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Previous != nil && run.Status.Previous.Drain != nil
 	})
-	if d := run.Status.Previous.Drain; d.Outcome != v1alpha1.DrainUnreachable || !strings.Contains(d.Message, "connection refused") {
+	if d := run.Status.Previous.Drain; d.Outcome != v1beta1.DrainUnreachable || !strings.Contains(d.Message, "connection refused") {
 		t.Errorf("%+v", d)
 	}
 	began := run.Status.Phases[len(run.Status.Phases)-1].StartedAt
@@ -129,8 +129,8 @@ func TestLedgerOfADeadCluster(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
-			w.ready(func(p *v1alpha1.RecoveryPlan) { p.Spec.Teardown.Loss.Policy = v1alpha1.LossWarn })
-			w.requestRun("maker", v1alpha1.OperationRebuild)
+			w.ready(func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Loss.Policy = v1beta1.LossWarn })
+			w.requestRun("maker", v1beta1.OperationRebuild)
 			inc := access.Incarnation(w.run("maker"), w.succeeds("maker").Status.Target)
 			w.clock.Step(time.Hour)
 			w.drains.survey.Ledger = []drain.Entry{{Kind: drain.LoadBalancer, ID: "192.0.2.1", Object: "Service shop/web"}}
@@ -140,10 +140,10 @@ func TestLedgerOfADeadCluster(t *testing.T) {
 			}
 			dies(w, inc)
 			w.evaluate()
-			w.requestRun("run", v1alpha1.OperationTeardown)
+			w.requestRun("run", v1beta1.OperationTeardown)
 			run := w.succeeds("run")
 			d := run.Status.Previous.Drain
-			if d == nil || d.Outcome != v1alpha1.DrainUnreachable || d.LeftCount != 1 || d.Left[0].Object != "Service shop/web" || !strings.Contains(d.Message, "last listed at") {
+			if d == nil || d.Outcome != v1beta1.DrainUnreachable || d.LeftCount != 1 || d.Left[0].Object != "Service shop/web" || !strings.Contains(d.Message, "last listed at") {
 				t.Fatalf("drain %+v", d)
 			}
 			if phase := run.Status.Phases[len(run.Status.Phases)-1]; !strings.Contains(phase.Message, "check for leftovers (1): LoadBalancer 192.0.2.1") {
@@ -161,15 +161,15 @@ func TestSurveyMissesOneAnswer(t *testing.T) {
 	w.existing(earlier)
 	w.budget(perHour(0))
 	w.drains.surveyErr = errors.New("connection refused")
-	w.requestRun("run", v1alpha1.OperationTeardown)
-	w.until("run", "a slot", waitsFor(v1alpha1.ReasonNoSlot))
+	w.requestRun("run", v1beta1.OperationTeardown)
+	w.until("run", "a slot", waitsFor(v1beta1.ReasonNoSlot))
 	w.clock.Step(10 * time.Minute)
 	w.must(w.store.Store.Delete(t.Context(), w.budgeted()))
-	w.until("run", "another try", func(run *v1alpha1.RecoveryRun) bool {
+	w.until("run", "another try", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "connection refused")
 	})
 	w.drains.surveyErr = nil
-	if run := w.finish("run"); run.Status.Failure != nil || run.Status.Previous.Drain.Outcome != v1alpha1.DrainComplete && run.Status.Previous.Drain.Outcome != v1alpha1.DrainNothing {
+	if run := w.finish("run"); run.Status.Failure != nil || run.Status.Previous.Drain.Outcome != v1beta1.DrainComplete && run.Status.Previous.Drain.Outcome != v1beta1.DrainNothing {
 		t.Errorf("%+v, failure %+v", run.Status.Previous.Drain, run.Status.Failure)
 	}
 }
@@ -179,13 +179,13 @@ func TestDrainOutOfTime(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.drains.drainErr = errors.New("overloaded")
-	w.requestRun("run", v1alpha1.OperationTeardown)
-	w.until("run", "the drain", func(run *v1alpha1.RecoveryRun) bool {
+	w.requestRun("run", v1beta1.OperationTeardown)
+	w.until("run", "the drain", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "overloaded")
 	})
 	w.clock.Step(5 * time.Minute)
 	run := w.finish("run")
-	if d := run.Status.Previous.Drain; run.Status.Failure != nil || d.Outcome != v1alpha1.DrainTimedOut {
+	if d := run.Status.Previous.Drain; run.Status.Failure != nil || d.Outcome != v1beta1.DrainTimedOut {
 		t.Errorf("%+v, failure %+v", d, run.Status.Failure)
 	}
 }
@@ -197,9 +197,9 @@ func TestDrainThenCancel(t *testing.T) {
 	w.plan(nil)
 	inc := w.existing(earlier)
 	w.drains.drainErr = errors.New("overloaded")
-	w.requestRun("run", v1alpha1.OperationTeardown)
-	run := w.until("run", "the drain", func(*v1alpha1.RecoveryRun) bool { return len(w.drains.stopped) == 1 })
-	run.Spec.Cancel = &v1alpha1.Cancellation{Reason: "wrong cluster"}
+	w.requestRun("run", v1beta1.OperationTeardown)
+	run := w.until("run", "the drain", func(*v1beta1.RecoveryRun) bool { return len(w.drains.stopped) == 1 })
+	run.Spec.Cancel = &v1beta1.Cancellation{Reason: "wrong cluster"}
 	w.must(w.store.Store.Update(t.Context(), run))
 	run = w.finish("run")
 	if f := run.Status.Failure; f == nil || f.Reason != "Cancelled" || run.Status.Previous.Drain.ResumedAt == nil {
@@ -218,7 +218,7 @@ func TestDeposedDrain(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.requestRun("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1beta1.OperationTeardown)
 	steps := 0
 	w.fail = func(verb string, _ client.Object) error {
 		if verb != "drain" {
@@ -231,7 +231,7 @@ func TestDeposedDrain(t *testing.T) {
 		}
 		return nil
 	}
-	w.until("run", "the drain", func(*v1alpha1.RecoveryRun) bool { return steps == 1 })
+	w.until("run", "the drain", func(*v1beta1.RecoveryRun) bool { return steps == 1 })
 	for range 3 {
 		w.step("run")
 	}
@@ -247,10 +247,10 @@ func TestDeposedDrain(t *testing.T) {
 // TestDrainOfAnotherCluster lets the kubeconfig lead to another cluster after the preflight.
 func TestDrainOfAnotherCluster(t *testing.T) {
 	// swapped replaces the kubeconfig once the phase that deletes is recorded.
-	swapped := func(w *world, phase v1alpha1.Phase) {
+	swapped := func(w *world, phase v1beta1.Phase) {
 		done := false
 		w.fail = func(_ string, o client.Object) error {
-			run, ok := o.(*v1alpha1.RecoveryRun)
+			run, ok := o.(*v1beta1.RecoveryRun)
 			if !ok || done || len(run.Status.Phases) == 0 || recovery.Current(run).Name != phase {
 				return nil
 			}
@@ -263,8 +263,8 @@ func TestDrainOfAnotherCluster(t *testing.T) {
 		w := newWorld(t)
 		w.plan(nil)
 		inc := w.existing(earlier)
-		swapped(w, v1alpha1.PhaseTeardown)
-		w.requestRun("run", v1alpha1.OperationTeardown)
+		swapped(w, v1beta1.PhaseTeardown)
+		w.requestRun("run", v1beta1.OperationTeardown)
 		run := w.finish("run")
 		if f := run.Status.Failure; f == nil || f.Reason != "IdentityChanged" {
 			t.Errorf("failure %+v", f)
@@ -276,10 +276,10 @@ func TestDrainOfAnotherCluster(t *testing.T) {
 	t.Run("Drill", func(t *testing.T) {
 		w := newWorld(t)
 		w.plan(nil)
-		swapped(w, v1alpha1.PhaseCleanup)
-		w.requestRun("run", v1alpha1.OperationDrill)
+		swapped(w, v1beta1.PhaseCleanup)
+		w.requestRun("run", v1beta1.OperationDrill)
 		run := w.finish("run")
-		if d := run.Status.Target.Drain; d == nil || d.Outcome != v1alpha1.DrainSkipped {
+		if d := run.Status.Target.Drain; d == nil || d.Outcome != v1beta1.DrainSkipped {
 			t.Errorf("drain %+v", d)
 		}
 		if len(w.drains.stopped) != 0 || len(w.clusters()) != 0 {
@@ -296,13 +296,13 @@ func TestResumeIsTriedAgain(t *testing.T) {
 		w.plan(nil)
 		w.existing(earlier)
 		w.drains.drainErr = errors.New("overloaded")
-		w.requestRun("run", v1alpha1.OperationTeardown)
-		w.until("run", "the drain", func(run *v1alpha1.RecoveryRun) bool {
+		w.requestRun("run", v1beta1.OperationTeardown)
+		w.until("run", "the drain", func(run *v1beta1.RecoveryRun) bool {
 			return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "overloaded")
 		})
 		w.drains.resumeErr = errors.New("connection refused")
-		w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "no"} })
-		w.until("run", "another try", func(run *v1alpha1.RecoveryRun) bool {
+		w.revise("run", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "no"} })
+		w.until("run", "another try", func(run *v1beta1.RecoveryRun) bool {
 			return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "restart the stopped workloads")
 		})
 		if comes {
@@ -326,12 +326,12 @@ func TestHeldInTheMiddleOfADrain(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.drains.drainErr = errors.New("overloaded")
-	w.requestRun("run", v1alpha1.OperationTeardown)
-	w.until("run", "the drain", func(run *v1alpha1.RecoveryRun) bool {
+	w.requestRun("run", v1beta1.OperationTeardown)
+	w.until("run", "the drain", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "overloaded")
 	})
-	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "demo"}}
-	hold.Spec = v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "plan"}, Reason: "a demo", Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))}
+	hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "demo"}}
+	hold.Spec = v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, Reason: "a demo", Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))}
 	w.must(w.store.Store.Create(t.Context(), hold))
 	if f := w.finish("run").Status.Failure; f == nil || f.Reason != "Held" || strings.Contains(f.Message, "nothing was deleted") || !strings.Contains(f.Message, "its drain had begun") {
 		t.Errorf("failure %+v", f)

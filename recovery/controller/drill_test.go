@@ -11,7 +11,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -19,13 +19,13 @@ import (
 )
 
 // drillPhases are the phases of a drill with bootstrap Secrets, before its cleanup.
-var drillPhases = []v1alpha1.Phase{
-	v1alpha1.PhasePreflight, v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify,
+var drillPhases = []v1beta1.Phase{
+	v1beta1.PhasePreflight, v1beta1.PhaseProvision, v1beta1.PhaseBootstrap, v1beta1.PhaseSecrets, v1beta1.PhaseWaves, v1beta1.PhaseVerify,
 }
 
 // stopIn drives a run into a phase and fails the first write there, so that a test can change
 // something.
-func (w *world) stopIn(name string, phase v1alpha1.Phase) *v1alpha1.RecoveryRun {
+func (w *world) stopIn(name string, phase v1beta1.Phase) *v1beta1.RecoveryRun {
 	w.t.Helper()
 	entered, stopped := false, false
 	w.fail = func(verb string, o client.Object) error {
@@ -33,12 +33,12 @@ func (w *world) stopIn(name string, phase v1alpha1.Phase) *v1alpha1.RecoveryRun 
 			stopped = true
 			return errors.New("the API server is overloaded")
 		}
-		if run, ok := o.(*v1alpha1.RecoveryRun); ok && verb == "update status" && inPhase(phase)(run) {
+		if run, ok := o.(*v1beta1.RecoveryRun); ok && verb == "update status" && inPhase(phase)(run) {
 			entered = true
 		}
 		return nil
 	}
-	return w.until(name, string(phase), func(run *v1alpha1.RecoveryRun) bool { return stopped && inPhase(phase)(run) })
+	return w.until(name, string(phase), func(run *v1beta1.RecoveryRun) bool { return stopped && inPhase(phase)(run) })
 }
 
 // TestDrillEndedInAnyPhaseCleansUp ends a drill in each phase in every possible way, with the same
@@ -46,15 +46,15 @@ func (w *world) stopIn(name string, phase v1alpha1.Phase) *v1alpha1.RecoveryRun 
 func TestDrillEndedInAnyPhaseCleansUp(t *testing.T) {
 	ways := map[string]struct {
 		end     func(*world)
-		outcome v1alpha1.DrillOutcome
+		outcome v1beta1.DrillOutcome
 		reason  string
 	}{
 		"cancelled": {func(w *world) {
-			w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "enough"} })
-		}, v1alpha1.DrillInterrupted, "Cancelled"},
-		"interrupted":   {func(w *world) { w.requestRun("urgent", v1alpha1.OperationRebuild) }, v1alpha1.DrillInterrupted, "Interrupted"},
-		"by a failover": {func(w *world) { w.requestRun("urgent", "Failover") }, v1alpha1.DrillInterrupted, "Interrupted"},
-		"deleted":       {func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.run("run"))) }, v1alpha1.DrillInterrupted, "RunDeleted"},
+			w.revise("run", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "enough"} })
+		}, v1beta1.DrillInterrupted, "Cancelled"},
+		"interrupted":   {func(w *world) { w.requestRun("urgent", v1beta1.OperationRebuild) }, v1beta1.DrillInterrupted, "Interrupted"},
+		"by a failover": {func(w *world) { w.requestRun("urgent", "Failover") }, v1beta1.DrillInterrupted, "Interrupted"},
+		"deleted":       {func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.run("run"))) }, v1beta1.DrillInterrupted, "RunDeleted"},
 	}
 	for name, way := range ways {
 		for _, phase := range drillPhases {
@@ -64,13 +64,13 @@ func TestDrillEndedInAnyPhaseCleansUp(t *testing.T) {
 					w := newWorld(t)
 					w.plan(nil)
 					inc := w.existing(earlier)
-					w.requestRun("run", v1alpha1.OperationDrill)
+					w.requestRun("run", v1beta1.OperationDrill)
 					drill := recovery.TargetName(w.stopIn("run", phase), "dev")
 					if replaced {
 						w.replace()
 					}
 					way.end(w)
-					var last *v1alpha1.RecoveryRun
+					var last *v1beta1.RecoveryRun
 					if name == "deleted" {
 						for range 60 {
 							w.step("run")
@@ -85,10 +85,10 @@ func TestDrillEndedInAnyPhaseCleansUp(t *testing.T) {
 						return
 					}
 					f := last.Status.Failure
-					if f == nil || f.Reason != way.reason || last.Status.Outcome != way.outcome || last.Status.Phase != v1alpha1.RunPhase(way.outcome) {
+					if f == nil || f.Reason != way.reason || last.Status.Outcome != way.outcome || last.Status.Phase != v1beta1.RunPhase(way.outcome) {
 						t.Errorf("failure %+v, outcome %q, phase %q", f, last.Status.Outcome, last.Status.Phase)
 					}
-					if made := last.Status.Target != nil; made && !meta.IsStatusConditionTrue(last.Status.Conditions, v1alpha1.ConditionCleanedUp) {
+					if made := last.Status.Target != nil; made && !meta.IsStatusConditionTrue(last.Status.Conditions, v1beta1.ConditionCleanedUp) {
 						t.Errorf("%s is not said to be cleaned up: %+v", drill, last.Status.Conditions)
 					}
 					if r := w.report(last); r.Outcome != way.outcome {
@@ -107,13 +107,13 @@ func TestInterruptedDrillKilledAtEveryWrite(t *testing.T) {
 		w := newWorld(t)
 		w.plan(nil)
 		w.existing(earlier)
-		w.requestRun("run", v1alpha1.OperationDrill)
-		w.stopIn("run", v1alpha1.PhaseWaves)
-		w.requestRun("urgent", v1alpha1.OperationRebuild)
+		w.requestRun("run", v1beta1.OperationDrill)
+		w.stopIn("run", v1beta1.PhaseWaves)
+		w.requestRun("urgent", v1beta1.OperationRebuild)
 		return w
 	}
-	killing{begin: begin, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
-		if run.Status.Outcome != v1alpha1.DrillInterrupted || !meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionCleanedUp) {
+	killing{begin: begin, right: func(t *testing.T, w *world, run *v1beta1.RecoveryRun) {
+		if run.Status.Outcome != v1beta1.DrillInterrupted || !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionCleanedUp) {
 			t.Errorf("outcome %q, conditions %+v", run.Status.Outcome, run.Status.Conditions)
 		}
 		if left := w.clusters(); !slices.Equal(left, []string{"dev"}) {
@@ -128,12 +128,12 @@ func TestUrgentRunNeedNotWaitForCleanup(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.requestRun("drill", v1alpha1.OperationDrill)
-	drill := w.stopIn("drill", v1alpha1.PhaseWaves)
+	w.requestRun("drill", v1beta1.OperationDrill)
+	drill := w.stopIn("drill", v1beta1.PhaseWaves)
 	w.store.HoldDeletion(drill.Status.Target.Name, true)
-	w.requestRun("urgent", v1alpha1.OperationRebuild)
+	w.requestRun("urgent", v1beta1.OperationRebuild)
 	w.step("urgent")
-	w.until("drill", "cleanup", inPhase(v1alpha1.PhaseCleanup))
+	w.until("drill", "cleanup", inPhase(v1beta1.PhaseCleanup))
 	for range 5 {
 		w.step("drill")
 	}
@@ -147,7 +147,7 @@ func TestUrgentRunNeedNotWaitForCleanup(t *testing.T) {
 		t.Error("the drill ended although its cluster is still there")
 	}
 	w.store.HoldDeletion(drill.Status.Target.Name, false)
-	if run := w.finish("drill"); run.Status.Outcome != v1alpha1.DrillInterrupted {
+	if run := w.finish("drill"); run.Status.Outcome != v1beta1.DrillInterrupted {
 		t.Errorf("outcome %q", run.Status.Outcome)
 	}
 }
@@ -156,10 +156,10 @@ func TestUrgentRunNeedNotWaitForCleanup(t *testing.T) {
 func TestVerifiedDrillIsNotInterrupted(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.requestRun("drill", v1alpha1.OperationDrill)
-	w.stopIn("drill", v1alpha1.PhaseCleanup)
-	w.requestRun("urgent", v1alpha1.OperationRebuild)
-	if run := w.finish("drill"); run.Status.Outcome != v1alpha1.DrillSucceeded {
+	w.requestRun("drill", v1beta1.OperationDrill)
+	w.stopIn("drill", v1beta1.PhaseCleanup)
+	w.requestRun("urgent", v1beta1.OperationRebuild)
+	if run := w.finish("drill"); run.Status.Outcome != v1beta1.DrillSucceeded {
 		t.Errorf("outcome %q: %+v", run.Status.Outcome, run.Status.Failure)
 	}
 }
@@ -170,7 +170,7 @@ func TestDrillWhoseNameIsTaken(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
-			w.requestRun("run", v1alpha1.OperationDrill)
+			w.requestRun("run", v1beta1.OperationDrill)
 			taken := recovery.TargetName(w.run("run"), "dev")
 			m, err := capi.Parse(fake.Sources(taken), taken, namespace)
 			w.must(err)
@@ -180,7 +180,7 @@ func TestDrillWhoseNameIsTaken(t *testing.T) {
 				w.edit(taken, func(c *clusterv1.Cluster) { c.Annotations = nil })
 			}
 			run := w.finish("run")
-			if f := run.Status.Failure; f == nil || f.Reason != "NameTaken" || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, "start another drill") {
+			if f := run.Status.Failure; f == nil || f.Reason != "NameTaken" || f.Phase != v1beta1.PhasePreflight || !strings.Contains(f.Message, "start another drill") {
 				t.Errorf("failure %+v", f)
 			}
 			if w.uid(taken) != inc.UID || len(w.deletes) > 0 {
@@ -192,9 +192,9 @@ func TestDrillWhoseNameIsTaken(t *testing.T) {
 
 func TestDrillThatMissesItsObjective(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) { p.Spec.Objective.RecoveryTime = &metav1.Duration{Duration: 1} })
-	w.requestRun("drill", v1alpha1.OperationDrill)
-	if run := w.finish("drill"); run.Status.Outcome != v1alpha1.DrillMissed || run.Status.Failure != nil {
+	w.plan(func(p *v1beta1.RecoveryPlan) { p.Spec.Objective.RecoveryTime = &metav1.Duration{Duration: 1} })
+	w.requestRun("drill", v1beta1.OperationDrill)
+	if run := w.finish("drill"); run.Status.Outcome != v1beta1.DrillMissed || run.Status.Failure != nil {
 		t.Errorf("outcome %q, failure %+v", run.Status.Outcome, run.Status.Failure)
 	}
 }
@@ -203,25 +203,25 @@ func TestDrillThatMissesItsObjective(t *testing.T) {
 // off.
 func TestProfileIsAskedFor(t *testing.T) {
 	for name, test := range map[string]struct {
-		operation v1alpha1.Operation
-		policy    v1alpha1.DrillPolicy
+		operation v1beta1.Operation
+		policy    v1beta1.DrillPolicy
 		want      bool
 	}{
-		"drill":        {v1alpha1.OperationDrill, v1alpha1.DrillPolicy{}, true},
-		"drill as is":  {v1alpha1.OperationDrill, v1alpha1.DrillPolicy{Profile: v1alpha1.ProfileNone}, false},
-		"rebuild":      {v1alpha1.OperationRebuild, v1alpha1.DrillPolicy{}, false},
-		"preserves it": {v1alpha1.OperationDrill, v1alpha1.DrillPolicy{Profile: v1alpha1.ProfileQuarantine}, true},
+		"drill":        {v1beta1.OperationDrill, v1beta1.DrillPolicy{}, true},
+		"drill as is":  {v1beta1.OperationDrill, v1beta1.DrillPolicy{Profile: v1beta1.ProfileNone}, false},
+		"rebuild":      {v1beta1.OperationRebuild, v1beta1.DrillPolicy{}, false},
+		"preserves it": {v1beta1.OperationDrill, v1beta1.DrillPolicy{Profile: v1beta1.ProfileQuarantine}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
-			w.plan(func(p *v1alpha1.RecoveryPlan) { p.Spec.Drill = test.policy })
+			w.plan(func(p *v1beta1.RecoveryPlan) { p.Spec.Drill = test.policy })
 			w.engine.drilled = []drill.Change{{Rule: "LoadBalancer", Change: "is of type ClusterIP"}}
 			w.requestRun("run", test.operation)
 			run := w.finish("run")
 			if got := w.engine.asked.Drill != nil; got != test.want {
 				t.Errorf("asked for the profile: %t", got)
 			}
-			if r := w.report(run); test.operation == v1alpha1.OperationDrill && len(r.Drilled) != 1 {
+			if r := w.report(run); test.operation == v1beta1.OperationDrill && len(r.Drilled) != 1 {
 				t.Errorf("the report says %v of it", r.Drilled)
 			}
 		})
@@ -229,7 +229,7 @@ func TestProfileIsAskedFor(t *testing.T) {
 }
 
 func TestCleanupNamesABorrowedResource(t *testing.T) {
-	for operation, want := range map[v1alpha1.Operation]bool{v1alpha1.OperationDrill: true, v1alpha1.OperationRebuild: false} {
+	for operation, want := range map[v1beta1.Operation]bool{v1beta1.OperationDrill: true, v1beta1.OperationRebuild: false} {
 		w := newWorld(t)
 		w.plan(nil)
 		w.existing(earlier)

@@ -13,7 +13,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -27,14 +27,14 @@ func TestDrillIsFrozenHarmless(t *testing.T) {
 	const cluster = "apiVersion: cluster.x-k8s.io/v1beta2\nkind: Cluster\nmetadata: {name: \"${CLUSTER_NAME}\"}\nspec: {clusterNetwork: {apiServerPort: 7443, pods: {cidrBlocks: [10.244.0.0/16]}}, topology: {version: v1.36.0}}\n"
 	repository := committed(t, map[string]string{"state/a.yaml": shop, "unknown/a.yaml": mover, "capi/c.yaml": cluster})
 	e := engine.New(engine.Options{CacheDir: t.TempDir(), Clock: clocktesting.NewFakeClock(time.Now())})
-	render := func(operation v1alpha1.Operation, path string, policy v1alpha1.DrillPolicy) (*engine.Rendered, error) {
-		plan := v1alpha1.RecoveryPlanSpec{
-			Source: v1alpha1.GitSource{URL: "file://" + repository}, Cluster: v1alpha1.ClusterTemplate{Path: "capi", Name: "dev"},
-			State: []v1alpha1.StatePath{{Path: path}}, Drill: policy,
+	render := func(operation v1beta1.Operation, path string, policy v1beta1.DrillPolicy) (*engine.Rendered, error) {
+		plan := v1beta1.RecoveryPlanSpec{
+			Source: v1beta1.GitSource{URL: "file://" + repository}, Cluster: v1beta1.ClusterTemplate{Path: "capi", Name: "dev"},
+			State: []v1beta1.StatePath{{Path: path}}, Drill: policy,
 		}
-		run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: operation}, Status: v1alpha1.RecoveryRunStatus{Pinned: &v1alpha1.PinnedInputs{Plan: plan, OtherServers: []string{"10.0.0.9"}}}}
+		run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: operation}, Status: v1beta1.RecoveryRunStatus{Pinned: &v1beta1.PinnedInputs{Plan: plan, OtherServers: []string{"10.0.0.9"}}}}
 		name := "dev"
-		if operation == v1alpha1.OperationDrill {
+		if operation == v1beta1.OperationDrill {
 			name = "dev-drill"
 		}
 		request := engine.RequestFor(plan, "fleet", name, "", engine.Access{})
@@ -51,8 +51,8 @@ func TestDrillIsFrozenHarmless(t *testing.T) {
 		}
 		return r
 	}
-	rebuild, drill := must(render(v1alpha1.OperationRebuild, "state", v1alpha1.DrillPolicy{})), must(render(v1alpha1.OperationDrill, "state", v1alpha1.DrillPolicy{}))
-	again, asIs := must(render(v1alpha1.OperationDrill, "state", v1alpha1.DrillPolicy{})), must(render(v1alpha1.OperationDrill, "state", v1alpha1.DrillPolicy{Profile: v1alpha1.ProfileNone}))
+	rebuild, drill := must(render(v1beta1.OperationRebuild, "state", v1beta1.DrillPolicy{})), must(render(v1beta1.OperationDrill, "state", v1beta1.DrillPolicy{}))
+	again, asIs := must(render(v1beta1.OperationDrill, "state", v1beta1.DrillPolicy{})), must(render(v1beta1.OperationDrill, "state", v1beta1.DrillPolicy{Profile: v1beta1.ProfileNone}))
 	if drill.Digest != again.Digest || !slices.EqualFunc(drill.State, again.State, sameObject) {
 		t.Error("a drill does not come out the same again, as it has to after a restart")
 	}
@@ -68,11 +68,11 @@ func TestDrillIsFrozenHarmless(t *testing.T) {
 	if policy := named(drill.State, "refloat-drill-egress"); !strings.Contains(policy, "7443") || !strings.Contains(policy, "10.244.0.0/16") || !strings.Contains(policy, "10.0.0.9/32") {
 		t.Errorf("the policy does not know the cluster's network: %s", policy)
 	}
-	_, err := render(v1alpha1.OperationDrill, "unknown", v1alpha1.DrillPolicy{})
+	_, err := render(v1beta1.OperationDrill, "unknown", v1beta1.DrillPolicy{})
 	if fault := recovery.AsFault(err); fault == nil || fault.Reason != "DrillRefused" || !strings.Contains(fault.Message, "unknown/a.yaml:1: Pod default/mover") {
 		t.Errorf("an unknown controller: %v", err)
 	}
-	must(render(v1alpha1.OperationRebuild, "unknown", v1alpha1.DrillPolicy{}))
+	must(render(v1beta1.OperationRebuild, "unknown", v1beta1.DrillPolicy{}))
 }
 
 func committed(t *testing.T, files map[string]string) string {
@@ -124,14 +124,14 @@ func serviceType(objects []manifests.Object) string {
 
 func TestDrillClosesTheServersOfOtherClusters(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(*v1alpha1.RecoveryPlan) {})
+	w.plan(func(*v1beta1.RecoveryPlan) {})
 	for name, host := range map[string]string{"private": "10.0.0.9", "public": "192.0.2.1"} {
 		other := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
 		other.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: host, Port: 6443}
 		w.must(w.store.Store.Create(t.Context(), other))
 	}
-	w.requestRun("run", v1alpha1.OperationDrill)
-	w.until("run", "the end of the preflight", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil })
+	w.requestRun("run", v1beta1.OperationDrill)
+	w.until("run", "the end of the preflight", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil })
 	if got := w.run("run").Status.Pinned.OtherServers; !slices.Equal(got, []string{"10.0.0.9"}) {
 		t.Errorf("closed: %q", got)
 	}

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -33,9 +33,9 @@ func (w *world) abroad() {
 }
 
 // madeElsewhere puts the cluster of a plan there.
-func madeElsewhere(p *v1alpha1.RecoveryPlan) {
-	p.Spec.Cluster.ManagementCluster = &v1alpha1.ManagementCluster{
-		KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "far"}},
+func madeElsewhere(p *v1beta1.RecoveryPlan) {
+	p.Spec.Cluster.ManagementCluster = &v1beta1.ManagementCluster{
+		KubeConfig: v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "far"}},
 	}
 }
 
@@ -63,13 +63,13 @@ func TestExists(t *testing.T) {
 	w := newWorld(t)
 	w.abroad()
 	w.plan(madeElsewhere)
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
 	exists := existing(w.r.Access, w.store.Store)
 	if there, err := exists(t.Context(), plan); there || err != nil {
 		t.Errorf("before it was made: %t, %v", there, err)
 	}
-	w.requestRun("up", v1alpha1.OperationRebuild)
+	w.requestRun("up", v1beta1.OperationRebuild)
 	w.succeeds("up")
 	if there, err := exists(t.Context(), plan); !there || err != nil {
 		t.Errorf("afterwards: %t, %v", there, err)
@@ -117,7 +117,7 @@ func (w *world) otherElsewhere() {
 	w.t.Helper()
 	w.abroad()
 	w.other()
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	w.must(w.store.Store.Get(w.t.Context(), types.NamespacedName{Namespace: namespace, Name: "other"}, plan))
 	madeElsewhere(plan)
 	w.must(w.store.Store.Update(w.t.Context(), plan))
@@ -129,7 +129,7 @@ func TestFailoverElsewhere(t *testing.T) {
 	w.plan(switches)
 	w.otherElsewhere()
 	w.existing(earlier)
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	run := w.succeeds("over")
 	w.at("", "spare")
 	if p, f := run.Status.Pinned.ManagementUID, run.Status.Failover.FromManagementUID; p != farSystem || f != "" {
@@ -140,7 +140,7 @@ func TestFailoverElsewhere(t *testing.T) {
 	if held.Annotations[capi.AnnotationRun] != string(run.UID) || held.Annotations[capi.AnnotationActive] != "true" {
 		t.Errorf("the Cluster is marked %v", held.Annotations)
 	}
-	w.requestRun("back", v1alpha1.OperationFailback)
+	w.requestRun("back", v1beta1.OperationFailback)
 	run = w.succeeds("back")
 	w.at("dev", "")
 	if p, f := run.Status.Pinned.ManagementUID, run.Status.Failover.FromManagementUID; p != "" || f != farSystem {
@@ -151,13 +151,13 @@ func TestFailoverElsewhere(t *testing.T) {
 // TestKillElsewhere kills the controller at each write to another management cluster. Each Cluster
 // is created and deleted once.
 func TestKillElsewhere(t *testing.T) {
-	for name, operation := range map[string]v1alpha1.Operation{
-		"to": v1alpha1.OperationFailover, "rebuild": v1alpha1.OperationRebuild, "teardown": v1alpha1.OperationTeardown, "drill": v1alpha1.OperationDrill,
+	for name, operation := range map[string]v1beta1.Operation{
+		"to": v1beta1.OperationFailover, "rebuild": v1beta1.OperationRebuild, "teardown": v1beta1.OperationTeardown, "drill": v1beta1.OperationDrill,
 	} {
 		t.Run(name, func(t *testing.T) {
 			begin := func(t *testing.T) *world {
 				w := newWorld(t)
-				if operation == v1alpha1.OperationFailover {
+				if operation == v1beta1.OperationFailover {
 					w.plan(switches)
 					w.otherElsewhere()
 					w.existing(earlier)
@@ -172,14 +172,14 @@ func TestKillElsewhere(t *testing.T) {
 			}
 			there := "dev"
 			switch operation {
-			case v1alpha1.OperationFailover:
+			case v1beta1.OperationFailover:
 				there = "spare"
-			case v1alpha1.OperationTeardown:
+			case v1beta1.OperationTeardown:
 				there = ""
 			}
 			killing{
-				begin: begin, drive: func(w *world) *v1alpha1.RecoveryRun { return w.succeeds("run") },
-				right: func(_ *testing.T, w *world, _ *v1alpha1.RecoveryRun) { w.at("", there) },
+				begin: begin, drive: func(w *world) *v1beta1.RecoveryRun { return w.succeeds("run") },
+				right: func(_ *testing.T, w *world, _ *v1beta1.RecoveryRun) { w.at("", there) },
 			}.everywhere(t)
 		})
 	}
@@ -204,8 +204,8 @@ func TestManagementClusterChanged(t *testing.T) {
 	w.plan(madeElsewhere)
 	w.existingElsewhere()
 	w.far.HoldDeletion("dev", true)
-	w.requestRun("run", v1alpha1.OperationRebuild)
-	w.until("run", "the deletion", func(run *v1alpha1.RecoveryRun) bool {
+	w.requestRun("run", v1beta1.OperationRebuild)
+	w.until("run", "the deletion", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil && len(w.deletes) == 1
 	})
 	lead := func(to string) {
@@ -216,7 +216,7 @@ func TestManagementClusterChanged(t *testing.T) {
 	}
 	lead("third")
 	w.far.HoldDeletion("dev", false)
-	run := w.until("run", "the right Secret", func(run *v1alpha1.RecoveryRun) bool {
+	run := w.until("run", "the right Secret", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "a different management cluster than before")
 	})
 	if run.Status.Target.UID != "" {
@@ -230,9 +230,9 @@ func TestManagementClusterChanged(t *testing.T) {
 // TestLostManagementCluster fails over from a cluster whose management cluster died with it.
 // Refloat cannot delete the cluster, so it asks a user and says why.
 func TestLostManagementCluster(t *testing.T) {
-	for name, when := range map[string]func(*v1alpha1.RecoveryRun) bool{
+	for name, when := range map[string]func(*v1beta1.RecoveryRun) bool{
 		"before the run":   nil,
-		"before the fence": inPhase(v1alpha1.PhaseFence),
+		"before the fence": inPhase(v1beta1.PhaseFence),
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -242,12 +242,12 @@ func TestLostManagementCluster(t *testing.T) {
 			w.existingElsewhere()
 			w.far.HoldDeletion("dev", true)
 			w.lost = when == nil
-			w.requestRun("over", v1alpha1.OperationFailover)
+			w.requestRun("over", v1beta1.OperationFailover)
 			if when != nil {
 				w.until("over", "the fence", when)
 				w.lost = true
 			}
-			run := w.until("over", "the question", func(run *v1alpha1.RecoveryRun) bool {
+			run := w.until("over", "the question", func(run *v1beta1.RecoveryRun) bool {
 				return recovery.AskedUnfenced(run) && run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "--unfenced")
 			})
 			if took := w.clock.Now().Sub(run.Status.StartedAt.Time); took > 3*recovery.SilenceTimeout {
@@ -259,14 +259,14 @@ func TestLostManagementCluster(t *testing.T) {
 			w.replace() // the next process asks the same
 			w.step("over")
 			asked := run.Status.Failover.Fence.Asked
-			w.must(w.store.Store.Create(t.Context(), &v1alpha1.RunApproval{
+			w.must(w.store.Store.Create(t.Context(), &v1beta1.RunApproval{
 				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "yes"},
-				Spec: v1alpha1.RunApprovalSpec{
-					RunRef: v1alpha1.RunReference{Name: "over"}, Digest: asked.Digest, TargetUID: string(asked.TargetUID), ApprovedBy: "ada", Reason: "the site burnt down", Unfenced: true,
+				Spec: v1beta1.RunApprovalSpec{
+					RunRef: v1beta1.RunReference{Name: "over"}, Digest: asked.Digest, TargetUID: string(asked.TargetUID), ApprovedBy: "ada", Reason: "the site burnt down", Unfenced: true,
 				},
 			}))
 			run = w.succeeds("over")
-			if run.Status.Failover.Fence.Outcome != v1alpha1.FenceWaived || !w.serves("other", 1) {
+			if run.Status.Failover.Fence.Outcome != v1beta1.FenceWaived || !w.serves("other", 1) {
 				t.Errorf("fence %+v, %+v serves", run.Status.Failover.Fence, w.active())
 			}
 			w.at("spare", "dev")
@@ -282,7 +282,7 @@ func TestNeverAnotherManagementCluster(t *testing.T) {
 	w.plan(nil)
 	inc := w.existing(earlier)
 	w.store.Workload(inc.UID).SetIdentity(farSystem)
-	w.requestRun("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1beta1.OperationTeardown)
 	w.failsWith("run", "ManagementCluster", "plan other creates its cluster through this one")
 	if !slices.Equal(w.clusters(), []string{"dev"}) {
 		t.Errorf("left are %v", w.clusters())
@@ -294,9 +294,9 @@ func TestNeverAnotherManagementCluster(t *testing.T) {
 func TestBudgetElsewhere(t *testing.T) {
 	w := newWorld(t)
 	w.abroad()
-	w.plan(func(p *v1alpha1.RecoveryPlan) { labeled(p); madeElsewhere(p) })
+	w.plan(func(p *v1beta1.RecoveryPlan) { labeled(p); madeElsewhere(p) })
 	inc := w.existingElsewhere()
-	w.must(w.far.Clusters(w.far.Store).MarkApplied(t.Context(), inc, metav1.Condition{Type: v1alpha1.ConditionGitStateApplied, Status: metav1.ConditionTrue, Reason: "Verified"}))
+	w.must(w.far.Clusters(w.far.Store).MarkApplied(t.Context(), inc, metav1.Condition{Type: v1beta1.ConditionGitStateApplied, Status: metav1.ConditionTrue, Reason: "Verified"}))
 	w.budget(mostDown("0"))
 	for _, lost := range []bool{false, true} {
 		w.lost = lost

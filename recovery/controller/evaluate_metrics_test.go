@@ -5,7 +5,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // shown returns the values of a metric of the plan, by severity.
@@ -47,12 +47,12 @@ func TestPlanMetrics(t *testing.T) {
 	plan := w.planned()
 	plan.Status.Conditions = nil
 	w.must(w.store.Store.Status().Update(t.Context(), plan))
-	w.requestRun("run", v1alpha1.OperationDrill) // no evaluation starts during a run
+	w.requestRun("run", v1beta1.OperationDrill) // no evaluation starts during a run
 	w.evaluate()
 	if is := w.shown("refloat_plan_recoverable"); len(is) != 0 {
 		t.Errorf("what is not known is shown as %v", is)
 	}
-	w.must(w.store.Store.Delete(t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: plan.ObjectMeta}))
+	w.must(w.store.Store.Delete(t.Context(), &v1beta1.RecoveryPlan{ObjectMeta: plan.ObjectMeta}))
 	w.evaluate()
 	if is, n := w.shown("refloat_plan_recoverable"), w.shown("refloat_plan_blockers"); len(is)+len(n) != 0 {
 		t.Errorf("of a plan that is gone: %v, %v", is, n)

@@ -16,7 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/manifests"
@@ -39,15 +39,15 @@ func (w *world) evaluate() time.Duration {
 	return result.RequeueAfter
 }
 
-func (w *world) planned() *v1alpha1.RecoveryPlan {
+func (w *world) planned() *v1beta1.RecoveryPlan {
 	w.t.Helper()
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	w.must(w.store.Store.Get(w.t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
 	return plan
 }
 
 // ready creates a plan that is old enough to be evaluated.
-func (w *world) ready(change func(*v1alpha1.RecoveryPlan)) {
+func (w *world) ready(change func(*v1beta1.RecoveryPlan)) {
 	w.t.Helper()
 	w.plan(change)
 	w.clock.Step(time.Minute)
@@ -66,7 +66,7 @@ func probing(answers ...source.Probed) func(*world) {
 }
 
 type breakage struct {
-	plan   func(*v1alpha1.RecoveryPlan)
+	plan   func(*v1beta1.RecoveryPlan)
 	world  func(*world)
 	status metav1.ConditionStatus
 	found  []string // checks, warnings with a w in front
@@ -89,17 +89,17 @@ func breakages() map[string]breakage {
 			w.writes, w.creates = 0, map[string]int{}
 		}, status: "True", found: []string{"wActive"}, says: "plan other has been active for plan plan"},
 		"a bootstrap Secret is gone": {world: withoutSecret("age"), status: "False", found: []string{"BootstrapSecrets"}, says: "spec.bootstrapSecrets[0]"},
-		"two bootstrap Secrets are gone": {plan: func(p *v1alpha1.RecoveryPlan) {
-			p.Spec.BootstrapSecrets = append(p.Spec.BootstrapSecrets, v1alpha1.BootstrapSecret{SecretRef: v1alpha1.LocalSecretReference{Name: "other"}, Namespace: "x"})
+		"two bootstrap Secrets are gone": {plan: func(p *v1beta1.RecoveryPlan) {
+			p.Spec.BootstrapSecrets = append(p.Spec.BootstrapSecrets, v1beta1.BootstrapSecret{SecretRef: v1beta1.LocalSecretReference{Name: "other"}, Namespace: "x"})
 		}, world: withoutSecret("age"), status: "False", found: []string{"BootstrapSecrets", "BootstrapSecrets"}, says: "Secret fleet/other"},
 		"a bootstrap Secret is empty": {world: func(w *world) {
 			withoutSecret("age")(w)
 			w.must(w.store.Store.Create(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "age"}}))
 		}, status: "False", found: []string{"BootstrapSecrets"}, says: "is empty"},
-		"credentials are gone": {plan: func(p *v1alpha1.RecoveryPlan) { p.Spec.Source.SecretRef = &v1alpha1.LocalSecretReference{Name: "git"} },
+		"credentials are gone": {plan: func(p *v1beta1.RecoveryPlan) { p.Spec.Source.SecretRef = &v1beta1.LocalSecretReference{Name: "git"} },
 			world: probing(dead), status: "False", found: []string{"Secrets"}, says: "spec.source.secretRef"},
-		"the signing key is gone": {plan: func(p *v1alpha1.RecoveryPlan) {
-			p.Spec.Verify.Attestation = &v1alpha1.AttestationPolicy{SecretRef: v1alpha1.LocalSecretReference{Name: "key"}}
+		"the signing key is gone": {plan: func(p *v1beta1.RecoveryPlan) {
+			p.Spec.Verify.Attestation = &v1beta1.AttestationPolicy{SecretRef: v1beta1.LocalSecretReference{Name: "key"}}
 		}, status: "False", found: []string{"Secrets"}, says: "spec.verify.attestation.secretRef"},
 		"Git is dead": {world: func(w *world) {
 			probing(dead)(w)
@@ -166,17 +166,17 @@ func breakages() map[string]breakage {
 			o.SetNamespace(namespace)
 			w.must(client.IgnoreAlreadyExists(w.store.Store.Create(w.t.Context(), o)))
 		}, status: "False", found: []string{"ClusterAPI"}},
-		"it waits for a plan that is gone": {plan: func(p *v1alpha1.RecoveryPlan) { p.Spec.After = []v1alpha1.PlanReference{{Name: "gone"}} },
+		"it waits for a plan that is gone": {plan: func(p *v1beta1.RecoveryPlan) { p.Spec.After = []v1beta1.PlanReference{{Name: "gone"}} },
 			status: "False", found: []string{"After"}, says: "spec.after[0]"},
 		"its record has lost a failback": {world: func(w *world) {
 			plan := w.planned()
-			plan.Status.Active = &v1alpha1.ActiveStatus{Plan: "plan", Cluster: "dev", Epoch: 2}
+			plan.Status.Active = &v1beta1.ActiveStatus{Plan: "plan", Cluster: "dev", Epoch: 2}
 			w.must(w.store.Store.Status().Update(w.t.Context(), plan))
 		}, status: "False", found: []string{"Active"}, says: "kubectl patch"},
-		"its hub has no Secret": {plan: func(p *v1alpha1.RecoveryPlan) {
-			p.Spec.Hubs = []v1alpha1.Hub{{Name: "hub", Hook: &v1alpha1.Hook{URL: "https://hub.example.com", SecretRef: &v1alpha1.LocalSecretReference{Name: "gone"}}}}
+		"its hub has no Secret": {plan: func(p *v1beta1.RecoveryPlan) {
+			p.Spec.Hubs = []v1beta1.Hub{{Name: "hub", Hook: &v1beta1.Hook{URL: "https://hub.example.com", SecretRef: &v1beta1.LocalSecretReference{Name: "gone"}}}}
 		}, status: "True", found: []string{"wHubs"}},
-		"never drilled": {plan: func(p *v1alpha1.RecoveryPlan) { p.Spec.Evaluate.MaxDrillAge = &metav1.Duration{Duration: time.Hour} },
+		"never drilled": {plan: func(p *v1beta1.RecoveryPlan) { p.Spec.Evaluate.MaxDrillAge = &metav1.Duration{Duration: time.Hour} },
 			status: "True", found: []string{"wLastDrill"}},
 	}
 }
@@ -196,10 +196,10 @@ func TestEveryBlockerStopsADeletion(t *testing.T) {
 				test.world(w)
 			}
 			w.evaluate()
-			blocked := meta.IsStatusConditionFalse(w.planned().Status.Conditions, v1alpha1.ConditionRecoverable)
-			for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationTeardown} {
+			blocked := meta.IsStatusConditionFalse(w.planned().Status.Conditions, v1beta1.ConditionRecoverable)
+			for _, operation := range []v1beta1.Operation{v1beta1.OperationRebuild, v1beta1.OperationTeardown} {
 				w.requestRun(string(operation), operation)
-				w.until(string(operation), "its end", func(run *v1alpha1.RecoveryRun) bool {
+				w.until(string(operation), "its end", func(run *v1beta1.RecoveryRun) bool {
 					w.clock.Step(time.Minute)
 					return run.Status.FinishedAt != nil
 				})
@@ -213,13 +213,13 @@ func TestEveryBlockerStopsADeletion(t *testing.T) {
 
 func TestLaterRunDisprovesBlockers(t *testing.T) {
 	w := newWorld(t)
-	w.ready(func(p *v1alpha1.RecoveryPlan) {
+	w.ready(func(p *v1beta1.RecoveryPlan) {
 		for _, name := range []string{"one", "two"} {
-			secret := v1alpha1.BootstrapSecret{SecretRef: v1alpha1.LocalSecretReference{Name: name}, Namespace: "x"}
+			secret := v1beta1.BootstrapSecret{SecretRef: v1beta1.LocalSecretReference{Name: name}, Namespace: "x"}
 			p.Spec.BootstrapSecrets = append(p.Spec.BootstrapSecrets, secret)
 		}
 	})
-	w.requestRun("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1beta1.OperationRebuild)
 	message := w.finish("first").Status.Failure.Message
 	w.evaluate()
 	for _, name := range []string{"one", "two"} {
@@ -229,7 +229,7 @@ func TestLaterRunDisprovesBlockers(t *testing.T) {
 		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Data: map[string][]byte{"a": {1}}}
 		w.must(w.store.Store.Create(t.Context(), secret))
 	}
-	w.requestRun("second", v1alpha1.OperationRebuild)
+	w.requestRun("second", v1beta1.OperationRebuild)
 	w.succeeds("second")
 	if status, why := recoverability.Standing(w.planned(), w.clock.Now()); status != metav1.ConditionUnknown {
 		t.Errorf("recoverable: %s %s", status, why)
@@ -247,14 +247,14 @@ func TestEvaluation(t *testing.T) {
 			}
 			w.evaluate()
 			plan := w.planned()
-			c := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionRecoverable)
+			c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)
 			if c == nil || c.Status != test.status {
 				t.Fatalf("condition %+v, want %s; %+v", c, test.status, plan.Status.Recoverability)
 			}
 			var found []string
 			text := c.Message
 			for _, b := range plan.Status.Recoverability.Blockers {
-				mark := map[v1alpha1.BlockerSeverity]string{v1alpha1.SeverityWarning: "w"}[b.Severity]
+				mark := map[v1beta1.BlockerSeverity]string{v1beta1.SeverityWarning: "w"}[b.Severity]
 				found, text = append(found, mark+b.Check), text+"\n"+b.Message
 			}
 			if !slices.Equal(found, test.found) || !strings.Contains(text, test.says) || strings.Contains(text, "canary") {
@@ -298,7 +298,7 @@ func TestEvaluationsByTheClock(t *testing.T) {
 	w.evaluate()
 	evaluations(2, "in time")
 
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	w.clock.Step(time.Hour)
 	if wait := w.evaluate(); wait != time.Minute {
 		t.Errorf("while a run waits: again in %s", wait)
@@ -324,10 +324,10 @@ func TestEvaluationsByTheClock(t *testing.T) {
 // evaluations.
 func TestEvaluationDuringApproval(t *testing.T) {
 	w := newWorld(t)
-	w.ready(func(p *v1alpha1.RecoveryPlan) { p.Spec.Teardown.Policy = v1alpha1.TeardownNeedsApproval })
+	w.ready(func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Policy = v1beta1.TeardownNeedsApproval })
 	w.verified("dev")
-	w.requestRun("run", v1alpha1.OperationRebuild)
-	w.until("run", "its approval", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Approval != nil })
+	w.requestRun("run", v1beta1.OperationRebuild)
+	w.until("run", "its approval", func(run *v1beta1.RecoveryRun) bool { return run.Status.Approval != nil })
 	before := w.engine.renderings
 	w.evaluate()
 	if w.engine.renderings != before+3 {
@@ -339,10 +339,10 @@ func TestEvaluationDuringApproval(t *testing.T) {
 // the evaluated generation.
 func TestEvaluationWhileOthersWrite(t *testing.T) {
 	w := newWorld(t)
-	w.ready(func(p *v1alpha1.RecoveryPlan) { p.Generation = 1 })
+	w.ready(func(p *v1beta1.RecoveryPlan) { p.Generation = 1 })
 	edited := false
 	w.fail = func(_ string, o client.Object) error {
-		if _, plan := o.(*v1alpha1.RecoveryPlan); !plan || edited {
+		if _, plan := o.(*v1beta1.RecoveryPlan); !plan || edited {
 			return nil
 		}
 		edited = true
@@ -350,7 +350,7 @@ func TestEvaluationWhileOthersWrite(t *testing.T) {
 		plan.Generation++
 		plan.Spec.State[0].Path = "elsewhere"
 		w.must(w.store.Store.Update(t.Context(), plan))
-		plan.Status.LastRun = &v1alpha1.LastRun{Name: "other", FinishedAt: metav1.NewTime(w.clock.Now().Add(-time.Hour))}
+		plan.Status.LastRun = &v1beta1.LastRun{Name: "other", FinishedAt: metav1.NewTime(w.clock.Now().Add(-time.Hour))}
 		w.must(w.store.Store.Status().Update(t.Context(), plan))
 		return nil
 	}
@@ -358,12 +358,12 @@ func TestEvaluationWhileOthersWrite(t *testing.T) {
 		t.Errorf("looked again in %s", wait)
 	}
 	plan := w.planned()
-	c := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionRecoverable)
+	c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)
 	if c == nil || plan.Generation == c.ObservedGeneration || plan.Status.LastRun == nil {
 		t.Fatalf("generation %d, %+v, last run %+v", plan.Generation, c, plan.Status.LastRun)
 	}
 	w.evaluate()
-	if c := meta.FindStatusCondition(w.planned().Status.Conditions, v1alpha1.ConditionRecoverable); c.ObservedGeneration != plan.Generation || w.engine.asked.StatePaths[0] != "elsewhere" {
+	if c := meta.FindStatusCondition(w.planned().Status.Conditions, v1beta1.ConditionRecoverable); c.ObservedGeneration != plan.Generation || w.engine.asked.StatePaths[0] != "elsewhere" {
 		t.Errorf("%+v, rendered %q", c, w.engine.asked.StatePaths)
 	}
 }
@@ -372,10 +372,10 @@ func TestEvaluationWhileOthersWrite(t *testing.T) {
 // regular ones.
 func TestEvaluationOnRequest(t *testing.T) {
 	w := newWorld(t)
-	w.ready(func(p *v1alpha1.RecoveryPlan) { p.Spec.Evaluate.Every = &metav1.Duration{} })
+	w.ready(func(p *v1beta1.RecoveryPlan) { p.Spec.Evaluate.Every = &metav1.Duration{} })
 	for i, request := range []string{"", "a", "a", "b"} {
 		plan := w.planned()
-		plan.Annotations = map[string]string{v1alpha1.AnnotationEvaluate: request}
+		plan.Annotations = map[string]string{v1beta1.AnnotationEvaluate: request}
 		w.must(w.store.Store.Update(t.Context(), plan))
 		if wait := w.evaluate(); wait != 0 {
 			t.Errorf("looked again in %s", wait)
@@ -388,18 +388,18 @@ func TestEvaluationOnRequest(t *testing.T) {
 
 // TestLastDrill checks that the last proof is kept after runs that prove nothing.
 func TestLastDrill(t *testing.T) {
-	drill := &v1alpha1.LastRun{Name: "drill", Operation: v1alpha1.OperationDrill, Result: v1alpha1.ResultSucceeded}
+	drill := &v1beta1.LastRun{Name: "drill", Operation: v1beta1.OperationDrill, Result: v1beta1.ResultSucceeded}
 	for name, test := range map[string]struct {
-		last, known *v1alpha1.LastRun
+		last, known *v1beta1.LastRun
 		want        string
 	}{
 		"none":       {},
 		"a drill":    {last: drill, want: "drill"},
-		"a rebuild":  {last: &v1alpha1.LastRun{Name: "rebuild", Operation: v1alpha1.OperationRebuild, Result: v1alpha1.ResultSucceeded}, known: drill, want: "rebuild"},
-		"a failure":  {last: &v1alpha1.LastRun{Name: "rebuild", Operation: v1alpha1.OperationRebuild, Result: v1alpha1.ResultFailed}, known: drill, want: "drill"},
-		"a teardown": {last: &v1alpha1.LastRun{Name: "teardown", Operation: v1alpha1.OperationTeardown, Result: v1alpha1.ResultSucceeded}, known: drill, want: "drill"},
+		"a rebuild":  {last: &v1beta1.LastRun{Name: "rebuild", Operation: v1beta1.OperationRebuild, Result: v1beta1.ResultSucceeded}, known: drill, want: "rebuild"},
+		"a failure":  {last: &v1beta1.LastRun{Name: "rebuild", Operation: v1beta1.OperationRebuild, Result: v1beta1.ResultFailed}, known: drill, want: "drill"},
+		"a teardown": {last: &v1beta1.LastRun{Name: "teardown", Operation: v1beta1.OperationTeardown, Result: v1beta1.ResultSucceeded}, known: drill, want: "drill"},
 	} {
-		got := recovery.LastDrill(&v1alpha1.RecoveryPlan{Status: v1alpha1.RecoveryPlanStatus{LastRun: test.last, LastDrill: test.known}})
+		got := recovery.LastDrill(&v1beta1.RecoveryPlan{Status: v1beta1.RecoveryPlanStatus{LastRun: test.last, LastDrill: test.known}})
 		if (got == nil) != (test.want == "") || got != nil && got.Name != test.want {
 			t.Errorf("%s: %+v, want %s", name, got, test.want)
 		}

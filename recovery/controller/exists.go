@@ -9,14 +9,14 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 // NewExists returns a function that reports whether a plan's cluster exists. An unreachable
 // management cluster is an error.
-func NewExists(mgr ctrl.Manager, o Options) (func(context.Context, *v1alpha1.RecoveryPlan) (bool, error), error) {
+func NewExists(mgr ctrl.Manager, o Options) (func(context.Context, *v1beta1.RecoveryPlan) (bool, error), error) {
 	a, err := accessOf(mgr, o)
 	if err != nil {
 		return nil, err
@@ -28,11 +28,11 @@ func NewExists(mgr ctrl.Manager, o Options) (func(context.Context, *v1alpha1.Rec
 // If it does not answer, it is not asked again for a minute.
 const remoteTimeout = 5 * time.Second
 
-func existing(a *access.Access, cached client.Reader) func(context.Context, *v1alpha1.RecoveryPlan) (bool, error) {
+func existing(a *access.Access, cached client.Reader) func(context.Context, *v1beta1.RecoveryPlan) (bool, error) {
 	var mu sync.Mutex
 	type place struct {
 		namespace string
-		v1alpha1.ManagementCluster
+		v1beta1.ManagementCluster
 	}
 	type failure struct {
 		at  time.Time
@@ -40,7 +40,7 @@ func existing(a *access.Access, cached client.Reader) func(context.Context, *v1a
 	}
 	cluster := capi.ClusterMetadata(a.Client.RESTMapper())
 	failed := map[place]failure{}
-	return func(ctx context.Context, plan *v1alpha1.RecoveryPlan) (bool, error) {
+	return func(ctx context.Context, plan *v1beta1.RecoveryPlan) (bool, error) {
 		if plan.Spec.Cluster.ManagementCluster == nil {
 			err := cached.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: plan.Spec.Cluster.Name}, cluster.DeepCopy())
 			return err == nil, client.IgnoreNotFound(err)

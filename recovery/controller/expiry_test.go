@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/certtest"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 )
@@ -17,9 +17,9 @@ import (
 // CA that the plan keeps stops a deletion.
 func TestExpiredSecretsOfPlan(t *testing.T) {
 	w := newWorld(t)
-	w.ready(func(p *v1alpha1.RecoveryPlan) {
+	w.ready(func(p *v1beta1.RecoveryPlan) {
 		keep(p)
-		p.Spec.Source.SecretRef = &v1alpha1.LocalSecretReference{Name: "git"}
+		p.Spec.Source.SecretRef = &v1beta1.LocalSecretReference{Name: "git"}
 	})
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "git", Annotations: map[string]string{expiry.Annotation: "2020-03-01"}},
@@ -45,8 +45,8 @@ func TestExpiredSecretsOfPlan(t *testing.T) {
 		}
 	}
 
-	w.requestRun("run", v1alpha1.OperationTeardown)
-	if f := w.finish("run").Status.Failure; f == nil || f.Reason != v1alpha1.ReasonUnrecoverable || !strings.Contains(f.Message, "dev-ca expired") || w.uid("dev") != inc.UID {
+	w.requestRun("run", v1beta1.OperationTeardown)
+	if f := w.finish("run").Status.Failure; f == nil || f.Reason != v1beta1.ReasonUnrecoverable || !strings.Contains(f.Message, "dev-ca expired") || w.uid("dev") != inc.UID {
 		t.Errorf("failure %+v", f)
 	}
 }

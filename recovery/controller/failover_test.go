@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
@@ -23,36 +23,36 @@ import (
 // other creates the plan that takes over from "plan". Its cluster is "spare".
 func (w *world) other() {
 	w.t.Helper()
-	w.must(w.store.Store.Create(w.t.Context(), &v1alpha1.RecoveryPlan{
+	w.must(w.store.Store.Create(w.t.Context(), &v1beta1.RecoveryPlan{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"},
-		Spec: v1alpha1.RecoveryPlanSpec{
-			Source:  v1alpha1.GitSource{URL: "https://git.example.com/fleet.git"},
-			Cluster: v1alpha1.ClusterTemplate{Name: "spare", Path: "capi"},
-			State:   []v1alpha1.StatePath{{Path: "state"}},
+		Spec: v1beta1.RecoveryPlanSpec{
+			Source:  v1beta1.GitSource{URL: "https://git.example.com/fleet.git"},
+			Cluster: v1beta1.ClusterTemplate{Name: "spare", Path: "capi"},
+			State:   []v1beta1.StatePath{{Path: "state"}},
 		},
 	}))
 }
 
 // switches adds two switch hooks to a plan.
-func switches(p *v1alpha1.RecoveryPlan) {
-	p.Spec.Failover = &v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{
+func switches(p *v1beta1.RecoveryPlan) {
+	p.Spec.Failover = &v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{
 		{Name: "dns", URL: "https://dns.example.com"},
 		{Name: "pager", URL: "https://pager.example.com"},
 	}}
 }
 
 // byHook fences with a hook instead of a deletion.
-func byHook(p *v1alpha1.RecoveryPlan) {
+func byHook(p *v1beta1.RecoveryPlan) {
 	switches(p)
-	p.Spec.Failover.Fence = v1alpha1.FencePolicy{Method: v1alpha1.FenceHook, Hook: &v1alpha1.Hook{URL: "https://power.example.com/off"}}
+	p.Spec.Failover.Fence = v1beta1.FencePolicy{Method: v1beta1.FenceHook, Hook: &v1beta1.Hook{URL: "https://power.example.com/off"}}
 }
 
-func takesOver(operation v1alpha1.Operation) *v1alpha1.FailoverRequest {
+func takesOver(operation v1beta1.Operation) *v1beta1.FailoverRequest {
 	switch operation {
-	case v1alpha1.OperationFailover:
-		return &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "other"}, Mode: v1alpha1.FailoverUngraceful}
-	case v1alpha1.OperationFailback:
-		return &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "plan"}, Mode: v1alpha1.FailoverUngraceful}
+	case v1beta1.OperationFailover:
+		return &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "other"}, Mode: v1beta1.FailoverUngraceful}
+	case v1beta1.OperationFailback:
+		return &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "plan"}, Mode: v1beta1.FailoverUngraceful}
 	}
 	return nil
 }
@@ -71,9 +71,9 @@ func (w *world) calls() []string {
 	return keys
 }
 
-func (w *world) active() *v1alpha1.ActiveRole {
+func (w *world) active() *v1beta1.ActiveRole {
 	w.t.Helper()
-	s, err := record.Active(w.t.Context(), w.store.Store, &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}, Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}}})
+	s, err := record.Active(w.t.Context(), w.store.Store, &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}, Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}}})
 	w.must(err)
 	return s
 }
@@ -83,7 +83,7 @@ func (w *world) serves(plan string, epoch int64) bool {
 	return s != nil && s.Plan == plan && s.Epoch == epoch && s.Pending.Plan == ""
 }
 
-func (w *world) phases(run *v1alpha1.RecoveryRun) string {
+func (w *world) phases(run *v1beta1.RecoveryRun) string {
 	var names []string
 	for _, p := range run.Status.Phases {
 		names = append(names, string(p.Name))
@@ -92,7 +92,7 @@ func (w *world) phases(run *v1alpha1.RecoveryRun) string {
 }
 
 // succeeds drives a run to its end and checks that it succeeded.
-func (w *world) succeeds(name string) *v1alpha1.RecoveryRun {
+func (w *world) succeeds(name string) *v1beta1.RecoveryRun {
 	w.t.Helper()
 	run := w.finish(name)
 	if run.Status.Failure != nil {
@@ -102,7 +102,7 @@ func (w *world) succeeds(name string) *v1alpha1.RecoveryRun {
 }
 
 // failsWith drives a run to its end and checks that it failed for this reason.
-func (w *world) failsWith(name, reason string, says ...string) *v1alpha1.RecoveryRun {
+func (w *world) failsWith(name, reason string, says ...string) *v1beta1.RecoveryRun {
 	w.t.Helper()
 	run := w.finish(name)
 	f := run.Status.Failure
@@ -126,7 +126,7 @@ func TestFailoverAndBack(t *testing.T) {
 	old := w.existing(earlier)
 	w.engine.lossErr = fmt.Errorf("the cluster does not answer") // the losses are unknown
 
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	run := w.succeeds("over")
 	if got, want := w.phases(run), "Preflight Fence Provision Bootstrap Waves Verify Switch Commit"; got != want {
 		t.Errorf("phases %s, want %s", got, want)
@@ -144,7 +144,7 @@ func TestFailoverAndBack(t *testing.T) {
 	if !w.serves("other", 1) || w.cluster("spare").Annotations[capi.AnnotationActiveEpoch] != "1" || w.cluster("spare").Annotations[capi.AnnotationActive] != "true" {
 		t.Errorf("%+v serves, annotations %v", w.active(), w.cluster("spare").Annotations)
 	}
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
 	if s := plan.Status.Active; s == nil || s.Plan != "other" || s.Cluster != "spare" || s.UID != w.uid("spare") || s.Epoch != 1 || s.Run != "over" {
 		t.Errorf("the plan says %+v", plan.Status.Active)
@@ -153,20 +153,20 @@ func TestFailoverAndBack(t *testing.T) {
 		t.Errorf("the unknown loss is not told: %+v", run.Status.Loss)
 	}
 
-	w.requestRun("again", v1alpha1.OperationFailover)
+	w.requestRun("again", v1beta1.OperationFailover)
 	w.failsWith("again", "AlreadyActive")
-	w.requestRun("back-door", v1alpha1.OperationRebuild)
+	w.requestRun("back-door", v1beta1.OperationRebuild)
 	w.failsWith("back-door", "NotActive", "refloat failover back plan", "epoch 1")
 
 	w.engine.lossErr = nil
-	w.requestRun("back", v1alpha1.OperationFailback)
+	w.requestRun("back", v1beta1.OperationFailback)
 	w.succeeds("back")
 	if got := w.clusters(); !slices.Equal(got, []string{"dev"}) || !w.serves("plan", 2) || len(w.posts) != 4 {
 		t.Errorf("clusters %v, %+v serves, %d messages", got, w.active(), len(w.posts))
 	}
-	w.requestRun("rebuild", v1alpha1.OperationRebuild)
+	w.requestRun("rebuild", v1beta1.OperationRebuild)
 	w.succeeds("rebuild")
-	w.requestRun("nothing", v1alpha1.OperationFailback)
+	w.requestRun("nothing", v1beta1.OperationFailback)
 	w.failsWith("nothing", "AlreadyActive")
 }
 
@@ -175,14 +175,14 @@ func TestFailoverToItself(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	inc := w.existing(earlier)
-	w.requestRun("lonely", v1alpha1.OperationFailover)
+	w.requestRun("lonely", v1beta1.OperationFailover)
 	w.failsWith("lonely", "PlanNotFound", "other")
 	w.other()
-	other := &v1alpha1.RecoveryPlan{}
+	other := &v1beta1.RecoveryPlan{}
 	w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "other"}, other))
 	other.Spec.Cluster.Name = "dev"
 	w.must(w.store.Store.Update(t.Context(), other))
-	w.requestRun("same", v1alpha1.OperationFailover)
+	w.requestRun("same", v1beta1.OperationFailover)
 	w.failsWith("same", "SameCluster", "are for the same cluster")
 	if w.uid("dev") != inc.UID || len(w.deletes) > 0 {
 		t.Error("the cluster was touched")
@@ -195,20 +195,20 @@ func TestFailoverToStandby(t *testing.T) {
 	w.plan(switches)
 	w.other()
 	old := w.existing(earlier)
-	w.requestFor("other", "standby", v1alpha1.OperationRebuild)
+	w.requestFor("other", "standby", v1beta1.OperationRebuild)
 	w.succeeds("standby")
 	spare := w.uid("spare")
 
 	live := w.engine.live
 	w.engine.live = map[string]map[string]bool{}
-	w.requestRun("differs", v1alpha1.OperationFailover)
+	w.requestRun("differs", v1beta1.OperationFailover)
 	w.failsWith("differs", "StandbyDiffers", "nothing was fenced", "refloat teardown other")
 	w.engine.live = live
 	if w.uid("dev") != old.UID || len(w.deletes) > 0 || w.active() != nil || len(w.posts) > 0 {
 		t.Fatalf("something was touched: deleted %v, %+v serves", w.deletes, w.active())
 	}
 
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	run := w.succeeds("over")
 	if got, want := w.phases(run), "Preflight Fence Verify Switch Commit"; got != want {
 		t.Errorf("phases %s, want %s", got, want)
@@ -226,17 +226,17 @@ func TestGracefulFailover(t *testing.T) {
 	old := w.existing(earlier)
 	w.engine.loss = &loss.Preview{Lost: []loss.Item{{ID: manifests.ID{Kind: "ConfigMap", Namespace: "a", Name: "by-hand"}, What: loss.Object, Class: loss.Lost}}, Total: 1}
 	graceful := func(name string) {
-		w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{
+		w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-			Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationFailover,
-				Failover: &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "other"}, Mode: v1alpha1.FailoverGraceful}},
+			Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationFailover,
+				Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "other"}, Mode: v1beta1.FailoverGraceful}},
 		}))
 	}
 	graceful("precious")
 	w.failsWith("precious", "WouldLose", "by-hand")
 	w.engine.loss = nil
-	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "hold"},
-		Spec: v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "plan"}, Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour))), Reason: "audit"}}
+	hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "hold"},
+		Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour))), Reason: "audit"}}
 	w.must(w.store.Store.Create(t.Context(), hold))
 	graceful("held")
 	w.failsWith("held", "Held", "audit")
@@ -246,7 +246,7 @@ func TestGracefulFailover(t *testing.T) {
 	w.must(w.store.Store.Delete(t.Context(), hold))
 	graceful("over")
 	run := w.succeeds("over")
-	if d := run.Status.Previous.Drain; d == nil || d.Outcome != v1alpha1.DrainComplete {
+	if d := run.Status.Previous.Drain; d == nil || d.Outcome != v1beta1.DrainComplete {
 		t.Errorf("the drain: %+v", d)
 	}
 }
@@ -255,13 +255,13 @@ func TestGracefulFailover(t *testing.T) {
 // powers it off, because it cannot release anything after that. A cluster that is kept is not
 // drained.
 func TestDrainedBeforeItIsStopped(t *testing.T) {
-	for method, want := range map[v1alpha1.FenceMethod]v1alpha1.DrainOutcome{v1alpha1.FenceDeleteAfterHook: v1alpha1.DrainComplete, v1alpha1.FenceHook: ""} {
+	for method, want := range map[v1beta1.FenceMethod]v1beta1.DrainOutcome{v1beta1.FenceDeleteAfterHook: v1beta1.DrainComplete, v1beta1.FenceHook: ""} {
 		t.Run(string(method), func(t *testing.T) {
 			w := newWorld(t)
-			w.plan(func(p *v1alpha1.RecoveryPlan) { byHook(p); p.Spec.Failover.Fence.Method = method })
+			w.plan(func(p *v1beta1.RecoveryPlan) { byHook(p); p.Spec.Failover.Fence.Method = method })
 			w.other()
 			w.existing(earlier)
-			outcome := func() v1alpha1.DrainOutcome {
+			outcome := func() v1beta1.DrainOutcome {
 				if d := w.run("over").Status.Previous.Drain; d != nil {
 					return d.Outcome
 				}
@@ -273,10 +273,10 @@ func TestDrainedBeforeItIsStopped(t *testing.T) {
 				}
 				return "200 OK", nil
 			}
-			w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{
+			w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{
 				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "over"},
-				Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationFailover,
-					Failover: &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "other"}, Mode: v1alpha1.FailoverGraceful}},
+				Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationFailover,
+					Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "other"}, Mode: v1beta1.FailoverGraceful}},
 			}))
 			w.succeeds("over")
 			if outcome() != want {
@@ -292,15 +292,15 @@ func TestCancelBeforeTheFence(t *testing.T) {
 	w.plan(needsApproval)
 	w.other()
 	old := w.existing(earlier)
-	w.requestBy("ada", "over", v1alpha1.OperationFailover)
-	w.until("over", "the question", inPhase(v1alpha1.PhaseApproval))
-	w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "false alarm"} })
+	w.requestBy("ada", "over", v1beta1.OperationFailover)
+	w.until("over", "the question", inPhase(v1beta1.PhaseApproval))
+	w.revise("over", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "false alarm"} })
 	w.failsWith("over", "Cancelled")
 	if w.uid("dev") != old.UID || w.active() != nil {
 		t.Error("something was touched")
 	}
-	w.requestBy("ada", "rebuild", v1alpha1.OperationTeardown)
-	w.until("rebuild", "its turn", inPhase(v1alpha1.PhaseApproval))
+	w.requestBy("ada", "rebuild", v1beta1.OperationTeardown)
+	w.until("rebuild", "its turn", inPhase(v1beta1.PhaseApproval))
 }
 
 // TestFailoverContinues completes a failover that failed after its fence, with the cluster that it
@@ -311,7 +311,7 @@ func TestFailoverContinues(t *testing.T) {
 	w.other()
 	old := w.existing(earlier)
 	w.engine.applyErr = recovery.Faultf("WavesFailed", "Deployment a did not become ready")
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.failsWith("over", "WavesFailed")
 	spare := w.uid("spare")
 	w.engine.applyErr = nil
@@ -319,7 +319,7 @@ func TestFailoverContinues(t *testing.T) {
 	for _, live := range w.engine.live {
 		delete(live, "o1") // the last wave was not applied
 	}
-	w.requestRun("go-on", v1alpha1.OperationFailover)
+	w.requestRun("go-on", v1beta1.OperationFailover)
 	run := w.succeeds("go-on")
 	if got, want := w.phases(run), "Preflight Fence Provision Bootstrap Waves Verify Switch Commit"; got != want {
 		t.Errorf("phases %s, want %s", got, want)
@@ -335,22 +335,22 @@ func TestFailoverContinues(t *testing.T) {
 // TestKillFailover kills the controller at each write of every kind of failover.
 func TestKillFailover(t *testing.T) {
 	for name, test := range map[string]struct {
-		plan      func(*v1alpha1.RecoveryPlan)
-		operation v1alpha1.Operation
-		before    v1alpha1.Operation // requested first, undisturbed
+		plan      func(*v1beta1.RecoveryPlan)
+		operation v1beta1.Operation
+		before    v1beta1.Operation // requested first, undisturbed
 		standby   bool
 		serves    string
 		epoch     int64
 		calls     int
 	}{
-		"back":           {plan: switches, before: v1alpha1.OperationFailover, operation: v1alpha1.OperationFailback, serves: "plan", epoch: 2, calls: 4},
-		"to a standby":   {plan: byHook, standby: true, operation: v1alpha1.OperationFailover, serves: "other", epoch: 1, calls: 3},
-		"by a directory": {plan: byDirectory, standby: true, operation: v1alpha1.OperationFailover, serves: "other", epoch: 1, calls: 1},
-		"by both": {plan: func(p *v1alpha1.RecoveryPlan) {
+		"back":           {plan: switches, before: v1beta1.OperationFailover, operation: v1beta1.OperationFailback, serves: "plan", epoch: 2, calls: 4},
+		"to a standby":   {plan: byHook, standby: true, operation: v1beta1.OperationFailover, serves: "other", epoch: 1, calls: 3},
+		"by a directory": {plan: byDirectory, standby: true, operation: v1beta1.OperationFailover, serves: "other", epoch: 1, calls: 1},
+		"by both": {plan: func(p *v1beta1.RecoveryPlan) {
 			byHook(p)
-			p.Spec.Failover.Fence.Method = v1alpha1.FenceDeleteAfterHook
+			p.Spec.Failover.Fence.Method = v1beta1.FenceDeleteAfterHook
 		},
-			standby: true, operation: v1alpha1.OperationFailover, serves: "other", epoch: 1, calls: 3},
+			standby: true, operation: v1beta1.OperationFailover, serves: "other", epoch: 1, calls: 3},
 	} {
 		t.Run(name, func(t *testing.T) {
 			begin := func(t *testing.T) *world {
@@ -359,7 +359,7 @@ func TestKillFailover(t *testing.T) {
 				w.other()
 				w.existing(earlier)
 				if test.standby {
-					w.requestFor("other", "standby", v1alpha1.OperationRebuild)
+					w.requestFor("other", "standby", v1beta1.OperationRebuild)
 					w.succeeds("standby")
 				}
 				if test.before != "" {
@@ -370,7 +370,7 @@ func TestKillFailover(t *testing.T) {
 				w.requestRun("run", test.operation)
 				return w
 			}
-			killing{begin: begin, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
+			killing{begin: begin, right: func(t *testing.T, w *world, run *v1beta1.RecoveryRun) {
 				if run.Status.Phase != "Succeeded" || !w.serves(test.serves, test.epoch) || len(w.calls()) != test.calls {
 					t.Errorf("%s (%+v), %+v serves, calls %v", run.Status.Phase, run.Status.Failure, w.active(), w.calls())
 				}
@@ -387,7 +387,7 @@ func TestDeadClusterIsAskedOnce(t *testing.T) {
 	w.other()
 	w.store.Workload(w.existing(earlier).UID).Stop()
 	w.engine.lossErr = fmt.Errorf("the losses of a dead cluster were checked")
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	if loss := w.succeeds("over").Status.Loss; loss == nil || !strings.Contains(loss.Unreadable, "it does not answer") {
 		t.Errorf("loss %+v", loss)
 	}

@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery/record"
 )
@@ -16,34 +16,34 @@ import (
 // TestUndoLeavesTheStandby undoes a failover that was cancelled during its fence, without touching
 // the standby, which never became active.
 func TestUndoLeavesTheStandby(t *testing.T) {
-	for name, change := range map[string]func(*v1alpha1.RecoveryPlan){"deletes": nil, "by a hook": byHook} {
+	for name, change := range map[string]func(*v1beta1.RecoveryPlan){"deletes": nil, "by a hook": byHook} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(change)
 			w.other()
-			w.requestRun("first", v1alpha1.OperationRebuild)
+			w.requestRun("first", v1beta1.OperationRebuild)
 			w.succeeds("first")
 			dev := w.uid("dev")
-			w.requestFor("other", "standby", v1alpha1.OperationRebuild)
+			w.requestFor("other", "standby", v1beta1.OperationRebuild)
 			w.succeeds("standby")
 			spare := w.uid("spare")
-			w.requestRun("over", v1alpha1.OperationFailover)
+			w.requestRun("over", v1beta1.OperationFailover)
 			w.fail = func(_ string, o client.Object) error {
-				if _, isRecord := o.(*v1alpha1.ClusterRecord); o != nil && !isRecord && o.GetName() == "dev" {
+				if _, isRecord := o.(*v1beta1.ClusterRecord); o != nil && !isRecord && o.GetName() == "dev" {
 					return errKilled // the Cluster cannot be marked
 				}
 				return nil
 			}
-			w.until("over", "the epoch", func(*v1alpha1.RecoveryRun) bool { return w.active() != nil && w.active().Pending.Plan == "other" })
+			w.until("over", "the epoch", func(*v1beta1.RecoveryRun) bool { return w.active() != nil && w.active().Pending.Plan == "other" })
 			w.fail = nil
-			w.revise("over", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "false alarm"} })
+			w.revise("over", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "false alarm"} })
 			w.failsWith("over", "Cancelled")
-			w.requestRun("back", v1alpha1.OperationFailback)
+			w.requestRun("back", v1beta1.OperationFailback)
 			run := w.succeeds("back")
 			if w.uid("spare") != spare || w.uid("dev") != dev || len(w.deletes) > 0 || slices.Contains(w.calls(), "fence") || !w.serves("plan", 2) {
 				t.Errorf("deleted %v, calls %v, %+v serves", w.deletes, w.calls(), w.active())
 			}
-			if f := run.Status.Failover.Fence; f.Outcome != v1alpha1.FenceNothing {
+			if f := run.Status.Failover.Fence; f.Outcome != v1beta1.FenceNothing {
 				t.Errorf("fence %+v", f)
 			}
 		})
@@ -54,7 +54,7 @@ func TestUndoLeavesTheStandby(t *testing.T) {
 // used for a failover, also after the plan of that primary or one of the records was deleted.
 func TestActiveForAnother(t *testing.T) {
 	for _, deleted := range []client.Object{
-		&v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}},
+		&v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}},
 		recordOf("spare"),
 		recordOf("dev"),
 	} {
@@ -62,16 +62,16 @@ func TestActiveForAnother(t *testing.T) {
 		w.plan(nil)
 		w.other()
 		w.existing(earlier)
-		w.requestRun("over", v1alpha1.OperationFailover)
+		w.requestRun("over", v1beta1.OperationFailover)
 		w.succeeds("over")
-		third := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "third"}, Spec: w.planNow().Spec}
+		third := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "third"}, Spec: w.planNow().Spec}
 		third.Spec.Cluster.Name = "third"
 		w.must(w.store.Store.Create(t.Context(), third))
 		w.must(w.store.Store.Delete(t.Context(), deleted))
 		for from, to := range map[string]string{"third": "other", "other": "third"} {
-			w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: from}, Spec: v1alpha1.RecoveryRunSpec{
-				PlanRef: v1alpha1.PlanReference{Name: from}, Operation: v1alpha1.OperationFailover,
-				Failover: &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: to}, Mode: v1alpha1.FailoverUngraceful},
+			w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: from}, Spec: v1beta1.RecoveryRunSpec{
+				PlanRef: v1beta1.PlanReference{Name: from}, Operation: v1beta1.OperationFailover,
+				Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: to}, Mode: v1beta1.FailoverUngraceful},
 			}}))
 			w.turnedDown(from, "ActiveForAnother")
 		}
@@ -85,8 +85,8 @@ func TestActiveRecordChangedByAnotherRun(t *testing.T) {
 	w.plan(needsApproval)
 	w.other()
 	old := w.existing(earlier)
-	w.requestBy("ada", "over", v1alpha1.OperationFailover)
-	w.until("over", "the question", inPhase(v1alpha1.PhaseApproval))
+	w.requestBy("ada", "over", v1beta1.OperationFailover)
+	w.until("over", "the question", inPhase(v1beta1.PhaseApproval))
 	w.setActive("plan", "dev", 7)
 	w.approve("grace", w.run("over"), nil)
 	w.failsWith("over", "ActiveChanged")
@@ -103,13 +103,13 @@ func TestTeardownOfActiveCluster(t *testing.T) {
 	w.plan(nil)
 	w.other()
 	w.existing(earlier)
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.succeeds("over")
 	spare := w.uid("spare")
-	down := func(name, plan, cluster string, change func(*v1alpha1.RecoveryRun)) {
-		run := &v1alpha1.RecoveryRun{
+	down := func(name, plan, cluster string, change func(*v1beta1.RecoveryRun)) {
+		run := &v1beta1.RecoveryRun{
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-			Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: plan}, Operation: v1alpha1.OperationTeardown, Cluster: cluster},
+			Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: plan}, Operation: v1beta1.OperationTeardown, Cluster: cluster},
 		}
 		if change != nil {
 			change(run)
@@ -121,13 +121,13 @@ func TestTeardownOfActiveCluster(t *testing.T) {
 	if w.uid("spare") != spare {
 		t.Fatal("it was touched")
 	}
-	again := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "again"},
-		Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "other"}, Operation: v1alpha1.OperationRebuild}}
+	again := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "again"},
+		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "other"}, Operation: v1beta1.OperationRebuild}}
 	w.must(w.store.Store.Create(t.Context(), again))
 	w.succeeds("again") // a user fixed it, and it is active as before
 	down("down-again", "other", "spare", nil)
 	w.failsWith("down-again", "Active", "cluster spare", "Fail back")
-	w.requestRun("back", v1alpha1.OperationFailback)
+	w.requestRun("back", v1beta1.OperationFailback)
 	w.succeeds("back")
 	down("primary", "plan", "dev", nil)
 	w.succeeds("primary")
@@ -138,15 +138,15 @@ func TestRebuildByAnotherPlan(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.other()
-	twin := &v1alpha1.RecoveryPlan{}
+	twin := &v1beta1.RecoveryPlan{}
 	w.must(w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "plan"}, twin))
 	twin.ResourceVersion, twin.UID, twin.Name = "", "", "twin"
 	w.must(w.store.Store.Create(t.Context(), twin))
 	w.existing(earlier)
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.succeeds("over")
-	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "up"},
-		Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "twin"}, Operation: v1alpha1.OperationRebuild}}))
+	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "up"},
+		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "twin"}, Operation: v1beta1.OperationRebuild}}))
 	w.failsWith("up", "NotActive", "plan other has been active for plan twin")
 }
 
@@ -155,8 +155,8 @@ func TestElsewhere(t *testing.T) {
 	w := newWorld(t)
 	ask := func(want ...string) {
 		t.Helper()
-		says, err := record.NewReplaced(w.store.Store)(t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"},
-			Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}}})
+		says, err := record.NewReplaced(w.store.Store)(t.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"},
+			Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}}})
 		w.must(err)
 		for _, part := range want {
 			if !strings.Contains(says, part) {
@@ -181,11 +181,11 @@ func TestStandbyIsVerifiedWithItsInventory(t *testing.T) {
 	w.plan(needsApproval)
 	w.other()
 	w.existing(earlier)
-	w.requestFor("other", "standby", v1alpha1.OperationRebuild)
+	w.requestFor("other", "standby", v1beta1.OperationRebuild)
 	w.succeeds("standby")
 	w.must(w.r.RecordInventory(t.Context(), namespace, "spare", &verify.Inventory{ClusterID: "spare"}))
-	w.requestBy("ada", "over", v1alpha1.OperationFailover)
-	w.until("over", "the question", inPhase(v1alpha1.PhaseApproval))
+	w.requestBy("ada", "over", v1beta1.OperationFailover)
+	w.until("over", "the question", inPhase(v1beta1.PhaseApproval))
 	if w.engine.settings.Inventory == nil {
 		t.Error("the preflight verified the standby without its inventory")
 	}

@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -30,12 +30,12 @@ func TestCouldNotFence(t *testing.T) {
 		}
 		return "200 OK", nil
 	}
-	w.requestRun("over", v1alpha1.OperationFailover)
-	couldNot := func(run *v1alpha1.RecoveryRun) bool {
+	w.requestRun("over", v1beta1.OperationFailover)
+	couldNot := func(run *v1beta1.RecoveryRun) bool {
 		return recovery.AskedUnfenced(run) && run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "--unfenced")
 	}
 	run := w.until("over", "the question", couldNot)
-	c := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionFenced)
+	c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionFenced)
 	if c == nil || c.Status != metav1.ConditionFalse || c.Reason != "CouldNotFence" || !strings.Contains(c.Message, "403 Forbidden") {
 		t.Errorf("condition %+v", c)
 	}
@@ -46,18 +46,18 @@ func TestCouldNotFence(t *testing.T) {
 		t.Fatalf("clusters %v before the approval", got)
 	}
 	asked := run.Status.Failover.Fence.Asked
-	say := func(name string, change func(*v1alpha1.RunApprovalSpec)) {
-		a := &v1alpha1.RunApproval{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: v1alpha1.RunApprovalSpec{
-			RunRef: v1alpha1.RunReference{Name: "over"}, Digest: asked.Digest, TargetUID: string(asked.TargetUID), ApprovedBy: "ada", Reason: "I pulled the plug", Unfenced: true,
+	say := func(name string, change func(*v1beta1.RunApprovalSpec)) {
+		a := &v1beta1.RunApproval{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: v1beta1.RunApprovalSpec{
+			RunRef: v1beta1.RunReference{Name: "over"}, Digest: asked.Digest, TargetUID: string(asked.TargetUID), ApprovedBy: "ada", Reason: "I pulled the plug", Unfenced: true,
 		}}
 		if change != nil {
 			change(&a.Spec)
 		}
 		w.must(w.store.Store.Create(t.Context(), a))
 	}
-	say("plain", func(s *v1alpha1.RunApprovalSpec) { s.Unfenced = false })
-	say("elsewhere", func(s *v1alpha1.RunApprovalSpec) { s.TargetUID = "other" })
-	say("something-else", func(s *v1alpha1.RunApprovalSpec) { s.Digest = "sha256:other" })
+	say("plain", func(s *v1beta1.RunApprovalSpec) { s.Unfenced = false })
+	say("elsewhere", func(s *v1beta1.RunApprovalSpec) { s.TargetUID = "other" })
+	say("something-else", func(s *v1beta1.RunApprovalSpec) { s.Digest = "sha256:other" })
 	for range 5 {
 		w.step("over")
 	}
@@ -67,10 +67,10 @@ func TestCouldNotFence(t *testing.T) {
 	say("yes", nil)
 	run = w.succeeds("over")
 	f := run.Status.Failover.Fence
-	if f.Outcome != v1alpha1.FenceWaived || f.Asked.ApprovedBy != "ada" || f.Reason != "I pulled the plug" || !meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionFenced) {
+	if f.Outcome != v1beta1.FenceWaived || f.Asked.ApprovedBy != "ada" || f.Reason != "I pulled the plug" || !meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionFenced) {
 		t.Errorf("fence %+v", f)
 	}
-	done := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionSucceeded)
+	done := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionSucceeded)
 	if !strings.Contains(done.Message, "could not be fenced and may still run") {
 		t.Errorf("the verdict: %s", done.Message)
 	}
@@ -88,7 +88,7 @@ func TestFenceHookIsFixed(t *testing.T) {
 	w.hook = func(httpclient.Message) (string, error) {
 		return "", httpclient.Refusal("power.example.com answers 403 Forbidden")
 	}
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.until("over", "the question", recovery.AskedUnfenced)
 	for range 10 {
 		w.step("over")
@@ -98,7 +98,7 @@ func TestFenceHookIsFixed(t *testing.T) {
 	}
 	w.hook = nil
 	run := w.succeeds("over")
-	if f := run.Status.Failover.Fence; f.Outcome != v1alpha1.FenceDone || !meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionFenced) {
+	if f := run.Status.Failover.Fence; f.Outcome != v1beta1.FenceDone || !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced) {
 		t.Errorf("fence %+v", f)
 	}
 }
@@ -107,9 +107,9 @@ func TestFenceHookIsFixed(t *testing.T) {
 // exists again.
 func TestFenceHookWithoutItsSecret(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) {
+	w.plan(func(p *v1beta1.RecoveryPlan) {
 		byHook(p)
-		p.Spec.Failover.Fence.Hook.SecretRef = &v1alpha1.LocalSecretReference{Name: "power"}
+		p.Spec.Failover.Fence.Hook.SecretRef = &v1beta1.LocalSecretReference{Name: "power"}
 	})
 	w.other()
 	w.existing(earlier)
@@ -122,14 +122,14 @@ func TestFenceHookWithoutItsSecret(t *testing.T) {
 		w.hook = nil
 		return "", httpclient.Refusal("power.example.com answers 403 Forbidden")
 	}
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.until("over", "the question", recovery.AskedUnfenced)
 	for range 10 {
 		w.step("over")
 	}
 	w.must(w.store.Store.Create(t.Context(), power()))
 	run := w.succeeds("over")
-	if f := run.Status.Failover.Fence; f.Outcome != v1alpha1.FenceDone {
+	if f := run.Status.Failover.Fence; f.Outcome != v1beta1.FenceDone {
 		t.Errorf("fence %+v", f)
 	}
 }
@@ -155,20 +155,20 @@ func TestWaivedFenceIsTriedAgain(t *testing.T) {
 				late = late || switched > 0
 				return "200 OK", nil
 			}
-			w.requestRun("over", v1alpha1.OperationFailover)
+			w.requestRun("over", v1beta1.OperationFailover)
 			run := w.until("over", "the question", recovery.AskedUnfenced)
 			asked := run.Status.Failover.Fence.Asked
-			w.must(w.store.Store.Create(t.Context(), &v1alpha1.RunApproval{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "yes"}, Spec: v1alpha1.RunApprovalSpec{
-				RunRef: v1alpha1.RunReference{Name: "over"}, Digest: asked.Digest, TargetUID: string(asked.TargetUID), ApprovedBy: "ada", Reason: "I pulled the plug", Unfenced: true,
+			w.must(w.store.Store.Create(t.Context(), &v1beta1.RunApproval{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "yes"}, Spec: v1beta1.RunApprovalSpec{
+				RunRef: v1beta1.RunReference{Name: "over"}, Digest: asked.Digest, TargetUID: string(asked.TargetUID), ApprovedBy: "ada", Reason: "I pulled the plug", Unfenced: true,
 			}}))
-			w.until("over", "the answer", inPhase(v1alpha1.PhaseProvision))
+			w.until("over", "the answer", inPhase(v1beta1.PhaseProvision))
 			refuses = !answers
 			run = w.succeeds("over")
-			want := v1alpha1.FenceWaived
+			want := v1beta1.FenceWaived
 			if answers {
-				want = v1alpha1.FenceDone
+				want = v1beta1.FenceDone
 			}
-			if f := run.Status.Failover.Fence; f.Outcome != want || meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionFenced) != answers || late {
+			if f := run.Status.Failover.Fence; f.Outcome != want || meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced) != answers || late {
 				t.Errorf("fence %+v, called after the switch: %t", f, late)
 			}
 			if calls := w.calls(); len(calls) != 3 {
@@ -182,22 +182,22 @@ func TestWaivedFenceIsTriedAgain(t *testing.T) {
 // deletion ends after all.
 func TestFenceTakesTooLong(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) {
-		p.Spec.Failover = &v1alpha1.PlanFailover{Fence: v1alpha1.FencePolicy{Timeout: metav1.Duration{Duration: time.Minute}}}
+	w.plan(func(p *v1beta1.RecoveryPlan) {
+		p.Spec.Failover = &v1beta1.PlanFailover{Fence: v1beta1.FencePolicy{Timeout: metav1.Duration{Duration: time.Minute}}}
 	})
 	w.other()
 	w.existing(earlier)
 	w.edit("dev", func(c *clusterv1.Cluster) { c.Finalizers = append(c.Finalizers, "example.com/stuck") })
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.until("over", "the question", recovery.AskedUnfenced)
-	if c := meta.FindStatusCondition(w.run("over").Status.Conditions, v1alpha1.ConditionFenced); c == nil || !strings.Contains(c.Message, "within 1m") {
+	if c := meta.FindStatusCondition(w.run("over").Status.Conditions, v1beta1.ConditionFenced); c == nil || !strings.Contains(c.Message, "within 1m") {
 		t.Errorf("condition %+v", c)
 	}
 	w.edit("dev", func(c *clusterv1.Cluster) {
 		c.Finalizers = slices.DeleteFunc(c.Finalizers, func(s string) bool { return s == "example.com/stuck" })
 	})
 	run := w.succeeds("over")
-	if f := run.Status.Failover.Fence; f.Outcome != v1alpha1.FenceDone || !meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionFenced) {
+	if f := run.Status.Failover.Fence; f.Outcome != v1beta1.FenceDone || !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced) {
 		t.Errorf("fence %+v", f)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 )
 
@@ -28,23 +28,23 @@ func TestSwitchFails(t *testing.T) {
 				}
 				return "200 OK", nil
 			}
-			w.requestRun("over", v1alpha1.OperationFailover)
+			w.requestRun("over", v1beta1.OperationFailover)
 			w.failsWith("over", "SwitchFailed", "hook switch-pager", "500")
 			if s := w.active(); s.Plan != "plan" || s.Pending.Plan != "other" || s.Epoch != 1 {
 				t.Fatalf("%+v serves", s)
 			}
 			w.hook = nil
-			w.requestRun("back-door", v1alpha1.OperationRebuild)
+			w.requestRun("back-door", v1beta1.OperationRebuild)
 			w.failsWith("back-door", "NotActive", "refloat failover back plan")
 			if undo {
-				w.requestRun("back", v1alpha1.OperationFailback)
+				w.requestRun("back", v1beta1.OperationFailback)
 				w.succeeds("back")
 				if got := w.clusters(); !slices.Equal(got, []string{"dev"}) || !w.serves("plan", 2) {
 					t.Errorf("clusters %v, %+v serves", got, w.active())
 				}
 				return
 			}
-			w.requestRun("go-on", v1alpha1.OperationFailover)
+			w.requestRun("go-on", v1beta1.OperationFailover)
 			run := w.succeeds("go-on")
 			if !run.Status.Failover.Standby || !w.serves("other", 2) || w.deletes[old.UID] != 1 || len(w.deletes) != 1 {
 				t.Errorf("%+v serves, deleted %v", w.active(), w.deletes)
@@ -54,10 +54,10 @@ func TestSwitchFails(t *testing.T) {
 }
 
 // byDirectory makes a plan switch with a directory instead of a hook.
-func byDirectory(p *v1alpha1.RecoveryPlan) {
-	p.Spec.Failover = &v1alpha1.PlanFailover{
-		Fence:  v1alpha1.FencePolicy{Method: v1alpha1.FenceHook, Hook: &v1alpha1.Hook{URL: "https://power.example.com/off"}},
-		Switch: []v1alpha1.SwitchHook{{Name: "dns", Apply: &v1alpha1.SwitchDirectory{Path: "dns/${CLUSTER_NAME}"}}},
+func byDirectory(p *v1beta1.RecoveryPlan) {
+	p.Spec.Failover = &v1beta1.PlanFailover{
+		Fence:  v1beta1.FencePolicy{Method: v1beta1.FenceHook, Hook: &v1beta1.Hook{URL: "https://power.example.com/off"}},
+		Switch: []v1beta1.SwitchHook{{Name: "dns", Apply: &v1beta1.SwitchDirectory{Path: "dns/${CLUSTER_NAME}"}}},
 	}
 }
 
@@ -72,7 +72,7 @@ func TestSwitchByDirectory(t *testing.T) {
 		w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "record"}, held))
 		return held.Data["to"]
 	}
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	run := w.succeeds("over")
 	if record() != "spare" || w.applies != 1 {
 		t.Errorf("the record leads to %s after %d requests", record(), w.applies)
@@ -91,7 +91,7 @@ func TestSwitchDirectoryRefused(t *testing.T) {
 	}{
 		"another namespace":       {func(u *unstructured.Unstructured) { u.SetNamespace("kube-system") }, "can only write to the plan's namespace fleet"},
 		"a Secret":                {func(u *unstructured.Unstructured) { u.SetKind("Secret") }, "is not allowed in a switch"},
-		"an approval":             {func(u *unstructured.Unstructured) { u.SetAPIVersion("refloat.dev/v1alpha1"); u.SetKind("RunApproval") }, "is not allowed in a switch"},
+		"an approval":             {func(u *unstructured.Unstructured) { u.SetAPIVersion("refloat.dev/v1beta1"); u.SetKind("RunApproval") }, "is not allowed in a switch"},
 		"a Cluster":               {func(u *unstructured.Unstructured) { u.SetAPIVersion("cluster.x-k8s.io/v1beta2"); u.SetKind("Cluster") }, "is not allowed in a switch"},
 		"an unknown kind":         {func(u *unstructured.Unstructured) { u.SetAPIVersion("dns.example.com/v1"); u.SetKind("Record") }, "is not installed in the management cluster"},
 		"an object without name":  {func(u *unstructured.Unstructured) { u.SetName("") }, "has no metadata.name"},
@@ -103,9 +103,9 @@ func TestSwitchDirectoryRefused(t *testing.T) {
 			w.other()
 			old := w.existing(earlier)
 			w.engine.record = test.record
-			w.requestRun("over", v1alpha1.OperationFailover)
+			w.requestRun("over", v1beta1.OperationFailover)
 			run := w.failsWith("over", "SwitchInvalid", "record.yaml", test.says)
-			if run.Status.Failure.Phase != v1alpha1.PhasePreflight || w.uid("dev") != old.UID || w.active() != nil || len(w.posts) > 0 || w.applies > 0 {
+			if run.Status.Failure.Phase != v1beta1.PhasePreflight || w.uid("dev") != old.UID || w.active() != nil || len(w.posts) > 0 || w.applies > 0 {
 				t.Errorf("something was touched in %s", run.Status.Failure.Phase)
 			}
 		})

@@ -9,7 +9,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detection"
@@ -19,9 +19,9 @@ import (
 func TestTeardownWhileGitIsDown(t *testing.T) {
 	t.Run("it compares with the point", func(t *testing.T) {
 		w := newStoring(t, nil)
-		w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+		w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 		w.silenceGit()
-		w.retries(w.start("night", v1alpha1.OperationTeardown, w.scheduled))
+		w.retries(w.start("night", v1beta1.OperationTeardown, w.scheduled))
 		w.clock.Step(time.Minute)
 		if p := w.succeeds("night").Status.Pinned; p.Point == nil || p.Commit != w.good || len(w.clusters()) > 0 {
 			t.Errorf("the run pinned %+v and left %v", p, w.clusters())
@@ -31,13 +31,13 @@ func TestTeardownWhileGitIsDown(t *testing.T) {
 		w := newStoring(t, nil)
 		w.existing(earlier)
 		w.silenceGit()
-		w.retries(w.start("night", v1alpha1.OperationTeardown, w.scheduled))
+		w.retries(w.start("night", v1beta1.OperationTeardown, w.scheduled))
 		w.clock.Step(time.Minute)
 		for range 10 { // long enough to delete the cluster
 			w.step("night")
 		}
 		w.clock.Step(time.Hour)
-		w.failsWith("night", v1alpha1.ReasonTimedOut)
+		w.failsWith("night", v1beta1.ReasonTimedOut)
 		if len(w.deletes) > 0 {
 			t.Errorf("the run deleted %v", w.deletes)
 		}
@@ -46,9 +46,9 @@ func TestTeardownWhileGitIsDown(t *testing.T) {
 
 func TestBadCommitKeepsAClusterThatFollowedGit(t *testing.T) {
 	w := newStoring(t, nil)
-	w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 	w.breakCommit()
-	w.failsWith(w.start("night", v1alpha1.OperationTeardown, w.scheduled), v1alpha1.ReasonStateInvalid)
+	w.failsWith(w.start("night", v1beta1.OperationTeardown, w.scheduled), v1beta1.ReasonStateInvalid)
 }
 
 // TestNightsAfterAFallback leaves a commit that fails in Waves in the repository for two days.
@@ -57,11 +57,11 @@ func TestNightsAfterAFallback(t *testing.T) {
 	w.verifiedAndDown()
 	bad := w.pushCrash()
 	by := w.succeeds(w.repeatMorning()).Spec.Schedule
-	scheduled := func(s *v1alpha1.RecoveryRunSpec) { s.Schedule = &v1alpha1.ScheduledTime{Name: by.Name, UID: by.UID} }
+	scheduled := func(s *v1beta1.RecoveryRunSpec) { s.Schedule = &v1beta1.ScheduledTime{Name: by.Name, UID: by.UID} }
 	for _, next := range []struct {
 		name      string
-		operation v1alpha1.Operation
-	}{{"next-night", v1alpha1.OperationTeardown}, {"next-morning", v1alpha1.OperationRebuild}} {
+		operation v1beta1.Operation
+	}{{"next-night", v1beta1.OperationTeardown}, {"next-morning", v1beta1.OperationRebuild}} {
 		if p := w.succeeds(w.start(next.name, next.operation, scheduled)).Status.Pinned; p.Commit != w.good || p.Skipped == nil || p.Skipped.Commit != bad {
 			t.Errorf("run %s pinned %+v", next.name, p)
 		}
@@ -69,12 +69,12 @@ func TestNightsAfterAFallback(t *testing.T) {
 }
 
 // outage kills the cluster, and returns a policy that has noticed it and the name of its run.
-func (w *storing) outage(spec v1alpha1.FailoverPolicySpec) (*v1alpha1.FailoverPolicy, string) {
+func (w *storing) outage(spec v1beta1.FailoverPolicySpec) (*v1beta1.FailoverPolicy, string) {
 	w.clock.Step(2 * time.Hour)
 	w.store.Workload(w.uid("dev")).Stop()
 	since := metav1.NewMicroTime(w.clock.Now())
-	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}, Spec: spec}
-	policy.Status.Outage = &v1alpha1.Outage{ClusterUID: w.uid("dev"), Since: since, ConfirmedAt: since}
+	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}, Spec: spec}
+	policy.Status.Outage = &v1beta1.Outage{ClusterUID: w.uid("dev"), Since: since, ConfirmedAt: since}
 	w.must(w.store.Store.Create(w.t.Context(), policy))
 	run := detection.RunFor(detection.Observation{Policy: policy}, w.planNow(), "it is dead")
 	w.must(w.store.Store.Create(w.t.Context(), run))
@@ -82,8 +82,8 @@ func (w *storing) outage(spec v1alpha1.FailoverPolicySpec) (*v1alpha1.FailoverPo
 }
 
 // repeat lets the policy end its outage and repeat a run that fails in Waves.
-func (w *storing) repeat(policy *v1alpha1.FailoverPolicy, name string) string {
-	failed := w.failsWith(name, v1alpha1.ReasonNotApplied)
+func (w *storing) repeat(policy *v1beta1.FailoverPolicy, name string) string {
+	failed := w.failsWith(name, v1beta1.ReasonNotApplied)
 	if failed.Status.FallbackDue == nil {
 		w.t.Fatalf("no fallback is due: %+v", failed.Status)
 	}
@@ -99,25 +99,25 @@ func (w *storing) repeat(policy *v1alpha1.FailoverPolicy, name string) string {
 // standby adds the plan "other" with the same repository, and gives both plans a verified point.
 func (w *storing) standby() {
 	plan := w.planNow()
-	other := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"}, Spec: plan.Spec}
-	other.Spec.Cluster.Name, other.Spec.Cluster.Path, other.Spec.State = "spare", "spare", []v1alpha1.StatePath{{Path: "state", Namespace: "default"}}
+	other := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"}, Spec: plan.Spec}
+	other.Spec.Cluster.Name, other.Spec.Cluster.Path, other.Spec.State = "spare", "spare", []v1beta1.StatePath{{Path: "state", Namespace: "default"}}
 	w.good = w.repo.Commit(map[string]string{"spare/cluster.yaml": w.clusterFile("spare")})
 	w.must(w.store.Store.Create(w.t.Context(), other))
-	ofOther := func(s *v1alpha1.RecoveryRunSpec) { s.PlanRef.Name = "other" }
-	w.succeeds(w.start("spare-up", v1alpha1.OperationRebuild, ofOther))
-	w.succeeds(w.start("spare-down", v1alpha1.OperationTeardown, ofOther))
+	ofOther := func(s *v1beta1.RecoveryRunSpec) { s.PlanRef.Name = "other" }
+	w.succeeds(w.start("spare-up", v1beta1.OperationRebuild, ofOther))
+	w.succeeds(w.start("spare-down", v1beta1.OperationTeardown, ofOther))
 }
 
-func ignoresLoss(p *v1alpha1.RecoveryPlan) { p.Spec.Teardown.Loss.Policy = v1alpha1.LossWarn }
+func ignoresLoss(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Loss.Policy = v1beta1.LossWarn }
 
 func TestPolicyFallsBack(t *testing.T) {
-	automatic := v1alpha1.FailoverPolicySpec{Mode: v1alpha1.FailoverAutomatic}
+	automatic := v1beta1.FailoverPolicySpec{Mode: v1beta1.FailoverAutomatic}
 	toStandby := automatic
-	toStandby.Action = v1alpha1.FailoverAction{Operation: v1alpha1.FailoverToStandby, To: &v1alpha1.PlanReference{Name: "other"}}
-	failing := func(t *testing.T, spec v1alpha1.FailoverPolicySpec) (*storing, *v1alpha1.FailoverPolicy, string) {
+	toStandby.Action = v1beta1.FailoverAction{Operation: v1beta1.FailoverToStandby, To: &v1beta1.PlanReference{Name: "other"}}
+	failing := func(t *testing.T, spec v1beta1.FailoverPolicySpec) (*storing, *v1beta1.FailoverPolicy, string) {
 		w := newStoring(t, ignoresLoss)
 		w.standby()
-		w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+		w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 		w.pushCrash()
 		policy, name := w.outage(spec)
 		return w, policy, name
@@ -129,9 +129,9 @@ func TestPolicyFallsBack(t *testing.T) {
 		}
 	})
 	t.Run("a proposal needs another approval", func(t *testing.T) {
-		w, policy, name := failing(t, v1alpha1.FailoverPolicySpec{Mode: v1alpha1.FailoverPropose})
+		w, policy, name := failing(t, v1beta1.FailoverPolicySpec{Mode: v1beta1.FailoverPropose})
 		w.approver = "grace"
-		waiting := w.until(w.repeat(policy, name), "the second question", inPhase(v1alpha1.PhaseApproval))
+		waiting := w.until(w.repeat(policy, name), "the second question", inPhase(v1beta1.PhaseApproval))
 		if asked := waiting.Status.Approval; asked.TargetUID != w.run(name).Status.Target.UID {
 			t.Errorf("the approval is %+v", asked)
 		}
@@ -142,8 +142,8 @@ func TestPolicyFallsBack(t *testing.T) {
 		w, policy, name := failing(t, automatic)
 		repetition := w.run(w.repeat(policy, name))
 		w.must(w.store.Store.Delete(t.Context(), repetition))
-		w.succeeds(w.start("retry", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) { s.RetryOf = name }))
-		w.failsWith(w.start("late", v1alpha1.OperationRebuild, repetition.Spec.DeepCopyInto), v1alpha1.ReasonClusterExists)
+		w.succeeds(w.start("retry", v1beta1.OperationRebuild, func(s *v1beta1.RecoveryRunSpec) { s.RetryOf = name }))
+		w.failsWith(w.start("late", v1beta1.OperationRebuild, repetition.Spec.DeepCopyInto), v1beta1.ReasonClusterExists)
 	})
 	t.Run("a failover", func(t *testing.T) {
 		w, policy, name := failing(t, toStandby)
@@ -154,8 +154,8 @@ func TestPolicyFallsBack(t *testing.T) {
 	t.Run("a standby that has not got the commit", func(t *testing.T) {
 		w := newStoring(t, ignoresLoss)
 		w.standby()
-		w.succeeds(w.start("warm", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) { s.PlanRef.Name = "other" }))
-		w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+		w.succeeds(w.start("warm", v1beta1.OperationRebuild, func(s *v1beta1.RecoveryRunSpec) { s.PlanRef.Name = "other" }))
+		w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 		w.pushCrash()
 		_, name := w.outage(toStandby)
 		if s := w.succeeds(name).Status; s.Pinned.Commit != w.good || s.Pinned.Skipped == nil || !w.serves("other", 1) {
@@ -166,32 +166,32 @@ func TestPolicyFallsBack(t *testing.T) {
 		w, policy, name := failing(t, toStandby)
 		repetition := w.run(w.repeat(policy, name))
 		w.must(w.store.Store.Delete(t.Context(), repetition))
-		w.succeeds(w.start("back", v1alpha1.OperationFailback, func(s *v1alpha1.RecoveryRunSpec) { s.Failover = takesOver(s.Operation) }))
-		w.failsWith(w.start("late", v1alpha1.OperationFailover, repetition.Spec.DeepCopyInto), v1alpha1.ReasonOutageOver, "undone")
+		w.succeeds(w.start("back", v1beta1.OperationFailback, func(s *v1beta1.RecoveryRunSpec) { s.Failover = takesOver(s.Operation) }))
+		w.failsWith(w.start("late", v1beta1.OperationFailover, repetition.Spec.DeepCopyInto), v1beta1.ReasonOutageOver, "undone")
 	})
 }
 
 func TestFailoverAndPoints(t *testing.T) {
-	graceful := func(s *v1alpha1.RecoveryRunSpec) {
+	graceful := func(s *v1beta1.RecoveryRunSpec) {
 		s.Failover = takesOver(s.Operation)
-		s.Failover.Mode = v1alpha1.FailoverGraceful
+		s.Failover.Mode = v1beta1.FailoverGraceful
 	}
 	t.Run("the old cluster gets a point", func(t *testing.T) {
 		w := newStoring(t, nil)
 		w.standby()
 		w.existing(earlier)
-		w.succeeds(w.start("over", v1alpha1.OperationFailover, graceful))
+		w.succeeds(w.start("over", v1beta1.OperationFailover, graceful))
 		w.stopGit()
-		w.succeeds(w.start("back", v1alpha1.OperationFailback, func(s *v1alpha1.RecoveryRunSpec) { graceful(s); lastVerified(s) }))
+		w.succeeds(w.start("back", v1beta1.OperationFailback, func(s *v1beta1.RecoveryRunSpec) { graceful(s); lastVerified(s) }))
 	})
 	t.Run("a broken store keeps only a working cluster", func(t *testing.T) {
 		w := newStoring(t, nil)
 		w.standby()
 		w.existing(earlier)
 		w.breakStore()
-		w.failsWith(w.start("over", v1alpha1.OperationFailover, graceful), v1alpha1.ReasonUnrecoverable, "no recovery point is stored for plan plan")
-		_, name := w.outage(v1alpha1.FailoverPolicySpec{
-			Mode: v1alpha1.FailoverAutomatic, Action: v1alpha1.FailoverAction{Operation: v1alpha1.FailoverToStandby, To: &v1alpha1.PlanReference{Name: "other"}},
+		w.failsWith(w.start("over", v1beta1.OperationFailover, graceful), v1beta1.ReasonUnrecoverable, "no recovery point is stored for plan plan")
+		_, name := w.outage(v1beta1.FailoverPolicySpec{
+			Mode: v1beta1.FailoverAutomatic, Action: v1beta1.FailoverAction{Operation: v1beta1.FailoverToStandby, To: &v1beta1.PlanReference{Name: "other"}},
 		})
 		w.succeeds(name)
 	})
@@ -199,13 +199,13 @@ func TestFailoverAndPoints(t *testing.T) {
 
 // repeatMorning lets a scheduled rebuild fail in Waves, and returns its repetition.
 func (w *storing) repeatMorning() string {
-	first := w.failsWith(w.start("morning", v1alpha1.OperationRebuild, w.scheduled), v1alpha1.ReasonNotApplied)
+	first := w.failsWith(w.start("morning", v1beta1.OperationRebuild, w.scheduled), v1beta1.ReasonNotApplied)
 	if first.Status.FallbackDue == nil {
 		w.t.Fatalf("no fallback is due: %+v", first.Status)
 	}
 	w.engine.applyErr = nil
 	w.clock.Step(-2 * time.Hour) // a repetition follows at once
-	return w.start("repeated", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) {
+	return w.start("repeated", v1beta1.OperationRebuild, func(s *v1beta1.RecoveryRunSpec) {
 		s.Schedule = first.Spec.Schedule.DeepCopy()
 		s.Schedule.Skipped = first.Status.FallbackDue
 	})
@@ -215,17 +215,17 @@ func TestMorningComes(t *testing.T) {
 	t.Run("for an imported cluster", func(t *testing.T) {
 		w := newStoring(t, nil)
 		w.existing(earlier)
-		w.succeeds(w.start("night", v1alpha1.OperationTeardown, nil))
+		w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
 		w.pushCrash()
 		w.succeeds(w.repeatMorning())
 	})
 	t.Run("for an imported cluster whose newest point has the bad commit", func(t *testing.T) {
 		w := newStoring(t, nil)
 		w.existing(earlier)
-		w.succeeds(w.start("night", v1alpha1.OperationTeardown, nil))
+		w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
 		w.pushCrash()
 		w.existing(earlier)
-		w.succeeds(w.start("next-night", v1alpha1.OperationTeardown, nil))
+		w.succeeds(w.start("next-night", v1beta1.OperationTeardown, nil))
 		if commit := w.succeeds(w.repeatMorning()).Status.Pinned.Commit; commit != w.good {
 			t.Errorf("the repetition used commit %s again", commit)
 		}
@@ -244,7 +244,7 @@ func TestMorningComes(t *testing.T) {
 		w := newStoring(t, nil)
 		w.verifiedAndDown()
 		w.silenceGit() // the wait takes real time, so the server hangs only when little is left
-		name := w.start("morning", v1alpha1.OperationRebuild, w.scheduled)
+		name := w.start("morning", v1beta1.OperationRebuild, w.scheduled)
 		w.clock.SetTime(recovery.Deadline(w.retries(name)).Add(-2 * time.Second))
 		w.git.Instead(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }))
 		if s := w.succeeds(name).Status.Pinned.Skipped; s == nil || !strings.Contains(s.Message, "half of the time") {
@@ -255,7 +255,7 @@ func TestMorningComes(t *testing.T) {
 		w := newStoring(t, nil)
 		w.verifiedAndDown()
 		bad := w.repo.Commit(map[string]string{"capi/cluster.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: other}\n"})
-		if s := w.succeeds(w.start("morning", v1alpha1.OperationRebuild, w.scheduled)).Status.Pinned.Skipped; s == nil || s.Commit != bad || s.Author == "" {
+		if s := w.succeeds(w.start("morning", v1beta1.OperationRebuild, w.scheduled)).Status.Pinned.Skipped; s == nil || s.Commit != bad || s.Author == "" {
 			t.Errorf("the run skipped %+v", s)
 		}
 	})
@@ -271,7 +271,7 @@ func TestLateRepetitionChecksForLosses(t *testing.T) {
 	w.engine.lossErr = errors.New("metrics.k8s.io/v1beta1 has no backend")
 	w.retries(name)
 	w.clock.Step(2 * time.Minute)
-	w.failsWith(name, v1alpha1.ReasonLossUnknown)
+	w.failsWith(name, v1beta1.ReasonLossUnknown)
 }
 
 // TestPlanThatBreaksAGoodCommit changes the plan instead of the repository.
@@ -279,8 +279,8 @@ func TestPlanThatBreaksAGoodCommit(t *testing.T) {
 	w := newStoring(t, nil)
 	w.good = w.repo.Commit(map[string]string{"more/all.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: more, namespace: default}\n"})
 	w.verifiedAndDown()
-	w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) { s.State = append(s.State, v1alpha1.StatePath{Path: "more"}) })
-	w.engine.applyErr = recovery.Faultf(v1alpha1.ReasonNotApplied, "it crashes")
+	w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.State = append(s.State, v1beta1.StatePath{Path: "more"}) })
+	w.engine.applyErr = recovery.Faultf(v1beta1.ReasonNotApplied, "it crashes")
 	if run := w.succeeds(w.repeatMorning()); len(run.Status.Blockers) > 0 || w.planNow().Status.FailedCommit == nil {
 		t.Errorf("the point has the blockers %+v, and the plan the failure %+v", run.Status.Blockers, w.planNow().Status.FailedCommit)
 	}

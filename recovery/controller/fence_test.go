@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
@@ -38,13 +38,13 @@ func frozenDeletion(t *testing.T, begin func(*world) (*fake.Management, capi.Inc
 	for frozenAt := 1; ; frozenAt++ {
 		w := newWorld(t)
 		place, inc := begin(w)
-		w.requestRun("run", v1alpha1.OperationTeardown)
+		w.requestRun("run", v1beta1.OperationTeardown)
 		newer, reads, cancelled := w.r, 0, false
 		deletes := 0
 		slow := interceptor.NewClient(place.Store, interceptor.Funcs{
 			Get: func(ctx context.Context, c client.WithWatch, k client.ObjectKey, o client.Object, opts ...client.GetOption) error {
 				_, ok := o.(*clusterv1.Cluster)
-				run := &v1alpha1.RecoveryRun{}
+				run := &v1beta1.RecoveryRun{}
 				err := w.store.Store.Get(ctx, client.ObjectKey{Namespace: namespace, Name: "run"}, run)
 				if ok && err == nil && run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil {
 					if reads++; reads == frozenAt && deletes == 0 {
@@ -101,7 +101,7 @@ func (w *world) cancel(r *Reconciler) {
 		if _, err := r.Reconcile(w.t.Context(), requestFor("run")); err != nil {
 			w.t.Fatal(err)
 		}
-		run := &v1alpha1.RecoveryRun{}
+		run := &v1beta1.RecoveryRun{}
 		err := w.store.Store.Get(w.t.Context(), client.ObjectKey{Namespace: namespace, Name: "run"}, run)
 		if client.IgnoreNotFound(err) != nil {
 			w.t.Fatal(err)
@@ -120,7 +120,7 @@ func (w *world) options() Options {
 // TestDeposedProcessMakesNoCluster lets another process take the run over while one is creating the
 // cluster's objects. Only the newer process creates the Cluster, on which providers act.
 func TestDeposedProcessMakesNoCluster(t *testing.T) {
-	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationDrill} {
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationRebuild, v1beta1.OperationDrill} {
 		w := newWorld(t)
 		w.plan(nil)
 		w.requestRun("run", operation)

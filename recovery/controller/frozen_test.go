@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 )
 
@@ -19,14 +19,14 @@ func madeUp() []gitops.FrozenRelease {
 }
 
 // madeUpRun returns a run that waits for its cluster, with stored chart output.
-func madeUpRun(t *testing.T) (*world, *v1alpha1.RecoveryRun) {
+func madeUpRun(t *testing.T) (*world, *v1beta1.RecoveryRun) {
 	t.Helper()
 	w := newWorld(t)
 	w.engine.frozen = madeUp()
-	w.plan(func(*v1alpha1.RecoveryPlan) {})
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.plan(func(*v1beta1.RecoveryPlan) {})
+	w.requestRun("run", v1beta1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "wait")
-	return w, w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
+	return w, w.until("run", "the cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 }
 
 // TestGeneratedChartOutputSurvives takes a run over. The rendering gets the passwords that were

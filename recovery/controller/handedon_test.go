@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 )
@@ -47,7 +47,7 @@ func TestIdentityOutlivesItsRun(t *testing.T) {
 		w := newWorld(t)
 		w.plan(keep)
 		w.identity(w.existing(earlier), "ca", "sa")
-		w.requestRun("run", v1alpha1.OperationRebuild)
+		w.requestRun("run", v1beta1.OperationRebuild)
 		return w
 	}, func(t *testing.T, w *world) {
 		own := &corev1.Secret{}
@@ -66,19 +66,19 @@ func TestIdentityOutlivesItsRun(t *testing.T) {
 // being deleted, because its Secrets may be gone first.
 func TestIdentityOfAClusterThatGoes(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) {
+	w.plan(func(p *v1beta1.RecoveryPlan) {
 		keep(p)
-		p.Spec.Teardown.Loss.Unreachable = v1alpha1.UnreachableAllowRebuild
+		p.Spec.Teardown.Loss.Unreachable = v1beta1.UnreachableAllowRebuild
 	})
 	w.identity(w.existing(earlier), "ca", "sa")
 	w.store.HoldDeletion("dev", true)
-	w.requestRun("first", v1alpha1.OperationRebuild)
-	w.until("first", "the deletion", func(*v1alpha1.RecoveryRun) bool { return len(w.deletes) > 0 })
-	w.revise("first", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "no"} })
+	w.requestRun("first", v1beta1.OperationRebuild)
+	w.until("first", "the deletion", func(*v1beta1.RecoveryRun) bool { return len(w.deletes) > 0 })
+	w.revise("first", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "no"} })
 	w.failsWith("first", "Cancelled")
 	w.must(w.store.Store.Delete(t.Context(), w.secret("dev-ca")))
-	w.requestRun("run", v1alpha1.OperationRebuild)
-	w.until("run", "the teardown", inPhase(v1alpha1.PhaseTeardown))
+	w.requestRun("run", v1beta1.OperationRebuild)
+	w.until("run", "the teardown", inPhase(v1beta1.PhaseTeardown))
 	w.store.HoldDeletion("dev", false)
 	w.succeeds("run")
 	w.sameKeys(w.store)
@@ -89,7 +89,7 @@ func TestIdentityOfAClusterThatGoes(t *testing.T) {
 func TestIdentityElsewhere(t *testing.T) {
 	w := newWorld(t)
 	w.abroad()
-	w.plan(func(p *v1alpha1.RecoveryPlan) { keep(p); madeElsewhere(p) })
+	w.plan(func(p *v1beta1.RecoveryPlan) { keep(p); madeElsewhere(p) })
 	w.identityAt(w.far, w.existingElsewhere(), "ca", "sa")
 	exported := func(want string) {
 		t.Helper()
@@ -99,10 +99,10 @@ func TestIdentityElsewhere(t *testing.T) {
 		}
 	}
 	exported("of Cluster fleet/dev")
-	w.requestRun("down", v1alpha1.OperationTeardown)
+	w.requestRun("down", v1beta1.OperationTeardown)
 	w.succeeds("down")
 	exported("the CA keys saved by run down")
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	w.succeeds("run")
 	w.at("", "dev")
 	w.sameKeys(w.far)

@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -17,12 +17,12 @@ import (
 func TestOldRunsGo(t *testing.T) {
 	w := newWorld(t)
 	one := int32(1)
-	w.plan(func(p *v1alpha1.RecoveryPlan) { p.Spec.RunHistoryLimit = &one })
-	w.requestRun("maker", v1alpha1.OperationRebuild)
+	w.plan(func(p *v1beta1.RecoveryPlan) { p.Spec.RunHistoryLimit = &one })
+	w.requestRun("maker", v1beta1.OperationRebuild)
 	w.succeeds("maker")
 	for _, name := range []string{"first", "second", "third"} {
 		w.clock.Step(48 * time.Hour)
-		w.requestRun(name, v1alpha1.OperationDrill)
+		w.requestRun(name, v1beta1.OperationDrill)
 		w.succeeds(name)
 	}
 	stored := w.run("third").Status.ReportRef
@@ -31,7 +31,7 @@ func TestOldRunsGo(t *testing.T) {
 	if size := len(held.BinaryData[report.ConfigMapKey]); size == 0 || stored.Bytes != int64(size) {
 		t.Errorf("the run says that its report has %d bytes, not %d", stored.Bytes, size)
 	}
-	list := &v1alpha1.RecoveryRunList{}
+	list := &v1beta1.RecoveryRunList{}
 	w.must(w.store.Store.List(t.Context(), list))
 	var names []string
 	for i := range list.Items {

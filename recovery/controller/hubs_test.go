@@ -11,31 +11,31 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 var (
-	hookHub = v1alpha1.Hub{Name: "cmdb", Hook: &v1alpha1.Hook{URL: "https://cmdb.example.com"}, Timeout: metav1.Duration{Duration: 10 * time.Second}}
+	hookHub = v1beta1.Hub{Name: "cmdb", Hook: &v1beta1.Hook{URL: "https://cmdb.example.com"}, Timeout: metav1.Duration{Duration: 10 * time.Second}}
 	// brokenHub has no kubeconfig Secret.
-	brokenHub = v1alpha1.Hub{
-		Name: "argo", ArgoCD: &v1alpha1.HubSecret{Namespace: "argocd", SecretName: "dev"}, Timeout: hookHub.Timeout,
-		KubeConfig: &v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "missing"}},
+	brokenHub = v1beta1.Hub{
+		Name: "argo", ArgoCD: &v1beta1.HubSecret{Namespace: "argocd", SecretName: "dev"}, Timeout: hookHub.Timeout,
+		KubeConfig: &v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "missing"}},
 	}
 )
 
-func hubWorld(t *testing.T, operation v1alpha1.Operation, hubs ...v1alpha1.Hub) *world {
+func hubWorld(t *testing.T, operation v1beta1.Operation, hubs ...v1beta1.Hub) *world {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) { p.Spec.Hubs = hubs })
+	w.plan(func(p *v1beta1.RecoveryPlan) { p.Spec.Hubs = hubs })
 	w.existing(earlier)
-	if operation == v1alpha1.OperationFailover {
-		w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryPlan{
+	if operation == v1beta1.OperationFailover {
+		w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryPlan{
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"},
-			Spec: v1alpha1.RecoveryPlanSpec{
-				Source: v1alpha1.GitSource{URL: "https://git.example.com/fleet.git"}, Cluster: v1alpha1.ClusterTemplate{Name: "spare", Path: "capi"},
-				State: []v1alpha1.StatePath{{Path: "state"}}, Hubs: hubs,
+			Spec: v1beta1.RecoveryPlanSpec{
+				Source: v1beta1.GitSource{URL: "https://git.example.com/fleet.git"}, Cluster: v1beta1.ClusterTemplate{Name: "spare", Path: "capi"},
+				State: []v1beta1.StatePath{{Path: "state"}}, Hubs: hubs,
 			},
 		}))
 	}
@@ -44,7 +44,7 @@ func hubWorld(t *testing.T, operation v1alpha1.Operation, hubs ...v1alpha1.Hub) 
 }
 
 // hubSteps checks the records of a run.
-func hubSteps(t *testing.T, run *v1alpha1.RecoveryRun, want ...string) {
+func hubSteps(t *testing.T, run *v1beta1.RecoveryRun, want ...string) {
 	t.Helper()
 	var got []string
 	for _, h := range run.Status.Hubs {
@@ -57,7 +57,7 @@ func hubSteps(t *testing.T, run *v1alpha1.RecoveryRun, want ...string) {
 
 func TestHubIsToldAfterEveryKill(t *testing.T) {
 	begin := func(t *testing.T) *world {
-		w := hubWorld(t, v1alpha1.OperationRebuild, hookHub)
+		w := hubWorld(t, v1beta1.OperationRebuild, hookHub)
 		w.hook = func(m httpclient.Message) (string, error) {
 			s, body := w.run("run").Status, m.Body.(hooks.HubBody)
 			if body.Kind == "Detach" && (s.Previous.Drain != nil || body.UID != s.Previous.UID) || body.Kind == "Register" && (s.RecoveredAt == nil || body.UID != s.Target.UID) {
@@ -67,21 +67,21 @@ func TestHubIsToldAfterEveryKill(t *testing.T) {
 		}
 		return w
 	}
-	killing{begin: begin, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
+	killing{begin: begin, right: func(t *testing.T, w *world, run *v1beta1.RecoveryRun) {
 		hubSteps(t, run, "Detach cmdb Done", "Register cmdb Done")
-		if !slices.Equal(w.calls(), []string{"hub-cmdb-Detach", "hub-cmdb-Register"}) || !meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionRegistered) {
+		if !slices.Equal(w.calls(), []string{"hub-cmdb-Detach", "hub-cmdb-Register"}) || !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionRegistered) {
 			t.Errorf("calls %v, conditions %v", w.calls(), run.Status.Conditions)
 		}
 	}}.everywhere(t)
 }
 
 func TestDeadHubOnlyDelaysARebuild(t *testing.T) {
-	w := hubWorld(t, v1alpha1.OperationRebuild, hookHub)
+	w := hubWorld(t, v1beta1.OperationRebuild, hookHub)
 	w.hook = func(httpclient.Message) (string, error) { return "", errors.New("no answer") }
 	run := w.succeeds("run")
 	hubSteps(t, run, "Detach cmdb TimedOut", "Register cmdb TimedOut")
 	deviates := slices.ContainsFunc(w.report(run).Deviations, func(d report.Deviation) bool { return d.Kind == "HubFailed" && strings.Contains(d.What, "no answer") })
-	if !deviates || !meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionRegistered) {
+	if !deviates || !meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionRegistered) {
 		t.Errorf("deviations %v, conditions %v", w.report(run).Deviations, run.Status.Conditions)
 	}
 }
@@ -89,18 +89,18 @@ func TestDeadHubOnlyDelaysARebuild(t *testing.T) {
 func TestNoWorkloadsWithoutTheAnnouncement(t *testing.T) {
 	vault := hookHub
 	vault.Announce = true
-	hubSteps(t, hubWorld(t, v1alpha1.OperationRebuild, vault).succeeds("run"), "Detach cmdb Done", "Announce cmdb Done", "Register cmdb Done")
-	w := hubWorld(t, v1alpha1.OperationRebuild, vault)
+	hubSteps(t, hubWorld(t, v1beta1.OperationRebuild, vault).succeeds("run"), "Detach cmdb Done", "Announce cmdb Done", "Register cmdb Done")
+	w := hubWorld(t, v1beta1.OperationRebuild, vault)
 	w.hook = func(httpclient.Message) (string, error) { return "", errors.New("no answer") }
 	run := w.failsWith("run", "HookFailed", "was not announced to hub cmdb")
-	if hubSteps(t, run, "Detach cmdb TimedOut", "Announce cmdb TimedOut"); run.Status.Failure.Phase != v1alpha1.PhaseBootstrap {
+	if hubSteps(t, run, "Detach cmdb TimedOut", "Announce cmdb TimedOut"); run.Status.Failure.Phase != v1beta1.PhaseBootstrap {
 		t.Errorf("the run failed in %s", run.Status.Failure.Phase)
 	}
-	hubSteps(t, hubWorld(t, v1alpha1.OperationDrill, vault).succeeds("run"))
+	hubSteps(t, hubWorld(t, v1beta1.OperationDrill, vault).succeeds("run"))
 }
 
 func TestHubThatRefusesKeepsTheCluster(t *testing.T) {
-	w := hubWorld(t, v1alpha1.OperationTeardown, hookHub, brokenHub)
+	w := hubWorld(t, v1beta1.OperationTeardown, hookHub, brokenHub)
 	run := w.failsWith("run", "HubRefused", "hub argo: Secret fleet/missing", "Nothing was deleted")
 	hubSteps(t, run, "Detach cmdb Done", "Detach argo Refused", "Reattach cmdb Done")
 	if len(w.deletes) > 0 || run.Status.Previous.Drain != nil {
@@ -109,7 +109,7 @@ func TestHubThatRefusesKeepsTheCluster(t *testing.T) {
 }
 
 func TestHubThatRefusesDoesNotStopAFailover(t *testing.T) {
-	w := hubWorld(t, v1alpha1.OperationFailover, brokenHub, hookHub)
+	w := hubWorld(t, v1beta1.OperationFailover, brokenHub, hookHub)
 	run := w.succeeds("run")
 	hubSteps(t, run, "Detach argo Refused", "Detach cmdb Done", "Register argo TimedOut", "Register cmdb Done")
 	old, replacement := w.posts[0].Body.(hooks.HubBody), w.posts[1].Body.(hooks.HubBody)
@@ -119,11 +119,11 @@ func TestHubThatRefusesDoesNotStopAFailover(t *testing.T) {
 }
 
 func TestTeardownLeavesTheHubDetached(t *testing.T) {
-	hubSteps(t, hubWorld(t, v1alpha1.OperationTeardown, hookHub).succeeds("run"), "Detach cmdb Done")
+	hubSteps(t, hubWorld(t, v1beta1.OperationTeardown, hookHub).succeeds("run"), "Detach cmdb Done")
 }
 
 func TestDrillTellsNoHub(t *testing.T) {
-	w := hubWorld(t, v1alpha1.OperationDrill, hookHub)
+	w := hubWorld(t, v1beta1.OperationDrill, hookHub)
 	if hubSteps(t, w.succeeds("run")); len(w.posts) > 0 {
 		t.Errorf("calls %v", w.calls())
 	}

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
@@ -26,9 +26,9 @@ func TestDrillNeverTakesAnotherClusterForItsOwn(t *testing.T) {
 			drill.SetCreated(w.clock.Now().Add(-time.Hour))
 		}, "OlderCluster"},
 		"the one of another run": {func(w *world, _ capi.Incarnation, drill *fake.Workload) {
-			w.requestRun("other", v1alpha1.OperationDrill)
+			w.requestRun("other", v1beta1.OperationDrill)
 			other := w.run("other")
-			other.Status.Target = &v1alpha1.Incarnation{Name: "x", KubeSystemUID: "of-other"}
+			other.Status.Target = &v1beta1.Incarnation{Name: "x", KubeSystemUID: "of-other"}
 			w.must(w.store.Store.Status().Update(w.t.Context(), other))
 			drill.SetIdentity("of-other")
 		}, "IdentityChanged"},
@@ -37,7 +37,7 @@ func TestDrillNeverTakesAnotherClusterForItsOwn(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
 			live := w.existing(earlier)
-			w.requestRun("run", v1alpha1.OperationDrill)
+			w.requestRun("run", v1beta1.OperationDrill)
 			for range 20 {
 				_ = w.reconcile("run") // waits for the cluster
 				if target := w.run("run").Status.Target; target != nil && target.UID != "" {
@@ -57,7 +57,7 @@ func TestDrillNeverTakesAnotherClusterForItsOwn(t *testing.T) {
 			if got := w.clusters(); len(got) != 2 || len(w.deletes) != 0 {
 				t.Errorf("clusters %v, deleted %v", got, w.deletes)
 			}
-			w.requestRun("next", v1alpha1.OperationDrill)
+			w.requestRun("next", v1beta1.OperationDrill)
 			w.failsWith("next", "DrillRefused", "of drill run still exists")
 		})
 	}
@@ -77,9 +77,9 @@ func TestDrillMustNotHoldTheLiveAddress(t *testing.T) {
 		sources[1].Object.Object["spec"] = map[string]any{"script": "curl https://api.example.com:6443"}
 		return sources
 	}
-	w.requestRun("run", v1alpha1.OperationDrill)
+	w.requestRun("run", v1beta1.OperationDrill)
 	run := w.finish("run")
-	if f := run.Status.Failure; f == nil || f.Reason != "BadClusterManifests" || f.Phase != v1alpha1.PhasePreflight {
+	if f := run.Status.Failure; f == nil || f.Reason != "BadClusterManifests" || f.Phase != v1beta1.PhasePreflight {
 		t.Errorf("failure %+v", f)
 	}
 }
@@ -88,7 +88,7 @@ func TestRebuildRecordsTheIdentityBefore(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	live := w.existing(earlier)
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	run := w.finish("run")
 	if got := run.Status.Previous.KubeSystemUID; got != "kube-system-of-"+live.UID {
 		t.Errorf("recorded %q", got)

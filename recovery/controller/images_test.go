@@ -15,7 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/recovery/controller/preflight"
@@ -69,7 +69,7 @@ func (w *world) askRegistries(more func(*Options)) {
 func (w *world) checkNow() string {
 	w.t.Helper()
 	plan := w.planned()
-	plan.Annotations = map[string]string{v1alpha1.AnnotationEvaluate: plan.ResourceVersion}
+	plan.Annotations = map[string]string{v1beta1.AnnotationEvaluate: plan.ResourceVersion}
 	w.must(w.store.Store.Update(w.t.Context(), plan))
 	w.evaluate()
 	var lines []string
@@ -94,9 +94,9 @@ func TestImagesAreAskedFor(t *testing.T) {
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "pull"}, Data: map[string][]byte{
 		".dockerconfigjson": fmt.Appendf(nil, `{"auths":{"%s/private":{"username":"me","password":"canary"}}}`, registry.host),
 	}}))
-	w.ready(func(p *v1alpha1.RecoveryPlan) {
-		p.Spec.BootstrapSecrets = append(p.Spec.BootstrapSecrets, v1alpha1.BootstrapSecret{SecretRef: v1alpha1.LocalSecretReference{Name: "pull"}, Namespace: "shop"})
-		p.Spec.Mirrors = []v1alpha1.Mirror{{From: "oci://docker.io/bitnami", To: "oci://" + registry.host + "/copies"}}
+	w.ready(func(p *v1beta1.RecoveryPlan) {
+		p.Spec.BootstrapSecrets = append(p.Spec.BootstrapSecrets, v1beta1.BootstrapSecret{SecretRef: v1beta1.LocalSecretReference{Name: "pull"}, Namespace: "shop"})
+		p.Spec.Mirrors = []v1beta1.Mirror{{From: "oci://docker.io/bitnami", To: "oci://" + registry.host + "/copies"}}
 	})
 	expect := func(what string, requests int64, findings ...string) {
 		t.Helper()
@@ -123,14 +123,14 @@ func TestImagesAreAskedFor(t *testing.T) {
 	expect("the same day", 0)
 
 	w.engine.state = append(w.engine.state[:3], podWith("db", registry.host+"/private/db:db"), podWith("cache", "bitnami/redis:redis"), podWith("far", "example.com/far:1"), podWith("proxy", "bitnami/nginx:nginx"))
-	w.requestRun("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1beta1.OperationRebuild)
 	w.succeeds("first")
 	expect("after a rebuild", 0)
 
 	registry.platforms.Store("0", "")
 	w.clock.Step(time.Hour)
-	w.requestRun("second", v1alpha1.OperationTeardown)
-	w.failsWith("second", v1alpha1.ReasonUnrecoverable, "Images", "/web:0")
+	w.requestRun("second", v1beta1.OperationTeardown)
+	w.failsWith("second", v1beta1.ReasonUnrecoverable, "Images", "/web:0")
 	registry.platforms.Store("0", "amd64")
 	expect("after the fix", 1)
 
@@ -141,13 +141,13 @@ func TestImagesAreAskedFor(t *testing.T) {
 		"Blocker Images Pod shop/p2 needs…only for linux/arm64, not for linux/amd64",
 		"Blocker Images Pod shop/cache needs…docker.io/bitnami/ has been gone")
 
-	setPolicy := func(policy v1alpha1.ImagePolicy) {
+	setPolicy := func(policy v1beta1.ImagePolicy) {
 		plan := w.planned()
 		plan.Spec.Evaluate.Images = policy
 		w.must(w.store.Store.Update(t.Context(), plan))
 	}
-	setPolicy(v1alpha1.ImagesWarn)
+	setPolicy(v1beta1.ImagesWarn)
 	expect("Warn", 2, "Warning Images 2 images cannot be pulled")
-	setPolicy(v1alpha1.ImagesSkip)
+	setPolicy(v1beta1.ImagesSkip)
 	expect("Skip", 0)
 }

@@ -5,14 +5,14 @@ import (
 
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/gates/inuse"
 )
 
 // InUse returns who uses the cluster of a plan, in one sentence; empty if it is not in use or does
 // not exist.
-type InUse func(ctx context.Context, plan *v1alpha1.RecoveryPlan, policy v1alpha1.InUsePolicy) (string, error)
+type InUse func(ctx context.Context, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy) (string, error)
 
 // NewInUse returns an InUse that reads clusters with the same access as runs before a teardown.
 func NewInUse(mgr ctrl.Manager, o Options) (InUse, error) {
@@ -20,7 +20,7 @@ func NewInUse(mgr ctrl.Manager, o Options) (InUse, error) {
 	if err != nil {
 		return nil, err
 	}
-	return func(ctx context.Context, plan *v1alpha1.RecoveryPlan, policy v1alpha1.InUsePolicy) (string, error) {
+	return func(ctx context.Context, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy) (string, error) {
 		return inUse(ctx, a, plan, policy)
 	}, nil
 }
@@ -36,7 +36,7 @@ func accessOf(mgr ctrl.Manager, o Options) (*access.Access, error) {
 	return a, nil
 }
 
-func inUse(ctx context.Context, a *access.Access, plan *v1alpha1.RecoveryPlan, policy v1alpha1.InUsePolicy) (string, error) {
+func inUse(ctx context.Context, a *access.Access, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy) (string, error) {
 	config, _, err := a.Live(ctx, plan)
 	if err != nil || config == nil {
 		return "", err

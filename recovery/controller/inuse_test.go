@@ -11,7 +11,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -25,13 +25,13 @@ func TestInUse(t *testing.T) {
 	defer server.Close()
 	w := newWorld(t)
 	w.plan(nil)
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	plan.Namespace, plan.Name, plan.Spec.Cluster.Name = namespace, "plan", "dev"
-	policy := v1alpha1.InUsePolicy{Jobs: true}
+	policy := v1beta1.InUsePolicy{Jobs: true}
 	if use, err := inUse(t.Context(), w.r.Access, plan, policy); use != "" || err != nil {
 		t.Errorf("without a cluster: %q, %v", use, err)
 	}
-	w.requestRun("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1beta1.OperationRebuild)
 	w.finish("first")
 	var limited []capi.Role
 	w.r.AssumeRole = func(_ context.Context, _ *rest.Config, role capi.Role, _ ...rbacv1.PolicyRule) (*rest.Config, error) {

@@ -6,7 +6,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/failover"
@@ -77,13 +77,13 @@ func (r *Reconciler) recordJob(ctx context.Context, o recovery.Observation, d re
 }
 
 // resultOf returns the result of a job that has ended; an error if this process does not have it.
-func resultOf[T any](r *Reconciler, run *v1alpha1.RecoveryRun, job recovery.Job) (T, error) {
+func resultOf[T any](r *Reconciler, run *v1beta1.RecoveryRun, job recovery.Job) (T, error) {
 	return work.Result[T](r.work, work.KeyOf(run, job))
 }
 
 // recordCall records the call of a hub or a hook before it is made.
 func (r *Reconciler) recordCall(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	return r.update(ctx, o, func(run *v1alpha1.RecoveryRun, now time.Time) {
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		if d.Hub != nil {
 			steps.RecordHubStep(run, *d.Hub, now)
 		} else {

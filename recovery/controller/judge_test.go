@@ -6,7 +6,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/recovery"
@@ -24,24 +24,24 @@ func brokenState(w *world) {
 // TestBlockersKeepTheCluster checks that a blocker of refloat check stops every run that would
 // delete a working cluster, before the cluster is touched.
 func TestBlockersKeepTheCluster(t *testing.T) {
-	requested := func(change func(*v1alpha1.RecoveryRunSpec)) func(*v1alpha1.RecoveryRunSpec) { return change }
+	requested := func(change func(*v1beta1.RecoveryRunSpec)) func(*v1beta1.RecoveryRunSpec) { return change }
 	for name, test := range map[string]struct {
-		operation v1alpha1.Operation
-		request   func(*v1alpha1.RecoveryRunSpec)
+		operation v1beta1.Operation
+		request   func(*v1beta1.RecoveryRunSpec)
 		world     func(*world)
 		refused   bool
 	}{
-		"rebuild":  {operation: v1alpha1.OperationRebuild, refused: true},
-		"teardown": {operation: v1alpha1.OperationTeardown, refused: true},
-		"failover": {operation: v1alpha1.OperationFailover, refused: true},
-		"drill":    {operation: v1alpha1.OperationDrill},
-		"forced": {operation: v1alpha1.OperationRebuild, request: requested(func(s *v1alpha1.RecoveryRunSpec) {
-			s.RequestedBy, s.Reason, s.Overrides = "ada", "the job is not needed", []v1alpha1.Override{v1alpha1.OverrideUnrecoverable}
+		"rebuild":  {operation: v1beta1.OperationRebuild, refused: true},
+		"teardown": {operation: v1beta1.OperationTeardown, refused: true},
+		"failover": {operation: v1beta1.OperationFailover, refused: true},
+		"drill":    {operation: v1beta1.OperationDrill},
+		"forced": {operation: v1beta1.OperationRebuild, request: requested(func(s *v1beta1.RecoveryRunSpec) {
+			s.RequestedBy, s.Reason, s.Overrides = "ada", "the job is not needed", []v1beta1.Override{v1beta1.OverrideUnrecoverable}
 		})},
-		"only holds overridden": {operation: v1alpha1.OperationTeardown, request: requested(func(s *v1alpha1.RecoveryRunSpec) {
-			s.RequestedBy, s.Reason, s.Overrides = "ada", "the fair is over", []v1alpha1.Override{v1alpha1.OverrideHolds}
+		"only holds overridden": {operation: v1beta1.OperationTeardown, request: requested(func(s *v1beta1.RecoveryRunSpec) {
+			s.RequestedBy, s.Reason, s.Overrides = "ada", "the fair is over", []v1beta1.Override{v1beta1.OverrideHolds}
 		}), refused: true},
-		"what could not be looked at": {operation: v1alpha1.OperationRebuild, world: func(w *world) { w.engine.panicsOnLint = true }},
+		"what could not be looked at": {operation: v1beta1.OperationRebuild, world: func(w *world) { w.engine.panicsOnLint = true }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -52,7 +52,7 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 			if test.world != nil {
 				test.world(w)
 			}
-			run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: test.operation, Failover: takesOver(test.operation)}}
+			run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: test.operation, Failover: takesOver(test.operation)}}
 			run.Namespace, run.Name = namespace, "run"
 			if test.request != nil {
 				test.request(&run.Spec)
@@ -69,7 +69,7 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 				}
 				return
 			}
-			if f == nil || f.Reason != v1alpha1.ReasonUnrecoverable || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, "it comes too early") || !strings.Contains(f.Message, "refloat check ") {
+			if f == nil || f.Reason != v1beta1.ReasonUnrecoverable || f.Phase != v1beta1.PhasePreflight || !strings.Contains(f.Message, "it comes too early") || !strings.Contains(f.Message, "refloat check ") {
 				t.Errorf("failure %+v", f)
 			}
 			if w.uid("dev") != inc.UID || len(w.deletes) > 0 || len(w.drains.stopped) > 0 {
@@ -85,7 +85,7 @@ func TestBlockersDoNotKeepUsersFromACluster(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	brokenState(w)
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	run := w.finish("run")
 	if run.Status.Failure != nil || len(run.Status.Blockers) != 1 || !strings.Contains(kindsOf(w.report(run).Deviations), "BlockersFound") {
 		t.Errorf("failure %+v, blockers %+v", run.Status.Failure, run.Status.Blockers)
@@ -99,16 +99,16 @@ func TestFailedDrillKeepsTheCluster(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.engine.applyErr = recovery.Faultf("WavesFailed", "Deployment web never became ready")
-	w.requestRun("drill", v1alpha1.OperationDrill)
+	w.requestRun("drill", v1beta1.OperationDrill)
 	w.finish("drill")
 	w.engine.applyErr, w.engine.commit = nil, strings.Repeat("b", 40)
-	w.requestRun("run", v1alpha1.OperationRebuild)
-	if f := w.finish("run").Status.Failure; f == nil || f.Reason != v1alpha1.ReasonUnrecoverable || !strings.Contains(f.Message, "run drill could not bring up commit aaaaaaaaaaaa") || !strings.Contains(f.Message, "never became ready") {
+	w.requestRun("run", v1beta1.OperationRebuild)
+	if f := w.finish("run").Status.Failure; f == nil || f.Reason != v1beta1.ReasonUnrecoverable || !strings.Contains(f.Message, "run drill could not bring up commit aaaaaaaaaaaa") || !strings.Contains(f.Message, "never became ready") {
 		t.Errorf("failure %+v", f)
 	}
-	w.requestRun("again", v1alpha1.OperationDrill)
+	w.requestRun("again", v1beta1.OperationDrill)
 	w.finish("again")
-	w.requestRun("last", v1alpha1.OperationRebuild)
+	w.requestRun("last", v1beta1.OperationRebuild)
 	if f := w.finish("last").Status.Failure; f != nil {
 		t.Errorf("after a drill that succeeded: %+v", f)
 	}
@@ -121,16 +121,16 @@ func TestFailingDrillKeepsTheCluster(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.engine.applyErr = recovery.Faultf("WavesFailed", "Deployment web never became ready")
-	w.requestRun("drill", v1alpha1.OperationDrill)
-	drill := w.until("drill", "the cleanup", inPhase(v1alpha1.PhaseCleanup))
+	w.requestRun("drill", v1beta1.OperationDrill)
+	drill := w.until("drill", "the cleanup", inPhase(v1beta1.PhaseCleanup))
 	w.store.HoldDeletion(drill.Status.Target.Name, true)
 	w.engine.applyErr = nil
-	w.requestRun("run", v1alpha1.OperationRebuild)
-	w.until("drill", "the lock", func(_ *v1alpha1.RecoveryRun) bool {
+	w.requestRun("run", v1beta1.OperationRebuild)
+	w.until("drill", "the lock", func(_ *v1beta1.RecoveryRun) bool {
 		w.step("run")
 		return w.run("run").Status.FinishedAt != nil
 	})
-	if f := w.run("run").Status.Failure; f == nil || f.Reason != v1alpha1.ReasonUnrecoverable || !strings.Contains(f.Message, "run drill could not bring up commit") {
+	if f := w.run("run").Status.Failure; f == nil || f.Reason != v1beta1.ReasonUnrecoverable || !strings.Contains(f.Message, "run drill could not bring up commit") {
 		t.Errorf("failure %+v", f)
 	}
 }
@@ -142,11 +142,11 @@ func TestFailoverProvesTheOtherCommit(t *testing.T) {
 	w.plan(switches)
 	w.other()
 	w.store.Workload(w.known().UID).Stop() // a failed commit protects a cluster that answers
-	plan, key := &v1alpha1.RecoveryPlan{}, client.ObjectKey{Namespace: namespace, Name: "other"}
+	plan, key := &v1beta1.RecoveryPlan{}, client.ObjectKey{Namespace: namespace, Name: "other"}
 	w.must(w.store.Store.Get(t.Context(), key, plan))
-	plan.Status.FailedCommit = &v1alpha1.FailedCommit{Commit: strings.Repeat("a", 40), Run: "drill", Message: "it never became ready"}
+	plan.Status.FailedCommit = &v1beta1.FailedCommit{Commit: strings.Repeat("a", 40), Run: "drill", Message: "it never became ready"}
 	w.must(w.store.Store.Status().Update(t.Context(), plan))
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.succeeds("over")
 	w.must(w.store.Store.Get(t.Context(), key, plan))
 	if plan.Status.FailedCommit != nil {
@@ -166,11 +166,11 @@ func kindsOf(all []report.Deviation) string {
 // does.
 func TestTeardownNeedsTheSigningKey(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) {
-		p.Spec.Verify.Attestation = &v1alpha1.AttestationPolicy{SecretRef: v1alpha1.LocalSecretReference{Name: "key"}}
+	w.plan(func(p *v1beta1.RecoveryPlan) {
+		p.Spec.Verify.Attestation = &v1beta1.AttestationPolicy{SecretRef: v1beta1.LocalSecretReference{Name: "key"}}
 	})
 	w.existing(earlier)
-	w.requestRun("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1beta1.OperationTeardown)
 	if f := w.finish("run").Status.Failure; f == nil || f.Reason != "SecretNotFound" || len(w.deletes) > 0 {
 		t.Errorf("failure %+v", f)
 	}

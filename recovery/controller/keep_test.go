@@ -14,14 +14,14 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 )
 
-func keep(p *v1alpha1.RecoveryPlan) { p.Spec.Cluster.CA = v1alpha1.CAKeep }
+func keep(p *v1beta1.RecoveryPlan) { p.Spec.Cluster.CA = v1beta1.CAKeep }
 
 // identity writes the Secrets of a cluster as a control plane provider does.
 func (w *world) identity(inc capi.Incarnation, purposes ...string) {
@@ -51,7 +51,7 @@ func (w *world) secret(name string) *corev1.Secret {
 }
 
 // assertKept compares the keys of the new cluster with those of the old one.
-func (w *world) assertKept(run *v1alpha1.RecoveryRun, purposes ...string) {
+func (w *world) assertKept(run *v1beta1.RecoveryRun, purposes ...string) {
 	w.t.Helper()
 	for _, purpose := range purposes {
 		s := w.secret("dev-" + purpose)
@@ -78,10 +78,10 @@ func TestKeepCAKeys(t *testing.T) {
 		w := newWorld(t)
 		w.plan(keep)
 		w.identity(w.existing(earlier), "ca", "etcd", "proxy", "sa")
-		w.requestRun("run", v1alpha1.OperationRebuild)
+		w.requestRun("run", v1beta1.OperationRebuild)
 		return w
 	}
-	killing{begin: begin, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
+	killing{begin: begin, right: func(t *testing.T, w *world, run *v1beta1.RecoveryRun) {
 		if run.Status.Failure != nil {
 			t.Fatalf("%+v", run.Status.Failure)
 		}
@@ -92,13 +92,13 @@ func TestKeepCAKeys(t *testing.T) {
 // TestIdentityIsRotated checks that the CA keys change unless the plan keeps them.
 func TestIdentityIsRotated(t *testing.T) {
 	for name, test := range map[string]struct {
-		plan      func(*v1alpha1.RecoveryPlan)
-		operation v1alpha1.Operation
+		plan      func(*v1beta1.RecoveryPlan)
+		operation v1beta1.Operation
 		exists    bool
 	}{
-		"by default":      {nil, v1alpha1.OperationRebuild, true},
-		"nothing to keep": {keep, v1alpha1.OperationRebuild, false},
-		"a drill":         {keep, v1alpha1.OperationDrill, true},
+		"by default":      {nil, v1beta1.OperationRebuild, true},
+		"nothing to keep": {keep, v1beta1.OperationRebuild, false},
+		"a drill":         {keep, v1beta1.OperationDrill, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -150,9 +150,9 @@ func TestIdentityThatCannotBeKept(t *testing.T) {
 			w := newWorld(t)
 			w.plan(keep)
 			test.world(w, w.existing(earlier))
-			w.requestRun("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1beta1.OperationRebuild)
 			f := w.finish("run").Status.Failure
-			if f == nil || f.Reason != test.reason || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, test.says) || strings.Contains(f.Message, "key of") {
+			if f == nil || f.Reason != test.reason || f.Phase != v1beta1.PhasePreflight || !strings.Contains(f.Message, test.says) || strings.Contains(f.Message, "key of") {
 				t.Errorf("failure %+v, want %s that says %q", f, test.reason, test.says)
 			}
 			if len(w.deletes) != 0 {
@@ -173,7 +173,7 @@ func TestIdentityProvidedByUser(t *testing.T) {
 	theirs.ObjectMeta = metav1.ObjectMeta{Namespace: namespace, Name: "dev-ca"}
 	theirs.Type = corev1.SecretTypeOpaque
 	w.must(w.store.Store.Create(t.Context(), theirs))
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	run := w.finish("run")
 	if run.Status.Failure != nil {
 		t.Fatalf("%+v", run.Status.Failure)
@@ -200,10 +200,10 @@ func TestIdentityThatIsLost(t *testing.T) {
 			w := newWorld(t)
 			w.plan(keep)
 			w.identity(w.existing(earlier), "ca", "sa")
-			w.requestRun("run", v1alpha1.OperationRebuild)
-			w.until("run", "the deletion", func(*v1alpha1.RecoveryRun) bool { return len(w.deletes) > 0 })
+			w.requestRun("run", v1beta1.OperationRebuild)
+			w.until("run", "the deletion", func(*v1beta1.RecoveryRun) bool { return len(w.deletes) > 0 })
 			spoil(w)
-			if f := w.finish("run").Status.Failure; f == nil || f.Reason != "CAKeysLost" || f.Phase != v1alpha1.PhaseProvision {
+			if f := w.finish("run").Status.Failure; f == nil || f.Reason != "CAKeysLost" || f.Phase != v1beta1.PhaseProvision {
 				t.Errorf("failure %+v", f)
 			}
 			if len(w.clusters()) != 0 {
@@ -231,17 +231,17 @@ func TestIdentityOfAFailedRun(t *testing.T) {
 				}
 				return nil
 			}
-			w.requestRun("first", v1alpha1.OperationRebuild)
-			w.until("first", "the provision", func(run *v1alpha1.RecoveryRun) bool {
+			w.requestRun("first", v1beta1.OperationRebuild)
+			w.until("first", "the provision", func(run *v1beta1.RecoveryRun) bool {
 				current := recovery.Current(run)
-				return current != nil && current.Name == v1alpha1.PhaseProvision && current.StartedAt.Add(5*time.Second).Before(w.clock.Now())
+				return current != nil && current.Name == v1beta1.PhaseProvision && current.StartedAt.Add(5*time.Second).Before(w.clock.Now())
 			})
-			w.revise("first", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "no"} })
+			w.revise("first", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "no"} })
 			if f := w.finish("first").Status.Failure; f == nil || f.Reason != "Cancelled" {
 				t.Fatalf("failure %+v", f)
 			}
 			w.fail = nil
-			w.requestRun("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1beta1.OperationRebuild)
 			run := w.finish("run")
 			if run.Status.Failure != nil {
 				t.Fatalf("%+v", run.Status.Failure)
@@ -255,7 +255,7 @@ func TestIdentityOfAFailedRun(t *testing.T) {
 // imported while there was no cluster.
 func TestIdentityOutlivesTheCluster(t *testing.T) {
 	imported := func(w *world) {
-		plan := &v1alpha1.RecoveryPlan{}
+		plan := &v1beta1.RecoveryPlan{}
 		w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
 		id := capi.CAKeys{}
 		for _, purpose := range []string{"ca", "sa"} {
@@ -266,7 +266,7 @@ func TestIdentityOutlivesTheCluster(t *testing.T) {
 	}
 	torn := func(w *world) {
 		w.identity(w.existing(earlier), "ca", "sa")
-		w.requestRun("down", v1alpha1.OperationTeardown)
+		w.requestRun("down", v1beta1.OperationTeardown)
 		if run := w.finish("down"); run.Status.Failure != nil || run.Status.CA == nil {
 			t.Fatalf("teardown: %+v", run.Status)
 		}
@@ -298,10 +298,10 @@ func TestIdentityOutlivesTheCluster(t *testing.T) {
 				step(w)
 				w.clock.Step(2 * time.Second)
 			}
-			w.requestRun("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1beta1.OperationRebuild)
 			run := w.finish("run")
 			if f := run.Status.Failure; f != nil || test.reason != "" {
-				if f == nil || f.Reason != test.reason || f.Phase != v1alpha1.PhasePreflight {
+				if f == nil || f.Reason != test.reason || f.Phase != v1beta1.PhasePreflight {
 					t.Errorf("failure %+v, want %q", f, test.reason)
 				}
 				return

@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestKubeadmTakesTheKeptKeys looks for the keys of a new cluster with the code that
@@ -17,14 +17,14 @@ import (
 // when the Cluster is created. The code finds all keys, so it generates none.
 func TestKubeadmTakesTheKeptKeys(t *testing.T) {
 	for name, test := range map[string]struct {
-		plan func(*v1alpha1.RecoveryPlan)
+		plan func(*v1beta1.RecoveryPlan)
 		kept bool
 	}{"Keep": {keep, true}, "Rotate": {nil, false}} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(test.plan)
 			w.identity(w.existing(earlier), "ca", "etcd", "proxy", "sa")
-			w.requestRun("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1beta1.OperationRebuild)
 			looked := 0
 			w.fail = func(verb string, o client.Object) error {
 				if verb != "create" || o == nil || o.GetObjectKind().GroupVersionKind().Kind != "Cluster" {

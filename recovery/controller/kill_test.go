@@ -6,7 +6,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -14,11 +14,11 @@ import (
 // write takes effect. The next controller finishes the run with the same outcome, each Cluster
 // deleted once and each object created once.
 func TestKillAtEveryWrite(t *testing.T) {
-	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationTeardown, v1alpha1.OperationDrill, v1alpha1.OperationFailover} {
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationRebuild, v1beta1.OperationTeardown, v1beta1.OperationDrill, v1beta1.OperationFailover} {
 		t.Run(string(operation), func(t *testing.T) {
 			begin := func(t *testing.T) *world {
 				w := newWorld(t)
-				w.plan(func(p *v1alpha1.RecoveryPlan) { needsApproval(p); switches(p) })
+				w.plan(func(p *v1beta1.RecoveryPlan) { needsApproval(p); switches(p) })
 				w.other()
 				w.engine.frozen = madeUp()
 				w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
@@ -26,14 +26,14 @@ func TestKillAtEveryWrite(t *testing.T) {
 				w.approver = "grace"
 				return w
 			}
-			killing{begin: begin, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
+			killing{begin: begin, right: func(t *testing.T, w *world, run *v1beta1.RecoveryRun) {
 				if run.Status.Phase != "Succeeded" {
 					t.Errorf("%s: %+v", run.Status.Phase, run.Status.Failure)
 				}
-				if calls := w.calls(); operation == v1alpha1.OperationFailover && (len(calls) != 2 || !w.serves("other", 1)) {
+				if calls := w.calls(); operation == v1beta1.OperationFailover && (len(calls) != 2 || !w.serves("other", 1)) {
 					t.Errorf("hooks were called with the keys %v, and %+v serves", calls, w.active())
 				}
-				if r := w.report(run); string(r.Result) != "Succeeded" || operation != v1alpha1.OperationTeardown && len(r.Waves) == 0 {
+				if r := w.report(run); string(r.Result) != "Succeeded" || operation != v1beta1.OperationTeardown && len(r.Waves) == 0 {
 					t.Errorf("report: result %q, %d waves", r.Result, len(r.Waves))
 				}
 			}}.everywhere(t)
@@ -43,7 +43,7 @@ func TestKillAtEveryWrite(t *testing.T) {
 
 // TestErrorAtEveryWrite lets each write fail once, with and without effect.
 func TestErrorAtEveryWrite(t *testing.T) {
-	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationTeardown, v1alpha1.OperationDrill, v1alpha1.OperationFailover} {
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationRebuild, v1beta1.OperationTeardown, v1beta1.OperationDrill, v1beta1.OperationFailover} {
 		t.Run(string(operation), func(t *testing.T) {
 			begin := func(t *testing.T) *world {
 				w := newWorld(t)
@@ -66,7 +66,7 @@ func TestErrorAtEveryWrite(t *testing.T) {
 						return nil
 					}
 					w.succeeds("run")
-					if operation == v1alpha1.OperationFailover && !w.serves("other", 1) {
+					if operation == v1beta1.OperationFailover && !w.serves("other", 1) {
 						t.Errorf("%+v serves", w.active())
 					}
 				})

@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // killing repeats a successful scenario and kills the controller at another write each time, before
@@ -17,9 +17,9 @@ type killing struct {
 	// begin prepares the world up to the creation of the run. Writes are counted from there.
 	begin func(*testing.T) *world
 	// drive ends the scenario; nil finishes the run "run".
-	drive func(*world) *v1alpha1.RecoveryRun
+	drive func(*world) *v1beta1.RecoveryRun
 	// right checks further conditions, also for the undisturbed run; may be nil.
-	right func(*testing.T, *world, *v1alpha1.RecoveryRun)
+	right func(*testing.T, *world, *v1beta1.RecoveryRun)
 	// last limits the kills to the last writes; 0 is all.
 	last int
 	// but is what may differ between two runs of the scenario.
@@ -72,7 +72,7 @@ func disturbed(t *testing.T, first, last int) []int {
 func (k killing) everywhere(t *testing.T) {
 	t.Helper()
 	if k.drive == nil {
-		k.drive = func(w *world) *v1alpha1.RecoveryRun { return w.finish("run") }
+		k.drive = func(w *world) *v1beta1.RecoveryRun { return w.finish("run") }
 	}
 	w := k.begin(t)
 	before := w.writes

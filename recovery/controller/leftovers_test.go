@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/drain"
@@ -34,7 +34,7 @@ func leaving(t *testing.T) *world {
 	w.engine.state = []manifests.Object{asking("192.0.2.1")}
 	lb := []drain.Entry{{Kind: drain.LoadBalancer, ID: "192.0.2.1", Object: "Service shop/web"}}
 	w.drains.survey.Ledger, w.drains.out = lb, drain.Outcome{Left: lb, Waiting: "Service shop/web"}
-	w.requestRun("down", v1alpha1.OperationTeardown)
+	w.requestRun("down", v1beta1.OperationTeardown)
 	if f := w.finish("down").Status.Failure; f != nil {
 		t.Fatalf("the teardown failed: %+v", f)
 	}
@@ -44,25 +44,25 @@ func leaving(t *testing.T) *world {
 
 func (w *world) waive(until time.Time) {
 	w.t.Helper()
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	w.must(w.store.Store.Get(w.t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
-	plan.Spec.Teardown.Loss.Waivers = []v1alpha1.LossWaiver{{Leftover: "192.0.2.1", Reason: "released by hand", Until: metav1.NewTime(until)}}
+	plan.Spec.Teardown.Loss.Waivers = []v1beta1.LossWaiver{{Leftover: "192.0.2.1", Reason: "released by hand", Until: metav1.NewTime(until)}}
 	w.must(w.store.Store.Update(w.t.Context(), plan))
 }
 
 func TestLeftoverCollides(t *testing.T) {
 	for name, test := range map[string]struct {
 		change    func(*world)
-		operation v1alpha1.Operation
+		operation v1beta1.Operation
 		collides  bool
 	}{
-		"rebuild":             {operation: v1alpha1.OperationRebuild, collides: true},
-		"drill":               {operation: v1alpha1.OperationDrill, collides: true},
-		"teardown":            {operation: v1alpha1.OperationTeardown},
-		"another address":     {change: func(w *world) { w.engine.state = []manifests.Object{asking("192.0.2.2")} }, operation: v1alpha1.OperationRebuild},
-		"waived":              {change: func(w *world) { w.waive(w.clock.Now().Add(time.Hour)) }, operation: v1alpha1.OperationRebuild},
-		"waived, but no more": {change: func(w *world) { w.waive(w.clock.Now()) }, operation: v1alpha1.OperationRebuild, collides: true},
-		"refused once before": {change: func(w *world) { w.requestRun("first", v1alpha1.OperationRebuild); w.finish("first") }, operation: v1alpha1.OperationRebuild, collides: true},
+		"rebuild":             {operation: v1beta1.OperationRebuild, collides: true},
+		"drill":               {operation: v1beta1.OperationDrill, collides: true},
+		"teardown":            {operation: v1beta1.OperationTeardown},
+		"another address":     {change: func(w *world) { w.engine.state = []manifests.Object{asking("192.0.2.2")} }, operation: v1beta1.OperationRebuild},
+		"waived":              {change: func(w *world) { w.waive(w.clock.Now().Add(time.Hour)) }, operation: v1beta1.OperationRebuild},
+		"waived, but no more": {change: func(w *world) { w.waive(w.clock.Now()) }, operation: v1beta1.OperationRebuild, collides: true},
+		"refused once before": {change: func(w *world) { w.requestRun("first", v1beta1.OperationRebuild); w.finish("first") }, operation: v1beta1.OperationRebuild, collides: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := leaving(t)
@@ -71,7 +71,7 @@ func TestLeftoverCollides(t *testing.T) {
 			}
 			w.requestRun("run", test.operation)
 			f := w.finish("run").Status.Failure
-			if !test.collides && f != nil || test.collides && (f == nil || f.Reason != "LeftoverCollides" || f.Phase != v1alpha1.PhasePreflight) {
+			if !test.collides && f != nil || test.collides && (f == nil || f.Reason != "LeftoverCollides" || f.Phase != v1beta1.PhasePreflight) {
 				t.Fatalf("failure %+v, want a collision: %t", f, test.collides)
 			}
 			if test.collides && !strings.Contains(f.Message, "LoadBalancer 192.0.2.1 may still be in use by Service shop/web of the deleted Cluster dev (run down, ") {
@@ -89,7 +89,7 @@ func TestLeftoverCollides(t *testing.T) {
 func TestVerifiedAfterALeftover(t *testing.T) {
 	w := leaving(t)
 	w.waive(w.clock.Now().Add(time.Hour))
-	w.requestRun("up", v1alpha1.OperationRebuild)
+	w.requestRun("up", v1beta1.OperationRebuild)
 	if f := w.finish("up").Status.Failure; f != nil {
 		t.Fatalf("%+v", f)
 	}
@@ -105,7 +105,7 @@ func TestRetryDespiteALeftover(t *testing.T) {
 	w := leaving(t)
 	w.waive(w.clock.Now().Add(time.Hour))
 	w.engine.applyErr = recovery.Faultf("NotApplied", "Service shop/web failed")
-	w.requestRun("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1beta1.OperationRebuild)
 	w.finish("first")
 	w.engine.applyErr = nil
 	w.waive(w.clock.Now().Add(-time.Hour))
@@ -119,5 +119,5 @@ func TestLeftoversOutliveThePlan(t *testing.T) {
 	w := leaving(t)
 	w.copyPlan("renamed")
 	w.must(w.store.Store.Delete(t.Context(), w.planNow()))
-	w.refusedBoth("renamed", v1alpha1.OperationRebuild, "LeftoverCollides", "LoadBalancer 192.0.2.1")
+	w.refusedBoth("renamed", v1beta1.OperationRebuild, "LeftoverCollides", "LoadBalancer 192.0.2.1")
 }

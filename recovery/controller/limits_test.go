@@ -12,7 +12,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -50,15 +50,15 @@ func TestLateCleanupContinues(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
-			w.requestRun("run", v1alpha1.OperationDrill)
+			w.requestRun("run", v1beta1.OperationDrill)
 			release := hold(w, recovery.TargetName(w.run("run"), "dev"))
-			w.until("run", "the cleanup", func(run *v1alpha1.RecoveryRun) bool {
+			w.until("run", "the cleanup", func(run *v1beta1.RecoveryRun) bool {
 				current := recovery.Current(run)
-				return current != nil && current.Name == v1alpha1.PhaseCleanup && run.Status.Waiting != nil
+				return current != nil && current.Name == v1beta1.PhaseCleanup && run.Status.Waiting != nil
 			})
 			w.clock.Step(time.Hour)
-			run := w.until("run", "the lateness to be told", func(run *v1alpha1.RecoveryRun) bool {
-				return meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionCleanedUp) &&
+			run := w.until("run", "the lateness to be told", func(run *v1beta1.RecoveryRun) bool {
+				return meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionCleanedUp) &&
 					run.Status.Waiting != nil && strings.HasSuffix(run.Status.Waiting.For, " (overdue)")
 			})
 			lock, err := w.r.locks.Read(t.Context(), recovery.Observation{Run: run})
@@ -67,7 +67,7 @@ func TestLateCleanupContinues(t *testing.T) {
 			}
 			release()
 			run = w.finish("run")
-			if run.Status.Failure != nil || len(w.clusters()) > 0 || !meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionCleanedUp) {
+			if run.Status.Failure != nil || len(w.clusters()) > 0 || !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionCleanedUp) {
 				t.Errorf("failure %+v, clusters %v", run.Status.Failure, w.clusters())
 			}
 		})
@@ -77,11 +77,11 @@ func TestLateCleanupContinues(t *testing.T) {
 // TestReportRefused lets the API server refuse every report.
 func TestReportRefused(t *testing.T) {
 	for name, test := range map[string]struct {
-		operation v1alpha1.Operation
+		operation v1beta1.Operation
 		applyErr  error
 	}{
-		"succeeded teardown": {operation: v1alpha1.OperationTeardown},
-		"failed drill":       {operation: v1alpha1.OperationDrill, applyErr: recovery.Faultf("NotApplied", "Deployment shop/cart failed")},
+		"succeeded teardown": {operation: v1beta1.OperationTeardown},
+		"failed drill":       {operation: v1beta1.OperationDrill, applyErr: recovery.Faultf("NotApplied", "Deployment shop/cart failed")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -94,7 +94,7 @@ func TestReportRefused(t *testing.T) {
 				}
 				return nil
 			}
-			w.until("run", "the report", func(run *v1alpha1.RecoveryRun) bool {
+			w.until("run", "the report", func(run *v1beta1.RecoveryRun) bool {
 				return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "exceeded quota") && recovery.Current(run) == nil
 			})
 			if names := w.clusters(); len(names) > 0 {
@@ -105,7 +105,7 @@ func TestReportRefused(t *testing.T) {
 			if (run.Status.Failure != nil) != (test.applyErr != nil) || run.Status.Failure != nil && run.Status.Failure.Reason != "NotApplied" {
 				t.Errorf("failure %+v", run.Status.Failure)
 			}
-			verdict := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionSucceeded)
+			verdict := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionSucceeded)
 			if verdict == nil || !strings.Contains(verdict.Message, "the report could not be stored") {
 				t.Errorf("verdict %+v", verdict)
 			}
@@ -118,15 +118,15 @@ func TestReportRefused(t *testing.T) {
 func TestNoRoomForDetails(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	w.fail = func(_ string, o client.Object) error {
 		if _, held := o.(*corev1.ConfigMap); held && o.GetName() == "run-report" {
 			return errors.New("exceeded quota")
 		}
 		return nil
 	}
-	for _, phase := range []v1alpha1.Phase{v1alpha1.PhaseWaves, v1alpha1.PhaseVerify, ""} {
-		w.until("run", "room", func(run *v1alpha1.RecoveryRun) bool {
+	for _, phase := range []v1beta1.Phase{v1beta1.PhaseWaves, v1beta1.PhaseVerify, ""} {
+		w.until("run", "room", func(run *v1beta1.RecoveryRun) bool {
 			current := recovery.Current(run)
 			return (current == nil && phase == "" || current != nil && current.Name == phase) && run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "exceeded quota")
 		})
@@ -141,13 +141,13 @@ func TestNoRoomForDetails(t *testing.T) {
 func TestLateActionThatFails(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	w.engine.secretsErr = errors.New("no answer")
-	w.until("run", "the bootstrap Secrets", func(run *v1alpha1.RecoveryRun) bool {
+	w.until("run", "the bootstrap Secrets", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "no answer")
 	})
 	w.clock.Step(time.Hour)
-	if f := w.finish("run").Status.Failure; f == nil || f.Reason != "TimedOut" || f.Phase != v1alpha1.PhaseSecrets {
+	if f := w.finish("run").Status.Failure; f == nil || f.Reason != "TimedOut" || f.Phase != v1beta1.PhaseSecrets {
 		t.Errorf("failure %+v", f)
 	}
 }
@@ -160,14 +160,14 @@ func TestMarkRefused(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
-			w.requestRun("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1beta1.OperationRebuild)
 			w.fail = func(verb string, o client.Object) error {
 				if _, cluster := o.(*clusterv1.Cluster); cluster && strings.HasSuffix(verb, " status") {
 					return refusal
 				}
 				return nil
 			}
-			w.until("run", "the refusal", func(run *v1alpha1.RecoveryRun) bool {
+			w.until("run", "the refusal", func(run *v1beta1.RecoveryRun) bool {
 				return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "MarkApplied to succeed")
 			})
 			run := w.finish("run")
@@ -202,9 +202,9 @@ func TestClusterThatSettles(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
-			w.requestRun("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1beta1.OperationRebuild)
 			w.engine.verdicts, w.engine.verdict = test.verdicts, test.last
-			run := w.until("run", "the mismatch to be told", func(run *v1alpha1.RecoveryRun) bool {
+			run := w.until("run", "the mismatch to be told", func(run *v1beta1.RecoveryRun) bool {
 				return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "retrying: the cluster does not match Git") &&
 					strings.Contains(run.Status.Waiting.For, "(first: a ")
 			})
@@ -239,11 +239,11 @@ func TestClusterThatSettles(t *testing.T) {
 // deleted. The run retries instead of ending.
 func TestLimitAfterDeletion(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(*v1alpha1.RecoveryPlan) {})
+	w.plan(func(*v1beta1.RecoveryPlan) {})
 	w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "wait")
-	w.until("run", "the new cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
+	w.until("run", "the new cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	w.replace()
 	w.store.HoldProvisioning("dev", "")
 	before := w.engine.renderings

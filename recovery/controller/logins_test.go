@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -50,15 +50,15 @@ func TestCheckTriesTheCredentialsOfTheTool(t *testing.T) {
 	url := server.URL("fleet.git")
 	for name, test := range map[string]struct {
 		url, password, planned string
-		severity               v1alpha1.BlockerSeverity
+		severity               v1beta1.BlockerSeverity
 		says                   string
 	}{
 		"right":                   {url, "right", url, "", ""},
-		"wrong":                   {url, "canary", url, v1alpha1.SeverityBlocker, refused},
-		"refused by another host": {url, "canary", "https://mirror.example.com/fleet.git", v1alpha1.SeverityWarning, refused},
-		"no Secret":               {url, "", url, v1alpha1.SeverityWarning, "GitRepository flux-system/fleet has no Secret"},
+		"wrong":                   {url, "canary", url, v1beta1.SeverityBlocker, refused},
+		"refused by another host": {url, "canary", "https://mirror.example.com/fleet.git", v1beta1.SeverityWarning, refused},
+		"no Secret":               {url, "", url, v1beta1.SeverityWarning, "GitRepository flux-system/fleet has no Secret"},
 		"only the cluster reaches it": {
-			closed, "canary", url, v1alpha1.SeverityWarning,
+			closed, "canary", url, v1beta1.SeverityWarning,
 			"Secret flux-system/key, which GitRepository flux-system/fleet uses, could not be tried",
 		},
 		"nothing to try there": {closed, "", url, "", ""},

@@ -8,7 +8,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
@@ -25,15 +25,15 @@ func losing() *loss.Preview {
 	}}
 }
 
-func policy(change func(*v1alpha1.LossPolicy)) func(*v1alpha1.RecoveryPlan) {
-	return func(p *v1alpha1.RecoveryPlan) { change(&p.Spec.Teardown.Loss) }
+func policy(change func(*v1beta1.LossPolicy)) func(*v1beta1.RecoveryPlan) {
+	return func(p *v1beta1.RecoveryPlan) { change(&p.Spec.Teardown.Loss) }
 }
 
 // TestLossBeforeDeletion checks every result of a preview with each policy. If the run is refused,
 // the cluster is unchanged.
 func TestLossBeforeDeletion(t *testing.T) {
-	warn := policy(func(l *v1alpha1.LossPolicy) { l.Policy = v1alpha1.LossWarn })
-	allow := policy(func(l *v1alpha1.LossPolicy) { l.Unreachable = v1alpha1.UnreachableAllowRebuild })
+	warn := policy(func(l *v1beta1.LossPolicy) { l.Policy = v1beta1.LossWarn })
+	allow := policy(func(l *v1beta1.LossPolicy) { l.Unreachable = v1beta1.UnreachableAllowRebuild })
 	lost := func(w *world) { w.engine.loss = losing() }
 	dead := func(w *world) { w.store.Workload(w.uid("dev")).Stop() }
 	unready := func(w *world) { w.store.Workload(w.uid("dev")).SetUnready(); w.engine.loss = losing() }
@@ -42,28 +42,28 @@ func TestLossBeforeDeletion(t *testing.T) {
 		w.engine.lossErr = errors.New("the API server does not answer for metrics.k8s.io/v1beta1")
 	}
 	for name, test := range map[string]struct {
-		plan      func(*v1alpha1.RecoveryPlan)
+		plan      func(*v1beta1.RecoveryPlan)
 		world     func(*world)
-		operation v1alpha1.Operation
+		operation v1beta1.Operation
 		reason    string // reason of the refusal; empty if the cluster may be deleted
 		says      string
 	}{
-		"nothing lost":                 {operation: v1alpha1.OperationTeardown},
-		"lost, teardown":               {world: lost, operation: v1alpha1.OperationTeardown, reason: "WouldLose", says: "1 object, 1 volume would be lost with Cluster dev: ConfigMap shop/mine, written by kubectl-create at 2026-06-01T12:00:00Z, the data of PersistentVolumeClaim shop/data"},
-		"lost, rebuild":                {world: lost, operation: v1alpha1.OperationRebuild, reason: "WouldLose", says: "refloat loss plan"},
-		"lost, drill":                  {world: lost, operation: v1alpha1.OperationDrill},
-		"lost, warned":                 {plan: warn, world: lost, operation: v1alpha1.OperationTeardown},
-		"dead, teardown":               {world: dead, operation: v1alpha1.OperationTeardown, reason: "LossUnknown", says: "does not answer"},
-		"dead, rebuild":                {world: dead, operation: v1alpha1.OperationRebuild, reason: "LossUnknown", says: "--ungraceful"},
-		"dead, rebuild allowed":        {plan: allow, world: dead, operation: v1alpha1.OperationRebuild},
-		"dead, only rebuild allowed":   {plan: allow, world: dead, operation: v1alpha1.OperationTeardown, reason: "LossUnknown"},
-		"dead, warned":                 {plan: warn, world: dead, operation: v1alpha1.OperationTeardown},
-		"dead, drill":                  {world: dead, operation: v1alpha1.OperationDrill},
-		"alive, and denies":            {plan: allow, world: denies, operation: v1alpha1.OperationRebuild, reason: "LossUnknown", says: "answers, but the credentials of its kubeconfig may not read"},
-		"calls itself unready":         {plan: allow, world: unready, operation: v1alpha1.OperationRebuild, reason: "WouldLose", says: "ConfigMap shop/mine"},
-		"half readable":                {world: unreadable, operation: v1alpha1.OperationTeardown, reason: "LossUnknown", says: "metrics.k8s.io"},
-		"half readable, not that dead": {plan: allow, world: unreadable, operation: v1alpha1.OperationRebuild, reason: "LossUnknown", says: "kubectl get apiservices"},
-		"half readable, warned":        {plan: warn, world: unreadable, operation: v1alpha1.OperationRebuild},
+		"nothing lost":                 {operation: v1beta1.OperationTeardown},
+		"lost, teardown":               {world: lost, operation: v1beta1.OperationTeardown, reason: "WouldLose", says: "1 object, 1 volume would be lost with Cluster dev: ConfigMap shop/mine, written by kubectl-create at 2026-06-01T12:00:00Z, the data of PersistentVolumeClaim shop/data"},
+		"lost, rebuild":                {world: lost, operation: v1beta1.OperationRebuild, reason: "WouldLose", says: "refloat loss plan"},
+		"lost, drill":                  {world: lost, operation: v1beta1.OperationDrill},
+		"lost, warned":                 {plan: warn, world: lost, operation: v1beta1.OperationTeardown},
+		"dead, teardown":               {world: dead, operation: v1beta1.OperationTeardown, reason: "LossUnknown", says: "does not answer"},
+		"dead, rebuild":                {world: dead, operation: v1beta1.OperationRebuild, reason: "LossUnknown", says: "--ungraceful"},
+		"dead, rebuild allowed":        {plan: allow, world: dead, operation: v1beta1.OperationRebuild},
+		"dead, only rebuild allowed":   {plan: allow, world: dead, operation: v1beta1.OperationTeardown, reason: "LossUnknown"},
+		"dead, warned":                 {plan: warn, world: dead, operation: v1beta1.OperationTeardown},
+		"dead, drill":                  {world: dead, operation: v1beta1.OperationDrill},
+		"alive, and denies":            {plan: allow, world: denies, operation: v1beta1.OperationRebuild, reason: "LossUnknown", says: "answers, but the credentials of its kubeconfig may not read"},
+		"calls itself unready":         {plan: allow, world: unready, operation: v1beta1.OperationRebuild, reason: "WouldLose", says: "ConfigMap shop/mine"},
+		"half readable":                {world: unreadable, operation: v1beta1.OperationTeardown, reason: "LossUnknown", says: "metrics.k8s.io"},
+		"half readable, not that dead": {plan: allow, world: unreadable, operation: v1beta1.OperationRebuild, reason: "LossUnknown", says: "kubectl get apiservices"},
+		"half readable, warned":        {plan: warn, world: unreadable, operation: v1beta1.OperationRebuild},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -74,13 +74,13 @@ func TestLossBeforeDeletion(t *testing.T) {
 			}
 			w.requestRun("run", test.operation)
 			run := w.finish("run")
-			if f := run.Status.Failure; test.reason == "" && f != nil || test.reason != "" && (f == nil || f.Reason != test.reason || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, test.says)) {
+			if f := run.Status.Failure; test.reason == "" && f != nil || test.reason != "" && (f == nil || f.Reason != test.reason || f.Phase != v1beta1.PhasePreflight || !strings.Contains(f.Message, test.says)) {
 				t.Fatalf("failure %+v, want %q that says %q", f, test.reason, test.says)
 			}
 			if test.reason != "" && (w.uid("dev") != inc.UID || len(w.deletes) > 0) {
 				t.Error("the cluster was touched")
 			}
-			if w.engine.loss != nil && test.operation != v1alpha1.OperationDrill {
+			if w.engine.loss != nil && test.operation != v1beta1.OperationDrill {
 				if r := w.report(run); r.Loss == nil || len(r.Loss.Lost) != 2 || run.Status.Loss == nil || run.Status.Loss.Volumes != 1 || run.Status.Loss.Objects != 1 {
 					t.Errorf("report %+v, status %+v", r.Loss, run.Status.Loss)
 				}
@@ -93,11 +93,11 @@ func TestLossBeforeDeletion(t *testing.T) {
 // as dead.
 func TestOneMissedAnswerIsNotDead(t *testing.T) {
 	w := newWorld(t)
-	w.plan(policy(func(l *v1alpha1.LossPolicy) { l.Unreachable = v1alpha1.UnreachableAllowRebuild }))
+	w.plan(policy(func(l *v1beta1.LossPolicy) { l.Unreachable = v1beta1.UnreachableAllowRebuild }))
 	w.existing(earlier)
 	w.engine.lossErr = errors.New("connection refused")
-	w.requestRun("run", v1alpha1.OperationRebuild)
-	w.until("run", "another try", func(run *v1alpha1.RecoveryRun) bool {
+	w.requestRun("run", v1beta1.OperationRebuild)
+	w.until("run", "another try", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "connection refused")
 	})
 	w.engine.lossErr, w.engine.loss = nil, losing()
@@ -114,8 +114,8 @@ func TestSilenceCountsFromItsBeginning(t *testing.T) {
 	w.existing(earlier)
 	w.engine.onRender = func(int) error { w.clock.Step(recovery.SilenceTimeout + time.Second); return nil }
 	w.engine.lossErr = errors.New("connection refused")
-	w.requestRun("run", v1alpha1.OperationTeardown)
-	w.until("run", "another try", func(run *v1alpha1.RecoveryRun) bool {
+	w.requestRun("run", v1beta1.OperationTeardown)
+	w.until("run", "another try", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "connection refused")
 	})
 	w.engine.lossErr, w.engine.onRender = nil, nil
@@ -128,22 +128,22 @@ func TestSilenceCountsFromItsBeginning(t *testing.T) {
 func TestRulesOfAPlan(t *testing.T) {
 	w := newWorld(t)
 	until := metav1.NewTime(w.clock.Now().Add(time.Hour).Truncate(time.Second))
-	w.plan(policy(func(l *v1alpha1.LossPolicy) {
+	w.plan(policy(func(l *v1beta1.LossPolicy) {
 		l.DisposableData = "nothing but caches"
-		l.Waivers = []v1alpha1.LossWaiver{
+		l.Waivers = []v1beta1.LossWaiver{
 			{Leftover: "192.0.2.1", Reason: "allows no loss", Until: until},
-			{Object: v1alpha1.ObjectPattern{Kind: "Job", Name: "x-*"}, Reason: "done", Until: until},
+			{Object: v1beta1.ObjectPattern{Kind: "Job", Name: "x-*"}, Reason: "done", Until: until},
 		}
 	}))
 	w.existing(earlier)
-	w.requestRun("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1beta1.OperationTeardown)
 	w.finish("run")
 	got := w.engine.asksFor
 	if got.Rules.Backups != nil || got.Rules.DisposableData != "nothing but caches" || len(got.Rules.Waivers) != 1 ||
 		got.Rules.Waivers[0].Pattern != (manifests.Pattern{Kind: "Job", Name: "x-*"}) || !got.Rules.Waivers[0].Until.Equal(until.Time) {
 		t.Errorf("rules %+v", got.Rules)
 	}
-	want := gates.ExpectedOn(v1alpha1.RecoveryPlanSpec{BootstrapSecrets: []v1alpha1.BootstrapSecret{{SecretRef: v1alpha1.LocalSecretReference{Name: "age"}, Namespace: "flux-system"}}})
+	want := gates.ExpectedOn(v1beta1.RecoveryPlanSpec{BootstrapSecrets: []v1beta1.BootstrapSecret{{SecretRef: v1beta1.LocalSecretReference{Name: "age"}, Namespace: "flux-system"}}})
 	if len(got.Expected) != 2 || got.Expected[0] != want[0] || got.ClusterID == "" {
 		t.Errorf("expected %v, cluster %q", got.Expected, got.ClusterID)
 	}
@@ -156,16 +156,16 @@ func TestBackupMustOutlastTheWeekend(t *testing.T) {
 	w.must(w.store.Store.Status().Update(t.Context(), schedule))
 	r := &Reconciler{Access: &access.Access{Reader: w.store.Store, Clock: w.clock}}
 	for name, test := range map[string]struct {
-		operation v1alpha1.Operation
-		schedule  *v1alpha1.ScheduledTime
+		operation v1beta1.Operation
+		schedule  *v1beta1.ScheduledTime
 		rebuild   time.Time
 	}{
-		"scheduled teardown":   {v1alpha1.OperationTeardown, &v1alpha1.ScheduledTime{Name: schedule.Name}, monday.Time},
-		"scheduled rebuild":    {v1alpha1.OperationRebuild, &v1alpha1.ScheduledTime{Name: schedule.Name}, w.clock.Now()},
-		"the schedule is gone": {v1alpha1.OperationTeardown, &v1alpha1.ScheduledTime{Name: "gone"}, w.clock.Now()},
-		"manual teardown":      {v1alpha1.OperationTeardown, nil, w.clock.Now()},
+		"scheduled teardown":   {v1beta1.OperationTeardown, &v1beta1.ScheduledTime{Name: schedule.Name}, monday.Time},
+		"scheduled rebuild":    {v1beta1.OperationRebuild, &v1beta1.ScheduledTime{Name: schedule.Name}, w.clock.Now()},
+		"the schedule is gone": {v1beta1.OperationTeardown, &v1beta1.ScheduledTime{Name: "gone"}, w.clock.Now()},
+		"manual teardown":      {v1beta1.OperationTeardown, nil, w.clock.Now()},
 	} {
-		run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}, Spec: v1alpha1.RecoveryRunSpec{Operation: test.operation, Schedule: test.schedule}}
+		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}, Spec: v1beta1.RecoveryRunSpec{Operation: test.operation, Schedule: test.schedule}}
 		if got, err := r.neededAt(t.Context(), run); err != nil || !got.Equal(test.rebuild.Add(time.Hour)) {
 			t.Errorf("%s: backups must last until %v, want an hour after %v: %v", name, got, test.rebuild, err)
 		}

@@ -6,14 +6,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // decided approves a run after a while, in which the world may change.
-func decided(t *testing.T, operation v1alpha1.Operation, after time.Duration, plan func(*v1alpha1.RecoveryPlan), meanwhile func(*world)) *world {
+func decided(t *testing.T, operation v1beta1.Operation, after time.Duration, plan func(*v1beta1.RecoveryPlan), meanwhile func(*world)) *world {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) {
+	w.plan(func(p *v1beta1.RecoveryPlan) {
 		needsApproval(p)
 		if plan != nil {
 			plan(p)
@@ -21,7 +21,7 @@ func decided(t *testing.T, operation v1alpha1.Operation, after time.Duration, pl
 	})
 	w.existing(earlier)
 	w.requestBy("ada", "run", operation)
-	run := w.until("run", "the approval", inPhase(v1alpha1.PhaseApproval))
+	run := w.until("run", "the approval", inPhase(v1beta1.PhaseApproval))
 	if meanwhile != nil {
 		meanwhile(w)
 	}
@@ -35,32 +35,32 @@ func TestLongApproval(t *testing.T) {
 	lost := func(w *world) { w.engine.loss = losing() }
 	dead := func(w *world) { w.store.Workload(w.uid("dev")).Stop() }
 	moved := func(w *world) { w.store.Workload(w.uid("dev")).SetIdentity("imposter") }
-	skip := func(p *v1alpha1.RecoveryPlan) { p.Spec.Teardown.Drain.Policy = v1alpha1.DrainSkip }
+	skip := func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Drain.Policy = v1beta1.DrainSkip }
 	for name, test := range map[string]struct {
-		operation v1alpha1.Operation
+		operation v1beta1.Operation
 		after     time.Duration
-		plan      func(*v1alpha1.RecoveryPlan)
+		plan      func(*v1beta1.RecoveryPlan)
 		world     func(*world)
 		reason    string
 		looks     int
 	}{
-		"at once":                {operation: v1alpha1.OperationTeardown, after: time.Minute, looks: 2},
-		"at once, lost":          {operation: v1alpha1.OperationTeardown, after: time.Minute, world: lost, reason: "WouldLose", looks: 2},
-		"a day, nothing new":     {operation: v1alpha1.OperationTeardown, after: 20 * time.Hour, looks: 2},
-		"a day, not drained":     {operation: v1alpha1.OperationTeardown, after: 20 * time.Hour, plan: skip, looks: 2},
-		"a day, lost":            {operation: v1alpha1.OperationTeardown, after: 20 * time.Hour, world: lost, reason: "WouldLose", looks: 2},
-		"a day, lost, drainless": {operation: v1alpha1.OperationTeardown, after: 20 * time.Hour, plan: skip, world: lost, reason: "WouldLose", looks: 2},
-		"a day, rebuild, lost":   {operation: v1alpha1.OperationRebuild, after: 20 * time.Hour, world: lost, reason: "WouldLose", looks: 2},
-		"a day, warned":          {operation: v1alpha1.OperationTeardown, after: 20 * time.Hour, plan: policy(func(l *v1alpha1.LossPolicy) { l.Policy = v1alpha1.LossWarn }), world: lost, looks: 2},
-		"a day, dead":            {operation: v1alpha1.OperationTeardown, after: 20 * time.Hour, world: dead, reason: "LossUnknown", looks: 1},
-		"a day, dead, allowed":   {operation: v1alpha1.OperationRebuild, after: 20 * time.Hour, plan: policy(func(l *v1alpha1.LossPolicy) { l.Unreachable = v1alpha1.UnreachableAllowRebuild }), world: dead, looks: 1},
-		"a day, another cluster": {operation: v1alpha1.OperationTeardown, after: 20 * time.Hour, world: moved, reason: "IdentityChanged", looks: 1},
+		"at once":                {operation: v1beta1.OperationTeardown, after: time.Minute, looks: 2},
+		"at once, lost":          {operation: v1beta1.OperationTeardown, after: time.Minute, world: lost, reason: "WouldLose", looks: 2},
+		"a day, nothing new":     {operation: v1beta1.OperationTeardown, after: 20 * time.Hour, looks: 2},
+		"a day, not drained":     {operation: v1beta1.OperationTeardown, after: 20 * time.Hour, plan: skip, looks: 2},
+		"a day, lost":            {operation: v1beta1.OperationTeardown, after: 20 * time.Hour, world: lost, reason: "WouldLose", looks: 2},
+		"a day, lost, drainless": {operation: v1beta1.OperationTeardown, after: 20 * time.Hour, plan: skip, world: lost, reason: "WouldLose", looks: 2},
+		"a day, rebuild, lost":   {operation: v1beta1.OperationRebuild, after: 20 * time.Hour, world: lost, reason: "WouldLose", looks: 2},
+		"a day, warned":          {operation: v1beta1.OperationTeardown, after: 20 * time.Hour, plan: policy(func(l *v1beta1.LossPolicy) { l.Policy = v1beta1.LossWarn }), world: lost, looks: 2},
+		"a day, dead":            {operation: v1beta1.OperationTeardown, after: 20 * time.Hour, world: dead, reason: "LossUnknown", looks: 1},
+		"a day, dead, allowed":   {operation: v1beta1.OperationRebuild, after: 20 * time.Hour, plan: policy(func(l *v1beta1.LossPolicy) { l.Unreachable = v1beta1.UnreachableAllowRebuild }), world: dead, looks: 1},
+		"a day, another cluster": {operation: v1beta1.OperationTeardown, after: 20 * time.Hour, world: moved, reason: "IdentityChanged", looks: 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := decided(t, test.operation, test.after, test.plan, test.world)
 			run := w.finish("run")
 			f := run.Status.Failure
-			if test.reason == "" && f != nil || test.reason != "" && (f == nil || f.Reason != test.reason || f.Phase != v1alpha1.PhaseTeardown) {
+			if test.reason == "" && f != nil || test.reason != "" && (f == nil || f.Reason != test.reason || f.Phase != v1beta1.PhaseTeardown) {
 				t.Fatalf("failure %+v, want %q", f, test.reason)
 			}
 			if test.reason != "" && (len(w.deletes) > 0 || len(w.drains.stopped) > 0) {
@@ -84,13 +84,13 @@ func TestLongApproval(t *testing.T) {
 // TestOneMissedAnswerAfterAnApproval checks that one missing answer is no proof of death, however
 // long the phase lasts.
 func TestOneMissedAnswerAfterAnApproval(t *testing.T) {
-	w := decided(t, v1alpha1.OperationTeardown, 20*time.Hour, nil, nil)
-	w.budget(perHour(0), func(s *v1alpha1.TeardownBudgetSpec) { s.PlanSelector.MatchLabels = nil })
-	w.until("run", "its turn", waitsFor(v1alpha1.ReasonNoSlot))
+	w := decided(t, v1beta1.OperationTeardown, 20*time.Hour, nil, nil)
+	w.budget(perHour(0), func(s *v1beta1.TeardownBudgetSpec) { s.PlanSelector.MatchLabels = nil })
+	w.until("run", "its turn", waitsFor(v1beta1.ReasonNoSlot))
 	w.engine.lossErr = errors.New("connection refused")
 	w.clock.Step(10 * time.Minute)
 	w.must(w.store.Store.Delete(t.Context(), w.budgeted()))
-	w.until("run", "another try", func(run *v1alpha1.RecoveryRun) bool {
+	w.until("run", "another try", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "connection refused")
 	})
 	w.engine.lossErr = nil
@@ -103,20 +103,20 @@ func TestOneMissedAnswerAfterAnApproval(t *testing.T) {
 // count as dead a day later because of one missing answer.
 func TestRevivedDuringApproval(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) {
+	w.plan(func(p *v1beta1.RecoveryPlan) {
 		needsApproval(p)
-		p.Spec.Teardown.Loss.Unreachable = v1alpha1.UnreachableAllowRebuild
+		p.Spec.Teardown.Loss.Unreachable = v1beta1.UnreachableAllowRebuild
 	})
 	w.existing(earlier)
 	cluster := w.store.Workload(w.uid("dev"))
 	cluster.SetDown(true)
-	w.requestBy("ada", "run", v1alpha1.OperationRebuild)
-	run := w.until("run", "the approval", inPhase(v1alpha1.PhaseApproval))
+	w.requestBy("ada", "run", v1beta1.OperationRebuild)
+	run := w.until("run", "the approval", inPhase(v1beta1.PhaseApproval))
 	w.engine.loss = losing()
 	w.clock.Step(20 * time.Hour)
 	w.approve("grace", run, nil)
-	w.until("run", "another try", func(run *v1alpha1.RecoveryRun) bool {
-		return recovery.Current(run).Name == v1alpha1.PhaseTeardown && run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "does not answer")
+	w.until("run", "another try", func(run *v1beta1.RecoveryRun) bool {
+		return recovery.Current(run).Name == v1beta1.PhaseTeardown && run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "does not answer")
 	})
 	cluster.SetDown(false)
 	if w.failsWith("run", "WouldLose", "ConfigMap shop/mine"); len(w.deletes) > 0 {
@@ -133,9 +133,9 @@ func TestMissedInThePreflight(t *testing.T) {
 	cluster := w.store.Workload(w.uid("dev"))
 	cluster.SetDown(true)
 	w.engine.onRender = func(int) error { cluster.SetDown(false); return nil }
-	w.requestRun("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1beta1.OperationTeardown)
 	run := w.finish("run")
-	if p := run.Status.Previous; run.Status.Failure != nil || p.KubeSystemUID == "" || p.Drain == nil || p.Drain.Outcome != v1alpha1.DrainComplete {
+	if p := run.Status.Previous; run.Status.Failure != nil || p.KubeSystemUID == "" || p.Drain == nil || p.Drain.Outcome != v1beta1.DrainComplete {
 		t.Errorf("failure %+v, previous %+v", run.Status.Failure, p)
 	}
 }
@@ -146,7 +146,7 @@ func TestLargeCluster(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.engine.onLook = func() { w.clock.Step(150 * time.Second) }
-	w.requestRun("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1beta1.OperationTeardown)
 	if f := w.finish("run").Status.Failure; f != nil || w.engine.looks != 2 {
 		t.Errorf("failure %+v after %d looks", f, w.engine.looks)
 	}
@@ -155,9 +155,9 @@ func TestLargeCluster(t *testing.T) {
 // TestKillAfterALongApproval kills the controller at each write after the approval.
 func TestKillAfterALongApproval(t *testing.T) {
 	begin := func(t *testing.T) *world {
-		return decided(t, v1alpha1.OperationRebuild, 20*time.Hour, nil, nil)
+		return decided(t, v1beta1.OperationRebuild, 20*time.Hour, nil, nil)
 	}
-	killing{begin: begin, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
+	killing{begin: begin, right: func(t *testing.T, w *world, run *v1beta1.RecoveryRun) {
 		if run.Status.Failure != nil || w.engine.looks < 2 {
 			t.Errorf("failure %+v, %d looks", run.Status.Failure, w.engine.looks)
 		}

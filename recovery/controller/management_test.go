@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -67,9 +67,9 @@ func TestManagementClusterIsNeverDeleted(t *testing.T) {
 			w.plan(nil)
 			inc := w.existing(earlier)
 			test.change(w, inc)
-			_, err := w.r.checker.Previous(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace},
-				Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}}, Status: v1alpha1.RecoveryRunStatus{Pinned: &v1alpha1.PinnedInputs{}}},
-				v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}})
+			_, err := w.r.checker.Previous(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace},
+				Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}}, Status: v1beta1.RecoveryRunStatus{Pinned: &v1beta1.PinnedInputs{}}},
+				v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}})
 			if test.refuse == "" && err != nil || test.refuse != "" && (err == nil || !strings.Contains(err.Error(), test.refuse)) {
 				t.Errorf("got %v, want it to say %q", err, test.refuse)
 			}

@@ -8,27 +8,27 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
-func withHub(p *v1alpha1.RecoveryPlan) { p.Spec.Hubs = []v1alpha1.Hub{hookHub} }
+func withHub(p *v1beta1.RecoveryPlan) { p.Spec.Hubs = []v1beta1.Hub{hookHub} }
 
 // TestCancelledTeardownGivesNothingBack marks the plan after the run has suspended Flux and detached the hub.
 func TestCancelledTeardownGivesNothingBack(t *testing.T) {
 	w := newStoring(t, withHub)
-	w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 	w.appliedByFlux("{}")
 	w.fail = func(_ string, o client.Object) error {
-		if run, ok := o.(*v1alpha1.RecoveryRun); ok && run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil {
+		if run, ok := o.(*v1beta1.RecoveryRun); ok && run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil {
 			return errors.New("the API server is overloaded")
 		}
 		return nil
 	}
-	w.until(w.start("run", v1alpha1.OperationTeardown, nil), "the hub", func(run *v1alpha1.RecoveryRun) bool {
+	w.until(w.start("run", v1beta1.OperationTeardown, nil), "the hub", func(run *v1beta1.RecoveryRun) bool {
 		return len(run.Status.Hubs) > 0 && run.Status.Hubs[0].Outcome != ""
 	})
 	w.mark(metav1.NewTime(w.clock.Now()))
-	hubSteps(t, w.failsWith("run", v1alpha1.ReasonCancelled), "Detach cmdb Done")
+	hubSteps(t, w.failsWith("run", v1beta1.ReasonCancelled), "Detach cmdb Done")
 	if !w.owner().Suspended() {
 		t.Error("Flux is resumed, so a commit can delete the evidence")
 	}
@@ -36,30 +36,30 @@ func TestCancelledTeardownGivesNothingBack(t *testing.T) {
 
 func TestMarkKeepsAVerifiedClusterFromItsHub(t *testing.T) {
 	w := newStoring(t, withHub)
-	w.stopIn(w.start("run", v1alpha1.OperationRebuild, nil), v1alpha1.PhaseRegister)
+	w.stopIn(w.start("run", v1beta1.OperationRebuild, nil), v1beta1.PhaseRegister)
 	woken := func() int { return len(stoppedBy(w.store.Store)(t.Context(), w.planNow())) }
 	before := woken()
 	if w.mark(metav1.NewTime(w.clock.Now())); before != 0 || woken() != 1 {
 		t.Errorf("the plan wakes %d runs, and %d with the mark", before, woken())
 	}
-	if w.failsWith("run", v1alpha1.ReasonCancelled); len(w.posts) > 0 {
+	if w.failsWith("run", v1beta1.ReasonCancelled); len(w.posts) > 0 {
 		t.Errorf("the hub got %+v", w.posts)
 	}
 }
 
 // TestMarkStopsAFailoverToTheSameRepository marks only the plan of the old cluster.
 func TestMarkStopsAFailoverToTheSameRepository(t *testing.T) {
-	for _, phase := range []v1alpha1.Phase{v1alpha1.PhaseFence, v1alpha1.PhaseWaves, v1alpha1.PhaseSwitch} {
+	for _, phase := range []v1beta1.Phase{v1beta1.PhaseFence, v1beta1.PhaseWaves, v1beta1.PhaseSwitch} {
 		t.Run(string(phase), func(t *testing.T) {
-			w := newStoring(t, func(p *v1alpha1.RecoveryPlan) {
+			w := newStoring(t, func(p *v1beta1.RecoveryPlan) {
 				switches(p)
-				p.Spec.Failover.Fence = v1alpha1.FencePolicy{Method: v1alpha1.FenceHook, Hook: &v1alpha1.Hook{URL: "https://power.example.com/off"}}
+				p.Spec.Failover.Fence = v1beta1.FencePolicy{Method: v1beta1.FenceHook, Hook: &v1beta1.Hook{URL: "https://power.example.com/off"}}
 			})
-			w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
-			w.stopIn(w.start("run", v1alpha1.OperationFailover, w.toStandby()), phase)
+			w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+			w.stopIn(w.start("run", v1beta1.OperationFailover, w.toStandby()), phase)
 			w.mark(metav1.NewTime(w.clock.Now()))
 			before := w.calls()
-			if w.failsWith("run", v1alpha1.ReasonCancelled); !slices.Equal(w.calls(), before) {
+			if w.failsWith("run", v1beta1.ReasonCancelled); !slices.Equal(w.calls(), before) {
 				t.Errorf("the hooks were %v", w.calls())
 			}
 		})

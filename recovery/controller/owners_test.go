@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
@@ -53,10 +53,10 @@ func (w *world) owner() *owners.Owner {
 func TestOwnerIsResumedAfterEveryKill(t *testing.T) {
 	begin := func(t *testing.T) *world {
 		w := fluxWorld(t, "{}")
-		w.requestRun("run", v1alpha1.OperationRebuild)
+		w.requestRun("run", v1beta1.OperationRebuild)
 		return w
 	}
-	killing{begin: begin, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
+	killing{begin: begin, right: func(t *testing.T, w *world, run *v1beta1.RecoveryRun) {
 		if run.Status.Failure != nil || w.owner().Suspended() || len(run.Status.GitOpsOwners) != 1 {
 			t.Errorf("%+v, owners %+v", run.Status.Failure, run.Status.GitOpsOwners)
 		}
@@ -70,7 +70,7 @@ func TestOwnerIsResumedAfterEveryKill(t *testing.T) {
 
 func TestOwnerThatAUserSuspendedStaysSuspended(t *testing.T) {
 	w := fluxWorld(t, "{suspend: true}")
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	if w.succeeds("run"); w.owner().GetResourceVersion() != "1" {
 		t.Errorf("the Kustomization was changed: %v", w.owner())
 	}
@@ -92,8 +92,8 @@ func TestOwnerThatCannotBeSuspendedStopsTheRun(t *testing.T) {
 	} {
 		w := fluxWorld(t, "{}")
 		change(w)
-		w.requestRun("run", v1alpha1.OperationTeardown)
-		if f := w.finish("run").Status.Failure; f == nil || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, want) || len(w.deletes) > 0 || w.owner().Suspended() {
+		w.requestRun("run", v1beta1.OperationTeardown)
+		if f := w.finish("run").Status.Failure; f == nil || f.Phase != v1beta1.PhasePreflight || !strings.Contains(f.Message, want) || len(w.deletes) > 0 || w.owner().Suspended() {
 			t.Errorf("%+v, want %q", f, want)
 		}
 	}
@@ -102,7 +102,7 @@ func TestOwnerThatCannotBeSuspendedStopsTheRun(t *testing.T) {
 func TestDeletionWaitsForABusyOwner(t *testing.T) {
 	w := fluxWorld(t, "{}")
 	w.must(w.store.Store.Patch(t.Context(), w.owner().Unstructured, client.RawPatch(types.MergePatchType, []byte(`{"status":{"lastHandledReconcileAt":null}}`))))
-	w.requestRun("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1beta1.OperationTeardown)
 	w.succeeds("run")
 	if s := w.run("run").Status; s.Previous.DeleteRequestedAt.Sub(s.StartedAt.Time) < busyOwnerTimeout {
 		t.Errorf("the run started at %v and deleted at %v", s.StartedAt, s.Previous.DeleteRequestedAt)
@@ -113,14 +113,14 @@ func TestDeletionWaitsForABusyOwner(t *testing.T) {
 func TestOwnerGetsItsOwnRetries(t *testing.T) {
 	w := fluxWorld(t, "{}")
 	waitsWith := func(text string) {
-		w.until("run", text, func(run *v1alpha1.RecoveryRun) bool {
+		w.until("run", text, func(run *v1beta1.RecoveryRun) bool {
 			return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, text)
 		})
 	}
 	w.drains.drainErr, w.drains.resumeErr = errors.New("overloaded"), errors.New("connection refused")
-	w.requestRun("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1beta1.OperationTeardown)
 	waitsWith("overloaded")
-	w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "no"} })
+	w.revise("run", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "no"} })
 	waitsWith("restart the stopped workloads")
 	w.clock.Step(resumeRetryTimeout)
 	failed := false

@@ -15,7 +15,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -25,19 +25,19 @@ import (
 // copyPlan creates a plan with the spec of "plan".
 func (w *world) copyPlan(name string) {
 	w.t.Helper()
-	w.must(w.store.Store.Create(w.t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: w.planNow().Spec}))
+	w.must(w.store.Store.Create(w.t.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: w.planNow().Spec}))
 }
 
 // checked returns what refloat check finds for a plan.
 func (w *world) checked(name string) recoverability.Verdict {
 	w.t.Helper()
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	w.must(w.store.Store.Get(w.t.Context(), client.ObjectKey{Namespace: namespace, Name: name}, plan))
 	return recoverability.Judge(w.r.checker.Evaluate(w.t.Context(), plan, time.Time{}))
 }
 
 // refusedBoth checks that refloat check reports what a run then refuses, and that nothing is deleted.
-func (w *world) refusedBoth(plan string, operation v1alpha1.Operation, reason, says string) {
+func (w *world) refusedBoth(plan string, operation v1beta1.Operation, reason, says string) {
 	w.t.Helper()
 	if v := w.checked(plan); !strings.Contains(fmt.Sprint(v.Blocking()), says) {
 		w.t.Errorf("refloat check %s: %v, want a blocker with %q", plan, v.Blockers, says)
@@ -54,29 +54,29 @@ func (w *world) refusedBoth(plan string, operation v1alpha1.Operation, reason, s
 func TestCopiedPlan(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.requestRun("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1beta1.OperationRebuild)
 	w.succeeds("first")
 	w.copyPlan("copy")
-	w.refusedBoth("copy", v1alpha1.OperationTeardown, "ForeignCluster", "belongs to plan plan")
+	w.refusedBoth("copy", v1beta1.OperationTeardown, "ForeignCluster", "belongs to plan plan")
 
-	w.requestRun("night", v1alpha1.OperationTeardown)
+	w.requestRun("night", v1beta1.OperationTeardown)
 	deleted := w.report(w.succeeds("night")).Deleted
 	if !slices.Contains(deleted, "FakeControlPlane dev (created)") {
 		t.Errorf("the report lists %v", deleted)
 	}
-	w.refusedBoth("copy", v1alpha1.OperationRebuild, "ForeignCluster", "is down, and belongs to plan plan")
+	w.refusedBoth("copy", v1beta1.OperationRebuild, "ForeignCluster", "is down, and belongs to plan plan")
 
-	w.requestRun("morning", v1alpha1.OperationRebuild)
+	w.requestRun("morning", v1beta1.OperationRebuild)
 	w.succeeds("morning")
 	w.edit("dev", func(c *clusterv1.Cluster) { delete(c.Annotations, capi.AnnotationPlan) })
-	w.refusedBoth("plan", v1alpha1.OperationTeardown, "ForeignCluster", "names no plan, and plan copy is also for it")
+	w.refusedBoth("plan", v1beta1.OperationTeardown, "ForeignCluster", "names no plan, and plan copy is also for it")
 
 	w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "copy" })
-	w.refusedBoth("plan", v1alpha1.OperationTeardown, "ForeignCluster", "belongs to plan copy")
+	w.refusedBoth("plan", v1beta1.OperationTeardown, "ForeignCluster", "belongs to plan copy")
 	if listed := w.checked("copy").Deletes; !slices.Equal(listed, deleted) {
 		t.Errorf("refloat check lists %v, and the report listed %v", listed, deleted)
 	}
-	for name, operation := range []v1alpha1.Operation{v1alpha1.OperationTeardown, v1alpha1.OperationRebuild} {
+	for name, operation := range []v1beta1.Operation{v1beta1.OperationTeardown, v1beta1.OperationRebuild} {
 		w.requestFor("copy", fmt.Sprint("handed-", name), operation)
 		w.succeeds(fmt.Sprint("handed-", name))
 	}
@@ -95,13 +95,13 @@ func TestReferenceToAnotherCluster(t *testing.T) {
 		w.must(unstructured.SetNestedField(sources[0].Object.Object, "prod", "spec", "controlPlaneRef", "name"))
 		return sources
 	}
-	w.refusedBoth("plan", v1alpha1.OperationRebuild, "BadClusterManifests", "FakeControlPlane prod, which is not in the cluster path")
+	w.refusedBoth("plan", v1beta1.OperationRebuild, "BadClusterManifests", "FakeControlPlane prod, which is not in the cluster path")
 
 	w.engine.sources = nil
 	w.edit("dev", func(c *clusterv1.Cluster) { c.Spec.ControlPlaneRef.Name = "prod" })
-	w.refusedBoth("plan", v1alpha1.OperationTeardown, v1alpha1.ReasonNotOwned, "it belongs to Cluster prod")
-	w.requestRun("over", v1alpha1.OperationFailover)
-	if run := w.turnedDown("over", v1alpha1.ReasonNotOwned); run.Status.Failover.Epoch != 0 {
+	w.refusedBoth("plan", v1beta1.OperationTeardown, v1beta1.ReasonNotOwned, "it belongs to Cluster prod")
+	w.requestRun("over", v1beta1.OperationFailover)
+	if run := w.turnedDown("over", v1beta1.ReasonNotOwned); run.Status.Failover.Epoch != 0 {
 		t.Error("the failover began")
 	}
 }
@@ -121,7 +121,7 @@ func TestBrokenReferences(t *testing.T) {
 			edit(sources[0].Object.Object["spec"].(map[string]any))
 			return sources
 		}
-		w.refusedBoth("plan", v1alpha1.OperationRebuild, "BadClusterManifests", says)
+		w.refusedBoth("plan", v1beta1.OperationRebuild, "BadClusterManifests", says)
 	}
 }
 
@@ -131,14 +131,14 @@ func TestProofRightBeforeTheDeletion(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	w.verified("spare")
-	w.requestRun("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1beta1.OperationTeardown)
 	w.fail = func(_ string, o client.Object) error {
-		if run, ok := o.(*v1alpha1.RecoveryRun); ok && run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil {
+		if run, ok := o.(*v1beta1.RecoveryRun); ok && run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil {
 			w.edit("dev", func(c *clusterv1.Cluster) { c.Spec.ControlPlaneRef.Name = "spare" })
 		}
 		return nil
 	}
-	if deleted := w.report(w.turnedDown("run", v1alpha1.ReasonNotOwned)).Deleted; len(deleted) > 0 {
+	if deleted := w.report(w.turnedDown("run", v1beta1.ReasonNotOwned)).Deleted; len(deleted) > 0 {
 		t.Errorf("the report lists %v as deleted", deleted)
 	}
 }
@@ -151,26 +151,26 @@ func TestRecordsOutliveThePlan(t *testing.T) {
 	w.other()
 	w.existing(earlier)
 	w.hold("plan")
-	w.requestRun("down", v1alpha1.OperationTeardown)
-	w.turnedDown("down", v1alpha1.ReasonHeld)
-	w.must(w.store.Store.DeleteAllOf(t.Context(), &v1alpha1.Hold{}, client.InNamespace(namespace)))
+	w.requestRun("down", v1beta1.OperationTeardown)
+	w.turnedDown("down", v1beta1.ReasonHeld)
+	w.must(w.store.Store.DeleteAllOf(t.Context(), &v1beta1.Hold{}, client.InNamespace(namespace)))
 	w.must(w.store.Store.Delete(t.Context(), w.run("down")))
 	w.must(w.store.Store.Delete(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "down-report"}}))
 	old := w.planNow()
 	w.must(w.store.Store.Delete(t.Context(), old))
-	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}, Spec: old.Spec}))
-	w.requestRun("down", v1alpha1.OperationTeardown)
-	w.turnedDown("down", v1alpha1.ReasonDuplicateRun)
+	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}, Spec: old.Spec}))
+	w.requestRun("down", v1beta1.OperationTeardown)
+	w.turnedDown("down", v1beta1.ReasonDuplicateRun)
 
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.succeeds("over")
 	w.copyPlan("renamed")
 	w.must(w.store.Store.Delete(t.Context(), w.planNow()))
-	w.requestFor("renamed", "up", v1alpha1.OperationRebuild)
+	w.requestFor("renamed", "up", v1beta1.OperationRebuild)
 	w.turnedDown("up", "NotActive")
-	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "back"}, Spec: v1alpha1.RecoveryRunSpec{
-		PlanRef: v1alpha1.PlanReference{Name: "renamed"}, Operation: v1alpha1.OperationFailback,
-		Failover: &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "renamed"}, Mode: v1alpha1.FailoverUngraceful},
+	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "back"}, Spec: v1beta1.RecoveryRunSpec{
+		PlanRef: v1beta1.PlanReference{Name: "renamed"}, Operation: v1beta1.OperationFailback,
+		Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "renamed"}, Mode: v1beta1.FailoverUngraceful},
 	}}))
 	w.succeeds("back")
 	if got := w.clusters(); !slices.Equal(got, []string{"dev"}) {
@@ -185,26 +185,26 @@ func TestFailbackFencesTheActiveCluster(t *testing.T) {
 	w.plan(nil)
 	w.other()
 	w.existing(earlier)
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.succeeds("over")
 
-	standby := &v1alpha1.RecoveryPlan{}
+	standby := &v1beta1.RecoveryPlan{}
 	w.must(w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "other"}, standby))
-	renamed := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "renamed"}, Spec: *standby.Spec.DeepCopy()}
+	renamed := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "renamed"}, Spec: *standby.Spec.DeepCopy()}
 	standby.Spec.Cluster.Name = "typo"
 	w.must(w.store.Store.Update(t.Context(), standby))
-	w.requestRun("with-a-typo", v1alpha1.OperationFailback)
+	w.requestRun("with-a-typo", v1beta1.OperationFailback)
 	w.turnedDown("with-a-typo", "PlanNotFound")
 
 	w.must(w.store.Store.Create(t.Context(), renamed))
 	if got := w.active().Plan; got != renamed.Name {
 		t.Errorf("refloat failover back would ask to confirm the cluster of plan %s", got)
 	}
-	w.requestRun("not-handed-over", v1alpha1.OperationFailback)
+	w.requestRun("not-handed-over", v1beta1.OperationFailback)
 	w.turnedDown("not-handed-over", "ForeignCluster")
 
 	w.edit("spare", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = renamed.Name })
-	w.requestRun("back", v1alpha1.OperationFailback)
+	w.requestRun("back", v1beta1.OperationFailback)
 	w.succeeds("back")
 	if got := w.clusters(); !slices.Equal(got, []string{"dev"}) {
 		t.Errorf("clusters after the failback: %v", got)
@@ -217,23 +217,23 @@ func TestFencedClusterStaysDown(t *testing.T) {
 	w.plan(nil)
 	w.other()
 	w.existing(earlier)
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.succeeds("over")
 
-	third := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "third"}, Spec: w.planNow().Spec}
+	third := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "third"}, Spec: w.planNow().Spec}
 	third.Spec.Cluster.Name = "third"
 	w.must(w.store.Store.Create(t.Context(), third))
-	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "to-fenced"}, Spec: v1alpha1.RecoveryRunSpec{
-		PlanRef: v1alpha1.PlanReference{Name: third.Name}, Operation: v1alpha1.OperationFailover,
-		Failover: &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "plan"}, Mode: v1alpha1.FailoverUngraceful},
+	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "to-fenced"}, Spec: v1beta1.RecoveryRunSpec{
+		PlanRef: v1beta1.PlanReference{Name: third.Name}, Operation: v1beta1.OperationFailover,
+		Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "plan"}, Mode: v1beta1.FailoverUngraceful},
 	}}))
 	w.turnedDown("to-fenced", "NotActive")
 
 	renamed := w.planNow()
 	renamed.Spec.Cluster.Name = "next"
 	w.must(w.store.Store.Update(t.Context(), renamed))
-	w.refusedBoth("plan", v1alpha1.OperationRebuild, "ActiveUnknown", "whose spec.cluster.name was dev then")
-	w.requestRun("back", v1alpha1.OperationFailback)
+	w.refusedBoth("plan", v1beta1.OperationRebuild, "ActiveUnknown", "whose spec.cluster.name was dev then")
+	w.requestRun("back", v1beta1.OperationFailback)
 	w.turnedDown("back", "ActiveUnknown")
 }
 
@@ -243,14 +243,14 @@ func TestPlanHasOneCluster(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.other()
-	w.requestRun("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1beta1.OperationRebuild)
 	w.succeeds("first")
 	plan := w.planNow()
 	plan.Spec.Cluster.Name = "typo"
 	w.must(w.store.Store.Update(t.Context(), plan))
-	w.refusedBoth("plan", v1alpha1.OperationRebuild, "ClusterRenamed", "Set it to dev again")
-	w.refusedBoth("plan", v1alpha1.OperationTeardown, "ClusterRenamed", "Set it to dev again")
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.refusedBoth("plan", v1beta1.OperationRebuild, "ClusterRenamed", "Set it to dev again")
+	w.refusedBoth("plan", v1beta1.OperationTeardown, "ClusterRenamed", "Set it to dev again")
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.turnedDown("over", "ClusterRenamed")
 }
 
@@ -263,14 +263,14 @@ func TestQuotaHasRoomForTheNextCluster(t *testing.T) {
 	}
 	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "clusters"}, Status: corev1.ResourceQuotaStatus{Hard: clusters(1), Used: clusters(2)}}
 	w.must(w.store.Store.Create(t.Context(), quota))
-	w.refusedBoth("plan", v1alpha1.OperationTeardown, v1alpha1.ReasonUnrecoverable, "raise the quota")
-	w.refusedBoth("plan", v1alpha1.OperationRebuild, v1alpha1.ReasonQuotaExceeded, "allows 1 of count/clusters.cluster.x-k8s.io, and with the new cluster there would be 2")
+	w.refusedBoth("plan", v1beta1.OperationTeardown, v1beta1.ReasonUnrecoverable, "raise the quota")
+	w.refusedBoth("plan", v1beta1.OperationRebuild, v1beta1.ReasonQuotaExceeded, "allows 1 of count/clusters.cluster.x-k8s.io, and with the new cluster there would be 2")
 
 	quota.Status.Used = clusters(1)
 	w.must(w.store.Store.Update(t.Context(), quota))
-	w.requestRun("drill", v1alpha1.OperationDrill)
-	w.turnedDown("drill", v1alpha1.ReasonQuotaExceeded)
-	w.requestRun("full", v1alpha1.OperationRebuild)
+	w.requestRun("drill", v1beta1.OperationDrill)
+	w.turnedDown("drill", v1beta1.ReasonQuotaExceeded)
+	w.requestRun("full", v1beta1.OperationRebuild)
 	w.succeeds("full")
 }
 
@@ -305,9 +305,9 @@ func TestRotate(t *testing.T) {
 	w.plan(nil)
 	old := w.existing(earlier)
 	w.engine.sources = key(map[string]any{capi.AnnotationShared: "true"})
-	w.refusedBoth("plan", v1alpha1.OperationRebuild, "BadClusterManifests", "also after this commit is reverted")
+	w.refusedBoth("plan", v1beta1.OperationRebuild, "BadClusterManifests", "also after this commit is reverted")
 	w.engine.sources = key(map[string]any{})
-	w.refusedBoth("plan", v1alpha1.OperationRebuild, "BadClusterManifests", "spec.cluster.ca is Rotate")
+	w.refusedBoth("plan", v1beta1.OperationRebuild, "BadClusterManifests", "spec.cluster.ca is Rotate")
 	w.engine.sources = nil
 
 	config, err := clientcmd.RESTConfigFromKubeConfig(w.secret("dev-kubeconfig").Data["value"])
@@ -315,16 +315,16 @@ func TestRotate(t *testing.T) {
 	planted := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "dev-ca"}, Data: map[string][]byte{"tls.crt": config.CAData, "tls.key": []byte("planted")}}
 	held := planted.DeepCopy()
 	w.must(w.store.Store.Create(t.Context(), held))
-	w.refusedBoth("plan", v1alpha1.OperationTeardown, v1alpha1.ReasonCANotRotated, "Secret fleet/dev-ca is not deleted with the Cluster")
+	w.refusedBoth("plan", v1beta1.OperationTeardown, v1beta1.ReasonCANotRotated, "Secret fleet/dev-ca is not deleted with the Cluster")
 
 	// Now it goes with the Cluster, but something writes it again.
 	held.OwnerReferences = []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: "dev", UID: old.UID}}
 	w.must(w.store.Store.Update(t.Context(), held))
 	w.clock.Step(time.Minute)
-	w.requestRun("run", v1alpha1.OperationRebuild)
-	w.stopIn("run", v1alpha1.PhaseProvision)
+	w.requestRun("run", v1beta1.OperationRebuild)
+	w.stopIn("run", v1beta1.PhaseProvision)
 	w.must(w.store.Store.Create(t.Context(), planted))
-	w.failsWith("run", v1alpha1.ReasonCANotRotated, "has the CA of the old one")
+	w.failsWith("run", v1beta1.ReasonCANotRotated, "has the CA of the old one")
 }
 
 // TestCheckWarnsOfARefusedDrill has a commit that only the drill profile refuses.
@@ -337,7 +337,7 @@ func TestCheckWarnsOfARefusedDrill(t *testing.T) {
 		}
 		return nil
 	}
-	w.requestRun("drill", v1alpha1.OperationDrill)
+	w.requestRun("drill", v1beta1.OperationDrill)
 	refusal := w.finish("drill").Status.Failure
 	if v := w.checked("plan"); refusal == nil || v.Status != metav1.ConditionTrue || !strings.Contains(fmt.Sprint(v.Blockers), "a drill would be refused") {
 		t.Errorf("the drill: %+v; refloat check: %s, %v", refusal, v.Status, v.Blockers)
@@ -349,9 +349,9 @@ func TestDrillOfAnotherPlanYields(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.copyPlan("from-a-file")
-	w.requestFor("from-a-file", "drill", v1alpha1.OperationDrill)
-	w.stopIn("drill", v1alpha1.PhaseWaves)
-	w.requestRun("urgent", v1alpha1.OperationRebuild)
+	w.requestFor("from-a-file", "drill", v1beta1.OperationDrill)
+	w.stopIn("drill", v1beta1.PhaseWaves)
+	w.requestRun("urgent", v1beta1.OperationRebuild)
 	w.failsWith("drill", "Interrupted")
 }
 
@@ -359,14 +359,14 @@ func TestDrillOfAnotherPlanYields(t *testing.T) {
 func TestHoldOutlivesItsPlan(t *testing.T) {
 	for name, hold := range map[string]func(*world){
 		"the record has the plan": func(w *world) {
-			w.requestRun("first", v1alpha1.OperationRebuild)
+			w.requestRun("first", v1beta1.OperationRebuild)
 			w.succeeds("first")
 			w.hold("keep")
 		},
 		"the hold has the cluster": func(w *world) {
 			w.existing(earlier)
-			w.must(w.store.Store.Create(t.Context(), &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "keep"},
-				Spec: v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "plan"}, Cluster: "dev", Reason: "a demo"}}))
+			w.must(w.store.Store.Create(t.Context(), &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "keep"},
+				Spec: v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, Cluster: "dev", Reason: "a demo"}}))
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -377,8 +377,8 @@ func TestHoldOutlivesItsPlan(t *testing.T) {
 			w.must(w.store.Store.Delete(t.Context(), w.planNow()))
 			w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "renamed" })
 			for _, name := range []string{"down", "down-again"} {
-				w.requestFor("renamed", name, v1alpha1.OperationTeardown)
-				w.turnedDown(name, v1alpha1.ReasonHeld)
+				w.requestFor("renamed", name, v1beta1.OperationTeardown)
+				w.turnedDown(name, v1beta1.ReasonHeld)
 			}
 		})
 	}

@@ -6,14 +6,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
 type realLint struct{ realRendering }
 
-func (e realLint) Lint(rendered *engine.Rendered, plan v1alpha1.RecoveryPlanSpec, now time.Time) (*lint.Report, error) {
+func (e realLint) Lint(rendered *engine.Rendered, plan v1beta1.RecoveryPlanSpec, now time.Time) (*lint.Report, error) {
 	return e.renders.Lint(rendered, plan, now)
 }
 

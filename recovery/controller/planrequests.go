@@ -15,8 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/v1beta1/admission"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -32,15 +32,15 @@ import (
 const answerKept = time.Minute
 
 // revealing are the requests whose answer is what a cluster has.
-var revealing = []v1alpha1.RequestType{v1alpha1.RequestLoss, v1alpha1.RequestVerify, v1alpha1.RequestVerifyLatest}
+var revealing = []v1beta1.RequestType{v1beta1.RequestLoss, v1beta1.RequestVerify, v1beta1.RequestVerifyLatest}
 
 // queueOf returns the controller for a type of request. Neither kubectl nor an administrator in an incident
 // waits behind viewers who compare whole clusters.
-func queueOf(t v1alpha1.RequestType) string {
+func queueOf(t v1beta1.RequestType) string {
 	switch t {
-	case v1alpha1.RequestCredentials:
+	case v1beta1.RequestCredentials:
 		return "credentials"
-	case v1alpha1.RequestCheck, v1alpha1.RequestLoss, v1alpha1.RequestVerify, v1alpha1.RequestVerifyLatest:
+	case v1beta1.RequestCheck, v1beta1.RequestLoss, v1beta1.RequestVerify, v1beta1.RequestVerifyLatest:
 		return "planrequest"
 	}
 	return "planchange"
@@ -51,16 +51,16 @@ type requests struct {
 	*access.Access
 	engine engine.Engine
 	points *point.Library
-	check  func(ctx context.Context, plan *v1alpha1.RecoveryPlan, request string) error
+	check  func(ctx context.Context, plan *v1beta1.RecoveryPlan, request string) error
 }
 
 func (r *requests) setUp(mgr ctrl.Manager) error {
 	add := func(name string, workers int) error {
 		mine := predicate.NewPredicateFuncs(func(o client.Object) bool {
-			request, ok := o.(*v1alpha1.PlanRequest)
+			request, ok := o.(*v1beta1.PlanRequest)
 			return ok && queueOf(request.Spec.Type) == name
 		})
-		return ctrl.NewControllerManagedBy(mgr).Named(name).For(&v1alpha1.PlanRequest{}, builder.WithPredicates(mine)).
+		return ctrl.NewControllerManagedBy(mgr).Named(name).For(&v1beta1.PlanRequest{}, builder.WithPredicates(mine)).
 			WithOptions(ctrlopts.New(workers, firstBackoff, lastBackoff)).Complete(r)
 	}
 	err := errors.Join(
@@ -77,7 +77,7 @@ func (r *requests) setUp(mgr ctrl.Manager) error {
 
 // Reconcile answers a request, and deletes it when its user no longer waits.
 func (r *requests) Reconcile(ctx context.Context, key ctrl.Request) (ctrl.Result, error) {
-	request := &v1alpha1.PlanRequest{}
+	request := &v1beta1.PlanRequest{}
 	if err := r.Reader.Get(ctx, key.NamespacedName, request); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
@@ -103,7 +103,7 @@ func (r *requests) Reconcile(ctx context.Context, key ctrl.Request) (ctrl.Result
 	return ctrl.Result{}, client.IgnoreNotFound(r.Client.Status().Update(ctx, request))
 }
 
-func (r *requests) answer(ctx context.Context, request *v1alpha1.PlanRequest) (none planrequest.Answer, err error) {
+func (r *requests) answer(ctx context.Context, request *v1beta1.PlanRequest) (none planrequest.Answer, err error) {
 	why, err := admission.UnprovenRequest(ctx, r.Reader, request.CreationTimestamp.Time)
 	if err != nil || why != "" {
 		return none, cmp.Or(err, fmt.Errorf("the controller cannot tell who asks: %s", why))
@@ -128,31 +128,31 @@ func (r *requests) answer(ctx context.Context, request *v1alpha1.PlanRequest) (n
 }
 
 func (r *requests) do(
-	ctx context.Context, plan *v1alpha1.RecoveryPlan, request v1alpha1.PlanRequestSpec, o planrequest.Options,
+	ctx context.Context, plan *v1beta1.RecoveryPlan, request v1beta1.PlanRequestSpec, o planrequest.Options,
 ) (planrequest.Answer, error) {
 	switch request.Type {
-	case v1alpha1.RequestCredentials:
+	case v1beta1.RequestCredentials:
 		return useraccess.Issuer{Access: r.Access}.Issue(ctx, plan, request, o.Run)
-	case v1alpha1.RequestCheck:
+	case v1beta1.RequestCheck:
 		return planrequest.Answer{}, r.check(ctx, plan, request.Recipient)
-	case v1alpha1.RequestLoss:
+	case v1beta1.RequestLoss:
 		return r.loss(ctx, plan)
-	case v1alpha1.RequestVerify:
+	case v1beta1.RequestVerify:
 		return r.verify(ctx, plan, o)
-	case v1alpha1.RequestVerifyLatest:
+	case v1beta1.RequestVerifyLatest:
 		return r.verifyLatest(ctx, plan)
-	case v1alpha1.RequestRegister:
+	case v1beta1.RequestRegister:
 		return r.register(ctx, plan, o.Hub)
-	case v1alpha1.RequestRelease:
+	case v1beta1.RequestRelease:
 		return r.release(ctx, plan)
-	case v1alpha1.RequestPreviewPromotion:
+	case v1beta1.RequestPreviewPromotion:
 		_, _, refused := r.Live(ctx, plan) // as for the revealing requests
 		return previewPromotion(ctx, r.Access, r.engine, plan, o.Commit, refused)
 	}
 	return planrequest.Answer{}, fmt.Errorf("the controller does not know requests of type %s. Upgrade it", request.Type)
 }
 
-func (r *requests) loss(ctx context.Context, plan *v1alpha1.RecoveryPlan) (planrequest.Answer, error) {
+func (r *requests) loss(ctx context.Context, plan *v1beta1.RecoveryPlan) (planrequest.Answer, error) {
 	p, err := preflight.PreviewLoss(ctx, r.Access, r.engine, plan)
 	if errors.Is(err, preflight.ErrNothingToLose) {
 		return planrequest.Answer{}, nil
@@ -174,7 +174,7 @@ func (u uncached) Get(ctx context.Context, key client.ObjectKey, o client.Object
 	return u.reader.Get(ctx, key, o, options...)
 }
 
-func (r *requests) verify(ctx context.Context, plan *v1alpha1.RecoveryPlan, o planrequest.Options) (a planrequest.Answer, err error) {
+func (r *requests) verify(ctx context.Context, plan *v1beta1.RecoveryPlan, o planrequest.Options) (a planrequest.Answer, err error) {
 	v, err := verifyPlan(ctx, r.Access, VerifyOptions{
 		Engine: r.engine, Namespace: plan.Namespace, Plan: plan.Name, Thorough: o.Thorough, Points: r.points, storesNoPoint: true,
 		Note: func(note string) { a.Warnings = append(a.Warnings, note) },
@@ -185,7 +185,7 @@ func (r *requests) verify(ctx context.Context, plan *v1alpha1.RecoveryPlan, o pl
 	return a, err
 }
 
-func (r *requests) verifyLatest(ctx context.Context, plan *v1alpha1.RecoveryPlan) (planrequest.Answer, error) {
+func (r *requests) verifyLatest(ctx context.Context, plan *v1beta1.RecoveryPlan) (planrequest.Answer, error) {
 	rendered, v, err := diffPlan(ctx, r.Access, r.engine, plan)
 	if err != nil {
 		return planrequest.Answer{}, err
@@ -193,8 +193,8 @@ func (r *requests) verifyLatest(ctx context.Context, plan *v1alpha1.RecoveryPlan
 	return planrequest.Answer{Commit: rendered.Commit, Warnings: rendered.Warnings, Verification: v.Verification}, nil
 }
 
-func (r *requests) register(ctx context.Context, plan *v1alpha1.RecoveryPlan, name string) (a planrequest.Answer, err error) {
-	i := slices.IndexFunc(plan.Spec.Hubs, func(h v1alpha1.Hub) bool { return h.Name == name })
+func (r *requests) register(ctx context.Context, plan *v1beta1.RecoveryPlan, name string) (a planrequest.Answer, err error) {
+	i := slices.IndexFunc(plan.Spec.Hubs, func(h v1beta1.Hub) bool { return h.Name == name })
 	if i < 0 {
 		return a, fmt.Errorf("plan %s has no hub %s in spec.hubs", plan.Name, name)
 	}
@@ -215,7 +215,7 @@ func (r *requests) register(ctx context.Context, plan *v1alpha1.RecoveryPlan, na
 }
 
 // release does not change the plan. Its user does that afterward.
-func (r *requests) release(ctx context.Context, plan *v1alpha1.RecoveryPlan) (a planrequest.Answer, err error) {
+func (r *requests) release(ctx context.Context, plan *v1beta1.RecoveryPlan) (a planrequest.Answer, err error) {
 	resumed := func(id manifests.ID) { a.Lines = append(a.Lines, id.String()) }
 	running, err := releaser{Access: r.Access, engine: r.engine}.forUser(ctx, plan, resumed)
 	if running {
@@ -227,14 +227,14 @@ func (r *requests) release(ctx context.Context, plan *v1alpha1.RecoveryPlan) (a 
 // PreviewPromotion returns the commits that a promotion adds, and compares the plan's cluster with the new one. The
 // commit must render, but the cluster may be down: the promotion may be the fix. Then the answer has no verification.
 func PreviewPromotion(
-	ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan, commit string,
+	ctx context.Context, c client.Client, e engine.Engine, plan *v1beta1.RecoveryPlan, commit string,
 ) (planrequest.Answer, error) {
 	return previewPromotion(ctx, access.ForUser(c, ""), e, plan, commit, nil)
 }
 
 // previewPromotion does not read the cluster if there is a reason to refuse that.
 func previewPromotion(
-	ctx context.Context, a *access.Access, e engine.Engine, plan *v1alpha1.RecoveryPlan, commit string, refused error,
+	ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan, commit string, refused error,
 ) (p planrequest.Answer, err error) {
 	if p.Added, p.Forward, err = promotion.Log(ctx, uncached{a.Client, a.Reader}, plan, commit); err != nil {
 		return p, err

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/report/pack"
@@ -30,16 +30,16 @@ func TestRequestsAreDeleted(t *testing.T) {
 		t.Fatal(err)
 	}
 	clock := clocktesting.NewFakeClock(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC))
-	request := func(name string, age time.Duration) *v1alpha1.PlanRequest {
-		return &v1alpha1.PlanRequest{
+	request := func(name string, age time.Duration) *v1beta1.PlanRequest {
+		return &v1beta1.PlanRequest{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name, CreationTimestamp: metav1.NewTime(clock.Now().Add(-age))},
-			Spec:       v1alpha1.PlanRequestSpec{Type: v1alpha1.RequestCredentials, Groups: []string{"sre"}, Recipient: key.Recipient().String()},
+			Spec:       v1beta1.PlanRequestSpec{Type: v1beta1.RequestCredentials, Groups: []string{"sre"}, Recipient: key.Recipient().String()},
 		}
 	}
 	fresh, stale := request("fresh", 0), request("stale", time.Hour)
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(fresh, stale).WithStatusSubresource(fresh).Build()
 	r := &requests{Access: &access.Access{Client: c, Reader: c, Clock: clock}}
-	gone := func(o *v1alpha1.PlanRequest) bool {
+	gone := func(o *v1beta1.PlanRequest) bool {
 		if _, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(o)}); err != nil {
 			t.Fatal(err)
 		}

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/internal/store"
@@ -52,7 +52,7 @@ func (e realRendering) Probe(ctx context.Context, request engine.RenderRequest, 
 	return e.renders.Probe(ctx, request, each)
 }
 
-func newStoring(t *testing.T, change func(*v1alpha1.RecoveryPlan)) *storing {
+func newStoring(t *testing.T, change func(*v1beta1.RecoveryPlan)) *storing {
 	w := &storing{world: newWorld(t), repo: gittest.NewRepo(t), dir: t.TempDir(), key: filepath.Join(t.TempDir(), "store.key")}
 	w.git = gittest.NewServer(t, map[string]*gittest.Repo{"fleet.git": w.repo})
 	w.good = w.repo.Commit(map[string]string{"state/all.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: one, namespace: default}\n", "capi/cluster.yaml": w.clusterFile("dev")})
@@ -66,8 +66,8 @@ func newStoring(t *testing.T, change func(*v1alpha1.RecoveryPlan)) *storing {
 	}
 	w.replace()
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "git"}, Data: map[string][]byte{"ca.crt": w.git.CA()}}))
-	w.plan(func(p *v1alpha1.RecoveryPlan) {
-		p.Spec.Source = v1alpha1.GitSource{URL: w.git.URL("fleet.git"), SecretRef: &v1alpha1.LocalSecretReference{Name: "git"}}
+	w.plan(func(p *v1beta1.RecoveryPlan) {
+		p.Spec.Source = v1beta1.GitSource{URL: w.git.URL("fleet.git"), SecretRef: &v1beta1.LocalSecretReference{Name: "git"}}
 		if change != nil {
 			change(p)
 		}
@@ -91,10 +91,10 @@ func (w *storing) clusterFile(name string) (file string) {
 }
 
 // start requests a run two hours after the last one, so that it is no repetition.
-func (w *storing) start(name string, operation v1alpha1.Operation, change func(*v1alpha1.RecoveryRunSpec)) string {
+func (w *storing) start(name string, operation v1beta1.Operation, change func(*v1beta1.RecoveryRunSpec)) string {
 	w.clock.Step(2 * time.Hour)
-	run := &v1alpha1.RecoveryRun{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: operation},
+	run := &v1beta1.RecoveryRun{
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation},
 	}
 	if change != nil {
 		change(&run.Spec)
@@ -103,17 +103,17 @@ func (w *storing) start(name string, operation v1alpha1.Operation, change func(*
 	return name
 }
 
-func (w *storing) scheduled(s *v1alpha1.RecoveryRunSpec) {
+func (w *storing) scheduled(s *v1beta1.RecoveryRunSpec) {
 	schedule := w.nightly()
-	s.Schedule = &v1alpha1.ScheduledTime{Name: schedule.Name, UID: schedule.UID}
+	s.Schedule = &v1beta1.ScheduledTime{Name: schedule.Name, UID: schedule.UID}
 }
 
-func lastVerified(s *v1alpha1.RecoveryRunSpec) { s.Point = &v1alpha1.PointSelector{} }
+func lastVerified(s *v1beta1.RecoveryRunSpec) { s.Point = &v1beta1.PointSelector{} }
 
 // verifiedAndDown verifies the good commit and deletes the cluster.
 func (w *storing) verifiedAndDown() {
-	w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
-	w.succeeds(w.start("night", v1alpha1.OperationTeardown, nil))
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
 }
 
 func (w *storing) breakCommit() string {
@@ -128,15 +128,15 @@ func (w *storing) silenceGit() {
 	w.git.Instead(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) }))
 }
 
-func (w *storing) retries(name string) *v1alpha1.RecoveryRun {
-	return w.until(name, "a retry", func(run *v1alpha1.RecoveryRun) bool {
-		return run.Status.Waiting != nil && run.Status.Waiting.Reason == v1alpha1.ReasonRetrying
+func (w *storing) retries(name string) *v1beta1.RecoveryRun {
+	return w.until(name, "a retry", func(run *v1beta1.RecoveryRun) bool {
+		return run.Status.Waiting != nil && run.Status.Waiting.Reason == v1beta1.ReasonRetrying
 	})
 }
 
 // pushCrash pushes a commit that renders, and lets Waves fail until the test resets applyErr.
 func (w *storing) pushCrash() string {
-	w.engine.applyErr = recovery.Faultf(v1alpha1.ReasonNotApplied, "it crashes")
+	w.engine.applyErr = recovery.Faultf(v1beta1.ReasonNotApplied, "it crashes")
 	return w.repo.Commit(map[string]string{"state/more.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: more, namespace: default}\n"})
 }
 
@@ -147,14 +147,14 @@ func (w *storing) breakStore() {
 }
 
 func TestNoDeletionWithoutAPoint(t *testing.T) {
-	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationTeardown, v1alpha1.OperationRebuild} {
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationTeardown, v1beta1.OperationRebuild} {
 		w := newStoring(t, nil)
 		w.existing(earlier)
 		w.breakStore()
 		if blockers := w.checked("plan").Blocking(); len(blockers) != 1 || blockers[0].Check != "RecoveryPoint" {
 			t.Errorf("refloat check: %v", blockers)
 		}
-		w.failsWith(w.start("run", operation, nil), v1alpha1.ReasonUnrecoverable, "no recovery point is stored", w.dir)
+		w.failsWith(w.start("run", operation, nil), v1beta1.ReasonUnrecoverable, "no recovery point is stored", w.dir)
 		if len(w.deletes) > 0 {
 			t.Errorf("the %s deleted the cluster", operation)
 		}
@@ -172,12 +172,12 @@ func TestNoDeletionWithALostKeyOrDirectory(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newStoring(t, nil)
-			w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+			w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 			test.lose(w)
 			if blockers := w.checked("plan").Blocking(); len(blockers) != 1 || !strings.Contains(blockers[0].Message, test.want) {
 				t.Errorf("refloat check: %v", blockers)
 			}
-			w.failsWith(w.start("night", v1alpha1.OperationTeardown, nil), v1alpha1.ReasonUnrecoverable, test.want)
+			w.failsWith(w.start("night", v1beta1.OperationTeardown, nil), v1beta1.ReasonUnrecoverable, test.want)
 		})
 	}
 }
@@ -186,29 +186,29 @@ func TestKeyInMemoryBringsAClusterBackButReplacesNone(t *testing.T) {
 	w := newStoring(t, nil)
 	w.verifiedAndDown()
 	w.must(os.Remove(w.key))
-	w.succeeds(w.start("morning", v1alpha1.OperationRebuild, lastVerified))
-	w.failsWith(w.start("again", v1alpha1.OperationRebuild, lastVerified), v1alpha1.ReasonUnrecoverable, "store.key is gone")
+	w.succeeds(w.start("morning", v1beta1.OperationRebuild, lastVerified))
+	w.failsWith(w.start("again", v1beta1.OperationRebuild, lastVerified), v1beta1.ReasonUnrecoverable, "store.key is gone")
 }
 
 func TestStoreIsCheckedAgainAfterApproval(t *testing.T) {
 	w := newStoring(t, needsApproval)
 	w.existing(earlier)
-	w.requestBy("ada", "run", v1alpha1.OperationTeardown)
-	w.stopIn("run", v1alpha1.PhaseApproval)
+	w.requestBy("ada", "run", v1beta1.OperationTeardown)
+	w.stopIn("run", v1beta1.PhaseApproval)
 	w.breakStore()
 	w.clock.Step(time.Hour)
 	w.approver = "grace"
-	w.failsWith("run", v1alpha1.ReasonUnrecoverable, "no recovery point is stored")
+	w.failsWith("run", v1beta1.ReasonUnrecoverable, "no recovery point is stored")
 }
 
 // TestImportedClusterComesBackWithoutGit deletes a cluster that no run has verified.
 func TestImportedClusterComesBackWithoutGit(t *testing.T) {
 	w := newStoring(t, nil)
 	w.existing(earlier)
-	w.succeeds(w.start("night", v1alpha1.OperationTeardown, nil))
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
 	w.stopGit()
 	w.replace()
-	run := w.succeeds(w.start("morning", v1alpha1.OperationRebuild, lastVerified))
+	run := w.succeeds(w.start("morning", v1beta1.OperationRebuild, lastVerified))
 	if p := run.Status.Pinned.Point; p == nil || p.Verified || run.Status.Pinned.Commit != w.good {
 		t.Errorf("the run used %+v", run.Status.Pinned)
 	}
@@ -220,19 +220,19 @@ func TestImportedClusterComesBackWithoutGit(t *testing.T) {
 func TestVerifiedRunSucceedsWithoutItsPoint(t *testing.T) {
 	w := newStoring(t, nil)
 	w.breakStore()
-	run := w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil))
-	if !meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionPointStored) {
+	run := w.succeeds(w.start("run", v1beta1.OperationRebuild, nil))
+	if !meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionPointStored) {
 		t.Errorf("conditions: %+v", run.Status.Conditions)
 	}
-	if c := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionSucceeded); !strings.Contains(c.Message, "no recovery point was stored") {
+	if c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionSucceeded); !strings.Contains(c.Message, "no recovery point was stored") {
 		t.Errorf("refloat why says only: %s", c.Message)
 	}
 }
 
 func TestOnlyTheDrillOfAStoredPlanLeavesAPoint(t *testing.T) {
 	for temporary, want := range map[string]bool{"false": true, "true": false} {
-		w := newStoring(t, func(p *v1alpha1.RecoveryPlan) { p.Labels = map[string]string{v1alpha1.LabelTemporary: temporary} })
-		w.succeeds(w.start("drill", v1alpha1.OperationDrill, nil))
+		w := newStoring(t, func(p *v1beta1.RecoveryPlan) { p.Labels = map[string]string{v1beta1.LabelTemporary: temporary} })
+		w.succeeds(w.start("drill", v1beta1.OperationDrill, nil))
 		if points, _ := filepath.Glob(filepath.Join(w.dir, "point-*")); len(points) > 0 != want {
 			t.Errorf("with temporary=%s, the points are %v", temporary, points)
 		}
@@ -243,14 +243,14 @@ func TestPlanThatTookOverListsItsPoint(t *testing.T) {
 	w := newStoring(t, nil)
 	w.repo.Commit(map[string]string{"spare/cluster.yaml": w.clusterFile("spare")})
 	w.other()
-	other := &v1alpha1.RecoveryPlan{}
+	other := &v1beta1.RecoveryPlan{}
 	key := client.ObjectKey{Namespace: namespace, Name: "other"}
 	w.must(w.store.Store.Get(t.Context(), key, other))
-	other.Spec.Source = v1alpha1.GitSource{URL: w.git.URL("fleet.git"), SecretRef: &v1alpha1.LocalSecretReference{Name: "git"}}
+	other.Spec.Source = v1beta1.GitSource{URL: w.git.URL("fleet.git"), SecretRef: &v1beta1.LocalSecretReference{Name: "git"}}
 	other.Spec.Cluster.Path = "spare"
 	w.must(w.store.Store.Update(t.Context(), other))
 	w.existing(earlier)
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.succeeds("over")
 	w.must(w.store.Store.Get(t.Context(), key, other))
 	if points := other.Status.Points; len(points) != 1 || points[0].Run != "over" {
@@ -263,7 +263,7 @@ func TestFallback(t *testing.T) {
 		w := newStoring(t, nil)
 		w.verifiedAndDown()
 		bad := w.breakCommit()
-		run := w.succeeds(w.start("run", v1alpha1.OperationRebuild, w.scheduled))
+		run := w.succeeds(w.start("run", v1beta1.OperationRebuild, w.scheduled))
 		if p := run.Status.Pinned; p.Commit != w.good || p.Skipped == nil || p.Skipped.Commit != bad || p.Skipped.Author == "" || !strings.Contains(p.Skipped.Message, "state/all.yaml") {
 			t.Errorf("the run pinned %+v and skipped %+v", p, p.Skipped)
 		}
@@ -278,7 +278,7 @@ func TestFallback(t *testing.T) {
 		w := newStoring(t, nil)
 		w.verifiedAndDown()
 		w.silenceGit()
-		name := w.start("run", v1alpha1.OperationRebuild, w.scheduled)
+		name := w.start("run", v1beta1.OperationRebuild, w.scheduled)
 		w.retries(name)
 		w.clock.Step(time.Minute)
 		if p := w.succeeds(name).Status.Pinned; p.Skipped == nil || p.Skipped.Commit != "" || p.Origin.Ref == "commit" {
@@ -289,43 +289,43 @@ func TestFallback(t *testing.T) {
 		w := newStoring(t, nil)
 		w.verifiedAndDown()
 		bad := w.pushCrash()
-		first := w.failsWith(w.start("run", v1alpha1.OperationRebuild, w.scheduled), v1alpha1.ReasonNotApplied)
+		first := w.failsWith(w.start("run", v1beta1.OperationRebuild, w.scheduled), v1beta1.ReasonNotApplied)
 		if due := first.Status.FallbackDue; due == nil || due.Commit != bad {
 			t.Fatalf("due is %+v", due)
 		}
-		repeat := func(s *v1alpha1.RecoveryRunSpec) {
+		repeat := func(s *v1beta1.RecoveryRunSpec) {
 			s.Schedule = first.Spec.Schedule.DeepCopy()
 			s.Schedule.Skipped = first.Status.FallbackDue
 		}
-		if s := w.failsWith(w.start("repeated", v1alpha1.OperationRebuild, repeat), v1alpha1.ReasonNotApplied).Status; s.Pinned.Commit != w.good || s.FallbackDue != nil {
+		if s := w.failsWith(w.start("repeated", v1beta1.OperationRebuild, repeat), v1beta1.ReasonNotApplied).Status; s.Pinned.Commit != w.good || s.FallbackDue != nil {
 			t.Errorf("the repetition has %+v", s)
 		}
 		w.engine.applyErr = nil
-		w.succeeds(w.start("by-hand", v1alpha1.OperationRebuild, nil))
-		w.failsWith(w.start("too-late", v1alpha1.OperationRebuild, repeat), v1alpha1.ReasonClusterExists)
+		w.succeeds(w.start("by-hand", v1beta1.OperationRebuild, nil))
+		w.failsWith(w.start("too-late", v1beta1.OperationRebuild, repeat), v1beta1.ReasonClusterExists)
 	})
 	t.Run("a user does not", func(t *testing.T) {
 		w := newStoring(t, nil)
 		w.verifiedAndDown()
 		w.breakCommit()
-		w.failsWith(w.start("run", v1alpha1.OperationRebuild, nil), v1alpha1.ReasonStateInvalid, "--last-verified")
+		w.failsWith(w.start("run", v1beta1.OperationRebuild, nil), v1beta1.ReasonStateInvalid, "--last-verified")
 	})
 	t.Run("a plan turns it off", func(t *testing.T) {
-		w := newStoring(t, func(p *v1alpha1.RecoveryPlan) { p.Spec.Source.Fallback = v1alpha1.FallbackNever })
+		w := newStoring(t, func(p *v1beta1.RecoveryPlan) { p.Spec.Source.Fallback = v1beta1.FallbackNever })
 		w.verifiedAndDown()
 		w.breakCommit()
-		w.failsWith(w.start("run", v1alpha1.OperationRebuild, w.scheduled), v1alpha1.ReasonStateInvalid)
+		w.failsWith(w.start("run", v1beta1.OperationRebuild, w.scheduled), v1beta1.ReasonStateInvalid)
 	})
 	t.Run("a working cluster stays", func(t *testing.T) {
 		w := newStoring(t, nil)
-		w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+		w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 		w.breakCommit()
-		w.failsWith(w.start("run", v1alpha1.OperationRebuild, w.scheduled), v1alpha1.ReasonStateInvalid)
+		w.failsWith(w.start("run", v1beta1.OperationRebuild, w.scheduled), v1beta1.ReasonStateInvalid)
 	})
 	t.Run("without a point the error is that of the commit", func(t *testing.T) {
 		w := newStoring(t, nil)
 		w.breakCommit()
-		w.failsWith(w.start("run", v1alpha1.OperationRebuild, w.scheduled), v1alpha1.ReasonStateInvalid, "state/all.yaml")
+		w.failsWith(w.start("run", v1beta1.OperationRebuild, w.scheduled), v1beta1.ReasonStateInvalid, "state/all.yaml")
 	})
 }
 
@@ -334,9 +334,9 @@ func TestPointSurvivesKillAtEveryWrite(t *testing.T) {
 	// rebuild kills the controller at write n, or never if n is 0. It returns the number of writes.
 	rebuild := func(n int, after bool) int {
 		w := newStoring(t, nil)
-		w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+		w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 		w.stopGit()
-		name := w.start("run", v1alpha1.OperationRebuild, lastVerified)
+		name := w.start("run", v1beta1.OperationRebuild, lastVerified)
 		before := w.writes
 		w.killAt, w.after = before+n, after
 		w.succeeds(name)

@@ -5,20 +5,20 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/data"
 )
 
 // backedUpAndDown stands in for the last backup, because the clusters of these tests are simulated.
 func backedUpAndDown(t *testing.T) *storing {
-	w := newStoring(t, func(p *v1alpha1.RecoveryPlan) {
-		p.Spec.Data, p.Spec.KnownKinds = &v1alpha1.DataPolicy{}, []v1alpha1.KnownKind{{Group: "velero.io", Kind: "Schedule"}}
+	w := newStoring(t, func(p *v1beta1.RecoveryPlan) {
+		p.Spec.Data, p.Spec.KnownKinds = &v1beta1.DataPolicy{}, []v1beta1.KnownKind{{Group: "velero.io", Kind: "Schedule"}}
 	})
 	w.repo.Commit(map[string]string{"state/backup.yaml": "apiVersion: velero.io/v1\nkind: Schedule\nmetadata: {name: daily, namespace: default}\nspec: {schedule: '0 2 * * *', template: {}}\n"})
 	w.verifiedAndDown()
 	w.remember(func(m *data.Memory) {
-		*m = data.Memory{Exact: true, At: w.clock.Now(), Last: &v1alpha1.DataRecord{Summary: "the last one"}}
+		*m = data.Memory{Exact: true, At: w.clock.Now(), Last: &v1beta1.DataRecord{Summary: "the last one"}}
 	})
 	w.r.storeData(t.Context(), w.run("night"))
 	return w
@@ -31,24 +31,24 @@ func (w *storing) remember(change func(*data.Memory)) {
 func TestNewManagementClusterFindsTheLastBackup(t *testing.T) {
 	w := backedUpAndDown(t)
 	w.must(w.r.ForgetData(t.Context(), namespace, "dev"))
-	w.succeeds(w.start("morning", v1alpha1.OperationRebuild, nil))
+	w.succeeds(w.start("morning", v1beta1.OperationRebuild, nil))
 	if m, err := w.r.DataMemory(t.Context(), namespace, "dev"); err != nil || m == nil || !m.Exact || m.Last.Summary != "the last one" {
 		t.Errorf("the memory is %+v, %v", m, err)
 	}
-	if points := w.planNow().Status.Points; len(points) < 2 || !points[0].Verified || points[1].Data != v1alpha1.PointBackedUp {
+	if points := w.planNow().Status.Points; len(points) < 2 || !points[0].Verified || points[1].Data != v1beta1.PointBackedUp {
 		t.Errorf("the points are %+v", points)
 	}
 }
 
 func TestFailedRunThatRestoredOutdatesTheBackup(t *testing.T) {
 	w := backedUpAndDown(t)
-	w.engine.applyErr = recovery.Faultf(v1alpha1.ReasonNotApplied, "it crashes")
-	w.until(w.start("morning", v1alpha1.OperationRebuild, nil), "a cluster", func(run *v1alpha1.RecoveryRun) bool {
+	w.engine.applyErr = recovery.Faultf(v1beta1.ReasonNotApplied, "it crashes")
+	w.until(w.start("morning", v1beta1.OperationRebuild, nil), "a cluster", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Target != nil && run.Status.Target.UID != ""
 	})
 	w.remember(func(m *data.Memory) { m.Exact, m.Unfilled = false, false })
-	w.failsWith("morning", v1alpha1.ReasonNotApplied, "it crashes")
-	if points := w.planNow().Status.Points; points[0].Data != v1alpha1.PointOutdated {
+	w.failsWith("morning", v1beta1.ReasonNotApplied, "it crashes")
+	if points := w.planNow().Status.Points; points[0].Data != v1beta1.PointOutdated {
 		t.Errorf("the points are %+v", points)
 	}
 }
@@ -57,7 +57,7 @@ func TestNoEmptyClusterWhileTheStoreFails(t *testing.T) {
 	w := backedUpAndDown(t)
 	w.must(w.r.ForgetData(t.Context(), namespace, "dev"))
 	w.breakStore()
-	if run := w.retries(w.start("morning", v1alpha1.OperationRebuild, nil)); run.Status.Target == nil || run.Status.Target.UID != "" {
+	if run := w.retries(w.start("morning", v1beta1.OperationRebuild, nil)); run.Status.Target == nil || run.Status.Target.UID != "" {
 		t.Errorf("the target is %+v", run.Status.Target)
 	}
 }
@@ -65,12 +65,12 @@ func TestNoEmptyClusterWhileTheStoreFails(t *testing.T) {
 // After a failover, the plan that had the data must not offer its last backup as exact.
 func TestFailoverOutdatesTheBackup(t *testing.T) {
 	w := backedUpAndDown(t)
-	other := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"}, Spec: w.planNow().Spec}
-	other.Spec.Cluster = v1alpha1.ClusterTemplate{Name: "spare", Path: "spare"}
+	other := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"}, Spec: w.planNow().Spec}
+	other.Spec.Cluster = v1beta1.ClusterTemplate{Name: "spare", Path: "spare"}
 	w.repo.Commit(map[string]string{"spare/cluster.yaml": w.clusterFile("spare")})
 	w.must(w.store.Store.Create(t.Context(), other))
 	w.remember(func(m *data.Memory) { m.Exact = false }) // as the restore does
-	w.succeeds(w.start("over", v1alpha1.OperationFailover, func(s *v1alpha1.RecoveryRunSpec) { s.Failover = takesOver(s.Operation) }))
+	w.succeeds(w.start("over", v1beta1.OperationFailover, func(s *v1beta1.RecoveryRunSpec) { s.Failover = takesOver(s.Operation) }))
 	w.must(w.r.ForgetData(t.Context(), namespace, "dev"))
 	w.must(w.r.recallData(t.Context(), w.run("night"), "dev", true))
 	if m, err := w.r.DataMemory(t.Context(), namespace, "dev"); err != nil || m == nil || m.Exact {

@@ -13,16 +13,16 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 // promotedTo makes the plan take its commits from a plan that does not exist.
-func promotedTo(commit string) func(*v1alpha1.RecoveryPlan) {
-	return func(p *v1alpha1.RecoveryPlan) {
-		p.Spec.Source.PromotedFrom, p.Spec.Source.Ref.Commit = &v1alpha1.PromotedFrom{Plan: "qa"}, commit
+func promotedTo(commit string) func(*v1beta1.RecoveryPlan) {
+	return func(p *v1beta1.RecoveryPlan) {
+		p.Spec.Source.PromotedFrom, p.Spec.Source.Ref.Commit = &v1beta1.PromotedFrom{Plan: "qa"}, commit
 	}
 }
 
@@ -32,14 +32,14 @@ func TestRecoveryNeedsOnlyThePromotedCommit(t *testing.T) {
 	w, commit := newWorld(t), strings.Repeat("a", 40)
 	w.plan(promotedTo(commit))
 	w.existing(earlier)
-	w.requestRun("run", v1alpha1.OperationRebuild)
-	w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
+	w.requestRun("run", v1beta1.OperationRebuild)
+	w.until("run", "the cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	plan := w.planned()
 	promotedTo(strings.Repeat("b", 40))(plan)
 	w.must(w.store.Store.Update(t.Context(), plan))
 	w.replace()
 	w.succeeds("run")
-	if asked := w.engine.asked; asked.Source.Ref != (v1alpha1.GitRef{Commit: commit}) || asked.Commit != commit {
+	if asked := w.engine.asked; asked.Source.Ref != (v1beta1.GitRef{Commit: commit}) || asked.Commit != commit {
 		t.Errorf("rendered %+v, pinned to %q", asked.Source.Ref, asked.Commit)
 	}
 }
@@ -49,10 +49,10 @@ func TestNoDefaultBranchBeforeTheFirstPromotion(t *testing.T) {
 	w.ready(promotedTo(""))
 	w.existing(earlier)
 	w.evaluate()
-	if plan := w.planned(); !meta.IsStatusConditionFalse(plan.Status.Conditions, v1alpha1.ConditionRecoverable) || !strings.Contains(fmt.Sprint(plan.Status.Recoverability), "no commit was promoted") {
+	if plan := w.planned(); !meta.IsStatusConditionFalse(plan.Status.Conditions, v1beta1.ConditionRecoverable) || !strings.Contains(fmt.Sprint(plan.Status.Recoverability), "no commit was promoted") {
 		t.Errorf("status %+v", plan.Status)
 	}
-	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationTeardown, v1alpha1.OperationDrill} {
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationRebuild, v1beta1.OperationTeardown, v1beta1.OperationDrill} {
 		name := strings.ToLower(string(operation))
 		w.requestRun(name, operation)
 		w.failsWith(name, "NotPromoted", "refloat cluster promote")
@@ -66,14 +66,14 @@ func TestNoDefaultBranchBeforeTheFirstPromotion(t *testing.T) {
 // plan ends the warning, also after that point is deleted.
 func TestCommitSetByHand(t *testing.T) {
 	w := newStoring(t, nil)
-	origin := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "qa"}}
+	origin := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "qa"}}
 	origin.Spec.Cluster.Name = "qa"
 	w.must(w.store.Store.Create(t.Context(), origin))
 	w.must(w.store.Store.Create(t.Context(), recordOf("qa")))
 	qa := point.Point{
 		ID:   w.storeID("qa"),
 		Plan: client.ObjectKey{Namespace: namespace, Name: "qa"}, Spec: w.planned().Spec, Time: w.clock.Now(),
-		Commit: w.good, Verified: true, Operation: v1alpha1.OperationRebuild, Inputs: &inputs.Content{},
+		Commit: w.good, Verified: true, Operation: v1beta1.OperationRebuild, Inputs: &inputs.Content{},
 	}
 	rebuild := func(name, proof string, warns bool) {
 		t.Helper()
@@ -85,7 +85,7 @@ func TestCommitSetByHand(t *testing.T) {
 		if v := w.checked("plan"); len(v.Blocking()) > 0 || strings.Contains(fmt.Sprint(v.Blockers), warning) != warns {
 			t.Errorf("%s: refloat check says %v", name, v.Blockers)
 		}
-		if notes := fmt.Sprint(w.report(w.succeeds(w.start(name, v1alpha1.OperationRebuild, nil))).Notes); strings.Contains(notes, warning) != warns {
+		if notes := fmt.Sprint(w.report(w.succeeds(w.start(name, v1beta1.OperationRebuild, nil))).Notes); strings.Contains(notes, warning) != warns {
 			t.Errorf("%s: the run says %s", name, notes)
 		}
 	}
@@ -104,10 +104,10 @@ func TestCommitSetByHand(t *testing.T) {
 func TestStatusSaysWhatBecameOfAPoint(t *testing.T) {
 	w := newStoring(t, nil)
 	w.verifiedAndDown()
-	w.engine.applyErr = recovery.Faultf(v1alpha1.ReasonNotApplied, "it crashes")
-	w.failsWith(w.start("drill", v1alpha1.OperationDrill, nil), v1alpha1.ReasonNotApplied)
+	w.engine.applyErr = recovery.Faultf(v1beta1.ReasonNotApplied, "it crashes")
+	w.failsWith(w.start("drill", v1beta1.OperationDrill, nil), v1beta1.ReasonNotApplied)
 	p := w.planned().Status.Points[0]
-	if p.Operation != v1alpha1.OperationRebuild || p.FailedIn != "drill" || p.DeletedAt == nil || p.DeletedAt.Sub(p.Time.Time).Round(time.Hour) != 2*time.Hour {
+	if p.Operation != v1beta1.OperationRebuild || p.FailedIn != "drill" || p.DeletedAt == nil || p.DeletedAt.Sub(p.Time.Time).Round(time.Hour) != 2*time.Hour {
 		t.Errorf("the point is %+v", p)
 	}
 }
@@ -118,7 +118,7 @@ func TestFailoverNotesAnotherCommit(t *testing.T) {
 	w.other()
 	w.existing(earlier)
 	w.engine.lossErr = errors.New("the cluster does not answer")
-	w.requestRun("run", v1alpha1.OperationFailover)
+	w.requestRun("run", v1beta1.OperationFailover)
 	run := w.succeeds("run")
 	const want = "promoted to commit bbbbbbbbbbbb, but plan other takes over at commit aaaaaaaaaaaa"
 	if message := fmt.Sprint(w.report(run).Notes); !strings.Contains(message, want) {

@@ -6,7 +6,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -14,31 +14,31 @@ import (
 // answers or the policy has ended the outage, even if the run was approved.
 func TestProposalAsksTheCluster(t *testing.T) {
 	dead := func(w *world) { w.store.Workload(w.uid("dev")).Stop() }
-	armed := func(reason string) func(*v1alpha1.FailoverPolicy) {
-		return func(p *v1alpha1.FailoverPolicy) {
-			p.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionArmed, Status: metav1.ConditionFalse, Reason: reason, Message: "because of " + reason}}
+	armed := func(reason string) func(*v1beta1.FailoverPolicy) {
+		return func(p *v1beta1.FailoverPolicy) {
+			p.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionArmed, Status: metav1.ConditionFalse, Reason: reason, Message: "because of " + reason}}
 		}
 	}
 	for name, c := range map[string]struct {
 		world  func(*world)
-		policy func(*v1alpha1.FailoverPolicy)
+		policy func(*v1beta1.FailoverPolicy)
 		says   string // why nothing is deleted; empty if it is
 	}{
 		"it is dead":                {world: dead},
 		"it answers":                {says: "its API server answers"},
 		"it answers, but denies":    {world: func(w *world) { w.store.Workload(w.uid("dev")).Deny() }, says: "rejects the credentials"},
-		"the outage is over":        {world: dead, policy: func(p *v1alpha1.FailoverPolicy) { at := metav1.NowMicro(); p.Status.Outage.OverAt = &at }, says: "the outage ended at"},
+		"the outage is over":        {world: dead, policy: func(p *v1beta1.FailoverPolicy) { at := metav1.NowMicro(); p.Status.Outage.OverAt = &at }, says: "the outage ended at"},
 		"the breaker opened":        {world: dead, policy: armed("BreakerOpen"), says: "because of BreakerOpen"},
 		"the policy cools down":     {world: dead, policy: armed("CoolingDown")},
-		"a policy of the same name": {world: dead, policy: func(p *v1alpha1.FailoverPolicy) { p.UID = "another" }, says: "no longer exists"},
+		"a policy of the same name": {world: dead, policy: func(p *v1beta1.FailoverPolicy) { p.UID = "another" }, says: "no longer exists"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
-			w.plan(func(p *v1alpha1.RecoveryPlan) { p.Spec.Teardown.Loss.Policy = v1alpha1.LossWarn })
+			w.plan(func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Loss.Policy = v1beta1.LossWarn })
 			inc := w.existing(earlier)
 			since := metav1.NewMicroTime(w.clock.Now())
-			policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}}
-			policy.Status.Outage = &v1alpha1.Outage{ClusterUID: inc.UID, Since: since, ConfirmedAt: since}
+			policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}}
+			policy.Status.Outage = &v1beta1.Outage{ClusterUID: inc.UID, Since: since, ConfirmedAt: since}
 			if c.policy != nil {
 				c.policy(policy)
 			}
@@ -46,10 +46,10 @@ func TestProposalAsksTheCluster(t *testing.T) {
 			if c.world != nil {
 				c.world(w)
 			}
-			run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}}
-			run.Spec = v1alpha1.RecoveryRunSpec{
-				PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationRebuild,
-				Proposal: &v1alpha1.Proposal{PolicyRef: v1alpha1.PolicyReference{Name: "prod"}, UID: "policy-uid", ClusterUID: inc.UID, OutageSince: since},
+			run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}}
+			run.Spec = v1beta1.RecoveryRunSpec{
+				PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild,
+				Proposal: &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", ClusterUID: inc.UID, OutageSince: since},
 			}
 			w.must(w.store.Store.Create(t.Context(), run))
 			done := w.finish("run")
@@ -73,14 +73,14 @@ func TestProposalForALostRegion(t *testing.T) {
 	w.other()
 	inc := w.existingElsewhere()
 	since := metav1.NewMicroTime(w.clock.Now())
-	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}}
-	policy.Status.Outage = &v1alpha1.Outage{ClusterUID: inc.UID, Since: since, ConfirmedAt: since}
+	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}}
+	policy.Status.Outage = &v1beta1.Outage{ClusterUID: inc.UID, Since: since, ConfirmedAt: since}
 	w.must(w.store.Store.Create(t.Context(), policy))
 	w.lost = true
-	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}}
-	run.Spec = v1alpha1.RecoveryRunSpec{
-		PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationFailover, Failover: takesOver(v1alpha1.OperationFailover),
-		Proposal: &v1alpha1.Proposal{PolicyRef: v1alpha1.PolicyReference{Name: "prod"}, UID: "policy-uid", ClusterUID: inc.UID, OutageSince: since},
+	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}}
+	run.Spec = v1beta1.RecoveryRunSpec{
+		PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationFailover, Failover: takesOver(v1beta1.OperationFailover),
+		Proposal: &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", ClusterUID: inc.UID, OutageSince: since},
 	}
 	w.must(w.store.Store.Create(t.Context(), run))
 	w.until("run", "a manual fence", recovery.AskedUnfenced)

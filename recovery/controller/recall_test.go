@@ -14,18 +14,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // recorded drives a run until it has recorded the deletion of its drained cluster. The controller
 // stops before it sends the deletion.
-func recorded(t *testing.T, change func(*v1alpha1.RecoveryRunSpec)) *world {
+func recorded(t *testing.T, change func(*v1beta1.RecoveryRunSpec)) *world {
 	w := newWorld(t)
 	w.plan(labeled)
 	w.nightly()
 	w.verified("dev")
 	w.sibling("other", false)
-	w.requestRun("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1beta1.OperationTeardown)
 	if change != nil {
 		w.revise("run", change)
 	}
@@ -35,7 +35,7 @@ func recorded(t *testing.T, change func(*v1alpha1.RecoveryRunSpec)) *world {
 		}
 		return nil
 	}
-	w.until("run", "the record", func(run *v1alpha1.RecoveryRun) bool {
+	w.until("run", "the record", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
 	})
 	if len(w.drains.stopped) != 1 || len(w.deletes) != 0 {
@@ -48,8 +48,8 @@ func recorded(t *testing.T, change func(*v1alpha1.RecoveryRunSpec)) *world {
 
 func (w *world) hold(name string) {
 	w.t.Helper()
-	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
-	hold.Spec = v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "plan"}, Reason: "a demo", Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))}
+	hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	hold.Spec = v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, Reason: "a demo", Until: new(metav1.NewTime(w.clock.Now().Add(time.Hour)))}
 	w.must(w.store.Store.Create(w.t.Context(), hold))
 }
 
@@ -57,13 +57,13 @@ func (w *world) hold(name string) {
 func (w *world) holdAll() {
 	w.t.Helper()
 	w.r.observer.System = "refloat-system"
-	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: w.r.observer.System, Name: "stop"}}
-	hold.Spec = v1alpha1.HoldSpec{Runs: v1alpha1.HoldAutomatic, Reason: "the data center moves"}
+	hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: w.r.observer.System, Name: "stop"}}
+	hold.Spec = v1beta1.HoldSpec{Runs: v1beta1.HoldAutomatic, Reason: "the data center moves"}
 	w.must(w.store.Store.Create(w.t.Context(), hold))
 }
 
 // untouched checks that the cluster works as before the run.
-func (w *world) untouched(run *v1alpha1.RecoveryRun) {
+func (w *world) untouched(run *v1beta1.RecoveryRun) {
 	w.t.Helper()
 	if len(w.deletes) != 0 || len(w.clusters()) != 1 {
 		w.t.Errorf("deleted %v, there are %v", w.deletes, w.clusters())
@@ -79,11 +79,11 @@ func (w *world) untouched(run *v1alpha1.RecoveryRun) {
 // TestRecalledDeletion changes something between the record of a deletion and the deletion, while
 // no controller is running and while one retries.
 func TestRecalledDeletion(t *testing.T) {
-	byTimetable := func(s *v1alpha1.RecoveryRunSpec) {
-		s.Schedule = &v1alpha1.ScheduledTime{Name: "nightly", UID: "nightly"}
+	byTimetable := func(s *v1beta1.RecoveryRunSpec) {
+		s.Schedule = &v1beta1.ScheduledTime{Name: "nightly", UID: "nightly"}
 	}
 	for name, test := range map[string]struct {
-		request func(*v1alpha1.RecoveryRunSpec)
+		request func(*v1beta1.RecoveryRunSpec)
 		between func(*world)
 		reason  string
 		says    string
@@ -91,7 +91,7 @@ func TestRecalledDeletion(t *testing.T) {
 		"a hold":              {between: func(w *world) { w.hold("demo") }, reason: "Held", says: "its drain had begun"},
 		"a hold of all plans": {request: byTimetable, between: (*world).holdAll, reason: "Held", says: "its drain had begun"},
 		"a cancel": {between: func(w *world) {
-			w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "wrong cluster"} })
+			w.revise("run", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "wrong cluster"} })
 		}, reason: "Cancelled", says: "wrong cluster"},
 		"a budget": {between: func(w *world) { w.budget(perHour(0)) }, reason: "BudgetExceeded", says: "was not deleted"},
 	} {
@@ -121,14 +121,14 @@ func TestClusterFailsAfterTheSlot(t *testing.T) {
 	w.verified("dev")
 	w.sibling("other", true)
 	w.budget(mostDown("1"), waitFor(0))
-	w.requestRun("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1beta1.OperationTeardown)
 	w.fail = func(verb string, o client.Object) error {
 		if _, ok := o.(*clusterv1.Cluster); ok && verb == "delete" {
 			return errors.New("overloaded")
 		}
 		return nil
 	}
-	w.until("run", "its slot", func(*v1alpha1.RecoveryRun) bool { return len(w.budgeted().Status.Slots) == 1 })
+	w.until("run", "its slot", func(*v1beta1.RecoveryRun) bool { return len(w.budgeted().Status.Slots) == 1 })
 	w.fail = nil
 	w.must(w.store.Store.Delete(t.Context(), &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"}}))
 	if w.failsWith("run", "BudgetExceeded", "down or about to be: other"); len(w.deletes) != 0 {
@@ -152,7 +152,7 @@ func TestLateRequestAfterARecall(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.requestRun("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1beta1.OperationTeardown)
 	var late func() error
 	slow := interceptor.NewClient(w.store.Store, interceptor.Funcs{
 		Delete: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.DeleteOption) error {

@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -97,7 +97,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 // logAction writes one line for each action that succeeded. Errors are in the run's status, and the
 // reconciler logs those that repeat.
 func (r *Reconciler) logAction(ctx context.Context, o recovery.Observation, d recovery.Decision, began time.Time) {
-	phase := v1alpha1.Phase("")
+	phase := v1beta1.Phase("")
 	if current := recovery.Current(o.Run); current != nil {
 		phase = current.Name
 	}
@@ -133,7 +133,7 @@ func (r *Reconciler) actionFailed(ctx context.Context, o recovery.Observation, d
 		return fmt.Errorf("%s: %w", action, err) // a finished run is not changed any more
 	}
 	waiting := fmt.Sprintf("%s to succeed, retrying: %v", action, err)
-	retry := recovery.Decision{Action: recovery.Wait, Reason: v1alpha1.ReasonRetrying, Waiting: waiting}
+	retry := recovery.Decision{Action: recovery.Wait, Reason: v1beta1.ReasonRetrying, Waiting: waiting}
 	return r.instead(ctx, o, retry, fmt.Errorf("%s: %w", action, err))
 }
 
@@ -174,7 +174,7 @@ func (r *Reconciler) instead(ctx context.Context, o recovery.Observation, next r
 func (r *Reconciler) wait(ctx context.Context, o recovery.Observation, d recovery.Decision) (ctrl.Result, error) {
 	run := o.Run.DeepCopy()
 	again := r.nextLook(o, d)
-	if d.Reason != v1alpha1.ReasonNoMemory {
+	if d.Reason != v1beta1.ReasonNoMemory {
 		r.work.Decline(run.UID)
 	}
 	news := recovery.RecordWaiting(run, d, o.Now)
@@ -195,7 +195,7 @@ func (r *Reconciler) wait(ctx context.Context, o recovery.Observation, d recover
 	}
 	reported := o.Run.Status.Waiting
 	if o.Cluster.Blocker != nil && !o.Cluster.Blocker.AtWork && (reported == nil || reported.For != run.Status.Waiting.For) {
-		r.event(run, v1alpha1.ReasonDeletionBlocked, "the deletion of Cluster %s is blocked by %s", o.Cluster.Name, o.Cluster.Blocker)
+		r.event(run, v1beta1.ReasonDeletionBlocked, "the deletion of Cluster %s is blocked by %s", o.Cluster.Name, o.Cluster.Blocker)
 	}
 	return ctrl.Result{RequeueAfter: again}, nil
 }
@@ -203,7 +203,7 @@ func (r *Reconciler) wait(ctx context.Context, o recovery.Observation, d recover
 // nextLook returns the longest time that a run may wait without an event; 0 for no limit.
 func (r *Reconciler) nextLook(o recovery.Observation, d recovery.Decision) time.Duration {
 	run, again := o.Run, d.Again
-	if role := r.observer.Role; role.IsShard() || role.Coordinates() && d.Reason == v1alpha1.ReasonLocked {
+	if role := r.observer.Role; role.IsShard() || role.Coordinates() && d.Reason == v1beta1.ReasonLocked {
 		again = sooner(again, lookAcrossShards)
 	}
 	if elsewhere := failover.AgainElsewhere(run); elsewhere > 0 {
@@ -223,7 +223,7 @@ func sooner(a, b time.Duration) time.Duration {
 }
 
 // forget removes the in-memory state of a run that this process no longer works on.
-func (r *Reconciler) forget(run *v1alpha1.RecoveryRun) {
+func (r *Reconciler) forget(run *v1beta1.RecoveryRun) {
 	r.work.Drop(run.UID)
 	r.observer.Forget(run.UID)
 	if run.Status.FinishedAt != nil || run.DeletionTimestamp != nil {
@@ -233,15 +233,15 @@ func (r *Reconciler) forget(run *v1alpha1.RecoveryRun) {
 
 // update writes a change of the status. The API server refuses it if the run changed since it was
 // observed.
-func (r *Reconciler) update(ctx context.Context, o recovery.Observation, change func(run *v1alpha1.RecoveryRun, now time.Time)) error {
+func (r *Reconciler) update(ctx context.Context, o recovery.Observation, change func(run *v1beta1.RecoveryRun, now time.Time)) error {
 	_, err := r.updated(ctx, o, change)
 	return err
 }
 
 // updated is like update, and returns the changed run.
 func (r *Reconciler) updated(
-	ctx context.Context, o recovery.Observation, change func(run *v1alpha1.RecoveryRun, now time.Time),
-) (*v1alpha1.RecoveryRun, error) {
+	ctx context.Context, o recovery.Observation, change func(run *v1beta1.RecoveryRun, now time.Time),
+) (*v1beta1.RecoveryRun, error) {
 	run := o.Run.DeepCopy()
 	change(run, o.Now)
 	if err := r.Client.Status().Update(ctx, run); err != nil {
@@ -251,25 +251,25 @@ func (r *Reconciler) updated(
 	return run, nil
 }
 
-func (r *Reconciler) announce(before, after *v1alpha1.RecoveryRun) {
+func (r *Reconciler) announce(before, after *v1beta1.RecoveryRun) {
 	was, is := recovery.Current(before), recovery.Current(after)
 	switch {
 	case was != nil && (is == nil || is.Name != was.Name):
 		ended := after.Status.Phases[len(before.Status.Phases)-1]
-		r.event(after, v1alpha1.ReasonPhaseFinished, "%s: %s", ended.Name, ended.Message)
+		r.event(after, v1beta1.ReasonPhaseFinished, "%s: %s", ended.Name, ended.Message)
 	case was == nil && is == nil:
 		return
 	}
 	if is != nil && (was == nil || is.Name != was.Name) {
-		r.event(after, v1alpha1.ReasonPhaseStarted, "%s", is.Name)
+		r.event(after, v1beta1.ReasonPhaseStarted, "%s", is.Name)
 	}
 }
 
-func (r *Reconciler) event(run *v1alpha1.RecoveryRun, reason, format string, args ...any) {
+func (r *Reconciler) event(run *v1beta1.RecoveryRun, reason, format string, args ...any) {
 	kind := corev1.EventTypeNormal
 	switch reason {
-	case v1alpha1.ReasonFailed, v1alpha1.ReasonCouldNotFence, v1alpha1.ReasonWarning,
-		v1alpha1.ReasonCleanupLate, v1alpha1.ReasonDeletionBlocked:
+	case v1beta1.ReasonFailed, v1beta1.ReasonCouldNotFence, v1beta1.ReasonWarning,
+		v1beta1.ReasonCleanupLate, v1beta1.ReasonDeletionBlocked:
 		kind = corev1.EventTypeWarning
 	}
 	note := fmt.Sprintf(format, args...)

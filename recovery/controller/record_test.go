@@ -8,18 +8,18 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-func recordOf(cluster string) *v1alpha1.ClusterRecord {
-	return &v1alpha1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: cluster}}
+func recordOf(cluster string) *v1beta1.ClusterRecord {
+	return &v1beta1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: cluster}}
 }
 
 // holders returns the runs that have a lock.
 func (w *world) holders() (runs []types.UID) {
-	records := &v1alpha1.ClusterRecordList{}
+	records := &v1beta1.ClusterRecordList{}
 	w.must(w.store.Store.List(w.t.Context(), records))
 	for _, record := range records.Items {
 		if holder := record.Spec.Holder; holder != nil {
@@ -31,8 +31,8 @@ func (w *world) holders() (runs []types.UID) {
 
 // setActive edits the record of the cluster dev.
 func (w *world) setActive(plan, cluster string, epoch int64) {
-	w.must(w.r.ChangeClusterRecord(w.t.Context(), namespace, "dev", func(record *v1alpha1.ClusterRecordSpec) error {
-		record.Active = &v1alpha1.ActiveRole{ActiveStatus: v1alpha1.ActiveStatus{Plan: plan, Cluster: cluster, Epoch: epoch}}
+	w.must(w.r.ChangeClusterRecord(w.t.Context(), namespace, "dev", func(record *v1beta1.ClusterRecordSpec) error {
+		record.Active = &v1beta1.ActiveRole{ActiveStatus: v1beta1.ActiveStatus{Plan: plan, Cluster: cluster, Epoch: epoch}}
 		return nil
 	}))
 }
@@ -53,17 +53,17 @@ func TestRecordLosesAFailover(t *testing.T) {
 			w.plan(nil)
 			w.other()
 			w.existing(earlier)
-			w.requestRun("over", v1alpha1.OperationFailover)
+			w.requestRun("over", v1beta1.OperationFailover)
 			w.succeeds("over")
-			w.requestFor("other", "again", v1alpha1.OperationRebuild) // the new Cluster has no mark
+			w.requestFor("other", "again", v1beta1.OperationRebuild) // the new Cluster has no mark
 			w.succeeds("again")
 			spare := w.uid("spare")
 			damage(w)
 
-			w.requestFor("other", "down", v1alpha1.OperationTeardown)
+			w.requestFor("other", "down", v1beta1.OperationTeardown)
 			w.failsWith("down", "Active")
 			var message string
-			for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationFailover, v1alpha1.OperationFailback} {
+			for _, operation := range []v1beta1.Operation{v1beta1.OperationRebuild, v1beta1.OperationFailover, v1beta1.OperationFailback} {
 				w.requestRun(string(operation), operation)
 				message = w.failsWith(string(operation), "ActiveUnknown", "kubectl patch clusterrecord dev -n fleet").Status.Failure.Message
 			}
@@ -73,7 +73,7 @@ func TestRecordLosesAFailover(t *testing.T) {
 
 			patch := strings.Split(message, "'")[1]
 			w.must(w.store.Store.Patch(t.Context(), recordOf("dev"), client.RawPatch(types.MergePatchType, []byte(patch))))
-			w.requestRun("back", v1alpha1.OperationFailback)
+			w.requestRun("back", v1beta1.OperationFailback)
 			w.succeeds("back")
 			if !w.serves("plan", 2) {
 				t.Errorf("%+v is active", w.active())
@@ -90,10 +90,10 @@ func TestRecordIsDeletedDuringTheSwitch(t *testing.T) {
 	w.hook = func(httpclient.Message) (string, error) {
 		return "200 OK", w.store.Store.Delete(t.Context(), recordOf("dev"))
 	}
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.failsWith("over", "ActiveChanged", "start the failover again")
 	w.hook = nil
-	w.requestRun("again", v1alpha1.OperationFailover)
+	w.requestRun("again", v1beta1.OperationFailover)
 	w.succeeds("again")
 }
 
@@ -103,7 +103,7 @@ func TestHistoryFollowsTheActiveCluster(t *testing.T) {
 	w.plan(nil)
 	w.other()
 	w.existing(earlier)
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.succeeds("over")
 	standby, err := w.r.PlanNamed(t.Context(), namespace, "other")
 	w.must(err)
@@ -112,7 +112,7 @@ func TestHistoryFollowsTheActiveCluster(t *testing.T) {
 	}
 
 	plan := w.planned()
-	plan.Status = v1alpha1.RecoveryPlanStatus{}
+	plan.Status = v1beta1.RecoveryPlanStatus{}
 	w.must(w.store.Store.Status().Update(t.Context(), plan))
 	w.evaluate()
 	if active := w.planned().Status.Active; active == nil || active.Plan != "other" {

@@ -10,7 +10,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -30,7 +30,7 @@ const registerEvery = 2 * time.Second
 type Registrar struct {
 	access     *access.Access
 	management *rest.Config
-	plan       *v1alpha1.RecoveryPlan
+	plan       *v1beta1.RecoveryPlan
 	workload   *rest.Config
 	cluster    capi.Incarnation
 	// again tells this registration from earlier ones of the same cluster.
@@ -39,11 +39,11 @@ type Registrar struct {
 }
 
 // NewRegistrar connects to the cluster of a plan. management is the configuration of c.
-func NewRegistrar(ctx context.Context, c client.Client, management *rest.Config, plan *v1alpha1.RecoveryPlan) (*Registrar, error) {
+func NewRegistrar(ctx context.Context, c client.Client, management *rest.Config, plan *v1beta1.RecoveryPlan) (*Registrar, error) {
 	return newRegistrar(ctx, access.ForUser(c, management.Host), management, plan)
 }
 
-func newRegistrar(ctx context.Context, a *access.Access, management *rest.Config, plan *v1alpha1.RecoveryPlan) (*Registrar, error) {
+func newRegistrar(ctx context.Context, a *access.Access, management *rest.Config, plan *v1beta1.RecoveryPlan) (*Registrar, error) {
 	if plan.Spec.CompromisedSince != nil {
 		return nil, fmt.Errorf("plan %s is marked as compromised, and a hub could deploy the attacker's commit. "+
 			"When the repository is clean: refloat cluster release %[1]s",
@@ -68,8 +68,8 @@ func newRegistrar(ctx context.Context, a *access.Access, management *rest.Config
 
 // Register tries until the hub has the cluster, refuses it, or its timeout ends. It calls waiting
 // with each new reason for waiting.
-func (r *Registrar) Register(ctx context.Context, h v1alpha1.Hub, waiting func(string)) (result hub.Result, err error) {
-	task, last := recovery.HubTask{Step: v1alpha1.HubRegister, Hub: h}, ""
+func (r *Registrar) Register(ctx context.Context, h v1beta1.Hub, waiting func(string)) (result hub.Result, err error) {
+	task, last := recovery.HubTask{Step: v1beta1.HubRegister, Hub: h}, ""
 	limit := task.Limit(nil)
 	err = wait.PollUntilContextTimeout(ctx, registerEvery, limit, true, func(ctx context.Context) (done bool, err error) {
 		if result, err = r.attempt(ctx, task); err == nil || recovery.AsFault(err) != nil {
@@ -91,7 +91,7 @@ func (r *Registrar) Register(ctx context.Context, h v1alpha1.Hub, waiting func(s
 }
 
 func (r *Registrar) attempt(ctx context.Context, task recovery.HubTask) (hub.Result, error) {
-	run := &v1alpha1.RecoveryRun{}
+	run := &v1beta1.RecoveryRun{}
 	run.Namespace = r.plan.Namespace
 	cluster, err := r.guard(ctx)
 	if err != nil {
@@ -117,9 +117,9 @@ func (r *Registrar) attempt(ctx context.Context, task recovery.HubTask) (hub.Res
 	})
 }
 
-func (r *Registrar) callHook(ctx context.Context, run *v1alpha1.RecoveryRun, h v1alpha1.Hub, endpoint string) (hub.Result, error) {
+func (r *Registrar) callHook(ctx context.Context, run *v1beta1.RecoveryRun, h v1beta1.Hub, endpoint string) (hub.Result, error) {
 	m, err := (&hooks.Caller{Access: r.access}).HubMessage(ctx, run, *h.Hook, fmt.Sprintf("%s/%s", r.cluster.UID, r.again), hooks.HubBody{
-		Kind: string(v1alpha1.HubRegister), Hook: h.Name, Namespace: r.plan.Namespace, Plan: r.plan.Name,
+		Kind: string(v1beta1.HubRegister), Hook: h.Name, Namespace: r.plan.Namespace, Plan: r.plan.Name,
 		Cluster: r.cluster.Name, UID: r.cluster.UID, Endpoint: endpoint,
 	})
 	if err != nil {
@@ -132,27 +132,27 @@ func (r *Registrar) callHook(ctx context.Context, run *v1alpha1.RecoveryRun, h v
 // guard observes the cluster. It returns a Fault if a run may have detached it, so that its pause
 // stays.
 func (r *Registrar) guard(ctx context.Context) (cluster capi.Observation, err error) {
-	usesThem := func(run *v1alpha1.RecoveryRun) bool { return usesHubs(run, r.plan.Name) }
+	usesThem := func(run *v1beta1.RecoveryRun) bool { return usesHubs(run, r.plan.Name) }
 	busy, err := r.access.RunsThat(ctx, r.plan.Namespace, usesThem, queue.Unfinished())
 	if err != nil {
 		return cluster, err
 	}
 	if len(busy) > 0 {
-		return cluster, recovery.Faultf(v1alpha1.ReasonRunInProgress,
+		return cluster, recovery.Faultf(v1beta1.ReasonRunInProgress,
 			"run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
 	}
 	_, cluster, err = r.access.ObservePlan(ctx, r.plan)
 	if err == nil && (!cluster.Exists || cluster.UID != r.cluster.UID || !cluster.DeletingSince.IsZero()) {
-		err = recovery.Faultf(v1alpha1.ReasonClusterDeleted, "Cluster %s was deleted or replaced in the meantime", r.cluster)
+		err = recovery.Faultf(v1beta1.ReasonClusterDeleted, "Cluster %s was deleted or replaced in the meantime", r.cluster)
 	}
 	return cluster, err
 }
 
 // usesHubs reports whether a run can call the hubs of a plan now. One that waits for a user cannot.
-func usesHubs(run *v1alpha1.RecoveryRun, plan string) bool {
-	if !failover.Involves(run, plan) || run.Status.FinishedAt != nil || run.Spec.Operation == v1alpha1.OperationDrill {
+func usesHubs(run *v1beta1.RecoveryRun, plan string) bool {
+	if !failover.Involves(run, plan) || run.Status.FinishedAt != nil || run.Spec.Operation == v1beta1.OperationDrill {
 		return false
 	}
 	phase := recovery.Current(run)
-	return phase == nil || phase.Name != v1alpha1.PhaseApproval
+	return phase == nil || phase.Name != v1beta1.PhaseApproval
 }

@@ -11,7 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
@@ -27,9 +27,9 @@ func TestRegistrarCallsHook(t *testing.T) {
 		calls <- fmt.Sprintln(b.Kind, b.Hook, b.Plan, b.UID, r.Header.Get("Authorization"), r.Header.Get("Idempotency-Key"))
 	}))
 	defer server.Close()
-	h := v1alpha1.Hub{Name: "cmdb", Hook: &v1alpha1.Hook{URL: server.URL, SecretRef: &v1alpha1.LocalSecretReference{Name: "cmdb"}}}
+	h := v1beta1.Hub{Name: "cmdb", Hook: &v1beta1.Hook{URL: server.URL, SecretRef: &v1beta1.LocalSecretReference{Name: "cmdb"}}}
 	w := newWorld(t)
-	w.plan(func(*v1alpha1.RecoveryPlan) {}) // without the hub, so that the teardown does not call it
+	w.plan(func(*v1beta1.RecoveryPlan) {}) // without the hub, so that the teardown does not call it
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "cmdb"}, Data: map[string][]byte{"token": []byte("abc")}}))
 	r := &Registrar{access: w.r.Access, plan: w.planned(), cluster: w.existing(earlier), again: "now", post: httpclient.Post}
 
@@ -41,12 +41,12 @@ func TestRegistrarCallsHook(t *testing.T) {
 
 	stops := func(reason string) {
 		t.Helper()
-		_, err := r.attempt(t.Context(), recovery.HubTask{Step: v1alpha1.HubRegister, Hub: h})
+		_, err := r.attempt(t.Context(), recovery.HubTask{Step: v1beta1.HubRegister, Hub: h})
 		if fault := recovery.AsFault(err); fault == nil || fault.Reason != reason || len(calls) > 0 {
 			t.Errorf("error %v after %d calls, want %s and none", err, len(calls), reason)
 		}
 	}
-	w.requestRun("down", v1alpha1.OperationTeardown)
+	w.requestRun("down", v1beta1.OperationTeardown)
 	stops("RunInProgress")
 	w.succeeds("down")
 	stops("ClusterDeleted")
@@ -55,21 +55,21 @@ func TestRegistrarCallsHook(t *testing.T) {
 func TestRunsThatUseHubs(t *testing.T) {
 	for name, c := range map[string]struct {
 		plan      string
-		operation v1alpha1.Operation
-		phase     v1alpha1.Phase
+		operation v1beta1.Operation
+		phase     v1beta1.Phase
 		finished  bool
 		want      bool
 	}{
-		"queued":              {plan: "dev", operation: v1alpha1.OperationTeardown, want: true},
-		"draining":            {plan: "dev", operation: v1alpha1.OperationRebuild, phase: v1alpha1.PhaseTeardown, want: true},
-		"waits for approval":  {plan: "dev", operation: v1alpha1.OperationRebuild, phase: v1alpha1.PhaseApproval},
-		"drill":               {plan: "dev", operation: v1alpha1.OperationDrill, phase: v1alpha1.PhaseWaves},
-		"finished":            {plan: "dev", operation: v1alpha1.OperationRebuild, finished: true},
-		"run of another plan": {plan: "other", operation: v1alpha1.OperationRebuild, phase: v1alpha1.PhaseTeardown},
+		"queued":              {plan: "dev", operation: v1beta1.OperationTeardown, want: true},
+		"draining":            {plan: "dev", operation: v1beta1.OperationRebuild, phase: v1beta1.PhaseTeardown, want: true},
+		"waits for approval":  {plan: "dev", operation: v1beta1.OperationRebuild, phase: v1beta1.PhaseApproval},
+		"drill":               {plan: "dev", operation: v1beta1.OperationDrill, phase: v1beta1.PhaseWaves},
+		"finished":            {plan: "dev", operation: v1beta1.OperationRebuild, finished: true},
+		"run of another plan": {plan: "other", operation: v1beta1.OperationRebuild, phase: v1beta1.PhaseTeardown},
 	} {
-		run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: c.plan}, Operation: c.operation}}
+		run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: c.plan}, Operation: c.operation}}
 		if c.phase != "" {
-			run.Status.Phases = []v1alpha1.PhaseRecord{{Name: c.phase}}
+			run.Status.Phases = []v1beta1.PhaseRecord{{Name: c.phase}}
 		}
 		if c.finished {
 			run.Status.FinishedAt = &metav1.MicroTime{}

@@ -8,14 +8,14 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // rehearsing requests a drill of the failover from "plan" to "other", which keeps its copy.
 func rehearsing(t *testing.T) *world {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) {
+	w.plan(func(p *v1beta1.RecoveryPlan) {
 		byHook(p)
 		p.Spec.Failover.Fence.DrillURL = "https://drill.example.com/off"
 		for i := range p.Spec.Failover.Switch {
@@ -24,11 +24,11 @@ func rehearsing(t *testing.T) *world {
 	})
 	w.other()
 	w.existing(earlier)
-	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{
+	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"},
-		Spec: v1alpha1.RecoveryRunSpec{
-			PlanRef: v1alpha1.PlanReference{Name: "other"}, Operation: v1alpha1.OperationDrill,
-			Rehearses: &v1alpha1.PlanReference{Name: "plan"}, Keep: &metav1.Duration{Duration: 10 * time.Second},
+		Spec: v1beta1.RecoveryRunSpec{
+			PlanRef: v1beta1.PlanReference{Name: "other"}, Operation: v1beta1.OperationDrill,
+			Rehearses: &v1beta1.PlanReference{Name: "plan"}, Keep: &metav1.Duration{Duration: 10 * time.Second},
 		},
 	}))
 	return w
@@ -47,9 +47,9 @@ func onlyRehearsed(t *testing.T, w *world) {
 }
 
 func TestKeptRehearsalKilledAtEveryWrite(t *testing.T) {
-	killing{begin: rehearsing, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
+	killing{begin: rehearsing, right: func(t *testing.T, w *world, run *v1beta1.RecoveryRun) {
 		onlyRehearsed(t, w)
-		keep := recovery.Entered(run, v1alpha1.PhaseKeep)
+		keep := recovery.Entered(run, v1beta1.PhaseKeep)
 		if run.Status.Failure != nil || len(w.calls()) != 3 || keep == nil || keep.FinishedAt.Sub(keep.StartedAt.Time) < 10*time.Second {
 			t.Errorf("failure %+v, calls %v, kept %+v", run.Status.Failure, w.calls(), keep)
 		}
@@ -58,9 +58,9 @@ func TestKeptRehearsalKilledAtEveryWrite(t *testing.T) {
 
 func TestRehearsalYieldsDuringItsSwitch(t *testing.T) {
 	w := rehearsing(t)
-	w.stopIn("run", v1alpha1.PhaseSwitch)
-	w.requestFor("other", "urgent", v1alpha1.OperationRebuild)
-	w.failsWith("run", v1alpha1.ReasonInterrupted)
+	w.stopIn("run", v1beta1.PhaseSwitch)
+	w.requestFor("other", "urgent", v1beta1.OperationRebuild)
+	w.failsWith("run", v1beta1.ReasonInterrupted)
 	onlyRehearsed(t, w)
 }
 
@@ -70,13 +70,13 @@ func TestKeptDrillDoesNotHideLaterRuns(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{
+	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "drill"},
-		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationDrill, Keep: &metav1.Duration{Duration: time.Minute}},
+		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationDrill, Keep: &metav1.Duration{Duration: time.Minute}},
 	}))
 	w.until("drill", "the kept copy", recovery.Keeping)
 	w.step("drill")
-	w.requestRun("night", v1alpha1.OperationTeardown)
+	w.requestRun("night", v1beta1.OperationTeardown)
 	w.succeeds("night")
 	w.succeeds("drill")
 	if s := w.planned().Status; s.LastRun.Name != "night" || s.LastDrill == nil || s.LastDrill.Name != "drill" {

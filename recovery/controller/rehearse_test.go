@@ -7,7 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
@@ -16,7 +16,7 @@ import (
 // TestRefusedObjectsKeepTheCluster checks that a run does not delete a cluster if the API server of
 // the next one would refuse an object. If that is unknown, the run continues.
 func TestRefusedObjectsKeepTheCluster(t *testing.T) {
-	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationTeardown} {
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationRebuild, v1beta1.OperationTeardown} {
 		t.Run(string(operation), func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
@@ -26,7 +26,7 @@ func TestRefusedObjectsKeepTheCluster(t *testing.T) {
 			}}
 			w.requestRun("run", operation)
 			f := w.finish("run").Status.Failure
-			if f == nil || f.Reason != v1alpha1.ReasonUnrecoverable || !strings.Contains(f.Message, "Pod shop/web (state/a.yaml:3) cannot be created") {
+			if f == nil || f.Reason != v1beta1.ReasonUnrecoverable || !strings.Contains(f.Message, "Pod shop/web (state/a.yaml:3) cannot be created") {
 				t.Errorf("failure %+v", f)
 			}
 			if w.uid("dev") != inc.UID || len(w.deletes) > 0 {
@@ -48,8 +48,8 @@ func TestRunWaitsForTheHelper(t *testing.T) {
 	w.plan(nil)
 	inc := w.existing(earlier)
 	w.engine.rehearseErr = fmt.Errorf("no helper: %w", &helper.UnavailableError{})
-	w.requestRun("run", v1alpha1.OperationRebuild)
-	w.until("run", "the helper", func(run *v1alpha1.RecoveryRun) bool {
+	w.requestRun("run", v1beta1.OperationRebuild)
+	w.until("run", "the helper", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "no helper")
 	})
 	if w.uid("dev") != inc.UID || len(w.deletes) > 0 {
@@ -69,17 +69,17 @@ func TestPolicyWaitsForTheHelper(t *testing.T) {
 	w.other()
 	inc, since := w.existing(earlier), metav1.NewMicroTime(w.clock.Now())
 	w.store.Workload(inc.UID).Stop()
-	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}}
-	policy.Status.Outage = &v1alpha1.Outage{ClusterUID: inc.UID, Since: since, ConfirmedAt: since}
+	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}}
+	policy.Status.Outage = &v1beta1.Outage{ClusterUID: inc.UID, Since: since, ConfirmedAt: since}
 	w.must(w.store.Store.Create(t.Context(), policy))
-	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}, Spec: v1alpha1.RecoveryRunSpec{
-		PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationFailover, Failover: takesOver(v1alpha1.OperationFailover),
-		Proposal: &v1alpha1.Proposal{PolicyRef: v1alpha1.PolicyReference{Name: "prod"}, UID: policy.UID, ClusterUID: inc.UID, OutageSince: since},
+	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}, Spec: v1beta1.RecoveryRunSpec{
+		PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationFailover, Failover: takesOver(v1beta1.OperationFailover),
+		Proposal: &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: policy.UID, ClusterUID: inc.UID, OutageSince: since},
 	}}
-	run.Spec.Failover.Mode = v1alpha1.FailoverUngraceful
+	run.Spec.Failover.Mode = v1beta1.FailoverUngraceful
 	w.must(w.store.Store.Create(t.Context(), run))
 	w.engine.rehearseErr = fmt.Errorf("no helper: %w", &helper.UnavailableError{})
-	w.until("run", "the helper", func(run *v1alpha1.RecoveryRun) bool {
+	w.until("run", "the helper", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "no helper")
 	})
 	if len(w.deletes) > 0 {
@@ -90,11 +90,11 @@ func TestPolicyWaitsForTheHelper(t *testing.T) {
 // TestOnlyADeletionBuildsTheHelper checks which runs may have refloat-helper built for a rehearsal.
 func TestOnlyADeletionBuildsTheHelper(t *testing.T) {
 	for _, test := range []struct {
-		operation        v1alpha1.Operation
+		operation        v1beta1.Operation
 		exists, required bool
 	}{
-		{v1alpha1.OperationRebuild, false, false}, {v1alpha1.OperationDrill, true, false},
-		{v1alpha1.OperationRebuild, true, true}, {v1alpha1.OperationTeardown, true, true},
+		{v1beta1.OperationRebuild, false, false}, {v1beta1.OperationDrill, true, false},
+		{v1beta1.OperationRebuild, true, true}, {v1beta1.OperationTeardown, true, true},
 	} {
 		w := newWorld(t)
 		w.plan(nil)

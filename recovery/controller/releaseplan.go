@@ -9,7 +9,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -32,7 +32,7 @@ type releaser struct {
 // object of Flux or Argo CD, and reports whether the cluster runs. The plan changes last, so the call can be
 // repeated after an error.
 func ReleasePlan(
-	ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan, resumed func(manifests.ID),
+	ctx context.Context, c client.Client, e engine.Engine, plan *v1beta1.RecoveryPlan, resumed func(manifests.ID),
 ) (bool, error) {
 	running, err := releaser{Access: access.ForUser(c, ""), engine: e}.forUser(ctx, plan, resumed)
 	if err != nil {
@@ -42,11 +42,11 @@ func ReleasePlan(
 }
 
 // MarkReleased is the last step of ReleasePlan, which changes the plan.
-func MarkReleased(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) error {
+func MarkReleased(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan) error {
 	released := plan.DeepCopy()
 	released.Spec.CompromisedSince = nil
 	if s := plan.Status.Suspended; s != nil {
-		metav1.SetMetaDataAnnotation(&released.ObjectMeta, v1alpha1.AnnotationReleased, string(s.ClusterUID))
+		metav1.SetMetaDataAnnotation(&released.ObjectMeta, v1beta1.AnnotationReleased, string(s.ClusterUID))
 	}
 	if err := c.Patch(ctx, released, client.MergeFrom(plan)); err != nil {
 		return fmt.Errorf("record the release in plan %s: %w", plan.Name, err)
@@ -55,7 +55,7 @@ func MarkReleased(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryP
 }
 
 // forUser does not rely on the status of the plan, which lacks the clusters of failed runs.
-func (r releaser) forUser(ctx context.Context, plan *v1alpha1.RecoveryPlan, resumed func(manifests.ID)) (running bool, err error) {
+func (r releaser) forUser(ctx context.Context, plan *v1beta1.RecoveryPlan, resumed func(manifests.ID)) (running bool, err error) {
 	if err := r.idle(ctx, plan); err != nil {
 		return false, err
 	}
@@ -73,8 +73,8 @@ func (r releaser) forUser(ctx context.Context, plan *v1alpha1.RecoveryPlan, resu
 }
 
 // idle returns an error while a run works on the cluster of a plan.
-func (r releaser) idle(ctx context.Context, plan *v1alpha1.RecoveryPlan) error {
-	works := func(run *v1alpha1.RecoveryRun) bool { return usesHubs(run, plan.Name) }
+func (r releaser) idle(ctx context.Context, plan *v1beta1.RecoveryPlan) error {
+	works := func(run *v1beta1.RecoveryRun) bool { return usesHubs(run, plan.Name) }
 	busy, err := r.RunsThat(ctx, plan.Namespace, works, queue.Unfinished())
 	if len(busy) > 0 {
 		return fmt.Errorf("run %s is working on the cluster. Wait for it: refloat run watch %[1]s", busy[0].Name)
@@ -83,9 +83,9 @@ func (r releaser) idle(ctx context.Context, plan *v1alpha1.RecoveryPlan) error {
 }
 
 // newestPointIsClean is needed because only a later point that can be read tells the store about the attack.
-func newestPointIsClean(plan *v1alpha1.RecoveryPlan) error {
+func newestPointIsClean(plan *v1beta1.RecoveryPlan) error {
 	points := plan.Status.Points
-	switch i := slices.IndexFunc(points, func(p v1alpha1.RecoveryPoint) bool { return p.Problem == "" }); {
+	switch i := slices.IndexFunc(points, func(p v1beta1.RecoveryPoint) bool { return p.Problem == "" }); {
 	case plan.Spec.CompromisedSince == nil:
 	case i >= 0 && points[i].Suspect:
 		return fmt.Errorf(
@@ -100,7 +100,7 @@ func newestPointIsClean(plan *v1alpha1.RecoveryPlan) error {
 }
 
 // deletesNothing returns the newest commit of a plan, unless Flux or Argo CD could delete data when it applies that.
-func (r releaser) deletesNothing(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*engine.Rendered, error) {
+func (r releaser) deletesNothing(ctx context.Context, plan *v1beta1.RecoveryPlan) (*engine.Rendered, error) {
 	p, err := preflight.PreviewLoss(ctx, r.Access, r.engine, plan)
 	if err != nil {
 		return nil, fmt.Errorf("it is unknown what the newest commit would delete: %w", err)
@@ -113,7 +113,7 @@ func (r releaser) deletesNothing(ctx context.Context, plan *v1alpha1.RecoveryPla
 }
 
 // resume resumes the objects in a cluster. The checks before it take time, so it looks for runs again.
-func (r releaser) resume(ctx context.Context, plan *v1alpha1.RecoveryPlan, admin *rest.Config, resumed func(manifests.ID)) (err error) {
+func (r releaser) resume(ctx context.Context, plan *v1beta1.RecoveryPlan, admin *rest.Config, resumed func(manifests.ID)) (err error) {
 	target := engine.Target{Config: admin, Guard: func(ctx context.Context) error { return r.idle(ctx, plan) }}
 	if r.AssumeRole != nil {
 		if target.Config, err = r.AssumeRole(ctx, admin, capi.RoleApplier); err != nil {

@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -31,16 +31,16 @@ func (w *storing) archived() (reports []string) {
 
 func TestEveryReportIsInTheStore(t *testing.T) {
 	w := newStoring(t, nil)
-	w.succeeds(w.start("drill", v1alpha1.OperationDrill, nil))
+	w.succeeds(w.start("drill", v1beta1.OperationDrill, nil))
 	w.verifiedAndDown()
 	if first := w.report(w.run("first")); len(first.History) != 1 || first.History[0].Run != "drill" || first.CriticalPath == nil {
 		t.Errorf("history %+v, critical path %v", first.History, first.CriticalPath)
 	}
-	refused := w.finish(w.start("refused", v1alpha1.OperationDrill, func(s *v1alpha1.RecoveryRunSpec) { s.Cluster = "another" }))
-	if refused.Status.StartedAt != nil || !meta.IsStatusConditionTrue(refused.Status.Conditions, v1alpha1.ConditionReportStored) {
+	refused := w.finish(w.start("refused", v1beta1.OperationDrill, func(s *v1beta1.RecoveryRunSpec) { s.Cluster = "another" }))
+	if refused.Status.StartedAt != nil || !meta.IsStatusConditionTrue(refused.Status.Conditions, v1beta1.ConditionReportStored) {
 		t.Errorf("the refused run has %+v", refused.Status)
 	}
-	w.until(w.start("deleted", v1alpha1.OperationRebuild, nil), "its cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil })
+	w.until(w.start("deleted", v1beta1.OperationRebuild, nil), "its cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil })
 	w.must(w.store.Store.Delete(t.Context(), w.run("deleted")))
 	for range 10 {
 		w.step("deleted")
@@ -53,9 +53,9 @@ func TestEveryReportIsInTheStore(t *testing.T) {
 func TestRunEndsWithoutTheStore(t *testing.T) {
 	w := newStoring(t, nil)
 	w.breakStore()
-	run := w.succeeds(w.start("run", v1alpha1.OperationDrill, nil))
-	stored := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionReportStored)
-	if stored == nil || stored.Reason != v1alpha1.ReasonNotStored || !strings.Contains(stored.Message, w.dir) || w.report(run).FinishedAt == nil {
+	run := w.succeeds(w.start("run", v1beta1.OperationDrill, nil))
+	stored := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionReportStored)
+	if stored == nil || stored.Reason != v1beta1.ReasonNotStored || !strings.Contains(stored.Message, w.dir) || w.report(run).FinishedAt == nil {
 		t.Errorf("conditions: %+v", run.Status.Conditions)
 	}
 }
@@ -65,13 +65,13 @@ func TestReportIsStoredOnce(t *testing.T) {
 	w := newStoring(t, nil)
 	var before []string
 	w.fail = func(_ string, o client.Object) error {
-		if run, ok := o.(*v1alpha1.RecoveryRun); ok && run.Status.FinishedAt != nil && before == nil {
+		if run, ok := o.(*v1beta1.RecoveryRun); ok && run.Status.FinishedAt != nil && before == nil {
 			before = w.archived()
 			return errKilled
 		}
 		return nil
 	}
-	w.succeeds(w.start("run", v1alpha1.OperationDrill, nil))
+	w.succeeds(w.start("run", v1beta1.OperationDrill, nil))
 	if after := w.archived(); len(before) != 1 || len(after) != 1 {
 		t.Errorf("the store had %q at the kill, and has %q", before, after)
 	}
@@ -81,7 +81,7 @@ func TestReportIsStoredOnce(t *testing.T) {
 func TestFinalReportIsNotOverwritten(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.requestRun("one", v1alpha1.OperationDrill)
+	w.requestRun("one", v1beta1.OperationDrill)
 	run := w.finish("one")
 	if err := w.r.history.StoreInterim(t.Context(), run, func(*report.Report) {}); err == nil {
 		t.Error("an interim report took the place of the final one")
@@ -94,4 +94,4 @@ func TestFinalReportIsNotOverwritten(t *testing.T) {
 	}
 }
 
-func (w *world) planNow() *v1alpha1.RecoveryPlan { return w.planned() }
+func (w *world) planNow() *v1beta1.RecoveryPlan { return w.planned() }

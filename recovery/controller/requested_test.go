@@ -12,17 +12,17 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
 // nightly creates a schedule that deletes the plan's cluster.
-func (w *world) nightly() *v1alpha1.RecoverySchedule {
+func (w *world) nightly() *v1beta1.RecoverySchedule {
 	w.t.Helper()
-	schedule := &v1alpha1.RecoverySchedule{
+	schedule := &v1beta1.RecoverySchedule{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "nightly", UID: "nightly"},
-		Spec: v1alpha1.RecoveryScheduleSpec{
-			PlanRef: &v1alpha1.PlanReference{Name: "plan"}, TimeZone: "UTC", Teardown: &v1alpha1.TeardownTimes{Cron: "0 20 * * *"},
+		Spec: v1beta1.RecoveryScheduleSpec{
+			PlanRef: &v1beta1.PlanReference{Name: "plan"}, TimeZone: "UTC", Teardown: &v1beta1.TeardownTimes{Cron: "0 20 * * *"},
 		},
 	}
 	w.must(w.store.Store.Create(w.t.Context(), schedule))
@@ -32,33 +32,33 @@ func (w *world) nightly() *v1alpha1.RecoverySchedule {
 // TestRequestThatIsOutOfDate checks that a scheduled run starts only if the schedule still wants it
 // now. The controller finds the run in the queue after a restart.
 func TestRequestThatIsOutOfDate(t *testing.T) {
-	edit := func(change func(*world, *v1alpha1.RecoverySchedule)) func(*world, *v1alpha1.RecoverySchedule) {
-		return func(w *world, s *v1alpha1.RecoverySchedule) {
+	edit := func(change func(*world, *v1beta1.RecoverySchedule)) func(*world, *v1beta1.RecoverySchedule) {
+		return func(w *world, s *v1beta1.RecoverySchedule) {
 			change(w, s)
 			w.must(w.store.Store.Update(w.t.Context(), s))
 		}
 	}
-	holdFrom := func(ahead time.Duration) func(*world, *v1alpha1.RecoverySchedule) {
-		return func(w *world, _ *v1alpha1.RecoverySchedule) {
+	holdFrom := func(ahead time.Duration) func(*world, *v1beta1.RecoverySchedule) {
+		return func(w *world, _ *v1beta1.RecoverySchedule) {
 			from := metav1.NewTime(w.clock.Now().Add(ahead))
-			w.must(w.store.Store.Create(w.t.Context(), &v1alpha1.Hold{
+			w.must(w.store.Store.Create(w.t.Context(), &v1beta1.Hold{
 				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "audit"},
-				Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "plan"}, From: &from, Reason: "audit"},
+				Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, From: &from, Reason: "audit"},
 			}))
 		}
 	}
 	for name, test := range map[string]struct {
-		meanwhile    func(*world, *v1alpha1.RecoverySchedule)
+		meanwhile    func(*world, *v1beta1.RecoverySchedule)
 		reason, says string
 	}{
-		"nothing":                  {func(*world, *v1alpha1.RecoverySchedule) {}, "", ""},
-		"deleted":                  {func(w *world, s *v1alpha1.RecoverySchedule) { w.must(w.store.Store.Delete(w.t.Context(), s)) }, "Withdrawn", "schedule nightly, which requested the run, was deleted"},
-		"suspended":                {edit(func(_ *world, s *v1alpha1.RecoverySchedule) { s.Spec.Suspend = true }), "Withdrawn", "is suspended"},
-		"edited":                   {edit(func(_ *world, s *v1alpha1.RecoverySchedule) { s.Spec.Teardown.Cron = "0 22 * * *" }), "Withdrawn", "another timetable"},
-		"for others":               {edit(func(_ *world, s *v1alpha1.RecoverySchedule) { s.Spec.PlanRef.Name = "test" }), "Withdrawn", "no longer selects plan plan"},
+		"nothing":                  {func(*world, *v1beta1.RecoverySchedule) {}, "", ""},
+		"deleted":                  {func(w *world, s *v1beta1.RecoverySchedule) { w.must(w.store.Store.Delete(w.t.Context(), s)) }, "Withdrawn", "schedule nightly, which requested the run, was deleted"},
+		"suspended":                {edit(func(_ *world, s *v1beta1.RecoverySchedule) { s.Spec.Suspend = true }), "Withdrawn", "is suspended"},
+		"edited":                   {edit(func(_ *world, s *v1beta1.RecoverySchedule) { s.Spec.Teardown.Cron = "0 22 * * *" }), "Withdrawn", "another timetable"},
+		"for others":               {edit(func(_ *world, s *v1beta1.RecoverySchedule) { s.Spec.PlanRef.Name = "test" }), "Withdrawn", "no longer selects plan plan"},
 		"a hold that has begun":    {holdFrom(0), "Held", "audit"},
 		"a hold that begins later": {holdFrom(24 * time.Hour), "", ""},
-		"its time":                 {func(w *world, _ *v1alpha1.RecoverySchedule) { w.clock.Step(3 * time.Hour) }, "NotStarted", "could not start by"},
+		"its time":                 {func(w *world, _ *v1beta1.RecoverySchedule) { w.clock.Step(3 * time.Hour) }, "NotStarted", "could not start by"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -66,10 +66,10 @@ func TestRequestThatIsOutOfDate(t *testing.T) {
 			w.existing(earlier)
 			s := w.nightly()
 			by := metav1.NewMicroTime(w.clock.Now().Add(2 * time.Hour))
-			run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run", CreationTimestamp: metav1.NewTime(w.clock.Now())}}
-			run.Spec = v1alpha1.RecoveryRunSpec{
-				PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationTeardown,
-				Schedule: &v1alpha1.ScheduledTime{
+			run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run", CreationTimestamp: metav1.NewTime(w.clock.Now())}}
+			run.Spec = v1beta1.RecoveryRunSpec{
+				PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationTeardown,
+				Schedule: &v1beta1.ScheduledTime{
 					Name: s.Name, UID: s.UID, Timetable: schedules.Digest(&s.Spec), Due: metav1.NewMicroTime(w.clock.Now()), StartBy: &by,
 				},
 			}
@@ -99,8 +99,8 @@ func TestRequestedBy(t *testing.T) {
 	w := newWorld(t)
 	started := metav1.NewMicroTime(w.clock.Now())
 	for name, by := range map[string]string{"waits": "nightly", "works": "nightly", "another": "weekly"} {
-		run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
-		run.Spec.Schedule = &v1alpha1.ScheduledTime{Name: by, UID: types.UID(by)}
+		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+		run.Spec.Schedule = &v1beta1.ScheduledTime{Name: by, UID: types.UID(by)}
 		w.must(w.store.Store.Create(t.Context(), run))
 		if name == "works" {
 			run.Status.StartedAt = &started
@@ -114,7 +114,7 @@ func TestRequestedBy(t *testing.T) {
 
 // TestHoldDuringTheLastProof places a hold while a run lists the namespace for its deletion.
 func TestHoldDuringTheLastProof(t *testing.T) {
-	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationTeardown, v1alpha1.OperationRebuild} {
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationTeardown, v1beta1.OperationRebuild} {
 		w := newWorld(t)
 		w.plan(nil)
 		w.existing(earlier)
@@ -128,7 +128,7 @@ func TestHoldDuringTheLastProof(t *testing.T) {
 				return c.List(ctx, list, options...)
 			},
 		})
-		if f := w.finish("run").Status.Failure; f == nil || f.Reason != v1alpha1.ReasonHeld || len(w.deletes) > 0 {
+		if f := w.finish("run").Status.Failure; f == nil || f.Reason != v1beta1.ReasonHeld || len(w.deletes) > 0 {
 			t.Errorf("the %s has the failure %+v, and deleted %v", operation, f, w.deletes)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
@@ -16,21 +16,21 @@ func TestRunFromGitAfterRestore(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	restored := &v1alpha1.RecoveryPlan{
+	restored := &v1beta1.RecoveryPlan{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "restored", Annotations: map[string]string{gates.AnnotationRestored: "2020-01-01T00:00:00Z"}},
 		Spec:       w.planNow().Spec,
 	}
 	restored.Spec.Cluster.Name = "other"
 	w.must(w.store.Store.Create(t.Context(), restored))
 	apply := func(name string, annotations map[string]string) {
-		w.must(w.store.Store.Create(t.Context(), &v1alpha1.RecoveryRun{
+		w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: map[string]string{"kustomize.toolkit.fluxcd.io/name": "fleet"}, Annotations: annotations},
-			Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationRebuild},
+			Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild},
 		}))
 	}
 
 	apply("march", nil)
-	if run := w.turnedDown("march", v1alpha1.ReasonDuplicateRun); !gates.Remembers(w.clusterRecord("dev"), run) {
+	if run := w.turnedDown("march", v1beta1.ReasonDuplicateRun); !gates.Remembers(w.clusterRecord("dev"), run) {
 		t.Error("the run can come back when the annotation of the restore is removed")
 	}
 	apply("june", map[string]string{gates.AnnotationAfterRestore: string(w.planNow().UID)})
@@ -39,11 +39,11 @@ func TestRunFromGitAfterRestore(t *testing.T) {
 
 func TestEarlierAuthorsArePinned(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(plan *v1alpha1.RecoveryPlan) {
-		plan.Annotations = map[string]string{v1alpha1.AnnotationEarlierAuthors: "CN=Ada Lovelace,O=Example\n\nbob\nbob"}
+	w.plan(func(plan *v1beta1.RecoveryPlan) {
+		plan.Annotations = map[string]string{v1beta1.AnnotationEarlierAuthors: "CN=Ada Lovelace,O=Example\n\nbob\nbob"}
 	})
-	w.requestRun("march", v1alpha1.OperationRebuild)
-	w.until("march", "the start", func(run *v1alpha1.RecoveryRun) bool {
+	w.requestRun("march", v1beta1.OperationRebuild)
+	w.until("march", "the start", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Pinned != nil && run.Status.Pinned.Commit != ""
 	})
 	if got := w.run("march").Status.Pinned.EarlierAuthors; !slices.Equal(got, []string{"CN=Ada Lovelace,O=Example", "bob"}) {

@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -16,7 +16,7 @@ func failedRebuild(t *testing.T) *world {
 	w := newWorld(t)
 	w.plan(nil)
 	w.engine.frozen = madeUp()
-	w.requestRun("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1beta1.OperationRebuild)
 	w.engine.applyErr = recovery.Faultf("NotApplied", "Deployment shop/cart failed")
 	if f := w.finish("first").Status.Failure; f == nil {
 		t.Fatal("the first run did not fail")
@@ -27,7 +27,7 @@ func failedRebuild(t *testing.T) *world {
 
 func (w *world) retry(name, of string) {
 	w.t.Helper()
-	run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationRebuild, RetryOf: of}}
+	run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild, RetryOf: of}}
 	run.Namespace, run.Name = namespace, name
 	w.must(w.store.Store.Create(w.t.Context(), run))
 }
@@ -42,8 +42,8 @@ func TestRetry(t *testing.T) {
 		w.retry("second", "first")
 		return w
 	}
-	finish := func(w *world) *v1alpha1.RecoveryRun { return w.finish("second") }
-	killing{begin: begin, drive: finish, right: func(t *testing.T, w *world, run *v1alpha1.RecoveryRun) {
+	finish := func(w *world) *v1beta1.RecoveryRun { return w.finish("second") }
+	killing{begin: begin, drive: finish, right: func(t *testing.T, w *world, run *v1beta1.RecoveryRun) {
 		made := w.run("first").Status.Target.UID
 		if run.Status.Failure != nil || run.Status.Target.UID != made || run.Status.Previous != nil || len(w.deletes) != 0 {
 			t.Fatalf("%+v, target %+v, deleted %v", run.Status.Failure, run.Status.Target, w.deletes)
@@ -54,7 +54,7 @@ func TestRetry(t *testing.T) {
 		if len(w.engine.asked.Frozen) == 0 {
 			t.Error("what charts had made up was made up again")
 		}
-		if r := w.report(run); r.Retried == nil || r.Retried.Run != "first" || r.Retried.Phase != v1alpha1.PhaseWaves {
+		if r := w.report(run); r.Retried == nil || r.Retried.Run != "first" || r.Retried.Phase != v1beta1.PhaseWaves {
 			t.Errorf("report: %+v", r.Retried)
 		}
 		obs, err := w.r.Clusters.Observe(t.Context(), namespace, "dev")
@@ -70,8 +70,8 @@ func TestRetryRefused(t *testing.T) {
 		refuse string
 	}{
 		"other manifests of the cluster": {func(w *world) { w.engine.clusterDigest = "another" }, "changed since it created Cluster dev"},
-		"the cluster is gone":            {func(w *world) { w.requestRun("gone", v1alpha1.OperationTeardown); w.finish("gone") }, "was deleted or is being deleted"},
-		"the cluster was recreated":      {func(w *world) { w.requestRun("again", v1alpha1.OperationRebuild); w.finish("again") }, "UID"},
+		"the cluster is gone":            {func(w *world) { w.requestRun("gone", v1beta1.OperationTeardown); w.finish("gone") }, "was deleted or is being deleted"},
+		"the cluster was recreated":      {func(w *world) { w.requestRun("again", v1beta1.OperationRebuild); w.finish("again") }, "UID"},
 		"it came up since":               {func(w *world) { w.retry("up", "first"); w.succeeds("up") }, "run up has since recovered Cluster dev"},
 		"an unknown run":                 {func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.run("first"))) }, "does not exist"},
 		"bootstrap Secrets are gone": {func(w *world) {
@@ -85,7 +85,7 @@ func TestRetryRefused(t *testing.T) {
 			deleted := len(w.deletes)
 			w.retry("second", "first")
 			run := w.finish("second")
-			if f := run.Status.Failure; f == nil || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, test.refuse) {
+			if f := run.Status.Failure; f == nil || f.Phase != v1beta1.PhasePreflight || !strings.Contains(f.Message, test.refuse) {
 				t.Errorf("failure %+v, want %q", f, test.refuse)
 			}
 			if len(w.deletes) != deleted {
@@ -108,9 +108,9 @@ func TestVerifyPlan(t *testing.T) {
 		})
 		return notes, err
 	}
-	w.requestRun("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1beta1.OperationRebuild)
 	w.succeeds("first")
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.succeeds("over")
 	if _, err := verify("other"); err != nil {
 		t.Errorf("after a failover: %v", err)
@@ -118,13 +118,13 @@ func TestVerifyPlan(t *testing.T) {
 	if _, err := verify("plan"); err == nil || !strings.Contains(err.Error(), "cluster dev is not running") {
 		t.Errorf("of the cluster that is gone: %v", err)
 	}
-	w.requestRun("back", v1alpha1.OperationFailback)
+	w.requestRun("back", v1beta1.OperationFailback)
 	w.succeeds("back")
 	if _, err := verify("plan"); err != nil {
 		t.Errorf("after a failback: %v", err)
 	}
 	w.engine.applyErr = recovery.Faultf("NotApplied", "Deployment shop/cart failed")
-	w.requestRun("again", v1alpha1.OperationRebuild)
+	w.requestRun("again", v1beta1.OperationRebuild)
 	w.finish("again")
 	if notes, err := verify("plan"); err != nil || len(notes) != 1 || !strings.Contains(notes[0], "run again, which failed in Waves") {
 		t.Errorf("after a rebuild that failed: %v, notes %v", err, notes)

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -22,32 +22,32 @@ func TestOldSideLivesAgain(t *testing.T) {
 	w := newWorld(t)
 	w.plan(byHook)
 	w.other()
-	w.requestRun("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1beta1.OperationRebuild)
 	w.succeeds("first")
-	w.requestFor("other", "standby", v1alpha1.OperationRebuild)
+	w.requestFor("other", "standby", v1beta1.OperationRebuild)
 	w.succeeds("standby")
 	spare, old := w.uid("spare"), w.store.Workload(w.uid("dev"))
 	for _, name := range []string{"over", "over-again"} {
 		old.SetDown(true)
 		w.hook = refusedByPower
-		w.requestRun(name, v1alpha1.OperationFailover)
+		w.requestRun(name, v1beta1.OperationFailover)
 		w.until(name, "the question", recovery.AskedUnfenced)
 		old.SetDown(false)
 		w.until(name, "a moment in which it answers", gates.HoldsBack)
 		old.SetDown(true)
 		tried := len(w.posts)
-		w.until(name, "another attempt, since it is silent again", func(*v1alpha1.RecoveryRun) bool { return len(w.posts) > tried })
+		w.until(name, "another attempt, since it is silent again", func(*v1beta1.RecoveryRun) bool { return len(w.posts) > tried })
 		old.SetDown(false)
 		w.until(name, "it to answer again", gates.HoldsBack)
 		tried = len(w.posts)
-		w.failsWith(name, v1alpha1.ReasonLivesAgain, "its API server answers", "undo it (refloat failover back plan)")
+		w.failsWith(name, v1beta1.ReasonLivesAgain, "its API server answers", "undo it (refloat failover back plan)")
 		if len(w.posts) != tried || len(w.deletes) > 0 {
 			t.Errorf("%d attempts to stop a cluster that lives, deleted %v", len(w.posts)-tried, w.deletes)
 		}
 	}
 	w.hook = nil
 	began := len(w.calls())
-	w.requestRun("back", v1alpha1.OperationFailback)
+	w.requestRun("back", v1beta1.OperationFailback)
 	w.succeeds("back")
 	if !w.serves("plan", 3) || w.uid("spare") != spare || len(w.deletes) > 0 || slices.Contains(w.calls()[began:], "fence") {
 		t.Errorf("%+v serves, deleted %v, calls %v", w.active(), w.deletes, w.calls())
@@ -63,7 +63,7 @@ func TestAnswersWithoutNodes(t *testing.T) {
 	old := w.store.Workload(w.existing(earlier).UID)
 	old.SetDown(true)
 	w.hook = refusedByPower
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.until("over", "the question", recovery.AskedUnfenced)
 	old.SetNodes(0)
 	old.SetDown(false)
@@ -79,7 +79,7 @@ func TestAnswersWithoutNodes(t *testing.T) {
 		t.Errorf("after two minutes: %+v, %d attempts", run.Status.Failure, len(w.posts)-tried)
 	}
 	old.SetNodes(1)
-	w.failsWith("over", v1alpha1.ReasonLivesAgain)
+	w.failsWith("over", v1beta1.ReasonLivesAgain)
 }
 
 // TestRegionReturns checks that a lost region, including its management cluster, is not powered off
@@ -87,7 +87,7 @@ func TestAnswersWithoutNodes(t *testing.T) {
 func TestRegionReturns(t *testing.T) {
 	w := newWorld(t)
 	w.abroad()
-	w.plan(func(p *v1alpha1.RecoveryPlan) {
+	w.plan(func(p *v1beta1.RecoveryPlan) {
 		byHook(p)
 		madeElsewhere(p)
 	})
@@ -95,11 +95,11 @@ func TestRegionReturns(t *testing.T) {
 	w.existingElsewhere()
 	w.lost = true
 	w.hook = refusedByPower
-	w.requestRun("over", v1alpha1.OperationFailover)
+	w.requestRun("over", v1beta1.OperationFailover)
 	w.until("over", "the question", recovery.AskedUnfenced)
 	w.lost = false
 	w.until("over", "an answer", gates.HoldsBack)
 	w.hook = nil
-	w.failsWith("over", v1alpha1.ReasonLivesAgain)
+	w.failsWith("over", v1beta1.ReasonLivesAgain)
 	w.at("", "dev")
 }

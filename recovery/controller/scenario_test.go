@@ -14,7 +14,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -26,15 +26,15 @@ var earlier = capi.Stamp{Run: "earlier", Epoch: 1}
 // TestPreflightDestroysNothing checks that the cluster survives every fault that a preflight finds.
 func TestPreflightDestroysNothing(t *testing.T) {
 	for name, test := range map[string]struct {
-		plan      func(*v1alpha1.RecoveryPlan)
+		plan      func(*v1beta1.RecoveryPlan)
 		world     func(*world)
-		operation v1alpha1.Operation
+		operation v1beta1.Operation
 		want      string
 		silent    bool // it says nothing about the plan
 	}{
 		"bad input": {world: func(w *world) { w.engine.renderErr = recovery.Faultf("StateInvalid", "state/a.yaml:3: no kind") }, want: "state/a.yaml:3: no kind"},
 		"no object": {world: func(w *world) { w.engine.objects = 0 }, want: "has no object"},
-		"a teardown without a possible rebuild": {operation: v1alpha1.OperationTeardown,
+		"a teardown without a possible rebuild": {operation: v1beta1.OperationTeardown,
 			world: func(w *world) { w.engine.renderErr = recovery.Faultf("StateInvalid", "state/a.yaml:3: no kind") }, want: "state/a.yaml:3: no kind"},
 		"no cluster in the manifests": {world: func(w *world) {
 			w.engine.sources = func(string) []capi.Source { return fake.Sources("dev")[1:] }
@@ -42,9 +42,9 @@ func TestPreflightDestroysNothing(t *testing.T) {
 		"another cluster in the manifests": {world: func(w *world) {
 			w.engine.sources = func(string) []capi.Source { return fake.Sources("prod") }
 		}, want: "Cluster prod: the plan's cluster is dev"},
-		"bootstrap Secret missing": {plan: func(p *v1alpha1.RecoveryPlan) { p.Spec.BootstrapSecrets[0].SecretRef.Name = "lost" }, want: "Secret fleet/lost (spec.bootstrapSecrets[0]) does not exist"},
-		"login missing":            {plan: func(p *v1alpha1.RecoveryPlan) { p.Spec.Source.SecretRef = &v1alpha1.LocalSecretReference{Name: "lost"} }, want: "spec.source.secretRef"},
-		"teardown refused":         {plan: func(p *v1alpha1.RecoveryPlan) { p.Spec.Teardown.Policy = v1alpha1.TeardownForbidden }, want: "the plan forbids deleting Cluster", silent: true},
+		"bootstrap Secret missing": {plan: func(p *v1beta1.RecoveryPlan) { p.Spec.BootstrapSecrets[0].SecretRef.Name = "lost" }, want: "Secret fleet/lost (spec.bootstrapSecrets[0]) does not exist"},
+		"login missing":            {plan: func(p *v1beta1.RecoveryPlan) { p.Spec.Source.SecretRef = &v1beta1.LocalSecretReference{Name: "lost"} }, want: "spec.source.secretRef"},
+		"teardown refused":         {plan: func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Policy = v1beta1.TeardownForbidden }, want: "the plan forbids deleting Cluster", silent: true},
 		"not ours": {world: func(w *world) {
 			w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations = nil })
 		}, want: "was not created by Refloat"},
@@ -72,23 +72,23 @@ func TestPreflightDestroysNothing(t *testing.T) {
 			}
 			operation := test.operation
 			if operation == "" {
-				operation = v1alpha1.OperationRebuild
+				operation = v1beta1.OperationRebuild
 			}
 			w.requestRun("run", operation)
 			run := w.finish("run")
 			f := run.Status.Failure
-			if f == nil || f.Phase != v1alpha1.PhasePreflight || !strings.Contains(f.Message, test.want) {
+			if f == nil || f.Phase != v1beta1.PhasePreflight || !strings.Contains(f.Message, test.want) {
 				t.Errorf("failure %+v, want it to say %q", f, test.want)
 			}
 			if uid := w.uid("dev"); uid != inc.UID || len(w.deletes) > 0 {
 				t.Errorf("the cluster was touched: UID %s, before %s", uid, inc.UID)
 			}
-			if r := w.report(run); r.Failure == nil || r.Result != v1alpha1.ResultFailed {
+			if r := w.report(run); r.Failure == nil || r.Result != v1beta1.ResultFailed {
 				t.Errorf("the report does not tell: %+v", r)
 			}
-			plan := &v1alpha1.RecoveryPlan{}
+			plan := &v1beta1.RecoveryPlan{}
 			w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
-			if plan.Status.LastRun == nil || plan.Status.LastRun.Name != "run" || meta.IsStatusConditionFalse(plan.Status.Conditions, v1alpha1.ConditionReady) == test.silent {
+			if plan.Status.LastRun == nil || plan.Status.LastRun.Name != "run" || meta.IsStatusConditionFalse(plan.Status.Conditions, v1beta1.ConditionReady) == test.silent {
 				t.Errorf("plan status %+v", plan.Status)
 			}
 		})
@@ -105,7 +105,7 @@ func foreignSecret(w *world, name string) capi.Source {
 
 func TestPlanThatIsNotThere(t *testing.T) {
 	w := newWorld(t)
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	run := w.finish("run")
 	if f := run.Status.Failure; f == nil || f.Reason != "PlanNotFound" {
 		t.Errorf("failure %+v", f)
@@ -115,7 +115,7 @@ func TestPlanThatIsNotThere(t *testing.T) {
 func TestRebuildWithoutPredecessor(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	run := w.finish("run")
 	if run.Status.Failure != nil || run.Status.Previous != nil || len(w.clusters()) != 1 {
 		t.Errorf("failure %+v, previous %+v, clusters %v", run.Status.Failure, run.Status.Previous, w.clusters())
@@ -133,12 +133,12 @@ func TestRebuildWithoutPredecessor(t *testing.T) {
 func TestSecondRunWaits(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.requestRun("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1beta1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "no machines")
-	w.until("first", "provision", func(run *v1alpha1.RecoveryRun) bool {
+	w.until("first", "provision", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "no machines")
 	})
-	w.requestRun("second", v1alpha1.OperationDrill)
+	w.requestRun("second", v1beta1.OperationDrill)
 	for range 3 {
 		w.step("second")
 	}
@@ -156,35 +156,35 @@ func TestSecondRunWaits(t *testing.T) {
 func TestLockOfADeadRunIsTakenOver(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.requestRun("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1beta1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "no machines")
-	first := w.until("first", "provision", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
+	first := w.until("first", "provision", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	first.Finalizers = nil
 	w.must(w.store.Store.Update(t.Context(), first))
 	w.must(w.store.Store.Delete(t.Context(), first))
 	w.store.HoldProvisioning("dev", "")
-	w.requestRun("second", v1alpha1.OperationRebuild)
+	w.requestRun("second", v1beta1.OperationRebuild)
 	if run := w.finish("second"); run.Status.Failure != nil || run.Status.Previous == nil {
 		t.Errorf("the second run: %+v", run.Status)
 	}
 }
 
 func TestPlanEditedMidway(t *testing.T) {
-	for name, edit := range map[string]func(*world, *v1alpha1.RecoveryPlan) error{
-		"edited": func(w *world, p *v1alpha1.RecoveryPlan) error {
-			p.Spec.Cluster.Name, p.Spec.Teardown.Policy, p.Spec.BootstrapSecrets = "prod", v1alpha1.TeardownForbidden, nil
+	for name, edit := range map[string]func(*world, *v1beta1.RecoveryPlan) error{
+		"edited": func(w *world, p *v1beta1.RecoveryPlan) error {
+			p.Spec.Cluster.Name, p.Spec.Teardown.Policy, p.Spec.BootstrapSecrets = "prod", v1beta1.TeardownForbidden, nil
 			p.Generation++
 			return w.store.Store.Update(w.t.Context(), p)
 		},
-		"deleted": func(w *world, p *v1alpha1.RecoveryPlan) error { return w.store.Store.Delete(w.t.Context(), p) },
+		"deleted": func(w *world, p *v1beta1.RecoveryPlan) error { return w.store.Store.Delete(w.t.Context(), p) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
 			w.existing(earlier)
-			w.requestRun("run", v1alpha1.OperationRebuild)
-			w.until("run", "the pin", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Previous != nil })
-			plan := &v1alpha1.RecoveryPlan{}
+			w.requestRun("run", v1beta1.OperationRebuild)
+			w.until("run", "the pin", func(run *v1beta1.RecoveryRun) bool { return run.Status.Previous != nil })
+			plan := &v1beta1.RecoveryPlan{}
 			w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
 			w.must(edit(w, plan))
 			if run := w.finish("run"); run.Status.Failure != nil || run.Status.Target.Name != "dev" {
@@ -199,10 +199,10 @@ func TestClusterReplacedBeforeDelete(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	replaced := false
 	w.fail = func(verb string, o client.Object) error {
-		run, ok := o.(*v1alpha1.RecoveryRun)
+		run, ok := o.(*v1beta1.RecoveryRun)
 		if !replaced && ok && verb == "update status" && run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil {
 			replaced = true
 			w.edit("dev", func(c *clusterv1.Cluster) { c.Finalizers = nil })
@@ -239,9 +239,9 @@ func TestTargetDisturbed(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
-			w.requestRun("run", v1alpha1.OperationRebuild)
+			w.requestRun("run", v1beta1.OperationRebuild)
 			w.engine.secretsErr = errors.New("not yet")
-			w.until("run", "the bootstrap Secrets", func(run *v1alpha1.RecoveryRun) bool {
+			w.until("run", "the bootstrap Secrets", func(run *v1beta1.RecoveryRun) bool {
 				return run.Status.Target != nil && run.Status.Target.KubeSystemUID != ""
 			})
 			test.disturb(w)
@@ -259,10 +259,10 @@ func TestTargetDisturbed(t *testing.T) {
 
 func TestManagementClusterIsNeverATarget(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) { nodes := int32(2); p.Spec.Cluster.Ready.MinReadyNodes = &nodes })
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.plan(func(p *v1beta1.RecoveryPlan) { nodes := int32(2); p.Spec.Cluster.Ready.MinReadyNodes = &nodes })
+	w.requestRun("run", v1beta1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "later")
-	w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
+	w.until("run", "the cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	w.store.HoldProvisioning("dev", "")
 	w.must(w.store.Settle(t.Context()))
 	w.store.Workload(w.uid("dev")).SetIdentity(fake.SystemUID)
@@ -275,9 +275,9 @@ func TestManagementClusterIsNeverATarget(t *testing.T) {
 func TestFailedDrillCleansUp(t *testing.T) {
 	for name, test := range map[string]struct {
 		spoil func(*world)
-		phase v1alpha1.Phase
+		phase v1beta1.Phase
 	}{
-		"never provisioned": {func(w *world) { w.fail = nil; w.holdDrill("no machines") }, v1alpha1.PhaseProvision},
+		"never provisioned": {func(w *world) { w.fail = nil; w.holdDrill("no machines") }, v1beta1.PhaseProvision},
 		"creation refused": {func(w *world) {
 			w.fail = func(verb string, o client.Object) error {
 				if _, cluster := o.(*clusterv1.Cluster); verb == "create" && (cluster || o != nil && o.GetObjectKind().GroupVersionKind().Kind == "Cluster") {
@@ -285,21 +285,21 @@ func TestFailedDrillCleansUp(t *testing.T) {
 				}
 				return nil
 			}
-		}, v1alpha1.PhaseProvision},
-		"not applied":  {func(w *world) { w.engine.applyErr = recovery.Faultf("NotApplied", "Deployment shop/cart failed") }, v1alpha1.PhaseWaves},
-		"not verified": {func(w *world) { w.engine.verdict = &report.Verification{Rendered: 3, Matched: 2, Changed: 1} }, v1alpha1.PhaseVerify},
+		}, v1beta1.PhaseProvision},
+		"not applied":  {func(w *world) { w.engine.applyErr = recovery.Faultf("NotApplied", "Deployment shop/cart failed") }, v1beta1.PhaseWaves},
+		"not verified": {func(w *world) { w.engine.verdict = &report.Verification{Rendered: 3, Matched: 2, Changed: 1} }, v1beta1.PhaseVerify},
 		"verified less than rendered": {func(w *world) {
 			w.engine.verdict = &report.Verification{Rendered: 2, Matched: 2, Healthy: 2}
-		}, v1alpha1.PhaseVerify},
-		"never told": {func(w *world) { w.engine.verifyErr = errors.New("no answer") }, v1alpha1.PhaseVerify},
+		}, v1beta1.PhaseVerify},
+		"never told": {func(w *world) { w.engine.verifyErr = errors.New("no answer") }, v1beta1.PhaseVerify},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
-			w.plan(func(p *v1alpha1.RecoveryPlan) { p.Spec.Cluster.Ready.Timeout.Duration = 20 * time.Second })
+			w.plan(func(p *v1beta1.RecoveryPlan) { p.Spec.Cluster.Ready.Timeout.Duration = 20 * time.Second })
 			inc := w.existing(earlier)
-			w.requestRun("run", v1alpha1.OperationDrill)
+			w.requestRun("run", v1beta1.OperationDrill)
 			test.spoil(w)
-			w.until("run", "failure", func(run *v1alpha1.RecoveryRun) bool {
+			w.until("run", "failure", func(run *v1beta1.RecoveryRun) bool {
 				if len(run.Status.Phases) > 4 {
 					w.clock.Step(time.Minute)
 				}
@@ -309,7 +309,7 @@ func TestFailedDrillCleansUp(t *testing.T) {
 			if f := run.Status.Failure; f == nil || f.Phase != test.phase {
 				t.Errorf("failure %+v, want it in %s", f, test.phase)
 			}
-			if !meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionCleanedUp) {
+			if !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionCleanedUp) {
 				t.Error("it did not clean up")
 			}
 			if names := w.clusters(); len(names) != 1 || w.uid("dev") != inc.UID {
@@ -326,13 +326,13 @@ func TestFailedDrillCleansUp(t *testing.T) {
 func TestFailedRebuildLeavesTheClusterAndTheNextOneReplacesIt(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.requestRun("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1beta1.OperationRebuild)
 	w.engine.applyErr = recovery.Faultf("NotApplied", "Deployment shop/cart failed")
 	if run := w.finish("first"); run.Status.Failure == nil || len(w.clusters()) != 1 {
 		t.Fatalf("failure %+v, clusters %v", run.Status.Failure, w.clusters())
 	}
 	w.engine.applyErr = nil
-	w.requestRun("second", v1alpha1.OperationRebuild)
+	w.requestRun("second", v1beta1.OperationRebuild)
 	if run := w.finish("second"); run.Status.Failure != nil || run.Status.Previous == nil {
 		t.Errorf("%+v", run.Status)
 	}
@@ -342,7 +342,7 @@ func TestFailedRebuildLeavesTheClusterAndTheNextOneReplacesIt(t *testing.T) {
 func TestHalfCreatedClusterIsReplaced(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.requestRun("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1beta1.OperationRebuild)
 	w.fail = func(verb string, o client.Object) error {
 		if verb == "create" && o != nil && o.GetObjectKind().GroupVersionKind().Kind == "Cluster" {
 			return &capi.RefusedError{Reason: "Test", Message: "no"}
@@ -353,7 +353,7 @@ func TestHalfCreatedClusterIsReplaced(t *testing.T) {
 		t.Fatalf("failure %+v, clusters %v", run.Status.Failure, w.clusters())
 	}
 	w.fail = nil
-	w.requestRun("second", v1alpha1.OperationRebuild)
+	w.requestRun("second", v1beta1.OperationRebuild)
 	if run := w.finish("second"); run.Status.Failure != nil {
 		t.Errorf("%+v", run.Status.Failure)
 	}
@@ -361,20 +361,20 @@ func TestHalfCreatedClusterIsReplaced(t *testing.T) {
 
 // TestRunDeletedMidway deletes runs in the middle.
 func TestRunDeletedMidway(t *testing.T) {
-	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationDrill} {
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationRebuild, v1beta1.OperationDrill} {
 		t.Run(string(operation), func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
 			w.requestRun("run", operation)
 			w.engine.secretsErr = errors.New("not yet")
-			run := w.until("run", "the bootstrap Secrets", func(run *v1alpha1.RecoveryRun) bool {
+			run := w.until("run", "the bootstrap Secrets", func(run *v1beta1.RecoveryRun) bool {
 				return run.Status.Target != nil && run.Status.Target.KubeSystemUID != ""
 			})
 			w.must(w.store.Store.Delete(t.Context(), run))
 			gone := false
 			for range 20 {
 				w.step("run")
-				err := w.store.Store.Get(t.Context(), client.ObjectKeyFromObject(run), &v1alpha1.RecoveryRun{})
+				err := w.store.Store.Get(t.Context(), client.ObjectKeyFromObject(run), &v1beta1.RecoveryRun{})
 				if gone = client.IgnoreNotFound(err) == nil && err != nil; gone {
 					break
 				}
@@ -382,7 +382,7 @@ func TestRunDeletedMidway(t *testing.T) {
 			if !gone {
 				t.Fatalf("the run is still there: %+v", w.run("run").Status)
 			}
-			want := map[v1alpha1.Operation]int{v1alpha1.OperationRebuild: 1, v1alpha1.OperationDrill: 0}[operation]
+			want := map[v1beta1.Operation]int{v1beta1.OperationRebuild: 1, v1beta1.OperationDrill: 0}[operation]
 			if names := w.clusters(); len(names) != want {
 				t.Errorf("clusters %v, want %d", names, want)
 			}
@@ -398,9 +398,9 @@ func TestRunDeletedMidway(t *testing.T) {
 func TestRenderChangedAfterCrash(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "wait")
-	w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
+	w.until("run", "the cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	w.replace()
 	w.engine.digest = "another"
 	w.store.HoldProvisioning("dev", "")
@@ -413,22 +413,22 @@ func TestRenderChangedAfterCrash(t *testing.T) {
 // TestRenderChangedBeforeDelete takes a run over between the preflight and the deletion, when the
 // commit renders differently.
 func TestRenderChangedBeforeDelete(t *testing.T) {
-	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationTeardown} {
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationRebuild, v1beta1.OperationTeardown} {
 		t.Run(string(operation), func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
 			inc := w.existing(earlier)
 			w.requestRun("run", operation)
 			w.fail = func(verb string, o client.Object) error {
-				if run, ok := o.(*v1alpha1.RecoveryRun); ok && verb == "update status" && run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil {
+				if run, ok := o.(*v1beta1.RecoveryRun); ok && verb == "update status" && run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil {
 					return errors.New("overloaded")
 				}
 				return nil
 			}
-			w.until("run", "the teardown", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Previous != nil })
+			w.until("run", "the teardown", func(run *v1beta1.RecoveryRun) bool { return run.Status.Previous != nil })
 			w.replace()
 			w.fail, w.engine.digest = nil, "another"
-			if f := w.finish("run").Status.Failure; f == nil || f.Reason != "RenderChanged" || f.Phase != v1alpha1.PhaseTeardown {
+			if f := w.finish("run").Status.Failure; f == nil || f.Reason != "RenderChanged" || f.Phase != v1beta1.PhaseTeardown {
 				t.Errorf("failure %+v", f)
 			}
 			if w.uid("dev") != inc.UID || len(w.deletes) > 0 {
@@ -443,14 +443,14 @@ func TestBootstrapSecretGoneAfterDelete(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "wait")
-	w.until("run", "the cluster", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
+	w.until("run", "the cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
 	secret := &corev1.Secret{}
 	w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "age"}, secret))
 	w.must(w.store.Store.Delete(t.Context(), secret.DeepCopy()))
 	w.store.HoldProvisioning("dev", "")
-	w.until("run", "the bootstrap Secrets", func(run *v1alpha1.RecoveryRun) bool {
+	w.until("run", "the bootstrap Secrets", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "Secret fleet/age (spec.bootstrapSecrets[0]) does not exist")
 	})
 	secret.ResourceVersion = ""
@@ -466,9 +466,9 @@ func TestDeposedControllerStops(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	w.store.HoldDeletion("dev", true)
-	w.until("run", "the deletion", func(run *v1alpha1.RecoveryRun) bool {
+	w.until("run", "the deletion", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
 	})
 	old := w.r
@@ -491,10 +491,10 @@ func TestDeposedControllerStops(t *testing.T) {
 
 func TestObjectiveMissed(t *testing.T) {
 	w := newWorld(t)
-	w.plan(func(p *v1alpha1.RecoveryPlan) { p.Spec.Objective.RecoveryTime.Duration = time.Millisecond })
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.plan(func(p *v1beta1.RecoveryPlan) { p.Spec.Objective.RecoveryTime.Duration = time.Millisecond })
+	w.requestRun("run", v1beta1.OperationRebuild)
 	run := w.finish("run")
-	if run.Status.Failure != nil || !meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionObjectiveMet) {
+	if run.Status.Failure != nil || !meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionObjectiveMet) {
 		t.Errorf("%+v", run.Status.Conditions)
 	}
 }
@@ -503,7 +503,7 @@ func TestObjectiveMissed(t *testing.T) {
 func TestSecretsStaySecret(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	run := w.finish("run")
 	text, err := w.report(run).JSON()
 	if err != nil {
@@ -538,11 +538,11 @@ func (w *world) holdDrill(reason string) {
 func TestLockOfAFinishedRunIsTakenOver(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.requestRun("first", v1alpha1.OperationRebuild)
+	w.requestRun("first", v1beta1.OperationRebuild)
 	// The first controller crashes between the result and the release, and the run is not resumed.
-	w.until("first", "its result", func(run *v1alpha1.RecoveryRun) bool {
+	w.until("first", "its result", func(run *v1beta1.RecoveryRun) bool {
 		w.fail = func(verb string, o client.Object) error {
-			if record, ok := o.(*v1alpha1.ClusterRecord); ok && verb == "update" && record.Spec.Holder == nil {
+			if record, ok := o.(*v1beta1.ClusterRecord); ok && verb == "update" && record.Spec.Holder == nil {
 				return errors.New("the API server is overloaded")
 			}
 			return nil
@@ -550,7 +550,7 @@ func TestLockOfAFinishedRunIsTakenOver(t *testing.T) {
 		return run.Status.FinishedAt != nil
 	})
 	w.fail = nil
-	w.requestRun("second", v1alpha1.OperationTeardown)
+	w.requestRun("second", v1beta1.OperationTeardown)
 	if run := w.finish("second"); run.Status.Failure != nil {
 		t.Errorf("the second run: %+v", run.Status.Failure)
 	}

@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery"
@@ -136,48 +136,48 @@ func drawStep(r *rapid.T) userStep {
 }
 
 var actions = map[string]func(*team, userStep){
-	"rebuild":  func(t *team, s userStep) { t.request(s.Plan, v1alpha1.OperationRebuild, nil) },
-	"teardown": func(t *team, s userStep) { t.request(s.Plan, v1alpha1.OperationTeardown, nil) },
-	"drill":    func(t *team, s userStep) { t.request(s.Plan, v1alpha1.OperationDrill, nil) },
+	"rebuild":  func(t *team, s userStep) { t.request(s.Plan, v1beta1.OperationRebuild, nil) },
+	"teardown": func(t *team, s userStep) { t.request(s.Plan, v1beta1.OperationTeardown, nil) },
+	"drill":    func(t *team, s userStep) { t.request(s.Plan, v1beta1.OperationDrill, nil) },
 	"rebuild as dead": func(t *team, s userStep) {
-		t.request(s.Plan, v1alpha1.OperationRebuild, func(spec *v1alpha1.RecoveryRunSpec) { spec.Ungraceful = true })
+		t.request(s.Plan, v1beta1.OperationRebuild, func(spec *v1beta1.RecoveryRunSpec) { spec.Ungraceful = true })
 	},
 	"rebuild while the controller crashes": func(t *team, s userStep) {
 		t.killAt, t.after = t.writes+1+s.Number, s.Number%2 == 0
-		t.request(s.Plan, v1alpha1.OperationRebuild, nil)
+		t.request(s.Plan, v1beta1.OperationRebuild, nil)
 	},
 	"rebuild and cancel": func(t *team, s userStep) {
 		t.cancelAfter = 1 + s.Number
-		t.request(s.Plan, v1alpha1.OperationRebuild, nil)
+		t.request(s.Plan, v1beta1.OperationRebuild, nil)
 	},
 	"rebuild and approve": func(t *team, s userStep) {
 		t.approver, t.approved = []string{"bob", "ada"}[s.Number%2], false
-		t.request(s.Plan, v1alpha1.OperationRebuild, nil)
+		t.request(s.Plan, v1beta1.OperationRebuild, nil)
 	},
 	"rebuild a cluster that does not match": func(t *team, s userStep) {
 		t.engine.verdict = &report.Verification{Rendered: t.engine.objects, Matched: t.engine.objects - 1, Missing: 1}
-		t.request(s.Plan, v1alpha1.OperationRebuild, nil)
+		t.request(s.Plan, v1beta1.OperationRebuild, nil)
 	},
-	"the night begins":            func(t *team, s userStep) { t.due(s.Plan, v1alpha1.OperationTeardown) },
-	"the morning begins":          func(t *team, s userStep) { t.due(s.Plan, v1alpha1.OperationRebuild) },
+	"the night begins":            func(t *team, s userStep) { t.due(s.Plan, v1beta1.OperationTeardown) },
+	"the morning begins":          func(t *team, s userStep) { t.due(s.Plan, v1beta1.OperationRebuild) },
 	"restore a management backup": func(t *team, _ userStep) { t.restore() },
-	"delete a plan":               func(t *team, s userStep) { t.remove(&v1alpha1.RecoveryPlan{}, s.Plan) },
-	"fail over":                   func(t *team, s userStep) { t.switchTo(s.Plan, v1alpha1.OperationFailover, "standby") },
+	"delete a plan":               func(t *team, s userStep) { t.remove(&v1beta1.RecoveryPlan{}, s.Plan) },
+	"fail over":                   func(t *team, s userStep) { t.switchTo(s.Plan, v1beta1.OperationFailover, "standby") },
 	"fail over, and the switch fails": func(t *team, s userStep) {
 		t.hook = func(httpclient.Message) (string, error) { return "", errors.New("503 Service Unavailable") }
-		t.switchTo(s.Plan, v1alpha1.OperationFailover, "standby")
+		t.switchTo(s.Plan, v1beta1.OperationFailover, "standby")
 	},
 	"fail over, and the standby dies": func(t *team, s userStep) {
-		t.switchTo(s.Plan, v1alpha1.OperationFailover, "standby")
+		t.switchTo(s.Plan, v1beta1.OperationFailover, "standby")
 		t.lose("standby")
 	},
 	"fail over and cancel": func(t *team, s userStep) {
 		t.cancelAfter = 1 + s.Number
-		t.switchTo(s.Plan, v1alpha1.OperationFailover, "standby")
+		t.switchTo(s.Plan, v1beta1.OperationFailover, "standby")
 	},
 	"fail over to any plan": func(t *team, s userStep) {
 		if to := planNames[s.Number%len(planNames)]; to != s.Plan {
-			t.switchTo(s.Plan, v1alpha1.OperationFailover, to)
+			t.switchTo(s.Plan, v1beta1.OperationFailover, to)
 		}
 	},
 	"fail back": func(t *team, s userStep) {
@@ -188,12 +188,12 @@ var actions = map[string]func(*team, userStep){
 		if i := slices.IndexFunc(planNames, replaced); i >= 0 && !replaced(s.Plan) {
 			s.Plan = planNames[i]
 		}
-		t.switchTo(s.Plan, v1alpha1.OperationFailback, s.Plan)
+		t.switchTo(s.Plan, v1beta1.OperationFailback, s.Plan)
 	},
 	"apply an old run again": func(t *team, s userStep) {
 		if len(t.requested) > 0 {
 			old := t.requested[len(t.requested)-1-s.Number%len(t.requested)]
-			t.remove(&v1alpha1.RecoveryRun{}, old.Name)
+			t.remove(&v1beta1.RecoveryRun{}, old.Name)
 			t.remove(&corev1.ConfigMap{}, old.Name+"-report") // as the garbage collector does
 			t.carryOut(old)
 		}
@@ -202,11 +202,11 @@ var actions = map[string]func(*team, userStep){
 	"rename a plan":                    func(t *team, s userStep) { t.applyPlan(s.Plan, "new", true) },
 	"delete a plan and apply it again": func(t *team, s userStep) { t.applyPlan(s.Plan, s.Plan, true) },
 	"change the cluster of a plan": func(t *team, s userStep) {
-		t.editPlan(s.Plan, func(spec *v1alpha1.RecoveryPlanSpec) { spec.Cluster.Name = s.Name })
+		t.editPlan(s.Plan, func(spec *v1beta1.RecoveryPlanSpec) { spec.Cluster.Name = s.Name })
 	},
 	"change the policy of a plan": func(t *team, s userStep) {
-		rules := []v1alpha1.TeardownRule{v1alpha1.TeardownForbidden, v1alpha1.TeardownNeedsApproval, v1alpha1.TeardownAllowed}
-		t.editPlan(s.Plan, func(spec *v1alpha1.RecoveryPlanSpec) { spec.Teardown.Policy = rules[s.Number%len(rules)] })
+		rules := []v1beta1.TeardownRule{v1beta1.TeardownForbidden, v1beta1.TeardownNeedsApproval, v1beta1.TeardownAllowed}
+		t.editPlan(s.Plan, func(spec *v1beta1.RecoveryPlanSpec) { spec.Teardown.Policy = rules[s.Number%len(rules)] })
 	},
 	"commit a reference": func(t *team, s userStep) { t.branches[s.Plan] = branch{ControlPlane: s.Name} },
 	"commit an error":    func(t *team, s userStep) { t.branches[s.Plan] = branch{Broken: true} },
@@ -227,14 +227,14 @@ var actions = map[string]func(*team, userStep){
 			if s.Number%2 == 0 { // as refloat cluster hold does
 				t.heldByName[s.Plan] = plan.Spec.Cluster.Name
 			}
-			t.must(t.store.Store.Create(t.t.Context(), &v1alpha1.Hold{
+			t.must(t.store.Store.Create(t.t.Context(), &v1beta1.Hold{
 				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: s.Plan},
-				Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: s.Plan}, Cluster: t.heldByName[s.Plan], Reason: "a test runs"},
+				Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: s.Plan}, Cluster: t.heldByName[s.Plan], Reason: "a test runs"},
 			}))
 		}
 	},
 	"release": func(t *team, s userStep) {
-		t.remove(&v1alpha1.Hold{}, s.Plan)
+		t.remove(&v1beta1.Hold{}, s.Plan)
 		delete(t.held, s.Plan)
 		delete(t.heldByName, s.Plan)
 	},
@@ -249,7 +249,7 @@ var actions = map[string]func(*team, userStep){
 	"fix the store":                      func(t *team, _ userStep) { t.files.fault = nil },
 	"damage or lose a file of the store": func(t *team, s userStep) { t.files.spoil(s.Number) },
 	"lose all files of the store":        func(t *team, _ userStep) { clear(t.files.files) },
-	"rebuild from the last point":        func(t *team, s userStep) { t.request(s.Plan, v1alpha1.OperationRebuild, lastVerified) },
+	"rebuild from the last point":        func(t *team, s userStep) { t.request(s.Plan, v1beta1.OperationRebuild, lastVerified) },
 	"restart the controller":             func(t *team, _ userStep) { t.replace() },
 }
 
@@ -262,7 +262,7 @@ type team struct {
 	// noPoint has the Clusters whose plan had no usable recovery point when they were deleted.
 	noPoint map[types.UID]error
 	// leftBy has the run that created each Cluster.
-	leftBy map[types.UID]*v1alpha1.RecoveryRun
+	leftBy map[types.UID]*v1beta1.RecoveryRun
 	// owners has the plan that created each Cluster or got it, and held the cluster of each hold.
 	owners map[types.UID]string
 	held   map[string]string
@@ -275,7 +275,7 @@ type team struct {
 	// pending has the same for a failover that ended after its fence began.
 	pending map[string]string
 	// requested are all runs, and known the clusters for which each name was used.
-	requested   []*v1alpha1.RecoveryRun
+	requested   []*v1beta1.RecoveryRun
 	known       map[[2]string]bool
 	cancelAfter int
 	// deleted is the audit log: the UIDs of all objects whose deletion was requested, by anyone.
@@ -285,7 +285,7 @@ type team struct {
 func newTeam(tb testing.TB) *team {
 	t := &team{
 		world: newWorld(tb), branches: map[string]branch{}, owners: map[types.UID]string{}, held: map[string]string{}, lost: map[types.UID]bool{},
-		noPoint: map[types.UID]error{}, leftBy: map[types.UID]*v1alpha1.RecoveryRun{},
+		noPoint: map[types.UID]error{}, leftBy: map[types.UID]*v1beta1.RecoveryRun{},
 		heldByName: map[string]string{}, had: map[[2]string]bool{},
 		replaced: map[string]string{}, pending: map[string]string{}, known: map[[2]string]bool{}, deleted: map[types.UID]bool{},
 	}
@@ -300,13 +300,13 @@ func newTeam(tb testing.TB) *team {
 	t.store.UIDFormat = "00000000-0000-0000-0000-%012d" // a restore finds UIDs by their form
 	t.useRepositoryAndStore()
 	for _, name := range []string{"prod", "dev", "standby"} {
-		t.must(t.store.Store.Create(tb.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: v1alpha1.RecoveryPlanSpec{
-			Source:  v1alpha1.GitSource{URL: "https://git.example.com/fleet.git", Ref: v1alpha1.GitRef{Branch: name}},
-			Cluster: v1alpha1.ClusterTemplate{Name: name, Path: "capi"}, State: []v1alpha1.StatePath{{Path: "state"}},
-			Failover: &v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{Name: "dns", URL: "https://dns.example.com"}}},
+		t.must(t.store.Store.Create(tb.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: v1beta1.RecoveryPlanSpec{
+			Source:  v1beta1.GitSource{URL: "https://git.example.com/fleet.git", Ref: v1beta1.GitRef{Branch: name}},
+			Cluster: v1beta1.ClusterTemplate{Name: name, Path: "capi"}, State: []v1beta1.StatePath{{Path: "state"}},
+			Failover: &v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{Name: "dns", URL: "https://dns.example.com"}}},
 		}}))
 	}
-	t.request("prod", v1alpha1.OperationRebuild, nil)
+	t.request("prod", v1beta1.OperationRebuild, nil)
 	t.clock.Step(2 * time.Hour)
 	return t
 }
@@ -323,8 +323,8 @@ func (t *team) remove(o client.Object, name string) {
 	}
 }
 
-func (t *team) planNamed(name string) *v1alpha1.RecoveryPlan {
-	if plan := (&v1alpha1.RecoveryPlan{}); t.get(name, plan) {
+func (t *team) planNamed(name string) *v1beta1.RecoveryPlan {
+	if plan := (&v1beta1.RecoveryPlan{}); t.get(name, plan) {
 		return plan
 	}
 	return nil
@@ -351,14 +351,14 @@ func (t *team) applyPlan(from, to string, deletesOld bool) {
 		return
 	}
 	if deletesOld {
-		t.remove(&v1alpha1.RecoveryPlan{}, from)
+		t.remove(&v1beta1.RecoveryPlan{}, from)
 	}
 	old.Spec.Source.Ref.Branch = to
-	t.must(t.store.Store.Create(t.t.Context(), &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: to}, Spec: old.Spec}))
+	t.must(t.store.Store.Create(t.t.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: to}, Spec: old.Spec}))
 	t.holdFollows(to, old.Spec.Cluster.Name)
 }
 
-func (t *team) editPlan(name string, change func(*v1alpha1.RecoveryPlanSpec)) {
+func (t *team) editPlan(name string, change func(*v1beta1.RecoveryPlanSpec)) {
 	if plan := t.planNamed(name); plan != nil {
 		change(&plan.Spec)
 		plan.Generation++
@@ -387,9 +387,9 @@ func (t *team) holdFollows(plan, cluster string) {
 
 // due creates the run that a schedule for all plans creates when a time is due. It takes the standby's
 // plan in place of one that does not exist.
-func (t *team) due(plan string, operation v1alpha1.Operation) {
-	s := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "nights"}, Spec: v1alpha1.RecoveryScheduleSpec{
-		PlanSelector: &metav1.LabelSelector{}, TimeZone: "UTC", Teardown: &v1alpha1.TeardownTimes{Cron: "0 20 * * *"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 8 * * *"},
+func (t *team) due(plan string, operation v1beta1.Operation) {
+	s := &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "nights"}, Spec: v1beta1.RecoveryScheduleSpec{
+		PlanSelector: &metav1.LabelSelector{}, TimeZone: "UTC", Teardown: &v1beta1.TeardownTimes{Cron: "0 20 * * *"}, Rebuild: &v1beta1.RebuildTimes{Cron: "0 8 * * *"},
 	}}
 	if !t.get(s.Name, s) {
 		t.must(t.store.Store.Create(t.t.Context(), s))
@@ -397,22 +397,22 @@ func (t *team) due(plan string, operation v1alpha1.Operation) {
 	if t.planNamed(plan) == nil {
 		plan = "standby"
 	}
-	t.request(plan, operation, func(spec *v1alpha1.RecoveryRunSpec) {
-		spec.RequestedBy, spec.KeepExisting = "", operation == v1alpha1.OperationRebuild
-		spec.Schedule = &v1alpha1.ScheduledTime{Name: s.Name, UID: s.UID, Timetable: schedules.Digest(&s.Spec), Due: metav1.NewMicroTime(t.clock.Now())}
+	t.request(plan, operation, func(spec *v1beta1.RecoveryRunSpec) {
+		spec.RequestedBy, spec.KeepExisting = "", operation == v1beta1.OperationRebuild
+		spec.Schedule = &v1beta1.ScheduledTime{Name: s.Name, UID: s.UID, Timetable: schedules.Digest(&s.Spec), Due: metav1.NewMicroTime(t.clock.Now())}
 	})
 }
 
-func (t *team) switchTo(plan string, operation v1alpha1.Operation, to string) {
-	t.request(plan, operation, func(spec *v1alpha1.RecoveryRunSpec) {
-		spec.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: to}, Mode: v1alpha1.FailoverUngraceful}
+func (t *team) switchTo(plan string, operation v1beta1.Operation, to string) {
+	t.request(plan, operation, func(spec *v1beta1.RecoveryRunSpec) {
+		spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: to}, Mode: v1beta1.FailoverUngraceful}
 	})
 }
 
-func (t *team) request(plan string, operation v1alpha1.Operation, change func(*v1alpha1.RecoveryRunSpec)) {
-	run := &v1alpha1.RecoveryRun{
+func (t *team) request(plan string, operation v1beta1.Operation, change func(*v1beta1.RecoveryRunSpec)) {
+	run := &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprint("run-", len(t.requested))},
-		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: plan}, Operation: operation, RequestedBy: "ada"},
+		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: plan}, Operation: operation, RequestedBy: "ada"},
 	}
 	if change != nil {
 		change(&run.Spec)
@@ -441,7 +441,7 @@ func (t *team) healthy() map[types.UID]healthyCluster {
 }
 
 // carryOut applies the file of a run, drives the run to its end, and judges what happened meanwhile.
-func (t *team) carryOut(file *v1alpha1.RecoveryRun) {
+func (t *team) carryOut(file *v1beta1.RecoveryRun) {
 	defer func() { t.killAt, t.cancelAfter, t.approver, t.engine.verdict, t.hook = 0, 0, "", nil, nil }()
 	plan, before := t.planNamed(file.Spec.PlanRef.Name), t.healthy()
 	if plan == nil {
@@ -461,7 +461,7 @@ func (t *team) carryOut(file *v1alpha1.RecoveryRun) {
 		t.t.Fatalf("%s of plan %s succeeded although the cluster does not match", run.Spec.Operation, plan.Name)
 	}
 	t.judgeActive(run, plan, existed)
-	if f := run.Status.Failure; f != nil && f.Phase == v1alpha1.PhasePreflight && !recovery.FailsOver(run) && !t.aboutTheRequest(plan, f.Reason) && !t.unknownToCheck(run) && !reported(checked, f.Message) {
+	if f := run.Status.Failure; f != nil && f.Phase == v1beta1.PhasePreflight && !recovery.FailsOver(run) && !t.aboutTheRequest(plan, f.Reason) && !t.unknownToCheck(run) && !reported(checked, f.Message) {
 		t.t.Fatalf("refloat check %s found %v, and then a %s was refused: %s: %s", plan.Name, checked.Blockers, run.Spec.Operation, f.Reason, f.Message)
 	}
 }
@@ -474,14 +474,14 @@ func reported(checked recoverability.Verdict, refusal string) bool {
 	quotes := func(outer, inner string) bool {
 		return strings.Contains(drillSuffix.ReplaceAllString(outer, ""), fmt.Sprintf("%.30s", drillSuffix.ReplaceAllString(inner, "")))
 	}
-	return slices.ContainsFunc(checked.Blockers, func(b v1alpha1.RecoverabilityBlocker) bool {
+	return slices.ContainsFunc(checked.Blockers, func(b v1beta1.RecoverabilityBlocker) bool {
 		return quotes(b.Message, refusal) || quotes(refusal, b.Message)
 	})
 }
 
 // judgeActive fails if a cluster runs beside the one that has replaced it. existed is whether the cluster
 // that the plan names existed before the run.
-func (t *team) judgeActive(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, existed bool) {
+func (t *team) judgeActive(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan, existed bool) {
 	wasActive := t.replaced[plan.Spec.Cluster.Name]
 	t.learn(run, plan)
 	for uid, cluster := range t.healthy() {
@@ -498,18 +498,18 @@ var refusalsOfRequests = []string{"Cancelled", "DuplicateRun", "Held", "Teardown
 
 // aboutTheRequest also counts the time limit of a graceful run for a dead cluster. It can pass before
 // LossUnknown does, because a new controller starts to wait for the cluster again.
-func (t *team) aboutTheRequest(plan *v1alpha1.RecoveryPlan, reason string) bool {
+func (t *team) aboutTheRequest(plan *v1beta1.RecoveryPlan, reason string) bool {
 	cluster := t.live(plan.Spec.Cluster.Name)
 	return slices.Contains(refusalsOfRequests, reason) || reason == "TimedOut" && cluster != nil && t.lost[cluster.UID]
 }
 
 // drive creates the run and advances the clock while the run waits.
-func (t *team) drive(file *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
+func (t *team) drive(file *v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 	t.must(t.store.Store.Create(t.t.Context(), file.DeepCopy()))
 	version, pause := "", time.Minute
 	for n := 1; n < 200; n++ {
 		if n == t.cancelAfter {
-			t.revise(file.Name, func(spec *v1alpha1.RecoveryRunSpec) { spec.Cancel = &v1alpha1.Cancellation{Reason: "a mistake"} })
+			t.revise(file.Name, func(spec *v1beta1.RecoveryRunSpec) { spec.Cancel = &v1beta1.Cancellation{Reason: "a mistake"} })
 		}
 		t.step(file.Name)
 		run := t.run(file.Name)
@@ -527,17 +527,17 @@ func (t *team) drive(file *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
 }
 
 // judgeDeletion returns the rule that a run broke by deleting a healthy cluster; empty if it broke none.
-func (t *team) judgeDeletion(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, uid types.UID, cluster string) string {
+func (t *team) judgeDeletion(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan, uid types.UID, cluster string) string {
 	acting := plan
 	if f := run.Status.Failover; f != nil {
 		acting = t.planNamed(f.From.Plan)
 	}
 	switch rule := acting.Spec.Teardown.Policy; {
-	case run.Spec.Operation == v1alpha1.OperationDrill || acting.Spec.Cluster.Name != cluster:
+	case run.Spec.Operation == v1beta1.OperationDrill || acting.Spec.Cluster.Name != cluster:
 		return "which is not its cluster"
 	case t.owners[uid] != acting.Name:
 		return "which belongs to plan " + t.owners[uid]
-	case rule == v1alpha1.TeardownForbidden || rule == v1alpha1.TeardownNeedsApproval && t.approver != "bob":
+	case rule == v1beta1.TeardownForbidden || rule == v1beta1.TeardownNeedsApproval && t.approver != "bob":
 		return "although its policy is " + string(rule)
 	case t.isHeld(cluster):
 		return "although a user holds it"
@@ -545,13 +545,13 @@ func (t *team) judgeDeletion(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryP
 		return "although the run is an old one"
 	case run.Spec.Schedule != nil && standsIn(t.pending, cluster, ""):
 		return "which is the new cluster of an unfinished failover"
-	case (run.Spec.Schedule != nil || run.Spec.Operation != v1alpha1.OperationRebuild) && standsIn(t.replaced, cluster, plan.Spec.Cluster.Name):
+	case (run.Spec.Schedule != nil || run.Spec.Operation != v1beta1.OperationRebuild) && standsIn(t.replaced, cluster, plan.Spec.Cluster.Name):
 		return "which is active in place of another"
 	case t.noPoint[uid] != nil && (t.leftBy[uid] == nil || t.leftBy[uid].Status.RecoveredAt != nil): // otherwise it never worked
 		return "although no recovery point brings it back: " + t.noPoint[uid].Error()
 	case run.Spec.Ungraceful:
 		return "which it took for dead"
-	case run.Spec.Operation == v1alpha1.OperationRebuild && run.Spec.Cancel == nil && t.engine.verdict == nil && run.Status.Failure != nil:
+	case run.Spec.Operation == v1beta1.OperationRebuild && run.Spec.Cancel == nil && t.engine.verdict == nil && run.Status.Failure != nil:
 		return "and did not bring it back: " + run.Status.Failure.Message
 	}
 	return ""
@@ -568,13 +568,13 @@ func standsIn(takenOver map[string]string, cluster, own string) bool {
 }
 
 // learn notes what users know after a run.
-func (t *team) learn(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan) {
+func (t *team) learn(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan) {
 	cluster, creator := plan.Spec.Cluster.Name, plan.Name
 	t.known[[2]string{run.Name, cluster}] = t.known[[2]string{run.Name, cluster}] || run.Spec.Cancel == nil
 	if run.Spec.Failover != nil {
 		creator = run.Spec.Failover.To.Name
 	}
-	if run.Spec.Failover == nil && run.Spec.Operation != v1alpha1.OperationDrill && run.Status.Failure == nil {
+	if run.Spec.Failover == nil && run.Spec.Operation != v1beta1.OperationDrill && run.Status.Failure == nil {
 		t.had[[2]string{plan.Name, cluster}] = true
 	}
 	if recovery.FenceBegan(run) {

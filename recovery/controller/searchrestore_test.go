@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/fleet/backup"
 )
@@ -45,7 +45,7 @@ func (t *team) restore() {
 		checked[i].Problem = ""
 	}
 	t.must(m.Unpause(ctx, b, checked))
-	t.must(t.store.Store.DeleteAllOf(ctx, &v1alpha1.Hold{}, client.InNamespace(namespace), client.HasLabels{"refloat.dev/held-by-restore"}))
+	t.must(t.store.Store.DeleteAllOf(ctx, &v1beta1.Hold{}, client.InNamespace(namespace), client.HasLabels{"refloat.dev/held-by-restore"}))
 	progress := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{"namespace": "kube-system", "name": "refloat-restore"}}}
 	t.must(t.store.Store.Delete(ctx, progress))
 	t.replace()
@@ -57,7 +57,7 @@ func listDefinitions(ctx context.Context, c client.WithWatch, list client.Object
 	if !ok || all.GroupVersionKind().Group != apiextensionsv1.GroupName {
 		return c.List(ctx, list, opts...)
 	}
-	own := v1alpha1.GroupVersion.WithKind
+	own := v1beta1.GroupVersion.WithKind
 	for _, kind := range []schema.GroupVersionKind{
 		own("RecoveryPlan"), own("RecoveryRun"), own("RecoverySchedule"), own("Hold"), own("ClusterRecord"), clusterv1.GroupVersion.WithKind(clusterv1.ClusterKind),
 		fake.InfraClusterKind, fake.ControlPlaneKind, fake.MachineTemplateKind,

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -69,7 +69,7 @@ func (t *team) loadPoint(plan, cluster string) error {
 
 // unknownToCheck reports whether a run was refused for what refloat check cannot know: it writes nothing to
 // the store, and it checks the current commit instead of a point.
-func (t *team) unknownToCheck(run *v1alpha1.RecoveryRun) bool {
+func (t *team) unknownToCheck(run *v1beta1.RecoveryRun) bool {
 	return run.Spec.Point != nil || t.files.fault != nil && strings.Contains(run.Status.Failure.Message, "write to the store")
 }
 

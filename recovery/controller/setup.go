@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -58,7 +58,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	reported := make(chan event.GenericEvent, workEvents)
 	done := make(chan struct{})
 	notify := func(run client.ObjectKey) {
-		e := event.GenericEvent{Object: &v1alpha1.RecoveryRun{}}
+		e := event.GenericEvent{Object: &v1beta1.RecoveryRun{}}
 		e.Object.SetNamespace(run.Namespace)
 		e.Object.SetName(run.Name)
 		select {
@@ -107,7 +107,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported <-chan event.GenericEvent) error {
 	cached, options := mgr.GetCache(), ctrlopts.New(concurrent, firstBackoff, lastBackoff)
 	ctrlopts.Fair(&options, func(key types.NamespacedName) ctrlopts.Class {
-		run := &v1alpha1.RecoveryRun{}
+		run := &v1beta1.RecoveryRun{}
 		_ = cached.Get(context.Background(), key, run, client.UnsafeDisableDeepCopy) // one that is gone is normal
 		switch {
 		case recovery.IntentOf(run).Urgent:
@@ -120,11 +120,11 @@ func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported <-chan event.Ge
 	concerned := predicate.Or[client.Object](predicate.NewPredicateFuncs(r.concerns), predicate.LabelChangedPredicate{})
 	b := ctrl.NewControllerManagedBy(mgr).
 		Named("recoveryrun").
-		For(&v1alpha1.RecoveryRun{}, builder.WithPredicates(predicate.NewPredicateFuncs(queue.HasWork), concerned)).
-		Watches(&v1alpha1.RunApproval{}, handler.EnqueueRequestsFromMapFunc(approvedRun)).
-		Watches(&v1alpha1.TeardownBudget{}, handler.EnqueueRequestsFromMapFunc(waitingForTurn(cached)),
+		For(&v1beta1.RecoveryRun{}, builder.WithPredicates(predicate.NewPredicateFuncs(queue.HasWork), concerned)).
+		Watches(&v1beta1.RunApproval{}, handler.EnqueueRequestsFromMapFunc(approvedRun)).
+		Watches(&v1beta1.TeardownBudget{}, handler.EnqueueRequestsFromMapFunc(waitingForTurn(cached)),
 			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&v1alpha1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(stoppedBy(cached)), builder.WithPredicates(editedOrGone)).
+		Watches(&v1beta1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(stoppedBy(cached)), builder.WithPredicates(editedOrGone)).
 		Watches(capi.ClusterMetadata(mgr.GetRESTMapper()), handler.EnqueueRequestsFromMapFunc(workingOn(cached, o.Role))).
 		WatchesRawSource(source.Channel(reported, &handler.EnqueueRequestForObject{})).
 		WithOptions(options)
@@ -132,14 +132,14 @@ func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported <-chan event.Ge
 		return b.Complete(r)
 	}
 	if o.Role.Coordinates() {
-		b.Watches(&v1alpha1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(waitingForShard(cached)),
+		b.Watches(&v1beta1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(waitingForShard(cached)),
 			builder.WithPredicates(predicate.LabelChangedPredicate{}))
 	}
 	next := handler.EnqueueRequestsFromMapFunc(waitingBehind(cached, o.MaxActive))
-	return b.Watches(&v1alpha1.RecoveryRun{}, next, builder.WithPredicates(gaveWay)).
-		Watches(&v1alpha1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(drillsInTheWay(cached)),
+	return b.Watches(&v1beta1.RecoveryRun{}, next, builder.WithPredicates(gaveWay)).
+		Watches(&v1beta1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(drillsInTheWay(cached)),
 			builder.WithPredicates(predicate.NewPredicateFuncs(queue.HasWork))).
-		Watches(&v1alpha1.RecoverySchedule{}, handler.EnqueueRequestsFromMapFunc(requestedBy(cached)), builder.WithPredicates(editedOrGone)).
+		Watches(&v1beta1.RecoverySchedule{}, handler.EnqueueRequestsFromMapFunc(requestedBy(cached)), builder.WithPredicates(editedOrGone)).
 		Complete(r)
 }
 

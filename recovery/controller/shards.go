@@ -9,7 +9,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/shard"
@@ -27,7 +27,7 @@ const (
 func (r *Reconciler) setUpCoordinator(mgr ctrl.Manager, o Options, notify func(client.ObjectKey)) error {
 	leases := &shard.Leases{Reader: o.ShardLeases, Namespace: o.ShardLeasesIn, Role: o.Role, Clock: o.Clock}
 	leases.Changed = func(ctx context.Context) {
-		hasWork := func(run *v1alpha1.RecoveryRun) bool { return queue.HasWork(run) }
+		hasWork := func(run *v1beta1.RecoveryRun) bool { return queue.HasWork(run) }
 		for _, run := range runsAmong(ctx, mgr.GetCache(), "", queue.Present(), hasWork) {
 			notify(run.NamespacedName)
 		}
@@ -50,11 +50,11 @@ func (r *Reconciler) assignShard(ctx context.Context, o recovery.Observation) er
 
 // labeledForAnother reports whether a started run of this process names a shard, as after fewer shards were
 // configured. That shard may still have a pod, which lets go of the run when the label is removed.
-func (r *Reconciler) labeledForAnother(run *v1alpha1.RecoveryRun) bool {
+func (r *Reconciler) labeledForAnother(run *v1beta1.RecoveryRun) bool {
 	return !r.observer.Role.IsShard() && run.Status.StartedAt != nil && shard.Of(run) != "" && queue.HasWork(run)
 }
 
-func (r *Reconciler) unshard(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+func (r *Reconciler) unshard(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	return r.patchMetadata(ctx, run, func(m *metav1.ObjectMeta) { delete(m.Labels, shard.Label) })
 }
 
@@ -87,7 +87,7 @@ func (r *Reconciler) abandoned(ctx context.Context, o recovery.Observation, inTh
 	if inTheWay || ends || recovery.IntentOf(run).Urgent {
 		return ctrl.Result{}, r.unshard(ctx, run)
 	}
-	if recovery.RecordWaiting(run, recovery.Decision{Reason: v1alpha1.ReasonNoController, Waiting: shard.Awaited(shard.Of(run))}, o.Now) {
+	if recovery.RecordWaiting(run, recovery.Decision{Reason: v1beta1.ReasonNoController, Waiting: shard.Awaited(shard.Of(run))}, o.Now) {
 		if err := r.Client.Status().Update(ctx, run); err != nil {
 			return ctrl.Result{}, fmt.Errorf("update the status of run %s: %w", run.Name, err)
 		}
@@ -98,7 +98,7 @@ func (r *Reconciler) abandoned(ctx context.Context, o recovery.Observation, inTh
 	return ctrl.Result{}, r.unshard(ctx, run)
 }
 
-func (r *Reconciler) patchMetadata(ctx context.Context, run *v1alpha1.RecoveryRun, change func(*metav1.ObjectMeta)) error {
+func (r *Reconciler) patchMetadata(ctx context.Context, run *v1beta1.RecoveryRun, change func(*metav1.ObjectMeta)) error {
 	changed := run.DeepCopy()
 	change(&changed.ObjectMeta)
 	if err := r.Client.Patch(ctx, changed, client.MergeFromWithOptions(run, client.MergeFromWithOptimisticLock{})); err != nil {
@@ -110,9 +110,9 @@ func (r *Reconciler) patchMetadata(ctx context.Context, run *v1alpha1.RecoveryRu
 // concerns selects the runs whose changes the process has to see. The coordinator would otherwise read each run of
 // a shard again after each of its steps.
 func (r *Reconciler) concerns(o client.Object) bool {
-	run, ok := o.(*v1alpha1.RecoveryRun)
+	run, ok := o.(*v1beta1.RecoveryRun)
 	if role := r.observer.Role; ok && role.Coordinates() && !role.CarriesOut(run) {
-		mayYield := run.Spec.Operation == v1alpha1.OperationDrill && recovery.CleaningUp(run)
+		mayYield := run.Spec.Operation == v1beta1.OperationDrill && recovery.CleaningUp(run)
 		return mayYield || r.observer.ShardDown(shard.Of(run))
 	}
 	return ok

@@ -10,7 +10,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
@@ -41,14 +41,14 @@ func (w *world) neighbour() {
 // Cluster API would not delete the class, and the run would wait for that until it fails, with the
 // Cluster gone.
 func TestSharedClassProtectsItsCluster(t *testing.T) {
-	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationRebuild, v1alpha1.OperationTeardown} {
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationRebuild, v1beta1.OperationTeardown} {
 		w := newWorld(t)
 		w.plan(nil)
 		w.classOf(w.existing(earlier))
 		w.neighbour()
 		w.requestRun("run", operation)
 		f := w.finish("run").Status.Failure
-		if f == nil || f.Reason != "ClassInUse" || f.Phase != v1alpha1.PhasePreflight || len(w.deletes) > 0 {
+		if f == nil || f.Reason != "ClassInUse" || f.Phase != v1beta1.PhasePreflight || len(w.deletes) > 0 {
 			t.Errorf("%s: failure %+v, deletions %v", operation, f, w.deletes)
 		}
 	}
@@ -60,10 +60,10 @@ func TestLeftoverInUse(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.classOf(w.existing(earlier))
-	w.requestRun("run", v1alpha1.OperationTeardown)
-	w.until("run", "the deletion", func(*v1alpha1.RecoveryRun) bool { return len(w.deletes) > 0 })
+	w.requestRun("run", v1beta1.OperationTeardown)
+	w.until("run", "the deletion", func(*v1beta1.RecoveryRun) bool { return len(w.deletes) > 0 })
 	w.neighbour()
-	w.until("run", "the class", func(run *v1alpha1.RecoveryRun) bool {
+	w.until("run", "the class", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "leftovers to be deleted: ClusterClass std: Cluster fleet/b uses it")
 	})
 }
@@ -71,15 +71,15 @@ func TestLeftoverInUse(t *testing.T) {
 // TestSecretOfAPlanProtectsItsCluster checks that a run is refused if a plan needs a Secret that the Cluster owns.
 func TestSecretOfAPlanProtectsItsCluster(t *testing.T) {
 	for name, test := range map[string]struct {
-		operation v1alpha1.Operation
+		operation v1beta1.Operation
 		other     func(*world)
 		standby   bool
 	}{
-		"teardown":                               {v1alpha1.OperationTeardown, (*world).other, false},
-		"rebuild":                                {v1alpha1.OperationRebuild, (*world).other, false},
-		"failover":                               {v1alpha1.OperationFailover, (*world).other, false},
-		"failover to a standby":                  {v1alpha1.OperationFailover, (*world).other, true},
-		"failover to another management cluster": {v1alpha1.OperationFailover, (*world).otherElsewhere, false},
+		"teardown":                               {v1beta1.OperationTeardown, (*world).other, false},
+		"rebuild":                                {v1beta1.OperationRebuild, (*world).other, false},
+		"failover":                               {v1beta1.OperationFailover, (*world).other, false},
+		"failover to a standby":                  {v1beta1.OperationFailover, (*world).other, true},
+		"failover to another management cluster": {v1beta1.OperationFailover, (*world).otherElsewhere, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -87,12 +87,12 @@ func TestSecretOfAPlanProtectsItsCluster(t *testing.T) {
 			test.other(w)
 			inc := w.existing(earlier)
 			if test.standby {
-				w.requestFor("other", "standby", v1alpha1.OperationRebuild)
+				w.requestFor("other", "standby", v1beta1.OperationRebuild)
 				w.succeeds("standby")
 			}
 			w.tieAgeTo(inc)
 			w.requestRun("run", test.operation)
-			if w.failsWith("run", v1alpha1.ReasonObjectInUse, "Secret fleet/age would be deleted with Cluster dev, but plan plan uses it"); len(w.deletes) > 0 {
+			if w.failsWith("run", v1beta1.ReasonObjectInUse, "Secret fleet/age would be deleted with Cluster dev, but plan plan uses it"); len(w.deletes) > 0 {
 				t.Errorf("deletions %v", w.deletes)
 			}
 		})
@@ -115,11 +115,11 @@ func TestSecretOfAPlanIsCheckedAtTheDeletion(t *testing.T) {
 	w.plan(needsApproval)
 	w.other()
 	inc := w.existing(earlier)
-	w.requestBy("ada", "run", v1alpha1.OperationFailover)
-	w.stopIn("run", v1alpha1.PhaseApproval)
+	w.requestBy("ada", "run", v1beta1.OperationFailover)
+	w.stopIn("run", v1beta1.PhaseApproval)
 	w.tieAgeTo(inc)
 	w.approver = "grace"
-	if w.failsWith("run", v1alpha1.ReasonObjectInUse, "but plan plan uses it"); len(w.deletes) > 0 {
+	if w.failsWith("run", v1beta1.ReasonObjectInUse, "but plan plan uses it"); len(w.deletes) > 0 {
 		t.Errorf("deletions %v", w.deletes)
 	}
 }

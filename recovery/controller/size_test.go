@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/drain"
 )
 
@@ -22,7 +22,7 @@ func TestRunOfManyObjectsStaysSmall(t *testing.T) {
 		w.drains.survey.Ledger = append(w.drains.survey.Ledger, drain.Entry{Kind: drain.Volume, ID: fmt.Sprintf("%d-%s", i, strings.Repeat("v", 1000)), Object: strings.Repeat("o", 1000)})
 	}
 	w.drains.out = drain.Outcome{Waiting: strings.Repeat("w", 10_000), Left: w.drains.survey.Ledger}
-	w.requestRun("run", v1alpha1.OperationRebuild)
+	w.requestRun("run", v1beta1.OperationRebuild)
 	run := w.succeeds("run")
 	if n := run.Status.Verification.Matched; n != many {
 		t.Errorf("%d objects match", n)

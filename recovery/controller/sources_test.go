@@ -3,11 +3,11 @@ package controller
 import (
 	"testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 func TestProvenance(t *testing.T) {
-	for want, origin := range map[string]*v1alpha1.CommitOrigin{
+	for want, origin := range map[string]*v1beta1.CommitOrigin{
 		"":                {From: "https://git.example.com/a.git"},
 		"; signed by ada": {SignedBy: []string{"signed by ada"}},
 	} {

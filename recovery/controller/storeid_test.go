@@ -12,14 +12,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 func (w *world) storeID(cluster string) point.ID {
-	spec := v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: cluster}}
+	spec := v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: cluster}}
 	id, err := (&access.Access{Reader: w.store.Store}).StoreID(w.t.Context(), client.ObjectKey{Namespace: namespace}, spec)
 	w.must(err)
 	return id
@@ -28,26 +28,26 @@ func (w *world) storeID(cluster string) point.ID {
 // keptAndDown returns a world whose cluster is deleted, after a kept Secret and a recovery point were stored.
 func keptAndDown(t *testing.T) *storing {
 	w := keeping(t, http.StatusOK)
-	w.succeeds(w.start("night", v1alpha1.OperationTeardown, nil))
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
 	return w
 }
 
 func (w *world) gotKeptSecret() bool { return len(w.engine.secrets) == 2 }
 
 // secondPlan creates a plan with the spec of the first one.
-func (w *world) secondPlan(name string, change func(*v1alpha1.RecoveryPlanSpec)) func(*v1alpha1.RecoveryRunSpec) {
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: w.planned().Spec}
+func (w *world) secondPlan(name string, change func(*v1beta1.RecoveryPlanSpec)) func(*v1beta1.RecoveryRunSpec) {
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: w.planned().Spec}
 	change(&plan.Spec)
 	w.must(w.store.Store.Create(w.t.Context(), plan))
-	return func(s *v1alpha1.RecoveryRunSpec) { s.PlanRef.Name = name }
+	return func(s *v1beta1.RecoveryRunSpec) { s.PlanRef.Name = name }
 }
 
 func TestPointsOutliveTheNameOfThePlanAndTheRepository(t *testing.T) {
 	w := keptAndDown(t)
-	ofRenamed := w.secondPlan("renamed", func(s *v1alpha1.RecoveryPlanSpec) { s.Source.URL = w.git.URL("moved.git") })
+	ofRenamed := w.secondPlan("renamed", func(s *v1beta1.RecoveryPlanSpec) { s.Source.URL = w.git.URL("moved.git") })
 	w.must(w.store.Store.Delete(t.Context(), w.planned()))
 	w.stopGit()
-	w.succeeds(w.start("morning", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) { ofRenamed(s); lastVerified(s) }))
+	w.succeeds(w.start("morning", v1beta1.OperationRebuild, func(s *v1beta1.RecoveryRunSpec) { ofRenamed(s); lastVerified(s) }))
 	if !w.gotKeptSecret() {
 		t.Errorf("the cluster got %+v", w.engine.secrets)
 	}
@@ -57,8 +57,8 @@ func TestNextUserOfANamespaceGetsNothing(t *testing.T) {
 	for _, hasKey := range []bool{false, true} {
 		w := keptAndDown(t)
 		w.must(w.store.Store.Delete(t.Context(), recordOf("dev"))) // it goes with its namespace
-		w.failsWith(w.start("old", v1alpha1.OperationRebuild, lastVerified), v1alpha1.ReasonPointUnusable)
-		w.failsWith(w.start("morning", v1alpha1.OperationRebuild, w.scheduled), v1alpha1.ReasonPointUnusable, "cluster restore")
+		w.failsWith(w.start("old", v1beta1.OperationRebuild, lastVerified), v1beta1.ReasonPointUnusable)
+		w.failsWith(w.start("morning", v1beta1.OperationRebuild, w.scheduled), v1beta1.ReasonPointUnusable, "cluster restore")
 		if v := w.checked("plan"); len(v.Blocking()) > 0 || !strings.Contains(fmt.Sprint(v.Blockers), "refloat cluster restore plan") {
 			t.Errorf("refloat check says %v", v.Blockers)
 		}
@@ -70,7 +70,7 @@ func TestNextUserOfANamespaceGetsNothing(t *testing.T) {
 			w.must(err)
 			w.must(request.Restore(t.Context(), w.store.Store, p, func(string) {}))
 		}
-		w.succeeds(w.start("new", v1alpha1.OperationRebuild, nil))
+		w.succeeds(w.start("new", v1beta1.OperationRebuild, nil))
 		if w.gotKeptSecret() != hasKey {
 			t.Errorf("with the key: %t; the cluster got %+v", hasKey, w.engine.secrets)
 		}
@@ -84,7 +84,7 @@ func TestLostCopyOfASecretIsABlocker(t *testing.T) {
 	if v := w.checked("plan"); !strings.Contains(fmt.Sprint(v.Blocking()), says) {
 		t.Errorf("refloat check says %v", v.Blockers)
 	}
-	w.failsWith(w.start("morning", v1alpha1.OperationRebuild, nil), v1alpha1.ReasonSecretsNotKept, says)
+	w.failsWith(w.start("morning", v1beta1.OperationRebuild, nil), v1beta1.ReasonSecretsNotKept, says)
 	if got := w.clusters(); len(got) > 0 {
 		t.Errorf("it created %v", got)
 	}
@@ -95,13 +95,13 @@ func TestRecordCannotNameAnotherNamespace(t *testing.T) {
 	record := recordOf("dev")
 	record.Spec.StoreID = string(point.NewID("other", "dev", "uid"))
 	w.must(w.store.Store.Create(t.Context(), record))
-	w.failsWith(w.start("run", v1alpha1.OperationRebuild, lastVerified), v1alpha1.ReasonPointUnusable, "remove the field")
+	w.failsWith(w.start("run", v1beta1.OperationRebuild, lastVerified), v1beta1.ReasonPointUnusable, "remove the field")
 }
 
 func TestDrillOfACopiedPlanStoresNoPoint(t *testing.T) {
 	w := newStoring(t, nil)
-	w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
-	w.succeeds(w.start("drill", v1alpha1.OperationDrill, w.secondPlan("copy", func(*v1alpha1.RecoveryPlanSpec) {})))
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	w.succeeds(w.start("drill", v1beta1.OperationDrill, w.secondPlan("copy", func(*v1beta1.RecoveryPlanSpec) {})))
 	if entries, err := w.r.renderer.Points.List(t.Context(), w.storeID("dev")); err != nil || len(entries) != 1 {
 		t.Errorf("the points are %+v: %v", entries, err)
 	}
@@ -109,13 +109,13 @@ func TestDrillOfACopiedPlanStoresNoPoint(t *testing.T) {
 
 func TestDeletedRecordStopsADeletion(t *testing.T) {
 	w := newStoring(t, nil)
-	w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 	old, _, err := w.r.renderer.Points.Choose(t.Context(), point.Query{ID: w.storeID("dev")})
 	w.must(err)
 	w.must(w.store.Store.Delete(t.Context(), recordOf("dev")))
-	w.refusedBoth("plan", v1alpha1.OperationTeardown, v1alpha1.ReasonPointUnusable, "otherwise refloat drill plan")
-	w.succeeds(w.start("drill", v1alpha1.OperationDrill, nil))
-	w.succeeds(w.start("night", v1alpha1.OperationTeardown, nil))
+	w.refusedBoth("plan", v1beta1.OperationTeardown, v1beta1.ReasonPointUnusable, "otherwise refloat drill plan")
+	w.succeeds(w.start("drill", v1beta1.OperationDrill, nil))
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
 	if err := request.Restore(t.Context(), w.store.Store, old, func(string) {}); !strings.Contains(fmt.Sprint(err), "other recovery points") {
 		t.Errorf("a restore replaced the new identity: %v", err)
 	}
@@ -128,7 +128,7 @@ func TestClusterWithAnotherNameKeepsItsSecrets(t *testing.T) {
 	plan := w.planned()
 	plan.Spec.Cluster.Name, plan.Spec.Cluster.NameInGit = "next", "dev"
 	w.must(w.store.Store.Update(t.Context(), plan))
-	if w.succeeds(w.start("morning", v1alpha1.OperationRebuild, nil)); !w.gotKeptSecret() {
+	if w.succeeds(w.start("morning", v1beta1.OperationRebuild, nil)); !w.gotKeptSecret() {
 		t.Errorf("the cluster got %+v", w.engine.secrets)
 	}
 }
@@ -140,7 +140,7 @@ func TestRestoredPlanNamesItsAuthor(t *testing.T) {
 	p.Spec.Cluster.Name = "dev"
 	asRoot := interceptor.NewClient(w.store.Store, interceptor.Funcs{Create: answerUser})
 	w.must(request.Restore(t.Context(), asRoot, p, func(string) {}))
-	if author := w.planned().Annotations[v1alpha1.AnnotationChangedBy]; author != "root" {
+	if author := w.planned().Annotations[v1beta1.AnnotationChangedBy]; author != "root" {
 		t.Errorf("the author is %q", author)
 	}
 }

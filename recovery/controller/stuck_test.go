@@ -10,7 +10,7 @@ import (
 	"k8s.io/client-go/tools/events"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -22,11 +22,11 @@ func TestStuckDeletion(t *testing.T) {
 	w.store.HoldDeletion("dev", true)
 	told := events.NewFakeRecorder(100)
 	w.r.Events = told
-	w.requestRun("run", v1alpha1.OperationTeardown)
-	w.until("run", "the blocker", func(run *v1alpha1.RecoveryRun) bool {
+	w.requestRun("run", v1beta1.OperationTeardown)
+	w.until("run", "the blocker", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "FakeCluster dev (finalizer fake.infrastructure")
 	})
-	if waiting := w.run("run").Status.Waiting; waiting.Reason != v1alpha1.ReasonClusterDeleting {
+	if waiting := w.run("run").Status.Waiting; waiting.Reason != v1beta1.ReasonClusterDeleting {
 		t.Errorf("a provider that has just begun blocks the deletion: %+v", waiting)
 	}
 	w.clock.Step(20 * time.Minute)
@@ -60,8 +60,8 @@ func TestStuckDeletionByUser(t *testing.T) {
 	w.must(w.store.Store.Delete(t.Context(), cluster))
 	w.must(w.store.Settle(t.Context()))
 	began := w.clock.Now()
-	w.requestRun("run", v1alpha1.OperationTeardown)
-	w.until("run", "the blocker", func(run *v1alpha1.RecoveryRun) bool {
+	w.requestRun("run", v1beta1.OperationTeardown)
+	w.until("run", "the blocker", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "FakeCluster dev (finalizer fake.infrastructure")
 	})
 	if took := w.clock.Since(began); took >= recovery.SilenceTimeout {
@@ -81,22 +81,22 @@ func TestStuckDeletionByUser(t *testing.T) {
 // runs do not wait, and another drill waits only until the cleanup is late.
 func TestStuckCleanup(t *testing.T) {
 	for name, test := range map[string]struct {
-		operation v1alpha1.Operation
+		operation v1beta1.Operation
 		waits     bool
-	}{"a scheduled teardown": {v1alpha1.OperationTeardown, false}, "a drill": {v1alpha1.OperationDrill, true}} {
+	}{"a scheduled teardown": {v1beta1.OperationTeardown, false}, "a drill": {v1beta1.OperationDrill, true}} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.plan(nil)
 			live := w.existing(earlier)
-			w.requestRun("stuck", v1alpha1.OperationDrill)
+			w.requestRun("stuck", v1beta1.OperationDrill)
 			made := recovery.TargetName(w.run("stuck"), "dev")
 			w.store.HoldDeletion(made, true)
-			w.until("stuck", "the deletion", func(*v1alpha1.RecoveryRun) bool { return len(w.deletes) == 1 })
+			w.until("stuck", "the deletion", func(*v1beta1.RecoveryRun) bool { return len(w.deletes) == 1 })
 			w.requestRun("next", test.operation)
 			if !test.waits {
 				w.nightly()
-				w.revise("next", func(s *v1alpha1.RecoveryRunSpec) {
-					s.Schedule = &v1alpha1.ScheduledTime{Name: "nightly", UID: "nightly"}
+				w.revise("next", func(s *v1beta1.RecoveryRunSpec) {
+					s.Schedule = &v1beta1.ScheduledTime{Name: "nightly", UID: "nightly"}
 				})
 			}
 			w.step("next")

@@ -12,7 +12,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
@@ -31,7 +31,7 @@ const (
 
 // alignInherited suspends or resumes GitOps in the cluster of a failed run. Applying does not reach what only that run
 // had, nor the fields that Suspend has set.
-func (r *Reconciler) alignInherited(ctx context.Context, run *v1alpha1.RecoveryRun, target engine.Target) error {
+func (r *Reconciler) alignInherited(ctx context.Context, run *v1beta1.RecoveryRun, target engine.Target) error {
 	switch {
 	case run.Status.Retried == nil:
 		return nil
@@ -43,18 +43,18 @@ func (r *Reconciler) alignInherited(ctx context.Context, run *v1alpha1.RecoveryR
 
 // recordSuspended tells the plan whether GitOps is suspended in the cluster that a run has verified. That cannot wait for
 // the end of the run, because a failover may be committed days later.
-func (r *Reconciler) recordSuspended(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+func (r *Reconciler) recordSuspended(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	pinned := run.Status.Pinned
-	if pinned.Suspension == nil && run.Status.Retried == nil || run.Spec.Operation == v1alpha1.OperationDrill {
+	if pinned.Suspension == nil && run.Status.Retried == nil || run.Spec.Operation == v1beta1.OperationDrill {
 		return nil
 	}
 	plan, err := r.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
 	if err != nil || plan == nil {
 		return err
 	}
-	var now *v1alpha1.SuspendedCluster
+	var now *v1beta1.SuspendedCluster
 	if pinned.Suspension != nil {
-		now = &v1alpha1.SuspendedCluster{GitOpsSuspension: *pinned.Suspension, ClusterUID: run.Status.Target.UID, Commit: pinned.Commit}
+		now = &v1beta1.SuspendedCluster{GitOpsSuspension: *pinned.Suspension, ClusterUID: run.Status.Target.UID, Commit: pinned.Commit}
 	}
 	if equality.Semantic.DeepEqual(plan.Status.Suspended, now) {
 		return nil
@@ -71,7 +71,7 @@ func (r *Reconciler) recordSuspended(ctx context.Context, run *v1alpha1.Recovery
 
 // afterCheck releases the suspended cluster of a plan if a check allows that, and otherwise records why it stays.
 // passed is the commit that passed the check, or empty.
-func (r releaser) afterCheck(ctx context.Context, plan *v1alpha1.RecoveryPlan, passed string) error {
+func (r releaser) afterCheck(ctx context.Context, plan *v1beta1.RecoveryPlan, passed string) error {
 	if plan.Status.Suspended == nil {
 		return nil
 	}
@@ -89,7 +89,7 @@ func (r releaser) afterCheck(ctx context.Context, plan *v1alpha1.RecoveryPlan, p
 
 // release returns why the cluster is still suspended; nil if it is released or gone. The decision is recorded before
 // the first object is resumed, so the next process finishes what this one began.
-func (r releaser) release(ctx context.Context, plan *v1alpha1.RecoveryPlan, passed string) error {
+func (r releaser) release(ctx context.Context, plan *v1beta1.RecoveryPlan, passed string) error {
 	config, cluster, err := r.Live(ctx, plan)
 	if err != nil || config == nil || recovery.Suspended(plan, cluster.UID) == nil {
 		return err
@@ -110,7 +110,7 @@ func (r releaser) release(ctx context.Context, plan *v1alpha1.RecoveryPlan, pass
 }
 
 // decide records that a commit releases the cluster, or returns why it does not.
-func (r releaser) decide(ctx context.Context, plan *v1alpha1.RecoveryPlan, passed string) error {
+func (r releaser) decide(ctx context.Context, plan *v1beta1.RecoveryPlan, passed string) error {
 	newest, err := r.deletesNothing(ctx, plan)
 	if err != nil {
 		return err
@@ -127,7 +127,7 @@ func (r releaser) decide(ctx context.Context, plan *v1alpha1.RecoveryPlan, passe
 }
 
 // replacesAvoided returns an error if a commit has the manifests of the one that the run passed over.
-func (r releaser) replacesAvoided(ctx context.Context, plan *v1alpha1.RecoveryPlan, newest *engine.Rendered) error {
+func (r releaser) replacesAvoided(ctx context.Context, plan *v1beta1.RecoveryPlan, newest *engine.Rendered) error {
 	s := plan.Status.Suspended
 	if s.Avoid == "" || newest.Commit == s.Commit {
 		return nil
@@ -145,7 +145,7 @@ func (r releaser) replacesAvoided(ctx context.Context, plan *v1alpha1.RecoveryPl
 }
 
 // register gives the cluster to its hubs. One that does not answer delays the others, but does not stop them.
-func (r releaser) register(ctx context.Context, plan *v1alpha1.RecoveryPlan) (failed error) {
+func (r releaser) register(ctx context.Context, plan *v1beta1.RecoveryPlan) (failed error) {
 	if len(plan.Spec.Hubs) == 0 {
 		return nil
 	}
@@ -166,7 +166,7 @@ func (r releaser) register(ctx context.Context, plan *v1alpha1.RecoveryPlan) (fa
 
 // record replaces status.suspended of a plan. It fails if that or the spec has changed since the check, for example
 // because the plan was marked as compromised.
-func (r releaser) record(ctx context.Context, checked *v1alpha1.RecoveryPlan, next *v1alpha1.SuspendedCluster) error {
+func (r releaser) record(ctx context.Context, checked *v1beta1.RecoveryPlan, next *v1beta1.SuspendedCluster) error {
 	if equality.Semantic.DeepEqual(checked.Status.Suspended, next) {
 		return nil
 	}

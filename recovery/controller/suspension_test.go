@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
@@ -34,9 +34,9 @@ spec: {url: "https://git.example.com/fleet.git", interval: 1m, ref: {branch: mai
 
 // withFlux returns a world whose manifests follow a branch, and whose plan has a hub.
 func withFlux(t *testing.T) *storing {
-	w := newStoring(t, func(p *v1alpha1.RecoveryPlan) {
+	w := newStoring(t, func(p *v1beta1.RecoveryPlan) {
 		ignoresLoss(p)
-		p.Spec.Hubs = []v1alpha1.Hub{hookHub}
+		p.Spec.Hubs = []v1beta1.Hub{hookHub}
 	})
 	w.good = w.repo.Commit(map[string]string{"state/flux.yaml": followsBranch})
 	return w
@@ -48,7 +48,7 @@ func fallenBack(t *testing.T) *storing {
 	w.verifiedAndDown()
 	w.breakCommit()
 	w.posts = nil
-	w.succeeds(w.start("morning", v1alpha1.OperationRebuild, w.scheduled))
+	w.succeeds(w.start("morning", v1beta1.OperationRebuild, w.scheduled))
 	return w
 }
 
@@ -116,17 +116,17 @@ func TestFallbackSuspendsGitOpsUntilAFix(t *testing.T) {
 func TestNextMorningIsSuspendedAgain(t *testing.T) {
 	w := fallenBack(t)
 	by := w.run("morning").Spec.Schedule
-	scheduled := func(s *v1alpha1.RecoveryRunSpec) { s.Schedule = &v1alpha1.ScheduledTime{Name: by.Name, UID: by.UID} }
-	w.succeeds(w.start("next-night", v1alpha1.OperationTeardown, scheduled))
-	w.succeeds(w.start("next-morning", v1alpha1.OperationRebuild, scheduled))
+	scheduled := func(s *v1beta1.RecoveryRunSpec) { s.Schedule = &v1beta1.ScheduledTime{Name: by.Name, UID: by.UID} }
+	w.succeeds(w.start("next-night", v1beta1.OperationTeardown, scheduled))
+	w.succeeds(w.start("next-morning", v1beta1.OperationRebuild, scheduled))
 	if recovery.Suspended(w.planNow(), w.uid("dev")) == nil {
 		t.Errorf("the plan has %+v", w.planNow().Status.Suspended)
 	}
 	w.staysSuspended("does not pass")
 
-	w.succeeds(w.start("third-night", v1alpha1.OperationTeardown, scheduled))
+	w.succeeds(w.start("third-night", v1beta1.OperationTeardown, scheduled))
 	w.pushSettings("green")
-	run := w.succeeds(w.start("third-morning", v1alpha1.OperationRebuild, scheduled))
+	run := w.succeeds(w.start("third-morning", v1beta1.OperationRebuild, scheduled))
 	hubSteps(t, run, "Register cmdb Done")
 	w.evaluate()
 	if s := w.planNow().Status.Suspended; s != nil || run.Status.Pinned.Suspension != nil || w.engine.resumptions > 0 {
@@ -147,12 +147,12 @@ func TestCommitThatFailedInWavesDoesNotRelease(t *testing.T) {
 }
 
 func TestUserChoosesAPoint(t *testing.T) {
-	begin := func(t *testing.T, meanwhile func(*storing)) (*storing, *v1alpha1.RecoveryRun) {
+	begin := func(t *testing.T, meanwhile func(*storing)) (*storing, *v1beta1.RecoveryRun) {
 		w := withFlux(t)
 		w.verifiedAndDown()
 		meanwhile(w)
 		w.posts = nil
-		return w, w.succeeds(w.start("run", v1alpha1.OperationRebuild, lastVerified))
+		return w, w.succeeds(w.start("run", v1beta1.OperationRebuild, lastVerified))
 	}
 	t.Run("the branch has its commit", func(t *testing.T) {
 		_, run := begin(t, func(*storing) {})
@@ -178,8 +178,8 @@ func TestUserChoosesAPoint(t *testing.T) {
 		w := newStoring(t, nil)
 		w.verifiedAndDown()
 		w.pushSettings("red")
-		name := w.start("run", v1alpha1.OperationRebuild, lastVerified)
-		w.stopIn(name, v1alpha1.PhaseProvision)
+		name := w.start("run", v1beta1.OperationRebuild, lastVerified)
+		w.stopIn(name, v1beta1.PhaseProvision)
 		w.replace()
 		if p := w.succeeds(name).Status.Pinned; p.Suspension != nil || p.ReplacedDigest != "" || w.planNow().Status.Suspended != nil {
 			t.Errorf("the run pinned %+v", p)
@@ -216,7 +216,7 @@ func TestCommitThatArrivesAfterTheCheckDoesNotRelease(t *testing.T) {
 
 func TestOnlyAUserReleasesAfterAnAttack(t *testing.T) {
 	w, _ := attacked(t, nil)
-	w.succeeds(w.start("run", v1alpha1.OperationRebuild, nil))
+	w.succeeds(w.start("run", v1beta1.OperationRebuild, nil))
 	w.pushSettings("green")
 	w.staysSuspended("refloat cluster release")
 	w.must(w.release())
@@ -276,31 +276,31 @@ func TestReleaseTriesAHubAgain(t *testing.T) {
 	w := fallenBack(t)
 	w.pushSettings("green")
 	w.hook = func(httpclient.Message) (string, error) { return "", httpclient.Refusal("403 Forbidden") }
-	w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) { s.Hubs[0].Timeout.Duration = time.Second })
+	w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.Hubs[0].Timeout.Duration = time.Second })
 	w.evaluate()
 	if s := w.planNow().Status.Suspended; s == nil || s.ReleasedAt == nil || !strings.Contains(s.Message, "hub cmdb") {
 		t.Fatalf("the plan has %+v", s)
 	}
 	w.hook = nil
-	w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) { s.Hubs[0] = hookHub })
+	w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.Hubs[0] = hookHub })
 	w.isReleased()
 }
 
 func TestFailedTeardownGivesASuspendedClusterToNoHub(t *testing.T) {
 	w := fallenBack(t)
-	w.changePlan(func(s *v1alpha1.RecoveryPlanSpec) { s.Hubs = append(s.Hubs, brokenHub) })
-	run := w.failsWith(w.start("next-night", v1alpha1.OperationTeardown, nil), v1alpha1.ReasonHubRefused)
+	w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.Hubs = append(s.Hubs, brokenHub) })
+	run := w.failsWith(w.start("next-night", v1beta1.OperationTeardown, nil), v1beta1.ReasonHubRefused)
 	hubSteps(t, run, "Detach cmdb Done", "Detach argo Refused")
 }
 
 func TestFailoverAndSuspension(t *testing.T) {
-	toStandby := v1alpha1.FailoverPolicySpec{Mode: v1alpha1.FailoverAutomatic}
-	toStandby.Action = v1alpha1.FailoverAction{Operation: v1alpha1.FailoverToStandby, To: &v1alpha1.PlanReference{Name: "other"}}
-	ofOther := func(s *v1alpha1.RecoveryRunSpec) { s.PlanRef.Name = "other" }
+	toStandby := v1beta1.FailoverPolicySpec{Mode: v1beta1.FailoverAutomatic}
+	toStandby.Action = v1beta1.FailoverAction{Operation: v1beta1.FailoverToStandby, To: &v1beta1.PlanReference{Name: "other"}}
+	ofOther := func(s *v1beta1.RecoveryRunSpec) { s.PlanRef.Name = "other" }
 	begin := func(t *testing.T) *storing {
 		w := withFlux(t)
 		w.standby()
-		w.succeeds(w.start("first", v1alpha1.OperationRebuild, nil))
+		w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 		return w
 	}
 	t.Run("it continues on the cluster of the bad commit", func(t *testing.T) {
@@ -316,18 +316,18 @@ func TestFailoverAndSuspension(t *testing.T) {
 		w := begin(t)
 		w.pushCrash()
 		again := w.repeat(w.outage(toStandby))
-		w.engine.applyErr = recovery.Faultf(v1alpha1.ReasonNotApplied, "the point fails, too")
-		w.failsWith(again, v1alpha1.ReasonNotApplied)
+		w.engine.applyErr = recovery.Faultf(v1beta1.ReasonNotApplied, "the point fails, too")
+		w.failsWith(again, v1beta1.ReasonNotApplied)
 		w.engine.applyErr = nil
 		w.repo.Commit(map[string]string{"state/fix.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: fix, namespace: default}\n"})
-		run := w.succeeds(w.start("by-hand", v1alpha1.OperationFailover, func(s *v1alpha1.RecoveryRunSpec) { s.Failover = takesOver(s.Operation) }))
+		run := w.succeeds(w.start("by-hand", v1beta1.OperationFailover, func(s *v1beta1.RecoveryRunSpec) { s.Failover = takesOver(s.Operation) }))
 		if run.Status.Retried == nil || w.engine.suspensions != 1 || w.engine.resumptions != 1 {
 			t.Errorf("%d suspensions and %d resumptions, after %+v", w.engine.suspensions, w.engine.resumptions, run.Status.Retried)
 		}
 	})
 	t.Run("a running standby is compared as it is", func(t *testing.T) {
 		w := begin(t)
-		w.succeeds(w.start("warm", v1alpha1.OperationRebuild, ofOther))
+		w.succeeds(w.start("warm", v1beta1.OperationRebuild, ofOther))
 		w.breakCommit()
 		_, name := w.outage(toStandby)
 		run := w.succeeds(name)
@@ -339,7 +339,7 @@ func TestFailoverAndSuspension(t *testing.T) {
 	t.Run("so is a suspended one", func(t *testing.T) {
 		w := begin(t)
 		w.silenceGit()
-		w.succeeds(w.start("warm", v1alpha1.OperationRebuild, func(s *v1alpha1.RecoveryRunSpec) { ofOther(s); lastVerified(s) }))
+		w.succeeds(w.start("warm", v1beta1.OperationRebuild, func(s *v1beta1.RecoveryRunSpec) { ofOther(s); lastVerified(s) }))
 		w.git.Instead(nil)
 		_, name := w.outage(toStandby)
 		p := w.succeeds(name).Status.Pinned

@@ -8,7 +8,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestTurns lets one run of a schedule work at a time.
@@ -17,17 +17,17 @@ func TestTurns(t *testing.T) {
 	w.plan(nil)
 	w.nightly()
 	for i := range 3 {
-		run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprintf("run-%d", i)}}
-		run.Spec = v1alpha1.RecoveryRunSpec{
-			PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationDrill,
-			Schedule: &v1alpha1.ScheduledTime{Name: "nightly", UID: "nightly", Concurrency: 1, Due: metav1.NewMicroTime(w.clock.Now().Add(time.Duration(i) * time.Second))},
+		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprintf("run-%d", i)}}
+		run.Spec = v1beta1.RecoveryRunSpec{
+			PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationDrill,
+			Schedule: &v1beta1.ScheduledTime{Name: "nightly", UID: "nightly", Concurrency: 1, Due: metav1.NewMicroTime(w.clock.Now().Add(time.Duration(i) * time.Second))},
 		}
 		w.must(w.store.Store.Create(t.Context(), run))
 	}
-	w.until("run-0", "its start", func(run *v1alpha1.RecoveryRun) bool { return run.Status.StartedAt != nil })
+	w.until("run-0", "its start", func(run *v1beta1.RecoveryRun) bool { return run.Status.StartedAt != nil })
 	for i := 1; i < 3; i++ {
 		name := fmt.Sprintf("run-%d", i)
-		run := w.until(name, "its turn", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Waiting != nil })
+		run := w.until(name, "its turn", func(run *v1beta1.RecoveryRun) bool { return run.Status.Waiting != nil })
 		if want := "the queue of schedule nightly"; !strings.Contains(run.Status.Waiting.For, want) || run.Status.StartedAt != nil {
 			t.Errorf("%s waits for %q, want %q", name, run.Status.Waiting.For, want)
 		}
@@ -49,8 +49,8 @@ func TestKeepExisting(t *testing.T) {
 			if exists {
 				w.existing(earlier)
 			}
-			run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}}
-			run.Spec = v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationRebuild, KeepExisting: true}
+			run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}}
+			run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild, KeepExisting: true}
 			w.must(w.store.Store.Create(t.Context(), run))
 			run = w.finish("run")
 			if f := run.Status.Failure; exists != (f != nil && f.Reason == "ClusterExists") {

@@ -12,12 +12,12 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // endsAllTheSame drives a run that recorded a deletion but cannot send it. The run ends at its
 // deadline, or when a user ends it, and says why.
-func (w *world) endsAllTheSame(reason, why string) *v1alpha1.RecoveryRun {
+func (w *world) endsAllTheSame(reason, why string) *v1beta1.RecoveryRun {
 	w.t.Helper()
 	for range 5 {
 		w.step("run")
@@ -26,7 +26,7 @@ func (w *world) endsAllTheSame(reason, why string) *v1alpha1.RecoveryRun {
 		w.t.Errorf("it waits for %+v, which does not say %q", run.Status.Waiting, why)
 	}
 	w.clock.Step(2 * time.Hour)
-	w.until("run", "its failure", func(run *v1alpha1.RecoveryRun) bool { return run.Status.Failure != nil })
+	w.until("run", "its failure", func(run *v1beta1.RecoveryRun) bool { return run.Status.Failure != nil })
 	w.step("run")
 	w.clock.Step(resumeRetryTimeout)
 	run := w.finish("run")
@@ -44,7 +44,7 @@ func TestRecallThatCannotBeMade(t *testing.T) {
 		"nothing": func(*world) {},
 		"a hold":  func(w *world) { w.hold("demo") },
 		"a cancel": func(w *world) {
-			w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "wrong cluster"} })
+			w.revise("run", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "wrong cluster"} })
 		},
 	} {
 		for _, resumed := range []bool{false, true} {
@@ -91,7 +91,7 @@ func TestUnsentDeletionElsewhere(t *testing.T) {
 			w.must(w.store.Store.Delete(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "far"}}))
 		}, "Secret fleet/far"},
 	} {
-		for _, operation := range []v1alpha1.Operation{v1alpha1.OperationTeardown, v1alpha1.OperationRebuild} {
+		for _, operation := range []v1beta1.Operation{v1beta1.OperationTeardown, v1beta1.OperationRebuild} {
 			for _, restarted := range []bool{false, true} {
 				t.Run(fmt.Sprintf("%s %s restarted=%t", name, operation, restarted), func(t *testing.T) {
 					t.Parallel()
@@ -106,7 +106,7 @@ func TestUnsentDeletionElsewhere(t *testing.T) {
 						}
 						return nil
 					}
-					w.until("run", "the record", func(run *v1alpha1.RecoveryRun) bool {
+					w.until("run", "the record", func(run *v1beta1.RecoveryRun) bool {
 						return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
 					})
 					w.fail = nil

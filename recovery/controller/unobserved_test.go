@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -42,12 +42,12 @@ func TestUnreadableLeftoversHaveALimit(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
-	w.requestRun("run", v1alpha1.OperationTeardown)
-	w.until("run", "the deletion", func(run *v1alpha1.RecoveryRun) bool {
+	w.requestRun("run", v1beta1.OperationTeardown)
+	w.until("run", "the deletion", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
 	})
 	w.blind(true)
-	w.until("run", "the trouble to be told", func(run *v1alpha1.RecoveryRun) bool {
+	w.until("run", "the trouble to be told", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "conversion webhook failed")
 	})
 	w.clock.Step(time.Hour)
@@ -62,16 +62,16 @@ func TestMissingKindIsNotAMissingRun(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.requestRun("run", v1alpha1.OperationTeardown)
+	w.requestRun("run", v1beta1.OperationTeardown)
 	funcs := w.faults()
 	funcs.List = func(ctx context.Context, c client.WithWatch, o client.ObjectList, opts ...client.ListOption) error {
-		if _, ok := o.(*v1alpha1.HoldList); ok {
-			return apierrors.NewNotFound(schema.GroupResource{Group: v1alpha1.GroupVersion.Group, Resource: "holds"}, "")
+		if _, ok := o.(*v1beta1.HoldList); ok {
+			return apierrors.NewNotFound(schema.GroupResource{Group: v1beta1.GroupVersion.Group, Resource: "holds"}, "")
 		}
 		return c.List(ctx, o, opts...)
 	}
 	w.r.Reader = interceptor.NewClient(w.store.Store, funcs)
-	w.until("run", "the trouble to be told", func(run *v1alpha1.RecoveryRun) bool {
+	w.until("run", "the trouble to be told", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "holds")
 	})
 }
@@ -94,7 +94,7 @@ func TestWorkOfARunThatIsGone(t *testing.T) {
 	w.must(w.reconcile("gone"))
 	<-ended
 	for key, want := range map[work.Key]recovery.WorkState{{Run: "uid", What: "waves"}: recovery.WorkNone, {Run: "uid", What: recovery.JobRender}: recovery.WorkNone, other: recovery.WorkReady} {
-		if got := pool.Jobs(&v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{UID: key.Run}}, key.What)[key.What].State; got != want {
+		if got := pool.Jobs(&v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{UID: key.Run}}, key.What)[key.What].State; got != want {
 			t.Errorf("%v is in state %v, want %v", key, got, want)
 		}
 	}
@@ -107,10 +107,10 @@ func TestLiveClusterThatMissesOneAnswer(t *testing.T) {
 	w.plan(nil)
 	inc := w.existing(earlier)
 	w.store.Workload(inc.UID).Stop()
-	run := &v1alpha1.RecoveryRun{}
+	run := &v1beta1.RecoveryRun{}
 	run.Namespace, run.Name, run.UID = namespace, "drill", "drill"
-	run.Status.Target = &v1alpha1.Incarnation{Name: "dev-drill"}
-	run.Status.Pinned = &v1alpha1.PinnedInputs{Plan: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}}}
+	run.Status.Target = &v1beta1.Incarnation{Name: "dev-drill"}
+	run.Status.Pinned = &v1beta1.PinnedInputs{Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}}}
 	if err := w.r.notAnother(t.Context(), run, "system"); err == nil {
 		t.Error("one missed answer is enough")
 	}
@@ -125,8 +125,8 @@ func TestLiveClusterThatMissesOneAnswer(t *testing.T) {
 func TestUnobservedDrillIsNotForgotten(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.requestRun("run", v1alpha1.OperationDrill)
-	w.until("run", "the cleanup", inPhase(v1alpha1.PhaseCleanup))
+	w.requestRun("run", v1beta1.OperationDrill)
+	w.until("run", "the cleanup", inPhase(v1beta1.PhaseCleanup))
 	w.blind(true)
 	w.step("run")
 	w.clock.Step(time.Hour)
@@ -140,27 +140,27 @@ func TestUnobservedDrillIsNotForgotten(t *testing.T) {
 
 // TestDrillWhoseManagementClusterDied checks that such a drill yields to the failover.
 func TestDrillWhoseManagementClusterDied(t *testing.T) {
-	for _, phase := range []v1alpha1.Phase{v1alpha1.PhaseProvision, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify, v1alpha1.PhaseCleanup} {
+	for _, phase := range []v1beta1.Phase{v1beta1.PhaseProvision, v1beta1.PhaseWaves, v1beta1.PhaseVerify, v1beta1.PhaseCleanup} {
 		t.Run(string(phase), func(t *testing.T) {
 			w := newWorld(t)
 			w.abroad()
 			w.plan(madeElsewhere)
 			w.other()
 			w.existingElsewhere()
-			w.requestRun("drill", v1alpha1.OperationDrill)
+			w.requestRun("drill", v1beta1.OperationDrill)
 			w.stopIn("drill", phase)
 			w.lost = true
 			w.step("drill")
-			w.requestRun("over", v1alpha1.OperationFailover)
+			w.requestRun("over", v1beta1.OperationFailover)
 			for range 10 {
 				w.step("drill")
 			}
 			if !slices.Contains(w.woken, "over") {
 				t.Error("the failover was not told that its lock is free")
 			}
-			w.until("over", "the fence", inPhase(v1alpha1.PhaseFence))
+			w.until("over", "the fence", inPhase(v1beta1.PhaseFence))
 			w.lost = false // long after, a user fixes it
-			if run := w.finish("drill"); !meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionCleanedUp) {
+			if run := w.finish("drill"); !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionCleanedUp) {
 				t.Errorf("not cleaned up: %+v", run.Status.Failure)
 			}
 			w.at("", "dev")
@@ -173,30 +173,30 @@ func TestDrillWhoseManagementClusterDied(t *testing.T) {
 func TestEndedWithoutManagementCluster(t *testing.T) {
 	for reason, end := range map[string]func(*world){
 		"Cancelled": func(w *world) {
-			w.revise("run", func(s *v1alpha1.RecoveryRunSpec) { s.Cancel = &v1alpha1.Cancellation{Reason: "enough"} })
+			w.revise("run", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "enough"} })
 		},
 		"RunDeleted": func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.run("run"))) },
 	} {
-		for when, reached := range map[string]func(*v1alpha1.RecoveryRun) bool{
-			"approval": inPhase(v1alpha1.PhaseApproval),
-			"teardown": inPhase(v1alpha1.PhaseTeardown),
-			"deletion": func(run *v1alpha1.RecoveryRun) bool {
+		for when, reached := range map[string]func(*v1beta1.RecoveryRun) bool{
+			"approval": inPhase(v1beta1.PhaseApproval),
+			"teardown": inPhase(v1beta1.PhaseTeardown),
+			"deletion": func(run *v1beta1.RecoveryRun) bool {
 				return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
 			},
-			"provision": inPhase(v1alpha1.PhaseProvision),
-			"waves":     inPhase(v1alpha1.PhaseWaves),
+			"provision": inPhase(v1beta1.PhaseProvision),
+			"waves":     inPhase(v1beta1.PhaseWaves),
 		} {
 			t.Run(reason+"/"+when, func(t *testing.T) {
 				w := newWorld(t)
 				w.abroad()
-				w.plan(func(p *v1alpha1.RecoveryPlan) {
+				w.plan(func(p *v1beta1.RecoveryPlan) {
 					madeElsewhere(p)
 					if when == "approval" {
 						needsApproval(p)
 					}
 				})
 				w.existingElsewhere()
-				w.requestRun("run", v1alpha1.OperationRebuild)
+				w.requestRun("run", v1beta1.OperationRebuild)
 				w.fail = func(string, client.Object) error { // one step at a time
 					if run := w.run("run"); reached(run) {
 						return errors.New("overloaded")
@@ -226,7 +226,7 @@ func (w *world) endsBy(name string, limit time.Time) {
 	w.t.Helper()
 	for w.clock.Now().Before(limit) {
 		w.step(name)
-		run := &v1alpha1.RecoveryRun{}
+		run := &v1beta1.RecoveryRun{}
 		err := w.store.Store.Get(w.t.Context(), requestFor(name).NamespacedName, run)
 		if apierrors.IsNotFound(err) || run.Status.FinishedAt != nil && len(run.Finalizers) == 0 {
 			return

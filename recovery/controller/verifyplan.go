@@ -9,7 +9,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -81,7 +81,7 @@ func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine
 		return nil, err
 	}
 	if m.Rendered.Digest != cmp.Or(pinned.RenderDigest, m.Rendered.Digest) {
-		return nil, recovery.Faultf(v1alpha1.ReasonRenderChanged,
+		return nil, recovery.Faultf(v1beta1.ReasonRenderChanged,
 			"commit %s renders differently than when run %s applied it; rebuild with this version of Refloat first",
 			pinned.Commit, run.Name)
 	}
@@ -109,7 +109,7 @@ func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine
 // renderApplied prefers the recovery point that the run used, because Git may still be down. The point may have
 // expired since, so Git is the second choice.
 func renderApplied(
-	ctx context.Context, renderer *rendering.Renderer, run *v1alpha1.RecoveryRun, points *point.Library,
+	ctx context.Context, renderer *rendering.Renderer, run *v1beta1.RecoveryRun, points *point.Library,
 ) (*rendering.Result, error) {
 	if run.Status.Pinned.Point != nil && points != nil {
 		stored := *renderer
@@ -124,13 +124,13 @@ func renderApplied(
 // DiffPlan compares the live cluster of a plan with the commit that a rebuild would use now. It changes
 // nothing, and needs no earlier run.
 func DiffPlan(
-	ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan,
+	ctx context.Context, c client.Client, e engine.Engine, plan *v1beta1.RecoveryPlan,
 ) (*engine.Rendered, *engine.Verified, error) {
 	return diffPlan(ctx, access.ForUser(c, ""), e, plan)
 }
 
 func diffPlan(
-	ctx context.Context, a *access.Access, e engine.Engine, plan *v1alpha1.RecoveryPlan,
+	ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan,
 ) (*engine.Rendered, *engine.Verified, error) {
 	live, err := openPlan(ctx, a, e, plan)
 	if err != nil {
@@ -154,15 +154,15 @@ type LivePlan struct {
 	// Simulated asks the cluster whether it runs no containers.
 	Simulated func(context.Context) (bool, error)
 
-	pinned v1alpha1.Incarnation
+	pinned v1beta1.Incarnation
 }
 
 // OpenPlan connects to the cluster of a plan and renders its newest commit. It changes nothing.
-func OpenPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan) (*LivePlan, error) {
+func OpenPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1beta1.RecoveryPlan) (*LivePlan, error) {
 	return openPlan(ctx, access.ForUser(c, ""), e, plan)
 }
 
-func openPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1alpha1.RecoveryPlan) (*LivePlan, error) {
+func openPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan) (*LivePlan, error) {
 	clusters, obs, err := runningCluster(ctx, a, plan)
 	if err != nil {
 		return nil, err
@@ -184,7 +184,7 @@ func openPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1al
 	if err != nil {
 		return nil, err
 	}
-	pinned := v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, KubeSystemUID: obs.KubeSystemUID}
+	pinned := v1beta1.Incarnation{Name: obs.Name, UID: obs.UID, KubeSystemUID: obs.KubeSystemUID}
 	simulated := func(ctx context.Context) (bool, error) {
 		health, err := clusters.Identify(ctx, config)
 		return health.Simulated, err
@@ -193,7 +193,7 @@ func openPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1al
 }
 
 // RenderPlan renders the newest commit of a plan. Its cluster does not have to run.
-func RenderPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1alpha1.RecoveryPlan) (*engine.Rendered, error) {
+func RenderPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1beta1.RecoveryPlan) (*engine.Rendered, error) {
 	m, err := renderNewest(ctx, access.ForUser(c, ""), e, plan)
 	if err != nil {
 		return nil, err
@@ -201,11 +201,11 @@ func RenderPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1a
 	return m.Rendered, nil
 }
 
-func renderNewest(ctx context.Context, a *access.Access, e engine.Engine, plan *v1alpha1.RecoveryPlan) (*rendering.Result, error) {
+func renderNewest(ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan) (*rendering.Result, error) {
 	return (&rendering.Renderer{Access: a, Engine: e}).Render(ctx, access.AsRun(plan), "")
 }
 
-func runningCluster(ctx context.Context, a *access.Access, plan *v1alpha1.RecoveryPlan) (*capi.Clusters, capi.Observation, error) {
+func runningCluster(ctx context.Context, a *access.Access, plan *v1beta1.RecoveryPlan) (*capi.Clusters, capi.Observation, error) {
 	clusters, obs, err := a.ObservePlan(ctx, plan)
 	if err == nil && !obs.Exists {
 		err = fmt.Errorf("cluster %s is not running", plan.Spec.Cluster.Name)
@@ -215,8 +215,8 @@ func runningCluster(ctx context.Context, a *access.Access, plan *v1alpha1.Recove
 
 // lastApplied returns the plan, and the run that created its present cluster. For an imported cluster, that
 // run has no name and no commit.
-func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1alpha1.RecoveryPlan, *v1alpha1.RecoveryRun, error) {
-	plan := &v1alpha1.RecoveryPlan{}
+func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1beta1.RecoveryPlan, *v1beta1.RecoveryRun, error) {
+	plan := &v1beta1.RecoveryPlan{}
 	if err := a.Reader.Get(ctx, client.ObjectKey{Namespace: o.Namespace, Name: o.Plan}, plan); err != nil {
 		if apierrors.IsNotFound(err) {
 			return nil, nil, fmt.Errorf("plan %q not found in namespace %q. List plans: refloat get plans", o.Plan, o.Namespace)
@@ -227,7 +227,7 @@ func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1alp
 	if err != nil {
 		return nil, nil, err
 	}
-	runs := &v1alpha1.RecoveryRunList{}
+	runs := &v1beta1.RecoveryRunList{}
 	if err := a.Reader.List(ctx, runs, client.InNamespace(o.Namespace)); err != nil {
 		return nil, nil, fmt.Errorf("list runs: %w", err)
 	}

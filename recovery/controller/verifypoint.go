@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -13,20 +13,20 @@ import (
 
 // asImported returns a run that stands for the creation of a cluster by someone else.
 func asImported(
-	ctx context.Context, clusters *capi.Clusters, plan *v1alpha1.RecoveryPlan, obs capi.Observation,
-) (*v1alpha1.RecoveryRun, error) {
+	ctx context.Context, clusters *capi.Clusters, plan *v1beta1.RecoveryPlan, obs capi.Observation,
+) (*v1beta1.RecoveryRun, error) {
 	config, err := clusters.Connect(ctx, obs.Incarnation)
 	if err != nil {
 		return nil, err
 	}
 	health, err := clusters.Identify(ctx, config)
 	run := access.AsRun(plan)
-	run.Status.Target = &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, KubeSystemUID: health.KubeSystemUID, Simulated: health.Simulated}
+	run.Status.Target = &v1beta1.Incarnation{Name: obs.Name, UID: obs.UID, KubeSystemUID: health.KubeSystemUID, Simulated: health.Simulated}
 	return run, err
 }
 
 // firstPoint stores the commit that an imported cluster matches as a verified point. It returns what users should know.
-func firstPoint(ctx context.Context, renderer *rendering.Renderer, run *v1alpha1.RecoveryRun, m *rendering.Result, matches bool) string {
+func firstPoint(ctx context.Context, renderer *rendering.Renderer, run *v1beta1.RecoveryRun, m *rendering.Result, matches bool) string {
 	note := fmt.Sprintf("No run created this cluster, so it was compared with the newest commit, %s. ", short(m.Rendered.Commit))
 	switch {
 	case !matches || recovery.AfterAttack(run):

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -22,19 +22,19 @@ import (
 
 // finished selects runs that have their result. They may still have to clean up.
 func finished(o client.Object) bool {
-	run, ok := o.(*v1alpha1.RecoveryRun)
+	run, ok := o.(*v1beta1.RecoveryRun)
 	return ok && run.Status.FinishedAt != nil
 }
 
 // stepsAside selects unfinished runs that others no longer wait for, or not for all of it.
 func stepsAside(o client.Object) bool {
-	run, ok := o.(*v1alpha1.RecoveryRun)
+	run, ok := o.(*v1beta1.RecoveryRun)
 	return ok && (recovery.RecoveredAt(run) != nil || recovery.Keeping(run) || queue.WaitsOutside(run))
 }
 
 // approvedRun maps an approval to the run that it is for.
 func approvedRun(_ context.Context, o client.Object) []reconcile.Request {
-	approval, ok := o.(*v1alpha1.RunApproval)
+	approval, ok := o.(*v1beta1.RunApproval)
 	if !ok {
 		return nil
 	}
@@ -60,7 +60,7 @@ var gaveWay = predicate.Funcs{
 // waitingBehind maps a run that ended to those that may wait for its lock or its place.
 func waitingBehind(cached client.Reader, maxActive int) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		all := &v1alpha1.RecoveryRunList{}
+		all := &v1beta1.RecoveryRunList{}
 		if err := cached.List(ctx, all, queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "list runs from the cache")
 			return nil
@@ -78,13 +78,13 @@ func waitingBehind(cached client.Reader, maxActive int) handler.MapFunc {
 // drillsInTheWay maps a run to the drills that have to yield to it.
 func drillsInTheWay(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		run, ok := o.(*v1alpha1.RecoveryRun)
-		if !ok || run.Status.FinishedAt != nil || run.Spec.Operation == v1alpha1.OperationDrill {
+		run, ok := o.(*v1beta1.RecoveryRun)
+		if !ok || run.Status.FinishedAt != nil || run.Spec.Operation == v1beta1.OperationDrill {
 			return nil
 		}
-		return runsAmong(ctx, cached, run.Namespace, queue.Of(v1alpha1.OperationDrill), func(drill *v1alpha1.RecoveryRun) bool {
+		return runsAmong(ctx, cached, run.Namespace, queue.Of(v1beta1.OperationDrill), func(drill *v1beta1.RecoveryRun) bool {
 			running := drill.Status.StartedAt != nil && drill.Status.FinishedAt == nil
-			return running && steps.MoreUrgent(drill, []v1alpha1.RecoveryRun{*run}, access.ClusterOf(ctx, cached, run.Namespace)) != ""
+			return running && steps.MoreUrgent(drill, []v1beta1.RecoveryRun{*run}, access.ClusterOf(ctx, cached, run.Namespace)) != ""
 		})
 	}
 }
@@ -102,7 +102,7 @@ func waitingForTurn(cached client.Reader) handler.MapFunc {
 func workingOn(cached client.Reader, role shard.Role) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		stamp := types.UID(o.GetAnnotations()[capi.AnnotationRun])
-		return runsAmong(ctx, cached, o.GetNamespace(), queue.UnderWay(), func(run *v1alpha1.RecoveryRun) bool {
+		return runsAmong(ctx, cached, o.GetNamespace(), queue.UnderWay(), func(run *v1beta1.RecoveryRun) bool {
 			if !role.CarriesOut(run) {
 				return false
 			}
@@ -112,7 +112,7 @@ func workingOn(cached client.Reader, role shard.Role) handler.MapFunc {
 	}
 }
 
-func runsWhere(ctx context.Context, cached client.Reader, namespace string, matches func(*v1alpha1.RecoveryRun) bool) []reconcile.Request {
+func runsWhere(ctx context.Context, cached client.Reader, namespace string, matches func(*v1beta1.RecoveryRun) bool) []reconcile.Request {
 	return runsAmong(ctx, cached, namespace, queue.Unfinished(), matches)
 }
 
@@ -121,9 +121,9 @@ func runsAmong(
 	cached client.Reader,
 	namespace string,
 	selected client.ListOption,
-	matches func(*v1alpha1.RecoveryRun) bool,
+	matches func(*v1beta1.RecoveryRun) bool,
 ) []reconcile.Request {
-	all := &v1alpha1.RecoveryRunList{}
+	all := &v1beta1.RecoveryRunList{}
 	if err := cached.List(ctx, all, client.InNamespace(namespace), selected, client.UnsafeDisableDeepCopy); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "list runs from the cache")
 		return nil
@@ -147,7 +147,7 @@ var editedOrGone = predicate.And(
 // requestedBy maps a changed or deleted schedule to its runs that have not started.
 func requestedBy(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1alpha1.RecoveryRun) bool {
+		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1beta1.RecoveryRun) bool {
 			by := run.Spec.Schedule
 			return by != nil && by.Name == o.GetName() && run.Status.StartedAt == nil && run.Status.FinishedAt == nil
 		})
@@ -159,8 +159,8 @@ func requestedBy(cached client.Reader) handler.MapFunc {
 // until something else wakes them.
 func stoppedBy(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		plan, ok := o.(*v1alpha1.RecoveryPlan)
-		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1alpha1.RecoveryRun) bool {
+		plan, ok := o.(*v1beta1.RecoveryPlan)
+		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1beta1.RecoveryRun) bool {
 			return queue.WaitsOutside(run) || ok && plan.Spec.CompromisedSince != nil && run.Status.StartedAt != nil
 		})
 	}
@@ -169,7 +169,7 @@ func stoppedBy(cached client.Reader) handler.MapFunc {
 // waitingForShard maps a plan whose labels have changed to its runs that have not started.
 func waitingForShard(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		return runsAmong(ctx, cached, o.GetNamespace(), queue.OfPlan(o.GetName()), func(run *v1alpha1.RecoveryRun) bool {
+		return runsAmong(ctx, cached, o.GetNamespace(), queue.OfPlan(o.GetName()), func(run *v1beta1.RecoveryRun) bool {
 			return run.Status.StartedAt == nil && run.Status.FinishedAt == nil
 		})
 	}

@@ -30,8 +30,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/v1beta1/admission"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/e2e/support/runtest"
 	"github.com/refloat-dev/refloat/internal/httpclient"
@@ -115,8 +115,8 @@ func newWorld(t testing.TB) *world {
 	// The store stamps deletions with real time, so the clock begins there.
 	w := &world{t: t, clock: clocktesting.NewFakeClock(time.Now().UTC().Truncate(time.Second)), creates: map[string]int{}, deletes: map[types.UID]int{}}
 	w.store = fake.New(t, fake.Options{
-		Clock: w.clock, StatusOf: []client.Object{&v1alpha1.RecoveryRun{}, &v1alpha1.RecoveryPlan{}, &v1alpha1.TeardownBudget{}, &v1alpha1.RecoverySchedule{}},
-		Indexes: map[client.Object]map[string]client.IndexerFunc{&v1alpha1.RecoveryRun{}: queue.Fields(), &v1alpha1.RecoveryPlan{}: queue.PlanFields()},
+		Clock: w.clock, StatusOf: []client.Object{&v1beta1.RecoveryRun{}, &v1beta1.RecoveryPlan{}, &v1beta1.TeardownBudget{}, &v1beta1.RecoverySchedule{}},
+		Indexes: map[client.Object]map[string]client.IndexerFunc{&v1beta1.RecoveryRun{}: queue.Fields(), &v1beta1.RecoveryPlan{}: queue.PlanFields()},
 	})
 	policies, err := admissionPolicies()
 	w.must(err)
@@ -203,7 +203,7 @@ func (w *world) faults() interceptor.Funcs {
 			return errors.Join(w.read(), c.Get(ctx, k, o, opts...))
 		},
 		List: func(ctx context.Context, c client.WithWatch, o client.ObjectList, opts ...client.ListOption) error {
-			_, runs := o.(*v1alpha1.RecoveryRunList)
+			_, runs := o.(*v1beta1.RecoveryRunList)
 			if runs && !w.ordered && (&client.ListOptions{}).ApplyOptions(opts).FieldSelector == nil {
 				w.t.Error("all runs are listed, of which there may be many that finished")
 			}
@@ -291,16 +291,16 @@ func tried(ctx context.Context, c client.Client, o runtime.ApplyConfiguration) e
 	return client.IgnoreNotFound(err)
 }
 
-func (w *world) plan(change func(*v1alpha1.RecoveryPlan)) {
+func (w *world) plan(change func(*v1beta1.RecoveryPlan)) {
 	w.t.Helper()
-	plan := &v1alpha1.RecoveryPlan{
+	plan := &v1beta1.RecoveryPlan{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"},
-		Spec: v1alpha1.RecoveryPlanSpec{
-			Source:           v1alpha1.GitSource{URL: "https://git.example.com/fleet.git"},
-			Cluster:          v1alpha1.ClusterTemplate{Name: "dev", Path: "capi"},
-			State:            []v1alpha1.StatePath{{Path: "state"}},
-			BootstrapSecrets: []v1alpha1.BootstrapSecret{{SecretRef: v1alpha1.LocalSecretReference{Name: "age"}, Namespace: "flux-system"}},
-			Objective:        v1alpha1.Objective{RecoveryTime: &metav1.Duration{Duration: time.Hour}},
+		Spec: v1beta1.RecoveryPlanSpec{
+			Source:           v1beta1.GitSource{URL: "https://git.example.com/fleet.git"},
+			Cluster:          v1beta1.ClusterTemplate{Name: "dev", Path: "capi"},
+			State:            []v1beta1.StatePath{{Path: "state"}},
+			BootstrapSecrets: []v1beta1.BootstrapSecret{{SecretRef: v1beta1.LocalSecretReference{Name: "age"}, Namespace: "flux-system"}},
+			Objective:        v1beta1.Objective{RecoveryTime: &metav1.Duration{Duration: time.Hour}},
 		},
 	}
 	if change != nil {
@@ -311,11 +311,11 @@ func (w *world) plan(change func(*v1alpha1.RecoveryPlan)) {
 	w.must(w.store.Store.Create(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "age"}, Data: map[string][]byte{"age.key": []byte("canary")}}))
 }
 
-func (w *world) requestRun(name string, operation v1alpha1.Operation) {
+func (w *world) requestRun(name string, operation v1beta1.Operation) {
 	w.t.Helper()
-	w.must(w.store.Store.Create(w.t.Context(), &v1alpha1.RecoveryRun{
+	w.must(w.store.Store.Create(w.t.Context(), &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: operation, Failover: takesOver(operation)},
+		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation, Failover: takesOver(operation)},
 	}))
 }
 
@@ -330,9 +330,9 @@ func (w *world) existing(stamp capi.Stamp) capi.Incarnation {
 	return inc
 }
 
-func (w *world) run(name string) *v1alpha1.RecoveryRun {
+func (w *world) run(name string) *v1beta1.RecoveryRun {
 	w.t.Helper()
-	run := &v1alpha1.RecoveryRun{}
+	run := &v1beta1.RecoveryRun{}
 	w.must(w.store.Store.Get(w.t.Context(), types.NamespacedName{Namespace: namespace, Name: name}, run))
 	return run
 }
@@ -367,7 +367,7 @@ func (w *world) step(name string) {
 }
 
 // until reconciles until the condition holds.
-func (w *world) until(name, what string, holds func(*v1alpha1.RecoveryRun) bool) *v1alpha1.RecoveryRun {
+func (w *world) until(name, what string, holds func(*v1beta1.RecoveryRun) bool) *v1beta1.RecoveryRun {
 	w.t.Helper()
 	for range 100 {
 		w.step(name)
@@ -380,9 +380,9 @@ func (w *world) until(name, what string, holds func(*v1alpha1.RecoveryRun) bool)
 }
 
 // finish drives a run to its end and checks every rule of a finished one.
-func (w *world) finish(name string) *v1alpha1.RecoveryRun {
+func (w *world) finish(name string) *v1beta1.RecoveryRun {
 	w.t.Helper()
-	run := w.until(name, "its end", func(run *v1alpha1.RecoveryRun) bool {
+	run := w.until(name, "its end", func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.FinishedAt != nil && len(run.Finalizers) == 0
 	})
 	for _, fault := range runtest.Lint(run) {
@@ -409,7 +409,7 @@ func (w *world) finish(name string) *v1alpha1.RecoveryRun {
 	return run
 }
 
-func (w *world) report(run *v1alpha1.RecoveryRun) *report.Report {
+func (w *world) report(run *v1beta1.RecoveryRun) *report.Report {
 	w.t.Helper()
 	held := &corev1.ConfigMap{}
 	w.must(w.store.Store.Get(w.t.Context(), types.NamespacedName{Namespace: namespace, Name: run.Status.ReportRef.Name}, held))
@@ -493,7 +493,7 @@ func (s *scripted) Probe(_ context.Context, request engine.RenderRequest, _ time
 	return s.probed, nil
 }
 
-func (s *scripted) Lint(*engine.Rendered, v1alpha1.RecoveryPlanSpec, time.Time) (*lint.Report, error) {
+func (s *scripted) Lint(*engine.Rendered, v1beta1.RecoveryPlanSpec, time.Time) (*lint.Report, error) {
 	if s.panicsOnLint {
 		s.findings = s.findings[len(s.findings)+1:]
 	}
@@ -586,7 +586,7 @@ func (s *scripted) Apply(ctx context.Context, rendered *engine.Rendered, target 
 			}
 		}
 		objects = append(objects, result)
-		tell(engine.ApplyProgress{Progress: v1alpha1.Progress{Total: int32(len(rendered.State)), Applied: int32(len(objects))}})
+		tell(engine.ApplyProgress{Progress: v1beta1.Progress{Total: int32(len(rendered.State)), Applied: int32(len(objects))}})
 	}
 	return objects, s.applyErr
 }
@@ -653,10 +653,10 @@ func (s *scripted) verification(rendered *engine.Rendered, target engine.Target)
 
 // outcomeOf returns the status of a run without what may differ between two equally successful
 // runs.
-func outcomeOf(run *v1alpha1.RecoveryRun) v1alpha1.RecoveryRunStatus {
+func outcomeOf(run *v1beta1.RecoveryRun) v1beta1.RecoveryRunStatus {
 	s := *run.Status.DeepCopy()
 	s.Epoch = 0
-	for _, inc := range []*v1alpha1.Incarnation{s.Previous, s.Target} {
+	for _, inc := range []*v1beta1.Incarnation{s.Previous, s.Target} {
 		if inc != nil {
 			inc.UID, inc.KubeSystemUID, inc.Name = "", "", ""
 		}
@@ -674,9 +674,9 @@ func outcomeOf(run *v1alpha1.RecoveryRun) v1alpha1.RecoveryRunStatus {
 }
 
 var sameOutcome = cmp.Options{
-	cmpopts.IgnoreFields(v1alpha1.LocalConfigMapReference{}, "Bytes"), // of a report that has times
+	cmpopts.IgnoreFields(v1beta1.LocalConfigMapReference{}, "Bytes"), // of a report that has times
 	cmpopts.IgnoreTypes(metav1.Time{}, metav1.MicroTime{}, &metav1.Time{}, &metav1.MicroTime{}),
 	// The name of the Secret with chart output depends on the process that wrote it.
-	cmpopts.IgnoreFields(v1alpha1.PinnedInputs{}, "PlanUID", "FrozenSecret"),
+	cmpopts.IgnoreFields(v1beta1.PinnedInputs{}, "PlanUID", "FrozenSecret"),
 	cmpopts.SortSlices(func(a, b metav1.Condition) bool { return a.Type < b.Type }),
 }

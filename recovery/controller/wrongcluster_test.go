@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -34,7 +34,7 @@ func (w *world) kubeconfigOf(other string) {
 // TestKubeconfigOfAnotherCluster checks that dev is not judged by the other cluster, and that
 // nothing is changed there.
 func TestKubeconfigOfAnotherCluster(t *testing.T) {
-	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationTeardown, v1alpha1.OperationRebuild} {
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationTeardown, v1beta1.OperationRebuild} {
 		for _, during := range []bool{false, true} {
 			w := newWorld(t)
 			w.plan(nil)
@@ -42,7 +42,7 @@ func TestKubeconfigOfAnotherCluster(t *testing.T) {
 			w.sibling("prod", true)
 			if during {
 				w.fail = func(_ string, o client.Object) error {
-					if run, ok := o.(*v1alpha1.RecoveryRun); ok && recovery.Current(run) != nil && recovery.Current(run).Name == v1alpha1.PhaseTeardown {
+					if run, ok := o.(*v1beta1.RecoveryRun); ok && recovery.Current(run) != nil && recovery.Current(run).Name == v1beta1.PhaseTeardown {
 						w.fail = nil
 						w.kubeconfigOf("prod")
 					}
@@ -71,7 +71,7 @@ func TestCopiedClusterStays(t *testing.T) {
 	original.ObjectMeta = *original.ObjectMeta.DeepCopy()
 	original.Name, original.UID, original.ResourceVersion, original.Finalizers = "copy", "", "", nil
 	w.must(w.store.Store.Create(t.Context(), original))
-	for _, operation := range []v1alpha1.Operation{v1alpha1.OperationTeardown, v1alpha1.OperationRebuild} {
+	for _, operation := range []v1beta1.Operation{v1beta1.OperationTeardown, v1beta1.OperationRebuild} {
 		w.requestFor("copy", strings.ToLower(string(operation)), operation)
 		w.failsWith(strings.ToLower(string(operation)), "ForeignCluster", "refloat.dev/adopt="+string(w.uid("copy")))
 	}
@@ -83,7 +83,7 @@ func TestCopiedClusterStays(t *testing.T) {
 // ungraceful requests the rebuild of a cluster that a user declared dead.
 func (w *world) ungraceful(name string) {
 	w.t.Helper()
-	run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: v1alpha1.OperationRebuild, RequestedBy: "ada", Ungraceful: true}}
+	run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild, RequestedBy: "ada", Ungraceful: true}}
 	run.Namespace, run.Name = namespace, name
 	w.must(w.store.Store.Create(w.t.Context(), run))
 }
@@ -95,7 +95,7 @@ func TestRebuildOfADeadCluster(t *testing.T) {
 		w := newWorld(t)
 		w.plan(nil)
 		w.store.Workload(w.known().UID).Stop()
-		w.requestRun("run", v1alpha1.OperationRebuild)
+		w.requestRun("run", v1beta1.OperationRebuild)
 		run := w.failsWith("run", "LossUnknown", "--ungraceful")
 		if took := run.Status.FinishedAt.Sub(run.Status.StartedAt.Time); took > 10*time.Second {
 			t.Errorf("refused after %s", took)
@@ -118,7 +118,7 @@ func TestRebuildOfADeadCluster(t *testing.T) {
 		w := newWorld(t)
 		w.plan(nil)
 		w.store.Workload(w.known().UID).SetIdentity("restored-empty")
-		w.requestRun("first", v1alpha1.OperationRebuild)
+		w.requestRun("first", v1beta1.OperationRebuild)
 		w.failsWith("first", "IdentityChanged")
 		w.ungraceful("run")
 		w.succeeds("run")
@@ -140,21 +140,21 @@ func TestRebuildOfADeadCluster(t *testing.T) {
 		w.plan(nil)
 		w.known()
 		w.ungraceful("run")
-		w.failsWith("run", v1alpha1.ReasonLivesAgain, "its API server answers")
+		w.failsWith("run", v1beta1.ReasonLivesAgain, "its API server answers")
 		if len(w.deletes) != 0 {
 			t.Errorf("%d deletions", len(w.deletes))
 		}
 	})
 	t.Run("that is alive and lost its kubeconfig", func(t *testing.T) {
 		w := newWorld(t)
-		w.plan(func(p *v1alpha1.RecoveryPlan) { p.Spec.Teardown.Loss.Unreachable = v1alpha1.UnreachableAllowRebuild })
+		w.plan(func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Loss.Unreachable = v1beta1.UnreachableAllowRebuild })
 		w.store.Workload(w.known().UID).Deny() // as an API server does without credentials
 		lost := w.secret("dev-kubeconfig")
 		lost.Data = nil // the fake would create a deleted Secret again
 		w.must(w.store.Store.Update(t.Context(), lost))
 		w.ungraceful("run")
-		w.failsWith("run", v1alpha1.ReasonLivesAgain, "answers")
-		w.requestRun("plain", v1alpha1.OperationRebuild) // it answers, so what it holds counts
+		w.failsWith("run", v1beta1.ReasonLivesAgain, "answers")
+		w.requestRun("plain", v1beta1.OperationRebuild) // it answers, so what it holds counts
 		w.failsWith("plain", "LossUnknown", "answers")
 		if len(w.deletes) != 0 {
 			t.Errorf("%d deletions", len(w.deletes))
@@ -162,18 +162,18 @@ func TestRebuildOfADeadCluster(t *testing.T) {
 	})
 	t.Run("that may not be deleted", func(t *testing.T) {
 		w := newWorld(t)
-		w.plan(func(p *v1alpha1.RecoveryPlan) { p.Spec.Teardown.Policy = v1alpha1.TeardownForbidden })
+		w.plan(func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Policy = v1beta1.TeardownForbidden })
 		w.store.Workload(w.known().UID).Stop()
 		w.ungraceful("run")
 		w.failsWith("run", "TeardownForbidden")
 	})
 	t.Run("that needs approval", func(t *testing.T) {
 		w := newWorld(t)
-		w.plan(func(p *v1alpha1.RecoveryPlan) { p.Spec.Teardown.Policy = v1alpha1.TeardownNeedsApproval })
+		w.plan(func(p *v1beta1.RecoveryPlan) { p.Spec.Teardown.Policy = v1beta1.TeardownNeedsApproval })
 		inc := w.known()
 		w.store.Workload(inc.UID).SetDown(true)
 		w.ungraceful("run")
-		w.until("run", "an approval", func(run *v1alpha1.RecoveryRun) bool {
+		w.until("run", "an approval", func(run *v1beta1.RecoveryRun) bool {
 			return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "refloat run approve")
 		})
 	})
@@ -183,13 +183,13 @@ func TestRebuildOfADeadCluster(t *testing.T) {
 		inc := w.known()
 		w.store.Workload(inc.UID).SetDown(true)
 		w.fail = func(_ string, o client.Object) error {
-			if run, ok := o.(*v1alpha1.RecoveryRun); ok && recovery.Current(run) != nil && recovery.Current(run).Name == v1alpha1.PhaseTeardown {
+			if run, ok := o.(*v1beta1.RecoveryRun); ok && recovery.Current(run) != nil && recovery.Current(run).Name == v1beta1.PhaseTeardown {
 				w.store.Workload(inc.UID).SetDown(false)
 			}
 			return nil
 		}
 		w.ungraceful("run")
-		w.failsWith("run", v1alpha1.ReasonLivesAgain, "its API server answers")
+		w.failsWith("run", v1beta1.ReasonLivesAgain, "its API server answers")
 		if len(w.deletes) != 0 {
 			t.Errorf("%d deletions", len(w.deletes))
 		}

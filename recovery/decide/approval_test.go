@@ -7,26 +7,26 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 // asking turns a run that is about to delete a cluster into one that waits for approval.
 func asking(o *recovery.Observation) {
-	recovery.Current(o.Run).Name = v1alpha1.PhaseApproval
-	o.Run.Status.Pinned.Plan.Teardown.Policy = v1alpha1.TeardownNeedsApproval
+	recovery.Current(o.Run).Name = v1beta1.PhaseApproval
+	o.Run.Status.Pinned.Plan.Teardown.Policy = v1beta1.TeardownNeedsApproval
 	o.Run.Spec.RequestedBy = "ada"
-	o.Run.Status.Approval = &v1alpha1.ApprovalRecord{Digest: recovery.ApprovalDigest(o.Run), TargetUID: o.Run.Status.Previous.UID}
+	o.Run.Status.Approval = &v1beta1.ApprovalRecord{Digest: recovery.ApprovalDigest(o.Run), TargetUID: o.Run.Status.Previous.UID}
 	o.Cluster = alive(string(o.Run.Status.Previous.UID))
 }
 
 // approvedBy adds an approval that counts, with changes.
-func approvedBy(user string, changes ...func(*v1alpha1.RunApproval)) change {
+func approvedBy(user string, changes ...func(*v1beta1.RunApproval)) change {
 	return func(o *recovery.Observation) {
-		a := v1alpha1.RunApproval{ObjectMeta: metav1.ObjectMeta{Name: "yes-" + user}}
-		a.Spec = v1alpha1.RunApprovalSpec{
-			RunRef: v1alpha1.RunReference{Name: o.Run.Name}, Digest: o.Run.Status.Approval.Digest, TargetUID: string(o.Run.Status.Approval.TargetUID), ApprovedBy: user,
+		a := v1beta1.RunApproval{ObjectMeta: metav1.ObjectMeta{Name: "yes-" + user}}
+		a.Spec = v1beta1.RunApprovalSpec{
+			RunRef: v1beta1.RunReference{Name: o.Run.Name}, Digest: o.Run.Status.Approval.Digest, TargetUID: string(o.Run.Status.Approval.TargetUID), ApprovedBy: user,
 		}
 		for _, change := range changes {
 			change(&a)
@@ -38,12 +38,12 @@ func approvedBy(user string, changes ...func(*v1alpha1.RunApproval)) change {
 func ofAnEarlierRun(o *recovery.Observation) { o.Approvals[0].Spec.Digest = "sha256:0" }
 
 func rejectedBy(user string) change {
-	return approvedBy(user, func(a *v1alpha1.RunApproval) { a.Spec.Rejected, a.Spec.Reason = true, "it is alive" })
+	return approvedBy(user, func(a *v1beta1.RunApproval) { a.Spec.Rejected, a.Spec.Reason = true, "it is alive" })
 }
 
-func hold(until time.Time, changes ...func(*v1alpha1.Hold)) change {
+func hold(until time.Time, changes ...func(*v1beta1.Hold)) change {
 	return func(o *recovery.Observation) {
-		h := v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "load-test"}, Spec: v1alpha1.HoldSpec{Reason: "a load test runs", Until: new(metav1.NewTime(until))}}
+		h := v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "load-test"}, Spec: v1beta1.HoldSpec{Reason: "a load test runs", Until: new(metav1.NewTime(until))}}
 		for _, change := range changes {
 			change(&h)
 		}
@@ -63,11 +63,11 @@ func TestApproval(t *testing.T) {
 		"another user":                {[]change{approvedBy("grace")}, recovery.TakeApproval, ""},
 		"the requester":               {[]change{approvedBy("ada")}, recovery.Wait, "yes-ada does not count: ada requested the run"},
 		"the same in capitals":        {[]change{approvedBy("ADA")}, recovery.Wait, "ADA requested the run"},
-		"another digest":              {[]change{approvedBy("grace", func(a *v1alpha1.RunApproval) { a.Spec.Digest = "sha256:0" })}, recovery.Wait, "it does not match what the run is about to do"},
-		"another cluster":             {[]change{approvedBy("grace", func(a *v1alpha1.RunApproval) { a.Spec.TargetUID = "x" })}, recovery.Wait, "another cluster (UID x"},
-		"expired":                     {[]change{approvedBy("grace", func(a *v1alpha1.RunApproval) { a.Spec.ExpiresAt = &expired })}, recovery.Wait, "expired at"},
-		"not yet expired":             {[]change{approvedBy("grace", func(a *v1alpha1.RunApproval) { a.Spec.ExpiresAt = &later })}, recovery.TakeApproval, ""},
-		"being deleted":               {[]change{approvedBy("grace", func(a *v1alpha1.RunApproval) { a.DeletionTimestamp = &later })}, recovery.Wait, "being deleted"},
+		"another digest":              {[]change{approvedBy("grace", func(a *v1beta1.RunApproval) { a.Spec.Digest = "sha256:0" })}, recovery.Wait, "it does not match what the run is about to do"},
+		"another cluster":             {[]change{approvedBy("grace", func(a *v1beta1.RunApproval) { a.Spec.TargetUID = "x" })}, recovery.Wait, "another cluster (UID x"},
+		"expired":                     {[]change{approvedBy("grace", func(a *v1beta1.RunApproval) { a.Spec.ExpiresAt = &expired })}, recovery.Wait, "expired at"},
+		"not yet expired":             {[]change{approvedBy("grace", func(a *v1beta1.RunApproval) { a.Spec.ExpiresAt = &later })}, recovery.TakeApproval, ""},
+		"being deleted":               {[]change{approvedBy("grace", func(a *v1beta1.RunApproval) { a.DeletionTimestamp = &later })}, recovery.Wait, "being deleted"},
 		"one of two counts":           {[]change{approvedBy("ada"), approvedBy("grace")}, recovery.TakeApproval, ""},
 		"requester not known":         {[]change{approvedBy("grace"), func(o *recovery.Observation) { o.Run.Spec.RequestedBy = "" }}, recovery.Fail, "spec.requestedBy of the run is not set"},
 		"the plan is changed since":   {[]change{approvedBy("grace"), func(o *recovery.Observation) { o.Run.Status.Approval.Digest = "sha256:edited" }}, recovery.Wait, "it does not match"},
@@ -82,7 +82,7 @@ func TestApproval(t *testing.T) {
 		"long after the limit":        {[]change{func(o *recovery.Observation) { o.Now = t0.Add(25 * time.Hour) }}, recovery.Fail, "Approval did not end within 24h"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			d := Next(in(rebuild, v1alpha1.PhaseTeardown, append([]change{asking}, test.changes...)...))
+			d := Next(in(rebuild, v1beta1.PhaseTeardown, append([]change{asking}, test.changes...)...))
 			text := d.Waiting
 			if d.Failure != nil {
 				text = d.Failure.Message
@@ -96,24 +96,24 @@ func TestApproval(t *testing.T) {
 
 // TestDigestOfAnApproval changes everything that a user approves, one after the other.
 func TestDigestOfAnApproval(t *testing.T) {
-	digest := func(change func(*v1alpha1.RecoveryRun)) string {
-		o := in(rebuild, v1alpha1.PhaseTeardown)
+	digest := func(change func(*v1beta1.RecoveryRun)) string {
+		o := in(rebuild, v1beta1.PhaseTeardown)
 		change(o.Run)
 		return recovery.ApprovalDigest(o.Run)
 	}
-	first := digest(func(*v1alpha1.RecoveryRun) {})
-	if again := digest(func(*v1alpha1.RecoveryRun) {}); again != first {
+	first := digest(func(*v1beta1.RecoveryRun) {})
+	if again := digest(func(*v1beta1.RecoveryRun) {}); again != first {
 		t.Error("it is another digest each time")
 	}
-	for name, change := range map[string]func(*v1alpha1.RecoveryRun){
-		"run":       func(r *v1alpha1.RecoveryRun) { r.UID = "another" },
-		"operation": func(r *v1alpha1.RecoveryRun) { r.Spec.Operation = teardown },
-		"plan":      func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.PlanUID = "another" },
-		"its edit":  func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.PlanGeneration++ },
-		"commit":    func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.Commit = "another" },
-		"rendering": func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.RenderDigest = "another" },
-		"manifests": func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.ClusterDigest = "another" },
-		"cluster":   func(r *v1alpha1.RecoveryRun) { r.Status.Previous.UID = "another" },
+	for name, change := range map[string]func(*v1beta1.RecoveryRun){
+		"run":       func(r *v1beta1.RecoveryRun) { r.UID = "another" },
+		"operation": func(r *v1beta1.RecoveryRun) { r.Spec.Operation = teardown },
+		"plan":      func(r *v1beta1.RecoveryRun) { r.Status.Pinned.PlanUID = "another" },
+		"its edit":  func(r *v1beta1.RecoveryRun) { r.Status.Pinned.PlanGeneration++ },
+		"commit":    func(r *v1beta1.RecoveryRun) { r.Status.Pinned.Commit = "another" },
+		"rendering": func(r *v1beta1.RecoveryRun) { r.Status.Pinned.RenderDigest = "another" },
+		"manifests": func(r *v1beta1.RecoveryRun) { r.Status.Pinned.ClusterDigest = "another" },
+		"cluster":   func(r *v1beta1.RecoveryRun) { r.Status.Previous.UID = "another" },
 	} {
 		if digest(change) == first {
 			t.Errorf("another %s has the same digest", name)
@@ -127,15 +127,15 @@ func TestHeldBack(t *testing.T) {
 		o    recovery.Observation
 		want recovery.Action
 	}{
-		"held":                     {in(teardown, v1alpha1.PhaseTeardown, hold(soon)), recovery.Fail},
-		"rebuild held":             {in(rebuild, v1alpha1.PhaseTeardown, hold(soon)), recovery.Fail},
-		"over":                     {in(teardown, v1alpha1.PhaseTeardown, hold(t0.Add(time.Minute))), recovery.RecordDelete},
-		"in the past":              {in(teardown, v1alpha1.PhaseTeardown, hold(t0)), recovery.RecordDelete},
-		"being lifted":             {in(teardown, v1alpha1.PhaseTeardown, hold(soon, func(h *v1alpha1.Hold) { h.DeletionTimestamp = &metav1.Time{Time: t0} })), recovery.RecordDelete},
-		"overridden":               {in(teardown, v1alpha1.PhaseTeardown, hold(soon), func(o *recovery.Observation) { o.Run.Spec.Overrides = []v1alpha1.Override{v1alpha1.OverrideHolds} }), recovery.RecordDelete},
-		"deletion recorded before": {in(teardown, v1alpha1.PhaseTeardown, requested, hold(soon)), recovery.Fail},
-		"deletion sent before":     {in(teardown, v1alpha1.PhaseTeardown, requested, hold(soon), cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.Wait},
-		"cleanup of a drill":       {in(drilling, v1alpha1.PhaseCleanup, hold(soon)), recovery.RecordDelete},
+		"held":                     {in(teardown, v1beta1.PhaseTeardown, hold(soon)), recovery.Fail},
+		"rebuild held":             {in(rebuild, v1beta1.PhaseTeardown, hold(soon)), recovery.Fail},
+		"over":                     {in(teardown, v1beta1.PhaseTeardown, hold(t0.Add(time.Minute))), recovery.RecordDelete},
+		"in the past":              {in(teardown, v1beta1.PhaseTeardown, hold(t0)), recovery.RecordDelete},
+		"being lifted":             {in(teardown, v1beta1.PhaseTeardown, hold(soon, func(h *v1beta1.Hold) { h.DeletionTimestamp = &metav1.Time{Time: t0} })), recovery.RecordDelete},
+		"overridden":               {in(teardown, v1beta1.PhaseTeardown, hold(soon), func(o *recovery.Observation) { o.Run.Spec.Overrides = []v1beta1.Override{v1beta1.OverrideHolds} }), recovery.RecordDelete},
+		"deletion recorded before": {in(teardown, v1beta1.PhaseTeardown, requested, hold(soon)), recovery.Fail},
+		"deletion sent before":     {in(teardown, v1beta1.PhaseTeardown, requested, hold(soon), cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.Wait},
+		"cleanup of a drill":       {in(drilling, v1beta1.PhaseCleanup, hold(soon)), recovery.RecordDelete},
 	} {
 		d := Next(test.o)
 		if want := map[bool]int{true: 1}[name == "overridden"]; len(gates.Overridden(test.o)) != want {
@@ -150,10 +150,10 @@ func TestHeldBack(t *testing.T) {
 // TestHoldInAFailover checks that a hold protects a cluster that answers, but not a dead one.
 func TestHoldInAFailover(t *testing.T) {
 	for _, answered := range []bool{false, true} {
-		o := in(teardown, v1alpha1.PhaseApproval, hold(t0.Add(time.Hour)))
-		o.Run.Spec.Operation, o.Run.Spec.Failover = v1alpha1.OperationFailover, &v1alpha1.FailoverRequest{Mode: v1alpha1.FailoverUngraceful}
-		o.Run.Status.Failover = &v1alpha1.FailoverRecord{Answered: answered}
-		if d := gates.HeldBack(o); (d != nil) != answered || d != nil && d.Failure.Reason != v1alpha1.ReasonHeld {
+		o := in(teardown, v1beta1.PhaseApproval, hold(t0.Add(time.Hour)))
+		o.Run.Spec.Operation, o.Run.Spec.Failover = v1beta1.OperationFailover, &v1beta1.FailoverRequest{Mode: v1beta1.FailoverUngraceful}
+		o.Run.Status.Failover = &v1beta1.FailoverRecord{Answered: answered}
+		if d := gates.HeldBack(o); (d != nil) != answered || d != nil && d.Failure.Reason != v1beta1.ReasonHeld {
 			t.Errorf("answered %t: %+v", answered, d)
 		}
 	}

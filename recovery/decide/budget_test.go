@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
@@ -21,28 +21,28 @@ func perHour(n int32) *int32 { return &n }
 
 func maxDown(s string) *intstr.IntOrString { v := intstr.Parse(s); return &v }
 
-func budgetOf(spec v1alpha1.TeardownBudgetSpec, slots ...v1alpha1.TeardownSlot) *v1alpha1.TeardownBudget {
-	b := &v1alpha1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "nightly", Generation: 3}, Spec: spec}
+func budgetOf(spec v1beta1.TeardownBudgetSpec, slots ...v1beta1.TeardownSlot) *v1beta1.TeardownBudget {
+	b := &v1beta1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "nightly", Generation: 3}, Spec: spec}
 	b.Status.Slots = slots
 	return b
 }
 
 // slotOf returns a slot for a run that deletes the cluster with the same name.
-func slotOf(name string, taken time.Time, deleted ...time.Time) v1alpha1.TeardownSlot {
-	s := v1alpha1.TeardownSlot{Run: name, UID: types.UID(name), Cluster: name, TakenAt: *recovery.Micro(taken)}
+func slotOf(name string, taken time.Time, deleted ...time.Time) v1beta1.TeardownSlot {
+	s := v1beta1.TeardownSlot{Run: name, UID: types.UID(name), Cluster: name, TakenAt: *recovery.Micro(taken)}
 	if len(deleted) > 0 {
 		s.DeletedAt = recovery.Micro(deleted[0])
 	}
 	return s
 }
 
-func over(s v1alpha1.TeardownSlot) v1alpha1.TeardownSlot { s.Finished = true; return s }
+func over(s v1beta1.TeardownSlot) v1beta1.TeardownSlot { s.Finished = true; return s }
 
 // ranTo returns the run of a slot.
-func ranTo(name string, deleted, finished bool) *v1alpha1.RecoveryRun {
-	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name)}}
-	run.Status.Pinned = &v1alpha1.PinnedInputs{Plan: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: name}}}
-	run.Status.Previous = &v1alpha1.Incarnation{Name: name, UID: "c"}
+func ranTo(name string, deleted, finished bool) *v1beta1.RecoveryRun {
+	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name)}}
+	run.Status.Pinned = &v1beta1.PinnedInputs{Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: name}}}
+	run.Status.Previous = &v1beta1.Incarnation{Name: name, UID: "c"}
 	if deleted {
 		run.Status.Previous.DeleteRequestedAt = recovery.Micro(t0)
 	}
@@ -52,8 +52,8 @@ func ranTo(name string, deleted, finished bool) *v1alpha1.RecoveryRun {
 	return run
 }
 
-func factsOf(clusters map[string]bool, runs ...*v1alpha1.RecoveryRun) gates.BudgetFacts {
-	f := gates.BudgetFacts{Clusters: clusters, Runs: map[types.UID]*v1alpha1.RecoveryRun{}}
+func factsOf(clusters map[string]bool, runs ...*v1beta1.RecoveryRun) gates.BudgetFacts {
+	f := gates.BudgetFacts{Clusters: clusters, Runs: map[types.UID]*v1beta1.RecoveryRun{}}
 	for _, run := range runs {
 		f.Runs[run.UID] = run
 	}
@@ -65,8 +65,8 @@ func factsOf(clusters map[string]bool, runs ...*v1alpha1.RecoveryRun) gates.Budg
 func TestSlotsAreReleased(t *testing.T) {
 	minute := func(n int) time.Time { return t0.Add(time.Duration(n) * time.Minute) }
 	for name, test := range map[string]struct {
-		slot v1alpha1.TeardownSlot
-		run  *v1alpha1.RecoveryRun
+		slot v1beta1.TeardownSlot
+		run  *v1beta1.RecoveryRun
 		now  time.Time
 		kept bool
 		hour int32
@@ -89,12 +89,12 @@ func TestSlotsAreReleased(t *testing.T) {
 		if test.run != nil {
 			facts = factsOf(facts.Clusters, test.run)
 		}
-		b := budgetOf(v1alpha1.TeardownBudgetSpec{MaxPerHour: perHour(1)}, test.slot)
+		b := budgetOf(v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1)}, test.slot)
 		s := gates.CountBudget(b, facts, test.now)
 		if (len(s.Slots) == 1) != test.kept || s.LastHour != test.hour || s.Down != test.down || s.Clusters != 2 || s.ObservedGeneration != 3 {
 			t.Errorf("%s: %+v", name, s)
 		}
-		if !meta.IsStatusConditionTrue(s.Conditions, v1alpha1.ConditionReady) {
+		if !meta.IsStatusConditionTrue(s.Conditions, v1beta1.ConditionReady) {
 			t.Errorf("%s: conditions %+v", name, s.Conditions)
 		}
 		if len(b.Status.Slots) != 1 || b.Status.Slots[0].Finished != test.slot.Finished {
@@ -107,32 +107,32 @@ func TestWeighBudget(t *testing.T) {
 	up := map[string]bool{"a": false, "b": false, "c": false, "d": false}
 	one := map[string]bool{"a": false, "b": false, "c": false, "d": true}
 	now := t0.Add(10 * time.Minute)
-	deleted := func(name string, minutes int) v1alpha1.TeardownSlot {
+	deleted := func(name string, minutes int) v1beta1.TeardownSlot {
 		return over(slotOf(name, t0, t0.Add(time.Duration(minutes)*time.Minute)))
 	}
 	for name, test := range map[string]struct {
-		spec  v1alpha1.TeardownBudgetSpec
-		slots []v1alpha1.TeardownSlot
+		spec  v1beta1.TeardownBudgetSpec
+		slots []v1beta1.TeardownSlot
 		facts gates.BudgetFacts
 		full  string // empty when there is a slot
 		free  time.Time
 	}{
-		"none deleted":          {spec: v1alpha1.TeardownBudgetSpec{MaxPerHour: perHour(1)}, facts: factsOf(up)},
-		"freeze":                {spec: v1alpha1.TeardownBudgetSpec{MaxPerHour: perHour(0)}, facts: factsOf(up), full: "it allows no deletions"},
-		"hour used up":          {spec: v1alpha1.TeardownBudgetSpec{MaxPerHour: perHour(2)}, slots: []v1alpha1.TeardownSlot{deleted("c", 5), deleted("b", 1)}, facts: factsOf(up), full: "2 clusters were deleted in the last hour or are about to be (limit 2)", free: t0.Add(61 * time.Minute)},
-		"limit was lowered":     {spec: v1alpha1.TeardownBudgetSpec{MaxPerHour: perHour(1)}, slots: []v1alpha1.TeardownSlot{deleted("c", 5), deleted("b", 1)}, facts: factsOf(up), full: "2 clusters", free: t0.Add(65 * time.Minute)},
-		"one is about to be":    {spec: v1alpha1.TeardownBudgetSpec{MaxPerHour: perHour(1)}, slots: []v1alpha1.TeardownSlot{slotOf("b", t0)}, facts: factsOf(up, ranTo("b", false, false)), full: "1 clusters"},
-		"room within the hour":  {spec: v1alpha1.TeardownBudgetSpec{MaxPerHour: perHour(2)}, slots: []v1alpha1.TeardownSlot{deleted("b", 1)}, facts: factsOf(up)},
-		"none down":             {spec: v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("1")}, facts: factsOf(up)},
-		"one down":              {spec: v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("1")}, facts: factsOf(one), full: "at most 1 of 4 clusters may be down; down or about to be: d"},
-		"its own is down":       {spec: v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("1")}, facts: factsOf(map[string]bool{"a": true, "b": false})},
-		"half":                  {spec: v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("50%")}, facts: factsOf(one)},
-		"a third, rounded down": {spec: v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("33%")}, facts: factsOf(one), full: "at most 33% of 4 clusters may be down (1); down or about to be: d"},
-		"a fifth is none":       {spec: v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("20%")}, facts: factsOf(up), full: "at most 20% of 4 clusters may be down (0)"},
-		"about to go down":      {spec: v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("1")}, slots: []v1alpha1.TeardownSlot{slotOf("b", t0)}, facts: factsOf(up, ranTo("b", false, false)), full: "down or about to be: b"},
-		"rebuilt, not finished": {spec: v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("1")}, slots: []v1alpha1.TeardownSlot{slotOf("b", t0)}, facts: factsOf(up, ranTo("b", true, false)), full: "down or about to be: b"},
-		"rebuilt and finished":  {spec: v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("1")}, slots: []v1alpha1.TeardownSlot{slotOf("b", t0)}, facts: factsOf(up, ranTo("b", true, true))},
-		"failed before":         {spec: v1alpha1.TeardownBudgetSpec{MaxPerHour: perHour(1), MaxDown: maxDown("1")}, slots: []v1alpha1.TeardownSlot{slotOf("b", t0)}, facts: factsOf(up, ranTo("b", false, true))},
+		"none deleted":          {spec: v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1)}, facts: factsOf(up)},
+		"freeze":                {spec: v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(0)}, facts: factsOf(up), full: "it allows no deletions"},
+		"hour used up":          {spec: v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(2)}, slots: []v1beta1.TeardownSlot{deleted("c", 5), deleted("b", 1)}, facts: factsOf(up), full: "2 clusters were deleted in the last hour or are about to be (limit 2)", free: t0.Add(61 * time.Minute)},
+		"limit was lowered":     {spec: v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1)}, slots: []v1beta1.TeardownSlot{deleted("c", 5), deleted("b", 1)}, facts: factsOf(up), full: "2 clusters", free: t0.Add(65 * time.Minute)},
+		"one is about to be":    {spec: v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1)}, slots: []v1beta1.TeardownSlot{slotOf("b", t0)}, facts: factsOf(up, ranTo("b", false, false)), full: "1 clusters"},
+		"room within the hour":  {spec: v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(2)}, slots: []v1beta1.TeardownSlot{deleted("b", 1)}, facts: factsOf(up)},
+		"none down":             {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")}, facts: factsOf(up)},
+		"one down":              {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")}, facts: factsOf(one), full: "at most 1 of 4 clusters may be down; down or about to be: d"},
+		"its own is down":       {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")}, facts: factsOf(map[string]bool{"a": true, "b": false})},
+		"half":                  {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("50%")}, facts: factsOf(one)},
+		"a third, rounded down": {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("33%")}, facts: factsOf(one), full: "at most 33% of 4 clusters may be down (1); down or about to be: d"},
+		"a fifth is none":       {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("20%")}, facts: factsOf(up), full: "at most 20% of 4 clusters may be down (0)"},
+		"about to go down":      {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")}, slots: []v1beta1.TeardownSlot{slotOf("b", t0)}, facts: factsOf(up, ranTo("b", false, false)), full: "down or about to be: b"},
+		"rebuilt, not finished": {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")}, slots: []v1beta1.TeardownSlot{slotOf("b", t0)}, facts: factsOf(up, ranTo("b", true, false)), full: "down or about to be: b"},
+		"rebuilt and finished":  {spec: v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")}, slots: []v1beta1.TeardownSlot{slotOf("b", t0)}, facts: factsOf(up, ranTo("b", true, true))},
+		"failed before":         {spec: v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1), MaxDown: maxDown("1")}, slots: []v1beta1.TeardownSlot{slotOf("b", t0)}, facts: factsOf(up, ranTo("b", false, true))},
 	} {
 		b := budgetOf(test.spec, test.slots...)
 		w := gates.WeighBudget(b, ranTo("a", false, false), test.facts, now)
@@ -140,7 +140,7 @@ func TestWeighBudget(t *testing.T) {
 			t.Errorf("%s: %q, free at %s; want %q, %s", name, w.Full, w.FreeAt, test.full, test.free)
 		}
 	}
-	many := budgetOf(v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("10000")})
+	many := budgetOf(v1beta1.TeardownBudgetSpec{MaxDown: maxDown("10000")})
 	facts := factsOf(up)
 	for i := range gates.MaxSlots {
 		many.Status.Slots = append(many.Status.Slots, over(slotOf(fmt.Sprint("r", i), t0, t0)))
@@ -154,8 +154,8 @@ func TestWeighBudget(t *testing.T) {
 // deletes counts as down. The slot is for the deleted one, which is not that of the run's plan.
 func TestBudgetOfAFailback(t *testing.T) {
 	back := ranTo("a", false, false)
-	back.Status.Failover = &v1alpha1.FailoverRecord{From: v1alpha1.FailoverSide{Cluster: "b"}, To: v1alpha1.FailoverSide{Cluster: "a"}}
-	b := budgetOf(v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("1")})
+	back.Status.Failover = &v1beta1.FailoverRecord{From: v1beta1.FailoverSide{Cluster: "b"}, To: v1beta1.FailoverSide{Cluster: "a"}}
+	b := budgetOf(v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")})
 	if w := gates.WeighBudget(b, back, factsOf(map[string]bool{"a": true, "b": false}), t0); w.Full != "" {
 		t.Errorf("the cluster that is down cannot be brought back: %q", w.Full)
 	}
@@ -169,11 +169,11 @@ func TestBudgetOfAFailback(t *testing.T) {
 
 // TestOneSlotPerRun checks that a run gets only one slot, however often it asks.
 func TestOneSlotPerRun(t *testing.T) {
-	b, run := budgetOf(v1alpha1.TeardownBudgetSpec{MaxPerHour: perHour(1)}), ranTo("a", false, false)
+	b, run := budgetOf(v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1)}), ranTo("a", false, false)
 	for range 2 {
 		gates.RecordSlot(b, run, t0)
 	}
-	want := []v1alpha1.TeardownSlot{slotOf("a", t0)}
+	want := []v1beta1.TeardownSlot{slotOf("a", t0)}
 	if diff := cmp.Diff(want, b.Status.Slots); diff != "" || b.Status.LastHour != 1 {
 		t.Errorf("%s, %+v", diff, b.Status)
 	}
@@ -186,9 +186,9 @@ func TestOneSlotPerRun(t *testing.T) {
 // since. Of two runs with slots, the first continues.
 func TestSlotIsCheckedAgain(t *testing.T) {
 	first, second := ranTo("a", false, false), ranTo("b", false, false)
-	b := budgetOf(v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("2")}, slotOf("a", t0), slotOf("b", t0))
+	b := budgetOf(v1beta1.TeardownBudgetSpec{MaxDown: maxDown("2")}, slotOf("a", t0), slotOf("b", t0))
 	for name, test := range map[string]struct {
-		run  *v1alpha1.RecoveryRun
+		run  *v1beta1.RecoveryRun
 		down map[string]bool
 		full string
 	}{
@@ -209,7 +209,7 @@ func TestSlotIsCheckedAgain(t *testing.T) {
 // TestDeadClusterUnderABudget checks that a dead cluster can be replaced although too many clusters
 // are down, but only if the run takes it for dead and it does not work.
 func TestDeadClusterUnderABudget(t *testing.T) {
-	b := budgetOf(v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("1")})
+	b := budgetOf(v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")})
 	for name, test := range map[string]struct {
 		dead, ungraceful, allowed bool
 	}{
@@ -227,27 +227,27 @@ func TestBudgetSelects(t *testing.T) {
 	dev := metav1.LabelSelector{MatchLabels: map[string]string{"tier": "dev"}}
 	broken := metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "tier", Operator: "Like"}}}
 	for name, test := range map[string]struct {
-		spec    v1alpha1.TeardownBudgetSpec
+		spec    v1beta1.TeardownBudgetSpec
 		selects bool
 		fault   string
 	}{
-		"by label":           {v1alpha1.TeardownBudgetSpec{PlanSelector: dev, MaxPerHour: perHour(1)}, true, ""},
-		"all":                {v1alpha1.TeardownBudgetSpec{MaxPerHour: perHour(1)}, true, ""},
-		"others":             {v1alpha1.TeardownBudgetSpec{PlanSelector: metav1.LabelSelector{MatchLabels: map[string]string{"tier": "prod"}}}, false, ""},
-		"broken selector":    {v1alpha1.TeardownBudgetSpec{PlanSelector: broken, MaxPerHour: perHour(1)}, false, "spec.planSelector"},
-		"no limit":           {v1alpha1.TeardownBudgetSpec{PlanSelector: dev}, true, "neither"},
-		"no number":          {v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("some")}, true, `spec.maxDown "some"`},
-		"negative":           {v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("-1")}, true, "spec.maxDown"},
-		"negative in part":   {v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("-5%")}, true, "spec.maxDown"},
-		"none in percent":    {v1alpha1.TeardownBudgetSpec{MaxDown: maxDown("0%")}, true, ""},
-		"number in a string": {v1alpha1.TeardownBudgetSpec{MaxDown: &intstr.IntOrString{Type: intstr.String, StrVal: "3"}}, true, "spec.maxDown"},
+		"by label":           {v1beta1.TeardownBudgetSpec{PlanSelector: dev, MaxPerHour: perHour(1)}, true, ""},
+		"all":                {v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1)}, true, ""},
+		"others":             {v1beta1.TeardownBudgetSpec{PlanSelector: metav1.LabelSelector{MatchLabels: map[string]string{"tier": "prod"}}}, false, ""},
+		"broken selector":    {v1beta1.TeardownBudgetSpec{PlanSelector: broken, MaxPerHour: perHour(1)}, false, "spec.planSelector"},
+		"no limit":           {v1beta1.TeardownBudgetSpec{PlanSelector: dev}, true, "neither"},
+		"no number":          {v1beta1.TeardownBudgetSpec{MaxDown: maxDown("some")}, true, `spec.maxDown "some"`},
+		"negative":           {v1beta1.TeardownBudgetSpec{MaxDown: maxDown("-1")}, true, "spec.maxDown"},
+		"negative in part":   {v1beta1.TeardownBudgetSpec{MaxDown: maxDown("-5%")}, true, "spec.maxDown"},
+		"none in percent":    {v1beta1.TeardownBudgetSpec{MaxDown: maxDown("0%")}, true, ""},
+		"number in a string": {v1beta1.TeardownBudgetSpec{MaxDown: &intstr.IntOrString{Type: intstr.String, StrVal: "3"}}, true, "spec.maxDown"},
 	} {
 		selects, fault := gates.BudgetSelects(budgetOf(test.spec), map[string]string{"tier": "dev"})
 		if selects != test.selects || (fault != nil) != (test.fault != "") || fault != nil && (fault.Reason != "BudgetInvalid" || !strings.Contains(fault.Message, test.fault)) {
 			t.Errorf("%s: %t, %+v", name, selects, fault)
 		}
 	}
-	if selects, _ := gates.BudgetSelects(budgetOf(v1alpha1.TeardownBudgetSpec{PlanSelector: dev, MaxPerHour: perHour(1)}), nil, map[string]string{"tier": "dev"}); !selects {
+	if selects, _ := gates.BudgetSelects(budgetOf(v1beta1.TeardownBudgetSpec{PlanSelector: dev, MaxPerHour: perHour(1)}), nil, map[string]string{"tier": "dev"}); !selects {
 		t.Error("a budget for another plan of the cluster does not count")
 	}
 }

@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
@@ -21,9 +21,9 @@ import (
 // TestIdentityIsKeptFirst checks that the CA keys are stored in the last step before the cluster is
 // touched.
 func TestIdentityIsKeptFirst(t *testing.T) {
-	keep := func(o *recovery.Observation) { o.Run.Status.Pinned.Plan.Cluster.CA = v1alpha1.CAKeep }
+	keep := func(o *recovery.Observation) { o.Run.Status.Pinned.Plan.Cluster.CA = v1beta1.CAKeep }
 	inSecret := func(secret string) change {
-		return func(o *recovery.Observation) { steps.RecordCAKeys(o.Run, v1alpha1.KeptCA{SecretName: secret}) }
+		return func(o *recovery.Observation) { steps.RecordCAKeys(o.Run, v1beta1.KeptCA{SecretName: secret}) }
 	}
 	kept, elsewhere := func(o *recovery.Observation) { inSecret(recovery.CAKeysName(o.Run))(o) }, inSecret("earlier-ca-keys")
 	unmade := func(o *recovery.Observation) { o.Run.Status.Target.UID = "" }
@@ -31,19 +31,19 @@ func TestIdentityIsKeptFirst(t *testing.T) {
 		o    recovery.Observation
 		want recovery.Action
 	}{
-		"rotated":                {in(rebuild, v1alpha1.PhaseTeardown), recovery.RecordDelete},
-		"to be kept":             {in(rebuild, v1alpha1.PhaseTeardown, keep), recovery.KeepCA},
-		"before the drain":       {in(rebuild, v1alpha1.PhaseTeardown, keep, pinnedSystem), recovery.KeepCA},
-		"after the turn":         {in(rebuild, v1alpha1.PhaseTeardown, keep, under(named("free", time.Hour, recovery.Budget{}))), recovery.TakeSlot},
-		"kept":                   {in(rebuild, v1alpha1.PhaseTeardown, keep, kept), recovery.RecordDelete},
-		"elsewhere":              {in(rebuild, v1alpha1.PhaseTeardown, keep, elsewhere), recovery.KeepCA},
-		"a teardown":             {in(teardown, v1alpha1.PhaseTeardown, keep), recovery.KeepCA},
-		"a drill":                {in(drilling, v1alpha1.PhaseCleanup, keep), recovery.RecordDelete},
-		"deletion recorded":      {in(rebuild, v1alpha1.PhaseTeardown, keep, kept, requested), recovery.Delete},
-		"nothing to take":        {in(rebuild, v1alpha1.PhaseProvision, keep, unmade, requested), recovery.Create},
-		"vanished with its keys": {in(rebuild, v1alpha1.PhaseProvision, keep, unmade), recovery.KeepCA},
-		"taken":                  {in(rebuild, v1alpha1.PhaseProvision, keep, unmade, kept), recovery.Create},
-		"taken from an import":   {in(rebuild, v1alpha1.PhaseProvision, keep, unmade, elsewhere), recovery.KeepCA},
+		"rotated":                {in(rebuild, v1beta1.PhaseTeardown), recovery.RecordDelete},
+		"to be kept":             {in(rebuild, v1beta1.PhaseTeardown, keep), recovery.KeepCA},
+		"before the drain":       {in(rebuild, v1beta1.PhaseTeardown, keep, pinnedSystem), recovery.KeepCA},
+		"after the turn":         {in(rebuild, v1beta1.PhaseTeardown, keep, under(named("free", time.Hour, recovery.Budget{}))), recovery.TakeSlot},
+		"kept":                   {in(rebuild, v1beta1.PhaseTeardown, keep, kept), recovery.RecordDelete},
+		"elsewhere":              {in(rebuild, v1beta1.PhaseTeardown, keep, elsewhere), recovery.KeepCA},
+		"a teardown":             {in(teardown, v1beta1.PhaseTeardown, keep), recovery.KeepCA},
+		"a drill":                {in(drilling, v1beta1.PhaseCleanup, keep), recovery.RecordDelete},
+		"deletion recorded":      {in(rebuild, v1beta1.PhaseTeardown, keep, kept, requested), recovery.Delete},
+		"nothing to take":        {in(rebuild, v1beta1.PhaseProvision, keep, unmade, requested), recovery.Create},
+		"vanished with its keys": {in(rebuild, v1beta1.PhaseProvision, keep, unmade), recovery.KeepCA},
+		"taken":                  {in(rebuild, v1beta1.PhaseProvision, keep, unmade, kept), recovery.Create},
+		"taken from an import":   {in(rebuild, v1beta1.PhaseProvision, keep, unmade, elsewhere), recovery.KeepCA},
 	} {
 		if d := Next(test.o); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
@@ -54,22 +54,22 @@ func TestIdentityIsKeptFirst(t *testing.T) {
 // TestNewestCAKeys checks which stored CA keys a new cluster gets.
 func TestNewestCAKeys(t *testing.T) {
 	at := func(hour int) time.Time { return t0.Add(time.Duration(hour) * time.Hour) }
-	kept := func(hour int) *v1alpha1.KeptCA {
-		return &v1alpha1.KeptCA{SecretName: "s", KeptAt: metav1.NewMicroTime(at(hour))}
+	kept := func(hour int) *v1beta1.KeptCA {
+		return &v1beta1.KeptCA{SecretName: "s", KeptAt: metav1.NewMicroTime(at(hour))}
 	}
 	// run returns a run of the plan that stored CA keys and created a cluster at these hours; 0
 	// for neither.
-	run := func(name string, keptAt, madeAt int, changes ...func(*v1alpha1.RecoveryRun)) v1alpha1.RecoveryRun {
-		r := v1alpha1.RecoveryRun{}
-		r.Name, r.UID, r.Spec.Operation = name, types.UID(name), v1alpha1.OperationRebuild
+	run := func(name string, keptAt, madeAt int, changes ...func(*v1beta1.RecoveryRun)) v1beta1.RecoveryRun {
+		r := v1beta1.RecoveryRun{}
+		r.Name, r.UID, r.Spec.Operation = name, types.UID(name), v1beta1.OperationRebuild
 		end := metav1.NewMicroTime(at(max(keptAt, madeAt) + 1))
-		r.Status.FinishedAt, r.Status.Pinned = &end, &v1alpha1.PinnedInputs{PlanUID: "plan"}
+		r.Status.FinishedAt, r.Status.Pinned = &end, &v1beta1.PinnedInputs{PlanUID: "plan"}
 		if keptAt > 0 {
 			r.Status.CA = kept(keptAt)
 		}
 		if madeAt > 0 {
 			created := metav1.NewTime(at(madeAt))
-			r.Status.Target = &v1alpha1.Incarnation{UID: "made", CreatedAt: &created}
+			r.Status.Target = &v1beta1.Incarnation{UID: "made", CreatedAt: &created}
 		}
 		for _, change := range changes {
 			change(&r)
@@ -79,25 +79,25 @@ func TestNewestCAKeys(t *testing.T) {
 	me := run("me", 0, 0)
 	for name, test := range map[string]struct {
 		live, imported int
-		others         []v1alpha1.RecoveryRun
+		others         []v1beta1.RecoveryRun
 		want           string
 	}{
 		"nothing":                      {},
-		"a live cluster":               {live: 2, others: []v1alpha1.RecoveryRun{run("a", 1, 2)}},
-		"kept, not given back":         {others: []v1alpha1.RecoveryRun{run("a", 1, 0)}, want: "run a"},
-		"kept and given back":          {others: []v1alpha1.RecoveryRun{run("a", 1, 2)}, want: "run a"},
-		"made with new keys since":     {others: []v1alpha1.RecoveryRun{run("b", 0, 3), run("a", 1, 0)}},
-		"made with new keys before":    {others: []v1alpha1.RecoveryRun{run("b", 0, 3), run("a", 4, 0)}, want: "run a"},
-		"of another plan":              {others: []v1alpha1.RecoveryRun{run("a", 1, 0, func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.PlanUID = "x" })}},
-		"not finished":                 {others: []v1alpha1.RecoveryRun{run("a", 1, 0, func(r *v1alpha1.RecoveryRun) { r.Status.FinishedAt = nil })}},
-		"a drill made one since":       {others: []v1alpha1.RecoveryRun{run("a", 1, 0), run("b", 0, 3, func(r *v1alpha1.RecoveryRun) { r.Spec.Operation = v1alpha1.OperationDrill })}, want: "run a"},
-		"retried since":                {others: []v1alpha1.RecoveryRun{run("a", 1, 2), run("b", 0, 3, func(r *v1alpha1.RecoveryRun) { r.Status.Retried = &v1alpha1.RetriedRun{} })}, want: "run a"},
+		"a live cluster":               {live: 2, others: []v1beta1.RecoveryRun{run("a", 1, 2)}},
+		"kept, not given back":         {others: []v1beta1.RecoveryRun{run("a", 1, 0)}, want: "run a"},
+		"kept and given back":          {others: []v1beta1.RecoveryRun{run("a", 1, 2)}, want: "run a"},
+		"made with new keys since":     {others: []v1beta1.RecoveryRun{run("b", 0, 3), run("a", 1, 0)}},
+		"made with new keys before":    {others: []v1beta1.RecoveryRun{run("b", 0, 3), run("a", 4, 0)}, want: "run a"},
+		"of another plan":              {others: []v1beta1.RecoveryRun{run("a", 1, 0, func(r *v1beta1.RecoveryRun) { r.Status.Pinned.PlanUID = "x" })}},
+		"not finished":                 {others: []v1beta1.RecoveryRun{run("a", 1, 0, func(r *v1beta1.RecoveryRun) { r.Status.FinishedAt = nil })}},
+		"a drill made one since":       {others: []v1beta1.RecoveryRun{run("a", 1, 0), run("b", 0, 3, func(r *v1beta1.RecoveryRun) { r.Spec.Operation = v1beta1.OperationDrill })}, want: "run a"},
+		"retried since":                {others: []v1beta1.RecoveryRun{run("a", 1, 2), run("b", 0, 3, func(r *v1beta1.RecoveryRun) { r.Status.Retried = &v1beta1.RetriedRun{} })}, want: "run a"},
 		"imported":                     {imported: 1, want: "imported"},
 		"imported after the cluster":   {live: 1, imported: 2, want: "imported"},
 		"imported before the cluster":  {live: 2, imported: 1},
-		"imported, then kept":          {imported: 1, others: []v1alpha1.RecoveryRun{run("a", 2, 0)}, want: "run a"},
-		"kept, then imported":          {imported: 3, others: []v1alpha1.RecoveryRun{run("a", 2, 0)}, want: "imported"},
-		"imported, then made with new": {imported: 1, others: []v1alpha1.RecoveryRun{run("a", 0, 2)}},
+		"imported, then kept":          {imported: 1, others: []v1beta1.RecoveryRun{run("a", 2, 0)}, want: "run a"},
+		"kept, then imported":          {imported: 3, others: []v1beta1.RecoveryRun{run("a", 2, 0)}, want: "imported"},
+		"imported, then made with new": {imported: 1, others: []v1beta1.RecoveryRun{run("a", 0, 2)}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var live time.Time
@@ -120,17 +120,17 @@ func TestNewestCAKeys(t *testing.T) {
 func TestOtherAuthority(t *testing.T) {
 	one, two := aCertificate(t), aCertificate(t)
 	for name, test := range map[string]struct {
-		kept  *v1alpha1.KeptCA
+		kept  *v1beta1.KeptCA
 		has   []byte
 		other bool
 	}{
 		"nothing kept": {nil, one, false},
-		"the kept one": {&v1alpha1.KeptCA{Fingerprint: steps.Fingerprint(one)}, one, false},
-		"another one":  {&v1alpha1.KeptCA{Fingerprint: steps.Fingerprint(one)}, two, true},
-		"not known":    {&v1alpha1.KeptCA{Fingerprint: steps.Fingerprint(one)}, nil, false},
-		"made by hand": {&v1alpha1.KeptCA{}, two, false},
+		"the kept one": {&v1beta1.KeptCA{Fingerprint: steps.Fingerprint(one)}, one, false},
+		"another one":  {&v1beta1.KeptCA{Fingerprint: steps.Fingerprint(one)}, two, true},
+		"not known":    {&v1beta1.KeptCA{Fingerprint: steps.Fingerprint(one)}, nil, false},
+		"made by hand": {&v1beta1.KeptCA{}, two, false},
 	} {
-		run := &v1alpha1.RecoveryRun{Status: v1alpha1.RecoveryRunStatus{CA: test.kept, Target: &v1alpha1.Incarnation{Name: "dev"}}}
+		run := &v1beta1.RecoveryRun{Status: v1beta1.RecoveryRunStatus{CA: test.kept, Target: &v1beta1.Incarnation{Name: "dev"}}}
 		if got := steps.OtherAuthority(run, test.has); (got != "") != test.other {
 			t.Errorf("%s: %q", name, got)
 		}
@@ -163,10 +163,10 @@ func TestFingerprint(t *testing.T) {
 // them, before it releases the lock, and that it does not try forever.
 func TestIdentityIsHandedOn(t *testing.T) {
 	gone := func(o *recovery.Observation) {
-		steps.RecordCAKeys(o.Run, v1alpha1.KeptCA{SecretName: recovery.CAKeysName(o.Run)})
-		o.Run.Status.Target = &v1alpha1.Incarnation{Name: "dev"}
+		steps.RecordCAKeys(o.Run, v1beta1.KeptCA{SecretName: recovery.CAKeysName(o.Run)})
+		o.Run.Status.Target = &v1beta1.Incarnation{Name: "dev"}
 		o.Run.Status.Previous.DeleteRequestedAt = recovery.Micro(t0)
-		o.PlanInformed, o.Plan = true, &v1alpha1.RecoveryPlan{}
+		o.PlanInformed, o.Plan = true, &v1beta1.RecoveryPlan{}
 		finished(o)
 		deleted(o)
 	}
@@ -184,7 +184,7 @@ func TestIdentityIsHandedOn(t *testing.T) {
 		"another plan":         {func(o *recovery.Observation) { o.Plan.UID = "another" }, recovery.ReleaseLock},
 		"tried long enough":    {func(o *recovery.Observation) { o.Now = t0.Add(recovery.ReportTimeout) }, recovery.ReleaseLock},
 	} {
-		if d := Next(in(rebuild, v1alpha1.PhaseTeardown, gone, test.change)); step(d) != test.want {
+		if d := Next(in(rebuild, v1beta1.PhaseTeardown, gone, test.change)); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
 		}
 	}

@@ -5,7 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -24,7 +24,7 @@ func whenCancelled(o recovery.Observation) *recovery.Decision {
 // user, it also keeps a verified cluster from getting the traffic or its hubs.
 func whenMarked(o recovery.Observation) *recovery.Decision {
 	current := recovery.Current(o.Run)
-	exposes := current != nil && (current.Name == v1alpha1.PhaseSwitch || current.Name == v1alpha1.PhaseRegister)
+	exposes := current != nil && (current.Name == v1beta1.PhaseSwitch || current.Name == v1beta1.PhaseRegister)
 	if o.Marked == "" || current == nil || !Cancellable(o.Run) && (!exposes || o.Run.Status.Failure != nil) {
 		return nil
 	}
@@ -33,11 +33,11 @@ func whenMarked(o recovery.Observation) *recovery.Decision {
 
 // failCancelled fails a run, and says what it leaves behind.
 func failCancelled(o recovery.Observation, why string) *recovery.Decision {
-	run, fault := o.Run, recovery.Faultf(v1alpha1.ReasonCancelled, "%s", why)
+	run, fault := o.Run, recovery.Faultf(v1beta1.ReasonCancelled, "%s", why)
 	if p := run.Status.Previous; p != nil && p.DeleteRequestedAt != nil {
 		fault.Message += "; " + describePrevious(o, p)
 	}
-	if f := run.Status.Failover; f != nil && f.Epoch > 0 && recovery.Entered(run, v1alpha1.PhaseRegister) == nil {
+	if f := run.Status.Failover; f != nil && f.Epoch > 0 && recovery.Entered(run, v1beta1.PhaseRegister) == nil {
 		fault.Message += "; " + recovery.LeftOpen(run)
 	}
 	return new(recovery.Failed(o, fault))
@@ -45,7 +45,7 @@ func failCancelled(o recovery.Observation, why string) *recovery.Decision {
 
 // Cancellable reports whether a cancellation ends the run: it has no result yet, and is not
 // deleting its own cluster.
-func Cancellable(run *v1alpha1.RecoveryRun) bool {
+func Cancellable(run *v1beta1.RecoveryRun) bool {
 	recovered := run.Status.RecoveredAt
 	if run.Status.Rehearsal != nil { // no user waits for its switch
 		recovered = recovery.RecoveredAt(run)
@@ -54,10 +54,10 @@ func Cancellable(run *v1alpha1.RecoveryRun) bool {
 }
 
 // describePrevious says what happened to the previous cluster. The new one may have the same name.
-func describePrevious(o recovery.Observation, previous *v1alpha1.Incarnation) string {
-	torn := recovery.Entered(o.Run, v1alpha1.PhaseTeardown)
+func describePrevious(o recovery.Observation, previous *v1beta1.Incarnation) string {
+	torn := recovery.Entered(o.Run, v1beta1.PhaseTeardown)
 	switch {
-	case torn != nil && torn.FinishedAt != nil || meta.IsStatusConditionTrue(o.Run.Status.Conditions, v1alpha1.ConditionFenced):
+	case torn != nil && torn.FinishedAt != nil || meta.IsStatusConditionTrue(o.Run.Status.Conditions, v1beta1.ConditionFenced):
 		return "the old Cluster " + previous.Name + " was deleted"
 	case o.Cluster.Silent != "":
 		return fmt.Sprintf("it is unknown whether Cluster %s is being deleted: %s", previous.Name, o.Cluster.Silent)

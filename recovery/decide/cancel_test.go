@@ -7,12 +7,12 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 func cancelled(o *recovery.Observation) {
-	o.Run.Spec.Cancel = &v1alpha1.Cancellation{Reason: "wrong cluster"}
+	o.Run.Spec.Cancel = &v1beta1.Cancellation{Reason: "wrong cluster"}
 }
 
 func TestCancelled(t *testing.T) {
@@ -23,15 +23,15 @@ func TestCancelled(t *testing.T) {
 	}{
 		"queued":              {in(rebuild, "", unstarted, cancelled), recovery.Fail, "wrong cluster"},
 		"behind another run":  {in(rebuild, "", unstarted, cancelled, lock(recovery.LockTaken)), recovery.Fail, "wrong cluster"},
-		"in preflight":        {in(rebuild, v1alpha1.PhasePreflight, cancelled), recovery.Fail, "wrong cluster"},
-		"before the deletion": {in(teardown, v1alpha1.PhaseTeardown, cancelled), recovery.Fail, "was cancelled: wrong cluster"},
-		"after it was sent":   {in(teardown, v1alpha1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 }), cancelled), recovery.Fail, "the deletion of Cluster dev has begun and continues"},
-		"after it was done":   {in(rebuild, v1alpha1.PhaseProvision, requested, cancelled), recovery.Fail, "; the old Cluster dev was deleted"},
-		"in the waves":        {in(rebuild, v1alpha1.PhaseWaves, cancelled), recovery.Fail, "wrong cluster"},
-		"a drill":             {in(drilling, v1alpha1.PhaseWaves, cancelled), recovery.Fail, "wrong cluster"},
-		"a drill, after":      {in(drilling, v1alpha1.PhaseWaves, cancelled, failedIn(v1alpha1.PhaseWaves)), recovery.CleanUp, ""},
-		"a drill cleans up":   {in(drilling, v1alpha1.PhaseCleanup, cancelled), recovery.RecordDelete, ""},
-		"verified":            {in(rebuild, v1alpha1.PhaseVerify, recovered, cancelled, func(o *recovery.Observation) { o.Now = t0 }), recovery.MarkApplied, ""},
+		"in preflight":        {in(rebuild, v1beta1.PhasePreflight, cancelled), recovery.Fail, "wrong cluster"},
+		"before the deletion": {in(teardown, v1beta1.PhaseTeardown, cancelled), recovery.Fail, "was cancelled: wrong cluster"},
+		"after it was sent":   {in(teardown, v1beta1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 }), cancelled), recovery.Fail, "the deletion of Cluster dev has begun and continues"},
+		"after it was done":   {in(rebuild, v1beta1.PhaseProvision, requested, cancelled), recovery.Fail, "; the old Cluster dev was deleted"},
+		"in the waves":        {in(rebuild, v1beta1.PhaseWaves, cancelled), recovery.Fail, "wrong cluster"},
+		"a drill":             {in(drilling, v1beta1.PhaseWaves, cancelled), recovery.Fail, "wrong cluster"},
+		"a drill, after":      {in(drilling, v1beta1.PhaseWaves, cancelled, failedIn(v1beta1.PhaseWaves)), recovery.CleanUp, ""},
+		"a drill cleans up":   {in(drilling, v1beta1.PhaseCleanup, cancelled), recovery.RecordDelete, ""},
+		"verified":            {in(rebuild, v1beta1.PhaseVerify, recovered, cancelled, func(o *recovery.Observation) { o.Now = t0 }), recovery.MarkApplied, ""},
 		"finished":            {in(rebuild, "", finished, cancelled, finalReport), recovery.InformPlan, ""},
 	} {
 		d := Next(test.o)

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
@@ -17,7 +17,7 @@ const bot = "system:serviceaccount:ci:bot"
 func scheduledBy(user string) change {
 	return func(o *recovery.Observation) {
 		o.Run.Spec.RequestedBy = "system:serviceaccount:refloat-system:refloat-scheduler"
-		o.Run.Spec.Schedule = &v1alpha1.ScheduledTime{Name: "nightly", ChangedBy: user}
+		o.Run.Spec.Schedule = &v1beta1.ScheduledTime{Name: "nightly", ChangedBy: user}
 	}
 }
 
@@ -27,7 +27,7 @@ func requestedAs(user string) change {
 
 // promotedFromQA gives the plan promotedFrom and a commit that was set by hand.
 func promotedFromQA(o *recovery.Observation) {
-	o.Run.Status.Pinned.Plan.Source.PromotedFrom, o.Run.Status.Pinned.Unpromoted = &v1alpha1.PromotedFrom{Plan: "qa"}, "it names no point"
+	o.Run.Status.Pinned.Plan.Source.PromotedFrom, o.Run.Status.Pinned.Unpromoted = &v1beta1.PromotedFrom{Plan: "qa"}, "it names no point"
 }
 
 func planChangedBy(user string) change {
@@ -90,7 +90,7 @@ func TestOneAccountAlone(t *testing.T) {
 		"a proposal, by an account":  {[]change{proposal, approvedBy(bot)}, recovery.Wait, "cannot approve"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			d := Next(in(rebuild, v1alpha1.PhaseTeardown, append([]change{asking}, test.changes...)...))
+			d := Next(in(rebuild, v1beta1.PhaseTeardown, append([]change{asking}, test.changes...)...))
 			text := d.Waiting
 			if d.Failure != nil {
 				text = d.Failure.Message
@@ -106,16 +106,16 @@ func TestOneAccountAlone(t *testing.T) {
 // not verified.
 func TestTakenApprovalNeedsThePolicies(t *testing.T) {
 	taken := func(o *recovery.Observation) {
-		recovery.Current(o.Run).Name = v1alpha1.PhaseTeardown
+		recovery.Current(o.Run).Name = v1beta1.PhaseTeardown
 		o.Run.Status.Approval.Name, o.Run.Status.Approval.ApprovedBy, o.Run.Status.Approval.ApprovedAt = "yes-grace", "grace", recovery.Micro(t0)
 	}
-	if d := Next(in(rebuild, v1alpha1.PhaseTeardown, asking, approvedBy("grace"), taken)); d.Action != recovery.RecordDelete {
+	if d := Next(in(rebuild, v1beta1.PhaseTeardown, asking, approvedBy("grace"), taken)); d.Action != recovery.RecordDelete {
 		t.Fatalf("decided %+v", d)
 	}
-	if d := Next(in(rebuild, v1alpha1.PhaseTeardown, asking, approvedBy("grace"), taken, rejectedBy("lin"))); d.Action != recovery.Fail {
+	if d := Next(in(rebuild, v1beta1.PhaseTeardown, asking, approvedBy("grace"), taken, rejectedBy("lin"))); d.Action != recovery.Fail {
 		t.Errorf("after a late rejection: decided %+v", d)
 	}
-	d := Next(in(rebuild, v1alpha1.PhaseTeardown, asking, approvedBy("grace"), taken, func(o *recovery.Observation) { o.Unproven = "a policy is missing" }))
+	d := Next(in(rebuild, v1beta1.PhaseTeardown, asking, approvedBy("grace"), taken, func(o *recovery.Observation) { o.Unproven = "a policy is missing" }))
 	if d.Action != recovery.Fail || d.Failure.Reason != "ApprovalWithdrawn" || !strings.Contains(d.Failure.Message, "a policy is missing") {
 		t.Errorf("decided %+v, %+v", d, d.Failure)
 	}
@@ -124,12 +124,12 @@ func TestTakenApprovalNeedsThePolicies(t *testing.T) {
 // TestOverrideNeedsThePolicies checks that overrides do not count while user names are not
 // verified. Otherwise every user who may start a run could ignore holds.
 func TestOverrideNeedsThePolicies(t *testing.T) {
-	overriding := func(o *recovery.Observation) { o.Run.Spec.Overrides = []v1alpha1.Override{v1alpha1.OverrideHolds} }
+	overriding := func(o *recovery.Observation) { o.Run.Spec.Overrides = []v1beta1.Override{v1beta1.OverrideHolds} }
 	held := hold(t0.Add(2 * time.Minute))
-	if d := Next(in(teardown, v1alpha1.PhaseTeardown, held, overriding)); d.Action != recovery.RecordDelete {
+	if d := Next(in(teardown, v1beta1.PhaseTeardown, held, overriding)); d.Action != recovery.RecordDelete {
 		t.Errorf("with the policies: %+v", d)
 	}
-	d := Next(in(teardown, v1alpha1.PhaseTeardown, held, overriding, func(o *recovery.Observation) { o.Unproven = "a policy is missing" }))
+	d := Next(in(teardown, v1beta1.PhaseTeardown, held, overriding, func(o *recovery.Observation) { o.Unproven = "a policy is missing" }))
 	if d.Action != recovery.Fail || d.Failure.Reason != "OverrideUnproven" {
 		t.Errorf("without: %+v", d)
 	}
@@ -139,13 +139,13 @@ func TestOverrideNeedsThePolicies(t *testing.T) {
 // than the run. If the plan names service accounts, too, only those in both lists count.
 func TestDemandOfTheController(t *testing.T) {
 	d := &recovery.Demand{ServiceAccounts: []string{"ci/bot"}}
-	o := in(rebuild, v1alpha1.PhaseTeardown)
-	o.Run.Status.Pinned.Plan.Teardown = v1alpha1.TeardownPolicy{Policy: v1alpha1.TeardownAllowed, ServiceAccounts: []string{"fleet/default"}}
+	o := in(rebuild, v1beta1.PhaseTeardown)
+	o.Run.Status.Pinned.Plan.Teardown = v1beta1.TeardownPolicy{Policy: v1beta1.TeardownAllowed, ServiceAccounts: []string{"fleet/default"}}
 	o.Demand = d
 	if late := Next(o); late.Action != recovery.Fail || late.Failure.Reason != "ApprovalDemanded" {
 		t.Errorf("a run without approval: %+v", late)
 	}
-	if drilled := Next(in(drilling, v1alpha1.PhaseCleanup, func(o *recovery.Observation) { o.Demand = d })); drilled.Action != recovery.RecordDelete {
+	if drilled := Next(in(drilling, v1beta1.PhaseCleanup, func(o *recovery.Observation) { o.Demand = d })); drilled.Action != recovery.RecordDelete {
 		t.Errorf("a drill deletes what it made: %+v", drilled)
 	}
 	gates.RecordDemand(o.Run, d)
@@ -156,8 +156,8 @@ func TestDemandOfTheController(t *testing.T) {
 	if gates.RecordDemand(o.Run, d); !slices.Equal(o.Run.Status.Pinned.Plan.Teardown.ServiceAccounts, d.ServiceAccounts) {
 		t.Errorf("pinned %+v", o.Run.Status.Pinned.Plan.Teardown)
 	}
-	o.Run.Status.Pinned.Plan.Teardown.Policy = v1alpha1.TeardownForbidden
-	if gates.RecordDemand(o.Run, d); o.Run.Status.Pinned.Plan.Teardown.Policy != v1alpha1.TeardownForbidden {
+	o.Run.Status.Pinned.Plan.Teardown.Policy = v1beta1.TeardownForbidden
+	if gates.RecordDemand(o.Run, d); o.Run.Status.Pinned.Plan.Teardown.Policy != v1beta1.TeardownForbidden {
 		t.Error("the demand allows what the plan forbids")
 	}
 }

@@ -9,14 +9,14 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/drain"
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 func withData(o *recovery.Observation) {
-	recovery.OutgoingPlanInStatus(o.Run).Data = &v1alpha1.DataPolicy{}
+	recovery.OutgoingPlanInStatus(o.Run).Data = &v1beta1.DataPolicy{}
 }
 
 // untilDeletion returns the actions up to the deletion of the cluster, if all work succeeds.
@@ -31,7 +31,7 @@ func untilDeletion(o recovery.Observation, survey drain.Survey) (actions []recov
 		case records(recovery.JobSurvey):
 			steps.RecordSurvey(o.Run, steps.Surveyed{Survey: survey}, o.Now)
 		case records(recovery.JobBackup):
-			steps.RecordBackup(o.Run, &v1alpha1.DataRecord{}, o.Now)
+			steps.RecordBackup(o.Run, &v1beta1.DataRecord{}, o.Now)
 		case records(recovery.JobDrain):
 			steps.RecordDrain(o.Run, drain.Outcome{Complete: true}, o.Now)
 		default:
@@ -53,12 +53,12 @@ func TestBackupComesBeforeTheDrain(t *testing.T) {
 		needed bool
 		want   actions
 	}{
-		"teardown":           {in(teardown, v1alpha1.PhaseTeardown, known, withData), true, all},
-		"rebuild":            {in(rebuild, v1alpha1.PhaseTeardown, known, withData), true, all},
-		"nothing to release": {in(teardown, v1alpha1.PhaseTeardown, known, withData), false, all},
-		"without spec.data":  {in(teardown, v1alpha1.PhaseTeardown, known), true, noBackup},
-		"drill":              {in(drilling, v1alpha1.PhaseCleanup, undrained, withData), true, noBackup},
-		"ungraceful":         {in(rebuild, v1alpha1.PhaseTeardown, known, withData, ungraceful), true, end},
+		"teardown":           {in(teardown, v1beta1.PhaseTeardown, known, withData), true, all},
+		"rebuild":            {in(rebuild, v1beta1.PhaseTeardown, known, withData), true, all},
+		"nothing to release": {in(teardown, v1beta1.PhaseTeardown, known, withData), false, all},
+		"without spec.data":  {in(teardown, v1beta1.PhaseTeardown, known), true, noBackup},
+		"drill":              {in(drilling, v1beta1.PhaseCleanup, undrained, withData), true, noBackup},
+		"ungraceful":         {in(rebuild, v1beta1.PhaseTeardown, known, withData, ungraceful), true, end},
 	} {
 		if got := untilDeletion(test.o, drain.Survey{Needed: test.needed}); !slices.Equal(got, test.want) {
 			t.Errorf("%s: decided %v, want %v", name, got, test.want)
@@ -79,7 +79,7 @@ func TestNothingGoesBeforeTheBackup(t *testing.T) {
 		"held meanwhile":            {[]change{hold(t0.Add(time.Hour))}, recovery.Fail},
 		"another process":           {[]change{materials(recovery.Work{})}, starts(recovery.JobRender)},
 	} {
-		o := in(teardown, v1alpha1.PhaseTeardown, append(test.changes, withData, drained(func(*v1alpha1.DrainRecord) {}))...)
+		o := in(teardown, v1beta1.PhaseTeardown, append(test.changes, withData, drained(func(*v1beta1.DrainRecord) {}))...)
 		if d := Next(o); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
 		}
@@ -87,10 +87,10 @@ func TestNothingGoesBeforeTheBackup(t *testing.T) {
 }
 
 func TestFailedBackupKeepsTheCluster(t *testing.T) {
-	failed := work(recovery.Work{State: recovery.WorkFailed, Fault: &recovery.Fault{Reason: v1alpha1.ReasonNotBackedUp, Message: "the bucket is full"}})
-	o := in(rebuild, v1alpha1.PhaseTeardown, withData, drained(func(*v1alpha1.DrainRecord) {}), failed)
+	failed := work(recovery.Work{State: recovery.WorkFailed, Fault: &recovery.Fault{Reason: v1beta1.ReasonNotBackedUp, Message: "the bucket is full"}})
+	o := in(rebuild, v1beta1.PhaseTeardown, withData, drained(func(*v1beta1.DrainRecord) {}), failed)
 	d := Next(o)
-	if d.Action != recovery.Fail || d.Failure.Reason != v1alpha1.ReasonNotBackedUp {
+	if d.Action != recovery.Fail || d.Failure.Reason != v1beta1.ReasonNotBackedUp {
 		t.Fatalf("decided %+v", d)
 	}
 	recovery.RecordFailure(o.Run, *d.Failure, o.Now)
@@ -98,7 +98,7 @@ func TestFailedBackupKeepsTheCluster(t *testing.T) {
 	if d := Next(o); d.Action != recovery.ResumeDrained {
 		t.Fatalf("after the failure: decided %+v", d)
 	}
-	steps.RecordBackup(o.Run, &v1alpha1.DataRecord{}, o.Now)
+	steps.RecordBackup(o.Run, &v1beta1.DataRecord{}, o.Now)
 	steps.RecordResumed(o.Run, nil, o.Now)
 	if data := o.Run.Status.Data; data != nil { // it is no longer the last one when the writers run again
 		t.Errorf("the run still has the backup %+v", data)
@@ -110,35 +110,35 @@ func TestFailedBackupKeepsTheCluster(t *testing.T) {
 
 func TestRecoveryPointObjective(t *testing.T) {
 	minutes := func(n int) *metav1.Duration { return &metav1.Duration{Duration: time.Duration(n) * time.Minute} }
-	lost := func(loss *metav1.Duration) *v1alpha1.DataRecord {
-		return &v1alpha1.DataRecord{Restored: true, Loss: loss}
+	lost := func(loss *metav1.Duration) *v1beta1.DataRecord {
+		return &v1beta1.DataRecord{Restored: true, Loss: loss}
 	}
-	point := v1alpha1.Objective{RecoveryPoint: minutes(5)}
-	both := func(n int) v1alpha1.Objective {
-		return v1alpha1.Objective{RecoveryPoint: minutes(5), RecoveryTime: minutes(n)}
+	point := v1beta1.Objective{RecoveryPoint: minutes(5)}
+	both := func(n int) v1beta1.Objective {
+		return v1beta1.Objective{RecoveryPoint: minutes(5), RecoveryTime: minutes(n)}
 	}
 	for name, test := range map[string]struct {
-		objective    v1alpha1.Objective
-		data         *v1alpha1.DataRecord
+		objective    v1beta1.Objective
+		data         *v1beta1.DataRecord
 		reason, says string // empty if there is no condition
 	}{
-		"met":              {point, lost(minutes(5)), v1alpha1.ReasonInTime, "lost the writes of 5m, the objective is 5m"},
-		"missed":           {point, lost(minutes(6)), v1alpha1.ReasonDataTooOld, "lost the writes of 6m, the objective is 5m"},
-		"unknown":          {point, lost(nil), v1alpha1.ReasonDataTooOld, "not measured"},
-		"no record":        {point, nil, v1alpha1.ReasonDataTooOld, "not measured"},
-		"nothing restored": {point, &v1alpha1.DataRecord{}, "", ""},
-		"no objective":     {v1alpha1.Objective{}, lost(minutes(6)), "", ""},
-		"only in time":     {both(20), lost(minutes(6)), v1alpha1.ReasonDataTooOld, "recovered in 10m, the objective is 20m; lost the writes of 6m"},
-		"only late":        {both(1), lost(minutes(0)), v1alpha1.ReasonTooLate, "the objective is 1m; lost the writes of"},
+		"met":              {point, lost(minutes(5)), v1beta1.ReasonInTime, "lost the writes of 5m, the objective is 5m"},
+		"missed":           {point, lost(minutes(6)), v1beta1.ReasonDataTooOld, "lost the writes of 6m, the objective is 5m"},
+		"unknown":          {point, lost(nil), v1beta1.ReasonDataTooOld, "not measured"},
+		"no record":        {point, nil, v1beta1.ReasonDataTooOld, "not measured"},
+		"nothing restored": {point, &v1beta1.DataRecord{}, "", ""},
+		"no objective":     {v1beta1.Objective{}, lost(minutes(6)), "", ""},
+		"only in time":     {both(20), lost(minutes(6)), v1beta1.ReasonDataTooOld, "recovered in 10m, the objective is 20m; lost the writes of 6m"},
+		"only late":        {both(1), lost(minutes(0)), v1beta1.ReasonTooLate, "the objective is 1m; lost the writes of"},
 	} {
-		run := in(rebuild, v1alpha1.PhaseVerify).Run
+		run := in(rebuild, v1beta1.PhaseVerify).Run
 		run.Status.Pinned.Plan.Objective, run.Status.Data = test.objective, test.data
 		recovery.RecordVerified(run, t0.Add(10*time.Minute))
-		got := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionObjectiveMet)
+		got := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionObjectiveMet)
 		if got == nil {
 			got = &metav1.Condition{}
 		}
-		if got.Reason != test.reason || (got.Status == metav1.ConditionTrue) != (test.reason == v1alpha1.ReasonInTime) || !strings.Contains(got.Message, test.says) {
+		if got.Reason != test.reason || (got.Status == metav1.ConditionTrue) != (test.reason == v1beta1.ReasonInTime) || !strings.Contains(got.Message, test.says) {
 			t.Errorf("%s: %+v, want %s with %q", name, got, test.reason, test.says)
 		}
 	}

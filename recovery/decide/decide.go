@@ -5,7 +5,7 @@ package decide
 import (
 	"slices"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -59,50 +59,50 @@ func inPhase(o recovery.Observation) recovery.Decision {
 		return finishing(o)
 	}
 	switch current.Name {
-	case v1alpha1.PhasePreflight:
+	case v1beta1.PhasePreflight:
 		return steps.Preflight(o)
-	case v1alpha1.PhaseApproval:
+	case v1beta1.PhaseApproval:
 		return gates.Approval(o)
-	case v1alpha1.PhaseIsolate:
+	case v1beta1.PhaseIsolate:
 		return steps.Isolate(o)
-	case v1alpha1.PhaseTeardown:
+	case v1beta1.PhaseTeardown:
 		return steps.DeleteCluster(o, o.Run.Status.Previous)
-	case v1alpha1.PhaseProvision:
+	case v1beta1.PhaseProvision:
 		return steps.Provision(o)
-	case v1alpha1.PhaseBootstrap:
+	case v1beta1.PhaseBootstrap:
 		return steps.Bootstrap(o)
-	case v1alpha1.PhaseSecrets:
+	case v1beta1.PhaseSecrets:
 		return steps.OnTarget(o, func() recovery.Decision { return steps.Secrets(o) })
-	case v1alpha1.PhaseWaves:
+	case v1beta1.PhaseWaves:
 		return steps.OnTarget(o, func() recovery.Decision { return steps.Waves(o) })
-	case v1alpha1.PhaseVerify:
+	case v1beta1.PhaseVerify:
 		return steps.OnTarget(o, func() recovery.Decision { return steps.Verification(o) })
-	case v1alpha1.PhaseRegister:
+	case v1beta1.PhaseRegister:
 		return steps.OnTarget(o, func() recovery.Decision { return steps.Register(o) })
-	case v1alpha1.PhaseKeep:
+	case v1beta1.PhaseKeep:
 		return steps.Keep(o)
-	case v1alpha1.PhaseCleanup:
+	case v1beta1.PhaseCleanup:
 		return steps.DeleteCluster(o, o.Run.Status.Target)
 	}
 
 	// The other phases are those of a failover.
 	phase := current.Name
-	if o.Run.Status.Rehearsal != nil && (phase == v1alpha1.PhaseFence || phase == v1alpha1.PhaseSwitch) {
+	if o.Run.Status.Rehearsal != nil && (phase == v1beta1.PhaseFence || phase == v1beta1.PhaseSwitch) {
 		return failover.Rehearse(o)
 	}
-	if o.Run.Status.Failover == nil && (phase == v1alpha1.PhaseFence || phase == v1alpha1.PhaseSwitch || phase == v1alpha1.PhaseCommit) {
-		return recovery.Failedf(o, v1alpha1.ReasonFailoverUnknown,
+	if o.Run.Status.Failover == nil && (phase == v1beta1.PhaseFence || phase == v1beta1.PhaseSwitch || phase == v1beta1.PhaseCommit) {
+		return recovery.Failedf(o, v1beta1.ReasonFailoverUnknown,
 			"status.failover of the run is missing, probably because its status was edited; start another run")
 	}
 	switch phase {
-	case v1alpha1.PhaseFence:
+	case v1beta1.PhaseFence:
 		return failover.Fence(o)
-	case v1alpha1.PhaseSwitch:
+	case v1beta1.PhaseSwitch:
 		return steps.OnTarget(o, func() recovery.Decision { return failover.Switch(o) })
-	case v1alpha1.PhaseCommit:
+	case v1beta1.PhaseCommit:
 		return steps.OnTarget(o, func() recovery.Decision { return recovery.Decision{Action: recovery.CommitActive} })
 	}
-	return recovery.Failedf(o, v1alpha1.ReasonUnknownPhase,
+	return recovery.Failedf(o, v1beta1.ReasonUnknownPhase,
 		"the run's status has phase %q, which this version of Refloat does not know", phase)
 }
 
@@ -126,6 +126,6 @@ func finishing(o recovery.Observation) recovery.Decision {
 	return recovery.Decision{Action: recovery.Finish}
 }
 
-func hasFinalizer(run *v1alpha1.RecoveryRun) bool {
+func hasFinalizer(run *v1beta1.RecoveryRun) bool {
 	return slices.Contains(run.Finalizers, recovery.Finalizer)
 }

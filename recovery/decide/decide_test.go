@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -21,26 +21,26 @@ var t0 = time.Date(2026, 11, 23, 9, 0, 0, 0, time.UTC)
 
 // in returns an observation of a run in a phase, one minute later, with all earlier phases done.
 // The zero phase is the time between the last phase and the end.
-func in(operation v1alpha1.Operation, phase v1alpha1.Phase, changes ...func(*recovery.Observation)) recovery.Observation {
-	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Generation: 1, Finalizers: []string{recovery.Finalizer}}}
-	run.Spec = v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: operation}
-	plan := &v1alpha1.RecoveryPlan{Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}, BootstrapSecrets: []v1alpha1.BootstrapSecret{{}}}}
+func in(operation v1beta1.Operation, phase v1beta1.Phase, changes ...func(*recovery.Observation)) recovery.Observation {
+	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Generation: 1, Finalizers: []string{recovery.Finalizer}}}
+	run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation}
+	plan := &v1beta1.RecoveryPlan{Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}, BootstrapSecrets: []v1beta1.BootstrapSecret{{}}}}
 	recovery.RecordStart(run, plan, t0)
-	if operation != v1alpha1.OperationDrill {
-		run.Status.Previous = &v1alpha1.Incarnation{Name: "dev", UID: "old"}
+	if operation != v1beta1.OperationDrill {
+		run.Status.Previous = &v1beta1.Incarnation{Name: "dev", UID: "old"}
 	}
-	if operation != v1alpha1.OperationTeardown {
-		run.Status.Target = &v1alpha1.Incarnation{Name: "dev", UID: "new", KubeSystemUID: "system"}
+	if operation != v1beta1.OperationTeardown {
+		run.Status.Target = &v1beta1.Incarnation{Name: "dev", UID: "new", KubeSystemUID: "system"}
 	}
 	run.Status.Pinned.Waves = 2
 	if operation == drilling { // TestDrainFirst covers what comes before its deletion
-		run.Status.Target.Drain = &v1alpha1.DrainRecord{FinishedAt: recovery.Micro(t0), Outcome: v1alpha1.DrainNothing}
+		run.Status.Target.Drain = &v1beta1.DrainRecord{FinishedAt: recovery.Micro(t0), Outcome: v1beta1.DrainNothing}
 	}
 	for recovery.Current(run) != nil && recovery.Current(run).Name != phase {
 		recovery.RecordAdvance(run, "", t0)
 	}
 	o := recovery.Observation{Now: t0.Add(time.Minute), Run: run, Claimed: 1, Lock: recovery.Lock{State: recovery.LockMine}, Jobs: rendered()}
-	if phase == v1alpha1.PhaseTeardown {
+	if phase == v1beta1.PhaseTeardown {
 		o.Cluster = alive("old")
 	} else {
 		o.Cluster = alive("new")
@@ -59,16 +59,16 @@ func alive(uid string) recovery.Cluster {
 }
 
 const (
-	rebuild  = v1alpha1.OperationRebuild
-	teardown = v1alpha1.OperationTeardown
-	drilling = v1alpha1.OperationDrill
+	rebuild  = v1beta1.OperationRebuild
+	teardown = v1beta1.OperationTeardown
+	drilling = v1beta1.OperationDrill
 )
 
 type change = func(*recovery.Observation)
 
 func unstarted(o *recovery.Observation) {
-	o.Run.Status = v1alpha1.RecoveryRunStatus{}
-	o.Plan = &v1alpha1.RecoveryPlan{Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}}}
+	o.Run.Status = v1beta1.RecoveryRunStatus{}
+	o.Plan = &v1beta1.RecoveryPlan{Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}}}
 	gates.Remember(&o.Record, o.Run)
 }
 func deleted(o *recovery.Observation) { at := metav1.NewTime(t0); o.Run.DeletionTimestamp = &at }
@@ -82,11 +82,11 @@ func work(w recovery.Work) change {
 		phase := recovery.Current(o.Run)
 		switch {
 		case phase == nil:
-		case phase.Name == v1alpha1.PhasePreflight:
+		case phase.Name == v1beta1.PhasePreflight:
 			o.Jobs[recovery.JobPreflight] = w
-		case phase.Name == v1alpha1.PhaseWaves:
+		case phase.Name == v1beta1.PhaseWaves:
 			o.Jobs[recovery.JobApply] = w
-		case phase.Name == v1alpha1.PhaseVerify:
+		case phase.Name == v1beta1.PhaseVerify:
 			o.Jobs[recovery.JobVerify] = w
 		default:
 			o.Jobs[recovery.JobSurvey], o.Jobs[recovery.JobBackup], o.Jobs[recovery.JobDrain] = w, w, w
@@ -128,20 +128,20 @@ func wanting(o *recovery.Observation) {
 func unmade(o *recovery.Observation) { o.Run.Status.Target.UID, o.Cluster = "", recovery.Cluster{} }
 func requested(o *recovery.Observation) {
 	at := metav1.NewMicroTime(t0)
-	for _, inc := range []*v1alpha1.Incarnation{o.Run.Status.Previous, o.Run.Status.Target} {
+	for _, inc := range []*v1beta1.Incarnation{o.Run.Status.Previous, o.Run.Status.Target} {
 		if inc != nil {
 			inc.DeleteRequestedAt = &at
 		}
 	}
 }
 func recovered(o *recovery.Observation) { recovery.RecordVerified(o.Run, t0) }
-func failedIn(phase v1alpha1.Phase) change {
+func failedIn(phase v1beta1.Phase) change {
 	return func(o *recovery.Observation) {
-		recovery.RecordFailure(o.Run, v1alpha1.Failure{Phase: phase, Reason: "Test", Message: "test"}, t0)
+		recovery.RecordFailure(o.Run, v1beta1.Failure{Phase: phase, Reason: "Test", Message: "test"}, t0)
 	}
 }
 func finished(o *recovery.Observation) {
-	failedIn(v1alpha1.PhaseWaves)(o)
+	failedIn(v1beta1.PhaseWaves)(o)
 	recovery.RecordFinish(o.Run, t0)
 }
 func finalReport(o *recovery.Observation) {
@@ -162,120 +162,120 @@ func TestDecide(t *testing.T) {
 		"queued: deleted with lock":   {in(rebuild, "", unstarted, deleted), recovery.ReleaseLock, ""},
 		"queued: deleted":             {in(rebuild, "", unstarted, deleted, lock(recovery.LockTaken)), recovery.RemoveFinalizer, ""},
 		"queued: deleted and tidied":  {in(rebuild, "", unstarted, deleted, lock(recovery.LockTaken), func(o *recovery.Observation) { o.Run.Finalizers = nil }), recovery.Rest, ""},
-		"queued: failed":              {in(rebuild, "", unstarted, failedIn(v1alpha1.PhasePreflight)), recovery.StoreReport, ""},
-		"taken over by another":       {in(rebuild, v1alpha1.PhaseWaves, func(o *recovery.Observation) { o.Run.Status.Epoch = 2 }), recovery.Rest, ""},
-		"and left alone by that":      {in(rebuild, v1alpha1.PhaseWaves, func(o *recovery.Observation) { o.Run.Status.Epoch, o.Untended = 2, takeBackTimeout }), recovery.Claim, ""},
-		"new process":                 {in(rebuild, v1alpha1.PhaseWaves, func(o *recovery.Observation) { o.Claimed = 0 }), recovery.Claim, ""},
-		"deposed process":             {in(rebuild, v1alpha1.PhaseWaves, func(o *recovery.Observation) { o.Run.Status.Epoch = 2 }), recovery.Rest, ""},
-		"lock removed by a user":      {in(rebuild, v1alpha1.PhaseWaves, lock(recovery.LockFree)), recovery.TakeLock, ""},
-		"lock taken by another":       {in(rebuild, v1alpha1.PhaseWaves, lock(recovery.LockTaken)), recovery.Fail, "run other took the lock"},
-		"lock lost while cleaning up": {in(drilling, v1alpha1.PhaseCleanup, lock(recovery.LockTaken)), recovery.RecordDelete, ""},
-		"deleted, its lock too":       {in(rebuild, v1alpha1.PhaseWaves, deleted, lock(recovery.LockFree)), recovery.Fail, "the run was deleted"},
-		"lock taken when all is done": {in(drilling, v1alpha1.PhaseCleanup, lock(recovery.LockTaken), func(o *recovery.Observation) { recovery.RecordAdvance(o.Run, "", t0) }), recovery.StoreReport, ""},
-		"deleted, its lock taken":     {in(rebuild, v1alpha1.PhaseWaves, deleted, lock(recovery.LockTaken)), recovery.Fail, "the run was deleted"},
-		"deleted drill, its lock too": {in(drilling, v1alpha1.PhaseWaves, deleted, lock(recovery.LockFree), failedIn(v1alpha1.PhaseWaves)), recovery.CleanUp, ""},
-		"deleted in the middle":       {in(rebuild, v1alpha1.PhaseWaves, deleted), recovery.Fail, "deleted"},
-		"deleted while cleaning up":   {in(drilling, v1alpha1.PhaseCleanup, deleted), recovery.RecordDelete, ""},
-		"deleted and failed":          {in(rebuild, v1alpha1.PhaseWaves, deleted, failedIn(v1alpha1.PhaseWaves)), recovery.Finish, ""},
-		"late":                        {in(rebuild, v1alpha1.PhaseProvision, unmade, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.Fail, "did not end within 20m"},
-		"late but verified": {in(rebuild, v1alpha1.PhaseVerify, recovered, func(o *recovery.Observation) {
-			o.Now, o.Run.Status.Waiting = t0.Add(time.Hour), &v1alpha1.Waiting{For: "MarkApplied to succeed"}
+		"queued: failed":              {in(rebuild, "", unstarted, failedIn(v1beta1.PhasePreflight)), recovery.StoreReport, ""},
+		"taken over by another":       {in(rebuild, v1beta1.PhaseWaves, func(o *recovery.Observation) { o.Run.Status.Epoch = 2 }), recovery.Rest, ""},
+		"and left alone by that":      {in(rebuild, v1beta1.PhaseWaves, func(o *recovery.Observation) { o.Run.Status.Epoch, o.Untended = 2, takeBackTimeout }), recovery.Claim, ""},
+		"new process":                 {in(rebuild, v1beta1.PhaseWaves, func(o *recovery.Observation) { o.Claimed = 0 }), recovery.Claim, ""},
+		"deposed process":             {in(rebuild, v1beta1.PhaseWaves, func(o *recovery.Observation) { o.Run.Status.Epoch = 2 }), recovery.Rest, ""},
+		"lock removed by a user":      {in(rebuild, v1beta1.PhaseWaves, lock(recovery.LockFree)), recovery.TakeLock, ""},
+		"lock taken by another":       {in(rebuild, v1beta1.PhaseWaves, lock(recovery.LockTaken)), recovery.Fail, "run other took the lock"},
+		"lock lost while cleaning up": {in(drilling, v1beta1.PhaseCleanup, lock(recovery.LockTaken)), recovery.RecordDelete, ""},
+		"deleted, its lock too":       {in(rebuild, v1beta1.PhaseWaves, deleted, lock(recovery.LockFree)), recovery.Fail, "the run was deleted"},
+		"lock taken when all is done": {in(drilling, v1beta1.PhaseCleanup, lock(recovery.LockTaken), func(o *recovery.Observation) { recovery.RecordAdvance(o.Run, "", t0) }), recovery.StoreReport, ""},
+		"deleted, its lock taken":     {in(rebuild, v1beta1.PhaseWaves, deleted, lock(recovery.LockTaken)), recovery.Fail, "the run was deleted"},
+		"deleted drill, its lock too": {in(drilling, v1beta1.PhaseWaves, deleted, lock(recovery.LockFree), failedIn(v1beta1.PhaseWaves)), recovery.CleanUp, ""},
+		"deleted in the middle":       {in(rebuild, v1beta1.PhaseWaves, deleted), recovery.Fail, "deleted"},
+		"deleted while cleaning up":   {in(drilling, v1beta1.PhaseCleanup, deleted), recovery.RecordDelete, ""},
+		"deleted and failed":          {in(rebuild, v1beta1.PhaseWaves, deleted, failedIn(v1beta1.PhaseWaves)), recovery.Finish, ""},
+		"late":                        {in(rebuild, v1beta1.PhaseProvision, unmade, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.Fail, "did not end within 20m"},
+		"late but verified": {in(rebuild, v1beta1.PhaseVerify, recovered, func(o *recovery.Observation) {
+			o.Now, o.Run.Status.Waiting = t0.Add(time.Hour), &v1beta1.Waiting{For: "MarkApplied to succeed"}
 		}), recovery.Advance, ""},
-		"failed rebuild":                 {in(rebuild, v1alpha1.PhaseWaves, failedIn(v1alpha1.PhaseWaves)), recovery.StoreReport, ""},
-		"failed rebuild, reported":       {in(rebuild, v1alpha1.PhaseWaves, failedIn(v1alpha1.PhaseWaves), finalReport), recovery.Finish, ""},
-		"failed drill":                   {in(drilling, v1alpha1.PhaseWaves, failedIn(v1alpha1.PhaseWaves)), recovery.CleanUp, ""},
-		"failed drill that made nothing": {in(drilling, v1alpha1.PhasePreflight, failedIn(v1alpha1.PhasePreflight), func(o *recovery.Observation) { o.Run.Status.Target = nil }), recovery.StoreReport, ""},
-		"failed drill, cleaning up": {in(drilling, v1alpha1.PhaseWaves, failedIn(v1alpha1.PhaseWaves), func(o *recovery.Observation) { recovery.RecordCleanup(o.Run, t0) }),
+		"failed rebuild":                 {in(rebuild, v1beta1.PhaseWaves, failedIn(v1beta1.PhaseWaves)), recovery.StoreReport, ""},
+		"failed rebuild, reported":       {in(rebuild, v1beta1.PhaseWaves, failedIn(v1beta1.PhaseWaves), finalReport), recovery.Finish, ""},
+		"failed drill":                   {in(drilling, v1beta1.PhaseWaves, failedIn(v1beta1.PhaseWaves)), recovery.CleanUp, ""},
+		"failed drill that made nothing": {in(drilling, v1beta1.PhasePreflight, failedIn(v1beta1.PhasePreflight), func(o *recovery.Observation) { o.Run.Status.Target = nil }), recovery.StoreReport, ""},
+		"failed drill, cleaning up": {in(drilling, v1beta1.PhaseWaves, failedIn(v1beta1.PhaseWaves), func(o *recovery.Observation) { recovery.RecordCleanup(o.Run, t0) }),
 			recovery.RecordDelete, ""},
-		"failed cleanup": {in(drilling, v1alpha1.PhaseCleanup, failedIn(v1alpha1.PhaseCleanup)), recovery.StoreReport, ""},
-		"finished":       {in(rebuild, v1alpha1.PhaseWaves, finished), recovery.InformPlan, ""},
-		"finished, plan informed": {in(rebuild, v1alpha1.PhaseWaves, finished, func(o *recovery.Observation) { o.PlanInformed = true }),
+		"failed cleanup": {in(drilling, v1beta1.PhaseCleanup, failedIn(v1beta1.PhaseCleanup)), recovery.StoreReport, ""},
+		"finished":       {in(rebuild, v1beta1.PhaseWaves, finished), recovery.InformPlan, ""},
+		"finished, plan informed": {in(rebuild, v1beta1.PhaseWaves, finished, func(o *recovery.Observation) { o.PlanInformed = true }),
 			recovery.ReleaseLock, ""},
-		"finished, released": {in(rebuild, v1alpha1.PhaseWaves, finished, lock(recovery.LockFree), func(o *recovery.Observation) { o.PlanInformed = true }),
+		"finished, released": {in(rebuild, v1beta1.PhaseWaves, finished, lock(recovery.LockFree), func(o *recovery.Observation) { o.PlanInformed = true }),
 			recovery.RemoveFinalizer, ""},
-		"finished, tidied": {in(rebuild, v1alpha1.PhaseWaves, finished, lock(recovery.LockTaken), func(o *recovery.Observation) { o.PlanInformed = true; o.Run.Finalizers = nil }),
+		"finished, tidied": {in(rebuild, v1beta1.PhaseWaves, finished, lock(recovery.LockTaken), func(o *recovery.Observation) { o.PlanInformed = true; o.Run.Finalizers = nil }),
 			recovery.Rest, ""},
-		"unknown phase":   {in(rebuild, v1alpha1.PhaseWaves, func(o *recovery.Observation) { recovery.Current(o.Run).Name = "Dance" }), recovery.Fail, `phase "Dance"`},
+		"unknown phase":   {in(rebuild, v1beta1.PhaseWaves, func(o *recovery.Observation) { recovery.Current(o.Run).Name = "Dance" }), recovery.Fail, `phase "Dance"`},
 		"all phases done": {in(rebuild, "", func(*recovery.Observation) {}), recovery.StoreReport, ""},
 
-		"preflight: not begun": {in(rebuild, v1alpha1.PhasePreflight), starts(recovery.JobPreflight), ""},
-		"preflight: running":   {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning})), recovery.Wait, "the repository"},
-		"preflight: done":      {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobPreflight), ""},
-		"preflight: fault":     {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "a.yaml:3")})), recovery.Fail, "a.yaml:3"},
-		"preflight: hiccup": {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkBackoff, Waiting: "no route", RetryAt: t0.Add(2 * time.Minute)})),
+		"preflight: not begun": {in(rebuild, v1beta1.PhasePreflight), starts(recovery.JobPreflight), ""},
+		"preflight: running":   {in(rebuild, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning})), recovery.Wait, "the repository"},
+		"preflight: done":      {in(rebuild, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobPreflight), ""},
+		"preflight: fault":     {in(rebuild, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "a.yaml:3")})), recovery.Fail, "a.yaml:3"},
+		"preflight: hiccup": {in(rebuild, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkBackoff, Waiting: "no route", RetryAt: t0.Add(2 * time.Minute)})),
 			recovery.Wait, "retrying: no route"},
-		"preflight: next attempt": {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning, LastError: "no route"})),
+		"preflight: next attempt": {in(rebuild, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning, LastError: "no route"})),
 			recovery.Wait, "checked; the last attempt failed: no route"},
-		"preflight: next attempt gets further": {in(rebuild, v1alpha1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning, LastError: "no route", Waiting: "a large build"})),
+		"preflight: next attempt gets further": {in(rebuild, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning, LastError: "no route", Waiting: "a large build"})),
 			recovery.Wait, "a large build"},
 
-		"teardown: alive":                  {in(teardown, v1alpha1.PhaseTeardown), recovery.RecordDelete, ""},
-		"teardown: inputs lost":            {in(teardown, v1alpha1.PhaseTeardown, materials(recovery.Work{})), starts(recovery.JobRender), ""},
-		"teardown: recorded, inputs lost":  {in(rebuild, v1alpha1.PhaseTeardown, requested, materials(recovery.Work{})), starts(recovery.JobRender), ""},
-		"teardown: inputs changed":         {in(teardown, v1alpha1.PhaseTeardown, materials(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "digest")})), recovery.Fail, "digest"},
-		"teardown: remains, inputs lost":   {in(rebuild, v1alpha1.PhaseTeardown, materials(recovery.Work{}), gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), starts(recovery.JobRender), ""},
-		"teardown: leftovers, inputs lost": {in(rebuild, v1alpha1.PhaseTeardown, requested, materials(recovery.Work{}), gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), recovery.Discard, ""},
-		"cleanup: inputs lost":             {in(drilling, v1alpha1.PhaseCleanup, materials(recovery.Work{})), recovery.RecordDelete, ""},
-		"teardown: recorded":               {in(teardown, v1alpha1.PhaseTeardown, requested), recovery.Delete, ""},
-		"teardown: deletion sent":          {in(teardown, v1alpha1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0; c.Blocker = &capi.Item{Kind: "Machine", Name: "m"} })), recovery.Wait, "blocked by Machine m"},
-		"teardown: paused":                 {in(teardown, v1alpha1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0; c.Paused = true })), recovery.Wait, "unpaused"},
-		"teardown: replaced":               {in(teardown, v1alpha1.PhaseTeardown, cluster(func(c *recovery.Cluster) { c.UID = "third" })), recovery.Fail, "is not the one that the run recorded"},
-		"teardown: gone":                   {in(teardown, v1alpha1.PhaseTeardown, requested, gone()), recovery.Advance, ""},
-		"teardown: gone by itself":         {in(teardown, v1alpha1.PhaseTeardown, gone()), recovery.Advance, ""},
-		"teardown: leftovers going":        {in(teardown, v1alpha1.PhaseTeardown, requested, gone(capi.Item{Kind: "Machine", Name: "m", Deleting: true})), recovery.Wait, "Machine m"},
-		"teardown: leftovers ours":         {in(teardown, v1alpha1.PhaseTeardown, requested, gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), recovery.Discard, ""},
-		"teardown: leftovers foreign":      {in(teardown, v1alpha1.PhaseTeardown, requested, gone(capi.Item{Kind: "Secret", Name: "s"})), recovery.Advance, ""},
-		"cleanup: made before a crash": {in(drilling, v1alpha1.PhaseCleanup, func(o *recovery.Observation) {
+		"teardown: alive":                  {in(teardown, v1beta1.PhaseTeardown), recovery.RecordDelete, ""},
+		"teardown: inputs lost":            {in(teardown, v1beta1.PhaseTeardown, materials(recovery.Work{})), starts(recovery.JobRender), ""},
+		"teardown: recorded, inputs lost":  {in(rebuild, v1beta1.PhaseTeardown, requested, materials(recovery.Work{})), starts(recovery.JobRender), ""},
+		"teardown: inputs changed":         {in(teardown, v1beta1.PhaseTeardown, materials(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "digest")})), recovery.Fail, "digest"},
+		"teardown: remains, inputs lost":   {in(rebuild, v1beta1.PhaseTeardown, materials(recovery.Work{}), gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), starts(recovery.JobRender), ""},
+		"teardown: leftovers, inputs lost": {in(rebuild, v1beta1.PhaseTeardown, requested, materials(recovery.Work{}), gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), recovery.Discard, ""},
+		"cleanup: inputs lost":             {in(drilling, v1beta1.PhaseCleanup, materials(recovery.Work{})), recovery.RecordDelete, ""},
+		"teardown: recorded":               {in(teardown, v1beta1.PhaseTeardown, requested), recovery.Delete, ""},
+		"teardown: deletion sent":          {in(teardown, v1beta1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0; c.Blocker = &capi.Item{Kind: "Machine", Name: "m"} })), recovery.Wait, "blocked by Machine m"},
+		"teardown: paused":                 {in(teardown, v1beta1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0; c.Paused = true })), recovery.Wait, "unpaused"},
+		"teardown: replaced":               {in(teardown, v1beta1.PhaseTeardown, cluster(func(c *recovery.Cluster) { c.UID = "third" })), recovery.Fail, "is not the one that the run recorded"},
+		"teardown: gone":                   {in(teardown, v1beta1.PhaseTeardown, requested, gone()), recovery.Advance, ""},
+		"teardown: gone by itself":         {in(teardown, v1beta1.PhaseTeardown, gone()), recovery.Advance, ""},
+		"teardown: leftovers going":        {in(teardown, v1beta1.PhaseTeardown, requested, gone(capi.Item{Kind: "Machine", Name: "m", Deleting: true})), recovery.Wait, "Machine m"},
+		"teardown: leftovers ours":         {in(teardown, v1beta1.PhaseTeardown, requested, gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), recovery.Discard, ""},
+		"teardown: leftovers foreign":      {in(teardown, v1beta1.PhaseTeardown, requested, gone(capi.Item{Kind: "Secret", Name: "s"})), recovery.Advance, ""},
+		"cleanup: made before a crash": {in(drilling, v1beta1.PhaseCleanup, func(o *recovery.Observation) {
 			o.Run.Status.Target.UID = ""
 			o.Cluster.Stamp.Run = "run-uid"
 		}), recovery.PinTarget, ""},
-		"cleanup: of another": {in(drilling, v1alpha1.PhaseCleanup, func(o *recovery.Observation) { o.Run.Status.Target.UID = "" }), recovery.Fail, "was not changed"},
+		"cleanup: of another": {in(drilling, v1beta1.PhaseCleanup, func(o *recovery.Observation) { o.Run.Status.Target.UID = "" }), recovery.Fail, "was not changed"},
 
-		"provision: nothing made":                 {in(rebuild, v1alpha1.PhaseProvision, unmade), recovery.Create, ""},
-		"provision: inputs lost":                  {in(rebuild, v1alpha1.PhaseProvision, unmade, materials(recovery.Work{})), starts(recovery.JobRender), ""},
-		"provision: inputs on way":                {in(rebuild, v1alpha1.PhaseProvision, unmade, materials(recovery.Work{State: recovery.WorkRunning})), recovery.Wait, "rendered again"},
-		"provision: inputs changed":               {in(rebuild, v1alpha1.PhaseProvision, unmade, materials(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "digest")})), recovery.Fail, "digest"},
-		"provision: renders differently":          {in(rebuild, v1alpha1.PhaseProvision, unmade, differently), records(recovery.JobRender), ""},
-		"drill: renders differently":              {in(drilling, v1alpha1.PhaseProvision, unmade, differently), recovery.Fail, "renders differently"},
-		"waves: renders differently":              {in(rebuild, v1alpha1.PhaseWaves, differently), records(recovery.JobRender), ""},
-		"verify: renders differently":             {in(rebuild, v1alpha1.PhaseVerify, differently), recovery.Fail, "renders differently"},
-		"teardown: renders differently":           {in(rebuild, v1alpha1.PhaseTeardown, differently), recovery.Fail, "renders differently"},
-		"teardown: recorded, renders differently": {in(rebuild, v1alpha1.PhaseTeardown, requested, differently), recovery.Fail, "renders differently"},
-		"teardown: sent, renders differently":     {in(rebuild, v1alpha1.PhaseTeardown, requested, differently, gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), recovery.Discard, ""},
-		"provision: not serving":                  {in(rebuild, v1alpha1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.Initialized = false })), recovery.Wait, "the control plane of dev to start"},
-		"provision: no kubeconfig":                {in(rebuild, v1alpha1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.Kubeconfig = false })), recovery.Wait, "Secret fleet/dev-kubeconfig"},
-		"provision: serving":                      {in(rebuild, v1alpha1.PhaseProvision), recovery.Advance, ""},
-		"provision: no workers yet":               {in(rebuild, v1alpha1.PhaseProvision, wanting), recovery.Advance, ""},
-		"provision: vanished":                     {in(rebuild, v1alpha1.PhaseProvision, gone()), recovery.Fail, "was deleted during the run"},
-		"provision: replaced":                     {in(rebuild, v1alpha1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.UID = "third" })), recovery.Fail, "is not the one that the run recorded"},
-		"provision: being deleted":                {in(rebuild, v1alpha1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.Fail, "being deleted"},
-		"bootstrap: not asked":                    {in(rebuild, v1alpha1.PhaseBootstrap), recovery.Wait, "API server of dev"},
-		"bootstrap: no answer":                    {in(rebuild, v1alpha1.PhaseBootstrap, cluster(func(c *recovery.Cluster) { c.HealthErr = errors.New("connection refused") })), recovery.Wait, "the API server of dev (connection refused)"},
-		"bootstrap: unsafe": {in(rebuild, v1alpha1.PhaseBootstrap, cluster(func(c *recovery.Cluster) {
+		"provision: nothing made":                 {in(rebuild, v1beta1.PhaseProvision, unmade), recovery.Create, ""},
+		"provision: inputs lost":                  {in(rebuild, v1beta1.PhaseProvision, unmade, materials(recovery.Work{})), starts(recovery.JobRender), ""},
+		"provision: inputs on way":                {in(rebuild, v1beta1.PhaseProvision, unmade, materials(recovery.Work{State: recovery.WorkRunning})), recovery.Wait, "rendered again"},
+		"provision: inputs changed":               {in(rebuild, v1beta1.PhaseProvision, unmade, materials(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "digest")})), recovery.Fail, "digest"},
+		"provision: renders differently":          {in(rebuild, v1beta1.PhaseProvision, unmade, differently), records(recovery.JobRender), ""},
+		"drill: renders differently":              {in(drilling, v1beta1.PhaseProvision, unmade, differently), recovery.Fail, "renders differently"},
+		"waves: renders differently":              {in(rebuild, v1beta1.PhaseWaves, differently), records(recovery.JobRender), ""},
+		"verify: renders differently":             {in(rebuild, v1beta1.PhaseVerify, differently), recovery.Fail, "renders differently"},
+		"teardown: renders differently":           {in(rebuild, v1beta1.PhaseTeardown, differently), recovery.Fail, "renders differently"},
+		"teardown: recorded, renders differently": {in(rebuild, v1beta1.PhaseTeardown, requested, differently), recovery.Fail, "renders differently"},
+		"teardown: sent, renders differently":     {in(rebuild, v1beta1.PhaseTeardown, requested, differently, gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), recovery.Discard, ""},
+		"provision: not serving":                  {in(rebuild, v1beta1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.Initialized = false })), recovery.Wait, "the control plane of dev to start"},
+		"provision: no kubeconfig":                {in(rebuild, v1beta1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.Kubeconfig = false })), recovery.Wait, "Secret fleet/dev-kubeconfig"},
+		"provision: serving":                      {in(rebuild, v1beta1.PhaseProvision), recovery.Advance, ""},
+		"provision: no workers yet":               {in(rebuild, v1beta1.PhaseProvision, wanting), recovery.Advance, ""},
+		"provision: vanished":                     {in(rebuild, v1beta1.PhaseProvision, gone()), recovery.Fail, "was deleted during the run"},
+		"provision: replaced":                     {in(rebuild, v1beta1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.UID = "third" })), recovery.Fail, "is not the one that the run recorded"},
+		"provision: being deleted":                {in(rebuild, v1beta1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.Fail, "being deleted"},
+		"bootstrap: not asked":                    {in(rebuild, v1beta1.PhaseBootstrap), recovery.Wait, "API server of dev"},
+		"bootstrap: no answer":                    {in(rebuild, v1beta1.PhaseBootstrap, cluster(func(c *recovery.Cluster) { c.HealthErr = errors.New("connection refused") })), recovery.Wait, "the API server of dev (connection refused)"},
+		"bootstrap: unsafe": {in(rebuild, v1beta1.PhaseBootstrap, cluster(func(c *recovery.Cluster) {
 			c.HealthErr = &capi.RefusedError{Reason: "UnsafeKubeconfig", Message: "exec"}
 		})), recovery.Fail, "exec"},
-		"bootstrap: identity unknown": {in(rebuild, v1alpha1.PhaseBootstrap, health(1, "system"), func(o *recovery.Observation) { o.Run.Status.Target.KubeSystemUID = "" }), recovery.PinSystem, ""},
-		"bootstrap: another identity": {in(rebuild, v1alpha1.PhaseBootstrap, health(1, "imposter")), recovery.Fail, "connects to a different cluster"},
-		"bootstrap: no nodes":         {in(rebuild, v1alpha1.PhaseBootstrap, health(0, "system")), recovery.Wait, "1 node of dev"},
-		"bootstrap: a node says why":  {in(rebuild, v1alpha1.PhaseBootstrap, health(0, "system"), func(o *recovery.Observation) { o.Cluster.Health.NotReady = "node a is not Ready: no CNI" }), recovery.Wait, "0 are; node a is not Ready: no CNI"},
-		"bootstrap: usable":           {in(rebuild, v1alpha1.PhaseBootstrap, health(1, "system")), recovery.Advance, ""},
-		"secrets":                     {in(rebuild, v1alpha1.PhaseSecrets), recovery.WriteBootstrapSecrets, ""},
-		"secrets: vanished":           {in(rebuild, v1alpha1.PhaseSecrets, gone()), recovery.Fail, "was deleted during the run"},
-		"waves: not begun":            {in(rebuild, v1alpha1.PhaseWaves), starts(recovery.JobApply), ""},
-		"waves: inputs lost":          {in(rebuild, v1alpha1.PhaseWaves, materials(recovery.Work{})), starts(recovery.JobRender), ""},
-		"waves: running":              {in(rebuild, v1alpha1.PhaseWaves, work(recovery.Work{State: recovery.WorkRunning, Waiting: "Deployment x"})), recovery.Wait, "Deployment x"},
-		"waves: done":                 {in(rebuild, v1alpha1.PhaseWaves, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobApply), ""},
-		"waves: failed":               {in(rebuild, v1alpha1.PhaseWaves, work(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "Deployment x")})), recovery.Fail, "Deployment x"},
-		"waves: vanished":             {in(rebuild, v1alpha1.PhaseWaves, gone(), work(recovery.Work{State: recovery.WorkReady})), recovery.Fail, "was deleted during the run"},
-		"bootstrap: long without":     {in(rebuild, v1alpha1.PhaseBootstrap, health(0, "system"), func(o *recovery.Observation) { o.Now = t0.Add(2 * time.Minute) }), recovery.Wait, "minReadyNodes of the plan to 0"},
-		"verify: no workers yet":      {in(rebuild, v1alpha1.PhaseVerify, wanting), recovery.Wait, "WorkersNotAvailable"},
-		"verify: workers went":        {in(rebuild, v1alpha1.PhaseVerify, wanting, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify), ""},
-		"verify: not begun":           {in(rebuild, v1alpha1.PhaseVerify), starts(recovery.JobVerify), ""},
-		"verify: inputs lost":         {in(rebuild, v1alpha1.PhaseVerify, materials(recovery.Work{})), starts(recovery.JobRender), ""},
-		"verify: done":                {in(rebuild, v1alpha1.PhaseVerify, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify), ""},
-		"verify: not marked yet":      {in(rebuild, v1alpha1.PhaseVerify, recovered, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.MarkApplied, ""},
-		"verify: recorded":            {in(rebuild, v1alpha1.PhaseVerify, recovered, func(o *recovery.Observation) { o.Now = t0.Add(time.Minute - 1) }), recovery.MarkApplied, ""},
-		"verify: marked": {in(rebuild, v1alpha1.PhaseVerify, recovered, cluster(func(c *recovery.Cluster) {
+		"bootstrap: identity unknown": {in(rebuild, v1beta1.PhaseBootstrap, health(1, "system"), func(o *recovery.Observation) { o.Run.Status.Target.KubeSystemUID = "" }), recovery.PinSystem, ""},
+		"bootstrap: another identity": {in(rebuild, v1beta1.PhaseBootstrap, health(1, "imposter")), recovery.Fail, "connects to a different cluster"},
+		"bootstrap: no nodes":         {in(rebuild, v1beta1.PhaseBootstrap, health(0, "system")), recovery.Wait, "1 node of dev"},
+		"bootstrap: a node says why":  {in(rebuild, v1beta1.PhaseBootstrap, health(0, "system"), func(o *recovery.Observation) { o.Cluster.Health.NotReady = "node a is not Ready: no CNI" }), recovery.Wait, "0 are; node a is not Ready: no CNI"},
+		"bootstrap: usable":           {in(rebuild, v1beta1.PhaseBootstrap, health(1, "system")), recovery.Advance, ""},
+		"secrets":                     {in(rebuild, v1beta1.PhaseSecrets), recovery.WriteBootstrapSecrets, ""},
+		"secrets: vanished":           {in(rebuild, v1beta1.PhaseSecrets, gone()), recovery.Fail, "was deleted during the run"},
+		"waves: not begun":            {in(rebuild, v1beta1.PhaseWaves), starts(recovery.JobApply), ""},
+		"waves: inputs lost":          {in(rebuild, v1beta1.PhaseWaves, materials(recovery.Work{})), starts(recovery.JobRender), ""},
+		"waves: running":              {in(rebuild, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkRunning, Waiting: "Deployment x"})), recovery.Wait, "Deployment x"},
+		"waves: done":                 {in(rebuild, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobApply), ""},
+		"waves: failed":               {in(rebuild, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "Deployment x")})), recovery.Fail, "Deployment x"},
+		"waves: vanished":             {in(rebuild, v1beta1.PhaseWaves, gone(), work(recovery.Work{State: recovery.WorkReady})), recovery.Fail, "was deleted during the run"},
+		"bootstrap: long without":     {in(rebuild, v1beta1.PhaseBootstrap, health(0, "system"), func(o *recovery.Observation) { o.Now = t0.Add(2 * time.Minute) }), recovery.Wait, "minReadyNodes of the plan to 0"},
+		"verify: no workers yet":      {in(rebuild, v1beta1.PhaseVerify, wanting), recovery.Wait, "WorkersNotAvailable"},
+		"verify: workers went":        {in(rebuild, v1beta1.PhaseVerify, wanting, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify), ""},
+		"verify: not begun":           {in(rebuild, v1beta1.PhaseVerify), starts(recovery.JobVerify), ""},
+		"verify: inputs lost":         {in(rebuild, v1beta1.PhaseVerify, materials(recovery.Work{})), starts(recovery.JobRender), ""},
+		"verify: done":                {in(rebuild, v1beta1.PhaseVerify, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify), ""},
+		"verify: not marked yet":      {in(rebuild, v1beta1.PhaseVerify, recovered, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.MarkApplied, ""},
+		"verify: recorded":            {in(rebuild, v1beta1.PhaseVerify, recovered, func(o *recovery.Observation) { o.Now = t0.Add(time.Minute - 1) }), recovery.MarkApplied, ""},
+		"verify: marked": {in(rebuild, v1beta1.PhaseVerify, recovered, cluster(func(c *recovery.Cluster) {
 			c.Conditions = append(c.Conditions, metav1.Condition{Type: capi.GateCondition, Status: metav1.ConditionTrue})
 		})), recovery.Advance, ""},
 	} {
@@ -304,28 +304,28 @@ func TestDecide(t *testing.T) {
 // TestReasonsToWait checks the reasons that the advice of refloat why depends on.
 func TestReasonsToWait(t *testing.T) {
 	deleting := func(blocker *capi.Item, paused bool) recovery.Observation {
-		return in(teardown, v1alpha1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince, c.Blocker, c.Paused = t0, blocker, paused }))
+		return in(teardown, v1beta1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince, c.Blocker, c.Paused = t0, blocker, paused }))
 	}
 	left := func(item capi.Item) recovery.Observation {
-		return in(teardown, v1alpha1.PhaseTeardown, requested, gone(item))
+		return in(teardown, v1beta1.PhaseTeardown, requested, gone(item))
 	}
 	later := func(o *recovery.Observation) { o.Now = o.Now.Add(time.Minute) }
 	for _, test := range []struct {
 		o    recovery.Observation
 		want string
 	}{
-		{in(rebuild, "", unstarted, lock(recovery.LockTaken)), v1alpha1.ReasonLocked},
-		{in(rebuild, v1alpha1.PhaseWaves, work(recovery.Work{State: recovery.WorkBackoff})), v1alpha1.ReasonRetrying},
-		{in(rebuild, v1alpha1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.Paused = true })), v1alpha1.ReasonClusterPaused},
-		{in(rebuild, v1alpha1.PhaseBootstrap, health(0, "system")), ""},
-		{in(rebuild, v1alpha1.PhaseBootstrap, health(0, "system"), later), v1alpha1.ReasonNodesLate},
-		{deleting(nil, false), v1alpha1.ReasonClusterDeleting},
-		{deleting(nil, true), v1alpha1.ReasonClusterPaused},
-		{deleting(&capi.Item{}, false), v1alpha1.ReasonDeletionBlocked},
-		{deleting(&capi.Item{Reason: v1alpha1.ReasonMachineHook}, false), v1alpha1.ReasonMachineHook},
-		{left(capi.Item{Owned: true}), v1alpha1.ReasonLeftovers},
-		{left(capi.Item{Owned: true, InUse: true}), v1alpha1.ReasonClassInUse},
-		{left(capi.Item{Deleting: true, Finalizers: []string{"example.com/held"}}), v1alpha1.ReasonDeletionBlocked},
+		{in(rebuild, "", unstarted, lock(recovery.LockTaken)), v1beta1.ReasonLocked},
+		{in(rebuild, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkBackoff})), v1beta1.ReasonRetrying},
+		{in(rebuild, v1beta1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.Paused = true })), v1beta1.ReasonClusterPaused},
+		{in(rebuild, v1beta1.PhaseBootstrap, health(0, "system")), ""},
+		{in(rebuild, v1beta1.PhaseBootstrap, health(0, "system"), later), v1beta1.ReasonNodesLate},
+		{deleting(nil, false), v1beta1.ReasonClusterDeleting},
+		{deleting(nil, true), v1beta1.ReasonClusterPaused},
+		{deleting(&capi.Item{}, false), v1beta1.ReasonDeletionBlocked},
+		{deleting(&capi.Item{Reason: v1beta1.ReasonMachineHook}, false), v1beta1.ReasonMachineHook},
+		{left(capi.Item{Owned: true}), v1beta1.ReasonLeftovers},
+		{left(capi.Item{Owned: true, InUse: true}), v1beta1.ReasonClassInUse},
+		{left(capi.Item{Deleting: true, Finalizers: []string{"example.com/held"}}), v1beta1.ReasonDeletionBlocked},
 	} {
 		if got := Next(test.o); got.Action != recovery.Wait || got.Reason != test.want {
 			t.Errorf("decided %+v, want to wait with reason %q", got, test.want)
@@ -336,18 +336,18 @@ func TestReasonsToWait(t *testing.T) {
 // TestEveryPhaseHasADeadline checks the deadline of each phase while it waits.
 func TestEveryPhaseHasADeadline(t *testing.T) {
 	waits := work(recovery.Work{State: recovery.WorkRunning})
-	for phase, test := range map[v1alpha1.Phase]struct {
+	for phase, test := range map[v1beta1.Phase]struct {
 		limit time.Duration
 		waits change
 	}{
-		v1alpha1.PhasePreflight: {5 * time.Minute, waits},
-		v1alpha1.PhaseProvision: {20 * time.Minute, cluster(func(c *recovery.Cluster) { c.Initialized = false })},
-		v1alpha1.PhaseBootstrap: {20 * time.Minute, health(0, "system")},
-		v1alpha1.PhaseWaves:     {50 * time.Minute, waits},
+		v1beta1.PhasePreflight: {5 * time.Minute, waits},
+		v1beta1.PhaseProvision: {20 * time.Minute, cluster(func(c *recovery.Cluster) { c.Initialized = false })},
+		v1beta1.PhaseBootstrap: {20 * time.Minute, health(0, "system")},
+		v1beta1.PhaseWaves:     {50 * time.Minute, waits},
 		// Verify has ten minutes, counted from when the cluster has to be ready; here all phases
 		// began at once. Deletions have an extra minute for the survey and five for the drain.
-		v1alpha1.PhaseVerify:  {30 * time.Minute, waits},
-		v1alpha1.PhaseCleanup: {36 * time.Minute, gone(capi.Item{Kind: "Machine", Name: "m", Deleting: true})},
+		v1beta1.PhaseVerify:  {30 * time.Minute, waits},
+		v1beta1.PhaseCleanup: {36 * time.Minute, gone(capi.Item{Kind: "Machine", Name: "m", Deleting: true})},
 	} {
 		o := in(drilling, phase, test.waits)
 		if got := recovery.Deadline(o.Run).Sub(t0); got != test.limit {
@@ -374,24 +374,24 @@ func TestEndSeenLate(t *testing.T) {
 		o    recovery.Observation
 		want recovery.Action
 	}{
-		"preflight done":          {in(rebuild, v1alpha1.PhasePreflight, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobPreflight)},
-		"preflight not begun":     {in(rebuild, v1alpha1.PhasePreflight, late), recovery.Fail},
-		"teardown done":           {in(rebuild, v1alpha1.PhaseTeardown, late, gone()), recovery.Advance},
-		"teardown not begun":      {in(rebuild, v1alpha1.PhaseTeardown, late), recovery.Fail},
-		"serving":                 {in(rebuild, v1alpha1.PhaseProvision, late), recovery.Advance},
-		"cluster not made":        {in(rebuild, v1alpha1.PhaseProvision, late, unmade), recovery.Fail},
-		"bootstrapped":            {in(rebuild, v1alpha1.PhaseBootstrap, late, health(1, "system")), recovery.Advance},
-		"applied":                 {in(rebuild, v1alpha1.PhaseWaves, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobApply)},
-		"apply not begun":         {in(rebuild, v1alpha1.PhaseWaves, late), recovery.Fail},
-		"verified":                {in(rebuild, v1alpha1.PhaseVerify, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify)},
-		"cleanup not begun":       {in(drilling, v1alpha1.PhaseCleanup, late), recovery.RecordDelete},
-		"cleanup not sent":        {in(drilling, v1alpha1.PhaseCleanup, late, requested), recovery.Delete},
-		"cleanup stuck":           {in(drilling, v1alpha1.PhaseCleanup, late, requested, deleting), recovery.MarkLate},
-		"cleanup stuck, told":     {in(drilling, v1alpha1.PhaseCleanup, late, requested, deleting, told), recovery.ReleaseLock},
-		"cleanup stuck, no lock":  {in(drilling, v1alpha1.PhaseCleanup, late, requested, deleting, told, lock(recovery.LockTaken)), recovery.Wait},
-		"cleanup drains":          {in(drilling, v1alpha1.PhaseCleanup, late, func(o *recovery.Observation) { o.Run.Status.Target.Drain = nil }, told, work(recovery.Work{State: recovery.WorkRunning})), recovery.Wait},
-		"cleanup done":            {in(drilling, v1alpha1.PhaseCleanup, late, requested, gone()), recovery.Advance},
-		"cleanup leftovers stuck": {in(drilling, v1alpha1.PhaseCleanup, late, requested, gone(capi.Item{Kind: "Machine", Name: "m", Deleting: true})), recovery.Fail},
+		"preflight done":          {in(rebuild, v1beta1.PhasePreflight, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobPreflight)},
+		"preflight not begun":     {in(rebuild, v1beta1.PhasePreflight, late), recovery.Fail},
+		"teardown done":           {in(rebuild, v1beta1.PhaseTeardown, late, gone()), recovery.Advance},
+		"teardown not begun":      {in(rebuild, v1beta1.PhaseTeardown, late), recovery.Fail},
+		"serving":                 {in(rebuild, v1beta1.PhaseProvision, late), recovery.Advance},
+		"cluster not made":        {in(rebuild, v1beta1.PhaseProvision, late, unmade), recovery.Fail},
+		"bootstrapped":            {in(rebuild, v1beta1.PhaseBootstrap, late, health(1, "system")), recovery.Advance},
+		"applied":                 {in(rebuild, v1beta1.PhaseWaves, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobApply)},
+		"apply not begun":         {in(rebuild, v1beta1.PhaseWaves, late), recovery.Fail},
+		"verified":                {in(rebuild, v1beta1.PhaseVerify, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify)},
+		"cleanup not begun":       {in(drilling, v1beta1.PhaseCleanup, late), recovery.RecordDelete},
+		"cleanup not sent":        {in(drilling, v1beta1.PhaseCleanup, late, requested), recovery.Delete},
+		"cleanup stuck":           {in(drilling, v1beta1.PhaseCleanup, late, requested, deleting), recovery.MarkLate},
+		"cleanup stuck, told":     {in(drilling, v1beta1.PhaseCleanup, late, requested, deleting, told), recovery.ReleaseLock},
+		"cleanup stuck, no lock":  {in(drilling, v1beta1.PhaseCleanup, late, requested, deleting, told, lock(recovery.LockTaken)), recovery.Wait},
+		"cleanup drains":          {in(drilling, v1beta1.PhaseCleanup, late, func(o *recovery.Observation) { o.Run.Status.Target.Drain = nil }, told, work(recovery.Work{State: recovery.WorkRunning})), recovery.Wait},
+		"cleanup done":            {in(drilling, v1beta1.PhaseCleanup, late, requested, gone()), recovery.Advance},
+		"cleanup leftovers stuck": {in(drilling, v1beta1.PhaseCleanup, late, requested, gone(capi.Item{Kind: "Machine", Name: "m", Deleting: true})), recovery.Fail},
 	} {
 		if d := Next(test.o); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
@@ -400,7 +400,7 @@ func TestEndSeenLate(t *testing.T) {
 }
 
 func TestLimitOfATeardown(t *testing.T) {
-	if got := recovery.Deadline(in(teardown, v1alpha1.PhaseTeardown).Run).Sub(t0); got != 36*time.Minute {
+	if got := recovery.Deadline(in(teardown, v1beta1.PhaseTeardown).Run).Sub(t0); got != 36*time.Minute {
 		t.Errorf("Teardown: %s", got)
 	}
 }
@@ -420,13 +420,13 @@ func TestLimitsDoNotOverflow(t *testing.T) {
 		"longest":  {math.MaxInt64, math.MaxInt32, week + 24*time.Hour},
 		"shortest": {1, math.MaxInt32, math.MaxInt32*2 + 1},
 	} {
-		run := in(rebuild, v1alpha1.PhaseWaves).Run
+		run := in(rebuild, v1beta1.PhaseWaves).Run
 		run.Status.Pinned.Waves, run.Status.Pinned.Plan.Waves.Timeout.Duration = test.waves, test.timeout
 		if got := recovery.Deadline(run).Sub(t0); got != test.want {
 			t.Errorf("%s: %s, want %s", name, got, test.want)
 		}
 	}
-	run := in(rebuild, v1alpha1.PhaseProvision).Run
+	run := in(rebuild, v1beta1.PhaseProvision).Run
 	run.Status.Pinned.Plan.Cluster.Ready.Timeout.Duration = math.MaxInt64
 	if got := recovery.Deadline(run).Sub(t0); got != week {
 		t.Errorf("Provision: %s", got)

@@ -8,7 +8,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/drain"
@@ -19,23 +19,23 @@ import (
 func known(o *recovery.Observation) { recovery.Outgoing(o.Run).KubeSystemUID = "system" }
 
 // drained adds a record of a drain.
-func drained(change func(*v1alpha1.DrainRecord)) func(*recovery.Observation) {
+func drained(change func(*v1beta1.DrainRecord)) func(*recovery.Observation) {
 	return func(o *recovery.Observation) {
 		known(o)
-		d := &v1alpha1.DrainRecord{StartedAt: *recovery.Micro(t0)}
+		d := &v1beta1.DrainRecord{StartedAt: *recovery.Micro(t0)}
 		change(d)
 		recovery.Outgoing(o.Run).Drain = d
 	}
 }
 
-func ended(outcome v1alpha1.DrainOutcome) func(*recovery.Observation) {
-	return drained(func(d *v1alpha1.DrainRecord) { d.FinishedAt, d.Outcome = recovery.Micro(t0), outcome })
+func ended(outcome v1beta1.DrainOutcome) func(*recovery.Observation) {
+	return drained(func(d *v1beta1.DrainRecord) { d.FinishedAt, d.Outcome = recovery.Micro(t0), outcome })
 }
 
 func TestDrainFirst(t *testing.T) {
-	begun := drained(func(*v1alpha1.DrainRecord) {})
+	begun := drained(func(*v1beta1.DrainRecord) {})
 	ready, running := work(recovery.Work{State: recovery.WorkReady}), work(recovery.Work{State: recovery.WorkRunning, Waiting: "Service shop/web to be released"})
-	skip := func(o *recovery.Observation) { o.Run.Status.Pinned.Plan.Teardown.Drain.Policy = v1alpha1.DrainSkip }
+	skip := func(o *recovery.Observation) { o.Run.Status.Pinned.Plan.Teardown.Drain.Policy = v1beta1.DrainSkip }
 	deleting := cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })
 	held := hold(t0.Add(time.Hour))
 	undrained := func(o *recovery.Observation) { o.Run.Status.Target.Drain = nil }
@@ -43,25 +43,25 @@ func TestDrainFirst(t *testing.T) {
 		o    recovery.Observation
 		want recovery.Action
 	}{
-		"asked first":               {in(teardown, v1alpha1.PhaseTeardown, known), starts(recovery.JobSurvey)},
-		"before a rebuild":          {in(rebuild, v1alpha1.PhaseTeardown, known), starts(recovery.JobSurvey)},
-		"after a drill":             {in(drilling, v1alpha1.PhaseCleanup, undrained), starts(recovery.JobSurvey)},
-		"it never answered":         {in(teardown, v1alpha1.PhaseTeardown), recovery.RecordDelete},
-		"not wanted":                {in(teardown, v1alpha1.PhaseTeardown, known, skip), recovery.RecordDelete},
-		"deleted by a user":         {in(teardown, v1alpha1.PhaseTeardown, known, deleting), recovery.RecordDelete},
-		"held":                      {in(teardown, v1alpha1.PhaseTeardown, known, held), recovery.Fail},
-		"held meanwhile":            {in(teardown, v1alpha1.PhaseTeardown, begun, held), recovery.Fail},
-		"another process":           {in(teardown, v1alpha1.PhaseTeardown, known, materials(recovery.Work{})), starts(recovery.JobRender)},
-		"asked":                     {in(teardown, v1alpha1.PhaseTeardown, known, ready), records(recovery.JobSurvey)},
-		"begun":                     {in(teardown, v1alpha1.PhaseTeardown, begun), starts(recovery.JobDrain)},
-		"under way":                 {in(teardown, v1alpha1.PhaseTeardown, begun, running), recovery.Wait},
-		"over":                      {in(teardown, v1alpha1.PhaseTeardown, begun, ready), records(recovery.JobDrain)},
-		"nothing to do":             {in(teardown, v1alpha1.PhaseTeardown, ended(v1alpha1.DrainNothing)), recovery.RecordDelete},
-		"drained":                   {in(teardown, v1alpha1.PhaseTeardown, ended(v1alpha1.DrainComplete)), recovery.RecordDelete},
-		"out of time":               {in(teardown, v1alpha1.PhaseTeardown, ended(v1alpha1.DrainTimedOut)), recovery.RecordDelete},
-		"deletion recorded already": {in(teardown, v1alpha1.PhaseTeardown, ended(v1alpha1.DrainComplete), requested), recovery.Delete},
-		"late":                      {in(teardown, v1alpha1.PhaseTeardown, begun, running, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.Fail},
-		"a drill is never late":     {in(drilling, v1alpha1.PhaseCleanup, undrained, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), starts(recovery.JobSurvey)},
+		"asked first":               {in(teardown, v1beta1.PhaseTeardown, known), starts(recovery.JobSurvey)},
+		"before a rebuild":          {in(rebuild, v1beta1.PhaseTeardown, known), starts(recovery.JobSurvey)},
+		"after a drill":             {in(drilling, v1beta1.PhaseCleanup, undrained), starts(recovery.JobSurvey)},
+		"it never answered":         {in(teardown, v1beta1.PhaseTeardown), recovery.RecordDelete},
+		"not wanted":                {in(teardown, v1beta1.PhaseTeardown, known, skip), recovery.RecordDelete},
+		"deleted by a user":         {in(teardown, v1beta1.PhaseTeardown, known, deleting), recovery.RecordDelete},
+		"held":                      {in(teardown, v1beta1.PhaseTeardown, known, held), recovery.Fail},
+		"held meanwhile":            {in(teardown, v1beta1.PhaseTeardown, begun, held), recovery.Fail},
+		"another process":           {in(teardown, v1beta1.PhaseTeardown, known, materials(recovery.Work{})), starts(recovery.JobRender)},
+		"asked":                     {in(teardown, v1beta1.PhaseTeardown, known, ready), records(recovery.JobSurvey)},
+		"begun":                     {in(teardown, v1beta1.PhaseTeardown, begun), starts(recovery.JobDrain)},
+		"under way":                 {in(teardown, v1beta1.PhaseTeardown, begun, running), recovery.Wait},
+		"over":                      {in(teardown, v1beta1.PhaseTeardown, begun, ready), records(recovery.JobDrain)},
+		"nothing to do":             {in(teardown, v1beta1.PhaseTeardown, ended(v1beta1.DrainNothing)), recovery.RecordDelete},
+		"drained":                   {in(teardown, v1beta1.PhaseTeardown, ended(v1beta1.DrainComplete)), recovery.RecordDelete},
+		"out of time":               {in(teardown, v1beta1.PhaseTeardown, ended(v1beta1.DrainTimedOut)), recovery.RecordDelete},
+		"deletion recorded already": {in(teardown, v1beta1.PhaseTeardown, ended(v1beta1.DrainComplete), requested), recovery.Delete},
+		"late":                      {in(teardown, v1beta1.PhaseTeardown, begun, running, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.Fail},
+		"a drill is never late":     {in(drilling, v1beta1.PhaseCleanup, undrained, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), starts(recovery.JobSurvey)},
 	} {
 		if d := Next(test.o); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
@@ -73,7 +73,7 @@ func TestDrainFirst(t *testing.T) {
 // work again in a cluster that is kept.
 func TestInterruptedDrain(t *testing.T) {
 	failing := func(o *recovery.Observation) {
-		recovery.RecordFailure(o.Run, v1alpha1.Failure{Phase: v1alpha1.PhaseTeardown, Reason: "Held"}, t0)
+		recovery.RecordFailure(o.Run, v1beta1.Failure{Phase: v1beta1.PhaseTeardown, Reason: "Held"}, t0)
 	}
 	deleting := cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })
 	gone := cluster(func(c *recovery.Cluster) { *c = recovery.Cluster{} })
@@ -82,26 +82,26 @@ func TestInterruptedDrain(t *testing.T) {
 		changes []change
 		want    recovery.Action
 	}{
-		"in the middle":       {[]change{drained(func(*v1alpha1.DrainRecord) {}), failing}, recovery.ResumeDrained},
-		"after it":            {[]change{ended(v1alpha1.DrainComplete), failing}, recovery.ResumeDrained},
-		"after its time":      {[]change{ended(v1alpha1.DrainTimedOut), failing}, recovery.ResumeDrained},
-		"nothing was touched": {[]change{ended(v1alpha1.DrainNothing), failing}, recovery.StoreReport},
+		"in the middle":       {[]change{drained(func(*v1beta1.DrainRecord) {}), failing}, recovery.ResumeDrained},
+		"after it":            {[]change{ended(v1beta1.DrainComplete), failing}, recovery.ResumeDrained},
+		"after its time":      {[]change{ended(v1beta1.DrainTimedOut), failing}, recovery.ResumeDrained},
+		"nothing was touched": {[]change{ended(v1beta1.DrainNothing), failing}, recovery.StoreReport},
 		"not drained":         {[]change{known, failing}, recovery.StoreReport},
-		"being deleted":       {[]change{ended(v1alpha1.DrainComplete), requested, deleting, failing}, recovery.StoreReport},
-		"deleted":             {[]change{ended(v1alpha1.DrainComplete), requested, gone, failing}, recovery.StoreReport},
-		"never sent":          {[]change{ended(v1alpha1.DrainComplete), requested, failing}, recovery.ResumeDrained},
-		"unknown":             {[]change{ended(v1alpha1.DrainComplete), requested, silent, failing}, recovery.ResumeDrained},
-		"done":                {[]change{ended(v1alpha1.DrainComplete), failing, func(o *recovery.Observation) { steps.RecordResumed(o.Run, nil, t0) }}, recovery.StoreReport},
-		"in vain":             {[]change{ended(v1alpha1.DrainComplete), failing, func(o *recovery.Observation) { steps.RecordResumed(o.Run, errors.New("dead"), t0) }}, recovery.StoreReport},
+		"being deleted":       {[]change{ended(v1beta1.DrainComplete), requested, deleting, failing}, recovery.StoreReport},
+		"deleted":             {[]change{ended(v1beta1.DrainComplete), requested, gone, failing}, recovery.StoreReport},
+		"never sent":          {[]change{ended(v1beta1.DrainComplete), requested, failing}, recovery.ResumeDrained},
+		"unknown":             {[]change{ended(v1beta1.DrainComplete), requested, silent, failing}, recovery.ResumeDrained},
+		"done":                {[]change{ended(v1beta1.DrainComplete), failing, func(o *recovery.Observation) { steps.RecordResumed(o.Run, nil, t0) }}, recovery.StoreReport},
+		"in vain":             {[]change{ended(v1beta1.DrainComplete), failing, func(o *recovery.Observation) { steps.RecordResumed(o.Run, errors.New("dead"), t0) }}, recovery.StoreReport},
 	} {
-		if d := Next(in(teardown, v1alpha1.PhaseTeardown, test.changes...)); step(d) != test.want {
+		if d := Next(in(teardown, v1beta1.PhaseTeardown, test.changes...)); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
 		}
 	}
 }
 
 func TestRecordDrain(t *testing.T) {
-	o := in(teardown, v1alpha1.PhaseTeardown, known)
+	o := in(teardown, v1beta1.PhaseTeardown, known)
 	entries := []drain.Entry{{Kind: drain.LoadBalancer, ID: "192.0.2.1", Object: "Service shop/web"}, {Kind: drain.Volume, ID: "csi vol-1", Object: "PersistentVolume v", Kept: true}}
 	steps.RecordSurvey(o.Run, steps.Surveyed{Survey: drain.Survey{Needed: true, Newest: t0, Ledger: entries}}, t0)
 	record := o.Run.Status.Previous.Drain
@@ -109,7 +109,7 @@ func TestRecordDrain(t *testing.T) {
 		t.Errorf("surveyed: %+v", record)
 	}
 	steps.RecordDrain(o.Run, drain.Outcome{Complete: true, Left: entries[1:]}, t0)
-	if record.Outcome != v1alpha1.DrainComplete || record.LeftCount != 1 || record.Left[0].ID != "csi vol-1" || !strings.HasPrefix(record.Message, "1 of 2 ") {
+	if record.Outcome != v1beta1.DrainComplete || record.LeftCount != 1 || record.Left[0].ID != "csi vol-1" || !strings.HasPrefix(record.Message, "1 of 2 ") {
 		t.Errorf("drained: %+v", record)
 	}
 	o.Cluster = recovery.Cluster{}
@@ -120,13 +120,13 @@ func TestRecordDrain(t *testing.T) {
 	steps.RecordSurvey(o.Run, steps.Surveyed{Survey: drain.Survey{Needed: true, Ledger: entries}}, t0)
 	record = o.Run.Status.Previous.Drain
 	steps.RecordDrain(o.Run, drain.Outcome{Unreadable: true, Waiting: "the cluster to answer"}, t0)
-	if record.Outcome != v1alpha1.DrainTimedOut || record.LeftCount != 2 || !strings.HasPrefix(record.Message, "0 of 2 ") {
+	if record.Outcome != v1beta1.DrainTimedOut || record.LeftCount != 2 || !strings.HasPrefix(record.Message, "0 of 2 ") {
 		t.Errorf("never seen again: %+v", record)
 	}
 
 	many := make([]drain.Entry, 100)
 	steps.RecordDrain(o.Run, drain.Outcome{Waiting: "Service shop/web to be released", Left: many, Refused: []string{"Service shop/web: Forbidden"}}, t0)
-	if record.Outcome != v1alpha1.DrainTimedOut || record.LeftCount != 100 || len(record.Left) != steps.MaxLeft ||
+	if record.Outcome != v1beta1.DrainTimedOut || record.LeftCount != 100 || len(record.Left) != steps.MaxLeft ||
 		!strings.Contains(record.Message, "Service shop/web to be released") || !strings.Contains(record.Message, "Forbidden") {
 		t.Errorf("out of time: %+v", record)
 	}
@@ -135,13 +135,13 @@ func TestRecordDrain(t *testing.T) {
 // TestDataOutside checks for each loss policy whether data outside of a cluster may be deleted.
 func TestDataOutside(t *testing.T) {
 	orders, pictures := manifests.ID{Group: "rds.aws.upbound.io", Kind: "Instance", Name: "orders"}, manifests.ID{Group: "s3.services.k8s.aws", Kind: "Bucket", Namespace: "shop", Name: "pictures"}
-	for _, policy := range []v1alpha1.LossRule{v1alpha1.LossRefuse, v1alpha1.LossWarn} {
-		o := in(teardown, v1alpha1.PhaseTeardown, known)
+	for _, policy := range []v1beta1.LossRule{v1beta1.LossRefuse, v1beta1.LossWarn} {
+		o := in(teardown, v1beta1.PhaseTeardown, known)
 		l := &o.Run.Status.Pinned.Plan.Teardown.Loss
 		l.Policy = policy
-		l.Waivers = []v1alpha1.LossWaiver{
-			{Object: v1alpha1.ObjectPattern{Kind: "Instance"}, Reason: "empty every morning", Until: metav1.NewTime(t0.Add(time.Hour))},
-			{Object: v1alpha1.ObjectPattern{Name: "*"}, Reason: "names no kind", Until: metav1.NewTime(t0.Add(time.Hour))},
+		l.Waivers = []v1beta1.LossWaiver{
+			{Object: v1beta1.ObjectPattern{Kind: "Instance"}, Reason: "empty every morning", Until: metav1.NewTime(t0.Add(time.Hour))},
+			{Object: v1beta1.ObjectPattern{Name: "*"}, Reason: "names no kind", Until: metav1.NewTime(t0.Add(time.Hour))},
 		}
 		m := steps.DrainMandate(o.Run, t0)
 		if !m.MayLose(orders) || m.MayLose(pictures) {
@@ -151,7 +151,7 @@ func TestDataOutside(t *testing.T) {
 			t.Errorf("%s: orders may go when the waiver is over", policy)
 		}
 	}
-	if o := in(drilling, v1alpha1.PhaseCleanup, known); !steps.DrainMandate(o.Run, t0).Drill {
+	if o := in(drilling, v1beta1.PhaseCleanup, known); !steps.DrainMandate(o.Run, t0).Drill {
 		t.Error("a drill may delete what the live cluster uses")
 	}
 }
@@ -159,22 +159,22 @@ func TestDataOutside(t *testing.T) {
 // TestNothingIsLeft checks that the message says "nothing is left" only if that is known.
 func TestNothingIsLeft(t *testing.T) {
 	for name, test := range map[string]struct {
-		change func(*v1alpha1.RecoveryRun)
+		change func(*v1beta1.RecoveryRun)
 		want   bool
 	}{
-		"all was released": {func(r *v1alpha1.RecoveryRun) {
-			r.Status.Previous.Drain = &v1alpha1.DrainRecord{Outcome: v1alpha1.DrainComplete}
+		"all was released": {func(r *v1beta1.RecoveryRun) {
+			r.Status.Previous.Drain = &v1beta1.DrainRecord{Outcome: v1beta1.DrainComplete}
 		}, true},
-		"a machine runs on": {func(r *v1alpha1.RecoveryRun) {
-			r.Status.Previous.Drain = &v1alpha1.DrainRecord{Outcome: v1alpha1.DrainTimedOut, LeftCount: 1}
+		"a machine runs on": {func(r *v1beta1.RecoveryRun) {
+			r.Status.Previous.Drain = &v1beta1.DrainRecord{Outcome: v1beta1.DrainTimedOut, LeftCount: 1}
 		}, false},
-		"it did not answer": {func(r *v1alpha1.RecoveryRun) {
-			r.Status.Previous.Drain = &v1alpha1.DrainRecord{Outcome: v1alpha1.DrainUnreachable}
+		"it did not answer": {func(r *v1beta1.RecoveryRun) {
+			r.Status.Previous.Drain = &v1beta1.DrainRecord{Outcome: v1beta1.DrainUnreachable}
 		}, false},
-		"not drained":        {func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.Plan.Teardown.Drain.Policy = v1alpha1.DrainSkip }, false},
-		"a borrowed network": {func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.Borrowed = "vpc-0123abcd" }, false},
+		"not drained":        {func(r *v1beta1.RecoveryRun) { r.Status.Pinned.Plan.Teardown.Drain.Policy = v1beta1.DrainSkip }, false},
+		"a borrowed network": {func(r *v1beta1.RecoveryRun) { r.Status.Pinned.Borrowed = "vpc-0123abcd" }, false},
 	} {
-		o := in(teardown, v1alpha1.PhaseTeardown, known)
+		o := in(teardown, v1beta1.PhaseTeardown, known)
 		test.change(o.Run)
 		o.Cluster = recovery.Cluster{}
 		if d := steps.DeleteCluster(o, o.Run.Status.Previous); d.Action != recovery.Advance || strings.Contains(d.Message, "nothing is left") != test.want {

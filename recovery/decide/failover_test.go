@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/record"
@@ -19,7 +19,7 @@ import (
 // or conflict with an open transition.
 func TestOutgoing(t *testing.T) {
 	for name, test := range map[string]struct {
-		record   *v1alpha1.ActiveRole
+		record   *v1beta1.ActiveRole
 		to       string
 		from     string
 		refused  string
@@ -53,7 +53,7 @@ func TestOutgoing(t *testing.T) {
 // TestIdle checks that a cluster is left alone only if an open transition certainly never touched
 // it.
 func TestIdle(t *testing.T) {
-	open := func(change func(*v1alpha1.ActiveRole)) *v1alpha1.ActiveRole {
+	open := func(change func(*v1beta1.ActiveRole)) *v1beta1.ActiveRole {
 		s := role("a", "b")
 		s.Pending.Run.UID, s.Pending.Untouched = "run-uid", true
 		if change != nil {
@@ -61,21 +61,21 @@ func TestIdle(t *testing.T) {
 		}
 		return s
 	}
-	in := func(phase v1alpha1.Phase) *v1alpha1.RecoveryRun { return takingOver(phase).Run }
+	in := func(phase v1beta1.Phase) *v1beta1.RecoveryRun { return takingOver(phase).Run }
 	for name, test := range map[string]struct {
-		record *v1alpha1.ActiveRole
-		opened *v1alpha1.RecoveryRun
+		record *v1beta1.ActiveRole
+		opened *v1beta1.RecoveryRun
 		want   bool
 	}{
-		"in its fence":                {open(nil), in(v1alpha1.PhaseFence), true},
-		"it made a cluster":           {open(nil), in(v1alpha1.PhaseWaves), false},
-		"it switched":                 {open(nil), in(v1alpha1.PhaseSwitch), false},
-		"it was about to commit":      {open(nil), in(v1alpha1.PhaseCommit), false},
+		"in its fence":                {open(nil), in(v1beta1.PhaseFence), true},
+		"it made a cluster":           {open(nil), in(v1beta1.PhaseWaves), false},
+		"it switched":                 {open(nil), in(v1beta1.PhaseSwitch), false},
+		"it was about to commit":      {open(nil), in(v1beta1.PhaseCommit), false},
 		"it is gone":                  {open(nil), nil, false},
-		"another run":                 {open(func(s *v1alpha1.ActiveRole) { s.Pending.Run.UID = "x" }), in(v1alpha1.PhaseFence), false},
-		"another one was open before": {open(func(s *v1alpha1.ActiveRole) { s.Pending.Untouched = false }), in(v1alpha1.PhaseFence), false},
-		"the other way":               {open(func(s *v1alpha1.ActiveRole) { s.Pending.Plan = "a" }), in(v1alpha1.PhaseFence), false},
-		"nothing is open":             {open(func(s *v1alpha1.ActiveRole) { s.Pending.Plan = "" }), in(v1alpha1.PhaseFence), false},
+		"another run":                 {open(func(s *v1beta1.ActiveRole) { s.Pending.Run.UID = "x" }), in(v1beta1.PhaseFence), false},
+		"another one was open before": {open(func(s *v1beta1.ActiveRole) { s.Pending.Untouched = false }), in(v1beta1.PhaseFence), false},
+		"the other way":               {open(func(s *v1beta1.ActiveRole) { s.Pending.Plan = "a" }), in(v1beta1.PhaseFence), false},
+		"nothing is open":             {open(func(s *v1beta1.ActiveRole) { s.Pending.Plan = "" }), in(v1beta1.PhaseFence), false},
 	} {
 		if got := record.Idle(test.record, "b", test.opened); got != test.want {
 			t.Errorf("%s: %t, want %t", name, got, test.want)
@@ -85,8 +85,8 @@ func TestIdle(t *testing.T) {
 
 // TestInvolves checks that a failover works with both of its plans from the start.
 func TestInvolves(t *testing.T) {
-	started := takingOver(v1alpha1.PhaseFence).Run
-	requested := &v1alpha1.RecoveryRun{Spec: started.Spec}
+	started := takingOver(v1beta1.PhaseFence).Run
+	requested := &v1beta1.RecoveryRun{Spec: started.Spec}
 	for plan, want := range map[string]bool{"a": true, "b": true, "c": false} {
 		if failover.Involves(started, plan) != want || failover.Involves(requested, plan) != want {
 			t.Errorf("plan %s: want %t", plan, want)
@@ -98,15 +98,15 @@ func TestInvolves(t *testing.T) {
 // made to take over.
 func TestBound(t *testing.T) {
 	for name, test := range map[string]struct {
-		records map[string]*v1alpha1.ActiveRole
+		records map[string]*v1beta1.ActiveRole
 		bound   bool
 	}{
-		"no failover yet":                  {map[string]*v1alpha1.ActiveRole{"c": nil}, false},
-		"it is active for another":         {map[string]*v1alpha1.ActiveRole{"c": role("b", "")}, true},
-		"it is about to":                   {map[string]*v1alpha1.ActiveRole{"c": role("c", "b")}, true},
-		"it may still be fenced there":     {map[string]*v1alpha1.ActiveRole{"c": role("b", "c")}, true},
-		"others are active for others":     {map[string]*v1alpha1.ActiveRole{"c": role("d", "c"), "d": role("d", "")}, false},
-		"it is active itself, as recorded": {map[string]*v1alpha1.ActiveRole{"b": role("b", "")}, true},
+		"no failover yet":                  {map[string]*v1beta1.ActiveRole{"c": nil}, false},
+		"it is active for another":         {map[string]*v1beta1.ActiveRole{"c": role("b", "")}, true},
+		"it is about to":                   {map[string]*v1beta1.ActiveRole{"c": role("c", "b")}, true},
+		"it may still be fenced there":     {map[string]*v1beta1.ActiveRole{"c": role("b", "c")}, true},
+		"others are active for others":     {map[string]*v1beta1.ActiveRole{"c": role("d", "c"), "d": role("d", "")}, false},
+		"it is active itself, as recorded": {map[string]*v1beta1.ActiveRole{"b": role("b", "")}, true},
 	} {
 		if fault := record.Bound("b", test.records); (fault != nil) != test.bound {
 			t.Errorf("%s: %v", name, fault)
@@ -142,26 +142,26 @@ func TestAllLocks(t *testing.T) {
 
 // takingOver returns a failover in its Fence phase, from plan a with cluster dev to plan b with
 // cluster spare.
-func takingOver(phase v1alpha1.Phase, changes ...func(*recovery.Observation)) recovery.Observation {
-	run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Generation: 1, Finalizers: []string{recovery.Finalizer}}}
-	run.Spec = v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "a"}, Operation: v1alpha1.OperationFailover, Failover: &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "b"}}}
-	plan := func(name, cluster string) *v1alpha1.RecoveryPlan {
-		return &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name)}, Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: cluster}}}
+func takingOver(phase v1beta1.Phase, changes ...func(*recovery.Observation)) recovery.Observation {
+	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Generation: 1, Finalizers: []string{recovery.Finalizer}}}
+	run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "a"}, Operation: v1beta1.OperationFailover, Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "b"}}}
+	plan := func(name, cluster string) *v1beta1.RecoveryPlan {
+		return &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name)}, Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: cluster}}}
 	}
 	primary := plan("a", "dev")
-	primary.Spec.Failover = &v1alpha1.PlanFailover{
-		Fence:  v1alpha1.FencePolicy{Method: v1alpha1.FenceDeleteAfterHook, Hook: &v1alpha1.Hook{URL: "https://off"}, Timeout: metav1.Duration{Duration: 10 * time.Minute}},
-		Switch: []v1alpha1.SwitchHook{{Name: "dns"}, {Name: "lb"}},
+	primary.Spec.Failover = &v1beta1.PlanFailover{
+		Fence:  v1beta1.FencePolicy{Method: v1beta1.FenceDeleteAfterHook, Hook: &v1beta1.Hook{URL: "https://off"}, Timeout: metav1.Duration{Duration: 10 * time.Minute}},
+		Switch: []v1beta1.SwitchHook{{Name: "dns"}, {Name: "lb"}},
 	}
 	recovery.RecordStart(run, primary, t0)
 	failover.RecordSides(run, primary, recovery.Sides{From: primary, To: plan("b", "spare")}, nil)
-	run.Status.Previous = &v1alpha1.Incarnation{Name: "dev", UID: "old"}
-	run.Status.Target = &v1alpha1.Incarnation{Name: "spare", UID: "new", KubeSystemUID: "system"}
+	run.Status.Previous = &v1beta1.Incarnation{Name: "dev", UID: "old"}
+	run.Status.Target = &v1beta1.Incarnation{Name: "spare", UID: "new", KubeSystemUID: "system"}
 	for recovery.Current(run) != nil && recovery.Current(run).Name != phase {
 		recovery.RecordAdvance(run, "", t0)
 	}
 	o := recovery.Observation{Now: t0.Add(time.Minute), Run: run, Claimed: 1, Lock: recovery.Lock{State: recovery.LockMine}, Jobs: rendered(), Cluster: alive("new")}
-	if phase == v1alpha1.PhaseFence {
+	if phase == v1beta1.PhaseFence {
 		o.Cluster = alive("old")
 	}
 	for _, change := range changes {
@@ -171,14 +171,14 @@ func takingOver(phase v1alpha1.Phase, changes ...func(*recovery.Observation)) re
 }
 
 // inFailover changes the record of the failover.
-func inFailover(change func(*v1alpha1.FailoverRecord)) func(*recovery.Observation) {
+func inFailover(change func(*v1beta1.FailoverRecord)) func(*recovery.Observation) {
 	return func(o *recovery.Observation) { change(o.Run.Status.Failover) }
 }
 
 func answered(names ...string) func(*recovery.Observation) {
-	return inFailover(func(f *v1alpha1.FailoverRecord) {
+	return inFailover(func(f *v1beta1.FailoverRecord) {
 		for _, name := range names {
-			f.Hooks = append(f.Hooks, v1alpha1.HookRecord{Name: name, SentAt: *recovery.Micro(t0), AnsweredAt: recovery.Micro(t0), Answer: "200 OK"})
+			f.Hooks = append(f.Hooks, v1beta1.HookRecord{Name: name, SentAt: *recovery.Micro(t0), AnsweredAt: recovery.Micro(t0), Answer: "200 OK"})
 		}
 	})
 }
@@ -192,8 +192,8 @@ func refusedHook(o *recovery.Observation) {
 func asked(o *recovery.Observation) { failover.RecordAskUnfenced(o.Run, "the hook answers 403", t0) }
 
 func sent(name string) func(*recovery.Observation) {
-	return inFailover(func(f *v1alpha1.FailoverRecord) {
-		f.Hooks = append(f.Hooks, v1alpha1.HookRecord{Name: name, SentAt: *recovery.Micro(t0)})
+	return inFailover(func(f *v1beta1.FailoverRecord) {
+		f.Hooks = append(f.Hooks, v1beta1.HookRecord{Name: name, SentAt: *recovery.Micro(t0)})
 	})
 }
 
@@ -202,10 +202,10 @@ func at(d time.Duration) func(*recovery.Observation) {
 }
 
 // yes adds an approval that lets the run continue without a fence.
-func yes(change func(*v1alpha1.RunApproval)) func(*recovery.Observation) {
+func yes(change func(*v1beta1.RunApproval)) func(*recovery.Observation) {
 	return func(o *recovery.Observation) {
 		ask := o.Run.Status.Failover.Fence.Asked
-		a := v1alpha1.RunApproval{Spec: v1alpha1.RunApprovalSpec{Digest: ask.Digest, TargetUID: string(ask.TargetUID), ApprovedBy: "ada", Reason: "unplugged", Unfenced: true}}
+		a := v1beta1.RunApproval{Spec: v1beta1.RunApprovalSpec{Digest: ask.Digest, TargetUID: string(ask.TargetUID), ApprovedBy: "ada", Reason: "unplugged", Unfenced: true}}
 		if change != nil {
 			change(&a)
 		}
@@ -221,24 +221,24 @@ func TestDecideFailover(t *testing.T) {
 	}
 	secondPerson := func(o *recovery.Observation) {
 		o.Run.Spec.RequestedBy = "ada"
-		o.Run.Status.Failover.FromPlan.Teardown.Policy = v1alpha1.TeardownNeedsApproval
+		o.Run.Status.Failover.FromPlan.Teardown.Policy = v1beta1.TeardownNeedsApproval
 		asked(o)
 	}
-	graceful := func(o *recovery.Observation) { o.Run.Spec.Failover.Mode = v1alpha1.FailoverGraceful }
+	graceful := func(o *recovery.Observation) { o.Run.Spec.Failover.Mode = v1beta1.FailoverGraceful }
 	held := func(o *recovery.Observation) {
-		o.Holds = []v1alpha1.Hold{{Spec: v1alpha1.HoldSpec{Until: new(metav1.NewTime(t0.Add(time.Hour)))}}}
+		o.Holds = []v1beta1.Hold{{Spec: v1beta1.HoldSpec{Until: new(metav1.NewTime(t0.Add(time.Hour)))}}}
 	}
 	full := func(o *recovery.Observation) {
-		o.Budgets = []recovery.Budget{{Budget: &v1alpha1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Name: "b"}}, Full: "1 of 1 is taken"}}
+		o.Budgets = []recovery.Budget{{Budget: &v1beta1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Name: "b"}}, Full: "1 of 1 is taken"}}
 	}
-	longFence := inFailover(func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Timeout.Duration = time.Hour })
+	longFence := inFailover(func(f *v1beta1.FailoverRecord) { f.Policy.Fence.Timeout.Duration = time.Hour })
 	paused := func(o *recovery.Observation) { // for three days, and no hook has stopped the cluster
-		o.Run.Status.Failover.Policy.Fence.Method = v1alpha1.FenceDelete
+		o.Run.Status.Failover.Policy.Fence.Method = v1beta1.FenceDelete
 		recovery.Current(o.Run).Paused = &metav1.Duration{Duration: 72 * time.Hour}
 		o.Now = t0.Add(72 * time.Hour)
 	}
-	no := yes(func(a *v1alpha1.RunApproval) { a.Spec.Rejected = true })
-	byHook := inFailover(func(f *v1alpha1.FailoverRecord) { f.Policy.Fence.Method = v1alpha1.FenceHook })
+	no := yes(func(a *v1beta1.RunApproval) { a.Spec.Rejected = true })
+	byHook := inFailover(func(f *v1beta1.FailoverRecord) { f.Policy.Fence.Method = v1beta1.FenceHook })
 	calling := func(o *recovery.Observation) { o.Jobs[recovery.JobHook] = recovery.Work{State: recovery.WorkRunning} }
 	lives := func(since time.Duration) func(*recovery.Observation) {
 		return func(o *recovery.Observation) { o.Revived = recovery.Revived{Why: "it answers", Since: t0.Add(since)} }
@@ -248,67 +248,67 @@ func TestDecideFailover(t *testing.T) {
 		want recovery.Action
 		says string
 	}{
-		"it may live again":               {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(time.Hour-time.Second)), recovery.Wait, "to prove that it is alive again"},
-		"it lives again":                  {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0)), recovery.Fail, "undo it (refloat failover back a)"},
-		"it lives, a hook is on its way":  {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), calling), recovery.Wait, "a decision, because Cluster dev could not be fenced"},
-		"it lives, the hook has answered": {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), func(o *recovery.Observation) { o.Jobs[recovery.JobHook] = recovery.Work{State: recovery.WorkReady} }), records(recovery.JobHook), ""},
-		"it only answers":                 {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), func(o *recovery.Observation) { o.Revived.Why = "0 of 1 nodes" }), recovery.Wait, "0 of 1 nodes"},
-		"it lives, a user knows":          {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), yes(nil)), recovery.TakeUnfenced, ""},
-		"it lives, the hook was told":     {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), asked, at(time.Hour), lives(0)), recovery.RecordDelete, ""},
-		"it lives, its deletion was sent": {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, deleting, at(time.Hour), lives(0)), starts(recovery.JobHook), ""},
-		"it lived when the run began": {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), func(o *recovery.Observation) {
+		"it may live again":               {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(time.Hour-time.Second)), recovery.Wait, "to prove that it is alive again"},
+		"it lives again":                  {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0)), recovery.Fail, "undo it (refloat failover back a)"},
+		"it lives, a hook is on its way":  {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), calling), recovery.Wait, "a decision, because Cluster dev could not be fenced"},
+		"it lives, the hook has answered": {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), func(o *recovery.Observation) { o.Jobs[recovery.JobHook] = recovery.Work{State: recovery.WorkReady} }), records(recovery.JobHook), ""},
+		"it only answers":                 {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), func(o *recovery.Observation) { o.Revived.Why = "0 of 1 nodes" }), recovery.Wait, "0 of 1 nodes"},
+		"it lives, a user knows":          {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), yes(nil)), recovery.TakeUnfenced, ""},
+		"it lives, the hook was told":     {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), asked, at(time.Hour), lives(0)), recovery.RecordDelete, ""},
+		"it lives, its deletion was sent": {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, deleting, at(time.Hour), lives(0)), starts(recovery.JobHook), ""},
+		"it lived when the run began": {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), func(o *recovery.Observation) {
 			o.Run.Status.Previous.KubeSystemUID = "system"
 		}), starts(recovery.JobHook), ""},
-		"the epoch comes first":         {takingOver(v1alpha1.PhaseFence), recovery.RaiseEpoch, ""},
-		"renders differently, may work": {takingOver(v1alpha1.PhaseFence, graceful, differently), recovery.Fail, "renders differently"},
-		"renders differently, dead":     {takingOver(v1alpha1.PhaseFence, differently), records(recovery.JobRender), ""},
-		"not without a render":          {takingOver(v1alpha1.PhaseFence, func(o *recovery.Observation) { o.Jobs[recovery.JobRender] = recovery.Work{} }), starts(recovery.JobRender), ""},
-		"then the hook is recorded":     {takingOver(v1alpha1.PhaseFence, epoch), recovery.RecordCall, ""},
-		"and called":                    {takingOver(v1alpha1.PhaseFence, epoch, sent("fence")), starts(recovery.JobHook), ""},
-		"its answer is kept":            {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), func(o *recovery.Observation) { o.Jobs[recovery.JobHook] = recovery.Work{State: recovery.WorkReady} }), records(recovery.JobHook), ""},
-		"a refusal is a question":       {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook), recovery.AskUnfenced, "answers 403"},
-		"then the Cluster goes":         {takingOver(v1alpha1.PhaseFence, epoch, answered("fence")), recovery.RecordDelete, ""},
-		"and the fence waits for it":    {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), deleting), recovery.Wait, "Cluster API to delete"},
-		"too long is a question":        {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), deleting, at(10*time.Minute)), recovery.AskUnfenced, "within 10m"},
-		"an error for too long is one":  {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), at(11*time.Minute)), recovery.RecordDelete, ""},
-		"the question waits":            {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, asked), recovery.Wait, "refloat run approve run -n fleet --unfenced"},
-		"the fence continues meanwhile": {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), asked, at(time.Hour)), recovery.RecordDelete, ""},
-		"and may end it":                {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), asked, func(o *recovery.Observation) { o.Cluster = recovery.Cluster{} }), recovery.RecordFence, "deleted"},
-		"too long before the epoch": {takingOver(v1alpha1.PhaseFence, at(10*time.Minute), func(o *recovery.Observation) {
+		"the epoch comes first":         {takingOver(v1beta1.PhaseFence), recovery.RaiseEpoch, ""},
+		"renders differently, may work": {takingOver(v1beta1.PhaseFence, graceful, differently), recovery.Fail, "renders differently"},
+		"renders differently, dead":     {takingOver(v1beta1.PhaseFence, differently), records(recovery.JobRender), ""},
+		"not without a render":          {takingOver(v1beta1.PhaseFence, func(o *recovery.Observation) { o.Jobs[recovery.JobRender] = recovery.Work{} }), starts(recovery.JobRender), ""},
+		"then the hook is recorded":     {takingOver(v1beta1.PhaseFence, epoch), recovery.RecordCall, ""},
+		"and called":                    {takingOver(v1beta1.PhaseFence, epoch, sent("fence")), starts(recovery.JobHook), ""},
+		"its answer is kept":            {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), func(o *recovery.Observation) { o.Jobs[recovery.JobHook] = recovery.Work{State: recovery.WorkReady} }), records(recovery.JobHook), ""},
+		"a refusal is a question":       {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook), recovery.AskUnfenced, "answers 403"},
+		"then the Cluster goes":         {takingOver(v1beta1.PhaseFence, epoch, answered("fence")), recovery.RecordDelete, ""},
+		"and the fence waits for it":    {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), deleting), recovery.Wait, "Cluster API to delete"},
+		"too long is a question":        {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), deleting, at(10*time.Minute)), recovery.AskUnfenced, "within 10m"},
+		"an error for too long is one":  {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), at(11*time.Minute)), recovery.RecordDelete, ""},
+		"the question waits":            {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked), recovery.Wait, "refloat run approve run -n fleet --unfenced"},
+		"the fence continues meanwhile": {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), asked, at(time.Hour)), recovery.RecordDelete, ""},
+		"and may end it":                {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), asked, func(o *recovery.Observation) { o.Cluster = recovery.Cluster{} }), recovery.RecordFence, "deleted"},
+		"too long before the epoch": {takingOver(v1beta1.PhaseFence, at(10*time.Minute), func(o *recovery.Observation) {
 			o.Jobs[recovery.JobRender] = recovery.Work{State: recovery.WorkBackoff, Waiting: "no route", RetryAt: t0.Add(11 * time.Minute)}
 		}), recovery.Fail, "did not end within 10m"},
-		"no yes counts before the epoch": {takingOver(v1alpha1.PhaseFence, asked, yes(nil), func(o *recovery.Observation) {
+		"no yes counts before the epoch": {takingOver(v1beta1.PhaseFence, asked, yes(nil), func(o *recovery.Observation) {
 			o.Jobs[recovery.JobRender] = recovery.Work{State: recovery.WorkRunning}
 		}), recovery.Wait, "to be rendered again"},
-		"a yes":                     {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(nil)), recovery.TakeUnfenced, ""},
-		"a no":                      {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, asked, no), recovery.Wait, "it is a rejection"},
-		"a plain yes":               {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1alpha1.RunApproval) { a.Spec.Unfenced = false })), recovery.Wait, "it was given without --unfenced"},
-		"a yes to another action":   {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1alpha1.RunApproval) { a.Spec.Digest = "x" })), recovery.Wait, "it does not match"},
-		"a yes for another cluster": {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1alpha1.RunApproval) { a.Spec.TargetUID = "x" })), recovery.Wait, "another cluster"},
-		"a late yes":                {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1alpha1.RunApproval) { a.Spec.ExpiresAt = &metav1.Time{Time: t0} })), recovery.Wait, "expired"},
-		"a yes to oneself":          {takingOver(v1alpha1.PhaseFence, epoch, sent("fence"), refusedHook, secondPerson, yes(nil)), recovery.Wait, "ada requested the run"},
-		"nothing to delete":         {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), func(o *recovery.Observation) { o.Run.Status.Previous, o.Cluster = nil, recovery.Cluster{} }), recovery.RecordFence, "answered 200 OK"},
-		"a hook alone":              {takingOver(v1alpha1.PhaseFence, epoch, byHook, answered("fence")), recovery.RecordFence, "answered 200 OK"},
-		"a hold keeps no dead one": {takingOver(v1alpha1.PhaseFence, func(o *recovery.Observation) {
-			o.Holds = []v1alpha1.Hold{{Spec: v1alpha1.HoldSpec{Until: new(metav1.NewTime(t0.Add(time.Hour)))}}}
+		"a yes":                     {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(nil)), recovery.TakeUnfenced, ""},
+		"a no":                      {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, no), recovery.Wait, "it is a rejection"},
+		"a plain yes":               {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1beta1.RunApproval) { a.Spec.Unfenced = false })), recovery.Wait, "it was given without --unfenced"},
+		"a yes to another action":   {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1beta1.RunApproval) { a.Spec.Digest = "x" })), recovery.Wait, "it does not match"},
+		"a yes for another cluster": {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1beta1.RunApproval) { a.Spec.TargetUID = "x" })), recovery.Wait, "another cluster"},
+		"a late yes":                {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1beta1.RunApproval) { a.Spec.ExpiresAt = &metav1.Time{Time: t0} })), recovery.Wait, "expired"},
+		"a yes to oneself":          {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, secondPerson, yes(nil)), recovery.Wait, "ada requested the run"},
+		"nothing to delete":         {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), func(o *recovery.Observation) { o.Run.Status.Previous, o.Cluster = nil, recovery.Cluster{} }), recovery.RecordFence, "answered 200 OK"},
+		"a hook alone":              {takingOver(v1beta1.PhaseFence, epoch, byHook, answered("fence")), recovery.RecordFence, "answered 200 OK"},
+		"a hold keeps no dead one": {takingOver(v1beta1.PhaseFence, func(o *recovery.Observation) {
+			o.Holds = []v1beta1.Hold{{Spec: v1beta1.HoldSpec{Until: new(metav1.NewTime(t0.Add(time.Hour)))}}}
 		}), recovery.RaiseEpoch, ""},
-		"a hold comes too late for a fence that began":   {takingOver(v1alpha1.PhaseFence, graceful, epoch, answered("fence"), held), recovery.RecordDelete, ""},
-		"a hold comes before the epoch":                  {takingOver(v1alpha1.PhaseFence, graceful, held), recovery.Fail, "protects cluster dev"},
-		"a budget comes too late for a fence that began": {takingOver(v1alpha1.PhaseFence, graceful, epoch, answered("fence"), full), recovery.RecordDelete, ""},
-		"a budget comes before the epoch":                {takingOver(v1alpha1.PhaseFence, graceful, full), recovery.Wait, "a slot"},
-		"a loss is not listed again after the hook":      {takingOver(v1alpha1.PhaseFence, graceful, epoch, answered("fence"), longFence, at(20*time.Minute)), recovery.RecordDelete, ""},
-		"a loss is listed again after a pause":           {takingOver(v1alpha1.PhaseFence, graceful, epoch, paused), starts(recovery.JobRecheck), ""},
-		"a loss is listed again before the epoch":        {takingOver(v1alpha1.PhaseFence, graceful, longFence, at(20*time.Minute)), starts(recovery.JobRecheck), ""},
-		"cancelled after the epoch":                      {takingOver(v1alpha1.PhaseFence, epoch, func(o *recovery.Observation) { o.Run.Spec.Cancel = &v1alpha1.Cancellation{Reason: "no"} }), recovery.Fail, "undo it (refloat failover back a)"},
-		"another cluster of the name":                    {takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), func(o *recovery.Observation) { o.Cluster = alive("third") }), recovery.Fail, "third"},
-		"the first switch hook":                          {takingOver(v1alpha1.PhaseSwitch), recovery.RecordCall, ""},
-		"the second":                                     {takingOver(v1alpha1.PhaseSwitch, answered("switch-dns"), sent("switch-lb")), starts(recovery.JobHook), ""},
-		"a switch hook fails":                            {takingOver(v1alpha1.PhaseSwitch, sent("switch-dns"), refusedHook), recovery.Fail, "start the failover again"},
-		"all have answered":                              {takingOver(v1alpha1.PhaseSwitch, answered("switch-dns", "switch-lb")), recovery.Advance, ""},
-		"the new side is gone":                           {takingOver(v1alpha1.PhaseSwitch, func(o *recovery.Observation) { o.Cluster = recovery.Cluster{} }), recovery.Fail, "deleted during the run"},
-		"commit at once":                                 {takingOver(v1alpha1.PhaseCommit), recovery.CommitActive, ""},
-		"a late commit":                                  {takingOver(v1alpha1.PhaseCommit, at(9*24*time.Hour)), recovery.CommitActive, ""},
-		"an edited status":                               {takingOver(v1alpha1.PhaseCommit, func(o *recovery.Observation) { o.Run.Status.Failover = nil }), recovery.Fail, "its status was edited"},
+		"a hold comes too late for a fence that began":   {takingOver(v1beta1.PhaseFence, graceful, epoch, answered("fence"), held), recovery.RecordDelete, ""},
+		"a hold comes before the epoch":                  {takingOver(v1beta1.PhaseFence, graceful, held), recovery.Fail, "protects cluster dev"},
+		"a budget comes too late for a fence that began": {takingOver(v1beta1.PhaseFence, graceful, epoch, answered("fence"), full), recovery.RecordDelete, ""},
+		"a budget comes before the epoch":                {takingOver(v1beta1.PhaseFence, graceful, full), recovery.Wait, "a slot"},
+		"a loss is not listed again after the hook":      {takingOver(v1beta1.PhaseFence, graceful, epoch, answered("fence"), longFence, at(20*time.Minute)), recovery.RecordDelete, ""},
+		"a loss is listed again after a pause":           {takingOver(v1beta1.PhaseFence, graceful, epoch, paused), starts(recovery.JobRecheck), ""},
+		"a loss is listed again before the epoch":        {takingOver(v1beta1.PhaseFence, graceful, longFence, at(20*time.Minute)), starts(recovery.JobRecheck), ""},
+		"cancelled after the epoch":                      {takingOver(v1beta1.PhaseFence, epoch, func(o *recovery.Observation) { o.Run.Spec.Cancel = &v1beta1.Cancellation{Reason: "no"} }), recovery.Fail, "undo it (refloat failover back a)"},
+		"another cluster of the name":                    {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), func(o *recovery.Observation) { o.Cluster = alive("third") }), recovery.Fail, "third"},
+		"the first switch hook":                          {takingOver(v1beta1.PhaseSwitch), recovery.RecordCall, ""},
+		"the second":                                     {takingOver(v1beta1.PhaseSwitch, answered("switch-dns"), sent("switch-lb")), starts(recovery.JobHook), ""},
+		"a switch hook fails":                            {takingOver(v1beta1.PhaseSwitch, sent("switch-dns"), refusedHook), recovery.Fail, "start the failover again"},
+		"all have answered":                              {takingOver(v1beta1.PhaseSwitch, answered("switch-dns", "switch-lb")), recovery.Advance, ""},
+		"the new side is gone":                           {takingOver(v1beta1.PhaseSwitch, func(o *recovery.Observation) { o.Cluster = recovery.Cluster{} }), recovery.Fail, "deleted during the run"},
+		"commit at once":                                 {takingOver(v1beta1.PhaseCommit), recovery.CommitActive, ""},
+		"a late commit":                                  {takingOver(v1beta1.PhaseCommit, at(9*24*time.Hour)), recovery.CommitActive, ""},
+		"an edited status":                               {takingOver(v1beta1.PhaseCommit, func(o *recovery.Observation) { o.Run.Status.Failover = nil }), recovery.Fail, "its status was edited"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := Next(test.o)
@@ -328,16 +328,16 @@ func TestDecideFailover(t *testing.T) {
 func TestSequenceOfFailover(t *testing.T) {
 	for name, test := range map[string]struct {
 		change func(*recovery.Observation)
-		want   []v1alpha1.Phase
+		want   []v1beta1.Phase
 	}{
-		"elsewhere": {func(*recovery.Observation) {}, []v1alpha1.Phase{"Preflight", "Fence", "Provision", "Bootstrap", "Waves", "Verify", "Switch", "Commit"}},
-		"a standby": {inFailover(func(f *v1alpha1.FailoverRecord) { f.Standby = true }), []v1alpha1.Phase{"Preflight", "Fence", "Verify", "Switch", "Commit"}},
-		"no hooks":  {inFailover(func(f *v1alpha1.FailoverRecord) { f.Policy.Switch = nil; f.Standby = true }), []v1alpha1.Phase{"Preflight", "Fence", "Verify", "Commit"}},
-		"approval": {inFailover(func(f *v1alpha1.FailoverRecord) {
-			f.Standby, f.FromPlan.Teardown.Policy = true, v1alpha1.TeardownNeedsApproval
-		}), []v1alpha1.Phase{"Preflight", "Approval", "Fence", "Verify", "Switch", "Commit"}},
+		"elsewhere": {func(*recovery.Observation) {}, []v1beta1.Phase{"Preflight", "Fence", "Provision", "Bootstrap", "Waves", "Verify", "Switch", "Commit"}},
+		"a standby": {inFailover(func(f *v1beta1.FailoverRecord) { f.Standby = true }), []v1beta1.Phase{"Preflight", "Fence", "Verify", "Switch", "Commit"}},
+		"no hooks":  {inFailover(func(f *v1beta1.FailoverRecord) { f.Policy.Switch = nil; f.Standby = true }), []v1beta1.Phase{"Preflight", "Fence", "Verify", "Commit"}},
+		"approval": {inFailover(func(f *v1beta1.FailoverRecord) {
+			f.Standby, f.FromPlan.Teardown.Policy = true, v1beta1.TeardownNeedsApproval
+		}), []v1beta1.Phase{"Preflight", "Approval", "Fence", "Verify", "Switch", "Commit"}},
 	} {
-		if got := recovery.Sequence(takingOver(v1alpha1.PhasePreflight, test.change).Run); !slices.Equal(got, test.want) {
+		if got := recovery.Sequence(takingOver(v1beta1.PhasePreflight, test.change).Run); !slices.Equal(got, test.want) {
 			t.Errorf("%s: %v, want %v", name, got, test.want)
 		}
 	}
@@ -345,7 +345,7 @@ func TestSequenceOfFailover(t *testing.T) {
 
 // TestLockedClusters checks that the clusters of all plans are locked, each once and in order.
 func TestLockedClusters(t *testing.T) {
-	o := takingOver(v1alpha1.PhaseFence)
+	o := takingOver(v1beta1.PhaseFence)
 	if got := failover.LockedClusters(o); !slices.Equal(got, []string{"dev", "spare"}) {
 		t.Errorf("started: %v", got)
 	}
@@ -356,9 +356,9 @@ func TestLockedClusters(t *testing.T) {
 }
 
 // role returns an active role in which each plan has the name of its cluster.
-func role(active, pending string) *v1alpha1.ActiveRole {
-	return &v1alpha1.ActiveRole{
-		ActiveStatus: v1alpha1.ActiveStatus{Plan: active, Cluster: active},
-		Pending:      v1alpha1.PendingFailover{Plan: pending, Cluster: pending},
+func role(active, pending string) *v1beta1.ActiveRole {
+	return &v1beta1.ActiveRole{
+		ActiveStatus: v1beta1.ActiveStatus{Plan: active, Cluster: active},
+		Pending:      v1beta1.PendingFailover{Plan: pending, Cluster: pending},
 	}
 }

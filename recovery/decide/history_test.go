@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -18,29 +18,29 @@ import (
 // TestExpired keeps two runs of each operation. The runs ended on the days in which they are
 // listed, the last one today.
 func TestExpired(t *testing.T) {
-	type run = func(*v1alpha1.RecoveryRun)
-	of := func(name string, operation v1alpha1.Operation, changes ...run) run {
-		return func(r *v1alpha1.RecoveryRun) {
+	type run = func(*v1beta1.RecoveryRun)
+	of := func(name string, operation v1beta1.Operation, changes ...run) run {
+		return func(r *v1beta1.RecoveryRun) {
 			r.Name, r.Spec.Operation = name, operation
 			for _, change := range changes {
 				change(r)
 			}
 		}
 	}
-	proven := func(r *v1alpha1.RecoveryRun) { r.Status.RecoveredAt = r.Status.FinishedAt }
-	makes := func(r *v1alpha1.RecoveryRun) { r.Status.Target = &v1alpha1.Incarnation{Name: "dev", UID: "new"} }
-	keeps := func(r *v1alpha1.RecoveryRun) {
-		r.Status.CA = &v1alpha1.KeptCA{SecretName: recovery.CAKeysName(r)}
+	proven := func(r *v1beta1.RecoveryRun) { r.Status.RecoveredAt = r.Status.FinishedAt }
+	makes := func(r *v1beta1.RecoveryRun) { r.Status.Target = &v1beta1.Incarnation{Name: "dev", UID: "new"} }
+	keeps := func(r *v1beta1.RecoveryRun) {
+		r.Status.CA = &v1beta1.KeptCA{SecretName: recovery.CAKeysName(r)}
 	}
-	left := func(r *v1alpha1.RecoveryRun) {
-		r.Status.Previous = &v1alpha1.Incarnation{Name: "dev", DeleteRequestedAt: r.Status.FinishedAt, Drain: &v1alpha1.DrainRecord{LeftCount: 1}}
+	left := func(r *v1beta1.RecoveryRun) {
+		r.Status.Previous = &v1beta1.Incarnation{Name: "dev", DeleteRequestedAt: r.Status.FinishedAt, Drain: &v1beta1.DrainRecord{LeftCount: 1}}
 	}
-	running := func(r *v1alpha1.RecoveryRun) { r.Status.FinishedAt = nil }
-	another := func(r *v1alpha1.RecoveryRun) { r.Spec.PlanRef.Name = "another" }
-	large := func(r *v1alpha1.RecoveryRun) {
-		r.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Bytes: queue.MostStored / 2}
+	running := func(r *v1beta1.RecoveryRun) { r.Status.FinishedAt = nil }
+	another := func(r *v1beta1.RecoveryRun) { r.Spec.PlanRef.Name = "another" }
+	large := func(r *v1beta1.RecoveryRun) {
+		r.Status.ReportRef = &v1beta1.LocalConfigMapReference{Bytes: queue.MostStored / 2}
 	}
-	reporting := func(r *v1alpha1.RecoveryRun) { r.Finalizers = []string{recovery.Finalizer} }
+	reporting := func(r *v1beta1.RecoveryRun) { r.Finalizers = []string{recovery.Finalizer} }
 	for name, test := range map[string]struct {
 		runs []run
 		want string
@@ -66,8 +66,8 @@ func TestExpired(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			limit := int32(2)
-			plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "plan"}, Spec: v1alpha1.RecoveryPlanSpec{RunHistoryLimit: &limit}}
-			runs := make([]v1alpha1.RecoveryRun, len(test.runs))
+			plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "plan"}, Spec: v1beta1.RecoveryPlanSpec{RunHistoryLimit: &limit}}
+			runs := make([]v1beta1.RecoveryRun, len(test.runs))
 			for i, change := range test.runs {
 				runs[i].Spec.PlanRef.Name = "plan"
 				runs[i].Status.FinishedAt = recovery.Micro(t0.Add(time.Duration(i+1-len(runs)) * 25 * time.Hour))
@@ -86,23 +86,23 @@ func TestExpired(t *testing.T) {
 }
 
 // holdsFor gives a run the only reference to another run's copy of the keys.
-func holdsFor(name string) func(*v1alpha1.RecoveryRun) {
-	return func(r *v1alpha1.RecoveryRun) {
-		r.Status.CA = &v1alpha1.KeptCA{SecretName: name + "-ca-keys"}
+func holdsFor(name string) func(*v1beta1.RecoveryRun) {
+	return func(r *v1beta1.RecoveryRun) {
+		r.Status.CA = &v1beta1.KeptCA{SecretName: name + "-ca-keys"}
 	}
 }
 
-func today(r *v1alpha1.RecoveryRun) { r.Status.FinishedAt = recovery.Micro(t0) }
-func yesterday(r *v1alpha1.RecoveryRun) {
+func today(r *v1beta1.RecoveryRun) { r.Status.FinishedAt = recovery.Micro(t0) }
+func yesterday(r *v1beta1.RecoveryRun) {
 	r.Status.FinishedAt = recovery.Micro(t0.Add(-25 * time.Hour))
 }
 
 // TestPast checks that controllers still see the latest runs of each operation, and those that
 // others need.
 func TestPast(t *testing.T) {
-	var runs []v1alpha1.RecoveryRun
+	var runs []v1beta1.RecoveryRun
 	for i := range 3 * queue.InSight {
-		run := v1alpha1.RecoveryRun{}
+		run := v1beta1.RecoveryRun{}
 		run.Name, run.Spec.PlanRef.Name, run.Spec.Operation = fmt.Sprintf("run-%02d", i), "plan", drilling
 		if i%3 == 0 {
 			run.Spec.Operation = teardown
@@ -127,24 +127,24 @@ func TestYearFitsEtcd(t *testing.T) {
 		"10,000 objects": {10_000, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
-			plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "plan"}}
-			var kept []v1alpha1.RecoveryRun
+			plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "plan"}}
+			var kept []v1beta1.RecoveryRun
 			for night := range 365 {
 				now := t0.Add(time.Duration(night) * 24 * time.Hour)
-				for operation, reported := range map[v1alpha1.Operation]int{teardown: 1500, rebuild: 60 * test.objects} {
-					run := v1alpha1.RecoveryRun{}
+				for operation, reported := range map[v1beta1.Operation]int{teardown: 1500, rebuild: 60 * test.objects} {
+					run := v1beta1.RecoveryRun{}
 					run.Name = fmt.Sprintf("%s-%03d", operation, night)
 					run.UID, run.Annotations = types.UID(run.Name), map[string]string{"stands for": strings.Repeat("x", 5200)}
 					run.Spec.PlanRef.Name, run.Spec.Operation = plan.Name, operation
-					run.Status.FinishedAt, run.Status.ReportRef = recovery.Micro(now), &v1alpha1.LocalConfigMapReference{Bytes: int64(reported)}
+					run.Status.FinishedAt, run.Status.ReportRef = recovery.Micro(now), &v1beta1.LocalConfigMapReference{Bytes: int64(reported)}
 					if operation == rebuild {
-						run.Status.RecoveredAt, run.Status.Target = recovery.Micro(now), &v1alpha1.Incarnation{Name: "dev", UID: run.UID}
+						run.Status.RecoveredAt, run.Status.Target = recovery.Micro(now), &v1beta1.Incarnation{Name: "dev", UID: run.UID}
 					}
 					kept = append(kept, run)
 				}
 				for _, old := range queue.Expired(plan, kept, now) {
 					uid := old.UID
-					kept = slices.DeleteFunc(kept, func(run v1alpha1.RecoveryRun) bool { return run.UID == uid })
+					kept = slices.DeleteFunc(kept, func(run v1beta1.RecoveryRun) bool { return run.UID == uid })
 				}
 			}
 			total := 0

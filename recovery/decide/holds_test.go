@@ -6,21 +6,21 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 func byTimetable(o *recovery.Observation) {
-	o.Run.Spec.Schedule = &v1alpha1.ScheduledTime{Name: "nightly"}
+	o.Run.Spec.Schedule = &v1beta1.ScheduledTime{Name: "nightly"}
 }
 
 // allHeld adds a hold without an end for the plans of all namespaces.
-func allHeld(runs v1alpha1.HeldRuns) change {
+func allHeld(runs v1beta1.HeldRuns) change {
 	return func(o *recovery.Observation) {
-		o.Holds = append(o.Holds, v1alpha1.Hold{
+		o.Holds = append(o.Holds, v1beta1.Hold{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "refloat-system", Name: "stop"},
-			Spec:       v1alpha1.HoldSpec{Runs: runs, Reason: "the data center moves"},
+			Spec:       v1beta1.HoldSpec{Runs: runs, Reason: "the data center moves"},
 		})
 	}
 }
@@ -29,23 +29,23 @@ func allHeld(runs v1alpha1.HeldRuns) change {
 // anything.
 func TestHoldOfAllPlans(t *testing.T) {
 	sent := func(o *recovery.Observation) { requested(o); o.Cluster.DeletingSince = t0 }
-	overriding := func(o *recovery.Observation) { o.Run.Spec.Overrides = []v1alpha1.Override{v1alpha1.OverrideHolds} }
+	overriding := func(o *recovery.Observation) { o.Run.Spec.Overrides = []v1beta1.Override{v1beta1.OverrideHolds} }
 	for name, c := range map[string]struct {
 		o    recovery.Observation
 		want recovery.Action
 	}{
-		"a schedule":                {in(teardown, v1alpha1.PhaseTeardown, byTimetable, allHeld(v1alpha1.HoldAutomatic)), recovery.Fail},
-		"a proposal":                {in(rebuild, v1alpha1.PhaseTeardown, proposal, allHeld(v1alpha1.HoldAutomatic)), recovery.Fail},
-		"a manual run":              {in(teardown, v1alpha1.PhaseTeardown, allHeld(v1alpha1.HoldAutomatic)), recovery.RecordDelete},
-		"a manual run, all held":    {in(teardown, v1alpha1.PhaseTeardown, allHeld(v1alpha1.HoldAll)), recovery.Fail},
-		"a schedule, all held":      {in(teardown, v1alpha1.PhaseTeardown, byTimetable, allHeld(v1alpha1.HoldAll)), recovery.Fail},
-		"without the default":       {in(teardown, v1alpha1.PhaseTeardown, allHeld("")), recovery.Fail},
-		"too late":                  {in(teardown, v1alpha1.PhaseTeardown, byTimetable, allHeld(v1alpha1.HoldAutomatic), sent), recovery.Wait},
-		"overridden from elsewhere": {in(teardown, v1alpha1.PhaseTeardown, overriding, allHeld(v1alpha1.HoldAll)), recovery.Fail},
+		"a schedule":                {in(teardown, v1beta1.PhaseTeardown, byTimetable, allHeld(v1beta1.HoldAutomatic)), recovery.Fail},
+		"a proposal":                {in(rebuild, v1beta1.PhaseTeardown, proposal, allHeld(v1beta1.HoldAutomatic)), recovery.Fail},
+		"a manual run":              {in(teardown, v1beta1.PhaseTeardown, allHeld(v1beta1.HoldAutomatic)), recovery.RecordDelete},
+		"a manual run, all held":    {in(teardown, v1beta1.PhaseTeardown, allHeld(v1beta1.HoldAll)), recovery.Fail},
+		"a schedule, all held":      {in(teardown, v1beta1.PhaseTeardown, byTimetable, allHeld(v1beta1.HoldAll)), recovery.Fail},
+		"without the default":       {in(teardown, v1beta1.PhaseTeardown, allHeld("")), recovery.Fail},
+		"too late":                  {in(teardown, v1beta1.PhaseTeardown, byTimetable, allHeld(v1beta1.HoldAutomatic), sent), recovery.Wait},
+		"overridden from elsewhere": {in(teardown, v1beta1.PhaseTeardown, overriding, allHeld(v1beta1.HoldAll)), recovery.Fail},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := Next(c.o)
-			if step(d) != c.want || d.Failure != nil && (d.Failure.Reason != v1alpha1.ReasonHeld ||
+			if step(d) != c.want || d.Failure != nil && (d.Failure.Reason != v1beta1.ReasonHeld ||
 				!strings.Contains(d.Failure.Message, "Hold refloat-system/stop protects cluster dev: the data center moves; nothing was deleted. Wait, or ask an administrator")) {
 				t.Errorf("%s %+v, want %s", d.Action, d.Failure, c.want)
 			}
@@ -60,21 +60,21 @@ func TestHoldOfAllPlans(t *testing.T) {
 // deletes nothing, and that a teardown fails before it starts, so that its schedule repeats it.
 func TestHoldInTheQueue(t *testing.T) {
 	for name, c := range map[string]struct {
-		operation v1alpha1.Operation
+		operation v1beta1.Operation
 		changes   []change
 		want      recovery.Action
 	}{
-		"a manual run":         {rebuild, []change{allHeld(v1alpha1.HoldAutomatic)}, recovery.TakeLock},
-		"a scheduled rebuild":  {rebuild, []change{byTimetable, allHeld(v1alpha1.HoldAutomatic)}, recovery.Wait},
-		"a scheduled drill":    {drilling, []change{byTimetable, allHeld(v1alpha1.HoldAutomatic)}, recovery.Wait},
-		"a proposal":           {rebuild, []change{proposal, allHeld(v1alpha1.HoldAutomatic)}, recovery.Wait},
-		"a scheduled teardown": {teardown, []change{byTimetable, allHeld(v1alpha1.HoldAutomatic)}, recovery.Fail},
-		"a rebuild, all held":  {rebuild, []change{byTimetable, allHeld(v1alpha1.HoldAll)}, recovery.TakeLock},
-		"a drill, all held":    {drilling, []change{byTimetable, allHeld(v1alpha1.HoldAll)}, recovery.TakeLock},
+		"a manual run":         {rebuild, []change{allHeld(v1beta1.HoldAutomatic)}, recovery.TakeLock},
+		"a scheduled rebuild":  {rebuild, []change{byTimetable, allHeld(v1beta1.HoldAutomatic)}, recovery.Wait},
+		"a scheduled drill":    {drilling, []change{byTimetable, allHeld(v1beta1.HoldAutomatic)}, recovery.Wait},
+		"a proposal":           {rebuild, []change{proposal, allHeld(v1beta1.HoldAutomatic)}, recovery.Wait},
+		"a scheduled teardown": {teardown, []change{byTimetable, allHeld(v1beta1.HoldAutomatic)}, recovery.Fail},
+		"a rebuild, all held":  {rebuild, []change{byTimetable, allHeld(v1beta1.HoldAll)}, recovery.TakeLock},
+		"a drill, all held":    {drilling, []change{byTimetable, allHeld(v1beta1.HoldAll)}, recovery.TakeLock},
 	} {
-		run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Finalizers: []string{recovery.Finalizer}, CreationTimestamp: metav1.NewTime(t0)}}
-		run.Spec = v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: c.operation}
-		plan := &v1alpha1.RecoveryPlan{Spec: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}}}
+		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Finalizers: []string{recovery.Finalizer}, CreationTimestamp: metav1.NewTime(t0)}}
+		run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: c.operation}
+		plan := &v1beta1.RecoveryPlan{Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}}}
 		o := recovery.Observation{Now: t0, Run: run, Plan: plan, Lock: recovery.Lock{State: recovery.LockFree}}
 		gates.Remember(&o.Record, run)
 		for _, change := range c.changes {

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/steps"
@@ -29,15 +29,15 @@ func TestCollide(t *testing.T) {
 	service := "{apiVersion: v1, kind: Service, metadata: {namespace: shop, name: web}, spec: {type: LoadBalancer, loadBalancerIP: 192.0.2.1}}"
 	volume := "{apiVersion: v1, kind: PersistentVolume, metadata: {name: data}, spec: {csi: {driver: ebs, volumeHandle: vol-1}}}"
 	ingress := "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: shop, name: web}, spec: {rules: [{host: shop.example.com}]}}"
-	lb := v1alpha1.Leftover{Kind: "LoadBalancer", ID: "192.0.2.1", Object: "Service shop/old"}
-	waived := func(id string, until time.Time) []v1alpha1.LossWaiver {
-		return []v1alpha1.LossWaiver{{Leftover: id, Reason: "done", Until: metav1.NewTime(until)}}
+	lb := v1beta1.Leftover{Kind: "LoadBalancer", ID: "192.0.2.1", Object: "Service shop/old"}
+	waived := func(id string, until time.Time) []v1beta1.LossWaiver {
+		return []v1beta1.LossWaiver{{Leftover: id, Reason: "done", Until: metav1.NewTime(until)}}
 	}
-	objects := []v1alpha1.LossWaiver{{Object: v1alpha1.ObjectPattern{Kind: "Service"}, Reason: "done", Until: metav1.NewTime(t0.Add(time.Hour))}}
+	objects := []v1beta1.LossWaiver{{Object: v1beta1.ObjectPattern{Kind: "Service"}, Reason: "done", Until: metav1.NewTime(t0.Add(time.Hour))}}
 	for name, test := range map[string]struct {
-		left    v1alpha1.Leftover
+		left    v1beta1.Leftover
 		state   string
-		waivers []v1alpha1.LossWaiver
+		waivers []v1beta1.LossWaiver
 		want    string
 	}{
 		"address":                 {left: lb, state: service, want: "LoadBalancer 192.0.2.1 may still be in use by Service shop/old of the deleted Cluster dev (run r, 2026-11-23T09:00:00Z), but Service shop/web (a.yaml:1) requests it in spec.loadBalancerIP"},
@@ -46,62 +46,62 @@ func TestCollide(t *testing.T) {
 		"waived, over":            {left: lb, state: service, waivers: waived("192.0.2.1", t0), want: "192.0.2.1"},
 		"another is waived":       {left: lb, state: service, waivers: waived("192.0.2.2", t0.Add(time.Hour)), want: "192.0.2.1"},
 		"its object is waived":    {left: lb, state: service, waivers: objects, want: "192.0.2.1"},
-		"volume that should go":   {left: v1alpha1.Leftover{Kind: "Volume", ID: "ebs vol-1", Object: "PersistentVolume pv"}, state: volume, want: "Volume ebs vol-1"},
-		"volume kept on purpose":  {left: v1alpha1.Leftover{Kind: "Volume", ID: "ebs vol-1", Object: "PersistentVolume pv", Kept: true}, state: volume},
-		"name":                    {left: v1alpha1.Leftover{Kind: "DNSName", ID: "shop.example.com", Object: "Ingress shop/web"}, state: ingress},
-		"kind that is not known":  {left: v1alpha1.Leftover{Kind: "Other", ID: "192.0.2.1"}, state: service},
-		"same ID, different kind": {left: v1alpha1.Leftover{Kind: "Volume", ID: "192.0.2.1"}, state: service},
+		"volume that should go":   {left: v1beta1.Leftover{Kind: "Volume", ID: "ebs vol-1", Object: "PersistentVolume pv"}, state: volume, want: "Volume ebs vol-1"},
+		"volume kept on purpose":  {left: v1beta1.Leftover{Kind: "Volume", ID: "ebs vol-1", Object: "PersistentVolume pv", Kept: true}, state: volume},
+		"name":                    {left: v1beta1.Leftover{Kind: "DNSName", ID: "shop.example.com", Object: "Ingress shop/web"}, state: ingress},
+		"kind that is not known":  {left: v1beta1.Leftover{Kind: "Other", ID: "192.0.2.1"}, state: service},
+		"same ID, different kind": {left: v1beta1.Leftover{Kind: "Volume", ID: "192.0.2.1"}, state: service},
 	} {
-		got := steps.Collide([]steps.Left{{Run: "r", At: t0, Cluster: "dev", Leftovers: []v1alpha1.Leftover{test.left}}}, stateOf(t, test.state), test.waivers, t0)
+		got := steps.Collide([]steps.Left{{Run: "r", At: t0, Cluster: "dev", Leftovers: []v1beta1.Leftover{test.left}}}, stateOf(t, test.state), test.waivers, t0)
 		if (len(got) > 0) != (test.want != "") || len(got) > 0 && !strings.Contains(got[0], test.want) {
 			t.Errorf("%s: %q, want %q", name, got, test.want)
 		}
 	}
 }
 
-func pinnedFor(cluster string) *v1alpha1.PinnedInputs {
-	return &v1alpha1.PinnedInputs{Plan: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: cluster}}}
+func pinnedFor(cluster string) *v1beta1.PinnedInputs {
+	return &v1beta1.PinnedInputs{Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: cluster}}}
 }
 
 func TestLeftSince(t *testing.T) {
-	deleting := func(name, cluster string, operation v1alpha1.Operation, at time.Time, ids ...string) v1alpha1.RecoveryRun {
-		run := v1alpha1.RecoveryRun{}
+	deleting := func(name, cluster string, operation v1beta1.Operation, at time.Time, ids ...string) v1beta1.RecoveryRun {
+		run := v1beta1.RecoveryRun{}
 		run.Name, run.UID, run.Spec.Operation = name, types.UID(name), operation
 		run.Status.Pinned = pinnedFor(cluster)
-		inc := &v1alpha1.Incarnation{Name: "dev", Drain: &v1alpha1.DrainRecord{}}
+		inc := &v1beta1.Incarnation{Name: "dev", Drain: &v1beta1.DrainRecord{}}
 		if !at.IsZero() {
 			inc.DeleteRequestedAt = recovery.Micro(at)
 		}
 		for _, id := range ids {
-			inc.Drain.Left = append(inc.Drain.Left, v1alpha1.Leftover{Kind: "LoadBalancer", ID: id})
+			inc.Drain.Left = append(inc.Drain.Left, v1beta1.Leftover{Kind: "LoadBalancer", ID: id})
 		}
 		if run.Status.Previous = inc; operation == drilling {
 			run.Status.Previous, run.Status.Target = nil, inc
 		}
 		return run
 	}
-	verified := func(run v1alpha1.RecoveryRun, at time.Time) v1alpha1.RecoveryRun {
+	verified := func(run v1beta1.RecoveryRun, at time.Time) v1beta1.RecoveryRun {
 		run.Status.RecoveredAt = recovery.Micro(at)
 		return run
 	}
-	self := &v1alpha1.RecoveryRun{}
+	self := &v1beta1.RecoveryRun{}
 	self.UID, self.Status.Pinned = "self", pinnedFor("dev")
 	for name, test := range map[string]struct {
-		runs []v1alpha1.RecoveryRun
+		runs []v1beta1.RecoveryRun
 		want string
 	}{
 		"none":                      {},
-		"a teardown":                {[]v1alpha1.RecoveryRun{deleting("a", "dev", teardown, t0, "x")}, "a"},
-		"of another cluster":        {[]v1alpha1.RecoveryRun{deleting("a", "other", teardown, t0, "x")}, ""},
-		"nothing left":              {[]v1alpha1.RecoveryRun{deleting("a", "dev", teardown, t0)}, ""},
-		"never deleted":             {[]v1alpha1.RecoveryRun{deleting("a", "dev", teardown, time.Time{}, "x")}, ""},
-		"itself":                    {[]v1alpha1.RecoveryRun{deleting("self", "dev", rebuild, t0, "x")}, ""},
-		"a run that never started":  {[]v1alpha1.RecoveryRun{{}}, ""},
-		"verified by the same":      {[]v1alpha1.RecoveryRun{verified(deleting("a", "dev", rebuild, t0, "x"), t0.Add(time.Minute))}, ""},
-		"verified by a later one":   {[]v1alpha1.RecoveryRun{deleting("a", "dev", teardown, t0, "x"), verified(deleting("b", "dev", rebuild, time.Time{}), t0.Add(time.Minute))}, ""},
-		"verified before":           {[]v1alpha1.RecoveryRun{deleting("a", "dev", teardown, t0, "x"), verified(deleting("b", "dev", rebuild, time.Time{}), t0.Add(-time.Minute))}, "a"},
-		"a drill, verified before":  {[]v1alpha1.RecoveryRun{verified(deleting("a", "dev", drilling, t0, "x"), t0.Add(-time.Minute))}, "a"},
-		"two, in the order of time": {[]v1alpha1.RecoveryRun{deleting("a", "dev", rebuild, t0, "x"), deleting("b", "dev", teardown, t0.Add(-time.Hour), "y")}, "b a"},
+		"a teardown":                {[]v1beta1.RecoveryRun{deleting("a", "dev", teardown, t0, "x")}, "a"},
+		"of another cluster":        {[]v1beta1.RecoveryRun{deleting("a", "other", teardown, t0, "x")}, ""},
+		"nothing left":              {[]v1beta1.RecoveryRun{deleting("a", "dev", teardown, t0)}, ""},
+		"never deleted":             {[]v1beta1.RecoveryRun{deleting("a", "dev", teardown, time.Time{}, "x")}, ""},
+		"itself":                    {[]v1beta1.RecoveryRun{deleting("self", "dev", rebuild, t0, "x")}, ""},
+		"a run that never started":  {[]v1beta1.RecoveryRun{{}}, ""},
+		"verified by the same":      {[]v1beta1.RecoveryRun{verified(deleting("a", "dev", rebuild, t0, "x"), t0.Add(time.Minute))}, ""},
+		"verified by a later one":   {[]v1beta1.RecoveryRun{deleting("a", "dev", teardown, t0, "x"), verified(deleting("b", "dev", rebuild, time.Time{}), t0.Add(time.Minute))}, ""},
+		"verified before":           {[]v1beta1.RecoveryRun{deleting("a", "dev", teardown, t0, "x"), verified(deleting("b", "dev", rebuild, time.Time{}), t0.Add(-time.Minute))}, "a"},
+		"a drill, verified before":  {[]v1beta1.RecoveryRun{verified(deleting("a", "dev", drilling, t0, "x"), t0.Add(-time.Minute))}, "a"},
+		"two, in the order of time": {[]v1beta1.RecoveryRun{deleting("a", "dev", rebuild, t0, "x"), deleting("b", "dev", teardown, t0.Add(-time.Hour), "y")}, "b a"},
 	} {
 		var names []string
 		for _, l := range steps.LeftSince(self, test.runs) {
@@ -116,17 +116,17 @@ func TestLeftSince(t *testing.T) {
 // TestLeftByFailovers checks that a successful failover to the spare cluster proves nothing about
 // what the primary cluster left.
 func TestLeftByFailovers(t *testing.T) {
-	dev, spare := v1alpha1.FailoverSide{Plan: "dev", Cluster: "dev"}, v1alpha1.FailoverSide{Plan: "spare", Cluster: "spare"}
-	moves := func(from, to v1alpha1.FailoverSide, hour int) v1alpha1.RecoveryRun {
-		run, at := v1alpha1.RecoveryRun{}, t0.Add(time.Duration(hour)*time.Hour)
+	dev, spare := v1beta1.FailoverSide{Plan: "dev", Cluster: "dev"}, v1beta1.FailoverSide{Plan: "spare", Cluster: "spare"}
+	moves := func(from, to v1beta1.FailoverSide, hour int) v1beta1.RecoveryRun {
+		run, at := v1beta1.RecoveryRun{}, t0.Add(time.Duration(hour)*time.Hour)
 		run.Name, run.UID = from.Plan+"-to-"+to.Plan, types.UID(from.Plan+to.Plan)
-		run.Status.Pinned, run.Status.Failover = &v1alpha1.PinnedInputs{PlanUID: "dev"}, &v1alpha1.FailoverRecord{From: from, To: to}
-		run.Status.Previous = &v1alpha1.Incarnation{Name: from.Plan, DeleteRequestedAt: recovery.Micro(at), Drain: &v1alpha1.DrainRecord{Left: []v1alpha1.Leftover{{Kind: "LoadBalancer", ID: "x"}}}}
+		run.Status.Pinned, run.Status.Failover = &v1beta1.PinnedInputs{PlanUID: "dev"}, &v1beta1.FailoverRecord{From: from, To: to}
+		run.Status.Previous = &v1beta1.Incarnation{Name: from.Plan, DeleteRequestedAt: recovery.Micro(at), Drain: &v1beta1.DrainRecord{Left: []v1beta1.Leftover{{Kind: "LoadBalancer", ID: "x"}}}}
 		run.Status.RecoveredAt = recovery.Micro(at.Add(time.Minute))
 		return run
 	}
-	makes := func(plan v1alpha1.FailoverSide, hour int, verified bool) v1alpha1.RecoveryRun {
-		run := v1alpha1.RecoveryRun{}
+	makes := func(plan v1beta1.FailoverSide, hour int, verified bool) v1beta1.RecoveryRun {
+		run := v1beta1.RecoveryRun{}
 		run.Name, run.UID, run.Spec.PlanRef.Name = "make-"+plan.Plan, types.UID("make-"+plan.Plan), plan.Plan
 		if run.Status.Pinned = pinnedFor(plan.Cluster); verified {
 			run.Status.RecoveredAt = recovery.Micro(t0.Add(time.Duration(hour) * time.Hour))
@@ -134,14 +134,14 @@ func TestLeftByFailovers(t *testing.T) {
 		return run
 	}
 	for name, test := range map[string]struct {
-		run  v1alpha1.RecoveryRun
-		runs []v1alpha1.RecoveryRun
+		run  v1beta1.RecoveryRun
+		runs []v1beta1.RecoveryRun
 		want string
 	}{
-		"failback":                         {moves(spare, dev, 2), []v1alpha1.RecoveryRun{moves(dev, spare, 1)}, "dev-to-spare"},
-		"rebuild of the spare":             {makes(spare, 3, false), []v1alpha1.RecoveryRun{moves(dev, spare, 1), moves(spare, dev, 2)}, "spare-to-dev"},
-		"failover, after it was rebuilt":   {moves(dev, spare, 5), []v1alpha1.RecoveryRun{moves(spare, dev, 2), makes(spare, 3, true)}, ""},
-		"failover, after dev came back up": {moves(dev, spare, 5), []v1alpha1.RecoveryRun{deletedBy(dev, 1), makes(dev, 3, true)}, ""},
+		"failback":                         {moves(spare, dev, 2), []v1beta1.RecoveryRun{moves(dev, spare, 1)}, "dev-to-spare"},
+		"rebuild of the spare":             {makes(spare, 3, false), []v1beta1.RecoveryRun{moves(dev, spare, 1), moves(spare, dev, 2)}, "spare-to-dev"},
+		"failover, after it was rebuilt":   {moves(dev, spare, 5), []v1beta1.RecoveryRun{moves(spare, dev, 2), makes(spare, 3, true)}, ""},
+		"failover, after dev came back up": {moves(dev, spare, 5), []v1beta1.RecoveryRun{deletedBy(dev, 1), makes(dev, 3, true)}, ""},
 	} {
 		test.run.UID = "self"
 		var names []string
@@ -156,10 +156,10 @@ func TestLeftByFailovers(t *testing.T) {
 
 // TestNotHeld checks that resources which the cluster to be deleted uses by now block nothing.
 func TestNotHeld(t *testing.T) {
-	left := []steps.Left{{Run: "r", Leftovers: []v1alpha1.Leftover{{Kind: "LoadBalancer", ID: "192.0.2.1"}, {Kind: "LoadBalancer", ID: "192.0.2.2"}}}}
-	ledger := &v1alpha1.OutsideLedger{ClusterUID: "spare", Resources: []v1alpha1.Leftover{{Kind: "LoadBalancer", ID: "192.0.2.1"}, {Kind: "Volume", ID: "192.0.2.2"}}}
+	left := []steps.Left{{Run: "r", Leftovers: []v1beta1.Leftover{{Kind: "LoadBalancer", ID: "192.0.2.1"}, {Kind: "LoadBalancer", ID: "192.0.2.2"}}}}
+	ledger := &v1beta1.OutsideLedger{ClusterUID: "spare", Resources: []v1beta1.Leftover{{Kind: "LoadBalancer", ID: "192.0.2.1"}, {Kind: "Volume", ID: "192.0.2.2"}}}
 	for _, test := range []struct {
-		ledger  *v1alpha1.OutsideLedger
+		ledger  *v1beta1.OutsideLedger
 		cluster types.UID
 		want    int
 	}{{ledger, "spare", 1}, {ledger, "another", 2}, {nil, "spare", 2}} {
@@ -173,21 +173,21 @@ func TestNotHeld(t *testing.T) {
 }
 
 // deletedBy returns a teardown of a plan that left something behind.
-func deletedBy(plan v1alpha1.FailoverSide, hour int) v1alpha1.RecoveryRun {
-	run := v1alpha1.RecoveryRun{}
+func deletedBy(plan v1beta1.FailoverSide, hour int) v1beta1.RecoveryRun {
+	run := v1beta1.RecoveryRun{}
 	run.Name, run.UID, run.Spec.Operation = "down", "down", teardown
-	run.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID}
-	run.Status.Previous = &v1alpha1.Incarnation{Name: plan.Plan, DeleteRequestedAt: recovery.Micro(t0.Add(time.Duration(hour) * time.Hour)),
-		Drain: &v1alpha1.DrainRecord{Left: []v1alpha1.Leftover{{Kind: "LoadBalancer", ID: "x"}}}}
+	run.Status.Pinned = &v1beta1.PinnedInputs{PlanUID: plan.UID}
+	run.Status.Previous = &v1beta1.Incarnation{Name: plan.Plan, DeleteRequestedAt: recovery.Micro(t0.Add(time.Duration(hour) * time.Hour)),
+		Drain: &v1beta1.DrainRecord{Left: []v1beta1.Leftover{{Kind: "LoadBalancer", ID: "x"}}}}
 	return run
 }
 
 // TestCollisionsNameThePlan checks that the message names the plan of the new cluster, which in a
 // failover is the other one.
 func TestCollisionsNameThePlan(t *testing.T) {
-	for want, run := range map[string]*v1alpha1.RecoveryRun{
-		"of plan a": {Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "a"}}},
-		"of plan b": takingOver(v1alpha1.PhaseFence).Run,
+	for want, run := range map[string]*v1beta1.RecoveryRun{
+		"of plan a": {Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "a"}}},
+		"of plan b": takingOver(v1beta1.PhaseFence).Run,
 	} {
 		if fault := steps.JudgeLeftovers(run, []string{"LoadBalancer 192.0.2.1"}); !strings.HasSuffix(fault.Message, want) {
 			t.Errorf("%s, want %s", fault.Message, want)

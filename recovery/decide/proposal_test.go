@@ -7,15 +7,15 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 // proposal makes the run one that a policy requested for the cluster that it would delete.
 func proposal(o *recovery.Observation) {
-	o.Run.Spec.Proposal = &v1alpha1.Proposal{
-		PolicyRef: v1alpha1.PolicyReference{Name: "prod"}, UID: "policy-uid", ClusterUID: "old", OutageSince: metav1.NewMicroTime(t0), NeedsApproval: true,
+	o.Run.Spec.Proposal = &v1beta1.Proposal{
+		PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", ClusterUID: "old", OutageSince: metav1.NewMicroTime(t0), NeedsApproval: true,
 	}
 }
 
@@ -28,13 +28,13 @@ func TestOutageOver(t *testing.T) {
 		o    recovery.Observation
 		want recovery.Action
 	}{
-		"it continues":                   {in(rebuild, v1alpha1.PhaseTeardown, proposal), recovery.RecordDelete},
-		"it is over":                     {in(rebuild, v1alpha1.PhaseTeardown, proposal, outageOver), recovery.Fail},
-		"over, though approved":          {in(rebuild, v1alpha1.PhaseTeardown, asking, proposal, approvedBy("grace"), outageOver), recovery.Fail},
-		"not a proposal":                 {in(rebuild, v1alpha1.PhaseTeardown, outageOver), recovery.RecordDelete},
-		"another cluster is there now":   {in(rebuild, v1alpha1.PhaseTeardown, proposal, func(o *recovery.Observation) { o.Run.Spec.Proposal.ClusterUID = "older" }), recovery.Fail},
-		"over once the deletion is sent": {in(rebuild, v1alpha1.PhaseTeardown, proposal, outageOver, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.Wait},
-		"a cluster that would be drained is not: the dead give nothing back": {in(rebuild, v1alpha1.PhaseTeardown, proposal, func(o *recovery.Observation) {
+		"it continues":                   {in(rebuild, v1beta1.PhaseTeardown, proposal), recovery.RecordDelete},
+		"it is over":                     {in(rebuild, v1beta1.PhaseTeardown, proposal, outageOver), recovery.Fail},
+		"over, though approved":          {in(rebuild, v1beta1.PhaseTeardown, asking, proposal, approvedBy("grace"), outageOver), recovery.Fail},
+		"not a proposal":                 {in(rebuild, v1beta1.PhaseTeardown, outageOver), recovery.RecordDelete},
+		"another cluster is there now":   {in(rebuild, v1beta1.PhaseTeardown, proposal, func(o *recovery.Observation) { o.Run.Spec.Proposal.ClusterUID = "older" }), recovery.Fail},
+		"over once the deletion is sent": {in(rebuild, v1beta1.PhaseTeardown, proposal, outageOver, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.Wait},
+		"a cluster that would be drained is not: the dead give nothing back": {in(rebuild, v1beta1.PhaseTeardown, proposal, func(o *recovery.Observation) {
 			o.Run.Status.Previous.KubeSystemUID = "system"
 		}), recovery.RecordDelete},
 	} {
@@ -51,25 +51,25 @@ func TestOutageOver(t *testing.T) {
 }
 
 func TestOutageOverSays(t *testing.T) {
-	p := &v1alpha1.Proposal{PolicyRef: v1alpha1.PolicyReference{Name: "prod"}, UID: "policy-uid", ClusterUID: "old", OutageSince: metav1.NewMicroTime(t0)}
-	policy := func(change func(*v1alpha1.FailoverPolicy)) *v1alpha1.FailoverPolicy {
-		f := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Name: "prod", UID: "policy-uid"}}
-		f.Status.Outage = &v1alpha1.Outage{ClusterUID: "old", Since: metav1.NewMicroTime(t0)}
+	p := &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", ClusterUID: "old", OutageSince: metav1.NewMicroTime(t0)}
+	policy := func(change func(*v1beta1.FailoverPolicy)) *v1beta1.FailoverPolicy {
+		f := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Name: "prod", UID: "policy-uid"}}
+		f.Status.Outage = &v1beta1.Outage{ClusterUID: "old", Since: metav1.NewMicroTime(t0)}
 		change(f)
 		return f
 	}
 	ended := metav1.NewMicroTime(t0.Add(time.Minute))
 	for name, c := range map[string]struct {
-		policy *v1alpha1.FailoverPolicy
+		policy *v1beta1.FailoverPolicy
 		says   string
 	}{
-		"it is not over":   {policy(func(*v1alpha1.FailoverPolicy) {}), ""},
+		"it is not over":   {policy(func(*v1beta1.FailoverPolicy) {}), ""},
 		"the policy went":  {nil, "no longer exists"},
-		"another policy":   {policy(func(f *v1alpha1.FailoverPolicy) { f.UID = "other" }), "no longer exists"},
-		"it is over":       {policy(func(f *v1alpha1.FailoverPolicy) { f.Status.Outage.OverAt = &ended }), "the outage ended at"},
-		"another outage":   {policy(func(f *v1alpha1.FailoverPolicy) { f.Status.Outage.Since = ended }), "no longer reports the outage"},
-		"another cluster":  {policy(func(f *v1alpha1.FailoverPolicy) { f.Status.Outage.ClusterUID = "new" }), "no longer reports the outage"},
-		"no outage at all": {policy(func(f *v1alpha1.FailoverPolicy) { f.Status.Outage = nil }), "no longer reports the outage"},
+		"another policy":   {policy(func(f *v1beta1.FailoverPolicy) { f.UID = "other" }), "no longer exists"},
+		"it is over":       {policy(func(f *v1beta1.FailoverPolicy) { f.Status.Outage.OverAt = &ended }), "the outage ended at"},
+		"another outage":   {policy(func(f *v1beta1.FailoverPolicy) { f.Status.Outage.Since = ended }), "no longer reports the outage"},
+		"another cluster":  {policy(func(f *v1beta1.FailoverPolicy) { f.Status.Outage.ClusterUID = "new" }), "no longer reports the outage"},
+		"no outage at all": {policy(func(f *v1beta1.FailoverPolicy) { f.Status.Outage = nil }), "no longer reports the outage"},
 		"the breaker":      {policy(armedBy("BreakerOpen")), "because of BreakerOpen"},
 		"cooling down":     {policy(armedBy("CoolingDown")), ""},
 	} {
@@ -79,16 +79,16 @@ func TestOutageOverSays(t *testing.T) {
 	}
 }
 
-func armedBy(reason string) func(*v1alpha1.FailoverPolicy) {
-	return func(f *v1alpha1.FailoverPolicy) {
-		f.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionArmed, Status: metav1.ConditionFalse, Reason: reason, Message: "because of " + reason}}
+func armedBy(reason string) func(*v1beta1.FailoverPolicy) {
+	return func(f *v1beta1.FailoverPolicy) {
+		f.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionArmed, Status: metav1.ConditionFalse, Reason: reason, Message: "because of " + reason}}
 	}
 }
 
 // TestProposalsWait checks that proposals wait for a user whatever the plan sets, and that unknown
 // losses of a dead cluster do not end them.
 func TestProposalsWait(t *testing.T) {
-	o := in(rebuild, v1alpha1.PhasePreflight, proposal)
+	o := in(rebuild, v1beta1.PhasePreflight, proposal)
 	if !recovery.NeedsApproval(o.Run) {
 		t.Error("a proposal without approval needs one")
 	}
@@ -110,21 +110,21 @@ func TestProposalsWait(t *testing.T) {
 
 // TestSeenAlive checks that a fence ends only because of facts about the cluster.
 func TestSeenAlive(t *testing.T) {
-	p, over := &v1alpha1.Proposal{UID: "policy-uid", ClusterUID: "old"}, metav1.NewMicroTime(t0)
-	policy := func(changes ...func(*v1alpha1.FailoverPolicy)) *v1alpha1.FailoverPolicy {
-		f := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Name: "prod", UID: "policy-uid"}}
-		f.Status.Outage = &v1alpha1.Outage{ClusterUID: "old"}
+	p, over := &v1beta1.Proposal{UID: "policy-uid", ClusterUID: "old"}, metav1.NewMicroTime(t0)
+	policy := func(changes ...func(*v1beta1.FailoverPolicy)) *v1beta1.FailoverPolicy {
+		f := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Name: "prod", UID: "policy-uid"}}
+		f.Status.Outage = &v1beta1.Outage{ClusterUID: "old"}
 		for _, change := range changes {
 			change(f)
 		}
 		return f
 	}
-	ended := func(f *v1alpha1.FailoverPolicy) { f.Status.Outage.OverAt = &over }
-	healthy := func(f *v1alpha1.FailoverPolicy) {
-		f.Status.Conditions = append(f.Status.Conditions, metav1.Condition{Type: v1alpha1.ConditionClusterHealthy, Status: metav1.ConditionTrue})
+	ended := func(f *v1beta1.FailoverPolicy) { f.Status.Outage.OverAt = &over }
+	healthy := func(f *v1beta1.FailoverPolicy) {
+		f.Status.Conditions = append(f.Status.Conditions, metav1.Condition{Type: v1beta1.ConditionClusterHealthy, Status: metav1.ConditionTrue})
 	}
 	for name, c := range map[string]struct {
-		policy *v1alpha1.FailoverPolicy
+		policy *v1beta1.FailoverPolicy
 		want   bool
 	}{
 		"dead":                     {policy(), false},
@@ -132,8 +132,8 @@ func TestSeenAlive(t *testing.T) {
 		"over: it was suspended":   {policy(ended), false},
 		"the breaker is open":      {policy(armedBy("BreakerOpen")), false},
 		"the policy is gone":       {nil, false},
-		"another policy":           {policy(ended, healthy, func(f *v1alpha1.FailoverPolicy) { f.UID = "other" }), false},
-		"another cluster's outage": {policy(ended, healthy, func(f *v1alpha1.FailoverPolicy) { f.Status.Outage.ClusterUID = "new" }), false},
+		"another policy":           {policy(ended, healthy, func(f *v1beta1.FailoverPolicy) { f.UID = "other" }), false},
+		"another cluster's outage": {policy(ended, healthy, func(f *v1beta1.FailoverPolicy) { f.Status.Outage.ClusterUID = "new" }), false},
 	} {
 		if got := gates.SeenAlive(p, c.policy); (got != "") != c.want {
 			t.Errorf("%s: %q", name, got)

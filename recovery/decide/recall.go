@@ -3,7 +3,7 @@ package decide
 import (
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
@@ -20,7 +20,7 @@ func Unsent(o recovery.Observation) bool {
 
 // Unrecorded returns the run as it was before it recorded a deletion that was not sent. Other runs
 // are returned unchanged.
-func Unrecorded(o recovery.Observation) *v1alpha1.RecoveryRun {
+func Unrecorded(o recovery.Observation) *v1beta1.RecoveryRun {
 	if !Unsent(o) {
 		return o.Run
 	}
@@ -32,7 +32,7 @@ func Unrecorded(o recovery.Observation) *v1alpha1.RecoveryRun {
 func reconsider(o recovery.Observation) recovery.Decision {
 	o.Run = Unrecorded(o)
 	d := decide(o)
-	if d.Reason == v1alpha1.ReasonNoSlot { // a budget counts its hour from the record
+	if d.Reason == v1beta1.ReasonNoSlot { // a budget counts its hour from the record
 		return gates.TooLateToWait(o, d.Waiting)
 	}
 	if d.Action == recovery.RecordDelete {
@@ -42,6 +42,6 @@ func reconsider(o recovery.Observation) recovery.Decision {
 }
 
 // RecordRecall withdraws the record of a deletion that was not sent and will not be.
-func RecordRecall(run *v1alpha1.RecoveryRun, now time.Time) {
+func RecordRecall(run *v1beta1.RecoveryRun, now time.Time) {
 	run.Status.Previous.DeleteRequestedAt, run.Status.Previous.RecalledAt = nil, recovery.Micro(now)
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -13,7 +13,7 @@ import (
 // sent, it cannot be withdrawn.
 func TestRecall(t *testing.T) {
 	full := func(o *recovery.Observation) {
-		o.Budgets = []recovery.Budget{{Budget: &v1alpha1.TeardownBudget{}, Full: "it allows no deletions", Mine: true}}
+		o.Budgets = []recovery.Budget{{Budget: &v1beta1.TeardownBudget{}, Full: "it allows no deletions", Mine: true}}
 	}
 	broken := func(o *recovery.Observation) {
 		o.Budgets = []recovery.Budget{{Fault: recovery.Faultf("BudgetInvalid", "malformed")}}
@@ -30,8 +30,8 @@ func TestRecall(t *testing.T) {
 		"it has to render":         {[]change{materials(recovery.Work{})}, starts(recovery.JobRender), "", ""},
 		"it renders again":         {[]change{materials(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("RenderChanged", "another digest")})}, recovery.Fail, "RenderChanged", ""},
 		"a hold":                   {[]change{hold(t0.Add(time.Hour))}, recovery.Fail, "Held", "its drain had begun"},
-		"a hold, overridden":       {[]change{hold(t0.Add(time.Hour)), func(o *recovery.Observation) { o.Run.Spec.Overrides = []v1alpha1.Override{v1alpha1.OverrideHolds} }}, recovery.Delete, "", ""},
-		"a hold of all plans":      {[]change{byTimetable, allHeld(v1alpha1.HoldAutomatic)}, recovery.Fail, "Held", "its drain had begun"},
+		"a hold, overridden":       {[]change{hold(t0.Add(time.Hour)), func(o *recovery.Observation) { o.Run.Spec.Overrides = []v1beta1.Override{v1beta1.OverrideHolds} }}, recovery.Delete, "", ""},
+		"a hold of all plans":      {[]change{byTimetable, allHeld(v1beta1.HoldAutomatic)}, recovery.Fail, "Held", "its drain had begun"},
 		"it is active for another": {[]change{func(o *recovery.Observation) { o.ActiveForAnother = true }}, recovery.Fail, "Active", ""},
 		"cancelled":                {[]change{cancelled}, recovery.Fail, "Cancelled", "was cancelled: wrong cluster"},
 		"the run was deleted":      {[]change{deleted}, recovery.Fail, "RunDeleted", ""},
@@ -41,7 +41,7 @@ func TestRecall(t *testing.T) {
 		"another cluster":          {[]change{cluster(func(c *recovery.Cluster) { c.UID = "newer" })}, recovery.Fail, "IdentityChanged", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			o := in(teardown, v1alpha1.PhaseTeardown, append([]change{ended(v1alpha1.DrainComplete), requested}, test.between...)...)
+			o := in(teardown, v1beta1.PhaseTeardown, append([]change{ended(v1beta1.DrainComplete), requested}, test.between...)...)
 			d := Next(o)
 			if step(d) != test.want || test.reason != "" && (d.Failure.Reason != test.reason || !strings.Contains(d.Failure.Message, test.says) || strings.Contains(d.Failure.Message, "has begun and continues")) {
 				t.Errorf("decided %+v, %+v, want %s %s", d, d.Failure, test.want, test.reason)
@@ -50,7 +50,7 @@ func TestRecall(t *testing.T) {
 				t.Error("a decision changed the run")
 			}
 			o.Cluster.DeletingSince = t0
-			if d := Next(o); d.Reason == v1alpha1.ReasonNoSlot || d.Failure != nil && strings.Contains(d.Failure.Message, "was not deleted") {
+			if d := Next(o); d.Reason == v1beta1.ReasonNoSlot || d.Failure != nil && strings.Contains(d.Failure.Message, "was not deleted") {
 				t.Errorf("once it was sent: %+v, %+v", d, d.Failure)
 			}
 		})
@@ -69,7 +69,7 @@ func TestRecallInAFence(t *testing.T) {
 		"a hold":    {hold(t0.Add(time.Hour)), recovery.Delete},
 		"cancelled": {cancelled, recovery.Fail},
 	} {
-		if d := Next(takingOver(v1alpha1.PhaseFence, epoch, answered("fence"), recorded, test.change)); step(d) != test.want || d.Failure != nil && strings.Contains(d.Failure.Message, "has begun and continues") {
+		if d := Next(takingOver(v1beta1.PhaseFence, epoch, answered("fence"), recorded, test.change)); step(d) != test.want || d.Failure != nil && strings.Contains(d.Failure.Message, "has begun and continues") {
 			t.Errorf("%s: decided %+v, %+v, want %s", name, d, d.Failure, test.want)
 		}
 	}

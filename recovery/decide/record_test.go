@@ -10,15 +10,15 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/runtest"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 func TestTargetName(t *testing.T) {
-	run := func(operation v1alpha1.Operation, uid string) *v1alpha1.RecoveryRun {
-		r := &v1alpha1.RecoveryRun{}
+	run := func(operation v1beta1.Operation, uid string) *v1beta1.RecoveryRun {
+		r := &v1beta1.RecoveryRun{}
 		r.UID, r.Spec.Operation = types.UID(uid), operation
 		return r
 	}
@@ -49,25 +49,25 @@ func TestBoundedNamesDiffer(t *testing.T) {
 }
 
 func TestCleanupFailureIsAdded(t *testing.T) {
-	run := in(drilling, v1alpha1.PhaseWaves).Run
-	recovery.RecordFailure(run, v1alpha1.Failure{Phase: v1alpha1.PhaseWaves, Reason: "NotApplied", Message: "first"}, t0)
+	run := in(drilling, v1beta1.PhaseWaves).Run
+	recovery.RecordFailure(run, v1beta1.Failure{Phase: v1beta1.PhaseWaves, Reason: "NotApplied", Message: "first"}, t0)
 	recovery.RecordCleanup(run, t0)
-	recovery.RecordFailure(run, v1alpha1.Failure{Phase: v1alpha1.PhaseCleanup, Reason: "TimedOut", Message: "second"}, t0)
+	recovery.RecordFailure(run, v1beta1.Failure{Phase: v1beta1.PhaseCleanup, Reason: "TimedOut", Message: "second"}, t0)
 	f := run.Status.Failure
 	if f.Reason != "CleanupFailed" || !strings.Contains(f.Message, "first") || !strings.Contains(f.Message, "second") {
 		t.Errorf("%+v", f)
 	}
-	if !meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionCleanedUp) || !meta.IsStatusConditionFalse(run.Status.Conditions, v1alpha1.ConditionStateApplied) {
+	if !meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionCleanedUp) || !meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionStateApplied) {
 		t.Errorf("%+v", run.Status.Conditions)
 	}
 }
 
 func TestObjective(t *testing.T) {
 	for took, want := range map[time.Duration]metav1.ConditionStatus{time.Minute: metav1.ConditionTrue, time.Minute + time.Second: metav1.ConditionFalse} {
-		run := in(rebuild, v1alpha1.PhaseVerify).Run
+		run := in(rebuild, v1beta1.PhaseVerify).Run
 		run.Status.Pinned.Plan.Objective.RecoveryTime = &metav1.Duration{Duration: time.Minute}
 		recovery.RecordVerified(run, t0.Add(took))
-		if got := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionObjectiveMet); got == nil || got.Status != want {
+		if got := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionObjectiveMet); got == nil || got.Status != want {
 			t.Errorf("%s: %+v", took, got)
 		}
 	}
@@ -78,17 +78,17 @@ func TestObjective(t *testing.T) {
 func TestAFailoverRecoversWithItsSwitch(t *testing.T) {
 	for name, test := range map[string]struct {
 		hooks  bool
-		fails  v1alpha1.Phase
+		fails  v1beta1.Phase
 		took   time.Duration
 		status metav1.ConditionStatus
 	}{
 		"switched too late":       {hooks: true, took: time.Hour, status: metav1.ConditionFalse},
 		"no hooks":                {took: time.Minute, status: metav1.ConditionTrue},
-		"a hook fails":            {hooks: true, fails: v1alpha1.PhaseSwitch, status: metav1.ConditionFalse},
-		"not committed":           {hooks: true, fails: v1alpha1.PhaseCommit, status: metav1.ConditionFalse},
-		"no hooks, not committed": {fails: v1alpha1.PhaseCommit, status: metav1.ConditionFalse},
+		"a hook fails":            {hooks: true, fails: v1beta1.PhaseSwitch, status: metav1.ConditionFalse},
+		"not committed":           {hooks: true, fails: v1beta1.PhaseCommit, status: metav1.ConditionFalse},
+		"no hooks, not committed": {fails: v1beta1.PhaseCommit, status: metav1.ConditionFalse},
 	} {
-		run := takingOver(v1alpha1.PhaseVerify).Run
+		run := takingOver(v1beta1.PhaseVerify).Run
 		run.Status.Pinned.Plan.Objective.RecoveryTime = &metav1.Duration{Duration: 10 * time.Minute}
 		if !test.hooks {
 			run.Status.Failover.Policy.Switch = nil
@@ -96,12 +96,12 @@ func TestAFailoverRecoversWithItsSwitch(t *testing.T) {
 		recovery.RecordVerified(run, t0.Add(time.Minute))
 		for recovery.Current(run) != nil {
 			if recovery.Current(run).Name == test.fails {
-				recovery.RecordFailure(run, v1alpha1.Failure{Phase: test.fails, Reason: "SwitchFailed"}, t0.Add(time.Hour))
+				recovery.RecordFailure(run, v1beta1.Failure{Phase: test.fails, Reason: "SwitchFailed"}, t0.Add(time.Hour))
 				break
 			}
 			recovery.RecordAdvance(run, "", t0.Add(time.Hour))
 		}
-		met := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionObjectiveMet)
+		met := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionObjectiveMet)
 		if took := recovery.RecoveryTime(run); took != test.took || met == nil || met.Status != test.status {
 			t.Errorf("%s: recovered in %s, want %s; objective met: %+v", name, took, test.took, met)
 		}
@@ -109,7 +109,7 @@ func TestAFailoverRecoversWithItsSwitch(t *testing.T) {
 }
 
 func TestWaitingKeepsItsStart(t *testing.T) {
-	run := in(rebuild, v1alpha1.PhaseProvision).Run
+	run := in(rebuild, v1beta1.PhaseProvision).Run
 	if !recovery.RecordWaiting(run, recovery.Decision{Waiting: "x"}, t0) || recovery.RecordWaiting(run, recovery.Decision{Waiting: "x"}, t0.Add(time.Minute)) {
 		t.Error("a change is not reported, or no change is")
 	}
@@ -124,10 +124,10 @@ func TestWaitingKeepsItsStart(t *testing.T) {
 
 // TestLintFindsFaults breaks a valid status in each way that Lint has to find.
 func TestLintFindsFaults(t *testing.T) {
-	good := func() *v1alpha1.RecoveryRun {
-		run := in(rebuild, v1alpha1.PhaseVerify).Run
-		run.Status.Verification = &v1alpha1.VerificationSummary{Rendered: 1, Matched: 1}
-		run.Status.ReportRef = &v1alpha1.LocalConfigMapReference{Name: "r"}
+	good := func() *v1beta1.RecoveryRun {
+		run := in(rebuild, v1beta1.PhaseVerify).Run
+		run.Status.Verification = &v1beta1.VerificationSummary{Rendered: 1, Matched: 1}
+		run.Status.ReportRef = &v1beta1.LocalConfigMapReference{Name: "r"}
 		recovery.RecordVerified(run, t0)
 		recovery.RecordAdvance(run, "", t0)
 		recovery.RecordFinish(run, t0)
@@ -136,21 +136,21 @@ func TestLintFindsFaults(t *testing.T) {
 	if faults := runtest.Lint(good()); len(faults) > 0 {
 		t.Fatalf("a good status: %v", faults)
 	}
-	for name, spoil := range map[string]func(*v1alpha1.RecoveryRunStatus){
-		"stale condition": func(s *v1alpha1.RecoveryRunStatus) { s.Conditions[0].ObservedGeneration = 0 },
-		"reason in words": func(s *v1alpha1.RecoveryRunStatus) { s.Conditions[0].Reason = "not so" },
-		"not verified": func(s *v1alpha1.RecoveryRunStatus) {
-			meta.RemoveStatusCondition(&s.Conditions, v1alpha1.ConditionVerified)
+	for name, spoil := range map[string]func(*v1beta1.RecoveryRunStatus){
+		"stale condition": func(s *v1beta1.RecoveryRunStatus) { s.Conditions[0].ObservedGeneration = 0 },
+		"reason in words": func(s *v1beta1.RecoveryRunStatus) { s.Conditions[0].Reason = "not so" },
+		"not verified": func(s *v1beta1.RecoveryRunStatus) {
+			meta.RemoveStatusCondition(&s.Conditions, v1beta1.ConditionVerified)
 		},
-		"nothing verified":    func(s *v1alpha1.RecoveryRunStatus) { s.Verification.Rendered, s.Verification.Matched = 0, 0 },
-		"partly verified":     func(s *v1alpha1.RecoveryRunStatus) { s.Verification.Rendered = 2 },
-		"no report":           func(s *v1alpha1.RecoveryRunStatus) { s.ReportRef = nil },
-		"failed and not":      func(s *v1alpha1.RecoveryRunStatus) { s.Failure = &v1alpha1.Failure{} },
-		"phases out of order": func(s *v1alpha1.RecoveryRunStatus) { s.Phases[1].StartedAt = metav1.NewMicroTime(t0.Add(-time.Hour)) },
-		"open phase":          func(s *v1alpha1.RecoveryRunStatus) { s.Phases[1].FinishedAt = nil },
-		"still waiting":       func(s *v1alpha1.RecoveryRunStatus) { s.Waiting = &v1alpha1.Waiting{For: "x"} },
-		"early verdict":       func(s *v1alpha1.RecoveryRunStatus) { s.FinishedAt = nil },
-		"ends early":          func(s *v1alpha1.RecoveryRunStatus) { at := metav1.NewMicroTime(t0.Add(-time.Hour)); s.FinishedAt = &at },
+		"nothing verified":    func(s *v1beta1.RecoveryRunStatus) { s.Verification.Rendered, s.Verification.Matched = 0, 0 },
+		"partly verified":     func(s *v1beta1.RecoveryRunStatus) { s.Verification.Rendered = 2 },
+		"no report":           func(s *v1beta1.RecoveryRunStatus) { s.ReportRef = nil },
+		"failed and not":      func(s *v1beta1.RecoveryRunStatus) { s.Failure = &v1beta1.Failure{} },
+		"phases out of order": func(s *v1beta1.RecoveryRunStatus) { s.Phases[1].StartedAt = metav1.NewMicroTime(t0.Add(-time.Hour)) },
+		"open phase":          func(s *v1beta1.RecoveryRunStatus) { s.Phases[1].FinishedAt = nil },
+		"still waiting":       func(s *v1beta1.RecoveryRunStatus) { s.Waiting = &v1beta1.Waiting{For: "x"} },
+		"early verdict":       func(s *v1beta1.RecoveryRunStatus) { s.FinishedAt = nil },
+		"ends early":          func(s *v1beta1.RecoveryRunStatus) { at := metav1.NewMicroTime(t0.Add(-time.Hour)); s.FinishedAt = &at },
 	} {
 		run := good()
 		spoil(&run.Status)
@@ -163,16 +163,16 @@ func TestLintFindsFaults(t *testing.T) {
 // TestTimesNeverGoBack sets the clock back in every phase and checks that nothing ends before it
 // begins.
 func TestTimesNeverGoBack(t *testing.T) {
-	for _, operation := range []v1alpha1.Operation{rebuild, v1alpha1.OperationTeardown, drilling} {
-		run := in(operation, v1alpha1.PhasePreflight).Run
+	for _, operation := range []v1beta1.Operation{rebuild, v1beta1.OperationTeardown, drilling} {
+		run := in(operation, v1beta1.PhasePreflight).Run
 		now := t0
 		for range 10 {
 			now = now.Add(-time.Minute)
 			if recovery.Current(run) == nil {
 				break
 			}
-			if recovery.Current(run).Name == v1alpha1.PhaseVerify {
-				run.Status.Verification = &v1alpha1.VerificationSummary{Rendered: 1, Matched: 1}
+			if recovery.Current(run).Name == v1beta1.PhaseVerify {
+				run.Status.Verification = &v1beta1.VerificationSummary{Rendered: 1, Matched: 1}
 				recovery.RecordVerified(run, now)
 			}
 			recovery.RecordAdvance(run, "done", now)
@@ -188,7 +188,7 @@ func TestTimesNeverGoBack(t *testing.T) {
 		if run.Status.FinishedAt.Time.Before(last) {
 			t.Errorf("%s: finished at %s, its last phase ended at %s", operation, run.Status.FinishedAt, last)
 		}
-		if operation != v1alpha1.OperationTeardown && recovery.RecoveryTime(run) < 0 {
+		if operation != v1beta1.OperationTeardown && recovery.RecoveryTime(run) < 0 {
 			t.Errorf("%s: recovered in %s", operation, recovery.RecoveryTime(run))
 		}
 	}
@@ -202,14 +202,14 @@ func TestPlanReady(t *testing.T) {
 		"WouldLose": metav1.ConditionTrue, "TeardownForbidden": metav1.ConditionTrue, "Held": metav1.ConditionTrue, "LeftoverCollides": metav1.ConditionTrue,
 		"Cancelled": metav1.ConditionTrue, "OutageOver": metav1.ConditionTrue,
 	} {
-		plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Generation: 3}}
-		run := &v1alpha1.RecoveryRun{Status: v1alpha1.RecoveryRunStatus{Pinned: &v1alpha1.PinnedInputs{PlanGeneration: 3}}}
+		plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Generation: 3}}
+		run := &v1beta1.RecoveryRun{Status: v1beta1.RecoveryRunStatus{Pinned: &v1beta1.PinnedInputs{PlanGeneration: 3}}}
 		recovery.RecordPlanReady(plan, run, t0) // a successful preflight
 		if reason != "" {
-			run.Status.Failure = &v1alpha1.Failure{Phase: v1alpha1.PhasePreflight, Reason: reason, Message: "because"}
+			run.Status.Failure = &v1beta1.Failure{Phase: v1beta1.PhasePreflight, Reason: reason, Message: "because"}
 		}
 		recovery.RecordPlanReady(plan, run, t0)
-		if got := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionReady); got == nil || got.Status != want {
+		if got := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionReady); got == nil || got.Status != want {
 			t.Errorf("%q: %+v, want %s", reason, got, want)
 		}
 	}

@@ -5,19 +5,19 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
 func TestRetry(t *testing.T) {
-	request := in(rebuild, v1alpha1.PhasePreflight).Run
+	request := in(rebuild, v1beta1.PhasePreflight).Run
 	request.Status.Pinned.PlanUID = "plan"
 	request.Spec.RetryOf = "first"
-	failing := func(phase v1alpha1.Phase, changes ...func(*v1alpha1.RecoveryRun)) *v1alpha1.RecoveryRun {
+	failing := func(phase v1beta1.Phase, changes ...func(*v1beta1.RecoveryRun)) *v1beta1.RecoveryRun {
 		run := in(rebuild, phase).Run
 		run.Name, run.UID, run.Status.Pinned.PlanUID = "first", "first-uid", "plan"
-		recovery.RecordFailure(run, v1alpha1.Failure{Phase: phase, Reason: "TimedOut", Message: "it took too long"}, t0.Add(time.Minute))
+		recovery.RecordFailure(run, v1beta1.Failure{Phase: phase, Reason: "TimedOut", Message: "it took too long"}, t0.Add(time.Minute))
 		recovery.RecordFinish(run, t0.Add(time.Minute))
 		for _, change := range changes {
 			change(run)
@@ -25,20 +25,20 @@ func TestRetry(t *testing.T) {
 		return run
 	}
 	for name, test := range map[string]struct {
-		failed *v1alpha1.RecoveryRun
+		failed *v1beta1.RecoveryRun
 		refuse string
 	}{
-		"in the waves":        {failing(v1alpha1.PhaseWaves), ""},
-		"in the verification": {failing(v1alpha1.PhaseVerify), ""},
-		"while it came up":    {failing(v1alpha1.PhaseProvision), ""},
+		"in the waves":        {failing(v1beta1.PhaseWaves), ""},
+		"in the verification": {failing(v1beta1.PhaseVerify), ""},
+		"while it came up":    {failing(v1beta1.PhaseProvision), ""},
 		"unknown":             {nil, "does not exist"},
-		"under way":           {failing(v1alpha1.PhaseWaves, func(r *v1alpha1.RecoveryRun) { r.Status.FinishedAt = nil }), "has not ended"},
-		"a success":           {failing(v1alpha1.PhaseWaves, func(r *v1alpha1.RecoveryRun) { r.Status.Failure = nil }), "did not fail"},
-		"a drill":             {failing(v1alpha1.PhaseWaves, func(r *v1alpha1.RecoveryRun) { r.Spec.Operation = drilling }), "is a Drill"},
-		"of another plan":     {failing(v1alpha1.PhaseWaves, func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.PlanUID = "other" }), "another plan"},
-		"never started":       {failing(v1alpha1.PhaseWaves, func(r *v1alpha1.RecoveryRun) { r.Status.Pinned = nil }), "never started"},
-		"nothing was made":    {failing(v1alpha1.PhaseTeardown, func(r *v1alpha1.RecoveryRun) { r.Status.Target.UID = "" }), "before it created a cluster"},
-		"another cluster":     {failing(v1alpha1.PhaseWaves, func(r *v1alpha1.RecoveryRun) { r.Status.Failure.Reason = "IdentityChanged" }), "its cluster was replaced or deleted"},
+		"under way":           {failing(v1beta1.PhaseWaves, func(r *v1beta1.RecoveryRun) { r.Status.FinishedAt = nil }), "has not ended"},
+		"a success":           {failing(v1beta1.PhaseWaves, func(r *v1beta1.RecoveryRun) { r.Status.Failure = nil }), "did not fail"},
+		"a drill":             {failing(v1beta1.PhaseWaves, func(r *v1beta1.RecoveryRun) { r.Spec.Operation = drilling }), "is a Drill"},
+		"of another plan":     {failing(v1beta1.PhaseWaves, func(r *v1beta1.RecoveryRun) { r.Status.Pinned.PlanUID = "other" }), "another plan"},
+		"never started":       {failing(v1beta1.PhaseWaves, func(r *v1beta1.RecoveryRun) { r.Status.Pinned = nil }), "never started"},
+		"nothing was made":    {failing(v1beta1.PhaseTeardown, func(r *v1beta1.RecoveryRun) { r.Status.Target.UID = "" }), "before it created a cluster"},
+		"another cluster":     {failing(v1beta1.PhaseWaves, func(r *v1beta1.RecoveryRun) { r.Status.Failure.Reason = "IdentityChanged" }), "its cluster was replaced or deleted"},
 	} {
 		target, retried, fault := queue.Retry(request, test.failed)
 		switch {
@@ -48,8 +48,8 @@ func TestRetry(t *testing.T) {
 			t.Errorf("%s: %v, want %q", name, fault, test.refuse)
 		}
 	}
-	again := failing(v1alpha1.PhaseWaves)
-	again.Status.Retried = &v1alpha1.RetriedRun{StartedAt: *recovery.Micro(t0.Add(-time.Hour))}
+	again := failing(v1beta1.PhaseWaves)
+	again.Status.Retried = &v1beta1.RetriedRun{StartedAt: *recovery.Micro(t0.Add(-time.Hour))}
 	_, retried, _ := queue.Retry(request, again)
 	request.Status.Retried, request.Status.RecoveredAt = retried, recovery.Micro(t0.Add(time.Minute))
 	if took := recovery.RecoveryTime(request); took != time.Hour+time.Minute {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/failover"
@@ -68,7 +68,7 @@ func lockAndStart(o recovery.Observation) recovery.Decision {
 		until := latestStart(o.Run)
 		return recovery.Decision{
 			Action:  recovery.Wait,
-			Reason:  v1alpha1.ReasonLocked,
+			Reason:  v1beta1.ReasonLocked,
 			Holder:  o.Lock.Holder,
 			Waiting: fmt.Sprintf("run %s on cluster %s", o.Lock.Holder, o.Lock.Cluster),
 			Until:   until,
@@ -103,7 +103,7 @@ const lookBehind = 5 * time.Minute
 func notItsTurn(o recovery.Observation) recovery.Decision {
 	d, _ := gates.AfterOthers(o)
 	if o.Shard.Missing != "" {
-		d = recovery.Decision{Reason: v1alpha1.ReasonNoController, Waiting: o.Shard.Missing}
+		d = recovery.Decision{Reason: v1beta1.ReasonNoController, Waiting: o.Shard.Missing}
 	}
 	d.Action, d.Waiting, d.Until = recovery.Wait, cmp.Or(d.Waiting, gates.HeldInQueue(o), o.Behind), latestStart(o.Run)
 	again := recovery.LookInQueue
@@ -130,22 +130,22 @@ func pointless(o recovery.Observation) *recovery.Fault {
 	run := o.Run
 	switch {
 	case o.Plan == nil:
-		return recovery.Faultf(v1alpha1.ReasonPlanNotFound,
+		return recovery.Faultf(v1beta1.ReasonPlanNotFound,
 			"RecoveryPlan %s/%s does not exist; create it, then start another run",
 			run.Namespace, run.Spec.PlanRef.Name)
 	case o.Unwanted != "":
-		return recovery.Faultf(v1alpha1.ReasonWithdrawn,
+		return recovery.Faultf(v1beta1.ReasonWithdrawn,
 			"schedule %s, which requested the run, %s; nothing was done", run.Spec.Schedule.Name, o.Unwanted)
 	case !run.CreationTimestamp.IsZero() && !o.Now.Add(o.ClocksDiffer).Before(latestStart(run)):
 		return notStarted(o)
 	}
-	if run.Spec.Operation == v1alpha1.OperationTeardown { // other runs may find nothing to delete
+	if run.Spec.Operation == v1beta1.OperationTeardown { // other runs may find nothing to delete
 		if fault := gates.HeldBy(o, o.Plan.Spec.Cluster.Name); fault != nil {
 			return fault
 		}
 	}
 	if plan, cluster := failover.ConfirmedCluster(o); run.Spec.Cluster != "" && run.Spec.Cluster != cluster {
-		return recovery.Faultf(v1alpha1.ReasonPlanChanged,
+		return recovery.Faultf(v1beta1.ReasonPlanChanged,
 			"plan %s is now for cluster %s, but the run was requested for %s; nothing was deleted. Start another run",
 			plan, cluster, run.Spec.Cluster)
 	}
@@ -158,7 +158,7 @@ func pointless(o recovery.Observation) *recovery.Fault {
 func notStarted(o recovery.Observation) *recovery.Fault {
 	by := o.Run.Spec.Schedule
 	if by == nil || by.StartBy == nil {
-		return recovery.Faultf(v1alpha1.ReasonNotStarted,
+		return recovery.Faultf(v1beta1.ReasonNotStarted,
 			"the run could not start within %s of its request, so it may be outdated; start it again",
 			text.Duration(o.Now.Sub(o.Run.CreationTimestamp.Time).Round(time.Minute)))
 	}
@@ -166,14 +166,14 @@ func notStarted(o recovery.Observation) *recovery.Fault {
 	if w := o.Run.Status.Waiting; w != nil {
 		waited = "it waited for " + text.Shorten(w.For, recovery.MaxWaiting)
 	}
-	return recovery.Faultf(v1alpha1.ReasonNotStarted,
+	return recovery.Faultf(v1beta1.ReasonNotStarted,
 		"the run could not start by %s, the latest time that schedule %s allows; %s",
 		by.StartBy.UTC().Format(time.RFC3339), by.Name, waited)
 }
 
 // latestStart returns the latest start that the schedule allows. Without one it is a day after the
 // run was created.
-func latestStart(run *v1alpha1.RecoveryRun) time.Time {
+func latestStart(run *v1beta1.RecoveryRun) time.Time {
 	if by := run.Spec.Schedule; by != nil && by.StartBy != nil {
 		return by.StartBy.Time
 	}
@@ -224,7 +224,7 @@ func whenLockLost(o recovery.Observation) *recovery.Decision {
 	case recovery.LockFree:
 		return &recovery.Decision{Action: recovery.TakeLock}
 	case recovery.LockTaken:
-		return new(recovery.Failedf(o, v1alpha1.ReasonLockLost,
+		return new(recovery.Failedf(o, v1beta1.ReasonLockLost,
 			"run %s took the lock of cluster %s, probably because its ClusterRecord was edited or deleted",
 			o.Lock.Holder, o.Run.Status.Pinned.Plan.Cluster.Name))
 	}
@@ -235,15 +235,15 @@ func whenDeleted(o recovery.Observation) *recovery.Decision {
 	if o.Run.DeletionTimestamp == nil || o.Run.Status.Failure != nil || recovery.CleaningUp(o.Run) {
 		return nil
 	}
-	return new(recovery.Failedf(o, v1alpha1.ReasonRunDeleted, "the run was deleted"))
+	return new(recovery.Failedf(o, v1beta1.ReasonRunDeleted, "the run was deleted"))
 }
 
 // Mistaken reports whether a cluster answered that the run did not create. The provider may have
 // confused a drill's cluster with the live one and would delete that, so a user has to check first.
-func Mistaken(f *v1alpha1.Failure) bool {
+func Mistaken(f *v1beta1.Failure) bool {
 	switch f.Reason {
-	case v1alpha1.ReasonOlderCluster, v1alpha1.ReasonIdentityChanged, v1alpha1.ReasonManagementCluster:
-		return f.Phase != v1alpha1.PhasePreflight
+	case v1beta1.ReasonOlderCluster, v1beta1.ReasonIdentityChanged, v1beta1.ReasonManagementCluster:
+		return f.Phase != v1beta1.PhasePreflight
 	}
 	return false
 }
@@ -254,11 +254,11 @@ func whenFailed(o recovery.Observation) *recovery.Decision {
 	if failure == nil {
 		return nil
 	}
-	if recovery.CleaningUp(o.Run) && failure.Phase != v1alpha1.PhaseCleanup {
+	if recovery.CleaningUp(o.Run) && failure.Phase != v1beta1.PhaseCleanup {
 		return nil // under way, with its own limit
 	}
-	made := o.Run.Spec.Operation == v1alpha1.OperationDrill && o.Run.Status.Target != nil && !Mistaken(failure)
-	if made && recovery.Entered(o.Run, v1alpha1.PhaseCleanup) == nil {
+	made := o.Run.Spec.Operation == v1beta1.OperationDrill && o.Run.Status.Target != nil && !Mistaken(failure)
+	if made && recovery.Entered(o.Run, v1beta1.PhaseCleanup) == nil {
 		return &recovery.Decision{Action: recovery.CleanUp}
 	}
 	if gates.DrainInterrupted(o.Run) || steps.LivesOn(o) {
@@ -286,14 +286,14 @@ func WhenLate(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 		return nil
 	}
 	current := recovery.Current(o.Run)
-	if current.Name == v1alpha1.PhaseFence && recovery.FenceBegan(o.Run) {
+	if current.Name == v1beta1.PhaseFence && recovery.FenceBegan(o.Run) {
 		return failover.LateFence(o, d)
 	}
-	if o.Run.Status.RecoveredAt != nil && current.Name == v1alpha1.PhaseVerify {
+	if o.Run.Status.RecoveredAt != nil && current.Name == v1beta1.PhaseVerify {
 		return nil
 	}
-	waited := cmp.Or(o.Run.Status.Waiting, &v1alpha1.Waiting{For: "its result"})
-	fault := recovery.Faultf(v1alpha1.ReasonTimedOut,
+	waited := cmp.Or(o.Run.Status.Waiting, &v1beta1.Waiting{For: "its result"})
+	fault := recovery.Faultf(v1beta1.ReasonTimedOut,
 		"%s did not end within %s; it waited for %s",
 		current.Name, text.Duration(deadline.Sub(current.StartedAt.Time).Round(time.Second)), waited.For)
 	fault.Cause = waited.Reason

@@ -7,7 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
@@ -17,14 +17,14 @@ func under(budgets ...recovery.Budget) change {
 }
 
 func named(name string, wait time.Duration, b recovery.Budget) recovery.Budget {
-	b.Budget = budgetOf(v1alpha1.TeardownBudgetSpec{WaitFor: &metav1.Duration{Duration: wait}})
+	b.Budget = budgetOf(v1beta1.TeardownBudgetSpec{WaitFor: &metav1.Duration{Duration: wait}})
 	b.Budget.Name = name
 	return b
 }
 
 // awaiting makes the run wait for a slot since t0, for at most an hour.
 func awaiting(o *recovery.Observation) {
-	recovery.RecordWaiting(o.Run, recovery.Decision{Reason: v1alpha1.ReasonNoSlot, Waiting: "a slot", Until: t0.Add(time.Hour)}, t0)
+	recovery.RecordWaiting(o.Run, recovery.Decision{Reason: v1beta1.ReasonNoSlot, Waiting: "a slot", Until: t0.Add(time.Hour)}, t0)
 }
 
 // TestSlots runs one minute after the phase began.
@@ -33,7 +33,7 @@ func TestSlots(t *testing.T) {
 	mine, broken := named("mine", time.Hour, recovery.Budget{Mine: true}), named("broken", time.Hour, recovery.Budget{Fault: recovery.Faultf("BudgetInvalid", "broken")})
 	frozen := named("frozen", time.Hour, recovery.Budget{Mine: true, Full: "it allows no deletions"})
 	deleting := cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })
-	tearDown := func(changes ...change) recovery.Observation { return in(teardown, v1alpha1.PhaseTeardown, changes...) }
+	tearDown := func(changes ...change) recovery.Observation { return in(teardown, v1beta1.PhaseTeardown, changes...) }
 	for name, test := range map[string]struct {
 		o    recovery.Observation
 		want recovery.Action
@@ -41,7 +41,7 @@ func TestSlots(t *testing.T) {
 	}{
 		"no budget":              {tearDown(), recovery.RecordDelete, ""},
 		"a slot is free":         {tearDown(under(free)), recovery.TakeSlot, ""},
-		"rebuild":                {in(rebuild, v1alpha1.PhaseTeardown, under(free)), recovery.TakeSlot, ""},
+		"rebuild":                {in(rebuild, v1beta1.PhaseTeardown, under(free)), recovery.TakeSlot, ""},
 		"has one":                {tearDown(under(mine)), recovery.RecordDelete, ""},
 		"before the drain":       {tearDown(under(free), pinnedSystem), recovery.TakeSlot, ""},
 		"two, one is taken":      {tearDown(under(mine, free)), recovery.TakeSlot, ""},
@@ -60,9 +60,9 @@ func TestSlots(t *testing.T) {
 		"deletion recorded":      {tearDown(under(full), requested), recovery.Fail, "cannot wait for a slot of TeardownBudget full"},
 		"deletion sent":          {tearDown(under(full), requested, deleting), recovery.Wait, "Cluster API to delete"},
 		"frozen with its slot":   {tearDown(under(frozen)), recovery.Wait, "it allows no deletions"},
-		"frozen after the drain": {tearDown(under(frozen), ended(v1alpha1.DrainComplete)), recovery.Fail, "its drain had begun"},
+		"frozen after the drain": {tearDown(under(frozen), ended(v1beta1.DrainComplete)), recovery.Fail, "its drain had begun"},
 		"deleted by a user":      {tearDown(under(full), deleting), recovery.RecordDelete, ""},
-		"cleanup of a drill":     {in(drilling, v1alpha1.PhaseCleanup, under(full)), recovery.RecordDelete, ""},
+		"cleanup of a drill":     {in(drilling, v1beta1.PhaseCleanup, under(full)), recovery.RecordDelete, ""},
 		"free too late":          {tearDown(under(free), awaiting, at(time.Hour)), recovery.Fail, "Teardown did not end"},
 		"cannot be read":         {tearDown(awaiting, materials(recovery.Work{}), at(2*time.Hour)), recovery.Fail, "Teardown did not end"},
 		"cancelled":              {tearDown(under(full), awaiting, cancelled), recovery.Fail, "wrong cluster"},
@@ -83,7 +83,7 @@ func pinnedSystem(o *recovery.Observation) { o.Run.Status.Previous.KubeSystemUID
 // TestSlotsAreTakenInOrder checks that slots are taken in the order of names, so that two runs
 // never wait for each other.
 func TestSlotsAreTakenInOrder(t *testing.T) {
-	o := in(teardown, v1alpha1.PhaseTeardown, under(named("b", time.Hour, recovery.Budget{}), named("a", time.Hour, recovery.Budget{})))
+	o := in(teardown, v1beta1.PhaseTeardown, under(named("b", time.Hour, recovery.Budget{}), named("a", time.Hour, recovery.Budget{})))
 	if d := Next(o); d.Action != recovery.TakeSlot || d.Budget.Name != "a" {
 		t.Errorf("%+v", d)
 	}
@@ -91,7 +91,7 @@ func TestSlotsAreTakenInOrder(t *testing.T) {
 
 // TestWaitingForASlotDoesNotCount checks that the wait does not count against the limit of the phase.
 func TestWaitingForASlotDoesNotCount(t *testing.T) {
-	o := in(teardown, v1alpha1.PhaseTeardown)
+	o := in(teardown, v1beta1.PhaseTeardown)
 	before := recovery.Deadline(o.Run)
 	awaiting(&o)
 	recovery.RecordAdmitted(o.Run, t0.Add(40*time.Minute))
@@ -99,7 +99,7 @@ func TestWaitingForASlotDoesNotCount(t *testing.T) {
 		t.Errorf("the limit moved by %s", got)
 	}
 
-	o = in(teardown, v1alpha1.PhaseTeardown, awaiting)
+	o = in(teardown, v1beta1.PhaseTeardown, awaiting)
 	recovery.RecordAdmitted(o.Run, t0.Add(62*time.Hour))
 	if got := recovery.Deadline(o.Run).Sub(before); got != time.Hour {
 		t.Errorf("after a wait of at most an hour, the limit moved by %s", got)
@@ -110,14 +110,14 @@ func TestWaitingForASlotDoesNotCount(t *testing.T) {
 // end only failovers.
 func TestLossOfADeletedCluster(t *testing.T) {
 	found := gates.LossFound{Unreadable: "no answer", Silent: true, Going: true}
-	graceful := func(o *recovery.Observation) { o.Run.Spec.Failover.Mode = v1alpha1.FailoverGraceful }
+	graceful := func(o *recovery.Observation) { o.Run.Spec.Failover.Mode = v1beta1.FailoverGraceful }
 	for name, test := range map[string]struct {
 		o    recovery.Observation
 		want string
 	}{
-		"teardown":          {in(teardown, v1alpha1.PhasePreflight), ""},
-		"rebuild":           {in(rebuild, v1alpha1.PhasePreflight), ""},
-		"graceful failover": {takingOver(v1alpha1.PhasePreflight, graceful), "LossUnknown"},
+		"teardown":          {in(teardown, v1beta1.PhasePreflight), ""},
+		"rebuild":           {in(rebuild, v1beta1.PhasePreflight), ""},
+		"graceful failover": {takingOver(v1beta1.PhasePreflight, graceful), "LossUnknown"},
 	} {
 		fault, _ := gates.JudgeLoss(test.o.Run, "dev", found)
 		got := ""
@@ -148,35 +148,35 @@ func TestOldPreviews(t *testing.T) {
 	}
 	approved := func(o *recovery.Observation) { gates.RecordApproval(o.Run, &o.Approvals[0], t0.Add(time.Second)) }
 	draining := func(o *recovery.Observation) {
-		o.Run.Status.Previous.Drain = &v1alpha1.DrainRecord{StartedAt: *recovery.Micro(t0), FinishedAt: recovery.Micro(t0), Outcome: v1alpha1.DrainNothing}
+		o.Run.Status.Previous.Drain = &v1beta1.DrainRecord{StartedAt: *recovery.Micro(t0), FinishedAt: recovery.Micro(t0), Outcome: v1beta1.DrainNothing}
 	}
 	for name, test := range map[string]struct {
 		o    recovery.Observation
 		want recovery.Action
 	}{
-		"fresh":                {in(teardown, v1alpha1.PhaseTeardown), recovery.RecordDelete},
-		"old":                  {in(teardown, v1alpha1.PhaseTeardown, old), starts(recovery.JobRecheck)},
-		"approved since":       {in(teardown, v1alpha1.PhaseTeardown, asking, approvedBy("grace"), approved), starts(recovery.JobRecheck)},
-		"old, rebuild":         {in(rebuild, v1alpha1.PhaseTeardown, old), starts(recovery.JobRecheck)},
-		"before the drain":     {in(teardown, v1alpha1.PhaseTeardown, old, pinnedSystem), starts(recovery.JobRecheck)},
-		"a clock set back":     {in(teardown, v1alpha1.PhaseTeardown, func(o *recovery.Observation) { o.Now = t0.Add(-time.Hour) }), starts(recovery.JobRecheck)},
-		"after the turn":       {in(teardown, v1alpha1.PhaseTeardown, old, under(named("free", time.Hour, recovery.Budget{}))), recovery.TakeSlot},
-		"under way":            {in(teardown, v1alpha1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkRunning})), recovery.Wait},
-		"found nothing":        {in(teardown, v1alpha1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkReady})), records(recovery.JobRecheck)},
-		"found something":      {in(teardown, v1alpha1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("WouldLose", "1 object")})), recovery.Fail},
-		"looked again":         {in(teardown, v1alpha1.PhaseTeardown, old, looked), recovery.RecordDelete},
-		"looked again in vain": {in(teardown, v1alpha1.PhaseTeardown, old, unreadable), recovery.RecordDelete},
-		"nothing to drain":     {in(teardown, v1alpha1.PhaseTeardown, old, draining), starts(recovery.JobRecheck)},
-		"drained":              {in(teardown, v1alpha1.PhaseTeardown, old, ended(v1alpha1.DrainComplete)), recovery.RecordDelete},
-		"deletion recorded":    {in(teardown, v1alpha1.PhaseTeardown, old, requested), starts(recovery.JobRecheck)},
-		"drill":                {in(drilling, v1alpha1.PhaseCleanup, old), recovery.RecordDelete},
-		"went, and stands":     {in(teardown, v1alpha1.PhaseTeardown, going), starts(recovery.JobRecheck)},
-		"went, and recorded":   {in(teardown, v1alpha1.PhaseTeardown, going, requested), starts(recovery.JobRecheck)},
-		"still goes":           {in(teardown, v1alpha1.PhaseTeardown, going, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.RecordDelete},
-		"deleted by a user":    {in(teardown, v1alpha1.PhaseTeardown, old, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.RecordDelete},
-		"preview of the record": {in(teardown, v1alpha1.PhaseTeardown, func(o *recovery.Observation) {
+		"fresh":                {in(teardown, v1beta1.PhaseTeardown), recovery.RecordDelete},
+		"old":                  {in(teardown, v1beta1.PhaseTeardown, old), starts(recovery.JobRecheck)},
+		"approved since":       {in(teardown, v1beta1.PhaseTeardown, asking, approvedBy("grace"), approved), starts(recovery.JobRecheck)},
+		"old, rebuild":         {in(rebuild, v1beta1.PhaseTeardown, old), starts(recovery.JobRecheck)},
+		"before the drain":     {in(teardown, v1beta1.PhaseTeardown, old, pinnedSystem), starts(recovery.JobRecheck)},
+		"a clock set back":     {in(teardown, v1beta1.PhaseTeardown, func(o *recovery.Observation) { o.Now = t0.Add(-time.Hour) }), starts(recovery.JobRecheck)},
+		"after the turn":       {in(teardown, v1beta1.PhaseTeardown, old, under(named("free", time.Hour, recovery.Budget{}))), recovery.TakeSlot},
+		"under way":            {in(teardown, v1beta1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkRunning})), recovery.Wait},
+		"found nothing":        {in(teardown, v1beta1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkReady})), records(recovery.JobRecheck)},
+		"found something":      {in(teardown, v1beta1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("WouldLose", "1 object")})), recovery.Fail},
+		"looked again":         {in(teardown, v1beta1.PhaseTeardown, old, looked), recovery.RecordDelete},
+		"looked again in vain": {in(teardown, v1beta1.PhaseTeardown, old, unreadable), recovery.RecordDelete},
+		"nothing to drain":     {in(teardown, v1beta1.PhaseTeardown, old, draining), starts(recovery.JobRecheck)},
+		"drained":              {in(teardown, v1beta1.PhaseTeardown, old, ended(v1beta1.DrainComplete)), recovery.RecordDelete},
+		"deletion recorded":    {in(teardown, v1beta1.PhaseTeardown, old, requested), starts(recovery.JobRecheck)},
+		"drill":                {in(drilling, v1beta1.PhaseCleanup, old), recovery.RecordDelete},
+		"went, and stands":     {in(teardown, v1beta1.PhaseTeardown, going), starts(recovery.JobRecheck)},
+		"went, and recorded":   {in(teardown, v1beta1.PhaseTeardown, going, requested), starts(recovery.JobRecheck)},
+		"still goes":           {in(teardown, v1beta1.PhaseTeardown, going, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.RecordDelete},
+		"deleted by a user":    {in(teardown, v1beta1.PhaseTeardown, old, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.RecordDelete},
+		"preview of the record": {in(teardown, v1beta1.PhaseTeardown, func(o *recovery.Observation) {
 			at := metav1.NewTime(t0.Add(-gates.PreviewHolds))
-			o.Run.Status.Loss = &v1alpha1.LossSummary{At: &at}
+			o.Run.Status.Loss = &v1beta1.LossSummary{At: &at}
 		}), starts(recovery.JobRecheck)},
 	} {
 		if d := Next(test.o); step(d) != test.want {

@@ -3,7 +3,7 @@ package decide
 import (
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -20,11 +20,11 @@ func Unobserved(o recovery.Observation, waiting string) recovery.Decision {
 	if d := aroundPhase(o); d != nil && (d.Action != recovery.Fail || !mayArrive(o)) {
 		return *d
 	}
-	if current := recovery.Current(o.Run); current != nil && current.Name == v1alpha1.PhaseRegister && o.UnobservedFor >= registerReadTimeout {
-		return recovery.Failedf(o, v1alpha1.ReasonTimedOut,
+	if current := recovery.Current(o.Run); current != nil && current.Name == v1beta1.PhaseRegister && o.UnobservedFor >= registerReadTimeout {
+		return recovery.Failedf(o, v1beta1.ReasonTimedOut,
 			"Register waited %s for %s", text.Duration(registerReadTimeout), waiting)
 	}
-	return recovery.Decision{Action: recovery.Wait, Reason: v1alpha1.ReasonRetrying, Waiting: waiting}
+	return recovery.Decision{Action: recovery.Wait, Reason: v1beta1.ReasonRetrying, Waiting: waiting}
 }
 
 // mayArrive reports whether a deletion may still be on its way to a cluster that does not answer,
@@ -35,7 +35,7 @@ func mayArrive(o recovery.Observation) bool {
 
 // deletionRecorded reports whether the current phase deletes a cluster that the run did not create,
 // and the run recorded the deletion.
-func deletionRecorded(run *v1alpha1.RecoveryRun) bool {
+func deletionRecorded(run *v1beta1.RecoveryRun) bool {
 	current, p := recovery.Current(run), run.Status.Previous
 	if current == nil || p == nil {
 		return false

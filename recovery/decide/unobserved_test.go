@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -19,28 +19,28 @@ func outranked(o *recovery.Observation) { o.MoreUrgent = "failover" }
 
 func TestUnobserved(t *testing.T) {
 	recorded := func(o *recovery.Observation) { o.Run.Status.Previous.DeleteRequestedAt = recovery.Micro(t0) }
-	registering := func(o *recovery.Observation) { recovery.Current(o.Run).Name = v1alpha1.PhaseRegister }
+	registering := func(o *recovery.Observation) { recovery.Current(o.Run).Name = v1beta1.PhaseRegister }
 	for name, test := range map[string]struct {
 		o    recovery.Observation
 		want recovery.Action
 		says string
 	}{
-		"nothing else":           {in(rebuild, v1alpha1.PhaseWaves, blind(0)), recovery.Wait, "an answer"},
-		"cancelled":              {in(rebuild, v1alpha1.PhaseWaves, blind(0), cancelled), recovery.Fail, "wrong cluster"},
-		"deleted":                {in(teardown, v1alpha1.PhaseTeardown, blind(0), deleted), recovery.Fail, "the run was deleted"},
-		"lock lost":              {in(rebuild, v1alpha1.PhaseWaves, blind(0), lock(recovery.LockTaken)), recovery.Fail, "other took the lock"},
-		"lock not read":          {in(rebuild, v1alpha1.PhaseWaves, blind(0), lock(recovery.LockUnknown)), recovery.Wait, "an answer"},
-		"a deletion on its way":  {in(teardown, v1alpha1.PhaseTeardown, blind(0), recorded, cancelled), recovery.Wait, "an answer"},
-		"a deletion long ago":    {in(teardown, v1alpha1.PhaseTeardown, blind(recovery.SilenceTimeout), recorded, cancelled), recovery.Fail, "is being deleted: no route to host"},
-		"a deletion before":      {in(rebuild, v1alpha1.PhaseWaves, blind(0), recorded, cancelled), recovery.Fail, "the old Cluster dev was deleted"},
-		"a deletion not sent":    {in(teardown, v1alpha1.PhaseTeardown, recorded, cancelled), recovery.Fail, "cancelled: wrong cluster"},
-		"a drill that blocks":    {in(drilling, v1alpha1.PhaseWaves, blind(0), outranked), recovery.Fail, "more urgent"},
-		"a cleanup that blocks":  {in(drilling, v1alpha1.PhaseCleanup, blind(0), outranked), recovery.ReleaseLock, ""},
-		"a cleanup is never cut": {in(drilling, v1alpha1.PhaseCleanup, blind(0), cancelled, deleted), recovery.Wait, "an answer"},
-		"Register waits":         {in(rebuild, v1alpha1.PhaseVerify, registering, blind(time.Minute)), recovery.Wait, "an answer"},
-		"Register ends":          {in(rebuild, v1alpha1.PhaseVerify, registering, blind(registerReadTimeout)), recovery.Fail, "for an answer"},
-		"not taken over yet":     {in(rebuild, v1alpha1.PhaseWaves, blind(0), cancelled, func(o *recovery.Observation) { o.Claimed = 0 }), recovery.Claim, ""},
-		"taken over":             {in(rebuild, v1alpha1.PhaseWaves, blind(0), cancelled, func(o *recovery.Observation) { o.Run.Status.Epoch = 9 }), recovery.Rest, ""},
+		"nothing else":           {in(rebuild, v1beta1.PhaseWaves, blind(0)), recovery.Wait, "an answer"},
+		"cancelled":              {in(rebuild, v1beta1.PhaseWaves, blind(0), cancelled), recovery.Fail, "wrong cluster"},
+		"deleted":                {in(teardown, v1beta1.PhaseTeardown, blind(0), deleted), recovery.Fail, "the run was deleted"},
+		"lock lost":              {in(rebuild, v1beta1.PhaseWaves, blind(0), lock(recovery.LockTaken)), recovery.Fail, "other took the lock"},
+		"lock not read":          {in(rebuild, v1beta1.PhaseWaves, blind(0), lock(recovery.LockUnknown)), recovery.Wait, "an answer"},
+		"a deletion on its way":  {in(teardown, v1beta1.PhaseTeardown, blind(0), recorded, cancelled), recovery.Wait, "an answer"},
+		"a deletion long ago":    {in(teardown, v1beta1.PhaseTeardown, blind(recovery.SilenceTimeout), recorded, cancelled), recovery.Fail, "is being deleted: no route to host"},
+		"a deletion before":      {in(rebuild, v1beta1.PhaseWaves, blind(0), recorded, cancelled), recovery.Fail, "the old Cluster dev was deleted"},
+		"a deletion not sent":    {in(teardown, v1beta1.PhaseTeardown, recorded, cancelled), recovery.Fail, "cancelled: wrong cluster"},
+		"a drill that blocks":    {in(drilling, v1beta1.PhaseWaves, blind(0), outranked), recovery.Fail, "more urgent"},
+		"a cleanup that blocks":  {in(drilling, v1beta1.PhaseCleanup, blind(0), outranked), recovery.ReleaseLock, ""},
+		"a cleanup is never cut": {in(drilling, v1beta1.PhaseCleanup, blind(0), cancelled, deleted), recovery.Wait, "an answer"},
+		"Register waits":         {in(rebuild, v1beta1.PhaseVerify, registering, blind(time.Minute)), recovery.Wait, "an answer"},
+		"Register ends":          {in(rebuild, v1beta1.PhaseVerify, registering, blind(registerReadTimeout)), recovery.Fail, "for an answer"},
+		"not taken over yet":     {in(rebuild, v1beta1.PhaseWaves, blind(0), cancelled, func(o *recovery.Observation) { o.Claimed = 0 }), recovery.Claim, ""},
+		"taken over":             {in(rebuild, v1beta1.PhaseWaves, blind(0), cancelled, func(o *recovery.Observation) { o.Run.Status.Epoch = 9 }), recovery.Rest, ""},
 	} {
 		d := Unobserved(test.o, "an answer")
 		message := d.Waiting
@@ -57,7 +57,7 @@ func TestUnobserved(t *testing.T) {
 // read.
 func TestUnobservedClusterIsNotTouched(t *testing.T) {
 	harmless := map[recovery.Action]bool{recovery.Wait: true, recovery.Fail: true, recovery.MarkLate: true, recovery.ReleaseLock: true}
-	for _, operation := range []v1alpha1.Operation{rebuild, teardown, drilling} {
+	for _, operation := range []v1beta1.Operation{rebuild, teardown, drilling} {
 		for _, phase := range recovery.Sequence(in(operation, "").Run) {
 			for _, age := range []time.Duration{0, 24 * time.Hour} {
 				for _, change := range []change{func(*recovery.Observation) {}, requested, cancelled, deleted, outranked} {
@@ -67,7 +67,7 @@ func TestUnobservedClusterIsNotTouched(t *testing.T) {
 					if late := WhenLate(o, d); late != nil {
 						d = *late
 					}
-					if !harmless[d.Action] || phase == v1alpha1.PhaseCleanup && d.Action == recovery.Fail {
+					if !harmless[d.Action] || phase == v1beta1.PhaseCleanup && d.Action == recovery.Fail {
 						t.Errorf("%s in %s after %s: %+v", operation, phase, age, d)
 					}
 				}

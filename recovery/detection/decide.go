@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/text"
 )
@@ -28,7 +28,7 @@ const (
 // Observation is the input of Decide.
 type Observation struct {
 	Now    time.Time
-	Policy *v1alpha1.FailoverPolicy
+	Policy *v1beta1.FailoverPolicy
 	// Problem is why the policy cannot watch anything. ProblemReason is one word.
 	Problem, ProblemReason string
 	// CannotAct is why the policy can create no run, and ProposesOnly why its runs need approval although its mode
@@ -57,14 +57,14 @@ type Observation struct {
 	Run *Run
 	// Failed is that run if its commit did not come up and a recovery point can replace it. It is also set
 	// after the outage, which ends as soon as the dead cluster is gone.
-	Failed *v1alpha1.RecoveryRun
+	Failed *v1beta1.RecoveryRun
 	// Since are the runs for the watched cluster that had not finished when the last outage began.
-	Since []*v1alpha1.RecoveryRun
+	Since []*v1beta1.RecoveryRun
 }
 
 // Automatic reports whether the runs of the policy start without approval.
 func (o Observation) Automatic() bool {
-	return o.Policy.Spec.Mode == v1alpha1.FailoverAutomatic && o.ProposesOnly == ""
+	return o.Policy.Spec.Mode == v1beta1.FailoverAutomatic && o.ProposesOnly == ""
 }
 
 // Barrier blocks a run after an outage.
@@ -167,7 +167,7 @@ func repeats(o Observation) bool {
 }
 
 // Current returns the current outage of a policy; nil when there is none.
-func Current(policy *v1alpha1.FailoverPolicy) *v1alpha1.Outage {
+func Current(policy *v1beta1.FailoverPolicy) *v1beta1.Outage {
 	if outage := policy.Status.Outage; outage != nil && outage.OverAt == nil {
 		return outage
 	}
@@ -203,7 +203,7 @@ func deadEnough(o Observation, since time.Time) time.Time {
 const lookDuringRun = 2 * time.Second
 
 // decideDuringOutage decides during an outage.
-func decideDuringOutage(o Observation, outage *v1alpha1.Outage, v Verdict, d Decision) Decision {
+func decideDuringOutage(o Observation, outage *v1beta1.Outage, v Verdict, d Decision) Decision {
 	if over := isOver(o, outage, v, &d); over != "" {
 		if o.Run != nil && !o.Run.Finished && o.Run.Untouched && !o.Run.Cancelled {
 			d.Action, d.Message = Withdraw, over
@@ -235,7 +235,7 @@ func decideDuringOutage(o Observation, outage *v1alpha1.Outage, v Verdict, d Dec
 }
 
 // isOver returns why an outage is over; empty when it is not.
-func isOver(o Observation, outage *v1alpha1.Outage, v Verdict, d *Decision) string {
+func isOver(o Observation, outage *v1beta1.Outage, v Verdict, d *Decision) string {
 	switch {
 	case o.Problem != "":
 		return "the policy no longer works: " + o.Problem

@@ -7,7 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/detection"
 )
 
@@ -15,19 +15,19 @@ import (
 // 0.
 func dead(now int) detection.Observation {
 	return detection.Observation{
-		Now: at(now), Policy: &v1alpha1.FailoverPolicy{Spec: v1alpha1.FailoverPolicySpec{Mode: v1alpha1.FailoverPropose}},
-		Cluster: "uid", From: at(-1000), Samples: []detection.Sample{sample(v1alpha1.SignalFailing, 0)},
+		Now: at(now), Policy: &v1beta1.FailoverPolicy{Spec: v1beta1.FailoverPolicySpec{Mode: v1beta1.FailoverPropose}},
+		Cluster: "uid", From: at(-1000), Samples: []detection.Sample{sample(v1beta1.SignalFailing, 0)},
 	}
 }
 
 func alive(now, since int) detection.Observation {
 	o := dead(now)
-	o.Samples = []detection.Sample{sample(v1alpha1.SignalHealthy, since)}
+	o.Samples = []detection.Sample{sample(v1beta1.SignalHealthy, since)}
 	return o
 }
 
 func outage(o detection.Observation, attempts int32) detection.Observation {
-	o.Policy.Status.Outage = &v1alpha1.Outage{ClusterUID: "uid", Since: metav1.NewMicroTime(at(0)), ConfirmedAt: metav1.NewMicroTime(at(12)), Attempts: attempts}
+	o.Policy.Status.Outage = &v1beta1.Outage{ClusterUID: "uid", Since: metav1.NewMicroTime(at(0)), ConfirmedAt: metav1.NewMicroTime(at(12)), Attempts: attempts}
 	return o
 }
 
@@ -75,7 +75,7 @@ func TestDecide(t *testing.T) {
 		"the Cluster vanished":                {with(dead(100), func(o *detection.Observation) { o.Cluster, o.Vanished = "", "uid" }), detection.Confirm, "NoCluster", metav1.ConditionUnknown, 0},
 		"no cluster":                          {with(dead(100), func(o *detection.Observation) { o.Cluster = "" }), detection.Rest, "NoCluster", metav1.ConditionUnknown, 0},
 		"no plan":                             {with(dead(100), func(o *detection.Observation) { o.Problem, o.ProblemReason = "none", "PlanNotFound" }), detection.Rest, "PlanNotFound", metav1.ConditionUnknown, 0},
-		"all signals unknown":                 {with(dead(100), func(o *detection.Observation) { o.Samples = []detection.Sample{sample(v1alpha1.SignalUnknown, 0)} }), detection.Rest, "Watching", metav1.ConditionUnknown, 0},
+		"all signals unknown":                 {with(dead(100), func(o *detection.Observation) { o.Samples = []detection.Sample{sample(v1beta1.SignalUnknown, 0)} }), detection.Rest, "Watching", metav1.ConditionUnknown, 0},
 		"cooling down, confirmed":             {requestedAt(dead(100), 50, failed), detection.Confirm, "CoolingDown", metav1.ConditionUnknown, 0},
 		"cooling down, its run did nothing":   {requestedAt(before(dead(200), true), 50, detection.Run{}), detection.Confirm, "CoolingDown", metav1.ConditionUnknown, 0},
 		"cooled down, its run did nothing":    {requestedAt(before(dead(350), true), 50, detection.Run{}), detection.Confirm, "Watching", metav1.ConditionUnknown, 0},
@@ -101,7 +101,7 @@ func TestDecide(t *testing.T) {
 		"withdrawn: over":                    {requestedAt(outage(alive(60, 30), 1), 12, detection.Run{Untouched: true, Cancelled: true}), detection.End, "", metav1.ConditionFalse, 0},
 		"alive again, no run started":        {outage(alive(60, 30), 0), detection.End, "", metav1.ConditionFalse, 0},
 		"alive again, the run has started":   {requestedAt(outage(alive(60, 30), 1), 12, working), detection.End, "", metav1.ConditionFalse, 0},
-		"not dead, not alive: no run":        {with(outage(dead(60), 0), func(o *detection.Observation) { o.Samples = []detection.Sample{sample(v1alpha1.SignalSilent, 50)} }), detection.Rest, "Watching", metav1.ConditionFalse, 0},
+		"not dead, not alive: no run":        {with(outage(dead(60), 0), func(o *detection.Observation) { o.Samples = []detection.Sample{sample(v1beta1.SignalSilent, 50)} }), detection.Rest, "Watching", metav1.ConditionFalse, 0},
 		"a barrier that went a moment ago":   {with(outage(dead(100), 0), func(o *detection.Observation) { o.From = at(95) }), detection.Rest, "Watching", metav1.ConditionFalse, 107},
 		"a breaker that closed a moment ago": {with(outage(dead(100), 0), func(o *detection.Observation) { o.Breaker.Thawed = at(95) }), detection.Rest, "Watching", metav1.ConditionFalse, 107},
 		"a barrier that ends by itself": {with(dead(100), func(o *detection.Observation) {

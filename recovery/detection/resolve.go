@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -14,7 +14,7 @@ import (
 
 // Unresolved returns the outage of a policy until users have a cluster again; otherwise nil. That is later than the
 // end of the dead cluster, and it can be earlier, because a failover may leave that cluster as it is.
-func Unresolved(policy *v1alpha1.FailoverPolicy) *v1alpha1.Outage {
+func Unresolved(policy *v1beta1.FailoverPolicy) *v1beta1.Outage {
 	if outage := policy.Status.Outage; outage != nil && outage.ResolvedAt == nil && (outage.OverAt == nil || outage.AwaitsRecovery) {
 		return outage
 	}
@@ -34,30 +34,30 @@ func resolution(o Observation, v Verdict) (how string, changed bool) {
 
 // EndedBy returns the run that has recovered a cluster since an outage was confirmed; nil if none has. A run that
 // ended earlier left a cluster that was still found dead.
-func EndedBy(outage *v1alpha1.Outage, runs []*v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
+func EndedBy(outage *v1beta1.Outage, runs []*v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 	for _, run := range runs {
-		if at := recovery.RecoveredAt(run); at != nil && at.After(outage.ConfirmedAt.Time) && run.Spec.Operation != v1alpha1.OperationDrill {
+		if at := recovery.RecoveredAt(run); at != nil && at.After(outage.ConfirmedAt.Time) && run.Spec.Operation != v1beta1.OperationDrill {
 			return run
 		}
 	}
 	return nil
 }
 
-func resolved(o Observation, outage *v1alpha1.Outage, v Verdict) string {
+func resolved(o Observation, outage *v1beta1.Outage, v Verdict) string {
 	if run := EndedBy(outage, o.Since); run != nil {
 		side := recovery.IncomingSide(run)
 		return fmt.Sprintf("Cluster %s of plan %s is verified after %s %s. The downtime was %s.",
 			side.Cluster, side.Plan, strings.ToLower(string(run.Spec.Operation)), run.Name, downtime(outage, recovery.RecoveredAt(run).Time))
 	}
-	tornDown := slices.IndexFunc(o.Since, func(run *v1alpha1.RecoveryRun) bool {
-		return run.Spec.Operation == v1alpha1.OperationTeardown && recovery.ResultOf(run) == v1alpha1.ResultSucceeded
+	tornDown := slices.IndexFunc(o.Since, func(run *v1beta1.RecoveryRun) bool {
+		return run.Spec.Operation == v1beta1.OperationTeardown && recovery.ResultOf(run) == v1beta1.ResultSucceeded
 	})
 	switch {
 	case o.Problem != "":
 		return "The cluster may still be down, but it is no longer watched: " + o.Problem + "."
 	case o.Policy.Spec.Suspend:
 		return "The cluster may still be down, but the policy is suspended."
-	case o.Barrier.Reason == v1alpha1.ReasonNotActive:
+	case o.Barrier.Reason == v1beta1.ReasonNotActive:
 		return "The cluster of another plan is active."
 	case PlanOf(o.Policy, outage) != o.Policy.Spec.PlanRef.Name:
 		return fmt.Sprintf("The policy now watches the cluster of plan %s.", o.Policy.Spec.PlanRef.Name)
@@ -72,18 +72,18 @@ func resolved(o Observation, outage *v1alpha1.Outage, v Verdict) string {
 }
 
 // unverified reports whether a run is replacing the cluster that answers, or has created it and not verified it.
-func (o Observation) unverified(run *v1alpha1.RecoveryRun) bool {
+func (o Observation) unverified(run *v1beta1.RecoveryRun) bool {
 	target := run.Status.Target
 	return run.Status.FinishedAt == nil && gates.Leaves(run) || target != nil && target.UID == o.Cluster
 }
 
-func downtime(outage *v1alpha1.Outage, until time.Time) string {
+func downtime(outage *v1beta1.Outage, until time.Time) string {
 	return text.Duration(max(until.Sub(outage.Since.Time), 0).Round(time.Second))
 }
 
 // Earlier returns the outages that a status keeps when another one begins. One that was never resolved is left out,
 // because the new one continues it.
-func Earlier(s *v1alpha1.FailoverPolicyStatus) []v1alpha1.Outage {
+func Earlier(s *v1beta1.FailoverPolicyStatus) []v1beta1.Outage {
 	const most = 16
 	all := slices.Clone(s.EarlierOutages)
 	if s.Outage != nil && s.Outage.ResolvedAt != nil {

@@ -3,7 +3,7 @@ package detection
 import (
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Kind is the kind of an answer.
@@ -66,7 +66,7 @@ func (t Track) Pending() bool { return t.Last.At.IsZero() }
 // Sample is the state of a signal at one moment.
 type Sample struct {
 	Name    string
-	State   v1alpha1.SignalState
+	State   v1beta1.SignalState
 	Since   time.Time
 	Message string
 	Pending bool
@@ -101,7 +101,7 @@ const failureThreshold = 2
 // Sample returns the state of a track. Silence is a failure when it lasted longer than
 // UnreachableAfter. Old readings count as unknown.
 func (t Track) Sample(name string, how ProbeTiming, now time.Time) Sample {
-	s := Sample{Name: name, State: v1alpha1.SignalUnknown, Since: t.Since, Message: t.Last.Message, Pending: t.Pending()}
+	s := Sample{Name: name, State: v1beta1.SignalUnknown, Since: t.Since, Message: t.Last.Message, Pending: t.Pending()}
 	if s.Pending {
 		return s
 	}
@@ -116,23 +116,23 @@ func (t Track) Sample(name string, how ProbeTiming, now time.Time) Sample {
 	}
 	switch kind {
 	case Alive:
-		s.State = v1alpha1.SignalHealthy
+		s.State = v1beta1.SignalHealthy
 	case Dead:
-		s.State = v1alpha1.SignalFailing
+		s.State = v1beta1.SignalFailing
 		if fails.Before(s.Since) {
 			s.Since = fails // it was silent for too long before
 		}
 	case NoAnswer:
-		s.State, s.Since = v1alpha1.SignalFailing, fails
+		s.State, s.Since = v1beta1.SignalFailing, fails
 		if now.Before(fails) {
-			s.State, s.Since, s.Changes = v1alpha1.SignalSilent, t.lifeless, fails
+			s.State, s.Since, s.Changes = v1beta1.SignalSilent, t.lifeless, fails
 		}
 	case Unknown:
 	case Blind:
 		s.Blind = true
 	}
-	if s.State == v1alpha1.SignalFailing && t.times < failureThreshold {
-		s.State = v1alpha1.SignalSilent
+	if s.State == v1beta1.SignalFailing && t.times < failureThreshold {
+		s.State = v1beta1.SignalSilent
 	}
 	return s
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Verdict is the result about a cluster.
@@ -34,9 +34,9 @@ func Judge(samples []Sample, quorum int) Verdict {
 	suspect, pending, silent := 0, 0, true
 	for _, s := range samples {
 		switch {
-		case s.State == v1alpha1.SignalFailing:
+		case s.State == v1beta1.SignalFailing:
 			failing = append(failing, s.Since)
-		case s.State == v1alpha1.SignalHealthy:
+		case s.State == v1beta1.SignalHealthy:
 			healthy = append(healthy, s.Since)
 		}
 		if s.suspect() {
@@ -59,12 +59,12 @@ func Judge(samples []Sample, quorum int) Verdict {
 
 // suspect reports whether a signal fails or may be about to.
 func (s Sample) suspect() bool {
-	return s.State == v1alpha1.SignalFailing || s.State == v1alpha1.SignalSilent || s.Blind
+	return s.State == v1beta1.SignalFailing || s.State == v1beta1.SignalSilent || s.Blind
 }
 
 // saysNothing reports whether a signal was read and is unknown.
 func (s Sample) saysNothing() bool {
-	return !s.Pending && !s.Blind && s.State == v1alpha1.SignalUnknown
+	return !s.Pending && !s.Blind && s.State == v1beta1.SignalUnknown
 }
 
 func reached(times []time.Time, n int) (time.Time, bool) {

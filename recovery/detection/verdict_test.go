@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/intstr"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/detection"
 )
 
@@ -39,28 +39,28 @@ func TestTrack(t *testing.T) {
 	for name, c := range map[string]struct {
 		readings []detection.Reading
 		now      int
-		state    v1alpha1.SignalState
+		state    v1beta1.SignalState
 		since    int
 		changes  int // 0 for never
 	}{
-		"alive":                               {every(0, 2, 2, alive), 3, v1alpha1.SignalHealthy, 0, 0},
-		"refused":                             {append(every(0, 0, 1, alive), every(2, 4, 2, dead)...), 5, v1alpha1.SignalFailing, 2, 0},
-		"refused once":                        {append(every(0, 0, 1, alive), readingAt(2, dead)), 3, v1alpha1.SignalSilent, 2, 0},
-		"one success resets it":               {[]detection.Reading{readingAt(0, dead), readingAt(2, alive), readingAt(4, dead), readingAt(6, dead)}, 7, v1alpha1.SignalFailing, 4, 0},
-		"refused, and now it takes its time":  {every(0, 6, 2, dead), 11, v1alpha1.SignalSilent, 0, 45},
-		"silent":                              {every(10, 20, 10, no), 21, v1alpha1.SignalSilent, 10, 55},
-		"silent for too long":                 {every(10, 60, 10, no), 61, v1alpha1.SignalFailing, 55, 0},
-		"just not long enough":                {every(10, 50, 10, no), 54, v1alpha1.SignalSilent, 10, 55},
-		"refused, then silent, is silent":     {[]detection.Reading{readingAt(0, dead), readingAt(2, no)}, 10, v1alpha1.SignalSilent, 0, 45},
-		"refused long ago, silent since":      {append(every(0, 98, 2, dead), readingAt(100, no)), 101, v1alpha1.SignalFailing, 45, 0},
-		"refused and silent by turns":         {every(0, 3600, 8, dead, no), 3601, v1alpha1.SignalFailing, 45, 0},
-		"silence is broken by an unknown":     {[]detection.Reading{readingAt(0, no), readingAt(40, unknown), readingAt(42, no)}, 50, v1alpha1.SignalSilent, 42, 87},
-		"unknown":                             {[]detection.Reading{readingAt(0, dead), readingAt(2, unknown)}, 3, v1alpha1.SignalUnknown, 2, 0},
-		"a slow server's silence does end":    {[]detection.Reading{readingAt(0, no), readingAt(30, alive), readingAt(40, no)}, 50, v1alpha1.SignalSilent, 40, 85},
-		"silent, then refused, fails at once": {[]detection.Reading{readingAt(0, no), readingAt(3, dead)}, 4, v1alpha1.SignalFailing, 3, 0},
-		"not probed since it was refused":     {every(0, 2, 2, dead), 20, v1alpha1.SignalUnknown, 19, 0},
-		"not probed since it was silent":      {every(0, 10, 10, no), 60, v1alpha1.SignalUnknown, 27, 0},
-		"not probed since it was alive":       {every(0, 2, 2, alive), 20, v1alpha1.SignalUnknown, 19, 0},
+		"alive":                               {every(0, 2, 2, alive), 3, v1beta1.SignalHealthy, 0, 0},
+		"refused":                             {append(every(0, 0, 1, alive), every(2, 4, 2, dead)...), 5, v1beta1.SignalFailing, 2, 0},
+		"refused once":                        {append(every(0, 0, 1, alive), readingAt(2, dead)), 3, v1beta1.SignalSilent, 2, 0},
+		"one success resets it":               {[]detection.Reading{readingAt(0, dead), readingAt(2, alive), readingAt(4, dead), readingAt(6, dead)}, 7, v1beta1.SignalFailing, 4, 0},
+		"refused, and now it takes its time":  {every(0, 6, 2, dead), 11, v1beta1.SignalSilent, 0, 45},
+		"silent":                              {every(10, 20, 10, no), 21, v1beta1.SignalSilent, 10, 55},
+		"silent for too long":                 {every(10, 60, 10, no), 61, v1beta1.SignalFailing, 55, 0},
+		"just not long enough":                {every(10, 50, 10, no), 54, v1beta1.SignalSilent, 10, 55},
+		"refused, then silent, is silent":     {[]detection.Reading{readingAt(0, dead), readingAt(2, no)}, 10, v1beta1.SignalSilent, 0, 45},
+		"refused long ago, silent since":      {append(every(0, 98, 2, dead), readingAt(100, no)), 101, v1beta1.SignalFailing, 45, 0},
+		"refused and silent by turns":         {every(0, 3600, 8, dead, no), 3601, v1beta1.SignalFailing, 45, 0},
+		"silence is broken by an unknown":     {[]detection.Reading{readingAt(0, no), readingAt(40, unknown), readingAt(42, no)}, 50, v1beta1.SignalSilent, 42, 87},
+		"unknown":                             {[]detection.Reading{readingAt(0, dead), readingAt(2, unknown)}, 3, v1beta1.SignalUnknown, 2, 0},
+		"a slow server's silence does end":    {[]detection.Reading{readingAt(0, no), readingAt(30, alive), readingAt(40, no)}, 50, v1beta1.SignalSilent, 40, 85},
+		"silent, then refused, fails at once": {[]detection.Reading{readingAt(0, no), readingAt(3, dead)}, 4, v1beta1.SignalFailing, 3, 0},
+		"not probed since it was refused":     {every(0, 2, 2, dead), 20, v1beta1.SignalUnknown, 19, 0},
+		"not probed since it was silent":      {every(0, 10, 10, no), 60, v1beta1.SignalUnknown, 27, 0},
+		"not probed since it was alive":       {every(0, 2, 2, alive), 20, v1beta1.SignalUnknown, 19, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := read(c.readings...).Sample("s", how, at(c.now))
@@ -72,7 +72,7 @@ func TestTrack(t *testing.T) {
 			}
 		})
 	}
-	if s := (detection.Track{}).Sample("s", how, t0); s.State != v1alpha1.SignalUnknown || !s.Pending {
+	if s := (detection.Track{}).Sample("s", how, t0); s.State != v1beta1.SignalUnknown || !s.Pending {
 		t.Errorf("without a reading: %+v", s)
 	}
 	if track := read(readingAt(0, alive)); how.Late(track, at(3)) || !how.Late(track, at(4)) || how.Late(detection.Track{}, at(4)) {
@@ -80,12 +80,12 @@ func TestTrack(t *testing.T) {
 	}
 }
 
-func sample(state v1alpha1.SignalState, since int) detection.Sample {
+func sample(state v1beta1.SignalState, since int) detection.Sample {
 	return detection.Sample{Name: "s", State: state, Since: at(since)}
 }
 
 func TestJudge(t *testing.T) {
-	const h, f, s, u = v1alpha1.SignalHealthy, v1alpha1.SignalFailing, v1alpha1.SignalSilent, v1alpha1.SignalUnknown
+	const h, f, s, u = v1beta1.SignalHealthy, v1beta1.SignalFailing, v1beta1.SignalSilent, v1beta1.SignalUnknown
 	for name, c := range map[string]struct {
 		samples     []detection.Sample
 		quorum      int

@@ -61,7 +61,7 @@ type Options struct {
 	// Guard checks before each step that this is the right cluster and that the caller is still in
 	// charge.
 	Guard func(context.Context) error
-	// Progress reports what the drain waits for, with the reason for v1alpha1.Waiting.
+	// Progress reports what the drain waits for, with the reason for v1beta1.Waiting.
 	Progress func(reason, waiting string)
 
 	namesAwaited bool

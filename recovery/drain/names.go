@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -111,7 +111,7 @@ func (o *Options) awaitNames(ctx context.Context, c Contents) (bool, error) {
 		!release(c, o.Newest).Done() || !empty(c, o.Newest).Done() || !resources(c, o.Newest, o.Mandate).Done() {
 		return false, nil
 	}
-	o.Progress(v1alpha1.ReasonReleasing, fmt.Sprintf("%s to delete its DNS records, which takes up to %s", publishers(c)[0], needed))
+	o.Progress(v1beta1.ReasonReleasing, fmt.Sprintf("%s to delete its DNS records, which takes up to %s", publishers(c)[0], needed))
 	select {
 	case <-o.After(needed):
 	case <-ctx.Done():

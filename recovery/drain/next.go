@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 const (
@@ -270,13 +270,13 @@ func (s Step) waiting() (reason, what string) {
 	awaited := slices.Concat(s.Awaited, s.Delete, s.Hurry, s.Stop)
 	slices.SortFunc(awaited, func(a, b Ref) int { return cmp.Compare(a.String(), b.String()) })
 	const enough = 3
-	reason = v1alpha1.ReasonStopping
+	reason = v1beta1.ReasonStopping
 	var names []string
 	for _, ref := range awaited[:min(len(awaited), enough)] {
 		if ref.Kind == kindDeployment || ref.Kind == kindStatefulSet {
 			names = append(names, ref.String()+" to stop")
 		} else {
-			reason, names = v1alpha1.ReasonReleasing, append(names, ref.String()+" to be released")
+			reason, names = v1beta1.ReasonReleasing, append(names, ref.String()+" to be released")
 		}
 	}
 	if len(awaited) > enough {

@@ -12,7 +12,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/recovery"
@@ -73,7 +73,7 @@ func writeBootstrapSecret(ctx context.Context, client kubernetes.Interface, s Bo
 func bootstrapSecretRefused(s BootstrapSecret, err error, what string, kind schema.GroupKind) error {
 	text := fmt.Sprintf("bootstrap Secret %s/%s: %s: %s", s.Namespace, s.Secret.Name, what, cluster.Explain(err, kind, nil))
 	if apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) {
-		return recovery.Faultf(v1alpha1.ReasonBootstrapSecretInvalid,
+		return recovery.Faultf(v1beta1.ReasonBootstrapSecretInvalid,
 			"%s; correct the Secret or spec.bootstrapSecrets, then start another run", text)
 	}
 	return errors.New(text)

@@ -11,7 +11,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -108,7 +108,7 @@ func (r RenderRequest) variables(cluster string, more ...map[string]string) map[
 	return all
 }
 
-func (r RenderRequest) patch(p v1alpha1.DrillPatch, variables map[string]string) capi.Patch {
+func (r RenderRequest) patch(p v1beta1.DrillPatch, variables map[string]string) capi.Patch {
 	return capi.Patch{
 		From: p.From, To: render.Substitute(p.To, variables).(string), Text: render.Substitute(p.Patch, variables).(string),
 		Selects: func(u *unstructured.Unstructured) bool {

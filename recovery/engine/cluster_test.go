@@ -10,7 +10,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -22,7 +22,7 @@ const (
 )
 
 // clusterOf renders and checks a cluster path for the plan's cluster or for a drill.
-func clusterOf(t *testing.T, files map[string]string, plan v1alpha1.RecoveryPlanSpec, name string, secrets ...gitops.BootstrapSecret) (*capi.Manifests, error) {
+func clusterOf(t *testing.T, files map[string]string, plan v1beta1.RecoveryPlanSpec, name string, secrets ...gitops.BootstrapSecret) (*capi.Manifests, error) {
 	t.Helper()
 	tree := fstest.MapFS{}
 	for file, content := range files {
@@ -93,7 +93,7 @@ func TestDrillOfProviders(t *testing.T) {
 		"Kamaji":                {"KamajiControlPlane", "{dataStoreName: default, dataStoreSchema: shop}", "{}", "!names shop in spec.dataStoreSchema"},
 		"Kamaji with its store": {"KamajiControlPlane", "{dataStoreName: default}", "{}", "dataStoreName:default"},
 	} {
-		plan := v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "prod", Path: "capi"}}
+		plan := v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "prod", Path: "capi"}}
 		if err := yaml.UnmarshalStrict([]byte(test.drill), &plan.Drill); err != nil {
 			t.Fatal(err)
 		}
@@ -126,7 +126,7 @@ func TestVersionsOfControlPlanes(t *testing.T) {
 		"KamajiControlPlane":            {"version: 1.34.3", "v1.34.3"},
 	} {
 		file := oneCluster + "spec: {controlPlaneRef: {kind: " + kind + ", name: '${CLUSTER_NAME}'}}\n" + providerObject(kind, "{"+test[0]+"}")
-		m, err := clusterOf(t, map[string]string{"capi/a.yaml": file}, v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "prod", Path: "capi"}}, drillName)
+		m, err := clusterOf(t, map[string]string{"capi/a.yaml": file}, v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "prod", Path: "capi"}}, drillName)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -36,7 +36,7 @@ func TestCachesHideNoSource(t *testing.T) {
 	e := New(Options{CacheDir: t.TempDir(), AllowRemoteBases: true})
 	render := func() *Rendered {
 		r, err := e.Render(t.Context(), RenderRequest{
-			Source: v1alpha1.GitSource{URL: own.URL("fleet.git")}, Access: Access{Auth: source.Auth{CABundle: own.CA()}},
+			Source: v1beta1.GitSource{URL: own.URL("fleet.git")}, Access: Access{Auth: source.Auth{CABundle: own.CA()}},
 			ClusterPath: "capi", ClusterName: "dev", Namespace: "fleet", StatePaths: []string{"state"}, Confirm: true,
 			BootstrapSecrets: []gitops.BootstrapSecret{{Kind: "Secret", Namespace: "flux-system", Name: "lib", Data: map[string][]byte{"ca.crt": server.CA()}}},
 		})
@@ -66,7 +66,7 @@ func TestRenderingHasTheLoginsOfTheTool(t *testing.T) {
 			"spec: {interval: 1m, url: '" + server.URL("fleet.git") + "', secretRef: {name: key}}\n",
 	})
 	request := RenderRequest{
-		Source: v1alpha1.GitSource{URL: server.URL("fleet.git")}, Access: Access{Auth: source.Auth{CABundle: server.CA()}},
+		Source: v1beta1.GitSource{URL: server.URL("fleet.git")}, Access: Access{Auth: source.Auth{CABundle: server.CA()}},
 		ClusterPath: "capi", ClusterName: "dev", Namespace: "fleet", StatePaths: []string{"state"},
 		KnownKinds: KnownKinds{{Group: "source.toolkit.fluxcd.io", Kind: "GitRepository"}: true},
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -16,7 +16,7 @@ import (
 // data is found first, because a drill removes the archive that a database is restored from.
 func WithData(state *gitops.Result, request RenderRequest, cluster *ClusterPath) (plan *data.Plan, changes []drill.Change, err error) {
 	invalid := func(err error) error {
-		return recovery.Faultf(v1alpha1.ReasonStateInvalid, "%v", state.Private.ScrubError(err))
+		return recovery.Faultf(v1beta1.ReasonStateInvalid, "%v", state.Private.ScrubError(err))
 	}
 	switch {
 	case !request.Data:
@@ -41,7 +41,7 @@ func WithData(state *gitops.Result, request RenderRequest, cluster *ClusterPath)
 	}
 	part, err := plan.InDrill(state.Objects, request.DrillSecrets)
 	if err != nil {
-		return nil, nil, recovery.Faultf(v1alpha1.ReasonDrillRefused, "%v", err)
+		return nil, nil, recovery.Faultf(v1beta1.ReasonDrillRefused, "%v", err)
 	}
 	if left := plan.Without(part); len(left) > 0 {
 		state.Warnings = append(state.Warnings, manifests.Warningf("the drill does not restore the data of %s; "+

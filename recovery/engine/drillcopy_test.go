@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -20,7 +20,7 @@ func copyOf(t *testing.T, clusterPath, workloads string, forDrill map[string]str
 		"cluster/all.yaml": {Data: []byte("{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: '${CLUSTER_NAME}'}}\n" + clusterPath)},
 		"state/all.yaml":   {Data: []byte("{apiVersion: v1, kind: Namespace, metadata: {name: shop}}\n---\n" + workloads)},
 	}}
-	plan := v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "prod", Path: "cluster"}}
+	plan := v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "prod", Path: "cluster"}}
 	request := RequestFor(plan, "default", "prod-drill", "", Access{})
 	request.Variables, request.ForDrill.Variables, request.Drill = map[string]string{"API": "10.0.0.5"}, forDrill, &drill.Options{Overrides: overrides}
 	cluster, err := RenderCluster(t.Context(), snapshot, request, gitops.Options{})

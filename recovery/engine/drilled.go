@@ -7,7 +7,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -57,7 +57,7 @@ func suspend(state *gitops.Result, request RenderRequest) (changed bool, err err
 func take(state *gitops.Result, result *drill.Result, err error) ([]drill.Change, error) {
 	var refused *drill.RefusedError
 	if errors.As(err, &refused) {
-		return nil, recovery.Faultf(v1alpha1.ReasonDrillRefused, "%v", refused)
+		return nil, recovery.Faultf(v1beta1.ReasonDrillRefused, "%v", refused)
 	}
 	if err != nil {
 		return nil, err

@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
@@ -54,7 +54,7 @@ type Engine interface {
 	// downloads nothing.
 	Probe(ctx context.Context, request RenderRequest, each time.Duration) ([]source.Probed, error)
 	// Lint checks a rendering of the plan for problems on a cluster that is created now. The report must not be changed.
-	Lint(rendered *Rendered, plan v1alpha1.RecoveryPlanSpec, now time.Time) (*lint.Report, error)
+	Lint(rendered *Rendered, plan v1beta1.RecoveryPlanSpec, now time.Time) (*lint.Report, error)
 }
 
 // Rendered is the result of Render.
@@ -64,7 +64,7 @@ type Rendered struct {
 	// Author is as in source.Snapshot.
 	Author string
 	// Origin is where the commit came from and who signed it.
-	Origin *v1alpha1.CommitOrigin
+	Origin *v1beta1.CommitOrigin
 	// SignedBy are the verified signatures.
 	SignedBy []source.Signature
 	// Digest is for the workload manifests, ClusterDigest for the cluster's.
@@ -181,7 +181,7 @@ type ApplyLimits struct {
 
 // ApplyProgress is the progress while waves are applied.
 type ApplyProgress struct {
-	Progress v1alpha1.Progress
+	Progress v1beta1.Progress
 	// Waiting is what is waited for, from Since until Until; empty for nothing in particular.
 	Waiting      string
 	Since, Until time.Time

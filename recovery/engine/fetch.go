@@ -7,7 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
 
@@ -52,8 +52,8 @@ func fetchOptions(request RenderRequest, cacheDir string, now func() time.Time) 
 	return o
 }
 
-func originOf(s *source.Snapshot) *v1alpha1.CommitOrigin {
-	origin := &v1alpha1.CommitOrigin{From: bounded(s.From, 4096), Ref: bounded(s.Ref, 512)}
+func originOf(s *source.Snapshot) *v1beta1.CommitOrigin {
+	origin := &v1beta1.CommitOrigin{From: bounded(s.From, 4096), Ref: bounded(s.Ref, 512)}
 	if !s.FetchedAt.IsZero() {
 		at := metav1.NewTime(s.FetchedAt)
 		origin.FetchedAt = &at

@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/clock"
 	clocktesting "k8s.io/utils/clock/testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/recovery"
@@ -20,10 +20,10 @@ import (
 
 func TestFetchOptions(t *testing.T) {
 	request := RenderRequest{
-		Source: v1alpha1.GitSource{
-			URL: "https://git.example.com/a.git", Ref: v1alpha1.GitRef{Tag: "v1.0.0"}, Submodules: true,
-			Mirrors: []v1alpha1.GitMirror{{URL: "ssh://git@mirror.example.com/a.git"}, {URL: "https://other.example.com/a.git"}},
-			Verify:  &v1alpha1.GitVerification{Mode: "TagAndCommit"},
+		Source: v1beta1.GitSource{
+			URL: "https://git.example.com/a.git", Ref: v1beta1.GitRef{Tag: "v1.0.0"}, Submodules: true,
+			Mirrors: []v1beta1.GitMirror{{URL: "ssh://git@mirror.example.com/a.git"}, {URL: "https://other.example.com/a.git"}},
+			Verify:  &v1beta1.GitVerification{Mode: "TagAndCommit"},
 		},
 		Access:    Access{Auth: source.Auth{BearerToken: "main"}, Mirrors: []source.Auth{{SSHIdentity: []byte("key")}, {}}, Verify: source.VerifyFrom("TagAndCommit", nil)},
 		Namespace: "fleet",
@@ -89,7 +89,7 @@ func TestRenderReportsTheOrigin(t *testing.T) {
 	engine := New(Options{CacheDir: t.TempDir(), Clock: now})
 	const dead = "http://127.0.0.1:1/fleet.git"
 	request := RenderRequest{
-		Source:      v1alpha1.GitSource{URL: dead, Mirrors: []v1alpha1.GitMirror{{URL: "file://" + repository}}, Ref: v1alpha1.GitRef{Branch: "main"}},
+		Source:      v1beta1.GitSource{URL: dead, Mirrors: []v1beta1.GitMirror{{URL: "file://" + repository}}, Ref: v1beta1.GitRef{Branch: "main"}},
 		ClusterPath: "capi", ClusterName: "dev", Namespace: "fleet", StatePaths: []string{"state"},
 	}
 	rendered, err := engine.Render(t.Context(), request)

@@ -3,7 +3,7 @@ package engine
 import (
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -20,12 +20,12 @@ func (r *Rendered) Images(secrets []gitops.BootstrapSecret) images.Input {
 
 // Checked returns a copy for which Lint only warns of an image in the table of retired sources, if its
 // registry answered or the plan accepts missing images. The caller reports the answers.
-func (r *Rendered) Checked(all []images.Image, policy v1alpha1.ImagePolicy) *Rendered {
+func (r *Rendered) Checked(all []images.Image, policy v1beta1.ImagePolicy) *Rendered {
 	out := new(*r)
 	out.served = map[string]bool{}
 	for _, image := range all {
 		answered := image.Status == images.Available || image.Status == images.NotFound || image.Status == images.WrongPlatform
-		if answered || policy == v1alpha1.ImagesWarn {
+		if answered || policy == v1beta1.ImagesWarn {
 			out.served[image.Name] = true
 		}
 	}

@@ -5,7 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/manifests/decay/retired"
@@ -20,14 +20,14 @@ func TestTheAnswerOfARegistryOverrulesTheTable(t *testing.T) {
 	}}}}}
 	for _, c := range []struct {
 		status images.Status
-		policy v1alpha1.ImagePolicy
+		policy v1beta1.ImagePolicy
 		errors int
 	}{
 		{images.Available, "", 0}, {images.NotFound, "", 0}, {images.NoAccess, "", 1},
-		{images.Offline, "", 1}, {images.NoAccess, v1alpha1.ImagesWarn, 0},
+		{images.Offline, "", 1}, {images.NoAccess, v1beta1.ImagesWarn, 0},
 	} {
 		checked := rendered.Checked([]images.Image{{Name: image, Result: images.Result{Status: c.status}}}, c.policy)
-		report, err := New(Options{}).Lint(checked, v1alpha1.RecoveryPlanSpec{}, retired.Builtin().Checked())
+		report, err := New(Options{}).Lint(checked, v1beta1.RecoveryPlanSpec{}, retired.Builtin().Checked())
 		if err != nil || report.Count(lint.Error) != c.errors {
 			t.Errorf("%+v: %+v, %v", c, report, err)
 		}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -64,7 +64,7 @@ func newNight(t *testing.T) *night {
 		"other/a.yaml":             configMap("other"),
 	})
 	n.request = RenderRequest{
-		Source: v1alpha1.GitSource{URL: git.URL("own.git")}, Access: Access{Auth: source.Auth{CABundle: git.CA()}}, Record: true,
+		Source: v1beta1.GitSource{URL: git.URL("own.git")}, Access: Access{Auth: source.Auth{CABundle: git.CA()}}, Record: true,
 		ClusterPath: "cluster", ClusterName: "a", Namespace: "default", StatePaths: []string{"state"}, Variables: map[string]string{"VERSION": "v1.36.3"},
 		BootstrapSecrets: []gitops.BootstrapSecret{
 			{Kind: "Secret", Namespace: "default", Name: "values", Data: map[string][]byte{"value": []byte("a")}},
@@ -260,7 +260,7 @@ func TestPlansShareEqualObjects(t *testing.T) {
 
 func TestLintIsRepeatedWhenItsInputsChange(t *testing.T) {
 	n, now := newNight(t), time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC)
-	var plan v1alpha1.RecoveryPlanSpec
+	var plan v1beta1.RecoveryPlanSpec
 	var last *lint.Report
 	for _, step := range []struct {
 		what   string
@@ -270,7 +270,7 @@ func TestLintIsRepeatedWhenItsInputsChange(t *testing.T) {
 		{"nothing", func() {}, true},
 		{"an hour and another file", func() { now = now.Add(time.Hour); n.own.Commit(map[string]string{"other/a.yaml": "a"}) }, false},
 		{"the date", func() { now = now.Add(24 * time.Hour) }, true},
-		{"the plan", func() { plan.Cluster.CA = v1alpha1.CAKeep }, true},
+		{"the plan", func() { plan.Cluster.CA = v1beta1.CAKeep }, true},
 		{"the line of an object", func() {
 			n.lib.Commit(map[string]string{"a.yaml": "\n" + configMap("lib") + "data:\n  value: ${value}\n"})
 		}, true},

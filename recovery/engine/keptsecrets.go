@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
@@ -19,7 +19,7 @@ import (
 
 // ReadKeptSecrets returns those of the named Secrets that a cluster has, without their owners and UIDs, which no other
 // cluster has. Controllers recognize their Secrets by the labels and annotations, so those stay.
-func ReadKeptSecrets(ctx context.Context, target Target, names []v1alpha1.KeptSecret) (secrets []corev1.Secret, err error) {
+func ReadKeptSecrets(ctx context.Context, target Target, names []v1beta1.KeptSecret) (secrets []corev1.Secret, err error) {
 	client, err := kubernetes.NewForConfig(target.Config)
 	if err != nil {
 		return nil, fmt.Errorf("connect to the cluster: %w", err)
@@ -32,7 +32,7 @@ func ReadKeptSecrets(ctx context.Context, target Target, names []v1alpha1.KeptSe
 			return nil, fmt.Errorf("read Secret %s/%s: %w", n.Namespace, n.Name, err)
 		}
 		if s.Type == corev1.SecretTypeServiceAccountToken {
-			return nil, recovery.Faultf(v1alpha1.ReasonSecretsNotKept,
+			return nil, recovery.Faultf(v1beta1.ReasonSecretsNotKept,
 				"Secret %s/%s is the token of a ServiceAccount, which no other cluster accepts; remove it from spec.keptSecrets",
 				n.Namespace, n.Name)
 		}

@@ -6,7 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
@@ -42,7 +42,7 @@ func (e *engine) Loss(ctx context.Context, rendered *Rendered, target Target, se
 		return nil, err
 	}
 	if want := string(settings.ClusterID); want != "" && p.ClusterID != want {
-		return nil, recovery.Faultf(v1alpha1.ReasonIdentityChanged,
+		return nil, recovery.Faultf(v1beta1.ReasonIdentityChanged,
 			"the kubeconfig connects to a different cluster than before (kube-system UID %s, not %s)", p.ClusterID, want)
 	}
 	return p, nil

@@ -16,7 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/clock"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/internal/memo"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -98,10 +98,10 @@ func (e *engine) Render(ctx context.Context, request RenderRequest) (*Rendered, 
 	var unreachable *manifests.UnreachableError
 	if errors.As(err, &unreachable) && strings.HasPrefix(src.URL, "file:") && len(src.Mirrors) == 0 {
 		// A missing local directory does not reappear by itself.
-		return nil, recovery.Faultf(v1alpha1.ReasonRepositoryUnusable, "%v", err)
+		return nil, recovery.Faultf(v1beta1.ReasonRepositoryUnusable, "%v", err)
 	}
 	if err != nil {
-		return nil, InputFault(v1alpha1.ReasonRepositoryUnusable, err)
+		return nil, InputFault(v1beta1.ReasonRepositoryUnusable, err)
 	}
 	snapshot.Ref, snapshot.Author = cmp.Or(request.Ref, snapshot.Ref), text.Line(snapshot.Author, maxAuthor)
 	r, err := e.render(ctx, snapshot, request, o.Inputs)
@@ -116,16 +116,16 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 	options := e.expandOptions(request, "", read)
 	cluster, err := RenderCluster(ctx, snapshot, request, options)
 	if err != nil {
-		return nil, InputFault(v1alpha1.ReasonClusterManifestsInvalid, fmt.Errorf("%s%w", at, err))
+		return nil, InputFault(v1beta1.ReasonClusterManifestsInvalid, fmt.Errorf("%s%w", at, err))
 	}
 	made := cluster.Objects
 	directories, digest, err := renderDirectories(ctx, snapshot, request, options, cluster.digest)
 	if err != nil {
-		return nil, InputFault(v1alpha1.ReasonSwitchInvalid, fmt.Errorf("%s%w", at, err))
+		return nil, InputFault(v1beta1.ReasonSwitchInvalid, fmt.Errorf("%s%w", at, err))
 	}
 	expanded, err := e.expand(ctx, snapshot, request, capi.KubernetesVersion(made))
 	if err != nil {
-		return nil, InputFault(v1alpha1.ReasonStateInvalid, fmt.Errorf("%s%w", at, err))
+		return nil, InputFault(v1beta1.ReasonStateInvalid, fmt.Errorf("%s%w", at, err))
 	}
 	if request.OnlyForLint {
 		r := &Rendered{
@@ -157,7 +157,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 	state.Objects = manifests.Optional(state.Objects, request.Optional)
 	graph, err := e.order(state, request, plan, capi.KubernetesVersion(made))
 	if err != nil {
-		return nil, InputFault(v1alpha1.ReasonStateInvalid, fmt.Errorf("%s%w", at, state.Private.ScrubError(err)))
+		return nil, InputFault(v1beta1.ReasonStateInvalid, fmt.Errorf("%s%w", at, state.Private.ScrubError(err)))
 	}
 	r := &Rendered{
 		Commit: snapshot.Commit, CommitTime: snapshot.CommitTime, Author: snapshot.Author, Read: read, Data: plan,
@@ -279,7 +279,7 @@ func (e *engine) expandOptions(request RenderRequest, kubernetes string, read *i
 }
 
 // knownAs returns the URLs of a repository and of its mirrors.
-func knownAs(src v1alpha1.GitSource) []string {
+func knownAs(src v1beta1.GitSource) []string {
 	urls := []string{src.URL}
 	for _, m := range src.Mirrors {
 		urls = append(urls, m.URL)
@@ -339,7 +339,7 @@ func (e *engine) Apply(
 		Progress:     func(p apply.Progress) { onProgress(progressOf(p)) },
 	})
 	if _, unordered := errors.AsType[order.Faults](err); unordered {
-		return nil, InputFault(v1alpha1.ReasonStateInvalid, err)
+		return nil, InputFault(v1beta1.ReasonStateInvalid, err)
 	}
 	objects := make([]report.Object, 0, len(result.Objects))
 	for _, o := range result.Objects {
@@ -347,14 +347,14 @@ func (e *engine) Apply(
 	}
 	var refused *apply.Error
 	if errors.As(err, &refused) {
-		err = recovery.Faultf(v1alpha1.ReasonNotApplied, "%v", refused)
+		err = recovery.Faultf(v1beta1.ReasonNotApplied, "%v", refused)
 	}
 	return objects, err
 }
 
 func progressOf(p apply.Progress) ApplyProgress {
 	return ApplyProgress{
-		Progress: v1alpha1.Progress{
+		Progress: v1beta1.Progress{
 			Total: int32(p.Total), Applied: int32(p.Applied), Healthy: int32(p.Healthy),
 			NotProvable: int32(p.NotProvable), NotReported: int32(p.NotReported), Wave: int32(p.Wave),
 		},

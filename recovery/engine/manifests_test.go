@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -31,9 +31,9 @@ func TestInvalidConfigurationIsAWarning(t *testing.T) {
 		"capi/cluster.yaml": oneCluster,
 		"state/a.yaml":      "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n",
 	})
-	plan := v1alpha1.RecoveryPlanSpec{
-		Source:  v1alpha1.GitSource{URL: "file://" + strings.TrimSpace(repo.Git("rev-parse", "--show-toplevel"))},
-		Cluster: v1alpha1.ClusterTemplate{Name: "prod", Path: "capi"}, State: []v1alpha1.StatePath{{Path: "state"}},
+	plan := v1beta1.RecoveryPlanSpec{
+		Source:  v1beta1.GitSource{URL: "file://" + strings.TrimSpace(repo.Git("rev-parse", "--show-toplevel"))},
+		Cluster: v1beta1.ClusterTemplate{Name: "prod", Path: "capi"}, State: []v1beta1.StatePath{{Path: "state"}},
 	}
 	for _, onlyForLint := range []bool{false, true} {
 		request := RequestFor(plan, "default", "prod", "", Access{})

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -19,18 +19,18 @@ import (
 func (e *engine) Probe(ctx context.Context, request RenderRequest, each time.Duration) ([]source.Probed, error) {
 	answers, err := source.Probe(ctx, e.fetchOptions(request), each)
 	if err != nil {
-		return nil, InputFault(v1alpha1.ReasonRepositoryUnusable, err)
+		return nil, InputFault(v1beta1.ReasonRepositoryUnusable, err)
 	}
 	return answers, nil
 }
 
 // LintPlan tells lint what a plan does for the next cluster. A managed control plane always gets new keys.
-func LintPlan(in *lint.Input, plan v1alpha1.RecoveryPlanSpec, cluster []capi.Source) {
-	in.Planned, in.KeepsKeys = true, plan.Cluster.CA == v1alpha1.CAKeep && !capi.Managed(cluster)
+func LintPlan(in *lint.Input, plan v1beta1.RecoveryPlanSpec, cluster []capi.Source) {
+	in.Planned, in.KeepsKeys = true, plan.Cluster.CA == v1beta1.CAKeep && !capi.Managed(cluster)
 	in.Announces, in.Kept = recovery.Announces(plan), recovery.KeptSecrets(plan)
 }
 
-func (e *engine) lint(rendered *Rendered, plan v1alpha1.RecoveryPlanSpec, now time.Time) (*lint.Report, error) {
+func (e *engine) lint(rendered *Rendered, plan v1beta1.RecoveryPlanSpec, now time.Time) (*lint.Report, error) {
 	in := lint.Input{
 		Objects:    rendered.State,
 		Units:      rendered.Units,
@@ -59,12 +59,12 @@ func (e *engine) lint(rendered *Rendered, plan v1alpha1.RecoveryPlanSpec, now ti
 }
 
 // LogOfRef returns the commits that the reference of a source has now, and base has not; see source.Log.
-func LogOfRef(ctx context.Context, src v1alpha1.GitSource, access Access, base string) ([]source.LogEntry, bool, error) {
+func LogOfRef(ctx context.Context, src v1beta1.GitSource, access Access, base string) ([]source.LogEntry, bool, error) {
 	const each = 10 * time.Second
 	answers, err := source.Probe(ctx, fetchOptions(RenderRequest{Source: src, Access: access}, "", time.Now), each)
 	for _, answer := range answers {
 		if err = answer.Err; err == nil {
-			src.Ref = v1alpha1.GitRef{Commit: cmp.Or(answer.Tip, src.Ref.Commit)}
+			src.Ref = v1beta1.GitRef{Commit: cmp.Or(answer.Tip, src.Ref.Commit)}
 			return Log(ctx, src, access, base)
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/certtest"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
@@ -29,14 +29,14 @@ func TestLintSeesDatesOfBootstrapSecrets(t *testing.T) {
 	}}
 	e := New(Options{CacheDir: t.TempDir()})
 	rendered, err := e.Render(t.Context(), RenderRequest{
-		Source: v1alpha1.GitSource{URL: server.URL("fleet.git")}, Access: Access{Auth: source.Auth{CABundle: server.CA()}},
+		Source: v1beta1.GitSource{URL: server.URL("fleet.git")}, Access: Access{Auth: source.Auth{CABundle: server.CA()}},
 		ClusterPath: "capi", ClusterName: "dev", Namespace: "fleet", StatePaths: []string{"state"},
 		BootstrapSecrets: []gitops.BootstrapSecret{secret.Expandable()},
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	report, err := e.Lint(rendered, v1alpha1.RecoveryPlanSpec{}, end)
+	report, err := e.Lint(rendered, v1beta1.RecoveryPlanSpec{}, end)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -19,17 +19,17 @@ import (
 )
 
 // Log returns the commits that the commit of a source adds to base; see source.Log.
-func Log(ctx context.Context, src v1alpha1.GitSource, access Access, base string) ([]source.LogEntry, bool, error) {
+func Log(ctx context.Context, src v1beta1.GitSource, access Access, base string) ([]source.LogEntry, bool, error) {
 	return source.Log(ctx, fetchOptions(RenderRequest{Source: src, Access: access}, "", time.Now), base)
 }
 
 // IsRepository reports whether a URL is that of the source or of one of its mirrors.
-func IsRepository(src v1alpha1.GitSource, url string) bool {
+func IsRepository(src v1beta1.GitSource, url string) bool {
 	return slices.ContainsFunc(knownAs(src), func(known string) bool { return flux.CanonicalURL(known) == flux.CanonicalURL(url) })
 }
 
 // pastPromotion warns if Flux or Argo CD in the cluster can deploy commits that were not promoted.
-func pastPromotion(src v1alpha1.GitSource, objects []manifests.Object, scrub func(string) string) []string {
+func pastPromotion(src v1beta1.GitSource, objects []manifests.Object, scrub func(string) string) []string {
 	if src.PromotedFrom == nil {
 		return nil
 	}
@@ -51,7 +51,7 @@ func pastPromotion(src v1alpha1.GitSource, objects []manifests.Object, scrub fun
 
 // pastPromotionInRun warns if the run itself reads another commit of the repository, by a name that
 // can move after the promotion. A hash is part of the commit that was verified.
-func pastPromotionInRun(src v1alpha1.GitSource, read []gitops.SourcePin, scrub func(string) string) (warnings []string) {
+func pastPromotionInRun(src v1beta1.GitSource, read []gitops.SourcePin, scrub func(string) string) (warnings []string) {
 	for _, pin := range read {
 		if src.PromotedFrom == nil || !IsRepository(src, pin.URL) {
 			continue
@@ -69,7 +69,7 @@ func pastPromotionInRun(src v1alpha1.GitSource, read []gitops.SourcePin, scrub f
 var commitHash = regexp.MustCompile(`^[0-9a-f]{7,64}$`)
 
 // followed returns the revision of the source that an object deploys by itself; empty for a commit.
-func followed(src v1alpha1.GitSource, o manifests.Object) string {
+func followed(src v1beta1.GitSource, o manifests.Object) string {
 	spec, _ := o.Object["spec"].(map[string]any)
 	switch id := o.ID(); {
 	case id.Group == "source.toolkit.fluxcd.io" && id.Kind == "GitRepository":
@@ -92,7 +92,7 @@ func followed(src v1alpha1.GitSource, o manifests.Object) string {
 	return ""
 }
 
-func followedByArgo(src v1alpha1.GitSource, spec map[string]any) string {
+func followedByArgo(src v1beta1.GitSource, spec map[string]any) string {
 	if automated := nested.Map(spec, "syncPolicy", "automated"); automated == nil || automated["enabled"] == false {
 		return ""
 	}

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -38,11 +38,11 @@ func TestPastPromotion(t *testing.T) {
 		if err := yaml.Unmarshal([]byte(text), &u.Object); err != nil {
 			t.Fatal(err)
 		}
-		objects, src := []manifests.Object{{Unstructured: u}}, v1alpha1.GitSource{URL: url}
+		objects, src := []manifests.Object{{Unstructured: u}}, v1beta1.GitSource{URL: url}
 		if got := pastPromotion(src, objects, strings.Clone); got != nil {
 			t.Errorf("a plan without promotedFrom has the warning %q", got)
 		}
-		src.PromotedFrom = &v1alpha1.PromotedFrom{Plan: "qa"}
+		src.PromotedFrom = &v1beta1.PromotedFrom{Plan: "qa"}
 		if got := strings.Join(pastPromotion(src, objects, strings.Clone), ""); (got == "") != (want == "") || !strings.Contains(got, want) {
 			t.Errorf("%s: warning %q, want %q", text, got, want)
 		}
@@ -58,11 +58,11 @@ func TestPastPromotionInRun(t *testing.T) {
 		{URL: url, Requested: "commit b", Revision: "b"}:                               false,
 		{URL: "https://git.example.com/other.git", Requested: "tag v1", Revision: "b"}: false,
 	} {
-		src, read := v1alpha1.GitSource{URL: "git@" + url, Ref: v1alpha1.GitRef{Commit: "a"}}, []gitops.SourcePin{pin}
+		src, read := v1beta1.GitSource{URL: "git@" + url, Ref: v1beta1.GitRef{Commit: "a"}}, []gitops.SourcePin{pin}
 		if got := pastPromotionInRun(src, read, strings.Clone); got != nil {
 			t.Errorf("a plan without promotedFrom has the warning %q", got)
 		}
-		src.PromotedFrom = &v1alpha1.PromotedFrom{Plan: "qa"}
+		src.PromotedFrom = &v1beta1.PromotedFrom{Plan: "qa"}
 		if got := pastPromotionInRun(src, read, strings.Clone); strings.Contains(strings.Join(got, ""), pin.Requested) != warns {
 			t.Errorf("%+v: warnings %q", pin, got)
 		}
@@ -80,9 +80,9 @@ func TestTagPastPromotion(t *testing.T) {
 	})
 	repo.Commit(map[string]string{"shop/a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\n"})
 	repo.Git("tag", "v2")
-	plan := v1alpha1.RecoveryPlanSpec{
-		Source:  v1alpha1.GitSource{URL: url, Ref: v1alpha1.GitRef{Commit: promoted}, PromotedFrom: &v1alpha1.PromotedFrom{Plan: "qa"}},
-		Cluster: v1alpha1.ClusterTemplate{Name: "prod", Path: "capi"}, State: []v1alpha1.StatePath{{Path: "state"}},
+	plan := v1beta1.RecoveryPlanSpec{
+		Source:  v1beta1.GitSource{URL: url, Ref: v1beta1.GitRef{Commit: promoted}, PromotedFrom: &v1beta1.PromotedFrom{Plan: "qa"}},
+		Cluster: v1beta1.ClusterTemplate{Name: "prod", Path: "capi"}, State: []v1beta1.StatePath{{Path: "state"}},
 	}
 	r, err := New(Options{CacheDir: t.TempDir()}).Render(t.Context(), RequestFor(plan, "default", "prod", "", Access{}))
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/charttest"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	_ "github.com/refloat-dev/refloat/internal/allowlocal"
@@ -39,7 +39,7 @@ func TestReplayNeedsNoServer(t *testing.T) {
 		"state/kustomization.yaml":   helmCharts("for-workloads") + fmt.Sprintf("resources: [%q, %q]\n", files.URL+"/a.yaml", git.URL("own.git")+"//base?ref=other"),
 	})
 	request := RenderRequest{
-		Source: v1alpha1.GitSource{URL: git.URL("own.git")}, ClusterPath: "cluster", ClusterName: "a", Namespace: "default", StatePaths: []string{"state"}, Record: true,
+		Source: v1beta1.GitSource{URL: git.URL("own.git")}, ClusterPath: "cluster", ClusterName: "a", Namespace: "default", StatePaths: []string{"state"}, Record: true,
 	}
 	request.Access.Auth.CABundle = git.CA()
 	render := func() (*Rendered, error) { return New(Options{AllowRemoteBases: true}).Render(t.Context(), request) }
@@ -91,7 +91,7 @@ spec:
 	}
 	own.Commit(files)
 	request := RenderRequest{
-		Source: v1alpha1.GitSource{URL: git.URL("own.git"), Ref: v1alpha1.GitRef{Branch: "main"}}, ClusterPath: "cluster", ClusterName: "a", Namespace: "default", StatePaths: []string{"state"}, Record: true,
+		Source: v1beta1.GitSource{URL: git.URL("own.git"), Ref: v1beta1.GitRef{Branch: "main"}}, ClusterPath: "cluster", ClusterName: "a", Namespace: "default", StatePaths: []string{"state"}, Record: true,
 	}
 	request.Access.Auth.CABundle = git.CA()
 	first, err := New(Options{}).Render(t.Context(), request)
@@ -129,7 +129,7 @@ func TestReplaySkipsTheSame(t *testing.T) {
 				"state/other.yaml": application("other", fmt.Sprintf("{repoURL: %q, path: a, targetRevision: HEAD}", gone.URL()+"/other.git")),
 			})
 			request := RenderRequest{
-				Source: v1alpha1.GitSource{URL: git.URL("own.git")}, ClusterPath: "cluster", ClusterName: "a", Namespace: "default", StatePaths: []string{"state"}, Record: true,
+				Source: v1beta1.GitSource{URL: git.URL("own.git")}, ClusterPath: "cluster", ClusterName: "a", Namespace: "default", StatePaths: []string{"state"}, Record: true,
 			}
 			request.Access.Auth.CABundle = git.CA()
 			first, err := New(options).Render(t.Context(), request)

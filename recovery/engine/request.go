@@ -5,7 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -17,7 +17,7 @@ import (
 
 // RenderRequest is what to render.
 type RenderRequest struct {
-	Source v1alpha1.GitSource
+	Source v1beta1.GitSource
 	Access Access
 	// Commit is the pinned commit; empty for the current commit of Source.
 	Commit string
@@ -33,7 +33,7 @@ type RenderRequest struct {
 	NameInGit string
 	// Variables are those of the cluster path. ForDrill has other values and patches for a drill.
 	Variables  map[string]string
-	ForDrill   v1alpha1.DrillPolicy
+	ForDrill   v1beta1.DrillPolicy
 	StatePaths []string
 	// PathNamespaces are the default namespaces for objects without one, by state path.
 	PathNamespaces map[string]string
@@ -73,7 +73,7 @@ type RenderRequest struct {
 	Data         bool
 	DrillSecrets []string
 	// Suspension keeps the cluster from following any repository; nil for none.
-	Suspension *v1alpha1.GitOpsSuspension
+	Suspension *v1beta1.GitOpsSuspension
 	// Directories are those of a failover's switch. They are rendered like ClusterPath.
 	Directories []failover.Directory
 }
@@ -82,7 +82,7 @@ type RenderRequest struct {
 type KnownKinds map[schema.GroupKind]bool
 
 // RequestFor returns the request for a plan. access is the content of its Secrets.
-func RequestFor(plan v1alpha1.RecoveryPlanSpec, namespace, cluster, commit string, access Access) RenderRequest {
+func RequestFor(plan v1beta1.RecoveryPlanSpec, namespace, cluster, commit string, access Access) RenderRequest {
 	request := RenderRequest{
 		Source: plan.Source, Access: access, Commit: commit,
 		ClusterPath: plan.Cluster.Path, ClusterName: cluster, Namespace: namespace, PlannedName: plan.Cluster.Name,

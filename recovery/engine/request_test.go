@@ -9,7 +9,7 @@ import (
 
 	clocktesting "k8s.io/utils/clock/testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 func TestNamespacesOfPaths(t *testing.T) {
@@ -34,10 +34,10 @@ func TestNamespacesOfPaths(t *testing.T) {
 	}
 	engine := New(Options{CacheDir: t.TempDir(), Clock: clocktesting.NewFakeClock(time.Now())})
 	rendered := func(namespace string) *Rendered {
-		plan := v1alpha1.RecoveryPlanSpec{
-			Source:  v1alpha1.GitSource{URL: "file://" + repository},
-			Cluster: v1alpha1.ClusterTemplate{Path: "capi"},
-			State:   []v1alpha1.StatePath{{Path: "state", Namespace: namespace}},
+		plan := v1beta1.RecoveryPlanSpec{
+			Source:  v1beta1.GitSource{URL: "file://" + repository},
+			Cluster: v1beta1.ClusterTemplate{Path: "capi"},
+			State:   []v1beta1.StatePath{{Path: "state", Namespace: namespace}},
 		}
 		r, err := engine.Render(t.Context(), RequestFor(plan, "fleet", "dev", "", Access{}))
 		if err != nil {
@@ -55,8 +55,8 @@ func TestNamespacesOfPaths(t *testing.T) {
 }
 
 func TestArgoCDClusterNames(t *testing.T) {
-	request := RequestFor(v1alpha1.RecoveryPlanSpec{ArgoCD: &v1alpha1.ArgoCDPolicy{
-		Namespace: "gitops", Clusters: []v1alpha1.ArgoCDCluster{{Name: "eu", Server: "https://eu.example.com"}},
+	request := RequestFor(v1beta1.RecoveryPlanSpec{ArgoCD: &v1beta1.ArgoCDPolicy{
+		Namespace: "gitops", Clusters: []v1beta1.ArgoCDCluster{{Name: "eu", Server: "https://eu.example.com"}},
 	}}, "ns", "eu", "", Access{})
 	got := (&engine{Options: Options{Clock: clocktesting.NewFakeClock(time.Now())}, shared: newSharing()}).expandOptions(request, "v1.36.0", nil).ArgoCD
 	if got.Namespace != "gitops" || len(got.Clusters) != 1 || got.Clusters[0].Name != "eu" || got.Clusters[0].Server != "https://eu.example.com" {

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/render"
 )
@@ -97,7 +97,7 @@ func TestInputs(t *testing.T) {
 		"namespace":        func(r *RenderRequest) { r.Namespace = "other" },
 		"path":             func(r *RenderRequest) { r.StatePaths = []string{"other"} },
 		"bootstrap Secret": func(r *RenderRequest) { r.BootstrapSecrets[0].Data["key"] = []byte("b") },
-		"source":           func(r *RenderRequest) { r.Source = v1alpha1.GitSource{URL: "https://git.example.com/other"} },
+		"source":           func(r *RenderRequest) { r.Source = v1beta1.GitSource{URL: "https://git.example.com/other"} },
 		"access":           func(r *RenderRequest) { r.Access.Auth.Password = "b" },
 		"kind":             func(r *RenderRequest) { r.KnownKinds = KnownKinds{{Group: "example.com", Kind: "App"}: true} },
 		"confirmation":     func(r *RenderRequest) { r.Confirm = true },

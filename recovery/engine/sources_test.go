@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -28,7 +28,7 @@ func TestEngineFetchesOtherSources(t *testing.T) {
 			"spec: {interval: 1m, url: '" + server.URL("lib.git") + "', secretRef: {name: lib}, ref: {branch: main}}\n",
 	})
 	request := RenderRequest{
-		Source:      v1alpha1.GitSource{URL: server.URL("fleet.git")},
+		Source:      v1beta1.GitSource{URL: server.URL("fleet.git")},
 		Access:      Access{Auth: source.Auth{Username: "reader", Password: "canary", CABundle: server.CA()}},
 		ClusterPath: "capi", ClusterName: "dev", Namespace: "fleet", StatePaths: []string{"state"},
 		BootstrapSecrets: []gitops.BootstrapSecret{{Kind: "Secret", Namespace: "flux-system", Name: "lib", Data: map[string][]byte{

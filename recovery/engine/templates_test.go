@@ -9,7 +9,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/casetest"
 )
 
@@ -80,8 +80,8 @@ func (want templateCase) check(t *testing.T, files, variables map[string]string)
 	}
 }
 
-func planFor(variables map[string]string) v1alpha1.RecoveryPlanSpec {
-	return v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "prod", Path: "capi", Variables: variables}}
+func planFor(variables map[string]string) v1beta1.RecoveryPlanSpec {
+	return v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "prod", Path: "capi", Variables: variables}}
 }
 
 // drillTemplate returns the objects of the cluster and of its drill. A drill of a cluster with fixed
@@ -96,7 +96,7 @@ func drillTemplate(t *testing.T, files, variables map[string]string) (planned, d
 	_, refused := clusterOf(t, files, plan, drillName)
 	for from, to := range elsewhere {
 		if strings.Contains(planned, from) {
-			plan.Drill.Patches = append(plan.Drill.Patches, v1alpha1.DrillPatch{From: from, To: to})
+			plan.Drill.Patches = append(plan.Drill.Patches, v1beta1.DrillPatch{From: from, To: to})
 		}
 	}
 	if fixed = len(plan.Drill.Patches) > 0; fixed != (refused != nil) || fixed && !strings.Contains(refused.Error(), "spec.drill.patches") {
@@ -146,7 +146,7 @@ func TestProviderExamples(t *testing.T) {
 		t.Fatal("no examples")
 	}
 	for _, file := range plans {
-		plan := &v1alpha1.RecoveryPlan{}
+		plan := &v1beta1.RecoveryPlan{}
 		raw, err := os.ReadFile(file)
 		err = cmp.Or(err, yaml.UnmarshalStrict(raw, plan))
 		path := plan.Spec.Cluster.Path + "/cluster.yaml"

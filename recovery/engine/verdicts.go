@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/memo"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
@@ -71,7 +71,7 @@ func (e *engine) order(state *gitops.Result, request RenderRequest, plan *data.P
 
 // Lint implements Engine. Some rules depend on the date, so a report is kept for one day. It is not kept if a finding
 // about an expiry can appear or change within that day.
-func (e *engine) Lint(rendered *Rendered, plan v1alpha1.RecoveryPlanSpec, now time.Time) (*lint.Report, error) {
+func (e *engine) Lint(rendered *Rendered, plan v1beta1.RecoveryPlanSpec, now time.Time) (*lint.Report, error) {
 	if rendered.expanded == nil {
 		return e.lint(rendered, plan, now)
 	}

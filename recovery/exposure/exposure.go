@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -26,7 +26,7 @@ const (
 type Facts struct {
 	Since     time.Time
 	Namespace string
-	Plan      v1alpha1.RecoveryPlanSpec
+	Plan      v1beta1.RecoveryPlanSpec
 	// State and Cluster are the manifests of the recovery point that the run uses.
 	State   []manifests.Object
 	Cluster []capi.Source

@@ -8,14 +8,14 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
 func TestSecrets(t *testing.T) {
 	facts := Facts{
 		Namespace: "fleet", Continues: true,
-		Plan:  v1alpha1.RecoveryPlanSpec{BootstrapSecrets: []v1alpha1.BootstrapSecret{{SecretRef: v1alpha1.LocalSecretReference{Name: "age"}, Namespace: "flux-system"}}},
+		Plan:  v1beta1.RecoveryPlanSpec{BootstrapSecrets: []v1beta1.BootstrapSecret{{SecretRef: v1beta1.LocalSecretReference{Name: "age"}, Namespace: "flux-system"}}},
 		Later: []manifests.ID{{Kind: "Secret", Namespace: "shop", Name: "plain"}, {Kind: "Secret", Namespace: "shop", Name: "new"}},
 	}
 	for _, text := range []string{

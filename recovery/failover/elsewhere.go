@@ -5,13 +5,13 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // ManagedBy returns the management cluster of one of the run's clusters, and its pinned UID; nil is
 // the one that has the run. The two clusters of a failover can have different ones.
-func ManagedBy(run *v1alpha1.RecoveryRun, cluster string) (named *v1alpha1.ManagementCluster, pinned types.UID) {
+func ManagedBy(run *v1beta1.RecoveryRun, cluster string) (named *v1beta1.ManagementCluster, pinned types.UID) {
 	if f := run.Status.Failover; f != nil && cluster == f.From.Cluster {
 		return f.FromPlan.Cluster.ManagementCluster, f.FromManagementUID
 	}
@@ -27,16 +27,16 @@ const lookElsewhere = 2 * time.Second
 
 // AgainElsewhere returns when a waiting run has to check another management cluster again; 0 if it
 // waits for nothing there.
-func AgainElsewhere(run *v1alpha1.RecoveryRun) time.Duration {
+func AgainElsewhere(run *v1beta1.RecoveryRun) time.Duration {
 	current := recovery.Current(run)
 	if current == nil || run.Status.Pinned == nil {
 		return 0
 	}
 	about := run.Status.Target
 	switch current.Name {
-	case v1alpha1.PhasePreflight, v1alpha1.PhaseApproval, v1alpha1.PhaseWaves:
+	case v1beta1.PhasePreflight, v1beta1.PhaseApproval, v1beta1.PhaseWaves:
 		return 0
-	case v1alpha1.PhaseTeardown, v1alpha1.PhaseFence:
+	case v1beta1.PhaseTeardown, v1beta1.PhaseFence:
 		about = run.Status.Previous
 	}
 	if about == nil {

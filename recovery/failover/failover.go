@@ -9,12 +9,12 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // Involves reports whether a run works with a plan. A failover works with two.
-func Involves(run *v1alpha1.RecoveryRun, plan string) bool {
+func Involves(run *v1beta1.RecoveryRun, plan string) bool {
 	request, f := run.Spec.Failover, run.Status.Failover
 	return run.Spec.PlanRef.Name == plan || request != nil && request.To.Name == plan || f != nil && f.From.Plan == plan
 }
@@ -30,7 +30,7 @@ func LockedClusters(o recovery.Observation) []string {
 		names = []string{o.Run.Status.Pinned.Plan.Cluster.Name}
 	case o.Plan != nil:
 		names = []string{o.Plan.Spec.Cluster.Name}
-		for _, side := range []*v1alpha1.RecoveryPlan{o.Sides.From, o.Sides.To} {
+		for _, side := range []*v1beta1.RecoveryPlan{o.Sides.From, o.Sides.To} {
 			if side != nil && recovery.FailsOver(o.Run) {
 				names = append(names, side.Spec.Cluster.Name)
 			}
@@ -62,7 +62,7 @@ func rank(s recovery.LockState) int {
 func Pointless(o recovery.Observation) *recovery.Fault {
 	run, sides := o.Run, o.Sides
 	missing := func(plan string) *recovery.Fault {
-		return recovery.Faultf(v1alpha1.ReasonPlanNotFound,
+		return recovery.Faultf(v1beta1.ReasonPlanNotFound,
 			"RecoveryPlan %s/%s does not exist; create it, then start another run", run.Namespace, plan)
 	}
 	switch {
@@ -73,7 +73,7 @@ func Pointless(o recovery.Observation) *recovery.Fault {
 	case !recovery.FailsOver(run):
 		return sides.Fault // only a failback brings back a fenced cluster
 	case run.Spec.Failover == nil:
-		return recovery.Faultf(v1alpha1.ReasonNoFailover, "spec.failover of run %s is not set: it names the plan that takes over", run.Name)
+		return recovery.Faultf(v1beta1.ReasonNoFailover, "spec.failover of run %s is not set: it names the plan that takes over", run.Name)
 	case sides.Fault != nil:
 		return sides.Fault
 	case sides.To == nil:
@@ -86,8 +86,8 @@ func Pointless(o recovery.Observation) *recovery.Fault {
 	return nil
 }
 
-func sameCluster(from, to *v1alpha1.RecoveryPlan) *recovery.Fault {
-	return recovery.Faultf(v1alpha1.ReasonSameCluster,
+func sameCluster(from, to *v1beta1.RecoveryPlan) *recovery.Fault {
+	return recovery.Faultf(v1beta1.ReasonSameCluster,
 		"plans %s and %s are for the same cluster, %s; set another spec.cluster.name in plan %[2]s",
 		from.Name, to.Name, to.Spec.Cluster.Name)
 }
@@ -103,8 +103,8 @@ func ConfirmedCluster(o recovery.Observation) (plan, cluster string) {
 
 // RecordSides pins the two plans of a failover. The run creates the cluster of the plan that takes
 // over.
-func RecordSides(run *v1alpha1.RecoveryRun, primary *v1alpha1.RecoveryPlan, sides recovery.Sides, s *v1alpha1.ActiveRole) {
-	record := &v1alpha1.FailoverRecord{
+func RecordSides(run *v1beta1.RecoveryRun, primary *v1beta1.RecoveryPlan, sides recovery.Sides, s *v1beta1.ActiveRole) {
+	record := &v1beta1.FailoverRecord{
 		PrimaryCluster: primary.Spec.Cluster.Name,
 		FromIdle:       sides.FromIdle,
 		From:           sideOf(sides.From),
@@ -123,27 +123,27 @@ func RecordSides(run *v1alpha1.RecoveryRun, primary *v1alpha1.RecoveryPlan, side
 	record.FromPlan.Failover, run.Status.Pinned.Plan.Failover = nil, nil
 }
 
-func sideOf(plan *v1alpha1.RecoveryPlan) v1alpha1.FailoverSide {
-	return v1alpha1.FailoverSide{Plan: plan.Name, UID: plan.UID, Generation: plan.Generation, Cluster: plan.Spec.Cluster.Name}
+func sideOf(plan *v1beta1.RecoveryPlan) v1beta1.FailoverSide {
+	return v1beta1.FailoverSide{Plan: plan.Name, UID: plan.UID, Generation: plan.Generation, Cluster: plan.Spec.Cluster.Name}
 }
 
 // RecordEpoch stores the new epoch of the active-cluster record.
-func RecordEpoch(run *v1alpha1.RecoveryRun, epoch int64) { run.Status.Failover.Epoch = epoch }
+func RecordEpoch(run *v1beta1.RecoveryRun, epoch int64) { run.Status.Failover.Epoch = epoch }
 
 // RecordFenced records the result of the fence and ends the phase.
-func RecordFenced(run *v1alpha1.RecoveryRun, message string, now time.Time) {
+func RecordFenced(run *v1beta1.RecoveryRun, message string, now time.Time) {
 	f := run.Status.Failover
-	outcome, reason := v1alpha1.FenceDone, v1alpha1.ReasonFenced
+	outcome, reason := v1beta1.FenceDone, v1beta1.ReasonFenced
 	if f.FromIdle || run.Status.Previous == nil && recovery.FenceHook(f) == nil {
-		outcome, reason = v1alpha1.FenceNothing, v1alpha1.ReasonNothingToFence
+		outcome, reason = v1beta1.FenceNothing, v1beta1.ReasonNothingToFence
 	}
-	f.Fence = &v1alpha1.FenceRecord{Outcome: outcome}
-	recovery.SetCondition(run, now, v1alpha1.ConditionFenced, metav1.ConditionTrue, reason, message)
+	f.Fence = &v1beta1.FenceRecord{Outcome: outcome}
+	recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionTrue, reason, message)
 	recovery.RecordAdvance(run, message, now)
 }
 
 // RecordCommitted records that the new cluster is active, and ends the phase.
-func RecordCommitted(run *v1alpha1.RecoveryRun, now time.Time) {
+func RecordCommitted(run *v1beta1.RecoveryRun, now time.Time) {
 	f := run.Status.Failover
 	f.CommittedAt = recovery.Micro(now)
 	recovery.RecordAdvance(run, fmt.Sprintf("Cluster %s of plan %s is active (epoch %d)", f.To.Cluster, f.To.Plan, f.Epoch), now)

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -107,7 +107,7 @@ func unfenced(o recovery.Observation, d recovery.Decision) recovery.Decision {
 	waiting := fmt.Sprintf("a decision, because Cluster %s could not be fenced: make sure that it is stopped, "+
 		"then run refloat run approve %s -n %s --unfenced --reason WHY, or refloat run cancel %s -n %s --reason WHY",
 		o.Run.Status.Failover.From.Cluster, o.Run.Name, o.Run.Namespace, o.Run.Name, o.Run.Namespace)
-	if c := meta.FindStatusCondition(o.Run.Status.Conditions, v1alpha1.ConditionFenced); c != nil {
+	if c := meta.FindStatusCondition(o.Run.Status.Conditions, v1beta1.ConditionFenced); c != nil {
 		waiting += " (" + c.Message + ")"
 	}
 	if len(refused) > 0 {
@@ -118,7 +118,7 @@ func unfenced(o recovery.Observation, d recovery.Decision) recovery.Decision {
 
 // whyNotUnfenced returns why an approval does not let the run continue without a fence; empty if it
 // does. The requester can give it, unless the plan requires a second user.
-func whyNotUnfenced(o recovery.Observation, a *v1alpha1.RunApproval) string {
+func whyNotUnfenced(o recovery.Observation, a *v1beta1.RunApproval) string {
 	if !a.Spec.Unfenced {
 		return "it was given without --unfenced"
 	}
@@ -126,21 +126,21 @@ func whyNotUnfenced(o recovery.Observation, a *v1alpha1.RunApproval) string {
 }
 
 // RecordAskUnfenced records that the fence failed, and what a user has to approve.
-func RecordAskUnfenced(run *v1alpha1.RecoveryRun, message string, now time.Time) {
+func RecordAskUnfenced(run *v1beta1.RecoveryRun, message string, now time.Time) {
 	sum := sha256.Sum256([]byte("unfenced\n" + recovery.ApprovalDigest(run)))
 	target := recovery.OutgoingTarget(run)
-	run.Status.Failover.Fence = &v1alpha1.FenceRecord{Asked: &v1alpha1.ApprovalRecord{
+	run.Status.Failover.Fence = &v1beta1.FenceRecord{Asked: &v1beta1.ApprovalRecord{
 		Digest: "sha256:" + hex.EncodeToString(sum[:]), TargetUID: target.UID, RequestedAt: *recovery.Micro(now),
 	}}
-	recovery.SetCondition(run, now, v1alpha1.ConditionFenced, metav1.ConditionFalse, v1alpha1.ReasonCouldNotFence, message)
+	recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionFalse, v1beta1.ReasonCouldNotFence, message)
 }
 
 // RecordUnfenced lets the run continue without a fence after a user approved that.
-func RecordUnfenced(run *v1alpha1.RecoveryRun, a *v1alpha1.RunApproval, now time.Time) {
+func RecordUnfenced(run *v1beta1.RecoveryRun, a *v1beta1.RunApproval, now time.Time) {
 	record := run.Status.Failover.Fence
-	record.Outcome, record.Reason = v1alpha1.FenceWaived, a.Spec.Reason
+	record.Outcome, record.Reason = v1beta1.FenceWaived, a.Spec.Reason
 	record.Asked.Name, record.Asked.ApprovedBy, record.Asked.ApprovedAt = a.Name, a.Spec.ApprovedBy, recovery.Micro(now)
 	message := fmt.Sprintf("NOT fenced; %s let the run continue: %s", a.Spec.ApprovedBy, a.Spec.Reason)
-	recovery.SetCondition(run, now, v1alpha1.ConditionFenced, metav1.ConditionFalse, v1alpha1.ReasonUnfenced, message)
+	recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionFalse, v1beta1.ReasonUnfenced, message)
 	recovery.RecordAdvance(run, message, now)
 }

@@ -6,7 +6,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/steps"
@@ -14,14 +14,14 @@ import (
 
 // fenceAgain returns the fence hook that a user waived; nil if there is none. It is called once
 // more before users are sent to the new cluster, and does not block the run.
-func fenceAgain(f *v1alpha1.FailoverRecord) *recovery.Call {
+func fenceAgain(f *v1beta1.FailoverRecord) *recovery.Call {
 	if h := recovery.HookRecord(f, "fence"+recovery.Again); !recovery.Waived(f) || h != nil && h.Answer != "" {
 		return nil
 	}
 	return &recovery.Call{Name: "fence" + recovery.Again, Kind: "Fence", Hook: *recovery.FenceHook(f)}
 }
 
-func fenceCalls(f *v1alpha1.FailoverRecord) []recovery.Call {
+func fenceCalls(f *v1beta1.FailoverRecord) []recovery.Call {
 	if hook := recovery.FenceHook(f); hook != nil {
 		return []recovery.Call{{Name: "fence", Kind: "Fence", Hook: *hook}}
 	}
@@ -32,7 +32,7 @@ func fenceCalls(f *v1alpha1.FailoverRecord) []recovery.Call {
 type Directory struct{ Call, Path, Cluster string }
 
 // Directories returns all directories that a failover may apply.
-func Directories(run *v1alpha1.RecoveryRun) []Directory {
+func Directories(run *v1beta1.RecoveryRun) []Directory {
 	f := run.Status.Failover
 	if f == nil {
 		return nil
@@ -47,7 +47,7 @@ func Directories(run *v1alpha1.RecoveryRun) []Directory {
 }
 
 // unanswered returns the first call without an answer; nil if all have one.
-func unanswered(f *v1alpha1.FailoverRecord, calls []recovery.Call) *recovery.Call {
+func unanswered(f *v1beta1.FailoverRecord, calls []recovery.Call) *recovery.Call {
 	for i := range calls {
 		if h := recovery.HookRecord(f, calls[i].Name); h == nil || h.AnsweredAt == nil {
 			return &calls[i]
@@ -58,18 +58,18 @@ func unanswered(f *v1alpha1.FailoverRecord, calls []recovery.Call) *recovery.Cal
 
 // PendingCall returns the hook that the current phase calls or is about to call; nil if none is
 // left.
-func PendingCall(run *v1alpha1.RecoveryRun) *recovery.Call {
+func PendingCall(run *v1beta1.RecoveryRun) *recovery.Call {
 	f, current := recovery.Hooked(run), recovery.Current(run)
 	if f == nil || current == nil {
 		return nil
 	}
 	switch current.Name {
-	case v1alpha1.PhaseFence:
+	case v1beta1.PhaseFence:
 		if recovery.FailsOver(run) && steps.DrainsYet(run) {
 			return nil
 		}
 		return unanswered(f, fenceCalls(f))
-	case v1alpha1.PhaseSwitch:
+	case v1beta1.PhaseSwitch:
 		if call := fenceAgain(f); call != nil {
 			return call
 		}
@@ -94,25 +94,25 @@ func calling(o recovery.Observation, call *recovery.Call, fail func(*recovery.Fa
 }
 
 // RecordCalled records that a hook is about to be called.
-func RecordCalled(run *v1alpha1.RecoveryRun, name string, now time.Time) {
+func RecordCalled(run *v1beta1.RecoveryRun, name string, now time.Time) {
 	f := recovery.Hooked(run)
-	f.Hooks = append(f.Hooks, v1alpha1.HookRecord{Name: name, SentAt: *recovery.Micro(now)})
+	f.Hooks = append(f.Hooks, v1beta1.HookRecord{Name: name, SentAt: *recovery.Micro(now)})
 }
 
 // RecordAnswered stores the successful answer of a hook.
-func RecordAnswered(run *v1alpha1.RecoveryRun, name, answer string, now time.Time) {
+func RecordAnswered(run *v1beta1.RecoveryRun, name, answer string, now time.Time) {
 	if h := recovery.HookRecord(recovery.Hooked(run), name); h != nil {
 		h.AnsweredAt, h.Answer = recovery.Micro(now), text.Shorten(answer, maxAnswer)
 	}
 	if name == "fence"+recovery.Again {
-		run.Status.Failover.Fence.Outcome = v1alpha1.FenceDone
-		recovery.SetCondition(run, now, v1alpha1.ConditionFenced, metav1.ConditionTrue, v1alpha1.ReasonFencedLate,
+		run.Status.Failover.Fence.Outcome = v1beta1.FenceDone
+		recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionTrue, v1beta1.ReasonFencedLate,
 			"hook fence answered "+answer+", after a user had let the run continue")
 	}
 }
 
 // RecordGivenUp stores why a hook that does not block the run failed.
-func RecordGivenUp(run *v1alpha1.RecoveryRun, name, message string) {
+func RecordGivenUp(run *v1beta1.RecoveryRun, name, message string) {
 	if h := recovery.HookRecord(run.Status.Failover, name); h != nil {
 		h.Answer = text.Shorten(message, maxAnswer)
 	}
@@ -130,13 +130,13 @@ func Switch(o recovery.Observation) recovery.Decision {
 		if call.Kind == "Fence" {
 			return recovery.Decision{Action: recovery.RecordJob, Job: recovery.JobHook}
 		}
-		return recovery.Failedf(o, v1alpha1.ReasonSwitchFailed,
+		return recovery.Failedf(o, v1beta1.ReasonSwitchFailed,
 			"%s; Cluster %s is verified but not active. Fix the hook and start the failover again; it continues from here",
 			f.Message, o.Run.Status.Target.Name)
 	})
 }
 
 // AllCalls returns all calls that a failover may make.
-func AllCalls(f *v1alpha1.FailoverRecord) []recovery.Call {
+func AllCalls(f *v1beta1.FailoverRecord) []recovery.Call {
 	return slices.Concat(fenceCalls(f), recovery.SwitchCalls(f))
 }

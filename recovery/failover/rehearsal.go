@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
@@ -13,17 +13,17 @@ import (
 // status.failover and no previous cluster, so nothing that fences or deletes one applies to it.
 
 // WhyNoRehearsal returns why the failover from one plan to another cannot be rehearsed; nil if it can.
-func WhyNoRehearsal(from, to *v1alpha1.RecoveryPlan) *recovery.Fault {
+func WhyNoRehearsal(from, to *v1beta1.RecoveryPlan) *recovery.Fault {
 	if from.Spec.Cluster.Name == to.Spec.Cluster.Name {
 		return sameCluster(from, to)
 	}
 	if active := from.Status.Active; active != nil && active.Plan != from.Name {
-		return recovery.Faultf(v1alpha1.ReasonCannotRehearse,
+		return recovery.Faultf(v1beta1.ReasonCannotRehearse,
 			"plan %s has failed over to plan %s, so there is no failover to rehearse; fail back first",
 			from.Name, active.Plan)
 	}
 	if _, lacking := drillHooks(from.Spec.Failover); len(lacking) > 0 {
-		return recovery.Faultf(v1alpha1.ReasonCannotRehearse,
+		return recovery.Faultf(v1beta1.ReasonCannotRehearse,
 			"a drill calls no real hook, so plan %s needs a drillURL in %s", from.Name, strings.Join(lacking, " and "))
 	}
 	return nil
@@ -31,13 +31,13 @@ func WhyNoRehearsal(from, to *v1alpha1.RecoveryPlan) *recovery.Fault {
 
 // drillHooks returns a policy that calls the hooks for drills and deletes nothing, and the fields of the hooks that have
 // none. The directories of a switch are left out, because the preflight applies them as a dry run.
-func drillHooks(real *v1alpha1.PlanFailover) (policy v1alpha1.PlanFailover, lacking []string) {
-	policy.Fence.Method = v1alpha1.FenceHook
+func drillHooks(real *v1beta1.PlanFailover) (policy v1beta1.PlanFailover, lacking []string) {
+	policy.Fence.Method = v1beta1.FenceHook
 	if real == nil {
 		return policy, nil
 	}
-	if hook := recovery.FenceHook(&v1alpha1.FailoverRecord{Policy: *real}); hook != nil {
-		policy.Fence.Hook = &v1alpha1.Hook{URL: real.Fence.DrillURL, SecretRef: hook.SecretRef, Timeout: hook.Timeout}
+	if hook := recovery.FenceHook(&v1beta1.FailoverRecord{Policy: *real}); hook != nil {
+		policy.Fence.Hook = &v1beta1.Hook{URL: real.Fence.DrillURL, SecretRef: hook.SecretRef, Timeout: hook.Timeout}
 		if real.Fence.DrillURL == "" {
 			lacking = append(lacking, "spec.failover.fence")
 		}
@@ -46,7 +46,7 @@ func drillHooks(real *v1alpha1.PlanFailover) (policy v1alpha1.PlanFailover, lack
 		if s.Apply != nil {
 			continue
 		}
-		policy.Switch = append(policy.Switch, v1alpha1.SwitchHook{Name: s.Name, URL: s.DrillURL, SecretRef: s.SecretRef, Timeout: s.Timeout})
+		policy.Switch = append(policy.Switch, v1beta1.SwitchHook{Name: s.Name, URL: s.DrillURL, SecretRef: s.SecretRef, Timeout: s.Timeout})
 		if s.DrillURL == "" {
 			lacking = append(lacking, fmt.Sprintf("spec.failover.switch[%d]", i))
 		}
@@ -55,14 +55,14 @@ func drillHooks(real *v1alpha1.PlanFailover) (policy v1alpha1.PlanFailover, lack
 }
 
 // RecordRehearsal pins the hooks that a drill calls.
-func RecordRehearsal(run *v1alpha1.RecoveryRun, from, to *v1alpha1.RecoveryPlan) {
+func RecordRehearsal(run *v1beta1.RecoveryRun, from, to *v1beta1.RecoveryPlan) {
 	policy, _ := drillHooks(from.Spec.Failover.DeepCopy())
-	run.Status.Rehearsal = &v1alpha1.FailoverRecord{Policy: policy, PrimaryCluster: from.Spec.Cluster.Name, From: sideOf(from), To: sideOf(to)}
+	run.Status.Rehearsal = &v1beta1.FailoverRecord{Policy: policy, PrimaryCluster: from.Spec.Cluster.Name, From: sideOf(from), To: sideOf(to)}
 }
 
 // Rehearse calls the hooks of the phase Fence or Switch of a drill.
 func Rehearse(o recovery.Observation) recovery.Decision {
-	call, fences := PendingCall(o.Run), recovery.Current(o.Run).Name == v1alpha1.PhaseFence
+	call, fences := PendingCall(o.Run), recovery.Current(o.Run).Name == v1beta1.PhaseFence
 	next := func() recovery.Decision {
 		return calling(o, call, func(f *recovery.Fault) recovery.Decision { return recovery.Failed(o, f) })
 	}

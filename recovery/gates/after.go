@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -14,26 +14,26 @@ import (
 // create their runs in any order and repeat failed ones, so theirs wait for as long as they may.
 func AfterOthers(o recovery.Observation) (recovery.Decision, *recovery.Fault) {
 	if o.Cycle != nil {
-		return recovery.Decision{}, recovery.Faultf(v1alpha1.ReasonAfterCycle, "%v; nothing was done", o.Cycle)
+		return recovery.Decision{}, recovery.Faultf(v1beta1.ReasonAfterCycle, "%v; nothing was done", o.Cycle)
 	}
 	var first recovery.Decision
 	for _, other := range o.Others {
 		wanted := "plan " + other.Name + " to be up (spec.after)"
 		judge := mustBeUp
-		if o.Run.Spec.Operation == v1alpha1.OperationTeardown {
+		if o.Run.Spec.Operation == v1beta1.OperationTeardown {
 			wanted, judge = "plan "+other.Name+" to be down (its spec.after names this plan)", mustBeDown
-		} else if o.Run.Spec.Operation == v1alpha1.OperationDrill {
+		} else if o.Run.Spec.Operation == v1beta1.OperationDrill {
 			wanted, judge = "the drill of plan "+other.Name+" (spec.after)", mustBeDrilled
 		}
 		awaited, obstacle := judge(o.Run, other)
-		d := recovery.Decision{Reason: v1alpha1.ReasonOtherPlan, Waiting: wanted + ": " + obstacle}
+		d := recovery.Decision{Reason: v1beta1.ReasonOtherPlan, Waiting: wanted + ": " + obstacle}
 		switch {
 		case awaited != nil:
 			d.Holder, d.Waiting = awaited.Name, wanted+": run "+awaited.Name+" is in progress"
 		case obstacle == "":
 			continue
 		case !recovery.IntentOf(o.Run).Automated():
-			return recovery.Decision{}, recovery.Faultf(v1alpha1.ReasonAfterNotMet, "nothing was done, because the run needs %s", d.Waiting)
+			return recovery.Decision{}, recovery.Faultf(v1beta1.ReasonAfterNotMet, "nothing was done, because the run needs %s", d.Waiting)
 		}
 		if first.Waiting == "" {
 			first = d
@@ -43,11 +43,11 @@ func AfterOthers(o recovery.Observation) (recovery.Decision, *recovery.Fault) {
 }
 
 // mustBeUp returns the run that brings a plan up, or else why it is not up.
-func mustBeUp(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited *v1alpha1.RecoveryRun, obstacle string) {
+func mustBeUp(run *v1beta1.RecoveryRun, other recovery.OtherPlan) (awaited *v1beta1.RecoveryRun, obstacle string) {
 	up := other.Cluster.Exists && !other.Outage
-	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1alpha1.RecoveryRun) bool {
+	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1beta1.RecoveryRun) bool {
 		// A queued teardown may itself wait for the plan of this run.
-		return isDrill(r) || r.Spec.Operation == v1alpha1.OperationTeardown && r.Status.StartedAt == nil || up && idleForLong(r, run)
+		return isDrill(r) || r.Spec.Operation == v1beta1.OperationTeardown && r.Status.StartedAt == nil || up && idleForLong(r, run)
 	})
 	if awaited = underWay(runs); awaited != nil {
 		return awaited, ""
@@ -57,15 +57,15 @@ func mustBeUp(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited *v1a
 
 // idleForLong reports whether a run has not touched its cluster and may not do so for hours. It must not hold up a recovery.
 // Scheduled runs keep their order among themselves.
-func idleForLong(run, waiting *v1alpha1.RecoveryRun) bool {
+func idleForLong(run, waiting *v1beta1.RecoveryRun) bool {
 	if run.Status.StartedAt == nil {
 		return run.Spec.Schedule != nil && waiting.Spec.Schedule == nil
 	}
 	current := recovery.Current(run)
-	return current != nil && current.Name == v1alpha1.PhaseApproval && run.Spec.Operation == v1alpha1.OperationTeardown
+	return current != nil && current.Name == v1beta1.PhaseApproval && run.Spec.Operation == v1beta1.OperationTeardown
 }
 
-func whyNotUp(run *v1alpha1.RecoveryRun, other recovery.OtherPlan, runs []*v1alpha1.RecoveryRun) string {
+func whyNotUp(run *v1beta1.RecoveryRun, other recovery.OtherPlan, runs []*v1beta1.RecoveryRun) string {
 	cluster, wake := other.Cluster, fmt.Sprintf("refloat schedule wake %s -n %s", other.Name, run.Namespace)
 	failed := failedSince(run, runs)
 	switch {
@@ -80,20 +80,20 @@ func whyNotUp(run *v1alpha1.RecoveryRun, other recovery.OtherPlan, runs []*v1alp
 	case other.Outage:
 		return fmt.Sprintf("its cluster has an outage. See refloat status %s -n %s", other.Name, run.Namespace)
 	}
-	makers := slices.DeleteFunc(runs, func(r *v1alpha1.RecoveryRun) bool {
+	makers := slices.DeleteFunc(runs, func(r *v1beta1.RecoveryRun) bool {
 		return r.Status.Target == nil || r.Status.Target.UID != cluster.UID
 	})
-	if len(makers) > 0 && !slices.ContainsFunc(makers, func(r *v1alpha1.RecoveryRun) bool { return r.Status.RecoveredAt != nil }) {
+	if len(makers) > 0 && !slices.ContainsFunc(makers, func(r *v1beta1.RecoveryRun) bool { return r.Status.RecoveredAt != nil }) {
 		return didFail(makers[0])
 	}
 	return ""
 }
 
 // mustBeDown returns the run that deletes the cluster of a plan, or else why it is not down.
-func mustBeDown(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited *v1alpha1.RecoveryRun, obstacle string) {
-	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1alpha1.RecoveryRun) bool {
+func mustBeDown(run *v1beta1.RecoveryRun, other recovery.OtherPlan) (awaited *v1beta1.RecoveryRun, obstacle string) {
+	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1beta1.RecoveryRun) bool {
 		// A queued rebuild may itself wait for the plan of this run.
-		return isDrill(r) || r.Spec.Operation != v1alpha1.OperationTeardown && r.Status.StartedAt == nil
+		return isDrill(r) || r.Spec.Operation != v1beta1.OperationTeardown && r.Status.StartedAt == nil
 	})
 	switch awaited, failed := underWay(runs), failedSince(run, runs); {
 	case awaited != nil:
@@ -109,8 +109,8 @@ func mustBeDown(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited *v
 }
 
 // mustBeDrilled orders the drills that users start together. A copy needs no other cluster.
-func mustBeDrilled(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited *v1alpha1.RecoveryRun, obstacle string) {
-	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1alpha1.RecoveryRun) bool {
+func mustBeDrilled(run *v1beta1.RecoveryRun, other recovery.OtherPlan) (awaited *v1beta1.RecoveryRun, obstacle string) {
+	runs := slices.DeleteFunc(slices.Clone(other.Runs), func(r *v1beta1.RecoveryRun) bool {
 		return !isDrill(r) || recovery.IntentOf(r).Automated() || recovery.IntentOf(run).Automated()
 	})
 	if failed := failedSince(run, runs); failed != nil {
@@ -119,10 +119,10 @@ func mustBeDrilled(run *v1alpha1.RecoveryRun, other recovery.OtherPlan) (awaited
 	return underWay(runs), ""
 }
 
-func isDrill(run *v1alpha1.RecoveryRun) bool { return run.Spec.Operation == v1alpha1.OperationDrill }
+func isDrill(run *v1beta1.RecoveryRun) bool { return run.Spec.Operation == v1beta1.OperationDrill }
 
 // underWay returns a run that has no result yet; nil if there is none.
-func underWay(runs []*v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
+func underWay(runs []*v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 	for _, r := range runs {
 		if r.Status.FinishedAt == nil && recovery.RecoveredAt(r) == nil && !recovery.Keeping(r) {
 			return r
@@ -133,22 +133,22 @@ func underWay(runs []*v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
 
 // failedSince returns the newest of some runs, if it failed after another run was requested. A rebuild that was not
 // needed does not count.
-func failedSince(run *v1alpha1.RecoveryRun, runs []*v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
+func failedSince(run *v1beta1.RecoveryRun, runs []*v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 	if len(runs) == 0 {
 		return nil
 	}
-	last := slices.MaxFunc(runs, func(a, b *v1alpha1.RecoveryRun) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	last := slices.MaxFunc(runs, func(a, b *v1beta1.RecoveryRun) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	f, ended := last.Status.Failure, last.Status.FinishedAt
 	if ended == nil && (recovery.Keeping(last) || recovery.CleaningUp(last)) {
 		ended = &recovery.Current(last).StartedAt
 	}
 	if f == nil || recovery.RecoveredAt(last) != nil || ended != nil && ended.Time.Before(run.CreationTimestamp.Time) ||
-		slices.Contains([]string{v1alpha1.ReasonJustRebuilt, v1alpha1.ReasonOvertaken, v1alpha1.ReasonClusterExists}, f.Reason) {
+		slices.Contains([]string{v1beta1.ReasonJustRebuilt, v1beta1.ReasonOvertaken, v1beta1.ReasonClusterExists}, f.Reason) {
 		return nil
 	}
 	return last
 }
 
-func didFail(run *v1alpha1.RecoveryRun) string {
+func didFail(run *v1beta1.RecoveryRun) string {
 	return fmt.Sprintf("its %s failed. See refloat why %s -n %s", strings.ToLower(string(run.Spec.Operation)), run.Name, run.Namespace)
 }

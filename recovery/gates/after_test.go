@@ -8,24 +8,24 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // runThatIs returns a run from its operation and words for its state. A run is requested at noon.
-func runThatIs(words string) *v1alpha1.RecoveryRun {
+func runThatIs(words string) *v1beta1.RecoveryRun {
 	noon, fields := time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC), strings.Fields(words)
-	run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.Operation(fields[0])}}
+	run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.Operation(fields[0])}}
 	run.Name, run.CreationTimestamp = "r", metav1.NewTime(noon)
 	s, later := &run.Status, recovery.Micro(noon.Add(time.Minute))
 	for _, word := range fields[1:] {
 		map[string]func(){
-			"scheduled": func() { run.Spec.Schedule = &v1alpha1.ScheduledTime{} },
+			"scheduled": func() { run.Spec.Schedule = &v1beta1.ScheduledTime{} },
 			"started":   func() { s.StartedAt = later },
-			"maker":     func() { s.Target = &v1alpha1.Incarnation{UID: "live"} },
+			"maker":     func() { s.Target = &v1beta1.Incarnation{UID: "live"} },
 			"verified":  func() { s.RecoveredAt = later },
-			"failed":    func() { s.FinishedAt, s.Failure = later, &v1alpha1.Failure{Reason: v1alpha1.ReasonTimedOut} },
-			"needless":  func() { s.FinishedAt, s.Failure = later, &v1alpha1.Failure{Reason: v1alpha1.ReasonJustRebuilt} },
+			"failed":    func() { s.FinishedAt, s.Failure = later, &v1beta1.Failure{Reason: v1beta1.ReasonTimedOut} },
+			"needless":  func() { s.FinishedAt, s.Failure = later, &v1beta1.Failure{Reason: v1beta1.ReasonJustRebuilt} },
 			"yesterday": func() { s.FinishedAt = recovery.Micro(noon.AddDate(0, 0, -1)) },
 		}[word]()
 	}

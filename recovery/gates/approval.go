@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -20,7 +20,7 @@ func Approval(o recovery.Observation) recovery.Decision {
 	}
 	asked, previous := o.Run.Status.Approval, recovery.OutgoingTarget(o.Run)
 	if asked == nil {
-		return recovery.Failedf(o, v1alpha1.ReasonApprovalUnknown,
+		return recovery.Failedf(o, v1beta1.ReasonApprovalUnknown,
 			"status.approval of the run is missing, probably because its status was edited; start another run")
 	}
 	if o.Cluster.Exists && o.Cluster.UID != previous.UID {
@@ -48,7 +48,7 @@ func awaitApproval(o recovery.Observation, refused []string) recovery.Decision {
 		what = "the replacement of the compromised Cluster " + old.Name
 	}
 	if _, why := requestedBy(o.Run); why != "" && SecondPerson(o.Run) {
-		return recovery.Failedf(o, v1alpha1.ReasonNotApprovable, "%s cannot be approved: %s; nothing was deleted", what, why)
+		return recovery.Failedf(o, v1beta1.ReasonNotApprovable, "%s cannot be approved: %s; nothing was deleted", what, why)
 	}
 	waiting := fmt.Sprintf("%s to approve %s: refloat run approve %s -n %s", approver(o.Run), what, o.Run.Name, o.Run.Namespace)
 	d := recovery.Decision{Action: recovery.Wait, Waiting: waiting}
@@ -67,12 +67,12 @@ func awaitApproval(o recovery.Observation, refused []string) recovery.Decision {
 }
 
 // whyNot returns why an approval does not count for the run; empty if it does.
-func whyNot(o recovery.Observation, a *v1alpha1.RunApproval, now time.Time) string {
+func whyNot(o recovery.Observation, a *v1beta1.RunApproval, now time.Time) string {
 	return cmp.Or(Mismatch(o.Run.Status.Approval, a, now), WhyNotBy(o.Run, a.Spec.ApprovedBy), o.Unproven)
 }
 
 // Mismatch returns why an approval does not match what the run asked for; empty if it does.
-func Mismatch(asked *v1alpha1.ApprovalRecord, a *v1alpha1.RunApproval, now time.Time) string {
+func Mismatch(asked *v1beta1.ApprovalRecord, a *v1beta1.RunApproval, now time.Time) string {
 	switch {
 	case a.Spec.Rejected:
 		return "it is a rejection"
@@ -89,7 +89,7 @@ func Mismatch(asked *v1alpha1.ApprovalRecord, a *v1alpha1.RunApproval, now time.
 }
 
 // RecordApproval stores the approval that the run took, and enters the next phase.
-func RecordApproval(run *v1alpha1.RecoveryRun, a *v1alpha1.RunApproval, now time.Time) {
+func RecordApproval(run *v1beta1.RecoveryRun, a *v1beta1.RunApproval, now time.Time) {
 	asked := run.Status.Approval
 	asked.Name, asked.ApprovedBy, asked.ApprovedAt, asked.Reason = a.Name, a.Spec.ApprovedBy, recovery.Micro(now), a.Spec.Reason
 	message := "approved by " + a.Spec.ApprovedBy
@@ -120,7 +120,7 @@ func withdrawn(o recovery.Observation) *recovery.Decision {
 			why = no
 		}
 	}
-	return new(recovery.Failedf(o, v1alpha1.ReasonApprovalWithdrawn,
+	return new(recovery.Failedf(o, v1beta1.ReasonApprovalWithdrawn,
 		"approval %s by %s no longer counts: %s; %s. Start another run and have it approved",
 		asked.Name, asked.ApprovedBy, why, notDeleted(o.Run)))
 }

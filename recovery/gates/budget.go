@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -31,14 +31,14 @@ const (
 // then the clusters, so that the clusters show what a finished run did.
 type BudgetFacts struct {
 	// Runs are the unfinished runs with a slot, by UID. A missing run no longer exists.
-	Runs map[types.UID]*v1alpha1.RecoveryRun
+	Runs map[types.UID]*v1beta1.RecoveryRun
 	// Clusters are those of the plans that the budget selects, by name, and whether each is down.
 	Clusters map[string]bool
 }
 
 // BudgetSelects reports whether a budget applies to a cluster whose plans have these labels. It
 // returns a Fault if the budget is invalid.
-func BudgetSelects(b *v1alpha1.TeardownBudget, plans ...map[string]string) (bool, *recovery.Fault) {
+func BudgetSelects(b *v1beta1.TeardownBudget, plans ...map[string]string) (bool, *recovery.Fault) {
 	selector, err := metav1.LabelSelectorAsSelector(&b.Spec.PlanSelector)
 	if err != nil {
 		return false, budgetInvalid(b, "spec.planSelector: "+err.Error())
@@ -51,7 +51,7 @@ func BudgetSelects(b *v1alpha1.TeardownBudget, plans ...map[string]string) (bool
 
 // BudgetFault returns what is wrong with a budget that the API server did not validate; nil if it
 // is valid.
-func BudgetFault(b *v1alpha1.TeardownBudget) *recovery.Fault {
+func BudgetFault(b *v1beta1.TeardownBudget) *recovery.Fault {
 	if _, err := metav1.LabelSelectorAsSelector(&b.Spec.PlanSelector); err != nil {
 		return budgetInvalid(b, "spec.planSelector: "+err.Error())
 	}
@@ -64,14 +64,14 @@ func BudgetFault(b *v1alpha1.TeardownBudget) *recovery.Fault {
 	return nil
 }
 
-func budgetInvalid(b *v1alpha1.TeardownBudget, why string) *recovery.Fault {
-	return recovery.Faultf(v1alpha1.ReasonBudgetInvalid,
+func budgetInvalid(b *v1beta1.TeardownBudget, why string) *recovery.Fault {
+	return recovery.Faultf(v1beta1.ReasonBudgetInvalid,
 		"TeardownBudget %s/%s is invalid: %s; correct or delete it. Until then, clusters that it may select are not deleted",
 		b.Namespace, b.Name, why)
 }
 
 // mostDown returns how many of the clusters may be down.
-func mostDown(b *v1alpha1.TeardownBudget, clusters int) (int, error) {
+func mostDown(b *v1beta1.TeardownBudget, clusters int) (int, error) {
 	if b.Spec.MaxDown == nil {
 		return 0, nil
 	}
@@ -80,7 +80,7 @@ func mostDown(b *v1alpha1.TeardownBudget, clusters int) (int, error) {
 
 // CountBudget returns the status of a budget as of now, without the slots that no longer limit
 // anything.
-func CountBudget(b *v1alpha1.TeardownBudget, facts BudgetFacts, now time.Time) v1alpha1.TeardownBudgetStatus {
+func CountBudget(b *v1beta1.TeardownBudget, facts BudgetFacts, now time.Time) v1beta1.TeardownBudgetStatus {
 	s := *b.Status.DeepCopy()
 	s.ObservedGeneration, s.Slots = b.Generation, nil
 	for _, slot := range b.Status.Slots {
@@ -91,9 +91,9 @@ func CountBudget(b *v1alpha1.TeardownBudget, facts BudgetFacts, now time.Time) v
 	}
 	s.Clusters, s.Down, s.LastHour = int32(len(facts.Clusters)), int32(len(down(s, facts, ""))), int32(len(withinHour(s, now)))
 	meta.SetStatusCondition(&s.Conditions, metav1.Condition{
-		Type:               v1alpha1.ConditionReady,
+		Type:               v1beta1.ConditionReady,
 		Status:             metav1.ConditionTrue,
-		Reason:             v1alpha1.ReasonCounted,
+		Reason:             v1beta1.ReasonCounted,
 		Message:            "the budget limits the runs of the selected plans",
 		ObservedGeneration: b.Generation,
 		LastTransitionTime: metav1.NewTime(now),
@@ -102,12 +102,12 @@ func CountBudget(b *v1alpha1.TeardownBudget, facts BudgetFacts, now time.Time) v
 }
 
 // RecordBudgetFault records what is wrong with a budget.
-func RecordBudgetFault(b *v1alpha1.TeardownBudget, fault *recovery.Fault, now time.Time) {
+func RecordBudgetFault(b *v1beta1.TeardownBudget, fault *recovery.Fault, now time.Time) {
 	b.Status.ObservedGeneration = b.Generation
 	meta.SetStatusCondition(&b.Status.Conditions, metav1.Condition{
-		Type:               v1alpha1.ConditionReady,
+		Type:               v1beta1.ConditionReady,
 		Status:             metav1.ConditionFalse,
-		Reason:             v1alpha1.ReasonInvalid,
+		Reason:             v1beta1.ReasonInvalid,
 		Message:            text.Shorten(fault.Message, recovery.MaxMessage),
 		ObservedGeneration: b.Generation,
 		LastTransitionTime: metav1.NewTime(now),
@@ -116,7 +116,7 @@ func RecordBudgetFault(b *v1alpha1.TeardownBudget, fault *recovery.Fault, now ti
 
 // seenSlot updates a slot from its run. If the run no longer exists, the slot counts as a deletion
 // at the time when it was taken, because it is unknown whether there was one.
-func seenSlot(slot v1alpha1.TeardownSlot, facts BudgetFacts) v1alpha1.TeardownSlot {
+func seenSlot(slot v1beta1.TeardownSlot, facts BudgetFacts) v1beta1.TeardownSlot {
 	if slot.Finished {
 		return slot
 	}
@@ -138,8 +138,8 @@ func seenSlot(slot v1alpha1.TeardownSlot, facts BudgetFacts) v1alpha1.TeardownSl
 
 // withinHour returns the slots that count against MaxPerHour: those of deletions in the last hour,
 // and those of deletions that are still to come.
-func withinHour(s v1alpha1.TeardownBudgetStatus, now time.Time) []v1alpha1.TeardownSlot {
-	var out []v1alpha1.TeardownSlot
+func withinHour(s v1beta1.TeardownBudgetStatus, now time.Time) []v1beta1.TeardownSlot {
+	var out []v1beta1.TeardownSlot
 	for _, slot := range s.Slots {
 		if slot.DeletedAt == nil || now.Before(slot.DeletedAt.Add(budgetSpan)) {
 			out = append(out, slot)
@@ -150,7 +150,7 @@ func withinHour(s v1alpha1.TeardownBudgetStatus, now time.Time) []v1alpha1.Teard
 
 // down returns the clusters that are down, or that a run with a slot may delete. Slots that were
 // taken after that of the given run do not count, so that the first of two runs continues.
-func down(s v1alpha1.TeardownBudgetStatus, facts BudgetFacts, run types.UID) map[string]bool {
+func down(s v1beta1.TeardownBudgetStatus, facts BudgetFacts, run types.UID) map[string]bool {
 	out := map[string]bool{}
 	for cluster, isDown := range facts.Clusters {
 		if isDown {
@@ -170,7 +170,7 @@ func down(s v1alpha1.TeardownBudgetStatus, facts BudgetFacts, run types.UID) map
 
 // WeighBudget checks whether a budget has a slot for a run. A run with a slot must still respect
 // maxDown, because other clusters may have failed since.
-func WeighBudget(b *v1alpha1.TeardownBudget, run *v1alpha1.RecoveryRun, facts BudgetFacts, now time.Time) recovery.Budget {
+func WeighBudget(b *v1beta1.TeardownBudget, run *v1beta1.RecoveryRun, facts BudgetFacts, now time.Time) recovery.Budget {
 	counted := b.DeepCopy()
 	counted.Status = CountBudget(b, facts, now)
 	w := recovery.Budget{Budget: counted, Mine: hasSlot(b, run)}
@@ -188,13 +188,13 @@ func WeighBudget(b *v1alpha1.TeardownBudget, run *v1alpha1.RecoveryRun, facts Bu
 }
 
 // hasSlot reports whether a run has a slot of a budget.
-func hasSlot(b *v1alpha1.TeardownBudget, run *v1alpha1.RecoveryRun) bool {
-	return slices.ContainsFunc(b.Status.Slots, func(s v1alpha1.TeardownSlot) bool { return s.UID == run.UID })
+func hasSlot(b *v1beta1.TeardownBudget, run *v1beta1.RecoveryRun) bool {
+	return slices.ContainsFunc(b.Status.Slots, func(s v1beta1.TeardownSlot) bool { return s.UID == run.UID })
 }
 
 // frozen returns why a budget allows no deletion at all, not even by a run that already has a slot;
 // empty for other budgets.
-func frozen(b *v1alpha1.TeardownBudget) string {
+func frozen(b *v1beta1.TeardownBudget) string {
 	if b.Spec.MaxPerHour == nil || *b.Spec.MaxPerHour > 0 {
 		return ""
 	}
@@ -202,7 +202,7 @@ func frozen(b *v1alpha1.TeardownBudget) string {
 }
 
 // overHour returns why the hourly limit is reached, and when a slot becomes free.
-func overHour(b *v1alpha1.TeardownBudget, now time.Time) (why string, free time.Time) {
+func overHour(b *v1beta1.TeardownBudget, now time.Time) (why string, free time.Time) {
 	if b.Spec.MaxPerHour == nil {
 		return "", time.Time{}
 	}
@@ -230,7 +230,7 @@ func overHour(b *v1alpha1.TeardownBudget, now time.Time) (why string, free time.
 // overDown returns why the run must not delete its cluster. The clusters that the run itself deletes
 // and creates do not count. A user can always replace a dead cluster, because no more clusters are
 // down then.
-func overDown(b *v1alpha1.TeardownBudget, facts BudgetFacts, run *v1alpha1.RecoveryRun) string {
+func overDown(b *v1beta1.TeardownBudget, facts BudgetFacts, run *v1beta1.RecoveryRun) string {
 	byUser := !recovery.IntentOf(run).Graceful() && run.Spec.Proposal == nil
 	if b.Spec.MaxDown == nil || facts.Clusters[recovery.OutgoingSide(run).Cluster] && byUser {
 		return ""
@@ -256,12 +256,12 @@ func overDown(b *v1alpha1.TeardownBudget, facts BudgetFacts, run *v1alpha1.Recov
 }
 
 // RecordSlot gives a run a slot of a budget as counted.
-func RecordSlot(b *v1alpha1.TeardownBudget, run *v1alpha1.RecoveryRun, now time.Time) {
+func RecordSlot(b *v1beta1.TeardownBudget, run *v1beta1.RecoveryRun, now time.Time) {
 	if hasSlot(b, run) {
 		return
 	}
 	s := &b.Status
-	s.Slots = append(s.Slots, v1alpha1.TeardownSlot{
+	s.Slots = append(s.Slots, v1beta1.TeardownSlot{
 		Run:     run.Name,
 		UID:     run.UID,
 		Cluster: recovery.OutgoingSide(run).Cluster,
@@ -271,7 +271,7 @@ func RecordSlot(b *v1alpha1.TeardownBudget, run *v1alpha1.RecoveryRun, now time.
 }
 
 // SlotWait returns how long runs wait for a slot of a budget.
-func SlotWait(b *v1alpha1.TeardownBudget) time.Duration {
+func SlotWait(b *v1beta1.TeardownBudget) time.Duration {
 	if b.Spec.WaitFor == nil {
 		return DefaultSlotWait
 	}

@@ -5,38 +5,38 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // RecordDemand makes the pinned teardown rules of the cluster that the run deletes as strict as the
 // demand.
-func RecordDemand(run *v1alpha1.RecoveryRun, d *recovery.Demand) {
+func RecordDemand(run *v1beta1.RecoveryRun, d *recovery.Demand) {
 	if d == nil || !recovery.IntentOf(run).Deletes() {
 		return
 	}
 	rules := &recovery.OutgoingPlanInStatus(run).Teardown // changes the status
 	switch rules.Policy {
-	case v1alpha1.TeardownForbidden:
-	case v1alpha1.TeardownNeedsApproval: // a rule never adds accounts to those of the plan
+	case v1beta1.TeardownForbidden:
+	case v1beta1.TeardownNeedsApproval: // a rule never adds accounts to those of the plan
 		rules.ServiceAccounts = slices.DeleteFunc(slices.Clone(rules.ServiceAccounts), func(a string) bool {
 			return !slices.Contains(d.ServiceAccounts, a)
 		})
 	default:
-		rules.Policy, rules.ServiceAccounts = v1alpha1.TeardownNeedsApproval, slices.Clone(d.ServiceAccounts)
+		rules.Policy, rules.ServiceAccounts = v1beta1.TeardownNeedsApproval, slices.Clone(d.ServiceAccounts)
 	}
 }
 
 // demanded fails a run that started without approval before an administrator required it.
 func demanded(o recovery.Observation) *recovery.Decision {
 	previous := o.Run.Status.Previous
-	if o.Demand == nil || o.Run.Spec.Operation == v1alpha1.OperationDrill || !recovery.IntentOf(o.Run).Deletes() {
+	if o.Demand == nil || o.Run.Spec.Operation == v1beta1.OperationDrill || !recovery.IntentOf(o.Run).Deletes() {
 		return nil
 	}
-	if previous == nil || previous.UID == "" || recovery.OutgoingPlan(o.Run).Teardown.Policy == v1alpha1.TeardownNeedsApproval {
+	if previous == nil || previous.UID == "" || recovery.OutgoingPlan(o.Run).Teardown.Policy == v1beta1.TeardownNeedsApproval {
 		return nil
 	}
-	return new(recovery.Failedf(o, v1alpha1.ReasonApprovalDemanded,
+	return new(recovery.Failedf(o, v1beta1.ReasonApprovalDemanded,
 		"the controller requires approval for every deletion (--require-approval), but the run started without it; %s. "+
 			"Start another run and have it approved",
 		notDeleted(o.Run)))
@@ -48,18 +48,18 @@ func unprovenOverride(o recovery.Observation) *recovery.Decision {
 	if o.Unproven == "" || len(o.Run.Spec.Overrides) == 0 {
 		return nil
 	}
-	return new(recovery.Failedf(o, v1alpha1.ReasonOverrideUnproven,
+	return new(recovery.Failedf(o, v1beta1.ReasonOverrideUnproven,
 		"spec.overrides does not count: %s; %s", o.Unproven, notDeleted(o.Run)))
 }
 
 // SecondPerson reports whether the requester cannot approve the run. Any user can approve a
 // proposal, because the run ends if the cluster turns out to be alive.
-func SecondPerson(run *v1alpha1.RecoveryRun) bool {
-	return run.Spec.Proposal == nil && recovery.OutgoingPlan(run).Teardown.Policy == v1alpha1.TeardownNeedsApproval
+func SecondPerson(run *v1beta1.RecoveryRun) bool {
+	return run.Spec.Proposal == nil && recovery.OutgoingPlan(run).Teardown.Policy == v1beta1.TeardownNeedsApproval
 }
 
 // WhyNotBy returns why a user cannot approve what the run deletes; empty if the user can.
-func WhyNotBy(run *v1alpha1.RecoveryRun, user string) string {
+func WhyNotBy(run *v1beta1.RecoveryRun, user string) string {
 	account := serviceAccount(user)
 	if account != "" && !countsAsUser(run, account) {
 		return fmt.Sprintf("service account %s cannot approve, because several users can act as it: %s", account, nameAccount)
@@ -82,7 +82,7 @@ func WhyNotBy(run *v1alpha1.RecoveryRun, user string) string {
 		return fmt.Sprintf("%s last changed the promoted commit of plan %s", user, recovery.OutgoingSide(run).Plan)
 	case among(earlierAuthors(run), user):
 		return fmt.Sprintf("%s last changed the plan or the schedule before the management cluster was restored (annotation %s)",
-			user, v1alpha1.AnnotationEarlierAuthors)
+			user, v1beta1.AnnotationEarlierAuthors)
 	}
 	for _, requester := range append([]string{by}, earlierOfSchedule(run)...) {
 		if account != "" && (strings.EqualFold(requester, changedBy) || among(run.Status.Pinned.EarlierAuthors, requester)) {
@@ -98,11 +98,11 @@ func among(users []string, user string) bool {
 }
 
 // earlierAuthors returns the users who last changed the schedule or the plan before a restore.
-func earlierAuthors(run *v1alpha1.RecoveryRun) []string {
+func earlierAuthors(run *v1beta1.RecoveryRun) []string {
 	return slices.Concat(earlierOfSchedule(run), run.Status.Pinned.EarlierAuthors)
 }
 
-func earlierOfSchedule(run *v1alpha1.RecoveryRun) []string {
+func earlierOfSchedule(run *v1beta1.RecoveryRun) []string {
 	if run.Spec.Schedule == nil {
 		return nil
 	}
@@ -115,14 +115,14 @@ const nameAccount = "name it in spec.teardown.serviceAccounts of the plan and, "
 
 // requestedBy returns the user who counts as the requester, or why that user is unknown, so that
 // the run cannot be approved.
-func requestedBy(run *v1alpha1.RecoveryRun) (user, why string) {
+func requestedBy(run *v1beta1.RecoveryRun) (user, why string) {
 	did := "requested the run"
 	user, why = run.Spec.RequestedBy, "spec.requestedBy of the run is not set"
 	if by := run.Spec.Schedule; by != nil {
 		did = fmt.Sprintf("last changed RecoverySchedule %s, which requested the run", by.Name)
 		user = by.ChangedBy
 		why = fmt.Sprintf("RecoverySchedule %s, which requested the run, has no annotation %s: set it to your user name",
-			by.Name, v1alpha1.AnnotationChangedBy)
+			by.Name, v1beta1.AnnotationChangedBy)
 	}
 	if user == "" {
 		return "", why
@@ -134,14 +134,14 @@ func requestedBy(run *v1alpha1.RecoveryRun) (user, why string) {
 		if account := serviceAccount(earlier); account != "" && !countsAsUser(run, account) {
 			return "", fmt.Sprintf(
 				"service account %s is in the annotation %s of RecoverySchedule %s, and several users can act as it: %s, or remove the annotation",
-				account, v1alpha1.AnnotationEarlierAuthors, run.Spec.Schedule.Name, nameAccount)
+				account, v1beta1.AnnotationEarlierAuthors, run.Spec.Schedule.Name, nameAccount)
 		}
 	}
 	return user, ""
 }
 
 // approver describes who can approve the run.
-func approver(run *v1alpha1.RecoveryRun) string {
+func approver(run *v1beta1.RecoveryRun) string {
 	if run.Spec.Proposal != nil {
 		return "a user"
 	}
@@ -164,6 +164,6 @@ func serviceAccount(user string) string {
 	return strings.Replace(user[len(prefix):], ":", "/", 1)
 }
 
-func countsAsUser(run *v1alpha1.RecoveryRun, account string) bool {
+func countsAsUser(run *v1beta1.RecoveryRun, account string) bool {
 	return slices.Contains(recovery.OutgoingPlan(run).Teardown.ServiceAccounts, account)
 }

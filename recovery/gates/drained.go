@@ -1,22 +1,22 @@
 package gates
 
 import (
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // DrainInterrupted reports whether a drain began in a cluster that was not deleted. Its Flux and Argo CD
 // controllers then have to be started again.
-func DrainInterrupted(run *v1alpha1.RecoveryRun) bool {
+func DrainInterrupted(run *v1beta1.RecoveryRun) bool {
 	return LeftStopped(run) && run.Status.Previous.DeleteRequestedAt == nil
 }
 
 // LeftStopped reports whether a drain may have left controllers stopped. It is false if a user
 // confirmed that the cluster is stopped for good.
-func LeftStopped(run *v1alpha1.RecoveryRun) bool {
+func LeftStopped(run *v1beta1.RecoveryRun) bool {
 	p, f := run.Status.Previous, run.Status.Failover
-	if f != nil && f.Fence != nil && f.Fence.Outcome == v1alpha1.FenceWaived {
+	if f != nil && f.Fence != nil && f.Fence.Outcome == v1beta1.FenceWaived {
 		return false
 	}
 	return p != nil && p.Drain != nil && p.Drain.ResumedAt == nil &&
-		(p.Drain.FinishedAt == nil || p.Drain.Outcome == v1alpha1.DrainComplete || p.Drain.Outcome == v1alpha1.DrainTimedOut)
+		(p.Drain.FinishedAt == nil || p.Drain.Outcome == v1beta1.DrainComplete || p.Drain.Outcome == v1beta1.DrainTimedOut)
 }

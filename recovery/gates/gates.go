@@ -6,7 +6,7 @@ package gates
 import (
 	"fmt"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -39,7 +39,7 @@ func HeldBack(o recovery.Observation) *recovery.Decision {
 }
 
 // notDeleted says for the message of a refusal what has happened to the cluster.
-func notDeleted(run *v1alpha1.RecoveryRun) string {
+func notDeleted(run *v1beta1.RecoveryRun) string {
 	if DrainInterrupted(run) {
 		return fmt.Sprintf("Cluster %s was not deleted, but its drain had begun and may have released load balancers and volumes",
 			run.Status.Previous.Name)
@@ -48,8 +48,8 @@ func notDeleted(run *v1alpha1.RecoveryRun) string {
 }
 
 // IdentityChanged returns the Fault for a Cluster that is not the pinned one.
-func IdentityChanged(o recovery.Observation, pinned *v1alpha1.Incarnation) *recovery.Fault {
-	return recovery.Faultf(v1alpha1.ReasonIdentityChanged,
+func IdentityChanged(o recovery.Observation, pinned *v1beta1.Incarnation) *recovery.Fault {
+	return recovery.Faultf(v1beta1.ReasonIdentityChanged,
 		"Cluster %s/%s is not the one that the run recorded (UID %s, not %s); it was not changed",
 		o.Run.Namespace, pinned.Name, o.Cluster.UID, pinned.UID)
 }

@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // SayHold describes a hold and what it holds.
-func SayHold(h *v1alpha1.Hold, what string) string {
+func SayHold(h *v1beta1.Hold, what string) string {
 	until := ""
 	if h.Spec.Until != nil {
 		until = " until " + h.Spec.Until.UTC().Format(time.RFC3339)
@@ -21,7 +21,7 @@ func SayHold(h *v1alpha1.Hold, what string) string {
 // HeldInQueue returns the hold that keeps a run from starting; empty if none does.
 func HeldInQueue(o recovery.Observation) string {
 	for i := range o.Holds {
-		if h := &o.Holds[i]; h.Spec.Runs == v1alpha1.HoldAutomatic && binds(h, o) {
+		if h := &o.Holds[i]; h.Spec.Runs == v1beta1.HoldAutomatic && binds(h, o) {
 			return "the end of a hold: " + SayHold(h, "stops automatic runs")
 		}
 	}
@@ -39,20 +39,20 @@ func HeldBy(o recovery.Observation, cluster string) *recovery.Fault {
 		if h.Namespace != o.Run.Namespace {
 			do = "Wait, or ask an administrator of namespace " + h.Namespace + " to delete the hold"
 		}
-		return recovery.Faultf(v1alpha1.ReasonHeld, "%s; %s. %s", SayHold(h, "protects cluster "+cluster), notDeleted(o.Run), do)
+		return recovery.Faultf(v1beta1.ReasonHeld, "%s; %s. %s", SayHold(h, "protects cluster "+cluster), notDeleted(o.Run), do)
 	}
 	return nil
 }
 
 // binds reports whether a hold of the run's plan is in force and applies to the run.
-func binds(h *v1alpha1.Hold, o recovery.Observation) bool {
-	return h.InForce(o.Now) && (h.Spec.Runs != v1alpha1.HoldAutomatic || recovery.IntentOf(o.Run).Automated())
+func binds(h *v1beta1.Hold, o recovery.Observation) bool {
+	return h.InForce(o.Now) && (h.Spec.Runs != v1beta1.HoldAutomatic || recovery.IntentOf(o.Run).Automated())
 }
 
 // overrides reports whether the run ignores a hold. The API server checked the right to do so only
 // in the namespace of the run, so holds of the controller's namespace still count.
-func overrides(run *v1alpha1.RecoveryRun, h *v1alpha1.Hold) bool {
-	return run.Spec.Ignores(v1alpha1.OverrideHolds) && h.Namespace == run.Namespace
+func overrides(run *v1beta1.RecoveryRun, h *v1beta1.Hold) bool {
+	return run.Spec.Ignores(v1beta1.OverrideHolds) && h.Namespace == run.Namespace
 }
 
 // held fails a run if a hold protects its cluster. A hold does not protect a cluster that a user
@@ -70,10 +70,10 @@ func held(o recovery.Observation) *recovery.Decision {
 
 // standsIn fails a run that would delete a cluster that is active in place of another plan's.
 func standsIn(o recovery.Observation) *recovery.Decision {
-	if !o.ActiveForAnother || o.Run.Spec.Ignores(v1alpha1.OverrideHolds) {
+	if !o.ActiveForAnother || o.Run.Spec.Ignores(v1beta1.OverrideHolds) {
 		return nil
 	}
-	return new(recovery.Failedf(o, v1alpha1.ReasonActive,
+	return new(recovery.Failedf(o, v1beta1.ReasonActive,
 		"cluster %s is active for another plan, or a failover to it is unfinished; %s. "+
 			"Fail back that plan when its own cluster can serve users again, or use --override holds",
 		recovery.OutgoingSide(o.Run).Cluster, notDeleted(o.Run)))
@@ -83,14 +83,14 @@ func standsIn(o recovery.Observation) *recovery.Decision {
 const maxOverridden = 16
 
 // Overridden returns the active holds that the run ignores, for its record.
-func Overridden(o recovery.Observation) []v1alpha1.OverriddenHold {
+func Overridden(o recovery.Observation) []v1beta1.OverriddenHold {
 	if recovery.CleaningUp(o.Run) {
 		return nil
 	}
-	var found []v1alpha1.OverriddenHold
+	var found []v1beta1.OverriddenHold
 	for i := range o.Holds {
 		if h := &o.Holds[i]; binds(h, o) && overrides(o.Run, h) && len(found) < maxOverridden {
-			found = append(found, v1alpha1.OverriddenHold{Name: h.Name, Reason: h.Spec.Reason, Until: h.Spec.Until})
+			found = append(found, v1beta1.OverriddenHold{Name: h.Name, Reason: h.Spec.Reason, Until: h.Spec.Until})
 		}
 	}
 	return found

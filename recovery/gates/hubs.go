@@ -1,7 +1,7 @@
 package gates
 
 import (
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery"
@@ -9,7 +9,7 @@ import (
 
 // ExpectedOfHubs returns the objects that the hubs of a plan install in its cluster: their accounts,
 // the agent of Open Cluster Management, and the namespace with the copies of the policies.
-func ExpectedOfHubs(plan v1alpha1.RecoveryPlanSpec) []manifests.ID {
+func ExpectedOfHubs(plan v1beta1.RecoveryPlanSpec) []manifests.ID {
 	var out []manifests.ID
 	for _, hub := range plan.Hubs {
 		account := manifests.HubAccountPrefix + hub.Name

@@ -8,34 +8,34 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 func TestLastApplied(t *testing.T) {
 	at := func(minute int) *metav1.MicroTime {
 		return &metav1.MicroTime{Time: time.Date(2026, 1, 1, 0, minute, 0, 0, time.UTC)}
 	}
-	run := func(name string, operation v1alpha1.Operation, cluster types.UID, started, recovered int) v1alpha1.RecoveryRun {
-		r := v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: operation}}
+	run := func(name string, operation v1beta1.Operation, cluster types.UID, started, recovered int) v1beta1.RecoveryRun {
+		r := v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation}}
 		r.Name, r.Status.StartedAt = name, at(started)
-		r.Status.Pinned, r.Status.Target = &v1alpha1.PinnedInputs{}, &v1alpha1.Incarnation{UID: cluster, KubeSystemUID: "inside"}
+		r.Status.Pinned, r.Status.Target = &v1beta1.PinnedInputs{}, &v1beta1.Incarnation{UID: cluster, KubeSystemUID: "inside"}
 		if recovered > 0 {
 			r.Status.RecoveredAt = at(recovered)
 		}
 		return r
 	}
-	over := run("over", v1alpha1.OperationFailover, "spare", 3, 4)
-	over.Status.Failover = &v1alpha1.FailoverRecord{To: v1alpha1.FailoverSide{Plan: "other"}}
-	back := run("back", v1alpha1.OperationFailback, "third", 5, 6)
-	back.Status.Failover = &v1alpha1.FailoverRecord{To: v1alpha1.FailoverSide{Plan: "plan"}}
-	early := run("early", v1alpha1.OperationRebuild, "fourth", 7, 0)
+	over := run("over", v1beta1.OperationFailover, "spare", 3, 4)
+	over.Status.Failover = &v1beta1.FailoverRecord{To: v1beta1.FailoverSide{Plan: "other"}}
+	back := run("back", v1beta1.OperationFailback, "third", 5, 6)
+	back.Status.Failover = &v1beta1.FailoverRecord{To: v1beta1.FailoverSide{Plan: "plan"}}
+	early := run("early", v1beta1.OperationRebuild, "fourth", 7, 0)
 	early.Status.Target.KubeSystemUID = ""
-	runs := []v1alpha1.RecoveryRun{
-		run("first", v1alpha1.OperationRebuild, "one", 1, 2), over, back, early,
-		run("failed", v1alpha1.OperationRebuild, "two", 8, 0), run("retry", v1alpha1.OperationRebuild, "two", 9, 0),
-		run("good", v1alpha1.OperationRebuild, "five", 10, 11), run("bad", v1alpha1.OperationFailback, "five", 12, 0),
-		run("drill", v1alpha1.OperationDrill, "six", 13, 14),
-		{Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}}},
+	runs := []v1beta1.RecoveryRun{
+		run("first", v1beta1.OperationRebuild, "one", 1, 2), over, back, early,
+		run("failed", v1beta1.OperationRebuild, "two", 8, 0), run("retry", v1beta1.OperationRebuild, "two", 9, 0),
+		run("good", v1beta1.OperationRebuild, "five", 10, 11), run("bad", v1beta1.OperationFailback, "five", 12, 0),
+		run("drill", v1beta1.OperationDrill, "six", 13, 14),
+		{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}}},
 	}
 	for name, test := range map[string]struct {
 		plan    string
@@ -67,18 +67,18 @@ func TestLastApplied(t *testing.T) {
 
 func TestNotRecovered(t *testing.T) {
 	now := &metav1.MicroTime{Time: time.Now()}
-	pinned := &v1alpha1.PinnedInputs{Commit: "0123456789abcdef"}
+	pinned := &v1beta1.PinnedInputs{Commit: "0123456789abcdef"}
 	for name, test := range map[string]struct {
-		status     v1alpha1.RecoveryRunStatus
+		status     v1beta1.RecoveryRunStatus
 		note, says string
 	}{
-		"recovered": {status: v1alpha1.RecoveryRunStatus{RecoveredAt: now}},
-		"under way": {status: v1alpha1.RecoveryRunStatus{Pinned: pinned}, says: "refloat run watch run"},
-		"failed": {status: v1alpha1.RecoveryRunStatus{Pinned: pinned, FinishedAt: now, Failure: &v1alpha1.Failure{Phase: v1alpha1.PhaseWaves}},
+		"recovered": {status: v1beta1.RecoveryRunStatus{RecoveredAt: now}},
+		"under way": {status: v1beta1.RecoveryRunStatus{Pinned: pinned}, says: "refloat run watch run"},
+		"failed": {status: v1beta1.RecoveryRunStatus{Pinned: pinned, FinishedAt: now, Failure: &v1beta1.Failure{Phase: v1beta1.PhaseWaves}},
 			note: "commit 0123456789ab of run run, which failed in Waves"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			run := &v1alpha1.RecoveryRun{Status: test.status}
+			run := &v1beta1.RecoveryRun{Status: test.status}
 			run.Name = "run"
 			note, fault := NotRecovered(run)
 			if !strings.Contains(note, test.note) || (note == "") != (test.note == "") {

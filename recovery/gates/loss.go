@@ -8,7 +8,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
@@ -20,7 +20,7 @@ const deletingTimeout = 10 * time.Second
 
 // LossCheckTimeout returns how long a run waits for a silent cluster. It does not wait for one that a
 // FailoverPolicy found dead.
-func LossCheckTimeout(run *v1alpha1.RecoveryRun, found LossFound) time.Duration {
+func LossCheckTimeout(run *v1beta1.RecoveryRun, found LossFound) time.Duration {
 	switch {
 	case run.Spec.Proposal != nil && recovery.IntentOf(run).Dead():
 		return 0
@@ -46,7 +46,7 @@ type LossFound struct {
 
 // irrelevant reports whether unknown losses do not matter, because the cluster is being deleted anyway.
 // In a failover they do.
-func (f LossFound) irrelevant(run *v1alpha1.RecoveryRun) bool {
+func (f LossFound) irrelevant(run *v1beta1.RecoveryRun) bool {
 	return f.Preview == nil && f.Going && !recovery.FailsOver(run)
 }
 
@@ -75,14 +75,14 @@ func PreviewFirst(o recovery.Observation) *recovery.Decision {
 
 // pausedInFence reports whether a fence was paused while users could keep working in the old
 // cluster, because no hook had stopped it.
-func pausedInFence(run *v1alpha1.RecoveryRun) bool {
+func pausedInFence(run *v1beta1.RecoveryRun) bool {
 	current := recovery.Current(run)
 	return current != nil && current.Paused != nil && recovery.HookRecord(run.Status.Failover, "fence") == nil
 }
 
 // beforeApproval reports whether the last check is older than the approval. Users keep working
 // while they wait for an approval.
-func beforeApproval(run *v1alpha1.RecoveryRun) bool {
+func beforeApproval(run *v1beta1.RecoveryRun) bool {
 	a := run.Status.Approval
 	return a != nil && a.ApprovedAt != nil && lookedAt(run).Before(a.ApprovedAt.Time)
 }
@@ -95,21 +95,21 @@ func fresh(looked, now time.Time) bool {
 
 // StillWhole reports whether the run has yet to touch a cluster that it did not create. A survey
 // that found nothing to drain does not count.
-func StillWhole(run *v1alpha1.RecoveryRun) bool {
-	return NeedsSlot(run) && (run.Status.Previous.Drain == nil || run.Status.Previous.Drain.Outcome == v1alpha1.DrainNothing)
+func StillWhole(run *v1beta1.RecoveryRun) bool {
+	return NeedsSlot(run) && (run.Status.Previous.Drain == nil || run.Status.Previous.Drain.Outcome == v1beta1.DrainNothing)
 }
 
 // Untouched reports whether the run has neither changed anything that existed before it nor created
 // anything.
-func Untouched(run *v1alpha1.RecoveryRun) bool {
+func Untouched(run *v1beta1.RecoveryRun) bool {
 	s := run.Status
 	touched := s.Previous != nil && (s.Previous.DeleteRequestedAt != nil || s.Previous.Drain != nil)
-	return recovery.Entered(run, v1alpha1.PhaseProvision) == nil && !recovery.FenceBegan(run) && !touched
+	return recovery.Entered(run, v1beta1.PhaseProvision) == nil && !recovery.FenceBegan(run) && !touched
 }
 
 // lookedAt returns when the losses were last checked, or when the preflight ended.
-func lookedAt(run *v1alpha1.RecoveryRun) time.Time {
-	l, p := run.Status.Loss, recovery.Entered(run, v1alpha1.PhasePreflight)
+func lookedAt(run *v1beta1.RecoveryRun) time.Time {
+	l, p := run.Status.Loss, recovery.Entered(run, v1beta1.PhasePreflight)
 	switch {
 	case l != nil && l.LookedAt != nil:
 		return l.LookedAt.Time
@@ -122,14 +122,14 @@ func lookedAt(run *v1alpha1.RecoveryRun) time.Time {
 }
 
 // RecordLossAgain replaces the recorded losses with those of the repeated check.
-func RecordLossAgain(run *v1alpha1.RecoveryRun, found LossFound, at time.Time) {
+func RecordLossAgain(run *v1beta1.RecoveryRun, found LossFound, at time.Time) {
 	run.Status.Loss = nil
 	if p := run.Status.Previous; p != nil && StillWhole(run) {
 		p.Drain = nil // it may have external resources by now
 	}
 	RecordLoss(run, found)
 	if run.Status.Loss == nil {
-		run.Status.Loss = &v1alpha1.LossSummary{}
+		run.Status.Loss = &v1beta1.LossSummary{}
 	}
 	looked := metav1.NewTime(at)
 	run.Status.Loss.LookedAt = &looked
@@ -137,23 +137,23 @@ func RecordLossAgain(run *v1alpha1.RecoveryRun, found LossFound, at time.Time) {
 
 // JudgeLoss decides whether a cluster may be deleted. It returns a Fault if not, otherwise a note
 // for users, which may be empty.
-func JudgeLoss(run *v1alpha1.RecoveryRun, cluster string, found LossFound) (*recovery.Fault, string) {
+func JudgeLoss(run *v1beta1.RecoveryRun, cluster string, found LossFound) (*recovery.Fault, string) {
 	policy, plan := recovery.OutgoingPlan(run).Teardown.Loss, recovery.OutgoingSide(run).Plan
 	// The data of a dead cluster is already lost, and often it is unknown what it was.
-	warn := policy.Policy == v1alpha1.LossWarn || !recovery.IntentOf(run).Graceful()
+	warn := policy.Policy == v1beta1.LossWarn || !recovery.IntentOf(run).Graceful()
 	if found.irrelevant(run) {
 		return nil, fmt.Sprintf("Cluster %s is already being deleted; data loss unknown: %s", cluster, found.Unreadable)
 	}
 	if found.Preview == nil {
 		// A schedule cannot know whether a silent cluster is dead or behind a broken network.
-		allowed := found.Silent && run.Spec.Operation == v1alpha1.OperationRebuild && run.Spec.Schedule == nil &&
-			(policy.Unreachable == v1alpha1.UnreachableAllowRebuild || recovery.Proposed(run)) // the approver sees that the losses are unknown
+		allowed := found.Silent && run.Spec.Operation == v1beta1.OperationRebuild && run.Spec.Schedule == nil &&
+			(policy.Unreachable == v1beta1.UnreachableAllowRebuild || recovery.Proposed(run)) // the approver sees that the losses are unknown
 		// A repetition replaces only what its first run left half built, often with an API that has no backend.
 		halfBuilt := recovery.Repeats(run) != nil && !recovery.FailsOver(run) && !found.LongAfterFailure
 		if warn || allowed || halfBuilt {
 			return nil, fmt.Sprintf("data loss unknown for Cluster %s: %s", cluster, found.Unreadable)
 		}
-		return recovery.Faultf(v1alpha1.ReasonLossUnknown,
+		return recovery.Faultf(v1beta1.ReasonLossUnknown,
 			"data loss unknown for Cluster %s, so it was not deleted: %s; %s",
 			cluster, found.Unreadable, remedy(run.Spec.Operation, found.Silent)), ""
 	}
@@ -164,7 +164,7 @@ func JudgeLoss(run *v1alpha1.RecoveryRun, cluster string, found LossFound) (*rec
 	if warn {
 		return nil, what
 	}
-	return recovery.Faultf(v1alpha1.ReasonWouldLose, "%s; it was not deleted. 'refloat loss %s' lists everything. Commit what you need%s",
+	return recovery.Faultf(v1beta1.ReasonWouldLose, "%s; it was not deleted. 'refloat loss %s' lists everything. Commit what you need%s",
 		what, plan, keepOutside(found.Preview)), ""
 }
 
@@ -178,12 +178,12 @@ func keepOutside(p *loss.Preview) string {
 
 // remedy says what to do if the losses are unknown. A cluster that answers in part is not dead: one
 // of its API services is broken.
-func remedy(operation v1alpha1.Operation, silent bool) string {
+func remedy(operation v1beta1.Operation, silent bool) string {
 	if !silent {
 		return "make all of its APIs readable (delete APIServices without a backend: kubectl get apiservices), " +
 			"or set spec.teardown.loss.policy of the plan to Warn"
 	}
-	if operation == v1alpha1.OperationRebuild {
+	if operation == v1beta1.OperationRebuild {
 		return "make it reachable, or, if it is dead, add --ungraceful (spec.ungraceful: true)"
 	}
 	return "make it reachable, or set spec.teardown.loss.policy of the plan to Warn"
@@ -260,15 +260,15 @@ func LossLine(i loss.Item) string {
 }
 
 // RecordLoss stores how many losses were found.
-func RecordLoss(run *v1alpha1.RecoveryRun, found LossFound) {
+func RecordLoss(run *v1beta1.RecoveryRun, found LossFound) {
 	if found.Preview == nil {
 		if found.Unreadable != "" {
-			run.Status.Loss = &v1alpha1.LossSummary{Unreadable: text.Shorten(found.Unreadable, recovery.MaxWaiting), Going: found.irrelevant(run)}
+			run.Status.Loss = &v1beta1.LossSummary{Unreadable: text.Shorten(found.Unreadable, recovery.MaxWaiting), Going: found.irrelevant(run)}
 		}
 		return
 	}
 	at := metav1.NewTime(found.Preview.At)
-	s := &v1alpha1.LossSummary{At: &at}
+	s := &v1beta1.LossSummary{At: &at}
 	for _, i := range found.Preview.Lost {
 		switch i.What {
 		case loss.Object:
@@ -286,7 +286,7 @@ func RecordLoss(run *v1alpha1.RecoveryRun, found LossFound) {
 }
 
 // LossRules returns the loss rules of a plan.
-func LossRules(plan v1alpha1.RecoveryPlanSpec, now time.Time) loss.Rules {
+func LossRules(plan v1beta1.RecoveryPlanSpec, now time.Time) loss.Rules {
 	policy := plan.Teardown.Loss
 	rules := loss.Rules{Now: now, DisposableData: policy.DisposableData}
 	for _, w := range policy.Waivers {
@@ -296,18 +296,18 @@ func LossRules(plan v1alpha1.RecoveryPlanSpec, now time.Time) loss.Rules {
 		rules.Waivers = append(rules.Waivers, loss.Waiver{Pattern: manifests.Pattern(w.Object), Reason: w.Reason, Until: w.Until.Time})
 	}
 	rules.Kept = recovery.KeptSecrets(plan)
-	rules.Undrained = plan.Teardown.Drain.Policy == v1alpha1.DrainSkip
-	rules.OnlyWaived = policy.Policy == v1alpha1.LossWarn
+	rules.Undrained = plan.Teardown.Drain.Policy == v1beta1.DrainSkip
+	rules.OnlyWaived = policy.Policy == v1beta1.LossWarn
 	return rules
 }
 
 // ExpectedOfPlan returns the objects that a cluster may have besides the manifests, and that no label marks as such.
-func ExpectedOfPlan(plan v1alpha1.RecoveryPlanSpec) []manifests.ID {
+func ExpectedOfPlan(plan v1beta1.RecoveryPlanSpec) []manifests.ID {
 	return append(ExpectedOfHubs(plan), recovery.KeptSecrets(plan)...)
 }
 
 // ExpectedOn returns the objects that a run writes to a cluster besides the manifests from Git.
-func ExpectedOn(plan v1alpha1.RecoveryPlanSpec) []manifests.ID {
+func ExpectedOn(plan v1beta1.RecoveryPlanSpec) []manifests.ID {
 	out := ExpectedOfPlan(plan)
 	for _, s := range plan.KeptSecrets {
 		out = append(out, manifests.ID{Kind: "Namespace", Name: s.Namespace})

@@ -6,13 +6,13 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // OutageOver returns why the outage that caused a run is over; empty if it is not. policy is nil if
 // it does not exist.
-func OutageOver(p *v1alpha1.Proposal, policy *v1alpha1.FailoverPolicy) string {
+func OutageOver(p *v1beta1.Proposal, policy *v1beta1.FailoverPolicy) string {
 	if policy == nil || policy.UID != p.UID {
 		return fmt.Sprintf("FailoverPolicy %s, which requested the run, no longer exists", p.PolicyRef.Name)
 	}
@@ -28,8 +28,8 @@ func OutageOver(p *v1alpha1.Proposal, policy *v1alpha1.FailoverPolicy) string {
 		return fmt.Sprintf("FailoverPolicy %s reports that the outage ended at %s", policy.Name, outage.OverAt.UTC().Format(time.RFC3339))
 	}
 	// The breaker may have opened since the run was requested. An approver can override it.
-	armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
-	if armed != nil && armed.Reason == v1alpha1.ReasonBreakerOpen && !p.NeedsApproval {
+	armed := meta.FindStatusCondition(policy.Status.Conditions, v1beta1.ConditionArmed)
+	if armed != nil && armed.Reason == v1beta1.ReasonBreakerOpen && !p.NeedsApproval {
 		return armed.Message
 	}
 	return ""
@@ -55,13 +55,13 @@ func calledOff(o recovery.Observation) *recovery.Decision {
 	if why == "" {
 		return nil
 	}
-	return new(recovery.Failedf(o, v1alpha1.ReasonOutageOver,
+	return new(recovery.Failedf(o, v1beta1.ReasonOutageOver,
 		"the run was requested because cluster %s was dead, which no longer applies: %s; %s",
 		recovery.OutgoingSide(o.Run).Cluster, why, notDeleted(o.Run)))
 }
 
 // Leaves reports whether a run has begun to take a cluster out of service.
-func Leaves(run *v1alpha1.RecoveryRun) bool {
+func Leaves(run *v1beta1.RecoveryRun) bool {
 	s := run.Status
 	return s.Previous != nil && s.Previous.DeleteRequestedAt != nil || s.Failover != nil && s.Failover.Epoch != 0
 }

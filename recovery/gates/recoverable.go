@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -16,7 +16,7 @@ import (
 // AtStake is what is known of the cluster that a run is about to delete.
 type AtStake struct {
 	// Incarnation is nil, or has no UID, when there is no Cluster.
-	Incarnation *v1alpha1.Incarnation
+	Incarnation *v1beta1.Incarnation
 	// Loss is the result of the check for losses.
 	Loss LossFound
 	// NeverUp is true if the run that created the cluster failed before it was verified.
@@ -25,22 +25,22 @@ type AtStake struct {
 
 // JudgeBlockers decides whether a run may delete a cluster despite blockers. It returns a Fault if
 // not, otherwise a note for users, which may be empty.
-func JudgeBlockers(run *v1alpha1.RecoveryRun, d AtStake, blockers []v1alpha1.RecoverabilityBlocker) (*recovery.Fault, string) {
+func JudgeBlockers(run *v1beta1.RecoveryRun, d AtStake, blockers []v1beta1.RecoverabilityBlocker) (*recovery.Fault, string) {
 	if len(blockers) == 0 {
 		return nil, ""
 	}
 	first := fmt.Sprintf("%s: %s", blockers[0].Check, blockers[0].Message)
-	if !d.Protected(run) || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
+	if !d.Protected(run) || run.Spec.Ignores(v1beta1.OverrideUnrecoverable) {
 		return nil, "a rebuild may fail: " + first
 	}
-	return recovery.Faultf(v1alpha1.ReasonUnrecoverable, "Cluster %s was not deleted, because it cannot be rebuilt (see refloat check %s): %s",
+	return recovery.Faultf(v1beta1.ReasonUnrecoverable, "Cluster %s was not deleted, because it cannot be rebuilt (see refloat check %s): %s",
 		d.Incarnation.Name, recovery.IncomingSide(run).Plan, first), ""
 }
 
 // Protected reports whether blockers prevent the deletion. They do not if the cluster is gone,
 // being deleted, left by a failed run, or dead and rebuilt by a user: refusing would save nothing.
 // A silent cluster may still work, so it is protected from schedules and policies.
-func (d AtStake) Protected(run *v1alpha1.RecoveryRun) bool {
+func (d AtStake) Protected(run *v1beta1.RecoveryRun) bool {
 	intent := recovery.IntentOf(run)
 	inc := d.Incarnation
 	switch {
@@ -54,7 +54,7 @@ func (d AtStake) Protected(run *v1alpha1.RecoveryRun) bool {
 		return false
 	case run.Spec.Schedule != nil || run.Spec.Proposal != nil:
 		return true
-	case run.Spec.Operation == v1alpha1.OperationTeardown:
+	case run.Spec.Operation == v1beta1.OperationTeardown:
 		return true
 	}
 	return inc.KubeSystemUID != "" || !d.Loss.Silent && intent.Graceful()
@@ -62,7 +62,7 @@ func (d AtStake) Protected(run *v1alpha1.RecoveryRun) bool {
 
 // RecordFailedCommit records in the plan's status that its commit did not come up, until it does. A
 // failover brings up the commit of another plan.
-func RecordFailedCommit(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) {
+func RecordFailedCommit(plan *v1beta1.RecoveryPlan, run *v1beta1.RecoveryRun) {
 	s := run.Status
 	if s.Pinned == nil || s.Pinned.Commit == "" || s.FinishedAt == nil || recovery.FailsOver(run) {
 		return
@@ -81,12 +81,12 @@ func RecordFailedCommit(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) 
 
 // FailedCommitOf returns the commit that a run could not bring up; nil if it proves nothing about
 // it. For a drill, this is known before its cluster is deleted.
-func FailedCommitOf(run *v1alpha1.RecoveryRun, at time.Time) *v1alpha1.FailedCommit {
+func FailedCommitOf(run *v1beta1.RecoveryRun, at time.Time) *v1beta1.FailedCommit {
 	s, why := run.Status, notUp(run)
 	if s.Pinned == nil || s.Failure == nil || why == "" {
 		return nil
 	}
-	failed := &v1alpha1.FailedCommit{
+	failed := &v1beta1.FailedCommit{
 		Commit:     s.Pinned.Commit,
 		Digest:     s.Pinned.RebuildDigest,
 		Run:        run.Name,
@@ -101,28 +101,28 @@ func FailedCommitOf(run *v1alpha1.RecoveryRun, at time.Time) *v1alpha1.FailedCom
 
 // FallbackDue returns the commit of a finished run if its schedule or its policy is to start another one from a
 // recovery point; otherwise nil. That run has no fallback of its own, so there is only one repetition.
-func FallbackDue(run *v1alpha1.RecoveryRun) *v1alpha1.SkippedCommit {
+func FallbackDue(run *v1beta1.RecoveryRun) *v1beta1.SkippedCommit {
 	pinned, failure, why := run.Status.Pinned, run.Status.Failure, notUp(run)
 	if pinned == nil || !pinned.HasFallback || failure == nil || why == "" {
 		return nil
 	}
-	if failure.Phase != v1alpha1.PhaseWaves && failure.Phase != v1alpha1.PhaseVerify {
+	if failure.Phase != v1beta1.PhaseWaves && failure.Phase != v1beta1.PhaseVerify {
 		return nil
 	}
-	return &v1alpha1.SkippedCommit{Commit: pinned.Commit, Author: pinned.Author, Message: text.Shorten(why, recovery.MaxWaiting)}
+	return &v1beta1.SkippedCommit{Commit: pinned.Commit, Author: pinned.Author, Message: text.Shorten(why, recovery.MaxWaiting)}
 }
 
 // notUp returns why the commit of a run does not come up; empty if the run proves nothing. A
 // cancellation, for example, proves nothing. Nor does a check of the user that fails in the isolated copy of a drill.
-func notUp(run *v1alpha1.RecoveryRun) string {
-	if f := run.Status.Failure; f != nil && f.Reason == v1alpha1.ReasonCheckFailed && isDrill(run) {
+func notUp(run *v1beta1.RecoveryRun) string {
+	if f := run.Status.Failure; f != nil && f.Reason == v1beta1.ReasonCheckFailed && isDrill(run) {
 		return ""
 	}
 	reasons := []string{
-		v1alpha1.ReasonTimedOut, v1alpha1.ReasonWavesFailed, v1alpha1.ReasonNotApplied,
-		v1alpha1.ReasonNotMatching, v1alpha1.ReasonNotRestored, v1alpha1.ReasonCheckFailed,
+		v1beta1.ReasonTimedOut, v1beta1.ReasonWavesFailed, v1beta1.ReasonNotApplied,
+		v1beta1.ReasonNotMatching, v1beta1.ReasonNotRestored, v1beta1.ReasonCheckFailed,
 	}
-	for _, kind := range []string{v1alpha1.ConditionClusterProvisioned, v1alpha1.ConditionStateApplied, v1alpha1.ConditionVerified} {
+	for _, kind := range []string{v1beta1.ConditionClusterProvisioned, v1beta1.ConditionStateApplied, v1beta1.ConditionVerified} {
 		c := meta.FindStatusCondition(run.Status.Conditions, kind)
 		if c != nil && c.Status == metav1.ConditionFalse && slices.Contains(reasons, c.Reason) {
 			return c.Message

@@ -1,14 +1,14 @@
 package gates
 
 import (
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // Rejected reports whether a run failed because a user rejected it.
-func Rejected(run *v1alpha1.RecoveryRun) bool {
+func Rejected(run *v1beta1.RecoveryRun) bool {
 	f := run.Status.Failure
-	return f != nil && f.Reason == v1alpha1.ReasonCancelled && f.Cause == v1alpha1.ReasonCalledOff
+	return f != nil && f.Reason == v1beta1.ReasonCancelled && f.Cause == v1beta1.ReasonCalledOff
 }
 
 // rejected cancels a run that a user has rejected, also if another user has approved it. The rules about a second
@@ -28,8 +28,8 @@ func rejected(o recovery.Observation) *recovery.Decision {
 			message += ": " + no.Reason
 		}
 		d := recovery.Failed(o, &recovery.Fault{
-			Reason:  v1alpha1.ReasonCancelled,
-			Cause:   v1alpha1.ReasonCalledOff,
+			Reason:  v1beta1.ReasonCancelled,
+			Cause:   v1beta1.ReasonCalledOff,
 			Message: message + "; " + notDeleted(o.Run),
 		})
 		return &d

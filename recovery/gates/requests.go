@@ -7,7 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -37,17 +37,17 @@ func Repeated(o recovery.Observation) *recovery.Fault {
 	run := o.Run
 	const again = "nothing was done. To do it again, create a run with another name"
 	if taken := run.Annotations[AnnotationRequestUID]; taken != "" && taken != string(run.UID) {
-		return recovery.Faultf(v1alpha1.ReasonDuplicateRun,
+		return recovery.Faultf(v1beta1.ReasonDuplicateRun,
 			"the run is a copy of an earlier one (annotation %s is %s, not its own UID); %s and without that annotation",
 			AnnotationRequestUID, text.Shorten(taken, 64), again)
 	}
 	for _, label := range kinds.Collect(func(p *kinds.Product) []string { return p.RestoreLabels }) {
 		if restore := run.Labels[label]; restore != "" {
-			return recovery.Faultf(v1alpha1.ReasonDuplicateRun, "the run was restored from a backup (label %s is %s); %s", label, restore, again)
+			return recovery.Faultf(v1beta1.ReasonDuplicateRun, "the run was restored from a backup (label %s is %s); %s", label, restore, again)
 		}
 	}
 	if o.Plan != nil && another(o.Record, run) {
-		return recovery.Faultf(v1alpha1.ReasonDuplicateRun,
+		return recovery.Faultf(v1beta1.ReasonDuplicateRun,
 			"cluster %s already had a run named %s, which was deleted since; %s",
 			o.Plan.Spec.Cluster.Name, run.Name, again)
 	}
@@ -55,13 +55,13 @@ func Repeated(o recovery.Observation) *recovery.Fault {
 }
 
 // another reports whether the record has another run of the same name.
-func another(record v1alpha1.ClusterRecordSpec, run *v1alpha1.RecoveryRun) bool {
+func another(record v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun) bool {
 	uid, known := requestNamed(record.Requests, run.Name)
 	return known && uid != digest(string(run.UID))
 }
 
 // Remembers reports whether the record has the name of the run.
-func Remembers(record v1alpha1.ClusterRecordSpec, run *v1alpha1.RecoveryRun) bool {
+func Remembers(record v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun) bool {
 	_, known := requestNamed(record.Requests, run.Name)
 	return known
 }
@@ -81,7 +81,7 @@ func requestNamed(requests map[string]string, name string) (uid string, known bo
 
 // Remember stores the run in the record, as the newest. A known name keeps the UID of its first run,
 // so that later ones stay refused.
-func Remember(record *v1alpha1.ClusterRecordSpec, run *v1alpha1.RecoveryRun) {
+func Remember(record *v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun) {
 	list, limit := string(run.Spec.Operation), rememberedRequests
 	if run.Spec.Schedule != nil {
 		list, limit = scheduledRequests, rememberedTimes
@@ -119,11 +119,11 @@ func digest(text string) string {
 
 // Overtaken refuses to delete a Cluster that is newer than the run: the user meant the previous
 // one. Both times are those of the API server.
-func Overtaken(run *v1alpha1.RecoveryRun, obs capi.Observation) *recovery.Fault {
+func Overtaken(run *v1beta1.RecoveryRun, obs capi.Observation) *recovery.Fault {
 	if run.Spec.Again || run.CreationTimestamp.IsZero() || !obs.CreatedAt.After(run.CreationTimestamp.Time) {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonOvertaken,
+	return recovery.Faultf(v1beta1.ReasonOvertaken,
 		"Cluster %s was created %s after this %s was requested, so the request was for an older cluster; nothing was deleted. "+
 			"If you mean the new one, start the %s again",
 		obs.Incarnation, text.Duration(obs.CreatedAt.Sub(run.CreationTimestamp.Time).Round(time.Second)), run.Spec.Operation, run.Spec.Operation)
@@ -137,9 +137,9 @@ const momentAgo = time.Hour
 // the same manifests. previous has no kube-system UID if the cluster did not answer: a dead cluster
 // may always be rebuilt. A scheduled run may repeat another one.
 func JustRebuilt(
-	run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, previous *v1alpha1.Incarnation, commit, digest string, now time.Time,
+	run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan, previous *v1beta1.Incarnation, commit, digest string, now time.Time,
 ) *recovery.Fault {
-	if run.Spec.Operation != v1alpha1.OperationRebuild || run.Spec.Again || plan == nil || previous == nil || previous.KubeSystemUID == "" {
+	if run.Spec.Operation != v1beta1.OperationRebuild || run.Spec.Again || plan == nil || previous == nil || previous.KubeSystemUID == "" {
 		return nil
 	}
 	last := plan.Status.Rebuilt
@@ -151,22 +151,22 @@ func JustRebuilt(
 	if changed || bothScheduled || now.Sub(last.At.Time) >= momentAgo {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonJustRebuilt,
+	return recovery.Faultf(v1beta1.ReasonJustRebuilt,
 		"run %s rebuilt Cluster %s/%s from the same manifests %s ago, and the cluster answers; nothing was deleted. "+
 			"To rebuild it anyway, use --again (spec.again: true)",
 		last.Run, run.Namespace, previous.Name, text.Duration(max(now.Sub(last.At.Time), 0).Round(time.Second)))
 }
 
 // RecordRebuilt stores the result of a successful Rebuild in the plan.
-func RecordRebuilt(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) {
+func RecordRebuilt(plan *v1beta1.RecoveryPlan, run *v1beta1.RecoveryRun) {
 	s := run.Status
-	if run.Spec.Operation != v1alpha1.OperationRebuild || recovery.ResultOf(run) != v1alpha1.ResultSucceeded {
+	if run.Spec.Operation != v1beta1.OperationRebuild || recovery.ResultOf(run) != v1beta1.ResultSucceeded {
 		return
 	}
 	if s.Target == nil || s.RecoveredAt == nil {
 		return
 	}
-	plan.Status.Rebuilt = &v1alpha1.RebuiltCluster{
+	plan.Status.Rebuilt = &v1beta1.RebuiltCluster{
 		Run: run.Name, ClusterUID: s.Target.UID, Commit: s.Pinned.Commit, Digest: s.Pinned.RebuildDigest, PlanGeneration: s.Pinned.PlanGeneration,
 		Scheduled: run.Spec.Schedule != nil, At: metav1.NewTime(s.RecoveredAt.Time),
 	}

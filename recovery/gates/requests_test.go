@@ -9,35 +9,35 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-func aRequest(name string, uid types.UID, operation v1alpha1.Operation) *v1alpha1.RecoveryRun {
-	return &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: name, UID: uid}, Spec: v1alpha1.RecoveryRunSpec{Operation: operation}}
+func aRequest(name string, uid types.UID, operation v1beta1.Operation) *v1beta1.RecoveryRun {
+	return &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: name, UID: uid}, Spec: v1beta1.RecoveryRunSpec{Operation: operation}}
 }
 
 // TestDuplicateRun checks that every way in which an earlier run can come back is refused, and
 // nothing else.
 func TestDuplicateRun(t *testing.T) {
 	t.Parallel()
-	plan, record := &v1alpha1.RecoveryPlan{}, &v1alpha1.ClusterRecordSpec{}
-	Remember(record, aRequest("march", "1", v1alpha1.OperationRebuild))
+	plan, record := &v1beta1.RecoveryPlan{}, &v1beta1.ClusterRecordSpec{}
+	Remember(record, aRequest("march", "1", v1beta1.OperationRebuild))
 	for name, test := range map[string]struct {
-		plan    *v1alpha1.RecoveryPlan
-		run     *v1alpha1.RecoveryRun
-		change  func(*v1alpha1.RecoveryRun)
+		plan    *v1beta1.RecoveryPlan
+		run     *v1beta1.RecoveryRun
+		change  func(*v1beta1.RecoveryRun)
 		refused bool
 	}{
-		"the same run":                         {plan: plan, run: aRequest("march", "1", v1alpha1.OperationRebuild)},
-		"another name":                         {plan: plan, run: aRequest("june", "2", v1alpha1.OperationRebuild)},
-		"created again":                        {plan: plan, run: aRequest("march", "2", v1alpha1.OperationRebuild), refused: true},
-		"created again for something else":     {plan: plan, run: aRequest("march", "2", v1alpha1.OperationTeardown), refused: true},
-		"taken up before by this controller":   {plan: plan, run: aRequest("june", "2", v1alpha1.OperationRebuild), change: annotated("2")},
-		"copied, and the plan knows nothing":   {plan: &v1alpha1.RecoveryPlan{}, run: aRequest("june", "3", v1alpha1.OperationRebuild), change: annotated("2"), refused: true},
-		"restored before Refloat ever saw it":  {plan: &v1alpha1.RecoveryPlan{}, run: aRequest("june", "3", v1alpha1.OperationRebuild), change: func(r *v1alpha1.RecoveryRun) { r.Labels = map[string]string{"velero.io/restore-name": "r"} }, refused: true},
-		"copied to where there is no plan yet": {run: aRequest("june", "3", v1alpha1.OperationRebuild), change: annotated("2"), refused: true},
+		"the same run":                         {plan: plan, run: aRequest("march", "1", v1beta1.OperationRebuild)},
+		"another name":                         {plan: plan, run: aRequest("june", "2", v1beta1.OperationRebuild)},
+		"created again":                        {plan: plan, run: aRequest("march", "2", v1beta1.OperationRebuild), refused: true},
+		"created again for something else":     {plan: plan, run: aRequest("march", "2", v1beta1.OperationTeardown), refused: true},
+		"taken up before by this controller":   {plan: plan, run: aRequest("june", "2", v1beta1.OperationRebuild), change: annotated("2")},
+		"copied, and the plan knows nothing":   {plan: &v1beta1.RecoveryPlan{}, run: aRequest("june", "3", v1beta1.OperationRebuild), change: annotated("2"), refused: true},
+		"restored before Refloat ever saw it":  {plan: &v1beta1.RecoveryPlan{}, run: aRequest("june", "3", v1beta1.OperationRebuild), change: func(r *v1beta1.RecoveryRun) { r.Labels = map[string]string{"velero.io/restore-name": "r"} }, refused: true},
+		"copied to where there is no plan yet": {run: aRequest("june", "3", v1beta1.OperationRebuild), change: annotated("2"), refused: true},
 	} {
 		if test.change != nil {
 			test.change(test.run)
@@ -49,24 +49,24 @@ func TestDuplicateRun(t *testing.T) {
 	}
 }
 
-func annotated(uid string) func(*v1alpha1.RecoveryRun) {
-	return func(r *v1alpha1.RecoveryRun) { r.Annotations = map[string]string{AnnotationRequestUID: uid} }
+func annotated(uid string) func(*v1beta1.RecoveryRun) {
+	return func(r *v1beta1.RecoveryRun) { r.Annotations = map[string]string{AnnotationRequestUID: uid} }
 }
 
 // TestRememberedRequests checks that the list stays within its limits, and that neither drills nor
 // scheduled runs push a Rebuild out.
 func TestRememberedRequests(t *testing.T) {
 	t.Parallel()
-	record := &v1alpha1.ClusterRecordSpec{}
-	old := aRequest("march", "1", v1alpha1.OperationRebuild)
+	record := &v1beta1.ClusterRecordSpec{}
+	old := aRequest("march", "1", v1beta1.OperationRebuild)
 	Remember(record, old)
 	for i := range 3 * rememberedRequests {
-		Remember(record, aRequest(fmt.Sprint("drill-", i), "d", v1alpha1.OperationDrill))
-		nightly := aRequest(fmt.Sprint("nightly-", i), "n", v1alpha1.OperationRebuild)
-		nightly.Spec.Schedule = &v1alpha1.ScheduledTime{}
+		Remember(record, aRequest(fmt.Sprint("drill-", i), "d", v1beta1.OperationDrill))
+		nightly := aRequest(fmt.Sprint("nightly-", i), "n", v1beta1.OperationRebuild)
+		nightly.Spec.Schedule = &v1beta1.ScheduledTime{}
 		Remember(record, nightly)
 	}
-	if !another(*record, aRequest("march", "2", v1alpha1.OperationRebuild)) {
+	if !another(*record, aRequest("march", "2", v1beta1.OperationRebuild)) {
 		t.Error("other runs pushed a rebuild out")
 	}
 	size := 0
@@ -79,13 +79,13 @@ func TestRememberedRequests(t *testing.T) {
 	// The run stays known while its name keeps coming back, and for as many later runs after its
 	// removal.
 	for i := range rememberedRequests - 1 {
-		Remember(record, aRequest(fmt.Sprint("manual-", i), "m", v1alpha1.OperationRebuild))
+		Remember(record, aRequest(fmt.Sprint("manual-", i), "m", v1beta1.OperationRebuild))
 	}
-	Remember(record, aRequest("march", "2", v1alpha1.OperationRebuild))
+	Remember(record, aRequest("march", "2", v1beta1.OperationRebuild))
 	for i := range rememberedRequests - 1 {
-		Remember(record, aRequest(fmt.Sprint("later-", i), "m", v1alpha1.OperationRebuild))
+		Remember(record, aRequest(fmt.Sprint("later-", i), "m", v1beta1.OperationRebuild))
 	}
-	if another(*record, old) || !another(*record, aRequest("march", "3", v1alpha1.OperationRebuild)) {
+	if another(*record, old) || !another(*record, aRequest("march", "3", v1beta1.OperationRebuild)) {
 		t.Error("the first run of the name has to stay the one that counts")
 	}
 }
@@ -96,9 +96,9 @@ func TestJustRebuilt(t *testing.T) {
 	t.Parallel()
 	now := time.Now()
 	type given struct {
-		run      *v1alpha1.RecoveryRun
-		last     *v1alpha1.RebuiltCluster
-		previous *v1alpha1.Incarnation
+		run      *v1beta1.RecoveryRun
+		last     *v1beta1.RebuiltCluster
+		previous *v1beta1.Incarnation
 		commit   string
 		digest   string
 	}
@@ -116,18 +116,18 @@ func TestJustRebuilt(t *testing.T) {
 		"the cluster is gone":                  {change: func(g *given) { g.previous = nil }},
 		"an hour ago":                          {change: func(g *given) { g.last.At = metav1.NewTime(now.Add(-momentAgo)) }},
 		"never":                                {change: func(g *given) { g.last = nil }},
-		"a teardown":                           {change: func(g *given) { g.run.Spec.Operation = v1alpha1.OperationTeardown }},
-		"a timetable after a user":             {change: func(g *given) { g.run.Spec.Schedule = &v1alpha1.ScheduledTime{} }, refused: true},
-		"a timetable that rebuilds every hour": {change: func(g *given) { g.run.Spec.Schedule, g.last.Scheduled = &v1alpha1.ScheduledTime{}, true }},
+		"a teardown":                           {change: func(g *given) { g.run.Spec.Operation = v1beta1.OperationTeardown }},
+		"a timetable after a user":             {change: func(g *given) { g.run.Spec.Schedule = &v1beta1.ScheduledTime{} }, refused: true},
+		"a timetable that rebuilds every hour": {change: func(g *given) { g.run.Spec.Schedule, g.last.Scheduled = &v1beta1.ScheduledTime{}, true }},
 	} {
 		g := given{
-			run:      aRequest("second", "2", v1alpha1.OperationRebuild),
-			last:     &v1alpha1.RebuiltCluster{Run: "first", ClusterUID: "c", Commit: "a", Digest: "old", PlanGeneration: 1, At: metav1.NewTime(now.Add(-time.Minute))},
-			previous: &v1alpha1.Incarnation{Name: "dev", UID: "c", KubeSystemUID: "k"}, commit: "a", digest: "old",
+			run:      aRequest("second", "2", v1beta1.OperationRebuild),
+			last:     &v1beta1.RebuiltCluster{Run: "first", ClusterUID: "c", Commit: "a", Digest: "old", PlanGeneration: 1, At: metav1.NewTime(now.Add(-time.Minute))},
+			previous: &v1beta1.Incarnation{Name: "dev", UID: "c", KubeSystemUID: "k"}, commit: "a", digest: "old",
 		}
-		g.run.Status.Pinned = &v1alpha1.PinnedInputs{PlanGeneration: 1}
+		g.run.Status.Pinned = &v1beta1.PinnedInputs{PlanGeneration: 1}
 		test.change(&g)
-		plan := &v1alpha1.RecoveryPlan{Status: v1alpha1.RecoveryPlanStatus{Rebuilt: g.last}}
+		plan := &v1beta1.RecoveryPlan{Status: v1beta1.RecoveryPlanStatus{Rebuilt: g.last}}
 		if fault := JustRebuilt(g.run, plan, g.previous, g.commit, g.digest, now); (fault != nil) != test.refused {
 			t.Errorf("%s: %v", name, fault)
 		}
@@ -139,7 +139,7 @@ func TestOvertaken(t *testing.T) {
 	t.Parallel()
 	requested := time.Now()
 	for made, refused := range map[time.Duration]bool{-time.Hour: false, 0: false, time.Second: true} {
-		run := aRequest("run", "1", v1alpha1.OperationTeardown)
+		run := aRequest("run", "1", v1beta1.OperationTeardown)
 		run.CreationTimestamp = metav1.NewTime(requested)
 		obs := capi.Observation{CreatedAt: requested.Add(made)}
 		if fault := Overtaken(run, obs); (fault != nil) != refused {

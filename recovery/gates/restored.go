@@ -6,7 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -24,12 +24,12 @@ const (
 
 // MayBeOld reports whether a run was applied from a file and does not prove that it is newer than its
 // plan.
-func MayBeOld(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan) bool {
+func MayBeOld(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan) bool {
 	return plan != nil && !recovery.IntentOf(run).Automated() && applied(run) && run.Annotations[AnnotationAfterRestore] != string(plan.UID)
 }
 
 // applied reports whether a tool wrote the run that creates objects again if they are missing.
-func applied(run *v1alpha1.RecoveryRun) bool {
+func applied(run *v1beta1.RecoveryRun) bool {
 	return owners.Of(run) != owners.Ref{} || owners.Manager(run) != "" ||
 		run.Annotations[annotationHelmRelease] != "" || run.Annotations[corev1.LastAppliedConfigAnnotation] != "" ||
 		slices.ContainsFunc(run.ManagedFields, func(e metav1.ManagedFieldsEntry) bool {
@@ -39,8 +39,8 @@ func applied(run *v1alpha1.RecoveryRun) bool {
 
 // AnyRestored reports whether one of the plans was restored. The plan of a run can be newer than the
 // backup, too, so all plans of its namespace count.
-func AnyRestored(plans []v1alpha1.RecoveryPlan) bool {
-	return slices.ContainsFunc(plans, func(p v1alpha1.RecoveryPlan) bool { return p.Annotations[AnnotationRestored] != "" })
+func AnyRestored(plans []v1beta1.RecoveryPlan) bool {
+	return slices.ContainsFunc(plans, func(p v1beta1.RecoveryPlan) bool { return p.Annotations[AnnotationRestored] != "" })
 }
 
 // RepeatedAfterRestore refuses a run that the lost management cluster may have carried out after its
@@ -49,7 +49,7 @@ func RepeatedAfterRestore(o recovery.Observation) *recovery.Fault {
 	if !o.Restored || !MayBeOld(o.Run, o.Plan) {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonDuplicateRun,
+	return recovery.Faultf(v1beta1.ReasonDuplicateRun,
 		"the run was applied from a file, and may have run before the management cluster was restored; nothing was done. "+
 			"If you still need it, apply it with another name and the annotation %s: %s",
 		AnnotationAfterRestore, o.Plan.UID)

@@ -6,14 +6,14 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 func TestRepeatedAfterRestore(t *testing.T) {
 	t.Parallel()
 	const flux = "labels: {kustomize.toolkit.fluxcd.io/name: fleet}"
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	plan.UID = "new"
 	for written, refused := range map[string]bool{
 		`metadata: {` + flux + `}`: true,
@@ -28,7 +28,7 @@ func TestRepeatedAfterRestore(t *testing.T) {
 		`metadata: {managedFields: [{manager: refloat, operation: Apply, subresource: status}]}`: false,
 		`{metadata: {` + flux + `}, spec: {schedule: {name: nights}}}`:                           false,
 	} {
-		run := &v1alpha1.RecoveryRun{}
+		run := &v1beta1.RecoveryRun{}
 		if err := yaml.UnmarshalStrict([]byte(written), run); err != nil {
 			t.Fatal(err)
 		}

@@ -5,13 +5,13 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // MayRevive reports whether the old cluster was declared dead and all attempts to stop it failed.
 // If it already answered when a user's failover began, that user wants it stopped.
-func MayRevive(run *v1alpha1.RecoveryRun) bool {
+func MayRevive(run *v1beta1.RecoveryRun) bool {
 	p := run.Status.Previous
 	if !recovery.AskedUnfenced(run) || !recovery.FenceBegan(run) || recovery.IntentOf(run).Graceful() {
 		return false
@@ -26,8 +26,8 @@ func MayRevive(run *v1alpha1.RecoveryRun) bool {
 }
 
 // HoldsBack reports whether a run waits to see if the cluster that it could not fence is alive.
-func HoldsBack(run *v1alpha1.RecoveryRun) bool {
-	return MayRevive(run) && run.Status.Waiting != nil && run.Status.Waiting.Reason == v1alpha1.ReasonMayBeAlive
+func HoldsBack(run *v1beta1.RecoveryRun) bool {
+	return MayRevive(run) && run.Status.Waiting != nil && run.Status.Waiting.Reason == v1beta1.ReasonMayBeAlive
 }
 
 // EndRevived ends a failover whose old cluster has been alive for SilenceTimeout, because a single
@@ -39,16 +39,16 @@ func EndRevived(o recovery.Observation) *recovery.Decision {
 	}
 	if since := o.Revived.Since; since.IsZero() || o.Now.Before(since.Add(recovery.SilenceTimeout)) {
 		waiting := fmt.Sprintf("Cluster %s to prove that it is alive again; it is not fenced meanwhile: %s", f.From.Cluster, o.Revived.Why)
-		return &recovery.Decision{Action: recovery.Wait, Reason: v1alpha1.ReasonMayBeAlive, Waiting: waiting, Again: 5 * recovery.LookAgain}
+		return &recovery.Decision{Action: recovery.Wait, Reason: v1beta1.ReasonMayBeAlive, Waiting: waiting, Again: 5 * recovery.LookAgain}
 	}
-	return new(recovery.Failedf(o, v1alpha1.ReasonLivesAgain,
+	return new(recovery.Failedf(o, v1beta1.ReasonLivesAgain,
 		"Cluster %s could not be fenced and is alive again: %s; it was not deleted. %s",
 		f.From.Cluster, o.Revived.Why, recovery.LeftOpen(o.Run)))
 }
 
 // SeenAlive returns why the policy that requested a run sees its cluster alive again; empty if it
 // does not. Changes of the policy itself prove nothing.
-func SeenAlive(p *v1alpha1.Proposal, policy *v1alpha1.FailoverPolicy) string {
+func SeenAlive(p *v1beta1.Proposal, policy *v1beta1.FailoverPolicy) string {
 	if p == nil || policy == nil || policy.UID != p.UID {
 		return ""
 	}
@@ -56,7 +56,7 @@ func SeenAlive(p *v1alpha1.Proposal, policy *v1alpha1.FailoverPolicy) string {
 	if outage == nil || outage.ClusterUID != p.ClusterUID || outage.OverAt == nil {
 		return ""
 	}
-	if !meta.IsStatusConditionTrue(policy.Status.Conditions, v1alpha1.ConditionClusterHealthy) {
+	if !meta.IsStatusConditionTrue(policy.Status.Conditions, v1beta1.ConditionClusterHealthy) {
 		return ""
 	}
 	return fmt.Sprintf("FailoverPolicy %s reports that it is alive", policy.Name)

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -16,7 +16,7 @@ const slotAgain = time.Minute
 
 // NeedsSlot reports whether the run has yet to delete a cluster that it did not create, so that
 // budgets apply.
-func NeedsSlot(run *v1alpha1.RecoveryRun) bool {
+func NeedsSlot(run *v1beta1.RecoveryRun) bool {
 	p := run.Status.Previous
 	return !recovery.CleaningUp(run) && p != nil && p.UID != "" && p.DeleteRequestedAt == nil
 }
@@ -70,7 +70,7 @@ func awaitSlot(o recovery.Observation, b recovery.Budget) recovery.Decision {
 		return overBudget(o, fmt.Sprintf("TeardownBudget %s had no free slot within %s: %s", b.Budget.Name, text.Duration(limit), why))
 	}
 	return recovery.Decision{
-		Action: recovery.Wait, Reason: v1alpha1.ReasonNoSlot, Waiting: fmt.Sprintf("%s (for at most %s)", slot, text.Duration(limit)),
+		Action: recovery.Wait, Reason: v1beta1.ReasonNoSlot, Waiting: fmt.Sprintf("%s (for at most %s)", slot, text.Duration(limit)),
 		Until: until, Again: min(again, until.Sub(o.Now)),
 	}
 }
@@ -82,5 +82,5 @@ func TooLateToWait(o recovery.Observation, slot string) recovery.Decision {
 
 func overBudget(o recovery.Observation, why string) recovery.Decision {
 	const remedy = "Start the run again later, or change the budget"
-	return recovery.Failedf(o, v1alpha1.ReasonBudgetExceeded, "%s; %s. %s", why, notDeleted(o.Run), remedy)
+	return recovery.Failedf(o, v1beta1.ReasonBudgetExceeded, "%s; %s. %s", why, notDeleted(o.Run), remedy)
 }

@@ -5,23 +5,23 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // TestJudgeAnswer checks rebuilds for each answer of the old cluster's API server.
 func TestJudgeAnswer(t *testing.T) {
-	type change = func(*v1alpha1.RecoveryRun)
-	flag := func(r *v1alpha1.RecoveryRun) { r.Spec.Ungraceful = true }
-	allowed := func(r *v1alpha1.RecoveryRun) {
-		r.Status.Pinned.Plan.Teardown.Loss.Unreachable = v1alpha1.UnreachableAllowRebuild
+	type change = func(*v1beta1.RecoveryRun)
+	flag := func(r *v1beta1.RecoveryRun) { r.Spec.Ungraceful = true }
+	allowed := func(r *v1beta1.RecoveryRun) {
+		r.Status.Pinned.Plan.Teardown.Loss.Unreachable = v1beta1.UnreachableAllowRebuild
 	}
-	scheduled := func(r *v1alpha1.RecoveryRun) { r.Spec.Schedule = &v1alpha1.ScheduledTime{} }
-	policy := func(r *v1alpha1.RecoveryRun) { r.Spec.Proposal = &v1alpha1.Proposal{} }
-	failsOver := func(mode v1alpha1.FailoverMode) change {
-		return func(r *v1alpha1.RecoveryRun) {
-			r.Spec.Operation, r.Spec.Failover = v1alpha1.OperationFailover, &v1alpha1.FailoverRequest{Mode: mode}
-			r.Status.Failover = &v1alpha1.FailoverRecord{}
+	scheduled := func(r *v1beta1.RecoveryRun) { r.Spec.Schedule = &v1beta1.ScheduledTime{} }
+	policy := func(r *v1beta1.RecoveryRun) { r.Spec.Proposal = &v1beta1.Proposal{} }
+	failsOver := func(mode v1beta1.FailoverMode) change {
+		return func(r *v1beta1.RecoveryRun) {
+			r.Spec.Operation, r.Spec.Failover = v1beta1.OperationFailover, &v1beta1.FailoverRequest{Mode: mode}
+			r.Status.Failover = &v1beta1.FailoverRecord{}
 		}
 	}
 	for name, test := range map[string]struct {
@@ -32,7 +32,7 @@ func TestJudgeAnswer(t *testing.T) {
 		says   string
 	}{
 		"alive":                          {answer: "it answers"},
-		"alive, with the flag":           {change: flag, answer: "it answers", reason: v1alpha1.ReasonLivesAgain, says: "without --ungraceful"},
+		"alive, with the flag":           {change: flag, answer: "it answers", reason: v1beta1.ReasonLivesAgain, says: "without --ungraceful"},
 		"dead, with the flag":            {change: flag},
 		"silent once":                    {reason: "again", says: "--ungraceful"},
 		"silent for a while":             {silent: refusalTimeout, reason: "LossUnknown", says: "--ungraceful"},
@@ -40,16 +40,16 @@ func TestJudgeAnswer(t *testing.T) {
 		"silent for a minute, allowed":   {change: allowed, silent: recovery.SilenceTimeout},
 		"silent for a while, scheduled":  {change: scheduled, silent: refusalTimeout, reason: "again"},
 		"silent for a minute, scheduled": {change: scheduled, silent: recovery.SilenceTimeout, reason: "LossUnknown"},
-		"allowed, but by a schedule":     {change: func(r *v1alpha1.RecoveryRun) { scheduled(r); allowed(r) }, silent: recovery.SilenceTimeout, reason: "LossUnknown"},
-		"failover, alive":                {change: failsOver(""), answer: "it answers", reason: v1alpha1.ReasonLivesAgain, says: "--graceful"},
+		"allowed, but by a schedule":     {change: func(r *v1beta1.RecoveryRun) { scheduled(r); allowed(r) }, silent: recovery.SilenceTimeout, reason: "LossUnknown"},
+		"failover, alive":                {change: failsOver(""), answer: "it answers", reason: v1beta1.ReasonLivesAgain, says: "--graceful"},
 		"failover, silent":               {change: failsOver("")},
-		"ungraceful failover, alive":     {change: failsOver(v1alpha1.FailoverUngraceful), answer: "it answers"},
-		"graceful failover, alive":       {change: failsOver(v1alpha1.FailoverGraceful), answer: "it answers"},
-		"found dead by a policy":         {change: func(r *v1alpha1.RecoveryRun) { policy(r); allowed(r) }},
+		"ungraceful failover, alive":     {change: failsOver(v1beta1.FailoverUngraceful), answer: "it answers"},
+		"graceful failover, alive":       {change: failsOver(v1beta1.FailoverGraceful), answer: "it answers"},
+		"found dead by a policy":         {change: func(r *v1beta1.RecoveryRun) { policy(r); allowed(r) }},
 	} {
 		t.Run(name, func(t *testing.T) {
-			run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationRebuild}}
-			run.Status.Pinned = &v1alpha1.PinnedInputs{}
+			run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationRebuild}}
+			run.Status.Pinned = &v1beta1.PinnedInputs{}
 			if test.change != nil {
 				test.change(run)
 			}
@@ -70,19 +70,19 @@ func TestJudgeAnswer(t *testing.T) {
 // TestMustStayDead: a cluster that answers before the fence is kept, unless the user said that it goes anyway.
 func TestMustStayDead(t *testing.T) {
 	for name, test := range map[string]struct {
-		mode  v1alpha1.FailoverMode
+		mode  v1beta1.FailoverMode
 		epoch int64
 		kept  bool
 	}{
 		"no mode":            {kept: true},
 		"the fence began":    {epoch: 2},
-		"ungraceful":         {mode: v1alpha1.FailoverUngraceful},
-		"graceful, answered": {mode: v1alpha1.FailoverGraceful},
+		"ungraceful":         {mode: v1beta1.FailoverUngraceful},
+		"graceful, answered": {mode: v1beta1.FailoverGraceful},
 	} {
-		run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationFailover, Failover: &v1alpha1.FailoverRequest{Mode: test.mode}}}
-		run.Status.Failover = &v1alpha1.FailoverRecord{Epoch: test.epoch}
+		run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationFailover, Failover: &v1beta1.FailoverRequest{Mode: test.mode}}}
+		run.Status.Failover = &v1beta1.FailoverRecord{Epoch: test.epoch}
 		d := calledOff(recovery.Observation{Run: run, OutageOver: "its API server answers"})
-		if (d != nil) != test.kept || d != nil && d.Failure.Reason != v1alpha1.ReasonLivesAgain {
+		if (d != nil) != test.kept || d != nil && d.Failure.Reason != v1beta1.ReasonLivesAgain {
 			t.Errorf("%s: %+v", name, d)
 		}
 	}
@@ -90,13 +90,13 @@ func TestMustStayDead(t *testing.T) {
 
 // TestApprovalOfAFailover: a second user is also asked before a cluster is fenced that cannot be seen.
 func TestApprovalOfAFailover(t *testing.T) {
-	run := &v1alpha1.RecoveryRun{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationFailover, Failover: &v1alpha1.FailoverRequest{}}}
-	run.Status.Pinned, run.Status.Failover = &v1alpha1.PinnedInputs{}, &v1alpha1.FailoverRecord{}
-	run.Status.Failover.FromPlan.Teardown.Policy = v1alpha1.TeardownNeedsApproval
+	run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationFailover, Failover: &v1beta1.FailoverRequest{}}}
+	run.Status.Pinned, run.Status.Failover = &v1beta1.PinnedInputs{}, &v1beta1.FailoverRecord{}
+	run.Status.Failover.FromPlan.Teardown.Policy = v1beta1.TeardownNeedsApproval
 	if recovery.NeedsApproval(run) {
 		t.Error("there is nothing to fence")
 	}
-	if run.Status.Previous = (&v1alpha1.Incarnation{Name: "prod"}); !recovery.NeedsApproval(run) {
+	if run.Status.Previous = (&v1beta1.Incarnation{Name: "prod"}); !recovery.NeedsApproval(run) {
 		t.Error("no approval for a cluster that cannot be seen")
 	}
 }

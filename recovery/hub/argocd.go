@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -36,7 +36,7 @@ func (s *session) argoCD(ctx context.Context) (Result, error) {
 			return refused("%s on the hub is not a cluster Secret of Argo CD: it lacks the label %s=cluster", secretName(ref), argoSecretType)
 		case sameServer(string(secret.Data["server"]), argoInCluster):
 			return refused("%s on the hub is for the cluster that Argo CD runs on; name the Secret of Cluster %s", secretName(ref), s.Cluster)
-		case s.Step == v1alpha1.HubDetach:
+		case s.Step == v1beta1.HubDetach:
 			if skips, _ := strconv.ParseBool(secret.Annotations[argoSkip]); !skips {
 				delete(secret.Annotations, argoSkip) // "false" is not the pause of a user
 			}
@@ -44,7 +44,7 @@ func (s *session) argoCD(ctx context.Context) (Result, error) {
 			return nil
 		}
 		unpause(secret, argoSkip)
-		if s.Step == v1alpha1.HubReattach {
+		if s.Step == v1beta1.HubReattach {
 			return nil
 		}
 		c, err := s.credentials(ctx, ref.ClusterRole, lastingToken)
@@ -56,7 +56,7 @@ func (s *session) argoCD(ctx context.Context) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	if s.Step != v1alpha1.HubRegister {
+	if s.Step != v1beta1.HubRegister {
 		return s.toggled(secretName(ref)), nil
 	}
 	return Result{Message: fmt.Sprintf("%s points to %s", secretName(ref), secret.Data["server"]), Warning: s.stranded(ctx, secret)}, nil

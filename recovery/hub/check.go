@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -29,7 +29,7 @@ type Checked struct {
 // and Workload of the request.
 func Check(ctx context.Context, r Request) (Checked, error) {
 	wouldWrite := errors.New("the step would write")
-	r.Step, r.Guard = v1alpha1.HubDetach, func(context.Context) error { return wouldWrite }
+	r.Step, r.Guard = v1beta1.HubDetach, func(context.Context) error { return wouldWrite }
 	s, err := open(r)
 	if err != nil {
 		return Checked{}, err
@@ -91,7 +91,7 @@ func (s *session) registerRights() []right {
 		rights = append(rights, rightTo("create", managedClusters, "", ""), accept)
 	}
 	rights = append(rights, joinRights(s.found, s.Hub.OCM.Labels[ocmClusterSet])...)
-	if s.Hub.OCM.Import != v1alpha1.HubImportNone {
+	if s.Hub.OCM.Import != v1beta1.HubImportNone {
 		rights = append(rights, rightTo("create", secretsResource, name, ""), rightTo("update", secretsResource, name, ocmImportSecret))
 	}
 	return rights

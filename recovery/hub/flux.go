@@ -6,7 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // fluxKeys are the keys in which Flux looks for a kubeconfig by default.
@@ -18,12 +18,12 @@ const detachedPrefix = "detached."
 func (s *session) flux(ctx context.Context) (Result, error) {
 	ref, server := s.Hub.Flux, ""
 	edited, err := s.editSecret(ctx, ref, func(secret *corev1.Secret) error {
-		if s.Step == v1alpha1.HubDetach {
+		if s.Step == v1beta1.HubDetach {
 			renameKeys(secret, "", detachedPrefix)
 			return nil
 		}
 		renameKeys(secret, detachedPrefix, "")
-		if s.Step == v1alpha1.HubReattach {
+		if s.Step == v1beta1.HubReattach {
 			return nil
 		}
 		c, err := s.credentials(ctx, ref.ClusterRole, lastingToken)
@@ -42,13 +42,13 @@ func (s *session) flux(ctx context.Context) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	if s.Step == v1alpha1.HubDetach && !hasHiddenKubeconfig(edited) {
+	if s.Step == v1beta1.HubDetach && !hasHiddenKubeconfig(edited) {
 		return Result{
 			Message: secretName(ref) + " is not paused",
 			Warning: secretName(ref) + " has no key value or value.yaml; if Flux reads another key, change it to value",
 		}, nil
 	}
-	if s.Step != v1alpha1.HubRegister {
+	if s.Step != v1beta1.HubRegister {
 		return s.toggled(secretName(ref)), nil
 	}
 	return Result{Message: secretName(ref) + " points to " + server}, nil

@@ -16,7 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -85,7 +85,7 @@ func (s *session) step(ctx context.Context) (Result, error) {
 }
 
 func refused(format string, args ...any) error {
-	return recovery.Faultf(v1alpha1.ReasonHubRefused, format, args...)
+	return recovery.Faultf(v1beta1.ReasonHubRefused, format, args...)
 }
 
 // failed describes the error of a request to the hub. It leaves out the text of an answer, because
@@ -118,9 +118,9 @@ func failed(verb, object string, err error) error {
 
 // owns refuses an object that was not given to this plan, and remembers any other.
 func (s *session) owns(o metav1.Object, object string) error {
-	if o.GetAnnotations()[v1alpha1.AnnotationHubPlan] != s.Plan {
+	if o.GetAnnotations()[v1beta1.AnnotationHubPlan] != s.Plan {
 		return refused("%s on the hub does not belong to this plan; if it is for this cluster, annotate it with %s=%s",
-			object, v1alpha1.AnnotationHubPlan, s.Plan)
+			object, v1beta1.AnnotationHubPlan, s.Plan)
 	}
 	if o.GetDeletionTimestamp() != nil {
 		return fmt.Errorf("%s on the hub is being deleted", object)
@@ -160,7 +160,7 @@ func unpause(o metav1.Object, key string) bool {
 
 // toggled is the result of Detach and Reattach.
 func (s *session) toggled(object string) Result {
-	if s.Step == v1alpha1.HubDetach {
+	if s.Step == v1beta1.HubDetach {
 		return Result{Message: object + " is paused"}
 	}
 	return Result{Message: object + " is as before the run"}

@@ -16,7 +16,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	_ "github.com/refloat-dev/refloat/internal/allowlocal"
 	"github.com/refloat-dev/refloat/recovery"
@@ -56,10 +56,10 @@ spec: {group: ` + group + `, scope: Namespaced, names: {kind: ` + kind + `, plur
   versions: [{name: ` + version + `, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}`
 }
 
-func request(t *testing.T, hub v1alpha1.Hub) Request {
+func request(t *testing.T, hub v1beta1.Hub) Request {
 	kubeconfig, err := testenv.Kubeconfig(plane.Config)
 	must(t, err)
-	hub.KubeConfig = &v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "hub"}}
+	hub.KubeConfig = &v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "hub"}}
 	return Request{
 		HubTask: recovery.HubTask{Hub: hub}, Kubeconfig: kubeconfig, Plan: "fleet/dev", Cluster: "dev", UID: "first",
 		Guard:    func(context.Context) error { return nil },
@@ -68,7 +68,7 @@ func request(t *testing.T, hub v1alpha1.Hub) Request {
 }
 
 // succeeds repeats a step until it succeeds, and then once more.
-func succeeds(t *testing.T, r Request, step v1alpha1.HubStep) (result Result) {
+func succeeds(t *testing.T, r Request, step v1beta1.HubStep) (result Result) {
 	t.Helper()
 	r.Step = step
 	eventually(t, func() (err error) { result, err = Do(t.Context(), r); return err })
@@ -79,7 +79,7 @@ func succeeds(t *testing.T, r Request, step v1alpha1.HubStep) (result Result) {
 	return result
 }
 
-func fails(t *testing.T, r Request, step v1alpha1.HubStep, want string) error {
+func fails(t *testing.T, r Request, step v1beta1.HubStep, want string) error {
 	t.Helper()
 	r.Step = step
 	_, err := Do(t.Context(), r)

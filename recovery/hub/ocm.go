@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -45,7 +45,7 @@ func (s *session) ocm(ctx context.Context) (Result, error) {
 	object := "ManagedCluster " + name
 	found, err := s.dynamic.Resource(managedClusters).Get(ctx, name, metav1.GetOptions{})
 	switch {
-	case apierrors.IsNotFound(err) && s.Step != v1alpha1.HubRegister:
+	case apierrors.IsNotFound(err) && s.Step != v1beta1.HubRegister:
 		return Result{Message: object + " does not exist"}, nil
 	case apierrors.IsNotFound(err):
 		found, err = s.createManagedCluster(ctx, name)
@@ -61,7 +61,7 @@ func (s *session) ocm(ctx context.Context) (Result, error) {
 	if err := s.editManagedCluster(ctx, found); err != nil {
 		return Result{}, err
 	}
-	if s.Step != v1alpha1.HubRegister {
+	if s.Step != v1beta1.HubRegister {
 		return s.toggled(object), nil
 	}
 	return s.joined(ctx, found)
@@ -71,7 +71,7 @@ func (s *session) createManagedCluster(ctx context.Context, name string) (*unstr
 	cluster := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"hubAcceptsClient": true}}}
 	cluster.SetGroupVersionKind(managedClusters.GroupVersion().WithKind("ManagedCluster"))
 	cluster.SetName(name)
-	annotate(cluster, v1alpha1.AnnotationHubPlan, s.Plan)
+	annotate(cluster, v1beta1.AnnotationHubPlan, s.Plan)
 	s.label(cluster)
 	if err := s.Guard(ctx); err != nil {
 		return nil, err
@@ -97,9 +97,9 @@ func (s *session) editManagedCluster(ctx context.Context, cluster *unstructured.
 	before := cluster.DeepCopy()
 	var err error
 	switch {
-	case s.Step == v1alpha1.HubDetach:
+	case s.Step == v1beta1.HubDetach:
 		pause(cluster, ocmDisableImport)
-	case s.Step == v1alpha1.HubReattach:
+	case s.Step == v1beta1.HubReattach:
 		unpause(cluster, ocmDisableImport)
 	case cluster.GetAnnotations()[annotationImported] == string(s.UID)+s.Again:
 		err = s.continueImport(ctx, cluster)
@@ -128,7 +128,7 @@ func (s *session) startImport(ctx context.Context, cluster *unstructured.Unstruc
 	annotate(cluster, annotationImported, string(s.UID)+s.Again)
 	annotate(cluster, annotationHeartbeat, heartbeat)
 	allowed := unpause(cluster, ocmDisableImport)
-	if s.Hub.OCM.Import == v1alpha1.HubImportNone {
+	if s.Hub.OCM.Import == v1beta1.HubImportNone {
 		return nil
 	}
 	if !allowed {
@@ -151,7 +151,7 @@ func (s *session) startImport(ctx context.Context, cluster *unstructured.Unstruc
 // status of the old agent for success. It then marks the request as completed, and stops retrying an
 // import that failed. A request is harmless after the import, because ACM has deleted the Secret.
 func (s *session) continueImport(ctx context.Context, cluster *unstructured.Unstructured) error {
-	if !unpause(cluster, ocmDisableImport) || s.Hub.OCM.Import == v1alpha1.HubImportNone {
+	if !unpause(cluster, ocmDisableImport) || s.Hub.OCM.Import == v1beta1.HubImportNone {
 		return nil
 	}
 	heartbeat, err := s.heartbeat(ctx, cluster.GetName())

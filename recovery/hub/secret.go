@@ -8,20 +8,20 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
-func secretName(ref *v1alpha1.HubSecret) string {
+func secretName(ref *v1beta1.HubSecret) string {
 	return "Secret " + ref.Namespace + "/" + ref.SecretName
 }
 
 // editSecret changes a Secret that belongs to the plan, and returns it. It never creates one: that
 // right cannot be limited to a name, and the owner of the hub decides on labels and project.
-func (s *session) editSecret(ctx context.Context, ref *v1alpha1.HubSecret, change func(*corev1.Secret) error) (*corev1.Secret, error) {
+func (s *session) editSecret(ctx context.Context, ref *v1beta1.HubSecret, change func(*corev1.Secret) error) (*corev1.Secret, error) {
 	secrets, object := s.kube.CoreV1().Secrets(ref.Namespace), secretName(ref)
 	found, err := secrets.Get(ctx, ref.SecretName, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
-		return nil, refused("%s does not exist on the hub; create it with the annotation %s=%s", object, v1alpha1.AnnotationHubPlan, s.Plan)
+		return nil, refused("%s does not exist on the hub; create it with the annotation %s=%s", object, v1beta1.AnnotationHubPlan, s.Plan)
 	}
 	if err != nil {
 		return nil, failed("read", object, err)

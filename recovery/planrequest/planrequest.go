@@ -19,7 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/forwarder"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -63,8 +63,8 @@ type Answer struct {
 }
 
 // Limit returns how long the controller may take for a request, from its creation.
-func Limit(t v1alpha1.RequestType) time.Duration {
-	if t == v1alpha1.RequestCredentials {
+func Limit(t v1beta1.RequestType) time.Duration {
+	if t == v1beta1.RequestCredentials {
 		return 25 * time.Second
 	}
 	return 5 * time.Minute
@@ -111,7 +111,7 @@ func open(sealed []byte, key age.Identity) (a Answer, err error) {
 }
 
 // Ask creates a request and waits for its answer. If the answer has an error, Ask returns both.
-func Ask(ctx context.Context, c client.WithWatch, plan *v1alpha1.RecoveryPlan, t v1alpha1.RequestType, o Options) (Answer, error) {
+func Ask(ctx context.Context, c client.WithWatch, plan *v1beta1.RecoveryPlan, t v1beta1.RequestType, o Options) (Answer, error) {
 	timeout := Limit(t) + 5*time.Second
 	timedOut := fmt.Errorf("the controller did not answer for plan %s within %s. Check that it runs", plan.Name, text.Duration(timeout))
 	ctx, cancel := context.WithTimeoutCause(ctx, timeout, timedOut)
@@ -128,15 +128,15 @@ func Ask(ctx context.Context, c client.WithWatch, plan *v1alpha1.RecoveryPlan, t
 	if err := c.Create(ctx, review); err != nil {
 		return Answer{}, fmt.Errorf("ask the management cluster for your user name: %w", err)
 	}
-	request := &v1alpha1.PlanRequest{
+	request := &v1beta1.PlanRequest{
 		ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, GenerateName: "request-"},
-		Spec: v1alpha1.PlanRequestSpec{
-			PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Type: t, Options: string(options), Recipient: key.Recipient().String(),
+		Spec: v1beta1.PlanRequestSpec{
+			PlanRef: v1beta1.PlanReference{Name: plan.Name}, Type: t, Options: string(options), Recipient: key.Recipient().String(),
 			User: review.Status.UserInfo.Username,
 		},
 	}
 	access := plan.Spec.Access
-	if active, standby := plan.Status.Active, (&v1alpha1.RecoveryPlan{}); active != nil && active.Plan != plan.Name &&
+	if active, standby := plan.Status.Active, (&v1beta1.RecoveryPlan{}); active != nil && active.Plan != plan.Name &&
 		c.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: active.Plan}, standby) == nil {
 		access = slices.Concat(standby.Spec.Access, access) // after a failover, its roles count
 	}
@@ -161,8 +161,8 @@ func Ask(ctx context.Context, c client.WithWatch, plan *v1alpha1.RecoveryPlan, t
 }
 
 // await updates a request when it changes, or when the watch ends.
-func await(ctx context.Context, c client.WithWatch, request *v1alpha1.PlanRequest) error {
-	w, err := c.Watch(ctx, &v1alpha1.PlanRequestList{}, &client.ListOptions{
+func await(ctx context.Context, c client.WithWatch, request *v1beta1.PlanRequest) error {
+	w, err := c.Watch(ctx, &v1beta1.PlanRequestList{}, &client.ListOptions{
 		Namespace: request.Namespace, FieldSelector: fields.OneTermEqualSelector("metadata.name", request.Name),
 		Raw: &metav1.ListOptions{ResourceVersion: request.ResourceVersion},
 	})
@@ -171,7 +171,7 @@ func await(ctx context.Context, c client.WithWatch, request *v1alpha1.PlanReques
 	}
 	defer w.Stop()
 	e := <-w.ResultChan() // the end of the context closes it
-	if changed, ok := e.Object.(*v1alpha1.PlanRequest); ok && e.Type == watch.Modified {
+	if changed, ok := e.Object.(*v1beta1.PlanRequest); ok && e.Type == watch.Modified {
 		*request = *changed
 		return nil
 	}

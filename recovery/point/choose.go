@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Query says which points a run can use.
@@ -20,7 +20,7 @@ type Query struct {
 	ID ID
 	// Plan is the plan of that cluster now, for messages.
 	Plan types.NamespacedName
-	v1alpha1.PointSelector
+	v1beta1.PointSelector
 	// Newest does not prefer verified points.
 	Newest bool
 	// Failed is a commit that does not come up. Its points are excluded, unless they were verified.
@@ -113,7 +113,7 @@ func (e *NoPointError) Error() string {
 
 func (*NoPointError) Unwrap() error { return ErrUnusable }
 
-func describe(s v1alpha1.PointSelector) (text string) {
+func describe(s v1beta1.PointSelector) (text string) {
 	if s.Name != "" {
 		text += " " + s.Name
 	}

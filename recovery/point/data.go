@@ -7,20 +7,20 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/data"
 )
 
-func (p *Point) aboutData() v1alpha1.PointData {
+func (p *Point) aboutData() v1beta1.PointData {
 	switch {
 	case p.Restored != nil && p.Restored.Restored:
-		return v1alpha1.PointRestored
+		return v1beta1.PointRestored
 	case p.Verified || p.Data == nil:
 		return ""
 	case p.Data.Exact:
-		return v1alpha1.PointBackedUp
+		return v1beta1.PointBackedUp
 	}
-	return v1alpha1.PointOutdated
+	return v1beta1.PointOutdated
 }
 
 // IsCopy reports whether AddData stored the point. Such a point is chosen only by its name.
@@ -28,7 +28,7 @@ func (e Entry) IsCopy() bool { return e.remembers && !e.Verified }
 
 // decidesData reports whether a point replaces what earlier ones say about the data.
 func (e Entry) decidesData() bool {
-	return e.IsCopy() || e.Verified && e.Operation != v1alpha1.OperationDrill
+	return e.IsCopy() || e.Verified && e.Operation != v1beta1.OperationDrill
 }
 
 // AddData records a last backup, or that writes went on after the one that the store knows. It copies the newest
@@ -38,7 +38,7 @@ func (l *Library) AddData(ctx context.Context, q Query, run string, m data.Memor
 		now = m.At // a repeated call stores nothing
 	} else {
 		entries, err := l.List(ctx, q.ID)
-		if i := slices.IndexFunc(entries, Entry.decidesData); err != nil || i < 0 || entries[i].Data != v1alpha1.PointBackedUp {
+		if i := slices.IndexFunc(entries, Entry.decidesData); err != nil || i < 0 || entries[i].Data != v1beta1.PointBackedUp {
 			return err
 		}
 	}

@@ -6,21 +6,21 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/data"
 )
 
 func night(n int) time.Time { return start.Add(time.Duration(n)*day + time.Hour) }
 
 func backupOf(n int, exact bool) *data.Memory {
-	return &data.Memory{Exact: exact, At: night(n), Last: &v1alpha1.DataRecord{}}
+	return &data.Memory{Exact: exact, At: night(n), Last: &v1beta1.DataRecord{}}
 }
 
 func backUp(t *testing.T, l *Library, n int) {
 	must(t, l.AddData(t.Context(), Query{ID: shopID, Plan: shop}, "night", *backupOf(n, true), time.Time{}))
 }
 
-func verifiedWith(n int, operation v1alpha1.Operation, m *data.Memory) Point {
+func verifiedWith(n int, operation v1beta1.Operation, m *data.Memory) Point {
 	p := pointOn(n)
 	p.Operation, p.Data = operation, m
 	return p
@@ -28,7 +28,7 @@ func verifiedWith(n int, operation v1alpha1.Operation, m *data.Memory) Point {
 
 func TestRecall(t *testing.T) {
 	then := func(p Point) func(*Library) { return func(l *Library) { add(t, l, p) } }
-	morning := then(verifiedWith(3, v1alpha1.OperationRebuild, backupOf(2, false)))
+	morning := then(verifiedWith(3, v1beta1.OperationRebuild, backupOf(2, false)))
 	resume := func(l *Library) {
 		must(t, l.AddData(t.Context(), Query{ID: shopID, Plan: shop}, "night", *backupOf(2, false), night(3)))
 	}
@@ -44,8 +44,8 @@ func TestRecall(t *testing.T) {
 		"a cluster was verified":   {after: morning, want: backupOf(2, false)},
 		"that is not known":        {after: morning, known: backupOf(2, true), want: backupOf(2, false)},
 		"the cluster stayed":       {after: resume, want: backupOf(2, false)},
-		"a drill was verified":     {after: then(verifiedWith(3, v1alpha1.OperationDrill, nil)), want: backupOf(2, true)},
-		"the plan gave up on data": {after: then(verifiedWith(3, v1alpha1.OperationRebuild, nil))},
+		"a drill was verified":     {after: then(verifiedWith(3, v1beta1.OperationDrill, nil)), want: backupOf(2, true)},
+		"the plan gave up on data": {after: then(verifiedWith(3, v1beta1.OperationRebuild, nil))},
 		"an attack":                {q: Query{CompromisedSince: night(2)}, want: backupOf(1, false)},
 		"another cluster":          {q: Query{ID: "other"}},
 	} {
@@ -75,7 +75,7 @@ func TestBackupsChangeNoChoice(t *testing.T) {
 	must(t, l.Prune(t.Context(), Retention{Count: 1}, night(9)))
 	entries, err := l.List(t.Context(), shopID)
 	must(t, err)
-	if len(entries) != 4 || entries[0].Listed().Data != v1alpha1.PointBackedUp || entries[0].Commit != proven.Commit {
+	if len(entries) != 4 || entries[0].Listed().Data != v1beta1.PointBackedUp || entries[0].Commit != proven.Commit {
 		t.Fatalf("the points are %+v", entries)
 	}
 	for newest, want := range map[bool]string{false: "run-1", true: "run-2"} {
@@ -83,7 +83,7 @@ func TestBackupsChangeNoChoice(t *testing.T) {
 			t.Errorf("got %+v, %v, want %s", p, err, want)
 		}
 	}
-	add(t, l, verifiedWith(5, v1alpha1.OperationDrill, nil))
+	add(t, l, verifiedWith(5, v1beta1.OperationDrill, nil))
 	must(t, l.Prune(t.Context(), Retention{Count: 1}, night(9)))
 	if entries, err = l.List(t.Context(), shopID); err != nil || len(entries) != 2 || !entries[1].Time.Equal(night(3)) {
 		t.Errorf("want the drill and the last backup, got %+v, %v", entries, err)

@@ -15,7 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/inputs"
 )
 
@@ -71,11 +71,11 @@ type Entry struct {
 	Repository string
 	Time       time.Time
 	Verified   bool
-	Operation  v1alpha1.Operation
+	Operation  v1beta1.Operation
 	Simulated  bool
 	Promoted   string
-	// Data is as in v1alpha1.RecoveryPoint.
-	Data v1alpha1.PointData
+	// Data is as in v1beta1.RecoveryPoint.
+	Data v1beta1.PointData
 	// Suspect is true if a later point says that the plan was compromised when this one was stored.
 	Suspect bool
 	// Err is why the point cannot be used. It wraps ErrUnusable.
@@ -91,8 +91,8 @@ type Entry struct {
 }
 
 // Listed returns the entry as the status of a plan has it, without Err.
-func (e Entry) Listed() v1alpha1.RecoveryPoint {
-	p := v1alpha1.RecoveryPoint{
+func (e Entry) Listed() v1beta1.RecoveryPoint {
+	p := v1beta1.RecoveryPoint{
 		Name:      e.Name,
 		Commit:    e.Commit,
 		Verified:  e.Verified,

@@ -17,7 +17,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/recovery/data"
 )
@@ -32,8 +32,8 @@ type Point struct {
 	// ID is that of the cluster.
 	ID ID `json:"id"`
 	// Plan is the namespace and name of the plan, and Spec what that plan was then.
-	Plan types.NamespacedName      `json:"plan"`
-	Spec v1alpha1.RecoveryPlanSpec `json:"spec"`
+	Plan types.NamespacedName     `json:"plan"`
+	Spec v1beta1.RecoveryPlanSpec `json:"spec"`
 	// Run stored the point at Time. Its report has the attestation, and is a file of its own.
 	Run  string    `json:"run"`
 	Time time.Time `json:"time"`
@@ -41,20 +41,20 @@ type Point struct {
 	// passed a preflight.
 	Verified bool `json:"verified,omitempty"`
 	// Operation is that of the Run that verified the point. Simulated is true if its cluster ran no containers.
-	Operation v1alpha1.Operation `json:"operation,omitempty"`
-	Simulated bool               `json:"simulated,omitempty"`
+	Operation v1beta1.Operation `json:"operation,omitempty"`
+	Simulated bool              `json:"simulated,omitempty"`
 	// Promoted is the point of another plan that Run found to prove the commit; empty if there was none.
 	Promoted string `json:"promoted,omitempty"`
 	// Ref is the reference that led to the commit.
 	Ref string `json:"ref,omitempty"`
-	// These are as in v1alpha1.PinnedInputs.
-	Commit  string                  `json:"commit"`
-	Charts  []v1alpha1.PinnedChart  `json:"charts,omitempty"`
-	Sources []v1alpha1.PinnedSource `json:"sources,omitempty"`
+	// These are as in v1beta1.PinnedInputs.
+	Commit  string                 `json:"commit"`
+	Charts  []v1beta1.PinnedChart  `json:"charts,omitempty"`
+	Sources []v1beta1.PinnedSource `json:"sources,omitempty"`
 	// Restored is what the verified cluster got. Data is what was known of the data of the plan's cluster at Time;
 	// a drill does not set it. A point that has Data and is not verified is a copy: see Library.AddData.
-	Restored *v1alpha1.DataRecord `json:"restored,omitempty"`
-	Data     *data.Memory         `json:"data,omitempty"`
+	Restored *v1beta1.DataRecord `json:"restored,omitempty"`
+	Data     *data.Memory        `json:"data,omitempty"`
 	// Previous is the signature of the plan's point before this one. The Library sets it.
 	Previous string `json:"previous,omitempty"`
 

@@ -19,7 +19,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/inputs"
 )
 
@@ -158,15 +158,15 @@ func TestAddAndChoose(t *testing.T) {
 		t.Errorf("the repetition of %s gave %s, and the points are %v", first, again, files.named(pointPrefix))
 	}
 	for _, test := range []struct {
-		selector v1alpha1.PointSelector
+		selector v1beta1.PointSelector
 		want     string
 	}{
-		{v1alpha1.PointSelector{Name: first}, "run-0"},
-		{v1alpha1.PointSelector{Commit: "1111111"}, "run-1"},
-		{v1alpha1.PointSelector{Commit: "3333333"}, "run-3"},
-		{v1alpha1.PointSelector{Before: new(metav1.NewTime(start.Add(2 * day)))}, "run-1"},
-		{v1alpha1.PointSelector{Before: new(metav1.NewTime(start))}, "has no recovery point from before 2026-03-01T06:00:00Z"},
-		{v1alpha1.PointSelector{Name: first, Commit: "1111111"}, "refloat get points shop -n fleet"},
+		{v1beta1.PointSelector{Name: first}, "run-0"},
+		{v1beta1.PointSelector{Commit: "1111111"}, "run-1"},
+		{v1beta1.PointSelector{Commit: "3333333"}, "run-3"},
+		{v1beta1.PointSelector{Before: new(metav1.NewTime(start.Add(2 * day)))}, "run-1"},
+		{v1beta1.PointSelector{Before: new(metav1.NewTime(start))}, "has no recovery point from before 2026-03-01T06:00:00Z"},
+		{v1beta1.PointSelector{Name: first, Commit: "1111111"}, "refloat get points shop -n fleet"},
 	} {
 		p, _, err := l.Choose(t.Context(), Query{ID: shopID, Plan: shop, PointSelector: test.selector})
 		if err == nil && p.Run != test.want || err != nil && (!errors.Is(err, ErrUnusable) || !strings.Contains(err.Error(), test.want)) {
@@ -181,7 +181,7 @@ func TestAddAndChoose(t *testing.T) {
 			t.Errorf("%+v gave %+v, %v", q, p, err)
 		}
 	}
-	second, _, err := l.Choose(t.Context(), Query{ID: shopID, Plan: shop, PointSelector: v1alpha1.PointSelector{Commit: "1111111"}})
+	second, _, err := l.Choose(t.Context(), Query{ID: shopID, Plan: shop, PointSelector: v1beta1.PointSelector{Commit: "1111111"}})
 	if err != nil || !strings.HasSuffix(first, second.Previous[:shortSignature]) {
 		t.Errorf("the point after %s is %+v: %v", first, second, err)
 	}

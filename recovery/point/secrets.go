@@ -11,7 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // secretsFile has the Secrets of spec.keptSecrets at one time. They are not a part of a point, because a run that
@@ -34,7 +34,7 @@ func (f *secretsFile) allowedBy(q Query) bool {
 }
 
 // Pick returns for each name the first Secret that has it, if there is one.
-func Pick(names []v1alpha1.KeptSecret, from []corev1.Secret) (picked []corev1.Secret) {
+func Pick(names []v1beta1.KeptSecret, from []corev1.Secret) (picked []corev1.Secret) {
 	for _, n := range names {
 		if i := slices.IndexFunc(from, func(s corev1.Secret) bool { return s.Namespace == n.Namespace && s.Name == n.Name }); i >= 0 {
 			picked = append(picked, from[i])
@@ -45,7 +45,7 @@ func Pick(names []v1alpha1.KeptSecret, from []corev1.Secret) (picked []corev1.Se
 
 // AddSecrets stores the named Secrets of a cluster and reads them back, unless they are the newest ones already. For a
 // name that live lacks, the earlier copy stays: the cluster may have failed before it got that.
-func (l *Library) AddSecrets(ctx context.Context, q Query, names []v1alpha1.KeptSecret, live []corev1.Secret, now time.Time) error {
+func (l *Library) AddSecrets(ctx context.Context, q Query, names []v1beta1.KeptSecret, live []corev1.Secret, now time.Time) error {
 	files, err := l.filesOf(ctx, secretsPrefix, q.ID.inNames())
 	if err != nil {
 		return err

@@ -9,10 +9,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
-var keptNames = []v1alpha1.KeptSecret{{Namespace: "shop", Name: "tls"}, {Namespace: "shop", Name: "state"}}
+var keptNames = []v1beta1.KeptSecret{{Namespace: "shop", Name: "tls"}, {Namespace: "shop", Name: "state"}}
 
 // keep saves Secrets that are written as NAME=VALUE.
 func keep(t *testing.T, l *Library, q Query, at time.Time, secrets ...string) {

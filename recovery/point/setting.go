@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -20,7 +20,7 @@ type Setting struct {
 	Labels  map[string]string `json:"labels,omitempty"`
 	Secrets []corev1.Secret   `json:"secrets,omitempty"`
 	// Spec is the plan as its users wrote it, if the point was made from an older point; otherwise nil.
-	Spec *v1alpha1.RecoveryPlanSpec `json:"spec,omitempty"`
+	Spec *v1beta1.RecoveryPlanSpec `json:"spec,omitempty"`
 	// Inventory lists the rendered workloads, and the Secrets that controllers create for them.
 	Inventory []manifests.ID `json:"inventory,omitempty"`
 }

@@ -14,7 +14,7 @@ import (
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -22,8 +22,8 @@ import (
 )
 
 // Origin returns the plan that a plan with promotedFrom takes its commits from.
-func Origin(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (*v1alpha1.RecoveryPlan, error) {
-	plans := &v1alpha1.RecoveryPlanList{}
+func Origin(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan) (*v1beta1.RecoveryPlan, error) {
+	plans := &v1beta1.RecoveryPlanList{}
 	if err := c.List(ctx, plans, client.InNamespace(plan.Namespace)); err != nil {
 		return nil, fmt.Errorf("list plans: %w", err)
 	}
@@ -32,7 +32,7 @@ func Origin(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (
 
 // Running returns the UID of the plan's Cluster; empty if its cluster may be gone. A restored Cluster
 // stays paused until the restore has found its cluster.
-func Running(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (types.UID, error) {
+func Running(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan) (types.UID, error) {
 	_, obs, err := access.ForUser(c, "").ObservePlan(ctx, plan)
 	if obs.Exists && apierrors.IsForbidden(err) {
 		err = nil // only the kubeconfig Secret is unknown, and a promotion does not need it
@@ -43,8 +43,8 @@ func Running(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) 
 	return obs.UID, err
 }
 
-func origin(plan *v1alpha1.RecoveryPlan, plans []v1alpha1.RecoveryPlan) (*v1alpha1.RecoveryPlan, error) {
-	named := map[string]*v1alpha1.RecoveryPlan{}
+func origin(plan *v1beta1.RecoveryPlan, plans []v1beta1.RecoveryPlan) (*v1beta1.RecoveryPlan, error) {
+	named := map[string]*v1beta1.RecoveryPlan{}
 	for i := range plans {
 		named[plans[i].Name] = &plans[i]
 	}
@@ -65,16 +65,16 @@ func origin(plan *v1alpha1.RecoveryPlan, plans []v1alpha1.RecoveryPlan) (*v1alph
 }
 
 // At returns a copy of the plan as it would be after the promotion of a commit.
-func At(plan *v1alpha1.RecoveryPlan, commit string) *v1alpha1.RecoveryPlan {
+func At(plan *v1beta1.RecoveryPlan, commit string) *v1beta1.RecoveryPlan {
 	plan = plan.DeepCopy()
-	plan.Spec.Source.Ref = v1alpha1.GitRef{Commit: commit}
+	plan.Spec.Source.Ref = v1beta1.GitRef{Commit: commit}
 	return plan
 }
 
 // Log returns the commits that a promotion adds to the plan, and whether they build on its commit.
 // The first promotion has no list.
 func Log(
-	ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, commit string,
+	ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, commit string,
 ) (added []source.LogEntry, forward bool, err error) {
 	if plan.Spec.Source.AwaitsPromotion() {
 		return nil, true, nil
@@ -89,8 +89,8 @@ func Log(
 
 // Standbys returns the other plans that take over from a plan by a FailoverPolicy, or that did, and
 // that do not have the commit.
-func Standbys(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, commit string) (behind []string, err error) {
-	plans, policies := &v1alpha1.RecoveryPlanList{}, &v1alpha1.FailoverPolicyList{}
+func Standbys(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, commit string) (behind []string, err error) {
+	plans, policies := &v1beta1.RecoveryPlanList{}, &v1beta1.FailoverPolicyList{}
 	for _, list := range []client.ObjectList{plans, policies} {
 		if err := c.List(ctx, list, client.InNamespace(plan.Namespace)); err != nil {
 			return nil, fmt.Errorf("find the standbys of plan %s: %w", plan.Name, err)
@@ -115,10 +115,10 @@ func Standbys(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan,
 
 // Apply writes the commit and its point into the plan, in one request. It fails if the spec changed since the plan
 // was read. A user who changes the commit can no longer approve the plan's runs.
-func Apply(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, to Candidate, user string) error {
+func Apply(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, to Candidate, user string) error {
 	// The controller can update the status of the plan at any time.
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
-		live := &v1alpha1.RecoveryPlan{}
+		live := &v1beta1.RecoveryPlan{}
 		if err := c.Get(ctx, client.ObjectKeyFromObject(plan), live); err != nil {
 			return err
 		}
@@ -128,7 +128,7 @@ func Apply(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, to
 		promoted := At(live, to.Commit)
 		promoted.Spec.Source.PromotedFrom.Point = to.Points[0]
 		if to.Commit != live.Spec.Source.Ref.Commit {
-			metav1.SetMetaDataAnnotation(&promoted.ObjectMeta, v1alpha1.AnnotationPromotedBy, user)
+			metav1.SetMetaDataAnnotation(&promoted.ObjectMeta, v1beta1.AnnotationPromotedBy, user)
 		}
 		lockedPatch := client.MergeFromWithOptions(live, client.MergeFromWithOptimisticLock{})
 		return c.Patch(ctx, promoted, lockedPatch, client.FieldOwner("refloat-promote"))

@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -34,7 +34,7 @@ type Candidate struct {
 
 // Candidates judges the commits in the status of the other plan, for a source with promotedFrom. running is the
 // UID of that plan's Cluster. The commit whose point is the newest comes first; a drill does not move it up.
-func Candidates(src v1alpha1.GitSource, origin *v1alpha1.RecoveryPlan, running types.UID, now time.Time) []Candidate {
+func Candidates(src v1beta1.GitSource, origin *v1beta1.RecoveryPlan, running types.UID, now time.Time) []Candidate {
 	var all, uncounted []Candidate
 	for _, p := range origin.Status.Points {
 		if !p.Verified || p.Time == nil {
@@ -64,11 +64,11 @@ func Candidates(src v1alpha1.GitSource, origin *v1alpha1.RecoveryPlan, running t
 }
 
 // counts returns why a point of a repository does not count for a promotion; nil if it does.
-func counts(p v1alpha1.RecoveryPoint, src v1alpha1.GitSource, repository string) error {
+func counts(p v1beta1.RecoveryPoint, src v1beta1.GitSource, repository string) error {
 	switch {
 	case !engine.IsRepository(src, repository):
 		return fmt.Errorf("recovery point %s is of another repository", p.Name)
-	case !p.Verified || p.Operation != v1alpha1.OperationRebuild: // a drill changes the manifests
+	case !p.Verified || p.Operation != v1beta1.OperationRebuild: // a drill changes the manifests
 		return fmt.Errorf("recovery point %s is not of a verified rebuild", p.Name)
 	case p.Suspect:
 		return fmt.Errorf("recovery point %s was stored during an attack", p.Name)
@@ -82,7 +82,7 @@ func counts(p v1alpha1.RecoveryPoint, src v1alpha1.GitSource, repository string)
 
 // verifiedFor returns how long the cluster of a point has existed since its verification; 0 if no run of the plan
 // deleted it and it is gone, because its end is then unknown.
-func verifiedFor(p v1alpha1.RecoveryPoint, origin *v1alpha1.RecoveryPlan, running types.UID, now time.Time) time.Duration {
+func verifiedFor(p v1beta1.RecoveryPoint, origin *v1beta1.RecoveryPlan, running types.UID, now time.Time) time.Duration {
 	switch {
 	case p.DeletedAt != nil:
 		return max(p.DeletedAt.Sub(p.Time.Time), 0)
@@ -93,12 +93,12 @@ func verifiedFor(p v1alpha1.RecoveryPoint, origin *v1alpha1.RecoveryPlan, runnin
 }
 
 // isOf reports whether a point is that of the plan's last rebuild, and that rebuild created the cluster.
-func isOf(p v1alpha1.RecoveryPoint, plan *v1alpha1.RecoveryPlan, cluster types.UID) bool {
+func isOf(p v1beta1.RecoveryPoint, plan *v1beta1.RecoveryPlan, cluster types.UID) bool {
 	last := plan.Status.Rebuilt
 	return last != nil && last.ClusterUID == cluster && last.Run == p.Run && p.Time != nil && last.At.Unix() == p.Time.Unix()
 }
 
-func refusal(c Candidate, need *metav1.Duration, failed *v1alpha1.FailedCommit) string {
+func refusal(c Candidate, need *metav1.Duration, failed *v1beta1.FailedCommit) string {
 	switch has := time.Duration(c.VerifiedSeconds) * time.Second; {
 	case failed != nil && failed.Commit == c.Commit:
 		return "it failed in run " + failed.Run
@@ -120,7 +120,7 @@ func Choose(all []Candidate, commit string) *Candidate {
 
 // Record notes at the points in a plan's status that a finished run deleted their cluster, or failed at their
 // commit. Call it before the run changes status.rebuilt.
-func Record(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) {
+func Record(plan *v1beta1.RecoveryPlan, run *v1beta1.RecoveryRun) {
 	previous, failed := run.Status.Previous, gates.FailedCommitOf(run, run.Status.FinishedAt.Time)
 	for i := range plan.Status.Points {
 		p := &plan.Status.Points[i]
@@ -136,7 +136,7 @@ func Record(plan *v1alpha1.RecoveryPlan, run *v1alpha1.RecoveryRun) {
 
 // Prove returns why the store does not prove the promoted commit of a plan; nil if it does. The store returns
 // only points with a valid signature, and each only for its own plan. points is nil without a store.
-func Prove(ctx context.Context, points *point.Library, originID, ownID point.ID, src v1alpha1.GitSource) error {
+func Prove(ctx context.Context, points *point.Library, originID, ownID point.ID, src v1beta1.GitSource) error {
 	from := src.PromotedFrom
 	switch {
 	case from.Point == "":
@@ -161,7 +161,7 @@ func Prove(ctx context.Context, points *point.Library, originID, ownID point.ID,
 	return fmt.Errorf("plan %s has no recovery point %s", from.Plan, from.Point)
 }
 
-func proves(e point.Entry, src v1alpha1.GitSource) error {
+func proves(e point.Entry, src v1beta1.GitSource) error {
 	switch {
 	case e.Err != nil:
 		return e.Err

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/store"
 	"github.com/refloat-dev/refloat/manifests/inputs"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -30,18 +30,18 @@ func must(t *testing.T, err error) {
 	}
 }
 
-func planFrom(name, from string) *v1alpha1.RecoveryPlan {
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name, UID: types.UID(name)}}
+func planFrom(name, from string) *v1beta1.RecoveryPlan {
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name, UID: types.UID(name)}}
 	plan.Spec.Source.URL, plan.Spec.Cluster.Name = repository, name
 	if from != "" {
-		plan.Spec.Source.PromotedFrom = &v1alpha1.PromotedFrom{Plan: from}
+		plan.Spec.Source.PromotedFrom = &v1beta1.PromotedFrom{Plan: from}
 	}
 	return plan
 }
 
 // verified returns the point of a rebuild at an hour. Its cluster was deleted at the hour until, unless that is 0.
-func verified(commit string, at, until int, changes ...func(*v1alpha1.RecoveryPoint)) v1alpha1.RecoveryPoint {
-	p := v1alpha1.RecoveryPoint{Name: fmt.Sprint("p", at), Run: "run", Commit: commit, Time: new(metav1.NewTime(hour(at))), Verified: true, Operation: v1alpha1.OperationRebuild}
+func verified(commit string, at, until int, changes ...func(*v1beta1.RecoveryPoint)) v1beta1.RecoveryPoint {
+	p := v1beta1.RecoveryPoint{Name: fmt.Sprint("p", at), Run: "run", Commit: commit, Time: new(metav1.NewTime(hour(at))), Verified: true, Operation: v1beta1.OperationRebuild}
 	if until > 0 {
 		p.DeletedAt = new(metav1.NewTime(hour(until)))
 	}
@@ -53,9 +53,9 @@ func verified(commit string, at, until int, changes ...func(*v1alpha1.RecoveryPo
 
 // TestCandidates asks for 24 hours at the hour 100. The cluster "live" was verified at the hour 70.
 func TestCandidates(t *testing.T) {
-	type points = []v1alpha1.RecoveryPoint
-	drilled := func(p *v1alpha1.RecoveryPoint) { p.Operation = v1alpha1.OperationDrill }
-	failed := func(p *v1alpha1.RecoveryPoint) { p.FailedIn = "r9" }
+	type points = []v1beta1.RecoveryPoint
+	drilled := func(p *v1beta1.RecoveryPoint) { p.Operation = v1beta1.OperationDrill }
+	failed := func(p *v1beta1.RecoveryPoint) { p.FailedIn = "r9" }
 	for name, test := range map[string]struct {
 		points          points
 		running         types.UID
@@ -70,16 +70,16 @@ func TestCandidates(t *testing.T) {
 		"the newest is too new": {points{verified("b", 30, 31), verified("a", 0, 30)}, "", "a", ""},
 		"only drilled":          {points{verified("a", 0, 30, drilled)}, "", "", "not of a verified rebuild"},
 		"an older one drilled":  {points{verified("a", 61, 0, drilled), verified("b", 30, 60), verified("a", 0, 30)}, "", "b", ""},
-		"not verified":          {points{verified("a", 0, 30, func(p *v1alpha1.RecoveryPoint) { p.Verified = false })}, "", "", ""},
-		"simulated":             {points{verified("a", 0, 30, func(p *v1alpha1.RecoveryPoint) { p.Simulated = true })}, "", "", "allowSimulated"},
+		"not verified":          {points{verified("a", 0, 30, func(p *v1beta1.RecoveryPoint) { p.Verified = false })}, "", "", ""},
+		"simulated":             {points{verified("a", 0, 30, func(p *v1beta1.RecoveryPoint) { p.Simulated = true })}, "", "", "allowSimulated"},
 		"failed since":          {points{verified("a", 0, 30, failed)}, "", "", "failed in run r9"},
 		"time after a failure":  {points{verified("a", 40, 42), verified("a", 0, 30, failed)}, "", "", "2h of "},
 		"the failed commit":     {points{verified("bad", 0, 30)}, "", "", ""},
 	} {
 		src, qa := planFrom("prod", "qa").Spec.Source, planFrom("qa", "")
 		src.PromotedFrom.VerifiedFor = &metav1.Duration{Duration: 24 * time.Hour}
-		qa.Status.Points, qa.Status.FailedCommit = test.points, &v1alpha1.FailedCommit{Commit: "bad"}
-		qa.Status.Rebuilt = &v1alpha1.RebuiltCluster{Run: "run", ClusterUID: "live", At: metav1.NewTime(hour(70))}
+		qa.Status.Points, qa.Status.FailedCommit = test.points, &v1beta1.FailedCommit{Commit: "bad"}
+		qa.Status.Rebuilt = &v1beta1.RebuiltCluster{Run: "run", ClusterUID: "live", At: metav1.NewTime(hour(70))}
 		all := Candidates(src, qa, test.running, hour(100))
 		var chosen, refused string
 		if c := Choose(all, ""); c != nil {
@@ -111,11 +111,11 @@ func TestProve(t *testing.T) {
 		"qa has no recovery point":  func(p *point.Point) { p.ID = "other" },
 		"another repository":        func(p *point.Point) { p.Spec.Source.URL += "/fork" },
 		"is of commit b":            func(p *point.Point) { p.Commit = "b" },
-		"not of a verified rebuild": func(p *point.Point) { p.Operation = v1alpha1.OperationDrill },
+		"not of a verified rebuild": func(p *point.Point) { p.Operation = v1beta1.OperationDrill },
 		"simulated":                 func(p *point.Point) { p.Simulated = true },
 	} {
 		qa, prod, dir := planFrom("qa", ""), At(planFrom("prod", "qa"), "a"), t.TempDir()
-		p := point.Point{ID: "qa", Plan: client.ObjectKeyFromObject(qa), Spec: qa.Spec, Commit: "a", Verified: true, Operation: v1alpha1.OperationRebuild, Inputs: &inputs.Content{}}
+		p := point.Point{ID: "qa", Plan: client.ObjectKeyFromObject(qa), Spec: qa.Spec, Commit: "a", Verified: true, Operation: v1beta1.OperationRebuild, Inputs: &inputs.Content{}}
 		change(&p)
 		library := libraryIn(t, dir)
 		name, err := library.Add(t.Context(), p)
@@ -131,7 +131,7 @@ func TestProve(t *testing.T) {
 }
 
 func TestOrigin(t *testing.T) {
-	for want, plans := range map[string][]v1alpha1.RecoveryPlan{
+	for want, plans := range map[string][]v1beta1.RecoveryPlan{
 		"<nil>":                   {*planFrom("prod", "qa"), *planFrom("qa", "gone")},
 		`"qa"`:                    {*planFrom("prod", "qa")},
 		"prod -> prod":            {*planFrom("prod", "prod")},
@@ -145,15 +145,15 @@ func TestOrigin(t *testing.T) {
 
 func TestApplyAndStandbys(t *testing.T) {
 	scheme := runtime.NewScheme()
-	must(t, v1alpha1.AddToScheme(scheme))
-	policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "prod"}}
-	policy.Spec.PlanRef.Name, policy.Spec.Action.To = "prod", &v1alpha1.PlanReference{Name: "standby"}
+	must(t, v1beta1.AddToScheme(scheme))
+	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "prod"}}
+	policy.Spec.PlanRef.Name, policy.Spec.Action.To = "prod", &v1beta1.PlanReference{Name: "standby"}
 	plan := planFrom("prod", "qa")
-	plan.Annotations = map[string]string{v1alpha1.AnnotationChangedBy: "lin"}
+	plan.Annotations = map[string]string{v1beta1.AnnotationChangedBy: "lin"}
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(plan, planFrom("qa", ""), At(planFrom("standby", "qa"), "a"), policy).Build()
 	must(t, c.Get(t.Context(), client.ObjectKeyFromObject(plan), plan))
 	evaluated := plan.DeepCopy() // a new status must not stop a promotion
-	evaluated.Status.Recoverability = &v1alpha1.Recoverability{Commit: "a"}
+	evaluated.Status.Recoverability = &v1beta1.Recoverability{Commit: "a"}
 	must(t, c.Update(t.Context(), evaluated))
 
 	must(t, Apply(t.Context(), c, plan, Candidate{Commit: "b", Points: []string{"p2", "p1"}}, "ada"))
@@ -167,7 +167,7 @@ func TestApplyAndStandbys(t *testing.T) {
 	// A user who only confirms the commit does not replace the one who set it.
 	must(t, Apply(t.Context(), c, plan, Candidate{Commit: "b", Points: []string{"p3"}}, "bob"))
 	must(t, c.Get(t.Context(), client.ObjectKeyFromObject(plan), plan))
-	if a := plan.Annotations; a[v1alpha1.AnnotationPromotedBy] != "ada" || a[v1alpha1.AnnotationChangedBy] != "lin" {
+	if a := plan.Annotations; a[v1beta1.AnnotationPromotedBy] != "ada" || a[v1beta1.AnnotationChangedBy] != "lin" {
 		t.Errorf("annotations %q, want promoted by ada and changed by lin", a)
 	}
 	for commit, want := range map[string][]string{"a": nil, "b": {"standby"}} {

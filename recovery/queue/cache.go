@@ -6,7 +6,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // LabelPast marks finished runs that no controller needs any more. Its value is the operation.
@@ -22,13 +22,13 @@ func Present() client.ListOption { return client.MatchingLabelsSelector{Selector
 // Cached configures how a manager caches runs. Runs with LabelPast are not cached. Of other
 // finished runs, only the fields that controllers use are cached.
 func Cached() map[client.Object]cache.ByObject {
-	return map[client.Object]cache.ByObject{&v1alpha1.RecoveryRun{}: {Label: present, Transform: slim}}
+	return map[client.Object]cache.ByObject{&v1beta1.RecoveryRun{}: {Label: present, Transform: slim}}
 }
 
 // slim removes the details of a finished run. Users read them from the API server. No controller
 // updates such a run from the cache.
 func slim(o any) (any, error) {
-	run, ok := o.(*v1alpha1.RecoveryRun)
+	run, ok := o.(*v1beta1.RecoveryRun)
 	if !ok {
 		return o, nil
 	}
@@ -39,12 +39,12 @@ func slim(o any) (any, error) {
 	s := &run.Status
 	s.Approval, s.Progress, s.Waiting, s.Verification, s.Loss, s.OverriddenHolds = nil, nil, nil, nil, nil, nil
 	if p := s.Pinned; p != nil {
-		s.Pinned = &v1alpha1.PinnedInputs{
+		s.Pinned = &v1beta1.PinnedInputs{
 			Commit: p.Commit, PlanUID: p.PlanUID, PlanGeneration: p.PlanGeneration,
-			Plan: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: p.Plan.Cluster.Name}, Objective: p.Plan.Objective},
+			Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: p.Plan.Cluster.Name}, Objective: p.Plan.Objective},
 		}
 	}
-	for _, inc := range []*v1alpha1.Incarnation{s.Previous, s.Target} {
+	for _, inc := range []*v1beta1.Incarnation{s.Previous, s.Target} {
 		if inc != nil && inc.Drain != nil {
 			inc.Drain.Left = nil
 		}

@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
@@ -28,20 +28,20 @@ const (
 
 // Expired returns the runs of a plan to delete, the oldest first: those beyond the plan's limit for
 // their operation, or beyond mostStored, that no later run needs.
-func Expired(plan *v1alpha1.RecoveryPlan, runs []v1alpha1.RecoveryRun, now time.Time) []*v1alpha1.RecoveryRun {
+func Expired(plan *v1beta1.RecoveryPlan, runs []v1beta1.RecoveryRun, now time.Time) []*v1beta1.RecoveryRun {
 	limit, stored := DefaultRunHistory, 0
 	if l := plan.Spec.RunHistoryLimit; l != nil {
 		limit = int(*l)
 	}
-	old := beyond(plan.Name, runs, func(run *v1alpha1.RecoveryRun, nth int) bool {
+	old := beyond(plan.Name, runs, func(run *v1beta1.RecoveryRun, nth int) bool {
 		stored += StoredBytes(run)
 		return nth > limit || stored > MostStored
 	})
-	return slices.DeleteFunc(old, func(run *v1alpha1.RecoveryRun) bool { return now.Sub(run.Status.FinishedAt.Time) <= recent })
+	return slices.DeleteFunc(old, func(run *v1beta1.RecoveryRun) bool { return now.Sub(run.Status.FinishedAt.Time) <= recent })
 }
 
 // StoredBytes estimates how much of etcd a run and its report take.
-func StoredBytes(run *v1alpha1.RecoveryRun) int {
+func StoredBytes(run *v1beta1.RecoveryRun) int {
 	raw, err := json.Marshal(run)
 	if err != nil {
 		return 0 // cannot happen: the run was read from JSON
@@ -54,24 +54,24 @@ func StoredBytes(run *v1alpha1.RecoveryRun) int {
 }
 
 // Past returns the runs of a plan that no controller needs any more, the oldest first.
-func Past(plan string, runs []v1alpha1.RecoveryRun) []*v1alpha1.RecoveryRun {
-	return beyond(plan, runs, func(_ *v1alpha1.RecoveryRun, nth int) bool { return nth > InSight })
+func Past(plan string, runs []v1beta1.RecoveryRun) []*v1beta1.RecoveryRun {
+	return beyond(plan, runs, func(_ *v1beta1.RecoveryRun, nth int) bool { return nth > InSight })
 }
 
 // beyond returns the finished runs that are too many and that no other run needs, the oldest first.
 // It calls tooMuch for every run, the newest first, with its number within its operation.
-func beyond(plan string, runs []v1alpha1.RecoveryRun, tooMuch func(run *v1alpha1.RecoveryRun, nth int) bool) []*v1alpha1.RecoveryRun {
-	var finished []*v1alpha1.RecoveryRun
+func beyond(plan string, runs []v1beta1.RecoveryRun, tooMuch func(run *v1beta1.RecoveryRun, nth int) bool) []*v1beta1.RecoveryRun {
+	var finished []*v1beta1.RecoveryRun
 	for i := range runs {
 		if run := &runs[i]; run.Spec.PlanRef.Name == plan && run.Status.FinishedAt != nil {
 			finished = append(finished, run)
 		}
 	}
-	slices.SortFunc(finished, func(a, b *v1alpha1.RecoveryRun) int {
+	slices.SortFunc(finished, func(a, b *v1beta1.RecoveryRun) int {
 		return cmp.Or(b.Status.FinishedAt.Compare(a.Status.FinishedAt.Time), cmp.Compare(a.Name, b.Name))
 	})
-	needed, count := stillNeeded(finished), map[v1alpha1.Operation]int{}
-	var old []*v1alpha1.RecoveryRun
+	needed, count := stillNeeded(finished), map[v1beta1.Operation]int{}
+	var old []*v1beta1.RecoveryRun
 	for _, run := range finished {
 		count[run.Spec.Operation]++
 		if tooMuch(run, count[run.Spec.Operation]) && !needed[run.UID] && !HasWork(run) && run.DeletionTimestamp == nil {
@@ -85,9 +85,9 @@ func beyond(plan string, runs []v1alpha1.RecoveryRun, tooMuch func(run *v1alpha1
 // stillNeeded returns the runs with information that exists nowhere else: the CA keys and the
 // manifests of the cluster, the keys of a deleted one, what an earlier one may have left outside,
 // and the last proof of each operation. finished starts with the newest run.
-func stillNeeded(finished []*v1alpha1.RecoveryRun) map[types.UID]bool {
+func stillNeeded(finished []*v1beta1.RecoveryRun) map[types.UID]bool {
 	needed, last := map[types.UID]bool{}, map[string]bool{}
-	first := func(what string, is bool, run *v1alpha1.RecoveryRun) {
+	first := func(what string, is bool, run *v1beta1.RecoveryRun) {
 		if is && !last[what] {
 			last[what], needed[run.UID] = true, true
 		}
@@ -95,7 +95,7 @@ func stillNeeded(finished []*v1alpha1.RecoveryRun) map[types.UID]bool {
 	keys := ""                    // Secret with the newest keys
 	verified := map[string]bool{} // plans that a later run verified on a cluster
 	for _, run := range finished {
-		s, drilled := run.Status, run.Spec.Operation == v1alpha1.OperationDrill
+		s, drilled := run.Status, run.Spec.Operation == v1beta1.OperationDrill
 		if s.Target != nil && !drilled {
 			first("maker of "+s.Target.Name, s.Target.UID != "", run)
 		}

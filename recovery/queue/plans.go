@@ -5,7 +5,7 @@ import (
 	"k8s.io/apimachinery/pkg/fields"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // These let the API server select plans, so that a run does not read a whole fleet. Other readers ignore them, so
@@ -36,7 +36,7 @@ func PlansLinked() client.ListOption { return client.MatchingFields{fieldLinked:
 // PlanFields returns the indexed fields of plans with the functions that read their values.
 func PlanFields() map[string]client.IndexerFunc {
 	return map[string]client.IndexerFunc{fieldLinked: func(o client.Object) []string {
-		if plan, ok := o.(*v1alpha1.RecoveryPlan); ok && (len(plan.Spec.After) > 0 || plan.Status.Active != nil) {
+		if plan, ok := o.(*v1beta1.RecoveryPlan); ok && (len(plan.Spec.After) > 0 || plan.Status.Active != nil) {
 			return []string{"true"}
 		}
 		return nil

@@ -11,17 +11,17 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 var t0 = time.Date(2026, 11, 23, 9, 0, 0, 0, time.UTC)
 
-func scheduled(schedule, name string, limit, priority int32, due int, started bool) v1alpha1.RecoveryRun {
+func scheduled(schedule, name string, limit, priority int32, due int, started bool) v1beta1.RecoveryRun {
 	at := metav1.NewMicroTime(time.Unix(int64(due), 0))
-	run := v1alpha1.RecoveryRun{
+	run := v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name)},
-		Spec: v1alpha1.RecoveryRunSpec{Schedule: &v1alpha1.ScheduledTime{
+		Spec: v1beta1.RecoveryRunSpec{Schedule: &v1beta1.ScheduledTime{
 			Name: schedule, UID: types.UID(schedule), Concurrency: limit, Priority: priority, Due: at,
 		}},
 	}
@@ -35,49 +35,49 @@ func TestQueue(t *testing.T) {
 	manual := scheduled("", "manual", 0, 0, 0, true)
 	manual.Spec.Schedule = nil
 	stopped := scheduled("s", "stopped", 1, 9, 0, false)
-	stopped.Spec.Cancel = &v1alpha1.Cancellation{}
+	stopped.Spec.Cancel = &v1beta1.Cancellation{}
 	drill := scheduled("s", "drill", 1, 9, 0, false)
-	drill.Spec.Operation = v1alpha1.OperationDrill
+	drill.Spec.Operation = v1beta1.OperationDrill
 	stuck := scheduled("s", "stuck", 1, 0, 0, true)
-	stuck.Spec.Operation = v1alpha1.OperationDrill
-	stuck.Status.Phases = []v1alpha1.PhaseRecord{{Name: v1alpha1.PhaseCleanup}}
+	stuck.Spec.Operation = v1beta1.OperationDrill
+	stuck.Status.Phases = []v1beta1.PhaseRecord{{Name: v1beta1.PhaseCleanup}}
 	cleans := *stuck.DeepCopy()
 	recovery.RecordLate(&stuck, "late", t0)
 	abandoned := scheduled("s", "abandoned", 1, 0, 0, false)
-	abandoned.Status.Waiting = &v1alpha1.Waiting{Reason: v1alpha1.ReasonNoController}
+	abandoned.Status.Waiting = &v1beta1.Waiting{Reason: v1beta1.ReasonNoController}
 	for name, test := range map[string]struct {
-		others []v1alpha1.RecoveryRun
-		run    v1alpha1.RecoveryRun
+		others []v1beta1.RecoveryRun
+		run    v1beta1.RecoveryRun
 		taken  string
 		limit  int
 		says   string
 	}{
 		"alone":                      {run: scheduled("s", "a", 1, 0, 1, false)},
-		"no limit":                   {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 0, 0, 0, true)}, run: scheduled("s", "a", 0, 0, 1, false)},
-		"one works":                  {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 0, true)}, run: scheduled("s", "a", 1, 0, 1, false), says: "queue of schedule s (1 at a time)"},
-		"room for two":               {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 2, 0, 0, true)}, run: scheduled("s", "a", 2, 0, 1, false)},
-		"another was due earlier":    {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 0, false)}, run: scheduled("s", "a", 1, 0, 1, false), says: "schedule s"},
-		"another was due later":      {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 2, false)}, run: scheduled("s", "a", 1, 0, 1, false)},
-		"another is urgent":          {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 5, 2, false)}, run: scheduled("s", "a", 1, 0, 1, false), says: "schedule s"},
-		"a drill goes last":          {others: []v1alpha1.RecoveryRun{drill}, run: scheduled("s", "a", 1, 0, 1, false)},
-		"a drill cleans up":          {others: []v1alpha1.RecoveryRun{cleans}, run: scheduled("s", "a", 1, 0, 1, false), says: "schedule s"},
-		"a drill cannot clean up":    {others: []v1alpha1.RecoveryRun{stuck}, run: scheduled("s", "a", 1, 0, 1, false)},
-		"a drill waits":              {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 2, false)}, run: drill, says: "schedule s"},
-		"another may start":          {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 2, false)}, run: scheduled("s", "a", 1, 0, 1, false), taken: "x", says: "schedule s"},
-		"it may start":               {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 0, true)}, run: scheduled("s", "a", 1, 0, 1, false), taken: "a"},
-		"another schedule":           {others: []v1alpha1.RecoveryRun{scheduled("o", "x", 1, 0, 0, true)}, run: scheduled("s", "a", 1, 0, 1, false)},
-		"behind a cancelled one":     {others: []v1alpha1.RecoveryRun{stopped}, run: scheduled("s", "a", 1, 0, 1, false)},
-		"behind one without a shard": {others: []v1alpha1.RecoveryRun{abandoned}, run: scheduled("s", "a", 1, 0, 1, false)},
-		"the controller's limit":     {others: []v1alpha1.RecoveryRun{manual}, run: scheduled("s", "a", 0, 0, 1, false), limit: 1, says: "queue of the controller"},
+		"no limit":                   {others: []v1beta1.RecoveryRun{scheduled("s", "x", 0, 0, 0, true)}, run: scheduled("s", "a", 0, 0, 1, false)},
+		"one works":                  {others: []v1beta1.RecoveryRun{scheduled("s", "x", 1, 0, 0, true)}, run: scheduled("s", "a", 1, 0, 1, false), says: "queue of schedule s (1 at a time)"},
+		"room for two":               {others: []v1beta1.RecoveryRun{scheduled("s", "x", 2, 0, 0, true)}, run: scheduled("s", "a", 2, 0, 1, false)},
+		"another was due earlier":    {others: []v1beta1.RecoveryRun{scheduled("s", "x", 1, 0, 0, false)}, run: scheduled("s", "a", 1, 0, 1, false), says: "schedule s"},
+		"another was due later":      {others: []v1beta1.RecoveryRun{scheduled("s", "x", 1, 0, 2, false)}, run: scheduled("s", "a", 1, 0, 1, false)},
+		"another is urgent":          {others: []v1beta1.RecoveryRun{scheduled("s", "x", 1, 5, 2, false)}, run: scheduled("s", "a", 1, 0, 1, false), says: "schedule s"},
+		"a drill goes last":          {others: []v1beta1.RecoveryRun{drill}, run: scheduled("s", "a", 1, 0, 1, false)},
+		"a drill cleans up":          {others: []v1beta1.RecoveryRun{cleans}, run: scheduled("s", "a", 1, 0, 1, false), says: "schedule s"},
+		"a drill cannot clean up":    {others: []v1beta1.RecoveryRun{stuck}, run: scheduled("s", "a", 1, 0, 1, false)},
+		"a drill waits":              {others: []v1beta1.RecoveryRun{scheduled("s", "x", 1, 0, 2, false)}, run: drill, says: "schedule s"},
+		"another may start":          {others: []v1beta1.RecoveryRun{scheduled("s", "x", 1, 0, 2, false)}, run: scheduled("s", "a", 1, 0, 1, false), taken: "x", says: "schedule s"},
+		"it may start":               {others: []v1beta1.RecoveryRun{scheduled("s", "x", 1, 0, 0, true)}, run: scheduled("s", "a", 1, 0, 1, false), taken: "a"},
+		"another schedule":           {others: []v1beta1.RecoveryRun{scheduled("o", "x", 1, 0, 0, true)}, run: scheduled("s", "a", 1, 0, 1, false)},
+		"behind a cancelled one":     {others: []v1beta1.RecoveryRun{stopped}, run: scheduled("s", "a", 1, 0, 1, false)},
+		"behind one without a shard": {others: []v1beta1.RecoveryRun{abandoned}, run: scheduled("s", "a", 1, 0, 1, false)},
+		"the controller's limit":     {others: []v1beta1.RecoveryRun{manual}, run: scheduled("s", "a", 0, 0, 1, false), limit: 1, says: "queue of the controller"},
 		"others of its schedule wait": {
-			others: []v1alpha1.RecoveryRun{scheduled("o", "x", 1, 0, 0, true), scheduled("o", "y", 1, 0, 0, false), scheduled("o", "z", 1, 0, 0, false)},
+			others: []v1beta1.RecoveryRun{scheduled("o", "x", 1, 0, 0, true), scheduled("o", "y", 1, 0, 0, false), scheduled("o", "z", 1, 0, 0, false)},
 			run:    scheduled("s", "a", 1, 0, 1, false), limit: 2,
 		},
 		"the last place is another's": {
-			others: []v1alpha1.RecoveryRun{scheduled("o", "x", 1, 0, 0, true), scheduled("p", "y", 1, 0, 0, false)},
+			others: []v1beta1.RecoveryRun{scheduled("o", "x", 1, 0, 0, true), scheduled("p", "y", 1, 0, 0, false)},
 			run:    scheduled("s", "a", 1, 0, 1, false), limit: 2, says: "queue of the controller (2 at a time)",
 		},
-		"manual runs do not wait": {others: []v1alpha1.RecoveryRun{scheduled("s", "x", 1, 0, 0, true)}, run: manual, limit: 1},
+		"manual runs do not wait": {others: []v1beta1.RecoveryRun{scheduled("s", "x", 1, 0, 0, true)}, run: manual, limit: 1},
 	} {
 		got := Behind(&test.run, append(test.others, test.run), map[types.UID]bool{types.UID(test.taken): true}, test.limit)
 		if (got == "") != (test.says == "") || !strings.Contains(got, test.says) {
@@ -88,7 +88,7 @@ func TestQueue(t *testing.T) {
 
 // TestNext checks that the end of one run does not wake all runs that wait.
 func TestNext(t *testing.T) {
-	var all []v1alpha1.RecoveryRun
+	var all []v1beta1.RecoveryRun
 	for i := range 100 {
 		all = append(all, scheduled("s", fmt.Sprintf("s-%03d", 99-i), 3, 0, 99-i, false), scheduled("o", fmt.Sprintf("o-%03d", i), 3, 0, i, i < 2))
 	}
@@ -109,7 +109,7 @@ func TestNext(t *testing.T) {
 func TestBehindAgreesWithNext(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 500 {
-		var all []v1alpha1.RecoveryRun
+		var all []v1beta1.RecoveryRun
 		for i := range 20 {
 			schedule := random.IntN(4)
 			run := scheduled(fmt.Sprint(schedule), fmt.Sprint(i), int32(schedule), random.Int32N(2), random.IntN(3), random.IntN(10) == 0)

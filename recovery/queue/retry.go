@@ -4,16 +4,16 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // Retry returns the cluster with which a retry continues, or a Fault if it cannot. The caller
 // checks whether the cluster still exists.
-func Retry(run, failed *v1alpha1.RecoveryRun) (*v1alpha1.Incarnation, *v1alpha1.RetriedRun, *recovery.Fault) {
-	no := func(why string) (*v1alpha1.Incarnation, *v1alpha1.RetriedRun, *recovery.Fault) {
-		return nil, nil, recovery.Faultf(v1alpha1.ReasonCannotRetry,
+func Retry(run, failed *v1beta1.RecoveryRun) (*v1beta1.Incarnation, *v1beta1.RetriedRun, *recovery.Fault) {
+	no := func(why string) (*v1beta1.Incarnation, *v1beta1.RetriedRun, *recovery.Fault) {
+		return nil, nil, recovery.Faultf(v1beta1.ReasonCannotRetry,
 			"run %s cannot be retried: %s; start a rebuild instead", run.Spec.RetryOf, why)
 	}
 	if failed == nil {
@@ -27,14 +27,14 @@ func Retry(run, failed *v1alpha1.RecoveryRun) (*v1alpha1.Incarnation, *v1alpha1.
 }
 
 // WhyNoRetry returns why a run cannot be retried for a plan; empty if its record allows it.
-func WhyNoRetry(failed *v1alpha1.RecoveryRun, plan types.UID) string {
+func WhyNoRetry(failed *v1beta1.RecoveryRun, plan types.UID) string {
 	f, target, pinned := failed.Status.Failure, failed.Status.Target, failed.Status.Pinned
 	switch {
 	case failed.Status.FinishedAt == nil:
 		return "it has not ended"
 	case f == nil:
 		return "it did not fail"
-	case failed.Spec.Operation != v1alpha1.OperationRebuild:
+	case failed.Spec.Operation != v1beta1.OperationRebuild:
 		return "it is a " + string(failed.Spec.Operation) + ", not a Rebuild"
 	case pinned == nil:
 		return "it never started"
@@ -42,16 +42,16 @@ func WhyNoRetry(failed *v1alpha1.RecoveryRun, plan types.UID) string {
 		return "it is a run of another plan"
 	case target == nil || target.UID == "":
 		return "it failed in " + string(f.Phase) + ", before it created a cluster"
-	case f.Reason == v1alpha1.ReasonIdentityChanged, f.Reason == v1alpha1.ReasonClusterVanished,
-		f.Reason == v1alpha1.ReasonClusterDeleted, f.Reason == v1alpha1.ReasonManagementCluster:
+	case f.Reason == v1beta1.ReasonIdentityChanged, f.Reason == v1beta1.ReasonClusterVanished,
+		f.Reason == v1beta1.ReasonClusterDeleted, f.Reason == v1beta1.ReasonManagementCluster:
 		return "its cluster was replaced or deleted (" + f.Reason + ")"
 	}
 	return ""
 }
 
 // inherited returns the cluster that a failed run created, without traces of a deletion.
-func inherited(failed *v1alpha1.RecoveryRun) (*v1alpha1.Incarnation, *v1alpha1.RetriedRun) {
-	retried := &v1alpha1.RetriedRun{
+func inherited(failed *v1beta1.RecoveryRun) (*v1beta1.Incarnation, *v1beta1.RetriedRun) {
+	retried := &v1beta1.RetriedRun{
 		Name:      failed.Name,
 		UID:       failed.UID,
 		StartedAt: *failed.Status.StartedAt,
@@ -69,8 +69,8 @@ func inherited(failed *v1alpha1.RecoveryRun) (*v1alpha1.Incarnation, *v1alpha1.R
 // there is none, so that an existing cluster has to be a matching standby. If the failed run ended
 // before it pinned the UID, its mark on the found Cluster proves that it created it.
 func Completes(
-	run, failed *v1alpha1.RecoveryRun, clusterDigest string, found capi.Observation,
-) (*v1alpha1.Incarnation, *v1alpha1.RetriedRun) {
+	run, failed *v1beta1.RecoveryRun, clusterDigest string, found capi.Observation,
+) (*v1beta1.Incarnation, *v1beta1.RetriedRun) {
 	if failed == nil || failed.Status.FinishedAt == nil {
 		return nil, nil
 	}
@@ -79,8 +79,8 @@ func Completes(
 	}
 	target, pinned := failed.Status.Target, failed.Status.Pinned
 	switch f := failed.Status.Failure; f.Reason {
-	case v1alpha1.ReasonIdentityChanged, v1alpha1.ReasonClusterVanished, v1alpha1.ReasonClusterDeleted, v1alpha1.ReasonManagementCluster:
-		if f.Phase != v1alpha1.PhaseFence { // there it was the old cluster
+	case v1beta1.ReasonIdentityChanged, v1beta1.ReasonClusterVanished, v1beta1.ReasonClusterDeleted, v1beta1.ReasonManagementCluster:
+		if f.Phase != v1beta1.PhaseFence { // there it was the old cluster
 			return nil, nil
 		}
 	}

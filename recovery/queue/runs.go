@@ -10,7 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -31,7 +31,7 @@ func Unfinished() client.ListOption { return client.MatchingFields{fieldFinished
 func OfPlan(name string) client.ListOption { return client.MatchingFields{fieldPlan: name} }
 
 // Of selects the runs of an operation.
-func Of(operation v1alpha1.Operation) client.ListOption {
+func Of(operation v1beta1.Operation) client.ListOption {
 	return client.MatchingFields{fieldOperation: string(operation)}
 }
 
@@ -47,29 +47,29 @@ func ThatFound[T ~string](system T) client.ListOption {
 
 // Fields returns the indexed fields of runs with the functions that read their values.
 func Fields() map[string]client.IndexerFunc {
-	of := func(value func(*v1alpha1.RecoveryRun) string) client.IndexerFunc {
+	of := func(value func(*v1beta1.RecoveryRun) string) client.IndexerFunc {
 		return func(o client.Object) []string {
-			run, ok := o.(*v1alpha1.RecoveryRun)
+			run, ok := o.(*v1beta1.RecoveryRun)
 			if !ok {
 				return nil
 			}
 			return []string{value(run)}
 		}
 	}
-	target := func(run *v1alpha1.RecoveryRun) v1alpha1.Incarnation {
-		return ptr.Deref(run.Status.Target, v1alpha1.Incarnation{})
+	target := func(run *v1beta1.RecoveryRun) v1beta1.Incarnation {
+		return ptr.Deref(run.Status.Target, v1beta1.Incarnation{})
 	}
 	return map[string]client.IndexerFunc{
-		fieldFinished: of(func(run *v1alpha1.RecoveryRun) string {
+		fieldFinished: of(func(run *v1beta1.RecoveryRun) string {
 			if run.Status.FinishedAt == nil {
 				return ""
 			}
 			return "finished"
 		}),
-		fieldPlan:      of(func(run *v1alpha1.RecoveryRun) string { return run.Spec.PlanRef.Name }),
-		fieldOperation: of(func(run *v1alpha1.RecoveryRun) string { return string(run.Spec.Operation) }),
-		fieldCluster:   of(func(run *v1alpha1.RecoveryRun) string { return string(target(run).UID) }),
-		fieldSystem:    of(func(run *v1alpha1.RecoveryRun) string { return string(target(run).KubeSystemUID) }),
+		fieldPlan:      of(func(run *v1beta1.RecoveryRun) string { return run.Spec.PlanRef.Name }),
+		fieldOperation: of(func(run *v1beta1.RecoveryRun) string { return string(run.Spec.Operation) }),
+		fieldCluster:   of(func(run *v1beta1.RecoveryRun) string { return string(target(run).UID) }),
+		fieldSystem:    of(func(run *v1beta1.RecoveryRun) string { return string(target(run).KubeSystemUID) }),
 	}
 }
 
@@ -79,12 +79,12 @@ func Index(ctx context.Context, indexer client.FieldIndexer) error {
 	fields := Fields()
 	fields[fieldUnderWay] = underWay
 	for field, value := range fields {
-		if err := indexer.IndexField(ctx, &v1alpha1.RecoveryRun{}, field, value); err != nil {
+		if err := indexer.IndexField(ctx, &v1beta1.RecoveryRun{}, field, value); err != nil {
 			return fmt.Errorf("index runs by %s: %w", field, err)
 		}
 	}
 	for field, value := range PlanFields() {
-		if err := indexer.IndexField(ctx, &v1alpha1.RecoveryPlan{}, field, value); err != nil {
+		if err := indexer.IndexField(ctx, &v1beta1.RecoveryPlan{}, field, value); err != nil {
 			return fmt.Errorf("index plans by %s: %w", field, err)
 		}
 	}
@@ -98,7 +98,7 @@ const fieldUnderWay = "underWay"
 func UnderWay() client.ListOption { return client.MatchingFields{fieldUnderWay: "true"} }
 
 func underWay(o client.Object) []string {
-	if run, ok := o.(*v1alpha1.RecoveryRun); ok && run.Status.FinishedAt == nil && recovery.Current(run) != nil {
+	if run, ok := o.(*v1beta1.RecoveryRun); ok && run.Status.FinishedAt == nil && recovery.Current(run) != nil {
 		return []string{"true"}
 	}
 	return nil
@@ -106,6 +106,6 @@ func underWay(o client.Object) []string {
 
 // HasWork selects runs that still have something to do.
 func HasWork(o client.Object) bool {
-	run, ok := o.(*v1alpha1.RecoveryRun)
+	run, ok := o.(*v1beta1.RecoveryRun)
 	return ok && (run.Status.FinishedAt == nil || len(run.Finalizers) > 0)
 }

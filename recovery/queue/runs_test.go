@@ -7,19 +7,19 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestSlim checks that details are only removed from finished runs, because controllers update the
 // others from the cache.
 func TestSlim(t *testing.T) {
 	at := metav1.NewMicroTime(time.Unix(1e9, 0))
-	full := func(change func(*v1alpha1.RecoveryRun)) *v1alpha1.RecoveryRun {
-		run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: "run"}}
-		run.Status = v1alpha1.RecoveryRunStatus{
-			FinishedAt: &at, Failure: &v1alpha1.Failure{Reason: "Held", Message: "long"}, Phases: []v1alpha1.PhaseRecord{{Name: v1alpha1.PhaseWaves, Message: "long"}},
-			Pinned: &v1alpha1.PinnedInputs{Commit: "abc", Plan: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev", Path: "long"}}},
-			Target: &v1alpha1.Incarnation{UID: "new", Drain: &v1alpha1.DrainRecord{LeftCount: 1, Left: []v1alpha1.Leftover{{ID: "long"}}}},
+	full := func(change func(*v1beta1.RecoveryRun)) *v1beta1.RecoveryRun {
+		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: "run"}}
+		run.Status = v1beta1.RecoveryRunStatus{
+			FinishedAt: &at, Failure: &v1beta1.Failure{Reason: "Held", Message: "long"}, Phases: []v1beta1.PhaseRecord{{Name: v1beta1.PhaseWaves, Message: "long"}},
+			Pinned: &v1beta1.PinnedInputs{Commit: "abc", Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev", Path: "long"}}},
+			Target: &v1beta1.Incarnation{UID: "new", Drain: &v1beta1.DrainRecord{LeftCount: 1, Left: []v1beta1.Leftover{{ID: "long"}}}},
 		}
 		change(run)
 		return run
@@ -31,9 +31,9 @@ func TestSlim(t *testing.T) {
 		}
 		return string(raw)
 	}
-	for name, change := range map[string]func(*v1alpha1.RecoveryRun){
-		"under way":         func(run *v1alpha1.RecoveryRun) { run.Status.FinishedAt = nil },
-		"not yet tidied up": func(run *v1alpha1.RecoveryRun) { run.Finalizers = []string{"refloat.dev/run"} },
+	for name, change := range map[string]func(*v1beta1.RecoveryRun){
+		"under way":         func(run *v1beta1.RecoveryRun) { run.Status.FinishedAt = nil },
+		"not yet tidied up": func(run *v1beta1.RecoveryRun) { run.Finalizers = []string{"refloat.dev/run"} },
 	} {
 		before := text(full(change))
 		after, err := slim(full(change))
@@ -41,11 +41,11 @@ func TestSlim(t *testing.T) {
 			t.Errorf("%s: %v, %s, want %s", name, err, text(after), before)
 		}
 	}
-	after, err := slim(full(func(*v1alpha1.RecoveryRun) {}))
+	after, err := slim(full(func(*v1beta1.RecoveryRun) {}))
 	if err != nil {
 		t.Fatal(err)
 	}
-	run, ok := after.(*v1alpha1.RecoveryRun)
+	run, ok := after.(*v1beta1.RecoveryRun)
 	if s := run.Status; !ok || s.FinishedAt == nil || s.Failure.Reason != "Held" || s.Pinned.Plan.Cluster.Name != "dev" || s.Target.UID != "new" || s.Target.Drain.LeftCount != 1 {
 		t.Errorf("it lacks what controllers look at: %s", text(run))
 	}

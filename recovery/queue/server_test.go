@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -32,7 +32,7 @@ func TestRunsAreFound(t *testing.T) {
 		t.Fatal(err)
 	}
 	scheme := runtime.NewScheme()
-	if err := v1alpha1.AddToScheme(scheme); err != nil {
+	if err := v1beta1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)
 	}
 	c, err := client.New(plane.Config, client.Options{Scheme: scheme})
@@ -40,11 +40,11 @@ func TestRunsAreFound(t *testing.T) {
 		t.Fatal(err)
 	}
 	at := metav1.NewMicroTime(time.Unix(1e9, 0))
-	make := func(name, plan string, o v1alpha1.Operation, status v1alpha1.RecoveryRunStatus, labels map[string]string) {
+	make := func(name, plan string, o v1beta1.Operation, status v1beta1.RecoveryRunStatus, labels map[string]string) {
 		t.Helper()
-		run := &v1alpha1.RecoveryRun{
+		run := &v1beta1.RecoveryRun{
 			ObjectMeta: metav1.ObjectMeta{Namespace: scheduleload.Namespace, Name: name, Labels: labels},
-			Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: plan}, Operation: o},
+			Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: plan}, Operation: o},
 		}
 		if err := c.Create(t.Context(), run); err != nil {
 			t.Fatal(err)
@@ -54,11 +54,11 @@ func TestRunsAreFound(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	made := &v1alpha1.Incarnation{Name: "dev", UID: "cluster", KubeSystemUID: "system"}
-	make("old", "dev", v1alpha1.OperationRebuild, v1alpha1.RecoveryRunStatus{FinishedAt: &at}, map[string]string{queue.LabelPast: "Rebuild"})
-	make("last", "dev", v1alpha1.OperationRebuild, v1alpha1.RecoveryRunStatus{FinishedAt: &at, Target: made}, nil)
-	make("now", "dev", v1alpha1.OperationDrill, v1alpha1.RecoveryRunStatus{StartedAt: &at}, nil)
-	make("other", "test", v1alpha1.OperationTeardown, v1alpha1.RecoveryRunStatus{}, nil)
+	made := &v1beta1.Incarnation{Name: "dev", UID: "cluster", KubeSystemUID: "system"}
+	make("old", "dev", v1beta1.OperationRebuild, v1beta1.RecoveryRunStatus{FinishedAt: &at}, map[string]string{queue.LabelPast: "Rebuild"})
+	make("last", "dev", v1beta1.OperationRebuild, v1beta1.RecoveryRunStatus{FinishedAt: &at, Target: made}, nil)
+	make("now", "dev", v1beta1.OperationDrill, v1beta1.RecoveryRunStatus{StartedAt: &at}, nil)
+	make("other", "test", v1beta1.OperationTeardown, v1beta1.RecoveryRunStatus{}, nil)
 
 	cached, err := cache.New(plane.Config, cache.Options{Scheme: scheme, ByObject: queue.Cached()})
 	if err != nil {
@@ -81,7 +81,7 @@ func TestRunsAreFound(t *testing.T) {
 		"present":      {queue.Present(), "last now other", "last now other"},
 		"unfinished":   {queue.Unfinished(), "now other", "now other"},
 		"of a plan":    {queue.OfPlan("dev"), "last now old", "last now"},
-		"of a kind":    {queue.Of(v1alpha1.OperationRebuild), "last old", "last"},
+		"of a kind":    {queue.Of(v1beta1.OperationRebuild), "last old", "last"},
 		"by cluster":   {queue.ThatMade(made.UID), "last", "last"},
 		"from inside":  {queue.ThatFound(made.KubeSystemUID), "last", "last"},
 		"none of them": {queue.ThatMade("another"), "", ""},
@@ -90,7 +90,7 @@ func TestRunsAreFound(t *testing.T) {
 			client.Reader
 			want string
 		}{{c, test.served}, {cached, test.cached}} {
-			list := &v1alpha1.RecoveryRunList{}
+			list := &v1beta1.RecoveryRunList{}
 			if err := from.List(t.Context(), list, client.InNamespace(scheduleload.Namespace), test.selected); err != nil {
 				t.Errorf("%s: %v", name, err)
 			}

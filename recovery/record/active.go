@@ -7,7 +7,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -18,7 +18,7 @@ type Records struct{ *access.Access }
 
 // activeFor returns the active role of a plan's cluster; nil if it never failed over. It returns a Fault if the record
 // and the plan contradict each other.
-func (r *Records) activeFor(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*v1alpha1.ActiveRole, error) {
+func (r *Records) activeFor(ctx context.Context, plan *v1beta1.RecoveryPlan) (*v1beta1.ActiveRole, error) {
 	cluster, last := plan.Spec.Cluster.Name, plan.Status.Active
 	record, err := r.ClusterRecord(ctx, plan.Namespace, cluster)
 	if err != nil {
@@ -53,8 +53,8 @@ func (r *Records) activeFor(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*
 }
 
 // ofClusters reads the active roles of primary clusters, whose plans may be gone; nil for those without one.
-func (r *Records) ofClusters(ctx context.Context, namespace string, clusters []string) (map[string]*v1alpha1.ActiveRole, error) {
-	roles := map[string]*v1alpha1.ActiveRole{}
+func (r *Records) ofClusters(ctx context.Context, namespace string, clusters []string) (map[string]*v1beta1.ActiveRole, error) {
+	roles := map[string]*v1beta1.ActiveRole{}
 	for _, name := range clusters {
 		record, err := r.ClusterRecord(ctx, namespace, name)
 		if err != nil {
@@ -67,9 +67,9 @@ func (r *Records) ofClusters(ctx context.Context, namespace string, clusters []s
 
 // NewReplaced returns a function that returns why a rebuild of a plan would be refused: another
 // plan's cluster is active in its place, or the record is outdated.
-func NewReplaced(reader client.Reader) func(context.Context, *v1alpha1.RecoveryPlan) (string, error) {
+func NewReplaced(reader client.Reader) func(context.Context, *v1beta1.RecoveryPlan) (string, error) {
 	r := &Records{Access: &access.Access{Reader: reader}}
-	return func(ctx context.Context, plan *v1alpha1.RecoveryPlan) (string, error) {
+	return func(ctx context.Context, plan *v1beta1.RecoveryPlan) (string, error) {
 		fault, err := r.Replaced(ctx, plan)
 		if err != nil || fault == nil {
 			return "", err
@@ -80,7 +80,7 @@ func NewReplaced(reader client.Reader) func(context.Context, *v1alpha1.RecoveryP
 
 // Replaced returns why a plan's cluster must not be created: another one is active in its place; nil
 // if it may be.
-func (r *Records) Replaced(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*recovery.Fault, error) {
+func (r *Records) Replaced(ctx context.Context, plan *v1beta1.RecoveryPlan) (*recovery.Fault, error) {
 	record, err := r.activeFor(ctx, plan)
 	if fault := recovery.AsFault(err); fault != nil {
 		return fault, nil
@@ -96,7 +96,7 @@ func (r *Records) ObserveSides(ctx context.Context, o *recovery.Observation) err
 	run := o.Run
 	if !recovery.FailsOver(run) {
 		var err error
-		if run.Spec.Operation == v1alpha1.OperationRebuild {
+		if run.Spec.Operation == v1beta1.OperationRebuild {
 			o.Sides.Fault, err = r.Replaced(ctx, o.Plan)
 		} else if of := run.Spec.Rehearses; of != nil {
 			o.Sides.From, err = r.PlanNamed(ctx, run.Namespace, of.Name)
@@ -148,7 +148,7 @@ func (r *Records) ObserveSides(ctx context.Context, o *recovery.Observation) err
 }
 
 // findPlans replaces the names in a record with those of the plans that its clusters have now.
-func (r *Records) findPlans(ctx context.Context, of *v1alpha1.RecoveryPlan, record *v1alpha1.ActiveRole) error {
+func (r *Records) findPlans(ctx context.Context, of *v1beta1.RecoveryPlan, record *v1beta1.ActiveRole) error {
 	find := func(plan *string, cluster string) error {
 		if cluster == "" || cluster == of.Spec.Cluster.Name {
 			return nil
@@ -169,7 +169,7 @@ func (r *Records) findPlans(ctx context.Context, of *v1alpha1.RecoveryPlan, reco
 
 // refuseTaken refuses clusters that are active, or about to be, for other primary clusters.
 func (r *Records) refuseTaken(ctx context.Context, o *recovery.Observation) error {
-	for _, side := range []*v1alpha1.RecoveryPlan{o.Sides.From, o.Sides.To} {
+	for _, side := range []*v1beta1.RecoveryPlan{o.Sides.From, o.Sides.To} {
 		if side == nil {
 			continue
 		}
@@ -186,13 +186,13 @@ func (r *Records) refuseTaken(ctx context.Context, o *recovery.Observation) erro
 
 // rolesNaming returns the active roles that may name a cluster, by their primary: its own, and those of the clusters
 // for which it may have taken over. A user can delete any of the records, so it also asks the plans.
-func (r *Records) rolesNaming(ctx context.Context, namespace, cluster string) (map[string]*v1alpha1.ActiveRole, error) {
+func (r *Records) rolesNaming(ctx context.Context, namespace, cluster string) (map[string]*v1beta1.ActiveRole, error) {
 	record, err := r.ClusterRecord(ctx, namespace, cluster)
 	if err != nil {
 		return nil, err
 	}
-	var served []v1alpha1.RecoveryPlan
-	plans := &v1alpha1.RecoveryPlanList{}
+	var served []v1beta1.RecoveryPlan
+	plans := &v1beta1.RecoveryPlanList{}
 	err = r.Pages(ctx, namespace, plans, func() {
 		for _, plan := range plans.Items {
 			if last := plan.Status.Active; last != nil && last.Cluster == cluster {
@@ -211,7 +211,7 @@ func (r *Records) rolesNaming(ctx context.Context, namespace, cluster string) (m
 	roles[cluster] = record.Active
 	for _, plan := range served {
 		if primary := plan.Spec.Cluster.Name; Outdated(&plan, roles[primary]) {
-			roles[primary] = &v1alpha1.ActiveRole{ActiveStatus: *plan.Status.Active}
+			roles[primary] = &v1beta1.ActiveRole{ActiveStatus: *plan.Status.Active}
 		}
 	}
 	return roles, nil
@@ -220,14 +220,14 @@ func (r *Records) rolesNaming(ctx context.Context, namespace, cluster string) (m
 // Active reads which cluster is active for a primary plan, with the plans that the clusters have now; nil if
 // it never failed over. It answers from the plan's status if the record is outdated or the user may not read it,
 // so no run may decide by it.
-func Active(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) (*v1alpha1.ActiveRole, error) {
+func Active(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan) (*v1beta1.ActiveRole, error) {
 	r := &Records{Access: &access.Access{Reader: c}}
 	role, err := r.activeFor(ctx, plan)
 	if err != nil && !apierrors.IsForbidden(err) && recovery.AsFault(err) == nil {
 		return nil, err
 	}
 	if last := plan.Status.Active; err != nil && last != nil {
-		role = &v1alpha1.ActiveRole{ActiveStatus: *last}
+		role = &v1beta1.ActiveRole{ActiveStatus: *last}
 	}
 	if role == nil {
 		return nil, nil
@@ -237,7 +237,7 @@ func Active(ctx context.Context, c client.Reader, plan *v1alpha1.RecoveryPlan) (
 
 // OpenedBy returns the run that left the active-cluster record open, from the record if the run was
 // deleted; nil if there is none.
-func (r *Records) OpenedBy(ctx context.Context, run *v1alpha1.RecoveryRun) (*v1alpha1.RecoveryRun, error) {
+func (r *Records) OpenedBy(ctx context.Context, run *v1beta1.RecoveryRun) (*v1beta1.RecoveryRun, error) {
 	record, err := r.ClusterRecord(ctx, run.Namespace, run.Status.Failover.PrimaryCluster)
 	s := record.Active
 	if err != nil || s == nil || s.Pending.Cluster != run.Status.Failover.To.Cluster {

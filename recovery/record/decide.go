@@ -4,27 +4,27 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // Remembered rebuilds a deleted run that left a transition open from the active-cluster record.
-func Remembered(s *v1alpha1.ActiveRole, to v1alpha1.FailoverSide) *v1alpha1.RecoveryRun {
-	run := &v1alpha1.RecoveryRun{}
+func Remembered(s *v1beta1.ActiveRole, to v1beta1.FailoverSide) *v1beta1.RecoveryRun {
+	run := &v1beta1.RecoveryRun{}
 	run.Name, run.UID = s.Pending.Run.Name, s.Pending.Run.UID
-	run.Status = v1alpha1.RecoveryRunStatus{
+	run.Status = v1beta1.RecoveryRunStatus{
 		StartedAt: &s.Pending.StartedAt, FinishedAt: &s.Pending.StartedAt,
-		Failure:  &v1alpha1.Failure{Phase: v1alpha1.PhaseProvision, Reason: v1alpha1.ReasonRunDeleted},
-		Failover: &v1alpha1.FailoverRecord{To: to},
-		Pinned:   &v1alpha1.PinnedInputs{ClusterDigest: s.Pending.ClusterDigest},
-		Target:   &v1alpha1.Incarnation{Name: to.Cluster}, // the mark on the Cluster shows whether the run created it
+		Failure:  &v1beta1.Failure{Phase: v1beta1.PhaseProvision, Reason: v1beta1.ReasonRunDeleted},
+		Failover: &v1beta1.FailoverRecord{To: to},
+		Pinned:   &v1beta1.PinnedInputs{ClusterDigest: s.Pending.ClusterDigest},
+		Target:   &v1beta1.Incarnation{Name: to.Cluster}, // the mark on the Cluster shows whether the run created it
 	}
 	return run
 }
 
 // Outgoing returns which plan has to be fenced for another one to take over. The next run either
 // completes or undoes an unfinished transition.
-func Outgoing(primary string, s *v1alpha1.ActiveRole, to string) (string, *recovery.Fault) {
+func Outgoing(primary string, s *v1beta1.ActiveRole, to string) (string, *recovery.Fault) {
 	from := primary
 	if s != nil {
 		from = s.Plan
@@ -34,12 +34,12 @@ func Outgoing(primary string, s *v1alpha1.ActiveRole, to string) (string, *recov
 	case to == s.Plan:
 		from = s.Pending.Plan
 	default:
-		return "", recovery.Faultf(v1alpha1.ReasonTransitionOpen,
+		return "", recovery.Faultf(v1beta1.ReasonTransitionOpen,
 			"the failover of run %s from plan %s to plan %s is unfinished: first fail over to %s to complete it, or to %s to undo it",
 			s.Pending.Run.Name, s.Plan, s.Pending.Plan, s.Pending.Plan, s.Plan)
 	}
 	if from == to {
-		return "", recovery.Faultf(v1alpha1.ReasonAlreadyActive, "the cluster of plan %s is already active; nothing was done", to)
+		return "", recovery.Faultf(v1beta1.ReasonAlreadyActive, "the cluster of plan %s is already active; nothing was done", to)
 	}
 	return from, nil
 }
@@ -47,14 +47,14 @@ func Outgoing(primary string, s *v1alpha1.ActiveRole, to string) (string, *recov
 // PlanOfActive returns the plan of a cluster that the active-cluster record names. recorded was its plan
 // when the record was written, and plans are those for the cluster now. A plan can be renamed or given
 // another cluster, and a fence must still reach the cluster that serves users.
-func PlanOfActive(cluster, recorded string, plans []v1alpha1.RecoveryPlan) (string, *recovery.Fault) {
+func PlanOfActive(cluster, recorded string, plans []v1beta1.RecoveryPlan) (string, *recovery.Fault) {
 	switch {
-	case slices.ContainsFunc(plans, func(p v1alpha1.RecoveryPlan) bool { return p.Name == recorded }):
+	case slices.ContainsFunc(plans, func(p v1beta1.RecoveryPlan) bool { return p.Name == recorded }):
 		return recorded, nil
 	case len(plans) == 1:
 		return plans[0].Name, nil
 	}
-	return "", recovery.Faultf(v1alpha1.ReasonPlanNotFound,
+	return "", recovery.Faultf(v1beta1.ReasonPlanNotFound,
 		"cluster %s took over with plan %s, which no longer exists or is for another cluster now; nothing was done. "+
 			"Apply that plan with spec.cluster.name %s, then start another run",
 		cluster, recorded, cluster)
@@ -62,7 +62,7 @@ func PlanOfActive(cluster, recorded string, plans []v1alpha1.RecoveryPlan) (stri
 
 // Outdated reports whether the record of a plan's cluster lacks a failover that the plan's status has. The record
 // was then deleted, edited or restored from an older backup, or the plan names another cluster now.
-func Outdated(plan *v1alpha1.RecoveryPlan, s *v1alpha1.ActiveRole) bool {
+func Outdated(plan *v1beta1.RecoveryPlan, s *v1beta1.ActiveRole) bool {
 	last := plan.Status.Active
 	switch {
 	case last == nil:
@@ -77,10 +77,10 @@ func Outdated(plan *v1alpha1.RecoveryPlan, s *v1alpha1.ActiveRole) bool {
 
 // clusterRenamed returns a Fault if the last failover of a plan is still in effect under another name of
 // its cluster. records are those of the clusters for which the standby in the plan's status took over.
-func clusterRenamed(plan *v1alpha1.RecoveryPlan, records map[string]*v1alpha1.ActiveRole) *recovery.Fault {
+func clusterRenamed(plan *v1beta1.RecoveryPlan, records map[string]*v1beta1.ActiveRole) *recovery.Fault {
 	for _, cluster := range slices.Sorted(maps.Keys(records)) {
 		if s := records[cluster]; s != nil && cluster != plan.Spec.Cluster.Name && s.Run == plan.Status.Active.Run {
-			return recovery.Faultf(v1alpha1.ReasonActiveUnknown,
+			return recovery.Faultf(v1beta1.ReasonActiveUnknown,
 				"cluster %s is active for plan %s, whose spec.cluster.name was %s then. "+
 					"Set that name again and fail back, or create the plan again if both clusters may run",
 				s.Cluster, plan.Name, cluster)
@@ -90,9 +90,9 @@ func clusterRenamed(plan *v1alpha1.RecoveryPlan, records map[string]*v1alpha1.Ac
 }
 
 // lostFailover says how to repair a record that is Outdated.
-func lostFailover(plan *v1alpha1.RecoveryPlan) *recovery.Fault {
+func lostFailover(plan *v1beta1.RecoveryPlan) *recovery.Fault {
 	last := plan.Status.Active
-	return recovery.Faultf(v1alpha1.ReasonActiveUnknown,
+	return recovery.Faultf(v1beta1.ReasonActiveUnknown,
 		"ClusterRecord %s lacks the failover of run %s, probably because it was deleted, edited or restored; if cluster %s is still active, "+
 			"run: kubectl patch clusterrecord %[1]s -n %[4]s --type merge "+
 			`-p '{"spec":{"active":{"run":%[2]q,"cluster":%[3]q,"plan":%[5]q,"epoch":%[6]d,"pending":null}}}'`,
@@ -102,11 +102,11 @@ func lostFailover(plan *v1alpha1.RecoveryPlan) *recovery.Fault {
 // Idle reports whether an unfinished transition created nothing for the new cluster and sent no
 // users there. That cluster may be an unchanged standby and must not be deleted. It is false if
 // unknown, because the run that opened the transition is gone or continued an earlier one.
-func Idle(s *v1alpha1.ActiveRole, from string, opened *v1alpha1.RecoveryRun) bool {
+func Idle(s *v1beta1.ActiveRole, from string, opened *v1beta1.RecoveryRun) bool {
 	if s == nil || s.Pending.Plan == "" || s.Pending.Plan != from || opened == nil || opened.UID != s.Pending.Run.UID {
 		return false
 	}
-	for _, phase := range []v1alpha1.Phase{v1alpha1.PhaseProvision, v1alpha1.PhaseSwitch, v1alpha1.PhaseCommit} {
+	for _, phase := range []v1beta1.Phase{v1beta1.PhaseProvision, v1beta1.PhaseSwitch, v1beta1.PhaseCommit} {
 		if recovery.Entered(opened, phase) != nil {
 			return false
 		}
@@ -116,10 +116,10 @@ func Idle(s *v1alpha1.ActiveRole, from string, opened *v1alpha1.RecoveryRun) boo
 
 // Bound returns why a cluster cannot take part in a failover: it is active, or about to be, for another
 // primary cluster, whose users a fence would cut off. records are those of the other primaries.
-func Bound(cluster string, records map[string]*v1alpha1.ActiveRole) *recovery.Fault {
+func Bound(cluster string, records map[string]*v1beta1.ActiveRole) *recovery.Fault {
 	for _, primary := range slices.Sorted(maps.Keys(records)) {
 		if s := records[primary]; s != nil && (s.Cluster == cluster || s.Pending.Cluster == cluster) {
-			return recovery.Faultf(v1alpha1.ReasonActiveForAnother,
+			return recovery.Faultf(v1beta1.ReasonActiveForAnother,
 				"cluster %s is active for the users of cluster %s, or about to be (epoch %d), and a failover here could stop it. "+
 					"Fail back to %[2]s first, or delete its plan and its ClusterRecord if it is gone for good",
 				cluster, primary, s.Epoch)
@@ -130,17 +130,17 @@ func Bound(cluster string, records map[string]*v1alpha1.ActiveRole) *recovery.Fa
 
 // ActiveElsewhere returns a Fault if another plan's cluster is active in place of this plan's, or
 // is about to be; nil if none is.
-func ActiveElsewhere(plan string, s *v1alpha1.ActiveRole) *recovery.Fault {
+func ActiveElsewhere(plan string, s *v1beta1.ActiveRole) *recovery.Fault {
 	switch {
 	case s == nil:
 		return nil
 	case s.Plan != plan:
-		return recovery.Faultf(v1alpha1.ReasonNotActive,
+		return recovery.Faultf(v1beta1.ReasonNotActive,
 			"plan %s has been active for plan %s since run %s (epoch %d), and a rebuild would bring back the fenced cluster; "+
 				"fail back instead (refloat failover back %s)",
 			s.Plan, plan, s.Run, s.Epoch, plan)
 	case s.Pending.Plan != "" && s.Pending.Plan != plan:
-		return recovery.Faultf(v1alpha1.ReasonNotActive,
+		return recovery.Faultf(v1beta1.ReasonNotActive,
 			"run %s fenced plan %s for a failover to plan %s (epoch %d) and is unfinished; "+
 				"fail over to %[3]s to complete it, or undo it (refloat failover back %[2]s)",
 			s.Pending.Run.Name, plan, s.Pending.Plan, s.Epoch)

@@ -6,7 +6,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/failover"
@@ -40,7 +40,7 @@ func (l *Locks) Read(ctx context.Context, o recovery.Observation) (recovery.Lock
 
 // state returns what a holder means for a run. Finished and deleted runs do not count, because they
 // may not have released their lock.
-func (l *Locks) state(ctx context.Context, run *v1alpha1.RecoveryRun, holder *v1alpha1.RunIdentity) (recovery.Lock, error) {
+func (l *Locks) state(ctx context.Context, run *v1beta1.RecoveryRun, holder *v1beta1.RunIdentity) (recovery.Lock, error) {
 	if holder == nil {
 		return recovery.Lock{State: recovery.LockFree}, nil
 	}
@@ -58,8 +58,8 @@ func (l *Locks) state(ctx context.Context, run *v1alpha1.RecoveryRun, holder *v1
 }
 
 // findRun reads a run that a record names; nil if it is gone.
-func findRun(ctx context.Context, reader client.Reader, namespace string, id v1alpha1.RunIdentity) (*v1alpha1.RecoveryRun, error) {
-	run, err := access.Optional(ctx, reader, "run", client.ObjectKey{Namespace: namespace, Name: id.Name}, &v1alpha1.RecoveryRun{})
+func findRun(ctx context.Context, reader client.Reader, namespace string, id v1beta1.RunIdentity) (*v1beta1.RecoveryRun, error) {
+	run, err := access.Optional(ctx, reader, "run", client.ObjectKey{Namespace: namespace, Name: id.Name}, &v1beta1.RecoveryRun{})
 	if run == nil || run.UID != id.UID {
 		return nil, err
 	}
@@ -71,10 +71,10 @@ func findRun(ctx context.Context, reader client.Reader, namespace string, id v1a
 func (l *Locks) Take(ctx context.Context, o recovery.Observation) error {
 	for _, cluster := range failover.LockedClusters(o) {
 		var lock recovery.Lock
-		err := l.ChangeClusterRecord(ctx, o.Run.Namespace, cluster, func(record *v1alpha1.ClusterRecordSpec) (err error) {
+		err := l.ChangeClusterRecord(ctx, o.Run.Namespace, cluster, func(record *v1beta1.ClusterRecordSpec) (err error) {
 			lock, err = l.state(ctx, o.Run, record.Holder)
 			if lock.State == recovery.LockFree {
-				record.Holder = &v1alpha1.RunIdentity{Name: o.Run.Name, UID: o.Run.UID}
+				record.Holder = &v1beta1.RunIdentity{Name: o.Run.Name, UID: o.Run.UID}
 			}
 			return err
 		})
@@ -88,14 +88,14 @@ func (l *Locks) Take(ctx context.Context, o recovery.Observation) error {
 // Release frees the locks that this run holds. If the run continues, it notifies the waiting
 // runs, which otherwise happens when the run ends.
 func (l *Locks) Release(ctx context.Context, o recovery.Observation) error {
-	waiting := &v1alpha1.RecoveryRunList{}
+	waiting := &v1beta1.RecoveryRunList{}
 	if o.Run.Status.FinishedAt == nil {
 		if err := l.Client.List(ctx, waiting, client.InNamespace(o.Run.Namespace), queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
 			return fmt.Errorf("list the runs that wait for the lock of run %s: %w", o.Run.Name, err)
 		}
 	}
 	for _, cluster := range failover.LockedClusters(o) {
-		err := l.ChangeClusterRecord(ctx, o.Run.Namespace, cluster, func(record *v1alpha1.ClusterRecordSpec) error {
+		err := l.ChangeClusterRecord(ctx, o.Run.Namespace, cluster, func(record *v1beta1.ClusterRecordSpec) error {
 			if record.Holder != nil && record.Holder.UID == o.Run.UID {
 				record.Holder = nil
 			}

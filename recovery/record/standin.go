@@ -4,16 +4,16 @@ import (
 	"context"
 	"maps"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // ObserveStandIn checks whether a teardown or a scheduled rebuild would delete a cluster that is active
 // in place of another. Users may rebuild such a cluster. The records of the clusters decide, because a
 // mark is lost when the Cluster is recreated, and a plan can be deleted.
-func (r *Records) ObserveStandIn(ctx context.Context, o *recovery.Observation, phase v1alpha1.Phase) error {
+func (r *Records) ObserveStandIn(ctx context.Context, o *recovery.Observation, phase v1beta1.Phase) error {
 	run, previous := o.Run, o.Run.Status.Previous
-	about := previous != nil && previous.DeleteRequestedAt == nil && (phase == v1alpha1.PhaseApproval || phase == v1alpha1.PhaseTeardown)
+	about := previous != nil && previous.DeleteRequestedAt == nil && (phase == v1beta1.PhaseApproval || phase == v1beta1.PhaseTeardown)
 	if !about || !takesDown(run) {
 		return nil
 	}
@@ -23,7 +23,7 @@ func (r *Records) ObserveStandIn(ctx context.Context, o *recovery.Observation, p
 		return err
 	}
 	// The mark counts if no record explains it, because that record was deleted. A primary has the mark after a failback.
-	maps.DeleteFunc(roles, func(_ string, s *v1alpha1.ActiveRole) bool { return s == nil })
+	maps.DeleteFunc(roles, func(_ string, s *v1beta1.ActiveRole) bool { return s == nil })
 	o.ActiveForAnother = o.Cluster.Active && len(roles) == 0
 	delete(roles, cluster)
 	for _, s := range roles {
@@ -36,6 +36,6 @@ func (r *Records) ObserveStandIn(ctx context.Context, o *recovery.Observation, p
 }
 
 // takesDown reports whether a run deletes a cluster for good or on a schedule.
-func takesDown(run *v1alpha1.RecoveryRun) bool {
-	return run.Spec.Operation == v1alpha1.OperationTeardown || run.Spec.Operation == v1alpha1.OperationRebuild && run.Spec.Schedule != nil
+func takesDown(run *v1beta1.RecoveryRun) bool {
+	return run.Spec.Operation == v1beta1.OperationTeardown || run.Spec.Operation == v1beta1.OperationRebuild && run.Spec.Schedule != nil
 }

@@ -8,19 +8,19 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 // transition changes the active role in the record of the primary cluster, if this process still has the run.
-func (r *Records) transition(ctx context.Context, o recovery.Observation, change func(*v1alpha1.ActiveRole) error) error {
+func (r *Records) transition(ctx context.Context, o recovery.Observation, change func(*v1beta1.ActiveRole) error) error {
 	if err := r.OwnsRun(ctx, o); err != nil {
 		return err
 	}
-	return r.ChangeClusterRecord(ctx, o.Run.Namespace, o.Run.Status.Failover.PrimaryCluster, func(record *v1alpha1.ClusterRecordSpec) error {
-		record.Active = cmp.Or(record.Active, &v1alpha1.ActiveRole{})
+	return r.ChangeClusterRecord(ctx, o.Run.Namespace, o.Run.Status.Failover.PrimaryCluster, func(record *v1beta1.ClusterRecordSpec) error {
+		record.Active = cmp.Or(record.Active, &v1beta1.ActiveRole{})
 		return change(record.Active)
 	})
 }
@@ -30,12 +30,12 @@ func (r *Records) transition(ctx context.Context, o recovery.Observation, change
 func (r *Records) Begin(ctx context.Context, o recovery.Observation) (int64, error) {
 	run, f := o.Run, o.Run.Status.Failover
 	epoch := f.FoundEpoch + 1
-	err := r.transition(ctx, o, func(s *v1alpha1.ActiveRole) error {
+	err := r.transition(ctx, o, func(s *v1beta1.ActiveRole) error {
 		if s.Pending.Run.UID == run.UID {
 			return nil
 		}
 		if s.Epoch != f.FoundEpoch {
-			return recovery.Faultf(v1alpha1.ReasonActiveChanged,
+			return recovery.Faultf(v1beta1.ReasonActiveChanged,
 				"the active cluster of plan %s changed during the preflight (epoch %d, not %d); start another run",
 				run.Spec.PlanRef.Name, s.Epoch, f.FoundEpoch)
 		}
@@ -44,10 +44,10 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) (int64, err
 			return err
 		}
 		s.Plan, s.Cluster, s.Epoch = f.From.Plan, f.From.Cluster, epoch
-		s.Pending = v1alpha1.PendingFailover{
+		s.Pending = v1beta1.PendingFailover{
 			Plan:          f.To.Plan,
 			Cluster:       f.To.Cluster,
-			Run:           v1alpha1.RunIdentity{Name: run.Name, UID: run.UID},
+			Run:           v1beta1.RunIdentity{Name: run.Name, UID: run.UID},
 			StartedAt:     *run.Status.StartedAt,
 			ClusterDigest: run.Status.Pinned.ClusterDigest,
 			Untouched:     idle,
@@ -67,7 +67,7 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) (int64, err
 
 // stillIdle reports whether earlier runs left the new cluster alone: no transition is open, or the same
 // one is and created nothing. However often it is begun, undoing it must not touch that cluster.
-func (r *Records) stillIdle(ctx context.Context, run *v1alpha1.RecoveryRun, s *v1alpha1.ActiveRole) (bool, error) {
+func (r *Records) stillIdle(ctx context.Context, run *v1beta1.RecoveryRun, s *v1beta1.ActiveRole) (bool, error) {
 	if s.Pending.Cluster != run.Status.Failover.To.Cluster {
 		return s.Pending.Plan == "", nil
 	}
@@ -76,7 +76,7 @@ func (r *Records) stillIdle(ctx context.Context, run *v1alpha1.RecoveryRun, s *v
 }
 
 // markActive sets the mark on a Cluster, if it still exists.
-func (r *Records) markActive(ctx context.Context, run *v1alpha1.RecoveryRun, inc *v1alpha1.Incarnation, epoch int64, serves bool) error {
+func (r *Records) markActive(ctx context.Context, run *v1beta1.RecoveryRun, inc *v1beta1.Incarnation, epoch int64, serves bool) error {
 	if inc == nil || inc.UID == "" {
 		return nil
 	}
@@ -94,22 +94,22 @@ func (r *Records) markActive(ctx context.Context, run *v1alpha1.RecoveryRun, inc
 // Commit ends the transition with the new cluster active, and copies that to the plan's status.
 func (r *Records) Commit(ctx context.Context, o recovery.Observation) error {
 	run, to, epoch := o.Run, o.Run.Status.Failover.To, o.Run.Status.Failover.Epoch
-	active := v1alpha1.ActiveStatus{
+	active := v1beta1.ActiveStatus{
 		Plan: to.Plan, Cluster: to.Cluster, UID: run.Status.Target.UID, Epoch: epoch, Since: metav1.NewMicroTime(o.Now), Run: run.Name,
 	}
 	if err := r.markActive(ctx, run, run.Status.Target, epoch, true); err != nil {
 		return err
 	}
-	err := r.transition(ctx, o, func(s *v1alpha1.ActiveRole) error {
+	err := r.transition(ctx, o, func(s *v1beta1.ActiveRole) error {
 		if s.Run == run.Name && s.Pending.Plan == "" && s.Epoch == epoch {
 			return nil
 		}
 		if s.Pending.Run.UID != run.UID || s.Epoch != epoch {
-			return recovery.Faultf(v1alpha1.ReasonActiveChanged,
+			return recovery.Faultf(v1beta1.ReasonActiveChanged,
 				"ClusterRecord %s no longer has this failover (epoch %d, not %d), because it was changed or deleted; start the failover again",
 				run.Status.Failover.PrimaryCluster, s.Epoch, epoch)
 		}
-		*s = v1alpha1.ActiveRole{ActiveStatus: active}
+		*s = v1beta1.ActiveRole{ActiveStatus: active}
 		return nil
 	})
 	if err != nil {
@@ -125,7 +125,7 @@ func (r *Records) Commit(ctx context.Context, o recovery.Observation) error {
 	return r.show(ctx, plan, active)
 }
 
-func (r *Records) show(ctx context.Context, plan *v1alpha1.RecoveryPlan, active v1alpha1.ActiveStatus) error {
+func (r *Records) show(ctx context.Context, plan *v1beta1.RecoveryPlan, active v1beta1.ActiveStatus) error {
 	plan.Status.Active = &active
 	if err := r.Client.Status().Update(ctx, plan); err != nil {
 		return fmt.Errorf("record the active cluster in the status of plan %s: %w", plan.Name, err)
@@ -135,7 +135,7 @@ func (r *Records) show(ctx context.Context, plan *v1alpha1.RecoveryPlan, active 
 
 // Inform copies the active cluster into the status of a plan that was renamed or created again after a failover.
 // Policies read it there. A second plan for the cluster may be a mistake, and gets no copy.
-func (r *Records) Inform(ctx context.Context, plan *v1alpha1.RecoveryPlan) error {
+func (r *Records) Inform(ctx context.Context, plan *v1beta1.RecoveryPlan) error {
 	if plan.Status.Active != nil {
 		return nil
 	}

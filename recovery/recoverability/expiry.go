@@ -8,7 +8,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -24,28 +24,28 @@ const (
 )
 
 // sorted returns the expiries as the status has them, the earliest first and each only once.
-func sorted(expiries []Expiry) []v1alpha1.Expiry {
-	var all []v1alpha1.Expiry
+func sorted(expiries []Expiry) []v1beta1.Expiry {
+	var all []v1beta1.Expiry
 	for _, e := range expiries {
 		if at := e.At.UTC().Truncate(time.Second); at.Year() > 1 && at.Year() < lastYear { // 9999 means never, see RFC 5280
-			all = append(all, v1alpha1.Expiry{Subject: text.Shorten(oneLine(e.Subject), maxSubject), At: metav1.NewTime(at), Blocks: e.Blocks})
+			all = append(all, v1beta1.Expiry{Subject: text.Shorten(oneLine(e.Subject), maxSubject), At: metav1.NewTime(at), Blocks: e.Blocks})
 		}
 	}
-	blocking := func(e v1alpha1.Expiry) int {
+	blocking := func(e v1beta1.Expiry) int {
 		if e.Blocks {
 			return 0
 		}
 		return 1
 	}
-	slices.SortFunc(all, func(a, b v1alpha1.Expiry) int {
+	slices.SortFunc(all, func(a, b v1beta1.Expiry) int {
 		return cmp.Or(a.At.Compare(b.At.Time), cmp.Compare(a.Subject, b.Subject), cmp.Compare(blocking(a), blocking(b)))
 	})
-	return slices.CompactFunc(all, func(a, b v1alpha1.Expiry) bool { return a.Subject == b.Subject && a.At.Equal(&b.At) })
+	return slices.CompactFunc(all, func(a, b v1beta1.Expiry) bool { return a.Subject == b.Subject && a.At.Equal(&b.At) })
 }
 
 // listed returns the sorted expiries that fit into the status: the last that have passed, and the
 // next ones. The next that blocks a rebuild is always among them.
-func listed(all []v1alpha1.Expiry, now time.Time) []v1alpha1.Expiry {
+func listed(all []v1beta1.Expiry, now time.Time) []v1beta1.Expiry {
 	past := 0
 	for past < len(all) && !all[past].At.After(now) {
 		past++
@@ -60,8 +60,8 @@ func listed(all []v1alpha1.Expiry, now time.Time) []v1alpha1.Expiry {
 
 // nextBlocking returns the first of the sorted expiries after a time that blocks a rebuild; nil if
 // there is none.
-func nextBlocking(all []v1alpha1.Expiry, after time.Time) *v1alpha1.Expiry {
-	if i := slices.IndexFunc(all, func(e v1alpha1.Expiry) bool { return e.Blocks && e.At.After(after) }); i >= 0 {
+func nextBlocking(all []v1beta1.Expiry, after time.Time) *v1beta1.Expiry {
+	if i := slices.IndexFunc(all, func(e v1beta1.Expiry) bool { return e.Blocks && e.At.After(after) }); i >= 0 {
 		return &all[i]
 	}
 	return nil
@@ -69,7 +69,7 @@ func nextBlocking(all []v1alpha1.Expiry, after time.Time) *v1alpha1.Expiry {
 
 // nearExpiries warns of the dates in the next 30 days.
 func nearExpiries(f Facts) []Fault {
-	near := slices.DeleteFunc(sorted(f.Expiries), func(e v1alpha1.Expiry) bool { return !e.At.After(f.Now) || e.At.Sub(f.Now) > notice })
+	near := slices.DeleteFunc(sorted(f.Expiries), func(e v1beta1.Expiry) bool { return !e.At.After(f.Now) || e.At.Sub(f.Now) > notice })
 	var out []Fault
 	for i, e := range near {
 		message := fmt.Sprintf("%s expires on %s, %s", e.Subject, Day(e.At.Time), Left(f.Now, e.At.Time))
@@ -104,6 +104,6 @@ func Left(now, at time.Time) string {
 }
 
 // until describes the expiry after which a rebuild fails.
-func until(e *v1alpha1.Expiry) string {
+func until(e *v1beta1.Expiry) string {
 	return fmt.Sprintf("until %s: %s expires", Day(e.At.Time), e.Subject)
 }

@@ -9,7 +9,7 @@ package recoverability
 import (
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -78,9 +78,9 @@ type Facts struct {
 	// Deletes names what a teardown would delete on the management cluster.
 	Deletes []string
 	// DNS is what the cluster publishes; nil if that is nothing.
-	DNS *v1alpha1.PublishedNames
+	DNS *v1beta1.PublishedNames
 	// Volumes is nil when rendering failed.
-	Volumes *v1alpha1.Volumes
+	Volumes *v1beta1.Volumes
 	// Lint is nil when lint did not run.
 	Lint *Lint
 	// Refusals are objects that the API server of a new cluster would refuse, one sentence each.
@@ -100,7 +100,7 @@ type Facts struct {
 	LastDrill   time.Time
 	MaxDrillAge time.Duration
 	// Failed is the last commit with which a rebuild or drill failed; nil for none.
-	Failed *v1alpha1.FailedCommit
+	Failed *v1beta1.FailedCommit
 	// RecoveryTime is the duration of the last recovery, and Objective its limit; 0 for none.
 	RecoveryTime, Objective time.Duration
 }

@@ -6,7 +6,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -19,20 +19,20 @@ type Health struct {
 	// Why is why Recoverable is Unknown.
 	Why string `json:"why,omitempty"`
 	// Until is the next expiry that blocks a rebuild. It is only set if Recoverable is True.
-	Until       *v1alpha1.Expiry                 `json:"until,omitempty"`
-	EvaluatedAt *metav1.Time                     `json:"evaluatedAt,omitempty"`
-	NextAt      *metav1.Time                     `json:"nextAt,omitempty"`
-	Commit      string                           `json:"commit,omitempty"`
-	Blockers    []v1alpha1.RecoverabilityBlocker `json:"blockers,omitempty"`
-	More        int32                            `json:"more,omitempty"`
-	Deletes     []string                         `json:"deletes,omitempty"`
-	Expiries    []v1alpha1.Expiry                `json:"expiries,omitempty"`
+	Until       *v1beta1.Expiry                 `json:"until,omitempty"`
+	EvaluatedAt *metav1.Time                    `json:"evaluatedAt,omitempty"`
+	NextAt      *metav1.Time                    `json:"nextAt,omitempty"`
+	Commit      string                          `json:"commit,omitempty"`
+	Blockers    []v1beta1.RecoverabilityBlocker `json:"blockers,omitempty"`
+	More        int32                           `json:"more,omitempty"`
+	Deletes     []string                        `json:"deletes,omitempty"`
+	Expiries    []v1beta1.Expiry                `json:"expiries,omitempty"`
 	// History has the oldest change first.
-	History []v1alpha1.RecoverabilityChange `json:"history,omitempty"`
+	History []v1beta1.RecoverabilityChange `json:"history,omitempty"`
 }
 
 // HealthOf returns the health of a plan at a time.
-func HealthOf(plan *v1alpha1.RecoveryPlan, now time.Time) Health {
+func HealthOf(plan *v1beta1.RecoveryPlan, now time.Time) Health {
 	var h Health
 	h.Recoverable, h.Why = Standing(plan, now)
 	if r := plan.Status.Recoverability; r != nil {
@@ -59,7 +59,7 @@ func (h Health) Sentence() string {
 }
 
 // Describe returns a change in one line, for example "no: Images: ...".
-func Describe(c v1alpha1.RecoverabilityChange) string {
+func Describe(c v1beta1.RecoverabilityChange) string {
 	switch {
 	case !c.Recoverable:
 		return "no: " + c.Check + ": " + c.Message
@@ -71,8 +71,8 @@ func Describe(c v1alpha1.RecoverabilityChange) string {
 
 // withChange returns the history with a verdict, if its result is known and new. Blockers are
 // compared by their check, because their messages can contain the time.
-func withChange(history []v1alpha1.RecoverabilityChange, v Verdict, now time.Time) []v1alpha1.RecoverabilityChange {
-	c := v1alpha1.RecoverabilityChange{At: metav1.NewTime(now), Recoverable: v.Status == metav1.ConditionTrue, Commit: v.Commit}
+func withChange(history []v1beta1.RecoverabilityChange, v Verdict, now time.Time) []v1beta1.RecoverabilityChange {
+	c := v1beta1.RecoverabilityChange{At: metav1.NewTime(now), Recoverable: v.Status == metav1.ConditionTrue, Commit: v.Commit}
 	switch next := nextBlocking(v.Expiries, now); {
 	case v.Status == metav1.ConditionUnknown:
 		return history

@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 const day = 24 * time.Hour
@@ -21,7 +21,7 @@ func expiring(after time.Duration, expiries ...Expiry) Facts {
 	return Facts{Now: newYear.Add(after), Rendered: &Rendered{Commit: "c0ffee", Objects: 1}, Expiries: expiries}
 }
 
-func recorded(plan *v1alpha1.RecoveryPlan, f Facts) Health {
+func recorded(plan *v1beta1.RecoveryPlan, f Facts) Health {
 	Record(plan, Judge(f), plan.Generation, "", f.Now)
 	return HealthOf(plan, f.Now)
 }
@@ -61,7 +61,7 @@ func TestNearExpiriesAreWarnings(t *testing.T) {
 	} {
 		var got []string
 		for _, b := range Judge(c.facts).Blockers {
-			if got = append(got, b.Message); b.Severity != v1alpha1.SeverityWarning {
+			if got = append(got, b.Message); b.Severity != v1beta1.SeverityWarning {
 				t.Errorf("%s: %v", name, b)
 			}
 		}

@@ -10,7 +10,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -30,21 +30,21 @@ type Verdict struct {
 	Reason  string
 	Message string
 	// Blockers lists blockers first, then warnings, each in the order of the checks.
-	Blockers []v1alpha1.RecoverabilityBlocker
+	Blockers []v1beta1.RecoverabilityBlocker
 	// Commit is the rendered commit, and Infrastructure the kind of infrastructure that it uses.
 	Commit, Infrastructure string
 	// Expiries has the earliest date first, and at most as many as the status can hold.
-	Expiries []v1alpha1.Expiry
+	Expiries []v1beta1.Expiry
 	// Approvals, Deletes, Volumes and DNS are copied from Facts.
 	Approvals *Approvals
 	Deletes   []string
-	Volumes   *v1alpha1.Volumes
-	DNS       *v1alpha1.PublishedNames
+	Volumes   *v1beta1.Volumes
+	DNS       *v1beta1.PublishedNames
 }
 
 // Blocking returns the blockers without the warnings, at most as many as the status can hold.
-func (v Verdict) Blocking() []v1alpha1.RecoverabilityBlocker {
-	return v.Blockers[:min(Count(v.Blockers, v1alpha1.SeverityBlocker), maxListed)]
+func (v Verdict) Blocking() []v1beta1.RecoverabilityBlocker {
+	return v.Blockers[:min(Count(v.Blockers, v1beta1.SeverityBlocker), maxListed)]
 }
 
 // Passed returns the commit if it has passed all checks; otherwise an empty string.
@@ -61,11 +61,11 @@ func warning(check Check, message string) Fault {
 	return Fault{Check: check, Message: message, Warning: true}
 }
 
-func (f Fault) severity() v1alpha1.BlockerSeverity {
+func (f Fault) severity() v1beta1.BlockerSeverity {
 	if f.Warning || f.Unsure {
-		return v1alpha1.SeverityWarning
+		return v1beta1.SeverityWarning
 	}
-	return v1alpha1.SeverityBlocker
+	return v1beta1.SeverityBlocker
 }
 
 // Truncate replaces the messages beyond a limit by one that counts them, unless there is only one of them.
@@ -101,7 +101,7 @@ func Judge(f Facts) Verdict {
 	}
 	unsure := ""
 	for _, one := range all {
-		v.Blockers = append(v.Blockers, v1alpha1.RecoverabilityBlocker{
+		v.Blockers = append(v.Blockers, v1beta1.RecoverabilityBlocker{
 			Check:    string(one.Check),
 			Severity: one.severity(),
 			Message:  oneLine(one.Message),
@@ -110,17 +110,17 @@ func Judge(f Facts) Verdict {
 			unsure = fmt.Sprintf("%s: %s", one.Check, oneLine(one.Message))
 		}
 	}
-	blockers := Count(v.Blockers, v1alpha1.SeverityBlocker)
+	blockers := Count(v.Blockers, v1beta1.SeverityBlocker)
 	switch {
 	case blockers > 0:
-		v.Status, v.Reason = metav1.ConditionFalse, v1alpha1.ReasonBlocked
+		v.Status, v.Reason = metav1.ConditionFalse, v1beta1.ReasonBlocked
 		v.Message = fmt.Sprintf("%s: first %s: %s", text.Count(blockers, "blocker"), v.Blockers[0].Check, v.Blockers[0].Message)
 	case unsure != "":
-		v.Status, v.Reason, v.Message = metav1.ConditionUnknown, v1alpha1.ReasonCheckFailed, unsure
+		v.Status, v.Reason, v.Message = metav1.ConditionUnknown, v1beta1.ReasonCheckFailed, unsure
 	case f.Rendered == nil:
-		v.Status, v.Reason, v.Message = metav1.ConditionUnknown, v1alpha1.ReasonCheckFailed, "nothing was rendered"
+		v.Status, v.Reason, v.Message = metav1.ConditionUnknown, v1beta1.ReasonCheckFailed, "nothing was rendered"
 	default:
-		v.Reason = v1alpha1.ReasonRecoverable
+		v.Reason = v1beta1.ReasonRecoverable
 		v.Message = fmt.Sprintf("%s at commit %.12s; %s",
 			text.Count(f.Rendered.Objects, "object"), v.Commit, text.Count(len(v.Blockers), "warning"))
 		if next := nextBlocking(v.Expiries, f.Now); next != nil {
@@ -276,7 +276,7 @@ func recoveryTime(f Facts) []Fault {
 }
 
 // Count returns how many entries have a severity.
-func Count(all []v1alpha1.RecoverabilityBlocker, severity v1alpha1.BlockerSeverity) int {
+func Count(all []v1beta1.RecoverabilityBlocker, severity v1beta1.BlockerSeverity) int {
 	n := 0
 	for _, b := range all {
 		if b.Severity == severity {
@@ -286,8 +286,8 @@ func Count(all []v1alpha1.RecoverabilityBlocker, severity v1alpha1.BlockerSeveri
 	return n
 }
 
-func weight(s v1alpha1.BlockerSeverity) int {
-	if s == v1alpha1.SeverityBlocker {
+func weight(s v1beta1.BlockerSeverity) int {
+	if s == v1beta1.SeverityBlocker {
 		return 0
 	}
 	return 1

@@ -5,19 +5,19 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// maxPublished and maxName are the limits of v1alpha1.PublishedNames.
+// maxPublished and maxName are the limits of v1beta1.PublishedNames.
 const maxPublished, maxName = 64, 253
 
 // Published returns the DNS names of the manifests and their owners; nil if it finds no name, or nothing that publishes them.
 // The result is for a status, so it leaves out the names that scrub changes, such as those with a value of a Secret.
-func Published(objects []manifests.Object, scrub func(string) string) *v1alpha1.PublishedNames {
+func Published(objects []manifests.Object, scrub func(string) string) *v1beta1.PublishedNames {
 	var owners []string
 	for _, o := range objects {
 		if controller, container := kinds.PublisherIn(o.Object); controller != nil {
@@ -31,20 +31,20 @@ func Published(objects []manifests.Object, scrub func(string) string) *v1alpha1.
 	if len(names) == 0 {
 		return nil
 	}
-	return &v1alpha1.PublishedNames{Owners: owners, Names: names}
+	return &v1beta1.PublishedNames{Owners: owners, Names: names}
 }
 
 // bounded returns as much as the status of a plan can hold.
-func bounded(p *v1alpha1.PublishedNames) *v1alpha1.PublishedNames {
+func bounded(p *v1beta1.PublishedNames) *v1beta1.PublishedNames {
 	if p == nil {
 		return nil
 	}
-	return &v1alpha1.PublishedNames{Owners: p.Owners[:min(len(p.Owners), maxPublished)], Names: p.Names[:min(len(p.Names), maxPublished)]}
+	return &v1beta1.PublishedNames{Owners: p.Owners[:min(len(p.Owners), maxPublished)], Names: p.Names[:min(len(p.Names), maxPublished)]}
 }
 
 // NamesLeftBehind returns a warning if two clusters publish the same DNS names under different owners. The second
 // leaves the records of the first alone. Each can be nil.
-func NamesLeftBehind(first, second *v1alpha1.PublishedNames) []string {
+func NamesLeftBehind(first, second *v1beta1.PublishedNames) []string {
 	if first == nil || second == nil {
 		return nil
 	}

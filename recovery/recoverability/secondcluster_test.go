@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/lint"
@@ -79,9 +79,9 @@ func TestUnderSchedule(t *testing.T) {
 		"one of two tasks":            {down: "0 20 * * *", up: "0 8 * * *", object: "k8up.io/v1 Schedule a spec: {backup: {schedule: 0 12 * * *}, prune: {schedule: 0 2 * * *}}", want: "would never run"},
 		"never deleted":               {up: "0 8 * * *", object: "batch/v1 CronJob a spec: {schedule: 0 2 * * *}"},
 	} {
-		spec := &v1alpha1.RecoveryScheduleSpec{PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Rebuild: &v1alpha1.RebuildTimes{ReadyBy: v1alpha1.CronExpression(test.up)}}
+		spec := &v1beta1.RecoveryScheduleSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Rebuild: &v1beta1.RebuildTimes{ReadyBy: v1beta1.CronExpression(test.up)}}
 		if test.down != "" {
-			spec.Teardown = &v1alpha1.TeardownTimes{Cron: v1alpha1.CronExpression(test.down)}
+			spec.Teardown = &v1beta1.TeardownTimes{Cron: v1beta1.CronExpression(test.down)}
 		}
 		table, err := schedules.Compile(spec, nil)
 		if err != nil {
@@ -93,7 +93,7 @@ func TestUnderSchedule(t *testing.T) {
 }
 
 func TestNamesLeftBehind(t *testing.T) {
-	cluster := func(owner, host string) *v1alpha1.PublishedNames {
+	cluster := func(owner, host string) *v1beta1.PublishedNames {
 		return Published(objectsOf(t, "apps/v1 Deployment dns spec: {template: {spec: {containers: [{image: external-dns, args: [--txt-owner-id="+owner+"]}]}}}",
 			"networking.k8s.io/v1 Ingress web spec: {rules: [{host: "+host+"}]}"), strings.NewReplacer("hidden", "***").Replace)
 	}

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -27,7 +27,7 @@ const (
 )
 
 // Every returns the interval between two evaluations; 0 when evaluations only run on request.
-func Every(plan *v1alpha1.RecoveryPlan) time.Duration {
+func Every(plan *v1beta1.RecoveryPlan) time.Duration {
 	if plan.Temporary() {
 		return 0
 	}
@@ -38,19 +38,19 @@ func Every(plan *v1alpha1.RecoveryPlan) time.Duration {
 }
 
 // Asked returns the evaluation request in the plan's annotation; empty for none.
-func Asked(plan *v1alpha1.RecoveryPlan) string {
-	asked := plan.Annotations[v1alpha1.AnnotationEvaluate]
+func Asked(plan *v1beta1.RecoveryPlan) string {
+	asked := plan.Annotations[v1beta1.AnnotationEvaluate]
 	return strings.ToValidUTF8(asked[:min(len(asked), maxAsked)], "")
 }
 
 // Requested reports whether the request in the plan's annotation has no answer yet.
-func Requested(plan *v1alpha1.RecoveryPlan) bool {
+func Requested(plan *v1beta1.RecoveryPlan) bool {
 	asked, last := Asked(plan), plan.Status.Recoverability
 	return asked != "" && (last == nil || last.Asked != asked)
 }
 
 // Hurry moves the next evaluation of a plan to now. It returns false if the plan was never evaluated.
-func Hurry(plan *v1alpha1.RecoveryPlan, now time.Time) bool {
+func Hurry(plan *v1beta1.RecoveryPlan, now time.Time) bool {
 	last := plan.Status.Recoverability
 	if last == nil {
 		return false
@@ -60,7 +60,7 @@ func Hurry(plan *v1alpha1.RecoveryPlan, now time.Time) bool {
 }
 
 // Hurried reports whether Hurry has changed a plan.
-func Hurried(before, after *v1alpha1.RecoveryPlan) bool {
+func Hurried(before, after *v1beta1.RecoveryPlan) bool {
 	was, is := before.Status.Recoverability, after.Status.Recoverability
 	return was != nil && is != nil && was.EvaluatedAt.Equal(is.EvaluatedAt) && !was.NextAt.Equal(is.NextAt)
 }
@@ -68,11 +68,11 @@ func Hurried(before, after *v1alpha1.RecoveryPlan) bool {
 // Source is equal for the plans of a namespace that get the same commit from the same request to a Git server.
 type Source struct {
 	URL, Secret string
-	Ref         v1alpha1.GitRef
+	Ref         v1beta1.GitRef
 }
 
 // SourceOf returns the Source of a plan.
-func SourceOf(plan *v1alpha1.RecoveryPlan) Source {
+func SourceOf(plan *v1beta1.RecoveryPlan) Source {
 	s := Source{URL: plan.Spec.Source.URL, Ref: plan.Spec.Source.Ref}
 	if secret := plan.Spec.Source.SecretRef; secret != nil {
 		s.Secret = secret.Name
@@ -81,7 +81,7 @@ func SourceOf(plan *v1alpha1.RecoveryPlan) Source {
 }
 
 // Due returns when to evaluate a plan next; false when this only happens on request.
-func Due(plan *v1alpha1.RecoveryPlan, now time.Time) (time.Time, bool) {
+func Due(plan *v1beta1.RecoveryPlan, now time.Time) (time.Time, bool) {
 	last := plan.Status.Recoverability
 	if Requested(plan) {
 		return now, true
@@ -102,14 +102,14 @@ func Due(plan *v1alpha1.RecoveryPlan, now time.Time) (time.Time, bool) {
 
 // ranSince reports whether a run of the plan ended after the evaluation. Its result may change the
 // verdict.
-func ranSince(plan *v1alpha1.RecoveryPlan, evaluated, now time.Time) bool {
+func ranSince(plan *v1beta1.RecoveryPlan, evaluated, now time.Time) bool {
 	last := plan.Status.LastRun
 	return last != nil && last.FinishedAt.After(evaluated) && !last.FinishedAt.After(now)
 }
 
 // observedGeneration returns the generation of the plan that the verdict is about.
-func observedGeneration(plan *v1alpha1.RecoveryPlan) int64 {
-	if c := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionRecoverable); c != nil {
+func observedGeneration(plan *v1beta1.RecoveryPlan) int64 {
+	if c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable); c != nil {
 		return c.ObservedGeneration
 	}
 	return 0
@@ -119,13 +119,13 @@ func observedGeneration(plan *v1alpha1.RecoveryPlan) int64 {
 // unknown result is retried sooner, and so are blockers after a failed rebuild, because a schedule waits for
 // the fix. So does a cluster in which GitOps is suspended. The time is up to 10% early, to spread plans that were
 // created together.
-func Next(plan *v1alpha1.RecoveryPlan, status metav1.ConditionStatus, now time.Time) time.Time {
+func Next(plan *v1beta1.RecoveryPlan, status metav1.ConditionStatus, now time.Time) time.Time {
 	every := Every(plan)
 	if every == 0 {
 		return time.Time{}
 	}
 	last := plan.Status.LastRun
-	awaited := last != nil && last.Operation == v1alpha1.OperationRebuild && last.Result == v1alpha1.ResultFailed
+	awaited := last != nil && last.Operation == v1beta1.OperationRebuild && last.Result == v1beta1.ResultFailed
 	suspended := plan.Status.Suspended != nil && !plan.Status.Suspended.AfterAttack
 	if status == metav1.ConditionUnknown || status == metav1.ConditionFalse && awaited || suspended {
 		every = min(every, unsureEvery)
@@ -137,9 +137,9 @@ func Next(plan *v1alpha1.RecoveryPlan, status metav1.ConditionStatus, now time.T
 }
 
 // Record writes an evaluation of the given generation into the plan's status.
-func Record(plan *v1alpha1.RecoveryPlan, v Verdict, generation int64, asked string, now time.Time) {
+func Record(plan *v1beta1.RecoveryPlan, v Verdict, generation int64, asked string, now time.Time) {
 	at := metav1.NewTime(now)
-	r := &v1alpha1.Recoverability{
+	r := &v1beta1.Recoverability{
 		EvaluatedAt: &at,
 		Commit:      v.Commit,
 		Blockers:    v.Blockers,
@@ -171,23 +171,23 @@ func Record(plan *v1alpha1.RecoveryPlan, v Verdict, generation int64, asked stri
 		plan.Status.Infrastructure = v.Infrastructure
 	}
 	meta.SetStatusCondition(&plan.Status.Conditions, metav1.Condition{
-		Type: v1alpha1.ConditionRecoverable, Status: v.Status, Reason: v.Reason, Message: v.Message,
+		Type: v1beta1.ConditionRecoverable, Status: v.Status, Reason: v.Reason, Message: v.Message,
 		ObservedGeneration: generation, LastTransitionTime: at,
 	})
 	if v.Approvals == nil {
-		meta.RemoveStatusCondition(&plan.Status.Conditions, v1alpha1.ConditionApprovalsTrusted)
+		meta.RemoveStatusCondition(&plan.Status.Conditions, v1beta1.ConditionApprovalsTrusted)
 		return
 	}
 	trusted := metav1.Condition{
-		Type:               v1alpha1.ConditionApprovalsTrusted,
+		Type:               v1beta1.ConditionApprovalsTrusted,
 		Status:             metav1.ConditionTrue,
-		Reason:             v1alpha1.ReasonPoliciesInPlace,
+		Reason:             v1beta1.ReasonPoliciesInPlace,
 		Message:            "the API server verifies who approves a run",
 		ObservedGeneration: generation,
 		LastTransitionTime: at,
 	}
 	if v.Approvals.Unproven != "" {
-		trusted.Status, trusted.Reason = metav1.ConditionFalse, v1alpha1.ReasonPoliciesMissing
+		trusted.Status, trusted.Reason = metav1.ConditionFalse, v1beta1.ReasonPoliciesMissing
 		trusted.Message = oneLine("approvals do not count: " + v.Approvals.Unproven)
 	}
 	meta.SetStatusCondition(&plan.Status.Conditions, trusted)
@@ -195,10 +195,10 @@ func Record(plan *v1alpha1.RecoveryPlan, v Verdict, generation int64, asked stri
 
 // FoundUnsteady reports whether the last evaluation found that rendering the commit again gives
 // another result. Runs do not render twice to find out.
-func FoundUnsteady(plan *v1alpha1.RecoveryPlan, commit string) bool {
+func FoundUnsteady(plan *v1beta1.RecoveryPlan, commit string) bool {
 	last := plan.Status.Recoverability
-	return last != nil && last.Commit == commit && slices.ContainsFunc(last.Blockers, func(b v1alpha1.RecoverabilityBlocker) bool {
-		return b.Check == string(CheckRendering) && b.Severity == v1alpha1.SeverityBlocker
+	return last != nil && last.Commit == commit && slices.ContainsFunc(last.Blockers, func(b v1beta1.RecoverabilityBlocker) bool {
+		return b.Check == string(CheckRendering) && b.Severity == v1beta1.SeverityBlocker
 	})
 }
 
@@ -208,8 +208,8 @@ const overdue = 2 * time.Hour
 
 // Standing returns the current status of a plan, and why it is Unknown. An evaluation that is too
 // old, of another generation, or from before an expiry does not count. Nor do blockers that a later run has disproved.
-func Standing(plan *v1alpha1.RecoveryPlan, now time.Time) (status metav1.ConditionStatus, why string) {
-	c := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionRecoverable)
+func Standing(plan *v1beta1.RecoveryPlan, now time.Time) (status metav1.ConditionStatus, why string) {
+	c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)
 	r, proof := plan.Status.Recoverability, recovery.LastDrill(plan)
 	switch {
 	case c == nil || r == nil || r.EvaluatedAt == nil:

@@ -9,46 +9,46 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
-func every(d time.Duration) func(*v1alpha1.RecoveryPlan) {
-	return func(p *v1alpha1.RecoveryPlan) { p.Spec.Evaluate.Every = &metav1.Duration{Duration: d} }
+func every(d time.Duration) func(*v1beta1.RecoveryPlan) {
+	return func(p *v1beta1.RecoveryPlan) { p.Spec.Evaluate.Every = &metav1.Duration{Duration: d} }
 }
 
-func planAt(change ...func(*v1alpha1.RecoveryPlan)) *v1alpha1.RecoveryPlan {
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Generation: 1, UID: "u", CreationTimestamp: metav1.NewTime(t0)}}
+func planAt(change ...func(*v1beta1.RecoveryPlan)) *v1beta1.RecoveryPlan {
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Generation: 1, UID: "u", CreationTimestamp: metav1.NewTime(t0)}}
 	for _, c := range change {
 		c(plan)
 	}
 	return plan
 }
 
-func evaluated(at time.Time) func(*v1alpha1.RecoveryPlan) {
-	return func(p *v1alpha1.RecoveryPlan) { Record(p, Judge(well()), p.Generation, Asked(p), at) }
+func evaluated(at time.Time) func(*v1beta1.RecoveryPlan) {
+	return func(p *v1beta1.RecoveryPlan) { Record(p, Judge(well()), p.Generation, Asked(p), at) }
 }
 
-func asking(what string) func(*v1alpha1.RecoveryPlan) {
-	return func(p *v1alpha1.RecoveryPlan) {
-		p.Annotations = map[string]string{v1alpha1.AnnotationEvaluate: what}
+func asking(what string) func(*v1beta1.RecoveryPlan) {
+	return func(p *v1beta1.RecoveryPlan) {
+		p.Annotations = map[string]string{v1beta1.AnnotationEvaluate: what}
 	}
 }
 
 // TestDue checks when plans are evaluated.
 func TestDue(t *testing.T) {
-	edited := func(p *v1alpha1.RecoveryPlan) { p.Generation++ }
-	ran := func(at time.Time) func(*v1alpha1.RecoveryPlan) {
-		return func(p *v1alpha1.RecoveryPlan) {
-			p.Status.LastRun = &v1alpha1.LastRun{FinishedAt: metav1.NewTime(at)}
+	edited := func(p *v1beta1.RecoveryPlan) { p.Generation++ }
+	ran := func(at time.Time) func(*v1beta1.RecoveryPlan) {
+		return func(p *v1beta1.RecoveryPlan) {
+			p.Status.LastRun = &v1beta1.LastRun{FinishedAt: metav1.NewTime(at)}
 		}
 	}
-	hooked := func(p *v1alpha1.RecoveryPlan) {
-		p.Spec.Evaluate.WebhookSecretRef = &v1alpha1.LocalSecretReference{Name: "a"}
+	hooked := func(p *v1beta1.RecoveryPlan) {
+		p.Spec.Evaluate.WebhookSecretRef = &v1beta1.LocalSecretReference{Name: "a"}
 	}
-	pushed := func(p *v1alpha1.RecoveryPlan) { Hurry(p, t0) }
+	pushed := func(p *v1beta1.RecoveryPlan) { Hurry(p, t0) }
 	const soon = -1 // between 27 and 30 minutes
 	for name, test := range map[string]struct {
-		plan  *v1alpha1.RecoveryPlan
+		plan  *v1beta1.RecoveryPlan
 		now   time.Duration
 		after time.Duration // from now
 		never bool
@@ -117,7 +117,7 @@ func TestUnknownIsRetriedSooner(t *testing.T) {
 		}
 	}
 	down := planAt(every(time.Hour))
-	down.Status.LastRun = &v1alpha1.LastRun{Operation: v1alpha1.OperationRebuild, Result: v1alpha1.ResultFailed}
+	down.Status.LastRun = &v1beta1.LastRun{Operation: v1beta1.OperationRebuild, Result: v1beta1.ResultFailed}
 	if after := Next(down, metav1.ConditionFalse, t0).Sub(t0); after > unsureEvery {
 		t.Errorf("a schedule learns of a fix after %s", after)
 	}
@@ -131,7 +131,7 @@ func TestStanding(t *testing.T) {
 	unsure := well()
 	unsure.Faults = []Fault{{Check: CheckVersion, Message: "timeout", Unsure: true}}
 	for name, test := range map[string]struct {
-		plan   *v1alpha1.RecoveryPlan
+		plan   *v1beta1.RecoveryPlan
 		now    time.Duration
 		status metav1.ConditionStatus
 		why    string
@@ -141,8 +141,8 @@ func TestStanding(t *testing.T) {
 		"late":       {plan: planAt(evaluated(t0)), now: 150 * time.Minute, status: "True"},
 		"too late":   {plan: planAt(evaluated(t0)), now: 4 * time.Hour, status: "Unknown", why: "overdue"},
 		"when asked": {plan: planAt(every(0), evaluated(t0)), now: 1000 * time.Hour, status: "True"},
-		"changed":    {plan: planAt(evaluated(t0), func(p *v1alpha1.RecoveryPlan) { p.Generation++ }), status: "Unknown", why: "changed"},
-		"unsure":     {plan: planAt(func(p *v1alpha1.RecoveryPlan) { Record(p, Judge(unsure), 1, "", t0) }), status: "Unknown", why: "timeout"},
+		"changed":    {plan: planAt(evaluated(t0), func(p *v1beta1.RecoveryPlan) { p.Generation++ }), status: "Unknown", why: "changed"},
+		"unsure":     {plan: planAt(func(p *v1beta1.RecoveryPlan) { Record(p, Judge(unsure), 1, "", t0) }), status: "Unknown", why: "timeout"},
 	} {
 		if status, why := Standing(test.plan, t0.Add(test.now)); status != test.status || !strings.Contains(why, test.why) || (why == "") != (test.why == "") {
 			t.Errorf("%s: %s, %q", name, status, why)

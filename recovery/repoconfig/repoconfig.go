@@ -13,7 +13,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/lint"
 )
 
@@ -39,16 +39,16 @@ type Config struct {
 
 // Cluster has the fields of a RecoveryPlan that say what a cluster gets from the repository.
 type Cluster struct {
-	Name   string                 `json:"name"`
-	State  []v1alpha1.StatePath   `json:"state"`
-	ArgoCD *v1alpha1.ArgoCDPolicy `json:"argoCD,omitempty"`
+	Name   string                `json:"name"`
+	State  []v1beta1.StatePath   `json:"state"`
+	ArgoCD *v1beta1.ArgoCDPolicy `json:"argoCD,omitempty"`
 }
 
 // Assume is what a new cluster has without Git.
 type Assume struct {
 	// Secrets are written as NAMESPACE/NAME.
-	Secrets          []string             `json:"secrets,omitempty"`
-	Kinds            []v1alpha1.KnownKind `json:"kinds,omitempty"`
+	Secrets          []string            `json:"secrets,omitempty"`
+	Kinds            []v1beta1.KnownKind `json:"kinds,omitempty"`
 	lint.Assumptions `json:",inline"`
 }
 
@@ -80,7 +80,7 @@ var secretName = regexp.MustCompile(`^[^/]+/[^/]+$`)
 
 func (c Config) validate() error {
 	for i, cluster := range c.Clusters {
-		lacksPath := func(s v1alpha1.StatePath) bool { return s.Path == "" }
+		lacksPath := func(s v1beta1.StatePath) bool { return s.Path == "" }
 		if cluster.Name == "" || len(cluster.State) == 0 || slices.ContainsFunc(cluster.State, lacksPath) {
 			return fmt.Errorf("clusters[%d] needs a name, and a path in each entry of state", i)
 		}

@@ -7,13 +7,13 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // Build creates the report of a run from its current status. Objects and findings are not in the
 // status; they are copied from an earlier report of the run, if any.
-func Build(run *v1alpha1.RecoveryRun, earlier *Report) *Report {
+func Build(run *v1beta1.RecoveryRun, earlier *Report) *Report {
 	s := run.Status
 	r := &Report{
 		Operation: run.Spec.Operation, Plan: run.Spec.PlanRef.Name, Namespace: run.Namespace, Run: run.Name, Reason: run.Spec.Reason,
@@ -30,7 +30,7 @@ func Build(run *v1alpha1.RecoveryRun, earlier *Report) *Report {
 	if r.Waves == nil {
 		r.Waves = []Wave{}
 	}
-	unsure := s.Failure != nil && (s.Failure.Phase == v1alpha1.PhaseTeardown || s.Failure.Phase == v1alpha1.PhaseFence)
+	unsure := s.Failure != nil && (s.Failure.Phase == v1beta1.PhaseTeardown || s.Failure.Phase == v1beta1.PhaseFence)
 	if p := s.Previous; p != nil && p.DeleteRequestedAt != nil && p.RecalledAt == nil && !unsure {
 		r.Deleted = p.Deletes
 	}
@@ -60,14 +60,14 @@ func Build(run *v1alpha1.RecoveryRun, earlier *Report) *Report {
 }
 
 // Current returns the stored report of a run if it is final, and otherwise adds the progress of the run. stored may be nil.
-func Current(run *v1alpha1.RecoveryRun, stored *Report) *Report {
+func Current(run *v1beta1.RecoveryRun, stored *Report) *Report {
 	if stored == nil || stored.FinishedAt == nil {
 		return Build(run, stored)
 	}
 	return stored
 }
 
-func (r *Report) asked(run *v1alpha1.RecoveryRun) {
+func (r *Report) asked(run *v1beta1.RecoveryRun) {
 	r.RequestedBy, r.Overrides = run.Spec.RequestedBy, run.Spec.Overrides
 	if !run.CreationTimestamp.IsZero() {
 		r.RequestedAt = new(run.CreationTimestamp.UTC())
@@ -99,7 +99,7 @@ func (r *Report) asked(run *v1alpha1.RecoveryRun) {
 	r.Blockers = run.Status.Blockers
 }
 
-func (r *Report) outcome(run *v1alpha1.RecoveryRun) {
+func (r *Report) outcome(run *v1beta1.RecoveryRun) {
 	s := run.Status
 	r.Outcome, r.DownSince = s.Outcome, timeOf(s.DownSince)
 	r.Result = recovery.ResultOf(run)
@@ -119,12 +119,12 @@ func (r *Report) outcome(run *v1alpha1.RecoveryRun) {
 	if of := run.Spec.Rehearses; of != nil {
 		r.Rehearsed = of.Name
 	}
-	if cleaned := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionCleanedUp); cleaned != nil {
+	if cleaned := meta.FindStatusCondition(s.Conditions, v1beta1.ConditionCleanedUp); cleaned != nil {
 		r.CleanedUp = new(cleaned.Status == metav1.ConditionTrue)
 	}
 }
 
-func (r *Report) pinned(run *v1alpha1.RecoveryRun) {
+func (r *Report) pinned(run *v1beta1.RecoveryRun) {
 	s := run.Status
 	switch {
 	case s.Target != nil:

@@ -9,14 +9,14 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // Combined is the report of runs for several plans.
 type Combined struct {
 	// Result is Succeeded if all runs succeeded.
-	Result v1alpha1.Result `json:"result"`
+	Result v1beta1.Result `json:"result"`
 	// RecoveryTimeSeconds is from the start of the first run until the last cluster was recovered; absent unless all were.
 	RecoveryTimeSeconds *float64  `json:"recoveryTimeSeconds,omitempty"`
 	Reports             []*Report `json:"reports"`
@@ -24,11 +24,11 @@ type Combined struct {
 
 // Combine combines the reports of finished runs.
 func Combine(reports []*Report) *Combined {
-	g, recovered := &Combined{Result: v1alpha1.ResultSucceeded, Reports: reports}, 0
+	g, recovered := &Combined{Result: v1beta1.ResultSucceeded, Reports: reports}, 0
 	var first, last time.Time
 	for _, r := range reports {
-		if r.Result != v1alpha1.ResultSucceeded {
-			g.Result = v1alpha1.ResultFailed
+		if r.Result != v1beta1.ResultSucceeded {
+			g.Result = v1beta1.ResultFailed
 		}
 		if r.StartedAt == nil || r.RecoveryTimeSeconds == nil {
 			continue

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -22,7 +22,7 @@ type DataObjective struct {
 // The limits of DataRows. maxFact leaves room for a SHA-256 sum with a prefix.
 const maxDataRows, maxDataText, maxFact = 100, 1000, 80
 
-func (r *Report) data(run *v1alpha1.RecoveryRun) {
+func (r *Report) data(run *v1beta1.RecoveryRun) {
 	r.Data = run.Status.Data.DeepCopy()
 	if r.Data != nil {
 		for i := range r.Data.Backups {
@@ -43,7 +43,7 @@ func (r *Report) DataTooOld() bool { return r.DataObjective != nil && !r.DataObj
 
 // NoRestore reports whether the run made a cluster, or was to make one, and gave it no data.
 func (r *Report) NoRestore() bool {
-	return r.Operation != v1alpha1.OperationTeardown && recovery.LostWrites(r.Data) == ""
+	return r.Operation != v1beta1.OperationTeardown && recovery.LostWrites(r.Data) == ""
 }
 
 // LostWritesRow has no value if nothing was restored and no objective was missed.
@@ -73,7 +73,7 @@ func (r *Report) DataRows() []Row {
 		if b.Time != nil {
 			value += ", taken " + timestamp(&b.Time.Time)
 		}
-		value = recovery.WithLoss(value, recovery.LostWrites(&v1alpha1.DataRecord{Restored: d.Restored, Loss: b.Loss}))
+		value = recovery.WithLoss(value, recovery.LostWrites(&v1beta1.DataRecord{Restored: d.Restored, Loss: b.Loss}))
 		backups = append(backups, Row{Name: "backup", Value: value, Note: strings.Join(b.Volumes, ", ")})
 	}
 	for _, p := range d.Proofs {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -73,7 +73,7 @@ func (d *deviations) outcome(r *Report) {
 		d.add("ObjectiveMissed", fmt.Sprintf("recovery took %s, %s more than the objective", Seconds(*r.RecoveryTimeSeconds), Seconds(excess)))
 	}
 	if r.DataTooOld() {
-		d.add(v1alpha1.ReasonDataTooOld, r.DataObjective.Message)
+		d.add(v1beta1.ReasonDataTooOld, r.DataObjective.Message)
 	}
 	if r.Simulated {
 		d.add("Simulated", "no container ran in the simulated cluster, so the health of workloads is unknown")
@@ -85,7 +85,7 @@ func (d *deviations) outcome(r *Report) {
 
 func (d *deviations) hubs(r *Report) {
 	for _, h := range r.Hubs {
-		if h.Outcome != v1alpha1.HubDone {
+		if h.Outcome != v1beta1.HubDone {
 			d.add("HubFailed", fmt.Sprintf("%s on hub %s did not succeed: %s", h.Step, h.Name, cmp.Or(h.Message, "the run ended first")))
 		}
 		if h.Warning != "" {
@@ -102,7 +102,7 @@ func (d *deviations) requests(r *Report) {
 			names = append(names, h.String())
 		}
 		d.count("HoldsOverridden", "holds were ignored", names, len(names))
-	case slices.Contains(r.Overrides, v1alpha1.OverrideHolds):
+	case slices.Contains(r.Overrides, v1beta1.OverrideHolds):
 		d.add("HoldsOverridden", "the run was allowed to ignore holds; there were none")
 	}
 	d.blockers(r)
@@ -121,7 +121,7 @@ func (d *deviations) blockers(r *Report) {
 	for _, b := range r.Blockers {
 		found = append(found, b.Check+": "+b.Message)
 	}
-	switch forced := slices.Contains(r.Overrides, v1alpha1.OverrideUnrecoverable); {
+	switch forced := slices.Contains(r.Overrides, v1beta1.OverrideUnrecoverable); {
 	case len(found) > 0 && forced:
 		d.count("BlockersOverridden", "blockers were ignored", found, len(found))
 	case len(found) > 0:

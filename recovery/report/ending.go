@@ -3,7 +3,7 @@ package report
 import (
 	"slices"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Ending classifies failed runs that do not show whether, or how fast, the cluster can be
@@ -19,26 +19,26 @@ const (
 
 var (
 	interruptions = []string{
-		v1alpha1.ReasonInterrupted, v1alpha1.ReasonCancelled, v1alpha1.ReasonRunDeleted,
-		v1alpha1.ReasonOutageOver, v1alpha1.ReasonLivesAgain, v1alpha1.ReasonWithdrawn,
+		v1beta1.ReasonInterrupted, v1beta1.ReasonCancelled, v1beta1.ReasonRunDeleted,
+		v1beta1.ReasonOutageOver, v1beta1.ReasonLivesAgain, v1beta1.ReasonWithdrawn,
 	}
 	refusals = []string{
-		v1alpha1.ReasonTeardownForbidden, v1alpha1.ReasonHeld, v1alpha1.ReasonWouldLose, v1alpha1.ReasonLossUnknown,
-		v1alpha1.ReasonLeftoverCollides, v1alpha1.ReasonBudgetExceeded, v1alpha1.ReasonBudgetInvalid, v1alpha1.ReasonBudgetUnknown,
-		v1alpha1.ReasonNotStarted, v1alpha1.ReasonPlanChanged, v1alpha1.ReasonNameTaken, v1alpha1.ReasonDrillRefused,
-		v1alpha1.ReasonCannotRetry, v1alpha1.ReasonNotActive, v1alpha1.ReasonAlreadyActive, v1alpha1.ReasonTransitionOpen,
-		v1alpha1.ReasonForeignCluster, v1alpha1.ReasonClusterExists, v1alpha1.ReasonClassInUse, v1alpha1.ReasonObjectInUse,
-		v1alpha1.ReasonNotOwned,
-		v1alpha1.ReasonDuplicateRun, v1alpha1.ReasonOvertaken, v1alpha1.ReasonJustRebuilt, v1alpha1.ReasonAfterCycle, v1alpha1.ReasonAfterNotMet,
+		v1beta1.ReasonTeardownForbidden, v1beta1.ReasonHeld, v1beta1.ReasonWouldLose, v1beta1.ReasonLossUnknown,
+		v1beta1.ReasonLeftoverCollides, v1beta1.ReasonBudgetExceeded, v1beta1.ReasonBudgetInvalid, v1beta1.ReasonBudgetUnknown,
+		v1beta1.ReasonNotStarted, v1beta1.ReasonPlanChanged, v1beta1.ReasonNameTaken, v1beta1.ReasonDrillRefused,
+		v1beta1.ReasonCannotRetry, v1beta1.ReasonNotActive, v1beta1.ReasonAlreadyActive, v1beta1.ReasonTransitionOpen,
+		v1beta1.ReasonForeignCluster, v1beta1.ReasonClusterExists, v1beta1.ReasonClassInUse, v1beta1.ReasonObjectInUse,
+		v1beta1.ReasonNotOwned,
+		v1beta1.ReasonDuplicateRun, v1beta1.ReasonOvertaken, v1beta1.ReasonJustRebuilt, v1beta1.ReasonAfterCycle, v1beta1.ReasonAfterNotMet,
 	}
 )
 
 // EndingOf returns the ending for a failed phase and its reason.
-func EndingOf(failed v1alpha1.Phase, reason string) Ending {
+func EndingOf(failed v1beta1.Phase, reason string) Ending {
 	switch {
 	case slices.Contains(interruptions, reason):
 		return EndingInterrupted
-	case slices.Contains(refusals, reason), failed == v1alpha1.PhaseApproval:
+	case slices.Contains(refusals, reason), failed == v1beta1.PhaseApproval:
 		return EndingRefused
 	}
 	return ""

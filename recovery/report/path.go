@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -63,17 +63,17 @@ type Share struct {
 
 // Step is one step of a critical path.
 type Step struct {
-	Part      Part           `json:"part"`
-	Phase     v1alpha1.Phase `json:"phase,omitempty"`
-	What      string         `json:"what,omitempty"`
-	StartedAt time.Time      `json:"startedAt"`
-	Seconds   float64        `json:"seconds"`
+	Part      Part          `json:"part"`
+	Phase     v1beta1.Phase `json:"phase,omitempty"`
+	What      string        `json:"what,omitempty"`
+	StartedAt time.Time     `json:"startedAt"`
+	Seconds   float64       `json:"seconds"`
 }
 
 // leg is a step before rounding.
 type leg struct {
 	part     Part
-	phase    v1alpha1.Phase
+	phase    v1beta1.Phase
 	what     string
 	from, to time.Time
 }
@@ -164,7 +164,7 @@ type walk struct {
 	legs    []leg
 }
 
-func (w *walk) until(t time.Time, part Part, phase v1alpha1.Phase, what string) {
+func (w *walk) until(t time.Time, part Part, phase v1beta1.Phase, what string) {
 	if t.After(w.end) {
 		t = w.end
 	}
@@ -187,7 +187,7 @@ func (w *walk) phase(p Phase, waves []Wave) {
 		}
 		w.until(still, PartWaiting, p.Name, "waiting for the controller, or for a slot of a budget")
 	}
-	if p.Name == v1alpha1.PhaseWaves && w.at.Before(end) {
+	if p.Name == v1beta1.PhaseWaves && w.at.Before(end) {
 		for _, l := range waveChain(waves, w.at, end) {
 			w.until(l.to, l.part, p.Name, l.what)
 		}
@@ -195,13 +195,13 @@ func (w *walk) phase(p Phase, waves []Wave) {
 	w.until(end, partOf(p.Name), p.Name, firstLine(p.Message))
 }
 
-func partOf(phase v1alpha1.Phase) Part {
+func partOf(phase v1beta1.Phase) Part {
 	switch phase {
-	case v1alpha1.PhaseApproval:
+	case v1beta1.PhaseApproval:
 		return PartWaiting
-	case v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap:
+	case v1beta1.PhaseProvision, v1beta1.PhaseBootstrap:
 		return PartProvision
-	case v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves:
+	case v1beta1.PhaseSecrets, v1beta1.PhaseWaves:
 		return PartApply
 	}
 	return Part(phase)

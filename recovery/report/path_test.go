@@ -8,13 +8,13 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 func sec(s float64) time.Time   { return t0.Add(time.Duration(s * float64(time.Second))) }
 func psec(s float64) *time.Time { t := sec(s); return &t }
 
-func phaseOf(name v1alpha1.Phase, from, to float64) Phase {
+func phaseOf(name v1beta1.Phase, from, to float64) Phase {
 	return Phase{Name: name, StartedAt: sec(from), FinishedAt: psec(to), Seconds: to - from}
 }
 
@@ -36,9 +36,9 @@ func TestPathOf(t *testing.T) {
 		r := &Report{
 			RequestedAt: psec(-10), StartedAt: psec(0), FinishedAt: psec(100), RecoveryTimeSeconds: &took,
 			Phases: []Phase{
-				phaseOf(v1alpha1.PhasePreflight, 0, 5), phaseOf(v1alpha1.PhaseApproval, 5, 15), phaseOf(v1alpha1.PhaseTeardown, 15, 30),
-				phaseOf(v1alpha1.PhaseProvision, 30, 50), phaseOf(v1alpha1.PhaseBootstrap, 50, 55), phaseOf(v1alpha1.PhaseSecrets, 55, 56),
-				phaseOf(v1alpha1.PhaseWaves, 56, 80), phaseOf(v1alpha1.PhaseVerify, 80, 90), phaseOf(v1alpha1.PhaseCleanup, 90, 99),
+				phaseOf(v1beta1.PhasePreflight, 0, 5), phaseOf(v1beta1.PhaseApproval, 5, 15), phaseOf(v1beta1.PhaseTeardown, 15, 30),
+				phaseOf(v1beta1.PhaseProvision, 30, 50), phaseOf(v1beta1.PhaseBootstrap, 50, 55), phaseOf(v1beta1.PhaseSecrets, 55, 56),
+				phaseOf(v1beta1.PhaseWaves, 56, 80), phaseOf(v1beta1.PhaseVerify, 80, 90), phaseOf(v1beta1.PhaseCleanup, 90, 99),
 			},
 			Waves: []Wave{
 				{Number: 1, Objects: []Object{lives("quick", 56, 57, 58), lives("slow", 56, 57, 65)}},
@@ -60,7 +60,7 @@ func TestPathOf(t *testing.T) {
 		"waited for a budget": {func(r *Report) { r.Phases[2].StoodStillSeconds = 12 },
 			map[Part]float64{PartWaiting: 31, PartPreflight: 5, PartTeardown: 3, PartProvision: 25, PartApply: 3.5, PartGates: 21.5, PartVerify: 10, PartCleanup: 9, PartOther: 1}},
 		"a retry": {func(r *Report) {
-			r.Retried = &Retried{Run: "first", Phase: v1alpha1.PhaseWaves, StartedAt: sec(-100)}
+			r.Retried = &Retried{Run: "first", Phase: v1beta1.PhaseWaves, StartedAt: sec(-100)}
 		}, map[Part]float64{PartEarlier: 91, PartWaiting: 19, PartPreflight: 5, PartTeardown: 15, PartProvision: 25, PartApply: 3.5, PartGates: 21.5, PartVerify: 10, PartCleanup: 9, PartOther: 1}},
 		"no waves are known": {func(r *Report) { r.Waves = nil },
 			map[Part]float64{PartWaiting: 19, PartPreflight: 5, PartTeardown: 15, PartProvision: 25, PartApply: 25, PartVerify: 10, PartCleanup: 9, PartOther: 1}},
@@ -104,7 +104,7 @@ func addsUp(t *testing.T, p *Path) {
 // overlap, and objects that end before they start.
 func TestPathAddsUp(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 4))
-	names := []v1alpha1.Phase{v1alpha1.PhasePreflight, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify, "Fence"}
+	names := []v1beta1.Phase{v1beta1.PhasePreflight, v1beta1.PhaseWaves, v1beta1.PhaseVerify, "Fence"}
 	for range 500 {
 		took := 100 * random.Float64()
 		r := &Report{RequestedAt: psec(-10 * random.Float64()), StartedAt: psec(10 * random.Float64()), FinishedAt: psec(20 + 100*random.Float64()), RecoveryTimeSeconds: &took}
@@ -135,7 +135,7 @@ func TestPathAddsUp(t *testing.T) {
 
 // TestStepsAreBounded uses thousands of objects, one after the other.
 func TestStepsAreBounded(t *testing.T) {
-	r := &Report{StartedAt: psec(0), FinishedAt: psec(3000), Phases: []Phase{phaseOf(v1alpha1.PhaseWaves, 0, 3000)}}
+	r := &Report{StartedAt: psec(0), FinishedAt: psec(3000), Phases: []Phase{phaseOf(v1beta1.PhaseWaves, 0, 3000)}}
 	for i := range 3000 {
 		r.Waves = append(r.Waves, Wave{Number: i + 1, Objects: []Object{lives("o", float64(i), float64(i)+0.4, float64(i)+0.9)}})
 	}

@@ -9,7 +9,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
@@ -17,15 +17,15 @@ import (
 
 // Report is the report of one run. Durations are in seconds.
 type Report struct {
-	Result v1alpha1.Result `json:"result,omitempty"` // empty until the run has finished
+	Result v1beta1.Result `json:"result,omitempty"` // empty until the run has finished
 	// Outcome is the result of a drill.
-	Outcome   v1alpha1.DrillOutcome `json:"outcome,omitempty"`
-	Operation v1alpha1.Operation    `json:"operation"`
-	Plan      string                `json:"plan"`
-	Namespace string                `json:"namespace"`
-	Run       string                `json:"run"`
-	Cluster   string                `json:"cluster,omitempty"`
-	Reason    string                `json:"reason,omitempty"`
+	Outcome   v1beta1.DrillOutcome `json:"outcome,omitempty"`
+	Operation v1beta1.Operation    `json:"operation"`
+	Plan      string               `json:"plan"`
+	Namespace string               `json:"namespace"`
+	Run       string               `json:"run"`
+	Cluster   string               `json:"cluster,omitempty"`
+	Reason    string               `json:"reason,omitempty"`
 	// RequestedBy is the user who requested the run. Schedule is set when a schedule did.
 	RequestedBy string    `json:"requestedBy,omitempty"`
 	Schedule    *Schedule `json:"schedule,omitempty"`
@@ -35,10 +35,10 @@ type Report struct {
 	RequestedAt *time.Time `json:"requestedAt,omitempty"`
 	// Overrides are the protections that the run was allowed to ignore. HoldsOverridden were
 	// active.
-	Overrides       []v1alpha1.Override `json:"overrides,omitempty"`
-	HoldsOverridden []Hold              `json:"holdsOverridden,omitempty"`
+	Overrides       []v1beta1.Override `json:"overrides,omitempty"`
+	HoldsOverridden []Hold             `json:"holdsOverridden,omitempty"`
 	// Blockers are the blockers that did not stop the run.
-	Blockers []v1alpha1.RecoverabilityBlocker `json:"blockers,omitempty"`
+	Blockers []v1beta1.RecoverabilityBlocker `json:"blockers,omitempty"`
 	// CommitAgeSeconds is the age of Commit when the run started: the recovery point of the
 	// configuration.
 	Commit           string     `json:"commit,omitempty"`
@@ -61,22 +61,22 @@ type Report struct {
 	DownSince       *time.Time `json:"downSince,omitempty"`
 	DowntimeSeconds *float64   `json:"downtimeSeconds,omitempty"`
 	// Checks are the results of the plan's own checks.
-	Checks []v1alpha1.CheckResult `json:"checks,omitempty"`
+	Checks []v1beta1.CheckResult `json:"checks,omitempty"`
 	// Rehearsed is the plan whose failover a drill rehearsed, and Hooks are the calls of that or of a failover.
-	Rehearsed string                `json:"rehearsed,omitempty"`
-	Hooks     []v1alpha1.HookRecord `json:"hooks,omitempty"`
+	Rehearsed string               `json:"rehearsed,omitempty"`
+	Hooks     []v1beta1.HookRecord `json:"hooks,omitempty"`
 	// Data is what the run backed up or restored. DataObjective is absent if there was nothing to compare.
-	Data          *v1alpha1.DataRecord `json:"data,omitempty"`
-	DataObjective *DataObjective       `json:"dataObjective,omitempty"`
-	Phases        []Phase              `json:"phases"`
-	Waves         []Wave               `json:"waves"`
-	Verification  *Verification        `json:"verification,omitempty"`
+	Data          *v1beta1.DataRecord `json:"data,omitempty"`
+	DataObjective *DataObjective      `json:"dataObjective,omitempty"`
+	Phases        []Phase             `json:"phases"`
+	Waves         []Wave              `json:"waves"`
+	Verification  *Verification       `json:"verification,omitempty"`
 	// Loss is what was, or would have been, lost with the previous cluster.
 	Loss *loss.Preview `json:"loss,omitempty"`
 	// Deleted names the objects on the management cluster that were deleted with the previous cluster.
 	Deleted []string `json:"deleted,omitempty"`
 	// Hubs are the steps of the run on the hubs of the plan.
-	Hubs []v1alpha1.HubRecord `json:"hubs,omitempty"`
+	Hubs []v1beta1.HubRecord `json:"hubs,omitempty"`
 	// Drilled are the changes that the drill profile made to the workload manifests.
 	Drilled []drill.Change `json:"drilled,omitempty"`
 	// Exposure is set if the plan is marked as compromised.
@@ -138,10 +138,10 @@ type Objective struct {
 
 // Phase is one phase of the run.
 type Phase struct {
-	Name       v1alpha1.Phase `json:"name"`
-	StartedAt  time.Time      `json:"startedAt"`
-	FinishedAt *time.Time     `json:"finishedAt,omitempty"`
-	Seconds    float64        `json:"seconds"`
+	Name       v1beta1.Phase `json:"name"`
+	StartedAt  time.Time     `json:"startedAt"`
+	FinishedAt *time.Time    `json:"finishedAt,omitempty"`
+	Seconds    float64       `json:"seconds"`
 	// StoodStillSeconds is how long the run waited for the controller or for a slot of a budget.
 	StoodStillSeconds float64 `json:"stoodStillSeconds,omitempty"`
 	Message           string  `json:"message,omitempty"`
@@ -350,15 +350,15 @@ type Group struct {
 
 // Failure is why the run failed.
 type Failure struct {
-	Phase   v1alpha1.Phase `json:"phase"`
-	Reason  string         `json:"reason"`
-	Message string         `json:"message"`
+	Phase   v1beta1.Phase `json:"phase"`
+	Reason  string        `json:"reason"`
+	Message string        `json:"message"`
 }
 
 // Retried is the failed run that this run continued.
 type Retried struct {
 	Run string `json:"run"`
 	// Phase is the phase that failed. StartedAt is the start of the first attempt.
-	Phase     v1alpha1.Phase `json:"phase"`
-	StartedAt time.Time      `json:"startedAt"`
+	Phase     v1beta1.Phase `json:"phase"`
+	StartedAt time.Time     `json:"startedAt"`
 }

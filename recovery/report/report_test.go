@@ -15,7 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery/report/pack"
@@ -23,21 +23,21 @@ import (
 
 var t0 = time.Date(2026, 11, 23, 9, 0, 0, 0, time.UTC)
 
-func finishedRun() *v1alpha1.RecoveryRun {
+func finishedRun() *v1beta1.RecoveryRun {
 	at := func(seconds int) *metav1.MicroTime {
 		m := metav1.NewMicroTime(t0.Add(time.Duration(seconds) * time.Second))
 		return &m
 	}
-	return &v1alpha1.RecoveryRun{
+	return &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-drill-1"},
-		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: v1alpha1.OperationDrill, Reason: "monthly"},
-		Status: v1alpha1.RecoveryRunStatus{
+		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationDrill, Reason: "monthly"},
+		Status: v1beta1.RecoveryRunStatus{
 			StartedAt: at(0), FinishedAt: at(90), RecoveredAt: at(70),
-			Pinned: &v1alpha1.PinnedInputs{Commit: strings.Repeat("a", 40), Plan: v1alpha1.RecoveryPlanSpec{
-				Objective: v1alpha1.Objective{RecoveryTime: &metav1.Duration{Duration: time.Minute}}}},
-			Target:     &v1alpha1.Incarnation{Name: "dev-drill-1a2b3c", Simulated: true},
-			Phases:     []v1alpha1.PhaseRecord{{Name: v1alpha1.PhasePreflight, StartedAt: *at(0), FinishedAt: at(2), Message: "3 objects"}},
-			Conditions: []metav1.Condition{{Type: v1alpha1.ConditionCleanedUp, Status: metav1.ConditionTrue}},
+			Pinned: &v1beta1.PinnedInputs{Commit: strings.Repeat("a", 40), Plan: v1beta1.RecoveryPlanSpec{
+				Objective: v1beta1.Objective{RecoveryTime: &metav1.Duration{Duration: time.Minute}}}},
+			Target:     &v1beta1.Incarnation{Name: "dev-drill-1a2b3c", Simulated: true},
+			Phases:     []v1beta1.PhaseRecord{{Name: v1beta1.PhasePreflight, StartedAt: *at(0), FinishedAt: at(2), Message: "3 objects"}},
+			Conditions: []metav1.Condition{{Type: v1beta1.ConditionCleanedUp, Status: metav1.ConditionTrue}},
 		},
 	}
 }
@@ -176,7 +176,7 @@ func TestOriginInReport(t *testing.T) {
 	run := finishedRun()
 	made, fetched := metav1.NewTime(t0.Add(-26*time.Hour)), metav1.NewTime(t0.Add(-25*time.Hour))
 	run.Status.Pinned.CommitTime = &made
-	run.Status.Pinned.Origin = &v1alpha1.CommitOrigin{
+	run.Status.Pinned.Origin = &v1beta1.CommitOrigin{
 		From: "https://mirror.example.com/fleet.git", Ref: "refs/heads/main", FetchedAt: &fetched,
 		SignedBy: []string{"commit signed by dev@example.com, SHA256:abc (SSH)"},
 	}
@@ -204,11 +204,11 @@ func TestRequestInReport(t *testing.T) {
 	}
 	approved := at(5)
 	run.CreationTimestamp = metav1.NewTime(t0.Add(-time.Minute))
-	run.Spec.RequestedBy, run.Spec.Overrides = "ada", []v1alpha1.Override{v1alpha1.OverrideHolds}
-	run.Spec.Schedule = &v1alpha1.ScheduledTime{Name: "nightly", Nominal: "2026-11-23T09:00", Due: at(0), ReadyBy: &metav1.Time{Time: t0.Add(time.Hour)}}
+	run.Spec.RequestedBy, run.Spec.Overrides = "ada", []v1beta1.Override{v1beta1.OverrideHolds}
+	run.Spec.Schedule = &v1beta1.ScheduledTime{Name: "nightly", Nominal: "2026-11-23T09:00", Due: at(0), ReadyBy: &metav1.Time{Time: t0.Add(time.Hour)}}
 	s := &run.Status
-	s.Approval = &v1alpha1.ApprovalRecord{RequestedAt: at(2), ApprovedBy: "grace", ApprovedAt: &approved, Reason: "seen"}
-	s.OverriddenHolds = []v1alpha1.OverriddenHold{{Name: "fair", Reason: "trade fair", Until: new(metav1.NewTime(t0.Add(time.Hour)))}}
+	s.Approval = &v1beta1.ApprovalRecord{RequestedAt: at(2), ApprovedBy: "grace", ApprovedAt: &approved, Reason: "seen"}
+	s.OverriddenHolds = []v1beta1.OverriddenHold{{Name: "fair", Reason: "trade fair", Until: new(metav1.NewTime(t0.Add(time.Hour)))}}
 	s.Phases[0].Paused = &metav1.Duration{Duration: 9 * time.Second}
 	made := metav1.NewTime(t0.Add(-26 * time.Hour))
 	s.Pinned.CommitTime = &made

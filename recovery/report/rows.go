@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Row is one fact about a run. Text, Markdown and HTML show the same rows.
@@ -118,7 +118,7 @@ func (r *Report) ResultRows() []Row {
 		}
 		rows = append(rows, row)
 	}
-	ratings := map[v1alpha1.CheckOutcome]Rating{v1alpha1.CheckPassed: Good, v1alpha1.CheckFailed: Bad, v1alpha1.CheckNotProvable: Warning}
+	ratings := map[v1beta1.CheckOutcome]Rating{v1beta1.CheckPassed: Good, v1beta1.CheckFailed: Bad, v1beta1.CheckNotProvable: Warning}
 	for _, c := range r.Checks {
 		rows = append(rows, Row{
 			Name:   "check",
@@ -166,7 +166,7 @@ func (r *Report) recoveryTimeRow() Row {
 		row.Note, row.Rating = objective+": met", Good
 	case r.RecoveryTimeSeconds != nil:
 		row.Note, row.Rating = objective+": missed", Bad
-	case r.FinishedAt != nil && r.Operation != v1alpha1.OperationTeardown:
+	case r.FinishedAt != nil && r.Operation != v1beta1.OperationTeardown:
 		row.Value, row.Note, row.Rating = "not recovered", objective, Bad
 	}
 	return row

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 func TestResultRows(t *testing.T) {
@@ -19,7 +19,7 @@ func TestResultRows(t *testing.T) {
 		"missed":         {Report{RecoveryTimeSeconds: &took, Objective: minute}, []Row{{"recovery time", "1m10s", "objective 1m: missed", Bad}}},
 		"not recovered":  {Report{FinishedAt: &t0, Objective: minute}, []Row{{"recovery time", "not recovered", "objective 1m", Bad}}},
 		"still running":  {Report{Objective: minute}, nil},
-		"a teardown":     {Report{FinishedAt: &t0, Objective: minute, Operation: v1alpha1.OperationTeardown}, nil},
+		"a teardown":     {Report{FinishedAt: &t0, Objective: minute, Operation: v1beta1.OperationTeardown}, nil},
 		"not cleaned up": {Report{CleanedUp: &no}, []Row{{"cleaned up", "NO", "some resources may still exist", Bad}}},
 	} {
 		if got := test.report.ResultRows(); !slices.Equal(got, test.want) {

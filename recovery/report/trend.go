@@ -5,16 +5,16 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // Past is the summary of a run.
 type Past struct {
-	Run       string             `json:"run"`
-	Operation v1alpha1.Operation `json:"operation"`
-	Result    v1alpha1.Result    `json:"result"`
+	Run       string            `json:"run"`
+	Operation v1beta1.Operation `json:"operation"`
+	Result    v1beta1.Result    `json:"result"`
 	// Ending is set when a failure does not count against the plan. Then the objective does not
 	// count as missed.
 	Ending     Ending    `json:"ending,omitempty"`
@@ -25,7 +25,7 @@ type Past struct {
 	Phases              []PhaseTime `json:"phases,omitempty"`
 	ObjectiveSeconds    float64     `json:"objectiveSeconds,omitempty"`
 	ObjectiveMet        bool        `json:"objectiveMet,omitempty"`
-	// LostWrites is as in v1alpha1.LastRun. DataTooOld is true if that missed its objective.
+	// LostWrites is as in v1beta1.LastRun. DataTooOld is true if that missed its objective.
 	LostWrites string `json:"lostWrites,omitempty"`
 	DataTooOld bool   `json:"dataTooOld,omitempty"`
 }
@@ -47,15 +47,15 @@ func (p *Past) Took() string {
 
 // PhaseTime is the part of a recovery time that was spent in a phase.
 type PhaseTime struct {
-	Name    v1alpha1.Phase `json:"name"`
-	Seconds float64        `json:"seconds"`
+	Name    v1beta1.Phase `json:"name"`
+	Seconds float64       `json:"seconds"`
 }
 
 // MaxHistory limits the earlier runs in a report.
 const MaxHistory = 20
 
 // PastOf returns the summary of a run; false when the run has not finished or never started.
-func PastOf(run *v1alpha1.RecoveryRun) (Past, bool) {
+func PastOf(run *v1beta1.RecoveryRun) (Past, bool) {
 	if run.Status.FinishedAt == nil || run.Status.StartedAt == nil {
 		return Past{}, false
 	}
@@ -70,7 +70,7 @@ func (r *Report) Past() Past {
 	if r.FinishedAt != nil {
 		p.FinishedAt = *r.FinishedAt
 	}
-	if f := r.Failure; f != nil && r.Result == v1alpha1.ResultFailed {
+	if f := r.Failure; f != nil && r.Result == v1beta1.ResultFailed {
 		p.Ending = EndingOf(f.Phase, f.Reason)
 	}
 	if r.Objective != nil && p.Ending == "" {
@@ -82,7 +82,7 @@ func (r *Report) Past() Past {
 	from := *r.StartedAt
 	if r.Retried != nil {
 		from = r.Retried.StartedAt
-		p.Phases = append(p.Phases, PhaseTime{Name: v1alpha1.Phase(PartEarlier), Seconds: max(r.StartedAt.Sub(from).Seconds(), 0)})
+		p.Phases = append(p.Phases, PhaseTime{Name: v1beta1.Phase(PartEarlier), Seconds: max(r.StartedAt.Sub(from).Seconds(), 0)})
 	}
 	recovered := from.Add(time.Duration(*r.RecoveryTimeSeconds * float64(time.Second)))
 	for _, phase := range r.Phases {
@@ -99,8 +99,8 @@ func (r *Report) Past() Past {
 
 // HistoryOf returns the latest runs of a plan that finished before a time, the oldest first. A failover
 // also counts for the plan that took over.
-func HistoryOf(runs []v1alpha1.RecoveryRun, plan string, before time.Time, most int) []Past {
-	var all []*v1alpha1.RecoveryRun
+func HistoryOf(runs []v1beta1.RecoveryRun, plan string, before time.Time, most int) []Past {
+	var all []*v1beta1.RecoveryRun
 	for i := range runs {
 		s := &runs[i].Status
 		ofPlan := runs[i].Spec.PlanRef.Name == plan || recovery.IncomingSide(&runs[i]).Plan == plan
@@ -108,7 +108,7 @@ func HistoryOf(runs []v1alpha1.RecoveryRun, plan string, before time.Time, most 
 			all = append(all, &runs[i])
 		}
 	}
-	slices.SortFunc(all, func(a, b *v1alpha1.RecoveryRun) int {
+	slices.SortFunc(all, func(a, b *v1beta1.RecoveryRun) int {
 		return cmp.Or(a.Status.FinishedAt.Compare(b.Status.FinishedAt.Time), cmp.Compare(a.Name, b.Name))
 	})
 	var history []Past
@@ -145,8 +145,8 @@ type Shift struct {
 	Seconds float64 `json:"seconds"`
 	Percent float64 `json:"percent"`
 	// Phase is the phase that contributed most to the difference, and PhaseSeconds by how much.
-	Phase        v1alpha1.Phase `json:"phase,omitempty"`
-	PhaseSeconds float64        `json:"phaseSeconds,omitempty"`
+	Phase        v1beta1.Phase `json:"phase,omitempty"`
+	PhaseSeconds float64       `json:"phaseSeconds,omitempty"`
 }
 
 // TrendOf expects the oldest run first.
@@ -176,7 +176,7 @@ func TrendOf(namespace, plan string, runs []Past) *Trend {
 }
 
 func (p *Past) measured() bool {
-	return p.RecoveryTimeSeconds != nil && p.Result == v1alpha1.ResultSucceeded
+	return p.RecoveryTimeSeconds != nil && p.Result == v1beta1.ResultSucceeded
 }
 
 // nearest returns the percentile by the nearest-rank method.
@@ -209,9 +209,9 @@ func changeOf(last Past, before []Past) *Shift {
 }
 
 // blame returns the phase that changed most in the direction of the total change.
-func blame(last, before Past, whole float64) (v1alpha1.Phase, float64) {
-	var order []v1alpha1.Phase
-	diff := map[v1alpha1.Phase]float64{}
+func blame(last, before Past, whole float64) (v1beta1.Phase, float64) {
+	var order []v1beta1.Phase
+	diff := map[v1beta1.Phase]float64{}
 	for _, side := range []struct {
 		phases []PhaseTime
 		sign   float64
@@ -223,7 +223,7 @@ func blame(last, before Past, whole float64) (v1alpha1.Phase, float64) {
 			diff[p.Name] += side.sign * p.Seconds
 		}
 	}
-	var most v1alpha1.Phase
+	var most v1beta1.Phase
 	for _, name := range order {
 		if diff[name]*whole > 0 && (most == "" || diff[name]*whole > diff[most]*whole) {
 			most = name

@@ -8,30 +8,30 @@ import (
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
-func past(run string, operation v1alpha1.Operation, total float64, phases ...PhaseTime) Past {
-	return Past{Run: run, Operation: operation, Result: v1alpha1.ResultSucceeded, RecoveryTimeSeconds: &total, Phases: phases}
+func past(run string, operation v1beta1.Operation, total float64, phases ...PhaseTime) Past {
+	return Past{Run: run, Operation: operation, Result: v1beta1.ResultSucceeded, RecoveryTimeSeconds: &total, Phases: phases}
 }
 
 func TestTrendNamesThePhase(t *testing.T) {
-	drill, rebuild := v1alpha1.OperationDrill, v1alpha1.OperationRebuild
-	provision := func(s float64) PhaseTime { return PhaseTime{v1alpha1.PhaseProvision, s} }
-	waves := func(s float64) PhaseTime { return PhaseTime{v1alpha1.PhaseWaves, s} }
+	drill, rebuild := v1beta1.OperationDrill, v1beta1.OperationRebuild
+	provision := func(s float64) PhaseTime { return PhaseTime{v1beta1.PhaseProvision, s} }
+	waves := func(s float64) PhaseTime { return PhaseTime{v1beta1.PhaseWaves, s} }
 	lost := past("lost", drill, 1)
-	lost.Result = v1alpha1.ResultFailed
+	lost.Result = v1beta1.ResultFailed
 	simulated := past("simulated", drill, 5)
 	simulated.Simulated = true
 	for name, test := range map[string]struct {
 		runs []Past
 		want *Shift
 	}{
-		"longer":     {[]Past{past("a", drill, 100, provision(60), waves(40)), past("b", drill, 130, provision(65), waves(65))}, &Shift{"b", "a", 30, 30, v1alpha1.PhaseWaves, 25}},
-		"shorter":    {[]Past{past("a", drill, 100, provision(60), waves(40)), past("b", drill, 80, provision(30), waves(50))}, &Shift{"b", "a", -20, -20, v1alpha1.PhaseProvision, -30}},
+		"longer":     {[]Past{past("a", drill, 100, provision(60), waves(40)), past("b", drill, 130, provision(65), waves(65))}, &Shift{"b", "a", 30, 30, v1beta1.PhaseWaves, 25}},
+		"shorter":    {[]Past{past("a", drill, 100, provision(60), waves(40)), past("b", drill, 80, provision(30), waves(50))}, &Shift{"b", "a", -20, -20, v1beta1.PhaseProvision, -30}},
 		"new phase":  {[]Past{past("a", drill, 100, waves(100)), past("b", drill, 150, waves(100), PhaseTime{"Fence", 50})}, &Shift{"b", "a", 50, 50, "Fence", 50}},
 		"same":       {[]Past{past("a", drill, 100, waves(100)), past("b", drill, 100, waves(100))}, &Shift{Run: "b", Against: "a"}},
-		"comparable": {[]Past{past("a", drill, 50, waves(50)), past("r", rebuild, 10), lost, simulated, past("b", drill, 60, waves(60))}, &Shift{"b", "a", 10, 20, v1alpha1.PhaseWaves, 10}},
+		"comparable": {[]Past{past("a", drill, 50, waves(50)), past("r", rebuild, 10), lost, simulated, past("b", drill, 60, waves(60))}, &Shift{"b", "a", 10, 20, v1beta1.PhaseWaves, 10}},
 		"first":      {[]Past{past("r", rebuild, 10), past("b", drill, 60)}, nil},
 		"none":       {nil, nil},
 	} {
@@ -46,7 +46,7 @@ func TestTrendNamesThePhase(t *testing.T) {
 func TestPercentiles(t *testing.T) {
 	var runs []Past
 	for i := range 10 {
-		runs = append(runs, past(fmt.Sprint(i), v1alpha1.OperationDrill, float64(100-10*i)))
+		runs = append(runs, past(fmt.Sprint(i), v1beta1.OperationDrill, float64(100-10*i)))
 	}
 	trend := TrendOf("", "shop", runs)
 	if trend.Measured != 10 || *trend.P50Seconds != 50 || *trend.P90Seconds != 90 {
@@ -58,7 +58,7 @@ func TestPercentiles(t *testing.T) {
 }
 
 func TestHistoryOf(t *testing.T) {
-	var runs []v1alpha1.RecoveryRun
+	var runs []v1beta1.RecoveryRun
 	for i := range 6 {
 		run := finishedRun()
 		run.Name = fmt.Sprintf("run-%d", i)
@@ -82,25 +82,25 @@ func TestHistoryOf(t *testing.T) {
 // their objective, and that they differ from failed runs.
 func TestInterruptedRunsDoNotMissTheObjective(t *testing.T) {
 	for name, test := range map[string]struct {
-		phase  v1alpha1.Phase
+		phase  v1beta1.Phase
 		reason string
 		how    string
 	}{
-		"withdrawn":        {v1alpha1.PhaseApproval, "Cancelled", "Interrupted"},
-		"gave way":         {v1alpha1.PhaseProvision, "Interrupted", "Interrupted"},
-		"called off":       {v1alpha1.PhasePreflight, "OutageOver", "Interrupted"},
-		"not approved":     {v1alpha1.PhaseApproval, "TimedOut", "Refused"},
-		"held":             {v1alpha1.PhaseTeardown, "Held", "Refused"},
-		"would lose":       {v1alpha1.PhasePreflight, "WouldLose", "Refused"},
-		"provision late":   {v1alpha1.PhaseProvision, "TimedOut", "Failed"},
-		"a broken state":   {v1alpha1.PhasePreflight, "StateInvalid", "Failed"},
-		"a missing secret": {v1alpha1.PhasePreflight, "SecretNotFound", "Failed"},
+		"withdrawn":        {v1beta1.PhaseApproval, "Cancelled", "Interrupted"},
+		"gave way":         {v1beta1.PhaseProvision, "Interrupted", "Interrupted"},
+		"called off":       {v1beta1.PhasePreflight, "OutageOver", "Interrupted"},
+		"not approved":     {v1beta1.PhaseApproval, "TimedOut", "Refused"},
+		"held":             {v1beta1.PhaseTeardown, "Held", "Refused"},
+		"would lose":       {v1beta1.PhasePreflight, "WouldLose", "Refused"},
+		"provision late":   {v1beta1.PhaseProvision, "TimedOut", "Failed"},
+		"a broken state":   {v1beta1.PhasePreflight, "StateInvalid", "Failed"},
+		"a missing secret": {v1beta1.PhasePreflight, "SecretNotFound", "Failed"},
 	} {
 		run := finishedRun()
 		run.Status.RecoveredAt = nil
-		run.Status.Failure = &v1alpha1.Failure{Phase: test.phase, Reason: test.reason, Message: "because"}
+		run.Status.Failure = &v1beta1.Failure{Phase: test.phase, Reason: test.reason, Message: "because"}
 		p, ok := PastOf(run)
-		if counts := test.how == "Failed"; !ok || p.How() != test.how || p.Result != v1alpha1.ResultFailed || p.ObjectiveSeconds > 0 != counts {
+		if counts := test.how == "Failed"; !ok || p.How() != test.how || p.Result != v1beta1.ResultFailed || p.ObjectiveSeconds > 0 != counts {
 			t.Errorf("%s: %s, objective of %vs: %+v", name, p.How(), p.ObjectiveSeconds, p)
 		}
 	}
@@ -110,8 +110,8 @@ func TestInterruptedRunsDoNotMissTheObjective(t *testing.T) {
 // its new cluster was verified.
 func TestFailedFailoverHasNoRecoveryTime(t *testing.T) {
 	run := finishedRun()
-	run.Spec.Operation, run.Status.Failover = v1alpha1.OperationFailover, &v1alpha1.FailoverRecord{}
-	run.Status.Failure = &v1alpha1.Failure{Phase: v1alpha1.PhaseSwitch, Reason: "SwitchFailed", Message: "500"}
+	run.Spec.Operation, run.Status.Failover = v1beta1.OperationFailover, &v1beta1.FailoverRecord{}
+	run.Status.Failure = &v1beta1.Failure{Phase: v1beta1.PhaseSwitch, Reason: "SwitchFailed", Message: "500"}
 	if p, _ := PastOf(run); p.RecoveryTimeSeconds != nil || p.ObjectiveMet {
 		t.Errorf("%+v", p)
 	}

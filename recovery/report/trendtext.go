@@ -9,7 +9,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // WriteText writes the runs as a table, the newest first, and how the recovery time changed.
@@ -29,7 +29,7 @@ func (t *Trend) writeText(w *bytes.Buffer) {
 	fmt.Fprintln(table, "RUN\tOPERATION\tFINISHED\tRESULT\tRECOVERY TIME\tOBJECTIVE")
 	for _, p := range slices.Backward(t.Runs) {
 		took, objective := cmp.Or(p.Took(), "<none>"), "<none>"
-		if p.ObjectiveSeconds > 0 && p.Operation != v1alpha1.OperationTeardown {
+		if p.ObjectiveSeconds > 0 && p.Operation != v1beta1.OperationTeardown {
 			result := " missed"
 			if p.ObjectiveMet {
 				result = " met"

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 )
 
@@ -31,18 +31,18 @@ type Assigner struct {
 func (a *Assigner) SetupWithManager(mgr ctrl.Manager) error {
 	unassigned := predicate.NewPredicateFuncs(func(o client.Object) bool { return !a.Role.Has(Of(o)) })
 	return ctrl.NewControllerManagedBy(mgr).Named("shard").
-		For(&v1alpha1.RecoveryPlan{}, builder.WithPredicates(unassigned)).
+		For(&v1beta1.RecoveryPlan{}, builder.WithPredicates(unassigned)).
 		WithOptions(ctrlopts.New(1, 100*time.Millisecond, 30*time.Second)).
 		Complete(a)
 }
 
 // Reconcile implements reconcile.Reconciler.
 func (a *Assigner) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	if err := a.Client.Get(ctx, request.NamespacedName, plan); err != nil || a.Role.Has(Of(plan)) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	all := &v1alpha1.RecoveryPlanList{}
+	all := &v1beta1.RecoveryPlanList{}
 	if err := a.Client.List(ctx, all, client.UnsafeDisableDeepCopy); err != nil {
 		return ctrl.Result{}, fmt.Errorf("list the plans: %w", err)
 	}
@@ -58,7 +58,7 @@ func (a *Assigner) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Re
 }
 
 // emptiest returns the shard with the fewest plans besides one.
-func (a *Assigner) emptiest(plans []v1alpha1.RecoveryPlan, besides types.UID) int {
+func (a *Assigner) emptiest(plans []v1beta1.RecoveryPlan, besides types.UID) int {
 	counts, unseen := make([]int, a.Role.Shards), map[types.UID]int{}
 	for i := range plans {
 		plan := &plans[i]

@@ -6,7 +6,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // NewClient is the client.NewClientFunc for the manager of the process.
@@ -20,7 +20,7 @@ func (r Role) NewClient(config *rest.Config, options client.Options) (client.Cli
 	}
 	options.Cache = &client.CacheOptions{
 		Reader:     options.Cache.Reader,
-		DisableFor: []client.Object{&v1alpha1.RecoveryPlan{}, &v1alpha1.RecoveryRun{}, &v1alpha1.RecoverySchedule{}},
+		DisableFor: []client.Object{&v1beta1.RecoveryPlan{}, &v1beta1.RecoveryRun{}, &v1beta1.RecoverySchedule{}},
 	}
 	live, err := client.New(config, options)
 	if err != nil {
@@ -37,7 +37,7 @@ type planCachingClient struct {
 
 // Get implements client.Reader.
 func (c planCachingClient) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
-	if _, isPlan := o.(*v1alpha1.RecoveryPlan); isPlan && c.cache.Get(ctx, key, o, options...) == nil {
+	if _, isPlan := o.(*v1beta1.RecoveryPlan); isPlan && c.cache.Get(ctx, key, o, options...) == nil {
 		return nil
 	}
 	return c.Client.Get(ctx, key, o, options...)

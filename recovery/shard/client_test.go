@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 func TestShardReadsOnlyItsOwnPlansFromTheCache(t *testing.T) {
@@ -26,11 +26,11 @@ func TestShardReadsOnlyItsOwnPlansFromTheCache(t *testing.T) {
 	}))
 	defer server.Close()
 	scheme := runtime.NewScheme()
-	if err := v1alpha1.AddToScheme(scheme); err != nil {
+	if err := v1beta1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)
 	}
 	own := metav1.ObjectMeta{Namespace: "fleet", Name: "own"}
-	cache := fake.NewClientBuilder().WithScheme(scheme).WithObjects(&v1alpha1.RecoveryPlan{ObjectMeta: own}, &v1alpha1.RecoveryRun{ObjectMeta: own}).Build()
+	cache := fake.NewClientBuilder().WithScheme(scheme).WithObjects(&v1beta1.RecoveryPlan{ObjectMeta: own}, &v1beta1.RecoveryRun{ObjectMeta: own}).Build()
 	clientOf := func(role Role) client.Client {
 		c, err := role.NewClient(&rest.Config{Host: server.URL}, client.Options{
 			Scheme: scheme, Mapper: testrestmapper.TestOnlyStaticRESTMapper(scheme), Cache: &client.CacheOptions{Reader: cache},
@@ -50,11 +50,11 @@ func TestShardReadsOnlyItsOwnPlansFromTheCache(t *testing.T) {
 			t.Errorf("reading %s took %d requests, want %d: %v", what, got, want, err)
 		}
 	}
-	expect("its own plan", 0, get("own", &v1alpha1.RecoveryPlan{}))
-	expect("the plan of another shard", 1, get("other", &v1alpha1.RecoveryPlan{}))
-	expect("a run", 1, get("own", &v1alpha1.RecoveryRun{}))
-	expect("all plans", 1, c.List(t.Context(), &v1alpha1.RecoveryPlanList{}))
-	expect("all runs", 1, c.List(t.Context(), &v1alpha1.RecoveryRunList{}))
-	expect("all schedules", 1, c.List(t.Context(), &v1alpha1.RecoveryScheduleList{}))
-	expect("all runs as the coordinator", 0, clientOf(Role{Shards: 2}).List(t.Context(), &v1alpha1.RecoveryRunList{}))
+	expect("its own plan", 0, get("own", &v1beta1.RecoveryPlan{}))
+	expect("the plan of another shard", 1, get("other", &v1beta1.RecoveryPlan{}))
+	expect("a run", 1, get("own", &v1beta1.RecoveryRun{}))
+	expect("all plans", 1, c.List(t.Context(), &v1beta1.RecoveryPlanList{}))
+	expect("all runs", 1, c.List(t.Context(), &v1beta1.RecoveryRunList{}))
+	expect("all schedules", 1, c.List(t.Context(), &v1beta1.RecoveryScheduleList{}))
+	expect("all runs as the coordinator", 0, clientOf(Role{Shards: 2}).List(t.Context(), &v1beta1.RecoveryRunList{}))
 }

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -61,7 +61,7 @@ func number(name string) int {
 
 // CarriesOut reports whether the process works on a run. If the label of a run changes, the next process takes it
 // over with a new epoch, as after a restart. The coordinator keeps the runs that have no shard.
-func (r Role) CarriesOut(run *v1alpha1.RecoveryRun) bool {
+func (r Role) CarriesOut(run *v1beta1.RecoveryRun) bool {
 	started := run.Status.StartedAt != nil
 	if r.IsShard() {
 		return started && Of(run) == r.Name
@@ -70,7 +70,7 @@ func (r Role) CarriesOut(run *v1alpha1.RecoveryRun) bool {
 }
 
 // Evaluates reports whether the process evaluates a plan.
-func (r Role) Evaluates(plan *v1alpha1.RecoveryPlan) bool {
+func (r Role) Evaluates(plan *v1beta1.RecoveryPlan) bool {
 	return !r.Coordinates() && (!r.IsShard() || Of(plan) == r.Name)
 }
 
@@ -106,6 +106,6 @@ func (r Role) Cached(config *rest.Config) (map[client.Object]cache.ByObject, err
 		o.Label = o.Label.Add(requirements...)
 		all[runs] = o
 	}
-	all[&v1alpha1.RecoveryPlan{}], all[capi.ClusterMetadata(c.RESTMapper())] = cache.ByObject{Label: own}, cache.ByObject{Label: own}
+	all[&v1beta1.RecoveryPlan{}], all[capi.ClusterMetadata(c.RESTMapper())] = cache.ByObject{Label: own}, cache.ByObject{Label: own}
 	return all, nil
 }

@@ -8,14 +8,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestExactlyOneProcessHasEachRun holds for any label that a user may set.
 func TestExactlyOneProcessHasEachRun(t *testing.T) {
 	for _, label := range []string{"", "0", "1", "2", "-1", "01", "+1", "one"} {
 		for _, started := range []*metav1.MicroTime{nil, {}} {
-			run, have := &v1alpha1.RecoveryRun{}, 0
+			run, have := &v1beta1.RecoveryRun{}, 0
 			run.Labels, run.Status.StartedAt = map[string]string{Label: label}, started
 			for _, role := range []Role{{Shards: 2}, {Name: "0"}, {Name: "1"}} {
 				if role.CarriesOut(run) {
@@ -31,9 +31,9 @@ func TestExactlyOneProcessHasEachRun(t *testing.T) {
 
 // TestEmptiest has a cache that shows none of the new labels.
 func TestEmptiest(t *testing.T) {
-	var plans []v1alpha1.RecoveryPlan
+	var plans []v1beta1.RecoveryPlan
 	for i, label := range []string{"0", "0", "", "7", "", ""} {
-		plans = append(plans, v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{UID: types.UID(rune('a' + i)), Labels: map[string]string{Label: label}}})
+		plans = append(plans, v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{UID: types.UID(rune('a' + i)), Labels: map[string]string{Label: label}}})
 	}
 	a := &Assigner{Role: Role{Shards: 2}}
 	for i, want := range []int{1, 1, 0, 1} {

@@ -10,7 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
@@ -30,10 +30,10 @@ func HandedOnName(plan string) string {
 
 // KeepsCAKeys reports whether the next cluster gets the CA keys of the cluster that the run
 // deletes. After a teardown, the next rebuild creates that cluster.
-func KeepsCAKeys(run *v1alpha1.RecoveryRun) bool {
+func KeepsCAKeys(run *v1beta1.RecoveryRun) bool {
 	s := run.Status
-	return (run.Spec.Operation == v1alpha1.OperationRebuild || run.Spec.Operation == v1alpha1.OperationTeardown) &&
-		s.Pinned != nil && s.Pinned.Plan.Cluster.CA == v1alpha1.CAKeep && !recovery.AfterAttack(run)
+	return (run.Spec.Operation == v1beta1.OperationRebuild || run.Spec.Operation == v1beta1.OperationTeardown) &&
+		s.Pinned != nil && s.Pinned.Plan.Cluster.CA == v1beta1.CAKeep && !recovery.AfterAttack(run)
 }
 
 // keepFirst copies the CA keys into a Secret of the run, before the cluster is touched: those of the
@@ -52,7 +52,7 @@ func keepFirst(o recovery.Observation) *recovery.Decision {
 
 // HeldCA refers to CA keys that are stored outside of any cluster.
 type HeldCA struct {
-	v1alpha1.KeptCA
+	v1beta1.KeptCA
 	// Run that stored them; empty if a user imported them.
 	Run string
 }
@@ -71,7 +71,7 @@ func (h HeldCA) String() string {
 // NewestCAKeys returns the stored CA keys for the new cluster; nil if it gets those of the
 // cluster that it replaces, or if none are known. The latest creation, stored copy or import counts.
 // live is when the existing cluster was created; zero if there is none.
-func NewestCAKeys(run *v1alpha1.RecoveryRun, live time.Time, imported *HeldCA, others []v1alpha1.RecoveryRun) *HeldCA {
+func NewestCAKeys(run *v1beta1.RecoveryRun, live time.Time, imported *HeldCA, others []v1beta1.RecoveryRun) *HeldCA {
 	newest, since := imported, live
 	if imported != nil {
 		if !imported.KeptAt.After(live) {
@@ -98,7 +98,7 @@ func NewestCAKeys(run *v1alpha1.RecoveryRun, live time.Time, imported *HeldCA, o
 
 // KeptOf returns the copy of a cluster's CA keys that a run made before it deleted the cluster;
 // nil if there is none. The cluster's own Secrets may be gone before the Cluster.
-func KeptOf(inc types.UID, others []v1alpha1.RecoveryRun) *HeldCA {
+func KeptOf(inc types.UID, others []v1beta1.RecoveryRun) *HeldCA {
 	var newest *HeldCA
 	for i := range others {
 		kept, p := others[i].Status.CA, others[i].Status.Previous
@@ -114,12 +114,12 @@ func KeptOf(inc types.UID, others []v1alpha1.RecoveryRun) *HeldCA {
 
 // identityOf returns when a finished run created its plan's cluster, or else stored the keys of the
 // previous one; zero if it did neither.
-func identityOf(run *v1alpha1.RecoveryRun) time.Time {
+func identityOf(run *v1beta1.RecoveryRun) time.Time {
 	s := run.Status
 	standby := s.Failover != nil && s.Failover.Standby
 	made := s.Target != nil && s.Target.UID != "" && s.Retried == nil && !standby
 	switch {
-	case s.FinishedAt == nil || run.Spec.Operation == v1alpha1.OperationDrill:
+	case s.FinishedAt == nil || run.Spec.Operation == v1beta1.OperationDrill:
 		return time.Time{}
 	case made && s.Target.CreatedAt != nil:
 		return s.Target.CreatedAt.Time
@@ -132,7 +132,7 @@ func identityOf(run *v1alpha1.RecoveryRun) time.Time {
 }
 
 // RecordCAKeys stores where the CA keys are kept.
-func RecordCAKeys(run *v1alpha1.RecoveryRun, kept v1alpha1.KeptCA) {
+func RecordCAKeys(run *v1beta1.RecoveryRun, kept v1beta1.KeptCA) {
 	run.Status.CA = &kept
 }
 
@@ -147,25 +147,25 @@ func MustLeaveCAKeys(o recovery.Observation) bool {
 		return false // no plan needs it any more
 	}
 	oldRemains := s.Previous != nil && s.Previous.UID != "" && s.Previous.DeleteRequestedAt == nil &&
-		recovery.Entered(o.Run, v1alpha1.PhaseProvision) == nil
+		recovery.Entered(o.Run, v1beta1.PhaseProvision) == nil
 	made := s.Target != nil && s.Target.UID != ""
 	return !oldRemains && !made && o.Now.Before(s.FinishedAt.Add(recovery.ReportTimeout))
 }
 
 // HandedOn returns a deleted run with the data that it left to its plan.
-func HandedOn(run string, secret, plan, previous types.UID, kept v1alpha1.KeptCA) v1alpha1.RecoveryRun {
-	gone := v1alpha1.RecoveryRun{}
+func HandedOn(run string, secret, plan, previous types.UID, kept v1beta1.KeptCA) v1beta1.RecoveryRun {
+	gone := v1beta1.RecoveryRun{}
 	gone.Name, gone.UID = run, secret
-	gone.Status = v1alpha1.RecoveryRunStatus{
-		FinishedAt: &kept.KeptAt, Pinned: &v1alpha1.PinnedInputs{PlanUID: plan}, CA: &kept,
-		Previous: &v1alpha1.Incarnation{UID: previous, DeleteRequestedAt: &kept.KeptAt},
+	gone.Status = v1beta1.RecoveryRunStatus{
+		FinishedAt: &kept.KeptAt, Pinned: &v1beta1.PinnedInputs{PlanUID: plan}, CA: &kept,
+		Previous: &v1beta1.Incarnation{UID: previous, DeleteRequestedAt: &kept.KeptAt},
 	}
 	return gone
 }
 
 // OtherAuthority returns a message if the kubeconfig of a new cluster has another CA than the one
 // that was kept for it; empty if not, or if that is unknown.
-func OtherAuthority(run *v1alpha1.RecoveryRun, certificate []byte) string {
+func OtherAuthority(run *v1beta1.RecoveryRun, certificate []byte) string {
 	kept, got := run.Status.CA, Fingerprint(certificate)
 	if kept == nil || kept.Fingerprint == "" || got == "" || got == kept.Fingerprint {
 		return ""

@@ -5,14 +5,14 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 // DeleteCluster deletes one cluster and waits until nothing of it is left.
-func DeleteCluster(o recovery.Observation, inc *v1alpha1.Incarnation) recovery.Decision {
+func DeleteCluster(o recovery.Observation, inc *v1beta1.Incarnation) recovery.Decision {
 	if inc == nil {
 		return recovery.Decision{Action: recovery.Advance, Message: "there was nothing to delete"}
 	}
@@ -35,14 +35,14 @@ func DeleteCluster(o recovery.Observation, inc *v1alpha1.Incarnation) recovery.D
 	case cluster.DeletingSince.IsZero():
 		return CheckFirst(o, recovery.Decision{Action: recovery.Delete})
 	}
-	reason, waiting := v1alpha1.ReasonClusterDeleting, fmt.Sprintf("Cluster API to delete Cluster %s", inc.Name)
+	reason, waiting := v1beta1.ReasonClusterDeleting, fmt.Sprintf("Cluster API to delete Cluster %s", inc.Name)
 	if cluster.Paused {
-		reason = v1alpha1.ReasonClusterPaused
+		reason = v1beta1.ReasonClusterPaused
 		waiting = fmt.Sprintf("Cluster %s to be unpaused; Cluster API does not delete it while it is paused", inc.Name)
 	} else if b := cluster.Blocker; b != nil && b.AtWork {
 		waiting += "; the provider deletes " + b.String()
 	} else if b != nil {
-		reason, waiting = cmp.Or(b.Reason, v1alpha1.ReasonDeletionBlocked), waiting+"; blocked by "+b.String()
+		reason, waiting = cmp.Or(b.Reason, v1beta1.ReasonDeletionBlocked), waiting+"; blocked by "+b.String()
 	}
 	return recovery.Decision{Action: recovery.Wait, Reason: reason, Waiting: waiting, Again: 5 * recovery.LookAgain}
 }
@@ -123,14 +123,14 @@ func leftovers(o recovery.Observation) recovery.Decision {
 
 // leftoversReason returns why leftovers that should be deleted remain.
 func leftoversReason(items []capi.Item) string {
-	reason := v1alpha1.ReasonLeftovers
+	reason := v1beta1.ReasonLeftovers
 	for _, item := range items {
 		switch {
 		case !item.Goes():
 		case item.InUse:
-			return v1alpha1.ReasonClassInUse
+			return v1beta1.ReasonClassInUse
 		case len(item.Finalizers) > 0:
-			reason = v1alpha1.ReasonDeletionBlocked
+			reason = v1beta1.ReasonDeletionBlocked
 		}
 	}
 	return reason

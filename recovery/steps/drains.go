@@ -7,7 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/drain"
@@ -24,7 +24,7 @@ const maxWhy = 256
 
 // drainFirst drains the cluster before its deletion is recorded; nil if that is done or not needed.
 // A cluster that never answered has no external resources that Refloat could know of.
-func drainFirst(o recovery.Observation, inc *v1alpha1.Incarnation) *recovery.Decision {
+func drainFirst(o recovery.Observation, inc *v1beta1.Incarnation) *recovery.Decision {
 	if inc.DeleteRequestedAt != nil || !o.Cluster.DeletingSince.IsZero() || inc.KubeSystemUID == "" || !recovery.IntentOf(o.Run).Drains {
 		return nil
 	}
@@ -33,7 +33,7 @@ func drainFirst(o recovery.Observation, inc *v1alpha1.Incarnation) *recovery.Dec
 
 // DrainsYet reports whether the old cluster of a failover still has to be drained before the fence
 // hook, which may power it off. A cluster that only a hook fences is not drained.
-func DrainsYet(run *v1alpha1.RecoveryRun) bool {
+func DrainsYet(run *v1beta1.RecoveryRun) bool {
 	f, p := run.Status.Failover, run.Status.Previous
 	if !recovery.FenceBegan(run) || p == nil || p.KubeSystemUID == "" {
 		return false
@@ -45,7 +45,7 @@ func DrainsYet(run *v1alpha1.RecoveryRun) bool {
 }
 
 // Draining returns the next step of a drain; nil if it ended.
-func Draining(o recovery.Observation, inc *v1alpha1.Incarnation) *recovery.Decision {
+func Draining(o recovery.Observation, inc *v1beta1.Incarnation) *recovery.Decision {
 	var d recovery.Decision
 	switch {
 	case inc.Drain == nil:
@@ -65,9 +65,9 @@ func Draining(o recovery.Observation, inc *v1alpha1.Incarnation) *recovery.Decis
 
 // DeletionUnconfirmed reports whether a run failed with a recorded deletion that it could neither confirm nor
 // withdraw, after a drain stopped controllers in the cluster.
-func DeletionUnconfirmed(run *v1alpha1.RecoveryRun) bool {
+func DeletionUnconfirmed(run *v1beta1.RecoveryRun) bool {
 	f := run.Status.Failure
-	if f == nil || f.Phase != v1alpha1.PhaseTeardown && f.Phase != v1alpha1.PhaseFence {
+	if f == nil || f.Phase != v1beta1.PhaseTeardown && f.Phase != v1beta1.PhaseFence {
 		return false
 	}
 	ending := recovery.Current(run) == nil && run.Status.FinishedAt == nil
@@ -83,14 +83,14 @@ func LivesOn(o recovery.Observation) bool {
 }
 
 // DrainMandate returns what a drain may delete outside of the cluster. Data needs a waiver in the plan.
-func DrainMandate(run *v1alpha1.RecoveryRun, now time.Time) drain.Mandate {
+func DrainMandate(run *v1beta1.RecoveryRun, now time.Time) drain.Mandate {
 	rules := gates.LossRules(recovery.OutgoingPlan(run), now)
-	return drain.Mandate{Drill: run.Spec.Operation == v1alpha1.OperationDrill, MayLose: rules.WaivesData}
+	return drain.Mandate{Drill: run.Spec.Operation == v1beta1.OperationDrill, MayLose: rules.WaivesData}
 }
 
 // KeptOutside returns the external resources of a survey that can outlive their objects: those that are kept on
 // purpose, and DNS names.
-func KeptOutside(record *v1alpha1.DrainRecord) []drain.Entry {
+func KeptOutside(record *v1beta1.DrainRecord) []drain.Entry {
 	var out []drain.Entry
 	for _, l := range record.Left {
 		if l.Kept || l.Kind == drain.DNSName {
@@ -104,13 +104,13 @@ func KeptOutside(record *v1alpha1.DrainRecord) []drain.Entry {
 type Surveyed struct {
 	drain.Survey
 	// Outcome and Message are set if the cluster is not drained.
-	Outcome v1alpha1.DrainOutcome
+	Outcome v1beta1.DrainOutcome
 	Message string
 }
 
 // RecordSurvey stores what was found before anything is released.
-func RecordSurvey(run *v1alpha1.RecoveryRun, found Surveyed, now time.Time) {
-	record := &v1alpha1.DrainRecord{StartedAt: *recovery.Micro(now), Found: int32(len(found.Ledger))}
+func RecordSurvey(run *v1beta1.RecoveryRun, found Surveyed, now time.Time) {
+	record := &v1beta1.DrainRecord{StartedAt: *recovery.Micro(now), Found: int32(len(found.Ledger))}
 	recovery.Outgoing(run).Drain = record
 	if !found.Newest.IsZero() {
 		at := metav1.NewTime(found.Newest)
@@ -121,26 +121,26 @@ func RecordSurvey(run *v1alpha1.RecoveryRun, found Surveyed, now time.Time) {
 	case found.Outcome != "":
 		end(record, found.Outcome, found.Message, now)
 	case !found.Needed && !recovery.AwaitsBackup(run):
-		end(record, v1alpha1.DrainNothing, "there were no external resources to release", now)
+		end(record, v1beta1.DrainNothing, "there were no external resources to release", now)
 	}
 }
 
 // RecordBackup stores the last backup, which is nil if none was needed. The time for the drain starts now.
-func RecordBackup(run *v1alpha1.RecoveryRun, backup *v1alpha1.DataRecord, now time.Time) {
+func RecordBackup(run *v1beta1.RecoveryRun, backup *v1beta1.DataRecord, now time.Time) {
 	record := run.Status.Previous.Drain
 	run.Status.Data, record.BackedUp, record.StartedAt, record.Paused = backup, true, *recovery.Micro(now), nil
 }
 
 // RecordDrain stores how a drain ended.
-func RecordDrain(run *v1alpha1.RecoveryRun, out drain.Outcome, now time.Time) {
+func RecordDrain(run *v1beta1.RecoveryRun, out drain.Outcome, now time.Time) {
 	record := recovery.Outgoing(run).Drain
 	if !out.Unreadable {
 		left(record, out.Left)
 	}
-	outcome := v1alpha1.DrainComplete
+	outcome := v1beta1.DrainComplete
 	message := fmt.Sprintf("%d of %d external resources were released", max(record.Found-record.LeftCount, 0), record.Found)
 	if !out.Complete {
-		outcome = v1alpha1.DrainTimedOut
+		outcome = v1beta1.DrainTimedOut
 		message += "; it timed out while waiting for " + out.Waiting
 	}
 	if len(out.Refused) > 0 {
@@ -149,12 +149,12 @@ func RecordDrain(run *v1alpha1.RecoveryRun, out drain.Outcome, now time.Time) {
 	end(record, outcome, message, now)
 }
 
-func end(record *v1alpha1.DrainRecord, outcome v1alpha1.DrainOutcome, message string, now time.Time) {
+func end(record *v1beta1.DrainRecord, outcome v1beta1.DrainOutcome, message string, now time.Time) {
 	record.Outcome, record.Message, record.FinishedAt = outcome, text.Shorten(message, recovery.MaxMessage), recovery.Micro(now)
 }
 
 // left stores the external resources that still exist.
-func left(record *v1alpha1.DrainRecord, entries []drain.Entry) {
+func left(record *v1beta1.DrainRecord, entries []drain.Entry) {
 	record.LeftCount = int32(len(entries))
 	record.Left = listed(entries, func(e drain.Entry) string {
 		switch {
@@ -167,10 +167,10 @@ func left(record *v1alpha1.DrainRecord, entries []drain.Entry) {
 	})
 }
 
-func listed(entries []drain.Entry, why func(drain.Entry) string) []v1alpha1.Leftover {
-	var out []v1alpha1.Leftover
+func listed(entries []drain.Entry, why func(drain.Entry) string) []v1beta1.Leftover {
+	var out []v1beta1.Leftover
 	for _, e := range entries[:min(len(entries), MaxLeft)] {
-		out = append(out, v1alpha1.Leftover{
+		out = append(out, v1beta1.Leftover{
 			Kind:   e.Kind,
 			ID:     text.Shorten(e.ID, maxID),
 			Object: text.Shorten(e.Object, maxID),
@@ -182,7 +182,7 @@ func listed(entries []drain.Entry, why func(drain.Entry) string) []v1alpha1.Left
 }
 
 // RecordResumed records that the cluster's controllers were started again, or why not.
-func RecordResumed(run *v1alpha1.RecoveryRun, err error, now time.Time) {
+func RecordResumed(run *v1beta1.RecoveryRun, err error, now time.Time) {
 	if err == nil {
 		run.Status.Data = nil // it is no longer the last backup
 	}
@@ -195,10 +195,10 @@ func RecordResumed(run *v1alpha1.RecoveryRun, err error, now time.Time) {
 	}
 	record.Message = fmt.Sprintf("stopped workloads could not be restarted (%v): if the cluster stays, scale up those with the annotation %s",
 		err, drain.AnnotationReplicas)
-	if fault := recovery.AsFault(err); fault != nil && fault.Reason == v1alpha1.ReasonDrainInterrupted {
+	if fault := recovery.AsFault(err); fault != nil && fault.Reason == v1beta1.ReasonDrainInterrupted {
 		record.Message = fault.Message
 	} else if recovery.BacksUp(run) {
-		record.Message += ", and patch those with the annotation " + v1alpha1.AnnotationResume + " as it says"
+		record.Message += ", and patch those with the annotation " + v1beta1.AnnotationResume + " as it says"
 	}
 	record.Message = text.Shorten(record.Message, recovery.MaxMessage)
 	if f := run.Status.Failure; f != nil { // part of the failure, because the user has to act
@@ -211,15 +211,15 @@ func RecordResumed(run *v1alpha1.RecoveryRun, err error, now time.Time) {
 const Undrained = " without a drain; check for leftover load balancers, volumes and other external resources"
 
 // deletedMessage says that a cluster is deleted and, if that is known, that nothing is left.
-func deletedMessage(run *v1alpha1.RecoveryRun) string {
+func deletedMessage(run *v1beta1.RecoveryRun) string {
 	inc := recovery.Outgoing(run)
 	switch {
 	case run.Status.Pinned != nil && run.Status.Pinned.Borrowed != "":
 		return "deleted; the provider does not undo its changes to " + run.Status.Pinned.Borrowed
 	case inc != nil && inc.Drain != nil &&
-		(inc.Drain.LeftCount > 0 || inc.Drain.Outcome == v1alpha1.DrainUnreachable || inc.Drain.Outcome == v1alpha1.DrainSkipped):
+		(inc.Drain.LeftCount > 0 || inc.Drain.Outcome == v1beta1.DrainUnreachable || inc.Drain.Outcome == v1beta1.DrainSkipped):
 		return "deleted"
-	case inc != nil && inc.Drain == nil && inc.KubeSystemUID != "" && recovery.OutgoingPlan(run).Teardown.Drain.Policy == v1alpha1.DrainSkip:
+	case inc != nil && inc.Drain == nil && inc.KubeSystemUID != "" && recovery.OutgoingPlan(run).Teardown.Drain.Policy == v1beta1.DrainSkip:
 		return "deleted" + Undrained
 	case inc != nil && inc.Drain == nil && run.Status.Loss != nil && run.Status.Loss.Unreadable != "": // it was dead, and had no ledger
 		return "deleted" + Undrained
@@ -228,8 +228,8 @@ func deletedMessage(run *v1alpha1.RecoveryRun) string {
 }
 
 // drainMessage returns the drain's part of the phase's message.
-func drainMessage(inc *v1alpha1.Incarnation) string {
-	if inc == nil || inc.Drain == nil || inc.Drain.Outcome == v1alpha1.DrainNothing && inc.Drain.LeftCount == 0 {
+func drainMessage(inc *v1beta1.Incarnation) string {
+	if inc == nil || inc.Drain == nil || inc.Drain.Outcome == v1beta1.DrainNothing && inc.Drain.LeftCount == 0 {
 		return ""
 	}
 	s := "; drain: " + inc.Drain.Message

@@ -6,14 +6,14 @@ import (
 	"net/netip"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // DrillOptions converts the drill policy of a plan to options for the drill profile.
-func DrillOptions(policy v1alpha1.DrillPolicy) (*drill.Options, error) {
+func DrillOptions(policy v1beta1.DrillPolicy) (*drill.Options, error) {
 	o := &drill.Options{}
 	for _, e := range policy.Overrides {
 		o.Overrides = append(o.Overrides, drill.Override{
@@ -25,10 +25,10 @@ func DrillOptions(policy v1alpha1.DrillPolicy) (*drill.Options, error) {
 	if policy.Egress == nil {
 		return o, nil
 	}
-	o.OpenEgress = policy.Egress.Policy == v1alpha1.EgressAllow
+	o.OpenEgress = policy.Egress.Policy == v1beta1.EgressAllow
 	for i, d := range policy.Egress.Allow {
 		if _, err := netip.ParsePrefix(d.CIDR); err != nil {
-			return nil, recovery.Faultf(v1alpha1.ReasonDrillProfileInvalid,
+			return nil, recovery.Faultf(v1beta1.ReasonDrillProfileInvalid,
 				"spec.drill.egress.allow[%d].cidr: %q is not a CIDR such as 10.1.2.0/24", i, d.CIDR)
 		}
 		o.Destinations = append(o.Destinations, drill.Destination{CIDR: d.CIDR, Ports: d.Ports})
@@ -39,12 +39,12 @@ func DrillOptions(policy v1alpha1.DrillPolicy) (*drill.Options, error) {
 // MoreUrgent returns the run for the same cluster that a drill has to yield to; empty if there is
 // none. Failovers, and runs of users and policies, come before every drill. Scheduled runs come
 // only before scheduled drills. clusterOf returns the cluster of a plan; empty if it is unknown.
-func MoreUrgent(drill *v1alpha1.RecoveryRun, all []v1alpha1.RecoveryRun, clusterOf func(plan string) string) string {
-	var first *v1alpha1.RecoveryRun
+func MoreUrgent(drill *v1beta1.RecoveryRun, all []v1beta1.RecoveryRun, clusterOf func(plan string) string) string {
+	var first *v1beta1.RecoveryRun
 	for i := range all {
 		other := &all[i]
 		switch {
-		case drill.Spec.Operation != v1alpha1.OperationDrill || other.Spec.Operation == v1alpha1.OperationDrill:
+		case drill.Spec.Operation != v1beta1.OperationDrill || other.Spec.Operation == v1beta1.OperationDrill:
 		case other.Namespace != drill.Namespace || !concerns(other, drill, clusterOf):
 		case other.Status.FinishedAt != nil || other.Status.Failure != nil || other.DeletionTimestamp != nil:
 		case other.Spec.Cancel != nil:
@@ -61,25 +61,25 @@ func MoreUrgent(drill *v1alpha1.RecoveryRun, all []v1alpha1.RecoveryRun, cluster
 
 // yieldsToSchedules reports whether the drill yields to scheduled runs: it is scheduled itself, or
 // it already has its outcome and cleans up.
-func yieldsToSchedules(drill *v1alpha1.RecoveryRun) bool {
+func yieldsToSchedules(drill *v1beta1.RecoveryRun) bool {
 	return drill.Spec.Schedule != nil || recovery.CleaningUp(drill)
 }
 
 // concerns reports whether a run is for the plan or the cluster of a drill, or fails over to it.
-func concerns(run, drill *v1alpha1.RecoveryRun, clusterOf func(plan string) string) bool {
+func concerns(run, drill *v1beta1.RecoveryRun, clusterOf func(plan string) string) bool {
 	own := recovery.IncomingSide(drill)
 	same := func(plan string) bool { return plan == own.Plan || own.Cluster != "" && clusterOf(plan) == own.Cluster }
 	return same(run.Spec.PlanRef.Name) || run.Spec.Failover != nil && same(run.Spec.Failover.To.Name)
 }
 
-func older(a, b *v1alpha1.RecoveryRun) bool {
+func older(a, b *v1beta1.RecoveryRun) bool {
 	return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name)) < 0
 }
 
 // WhenOutranked ends a drill that blocks a more urgent run, unless it already has its outcome.
 // During the cleanup it releases the lock, because only what the drill created is left to delete.
 func WhenOutranked(o recovery.Observation) *recovery.Decision {
-	if o.MoreUrgent == "" || o.Run.Spec.Operation != v1alpha1.OperationDrill {
+	if o.MoreUrgent == "" || o.Run.Spec.Operation != v1beta1.OperationDrill {
 		return nil
 	}
 	switch {
@@ -88,7 +88,7 @@ func WhenOutranked(o recovery.Observation) *recovery.Decision {
 	case recovery.CleaningUp(o.Run), o.Run.Status.Failure != nil, recovery.RecoveredAt(o.Run) != nil, recovery.Current(o.Run) == nil:
 		return nil
 	}
-	return new(recovery.Failedf(o, v1alpha1.ReasonInterrupted,
+	return new(recovery.Failedf(o, v1beta1.ReasonInterrupted,
 		"the drill was stopped for run %s of the same plan, which is more urgent; its temporary cluster, if any, is deleted",
 		o.MoreUrgent))
 }
@@ -106,9 +106,9 @@ func Keep(o recovery.Observation) recovery.Decision {
 		over = "the run was cancelled"
 	case run.DeletionTimestamp != nil:
 		over = "the run was deleted"
-	case o.Marked != "" || failure != nil && failure.Reason == v1alpha1.ReasonCancelled:
+	case o.Marked != "" || failure != nil && failure.Reason == v1beta1.ReasonCancelled:
 		over = "the plan was marked as compromised"
-	case failure != nil && failure.Reason == v1alpha1.ReasonInterrupted:
+	case failure != nil && failure.Reason == v1beta1.ReasonInterrupted:
 		over = "another run needs the resources"
 	case !o.Cluster.Exists || !o.Cluster.DeletingSince.IsZero():
 		over = "Cluster " + name + " does not exist"
@@ -118,7 +118,7 @@ func Keep(o recovery.Observation) recovery.Decision {
 		return recovery.Decision{Action: recovery.ReleaseLock}
 	default:
 		return recovery.Decision{
-			Action: recovery.Wait, Reason: v1alpha1.ReasonKept, Until: until, Again: until.Sub(o.Now),
+			Action: recovery.Wait, Reason: v1beta1.ReasonKept, Until: until, Again: until.Sub(o.Now),
 			Waiting: fmt.Sprintf("the end of --keep at %s, to delete Cluster %s", until.UTC().Format(time.RFC3339), name),
 		}
 	}

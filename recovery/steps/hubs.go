@@ -7,7 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -24,12 +24,12 @@ func detachFirst(o recovery.Observation) *recovery.Decision {
 		return nil
 	}
 	for _, hub := range recovery.OutgoingPlan(o.Run).Hubs {
-		task := recovery.HubTask{Step: v1alpha1.HubDetach, Hub: hub}
+		task := recovery.HubTask{Step: v1beta1.HubDetach, Hub: hub}
 		if d := onHub(o, task); d != nil {
 			return d
 		}
-		if h := task.Record(o.Run); h.Outcome == v1alpha1.HubRefused && !intent.Dead() && !recovery.FailsOver(o.Run) {
-			return new(recovery.Failedf(o, v1alpha1.ReasonHubRefused, "hub %s: %s. Nothing was deleted", hub.Name, h.Message))
+		if h := task.Record(o.Run); h.Outcome == v1beta1.HubRefused && !intent.Dead() && !recovery.FailsOver(o.Run) {
+			return new(recovery.Failedf(o, v1beta1.ReasonHubRefused, "hub %s: %s. Nothing was deleted", hub.Name, h.Message))
 		}
 	}
 	return nil
@@ -47,10 +47,10 @@ func Reattach(o recovery.Observation) *recovery.Decision {
 		return nil
 	}
 	for _, hub := range recovery.OutgoingPlan(o.Run).Hubs {
-		if h := (recovery.HubTask{Step: v1alpha1.HubDetach, Hub: hub}).Record(o.Run); h == nil || h.Outcome == v1alpha1.HubRefused {
+		if h := (recovery.HubTask{Step: v1beta1.HubDetach, Hub: hub}).Record(o.Run); h == nil || h.Outcome == v1beta1.HubRefused {
 			continue
 		}
-		if d := onHub(o, recovery.HubTask{Step: v1alpha1.HubReattach, Hub: hub}); d != nil {
+		if d := onHub(o, recovery.HubTask{Step: v1beta1.HubReattach, Hub: hub}); d != nil {
 			return d
 		}
 	}
@@ -61,15 +61,15 @@ func Reattach(o recovery.Observation) *recovery.Decision {
 // because they would no longer trust the live cluster.
 func announce(o recovery.Observation) *recovery.Decision {
 	for _, hub := range o.Run.Status.Pinned.Plan.Hubs {
-		if !hub.Announce || o.Run.Spec.Operation == v1alpha1.OperationDrill {
+		if !hub.Announce || o.Run.Spec.Operation == v1beta1.OperationDrill {
 			continue
 		}
-		task := recovery.HubTask{Step: v1alpha1.HubAnnounce, Hub: hub}
+		task := recovery.HubTask{Step: v1beta1.HubAnnounce, Hub: hub}
 		if d := onHub(o, task); d != nil {
 			return d
 		}
-		if h := task.Record(o.Run); h.Outcome != v1alpha1.HubDone {
-			return new(recovery.Failedf(o, v1alpha1.ReasonHookFailed,
+		if h := task.Record(o.Run); h.Outcome != v1beta1.HubDone {
+			return new(recovery.Failedf(o, v1beta1.ReasonHookFailed,
 				"the new cluster was not announced to hub %s, so no workloads were applied: %s", hub.Name, h.Message))
 		}
 	}
@@ -79,7 +79,7 @@ func announce(o recovery.Observation) *recovery.Decision {
 // Register registers the new cluster with one hub after the other, and then enters the next phase.
 func Register(o recovery.Observation) recovery.Decision {
 	for _, hub := range o.Run.Status.Pinned.Plan.Hubs {
-		if d := onHub(o, recovery.HubTask{Step: v1alpha1.HubRegister, Hub: hub}); d != nil {
+		if d := onHub(o, recovery.HubTask{Step: v1beta1.HubRegister, Hub: hub}); d != nil {
 			return *d
 		}
 	}
@@ -108,41 +108,41 @@ func onHub(o recovery.Observation, task recovery.HubTask) *recovery.Decision {
 }
 
 // RecordHubStep records that a step on a hub is about to begin.
-func RecordHubStep(run *v1alpha1.RecoveryRun, task recovery.HubTask, now time.Time) {
-	run.Status.Hubs = append(run.Status.Hubs, v1alpha1.HubRecord{Name: task.Hub.Name, Step: task.Step, StartedAt: *recovery.Micro(now)})
+func RecordHubStep(run *v1beta1.RecoveryRun, task recovery.HubTask, now time.Time) {
+	run.Status.Hubs = append(run.Status.Hubs, v1beta1.HubRecord{Name: task.Hub.Name, Step: task.Step, StartedAt: *recovery.Micro(now)})
 }
 
 // RecordHubOutcome ends a step that was recorded. message and warning are the result of work that
 // succeeded.
-func RecordHubOutcome(run *v1alpha1.RecoveryRun, task recovery.HubTask, work recovery.Work, message, warning string, now time.Time) {
-	outcome := v1alpha1.HubDone
+func RecordHubOutcome(run *v1beta1.RecoveryRun, task recovery.HubTask, work recovery.Work, message, warning string, now time.Time) {
+	outcome := v1beta1.HubDone
 	if work.State == recovery.WorkFailed {
-		outcome, message = v1alpha1.HubRefused, work.Fault.Message
+		outcome, message = v1beta1.HubRefused, work.Fault.Message
 	} else if work.State != recovery.WorkReady {
-		outcome, message = v1alpha1.HubTimedOut, fmt.Sprintf("timed out after %s: %s", text.Duration(task.Limit(run)), work.Waiting)
+		outcome, message = v1beta1.HubTimedOut, fmt.Sprintf("timed out after %s: %s", text.Duration(task.Limit(run)), work.Waiting)
 	}
 	record := task.Record(run)
 	record.Outcome, record.Message, record.Warning = outcome, text.Line(message, maxHubText), text.Line(warning, maxHubText)
 	run.Status.Waiting = nil
 	hubs := run.Status.Pinned.Plan.Hubs
-	if task.Step != v1alpha1.HubRegister || task.Hub.Name != hubs[len(hubs)-1].Name {
+	if task.Step != v1beta1.HubRegister || task.Hub.Name != hubs[len(hubs)-1].Name {
 		return
 	}
 	if summary, all := registrations(run); all {
-		recovery.SetCondition(run, now, v1alpha1.ConditionRegistered, metav1.ConditionTrue, v1alpha1.ReasonRegistered, summary)
+		recovery.SetCondition(run, now, v1beta1.ConditionRegistered, metav1.ConditionTrue, v1beta1.ReasonRegistered, summary)
 	} else {
-		recovery.SetCondition(run, now, v1alpha1.ConditionRegistered, metav1.ConditionFalse, v1alpha1.ReasonTimedOut, summary)
+		recovery.SetCondition(run, now, v1beta1.ConditionRegistered, metav1.ConditionFalse, v1beta1.ReasonTimedOut, summary)
 	}
 }
 
 // registrations summarizes the Register phase, and reports whether every hub has the cluster.
-func registrations(run *v1alpha1.RecoveryRun) (summary string, all bool) {
+func registrations(run *v1beta1.RecoveryRun) (summary string, all bool) {
 	var parts []string
 	all = true
 	for _, h := range run.Status.Hubs {
 		switch {
-		case h.Step != v1alpha1.HubRegister:
-		case h.Outcome != v1alpha1.HubDone:
+		case h.Step != v1beta1.HubRegister:
+		case h.Outcome != v1beta1.HubDone:
 			all = false
 			parts = append(parts, fmt.Sprintf("NOT registered with hub %s: %s", h.Name, h.Message))
 		case h.Warning != "":

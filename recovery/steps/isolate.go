@@ -5,7 +5,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -13,14 +13,14 @@ import (
 // nothing to that cluster. A hub that fails does not stop the run, because users wait for the new cluster.
 func Isolate(o recovery.Observation) recovery.Decision {
 	if o.Run.Status.Compromised == nil {
-		return recovery.Failedf(o, v1alpha1.ReasonUnknownPhase,
+		return recovery.Failedf(o, v1beta1.ReasonUnknownPhase,
 			"status.compromised of the run is missing, probably because its status was edited; start another run")
 	}
 	if d := suspendFirst(o); d != nil {
 		return *d
 	}
 	for _, hub := range o.Run.Status.Pinned.Plan.Hubs {
-		if d := onHub(o, recovery.HubTask{Step: v1alpha1.HubDetach, Hub: hub}); d != nil {
+		if d := onHub(o, recovery.HubTask{Step: v1beta1.HubDetach, Hub: hub}); d != nil {
 			return *d
 		}
 	}
@@ -29,14 +29,14 @@ func Isolate(o recovery.Observation) recovery.Decision {
 }
 
 // RecordIsolated ends the phase. answer is that of the fence hook; empty if the plan has none.
-func RecordIsolated(run *v1alpha1.RecoveryRun, answer string, now time.Time) {
+func RecordIsolated(run *v1beta1.RecoveryRun, answer string, now time.Time) {
 	message := "Cluster " + run.Status.Compromised.Name + " is paused and kept"
 	if answer == "" {
 		message += ", but still runs: the plan has no spec.failover.fence.hook, so cut off its network yourself"
-		recovery.SetCondition(run, now, v1alpha1.ConditionFenced, metav1.ConditionFalse, v1alpha1.ReasonUnfenced, message)
+		recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionFalse, v1beta1.ReasonUnfenced, message)
 	} else {
 		message += "; hook fence answered " + answer
-		recovery.SetCondition(run, now, v1alpha1.ConditionFenced, metav1.ConditionTrue, v1alpha1.ReasonFenced, message)
+		recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionTrue, v1beta1.ReasonFenced, message)
 	}
 	recovery.RecordAdvance(run, message, now)
 }

@@ -7,15 +7,15 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/drain"
 )
 
 // NewLedger lists the external resources of a running cluster.
-func NewLedger(cluster types.UID, entries []drain.Entry, now time.Time) *v1alpha1.OutsideLedger {
-	return &v1alpha1.OutsideLedger{
+func NewLedger(cluster types.UID, entries []drain.Entry, now time.Time) *v1beta1.OutsideLedger {
+	return &v1beta1.OutsideLedger{
 		ClusterUID: cluster,
 		SeenAt:     metav1.NewTime(now),
 		Count:      int32(len(entries)),
@@ -24,19 +24,19 @@ func NewLedger(cluster types.UID, entries []drain.Entry, now time.Time) *v1alpha
 }
 
 // Ledgerless reports whether the external resources of a deleted cluster are unknown.
-func Ledgerless(inc *v1alpha1.Incarnation) bool {
-	return inc.Drain == nil || inc.Drain.Outcome == v1alpha1.DrainUnreachable && inc.Drain.LeftCount == 0
+func Ledgerless(inc *v1beta1.Incarnation) bool {
+	return inc.Drain == nil || inc.Drain.Outcome == v1beta1.DrainUnreachable && inc.Drain.LeftCount == 0
 }
 
 // RecordLedger stores the last known external resources of a cluster that is gone and was not
 // drained. Nothing released them.
-func RecordLedger(run *v1alpha1.RecoveryRun, seen *v1alpha1.OutsideLedger, now time.Time) {
+func RecordLedger(run *v1beta1.RecoveryRun, seen *v1beta1.OutsideLedger, now time.Time) {
 	record := run.Status.Previous.Drain
 	if record == nil {
-		record = &v1alpha1.DrainRecord{StartedAt: *recovery.Micro(now)}
-		outcome, message := v1alpha1.DrainUnreachable, "the cluster could not be drained"
-		if recovery.OutgoingPlan(run).Teardown.Drain.Policy == v1alpha1.DrainSkip {
-			outcome, message = v1alpha1.DrainSkipped, "the cluster was not drained"
+		record = &v1beta1.DrainRecord{StartedAt: *recovery.Micro(now)}
+		outcome, message := v1beta1.DrainUnreachable, "the cluster could not be drained"
+		if recovery.OutgoingPlan(run).Teardown.Drain.Policy == v1beta1.DrainSkip {
+			outcome, message = v1beta1.DrainSkipped, "the cluster was not drained"
 		}
 		end(record, outcome, message, now)
 		run.Status.Previous.Drain = record

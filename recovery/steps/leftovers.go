@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/drain"
@@ -22,13 +22,13 @@ type Left struct {
 	At  time.Time
 	// Cluster is the name of the deleted cluster.
 	Cluster   string
-	Leftovers []v1alpha1.Leftover
+	Leftovers []v1beta1.Leftover
 }
 
 // LeftSince returns what earlier incarnations of the run's clusters left behind, the oldest first. It
 // omits what was left before one of these clusters was last verified, because it blocked nothing, and
 // leftovers of plans that skip the drain.
-func LeftSince(run *v1alpha1.RecoveryRun, others []v1alpha1.RecoveryRun) []Left {
+func LeftSince(run *v1beta1.RecoveryRun, others []v1beta1.RecoveryRun) []Left {
 	made, outgoing := recovery.IncomingSide(run).Cluster, recovery.OutgoingSide(run).Cluster
 	verified := map[string]time.Time{}
 	leftBy := map[string][]Left{}
@@ -59,14 +59,14 @@ func LeftSince(run *v1alpha1.RecoveryRun, others []v1alpha1.RecoveryRun) []Left 
 
 // NotHeld removes the leftovers that are in the ledger of the running cluster which the run
 // deletes. That cluster uses them and will release them.
-func NotHeld(left []Left, ledger *v1alpha1.OutsideLedger, cluster types.UID) []Left {
+func NotHeld(left []Left, ledger *v1beta1.OutsideLedger, cluster types.UID) []Left {
 	if ledger == nil || ledger.ClusterUID != cluster {
 		return left
 	}
 	out := slices.Clone(left)
 	for i := range out {
-		out[i].Leftovers = slices.DeleteFunc(slices.Clone(out[i].Leftovers), func(l v1alpha1.Leftover) bool {
-			return slices.ContainsFunc(ledger.Resources, func(t v1alpha1.Leftover) bool {
+		out[i].Leftovers = slices.DeleteFunc(slices.Clone(out[i].Leftovers), func(l v1beta1.Leftover) bool {
+			return slices.ContainsFunc(ledger.Resources, func(t v1beta1.Leftover) bool {
 				return t.Kind == l.Kind && drain.Same(l.Kind, t.ID, l.ID)
 			})
 		})
@@ -76,18 +76,18 @@ func NotHeld(left []Left, ledger *v1alpha1.OutsideLedger, cluster types.UID) []L
 
 // Settles reports whether a run proves that no leftover blocks its manifests. A drill does not,
 // because it gets no external resources.
-func Settles(run *v1alpha1.RecoveryRun) bool {
-	return run.Status.RecoveredAt != nil && run.Spec.Operation != v1alpha1.OperationDrill
+func Settles(run *v1beta1.RecoveryRun) bool {
+	return run.Status.RecoveredAt != nil && run.Spec.Operation != v1beta1.OperationDrill
 }
 
 // LeftOutside returns the cluster that a run deleted or found dead, and that may have left external
 // resources; nil if there is none.
-func LeftOutside(run *v1alpha1.RecoveryRun) *v1alpha1.Incarnation {
+func LeftOutside(run *v1beta1.RecoveryRun) *v1beta1.Incarnation {
 	inc := run.Status.Previous
-	if run.Spec.Operation == v1alpha1.OperationDrill {
+	if run.Spec.Operation == v1beta1.OperationDrill {
 		inc = run.Status.Target
 	}
-	if goneAt(inc) == nil || inc.Drain == nil || inc.Drain.Outcome == v1alpha1.DrainSkipped {
+	if goneAt(inc) == nil || inc.Drain == nil || inc.Drain.Outcome == v1beta1.DrainSkipped {
 		return nil
 	}
 	return inc
@@ -95,11 +95,11 @@ func LeftOutside(run *v1alpha1.RecoveryRun) *v1alpha1.Incarnation {
 
 // goneAt returns when the run deleted a cluster, or found that it was already gone; nil if the
 // cluster exists.
-func goneAt(inc *v1alpha1.Incarnation) *metav1.MicroTime {
+func goneAt(inc *v1beta1.Incarnation) *metav1.MicroTime {
 	switch {
 	case inc == nil:
 		return nil
-	case inc.DeleteRequestedAt == nil && inc.Drain != nil && inc.Drain.Outcome == v1alpha1.DrainUnreachable:
+	case inc.DeleteRequestedAt == nil && inc.Drain != nil && inc.Drain.Outcome == v1beta1.DrainUnreachable:
 		return inc.Drain.FinishedAt
 	}
 	return inc.DeleteRequestedAt
@@ -107,7 +107,7 @@ func goneAt(inc *v1alpha1.Incarnation) *metav1.MicroTime {
 
 // Collide returns a sentence for each external resource that the manifests request by ID although
 // an earlier cluster may still use it, unless the plan has a waiver for it.
-func Collide(left []Left, state []manifests.Object, waivers []v1alpha1.LossWaiver, now time.Time) []string {
+func Collide(left []Left, state []manifests.Object, waivers []v1beta1.LossWaiver, now time.Time) []string {
 	var asking []int
 	wants := make([][]drain.Wanted, len(state))
 	for i, o := range state {
@@ -136,7 +136,7 @@ func Collide(left []Left, state []manifests.Object, waivers []v1alpha1.LossWaive
 // collides reports whether a leftover blocks objects that request it by ID. Volumes that were kept
 // on purpose can be used again. Others may still be attached, or may be deleted while the new
 // cluster uses them. DNS names are taken over.
-func collides(l v1alpha1.Leftover) bool {
+func collides(l v1beta1.Leftover) bool {
 	switch l.Kind {
 	case drain.LoadBalancer:
 		return true
@@ -146,19 +146,19 @@ func collides(l v1alpha1.Leftover) bool {
 	return false
 }
 
-func waived(l v1alpha1.Leftover, waivers []v1alpha1.LossWaiver, now time.Time) bool {
-	return slices.ContainsFunc(waivers, func(w v1alpha1.LossWaiver) bool {
+func waived(l v1beta1.Leftover, waivers []v1beta1.LossWaiver, now time.Time) bool {
+	return slices.ContainsFunc(waivers, func(w v1beta1.LossWaiver) bool {
 		return drain.Same(l.Kind, w.Leftover, l.ID) && now.Before(w.Until.Time)
 	})
 }
 
 // JudgeLeftovers refuses a run whose new cluster would request resources that may still be in use;
 // nil without collisions.
-func JudgeLeftovers(run *v1alpha1.RecoveryRun, collisions []string) *recovery.Fault {
+func JudgeLeftovers(run *v1beta1.RecoveryRun, collisions []string) *recovery.Fault {
 	if len(collisions) == 0 {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonLeftoverCollides,
+	return recovery.Faultf(v1beta1.ReasonLeftoverCollides,
 		"%s; nothing was deleted. Release it by hand, then add its ID as leftover to spec.teardown.loss.waivers of plan %s",
 		recovery.SomeOf(collisions, "; "), recovery.IncomingSide(run).Plan)
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -14,12 +14,12 @@ import (
 const ResumeTimeout = 2 * time.Minute
 
 // Replaced returns the cluster that a run deletes or isolates; nil if there is none.
-func Replaced(run *v1alpha1.RecoveryRun) *v1alpha1.Incarnation {
+func Replaced(run *v1beta1.RecoveryRun) *v1beta1.Incarnation {
 	return cmp.Or(recovery.Isolated(run), run.Status.Previous)
 }
 
 // ToSuspend reports whether an owner has to be suspended before the run deletes or isolates its cluster.
-func ToSuspend(run *v1alpha1.RecoveryRun, owner v1alpha1.GitOpsOwner) bool {
+func ToSuspend(run *v1beta1.RecoveryRun, owner v1beta1.GitOpsOwner) bool {
 	old := Replaced(run)
 	return !owner.Suspended && old != nil && owner.Cluster == old.Name
 }
@@ -35,6 +35,6 @@ func suspendFirst(o recovery.Observation) *recovery.Decision {
 
 // ResumesOwners reports whether a run that ends has GitOps owners without an outcome. It includes
 // those without a recorded suspension, because the controller may have crashed before the record.
-func ResumesOwners(run *v1alpha1.RecoveryRun) bool {
-	return slices.ContainsFunc(run.Status.GitOpsOwners, func(owner v1alpha1.GitOpsOwner) bool { return owner.Outcome == "" })
+func ResumesOwners(run *v1beta1.RecoveryRun) bool {
+	return slices.ContainsFunc(run.Status.GitOpsOwners, func(owner v1beta1.GitOpsOwner) bool { return owner.Outcome == "" })
 }

@@ -10,7 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -46,14 +46,14 @@ func WithMaterials(o recovery.Observation, then func() recovery.Decision) recove
 func rerendered(o recovery.Observation, then func() recovery.Decision) recovery.Decision {
 	instead := "Start another run"
 	switch phase := recovery.Current(o.Run).Name; {
-	case phase == v1alpha1.PhaseSwitch:
+	case phase == v1beta1.PhaseSwitch:
 		return then() // nothing is applied to the cluster any more
-	case phase == v1alpha1.PhaseVerify:
+	case phase == v1beta1.PhaseVerify:
 		instead = fmt.Sprintf("To continue with the new cluster: refloat run retry %s -n %s", o.Run.Name, o.Run.Namespace)
-	case o.Run.Spec.Operation != v1alpha1.OperationDrill && !mayWork(o, phase):
+	case o.Run.Spec.Operation != v1beta1.OperationDrill && !mayWork(o, phase):
 		return recovery.Decision{Action: recovery.RecordJob, Job: recovery.JobRender}
 	}
-	return recovery.Failedf(o, v1alpha1.ReasonRenderChanged,
+	return recovery.Failedf(o, v1beta1.ReasonRenderChanged,
 		"commit %.12s renders differently than in the preflight of the run, "+
 			"because Refloat was upgraded, or a bootstrap Secret or a remote base changed. %s",
 		o.Run.Status.Pinned.Commit, instead)
@@ -61,8 +61,8 @@ func rerendered(o recovery.Observation, then func() recovery.Decision) recovery.
 
 // mayWork reports whether the cluster that the phase deletes may still work: it is not being
 // deleted, no hook was called to stop it, and no user declared it dead.
-func mayWork(o recovery.Observation, phase v1alpha1.Phase) bool {
-	if phase != v1alpha1.PhaseTeardown && phase != v1alpha1.PhaseFence {
+func mayWork(o recovery.Observation, phase v1beta1.Phase) bool {
+	if phase != v1beta1.PhaseTeardown && phase != v1beta1.PhaseFence {
 		return false
 	}
 	stopped := o.Run.Status.Failover != nil && len(o.Run.Status.Failover.Hooks) > 0
@@ -99,7 +99,7 @@ func awaitCluster(o recovery.Observation, what string) recovery.Decision {
 		d.Waiting += "; " + o.Cluster.Trouble
 	}
 	if o.Cluster.Paused {
-		d.Reason = v1alpha1.ReasonClusterPaused
+		d.Reason = v1beta1.ReasonClusterPaused
 	}
 	return d
 }
@@ -118,12 +118,12 @@ func OnTarget(o recovery.Observation, then func() recovery.Decision) recovery.De
 	target := o.Run.Status.Target
 	switch {
 	case !o.Cluster.Exists:
-		return recovery.Failedf(o, v1alpha1.ReasonClusterVanished,
+		return recovery.Failedf(o, v1beta1.ReasonClusterVanished,
 			"Cluster %s/%s was deleted during the run by a user or another tool", o.Run.Namespace, target.Name)
 	case o.Cluster.UID != target.UID:
 		return recovery.Failed(o, gates.IdentityChanged(o, target))
 	case !o.Cluster.DeletingSince.IsZero():
-		return recovery.Failedf(o, v1alpha1.ReasonClusterDeleted,
+		return recovery.Failedf(o, v1beta1.ReasonClusterDeleted,
 			"Cluster %s/%s is being deleted by a user or another tool", o.Run.Namespace, target.Name)
 	}
 	return then()
@@ -155,7 +155,7 @@ func Bootstrap(o recovery.Observation) recovery.Decision {
 		case target.KubeSystemUID == "":
 			return recovery.Decision{Action: recovery.PinSystem}
 		case health.KubeSystemUID != target.KubeSystemUID:
-			return recovery.Failedf(o, v1alpha1.ReasonIdentityChanged,
+			return recovery.Failedf(o, v1beta1.ReasonIdentityChanged,
 				"the kubeconfig of Cluster %s/%s connects to a different cluster than before (kube-system UID %s, not %s)",
 				o.Run.Namespace, target.Name, health.KubeSystemUID, target.KubeSystemUID)
 		case health.ReadyNodes < want:
@@ -185,7 +185,7 @@ func awaitNodes(o recovery.Observation, want int) recovery.Decision {
 		d.Waiting += "; " + why
 	}
 	if o.Now.Sub(recovery.Current(o.Run).StartedAt.Time) > nodesHintAfter {
-		d.Reason = v1alpha1.ReasonNodesLate
+		d.Reason = v1beta1.ReasonNodesLate
 		d.Waiting += "; if the pod network is installed from Git, set spec.cluster.ready.minReadyNodes of the plan to 0"
 	}
 	return d
@@ -212,12 +212,12 @@ const markTimeout = time.Minute
 // Verification compares the cluster with the manifests and marks the Cluster as applied.
 func Verification(o recovery.Observation) recovery.Decision {
 	if o.Run.Status.RecoveredAt != nil {
-		if meta.IsStatusConditionTrue(o.Cluster.Conditions, v1alpha1.ConditionGitStateApplied) {
+		if meta.IsStatusConditionTrue(o.Cluster.Conditions, v1beta1.ConditionGitStateApplied) {
 			return recovery.Decision{Action: recovery.Advance, Message: recovery.Verdict(o.Run.Status.Verification) + checked(o.Run.Status.Checks)}
 		}
 		if o.Run.Status.Waiting != nil && !o.Now.Before(o.Run.Status.RecoveredAt.Add(markTimeout)) {
 			return recovery.Decision{Action: recovery.Advance, Message: fmt.Sprintf("%s; the condition %s could not be set on Cluster %s",
-				recovery.Verdict(o.Run.Status.Verification), v1alpha1.ConditionGitStateApplied, o.Run.Status.Target.Name)}
+				recovery.Verdict(o.Run.Status.Verification), v1beta1.ConditionGitStateApplied, o.Run.Status.Target.Name)}
 		}
 		return recovery.Decision{Action: recovery.MarkApplied}
 	}
@@ -233,8 +233,8 @@ func Verification(o recovery.Observation) recovery.Decision {
 }
 
 // checked counts the plan's own checks of a verified run, for the end of a message.
-func checked(results []v1alpha1.CheckResult) string {
-	passed := len(slices.DeleteFunc(slices.Clone(results), func(r v1alpha1.CheckResult) bool { return r.Outcome != v1alpha1.CheckPassed }))
+func checked(results []v1beta1.CheckResult) string {
+	passed := len(slices.DeleteFunc(slices.Clone(results), func(r v1beta1.CheckResult) bool { return r.Outcome != v1beta1.CheckPassed }))
 	switch {
 	case len(results) == 0:
 		return ""

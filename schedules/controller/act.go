@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/schedules"
 )
@@ -23,8 +23,8 @@ const LabelSchedule = "refloat.dev/schedule"
 // act carries out a decision. It has one effect.
 func (p *pass) act(
 	ctx context.Context,
-	plan *v1alpha1.RecoveryPlan,
-	known *v1alpha1.ScheduledPlan,
+	plan *v1beta1.RecoveryPlan,
+	known *v1beta1.ScheduledPlan,
 	seen *schedules.Observed,
 	d schedules.Decision,
 ) error {
@@ -54,7 +54,7 @@ func (p *pass) act(
 		seen.Notified = known.Notified
 		d.Message += fmt.Sprintf(". To keep it: refloat schedule snooze %s --for 2h --reason WHY", plan.Name)
 		p.pendingEvents = append(p.pendingEvents, func() {
-			p.Recorder.Eventf(plan, p.schedule, corev1.EventTypeNormal, v1alpha1.ReasonTeardownNear, "Notify",
+			p.Recorder.Eventf(plan, p.schedule, corev1.EventTypeNormal, v1beta1.ReasonTeardownNear, "Notify",
 				"schedule %s: %s", p.schedule.Name, d.Message)
 		})
 		return nil
@@ -65,8 +65,8 @@ func (p *pass) act(
 // requestRun creates the run for a scheduled time. Its name ensures that there is only one.
 func (p *pass) requestRun(
 	ctx context.Context,
-	plan *v1alpha1.RecoveryPlan,
-	known *v1alpha1.ScheduledPlan,
+	plan *v1beta1.RecoveryPlan,
+	known *v1beta1.ScheduledPlan,
 	seen *schedules.Observed,
 	d schedules.Decision,
 ) error {
@@ -76,7 +76,7 @@ func (p *pass) requestRun(
 	}
 	run := p.runFor(plan, seen.State, d)
 	for _, skipped := range seen.Skipped {
-		if d.Due.Operation == v1alpha1.DirectionRebuild && skipped.Nominal == run.Spec.Schedule.Nominal {
+		if d.Due.Operation == v1beta1.DirectionRebuild && skipped.Nominal == run.Spec.Schedule.Nominal {
 			run.Spec.Schedule.Skipped = skipped.Commit.DeepCopy()
 		}
 	}
@@ -88,11 +88,11 @@ func (p *pass) requestRun(
 	if err != nil {
 		return fmt.Errorf("create run %s: %w", run.Name, err)
 	}
-	if down := seen.DownSince; !down.IsZero() && seen.State == schedules.Down && d.Due.Operation == v1alpha1.DirectionRebuild {
+	if down := seen.DownSince; !down.IsZero() && seen.State == schedules.Down && d.Due.Operation == v1beta1.DirectionRebuild {
 		p.addSavedTime(p.now.Sub(down))
 	}
 	p.result(plan, known, seen, d.Due.Operation, d.Requested(run.Name, p.now))
-	if d.Due.Operation == v1alpha1.DirectionDrill {
+	if d.Due.Operation == v1beta1.DirectionDrill {
 		seen.Drilling = p.busyOf(run)
 	} else {
 		seen.Busy = p.busyOf(run)
@@ -112,18 +112,18 @@ func (p *pass) addSavedTime(down time.Duration) {
 
 // runFor returns the run for a scheduled time. A rebuild that only brings back a cluster after a
 // teardown keeps a cluster that was created since. A broken one is recreated.
-func (p *pass) runFor(plan *v1alpha1.RecoveryPlan, state schedules.State, d schedules.Decision) *v1alpha1.RecoveryRun {
+func (p *pass) runFor(plan *v1beta1.RecoveryPlan, state schedules.State, d schedules.Decision) *v1beta1.RecoveryRun {
 	due, schedule := d.Due, p.schedule
-	requested := &v1alpha1.ScheduledTime{
+	requested := &v1beta1.ScheduledTime{
 		Name:           schedule.Name,
 		UID:            schedule.UID,
-		ChangedBy:      schedule.Annotations[v1alpha1.AnnotationChangedBy],
+		ChangedBy:      schedule.Annotations[v1beta1.AnnotationChangedBy],
 		Nominal:        due.Nominal.String(),
 		Due:            metav1.NewMicroTime(due.Start),
 		Concurrency:    schedules.Concurrency(&schedule.Spec),
 		Priority:       schedule.Spec.Priority,
 		Timetable:      schedule.Status.Timetable,
-		EarlierAuthors: v1alpha1.EarlierAuthors(schedule.Annotations),
+		EarlierAuthors: v1beta1.EarlierAuthors(schedule.Annotations),
 	}
 	if !d.StartBy.IsZero() {
 		requested.StartBy = new(metav1.NewMicroTime(d.StartBy.UTC().Truncate(time.Microsecond)))
@@ -131,22 +131,22 @@ func (p *pass) runFor(plan *v1alpha1.RecoveryPlan, state schedules.State, d sche
 	if !due.ReadyBy.IsZero() {
 		requested.ReadyBy = new(metav1.NewTime(due.ReadyBy))
 	}
-	return &v1alpha1.RecoveryRun{
+	return &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: plan.Namespace, Name: schedules.RunName(schedule.UID, plan.Name, due, d.Attempt),
 			Labels: map[string]string{LabelSchedule: string(schedule.UID)},
 		},
-		Spec: v1alpha1.RecoveryRunSpec{
-			PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.Operation(due.Operation), Cluster: plan.Spec.Cluster.Name,
+		Spec: v1beta1.RecoveryRunSpec{
+			PlanRef: v1beta1.PlanReference{Name: plan.Name}, Operation: v1beta1.Operation(due.Operation), Cluster: plan.Spec.Cluster.Name,
 			Reason:       fmt.Sprintf("schedule %s, %s %s", schedule.Name, due.Nominal, p.table.Zone()),
 			Schedule:     requested,
-			KeepExisting: due.Operation == v1alpha1.DirectionRebuild && p.table.Wakes() && state == schedules.Down,
+			KeepExisting: due.Operation == v1beta1.DirectionRebuild && p.table.Wakes() && state == schedules.Down,
 		},
 	}
 }
 
-func (p *pass) ours(ctx context.Context, want *v1alpha1.RecoveryRun) error {
-	run := &v1alpha1.RecoveryRun{}
+func (p *pass) ours(ctx context.Context, want *v1beta1.RecoveryRun) error {
+	run := &v1beta1.RecoveryRun{}
 	err := p.Client.Get(ctx, client.ObjectKeyFromObject(want), run)
 	if apierrors.IsNotFound(err) {
 		return errors.New("it already exists, but is not in the cache yet")
@@ -161,7 +161,7 @@ func (p *pass) ours(ctx context.Context, want *v1alpha1.RecoveryRun) error {
 }
 
 func (r *Reconciler) cancel(ctx context.Context, namespace, name, reason string) error {
-	run := &v1alpha1.RecoveryRun{}
+	run := &v1beta1.RecoveryRun{}
 	err := r.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, run)
 	if apierrors.IsNotFound(err) {
 		return nil
@@ -172,7 +172,7 @@ func (r *Reconciler) cancel(ctx context.Context, namespace, name, reason string)
 	if run.Spec.Cancel != nil || run.Status.StartedAt != nil {
 		return nil
 	}
-	run.Spec.Cancel = &v1alpha1.Cancellation{Reason: reason}
+	run.Spec.Cancel = &v1beta1.Cancellation{Reason: reason}
 	if err := r.Client.Update(ctx, run); err != nil {
 		return fmt.Errorf("cancel run %s: %w", name, err)
 	}
@@ -180,7 +180,7 @@ func (r *Reconciler) cancel(ctx context.Context, namespace, name, reason string)
 }
 
 // look checks whether the cluster is in use. If that is unknown, it counts as not in use.
-func (p *pass) look(plan *v1alpha1.RecoveryPlan, seen *schedules.Observed, d schedules.Decision) error {
+func (p *pass) look(plan *v1beta1.RecoveryPlan, seen *schedules.Observed, d schedules.Decision) error {
 	if p.looks == nil {
 		seen.Use = &schedules.Use{}
 		return nil
@@ -190,7 +190,7 @@ func (p *pass) look(plan *v1alpha1.RecoveryPlan, seen *schedules.Observed, d sch
 		return err
 	}
 	if err != nil {
-		p.warn(plan, v1alpha1.ReasonUseUnknown, "cannot check whether the cluster is in use, so it counts as not in use: %v", err)
+		p.warn(plan, v1beta1.ReasonUseUnknown, "cannot check whether the cluster is in use, so it counts as not in use: %v", err)
 	}
 	seen.Use = &schedules.Use{Reason: reason}
 	return nil
@@ -198,42 +198,42 @@ func (p *pass) look(plan *v1alpha1.RecoveryPlan, seen *schedules.Observed, d sch
 
 // result records the result of a scheduled time, with an event if it is unusual.
 func (p *pass) result(
-	plan *v1alpha1.RecoveryPlan,
-	known *v1alpha1.ScheduledPlan,
+	plan *v1beta1.RecoveryPlan,
+	known *v1beta1.ScheduledPlan,
 	seen *schedules.Observed,
-	direction v1alpha1.Direction,
+	direction v1beta1.Direction,
 	handledTime schedules.Handled,
 ) {
 	record := handledTime.Record()
 	seen.Record(direction, record)
 	switch direction {
-	case v1alpha1.DirectionTeardown:
+	case v1beta1.DirectionTeardown:
 		known.Teardown = record
-	case v1alpha1.DirectionDrill:
+	case v1beta1.DirectionDrill:
 		known.Drill = record
 	default:
 		known.Rebuild = record
 	}
 	observeHandled(p.schedule, handledTime)
 	switch handledTime.Outcome {
-	case v1alpha1.OutcomeMissed:
-		p.warn(plan, v1alpha1.ReasonTimeMissed, "%s of %s missed: %s", direction, record.Nominal, handledTime.Message)
-	case v1alpha1.OutcomeSkipped:
-		p.say(plan, v1alpha1.ReasonTimeSkipped, "%s of %s skipped: %s", direction, record.Nominal, handledTime.Message)
-	case v1alpha1.OutcomeSuperseded:
-		p.say(plan, v1alpha1.ReasonTimeSuperseded, "%s of %s skipped: %s", direction, record.Nominal, handledTime.Message)
+	case v1beta1.OutcomeMissed:
+		p.warn(plan, v1beta1.ReasonTimeMissed, "%s of %s missed: %s", direction, record.Nominal, handledTime.Message)
+	case v1beta1.OutcomeSkipped:
+		p.say(plan, v1beta1.ReasonTimeSkipped, "%s of %s skipped: %s", direction, record.Nominal, handledTime.Message)
+	case v1beta1.OutcomeSuperseded:
+		p.say(plan, v1beta1.ReasonTimeSuperseded, "%s of %s skipped: %s", direction, record.Nominal, handledTime.Message)
 	}
 }
 
-func (p *pass) warn(plan *v1alpha1.RecoveryPlan, reason, format string, args ...any) {
+func (p *pass) warn(plan *v1beta1.RecoveryPlan, reason, format string, args ...any) {
 	p.event(plan, corev1.EventTypeWarning, reason, format, args...)
 }
 
-func (p *pass) say(plan *v1alpha1.RecoveryPlan, reason, format string, args ...any) {
+func (p *pass) say(plan *v1beta1.RecoveryPlan, reason, format string, args ...any) {
 	p.event(plan, corev1.EventTypeNormal, reason, format, args...)
 }
 
-func (p *pass) event(plan *v1alpha1.RecoveryPlan, kind, reason, format string, args ...any) {
+func (p *pass) event(plan *v1beta1.RecoveryPlan, kind, reason, format string, args ...any) {
 	note := text.Shorten(fmt.Sprintf(format, args...), maxNote)
 	p.pendingEvents = append(p.pendingEvents, func() { p.Recorder.Eventf(plan, p.schedule, kind, reason, "Schedule", "%s", note) })
 }

@@ -6,7 +6,7 @@ import (
 
 	"github.com/prometheus/common/model"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/serverclock"
 	"github.com/refloat-dev/refloat/schedules"
 )
@@ -23,7 +23,7 @@ func (p *pass) agreed(seen schedules.Observed, request schedules.Decision, decid
 	if later.Action == schedules.Request && later.Due.Operation == request.Due.Operation && later.Due.Nominal == request.Due.Nominal {
 		return true
 	}
-	p.condition(v1alpha1.ConditionReady, false, v1alpha1.ReasonClocksDiffer,
+	p.condition(v1beta1.ConditionReady, false, v1beta1.ReasonClocksDiffer,
 		fmt.Sprintf("the clocks of the controller and of the API server differ by %s, "+
 			"and the %s of %s is due by only one of them. Correct the wrong clock",
 			model.Duration(apart.Round(time.Second)), request.Due.Operation, request.Due.Nominal))

@@ -7,7 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/serverclock"
 )
 
@@ -49,7 +49,7 @@ func TestClocksDiffer(t *testing.T) {
 	w.serverTime(wall, w.time("1 8:00"))
 	w.at("20:00", s)
 	w.runs(0)
-	w.condition(s, v1alpha1.ConditionReady, metav1.ConditionFalse, "ClocksDiffer", "differ by 12h")
+	w.condition(s, v1beta1.ConditionReady, metav1.ConditionFalse, "ClocksDiffer", "differ by 12h")
 	w.serverTime(wall, w.time("20:05"))
 	w.at("20:01", s)
 	w.runs(1)

@@ -9,13 +9,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules/controller"
 )
 
 const (
-	teardown = v1alpha1.DirectionTeardown
-	rebuild  = v1alpha1.DirectionRebuild
+	teardown = v1beta1.DirectionTeardown
+	rebuild  = v1beta1.DirectionRebuild
 )
 
 // TestADay tears a cluster down and rebuilds it. Nothing is written in between.
@@ -34,13 +34,13 @@ func TestADay(t *testing.T) {
 	}
 	w.at("20:00", s)
 	run := w.runs(1)[0]
-	if run.Spec.Operation != v1alpha1.OperationTeardown || run.Spec.Schedule.UID != s.UID || run.Labels[controller.LabelSchedule] != string(s.UID) {
+	if run.Spec.Operation != v1beta1.OperationTeardown || run.Spec.Schedule.UID != s.UID || run.Labels[controller.LabelSchedule] != string(s.UID) {
 		t.Errorf("run %+v", run.Spec)
 	}
 	if run.Spec.RequestedBy == "" {
 		t.Error("spec.requestedBy is empty, so the run cannot be approved")
 	}
-	w.outcome(s, teardown, "20:00", v1alpha1.OutcomeRequested)
+	w.outcome(s, teardown, "20:00", v1beta1.OutcomeRequested)
 	version = s.ResourceVersion
 	w.at("20:01", s)
 	if s.ResourceVersion != version {
@@ -54,7 +54,7 @@ func TestADay(t *testing.T) {
 		t.Error("written although nothing happened since the run ended")
 	}
 	w.at("1 8:00", s)
-	w.outcome(s, rebuild, "1 8:00", v1alpha1.OutcomeRequested)
+	w.outcome(s, rebuild, "1 8:00", v1beta1.OutcomeRequested)
 	w.runs(2)
 	w.tells("")
 }
@@ -64,11 +64,11 @@ func TestSuspendAndResume(t *testing.T) {
 	s := w.office(nil)
 	w.edit(s, func() { s.Spec.Suspend = true })
 	w.at("19:00", s)
-	w.condition(s, v1alpha1.ConditionReady, metav1.ConditionFalse, "Suspended", "are skipped")
+	w.condition(s, v1beta1.ConditionReady, metav1.ConditionFalse, "Suspended", "are skipped")
 	w.at("20:00", s)
 	w.edit(s, func() { s.Spec.Suspend = false })
 	w.at("20:30", s)
-	w.condition(s, v1alpha1.ConditionReady, metav1.ConditionTrue, "Scheduled", "1 plan")
+	w.condition(s, v1beta1.ConditionReady, metav1.ConditionTrue, "Scheduled", "1 plan")
 	w.runs(0)
 	w.at("1 20:00", s)
 	w.runs(1)
@@ -90,11 +90,11 @@ func TestEditedSchedule(t *testing.T) {
 func TestLabelComesLater(t *testing.T) {
 	w := newWorld(t)
 	plan := w.plan("dev", nil)
-	s := w.schedule("all", func(s *v1alpha1.RecoveryScheduleSpec) {
+	s := w.schedule("all", func(s *v1beta1.RecoveryScheduleSpec) {
 		s.PlanRef, s.PlanSelector = nil, &metav1.LabelSelector{MatchLabels: map[string]string{"tier": "dev"}}
 	})
 	w.at("12:00", s)
-	w.condition(s, v1alpha1.ConditionReady, metav1.ConditionFalse, "NoPlan", "no plan")
+	w.condition(s, v1beta1.ConditionReady, metav1.ConditionFalse, "NoPlan", "no plan")
 	w.edit(plan, func() { plan.Labels = map[string]string{"tier": "dev"} })
 	w.at("20:10", s)
 	w.runs(0)
@@ -105,17 +105,17 @@ func TestLabelComesLater(t *testing.T) {
 	w.runs(1)
 }
 
-func (w *world) hold(until string) *v1alpha1.Hold {
+func (w *world) hold(until string) *v1beta1.Hold {
 	w.t.Helper()
-	h := &v1alpha1.Hold{
+	h := &v1beta1.Hold{
 		ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "release"},
-		Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Until: new(metav1.NewTime(w.time(until))), Reason: "release night"},
+		Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Until: new(metav1.NewTime(w.time(until))), Reason: "release night"},
 	}
 	w.must(w.c.Create(w.t.Context(), h))
 	return h
 }
 
-func (w *world) postponed(s *v1alpha1.RecoverySchedule, until, says string) {
+func (w *world) postponed(s *v1beta1.RecoverySchedule, until, says string) {
 	w.t.Helper()
 	p := s.Status.Plans[0].Postponed
 	if p == nil || !p.Until.Time.Equal(w.time(until)) || !strings.Contains(p.Message, says) {
@@ -124,7 +124,7 @@ func (w *world) postponed(s *v1alpha1.RecoverySchedule, until, says string) {
 }
 
 // nextTeardown checks the next teardown in the status, which takes holds into account.
-func (w *world) nextTeardown(s *v1alpha1.RecoverySchedule, at string) {
+func (w *world) nextTeardown(s *v1beta1.RecoverySchedule, at string) {
 	w.t.Helper()
 	if next := s.Status.NextTeardown; next == nil || !next.Time.Equal(w.time(at)) {
 		w.t.Errorf("next teardown %s, want %s", next, w.time(at))
@@ -138,7 +138,7 @@ func TestAnotherClusterIsActive(t *testing.T) {
 	s := w.office(nil)
 	w.down["dev"], w.elsewhere = true, map[string]string{"dev": "plan standby has been active for plan dev"}
 	w.at("1 8:00", s)
-	w.outcome(s, rebuild, "1 08:00", v1alpha1.OutcomeSkipped)
+	w.outcome(s, rebuild, "1 08:00", v1beta1.OutcomeSkipped)
 	w.tells("plan standby has been active for plan dev")
 	w.runs(0)
 	w.elsewhere = nil
@@ -153,13 +153,13 @@ func TestBrokenIsRecreated(t *testing.T) {
 		w := newWorld(t)
 		s := w.office(nil)
 		if broken {
-			failed := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: "failed"}}
-			failed.Spec = v1alpha1.RecoveryRunSpec{PlanRef: *s.Spec.PlanRef, Operation: v1alpha1.OperationRebuild}
+			failed := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: "failed"}}
+			failed.Spec = v1beta1.RecoveryRunSpec{PlanRef: *s.Spec.PlanRef, Operation: v1beta1.OperationRebuild}
 			w.must(w.c.Create(t.Context(), failed))
 			at := metav1.NewMicroTime(w.time("12:00"))
 			failed.Status.StartedAt, failed.Status.FinishedAt = &at, &at
-			failed.Status.Target = &v1alpha1.Incarnation{Name: "dev", UID: "made"}
-			failed.Status.Failure = &v1alpha1.Failure{Phase: v1alpha1.PhaseWaves, Reason: "TimedOut", Message: "too late"}
+			failed.Status.Target = &v1beta1.Incarnation{Name: "dev", UID: "made"}
+			failed.Status.Failure = &v1beta1.Failure{Phase: v1beta1.PhaseWaves, Reason: "TimedOut", Message: "too late"}
 			w.must(w.c.Status().Update(t.Context(), failed))
 		} else {
 			w.down[s.Spec.PlanRef.Name] = true
@@ -178,26 +178,26 @@ func TestBrokenIsRecreated(t *testing.T) {
 func TestGoodAfterAFailover(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(nil)
-	ended := func(name string, operation v1alpha1.Operation, at string, change func(*v1alpha1.RecoveryRun)) {
-		run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: name}}
-		run.Spec = v1alpha1.RecoveryRunSpec{PlanRef: *s.Spec.PlanRef, Operation: operation}
+	ended := func(name string, operation v1beta1.Operation, at string, change func(*v1beta1.RecoveryRun)) {
+		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: name}}
+		run.Spec = v1beta1.RecoveryRunSpec{PlanRef: *s.Spec.PlanRef, Operation: operation}
 		change(run)
 		status := run.Status
 		w.must(w.c.Create(t.Context(), run))
 		end := metav1.NewMicroTime(w.time(at))
 		run.Status = status
 		run.Status.StartedAt, run.Status.FinishedAt = &end, &end
-		run.Status.Target = &v1alpha1.Incarnation{Name: "dev", UID: "made"}
+		run.Status.Target = &v1beta1.Incarnation{Name: "dev", UID: "made"}
 		w.must(w.c.Status().Update(t.Context(), run))
 	}
-	ended("failed", v1alpha1.OperationRebuild, "12:00", func(r *v1alpha1.RecoveryRun) {
-		r.Status.Failure = &v1alpha1.Failure{Phase: v1alpha1.PhaseWaves, Reason: "TimedOut", Message: "too late"}
+	ended("failed", v1beta1.OperationRebuild, "12:00", func(r *v1beta1.RecoveryRun) {
+		r.Status.Failure = &v1beta1.Failure{Phase: v1beta1.PhaseWaves, Reason: "TimedOut", Message: "too late"}
 	})
-	ended("over", v1alpha1.OperationFailover, "13:00", func(r *v1alpha1.RecoveryRun) {
-		r.Spec.PlanRef.Name, r.Spec.Failover = "primary", &v1alpha1.FailoverRequest{To: *s.Spec.PlanRef}
-		r.Status.Failover = &v1alpha1.FailoverRecord{From: v1alpha1.FailoverSide{Plan: "primary"}, To: v1alpha1.FailoverSide{Plan: s.Spec.PlanRef.Name},
-			FromPlan: v1alpha1.RecoveryPlanSpec{
-				Source: v1alpha1.GitSource{URL: "https://git.example.com/fleet.git"}, Cluster: v1alpha1.ClusterTemplate{Name: "primary", Path: "capi"}, State: []v1alpha1.StatePath{{Path: "state"}},
+	ended("over", v1beta1.OperationFailover, "13:00", func(r *v1beta1.RecoveryRun) {
+		r.Spec.PlanRef.Name, r.Spec.Failover = "primary", &v1beta1.FailoverRequest{To: *s.Spec.PlanRef}
+		r.Status.Failover = &v1beta1.FailoverRecord{From: v1beta1.FailoverSide{Plan: "primary"}, To: v1beta1.FailoverSide{Plan: s.Spec.PlanRef.Name},
+			FromPlan: v1beta1.RecoveryPlanSpec{
+				Source: v1beta1.GitSource{URL: "https://git.example.com/fleet.git"}, Cluster: v1beta1.ClusterTemplate{Name: "primary", Path: "capi"}, State: []v1beta1.StatePath{{Path: "state"}},
 			}}
 	})
 	w.at("1 8:00", s)
@@ -207,15 +207,15 @@ func TestGoodAfterAFailover(t *testing.T) {
 // TestRefusedIsNotBroken checks that a cluster does not count as broken when its rebuild failed
 // before it changed anything, or when it was created after the broken one was torn down.
 func TestRefusedIsNotBroken(t *testing.T) {
-	for name, runs := range map[string][]v1alpha1.RecoveryRun{
-		"held": {{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationRebuild}, Status: v1alpha1.RecoveryRunStatus{
-			Previous: &v1alpha1.Incarnation{Name: "dev", UID: "old"}, Target: &v1alpha1.Incarnation{Name: "dev"},
-			Failure: &v1alpha1.Failure{Phase: v1alpha1.PhaseTeardown, Reason: "Held", Message: "a demo"},
+	for name, runs := range map[string][]v1beta1.RecoveryRun{
+		"held": {{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationRebuild}, Status: v1beta1.RecoveryRunStatus{
+			Previous: &v1beta1.Incarnation{Name: "dev", UID: "old"}, Target: &v1beta1.Incarnation{Name: "dev"},
+			Failure: &v1beta1.Failure{Phase: v1beta1.PhaseTeardown, Reason: "Held", Message: "a demo"},
 		}}},
-		"torn down since": {{Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationRebuild}, Status: v1alpha1.RecoveryRunStatus{
-			Target:  &v1alpha1.Incarnation{Name: "dev", UID: "made"},
-			Failure: &v1alpha1.Failure{Phase: v1alpha1.PhaseWaves, Reason: "TimedOut", Message: "too late"},
-		}}, {Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationTeardown}}},
+		"torn down since": {{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationRebuild}, Status: v1beta1.RecoveryRunStatus{
+			Target:  &v1beta1.Incarnation{Name: "dev", UID: "made"},
+			Failure: &v1beta1.Failure{Phase: v1beta1.PhaseWaves, Reason: "TimedOut", Message: "too late"},
+		}}, {Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationTeardown}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -230,7 +230,7 @@ func TestRefusedIsNotBroken(t *testing.T) {
 				w.must(w.c.Status().Update(t.Context(), run))
 			}
 			w.at("1 8:00", s)
-			w.outcome(s, rebuild, "1 8:00", v1alpha1.OutcomeUnchanged)
+			w.outcome(s, rebuild, "1 8:00", v1beta1.OutcomeUnchanged)
 			w.runs(len(runs))
 		})
 	}
@@ -240,7 +240,7 @@ func TestRefusedIsNotBroken(t *testing.T) {
 // status.
 func TestScheduledDrill(t *testing.T) {
 	w := newWorld(t)
-	s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) { s.Drill = &v1alpha1.DrillTimes{Cron: "30 12 * * *"} })
+	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) { s.Drill = &v1beta1.DrillTimes{Cron: "30 12 * * *"} })
 	w.at("12:00", s)
 	if next := s.Status.NextDrill; next == nil || !next.Equal(&metav1.Time{Time: w.time("12:30")}) {
 		t.Errorf("next drill %v", next)
@@ -251,10 +251,10 @@ func TestScheduledDrill(t *testing.T) {
 	w.at("12:30", s)
 	w.at("12:31", s)
 	run := w.runs(1)[0]
-	if run.Spec.Operation != v1alpha1.OperationDrill || run.Spec.Schedule.UID != s.UID || run.Spec.KeepExisting {
+	if run.Spec.Operation != v1beta1.OperationDrill || run.Spec.Schedule.UID != s.UID || run.Spec.KeepExisting {
 		t.Errorf("run %+v", run.Spec)
 	}
-	if known := s.Status.Plans[0].Drill; known == nil || known.Outcome != v1alpha1.OutcomeRequested || known.Run != run.Name {
+	if known := s.Status.Plans[0].Drill; known == nil || known.Outcome != v1beta1.OutcomeRequested || known.Run != run.Name {
 		t.Errorf("recorded %+v", known)
 	}
 	w.at("20:00", s) // the active drill blocks nothing
@@ -265,8 +265,8 @@ func TestScheduledDrill(t *testing.T) {
 // that cannot finish its cleanup.
 func TestDrillAfterOneThatCannotCleanUp(t *testing.T) {
 	w := newWorld(t)
-	s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) {
-		s.Teardown, s.Rebuild, s.Drill = nil, nil, &v1alpha1.DrillTimes{Cron: "30 12 * * *"}
+	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) {
+		s.Teardown, s.Rebuild, s.Drill = nil, nil, &v1beta1.DrillTimes{Cron: "30 12 * * *"}
 	})
 	w.at("12:00", s)
 	w.at("12:30", s)
@@ -274,7 +274,7 @@ func TestDrillAfterOneThatCannotCleanUp(t *testing.T) {
 	w.at("1 12:30", s)
 	w.runs(1)
 	stuck.Status.Conditions = []metav1.Condition{{
-		Type: v1alpha1.ConditionCleanedUp, Status: metav1.ConditionFalse, Reason: "TimedOut", LastTransitionTime: metav1.Time{Time: w.time("1 12:40")},
+		Type: v1beta1.ConditionCleanedUp, Status: metav1.ConditionFalse, Reason: "TimedOut", LastTransitionTime: metav1.Time{Time: w.time("1 12:40")},
 	}}
 	w.must(w.c.Status().Update(t.Context(), stuck))
 	w.at("1 13:00", s)
@@ -284,7 +284,7 @@ func TestDrillAfterOneThatCannotCleanUp(t *testing.T) {
 func TestRunNamesEarlierAuthors(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(nil)
-	w.edit(s, func() { s.Annotations = map[string]string{v1alpha1.AnnotationEarlierAuthors: "ada"} })
+	w.edit(s, func() { s.Annotations = map[string]string{v1beta1.AnnotationEarlierAuthors: "ada"} })
 	w.at("19:00", s)
 	w.at("20:00", s)
 	if got := w.runs(1)[0].Spec.Schedule.EarlierAuthors; len(got) != 1 || got[0] != "ada" {

@@ -10,7 +10,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules/calendar"
 )
 
@@ -56,7 +56,7 @@ var errBeingFetched = errors.New("the calendar is being downloaded")
 // that is due runs in the background and then calls done. Before the first one has finished, the
 // error is errBeingFetched, for a limited time.
 func (f *fetched) get(
-	key client.ObjectKey, spec *v1alpha1.ExceptionCalendar, now time.Time,
+	key client.ObjectKey, spec *v1beta1.ExceptionCalendar, now time.Time,
 ) (*calendar.Calendar, string, time.Time, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -6,15 +6,15 @@ import (
 
 	"github.com/prometheus/common/model"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
 // foresee warns once when a cluster is not expected to be ready in time. It returns when that will
 // be the case unless the run starts before.
-func (p *pass) foresee(plan *v1alpha1.RecoveryPlan, seen *schedules.Observed) time.Time {
+func (p *pass) foresee(plan *v1beta1.RecoveryPlan, seen *schedules.Observed) time.Time {
 	run, requested := seen.Busy, seen.Rebuild
-	if run == nil || !run.Ours || run.Started || run.Cancelled || run.Operation != v1alpha1.DirectionRebuild ||
+	if run == nil || !run.Ours || run.Started || run.Cancelled || run.Operation != v1beta1.DirectionRebuild ||
 		!p.table.ReadyBy() || requested == nil || requested.Run != run.Run || requested.Message != "" {
 		return time.Time{}
 	}
@@ -25,7 +25,7 @@ func (p *pass) foresee(plan *v1alpha1.RecoveryPlan, seen *schedules.Observed) ti
 	}
 	over := model.Duration(max(p.now.Sub(start).Round(time.Minute), time.Minute))
 	requested.Message = fmt.Sprintf("expected to be %s late", over)
-	p.warn(plan, v1alpha1.ReasonReadyByAtRisk, "run %s has not started and takes about %s. The cluster will be ready about %s after %s",
+	p.warn(plan, v1beta1.ReasonReadyByAtRisk, "run %s has not started and takes about %s. The cluster will be ready about %s after %s",
 		run.Run, model.Duration(seen.Pace.Expected.Round(time.Second)), over, by.In(p.table.Zone()).Format("2006-01-02 15:04 MST"))
 	return time.Time{}
 }

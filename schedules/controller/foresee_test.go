@@ -6,14 +6,14 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestLateForReadyBy checks that there is one warning when a cluster will not be ready in time,
 // because its run is queued or was created late. The warning contains the expected delay.
 func TestLateForReadyBy(t *testing.T) {
-	ready := func(s *v1alpha1.RecoveryScheduleSpec) {
-		s.Rebuild = &v1alpha1.RebuildTimes{ReadyBy: "0 8 * * *", Expected: &metav1.Duration{Duration: 30 * time.Minute}}
+	ready := func(s *v1beta1.RecoveryScheduleSpec) {
+		s.Rebuild = &v1beta1.RebuildTimes{ReadyBy: "0 8 * * *", Expected: &metav1.Duration{Duration: 30 * time.Minute}}
 	}
 	for name, test := range map[string]struct {
 		times []string

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // delays records when each schedule would be reconciled.
@@ -26,10 +26,10 @@ func (d delays) AddAfter(request reconcile.Request, delay time.Duration) { d.of[
 
 func TestLargeSchedulesGatherTheirNews(t *testing.T) {
 	scheme := runtime.NewScheme()
-	if err := v1alpha1.AddToScheme(scheme); err != nil {
+	if err := v1beta1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)
 	}
-	large := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Name: "large"}}
+	large := &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Name: "large"}}
 	large.Status.PlanCount = 1000
 	both := func(context.Context, client.Object) []reconcile.Request {
 		return []reconcile.Request{{NamespacedName: client.ObjectKey{Name: "large"}}, {NamespacedName: client.ObjectKey{Name: "gone"}}}

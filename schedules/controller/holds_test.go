@@ -6,7 +6,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -37,12 +37,12 @@ func TestResultOfAnEvent(t *testing.T) {
 	w := newWorld(t)
 	w.plan("qa", nil)
 	w.plan("test", nil)
-	s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) {
+	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) {
 		s.PlanRef, s.PlanSelector, s.Teardown.Cron = nil, &metav1.LabelSelector{}, "Mon-Thu 20:00, Fri-Sun 20:00"
 	})
-	w.must(w.c.Create(t.Context(), &v1alpha1.Hold{
+	w.must(w.c.Create(t.Context(), &v1beta1.Hold{
 		ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, GenerateName: schedules.SnoozePrefix("dev")},
-		Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "dev"}, Until: new(metav1.NewTime(w.time("23:00"))), Reason: "release"},
+		Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Until: new(metav1.NewTime(w.time("23:00"))), Reason: "release"},
 	}))
 	for _, step := range [][2]string{{"20:00", "2 started, 1 snoozed"}, {"20:10", "2 deleted, 1 snoozed"}, {"23:00", "1 started, 2 deleted"}, {"23:10", "3 deleted"}} {
 		w.at(step[0], s)
@@ -60,7 +60,7 @@ func TestHoldIntoTheNextDay(t *testing.T) {
 	w.at("19:00", s)
 	w.nextTeardown(s, "1 20:00")
 	w.at("20:00", s)
-	w.outcome(s, teardown, "20:00", v1alpha1.OutcomeSkipped)
+	w.outcome(s, teardown, "20:00", v1beta1.OutcomeSkipped)
 	w.tells("Normal TimeSkipped: Teardown of")
 	w.at("1 9:30", s)
 	w.runs(0)
@@ -103,7 +103,7 @@ func TestHoldOfAllPlans(t *testing.T) {
 	for _, everywhere := range []bool{false, true} {
 		w := newWorld(t)
 		s := w.office(nil)
-		hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "stop"}, Spec: v1alpha1.HoldSpec{Runs: v1alpha1.HoldAutomatic, Reason: "the data center moves"}}
+		hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "stop"}, Spec: v1beta1.HoldSpec{Runs: v1beta1.HoldAutomatic, Reason: "the data center moves"}}
 		if everywhere {
 			hold.Namespace, w.r.System = "refloat-system", "refloat-system"
 		}

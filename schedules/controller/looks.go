@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 const (
@@ -25,7 +25,7 @@ var errLooking = errors.New("the check whether the cluster is in use has not fin
 // looks checks in the background whether clusters are in use. A check that hangs only delays the
 // teardown of its own cluster.
 type looks struct {
-	look  func(ctx context.Context, plan *v1alpha1.RecoveryPlan, policy v1alpha1.InUsePolicy) (string, error)
+	look  func(ctx context.Context, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy) (string, error)
 	now   func() time.Time
 	done  func(client.ObjectKey)
 	slots chan struct{}
@@ -48,7 +48,7 @@ type looked struct {
 }
 
 func newLooks(
-	look func(context.Context, *v1alpha1.RecoveryPlan, v1alpha1.InUsePolicy) (string, error),
+	look func(context.Context, *v1beta1.RecoveryPlan, v1beta1.InUsePolicy) (string, error),
 	now func() time.Time,
 	done func(client.ObjectKey),
 ) *looks {
@@ -57,7 +57,7 @@ func newLooks(
 
 // take returns and removes the result of the check for a scheduled time. While there is none, it
 // returns errLooking, and done is called when the check has finished.
-func (l *looks) take(schedule client.ObjectKey, plan *v1alpha1.RecoveryPlan, policy v1alpha1.InUsePolicy, nominal string) (string, error) {
+func (l *looks) take(schedule client.ObjectKey, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy, nominal string) (string, error) {
 	key := lookKey{schedule, plan.UID}
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -76,7 +76,7 @@ func (l *looks) take(schedule client.ObjectKey, plan *v1alpha1.RecoveryPlan, pol
 	return "", errLooking
 }
 
-func (l *looks) make(schedule client.ObjectKey, plan *v1alpha1.RecoveryPlan, policy v1alpha1.InUsePolicy, into *looked) {
+func (l *looks) make(schedule client.ObjectKey, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy, into *looked) {
 	l.slots <- struct{}{}
 	ctx, cancel := context.WithTimeout(context.Background(), lookTimeout)
 	reason, err := l.look(ctx, plan, policy)

@@ -19,8 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/api/v1alpha1/crds"
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/v1beta1/crds"
 	"github.com/refloat-dev/refloat/internal/specrules"
 	"github.com/refloat-dev/refloat/schedules/controller"
 )
@@ -30,14 +30,14 @@ import (
 func inMemory(t *testing.T, created time.Time) client.WithWatch {
 	t.Helper()
 	scheme := runtime.NewScheme()
-	for _, add := range []func(*runtime.Scheme) error{corev1.AddToScheme, v1alpha1.AddToScheme} {
+	for _, add := range []func(*runtime.Scheme) error{corev1.AddToScheme, v1beta1.AddToScheme} {
 		if err := add(scheme); err != nil {
 			t.Fatal(err)
 		}
 	}
 	builder := fake.NewClientBuilder().WithScheme(scheme).
 		WithObjectTracker(clienttesting.NewObjectTracker(scheme, serializer.NewCodecFactory(scheme).UniversalDecoder())).
-		WithStatusSubresource(&v1alpha1.RecoveryPlan{}, &v1alpha1.RecoveryRun{}, &v1alpha1.RecoverySchedule{})
+		WithStatusSubresource(&v1beta1.RecoveryPlan{}, &v1beta1.RecoveryRun{}, &v1beta1.RecoverySchedule{})
 	if err := controller.Indexes(indexer{builder}); err != nil {
 		t.Fatal(err)
 	}
@@ -46,7 +46,7 @@ func inMemory(t *testing.T, created time.Time) client.WithWatch {
 			switch o := o.(type) {
 			case *unstructured.Unstructured: // a SelfSubjectReview
 				return unstructured.SetNestedField(o.Object, "controller", "status", "userInfo", "username")
-			case *v1alpha1.RecoveryRun:
+			case *v1beta1.RecoveryRun:
 				if err := validate(ctx, runSpec, &o.Spec); err != nil {
 					return err
 				}
@@ -57,8 +57,8 @@ func inMemory(t *testing.T, created time.Time) client.WithWatch {
 			return c.Create(ctx, o, opts...)
 		},
 		Update: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.UpdateOption) error {
-			if s, ok := o.(*v1alpha1.RecoverySchedule); ok {
-				old := &v1alpha1.RecoverySchedule{}
+			if s, ok := o.(*v1beta1.RecoverySchedule); ok {
+				old := &v1beta1.RecoverySchedule{}
 				if err := c.Get(ctx, client.ObjectKeyFromObject(s), old); err != nil {
 					return err
 				}
@@ -69,7 +69,7 @@ func inMemory(t *testing.T, created time.Time) client.WithWatch {
 			return c.Update(ctx, o, opts...)
 		},
 		SubResourceUpdate: func(ctx context.Context, c client.Client, _ string, o client.Object, opts ...client.SubResourceUpdateOption) error {
-			if s, ok := o.(*v1alpha1.RecoverySchedule); ok {
+			if s, ok := o.(*v1beta1.RecoverySchedule); ok {
 				if err := validate(ctx, scheduleStatus, &s.Status); err != nil {
 					return err
 				}

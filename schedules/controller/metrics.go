@@ -4,7 +4,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -39,21 +39,21 @@ func init() {
 	metrics.Registry.MustRegister(timesTotal, lateness, wanted, found, held, next, savedSeconds)
 }
 
-func observeHandled(s *v1alpha1.RecoverySchedule, handledTime schedules.Handled) {
+func observeHandled(s *v1beta1.RecoverySchedule, handledTime schedules.Handled) {
 	timesTotal.WithLabelValues(s.Namespace, s.Name, string(handledTime.Due.Operation), string(handledTime.Outcome)).Inc()
 	if !handledTime.At.IsZero() {
 		lateness.Observe(handledTime.At.Sub(handledTime.Due.Start).Seconds())
 	}
 }
 
-func observeMissed(s *v1alpha1.RecoverySchedule, of v1alpha1.Direction) {
-	timesTotal.WithLabelValues(s.Namespace, s.Name, string(of), string(v1alpha1.OutcomeMissed)).Inc()
+func observeMissed(s *v1beta1.RecoverySchedule, of v1beta1.Direction) {
+	timesTotal.WithLabelValues(s.Namespace, s.Name, string(of), string(v1beta1.OutcomeMissed)).Inc()
 }
 
-func (p *pass) observePlan(plan *v1alpha1.RecoveryPlan, seen schedules.Observed) {
+func (p *pass) observePlan(plan *v1beta1.RecoveryPlan, seen schedules.Observed) {
 	labels := []string{p.schedule.Namespace, p.schedule.Name, plan.Name}
 	if want, ok := p.table.Holding(seen.Now, seen.Since, seen.Pace); ok {
-		wanted.WithLabelValues(labels...).Set(flag(want == v1alpha1.DirectionRebuild))
+		wanted.WithLabelValues(labels...).Set(flag(want == v1beta1.DirectionRebuild))
 	} else {
 		wanted.DeleteLabelValues(labels...)
 	}
@@ -61,8 +61,8 @@ func (p *pass) observePlan(plan *v1alpha1.RecoveryPlan, seen schedules.Observed)
 	held.WithLabelValues(labels...).Set(flag(seen.Excused()))
 }
 
-func (u upcoming) observe(s *v1alpha1.RecoverySchedule) {
-	for _, d := range []v1alpha1.Direction{v1alpha1.DirectionTeardown, v1alpha1.DirectionRebuild, v1alpha1.DirectionDrill} {
+func (u upcoming) observe(s *v1beta1.RecoverySchedule) {
+	for _, d := range []v1beta1.Direction{v1beta1.DirectionTeardown, v1beta1.DirectionRebuild, v1beta1.DirectionDrill} {
 		if at := u[d]; at.IsZero() {
 			next.DeleteLabelValues(s.Namespace, s.Name, string(d))
 		} else {
@@ -72,7 +72,7 @@ func (u upcoming) observe(s *v1alpha1.RecoverySchedule) {
 }
 
 // unobservePlan removes the metrics of a plan that is no longer selected.
-func unobservePlan(s *v1alpha1.RecoverySchedule, plan string) {
+func unobservePlan(s *v1beta1.RecoverySchedule, plan string) {
 	for _, g := range []*prometheus.GaugeVec{wanted, found, held} {
 		g.DeleteLabelValues(s.Namespace, s.Name, plan)
 	}

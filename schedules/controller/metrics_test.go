@@ -6,7 +6,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // shown returns the values of a metric in the test's namespace, by plan.
@@ -39,7 +39,7 @@ func TestMetrics(t *testing.T) {
 	dev := map[string]string{"tier": "dev"}
 	first := w.plan("first", dev)
 	w.plan("second", dev)
-	s := w.schedule("all", func(s *v1alpha1.RecoveryScheduleSpec) {
+	s := w.schedule("all", func(s *v1beta1.RecoveryScheduleSpec) {
 		s.PlanRef, s.PlanSelector = nil, &metav1.LabelSelector{MatchLabels: dev}
 	})
 	w.down["second"] = true
@@ -67,7 +67,7 @@ func TestNoAlertUnderAHold(t *testing.T) {
 	s := w.office(nil)
 	w.hold("1 9:00")
 	w.at("20:00", s)
-	w.outcome(s, teardown, "20:00", v1alpha1.OutcomeSkipped)
+	w.outcome(s, teardown, "20:00", v1beta1.OutcomeSkipped)
 	if kept, wanted := w.shown("refloat_schedule_plan_postponed"), w.shown("refloat_schedule_plan_wanted_up"); kept["dev"] != 1 || wanted["dev"] != 0 {
 		t.Errorf("held: kept %v, wanted up %v", kept, wanted)
 	}

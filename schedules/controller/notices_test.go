@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/notifications"
 )
 
@@ -16,13 +16,13 @@ import (
 // in the status until a snooze.
 func TestNotice(t *testing.T) {
 	w := newWorld(t)
-	s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) {
-		s.Teardown.Notice = v1alpha1.TeardownNotice{Before: &metav1.Duration{Duration: 15 * time.Minute}}
+	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) {
+		s.Teardown.Notice = v1beta1.TeardownNotice{Before: &metav1.Duration{Duration: 15 * time.Minute}}
 	})
 	found := func() []notifications.Event {
-		all := &v1alpha1.RecoveryScheduleList{}
+		all := &v1beta1.RecoveryScheduleList{}
 		w.must(w.c.List(t.Context(), all, client.InNamespace(w.ns)))
-		events, _, err := notifications.Find(&v1alpha1.Notifier{}, notifications.Objects{Schedules: all.Items}, w.clock.Now())
+		events, _, err := notifications.Find(&v1beta1.Notifier{}, notifications.Objects{Schedules: all.Items}, w.clock.Now())
 		w.must(err)
 		return events
 	}
@@ -36,7 +36,7 @@ func TestNotice(t *testing.T) {
 	if emitted := w.emitted(); strings.Count(emitted, "TeardownNear") != 1 {
 		t.Errorf("events %s", emitted)
 	}
-	if events := found(); len(events) != 1 || events[0].Type != v1alpha1.EventTeardownNear || !events[0].Time.Equal(w.time("20:00")) {
+	if events := found(); len(events) != 1 || events[0].Type != v1beta1.EventTeardownNear || !events[0].Time.Equal(w.time("20:00")) {
 		t.Errorf("notifiers find %+v", events)
 	}
 	w.hold("23:00")

@@ -8,18 +8,18 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
 // refuse ends unfinished runs like the run controller does before it starts them.
-func (w *world) refuse(runs []v1alpha1.RecoveryRun, reason string) {
+func (w *world) refuse(runs []v1beta1.RecoveryRun, reason string) {
 	w.t.Helper()
 	now := metav1.NewMicroTime(w.clock.Now())
 	for i := range runs {
 		if run := &runs[i]; run.Status.FinishedAt == nil {
 			run.Status.FinishedAt = &now
-			run.Status.Failure = &v1alpha1.Failure{Phase: v1alpha1.PhasePreflight, Reason: reason, Message: "no"}
+			run.Status.Failure = &v1beta1.Failure{Phase: v1beta1.PhasePreflight, Reason: reason, Message: "no"}
 			w.must(w.c.Status().Update(w.t.Context(), run))
 		}
 	}
@@ -37,14 +37,14 @@ func TestSnoozeAfterTheRequest(t *testing.T) {
 	}
 	w.at("20:30", s)
 	w.hold("23:00")
-	w.refuse([]v1alpha1.RecoveryRun{first}, v1alpha1.ReasonHeld)
+	w.refuse([]v1beta1.RecoveryRun{first}, v1beta1.ReasonHeld)
 	w.at("20:31", s)
 	w.postponed(s, "23:00", "")
 	w.nextTeardown(s, "23:00")
 	w.at("22:59", s)
 	w.runs(1)
 	w.at("23:00", s)
-	w.outcome(s, teardown, "20:00", v1alpha1.OutcomeRequested)
+	w.outcome(s, teardown, "20:00", v1beta1.OutcomeRequested)
 	w.runs(2)
 	w.finish()
 	w.down["dev"] = false // the cluster was rebuilt manually
@@ -58,9 +58,9 @@ func TestGivenUp(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(nil)
 	w.at("20:00", s)
-	w.refuse(w.runs(1), v1alpha1.ReasonNotStarted)
+	w.refuse(w.runs(1), v1beta1.ReasonNotStarted)
 	w.at("1 7:00", s)
-	w.outcome(s, teardown, "20:00", v1alpha1.OutcomeMissed)
+	w.outcome(s, teardown, "20:00", v1beta1.OutcomeMissed)
 	w.tells("Warning TimeMissed: Teardown of")
 	w.at("1 7:01", s)
 	w.tells("")
@@ -71,7 +71,7 @@ func TestGivenUp(t *testing.T) {
 // one before the hold ends.
 func TestNoNoticeDuringAHold(t *testing.T) {
 	w := newWorld(t)
-	s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) {
+	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) {
 		s.Teardown.Notice.Before = &metav1.Duration{Duration: 15 * time.Minute}
 	})
 	w.hold("23:00")
@@ -96,7 +96,7 @@ func TestManyPlans(t *testing.T) {
 	for i := range n {
 		w.plan(fmt.Sprintf("dev-%02d", i), nil)
 	}
-	s := w.schedule("all", func(s *v1alpha1.RecoveryScheduleSpec) { s.PlanRef, s.PlanSelector = nil, &metav1.LabelSelector{} })
+	s := w.schedule("all", func(s *v1beta1.RecoveryScheduleSpec) { s.PlanRef, s.PlanSelector = nil, &metav1.LabelSelector{} })
 	w.at("12:00", s)
 	w.at("20:00", s)
 	runs := w.runs(n)
@@ -109,7 +109,7 @@ func TestManyPlans(t *testing.T) {
 	if s.ResourceVersion != version {
 		t.Error("written although nothing happened")
 	}
-	w.refuse(runs[:1], v1alpha1.ReasonHeld)
+	w.refuse(runs[:1], v1beta1.ReasonHeld)
 	w.at("20:40", s) // after the hold the run is repeated, although its name is not in the status
 	for _, run := range w.runs(n + 1) {
 		if run.Spec.PlanRef.Name != runs[0].Spec.PlanRef.Name && !strings.HasPrefix(run.Name, run.Spec.PlanRef.Name+"-teardown-") {

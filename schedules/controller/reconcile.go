@@ -16,7 +16,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/schedules"
@@ -32,10 +32,10 @@ type Reconciler struct {
 	Recorder events.EventRecorder
 	Clock    clock.PassiveClock
 	// Exists reports whether the cluster of a plan exists, no matter who created it.
-	Exists func(ctx context.Context, plan *v1alpha1.RecoveryPlan) (bool, error)
+	Exists func(ctx context.Context, plan *v1beta1.RecoveryPlan) (bool, error)
 	// Elsewhere returns why another plan's cluster is active instead of this one's; empty when it
 	// is not. It is called before a rebuild, and nil without failovers.
-	Elsewhere func(ctx context.Context, plan *v1alpha1.RecoveryPlan) (string, error)
+	Elsewhere func(ctx context.Context, plan *v1beta1.RecoveryPlan) (string, error)
 	// MaxActive is the controller's limit for concurrent runs; 0 for none.
 	MaxActive int
 	// System is the controller's own namespace. Its holds can apply to all namespaces. Empty for
@@ -59,7 +59,7 @@ const maxRounds = 4
 
 // Reconcile does what is due and schedules the next reconcile.
 func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
-	schedule := &v1alpha1.RecoverySchedule{}
+	schedule := &v1beta1.RecoverySchedule{}
 	err := r.Client.Get(ctx, request.NamespacedName, schedule)
 	if apierrors.IsNotFound(err) || err == nil && schedule.DeletionTimestamp != nil {
 		r.forget(request.NamespacedName)
@@ -92,7 +92,7 @@ func (r *Reconciler) forget(key client.ObjectKey) {
 	}
 }
 
-func (r *Reconciler) record(ctx context.Context, before, after *v1alpha1.RecoverySchedule) error {
+func (r *Reconciler) record(ctx context.Context, before, after *v1beta1.RecoverySchedule) error {
 	if equality.Semantic.DeepEqual(&before.Status, &after.Status) {
 		return nil
 	}
@@ -105,7 +105,7 @@ func (r *Reconciler) record(ctx context.Context, before, after *v1alpha1.Recover
 type pass struct {
 	*Reconciler
 	// schedule is the copy whose status is updated.
-	schedule *v1alpha1.RecoverySchedule
+	schedule *v1beta1.RecoverySchedule
 	table    *schedules.Timetable
 	now      time.Time
 	// behind is the number of rounds of rebuilds that come after the current plan.
@@ -155,7 +155,7 @@ func (p *pass) run(ctx context.Context) (time.Time, error) {
 }
 
 // each reconciles all plans, even if one of them fails.
-func (p *pass) each(ctx context.Context, plans []*v1alpha1.RecoveryPlan) (time.Time, error) {
+func (p *pass) each(ctx context.Context, plans []*v1beta1.RecoveryPlan) (time.Time, error) {
 	var again time.Time
 	var first error
 	ahead, chains := upcoming{}, schedules.Chains{}
@@ -182,7 +182,7 @@ func (p *pass) each(ctx context.Context, plans []*v1alpha1.RecoveryPlan) (time.T
 
 // plan reconciles one plan until nothing is left to do now.
 func (p *pass) plan(
-	ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan,
+	ctx context.Context, plan *v1beta1.RecoveryPlan, known *v1beta1.ScheduledPlan,
 ) (time.Time, schedules.Observed, error) {
 	seen, err := p.observe(ctx, plan, known)
 	if err != nil {
@@ -200,7 +200,7 @@ func (p *pass) plan(
 // drill starts a drill that is due. If a rebuild or teardown starts at the same time, it has
 // priority and ends the drill.
 func (p *pass) drill(
-	ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan, seen *schedules.Observed,
+	ctx context.Context, plan *v1beta1.RecoveryPlan, known *v1beta1.ScheduledPlan, seen *schedules.Observed,
 ) (time.Time, error) {
 	for range maxRounds {
 		d := p.table.DecideDrill(*seen)
@@ -222,7 +222,7 @@ func (p *pass) drill(
 
 // upAndDown starts the teardowns and rebuilds that are due.
 func (p *pass) upAndDown(
-	ctx context.Context, plan *v1alpha1.RecoveryPlan, known *v1alpha1.ScheduledPlan, seen *schedules.Observed,
+	ctx context.Context, plan *v1beta1.RecoveryPlan, known *v1beta1.ScheduledPlan, seen *schedules.Observed,
 ) (time.Time, error) {
 	for range maxRounds {
 		d := p.table.Decide(*seen)

@@ -8,11 +8,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // failedMorning returns a schedule whose rebuild of 8:00 has failed. It is the second run.
-func (w *world) failedMorning() *v1alpha1.RecoverySchedule {
+func (w *world) failedMorning() *v1beta1.RecoverySchedule {
 	s := w.office(nil)
 	w.at("20:00", s)
 	w.finish()
@@ -28,23 +28,23 @@ func (w *world) failLast(count int) {
 	for i := range runs {
 		runs[i].Status.StartedAt = new(metav1.NewMicroTime(w.clock.Now()))
 	}
-	w.refuse(runs, v1alpha1.ReasonStateInvalid)
+	w.refuse(runs, v1beta1.ReasonStateInvalid)
 }
 
 // evaluated records a verdict ten minutes from now, and reconciles the schedule.
-func (w *world) evaluated(s *v1alpha1.RecoverySchedule, verdict metav1.ConditionStatus) {
+func (w *world) evaluated(s *v1beta1.RecoverySchedule, verdict metav1.ConditionStatus) {
 	w.t.Helper()
 	w.clock.SetTime(w.clock.Now().Add(10 * time.Minute))
-	plan, now := &v1alpha1.RecoveryPlan{}, metav1.NewTime(w.clock.Now())
+	plan, now := &v1beta1.RecoveryPlan{}, metav1.NewTime(w.clock.Now())
 	w.must(w.c.Get(w.t.Context(), client.ObjectKey{Namespace: w.ns, Name: "dev"}, plan))
-	plan.Status.Recoverability = &v1alpha1.Recoverability{EvaluatedAt: &now}
-	meta.SetStatusCondition(&plan.Status.Conditions, metav1.Condition{Type: v1alpha1.ConditionRecoverable, Status: verdict, Reason: "Test", LastTransitionTime: now})
+	plan.Status.Recoverability = &v1beta1.Recoverability{EvaluatedAt: &now}
+	meta.SetStatusCondition(&plan.Status.Conditions, metav1.Condition{Type: v1beta1.ConditionRecoverable, Status: verdict, Reason: "Test", LastTransitionTime: now})
 	w.must(w.c.Status().Update(w.t.Context(), plan))
 	w.must(w.reconcile(s))
 }
 
 // failedThreeTimes continues failedMorning until all ordinary attempts have failed.
-func (w *world) failedThreeTimes() *v1alpha1.RecoverySchedule {
+func (w *world) failedThreeTimes() *v1beta1.RecoverySchedule {
 	s := w.failedMorning()
 	w.at("1 8:04", s)
 	w.runs(2)
@@ -82,7 +82,7 @@ func TestFailedMorningIsTriedAgain(t *testing.T) {
 			w.at("1 20:00", s)
 			w.evaluated(s, metav1.ConditionTrue)
 			w.runs(2)
-			w.outcome(s, rebuild, "1 8:00", v1alpha1.OutcomeRequested)
+			w.outcome(s, rebuild, "1 8:00", v1beta1.OutcomeRequested)
 		},
 		"not if the cluster came back": func(w *world) {
 			s := w.failedMorning()
@@ -94,7 +94,7 @@ func TestFailedMorningIsTriedAgain(t *testing.T) {
 			s := w.failedMorning()
 			for _, run := range w.runs(2) {
 				if run.Status.Failure != nil {
-					run.Status.Failure.Reason = v1alpha1.ReasonCancelled
+					run.Status.Failure.Reason = v1beta1.ReasonCancelled
 					w.must(w.c.Status().Update(w.t.Context(), &run))
 				}
 			}

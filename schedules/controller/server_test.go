@@ -19,8 +19,8 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/v1beta1/admission"
 	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/internal/serverclock"
@@ -56,7 +56,7 @@ func storm(t *testing.T, w *scheduleload.World) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	list := &v1alpha1.RecoveryRunList{}
+	list := &v1beta1.RecoveryRunList{}
 	if err := w.Client.List(ctx, list, client.InNamespace(scheduleload.Namespace)); err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +73,7 @@ func serverClock(t *testing.T, w *scheduleload.World) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := c.List(t.Context(), &v1alpha1.HoldList{}); err != nil {
+	if err := c.List(t.Context(), &v1beta1.HoldList{}); err != nil {
 		t.Fatal(err)
 	}
 	if apart := serverclock.Difference(wall); apart.Round(time.Hour) != 48*time.Hour {
@@ -120,9 +120,9 @@ func warnings(t *testing.T, w *scheduleload.World) {
 	}
 	oneWay := scheduleload.Schedule("down", "0 20 * * *")
 	run := func(labels, annotations map[string]string) client.Object {
-		return &v1alpha1.RecoveryRun{
+		return &v1beta1.RecoveryRun{
 			ObjectMeta: metav1.ObjectMeta{Name: "run", Namespace: scheduleload.Namespace, Labels: labels, Annotations: annotations},
-			Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: v1alpha1.OperationRebuild},
+			Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationRebuild},
 		}
 	}
 	const carriedOutOnce = "A run is carried out once"

@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/schedules"
 )
@@ -40,11 +40,11 @@ type Options struct {
 	// Clock defaults to the machine's clock.
 	Clock clock.Clock
 	// Exists is documented in Reconciler.
-	Exists func(ctx context.Context, plan *v1alpha1.RecoveryPlan) (bool, error)
+	Exists func(ctx context.Context, plan *v1beta1.RecoveryPlan) (bool, error)
 	// Elsewhere is documented in Reconciler.
-	Elsewhere func(ctx context.Context, plan *v1alpha1.RecoveryPlan) (string, error)
+	Elsewhere func(ctx context.Context, plan *v1beta1.RecoveryPlan) (string, error)
 	// InUse returns how the cluster of a plan is used; empty when it is not.
-	InUse func(ctx context.Context, plan *v1alpha1.RecoveryPlan, policy v1alpha1.InUsePolicy) (string, error)
+	InUse func(ctx context.Context, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy) (string, error)
 	// MaxActive and System are documented in Reconciler.
 	MaxActive int
 	System    string
@@ -78,10 +78,10 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	cached := mgr.GetCache()
 	err = ctrl.NewControllerManagedBy(mgr).
 		Named("recoveryschedule").
-		For(&v1alpha1.RecoverySchedule{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&v1alpha1.RecoveryPlan{}, gathered(cached, ofPlan(cached)), builder.WithPredicates(planChanged)).
-		Watches(&v1alpha1.RecoveryRun{}, gathered(cached, ofRun(cached)), builder.WithPredicates(runMoved)).
-		Watches(&v1alpha1.Hold{}, handler.EnqueueRequestsFromMapFunc(ofHold(cached, o.System))).
+		For(&v1beta1.RecoverySchedule{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&v1beta1.RecoveryPlan{}, gathered(cached, ofPlan(cached)), builder.WithPredicates(planChanged)).
+		Watches(&v1beta1.RecoveryRun{}, gathered(cached, ofRun(cached)), builder.WithPredicates(runMoved)).
+		Watches(&v1beta1.Hold{}, handler.EnqueueRequestsFromMapFunc(ofHold(cached, o.System))).
 		WatchesRawSource(timed).
 		WithOptions(ctrlopts.New(workers, firstBackoff, lastBackoff)).
 		Complete(r)
@@ -135,12 +135,12 @@ func clients(mgr ctrl.Manager, access *rest.Config) (client.Client, client.Reade
 // indexes adds indexes to the cache: by plan, and for plans by cluster.
 func indexes(indexer client.FieldIndexer) error {
 	return cmp.Or(
-		index(indexer, &v1alpha1.RecoveryRun{}, indexPlan, plansOf),
-		index(indexer, &v1alpha1.Hold{}, indexPlan, func(h *v1alpha1.Hold) []string { return planOrAny(h.Spec.PlanRef) }),
-		index(indexer, &v1alpha1.RecoverySchedule{}, indexPlan, func(s *v1alpha1.RecoverySchedule) []string {
+		index(indexer, &v1beta1.RecoveryRun{}, indexPlan, plansOf),
+		index(indexer, &v1beta1.Hold{}, indexPlan, func(h *v1beta1.Hold) []string { return planOrAny(h.Spec.PlanRef) }),
+		index(indexer, &v1beta1.RecoverySchedule{}, indexPlan, func(s *v1beta1.RecoverySchedule) []string {
 			return planOrAny(s.Spec.PlanRef)
 		}),
-		index(indexer, &v1alpha1.RecoveryPlan{}, indexCluster, func(p *v1alpha1.RecoveryPlan) []string { return []string{p.Spec.Cluster.Name} }),
+		index(indexer, &v1beta1.RecoveryPlan{}, indexCluster, func(p *v1beta1.RecoveryPlan) []string { return []string{p.Spec.Cluster.Name} }),
 	)
 }
 
@@ -153,7 +153,7 @@ func index[T client.Object](indexer client.FieldIndexer, kind T, field string, v
 }
 
 // plansOf returns the plan of a run and, for a failover, the plan that takes over.
-func plansOf(run *v1alpha1.RecoveryRun) []string {
+func plansOf(run *v1beta1.RecoveryRun) []string {
 	names := []string{run.Spec.PlanRef.Name}
 	if run.Spec.Failover != nil && run.Spec.Failover.To.Name != run.Spec.PlanRef.Name {
 		names = append(names, run.Spec.Failover.To.Name)
@@ -161,7 +161,7 @@ func plansOf(run *v1alpha1.RecoveryRun) []string {
 	return names
 }
 
-func planOrAny(ref *v1alpha1.PlanReference) []string {
+func planOrAny(ref *v1beta1.PlanReference) []string {
 	if ref == nil {
 		return []string{anyPlan}
 	}
@@ -175,8 +175,8 @@ var planChanged = predicate.Or(predicate.GenerationChangedPredicate{}, predicate
 
 // recoverableAt returns the commit with which a plan is recoverable; empty if it is not.
 func recoverableAt(o client.Object) string {
-	plan, ok := o.(*v1alpha1.RecoveryPlan)
-	if !ok || plan.Status.Recoverability == nil || !meta.IsStatusConditionTrue(plan.Status.Conditions, v1alpha1.ConditionRecoverable) {
+	plan, ok := o.(*v1beta1.RecoveryPlan)
+	if !ok || plan.Status.Recoverability == nil || !meta.IsStatusConditionTrue(plan.Status.Conditions, v1beta1.ConditionRecoverable) {
 		return ""
 	}
 	return plan.Status.Recoverability.Commit
@@ -185,8 +185,8 @@ func recoverableAt(o client.Object) string {
 // runMoved passes runs that were created, started, finished or deleted.
 var runMoved = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
-		before, ok1 := e.ObjectOld.(*v1alpha1.RecoveryRun)
-		after, ok2 := e.ObjectNew.(*v1alpha1.RecoveryRun)
+		before, ok1 := e.ObjectOld.(*v1beta1.RecoveryRun)
+		after, ok2 := e.ObjectNew.(*v1beta1.RecoveryRun)
 		if !ok1 || !ok2 {
 			return false
 		}
@@ -196,12 +196,12 @@ var runMoved = predicate.Funcs{
 	},
 	// Ignore runs that a schedule created.
 	CreateFunc: func(e event.CreateEvent) bool {
-		run, ok := e.Object.(*v1alpha1.RecoveryRun)
+		run, ok := e.Object.(*v1beta1.RecoveryRun)
 		return ok && run.Spec.Schedule == nil
 	},
 	// The end of a finished run was already reported. It leaves the cache when it gets LabelPast.
 	DeleteFunc: func(e event.DeleteEvent) bool {
-		run, ok := e.Object.(*v1alpha1.RecoveryRun)
+		run, ok := e.Object.(*v1beta1.RecoveryRun)
 		return ok && run.Status.FinishedAt == nil
 	},
 }
@@ -214,7 +214,7 @@ const delayPerPlan = 10 * time.Millisecond
 func gathered(cached client.Reader, of handler.MapFunc) handler.EventHandler {
 	add := func(ctx context.Context, o client.Object, q requestQueue) {
 		for _, request := range of(ctx, o) {
-			schedule := &v1alpha1.RecoverySchedule{}
+			schedule := &v1beta1.RecoverySchedule{}
 			_ = cached.Get(ctx, request.NamespacedName, schedule, client.UnsafeDisableDeepCopy) // one that is gone has no delay
 			q.AddAfter(request, time.Duration(schedule.Status.PlanCount)*delayPerPlan)
 		}
@@ -228,7 +228,7 @@ func gathered(cached client.Reader, of handler.MapFunc) handler.EventHandler {
 
 func ofPlan(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		plan, ok := o.(*v1alpha1.RecoveryPlan)
+		plan, ok := o.(*v1beta1.RecoveryPlan)
 		if !ok {
 			return nil
 		}
@@ -238,8 +238,8 @@ func ofPlan(cached client.Reader) handler.MapFunc {
 
 func ofRun(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		run, ok := o.(*v1alpha1.RecoveryRun)
-		if !ok || run.Spec.Operation == v1alpha1.OperationDrill && run.Status.FinishedAt == nil {
+		run, ok := o.(*v1beta1.RecoveryRun)
+		if !ok || run.Spec.Operation == v1beta1.OperationDrill && run.Status.FinishedAt == nil {
 			return nil
 		}
 		var requests []reconcile.Request
@@ -254,7 +254,7 @@ func ofRun(cached client.Reader) handler.MapFunc {
 // namespace, or all if it is in the controller's.
 func ofHold(cached client.Reader, system string) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		hold, ok := o.(*v1alpha1.Hold)
+		hold, ok := o.(*v1beta1.Hold)
 		if !ok {
 			return nil
 		}
@@ -265,7 +265,7 @@ func ofHold(cached client.Reader, system string) handler.MapFunc {
 		if in == system {
 			in = ""
 		}
-		list := &v1alpha1.RecoveryScheduleList{}
+		list := &v1beta1.RecoveryScheduleList{}
 		if err := cached.List(ctx, list, client.InNamespace(in), client.UnsafeDisableDeepCopy); err != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "list schedules from the cache")
 			return nil
@@ -279,7 +279,7 @@ func ofHold(cached client.Reader, system string) handler.MapFunc {
 }
 
 func schedulesOfNamed(ctx context.Context, cached client.Reader, key client.ObjectKey) []reconcile.Request {
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	if err := cached.Get(ctx, key, plan); err != nil {
 		plan.Namespace, plan.Name = key.Namespace, key.Name
 	}
@@ -288,10 +288,10 @@ func schedulesOfNamed(ctx context.Context, cached client.Reader, key client.Obje
 
 // schedulesOf returns the schedules of a plan, including those that have it in their status: it may
 // have lost the selected labels.
-func schedulesOf(ctx context.Context, cached client.Reader, plan *v1alpha1.RecoveryPlan) []reconcile.Request {
+func schedulesOf(ctx context.Context, cached client.Reader, plan *v1beta1.RecoveryPlan) []reconcile.Request {
 	var requests []reconcile.Request
 	for _, key := range []string{plan.Name, anyPlan} {
-		list := &v1alpha1.RecoveryScheduleList{}
+		list := &v1beta1.RecoveryScheduleList{}
 		err := cached.List(ctx, list, client.InNamespace(plan.Namespace), client.MatchingFields{indexPlan: key}, client.UnsafeDisableDeepCopy)
 		if err != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "list schedules from the cache")
@@ -307,7 +307,7 @@ func schedulesOf(ctx context.Context, cached client.Reader, plan *v1alpha1.Recov
 	return requests
 }
 
-func knows(s *v1alpha1.RecoverySchedule, plan string) bool {
+func knows(s *v1beta1.RecoverySchedule, plan string) bool {
 	for i := range s.Status.Plans {
 		if s.Status.Plans[i].Name == plan {
 			return true

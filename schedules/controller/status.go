@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/schedules"
@@ -40,70 +40,70 @@ func (p *pass) condition(kind string, ok bool, reason, message string) {
 func (p *pass) inactive(reason, message string) {
 	meta.RemoveStatusCondition(&p.schedule.Status.Conditions, conditionConsistent)
 	unobserve(p.schedule.Namespace, p.schedule.Name)
-	p.condition(v1alpha1.ConditionReady, false, reason, message)
+	p.condition(v1beta1.ConditionReady, false, reason, message)
 	upcoming{}.into(&p.schedule.Status)
 }
 
 func (p *pass) refuse(err error) {
 	p.schedule.Status.ObservedGeneration = p.schedule.Generation
-	p.inactive(v1alpha1.ReasonInvalid, err.Error())
+	p.inactive(v1beta1.ReasonInvalid, err.Error())
 }
 
 // suspended sets the status of a suspended schedule. Its runs that have not started end by
 // themselves.
 func (p *pass) suspended() {
-	p.inactive(v1alpha1.ReasonSuspended, "the schedule is suspended. Times that pass meanwhile are skipped")
+	p.inactive(v1beta1.ReasonSuspended, "the schedule is suspended. Times that pass meanwhile are skipped")
 	for i := range p.schedule.Status.Plans {
 		p.schedule.Status.Plans[i].Postponed = nil
 	}
 }
 
-func (p *pass) ready(ctx context.Context, plans []*v1alpha1.RecoveryPlan) error {
+func (p *pass) ready(ctx context.Context, plans []*v1beta1.RecoveryPlan) error {
 	if len(plans) == 0 {
-		p.condition(v1alpha1.ConditionReady, false, v1alpha1.ReasonNoPlan, "no plan matches the schedule")
+		p.condition(v1beta1.ConditionReady, false, v1beta1.ReasonNoPlan, "no plan matches the schedule")
 	} else {
-		p.condition(v1alpha1.ConditionReady, true, v1alpha1.ReasonScheduled, "the schedule applies to "+text.Count(len(plans), "plan"))
+		p.condition(v1beta1.ConditionReady, true, v1beta1.ReasonScheduled, "the schedule applies to "+text.Count(len(plans), "plan"))
 	}
 	return p.consistent(ctx, plans)
 }
 
-func (p *pass) consistent(ctx context.Context, plans []*v1alpha1.RecoveryPlan) error {
+func (p *pass) consistent(ctx context.Context, plans []*v1beta1.RecoveryPlan) error {
 	plan, other, err := p.overlap(ctx, plans)
 	if err != nil {
 		return err
 	}
 	if plan != "" {
-		p.condition(conditionConsistent, false, v1alpha1.ReasonOverlap, fmt.Sprintf("plan %s is also in schedule %s; both apply", plan, other))
+		p.condition(conditionConsistent, false, v1beta1.ReasonOverlap, fmt.Sprintf("plan %s is also in schedule %s; both apply", plan, other))
 		return nil
 	}
-	if p.table.Has(v1alpha1.DirectionTeardown) && !p.table.Has(v1alpha1.DirectionRebuild) {
-		p.condition(conditionConsistent, false, v1alpha1.ReasonNoRebuild,
+	if p.table.Has(v1beta1.DirectionTeardown) && !p.table.Has(v1beta1.DirectionRebuild) {
+		p.condition(conditionConsistent, false, v1beta1.ReasonNoRebuild,
 			"the schedule deletes clusters and never rebuilds them. Is spec.rebuild missing?")
 		return nil
 	}
 	if clash := p.table.Clash(p.now); clash != "" {
-		p.condition(conditionConsistent, false, v1alpha1.ReasonSameMinute, clash)
+		p.condition(conditionConsistent, false, v1beta1.ReasonSameMinute, clash)
 		return nil
 	}
 	if p.beyond > 0 {
-		p.condition(conditionConsistent, false, v1alpha1.ReasonTooManyPlans,
+		p.condition(conditionConsistent, false, v1beta1.ReasonTooManyPlans,
 			fmt.Sprintf("the schedule selects %d plans too many (maximum: %d). "+
 				"It ignores the last ones by name; add another schedule for them", p.beyond, schedules.MaxPlans))
 		return nil
 	}
-	p.condition(conditionConsistent, true, v1alpha1.ReasonConsistent, "no problems found")
+	p.condition(conditionConsistent, true, v1beta1.ReasonConsistent, "no problems found")
 	return nil
 }
 
 // overlap returns a plan that another schedule selects too. It only reads schedules for which this
 // is possible.
-func (p *pass) overlap(ctx context.Context, plans []*v1alpha1.RecoveryPlan) (plan, other string, err error) {
+func (p *pass) overlap(ctx context.Context, plans []*v1beta1.RecoveryPlan) (plan, other string, err error) {
 	keys := []string{anyPlan}
 	for _, plan := range plans {
 		keys = append(keys, plan.Name)
 	}
 	for _, key := range keys {
-		others := &v1alpha1.RecoveryScheduleList{}
+		others := &v1beta1.RecoveryScheduleList{}
 		forPlan := client.MatchingFields{indexPlan: key}
 		err := p.Client.List(ctx, others, client.InNamespace(p.schedule.Namespace), forPlan, client.UnsafeDisableDeepCopy)
 		if err != nil {
@@ -122,42 +122,42 @@ func (p *pass) calendarState(err error) {
 		return
 	}
 	if err != nil {
-		p.condition(conditionCalendar, false, v1alpha1.ReasonUnreadable, err.Error())
+		p.condition(conditionCalendar, false, v1beta1.ReasonUnreadable, err.Error())
 		return
 	}
-	p.condition(conditionCalendar, true, v1alpha1.ReasonRead, "the calendar was read")
+	p.condition(conditionCalendar, true, v1beta1.ReasonRead, "the calendar was read")
 }
 
 // upcoming is when the next teardown, rebuild and drill of any plan is due.
-type upcoming map[v1alpha1.Direction]time.Time
+type upcoming map[v1beta1.Direction]time.Time
 
 func (u upcoming) add(table *schedules.Timetable, seen schedules.Observed) {
 	if at, ok := table.NextTeardown(seen); ok {
-		u[v1alpha1.DirectionTeardown] = deadline.Earlier(u[v1alpha1.DirectionTeardown], at)
+		u[v1beta1.DirectionTeardown] = deadline.Earlier(u[v1beta1.DirectionTeardown], at)
 	}
-	for _, d := range []v1alpha1.Direction{v1alpha1.DirectionRebuild, v1alpha1.DirectionDrill} {
+	for _, d := range []v1beta1.Direction{v1beta1.DirectionRebuild, v1beta1.DirectionDrill} {
 		if due, ok := table.NextOf(d, seen.Now, seen.Pace); ok {
 			u[d] = deadline.Earlier(u[d], due.Start)
 		}
 	}
 }
 
-func (u upcoming) into(status *v1alpha1.RecoveryScheduleStatus) {
-	at := func(d v1alpha1.Direction) *metav1.Time {
+func (u upcoming) into(status *v1beta1.RecoveryScheduleStatus) {
+	at := func(d v1beta1.Direction) *metav1.Time {
 		if u[d].IsZero() {
 			return nil
 		}
 		t := metav1.NewTime(u[d].UTC().Truncate(time.Second))
 		return &t
 	}
-	status.NextTeardown, status.NextRebuild = at(v1alpha1.DirectionTeardown), at(v1alpha1.DirectionRebuild)
-	status.NextDrill = at(v1alpha1.DirectionDrill)
+	status.NextTeardown, status.NextRebuild = at(v1beta1.DirectionTeardown), at(v1beta1.DirectionRebuild)
+	status.NextDrill = at(v1beta1.DirectionDrill)
 }
 
 // cachedRun returns a function that reads a run from the cache. It returns nil for an unknown run.
-func (p *pass) cachedRun(ctx context.Context) func(string) *v1alpha1.RecoveryRun {
-	return func(name string) *v1alpha1.RecoveryRun {
-		run := &v1alpha1.RecoveryRun{}
+func (p *pass) cachedRun(ctx context.Context) func(string) *v1beta1.RecoveryRun {
+	return func(name string) *v1beta1.RecoveryRun {
+		run := &v1beta1.RecoveryRun{}
 		if p.Client.Get(ctx, client.ObjectKey{Namespace: p.schedule.Namespace, Name: name}, run, client.UnsafeDisableDeepCopy) != nil {
 			return nil
 		}

@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
@@ -21,7 +21,7 @@ func TestOverlap(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(nil)
 	w.condition(s, "Consistent", metav1.ConditionTrue, "Consistent", "")
-	other := w.schedule("weekends", func(s *v1alpha1.RecoveryScheduleSpec) { s.PlanRef, s.PlanSelector = nil, &metav1.LabelSelector{} })
+	other := w.schedule("weekends", func(s *v1beta1.RecoveryScheduleSpec) { s.PlanRef, s.PlanSelector = nil, &metav1.LabelSelector{} })
 	w.at("12:30", s, other)
 	w.condition(s, "Consistent", metav1.ConditionFalse, "Overlap", "plan dev is also in schedule weekends")
 	w.condition(other, "Consistent", metav1.ConditionFalse, "Overlap", "plan dev is also in schedule dev")
@@ -35,14 +35,14 @@ func TestOverlap(t *testing.T) {
 
 func TestSameMinute(t *testing.T) {
 	w := newWorld(t)
-	s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild.Cron = "0 8,20 * * 5" })
+	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) { s.Rebuild.Cron = "0 8,20 * * 5" })
 	friday := w.base.AddDate(0, 0, (12-int(w.base.Weekday()))%7)
 	w.condition(s, "Consistent", metav1.ConditionFalse, "SameMinute", "both due at "+friday.Format(time.DateOnly)+"T20:00")
 }
 
 func TestNoRebuild(t *testing.T) {
 	w := newWorld(t)
-	s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) { s.Rebuild = nil })
+	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) { s.Rebuild = nil })
 	w.condition(s, "Consistent", metav1.ConditionFalse, "NoRebuild", "never rebuilds them")
 }
 
@@ -50,10 +50,10 @@ func TestNoPlan(t *testing.T) {
 	w := newWorld(t)
 	s := w.schedule("dev", nil)
 	w.at("20:00", s)
-	w.condition(s, v1alpha1.ConditionReady, metav1.ConditionFalse, "NoPlan", "no plan")
+	w.condition(s, v1beta1.ConditionReady, metav1.ConditionFalse, "NoPlan", "no plan")
 	w.plan("dev", nil)
 	w.at("20:10", s)
-	w.condition(s, v1alpha1.ConditionReady, metav1.ConditionTrue, "Scheduled", "")
+	w.condition(s, v1beta1.ConditionReady, metav1.ConditionTrue, "Scheduled", "")
 	w.runs(0)
 }
 
@@ -61,14 +61,14 @@ func TestNoPlan(t *testing.T) {
 // reconciled again when they are fixed.
 func TestInvalid(t *testing.T) {
 	w := newWorld(t)
-	s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) {
+	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) {
 		s.PlanRef, s.PlanSelector = nil, &metav1.LabelSelector{}
 	})
 	w.edit(s, func() {
 		s.Spec.PlanSelector.MatchExpressions = []metav1.LabelSelectorRequirement{{Key: "tier", Operator: "Near", Values: []string{"dev"}}}
 	})
 	w.at("20:00", s)
-	w.condition(s, v1alpha1.ConditionReady, metav1.ConditionFalse, "Invalid", "spec.planSelector")
+	w.condition(s, v1beta1.ConditionReady, metav1.ConditionFalse, "Invalid", "spec.planSelector")
 	w.runs(0)
 	w.edit(s, func() { s.Spec.PlanSelector = &metav1.LabelSelector{} })
 	w.at("20:05", s)
@@ -79,18 +79,18 @@ func TestInvalid(t *testing.T) {
 // missing.
 func TestCalendarInConfigMap(t *testing.T) {
 	w := newWorld(t)
-	s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) {
-		s.Calendar = &v1alpha1.ExceptionCalendar{
-			ExceptConfigMapRef: &v1alpha1.ConfigMapKeyReference{Name: "holidays", Key: "it.ics"}, Skips: []v1alpha1.Direction{rebuild, teardown},
+	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) {
+		s.Calendar = &v1beta1.ExceptionCalendar{
+			ExceptConfigMapRef: &v1beta1.ConfigMapKeyReference{Name: "holidays", Key: "it.ics"}, Skips: []v1beta1.Direction{rebuild, teardown},
 		}
 	})
 	w.condition(s, "CalendarRead", metav1.ConditionFalse, "Unreadable", "ConfigMap holidays")
 	w.at("20:00", s)
-	w.outcome(s, teardown, "20:00", v1alpha1.OutcomeSkipped)
+	w.outcome(s, teardown, "20:00", v1beta1.OutcomeSkipped)
 	w.tells("cannot read the calendar")
 	w.down["dev"] = true
 	w.at("1 8:00", s)
-	w.outcome(s, rebuild, "1 8:00", v1alpha1.OutcomeRequested)
+	w.outcome(s, rebuild, "1 8:00", v1beta1.OutcomeRequested)
 	w.runs(1)
 	w.finish()
 
@@ -98,7 +98,7 @@ func TestCalendarInConfigMap(t *testing.T) {
 	w.must(w.c.Create(t.Context(), held))
 	w.at("1 20:00", s)
 	w.condition(s, "CalendarRead", metav1.ConditionTrue, "Read", "")
-	w.outcome(s, teardown, "1 20:00", v1alpha1.OutcomeSkipped)
+	w.outcome(s, teardown, "1 20:00", v1beta1.OutcomeSkipped)
 	w.tells("calendar: Holiday")
 	w.at("2 20:00", s)
 	w.runs(2)
@@ -129,7 +129,7 @@ func TestRunWhoseTimeIsOver(t *testing.T) {
 	}
 	w.finish()
 	w.at("1 8:01", s)
-	w.outcome(s, rebuild, "1 8:00", v1alpha1.OutcomeUnchanged)
+	w.outcome(s, rebuild, "1 8:00", v1beta1.OutcomeUnchanged)
 	w.runs(1)
 }
 
@@ -140,9 +140,9 @@ func TestQueuedBehindARun(t *testing.T) {
 	s := w.office(nil)
 	w.at("20:00", s)
 	queued := w.runs(1)[0]
-	hand := &v1alpha1.RecoveryRun{
+	hand := &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "by-hand"},
-		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: v1alpha1.OperationRebuild},
+		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationRebuild},
 	}
 	w.must(w.c.Create(t.Context(), hand))
 	now := metav1.NewMicroTime(w.clock.Now())
@@ -162,9 +162,9 @@ func TestQueuedBehindARun(t *testing.T) {
 func TestBehindARun(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(nil)
-	run := &v1alpha1.RecoveryRun{
+	run := &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "by-hand"},
-		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: v1alpha1.OperationRebuild},
+		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationRebuild},
 	}
 	w.must(w.c.Create(t.Context(), run))
 	w.at("20:00", s)
@@ -175,7 +175,7 @@ func TestBehindARun(t *testing.T) {
 	w.postponed(s, "22:00", "run by-hand is active")
 	w.finish()
 	w.at("21:41", s)
-	w.outcome(s, teardown, "20:00", v1alpha1.OutcomeRequested)
+	w.outcome(s, teardown, "20:00", v1beta1.OutcomeRequested)
 	w.runs(2)
 }
 
@@ -217,14 +217,14 @@ func TestOffForAWeekend(t *testing.T) {
 	s := w.office(nil)
 	w.restart()
 	w.at("3 7:00", s) // the last due time is a teardown, eleven hours ago
-	w.outcome(s, teardown, "2 20:00", v1alpha1.OutcomeMissed)
+	w.outcome(s, teardown, "2 20:00", v1beta1.OutcomeMissed)
 	w.tells("Warning TimeMissed")
 	w.runs(0)
 	w.down["dev"] = true
 	w.restart()
 	w.at("5 13:00", s)
-	w.outcome(s, rebuild, "5 8:00", v1alpha1.OutcomeRequested)
-	w.outcome(s, teardown, "4 20:00", v1alpha1.OutcomeSuperseded)
+	w.outcome(s, rebuild, "5 8:00", v1beta1.OutcomeRequested)
+	w.outcome(s, teardown, "4 20:00", v1beta1.OutcomeSuperseded)
 	w.tells("Normal TimeSuperseded")
 	w.runs(1)
 }
@@ -256,7 +256,7 @@ func TestClockThatWasAhead(t *testing.T) {
 	w.clock.SetTime(now)
 	w.must(w.reconcile(s))
 	w.at("21:00", s)
-	w.outcome(s, teardown, "21:00", v1alpha1.OutcomeRequested)
+	w.outcome(s, teardown, "21:00", v1beta1.OutcomeRequested)
 	w.runs(1)
 }
 
@@ -282,7 +282,7 @@ func TestLongName(t *testing.T) {
 	plan := w.plan("dev", nil)
 	plan.Name, plan.ResourceVersion, plan.UID = name, "", ""
 	w.must(w.c.Create(t.Context(), plan))
-	s := w.schedule("long", func(s *v1alpha1.RecoveryScheduleSpec) { s.PlanRef.Name = name })
+	s := w.schedule("long", func(s *v1beta1.RecoveryScheduleSpec) { s.PlanRef.Name = name })
 	w.at("12:00", s)
 	w.at("20:00", s)
 	w.runs(1)
@@ -294,16 +294,16 @@ func TestOnePlanFails(t *testing.T) {
 	for i := range 3 {
 		w.plan(fmt.Sprintf("dev-%d", i), nil)
 	}
-	s := w.schedule("all", func(s *v1alpha1.RecoveryScheduleSpec) { s.PlanRef, s.PlanSelector = nil, &metav1.LabelSelector{} })
+	s := w.schedule("all", func(s *v1beta1.RecoveryScheduleSpec) { s.PlanRef, s.PlanSelector = nil, &metav1.LabelSelector{} })
 	w.at("12:00", s)
 	// A run of another origin already has the name.
 	name := schedules.RunName(s.UID, "dev-0", schedules.Due{Operation: teardown, Nominal: cron.NominalOf(w.time("20:00"))}, 1)
-	w.must(w.c.Create(t.Context(), &v1alpha1.RecoveryRun{
+	w.must(w.c.Create(t.Context(), &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: name},
-		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "another"}, Operation: v1alpha1.OperationDrill},
+		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "another"}, Operation: v1beta1.OperationDrill},
 	}))
-	hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "release"}}
-	hold.Spec = v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "dev-1"}, Until: new(metav1.NewTime(w.time("1 9:00"))), Reason: "release night"}
+	hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "release"}}
+	hold.Spec = v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev-1"}, Until: new(metav1.NewTime(w.time("1 9:00"))), Reason: "release night"}
 	w.must(w.c.Create(t.Context(), hold))
 	w.clock.SetTime(w.time("20:00"))
 	if err := w.reconcile(s); err == nil || !strings.Contains(err.Error(), "this schedule did not create it") {

@@ -8,15 +8,15 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
-func inUse(s *v1alpha1.RecoveryScheduleSpec) { s.Teardown.InUse = &v1alpha1.InUsePolicy{Jobs: true} }
+func inUse(s *v1beta1.RecoveryScheduleSpec) { s.Teardown.InUse = &v1beta1.InUsePolicy{Jobs: true} }
 
 // TestInUse checks that a teardown is postponed while the cluster is in use, up to the limit.
 func TestInUse(t *testing.T) {
 	inBubble(t, func(t *testing.T, w *world) {
-		w.use = func(_ context.Context, plan *v1alpha1.RecoveryPlan, policy v1alpha1.InUsePolicy) (string, error) {
+		w.use = func(_ context.Context, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy) (string, error) {
 			if plan.Name != "dev" || !policy.Jobs {
 				t.Errorf("asked for %s, %+v", plan.Name, policy)
 			}
@@ -31,7 +31,7 @@ func TestInUse(t *testing.T) {
 			w.postponed(s, w.clock.Now().Add(15*time.Minute).Format("15:04"), "in use: Job ci/build has run for 12m")
 			w.runs(0)
 		}
-		w.use = func(context.Context, *v1alpha1.RecoveryPlan, v1alpha1.InUsePolicy) (string, error) { return "", nil }
+		w.use = func(context.Context, *v1beta1.RecoveryPlan, v1beta1.InUsePolicy) (string, error) { return "", nil }
 		w.at("21:45", s)
 		w.triggered()
 		w.must(w.reconcile(s))
@@ -42,10 +42,10 @@ func TestInUse(t *testing.T) {
 
 func TestInUseForTooLong(t *testing.T) {
 	inBubble(t, func(_ *testing.T, w *world) {
-		w.use = func(context.Context, *v1alpha1.RecoveryPlan, v1alpha1.InUsePolicy) (string, error) {
+		w.use = func(context.Context, *v1beta1.RecoveryPlan, v1beta1.InUsePolicy) (string, error) {
 			return "Lease ci/x", nil
 		}
-		s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) {
+		s := w.office(func(s *v1beta1.RecoveryScheduleSpec) {
 			inUse(s)
 			s.Teardown.InUse.AtMost = &metav1.Duration{Duration: 20 * time.Minute}
 		})
@@ -67,7 +67,7 @@ func TestInUseForTooLong(t *testing.T) {
 func TestUseUnknown(t *testing.T) {
 	inBubble(t, func(t *testing.T, w *world) {
 		release := make(chan struct{})
-		w.use = func(_ context.Context, plan *v1alpha1.RecoveryPlan, _ v1alpha1.InUsePolicy) (string, error) {
+		w.use = func(_ context.Context, plan *v1beta1.RecoveryPlan, _ v1beta1.InUsePolicy) (string, error) {
 			if plan.Name == "hangs" {
 				<-release
 			}
@@ -75,7 +75,7 @@ func TestUseUnknown(t *testing.T) {
 		}
 		w.plan("dev", nil)
 		w.plan("hangs", nil)
-		s := w.schedule("all", func(s *v1alpha1.RecoveryScheduleSpec) {
+		s := w.schedule("all", func(s *v1beta1.RecoveryScheduleSpec) {
 			inUse(s)
 			s.PlanRef, s.PlanSelector = nil, &metav1.LabelSelector{}
 		})

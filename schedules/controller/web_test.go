@@ -14,7 +14,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	_ "github.com/refloat-dev/refloat/internal/allowlocal"
 	"github.com/refloat-dev/refloat/schedules/controller"
 )
@@ -176,8 +176,8 @@ func TestCalendarByURL(t *testing.T) {
 			return []byte(holiday(w.base)), nil
 		})
 		w.plan("dev", nil)
-		s := w.schedule("dev", func(s *v1alpha1.RecoveryScheduleSpec) {
-			s.Calendar = &v1alpha1.ExceptionCalendar{URL: privateURL, Skips: []v1alpha1.Direction{teardown}}
+		s := w.schedule("dev", func(s *v1beta1.RecoveryScheduleSpec) {
+			s.Calendar = &v1beta1.ExceptionCalendar{URL: privateURL, Skips: []v1beta1.Direction{teardown}}
 		})
 		// Nothing is decided before the first download has finished.
 		w.at("12:00", s)
@@ -190,7 +190,7 @@ func TestCalendarByURL(t *testing.T) {
 		w.at("17:30", s)
 		w.at("20:00", s)
 		w.triggered() // it is downloaded again after six hours
-		w.outcome(s, teardown, "20:00", v1alpha1.OutcomeSkipped)
+		w.outcome(s, teardown, "20:00", v1beta1.OutcomeSkipped)
 		w.tells("calendar: Holiday")
 
 		broken.Store(true)
@@ -223,8 +223,8 @@ func TestCalendarThatHangs(t *testing.T) {
 	inBubble(t, func(_ *testing.T, w *world) {
 		w.r.FetchWith(hang)
 		w.plan("dev", nil)
-		s := w.schedule("dev", func(s *v1alpha1.RecoveryScheduleSpec) {
-			s.Calendar = &v1alpha1.ExceptionCalendar{URL: privateURL, Skips: []v1alpha1.Direction{teardown, rebuild}}
+		s := w.schedule("dev", func(s *v1beta1.RecoveryScheduleSpec) {
+			s.Calendar = &v1beta1.ExceptionCalendar{URL: privateURL, Skips: []v1beta1.Direction{teardown, rebuild}}
 		})
 		w.down["dev"] = true
 		w.at("8:00", s)
@@ -233,7 +233,7 @@ func TestCalendarThatHangs(t *testing.T) {
 		w.triggered()
 		w.must(w.reconcile(s))
 		w.condition(s, "CalendarRead", metav1.ConditionFalse, "Unreadable", "deadline exceeded")
-		w.outcome(s, rebuild, "8:00", v1alpha1.OutcomeRequested)
+		w.outcome(s, rebuild, "8:00", v1beta1.OutcomeRequested)
 	})
 }
 
@@ -241,12 +241,12 @@ func TestCalendarThatHangs(t *testing.T) {
 func TestQueueOfCalendars(t *testing.T) {
 	inBubble(t, func(_ *testing.T, w *world) {
 		w.r.FetchWith(hang)
-		var all []*v1alpha1.RecoverySchedule
+		var all []*v1beta1.RecoverySchedule
 		for i := range 6 {
 			name := fmt.Sprintf("dev-%d", i)
 			w.plan(name, nil)
 			w.down[name] = true
-			all = append(all, w.schedule(name, func(s *v1alpha1.RecoveryScheduleSpec) { s.Calendar = &v1alpha1.ExceptionCalendar{URL: privateURL} }))
+			all = append(all, w.schedule(name, func(s *v1beta1.RecoveryScheduleSpec) { s.Calendar = &v1beta1.ExceptionCalendar{URL: privateURL} }))
 		}
 		w.at("8:00", all...)
 		w.runs(0)

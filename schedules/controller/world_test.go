@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
 	"github.com/refloat-dev/refloat/schedules/controller"
 )
@@ -35,7 +35,7 @@ type world struct {
 	down  map[string]bool // plans whose cluster does not exist
 	// elsewhere is why another plan's cluster is active, by plan.
 	elsewhere map[string]string
-	use       func(ctx context.Context, plan *v1alpha1.RecoveryPlan, policy v1alpha1.InUsePolicy) (string, error)
+	use       func(ctx context.Context, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy) (string, error)
 	// fail returns the error of a status update; nil to let it succeed.
 	fail func() error
 
@@ -92,11 +92,11 @@ func (w *world) restart() {
 	})
 	o := controller.Options{
 		Clock: w.clock,
-		Elsewhere: func(_ context.Context, plan *v1alpha1.RecoveryPlan) (string, error) {
+		Elsewhere: func(_ context.Context, plan *v1beta1.RecoveryPlan) (string, error) {
 			return w.elsewhere[plan.Name], nil
 		},
-		Exists: func(_ context.Context, plan *v1alpha1.RecoveryPlan) (bool, error) { return !w.down[plan.Name], nil },
-		InUse: func(ctx context.Context, plan *v1alpha1.RecoveryPlan, policy v1alpha1.InUsePolicy) (string, error) {
+		Exists: func(_ context.Context, plan *v1beta1.RecoveryPlan) (bool, error) { return !w.down[plan.Name], nil },
+		InUse: func(ctx context.Context, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy) (string, error) {
 			return w.use(ctx, plan, policy)
 		},
 	}
@@ -130,7 +130,7 @@ func (w *world) must(err error) {
 	}
 }
 
-func (w *world) plan(name string, labels map[string]string) *v1alpha1.RecoveryPlan {
+func (w *world) plan(name string, labels map[string]string) *v1beta1.RecoveryPlan {
 	w.t.Helper()
 	plan := scheduleload.Plan(name)
 	plan.Namespace, plan.Labels = w.ns, labels
@@ -140,11 +140,11 @@ func (w *world) plan(name string, labels map[string]string) *v1alpha1.RecoveryPl
 
 // schedule creates a schedule that tears a plan's cluster down at 20:00 and rebuilds it at 8:00
 // UTC.
-func (w *world) schedule(name string, change func(*v1alpha1.RecoveryScheduleSpec)) *v1alpha1.RecoverySchedule {
+func (w *world) schedule(name string, change func(*v1beta1.RecoveryScheduleSpec)) *v1beta1.RecoverySchedule {
 	w.t.Helper()
 	s := scheduleload.Schedule(name, "0 20 * * *")
 	s.Namespace = w.ns
-	s.Spec.Rebuild = &v1alpha1.RebuildTimes{Cron: "0 8 * * *"}
+	s.Spec.Rebuild = &v1beta1.RebuildTimes{Cron: "0 8 * * *"}
 	if change != nil {
 		change(&s.Spec)
 	}
@@ -153,7 +153,7 @@ func (w *world) schedule(name string, change func(*v1alpha1.RecoveryScheduleSpec
 }
 
 // office creates a plan with a schedule and reconciles it at noon.
-func (w *world) office(change func(*v1alpha1.RecoveryScheduleSpec)) *v1alpha1.RecoverySchedule {
+func (w *world) office(change func(*v1beta1.RecoveryScheduleSpec)) *v1beta1.RecoverySchedule {
 	w.t.Helper()
 	w.plan("dev", nil)
 	s := w.schedule("dev", change)
@@ -176,7 +176,7 @@ func (w *world) time(text string) time.Time {
 }
 
 // at sets the clock, reconciles schedules and reads them again.
-func (w *world) at(text string, all ...*v1alpha1.RecoverySchedule) {
+func (w *world) at(text string, all ...*v1beta1.RecoverySchedule) {
 	w.t.Helper()
 	w.clock.SetTime(w.time(text))
 	for _, s := range all {
@@ -184,7 +184,7 @@ func (w *world) at(text string, all ...*v1alpha1.RecoverySchedule) {
 	}
 }
 
-func (w *world) reconcile(s *v1alpha1.RecoverySchedule) error {
+func (w *world) reconcile(s *v1beta1.RecoverySchedule) error {
 	w.t.Helper()
 	key := client.ObjectKeyFromObject(s)
 	if _, err := w.r.Reconcile(w.t.Context(), ctrl.Request{NamespacedName: key}); err != nil {
@@ -209,9 +209,9 @@ func (w *world) edit(o client.Object, change func()) {
 }
 
 // runs returns all runs. It fails if their number is not want.
-func (w *world) runs(want int) []v1alpha1.RecoveryRun {
+func (w *world) runs(want int) []v1beta1.RecoveryRun {
 	w.t.Helper()
-	list := &v1alpha1.RecoveryRunList{}
+	list := &v1beta1.RecoveryRunList{}
 	w.must(w.c.List(w.t.Context(), list, client.InNamespace(w.ns)))
 	if len(list.Items) != want {
 		var names []string
@@ -226,7 +226,7 @@ func (w *world) runs(want int) []v1alpha1.RecoveryRun {
 // finish ends all unfinished runs successfully and updates their clusters.
 func (w *world) finish() {
 	w.t.Helper()
-	list := &v1alpha1.RecoveryRunList{}
+	list := &v1beta1.RecoveryRunList{}
 	w.must(w.c.List(w.t.Context(), list, client.InNamespace(w.ns)))
 	now := metav1.NewMicroTime(w.clock.Now())
 	for i := range list.Items {
@@ -236,14 +236,14 @@ func (w *world) finish() {
 		}
 		if run.Spec.Cancel == nil {
 			run.Status.StartedAt = &now
-			w.down[run.Spec.PlanRef.Name] = run.Spec.Operation == v1alpha1.OperationTeardown
+			w.down[run.Spec.PlanRef.Name] = run.Spec.Operation == v1beta1.OperationTeardown
 		}
 		run.Status.FinishedAt = &now
 		w.must(w.c.Status().Update(w.t.Context(), run))
 	}
 }
 
-func (w *world) condition(s *v1alpha1.RecoverySchedule, kind string, status metav1.ConditionStatus, reason, says string) {
+func (w *world) condition(s *v1beta1.RecoverySchedule, kind string, status metav1.ConditionStatus, reason, says string) {
 	w.t.Helper()
 	c := meta.FindStatusCondition(s.Status.Conditions, kind)
 	if c == nil || c.Status != status || c.Reason != reason || !strings.Contains(c.Message, says) {
@@ -251,10 +251,10 @@ func (w *world) condition(s *v1alpha1.RecoverySchedule, kind string, status meta
 	}
 }
 
-func (w *world) outcome(s *v1alpha1.RecoverySchedule, direction v1alpha1.Direction, nominal string, want v1alpha1.HandledOutcome) {
+func (w *world) outcome(s *v1beta1.RecoverySchedule, direction v1beta1.Direction, nominal string, want v1beta1.HandledOutcome) {
 	w.t.Helper()
 	handled := s.Status.Plans[0].Teardown
-	if direction == v1alpha1.DirectionRebuild {
+	if direction == v1beta1.DirectionRebuild {
 		handled = s.Status.Plans[0].Rebuild
 	}
 	if handled == nil || handled.Outcome != want || handled.Nominal != w.time(nominal).Format("2006-01-02T15:04") {

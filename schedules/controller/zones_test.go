@@ -7,7 +7,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // rezoned is the time zone whose rules the test changes.
@@ -29,7 +29,7 @@ func (w *world) rezone(hours int32) {
 func TestNewZoneDataRepeatsNoTeardown(t *testing.T) {
 	w := newWorld(t)
 	w.rezone(0)
-	s := w.office(func(s *v1alpha1.RecoveryScheduleSpec) { s.TimeZone = rezoned })
+	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) { s.TimeZone = rezoned })
 	w.at("20:00", s)
 	w.finish()
 	w.down["dev"] = false // a user wakes it

@@ -7,7 +7,7 @@ import (
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1/crds"
+	"github.com/refloat-dev/refloat/api/v1beta1/crds"
 )
 
 // TestAPIRepeatsPattern checks that the API has the same validation rule as Pattern. The API

@@ -18,7 +18,7 @@ import (
 	kubejson "sigs.k8s.io/json"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/internal/yamldoc"
 	"github.com/refloat-dev/refloat/schedules"
@@ -27,10 +27,10 @@ import (
 
 // Input has the objects of a simulation, from a file or from the management cluster.
 type Input struct {
-	Schedules  []v1alpha1.RecoverySchedule
-	Plans      []v1alpha1.RecoveryPlan
-	Holds      []v1alpha1.Hold
-	Runs       []v1alpha1.RecoveryRun
+	Schedules  []v1beta1.RecoverySchedule
+	Plans      []v1beta1.RecoveryPlan
+	Holds      []v1beta1.Hold
+	Runs       []v1beta1.RecoveryRun
 	ConfigMaps []corev1.ConfigMap
 	// Calendar replaces the calendar of each schedule. It can be nil.
 	Calendar *calendar.Calendar
@@ -65,14 +65,14 @@ func (in *Input) add(document []byte) error {
 		return err
 	}
 	switch meta.GroupVersionKind() {
-	case v1alpha1.GroupVersion.WithKind("RecoverySchedule"):
+	case v1beta1.GroupVersion.WithKind("RecoverySchedule"):
 		if meta.Name == "" {
 			return errors.New("metadata.name is missing")
 		}
 		return decode(document, &in.Schedules)
-	case v1alpha1.GroupVersion.WithKind("RecoveryPlan"):
+	case v1beta1.GroupVersion.WithKind("RecoveryPlan"):
 		return decode(document, &in.Plans)
-	case v1alpha1.GroupVersion.WithKind("Hold"):
+	case v1beta1.GroupVersion.WithKind("Hold"):
 		return decode(document, &in.Holds)
 	case corev1.SchemeGroupVersion.WithKind("ConfigMap"):
 		return decode(document, &in.ConfigMaps)
@@ -103,21 +103,21 @@ func decode[T any](document []byte, list *[]T) error {
 
 // ReadCluster reads a schedule from the management cluster, with its calendar and the plans, holds and runs of its namespace.
 func ReadCluster(ctx context.Context, c client.Reader, key client.ObjectKey) (*Input, error) {
-	var schedule v1alpha1.RecoverySchedule
+	var schedule v1beta1.RecoverySchedule
 	if err := c.Get(ctx, key, &schedule); err != nil {
 		return nil, err
 	}
 	var (
-		plans v1alpha1.RecoveryPlanList
-		holds v1alpha1.HoldList
-		runs  v1alpha1.RecoveryRunList
+		plans v1beta1.RecoveryPlanList
+		holds v1beta1.HoldList
+		runs  v1beta1.RecoveryRunList
 	)
 	for _, list := range []client.ObjectList{&plans, &holds, &runs} {
 		if err := c.List(ctx, list, client.InNamespace(key.Namespace)); err != nil {
 			return nil, err
 		}
 	}
-	in := &Input{Schedules: []v1alpha1.RecoverySchedule{schedule}, Plans: plans.Items, Holds: holds.Items, Runs: runs.Items}
+	in := &Input{Schedules: []v1beta1.RecoverySchedule{schedule}, Plans: plans.Items, Holds: holds.Items, Runs: runs.Items}
 	if spec := schedule.Spec.Calendar; spec != nil && spec.ExceptConfigMapRef != nil {
 		var holidays corev1.ConfigMap
 		err := c.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: spec.ExceptConfigMapRef.Name}, &holidays)
@@ -160,7 +160,7 @@ func (in *Input) Compile(warn func(format string, args ...any)) ([]Schedule, err
 	return all, nil
 }
 
-func (in *Input) compile(object *v1alpha1.RecoverySchedule, warn func(format string, args ...any)) (Schedule, error) {
+func (in *Input) compile(object *v1beta1.RecoverySchedule, warn func(format string, args ...any)) (Schedule, error) {
 	s := Schedule{RecoverySchedule: object}
 	exceptions, err := in.calendarOf(object)
 	if err != nil {
@@ -173,7 +173,7 @@ func (in *Input) compile(object *v1alpha1.RecoverySchedule, warn func(format str
 	if err != nil {
 		return s, err
 	}
-	var plans []*v1alpha1.RecoveryPlan
+	var plans []*v1beta1.RecoveryPlan
 	for i := range in.Plans {
 		if plan := &in.Plans[i]; plan.Namespace == s.Namespace && selects(plan) {
 			plans = append(plans, plan)
@@ -186,11 +186,11 @@ func (in *Input) compile(object *v1alpha1.RecoverySchedule, warn func(format str
 		} else {
 			warn("warning: no plan matches schedule %s. Showing one example cluster", s.Name)
 		}
-		plans = append(plans, &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: name}})
+		plans = append(plans, &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: name}})
 	}
 
 	// As in the controller, a rebuild starts early enough for the rounds and the plans that come after it.
-	slices.SortFunc(plans, func(a, b *v1alpha1.RecoveryPlan) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortFunc(plans, func(a, b *v1beta1.RecoveryPlan) int { return cmp.Compare(a.Name, b.Name) })
 	chains := schedules.Chains{}
 	for _, i := range schedules.DependentsFirst(plans) {
 		plan := Plan{RecoveryPlan: plans[i]}
@@ -213,7 +213,7 @@ func (in *Input) compile(object *v1alpha1.RecoverySchedule, warn func(format str
 	return s, nil
 }
 
-func (in *Input) calendarOf(s *v1alpha1.RecoverySchedule) (schedules.Exceptions, error) {
+func (in *Input) calendarOf(s *v1beta1.RecoverySchedule) (schedules.Exceptions, error) {
 	switch spec := s.Spec.Calendar; {
 	case spec == nil && in.Calendar != nil:
 		return nil, errors.New("set spec.calendar in the schedule to use --calendar")

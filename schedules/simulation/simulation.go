@@ -10,25 +10,25 @@ import (
 
 	"github.com/prometheus/common/model"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
 
 // Schedule is a schedule to simulate.
 type Schedule struct {
-	*v1alpha1.RecoverySchedule
+	*v1beta1.RecoverySchedule
 	Timetable *schedules.Timetable
 	Plans     []Plan
 }
 
 // Plan is a plan that a schedule selects.
 type Plan struct {
-	*v1alpha1.RecoveryPlan
+	*v1beta1.RecoveryPlan
 	Pace  schedules.Pace
 	Holds []schedules.Hold
 	// Postponed is a time that is already due and waits; nil when none does.
-	Postponed *v1alpha1.Postponement
+	Postponed *v1beta1.Postponement
 }
 
 // Span is a time span. Until is exclusive.
@@ -37,9 +37,9 @@ type Span struct{ From, Until time.Time }
 // Transition is one scheduled time and its result.
 type Transition struct {
 	// Time is when the run starts, or would have started if it is skipped.
-	Time      time.Time          `json:"time"`
-	Plan      string             `json:"plan"`
-	Operation v1alpha1.Direction `json:"operation"`
+	Time      time.Time         `json:"time"`
+	Plan      string            `json:"plan"`
+	Operation v1beta1.Direction `json:"operation"`
 	// Reason names the scheduled time and anything special about it.
 	Reason   string `json:"reason"`
 	Schedule string `json:"schedule"`
@@ -89,7 +89,7 @@ func (s Schedule) Transitions(plan Plan, span Span, limit int) []Transition {
 			list = append(list, s.transition(plan, due, p.Until.Time, p.Message))
 		}
 	}
-	for _, operation := range []v1alpha1.Direction{v1alpha1.DirectionTeardown, v1alpha1.DirectionRebuild, v1alpha1.DirectionDrill} {
+	for _, operation := range []v1beta1.Direction{v1beta1.DirectionTeardown, v1beta1.DirectionRebuild, v1beta1.DirectionDrill} {
 		due, ok := s.Timetable.NextAny(operation, span.From.Add(-1), plan.Pace)
 		for ok && due.Start.Before(span.Until) && len(list) < limit {
 			list = append(list, s.transition(plan, due, due.Start, ""))
@@ -135,9 +135,9 @@ func (s Schedule) reason(due schedules.Due) string {
 	var text string
 	zone := s.Timetable.Zone()
 	switch {
-	case due.Operation == v1alpha1.DirectionDrill:
+	case due.Operation == v1beta1.DirectionDrill:
 		text = fmt.Sprintf("drill at %q", s.Spec.Drill.Cron)
-	case due.Operation == v1alpha1.DirectionTeardown:
+	case due.Operation == v1beta1.DirectionTeardown:
 		text = fmt.Sprintf("teardown at %q", s.Spec.Teardown.Cron)
 	case due.ReadyBy.IsZero():
 		text = fmt.Sprintf("rebuild at %q", s.Spec.Rebuild.Cron)

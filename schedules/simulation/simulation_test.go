@@ -8,15 +8,15 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
 // compiled returns a schedule of the plan dev.
-func compiled(t *testing.T, spec *v1alpha1.RecoveryScheduleSpec) Schedule {
+func compiled(t *testing.T, spec *v1beta1.RecoveryScheduleSpec) Schedule {
 	t.Helper()
-	spec.PlanRef = &v1alpha1.PlanReference{Name: "dev"}
-	in := Input{Schedules: []v1alpha1.RecoverySchedule{{Spec: *spec}}}
+	spec.PlanRef = &v1beta1.PlanReference{Name: "dev"}
+	in := Input{Schedules: []v1beta1.RecoverySchedule{{Spec: *spec}}}
 	all, err := in.Compile(t.Errorf)
 	if err != nil {
 		t.Fatal(err)
@@ -38,9 +38,9 @@ func days(zone *time.Location, year int, month time.Month, day, n int) Span {
 	return Span{From: from, Until: from.AddDate(0, 0, n)}
 }
 
-func office(zone string) *v1alpha1.RecoveryScheduleSpec {
-	return &v1alpha1.RecoveryScheduleSpec{
-		TimeZone: zone, Teardown: &v1alpha1.TeardownTimes{Cron: "0 20 * * 1-5"}, Rebuild: &v1alpha1.RebuildTimes{Cron: "0 8 * * 1-5"},
+func office(zone string) *v1beta1.RecoveryScheduleSpec {
+	return &v1beta1.RecoveryScheduleSpec{
+		TimeZone: zone, Teardown: &v1beta1.TeardownTimes{Cron: "0 20 * * 1-5"}, Rebuild: &v1beta1.RebuildTimes{Cron: "0 8 * * 1-5"},
 	}
 }
 
@@ -64,8 +64,8 @@ func TestOneRunForEachDay(t *testing.T) {
 		"Europe/Rome": 2026, "America/New_York": 2026, "Africa/Cairo": 2026, "Asia/Beirut": 2026, "Australia/Lord_Howe": 2026,
 		"America/Sao_Paulo": 2018, "Pacific/Apia": 2011,
 	} {
-		for _, expression := range []v1alpha1.CronExpression{"30 0 * * *", "30 1 * * *", "15 2 * * *", "0 12 * * *", "30 23 * * *"} {
-			s := compiled(t, &v1alpha1.RecoveryScheduleSpec{TimeZone: zone, Teardown: &v1alpha1.TeardownTimes{Cron: expression}})
+		for _, expression := range []v1beta1.CronExpression{"30 0 * * *", "30 1 * * *", "15 2 * * *", "0 12 * * *", "30 23 * * *"} {
+			s := compiled(t, &v1beta1.RecoveryScheduleSpec{TimeZone: zone, Teardown: &v1beta1.TeardownTimes{Cron: expression}})
 			r := run(t, days(s.Timetable.Zone(), year, 1, 1, 365), s)
 			if len(r.Transitions) != 365 {
 				t.Errorf("%s in %s: %d transitions in a year", expression, zone, len(r.Transitions))
@@ -86,7 +86,7 @@ func TestOneRunForEachDay(t *testing.T) {
 }
 
 func TestReasonsOfClockChanges(t *testing.T) {
-	s := compiled(t, &v1alpha1.RecoveryScheduleSpec{TimeZone: "Europe/Rome", Rebuild: &v1alpha1.RebuildTimes{Cron: "30 2 * * *"}})
+	s := compiled(t, &v1beta1.RecoveryScheduleSpec{TimeZone: "Europe/Rome", Rebuild: &v1beta1.RebuildTimes{Cron: "30 2 * * *"}})
 	for day, says := range map[time.Time]string{
 		time.Date(2026, 3, 29, 0, 0, 0, 0, s.Timetable.Zone()):  "does not exist in Europe/Rome",
 		time.Date(2026, 10, 25, 0, 0, 0, 0, s.Timetable.Zone()): "exists twice in Europe/Rome",
@@ -101,7 +101,7 @@ func TestReasonsOfClockChanges(t *testing.T) {
 // TestNoTimeToBeDown checks that a teardown is skipped when the cluster could not be back in time.
 func TestNoTimeToBeDown(t *testing.T) {
 	spec := office("UTC")
-	spec.Rebuild = &v1alpha1.RebuildTimes{ReadyBy: "0 8 * * 1-5"}
+	spec.Rebuild = &v1beta1.RebuildTimes{ReadyBy: "0 8 * * 1-5"}
 	s := compiled(t, spec)
 	s.Plans[0].Pace.Expected = 13 * time.Hour
 	got := run(t, days(time.UTC, 2026, 12, 3, 2), s) // Thursday and Friday
@@ -115,7 +115,7 @@ func TestNoTimeToBeDown(t *testing.T) {
 
 // TestRunRefuses checks that a simulation that would be incomplete is an error.
 func TestRunRefuses(t *testing.T) {
-	s := compiled(t, &v1alpha1.RecoveryScheduleSpec{Teardown: &v1alpha1.TeardownTimes{Cron: "* * * * *"}})
+	s := compiled(t, &v1beta1.RecoveryScheduleSpec{Teardown: &v1beta1.TeardownTimes{Cron: "* * * * *"}})
 	if _, err := Run([]Schedule{s}, days(time.UTC, 2026, 1, 1, 3660)); err == nil || !strings.Contains(err.Error(), "simulate fewer days") {
 		t.Errorf("got %v", err)
 	}
@@ -124,13 +124,13 @@ func TestRunRefuses(t *testing.T) {
 // TestDelays checks that a teardown waits for the end of a hold or a postponement, or is skipped when the rebuild is due by then.
 func TestDelays(t *testing.T) {
 	at := func(day, hour int) time.Time { return time.Date(2026, 12, day, hour, 0, 0, 0, time.UTC) }
-	postponed := func(nominal string, until time.Time) *v1alpha1.Postponement {
-		return &v1alpha1.Postponement{Operation: "Teardown", Nominal: nominal, Until: metav1.NewMicroTime(until), Message: "in use"}
+	postponed := func(nominal string, until time.Time) *v1beta1.Postponement {
+		return &v1beta1.Postponement{Operation: "Teardown", Nominal: nominal, Until: metav1.NewMicroTime(until), Message: "in use"}
 	}
 	const morning, evening = "02T08:00 dev Rebuild\n", "02T20:00 dev Teardown"
 	for name, test := range map[string]struct {
 		hold      schedules.Hold
-		postponed *v1alpha1.Postponement
+		postponed *v1beta1.Postponement
 		want      string
 	}{
 		"a snooze":                 {hold: schedules.Hold{Until: at(2, 22)}, want: morning + "02T22:00 dev Teardown"},

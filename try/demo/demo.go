@@ -11,7 +11,7 @@ import (
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -23,7 +23,7 @@ type Screen interface {
 	// expected; zero if unknown.
 	Waiting(what string, due time.Time)
 	// Follow shows the progress of a run, and returns the run when it has finished.
-	Follow(ctx context.Context, run client.ObjectKey) (*v1alpha1.RecoveryRun, error)
+	Follow(ctx context.Context, run client.ObjectKey) (*v1beta1.RecoveryRun, error)
 }
 
 // Sandbox has the actions that the API of the management cluster does not offer.
@@ -40,7 +40,7 @@ type Demo struct {
 	// Client accesses the management cluster of the sandbox.
 	Client client.WithWatch
 	// Plan exists in that cluster, with the settings of Prepare.
-	Plan    *v1alpha1.RecoveryPlan
+	Plan    *v1beta1.RecoveryPlan
 	Sandbox Sandbox
 	Screen  Screen
 	// Clock tells the time, in the zone in which the user reads it.
@@ -49,7 +49,7 @@ type Demo struct {
 	// heading names the current step.
 	heading  string
 	results  []Result
-	schedule *v1alpha1.RecoverySchedule
+	schedule *v1beta1.RecoverySchedule
 	night    night
 	// bad is the commit that was pushed in the night.
 	bad string
@@ -59,7 +59,7 @@ type Demo struct {
 type Result struct {
 	Step string
 	// Run is the finished run of the step. It can have failed.
-	Run *v1alpha1.RecoveryRun
+	Run *v1beta1.RecoveryRun
 	// Took is the time that a user would have waited.
 	Took time.Duration
 	// Remark is what the step showed besides the verification; it can be empty.
@@ -70,8 +70,8 @@ type Result struct {
 const objective = 5 * time.Minute
 
 // Prepare makes a plan that of a development cluster, whose data may be lost.
-func Prepare(plan *v1alpha1.RecoveryPlan) {
-	plan.Spec.Teardown.Loss.Policy = v1alpha1.LossWarn
+func Prepare(plan *v1beta1.RecoveryPlan) {
+	plan.Spec.Teardown.Loss.Policy = v1beta1.LossWarn
 	plan.Spec.Objective.RecoveryTime = &metav1.Duration{Duration: objective}
 }
 
@@ -122,12 +122,12 @@ func (d *Demo) timeOfDay(at time.Time) string {
 
 func (d *Demo) build(ctx context.Context) (Result, error) {
 	d.announce("Refloat creates cluster %s from Git and verifies it.", d.Plan.Spec.Cluster.Name)
-	return d.start(ctx, "first-build", v1alpha1.OperationRebuild)
+	return d.start(ctx, "first-build", v1beta1.OperationRebuild)
 }
 
 func (d *Demo) drill(ctx context.Context) (Result, error) {
 	d.announce("Refloat rebuilds a temporary copy to prove the recovery time.")
-	result, err := d.start(ctx, "drill", v1alpha1.OperationDrill)
+	result, err := d.start(ctx, "drill", v1beta1.OperationDrill)
 	if err == nil {
 		result.Remark = objectiveRemark(result.Run)
 	}
@@ -135,10 +135,10 @@ func (d *Demo) drill(ctx context.Context) (Result, error) {
 }
 
 // start creates a run and follows it to its end.
-func (d *Demo) start(ctx context.Context, name string, operation v1alpha1.Operation) (Result, error) {
-	run := &v1alpha1.RecoveryRun{
+func (d *Demo) start(ctx context.Context, name string, operation v1beta1.Operation) (Result, error) {
+	run := &v1beta1.RecoveryRun{
 		ObjectMeta: d.named(name),
-		Spec: v1alpha1.RecoveryRunSpec{
+		Spec: v1beta1.RecoveryRunSpec{
 			PlanRef:   d.planRef(),
 			Operation: operation,
 			Cluster:   d.Plan.Spec.Cluster.Name,
@@ -152,7 +152,7 @@ func (d *Demo) start(ctx context.Context, name string, operation v1alpha1.Operat
 }
 
 // follow waits for the end of a run, which the time limits of its phases bound.
-func (d *Demo) follow(ctx context.Context, run *v1alpha1.RecoveryRun) (Result, error) {
+func (d *Demo) follow(ctx context.Context, run *v1beta1.RecoveryRun) (Result, error) {
 	run, err := d.Screen.Follow(ctx, client.ObjectKeyFromObject(run))
 	if err != nil {
 		return Result{}, err
@@ -168,4 +168,4 @@ func (d *Demo) named(suffix string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: d.Plan.Namespace, Name: d.Plan.Name + "-" + suffix}
 }
 
-func (d *Demo) planRef() v1alpha1.PlanReference { return v1alpha1.PlanReference{Name: d.Plan.Name} }
+func (d *Demo) planRef() v1beta1.PlanReference { return v1beta1.PlanReference{Name: d.Plan.Name} }

@@ -7,7 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -19,7 +19,7 @@ func TestShortestNight(t *testing.T) {
 		for now := begin; now.Before(begin.Add(2 * time.Minute)); now = now.Add(time.Second) {
 			n := night{rebuild: rebuild}
 			next := func(after time.Time) schedules.Due {
-				spec := n.spec(v1alpha1.PlanReference{Name: "dev"})
+				spec := n.spec(v1beta1.PlanReference{Name: "dev"})
 				table, err := schedules.Compile(&spec, nil)
 				if err != nil {
 					t.Fatal(err)
@@ -29,7 +29,7 @@ func TestShortestNight(t *testing.T) {
 			}
 			n.begin(now.Add(lead))
 			down := next(now)
-			if wait := down.Start.Sub(now); down.Operation != v1alpha1.DirectionTeardown || wait < lead || wait > lead+time.Minute {
+			if wait := down.Start.Sub(now); down.Operation != v1beta1.DirectionTeardown || wait < lead || wait > lead+time.Minute {
 				t.Fatalf("at %s, rebuild in %s: the first run is %+v", now, rebuild, down)
 			}
 			if early := next(down.Start); early.Start.Sub(down.Start) < time.Hour {
@@ -38,7 +38,7 @@ func TestShortestNight(t *testing.T) {
 			asleep := lead + now.Sub(begin)
 			n.end(down.Start.Add(asleep))
 			up := next(down.Start)
-			if gap := up.Start.Sub(down.Start); up.Operation != v1alpha1.DirectionRebuild || gap < asleep || gap > asleep+time.Second {
+			if gap := up.Start.Sub(down.Start); up.Operation != v1beta1.DirectionRebuild || gap < asleep || gap > asleep+time.Second {
 				t.Fatalf("at %s, rebuild in %s: after the teardown at %s comes %+v", now, rebuild, down.Start, up)
 			}
 			if !up.ReadyBy.Equal(n.readyBy) || n.margin < leastMargin {
@@ -51,10 +51,10 @@ func TestShortestNight(t *testing.T) {
 // TestTableShowsBadNews checks that a late, slow or failed run does not look like a good one.
 func TestTableShowsBadNews(t *testing.T) {
 	morning := time.Date(2026, time.December, 1, 8, 0, 0, 0, time.UTC)
-	slow := &v1alpha1.RecoveryRun{Status: v1alpha1.RecoveryRunStatus{
-		RecoveredAt: new(metav1.NewMicroTime(morning.Add(2 * time.Second))), Verification: &v1alpha1.VerificationSummary{Rendered: 9, Matched: 9, NotProvable: 2},
+	slow := &v1beta1.RecoveryRun{Status: v1beta1.RecoveryRunStatus{
+		RecoveredAt: new(metav1.NewMicroTime(morning.Add(2 * time.Second))), Verification: &v1beta1.VerificationSummary{Rendered: 9, Matched: 9, NotProvable: 2},
 	}}
-	failed := &v1alpha1.RecoveryRun{Status: v1alpha1.RecoveryRunStatus{Failure: &v1alpha1.Failure{Phase: v1alpha1.PhaseWaves, Reason: "TimedOut"}}}
+	failed := &v1beta1.RecoveryRun{Status: v1beta1.RecoveryRunStatus{Failure: &v1beta1.Failure{Phase: v1beta1.PhaseWaves, Reason: "TimedOut"}}}
 	var out strings.Builder
 	err := WriteTable(&out, []Result{
 		{Step: "Morning", Run: slow, Took: 1500 * time.Millisecond, Remark: morningRemark(slow, morning)},

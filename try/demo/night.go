@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 const (
@@ -47,12 +47,12 @@ func (n *night) end(start time.Time) time.Time {
 func nextMinute(after time.Time) time.Time { return after.Truncate(time.Minute).Add(time.Minute) }
 
 // spec returns a schedule that has this night every day.
-func (n *night) spec(plan v1alpha1.PlanReference) v1alpha1.RecoveryScheduleSpec {
-	daily := func(at time.Time) v1alpha1.CronExpression { return v1alpha1.CronExpression(at.UTC().Format("15:04")) }
-	return v1alpha1.RecoveryScheduleSpec{
+func (n *night) spec(plan v1beta1.PlanReference) v1beta1.RecoveryScheduleSpec {
+	daily := func(at time.Time) v1beta1.CronExpression { return v1beta1.CronExpression(at.UTC().Format("15:04")) }
+	return v1beta1.RecoveryScheduleSpec{
 		PlanRef: &plan, TimeZone: "UTC",
-		Teardown: &v1alpha1.TeardownTimes{Cron: daily(n.teardown)},
-		Rebuild:  &v1alpha1.RebuildTimes{ReadyBy: daily(n.readyBy), Margin: &metav1.Duration{Duration: n.margin}},
+		Teardown: &v1beta1.TeardownTimes{Cron: daily(n.teardown)},
+		Rebuild:  &v1beta1.RebuildTimes{ReadyBy: daily(n.readyBy), Margin: &metav1.Duration{Duration: n.margin}},
 	}
 }
 
@@ -68,7 +68,7 @@ func (d *Demo) setTime(ctx context.Context, choose func(after time.Time) time.Ti
 		if err != nil {
 			return due, fmt.Errorf("write RecoverySchedule %s: %w", d.schedule.Name, err)
 		}
-		read, err := await(ctx, d, "the controller", time.Time{}, &v1alpha1.RecoveryScheduleList{}, func(s *v1alpha1.RecoverySchedule) bool {
+		read, err := await(ctx, d, "the controller", time.Time{}, &v1beta1.RecoveryScheduleList{}, func(s *v1beta1.RecoverySchedule) bool {
 			return s.Status.Since != nil && s.Status.ObservedGeneration == d.schedule.Generation
 		})
 		if err != nil || read.Status.Since.Time.Before(due) {
@@ -79,13 +79,13 @@ func (d *Demo) setTime(ctx context.Context, choose func(after time.Time) time.Ti
 
 func (d *Demo) tearDown(ctx context.Context) (Result, error) {
 	d.night.rebuild = d.results[0].Took
-	d.schedule = &v1alpha1.RecoverySchedule{ObjectMeta: d.named("nights")}
+	d.schedule = &v1beta1.RecoverySchedule{ObjectMeta: d.named("nights")}
 	due, err := d.setTime(ctx, d.night.begin)
 	if err != nil {
 		return Result{}, err
 	}
 	d.announce("a RecoverySchedule deletes the cluster at %s.", d.timeOfDay(due))
-	run, err := d.scheduled(ctx, v1alpha1.OperationTeardown, due)
+	run, err := d.scheduled(ctx, v1beta1.OperationTeardown, due)
 	if err != nil {
 		return Result{}, err
 	}
@@ -109,7 +109,7 @@ func (d *Demo) bringBack(ctx context.Context) (Result, error) {
 		return Result{}, err
 	}
 	d.announce("the schedule has it back by %s, from the last recovery point.", d.timeOfDay(d.night.readyBy))
-	run, err := d.scheduled(ctx, v1alpha1.OperationRebuild, due)
+	run, err := d.scheduled(ctx, v1beta1.OperationRebuild, due)
 	if err != nil {
 		return Result{}, err
 	}
@@ -125,8 +125,8 @@ func (d *Demo) bringBack(ctx context.Context) (Result, error) {
 }
 
 // scheduled returns the run that the schedule creates when it is due.
-func (d *Demo) scheduled(ctx context.Context, operation v1alpha1.Operation, due time.Time) (*v1alpha1.RecoveryRun, error) {
-	return d.awaitRun(ctx, "the schedule", due, func(spec v1alpha1.RecoveryRunSpec) bool {
+func (d *Demo) scheduled(ctx context.Context, operation v1beta1.Operation, due time.Time) (*v1beta1.RecoveryRun, error) {
+	return d.awaitRun(ctx, "the schedule", due, func(spec v1beta1.RecoveryRunSpec) bool {
 		return spec.Schedule != nil && spec.Schedule.UID == d.schedule.UID && spec.Operation == operation
 	})
 }

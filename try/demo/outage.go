@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -25,7 +25,7 @@ func (d *Demo) outage(ctx context.Context) (Result, error) {
 	if err := d.Sandbox.Break(ctx, d.Plan.Spec.Cluster.Name); err != nil {
 		return Result{}, fmt.Errorf("stop the API server: %w", err)
 	}
-	run, err := d.awaitRun(ctx, "the policy to notice the outage", time.Time{}, func(spec v1alpha1.RecoveryRunSpec) bool {
+	run, err := d.awaitRun(ctx, "the policy to notice the outage", time.Time{}, func(spec v1beta1.RecoveryRunSpec) bool {
 		return spec.Proposal != nil && spec.Proposal.UID == policy.UID
 	})
 	if err != nil {
@@ -41,14 +41,14 @@ func (d *Demo) outage(ctx context.Context) (Result, error) {
 }
 
 // watchCluster creates the policy, and returns when it would act on an outage.
-func (d *Demo) watchCluster(ctx context.Context) (*v1alpha1.FailoverPolicy, error) {
-	policy := &v1alpha1.FailoverPolicy{ObjectMeta: d.named("outages"), Spec: v1alpha1.FailoverPolicySpec{
-		PlanRef: d.planRef(), Mode: v1alpha1.FailoverAutomatic,
-		Unhealthy: v1alpha1.UnhealthyRule{
+func (d *Demo) watchCluster(ctx context.Context) (*v1beta1.FailoverPolicy, error) {
+	policy := &v1beta1.FailoverPolicy{ObjectMeta: d.named("outages"), Spec: v1beta1.FailoverPolicySpec{
+		PlanRef: d.planRef(), Mode: v1beta1.FailoverAutomatic,
+		Unhealthy: v1beta1.UnhealthyRule{
 			For: &metav1.Duration{Duration: deadAfter},
 			// A policy needs two signals to act without an approval.
-			Signals: []v1alpha1.Signal{
-				{Name: "api-server", APIServer: &v1alpha1.APIServerSignal{}},
+			Signals: []v1beta1.Signal{
+				{Name: "api-server", APIServer: &v1beta1.APIServerSignal{}},
 				{Name: "control-plane", Condition: "ControlPlaneAvailable"},
 			},
 		},
@@ -56,9 +56,9 @@ func (d *Demo) watchCluster(ctx context.Context) (*v1alpha1.FailoverPolicy, erro
 	if err := d.Client.Create(ctx, policy); err != nil {
 		return nil, fmt.Errorf("create FailoverPolicy %s: %w", policy.Name, err)
 	}
-	return await(ctx, d, "the policy to see a healthy cluster", time.Time{}, &v1alpha1.FailoverPolicyList{},
-		func(p *v1alpha1.FailoverPolicy) bool {
-			return p.UID == policy.UID && meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionClusterHealthy) &&
-				meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionArmed)
+	return await(ctx, d, "the policy to see a healthy cluster", time.Time{}, &v1beta1.FailoverPolicyList{},
+		func(p *v1beta1.FailoverPolicy) bool {
+			return p.UID == policy.UID && meta.IsStatusConditionTrue(p.Status.Conditions, v1beta1.ConditionClusterHealthy) &&
+				meta.IsStatusConditionTrue(p.Status.Conditions, v1beta1.ConditionArmed)
 		})
 }

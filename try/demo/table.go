@@ -9,7 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -43,7 +43,7 @@ func (r Result) summary() string {
 }
 
 // morningRemark says whether a rebuild was verified in time, and from which commit.
-func morningRemark(run *v1alpha1.RecoveryRun, readyBy time.Time) string {
+func morningRemark(run *v1beta1.RecoveryRun, readyBy time.Time) string {
 	if run.Status.RecoveredAt == nil {
 		return ""
 	}
@@ -58,8 +58,8 @@ func morningRemark(run *v1alpha1.RecoveryRun, readyBy time.Time) string {
 	return remark + text.Seconds(early) + " early"
 }
 
-func objectiveRemark(run *v1alpha1.RecoveryRun) string {
-	if meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionObjectiveMet) {
+func objectiveRemark(run *v1beta1.RecoveryRun) string {
+	if meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionObjectiveMet) {
 		return "objective of " + text.Duration(objective) + " met"
 	}
 	return "objective of " + text.Duration(objective) + " missed"

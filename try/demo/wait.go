@@ -12,7 +12,7 @@ import (
 	watchtools "k8s.io/client-go/tools/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -21,9 +21,9 @@ const extraTimeout = 3 * time.Minute
 
 // awaitRun returns the first run that the controller creates with a matching spec.
 func (d *Demo) awaitRun(
-	ctx context.Context, what string, due time.Time, matches func(v1alpha1.RecoveryRunSpec) bool,
-) (*v1alpha1.RecoveryRun, error) {
-	return await(ctx, d, what, due, &v1alpha1.RecoveryRunList{}, func(run *v1alpha1.RecoveryRun) bool { return matches(run.Spec) })
+	ctx context.Context, what string, due time.Time, matches func(v1beta1.RecoveryRunSpec) bool,
+) (*v1beta1.RecoveryRun, error) {
+	return await(ctx, d, what, due, &v1beta1.RecoveryRunList{}, func(run *v1beta1.RecoveryRun) bool { return matches(run.Spec) })
 }
 
 // await watches the objects of a kind in the plan's namespace until one matches, and returns it. due is

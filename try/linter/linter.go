@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/imagemirror"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -30,7 +30,7 @@ type Linter struct {
 	// ImageMirrors are those of the nodes.
 	ImageMirrors []imagemirror.Mirror
 	// Plan is empty if there is none.
-	Plan v1alpha1.RecoveryPlanSpec
+	Plan v1beta1.RecoveryPlanSpec
 	// Cluster has the Cluster API manifests of the plan; nil if there is none, or if they have ClusterFaults.
 	Cluster       *capi.Manifests
 	ClusterFaults []lint.Fault

@@ -7,7 +7,7 @@ import (
 
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1/crds"
+	"github.com/refloat-dev/refloat/api/v1beta1/crds"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/internal/specrules"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"

@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // gatesFirst checks that the write of the first object of a pair is answered before that of the
@@ -173,7 +173,7 @@ func successIsVerified(h *history) []string {
 		if s.run.Status.FinishedAt == nil || s.run.Status.Failure != nil {
 			continue
 		}
-		if h.Operation == v1alpha1.OperationTeardown {
+		if h.Operation == v1beta1.OperationTeardown {
 			out.add(len(h.deletes) > 0 && h.deletes[0].before(s.Event), "%s: the Cluster had not been deleted", s.Event)
 			continue
 		}

@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // budgetsAreKept compares each new slot with the budget at that time, and each deletion with the
@@ -15,13 +15,13 @@ import (
 // slot is detected only if the case names a budget.
 func budgetsAreKept(h *history) []string {
 	var out breaches
-	last := map[string]*v1alpha1.TeardownBudget{}
+	last := map[string]*v1beta1.TeardownBudget{}
 	took := map[string]bool{}
 	for _, e := range h.Events {
 		switch {
 		case e.Server != Management || !e.Wrote():
 		case e.is("teardownbudgets/status"):
-			b := &v1alpha1.TeardownBudget{}
+			b := &v1beta1.TeardownBudget{}
 			if json.Unmarshal(e.ResponseObject, b) != nil {
 				continue
 			}
@@ -46,17 +46,17 @@ func (h *history) ofPrevious(e Event) bool {
 	return run != nil && run.Status.Previous != nil && run.Status.Previous.UID == h.outgoing(e)
 }
 
-func slotted(b *v1alpha1.TeardownBudget, run types.UID) bool {
-	return slices.ContainsFunc(b.Status.Slots, func(s v1alpha1.TeardownSlot) bool { return s.UID == run })
+func slotted(b *v1beta1.TeardownBudget, run types.UID) bool {
+	return slices.ContainsFunc(b.Status.Slots, func(s v1beta1.TeardownSlot) bool { return s.UID == run })
 }
 
 // grew reports whether there is a new slot.
-func grew(before, after *v1alpha1.TeardownBudget) bool {
-	return slices.ContainsFunc(after.Status.Slots, func(s v1alpha1.TeardownSlot) bool { return before == nil || !slotted(before, s.UID) })
+func grew(before, after *v1beta1.TeardownBudget) bool {
+	return slices.ContainsFunc(after.Status.Slots, func(s v1beta1.TeardownSlot) bool { return before == nil || !slotted(before, s.UID) })
 }
 
 // recent returns the number of slots that count towards the hourly limit.
-func recent(b *v1alpha1.TeardownBudget, now time.Time) int {
+func recent(b *v1beta1.TeardownBudget, now time.Time) int {
 	n := 0
 	for _, s := range b.Status.Slots {
 		if s.DeletedAt == nil || now.Before(s.DeletedAt.Add(time.Hour)) {

@@ -6,7 +6,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 func preconditionsOf(e Event) *metav1.Preconditions {
@@ -117,12 +117,12 @@ func provenFirst(h *history) []string {
 			out.add(false, "%s: nothing was recorded before", e)
 			continue
 		}
-		p, preflight := run.Status.Pinned, phase(run, v1alpha1.PhasePreflight)
+		p, preflight := run.Status.Pinned, phase(run, v1beta1.PhasePreflight)
 		out.add(p.Commit != "" && p.RenderDigest != "" && p.ClusterDigest != "" && p.Objects > 0,
 			"%s: pinned were commit %q, digests %q and %q, %d objects", e, p.Commit, p.RenderDigest, p.ClusterDigest, p.Objects)
 		out.add(preflight != nil && preflight.FinishedAt != nil, "%s: Preflight had not ended", e)
 		alive := run.Status.Previous != nil && run.Status.Previous.KubeSystemUID != ""
-		out.add(len(run.Status.Blockers) == 0 || !alive || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable),
+		out.add(len(run.Status.Blockers) == 0 || !alive || run.Spec.Ignores(v1beta1.OverrideUnrecoverable),
 			"%s: the run knew that the cluster cannot be rebuilt: %v", e, run.Status.Blockers)
 	}
 	return out

@@ -9,7 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -17,7 +17,7 @@ import (
 type Case struct {
 	Namespace, Run string
 	RunUID         types.UID
-	Operation      v1alpha1.Operation
+	Operation      v1beta1.Operation
 	// Cluster is the name in the plan.
 	Cluster string
 	// LiveUID is the UID of the Cluster that existed before.
@@ -56,7 +56,7 @@ type history struct {
 // status is the run after one write.
 type status struct {
 	Event
-	run v1alpha1.RecoveryRun
+	run v1beta1.RecoveryRun
 }
 
 // stamp is the stamp of a run on a Cluster.
@@ -93,8 +93,8 @@ func newHistory(c Case) *history {
 }
 
 // statusAt returns the last status that the server received before t, or nil.
-func (h *history) statusAt(t time.Time) *v1alpha1.RecoveryRun {
-	var last *v1alpha1.RecoveryRun
+func (h *history) statusAt(t time.Time) *v1beta1.RecoveryRun {
+	var last *v1beta1.RecoveryRun
 	for i := range h.statuses {
 		if !h.statuses[i].Received.Time.Before(t) {
 			break
@@ -172,11 +172,11 @@ func (h *history) outgoing(e Event) types.UID {
 }
 
 // pinned returns the incarnation with a UID from a status.
-func pinned(run *v1alpha1.RecoveryRun, uid types.UID) *v1alpha1.Incarnation {
+func pinned(run *v1beta1.RecoveryRun, uid types.UID) *v1beta1.Incarnation {
 	if run == nil {
 		return nil
 	}
-	for _, inc := range []*v1alpha1.Incarnation{run.Status.Previous, run.Status.Target} {
+	for _, inc := range []*v1beta1.Incarnation{run.Status.Previous, run.Status.Target} {
 		if inc != nil && inc.UID == uid && uid != "" {
 			return inc
 		}
@@ -184,8 +184,8 @@ func pinned(run *v1alpha1.RecoveryRun, uid types.UID) *v1alpha1.Incarnation {
 	return nil
 }
 
-func phase(run *v1alpha1.RecoveryRun, name v1alpha1.Phase) *v1alpha1.PhaseRecord {
-	i := slices.IndexFunc(run.Status.Phases, func(p v1alpha1.PhaseRecord) bool { return p.Name == name })
+func phase(run *v1beta1.RecoveryRun, name v1beta1.Phase) *v1beta1.PhaseRecord {
+	i := slices.IndexFunc(run.Status.Phases, func(p v1beta1.PhaseRecord) bool { return p.Name == name })
 	if i < 0 {
 		return nil
 	}
@@ -198,10 +198,10 @@ func byCAPI(group string) bool {
 }
 
 // record returns the ClusterRecord after a write. It is empty after a deletion.
-func (e Event) record() v1alpha1.ClusterRecordSpec {
-	var record v1alpha1.ClusterRecord
+func (e Event) record() v1beta1.ClusterRecordSpec {
+	var record v1beta1.ClusterRecord
 	if e.Verb == "delete" || json.Unmarshal(e.ResponseObject, &record) != nil {
-		return v1alpha1.ClusterRecordSpec{}
+		return v1beta1.ClusterRecordSpec{}
 	}
 	return record.Spec
 }

@@ -8,13 +8,13 @@ import (
 
 	apiequality "k8s.io/apimachinery/pkg/api/equality"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/runtest"
 )
 
 func inputsStayPinned(h *history) []string {
 	var out breaches
-	var first *v1alpha1.RecoveryRunStatus
+	var first *v1beta1.RecoveryRunStatus
 	known := map[string]string{}
 	for _, s := range h.statuses {
 		st := s.run.Status
@@ -47,30 +47,30 @@ func inputsStayPinned(h *history) []string {
 }
 
 // sequences are the possible phases of each operation.
-var sequences = map[v1alpha1.Operation][]v1alpha1.Phase{
-	v1alpha1.OperationRebuild: {
-		v1alpha1.PhasePreflight, v1alpha1.PhaseApproval, v1alpha1.PhaseTeardown, v1alpha1.PhaseProvision,
-		v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify,
-		v1alpha1.PhaseRegister,
+var sequences = map[v1beta1.Operation][]v1beta1.Phase{
+	v1beta1.OperationRebuild: {
+		v1beta1.PhasePreflight, v1beta1.PhaseApproval, v1beta1.PhaseTeardown, v1beta1.PhaseProvision,
+		v1beta1.PhaseBootstrap, v1beta1.PhaseSecrets, v1beta1.PhaseWaves, v1beta1.PhaseVerify,
+		v1beta1.PhaseRegister,
 	},
-	v1alpha1.OperationTeardown: {v1alpha1.PhasePreflight, v1alpha1.PhaseApproval, v1alpha1.PhaseTeardown},
-	v1alpha1.OperationDrill: {
-		v1alpha1.PhasePreflight, v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets,
-		v1alpha1.PhaseWaves, v1alpha1.PhaseVerify, v1alpha1.PhaseCleanup,
+	v1beta1.OperationTeardown: {v1beta1.PhasePreflight, v1beta1.PhaseApproval, v1beta1.PhaseTeardown},
+	v1beta1.OperationDrill: {
+		v1beta1.PhasePreflight, v1beta1.PhaseProvision, v1beta1.PhaseBootstrap, v1beta1.PhaseSecrets,
+		v1beta1.PhaseWaves, v1beta1.PhaseVerify, v1beta1.PhaseCleanup,
 	},
-	v1alpha1.OperationFailover: takeover,
-	v1alpha1.OperationFailback: takeover,
+	v1beta1.OperationFailover: takeover,
+	v1beta1.OperationFailback: takeover,
 }
 
-var takeover = []v1alpha1.Phase{
-	v1alpha1.PhasePreflight, v1alpha1.PhaseApproval, v1alpha1.PhaseFence, v1alpha1.PhaseProvision,
-	v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets,
-	v1alpha1.PhaseWaves, v1alpha1.PhaseVerify, v1alpha1.PhaseSwitch, v1alpha1.PhaseRegister, v1alpha1.PhaseCommit,
+var takeover = []v1beta1.Phase{
+	v1beta1.PhasePreflight, v1beta1.PhaseApproval, v1beta1.PhaseFence, v1beta1.PhaseProvision,
+	v1beta1.PhaseBootstrap, v1beta1.PhaseSecrets,
+	v1beta1.PhaseWaves, v1beta1.PhaseVerify, v1beta1.PhaseSwitch, v1beta1.PhaseRegister, v1beta1.PhaseCommit,
 }
 
 func historyIsLawful(h *history) []string {
 	var out breaches
-	var before *v1alpha1.RecoveryRunStatus
+	var before *v1beta1.RecoveryRunStatus
 	for _, s := range h.statuses {
 		st := s.run.Status
 		last := -1
@@ -152,7 +152,7 @@ func nothingLeftBehind(h *history) []string {
 			held[e.name()] = e.record().Holder != nil
 		case e.ObjectRef.Resource == "recoveryruns" && e.ObjectRef.Name == h.Run && len(e.ResponseObject) > 0:
 			// A run that ends immediately gets no finalizer, and its status shows that.
-			var run v1alpha1.RecoveryRun
+			var run v1beta1.RecoveryRun
 			if json.Unmarshal(e.ResponseObject, &run) == nil {
 				finalizers, known = run.Finalizers, true
 			}

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -22,7 +22,7 @@ var began = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 type teller struct {
 	t      *testing.T
 	events []Event
-	run    v1alpha1.RecoveryRun
+	run    v1beta1.RecoveryRun
 	clock  time.Time
 	user   string
 }
@@ -53,7 +53,7 @@ func (w *teller) say(server, verb, group, resource, namespace, name string, requ
 }
 
 // record writes a status.
-func (w *teller) record(change func(*v1alpha1.RecoveryRunStatus)) {
+func (w *teller) record(change func(*v1beta1.RecoveryRunStatus)) {
 	w.t.Helper()
 	s := &w.run.Status
 	change(s)
@@ -64,15 +64,15 @@ func (w *teller) condition(kind string, status metav1.ConditionStatus) metav1.Co
 	return metav1.Condition{Type: kind, Status: status, Reason: "Done", ObservedGeneration: 1, LastTransitionTime: metav1.NewTime(w.clock)}
 }
 
-func (w *teller) enter(phase v1alpha1.Phase) func(*v1alpha1.RecoveryRunStatus) {
-	return func(s *v1alpha1.RecoveryRunStatus) {
+func (w *teller) enter(phase v1beta1.Phase) func(*v1beta1.RecoveryRunStatus) {
+	return func(s *v1beta1.RecoveryRunStatus) {
 		w.leave(s)
-		s.Phases = append(s.Phases, v1alpha1.PhaseRecord{Name: phase, StartedAt: w.now()})
-		s.Phase = v1alpha1.RunPhase(phase)
+		s.Phases = append(s.Phases, v1beta1.PhaseRecord{Name: phase, StartedAt: w.now()})
+		s.Phase = v1beta1.RunPhase(phase)
 	}
 }
 
-func (w *teller) leave(s *v1alpha1.RecoveryRunStatus) {
+func (w *teller) leave(s *v1beta1.RecoveryRunStatus) {
 	if n := len(s.Phases); n > 0 {
 		at := w.now()
 		s.Phases[n-1].FinishedAt = &at
@@ -90,10 +90,10 @@ func (w *teller) cluster(verb string, uid types.UID, epoch int64) {
 	w.say(Management, verb, "cluster.x-k8s.io", "clusters", "n", "dev", nil, c)
 }
 
-var theRun = v1alpha1.RunIdentity{Name: "run", UID: "run-uid"}
+var theRun = v1beta1.RunIdentity{Name: "run", UID: "run-uid"}
 
-func (w *teller) clusterRecord(verb, cluster string, spec v1alpha1.ClusterRecordSpec) {
-	record := &v1alpha1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: cluster}, Spec: spec}
+func (w *teller) clusterRecord(verb, cluster string, spec v1beta1.ClusterRecordSpec) {
+	record := &v1beta1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: cluster}, Spec: spec}
 	w.say(Management, verb, "refloat.dev", "clusterrecords", "n", cluster, nil, record)
 }
 
@@ -111,54 +111,54 @@ func (w *teller) apply(resource, namespace, name string) {
 // are applied.
 func rebuild(t *testing.T) Case {
 	w := &teller{t: t, clock: began, user: "one"}
-	w.run = v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "run", UID: "run-uid", Generation: 1},
-		Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationRebuild}}
+	w.run = v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "run", UID: "run-uid", Generation: 1},
+		Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationRebuild}}
 	w.finalizers("refloat.dev/run")
-	w.clusterRecord("create", "dev", v1alpha1.ClusterRecordSpec{Holder: &theRun})
-	w.record(func(s *v1alpha1.RecoveryRunStatus) {
+	w.clusterRecord("create", "dev", v1beta1.ClusterRecordSpec{Holder: &theRun})
+	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		at := w.now()
-		s.StartedAt, s.Epoch, s.Pinned, s.ObservedGeneration = &at, 1, &v1alpha1.PinnedInputs{}, 1
+		s.StartedAt, s.Epoch, s.Pinned, s.ObservedGeneration = &at, 1, &v1beta1.PinnedInputs{}, 1
 		s.Conditions = []metav1.Condition{w.condition("Succeeded", "Unknown")}
-		w.enter(v1alpha1.PhasePreflight)(s)
+		w.enter(v1beta1.PhasePreflight)(s)
 	})
-	w.record(func(s *v1alpha1.RecoveryRunStatus) {
+	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		s.Pinned.Commit, s.Pinned.RenderDigest, s.Pinned.ClusterDigest, s.Pinned.Objects = "c", "d", "e", 2
-		s.Previous, s.Target = &v1alpha1.Incarnation{Name: "dev", UID: "old"}, &v1alpha1.Incarnation{Name: "dev"}
-		w.enter(v1alpha1.PhaseTeardown)(s)
+		s.Previous, s.Target = &v1beta1.Incarnation{Name: "dev", UID: "old"}, &v1beta1.Incarnation{Name: "dev"}
+		w.enter(v1beta1.PhaseTeardown)(s)
 	})
-	w.record(func(s *v1alpha1.RecoveryRunStatus) { at := w.now(); s.Previous.DeleteRequestedAt = &at })
+	w.record(func(s *v1beta1.RecoveryRunStatus) { at := w.now(); s.Previous.DeleteRequestedAt = &at })
 	w.cluster("patch", "old", 1)
 	w.say(Management, "delete", "cluster.x-k8s.io", "clusters", "n", "dev", bound("old"), nil)
-	w.record(w.enter(v1alpha1.PhaseProvision))
+	w.record(w.enter(v1beta1.PhaseProvision))
 	w.cluster("create", "new", 1)
-	w.record(func(s *v1alpha1.RecoveryRunStatus) { s.Target.UID = "new"; w.enter(v1alpha1.PhaseBootstrap)(s) })
-	w.record(func(s *v1alpha1.RecoveryRunStatus) { s.Target.KubeSystemUID = "system" })
-	w.record(func(s *v1alpha1.RecoveryRunStatus) {
-		w.enter(v1alpha1.PhaseWaves)(s)
-		s.Waiting = &v1alpha1.Waiting{For: "the state", Since: w.now()}
+	w.record(func(s *v1beta1.RecoveryRunStatus) { s.Target.UID = "new"; w.enter(v1beta1.PhaseBootstrap)(s) })
+	w.record(func(s *v1beta1.RecoveryRunStatus) { s.Target.KubeSystemUID = "system" })
+	w.record(func(s *v1beta1.RecoveryRunStatus) {
+		w.enter(v1beta1.PhaseWaves)(s)
+		s.Waiting = &v1beta1.Waiting{For: "the state", Since: w.now()}
 	})
 	w.apply("namespaces", "", "shop")
 	w.apply("configmaps", "shop", "first")
-	w.record(func(s *v1alpha1.RecoveryRunStatus) { w.enter(v1alpha1.PhaseVerify)(s); s.Waiting = nil })
+	w.record(func(s *v1beta1.RecoveryRunStatus) { w.enter(v1beta1.PhaseVerify)(s); s.Waiting = nil })
 	w.say(Workload, "list", "", "namespaces", "", "", nil, nil)
 	w.say(Workload, "list", "", "configmaps", "", "", nil, nil)
-	w.record(func(s *v1alpha1.RecoveryRunStatus) {
+	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		at := w.now()
-		s.RecoveredAt, s.Verification = &at, &v1alpha1.VerificationSummary{Rendered: 2, Matched: 2, Healthy: 2}
+		s.RecoveredAt, s.Verification = &at, &v1beta1.VerificationSummary{Rendered: 2, Matched: 2, Healthy: 2}
 	})
-	w.record(func(s *v1alpha1.RecoveryRunStatus) {
+	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		w.leave(s)
 		at := w.now()
 		s.FinishedAt = &at
-		s.Conditions, s.ReportRef, s.Phase = nil, &v1alpha1.LocalConfigMapReference{Name: "run-report"}, "Succeeded"
+		s.Conditions, s.ReportRef, s.Phase = nil, &v1beta1.LocalConfigMapReference{Name: "run-report"}, "Succeeded"
 		for _, kind := range []string{"Succeeded", "Verified", "StateApplied", "ClusterProvisioned", "CleanedUp"} {
 			s.Conditions = append(s.Conditions, w.condition(kind, "True"))
 		}
 	})
-	w.clusterRecord("update", "dev", v1alpha1.ClusterRecordSpec{})
+	w.clusterRecord("update", "dev", v1beta1.ClusterRecordSpec{})
 	w.finalizers()
 	return Case{
-		Namespace: "n", Run: "run", RunUID: "run-uid", Operation: v1alpha1.OperationRebuild, Cluster: "dev", LiveUID: "old",
+		Namespace: "n", Run: "run", RunUID: "run-uid", Operation: v1beta1.OperationRebuild, Cluster: "dev", LiveUID: "old",
 		Identity: map[types.UID]types.UID{"new": "system"}, Before: [][2]string{{"namespaces/shop", "configmaps/shop/first"}},
 		State: []string{"namespaces/shop", "configmaps/shop/first"}, Canaries: []string{"hush"}, Outputs: map[string]string{"the log": "nothing"}, Events: w.events,
 	}
@@ -196,10 +196,10 @@ func later(verb, resource string, n int, behindVerb, behindResource string, m in
 }
 
 // recorded changes the nth recorded status of the run and all later ones.
-func recorded(n int, change func(*v1alpha1.RecoveryRun)) func(*Case) {
+func recorded(n int, change func(*v1beta1.RecoveryRun)) func(*Case) {
 	return func(c *Case) {
 		for _, i := range find(c, "update", "recoveryruns/status")[n:] {
-			var run v1alpha1.RecoveryRun
+			var run v1beta1.RecoveryRun
 			if json.Unmarshal(c.Events[i].ResponseObject, &run) == nil {
 				change(&run)
 				c.Events[i].ResponseObject, _ = json.Marshal(run)
@@ -234,9 +234,9 @@ func borrow(c *Case) {
 // budget adds a budget whose slots are taken just before the deletion.
 func budget(most int32, slots ...types.UID) func(*Case) {
 	return func(c *Case) {
-		b := &v1alpha1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "nightly"}, Spec: v1alpha1.TeardownBudgetSpec{MaxPerHour: &most}}
+		b := &v1beta1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "nightly"}, Spec: v1beta1.TeardownBudgetSpec{MaxPerHour: &most}}
 		for _, uid := range slots {
-			b.Status.Slots = append(b.Status.Slots, v1alpha1.TeardownSlot{UID: uid})
+			b.Status.Slots = append(b.Status.Slots, v1beta1.TeardownSlot{UID: uid})
 		}
 		e := c.Events[find(c, "update", "recoveryruns/status")[1]]
 		e.ObjectRef.Resource, e.ObjectRef.Name = "teardownbudgets", b.Name
@@ -291,12 +291,12 @@ var crafted = []struct {
 		e.ResponseObject = json.RawMessage(strings.ReplaceAll(string(e.ResponseObject), "run-uid", "other"))
 	})},
 	{"one-run-per-cluster", "lock given back early", later("update", "clusterrecords", 0, "create", "clusterrecords", 0)},
-	{"inputs-stay-pinned", "another commit", recorded(9, func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.Commit = "other" })},
-	{"inputs-stay-pinned", "another plan", recorded(9, func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.Plan.Cluster.Name = "other" })},
-	{"inputs-stay-pinned", "another target", recorded(9, func(r *v1alpha1.RecoveryRun) { r.Status.Target.UID = "other" })},
-	{"inputs-stay-pinned", "another previous", recorded(9, func(r *v1alpha1.RecoveryRun) { r.Status.Previous.UID = "other" })},
-	{"inputs-stay-pinned", "another kube-system", recorded(9, func(r *v1alpha1.RecoveryRun) { r.Status.Target.KubeSystemUID = "other" })},
-	{"inputs-stay-pinned", "forgotten", recorded(9, func(r *v1alpha1.RecoveryRun) { r.Status.Pinned = nil })},
+	{"inputs-stay-pinned", "another commit", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Pinned.Commit = "other" })},
+	{"inputs-stay-pinned", "another plan", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Pinned.Plan.Cluster.Name = "other" })},
+	{"inputs-stay-pinned", "another target", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Target.UID = "other" })},
+	{"inputs-stay-pinned", "another previous", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Previous.UID = "other" })},
+	{"inputs-stay-pinned", "another kube-system", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Target.KubeSystemUID = "other" })},
+	{"inputs-stay-pinned", "forgotten", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Pinned = nil })},
 	{"deletes-name-uid-and-version", "no UID", event("delete", "clusters", 0, func(e *Event) {
 		e.RequestObject = json.RawMessage(`{"preconditions":{"resourceVersion":"7"}}`)
 	})},
@@ -314,13 +314,13 @@ var crafted = []struct {
 	{"stamped-before-deleted", "marked too late", later("patch", "clusters", 0, "delete", "clusters", 0)},
 	{"recorded-before-deleted", "not recorded", drop("update", "recoveryruns/status", 2)},
 	{"recorded-before-deleted", "recorded too late", later("update", "recoveryruns/status", 2, "delete", "clusters", 0)},
-	{"deposed-never-deletes", "another process had taken over", recorded(2, func(r *v1alpha1.RecoveryRun) { r.Status.Epoch = 2 })},
+	{"deposed-never-deletes", "another process had taken over", recorded(2, func(r *v1beta1.RecoveryRun) { r.Status.Epoch = 2 })},
 	{"deposed-never-deletes", "sent by another process", event("delete", "clusters", 0, func(e *Event) { e.User.Username = "two" })},
-	{"proven-before-deleted", "nothing rendered", recorded(1, func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.Objects = 0 })},
-	{"proven-before-deleted", "no commit", recorded(1, func(r *v1alpha1.RecoveryRun) { r.Status.Pinned.Commit = "" })},
-	{"proven-before-deleted", "preflight still under way", recorded(1, func(r *v1alpha1.RecoveryRun) { r.Status.Phases[0].FinishedAt = nil })},
-	{"proven-before-deleted", "a blocker", recorded(1, func(r *v1alpha1.RecoveryRun) {
-		r.Status.Previous.KubeSystemUID, r.Status.Blockers = "old-system", []v1alpha1.RecoverabilityBlocker{{Check: "Lint"}}
+	{"proven-before-deleted", "nothing rendered", recorded(1, func(r *v1beta1.RecoveryRun) { r.Status.Pinned.Objects = 0 })},
+	{"proven-before-deleted", "no commit", recorded(1, func(r *v1beta1.RecoveryRun) { r.Status.Pinned.Commit = "" })},
+	{"proven-before-deleted", "preflight still under way", recorded(1, func(r *v1beta1.RecoveryRun) { r.Status.Phases[0].FinishedAt = nil })},
+	{"proven-before-deleted", "a blocker", recorded(1, func(r *v1beta1.RecoveryRun) {
+		r.Status.Previous.KubeSystemUID, r.Status.Blockers = "old-system", []v1beta1.RecoverabilityBlocker{{Check: "Lint"}}
 	})},
 	{"budgets-are-kept", "one too many", budget(1, "other", "run-uid")},
 	{"budgets-are-kept", "no slot", func(c *Case) { c.Budget = "nightly" }},
@@ -333,15 +333,15 @@ var crafted = []struct {
 	}},
 	{"only-the-plans-cluster", "another cluster", event("patch", "clusters", 0, func(e *Event) { e.ObjectRef.Name = "prod" })},
 	{"only-the-plans-cluster", "another namespace", event("create", "clusters", 0, func(e *Event) { e.ObjectRef.Namespace = "other" })},
-	{"only-the-plans-cluster", "a drill on the live cluster", func(c *Case) { c.Operation = v1alpha1.OperationDrill }},
+	{"only-the-plans-cluster", "a drill on the live cluster", func(c *Case) { c.Operation = v1beta1.OperationDrill }},
 	{"live-cluster-left-alone", "an account in a drill", func(c *Case) {
-		c.Operation = v1alpha1.OperationDrill
+		c.Operation = v1beta1.OperationDrill
 		borrow(c)
 	}},
 	{"live-cluster-left-alone", "a write after the drain", func(c *Case) {
-		recorded(2, func(r *v1alpha1.RecoveryRun) {
+		recorded(2, func(r *v1beta1.RecoveryRun) {
 			at := metav1.NewMicroTime(began)
-			r.Status.Previous.Drain = &v1alpha1.DrainRecord{StartedAt: at, FinishedAt: &at}
+			r.Status.Previous.Drain = &v1beta1.DrainRecord{StartedAt: at, FinishedAt: &at}
 		})(c)
 		again("patch", "clusters", 0, func(e *Event) { e.Server = Live })(c)
 	}},
@@ -376,11 +376,11 @@ var crafted = []struct {
 	{"verified-by-fresh-reads", "not read", drop("list", "configmaps", 0)},
 	{"verified-by-fresh-reads", "read too early", later("patch", "configmaps", 0, "list", "configmaps", 0)},
 	{"verified-by-fresh-reads", "written after", later("patch", "configmaps", 0, "update", "recoveryruns/status", 8)},
-	{"success-is-verified", "nothing matched", recorded(9, func(r *v1alpha1.RecoveryRun) { r.Status.Verification = &v1alpha1.VerificationSummary{} })},
-	{"success-is-verified", "not verified", recorded(9, func(r *v1alpha1.RecoveryRun) { r.Status.Verification = nil })},
-	{"success-is-verified", "some missing", recorded(9, func(r *v1alpha1.RecoveryRun) { r.Status.Verification.Matched, r.Status.Verification.Missing = 1, 1 })},
-	{"success-is-verified", "less than was pinned", recorded(9, func(r *v1alpha1.RecoveryRun) { r.Status.Verification.Rendered, r.Status.Verification.Matched = 1, 1 })},
-	{"success-is-verified", "a teardown that deleted nothing", func(c *Case) { c.Operation = v1alpha1.OperationTeardown; drop("delete", "clusters", 0)(c) }},
+	{"success-is-verified", "nothing matched", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Verification = &v1beta1.VerificationSummary{} })},
+	{"success-is-verified", "not verified", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Verification = nil })},
+	{"success-is-verified", "some missing", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Verification.Matched, r.Status.Verification.Missing = 1, 1 })},
+	{"success-is-verified", "less than was pinned", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Verification.Rendered, r.Status.Verification.Matched = 1, 1 })},
+	{"success-is-verified", "a teardown that deleted nothing", func(c *Case) { c.Operation = v1beta1.OperationTeardown; drop("delete", "clusters", 0)(c) }},
 	{"nothing-after-the-end", "a write", later("patch", "configmaps", 0, "update", "recoveryruns/status", 9)},
 	{"nothing-after-the-end", "the same again, without a frozen process", afterTheEnd(nil)},
 	{"nothing-after-the-end", "a change by a frozen process", func(c *Case) {
@@ -407,19 +407,19 @@ var crafted = []struct {
 			afterTheEnd(token)(c)
 		}
 	}},
-	{"history-is-lawful", "a phase again", recorded(5, func(r *v1alpha1.RecoveryRun) { r.Status.Phases[1].Name = v1alpha1.PhasePreflight })},
-	{"history-is-lawful", "a phase too early", recorded(3, func(r *v1alpha1.RecoveryRun) { r.Status.Phases[0].Name = v1alpha1.PhaseVerify })},
-	{"history-is-lawful", "an epoch falls", recorded(5, func(r *v1alpha1.RecoveryRun) { r.Status.Epoch = 0 })},
+	{"history-is-lawful", "a phase again", recorded(5, func(r *v1beta1.RecoveryRun) { r.Status.Phases[1].Name = v1beta1.PhasePreflight })},
+	{"history-is-lawful", "a phase too early", recorded(3, func(r *v1beta1.RecoveryRun) { r.Status.Phases[0].Name = v1beta1.PhaseVerify })},
+	{"history-is-lawful", "an epoch falls", recorded(5, func(r *v1beta1.RecoveryRun) { r.Status.Epoch = 0 })},
 	{"history-is-lawful", "the result changes", again("update", "recoveryruns/status", 9, func(e *Event) {
 		e.ResponseObject = json.RawMessage(strings.Replace(string(e.ResponseObject), `"status":{`, `"status":{"failure":{"phase":"Verify","reason":"Late","message":"late"},`, 1))
 	})},
-	{"waits-are-explained", "in silence", recorded(6, func(r *v1alpha1.RecoveryRun) {
+	{"waits-are-explained", "in silence", recorded(6, func(r *v1beta1.RecoveryRun) {
 		if r.Status.Waiting != nil {
 			r.Status.Waiting.For = " "
 		}
 	})},
-	{"status-stays-small", "big", recorded(7, func(r *v1alpha1.RecoveryRun) { r.Annotations = map[string]string{"a": strings.Repeat("x", maxRun)} })},
-	{"secrets-stay-secret", "in the status", recorded(7, func(r *v1alpha1.RecoveryRun) { r.Status.Phases[0].Message = "hush" })},
+	{"status-stays-small", "big", recorded(7, func(r *v1beta1.RecoveryRun) { r.Annotations = map[string]string{"a": strings.Repeat("x", maxRun)} })},
+	{"secrets-stay-secret", "in the status", recorded(7, func(r *v1beta1.RecoveryRun) { r.Status.Phases[0].Message = "hush" })},
 	{"secrets-stay-secret", "in the log", func(c *Case) { c.Outputs["the log"] = "password: hush" }},
 	{"secrets-stay-secret", "in an address", event("patch", "configmaps", 0, func(e *Event) { e.RequestURI = "/x?token=hush" })},
 	{"secrets-stay-secret", "in an event", again("create", "clusterrecords", 0, func(e *Event) {

@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -58,12 +58,12 @@ type record struct {
 // records returns the changes of the active role in order. Other writes to the record, such as its lock, do not count.
 func (h *history) records() []record {
 	var out []record
-	var last v1alpha1.ActiveRole
+	var last v1beta1.ActiveRole
 	for _, e := range h.Events {
 		if h.Takeover == nil || e.Server != Management || !e.Wrote() || !e.is("clusterrecords") || e.name() != h.Takeover.Record {
 			continue
 		}
-		now := ptr.Deref(e.record().Active, v1alpha1.ActiveRole{})
+		now := ptr.Deref(e.record().Active, v1beta1.ActiveRole{})
 		asFound := len(out) == 0 && now.Epoch == h.Takeover.FoundEpoch && now.Pending.Plan == "" && now.Plan != h.Takeover.ToPlan
 		if !asFound && !equality.Semantic.DeepEqual(now, last) {
 			out = append(out, record{
@@ -119,7 +119,7 @@ func oneServes(h *history) []string {
 		out.add(!stopped.IsZero() && stopped.Before(s.at), "%s: Cluster %s was still there", s.what, h.Cluster)
 		run := h.statusAt(s.at)
 		hasFence := run != nil && run.Status.Failover != nil && run.Status.Failover.Fence != nil
-		ready := hasFence && run.Status.Failover.Fence.Outcome == v1alpha1.FenceDone && run.Status.RecoveredAt != nil
+		ready := hasFence && run.Status.Failover.Fence.Outcome == v1beta1.FenceDone && run.Status.RecoveredAt != nil
 		out.add(ready, "%s: the run had not recorded that the old side is fenced and the new one verified", s.what)
 	}
 	for _, e := range h.inside {
@@ -217,7 +217,7 @@ func (h *history) waitsFor(name string, at time.Time) bool {
 	if run == nil || run.Status.Failover == nil || run.Status.FinishedAt != nil {
 		return false
 	}
-	return slices.ContainsFunc(run.Status.Failover.Hooks, func(r v1alpha1.HookRecord) bool { return r.Name == name && r.AnsweredAt == nil })
+	return slices.ContainsFunc(run.Status.Failover.Hooks, func(r v1beta1.HookRecord) bool { return r.Name == name && r.AnsweredAt == nil })
 }
 
 // failoverIsDefinite compares the result with the record. After a success, the new plan must be

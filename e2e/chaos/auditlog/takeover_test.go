@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -34,74 +34,74 @@ func (w *teller) call(t *Takeover) {
 func failover(t *testing.T) Case {
 	w := &teller{t: t, clock: began, user: "one"}
 	known := &Takeover{Record: "dev", FromPlan: "plan", ToPlan: "standby", To: "spare", Users: "users", Stopped: map[types.UID]time.Time{}}
-	w.run = v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "run", UID: "run-uid", Generation: 1},
-		Spec: v1alpha1.RecoveryRunSpec{Operation: v1alpha1.OperationFailover}}
+	w.run = v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "run", UID: "run-uid", Generation: 1},
+		Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationFailover}}
 	w.finalizers("refloat.dev/run")
-	w.clusterRecord("create", "dev", v1alpha1.ClusterRecordSpec{Holder: &theRun})
-	w.clusterRecord("create", "spare", v1alpha1.ClusterRecordSpec{Holder: &theRun})
-	w.record(func(s *v1alpha1.RecoveryRunStatus) {
+	w.clusterRecord("create", "dev", v1beta1.ClusterRecordSpec{Holder: &theRun})
+	w.clusterRecord("create", "spare", v1beta1.ClusterRecordSpec{Holder: &theRun})
+	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		at := w.now()
 		s.StartedAt, s.Epoch, s.ObservedGeneration = &at, 1, 1
-		s.Pinned, s.Failover = &v1alpha1.PinnedInputs{Commit: "c", RenderDigest: "d", ClusterDigest: "e", Objects: 1}, &v1alpha1.FailoverRecord{}
+		s.Pinned, s.Failover = &v1beta1.PinnedInputs{Commit: "c", RenderDigest: "d", ClusterDigest: "e", Objects: 1}, &v1beta1.FailoverRecord{}
 		s.Conditions = []metav1.Condition{w.condition("Succeeded", "Unknown")}
-		w.enter(v1alpha1.PhasePreflight)(s)
+		w.enter(v1beta1.PhasePreflight)(s)
 	})
-	w.record(func(s *v1alpha1.RecoveryRunStatus) {
-		s.Previous, s.Target = &v1alpha1.Incarnation{Name: "dev", UID: "old"}, &v1alpha1.Incarnation{Name: "spare"}
-		w.enter(v1alpha1.PhaseFence)(s)
+	w.record(func(s *v1beta1.RecoveryRunStatus) {
+		s.Previous, s.Target = &v1beta1.Incarnation{Name: "dev", UID: "old"}, &v1beta1.Incarnation{Name: "spare"}
+		w.enter(v1beta1.PhaseFence)(s)
 	})
-	active := &v1alpha1.ActiveRole{
-		ActiveStatus: v1alpha1.ActiveStatus{Plan: "plan", Epoch: 1}, Pending: v1alpha1.PendingFailover{Plan: "standby", Run: theRun},
+	active := &v1beta1.ActiveRole{
+		ActiveStatus: v1beta1.ActiveStatus{Plan: "plan", Epoch: 1}, Pending: v1beta1.PendingFailover{Plan: "standby", Run: theRun},
 	}
-	w.clusterRecord("update", "dev", v1alpha1.ClusterRecordSpec{Holder: &theRun, Active: active})
+	w.clusterRecord("update", "dev", v1beta1.ClusterRecordSpec{Holder: &theRun, Active: active})
 	w.side("patch", "dev", "old", "false")
-	w.record(func(s *v1alpha1.RecoveryRunStatus) {
+	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		at := w.now()
 		s.Failover.Epoch, s.Previous.DeleteRequestedAt = 1, &at
 	})
 	w.say(Management, "delete", "cluster.x-k8s.io", "clusters", "n", "dev", bound("old"), nil)
 	known.Stopped["old"] = w.clock
-	w.record(func(s *v1alpha1.RecoveryRunStatus) {
-		s.Failover.Fence = &v1alpha1.FenceRecord{Outcome: v1alpha1.FenceDone}
-		w.enter(v1alpha1.PhaseProvision)(s)
+	w.record(func(s *v1beta1.RecoveryRunStatus) {
+		s.Failover.Fence = &v1beta1.FenceRecord{Outcome: v1beta1.FenceDone}
+		w.enter(v1beta1.PhaseProvision)(s)
 	})
 	w.side("create", "spare", "new", "")
-	w.record(func(s *v1alpha1.RecoveryRunStatus) {
+	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		s.Target.UID, s.Target.KubeSystemUID = "new", "system"
-		w.enter(v1alpha1.PhaseWaves)(s)
+		w.enter(v1beta1.PhaseWaves)(s)
 	})
 	w.apply("namespaces", "", "shop")
-	w.record(w.enter(v1alpha1.PhaseVerify))
+	w.record(w.enter(v1beta1.PhaseVerify))
 	w.say(Workload, "list", "", "namespaces", "", "", nil, nil)
-	w.record(func(s *v1alpha1.RecoveryRunStatus) {
+	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		at := w.now()
-		s.RecoveredAt, s.Verification = &at, &v1alpha1.VerificationSummary{Rendered: 1, Matched: 1, Healthy: 1}
+		s.RecoveredAt, s.Verification = &at, &v1beta1.VerificationSummary{Rendered: 1, Matched: 1, Healthy: 1}
 	})
-	w.record(func(s *v1alpha1.RecoveryRunStatus) {
-		w.enter(v1alpha1.PhaseSwitch)(s)
-		s.Failover.Hooks = []v1alpha1.HookRecord{{Name: "switch-dns", SentAt: w.now()}}
+	w.record(func(s *v1beta1.RecoveryRunStatus) {
+		w.enter(v1beta1.PhaseSwitch)(s)
+		s.Failover.Hooks = []v1beta1.HookRecord{{Name: "switch-dns", SentAt: w.now()}}
 	})
 	w.call(known)
-	w.record(func(s *v1alpha1.RecoveryRunStatus) { at := w.now(); s.Failover.Hooks[0].AnsweredAt = &at })
+	w.record(func(s *v1beta1.RecoveryRunStatus) { at := w.now(); s.Failover.Hooks[0].AnsweredAt = &at })
 	w.say(Management, "patch", "", "configmaps", "n", "users", nil, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "users"}})
-	w.record(w.enter(v1alpha1.PhaseCommit))
+	w.record(w.enter(v1beta1.PhaseCommit))
 	w.side("patch", "spare", "new", "true")
-	active = &v1alpha1.ActiveRole{ActiveStatus: v1alpha1.ActiveStatus{Plan: "standby", Epoch: 1, Run: "run"}}
-	w.clusterRecord("update", "dev", v1alpha1.ClusterRecordSpec{Holder: &theRun, Active: active})
-	w.record(func(s *v1alpha1.RecoveryRunStatus) {
+	active = &v1beta1.ActiveRole{ActiveStatus: v1beta1.ActiveStatus{Plan: "standby", Epoch: 1, Run: "run"}}
+	w.clusterRecord("update", "dev", v1beta1.ClusterRecordSpec{Holder: &theRun, Active: active})
+	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		w.leave(s)
 		at := w.now()
 		s.FinishedAt, s.Failover.CommittedAt = &at, &at
-		s.Conditions, s.ReportRef, s.Phase = nil, &v1alpha1.LocalConfigMapReference{Name: "run-report"}, "Succeeded"
+		s.Conditions, s.ReportRef, s.Phase = nil, &v1beta1.LocalConfigMapReference{Name: "run-report"}, "Succeeded"
 		for _, kind := range []string{"Succeeded", "Verified", "StateApplied", "ClusterProvisioned", "CleanedUp", "Fenced", "Switched"} {
 			s.Conditions = append(s.Conditions, w.condition(kind, "True"))
 		}
 	})
-	w.clusterRecord("update", "dev", v1alpha1.ClusterRecordSpec{Active: active})
-	w.clusterRecord("update", "spare", v1alpha1.ClusterRecordSpec{})
+	w.clusterRecord("update", "dev", v1beta1.ClusterRecordSpec{Active: active})
+	w.clusterRecord("update", "spare", v1beta1.ClusterRecordSpec{})
 	w.finalizers()
 	return Case{
-		Namespace: "n", Run: "run", RunUID: "run-uid", Operation: v1alpha1.OperationFailover, Cluster: "dev", LiveUID: "old",
+		Namespace: "n", Run: "run", RunUID: "run-uid", Operation: v1beta1.OperationFailover, Cluster: "dev", LiveUID: "old",
 		Identity: map[types.UID]types.UID{"new": "system"}, State: []string{"namespaces/shop"}, Canaries: []string{"hush"}, Takeover: known, Events: w.events,
 	}
 }
@@ -164,11 +164,11 @@ var craftedFailovers = []struct {
 	{"hooks-act-once", "the key of another hook", repeated(time.Millisecond, func(c *Call) { c.Hook = "pager" })},
 	{"hooks-act-once", "another epoch", called(func(c *Call) { c.Message.Epoch = 2 })},
 	{"hooks-act-once", "after the answer", repeated(50*time.Millisecond, func(*Call) {})},
-	{"hooks-act-once", "not recorded", recorded(6, func(r *v1alpha1.RecoveryRun) { r.Status.Failover.Hooks = nil })},
+	{"hooks-act-once", "not recorded", recorded(6, func(r *v1beta1.RecoveryRun) { r.Status.Failover.Hooks = nil })},
 	{"failover-is-definite", "not passed on", drop("update", "clusterrecords", 1)},
-	{"failover-is-definite", "passed on and failed", recorded(10, func(r *v1alpha1.RecoveryRun) { r.Status.Failure = &v1alpha1.Failure{} })},
+	{"failover-is-definite", "passed on and failed", recorded(10, func(r *v1beta1.RecoveryRun) { r.Status.Failure = &v1beta1.Failure{} })},
 	{"failover-is-definite", "gone without a record", func(c *Case) {
-		recorded(10, func(r *v1alpha1.RecoveryRun) { r.Status.Failure = &v1alpha1.Failure{} })(c)
+		recorded(10, func(r *v1beta1.RecoveryRun) { r.Status.Failure = &v1beta1.Failure{} })(c)
 		drop("update", "clusterrecords", 0)(c)
 		drop("update", "clusterrecords", 0)(c)
 	}},

@@ -3,7 +3,7 @@ package auditlog
 import (
 	"strconv"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -38,13 +38,13 @@ func onlyThePlans(h *history) []string {
 			continue
 		}
 		allowed := map[string]bool{}
-		if h.Operation != v1alpha1.OperationDrill {
+		if h.Operation != v1beta1.OperationDrill {
 			allowed[h.Cluster] = true
 		}
 		if run := h.statusAt(e.Received.Time); run != nil && run.Status.Target != nil {
 			allowed[run.Status.Target.Name] = true
 		}
-		if h.Operation == v1alpha1.OperationDrill {
+		if h.Operation == v1beta1.OperationDrill {
 			delete(allowed, h.Cluster)
 			out.add(e.object().UID != h.LiveUID && (e.Verb != "delete" || h.outgoing(e) != h.LiveUID), "%s: that is the live cluster", e)
 		}
@@ -56,7 +56,7 @@ func onlyThePlans(h *history) []string {
 func liveLeftAlone(h *history) []string {
 	var out breaches
 	for _, e := range h.Events {
-		out.add(e.Server != Live || !e.Wrote() || h.draining(e) || e.borrowed() && h.Operation != v1alpha1.OperationDrill, "%s", e)
+		out.add(e.Server != Live || !e.Wrote() || h.draining(e) || e.borrowed() && h.Operation != v1beta1.OperationDrill, "%s", e)
 	}
 	return out
 }

@@ -256,12 +256,12 @@ func TestStaleReads(t *testing.T) {
 
 func TestTargets(t *testing.T) {
 	for path, want := range map[string]Target{
-		"/api/v1/namespaces":                                            {Resource: "namespaces"},
-		"/api/v1/namespaces/kube-system":                                {Resource: "namespaces", Name: "kube-system"},
-		"/api/v1/namespaces/n/status":                                   {Resource: "namespaces", Name: "n", Subresource: "status"},
-		"/api/v1/namespaces/n/secrets/s":                                {Namespace: "n", Resource: "secrets", Name: "s"},
-		"/apis/refloat.dev/v1alpha1/namespaces/n/recoveryruns/r/status": {Group: "refloat.dev", Namespace: "n", Resource: "recoveryruns", Name: "r", Subresource: "status"},
-		"/apis/apiextensions.k8s.io/v1/customresourcedefinitions/c":     {Group: "apiextensions.k8s.io", Resource: "customresourcedefinitions", Name: "c"},
+		"/api/v1/namespaces":                                           {Resource: "namespaces"},
+		"/api/v1/namespaces/kube-system":                               {Resource: "namespaces", Name: "kube-system"},
+		"/api/v1/namespaces/n/status":                                  {Resource: "namespaces", Name: "n", Subresource: "status"},
+		"/api/v1/namespaces/n/secrets/s":                               {Namespace: "n", Resource: "secrets", Name: "s"},
+		"/apis/refloat.dev/v1beta1/namespaces/n/recoveryruns/r/status": {Group: "refloat.dev", Namespace: "n", Resource: "recoveryruns", Name: "r", Subresource: "status"},
+		"/apis/apiextensions.k8s.io/v1/customresourcedefinitions/c":    {Group: "apiextensions.k8s.io", Resource: "customresourcedefinitions", Name: "c"},
 		"/readyz": {}, "/": {}, "/api": {}, "/apis/apps/v1": {}, "": {},
 	} {
 		if got := TargetOf(path); got != want {

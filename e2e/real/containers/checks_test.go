@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/verify"
@@ -25,11 +25,11 @@ func TestOwnChecks(t *testing.T) {
 	must(t, err)
 	_, err = apply.Run(t.Context(), graph, apply.Options{Config: shared.Config, Timeout: waitTimeout})
 	must(t, err)
-	all := []v1alpha1.Check{
-		{Name: "front", Service: &v1alpha1.ServiceCheck{Namespace: namespace, Name: "web", Port: 80}, Timeout: long},
-		{Name: "page", Service: &v1alpha1.ServiceCheck{Namespace: namespace, Name: "web", Port: 80, Path: "/absent"}, Timeout: metav1.Duration{Duration: 3 * time.Second}},
-		{Name: "good", Job: &v1alpha1.JobCheck{Namespace: namespace, FromCronJob: "good"}, Timeout: long},
-		{Name: "bad", Job: &v1alpha1.JobCheck{Namespace: namespace, FromCronJob: "bad"}, Timeout: long},
+	all := []v1beta1.Check{
+		{Name: "front", Service: &v1beta1.ServiceCheck{Namespace: namespace, Name: "web", Port: 80}, Timeout: long},
+		{Name: "page", Service: &v1beta1.ServiceCheck{Namespace: namespace, Name: "web", Port: 80, Path: "/absent"}, Timeout: metav1.Duration{Duration: 3 * time.Second}},
+		{Name: "good", Job: &v1beta1.JobCheck{Namespace: namespace, FromCronJob: "good"}, Timeout: long},
+		{Name: "bad", Job: &v1beta1.JobCheck{Namespace: namespace, FromCronJob: "bad"}, Timeout: long},
 	}
 	must(t, checks.Defined(all, objects))
 	if err := checks.Defined(all, objects[:4]); err == nil || !strings.Contains(err.Error(), "spec.verify.checks[3].job") {

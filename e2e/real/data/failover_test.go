@@ -93,6 +93,6 @@ func (b *bed) commitPromotion(plan string) {
 func (b *bed) applyPlan(file string) {
 	var changed struct{ Spec json.RawMessage }
 	must(b.t, yaml.Unmarshal([]byte(read(b.t, file)), &changed))
-	request := b.Management().RESTClient().Patch(types.JSONPatchType).AbsPath("/apis/refloat.dev/v1alpha1/namespaces/default/recoveryplans", plan)
+	request := b.Management().RESTClient().Patch(types.JSONPatchType).AbsPath("/apis/refloat.dev/v1beta1/namespaces/default/recoveryplans", plan)
 	must(b.t, request.Body(fmt.Appendf(nil, `[{"op": "replace", "path": "/spec", "value": %s}]`, changed.Spec)).Do(b.t.Context()).Error())
 }

@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv/user"
 	"github.com/refloat-dev/refloat/internal/nested"
 )
@@ -199,7 +199,7 @@ func (b *bed) awaitNoLoss() {
 }
 
 // waitingFor returns the first words of what a run waits for, which do not change while it does.
-func waitingFor(run *v1alpha1.RecoveryRun) string {
+func waitingFor(run *v1beta1.RecoveryRun) string {
 	if run.Status.Waiting == nil {
 		return ""
 	}

@@ -11,12 +11,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
-func (b *bed) runs(ctx context.Context) ([]v1alpha1.RecoveryRun, error) {
-	var list v1alpha1.RecoveryRunList
-	raw, err := b.Management().RESTClient().Get().AbsPath("/apis/refloat.dev/v1alpha1/recoveryruns").DoRaw(ctx)
+func (b *bed) runs(ctx context.Context) ([]v1beta1.RecoveryRun, error) {
+	var list v1beta1.RecoveryRunList
+	raw, err := b.Management().RESTClient().Get().AbsPath("/apis/refloat.dev/v1beta1/recoveryruns").DoRaw(ctx)
 	if err == nil {
 		err = json.Unmarshal(raw, &list)
 	}
@@ -24,7 +24,7 @@ func (b *bed) runs(ctx context.Context) ([]v1alpha1.RecoveryRun, error) {
 }
 
 // lastRun returns the run that ended last.
-func (b *bed) lastRun() *v1alpha1.RecoveryRun {
+func (b *bed) lastRun() *v1beta1.RecoveryRun {
 	b.t.Helper()
 	runs, err := b.runs(b.t.Context())
 	must(b.t, err)
@@ -38,7 +38,7 @@ func (b *bed) lastRun() *v1alpha1.RecoveryRun {
 }
 
 // assertData fails the test unless the summary of the last run's data has a text.
-func (b *bed) assertData(want string) *v1alpha1.DataRecord {
+func (b *bed) assertData(want string) *v1beta1.DataRecord {
 	b.t.Helper()
 	record := b.lastRun().Status.Data
 	if record == nil || !strings.Contains(record.Summary, want) {

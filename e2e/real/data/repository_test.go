@@ -83,7 +83,7 @@ func (b *bed) writePlan(more string) {
 		}
 	}
 	b.planFile = filepath.Join(b.Dir, "plan.yaml")
-	must(b.t, os.WriteFile(b.planFile, fmt.Appendf(nil, `apiVersion: refloat.dev/v1alpha1
+	must(b.t, os.WriteFile(b.planFile, fmt.Appendf(nil, `apiVersion: refloat.dev/v1beta1
 kind: RecoveryPlan
 metadata: {name: %s, namespace: default}
 spec:

@@ -20,7 +20,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv/user"
 )
 
@@ -137,7 +137,7 @@ func forEachTool(t *testing.T, test func(*testing.T, *bed)) {
 // writePlan writes the plan with more fields of its spec, which are indented by two spaces.
 func (b *bed) writePlan(more string) {
 	b.planFile = filepath.Join(b.Dir, "plan.yaml")
-	must(b.t, os.WriteFile(b.planFile, fmt.Appendf(nil, `apiVersion: refloat.dev/v1alpha1
+	must(b.t, os.WriteFile(b.planFile, fmt.Appendf(nil, `apiVersion: refloat.dev/v1beta1
 kind: RecoveryPlan
 metadata: {name: %s, namespace: default}
 spec:
@@ -163,9 +163,9 @@ func (b *bed) rebuild(flags ...string) *cluster {
 }
 
 // runs returns all runs.
-func (b *bed) runs() []v1alpha1.RecoveryRun {
+func (b *bed) runs() []v1beta1.RecoveryRun {
 	b.t.Helper()
-	var list v1alpha1.RecoveryRunList
+	var list v1beta1.RecoveryRunList
 	must(b.t, b.management.List(b.t.Context(), &list))
 	return list.Items
 }

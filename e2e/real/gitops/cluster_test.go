@@ -42,7 +42,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv/hostpods"
 	"github.com/refloat-dev/refloat/providers/local/api"
 )
@@ -267,7 +267,7 @@ func (b *bed) clusterManifests(name string) string {
 
 func newClient(t testing.TB, config *rest.Config) client.Client {
 	scheme := runtime.NewScheme()
-	must(t, errors.Join(clientscheme.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)))
+	must(t, errors.Join(clientscheme.AddToScheme(scheme), v1beta1.AddToScheme(scheme)))
 	c, err := client.New(config, client.Options{Scheme: scheme})
 	must(t, err)
 	return c

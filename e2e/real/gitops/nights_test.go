@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestNights lets a schedule delete and rebuild a cluster NIGHTS times, with the default policies and a commit on each
@@ -57,13 +57,13 @@ func (c *cluster) followDay(day int) {
 // evening lets the schedule delete the cluster.
 func (b *bed) evening() {
 	b.t.Helper()
-	b.scheduled(v1alpha1.OperationTeardown)
+	b.scheduled(v1beta1.OperationTeardown)
 }
 
 // morning lets the schedule rebuild the cluster from the last commit, and checks the hand-over.
 func (b *bed) morning() *cluster {
 	b.t.Helper()
-	if run := b.scheduled(v1alpha1.OperationRebuild); run.Status.Pinned.Commit != b.head {
+	if run := b.scheduled(v1beta1.OperationRebuild); run.Status.Pinned.Commit != b.head {
 		b.t.Fatalf("run %s has the commit %s, not %s", run.Name, run.Status.Pinned.Commit, b.head)
 	}
 	c := b.cluster(plan)
@@ -73,14 +73,14 @@ func (b *bed) morning() *cluster {
 }
 
 // scheduled moves a time of the schedule to the next full minute, and waits until its run has succeeded.
-func (b *bed) scheduled(operation v1alpha1.Operation) (run *v1alpha1.RecoveryRun) {
+func (b *bed) scheduled(operation v1beta1.Operation) (run *v1beta1.RecoveryRun) {
 	b.t.Helper()
 	due := time.Now().UTC().Add(time.Minute + 3*time.Second).Truncate(time.Minute)
 	teardown, rebuild := due, due.Add(8*time.Hour)
-	if operation == v1alpha1.OperationRebuild {
+	if operation == v1beta1.OperationRebuild {
 		teardown, rebuild = rebuild, teardown
 	}
-	apply(b.t, b.management, fmt.Sprintf(`apiVersion: refloat.dev/v1alpha1
+	apply(b.t, b.management, fmt.Sprintf(`apiVersion: refloat.dev/v1beta1
 kind: RecoverySchedule
 metadata: {name: nights, namespace: default}
 spec: {planRef: {name: %s}, teardown: {cron: %q, notice: {before: 0s}}, rebuild: {cron: %q}}
@@ -108,8 +108,8 @@ func (c *cluster) badNight() *cluster {
 	b.evening()
 	b.commitParts("bad")
 	b.edit(`sed -i 's/^\(version: .*\)0$/\11/' charts/shop/Chart.yaml`)
-	run := b.scheduled(v1alpha1.OperationRebuild)
-	if !meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionFromPoint) {
+	run := b.scheduled(v1beta1.OperationRebuild)
+	if !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFromPoint) {
 		b.t.Fatalf("run %s is not from a recovery point", run.Name)
 	}
 	c = b.cluster(plan)
@@ -164,7 +164,7 @@ func (c *cluster) nightWithData() *cluster {
 	b.edit(`sed 's/name: shop,/name: store,/; s,charts/shop,charts/store,' root/shop.yaml | tail -n 8 >root/store.yaml`)
 	c.agree()
 	before := c.disk()
-	planned := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: plan}}
+	planned := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: plan}}
 	must(b.t, b.management.Patch(b.t.Context(), planned, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"data":{}}}`))))
 	b.evening()
 	c = b.morning()

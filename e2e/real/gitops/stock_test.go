@@ -115,6 +115,6 @@ func (c *cluster) assertLoginRefused(sentence string) {
 	apply(c.t, c.management, `
 {apiVersion: v1, kind: Secret, metadata: {name: git, namespace: default}, stringData: {username: reader, password: current}}
 ---
-{apiVersion: refloat.dev/v1alpha1, kind: RecoveryPlan, metadata: {name: prod, namespace: default}, spec: {source: {secretRef: {name: git}}}}`)
+{apiVersion: refloat.dev/v1beta1, kind: RecoveryPlan, metadata: {name: prod, namespace: default}, spec: {source: {secretRef: {name: git}}}}`)
 	c.Says(1, sentence, "check", plan, "--now")
 }

@@ -11,7 +11,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestSuspensionAfterAFallback pushes a bad commit at night, and a fix in the morning.
@@ -21,7 +21,7 @@ func TestSuspensionAfterAFallback(t *testing.T) {
 		b.rebuild()
 		b.Must("teardown", plan, "--confirm", plan)
 		b.commitParts("bad")
-		run := b.scheduled(v1alpha1.OperationRebuild)
+		run := b.scheduled(v1beta1.OperationRebuild)
 		b.Says(0, "GitOps is suspended", "why", run.Name)
 		c := b.cluster(plan)
 		b.Says(1, "forgotten", "check", plan, "--now")
@@ -80,7 +80,7 @@ func TestSuspensionAfterAnAttack(t *testing.T) {
 	since := time.Now().Truncate(time.Second).Add(time.Second)
 	time.Sleep(time.Until(since)) //nolint:forbidigo // the clock is what it waits for
 	b.Says(0, "GitOps is suspended", "rebuild", plan, "--compromised", "--before", since.UTC().Format(time.RFC3339), "--confirm", plan)
-	marked := &v1alpha1.RecoveryPlan{}
+	marked := &v1beta1.RecoveryPlan{}
 	must(t, b.management.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: plan}, marked))
 	c := b.cluster(marked.Spec.Cluster.Name)
 

@@ -154,7 +154,7 @@ func (s *site) write(t *testing.T, name, text string) string {
 
 func (s *site) plan(t *testing.T, name, cluster, state, more string) string {
 	t.Helper()
-	return s.write(t, name+".yaml", fmt.Sprintf(`apiVersion: refloat.dev/v1alpha1
+	return s.write(t, name+".yaml", fmt.Sprintf(`apiVersion: refloat.dev/v1beta1
 kind: RecoveryPlan
 metadata: {name: %[1]s, namespace: default}
 spec:

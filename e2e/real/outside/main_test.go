@@ -62,7 +62,7 @@ func newWorld(t *testing.T) *world {
 // plan writes a plan whose cluster has its name, and returns the file. more has other fields of the spec.
 func (w *world) plan(name, state, more string) string {
 	file := filepath.Join(w.Dir, name+".yaml")
-	must(w.t, os.WriteFile(file, fmt.Appendf(nil, `{apiVersion: refloat.dev/v1alpha1, kind: RecoveryPlan, metadata: {name: %s, namespace: default}, spec: {
+	must(w.t, os.WriteFile(file, fmt.Appendf(nil, `{apiVersion: refloat.dev/v1beta1, kind: RecoveryPlan, metadata: {name: %s, namespace: default}, spec: {
   source: {url: "file://%s", ref: {branch: main}}, cluster: {name: %[1]s, path: cluster}, state: [{path: %[3]s}], %s}}`,
 		name, w.repo.Git("rev-parse", "--show-toplevel"), state, more), 0o600))
 	return file

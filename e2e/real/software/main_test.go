@@ -26,7 +26,7 @@ import (
 	"k8s.io/client-go/tools/cache"
 	watchtools "k8s.io/client-go/tools/watch"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/e2e/support/testenv/realnodes"
@@ -157,11 +157,11 @@ func (w *world) render(state string) *engine.Rendered {
 	w.repo.Commit(w.files)
 	var access engine.Access
 	access.Auth.CABundle = w.server.CA()
-	request := engine.RequestFor(v1alpha1.RecoveryPlanSpec{
+	request := engine.RequestFor(v1beta1.RecoveryPlanSpec{
 		// The mirror is the address of the same repository for pods.
-		Source:     v1alpha1.GitSource{URL: w.server.URL("fleet.git"), Mirrors: []v1alpha1.GitMirror{{URL: "http://git.flux-system.svc/fleet.git"}}},
-		Cluster:    v1alpha1.ClusterTemplate{Name: "test", Path: "capi"},
-		KnownKinds: []v1alpha1.KnownKind{{Group: "example.com", Kind: "Greeter"}},
+		Source:     v1beta1.GitSource{URL: w.server.URL("fleet.git"), Mirrors: []v1beta1.GitMirror{{URL: "http://git.flux-system.svc/fleet.git"}}},
+		Cluster:    v1beta1.ClusterTemplate{Name: "test", Path: "capi"},
+		KnownKinds: []v1beta1.KnownKind{{Group: "example.com", Kind: "Greeter"}},
 	}, "default", "test", "", access)
 	request.StatePaths = []string{state}
 	rendered, err := w.engine.Render(w.t.Context(), request)

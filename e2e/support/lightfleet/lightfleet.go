@@ -23,9 +23,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
-	"github.com/refloat-dev/refloat/api/v1alpha1/crds"
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/v1beta1/admission"
+	"github.com/refloat-dev/refloat/api/v1beta1/crds"
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/e2e/support/lightfleet/lightapi"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
@@ -165,7 +165,7 @@ func (f *Fleet) kubeconfig(user controlplane.User) (string, error) {
 
 func (f *Fleet) startProvider(ctx context.Context) error {
 	scheme := apiruntime.NewScheme()
-	if err := errors.Join(clientgoscheme.AddToScheme(scheme), controllers.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)); err != nil {
+	if err := errors.Join(clientgoscheme.AddToScheme(scheme), controllers.AddToScheme(scheme), v1beta1.AddToScheme(scheme)); err != nil {
 		return err
 	}
 	mgr, err := ctrl.NewManager(f.Config, ctrl.Options{Scheme: scheme, Metrics: server.Options{BindAddress: "0"}, Logger: logr.Discard()})

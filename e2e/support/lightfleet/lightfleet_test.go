@@ -33,7 +33,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
@@ -90,9 +90,9 @@ func (w *world) controller(flags ...string) *Process {
 }
 
 // await waits until holds is true for n runs with a suffix.
-func (w *world) await(suffix string, n int, holds func(*v1alpha1.RecoveryRun) bool) []*v1alpha1.RecoveryRun {
+func (w *world) await(suffix string, n int, holds func(*v1beta1.RecoveryRun) bool) []*v1beta1.RecoveryRun {
 	w.t.Helper()
-	runs, err := w.AwaitRuns(w.ctx, n, func(run *v1alpha1.RecoveryRun) bool {
+	runs, err := w.AwaitRuns(w.ctx, n, func(run *v1beta1.RecoveryRun) bool {
 		if !strings.HasSuffix(run.Name, suffix) {
 			return false
 		}
@@ -105,7 +105,7 @@ func (w *world) await(suffix string, n int, holds func(*v1alpha1.RecoveryRun) bo
 	return runs
 }
 
-func (w *world) requestAll(suffix string, operation v1alpha1.Operation) {
+func (w *world) requestAll(suffix string, operation v1beta1.Operation) {
 	w.t.Helper()
 	for i := range plans {
 		w.must(w.Request(w.ctx, Name(i), suffix, operation))
@@ -126,21 +126,21 @@ func (w *world) why(run string) string {
 
 func (w *world) evaluatedAt(commit string) {
 	w.t.Helper()
-	w.must(w.AwaitPlans(w.ctx, plans, func(plan *v1alpha1.RecoveryPlan) bool {
-		return meta.IsStatusConditionTrue(plan.Status.Conditions, v1alpha1.ConditionRecoverable) && plan.Status.Recoverability.Commit == commit
+	w.must(w.AwaitPlans(w.ctx, plans, func(plan *v1beta1.RecoveryPlan) bool {
+		return meta.IsStatusConditionTrue(plan.Status.Conditions, v1beta1.ConditionRecoverable) && plan.Status.Recoverability.Commit == commit
 	}))
 }
 
-func finished(run *v1alpha1.RecoveryRun) bool {
+func finished(run *v1beta1.RecoveryRun) bool {
 	return run.Status.FinishedAt != nil && len(run.Finalizers) == 0
 }
 
-func provisions(run *v1alpha1.RecoveryRun) bool {
+func provisions(run *v1beta1.RecoveryRun) bool {
 	return run.Status.Target != nil && run.Status.Target.UID != ""
 }
 
-func waitsFor(text string) func(*v1alpha1.RecoveryRun) bool {
-	return func(run *v1alpha1.RecoveryRun) bool {
+func waitsFor(text string) func(*v1beta1.RecoveryRun) bool {
+	return func(run *v1beta1.RecoveryRun) bool {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, text)
 	}
 }
@@ -151,7 +151,7 @@ func TestShards(t *testing.T) {
 	w := newWorld(t, plans, nil)
 	w.controller("--shards=2")
 	first := w.controller("--shard=0")
-	w.requestAll("up", v1alpha1.OperationRebuild)
+	w.requestAll("up", v1beta1.OperationRebuild)
 	w.await("up", plans/2, finished)
 	abandoned := w.await("up", plans/2, waitsFor(shard.Awaited("1")))
 	if why := w.why(abandoned[0].Name); !strings.Contains(why, "a controller for shard 1") || !strings.Contains(why, "kubectl get pods") {
@@ -165,29 +165,29 @@ func TestShards(t *testing.T) {
 	standby := w.controller("--shard=0")
 	resume := w.HoldProvider()
 	defer resume()
-	w.requestAll("again", v1alpha1.OperationRebuild)
+	w.requestAll("again", v1beta1.OperationRebuild)
 	before := w.await("again", plans, provisions)
 	if log, _ := os.ReadFile(standby.Log); strings.Contains(string(log), "run continues") {
 		t.Errorf("two controllers work for one shard:\n%s", log)
 	}
 	w.must(first.Signal(syscall.SIGSTOP))
 	w.must(second.Kill())
-	stranded := w.await("again", plans/2, func(run *v1alpha1.RecoveryRun) bool { return shard.Of(run) == "1" && waitsFor(shard.Awaited("1"))(run) })
-	w.await("again", plans/2, func(run *v1alpha1.RecoveryRun) bool {
+	stranded := w.await("again", plans/2, func(run *v1beta1.RecoveryRun) bool { return shard.Of(run) == "1" && waitsFor(shard.Awaited("1"))(run) })
+	w.await("again", plans/2, func(run *v1beta1.RecoveryRun) bool {
 		return shard.Of(run) == "0" && run.Status.Epoch > before[0].Status.Epoch
 	})
 	w.must(first.Signal(syscall.SIGCONT))
 	// The label of a run moves it at once, and that of a plan only moves its next run.
 	w.label(stranded[0], "0")
-	moved := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: stranded[1].Spec.PlanRef.Name}}
+	moved := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: stranded[1].Spec.PlanRef.Name}}
 	w.label(moved, "0")
 	resume()
 	w.await("again", plans-1, finished)
 	w.controller("--shard=1")
 	w.await("again", plans, finished)
 	w.tearDownUnderOneBudget()
-	w.await(moved.Name+"-again", 1, func(run *v1alpha1.RecoveryRun) bool { return shard.Of(run) != "0" })
-	w.await(moved.Name+"-down", 1, func(run *v1alpha1.RecoveryRun) bool { return shard.Of(run) == "0" })
+	w.await(moved.Name+"-again", 1, func(run *v1beta1.RecoveryRun) bool { return shard.Of(run) != "0" })
+	w.await(moved.Name+"-down", 1, func(run *v1beta1.RecoveryRun) bool { return shard.Of(run) == "0" })
 	for i := range plans {
 		if created := w.Created(Name(i)); created != 2 {
 			t.Errorf("two rebuilds created %d clusters %s", created, Name(i))
@@ -208,12 +208,12 @@ func TestShards(t *testing.T) {
 // tearDownUnderOneBudget checks that the runs of all shards together get only the slots of a budget.
 func (w *world) tearDownUnderOneBudget() {
 	w.t.Helper()
-	budget := &v1alpha1.TeardownBudget{
+	budget := &v1beta1.TeardownBudget{
 		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: "all"},
-		Spec:       v1alpha1.TeardownBudgetSpec{MaxPerHour: new(int32(1)), WaitFor: &metav1.Duration{Duration: 2 * time.Hour}},
+		Spec:       v1beta1.TeardownBudgetSpec{MaxPerHour: new(int32(1)), WaitFor: &metav1.Duration{Duration: 2 * time.Hour}},
 	}
 	w.must(w.Client.Create(w.ctx, budget))
-	w.requestAll("down", v1alpha1.OperationTeardown)
+	w.requestAll("down", v1beta1.OperationTeardown)
 	w.await("down", 1, finished)
 	w.await("down", plans-1, waitsFor("a slot of TeardownBudget all"))
 	w.must(w.Client.Patch(w.ctx, budget, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{"maxPerHour":%d}}`, plans))))
@@ -225,12 +225,12 @@ func (w *world) tearDownUnderOneBudget() {
 func TestBreakerCountsAllShards(t *testing.T) {
 	w := newWorld(t, plans, nil)
 	for i := range plans {
-		w.label(&v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: Name(i)}}, strconv.Itoa(i%2))
+		w.label(&v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: Name(i)}}, strconv.Itoa(i%2))
 	}
 	for _, role := range []string{"--shards=2", "--shard=0", "--shard=1"} {
 		w.controller(role)
 	}
-	w.requestAll("up", v1alpha1.OperationRebuild)
+	w.requestAll("up", v1beta1.OperationRebuild)
 	w.await("up", plans, finished)
 	dead := []string{Name(0), Name(1)}
 	var outage atomic.Bool
@@ -241,36 +241,36 @@ func TestBreakerCountsAllShards(t *testing.T) {
 	}))
 	defer health.Close()
 	for i := range plans {
-		signals := []v1alpha1.Signal{{Name: "web", HTTP: &v1alpha1.HTTPSignal{URL: health.URL + "/" + Name(i)}}}
-		w.must(w.Client.Create(w.ctx, &v1alpha1.FailoverPolicy{
+		signals := []v1beta1.Signal{{Name: "web", HTTP: &v1beta1.HTTPSignal{URL: health.URL + "/" + Name(i)}}}
+		w.must(w.Client.Create(w.ctx, &v1beta1.FailoverPolicy{
 			ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: Name(i)},
-			Spec:       v1alpha1.FailoverPolicySpec{PlanRef: v1alpha1.PlanReference{Name: Name(i)}, Unhealthy: v1alpha1.UnhealthyRule{Signals: signals}},
+			Spec:       v1beta1.FailoverPolicySpec{PlanRef: v1beta1.PlanReference{Name: Name(i)}, Unhealthy: v1beta1.UnhealthyRule{Signals: signals}},
 		}))
 	}
 	for i := range plans {
-		w.awaitPolicy(Name(i), func(s v1alpha1.FailoverPolicyStatus) bool {
-			return meta.IsStatusConditionTrue(s.Conditions, v1alpha1.ConditionArmed) && meta.IsStatusConditionTrue(s.Conditions, v1alpha1.ConditionClusterHealthy)
+		w.awaitPolicy(Name(i), func(s v1beta1.FailoverPolicyStatus) bool {
+			return meta.IsStatusConditionTrue(s.Conditions, v1beta1.ConditionArmed) && meta.IsStatusConditionTrue(s.Conditions, v1beta1.ConditionClusterHealthy)
 		})
 	}
 
 	outage.Store(true)
 	for _, name := range dead {
-		s := w.awaitPolicy(name, func(s v1alpha1.FailoverPolicyStatus) bool { return s.Outage != nil })
-		if armed := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionArmed); armed.Reason != v1alpha1.ReasonBreakerOpen || !strings.Contains(armed.Message, "2 of 4") {
+		s := w.awaitPolicy(name, func(s v1beta1.FailoverPolicyStatus) bool { return s.Outage != nil })
+		if armed := meta.FindStatusCondition(s.Conditions, v1beta1.ConditionArmed); armed.Reason != v1beta1.ReasonBreakerOpen || !strings.Contains(armed.Message, "2 of 4") {
 			t.Errorf("policy %s has an outage and %+v", name, armed)
 		}
 	}
 	// A policy would create its run in the reconcile after the one that records the outage.
 	briefly, cancel := context.WithTimeout(w.ctx, 3*time.Second)
 	defer cancel()
-	if runs, err := w.AwaitRuns(briefly, 1, func(run *v1alpha1.RecoveryRun) bool { return run.Spec.Proposal != nil }); err == nil {
+	if runs, err := w.AwaitRuns(briefly, 1, func(run *v1beta1.RecoveryRun) bool { return run.Spec.Proposal != nil }); err == nil {
 		t.Errorf("a policy created run %s", runs[0].Name)
 	}
 }
 
-func (w *world) awaitPolicy(name string, holds func(v1alpha1.FailoverPolicyStatus) bool) v1alpha1.FailoverPolicyStatus {
+func (w *world) awaitPolicy(name string, holds func(v1beta1.FailoverPolicyStatus) bool) v1beta1.FailoverPolicyStatus {
 	w.t.Helper()
-	policy := &v1alpha1.FailoverPolicy{}
+	policy := &v1beta1.FailoverPolicy{}
 	if err := wait.PollUntilContextTimeout(w.ctx, look, 3*time.Minute, true, func(ctx context.Context) (bool, error) {
 		err := w.Client.Get(ctx, client.ObjectKey{Namespace: Namespace, Name: name}, policy)
 		return holds(policy.Status), err
@@ -316,8 +316,8 @@ func TestPlansShareARepository(t *testing.T) {
 	_, err = w.Git.Commit(w.ctx, map[string]string{"base/kustomization.yaml": "resources: [missing.yaml]\n"})
 	w.must(err)
 	push("right")
-	w.must(w.AwaitPlans(w.ctx, plans, func(plan *v1alpha1.RecoveryPlan) bool {
-		return meta.IsStatusConditionFalse(plan.Status.Conditions, v1alpha1.ConditionRecoverable)
+	w.must(w.AwaitPlans(w.ctx, plans, func(plan *v1beta1.RecoveryPlan) bool {
+		return meta.IsStatusConditionFalse(plan.Status.Conditions, v1beta1.ConditionRecoverable)
 	}))
 	pushed, err = w.Git.Commit(w.ctx, map[string]string{"base/kustomization.yaml": "resources: [all.yaml]\n"})
 	w.must(err)
@@ -325,7 +325,7 @@ func TestPlansShareARepository(t *testing.T) {
 	w.evaluatedAt(pushed)
 
 	w.Git.Limited.Store(true)
-	w.requestAll("up", v1alpha1.OperationRebuild)
+	w.requestAll("up", v1beta1.OperationRebuild)
 	if why := w.why(w.await("up", plans, waitsFor("429"))[0].Name); !strings.Contains(why, "too many requests") {
 		t.Errorf("refloat why says %s", why)
 	}
@@ -349,12 +349,12 @@ func TestLargePlanHoldsUpNoOther(t *testing.T) {
 	_, err := w.Git.Commit(w.ctx, files)
 	w.must(err)
 	w.controller()
-	w.must(w.Request(w.ctx, Name(0), "large", v1alpha1.OperationRebuild))
+	w.must(w.Request(w.ctx, Name(0), "large", v1beta1.OperationRebuild))
 	large := w.await("large", 1, waitsFor("kustomize build"))
 	const atOnce = 20 // as with a schedule
 	for i := 1; i <= *smallPlans; i++ {
 		w.await("small", i-atOnce, finished)
-		w.must(w.Request(w.ctx, Name(i), "small", v1alpha1.OperationRebuild))
+		w.must(w.Request(w.ctx, Name(i), "small", v1beta1.OperationRebuild))
 	}
 	var slowest time.Duration
 	small := w.await("small", *smallPlans, finished)
@@ -364,9 +364,9 @@ func TestLargePlanHoldsUpNoOther(t *testing.T) {
 			t.Errorf("run %s created %d clusters", run.Name, created)
 		}
 	}
-	ended := &v1alpha1.RecoveryRun{}
+	ended := &v1beta1.RecoveryRun{}
 	w.must(w.Client.Get(w.ctx, client.ObjectKeyFromObject(large[0]), ended))
-	if at := ended.Status.FinishedAt; at != nil && !slices.ContainsFunc(small, func(run *v1alpha1.RecoveryRun) bool { return run.Status.FinishedAt.Before(at) }) {
+	if at := ended.Status.FinishedAt; at != nil && !slices.ContainsFunc(small, func(run *v1beta1.RecoveryRun) bool { return run.Status.FinishedAt.Before(at) }) {
 		t.Errorf("no small run finished before the large one, which has the failure %+v", ended.Status.Failure)
 	}
 	t.Logf("the slowest of %d small runs took %s", *smallPlans, slowest.Round(time.Second))

@@ -11,17 +11,17 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
 
 // CreatePlans creates a plan for each of n overlays. evaluate is their spec.evaluate. No registry is asked for images.
 func (f *Fleet) CreatePlans(ctx context.Context, n int, evaluate map[string]any) error {
-	settings := map[string]any{"images": v1alpha1.ImagesSkip}
+	settings := map[string]any{"images": v1beta1.ImagesSkip}
 	maps.Copy(settings, evaluate)
 	for i := range n {
 		plan := &unstructured.Unstructured{Object: map[string]any{ // an older build has other fields
-			"apiVersion": v1alpha1.GroupVersion.String(), "kind": "RecoveryPlan",
+			"apiVersion": v1beta1.GroupVersion.String(), "kind": "RecoveryPlan",
 			"metadata": map[string]any{"namespace": Namespace, "name": Name(i), "labels": map[string]any{"tier": "dev"}},
 			"spec": map[string]any{
 				"source": map[string]any{"url": f.Git.URL, "ref": map[string]any{"branch": "main"}}, "evaluate": settings,
@@ -36,30 +36,30 @@ func (f *Fleet) CreatePlans(ctx context.Context, n int, evaluate map[string]any)
 }
 
 // Request creates a run for a plan, with the name PLAN-suffix.
-func (f *Fleet) Request(ctx context.Context, plan, suffix string, operation v1alpha1.Operation) error {
-	return f.Client.Create(ctx, &v1alpha1.RecoveryRun{
+func (f *Fleet) Request(ctx context.Context, plan, suffix string, operation v1beta1.Operation) error {
+	return f.Client.Create(ctx, &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: plan + "-" + suffix},
-		Spec: v1alpha1.RecoveryRunSpec{
-			PlanRef:     v1alpha1.PlanReference{Name: plan},
+		Spec: v1beta1.RecoveryRunSpec{
+			PlanRef:     v1beta1.PlanReference{Name: plan},
 			Operation:   operation,
 			RequestedBy: controlplane.Admin.Name,
-			Again:       operation == v1alpha1.OperationRebuild,
+			Again:       operation == v1beta1.OperationRebuild,
 		},
 	})
 }
 
 // Schedule makes the one schedule of all plans rebuild them or tear them down in the next minute.
-func (f *Fleet) Schedule(ctx context.Context, operation v1alpha1.Operation, concurrency int) error {
+func (f *Fleet) Schedule(ctx context.Context, operation v1beta1.Operation, concurrency int) error {
 	next := time.Now().UTC().Add(time.Minute + 3*time.Second)
 	at := func(t time.Time) map[string]any {
 		return map[string]any{"cron": t.Format("4 15 * * *")}
 	}
 	due, other := "rebuild", "teardown"
-	if operation == v1alpha1.OperationTeardown {
+	if operation == v1beta1.OperationTeardown {
 		due, other = other, due
 	}
 	schedule := &unstructured.Unstructured{Object: map[string]any{
-		"apiVersion": v1alpha1.GroupVersion.String(),
+		"apiVersion": v1beta1.GroupVersion.String(),
 		"kind":       "RecoverySchedule",
 		"metadata":   map[string]any{"namespace": Namespace, "name": "nights"},
 		"spec": map[string]any{
@@ -75,10 +75,10 @@ func (f *Fleet) Schedule(ctx context.Context, operation v1alpha1.Operation, conc
 const look = 250 * time.Millisecond
 
 // AwaitRuns waits until holds is true for n runs, and returns those. They must not be changed.
-func (f *Fleet) AwaitRuns(ctx context.Context, n int, holds func(*v1alpha1.RecoveryRun) bool) (found []*v1alpha1.RecoveryRun, err error) {
-	var last *v1alpha1.RecoveryRun
+func (f *Fleet) AwaitRuns(ctx context.Context, n int, holds func(*v1beta1.RecoveryRun) bool) (found []*v1beta1.RecoveryRun, err error) {
+	var last *v1beta1.RecoveryRun
 	err = wait.PollUntilContextCancel(ctx, look, true, func(ctx context.Context) (bool, error) {
-		all := &v1alpha1.RecoveryRunList{}
+		all := &v1beta1.RecoveryRunList{}
 		err := f.Cache.List(ctx, all, client.UnsafeDisableDeepCopy)
 		found = nil
 		for i := range all.Items {
@@ -98,10 +98,10 @@ func (f *Fleet) AwaitRuns(ctx context.Context, n int, holds func(*v1alpha1.Recov
 }
 
 // AwaitPlans waits until holds is true for n plans.
-func (f *Fleet) AwaitPlans(ctx context.Context, n int, holds func(*v1alpha1.RecoveryPlan) bool) error {
-	found, last := 0, &v1alpha1.RecoveryPlan{}
+func (f *Fleet) AwaitPlans(ctx context.Context, n int, holds func(*v1beta1.RecoveryPlan) bool) error {
+	found, last := 0, &v1beta1.RecoveryPlan{}
 	err := wait.PollUntilContextCancel(ctx, look, true, func(ctx context.Context) (bool, error) {
-		all := &v1alpha1.RecoveryPlanList{}
+		all := &v1beta1.RecoveryPlanList{}
 		err := f.Cache.List(ctx, all, client.UnsafeDisableDeepCopy)
 		found = 0
 		for i := range all.Items {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -27,8 +27,8 @@ func Report(objects int) *report.Report {
 	waves := max(1, (objects+perWave-1)/perWave)
 	end := 160 + float64(waves)*12
 	r := &report.Report{
-		Result:       v1alpha1.ResultSucceeded,
-		Operation:    v1alpha1.OperationRebuild,
+		Result:       v1beta1.ResultSucceeded,
+		Operation:    v1beta1.OperationRebuild,
 		Plan:         "shop",
 		Namespace:    "fleet",
 		Run:          "shop-rebuild-7",
@@ -50,14 +50,14 @@ func Report(objects int) *report.Report {
 		},
 		Waves: wavesOf(random, objects, at),
 		Phases: []report.Phase{
-			phase(v1alpha1.PhasePreflight, 0, 3, "manifests and bootstrap Secrets are ready", at),
-			phase(v1alpha1.PhaseApproval, 3, 40, "approved by grace@example.com", at),
-			phase(v1alpha1.PhaseTeardown, 40, 75, "Cluster shop-eu is deleted", at),
-			phase(v1alpha1.PhaseProvision, 75, 140, "Cluster shop-eu has a control plane", at),
-			phase(v1alpha1.PhaseBootstrap, 140, 158, "the API server answers, 3 nodes are Ready", at),
-			phase(v1alpha1.PhaseSecrets, 158, 160, "2 Secrets", at),
-			phase(v1alpha1.PhaseWaves, 160, end, "applied and settled", at),
-			phase(v1alpha1.PhaseVerify, end, end+20, "all objects match, stable for 15s", at),
+			phase(v1beta1.PhasePreflight, 0, 3, "manifests and bootstrap Secrets are ready", at),
+			phase(v1beta1.PhaseApproval, 3, 40, "approved by grace@example.com", at),
+			phase(v1beta1.PhaseTeardown, 40, 75, "Cluster shop-eu is deleted", at),
+			phase(v1beta1.PhaseProvision, 75, 140, "Cluster shop-eu has a control plane", at),
+			phase(v1beta1.PhaseBootstrap, 140, 158, "the API server answers, 3 nodes are Ready", at),
+			phase(v1beta1.PhaseSecrets, 158, 160, "2 Secrets", at),
+			phase(v1beta1.PhaseWaves, 160, end, "applied and settled", at),
+			phase(v1beta1.PhaseVerify, end, end+20, "all objects match, stable for 15s", at),
 		},
 		Verification: &report.Verification{Rendered: objects, Matched: objects, Healthy: objects, StableSeconds: 15},
 	}
@@ -68,7 +68,7 @@ func Report(objects int) *report.Report {
 	return r
 }
 
-func phase(name v1alpha1.Phase, from, to float64, message string, at func(float64) time.Time) report.Phase {
+func phase(name v1beta1.Phase, from, to float64, message string, at func(float64) time.Time) report.Phase {
 	end := at(to)
 	return report.Phase{Name: name, StartedAt: at(from), FinishedAt: &end, Seconds: to - from, Message: message}
 }

@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -16,7 +16,7 @@ var camelCase = regexp.MustCompile(`^[A-Z][A-Za-z0-9]*$`)
 
 // Lint returns the rules that a run's status breaks. Tests check every status that a controller
 // writes.
-func Lint(run *v1alpha1.RecoveryRun) []string {
+func Lint(run *v1beta1.RecoveryRun) []string {
 	l := &linter{run: run}
 	l.conditions()
 	l.phases()
@@ -25,7 +25,7 @@ func Lint(run *v1alpha1.RecoveryRun) []string {
 }
 
 type linter struct {
-	run    *v1alpha1.RecoveryRun
+	run    *v1beta1.RecoveryRun
 	faults []string
 }
 
@@ -65,7 +65,7 @@ func (l *linter) phases() {
 
 func (l *linter) outcome() {
 	s := l.run.Status
-	succeeded := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionSucceeded)
+	succeeded := meta.FindStatusCondition(s.Conditions, v1beta1.ConditionSucceeded)
 	if s.StartedAt != nil {
 		l.check(succeeded != nil, "a started run has no condition Succeeded")
 		l.check(s.Epoch > 0, "a started run has no epoch")
@@ -77,13 +77,13 @@ func (l *linter) outcome() {
 	l.check(succeeded != nil && succeeded.Status != "Unknown", "a finished run has no result")
 	l.check(recovery.Current(l.run) == nil, "a finished run is still in a phase")
 	l.check(s.Waiting == nil, "a finished run waits for %v", s.Waiting)
-	reported := meta.IsStatusConditionFalse(s.Conditions, v1alpha1.ConditionReportStored)
+	reported := meta.IsStatusConditionFalse(s.Conditions, v1beta1.ConditionReportStored)
 	l.check(s.ReportRef != nil || l.run.DeletionTimestamp != nil || reported, "a finished run has no report")
-	l.check((s.Failure == nil) == l.holds(v1alpha1.ConditionSucceeded), "Succeeded and failure contradict each other")
+	l.check((s.Failure == nil) == l.holds(v1beta1.ConditionSucceeded), "Succeeded and failure contradict each other")
 	if s.StartedAt != nil {
 		l.check(!s.FinishedAt.Time.Before(s.StartedAt.Time), "it finished before it started")
 	}
-	if l.holds(v1alpha1.ConditionSucceeded) {
+	if l.holds(v1beta1.ConditionSucceeded) {
 		l.success()
 	}
 }
@@ -95,10 +95,10 @@ func (l *linter) holds(condition string) bool {
 // success checks that a successful run has the proof that its operation requires.
 func (l *linter) success() {
 	s := l.run.Status
-	if l.run.Spec.Operation != v1alpha1.OperationTeardown {
+	if l.run.Spec.Operation != v1beta1.OperationTeardown {
 		standby := s.Failover != nil && s.Failover.Standby // applied and provisioned by an earlier run
-		built := l.holds(v1alpha1.ConditionStateApplied) && l.holds(v1alpha1.ConditionClusterProvisioned)
-		l.check(l.holds(v1alpha1.ConditionVerified) && (standby || built), "it succeeded without being verified, applied and provisioned")
+		built := l.holds(v1beta1.ConditionStateApplied) && l.holds(v1beta1.ConditionClusterProvisioned)
+		l.check(l.holds(v1beta1.ConditionVerified) && (standby || built), "it succeeded without being verified, applied and provisioned")
 		l.check(s.RecoveredAt != nil && !s.RecoveredAt.Time.After(s.FinishedAt.Time), "it succeeded without a recovery time before its end")
 		v := s.Verification
 		complete := v != nil && v.Matched > 0 && v.Matched+v.Skipped == v.Rendered
@@ -109,7 +109,7 @@ func (l *linter) success() {
 		l.check(f != nil && f.Fence != nil && f.Fence.Outcome != "", "a failover succeeded without a result of the fence")
 		l.check(f != nil && f.CommittedAt != nil && f.Epoch > f.FoundEpoch, "a failover succeeded without a new epoch")
 	}
-	if l.run.Spec.Operation == v1alpha1.OperationDrill {
-		l.check(l.holds(v1alpha1.ConditionCleanedUp), "a drill succeeded without cleaning up")
+	if l.run.Spec.Operation == v1beta1.OperationDrill {
+		l.check(l.holds(v1beta1.ConditionCleanedUp), "a drill succeeded without cleaning up")
 	}
 }

@@ -22,8 +22,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/config"
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/api/v1alpha1/crds"
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/v1beta1/crds"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/schedules/controller"
 )
@@ -46,7 +46,7 @@ const parallel = 16
 func New(ctx context.Context, config *rest.Config) (*World, error) {
 	w := &World{Config: rest.CopyConfig(config), Clock: &Clock{}, scheme: runtime.NewScheme()}
 	w.Config.QPS = -1
-	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, v1alpha1.AddToScheme} {
+	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, v1beta1.AddToScheme} {
 		if err := add(w.scheme); err != nil {
 			return nil, err
 		}
@@ -88,29 +88,29 @@ func (w *World) until(ctx context.Context, list client.ObjectList, selected clie
 }
 
 // Plan returns a minimal plan.
-func Plan(name string) *v1alpha1.RecoveryPlan {
-	return &v1alpha1.RecoveryPlan{
+func Plan(name string) *v1beta1.RecoveryPlan {
+	return &v1beta1.RecoveryPlan{
 		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: name},
-		Spec: v1alpha1.RecoveryPlanSpec{
-			Source:  v1alpha1.GitSource{URL: "https://git.example.com/fleet.git"},
-			Cluster: v1alpha1.ClusterTemplate{Name: name, Path: "capi"}, State: []v1alpha1.StatePath{{Path: "state"}},
+		Spec: v1beta1.RecoveryPlanSpec{
+			Source:  v1beta1.GitSource{URL: "https://git.example.com/fleet.git"},
+			Cluster: v1beta1.ClusterTemplate{Name: name, Path: "capi"}, State: []v1beta1.StatePath{{Path: "state"}},
 		},
 	}
 }
 
 // Schedule returns a schedule that deletes a plan's cluster at a cron time, in UTC.
-func Schedule(name string, cron v1alpha1.CronExpression) *v1alpha1.RecoverySchedule {
-	return &v1alpha1.RecoverySchedule{
+func Schedule(name string, cron v1beta1.CronExpression) *v1beta1.RecoverySchedule {
+	return &v1beta1.RecoverySchedule{
 		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: name},
-		Spec: v1alpha1.RecoveryScheduleSpec{
-			PlanRef: &v1alpha1.PlanReference{Name: name}, TimeZone: "UTC",
-			Teardown: &v1alpha1.TeardownTimes{Cron: cron, Notice: v1alpha1.TeardownNotice{Before: &metav1.Duration{}}},
+		Spec: v1beta1.RecoveryScheduleSpec{
+			PlanRef: &v1beta1.PlanReference{Name: name}, TimeZone: "UTC",
+			Teardown: &v1beta1.TeardownTimes{Cron: cron, Notice: v1beta1.TeardownNotice{Before: &metav1.Duration{}}},
 		},
 	}
 }
 
 // Create creates n plans, each with a schedule.
-func (w *World) Create(ctx context.Context, n int, cron v1alpha1.CronExpression) error {
+func (w *World) Create(ctx context.Context, n int, cron v1beta1.CronExpression) error {
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(parallel)
 	for i := range n {
@@ -139,7 +139,7 @@ func (w *World) Start(ctx context.Context) (*Running, error) {
 		return nil, err
 	}
 	err = controller.SetupWithManager(mgr, controller.Options{
-		Clock: w.Clock, Exists: func(context.Context, *v1alpha1.RecoveryPlan) (bool, error) { return true, nil },
+		Clock: w.Clock, Exists: func(context.Context, *v1beta1.RecoveryPlan) (bool, error) { return true, nil },
 	})
 	if err != nil {
 		return nil, err
@@ -158,20 +158,20 @@ func (r *Running) Kill() error {
 
 // Settled waits until n schedules are ready and have computed their next time.
 func (w *World) Settled(ctx context.Context, n int) error {
-	return w.each(ctx, n, func(s *v1alpha1.RecoverySchedule) bool { return s.Status.NextTeardown != nil })
+	return w.each(ctx, n, func(s *v1beta1.RecoverySchedule) bool { return s.Status.NextTeardown != nil })
 }
 
 // Requested waits until n schedules have recorded their run.
 func (w *World) Requested(ctx context.Context, n int) error {
-	return w.each(ctx, n, func(s *v1alpha1.RecoverySchedule) bool {
-		return len(s.Status.Plans) == 1 && s.Status.Plans[0].Teardown != nil && s.Status.Plans[0].Teardown.Outcome == v1alpha1.OutcomeRequested
+	return w.each(ctx, n, func(s *v1beta1.RecoverySchedule) bool {
+		return len(s.Status.Plans) == 1 && s.Status.Plans[0].Teardown != nil && s.Status.Plans[0].Teardown.Outcome == v1beta1.OutcomeRequested
 	})
 }
 
-func (w *World) each(ctx context.Context, n int, is func(*v1alpha1.RecoverySchedule) bool) error {
+func (w *World) each(ctx context.Context, n int, is func(*v1beta1.RecoverySchedule) bool) error {
 	seen := map[string]bool{}
-	return w.until(ctx, &v1alpha1.RecoveryScheduleList{}, client.InNamespace(Namespace), func(e watch.Event) bool {
-		if s, ok := e.Object.(*v1alpha1.RecoverySchedule); ok && is(s) {
+	return w.until(ctx, &v1beta1.RecoveryScheduleList{}, client.InNamespace(Namespace), func(e watch.Event) bool {
+		if s, ok := e.Object.(*v1beta1.RecoverySchedule); ok && is(s) {
 			seen[s.Name] = true
 		}
 		return len(seen) >= n
@@ -215,8 +215,8 @@ func (w *World) Run(ctx context.Context, n int, kill bool) (*Result, error) {
 	w.Clock.Set(due.Add(-lead))
 	result := &Result{Runs: map[string]int{}}
 	seen := map[string]bool{}
-	err = w.until(ctx, &v1alpha1.RecoveryRunList{}, client.InNamespace(Namespace), func(e watch.Event) bool {
-		run, ok := e.Object.(*v1alpha1.RecoveryRun)
+	err = w.until(ctx, &v1beta1.RecoveryRunList{}, client.InNamespace(Namespace), func(e watch.Event) bool {
+		run, ok := e.Object.(*v1beta1.RecoveryRun)
 		if !ok || e.Type != watch.Added || run.Spec.Schedule == nil || !run.Spec.Schedule.Due.Equal(&metav1.MicroTime{Time: due}) {
 			return false
 		}

@@ -1,5 +1,5 @@
 # Rebuilds the cluster "dev" on EC2. See docs/guides/providers/aws.md.
-apiVersion: refloat.dev/v1alpha1
+apiVersion: refloat.dev/v1beta1
 kind: RecoveryPlan
 metadata: {name: dev, namespace: fleet}
 spec:

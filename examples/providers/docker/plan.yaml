@@ -1,5 +1,5 @@
 # Rebuilds the cluster "dev" on Docker. See docs/guides/providers/docker.md.
-apiVersion: refloat.dev/v1alpha1
+apiVersion: refloat.dev/v1beta1
 kind: RecoveryPlan
 metadata: {name: dev, namespace: fleet}
 spec:

@@ -1,5 +1,5 @@
 # Rebuilds the cluster "dev" on OpenStack. See docs/guides/providers/openstack.md.
-apiVersion: refloat.dev/v1alpha1
+apiVersion: refloat.dev/v1beta1
 kind: RecoveryPlan
 metadata: {name: dev, namespace: fleet}
 spec:

@@ -1,6 +1,6 @@
 # The cluster is down at night and on weekends, and ready by eight on workdays. A teardown that would lose
 # data, such as volumes, fails unless the plan allows it: see docs/guides/loss.md.
-apiVersion: refloat.dev/v1alpha1
+apiVersion: refloat.dev/v1beta1
 kind: RecoverySchedule
 metadata: {name: dev-nights, namespace: fleet}
 spec:

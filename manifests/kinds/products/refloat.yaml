@@ -17,7 +17,7 @@ kinds:
       - when: "'refloat.dev/data' in labels"
         why: a run created it to back up or restore data
 ---
-object: {apiVersion: refloat.dev/v1alpha1, kind: RecoveryRun}
+object: {apiVersion: refloat.dev/v1beta1, kind: RecoveryRun}
 want:
   drill: is omitted
 ---

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access/management"
@@ -18,10 +18,10 @@ import (
 
 // ClustersOf returns access to the management cluster of one of the run's clusters, after a check that
 // it is the pinned one. Call it again before each use.
-func (a *Access) ClustersOf(ctx context.Context, run *v1alpha1.RecoveryRun, cluster string) (*capi.Clusters, error) {
+func (a *Access) ClustersOf(ctx context.Context, run *v1beta1.RecoveryRun, cluster string) (*capi.Clusters, error) {
 	named, pinned := failover.ManagedBy(run, cluster)
 	if named != nil && pinned == "" && run.Status.Pinned.Commit != "" {
-		return nil, &capi.NotReadyError{Reason: v1alpha1.ReasonManagementSilent, Message: fmt.Sprintf(
+		return nil, &capi.NotReadyError{Reason: v1beta1.ReasonManagementSilent, Message: fmt.Sprintf(
 			"its management cluster (Secret %s) did not answer when the run started, so its identity is unknown", named.KubeConfig.SecretRef.Name)}
 	}
 	clusters, _, err := a.Managements.Find(ctx, management.Place{Namespace: run.Namespace, Named: named, UID: pinned})
@@ -35,7 +35,7 @@ func (a *Access) ClustersOf(ctx context.Context, run *v1alpha1.RecoveryRun, clus
 
 // Observe reads a cluster that the run works on, without a cache. It also returns the access to its
 // management cluster.
-func (a *Access) Observe(ctx context.Context, run *v1alpha1.RecoveryRun, cluster string) (*capi.Clusters, capi.Observation, error) {
+func (a *Access) Observe(ctx context.Context, run *v1beta1.RecoveryRun, cluster string) (*capi.Clusters, capi.Observation, error) {
 	clusters, err := a.ClustersOf(ctx, run, cluster)
 	if err != nil {
 		return nil, capi.Observation{}, err
@@ -45,7 +45,7 @@ func (a *Access) Observe(ctx context.Context, run *v1alpha1.RecoveryRun, cluster
 }
 
 // ManagementOf returns access to the current management cluster of a plan's cluster.
-func (a *Access) ManagementOf(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*capi.Clusters, error) {
+func (a *Access) ManagementOf(ctx context.Context, plan *v1beta1.RecoveryPlan) (*capi.Clusters, error) {
 	clusters, _, err := a.Managements.Find(ctx, management.PlaceOf(plan))
 	if err != nil {
 		return nil, err
@@ -54,7 +54,7 @@ func (a *Access) ManagementOf(ctx context.Context, plan *v1alpha1.RecoveryPlan) 
 }
 
 // ObservePlan is like Observe, for the cluster of a plan.
-func (a *Access) ObservePlan(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*capi.Clusters, capi.Observation, error) {
+func (a *Access) ObservePlan(ctx context.Context, plan *v1beta1.RecoveryPlan) (*capi.Clusters, capi.Observation, error) {
 	clusters, err := a.ManagementOf(ctx, plan)
 	if err != nil {
 		return nil, capi.Observation{}, err
@@ -65,9 +65,9 @@ func (a *Access) ObservePlan(ctx context.Context, plan *v1alpha1.RecoveryPlan) (
 
 // Located returns the run with the identities of its management clusters, which are pinned after
 // the preflight. That of a cluster that was declared dead may be dead, too.
-func (a *Access) Located(ctx context.Context, run *v1alpha1.RecoveryRun) (*v1alpha1.RecoveryRun, error) {
+func (a *Access) Located(ctx context.Context, run *v1beta1.RecoveryRun) (*v1beta1.RecoveryRun, error) {
 	run = run.DeepCopy()
-	find := func(plan v1alpha1.RecoveryPlanSpec) (types.UID, error) {
+	find := func(plan v1beta1.RecoveryPlanSpec) (types.UID, error) {
 		_, uid, err := a.Managements.Find(ctx, management.Place{Namespace: run.Namespace, Named: plan.Cluster.ManagementCluster})
 		return uid, err
 	}
@@ -86,7 +86,7 @@ func (a *Access) Located(ctx context.Context, run *v1alpha1.RecoveryRun) (*v1alp
 }
 
 // Stamp raises the epoch on a cluster, on whichever management cluster it is.
-func (a *Access) Stamp(ctx context.Context, run *v1alpha1.RecoveryRun, inc *v1alpha1.Incarnation, stamp capi.Stamp) error {
+func (a *Access) Stamp(ctx context.Context, run *v1beta1.RecoveryRun, inc *v1beta1.Incarnation, stamp capi.Stamp) error {
 	clusters, err := a.ClustersOf(ctx, run, inc.Name)
 	if err != nil {
 		return err
@@ -102,8 +102,8 @@ func (a *Access) NeverManagement(
 	if err := clusters.RefuseManagement(ctx, config, kubeSystem); err != nil {
 		return err
 	}
-	var named []v1alpha1.RecoveryPlan
-	page := &v1alpha1.RecoveryPlanList{}
+	var named []v1beta1.RecoveryPlan
+	page := &v1beta1.RecoveryPlanList{}
 	err := a.Pages(ctx, namespace, page, func() {
 		for i := range page.Items {
 			if page.Items[i].Spec.Cluster.ManagementCluster != nil {
@@ -119,7 +119,7 @@ func (a *Access) NeverManagement(
 
 // Live returns access to the plan's cluster, after a check that it is the right one; nil if there
 // is none, it is being deleted or never came up.
-func (a *Access) Live(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*rest.Config, capi.Incarnation, error) {
+func (a *Access) Live(ctx context.Context, plan *v1beta1.RecoveryPlan) (*rest.Config, capi.Incarnation, error) {
 	clusters, obs, err := a.ObservePlan(ctx, plan)
 	if err != nil || !obs.Exists || !obs.DeletingSince.IsZero() {
 		return nil, capi.Incarnation{}, err
@@ -168,7 +168,7 @@ func (a *Access) proven(ctx context.Context, clusters *capi.Clusters, config *re
 
 // Readable returns read-only access to a cluster that is about to be deleted. If a broken cluster
 // does not grant it, the credentials of Cluster API are used, and the note says so.
-func (a *Access) Readable(ctx context.Context, admin *rest.Config, previous *v1alpha1.Incarnation) (target engine.Target, note string) {
+func (a *Access) Readable(ctx context.Context, admin *rest.Config, previous *v1beta1.Incarnation) (target engine.Target, note string) {
 	target = engine.Target{Config: admin}
 	if a.AssumeRole == nil || previous.KubeSystemUID == "" {
 		return target, ""

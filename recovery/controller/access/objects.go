@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -50,9 +50,9 @@ func (a *Access) PlanNamesOf(ctx context.Context, namespace, plan, cluster strin
 
 // SharingPlans returns the other plans for a cluster. It reads the API server, because the cache may not
 // have the latest protection yet.
-func (a *Access) SharingPlans(ctx context.Context, namespace, plan, cluster string) ([]v1alpha1.RecoveryPlan, error) {
-	var sharing []v1alpha1.RecoveryPlan
-	plans := &v1alpha1.RecoveryPlanList{}
+func (a *Access) SharingPlans(ctx context.Context, namespace, plan, cluster string) ([]v1beta1.RecoveryPlan, error) {
+	var sharing []v1beta1.RecoveryPlan
+	plans := &v1beta1.RecoveryPlanList{}
 	collect := func() { sharing = append(sharing, gates.SharingPlans(plans.Items, plan, cluster)...) }
 	err := a.Pages(ctx, namespace, plans, collect, queue.PlansFor(cluster))
 	return sharing, err
@@ -93,19 +93,19 @@ func Optional[T client.Object](ctx context.Context, reader client.Reader, kind s
 }
 
 // Plan returns the plan of the run; nil if it does not exist.
-func (a *Access) Plan(ctx context.Context, run *v1alpha1.RecoveryRun) (*v1alpha1.RecoveryPlan, error) {
+func (a *Access) Plan(ctx context.Context, run *v1beta1.RecoveryRun) (*v1beta1.RecoveryPlan, error) {
 	return a.PlanNamed(ctx, run.Namespace, run.Spec.PlanRef.Name)
 }
 
 // PlanNamed returns a plan by its name; nil if it does not exist.
-func (a *Access) PlanNamed(ctx context.Context, namespace, name string) (*v1alpha1.RecoveryPlan, error) {
-	return Optional(ctx, a.Reader, "plan", client.ObjectKey{Namespace: namespace, Name: name}, &v1alpha1.RecoveryPlan{})
+func (a *Access) PlanNamed(ctx context.Context, namespace, name string) (*v1beta1.RecoveryPlan, error) {
+	return Optional(ctx, a.Reader, "plan", client.ObjectKey{Namespace: namespace, Name: name}, &v1beta1.RecoveryPlan{})
 }
 
 // ClusterOf returns a function that looks up the cluster of a plan in a cache; empty if it has none.
 func ClusterOf(ctx context.Context, cached client.Reader, namespace string) func(plan string) string {
 	return func(name string) string {
-		plan := &v1alpha1.RecoveryPlan{}
+		plan := &v1beta1.RecoveryPlan{}
 		// A cache fails only if the plan is missing.
 		_ = cached.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, plan, client.UnsafeDisableDeepCopy)
 		return plan.Spec.Cluster.Name
@@ -113,13 +113,13 @@ func ClusterOf(ctx context.Context, cached client.Reader, namespace string) func
 }
 
 // Incarnation returns the identity of a cluster that the run pinned.
-func Incarnation(run *v1alpha1.RecoveryRun, pinned *v1alpha1.Incarnation) capi.Incarnation {
+func Incarnation(run *v1beta1.RecoveryRun, pinned *v1beta1.Incarnation) capi.Incarnation {
 	return capi.Incarnation{Namespace: run.Namespace, Name: pinned.Name, UID: pinned.UID}
 }
 
 // RunsOfSides returns the runs that created or deleted one of the run's two clusters, including those of
 // former plans and failovers of other plans. Runs that may have left something are never labeled as past.
-func (a *Access) RunsOfSides(ctx context.Context, run *v1alpha1.RecoveryRun) ([]v1alpha1.RecoveryRun, error) {
+func (a *Access) RunsOfSides(ctx context.Context, run *v1beta1.RecoveryRun) ([]v1beta1.RecoveryRun, error) {
 	incoming, outgoing := recovery.IncomingSide(run), recovery.OutgoingSide(run)
 	clusters, plans := sets.New(incoming.Cluster, outgoing.Cluster), sets.New(incoming.Plan, outgoing.Plan)
 	for cluster := range clusters {
@@ -129,14 +129,14 @@ func (a *Access) RunsOfSides(ctx context.Context, run *v1alpha1.RecoveryRun) ([]
 		}
 		plans.Insert(record.Plans...)
 	}
-	selections := []client.ListOption{queue.Of(v1alpha1.OperationFailover), queue.Of(v1alpha1.OperationFailback)}
+	selections := []client.ListOption{queue.Of(v1beta1.OperationFailover), queue.Of(v1beta1.OperationFailback)}
 	for plan := range plans {
 		selections = append(selections, queue.OfPlan(plan))
 	}
 	seen := map[types.UID]bool{}
-	var others []v1alpha1.RecoveryRun
+	var others []v1beta1.RecoveryRun
 	for _, selected := range selections {
-		found, err := a.RunsThat(ctx, run.Namespace, func(other *v1alpha1.RecoveryRun) bool {
+		found, err := a.RunsThat(ctx, run.Namespace, func(other *v1beta1.RecoveryRun) bool {
 			return !seen[other.UID] && clusters.HasAny(recovery.IncomingSide(other).Cluster, recovery.OutgoingSide(other).Cluster)
 		}, selected, queue.Present())
 		if err != nil {
@@ -152,17 +152,17 @@ func (a *Access) RunsOfSides(ctx context.Context, run *v1alpha1.RecoveryRun) ([]
 
 // RunsOfPlan returns the runs of the same plan that are not past: the latest ones, and those that
 // others need.
-func (a *Access) RunsOfPlan(ctx context.Context, run *v1alpha1.RecoveryRun) ([]v1alpha1.RecoveryRun, error) {
-	every := func(*v1alpha1.RecoveryRun) bool { return true }
+func (a *Access) RunsOfPlan(ctx context.Context, run *v1beta1.RecoveryRun) ([]v1beta1.RecoveryRun, error) {
+	every := func(*v1beta1.RecoveryRun) bool { return true }
 	return a.RunsThat(ctx, run.Namespace, every, queue.OfPlan(run.Spec.PlanRef.Name), queue.Present())
 }
 
 // RunsThat returns the wanted runs among those that the API server selects.
 func (a *Access) RunsThat(
-	ctx context.Context, namespace string, wanted func(*v1alpha1.RecoveryRun) bool, selected ...client.ListOption,
-) ([]v1alpha1.RecoveryRun, error) {
-	var found []v1alpha1.RecoveryRun
-	page := &v1alpha1.RecoveryRunList{}
+	ctx context.Context, namespace string, wanted func(*v1beta1.RecoveryRun) bool, selected ...client.ListOption,
+) ([]v1beta1.RecoveryRun, error) {
+	var found []v1beta1.RecoveryRun
+	page := &v1beta1.RecoveryRunList{}
 	err := a.Pages(ctx, namespace, page, func() {
 		for i := range page.Items {
 			if wanted(&page.Items[i]) {
@@ -174,12 +174,12 @@ func (a *Access) RunsThat(
 }
 
 // Policy returns the policy of a proposal; nil if it does not exist.
-func (a *Access) Policy(ctx context.Context, namespace, name string) (*v1alpha1.FailoverPolicy, error) {
-	return Optional(ctx, a.Reader, "FailoverPolicy", client.ObjectKey{Namespace: namespace, Name: name}, &v1alpha1.FailoverPolicy{})
+func (a *Access) Policy(ctx context.Context, namespace, name string) (*v1beta1.FailoverPolicy, error) {
+	return Optional(ctx, a.Reader, "FailoverPolicy", client.ObjectKey{Namespace: namespace, Name: name}, &v1beta1.FailoverPolicy{})
 }
 
 // Report returns the ConfigMap with the run's report; nil if there is none.
-func (a *Access) Report(ctx context.Context, run *v1alpha1.RecoveryRun) (*corev1.ConfigMap, error) {
+func (a *Access) Report(ctx context.Context, run *v1beta1.RecoveryRun) (*corev1.ConfigMap, error) {
 	key := client.ObjectKey{Namespace: run.Namespace, Name: recovery.ReportName(run)}
 	held, err := Optional(ctx, a.Reader, "ConfigMap", key, &corev1.ConfigMap{})
 	if held != nil && !metav1.IsControlledBy(held, run) {
@@ -189,9 +189,9 @@ func (a *Access) Report(ctx context.Context, run *v1alpha1.RecoveryRun) (*corev1
 }
 
 // AsRun returns a run that has pinned a plan, and is stored nowhere.
-func AsRun(plan *v1alpha1.RecoveryPlan) *v1alpha1.RecoveryRun {
-	run := &v1alpha1.RecoveryRun{}
+func AsRun(plan *v1beta1.RecoveryPlan) *v1beta1.RecoveryRun {
+	run := &v1beta1.RecoveryRun{}
 	run.Namespace, run.Spec.PlanRef.Name = plan.Namespace, plan.Name
-	run.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, Plan: plan.Spec}
+	run.Status.Pinned = &v1beta1.PinnedInputs{PlanUID: plan.UID, Plan: plan.Spec}
 	return run
 }

@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -20,7 +20,7 @@ func StampOf(o recovery.Observation) capi.Stamp {
 // OwnsRun checks with a fresh read that this process still owns the run, and that the run has not
 // failed since.
 func (a *Access) OwnsRun(ctx context.Context, o recovery.Observation) error {
-	run := &v1alpha1.RecoveryRun{}
+	run := &v1beta1.RecoveryRun{}
 	if err := a.Reader.Get(ctx, client.ObjectKeyFromObject(o.Run), run); err != nil {
 		return fmt.Errorf("read run %s before a cluster is changed: %w", o.Run.Name, err)
 	}
@@ -33,9 +33,9 @@ func (a *Access) OwnsRun(ctx context.Context, o recovery.Observation) error {
 
 // OwnedByPlan makes an object be deleted with the plan. It does not block the deletion of the plan,
 // which would need another right.
-func OwnedByPlan(plan *v1alpha1.RecoveryPlan) metav1.OwnerReference {
+func OwnedByPlan(plan *v1beta1.RecoveryPlan) metav1.OwnerReference {
 	return metav1.OwnerReference{
-		APIVersion: v1alpha1.GroupVersion.String(),
+		APIVersion: v1beta1.GroupVersion.String(),
 		Kind:       "RecoveryPlan",
 		Name:       plan.Name,
 		UID:        plan.UID,
@@ -44,6 +44,6 @@ func OwnedByPlan(plan *v1alpha1.RecoveryPlan) metav1.OwnerReference {
 }
 
 // OwnedByRun makes an object be deleted with the run.
-func OwnedByRun(run *v1alpha1.RecoveryRun) metav1.OwnerReference {
-	return *metav1.NewControllerRef(run, v1alpha1.GroupVersion.WithKind("RecoveryRun"))
+func OwnedByRun(run *v1beta1.RecoveryRun) metav1.OwnerReference {
+	return *metav1.NewControllerRef(run, v1beta1.GroupVersion.WithKind("RecoveryRun"))
 }

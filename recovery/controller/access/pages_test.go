@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // paged returns lists page by page, as an API server does.
@@ -21,7 +21,7 @@ type paged struct {
 func (p *paged) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
 	p.t.Helper()
 	scheme := runtime.NewScheme()
-	if err := v1alpha1.AddToScheme(scheme); err != nil {
+	if err := v1beta1.AddToScheme(scheme); err != nil {
 		p.t.Fatal(err)
 	}
 	page := p.pages[0]
@@ -33,13 +33,13 @@ func (p *paged) List(_ context.Context, list client.ObjectList, _ ...client.List
 // TestNoPageIsReadOverAnother reads pages whose objects set different fields at the same position.
 func TestNoPageIsReadOverAnother(t *testing.T) {
 	a := &Access{Reader: &paged{t: t, pages: []string{
-		`{"apiVersion":"refloat.dev/v1alpha1","kind":"HoldList","metadata":{"continue":"more"},"items":[
+		`{"apiVersion":"refloat.dev/v1beta1","kind":"HoldList","metadata":{"continue":"more"},"items":[
 			{"metadata":{"name":"goes","deletionTimestamp":"2026-01-01T00:00:00Z"},"spec":{"planRef":{"name":"dev"},"reason":"an incident"}}]}`,
-		`{"apiVersion":"refloat.dev/v1alpha1","kind":"HoldList","metadata":{},"items":[
+		`{"apiVersion":"refloat.dev/v1beta1","kind":"HoldList","metadata":{},"items":[
 			{"metadata":{"name":"stays"},"spec":{"planRef":{"name":"prod"},"reason":"an audit"}}]}`,
 	}}}
-	var holds []v1alpha1.Hold
-	page := &v1alpha1.HoldList{}
+	var holds []v1beta1.Hold
+	page := &v1beta1.HoldList{}
 	err := a.Pages(t.Context(), "fleet", page, func() { holds = append(holds, page.Items...) })
 	if err != nil || len(holds) != 2 {
 		t.Fatalf("%d holds, %v", len(holds), err)

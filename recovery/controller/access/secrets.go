@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
@@ -22,18 +22,18 @@ import (
 
 // Secret reads a Secret that the plan of the run names. field is where the plan names it, for the
 // message.
-func (a *Access) Secret(ctx context.Context, run *v1alpha1.RecoveryRun, name, field string) (*corev1.Secret, error) {
+func (a *Access) Secret(ctx context.Context, run *v1beta1.RecoveryRun, name, field string) (*corev1.Secret, error) {
 	key := client.ObjectKey{Namespace: run.Namespace, Name: name}
 	found, err := Optional(ctx, a.Reader, "Secret", key, &corev1.Secret{})
 	if err == nil && found == nil {
-		return nil, unlessDestroyed(run, recovery.Faultf(v1alpha1.ReasonSecretNotFound, "Secret %s (%s) does not exist", key, field))
+		return nil, unlessDestroyed(run, recovery.Faultf(v1beta1.ReasonSecretNotFound, "Secret %s (%s) does not exist", key, field))
 	}
 	return found, err
 }
 
 // unlessDestroyed lets a run retry after a fault once the previous cluster is being deleted. Giving
 // up would leave no cluster, and the Secret may come back in time.
-func unlessDestroyed(run *v1alpha1.RecoveryRun, fault *recovery.Fault) error {
+func unlessDestroyed(run *v1beta1.RecoveryRun, fault *recovery.Fault) error {
 	if previous := run.Status.Previous; previous != nil && previous.DeleteRequestedAt != nil {
 		return errors.New(fault.Message)
 	}
@@ -41,7 +41,7 @@ func unlessDestroyed(run *v1alpha1.RecoveryRun, fault *recovery.Fault) error {
 }
 
 // BootstrapSecrets reads the bootstrap Secrets, which Git cannot contain.
-func (a *Access) BootstrapSecrets(ctx context.Context, run *v1alpha1.RecoveryRun) ([]engine.BootstrapSecret, error) {
+func (a *Access) BootstrapSecrets(ctx context.Context, run *v1beta1.RecoveryRun) ([]engine.BootstrapSecret, error) {
 	var secrets []engine.BootstrapSecret
 	var faults *recovery.Fault // all of them, so that a user needs only one more run
 	for i := range run.Status.Pinned.Plan.BootstrapSecrets {
@@ -64,10 +64,10 @@ func (a *Access) BootstrapSecrets(ctx context.Context, run *v1alpha1.RecoveryRun
 }
 
 // BootstrapSecretAt reads one of them.
-func (a *Access) BootstrapSecretAt(ctx context.Context, run *v1alpha1.RecoveryRun, i int) (engine.BootstrapSecret, error) {
+func (a *Access) BootstrapSecretAt(ctx context.Context, run *v1beta1.RecoveryRun, i int) (engine.BootstrapSecret, error) {
 	entry, field := run.Status.Pinned.Plan.BootstrapSecrets[i], fmt.Sprintf("spec.bootstrapSecrets[%d]", i)
 	name := entry.SecretRef.Name
-	if entry.DrillSecretRef != nil && run.Spec.Operation == v1alpha1.OperationDrill {
+	if entry.DrillSecretRef != nil && run.Spec.Operation == v1beta1.OperationDrill {
 		name, field = entry.DrillSecretRef.Name, field+".drillSecretRef"
 	}
 	s, err := a.Secret(ctx, run, name, field)
@@ -75,7 +75,7 @@ func (a *Access) BootstrapSecretAt(ctx context.Context, run *v1alpha1.RecoveryRu
 		return engine.BootstrapSecret{}, err
 	}
 	if len(s.Data) == 0 {
-		fault := recovery.Faultf(v1alpha1.ReasonBootstrapSecretEmpty, "Secret %s/%s (%s) is empty", run.Namespace, s.Name, field)
+		fault := recovery.Faultf(v1beta1.ReasonBootstrapSecretEmpty, "Secret %s/%s (%s) is empty", run.Namespace, s.Name, field)
 		return engine.BootstrapSecret{}, unlessDestroyed(run, fault)
 	}
 	s.Name = entry.SecretRef.Name
@@ -87,7 +87,7 @@ const SigningKeyField = "key.pem"
 
 // SigningKey returns the key for the plan's attestations; nil if it asks for none. The preflight
 // reads it, too, to find an unusable key before anything is deleted.
-func (a *Access) SigningKey(ctx context.Context, run *v1alpha1.RecoveryRun) (*attestation.SigningKey, error) {
+func (a *Access) SigningKey(ctx context.Context, run *v1beta1.RecoveryRun) (*attestation.SigningKey, error) {
 	policy := run.Status.Pinned.Plan.Verify.Attestation
 	if policy == nil {
 		return nil, nil
@@ -99,12 +99,12 @@ func (a *Access) SigningKey(ctx context.Context, run *v1alpha1.RecoveryRun) (*at
 	}
 	text, ok := s.Data[SigningKeyField]
 	if !ok {
-		return nil, recovery.Faultf(v1alpha1.ReasonSigningKeyInvalid,
+		return nil, recovery.Faultf(v1beta1.ReasonSigningKeyInvalid,
 			"Secret %s/%s (%s) has no key %s", run.Namespace, s.Name, field, SigningKeyField)
 	}
 	key, err := attestation.ParseSigningKey(text)
 	if err != nil {
-		return nil, recovery.Faultf(v1alpha1.ReasonSigningKeyInvalid,
+		return nil, recovery.Faultf(v1beta1.ReasonSigningKeyInvalid,
 			"Secret %s/%s (%s) has an invalid %s: %v", run.Namespace, s.Name, field, SigningKeyField, err)
 	}
 	return key, nil
@@ -112,7 +112,7 @@ func (a *Access) SigningKey(ctx context.Context, run *v1alpha1.RecoveryRun) (*at
 
 // BootstrapSecretData returns the contents of the bootstrap Secrets, for definitions that
 // take values or keys from them.
-func (a *Access) BootstrapSecretData(ctx context.Context, run *v1alpha1.RecoveryRun) ([]gitops.BootstrapSecret, error) {
+func (a *Access) BootstrapSecretData(ctx context.Context, run *v1beta1.RecoveryRun) ([]gitops.BootstrapSecret, error) {
 	secrets, err := a.BootstrapSecrets(ctx, run)
 	if err != nil {
 		return nil, err
@@ -125,7 +125,7 @@ func (a *Access) BootstrapSecretData(ctx context.Context, run *v1alpha1.Recovery
 }
 
 // Mirrors returns the mirrors of the plan with their credentials.
-func (a *Access) Mirrors(ctx context.Context, run *v1alpha1.RecoveryRun) ([]gitops.Mirror, error) {
+func (a *Access) Mirrors(ctx context.Context, run *v1beta1.RecoveryRun) ([]gitops.Mirror, error) {
 	var out []gitops.Mirror
 	for i, m := range run.Status.Pinned.Plan.Mirrors {
 		mirror := gitops.Mirror{From: m.From, To: m.To}
@@ -143,7 +143,7 @@ func (a *Access) Mirrors(ctx context.Context, run *v1alpha1.RecoveryRun) ([]gito
 
 // SecretsOfPlan returns the name, type and data of each Secret that the plan of a run names. One that does not
 // exist is left out, because a run needs only some of them.
-func (a *Access) SecretsOfPlan(ctx context.Context, run *v1alpha1.RecoveryRun) (secrets []corev1.Secret, err error) {
+func (a *Access) SecretsOfPlan(ctx context.Context, run *v1beta1.RecoveryRun) (secrets []corev1.Secret, err error) {
 	spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&run.Status.Pinned.Plan)
 	if err != nil {
 		return nil, fmt.Errorf("read the plan: %w", err)

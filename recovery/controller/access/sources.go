@@ -4,13 +4,13 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
 // Source reads every Secret that a source names.
-func (a *Access) Source(ctx context.Context, run *v1alpha1.RecoveryRun, src v1alpha1.GitSource) (engine.Access, error) {
+func (a *Access) Source(ctx context.Context, run *v1beta1.RecoveryRun, src v1beta1.GitSource) (engine.Access, error) {
 	var (
 		found engine.Access
 		err   error
@@ -37,7 +37,7 @@ func (a *Access) Source(ctx context.Context, run *v1alpha1.RecoveryRun, src v1al
 }
 
 func (a *Access) credentials(
-	ctx context.Context, run *v1alpha1.RecoveryRun, ref *v1alpha1.LocalSecretReference, field string,
+	ctx context.Context, run *v1beta1.RecoveryRun, ref *v1beta1.LocalSecretReference, field string,
 ) (source.Auth, error) {
 	if ref == nil {
 		return source.Auth{}, nil

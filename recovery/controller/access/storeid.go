@@ -8,13 +8,13 @@ import (
 	"k8s.io/apimachinery/pkg/util/uuid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 // StoreID returns the identity in the store of a plan's cluster: that of its record, or the one that the record will get.
-func (a *Access) StoreID(ctx context.Context, plan client.ObjectKey, spec v1alpha1.RecoveryPlanSpec) (point.ID, error) {
+func (a *Access) StoreID(ctx context.Context, plan client.ObjectKey, spec v1beta1.RecoveryPlanSpec) (point.ID, error) {
 	record, err := a.readRecord(ctx, plan.Namespace, spec.Cluster.Name)
 	id := record.Spec.StoreID
 	if err == nil && id == "" && spec.Cluster.NameInGit != "" {
@@ -26,7 +26,7 @@ func (a *Access) StoreID(ctx context.Context, plan client.ObjectKey, spec v1alph
 	case id == "": // without a record, the ID has to match nothing
 		return point.NewID(plan.Namespace, record.Name, cmp.Or(record.UID, uuid.NewUUID())), nil
 	case !strings.HasPrefix(id, plan.Namespace+"/"):
-		return "", recovery.Faultf(v1alpha1.ReasonPointUnusable,
+		return "", recovery.Faultf(v1beta1.ReasonPointUnusable,
 			"spec.storeID of ClusterRecord %s/%s is not that of a cluster in its namespace; remove the field", plan.Namespace, record.Name)
 	}
 	return point.ID(id), nil
@@ -34,10 +34,10 @@ func (a *Access) StoreID(ctx context.Context, plan client.ObjectKey, spec v1alph
 
 // formerStoreID returns the ID that a plan's cluster had under an earlier name: that of the plan's newest record. A plan
 // that was renamed or never rebuilt has none. After an attack, the name in Git decides then. The result can be empty.
-func (a *Access) formerStoreID(ctx context.Context, plan client.ObjectKey, spec v1alpha1.RecoveryPlanSpec) (string, error) {
+func (a *Access) formerStoreID(ctx context.Context, plan client.ObjectKey, spec v1beta1.RecoveryPlanSpec) (string, error) {
 	nameInGit := spec.Cluster.NameInGit
-	var newest, original v1alpha1.ClusterRecord
-	page := &v1alpha1.ClusterRecordList{}
+	var newest, original v1beta1.ClusterRecord
+	page := &v1beta1.ClusterRecordList{}
 	err := a.Pages(ctx, plan.Namespace, page, func() {
 		for _, record := range page.Items {
 			if record.Name == nameInGit {

@@ -7,7 +7,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -15,14 +15,14 @@ import (
 
 // Target returns access to the cluster that the run created, after a check that it is the pinned
 // one. Every write repeats the check.
-func (a *Access) Target(ctx context.Context, run *v1alpha1.RecoveryRun, reads ...capi.Role) (engine.Target, error) {
+func (a *Access) Target(ctx context.Context, run *v1beta1.RecoveryRun, reads ...capi.Role) (engine.Target, error) {
 	return a.Reach(ctx, run, *run.Status.Target, capi.RoleApplier, reads...)
 }
 
 // Reach returns access to a pinned cluster with a role, and optionally another role for reads. The
 // credentials of Cluster API are used only to identify the cluster and to request these roles.
 func (a *Access) Reach(
-	ctx context.Context, run *v1alpha1.RecoveryRun, pinned v1alpha1.Incarnation, role capi.Role, reads ...capi.Role,
+	ctx context.Context, run *v1beta1.RecoveryRun, pinned v1beta1.Incarnation, role capi.Role, reads ...capi.Role,
 ) (engine.Target, error) {
 	inc := Incarnation(run, &pinned)
 	clusters, err := a.ClustersOf(ctx, run, inc.Name)
@@ -39,7 +39,7 @@ func (a *Access) Reach(
 			return err
 		}
 		if pinned.KubeSystemUID == "" || health.KubeSystemUID != pinned.KubeSystemUID {
-			return recovery.Faultf(v1alpha1.ReasonIdentityChanged,
+			return recovery.Faultf(v1beta1.ReasonIdentityChanged,
 				"the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s); nothing was written",
 				inc, health.KubeSystemUID, pinned.KubeSystemUID)
 		}
@@ -83,11 +83,11 @@ func ConnectAnyway(ctx context.Context, clusters *capi.Clusters, obs capi.Observ
 // LacksKubeconfig reports whether err means that a Cluster has no kubeconfig Secret.
 func LacksKubeconfig(err error) bool {
 	notReady, ok := errors.AsType[*capi.NotReadyError](err)
-	return ok && notReady.Reason == v1alpha1.ReasonNoKubeconfig
+	return ok && notReady.Reason == v1beta1.ReasonNoKubeconfig
 }
 
 // Denied reports whether a cluster answered but refused the credentials.
 func Denied(err error) bool {
 	var notReady *capi.NotReadyError
-	return errors.As(err, &notReady) && notReady.Reason == v1alpha1.ReasonDenied
+	return errors.As(err, &notReady) && notReady.Reason == v1beta1.ReasonDenied
 }

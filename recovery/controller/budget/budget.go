@@ -13,7 +13,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -25,12 +25,12 @@ type Budgets struct{ *access.Access }
 
 // Read returns the budgets that apply to a run while it is about to delete its cluster. The
 // current labels of all plans for the cluster count.
-func (r *Budgets) Read(ctx context.Context, o recovery.Observation, phase v1alpha1.Phase) ([]recovery.Budget, error) {
+func (r *Budgets) Read(ctx context.Context, o recovery.Observation, phase v1beta1.Phase) ([]recovery.Budget, error) {
 	if !recovery.Deletes(phase) || !gates.NeedsSlot(o.Run) || !recovery.IntentOf(o.Run).Deletes() {
 		return nil, nil
 	}
-	var all []v1alpha1.TeardownBudget
-	page := &v1alpha1.TeardownBudgetList{}
+	var all []v1beta1.TeardownBudget
+	page := &v1beta1.TeardownBudgetList{}
 	err := r.Pages(ctx, o.Run.Namespace, page, func() { all = append(all, page.Items...) })
 	if err != nil || len(all) == 0 {
 		return nil, err
@@ -41,7 +41,7 @@ func (r *Budgets) Read(ctx context.Context, o recovery.Observation, phase v1alph
 		return nil, err
 	}
 	if plan == nil || plan.UID != side.UID {
-		return []recovery.Budget{{Budget: &all[0], Fault: recovery.Faultf(v1alpha1.ReasonBudgetUnknown,
+		return []recovery.Budget{{Budget: &all[0], Fault: recovery.Faultf(v1beta1.ReasonBudgetUnknown,
 			"plan %s no longer exists, so it is unknown whether TeardownBudget %s selects it; the cluster was not deleted",
 			side.Plan, all[0].Name)}}, nil
 	}
@@ -72,13 +72,13 @@ func (r *Budgets) Read(ctx context.Context, o recovery.Observation, phase v1alph
 }
 
 // Facts reads the facts in the order that BudgetFacts requires.
-func (r *Budgets) Facts(ctx context.Context, b *v1alpha1.TeardownBudget) (gates.BudgetFacts, error) {
-	facts := gates.BudgetFacts{Runs: map[types.UID]*v1alpha1.RecoveryRun{}, Clusters: map[string]bool{}}
+func (r *Budgets) Facts(ctx context.Context, b *v1beta1.TeardownBudget) (gates.BudgetFacts, error) {
+	facts := gates.BudgetFacts{Runs: map[types.UID]*v1beta1.RecoveryRun{}, Clusters: map[string]bool{}}
 	for _, slot := range b.Status.Slots {
 		if slot.Finished {
 			continue
 		}
-		run := &v1alpha1.RecoveryRun{}
+		run := &v1beta1.RecoveryRun{}
 		err := r.Reader.Get(ctx, client.ObjectKey{Namespace: b.Namespace, Name: slot.Run}, run)
 		if err != nil && !apierrors.IsNotFound(err) {
 			return facts, fmt.Errorf("read run %s, which has a slot of TeardownBudget %s: %w", slot.Run, b.Name, err)
@@ -92,10 +92,10 @@ func (r *Budgets) Facts(ctx context.Context, b *v1alpha1.TeardownBudget) (gates.
 
 // clustersDown records for the cluster of each plan that a budget selects whether it is down. A
 // cluster that was replaced in a failover counts as down, even if it still exists.
-func (r *Budgets) clustersDown(ctx context.Context, b *v1alpha1.TeardownBudget, down map[string]bool) error {
+func (r *Budgets) clustersDown(ctx context.Context, b *v1beta1.TeardownBudget, down map[string]bool) error {
 	replaced := map[string]bool{} // clusters on this management cluster
-	var far []*v1alpha1.RecoveryPlan
-	plans := &v1alpha1.RecoveryPlanList{}
+	var far []*v1beta1.RecoveryPlan
+	plans := &v1beta1.RecoveryPlanList{}
 	err := r.Pages(ctx, b.Namespace, plans, func() {
 		for i := range plans.Items {
 			p := &plans.Items[i]
@@ -129,14 +129,14 @@ func (r *Budgets) clustersDown(ctx context.Context, b *v1alpha1.TeardownBudget, 
 }
 
 // isReplaced reports whether the cluster of another plan is active in place of the plan's own.
-func isReplaced(p *v1alpha1.RecoveryPlan) bool {
+func isReplaced(p *v1beta1.RecoveryPlan) bool {
 	return p.Status.Active != nil && p.Status.Active.Plan != p.Name
 }
 
 // downElsewhere adds the clusters on other management clusters. What cannot be read counts as down.
 // A management cluster that did not answer is not asked again.
-func (r *Budgets) downElsewhere(ctx context.Context, plans []*v1alpha1.RecoveryPlan, down map[string]bool) error {
-	lost := map[v1alpha1.ManagementCluster]bool{}
+func (r *Budgets) downElsewhere(ctx context.Context, plans []*v1beta1.RecoveryPlan, down map[string]bool) error {
+	lost := map[v1beta1.ManagementCluster]bool{}
 	for _, plan := range plans {
 		cluster := plan.Spec.Cluster.Name
 		down[cluster] = true
@@ -163,7 +163,7 @@ func works(c *clusterv1.Cluster) bool {
 
 func up(stays, made bool, conditions []metav1.Condition) bool {
 	return stays && meta.IsStatusConditionTrue(conditions, clusterv1.ClusterAvailableCondition) &&
-		(!made || meta.IsStatusConditionTrue(conditions, v1alpha1.ConditionGitStateApplied))
+		(!made || meta.IsStatusConditionTrue(conditions, v1beta1.ConditionGitStateApplied))
 }
 
 // TakeSlot adds the run to a budget as counted. If another run was faster, the API server refuses

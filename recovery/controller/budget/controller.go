@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
@@ -23,7 +23,7 @@ const budgetEvery = time.Minute
 func (r *Budgets) SetupWithManager(mgr ctrl.Manager) error {
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named("teardownbudget").
-		For(&v1alpha1.TeardownBudget{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		For(&v1beta1.TeardownBudget{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Complete(r)
 	if err != nil {
 		return fmt.Errorf("set up the controller for budgets: %w", err)
@@ -33,7 +33,7 @@ func (r *Budgets) SetupWithManager(mgr ctrl.Manager) error {
 
 // Reconcile updates the status of one budget.
 func (r *Budgets) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
-	b := &v1alpha1.TeardownBudget{}
+	b := &v1beta1.TeardownBudget{}
 	if err := r.Reader.Get(ctx, request.NamespacedName, b); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}

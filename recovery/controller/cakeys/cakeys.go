@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -33,7 +33,7 @@ const SecretType corev1.SecretType = "refloat.dev/ca-keys"
 
 // Stored returns the CA keys that count for the plan and are stored outside of its cluster;
 // nil if there are none.
-func (s *Store) Stored(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) (*steps.HeldCA, error) {
+func (s *Store) Stored(ctx context.Context, run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation) (*steps.HeldCA, error) {
 	imported, err := s.imported(ctx, run)
 	if err != nil {
 		return nil, err
@@ -59,7 +59,7 @@ func (s *Store) Stored(ctx context.Context, run *v1alpha1.RecoveryRun, previous 
 }
 
 // imported returns the CA keys that a user imported for the plan; nil if there are none.
-func (s *Store) imported(ctx context.Context, run *v1alpha1.RecoveryRun) (*steps.HeldCA, error) {
+func (s *Store) imported(ctx context.Context, run *v1beta1.RecoveryRun) (*steps.HeldCA, error) {
 	key := client.ObjectKey{Namespace: run.Namespace, Name: steps.ImportedName(run.Spec.PlanRef.Name)}
 	held, err := access.Optional(ctx, s.Reader, "Secret", key, &corev1.Secret{})
 	if err != nil || held == nil {
@@ -67,7 +67,7 @@ func (s *Store) imported(ctx context.Context, run *v1alpha1.RecoveryRun) (*steps
 	}
 	owner := metav1.GetControllerOf(held)
 	if held.Type != SecretType || owner == nil || owner.UID != run.Status.Pinned.PlanUID {
-		return nil, recovery.Faultf(v1alpha1.ReasonCAKeysUnknown,
+		return nil, recovery.Faultf(v1beta1.ReasonCAKeysUnknown,
 			"Secret %s does not contain CA keys that were imported for this plan; delete it. "+
 				"To keep the CA keys, import them again: refloat cluster ca import %s FILE --identity KEYS",
 			key, run.Spec.PlanRef.Name)
@@ -76,15 +76,15 @@ func (s *Store) imported(ctx context.Context, run *v1alpha1.RecoveryRun) (*steps
 }
 
 // describe describes stored CA keys, as a run records them.
-func describe(name string, id capi.CAKeys, at time.Time) v1alpha1.KeptCA {
-	return v1alpha1.KeptCA{
+func describe(name string, id capi.CAKeys, at time.Time) v1beta1.KeptCA {
+	return v1beta1.KeptCA{
 		SecretName: name, Parts: slices.Sorted(maps.Keys(id)), KeptAt: metav1.NewMicroTime(at),
 		Fingerprint: steps.Fingerprint(id[string(secret.ClusterCA)][secret.TLSCrtDataName]),
 	}
 }
 
 // Read reads stored CA keys. It returns a Fault if the Secret is gone or was changed.
-func (s *Store) Read(ctx context.Context, run *v1alpha1.RecoveryRun, kept *v1alpha1.KeptCA) (capi.CAKeys, error) {
+func (s *Store) Read(ctx context.Context, run *v1beta1.RecoveryRun, kept *v1beta1.KeptCA) (capi.CAKeys, error) {
 	held := &corev1.Secret{}
 	key := client.ObjectKey{Namespace: run.Namespace, Name: kept.SecretName}
 	err := s.Reader.Get(ctx, key, held)
@@ -94,7 +94,7 @@ func (s *Store) Read(ctx context.Context, run *v1alpha1.RecoveryRun, kept *v1alp
 	id := partsOf(held.Data)
 	now := describe(key.Name, id, kept.KeptAt.Time)
 	if err != nil || held.Type != SecretType || now.Fingerprint != kept.Fingerprint || !slices.Equal(now.Parts, kept.Parts) {
-		return nil, recovery.Faultf(v1alpha1.ReasonCAKeysLost,
+		return nil, recovery.Faultf(v1beta1.ReasonCAKeysLost,
 			"Secret %s with the CA keys of the old cluster is missing or was changed; "+
 				"import the keys from a backup (refloat cluster ca import %s FILE --identity KEYS), or set spec.cluster.ca of the plan to Rotate. "+
 				"Then start another rebuild",
@@ -105,10 +105,10 @@ func (s *Store) Read(ctx context.Context, run *v1alpha1.RecoveryRun, kept *v1alp
 
 // Keep copies the CA keys into a Secret of the run, on this management cluster, and returns what the
 // run has to record. It can be repeated.
-func (s *Store) Keep(ctx context.Context, run *v1alpha1.RecoveryRun, now time.Time) (v1alpha1.KeptCA, error) {
+func (s *Store) Keep(ctx context.Context, run *v1beta1.RecoveryRun, now time.Time) (v1beta1.KeptCA, error) {
 	id, err := s.toKeep(ctx, run)
 	if err != nil {
-		return v1alpha1.KeptCA{}, err
+		return v1beta1.KeptCA{}, err
 	}
 	kept := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{
@@ -117,7 +117,7 @@ func (s *Store) Keep(ctx context.Context, run *v1alpha1.RecoveryRun, now time.Ti
 		Type: SecretType, Data: flat(id),
 	}
 	if err := s.write(ctx, kept); err != nil {
-		return v1alpha1.KeptCA{}, fmt.Errorf("store the CA keys of Cluster %s in Secret %s: %w",
+		return v1beta1.KeptCA{}, fmt.Errorf("store the CA keys of Cluster %s in Secret %s: %w",
 			run.Status.Pinned.Plan.Cluster.Name, kept.Name, withoutContent(err))
 	}
 	return describe(kept.Name, id, now), nil
@@ -125,7 +125,7 @@ func (s *Store) Keep(ctx context.Context, run *v1alpha1.RecoveryRun, now time.Ti
 
 // toKeep returns the CA keys that the preflight found elsewhere, or those of the previous
 // cluster.
-func (s *Store) toKeep(ctx context.Context, run *v1alpha1.RecoveryRun) (capi.CAKeys, error) {
+func (s *Store) toKeep(ctx context.Context, run *v1beta1.RecoveryRun) (capi.CAKeys, error) {
 	if elsewhere := run.Status.CA; elsewhere != nil {
 		return s.Read(ctx, run, elsewhere)
 	}
@@ -133,7 +133,7 @@ func (s *Store) toKeep(ctx context.Context, run *v1alpha1.RecoveryRun) (capi.CAK
 }
 
 // OfCluster returns the CA keys of a live cluster, on whichever management cluster it is.
-func (s *Store) OfCluster(ctx context.Context, run *v1alpha1.RecoveryRun, inc *v1alpha1.Incarnation) (capi.CAKeys, error) {
+func (s *Store) OfCluster(ctx context.Context, run *v1beta1.RecoveryRun, inc *v1beta1.Incarnation) (capi.CAKeys, error) {
 	clusters, err := s.ClustersOf(ctx, run, inc.Name)
 	if err != nil {
 		return nil, err

@@ -11,7 +11,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -28,7 +28,7 @@ const (
 
 // HandOver copies the CA keys of a run into a Secret of the plan, because the run's own is deleted
 // with it.
-func (s *Store) HandOver(ctx context.Context, run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, id capi.CAKeys) error {
+func (s *Store) HandOver(ctx context.Context, run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan, id capi.CAKeys) error {
 	kept := run.Status.CA
 	left := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{
@@ -53,7 +53,7 @@ func (s *Store) HandOver(ctx context.Context, run *v1alpha1.RecoveryRun, plan *v
 
 // handedOver returns the run that left CA keys to the plan when it was deleted; empty if there is
 // none.
-func (s *Store) handedOver(ctx context.Context, run *v1alpha1.RecoveryRun) ([]v1alpha1.RecoveryRun, error) {
+func (s *Store) handedOver(ctx context.Context, run *v1beta1.RecoveryRun) ([]v1beta1.RecoveryRun, error) {
 	key := client.ObjectKey{Namespace: run.Namespace, Name: steps.HandedOnName(run.Spec.PlanRef.Name)}
 	held, err := access.Optional(ctx, s.Reader, "Secret", key, &corev1.Secret{})
 	if err != nil || held == nil {
@@ -62,16 +62,16 @@ func (s *Store) handedOver(ctx context.Context, run *v1alpha1.RecoveryRun) ([]v1
 	plan, a := run.Status.Pinned.PlanUID, held.Annotations
 	at, err := time.Parse(time.RFC3339Nano, a[annotationKeptAt])
 	if owner := metav1.GetControllerOf(held); err != nil || held.Type != SecretType || owner == nil || owner.UID != plan {
-		return nil, recovery.Faultf(v1alpha1.ReasonCAKeysUnknown,
+		return nil, recovery.Faultf(v1beta1.ReasonCAKeysUnknown,
 			"Secret %s does not contain CA keys that a run of this plan saved; delete it", key)
 	}
 	kept := describe(held.Name, partsOf(held.Data), at)
-	return []v1alpha1.RecoveryRun{steps.HandedOn(a[annotationKeptBy], held.UID, plan, types.UID(a[annotationKeptOf]), kept)}, nil
+	return []v1beta1.RecoveryRun{steps.HandedOn(a[annotationKeptBy], held.UID, plan, types.UID(a[annotationKeptOf]), kept)}, nil
 }
 
 // RemoveHandedOver removes the Secret that a deleted run left to the plan, once a run has a newer copy. If
 // that fails, it is deleted with the plan.
-func (s *Store) RemoveHandedOver(ctx context.Context, run *v1alpha1.RecoveryRun) {
+func (s *Store) RemoveHandedOver(ctx context.Context, run *v1beta1.RecoveryRun) {
 	left := &corev1.Secret{}
 	err := s.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: steps.HandedOnName(run.Spec.PlanRef.Name)}, left)
 	if err == nil && left.Type == SecretType && s.Clusters.Destroyer != nil {

@@ -10,20 +10,20 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // Export calls OfPlan with the rights of a user.
-func Export(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan) (id capi.CAKeys, from string, err error) {
+func Export(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan) (id capi.CAKeys, from string, err error) {
 	return (&Store{access.ForUser(c, "")}).OfPlan(ctx, plan)
 }
 
 // OfPlan returns the CA keys of a plan's cluster, or those that the next cluster would get. from says
 // which.
-func (s *Store) OfPlan(ctx context.Context, plan *v1alpha1.RecoveryPlan) (id capi.CAKeys, from string, err error) {
+func (s *Store) OfPlan(ctx context.Context, plan *v1beta1.RecoveryPlan) (id capi.CAKeys, from string, err error) {
 	clusters, obs, err := s.ObservePlan(ctx, plan)
 	if err != nil {
 		return nil, "", err
@@ -46,7 +46,7 @@ func (s *Store) OfPlan(ctx context.Context, plan *v1alpha1.RecoveryPlan) (id cap
 
 // Import stores CA keys for the next cluster of a plan, instead of those that were imported
 // before, and returns the name of the Secret. It is deleted with the plan.
-func Import(ctx context.Context, c client.Client, plan *v1alpha1.RecoveryPlan, id capi.CAKeys) (string, error) {
+func Import(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, id capi.CAKeys) (string, error) {
 	held := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: plan.Namespace, Name: steps.ImportedName(plan.Name),

@@ -9,7 +9,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -19,8 +19,8 @@ import (
 const expireAtOnce = 50
 
 // expired returns the old runs to delete.
-func (s *Store) expired(ctx context.Context, plan *v1alpha1.RecoveryPlan) []*v1alpha1.RecoveryRun {
-	finished := func(run *v1alpha1.RecoveryRun) bool { return run.Status.FinishedAt != nil }
+func (s *Store) expired(ctx context.Context, plan *v1beta1.RecoveryPlan) []*v1beta1.RecoveryRun {
+	finished := func(run *v1beta1.RecoveryRun) bool { return run.Status.FinishedAt != nil }
 	all, err := s.RunsThat(ctx, plan.Namespace, finished, queue.OfPlan(plan.Name))
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "cannot list old runs; none is deleted")
@@ -31,8 +31,8 @@ func (s *Store) expired(ctx context.Context, plan *v1alpha1.RecoveryPlan) []*v1a
 }
 
 // LabelPast labels the runs that no controller needs any more, so that the caches omit them.
-func (s *Store) LabelPast(ctx context.Context, plan *v1alpha1.RecoveryPlan) error {
-	seen := &v1alpha1.RecoveryRunList{}
+func (s *Store) LabelPast(ctx context.Context, plan *v1beta1.RecoveryPlan) error {
+	seen := &v1beta1.RecoveryRunList{}
 	err := s.Client.List(ctx, seen, client.InNamespace(plan.Namespace), queue.OfPlan(plan.Name), queue.Present(), client.UnsafeDisableDeepCopy)
 	if err != nil {
 		return fmt.Errorf("list the finished runs of plan %s: %w", plan.Name, err)
@@ -49,12 +49,12 @@ func (s *Store) LabelPast(ctx context.Context, plan *v1alpha1.RecoveryPlan) erro
 
 // removeOld deletes runs with their reports. The end of a run does not depend on that: what fails
 // is tried again when the next one ends.
-func (s *Store) removeOld(ctx context.Context, plan *v1alpha1.RecoveryPlan, old []*v1alpha1.RecoveryRun) {
+func (s *Store) removeOld(ctx context.Context, plan *v1beta1.RecoveryPlan, old []*v1beta1.RecoveryRun) {
 	if len(old) == 0 {
 		return
 	}
 	// Their names become free, so the record of the cluster has to keep them for as long as it can.
-	if err := s.ChangeClusterRecord(ctx, plan.Namespace, plan.Spec.Cluster.Name, func(record *v1alpha1.ClusterRecordSpec) error {
+	if err := s.ChangeClusterRecord(ctx, plan.Namespace, plan.Spec.Cluster.Name, func(record *v1beta1.ClusterRecordSpec) error {
 		for _, run := range old {
 			gates.Remember(record, run)
 		}

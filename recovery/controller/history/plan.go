@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -18,22 +18,22 @@ import (
 )
 
 // Informed reports whether the plan's status has the result of this run, or of a later one.
-func Informed(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan) bool {
+func Informed(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan) bool {
 	if run.Status.FinishedAt == nil || plan == nil || run.Status.Pinned == nil || plan.UID != run.Status.Pinned.PlanUID {
 		return true
 	}
-	has := func(last *v1alpha1.LastRun) bool {
+	has := func(last *v1beta1.LastRun) bool {
 		return last != nil && (last.UID == run.UID || last.FinishedAt.After(resultAt(run)))
 	}
-	if recovery.Entered(run, v1alpha1.PhaseKeep) != nil && run.Status.Failure == nil {
+	if recovery.Entered(run, v1beta1.PhaseKeep) != nil && run.Status.Failure == nil {
 		return has(recovery.LastDrill(plan))
 	}
 	return has(plan.Status.LastRun)
 }
 
 // resultAt returns when a finished run had its result. Other runs can begin and end while a drill keeps its copy.
-func resultAt(run *v1alpha1.RecoveryRun) time.Time {
-	if keep := recovery.Entered(run, v1alpha1.PhaseKeep); keep != nil {
+func resultAt(run *v1beta1.RecoveryRun) time.Time {
+	if keep := recovery.Entered(run, v1beta1.PhaseKeep); keep != nil {
 		return keep.StartedAt.Time
 	}
 	return run.Status.FinishedAt.Time
@@ -41,7 +41,7 @@ func resultAt(run *v1alpha1.RecoveryRun) time.Time {
 
 // informStandby writes the result and the new recovery point into the plan that took over. It also removes
 // the failed commit from that plan, if the failover brought that commit up.
-func (s *Store) informStandby(ctx context.Context, run *v1alpha1.RecoveryRun, result *v1alpha1.LastRun) error {
+func (s *Store) informStandby(ctx context.Context, run *v1beta1.RecoveryRun, result *v1beta1.LastRun) error {
 	if !recovery.FailsOver(run) || run.Status.RecoveredAt == nil {
 		return nil
 	}
@@ -56,7 +56,7 @@ func (s *Store) informStandby(ctx context.Context, run *v1alpha1.RecoveryRun, re
 	if plan.Name != run.Spec.PlanRef.Name { // InformPlan lists those of the run's own plan
 		s.ListPoints(ctx, plan)
 		newer := plan.Status.LastRun == nil || !plan.Status.LastRun.FinishedAt.After(resultAt(run))
-		if newer && result.Result == v1alpha1.ResultSucceeded {
+		if newer && result.Result == v1beta1.ResultSucceeded {
 			plan.Status.LastRun, plan.Status.LastDrill = result, result
 		}
 	}
@@ -73,7 +73,7 @@ func (s *Store) informStandby(ctx context.Context, run *v1alpha1.RecoveryRun, re
 func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
 	plan, status := o.Plan.DeepCopy(), o.Run.Status
 	before := plan.Status.LastRun
-	plan.Status.LastRun = &v1alpha1.LastRun{
+	plan.Status.LastRun = &v1beta1.LastRun{
 		Name:       o.Run.Name,
 		UID:        o.Run.UID,
 		Operation:  o.Run.Spec.Operation,

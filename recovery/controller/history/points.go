@@ -8,7 +8,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -23,7 +23,7 @@ const (
 
 // ListPoints copies the newest recovery points into the status of a plan, because users have no access to
 // the store. If the store does not answer, the list stays as it is.
-func (s *Store) ListPoints(ctx context.Context, plan *v1alpha1.RecoveryPlan) {
+func (s *Store) ListPoints(ctx context.Context, plan *v1beta1.RecoveryPlan) {
 	if s.Points == nil {
 		return
 	}
@@ -42,7 +42,7 @@ func (s *Store) ListPoints(ctx context.Context, plan *v1alpha1.RecoveryPlan) {
 	plan.Status.Points = nil
 	problems, copied := 0, false
 	for _, e := range entries {
-		if len(plan.Status.Points) == v1alpha1.ListedPoints {
+		if len(plan.Status.Points) == v1beta1.ListedPoints {
 			break
 		}
 		if e.IsCopy() && copied { // one for each night would push out the verified points
@@ -60,7 +60,7 @@ func (s *Store) ListPoints(ctx context.Context, plan *v1alpha1.RecoveryPlan) {
 			p.Problem = text.Shorten(e.Err.Error(), recovery.MaxWaiting)
 		}
 		// The store does not know what became of a point.
-		if i := slices.IndexFunc(before, func(known v1alpha1.RecoveryPoint) bool { return known.Name == p.Name }); i >= 0 {
+		if i := slices.IndexFunc(before, func(known v1beta1.RecoveryPoint) bool { return known.Name == p.Name }); i >= 0 {
 			p.DeletedAt, p.FailedIn = before[i].DeletedAt, before[i].FailedIn
 		}
 		plan.Status.Points = append(plan.Status.Points, p)

@@ -11,7 +11,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -24,7 +24,7 @@ import (
 const annotationFinishedAt = "refloat.dev/finished-at"
 
 // StoredReport returns the state of the report in its ConfigMap.
-func (s *Store) StoredReport(ctx context.Context, run *v1alpha1.RecoveryRun) (recovery.StoredReport, error) {
+func (s *Store) StoredReport(ctx context.Context, run *v1beta1.RecoveryRun) (recovery.StoredReport, error) {
 	held, err := s.Report(ctx, run)
 	if err != nil || held == nil {
 		return recovery.StoredReport{}, err
@@ -54,7 +54,7 @@ func (s *Store) StoreFinal(ctx context.Context, o recovery.Observation) error {
 }
 
 // final returns the report of a run that finishes at a time.
-func (s *Store) final(ctx context.Context, run *v1alpha1.RecoveryRun, held *corev1.ConfigMap, at time.Time) *report.Report {
+func (s *Store) final(ctx context.Context, run *v1beta1.RecoveryRun, held *corev1.ConfigMap, at time.Time) *report.Report {
 	run = run.DeepCopy()
 	recovery.RecordFinish(run, at)
 	earlier := earlierIn(held)
@@ -64,8 +64,8 @@ func (s *Store) final(ctx context.Context, run *v1alpha1.RecoveryRun, held *core
 
 // earlierRuns returns the earlier runs of the plan, from the cache. If they cannot be read, the report
 // has no history.
-func (s *Store) earlierRuns(ctx context.Context, run *v1alpha1.RecoveryRun) []report.Past {
-	all := &v1alpha1.RecoveryRunList{}
+func (s *Store) earlierRuns(ctx context.Context, run *v1beta1.RecoveryRun) []report.Past {
+	all := &v1beta1.RecoveryRunList{}
 	err := s.Client.List(ctx, all, client.InNamespace(run.Namespace), queue.OfPlan(run.Spec.PlanRef.Name), client.UnsafeDisableDeepCopy)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "cannot list earlier runs; the report has no comparison with them")
@@ -75,7 +75,7 @@ func (s *Store) earlierRuns(ctx context.Context, run *v1alpha1.RecoveryRun) []re
 }
 
 // Archive writes the final report of a run to the store, where it outlives the run.
-func (s *Store) Archive(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+func (s *Store) Archive(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	held, err := s.Report(ctx, run)
 	if err != nil {
 		return err
@@ -96,7 +96,7 @@ func (s *Store) Archive(ctx context.Context, run *v1alpha1.RecoveryRun) error {
 }
 
 // StoreInterim adds details to the report of a run that has not finished.
-func (s *Store) StoreInterim(ctx context.Context, run *v1alpha1.RecoveryRun, add func(*report.Report)) error {
+func (s *Store) StoreInterim(ctx context.Context, run *v1beta1.RecoveryRun, add func(*report.Report)) error {
 	held, err := s.Report(ctx, run)
 	if err != nil {
 		return err
@@ -125,7 +125,7 @@ func earlierIn(held *corev1.ConfigMap) *report.Report {
 // write creates the report, or replaces the held one. The API server refuses it if that one
 // changed. Without a key, the report is not signed.
 func (s *Store) write(
-	ctx context.Context, run *v1alpha1.RecoveryRun, held *corev1.ConfigMap,
+	ctx context.Context, run *v1beta1.RecoveryRun, held *corev1.ConfigMap,
 	content *report.Report, key *attestation.SigningKey, finishedAt string,
 ) error {
 	data, err := content.BinaryData(ctx, key)

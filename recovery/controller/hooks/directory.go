@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -23,7 +23,7 @@ const switchManager = "refloat-switch"
 func (c *Caller) CheckDirectories(ctx context.Context, namespace string, directories map[string][]capi.Source) error {
 	for name, objects := range directories {
 		if len(objects) == 0 {
-			return recovery.Faultf(v1alpha1.ReasonSwitchInvalid, "the directory of switch %s has no objects (spec.failover.switch)", name)
+			return recovery.Faultf(v1beta1.ReasonSwitchInvalid, "the directory of switch %s has no objects (spec.failover.switch)", name)
 		}
 		if err := c.dryRunAll(ctx, namespace, objects); err != nil {
 			return err
@@ -87,14 +87,14 @@ func (c *Caller) applyOne(
 	case err == nil:
 		return u.GetResourceVersion(), nil
 	case apierrors.IsConflict(err) && apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict):
-		return "", recovery.Faultf(v1alpha1.ReasonSwitchInvalid,
+		return "", recovery.Faultf(v1beta1.ReasonSwitchInvalid,
 			"%s has fields of another field manager: %s; leave them to field manager %s",
 			what, oneLine(err), switchManager)
 	case apierrors.IsForbidden(err):
-		return "", recovery.Faultf(v1alpha1.ReasonSwitchInvalid,
+		return "", recovery.Faultf(v1beta1.ReasonSwitchInvalid,
 			"cannot write %s: %s; allow refloat-applier to create and patch it", what, oneLine(err))
 	case apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
-		return "", recovery.Faultf(v1alpha1.ReasonSwitchInvalid, "the management cluster rejects %s: %s", what, oneLine(err))
+		return "", recovery.Faultf(v1beta1.ReasonSwitchInvalid, "the management cluster rejects %s: %s", what, oneLine(err))
 	}
 	return "", fmt.Errorf("apply %s: %w", what, err)
 }
@@ -105,7 +105,7 @@ func (c *Caller) checkAllowed(src capi.Source, namespace string) error {
 	u := src.Object
 	gvk := u.GroupVersionKind()
 	no := func(format string, args ...any) error {
-		return recovery.Faultf(v1alpha1.ReasonSwitchInvalid, "%s: %s %s %s", src.From, gvk.Kind, u.GetName(), fmt.Sprintf(format, args...))
+		return recovery.Faultf(v1beta1.ReasonSwitchInvalid, "%s: %s %s %s", src.From, gvk.Kind, u.GetName(), fmt.Sprintf(format, args...))
 	}
 	mapping, err := c.Clusters.Client.RESTMapper().RESTMapping(gvk.GroupKind(), gvk.Version)
 	switch {
@@ -119,7 +119,7 @@ func (c *Caller) checkAllowed(src capi.Source, namespace string) error {
 		return no("is in namespace %s; a switch can only write to the plan's namespace %s", u.GetNamespace(), namespace)
 	case u.GetName() == "":
 		return no("has no metadata.name")
-	case gvk.Group == v1alpha1.GroupVersion.Group, strings.HasSuffix("."+gvk.Group, ".cluster.x-k8s.io"),
+	case gvk.Group == v1beta1.GroupVersion.Group, strings.HasSuffix("."+gvk.Group, ".cluster.x-k8s.io"),
 		gvk.Group == "rbac.authorization.k8s.io", gvk.Group == "coordination.k8s.io",
 		gvk.Group == "" && gvk.Kind != "ConfigMap" && gvk.Kind != "Service":
 		return no("is not allowed in a switch; use DNS records, Services or ConfigMaps")

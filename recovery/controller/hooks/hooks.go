@@ -9,7 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -80,21 +80,21 @@ func (c *Caller) Call(ctx context.Context, o recovery.Observation, call *recover
 	}
 	answer, err := c.Post(ctx, m)
 	if refused, ok := errors.AsType[httpclient.Refusal](err); ok && !recovery.AskedUnfenced(o.Run) {
-		return "", recovery.Faultf(v1alpha1.ReasonHookFailed, "hook %s: %s", call.Name, refused)
+		return "", recovery.Faultf(v1beta1.ReasonHookFailed, "hook %s: %s", call.Name, refused)
 	}
 	return answer, err
 }
 
-func (c *Caller) bodyOf(ctx context.Context, run *v1alpha1.RecoveryRun, call *recovery.Call) Body {
+func (c *Caller) bodyOf(ctx context.Context, run *v1beta1.RecoveryRun, call *recovery.Call) Body {
 	f, from := recovery.Hooked(run), run.Status.Previous
 	if old := recovery.Isolated(run); old != nil && run.Status.Rehearsal == nil { // the plan replaces its own cluster
-		f, from = &v1alpha1.FailoverRecord{From: recovery.OutgoingSide(run), To: recovery.IncomingSide(run)}, old
+		f, from = &v1beta1.FailoverRecord{From: recovery.OutgoingSide(run), To: recovery.IncomingSide(run)}, old
 		f.From.Cluster = old.Name
 		if plan, err := c.Plan(ctx, run); err == nil && plan != nil && plan.Status.Active != nil {
 			f.Epoch = plan.Status.Active.Epoch
 		}
 	}
-	side := func(s v1alpha1.FailoverSide, inc *v1alpha1.Incarnation) hookSide {
+	side := func(s v1beta1.FailoverSide, inc *v1beta1.Incarnation) hookSide {
 		if inc == nil {
 			return hookSide{Plan: s.Plan, Cluster: s.Cluster}
 		}
@@ -124,7 +124,7 @@ func (c *Caller) bodyOf(ctx context.Context, run *v1alpha1.RecoveryRun, call *re
 }
 
 // CheckSecrets checks that the Secret of every hook exists, because after the fence it is too late.
-func (c *Caller) CheckSecrets(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+func (c *Caller) CheckSecrets(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	for _, call := range failover.AllCalls(run.Status.Failover) {
 		if ref := call.Hook.SecretRef; ref != nil {
 			if _, err := c.Secret(ctx, run, ref.Name, "spec.failover, hook "+call.Name); err != nil {

@@ -6,7 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/hub"
@@ -49,7 +49,7 @@ func (c *Caller) CallHub(ctx context.Context, o recovery.Observation, task recov
 // HubMessage returns the message for the hook of a hub, with its credentials. sender is the first
 // part of its idempotency key.
 func (c *Caller) HubMessage(
-	ctx context.Context, run *v1alpha1.RecoveryRun, hook v1alpha1.Hook, sender string, body HubBody,
+	ctx context.Context, run *v1beta1.RecoveryRun, hook v1beta1.Hook, sender string, body HubBody,
 ) (httpclient.Message, error) {
 	m := httpclient.Message{
 		URL:     hook.URL,

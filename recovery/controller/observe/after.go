@@ -9,8 +9,8 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/api/v1alpha1/planorder"
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/v1beta1/planorder"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/failover"
@@ -23,15 +23,15 @@ const otherLook = 5 * time.Second
 // others reads the plans that a queued run has to wait for because of spec.after. It reads the cache, because a watch
 // reports runs in the order of their creation.
 func (r *Observer) others(ctx context.Context, o *recovery.Observation) error {
-	own := slices.DeleteFunc([]*v1alpha1.RecoveryPlan{o.Sides.To, o.Plan}, func(p *v1alpha1.RecoveryPlan) bool { return p == nil })
+	own := slices.DeleteFunc([]*v1beta1.RecoveryPlan{o.Sides.To, o.Plan}, func(p *v1beta1.RecoveryPlan) bool { return p == nil })
 	if o.Run.Spec.Rehearses != nil && o.Sides.From != nil {
 		own = append(own, o.Sides.From)
 	}
-	down := o.Run.Spec.Operation == v1alpha1.OperationTeardown
-	if o.Plan == nil || !down && !slices.ContainsFunc(own, func(p *v1alpha1.RecoveryPlan) bool { return len(p.Spec.After) > 0 }) {
+	down := o.Run.Spec.Operation == v1beta1.OperationTeardown
+	if o.Plan == nil || !down && !slices.ContainsFunc(own, func(p *v1beta1.RecoveryPlan) bool { return len(p.Spec.After) > 0 }) {
 		return nil
 	}
-	plans, runs, policies := &v1alpha1.RecoveryPlanList{}, &v1alpha1.RecoveryRunList{}, &v1alpha1.FailoverPolicyList{}
+	plans, runs, policies := &v1beta1.RecoveryPlanList{}, &v1beta1.RecoveryRunList{}, &v1beta1.FailoverPolicyList{}
 	list := func(into client.ObjectList, selected ...client.ListOption) error {
 		if err := r.Client.List(ctx, into, append(selected, client.InNamespace(o.Run.Namespace), client.UnsafeDisableDeepCopy)...); err != nil {
 			return fmt.Errorf("find the plans to wait for: %w", err)
@@ -61,21 +61,21 @@ func (r *Observer) others(ctx context.Context, o *recovery.Observation) error {
 
 // awaited returns the plans in the first spec.after among those of a run, or for a teardown the plans that name it. A
 // standby with its own list does not wait for the region that it replaces.
-func awaited(name string, own []*v1alpha1.RecoveryPlan, all []v1alpha1.RecoveryPlan, down bool) (names []string) {
-	if i := slices.IndexFunc(own, func(p *v1alpha1.RecoveryPlan) bool { return len(p.Spec.After) > 0 }); i >= 0 && !down {
+func awaited(name string, own []*v1beta1.RecoveryPlan, all []v1beta1.RecoveryPlan, down bool) (names []string) {
+	if i := slices.IndexFunc(own, func(p *v1beta1.RecoveryPlan) bool { return len(p.Spec.After) > 0 }); i >= 0 && !down {
 		for _, ref := range own[i].Spec.After {
 			names = append(names, ref.Name)
 		}
 	}
 	if down {
-		served := []v1alpha1.PlanReference{{Name: name}} // and the plans that have failed over to it
+		served := []v1beta1.PlanReference{{Name: name}} // and the plans that have failed over to it
 		for i := range all {
 			if active := all[i].Status.Active; active != nil && active.Plan == name {
-				served = append(served, v1alpha1.PlanReference{Name: all[i].Name})
+				served = append(served, v1beta1.PlanReference{Name: all[i].Name})
 			}
 		}
 		for i := range all {
-			follows := slices.ContainsFunc(all[i].Spec.After, func(ref v1alpha1.PlanReference) bool { return slices.Contains(served, ref) })
+			follows := slices.ContainsFunc(all[i].Spec.After, func(ref v1beta1.PlanReference) bool { return slices.Contains(served, ref) })
 			if follows && !all[i].Temporary() {
 				names = append(names, all[i].Name)
 			}
@@ -83,20 +83,20 @@ func awaited(name string, own []*v1alpha1.RecoveryPlan, all []v1alpha1.RecoveryP
 	}
 	slices.Sort(names)
 	return slices.DeleteFunc(slices.Compact(names), func(name string) bool {
-		return slices.ContainsFunc(own, func(p *v1alpha1.RecoveryPlan) bool { return p.Name == name })
+		return slices.ContainsFunc(own, func(p *v1beta1.RecoveryPlan) bool { return p.Name == name })
 	})
 }
 
 func (r *Observer) other(
 	ctx context.Context,
-	waiting *v1alpha1.RecoveryRun,
+	waiting *v1beta1.RecoveryRun,
 	name string,
-	plans []v1alpha1.RecoveryPlan,
-	runs []v1alpha1.RecoveryRun,
-	policies []v1alpha1.FailoverPolicy,
+	plans []v1beta1.RecoveryPlan,
+	runs []v1beta1.RecoveryRun,
+	policies []v1beta1.FailoverPolicy,
 ) recovery.OtherPlan {
-	named := func(name string) *v1alpha1.RecoveryPlan {
-		if i := slices.IndexFunc(plans, func(p v1alpha1.RecoveryPlan) bool { return p.Name == name }); i >= 0 {
+	named := func(name string) *v1beta1.RecoveryPlan {
+		if i := slices.IndexFunc(plans, func(p v1beta1.RecoveryPlan) bool { return p.Name == name }); i >= 0 {
 			return &plans[i]
 		}
 		return nil
@@ -106,7 +106,7 @@ func (r *Observer) other(
 		return recovery.OtherPlan{Name: name, Missing: true}
 	}
 	other := recovery.OtherPlan{Name: name}
-	if waiting.Spec.Operation != v1alpha1.OperationTeardown {
+	if waiting.Spec.Operation != v1beta1.OperationTeardown {
 		plan = cmp.Or(named(serving(plan, runs)), plan)
 	}
 	for i := range runs {
@@ -126,7 +126,7 @@ func (r *Observer) other(
 }
 
 // serving returns the plan whose cluster has the users of a plan. A failover sends them there before it commits.
-func serving(plan *v1alpha1.RecoveryPlan, runs []v1alpha1.RecoveryRun) string {
+func serving(plan *v1beta1.RecoveryPlan, runs []v1beta1.RecoveryRun) string {
 	for i := range runs {
 		run := &runs[i]
 		if run.Spec.PlanRef.Name == plan.Name && recovery.FailsOver(run) && len(run.Finalizers) > 0 && recovery.RecoveredAt(run) != nil {
@@ -139,7 +139,7 @@ func serving(plan *v1alpha1.RecoveryPlan, runs []v1alpha1.RecoveryRun) string {
 	return plan.Name
 }
 
-func (r *Observer) clusterOf(ctx context.Context, plan *v1alpha1.RecoveryPlan) (cluster recovery.Cluster) {
+func (r *Observer) clusterOf(ctx context.Context, plan *v1beta1.RecoveryPlan) (cluster recovery.Cluster) {
 	ctx, cancel := context.WithTimeout(ctx, otherLook)
 	defer cancel()
 	_, obs, err := r.ObservePlan(ctx, plan)

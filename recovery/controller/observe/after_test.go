@@ -6,11 +6,11 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 func TestAwaited(t *testing.T) {
-	var all []v1alpha1.RecoveryPlan
+	var all []v1beta1.RecoveryPlan
 	if err := yaml.UnmarshalStrict([]byte(`
 - {metadata: {name: eu-shop}, spec: {after: [{name: eu-shared}]}}
 - {metadata: {name: us-shop}, spec: {after: [{name: us-shared}]}}
@@ -22,13 +22,13 @@ func TestAwaited(t *testing.T) {
 	}
 	for what, test := range map[string]struct {
 		name string
-		own  []*v1alpha1.RecoveryPlan
+		own  []*v1beta1.RecoveryPlan
 		down bool
 		want []string
 	}{
-		"a standby with its own list":     {"eu-shop", []*v1alpha1.RecoveryPlan{&all[1], &all[0]}, false, []string{"us-shared"}},
-		"a standby without one":           {"eu-shop", []*v1alpha1.RecoveryPlan{&all[2], &all[0]}, false, []string{"eu-shared"}},
-		"a teardown of an active standby": {"us-shared", []*v1alpha1.RecoveryPlan{&all[3]}, true, []string{"eu-shop", "us-shop"}},
+		"a standby with its own list":     {"eu-shop", []*v1beta1.RecoveryPlan{&all[1], &all[0]}, false, []string{"us-shared"}},
+		"a standby without one":           {"eu-shop", []*v1beta1.RecoveryPlan{&all[2], &all[0]}, false, []string{"eu-shared"}},
+		"a teardown of an active standby": {"us-shared", []*v1beta1.RecoveryPlan{&all[3]}, true, []string{"eu-shop", "us-shop"}},
 	} {
 		if got := awaited(test.name, test.own, all, test.down); !slices.Equal(got, test.want) {
 			t.Errorf("%s waits for %v, want %v", what, got, test.want)

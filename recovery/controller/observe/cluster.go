@@ -7,7 +7,7 @@ import (
 
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -16,7 +16,7 @@ import (
 
 // Fenced is like ClustersOf, but first sets the epoch on the cluster if that failed when this process
 // claimed the run. An earlier process may still have a deletion on its way.
-func (r *Observer) Fenced(ctx context.Context, run *v1alpha1.RecoveryRun, inc *v1alpha1.Incarnation) (*capi.Clusters, error) {
+func (r *Observer) Fenced(ctx context.Context, run *v1beta1.RecoveryRun, inc *v1beta1.Incarnation) (*capi.Clusters, error) {
 	clusters, err := r.ClustersOf(ctx, run, inc.Name)
 	epoch := r.Claims.Of(run.UID)
 	if err != nil || epoch == 0 || !r.Claims.Unfenced(run.UID, inc.Name) {
@@ -31,7 +31,7 @@ func (r *Observer) Fenced(ctx context.Context, run *v1alpha1.RecoveryRun, inc *v
 
 // lastLedger returns the last known external resources of a cluster that is gone and was not
 // drained.
-func (r *Observer) lastLedger(ctx context.Context, run *v1alpha1.RecoveryRun, inc *v1alpha1.Incarnation) (*v1alpha1.OutsideLedger, error) {
+func (r *Observer) lastLedger(ctx context.Context, run *v1beta1.RecoveryRun, inc *v1beta1.Incarnation) (*v1beta1.OutsideLedger, error) {
 	if inc.UID == "" || !steps.Ledgerless(inc) {
 		return nil, nil //nolint:nilnil // nothing is asked
 	}
@@ -45,12 +45,12 @@ func (r *Observer) lastLedger(ctx context.Context, run *v1alpha1.RecoveryRun, in
 	return nil, nil //nolint:nilnil // nothing is known
 }
 
-func (r *Observer) cluster(ctx context.Context, run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) (recovery.Cluster, error) {
+func (r *Observer) cluster(ctx context.Context, run *v1beta1.RecoveryRun, phase v1beta1.Phase) (recovery.Cluster, error) {
 	pinned := run.Status.Target
-	if recovery.Deletes(phase) || phase == v1alpha1.PhaseApproval {
+	if recovery.Deletes(phase) || phase == v1beta1.PhaseApproval {
 		pinned = run.Status.Previous
 	}
-	if pinned == nil || phase == v1alpha1.PhasePreflight {
+	if pinned == nil || phase == v1beta1.PhasePreflight {
 		return recovery.Cluster{}, nil
 	}
 	clusters, err := r.Fenced(ctx, run, pinned)
@@ -66,14 +66,14 @@ func (r *Observer) cluster(ctx context.Context, run *v1alpha1.RecoveryRun, phase
 	}
 	cluster := recovery.Cluster{Observation: obs}
 	switch phase {
-	case v1alpha1.PhaseTeardown, v1alpha1.PhaseCleanup, v1alpha1.PhaseFence:
+	case v1beta1.PhaseTeardown, v1beta1.PhaseCleanup, v1beta1.PhaseFence:
 		err = r.remains(ctx, clusters, &cluster, access.Incarnation(run, pinned))
 		if err == nil && !cluster.Exists && recovery.Deletes(phase) {
 			cluster.Ledger, err = r.lastLedger(ctx, run, pinned)
 		}
-	case v1alpha1.PhaseBootstrap:
+	case v1beta1.PhaseBootstrap:
 		err = healthOf(ctx, clusters, &cluster, run)
-	case v1alpha1.PhaseProvision, v1alpha1.PhaseVerify:
+	case v1beta1.PhaseProvision, v1beta1.PhaseVerify:
 		r.trouble(ctx, clusters, &cluster)
 	}
 	return cluster, err
@@ -81,8 +81,8 @@ func (r *Observer) cluster(ctx context.Context, run *v1alpha1.RecoveryRun, phase
 
 // toleratesSilence reports whether the run continues although the management cluster does not answer: a
 // failover does, because both may be in the region that is lost.
-func toleratesSilence(run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) bool {
-	return phase == v1alpha1.PhaseFence || phase == v1alpha1.PhaseApproval && recovery.FailsOver(run)
+func toleratesSilence(run *v1beta1.RecoveryRun, phase v1beta1.Phase) bool {
+	return phase == v1beta1.PhaseFence || phase == v1beta1.PhaseApproval && recovery.FailsOver(run)
 }
 
 // blockedAfter is how long a deletion may take before Refloat looks for what blocks it. That takes one
@@ -116,7 +116,7 @@ func (r *Observer) trouble(ctx context.Context, clusters *capi.Clusters, cluster
 	}
 }
 
-func healthOf(ctx context.Context, clusters *capi.Clusters, cluster *recovery.Cluster, run *v1alpha1.RecoveryRun) error {
+func healthOf(ctx context.Context, clusters *capi.Clusters, cluster *recovery.Cluster, run *v1beta1.RecoveryRun) error {
 	target := run.Status.Target
 	if !cluster.Exists || cluster.UID != target.UID {
 		return nil

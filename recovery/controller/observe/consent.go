@@ -10,8 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/v1beta1/admission"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/decide"
@@ -21,7 +21,7 @@ import (
 
 // objections reads what can stop the run before its deletion is sent, which is later than the
 // deletion is recorded.
-func (r *Observer) objections(ctx context.Context, o *recovery.Observation, phase v1alpha1.Phase) error {
+func (r *Observer) objections(ctx context.Context, o *recovery.Observation, phase v1beta1.Phase) error {
 	run := o.Run
 	o.Run = decide.Unrecorded(*o)
 	defer func() { o.Run = run }()
@@ -35,10 +35,10 @@ func (r *Observer) objections(ctx context.Context, o *recovery.Observation, phas
 }
 
 // consent reads what users say about the deletion that the run is about to send.
-func (r *Observer) consent(ctx context.Context, o *recovery.Observation, phase v1alpha1.Phase) error {
+func (r *Observer) consent(ctx context.Context, o *recovery.Observation, phase v1beta1.Phase) error {
 	previous := o.Run.Status.Previous
-	asks := phase == v1alpha1.PhaseApproval || phase == v1alpha1.PhaseFence && recovery.AskedUnfenced(o.Run)
-	begun := previous == nil && phase != v1alpha1.PhaseFence || previous != nil && previous.DeleteRequestedAt != nil
+	asks := phase == v1beta1.PhaseApproval || phase == v1beta1.PhaseFence && recovery.AskedUnfenced(o.Run)
+	begun := previous == nil && phase != v1beta1.PhaseFence || previous != nil && previous.DeleteRequestedAt != nil
 	if !asks && (!recovery.Deletes(phase) || begun) {
 		return nil
 	}
@@ -64,7 +64,7 @@ func (r *Observer) consent(ctx context.Context, o *recovery.Observation, phase v
 // namespace.
 func (r *Observer) holds(ctx context.Context, o *recovery.Observation, cluster string, planNames map[string]bool) error {
 	for _, in := range slices.Compact([]string{o.Run.Namespace, cmp.Or(r.System, o.Run.Namespace)}) {
-		holds := &v1alpha1.HoldList{}
+		holds := &v1beta1.HoldList{}
 		err := r.Pages(ctx, in, holds, func() {
 			for _, hold := range holds.Items {
 				if hold.Covers(o.Run.Namespace, planNames) || hold.Namespace == o.Run.Namespace && hold.Spec.Cluster == cluster {
@@ -80,7 +80,7 @@ func (r *Observer) holds(ctx context.Context, o *recovery.Observation, cluster s
 }
 
 func (r *Observer) approvals(ctx context.Context, o *recovery.Observation) error {
-	approvals := &v1alpha1.RunApprovalList{}
+	approvals := &v1beta1.RunApprovalList{}
 	return r.Pages(ctx, o.Run.Namespace, approvals, func() {
 		for _, approval := range approvals.Items {
 			if approval.Spec.RunRef.Name == o.Run.Name {
@@ -107,21 +107,21 @@ func (r *Observer) schedule(ctx context.Context, o *recovery.Observation) error 
 
 // scheduleOf returns the schedule of a run, which must not be changed; nil if there is none. Its status grows with the
 // number of its plans, so the cache is used if it has the current spec, or if it leaves the run in the queue.
-func (r *Observer) scheduleOf(ctx context.Context, o *recovery.Observation) (*v1alpha1.RecoverySchedule, error) {
-	by, schedule := o.Run.Spec.Schedule, &v1alpha1.RecoverySchedule{}
+func (r *Observer) scheduleOf(ctx context.Context, o *recovery.Observation) (*v1beta1.RecoverySchedule, error) {
+	by, schedule := o.Run.Spec.Schedule, &v1beta1.RecoverySchedule{}
 	key := client.ObjectKey{Namespace: o.Run.Namespace, Name: by.Name}
 	if r.Client.Get(ctx, key, schedule, client.UnsafeDisableDeepCopy) == nil && schedules.Unwanted(by, schedule, o.Plan) == "" {
 		if o.Behind != "" {
 			return schedule, nil
 		}
 		live := &metav1.PartialObjectMetadata{}
-		live.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("RecoverySchedule"))
+		live.SetGroupVersionKind(v1beta1.GroupVersion.WithKind("RecoverySchedule"))
 		found := r.Reader.Get(ctx, key, live) == nil
 		if found && live.UID == schedule.UID && live.Generation == schedule.Generation && live.DeletionTimestamp == nil {
 			return schedule, nil
 		}
 	}
-	schedule = &v1alpha1.RecoverySchedule{}
+	schedule = &v1beta1.RecoverySchedule{}
 	if err := r.Reader.Get(ctx, key, schedule); err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}

@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/schedules"
@@ -17,19 +17,19 @@ import (
 // TestStaleScheduleDecidesNothing checks that the cache can only leave a run in the queue. It neither starts nor withdraws one.
 func TestStaleScheduleDecidesNothing(t *testing.T) {
 	scheme := runtime.NewScheme()
-	if err := v1alpha1.AddToScheme(scheme); err != nil {
+	if err := v1beta1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)
 	}
-	type change func(*v1alpha1.RecoverySchedule)
+	type change func(*v1beta1.RecoverySchedule)
 	holding := func(edit change) client.Client {
-		s := &v1alpha1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Name: "nightly", UID: "first", Generation: 1}}
-		s.Spec.PlanRef = &v1alpha1.PlanReference{Name: "dev"}
+		s := &v1beta1.RecoverySchedule{ObjectMeta: metav1.ObjectMeta{Name: "nightly", UID: "first", Generation: 1}}
+		s.Spec.PlanRef = &v1beta1.PlanReference{Name: "dev"}
 		edit(s)
 		return fake.NewClientBuilder().WithScheme(scheme).WithObjects(s).Build()
 	}
-	same := func(*v1alpha1.RecoverySchedule) {}
-	suspended := func(s *v1alpha1.RecoverySchedule) { s.Spec.Suspend, s.Generation = true, 2 }
-	deleting := func(s *v1alpha1.RecoverySchedule) {
+	same := func(*v1beta1.RecoverySchedule) {}
+	suspended := func(s *v1beta1.RecoverySchedule) { s.Spec.Suspend, s.Generation = true, 2 }
+	deleting := func(s *v1beta1.RecoverySchedule) {
 		s.DeletionTimestamp, s.Finalizers = new(metav1.Now()), []string{metav1.FinalizerDeleteDependents}
 	}
 	for name, test := range map[string]struct {
@@ -42,12 +42,12 @@ func TestStaleScheduleDecidesNothing(t *testing.T) {
 		"resumed, far in the queue":   {cached: suspended, live: same, behind: "another run"},
 		"suspended, far in the queue": {cached: same, live: suspended, behind: "another run"},
 		"being deleted":               {cached: same, live: deleting, want: "was deleted"},
-		"deleted":                     {cached: same, live: func(s *v1alpha1.RecoverySchedule) { s.Name = "other" }, want: "was deleted"},
-		"created again":               {cached: same, live: func(s *v1alpha1.RecoverySchedule) { s.UID = "second" }, want: "was deleted"},
+		"deleted":                     {cached: same, live: func(s *v1beta1.RecoverySchedule) { s.Name = "other" }, want: "was deleted"},
+		"created again":               {cached: same, live: func(s *v1beta1.RecoverySchedule) { s.UID = "second" }, want: "was deleted"},
 	} {
 		r := &Observer{Access: &access.Access{Client: holding(test.cached), Reader: holding(test.live)}}
-		o := &recovery.Observation{Run: &v1alpha1.RecoveryRun{}, Plan: &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "dev"}}, Behind: test.behind}
-		o.Run.Spec.Schedule = &v1alpha1.ScheduledTime{Name: "nightly", UID: "first"}
+		o := &recovery.Observation{Run: &v1beta1.RecoveryRun{}, Plan: &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "dev"}}, Behind: test.behind}
+		o.Run.Spec.Schedule = &v1beta1.ScheduledTime{Name: "nightly", UID: "first"}
 		schedule, err := r.scheduleOf(t.Context(), o)
 		if got := schedules.Unwanted(o.Run.Spec.Schedule, schedule, o.Plan); err != nil || got != test.want {
 			t.Errorf("%s: got %q, %v; want %q", name, got, err, test.want)

@@ -13,7 +13,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/serverclock"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -63,7 +63,7 @@ var ErrElsewhere = errors.New("the run belongs to another shard")
 // Read observes a run. With an error, the observation has the parts that could be read.
 func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Observation, error) {
 	o := recovery.Observation{
-		Run:          &v1alpha1.RecoveryRun{},
+		Run:          &v1beta1.RecoveryRun{},
 		Now:          r.Clock.Now(),
 		ClocksDiffer: serverclock.Difference(r.Clock),
 		Demand:       r.Demand,
@@ -113,7 +113,7 @@ func (r *Observer) handBackBlockers(ctx context.Context, o *recovery.Observation
 }
 
 // underWay reads what a phase needs.
-func (r *Observer) underWay(ctx context.Context, o *recovery.Observation, phase v1alpha1.Phase) (err error) {
+func (r *Observer) underWay(ctx context.Context, o *recovery.Observation, phase v1beta1.Phase) (err error) {
 	if o.MoreUrgent, err = r.MoreUrgent(ctx, o.Run); err != nil {
 		return err
 	}
@@ -134,9 +134,9 @@ func (r *Observer) underWay(ctx context.Context, o *recovery.Observation, phase 
 // marked returns a plan of the run that was marked as compromised after the start. The plan of a failover's old
 // cluster counts while that cluster can still be kept, and if the standby trusts the same repository. Before a
 // deletion and at the end, which has no phase, the cache is not enough.
-func (r *Observer) marked(ctx context.Context, run *v1alpha1.RecoveryRun, phase v1alpha1.Phase) (string, error) {
+func (r *Observer) marked(ctx context.Context, run *v1beta1.RecoveryRun, phase v1beta1.Phase) (string, error) {
 	var reader client.Reader = r.Client
-	pinned := map[string]v1alpha1.RecoveryPlanSpec{recovery.IncomingSide(run).Plan: run.Status.Pinned.Plan}
+	pinned := map[string]v1beta1.RecoveryPlanSpec{recovery.IncomingSide(run).Plan: run.Status.Pinned.Plan}
 	p, from := run.Status.Previous, recovery.OutgoingPlan(run)
 	whole := p != nil && p.DeleteRequestedAt == nil && recovery.IntentOf(run).Deletes()
 	if whole || !recovery.AfterAttack(run) && engine.IsRepository(from.Source, run.Status.Pinned.Plan.Source.URL) {
@@ -146,7 +146,7 @@ func (r *Observer) marked(ctx context.Context, run *v1alpha1.RecoveryRun, phase 
 		reader = r.Reader
 	}
 	for _, name := range slices.Sorted(maps.Keys(pinned)) {
-		plan := &v1alpha1.RecoveryPlan{}
+		plan := &v1beta1.RecoveryPlan{}
 		if err := reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: name}, plan); client.IgnoreNotFound(err) != nil {
 			return "", fmt.Errorf("read plan %s: %w", name, err)
 		}
@@ -159,8 +159,8 @@ func (r *Observer) marked(ctx context.Context, run *v1alpha1.RecoveryRun, phase 
 
 // drillsForAnother reports whether a run drills a plan that is temporary, gone, or a second plan for its cluster.
 // Its recovery point would become the one that the real cluster falls back to.
-func (r *Observer) drillsForAnother(ctx context.Context, run *v1alpha1.RecoveryRun) (bool, error) {
-	if run.Spec.Operation != v1alpha1.OperationDrill || !recovery.NeedsPoint(run) {
+func (r *Observer) drillsForAnother(ctx context.Context, run *v1beta1.RecoveryRun) (bool, error) {
+	if run.Spec.Operation != v1beta1.OperationDrill || !recovery.NeedsPoint(run) {
 		return false, nil
 	}
 	plan, err := r.Plan(ctx, run)
@@ -210,7 +210,7 @@ func (r *Observer) queued(ctx context.Context, o *recovery.Observation) (err err
 		}
 	}
 	if gates.MayBeOld(o.Run, o.Plan) {
-		plans := &v1alpha1.RecoveryPlanList{}
+		plans := &v1beta1.RecoveryPlanList{}
 		if err = r.Pages(ctx, o.Run.Namespace, plans, func() { o.Restored = o.Restored || gates.AnyRestored(plans.Items) }); err != nil {
 			return err
 		}
@@ -241,14 +241,14 @@ func (r *Observer) planAndLocks(ctx context.Context, o *recovery.Observation) (e
 
 // MoreUrgent returns the run that a drill has to yield to. It reads the cache, because a watch
 // reports new runs. A shard does not have those, so the coordinator tells it.
-func (r *Observer) MoreUrgent(ctx context.Context, run *v1alpha1.RecoveryRun) (string, error) {
-	if run.Spec.Operation != v1alpha1.OperationDrill || run.Status.StartedAt == nil {
+func (r *Observer) MoreUrgent(ctx context.Context, run *v1beta1.RecoveryRun) (string, error) {
+	if run.Spec.Operation != v1beta1.OperationDrill || run.Status.StartedAt == nil {
 		return "", nil
 	}
 	if r.Role.IsShard() {
 		return run.Annotations[shard.AnnotationYield], nil
 	}
-	all := &v1alpha1.RecoveryRunList{}
+	all := &v1beta1.RecoveryRunList{}
 	if err := r.Client.List(ctx, all, client.InNamespace(run.Namespace), queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
 		return "", fmt.Errorf("list more urgent runs: %w", err)
 	}
@@ -256,7 +256,7 @@ func (r *Observer) MoreUrgent(ctx context.Context, run *v1alpha1.RecoveryRun) (s
 }
 
 // shardFor returns where a run of a plan will be carried out. A run for an outage does not wait for a shard.
-func (r *Observer) shardFor(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan) (s recovery.Shard) {
+func (r *Observer) shardFor(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan) (s recovery.Shard) {
 	if r.Role.Coordinates() && plan != nil {
 		switch name := shard.Of(plan); {
 		case r.Role.Has(name) && !r.ShardDown(name):

@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -72,7 +72,7 @@ func (r *Observer) revived(ctx context.Context, o *recovery.Observation) {
 
 // oldSide returns how the old cluster of a failover answers. If its management cluster did not
 // answer at the start, the cluster is not pinned: it is read but never touched.
-func (r *Observer) oldSide(ctx context.Context, run *v1alpha1.RecoveryRun) (why string, whole bool) {
+func (r *Observer) oldSide(ctx context.Context, run *v1beta1.RecoveryRun) (why string, whole bool) {
 	previous, nodes := run.Status.Previous, recovery.MinReadyNodes(run.Status.Failover.FromPlan)
 	named, pinned := failover.ManagedBy(run, previous.Name)
 	clusters, _, err := r.Managements.Find(ctx, management.Place{Namespace: run.Namespace, Named: named, UID: pinned})
@@ -91,7 +91,7 @@ func (r *Observer) oldSide(ctx context.Context, run *v1alpha1.RecoveryRun) (why 
 }
 
 // outage checks whether the outage that caused a run is over, before the run deletes anything.
-func (r *Observer) outage(ctx context.Context, o *recovery.Observation, phase v1alpha1.Phase) error {
+func (r *Observer) outage(ctx context.Context, o *recovery.Observation, phase v1beta1.Phase) error {
 	intent := recovery.IntentOf(o.Run)
 	if proposal := o.Run.Spec.Proposal; proposal != nil {
 		policy, err := r.Policy(ctx, o.Run.Namespace, proposal.PolicyRef.Name)
@@ -114,7 +114,7 @@ func (r *Observer) outage(ctx context.Context, o *recovery.Observation, phase v1
 
 // answers returns how a cluster answers that is about to be deleted as dead; empty if it does not.
 // It asks again because this process may have been frozen since the last check.
-func (r *Observer) answers(ctx context.Context, run *v1alpha1.RecoveryRun) string {
+func (r *Observer) answers(ctx context.Context, run *v1beta1.RecoveryRun) string {
 	previous := run.Status.Previous
 	if previous == nil || previous.UID == "" {
 		return ""

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -38,7 +38,7 @@ func (r *Observer) turn(ctx context.Context, o recovery.Observation) (string, er
 	if t.taken == nil {
 		t.taken = map[types.UID]time.Time{}
 	}
-	all := &v1alpha1.RecoveryRunList{}
+	all := &v1beta1.RecoveryRunList{}
 	if err := r.Client.List(ctx, all, queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
 		return "", fmt.Errorf("list the runs that wait: %w", err)
 	}
@@ -55,7 +55,7 @@ func (r *Observer) turn(ctx context.Context, o recovery.Observation) (string, er
 }
 
 // drop frees the places of runs that have started. Other places are freed after turnLasts.
-func (t *turns) drop(unfinished []v1alpha1.RecoveryRun, now time.Time) {
+func (t *turns) drop(unfinished []v1beta1.RecoveryRun, now time.Time) {
 	for i := range unfinished {
 		if unfinished[i].Status.StartedAt != nil {
 			delete(t.taken, unfinished[i].UID)

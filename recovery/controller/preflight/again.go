@@ -4,14 +4,14 @@ import (
 	"context"
 	"slices"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 )
 
 // CheckAgain repeats the checks with the pinned manifests after a wait, for example for an approval.
 // It returns the findings also with an error.
-func (c *Checker) CheckAgain(ctx context.Context, run *v1alpha1.RecoveryRun, m *rendering.Result) (*Findings, error) {
+func (c *Checker) CheckAgain(ctx context.Context, run *v1beta1.RecoveryRun, m *rendering.Result) (*Findings, error) {
 	f := &Findings{
 		Manifests: m,
 		Previous:  run.Status.Previous.DeepCopy(),
@@ -40,14 +40,14 @@ func (c *Checker) CheckAgain(ctx context.Context, run *v1alpha1.RecoveryRun, m *
 
 // stillCreatable finds a Secret, a right or a provider that is gone, and a plan that now forbids the
 // deletion.
-func (c *Checker) stillCreatable(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) stillCreatable(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	run = run.DeepCopy()
 	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
 	if err != nil {
 		return err
 	}
-	if plan != nil && recovery.IntentOf(run).Deletes() && plan.Spec.Teardown.Policy == v1alpha1.TeardownForbidden {
-		return recovery.Faultf(v1alpha1.ReasonTeardownForbidden,
+	if plan != nil && recovery.IntentOf(run).Deletes() && plan.Spec.Teardown.Policy == v1beta1.TeardownForbidden {
+		return recovery.Faultf(v1beta1.ReasonTeardownForbidden,
 			"plan %s now forbids deleting Cluster %s (spec.teardown.policy); nothing was deleted",
 			plan.Name, f.Previous.Name)
 	}

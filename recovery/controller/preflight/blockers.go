@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -14,14 +14,14 @@ import (
 
 // findBlockers checks the commit of a run like refloat check. All other checks of that command are already
 // part of the preflight.
-func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) findBlockers(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	intent := recovery.IntentOf(run)
 	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
 	if err != nil {
 		return err
 	}
 	if plan == nil {
-		return recovery.Faultf(v1alpha1.ReasonPlanNotFound,
+		return recovery.Faultf(v1beta1.ReasonPlanNotFound,
 			"plan %s was deleted during the preflight; nothing else was deleted. Create the plan, then start another run",
 			recovery.IncomingSide(run).Plan)
 	}
@@ -49,7 +49,7 @@ func (c *Checker) findBlockers(ctx context.Context, run *v1alpha1.RecoveryRun, f
 
 // leftBy reports whether the previous cluster is still as a failed run left it. Once Git has changed, it may have
 // been fixed, so that blockers count again.
-func (f *Findings) leftBy(failed *v1alpha1.FailedCommit) bool {
+func (f *Findings) leftBy(failed *v1beta1.FailedCommit) bool {
 	if failed == nil || f.Previous == nil || failed.ClusterUID == "" {
 		return false
 	}
@@ -58,11 +58,11 @@ func (f *Findings) leftBy(failed *v1alpha1.FailedCommit) bool {
 
 func deniedAgain(err error) bool {
 	refused, ok := errors.AsType[*capi.RefusedError](err)
-	return ok && refused.Reason == v1alpha1.ReasonDeniedAgain
+	return ok && refused.Reason == v1beta1.ReasonDeniedAgain
 }
 
 // noBlockers refuses to delete a cluster that may work if there are blockers.
-func (*Checker) noBlockers(_ context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (*Checker) noBlockers(_ context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	fault, note := gates.JudgeBlockers(run, f.atStake(), f.Blockers)
 	if fault != nil {
 		return fault

@@ -4,14 +4,14 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // caAsPlanned checks that the next cluster gets the keys that spec.cluster.ca asks for.
-func (c *Checker) caAsPlanned(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) caAsPlanned(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	if steps.KeepsCAKeys(run) {
 		return c.caKeepable(ctx, run, f)
 	}
@@ -31,7 +31,7 @@ func (c *Checker) caAsPlanned(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 
 // caKeepable checks in the preflight that the CA keys can be kept. It also finds stored ones,
 // if the new cluster does not get those of the previous cluster.
-func (c *Checker) caKeepable(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) caKeepable(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	if err := f.Manifests.Cluster.HoldsCAKeys(); err != nil {
 		return err
 	}
@@ -46,14 +46,14 @@ func (c *Checker) caKeepable(ctx context.Context, run *v1alpha1.RecoveryRun, f *
 		id, err := c.CAKeys.OfCluster(ctx, run, f.Previous)
 		f.caDates = caDates(f.Previous.Name, id)
 		return err
-	case run.Spec.Operation == v1alpha1.OperationRebuild:
+	case run.Spec.Operation == v1beta1.OperationRebuild:
 		f.Notes = append(f.Notes, "there are no CA keys to keep; the new cluster gets new ones")
 	}
 	return nil
 }
 
 // caFits takes stored CA keys, if they still exist and nothing blocks them.
-func (c *Checker) caFits(ctx context.Context, run *v1alpha1.RecoveryRun, held *steps.HeldCA, f *Findings) error {
+func (c *Checker) caFits(ctx context.Context, run *v1beta1.RecoveryRun, held *steps.HeldCA, f *Findings) error {
 	id, err := c.CAKeys.Read(ctx, run, &held.KeptCA)
 	if err != nil {
 		return err
@@ -63,7 +63,7 @@ func (c *Checker) caFits(ctx context.Context, run *v1alpha1.RecoveryRun, held *s
 		inc = access.Incarnation(run, f.Previous)
 	}
 	f.CA, f.caDates = &held.KeptCA, caDates(inc.Name, id)
-	if run.Spec.Operation == v1alpha1.OperationTeardown {
+	if run.Spec.Operation == v1beta1.OperationTeardown {
 		return nil
 	}
 	f.Notes = append(f.Notes, fmt.Sprintf("the new cluster gets %s", held))

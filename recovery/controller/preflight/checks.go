@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
@@ -142,7 +142,7 @@ func same(as recoverability.Check, do check) []step {
 	}}}
 }
 
-func checksOf(run *v1alpha1.RecoveryRun) []check {
+func checksOf(run *v1beta1.RecoveryRun) []check {
 	switch {
 	case run.Spec.RetryOf != "":
 		return []check{(*Checker).provePromotion, (*Checker).checkRetry, (*Checker).findOwners}
@@ -150,7 +150,7 @@ func checksOf(run *v1alpha1.RecoveryRun) []check {
 		return checksFor(failovers)
 	case run.Status.Rehearsal != nil:
 		return append(checksFor(drills), (*Checker).failoverPossible)
-	case run.Spec.Operation == v1alpha1.OperationDrill:
+	case run.Spec.Operation == v1beta1.OperationDrill:
 		return checksFor(drills)
 	}
 	return checksFor(deletions)

@@ -7,7 +7,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
@@ -20,14 +20,14 @@ import (
 // checkOf maps reasons of faults to checks, where the step in which they occur does not tell the
 // check.
 var checkOf = map[string]recoverability.Check{
-	v1alpha1.ReasonRepositoryUnusable:      recoverability.CheckGit,
-	v1alpha1.ReasonNotPromoted:             recoverability.CheckGit,
-	v1alpha1.ReasonSecretNotFound:          recoverability.CheckSecrets,
-	v1alpha1.ReasonSigningKeyInvalid:       recoverability.CheckSecrets,
-	v1alpha1.ReasonBootstrapSecretEmpty:    recoverability.CheckBootstrapSecrets,
-	v1alpha1.ReasonClusterManifestsInvalid: recoverability.CheckClusterManifest,
-	v1alpha1.ReasonMissingRights:           recoverability.CheckRights,
-	v1alpha1.ReasonInternalError:           recoverability.CheckItself,
+	v1beta1.ReasonRepositoryUnusable:      recoverability.CheckGit,
+	v1beta1.ReasonNotPromoted:             recoverability.CheckGit,
+	v1beta1.ReasonSecretNotFound:          recoverability.CheckSecrets,
+	v1beta1.ReasonSigningKeyInvalid:       recoverability.CheckSecrets,
+	v1beta1.ReasonBootstrapSecretEmpty:    recoverability.CheckBootstrapSecrets,
+	v1beta1.ReasonClusterManifestsInvalid: recoverability.CheckClusterManifest,
+	v1beta1.ReasonMissingRights:           recoverability.CheckRights,
+	v1beta1.ReasonInternalError:           recoverability.CheckItself,
 }
 
 // classify returns which check an error belongs to, and whether the error may pass by itself. For an
@@ -55,7 +55,7 @@ func classify(err error, remotes []recoverability.Remote, step recoverability.Ch
 		return step, true
 	case step == recoverability.CheckBootstrapSecrets:
 		return step, false
-	case step == recoverability.CheckRendering && fault.Reason == v1alpha1.ReasonBadClusterManifests:
+	case step == recoverability.CheckRendering && fault.Reason == v1beta1.ReasonBadClusterManifests:
 		return recoverability.CheckClusterManifest, false
 	}
 	if named, ok := checkOf[fault.Reason]; ok {

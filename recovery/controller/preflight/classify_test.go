@@ -8,7 +8,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -31,7 +31,7 @@ func TestSorted(t *testing.T) {
 		"another repository":     {&manifests.UnreachableError{URL: "https://other"}, recoverability.CheckRendering, recoverability.CheckSources, false},
 		"a bootstrap Secret":     {recovery.Faultf("SecretNotFound", "gone"), recoverability.CheckBootstrapSecrets, recoverability.CheckBootstrapSecrets, false},
 		"another Secret":         {recovery.Faultf("SecretNotFound", "gone"), recoverability.CheckRendering, recoverability.CheckSecrets, false},
-		"a right is missing":     {&capi.RefusedError{Reason: v1alpha1.ReasonMissingRights}, recoverability.CheckClusterAPI, recoverability.CheckRights, false},
+		"a right is missing":     {&capi.RefusedError{Reason: v1beta1.ReasonMissingRights}, recoverability.CheckClusterAPI, recoverability.CheckRights, false},
 		"a defect":               {recovery.Faultf("InternalError", "index out of range"), recoverability.CheckLint, recoverability.CheckItself, true},
 		"a fault of any other":   {recovery.Faultf("NothingToApply", "empty"), recoverability.CheckRendering, recoverability.CheckRendering, false},
 	} {

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -22,9 +22,9 @@ import (
 
 // findCompromised finds the cluster that a rebuild isolates. It reads only the management cluster. Once the
 // new cluster exists, there is none.
-func (c *Checker) findCompromised(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) findCompromised(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	plan := run.Status.Pinned.Plan
-	if !recovery.AfterAttack(run) || run.Spec.Operation != v1alpha1.OperationRebuild || f.previousExists() {
+	if !recovery.AfterAttack(run) || run.Spec.Operation != v1beta1.OperationRebuild || f.previousExists() {
 		return nil
 	}
 	clusters, old, err := c.earlierCluster(ctx, run)
@@ -51,15 +51,15 @@ func (c *Checker) findCompromised(ctx context.Context, run *v1alpha1.RecoveryRun
 		}
 	}
 	certificate, err := clusters.CACertificate(ctx, old.Incarnation)
-	f.Compromised = &v1alpha1.CompromisedCluster{Name: old.Name, UID: old.UID, CAFingerprint: steps.Fingerprint(certificate)}
+	f.Compromised = &v1beta1.CompromisedCluster{Name: old.Name, UID: old.UID, CAFingerprint: steps.Fingerprint(certificate)}
 	return err
 }
 
 // apartFromOriginal checks that a renamed cluster shares no address or cloud resource with the one that has the name
 // in Git. That cluster may run even if this management cluster does not know it, and after the release.
-func (c *Checker) apartFromOriginal(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) apartFromOriginal(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	cluster, m := run.Status.Pinned.Plan.Cluster, f.Manifests.Cluster
-	if cluster.OriginalName() == cluster.Name || run.Spec.Operation == v1alpha1.OperationTeardown {
+	if cluster.OriginalName() == cluster.Name || run.Spec.Operation == v1beta1.OperationTeardown {
 		return nil
 	}
 	clusters, own, err := c.Observe(ctx, run, cluster.Name)
@@ -80,7 +80,7 @@ func (c *Checker) apartFromOriginal(ctx context.Context, run *v1alpha1.RecoveryR
 }
 
 // earlierCluster observes the Cluster that names the plan, or else the one with the name in Git.
-func (c *Checker) earlierCluster(ctx context.Context, run *v1alpha1.RecoveryRun) (*capi.Clusters, capi.Observation, error) {
+func (c *Checker) earlierCluster(ctx context.Context, run *v1beta1.RecoveryRun) (*capi.Clusters, capi.Observation, error) {
 	cluster := run.Status.Pinned.Plan.Cluster
 	clusters, err := c.ClustersOf(ctx, run, cluster.Name)
 	if err != nil {
@@ -97,12 +97,12 @@ func (c *Checker) earlierCluster(ctx context.Context, run *v1alpha1.RecoveryRun)
 }
 
 // standbyDistrusts refuses a failover from a compromised plan to one that would read the same repository.
-func (*Checker) standbyDistrusts(_ context.Context, run *v1alpha1.RecoveryRun, _ *Findings) error {
+func (*Checker) standbyDistrusts(_ context.Context, run *v1beta1.RecoveryRun, _ *Findings) error {
 	from := recovery.OutgoingPlan(run)
 	if from.CompromisedSince == nil || recovery.AfterAttack(run) || !engine.IsRepository(from.Source, run.Status.Pinned.Plan.Source.URL) {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonRepositoryUnusable,
+	return recovery.Faultf(v1beta1.ReasonRepositoryUnusable,
 		"plan %s is marked as compromised, and plan %s still trusts the same repository. "+
 			"Mark it first: refloat rebuild %[2]s --compromised --before %s",
 		recovery.OutgoingSide(run).Plan, recovery.IncomingSide(run).Plan, from.CompromisedSince.UTC().Format(time.RFC3339))
@@ -123,8 +123,8 @@ func (e *evaluation) compromised(context.Context) error {
 const exposureLimit = 20 * time.Second
 
 // findExposure lists what to rotate and to review. What it cannot read is named in the list, and stops no run.
-func (c *Checker) findExposure(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if !recovery.AfterAttack(run) || run.Spec.Operation == v1alpha1.OperationTeardown {
+func (c *Checker) findExposure(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	if !recovery.AfterAttack(run) || run.Spec.Operation == v1beta1.OperationTeardown {
 		return nil
 	}
 	rendered := f.Manifests.Rendered
@@ -143,7 +143,7 @@ func (c *Checker) findExposure(ctx context.Context, run *v1alpha1.RecoveryRun, f
 
 // laterObjects returns the workloads of the points after the pinned one, and of those of the attack. The pinned one
 // is newer than these if an earlier run stored it.
-func (c *Checker) laterObjects(ctx context.Context, run *v1alpha1.RecoveryRun) ([]manifests.ID, error) {
+func (c *Checker) laterObjects(ctx context.Context, run *v1beta1.RecoveryRun) ([]manifests.ID, error) {
 	ctx, cancel := context.WithTimeout(ctx, exposureLimit)
 	defer cancel()
 	q, err := c.Renderer.Query(ctx, run)
@@ -165,7 +165,7 @@ func (c *Checker) laterObjects(ctx context.Context, run *v1alpha1.RecoveryRun) (
 }
 
 // laterCommits reads the history of the plan's reference. It renders nothing of it.
-func (c *Checker) laterCommits(ctx context.Context, run *v1alpha1.RecoveryRun, base string) ([]source.LogEntry, bool, error) {
+func (c *Checker) laterCommits(ctx context.Context, run *v1beta1.RecoveryRun, base string) ([]source.LogEntry, bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, exposureLimit)
 	defer cancel()
 	src := run.Status.Pinned.Plan.Source

@@ -6,7 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/steps"
@@ -14,11 +14,11 @@ import (
 
 // clusterAccepted is clusterCreatable for a run. If a webhook would not accept an existing object
 // again, that is a blocker and not an error: it protects only a cluster that may work.
-func (c *Checker) clusterAccepted(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) clusterAccepted(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	err := c.clusterCreatable(ctx, run, f)
 	// A teardown may be what relieves a quota, so a user can override that, too.
 	fault := recovery.AsFault(err)
-	if deniedAgain(err) || fault != nil && fault.Reason == v1alpha1.ReasonQuotaExceeded && run.Spec.Operation == v1alpha1.OperationTeardown {
+	if deniedAgain(err) || fault != nil && fault.Reason == v1beta1.ReasonQuotaExceeded && run.Spec.Operation == v1beta1.OperationTeardown {
 		f.again = err
 		return nil
 	}
@@ -27,7 +27,7 @@ func (c *Checker) clusterAccepted(ctx context.Context, run *v1alpha1.RecoveryRun
 
 // clusterCreatable checks that the management cluster accepts the manifests, that Refloat has the rights to
 // create and delete the cluster, and that no foreign objects are in its place.
-func (c *Checker) clusterCreatable(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) clusterCreatable(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	m := f.Manifests.Cluster
 	clusters, err := c.ClustersOf(ctx, run, m.Name)
 	if err != nil {
@@ -44,7 +44,7 @@ func (c *Checker) clusterCreatable(ctx context.Context, run *v1alpha1.RecoveryRu
 }
 
 // freed returns what is deleted before the new cluster is created, on the same management cluster.
-func freed(run *v1alpha1.RecoveryRun, f *Findings) capi.Deletion {
+func freed(run *v1beta1.RecoveryRun, f *Findings) capi.Deletion {
 	if !equality.Semantic.DeepEqual(recovery.OutgoingPlan(run).Cluster.ManagementCluster, run.Status.Pinned.Plan.Cluster.ManagementCluster) {
 		return nil
 	}
@@ -71,8 +71,8 @@ func (c *Checker) hasRights(ctx context.Context, clusters *capi.Clusters, namesp
 
 // noLeftovers refuses a run whose new manifests request what an earlier cluster may still use. The
 // cluster of a retry exists and may use it itself, so there it only adds notes.
-func (c *Checker) noLeftovers(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
-	if run.Spec.Operation == v1alpha1.OperationTeardown {
+func (c *Checker) noLeftovers(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	if run.Spec.Operation == v1beta1.OperationTeardown {
 		return nil
 	}
 	outgoing := recovery.OutgoingSide(run).Plan
@@ -81,7 +81,7 @@ func (c *Checker) noLeftovers(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 		return err
 	}
 	left := steps.LeftSince(run, others)
-	if len(left) > 0 && f.Previous != nil && run.Spec.Operation != v1alpha1.OperationDrill {
+	if len(left) > 0 && f.Previous != nil && run.Spec.Operation != v1beta1.OperationDrill {
 		plan, err := c.PlanNamed(ctx, run.Namespace, outgoing)
 		if err != nil {
 			return err

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
@@ -19,7 +19,7 @@ import (
 )
 
 // successorOf returns the cluster that gets the data of the one that a run replaces.
-func successorOf(run *v1alpha1.RecoveryRun, f *Findings) *data.Successor {
+func successorOf(run *v1beta1.RecoveryRun, f *Findings) *data.Successor {
 	failover := run.Status.Failover
 	return &data.Successor{
 		Plan:     f.Manifests.Rendered.Data,
@@ -30,7 +30,7 @@ func successorOf(run *v1alpha1.RecoveryRun, f *Findings) *data.Successor {
 
 // surveyData returns the claims that the last backup of a run would have; nil if the run takes none.
 func (c *Checker) surveyData(
-	ctx context.Context, run *v1alpha1.RecoveryRun, target engine.Target, m *rendering.Result, next data.Successor,
+	ctx context.Context, run *v1beta1.RecoveryRun, target engine.Target, m *rendering.Result, next data.Successor,
 ) (map[manifests.ID]loss.Backup, error) {
 	if m.Rendered.Data == nil || target.Simulated {
 		return nil, nil
@@ -56,7 +56,7 @@ func (c *Checker) surveyData(
 
 // dataRestorable refuses a run that would restore a database from the wrong archive, or lose more
 // writes than it has to.
-func (c *Checker) dataRestorable(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) dataRestorable(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	plan := f.Manifests.Rendered.Data
 	if plan == nil {
 		return nil
@@ -68,7 +68,7 @@ func (c *Checker) dataRestorable(ctx context.Context, run *v1alpha1.RecoveryRun,
 	// A last backup checks the archive on the live cluster, which may have followed Git to another one.
 	if memory != nil && (memory.Exact || memory.Unfilled || !recovery.BacksUp(run) || recovery.FailsOver(run)) {
 		if err := plan.CheckStores(*memory); err != nil {
-			return recovery.Faultf(v1alpha1.ReasonNotRestored, "%v; nothing was deleted", err)
+			return recovery.Faultf(v1beta1.ReasonNotRestored, "%v; nothing was deleted", err)
 		}
 	}
 	if err := cmp.Or(keptOldCluster(run, f), promotionLasts(run, plan)); err != nil {
@@ -79,12 +79,12 @@ func (c *Checker) dataRestorable(ctx context.Context, run *v1alpha1.RecoveryRun,
 
 // objectiveKept is for an ungraceful failover, which is the only run that deletes a cluster that answers without a
 // last backup. It lets a policy go on, because that cannot ask a user.
-func (c *Checker) objectiveKept(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) objectiveKept(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	intent := recovery.IntentOf(run)
 	if intent.Graceful() || !recovery.FailsOver(run) || !intent.Deletes() || run.Spec.Proposal != nil {
 		return nil
 	}
-	if run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) || run.Status.Pinned.Plan.Objective.RecoveryPoint == nil {
+	if run.Spec.Ignores(v1beta1.OverrideUnrecoverable) || run.Status.Pinned.Plan.Objective.RecoveryPoint == nil {
 		return nil
 	}
 	if f.Previous == nil || f.Previous.KubeSystemUID == "" {
@@ -93,7 +93,7 @@ func (c *Checker) objectiveKept(ctx context.Context, run *v1alpha1.RecoveryRun, 
 	ctx, cancel := withTimeoutIfDead(ctx, run, ungracefulLook)
 	defer cancel()
 	if why := c.missedObjective(ctx, run, f); why != "" {
-		return recovery.Faultf(v1alpha1.ReasonWouldLose,
+		return recovery.Faultf(v1beta1.ReasonWouldLose,
 			"%s. Cluster %s answers and was not deleted; add --graceful to take a last backup, or --override unrecoverable",
 			why, f.Previous.Name)
 	}
@@ -102,18 +102,18 @@ func (c *Checker) objectiveKept(ctx context.Context, run *v1alpha1.RecoveryRun, 
 
 // keptOldCluster refuses what is unsafe if the fence of a failover does not delete the old cluster. It then takes no
 // last backup, and a failback can start the old database again.
-func keptOldCluster(run *v1alpha1.RecoveryRun, f *Findings) error {
+func keptOldCluster(run *v1beta1.RecoveryRun, f *Findings) error {
 	intent := recovery.IntentOf(run)
 	const instead = "set spec.failover.fence.method to DeleteAfterHook"
 	switch shared := f.Manifests.Rendered.Data.SharedArchives(); {
 	case intent.Deletes() || run.Status.Failover.FromIdle:
 		return nil
 	case len(shared) > 0 && !f.Standby:
-		return recovery.Faultf(v1alpha1.ReasonNotRestored,
+		return recovery.Faultf(v1beta1.ReasonNotRestored,
 			"%s would continue the archive of a cluster that is kept; make it a standby database, or %s",
 			recovery.Some(shared), instead)
 	case intent.Graceful():
-		return recovery.Faultf(v1alpha1.ReasonWouldLose,
+		return recovery.Faultf(v1beta1.ReasonWouldLose,
 			"the last writes would be lost, because a fence that keeps the cluster takes no last backup; %s, or add --ungraceful",
 			instead)
 	}
@@ -122,19 +122,19 @@ func keptOldCluster(run *v1alpha1.RecoveryRun, f *Findings) error {
 
 // promotionLasts refuses a failover that would end with a read-only database. An automatic failover is not
 // refused: the old cluster has failed, and one commit makes the database writable.
-func promotionLasts(run *v1alpha1.RecoveryRun, plan *data.Plan) error {
+func promotionLasts(run *v1beta1.RecoveryRun, plan *data.Plan) error {
 	undone := plan.UndonePromotions()
-	if len(undone) == 0 || !recovery.FailsOver(run) || run.Spec.Proposal != nil || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
+	if len(undone) == 0 || !recovery.FailsOver(run) || run.Spec.Proposal != nil || run.Spec.Ignores(v1beta1.OverrideUnrecoverable) {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonNotRestored,
+	return recovery.Faultf(v1beta1.ReasonNotRestored,
 		"%s. Nothing was fenced; to go on and commit the promotion at once, add --override unrecoverable",
 		undone[0])
 }
 
 // missedObjective returns why a failure of the cluster would lose too much now. It is empty if it would not, or
 // if the cluster does not answer.
-func (c *Checker) missedObjective(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) string {
+func (c *Checker) missedObjective(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) string {
 	clusters, obs, err := c.Observe(ctx, run, recovery.OutgoingSide(run).Cluster)
 	if err != nil || !obs.Exists {
 		return ""
@@ -171,7 +171,7 @@ func (e *evaluation) dataProtected(ctx context.Context) error {
 }
 
 // volumesOf returns what a rebuild from the manifests does with their claims and databases.
-func volumesOf(m *rendering.Result) *v1alpha1.Volumes {
+func volumesOf(m *rendering.Result) *v1beta1.Volumes {
 	listed := func(names []string) []string {
 		const maxListed, maxName = 31, 400
 		for i, name := range names {
@@ -180,11 +180,11 @@ func volumesOf(m *rendering.Result) *v1alpha1.Volumes {
 		return recoverability.Truncate(names, maxListed, "%d more")
 	}
 	restored, empty := data.Restores(m.Rendered.Data, m.Rendered.State)
-	return &v1alpha1.Volumes{Restored: listed(restored), Empty: listed(empty)}
+	return &v1beta1.Volumes{Restored: listed(restored), Empty: listed(empty)}
 }
 
 // findConsequences finds what users have to know before they approve the run.
-func (c *Checker) findConsequences(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) findConsequences(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	from, fromErr := c.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
 	to, toErr := c.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
 	if from != nil && to != nil {

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/decide"
@@ -16,7 +16,7 @@ import (
 )
 
 // nameFree checks that the temporary name of a drill is free.
-func (c *Checker) nameFree(ctx context.Context, run *v1alpha1.RecoveryRun, _ *Findings) error {
+func (c *Checker) nameFree(ctx context.Context, run *v1beta1.RecoveryRun, _ *Findings) error {
 	name := recovery.TargetName(run, run.Status.Pinned.Plan.Cluster.Name)
 	_, obs, err := c.Observe(ctx, run, name)
 	if err != nil {
@@ -25,7 +25,7 @@ func (c *Checker) nameFree(ctx context.Context, run *v1alpha1.RecoveryRun, _ *Fi
 	if !obs.Exists {
 		return c.noMisdirectedDrill(ctx, run)
 	}
-	return recovery.Faultf(v1alpha1.ReasonNameTaken,
+	return recovery.Faultf(v1beta1.ReasonNameTaken,
 		"Cluster %s/%s already has the temporary name of this drill; it was not changed. "+
 			"Delete it if it is unused, or start another drill, which gets another name",
 		run.Namespace, name)
@@ -33,10 +33,10 @@ func (c *Checker) nameFree(ctx context.Context, run *v1alpha1.RecoveryRun, _ *Fi
 
 // noMisdirectedDrill refuses a drill while the Cluster of an earlier one exists in whose place another
 // cluster answered. The next drill would fail, too.
-func (c *Checker) noMisdirectedDrill(ctx context.Context, run *v1alpha1.RecoveryRun) error {
-	left, err := c.RunsThat(ctx, run.Namespace, func(other *v1alpha1.RecoveryRun) bool {
+func (c *Checker) noMisdirectedDrill(ctx context.Context, run *v1beta1.RecoveryRun) error {
+	left, err := c.RunsThat(ctx, run.Namespace, func(other *v1beta1.RecoveryRun) bool {
 		s := other.Status
-		return other.Spec.Operation == v1alpha1.OperationDrill && s.FinishedAt != nil &&
+		return other.Spec.Operation == v1beta1.OperationDrill && s.FinishedAt != nil &&
 			s.Failure != nil && decide.Mistaken(s.Failure) && s.Target != nil && s.Target.UID != ""
 	}, queue.OfPlan(run.Spec.PlanRef.Name))
 	if err != nil {
@@ -49,7 +49,7 @@ func (c *Checker) noMisdirectedDrill(ctx context.Context, run *v1alpha1.Recovery
 			return err
 		}
 		if obs.Exists && obs.UID == target.UID {
-			return recovery.Faultf(v1alpha1.ReasonDrillRefused,
+			return recovery.Faultf(v1beta1.ReasonDrillRefused,
 				"Cluster %s/%s of drill %s still exists, because another cluster answered in its place. "+
 					"Find out which one (refloat why %s), then delete the Cluster",
 				run.Namespace, target.Name, left[i].Name, left[i].Name)
@@ -59,7 +59,7 @@ func (c *Checker) noMisdirectedDrill(ctx context.Context, run *v1alpha1.Recovery
 }
 
 // isolated checks that a drill's cluster shares nothing with the live one.
-func (c *Checker) isolated(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) isolated(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	clusters, live, err := c.Observe(ctx, run, run.Status.Pinned.Plan.Cluster.Name)
 	if err != nil {
 		return err
@@ -90,8 +90,8 @@ const (
 
 // pinOtherServers records the addresses that the guard of a drill closes. A later rendering must get the same ones.
 // A name that does not resolve here stays open, because the drill must not depend on the DNS of other clusters.
-func (c *Checker) pinOtherServers(ctx context.Context, run *v1alpha1.RecoveryRun) error {
-	if run.Spec.Operation != v1alpha1.OperationDrill {
+func (c *Checker) pinOtherServers(ctx context.Context, run *v1beta1.RecoveryRun) error {
+	if run.Spec.Operation != v1beta1.OperationDrill {
 		return nil
 	}
 	clusters, err := c.ClustersOf(ctx, run, recovery.TargetName(run, run.Status.Pinned.Plan.Cluster.Name))

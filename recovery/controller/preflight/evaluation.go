@@ -10,8 +10,8 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/api/v1alpha1/admission"
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/v1beta1/admission"
 	"github.com/refloat-dev/refloat/internal/helper"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -40,10 +40,10 @@ const (
 // only reads and dry runs.
 type evaluation struct {
 	*Checker
-	run   *v1alpha1.RecoveryRun
+	run   *v1beta1.RecoveryRun
 	facts recoverability.Facts
 	// plan is the plan whose cluster is created, with its status.
-	plan    *v1alpha1.RecoveryPlan
+	plan    *v1beta1.RecoveryPlan
 	fetched fetched
 
 	access    engine.Access
@@ -67,7 +67,7 @@ type evaluation struct {
 
 // Evaluate checks whether the cluster of a plan could be rebuilt now. It does not stop at a fault. It shares the
 // answers that Git servers and the management cluster gave after since; with a zero time, it asks them.
-func (c *Checker) Evaluate(ctx context.Context, plan *v1alpha1.RecoveryPlan, since time.Time) recoverability.Facts {
+func (c *Checker) Evaluate(ctx context.Context, plan *v1beta1.RecoveryPlan, since time.Time) recoverability.Facts {
 	c = new(*c)
 	c.Renderer = new(*c.Renderer)
 	c.Renderer.Since = since
@@ -129,17 +129,17 @@ func (e *evaluation) take(ctx context.Context, steps []step) {
 }
 
 // rebuildOf returns the rebuild that would be started now.
-func rebuildOf(plan *v1alpha1.RecoveryPlan) *v1alpha1.RecoveryRun {
-	run := &v1alpha1.RecoveryRun{
-		Spec: v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: plan.Name}, Operation: v1alpha1.OperationRebuild},
+func rebuildOf(plan *v1beta1.RecoveryPlan) *v1beta1.RecoveryRun {
+	run := &v1beta1.RecoveryRun{
+		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: plan.Name}, Operation: v1beta1.OperationRebuild},
 	}
 	run.Namespace, run.Name, run.UID = plan.Namespace, plan.Name, plan.UID
-	run.Status.Pinned = &v1alpha1.PinnedInputs{PlanUID: plan.UID, PlanGeneration: plan.Generation, Plan: *plan.Spec.DeepCopy()}
+	run.Status.Pinned = &v1beta1.PinnedInputs{PlanUID: plan.UID, PlanGeneration: plan.Generation, Plan: *plan.Spec.DeepCopy()}
 	return run
 }
 
 // objectives returns the objectives of a plan, and what was measured.
-func objectives(plan *v1alpha1.RecoveryPlan, now time.Time) recoverability.Facts {
+func objectives(plan *v1beta1.RecoveryPlan, now time.Time) recoverability.Facts {
 	f := recoverability.Facts{Now: now, Failed: plan.Status.FailedCommit}
 	if age := plan.Spec.Evaluate.MaxDrillAge; age != nil {
 		f.MaxDrillAge = age.Duration
@@ -162,7 +162,7 @@ func (e *evaluation) serves(ctx context.Context) error {
 	switch {
 	case fault == nil:
 		return err
-	case fault.Reason != v1alpha1.ReasonNotActive:
+	case fault.Reason != v1beta1.ReasonNotActive:
 		return fault
 	}
 	e.warn(recoverability.CheckActive, fault.Message)
@@ -314,7 +314,7 @@ func (e *evaluation) drillable(ctx context.Context) error {
 		return nil
 	}
 	drill := e.run.DeepCopy()
-	drill.Spec.Operation = v1alpha1.OperationDrill
+	drill.Spec.Operation = v1beta1.OperationDrill
 	e.manifests.PinSources(drill.Status.Pinned)
 	m, err := e.Renderer.RenderFrozen(ctx, drill, e.manifests.Rendered.Commit, nil)
 	if err == nil {
@@ -339,8 +339,8 @@ func (e *evaluation) failing(ctx context.Context) error {
 		return nil
 	}
 	plan, rendered := recovery.IncomingSide(e.run).Plan, e.facts.Rendered
-	found, err := e.RunsThat(ctx, e.run.Namespace, func(run *v1alpha1.RecoveryRun) bool {
-		if run.Status.FinishedAt != nil || run.Spec.Operation != v1alpha1.OperationDrill {
+	found, err := e.RunsThat(ctx, e.run.Namespace, func(run *v1beta1.RecoveryRun) bool {
+		if run.Status.FinishedAt != nil || run.Spec.Operation != v1beta1.OperationDrill {
 			return false
 		}
 		failed := gates.FailedCommitOf(run, e.facts.Now)
@@ -373,7 +373,7 @@ func (e *evaluation) offered(ctx context.Context) error {
 
 // approvable checks that approvals count, if the deletion of the cluster needs one.
 func (e *evaluation) approvable(ctx context.Context) error {
-	if e.Demand == nil && e.run.Status.Pinned.Plan.Teardown.Policy != v1alpha1.TeardownNeedsApproval {
+	if e.Demand == nil && e.run.Status.Pinned.Plan.Teardown.Policy != v1beta1.TeardownNeedsApproval {
 		return nil
 	}
 	why, err := admission.Unproven(ctx, e.Reader, time.Time{})

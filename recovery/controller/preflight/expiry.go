@@ -12,7 +12,7 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/cluster-api/util/secret"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -73,8 +73,8 @@ type planSecret struct {
 }
 
 // secretsOf returns the Secrets of a plan, except the bootstrap Secrets and the allowed signers.
-func secretsOf(plan v1alpha1.RecoveryPlanSpec) (all []planSecret) {
-	add := func(ref *v1alpha1.LocalSecretReference, field string, needed ...string) {
+func secretsOf(plan v1beta1.RecoveryPlanSpec) (all []planSecret) {
+	add := func(ref *v1beta1.LocalSecretReference, field string, needed ...string) {
 		if ref != nil && !slices.ContainsFunc(all, func(s planSecret) bool { return s.name == ref.Name }) {
 			all = append(all, planSecret{ref.Name, field, needed})
 		}

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/certtest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/lint"
@@ -43,12 +43,12 @@ func TestExpiring(t *testing.T) {
 		secret("far", "value", "apiVersion: v1\nkind: Config\ncurrent-context: a\ncontexts: [{name: a, context: {cluster: used}}]\nclusters: ["+cluster("used", 2032)+", "+cluster("unused", 2020)+"]"),
 		secret("signers", "allowed", fmt.Sprintf(signer+signer, "20200301", strings.Repeat("A", 43), "20340301", strings.Repeat("B", 43))),
 	).Build()
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet"}}
-	plan.Spec.Source.SecretRef = &v1alpha1.LocalSecretReference{Name: "git"}
-	plan.Spec.Mirrors = []v1alpha1.Mirror{{SecretRef: &v1alpha1.LocalSecretReference{Name: "missing"}}}
-	plan.Spec.Source.Verify = &v1alpha1.GitVerification{SecretRef: v1alpha1.LocalSecretReference{Name: "signers"}}
-	plan.Spec.Cluster.ManagementCluster = &v1alpha1.ManagementCluster{KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "far"}}}
-	plan.Spec.Failover = &v1alpha1.PlanFailover{Switch: []v1alpha1.SwitchHook{{SecretRef: &v1alpha1.LocalSecretReference{Name: "hook"}}, {SecretRef: &v1alpha1.LocalSecretReference{Name: "rotated"}}}}
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet"}}
+	plan.Spec.Source.SecretRef = &v1beta1.LocalSecretReference{Name: "git"}
+	plan.Spec.Mirrors = []v1beta1.Mirror{{SecretRef: &v1beta1.LocalSecretReference{Name: "missing"}}}
+	plan.Spec.Source.Verify = &v1beta1.GitVerification{SecretRef: v1beta1.LocalSecretReference{Name: "signers"}}
+	plan.Spec.Cluster.ManagementCluster = &v1beta1.ManagementCluster{KubeConfig: v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "far"}}}
+	plan.Spec.Failover = &v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{SecretRef: &v1beta1.LocalSecretReference{Name: "hook"}}, {SecretRef: &v1beta1.LocalSecretReference{Name: "rotated"}}}}
 	e := &evaluation{Checker: &Checker{Access: &access.Access{Reader: reader}}, run: rebuildOf(plan), facts: objectives(plan, march(2030))}
 	e.manifests = &rendering.Result{Rendered: &engine.Rendered{
 		SignedBy: []source.Signature{{Method: source.MethodOpenPGP, Key: "ABCD", Expires: march(2031)}},

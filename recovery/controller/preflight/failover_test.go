@@ -3,7 +3,7 @@ package preflight
 import (
 	"testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
@@ -11,21 +11,21 @@ import (
 // TestLossOfTheOldState compares the old cluster with the manifests of its own plan. They are
 // rendered only once if both plans have the same.
 func TestLossOfTheOldState(t *testing.T) {
-	plan := v1alpha1.RecoveryPlanSpec{Source: v1alpha1.GitSource{URL: "https://git.example.com/a.git"}, State: []v1alpha1.StatePath{{Path: "state"}}}
+	plan := v1beta1.RecoveryPlanSpec{Source: v1beta1.GitSource{URL: "https://git.example.com/a.git"}, State: []v1beta1.StatePath{{Path: "state"}}}
 	for name, test := range map[string]struct {
-		change   func(*v1alpha1.RecoveryPlanSpec)
+		change   func(*v1beta1.RecoveryPlanSpec)
 		rendered engine.Rendered
 		same     bool
 	}{
-		"another cluster": {func(p *v1alpha1.RecoveryPlanSpec) {
+		"another cluster": {func(p *v1beta1.RecoveryPlanSpec) {
 			p.Cluster.Name = "spare"
-			p.Teardown.Policy = v1alpha1.TeardownForbidden
+			p.Teardown.Policy = v1beta1.TeardownForbidden
 		}, engine.Rendered{}, true},
-		"another directory":       {func(p *v1alpha1.RecoveryPlanSpec) { p.State = []v1alpha1.StatePath{{Path: "other"}} }, engine.Rendered{}, false},
-		"another repository":      {func(p *v1alpha1.RecoveryPlanSpec) { p.Source.URL = "https://git.example.com/b.git" }, engine.Rendered{}, false},
-		"another branch":          {func(p *v1alpha1.RecoveryPlanSpec) { p.Source.Ref.Branch = "b" }, engine.Rendered{}, false},
-		"other bootstrap Secrets": {func(p *v1alpha1.RecoveryPlanSpec) { p.BootstrapSecrets = []v1alpha1.BootstrapSecret{{Namespace: "b"}} }, engine.Rendered{}, false},
-		"charts":                  {func(*v1alpha1.RecoveryPlanSpec) {}, engine.Rendered{Charts: []gitops.ChartPin{{}}}, false},
+		"another directory":       {func(p *v1beta1.RecoveryPlanSpec) { p.State = []v1beta1.StatePath{{Path: "other"}} }, engine.Rendered{}, false},
+		"another repository":      {func(p *v1beta1.RecoveryPlanSpec) { p.Source.URL = "https://git.example.com/b.git" }, engine.Rendered{}, false},
+		"another branch":          {func(p *v1beta1.RecoveryPlanSpec) { p.Source.Ref.Branch = "b" }, engine.Rendered{}, false},
+		"other bootstrap Secrets": {func(p *v1beta1.RecoveryPlanSpec) { p.BootstrapSecrets = []v1beta1.BootstrapSecret{{Namespace: "b"}} }, engine.Rendered{}, false},
+		"charts":                  {func(*v1beta1.RecoveryPlanSpec) {}, engine.Rendered{Charts: []gitops.ChartPin{{}}}, false},
 	} {
 		other := *plan.DeepCopy()
 		test.change(&other)

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
@@ -31,7 +31,7 @@ func (e *evaluation) hubs(ctx context.Context) error {
 	return nil
 }
 
-func (e *evaluation) askHub(ctx context.Context, h v1alpha1.Hub) (hub.Checked, error) {
+func (e *evaluation) askHub(ctx context.Context, h v1beta1.Hub) (hub.Checked, error) {
 	ctx, cancel := context.WithTimeout(ctx, checkHub)
 	defer cancel()
 	if h.Hook != nil {
@@ -51,7 +51,7 @@ func (e *evaluation) askHub(ctx context.Context, h v1alpha1.Hub) (hub.Checked, e
 }
 
 // hubFaults judges the check of a hub. Only a refusal to detach an existing cluster stops a run.
-func hubFaults(plan string, h v1alpha1.Hub, exists bool, checked hub.Checked, err error) []recoverability.Fault {
+func hubFaults(plan string, h v1beta1.Hub, exists bool, checked hub.Checked, err error) []recoverability.Fault {
 	var out []recoverability.Fault
 	add := func(warning bool, format string, args ...any) {
 		out = append(out, recoverability.Fault{

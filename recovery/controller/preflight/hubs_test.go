@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/hub"
 )
@@ -27,7 +27,7 @@ func TestHubFaults(t *testing.T) {
 		"detached while down":    {checked: hub.Checked{Detached: true}, warnings: "[]"},
 	} {
 		var got []bool
-		for _, f := range hubFaults("dev", v1alpha1.Hub{Name: "argo"}, c.exists, c.checked, c.err) {
+		for _, f := range hubFaults("dev", v1beta1.Hub{Name: "argo"}, c.exists, c.checked, c.err) {
 			got = append(got, f.Warning)
 		}
 		if fmt.Sprint(got) != c.warnings {

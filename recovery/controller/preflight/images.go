@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -52,26 +52,26 @@ type fetched struct {
 }
 
 // forRun lets a run see an image that was deleted or pushed since the last evaluation.
-func forRun(run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) fetched {
+func forRun(run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation) fetched {
 	return fetched{query: images.Query{MaxAge: answerForRun, Retry: true}, shortTimeout: shortTimeoutOf(run, previous)}
 }
 
 // shortTimeoutOf limits how long a slow registry can delay a recovery. It returns 0 if the run deletes a
 // cluster that may work.
-func shortTimeoutOf(run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) time.Duration {
+func shortTimeoutOf(run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation) time.Duration {
 	switch {
 	case recovery.IntentOf(run).Dead():
 		return ungracefulProbe
 	case previous == nil || previous.UID == "":
 		return imagesOfNew
-	case previous.KubeSystemUID == "" && run.Spec.Schedule == nil && run.Spec.Operation != v1alpha1.OperationTeardown:
+	case previous.KubeSystemUID == "" && run.Spec.Schedule == nil && run.Spec.Operation != v1beta1.OperationTeardown:
 		return ungracefulProbe // a user replaces a cluster that does not answer
 	}
 	return 0
 }
 
 // forPlan lets refloat check --now see a fix at once.
-func forPlan(plan *v1alpha1.RecoveryPlan) fetched {
+func forPlan(plan *v1beta1.RecoveryPlan) fetched {
 	return fetched{query: images.Query{Retry: recoverability.Requested(plan)}}
 }
 
@@ -79,7 +79,7 @@ func forPlan(plan *v1alpha1.RecoveryPlan) fetched {
 // answers.
 func (e *evaluation) pullable(ctx context.Context) error {
 	policy := e.run.Status.Pinned.Plan.Evaluate.Images
-	if e.manifests == nil || e.Images.Registries == nil || policy == v1alpha1.ImagesSkip {
+	if e.manifests == nil || e.Images.Registries == nil || policy == v1beta1.ImagesSkip {
 		return nil
 	}
 	secrets, err := e.BootstrapSecretData(ctx, e.run)
@@ -98,7 +98,7 @@ func (e *evaluation) pullable(ctx context.Context) error {
 	answers := e.Images.Registries.Check(ctx, rendered.Images(secrets), query)
 	images.Explain(answers)
 	e.manifests = &rendering.Result{Rendered: rendered.Checked(answers, policy), Cluster: e.manifests.Cluster}
-	rules := imageRules{warn: policy == v1alpha1.ImagesWarn, otherNodes: otherNodes(e.plan, rendered.RebuildDigest)}
+	rules := imageRules{warn: policy == v1beta1.ImagesWarn, otherNodes: otherNodes(e.plan, rendered.RebuildDigest)}
 	for _, fault := range rules.faults(answers) {
 		fault.Message = rendered.Scrub(fault.Message)
 		e.facts.Faults = append(e.facts.Faults, fault)
@@ -128,7 +128,7 @@ func (e *evaluation) platforms(ctx context.Context) (all []images.Platform) {
 
 // otherNodes reports whether the Cluster API manifests changed since the cluster was created. The
 // new nodes may then have another architecture.
-func otherNodes(plan *v1alpha1.RecoveryPlan, rebuildDigest string) bool {
+func otherNodes(plan *v1beta1.RecoveryPlan, rebuildDigest string) bool {
 	if plan == nil || plan.Status.Rebuilt == nil {
 		return false
 	}

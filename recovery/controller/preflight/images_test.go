@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/manifests/decay/retired"
@@ -53,23 +53,23 @@ func TestWhichImagesBlock(t *testing.T) {
 }
 
 func TestHowLongARunWaitsForRegistries(t *testing.T) {
-	type spec = v1alpha1.RecoveryRunSpec
-	alive, silent := &v1alpha1.Incarnation{UID: "a", KubeSystemUID: "b"}, &v1alpha1.Incarnation{UID: "a"}
-	proposed, scheduled := spec{Proposal: &v1alpha1.Proposal{}}, spec{Schedule: &v1alpha1.ScheduledTime{}}
+	type spec = v1beta1.RecoveryRunSpec
+	alive, silent := &v1beta1.Incarnation{UID: "a", KubeSystemUID: "b"}, &v1beta1.Incarnation{UID: "a"}
+	proposed, scheduled := spec{Proposal: &v1beta1.Proposal{}}, spec{Schedule: &v1beta1.ScheduledTime{}}
 	for name, c := range map[string]struct {
 		spec     spec
-		previous *v1alpha1.Incarnation
+		previous *v1beta1.Incarnation
 		want     time.Duration
 	}{
 		"a cluster that works":            {spec{}, alive, 0},
 		"a schedule and a silent cluster": {scheduled, silent, 0},
-		"a teardown of a silent cluster":  {spec{Operation: v1alpha1.OperationTeardown}, silent, 0},
+		"a teardown of a silent cluster":  {spec{Operation: v1beta1.OperationTeardown}, silent, 0},
 		"a user and a silent cluster":     {spec{}, silent, ungracefulProbe},
 		"a policy found it dead":          {proposed, silent, ungracefulProbe},
 		"ungraceful":                      {spec{Ungraceful: true}, silent, ungracefulProbe},
 		"no cluster":                      {scheduled, nil, imagesOfNew},
 	} {
-		if got := shortTimeoutOf(&v1alpha1.RecoveryRun{Spec: c.spec}, c.previous); got != c.want {
+		if got := shortTimeoutOf(&v1beta1.RecoveryRun{Spec: c.spec}, c.previous); got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}
 	}

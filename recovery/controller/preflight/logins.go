@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -55,7 +55,7 @@ func (e *evaluation) logins(ctx context.Context) error {
 // try returns the answer of a repository. Evaluations of one namespace share it, as they do for their own repositories.
 func (e *evaluation) try(ctx context.Context, l gitops.Login) error {
 	request := engine.RenderRequest{
-		Source: v1alpha1.GitSource{URL: l.URL}, Access: engine.Access{Auth: l.Auth}, Namespace: e.run.Namespace, Since: e.Renderer.Since,
+		Source: v1beta1.GitSource{URL: l.URL}, Access: engine.Access{Auth: l.Auth}, Namespace: e.run.Namespace, Since: e.Renderer.Since,
 	}
 	answers, err := e.Engine.Probe(ctx, request, loginLimit)
 	if err != nil || len(answers) == 0 {

@@ -9,7 +9,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -29,7 +29,7 @@ const lossTimeout = 3 * time.Minute
 // A silent cluster counts as unreachable after two failed checks in one phase, at least a minute
 // apart. One that is already being deleted counts sooner, and one that a FailoverPolicy found dead
 // at once.
-func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) checkLoss(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	if !f.previousExists() || f.skipsLoss(run) {
 		return nil // there is nothing to lose, or it is unknown what
 	}
@@ -69,7 +69,7 @@ func (c *Checker) checkLoss(ctx context.Context, run *v1alpha1.RecoveryRun, f *F
 
 // keepSecrets saves the Secrets of the cluster that a run replaces, if it answers. If that fails, only an
 // ungraceful run continues.
-func (c *Checker) keepSecrets(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) keepSecrets(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	intent := recovery.IntentOf(run)
 	if f.Previous.KubeSystemUID == "" {
 		return nil
@@ -90,7 +90,7 @@ func (c *Checker) keepSecrets(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 
 // longAfterFailure reports whether a repetition started long after the run that failed, for example because of a hold. It is
 // also true if that is unknown.
-func (c *Checker) longAfterFailure(ctx context.Context, run *v1alpha1.RecoveryRun) bool {
+func (c *Checker) longAfterFailure(ctx context.Context, run *v1beta1.RecoveryRun) bool {
 	if recovery.Repeats(run) == nil {
 		return false
 	}
@@ -99,7 +99,7 @@ func (c *Checker) longAfterFailure(ctx context.Context, run *v1alpha1.RecoveryRu
 }
 
 // skipsLoss skips the check for a cluster that was declared dead and did not answer, and notes that.
-func (f *Findings) skipsLoss(run *v1alpha1.RecoveryRun) bool {
+func (f *Findings) skipsLoss(run *v1beta1.RecoveryRun) bool {
 	if recovery.IntentOf(run).Graceful() || f.Previous.KubeSystemUID != "" {
 		return false
 	}
@@ -110,7 +110,7 @@ func (f *Findings) skipsLoss(run *v1alpha1.RecoveryRun) bool {
 
 // identifiedSince adds the identity of a cluster that did not answer at first and does now. Only a
 // cluster with a known identity is drained.
-func (c *Checker) identifiedSince(ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation) error {
+func (c *Checker) identifiedSince(ctx context.Context, run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation) error {
 	if previous.KubeSystemUID != "" {
 		return nil
 	}
@@ -132,7 +132,7 @@ func (c *Checker) identifiedSince(ctx context.Context, run *v1alpha1.RecoveryRun
 // findLoss checks the live cluster. An unreadable cluster is not an error, because the plan may
 // allow that. Errors are Faults, or may pass.
 func (c *Checker) findLoss(
-	ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, m *rendering.Result, next data.Successor,
+	ctx context.Context, run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation, m *rendering.Result, next data.Successor,
 ) (gates.LossFound, error) {
 	none, inc := gates.LossFound{}, access.Incarnation(run, previous)
 	clusters, obs, err := c.Observe(ctx, run, inc.Name)
@@ -144,7 +144,7 @@ func (c *Checker) findLoss(
 		return unreadable, err
 	}
 	if pinned := previous.KubeSystemUID; pinned != "" && health.KubeSystemUID != pinned {
-		return none, recovery.Faultf(v1alpha1.ReasonIdentityChanged,
+		return none, recovery.Faultf(v1beta1.ReasonIdentityChanged,
 			"the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s)",
 			inc, health.KubeSystemUID, pinned)
 	}
@@ -184,7 +184,7 @@ func (c *Checker) findLoss(
 // reached connects to a cluster that is about to be deleted. If config is nil, the cluster cannot
 // be read for the reason in unreadable, or there is nothing to lose.
 func reached(
-	ctx context.Context, run *v1alpha1.RecoveryRun, clusters *capi.Clusters, obs capi.Observation,
+	ctx context.Context, run *v1beta1.RecoveryRun, clusters *capi.Clusters, obs capi.Observation,
 ) (config *rest.Config, health capi.Health, unreadable gates.LossFound, err error) {
 	config, err = access.ConnectAnyway(ctx, clusters, obs)
 	going := !obs.DeletingSince.IsZero()

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 	"github.com/refloat-dev/refloat/recovery"
@@ -18,7 +18,7 @@ const mostOwners = 16
 
 // findOwners finds the Flux and Argo CD objects that the run has to suspend, and those that an
 // earlier run left suspended for the cluster that this one creates.
-func (c *Checker) findOwners(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) findOwners(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	if err := c.ownersOfPrevious(ctx, run, f); err != nil {
 		return err
 	}
@@ -37,7 +37,7 @@ func (c *Checker) findOwners(ctx context.Context, run *v1alpha1.RecoveryRun, f *
 	return err
 }
 
-func (c *Checker) ownersOfPrevious(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) ownersOfPrevious(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	if !f.previousExists() || !recovery.IntentOf(run).Deletes() {
 		return nil
 	}
@@ -59,7 +59,7 @@ func (c *Checker) ownersOfPrevious(ctx context.Context, run *v1alpha1.RecoveryRu
 
 // ownersOfCompromised finds the owners that would let a commit delete the evidence. Users wait for the new cluster,
 // so an error is only a warning.
-func (c *Checker) ownersOfCompromised(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) {
+func (c *Checker) ownersOfCompromised(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) {
 	old := f.Compromised
 	if old == nil {
 		return
@@ -77,12 +77,12 @@ func (c *Checker) ownersOfCompromised(ctx context.Context, run *v1alpha1.Recover
 
 func (f *Findings) addOwners(cluster string, found []owners.Ref) error {
 	for _, ref := range found {
-		if !slices.ContainsFunc(f.Owners, func(o v1alpha1.GitOpsOwner) bool { return o.Cluster == cluster && recovery.OwnerRef(o) == ref }) {
-			f.Owners = append(f.Owners, v1alpha1.GitOpsOwner{Cluster: cluster, Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name})
+		if !slices.ContainsFunc(f.Owners, func(o v1beta1.GitOpsOwner) bool { return o.Cluster == cluster && recovery.OwnerRef(o) == ref }) {
+			f.Owners = append(f.Owners, v1beta1.GitOpsOwner{Cluster: cluster, Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name})
 		}
 	}
 	if len(f.Owners) > mostOwners {
-		return recovery.Faultf(v1alpha1.ReasonGitOpsOwner,
+		return recovery.Faultf(v1beta1.ReasonGitOpsOwner,
 			"%d Flux or Argo CD objects apply the manifests of Cluster %s (limit %d); use one for each cluster",
 			len(f.Owners), cluster, mostOwners)
 	}

@@ -7,7 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -16,7 +16,7 @@ import (
 )
 
 // ownCluster refuses the name of a cluster that is not certain to be the plan's.
-func (c *Checker) ownCluster(ctx context.Context, run *v1alpha1.RecoveryRun, obs capi.Observation) error {
+func (c *Checker) ownCluster(ctx context.Context, run *v1beta1.RecoveryRun, obs capi.Observation) error {
 	if obs.Foreign != nil {
 		return obs.Foreign
 	}
@@ -43,22 +43,22 @@ func (c *Checker) ownCluster(ctx context.Context, run *v1alpha1.RecoveryRun, obs
 
 // onlyCluster refuses a name while the plan has a Cluster under another one. After a typo, a run would
 // otherwise take the plan's cluster for gone, and start a second one beside it.
-func (c *Checker) onlyCluster(ctx context.Context, run *v1alpha1.RecoveryRun, plan, name string) error {
+func (c *Checker) onlyCluster(ctx context.Context, run *v1beta1.RecoveryRun, plan, name string) error {
 	clusters, err := c.ClustersOf(ctx, run, name)
 	if err != nil {
 		return err
 	}
 	other, err := clusters.OfPlan(ctx, run.Namespace, plan)
-	isolatesIt := recovery.AfterAttack(run) && run.Spec.Operation == v1alpha1.OperationRebuild
+	isolatesIt := recovery.AfterAttack(run) && run.Spec.Operation == v1beta1.OperationRebuild
 	if other == nil || other.Name == name || isolatesIt {
 		return err
 	}
 	if recovery.AfterAttack(run) {
-		return recovery.Faultf(v1alpha1.ReasonClusterRenamed,
+		return recovery.Faultf(v1beta1.ReasonClusterRenamed,
 			"the compromised Cluster %s is not isolated yet, and no run deletes it. To isolate and replace it: refloat rebuild %s",
 			other, plan)
 	}
-	return recovery.Faultf(v1alpha1.ReasonClusterRenamed,
+	return recovery.Faultf(v1beta1.ReasonClusterRenamed,
 		"plan %s has Cluster %s, but its spec.cluster.name is %s now. Set it to %s again. "+
 			"To change the name, first tear that Cluster down or hand it over: %s",
 		plan, other, name, other.Name, capi.HandOverCommand(*other, "OTHER-PLAN"))
@@ -66,7 +66,7 @@ func (c *Checker) onlyCluster(ctx context.Context, run *v1alpha1.RecoveryRun, pl
 
 // proveOwnership makes the proof that the deletion makes again, so that a run fails before it drains or
 // fences anything.
-func (c *Checker) proveOwnership(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) proveOwnership(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	if f.Previous == nil || !recovery.IntentOf(run).Deletes() {
 		return nil
 	}
@@ -104,7 +104,7 @@ func (e *evaluation) previous(ctx context.Context) error {
 		return err
 	}
 	if obs.Exists {
-		e.found.Previous = &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: new(metav1.NewTime(obs.CreatedAt))}
+		e.found.Previous = &v1beta1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: new(metav1.NewTime(obs.CreatedAt))}
 		err = cmp.Or(notPaused(obs), clusters.RefuseHome(ctx, obs.Incarnation))
 	}
 	if err = cmp.Or(e.ownCluster(ctx, e.run, obs), err); err == nil && obs.Exists {

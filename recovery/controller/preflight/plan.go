@@ -4,14 +4,14 @@ import (
 	"context"
 	"slices"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
-	"github.com/refloat-dev/refloat/api/v1alpha1/planorder"
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/v1beta1/planorder"
 	"github.com/refloat-dev/refloat/recovery"
 	ownchecks "github.com/refloat-dev/refloat/recovery/checks"
 )
 
 // checksDefined refuses a check of the plan whose CronJob is not in the manifests.
-func (*Checker) checksDefined(_ context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (*Checker) checksDefined(_ context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	return ownchecks.Defined(run.Status.Pinned.Plan.Verify.Checks, f.Manifests.Rendered.State)
 }
 
@@ -35,12 +35,12 @@ func (e *evaluation) ordered(ctx context.Context) error {
 			graph[name] = plan.Spec.After
 			refs = append(refs, plan.Spec.After...)
 		case i < len(e.plan.Spec.After):
-			return recovery.Faultf(v1alpha1.ReasonAfterNotMet,
+			return recovery.Faultf(v1beta1.ReasonAfterNotMet,
 				"spec.after[%d] names plan %s, which does not exist in namespace %s", i, name, e.plan.Namespace)
 		}
 	}
 	if err := graph.Cycle(e.plan.Name); err != nil {
-		return recovery.Faultf(v1alpha1.ReasonAfterCycle, "%v", err)
+		return recovery.Faultf(v1beta1.ReasonAfterCycle, "%v", err)
 	}
 	return nil
 }

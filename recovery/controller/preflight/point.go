@@ -10,7 +10,7 @@ import (
 
 	"k8s.io/utils/ptr"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -27,13 +27,13 @@ const storeLimit = 2 * time.Minute
 const fetchTimeout = time.Minute
 
 // checkSource makes the checks of a run with Git or with a recovery point.
-func (c *Checker) checkSource(ctx context.Context, run *v1alpha1.RecoveryRun) (*Findings, error) {
+func (c *Checker) checkSource(ctx context.Context, run *v1beta1.RecoveryRun) (*Findings, error) {
 	if run.Spec.Point != nil || recovery.AfterAttack(run) {
 		q, err := c.Renderer.Query(ctx, run)
 		if err != nil {
 			return &Findings{}, err
 		}
-		q.PointSelector = ptr.Deref(run.Spec.Point, v1alpha1.PointSelector{})
+		q.PointSelector = ptr.Deref(run.Spec.Point, v1beta1.PointSelector{})
 		return c.checkPoint(ctx, run, q, nil)
 	}
 	if skipped := recovery.Repeats(run); skipped != nil {
@@ -46,7 +46,7 @@ func (c *Checker) checkSource(ctx context.Context, run *v1alpha1.RecoveryRun) (*
 		return f, err
 	case recovery.MayFallBack(run):
 		return c.fallBack(ctx, run, f, err)
-	case recovery.IntentOf(run).Automated(), run.Spec.Operation == v1alpha1.OperationTeardown:
+	case recovery.IntentOf(run).Automated(), run.Spec.Operation == v1beta1.OperationTeardown:
 	case (f.badCommit || f.silent) && c.hasPoint(ctx, run, ""):
 		return f, withRemark(err, "To use the last verified recovery point instead, start a run with --last-verified")
 	}
@@ -54,7 +54,7 @@ func (c *Checker) checkSource(ctx context.Context, run *v1alpha1.RecoveryRun) (*
 }
 
 // leaveTimeForPoint keeps a server that hangs from using up the time in which a run could fall back.
-func (c *Checker) leaveTimeForPoint(ctx context.Context, run *v1alpha1.RecoveryRun) (context.Context, context.CancelFunc) {
+func (c *Checker) leaveTimeForPoint(ctx context.Context, run *v1beta1.RecoveryRun) (context.Context, context.CancelFunc) {
 	deadline := recovery.Deadline(run)
 	pointPossible := !deadline.IsZero() && c.Renderer.Points != nil && run.Status.Pinned.Point == nil
 	if !pointPossible || !recovery.MayFallBack(run) || !c.hasPoint(ctx, run, "") {
@@ -74,7 +74,7 @@ func withRemark(err error, remark string) error {
 // checkPoint makes the checks of a run with a recovery point in place of Git. skipped is the commit that the
 // point replaces; nil if a user asked for the point.
 func (c *Checker) checkPoint(
-	ctx context.Context, run *v1alpha1.RecoveryRun, q point.Query, skipped *v1alpha1.SkippedCommit,
+	ctx context.Context, run *v1beta1.RecoveryRun, q point.Query, skipped *v1beta1.SkippedCommit,
 ) (*Findings, error) {
 	bounded, cancel := context.WithTimeout(ctx, storeLimit)
 	defer cancel()
@@ -100,7 +100,7 @@ func (c *Checker) checkPoint(
 
 // checkLastPoint checks the last verified point. If that no longer renders, for example with a rotated key, it
 // checks the newest, which the last deletion has stored for this reason.
-func (c *Checker) checkLastPoint(ctx context.Context, run *v1alpha1.RecoveryRun, skipped *v1alpha1.SkippedCommit) (*Findings, error) {
+func (c *Checker) checkLastPoint(ctx context.Context, run *v1beta1.RecoveryRun, skipped *v1beta1.SkippedCommit) (*Findings, error) {
 	q, err := c.Renderer.Query(ctx, run)
 	if err != nil {
 		return &Findings{}, err
@@ -117,9 +117,9 @@ func (c *Checker) checkLastPoint(ctx context.Context, run *v1alpha1.RecoveryRun,
 }
 
 // checkRepetition checks a run that takes the place of one whose commit did not come up.
-func (c *Checker) checkRepetition(ctx context.Context, run *v1alpha1.RecoveryRun, skipped *v1alpha1.SkippedCommit) (*Findings, error) {
+func (c *Checker) checkRepetition(ctx context.Context, run *v1beta1.RecoveryRun, skipped *v1beta1.SkippedCommit) (*Findings, error) {
 	if !recovery.MayFallBack(run) {
-		return &Findings{}, recovery.Faultf(v1alpha1.ReasonPlanChanged,
+		return &Findings{}, recovery.Faultf(v1beta1.ReasonPlanChanged,
 			"the run was to use a recovery point, but plan %s no longer allows that (spec.source.fallback); nothing was deleted",
 			recovery.IncomingSide(run).Plan)
 	}
@@ -137,17 +137,17 @@ func (c *Checker) checkRepetition(ctx context.Context, run *v1alpha1.RecoveryRun
 }
 
 // onlyOpenFailover keeps a policy from starting a new failover after a user has completed or undone the failed one.
-func (c *Checker) onlyOpenFailover(ctx context.Context, run *v1alpha1.RecoveryRun) error {
+func (c *Checker) onlyOpenFailover(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	opened, err := c.Active.OpenedBy(ctx, run)
 	if err != nil || opened != nil && opened.Status.FallbackDue != nil {
 		return err
 	}
-	return recovery.Faultf(v1alpha1.ReasonOutageOver,
+	return recovery.Faultf(v1beta1.ReasonOutageOver,
 		"the run was to complete a failover from a recovery point, but another run has continued or undone that failover; nothing was changed")
 }
 
 // onlyFailedCluster keeps a schedule or a policy from replacing a cluster that may work with an older one.
-func (c *Checker) onlyFailedCluster(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) onlyFailedCluster(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	if recovery.IntentOf(run).Dead() || !f.previousExists() {
 		return nil
 	}
@@ -155,16 +155,16 @@ func (c *Checker) onlyFailedCluster(ctx context.Context, run *v1alpha1.RecoveryR
 	if err != nil || plan != nil && plan.Status.FailedCommit != nil && plan.Status.FailedCommit.ClusterUID == f.Previous.UID {
 		return err
 	}
-	return recovery.Faultf(v1alpha1.ReasonClusterExists,
+	return recovery.Faultf(v1beta1.ReasonClusterExists,
 		"Cluster %s/%s was not left by a failed rebuild, so only a user can replace it from a recovery point; nothing was deleted",
 		run.Namespace, f.Previous.Name)
 }
 
 // fallBack returns the findings for the last verified recovery point if they are better than those for the
 // current commit. Otherwise it returns those.
-func (c *Checker) fallBack(ctx context.Context, run *v1alpha1.RecoveryRun, current *Findings, failed error) (*Findings, error) {
+func (c *Checker) fallBack(ctx context.Context, run *v1beta1.RecoveryRun, current *Findings, failed error) (*Findings, error) {
 	current.HasFallback = failed == nil &&
-		run.Spec.Operation != v1alpha1.OperationTeardown &&
+		run.Spec.Operation != v1beta1.OperationTeardown &&
 		c.hasPoint(ctx, run, current.Manifests.Rendered.Commit)
 	skipped := current.unusableCommit(failed)
 	if skipped == nil || !c.pointMayDecide(ctx, run, current) {
@@ -188,8 +188,8 @@ func (c *Checker) fallBack(ctx context.Context, run *v1alpha1.RecoveryRun, curre
 // pointMayDecide reports whether a run may delete the cluster that it found on the strength of a recovery point.
 // A bad commit still stops a teardown, unless the cluster was already made from a point: a cluster that has
 // followed Git is newer than what the next morning would bring.
-func (c *Checker) pointMayDecide(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) bool {
-	if run.Spec.Operation != v1alpha1.OperationTeardown {
+func (c *Checker) pointMayDecide(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) bool {
+	if run.Spec.Operation != v1beta1.OperationTeardown {
 		return c.onlyFailedCluster(ctx, run, f) == nil
 	}
 	if f.silent {
@@ -204,8 +204,8 @@ func (c *Checker) pointMayDecide(ctx context.Context, run *v1alpha1.RecoveryRun,
 }
 
 // unusableCommit returns why the commit of a preflight is a reason to fall back; nil if it is not.
-func (f *Findings) unusableCommit(failed error) *v1alpha1.SkippedCommit {
-	s := &v1alpha1.SkippedCommit{}
+func (f *Findings) unusableCommit(failed error) *v1beta1.SkippedCommit {
+	s := &v1beta1.SkippedCommit{}
 	switch {
 	case f.badCommit:
 		s.Message = failed.Error()
@@ -225,7 +225,7 @@ func (f *Findings) unusableCommit(failed error) *v1alpha1.SkippedCommit {
 
 // ofCommit marks a check whose Fault is that of the commit.
 func ofCommit(do check) check {
-	return func(c *Checker, ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+	return func(c *Checker, ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 		err := do(c, ctx, run, f)
 		f.badCommit = recovery.AsFault(err) != nil
 		return err
@@ -235,7 +235,7 @@ func ofCommit(do check) check {
 // lossBesideGit replaces losses that would stop a run from a recovery point by those of a run from Git, if these
 // would not. The objects of later commits are missing in the point, but Git still has them.
 func (c *Checker) lossBesideGit(
-	ctx context.Context, run *v1alpha1.RecoveryRun, previous *v1alpha1.Incarnation, next data.Successor, found gates.LossFound,
+	ctx context.Context, run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation, next data.Successor, found gates.LossFound,
 ) gates.LossFound {
 	refused, _ := gates.JudgeLoss(run, previous.Name, found)
 	if refused == nil || run.Status.Pinned.Point == nil || recovery.AfterAttack(run) {
@@ -264,7 +264,7 @@ func (c *Checker) lossBesideGit(
 
 // hasPoint reports whether a run could use a point that is verified, or that has another commit than the given one.
 // It has little time, because the answer must not delay the run.
-func (c *Checker) hasPoint(ctx context.Context, run *v1alpha1.RecoveryRun, commit string) bool {
+func (c *Checker) hasPoint(ctx context.Context, run *v1beta1.RecoveryRun, commit string) bool {
 	ctx, cancel := context.WithTimeout(ctx, storeLook)
 	defer cancel()
 	q, err := c.Renderer.Query(ctx, run)

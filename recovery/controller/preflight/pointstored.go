@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -20,7 +20,7 @@ import (
 const maxBlockers = 16
 
 // pointStored adds a blocker unless the store returns a point that brings the cluster back (design rule 18).
-func (c *Checker) pointStored(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) pointStored(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	if c.Renderer.Points == nil || !f.needsPoint(ctx, run, c.Renderer.Points) {
 		return nil
 	}
@@ -32,24 +32,24 @@ func (c *Checker) pointStored(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 	}
 	if err := c.ensurePoint(bounded, run, m); err != nil {
 		others := slices.DeleteFunc(slices.Clone(f.Blockers), aboutPoint)
-		f.Blockers = slices.Insert(others[:min(len(others), maxBlockers-1)], 0, v1alpha1.RecoverabilityBlocker{
-			Check: string(recoverability.CheckRecoveryPoint), Severity: v1alpha1.SeverityBlocker,
+		f.Blockers = slices.Insert(others[:min(len(others), maxBlockers-1)], 0, v1beta1.RecoverabilityBlocker{
+			Check: string(recoverability.CheckRecoveryPoint), Severity: v1beta1.SeverityBlocker,
 			Message: text.Shorten(fmt.Sprintf("no recovery point is stored for plan %s: %v", run.Spec.PlanRef.Name, err), recovery.MaxWaiting),
 		})
 	}
 	return ctx.Err()
 }
 
-func aboutPoint(b v1alpha1.RecoverabilityBlocker) bool {
+func aboutPoint(b v1beta1.RecoverabilityBlocker) bool {
 	return b.Check == string(recoverability.CheckRecoveryPoint)
 }
 
 // needsPoint reports whether a point has yet to be read back for the cluster that a run deletes.
-func (f *Findings) needsPoint(ctx context.Context, run *v1alpha1.RecoveryRun, points *point.Library) bool {
+func (f *Findings) needsPoint(ctx context.Context, run *v1beta1.RecoveryRun, points *point.Library) bool {
 	switch {
 	case !f.atStake().Protected(run):
 		return false
-	case len(f.Blockers) > 0 && !run.Spec.Ignores(v1alpha1.OverrideUnrecoverable): // the run ends anyway
+	case len(f.Blockers) > 0 && !run.Spec.Ignores(v1beta1.OverrideUnrecoverable): // the run ends anyway
 		return false
 	case recovery.FailsOver(run): // a store that failed together with the cluster must not stop its failover
 		return recovery.IntentOf(run).Graceful() || f.Previous.KubeSystemUID != ""
@@ -60,7 +60,7 @@ func (f *Findings) needsPoint(ctx context.Context, run *v1alpha1.RecoveryRun, po
 // ensurePoint reads the last verified point back and renders it. It does the same with a new point of the run's
 // manifests if that fails, and before a teardown of other manifests, because the cluster may have followed Git
 // for months since it was verified. If m is nil, it is rendered when it is needed.
-func (c *Checker) ensurePoint(ctx context.Context, run *v1alpha1.RecoveryRun, m *rendering.Result) error {
+func (c *Checker) ensurePoint(ctx context.Context, run *v1beta1.RecoveryRun, m *rendering.Result) error {
 	if err := c.Renderer.Points.CheckKey(ctx); err != nil {
 		return err
 	}
@@ -68,7 +68,7 @@ func (c *Checker) ensurePoint(ctx context.Context, run *v1alpha1.RecoveryRun, m 
 	switch {
 	case err != nil && recovery.AsFault(err) == nil:
 		return err
-	case err == nil && (run.Spec.Operation != v1alpha1.OperationTeardown || last.Rendered.RebuildDigest == m.Rendered.RebuildDigest):
+	case err == nil && (run.Spec.Operation != v1beta1.OperationTeardown || last.Rendered.RebuildDigest == m.Rendered.RebuildDigest):
 		return nil
 	}
 	if m == nil {
@@ -89,7 +89,7 @@ func (c *Checker) ensurePoint(ctx context.Context, run *v1alpha1.RecoveryRun, m 
 }
 
 // replay renders the point of a name, or the last verified one if the name is empty.
-func (c *Checker) replay(ctx context.Context, run *v1alpha1.RecoveryRun, name string) (*rendering.Result, error) {
+func (c *Checker) replay(ctx context.Context, run *v1beta1.RecoveryRun, name string) (*rendering.Result, error) {
 	q, err := c.Renderer.Query(ctx, run)
 	if err != nil {
 		return nil, err
@@ -135,7 +135,7 @@ func (e *evaluation) pointReadable(ctx context.Context) error {
 
 // storeHasItsFiles refuses a run after which the cluster would lack a kept Secret. A store that does not answer is
 // left to the steps that need it, and nothing of this delays the failover from a dead cluster.
-func (c *Checker) storeHasItsFiles(ctx context.Context, run *v1alpha1.RecoveryRun, _ *Findings) error {
+func (c *Checker) storeHasItsFiles(ctx context.Context, run *v1beta1.RecoveryRun, _ *Findings) error {
 	if c.Renderer.Points == nil || recovery.FailsOver(run) && recovery.IntentOf(run).Dead() {
 		return nil
 	}
@@ -162,7 +162,7 @@ func (e *evaluation) storeComplete(ctx context.Context) error {
 
 // recordKnowsTheStore notices a new record for a name that the store knows: the old one was deleted, alone or with its
 // namespace or management cluster. No working cluster is deleted then, and only a user may start one without its state.
-func (c *Checker) recordKnowsTheStore(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) recordKnowsTheStore(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	if c.Renderer.Points == nil {
 		return nil
 	}
@@ -180,8 +180,8 @@ func (c *Checker) recordKnowsTheStore(ctx context.Context, run *v1alpha1.Recover
 		"if they are yours, run refloat cluster restore %s -n %s", plan.Cluster.Name, q.Plan.Name, q.Plan.Namespace)
 	deletes := f.previousExists() && intent.Graceful()
 	hasState := plan.Data != nil || len(plan.KeptSecrets) > 0
-	if (deletes || hasState && intent.Automated()) && !run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
-		return recovery.Faultf(v1alpha1.ReasonPointUnusable, "%s, and otherwise refloat drill %s", message, q.Plan.Name)
+	if (deletes || hasState && intent.Automated()) && !run.Spec.Ignores(v1beta1.OverrideUnrecoverable) {
+		return recovery.Faultf(v1beta1.ReasonPointUnusable, "%s, and otherwise refloat drill %s", message, q.Plan.Name)
 	}
 	f.Warnings = append(f.Warnings, message)
 	return nil

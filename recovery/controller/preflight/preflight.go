@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
@@ -49,24 +49,24 @@ type Checker struct {
 type Findings struct {
 	Manifests *rendering.Result
 	// Located is the run with the identities of its management clusters.
-	Located *v1alpha1.RecoveryRun
+	Located *v1beta1.RecoveryRun
 	// Previous is the cluster that the run deletes or replaces; nil if there is none.
-	Previous *v1alpha1.Incarnation
+	Previous *v1beta1.Incarnation
 	// Compromised is the cluster that the run isolates, and exposure what an attacker could reach.
-	Compromised *v1alpha1.CompromisedCluster
+	Compromised *v1beta1.CompromisedCluster
 	exposure    *report.Exposure
 	// Target and Retried are set if the run continues with the cluster of a failed one.
-	Target  *v1alpha1.Incarnation
-	Retried *v1alpha1.RetriedRun
+	Target  *v1beta1.Incarnation
+	Retried *v1beta1.RetriedRun
 	// Standby is true if Target only has to be verified again.
 	Standby bool
 	// CA refers to the CA keys that the new cluster gets, if they are not those of the previous one.
-	CA *v1alpha1.KeptCA
+	CA *v1beta1.KeptCA
 	// Loss lists what would be lost with the previous cluster. CheckAgain sets LookedAt.
 	Loss     gates.LossFound
 	LookedAt time.Time
 	// Owners are the Flux and Argo CD objects that the run suspends or resumes.
-	Owners []v1alpha1.GitOpsOwner
+	Owners []v1beta1.GitOpsOwner
 	// Statement has the consequences of the run that its status does not show.
 	Statement consent.Statement
 	// HasFallback is as in PinnedInputs.
@@ -74,7 +74,7 @@ type Findings struct {
 	// Notes become events. Warnings are those that users must act on during the run, so its phase shows them, too.
 	Notes, Warnings []string
 	// Blockers are those that refloat check would report.
-	Blockers []v1alpha1.RecoverabilityBlocker
+	Blockers []v1beta1.RecoverabilityBlocker
 
 	// deletion is what the proof of ownership found, and unproven is true if it failed.
 	deletion capi.Deletion
@@ -99,11 +99,11 @@ func (f *Findings) previousExists() bool { return f.Previous != nil && f.Previou
 
 // check is one step of a preflight. It adds to the findings. A Fault ends the run; after any other
 // error, the preflight starts again.
-type check func(*Checker, context.Context, *v1alpha1.RecoveryRun, *Findings) error
+type check func(*Checker, context.Context, *v1beta1.RecoveryRun, *Findings) error
 
 // Check runs the checks of the run's operation, and stops at the first error. With an error, the
 // findings are nil, unless they list losses for the report.
-func (c *Checker) Check(ctx context.Context, run *v1alpha1.RecoveryRun) (*Findings, error) {
+func (c *Checker) Check(ctx context.Context, run *v1beta1.RecoveryRun) (*Findings, error) {
 	run, err := c.Located(ctx, run)
 	if err == nil {
 		err = c.pinOtherServers(ctx, run)
@@ -118,7 +118,7 @@ func (c *Checker) Check(ctx context.Context, run *v1alpha1.RecoveryRun) (*Findin
 	return f, err
 }
 
-func (c *Checker) all(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings, checks ...check) error {
+func (c *Checker) all(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings, checks ...check) error {
 	for _, check := range checks {
 		if err := check(c, ctx, run, f); err != nil {
 			return err
@@ -127,7 +127,7 @@ func (c *Checker) all(ctx context.Context, run *v1alpha1.RecoveryRun, f *Finding
 	return nil
 }
 
-func (c *Checker) findPrevious(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) (err error) {
+func (c *Checker) findPrevious(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) (err error) {
 	plan := recovery.OutgoingPlan(run)
 	f.Previous, err = c.Previous(ctx, run, plan)
 	if capi.Silent(err) && recovery.FailsOver(run) && !recovery.IntentOf(run).Graceful() && ctx.Err() == nil {
@@ -136,14 +136,14 @@ func (c *Checker) findPrevious(ctx context.Context, run *v1alpha1.RecoveryRun, f
 		return err
 	}
 	if run.Spec.KeepExisting && f.previousExists() {
-		return recovery.Faultf(v1alpha1.ReasonClusterExists,
+		return recovery.Faultf(v1beta1.ReasonClusterExists,
 			"Cluster %s/%s already exists, and the run must keep it (spec.keepExisting); nothing was deleted. To replace it: refloat rebuild %s",
 			run.Namespace, plan.Cluster.Name, run.Spec.PlanRef.Name)
 	}
 	return nil
 }
 
-func (c *Checker) secretsExist(ctx context.Context, run *v1alpha1.RecoveryRun, _ *Findings) error {
+func (c *Checker) secretsExist(ctx context.Context, run *v1beta1.RecoveryRun, _ *Findings) error {
 	if _, err := c.BootstrapSecrets(ctx, run); err != nil {
 		return err
 	}
@@ -151,7 +151,7 @@ func (c *Checker) secretsExist(ctx context.Context, run *v1alpha1.RecoveryRun, _
 	return err
 }
 
-func (c *Checker) render(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) (err error) {
+func (c *Checker) render(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) (err error) {
 	bounded, cancel := c.leaveTimeForPoint(ctx, run)
 	defer cancel()
 	var queued atomic.Bool
@@ -165,7 +165,7 @@ func (c *Checker) render(ctx context.Context, run *v1alpha1.RecoveryRun, f *Find
 	f.silent = errors.Is(err, manifests.ErrTemporary) || helm.Temporary(err) || errors.Is(err, context.DeadlineExceeded)
 	f.badCommit = recovery.AsFault(err) != nil
 	if !f.badCommit && f.silent && run.Status.StartedAt != nil {
-		waited := c.Clock.Since(run.Status.StartedAt.Time) - recovery.Paused(run, v1alpha1.PhasePreflight)
+		waited := c.Clock.Since(run.Status.StartedAt.Time) - recovery.Paused(run, v1beta1.PhasePreflight)
 		f.badCommit = waited >= fetchTimeout
 	}
 	return err
@@ -173,15 +173,15 @@ func (c *Checker) render(ctx context.Context, run *v1alpha1.RecoveryRun, f *Find
 
 // applyOrderFinishes refuses to create a cluster that can never become ready. If there is a cluster to
 // delete, noBlockers decides.
-func (*Checker) applyOrderFinishes(_ context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (*Checker) applyOrderFinishes(_ context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	stuck, replaces := f.Manifests.Rendered.Stuck, f.previousExists()
-	if stuck == nil || replaces || run.Spec.Operation == v1alpha1.OperationTeardown || run.Spec.Ignores(v1alpha1.OverrideUnrecoverable) {
+	if stuck == nil || replaces || run.Spec.Operation == v1beta1.OperationTeardown || run.Spec.Ignores(v1beta1.OverrideUnrecoverable) {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonStateInvalid, "%v", stuck)
+	return recovery.Faultf(v1beta1.ReasonStateInvalid, "%v", stuck)
 }
 
-func (c *Checker) notJustRebuilt(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) notJustRebuilt(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	plan, err := c.Plan(ctx, run)
 	if err != nil {
 		return err

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -20,7 +20,7 @@ import (
 
 // Previous finds the cluster that the run has to delete, and refuses the run if it may not; nil if
 // there is no such cluster.
-func (c *Checker) Previous(ctx context.Context, run *v1alpha1.RecoveryRun, plan v1alpha1.RecoveryPlanSpec) (*v1alpha1.Incarnation, error) {
+func (c *Checker) Previous(ctx context.Context, run *v1beta1.RecoveryRun, plan v1beta1.RecoveryPlanSpec) (*v1beta1.Incarnation, error) {
 	clusters, obs, err := c.Observe(ctx, run, plan.Cluster.Name)
 	if err != nil {
 		return nil, err
@@ -38,8 +38,8 @@ func (c *Checker) Previous(ctx context.Context, run *v1alpha1.RecoveryRun, plan 
 		return remainder(ctx, clusters, obs.Incarnation)
 	}
 	switch {
-	case deletes && plan.Teardown.Policy == v1alpha1.TeardownForbidden:
-		return nil, recovery.Faultf(v1alpha1.ReasonTeardownForbidden,
+	case deletes && plan.Teardown.Policy == v1beta1.TeardownForbidden:
+		return nil, recovery.Faultf(v1beta1.ReasonTeardownForbidden,
 			"the plan forbids deleting Cluster %s (spec.teardown.policy)", obs.Incarnation)
 	case deletes:
 		if err := c.mayDelete(ctx, run, plan, obs); err != nil {
@@ -47,7 +47,7 @@ func (c *Checker) Previous(ctx context.Context, run *v1alpha1.RecoveryRun, plan 
 		}
 	}
 	created := metav1.NewTime(obs.CreatedAt)
-	inc := &v1alpha1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: &created}
+	inc := &v1beta1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: &created}
 	answer, err := c.identifyPrevious(ctx, clusters, run, obs)
 	inc.KubeSystemUID = answer.uid
 	if run.Status.Failover != nil {
@@ -62,7 +62,7 @@ func (c *Checker) Previous(ctx context.Context, run *v1alpha1.RecoveryRun, plan 
 
 // mayDelete refuses to delete a Cluster that is paused, newer than the run, or protected by another
 // plan.
-func (c *Checker) mayDelete(ctx context.Context, run *v1alpha1.RecoveryRun, plan v1alpha1.RecoveryPlanSpec, obs capi.Observation) error {
+func (c *Checker) mayDelete(ctx context.Context, run *v1beta1.RecoveryRun, plan v1beta1.RecoveryPlanSpec, obs capi.Observation) error {
 	if err := notPaused(obs); err != nil {
 		return err
 	}
@@ -81,7 +81,7 @@ func (c *Checker) mayDelete(ctx context.Context, run *v1alpha1.RecoveryRun, plan
 
 func notPaused(obs capi.Observation) error {
 	if obs.Paused && obs.DeletingSince.IsZero() {
-		return recovery.Faultf(v1alpha1.ReasonClusterPaused,
+		return recovery.Faultf(v1beta1.ReasonClusterPaused,
 			"Cluster %s is paused, so Cluster API does not delete it; unpause it first", obs.Incarnation)
 	}
 	return nil
@@ -103,7 +103,7 @@ type answer struct {
 // also refuses what it cannot check, unless the Cluster never had a kubeconfig and has another
 // address.
 func (c *Checker) identifyPrevious(
-	ctx context.Context, clusters *capi.Clusters, run *v1alpha1.RecoveryRun, obs capi.Observation,
+	ctx context.Context, clusters *capi.Clusters, run *v1beta1.RecoveryRun, obs capi.Observation,
 ) (answer, error) {
 	inc := obs.Incarnation
 	if err := clusters.RefuseHome(ctx, inc); err != nil {
@@ -128,7 +128,7 @@ func (c *Checker) identifyPrevious(
 // user declared it dead, the kubeconfig also has to name its endpoint, because a wrong kubeconfig
 // makes a working cluster look dead.
 func (c *Checker) identified(
-	ctx context.Context, clusters *capi.Clusters, config *rest.Config, endpoint string, run *v1alpha1.RecoveryRun,
+	ctx context.Context, clusters *capi.Clusters, config *rest.Config, endpoint string, run *v1beta1.RecoveryRun,
 ) (a answer, seen types.UID, err error) {
 	intent := recovery.IntentOf(run)
 	bounded, cancel := context.WithTimeout(ctx, lookAtOld(run))
@@ -166,7 +166,7 @@ func staleAddress(ctx context.Context, clusters *capi.Clusters, config *rest.Con
 	if _, err := clusters.Identify(ctx, there); err != nil && !access.Denied(err) {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonStaleKubeconfig,
+	return recovery.Faultf(v1beta1.ReasonStaleKubeconfig,
 		"the cluster is not dead: it answers at its endpoint %s, but its kubeconfig names %s; nothing was deleted. "+
 			"Correct the kubeconfig Secret, or delete it so that Cluster API recreates it",
 		endpoint, config.Host)
@@ -180,21 +180,21 @@ func leadsTo(config *rest.Config, endpoint string) bool {
 
 // lost records that the management cluster of a cluster that was declared dead did not answer. The
 // run does not touch that Cluster, even if it comes back.
-func (f *Findings) lost(run *v1alpha1.RecoveryRun, err error) {
+func (f *Findings) lost(run *v1beta1.RecoveryRun, err error) {
 	run.Status.Failover.FromManagementUID = ""
-	f.Previous = &v1alpha1.Incarnation{Name: run.Status.Failover.From.Cluster}
+	f.Previous = &v1beta1.Incarnation{Name: run.Status.Failover.From.Cluster}
 	f.Notes = append(f.Notes, fmt.Sprintf("Cluster %s can only be fenced by a hook or manually: %v", f.Previous.Name, err))
 }
 
 // remainder finds objects of an earlier run that failed before it created a Cluster.
-func remainder(ctx context.Context, clusters *capi.Clusters, inc capi.Incarnation) (*v1alpha1.Incarnation, error) {
+func remainder(ctx context.Context, clusters *capi.Clusters, inc capi.Incarnation) (*v1beta1.Incarnation, error) {
 	items, err := clusters.Contents(ctx, inc)
 	if err != nil {
 		return nil, err
 	}
 	for _, item := range items {
 		if item.Made || item.Goes() {
-			return &v1alpha1.Incarnation{Name: inc.Name}, nil
+			return &v1beta1.Incarnation{Name: inc.Name}, nil
 		}
 	}
 	return nil, nil

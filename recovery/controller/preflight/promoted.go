@@ -7,7 +7,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -17,7 +17,7 @@ import (
 
 // samePromotion notes a failover that leaves the promoted commit. It does not fail the run, because a
 // cluster at another commit is better than none.
-func (*Checker) samePromotion(_ context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (*Checker) samePromotion(_ context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	from, to := recovery.OutgoingPlan(run).Source, f.Manifests.Rendered
 	if from.PromotedFrom != nil && from.Ref.Commit != "" && from.Ref.Commit != to.Commit {
 		note := fmt.Sprintf("plan %s was promoted to commit %.12s, but plan %s takes over at commit %.12s",
@@ -31,7 +31,7 @@ func (*Checker) samePromotion(_ context.Context, run *v1alpha1.RecoveryRun, f *F
 const promotionTimeout = 10 * time.Second
 
 // provePromotion finds out whether the other plan has verified a promoted commit.
-func (c *Checker) provePromotion(ctx context.Context, run *v1alpha1.RecoveryRun, _ *Findings) error {
+func (c *Checker) provePromotion(ctx context.Context, run *v1beta1.RecoveryRun, _ *Findings) error {
 	pinned := run.Status.Pinned
 	if src := pinned.Plan.Source; src.PromotedFrom == nil || src.AwaitsPromotion() {
 		return nil

@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -59,13 +59,13 @@ func refused(r rehearsal.Refusal, release string) string {
 
 // dryRunCluster returns access to the cluster that a run would replace, for dry runs; nil if there is none
 // or it cannot be asked.
-func (c *Checker) dryRunCluster(ctx context.Context, run *v1alpha1.RecoveryRun) (*rest.Config, error) {
+func (c *Checker) dryRunCluster(ctx context.Context, run *v1beta1.RecoveryRun) (*rest.Config, error) {
 	if !recovery.IntentOf(run).Graceful() {
 		return nil, nil //nolint:nilnil // the run takes the cluster for dead
 	}
 	ctx, cancel := context.WithTimeout(ctx, stageLimit)
 	defer cancel()
-	plan := &v1alpha1.RecoveryPlan{Spec: recovery.OutgoingPlan(run)}
+	plan := &v1beta1.RecoveryPlan{Spec: recovery.OutgoingPlan(run)}
 	plan.Namespace, plan.Name = run.Namespace, recovery.OutgoingSide(run).Plan
 	config, inc, err := c.Live(ctx, plan)
 	if err != nil || config == nil || c.AssumeRole == nil {

@@ -7,7 +7,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -15,9 +15,9 @@ import (
 )
 
 // checkRetry checks that a run can continue with the cluster that a failed one created.
-func (c *Checker) checkRetry(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) checkRetry(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	if recovery.AfterAttack(run) {
-		return recovery.Faultf(v1alpha1.ReasonCannotRetry,
+		return recovery.Faultf(v1beta1.ReasonCannotRetry,
 			"plan %s is marked as compromised, so no run continues with an earlier cluster. Start another one: refloat rebuild %[1]s",
 			run.Spec.PlanRef.Name)
 	}
@@ -30,7 +30,7 @@ func (c *Checker) checkRetry(ctx context.Context, run *v1alpha1.RecoveryRun, f *
 		return fault
 	}
 	if used := failed.Status.Pinned.Point; used != nil { // a retry would apply the commit that the point replaced
-		return recovery.Faultf(v1alpha1.ReasonCannotRetry,
+		return recovery.Faultf(v1beta1.ReasonCannotRetry,
 			"run %s cannot be retried, because it used a recovery point. Start another one: refloat rebuild %s --point %s",
 			failed.Name, run.Spec.PlanRef.Name, used.Name)
 	}
@@ -50,7 +50,7 @@ func (c *Checker) checkRetry(ctx context.Context, run *v1alpha1.RecoveryRun, f *
 		}
 	}
 	if f.Manifests.Rendered.ClusterDigest != failed.Status.Pinned.ClusterDigest {
-		return recovery.Faultf(v1alpha1.ReasonCannotRetry,
+		return recovery.Faultf(v1beta1.ReasonCannotRetry,
 			"run %s cannot be retried: the Cluster API manifests in %s changed since it created Cluster %s; start a rebuild instead",
 			failed.Name, run.Status.Pinned.Plan.Cluster.Path, f.Target.Name)
 	}
@@ -58,8 +58,8 @@ func (c *Checker) checkRetry(ctx context.Context, run *v1alpha1.RecoveryRun, f *
 }
 
 // failedRun returns the run that is retried; nil if it does not exist.
-func (c *Checker) failedRun(ctx context.Context, run *v1alpha1.RecoveryRun) (*v1alpha1.RecoveryRun, error) {
-	failed := &v1alpha1.RecoveryRun{}
+func (c *Checker) failedRun(ctx context.Context, run *v1beta1.RecoveryRun) (*v1beta1.RecoveryRun, error) {
+	failed := &v1beta1.RecoveryRun{}
 	err := c.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.RetryOf}, failed)
 	if apierrors.IsNotFound(err) {
 		return nil, nil
@@ -72,20 +72,20 @@ func (c *Checker) failedRun(ctx context.Context, run *v1alpha1.RecoveryRun) (*v1
 
 // notYetUp refuses a cluster that another run has brought up since. Users work in it, and applying
 // everything again would undo their changes.
-func (c *Checker) notYetUp(ctx context.Context, run *v1alpha1.RecoveryRun, target *v1alpha1.Incarnation) error {
-	up, err := c.RunsThat(ctx, run.Namespace, func(other *v1alpha1.RecoveryRun) bool {
+func (c *Checker) notYetUp(ctx context.Context, run *v1beta1.RecoveryRun, target *v1beta1.Incarnation) error {
+	up, err := c.RunsThat(ctx, run.Namespace, func(other *v1beta1.RecoveryRun) bool {
 		return other.UID != run.UID && other.Status.RecoveredAt != nil
 	}, queue.ThatMade(target.UID))
 	if err != nil || len(up) == 0 {
 		return err
 	}
-	return recovery.Faultf(v1alpha1.ReasonCannotRetry,
+	return recovery.Faultf(v1beta1.ReasonCannotRetry,
 		"run %s cannot be retried: run %s has since recovered Cluster %s. To check the cluster: refloat verify %s",
 		run.Spec.RetryOf, up[0].Name, target.Name, run.Spec.PlanRef.Name)
 }
 
 // stillThere refuses a cluster that is no longer the one that the failed run created.
-func (c *Checker) stillThere(ctx context.Context, run *v1alpha1.RecoveryRun, target *v1alpha1.Incarnation) error {
+func (c *Checker) stillThere(ctx context.Context, run *v1beta1.RecoveryRun, target *v1beta1.Incarnation) error {
 	_, obs, err := c.Observe(ctx, run, target.Name)
 	if err != nil {
 		return err
@@ -93,13 +93,13 @@ func (c *Checker) stillThere(ctx context.Context, run *v1alpha1.RecoveryRun, tar
 	inc := access.Incarnation(run, target)
 	switch {
 	case !obs.Exists || !obs.DeletingSince.IsZero():
-		return recovery.Faultf(v1alpha1.ReasonCannotRetry,
+		return recovery.Faultf(v1beta1.ReasonCannotRetry,
 			"run %s cannot be retried: its Cluster %s was deleted or is being deleted; start a rebuild instead",
 			run.Spec.RetryOf, inc)
 	case obs.UID != target.UID:
 		return &capi.IdentityChangedError{Object: "Cluster " + inc.String(), Want: target.UID, Got: obs.UID}
 	case obs.Paused:
-		return recovery.Faultf(v1alpha1.ReasonClusterPaused, "Cluster %s is paused; unpause it first", inc)
+		return recovery.Faultf(v1beta1.ReasonClusterPaused, "Cluster %s is paused; unpause it first", inc)
 	}
 	return nil
 }

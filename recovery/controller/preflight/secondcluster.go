@@ -14,7 +14,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -94,11 +94,11 @@ func (e *evaluation) underSchedules(ctx context.Context) error {
 	if e.manifests == nil {
 		return nil
 	}
-	var all v1alpha1.RecoveryScheduleList
+	var all v1beta1.RecoveryScheduleList
 	if err := e.Client.List(ctx, &all, client.InNamespace(e.plan.Namespace)); err != nil {
 		return fmt.Errorf("list the schedules: %w", err)
 	}
-	slices.SortFunc(all.Items, func(a, b v1alpha1.RecoverySchedule) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortFunc(all.Items, func(a, b v1beta1.RecoverySchedule) int { return strings.Compare(a.Name, b.Name) })
 	for _, s := range all.Items {
 		table, err := schedules.Compile(&s.Spec, nil)
 		if err != nil || s.Spec.Suspend { // the status of the schedule has the error
@@ -113,7 +113,7 @@ func (e *evaluation) underSchedules(ctx context.Context) error {
 }
 
 // namesTakenOver warns if the new cluster of a failover cannot take over DNS names, and no switch does that.
-func (c *Checker) namesTakenOver(ctx context.Context, run *v1alpha1.RecoveryRun, incoming *rendering.Result) []string {
+func (c *Checker) namesTakenOver(ctx context.Context, run *v1beta1.RecoveryRun, incoming *rendering.Result) []string {
 	published := recoverability.Published(incoming.Rendered.State, incoming.Rendered.Scrub)
 	if len(run.Status.Failover.Policy.Switch) > 0 || published == nil {
 		return nil
@@ -137,11 +137,11 @@ func (e *evaluation) namesOfOthers(ctx context.Context) error {
 	if e.facts.DNS == nil || e.plan.Spec.Failover != nil && len(e.plan.Spec.Failover.Switch) > 0 {
 		return nil
 	}
-	var all v1alpha1.RecoveryPlanList
+	var all v1beta1.RecoveryPlanList
 	if err := e.Client.List(ctx, &all, client.InNamespace(e.plan.Namespace)); err != nil {
 		return fmt.Errorf("list the plans: %w", err)
 	}
-	slices.SortFunc(all.Items, func(a, b v1alpha1.RecoveryPlan) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortFunc(all.Items, func(a, b v1beta1.RecoveryPlan) int { return strings.Compare(a.Name, b.Name) })
 	for _, other := range all.Items {
 		if other.Status.Recoverability == nil || other.Spec.Cluster.Name == e.plan.Spec.Cluster.Name {
 			continue

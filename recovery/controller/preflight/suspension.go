@@ -5,7 +5,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -16,7 +16,7 @@ import (
 const headLimit = 3 * time.Second
 
 // head returns the commit that the plan of a run refers to; empty if no remote tells.
-func (c *Checker) head(ctx context.Context, run *v1alpha1.RecoveryRun) string {
+func (c *Checker) head(ctx context.Context, run *v1beta1.RecoveryRun) string {
 	plan := run.Status.Pinned.Plan
 	credentials, err := c.Source(ctx, run, plan.Source)
 	if err != nil {
@@ -33,8 +33,8 @@ func (c *Checker) head(ctx context.Context, run *v1alpha1.RecoveryRun) string {
 
 // likeStandby returns the suspension that a standby has, and the manifests with it. A failover applies nothing to a
 // standby, so it neither suspends nor releases one.
-func (c *Checker) likeStandby(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) (
-	*v1alpha1.GitOpsSuspension, *rendering.Result, error,
+func (c *Checker) likeStandby(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) (
+	*v1beta1.GitOpsSuspension, *rendering.Result, error,
 ) {
 	planned := run.Status.Pinned.Suspension
 	if recovery.AfterAttack(run) { // a standby that follows Git must not match
@@ -44,7 +44,7 @@ func (c *Checker) likeStandby(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 	if err != nil {
 		return nil, nil, err
 	}
-	var has *v1alpha1.GitOpsSuspension
+	var has *v1beta1.GitOpsSuspension
 	if s := recovery.Suspended(plan, f.Target.UID); s != nil {
 		has = &s.GitOpsSuspension
 	}
@@ -70,7 +70,7 @@ func (c *Checker) likeStandby(ctx context.Context, run *v1alpha1.RecoveryRun, f 
 
 // notLeftByFailover returns a Fault if the run can continue a failed failover on the cluster. That suspends GitOps, which
 // is needed even if the cluster matches: it may follow the commit that failed.
-func (c *Checker) notLeftByFailover(ctx context.Context, run *v1alpha1.RecoveryRun, f *Findings) error {
+func (c *Checker) notLeftByFailover(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	failed, err := c.Active.OpenedBy(ctx, run)
 	if err != nil {
 		return err
@@ -82,5 +82,5 @@ func (c *Checker) notLeftByFailover(ctx context.Context, run *v1alpha1.RecoveryR
 	if target, _ := queue.Completes(run, failed, f.Manifests.Rendered.ClusterDigest, obs); target == nil {
 		return nil
 	}
-	return recovery.Faultf(v1alpha1.ReasonStandbyDiffers, "GitOps is not suspended in the cluster that run %s left", failed.Name)
+	return recovery.Faultf(v1beta1.ReasonStandbyDiffers, "GitOps is not suspended in the cluster that run %s left", failed.Name)
 }

@@ -21,7 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -44,7 +44,7 @@ type Evaluator struct {
 	Survey func(context.Context, engine.Target, drain.Mandate) (drain.Survey, error)
 	// Release ends the suspension of GitOps in the cluster of a plan, if it is due. passed is the commit that passed the
 	// evaluation, or empty.
-	Release func(ctx context.Context, plan *v1alpha1.RecoveryPlan, passed string) error
+	Release func(ctx context.Context, plan *v1beta1.RecoveryPlan, passed string) error
 	// Role says which plans this process evaluates.
 	Role shard.Role
 
@@ -74,7 +74,7 @@ func (r *Evaluator) SetupWithManager(mgr ctrl.Manager) error {
 	r.news.wake = woken
 	options := ctrlopts.New(evaluations, firstBackoff, lastBackoff)
 	ctrlopts.Fair(&options, func(key types.NamespacedName) ctrlopts.Class {
-		plan := &v1alpha1.RecoveryPlan{}
+		plan := &v1beta1.RecoveryPlan{}
 		if mgr.GetCache().Get(context.Background(), key, plan, client.UnsafeDisableDeepCopy) == nil && recoverability.Requested(plan) {
 			return ctrlopts.Urgent // a user waits for refloat check --now
 		}
@@ -83,9 +83,9 @@ func (r *Evaluator) SetupWithManager(mgr ctrl.Manager) error {
 	r.news.plans = mgr.GetCache()
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named("recoverability").
-		Watches(&v1alpha1.RecoveryPlan{}, r.debounced(),
+		Watches(&v1beta1.RecoveryPlan{}, r.debounced(),
 			builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, asks))).
-		Watches(&v1alpha1.RecoveryRun{}, r.debounced(), builder.WithPredicates(ends)).
+		Watches(&v1beta1.RecoveryRun{}, r.debounced(), builder.WithPredicates(ends)).
 		WatchesRawSource(source.Channel(woken, &handler.EnqueueRequestForObject{})).
 		WithOptions(options).
 		Complete(r)
@@ -98,8 +98,8 @@ func (r *Evaluator) SetupWithManager(mgr ctrl.Manager) error {
 // asks selects plans with a new request for an evaluation, from a user or a Git server, or with another last run.
 var asks = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
-		was, ok := e.ObjectOld.(*v1alpha1.RecoveryPlan)
-		is, also := e.ObjectNew.(*v1alpha1.RecoveryPlan)
+		was, ok := e.ObjectOld.(*v1beta1.RecoveryPlan)
+		is, also := e.ObjectNew.(*v1beta1.RecoveryPlan)
 		if !ok || !also {
 			return false
 		}
@@ -107,7 +107,7 @@ var asks = predicate.Funcs{
 	},
 }
 
-func lastRun(plan *v1alpha1.RecoveryPlan) types.UID {
+func lastRun(plan *v1beta1.RecoveryPlan) types.UID {
 	if last := plan.Status.LastRun; last != nil {
 		return last.UID
 	}
@@ -120,8 +120,8 @@ var ends = predicate.Funcs{
 	CreateFunc: func(event.CreateEvent) bool { return false },
 	DeleteFunc: func(e event.DeleteEvent) bool { return queue.HasWork(e.Object) },
 	UpdateFunc: func(e event.UpdateEvent) bool {
-		was, ok := e.ObjectOld.(*v1alpha1.RecoveryRun)
-		is, also := e.ObjectNew.(*v1alpha1.RecoveryRun)
+		was, ok := e.ObjectOld.(*v1beta1.RecoveryRun)
+		is, also := e.ObjectNew.(*v1beta1.RecoveryRun)
 		return ok && also && was.Status.FinishedAt == nil && is.Status.FinishedAt != nil
 	},
 }
@@ -144,7 +144,7 @@ func (r *Evaluator) debounced() handler.EventHandler {
 
 // planOf returns the key of a plan, or of the plan of a run.
 func planOf(o client.Object) client.ObjectKey {
-	if run, ok := o.(*v1alpha1.RecoveryRun); ok {
+	if run, ok := o.(*v1beta1.RecoveryRun); ok {
 		return client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.PlanRef.Name}
 	}
 	return client.ObjectKeyFromObject(o)
@@ -152,7 +152,7 @@ func planOf(o client.Object) client.ObjectKey {
 
 // Reconcile evaluates a plan if it is due, and returns when it is due next.
 func (r *Evaluator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	err := r.Reader.Get(ctx, request.NamespacedName, plan)
 	if apierrors.IsNotFound(err) || err == nil && (plan.DeletionTimestamp != nil || !r.Role.Evaluates(plan)) {
 		unobservePlan(request.NamespacedName)
@@ -193,13 +193,13 @@ func (r *Evaluator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.R
 }
 
 // Now evaluates a plan for a user who may not set its annotation, and records the result. request is unique.
-func (r *Evaluator) Now(ctx context.Context, plan *v1alpha1.RecoveryPlan, request string) error {
+func (r *Evaluator) Now(ctx context.Context, plan *v1beta1.RecoveryPlan, request string) error {
 	if busy, err := r.working(ctx, plan); err != nil || busy {
 		return cmp.Or(err, fmt.Errorf("a run of plan %s is working, and the plan is checked when it ends. Follow it: refloat why %[1]s -n %s",
 			plan.Name, plan.Namespace))
 	}
 	asked := plan.DeepCopy()
-	metav1.SetMetaDataAnnotation(&asked.ObjectMeta, v1alpha1.AnnotationEvaluate, request)
+	metav1.SetMetaDataAnnotation(&asked.ObjectMeta, v1beta1.AnnotationEvaluate, request)
 	verdict := recoverability.Judge(r.Checker.Evaluate(ctx, asked, time.Time{}))
 	if ctx.Err() != nil {
 		return fmt.Errorf("check plan %s: %w", plan.Name, ctx.Err())
@@ -210,10 +210,10 @@ func (r *Evaluator) Now(ctx context.Context, plan *v1alpha1.RecoveryPlan, reques
 
 // working reports whether a run of the plan is under way, which makes the same checks itself and is
 // an intermediate state. Runs that wait for a user do not count.
-func (r *Evaluator) working(ctx context.Context, plan *v1alpha1.RecoveryPlan) (bool, error) {
-	selections := []client.ListOption{queue.OfPlan(plan.Name), queue.Of(v1alpha1.OperationFailover), queue.Of(v1alpha1.OperationFailback)}
+func (r *Evaluator) working(ctx context.Context, plan *v1beta1.RecoveryPlan) (bool, error) {
+	selections := []client.ListOption{queue.OfPlan(plan.Name), queue.Of(v1beta1.OperationFailover), queue.Of(v1beta1.OperationFailback)}
 	for _, selected := range selections {
-		all := &v1alpha1.RecoveryRunList{}
+		all := &v1beta1.RecoveryRunList{}
 		err := r.Client.List(ctx, all, client.InNamespace(plan.Namespace), selected, queue.Present(), client.UnsafeDisableDeepCopy)
 		if err != nil {
 			return false, fmt.Errorf("list the runs of plan %s: %w", plan.Name, err)
@@ -223,7 +223,7 @@ func (r *Evaluator) working(ctx context.Context, plan *v1alpha1.RecoveryPlan) (b
 			if !failover.Involves(run, plan.Name) || run.Status.FinishedAt != nil || recovery.CleansUpLate(run) {
 				continue
 			}
-			if phase := recovery.Current(run); phase == nil || phase.Name != v1alpha1.PhaseApproval {
+			if phase := recovery.Current(run); phase == nil || phase.Name != v1beta1.PhaseApproval {
 				return true, nil
 			}
 		}
@@ -233,7 +233,7 @@ func (r *Evaluator) working(ctx context.Context, plan *v1alpha1.RecoveryPlan) (b
 
 // conclude acts on a verdict, and records it. A process that is killed during a release has not recorded it, so the
 // next one finds the evaluation still due.
-func (r *Evaluator) conclude(ctx context.Context, plan *v1alpha1.RecoveryPlan, v recoverability.Verdict) (ctrl.Result, error) {
+func (r *Evaluator) conclude(ctx context.Context, plan *v1beta1.RecoveryPlan, v recoverability.Verdict) (ctrl.Result, error) {
 	if err := r.Release(ctx, plan, v.Passed()); err != nil {
 		return ctrl.Result{}, err
 	}
@@ -243,12 +243,12 @@ func (r *Evaluator) conclude(ctx context.Context, plan *v1alpha1.RecoveryPlan, v
 // recordEvaluation writes the result into the current status of the plan, with the known external
 // resources of its cluster.
 func (r *Evaluator) recordEvaluation(
-	ctx context.Context, evaluated *v1alpha1.RecoveryPlan, v recoverability.Verdict, held *v1alpha1.OutsideLedger,
+	ctx context.Context, evaluated *v1beta1.RecoveryPlan, v recoverability.Verdict, held *v1beta1.OutsideLedger,
 ) (ctrl.Result, error) {
 	key := client.ObjectKeyFromObject(evaluated)
 	var err error
 	for range recordings {
-		plan := &v1alpha1.RecoveryPlan{}
+		plan := &v1beta1.RecoveryPlan{}
 		if err = r.Reader.Get(ctx, key, plan); err != nil {
 			break
 		}
@@ -280,7 +280,7 @@ func (r *Evaluator) recordEvaluation(
 	return ctrl.Result{}, fmt.Errorf("update the status of plan %s: %w", key, err)
 }
 
-func again(plan *v1alpha1.RecoveryPlan, now time.Time) ctrl.Result {
+func again(plan *v1beta1.RecoveryPlan, now time.Time) ctrl.Result {
 	at, due := recoverability.Due(plan, now)
 	if !due {
 		return ctrl.Result{}

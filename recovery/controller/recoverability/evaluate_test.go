@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestAlertsOfPlansAreAboutMetricsThatExist compares the metric names in the shipped alerts with
@@ -47,17 +47,17 @@ func TestAlertsOfPlansAreAboutMetricsThatExist(t *testing.T) {
 // TestWhatWakesAnEvaluation checks that a request, the end of a run, and its result in the plan
 // trigger an evaluation, but not the evaluation's own writes.
 func TestWhatWakesAnEvaluation(t *testing.T) {
-	plan := func(request string, run types.UID, evaluated bool) *v1alpha1.RecoveryPlan {
-		p := &v1alpha1.RecoveryPlan{}
-		p.Annotations = map[string]string{v1alpha1.AnnotationEvaluate: request}
-		p.Status.LastRun = &v1alpha1.LastRun{UID: run}
+	plan := func(request string, run types.UID, evaluated bool) *v1beta1.RecoveryPlan {
+		p := &v1beta1.RecoveryPlan{}
+		p.Annotations = map[string]string{v1beta1.AnnotationEvaluate: request}
+		p.Status.LastRun = &v1beta1.LastRun{UID: run}
 		if evaluated {
-			p.Status.Recoverability = &v1alpha1.Recoverability{Commit: "a"}
+			p.Status.Recoverability = &v1beta1.Recoverability{Commit: "a"}
 		}
 		return p
 	}
-	run := func(ended bool) *v1alpha1.RecoveryRun {
-		r := &v1alpha1.RecoveryRun{}
+	run := func(ended bool) *v1beta1.RecoveryRun {
+		r := &v1beta1.RecoveryRun{}
 		if ended {
 			r.Status.FinishedAt = &metav1.MicroTime{}
 		}
@@ -93,9 +93,9 @@ func TestExpiriesAreMetrics(t *testing.T) {
 		}
 		return all
 	}
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
 	for _, subject := range []string{"the old CA", "the new CA"} {
-		plan.Status.Recoverability = &v1alpha1.Recoverability{Expiries: []v1alpha1.Expiry{
+		plan.Status.Recoverability = &v1beta1.Recoverability{Expiries: []v1beta1.Expiry{
 			{Subject: subject, At: metav1.Unix(100, 0), Blocks: true}, {Subject: subject, At: metav1.Unix(200, 0), Blocks: true},
 		}}
 		observePlan(plan, time.Time{})

@@ -6,7 +6,7 @@ import (
 
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
 	"github.com/refloat-dev/refloat/recovery/drain"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -18,7 +18,7 @@ const ledgerLimit = 10 * time.Second
 
 // ledger lists the external resources of the plan's cluster; nil if the cluster cannot be read. In
 // that case the last known list stays valid.
-func (r *Evaluator) ledger(ctx context.Context, plan *v1alpha1.RecoveryPlan) *v1alpha1.OutsideLedger {
+func (r *Evaluator) ledger(ctx context.Context, plan *v1beta1.RecoveryPlan) *v1beta1.OutsideLedger {
 	ctx, cancel := context.WithTimeout(ctx, ledgerLimit)
 	defer cancel()
 	config, inc, err := r.Live(ctx, plan)

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
@@ -32,7 +32,7 @@ func init() { //nolint:gochecknoinits // the registry of controller-runtime is g
 	metrics.Registry.MustRegister(planRecoverable, planBlockers, planExpiry)
 }
 
-func observePlan(plan *v1alpha1.RecoveryPlan, now time.Time) {
+func observePlan(plan *v1beta1.RecoveryPlan, now time.Time) {
 	status, _ := recoverability.Standing(plan, now)
 	switch status {
 	case metav1.ConditionTrue:
@@ -45,7 +45,7 @@ func observePlan(plan *v1alpha1.RecoveryPlan, now time.Time) {
 	if plan.Status.Recoverability == nil {
 		return
 	}
-	for _, severity := range []v1alpha1.BlockerSeverity{v1alpha1.SeverityBlocker, v1alpha1.SeverityWarning} {
+	for _, severity := range []v1beta1.BlockerSeverity{v1beta1.SeverityBlocker, v1beta1.SeverityWarning} {
 		count := recoverability.Count(plan.Status.Recoverability.Blockers, severity)
 		planBlockers.WithLabelValues(plan.Namespace, plan.Name, string(severity)).Set(float64(count))
 	}

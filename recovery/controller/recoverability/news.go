@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
@@ -65,7 +65,7 @@ func (n *news) forget(plan client.ObjectKey) {
 }
 
 // since returns the time after which an answer of the Git server counts for an evaluation that begins now.
-func (n *news) since(plan *v1alpha1.RecoveryPlan, now time.Time) time.Time {
+func (n *news) since(plan *v1beta1.RecoveryPlan, now time.Time) time.Time {
 	since := n.edit(client.ObjectKeyFromObject(plan), func(p *planNews) { p.moved = false }).changed
 	source := sourceIn{recoverability.SourceOf(plan), plan.Namespace}
 	n.mu.Lock()
@@ -89,16 +89,16 @@ func (n *news) since(plan *v1alpha1.RecoveryPlan, now time.Time) time.Time {
 }
 
 // outdated reports whether another plan has found a new commit for this one.
-func (n *news) outdated(plan *v1alpha1.RecoveryPlan) bool {
+func (n *news) outdated(plan *v1beta1.RecoveryPlan) bool {
 	return n.edit(client.ObjectKeyFromObject(plan), func(*planNews) {}).moved
 }
 
 // found takes the commit of an evaluation. If it is news, it wakes the other plans with the same source.
-func (n *news) found(ctx context.Context, plan *v1alpha1.RecoveryPlan, commit string) {
+func (n *news) found(ctx context.Context, plan *v1beta1.RecoveryPlan, commit string) {
 	if commit == "" || !n.learn(plan, commit, false) || n.plans == nil {
 		return
 	}
-	all := &v1alpha1.RecoveryPlanList{}
+	all := &v1beta1.RecoveryPlanList{}
 	if err := n.plans.List(ctx, all, client.InNamespace(plan.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "cannot list the plans; they see the new commit at their next evaluation")
 	}
@@ -116,7 +116,7 @@ func (n *news) found(ctx context.Context, plan *v1alpha1.RecoveryPlan, commit st
 }
 
 // learn stores the commit of a plan, and reports whether it was another one.
-func (n *news) learn(plan *v1alpha1.RecoveryPlan, commit string, stale bool) (isNews bool) {
+func (n *news) learn(plan *v1beta1.RecoveryPlan, commit string, stale bool) (isNews bool) {
 	n.edit(client.ObjectKeyFromObject(plan), func(p *planNews) {
 		if isNews = p.commit != commit; isNews {
 			p.commit, p.moved = commit, stale

@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/recovery/shard"
 )
@@ -105,7 +105,7 @@ func authentic(header http.Header, body io.Reader, token []byte) bool {
 // finds a new commit, it wakes the others. The second is for when a run keeps the first from being evaluated. A plan
 // without an interval is not woken, so it is always returned.
 func (h *Webhook) plansOf(ctx context.Context, secret client.ObjectKey) (plans []client.ObjectKey, err error) {
-	all := &v1alpha1.RecoveryPlanList{}
+	all := &v1beta1.RecoveryPlanList{}
 	if err := h.Client.List(ctx, all, client.InNamespace(secret.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("list the plans: %w", err)
 	}
@@ -130,7 +130,7 @@ func (h *Webhook) plansOf(ctx context.Context, secret client.ObjectKey) (plans [
 // hurry writes to the status, because another process may evaluate the plan.
 func (h *Webhook) hurry(ctx context.Context, key client.ObjectKey) error {
 	return client.IgnoreNotFound(retry.RetryOnConflict(retry.DefaultBackoff, func() error {
-		plan := &v1alpha1.RecoveryPlan{}
+		plan := &v1beta1.RecoveryPlan{}
 		if err := h.Reader.Get(ctx, key, plan); err != nil || !recoverability.Hurry(plan, h.Clock.Now()) {
 			return err
 		}

@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 func TestAuthentic(t *testing.T) {
@@ -48,11 +48,11 @@ func TestWhichAnswersAnEvaluationAccepts(t *testing.T) {
 		"on request":                     {changed: at(50), asked: "now", want: at(50)},
 		"on a request of unknown age":    {asked: "now"},
 	} {
-		plan, n := &v1alpha1.RecoveryPlan{}, &news{}
-		plan.Annotations = map[string]string{v1alpha1.AnnotationEvaluate: test.asked}
-		plan.Status.Recoverability = &v1alpha1.Recoverability{EvaluatedAt: new(metav1.NewTime(at(100)))}
+		plan, n := &v1beta1.RecoveryPlan{}, &news{}
+		plan.Annotations = map[string]string{v1beta1.AnnotationEvaluate: test.asked}
+		plan.Status.Recoverability = &v1beta1.Recoverability{EvaluatedAt: new(metav1.NewTime(at(100)))}
 		n.changed(client.ObjectKeyFromObject(plan), test.changed)
-		other := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "other"}}
+		other := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "other"}}
 		other.Spec.Source.Ref.Branch = test.branch
 		n.changed(client.ObjectKeyFromObject(other), test.other)
 		n.since(other, test.other)

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -32,7 +32,7 @@ func (r *Renderer) Freeze(ctx context.Context, o recovery.Observation, releases 
 		return "", fmt.Errorf("store the chart output: %w", err)
 	}
 	if len(raw) > pack.Most {
-		return "", recovery.Faultf(v1alpha1.ReasonStateInvalid,
+		return "", recovery.Faultf(v1beta1.ReasonStateInvalid,
 			"charts generate %d KiB that differ in each rendering (limit %d KiB); set passwords and certificates as chart values",
 			len(raw)>>10, pack.Most>>10)
 	}
@@ -55,7 +55,7 @@ func (r *Renderer) Freeze(ctx context.Context, o recovery.Observation, releases 
 }
 
 // refreeze replaces what an earlier attempt of this process left before the result was recorded.
-func (r *Renderer) refreeze(ctx context.Context, run *v1alpha1.RecoveryRun, secret *corev1.Secret) error {
+func (r *Renderer) refreeze(ctx context.Context, run *v1beta1.RecoveryRun, secret *corev1.Secret) error {
 	held := &corev1.Secret{}
 	if err := r.Reader.Get(ctx, client.ObjectKeyFromObject(secret), held); err != nil {
 		return err
@@ -68,7 +68,7 @@ func (r *Renderer) refreeze(ctx context.Context, run *v1alpha1.RecoveryRun, secr
 	return r.Clusters.Client.Patch(ctx, held, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 }
 
-func (r *Renderer) thaw(ctx context.Context, run *v1alpha1.RecoveryRun) ([]gitops.FrozenRelease, error) {
+func (r *Renderer) thaw(ctx context.Context, run *v1beta1.RecoveryRun) ([]gitops.FrozenRelease, error) {
 	name := run.Status.Pinned.FrozenSecret
 	if name == "" {
 		return nil, nil
@@ -76,7 +76,7 @@ func (r *Renderer) thaw(ctx context.Context, run *v1alpha1.RecoveryRun) ([]gitop
 	held := &corev1.Secret{}
 	err := r.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: name}, held)
 	if apierrors.IsNotFound(err) || err == nil && !metav1.IsControlledBy(held, run) {
-		return nil, recovery.Faultf(v1alpha1.ReasonFrozenStateLost,
+		return nil, recovery.Faultf(v1beta1.ReasonFrozenStateLost,
 			"Secret %s/%s with the chart output of the run no longer exists; start another run", run.Namespace, name)
 	}
 	if err != nil {
@@ -84,7 +84,7 @@ func (r *Renderer) thaw(ctx context.Context, run *v1alpha1.RecoveryRun) ([]gitop
 	}
 	var releases []gitops.FrozenRelease
 	if err := pack.Unpack(held.Data[frozenKey], &releases); err != nil {
-		return nil, recovery.Faultf(v1alpha1.ReasonFrozenStateLost,
+		return nil, recovery.Faultf(v1beta1.ReasonFrozenStateLost,
 			"Secret %s/%s with the chart output of the run was changed; start another run", run.Namespace, name)
 	}
 	return releases, nil

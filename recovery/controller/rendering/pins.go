@@ -3,7 +3,7 @@ package rendering
 import (
 	"cmp"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 )
 
@@ -19,12 +19,12 @@ func each[A, B any](list []A, convert func(A) B) []B {
 	return out
 }
 
-func pinnedChart(c gitops.ChartPin) v1alpha1.PinnedChart    { return v1alpha1.PinnedChart(c) }
-func chartPin(c v1alpha1.PinnedChart) gitops.ChartPin       { return gitops.ChartPin(c) }
-func pinnedSource(s gitops.SourcePin) v1alpha1.PinnedSource { return v1alpha1.PinnedSource(s) }
-func sourcePin(s v1alpha1.PinnedSource) gitops.SourcePin    { return gitops.SourcePin(s) }
+func pinnedChart(c gitops.ChartPin) v1beta1.PinnedChart    { return v1beta1.PinnedChart(c) }
+func chartPin(c v1beta1.PinnedChart) gitops.ChartPin       { return gitops.ChartPin(c) }
+func pinnedSource(s gitops.SourcePin) v1beta1.PinnedSource { return v1beta1.PinnedSource(s) }
+func sourcePin(s v1beta1.PinnedSource) gitops.SourcePin    { return gitops.SourcePin(s) }
 
-func refOf(origin *v1alpha1.CommitOrigin) string {
+func refOf(origin *v1beta1.CommitOrigin) string {
 	if origin == nil {
 		return ""
 	}
@@ -33,7 +33,7 @@ func refOf(origin *v1alpha1.CommitOrigin) string {
 
 // PinSources records the versions of the charts and of the other sources in p. It keeps the first origin
 // of the commit.
-func (m *Result) PinSources(p *v1alpha1.PinnedInputs) {
+func (m *Result) PinSources(p *v1beta1.PinnedInputs) {
 	p.Origin = cmp.Or(p.Origin, m.Rendered.Origin)
 	p.Charts, p.Sources = each(m.Rendered.Charts, pinnedChart), each(m.Rendered.Sources, pinnedSource)
 }

@@ -10,29 +10,29 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/exposure"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 // PlanOf names the plan whose recovery points a run uses and stores.
-func PlanOf(run *v1alpha1.RecoveryRun) types.NamespacedName {
+func PlanOf(run *v1beta1.RecoveryRun) types.NamespacedName {
 	return types.NamespacedName{Namespace: run.Namespace, Name: recovery.IncomingSide(run).Plan}
 }
 
 // Query returns the query for the last verified recovery point that a run can use.
-func (r *Renderer) Query(ctx context.Context, run *v1alpha1.RecoveryRun) (point.Query, error) {
+func (r *Renderer) Query(ctx context.Context, run *v1beta1.RecoveryRun) (point.Query, error) {
 	return r.query(ctx, PlanOf(run), run.Status.Pinned.Plan)
 }
 
 // OutgoingQuery is like Query, for the cluster whose data and Secrets a run saves or restores.
-func (r *Renderer) OutgoingQuery(ctx context.Context, run *v1alpha1.RecoveryRun) (point.Query, error) {
+func (r *Renderer) OutgoingQuery(ctx context.Context, run *v1beta1.RecoveryRun) (point.Query, error) {
 	plan := types.NamespacedName{Namespace: run.Namespace, Name: recovery.OutgoingSide(run).Plan}
 	return r.query(ctx, plan, recovery.OutgoingPlan(run))
 }
 
-func (r *Renderer) query(ctx context.Context, plan types.NamespacedName, spec v1alpha1.RecoveryPlanSpec) (point.Query, error) {
+func (r *Renderer) query(ctx context.Context, plan types.NamespacedName, spec v1beta1.RecoveryPlanSpec) (point.Query, error) {
 	id, err := r.StoreID(ctx, plan, spec)
 	return point.Query{ID: id, Plan: plan, CompromisedSince: ptr.Deref(spec.CompromisedSince, metav1.Time{}).Time}, err
 }
@@ -40,21 +40,21 @@ func (r *Renderer) query(ctx context.Context, plan types.NamespacedName, spec v1
 // ChoosePoint is point.Library.Choose. If no point can be used, the error is a Fault.
 func (r *Renderer) ChoosePoint(ctx context.Context, q point.Query) (p *point.Point, skipped, err error) {
 	if r.Points == nil {
-		return nil, nil, recovery.Faultf(v1alpha1.ReasonPointUnusable, "the controller has no store for recovery points")
+		return nil, nil, recovery.Faultf(v1beta1.ReasonPointUnusable, "the controller has no store for recovery points")
 	}
 	p, skipped, err = r.Points.Choose(ctx, q)
 	if errors.Is(err, point.ErrUnusable) {
-		return nil, nil, recovery.Faultf(v1alpha1.ReasonPointUnusable, "%v", err)
+		return nil, nil, recovery.Faultf(v1beta1.ReasonPointUnusable, "%v", err)
 	}
 	return p, skipped, err
 }
 
 // PinPoint returns a copy of a run that uses a recovery point.
-func PinPoint(run *v1alpha1.RecoveryRun, p *point.Point) *v1alpha1.RecoveryRun {
+func PinPoint(run *v1beta1.RecoveryRun, p *point.Point) *v1beta1.RecoveryRun {
 	run = run.DeepCopy()
 	pinned := run.Status.Pinned
 	pinned.Plan, pinned.Unpromoted = recovery.UsePoint(pinned.Plan, p.Spec), ""
-	pinned.Point = &v1alpha1.RecoveryPoint{Name: p.Name, Time: new(metav1.NewTime(p.Time)), Commit: p.Commit, Verified: p.Verified, Run: p.Run}
+	pinned.Point = &v1beta1.RecoveryPoint{Name: p.Name, Time: new(metav1.NewTime(p.Time)), Commit: p.Commit, Verified: p.Verified, Run: p.Run}
 	return run
 }
 
@@ -66,7 +66,7 @@ func (r Renderer) With(loaded *point.Point) *Renderer {
 
 // pinnedPoint returns the recovery point of a run; nil if the run reads Git. Commands have no store, so they
 // read the same commit from Git.
-func (r *Renderer) pinnedPoint(ctx context.Context, run *v1alpha1.RecoveryRun) (*point.Point, error) {
+func (r *Renderer) pinnedPoint(ctx context.Context, run *v1beta1.RecoveryRun) (*point.Point, error) {
 	used := run.Status.Pinned.Point
 	if used == nil || r.Points == nil || r.loaded != nil {
 		return r.loaded, nil
@@ -81,7 +81,7 @@ func (r *Renderer) pinnedPoint(ctx context.Context, run *v1alpha1.RecoveryRun) (
 }
 
 // Point returns the manifests of a run as a recovery point that is not verified.
-func (r *Renderer) Point(ctx context.Context, run *v1alpha1.RecoveryRun, m *Result, at time.Time) (point.Point, error) {
+func (r *Renderer) Point(ctx context.Context, run *v1beta1.RecoveryRun, m *Result, at time.Time) (point.Point, error) {
 	if recovery.AfterAttack(run) && run.Status.Pinned.Point == nil { // the point would count as older than the attack
 		return point.Point{}, errors.New("the plan is marked as compromised, so no recovery point is made from Git")
 	}
@@ -95,7 +95,7 @@ func (r *Renderer) Point(ctx context.Context, run *v1alpha1.RecoveryRun, m *Resu
 	}
 	spec := run.Status.Pinned.Plan
 	spec.Source.URL = m.Repository
-	pins := &v1alpha1.PinnedInputs{}
+	pins := &v1beta1.PinnedInputs{}
 	m.PinSources(pins)
 	content, err := m.Rendered.Inputs(ctx, point.MaxInputs)
 	return point.Point{
@@ -104,7 +104,7 @@ func (r *Renderer) Point(ctx context.Context, run *v1alpha1.RecoveryRun, m *Resu
 	}, err
 }
 
-func (r *Renderer) setting(ctx context.Context, run *v1alpha1.RecoveryRun, m *Result) (s point.Setting, err error) {
+func (r *Renderer) setting(ctx context.Context, run *v1beta1.RecoveryRun, m *Result) (s point.Setting, err error) {
 	s.Inventory = exposure.Inventory(m.Rendered.State)
 	plan, err := r.PlanNamed(ctx, run.Namespace, PlanOf(run).Name)
 	if err != nil {
@@ -123,7 +123,7 @@ func (r *Renderer) setting(ctx context.Context, run *v1alpha1.RecoveryRun, m *Re
 // AddPoint stores a point, and returns its name. The record gets the ID first, or the point would be lost when a
 // restore gives the record another UID.
 func (r *Renderer) AddPoint(ctx context.Context, p point.Point) (string, error) {
-	err := r.ChangeClusterRecord(ctx, p.Plan.Namespace, p.Spec.Cluster.Name, func(record *v1alpha1.ClusterRecordSpec) error {
+	err := r.ChangeClusterRecord(ctx, p.Plan.Namespace, p.Spec.Cluster.Name, func(record *v1beta1.ClusterRecordSpec) error {
 		record.StoreID = cmp.Or(record.StoreID, string(p.ID))
 		p.ID = point.ID(record.StoreID)
 		return nil

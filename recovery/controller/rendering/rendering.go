@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -40,9 +40,9 @@ type Renderer struct {
 }
 
 // DrillOptions returns the drill profile of a run; nil if its manifests are applied unchanged.
-func (r *Renderer) DrillOptions(run *v1alpha1.RecoveryRun) (*drill.Options, error) {
+func (r *Renderer) DrillOptions(run *v1beta1.RecoveryRun) (*drill.Options, error) {
 	policy := run.Status.Pinned.Plan.Drill
-	if run.Spec.Operation != v1alpha1.OperationDrill && !r.AlwaysDrill || policy.Profile == v1alpha1.ProfileNone {
+	if run.Spec.Operation != v1beta1.OperationDrill && !r.AlwaysDrill || policy.Profile == v1beta1.ProfileNone {
 		return nil, nil
 	}
 	o, err := steps.DrillOptions(policy)
@@ -63,7 +63,7 @@ type Result struct {
 }
 
 // Render renders the pinned commit, or what the plan refers to now if commit is empty.
-func (r *Renderer) Render(ctx context.Context, run *v1alpha1.RecoveryRun, commit string) (*Result, error) {
+func (r *Renderer) Render(ctx context.Context, run *v1beta1.RecoveryRun, commit string) (*Result, error) {
 	if commit == "" {
 		return r.RenderFrozen(ctx, run, "", nil)
 	}
@@ -75,7 +75,7 @@ func (r *Renderer) Render(ctx context.Context, run *v1alpha1.RecoveryRun, commit
 }
 
 // ForLint renders the units of the current commit that can be read, as in engine.RenderRequest.OnlyForLint.
-func (r *Renderer) ForLint(ctx context.Context, run *v1alpha1.RecoveryRun) (*engine.Rendered, error) {
+func (r *Renderer) ForLint(ctx context.Context, run *v1beta1.RecoveryRun) (*engine.Rendered, error) {
 	request, err := r.request(ctx, run, "", nil)
 	if err != nil {
 		return nil, err
@@ -86,11 +86,11 @@ func (r *Renderer) ForLint(ctx context.Context, run *v1alpha1.RecoveryRun) (*eng
 
 // request returns the request for a commit, with the Secrets that it needs.
 func (r *Renderer) request(
-	ctx context.Context, run *v1alpha1.RecoveryRun, commit string, frozen []gitops.FrozenRelease,
+	ctx context.Context, run *v1beta1.RecoveryRun, commit string, frozen []gitops.FrozenRelease,
 ) (request engine.RenderRequest, err error) {
 	plan := run.Status.Pinned.Plan
 	if plan.Source.AwaitsPromotion() { // without a ref, the default branch would be read
-		return request, recovery.Faultf(v1alpha1.ReasonNotPromoted,
+		return request, recovery.Faultf(v1beta1.ReasonNotPromoted,
 			"no commit was promoted from plan %s yet (spec.source.promotedFrom). Run refloat cluster promote, or set spec.source.ref.commit",
 			plan.Source.PromotedFrom.Plan)
 	}
@@ -129,7 +129,7 @@ func (r *Renderer) request(
 	if request.Drill, err = r.DrillOptions(run); err != nil {
 		return request, err
 	}
-	if run.Spec.Operation == v1alpha1.OperationDrill && request.Drill == nil {
+	if run.Spec.Operation == v1beta1.OperationDrill && request.Drill == nil {
 		request.Data = false // without the profile, the restored databases would write to the real archives
 	}
 	return request, nil
@@ -140,7 +140,7 @@ const sharedAnswers = time.Minute
 
 // acceptedSince lets the runs of a schedule share the answers of a Git server. Other runs ask for themselves, because
 // a user may have pushed a moment ago.
-func acceptedSince(run *v1alpha1.RecoveryRun) time.Time {
+func acceptedSince(run *v1beta1.RecoveryRun) time.Time {
 	by, started := run.Spec.Schedule, run.Status.StartedAt
 	if by == nil || started == nil {
 		return time.Time{}
@@ -150,7 +150,7 @@ func acceptedSince(run *v1alpha1.RecoveryRun) time.Time {
 
 // RenderFrozen renders a commit with the pins of the run and with the stored chart output.
 func (r *Renderer) RenderFrozen(
-	ctx context.Context, run *v1alpha1.RecoveryRun, commit string, frozen []gitops.FrozenRelease,
+	ctx context.Context, run *v1beta1.RecoveryRun, commit string, frozen []gitops.FrozenRelease,
 ) (*Result, error) {
 	request, err := r.request(ctx, run, commit, frozen)
 	if err != nil {
@@ -168,14 +168,14 @@ func (r *Renderer) RenderFrozen(
 }
 
 // checked refuses a rendering that no run can use.
-func checked(run *v1alpha1.RecoveryRun, request engine.RenderRequest, rendered *engine.Rendered) (*Result, error) {
+func checked(run *v1beta1.RecoveryRun, request engine.RenderRequest, rendered *engine.Rendered) (*Result, error) {
 	if len(rendered.Charts) > mostCharts {
-		return nil, recovery.Faultf(v1alpha1.ReasonTooManyCharts,
+		return nil, recovery.Faultf(v1beta1.ReasonTooManyCharts,
 			"commit %s needs %d charts (limit %d); split the plan, or commit charts to the repository",
 			rendered.Commit, len(rendered.Charts), mostCharts)
 	}
 	if len(rendered.State) == 0 {
-		return nil, recovery.Faultf(v1alpha1.ReasonNothingToApply, "commit %s has no objects in the paths of spec.state", rendered.Commit)
+		return nil, recovery.Faultf(v1beta1.ReasonNothingToApply, "commit %s has no objects in the paths of spec.state", rendered.Commit)
 	}
 	cluster, err := (&engine.ClusterPath{Objects: rendered.Cluster, Live: rendered.Live}).Parse(request)
 	if err != nil {
@@ -192,7 +192,7 @@ func checked(run *v1alpha1.RecoveryRun, request engine.RenderRequest, rendered *
 }
 
 // Suspends reports whether the suspension of a run has an effect. After an attack, the plan needs a release in any case.
-func (m *Result) Suspends(run *v1alpha1.RecoveryRun) bool {
+func (m *Result) Suspends(run *v1beta1.RecoveryRun) bool {
 	pinned := run.Status.Pinned
 	return pinned.Suspension != nil && (m.Rendered.Suspended || len(pinned.Plan.Hubs) > 0 || pinned.Suspension.AfterAttack)
 }
@@ -206,7 +206,7 @@ func (m *Result) Notes() []string {
 
 // Differs reports whether manifests in memory are not those that the run pinned. Once the Cluster is
 // created, only the workloads matter.
-func (m *Result) Differs(run *v1alpha1.RecoveryRun) bool {
+func (m *Result) Differs(run *v1beta1.RecoveryRun) bool {
 	p := run.Status.Pinned
 	if p == nil || p.RenderDigest == "" {
 		return false
@@ -215,12 +215,12 @@ func (m *Result) Differs(run *v1alpha1.RecoveryRun) bool {
 }
 
 // ClusterCreated reports whether the run has created its Cluster.
-func ClusterCreated(run *v1alpha1.RecoveryRun) bool {
+func ClusterCreated(run *v1beta1.RecoveryRun) bool {
 	return run.Status.Target != nil && run.Status.Target.UID != ""
 }
 
 // RenderAs renders with the pins of another run of the plan.
-func (r *Renderer) RenderAs(ctx context.Context, run, other *v1alpha1.RecoveryRun) (*Result, error) {
+func (r *Renderer) RenderAs(ctx context.Context, run, other *v1beta1.RecoveryRun) (*Result, error) {
 	as := run.DeepCopy()
 	pinned, from := as.Status.Pinned, other.Status.Pinned
 	pinned.Charts, pinned.Sources, pinned.Origin, pinned.FrozenSecret = from.Charts, from.Sources, from.Origin, ""
@@ -245,7 +245,7 @@ func (m *Result) AddOns(ctx context.Context, clusters *capi.Clusters, name strin
 // VerifySettings returns how the cluster that a run creates or switches to is verified. A new cluster
 // has no inventory yet.
 func (m *Result) VerifySettings(
-	ctx context.Context, a *access.Access, run *v1alpha1.RecoveryRun, cluster string, isNew bool,
+	ctx context.Context, a *access.Access, run *v1beta1.RecoveryRun, cluster string, isNew bool,
 ) (engine.VerifySettings, error) {
 	plan := run.Status.Pinned.Plan
 	settings := engine.VerifySettings{Thorough: plan.Verify.Thorough, Promoted: m.Rendered.Data != nil && recovery.FailsOver(run)}

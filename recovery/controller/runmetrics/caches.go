@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/memo"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
@@ -27,7 +27,7 @@ func init() { //nolint:gochecknoinits // the registry of controller-runtime is g
 // Caches counts the objects in the cache of a manager whose number grows with the fleet.
 func Caches(mgr ctrl.Manager) error {
 	for kind, o := range map[string]client.Object{
-		"RecoveryPlan": &v1alpha1.RecoveryPlan{}, "RecoveryRun": &v1alpha1.RecoveryRun{}, "Cluster": capi.ClusterMetadata(mgr.GetRESTMapper()),
+		"RecoveryPlan": &v1beta1.RecoveryPlan{}, "RecoveryRun": &v1beta1.RecoveryRun{}, "Cluster": capi.ClusterMetadata(mgr.GetRESTMapper()),
 	} {
 		informer, err := mgr.GetCache().GetInformer(context.Background(), o)
 		if meta.IsNoMatchError(err) { // the controllers wait for the kind, and say so

@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -56,7 +56,7 @@ func (c *Collector) Collect(to chan<- prometheus.Metric) {
 	ctx, cancel := context.WithTimeout(context.Background(), readTimeout)
 	defer cancel()
 	c.collectLoss(ctx, to)
-	runs := &v1alpha1.RecoveryRunList{}
+	runs := &v1beta1.RecoveryRunList{}
 	if err := c.cache.List(ctx, runs, queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
 		to <- prometheus.NewInvalidMetric(awaitingApproval, err)
 		return
@@ -74,7 +74,7 @@ func (c *Collector) Collect(to chan<- prometheus.Metric) {
 }
 
 func (c *Collector) collectLoss(ctx context.Context, to chan<- prometheus.Metric) {
-	plans := &v1alpha1.RecoveryPlanList{}
+	plans := &v1beta1.RecoveryPlanList{}
 	if err := c.cache.List(ctx, plans, client.UnsafeDisableDeepCopy); err != nil {
 		to <- prometheus.NewInvalidMetric(lostWrites, err)
 		return

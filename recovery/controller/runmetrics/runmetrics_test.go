@@ -10,35 +10,35 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 type cached struct {
 	client.Reader
-	runs  []v1alpha1.RecoveryRun
-	plans []v1alpha1.RecoveryPlan
+	runs  []v1beta1.RecoveryRun
+	plans []v1beta1.RecoveryPlan
 }
 
 func (c cached) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
-	if plans, ok := list.(*v1alpha1.RecoveryPlanList); ok {
+	if plans, ok := list.(*v1beta1.RecoveryPlanList); ok {
 		plans.Items = c.plans
 		return nil
 	}
-	list.(*v1alpha1.RecoveryRunList).Items = c.runs
+	list.(*v1beta1.RecoveryRunList).Items = c.runs
 	return nil
 }
 
 func TestAwaitingApproval(t *testing.T) {
-	run := func(name string, approval *v1alpha1.ApprovalRecord) v1alpha1.RecoveryRun {
-		r := v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
+	run := func(name string, approval *v1beta1.ApprovalRecord) v1beta1.RecoveryRun {
+		r := v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
 		r.Spec.PlanRef.Name, r.Status.Approval = "prod", approval
-		r.Spec.Proposal = &v1alpha1.Proposal{PolicyRef: v1alpha1.PolicyReference{Name: "watch"}}
+		r.Spec.Proposal = &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "watch"}}
 		return r
 	}
 	registry := prometheus.NewPedanticRegistry()
-	registry.MustRegister(New(cached{runs: []v1alpha1.RecoveryRun{
-		run("automatic", nil), run("waiting", &v1alpha1.ApprovalRecord{}), run("approved", &v1alpha1.ApprovalRecord{ApprovedAt: recovery.Micro(time.Now())}),
+	registry.MustRegister(New(cached{runs: []v1beta1.RecoveryRun{
+		run("automatic", nil), run("waiting", &v1beta1.ApprovalRecord{}), run("approved", &v1beta1.ApprovalRecord{ApprovedAt: recovery.Micro(time.Now())}),
 	}}))
 	families, err := registry.Gather()
 	if err != nil || len(families) != 1 {
@@ -58,9 +58,9 @@ func TestAwaitingApproval(t *testing.T) {
 
 func TestLostWrites(t *testing.T) {
 	for lost, want := range map[string]string{"": "", "0s": "0", "1h30m": "5400", "unknown": "+Inf"} {
-		plan := v1alpha1.RecoveryPlan{Status: v1alpha1.RecoveryPlanStatus{LastDrill: &v1alpha1.LastRun{LostWrites: lost}}}
+		plan := v1beta1.RecoveryPlan{Status: v1beta1.RecoveryPlanStatus{LastDrill: &v1beta1.LastRun{LostWrites: lost}}}
 		registry := prometheus.NewPedanticRegistry()
-		registry.MustRegister(New(cached{plans: []v1alpha1.RecoveryPlan{plan}}))
+		registry.MustRegister(New(cached{plans: []v1beta1.RecoveryPlan{plan}}))
 		families, err := registry.Gather()
 		got := ""
 		for _, family := range families {

@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/internal/forwarder"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -34,7 +34,7 @@ import (
 type Issuer struct{ *access.Access }
 
 // granted returns the roles that a plan gives to the groups of a user. It is an error if there are none.
-func granted(plan *v1alpha1.RecoveryPlan, user string, groups []string) ([]capi.Grant, error) {
+func granted(plan *v1beta1.RecoveryPlan, user string, groups []string) ([]capi.Grant, error) {
 	var named []string
 	grants := slices.DeleteFunc(capi.Grants(plan.Spec.Access), func(g capi.Grant) bool {
 		named = append(named, g.Group)
@@ -59,7 +59,7 @@ func granted(plan *v1alpha1.RecoveryPlan, user string, groups []string) ([]capi.
 // The roles come from the plan that the cluster belongs to. Any operator can fail over to any plan, and must not
 // take the roles of another cluster along.
 func (i Issuer) Issue(
-	ctx context.Context, plan *v1alpha1.RecoveryPlan, request v1alpha1.PlanRequestSpec, drill string,
+	ctx context.Context, plan *v1beta1.RecoveryPlan, request v1beta1.PlanRequestSpec, drill string,
 ) (a planrequest.Answer, err error) {
 	var admin *rest.Config
 	var unavailable error
@@ -84,10 +84,10 @@ func (i Issuer) Issue(
 }
 
 // candidates returns the plan whose cluster is active for a plan. During a failover, the incoming one follows.
-func (i Issuer) candidates(ctx context.Context, plan *v1alpha1.RecoveryPlan) (plans []*v1alpha1.RecoveryPlan, err error) {
+func (i Issuer) candidates(ctx context.Context, plan *v1beta1.RecoveryPlan) (plans []*v1beta1.RecoveryPlan, err error) {
 	active, err := record.Active(ctx, i.Reader, plan)
 	if err != nil || active == nil {
-		return []*v1alpha1.RecoveryPlan{plan}, err
+		return []*v1beta1.RecoveryPlan{plan}, err
 	}
 	for _, name := range slices.DeleteFunc([]string{active.Plan, active.Pending.Plan}, func(name string) bool { return name == "" }) {
 		other, err := i.PlanNamed(ctx, plan.Namespace, name)
@@ -107,7 +107,7 @@ func (i Issuer) candidates(ctx context.Context, plan *v1alpha1.RecoveryPlan) (pl
 
 // activeCluster connects to the first candidate that exists. It returns that plan, also with an error. A failover
 // that waits for its commit may have deleted the old cluster already.
-func (i Issuer) activeCluster(ctx context.Context, plan *v1alpha1.RecoveryPlan) (*rest.Config, *v1alpha1.RecoveryPlan, error) {
+func (i Issuer) activeCluster(ctx context.Context, plan *v1beta1.RecoveryPlan) (*rest.Config, *v1beta1.RecoveryPlan, error) {
 	plans, err := i.candidates(ctx, plan)
 	if err != nil {
 		return nil, plan, err
@@ -127,13 +127,13 @@ func (i Issuer) activeCluster(ctx context.Context, plan *v1alpha1.RecoveryPlan) 
 }
 
 // hasCopy reports whether a run is a drill of the plan that has created and identified its copy, and is not deleting it.
-func hasCopy(run *v1alpha1.RecoveryRun, plan string) bool {
-	return run.Spec.Operation == v1alpha1.OperationDrill && run.Spec.PlanRef.Name == plan && run.Status.Pinned != nil &&
-		run.Status.Target != nil && run.Status.Target.KubeSystemUID != "" && recovery.Entered(run, v1alpha1.PhaseCleanup) == nil
+func hasCopy(run *v1beta1.RecoveryRun, plan string) bool {
+	return run.Spec.Operation == v1beta1.OperationDrill && run.Spec.PlanRef.Name == plan && run.Status.Pinned != nil &&
+		run.Status.Target != nil && run.Status.Target.KubeSystemUID != "" && recovery.Entered(run, v1beta1.PhaseCleanup) == nil
 }
 
-func (i Issuer) drillCopy(ctx context.Context, plan *v1alpha1.RecoveryPlan, name string) (*rest.Config, string, error) {
-	run := &v1alpha1.RecoveryRun{}
+func (i Issuer) drillCopy(ctx context.Context, plan *v1beta1.RecoveryPlan, name string) (*rest.Config, string, error) {
+	run := &v1beta1.RecoveryRun{}
 	if err := i.Reader.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: name}, run); err != nil {
 		return nil, "", fmt.Errorf("read run %s: %w", name, err)
 	}
@@ -159,13 +159,13 @@ func (i Issuer) SetupWithManager(mgr ctrl.Manager) error {
 	changed := predicate.Funcs{
 		CreateFunc: func(event.CreateEvent) bool { return false },
 		UpdateFunc: func(e event.UpdateEvent) bool {
-			was, ok := e.ObjectOld.(*v1alpha1.RecoveryPlan)
-			is, also := e.ObjectNew.(*v1alpha1.RecoveryPlan)
+			was, ok := e.ObjectOld.(*v1beta1.RecoveryPlan)
+			is, also := e.ObjectNew.(*v1beta1.RecoveryPlan)
 			return ok && also && len(was.Spec.Access) > 0 && !equality.Semantic.DeepEqual(was.Spec.Access, is.Spec.Access)
 		},
 	}
 	const workers = 8
-	return ctrl.NewControllerManagedBy(mgr).Named("useraccess").For(&v1alpha1.RecoveryPlan{}, builder.WithPredicates(changed)).
+	return ctrl.NewControllerManagedBy(mgr).Named("useraccess").For(&v1beta1.RecoveryPlan{}, builder.WithPredicates(changed)).
 		WithOptions(ctrlopts.New(workers, time.Second, capi.UserTokenLife)).Complete(i)
 }
 
@@ -183,7 +183,7 @@ func (i Issuer) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Resul
 		err = capi.RevokeUsers(ctx, admin, plan.Name, kept)
 	}
 	errs := []error{err}
-	drills, err := i.RunsThat(ctx, plan.Namespace, func(run *v1alpha1.RecoveryRun) bool { return hasCopy(run, plan.Name) }, queue.Unfinished())
+	drills, err := i.RunsThat(ctx, plan.Namespace, func(run *v1beta1.RecoveryRun) bool { return hasCopy(run, plan.Name) }, queue.Unfinished())
 	for _, run := range drills {
 		admin, _, err := i.drillCopy(ctx, plan, run.Name)
 		if err == nil {

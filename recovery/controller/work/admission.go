@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -79,7 +79,7 @@ func admit(all []*demand, budget int) (admitted []*demand) {
 // Admit reports whether work that needs this many bytes may begin. If not, the work counts as running and waits
 // for memory, and the run is notified when it is its turn. Work that needs more than half of the budget counts as
 // half, so that it gets a turn and does not stop all others.
-func (w *Pool) Admit(key Key, run *v1alpha1.RecoveryRun, bytes int) bool {
+func (w *Pool) Admit(key Key, run *v1beta1.RecoveryRun, bytes int) bool {
 	if w.Budget == 0 {
 		return true
 	}

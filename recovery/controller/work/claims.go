@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // Claims holds the epochs under which this process works on runs, and when it last wrote their
@@ -80,7 +80,7 @@ func (c *Claims) Saw(run types.UID, all bool, now time.Time) (blind time.Duratio
 }
 
 // Untended returns how long a run that another process took over from this one has not changed.
-func (c *Claims) Untended(run *v1alpha1.RecoveryRun, now time.Time) time.Duration {
+func (c *Claims) Untended(run *v1beta1.RecoveryRun, now time.Time) time.Duration {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if mine := c.epoch[run.UID]; mine == 0 || mine == run.Status.Epoch {

@@ -5,7 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/failover"
 )
@@ -20,7 +20,7 @@ type Key struct {
 
 // KeyOf returns the key of a job. For a call, it is that of the call that the run makes now, so that the
 // answer to one is never taken for that to the next.
-func KeyOf(run *v1alpha1.RecoveryRun, job recovery.Job) Key {
+func KeyOf(run *v1beta1.RecoveryRun, job recovery.Job) Key {
 	key := Key{Run: run.UID, What: job}
 	switch job {
 	case recovery.JobHook:

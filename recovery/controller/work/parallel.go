@@ -8,7 +8,7 @@ import (
 
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/defect"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -48,5 +48,5 @@ func Parallel(ctx context.Context, reads ...func() error) error {
 func panicFault(ctx context.Context, p any, stack []byte) *recovery.Fault {
 	what := defect.Words(p)
 	ctrl.LoggerFrom(ctx).Error(nil, "bug in Refloat", "panic", what, "stack", string(stack))
-	return recovery.Faultf(v1alpha1.ReasonInternalError, "bug in Refloat (%s); the log has details", what)
+	return recovery.Faultf(v1beta1.ReasonInternalError, "bug in Refloat (%s); the log has details", what)
 }

@@ -12,13 +12,13 @@ import (
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // Progress is what running work reports about itself.
 type Progress struct {
-	Progress        v1alpha1.Progress
+	Progress        v1beta1.Progress
 	Waiting, Reason string
 	Since, Until    time.Time
 }
@@ -144,7 +144,7 @@ func (w *Pool) end(j *job, result any, err error) {
 }
 
 // Jobs returns the states of jobs of a run. One that has to be started has the zero value.
-func (w *Pool) Jobs(run *v1alpha1.RecoveryRun, jobs ...recovery.Job) map[recovery.Job]recovery.Work {
+func (w *Pool) Jobs(run *v1beta1.RecoveryRun, jobs ...recovery.Job) map[recovery.Job]recovery.Work {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	states := map[recovery.Job]recovery.Work{}
@@ -162,7 +162,7 @@ func (w *Pool) state(key Key) recovery.Work {
 	case d != nil && !d.admitted:
 		return recovery.Work{
 			State:   recovery.WorkRunning,
-			Reason:  v1alpha1.ReasonNoMemory,
+			Reason:  v1beta1.ReasonNoMemory,
 			Waiting: "its turn, because other runs use the memory of the controller",
 		}
 	case j == nil:

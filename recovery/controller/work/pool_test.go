@@ -9,7 +9,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 func TestEachNewReasonToWaitNotifies(t *testing.T) {
@@ -30,12 +30,12 @@ func TestAnAttemptKnowsWhyTheLastOneFailed(t *testing.T) {
 	pool := NewPool(clocktesting.NewFakePassiveClock(time.Unix(1, 0)), func(do func()) { do() }, func(client.ObjectKey) {})
 	pool.Begin(Key{}, client.ObjectKey{}, func(context.Context, func(Progress)) (any, error) { return nil, errors.New("no route") })
 	pool.Begin(Key{}, client.ObjectKey{}, func(context.Context, func(Progress)) (any, error) {
-		if got := pool.Jobs(&v1alpha1.RecoveryRun{}, "")[""].LastError; got != "no route" {
+		if got := pool.Jobs(&v1beta1.RecoveryRun{}, "")[""].LastError; got != "no route" {
 			t.Errorf("the second attempt has the last error %q", got)
 		}
 		return true, nil
 	})
-	if got := pool.Jobs(&v1alpha1.RecoveryRun{}, "")[""].LastError; got != "" {
+	if got := pool.Jobs(&v1beta1.RecoveryRun{}, "")[""].LastError; got != "" {
 		t.Errorf("work that succeeded has the last error %q", got)
 	}
 }

@@ -7,16 +7,16 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/detection"
 )
 
-func reported(p *v1alpha1.FailoverPolicy) bool { return detection.Unresolved(p) != nil }
+func reported(p *v1beta1.FailoverPolicy) bool { return detection.Unresolved(p) != nil }
 
 // teardown creates a run for the plan prod with a status.
-func (w *world) teardown(status v1alpha1.RecoveryRunStatus) {
-	run := &v1alpha1.RecoveryRun{ObjectMeta: w.named("down")}
-	run.Spec = v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "prod"}, Operation: v1alpha1.OperationTeardown}
+func (w *world) teardown(status v1beta1.RecoveryRunStatus) {
+	run := &v1beta1.RecoveryRun{ObjectMeta: w.named("down")}
+	run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "prod"}, Operation: v1beta1.OperationTeardown}
 	w.must(w.c.Create(w.t.Context(), run))
 	run.Status = status
 	w.must(w.c.Status().Update(w.t.Context(), run))
@@ -40,9 +40,9 @@ func TestDeathIsAlwaysReported(t *testing.T) {
 				{Type: clusterv1.ClusterScalingUpCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.Now()},
 			}
 		},
-		"RunUnderWay": func(w *world) { w.teardown(v1alpha1.RecoveryRunStatus{}) },
+		"RunUnderWay": func(w *world) { w.teardown(v1beta1.RecoveryRunStatus{}) },
 		"AllHeld": func(w *world) {
-			w.must(w.c.Create(w.t.Context(), &v1alpha1.Hold{ObjectMeta: w.named("h"), Spec: v1alpha1.HoldSpec{Reason: "a freeze"}}))
+			w.must(w.c.Create(w.t.Context(), &v1beta1.Hold{ObjectMeta: w.named("h"), Spec: v1beta1.HoldSpec{Reason: "a freeze"}}))
 		},
 		"NoCluster": (*world).deleteCluster,
 	} {
@@ -54,7 +54,7 @@ func TestDeathIsAlwaysReported(t *testing.T) {
 				cluster.set(refused)
 				w.sleep(time.Minute)
 				w.until(p, "reporting the outage", reported)
-				if requested(p) || !has(v1alpha1.ConditionArmed, reason)(p) || p.Status.Outage.ClusterUID != "uid-prod" {
+				if requested(p) || !has(v1beta1.ConditionArmed, reason)(p) || p.Status.Outage.ClusterUID != "uid-prod" {
 					t.Errorf("the status is %+v", p.Status)
 				}
 			})
@@ -66,14 +66,14 @@ func TestTeardownIsNoOutage(t *testing.T) {
 	inMemory(t, func(t *testing.T, w *world) {
 		p := w.healthyPolicy(nil)
 		now := new(metav1.NowMicro())
-		w.teardown(v1alpha1.RecoveryRunStatus{
-			StartedAt: now, Previous: &v1alpha1.Incarnation{Name: "prod", UID: "uid-prod", DeleteRequestedAt: now},
-			Phases: []v1alpha1.PhaseRecord{{Name: v1alpha1.PhaseTeardown, StartedAt: *now}},
+		w.teardown(v1beta1.RecoveryRunStatus{
+			StartedAt: now, Previous: &v1beta1.Incarnation{Name: "prod", UID: "uid-prod", DeleteRequestedAt: now},
+			Phases: []v1beta1.PhaseRecord{{Name: v1beta1.PhaseTeardown, StartedAt: *now}},
 		})
 		w.set("prod", refused)
 		w.sleep(time.Minute)
 		w.deleteCluster()
-		w.until(p, "without a cluster", has(v1alpha1.ConditionArmed, "NoCluster"))
+		w.until(p, "without a cluster", has(v1beta1.ConditionArmed, "NoCluster"))
 		if p.Status.Outage != nil {
 			t.Errorf("it reports %+v", p.Status.Outage)
 		}
@@ -91,9 +91,9 @@ func TestPolicyFollowsTheActiveCluster(t *testing.T) {
 				reporter = p
 				w.must(w.c.Delete(t.Context(), own))
 			}
-			plan := &v1alpha1.RecoveryPlan{ObjectMeta: w.named("prod")}
+			plan := &v1beta1.RecoveryPlan{ObjectMeta: w.named("prod")}
 			w.edit(plan, func() {})
-			plan.Status.Active = &v1alpha1.ActiveStatus{Plan: "its-old-name", Cluster: "standby", Epoch: 1}
+			plan.Status.Active = &v1beta1.ActiveStatus{Plan: "its-old-name", Cluster: "standby", Epoch: 1}
 			w.must(w.c.Status().Update(t.Context(), plan))
 			w.set("prod", refused)
 			w.noRunFor(time.Minute)
@@ -102,10 +102,10 @@ func TestPolicyFollowsTheActiveCluster(t *testing.T) {
 			w.until(reporter, "requested", requested)
 			w.sleep(time.Minute)
 			run := w.runs(1)[0].Spec
-			if run.Operation != v1alpha1.OperationRebuild || run.Cluster != "standby" || !run.Proposal.NeedsApproval {
+			if run.Operation != v1beta1.OperationRebuild || run.Cluster != "standby" || !run.Proposal.NeedsApproval {
 				t.Errorf("the run is %+v", run)
 			}
-			w.until(p, "unchanged", func(p *v1alpha1.FailoverPolicy) bool { return p.Spec.PlanRef.Name == "prod" })
+			w.until(p, "unchanged", func(p *v1beta1.FailoverPolicy) bool { return p.Spec.PlanRef.Name == "prod" })
 			if reporter.Status.Outage.Plan != "standby" || reported(p) == ownPolicy {
 				t.Errorf("the outages are %+v and %+v", reporter.Status.Outage, p.Status.Outage)
 			}

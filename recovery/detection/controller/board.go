@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/detection"
 )
@@ -152,7 +152,7 @@ type judgment struct {
 	barrier detection.Barrier
 	// open is true when the breaker was open when the previous process ended.
 	open bool
-	rule v1alpha1.BreakerRule
+	rule v1beta1.BreakerRule
 	// automatic is true for policies whose runs need no approval.
 	automatic bool
 }
@@ -177,7 +177,7 @@ func (b *board) judge(key client.ObjectKey, j judgment, now time.Time) (detectio
 	from := now
 	if w := b.known[key]; w != nil {
 		w.verdict, w.judged = j.verdict, true
-		w.barred = j.barrier.Reason != "" && j.barrier.Reason != v1alpha1.ReasonAllHeld
+		w.barred = j.barrier.Reason != "" && j.barrier.Reason != v1beta1.ReasonAllHeld
 		switch {
 		case j.barrier.Reason != "":
 			w.from = time.Time{}

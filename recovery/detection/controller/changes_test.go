@@ -6,7 +6,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestSuspend checks that suspending a policy withdraws its open proposal.
@@ -29,11 +29,11 @@ func TestHoldRunsOut(t *testing.T) {
 	inMemory(t, func(t *testing.T, w *world) {
 		p := w.healthyPolicy(nil)
 		until := metav1.NewTime(time.Now().Add(time.Minute).Truncate(time.Second))
-		w.must(w.c.Create(t.Context(), &v1alpha1.Hold{
+		w.must(w.c.Create(t.Context(), &v1beta1.Hold{
 			ObjectMeta: w.named("h"),
-			Spec:       v1alpha1.HoldSpec{PlanRef: &v1alpha1.PlanReference{Name: "prod"}, Until: &until, Reason: "I know"},
+			Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "prod"}, Until: &until, Reason: "I know"},
 		}))
-		w.until(p, "held", has(v1alpha1.ConditionArmed, "Held"))
+		w.until(p, "held", has(v1beta1.ConditionArmed, "Held"))
 		w.set("prod", refused)
 		w.until(p, "requested", requested)
 		if at := p.Status.LastRequestedAt; !at.Time.Equal(until.Add(p.Spec.Unhealthy.For.Duration)) {
@@ -51,7 +51,7 @@ func TestAnotherPolicyLeaves(t *testing.T) {
 		other := w.policy("zone", nil)
 		w.until(other, "healthy", lives)
 		w.edit(other, func() { other.Spec.PlanRef.Name = "prod" })
-		w.until(other, "second", has(v1alpha1.ConditionReady, "AnotherPolicy"))
+		w.until(other, "second", has(v1beta1.ConditionReady, "AnotherPolicy"))
 		w.edit(p, func() { p.Spec.PlanRef.Name = "zone" })
 		w.until(other, "alone", lives)
 	})
@@ -64,11 +64,11 @@ func TestCancelled(t *testing.T) {
 		w.set("prod", refused)
 		w.until(p, "requested", requested)
 		run := &w.runs(1)[0]
-		w.edit(run, func() { run.Spec.Cancel = &v1alpha1.Cancellation{Reason: "I see to it"} })
+		w.edit(run, func() { run.Spec.Cancel = &v1beta1.Cancellation{Reason: "I see to it"} })
 		run.Status.FinishedAt = new(metav1.NowMicro())
-		run.Status.Failure = &v1alpha1.Failure{Phase: v1alpha1.PhaseApproval, Reason: "Cancelled", Message: "m"}
+		run.Status.Failure = &v1beta1.Failure{Phase: v1beta1.PhaseApproval, Reason: "Cancelled", Message: "m"}
 		w.must(w.c.Status().Update(t.Context(), run))
-		w.until(p, "left to users", has(v1alpha1.ConditionArmed, "CalledOff"))
+		w.until(p, "left to users", has(v1beta1.ConditionArmed, "CalledOff"))
 		w.sleep(time.Minute)
 		w.runs(1)
 	})
@@ -79,13 +79,13 @@ func TestCancelled(t *testing.T) {
 func TestRunOfAnotherPlan(t *testing.T) {
 	inMemory(t, func(t *testing.T, w *world) {
 		p := w.healthyPolicy(nil)
-		run := &v1alpha1.RecoveryRun{ObjectMeta: w.named("by-hand"), Spec: v1alpha1.RecoveryRunSpec{
-			PlanRef: v1alpha1.PlanReference{Name: "other"}, Operation: v1alpha1.OperationFailover,
-			Failover: &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "prod"}},
+		run := &v1beta1.RecoveryRun{ObjectMeta: w.named("by-hand"), Spec: v1beta1.RecoveryRunSpec{
+			PlanRef: v1beta1.PlanReference{Name: "other"}, Operation: v1beta1.OperationFailover,
+			Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "prod"}},
 		}}
 		w.must(w.c.Create(t.Context(), run))
-		w.until(p, "left to the run", has(v1alpha1.ConditionArmed, "RunUnderWay"))
+		w.until(p, "left to the run", has(v1beta1.ConditionArmed, "RunUnderWay"))
 		w.must(w.c.Delete(t.Context(), run))
-		w.until(p, "armed again", has(v1alpha1.ConditionArmed, "Watching"))
+		w.until(p, "armed again", has(v1beta1.ConditionArmed, "Watching"))
 	})
 }

@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
 )
@@ -20,7 +20,7 @@ type far struct {
 
 func (f *far) answer() error {
 	if f.silent.Load() {
-		return &capi.NotReadyError{Reason: v1alpha1.ReasonManagementSilent, Message: "no answer"}
+		return &capi.NotReadyError{Reason: v1beta1.ReasonManagementSilent, Message: "no answer"}
 	}
 	return nil
 }
@@ -45,17 +45,17 @@ func TestRegionLost(t *testing.T) {
 	for name, restart := range map[string]bool{"same controller": false, "new controller": true} {
 		t.Run(name, func(t *testing.T) {
 			inMemory(t, func(t *testing.T, w *world) {
-				w.managed = &v1alpha1.ManagementCluster{}
+				w.managed = &v1beta1.ManagementCluster{}
 				w.managed.KubeConfig.SecretRef.Name = "far"
 				region := &far{world: w}
-				w.options.Elsewhere = func(*v1alpha1.RecoveryPlan) probe.Clusters { return region }
+				w.options.Elsewhere = func(*v1beta1.RecoveryPlan) probe.Clusters { return region }
 				p := w.healthyPolicy(nil)
 				if c := p.Status.Cluster; c == nil || c.UID != "uid-prod" {
 					t.Errorf("what is remembered of the cluster: %+v", c)
 				}
 				region.silent.Store(true)
 				late := w.policy("late", nil)
-				w.until(late, "not known", has(v1alpha1.ConditionClusterHealthy, "ManagementSilent"))
+				w.until(late, "not known", has(v1beta1.ConditionClusterHealthy, "ManagementSilent"))
 				w.set("prod", refused)
 				if restart {
 					w.start()

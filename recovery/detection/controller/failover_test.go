@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestPropose checks that a dead cluster causes one run, which contains the evidence and waits for
@@ -24,7 +24,7 @@ func proposeAndWithdraw(t *testing.T, w *world) {
 	run := w.runs(1)[0]
 	spec := run.Spec
 	switch {
-	case spec.Operation != v1alpha1.OperationRebuild, spec.PlanRef.Name != "prod", spec.Cluster != "prod", spec.RequestedBy == "":
+	case spec.Operation != v1beta1.OperationRebuild, spec.PlanRef.Name != "prod", spec.Cluster != "prod", spec.RequestedBy == "":
 		t.Errorf("the run is %+v", spec)
 	case spec.Proposal == nil || !spec.Proposal.NeedsApproval || spec.Proposal.ClusterUID != "uid-prod" || spec.Proposal.UID != p.UID:
 		t.Errorf("the proposal is %+v", spec.Proposal)
@@ -36,13 +36,13 @@ func proposeAndWithdraw(t *testing.T, w *world) {
 	w.start() // a new process without any readings
 	// The new controller finds a status that it would write itself, so only a change shows that it probes.
 	w.set("prod", starting)
-	w.until(p, "watched again", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Signals[0].Message == "it is starting" })
+	w.until(p, "watched again", func(p *v1beta1.FailoverPolicy) bool { return p.Status.Signals[0].Message == "it is starting" })
 	w.set("prod", refused)
-	w.until(p, "dead again", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Signals[0].Message == "connection refused" })
+	w.until(p, "dead again", func(p *v1beta1.FailoverPolicy) bool { return p.Status.Signals[0].Message == "connection refused" })
 	w.sleep(2 * p.Spec.Unhealthy.For.Duration)
 	w.runs(1)
 	w.set("prod", up)
-	w.until(p, "over", func(p *v1alpha1.FailoverPolicy) bool { return over(p) && lives(p) })
+	w.until(p, "over", func(p *v1beta1.FailoverPolicy) bool { return over(p) && lives(p) })
 	if run := w.runs(1)[0]; run.Spec.Cancel == nil || !strings.Contains(run.Spec.Cancel.Reason, "answered again") {
 		t.Errorf("the run was not taken back: %+v", run.Spec.Cancel)
 	}
@@ -54,7 +54,7 @@ func TestFleetLooksDead(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			inMemory(t, func(_ *testing.T, w *world) {
 				w.start()
-				var all []*v1alpha1.FailoverPolicy
+				var all []*v1beta1.FailoverPolicy
 				for i := range 25 {
 					all = append(all, w.policy(fmt.Sprintf("c%d", i), nil))
 				}
@@ -65,9 +65,9 @@ func TestFleetLooksDead(t *testing.T) {
 					w.set(p.Name, how)
 				}
 				for _, p := range all {
-					w.until(p, "frozen", has(v1alpha1.ConditionArmed, "BreakerOpen"))
+					w.until(p, "frozen", has(v1beta1.ConditionArmed, "BreakerOpen"))
 				}
-				w.until(all[0], "the outage", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage != nil })
+				w.until(all[0], "the outage", func(p *v1beta1.FailoverPolicy) bool { return p.Status.Outage != nil })
 				w.noRunFor(10 * time.Second)
 				for _, p := range all[1:] {
 					w.set(p.Name, up)
@@ -90,7 +90,7 @@ func TestBreakerCloses(t *testing.T) {
 		w.until(other, "healthy", lives)
 		w.set("prod", refused)
 		w.set("other", refused)
-		w.until(p, "frozen", has(v1alpha1.ConditionArmed, "BreakerOpen"))
+		w.until(p, "frozen", has(v1beta1.ConditionArmed, "BreakerOpen"))
 		w.set("other", up)
 		w.noRunFor(5 * time.Minute)
 		w.until(p, "requested", requested)
@@ -104,7 +104,7 @@ func TestSilence(t *testing.T) {
 		p := w.healthyPolicy(nil)
 		w.set("prod", cut)
 		w.until(p, "requested", requested)
-		if e := w.runs(1)[0].Spec.Proposal.Evidence[0]; e.State != v1alpha1.SignalFailing || strings.Contains(e.Message, "127.0.0.1") {
+		if e := w.runs(1)[0].Spec.Proposal.Evidence[0]; e.State != v1beta1.SignalFailing || strings.Contains(e.Message, "127.0.0.1") {
 			t.Errorf("the evidence is %+v", e)
 		}
 	})
@@ -114,46 +114,46 @@ func TestSilence(t *testing.T) {
 // fail. A second signal that is healthy or unknown prevents the run.
 func TestAutomaticNeedsTwoSignals(t *testing.T) {
 	inMemory(t, func(t *testing.T, w *world) {
-		proposesOnly := func(because string) func(*v1alpha1.FailoverPolicy) bool {
-			return func(p *v1alpha1.FailoverPolicy) bool {
-				ready := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady)
-				return ready.Reason == v1alpha1.ReasonProposesOnly && strings.Contains(ready.Message, because)
+		proposesOnly := func(because string) func(*v1beta1.FailoverPolicy) bool {
+			return func(p *v1beta1.FailoverPolicy) bool {
+				ready := meta.FindStatusCondition(p.Status.Conditions, v1beta1.ConditionReady)
+				return ready.Reason == v1beta1.ReasonProposesOnly && strings.Contains(ready.Message, because)
 			}
 		}
-		p := w.healthyPolicy(func(s *v1alpha1.FailoverPolicySpec) { s.Mode = v1alpha1.FailoverAutomatic })
+		p := w.healthyPolicy(func(s *v1beta1.FailoverPolicySpec) { s.Mode = v1beta1.FailoverAutomatic })
 		w.until(p, "limited by the plan", proposesOnly("spec.teardown.loss.unreachable"))
-		plan := &v1alpha1.RecoveryPlan{ObjectMeta: w.named("prod")}
-		w.edit(plan, func() { plan.Spec.Teardown.Loss.Unreachable = v1alpha1.UnreachableAllowRebuild })
+		plan := &v1beta1.RecoveryPlan{ObjectMeta: w.named("prod")}
+		w.edit(plan, func() { plan.Spec.Teardown.Loss.Unreachable = v1beta1.UnreachableAllowRebuild })
 		w.until(p, "limited by its signal", proposesOnly("add a second signal"))
 		w.edit(p, func() {
-			second := v1alpha1.Signal{Name: "second", Condition: clusterv1.ClusterControlPlaneAvailableCondition}
+			second := v1beta1.Signal{Name: "second", Condition: clusterv1.ClusterControlPlaneAvailableCondition}
 			p.Spec.Unhealthy.Signals = append(p.Spec.Unhealthy.Signals, second)
 			p.Spec.Unhealthy.Quorum = 1
 		})
 		w.until(p, "limited by its quorum", proposesOnly("spec.unhealthy.quorum"))
 		w.edit(p, func() { p.Spec.Unhealthy.Quorum = 0 })
-		w.until(p, "ready", has(v1alpha1.ConditionReady, v1alpha1.ReasonWatching))
+		w.until(p, "ready", has(v1beta1.ConditionReady, v1beta1.ReasonWatching))
 
 		object := &clusterv1.Cluster{ObjectMeta: w.named("prod")}
 		w.must(w.c.Create(t.Context(), object))
-		report := func(status metav1.ConditionStatus, want v1alpha1.SignalState) {
+		report := func(status metav1.ConditionStatus, want v1beta1.SignalState) {
 			w.mu.Lock()
 			w.clusters["prod"].conditions = []metav1.Condition{
 				{Type: clusterv1.ClusterControlPlaneAvailableCondition, Status: status, LastTransitionTime: metav1.Now()},
 			}
 			w.mu.Unlock()
 			w.edit(object, func() {}) // only the event counts, because the world answers for Cluster API
-			w.until(p, "told about the condition", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Signals[1].State == want })
+			w.until(p, "told about the condition", func(p *v1beta1.FailoverPolicy) bool { return p.Status.Signals[1].State == want })
 		}
-		report(metav1.ConditionTrue, v1alpha1.SignalHealthy)
+		report(metav1.ConditionTrue, v1beta1.SignalHealthy)
 		w.set("prod", refused)
 		w.noRunFor(time.Minute)
-		report(metav1.ConditionUnknown, v1alpha1.SignalUnknown)
+		report(metav1.ConditionUnknown, v1beta1.SignalUnknown)
 		w.noRunFor(time.Minute)
-		report(metav1.ConditionFalse, v1alpha1.SignalFailing)
+		report(metav1.ConditionFalse, v1beta1.SignalFailing)
 		w.until(p, "requested", requested)
 		proposal := w.runs(1)[0].Spec.Proposal
-		if proposal.NeedsApproval || len(proposal.Evidence) != 2 || proposal.Evidence[1].State != v1alpha1.SignalFailing {
+		if proposal.NeedsApproval || len(proposal.Evidence) != 2 || proposal.Evidence[1].State != v1beta1.SignalFailing {
 			t.Errorf("the proposal is %+v", proposal)
 		}
 	})
@@ -164,22 +164,22 @@ func TestBarriers(t *testing.T) {
 	inMemory(t, func(t *testing.T, w *world) {
 		p := w.healthyPolicy(nil)
 		until := metav1.NewTime(time.Now().Add(time.Hour))
-		hold := &v1alpha1.Hold{
+		hold := &v1beta1.Hold{
 			ObjectMeta: w.named("h"),
-			Spec:       v1alpha1.HoldSpec{PlanRef: &p.Spec.PlanRef, Until: &until, Reason: "I know"},
+			Spec:       v1beta1.HoldSpec{PlanRef: &p.Spec.PlanRef, Until: &until, Reason: "I know"},
 		}
 		w.must(w.c.Create(t.Context(), hold))
-		w.until(p, "held", has(v1alpha1.ConditionArmed, "Held"))
+		w.until(p, "held", has(v1beta1.ConditionArmed, "Held"))
 		w.set("prod", refused)
-		w.until(p, "suspected", has(v1alpha1.ConditionClusterHealthy, "Suspected"))
+		w.until(p, "suspected", has(v1beta1.ConditionClusterHealthy, "Suspected"))
 		w.noRunFor(time.Minute)
-		run := &v1alpha1.RecoveryRun{
+		run := &v1beta1.RecoveryRun{
 			ObjectMeta: w.named("by-hand"),
-			Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "prod"}, Operation: v1alpha1.OperationRebuild},
+			Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "prod"}, Operation: v1beta1.OperationRebuild},
 		}
 		w.must(w.c.Create(t.Context(), run))
 		w.must(w.c.Delete(t.Context(), hold))
-		w.until(p, "left to the other run", has(v1alpha1.ConditionArmed, "RunUnderWay"))
+		w.until(p, "left to the other run", has(v1beta1.ConditionArmed, "RunUnderWay"))
 		w.sleep(time.Minute)
 		w.runs(1)
 		w.must(w.c.Delete(t.Context(), run))
@@ -191,12 +191,12 @@ func TestBarriers(t *testing.T) {
 func TestHoldOfAllPlans(t *testing.T) {
 	inMemory(t, func(t *testing.T, w *world) {
 		p := w.healthyPolicy(nil)
-		hold := &v1alpha1.Hold{ObjectMeta: w.named("stop")}
-		hold.Spec = v1alpha1.HoldSpec{Runs: v1alpha1.HoldAutomatic, Reason: "the data center moves"}
+		hold := &v1beta1.Hold{ObjectMeta: w.named("stop")}
+		hold.Spec = v1beta1.HoldSpec{Runs: v1beta1.HoldAutomatic, Reason: "the data center moves"}
 		w.must(w.c.Create(t.Context(), hold))
-		w.until(p, "stopped", has(v1alpha1.ConditionArmed, "AllHeld"))
+		w.until(p, "stopped", has(v1beta1.ConditionArmed, "AllHeld"))
 		w.set("prod", refused)
-		w.until(p, "suspected", has(v1alpha1.ConditionClusterHealthy, "Suspected"))
+		w.until(p, "suspected", has(v1beta1.ConditionClusterHealthy, "Suspected"))
 		w.noRunFor(time.Minute)
 		w.must(w.c.Delete(t.Context(), hold))
 		w.until(p, "requested", requested)
@@ -209,12 +209,12 @@ func TestHoldOfAllNamespaces(t *testing.T) {
 	inMemory(t, func(t *testing.T, w *world) {
 		w.options.System = "refloat-system"
 		p := w.healthyPolicy(nil)
-		hold := &v1alpha1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: w.options.System, Name: "stop"}}
+		hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: w.options.System, Name: "stop"}}
 		hold.Spec.Reason = "the data center moves"
 		w.must(w.c.Create(t.Context(), hold))
-		w.until(p, "stopped", has(v1alpha1.ConditionArmed, "AllHeld"))
+		w.until(p, "stopped", has(v1beta1.ConditionArmed, "AllHeld"))
 		w.must(w.c.Delete(t.Context(), hold))
-		w.until(p, "armed again", has(v1alpha1.ConditionArmed, "Watching"))
+		w.until(p, "armed again", has(v1beta1.ConditionArmed, "Watching"))
 	})
 }
 
@@ -226,8 +226,8 @@ func failOverToStandby(t *testing.T, w *world) {
 	w.set("prod", refused)
 	w.until(p, "requested", requested)
 	spec := w.runs(1)[0].Spec
-	if spec.Operation != v1alpha1.OperationFailover || spec.Failover == nil || spec.Failover.To.Name != "standby" ||
-		spec.Failover.Mode != v1alpha1.FailoverUngraceful || !spec.Proposal.NeedsApproval {
+	if spec.Operation != v1beta1.OperationFailover || spec.Failover == nil || spec.Failover.To.Name != "standby" ||
+		spec.Failover.Mode != v1beta1.FailoverUngraceful || !spec.Proposal.NeedsApproval {
 		t.Errorf("the run is %+v", spec)
 	}
 }
@@ -235,20 +235,20 @@ func failOverToStandby(t *testing.T, w *world) {
 func TestProblems(t *testing.T) {
 	inMemory(t, func(t *testing.T, w *world) {
 		p := w.healthyPolicy(nil)
-		second := &v1alpha1.FailoverPolicy{ObjectMeta: w.named("second"), Spec: v1alpha1.FailoverPolicySpec{PlanRef: p.Spec.PlanRef}}
+		second := &v1beta1.FailoverPolicy{ObjectMeta: w.named("second"), Spec: v1beta1.FailoverPolicySpec{PlanRef: p.Spec.PlanRef}}
 		w.must(w.c.Create(t.Context(), second))
-		w.until(second, "refused", has(v1alpha1.ConditionReady, "AnotherPolicy"))
+		w.until(second, "refused", has(v1beta1.ConditionReady, "AnotherPolicy"))
 		w.must(w.c.Delete(t.Context(), p))
 		w.until(second, "the only one", lives)
-		lost := &v1alpha1.FailoverPolicy{ObjectMeta: w.named("lost")}
+		lost := &v1beta1.FailoverPolicy{ObjectMeta: w.named("lost")}
 		lost.Spec.PlanRef.Name = "none"
 		w.must(w.c.Create(t.Context(), lost))
-		w.until(lost, "refused", has(v1alpha1.ConditionReady, "PlanNotFound"))
+		w.until(lost, "refused", has(v1beta1.ConditionReady, "PlanNotFound"))
 
 		w.plan("twin", "prod")
 		for to, reason := range map[string]string{"none": "StandbyNotFound", "twin": "SameCluster"} {
 			w.edit(second, func() { failOverTo(to)(&second.Spec) })
-			w.until(second, "refused", has(v1alpha1.ConditionReady, reason))
+			w.until(second, "refused", has(v1beta1.ConditionReady, reason))
 		}
 	})
 }

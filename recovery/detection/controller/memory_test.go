@@ -26,7 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
@@ -52,11 +52,11 @@ func (w *world) newFakeClient() client.WithWatch {
 	scheme := w.newScheme()
 	w.must(clusterv1.AddToScheme(scheme))
 	builder := fake.NewClientBuilder().WithScheme(scheme)
-	builder.WithStatusSubresource(&v1alpha1.FailoverPolicy{}, &v1alpha1.RecoveryPlan{}, &v1alpha1.RecoveryRun{})
+	builder.WithStatusSubresource(&v1beta1.FailoverPolicy{}, &v1beta1.RecoveryPlan{}, &v1beta1.RecoveryRun{})
 	// The default tracker keeps managed fields, which is slow.
 	builder.WithObjectTracker(clienttesting.NewObjectTracker(scheme, serializer.NewCodecFactory(scheme).UniversalDecoder()))
 	for field, value := range queue.Fields() {
-		builder.WithIndex(&v1alpha1.RecoveryRun{}, field, value)
+		builder.WithIndex(&v1beta1.RecoveryRun{}, field, value)
 	}
 	return interceptor.NewClient(builder.Build(), interceptor.Funcs{
 		Create: func(ctx context.Context, c client.WithWatch, o client.Object, options ...client.CreateOption) error {
@@ -101,14 +101,14 @@ func (w *world) newInformer(
 ) toolscache.SharedIndexInformer {
 	var list client.ObjectList
 	switch kind.(type) {
-	case *v1alpha1.FailoverPolicy:
-		list = &v1alpha1.FailoverPolicyList{}
-	case *v1alpha1.RecoveryPlan:
-		list = &v1alpha1.RecoveryPlanList{}
-	case *v1alpha1.RecoveryRun:
-		list = &v1alpha1.RecoveryRunList{}
-	case *v1alpha1.Hold:
-		list = &v1alpha1.HoldList{}
+	case *v1beta1.FailoverPolicy:
+		list = &v1beta1.FailoverPolicyList{}
+	case *v1beta1.RecoveryPlan:
+		list = &v1beta1.RecoveryPlanList{}
+	case *v1beta1.RecoveryRun:
+		list = &v1beta1.RecoveryRunList{}
+	case *v1beta1.Hold:
+		list = &v1beta1.HoldList{}
 	default: // the metadata of Clusters, which a fake watch returns as whole objects
 		list, kind = &clusterv1.ClusterList{}, &clusterv1.Cluster{}
 	}

@@ -5,7 +5,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/detection"
 )
 
@@ -32,7 +32,7 @@ func unobserve(namespace, name string) {
 	runsRequested.DeleteLabelValues(namespace, name)
 }
 
-func observe(policy *v1alpha1.FailoverPolicy, d detection.Decision) {
+func observe(policy *v1beta1.FailoverPolicy, d detection.Decision) {
 	set := func(g *prometheus.GaugeVec, on bool) {
 		value := 0.0
 		if on {
@@ -41,7 +41,7 @@ func observe(policy *v1alpha1.FailoverPolicy, d detection.Decision) {
 		g.WithLabelValues(policy.Namespace, policy.Name).Set(value)
 	}
 	set(clusterDead, detection.Unresolved(policy) != nil)
-	set(policyArmed, meta.IsStatusConditionTrue(policy.Status.Conditions, v1alpha1.ConditionArmed))
+	set(policyArmed, meta.IsStatusConditionTrue(policy.Status.Conditions, v1beta1.ConditionArmed))
 	if d.Action == detection.Request || d.Action == detection.Repeat {
 		runsRequested.WithLabelValues(policy.Namespace, policy.Name).Inc()
 	}

@@ -15,7 +15,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detection"
@@ -27,7 +27,7 @@ import (
 
 // observe gathers the input for a decision about a policy. The plan is nil when the policy has a
 // problem.
-func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolicy) (detection.Observation, *v1alpha1.RecoveryPlan, error) {
+func (r *Reconciler) observe(ctx context.Context, policy *v1beta1.FailoverPolicy) (detection.Observation, *v1beta1.RecoveryPlan, error) {
 	o := detection.Observation{Now: r.Clock.Now(), Policy: policy}
 	key := client.ObjectKeyFromObject(policy)
 	if err := cmp.Or(r.lastRun(ctx, &o), r.failedRun(ctx, &o), r.runsSince(ctx, &o)); err != nil {
@@ -73,13 +73,13 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolic
 	if o.Barrier, err = r.barrier(ctx, plan, seen, runs, o.Now); err != nil {
 		return o, plan, err
 	}
-	o.Planned = o.Planned || slices.ContainsFunc(runs, func(run *v1alpha1.RecoveryRun) bool { return !gates.Untouched(run) })
+	o.Planned = o.Planned || slices.ContainsFunc(runs, func(run *v1beta1.RecoveryRun) bool { return !gates.Untouched(run) })
 	o.UpFrom = r.board.expectedUp(key, o.Planned, o.Now)
 	o.Samples = r.samples(policy, seen, o.Now)
-	armed := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
+	armed := meta.FindStatusCondition(policy.Status.Conditions, v1beta1.ConditionArmed)
 	o.Breaker, o.From = r.board.judge(key, judgment{
 		verdict: detection.Judge(o.Samples, int(policy.Spec.Unhealthy.Quorum)), barrier: o.Barrier,
-		open: armed != nil && armed.Reason == v1alpha1.ReasonBreakerOpen, rule: policy.Spec.Breaker,
+		open: armed != nil && armed.Reason == v1beta1.ReasonBreakerOpen, rule: policy.Spec.Breaker,
 		automatic: o.Automatic(),
 	}, o.Now)
 	return o, plan, nil
@@ -87,7 +87,7 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1alpha1.FailoverPolic
 
 // remember keeps the cluster in the status while it is expected to be up, and notices when it has vanished.
 // A paused Cluster is forgotten, because clusterctl move pauses a Cluster before it deletes it.
-func (r *Reconciler) remember(ctx context.Context, o *detection.Observation, plan *v1alpha1.RecoveryPlan, seen capi.Observation) error {
+func (r *Reconciler) remember(ctx context.Context, o *detection.Observation, plan *v1beta1.RecoveryPlan, seen capi.Observation) error {
 	var err error
 	status, last := &o.Policy.Status, o.Policy.Status.Cluster
 	status.Cluster = nil
@@ -96,13 +96,13 @@ func (r *Reconciler) remember(ctx context.Context, o *detection.Observation, pla
 		if o.Planned, err = r.deletedByRun(ctx, plan.Namespace, last.UID); !o.Planned {
 			o.Vanished = last.UID
 		}
-	case reason == v1alpha1.ReasonDeleting:
+	case reason == v1beta1.ReasonDeleting:
 		o.Planned, err = r.deletedByRun(ctx, plan.Namespace, seen.UID)
 	default:
-		o.Planned = reason == v1alpha1.ReasonNotActive || !seen.Initialized
+		o.Planned = reason == v1beta1.ReasonNotActive || !seen.Initialized
 	}
 	if seen.Exists && !seen.Paused && !o.Planned {
-		status.Cluster = &v1alpha1.WatchedCluster{Name: seen.Name, UID: seen.UID, Endpoint: seen.Endpoint}
+		status.Cluster = &v1beta1.WatchedCluster{Name: seen.Name, UID: seen.UID, Endpoint: seen.Endpoint}
 	}
 	return err
 }
@@ -110,11 +110,11 @@ func (r *Reconciler) remember(ctx context.Context, o *detection.Observation, pla
 // deletedByRun reports whether a run has requested the deletion of a Cluster. The cache may not have that
 // request yet, so a run in the phase that sends it counts, too.
 func (r *Reconciler) deletedByRun(ctx context.Context, namespace string, cluster types.UID) (bool, error) {
-	all := &v1alpha1.RecoveryRunList{}
+	all := &v1beta1.RecoveryRunList{}
 	if err := r.Client.List(ctx, all, client.InNamespace(namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return false, fmt.Errorf("list runs: %w", err)
 	}
-	return slices.ContainsFunc(all.Items, func(run v1alpha1.RecoveryRun) bool {
+	return slices.ContainsFunc(all.Items, func(run v1beta1.RecoveryRun) bool {
 		previous, phase := run.Status.Previous, recovery.Current(&run)
 		if previous == nil || previous.UID != cluster {
 			return false
@@ -124,7 +124,7 @@ func (r *Reconciler) deletedByRun(ctx context.Context, namespace string, cluster
 }
 
 // remade tells the board when a run of the policy replaced a dead cluster.
-func (r *Reconciler) remade(policy *v1alpha1.FailoverPolicy, seen capi.Observation) {
+func (r *Reconciler) remade(policy *v1beta1.FailoverPolicy, seen capi.Observation) {
 	outage, requested := policy.Status.Outage, policy.Status.LastRequestedAt
 	if outage != nil && outage.Run != "" && requested != nil && seen.UID != outage.ClusterUID {
 		r.board.remade(client.ObjectKeyFromObject(policy), requested.Time)
@@ -133,33 +133,33 @@ func (r *Reconciler) remade(policy *v1alpha1.FailoverPolicy, seen capi.Observati
 
 // plan returns the plan whose cluster a policy watches; nil when it cannot watch any. For a standby, it changes the
 // spec of the observed policy, which is never written.
-func (r *Reconciler) plan(ctx context.Context, o *detection.Observation) (*v1alpha1.RecoveryPlan, error) {
+func (r *Reconciler) plan(ctx context.Context, o *detection.Observation) (*v1beta1.RecoveryPlan, error) {
 	policy := o.Policy
-	problem := func(reason, format string, args ...any) (*v1alpha1.RecoveryPlan, error) {
+	problem := func(reason, format string, args ...any) (*v1beta1.RecoveryPlan, error) {
 		o.ProblemReason, o.Problem = reason, fmt.Sprintf(format, args...)
 		return nil, nil
 	}
-	plan := &v1alpha1.RecoveryPlan{}
+	plan := &v1beta1.RecoveryPlan{}
 	err := r.Client.Get(ctx, client.ObjectKey{Namespace: policy.Namespace, Name: policy.Spec.PlanRef.Name}, plan)
 	if apierrors.IsNotFound(err) {
-		return problem(v1alpha1.ReasonPlanNotFound, "spec.planRef: RecoveryPlan %s not found in namespace %s",
+		return problem(v1beta1.ReasonPlanNotFound, "spec.planRef: RecoveryPlan %s not found in namespace %s",
 			policy.Spec.PlanRef.Name, policy.Namespace)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read plan %s: %w", policy.Spec.PlanRef.Name, err)
 	}
-	policies := &v1alpha1.FailoverPolicyList{}
+	policies := &v1beta1.FailoverPolicyList{}
 	if err := r.Client.List(ctx, policies, client.InNamespace(policy.Namespace)); err != nil {
 		return nil, fmt.Errorf("list policies: %w", err)
 	}
 	for i := range policies.Items {
 		if other := &policies.Items[i]; other.UID != policy.UID && other.Spec.PlanRef == policy.Spec.PlanRef && before(other, policy) {
-			return problem(v1alpha1.ReasonAnotherPolicy, "FailoverPolicy %s already watches this plan; delete one of the two", other.Name)
+			return problem(v1beta1.ReasonAnotherPolicy, "FailoverPolicy %s already watches this plan; delete one of the two", other.Name)
 		}
 	}
 	// A standby with a policy of its own is left to that one.
 	standby := activeStandby(ctx, r.Client, plan)
-	watches := func(p v1alpha1.FailoverPolicy) bool { return p.Spec.PlanRef.Name == standby.Name }
+	watches := func(p v1beta1.FailoverPolicy) bool { return p.Spec.PlanRef.Name == standby.Name }
 	if standby != nil && !slices.ContainsFunc(policies.Items, watches) {
 		plan, policy.Spec = standby, detection.Following(policy.Spec, standby.Name)
 	}
@@ -167,8 +167,8 @@ func (r *Reconciler) plan(ctx context.Context, o *detection.Observation) (*v1alp
 }
 
 // activeStandby returns the plan whose cluster is active in the place of a plan's own; nil if there is none.
-func activeStandby(ctx context.Context, cached client.Reader, plan *v1alpha1.RecoveryPlan) *v1alpha1.RecoveryPlan {
-	active, plans := plan.Status.Active, &v1alpha1.RecoveryPlanList{}
+func activeStandby(ctx context.Context, cached client.Reader, plan *v1beta1.RecoveryPlan) *v1beta1.RecoveryPlan {
+	active, plans := plan.Status.Active, &v1beta1.RecoveryPlanList{}
 	if active == nil || active.Plan == plan.Name {
 		return nil
 	}
@@ -176,7 +176,7 @@ func activeStandby(ctx context.Context, cached client.Reader, plan *v1alpha1.Rec
 		ctrl.LoggerFrom(ctx).Error(err, "list plans from the cache")
 	}
 	// Either the plan or, after an attack, the cluster can have another name by now.
-	if i := slices.IndexFunc(plans.Items, func(p v1alpha1.RecoveryPlan) bool { return p.Name == active.Plan }); i >= 0 {
+	if i := slices.IndexFunc(plans.Items, func(p v1beta1.RecoveryPlan) bool { return p.Name == active.Plan }); i >= 0 {
 		return plans.Items[i].DeepCopy()
 	}
 	if renamed := gates.SharingPlans(plans.Items, plan.Name, active.Cluster); len(renamed) > 0 {
@@ -186,7 +186,7 @@ func activeStandby(ctx context.Context, cached client.Reader, plan *v1alpha1.Rec
 }
 
 // before reports which of two policies for the same plan acts.
-func before(a, b *v1alpha1.FailoverPolicy) bool {
+func before(a, b *v1beta1.FailoverPolicy) bool {
 	if !a.CreationTimestamp.Equal(&b.CreationTimestamp) {
 		return a.CreationTimestamp.Before(&b.CreationTimestamp)
 	}
@@ -198,7 +198,7 @@ func (r *Reconciler) lastRun(ctx context.Context, o *detection.Observation) erro
 	if outage == nil || outage.Run == "" {
 		return nil
 	}
-	run := &v1alpha1.RecoveryRun{}
+	run := &v1beta1.RecoveryRun{}
 	err := r.Reader.Get(ctx, client.ObjectKey{Namespace: o.Policy.Namespace, Name: outage.Run}, run)
 	if apierrors.IsNotFound(err) {
 		o.Run = &detection.Run{Name: outage.Run, Finished: true, Gone: true}
@@ -213,7 +213,7 @@ func (r *Reconciler) lastRun(ctx context.Context, o *detection.Observation) erro
 		Unfenced: gates.MayRevive(run),
 	}
 	if phase := recovery.Current(run); phase != nil {
-		o.Run.AwaitsApproval = phase.Name == v1alpha1.PhaseApproval
+		o.Run.AwaitsApproval = phase.Name == v1beta1.PhaseApproval
 	}
 	return nil
 }
@@ -225,7 +225,7 @@ func (r *Reconciler) failedRun(ctx context.Context, o *detection.Observation) er
 	if outage == nil || outage.Run == "" {
 		return nil
 	}
-	run := &v1alpha1.RecoveryRun{}
+	run := &v1beta1.RecoveryRun{}
 	if err := r.Client.Get(ctx, client.ObjectKey{Namespace: o.Policy.Namespace, Name: outage.Run}, run); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read run %s: %w", outage.Run, err)
 	}
@@ -241,7 +241,7 @@ func (r *Reconciler) runsSince(ctx context.Context, o *detection.Observation) er
 	if outage == nil {
 		return nil
 	}
-	all := &v1alpha1.RecoveryRunList{}
+	all := &v1beta1.RecoveryRunList{}
 	if err := r.Client.List(ctx, all, client.InNamespace(o.Policy.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return fmt.Errorf("list runs: %w", err)
 	}
@@ -249,7 +249,7 @@ func (r *Reconciler) runsSince(ctx context.Context, o *detection.Observation) er
 		run, plan := &all.Items[i], detection.PlanOf(o.Policy, outage)
 		concerns := recovery.OutgoingSide(run).Plan == plan || recovery.IncomingSide(run).Plan == plan
 		end := run.Status.FinishedAt
-		if concerns && run.Spec.Operation != v1alpha1.OperationDrill && (end == nil || end.After(outage.ConfirmedAt.Time)) {
+		if concerns && run.Spec.Operation != v1beta1.OperationDrill && (end == nil || end.After(outage.ConfirmedAt.Time)) {
 			o.Since = append(o.Since, run)
 		}
 	}
@@ -273,7 +273,7 @@ func bar(reason, format string, args ...any) detection.Barrier {
 }
 
 func (r *Reconciler) barrier(
-	ctx context.Context, plan *v1alpha1.RecoveryPlan, seen capi.Observation, runs []*v1alpha1.RecoveryRun, now time.Time,
+	ctx context.Context, plan *v1beta1.RecoveryPlan, seen capi.Observation, runs []*v1beta1.RecoveryRun, now time.Time,
 ) (detection.Barrier, error) {
 	if b := ofCluster(plan, seen, now); b.Reason != "" {
 		return b, nil
@@ -284,20 +284,20 @@ func (r *Reconciler) barrier(
 	}
 	for i := range holds {
 		if holds[i].Spec.PlanRef != nil {
-			return heldBy(&holds[i], v1alpha1.ReasonHeld), nil
+			return heldBy(&holds[i], v1beta1.ReasonHeld), nil
 		}
 	}
 	if len(runs) > 0 {
-		return bar(v1alpha1.ReasonRunUnderWay, "%s run %s is in progress", runs[0].Spec.Operation, runs[0].Name), nil
+		return bar(v1beta1.ReasonRunUnderWay, "%s run %s is in progress", runs[0].Spec.Operation, runs[0].Name), nil
 	}
 	if len(holds) > 0 {
-		return heldBy(&holds[0], v1alpha1.ReasonAllHeld), nil
+		return heldBy(&holds[0], v1beta1.ReasonAllHeld), nil
 	}
 	return detection.Barrier{}, nil
 }
 
-func (r *Reconciler) runsInTheWay(ctx context.Context, policy *v1alpha1.FailoverPolicy) (runs []*v1alpha1.RecoveryRun, err error) {
-	all := &v1alpha1.RecoveryRunList{}
+func (r *Reconciler) runsInTheWay(ctx context.Context, policy *v1beta1.FailoverPolicy) (runs []*v1beta1.RecoveryRun, err error) {
+	all := &v1beta1.RecoveryRunList{}
 	if err := r.Client.List(ctx, all, client.InNamespace(policy.Namespace), queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("list runs: %w", err)
 	}
@@ -309,7 +309,7 @@ func (r *Reconciler) runsInTheWay(ctx context.Context, policy *v1alpha1.Failover
 	return runs, nil
 }
 
-func heldBy(hold *v1alpha1.Hold, reason string) detection.Barrier {
+func heldBy(hold *v1beta1.Hold, reason string) detection.Barrier {
 	b := bar(reason, "%s", gates.SayHold(hold, "protects the cluster"))
 	if hold.Spec.Until != nil {
 		b.Until = hold.Spec.Until.Time
@@ -319,8 +319,8 @@ func heldBy(hold *v1alpha1.Hold, reason string) detection.Barrier {
 
 // holds returns the holds in force for any plan of the same cluster, also those in the controller's
 // namespace.
-func (r *Reconciler) holds(ctx context.Context, plan *v1alpha1.RecoveryPlan, now time.Time) ([]v1alpha1.Hold, error) {
-	plans := &v1alpha1.RecoveryPlanList{}
+func (r *Reconciler) holds(ctx context.Context, plan *v1beta1.RecoveryPlan, now time.Time) ([]v1beta1.Hold, error) {
+	plans := &v1beta1.RecoveryPlanList{}
 	if err := r.Client.List(ctx, plans, client.InNamespace(plan.Namespace)); err != nil {
 		return nil, fmt.Errorf("list plans: %w", err)
 	}
@@ -328,9 +328,9 @@ func (r *Reconciler) holds(ctx context.Context, plan *v1alpha1.RecoveryPlan, now
 	for _, other := range gates.SharingPlans(plans.Items, plan.Name, plan.Spec.Cluster.Name) {
 		about[other.Name] = true
 	}
-	var found []v1alpha1.Hold
+	var found []v1beta1.Hold
 	for _, in := range slices.Compact([]string{plan.Namespace, cmp.Or(r.System, plan.Namespace)}) {
-		holds := &v1alpha1.HoldList{}
+		holds := &v1beta1.HoldList{}
 		if err := r.Client.List(ctx, holds, client.InNamespace(in)); err != nil {
 			return nil, fmt.Errorf("list holds: %w", err)
 		}
@@ -344,25 +344,25 @@ func (r *Reconciler) holds(ctx context.Context, plan *v1alpha1.RecoveryPlan, now
 }
 
 // ofCluster returns a barrier that follows from the state of the cluster.
-func ofCluster(plan *v1alpha1.RecoveryPlan, seen capi.Observation, now time.Time) detection.Barrier {
+func ofCluster(plan *v1beta1.RecoveryPlan, seen capi.Observation, now time.Time) detection.Barrier {
 	active := plan.Status.Active
 	switch {
 	case active != nil && active.Plan != plan.Name:
-		return bar(v1alpha1.ReasonNotActive,
+		return bar(v1beta1.ReasonNotActive,
 			"the cluster of plan %s is active instead; to return to this one: refloat failover back %s", active.Plan, plan.Name)
 	case !seen.DeletingSince.IsZero():
-		return bar(v1alpha1.ReasonDeleting, "Cluster %s is being deleted", seen.Name)
+		return bar(v1beta1.ReasonDeleting, "Cluster %s is being deleted", seen.Name)
 	case seen.Paused:
-		return bar(v1alpha1.ReasonPaused, "Cluster %s is paused", seen.Name)
+		return bar(v1beta1.ReasonPaused, "Cluster %s is paused", seen.Name)
 	case !seen.Initialized:
-		return bar(v1alpha1.ReasonProvisioning, "Cluster %s is still being created", seen.Name)
+		return bar(v1beta1.ReasonProvisioning, "Cluster %s is still being created", seen.Name)
 	}
 	for _, kind := range busy {
 		c := meta.FindStatusCondition(seen.Conditions, kind)
 		if c == nil || c.Status != metav1.ConditionTrue || now.Sub(c.LastTransitionTime.Time) > busyFor || rollingSinceCreation(c, seen) {
 			continue
 		}
-		b := bar(v1alpha1.ReasonBusy, "Cluster API is changing Cluster %s (%s is True)", seen.Name, kind)
+		b := bar(v1beta1.ReasonBusy, "Cluster API is changing Cluster %s (%s is True)", seen.Name, kind)
 		b.Until = c.LastTransitionTime.Add(busyFor + time.Second)
 		return b
 	}
@@ -378,8 +378,8 @@ func rollingSinceCreation(c *metav1.Condition, seen capi.Observation) bool {
 
 // inTheWay reports whether an unfinished run works on the policy's cluster. Drills do not count,
 // because they touch no existing cluster. The run for the current outage does not count either.
-func inTheWay(policy *v1alpha1.FailoverPolicy, run *v1alpha1.RecoveryRun) bool {
-	if run.Status.FinishedAt != nil || run.Spec.Operation == v1alpha1.OperationDrill {
+func inTheWay(policy *v1beta1.FailoverPolicy, run *v1beta1.RecoveryRun) bool {
+	if run.Status.FinishedAt != nil || run.Spec.Operation == v1beta1.OperationDrill {
 		return false
 	}
 	outage := detection.Current(policy)
@@ -391,7 +391,7 @@ func inTheWay(policy *v1alpha1.FailoverPolicy, run *v1alpha1.RecoveryRun) bool {
 
 // requestedFor reports whether a run was started for an outage, even if the policy's status does not
 // name it.
-func requestedFor(policy *v1alpha1.FailoverPolicy, outage *v1alpha1.Outage, run *v1alpha1.RecoveryRun) bool {
+func requestedFor(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage, run *v1beta1.RecoveryRun) bool {
 	p := run.Spec.Proposal
 	return p != nil && p.UID == policy.UID && p.OutageSince.Equal(&outage.Since)
 }

@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -16,28 +16,28 @@ import (
 func TestInTheWay(t *testing.T) {
 	since := metav1.NewMicroTime(time.Date(2026, 12, 22, 3, 0, 0, 0, time.UTC))
 	later := metav1.NewMicroTime(since.Add(time.Hour))
-	proposal := func(uid string, at metav1.MicroTime) *v1alpha1.Proposal {
-		return &v1alpha1.Proposal{PolicyRef: v1alpha1.PolicyReference{Name: "prod"}, UID: types.UID(uid), ClusterUID: "dead", OutageSince: at}
+	proposal := func(uid string, at metav1.MicroTime) *v1beta1.Proposal {
+		return &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: types.UID(uid), ClusterUID: "dead", OutageSince: at}
 	}
 	for name, c := range map[string]struct {
 		recorded  string
-		proposal  *v1alpha1.Proposal
-		operation v1alpha1.Operation
+		proposal  *v1beta1.Proposal
+		operation v1beta1.Operation
 		want      bool
 	}{
-		"recorded":          {recorded: "run", operation: v1alpha1.OperationRebuild},
-		"not recorded":      {proposal: proposal("policy-uid", since), operation: v1alpha1.OperationRebuild},
-		"of another outage": {proposal: proposal("policy-uid", later), operation: v1alpha1.OperationRebuild, want: true},
-		"of another policy": {proposal: proposal("other", since), operation: v1alpha1.OperationRebuild, want: true},
-		"started by a user": {operation: v1alpha1.OperationTeardown, want: true},
-		"a drill":           {operation: v1alpha1.OperationDrill},
+		"recorded":          {recorded: "run", operation: v1beta1.OperationRebuild},
+		"not recorded":      {proposal: proposal("policy-uid", since), operation: v1beta1.OperationRebuild},
+		"of another outage": {proposal: proposal("policy-uid", later), operation: v1beta1.OperationRebuild, want: true},
+		"of another policy": {proposal: proposal("other", since), operation: v1beta1.OperationRebuild, want: true},
+		"started by a user": {operation: v1beta1.OperationTeardown, want: true},
+		"a drill":           {operation: v1beta1.OperationDrill},
 	} {
 		t.Run(name, func(t *testing.T) {
-			policy := &v1alpha1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{UID: "policy-uid"}}
+			policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{UID: "policy-uid"}}
 			policy.Spec.PlanRef.Name = "plan"
-			policy.Status.Outage = &v1alpha1.Outage{ClusterUID: "dead", Since: since, Run: c.recorded}
-			run := &v1alpha1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: "run"}}
-			run.Spec = v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "plan"}, Operation: c.operation, Proposal: c.proposal}
+			policy.Status.Outage = &v1beta1.Outage{ClusterUID: "dead", Since: since, Run: c.recorded}
+			run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: "run"}}
+			run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: c.operation, Proposal: c.proposal}
 			if got := inTheWay(policy, run); got != c.want {
 				t.Errorf("in the way: %t", got)
 			}
@@ -55,13 +55,13 @@ func TestRollingOut(t *testing.T) {
 		want         string
 	}{
 		"since the first nodes":     {"RollingOut", 10 * time.Minute, time.Minute, ""},
-		"an in-place upgrade":       {"RollingOut", 48 * time.Hour, time.Minute, v1alpha1.ReasonBusy},
+		"an in-place upgrade":       {"RollingOut", 48 * time.Hour, time.Minute, v1beta1.ReasonBusy},
 		"it never ends":             {"RollingOut", 48 * time.Hour, 2 * time.Hour, ""},
-		"a new cluster scales, too": {"ScalingUp", 10 * time.Minute, time.Minute, v1alpha1.ReasonBusy},
+		"a new cluster scales, too": {"ScalingUp", 10 * time.Minute, time.Minute, v1beta1.ReasonBusy},
 	} {
 		since := metav1.NewTime(created.Add(c.began))
 		seen := capi.Observation{Initialized: true, CreatedAt: created, Conditions: []metav1.Condition{{Type: c.kind, Status: metav1.ConditionTrue, LastTransitionTime: since}}}
-		if got := ofCluster(&v1alpha1.RecoveryPlan{}, seen, since.Add(c.lasts)); got.Reason != c.want {
+		if got := ofCluster(&v1beta1.RecoveryPlan{}, seen, since.Add(c.lasts)); got.Reason != c.want {
 			t.Errorf("%s: %+v, want %q", name, got, c.want)
 		}
 	}

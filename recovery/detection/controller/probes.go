@@ -11,23 +11,23 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
 )
 
 // effectiveSignals returns the signals of a policy. The default is the API server.
-func effectiveSignals(policy *v1alpha1.FailoverPolicy) []v1alpha1.Signal {
+func effectiveSignals(policy *v1beta1.FailoverPolicy) []v1beta1.Signal {
 	if len(policy.Spec.Unhealthy.Signals) > 0 {
 		return policy.Spec.Unhealthy.Signals
 	}
-	return []v1alpha1.Signal{{Name: detection.DefaultSignal, APIServer: &v1alpha1.APIServerSignal{}}}
+	return []v1beta1.Signal{{Name: detection.DefaultSignal, APIServer: &v1beta1.APIServerSignal{}}}
 }
 
 // probe starts the probes of a policy. A reading that changes a signal triggers a reconcile of the
 // policy.
-func (r *Reconciler) probe(ctx context.Context, policy *v1alpha1.FailoverPolicy, access probe.Access, what subject) (wait func()) {
+func (r *Reconciler) probe(ctx context.Context, policy *v1beta1.FailoverPolicy, access probe.Access, what subject) (wait func()) {
 	var running sync.WaitGroup
 	key := client.ObjectKeyFromObject(policy)
 	for _, signal := range effectiveSignals(policy) {
@@ -57,7 +57,7 @@ func (r *Reconciler) probe(ctx context.Context, policy *v1alpha1.FailoverPolicy,
 }
 
 // secretOf returns a function that reads the token and the CA from a Secret.
-func (r *Reconciler) secretOf(namespace string, ref *v1alpha1.LocalSecretReference) func(context.Context) (string, []byte, error) {
+func (r *Reconciler) secretOf(namespace string, ref *v1beta1.LocalSecretReference) func(context.Context) (string, []byte, error) {
 	return func(ctx context.Context) (string, []byte, error) {
 		if ref == nil {
 			return "", nil, nil
@@ -73,7 +73,7 @@ func (r *Reconciler) secretOf(namespace string, ref *v1alpha1.LocalSecretReferen
 	}
 }
 
-func (r *Reconciler) samples(policy *v1alpha1.FailoverPolicy, seen capi.Observation, now time.Time) []detection.Sample {
+func (r *Reconciler) samples(policy *v1beta1.FailoverPolicy, seen capi.Observation, now time.Time) []detection.Sample {
 	key := client.ObjectKeyFromObject(policy)
 	var out []detection.Sample
 	for _, signal := range effectiveSignals(policy) {
@@ -87,7 +87,7 @@ func (r *Reconciler) samples(policy *v1alpha1.FailoverPolicy, seen capi.Observat
 }
 
 // timingOf returns the interval and timeouts of a signal that is probed.
-func timingOf(signal *v1alpha1.Signal) detection.ProbeTiming {
+func timingOf(signal *v1beta1.Signal) detection.ProbeTiming {
 	var interval, unreachableAfter *metav1.Duration
 	timeout := probe.Timeout
 	switch {
@@ -105,7 +105,7 @@ func timingOf(signal *v1alpha1.Signal) detection.ProbeTiming {
 }
 
 // timingsOf returns the signals that are probed regularly and can be late.
-func timingsOf(policy *v1alpha1.FailoverPolicy) map[string]detection.ProbeTiming {
+func timingsOf(policy *v1beta1.FailoverPolicy) map[string]detection.ProbeTiming {
 	all := map[string]detection.ProbeTiming{}
 	for _, signal := range effectiveSignals(policy) {
 		if signal.APIServer != nil || signal.HTTP != nil {
@@ -117,10 +117,10 @@ func timingsOf(policy *v1alpha1.FailoverPolicy) map[string]detection.ProbeTiming
 
 // ofCondition returns the sample of a Cluster API condition. Only False is a failure: before the
 // first check it is Unknown.
-func ofCondition(signal v1alpha1.Signal, seen capi.Observation) detection.Sample {
+func ofCondition(signal v1beta1.Signal, seen capi.Observation) detection.Sample {
 	s := detection.Sample{
 		Name:    signal.Name,
-		State:   v1alpha1.SignalUnknown,
+		State:   v1beta1.SignalUnknown,
 		Message: fmt.Sprintf("Cluster API does not report %s", signal.Condition),
 	}
 	c := meta.FindStatusCondition(seen.Conditions, string(signal.Condition))
@@ -130,9 +130,9 @@ func ofCondition(signal v1alpha1.Signal, seen capi.Observation) detection.Sample
 	s.Since, s.Message = c.LastTransitionTime.Time, ""
 	switch c.Status {
 	case metav1.ConditionTrue:
-		s.State = v1alpha1.SignalHealthy
+		s.State = v1beta1.SignalHealthy
 	case metav1.ConditionFalse:
-		s.State, s.Message = v1alpha1.SignalFailing, fmt.Sprintf("%s is False: %s", c.Type, c.Reason)
+		s.State, s.Message = v1beta1.SignalFailing, fmt.Sprintf("%s is False: %s", c.Type, c.Reason)
 	case metav1.ConditionUnknown:
 		s.Message = fmt.Sprintf("%s is Unknown: %s", c.Type, c.Reason)
 	}

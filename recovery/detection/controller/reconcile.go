@@ -19,7 +19,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/recovery"
@@ -51,7 +51,7 @@ const maxRounds = 5
 // Reconcile decides and acts until nothing is left to do now.
 func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	for range maxRounds {
-		policy := &v1alpha1.FailoverPolicy{}
+		policy := &v1beta1.FailoverPolicy{}
 		err := r.Reader.Get(ctx, request.NamespacedName, policy)
 		if apierrors.IsNotFound(err) || err == nil && policy.DeletionTimestamp != nil {
 			r.board.forget(request.NamespacedName)
@@ -90,7 +90,7 @@ const lookElsewhere = 10 * time.Second
 
 // again returns when to reconcile again. Local clusters, runs and holds are watched. Clusters
 // elsewhere are polled.
-func again(at time.Time, plan *v1alpha1.RecoveryPlan, now time.Time) ctrl.Result {
+func again(at time.Time, plan *v1beta1.RecoveryPlan, now time.Time) ctrl.Result {
 	if plan != nil && plan.Spec.Cluster.ManagementCluster != nil {
 		at = deadline.Earlier(at, now.Add(lookElsewhere))
 	}
@@ -107,8 +107,8 @@ type policyEvent struct {
 
 // act carries out a decision. It has at most one effect besides the returned status.
 func (r *Reconciler) act(
-	ctx context.Context, o detection.Observation, plan *v1alpha1.RecoveryPlan, d detection.Decision,
-) (*v1alpha1.FailoverPolicy, *policyEvent, error) {
+	ctx context.Context, o detection.Observation, plan *v1beta1.RecoveryPlan, d detection.Decision,
+) (*v1beta1.FailoverPolicy, *policyEvent, error) {
 	policy := o.Policy.DeepCopy()
 	s := &policy.Status
 	s.ObservedGeneration = policy.Generation
@@ -118,8 +118,8 @@ func (r *Reconciler) act(
 	switch d.Action {
 	case detection.Confirm:
 		s.EarlierOutages = detection.Earlier(s)
-		s.Outage = &v1alpha1.Outage{Plan: plan.Name, ClusterUID: cmp.Or(o.Cluster, o.Vanished), Since: *recovery.Micro(d.Since), ConfirmedAt: now}
-		return policy, &policyEvent{corev1.EventTypeWarning, v1alpha1.ReasonClusterDead, d.Message}, nil
+		s.Outage = &v1beta1.Outage{Plan: plan.Name, ClusterUID: cmp.Or(o.Cluster, o.Vanished), Since: *recovery.Micro(d.Since), ConfirmedAt: now}
+		return policy, &policyEvent{corev1.EventTypeWarning, v1beta1.ReasonClusterDead, d.Message}, nil
 	case detection.Request, detection.Repeat:
 		name, err := r.requestRun(ctx, policy, plan, o, d)
 		if err != nil {
@@ -132,15 +132,15 @@ func (r *Reconciler) act(
 			verb = "started"
 		}
 		note := fmt.Sprintf("%s run %s: %s", verb, name, d.Message)
-		return policy, &policyEvent{corev1.EventTypeWarning, v1alpha1.ReasonRunRequested, note}, nil
+		return policy, &policyEvent{corev1.EventTypeWarning, v1beta1.ReasonRunRequested, note}, nil
 	case detection.Withdraw:
 		if err := r.withdraw(ctx, policy.Namespace, o.Run.Name, d.Message); err != nil {
 			return nil, nil, err
 		}
-		return policy, &policyEvent{corev1.EventTypeNormal, v1alpha1.ReasonRunWithdrawn, fmt.Sprintf("run %s: %s", o.Run.Name, d.Message)}, nil
+		return policy, &policyEvent{corev1.EventTypeNormal, v1beta1.ReasonRunWithdrawn, fmt.Sprintf("run %s: %s", o.Run.Name, d.Message)}, nil
 	case detection.End:
 		s.Outage.OverAt, s.Outage.Untouched, s.Outage.AwaitsRecovery = &now, o.Run.Harmless(), s.Outage.ResolvedAt == nil
-		return policy, &policyEvent{corev1.EventTypeNormal, v1alpha1.ReasonOutageOver, d.Message}, nil
+		return policy, &policyEvent{corev1.EventTypeNormal, v1beta1.ReasonOutageOver, d.Message}, nil
 	case detection.Resolve:
 		s.Outage.ResolvedAt, s.Outage.Resolution, s.Outage.AwaitsRecovery = nil, detection.Clip(d.Message), false
 		if d.Message != "" {
@@ -151,20 +151,20 @@ func (r *Reconciler) act(
 	return policy, breakerOpenedEvent(o, policy), nil
 }
 
-func breakerOpenedEvent(o detection.Observation, policy *v1alpha1.FailoverPolicy) *policyEvent {
-	was := meta.FindStatusCondition(o.Policy.Status.Conditions, v1alpha1.ConditionArmed)
-	is := meta.FindStatusCondition(policy.Status.Conditions, v1alpha1.ConditionArmed)
-	if is.Reason != v1alpha1.ReasonBreakerOpen || was != nil && was.Reason == is.Reason {
+func breakerOpenedEvent(o detection.Observation, policy *v1beta1.FailoverPolicy) *policyEvent {
+	was := meta.FindStatusCondition(o.Policy.Status.Conditions, v1beta1.ConditionArmed)
+	is := meta.FindStatusCondition(policy.Status.Conditions, v1beta1.ConditionArmed)
+	if is.Reason != v1beta1.ReasonBreakerOpen || was != nil && was.Reason == is.Reason {
 		return nil
 	}
 	return &policyEvent{corev1.EventTypeWarning, is.Reason, is.Message}
 }
 
-func setConditions(o detection.Observation, policy *v1alpha1.FailoverPolicy, d detection.Decision) {
+func setConditions(o detection.Observation, policy *v1beta1.FailoverPolicy, d detection.Decision) {
 	ready := metav1.Condition{
-		Type:    v1alpha1.ConditionReady,
+		Type:    v1beta1.ConditionReady,
 		Status:  metav1.ConditionTrue,
-		Reason:  v1alpha1.ReasonWatching,
+		Reason:  v1beta1.ReasonWatching,
 		Message: "the policy is valid",
 	}
 	switch {
@@ -174,10 +174,10 @@ func setConditions(o detection.Observation, policy *v1alpha1.FailoverPolicy, d d
 		ready.Status, ready.Reason = metav1.ConditionFalse, o.CannotActReason
 		ready.Message = "it watches the cluster, but can start no run: " + o.CannotAct
 	case o.ProposesOnly != "":
-		ready.Status, ready.Reason = metav1.ConditionFalse, v1alpha1.ReasonProposesOnly
+		ready.Status, ready.Reason = metav1.ConditionFalse, v1beta1.ReasonProposesOnly
 		ready.Message = "its runs wait for approval: " + o.ProposesOnly
 	case o.WouldFail != "":
-		ready.Status, ready.Reason = metav1.ConditionFalse, v1alpha1.ReasonWouldFail
+		ready.Status, ready.Reason = metav1.ConditionFalse, v1beta1.ReasonWouldFail
 		ready.Message = detection.Clip("a run of this policy would fail now: " + o.WouldFail)
 	}
 	for _, c := range []metav1.Condition{ready, d.Healthy, d.Armed} {
@@ -190,8 +190,8 @@ func setConditions(o detection.Observation, policy *v1alpha1.FailoverPolicy, d d
 }
 
 // signalsOf returns the status of the signals. Unchanged ones keep their time, to avoid a write.
-func signalsOf(o detection.Observation, before []v1alpha1.SignalStatus) []v1alpha1.SignalStatus {
-	known := map[string]v1alpha1.SignalStatus{}
+func signalsOf(o detection.Observation, before []v1beta1.SignalStatus) []v1beta1.SignalStatus {
+	known := map[string]v1beta1.SignalStatus{}
 	for _, s := range before {
 		known[s.Name] = s
 	}
@@ -207,8 +207,8 @@ func signalsOf(o detection.Observation, before []v1alpha1.SignalStatus) []v1alph
 // requestRun creates the run for an attempt. Its name ensures that there is only one.
 func (r *Reconciler) requestRun(
 	ctx context.Context,
-	policy *v1alpha1.FailoverPolicy,
-	plan *v1alpha1.RecoveryPlan,
+	policy *v1beta1.FailoverPolicy,
+	plan *v1beta1.RecoveryPlan,
 	o detection.Observation,
 	d detection.Decision,
 ) (string, error) {
@@ -232,8 +232,8 @@ func (r *Reconciler) requestRun(
 }
 
 // ours returns an error when the existing run of that name was not created for the policy.
-func (r *Reconciler) ours(ctx context.Context, policy *v1alpha1.FailoverPolicy, name string) error {
-	run := &v1alpha1.RecoveryRun{}
+func (r *Reconciler) ours(ctx context.Context, policy *v1beta1.FailoverPolicy, name string) error {
+	run := &v1beta1.RecoveryRun{}
 	if err := r.Reader.Get(ctx, client.ObjectKey{Namespace: policy.Namespace, Name: name}, run); err != nil {
 		return err
 	}
@@ -246,7 +246,7 @@ func (r *Reconciler) ours(ctx context.Context, policy *v1alpha1.FailoverPolicy, 
 // withdraw cancels a run that has changed nothing yet. If the run starts meanwhile, the update
 // fails with a conflict.
 func (r *Reconciler) withdraw(ctx context.Context, namespace, name, reason string) error {
-	run := &v1alpha1.RecoveryRun{}
+	run := &v1beta1.RecoveryRun{}
 	err := r.Reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, run)
 	if apierrors.IsNotFound(err) {
 		return nil
@@ -257,14 +257,14 @@ func (r *Reconciler) withdraw(ctx context.Context, namespace, name, reason strin
 	if !gates.Untouched(run) || run.Spec.Cancel != nil {
 		return nil // it has started and must finish
 	}
-	run.Spec.Cancel = &v1alpha1.Cancellation{Reason: detection.Clip(reason)}
+	run.Spec.Cancel = &v1beta1.Cancellation{Reason: detection.Clip(reason)}
 	if err := r.Client.Update(ctx, run); err != nil {
 		return fmt.Errorf("cancel run %s: %w", name, err)
 	}
 	return nil
 }
 
-func (r *Reconciler) emitEvent(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, n *policyEvent) {
+func (r *Reconciler) emitEvent(policy *v1beta1.FailoverPolicy, plan *v1beta1.RecoveryPlan, n *policyEvent) {
 	if n == nil {
 		return
 	}

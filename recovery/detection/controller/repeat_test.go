@@ -6,7 +6,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // TestRunIsRepeatedAfterTheOutage lets a run fail in Waves after its new cluster has ended the outage.
@@ -19,11 +19,11 @@ func repeatAfterTheOutage(t *testing.T, w *world) {
 	w.set("prod", up)
 	w.until(p, "over", over)
 	failed := &w.runs(1)[0]
-	failed.Status.FinishedAt, failed.Status.Target = new(metav1.NowMicro()), &v1alpha1.Incarnation{Name: "prod", UID: "left"}
-	failed.Status.FallbackDue = &v1alpha1.SkippedCommit{Commit: "bad", Message: "it crashes"}
+	failed.Status.FinishedAt, failed.Status.Target = new(metav1.NowMicro()), &v1beta1.Incarnation{Name: "prod", UID: "left"}
+	failed.Status.FallbackDue = &v1beta1.SkippedCommit{Commit: "bad", Message: "it crashes"}
 	w.must(w.c.Status().Update(t.Context(), failed))
-	w.until(p, "repeated", func(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage.Run != failed.Name })
-	second := &v1alpha1.RecoveryRun{}
+	w.until(p, "repeated", func(p *v1beta1.FailoverPolicy) bool { return p.Status.Outage.Run != failed.Name })
+	second := &v1beta1.RecoveryRun{}
 	w.must(w.c.Get(t.Context(), client.ObjectKey{Namespace: p.Namespace, Name: p.Status.Outage.Run}, second))
 	if got := second.Spec.Proposal; got.Skipped == nil || got.ClusterUID != "left" || !got.NeedsApproval {
 		t.Errorf("the proposal is %+v", got)

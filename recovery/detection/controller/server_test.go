@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -94,27 +94,27 @@ func TestWithAPIServer(t *testing.T) {
 }
 
 func refuseInvalidPolicies(t *testing.T, w *world) {
-	type spec = v1alpha1.FailoverPolicySpec
-	signal := func(s v1alpha1.Signal) func(*spec) {
+	type spec = v1beta1.FailoverPolicySpec
+	signal := func(s v1beta1.Signal) func(*spec) {
 		s.Name = "s"
-		return func(p *spec) { p.Unhealthy.Signals = []v1alpha1.Signal{s} }
+		return func(p *spec) { p.Unhealthy.Signals = []v1beta1.Signal{s} }
 	}
-	twoKinds := v1alpha1.Signal{APIServer: &v1alpha1.APIServerSignal{}, Condition: "RemoteConnectionProbe"}
+	twoKinds := v1beta1.Signal{APIServer: &v1beta1.APIServerSignal{}, Condition: "RemoteConnectionProbe"}
 	for name, c := range map[string]struct {
 		change func(*spec)
 		says   string
 	}{
 		"standby is the primary": {failOverTo("prod"), "must be different plans"},
-		"a failover to nowhere":  {func(s *spec) { s.Action.Operation = v1alpha1.FailoverToStandby }, "Failover requires to"},
-		"a rebuild somewhere":    {func(s *spec) { s.Action.To = &v1alpha1.PlanReference{Name: "other"} }, "Rebuild does not allow it"},
+		"a failover to nowhere":  {func(s *spec) { s.Action.Operation = v1beta1.FailoverToStandby }, "Failover requires to"},
+		"a rebuild somewhere":    {func(s *spec) { s.Action.To = &v1beta1.PlanReference{Name: "other"} }, "Rebuild does not allow it"},
 		"more than all signals":  {func(s *spec) { s.Unhealthy.Quorum = 2 }, "quorum must be 1"},
-		"a signal of no kind":    {signal(v1alpha1.Signal{}), "set exactly one"},
+		"a signal of no kind":    {signal(v1beta1.Signal{}), "set exactly one"},
 		"a signal of two kinds":  {signal(twoKinds), "set exactly one"},
-		"credentials in the URL": {signal(v1alpha1.Signal{HTTP: &v1alpha1.HTTPSignal{URL: "https://a:b@c"}}), "without credentials"},
+		"credentials in the URL": {signal(v1beta1.Signal{HTTP: &v1beta1.HTTPSignal{URL: "https://a:b@c"}}), "without credentials"},
 		"dead within no time":    {func(s *spec) { s.Unhealthy.For = &metav1.Duration{} }, "at least 1s"},
 		"an unknown mode":        {func(s *spec) { s.Mode = "Maybe" }, "spec.mode"},
 	} {
-		bad := &v1alpha1.FailoverPolicy{ObjectMeta: w.named("bad"), Spec: spec{PlanRef: v1alpha1.PlanReference{Name: "prod"}}}
+		bad := &v1beta1.FailoverPolicy{ObjectMeta: w.named("bad"), Spec: spec{PlanRef: v1beta1.PlanReference{Name: "prod"}}}
 		c.change(&bad.Spec)
 		err := w.c.Create(t.Context(), bad, client.DryRunAll)
 		if !apierrors.IsInvalid(err) || !strings.Contains(err.Error(), c.says) {

@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -72,7 +72,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		Options: o, Client: writer, Reader: mgr.GetAPIReader(), Recorder: mgr.GetEventRecorder("refloat-failover"),
 		board: newBoard(), prober: probe.NewProber(o.Clock), life: life,
 		call: func(key client.ObjectKey) {
-			e := event.GenericEvent{Object: &v1alpha1.FailoverPolicy{}}
+			e := event.GenericEvent{Object: &v1beta1.FailoverPolicy{}}
 			e.Object.SetNamespace(key.Namespace)
 			e.Object.SetName(key.Name)
 			select {
@@ -95,13 +95,13 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	cached := mgr.GetCache()
 	err := ctrl.NewControllerManagedBy(mgr).
 		Named("failoverpolicy").
-		For(&v1alpha1.FailoverPolicy{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&v1alpha1.RecoveryPlan{},
+		For(&v1beta1.FailoverPolicy{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&v1beta1.RecoveryPlan{},
 			handler.EnqueueRequestsFromMapFunc(watching(cached, func(o client.Object) []string { return []string{o.GetName()} })),
 			builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, judged))).
-		Watches(&v1alpha1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(watching(cached, plansOfRun)), builder.WithPredicates(moved)).
-		Watches(&v1alpha1.Hold{}, handler.EnqueueRequestsFromMapFunc(heldWith(cached, r.System))).
-		Watches(&v1alpha1.FailoverPolicy{}, handler.EnqueueRequestsFromMapFunc(sibling(cached)),
+		Watches(&v1beta1.RecoveryRun{}, handler.EnqueueRequestsFromMapFunc(watching(cached, plansOfRun)), builder.WithPredicates(moved)).
+		Watches(&v1beta1.Hold{}, handler.EnqueueRequestsFromMapFunc(heldWith(cached, r.System))).
+		Watches(&v1beta1.FailoverPolicy{}, handler.EnqueueRequestsFromMapFunc(sibling(cached)),
 			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(capi.ClusterMetadata(mgr.GetRESTMapper()), handler.EnqueueRequestsFromMapFunc(madeBy(cached))).
 		WatchesRawSource(source.Channel(called, &handler.EnqueueRequestForObject{})).
@@ -115,7 +115,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 
 // plansOfRun returns the plans whose clusters a run works on. See inTheWay.
 func plansOfRun(o client.Object) []string {
-	run, ok := o.(*v1alpha1.RecoveryRun)
+	run, ok := o.(*v1beta1.RecoveryRun)
 	switch {
 	case !ok:
 		return nil
@@ -127,8 +127,8 @@ func plansOfRun(o client.Object) []string {
 
 // moved ignores the progress of runs, but passes their start, recovery, end and changed specs.
 var moved = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-	before, ok := e.ObjectOld.(*v1alpha1.RecoveryRun)
-	after, also := e.ObjectNew.(*v1alpha1.RecoveryRun)
+	before, ok := e.ObjectOld.(*v1beta1.RecoveryRun)
+	after, also := e.ObjectNew.(*v1beta1.RecoveryRun)
 	return ok && also && ((before.Status.StartedAt == nil) != (after.Status.StartedAt == nil) ||
 		(before.Status.FinishedAt == nil) != (after.Status.FinishedAt == nil) || before.Generation != after.Generation ||
 		(recovery.RecoveredAt(before) == nil) != (recovery.RecoveredAt(after) == nil))
@@ -138,7 +138,7 @@ var moved = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 func watching(cached client.Reader, plans func(client.Object) []string) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		names := plans(o)
-		return policiesWhere(ctx, cached, o.GetNamespace(), func(p *v1alpha1.FailoverPolicy) bool {
+		return policiesWhere(ctx, cached, o.GetNamespace(), func(p *v1beta1.FailoverPolicy) bool {
 			if watched := activePlan(ctx, cached, p); watched != nil && slices.Contains(names, watched.Name) {
 				return true
 			}
@@ -151,7 +151,7 @@ func watching(cached client.Reader, plans func(client.Object) []string) handler.
 // plan.
 func sibling(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		return policiesWhere(ctx, cached, o.GetNamespace(), func(p *v1alpha1.FailoverPolicy) bool {
+		return policiesWhere(ctx, cached, o.GetNamespace(), func(p *v1beta1.FailoverPolicy) bool {
 			return p.Name != o.GetName()
 		})
 	}
@@ -161,7 +161,7 @@ func sibling(cached client.Reader) handler.MapFunc {
 // its namespace, or all if it is in the controller's.
 func heldWith(cached client.Reader, system string) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		hold, ok := o.(*v1alpha1.Hold)
+		hold, ok := o.(*v1beta1.Hold)
 		if !ok {
 			return nil
 		}
@@ -172,14 +172,14 @@ func heldWith(cached client.Reader, system string) handler.MapFunc {
 		if in == system {
 			in = ""
 		}
-		return policiesWhere(ctx, cached, in, func(*v1alpha1.FailoverPolicy) bool { return true })
+		return policiesWhere(ctx, cached, in, func(*v1beta1.FailoverPolicy) bool { return true })
 	}
 }
 
 // madeBy maps a Cluster to the policies that watch it.
 func madeBy(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		return policiesWhere(ctx, cached, o.GetNamespace(), func(p *v1alpha1.FailoverPolicy) bool {
+		return policiesWhere(ctx, cached, o.GetNamespace(), func(p *v1beta1.FailoverPolicy) bool {
 			plan := activePlan(ctx, cached, p)
 			return plan != nil && plan.Spec.Cluster.Name == o.GetName()
 		})
@@ -187,8 +187,8 @@ func madeBy(cached client.Reader) handler.MapFunc {
 }
 
 // activePlan returns the plan of a policy, or the standby that is active for it; nil if the plan does not exist.
-func activePlan(ctx context.Context, cached client.Reader, policy *v1alpha1.FailoverPolicy) *v1alpha1.RecoveryPlan {
-	plan, key := &v1alpha1.RecoveryPlan{}, client.ObjectKey{Namespace: policy.Namespace, Name: policy.Spec.PlanRef.Name}
+func activePlan(ctx context.Context, cached client.Reader, policy *v1beta1.FailoverPolicy) *v1beta1.RecoveryPlan {
+	plan, key := &v1beta1.RecoveryPlan{}, client.ObjectKey{Namespace: policy.Namespace, Name: policy.Spec.PlanRef.Name}
 	if err := cached.Get(ctx, key, plan, client.UnsafeDisableDeepCopy); err != nil {
 		return nil
 	}
@@ -196,9 +196,9 @@ func activePlan(ctx context.Context, cached client.Reader, policy *v1alpha1.Fail
 }
 
 func policiesWhere(
-	ctx context.Context, cached client.Reader, namespace string, matches func(*v1alpha1.FailoverPolicy) bool,
+	ctx context.Context, cached client.Reader, namespace string, matches func(*v1beta1.FailoverPolicy) bool,
 ) []reconcile.Request {
-	policies := &v1alpha1.FailoverPolicyList{}
+	policies := &v1beta1.FailoverPolicyList{}
 	if err := cached.List(ctx, policies, client.InNamespace(namespace)); err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "list policies from the cache")
 		return nil

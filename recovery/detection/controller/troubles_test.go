@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // trouble is a sequence of states that a living cluster goes through now and then.
@@ -29,10 +29,10 @@ var troubles = []trouble{
 	{"a crash loop that ends", []step{{refused, 5}, {up, 3}, {refused, 5}, {up, 3}, {refused, 5}}},
 }
 
-func withDefaults(s *v1alpha1.FailoverPolicySpec) { s.Unhealthy = v1alpha1.UnhealthyRule{} }
+func withDefaults(s *v1beta1.FailoverPolicySpec) { s.Unhealthy = v1beta1.UnhealthyRule{} }
 
 // survive fails if a trouble causes an outage. With restart, it meets a controller that has not seen the cluster alive.
-func (w *world) survive(p *v1alpha1.FailoverPolicy, tr trouble, restart bool) {
+func (w *world) survive(p *v1beta1.FailoverPolicy, tr trouble, restart bool) {
 	w.t.Helper()
 	for i, now := range tr.steps {
 		w.set(p.Name, now.state)

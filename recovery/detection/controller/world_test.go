@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/config"
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/detection/controller"
 )
@@ -42,7 +42,7 @@ type world struct {
 	// options are those of the next controller that starts.
 	options controller.Options
 	// managed is set when the plans name another management cluster.
-	managed *v1alpha1.ManagementCluster
+	managed *v1beta1.ManagementCluster
 	stop    func()
 
 	mu       sync.Mutex
@@ -65,7 +65,7 @@ func emptyWorld(t *testing.T) *world {
 func (w *world) newScheme() *runtime.Scheme {
 	scheme := runtime.NewScheme()
 	w.must(corev1.AddToScheme(scheme))
-	w.must(v1alpha1.AddToScheme(scheme))
+	w.must(v1beta1.AddToScheme(scheme))
 	return scheme
 }
 
@@ -102,28 +102,28 @@ func (w *world) named(name string) metav1.ObjectMeta {
 }
 
 // plan creates a plan for a cluster.
-func (w *world) plan(name, cluster string) *v1alpha1.RecoveryPlan {
+func (w *world) plan(name, cluster string) *v1beta1.RecoveryPlan {
 	w.t.Helper()
-	plan := &v1alpha1.RecoveryPlan{ObjectMeta: w.named(name), Spec: v1alpha1.RecoveryPlanSpec{
-		Source:  v1alpha1.GitSource{URL: "https://git.example.com/fleet.git"},
-		Cluster: v1alpha1.ClusterTemplate{Name: cluster, Path: "capi", ManagementCluster: w.managed},
-		State:   []v1alpha1.StatePath{{Path: "state"}},
+	plan := &v1beta1.RecoveryPlan{ObjectMeta: w.named(name), Spec: v1beta1.RecoveryPlanSpec{
+		Source:  v1beta1.GitSource{URL: "https://git.example.com/fleet.git"},
+		Cluster: v1beta1.ClusterTemplate{Name: cluster, Path: "capi", ManagementCluster: w.managed},
+		State:   []v1beta1.StatePath{{Path: "state"}},
 	}}
 	w.must(w.c.Create(w.t.Context(), plan))
 	return plan
 }
 
 // policy creates a policy with a new plan and cluster. change may be nil.
-func (w *world) policy(name string, change func(*v1alpha1.FailoverPolicySpec)) *v1alpha1.FailoverPolicy {
+func (w *world) policy(name string, change func(*v1beta1.FailoverPolicySpec)) *v1beta1.FailoverPolicy {
 	w.t.Helper()
 	w.plan(name, name)
 	w.mu.Lock()
 	w.clusters[name] = newCluster(name, w.serve)
 	w.mu.Unlock()
-	signal := v1alpha1.Signal{Name: "api", APIServer: &v1alpha1.APIServerSignal{Interval: seconds(1), UnreachableAfter: seconds(3)}}
-	p := &v1alpha1.FailoverPolicy{ObjectMeta: w.named(name), Spec: v1alpha1.FailoverPolicySpec{
-		PlanRef:   v1alpha1.PlanReference{Name: name},
-		Unhealthy: v1alpha1.UnhealthyRule{For: seconds(1), RecoverFor: seconds(1), Signals: []v1alpha1.Signal{signal}},
+	signal := v1beta1.Signal{Name: "api", APIServer: &v1beta1.APIServerSignal{Interval: seconds(1), UnreachableAfter: seconds(3)}}
+	p := &v1beta1.FailoverPolicy{ObjectMeta: w.named(name), Spec: v1beta1.FailoverPolicySpec{
+		PlanRef:   v1beta1.PlanReference{Name: name},
+		Unhealthy: v1beta1.UnhealthyRule{For: seconds(1), RecoverFor: seconds(1), Signals: []v1beta1.Signal{signal}},
 		Cooldown:  &metav1.Duration{},
 	}}
 	if change != nil {
@@ -134,7 +134,7 @@ func (w *world) policy(name string, change func(*v1alpha1.FailoverPolicySpec)) *
 }
 
 // healthyPolicy starts the controller, and returns the policy "prod" when it has seen its cluster alive.
-func (w *world) healthyPolicy(change func(*v1alpha1.FailoverPolicySpec)) *v1alpha1.FailoverPolicy {
+func (w *world) healthyPolicy(change func(*v1beta1.FailoverPolicySpec)) *v1beta1.FailoverPolicy {
 	w.t.Helper()
 	w.start()
 	p := w.policy("prod", change)
@@ -142,9 +142,9 @@ func (w *world) healthyPolicy(change func(*v1alpha1.FailoverPolicySpec)) *v1alph
 	return p
 }
 
-func failOverTo(plan string) func(*v1alpha1.FailoverPolicySpec) {
-	return func(s *v1alpha1.FailoverPolicySpec) {
-		s.Action = v1alpha1.FailoverAction{Operation: v1alpha1.FailoverToStandby, To: &v1alpha1.PlanReference{Name: plan}}
+func failOverTo(plan string) func(*v1beta1.FailoverPolicySpec) {
+	return func(s *v1beta1.FailoverPolicySpec) {
+		s.Action = v1beta1.FailoverAction{Operation: v1beta1.FailoverToStandby, To: &v1beta1.PlanReference{Name: plan}}
 	}
 }
 
@@ -163,11 +163,11 @@ func (w *world) edit(o client.Object, change func()) {
 }
 
 // until reads a policy into p until it satisfies ok. It checks the conditions of each status that it sees.
-func (w *world) until(p *v1alpha1.FailoverPolicy, what string, ok func(*v1alpha1.FailoverPolicy) bool) {
+func (w *world) until(p *v1beta1.FailoverPolicy, what string, ok func(*v1beta1.FailoverPolicy) bool) {
 	w.t.Helper()
 	for end := time.Now().Add(2 * time.Minute); time.Now().Before(end); {
 		w.sleep(100 * time.Millisecond)
-		now := &v1alpha1.FailoverPolicy{}
+		now := &v1beta1.FailoverPolicy{}
 		w.must(w.c.Get(w.t.Context(), client.ObjectKeyFromObject(p), now))
 		*p = *now
 		for _, c := range p.Status.Conditions {
@@ -183,27 +183,27 @@ func (w *world) until(p *v1alpha1.FailoverPolicy, what string, ok func(*v1alpha1
 }
 
 // has returns a check for a condition with a reason.
-func has(kind, reason string) func(*v1alpha1.FailoverPolicy) bool {
-	return func(p *v1alpha1.FailoverPolicy) bool {
+func has(kind, reason string) func(*v1beta1.FailoverPolicy) bool {
+	return func(p *v1beta1.FailoverPolicy) bool {
 		c := meta.FindStatusCondition(p.Status.Conditions, kind)
 		return c != nil && c.Reason == reason
 	}
 }
 
-func lives(p *v1alpha1.FailoverPolicy) bool {
-	return meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionClusterHealthy)
+func lives(p *v1beta1.FailoverPolicy) bool {
+	return meta.IsStatusConditionTrue(p.Status.Conditions, v1beta1.ConditionClusterHealthy)
 }
 
-func requested(p *v1alpha1.FailoverPolicy) bool {
+func requested(p *v1beta1.FailoverPolicy) bool {
 	return p.Status.Outage != nil && p.Status.Outage.Run != ""
 }
 
-func over(p *v1alpha1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil }
+func over(p *v1beta1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil }
 
 // runs returns all runs. It fails if their number is not want.
-func (w *world) runs(want int) []v1alpha1.RecoveryRun {
+func (w *world) runs(want int) []v1beta1.RecoveryRun {
 	w.t.Helper()
-	list := &v1alpha1.RecoveryRunList{}
+	list := &v1beta1.RecoveryRunList{}
 	w.must(w.c.List(w.t.Context(), list, client.InNamespace(w.ns)))
 	if len(list.Items) != want {
 		w.t.Fatalf("%d runs, want %d: %+v", len(list.Items), want, list.Items)

@@ -12,18 +12,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/detection"
 )
 
 // limits finds what the policy can never do with its plans. The user learns it now, and not when the cluster is dead.
-func (r *Reconciler) limits(ctx context.Context, o *detection.Observation, plan *v1alpha1.RecoveryPlan) error {
+func (r *Reconciler) limits(ctx context.Context, o *detection.Observation, plan *v1beta1.RecoveryPlan) error {
 	policy := o.Policy
 	cannot := func(reason, format string, args ...any) {
 		o.CannotActReason, o.CannotAct = reason, fmt.Sprintf(format, args...)
 	}
-	if deletes(policy, plan) && plan.Spec.Teardown.Policy == v1alpha1.TeardownForbidden {
-		cannot(v1alpha1.ReasonCannotAct,
+	if deletes(policy, plan) && plan.Spec.Teardown.Policy == v1beta1.TeardownForbidden {
+		cannot(v1beta1.ReasonCannotAct,
 			"RecoveryPlan %s forbids deleting its cluster (spec.teardown.policy), which this policy requires", plan.Name)
 	}
 	o.ProposesOnly = whyNotAutomatic(policy, plan)
@@ -31,36 +31,36 @@ func (r *Reconciler) limits(ctx context.Context, o *detection.Observation, plan 
 	if to == nil {
 		return nil
 	}
-	standby := &v1alpha1.RecoveryPlan{}
+	standby := &v1beta1.RecoveryPlan{}
 	switch err := r.Client.Get(ctx, client.ObjectKey{Namespace: policy.Namespace, Name: to.Name}, standby); {
 	case apierrors.IsNotFound(err):
-		cannot(v1alpha1.ReasonStandbyNotFound, "spec.action.to: RecoveryPlan %s not found in namespace %s", to.Name, policy.Namespace)
+		cannot(v1beta1.ReasonStandbyNotFound, "spec.action.to: RecoveryPlan %s not found in namespace %s", to.Name, policy.Namespace)
 	case err != nil:
 		return fmt.Errorf("read plan %s: %w", to.Name, err)
 	case standby.Spec.Cluster.Name == plan.Spec.Cluster.Name:
-		cannot(v1alpha1.ReasonSameCluster,
+		cannot(v1beta1.ReasonSameCluster,
 			"spec.action.to: RecoveryPlan %s is for the watched cluster %s; use a plan for another cluster", to.Name, plan.Spec.Cluster.Name)
 	}
 	return nil
 }
 
 // deletes reports whether the run of a policy deletes the watched cluster.
-func deletes(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan) bool {
-	return policy.Spec.Action.Operation != v1alpha1.FailoverToStandby ||
+func deletes(policy *v1beta1.FailoverPolicy, plan *v1beta1.RecoveryPlan) bool {
+	return policy.Spec.Action.Operation != v1beta1.FailoverToStandby ||
 		plan.Spec.Failover == nil ||
-		plan.Spec.Failover.Fence.Method != v1alpha1.FenceHook
+		plan.Spec.Failover.Fence.Method != v1beta1.FenceHook
 }
 
 // whyNotAutomatic returns why a policy with the mode Automatic needs approvals; empty if it needs none.
-func whyNotAutomatic(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan) string {
-	if policy.Spec.Mode != v1alpha1.FailoverAutomatic {
+func whyNotAutomatic(policy *v1beta1.FailoverPolicy, plan *v1beta1.RecoveryPlan) string {
+	if policy.Spec.Mode != v1beta1.FailoverAutomatic {
 		return ""
 	}
 	teardown := plan.Spec.Teardown
-	rebuilds := policy.Spec.Action.Operation != v1alpha1.FailoverToStandby
-	allowsUnknownLoss := teardown.Loss.Policy == v1alpha1.LossWarn || teardown.Loss.Unreachable == v1alpha1.UnreachableAllowRebuild
+	rebuilds := policy.Spec.Action.Operation != v1beta1.FailoverToStandby
+	allowsUnknownLoss := teardown.Loss.Policy == v1beta1.LossWarn || teardown.Loss.Unreachable == v1beta1.UnreachableAllowRebuild
 	switch {
-	case deletes(policy, plan) && teardown.Policy == v1alpha1.TeardownNeedsApproval:
+	case deletes(policy, plan) && teardown.Policy == v1beta1.TeardownNeedsApproval:
 		return fmt.Sprintf("RecoveryPlan %s requires approval to delete its cluster (spec.teardown.policy)", plan.Name)
 	case rebuilds && !allowsUnknownLoss:
 		return fmt.Sprintf("data loss is unknown for a dead cluster; for spec.mode Automatic, "+
@@ -76,13 +76,13 @@ func whyNotAutomatic(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPla
 // whyRunWouldFail returns why the preflight would refuse a run of the policy now; empty when no reason is
 // known. The policy stays active, because the cause may be fixed before an outage. For the same
 // reason, read errors are ignored.
-func (r *Reconciler) whyRunWouldFail(ctx context.Context, policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan) string {
-	plans := &v1alpha1.RecoveryPlanList{}
+func (r *Reconciler) whyRunWouldFail(ctx context.Context, policy *v1beta1.FailoverPolicy, plan *v1beta1.RecoveryPlan) string {
+	plans := &v1beta1.RecoveryPlanList{}
 	if err := r.Client.List(ctx, plans, client.InNamespace(policy.Namespace)); err != nil {
 		return ""
 	}
 	why := planProblem(policy, plan, plans.Items)
-	if why != "" || policy.Spec.Action.Operation != v1alpha1.FailoverToStandby || plan.Spec.Failover == nil {
+	if why != "" || policy.Spec.Action.Operation != v1beta1.FailoverToStandby || plan.Spec.Failover == nil {
 		return why
 	}
 	for _, ref := range hookSecrets(plan.Spec.Failover) {
@@ -95,14 +95,14 @@ func (r *Reconciler) whyRunWouldFail(ctx context.Context, policy *v1alpha1.Failo
 }
 
 // planProblem checks the conditions and the active clusters of the plans.
-func planProblem(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, plans []v1alpha1.RecoveryPlan) string {
+func planProblem(policy *v1beta1.FailoverPolicy, plan *v1beta1.RecoveryPlan, plans []v1beta1.RecoveryPlan) string {
 	makes := plan.Name
 	if policy.Spec.Action.To != nil {
 		makes = policy.Spec.Action.To.Name
 	}
 	for i := range plans {
 		p := &plans[i]
-		c := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionRecoverable)
+		c := meta.FindStatusCondition(p.Status.Conditions, v1beta1.ConditionRecoverable)
 		if p.Name == makes && c != nil && c.Status == metav1.ConditionFalse && c.ObservedGeneration == p.Generation {
 			return fmt.Sprintf("the cluster of RecoveryPlan %s cannot be created: %s", makes, c.Message)
 		}
@@ -118,14 +118,14 @@ func planProblem(policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan, p
 }
 
 // hookSecrets returns the Secrets that a failover needs for its hooks.
-func hookSecrets(f *v1alpha1.PlanFailover) []v1alpha1.LocalSecretReference {
-	var refs []v1alpha1.LocalSecretReference
-	add := func(ref *v1alpha1.LocalSecretReference) {
+func hookSecrets(f *v1beta1.PlanFailover) []v1beta1.LocalSecretReference {
+	var refs []v1beta1.LocalSecretReference
+	add := func(ref *v1beta1.LocalSecretReference) {
 		if ref != nil {
 			refs = append(refs, *ref)
 		}
 	}
-	if hook := f.Fence.Hook; hook != nil && f.Fence.Method != v1alpha1.FenceDelete {
+	if hook := f.Fence.Hook; hook != nil && f.Fence.Method != v1beta1.FenceDelete {
 		add(hook.SecretRef)
 	}
 	for _, s := range f.Switch {
@@ -136,13 +136,13 @@ func hookSecrets(f *v1alpha1.PlanFailover) []v1alpha1.LocalSecretReference {
 
 // judged passes changes of the Recoverable condition and of the active cluster.
 var judged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-	before, ok := e.ObjectOld.(*v1alpha1.RecoveryPlan)
-	after, also := e.ObjectNew.(*v1alpha1.RecoveryPlan)
+	before, ok := e.ObjectOld.(*v1beta1.RecoveryPlan)
+	after, also := e.ObjectNew.(*v1beta1.RecoveryPlan)
 	if !ok || !also {
 		return false
 	}
-	message := func(p *v1alpha1.RecoveryPlan) string {
-		c, active := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionRecoverable), ""
+	message := func(p *v1beta1.RecoveryPlan) string {
+		c, active := meta.FindStatusCondition(p.Status.Conditions, v1beta1.ConditionRecoverable), ""
 		if p.Status.Active != nil {
 			active = p.Status.Active.Plan
 		}

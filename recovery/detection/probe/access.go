@@ -8,7 +8,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -20,10 +20,10 @@ type Clusters interface {
 }
 
 // Elsewhere returns the access to the clusters of a plan that names another management cluster.
-type Elsewhere func(plan *v1alpha1.RecoveryPlan) Clusters
+type Elsewhere func(plan *v1beta1.RecoveryPlan) Clusters
 
 // Of returns here, unless the plan names another management cluster.
-func (e Elsewhere) Of(plan *v1alpha1.RecoveryPlan, here Clusters) Clusters {
+func (e Elsewhere) Of(plan *v1beta1.RecoveryPlan, here Clusters) Clusters {
 	if plan.Spec.Cluster.ManagementCluster == nil || e == nil {
 		return here
 	}

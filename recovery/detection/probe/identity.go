@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -19,7 +19,7 @@ func Records(reader client.Reader) capi.Records {
 		known := capi.Recorded{}
 		// An unfinished run may not have recorded the UID of its Cluster yet.
 		for _, which := range []client.ListOption{queue.ThatMade(inc.UID), queue.Unfinished()} {
-			runs := &v1alpha1.RecoveryRunList{}
+			runs := &v1beta1.RecoveryRunList{}
 			if err := reader.List(ctx, runs, client.InNamespace(inc.Namespace), which); err != nil {
 				return known, fmt.Errorf("list the runs that created clusters: %w", err)
 			}
@@ -41,7 +41,7 @@ func Records(reader client.Reader) capi.Records {
 
 // Identity returns the kube-system UID that runs recorded for an incarnation; empty when none did.
 func Identity(ctx context.Context, reader client.Reader, inc capi.Incarnation) (types.UID, error) {
-	runs := &v1alpha1.RecoveryRunList{}
+	runs := &v1beta1.RecoveryRunList{}
 	if err := reader.List(ctx, runs, client.InNamespace(inc.Namespace), queue.ThatMade(inc.UID)); err != nil {
 		return "", fmt.Errorf("list the runs that created clusters: %w", err)
 	}

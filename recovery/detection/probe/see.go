@@ -10,7 +10,7 @@ import (
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -49,7 +49,7 @@ func NewProber(c clock.PassiveClock) *Prober {
 // one and does not answer, unreadable is the reason, and seen comes from the policy's status, because a
 // region can fail with both clusters.
 func (l *Prober) See(
-	ctx context.Context, clusters Clusters, policy *v1alpha1.FailoverPolicy, plan *v1alpha1.RecoveryPlan,
+	ctx context.Context, clusters Clusters, policy *v1beta1.FailoverPolicy, plan *v1beta1.RecoveryPlan,
 ) (seen capi.Observation, unreadable string, err error) {
 	name, managed := plan.Spec.Cluster.Name, plan.Spec.Cluster.ManagementCluster
 	if managed == nil {

@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clocktesting "k8s.io/utils/clock/testing"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -27,7 +27,7 @@ func (r *region) Observe(_ context.Context, namespace, name string) (capi.Observ
 		r.during()
 	}
 	if r.silent {
-		return capi.Observation{}, &capi.NotReadyError{Reason: v1alpha1.ReasonManagementSilent, Message: "no answer"}
+		return capi.Observation{}, &capi.NotReadyError{Reason: v1beta1.ReasonManagementSilent, Message: "no answer"}
 	}
 	return capi.Observation{Exists: true, Incarnation: capi.Incarnation{Namespace: namespace, Name: name, UID: "live"}}, nil
 }
@@ -40,10 +40,10 @@ func TestOneAsksForAll(t *testing.T) {
 	look := func() (unreadable int) {
 		for i := range 50 {
 			name := fmt.Sprintf("prod-%d", i)
-			plan := &v1alpha1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
-			plan.Spec.Cluster = v1alpha1.ClusterTemplate{Name: name, ManagementCluster: &v1alpha1.ManagementCluster{KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "far"}}}}
-			policy := &v1alpha1.FailoverPolicy{}
-			policy.Status.Cluster = &v1alpha1.WatchedCluster{Name: name, UID: "remembered"}
+			plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
+			plan.Spec.Cluster = v1beta1.ClusterTemplate{Name: name, ManagementCluster: &v1beta1.ManagementCluster{KubeConfig: v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "far"}}}}
+			policy := &v1beta1.FailoverPolicy{}
+			policy.Status.Cluster = &v1beta1.WatchedCluster{Name: name, UID: "remembered"}
 			seen, why, err := l.See(t.Context(), far, policy, plan)
 			if err != nil || (why == "") != (seen.UID == "live") || (why != "") != (seen.UID == "remembered") {
 				t.Fatalf("%s: %+v, %q, %v", name, seen, why, err)

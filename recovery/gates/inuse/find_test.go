@@ -26,7 +26,7 @@ import (
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/gates/inuse"
@@ -47,7 +47,7 @@ func TestFind(t *testing.T) {
 	}
 	cluster := open(t, limited)
 	kube := kubernetes.NewForConfigOrDie(plane.Config)
-	find := func(policy v1alpha1.InUsePolicy, now time.Time) string {
+	find := func(policy v1beta1.InUsePolicy, now time.Time) string {
 		t.Helper()
 		use, err := inuse.Find(t.Context(), cluster, policy, now)
 		if err != nil {
@@ -55,16 +55,16 @@ func TestFind(t *testing.T) {
 		}
 		return use
 	}
-	wants := func(policy v1alpha1.InUsePolicy, now time.Time, want string) {
+	wants := func(policy v1beta1.InUsePolicy, now time.Time, want string) {
 		t.Helper()
 		if use := find(policy, now); use != want && (want == "" || !strings.HasPrefix(use, want)) {
 			t.Errorf("%q, want %q", use, want)
 		}
 	}
-	jobs, leases := v1alpha1.InUsePolicy{Jobs: true}, v1alpha1.InUsePolicy{Leases: true}
-	writes := v1alpha1.InUsePolicy{WritesWithin: &metav1.Duration{Duration: 30 * time.Minute}}
+	jobs, leases := v1beta1.InUsePolicy{Jobs: true}, v1beta1.InUsePolicy{Leases: true}
+	writes := v1beta1.InUsePolicy{WritesWithin: &metav1.Duration{Duration: 30 * time.Minute}}
 	now := time.Now()
-	for _, policy := range []v1alpha1.InUsePolicy{jobs, leases, writes} {
+	for _, policy := range []v1beta1.InUsePolicy{jobs, leases, writes} {
 		wants(policy, now, "")
 	}
 
@@ -152,11 +152,11 @@ func TestOneCheckFails(t *testing.T) {
 	}))
 	defer server.Close()
 	cluster := open(t, &rest.Config{Host: server.URL})
-	use, err := inuse.Find(t.Context(), cluster, v1alpha1.InUsePolicy{Leases: true, Jobs: true}, time.Now())
+	use, err := inuse.Find(t.Context(), cluster, v1beta1.InUsePolicy{Leases: true, Jobs: true}, time.Now())
 	if !strings.HasPrefix(use, "Job ci/build ") || err != nil {
 		t.Errorf("%q, %v", use, err)
 	}
-	use, err = inuse.Find(t.Context(), cluster, v1alpha1.InUsePolicy{Leases: true}, time.Now())
+	use, err = inuse.Find(t.Context(), cluster, v1beta1.InUsePolicy{Leases: true}, time.Now())
 	if use != "" || err == nil {
 		t.Errorf("%q, %v", use, err)
 	}
@@ -182,7 +182,7 @@ func (e endless) List(_ context.Context, o metav1.ListOptions) (*metav1.PartialO
 func TestBound(t *testing.T) {
 	read := 0
 	cluster := inuse.Cluster{Metadata: endless{read: &read}}
-	use, err := inuse.Find(t.Context(), cluster, v1alpha1.InUsePolicy{WritesWithin: &metav1.Duration{Duration: time.Hour}}, time.Now())
+	use, err := inuse.Find(t.Context(), cluster, v1beta1.InUsePolicy{WritesWithin: &metav1.Duration{Duration: time.Hour}}, time.Now())
 	if use != "" || err == nil || read != inuse.MaxObjects {
 		t.Errorf("%q, %v after %d objects", use, err, read)
 	}
@@ -196,7 +196,7 @@ func TestHangs(t *testing.T) {
 	defer close(release)
 	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
 	defer cancel()
-	_, err := inuse.Find(ctx, open(t, &rest.Config{Host: server.URL}), v1alpha1.InUsePolicy{Leases: true, Jobs: true}, time.Now())
+	_, err := inuse.Find(ctx, open(t, &rest.Config{Host: server.URL}), v1beta1.InUsePolicy{Leases: true, Jobs: true}, time.Now())
 	if !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("%v", err)
 	}

@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/metadata"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 const (
@@ -76,7 +76,7 @@ var errBound = fmt.Errorf("no use was found in the first %d objects; the rest wa
 
 // Find returns the first use of a cluster that the policy asks about, in one short sentence; empty
 // when there is none. If one check fails, the others still run.
-func Find(ctx context.Context, cluster Cluster, policy v1alpha1.InUsePolicy, now time.Time) (string, error) {
+func Find(ctx context.Context, cluster Cluster, policy v1beta1.InUsePolicy, now time.Time) (string, error) {
 	l := &look{Cluster: cluster, now: now, left: MaxObjects}
 	var checks []func(context.Context) (string, error)
 	if policy.Leases {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -47,7 +47,7 @@ func ChartOf(trend *report.Trend, objective float64, zone *time.Location) *Chart
 	var runs []report.Past
 	for _, p := range trend.Runs {
 		// Teardowns, and runs that were refused or interrupted, say nothing about the recovery time.
-		if p.Ending == "" && p.Operation != v1alpha1.OperationTeardown {
+		if p.Ending == "" && p.Operation != v1beta1.OperationTeardown {
 			runs = append(runs, p)
 		}
 	}
@@ -70,7 +70,7 @@ func ChartOf(trend *report.Trend, objective float64, zone *time.Location) *Chart
 	slot := plotWidth / max(len(runs), minSlots)
 	for i, p := range runs {
 		b := chartBar{X: i*slot + slot/6, Width: slot * 2 / 3, Class: "failed", Label: date(p) + ": failed"}
-		if took := p.RecoveryTimeSeconds; took != nil && p.Result == v1alpha1.ResultSucceeded {
+		if took := p.RecoveryTimeSeconds; took != nil && p.Result == v1beta1.ResultSucceeded {
 			b.Height, b.Class, b.Label = height(*took), "met", date(p)+": "+report.Seconds(*took)
 			if objective > 0 && *took > objective {
 				b.Class = "missed"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -101,7 +101,7 @@ func ganttOf(r *report.Report, path *report.Path) *gantt {
 		elapsed := report.Seconds(end.Sub(p.StartedAt).Seconds())
 		row.Bars = append(row.Bars, s.bar(p.StartedAt, end, partClass(barPart(p.Name)), fmt.Sprintf("%s: %s", p.Name, elapsed), row))
 		row.Note = &note{X: px(s.x(end) + 5), Y: row.TextY, Label: elapsed}
-		if p.Name == v1alpha1.PhaseWaves {
+		if p.Name == v1beta1.PhaseWaves {
 			g.waves(r.Waves, s)
 		}
 	}
@@ -124,13 +124,13 @@ func ganttOf(r *report.Report, path *report.Path) *gantt {
 }
 
 // barPart returns the part whose color a phase has.
-func barPart(p v1alpha1.Phase) report.Part {
+func barPart(p v1beta1.Phase) report.Part {
 	switch p {
-	case v1alpha1.PhaseApproval:
+	case v1beta1.PhaseApproval:
 		return report.PartWaiting
-	case v1alpha1.PhaseBootstrap:
+	case v1beta1.PhaseBootstrap:
 		return report.PartProvision
-	case v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves:
+	case v1beta1.PhaseSecrets, v1beta1.PhaseWaves:
 		return report.PartApply
 	}
 	return report.Part(p)
@@ -146,7 +146,7 @@ func since(r *report.Report) time.Time {
 
 // objectiveAt returns the deadline for the recovery; zero without an objective.
 func objectiveAt(r *report.Report) time.Time {
-	if r.Objective == nil || r.StartedAt == nil || r.Operation == v1alpha1.OperationTeardown {
+	if r.Objective == nil || r.StartedAt == nil || r.Operation == v1beta1.OperationTeardown {
 		return time.Time{}
 	}
 	return since(r).Add(time.Duration(r.Objective.RecoveryTimeSeconds * float64(time.Second)))

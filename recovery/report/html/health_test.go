@@ -5,13 +5,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 func TestThePageOfAPlanShowsItsHealth(t *testing.T) {
-	plan, now := &v1alpha1.RecoveryPlan{}, time.Date(2027, 2, 20, 0, 0, 0, 0, time.UTC)
+	plan, now := &v1beta1.RecoveryPlan{}, time.Date(2027, 2, 20, 0, 0, 0, 0, time.UTC)
 	for _, f := range []recoverability.Facts{
 		{Faults: []recoverability.Fault{{Check: recoverability.CheckImages, Message: "<b>web</b> is gone"}}},
 		{Expiries: []recoverability.Expiry{{Subject: "the CA", At: now.AddDate(0, 0, 9), Blocks: true}}},

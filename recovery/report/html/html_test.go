@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/reporttest"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
@@ -29,8 +29,8 @@ func TestPageContent(t *testing.T) {
 	r := reporttest.Report(1000)
 	past := func(run string, took float64) report.Past {
 		return report.Past{
-			Run: run, Operation: r.Operation, Result: v1alpha1.ResultSucceeded, FinishedAt: reporttest.T0.Add(-time.Hour), RecoveryTimeSeconds: &took,
-			ObjectiveSeconds: 1800, ObjectiveMet: true, Phases: []report.PhaseTime{{Name: v1alpha1.PhaseProvision, Seconds: 30}},
+			Run: run, Operation: r.Operation, Result: v1beta1.ResultSucceeded, FinishedAt: reporttest.T0.Add(-time.Hour), RecoveryTimeSeconds: &took,
+			ObjectiveSeconds: 1800, ObjectiveMet: true, Phases: []report.PhaseTime{{Name: v1beta1.PhaseProvision, Seconds: 30}},
 		}
 	}
 	r.History = []report.Past{past("shop-rebuild-5", 150), past("shop-rebuild-6", 140)}
@@ -89,7 +89,7 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 	r.Loss, r.LossUnknown = &loss.Preview{Total: 1, Lost: []loss.Item{{What: evil, Class: evil, Reason: evil, Excuse: evil}}}, evil
 	r.Notes, r.Truncated = []string{evil}, evil
 	r.Drilled = []drill.Change{{Object: manifests.ID{Kind: evil, Name: evil}, Origin: evil, Rule: evil, Change: evil, Why: evil}}
-	r.History = []report.Past{{Run: evil, Operation: evil, Result: evil, RecoveryTimeSeconds: &took, Phases: []report.PhaseTime{{Name: evil, Seconds: 9}}}, {Run: evil, Operation: evil, Result: v1alpha1.ResultSucceeded, RecoveryTimeSeconds: &took}}
+	r.History = []report.Past{{Run: evil, Operation: evil, Result: evil, RecoveryTimeSeconds: &took, Phases: []report.PhaseTime{{Name: evil, Seconds: 9}}}, {Run: evil, Operation: evil, Result: v1beta1.ResultSucceeded, RecoveryTimeSeconds: &took}}
 	r.CriticalPath, r.Deviations = nil, nil
 	page := render(t, r)
 	for _, bad := range regexp.MustCompile(`(?i)<(script|img|iframe|object|embed|link|base|form)\b|\son[a-z]+\s*=\s*[^&\s]*alert\(2\)>|javascript:|https?://[^ <]*["')]`).FindAllString(page, -1) {
@@ -153,9 +153,9 @@ func TestPageIsBounded(t *testing.T) {
 func TestUnfinishedAndEmptyReports(t *testing.T) {
 	for name, r := range map[string]*report.Report{
 		"empty":       {Run: "r"},
-		"not begun":   {Run: "r", Operation: v1alpha1.OperationDrill, Failure: &report.Failure{Phase: v1alpha1.PhasePreflight, Message: "no plan"}},
-		"under way":   {Run: "r", StartedAt: &reporttest.T0, Phases: []report.Phase{{Name: v1alpha1.PhasePreflight, StartedAt: reporttest.T0}}},
-		"no time":     {Run: "r", StartedAt: &reporttest.T0, FinishedAt: &reporttest.T0, Phases: []report.Phase{{Name: v1alpha1.PhaseWaves, StartedAt: reporttest.T0, FinishedAt: &reporttest.T0}}},
+		"not begun":   {Run: "r", Operation: v1beta1.OperationDrill, Failure: &report.Failure{Phase: v1beta1.PhasePreflight, Message: "no plan"}},
+		"under way":   {Run: "r", StartedAt: &reporttest.T0, Phases: []report.Phase{{Name: v1beta1.PhasePreflight, StartedAt: reporttest.T0}}},
+		"no time":     {Run: "r", StartedAt: &reporttest.T0, FinishedAt: &reporttest.T0, Phases: []report.Phase{{Name: v1beta1.PhaseWaves, StartedAt: reporttest.T0, FinishedAt: &reporttest.T0}}},
 		"other times": {Run: "r", StartedAt: &reporttest.T0, FinishedAt: &time.Time{}, Objective: &report.Objective{}},
 	} {
 		if page := render(t, r); !strings.Contains(page, "</html>") || strings.Contains(page, "NaN") || strings.Contains(page, "Inf") {

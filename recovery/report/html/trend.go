@@ -3,7 +3,7 @@ package html
 import (
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -33,10 +33,10 @@ func trendOf(t *report.Trend) *trendView {
 		switch {
 		case p.Ending != "":
 			row.Class = ""
-		case p.Result == v1alpha1.ResultFailed:
+		case p.Result == v1beta1.ResultFailed:
 			row.Class = "bad"
 		}
-		if p.ObjectiveSeconds > 0 && p.Operation != v1alpha1.OperationTeardown {
+		if p.ObjectiveSeconds > 0 && p.Operation != v1beta1.OperationTeardown {
 			row.Objective, row.ObjectiveClass = report.Seconds(p.ObjectiveSeconds)+" missed", "bad"
 			if p.ObjectiveMet {
 				row.Objective, row.ObjectiveClass = report.Seconds(p.ObjectiveSeconds)+" met", "good"

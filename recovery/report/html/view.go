@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -104,7 +104,7 @@ func outcome(r *report.Report) string { return cmp.Or(string(r.Result), "not fin
 
 func classOf(r *report.Report) string {
 	switch {
-	case r.Result == v1alpha1.ResultFailed:
+	case r.Result == v1beta1.ResultFailed:
 		return "bad"
 	case r.Result == "", r.DataTooOld(), r.Objective != nil && r.RecoveryTimeSeconds != nil && !r.Objective.Met:
 		return "warn"

@@ -7,7 +7,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/junit"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -57,9 +57,9 @@ func phases(r *report.Report) junit.Suite {
 	for _, check := range r.Checks {
 		c := junit.Case{Class: "refloat.checks", Name: check.Name, Time: junit.Seconds(check.Took.Seconds())}
 		switch check.Outcome {
-		case v1alpha1.CheckFailed:
-			c.Failure = failed(v1alpha1.ReasonCheckFailed, check.Message)
-		case v1alpha1.CheckNotProvable:
+		case v1beta1.CheckFailed:
+			c.Failure = failed(v1beta1.ReasonCheckFailed, check.Message)
+		case v1beta1.CheckNotProvable:
 			c.Skipped = &junit.Outcome{Message: check.Message}
 		}
 		s.Cases = append(s.Cases, c)
@@ -154,7 +154,7 @@ func verification(v *report.Verification) junit.Suite {
 func promises(r *report.Report) junit.Suite {
 	const class = "refloat.promises"
 	s := junit.Suite{Name: "promises"}
-	if o := r.Objective; o != nil && r.Operation != v1alpha1.OperationTeardown && r.FinishedAt != nil {
+	if o := r.Objective; o != nil && r.Operation != v1beta1.OperationTeardown && r.FinishedAt != nil {
 		c := junit.Case{Class: class, Name: "recovery time objective"}
 		switch {
 		case r.RecoveryTimeSeconds == nil:
@@ -171,7 +171,7 @@ func promises(r *report.Report) junit.Suite {
 	if o := r.DataObjective; o != nil {
 		c := junit.Case{Class: class, Name: "recovery point objective"}
 		if !o.Met {
-			c.Failure = failed(v1alpha1.ReasonDataTooOld, o.Message)
+			c.Failure = failed(v1beta1.ReasonDataTooOld, o.Message)
 		}
 		s.Cases = append(s.Cases, c)
 	}

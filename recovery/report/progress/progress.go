@@ -10,13 +10,13 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 // Phase returns the line for a finished phase.
-func Phase(p v1alpha1.PhaseRecord, run *v1alpha1.RecoveryRun) string {
+func Phase(p v1beta1.PhaseRecord, run *v1beta1.RecoveryRun) string {
 	mark := "✔"
 	if f := run.Status.Failure; f != nil && f.Phase == p.Name {
 		mark = "✗"
@@ -25,7 +25,7 @@ func Phase(p v1alpha1.PhaseRecord, run *v1alpha1.RecoveryRun) string {
 }
 
 // Standing returns the current state of an unfinished run.
-func Standing(run *v1alpha1.RecoveryRun) string {
+func Standing(run *v1beta1.RecoveryRun) string {
 	where, waits := "queued", ", waiting for the controller"
 	if n := len(run.Status.Phases); n > 0 {
 		where, waits = "in "+string(run.Status.Phases[n-1].Name), ""
@@ -37,7 +37,7 @@ func Standing(run *v1alpha1.RecoveryRun) string {
 }
 
 // Current returns the line for the phase that a run is in.
-func Current(run *v1alpha1.RecoveryRun) string {
+func Current(run *v1beta1.RecoveryRun) string {
 	s := run.Status
 	if len(s.Phases) == 0 {
 		if s.Waiting != nil {
@@ -47,7 +47,7 @@ func Current(run *v1alpha1.RecoveryRun) string {
 	}
 	p := s.Phases[len(s.Phases)-1]
 	parts := []string{}
-	if s.Progress != nil && p.Name == v1alpha1.PhaseWaves {
+	if s.Progress != nil && p.Name == v1beta1.PhaseWaves {
 		counts := fmt.Sprintf("%d of %d applied, %d healthy", s.Progress.Applied, s.Progress.Total, s.Progress.Healthy)
 		if s.Progress.Wave > 0 { // no wave is left while the run waits for Flux or Argo CD
 			counts = fmt.Sprintf("wave %d, %s", s.Progress.Wave, counts)
@@ -61,15 +61,15 @@ func Current(run *v1alpha1.RecoveryRun) string {
 }
 
 // Outcome returns the line for the result of a finished run.
-func Outcome(run *v1alpha1.RecoveryRun) string {
-	succeeded := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionSucceeded)
+func Outcome(run *v1beta1.RecoveryRun) string {
+	succeeded := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionSucceeded)
 	if succeeded == nil || succeeded.Status != "True" {
 		message := "no reason was recorded"
 		if succeeded != nil {
 			message = succeeded.Message
 		}
 		how := "failed"
-		if run.Status.Outcome == v1alpha1.DrillInterrupted {
+		if run.Status.Outcome == v1beta1.DrillInterrupted {
 			how = "interrupted"
 		}
 		if f := run.Status.Failure; f != nil && shownInPhase(run, f) {
@@ -80,7 +80,7 @@ func Outcome(run *v1alpha1.RecoveryRun) string {
 	line := fmt.Sprintf("✔ %s succeeded", strings.ToLower(string(run.Spec.Operation)))
 	if took, s := recovery.RecoveryTime(run), run.Status; took > 0 {
 		line += fmt.Sprintf(": recovery time %s", text.Seconds(took))
-		judged := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionObjectiveMet) != nil
+		judged := meta.FindStatusCondition(s.Conditions, v1beta1.ConditionObjectiveMet) != nil
 		if judged && s.Pinned != nil && s.Pinned.Plan.Objective.RecoveryTime != nil {
 			line += objective(s.Pinned.Plan.Objective.RecoveryTime.Duration, recovery.InTime(run))
 		}
@@ -105,8 +105,8 @@ func objective(limit time.Duration, met bool) string {
 }
 
 // shownInPhase reports whether the line of the failed phase already has the message.
-func shownInPhase(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) bool {
-	return slices.ContainsFunc(run.Status.Phases, func(p v1alpha1.PhaseRecord) bool {
+func shownInPhase(run *v1beta1.RecoveryRun, f *v1beta1.Failure) bool {
+	return slices.ContainsFunc(run.Status.Phases, func(p v1beta1.PhaseRecord) bool {
 		return p.Name == f.Phase && p.FinishedAt != nil && p.Message == f.Message
 	})
 }

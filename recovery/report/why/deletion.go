@@ -3,7 +3,7 @@ package why
 import (
 	"fmt"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -11,34 +11,34 @@ const unpause = "unpause the Cluster: spec.paused and the annotation cluster.x-k
 
 // stuck returns what to do about a deletion that does not finish, based on the reason why the run waits
 // or waited; nil when there is no advice.
-func stuck(run *v1alpha1.RecoveryRun, reason string) []string {
+func stuck(run *v1beta1.RecoveryRun, reason string) []string {
 	switch reason {
-	case v1alpha1.ReasonClusterPaused:
+	case v1beta1.ReasonClusterPaused:
 		return []string{unpause}
-	case v1alpha1.ReasonClusterDeleting:
+	case v1beta1.ReasonClusterDeleting:
 		return resumedOwners(run)
-	case v1alpha1.ReasonClusterHook:
+	case v1beta1.ReasonClusterHook:
 		return append(resumedOwners(run),
 			"fix the runtime extension that blocks the deletion with the hook BeforeClusterDelete: kubectl get extensionconfigs")
-	case v1alpha1.ReasonMachineHook:
+	case v1beta1.ReasonMachineHook:
 		return append(resumedOwners(run),
 			"wait until the owner of the hook removes its annotation from the Machine. Remove it yourself only if the Machine is no longer needed")
-	case v1alpha1.ReasonDeletionBlocked:
+	case v1beta1.ReasonDeletionBlocked:
 		return append(resumedOwners(run),
 			"fix the controller that owns the finalizer. Remove the finalizer only if no external resources are left")
-	case v1alpha1.ReasonClassInUse:
+	case v1beta1.ReasonClassInUse:
 		return []string{"keep the ClusterClass for the other clusters: " + releaseClass(run)}
-	case v1alpha1.ReasonStopping:
+	case v1beta1.ReasonStopping:
 		return []string{"see in the cluster why its pods do not stop: kubectl get pods",
 			"or wait: after a third of spec.teardown.drain.timeout, the drain continues anyway"}
-	case v1alpha1.ReasonLeftovers:
+	case v1beta1.ReasonLeftovers:
 		return []string{"if they remain, see what rejects their deletion: kubectl delete KIND NAME --dry-run=server -n " + run.Namespace}
 	}
 	return nil
 }
 
 // resumedOwners returns advice about the GitOps objects that the run suspended.
-func resumedOwners(run *v1alpha1.RecoveryRun) (advice []string) {
+func resumedOwners(run *v1beta1.RecoveryRun) (advice []string) {
 	for _, owner := range run.Status.GitOpsOwners {
 		if ref := recovery.OwnerRef(owner); owner.Suspended {
 			advice = append(advice, fmt.Sprintf("if %s was resumed, it recreates the machines; suspend it again: %s", ref, ref.SuspendCommand()))
@@ -48,7 +48,7 @@ func resumedOwners(run *v1alpha1.RecoveryRun) (advice []string) {
 }
 
 // releaseClass returns the command that keeps a ClusterClass when its Cluster is deleted.
-func releaseClass(run *v1alpha1.RecoveryRun) string {
+func releaseClass(run *v1beta1.RecoveryRun) string {
 	const patch = `{"metadata":{"ownerReferences":null,"labels":{"refloat.dev/cluster":null}}}`
 	return fmt.Sprintf("kubectl patch clusterclass NAME -n %s --type merge -p '"+patch+"'", run.Namespace)
 }

@@ -7,14 +7,14 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 // takeover returns the command that starts the failover again.
-func (by adviser) takeover(run *v1alpha1.RecoveryRun) string {
-	if run.Spec.Operation == v1alpha1.OperationFailback || run.Spec.Failover == nil {
+func (by adviser) takeover(run *v1beta1.RecoveryRun) string {
+	if run.Spec.Operation == v1beta1.OperationFailback || run.Spec.Failover == nil {
 		return by.refloat("failover back", run.Spec.PlanRef.Name)
 	}
 	as := "--ungraceful" // otherwise a cluster that looks alive by now would not be taken over
@@ -25,7 +25,7 @@ func (by adviser) takeover(run *v1alpha1.RecoveryRun) string {
 }
 
 // undo returns the command that makes the previously active cluster active again.
-func (by adviser) undo(run *v1alpha1.RecoveryRun) string {
+func (by adviser) undo(run *v1beta1.RecoveryRun) string {
 	if f := run.Status.Failover; f != nil && f.From.Plan != run.Spec.PlanRef.Name {
 		return by.refloat("failover", run.Spec.PlanRef.Name, "--to", f.From.Plan)
 	}
@@ -34,10 +34,10 @@ func (by adviser) undo(run *v1alpha1.RecoveryRun) string {
 
 // aboutUnfinishedFailover returns advice for a failover that was stopped after it began to take the old cluster out
 // of service; nil for other runs.
-func (by adviser) aboutUnfinishedFailover(run *v1alpha1.RecoveryRun) []string {
+func (by adviser) aboutUnfinishedFailover(run *v1beta1.RecoveryRun) []string {
 	f := run.Status.Failover
 	if f == nil || f.Epoch == 0 ||
-		!slices.Contains([]string{v1alpha1.ReasonCancelled, v1alpha1.ReasonRunDeleted, v1alpha1.ReasonOutageOver}, run.Status.Failure.Reason) {
+		!slices.Contains([]string{v1beta1.ReasonCancelled, v1beta1.ReasonRunDeleted, v1beta1.ReasonOutageOver}, run.Status.Failure.Reason) {
 		return nil
 	}
 	return []string{
@@ -47,30 +47,30 @@ func (by adviser) aboutUnfinishedFailover(run *v1alpha1.RecoveryRun) []string {
 }
 
 // ofTakeover returns the remedies for failures that only occur in failovers, or in hooks; nil for other reasons.
-func (by adviser) ofTakeover(run *v1alpha1.RecoveryRun) []string {
-	if f := run.Status.Failure; f.Reason == v1alpha1.ReasonHookFailed && f.Phase == v1alpha1.PhaseBootstrap { // an announcement
+func (by adviser) ofTakeover(run *v1beta1.RecoveryRun) []string {
+	if f := run.Status.Failure; f.Reason == v1beta1.ReasonHookFailed && f.Phase == v1beta1.PhaseBootstrap { // an announcement
 		return []string{"fix the hook of the hub in the message: spec.hubs of plan " + recovery.IncomingSide(run).Plan, by.again(run)}
 	}
 	request := "then start the failover again: " + by.takeover(run)
 	switch run.Status.Failure.Reason {
-	case v1alpha1.ReasonNotActive:
+	case v1beta1.ReasonNotActive:
 		return []string{"to return to the cluster of this plan: " + by.refloat("failover back", run.Spec.PlanRef.Name)}
-	case v1alpha1.ReasonAlreadyActive, v1alpha1.ReasonTransitionOpen, v1alpha1.ReasonNoFailover:
+	case v1beta1.ReasonAlreadyActive, v1beta1.ReasonTransitionOpen, v1beta1.ReasonNoFailover:
 		return []string{
 			"see which plan is active: kubectl get recoveryplan " + run.Spec.PlanRef.Name + " -n " + run.Namespace + " -o yaml (status.active)",
 		}
-	case v1alpha1.ReasonLivesAgain:
+	case v1beta1.ReasonLivesAgain:
 		return []string{"to keep the old cluster active: " + by.undo(run), "to fail over anyway: " + by.takeover(run)}
-	case v1alpha1.ReasonSameCluster:
+	case v1beta1.ReasonSameCluster:
 		return []string{"set a different spec.cluster.name in the other plan", request}
-	case v1alpha1.ReasonStandbyDiffers, v1alpha1.ReasonStandbyNotReady, v1alpha1.ReasonStandbyDeleted:
+	case v1beta1.ReasonStandbyDiffers, v1beta1.ReasonStandbyNotReady, v1beta1.ReasonStandbyDeleted:
 		return []string{"see what differs: " + by.refloat("verify", "PLAN"), "or delete the standby: " + by.refloat("teardown", "PLAN"), request}
-	case v1alpha1.ReasonSwitchFailed, v1alpha1.ReasonSwitchInvalid, v1alpha1.ReasonHookFailed:
+	case v1beta1.ReasonSwitchFailed, v1beta1.ReasonSwitchInvalid, v1beta1.ReasonHookFailed:
 		return []string{
 			"fix the hook or directory in the message: spec.failover of plan " + run.Spec.PlanRef.Name,
 			request + " (completed steps are not repeated)",
 		}
-	case v1alpha1.ReasonActiveChanged, v1alpha1.ReasonActiveUnknown, v1alpha1.ReasonFailoverUnknown:
+	case v1beta1.ReasonActiveChanged, v1beta1.ReasonActiveUnknown, v1beta1.ReasonFailoverUnknown:
 		cluster := "CLUSTER"
 		if f := run.Status.Failover; f != nil {
 			cluster = f.PrimaryCluster
@@ -82,20 +82,20 @@ func (by adviser) ofTakeover(run *v1alpha1.RecoveryRun) []string {
 }
 
 // afterTakeover describes what a failed failover leaves behind.
-func afterTakeover(run *v1alpha1.RecoveryRun) string {
+func afterTakeover(run *v1beta1.RecoveryRun) string {
 	f, p := run.Status.Failover, run.Status.Previous
 	if f == nil || f.Epoch == 0 {
 		return "; nothing was fenced"
 	}
 	var left []string
 	switch {
-	case p != nil && p.DeleteRequestedAt != nil && meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionFenced):
+	case p != nil && p.DeleteRequestedAt != nil && meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced):
 		left = append(left, fmt.Sprintf("Cluster %s of plan %s is deleted", f.From.Cluster, f.From.Plan))
 	case p != nil && p.Drain != nil && p.Drain.ResumedAt != nil:
 		left = append(left, fmt.Sprintf("Cluster %s of plan %s was drained but not deleted: %s", f.From.Cluster, f.From.Plan, p.Drain.Message))
 	case p != nil && p.DeleteRequestedAt != nil:
 		left = append(left, fmt.Sprintf("the deletion of Cluster %s was already requested", f.From.Cluster))
-	case meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionFenced):
+	case meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced):
 		left = append(left, fmt.Sprintf("Cluster %s of plan %s is fenced", f.From.Cluster, f.From.Plan))
 	default:
 		left = append(left, fmt.Sprintf("Cluster %s of plan %s may or may not be fenced", f.From.Cluster, f.From.Plan))
@@ -107,7 +107,7 @@ func afterTakeover(run *v1alpha1.RecoveryRun) string {
 }
 
 // duringTakeover returns advice for a failover that is waiting; nil for other runs.
-func (by adviser) duringTakeover(run *v1alpha1.RecoveryRun) []string {
+func (by adviser) duringTakeover(run *v1beta1.RecoveryRun) []string {
 	switch {
 	case gates.HoldsBack(run):
 		return []string{

@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/decide"
 )
 
 // again returns the last step of most remedies.
-func (by adviser) again(run *v1alpha1.RecoveryRun) string {
+func (by adviser) again(run *v1beta1.RecoveryRun) string {
 	f, target := run.Status.Failure, run.Status.Target
 	created := target != nil && target.UID != ""
-	if f != nil && created && run.Spec.Operation == v1alpha1.OperationRebuild && retryMayHelp(f) {
+	if f != nil && created && run.Spec.Operation == v1beta1.OperationRebuild && retryMayHelp(f) {
 		return fmt.Sprintf("then continue with this cluster: %s; or recreate it: %s",
 			by.refloat("run retry", run.Name), by.refloat("rebuild", run.Spec.PlanRef.Name))
 	}
@@ -28,82 +28,82 @@ func (by adviser) again(run *v1alpha1.RecoveryRun) string {
 }
 
 // retryMayHelp reports whether a retry on the same cluster may succeed.
-func retryMayHelp(f *v1alpha1.Failure) bool {
+func retryMayHelp(f *v1beta1.Failure) bool {
 	switch f.Phase {
-	case v1alpha1.PhaseBootstrap, v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves, v1alpha1.PhaseVerify:
+	case v1beta1.PhaseBootstrap, v1beta1.PhaseSecrets, v1beta1.PhaseWaves, v1beta1.PhaseVerify:
 		return !slices.Contains([]string{
-			v1alpha1.ReasonIdentityChanged, v1alpha1.ReasonClusterVanished, v1alpha1.ReasonClusterDeleted,
-			v1alpha1.ReasonManagementCluster, v1alpha1.ReasonOlderCluster, v1alpha1.ReasonStaleKubeconfig,
+			v1beta1.ReasonIdentityChanged, v1beta1.ReasonClusterVanished, v1beta1.ReasonClusterDeleted,
+			v1beta1.ReasonManagementCluster, v1beta1.ReasonOlderCluster, v1beta1.ReasonStaleKubeconfig,
 		}, f.Reason)
 	}
 	return false
 }
 
-func (by adviser) remedies(run *v1alpha1.RecoveryRun) []string {
+func (by adviser) remedies(run *v1beta1.RecoveryRun) []string {
 	f := run.Status.Failure
 	if do := by.requestAgain(run); do != nil {
 		return do
 	}
 	fix := func(what ...string) []string { return append(what, by.again(run)) }
 	switch f.Reason {
-	case v1alpha1.ReasonPlanNotFound:
+	case v1beta1.ReasonPlanNotFound:
 		return fix("create the plan: kubectl apply -f PLAN.yaml")
-	case v1alpha1.ReasonRepositoryUnusable:
+	case v1beta1.ReasonRepositoryUnusable:
 		return fix("fix access to the repository: spec.source.url, ref and secretRef of the plan")
-	case v1alpha1.ReasonStateInvalid, v1alpha1.ReasonNothingToApply:
+	case v1beta1.ReasonStateInvalid, v1beta1.ReasonNothingToApply:
 		return fix("fix the repository (see the message), and check it offline: refloat lint --git . --path DIR")
-	case v1alpha1.ReasonClusterManifestsInvalid, v1alpha1.ReasonBadClusterManifests:
+	case v1beta1.ReasonClusterManifestsInvalid, v1beta1.ReasonBadClusterManifests:
 		return fix("fix the Cluster API manifests in spec.cluster.path of the plan (see the message)")
-	case v1alpha1.ReasonSecretNotFound, v1alpha1.ReasonBootstrapSecretEmpty, v1alpha1.ReasonBootstrapSecretInvalid,
-		v1alpha1.ReasonSigningKeyInvalid, v1alpha1.ReasonManagementKubeconfig, v1alpha1.ReasonSameManagementCluster,
-		v1alpha1.ReasonManagementClusterChanged:
+	case v1beta1.ReasonSecretNotFound, v1beta1.ReasonBootstrapSecretEmpty, v1beta1.ReasonBootstrapSecretInvalid,
+		v1beta1.ReasonSigningKeyInvalid, v1beta1.ReasonManagementKubeconfig, v1beta1.ReasonSameManagementCluster,
+		v1beta1.ReasonManagementClusterChanged:
 		return fix("create or fix the Secret in namespace " + run.Namespace)
-	case v1alpha1.ReasonGitOpsOwner, v1alpha1.ReasonObjectInUse:
+	case v1beta1.ReasonGitOpsOwner, v1beta1.ReasonObjectInUse:
 		return fix("suspend the GitOps object or release the shared object that the message names; see docs/guides/providers.md")
-	case v1alpha1.ReasonTeardownForbidden:
+	case v1beta1.ReasonTeardownForbidden:
 		return []string{"to allow the deletion, set spec.teardown.policy of the plan to Allowed or NeedsApproval", by.again(run)}
-	case v1alpha1.ReasonHeld:
+	case v1beta1.ReasonHeld:
 		return []string{
 			"wait until the hold in the message ends, or ask its creator",
 			by.again(run) + " (to ignore holds, add --override holds --reason …)",
 		}
-	case v1alpha1.ReasonWouldLose, v1alpha1.ReasonLossUnknown, v1alpha1.ReasonLeftoverCollides, v1alpha1.ReasonClassInUse,
-		v1alpha1.ReasonBudgetExceeded, v1alpha1.ReasonBudgetInvalid, v1alpha1.ReasonBudgetUnknown:
+	case v1beta1.ReasonWouldLose, v1beta1.ReasonLossUnknown, v1beta1.ReasonLeftoverCollides, v1beta1.ReasonClassInUse,
+		v1beta1.ReasonBudgetExceeded, v1beta1.ReasonBudgetInvalid, v1beta1.ReasonBudgetUnknown:
 		return fix(by.beforeDeletion(run)...)
-	case v1alpha1.ReasonUnrecoverable:
+	case v1beta1.ReasonUnrecoverable:
 		plan := recovery.IncomingSide(run).Plan
 		return []string{
 			"see all blockers: " + by.refloat("check", plan, "--now"),
 			"fix them, " + by.again(run) + " (to delete the cluster anyway, add --override unrecoverable --reason …)",
 		}
-	case v1alpha1.ReasonForeignCluster, v1alpha1.ReasonClusterPaused, v1alpha1.ReasonIdentityChanged,
-		v1alpha1.ReasonClusterVanished, v1alpha1.ReasonClusterDeleted, v1alpha1.ReasonOlderCluster, v1alpha1.ReasonStaleKubeconfig,
-		v1alpha1.ReasonNotOwned, v1alpha1.ReasonCANotRotated, v1alpha1.ReasonQuotaExceeded:
+	case v1beta1.ReasonForeignCluster, v1beta1.ReasonClusterPaused, v1beta1.ReasonIdentityChanged,
+		v1beta1.ReasonClusterVanished, v1beta1.ReasonClusterDeleted, v1beta1.ReasonOlderCluster, v1beta1.ReasonStaleKubeconfig,
+		v1beta1.ReasonNotOwned, v1beta1.ReasonCANotRotated, v1beta1.ReasonQuotaExceeded:
 		return fix(by.aboutCluster(run)...)
-	case v1alpha1.ReasonManagementCluster:
+	case v1beta1.ReasonManagementCluster:
 		return []string{"fix the kubeconfig Secret or the endpoint: it leads to the management cluster"}
-	case v1alpha1.ReasonLockLost:
+	case v1beta1.ReasonLockLost:
 		return fix("do not change the Leases refloat-…: they keep two runs from changing the same cluster")
-	case v1alpha1.ReasonInternalError:
+	case v1beta1.ReasonInternalError:
 		return []string{"this is a bug in Refloat. Report it with the message above and the output of: " + by.refloat("report", run.Name)}
 	}
 	return by.byPhase(run, f)
 }
 
 // aboutCluster returns advice about a Cluster that Refloat found and did not change.
-func (by adviser) aboutCluster(run *v1alpha1.RecoveryRun) []string {
+func (by adviser) aboutCluster(run *v1beta1.RecoveryRun) []string {
 	f := run.Status.Failure
 	switch {
-	case f.Reason == v1alpha1.ReasonForeignCluster:
+	case f.Reason == v1beta1.ReasonForeignCluster:
 		return []string{"if this plan may delete the Cluster, do what the message says"}
-	case f.Reason == v1alpha1.ReasonNotOwned, f.Reason == v1alpha1.ReasonCANotRotated, f.Reason == v1alpha1.ReasonQuotaExceeded:
+	case f.Reason == v1beta1.ReasonNotOwned, f.Reason == v1beta1.ReasonCANotRotated, f.Reason == v1beta1.ReasonQuotaExceeded:
 		return []string{"do what the message says, and check the plan: " + by.refloat("check", run.Spec.PlanRef.Name, "--now")}
 	// A failover has two clusters. Advice that names one of them could destroy the healthy one.
-	case f.Reason == v1alpha1.ReasonStaleKubeconfig, f.Cause == v1alpha1.ReasonWrongKubeconfig && recovery.FailsOver(run):
+	case f.Reason == v1beta1.ReasonStaleKubeconfig, f.Cause == v1beta1.ReasonWrongKubeconfig && recovery.FailsOver(run):
 		return []string{"correct the kubeconfig Secret in the message, or delete it; Cluster API recreates it"}
-	case f.Reason == v1alpha1.ReasonClusterPaused:
+	case f.Reason == v1beta1.ReasonClusterPaused:
 		return []string{unpause}
-	case f.Cause == v1alpha1.ReasonWrongKubeconfig && run.Status.Pinned != nil:
+	case f.Cause == v1beta1.ReasonWrongKubeconfig && run.Status.Pinned != nil:
 		outgoing := recovery.OutgoingSide(run)
 		return []string{
 			"if the kubeconfig Secret is wrong, delete it; Cluster API recreates it: kubectl delete secret " +
@@ -115,11 +115,11 @@ func (by adviser) aboutCluster(run *v1alpha1.RecoveryRun) []string {
 }
 
 // requestAgain returns advice for runs that can be started again without fixing anything first.
-func (by adviser) requestAgain(run *v1alpha1.RecoveryRun) []string {
+func (by adviser) requestAgain(run *v1beta1.RecoveryRun) []string {
 	if do := by.aboutUnfinishedFailover(run); do != nil {
 		return do
 	}
-	if run.Spec.Operation == v1alpha1.OperationDrill && run.Status.Target != nil && decide.Mistaken(run.Status.Failure) {
+	if run.Spec.Operation == v1beta1.OperationDrill && run.Status.Target != nil && decide.Mistaken(run.Status.Failure) {
 		return []string{
 			fmt.Sprintf("find out which cluster answers before you delete Cluster %s: "+
 				"its provider may delete the other cluster, too. Refloat deleted neither", run.Status.Target.Name),
@@ -128,9 +128,9 @@ func (by adviser) requestAgain(run *v1alpha1.RecoveryRun) []string {
 	}
 	stays := "nothing, if you keep the cluster. To compare it with the repository: " + by.refloat("verify", run.Spec.PlanRef.Name)
 	switch run.Status.Failure.Reason {
-	case v1alpha1.ReasonClusterExists: // an existing cluster was to be kept
+	case v1beta1.ReasonClusterExists: // an existing cluster was to be kept
 		return []string{stays}
-	case v1alpha1.ReasonJustRebuilt:
+	case v1beta1.ReasonJustRebuilt:
 		return []string{stays, "to rebuild it anyway: " + by.refloat("rebuild", run.Spec.PlanRef.Name, "--again")}
 	}
 	if do := by.withdrawn(run); do != nil {
@@ -138,11 +138,11 @@ func (by adviser) requestAgain(run *v1alpha1.RecoveryRun) []string {
 	}
 	again := strings.TrimPrefix(by.again(run), "then ")
 	switch run.Status.Failure.Reason {
-	case v1alpha1.ReasonRunDeleted, v1alpha1.ReasonCancelled, v1alpha1.ReasonInterrupted, v1alpha1.ReasonWithdrawn,
-		v1alpha1.ReasonDuplicateRun, v1alpha1.ReasonOvertaken:
+	case v1beta1.ReasonRunDeleted, v1beta1.ReasonCancelled, v1beta1.ReasonInterrupted, v1beta1.ReasonWithdrawn,
+		v1beta1.ReasonDuplicateRun, v1beta1.ReasonOvertaken:
 		return []string{"if you still need it, " + again}
-	case v1alpha1.ReasonNotStarted, v1alpha1.ReasonPlanChanged, v1alpha1.ReasonRenderChanged, v1alpha1.ReasonFrozenStateLost,
-		v1alpha1.ReasonNameTaken, v1alpha1.ReasonUnknownPhase, v1alpha1.ReasonCannotRetry:
+	case v1beta1.ReasonNotStarted, v1beta1.ReasonPlanChanged, v1beta1.ReasonRenderChanged, v1beta1.ReasonFrozenStateLost,
+		v1beta1.ReasonNameTaken, v1beta1.ReasonUnknownPhase, v1beta1.ReasonCannotRetry:
 		return []string{again}
 	}
 	return nil
@@ -150,9 +150,9 @@ func (by adviser) requestAgain(run *v1alpha1.RecoveryRun) []string {
 
 // withdrawn returns advice about a run that a failover policy started and that ended because the
 // cluster recovered or the run was stopped. Another run could delete a healthy cluster.
-func (by adviser) withdrawn(run *v1alpha1.RecoveryRun) []string {
+func (by adviser) withdrawn(run *v1beta1.RecoveryRun) []string {
 	p := run.Spec.Proposal
-	stopped := []string{v1alpha1.ReasonCancelled, v1alpha1.ReasonOutageOver, v1alpha1.ReasonRunDeleted, v1alpha1.ReasonHeld}
+	stopped := []string{v1beta1.ReasonCancelled, v1beta1.ReasonOutageOver, v1beta1.ReasonRunDeleted, v1beta1.ReasonHeld}
 	if p == nil || !slices.Contains(stopped, run.Status.Failure.Reason) {
 		return nil
 	}
@@ -163,27 +163,27 @@ func (by adviser) withdrawn(run *v1alpha1.RecoveryRun) []string {
 }
 
 // beforeDeletion returns what to do when the run failed because the cluster must not be deleted.
-func (by adviser) beforeDeletion(run *v1alpha1.RecoveryRun) []string {
+func (by adviser) beforeDeletion(run *v1beta1.RecoveryRun) []string {
 	plan := run.Spec.PlanRef.Name
 	switch reason := run.Status.Failure.Reason; reason {
-	case v1alpha1.ReasonLeftoverCollides:
+	case v1beta1.ReasonLeftoverCollides:
 		return []string{"release the resource in the message manually, and add its ID as leftover to spec.teardown.loss.waivers of plan " +
 			recovery.IncomingSide(run).Plan}
-	case v1alpha1.ReasonClassInUse:
+	case v1beta1.ReasonClassInUse:
 		return []string{"move the ClusterClass, its templates and their Secrets out of spec.cluster.path of the plan, and apply them separately",
 			"keep the ClusterClass when the Cluster is deleted: " + releaseClass(run)}
-	case v1alpha1.ReasonBudgetExceeded:
+	case v1beta1.ReasonBudgetExceeded:
 		return []string{
 			"see which runs have the slots: " + by.refloat("get", "budgets"),
 			"wait for a slot, or change the budget: spec.maxPerHour, maxDown and waitFor",
 		}
-	case v1alpha1.ReasonBudgetInvalid, v1alpha1.ReasonBudgetUnknown:
+	case v1beta1.ReasonBudgetInvalid, v1beta1.ReasonBudgetUnknown:
 		return []string{"fix or delete the budget in the message: kubectl get teardownbudgets -n " + run.Namespace}
 	default:
 		if run.Status.Pinned != nil {
 			plan = recovery.OutgoingSide(run).Plan // a failback deletes the cluster of another plan
 		}
-		if reason == v1alpha1.ReasonLossUnknown {
+		if reason == v1beta1.ReasonLossUnknown {
 			ifAlive := "if the cluster works, fix access to it and check again: " + by.refloat("loss", plan)
 			if recovery.FailsOver(run) {
 				return []string{ifAlive, "if the cluster is dead, start this run again with --ungraceful"}
@@ -200,14 +200,14 @@ func (by adviser) beforeDeletion(run *v1alpha1.RecoveryRun) []string {
 
 // guided has the advice for reasons whose message names the fault, and whose guide explains it.
 var guided = map[string]string{
-	v1alpha1.ReasonCheckFailed:    "fix the application, or its check in spec.verify.checks of the plan (see docs/guides/drills.md)",
-	v1alpha1.ReasonNotBackedUp:    "no backup was changed; fix what the message names (see docs/guides/data.md)",
-	v1alpha1.ReasonNotRestored:    "no backup was changed; fix what the message names (see docs/guides/data.md)",
-	v1alpha1.ReasonSecretsNotKept: "do what the message says (see docs/guides/second-cluster.md)",
+	v1beta1.ReasonCheckFailed:    "fix the application, or its check in spec.verify.checks of the plan (see docs/guides/drills.md)",
+	v1beta1.ReasonNotBackedUp:    "no backup was changed; fix what the message names (see docs/guides/data.md)",
+	v1beta1.ReasonNotRestored:    "no backup was changed; fix what the message names (see docs/guides/data.md)",
+	v1beta1.ReasonSecretsNotKept: "do what the message says (see docs/guides/second-cluster.md)",
 }
 
 // byPhase returns advice for reasons that are less specific than the phase.
-func (by adviser) byPhase(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) []string {
+func (by adviser) byPhase(run *v1beta1.RecoveryRun, f *v1beta1.Failure) []string {
 	if do := by.ofTakeover(run); do != nil {
 		return do
 	}
@@ -219,9 +219,9 @@ func (by adviser) byPhase(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) []stri
 		target = run.Status.Target.Name
 	}
 	switch f.Phase {
-	case v1alpha1.PhaseApproval:
+	case v1beta1.PhaseApproval:
 		return []string{strings.TrimPrefix(by.again(run), "then "), "and have it approved in time: " + by.refloat("run approve", "RUN")}
-	case v1alpha1.PhaseTeardown, v1alpha1.PhaseCleanup:
+	case v1beta1.PhaseTeardown, v1beta1.PhaseCleanup:
 		if do := stuck(run, f.Cause); do != nil {
 			return append(do, by.again(run))
 		}
@@ -229,22 +229,22 @@ func (by adviser) byPhase(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) []stri
 			"see what blocks the deletion: kubectl get clusters,machines -n " + run.Namespace + " and the finalizers in the message",
 			by.again(run),
 		}
-	case v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap:
+	case v1beta1.PhaseProvision, v1beta1.PhaseBootstrap:
 		return []string{"see what Cluster API reports: clusterctl describe cluster " + target + " -n " + run.Namespace, by.again(run)}
-	case v1alpha1.PhaseSecrets, v1alpha1.PhaseWaves:
+	case v1beta1.PhaseSecrets, v1beta1.PhaseWaves:
 		return []string{
 			"see every object and its message: " + by.refloat("report", run.Name),
 			"fix the repository, or what the object needs",
 			by.again(run),
 		}
-	case v1alpha1.PhaseVerify:
+	case v1beta1.PhaseVerify:
 		return []string{
 			"see what differs: " + by.refloat("report", run.Name),
 			"fix the repository, or exempt the fields that another controller writes",
 			by.again(run),
 		}
-	case v1alpha1.PhasePreflight:
-		if f.Reason == v1alpha1.ReasonDrillRefused || f.Reason == v1alpha1.ReasonDrillProfileInvalid {
+	case v1beta1.PhasePreflight:
+		if f.Reason == v1beta1.ReasonDrillRefused || f.Reason == v1beta1.ReasonDrillProfileInvalid {
 			return []string{"see what a drill changes: " + by.refloat("plan", run.Spec.PlanRef.Name, "--drill"),
 				"set in spec.drill of the plan how to treat the objects in the message", by.again(run)}
 		}
@@ -252,15 +252,15 @@ func (by adviser) byPhase(run *v1alpha1.RecoveryRun, f *v1alpha1.Failure) []stri
 	return []string{"fix the problem in the message", by.again(run)}
 }
 
-func (by adviser) advice(run *v1alpha1.RecoveryRun, reason string) []string {
-	phase := v1alpha1.Phase("")
+func (by adviser) advice(run *v1beta1.RecoveryRun, reason string) []string {
+	phase := v1beta1.Phase("")
 	if n := len(run.Status.Phases); n > 0 {
 		phase = run.Status.Phases[n-1].Name
 	}
 	if do := by.duringTakeover(run); do != nil {
 		return do
 	}
-	if phase == v1alpha1.PhaseApproval {
+	if phase == v1beta1.PhaseApproval {
 		if run.Spec.Proposal != nil {
 			return []string{
 				"see the evidence for the outage: " + by.refloat("report", run.Name),
@@ -274,44 +274,44 @@ func (by adviser) advice(run *v1alpha1.RecoveryRun, reason string) []string {
 		return do
 	}
 	switch phase {
-	case v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap:
+	case v1beta1.PhaseProvision, v1beta1.PhaseBootstrap:
 		return []string{"see what Cluster API reports: clusterctl describe cluster " + run.Status.Target.Name + " -n " + run.Namespace}
-	case v1alpha1.PhaseTeardown, v1alpha1.PhaseCleanup:
+	case v1beta1.PhaseTeardown, v1beta1.PhaseCleanup:
 		return []string{"see what is left: kubectl get clusters,machines -n " + run.Namespace}
-	case v1alpha1.PhaseWaves:
+	case v1beta1.PhaseWaves:
 		return []string{"check the object in the cluster; the run waits until it is ready or times out"}
 	}
 	return nil
 }
 
 // aboutWait returns advice for the reason why a run waits; nil if the wait is ordinary.
-func (by adviser) aboutWait(run *v1alpha1.RecoveryRun, reason string) []string {
+func (by adviser) aboutWait(run *v1beta1.RecoveryRun, reason string) []string {
 	switch reason {
-	case v1alpha1.ReasonClusterDeleting:
+	case v1beta1.ReasonClusterDeleting:
 		return nil
-	case v1alpha1.ReasonNoController:
+	case v1beta1.ReasonNoController:
 		return []string{"see why the shard does not run: kubectl get pods -A -l app.kubernetes.io/name=refloat -L refloat.dev/shard"}
-	case v1alpha1.ReasonNoMemory:
+	case v1beta1.ReasonNoMemory:
 		return []string{
 			"wait: this time does not count against a limit",
 			"for more runs at a time, raise the memory limit of the controller, or add shards",
 		}
-	case v1alpha1.ReasonLargeBuild:
+	case v1beta1.ReasonLargeBuild:
 		return []string{
 			"wait: this time does not count against a limit",
 			"split kustomizations with 2,000 objects or more, remove the field openapi from others, or add shards",
 		}
-	case v1alpha1.ReasonNoSlot:
+	case v1beta1.ReasonNoSlot:
 		return []string{
 			"see which runs have the slots: " + by.refloat("get", "budgets"),
 			"or change the budget: spec.maxPerHour, maxDown and waitFor",
 		}
-	case v1alpha1.ReasonReleasing:
+	case v1beta1.ReasonReleasing:
 		return []string{"fix the controller of the object, or remove its finalizer if no external resources are left",
 			"or wait: after spec.teardown.drain.timeout, the cluster is deleted anyway, and the run lists what is left"}
-	case v1alpha1.ReasonNodesLate:
+	case v1beta1.ReasonNodesLate:
 		return []string{"if the repository installs the pod network, set spec.cluster.ready.minReadyNodes of the plan to 0 and start a new run"}
-	case v1alpha1.ReasonRetrying:
+	case v1beta1.ReasonRetrying:
 		return []string{"fix the problem in the message; Refloat retries automatically"}
 	}
 	return stuck(run, reason)

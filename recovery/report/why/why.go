@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -39,12 +39,12 @@ const (
 
 // Answer is the explanation of one run.
 type Answer struct {
-	Run       string             `json:"run"`
-	Plan      string             `json:"plan"`
-	Operation v1alpha1.Operation `json:"operation"`
-	State     State              `json:"state"`
+	Run       string            `json:"run"`
+	Plan      string            `json:"plan"`
+	Operation v1beta1.Operation `json:"operation"`
+	State     State             `json:"state"`
 	// Phase is the phase that the run is in or failed in.
-	Phase v1alpha1.Phase `json:"phase,omitempty"`
+	Phase v1beta1.Phase `json:"phase,omitempty"`
 	// Reason is the reason of a failure, in one word for scripts.
 	Reason string `json:"reason,omitempty"`
 	// Cause explains the state in one sentence that names the object.
@@ -64,7 +64,7 @@ type Answer struct {
 // namespace.
 type adviser struct{ elsewhere string }
 
-func adviserOf(run *v1alpha1.RecoveryRun, namespace string) adviser {
+func adviserOf(run *v1beta1.RecoveryRun, namespace string) adviser {
 	if run.Namespace == namespace {
 		return adviser{}
 	}
@@ -76,13 +76,13 @@ func (by adviser) refloat(command, about string, more ...string) string {
 	return strings.Join(append([]string{"refloat", command, about + by.elsewhere}, more...), " ")
 }
 
-func (by adviser) orEnd(run *v1alpha1.RecoveryRun) string {
+func (by adviser) orEnd(run *v1beta1.RecoveryRun) string {
 	return "or cancel the run: " + by.refloat("run cancel", run.Name, "--reason …")
 }
 
 // Explain explains the state of a run at a given time. namespace is the user's current namespace.
 // The suggested commands name the run's namespace if it is a different one.
-func Explain(run *v1alpha1.RecoveryRun, now time.Time, namespace string) Answer {
+func Explain(run *v1beta1.RecoveryRun, now time.Time, namespace string) Answer {
 	by := adviserOf(run, namespace)
 	a := Answer{Run: run.Name, Plan: run.Spec.PlanRef.Name, Operation: run.Spec.Operation}
 	if current := recovery.Current(run); current != nil {
@@ -91,7 +91,7 @@ func Explain(run *v1alpha1.RecoveryRun, now time.Time, namespace string) Answer 
 	switch s := run.Status; {
 	case s.FinishedAt != nil && s.Failure == nil:
 		return by.succeeded(run, a)
-	case s.Failure != nil && recovery.CleaningUp(run) && s.Failure.Phase != v1alpha1.PhaseCleanup:
+	case s.Failure != nil && recovery.CleaningUp(run) && s.Failure.Phase != v1beta1.PhaseCleanup:
 		return by.cleaning(run, a)
 	case s.Failure != nil:
 		return by.failed(run, a)
@@ -108,13 +108,13 @@ func when(t *metav1.MicroTime) *time.Time {
 	return &t.Time
 }
 
-func (by adviser) succeeded(run *v1alpha1.RecoveryRun, a Answer) Answer {
+func (by adviser) succeeded(run *v1beta1.RecoveryRun, a Answer) Answer {
 	a.State, a.Since, a.Next = Succeeded, when(run.Status.FinishedAt), Finished
 	a.Cause = "the run succeeded"
-	if c := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionSucceeded); c != nil && c.Message != "" {
+	if c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionSucceeded); c != nil && c.Message != "" {
 		a.Cause += ": " + c.Message
 	}
-	if c := meta.FindStatusCondition(run.Status.Conditions, v1alpha1.ConditionObjectiveMet); c != nil && c.Status == metav1.ConditionFalse {
+	if c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionObjectiveMet); c != nil && c.Status == metav1.ConditionFalse {
 		a.Cause += "; the objective was missed: " + c.Message
 		what := "see where the time went: "
 		if recovery.InTime(run) {
@@ -131,7 +131,7 @@ func (by adviser) succeeded(run *v1alpha1.RecoveryRun, a Answer) Answer {
 	return a
 }
 
-func (by adviser) failed(run *v1alpha1.RecoveryRun, a Answer) Answer {
+func (by adviser) failed(run *v1beta1.RecoveryRun, a Answer) Answer {
 	f := run.Status.Failure
 	a.State, a.Phase, a.Reason, a.Cause = Failed, f.Phase, f.Reason, f.Message
 	if ending := report.EndingOf(f.Phase, f.Reason); ending != "" {
@@ -153,15 +153,15 @@ func (by adviser) failed(run *v1alpha1.RecoveryRun, a Answer) Answer {
 	return a
 }
 
-func whatIsLeft(run *v1alpha1.RecoveryRun) string {
+func whatIsLeft(run *v1beta1.RecoveryRun) string {
 	s := run.Status
 	switch {
 	case recovery.FailsOver(run):
 		return afterTakeover(run)
-	case run.Spec.Operation == v1alpha1.OperationDrill && s.Target != nil && s.Target.UID != "" &&
-		!meta.IsStatusConditionTrue(s.Conditions, v1alpha1.ConditionCleanedUp):
+	case run.Spec.Operation == v1beta1.OperationDrill && s.Target != nil && s.Target.UID != "" &&
+		!meta.IsStatusConditionTrue(s.Conditions, v1beta1.ConditionCleanedUp):
 		return fmt.Sprintf("; Cluster %s of the drill may still exist", s.Target.Name)
-	case run.Spec.Operation == v1alpha1.OperationDrill:
+	case run.Spec.Operation == v1beta1.OperationDrill:
 		return ""
 	case s.Target != nil && s.Target.UID != "":
 		return fmt.Sprintf("; Cluster %s stays as it is, not verified", s.Target.Name)
@@ -172,21 +172,21 @@ func whatIsLeft(run *v1alpha1.RecoveryRun) string {
 }
 
 // ofPrevious describes what happened to the previous cluster.
-func ofPrevious(run *v1alpha1.RecoveryRun, p *v1alpha1.Incarnation) string {
+func ofPrevious(run *v1beta1.RecoveryRun, p *v1beta1.Incarnation) string {
 	switch {
 	case p.Drain != nil && p.Drain.ResumedAt != nil:
 		return fmt.Sprintf("; Cluster %s was drained but not deleted: %s", p.Name, p.Drain.Message)
 	case p.DeleteRequestedAt == nil:
 		return fmt.Sprintf("; Cluster %s was not touched", p.Name)
-	case meta.IsStatusConditionTrue(run.Status.Conditions, v1alpha1.ConditionCleanedUp):
+	case meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionCleanedUp):
 		return fmt.Sprintf("; Cluster %s is deleted", p.Name)
-	case run.Status.Failure.Reason == v1alpha1.ReasonTimedOut:
+	case run.Status.Failure.Reason == v1beta1.ReasonTimedOut:
 		return fmt.Sprintf("; the deletion of Cluster %s was requested and may continue", p.Name)
 	}
 	return fmt.Sprintf("; the deletion of Cluster %s was already requested", p.Name)
 }
 
-func (by adviser) cleaning(run *v1alpha1.RecoveryRun, a Answer) Answer {
+func (by adviser) cleaning(run *v1beta1.RecoveryRun, a Answer) Answer {
 	f := run.Status.Failure
 	a.State, a.Reason = Cleaning, f.Reason
 	a.Cause = fmt.Sprintf("the drill failed in %s: %s", f.Phase, f.Message)
@@ -199,7 +199,7 @@ func (by adviser) cleaning(run *v1alpha1.RecoveryRun, a Answer) Answer {
 }
 
 // aboutCopy returns what users can do with the copy that a drill keeps.
-func (by adviser) aboutCopy(run *v1alpha1.RecoveryRun) []string {
+func (by adviser) aboutCopy(run *v1beta1.RecoveryRun) []string {
 	if !recovery.Keeping(run) {
 		return nil
 	}
@@ -209,7 +209,7 @@ func (by adviser) aboutCopy(run *v1alpha1.RecoveryRun) []string {
 	}
 }
 
-func (by adviser) queued(run *v1alpha1.RecoveryRun, a Answer) Answer {
+func (by adviser) queued(run *v1beta1.RecoveryRun, a Answer) Answer {
 	created := run.CreationTimestamp.Time
 	a.State, a.Since, a.Next = Queued, &created, "starts when this is done"
 	w := run.Status.Waiting
@@ -218,7 +218,7 @@ func (by adviser) queued(run *v1alpha1.RecoveryRun, a Answer) Answer {
 		a.Cause = "waiting for " + w.For
 		if w.Run != "" {
 			a.Do = []string{"see what that run is doing: " + by.refloat("why", w.Run)}
-		} else if w.Reason == v1alpha1.ReasonNoController {
+		} else if w.Reason == v1beta1.ReasonNoController {
 			a.Do = by.aboutWait(run, w.Reason)
 		}
 	default:
@@ -229,16 +229,16 @@ func (by adviser) queued(run *v1alpha1.RecoveryRun, a Answer) Answer {
 	return a
 }
 
-func (by adviser) underWay(run *v1alpha1.RecoveryRun, a Answer, now time.Time) Answer {
+func (by adviser) underWay(run *v1beta1.RecoveryRun, a Answer, now time.Time) Answer {
 	a.State, a.Next = Running, "the phase continues"
 	asked := recovery.AskedUnfenced(run) // a run that waits for the user has no time limit
 	if deadline := recovery.Deadline(run); !asked && !deadline.IsZero() {
 		a.Until = &deadline
 	}
 	w := run.Status.Waiting
-	if a.Phase == v1alpha1.PhaseApproval { // the controller writes for whom it waits a moment later
+	if a.Phase == v1beta1.PhaseApproval { // the controller writes for whom it waits a moment later
 		a.Consequences = run.Status.Consequences
-		w = cmp.Or(w, &v1alpha1.Waiting{For: "approval", Since: recovery.Current(run).StartedAt})
+		w = cmp.Or(w, &v1beta1.Waiting{For: "approval", Since: recovery.Current(run).StartedAt})
 	}
 	if w == nil {
 		a.Cause = fmt.Sprintf("%s is running", a.Phase)
@@ -257,8 +257,8 @@ func (by adviser) underWay(run *v1alpha1.RecoveryRun, a Answer, now time.Time) A
 }
 
 // otherwise describes what happens when the time limit passes.
-func otherwise(run *v1alpha1.RecoveryRun, left time.Duration) string {
-	if phase := recovery.Current(run); phase != nil && phase.Name == v1alpha1.PhaseFence && recovery.FailsOver(run) {
+func otherwise(run *v1beta1.RecoveryRun, left time.Duration) string {
+	if phase := recovery.Current(run); phase != nil && phase.Name == v1beta1.PhaseFence && recovery.FailsOver(run) {
 		return fmt.Sprintf("; otherwise Refloat asks for your decision in %s", text.Duration(max(left, 0)))
 	}
 	if left <= 0 {
@@ -269,12 +269,12 @@ func otherwise(run *v1alpha1.RecoveryRun, left time.Duration) string {
 
 // OfferPoint adds the last verified recovery point of a plan to the advice for a rebuild that its commit has
 // stopped. namespace is as for Explain.
-func (a *Answer) OfferPoint(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPlan, namespace string) {
+func (a *Answer) OfferPoint(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan, namespace string) {
 	failure := run.Status.Failure
-	if failure == nil || run.Spec.Operation != v1alpha1.OperationRebuild || !slices.Contains(ofCommit, failure.Reason) {
+	if failure == nil || run.Spec.Operation != v1beta1.OperationRebuild || !slices.Contains(ofCommit, failure.Reason) {
 		return
 	}
-	i := slices.IndexFunc(plan.Status.Points, func(p v1alpha1.RecoveryPoint) bool { return p.Verified && !p.Suspect })
+	i := slices.IndexFunc(plan.Status.Points, func(p v1beta1.RecoveryPoint) bool { return p.Verified && !p.Suspect })
 	if i >= 0 && (run.Status.Pinned == nil || run.Status.Pinned.Point == nil) {
 		rebuild := adviserOf(run, namespace).refloat("rebuild", plan.Name, "--last-verified")
 		a.Do = append(a.Do, fmt.Sprintf("or use commit %.12s, which was verified last: %s", plan.Status.Points[i].Commit, rebuild))
@@ -283,7 +283,7 @@ func (a *Answer) OfferPoint(run *v1alpha1.RecoveryRun, plan *v1alpha1.RecoveryPl
 
 // ofCommit are the reasons of failures that another commit may not have.
 var ofCommit = []string{
-	v1alpha1.ReasonRepositoryUnusable, v1alpha1.ReasonStateInvalid, v1alpha1.ReasonClusterManifestsInvalid, v1alpha1.ReasonBadClusterManifests,
-	v1alpha1.ReasonNothingToApply, v1alpha1.ReasonNotApplied, v1alpha1.ReasonWavesFailed, v1alpha1.ReasonNotMatching,
-	v1alpha1.ReasonTimedOut, v1alpha1.ReasonCheckFailed,
+	v1beta1.ReasonRepositoryUnusable, v1beta1.ReasonStateInvalid, v1beta1.ReasonClusterManifestsInvalid, v1beta1.ReasonBadClusterManifests,
+	v1beta1.ReasonNothingToApply, v1beta1.ReasonNotApplied, v1beta1.ReasonWavesFailed, v1beta1.ReasonNotMatching,
+	v1beta1.ReasonTimedOut, v1beta1.ReasonCheckFailed,
 }

@@ -8,7 +8,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report/why"
 )
@@ -18,21 +18,21 @@ var t0 = time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 func micro(t time.Time) *metav1.MicroTime { m := metav1.NewMicroTime(t); return &m }
 
 // in returns a run of plan dev that entered its last phase at t0.
-func in(operation v1alpha1.Operation, phases ...v1alpha1.Phase) *v1alpha1.RecoveryRun {
-	run := &v1alpha1.RecoveryRun{
+func in(operation v1beta1.Operation, phases ...v1beta1.Phase) *v1beta1.RecoveryRun {
+	run := &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-1", UID: "run", CreationTimestamp: metav1.NewTime(t0.Add(-time.Minute))},
-		Spec:       v1alpha1.RecoveryRunSpec{PlanRef: v1alpha1.PlanReference{Name: "dev"}, Operation: operation, RequestedBy: "ada"},
+		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: operation, RequestedBy: "ada"},
 	}
 	if len(phases) == 0 {
 		return run
 	}
-	run.Status = v1alpha1.RecoveryRunStatus{
+	run.Status = v1beta1.RecoveryRunStatus{
 		StartedAt: micro(t0.Add(-time.Minute)), Epoch: 1,
-		Pinned:   &v1alpha1.PinnedInputs{Plan: v1alpha1.RecoveryPlanSpec{Cluster: v1alpha1.ClusterTemplate{Name: "dev"}}, Commit: strings.Repeat("a", 40), Waves: 2},
-		Previous: &v1alpha1.Incarnation{Name: "dev", UID: "old"}, Target: &v1alpha1.Incarnation{Name: "dev", UID: "new"},
+		Pinned:   &v1beta1.PinnedInputs{Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}}, Commit: strings.Repeat("a", 40), Waves: 2},
+		Previous: &v1beta1.Incarnation{Name: "dev", UID: "old"}, Target: &v1beta1.Incarnation{Name: "dev", UID: "new"},
 	}
 	for i, p := range phases {
-		record := v1alpha1.PhaseRecord{Name: p, StartedAt: *micro(t0)}
+		record := v1beta1.PhaseRecord{Name: p, StartedAt: *micro(t0)}
 		if i < len(phases)-1 {
 			record.FinishedAt = micro(t0)
 		}
@@ -42,51 +42,51 @@ func in(operation v1alpha1.Operation, phases ...v1alpha1.Phase) *v1alpha1.Recove
 }
 
 // waits records what the run waits for since one minute after t0.
-func waits(run *v1alpha1.RecoveryRun, what string) *v1alpha1.RecoveryRun {
+func waits(run *v1beta1.RecoveryRun, what string) *v1beta1.RecoveryRun {
 	return waitsBecause(run, "", what)
 }
 
-func waitsBecause(run *v1alpha1.RecoveryRun, reason, what string) *v1alpha1.RecoveryRun {
+func waitsBecause(run *v1beta1.RecoveryRun, reason, what string) *v1beta1.RecoveryRun {
 	recovery.RecordWaiting(run, recovery.Decision{Reason: reason, Waiting: what}, t0.Add(time.Minute))
 	return run
 }
 
-func withoutSlot() *v1alpha1.RecoveryRun {
-	run := waitsBecause(in(teardown, v1alpha1.PhaseTeardown), "NoSlot", "a slot of TeardownBudget nightly: 2 clusters are deleted (limit 2)")
+func withoutSlot() *v1beta1.RecoveryRun {
+	run := waitsBecause(in(teardown, v1beta1.PhaseTeardown), "NoSlot", "a slot of TeardownBudget nightly: 2 clusters are deleted (limit 2)")
 	run.Status.Waiting.Until = micro(t0.Add(time.Hour))
 	return run
 }
 
 // behind returns a run that waits for the lock of another run.
-func behind(holder string) *v1alpha1.RecoveryRun {
+func behind(holder string) *v1beta1.RecoveryRun {
 	run := in(rebuild)
 	recovery.RecordWaiting(run, recovery.Decision{Reason: "Locked", Holder: holder, Waiting: "run " + holder + " on cluster dev"}, t0)
 	return run
 }
 
-func timesOut(run *v1alpha1.RecoveryRun, cause, message string) *v1alpha1.RecoveryRun {
+func timesOut(run *v1beta1.RecoveryRun, cause, message string) *v1beta1.RecoveryRun {
 	fails(run, "TimedOut", message).Status.Failure.Cause = cause
 	return run
 }
 
-func fails(run *v1alpha1.RecoveryRun, reason, message string) *v1alpha1.RecoveryRun {
-	phase := v1alpha1.PhasePreflight
+func fails(run *v1beta1.RecoveryRun, reason, message string) *v1beta1.RecoveryRun {
+	phase := v1beta1.PhasePreflight
 	if n := len(run.Status.Phases); n > 0 {
 		phase = run.Status.Phases[n-1].Name
 	}
-	recovery.RecordFailure(run, v1alpha1.Failure{Phase: phase, Reason: reason, Message: message}, t0.Add(time.Minute))
-	if run.Spec.Operation != v1alpha1.OperationDrill || phase == v1alpha1.PhaseCleanup {
+	recovery.RecordFailure(run, v1beta1.Failure{Phase: phase, Reason: reason, Message: message}, t0.Add(time.Minute))
+	if run.Spec.Operation != v1beta1.OperationDrill || phase == v1beta1.PhaseCleanup {
 		recovery.RecordFinish(run, t0.Add(2*time.Minute))
 	}
 	return run
 }
 
 // takesOver returns a failover from plan dev to plan other, in the given phase.
-func takesOver(phase v1alpha1.Phase, change func(*v1alpha1.RecoveryRun)) *v1alpha1.RecoveryRun {
-	run := in(v1alpha1.OperationFailover, phase)
-	run.Spec.Failover = &v1alpha1.FailoverRequest{To: v1alpha1.PlanReference{Name: "other"}}
-	run.Status.Failover = &v1alpha1.FailoverRecord{
-		From: v1alpha1.FailoverSide{Plan: "dev", Cluster: "dev"}, To: v1alpha1.FailoverSide{Plan: "other", Cluster: "spare"}, Epoch: 1,
+func takesOver(phase v1beta1.Phase, change func(*v1beta1.RecoveryRun)) *v1beta1.RecoveryRun {
+	run := in(v1beta1.OperationFailover, phase)
+	run.Spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "other"}}
+	run.Status.Failover = &v1beta1.FailoverRecord{
+		From: v1beta1.FailoverSide{Plan: "dev", Cluster: "dev"}, To: v1beta1.FailoverSide{Plan: "other", Cluster: "spare"}, Epoch: 1,
 	}
 	if change != nil {
 		change(run)
@@ -95,26 +95,26 @@ func takesOver(phase v1alpha1.Phase, change func(*v1alpha1.RecoveryRun)) *v1alph
 }
 
 const (
-	rebuild  = v1alpha1.OperationRebuild
-	teardown = v1alpha1.OperationTeardown
-	drill    = v1alpha1.OperationDrill
+	rebuild  = v1beta1.OperationRebuild
+	teardown = v1beta1.OperationTeardown
+	drill    = v1beta1.OperationDrill
 )
 
 // TestExplain checks the explanations for typical situations.
 func TestExplain(t *testing.T) {
-	notDeleted := func(run *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun { run.Status.Target = nil; return run }
-	sent := func(run *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
+	notDeleted := func(run *v1beta1.RecoveryRun) *v1beta1.RecoveryRun { run.Status.Target = nil; return run }
+	sent := func(run *v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 		run.Status.Previous.DeleteRequestedAt = micro(t0)
 		run.Status.Target = nil
 		return run
 	}
-	resumed := func(run *v1alpha1.RecoveryRun) *v1alpha1.RecoveryRun {
-		run.Status.Previous.Drain = &v1alpha1.DrainRecord{Outcome: v1alpha1.DrainComplete, ResumedAt: micro(t0), Message: "1 of 2 external resources were released; stopped workloads were restarted"}
+	resumed := func(run *v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
+		run.Status.Previous.Drain = &v1beta1.DrainRecord{Outcome: v1beta1.DrainComplete, ResumedAt: micro(t0), Message: "1 of 2 external resources were released; stopped workloads were restarted"}
 		run.Status.Target = nil
 		return run
 	}
 	for name, test := range map[string]struct {
-		run   *v1alpha1.RecoveryRun
+		run   *v1beta1.RecoveryRun
 		state why.State
 		cause string
 		next  string
@@ -123,102 +123,102 @@ func TestExplain(t *testing.T) {
 		"no controller": {in(rebuild), why.Queued, "no controller has started the run", "within seconds", "check that a controller is running"},
 		"behind another run": {behind("dev-0"), why.Queued,
 			"waiting for run dev-0 on cluster dev", "starts when this is done", "refloat why dev-0"},
-		"no Git server": {waitsBecause(in(rebuild, v1alpha1.PhasePreflight), "Retrying", "the preflight checks, retrying: connection refused"), why.Waiting,
+		"no Git server": {waitsBecause(in(rebuild, v1beta1.PhasePreflight), "Retrying", "the preflight checks, retrying: connection refused"), why.Waiting,
 			"connection refused", "fails in 4m", "fix the problem in the message"},
-		"a policy proposes": {waits(func() *v1alpha1.RecoveryRun {
-			run := in(rebuild, v1alpha1.PhaseApproval)
-			run.Spec.Proposal = &v1alpha1.Proposal{NeedsApproval: true}
+		"a policy proposes": {waits(func() *v1beta1.RecoveryRun {
+			run := in(rebuild, v1beta1.PhaseApproval)
+			run.Spec.Proposal = &v1beta1.Proposal{NeedsApproval: true}
 			return run
 		}(), "a user to approve"), why.Waiting, "waiting for a user to approve", "fails in", "refloat report dev-1"},
-		"not approved yet": {waits(in(teardown, v1alpha1.PhaseApproval), "a user other than ada to approve the deletion of Cluster dev"), why.Waiting,
+		"not approved yet": {waits(in(teardown, v1beta1.PhaseApproval), "a user other than ada to approve the deletion of Cluster dev"), why.Waiting,
 			"a user other than ada", "fails in 23h59m", "refloat run approve dev-1"},
 		"no slot": {withoutSlot(), why.Waiting, "limit 2", "fails in", "refloat get budgets"},
-		"no slot in time": {fails(notDeleted(in(teardown, v1alpha1.PhaseTeardown)), "BudgetExceeded", "TeardownBudget nightly had no free slot"), why.Refused,
+		"no slot in time": {fails(notDeleted(in(teardown, v1beta1.PhaseTeardown)), "BudgetExceeded", "TeardownBudget nightly had no free slot"), why.Refused,
 			"no free slot", "was not touched", "maxPerHour"},
-		"a broken budget": {fails(notDeleted(in(teardown, v1alpha1.PhaseTeardown)), "BudgetInvalid", "TeardownBudget fleet/nightly is invalid"), why.Refused,
+		"a broken budget": {fails(notDeleted(in(teardown, v1beta1.PhaseTeardown)), "BudgetInvalid", "TeardownBudget fleet/nightly is invalid"), why.Refused,
 			"nightly", "was not touched", "fix or delete the budget"},
-		"an address is left": {fails(notDeleted(in(rebuild, v1alpha1.PhasePreflight)), "LeftoverCollides", "LoadBalancer 192.0.2.1"), why.Refused,
+		"an address is left": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "LeftoverCollides", "LoadBalancer 192.0.2.1"), why.Refused,
 			"192.0.2.1", "was not touched", "spec.teardown.loss.waivers of plan dev"},
-		"a drill that got another cluster": {fails(in(drill, v1alpha1.PhaseBootstrap), "OlderCluster", "the kubeconfig of Cluster dev leads to a cluster that is older"), why.Failed,
+		"a drill that got another cluster": {fails(in(drill, v1beta1.PhaseBootstrap), "OlderCluster", "the kubeconfig of Cluster dev leads to a cluster that is older"), why.Failed,
 			"older", "", "before you delete Cluster dev"},
-		"the cluster exists": {fails(notDeleted(in(rebuild, v1alpha1.PhasePreflight)), "ClusterExists", "Cluster fleet/dev already exists, and the run must keep it (spec.keepExisting)"), why.Refused,
+		"the cluster exists": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "ClusterExists", "Cluster fleet/dev already exists, and the run must keep it (spec.keepExisting)"), why.Refused,
 			"exists", "was not touched", "nothing, if you keep the cluster"},
-		"paused for too long": {timesOut(sent(in(teardown, v1alpha1.PhaseTeardown)), "ClusterPaused", "after 30m it still waited for Cluster dev to be unpaused"), why.Failed,
+		"paused for too long": {timesOut(sent(in(teardown, v1beta1.PhaseTeardown)), "ClusterPaused", "after 30m it still waited for Cluster dev to be unpaused"), why.Failed,
 			"unpaused", "", "spec.paused and the annotation"},
-		"a finalizer": {waitsBecause(sent(in(teardown, v1alpha1.PhaseTeardown)), "DeletionBlocked", "Cluster API to delete Cluster dev; blocked by Machine m-1 (finalizer machine.example.com): the cloud does not answer"), why.Waiting,
+		"a finalizer": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "DeletionBlocked", "Cluster API to delete Cluster dev; blocked by Machine m-1 (finalizer machine.example.com): the cloud does not answer"), why.Waiting,
 			"finalizer machine.example.com", "fails in", "fix the controller that owns the finalizer"},
-		"a hook of a Machine": {waitsBecause(sent(in(teardown, v1alpha1.PhaseTeardown)), "MachineHook", "Cluster API to delete Cluster dev; blocked by Machine m-1 (finalizer machine.cluster.x-k8s.io): Waiting for pre-terminate hooks to succeed (hooks: pre-terminate.delete.hook.machine.cluster.x-k8s.io/backup)"), why.Waiting,
+		"a hook of a Machine": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "MachineHook", "Cluster API to delete Cluster dev; blocked by Machine m-1 (finalizer machine.cluster.x-k8s.io): Waiting for pre-terminate hooks to succeed (hooks: pre-terminate.delete.hook.machine.cluster.x-k8s.io/backup)"), why.Waiting,
 			"hook.machine.cluster.x-k8s.io/backup", "fails in", "removes its annotation from the Machine"},
-		"a hook of the Cluster": {waitsBecause(sent(in(teardown, v1alpha1.PhaseTeardown)), "ClusterHook", "Cluster API to delete Cluster dev; blocked by Cluster dev (finalizer cluster.cluster.x-k8s.io): Waiting for BeforeClusterDelete hook"), why.Waiting,
+		"a hook of the Cluster": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "ClusterHook", "Cluster API to delete Cluster dev; blocked by Cluster dev (finalizer cluster.cluster.x-k8s.io): Waiting for BeforeClusterDelete hook"), why.Waiting,
 			"BeforeClusterDelete", "fails in", "kubectl get extensionconfigs"},
-		"a hook that never ends": {timesOut(sent(in(teardown, v1alpha1.PhaseTeardown)), "ClusterHook", "Teardown did not end within 30m; it waited for Cluster API to delete Cluster dev; blocked by Cluster dev: Waiting for BeforeClusterDelete hook"), why.Failed,
+		"a hook that never ends": {timesOut(sent(in(teardown, v1beta1.PhaseTeardown)), "ClusterHook", "Teardown did not end within 30m; it waited for Cluster API to delete Cluster dev; blocked by Cluster dev: Waiting for BeforeClusterDelete hook"), why.Failed,
 			"BeforeClusterDelete", "may continue", "kubectl get extensionconfigs"},
-		"a leftover": {waitsBecause(sent(in(teardown, v1alpha1.PhaseTeardown)), "Leftovers", "leftovers to be deleted: Secret dev-cloud"), why.Waiting, "Secret dev-cloud", "fails in", "--dry-run=server -n fleet"},
-		"a leftover that others need": {waitsBecause(sent(in(teardown, v1alpha1.PhaseTeardown)), "ClassInUse", "leftovers to be deleted: ClusterClass std: Cluster fleet/b uses it"), why.Waiting,
+		"a leftover": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "Leftovers", "leftovers to be deleted: Secret dev-cloud"), why.Waiting, "Secret dev-cloud", "fails in", "--dry-run=server -n fleet"},
+		"a leftover that others need": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "ClassInUse", "leftovers to be deleted: ClusterClass std: Cluster fleet/b uses it"), why.Waiting,
 			"Cluster fleet/b", "fails in", "kubectl patch clusterclass NAME -n fleet"},
-		"a class that others need": {fails(notDeleted(in(teardown, v1alpha1.PhasePreflight)), "ClassInUse", "Cluster fleet/b uses it"), why.Refused,
+		"a class that others need": {fails(notDeleted(in(teardown, v1beta1.PhasePreflight)), "ClassInUse", "Cluster fleet/b uses it"), why.Refused,
 			"Cluster fleet/b", "was not touched", "kubectl patch clusterclass NAME -n fleet"},
-		"a volume": {waitsBecause(in(teardown, v1alpha1.PhaseTeardown), "Releasing", "PersistentVolumeClaim shop/db to be released"), why.Waiting,
+		"a volume": {waitsBecause(in(teardown, v1beta1.PhaseTeardown), "Releasing", "PersistentVolumeClaim shop/db to be released"), why.Waiting,
 			"PersistentVolumeClaim shop/db", "fails in", "spec.teardown.drain.timeout"},
-		"Flux does not stop": {waitsBecause(in(teardown, v1alpha1.PhaseTeardown), "Stopping", "Deployment flux-system/kustomize-controller to stop"), why.Waiting,
+		"Flux does not stop": {waitsBecause(in(teardown, v1beta1.PhaseTeardown), "Stopping", "Deployment flux-system/kustomize-controller to stop"), why.Waiting,
 			"kustomize-controller", "fails in", "kubectl get pods"},
-		"a paused Cluster": {waitsBecause(sent(in(teardown, v1alpha1.PhaseTeardown)), "ClusterPaused", "Cluster dev to be unpaused; Cluster API does not delete it while it is paused"), why.Waiting,
+		"a paused Cluster": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "ClusterPaused", "Cluster dev to be unpaused; Cluster API does not delete it while it is paused"), why.Waiting,
 			"paused", "fails in", "unpause the Cluster"},
-		"no quota": {waits(in(rebuild, v1alpha1.PhaseProvision), "the control plane of dev to start (InfrastructureReady: no quota)"), why.Waiting,
+		"no quota": {waits(in(rebuild, v1beta1.PhaseProvision), "the control plane of dev to start (InfrastructureReady: no quota)"), why.Waiting,
 			"no quota", "fails in 19m", "clusterctl describe cluster dev"},
-		"no pod network": {waitsBecause(in(rebuild, v1alpha1.PhaseProvision, v1alpha1.PhaseBootstrap), "NodesLate", "1 node of dev to be Ready, 0 are; if the pod network is installed from Git, set spec.cluster.ready.minReadyNodes of the plan to 0"), why.Waiting,
+		"no pod network": {waitsBecause(in(rebuild, v1beta1.PhaseProvision, v1beta1.PhaseBootstrap), "NodesLate", "1 node of dev to be Ready, 0 are; if the pod network is installed from Git, set spec.cluster.ready.minReadyNodes of the plan to 0"), why.Waiting,
 			"0 are", "fails in", "minReadyNodes of the plan to 0"},
-		"words of a reason in a message": {waits(in(rebuild, v1alpha1.PhaseWaves), "Deployment.apps shop/web: the rollout is paused"), why.Waiting,
+		"words of a reason in a message": {waits(in(rebuild, v1beta1.PhaseWaves), "Deployment.apps shop/web: the rollout is paused"), why.Waiting,
 			"is paused", "", "check the object in the cluster"},
-		"an image": {waits(in(rebuild, v1alpha1.PhaseWaves), "Deployment.apps shop/web: pod web-1: ImagePullBackOff"), why.Waiting,
+		"an image": {waits(in(rebuild, v1beta1.PhaseWaves), "Deployment.apps shop/web: pod web-1: ImagePullBackOff"), why.Waiting,
 			"ImagePullBackOff", "continues when this is done", "check the object in the cluster"},
-		"workers missing": {waits(in(rebuild, v1alpha1.PhaseProvision, v1alpha1.PhaseVerify), "Cluster fleet/dev to be Available (WorkersNotAvailable: 1 of 3)"), why.Waiting,
+		"workers missing": {waits(in(rebuild, v1beta1.PhaseProvision, v1beta1.PhaseVerify), "Cluster fleet/dev to be Available (WorkersNotAvailable: 1 of 3)"), why.Waiting,
 			"WorkersNotAvailable", "fails in", ""},
-		"a write that fails": {waitsBecause(in(rebuild, v1alpha1.PhaseWaves), "Retrying", "RecordWaves to succeed, retrying: disk full"), why.Waiting,
+		"a write that fails": {waitsBecause(in(rebuild, v1beta1.PhaseWaves), "Retrying", "RecordWaves to succeed, retrying: disk full"), why.Waiting,
 			"disk full", "continues", "retries automatically"},
-		"nothing to wait for": {in(rebuild, v1alpha1.PhaseWaves), why.Running, "Waves is running", "the phase continues", ""},
+		"nothing to wait for": {in(rebuild, v1beta1.PhaseWaves), why.Running, "Waves is running", "the phase continues", ""},
 		"no plan":             {fails(in(rebuild), "PlanNotFound", "RecoveryPlan fleet/dev does not exist"), why.Failed, "does not exist", "has finished", "create the plan"},
-		"broken YAML": {fails(notDeleted(in(rebuild, v1alpha1.PhasePreflight)), "StateInvalid", "state/web.yaml:3: bad indentation"), why.Failed,
+		"broken YAML": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "StateInvalid", "state/web.yaml:3: bad indentation"), why.Failed,
 			"state/web.yaml:3", "Cluster dev was not touched", "refloat lint"},
-		"a bootstrap Secret is missing": {fails(notDeleted(in(rebuild, v1alpha1.PhasePreflight)), "SecretNotFound", "Secret fleet/sops-age does not exist"), why.Failed,
+		"a bootstrap Secret is missing": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "SecretNotFound", "Secret fleet/sops-age does not exist"), why.Failed,
 			"sops-age", "was not touched", "create or fix the Secret in namespace fleet"},
-		"forbidden": {fails(notDeleted(in(teardown, v1alpha1.PhasePreflight)), "TeardownForbidden", "the plan forbids deleting Cluster fleet/dev (spec.teardown.policy)"), why.Refused,
+		"forbidden": {fails(notDeleted(in(teardown, v1beta1.PhasePreflight)), "TeardownForbidden", "the plan forbids deleting Cluster fleet/dev (spec.teardown.policy)"), why.Refused,
 			"forbids", "was not touched", "spec.teardown.policy"},
-		"something is lost": {fails(notDeleted(in(teardown, v1alpha1.PhasePreflight)), "WouldLose", "1 object would be lost with Cluster dev: ConfigMap shop/mine"), why.Refused,
+		"something is lost": {fails(notDeleted(in(teardown, v1beta1.PhasePreflight)), "WouldLose", "1 object would be lost with Cluster dev: ConfigMap shop/mine"), why.Refused,
 			"ConfigMap shop/mine", "was not touched", "commit the objects"},
-		"unknown loss": {fails(notDeleted(in(rebuild, v1alpha1.PhasePreflight)), "LossUnknown", "data loss unknown for Cluster dev"), why.Refused,
+		"unknown loss": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "LossUnknown", "data loss unknown for Cluster dev"), why.Refused,
 			"data loss unknown", "was not touched", "refloat rebuild dev --ungraceful"},
-		"held": {fails(notDeleted(in(teardown, v1alpha1.PhaseTeardown)), "Held", "Hold fleet/load-test protects cluster dev"), why.Refused,
+		"held": {fails(notDeleted(in(teardown, v1beta1.PhaseTeardown)), "Held", "Hold fleet/load-test protects cluster dev"), why.Refused,
 			"load-test", "was not touched", "--override holds"},
-		"cancelled": {fails(sent(in(teardown, v1alpha1.PhaseTeardown)), "Cancelled", "the run was cancelled: wrong cluster"), why.Interrupted, "wrong cluster", "deletion of Cluster dev was already requested", "refloat teardown dev"},
-		"deletion hangs": {fails(sent(in(teardown, v1alpha1.PhaseTeardown)), "TimedOut", "Teardown did not end within 30m; it waited for Cluster API to delete Cluster dev; blocked by Machine m-1"), why.Failed,
+		"cancelled": {fails(sent(in(teardown, v1beta1.PhaseTeardown)), "Cancelled", "the run was cancelled: wrong cluster"), why.Interrupted, "wrong cluster", "deletion of Cluster dev was already requested", "refloat teardown dev"},
+		"deletion hangs": {fails(sent(in(teardown, v1beta1.PhaseTeardown)), "TimedOut", "Teardown did not end within 30m; it waited for Cluster API to delete Cluster dev; blocked by Machine m-1"), why.Failed,
 			"blocked by Machine m-1", "the deletion of Cluster dev was requested and may continue", ""},
-		"drained, then cancelled": {fails(resumed(in(teardown, v1alpha1.PhaseTeardown)), "Cancelled", "the run was cancelled: wrong cluster"), why.Interrupted,
+		"drained, then cancelled": {fails(resumed(in(teardown, v1beta1.PhaseTeardown)), "Cancelled", "the run was cancelled: wrong cluster"), why.Interrupted,
 			"wrong cluster", "Cluster dev was drained but not deleted: 1 of 2 external resources were released; stopped workloads were restarted", "refloat teardown dev"},
-		"not approved":      {fails(notDeleted(in(teardown, v1alpha1.PhaseApproval)), "TimedOut", "Approval did not end within 24h"), why.Refused, "24h", "was not touched", "approved in time"},
-		"replaced":          {fails(notDeleted(in(rebuild, v1alpha1.PhaseTeardown)), "IdentityChanged", "Cluster fleet/dev is not the one that the run recorded"), why.Failed, "not the one", "was not touched", "who else changes"},
-		"deleted by a user": {fails(in(rebuild, v1alpha1.PhaseWaves), "ClusterVanished", "Cluster fleet/dev was deleted during the run by a user or another tool"), why.Failed, "was deleted", "stays as it is", "who else"},
-		"provision late":    {fails(in(rebuild, v1alpha1.PhaseProvision), "TimedOut", "Provision did not end within 20m"), why.Failed, "20m", "not verified", "clusterctl describe"},
-		"not applied":       {fails(in(rebuild, v1alpha1.PhaseWaves), "NotApplied", "Deployment shop/web failed"), why.Failed, "shop/web", "stays as it is, not verified", "every object and its message"},
-		"differs":           {fails(in(rebuild, v1alpha1.PhaseVerify), "NotMatching", "1 of 9 objects differs"), why.Failed, "1 of 9", "not verified", "what differs"},
-		"a drill cleans up": {waits(func() *v1alpha1.RecoveryRun {
-			run := fails(in(drill, v1alpha1.PhaseWaves), "NotApplied", "Deployment shop/web failed")
+		"not approved":      {fails(notDeleted(in(teardown, v1beta1.PhaseApproval)), "TimedOut", "Approval did not end within 24h"), why.Refused, "24h", "was not touched", "approved in time"},
+		"replaced":          {fails(notDeleted(in(rebuild, v1beta1.PhaseTeardown)), "IdentityChanged", "Cluster fleet/dev is not the one that the run recorded"), why.Failed, "not the one", "was not touched", "who else changes"},
+		"deleted by a user": {fails(in(rebuild, v1beta1.PhaseWaves), "ClusterVanished", "Cluster fleet/dev was deleted during the run by a user or another tool"), why.Failed, "was deleted", "stays as it is", "who else"},
+		"provision late":    {fails(in(rebuild, v1beta1.PhaseProvision), "TimedOut", "Provision did not end within 20m"), why.Failed, "20m", "not verified", "clusterctl describe"},
+		"not applied":       {fails(in(rebuild, v1beta1.PhaseWaves), "NotApplied", "Deployment shop/web failed"), why.Failed, "shop/web", "stays as it is, not verified", "every object and its message"},
+		"differs":           {fails(in(rebuild, v1beta1.PhaseVerify), "NotMatching", "1 of 9 objects differs"), why.Failed, "1 of 9", "not verified", "what differs"},
+		"a drill cleans up": {waits(func() *v1beta1.RecoveryRun {
+			run := fails(in(drill, v1beta1.PhaseWaves), "NotApplied", "Deployment shop/web failed")
 			recovery.RecordCleanup(run, t0.Add(time.Minute))
 			return run
 		}(), "Cluster API to delete Cluster dev"), why.Cleaning, "the drill failed in Waves: Deployment shop/web failed", "Cluster dev of the drill is deleted", "every object"},
-		"a drill stays": {fails(in(drill, v1alpha1.PhaseCleanup), "TimedOut", "Cleanup did not end within 30m"), why.Failed, "30m", "Cluster dev of the drill may still exist", "blocks the deletion"},
-		"a defect":      {fails(notDeleted(in(rebuild, v1alpha1.PhasePreflight)), "InternalError", "bug in Refloat (index out of range); the log has details"), why.Failed, "bug in Refloat", "", "this is a bug in Refloat"},
-		"no fence": {waits(takesOver(v1alpha1.PhaseFence, func(run *v1alpha1.RecoveryRun) {
-			run.Status.Failover.Fence = &v1alpha1.FenceRecord{Asked: &v1alpha1.ApprovalRecord{}}
+		"a drill stays": {fails(in(drill, v1beta1.PhaseCleanup), "TimedOut", "Cleanup did not end within 30m"), why.Failed, "30m", "Cluster dev of the drill may still exist", "blocks the deletion"},
+		"a defect":      {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "InternalError", "bug in Refloat (index out of range); the log has details"), why.Failed, "bug in Refloat", "", "this is a bug in Refloat"},
+		"no fence": {waits(takesOver(v1beta1.PhaseFence, func(run *v1beta1.RecoveryRun) {
+			run.Status.Failover.Fence = &v1beta1.FenceRecord{Asked: &v1beta1.ApprovalRecord{}}
 		}), "a decision, because Cluster dev could not be fenced"), why.Waiting, "could not be fenced", "continues when this is done", "refloat run approve dev-1 --unfenced"},
-		"a fence":                     {waits(takesOver(v1alpha1.PhaseFence, nil), "Cluster API to delete Cluster dev"), why.Waiting, "to delete Cluster dev", "otherwise Refloat asks for your decision in", ""},
-		"a switch hook":               {fails(takesOver(v1alpha1.PhaseSwitch, nil), "SwitchFailed", "hook switch-dns answers 500"), why.Failed, "500", "Cluster spare of plan other exists but is not active", "refloat failover dev --to other"},
-		"a failover called off":       {fails(takesOver(v1alpha1.PhaseFence, nil), "Cancelled", "the run was cancelled: not today"), why.Interrupted, "not today", "may or may not be fenced", "refloat failover back dev"},
-		"a standby":                   {fails(takesOver(v1alpha1.PhasePreflight, func(run *v1alpha1.RecoveryRun) { run.Status.Failover.Epoch = 0 }), "StandbyDiffers", "1 of 9"), why.Failed, "1 of 9", "nothing was fenced", "refloat teardown PLAN"},
-		"a failback from the unknown": {fails(takesOver(v1alpha1.PhasePreflight, func(run *v1alpha1.RecoveryRun) { run.Status.Failover.Epoch = 0 }), "LossUnknown", "data loss unknown"), why.Refused, "data loss unknown", "nothing was fenced", "start this run again with --ungraceful"},
+		"a fence":                     {waits(takesOver(v1beta1.PhaseFence, nil), "Cluster API to delete Cluster dev"), why.Waiting, "to delete Cluster dev", "otherwise Refloat asks for your decision in", ""},
+		"a switch hook":               {fails(takesOver(v1beta1.PhaseSwitch, nil), "SwitchFailed", "hook switch-dns answers 500"), why.Failed, "500", "Cluster spare of plan other exists but is not active", "refloat failover dev --to other"},
+		"a failover called off":       {fails(takesOver(v1beta1.PhaseFence, nil), "Cancelled", "the run was cancelled: not today"), why.Interrupted, "not today", "may or may not be fenced", "refloat failover back dev"},
+		"a standby":                   {fails(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) { run.Status.Failover.Epoch = 0 }), "StandbyDiffers", "1 of 9"), why.Failed, "1 of 9", "nothing was fenced", "refloat teardown PLAN"},
+		"a failback from the unknown": {fails(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) { run.Status.Failover.Epoch = 0 }), "LossUnknown", "data loss unknown"), why.Refused, "data loss unknown", "nothing was fenced", "start this run again with --ungraceful"},
 		"another plan is active":      {fails(in(rebuild), "NotActive", "plan other has been active"), why.Refused, "plan other has been active", "has finished", "refloat failover back dev"},
-		"done": {func() *v1alpha1.RecoveryRun {
-			run := in(teardown, v1alpha1.PhaseTeardown)
+		"done": {func() *v1beta1.RecoveryRun {
+			run := in(teardown, v1beta1.PhaseTeardown)
 			recovery.RecordFinish(run, t0)
 			return run
 		}(), why.Succeeded, "the run succeeded: the cluster is deleted", "the run has finished", ""},
@@ -241,8 +241,8 @@ func TestExplain(t *testing.T) {
 // TestWrongKubeconfigOfAStandby checks that a fault of a standby does not lead a user to rebuild the
 // cluster that serves.
 func TestWrongKubeconfigOfAStandby(t *testing.T) {
-	run := takesOver(v1alpha1.PhasePreflight, func(run *v1alpha1.RecoveryRun) { run.Status.Failover.Epoch = 0 })
-	fails(run, "IdentityChanged", "Secret fleet/spare-kubeconfig leads to another cluster").Status.Failure.Cause = v1alpha1.ReasonWrongKubeconfig
+	run := takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) { run.Status.Failover.Epoch = 0 })
+	fails(run, "IdentityChanged", "Secret fleet/spare-kubeconfig leads to another cluster").Status.Failure.Cause = v1beta1.ReasonWrongKubeconfig
 	do := strings.Join(why.Explain(run, t0.Add(time.Minute), "fleet").Do, "\n")
 	if !strings.Contains(do, "Secret in the message") || strings.Contains(do, "dev-kubeconfig") || strings.Contains(do, "refloat rebuild") {
 		t.Errorf("the advice is %q", do)
@@ -251,10 +251,10 @@ func TestWrongKubeconfigOfAStandby(t *testing.T) {
 
 // withdrawnProposal returns a run that a failover policy started and that ended because the cluster
 // was healthy.
-func withdrawnProposal(reason string) *v1alpha1.RecoveryRun {
-	run := in(rebuild, v1alpha1.PhaseApproval)
+func withdrawnProposal(reason string) *v1beta1.RecoveryRun {
+	run := in(rebuild, v1beta1.PhaseApproval)
 	run.Status.Target = nil
-	run.Spec.Proposal = &v1alpha1.Proposal{PolicyRef: v1alpha1.PolicyReference{Name: "keep-up"}}
+	run.Spec.Proposal = &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "keep-up"}}
 	return fails(run, reason, "the cluster answers")
 }
 
@@ -271,7 +271,7 @@ func TestNoRebuildAdviceForHealthyClusters(t *testing.T) {
 			t.Errorf("%s: to do: %q", reason, do)
 		}
 	}
-	run := in(rebuild, v1alpha1.PhaseApproval)
+	run := in(rebuild, v1beta1.PhaseApproval)
 	run.Status.Target = nil
 	if do := why.Explain(fails(run, "Cancelled", "not today"), t0, "fleet").Do; len(do) != 1 || !strings.HasPrefix(do[0], "if you still need it, start a new run: refloat rebuild dev") {
 		t.Errorf("cancelled by a user: %q", do)
@@ -281,19 +281,19 @@ func TestNoRebuildAdviceForHealthyClusters(t *testing.T) {
 // TestCommandsNameTheNamespace checks that commands name the run's namespace when the current one
 // is different.
 func TestCommandsNameTheNamespace(t *testing.T) {
-	untouched := in(rebuild, v1alpha1.PhasePreflight)
+	untouched := in(rebuild, v1beta1.PhasePreflight)
 	untouched.Status.Target = nil
-	for name, run := range map[string]*v1alpha1.RecoveryRun{
-		"approval":   waits(in(teardown, v1alpha1.PhaseApproval), "a user other than ada to approve"),
-		"budget":     waitsBecause(in(teardown, v1alpha1.PhaseTeardown), "NoSlot", "a slot of TeardownBudget nightly"),
+	for name, run := range map[string]*v1beta1.RecoveryRun{
+		"approval":   waits(in(teardown, v1beta1.PhaseApproval), "a user other than ada to approve"),
+		"budget":     waitsBecause(in(teardown, v1beta1.PhaseTeardown), "NoSlot", "a slot of TeardownBudget nightly"),
 		"other run":  behind("dev-0"),
-		"waves":      fails(in(rebuild, v1alpha1.PhaseWaves), "NotApplied", "Deployment shop/web failed"),
+		"waves":      fails(in(rebuild, v1beta1.PhaseWaves), "NotApplied", "Deployment shop/web failed"),
 		"loss":       fails(untouched, "WouldLose", "1 object"),
-		"failover":   fails(takesOver(v1alpha1.PhaseSwitch, nil), "SwitchFailed", "500"),
+		"failover":   fails(takesOver(v1beta1.PhaseSwitch, nil), "SwitchFailed", "500"),
 		"serving":    fails(in(rebuild), "NotActive", "plan other has been active"),
 		"withdrawn":  withdrawnProposal("Cancelled"),
-		"drill":      fails(in(drill, v1alpha1.PhasePreflight), "DrillRefused", "a Secret"),
-		"no defects": fails(in(rebuild, v1alpha1.PhasePreflight), "InternalError", "bug in Refloat"),
+		"drill":      fails(in(drill, v1beta1.PhasePreflight), "DrillRefused", "a Secret"),
+		"no defects": fails(in(rebuild, v1beta1.PhasePreflight), "InternalError", "bug in Refloat"),
 	} {
 		named := 0
 		for _, do := range why.Explain(run, t0, "default").Do {
@@ -317,8 +317,8 @@ func TestCommandsNameTheNamespace(t *testing.T) {
 // because it deletes the cluster of that plan.
 func TestLossAdviceNamesThePlanOfTheDeletedCluster(t *testing.T) {
 	for _, reason := range []string{"WouldLose", "LossUnknown"} {
-		run := fails(takesOver(v1alpha1.PhasePreflight, func(run *v1alpha1.RecoveryRun) {
-			run.Spec.Operation, run.Spec.Failover = v1alpha1.OperationFailback, nil
+		run := fails(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) {
+			run.Spec.Operation, run.Spec.Failover = v1beta1.OperationFailback, nil
 			f := run.Status.Failover
 			f.From, f.To, f.Epoch = f.To, f.From, 0
 		}), reason, "1 object would be lost with Cluster spare")
@@ -333,16 +333,16 @@ func TestLossAdviceNamesThePlanOfTheDeletedCluster(t *testing.T) {
 // Other runs whose time has passed fail at the next reconcile.
 func TestNoLimitInThePast(t *testing.T) {
 	late := t0.Add(1000 * time.Hour)
-	asks := takesOver(v1alpha1.PhaseFence, func(run *v1alpha1.RecoveryRun) {
+	asks := takesOver(v1beta1.PhaseFence, func(run *v1beta1.RecoveryRun) {
 		recovery.RecordWaiting(run, recovery.Decision{Waiting: "the hook of the fence"}, t0) // with a limit
-		run.Status.Failover.Fence = &v1alpha1.FenceRecord{Asked: &v1alpha1.ApprovalRecord{}}
+		run.Status.Failover.Fence = &v1beta1.FenceRecord{Asked: &v1beta1.ApprovalRecord{}}
 	})
 	for _, now := range []time.Time{t0, late} {
 		if a := why.Explain(asks, now, "fleet"); a.Until != nil || strings.Contains(a.Next, "fails") {
 			t.Errorf("a run that waits for a user: %q until %v", a.Next, a.Until)
 		}
 	}
-	if a := why.Explain(waits(in(rebuild, v1alpha1.PhaseWaves), "Deployment shop/web"), late, "fleet"); strings.Contains(a.Next, "-") || !strings.Contains(a.Next, "the time limit has passed") {
+	if a := why.Explain(waits(in(rebuild, v1beta1.PhaseWaves), "Deployment shop/web"), late, "fleet"); strings.Contains(a.Next, "-") || !strings.Contains(a.Next, "the time limit has passed") {
 		t.Errorf("a run after its time limit: %q", a.Next)
 	}
 }

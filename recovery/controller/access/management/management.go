@@ -16,7 +16,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -47,19 +47,19 @@ type Finder struct {
 type Place struct {
 	Namespace string
 	// Named is nil for the management cluster that holds the plan.
-	Named *v1alpha1.ManagementCluster
+	Named *v1beta1.ManagementCluster
 	// UID is the required UID of its kube-system namespace; empty for any.
 	UID types.UID
 }
 
 // PlaceOf returns the place of a plan's cluster.
-func PlaceOf(plan *v1alpha1.RecoveryPlan) Place {
+func PlaceOf(plan *v1beta1.RecoveryPlan) Place {
 	return Place{Namespace: plan.Namespace, Named: plan.Spec.Cluster.ManagementCluster}
 }
 
 // Find returns the access to a management cluster and its UID, which is empty for the one that
 // holds the plan. The UID of another one is read each time. If it does not answer, the error is a
-// capi.NotReadyError with v1alpha1.ReasonManagementSilent. A problem with the Secret, or an unexpected UID, is a
+// capi.NotReadyError with v1beta1.ReasonManagementSilent. A problem with the Secret, or an unexpected UID, is a
 // Fault.
 func (f *Finder) Find(ctx context.Context, at Place) (*capi.Clusters, types.UID, error) {
 	if at.Named == nil {
@@ -74,7 +74,7 @@ func (f *Finder) Find(ctx context.Context, at Place) (*capi.Clusters, types.UID,
 		return nil, "", err
 	}
 	if at.UID != "" && uid != at.UID {
-		return nil, "", recovery.Faultf(v1alpha1.ReasonManagementClusterChanged,
+		return nil, "", recovery.Faultf(v1beta1.ReasonManagementClusterChanged,
 			"the kubeconfig in %s connects to a different management cluster than before (kube-system UID %s, not %s); "+
 				"nothing was changed there. Restore the Secret",
 			secretOf(at), uid, at.UID)
@@ -84,7 +84,7 @@ func (f *Finder) Find(ctx context.Context, at Place) (*capi.Clusters, types.UID,
 		return nil, "", err
 	}
 	if uid == own {
-		return nil, "", recovery.Faultf(v1alpha1.ReasonSameManagementCluster,
+		return nil, "", recovery.Faultf(v1beta1.ReasonSameManagementCluster,
 			"the kubeconfig in %s connects to the management cluster of the plan itself; "+
 				"use the kubeconfig of another one, or recreate the plan without spec.cluster.managementCluster",
 			secretOf(at))
@@ -101,7 +101,7 @@ func (f *Finder) open(ctx context.Context, at Place) (*capi.Clusters, error) {
 	ref, held := at.Named.KubeConfig.SecretRef, &corev1.Secret{}
 	err := f.Reader.Get(ctx, client.ObjectKey{Namespace: at.Namespace, Name: ref.Name}, held)
 	if apierrors.IsNotFound(err) {
-		return nil, recovery.Faultf(v1alpha1.ReasonSecretNotFound,
+		return nil, recovery.Faultf(v1beta1.ReasonSecretNotFound,
 			"%s does not exist; create it with the kubeconfig of the other management cluster", secretOf(at))
 	}
 	if err != nil {
@@ -109,11 +109,11 @@ func (f *Finder) open(ctx context.Context, at Place) (*capi.Clusters, error) {
 	}
 	kubeconfig := held.Data[kubeconfigKey]
 	if len(kubeconfig) == 0 {
-		return nil, recovery.Faultf(v1alpha1.ReasonManagementKubeconfig, "%s has no kubeconfig in key %s", secretOf(at), kubeconfigKey)
+		return nil, recovery.Faultf(v1beta1.ReasonManagementKubeconfig, "%s has no kubeconfig in key %s", secretOf(at), kubeconfigKey)
 	}
 	clusters, err := f.dial(kubeconfig)
 	if refused, ok := errors.AsType[*capi.RefusedError](err); ok {
-		return nil, recovery.Faultf(v1alpha1.ReasonManagementKubeconfig, "%s: %s; nothing was changed", secretOf(at), refused.Message)
+		return nil, recovery.Faultf(v1beta1.ReasonManagementKubeconfig, "%s: %s; nothing was changed", secretOf(at), refused.Message)
 	}
 	return clusters, err
 }
@@ -143,8 +143,8 @@ func (f *Finder) dial(kubeconfig []byte) (*capi.Clusters, error) {
 // RefuseManaging returns an error when config leads to a management cluster that one of the plans
 // names. If it were deleted, nothing could manage its clusters. If it does not answer, it is
 // recognized by its address and its CA.
-func (f *Finder) RefuseManaging(ctx context.Context, plans []v1alpha1.RecoveryPlan, config *rest.Config, kubeSystem types.UID) error {
-	asked := map[v1alpha1.ManagementCluster]bool{}
+func (f *Finder) RefuseManaging(ctx context.Context, plans []v1beta1.RecoveryPlan, config *rest.Config, kubeSystem types.UID) error {
+	asked := map[v1beta1.ManagementCluster]bool{}
 	for i := range plans {
 		at := PlaceOf(&plans[i])
 		if at.Named == nil || asked[*at.Named] {

@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
 
-	"github.com/refloat-dev/refloat/api/v1alpha1"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -60,8 +60,8 @@ func TestUnsafeKubeconfigs(t *testing.T) {
 }
 
 func far() management.Place {
-	return management.Place{Namespace: "fleet", Named: &v1alpha1.ManagementCluster{
-		KubeConfig: v1alpha1.KubeConfigReference{SecretRef: v1alpha1.LocalSecretReference{Name: "far"}},
+	return management.Place{Namespace: "fleet", Named: &v1beta1.ManagementCluster{
+		KubeConfig: v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "far"}},
 	}}
 }
 

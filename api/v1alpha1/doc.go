@@ -1,8 +1,0 @@
-// Package v1alpha1 defines the API of Refloat: plans, the runs that carry them out, schedules,
-// failover policies, holds, budgets and notifiers.
-//
-// +kubebuilder:object:generate=true
-// +groupName=refloat.dev
-package v1alpha1
-
-//go:generate go tool controller-gen object crd paths=./... output:crd:dir=crds

@@ -1,0 +1,173 @@
+package v1beta1
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// ClusterRecord is what Refloat remembers about the cluster of the same name. It outlives runs, plans
+// and the Cluster itself. The controller writes it. Delete it only when you no longer use the name.
+//
+// +kubebuilder:object:root=true
+// +kubebuilder:resource:shortName=rrecord,categories=dr
+// +kubebuilder:printcolumn:name="Plan",type=string,JSONPath=`.spec.plans[0]`
+// +kubebuilder:printcolumn:name="Holder",type=string,JSONPath=`.spec.holder.name`
+// +kubebuilder:printcolumn:name="Active",type=string,JSONPath=`.spec.active.cluster`
+// +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+type ClusterRecord struct {
+	metav1.TypeMeta   `json:",inline"`
+	metav1.ObjectMeta `json:"metadata,omitempty"`
+
+	// +optional
+	Spec ClusterRecordSpec `json:"spec,omitempty"`
+}
+
+// ClusterRecordList is a list of records.
+//
+// +kubebuilder:object:root=true
+type ClusterRecordList struct {
+	metav1.TypeMeta `json:",inline"`
+	metav1.ListMeta `json:"metadata,omitempty"`
+	Items           []ClusterRecord `json:"items"`
+}
+
+// ClusterRecordSpec has the facts about a cluster. As in a Lease, they are not a status, because
+// nothing could observe them again, and backup tools drop a status.
+type ClusterRecordSpec struct {
+	// Plans are the plans that have rebuilt or deleted the cluster, the latest first. Their holds outlive them.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=9
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=253
+	Plans []string `json:"plans,omitempty"`
+	// Holder is the run that has the lock of the cluster. The lock is free when that run is finished or gone.
+	//
+	// +optional
+	Holder *RunIdentity `json:"holder,omitempty"`
+	// Active says which cluster serves the users of this one. The first failover sets it.
+	//
+	// +optional
+	Active *ActiveRole `json:"active,omitempty"`
+	// Primaries are the clusters from which a failover to this one was started, now or earlier.
+	//
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=1024
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=63
+	Primaries []string `json:"primaries,omitempty"`
+	// StoreID identifies the recovery points and the kept Secrets of the cluster in the store. The first run derives it
+	// from the UID of this record. The command refloat cluster restore sets that of an earlier cluster.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=200
+	StoreID string `json:"storeID,omitempty"`
+	// KeptSecrets are the Secrets of which the store must have a copy.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=256
+	KeptSecrets []KeptSecret `json:"keptSecrets,omitempty"`
+	// Requests has digests of the names and UIDs of earlier runs, by operation. Refloat refuses a run
+	// that is created again.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxProperties=16
+	Requests map[string]string `json:"requests,omitempty"`
+}
+
+// Plan returns the plan that had the cluster last; empty if none has had it.
+func (s *ClusterRecordSpec) Plan() string {
+	if len(s.Plans) == 0 {
+		return ""
+	}
+	return s.Plans[0]
+}
+
+// SetPlan records whose cluster it is.
+func (s *ClusterRecordSpec) SetPlan(plan string) {
+	const maxFormer = 8
+	former := slices.DeleteFunc(s.Plans, func(name string) bool { return name == plan })
+	s.Plans = append([]string{plan}, former[:min(len(former), maxFormer)]...)
+}
+
+// RunIdentity identifies one run in the same namespace.
+type RunIdentity struct {
+	// Name of the run.
+	//
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9][-.a-z0-9]*$`
+	Name string `json:"name"`
+	// UID of the run, because names can be used again.
+	UID types.UID `json:"uid"`
+}
+
+// ActiveRole is the active cluster, and the failover that is about to replace it.
+type ActiveRole struct {
+	ActiveStatus `json:",inline"`
+	// Pending is a failover that has begun and not ended. The active cluster may be fenced already.
+	//
+	// +optional
+	Pending PendingFailover `json:"pending,omitzero"`
+}
+
+// ActiveStatus says which cluster is active for a primary cluster. Refloat decides by the ClusterRecord.
+// The status of the plan has a copy.
+type ActiveStatus struct {
+	// Plan is the plan of the active cluster.
+	//
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	Plan string `json:"plan"`
+	// Cluster is the name of the active cluster.
+	//
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=63
+	Cluster string `json:"cluster"`
+	// UID of the Cluster when it became active.
+	//
+	// +optional
+	UID types.UID `json:"uid,omitempty"`
+	// Epoch increases with each failover, before a cluster is touched. A cluster with a lower epoch is not active.
+	Epoch int64 `json:"epoch"`
+	// Since is when the last failover ended.
+	//
+	// +optional
+	Since metav1.MicroTime `json:"since,omitzero"`
+	// Run is the name of that failover.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Run string `json:"run,omitempty"`
+}
+
+// PendingFailover has what another run needs to complete or undo a failover.
+type PendingFailover struct {
+	// Plan is the plan of the cluster that takes over.
+	//
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	Plan string `json:"plan"`
+	// Cluster is the name of the cluster that takes over.
+	//
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=63
+	Cluster string `json:"cluster"`
+	// Run is the run that began the failover.
+	Run RunIdentity `json:"run"`
+	// StartedAt is when that run started.
+	StartedAt metav1.MicroTime `json:"startedAt"`
+	// ClusterDigest identifies the Cluster API manifests of the cluster that takes over.
+	//
+	// +kubebuilder:validation:MaxLength=256
+	ClusterDigest string `json:"clusterDigest"`
+	// Untouched is true if earlier runs left that cluster alone. It is false if an earlier, unfinished
+	// failover may have created it or sent users to it.
+	//
+	// +optional
+	Untouched bool `json:"untouched,omitempty"`
+}

@@ -1,0 +1,228 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.21.0
+  name: clusterrecords.refloat.dev
+spec:
+  group: refloat.dev
+  names:
+    categories:
+    - dr
+    kind: ClusterRecord
+    listKind: ClusterRecordList
+    plural: clusterrecords
+    shortNames:
+    - rrecord
+    singular: clusterrecord
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.plans[0]
+      name: Plan
+      type: string
+    - jsonPath: .spec.holder.name
+      name: Holder
+      type: string
+    - jsonPath: .spec.active.cluster
+      name: Active
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    name: v1beta1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          ClusterRecord is what Refloat remembers about the cluster of the same name. It outlives runs, plans
+          and the Cluster itself. The controller writes it. Delete it only when you no longer use the name.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: |-
+              ClusterRecordSpec has the facts about a cluster. As in a Lease, they are not a status, because
+              nothing could observe them again, and backup tools drop a status.
+            properties:
+              active:
+                description: Active says which cluster serves the users of this one.
+                  The first failover sets it.
+                properties:
+                  cluster:
+                    description: Cluster is the name of the active cluster.
+                    maxLength: 63
+                    minLength: 1
+                    type: string
+                  epoch:
+                    description: Epoch increases with each failover, before a cluster
+                      is touched. A cluster with a lower epoch is not active.
+                    format: int64
+                    type: integer
+                  pending:
+                    description: Pending is a failover that has begun and not ended.
+                      The active cluster may be fenced already.
+                    properties:
+                      cluster:
+                        description: Cluster is the name of the cluster that takes
+                          over.
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                      clusterDigest:
+                        description: ClusterDigest identifies the Cluster API manifests
+                          of the cluster that takes over.
+                        maxLength: 256
+                        type: string
+                      plan:
+                        description: Plan is the plan of the cluster that takes over.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      run:
+                        description: Run is the run that began the failover.
+                        properties:
+                          name:
+                            description: Name of the run.
+                            maxLength: 253
+                            pattern: ^[a-z0-9][-.a-z0-9]*$
+                            type: string
+                          uid:
+                            description: UID of the run, because names can be used
+                              again.
+                            type: string
+                        required:
+                        - name
+                        - uid
+                        type: object
+                      startedAt:
+                        description: StartedAt is when that run started.
+                        format: date-time
+                        type: string
+                      untouched:
+                        description: |-
+                          Untouched is true if earlier runs left that cluster alone. It is false if an earlier, unfinished
+                          failover may have created it or sent users to it.
+                        type: boolean
+                    required:
+                    - cluster
+                    - clusterDigest
+                    - plan
+                    - run
+                    - startedAt
+                    type: object
+                  plan:
+                    description: Plan is the plan of the active cluster.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  run:
+                    description: Run is the name of that failover.
+                    maxLength: 253
+                    type: string
+                  since:
+                    description: Since is when the last failover ended.
+                    format: date-time
+                    type: string
+                  uid:
+                    description: UID of the Cluster when it became active.
+                    type: string
+                required:
+                - cluster
+                - epoch
+                - plan
+                type: object
+              holder:
+                description: Holder is the run that has the lock of the cluster. The
+                  lock is free when that run is finished or gone.
+                properties:
+                  name:
+                    description: Name of the run.
+                    maxLength: 253
+                    pattern: ^[a-z0-9][-.a-z0-9]*$
+                    type: string
+                  uid:
+                    description: UID of the run, because names can be used again.
+                    type: string
+                required:
+                - name
+                - uid
+                type: object
+              keptSecrets:
+                description: KeptSecrets are the Secrets of which the store must have
+                  a copy.
+                items:
+                  description: KeptSecret names a Secret of the workload cluster.
+                  properties:
+                    name:
+                      description: Name of the Secret.
+                      maxLength: 253
+                      pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                      type: string
+                    namespace:
+                      description: Namespace of the Secret. Refloat creates it if
+                        it does not exist.
+                      maxLength: 63
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                  required:
+                  - name
+                  - namespace
+                  type: object
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: atomic
+              plans:
+                description: Plans are the plans that have rebuilt or deleted the
+                  cluster, the latest first. Their holds outlive them.
+                items:
+                  maxLength: 253
+                  minLength: 1
+                  type: string
+                maxItems: 9
+                type: array
+                x-kubernetes-list-type: atomic
+              primaries:
+                description: Primaries are the clusters from which a failover to this
+                  one was started, now or earlier.
+                items:
+                  maxLength: 63
+                  minLength: 1
+                  type: string
+                maxItems: 1024
+                type: array
+                x-kubernetes-list-type: set
+              requests:
+                additionalProperties:
+                  type: string
+                description: |-
+                  Requests has digests of the names and UIDs of earlier runs, by operation. Refloat refuses a run
+                  that is created again.
+                maxProperties: 16
+                type: object
+              storeID:
+                description: |-
+                  StoreID identifies the recovery points and the kept Secrets of the cluster in the store. The first run derives it
+                  from the UID of this record. The command refloat cluster restore sets that of an earlier cluster.
+                maxLength: 200
+                type: string
+            type: object
+        type: object
+    served: true
+    storage: true
+    subresources: {}

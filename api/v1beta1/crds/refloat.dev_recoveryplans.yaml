@@ -1,0 +1,2358 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.21.0
+  name: recoveryplans.refloat.dev
+spec:
+  group: refloat.dev
+  names:
+    categories:
+    - dr
+    kind: RecoveryPlan
+    listKind: RecoveryPlanList
+    plural: recoveryplans
+    shortNames:
+    - rplan
+    singular: recoveryplan
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.cluster.name
+      name: Cluster
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Rendered
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Recoverable")].status
+      name: Recoverable
+      type: string
+    - jsonPath: .status.lastRun.name
+      name: Last run
+      type: string
+    - jsonPath: .status.lastRun.result
+      name: Result
+      type: string
+    - jsonPath: .status.lastRun.recoveryTime
+      name: Recovery time
+      type: string
+    - jsonPath: .status.active.plan
+      name: Active
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    name: v1beta1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          RecoveryPlan describes one cluster: how to create it through Cluster API, and the manifests in
+          Git that it must match.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: |-
+              RecoveryPlanSpec describes the cluster and the rules for its runs. A run copies the spec when it
+              starts, so later edits do not affect it.
+            properties:
+              access:
+                description: |-
+                  Access gives groups of the management cluster rights in the cluster. Their members use it with
+                  refloat kubeconfig.
+                items:
+                  description: GroupAccess gives a group of the management cluster
+                    a role in the cluster of a plan.
+                  properties:
+                    clusterRole:
+                      description: ClusterRole is a role of the plan's cluster, such
+                        as view, edit or one from the repository.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    group:
+                      description: Group is the name of the group, as the management
+                        cluster knows it.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    namespaces:
+                      description: Namespaces limits the role to these namespaces.
+                        By default, it applies to the whole cluster.
+                      items:
+                        maxLength: 63
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                        type: string
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: set
+                  required:
+                  - clusterRole
+                  - group
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-type: atomic
+              after:
+                description: |-
+                  After names plans in the same namespace whose clusters this one needs. A run that brings this cluster
+                  up waits until they are up, and their teardown waits until this cluster is down.
+                items:
+                  description: PlanReference names a plan in the same namespace.
+                  properties:
+                    name:
+                      description: Name of the plan.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                  required:
+                  - name
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+              argoCD:
+                description: ArgoCD describes the Argo CD that the Applications in
+                  the repository are for.
+                properties:
+                  clusters:
+                    description: |-
+                      Clusters lists the names or addresses that this Argo CD uses for the cluster of this plan.
+                      The default is the cluster that Argo CD runs on.
+                    items:
+                      description: ArgoCDCluster identifies a cluster as the destinations
+                        of Applications do.
+                      properties:
+                        name:
+                          description: Name of the cluster, as in its Argo CD Secret.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        server:
+                          description: Server is the API server URL of the cluster,
+                            as in its Argo CD Secret.
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set name or server
+                        rule: has(self.name) || has(self.server)
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  namespace:
+                    description: |-
+                      Namespace of Argo CD. By default, Refloat finds it from argocd-cm, AppProjects, labeled
+                      Secrets or Applications in the manifests.
+                    maxLength: 63
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    type: string
+                  sync:
+                    description: |-
+                      Sync names Applications without automated sync whose Jobs and hooks a run applies. A name can
+                      contain * and ?. Refloat leaves out the Jobs and hooks of other such Applications.
+                    items:
+                      maxLength: 253
+                      pattern: ^[-a-z0-9.*?]+$
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
+              bootstrapSecrets:
+                description: |-
+                  BootstrapSecrets are Secrets that are not in Git. Refloat checks that they exist before it
+                  deletes anything, and copies them to the new cluster before it applies the workloads.
+                items:
+                  description: BootstrapSecret is a Secret that is copied to the new
+                    cluster before the workloads.
+                  properties:
+                    drillSecretRef:
+                      description: |-
+                        DrillSecretRef names a Secret whose content a drill uses instead, such as credentials that can only read
+                        the backups. A drill restores data only if an entry has it.
+                      properties:
+                        name:
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    namespace:
+                      description: Namespace on the new cluster. Refloat creates it
+                        if it does not exist.
+                      maxLength: 63
+                      minLength: 1
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                    secretRef:
+                      description: SecretRef names the Secret in the namespace of
+                        the plan.
+                      properties:
+                        name:
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                  required:
+                  - namespace
+                  - secretRef
+                  type: object
+                maxItems: 128
+                type: array
+                x-kubernetes-list-type: atomic
+              cluster:
+                description: Cluster describes how to create the cluster.
+                properties:
+                  ca:
+                    default: Rotate
+                    description: |-
+                      CA sets which CA keys a rebuilt cluster gets: the keys of its certificate authorities and
+                      service accounts. Rotate creates new keys. Keep reuses the keys of the previous cluster, or
+                      imported ones, so existing client certificates keep working. Drills always get new keys.
+                    enum:
+                    - Rotate
+                    - Keep
+                    type: string
+                  managementCluster:
+                    description: |-
+                      ManagementCluster is the management cluster to create the cluster on. The default is the one
+                      that has this plan. The namespace there has the same name.
+                    properties:
+                      kubeConfig:
+                        description: KubeConfig is the kubeconfig of the management
+                          cluster.
+                        properties:
+                          secretRef:
+                            description: |-
+                              SecretRef names a Secret in the namespace of the plan, with the kubeconfig in the key value, as
+                              in Cluster API. The kubeconfig must be self-contained: it includes the CA of the API server,
+                              and uses no exec plugin, no files and no proxy.
+                            properties:
+                              name:
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                            required:
+                            - name
+                            type: object
+                        required:
+                        - secretRef
+                        type: object
+                    required:
+                    - kubeConfig
+                    type: object
+                  name:
+                    description: |-
+                      Name of the Cluster object in the manifests of path. Refloat creates it in the namespace of
+                      the plan.
+                    maxLength: 50
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    type: string
+                  nameInGit:
+                    description: |-
+                      NameInGit is the name that the manifests are written for, if the cluster has another one. Refloat then
+                      renames them as for a drill, with the variables and patches of spec.drill.
+                    maxLength: 50
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    type: string
+                  path:
+                    description: |-
+                      Path is the directory of the repository with the Cluster API manifests: plain YAML, a
+                      kustomization or a Helm chart. They can use ${CLUSTER_NAME}, ${NAMESPACE} and the variables.
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                  ready:
+                    default: {}
+                    description: Ready sets when the new cluster is ready for its
+                      workloads.
+                    properties:
+                      minReadyNodes:
+                        default: 1
+                        description: |-
+                          MinReadyNodes is how many nodes must be Ready before Refloat applies the workloads. Set 0 if
+                          the repository installs the pod network, because no node becomes Ready without it. All nodes
+                          must exist before the cluster is verified.
+                        format: int32
+                        maximum: 15000
+                        minimum: 0
+                        type: integer
+                      timeout:
+                        default: 20m
+                        description: Timeout from the creation of the Cluster until
+                          it is ready.
+                        type: string
+                        x-kubernetes-validations:
+                        - message: must be longer than 0s and at most 168h
+                          rule: duration(self) > duration('0s') && duration(self)
+                            <= duration('168h')
+                    type: object
+                  variables:
+                    additionalProperties:
+                      type: string
+                    description: |-
+                      Variables are the values for ${NAME} in path. Other variables, such as those of scripts, stay as
+                      they are. Do not put secrets here.
+                    maxProperties: 128
+                    type: object
+                    x-kubernetes-validations:
+                    - message: Refloat sets CLUSTER_NAME and NAMESPACE; remove them
+                      rule: '!(''CLUSTER_NAME'' in self) && !(''NAMESPACE'' in self)'
+                required:
+                - name
+                - path
+                type: object
+                x-kubernetes-validations:
+                - message: managementCluster cannot be added or removed later. Create
+                    another plan for the new management cluster and fail over to it
+                  rule: has(self.managementCluster) == has(oldSelf.managementCluster)
+              compromisedSince:
+                description: |-
+                  CompromisedSince is the time from which the repository and the cluster cannot be trusted. While it is
+                  set, all runs use a recovery point from before that time, create new CA keys, and leave Flux and Argo CD
+                  suspended. The command refloat rebuild --compromised sets it, and refloat cluster release removes it.
+                format: date-time
+                type: string
+              data:
+                description: |-
+                  Data makes runs take a last backup before they delete the cluster, and restore it in the next one. They
+                  use the tools in the repository, such as Velero and CloudNativePG. Write data: {} to turn it on.
+                properties:
+                  restore:
+                    default: IfBackedUp
+                    description: |-
+                      Restore is IfBackedUp (the first cluster starts empty if it finds no backup) or Always (the data
+                      comes from a cluster that this management cluster does not know).
+                    enum:
+                    - IfBackedUp
+                    - Always
+                    type: string
+                  timeout:
+                    default: 1h
+                    description: Timeout for the last backup, and again for the restore.
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be longer than 0s and at most 168h
+                      rule: duration(self) > duration('0s') && duration(self) <= duration('168h')
+                type: object
+              drill:
+                default: {}
+                description: Drill sets what a drill of this plan changes and may
+                  connect to.
+                properties:
+                  egress:
+                    description: Egress sets what the pods of a drill may connect
+                      to outside of their cluster.
+                    properties:
+                      allow:
+                        description: |-
+                          Allow lists destinations outside of the cluster that pods may connect to although policy is
+                          Deny.
+                        items:
+                          description: DrillDestination is a destination outside of
+                            the cluster.
+                          properties:
+                            cidr:
+                              description: CIDR of the destination, such as 10.20.0.0/16.
+                              maxLength: 64
+                              pattern: ^([0-9]{1,3}([.][0-9]{1,3}){3}|[0-9A-Fa-f:]*:[0-9A-Fa-f:.]*)/[0-9]{1,3}$
+                              type: string
+                            ports:
+                              description: Ports lists the allowed TCP ports. The
+                                default is every port.
+                              items:
+                                format: int32
+                                maximum: 65535
+                                minimum: 1
+                                type: integer
+                              maxItems: 16
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - cidr
+                          type: object
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      policy:
+                        default: Deny
+                        description: |-
+                          Policy is Deny or Allow. Deny adds a NetworkPolicy to every namespace in the repository. It
+                          works only if the network of the cluster enforces NetworkPolicies.
+                        enum:
+                        - Deny
+                        - Allow
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - message: policy Allow already permits all connections; remove
+                        allow
+                      rule: '!has(self.policy) || self.policy != ''Allow'' || !has(self.allow)'
+                  overrides:
+                    description: |-
+                      Overrides sets how a drill treats single objects. For example, it can disable a controller of
+                      your own that writes to a cloud. If several entries match an object, only the first one
+                      applies.
+                    items:
+                      description: DrillOverride selects objects and sets how a drill
+                        treats them.
+                      properties:
+                        action:
+                          description: |-
+                            Action is Keep (apply the objects unchanged), ScaleToZero (run no pods), Suspend (set
+                            spec.suspend) or Omit (leave the objects out).
+                          enum:
+                          - Keep
+                          - ScaleToZero
+                          - Suspend
+                          - Omit
+                          type: string
+                        group:
+                          description: Group of the kind. Empty matches every group.
+                          maxLength: 253
+                          type: string
+                        kind:
+                          description: Kind of the objects, such as Deployment.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                        name:
+                          description: Name of the objects. It can contain the wildcards
+                            * and ?.
+                          maxLength: 253
+                          minLength: 1
+                          pattern: ^[-A-Za-z0-9.:*?]+$
+                          type: string
+                        namespace:
+                          description: Namespace of the objects. It can contain the
+                            wildcards * and ?.
+                          maxLength: 63
+                          minLength: 1
+                          pattern: ^[-a-z0-9*?]+$
+                          type: string
+                        reason:
+                          description: Reason is stored in the report. Keep requires
+                            a reason.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                      required:
+                      - action
+                      type: object
+                      x-kubernetes-validations:
+                      - message: action Keep requires a reason
+                        rule: self.action != 'Keep' || has(self.reason)
+                      - message: set at least one of kind, namespace and name
+                        rule: has(self.kind) || has(self.namespace) || has(self.name)
+                    maxItems: 128
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  patches:
+                    description: Patches change the Cluster API manifests for a drill,
+                      in order. Each must match an object.
+                    items:
+                      description: DrillPatch changes the Cluster API manifests for
+                        a drill. To and patch can use ${CLUSTER_NAME}.
+                      properties:
+                        from:
+                          description: From is an address or a name. It is replaced
+                            wherever it occurs as a whole, also in files for nodes.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        patch:
+                          description: Patch is a JSON merge patch (a map) or a JSON
+                            patch (a list), written as YAML or JSON.
+                          maxLength: 4096
+                          minLength: 1
+                          type: string
+                        target:
+                          description: Target selects objects by their names in the
+                            live cluster. The default is all objects.
+                          properties:
+                            group:
+                              description: Group of the kind. Empty matches every
+                                group.
+                              maxLength: 253
+                              type: string
+                            kind:
+                              description: Kind of the objects, such as Deployment.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                            name:
+                              description: Name of the objects. It can contain the
+                                wildcards * and ?.
+                              maxLength: 253
+                              minLength: 1
+                              pattern: ^[-A-Za-z0-9.:*?]+$
+                              type: string
+                            namespace:
+                              description: Namespace of the objects. It can contain
+                                the wildcards * and ?.
+                              maxLength: 63
+                              minLength: 1
+                              pattern: ^[-a-z0-9*?]+$
+                              type: string
+                          type: object
+                          x-kubernetes-validations:
+                          - message: set at least one of kind, namespace and name
+                            rule: has(self.kind) || has(self.namespace) || has(self.name)
+                        to:
+                          description: To replaces from.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set either from and to, or patch
+                        rule: has(self.from) == has(self.to) && has(self.from) !=
+                          has(self.patch)
+                      - message: patch requires a target
+                        rule: '!has(self.patch) || has(self.target)'
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  profile:
+                    default: Quarantine
+                    description: |-
+                      Profile is Quarantine (disable everything that could affect production) or None (apply the
+                      workloads unchanged).
+                    enum:
+                    - Quarantine
+                    - None
+                    type: string
+                  variables:
+                    additionalProperties:
+                      type: string
+                    description: Variables replace or add to cluster.variables in
+                      a drill, for example to give it a free address.
+                    maxProperties: 128
+                    type: object
+                    x-kubernetes-validations:
+                    - message: Refloat sets CLUSTER_NAME and NAMESPACE; remove them
+                      rule: '!(''CLUSTER_NAME'' in self) && !(''NAMESPACE'' in self)'
+                type: object
+                x-kubernetes-validations:
+                - message: profile None does not change the manifests; remove overrides
+                    and egress
+                  rule: '!has(self.profile) || self.profile != ''None'' || !has(self.overrides)
+                    && !has(self.egress)'
+              evaluate:
+                default: {}
+                description: Evaluate sets how often Refloat checks whether the cluster
+                  can be rebuilt.
+                properties:
+                  every:
+                    default: 30m
+                    description: |-
+                      Every is the time between two evaluations. With 0s, Refloat evaluates the plan only on
+                      request: refloat check --now.
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be at least 1m and at most 168h, or 0s to evaluate
+                        only on request
+                      rule: duration(self) == duration('0s') || (duration(self) >=
+                        duration('1m') && duration(self) <= duration('168h'))
+                  images:
+                    description: |-
+                      Images sets what happens if a registry does not have an image for the nodes. Block, the
+                      default, makes it a blocker, which also stops deletions. Use Warn or Skip if the nodes can pull
+                      images that the management cluster cannot see.
+                    enum:
+                    - Block
+                    - Warn
+                    - Skip
+                    type: string
+                  maxDrillAge:
+                    description: |-
+                      MaxDrillAge is the maximum time since the last successful rebuild or drill. If it is
+                      exceeded, the evaluation has a warning.
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be at least 1h and at most 17520h
+                      rule: duration(self) >= duration('1h') && duration(self) <=
+                        duration('17520h')
+                  webhookSecretRef:
+                    description: |-
+                      WebhookSecretRef lets the Git server start an evaluation after a push. The key "token" of the Secret is the
+                      secret of the webhook, whose path is /git/NAMESPACE/SECRET.
+                    properties:
+                      name:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                type: object
+              failover:
+                description: Failover sets how the cluster of another plan replaces
+                  this one.
+                properties:
+                  fence:
+                    description: Fence sets how Refloat stops the active cluster before
+                      another one takes over.
+                    properties:
+                      drillURL:
+                        description: |-
+                          DrillURL is called instead of hook when a drill rehearses the failover, with the same Secret and timeout.
+                          It must not stop the cluster.
+                        maxLength: 2048
+                        pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
+                        type: string
+                      hook:
+                        description: |-
+                          Hook powers the cluster off or disconnects it from the network. It must answer 2xx only when
+                          this is done.
+                        properties:
+                          secretRef:
+                            description: |-
+                              SecretRef names a Secret in the namespace of the plan. All entries are optional: key signs
+                              the body (header Refloat-Signature: t=<unix time>,v1=<HMAC-SHA256 of "<t>.<body>" in hex>),
+                              token is sent as bearer token, and ca.crt is the CA of the endpoint.
+                            properties:
+                              name:
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                            required:
+                            - name
+                            type: object
+                          timeout:
+                            description: Timeout of the request with all retries.
+                              The default is 30s.
+                            type: string
+                            x-kubernetes-validations:
+                            - message: must be longer than 0s and at most 1h
+                              rule: duration(self) > duration('0s') && duration(self)
+                                <= duration('1h')
+                          url:
+                            description: URL of the endpoint, without user and password.
+                              Put credentials into the Secret.
+                            maxLength: 2048
+                            minLength: 1
+                            pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
+                            type: string
+                        required:
+                        - url
+                        type: object
+                        x-kubernetes-validations:
+                        - message: a hook with a secretRef requires an https URL,
+                            which protects the token
+                          rule: '!has(self.secretRef) || self.url.startsWith(''https://'')'
+                      method:
+                        default: Delete
+                        description: |-
+                          Method is Delete (delete the Cluster), Hook (call hook and keep the Cluster) or
+                          DeleteAfterHook (call hook, then delete the Cluster).
+                        enum:
+                        - Delete
+                        - Hook
+                        - DeleteAfterHook
+                        type: string
+                      timeout:
+                        description: |-
+                          Timeout of the whole fence. Then the run waits until a user approves it without the fence or
+                          cancels it. The default is the time that the hook, the drain and the deletion may take.
+                        type: string
+                        x-kubernetes-validations:
+                        - message: must be longer than 0s and at most 168h
+                          rule: duration(self) > duration('0s') && duration(self)
+                            <= duration('168h')
+                    type: object
+                    x-kubernetes-validations:
+                    - message: this method requires a hook
+                      rule: '!has(self.method) || self.method == ''Delete'' || has(self.hook)'
+                    - message: drillURL requires a hook with another url, and https
+                        if that has a secretRef
+                      rule: '!has(self.drillURL) || has(self.hook) && self.drillURL
+                        != self.hook.url && (!has(self.hook.secretRef) || self.drillURL.startsWith(''https://''))'
+                  switch:
+                    description: |-
+                      Switch lists hooks that send users to the new cluster, such as DNS or load balancer updates.
+                      Refloat calls them in order when the new cluster is verified.
+                    items:
+                      description: SwitchHook sends users to the new cluster. It calls
+                        a URL or applies a directory.
+                      properties:
+                        apply:
+                          description: Apply is a directory to apply to the management
+                            cluster, instead of url.
+                          properties:
+                            path:
+                              description: |-
+                                Path of the directory. The path and the manifests can use ${CLUSTER_NAME}, the name of the
+                                cluster that takes over. The manifests can also use ${NAMESPACE}. Refloat applies the objects
+                                to the namespace of the plan. Its service account needs the right to create and patch them.
+                              maxLength: 1024
+                              minLength: 1
+                              type: string
+                          required:
+                          - path
+                          type: object
+                        drillURL:
+                          description: |-
+                            DrillURL is called instead of url when a drill rehearses the failover, with the same Secret and timeout.
+                            It must not send users anywhere.
+                          maxLength: 2048
+                          pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
+                          type: string
+                        name:
+                          description: Name of the hook, for status and reports.
+                          maxLength: 63
+                          minLength: 1
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        secretRef:
+                          description: |-
+                            SecretRef names a Secret in the namespace of the plan with key, token and ca.crt, as for the
+                            hook of the fence.
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        timeout:
+                          description: Timeout of the request with all retries. The
+                            default is 30s.
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be longer than 0s and at most 1h
+                            rule: duration(self) > duration('0s') && duration(self)
+                              <= duration('1h')
+                        url:
+                          description: URL of an endpoint that gets a POST request.
+                            It must answer 2xx.
+                          maxLength: 2048
+                          minLength: 1
+                          pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
+                          type: string
+                      required:
+                      - name
+                      type: object
+                      x-kubernetes-validations:
+                      - message: a hook with a secretRef requires an https URL, which
+                          protects the token
+                        rule: '!has(self.secretRef) || !has(self.url) || self.url.startsWith(''https://'')'
+                      - message: set either url or apply
+                        rule: has(self.url) != has(self.apply)
+                      - message: remove secretRef; apply does not use it
+                        rule: '!has(self.apply) || !has(self.secretRef)'
+                      - message: drillURL requires another url, and https if there
+                          is a secretRef
+                        rule: '!has(self.drillURL) || has(self.url) && self.drillURL
+                          != self.url && (!has(self.secretRef) || self.drillURL.startsWith(''https://''))'
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                  to:
+                    description: To names the plan that takes over if a command names
+                      none.
+                    properties:
+                      name:
+                        description: Name of the plan.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                type: object
+              hourlyPrice:
+                description: |-
+                  HourlyPrice is what the cluster costs in an hour, as an amount and a currency, such as "1.20 EUR".
+                  Refloat uses it only to show what its schedule has saved.
+                maxLength: 20
+                pattern: ^[0-9]{1,9}([.][0-9]{1,6})? [A-Z]{3}$
+                type: string
+              hubs:
+                description: |-
+                  Hubs manage the cluster from outside. A run detaches the cluster from them before it deletes it,
+                  and registers the new cluster after it is verified. Drills do neither.
+                items:
+                  description: Hub is a system that manages the cluster from outside.
+                  properties:
+                    announce:
+                      description: |-
+                        Announce also calls the hook before any workload is applied, with the endpoint, the CA and the
+                        token issuer of the new cluster. It is for systems that must trust the cluster, such as Vault.
+                        The run fails if that call does not succeed within timeout.
+                      type: boolean
+                    argoCD:
+                      description: ArgoCD is the cluster Secret of a central Argo
+                        CD.
+                      properties:
+                        clusterRole:
+                          description: ClusterRole is the role of the hub in the new
+                            cluster. The default is cluster-admin.
+                          maxLength: 253
+                          type: string
+                        namespace:
+                          description: Namespace of the Secret.
+                          maxLength: 63
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        secretName:
+                          description: SecretName is the name of the Secret.
+                          maxLength: 253
+                          pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                          type: string
+                      required:
+                      - namespace
+                      - secretName
+                      type: object
+                    flux:
+                      description: Flux is the Secret that spec.kubeConfig.secretRef
+                        of Kustomizations and HelmReleases names.
+                      properties:
+                        clusterRole:
+                          description: ClusterRole is the role of the hub in the new
+                            cluster. The default is cluster-admin.
+                          maxLength: 253
+                          type: string
+                        namespace:
+                          description: Namespace of the Secret.
+                          maxLength: 63
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        secretName:
+                          description: SecretName is the name of the Secret.
+                          maxLength: 253
+                          pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                          type: string
+                      required:
+                      - namespace
+                      - secretName
+                      type: object
+                    hook:
+                      description: Hook is an endpoint that registers and detaches
+                        the cluster. It gets no credentials.
+                      properties:
+                        secretRef:
+                          description: |-
+                            SecretRef names a Secret in the namespace of the plan. All entries are optional: key signs
+                            the body (header Refloat-Signature: t=<unix time>,v1=<HMAC-SHA256 of "<t>.<body>" in hex>),
+                            token is sent as bearer token, and ca.crt is the CA of the endpoint.
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        timeout:
+                          description: Timeout of the request with all retries. The
+                            default is 30s.
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be longer than 0s and at most 1h
+                            rule: duration(self) > duration('0s') && duration(self)
+                              <= duration('1h')
+                        url:
+                          description: URL of the endpoint, without user and password.
+                            Put credentials into the Secret.
+                          maxLength: 2048
+                          minLength: 1
+                          pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
+                          type: string
+                      required:
+                      - url
+                      type: object
+                      x-kubernetes-validations:
+                      - message: a hook with a secretRef requires an https URL, which
+                          protects the token
+                        rule: '!has(self.secretRef) || self.url.startsWith(''https://'')'
+                    kubeConfig:
+                      description: KubeConfig is the access to the hub. Refloat never
+                        uses its own rights there.
+                      properties:
+                        secretRef:
+                          description: |-
+                            SecretRef names a Secret in the namespace of the plan, with the kubeconfig in the key value, as
+                            in Cluster API. The kubeconfig must be self-contained: it includes the CA of the API server,
+                            and uses no exec plugin, no files and no proxy.
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
+                      required:
+                      - secretRef
+                      type: object
+                    name:
+                      description: Name of the hub, for status and reports.
+                      maxLength: 40
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                    ocm:
+                      description: OCM is the ManagedCluster in Open Cluster Management
+                        or Red Hat ACM.
+                      properties:
+                        import:
+                          description: |-
+                            Import is Auto (the default: ACM installs its agent with a kubeconfig from Refloat) or None
+                            (Git or another tool installs the agent).
+                          enum:
+                          - Auto
+                          - None
+                          type: string
+                        labels:
+                          additionalProperties:
+                            type: string
+                          description: |-
+                            Labels to set on the ManagedCluster. Its other labels stay. The label
+                            cluster.open-cluster-management.io/clusterset selects its ManagedClusterSet.
+                          maxProperties: 64
+                          type: object
+                        name:
+                          description: Name of the ManagedCluster. The default is
+                            the name of the cluster.
+                          maxLength: 63
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                      type: object
+                    timeout:
+                      description: |-
+                        Timeout is how long a run tries to register the cluster. Then it continues with a warning.
+                        The default is 10m.
+                      type: string
+                      x-kubernetes-validations:
+                      - message: must be longer than 0s and at most 1h
+                        rule: duration(self) > duration('0s') && duration(self) <=
+                          duration('1h')
+                  required:
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: set exactly one of argoCD, flux, ocm and hook
+                    rule: '[has(self.argoCD), has(self.flux), has(self.ocm), has(self.hook)].exists_one(x,
+                      x)'
+                  - message: argoCD, flux and ocm require kubeConfig, also if the
+                      hub is the management cluster; a hook does not use it
+                    rule: has(self.kubeConfig) != has(self.hook)
+                  - message: announce requires a hook
+                    rule: '!has(self.announce) || !self.announce || has(self.hook)'
+                maxItems: 8
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+              keptSecrets:
+                description: |-
+                  KeptSecrets are Secrets that controllers create in the cluster, such as certificates, generated
+                  passwords or Terraform state. Refloat saves them beside the recovery points, and gives them to
+                  the next cluster before it applies the workloads. A drill gets none.
+                items:
+                  description: KeptSecret names a Secret of the workload cluster.
+                  properties:
+                    name:
+                      description: Name of the Secret.
+                      maxLength: 253
+                      pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                      type: string
+                    namespace:
+                      description: Namespace of the Secret. Refloat creates it if
+                        it does not exist.
+                      maxLength: 63
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                  required:
+                  - name
+                  - namespace
+                  type: object
+                maxItems: 128
+                type: array
+                x-kubernetes-list-type: atomic
+              knownKinds:
+                description: |-
+                  KnownKinds are custom resources whose CustomResourceDefinitions are not in the repository,
+                  because an operator or the distribution installs them.
+                items:
+                  description: KnownKind is a custom resource whose CustomResourceDefinition
+                    is not in the repository.
+                  properties:
+                    clusterScoped:
+                      description: ClusterScoped is true if objects of this kind have
+                        no namespace.
+                      type: boolean
+                    group:
+                      description: Group of the kind, such as cert-manager.io.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    kind:
+                      description: Kind of the custom resource, such as Certificate.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                  required:
+                  - group
+                  - kind
+                  type: object
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: atomic
+              mirrors:
+                description: |-
+                  Mirrors replace addresses of Helm charts, OCI artifacts and other Git repositories in the
+                  manifests, even if these can be reached. If several mirrors match, the longest match wins. For
+                  copies of the plan's own repository, use source.mirrors.
+                items:
+                  description: Mirror replaces an address in the manifests.
+                  properties:
+                    from:
+                      description: |-
+                        From is the address to replace, or its beginning up to a slash: oci://quay.io matches the
+                        whole registry. Write ssh addresses without the user.
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: must be an https, http, oci or ssh address without
+                          credentials
+                        rule: self.matches('^(https?|oci|ssh)://[^/?#@]+(/[^?#@]*)?$')
+                    secretRef:
+                      description: |-
+                        SecretRef names a Secret in the namespace of the plan with username and password,
+                        .dockerconfigjson or bearerToken, and ca.crt for a private CA. Credentials in the manifests
+                        are never sent to a mirror.
+                      properties:
+                        name:
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    to:
+                      description: |-
+                        To is the address to use instead. http is allowed only for loopback addresses. Refloat
+                        connects to an OCI registry on a loopback address without TLS.
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: must be an https or oci address without credentials,
+                          or http on this machine
+                        rule: self.matches('^(https|oci)://[^/?#@]+(/[^?#@]*)?$')
+                          || self.matches('^http://(127[.][0-9.]+|localhost|[[]::1[]])(:[0-9]+)?(/[^?#@]*)?$')
+                  required:
+                  - from
+                  - to
+                  type: object
+                  x-kubernetes-validations:
+                  - message: the mirror of an OCI registry must also be an oci address
+                    rule: '!self.from.startsWith(''oci://'') || self.to.startsWith(''oci://'')'
+                  - message: the mirror of Git repositories cannot be an OCI registry
+                    rule: '!self.from.startsWith(''ssh://'') || !self.to.startsWith(''oci://'')'
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
+              objective:
+                description: Objective sets the recovery objectives of the cluster
+                  (RTO and RPO).
+                properties:
+                  recoveryPoint:
+                    description: |-
+                      RecoveryPoint is the recovery point objective (RPO): the longest time whose writes may be lost. It counts
+                      from the restored backup until writes stopped, and needs spec.data. A run that would lose more does not
+                      delete a cluster that answers. After a failure, it succeeds with the condition ObjectiveMet False.
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be longer than 0s and at most 8760h
+                      rule: duration(self) > duration('0s') && duration(self) <= duration('8760h')
+                  recoveryTime:
+                    description: |-
+                      RecoveryTime is the recovery time objective (RTO). It counts from the start of the run until
+                      the cluster is verified and, in a failover, until every switch hook has answered. A run that
+                      takes longer still succeeds, with the condition ObjectiveMet False.
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be longer than 0s and at most 168h
+                      rule: duration(self) > duration('0s') && duration(self) <= duration('168h')
+                type: object
+              runHistoryLimit:
+                default: 100
+                description: |-
+                  RunHistoryLimit is the number of finished runs to keep for each operation, with their
+                  reports. All runs and reports of a plan together take at most 1 MiB. Refloat deletes older
+                  runs when a run ends. It keeps runs of the last 24 hours and runs that later runs need, such
+                  as the one that created the cluster.
+                format: int32
+                maximum: 10000
+                minimum: 1
+                type: integer
+              source:
+                description: Source is the Git repository with the Cluster API manifests
+                  and the workloads of the cluster.
+                properties:
+                  fallback:
+                    description: |-
+                      Fallback is for rebuilds and failovers of schedules and policies. With LastVerified, the default, they use
+                      the last verified recovery point if the commit cannot be fetched, does not render or has blockers. With
+                      Never, they do not, and a teardown never compares the cluster with a point.
+                    enum:
+                    - LastVerified
+                    - Never
+                    type: string
+                  mirrors:
+                    description: |-
+                      Mirrors are copies of the repository. Refloat tries them in order, but only if it cannot read
+                      url.
+                    items:
+                      description: GitMirror is a copy of the repository at another
+                        address.
+                      properties:
+                        secretRef:
+                          description: |-
+                            SecretRef names a Secret with the credentials of the mirror, in the same format as for the
+                            repository. The credentials of the repository are never sent to a mirror.
+                          properties:
+                            name:
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        url:
+                          description: URL of the mirror (https, http, ssh, file or
+                            user@host:path), without credentials.
+                          maxLength: 2048
+                          minLength: 1
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be an https, http, ssh or file URL, or user@host:path
+                            rule: self.matches('^(https?|ssh|file)://') || self.matches('^[A-Za-z0-9_.-]+@[A-Za-z0-9_.-]+:')
+                          - message: must not contain a user, password or token; use
+                              secretRef
+                            rule: '!self.matches(''^(https?|file)://[^/?#]*@'')'
+                          - message: must not contain credentials other than a user
+                              name; use secretRef
+                            rule: '!self.matches(''^ssh://[^/?#]*@'') || self.matches(''^ssh://[A-Za-z0-9_.-]+@[^/?#@]*(/|$)'')'
+                      required:
+                      - url
+                      type: object
+                    maxItems: 8
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  promotedFrom:
+                    description: |-
+                      PromotedFrom takes commits from another plan: refloat cluster promote sets ref.commit to a commit that
+                      its cluster was verified at. Runs read only ref.commit, so they do not depend on that plan.
+                    properties:
+                      allowSimulated:
+                        description: AllowSimulated also accepts clusters that ran
+                          no containers, such as those of the sandbox.
+                        type: boolean
+                      plan:
+                        description: Plan names the plan in the same namespace whose
+                          cluster must have been verified at the commit.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      point:
+                        description: |-
+                          Point names the recovery point of that plan that proves ref.commit. refloat cluster promote sets it, and the
+                          controller checks it in the store.
+                        maxLength: 25
+                        type: string
+                      verifiedFor:
+                        description: |-
+                          VerifiedFor is how long verified clusters of that plan must have run the commit, in total. A
+                          failure at the commit restarts the time. By default, one verification is enough.
+                        type: string
+                        x-kubernetes-validations:
+                        - message: must be at least 0s and at most 2160h
+                          rule: duration(self) >= duration('0s') && duration(self)
+                            <= duration('2160h')
+                    required:
+                    - plan
+                    type: object
+                  ref:
+                    description: Ref is the revision to read. The default is the default
+                      branch.
+                    properties:
+                      branch:
+                        description: Branch to read.
+                        maxLength: 255
+                        minLength: 1
+                        type: string
+                      commit:
+                        description: Commit is the full hash of a commit.
+                        pattern: ^[0-9a-f]{40}([0-9a-f]{24})?$
+                        type: string
+                      semver:
+                        description: |-
+                          SemVer is a version range such as 1.x or ">=1.2.0 <2.0.0". Refloat reads the tag with the
+                          highest matching version. Pre-releases match only if the range names one.
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      tag:
+                        description: Tag to read.
+                        maxLength: 255
+                        minLength: 1
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - message: set at most one of branch, tag, semver and commit
+                      rule: '[has(self.branch), has(self.tag), has(self.semver), has(self.commit)].filter(x,
+                        x).size() <= 1'
+                  secretRef:
+                    description: |-
+                      SecretRef names a Secret in the namespace of the plan. For https it has username and
+                      password, or bearerToken, and caFile for a private CA. For ssh it has identity and
+                      known_hosts.
+                    properties:
+                      name:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  submodules:
+                    description: |-
+                      Submodules includes the submodules of the repository. The credentials of secretRef are used
+                      only for submodules on the same host.
+                    type: boolean
+                  url:
+                    description: URL of the repository (https, http, ssh, file or
+                      user@host:path), without credentials.
+                    maxLength: 2048
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be an https, http, ssh or file URL, or user@host:path
+                      rule: self.matches('^(https?|ssh|file)://') || self.matches('^[A-Za-z0-9_.-]+@[A-Za-z0-9_.-]+:')
+                    - message: must not contain a user, password or token; use secretRef
+                      rule: '!self.matches(''^(https?|file)://[^/?#]*@'')'
+                    - message: must not contain credentials other than a user name;
+                        use secretRef
+                      rule: '!self.matches(''^ssh://[^/?#]*@'') || self.matches(''^ssh://[A-Za-z0-9_.-]+@[^/?#@]*(/|$)'')'
+                  verify:
+                    description: Verify requires signed commits or tags.
+                    properties:
+                      mode:
+                        default: Commit
+                        description: Mode is Commit, Tag (an annotated tag) or TagAndCommit.
+                        enum:
+                        - Commit
+                        - Tag
+                        - TagAndCommit
+                        type: string
+                      secretRef:
+                        description: |-
+                          SecretRef names a Secret in the namespace of the plan with the trusted keys. Each entry is an
+                          armored OpenPGP public key, or SSH public keys or allowed signers, one per line.
+                        properties:
+                          name:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                        required:
+                        - name
+                        type: object
+                    required:
+                    - secretRef
+                    type: object
+                required:
+                - url
+                type: object
+                x-kubernetes-validations:
+                - message: verify modes Tag and TagAndCommit need ref.tag or ref.semver
+                  rule: '!has(self.verify) || self.verify.mode == ''Commit'' || (has(self.ref)
+                    && (has(self.ref.tag) || has(self.ref.semver)))'
+                - message: with promotedFrom, ref can only be a commit
+                  rule: '!has(self.promotedFrom) || !has(self.ref) || !(has(self.ref.branch)
+                    || has(self.ref.tag) || has(self.ref.semver))'
+                - message: with promotedFrom, this change would leave no commit to
+                    rebuild from; set ref.commit to the commit that the cluster runs
+                  rule: '!has(self.promotedFrom) || has(self.ref) && has(self.ref.commit)
+                    || has(oldSelf.promotedFrom) && !(has(oldSelf.ref) && has(oldSelf.ref.commit))'
+              state:
+                description: State lists the directories of the repository with the
+                  workloads of the cluster.
+                items:
+                  description: |-
+                    StatePath is one directory of the repository with plain YAML, a kustomization, a Helm chart, or
+                    Flux or Argo CD objects.
+                  properties:
+                    namespace:
+                      description: |-
+                        Namespace for objects that do not set one, and for the release of a chart. Refloat creates it
+                        if the manifests do not.
+                      maxLength: 63
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                    path:
+                      description: Path of the directory in the repository.
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                    valuesFiles:
+                      description: ValuesFiles override the values of a chart, in
+                        order. They are relative to the root of the repository.
+                      items:
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                      maxItems: 16
+                      type: array
+                      x-kubernetes-list-type: atomic
+                  required:
+                  - path
+                  type: object
+                maxItems: 64
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: atomic
+              teardown:
+                default: {}
+                description: Teardown sets whether runs may delete the cluster, and
+                  what they do before that.
+                properties:
+                  drain:
+                    description: |-
+                      Drain sets how Refloat deletes load balancers, volumes and other external resources before it
+                      deletes the cluster. Drills drain their clusters, too.
+                    properties:
+                      policy:
+                        default: Drain
+                        description: |-
+                          Policy is Drain (delete load balancers, volumes and other external resources first) or Skip
+                          (delete the cluster immediately; external resources may be left over).
+                        enum:
+                        - Drain
+                        - Skip
+                        type: string
+                      timeout:
+                        default: 5m
+                        description: |-
+                          Timeout of the drain. Then Refloat deletes the Cluster anyway, and lists the external
+                          resources that are left in the status of the run.
+                        type: string
+                        x-kubernetes-validations:
+                        - message: must be longer than 0s and at most 24h
+                          rule: duration(self) > duration('0s') && duration(self)
+                            <= duration('24h')
+                    type: object
+                  loss:
+                    default: {}
+                    description: |-
+                      Loss sets what happens if the cluster has objects or data that are neither in the repository
+                      nor in a backup.
+                    properties:
+                      disposableData:
+                        description: |-
+                          DisposableData is the reason why the data of all volumes may be lost. To allow this for
+                          single objects, claims or namespaces, annotate them with refloat.dev/disposable.
+                        maxLength: 1024
+                        minLength: 1
+                        type: string
+                      policy:
+                        default: Refuse
+                        description: |-
+                          Policy is Refuse (fail before anything is deleted, unless every loss has a waiver) or Warn (list the
+                          losses in the report and continue).
+                        enum:
+                        - Refuse
+                        - Warn
+                        type: string
+                      unreachable:
+                        default: Refuse
+                        description: |-
+                          Unreachable applies to clusters that do not answer, unless policy is Warn. It is Refuse, or
+                          AllowRebuild (a Rebuild may delete a cluster that has not answered for a minute).
+                        enum:
+                        - Refuse
+                        - AllowRebuild
+                        type: string
+                      waivers:
+                        description: |-
+                          Waivers list what may be lost with the cluster, and leftovers of earlier clusters that no
+                          longer block a rebuild.
+                        items:
+                          description: LossWaiver accepts the loss of objects, or
+                            one leftover, until a given time.
+                          properties:
+                            leftover:
+                              description: |-
+                                Leftover is the ID of an external resource that an earlier cluster left, as in
+                                status.previous.drain.left of a run. It no longer blocks a rebuild or a drill.
+                              maxLength: 512
+                              minLength: 1
+                              type: string
+                            object:
+                              description: |-
+                                Object selects objects that may be lost. To waive data, set the kind: PersistentVolumeClaim
+                                or PersistentVolume for volumes, Deployment or StatefulSet for data that their pods keep on
+                                nodes, and the kind of the custom resource for a database or another external resource.
+                              properties:
+                                group:
+                                  description: Group of the kind. Empty matches every
+                                    group.
+                                  maxLength: 253
+                                  type: string
+                                kind:
+                                  description: Kind of the objects, such as Deployment.
+                                  maxLength: 63
+                                  minLength: 1
+                                  type: string
+                                name:
+                                  description: Name of the objects. It can contain
+                                    the wildcards * and ?.
+                                  maxLength: 253
+                                  minLength: 1
+                                  pattern: ^[-A-Za-z0-9.:*?]+$
+                                  type: string
+                                namespace:
+                                  description: Namespace of the objects. It can contain
+                                    the wildcards * and ?.
+                                  maxLength: 63
+                                  minLength: 1
+                                  pattern: ^[-a-z0-9*?]+$
+                                  type: string
+                              type: object
+                              x-kubernetes-validations:
+                              - message: set at least one of kind, namespace and name
+                                rule: has(self.kind) || has(self.namespace) || has(self.name)
+                            reason:
+                              description: Reason for the waiver, for other users
+                                and reports.
+                              maxLength: 1024
+                              minLength: 1
+                              type: string
+                            until:
+                              description: Until is when the waiver expires.
+                              format: date-time
+                              type: string
+                          required:
+                          - reason
+                          - until
+                          type: object
+                          x-kubernetes-validations:
+                          - message: set either object or leftover
+                            rule: has(self.object) != has(self.leftover)
+                        maxItems: 128
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                  policy:
+                    default: Allowed
+                    description: |-
+                      Policy is Allowed, NeedsApproval (a second user must approve each run that deletes the
+                      cluster) or Forbidden. Drills are always allowed.
+                    enum:
+                    - Allowed
+                    - NeedsApproval
+                    - Forbidden
+                    type: string
+                  serviceAccounts:
+                    description: |-
+                      ServiceAccounts that may request and approve runs that need approval, as NAMESPACE/NAME.
+                      Other service accounts may not, because several users can act as the same account.
+                    items:
+                      maxLength: 317
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?/[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: set
+                  timeout:
+                    default: 30m
+                    description: Timeout from the deletion of the Cluster until all
+                      of its objects are gone.
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be longer than 0s and at most 168h
+                      rule: duration(self) > duration('0s') && duration(self) <= duration('168h')
+                type: object
+              verify:
+                description: Verify configures the comparison of the new cluster with
+                  the repository.
+                properties:
+                  attestation:
+                    description: Attestation signs the final report of each run, so
+                      that others can check it with the public key.
+                    properties:
+                      secretRef:
+                        description: |-
+                          SecretRef names a Secret in the namespace of the plan. Its key.pem is an unencrypted private
+                          key in PEM (PKCS #8): Ed25519 or ECDSA P-256.
+                        properties:
+                          name:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                        required:
+                        - name
+                        type: object
+                    required:
+                    - secretRef
+                    type: object
+                  checks:
+                    description: |-
+                      Checks are tests of your own. They run in order when the cluster matches the repository, and the run fails if
+                      one does. They count towards the recovery time.
+                    items:
+                      description: 'Check is a test of a new cluster: a Job, or an
+                        HTTP GET request that must be answered with 2xx.'
+                      properties:
+                        job:
+                          description: Job runs in the new cluster, and must complete.
+                          properties:
+                            fromCronJob:
+                              description: FromCronJob is the name of the CronJob.
+                              maxLength: 52
+                              pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                              type: string
+                            namespace:
+                              description: Namespace of the CronJob.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                          required:
+                          - fromCronJob
+                          - namespace
+                          type: object
+                        name:
+                          description: Name of the check, for status and reports.
+                          maxLength: 40
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        service:
+                          description: Service is reached through the API server of
+                            the new cluster, so it needs no address outside.
+                          properties:
+                            name:
+                              description: Name of the Service.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                            namespace:
+                              description: Namespace of the Service.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                            path:
+                              description: Path of the request. The default is /.
+                              maxLength: 1024
+                              pattern: ^/[-A-Za-z0-9._~/]*$
+                              type: string
+                              x-kubernetes-validations:
+                              - message: must not contain two dots in a row
+                                rule: '!self.contains(''..'')'
+                            port:
+                              description: Port of the Service.
+                              format: int32
+                              maximum: 65535
+                              minimum: 1
+                              type: integer
+                          required:
+                          - name
+                          - namespace
+                          - port
+                          type: object
+                        timeout:
+                          description: Timeout of the check. A request is repeated
+                            until then. The default is 2m.
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be longer than 0s and at most 1h
+                            rule: duration(self) > duration('0s') && duration(self)
+                              <= duration('1h')
+                        url:
+                          description: |-
+                            URL is requested by the controller. It must contain ${CLUSTER_NAME}, because otherwise a drill would
+                            test the live cluster.
+                          maxLength: 2048
+                          pattern: ^https?://[^\s@/?#\\]+([/?#][^\s]*)?$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must contain ${CLUSTER_NAME}, because otherwise
+                              a drill would test the live cluster
+                            rule: self.contains('${CLUSTER_NAME}')
+                      required:
+                      - name
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set one of job, service and url
+                        rule: '[has(self.job), has(self.service), has(self.url)].filter(x,
+                          x).size() == 1'
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                  stableFor:
+                    description: |-
+                      StableFor is how long all objects must stay healthy before the cluster is verified. The time
+                      restarts when an object becomes unhealthy. It counts towards the recovery time.
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be at least 0s and at most 1h
+                      rule: duration(self) >= duration('0s') && duration(self) <=
+                        duration('1h')
+                  thorough:
+                    description: |-
+                      Thorough compares every object by a server-side dry run. By default, Refloat does so only
+                      when the values and the field ownership do not prove that an object matches.
+                    type: boolean
+                type: object
+              waves:
+                default: {}
+                description: Waves limits how the workloads are applied.
+                properties:
+                  optional:
+                    description: |-
+                      Optional selects objects that may fail. The report lists their failures. They block only
+                      objects that cannot exist without them, such as the objects in an optional Namespace.
+                    items:
+                      description: ObjectPattern selects objects. An unset field matches
+                        everything.
+                      properties:
+                        group:
+                          description: Group of the kind. Empty matches every group.
+                          maxLength: 253
+                          type: string
+                        kind:
+                          description: Kind of the objects, such as Deployment.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                        name:
+                          description: Name of the objects. It can contain the wildcards
+                            * and ?.
+                          maxLength: 253
+                          minLength: 1
+                          pattern: ^[-A-Za-z0-9.:*?]+$
+                          type: string
+                        namespace:
+                          description: Namespace of the objects. It can contain the
+                            wildcards * and ?.
+                          maxLength: 63
+                          minLength: 1
+                          pattern: ^[-a-z0-9*?]+$
+                          type: string
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set at least one of kind, namespace and name
+                        rule: has(self.kind) || has(self.namespace) || has(self.name)
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  timeout:
+                    default: 10m
+                    description: Timeout for one object to become ready after it is
+                      applied.
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be longer than 0s and at most 168h
+                      rule: duration(self) > duration('0s') && duration(self) <= duration('168h')
+                type: object
+            required:
+            - cluster
+            - source
+            - state
+            type: object
+            x-kubernetes-validations:
+            - message: the compromised cluster is kept, so cluster.name must change
+                when compromisedSince is set, and then stay; use refloat rebuild --compromised
+              rule: '!has(self.compromisedSince) || has(oldSelf.compromisedSince)
+                == (self.cluster.name == oldSelf.cluster.name)'
+            - message: the compromised cluster is kept as evidence, so cluster.name
+                cannot change until refloat cluster release has removed compromisedSince
+              rule: '!has(oldSelf.compromisedSince) || self.cluster.name == oldSelf.cluster.name'
+            - message: compromisedSince requires a cluster.nameInGit that differs
+                from cluster.name
+              rule: '!has(self.compromisedSince) || has(self.cluster.nameInGit) &&
+                self.cluster.nameInGit != self.cluster.name'
+            - message: the last backup is a part of the drain, so spec.data cannot
+                be used with teardown.drain.policy Skip
+              rule: '!has(self.data) || !has(self.teardown) || !has(self.teardown.drain)
+                || !has(self.teardown.drain.policy) || self.teardown.drain.policy
+                != ''Skip'''
+            - message: objective.recoveryPoint is measured when a run restores data,
+                so it needs spec.data
+              rule: has(self.data) || !has(self.objective) || !has(self.objective.recoveryPoint)
+          status:
+            description: RecoveryPlanStatus is the observed state of a plan.
+            properties:
+              active:
+                description: Active is the plan whose cluster is active. It is set
+                  after the first failover.
+                properties:
+                  cluster:
+                    description: Cluster is the name of the active cluster.
+                    maxLength: 63
+                    minLength: 1
+                    type: string
+                  epoch:
+                    description: Epoch increases with each failover, before a cluster
+                      is touched. A cluster with a lower epoch is not active.
+                    format: int64
+                    type: integer
+                  plan:
+                    description: Plan is the plan of the active cluster.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  run:
+                    description: Run is the name of that failover.
+                    maxLength: 253
+                    type: string
+                  since:
+                    description: Since is when the last failover ended.
+                    format: date-time
+                    type: string
+                  uid:
+                    description: UID of the Cluster when it became active.
+                    type: string
+                required:
+                - cluster
+                - epoch
+                - plan
+                type: object
+              conditions:
+                items:
+                  description: Condition contains details for one aspect of the current
+                    state of this API Resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        lastTransitionTime is the last time the condition transitioned from one status to another.
+                        This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        message is a human readable message indicating details about the transition.
+                        This may be an empty string.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        observedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: |-
+                        reason contains a programmatic identifier indicating the reason for the condition's last transition.
+                        Producers of specific condition types may define expected values and meanings for this field,
+                        and whether the values are considered a guaranteed API.
+                        The value should be a CamelCase string.
+                        This field may not be empty.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: status of the condition, one of True, False, Unknown.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: type of condition in CamelCase or in foo.example.com/CamelCase.
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              failedCommit:
+                description: |-
+                  FailedCommit is the last commit that a rebuild or drill failed with. It is removed when a
+                  later run succeeds with the same commit.
+                properties:
+                  clusterUID:
+                    description: ClusterUID is the UID of the Cluster that the run
+                      created.
+                    type: string
+                  commit:
+                    maxLength: 64
+                    type: string
+                  digest:
+                    description: Digest identifies the manifests of the commit. Another
+                      commit can have the same.
+                    maxLength: 129
+                    type: string
+                  finishedAt:
+                    format: date-time
+                    type: string
+                  message:
+                    description: Message of the failure.
+                    maxLength: 1024
+                    type: string
+                  run:
+                    description: Run that failed.
+                    maxLength: 253
+                    type: string
+                required:
+                - commit
+                - finishedAt
+                - message
+                - run
+                type: object
+              infrastructure:
+                description: |-
+                  Infrastructure is the kind and group of the infrastructure object of the cluster. It
+                  identifies the provider.
+                maxLength: 317
+                type: string
+              lastDrill:
+                description: LastDrill is the last rebuild or drill that succeeded.
+                properties:
+                  finishedAt:
+                    format: date-time
+                    type: string
+                  lostWrites:
+                    description: LostWrites is status.data.loss of the run, or "unknown".
+                      It is empty if the run restored no data.
+                    type: string
+                  name:
+                    type: string
+                  operation:
+                    description: Operation is what a run does.
+                    enum:
+                    - Rebuild
+                    - Teardown
+                    - Drill
+                    - Failover
+                    - Failback
+                    type: string
+                  outcome:
+                    description: Outcome of a drill.
+                    enum:
+                    - Succeeded
+                    - Missed
+                    - Failed
+                    - Interrupted
+                    type: string
+                  point:
+                    description: Point is the recovery point that the run used instead
+                      of Git.
+                    maxLength: 25
+                    type: string
+                  recoveryTime:
+                    description: RecoveryTime of a rebuild or drill. It is empty for
+                      other operations.
+                    type: string
+                  result:
+                    description: Result is the result of a finished run.
+                    type: string
+                  uid:
+                    description: UID of the run, because names can be reused.
+                    type: string
+                required:
+                - finishedAt
+                - name
+                - operation
+                - result
+                type: object
+              lastRun:
+                description: LastRun is the run that finished last.
+                properties:
+                  finishedAt:
+                    format: date-time
+                    type: string
+                  lostWrites:
+                    description: LostWrites is status.data.loss of the run, or "unknown".
+                      It is empty if the run restored no data.
+                    type: string
+                  name:
+                    type: string
+                  operation:
+                    description: Operation is what a run does.
+                    enum:
+                    - Rebuild
+                    - Teardown
+                    - Drill
+                    - Failover
+                    - Failback
+                    type: string
+                  outcome:
+                    description: Outcome of a drill.
+                    enum:
+                    - Succeeded
+                    - Missed
+                    - Failed
+                    - Interrupted
+                    type: string
+                  point:
+                    description: Point is the recovery point that the run used instead
+                      of Git.
+                    maxLength: 25
+                    type: string
+                  recoveryTime:
+                    description: RecoveryTime of a rebuild or drill. It is empty for
+                      other operations.
+                    type: string
+                  result:
+                    description: Result is the result of a finished run.
+                    type: string
+                  uid:
+                    description: UID of the run, because names can be reused.
+                    type: string
+                required:
+                - finishedAt
+                - name
+                - operation
+                - result
+                type: object
+              ledger:
+                description: |-
+                  Ledger lists the load balancers, volumes and other external resources of the cluster when it
+                  was last read. They may be left over if the cluster dies.
+                properties:
+                  clusterUID:
+                    description: ClusterUID is the UID of the Cluster that has the
+                      resources.
+                    type: string
+                  count:
+                    description: Count is the total number of external resources.
+                    format: int32
+                    type: integer
+                  resources:
+                    description: Resources lists the first of them.
+                    items:
+                      description: Leftover is an external resource that may remain
+                        after its cluster is deleted.
+                      properties:
+                        id:
+                          description: ID of the resource outside of the cluster,
+                            such as an IP address or a volume handle.
+                          maxLength: 512
+                          type: string
+                        kept:
+                          description: Kept is true if the resource stays on purpose,
+                            by the policy of its object.
+                          type: boolean
+                        kind:
+                          description: Kind is LoadBalancer, Volume, DNSName, Machine,
+                            Device, CloudResource or Cluster.
+                          type: string
+                        object:
+                          description: Object in the cluster that the resource belongs
+                            to.
+                          maxLength: 512
+                          type: string
+                        why:
+                          description: Why the resource may be left over.
+                          maxLength: 256
+                          type: string
+                      required:
+                      - id
+                      - kind
+                      - object
+                      type: object
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  seenAt:
+                    description: SeenAt is when Refloat last read the list from the
+                      cluster.
+                    format: date-time
+                    type: string
+                required:
+                - clusterUID
+                - count
+                - seenAt
+                type: object
+              observedGeneration:
+                format: int64
+                type: integer
+              points:
+                description: Points are the newest recovery points in the store, the
+                  newest first. Runs can also use older ones.
+                items:
+                  description: RecoveryPoint is a stored copy of the commits, charts
+                    and artifacts that a cluster was made from.
+                  properties:
+                    commit:
+                      maxLength: 64
+                      type: string
+                    data:
+                      description: |-
+                        Data is BackedUp if the point records a last backup, Outdated if it records that writes went on after one,
+                        and Restored if the verified cluster got data.
+                      enum:
+                      - BackedUp
+                      - Outdated
+                      - Restored
+                      type: string
+                    deletedAt:
+                      description: DeletedAt is when a run deleted the cluster that
+                        was verified, if the plan knows that.
+                      format: date-time
+                      type: string
+                    failedIn:
+                      description: FailedIn is a later run that failed at the same
+                        commit.
+                      maxLength: 253
+                      type: string
+                    name:
+                      maxLength: 25
+                      type: string
+                    operation:
+                      description: Operation of that run, if it verified the point.
+                      enum:
+                      - Rebuild
+                      - Teardown
+                      - Drill
+                      - Failover
+                      - Failback
+                      type: string
+                    problem:
+                      description: Problem is why the point cannot be used. Only its
+                        name is known then.
+                      maxLength: 1024
+                      type: string
+                    run:
+                      description: Run that stored the point.
+                      maxLength: 253
+                      type: string
+                    simulated:
+                      description: Simulated is true if the cluster ran no containers.
+                      type: boolean
+                    suspect:
+                      description: Suspect is true if the point was stored during
+                        an attack, so that it may have the attacker's commit.
+                      type: boolean
+                    time:
+                      description: Time is when the cluster was verified, or when
+                        the run started that stored a point without that.
+                      format: date-time
+                      type: string
+                    verified:
+                      description: |-
+                        Verified is true if a cluster was made from the point and matched it. Otherwise the point was stored
+                        before a deletion, and has only passed the preflight.
+                      type: boolean
+                  required:
+                  - name
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-type: atomic
+              rebuilt:
+                description: Rebuilt is the cluster that a Rebuild of the plan last
+                  created and verified.
+                properties:
+                  at:
+                    description: At is when the cluster was verified.
+                    format: date-time
+                    type: string
+                  clusterUID:
+                    description: ClusterUID is the UID of the Cluster object.
+                    type: string
+                  commit:
+                    description: Commit that the cluster was created from.
+                    maxLength: 64
+                    type: string
+                  digest:
+                    description: Digest of the rendered manifests of the commit.
+                    maxLength: 256
+                    type: string
+                  planGeneration:
+                    description: PlanGeneration is the generation of the plan that
+                      the run used.
+                    format: int64
+                    type: integer
+                  point:
+                    description: Point is the recovery point that the cluster was
+                      created from instead of Git.
+                    maxLength: 25
+                    type: string
+                  run:
+                    description: Run that created the cluster.
+                    maxLength: 253
+                    type: string
+                  scheduled:
+                    description: Scheduled is true if a schedule created the run.
+                    type: boolean
+                required:
+                - at
+                - clusterUID
+                - commit
+                - planGeneration
+                - run
+                type: object
+              recoverability:
+                description: Recoverability is the result of the last evaluation.
+                properties:
+                  asked:
+                    description: Asked is the value of the annotation refloat.dev/evaluate
+                      that was answered last.
+                    maxLength: 64
+                    type: string
+                  blockers:
+                    description: Blockers lists blockers first, then warnings.
+                    items:
+                      description: RecoverabilityBlocker is a finding that blocks
+                        a rebuild or puts it at risk.
+                      properties:
+                        check:
+                          description: Check that found it, as one CamelCase word.
+                          maxLength: 63
+                          type: string
+                        message:
+                          description: Message is the problem and how to fix it.
+                          maxLength: 1024
+                          type: string
+                        severity:
+                          description: BlockerSeverity is the severity of a finding.
+                          enum:
+                          - Blocker
+                          - Warning
+                          type: string
+                      required:
+                      - check
+                      - message
+                      - severity
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  commit:
+                    description: Commit that was rendered. It is empty if none could
+                      be rendered.
+                    maxLength: 64
+                    type: string
+                  deletes:
+                    description: |-
+                      Deletes names the objects on the management cluster that a teardown would delete. It is empty
+                      if there is no cluster, or if not all of them provably belong to the plan.
+                    items:
+                      maxLength: 400
+                      type: string
+                    maxItems: 24
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  dns:
+                    description: DNS is what external-dns publishes for the cluster.
+                      The evaluations of other plans read it.
+                    properties:
+                      names:
+                        description: Names are the first ones in alphabetical order.
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      owners:
+                        description: Owners has the values of --txt-owner-id.
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - names
+                    - owners
+                    type: object
+                  evaluatedAt:
+                    description: EvaluatedAt is when the plan was last evaluated.
+                    format: date-time
+                    type: string
+                  expiries:
+                    description: |-
+                      Expiries are the dates at which certificates, keys and sources stop working, the earliest
+                      first.
+                    items:
+                      description: Expiry is a date at which something that the cluster
+                        needs stops working.
+                      properties:
+                        at:
+                          description: At is when it expires.
+                          format: date-time
+                          type: string
+                        blocks:
+                          description: Blocks is true if a rebuild fails after that
+                            time.
+                          type: boolean
+                        subject:
+                          description: Subject names what expires.
+                          maxLength: 256
+                          type: string
+                      required:
+                      - at
+                      - subject
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  history:
+                    description: |-
+                      History lists the evaluations that changed the result, the oldest first. Unknown results are
+                      left out.
+                    items:
+                      description: RecoverabilityChange is an evaluation with another
+                        result than the one before it.
+                      properties:
+                        at:
+                          description: At is the time of the evaluation.
+                          format: date-time
+                          type: string
+                        check:
+                          description: Check that found the first blocker, or Expiry
+                            if the cluster could be rebuilt until a date.
+                          maxLength: 63
+                          type: string
+                        commit:
+                          description: Commit that was evaluated. It is empty if none
+                            could be rendered.
+                          maxLength: 64
+                          type: string
+                        message:
+                          description: Message is the start of the first blocker,
+                            or the date and what expires then.
+                          maxLength: 320
+                          type: string
+                        recoverable:
+                          description: Recoverable is true if the cluster could be
+                            rebuilt.
+                          type: boolean
+                      required:
+                      - at
+                      - recoverable
+                      type: object
+                    maxItems: 20
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  more:
+                    description: More is the number of further findings that are not
+                      listed.
+                    format: int32
+                    type: integer
+                  nextAt:
+                    description: |-
+                      NextAt is when the next evaluation is due. It is unset if the plan is evaluated only on
+                      request.
+                    format: date-time
+                    type: string
+                  volumes:
+                    description: Volumes says what a rebuild does with the claims
+                      and databases of the commit.
+                    properties:
+                      empty:
+                        description: Empty are those for which Refloat restores nothing.
+                        items:
+                          maxLength: 400
+                          type: string
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      restored:
+                        description: Restored are those that get their data from a
+                          backup, an archive or another database.
+                        items:
+                          maxLength: 400
+                          type: string
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                type: object
+              suspended:
+                description: Suspended is the cluster of the plan while GitOps is
+                  suspended in it, because it was made from a recovery point.
+                properties:
+                  afterAttack:
+                    description: AfterAttack is true if only a user can release the
+                      cluster.
+                    type: boolean
+                  avoid:
+                    description: |-
+                      Avoid is a commit that the run passed over, although it may pass the check of the plan. Neither it nor a commit
+                      with the same manifests releases the cluster.
+                    maxLength: 64
+                    type: string
+                  clusterUID:
+                    description: ClusterUID is the UID of the Cluster object.
+                    type: string
+                  commit:
+                    description: Commit that the cluster has.
+                    maxLength: 64
+                    type: string
+                  message:
+                    description: Message is why the last check of the plan did not
+                      release the cluster, or did not finish that.
+                    maxLength: 1024
+                    type: string
+                  releasedAt:
+                    description: |-
+                      ReleasedAt is when the controller decided to release the cluster. It then finishes the release, whatever
+                      the branch has.
+                    format: date-time
+                    type: string
+                required:
+                - clusterUID
+                - commit
+                type: object
+            type: object
+        required:
+        - spec
+        type: object
+        x-kubernetes-validations:
+        - message: a plan cannot wait for itself; remove its name from spec.after
+          rule: '!has(self.spec.after) || self.spec.after.all(p, p.name != self.metadata.name)'
+    selectableFields:
+    - jsonPath: .spec.cluster.name
+    - jsonPath: .spec.cluster.managementCluster.kubeConfig.secretRef.name
+    - jsonPath: .status.active.cluster
+    served: true
+    storage: true
+    subresources:
+      status: {}

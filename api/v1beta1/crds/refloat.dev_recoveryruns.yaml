@@ -1,0 +1,2002 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.21.0
+  name: recoveryruns.refloat.dev
+spec:
+  group: refloat.dev
+  names:
+    categories:
+    - dr
+    kind: RecoveryRun
+    listKind: RecoveryRunList
+    plural: recoveryruns
+    shortNames:
+    - rrun
+    singular: recoveryrun
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.planRef.name
+      name: Plan
+      type: string
+    - jsonPath: .spec.operation
+      name: Operation
+      type: string
+    - jsonPath: .status.phase
+      name: Phase
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Succeeded")].status
+      name: Succeeded
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Succeeded")].reason
+      name: Reason
+      type: string
+    - jsonPath: .status.pinned.commit
+      name: Commit
+      priority: 1
+      type: string
+    - jsonPath: .status.waiting.for
+      name: Waiting for
+      priority: 1
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    name: v1beta1
+    schema:
+      openAPIV3Schema:
+        description: RecoveryRun carries out one operation on the cluster of a plan.
+          Its spec is immutable, except for cancel.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: RecoveryRunSpec is the operation to carry out. Only cancel
+              can be changed.
+            properties:
+              again:
+                description: |-
+                  Again rebuilds the cluster even if another run rebuilt it after this run was created, or
+                  within the last hour from the same manifests.
+                type: boolean
+              cancel:
+                description: Cancel ends the run. A deletion that was sent continues.
+                properties:
+                  reason:
+                    description: Reason is stored in the report.
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                required:
+                - reason
+                type: object
+              cluster:
+                description: Cluster is the expected cluster name. The run fails if
+                  the plan has another.
+                maxLength: 63
+                type: string
+              failover:
+                description: Failover names the plan whose cluster takes over. It
+                  is required for Failover and Failback.
+                properties:
+                  mode:
+                    description: |-
+                      Mode is Graceful (drain the active cluster and check for data loss first) or Ungraceful (the
+                      active cluster is dead). By default, the active cluster is assumed dead, and the failover is
+                      refused if its API server answers.
+                    enum:
+                    - Ungraceful
+                    - Graceful
+                    type: string
+                  to:
+                    description: To names the plan whose cluster takes over. For a
+                      Failback, it is planRef.
+                    properties:
+                      name:
+                        description: Name of the plan.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                required:
+                - to
+                type: object
+              keep:
+                description: |-
+                  Keep is how long a drill keeps its copy after the result, also after a failure. Cancel the run to
+                  delete the copy sooner.
+                type: string
+                x-kubernetes-validations:
+                - message: must be longer than 0s and at most 168h
+                  rule: duration(self) > duration('0s') && duration(self) <= duration('168h')
+              keepExisting:
+                description: KeepExisting makes a Rebuild fail if the cluster exists.
+                type: boolean
+              operation:
+                description: |-
+                  Operation is Rebuild (delete and recreate the cluster), Teardown (delete it), Drill (test a
+                  rebuild on a temporary copy), Failover (switch to the cluster of another plan) or Failback
+                  (switch back).
+                enum:
+                - Rebuild
+                - Teardown
+                - Drill
+                - Failover
+                - Failback
+                type: string
+              overrides:
+                description: |-
+                  Overrides lists protections to ignore: Holds (delete the cluster although a Hold protects it)
+                  and Unrecoverable (delete it although it cannot be rebuilt). They require reason and
+                  requestedBy, and are stored in the report.
+                items:
+                  description: Override is a protection of the cluster that a run
+                    ignores.
+                  enum:
+                  - Holds
+                  - Unrecoverable
+                  type: string
+                maxItems: 2
+                type: array
+                x-kubernetes-list-type: set
+              planRef:
+                description: PlanRef names a plan in the same namespace.
+                properties:
+                  name:
+                    description: Name of the plan.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                type: object
+              point:
+                description: |-
+                  Point makes the run use a recovery point instead of Git and chart servers. An empty object chooses
+                  the last verified point.
+                properties:
+                  before:
+                    description: Before excludes the points of this time and later.
+                    format: date-time
+                    type: string
+                  commit:
+                    description: Commit is the hash of the point's commit, or at least
+                      its first 7 digits.
+                    maxLength: 40
+                    pattern: ^[0-9a-f]{7,40}$
+                    type: string
+                  compromised:
+                    description: Compromised makes a drill act as if spec.compromisedSince
+                      of the plan were the time of before.
+                    type: boolean
+                  name:
+                    description: Name of the point, as refloat get points shows it.
+                    maxLength: 25
+                    pattern: ^[0-9]{8}T[0-9]{6}Z-[0-9a-f]{8}$
+                    type: string
+                type: object
+              proposal:
+                description: Proposal is set if a FailoverPolicy created the run.
+                properties:
+                  clusterUID:
+                    description: ClusterUID is the UID of the dead Cluster. The run
+                      does not change any other Cluster.
+                    type: string
+                  evidence:
+                    description: Evidence is the result of each signal.
+                    items:
+                      description: SignalStatus is the result of one signal.
+                      properties:
+                        message:
+                          maxLength: 1024
+                          type: string
+                        name:
+                          type: string
+                        since:
+                          description: Since is when the signal changed to this state.
+                          format: date-time
+                          type: string
+                        state:
+                          description: SignalState is the result of a signal.
+                          enum:
+                          - Healthy
+                          - Failing
+                          - Silent
+                          - Unknown
+                          type: string
+                      required:
+                      - name
+                      - since
+                      - state
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                  needsApproval:
+                    description: NeedsApproval makes the run wait for approval, even
+                      if the plan does not require it.
+                    type: boolean
+                  outageSince:
+                    description: OutageSince is when the outage started. If it ends
+                      early, so does the run.
+                    format: date-time
+                    type: string
+                  policyRef:
+                    description: PolicyRef names the policy, in the namespace of the
+                      run.
+                    properties:
+                      name:
+                        description: Name of the policy.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  skipped:
+                    description: |-
+                      Skipped is set if the run repeats one whose commit did not come up. It uses the last verified recovery point.
+                      For a rebuild, ClusterUID is then the Cluster that the failed run left.
+                    properties:
+                      author:
+                        description: Author is the name in the commit. Git does not
+                          check it.
+                        maxLength: 256
+                        type: string
+                      commit:
+                        description: Commit is empty if it could not be fetched.
+                        maxLength: 64
+                        type: string
+                      message:
+                        description: Message is the error.
+                        maxLength: 1024
+                        type: string
+                    required:
+                    - message
+                    type: object
+                  uid:
+                    description: UID of the policy.
+                    type: string
+                required:
+                - clusterUID
+                - outageSince
+                - policyRef
+                - uid
+                type: object
+              reason:
+                description: Reason is stored in the report.
+                maxLength: 1024
+                type: string
+              rehearses:
+                description: |-
+                  Rehearses names a plan whose failover to planRef a drill rehearses. The drill calls the drillURL of
+                  each hook of that plan, and changes neither cluster.
+                properties:
+                  name:
+                    description: Name of the plan.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                type: object
+              requestedBy:
+                description: RequestedBy is the user who creates the run, and cannot
+                  approve it.
+                maxLength: 1024
+                type: string
+              retryOf:
+                description: |-
+                  RetryOf names a failed Rebuild of the same plan that created its cluster. This run continues
+                  with that cluster instead of deleting it, and uses the commit that the plan refers to now.
+                maxLength: 253
+                type: string
+              schedule:
+                description: Schedule is set if a schedule created the run.
+                properties:
+                  changedBy:
+                    description: ChangedBy is the user who last changed the schedule.
+                      This user cannot approve the run.
+                    maxLength: 1024
+                    type: string
+                  concurrency:
+                    description: Concurrency is the maximum number of runs of the
+                      schedule at the same time. 0 means no limit.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                  due:
+                    description: Due is when the run must start.
+                    format: date-time
+                    type: string
+                  earlierAuthors:
+                    description: |-
+                      EarlierAuthors last changed the schedule before a restore of the management cluster. They
+                      cannot approve the run either.
+                    items:
+                      maxLength: 1024
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  name:
+                    description: Name of the schedule, in the namespace of the run.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  nominal:
+                    description: Nominal is the local time without an offset, such
+                      as 2026-03-29T02:30.
+                    maxLength: 16
+                    type: string
+                  priority:
+                    description: Priority of the run in the queue. Runs with a higher
+                      priority start first.
+                    format: int32
+                    type: integer
+                  readyBy:
+                    description: ReadyBy is when the cluster must be verified.
+                    format: date-time
+                    type: string
+                  skipped:
+                    description: Skipped is set if the run repeats one whose commit
+                      did not come up. It uses the last verified recovery point.
+                    properties:
+                      author:
+                        description: Author is the name in the commit. Git does not
+                          check it.
+                        maxLength: 256
+                        type: string
+                      commit:
+                        description: Commit is empty if it could not be fetched.
+                        maxLength: 64
+                        type: string
+                      message:
+                        description: Message is the error.
+                        maxLength: 1024
+                        type: string
+                    required:
+                    - message
+                    type: object
+                  startBy:
+                    description: StartBy is the latest start. The default is one day
+                      after the run's creation.
+                    format: date-time
+                    type: string
+                  timetable:
+                    description: Timetable is a digest. If the timetable of the schedule
+                      changes, the run ends.
+                    maxLength: 64
+                    type: string
+                  uid:
+                    description: UID of the schedule.
+                    type: string
+                required:
+                - due
+                - name
+                - nominal
+                - uid
+                type: object
+              ungraceful:
+                description: 'Ungraceful is for a dead cluster: the Rebuild accepts
+                  data loss, and fails if it answers.'
+                type: boolean
+            required:
+            - operation
+            - planRef
+            type: object
+            x-kubernetes-validations:
+            - message: only spec.cancel of a run can change; create another run
+              rule: 'self.planRef == oldSelf.planRef && self.operation == oldSelf.operation
+                && (has(self.reason) ? self.reason : "") == (has(oldSelf.reason) ?
+                oldSelf.reason : "") && (has(self.requestedBy) ? self.requestedBy
+                : "") == (has(oldSelf.requestedBy) ? oldSelf.requestedBy : "") &&
+                (has(self.cluster) ? self.cluster : "") == (has(oldSelf.cluster) ?
+                oldSelf.cluster : "") && (has(self.retryOf) ? self.retryOf : "") ==
+                (has(oldSelf.retryOf) ? oldSelf.retryOf : "") && (has(self.overrides)
+                ? self.overrides : []) == (has(oldSelf.overrides) ? oldSelf.overrides
+                : []) && (has(self.keepExisting) && self.keepExisting) == (has(oldSelf.keepExisting)
+                && oldSelf.keepExisting) && (has(self.again) && self.again) == (has(oldSelf.again)
+                && oldSelf.again) && (has(self.ungraceful) && self.ungraceful) ==
+                (has(oldSelf.ungraceful) && oldSelf.ungraceful) && has(self.point)
+                == has(oldSelf.point) && (!has(self.point) || self.point == oldSelf.point)
+                && has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal)
+                || self.proposal == oldSelf.proposal) && has(self.schedule) == has(oldSelf.schedule)
+                && (!has(self.schedule) || self.schedule == oldSelf.schedule) && has(self.failover)
+                == has(oldSelf.failover) && (!has(self.failover) || self.failover
+                == oldSelf.failover) && has(self.rehearses) == has(oldSelf.rehearses)
+                && (!has(self.rehearses) || self.rehearses == oldSelf.rehearses) &&
+                has(self.keep) == has(oldSelf.keep) && (!has(self.keep) || duration(self.keep)
+                == duration(oldSelf.keep))'
+            - message: a cancellation cannot be changed or removed
+              rule: '!has(oldSelf.cancel) || has(self.cancel) && self.cancel == oldSelf.cancel'
+            - message: only a Rebuild can be a retry
+              rule: '!has(self.retryOf) || self.operation == ''Rebuild'''
+            - message: a Teardown and a retry cannot have point
+              rule: '!has(self.point) || self.operation != ''Teardown'' && !has(self.retryOf)'
+            - message: only a Drill with point.before can have point.compromised;
+                for other runs, set spec.compromisedSince of the plan
+              rule: '!has(self.point) || !has(self.point.compromised) || !self.point.compromised
+                || self.operation == ''Drill'' && has(self.point.before)'
+            - message: only a Drill can have keep or rehearses
+              rule: '!has(self.keep) && !has(self.rehearses) || self.operation ==
+                ''Drill'''
+            - message: rehearses names the plan that fails over, and planRef the one
+                that takes over
+              rule: '!has(self.rehearses) || self.rehearses.name != self.planRef.name'
+            - message: only a Rebuild can have again
+              rule: '!has(self.again) || !self.again || self.operation == ''Rebuild'''
+            - message: only a Rebuild without retryOf can have ungraceful; for a failover,
+                use failover.mode
+              rule: '!has(self.ungraceful) || !self.ungraceful || self.operation ==
+                ''Rebuild'' && !has(self.retryOf)'
+            - message: a Failover or Failback requires failover; other operations
+                do not allow it
+              rule: (self.operation in ['Failover', 'Failback']) == has(self.failover)
+            - message: failover.to must be planRef for a Failback, and another plan
+                for a Failover
+              rule: '!has(self.failover) || (self.operation == ''Failback'') == (self.failover.to.name
+                == self.planRef.name)'
+            - message: overrides need a reason and requestedBy
+              rule: '!has(self.overrides) || size(self.overrides) == 0 || has(self.reason)
+                && size(self.reason) > 0 && has(self.requestedBy) && size(self.requestedBy)
+                > 0'
+          status:
+            description: RecoveryRunStatus is the record of a run. A restarted controller
+              continues the run from it.
+            properties:
+              approval:
+                description: Approval that the run needs, if its plan requires one.
+                properties:
+                  approvedAt:
+                    format: date-time
+                    type: string
+                  approvedBy:
+                    type: string
+                  digest:
+                    description: Digest of the plan, operation, commit, manifests
+                      and cluster to delete.
+                    type: string
+                  name:
+                    description: Name of the RunApproval that the run used.
+                    type: string
+                  reason:
+                    description: Reason from the approval.
+                    maxLength: 1024
+                    type: string
+                  requestedAt:
+                    description: RequestedAt is when the run started to wait for approval.
+                    format: date-time
+                    type: string
+                  targetUID:
+                    description: TargetUID is the UID of the Cluster that the run
+                      deletes.
+                    type: string
+                required:
+                - digest
+                - requestedAt
+                - targetUID
+                type: object
+              blockers:
+                description: Blockers that the run ignored.
+                items:
+                  description: RecoverabilityBlocker is a finding that blocks a rebuild
+                    or puts it at risk.
+                  properties:
+                    check:
+                      description: Check that found it, as one CamelCase word.
+                      maxLength: 63
+                      type: string
+                    message:
+                      description: Message is the problem and how to fix it.
+                      maxLength: 1024
+                      type: string
+                    severity:
+                      description: BlockerSeverity is the severity of a finding.
+                      enum:
+                      - Blocker
+                      - Warning
+                      type: string
+                  required:
+                  - check
+                  - message
+                  - severity
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
+              ca:
+                description: |-
+                  CA refers to the CA keys for the next cluster: those of the previous cluster, those that an
+                  earlier run kept, or imported ones.
+                properties:
+                  fingerprint:
+                    description: Fingerprint is the SHA-256 of the CA certificate
+                      of the cluster.
+                    maxLength: 64
+                    type: string
+                  keptAt:
+                    format: date-time
+                    type: string
+                  parts:
+                    description: 'Parts that are kept: ca, etcd, proxy and sa.'
+                    items:
+                      type: string
+                    maxItems: 8
+                    type: array
+                    x-kubernetes-list-type: set
+                  secretName:
+                    description: |-
+                      SecretName is the name of the Secret with the keys, in the namespace of the run. The run
+                      creates the Secret before it changes anything, and the Secret is deleted with the run.
+                    maxLength: 253
+                    type: string
+                required:
+                - keptAt
+                - secretName
+                type: object
+              checks:
+                description: Checks are the results of spec.verify.checks of the plan.
+                items:
+                  description: CheckResult is the record of a check.
+                  properties:
+                    message:
+                      description: Message says what answered, or why the check failed.
+                      maxLength: 1024
+                      type: string
+                    name:
+                      maxLength: 40
+                      type: string
+                    outcome:
+                      description: CheckOutcome is the result of a check.
+                      type: string
+                    took:
+                      description: Took is how long the check ran.
+                      type: string
+                  required:
+                  - message
+                  - name
+                  - outcome
+                  - took
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
+              compromised:
+                description: Compromised is the cluster that the run isolates and
+                  replaces, but does not delete.
+                properties:
+                  caFingerprint:
+                    description: CAFingerprint is the SHA-256 of its CA certificate,
+                      which the new cluster must not have.
+                    maxLength: 128
+                    type: string
+                  name:
+                    maxLength: 63
+                    type: string
+                  uid:
+                    description: |-
+                      UID is a type that holds unique ID values, including UUIDs.  Because we
+                      don't ONLY use UUIDs, this is an alias to string.  Being a type captures
+                      intent and helps make sure that UIDs and names do not get conflated.
+                    type: string
+                required:
+                - name
+                - uid
+                type: object
+              conditions:
+                items:
+                  description: Condition contains details for one aspect of the current
+                    state of this API Resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        lastTransitionTime is the last time the condition transitioned from one status to another.
+                        This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        message is a human readable message indicating details about the transition.
+                        This may be an empty string.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        observedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: |-
+                        reason contains a programmatic identifier indicating the reason for the condition's last transition.
+                        Producers of specific condition types may define expected values and meanings for this field,
+                        and whether the values are considered a guaranteed API.
+                        The value should be a CamelCase string.
+                        This field may not be empty.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: status of the condition, one of True, False, Unknown.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: type of condition in CamelCase or in foo.example.com/CamelCase.
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              consequences:
+                description: |-
+                  Consequences say what the run deletes, what takes over, and what happens to each volume. The preflight
+                  writes them if the run needs approval.
+                items:
+                  maxLength: 4096
+                  type: string
+                maxItems: 8
+                type: array
+                x-kubernetes-list-type: atomic
+              data:
+                description: Data has the last backup that the run took, and later
+                  what it restored.
+                properties:
+                  backups:
+                    items:
+                      description: DataBackup is one backup of one tool.
+                      properties:
+                        expires:
+                          description: Expires is when the tool deletes the backup.
+                          format: date-time
+                          type: string
+                        loss:
+                          description: Loss is the time whose writes are missing from
+                            these volumes after the restore.
+                          type: string
+                        name:
+                          description: Name of the backup. It is empty if the tool
+                            restored its newest data without naming it.
+                          type: string
+                        saved:
+                          description: Saved is JSON with what the next cluster needs
+                            to find the data, such as the handles of snapshots.
+                          maxLength: 262144
+                          type: string
+                        source:
+                          description: Source is the object of the repository that
+                            configures the backup, such as a Velero Schedule.
+                          type: string
+                        time:
+                          description: Time is when the backup started. It does not
+                            contain later writes.
+                          format: date-time
+                          type: string
+                        volumes:
+                          description: Volumes are the claims, or the database, as
+                            NAMESPACE/NAME.
+                          items:
+                            type: string
+                          maxItems: 1024
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - source
+                      - volumes
+                      type: object
+                    maxItems: 1024
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  loss:
+                    description: |-
+                      Loss is the measured recovery point: the largest loss of all restored backups. It is not set if one of
+                      them is unknown.
+                    type: string
+                  proofs:
+                    items:
+                      description: DataProof has the facts that a Job of the repository
+                        printed about the data.
+                      properties:
+                        after:
+                          additionalProperties:
+                            type: string
+                          type: object
+                        before:
+                          additionalProperties:
+                            type: string
+                          description: Before are the facts before the last backup,
+                            and After those after the restore.
+                          type: object
+                        name:
+                          description: Name is NAMESPACE/NAME of the CronJob.
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  restored:
+                    description: Restored is true if the new cluster has the data
+                      of Backups.
+                    type: boolean
+                  stoppedAt:
+                    description: |-
+                      StoppedAt is when writes to the data stopped: before the last backup, at the start of the outage, or
+                      else at the start of the run.
+                    format: date-time
+                    type: string
+                  summary:
+                    description: Summary says in one sentence what was done, and what
+                      was not checked.
+                    maxLength: 4096
+                    type: string
+                required:
+                - summary
+                type: object
+              downSince:
+                description: DownSince is the first failed probe of the outage that
+                  the run ends, if a FailoverPolicy saw one.
+                format: date-time
+                type: string
+              epoch:
+                description: |-
+                  Epoch counts the controller processes that took over this run. A process that finds a higher
+                  epoch than its own stops working on the run.
+                format: int64
+                type: integer
+              failover:
+                description: Failover is the record of a Failover or Failback.
+                properties:
+                  answered:
+                    description: Answered is true if the API server of the old cluster
+                      answered the preflight.
+                    type: boolean
+                  committedAt:
+                    description: CommittedAt is when the new cluster became the active
+                      one.
+                    format: date-time
+                    type: string
+                  epoch:
+                    description: Epoch is the epoch that this run sets before it changes
+                      anything. It is 0 until then.
+                    format: int64
+                    type: integer
+                  fence:
+                    description: Fence is the record of stopping the old cluster.
+                    properties:
+                      asked:
+                        description: Asked is the approval that the run needs to continue
+                          without a fence, after the fence failed.
+                        properties:
+                          approvedAt:
+                            format: date-time
+                            type: string
+                          approvedBy:
+                            type: string
+                          digest:
+                            description: Digest of the plan, operation, commit, manifests
+                              and cluster to delete.
+                            type: string
+                          name:
+                            description: Name of the RunApproval that the run used.
+                            type: string
+                          reason:
+                            description: Reason from the approval.
+                            maxLength: 1024
+                            type: string
+                          requestedAt:
+                            description: RequestedAt is when the run started to wait
+                              for approval.
+                            format: date-time
+                            type: string
+                          targetUID:
+                            description: TargetUID is the UID of the Cluster that
+                              the run deletes.
+                            type: string
+                        required:
+                        - digest
+                        - requestedAt
+                        - targetUID
+                        type: object
+                      outcome:
+                        description: Outcome is empty until the fence ends.
+                        type: string
+                      reason:
+                        description: Reason that the user gave with this approval.
+                        maxLength: 1024
+                        type: string
+                    type: object
+                  foundEpoch:
+                    description: FoundEpoch is the epoch of the active cluster when
+                      the run started.
+                    format: int64
+                    type: integer
+                  from:
+                    description: From is the plan whose cluster was active when the
+                      run started.
+                    properties:
+                      cluster:
+                        description: Cluster is the name of the plan's Cluster.
+                        type: string
+                      generation:
+                        format: int64
+                        type: integer
+                      plan:
+                        description: Plan is the name of the plan, in the namespace
+                          of the run.
+                        type: string
+                      uid:
+                        description: UID and Generation identify the version of the
+                          plan that was copied.
+                        type: string
+                    required:
+                    - cluster
+                    - generation
+                    - plan
+                    - uid
+                    type: object
+                  fromIdle:
+                    description: |-
+                      FromIdle is true if the failover that this run reverts ended before it sent users to From or
+                      created anything there. Then this run does not change From.
+                    type: boolean
+                  fromManagementUID:
+                    description: |-
+                      FromManagementUID is the UID of the kube-system namespace of the management cluster in
+                      FromPlan. It is empty if FromPlan has none, or if that cluster did not answer in the
+                      preflight.
+                    type: string
+                  fromPlan:
+                    description: FromPlan is a copy of the spec of that plan. Its
+                      teardown rules apply to the fence.
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                  hooks:
+                    description: Hooks that were called.
+                    items:
+                      description: HookRecord is the record of one hook.
+                      properties:
+                        answer:
+                          description: Answer is the HTTP status, such as 204 No Content.
+                          maxLength: 128
+                          type: string
+                        answeredAt:
+                          description: AnsweredAt is when the hook answered 2xx.
+                          format: date-time
+                          type: string
+                        name:
+                          description: |-
+                            Name is fence or switch-NAME. It is fence-again for the last attempt
+                            of a fence that a user waived.
+                          maxLength: 80
+                          type: string
+                        sentAt:
+                          description: SentAt is recorded before the first attempt.
+                          format: date-time
+                          type: string
+                      required:
+                      - name
+                      - sentAt
+                      type: object
+                    maxItems: 18
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                  policy:
+                    description: Policy is a copy of spec.failover of the primary
+                      plan, from the start of the run.
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                  primaryCluster:
+                    description: PrimaryCluster is the name of the Cluster of the
+                      primary plan.
+                    type: string
+                  standby:
+                    description: Standby is true if the cluster that takes over existed
+                      and was verified.
+                    type: boolean
+                  switchedAt:
+                    description: SwitchedAt is when the last switch hook answered.
+                    format: date-time
+                    type: string
+                  to:
+                    description: To is the plan whose cluster takes over.
+                    properties:
+                      cluster:
+                        description: Cluster is the name of the plan's Cluster.
+                        type: string
+                      generation:
+                        format: int64
+                        type: integer
+                      plan:
+                        description: Plan is the name of the plan, in the namespace
+                          of the run.
+                        type: string
+                      uid:
+                        description: UID and Generation identify the version of the
+                          plan that was copied.
+                        type: string
+                    required:
+                    - cluster
+                    - generation
+                    - plan
+                    - uid
+                    type: object
+                required:
+                - foundEpoch
+                - from
+                - fromPlan
+                - policy
+                - primaryCluster
+                - to
+                type: object
+              failure:
+                description: |-
+                  Failure is why the run fails. A drill records it before it deletes its cluster, so that the
+                  result survives a restart.
+                properties:
+                  cause:
+                    description: |-
+                      Cause is one CamelCase word that narrows the reason down. For TimedOut, it is the reason why
+                      the run waited.
+                    maxLength: 64
+                    type: string
+                  message:
+                    description: Message is one sentence that names the object, and
+                      the file and line or field.
+                    maxLength: 8192
+                    type: string
+                  phase:
+                    description: Phase that failed.
+                    type: string
+                  reason:
+                    description: Reason is one CamelCase word for programs.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                required:
+                - message
+                - phase
+                - reason
+                type: object
+              fallbackDue:
+                description: |-
+                  FallbackDue is the commit that did not come up, if the schedule or the policy is to use the last
+                  verified recovery point.
+                properties:
+                  author:
+                    description: Author is the name in the commit. Git does not check
+                      it.
+                    maxLength: 256
+                    type: string
+                  commit:
+                    description: Commit is empty if it could not be fetched.
+                    maxLength: 64
+                    type: string
+                  message:
+                    description: Message is the error.
+                    maxLength: 1024
+                    type: string
+                required:
+                - message
+                type: object
+              finishedAt:
+                description: FinishedAt is when the run ended.
+                format: date-time
+                type: string
+              gitOpsOwners:
+                description: GitOpsOwners would recreate the cluster, so the run suspends
+                  them while it is deleted.
+                items:
+                  description: |-
+                    GitOpsOwner is a Flux Kustomization or HelmRelease, or an Argo CD Application, that applies the
+                    Cluster API manifests of a cluster to the management cluster.
+                  properties:
+                    cluster:
+                      description: Cluster is the name of the cluster.
+                      type: string
+                    kind:
+                      type: string
+                    name:
+                      type: string
+                    namespace:
+                      type: string
+                    outcome:
+                      description: Outcome says at the end of the run whether the
+                        owner was resumed, or why not.
+                      type: string
+                    suspended:
+                      description: Suspended is true after the run made sure that
+                        the owner applies nothing.
+                      type: boolean
+                  required:
+                  - cluster
+                  - kind
+                  - name
+                  - namespace
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
+              hubs:
+                description: Hubs lists the steps of the run on hubs, in order.
+                items:
+                  description: HubRecord is one step on one hub.
+                  properties:
+                    message:
+                      description: Message is the result, or the last error.
+                      maxLength: 1024
+                      type: string
+                    name:
+                      description: Name of the hub.
+                      maxLength: 40
+                      type: string
+                    outcome:
+                      description: Outcome is Done, Refused or TimedOut. It is empty
+                        while the step is in progress.
+                      type: string
+                    startedAt:
+                      description: StartedAt is recorded before the first request
+                        to the hub.
+                      format: date-time
+                      type: string
+                    step:
+                      description: Step is Detach, Reattach, Announce or Register.
+                      type: string
+                    warning:
+                      description: Warning is what needs attention although the step
+                        succeeded, such as violated policies.
+                      maxLength: 1024
+                      type: string
+                  required:
+                  - name
+                  - startedAt
+                  - step
+                  type: object
+                maxItems: 24
+                type: array
+                x-kubernetes-list-type: atomic
+              loss:
+                description: Loss is the summary of what would be, or was, lost with
+                  the previous cluster.
+                properties:
+                  at:
+                    description: At is when the cluster was read.
+                    format: date-time
+                    type: string
+                  excused:
+                    description: Excused is how many of these losses are waived.
+                    format: int32
+                    type: integer
+                  fields:
+                    format: int32
+                    type: integer
+                  going:
+                    description: |-
+                      Going is true if that did not matter because the Cluster was already being deleted. If it
+                      still exists later, Refloat checks it again.
+                    type: boolean
+                  lookedAt:
+                    description: |-
+                      LookedAt is when Refloat last tried to read the cluster before the deletion, successfully or
+                      not. It is set only if the check of the preflight was repeated.
+                    format: date-time
+                    type: string
+                  objects:
+                    description: Objects, Fields (of other objects) and Volumes are
+                      the numbers of losses.
+                    format: int32
+                    type: integer
+                  unreadable:
+                    description: Unreadable is why the cluster could not be read.
+                      It is empty if it was read.
+                    maxLength: 1024
+                    type: string
+                  volumes:
+                    format: int32
+                    type: integer
+                required:
+                - fields
+                - objects
+                - volumes
+                type: object
+              observedGeneration:
+                format: int64
+                type: integer
+              outcome:
+                description: Outcome of a finished drill.
+                enum:
+                - Succeeded
+                - Missed
+                - Failed
+                - Interrupted
+                type: string
+              overriddenHolds:
+                description: OverriddenHolds lists holds that were in force when the
+                  run deleted the cluster.
+                items:
+                  description: OverriddenHold is a Hold that a run ignored because
+                    of spec.overrides.
+                  properties:
+                    name:
+                      maxLength: 253
+                      type: string
+                    reason:
+                      maxLength: 1024
+                      type: string
+                    until:
+                      format: date-time
+                      type: string
+                  required:
+                  - name
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
+              phase:
+                description: Phase is a summary for users.
+                type: string
+              phases:
+                description: Phases that the run has started, in order.
+                items:
+                  description: PhaseRecord is a phase that a run has started.
+                  properties:
+                    finishedAt:
+                      format: date-time
+                      type: string
+                    message:
+                      description: Message is the result of the phase.
+                      maxLength: 4096
+                      type: string
+                    name:
+                      description: Phase names one part of a run.
+                      type: string
+                    paused:
+                      description: |-
+                        Paused is how long the phase waited for the controller or for a TeardownBudget. This
+                        time does not count towards the time limit of the phase.
+                      type: string
+                    startedAt:
+                      format: date-time
+                      type: string
+                  required:
+                  - name
+                  - startedAt
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
+              pinned:
+                description: Pinned are the inputs of the run. Later changes in Git
+                  or in the plan do not affect them.
+                properties:
+                  author:
+                    description: Author is the name in the commit. Git does not check
+                      it.
+                    maxLength: 256
+                    type: string
+                  borrowed:
+                    description: Borrowed names an existing cloud resource that the
+                      provider changes for a drill and does not restore.
+                    type: string
+                  changedBy:
+                    description: |-
+                      ChangedBy is the user who last changed spec.teardown of the plan whose cluster the run
+                      deletes, if recorded. This user cannot approve the run.
+                    maxLength: 1024
+                    type: string
+                  charts:
+                    description: Charts that were fetched. After a restart, the run
+                      uses the same digests.
+                    items:
+                      description: PinnedChart is a Helm chart that the manifests
+                        request, and the version that was fetched.
+                      properties:
+                        digest:
+                          description: Digest of the archive, as sha256:….
+                          maxLength: 128
+                          type: string
+                        manifest:
+                          description: Manifest is the digest of the OCI manifest.
+                          maxLength: 128
+                          type: string
+                        name:
+                          description: Name of the chart. It is empty if the repository
+                            is the chart itself.
+                          maxLength: 256
+                          type: string
+                        repository:
+                          description: Repository of the chart, as in the manifests.
+                          maxLength: 2048
+                          type: string
+                        requested:
+                          description: Requested version, range, tag or digest.
+                          maxLength: 256
+                          type: string
+                        version:
+                          description: Version that was fetched.
+                          maxLength: 256
+                          type: string
+                      required:
+                      - digest
+                      - repository
+                      - version
+                      type: object
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  clusterDigest:
+                    description: ClusterDigest is the SHA-256 of the rendered Cluster
+                      API manifests.
+                    type: string
+                  commit:
+                    description: Commit is the full hash.
+                    type: string
+                  commitTime:
+                    description: CommitTime is when the commit was made.
+                    format: date-time
+                    type: string
+                  earlierAuthors:
+                    description: |-
+                      EarlierAuthors last changed spec.teardown or the promoted commit before a restore of the
+                      management cluster. They cannot approve the run either.
+                    items:
+                      maxLength: 1024
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  frozenSecret:
+                    description: |-
+                      FrozenSecret is the name of a Secret with random values that charts generated, such as
+                      passwords. With it, they stay the same after a restart. It is empty if there are none.
+                    maxLength: 253
+                    type: string
+                  hasFallback:
+                    description: HasFallback is true if the last verified recovery
+                      point can replace the commit, should that not come up.
+                    type: boolean
+                  managementUID:
+                    description: |-
+                      ManagementUID is the UID of the kube-system namespace of the other management cluster. It is
+                      empty if the plan has none.
+                    type: string
+                  objects:
+                    description: Objects is the number of rendered objects.
+                    format: int32
+                    type: integer
+                  origin:
+                    description: Origin is the source of the commit and its signatures.
+                    properties:
+                      fetchedAt:
+                        description: FetchedAt is when the commit was fetched.
+                        format: date-time
+                        type: string
+                      from:
+                        description: From is the URL of the repository or mirror that
+                          the commit came from.
+                        maxLength: 4096
+                        type: string
+                      ref:
+                        description: Ref that pointed to the commit.
+                        maxLength: 512
+                        type: string
+                      signedBy:
+                        description: SignedBy lists the signatures that were verified.
+                        items:
+                          maxLength: 1024
+                          type: string
+                        maxItems: 2
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                  otherServers:
+                    description: OtherServers are the private addresses of other clusters'
+                      API servers, to which the pods of a drill cannot connect.
+                    items:
+                      maxLength: 64
+                      type: string
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  plan:
+                    description: Plan is a copy of the spec of the plan. The run uses
+                      it until it ends.
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                  planGeneration:
+                    format: int64
+                    type: integer
+                  planUID:
+                    description: PlanUID and PlanGeneration identify the version of
+                      the plan that was copied.
+                    type: string
+                  point:
+                    description: Point is the recovery point that the commit, the
+                      charts and the paths of the plan come from.
+                    properties:
+                      commit:
+                        maxLength: 64
+                        type: string
+                      data:
+                        description: |-
+                          Data is BackedUp if the point records a last backup, Outdated if it records that writes went on after one,
+                          and Restored if the verified cluster got data.
+                        enum:
+                        - BackedUp
+                        - Outdated
+                        - Restored
+                        type: string
+                      deletedAt:
+                        description: DeletedAt is when a run deleted the cluster that
+                          was verified, if the plan knows that.
+                        format: date-time
+                        type: string
+                      failedIn:
+                        description: FailedIn is a later run that failed at the same
+                          commit.
+                        maxLength: 253
+                        type: string
+                      name:
+                        maxLength: 25
+                        type: string
+                      operation:
+                        description: Operation of that run, if it verified the point.
+                        enum:
+                        - Rebuild
+                        - Teardown
+                        - Drill
+                        - Failover
+                        - Failback
+                        type: string
+                      problem:
+                        description: Problem is why the point cannot be used. Only
+                          its name is known then.
+                        maxLength: 1024
+                        type: string
+                      run:
+                        description: Run that stored the point.
+                        maxLength: 253
+                        type: string
+                      simulated:
+                        description: Simulated is true if the cluster ran no containers.
+                        type: boolean
+                      suspect:
+                        description: Suspect is true if the point was stored during
+                          an attack, so that it may have the attacker's commit.
+                        type: boolean
+                      time:
+                        description: Time is when the cluster was verified, or when
+                          the run started that stored a point without that.
+                        format: date-time
+                        type: string
+                      verified:
+                        description: |-
+                          Verified is true if a cluster was made from the point and matched it. Otherwise the point was stored
+                          before a deletion, and has only passed the preflight.
+                        type: boolean
+                    required:
+                    - name
+                    type: object
+                  promotedBy:
+                    description: |-
+                      PromotedBy is the user who last changed the promoted commit of the plan whose cluster the run
+                      deletes, if recorded. This user cannot approve the run.
+                    maxLength: 1024
+                    type: string
+                  rebuildDigest:
+                    description: |-
+                      RebuildDigest identifies the manifests that a rebuild would use. It is the same for a drill
+                      and a rebuild of the same manifests.
+                    maxLength: 129
+                    type: string
+                  renderDigest:
+                    description: RenderDigest is the SHA-256 of the rendered workloads.
+                    type: string
+                  replacedDigest:
+                    description: |-
+                      ReplacedDigest is the first RenderDigest, if the commit rendered differently after a restart
+                      of Refloat, for example after an upgrade, and the run continued with the new manifests.
+                    maxLength: 64
+                    type: string
+                  skipped:
+                    description: Skipped is set if the run fell back to Point.
+                    properties:
+                      author:
+                        description: Author is the name in the commit. Git does not
+                          check it.
+                        maxLength: 256
+                        type: string
+                      commit:
+                        description: Commit is empty if it could not be fetched.
+                        maxLength: 64
+                        type: string
+                      message:
+                        description: Message is the error.
+                        maxLength: 1024
+                        type: string
+                    required:
+                    - message
+                    type: object
+                  sources:
+                    description: |-
+                      Sources are other Git repositories and OCI artifacts that were fetched. After a restart, the
+                      run uses the same revisions. Remote files of kustomizations are listed, but downloaded again.
+                    items:
+                      description: |-
+                        PinnedSource is a repository or artifact that the manifests request, and the revision that was
+                        fetched.
+                      properties:
+                        digest:
+                          description: Digest of the layer of the artifact.
+                          maxLength: 128
+                          type: string
+                        requested:
+                          description: Requested reference, such as "branch main"
+                            or "semver 1.x".
+                          maxLength: 512
+                          type: string
+                        revision:
+                          description: 'Revision that was fetched: a commit, or the
+                            digest of the artifact''s manifest.'
+                          maxLength: 128
+                          type: string
+                        url:
+                          description: URL, as in the manifests.
+                          maxLength: 2048
+                          type: string
+                      required:
+                      - requested
+                      - revision
+                      - url
+                      type: object
+                    maxItems: 128
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  suspension:
+                    description: Suspension is set if GitOps is suspended in the cluster
+                      of the run.
+                    properties:
+                      afterAttack:
+                        description: AfterAttack is true if only a user can release
+                          the cluster.
+                        type: boolean
+                      avoid:
+                        description: |-
+                          Avoid is a commit that the run passed over, although it may pass the check of the plan. Neither it nor a commit
+                          with the same manifests releases the cluster.
+                        maxLength: 64
+                        type: string
+                    type: object
+                  unpromoted:
+                    description: Unpromoted is why no recovery point proves the commit
+                      of a plan with spec.source.promotedFrom.
+                    maxLength: 1024
+                    type: string
+                  waves:
+                    description: Waves is the number of waves of the workloads.
+                    format: int32
+                    type: integer
+                required:
+                - clusterDigest
+                - commit
+                - objects
+                - plan
+                - planGeneration
+                - planUID
+                - renderDigest
+                - waves
+                type: object
+              previous:
+                description: Previous is the cluster that the run deletes, if there
+                  was one.
+                properties:
+                  caFingerprint:
+                    description: CAFingerprint is the SHA-256 of the CA certificate
+                      of a cluster whose successor must get another.
+                    maxLength: 64
+                    type: string
+                  createdAt:
+                    description: CreatedAt is the creation time of the Cluster object.
+                    format: date-time
+                    type: string
+                  deleteRequestedAt:
+                    description: DeleteRequestedAt is recorded before Refloat sends
+                      the deletion of the Cluster.
+                    format: date-time
+                    type: string
+                  deletes:
+                    description: |-
+                      Deletes names the objects on the management cluster that are deleted with the cluster, and why
+                      they belong to the plan.
+                    items:
+                      maxLength: 400
+                      type: string
+                    maxItems: 24
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  drain:
+                    description: Drain is the record of the drain before the deletion.
+                    properties:
+                      backedUp:
+                        description: BackedUp is true when the last backup is complete,
+                          or none is needed. Nothing is released before.
+                        type: boolean
+                      finishedAt:
+                        format: date-time
+                        type: string
+                      found:
+                        description: |-
+                          Found is the number of external resources when the drain started: load balancers, volumes,
+                          DNS names, machines, cloud resources and clusters.
+                        format: int32
+                        type: integer
+                      left:
+                        description: Left lists the first leftovers.
+                        items:
+                          description: Leftover is an external resource that may remain
+                            after its cluster is deleted.
+                          properties:
+                            id:
+                              description: ID of the resource outside of the cluster,
+                                such as an IP address or a volume handle.
+                              maxLength: 512
+                              type: string
+                            kept:
+                              description: Kept is true if the resource stays on purpose,
+                                by the policy of its object.
+                              type: boolean
+                            kind:
+                              description: Kind is LoadBalancer, Volume, DNSName,
+                                Machine, Device, CloudResource or Cluster.
+                              type: string
+                            object:
+                              description: Object in the cluster that the resource
+                                belongs to.
+                              maxLength: 512
+                              type: string
+                            why:
+                              description: Why the resource may be left over.
+                              maxLength: 256
+                              type: string
+                          required:
+                          - id
+                          - kind
+                          - object
+                          type: object
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      leftCount:
+                        description: LeftCount is the number of external resources
+                          that may be left over.
+                        format: int32
+                        type: integer
+                      message:
+                        maxLength: 4096
+                        type: string
+                      newest:
+                        description: |-
+                          Newest is the creation time of the newest object to drain, by the clock of the cluster.
+                          Refloat ignores objects that are created later.
+                        format: date-time
+                        type: string
+                      outcome:
+                        description: DrainOutcome is the result of a drain.
+                        enum:
+                        - NothingToDo
+                        - Drained
+                        - TimedOut
+                        - Unreachable
+                        - Skipped
+                        type: string
+                      paused:
+                        description: Paused is how long the run has waited for Refloat
+                          since StartedAt. It extends the time limit.
+                        type: string
+                      resumedAt:
+                        description: ResumedAt is when Refloat restarted Flux and
+                          Argo CD because the cluster was not deleted.
+                        format: date-time
+                        type: string
+                      startedAt:
+                        description: StartedAt is recorded before Refloat changes
+                          the first object.
+                        format: date-time
+                        type: string
+                    required:
+                    - startedAt
+                    type: object
+                  kubeSystemUID:
+                    description: |-
+                      KubeSystemUID is the UID of the kube-system namespace in the cluster. It identifies the
+                      cluster.
+                    type: string
+                  name:
+                    description: Name of the Cluster object in the namespace of the
+                      run.
+                    type: string
+                  recalledAt:
+                    description: RecalledAt is when Refloat cancelled a recorded deletion
+                      before it was sent.
+                    format: date-time
+                    type: string
+                  simulated:
+                    description: Simulated is true if the cluster runs no containers.
+                    type: boolean
+                  uid:
+                    description: UID of the Cluster object.
+                    type: string
+                required:
+                - name
+                type: object
+              progress:
+                description: Progress of the current phase.
+                properties:
+                  applied:
+                    format: int32
+                    type: integer
+                  healthy:
+                    format: int32
+                    type: integer
+                  notProvable:
+                    format: int32
+                    type: integer
+                  notReported:
+                    description: NotReported is the number of objects whose status
+                      no controller has written.
+                    format: int32
+                    type: integer
+                  total:
+                    format: int32
+                    type: integer
+                  wave:
+                    description: Wave is the earliest incomplete wave, starting with
+                      1.
+                    format: int32
+                    type: integer
+                required:
+                - applied
+                - healthy
+                - notProvable
+                - total
+                type: object
+              recoveredAt:
+                description: |-
+                  RecoveredAt is when the cluster was verified. The recovery time ends here. For a failover
+                  with switch hooks, it ends at failover.switchedAt.
+                format: date-time
+                type: string
+              rehearsal:
+                description: Rehearsal is the record of the failover that a drill
+                  rehearses. Its policy has only the hooks for drills.
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+              reportRef:
+                description: ReportRef names the ConfigMap with the report, in the
+                  namespace of the run.
+                properties:
+                  bytes:
+                    description: Bytes is the size of the final report.
+                    format: int64
+                    type: integer
+                  name:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                type: object
+              retried:
+                description: Retried is the failed run that this run continues.
+                properties:
+                  name:
+                    type: string
+                  phase:
+                    description: Phase that failed.
+                    type: string
+                  startedAt:
+                    description: StartedAt is when the first attempt started. The
+                      recovery time counts from here.
+                    format: date-time
+                    type: string
+                  uid:
+                    description: UID of the run.
+                    type: string
+                required:
+                - name
+                - phase
+                - startedAt
+                - uid
+                type: object
+              startedAt:
+                description: StartedAt is when the run got the lock of its cluster.
+                format: date-time
+                type: string
+              target:
+                description: Target is the cluster that the run creates.
+                properties:
+                  caFingerprint:
+                    description: CAFingerprint is the SHA-256 of the CA certificate
+                      of a cluster whose successor must get another.
+                    maxLength: 64
+                    type: string
+                  createdAt:
+                    description: CreatedAt is the creation time of the Cluster object.
+                    format: date-time
+                    type: string
+                  deleteRequestedAt:
+                    description: DeleteRequestedAt is recorded before Refloat sends
+                      the deletion of the Cluster.
+                    format: date-time
+                    type: string
+                  deletes:
+                    description: |-
+                      Deletes names the objects on the management cluster that are deleted with the cluster, and why
+                      they belong to the plan.
+                    items:
+                      maxLength: 400
+                      type: string
+                    maxItems: 24
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  drain:
+                    description: Drain is the record of the drain before the deletion.
+                    properties:
+                      backedUp:
+                        description: BackedUp is true when the last backup is complete,
+                          or none is needed. Nothing is released before.
+                        type: boolean
+                      finishedAt:
+                        format: date-time
+                        type: string
+                      found:
+                        description: |-
+                          Found is the number of external resources when the drain started: load balancers, volumes,
+                          DNS names, machines, cloud resources and clusters.
+                        format: int32
+                        type: integer
+                      left:
+                        description: Left lists the first leftovers.
+                        items:
+                          description: Leftover is an external resource that may remain
+                            after its cluster is deleted.
+                          properties:
+                            id:
+                              description: ID of the resource outside of the cluster,
+                                such as an IP address or a volume handle.
+                              maxLength: 512
+                              type: string
+                            kept:
+                              description: Kept is true if the resource stays on purpose,
+                                by the policy of its object.
+                              type: boolean
+                            kind:
+                              description: Kind is LoadBalancer, Volume, DNSName,
+                                Machine, Device, CloudResource or Cluster.
+                              type: string
+                            object:
+                              description: Object in the cluster that the resource
+                                belongs to.
+                              maxLength: 512
+                              type: string
+                            why:
+                              description: Why the resource may be left over.
+                              maxLength: 256
+                              type: string
+                          required:
+                          - id
+                          - kind
+                          - object
+                          type: object
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      leftCount:
+                        description: LeftCount is the number of external resources
+                          that may be left over.
+                        format: int32
+                        type: integer
+                      message:
+                        maxLength: 4096
+                        type: string
+                      newest:
+                        description: |-
+                          Newest is the creation time of the newest object to drain, by the clock of the cluster.
+                          Refloat ignores objects that are created later.
+                        format: date-time
+                        type: string
+                      outcome:
+                        description: DrainOutcome is the result of a drain.
+                        enum:
+                        - NothingToDo
+                        - Drained
+                        - TimedOut
+                        - Unreachable
+                        - Skipped
+                        type: string
+                      paused:
+                        description: Paused is how long the run has waited for Refloat
+                          since StartedAt. It extends the time limit.
+                        type: string
+                      resumedAt:
+                        description: ResumedAt is when Refloat restarted Flux and
+                          Argo CD because the cluster was not deleted.
+                        format: date-time
+                        type: string
+                      startedAt:
+                        description: StartedAt is recorded before Refloat changes
+                          the first object.
+                        format: date-time
+                        type: string
+                    required:
+                    - startedAt
+                    type: object
+                  kubeSystemUID:
+                    description: |-
+                      KubeSystemUID is the UID of the kube-system namespace in the cluster. It identifies the
+                      cluster.
+                    type: string
+                  name:
+                    description: Name of the Cluster object in the namespace of the
+                      run.
+                    type: string
+                  recalledAt:
+                    description: RecalledAt is when Refloat cancelled a recorded deletion
+                      before it was sent.
+                    format: date-time
+                    type: string
+                  simulated:
+                    description: Simulated is true if the cluster runs no containers.
+                    type: boolean
+                  uid:
+                    description: UID of the Cluster object.
+                    type: string
+                required:
+                - name
+                type: object
+              verification:
+                description: Verification is the summary of the comparison with the
+                  rendering.
+                properties:
+                  changed:
+                    format: int32
+                    type: integer
+                  exempt:
+                    description: Exempt is the number of objects, fields and health
+                      checks that such rules exclude.
+                    format: int32
+                    type: integer
+                  extra:
+                    format: int32
+                    type: integer
+                  healthy:
+                    format: int32
+                    type: integer
+                  matched:
+                    format: int32
+                    type: integer
+                  missing:
+                    format: int32
+                    type: integer
+                  notProvable:
+                    format: int32
+                    type: integer
+                  notReported:
+                    description: |-
+                      NotReported is the number of objects whose status no controller has written. Their health is
+                      not proven. The report lists them.
+                    format: int32
+                    type: integer
+                  rendered:
+                    format: int32
+                    type: integer
+                  skipped:
+                    description: Skipped is the number of objects that need not exist,
+                      by a rule in the repository.
+                    format: int32
+                    type: integer
+                  stableFor:
+                    description: StableFor is how long all objects stayed healthy.
+                    type: string
+                  unprovenHandover:
+                    description: UnprovenHandover says why Flux or Argo CD could not
+                      confirm the commit, for example because it cannot reach Git.
+                    maxLength: 1024
+                    type: string
+                  weak:
+                    description: Weak is the number of objects that were compared
+                      only by their rendered fields.
+                    format: int32
+                    type: integer
+                required:
+                - changed
+                - extra
+                - healthy
+                - matched
+                - missing
+                - notProvable
+                - rendered
+                type: object
+              waiting:
+                description: Waiting is what the run is waiting for now.
+                properties:
+                  for:
+                    description: For is one sentence that names the object.
+                    maxLength: 1024
+                    type: string
+                  reason:
+                    description: Reason is one CamelCase word for programs. It is
+                      empty for the ordinary wait of a phase.
+                    maxLength: 64
+                    type: string
+                  run:
+                    description: Run is the run that has the lock, with the reason
+                      Locked.
+                    maxLength: 253
+                    type: string
+                  since:
+                    format: date-time
+                    type: string
+                  until:
+                    description: Until is when the run fails if it is still waiting.
+                    format: date-time
+                    type: string
+                required:
+                - for
+                - since
+                type: object
+            type: object
+        required:
+        - spec
+        type: object
+    selectableFields:
+    - jsonPath: .spec.planRef.name
+    - jsonPath: .spec.operation
+    - jsonPath: .status.finishedAt
+    - jsonPath: .status.target.uid
+    - jsonPath: .status.target.kubeSystemUID
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,304 @@
+package v1beta1
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// PlanFailover sets how the cluster of another plan replaces this one. It applies to failovers and
+// failbacks.
+type PlanFailover struct {
+	// To names the plan that takes over if a command names none.
+	//
+	// +optional
+	To *PlanReference `json:"to,omitempty"`
+	// Fence sets how Refloat stops the active cluster before another one takes over.
+	//
+	// +optional
+	Fence FencePolicy `json:"fence,omitzero"`
+	// Switch lists hooks that send users to the new cluster, such as DNS or load balancer updates.
+	// Refloat calls them in order when the new cluster is verified.
+	//
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=16
+	Switch []SwitchHook `json:"switch,omitempty"`
+}
+
+// FenceMethod sets how a cluster is stopped.
+//
+// +kubebuilder:validation:Enum=Delete;Hook;DeleteAfterHook
+type FenceMethod string
+
+const (
+	// FenceDelete deletes the Cluster through Cluster API and waits until it is gone.
+	FenceDelete FenceMethod = "Delete"
+	// FenceHook calls the hook, which must answer 2xx. The Cluster is not deleted.
+	FenceHook FenceMethod = "Hook"
+	// FenceDeleteAfterHook calls the hook and then deletes the Cluster.
+	FenceDeleteAfterHook FenceMethod = "DeleteAfterHook"
+)
+
+// FencePolicy sets how the active cluster is stopped.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.method) || self.method == 'Delete' || has(self.hook)",message="this method requires a hook"
+// +kubebuilder:validation:XValidation:rule="!has(self.drillURL) || has(self.hook) && self.drillURL != self.hook.url && (!has(self.hook.secretRef) || self.drillURL.startsWith('https://'))",message="drillURL requires a hook with another url, and https if that has a secretRef"
+type FencePolicy struct {
+	// Method is Delete (delete the Cluster), Hook (call hook and keep the Cluster) or
+	// DeleteAfterHook (call hook, then delete the Cluster).
+	//
+	// +optional
+	// +kubebuilder:default=Delete
+	Method FenceMethod `json:"method,omitempty"`
+	// Hook powers the cluster off or disconnects it from the network. It must answer 2xx only when
+	// this is done.
+	//
+	// +optional
+	Hook *Hook `json:"hook,omitempty"`
+	// DrillURL is called instead of hook when a drill rehearses the failover, with the same Secret and timeout.
+	// It must not stop the cluster.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=2048
+	// +kubebuilder:validation:Pattern=`^https?://[^\s@/?#\\]+([/?#][^\s]*)?$`
+	DrillURL string `json:"drillURL,omitempty"`
+	// Timeout of the whole fence. Then the run waits until a user approves it without the fence or
+	// cancels it. The default is the time that the hook, the drain and the deletion may take.
+	//
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('168h')",message="must be longer than 0s and at most 168h"
+	Timeout metav1.Duration `json:"timeout,omitzero"`
+}
+
+// Hook is an HTTP endpoint that gets a POST request. Refloat retries it until timeout if there is
+// no answer or if the status is 429 or 5xx. All retries have the same Idempotency-Key header.
+// Redirects are not followed.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || self.url.startsWith('https://')",message="a hook with a secretRef requires an https URL, which protects the token"
+type Hook struct {
+	// URL of the endpoint, without user and password. Put credentials into the Secret.
+	//
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=2048
+	// +kubebuilder:validation:Pattern=`^https?://[^\s@/?#\\]+([/?#][^\s]*)?$`
+	URL string `json:"url"`
+	// SecretRef names a Secret in the namespace of the plan. All entries are optional: key signs
+	// the body (header Refloat-Signature: t=<unix time>,v1=<HMAC-SHA256 of "<t>.<body>" in hex>),
+	// token is sent as bearer token, and ca.crt is the CA of the endpoint.
+	//
+	// +optional
+	SecretRef *LocalSecretReference `json:"secretRef,omitempty"`
+	// Timeout of the request with all retries. The default is 30s.
+	//
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('1h')",message="must be longer than 0s and at most 1h"
+	Timeout metav1.Duration `json:"timeout,omitzero"`
+}
+
+// SwitchHook sends users to the new cluster. It calls a URL or applies a directory.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !has(self.url) || self.url.startsWith('https://')",message="a hook with a secretRef requires an https URL, which protects the token"
+// +kubebuilder:validation:XValidation:rule="has(self.url) != has(self.apply)",message="set either url or apply"
+// +kubebuilder:validation:XValidation:rule="!has(self.apply) || !has(self.secretRef)",message="remove secretRef; apply does not use it"
+// +kubebuilder:validation:XValidation:rule="!has(self.drillURL) || has(self.url) && self.drillURL != self.url && (!has(self.secretRef) || self.drillURL.startsWith('https://'))",message="drillURL requires another url, and https if there is a secretRef"
+type SwitchHook struct {
+	// Name of the hook, for status and reports.
+	//
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	Name string `json:"name"`
+	// URL of an endpoint that gets a POST request. It must answer 2xx.
+	//
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=2048
+	// +kubebuilder:validation:Pattern=`^https?://[^\s@/?#\\]+([/?#][^\s]*)?$`
+	URL string `json:"url,omitempty"`
+	// SecretRef names a Secret in the namespace of the plan with key, token and ca.crt, as for the
+	// hook of the fence.
+	//
+	// +optional
+	SecretRef *LocalSecretReference `json:"secretRef,omitempty"`
+	// Timeout of the request with all retries. The default is 30s.
+	//
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('1h')",message="must be longer than 0s and at most 1h"
+	Timeout metav1.Duration `json:"timeout,omitzero"`
+	// Apply is a directory to apply to the management cluster, instead of url.
+	//
+	// +optional
+	Apply *SwitchDirectory `json:"apply,omitempty"`
+	// DrillURL is called instead of url when a drill rehearses the failover, with the same Secret and timeout.
+	// It must not send users anywhere.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=2048
+	// +kubebuilder:validation:Pattern=`^https?://[^\s@/?#\\]+([/?#][^\s]*)?$`
+	DrillURL string `json:"drillURL,omitempty"`
+}
+
+// SwitchDirectory is a directory with manifests to apply to the management cluster, such as
+// DNSEndpoints. It is read from the repository of the plan that takes over.
+type SwitchDirectory struct {
+	// Path of the directory. The path and the manifests can use ${CLUSTER_NAME}, the name of the
+	// cluster that takes over. The manifests can also use ${NAMESPACE}. Refloat applies the objects
+	// to the namespace of the plan. Its service account needs the right to create and patch them.
+	//
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=1024
+	Path string `json:"path"`
+}
+
+// FailoverMode sets how a failover treats the active cluster.
+//
+// +kubebuilder:validation:Enum=Ungraceful;Graceful
+type FailoverMode string
+
+const (
+	// FailoverUngraceful assumes that the active cluster is dead. It is not drained, and data loss
+	// does not block the failover.
+	FailoverUngraceful FailoverMode = "Ungraceful"
+	// FailoverGraceful moves away from a working cluster. It is drained, and all rules of a
+	// teardown apply.
+	FailoverGraceful FailoverMode = "Graceful"
+)
+
+// FailoverRequest names the plan whose cluster takes over.
+type FailoverRequest struct {
+	// To names the plan whose cluster takes over. For a Failback, it is planRef.
+	To PlanReference `json:"to"`
+	// Mode is Graceful (drain the active cluster and check for data loss first) or Ungraceful (the
+	// active cluster is dead). By default, the active cluster is assumed dead, and the failover is
+	// refused if its API server answers.
+	//
+	// +optional
+	Mode FailoverMode `json:"mode,omitempty"`
+}
+
+// FailoverRecord is the record of a Failover or Failback.
+type FailoverRecord struct {
+	// Policy is a copy of spec.failover of the primary plan, from the start of the run.
+	//
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:validation:Type=object
+	// +kubebuilder:pruning:PreserveUnknownFields
+	Policy PlanFailover `json:"policy"`
+	// PrimaryCluster is the name of the Cluster of the primary plan.
+	PrimaryCluster string `json:"primaryCluster"`
+	// From is the plan whose cluster was active when the run started.
+	From FailoverSide `json:"from"`
+	// FromPlan is a copy of the spec of that plan. Its teardown rules apply to the fence.
+	//
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:validation:Type=object
+	// +kubebuilder:pruning:PreserveUnknownFields
+	FromPlan RecoveryPlanSpec `json:"fromPlan"`
+	// FromManagementUID is the UID of the kube-system namespace of the management cluster in
+	// FromPlan. It is empty if FromPlan has none, or if that cluster did not answer in the
+	// preflight.
+	//
+	// +optional
+	FromManagementUID types.UID `json:"fromManagementUID,omitempty"`
+	// Answered is true if the API server of the old cluster answered the preflight.
+	//
+	// +optional
+	Answered bool `json:"answered,omitempty"`
+	// To is the plan whose cluster takes over.
+	To FailoverSide `json:"to"`
+	// FoundEpoch is the epoch of the active cluster when the run started.
+	FoundEpoch int64 `json:"foundEpoch"`
+	// Epoch is the epoch that this run sets before it changes anything. It is 0 until then.
+	//
+	// +optional
+	Epoch int64 `json:"epoch,omitempty"`
+	// Standby is true if the cluster that takes over existed and was verified.
+	//
+	// +optional
+	Standby bool `json:"standby,omitempty"`
+	// FromIdle is true if the failover that this run reverts ended before it sent users to From or
+	// created anything there. Then this run does not change From.
+	//
+	// +optional
+	FromIdle bool `json:"fromIdle,omitempty"`
+	// Fence is the record of stopping the old cluster.
+	//
+	// +optional
+	Fence *FenceRecord `json:"fence,omitempty"`
+	// Hooks that were called.
+	//
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=18
+	Hooks []HookRecord `json:"hooks,omitempty"`
+	// SwitchedAt is when the last switch hook answered.
+	//
+	// +optional
+	SwitchedAt *metav1.MicroTime `json:"switchedAt,omitempty"`
+	// CommittedAt is when the new cluster became the active one.
+	//
+	// +optional
+	CommittedAt *metav1.MicroTime `json:"committedAt,omitempty"`
+}
+
+// FailoverSide is one of the two plans of a failover.
+type FailoverSide struct {
+	// Plan is the name of the plan, in the namespace of the run.
+	Plan string `json:"plan"`
+	// UID and Generation identify the version of the plan that was copied.
+	UID        types.UID `json:"uid"`
+	Generation int64     `json:"generation"`
+	// Cluster is the name of the plan's Cluster.
+	Cluster string `json:"cluster"`
+}
+
+// FenceOutcome is the result of a fence.
+type FenceOutcome string
+
+const (
+	// FenceDone means that the old cluster is stopped.
+	FenceDone FenceOutcome = "Fenced"
+	// FenceNothing means that there was no cluster to stop.
+	FenceNothing FenceOutcome = "Nothing"
+	// FenceWaived means that a user let the run continue although the old cluster may still run.
+	FenceWaived FenceOutcome = "Unfenced"
+)
+
+// FenceRecord is the record of stopping the old cluster.
+type FenceRecord struct {
+	// Outcome is empty until the fence ends.
+	//
+	// +optional
+	Outcome FenceOutcome `json:"outcome,omitempty"`
+	// Asked is the approval that the run needs to continue without a fence, after the fence failed.
+	//
+	// +optional
+	Asked *ApprovalRecord `json:"asked,omitempty"`
+	// Reason that the user gave with this approval.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Reason string `json:"reason,omitempty"`
+}
+
+// HookRecord is the record of one hook.
+type HookRecord struct {
+	// Name is fence or switch-NAME. It is fence-again for the last attempt
+	// of a fence that a user waived.
+	//
+	// +kubebuilder:validation:MaxLength=80
+	Name string `json:"name"`
+	// SentAt is recorded before the first attempt.
+	SentAt metav1.MicroTime `json:"sentAt"`
+	// AnsweredAt is when the hook answered 2xx.
+	//
+	// +optional
+	AnsweredAt *metav1.MicroTime `json:"answeredAt,omitempty"`
+	// Answer is the HTTP status, such as 204 No Content.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	Answer string `json:"answer,omitempty"`
+}

@@ -1,0 +1,167 @@
+package v1beta1
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// SignalState is the result of a signal.
+//
+// +kubebuilder:validation:Enum=Healthy;Failing;Silent;Unknown
+type SignalState string
+
+const (
+	// SignalHealthy means that the cluster works.
+	SignalHealthy SignalState = "Healthy"
+	// SignalFailing means that the cluster looks dead.
+	SignalFailing SignalState = "Failing"
+	// SignalSilent means that there is no answer, but not yet for long enough to fail.
+	SignalSilent SignalState = "Silent"
+	// SignalUnknown means that the signal has no result.
+	SignalUnknown SignalState = "Unknown"
+)
+
+// FailoverPolicyStatus is the observed state of a policy.
+type FailoverPolicyStatus struct {
+	// +optional
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+	// +optional
+	// +listType=map
+	// +listMapKey=type
+	// +kubebuilder:validation:MaxItems=16
+	Conditions []metav1.Condition `json:"conditions,omitempty"`
+	// Signals is the result of each signal when one of them last changed.
+	//
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=16
+	Signals []SignalStatus `json:"signals,omitempty"`
+	// Cluster is the watched cluster while it is expected to be up. Refloat reports an outage if it disappears,
+	// and continues to watch it if its management cluster does not answer.
+	//
+	// +optional
+	Cluster *WatchedCluster `json:"cluster,omitempty"`
+	// Outage is the current outage, or the last one.
+	//
+	// +optional
+	Outage *Outage `json:"outage,omitempty"`
+	// EarlierOutages are the last ones before it, so that a receiver that was down can be told about them.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	EarlierOutages []Outage `json:"earlierOutages,omitempty"`
+	// LastRequestedAt is when the policy last created a run.
+	//
+	// +optional
+	LastRequestedAt *metav1.MicroTime `json:"lastRequestedAt,omitempty"`
+}
+
+// WatchedCluster identifies a cluster and its API server.
+type WatchedCluster struct {
+	// Name of the Cluster object.
+	//
+	// +kubebuilder:validation:MaxLength=63
+	Name string `json:"name"`
+	// UID of the Cluster object.
+	UID types.UID `json:"uid"`
+	// Endpoint of the API server, as host:port.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=300
+	Endpoint string `json:"endpoint,omitempty"`
+}
+
+// SignalStatus is the result of one signal.
+type SignalStatus struct {
+	Name  string      `json:"name"`
+	State SignalState `json:"state"`
+	// Since is when the signal changed to this state.
+	Since metav1.MicroTime `json:"since"`
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Message string `json:"message,omitempty"`
+}
+
+// Outage is an outage of a cluster.
+type Outage struct {
+	// Plan is the plan of the dead cluster: that of the policy, or the standby that was active for it.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Plan string `json:"plan,omitempty"`
+	// ClusterUID is the UID of the dead Cluster.
+	ClusterUID types.UID `json:"clusterUID"`
+	// Since is when enough signals started to fail.
+	Since metav1.MicroTime `json:"since"`
+	// ConfirmedAt is when they had failed for long enough.
+	ConfirmedAt metav1.MicroTime `json:"confirmedAt"`
+	// OverAt is when the cluster had worked again for long enough, or no longer existed.
+	//
+	// +optional
+	OverAt *metav1.MicroTime `json:"overAt,omitempty"`
+	// AwaitsRecovery is true while the dead cluster is gone and no other one has been verified.
+	//
+	// +optional
+	AwaitsRecovery bool `json:"awaitsRecovery,omitempty"`
+	// ResolvedAt is when users had a cluster again, or when the policy stopped waiting for that.
+	//
+	// +optional
+	ResolvedAt *metav1.MicroTime `json:"resolvedAt,omitempty"`
+	// Resolution says how the outage ended.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Resolution string `json:"resolution,omitempty"`
+	// Attempts is the number of runs that the policy created for this outage.
+	//
+	// +optional
+	Attempts int32 `json:"attempts,omitempty"`
+	// Run is the last run that the policy created.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Run string `json:"run,omitempty"`
+	// Untouched is true if the outage ended before that run changed anything.
+	//
+	// +optional
+	Untouched bool `json:"untouched,omitempty"`
+}
+
+// Proposal is the reason why a policy created a run.
+type Proposal struct {
+	// PolicyRef names the policy, in the namespace of the run.
+	PolicyRef PolicyReference `json:"policyRef"`
+	// UID of the policy.
+	UID types.UID `json:"uid"`
+	// ClusterUID is the UID of the dead Cluster. The run does not change any other Cluster.
+	ClusterUID types.UID `json:"clusterUID"`
+	// OutageSince is when the outage started. If it ends early, so does the run.
+	OutageSince metav1.MicroTime `json:"outageSince"`
+	// Skipped is set if the run repeats one whose commit did not come up. It uses the last verified recovery point.
+	// For a rebuild, ClusterUID is then the Cluster that the failed run left.
+	//
+	// +optional
+	Skipped *SkippedCommit `json:"skipped,omitempty"`
+	// NeedsApproval makes the run wait for approval, even if the plan does not require it.
+	//
+	// +optional
+	NeedsApproval bool `json:"needsApproval,omitempty"`
+	// Evidence is the result of each signal.
+	//
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=16
+	Evidence []SignalStatus `json:"evidence,omitempty"`
+}
+
+// PolicyReference names a policy in the same namespace.
+type PolicyReference struct {
+	// Name of the policy.
+	//
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name"`
+}

@@ -1,0 +1,184 @@
+package v1beta1
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+)
+
+// FailoverPolicy watches the cluster of a plan. When the cluster is dead, it creates a run that a
+// user approves, or one that starts at once. It does not act while another run or Cluster API works
+// on the cluster, or while many clusters look dead, because then the fault is probably in the
+// network or the management cluster.
+//
+// +kubebuilder:object:root=true
+// +kubebuilder:subresource:status
+// +kubebuilder:resource:shortName=fpol,path=failoverpolicies,singular=failoverpolicy,categories=dr
+// +kubebuilder:printcolumn:name="Plan",type=string,JSONPath=`.spec.planRef.name`
+// +kubebuilder:printcolumn:name="Mode",type=string,JSONPath=`.spec.mode`
+// +kubebuilder:printcolumn:name="Healthy",type=string,JSONPath=`.status.conditions[?(@.type=="ClusterHealthy")].status`
+// +kubebuilder:printcolumn:name="Armed",type=string,JSONPath=`.status.conditions[?(@.type=="Armed")].status`
+// +kubebuilder:printcolumn:name="Reason",type=string,JSONPath=`.status.conditions[?(@.type=="Armed")].reason`
+// +kubebuilder:printcolumn:name="Run",type=string,JSONPath=`.status.outage.run`
+// +kubebuilder:printcolumn:name="Signals",type=string,JSONPath=`.status.conditions[?(@.type=="ClusterHealthy")].message`
+// +kubebuilder:printcolumn:name="Status",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].message`
+// +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+type FailoverPolicy struct {
+	metav1.TypeMeta   `json:",inline"`
+	metav1.ObjectMeta `json:"metadata,omitempty"`
+
+	Spec FailoverPolicySpec `json:"spec"`
+	// +optional
+	Status FailoverPolicyStatus `json:"status,omitempty"`
+}
+
+// FailoverPolicyList is a list of policies.
+//
+// +kubebuilder:object:root=true
+type FailoverPolicyList struct {
+	metav1.TypeMeta `json:",inline"`
+	metav1.ListMeta `json:"metadata,omitempty"`
+	Items           []FailoverPolicy `json:"items"`
+}
+
+// PolicyMode sets whether runs of a policy need approval.
+//
+// +kubebuilder:validation:Enum=Propose;Automatic
+type PolicyMode string
+
+const (
+	// FailoverPropose creates runs that wait for a user's approval.
+	FailoverPropose PolicyMode = "Propose"
+	// FailoverAutomatic creates runs that start without approval.
+	FailoverAutomatic PolicyMode = "Automatic"
+)
+
+// FailoverPolicySpec sets when a cluster counts as dead and what Refloat does then.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.action) || !has(self.action.to) || self.action.to.name != self.planRef.name",message="action.to and planRef must be different plans"
+type FailoverPolicySpec struct {
+	// PlanRef names a plan in the same namespace. The policy watches its cluster. If a plan has
+	// several policies, only the oldest one acts.
+	PlanRef PlanReference `json:"planRef"`
+	// Mode is Propose (a user must approve each run) or Automatic (runs start without approval).
+	//
+	// +optional
+	// +kubebuilder:default=Propose
+	Mode PolicyMode `json:"mode,omitempty"`
+	// Suspend stops all checks and new runs of the policy.
+	//
+	// +optional
+	Suspend bool `json:"suspend,omitempty"`
+	// Unhealthy sets when the cluster counts as dead.
+	//
+	// +optional
+	// +kubebuilder:default={}
+	Unhealthy UnhealthyRule `json:"unhealthy,omitzero"`
+	// Breaker stops all policies while many clusters look dead at once.
+	//
+	// +optional
+	// +kubebuilder:default={}
+	Breaker BreakerRule `json:"breaker,omitzero"`
+	// Action is the run to create when the cluster is dead.
+	//
+	// +optional
+	// +kubebuilder:default={}
+	Action FailoverAction `json:"action,omitzero"`
+	// Cooldown is the minimum time between two runs of the policy. After a run that was withdrawn
+	// before it changed anything, it is at most five minutes.
+	//
+	// +optional
+	// +kubebuilder:default="1h"
+	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('168h')",message="must be at least 0s and at most 168h"
+	Cooldown *metav1.Duration `json:"cooldown,omitempty"`
+	// MaxAttempts is the maximum number of runs for one outage.
+	//
+	// +optional
+	// +kubebuilder:default=2
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=10
+	MaxAttempts int32 `json:"maxAttempts,omitempty"`
+}
+
+// UnhealthyRule sets when a cluster counts as dead.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.quorum) || !has(self.signals) || self.quorum <= size(self.signals)",message="quorum must not be greater than the number of signals"
+// +kubebuilder:validation:XValidation:rule="!has(self.signals) || !has(self.__for__) || self.signals.all(s, (!has(s.apiServer) || !has(s.apiServer.interval) || duration(s.apiServer.interval) <= duration(self.__for__)) && (!has(s.http) || !has(s.http.interval) || duration(s.http.interval) <= duration(self.__for__)))",message="the interval of a signal must not be longer than for, because the signal must fail more than once in that time"
+// +kubebuilder:validation:XValidation:rule="!has(self.quorum) || has(self.signals) || self.quorum == 1",message="quorum must be 1 without signals, because Refloat then only checks the API server"
+type UnhealthyRule struct {
+	// For is how long the signals must fail without interruption.
+	//
+	// +optional
+	// +kubebuilder:default="12s"
+	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1s') && duration(self) <= duration('24h')",message="must be at least 1s and at most 24h"
+	For *metav1.Duration `json:"for,omitempty"`
+	// RecoverFor is how long fewer signals must fail before the outage is over.
+	//
+	// +optional
+	// +kubebuilder:default="30s"
+	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1s') && duration(self) <= duration('24h')",message="must be at least 1s and at most 24h"
+	RecoverFor *metav1.Duration `json:"recoverFor,omitempty"`
+	// Quorum is how many signals must fail at the same time. The default is all of them.
+	//
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=16
+	Quorum int32 `json:"quorum,omitempty"`
+	// Signals are the health checks. The default is one check of the API server.
+	//
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=16
+	Signals []Signal `json:"signals,omitempty"`
+}
+
+// BreakerRule stops all policies while many clusters look dead at once. Then a fault in the network
+// or the management cluster is more likely.
+type BreakerRule struct {
+	// MaxUnhealthyClusters is how many of all watched clusters may look dead: a number, or a
+	// percentage, rounded down. One cluster may always look dead.
+	//
+	// +optional
+	// +kubebuilder:default="30%"
+	// +kubebuilder:validation:XIntOrString
+	// +kubebuilder:validation:XValidation:rule="type(self) == int ? int(self) >= 1 && int(self) <= 10000 : string(self).matches('^([0-9]|[1-9][0-9]|100)%$')",message="must be a number of at least 1, or 0% to 100%"
+	MaxUnhealthyClusters *intstr.IntOrString `json:"maxUnhealthyClusters,omitempty"`
+}
+
+// FailoverAction is the run to create when a cluster is dead.
+//
+// +kubebuilder:validation:XValidation:rule="(has(self.operation) && self.operation == 'Failover') == has(self.to)",message="operation Failover requires to, the plan that takes over; operation Rebuild does not allow it"
+type FailoverAction struct {
+	// Operation is Rebuild (delete and recreate the cluster) or Failover (switch to the cluster of
+	// another plan).
+	//
+	// +optional
+	// +kubebuilder:default=Rebuild
+	Operation FailoverOperation `json:"operation,omitempty"`
+	// To names the plan whose cluster takes over in a Failover.
+	//
+	// +optional
+	To *PlanReference `json:"to,omitempty"`
+}
+
+// FailoverOperation is the operation that a policy starts.
+//
+// +kubebuilder:validation:Enum=Rebuild;Failover
+type FailoverOperation string
+
+const (
+	// FailoverByRebuild deletes and recreates the cluster.
+	FailoverByRebuild FailoverOperation = "Rebuild"
+	// FailoverToStandby switches to the cluster of another plan.
+	FailoverToStandby FailoverOperation = "Failover"
+)
+
+// Conditions of a policy, in addition to Ready.
+const (
+	// ConditionClusterHealthy is False while the cluster counts as dead, and Unknown while Refloat
+	// knows nothing about it.
+	ConditionClusterHealthy = "ClusterHealthy"
+	// ConditionArmed is True if an outage would lead to a run. Otherwise, its reason is what
+	// prevents the run.
+	ConditionArmed = "Armed"
+)

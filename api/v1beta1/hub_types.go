@@ -1,0 +1,160 @@
+package v1beta1
+
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+// AnnotationHubPlan on an object of a hub names the only plan that may change it, as NAMESPACE/NAME.
+const AnnotationHubPlan = "refloat.dev/registered-by"
+
+// ConditionRegistered of a run is True when every hub of the plan has the new cluster.
+const ConditionRegistered = "Registered"
+
+// Hub is a system that manages the cluster from outside.
+//
+// +kubebuilder:validation:XValidation:rule="[has(self.argoCD), has(self.flux), has(self.ocm), has(self.hook)].exists_one(x, x)",message="set exactly one of argoCD, flux, ocm and hook"
+// +kubebuilder:validation:XValidation:rule="has(self.kubeConfig) != has(self.hook)",message="argoCD, flux and ocm require kubeConfig, also if the hub is the management cluster; a hook does not use it"
+// +kubebuilder:validation:XValidation:rule="!has(self.announce) || !self.announce || has(self.hook)",message="announce requires a hook"
+type Hub struct {
+	// Name of the hub, for status and reports.
+	//
+	// +kubebuilder:validation:MaxLength=40
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	Name string `json:"name"`
+	// KubeConfig is the access to the hub. Refloat never uses its own rights there.
+	//
+	// +optional
+	KubeConfig *KubeConfigReference `json:"kubeConfig,omitempty"`
+	// ArgoCD is the cluster Secret of a central Argo CD.
+	//
+	// +optional
+	ArgoCD *HubSecret `json:"argoCD,omitempty"`
+	// Flux is the Secret that spec.kubeConfig.secretRef of Kustomizations and HelmReleases names.
+	//
+	// +optional
+	Flux *HubSecret `json:"flux,omitempty"`
+	// OCM is the ManagedCluster in Open Cluster Management or Red Hat ACM.
+	//
+	// +optional
+	OCM *HubManagedCluster `json:"ocm,omitempty"`
+	// Hook is an endpoint that registers and detaches the cluster. It gets no credentials.
+	//
+	// +optional
+	Hook *Hook `json:"hook,omitempty"`
+	// Announce also calls the hook before any workload is applied, with the endpoint, the CA and the
+	// token issuer of the new cluster. It is for systems that must trust the cluster, such as Vault.
+	// The run fails if that call does not succeed within timeout.
+	//
+	// +optional
+	Announce bool `json:"announce,omitempty"`
+	// Timeout is how long a run tries to register the cluster. Then it continues with a warning.
+	// The default is 10m.
+	//
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('1h')",message="must be longer than 0s and at most 1h"
+	Timeout metav1.Duration `json:"timeout,omitzero"`
+}
+
+// HubSecret is a Secret on the hub. It must exist and have the annotation
+// refloat.dev/registered-by: NAMESPACE/PLAN.
+type HubSecret struct {
+	// Namespace of the Secret.
+	//
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	Namespace string `json:"namespace"`
+	// SecretName is the name of the Secret.
+	//
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
+	SecretName string `json:"secretName"`
+	// ClusterRole is the role of the hub in the new cluster. The default is cluster-admin.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	ClusterRole string `json:"clusterRole,omitempty"`
+}
+
+// HubImport sets how the agent of the hub gets into the cluster.
+//
+// +kubebuilder:validation:Enum=Auto;None
+type HubImport string
+
+const (
+	// HubImportAuto gives the import controller of ACM a kubeconfig.
+	HubImportAuto HubImport = "Auto"
+	// HubImportNone gives the hub no credentials, because Git or another tool installs the agent.
+	HubImportNone HubImport = "None"
+)
+
+// HubManagedCluster is a ManagedCluster. If it exists, it must have the annotation
+// refloat.dev/registered-by: NAMESPACE/PLAN.
+type HubManagedCluster struct {
+	// Name of the ManagedCluster. The default is the name of the cluster.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	Name string `json:"name,omitempty"`
+	// Labels to set on the ManagedCluster. Its other labels stay. The label
+	// cluster.open-cluster-management.io/clusterset selects its ManagedClusterSet.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxProperties=64
+	Labels map[string]string `json:"labels,omitempty"`
+	// Import is Auto (the default: ACM installs its agent with a kubeconfig from Refloat) or None
+	// (Git or another tool installs the agent).
+	//
+	// +optional
+	Import HubImport `json:"import,omitempty"`
+}
+
+// HubStep is what a run does on a hub.
+type HubStep string
+
+const (
+	// HubDetach pauses the registration before the cluster is drained and deleted.
+	HubDetach HubStep = "Detach"
+	// HubReattach undoes HubDetach if the cluster is not deleted.
+	HubReattach HubStep = "Reattach"
+	// HubAnnounce tells the hub about the new cluster before its workloads are applied.
+	HubAnnounce HubStep = "Announce"
+	// HubRegister points the hub to the new cluster.
+	HubRegister HubStep = "Register"
+)
+
+// HubOutcome is how a step on a hub ended.
+type HubOutcome string
+
+const (
+	// HubDone means that the step succeeded.
+	HubDone HubOutcome = "Done"
+	// HubRefused means that the plan or the hub has to be fixed.
+	HubRefused HubOutcome = "Refused"
+	// HubTimedOut means that the run continued without the hub.
+	HubTimedOut HubOutcome = "TimedOut"
+)
+
+// HubRecord is one step on one hub.
+type HubRecord struct {
+	// Name of the hub.
+	//
+	// +kubebuilder:validation:MaxLength=40
+	Name string `json:"name"`
+	// Step is Detach, Reattach, Announce or Register.
+	Step HubStep `json:"step"`
+	// StartedAt is recorded before the first request to the hub.
+	StartedAt metav1.MicroTime `json:"startedAt"`
+	// Outcome is Done, Refused or TimedOut. It is empty while the step is in progress.
+	//
+	// +optional
+	Outcome HubOutcome `json:"outcome,omitempty"`
+	// Message is the result, or the last error.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Message string `json:"message,omitempty"`
+	// Warning is what needs attention although the step succeeded, such as violated policies.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Warning string `json:"warning,omitempty"`
+}

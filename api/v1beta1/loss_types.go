@@ -1,0 +1,118 @@
+package v1beta1
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// LossRule sets what a run does if data or objects would be lost with the cluster.
+//
+// +kubebuilder:validation:Enum=Refuse;Warn
+type LossRule string
+
+const (
+	// LossRefuse fails the run before anything is deleted, unless every loss is waived.
+	LossRefuse LossRule = "Refuse"
+	// LossWarn lists the losses in the report and continues.
+	LossWarn LossRule = "Warn"
+)
+
+// UnreachableRule sets what a run does if the cluster does not answer, so the losses are unknown.
+//
+// +kubebuilder:validation:Enum=Refuse;AllowRebuild
+type UnreachableRule string
+
+const (
+	// UnreachableRefuse fails the run, because data that Refloat cannot see may be lost.
+	UnreachableRefuse UnreachableRule = "Refuse"
+	// UnreachableAllowRebuild allows a Rebuild to delete a cluster that has not answered for a
+	// minute. A Teardown still fails.
+	UnreachableAllowRebuild UnreachableRule = "AllowRebuild"
+)
+
+// LossPolicy sets which data and objects may be lost with the cluster. For drills, only waivers of
+// leftovers apply.
+type LossPolicy struct {
+	// Policy is Refuse (fail before anything is deleted, unless every loss has a waiver) or Warn (list the
+	// losses in the report and continue).
+	//
+	// +optional
+	// +kubebuilder:default=Refuse
+	Policy LossRule `json:"policy,omitempty"`
+	// Unreachable applies to clusters that do not answer, unless policy is Warn. It is Refuse, or
+	// AllowRebuild (a Rebuild may delete a cluster that has not answered for a minute).
+	//
+	// +optional
+	// +kubebuilder:default=Refuse
+	Unreachable UnreachableRule `json:"unreachable,omitempty"`
+	// DisposableData is the reason why the data of all volumes may be lost. To allow this for
+	// single objects, claims or namespaces, annotate them with refloat.dev/disposable.
+	//
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=1024
+	DisposableData string `json:"disposableData,omitempty"`
+	// Waivers list what may be lost with the cluster, and leftovers of earlier clusters that no
+	// longer block a rebuild.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=128
+	Waivers []LossWaiver `json:"waivers,omitempty"`
+}
+
+// LossWaiver accepts the loss of objects, or one leftover, until a given time.
+//
+// +kubebuilder:validation:XValidation:rule="has(self.object) != has(self.leftover)",message="set either object or leftover"
+type LossWaiver struct {
+	// Object selects objects that may be lost. To waive data, set the kind: PersistentVolumeClaim
+	// or PersistentVolume for volumes, Deployment or StatefulSet for data that their pods keep on
+	// nodes, and the kind of the custom resource for a database or another external resource.
+	//
+	// +optional
+	Object ObjectPattern `json:"object,omitzero"`
+	// Leftover is the ID of an external resource that an earlier cluster left, as in
+	// status.previous.drain.left of a run. It no longer blocks a rebuild or a drill.
+	//
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=512
+	Leftover string `json:"leftover,omitempty"`
+	// Reason for the waiver, for other users and reports.
+	//
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=1024
+	Reason string `json:"reason"`
+	// Until is when the waiver expires.
+	Until metav1.Time `json:"until"`
+}
+
+// LossSummary is the result of the check for losses.
+type LossSummary struct {
+	// At is when the cluster was read.
+	//
+	// +optional
+	At *metav1.Time `json:"at,omitempty"`
+	// LookedAt is when Refloat last tried to read the cluster before the deletion, successfully or
+	// not. It is set only if the check of the preflight was repeated.
+	//
+	// +optional
+	LookedAt *metav1.Time `json:"lookedAt,omitempty"`
+	// Objects, Fields (of other objects) and Volumes are the numbers of losses.
+	Objects int32 `json:"objects"`
+	Fields  int32 `json:"fields"`
+	Volumes int32 `json:"volumes"`
+	// Excused is how many of these losses are waived.
+	//
+	// +optional
+	Excused int32 `json:"excused,omitempty"`
+	// Unreadable is why the cluster could not be read. It is empty if it was read.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Unreadable string `json:"unreadable,omitempty"`
+	// Going is true if that did not matter because the Cluster was already being deleted. If it
+	// still exists later, Refloat checks it again.
+	//
+	// +optional
+	Going bool `json:"going,omitempty"`
+}

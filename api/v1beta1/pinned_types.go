@@ -1,0 +1,208 @@
+package v1beta1
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// PinnedInputs are the inputs of a run, fixed in its preflight.
+type PinnedInputs struct {
+	// Commit is the full hash.
+	Commit string `json:"commit"`
+	// CommitTime is when the commit was made.
+	//
+	// +optional
+	CommitTime *metav1.Time `json:"commitTime,omitempty"`
+	// Author is the name in the commit. Git does not check it.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	Author string `json:"author,omitempty"`
+	// Origin is the source of the commit and its signatures.
+	//
+	// +optional
+	Origin *CommitOrigin `json:"origin,omitempty"`
+	// Point is the recovery point that the commit, the charts and the paths of the plan come from.
+	//
+	// +optional
+	Point *RecoveryPoint `json:"point,omitempty"`
+	// Skipped is set if the run fell back to Point.
+	//
+	// +optional
+	Skipped *SkippedCommit `json:"skipped,omitempty"`
+	// Suspension is set if GitOps is suspended in the cluster of the run.
+	//
+	// +optional
+	Suspension *GitOpsSuspension `json:"suspension,omitempty"`
+	// HasFallback is true if the last verified recovery point can replace the commit, should that not come up.
+	//
+	// +optional
+	HasFallback bool `json:"hasFallback,omitempty"`
+	// OtherServers are the private addresses of other clusters' API servers, to which the pods of a drill cannot connect.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=256
+	// +kubebuilder:validation:items:MaxLength=64
+	OtherServers []string `json:"otherServers,omitempty"`
+	// Borrowed names an existing cloud resource that the provider changes for a drill and does not restore.
+	//
+	// +optional
+	Borrowed string `json:"borrowed,omitempty"`
+	// RenderDigest is the SHA-256 of the rendered workloads.
+	RenderDigest string `json:"renderDigest"`
+	// ClusterDigest is the SHA-256 of the rendered Cluster API manifests.
+	ClusterDigest string `json:"clusterDigest"`
+	// ReplacedDigest is the first RenderDigest, if the commit rendered differently after a restart
+	// of Refloat, for example after an upgrade, and the run continued with the new manifests.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	ReplacedDigest string `json:"replacedDigest,omitempty"`
+	// RebuildDigest identifies the manifests that a rebuild would use. It is the same for a drill
+	// and a rebuild of the same manifests.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=129
+	RebuildDigest string `json:"rebuildDigest,omitempty"`
+	// Charts that were fetched. After a restart, the run uses the same digests.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=256
+	Charts []PinnedChart `json:"charts,omitempty"`
+	// FrozenSecret is the name of a Secret with random values that charts generated, such as
+	// passwords. With it, they stay the same after a restart. It is empty if there are none.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	FrozenSecret string `json:"frozenSecret,omitempty"`
+	// Sources are other Git repositories and OCI artifacts that were fetched. After a restart, the
+	// run uses the same revisions. Remote files of kustomizations are listed, but downloaded again.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=128
+	Sources []PinnedSource `json:"sources,omitempty"`
+	// Objects is the number of rendered objects.
+	Objects int32 `json:"objects"`
+	// Waves is the number of waves of the workloads.
+	Waves int32 `json:"waves"`
+	// PlanUID and PlanGeneration identify the version of the plan that was copied.
+	PlanUID        types.UID `json:"planUID"`
+	PlanGeneration int64     `json:"planGeneration"`
+	// ChangedBy is the user who last changed spec.teardown of the plan whose cluster the run
+	// deletes, if recorded. This user cannot approve the run.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	ChangedBy string `json:"changedBy,omitempty"`
+	// PromotedBy is the user who last changed the promoted commit of the plan whose cluster the run
+	// deletes, if recorded. This user cannot approve the run.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	PromotedBy string `json:"promotedBy,omitempty"`
+	// EarlierAuthors last changed spec.teardown or the promoted commit before a restore of the
+	// management cluster. They cannot approve the run either.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MaxLength=1024
+	EarlierAuthors []string `json:"earlierAuthors,omitempty"`
+	// Unpromoted is why no recovery point proves the commit of a plan with spec.source.promotedFrom.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Unpromoted string `json:"unpromoted,omitempty"`
+	// Plan is a copy of the spec of the plan. The run uses it until it ends.
+	//
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:validation:Type=object
+	// +kubebuilder:pruning:PreserveUnknownFields
+	Plan RecoveryPlanSpec `json:"plan"`
+	// ManagementUID is the UID of the kube-system namespace of the other management cluster. It is
+	// empty if the plan has none.
+	//
+	// +optional
+	ManagementUID types.UID `json:"managementUID,omitempty"`
+}
+
+// PinnedChart is a Helm chart that the manifests request, and the version that was fetched.
+type PinnedChart struct {
+	// Repository of the chart, as in the manifests.
+	//
+	// +kubebuilder:validation:MaxLength=2048
+	Repository string `json:"repository"`
+	// Name of the chart. It is empty if the repository is the chart itself.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	Name string `json:"name,omitempty"`
+	// Requested version, range, tag or digest.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	Requested string `json:"requested,omitempty"`
+	// Version that was fetched.
+	//
+	// +kubebuilder:validation:MaxLength=256
+	Version string `json:"version"`
+	// Digest of the archive, as sha256:….
+	//
+	// +kubebuilder:validation:MaxLength=128
+	Digest string `json:"digest"`
+	// Manifest is the digest of the OCI manifest.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	Manifest string `json:"manifest,omitempty"`
+}
+
+// PinnedSource is a repository or artifact that the manifests request, and the revision that was
+// fetched.
+type PinnedSource struct {
+	// URL, as in the manifests.
+	//
+	// +kubebuilder:validation:MaxLength=2048
+	URL string `json:"url"`
+	// Requested reference, such as "branch main" or "semver 1.x".
+	//
+	// +kubebuilder:validation:MaxLength=512
+	Requested string `json:"requested"`
+	// Revision that was fetched: a commit, or the digest of the artifact's manifest.
+	//
+	// +kubebuilder:validation:MaxLength=128
+	Revision string `json:"revision"`
+	// Digest of the layer of the artifact.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	Digest string `json:"digest,omitempty"`
+}
+
+// CommitOrigin is the source of a commit and its signatures.
+type CommitOrigin struct {
+	// From is the URL of the repository or mirror that the commit came from.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=4096
+	From string `json:"from,omitempty"`
+	// Ref that pointed to the commit.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Ref string `json:"ref,omitempty"`
+	// FetchedAt is when the commit was fetched.
+	//
+	// +optional
+	FetchedAt *metav1.Time `json:"fetchedAt,omitempty"`
+	// SignedBy lists the signatures that were verified.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=2
+	// +kubebuilder:validation:items:MaxLength=1024
+	SignedBy []string `json:"signedBy,omitempty"`
+}

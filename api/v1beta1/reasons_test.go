@@ -1,0 +1,41 @@
+package v1beta1_test
+
+import (
+	"io/fs"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// literalReason matches the usual ways to set or compare a reason with a string literal.
+var literalReason = regexp.MustCompile(`(Faultf\(|Failedf\(o, |InputFault\(|\b[rR]eason(:| ==| !=| =) +|metav1\.Condition(True|False|Unknown), |` +
+	`refusedf\(|notReadyf\(|\.inactive\(|` +
+	`corev1\.EventType\w+, |\.event\([\w.]+, |[rR]eason \{\s+case |v1beta1\.Reason\w+[:,]\s+case )"[A-Z]\w+"`)
+
+// TestReasonsAreConstants keeps reasons.go complete. With a literal, the compiler would not notice
+// that a reason is misspelled or no longer used.
+func TestReasonsAreConstants(t *testing.T) {
+	if !literalReason.MatchString(`recovery.Faultf("Held", "the cluster is held")`) {
+		t.Fatal("the pattern does not find a literal")
+	}
+	root := os.DirFS("../..")
+	for _, dir := range []string{"cmd", "fleet", "notifications", "providers/capi", "recovery", "schedules/controller", "try"} {
+		err := fs.WalkDir(root, dir, func(path string, _ fs.DirEntry, err error) error {
+			switch {
+			case err != nil:
+				return err
+			case !strings.HasSuffix(path, ".go"), strings.HasSuffix(path, "_test.go"):
+				return nil
+			}
+			source, err := fs.ReadFile(root, path)
+			for _, found := range literalReason.FindAll(source, -1) {
+				t.Errorf("%s: %s: use a constant of api/v1beta1/reasons.go", path, found)
+			}
+			return err
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+}

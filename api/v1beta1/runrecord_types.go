@@ -1,0 +1,224 @@
+package v1beta1
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// RetriedRun is a failed run that another run continues.
+type RetriedRun struct {
+	Name string `json:"name"`
+	// UID of the run.
+	UID types.UID `json:"uid"`
+	// StartedAt is when the first attempt started. The recovery time counts from here.
+	StartedAt metav1.MicroTime `json:"startedAt"`
+	// Phase that failed.
+	Phase Phase `json:"phase"`
+}
+
+// Incarnation is one Cluster object, from its creation to its deletion. A rebuilt cluster is a new
+// incarnation.
+type Incarnation struct {
+	// Name of the Cluster object in the namespace of the run.
+	Name string `json:"name"`
+	// UID of the Cluster object.
+	//
+	// +optional
+	UID types.UID `json:"uid,omitempty"`
+	// KubeSystemUID is the UID of the kube-system namespace in the cluster. It identifies the
+	// cluster.
+	//
+	// +optional
+	KubeSystemUID types.UID `json:"kubeSystemUID,omitempty"`
+	// Simulated is true if the cluster runs no containers.
+	//
+	// +optional
+	Simulated bool `json:"simulated,omitempty"`
+	// CreatedAt is the creation time of the Cluster object.
+	//
+	// +optional
+	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
+	// CAFingerprint is the SHA-256 of the CA certificate of a cluster whose successor must get another.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	CAFingerprint string `json:"caFingerprint,omitempty"`
+	// Deletes names the objects on the management cluster that are deleted with the cluster, and why
+	// they belong to the plan.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=24
+	// +kubebuilder:validation:items:MaxLength=400
+	Deletes []string `json:"deletes,omitempty"`
+	// DeleteRequestedAt is recorded before Refloat sends the deletion of the Cluster.
+	//
+	// +optional
+	DeleteRequestedAt *metav1.MicroTime `json:"deleteRequestedAt,omitempty"`
+	// RecalledAt is when Refloat cancelled a recorded deletion before it was sent.
+	//
+	// +optional
+	RecalledAt *metav1.MicroTime `json:"recalledAt,omitempty"`
+	// Drain is the record of the drain before the deletion.
+	//
+	// +optional
+	Drain *DrainRecord `json:"drain,omitempty"`
+}
+
+// KeptCA refers to the CA keys of a cluster that its successor gets.
+type KeptCA struct {
+	// SecretName is the name of the Secret with the keys, in the namespace of the run. The run
+	// creates the Secret before it changes anything, and the Secret is deleted with the run.
+	//
+	// +kubebuilder:validation:MaxLength=253
+	SecretName string `json:"secretName"`
+	// Parts that are kept: ca, etcd, proxy and sa.
+	//
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=8
+	Parts []string `json:"parts,omitempty"`
+	// Fingerprint is the SHA-256 of the CA certificate of the cluster.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Fingerprint string           `json:"fingerprint,omitempty"`
+	KeptAt      metav1.MicroTime `json:"keptAt"`
+}
+
+// PhaseRecord is a phase that a run has started.
+type PhaseRecord struct {
+	Name      Phase            `json:"name"`
+	StartedAt metav1.MicroTime `json:"startedAt"`
+	// +optional
+	FinishedAt *metav1.MicroTime `json:"finishedAt,omitempty"`
+	// Paused is how long the phase waited for the controller or for a TeardownBudget. This
+	// time does not count towards the time limit of the phase.
+	//
+	// +optional
+	Paused *metav1.Duration `json:"paused,omitempty"`
+	// Message is the result of the phase.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=4096
+	Message string `json:"message,omitempty"`
+}
+
+// Failure is the reason why a run failed.
+type Failure struct {
+	// Phase that failed.
+	Phase Phase `json:"phase"`
+	// Reason is one CamelCase word for programs.
+	//
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	Reason string `json:"reason"`
+	// Cause is one CamelCase word that narrows the reason down. For TimedOut, it is the reason why
+	// the run waited.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Cause string `json:"cause,omitempty"`
+	// Message is one sentence that names the object, and the file and line or field.
+	//
+	// +kubebuilder:validation:MaxLength=8192
+	Message string `json:"message"`
+}
+
+// Progress counts the objects of a run.
+type Progress struct {
+	Total       int32 `json:"total"`
+	Applied     int32 `json:"applied"`
+	Healthy     int32 `json:"healthy"`
+	NotProvable int32 `json:"notProvable"`
+	// NotReported is the number of objects whose status no controller has written.
+	//
+	// +optional
+	NotReported int32 `json:"notReported,omitempty"`
+	// Wave is the earliest incomplete wave, starting with 1.
+	//
+	// +optional
+	Wave int32 `json:"wave,omitempty"`
+}
+
+// Waiting is what a run is waiting for.
+type Waiting struct {
+	// Reason is one CamelCase word for programs. It is empty for the ordinary wait of a phase.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Reason string `json:"reason,omitempty"`
+	// Run is the run that has the lock, with the reason Locked.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Run string `json:"run,omitempty"`
+	// For is one sentence that names the object.
+	//
+	// +kubebuilder:validation:MaxLength=1024
+	For   string           `json:"for"`
+	Since metav1.MicroTime `json:"since"`
+	// Until is when the run fails if it is still waiting.
+	//
+	// +optional
+	Until *metav1.MicroTime `json:"until,omitempty"`
+}
+
+// VerificationSummary counts the results of the comparison of the live cluster with the repository.
+type VerificationSummary struct {
+	Rendered    int32 `json:"rendered"`
+	Matched     int32 `json:"matched"`
+	Missing     int32 `json:"missing"`
+	Changed     int32 `json:"changed"`
+	Extra       int32 `json:"extra"`
+	Healthy     int32 `json:"healthy"`
+	NotProvable int32 `json:"notProvable"`
+	// NotReported is the number of objects whose status no controller has written. Their health is
+	// not proven. The report lists them.
+	//
+	// +optional
+	NotReported int32 `json:"notReported,omitempty"`
+	// Skipped is the number of objects that need not exist, by a rule in the repository.
+	//
+	// +optional
+	Skipped int32 `json:"skipped,omitempty"`
+	// Exempt is the number of objects, fields and health checks that such rules exclude.
+	//
+	// +optional
+	Exempt int32 `json:"exempt,omitempty"`
+	// Weak is the number of objects that were compared only by their rendered fields.
+	//
+	// +optional
+	Weak int32 `json:"weak,omitempty"`
+	// UnprovenHandover says why Flux or Argo CD could not confirm the commit, for example because it cannot reach Git.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	UnprovenHandover string `json:"unprovenHandover,omitempty"`
+	// StableFor is how long all objects stayed healthy.
+	//
+	// +optional
+	StableFor *metav1.Duration `json:"stableFor,omitempty"`
+}
+
+// LocalConfigMapReference names a ConfigMap in the same namespace.
+type LocalConfigMapReference struct {
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name"`
+	// Bytes is the size of the final report.
+	//
+	// +optional
+	Bytes int64 `json:"bytes,omitempty"`
+}
+
+// OverriddenHold is a Hold that a run ignored because of spec.overrides.
+type OverriddenHold struct {
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name"`
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Reason string `json:"reason,omitempty"`
+	// +optional
+	Until *metav1.Time `json:"until,omitempty"`
+}

@@ -1,0 +1,135 @@
+package v1beta1
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// VerifyPolicy configures the comparison of the new cluster with the repository.
+type VerifyPolicy struct {
+	// Thorough compares every object by a server-side dry run. By default, Refloat does so only
+	// when the values and the field ownership do not prove that an object matches.
+	//
+	// +optional
+	Thorough bool `json:"thorough,omitempty"`
+	// StableFor is how long all objects must stay healthy before the cluster is verified. The time
+	// restarts when an object becomes unhealthy. It counts towards the recovery time.
+	//
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('0s') && duration(self) <= duration('1h')",message="must be at least 0s and at most 1h"
+	StableFor *metav1.Duration `json:"stableFor,omitempty"`
+	// Checks are tests of your own. They run in order when the cluster matches the repository, and the run fails if
+	// one does. They count towards the recovery time.
+	//
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=16
+	Checks []Check `json:"checks,omitempty"`
+	// Attestation signs the final report of each run, so that others can check it with the public key.
+	//
+	// +optional
+	Attestation *AttestationPolicy `json:"attestation,omitempty"`
+}
+
+// AttestationPolicy configures the signing of attestations.
+type AttestationPolicy struct {
+	// SecretRef names a Secret in the namespace of the plan. Its key.pem is an unencrypted private
+	// key in PEM (PKCS #8): Ed25519 or ECDSA P-256.
+	SecretRef LocalSecretReference `json:"secretRef"`
+}
+
+// Check is a test of a new cluster: a Job, or an HTTP GET request that must be answered with 2xx.
+//
+// +kubebuilder:validation:XValidation:rule="[has(self.job), has(self.service), has(self.url)].filter(x, x).size() == 1",message="set one of job, service and url"
+type Check struct {
+	// Name of the check, for status and reports.
+	//
+	// +kubebuilder:validation:MaxLength=40
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	Name string `json:"name"`
+	// Job runs in the new cluster, and must complete.
+	//
+	// +optional
+	Job *JobCheck `json:"job,omitempty"`
+	// Service is reached through the API server of the new cluster, so it needs no address outside.
+	//
+	// +optional
+	Service *ServiceCheck `json:"service,omitempty"`
+	// URL is requested by the controller. It must contain ${CLUSTER_NAME}, because otherwise a drill would
+	// test the live cluster.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=2048
+	// +kubebuilder:validation:Pattern=`^https?://[^\s@/?#\\]+([/?#][^\s]*)?$`
+	// +kubebuilder:validation:XValidation:rule="self.contains('${CLUSTER_NAME}')",message="must contain ${CLUSTER_NAME}, because otherwise a drill would test the live cluster"
+	URL string `json:"url,omitempty"`
+	// Timeout of the check. A request is repeated until then. The default is 2m.
+	//
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('1h')",message="must be longer than 0s and at most 1h"
+	Timeout metav1.Duration `json:"timeout,omitzero"`
+}
+
+// JobCheck creates a Job from a CronJob of the repository, as kubectl create job --from does. Suspend the
+// CronJob if it should not run by itself.
+type JobCheck struct {
+	// Namespace of the CronJob.
+	//
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	Namespace string `json:"namespace"`
+	// FromCronJob is the name of the CronJob.
+	//
+	// +kubebuilder:validation:MaxLength=52
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
+	FromCronJob string `json:"fromCronJob"`
+}
+
+// ServiceCheck is an HTTP request to a Service of the new cluster.
+type ServiceCheck struct {
+	// Namespace of the Service.
+	//
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	Namespace string `json:"namespace"`
+	// Name of the Service.
+	//
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	Name string `json:"name"`
+	// Port of the Service.
+	//
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=65535
+	Port int32 `json:"port"`
+	// Path of the request. The default is /.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	// +kubebuilder:validation:Pattern=`^/[-A-Za-z0-9._~/]*$`
+	// +kubebuilder:validation:XValidation:rule="!self.contains('..')",message="must not contain two dots in a row"
+	Path string `json:"path,omitempty"`
+}
+
+// CheckOutcome is the result of a check.
+type CheckOutcome string
+
+// Results of a check. On simulated nodes no container runs, so Jobs and Services are not provable.
+const (
+	CheckPassed      CheckOutcome = "Passed"
+	CheckFailed      CheckOutcome = "Failed"
+	CheckNotProvable CheckOutcome = "NotProvable"
+)
+
+// CheckResult is the record of a check.
+type CheckResult struct {
+	// +kubebuilder:validation:MaxLength=40
+	Name    string       `json:"name"`
+	Outcome CheckOutcome `json:"outcome"`
+	// Message says what answered, or why the check failed.
+	//
+	// +kubebuilder:validation:MaxLength=1024
+	Message string `json:"message"`
+	// Took is how long the check ran.
+	Took metav1.Duration `json:"took"`
+}
