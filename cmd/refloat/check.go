@@ -20,8 +20,8 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
-	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 type checkOptions struct {
@@ -45,7 +45,7 @@ Exit codes: 0 it can be rebuilt; 1 it cannot; 2 wrong usage; 3 unknown.`,
 			if err != nil {
 				return err
 			}
-			err = check(cmd.Context(), t, c, client.ObjectKey{Namespace: namespace, Name: args[0]}, o)
+			err = checkPlan(cmd.Context(), t, c, client.ObjectKey{Namespace: namespace, Name: args[0]}, o)
 			var exit *exitError
 			if err != nil && !errors.As(err, &exit) {
 				return &exitError{code: exitUnknown, err: err} // 1 means that it cannot be rebuilt
@@ -59,7 +59,7 @@ Exit codes: 0 it can be rebuilt; 1 it cannot; 2 wrong usage; 3 unknown.`,
 	return cmd
 }
 
-func check(ctx context.Context, t terminal, c client.WithWatch, key client.ObjectKey, o *checkOptions) error {
+func checkPlan(ctx context.Context, t terminal, c client.WithWatch, key client.ObjectKey, o *checkOptions) error {
 	plan, err := findPlan(ctx, c, key.Namespace, key.Name)
 	if err != nil {
 		return err
@@ -164,7 +164,7 @@ func answered(plan *v1beta1.RecoveryPlan, request string) bool {
 // checkAnswer is the JSON and YAML output of check.
 type checkAnswer struct {
 	Plan string `json:"plan"`
-	recoverability.Health
+	verdict.Health
 	LastDrill *v1beta1.LastRun `json:"lastDrill,omitempty"`
 
 	now time.Time
@@ -173,7 +173,7 @@ type checkAnswer struct {
 func checkAnswerOf(plan *v1beta1.RecoveryPlan, now time.Time) checkAnswer {
 	return checkAnswer{
 		Plan:      plan.Namespace + "/" + plan.Name,
-		Health:    recoverability.HealthOf(plan, now),
+		Health:    verdict.HealthOf(plan, now),
 		LastDrill: plan.Status.LastDrill,
 		now:       now,
 	}
@@ -229,7 +229,7 @@ func ownership(plan *v1beta1.RecoveryPlan) string {
 	r := plan.Status.Recoverability
 	when := " (checked " + age(r.EvaluatedAt.Time) + " ago)"
 	for _, b := range r.Blockers {
-		if b.Check == string(recoverability.CheckOwnership) {
+		if b.Check == string(verdict.CheckOwnership) {
 			return "\nA teardown would be refused" + when + ": " + b.Message + "\n"
 		}
 	}
@@ -243,7 +243,7 @@ func (a checkAnswer) dates() string {
 	}
 	out := "\nExpiry dates\n"
 	for _, e := range a.Expiries {
-		out += fmt.Sprintf("  %s  %-14s  %s", recoverability.Day(e.At.Time), recoverability.Left(a.now, e.At.Time), e.Subject)
+		out += fmt.Sprintf("  %s  %-14s  %s", verdict.Day(e.At.Time), verdict.Left(a.now, e.At.Time), e.Subject)
 		if e.Blocks {
 			out += " (a rebuild needs it)"
 		}
@@ -260,7 +260,7 @@ func (a checkAnswer) history() string {
 	}
 	out := "\nHistory\n"
 	for _, c := range slices.Backward(a.History[max(len(a.History)-shown, 0):]) {
-		out += fmt.Sprintf("  %s  %-12.12s  %s\n", c.At.UTC().Format(time.RFC3339), c.Commit, text.Line(recoverability.Describe(c), width))
+		out += fmt.Sprintf("  %s  %-12.12s  %s\n", c.At.UTC().Format(time.RFC3339), c.Commit, text.Line(verdict.Describe(c), width))
 	}
 	return out
 }

@@ -9,21 +9,21 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery/recoverability"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 )
 
-func evaluatedPlan(change func(*recoverability.Facts)) *v1beta1.RecoveryPlan {
+func evaluatedPlan(change func(*verdict.Facts)) *v1beta1.RecoveryPlan {
 	plan := &v1beta1.RecoveryPlan{}
 	plan.Namespace, plan.Name, plan.UID, plan.Generation = "fleet", "dev", "u", 3
-	facts := recoverability.Facts{Now: noon, Rendered: &recoverability.Rendered{Commit: strings.Repeat("ab", 20), Objects: 3}}
+	facts := verdict.Facts{Now: noon, Rendered: &verdict.Rendered{Commit: strings.Repeat("ab", 20), Objects: 3}}
 	change(&facts)
-	recoverability.Record(plan, recoverability.Judge(facts), plan.Generation, "", noon)
+	verdict.Record(plan, verdict.Judge(facts), plan.Generation, "", noon)
 	return plan
 }
 
 func TestCheckPrintsProblems(t *testing.T) {
-	plan := evaluatedPlan(func(f *recoverability.Facts) {
-		f.Faults = []recoverability.Fault{{Check: recoverability.CheckBootstrapSecrets, Message: "Secret fleet/age is gone"}}
+	plan := evaluatedPlan(func(f *verdict.Facts) {
+		f.Faults = []verdict.Fault{{Check: verdict.CheckBootstrapSecrets, Message: "Secret fleet/age is gone"}}
 		f.MaxDrillAge = time.Hour
 	})
 	plan.Status.Recoverability.NextAt = nil
@@ -55,7 +55,7 @@ func TestCheckNamesTheRun(t *testing.T) {
 	for operation, want := range map[v1beta1.Operation]string{
 		"": "Last drill  dev-1,", v1beta1.OperationDrill: "Last drill  dev-1,", v1beta1.OperationRebuild: "Last rebuild  dev-1,", v1beta1.OperationFailover: "Last failover  dev-1,",
 	} {
-		plan := evaluatedPlan(func(*recoverability.Facts) {})
+		plan := evaluatedPlan(func(*verdict.Facts) {})
 		plan.Status.LastDrill = &v1beta1.LastRun{Name: "dev-1", Operation: operation}
 		var out bytes.Buffer
 		if err := checkAnswerOf(plan, noon).print(&out); err != nil || !strings.Contains(out.String(), "\n"+want) {
@@ -64,17 +64,17 @@ func TestCheckNamesTheRun(t *testing.T) {
 	}
 }
 
-func expiringCA(f *recoverability.Facts) {
-	f.Expiries = []recoverability.Expiry{{Subject: "the CA", At: noon.AddDate(0, 0, 100), Blocks: true}, {Subject: "a token", At: noon.AddDate(0, 0, -3)}}
+func expiringCA(f *verdict.Facts) {
+	f.Expiries = []verdict.Expiry{{Subject: "the CA", At: noon.AddDate(0, 0, 100), Blocks: true}, {Subject: "a token", At: noon.AddDate(0, 0, -3)}}
 }
 
 func TestCheckPrintsDatesAndHistory(t *testing.T) {
-	plan := evaluatedPlan(func(f *recoverability.Facts) {
-		f.Faults = []recoverability.Fault{{Check: recoverability.CheckImages, Message: "gone"}}
+	plan := evaluatedPlan(func(f *verdict.Facts) {
+		f.Faults = []verdict.Fault{{Check: verdict.CheckImages, Message: "gone"}}
 	})
-	later := recoverability.Facts{Now: noon.Add(time.Hour), Rendered: &recoverability.Rendered{Commit: strings.Repeat("cd", 20)}}
+	later := verdict.Facts{Now: noon.Add(time.Hour), Rendered: &verdict.Rendered{Commit: strings.Repeat("cd", 20)}}
 	expiringCA(&later)
-	recoverability.Record(plan, recoverability.Judge(later), plan.Generation, "", later.Now)
+	verdict.Record(plan, verdict.Judge(later), plan.Generation, "", later.Now)
 	var out bytes.Buffer
 	if err := checkAnswerOf(plan, later.Now).print(&out); err != nil {
 		t.Fatal(err)
@@ -94,8 +94,8 @@ History
 }
 
 func TestCheckSaysWhatItSkipped(t *testing.T) {
-	plan := evaluatedPlan(func(f *recoverability.Facts) {
-		f.Rendered, f.Faults = nil, []recoverability.Fault{{Check: recoverability.CheckCharts, Message: "gone"}}
+	plan := evaluatedPlan(func(f *verdict.Facts) {
+		f.Rendered, f.Faults = nil, []verdict.Fault{{Check: verdict.CheckCharts, Message: "gone"}}
 	})
 	var out bytes.Buffer
 	if err := checkAnswerOf(plan, noon).print(&out); err != nil || !strings.Contains(out.String(), "the checks of their content were skipped") {

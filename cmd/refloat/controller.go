@@ -33,9 +33,9 @@ import (
 	notifiers "github.com/refloat-dev/refloat/notifications/controller"
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
+	"github.com/refloat-dev/refloat/recovery/check"
+	"github.com/refloat-dev/refloat/recovery/check/periodic"
 	"github.com/refloat-dev/refloat/recovery/controller"
-	"github.com/refloat-dev/refloat/recovery/controller/preflight"
-	"github.com/refloat-dev/refloat/recovery/controller/recoverability"
 	"github.com/refloat-dev/refloat/recovery/controller/runmetrics"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/shard"
@@ -177,7 +177,7 @@ func (o *controllerOptions) setUpForAllPlans(mgr ctrl.Manager, roles roles, opti
 		return fmt.Errorf("set up the failover controller: %w", err)
 	}
 	if o.webhookAddr != "" {
-		webhook := &recoverability.Webhook{Client: mgr.GetClient(), Reader: mgr.GetAPIReader(), Clock: wall}
+		webhook := &periodic.Webhook{Client: mgr.GetClient(), Reader: mgr.GetAPIReader(), Clock: wall}
 		if err := mgr.Add(webhook.Server(o.webhookAddr)); err != nil {
 			return fmt.Errorf("set up the webhook for Git servers: %w", err)
 		}
@@ -192,11 +192,11 @@ func (o *controllerOptions) setUpForAllPlans(mgr ctrl.Manager, roles roles, opti
 }
 
 // images returns how images are checked. refloat try reports the pulls of its nodes instead.
-func (o *controllerOptions) images(now func() time.Time) preflight.ImageOptions {
+func (o *controllerOptions) images(now func() time.Time) check.ImageOptions {
 	if o.partial || o.offline {
-		return preflight.ImageOptions{}
+		return check.ImageOptions{}
 	}
-	return preflight.ImageOptions{Registries: images.NewRegistries(now), Offline: assets.Offline(), Simulated: o.sandboxDir != ""}
+	return check.ImageOptions{Registries: images.NewRegistries(now), Offline: assets.Offline(), Simulated: o.sandboxDir != ""}
 }
 
 // system returns the namespace whose holds can apply to all namespaces: that of the controller's

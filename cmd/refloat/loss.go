@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
-	"github.com/refloat-dev/refloat/recovery/controller/preflight"
+	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
@@ -39,7 +39,7 @@ Exit codes: 0 nothing would be lost, or all of it is waived; 1 something would b
 
 func showLoss(ctx context.Context, t terminal, c client.Client, namespace, plan string, output outputFormat) error {
 	p, err := previewPlan(ctx, c, namespace, plan)
-	if errors.Is(err, preflight.ErrNothingToLose) {
+	if errors.Is(err, check.ErrNothingToLose) {
 		if output.structured() {
 			return output.write(t.Out, lossOutput{Plan: plan, Clean: true})
 		}
@@ -76,7 +76,7 @@ type lossOutput struct {
 }
 
 // previewPlan asks the controller for the list if the user may not read the Secrets of the plan.
-func previewPlan(ctx context.Context, c client.Client, namespace, name string) (*preflight.PlanLoss, error) {
+func previewPlan(ctx context.Context, c client.Client, namespace, name string) (*check.PlanLoss, error) {
 	plan, err := findPlan(ctx, c, namespace, name)
 	if err != nil { // a wrong name is wrong usage, not unknown
 		return nil, err
@@ -88,10 +88,10 @@ func previewPlan(ctx context.Context, c client.Client, namespace, name string) (
 	if err != nil {
 		return nil, err
 	}
-	return preflight.PreviewPlan(ctx, c, preflight.LossOptions{Engine: e, Namespace: namespace, Plan: name})
+	return check.PreviewPlan(ctx, c, check.LossOptions{Engine: e, Namespace: namespace, Plan: name})
 }
 
-func printLoss(t terminal, p *preflight.PlanLoss) error {
+func printLoss(t terminal, p *check.PlanLoss) error {
 	var b bytes.Buffer
 	lost := "nothing"
 	if !p.Clean() {

@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery/recoverability"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/html"
 )
@@ -44,7 +44,7 @@ func (o *reportOptions) trendOf(ctx context.Context, a *access, plan string) (*r
 		return nil, explain(err, "list runs")
 	}
 	trend := report.TrendOf(found.Namespace, plan, report.HistoryOf(runs.Items, plan, time.Now(), maxTrend))
-	trend.Health = new(recoverability.HealthOf(found, time.Now()))
+	trend.Health = new(verdict.HealthOf(found, time.Now()))
 	return trend, nil
 }
 

@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery/controller/preflight"
+	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 )
@@ -32,12 +32,12 @@ func askerFor(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan) 
 }
 
 // loss returns the losses of a plan, without access to its cluster.
-func (ask asker) loss(plan *v1beta1.RecoveryPlan) (*preflight.PlanLoss, error) {
+func (ask asker) loss(plan *v1beta1.RecoveryPlan) (*check.PlanLoss, error) {
 	answer, err := ask(v1beta1.RequestLoss, planrequest.Options{})
 	if err == nil && answer.Loss == nil {
-		err = fmt.Errorf("Cluster %s/%s %w", plan.Namespace, plan.Spec.Cluster.Name, preflight.ErrNothingToLose)
+		err = fmt.Errorf("Cluster %s/%s %w", plan.Namespace, plan.Spec.Cluster.Name, check.ErrNothingToLose)
 	}
-	return &preflight.PlanLoss{
+	return &check.PlanLoss{
 		Preview:  answer.Loss,
 		Plan:     plan,
 		Rendered: &engine.Rendered{Commit: answer.Commit, Warnings: answer.Warnings},

@@ -52,7 +52,7 @@ func TestEveryRuleFires(t *testing.T) {
 		t.Run(in.name, in.check)
 	}
 	var rules []lint.Rule
-	if err := json.Unmarshal([]byte(verdict(t, []string{"lint", "--rules", "-o", "json"})), &rules); err != nil || len(rules) == 0 {
+	if err := json.Unmarshal([]byte(outputOf(t, []string{"lint", "--rules", "-o", "json"})), &rules); err != nil || len(rules) == 0 {
 		t.Fatalf("no rules: %v", err)
 	}
 	for _, r := range rules {
@@ -64,12 +64,12 @@ func TestEveryRuleFires(t *testing.T) {
 
 // check runs both commands. The advice of refloat try must suit a user who has no plan.
 func (in ruleInput) check(t *testing.T) {
-	output := verdict(t, slices.Concat([]string{"try", in.dir, "--lint-only", "--offline"}, in.try))
+	output := outputOf(t, slices.Concat([]string{"try", in.dir, "--lint-only", "--offline"}, in.try))
 	if lower := strings.ToLower(output); strings.Contains(lower, "the plan") || strings.Contains(lower, "fix the file") {
 		t.Errorf("refloat try gives advice that its user cannot follow:\n%s", output)
 	}
 	if in.lint != nil {
-		output = verdict(t, slices.Concat([]string{"lint", "--offline"}, in.lint))
+		output = outputOf(t, slices.Concat([]string{"lint", "--offline"}, in.lint))
 	}
 	heads := findingHead.FindAllStringSubmatch(output, -1)
 	for _, rule := range in.rules {
@@ -79,8 +79,8 @@ func (in ruleInput) check(t *testing.T) {
 	}
 }
 
-// verdict runs the command and returns both of its streams. The command must accept its input.
-func verdict(t *testing.T, args []string) string {
+// outputOf runs the command and returns both of its streams. The command must accept its input.
+func outputOf(t *testing.T, args []string) string {
 	t.Helper()
 	var out strings.Builder
 	if execute(t.Context(), args, terminal{In: strings.NewReader(""), Out: &out, Err: &out, Getenv: os.Getenv}) == exitUsage {

@@ -18,7 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/recoverability"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -118,7 +118,7 @@ func writeStatus(w io.Writer, clusters []status.Cluster, namespaces bool, now ti
 		}
 		rebuilt := cmp.Or(recoverable[c.Recoverable], "not known")
 		if e := c.RecoverableUntil; e != nil {
-			rebuilt = "yes (until " + recoverability.Day(e.At.Time) + ")"
+			rebuilt = "yes (until " + verdict.Day(e.At.Time) + ")"
 		}
 		line(c.Namespace, c.Plan, string(c.State), until, rebuilt, took, cmp.Or(text.Line(c.Note(), maxNote), "-"))
 	}

@@ -17,7 +17,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/recoverability"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -146,7 +146,7 @@ func (x *index) cluster(plan *v1beta1.RecoveryPlan, now time.Time) Cluster {
 		c.ActivePlan = a.Plan
 	}
 	c.Role, c.Partners = x.role(&c)
-	health := recoverability.HealthOf(plan, now)
+	health := verdict.HealthOf(plan, now)
 	c.Recoverable, c.WhyUnknown, c.RecoverableUntil, c.Blockers = health.Recoverable, health.Why, health.Until, health.Blockers
 	for _, h := range c.holds {
 		if h.From.After(now) {
@@ -205,7 +205,7 @@ func (c *Cluster) busy() bool { return c.Run != nil && c.Run.Phase != v1beta1.Ph
 func (c *Cluster) whyUnrecoverable() string {
 	usable := func(p v1beta1.RecoveryPoint) bool { return p.Verified && !p.Suspect }
 	first := c.Blockers[0]
-	ofCommit := first.Check == string(recoverability.CheckGit) || first.Check == string(recoverability.CheckRendering)
+	ofCommit := first.Check == string(verdict.CheckGit) || first.Check == string(verdict.CheckRendering)
 	if ofCommit && c.plan != nil && slices.ContainsFunc(c.plan.Status.Points, usable) {
 		return "cannot be rebuilt from Git, but has a recovery point: " + first.Message
 	}

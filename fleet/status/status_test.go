@@ -18,7 +18,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/status"
-	"github.com/refloat-dev/refloat/recovery/recoverability"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 )
 
 // now is a Tuesday, at noon.
@@ -191,7 +191,7 @@ func TestBuild(t *testing.T) {
 		"blocked by Git": {changes{func(in *objects) {
 			in.Plans[0].Status.Points = []v1beta1.RecoveryPoint{{Verified: true}}
 			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionRecoverable, Status: metav1.ConditionFalse}}
-			in.Plans[0].Status.Recoverability = &v1beta1.Recoverability{EvaluatedAt: &metav1.Time{Time: now}, Blockers: []v1beta1.RecoverabilityBlocker{{Check: string(recoverability.CheckGit), Message: "no branch"}}}
+			in.Plans[0].Status.Recoverability = &v1beta1.Recoverability{EvaluatedAt: &metav1.Time{Time: now}, Blockers: []v1beta1.RecoverabilityBlocker{{Check: string(verdict.CheckGit), Message: "no branch"}}}
 		}}, "!Up, today 20:00, cannot be rebuilt from Git, but has a recovery point: no branch"},
 		"compromised": {changes{func(in *objects) { in.Plans[0].Spec.CompromisedSince = &metav1.Time{Time: now} }},
 			"!Up, today 20:00, marked as compromised; when the repository is clean: refloat cluster release dev"},

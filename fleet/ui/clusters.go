@@ -10,7 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/recovery/recoverability"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 )
 
 const (
@@ -32,7 +32,7 @@ func (r row) Path() string { return planPath(r.Namespace, r.Plan) }
 func (r row) ID() string { return r.Namespace + "_" + r.Plan }
 
 // Blocked returns the number of findings that block a rebuild.
-func (r row) Blocked() int { return recoverability.Count(r.Blockers, v1beta1.SeverityBlocker) }
+func (r row) Blocked() int { return verdict.Count(r.Blockers, v1beta1.SeverityBlocker) }
 
 // CanSnooze reports whether a schedule is going to delete the cluster.
 func (r row) CanSnooze() bool {

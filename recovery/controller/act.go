@@ -12,7 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/preflight"
+	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/detection"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -107,10 +107,10 @@ func (r *Reconciler) fail(ctx context.Context, o recovery.Observation, d recover
 		if stored {
 			linkReport(run)
 		}
-		if f, none := resultOf[*preflight.Findings](r, run, recovery.JobPreflight); none == nil && f != nil {
+		if f, none := resultOf[*check.Findings](r, run, recovery.JobPreflight); none == nil && f != nil {
 			gates.RecordLoss(run, f.Loss)
 		}
-		f, none := resultOf[*preflight.Findings](r, run, recovery.JobRecheck)
+		f, none := resultOf[*check.Findings](r, run, recovery.JobRecheck)
 		if none == nil && f != nil && f.Loss != (gates.LossFound{}) {
 			gates.RecordLossAgain(run, f.Loss, f.LookedAt)
 		}

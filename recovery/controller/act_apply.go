@@ -10,10 +10,10 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/checks"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/rebuild/smoketest"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -111,8 +111,8 @@ func (r *Reconciler) verify(ctx context.Context, a attempt) (any, error) {
 
 func (r *Reconciler) ownChecks(
 	run *v1beta1.RecoveryRun, m *rendering.Result, target engine.Target, tell func(work.Progress),
-) checks.Runner {
-	return checks.Runner{
+) smoketest.Runner {
+	return smoketest.Runner{
 		Config:       target.Config,
 		Cluster:      run.Status.Target.Name,
 		Simulated:    target.Simulated,
@@ -167,8 +167,8 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 		switch objects := int(run.Status.Pinned.Objects); {
 		case v.Rendered != objects || !v.Matches():
 			failure = &v1beta1.Failure{Phase: v1beta1.PhaseVerify, Reason: v1beta1.ReasonNotMatching, Message: report.Mismatch(v, objects)}
-		case checks.Failed(c.checks) != "":
-			failure = &v1beta1.Failure{Phase: v1beta1.PhaseVerify, Reason: v1beta1.ReasonCheckFailed, Message: checks.Failed(c.checks)}
+		case smoketest.Failed(c.checks) != "":
+			failure = &v1beta1.Failure{Phase: v1beta1.PhaseVerify, Reason: v1beta1.ReasonCheckFailed, Message: smoketest.Failed(c.checks)}
 		default:
 			recovery.RecordVerified(run, now)
 			return

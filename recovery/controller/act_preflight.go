@@ -15,8 +15,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -27,7 +27,7 @@ func (r *Reconciler) preflight(ctx context.Context, a attempt) (any, error) {
 }
 
 // packed packs the manifests of findings, which stay in memory for the whole run.
-func packed(f *preflight.Findings, err error) (*preflight.Findings, error) {
+func packed(f *check.Findings, err error) (*check.Findings, error) {
 	if f != nil && f.Manifests != nil {
 		f.Manifests = f.Manifests.Pack()
 	}
@@ -35,7 +35,7 @@ func packed(f *preflight.Findings, err error) (*preflight.Findings, error) {
 }
 
 func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation) error {
-	f, err := resultOf[*preflight.Findings](r, o.Run, recovery.JobPreflight)
+	f, err := resultOf[*check.Findings](r, o.Run, recovery.JobPreflight)
 	if err != nil {
 		return err
 	}
@@ -104,7 +104,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 }
 
 // pinRendering records what the Preflight rendered, so that later phases apply the same objects.
-func pinRendering(p *v1beta1.PinnedInputs, f *preflight.Findings, drill bool) {
+func pinRendering(p *v1beta1.PinnedInputs, f *check.Findings, drill bool) {
 	rendered := f.Manifests.Rendered
 	p.Commit, p.RenderDigest, p.ClusterDigest = rendered.Commit, rendered.Digest, rendered.ClusterDigest
 	p.RebuildDigest, p.Author = rendered.RebuildDigest, rendered.Author
@@ -144,7 +144,7 @@ func (r *Reconciler) recordPlan(ctx context.Context, run *v1beta1.RecoveryRun) e
 }
 
 // pinFound stores the identity of the cluster that the run deletes, so that later runs know it.
-func (r *Reconciler) pinFound(ctx context.Context, f *preflight.Findings) error {
+func (r *Reconciler) pinFound(ctx context.Context, f *check.Findings) error {
 	if f.Previous == nil || f.Previous.KubeSystemUID == "" {
 		return nil
 	}
@@ -171,7 +171,7 @@ func (r *Reconciler) recheck(ctx context.Context, a attempt) (any, error) {
 // recordRecheck stores what the repeated checks found.
 func (r *Reconciler) recordRecheck(ctx context.Context, o recovery.Observation) error {
 	key := work.KeyOf(o.Run, recovery.JobRecheck)
-	f, err := work.Result[*preflight.Findings](r.work, key)
+	f, err := work.Result[*check.Findings](r.work, key)
 	if err != nil {
 		return err
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/preflight"
+	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -32,7 +32,7 @@ func (r *Reconciler) storeInterim(ctx context.Context, o recovery.Observation) (
 	key := work.KeyOf(o.Run, detailsOf[current.Name])
 	objects, noObjects := work.Result[[]report.Object](r.work, key)
 	compared, noVerdict := work.Result[*comparison](r.work, key)
-	found, noFindings := work.Result[*preflight.Findings](r.work, key)
+	found, noFindings := work.Result[*check.Findings](r.work, key)
 	previewed := noFindings == nil && found != nil && found.Loss != (gates.LossFound{})
 	exposed := found.Exposed()
 	if noObjects != nil && noVerdict != nil && !previewed && len(found.Drilled()) == 0 && exposed == nil {

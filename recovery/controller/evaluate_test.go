@@ -27,8 +27,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 // evaluate runs one evaluation and returns when the next one is due.
@@ -231,7 +231,7 @@ func TestLaterRunDisprovesBlockers(t *testing.T) {
 	}
 	w.requestRun("second", v1beta1.OperationRebuild)
 	w.succeeds("second")
-	if status, why := recoverability.Standing(w.planned(), w.clock.Now()); status != metav1.ConditionUnknown {
+	if status, why := verdict.Standing(w.planned(), w.clock.Now()); status != metav1.ConditionUnknown {
 		t.Errorf("recoverable: %s %s", status, why)
 	}
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
-	"github.com/refloat-dev/refloat/recovery/controller/preflight"
+	"github.com/refloat-dev/refloat/recovery/check"
 )
 
 // imageRegistry serves an index for every tag. Repositories below private/ need a password.
@@ -57,7 +57,7 @@ func newImageRegistry(t *testing.T) *imageRegistry {
 // askRegistries gives each controller an empty memory of answers. It asks only loopback.
 func (w *world) askRegistries(more func(*Options)) {
 	w.configure = func(o *Options) {
-		o.Images = preflight.ImageOptions{Registries: images.NewRegistries(w.clock.Now), Offline: true}
+		o.Images = check.ImageOptions{Registries: images.NewRegistries(w.clock.Now), Offline: true}
 		if more != nil {
 			more(o)
 		}

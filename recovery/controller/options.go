@@ -18,8 +18,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
-	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/shard"
@@ -49,7 +49,7 @@ type Options struct {
 	// Trusted is as in engine.Options.
 	Trusted []string
 	// Images sets how the images of plans are checked. The zero value asks no registry.
-	Images preflight.ImageOptions
+	Images check.ImageOptions
 	// MaxActive is how many runs may work at a time before scheduled ones wait; 0 for no limit.
 	MaxActive int
 	// Memory is for the work of all runs together, in bytes; 0 for no limit. More work waits for its turn.

@@ -19,7 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/recoverability"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 )
 
 // copyPlan creates a plan with the spec of "plan".
@@ -29,11 +29,11 @@ func (w *world) copyPlan(name string) {
 }
 
 // checked returns what refloat check finds for a plan.
-func (w *world) checked(name string) recoverability.Verdict {
+func (w *world) checked(name string) verdict.Verdict {
 	w.t.Helper()
 	plan := &v1beta1.RecoveryPlan{}
 	w.must(w.store.Store.Get(w.t.Context(), client.ObjectKey{Namespace: namespace, Name: name}, plan))
-	return recoverability.Judge(w.r.checker.Evaluate(w.t.Context(), plan, time.Time{}))
+	return verdict.Judge(w.r.checker.Evaluate(w.t.Context(), plan, time.Time{}))
 }
 
 // refusedBoth checks that refloat check reports what a run then refuses, and that nothing is deleted.

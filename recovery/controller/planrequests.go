@@ -19,8 +19,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1/admission"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/controller/useraccess"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
@@ -153,8 +153,8 @@ func (r *requests) do(
 }
 
 func (r *requests) loss(ctx context.Context, plan *v1beta1.RecoveryPlan) (planrequest.Answer, error) {
-	p, err := preflight.PreviewLoss(ctx, r.Access, r.engine, plan)
-	if errors.Is(err, preflight.ErrNothingToLose) {
+	p, err := check.PreviewLoss(ctx, r.Access, r.engine, plan)
+	if errors.Is(err, check.ErrNothingToLose) {
 		return planrequest.Answer{}, nil
 	}
 	if err != nil {

@@ -15,14 +15,14 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check"
+	"github.com/refloat-dev/refloat/recovery/check/periodic"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 	"github.com/refloat-dev/refloat/recovery/controller/history"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/observe"
-	"github.com/refloat-dev/refloat/recovery/controller/preflight"
-	"github.com/refloat-dev/refloat/recovery/controller/recoverability"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/decide"
@@ -44,8 +44,8 @@ type Reconciler struct {
 	claims  *work.Claims
 
 	observer  *observe.Observer
-	checker   *preflight.Checker
-	evaluator *recoverability.Evaluator
+	checker   *check.Checker
+	evaluator *periodic.Evaluator
 	renderer  *rendering.Renderer
 	locks     *record.Locks
 	budgets   *budget.Budgets

@@ -13,9 +13,9 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
-	"github.com/refloat-dev/refloat/recovery/controller/preflight"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -101,7 +101,7 @@ func newestPointIsClean(plan *v1beta1.RecoveryPlan) error {
 
 // deletesNothing returns the newest commit of a plan, unless Flux or Argo CD could delete data when it applies that.
 func (r releaser) deletesNothing(ctx context.Context, plan *v1beta1.RecoveryPlan) (*engine.Rendered, error) {
-	p, err := preflight.PreviewLoss(ctx, r.Access, r.engine, plan)
+	p, err := check.PreviewLoss(ctx, r.Access, r.engine, plan)
 	if err != nil {
 		return nil, fmt.Errorf("it is unknown what the newest commit would delete: %w", err)
 	}

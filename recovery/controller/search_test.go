@@ -27,8 +27,8 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/point"
-	"github.com/refloat-dev/refloat/recovery/recoverability"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/schedules"
 )
@@ -447,7 +447,7 @@ func (t *team) carryOut(file *v1beta1.RecoveryRun) {
 	if plan == nil {
 		return
 	}
-	checked := recoverability.Judge(t.r.checker.Evaluate(t.t.Context(), plan, time.Time{}))
+	checked := verdict.Judge(t.r.checker.Evaluate(t.t.Context(), plan, time.Time{}))
 	existed := t.live(plan.Spec.Cluster.Name) != nil
 	run := t.drive(file)
 	for uid, cluster := range before {
@@ -470,7 +470,7 @@ var drillSuffix = regexp.MustCompile(`-drill-[0-9a-f]+`)
 
 // reported reports whether refloat check found what a run refused. One message quotes the start of the
 // other; the advice at their ends can differ.
-func reported(checked recoverability.Verdict, refusal string) bool {
+func reported(checked verdict.Verdict, refusal string) bool {
 	quotes := func(outer, inner string) bool {
 		return strings.Contains(drillSuffix.ReplaceAllString(outer, ""), fmt.Sprintf("%.30s", drillSuffix.ReplaceAllString(inner, "")))
 	}

@@ -24,6 +24,8 @@ import (
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check"
+	"github.com/refloat-dev/refloat/recovery/check/periodic"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
@@ -31,8 +33,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/history"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/observe"
-	"github.com/refloat-dev/refloat/recovery/controller/preflight"
-	"github.com/refloat-dev/refloat/recovery/controller/recoverability"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/detection/probe"
@@ -225,11 +225,11 @@ func newReconciler(
 		Access: a, Work: pool, Claims: r.claims, Locks: r.locks, Budgets: r.budgets, Active: r.active, History: r.history,
 		System: o.System, Demand: o.Demand, MaxActive: o.MaxActive, Role: o.Role,
 	}
-	r.checker = &preflight.Checker{
+	r.checker = &check.Checker{
 		Access: a, Engine: o.Engine, Renderer: r.renderer, CAKeys: r.caKeys, Active: r.active, Hooks: r.hooks, Work: pool,
 		Demand: o.Demand, Images: o.Images,
 	}
-	r.evaluator = &recoverability.Evaluator{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey, Role: o.Role}
+	r.evaluator = &periodic.Evaluator{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey, Role: o.Role}
 	r.evaluator.Release = releaser{Access: a, engine: o.Engine, post: o.Post}.afterCheck
 	r.actions, r.jobs = r.actionTable(), r.jobTable()
 	r.observer.Jobs = slices.Collect(maps.Keys(r.jobs))

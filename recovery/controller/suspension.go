@@ -16,10 +16,10 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/recoverability"
 )
 
 const (
@@ -60,8 +60,8 @@ func (r *Reconciler) recordSuspended(ctx context.Context, run *v1beta1.RecoveryR
 		return nil
 	}
 	plan.Status.Suspended = now
-	if recoverability.Every(plan) > 0 { // the end of a failover starts no check of its standby
-		recoverability.Hurry(plan, r.Clock.Now())
+	if verdict.Every(plan) > 0 { // the end of a failover starts no check of its standby
+		verdict.Hurry(plan, r.Clock.Now())
 	}
 	if err := r.Client.Status().Update(ctx, plan); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("record the suspension in the status of plan %s: %w", plan.Name, err)

@@ -7,7 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/recoverability"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 )
 
 // Past is the summary of a run.
@@ -134,7 +134,7 @@ type Trend struct {
 	// Change compares the last measured run with an earlier one.
 	Change *Shift `json:"change,omitempty"`
 	// Health is absent if the trend is from files.
-	Health *recoverability.Health `json:"health,omitempty"`
+	Health *verdict.Health `json:"health,omitempty"`
 }
 
 // Shift compares a run with the last one before it that has the same operation and is also

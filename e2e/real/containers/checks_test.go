@@ -14,7 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/verify"
-	"github.com/refloat-dev/refloat/recovery/checks"
+	"github.com/refloat-dev/refloat/recovery/rebuild/smoketest"
 )
 
 // TestOwnChecks runs the checks of a plan twice, as a restarted controller does.
@@ -31,11 +31,11 @@ func TestOwnChecks(t *testing.T) {
 		{Name: "good", Job: &v1beta1.JobCheck{Namespace: namespace, FromCronJob: "good"}, Timeout: long},
 		{Name: "bad", Job: &v1beta1.JobCheck{Namespace: namespace, FromCronJob: "bad"}, Timeout: long},
 	}
-	must(t, checks.Defined(all, objects))
-	if err := checks.Defined(all, objects[:4]); err == nil || !strings.Contains(err.Error(), "spec.verify.checks[3].job") {
+	must(t, smoketest.Defined(all, objects))
+	if err := smoketest.Defined(all, objects[:4]); err == nil || !strings.Contains(err.Error(), "spec.verify.checks[3].job") {
 		t.Errorf("without a CronJob: %v", err)
 	}
-	runner := checks.Runner{Config: shared.Config, Run: "0123456789", Clock: clock.RealClock{}, Progress: func(string, time.Time) {}}
+	runner := smoketest.Runner{Config: shared.Config, Run: "0123456789", Clock: clock.RealClock{}, Progress: func(string, time.Time) {}}
 	for range 2 {
 		results, err := runner.All(t.Context(), all)
 		must(t, err)

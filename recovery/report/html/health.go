@@ -5,11 +5,11 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/recovery/recoverability"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 )
 
 type healthView struct {
-	*recoverability.Health
+	*verdict.Health
 	Class string
 	// Changes has the newest first.
 	Changes []changeRow
@@ -17,7 +17,7 @@ type healthView struct {
 
 type changeRow struct{ At, Commit, Result, Class string }
 
-func healthOf(h *recoverability.Health) *healthView {
+func healthOf(h *verdict.Health) *healthView {
 	if h == nil {
 		return nil
 	}
@@ -29,7 +29,7 @@ func healthOf(h *recoverability.Health) *healthView {
 		v.Class = "bad"
 	}
 	for _, c := range slices.Backward(h.History) {
-		row := changeRow{At: stamp(c.At.Time), Commit: c.Commit, Result: recoverability.Describe(c), Class: "bad"}
+		row := changeRow{At: stamp(c.At.Time), Commit: c.Commit, Result: verdict.Describe(c), Class: "bad"}
 		if c.Recoverable {
 			row.Class = "good"
 		}

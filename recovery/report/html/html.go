@@ -11,7 +11,7 @@ import (
 	"io"
 	"regexp"
 
-	"github.com/refloat-dev/refloat/recovery/recoverability"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -21,7 +21,7 @@ var pageText string
 //go:embed page.css
 var style string
 
-var pageFuncs = template.FuncMap{"times": times, "day": recoverability.Day, "stamp": stamp}
+var pageFuncs = template.FuncMap{"times": times, "day": verdict.Day, "stamp": stamp}
 
 var page = template.Must(template.New("page").Funcs(pageFuncs).Parse(pageText))
 

@@ -1,0 +1,185 @@
+package check
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/exposure"
+	"github.com/refloat-dev/refloat/recovery/point"
+	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/recovery/steps"
+)
+
+// findCompromised finds the cluster that a rebuild isolates. It reads only the management cluster. Once the
+// new cluster exists, there is none.
+func (c *Checker) findCompromised(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	plan := run.Status.Pinned.Plan
+	if !recovery.AfterAttack(run) || run.Spec.Operation != v1beta1.OperationRebuild || f.previousExists() {
+		return nil
+	}
+	clusters, old, err := c.earlierCluster(ctx, run)
+	if err != nil {
+		return err
+	}
+	if !old.Exists {
+		warning := "this management cluster has no earlier Cluster of the plan, so nothing was fenced or detached"
+		f.Manifests.Rendered.Warn(warning) // unlike f.Notes, its warnings reach the report
+		return nil
+	}
+	if old.Foreign != nil && !old.Kept() {
+		return old.Foreign
+	}
+	if len(plan.Drill.Variables)+len(plan.Drill.Patches) > 0 {
+		f.Notes = append(f.Notes, "the new cluster has the variables and patches of spec.drill, so it may be smaller than the old one")
+	}
+	if old.Kept() {
+		return nil
+	}
+	if call := recovery.IsolatingCall(run); call != nil && call.Hook.SecretRef != nil {
+		if _, err := c.Secret(ctx, run, call.Hook.SecretRef.Name, "spec.failover.fence.hook"); err != nil {
+			return err
+		}
+	}
+	certificate, err := clusters.CACertificate(ctx, old.Incarnation)
+	f.Compromised = &v1beta1.CompromisedCluster{Name: old.Name, UID: old.UID, CAFingerprint: steps.Fingerprint(certificate)}
+	return err
+}
+
+// apartFromOriginal checks that a renamed cluster shares no address or cloud resource with the one that has the name
+// in Git. That cluster may run even if this management cluster does not know it, and after the release.
+func (c *Checker) apartFromOriginal(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	cluster, m := run.Status.Pinned.Plan.Cluster, f.Manifests.Cluster
+	if cluster.OriginalName() == cluster.Name || run.Spec.Operation == v1beta1.OperationTeardown {
+		return nil
+	}
+	clusters, own, err := c.Observe(ctx, run, cluster.Name)
+	if err != nil {
+		return err
+	}
+	original, err := clusters.Observe(ctx, run.Namespace, cluster.NameInGit)
+	if err != nil {
+		return err
+	}
+	if err = cmp.Or(m.OwnNames(), m.Isolated(original.Endpoint)); err == nil && !own.Exists { // or it finds its own address
+		err = clusters.Unclaimed(ctx, m)
+	}
+	if err != nil {
+		return fmt.Errorf("cluster %s runs beside cluster %s (spec.cluster.nameInGit), like a drill: %w", cluster.Name, cluster.NameInGit, err)
+	}
+	return nil
+}
+
+// earlierCluster observes the Cluster that names the plan, or else the one with the name in Git.
+func (c *Checker) earlierCluster(ctx context.Context, run *v1beta1.RecoveryRun) (*capi.Clusters, capi.Observation, error) {
+	cluster := run.Status.Pinned.Plan.Cluster
+	clusters, err := c.ClustersOf(ctx, run, cluster.Name)
+	if err != nil {
+		return nil, capi.Observation{}, err
+	}
+	name := cluster.OriginalName()
+	if named, err := clusters.OfPlan(ctx, run.Namespace, run.Spec.PlanRef.Name); err != nil {
+		return nil, capi.Observation{}, err
+	} else if named != nil {
+		name = named.Name
+	}
+	old, err := clusters.Observe(ctx, run.Namespace, name)
+	return clusters, old, err
+}
+
+// standbyDistrusts refuses a failover from a compromised plan to one that would read the same repository.
+func (*Checker) standbyDistrusts(_ context.Context, run *v1beta1.RecoveryRun, _ *Findings) error {
+	from := recovery.OutgoingPlan(run)
+	if from.CompromisedSince == nil || recovery.AfterAttack(run) || !engine.IsRepository(from.Source, run.Status.Pinned.Plan.Source.URL) {
+		return nil
+	}
+	return recovery.Faultf(v1beta1.ReasonRepositoryUnusable,
+		"plan %s is marked as compromised, and plan %s still trusts the same repository. "+
+			"Mark it first: refloat rebuild %[2]s --compromised --before %s",
+		recovery.OutgoingSide(run).Plan, recovery.IncomingSide(run).Plan, from.CompromisedSince.UTC().Format(time.RFC3339))
+}
+
+// compromised reminds users that runs ignore the commit that an evaluation checks.
+func (e *evaluation) compromised(context.Context) error {
+	if recovery.AfterAttack(e.run) {
+		e.warn(verdict.CheckOwnership, fmt.Sprintf(
+			"the plan is marked as compromised since %s, so runs use an earlier recovery point instead of Git. "+
+				"When the repository is clean: refloat cluster release %s",
+			recovery.CompromisedSince(e.run).UTC().Format(time.RFC3339), e.plan.Name))
+	}
+	return nil
+}
+
+// exposureLimit limits the search for later points and commits, which must not delay the new cluster.
+const exposureLimit = 20 * time.Second
+
+// findExposure lists what to rotate and to review. What it cannot read is named in the list, and stops no run.
+func (c *Checker) findExposure(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	if !recovery.AfterAttack(run) || run.Spec.Operation == v1beta1.OperationTeardown {
+		return nil
+	}
+	rendered := f.Manifests.Rendered
+	facts := exposure.Facts{
+		Since:     recovery.CompromisedSince(run),
+		Namespace: run.Namespace,
+		Plan:      run.Status.Pinned.Plan,
+		State:     rendered.State,
+		Cluster:   rendered.Cluster,
+	}
+	facts.Later, facts.LaterErr = c.laterObjects(ctx, run)
+	facts.Commits, facts.Continues, facts.CommitsErr = c.laterCommits(ctx, run, rendered.Commit)
+	f.exposure = exposure.Of(facts)
+	return ctx.Err()
+}
+
+// laterObjects returns the workloads of the points after the pinned one, and of those of the attack. The pinned one
+// is newer than these if an earlier run stored it.
+func (c *Checker) laterObjects(ctx context.Context, run *v1beta1.RecoveryRun) ([]manifests.ID, error) {
+	ctx, cancel := context.WithTimeout(ctx, exposureLimit)
+	defer cancel()
+	q, err := c.Renderer.Query(ctx, run)
+	if err != nil {
+		return nil, err
+	}
+	entries, err := c.Renderer.Points.List(ctx, q.ID)
+	var all []manifests.ID
+	pinned := slices.IndexFunc(entries, func(e point.Entry) bool { return e.Name == run.Status.Pinned.Point.Name })
+	for i, e := range entries {
+		if i >= pinned && e.Predates(recovery.CompromisedSince(run)) {
+			continue
+		}
+		setting, failed := c.Renderer.Points.Setting(ctx, e)
+		all = append(all, slices.DeleteFunc(setting.Inventory, func(id manifests.ID) bool { return !exposure.HoldsSecrets(id) })...)
+		err = cmp.Or(err, failed)
+	}
+	return all, err
+}
+
+// laterCommits reads the history of the plan's reference. It renders nothing of it.
+func (c *Checker) laterCommits(ctx context.Context, run *v1beta1.RecoveryRun, base string) ([]source.LogEntry, bool, error) {
+	ctx, cancel := context.WithTimeout(ctx, exposureLimit)
+	defer cancel()
+	src := run.Status.Pinned.Plan.Source
+	credentials, err := c.Source(ctx, run, src)
+	if err != nil {
+		return nil, false, err
+	}
+	return engine.LogOfRef(ctx, src, credentials, base)
+}
+
+// Exposed returns the exposure of a compromised plan; nil for others.
+func (f *Findings) Exposed() *report.Exposure {
+	if f == nil {
+		return nil
+	}
+	return f.exposure
+}

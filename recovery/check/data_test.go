@@ -1,0 +1,62 @@
+package check
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/data"
+	"github.com/refloat-dev/refloat/recovery/engine"
+)
+
+func TestFailoverWithData(t *testing.T) {
+	const (
+		primary = "plugins: [{name: barman, parameters: {barmanObjectName: archive}}]"
+		standby = "replica: {enabled: true, source: main}"
+	)
+	type run = v1beta1.RecoveryRun
+	byHook := func(r *run) { r.Status.Failover.Policy.Fence.Method = v1beta1.FenceHook }
+	healed := manifests.Rules{SelfHealed: true}
+	for name, test := range map[string]struct {
+		database string
+		rules    manifests.Rules
+		change   func(*run)
+		want     string
+	}{
+		"the old cluster is deleted": {database: primary},
+		"two write to one archive":   {database: primary, change: byHook, want: "would continue the archive of a cluster that is kept"},
+		"a standby has its own":      {database: standby, change: byHook},
+		"graceful without a backup": {database: standby, want: "takes no last backup", change: func(r *run) {
+			byHook(r)
+			r.Spec.Failover.Mode = v1beta1.FailoverGraceful
+		}},
+		"Argo CD undoes it":     {database: standby, rules: healed, want: "Application argocd/shop would undo the promotion of Cluster.postgresql.cnpg.io shop/db"},
+		"Argo CD ignores it":    {database: standby, rules: manifests.Rules{SelfHealed: true, Ignore: []manifests.IgnoredFields{{Pointers: []string{"/spec/replica"}}}}},
+		"nothing to promote":    {database: primary, rules: healed},
+		"a policy cannot ask":   {database: standby, rules: healed, change: func(r *run) { r.Spec.Proposal = &v1beta1.Proposal{} }},
+		"the user knows better": {database: standby, rules: healed, change: func(r *run) { r.Spec.Overrides = []v1beta1.Override{v1beta1.OverrideUnrecoverable} }},
+	} {
+		database := manifests.Object{Unstructured: &unstructured.Unstructured{}, Origin: manifests.Origin{Unit: "Application argocd/shop"}, Rules: &test.rules}
+		err := yaml.Unmarshal(fmt.Appendf(nil, "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {namespace: shop, name: db}, spec: {%s}}", test.database), database.Unstructured)
+		plan, errPlan := data.Find([]manifests.Object{database})
+		if err := cmp.Or(err, errPlan); err != nil {
+			t.Fatal(err)
+		}
+		r := &run{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationFailover, Failover: &v1beta1.FailoverRequest{Mode: v1beta1.FailoverUngraceful}}}
+		r.Status.Failover = &v1beta1.FailoverRecord{}
+		if test.change != nil {
+			test.change(r)
+		}
+		err = cmp.Or(keptOldCluster(r, &Findings{Manifests: &rendering.Result{Rendered: &engine.Rendered{Data: plan}}}), promotionLasts(r, plan))
+		if (err == nil) != (test.want == "") || err != nil && !strings.Contains(err.Error(), test.want) {
+			t.Errorf("%s: %v, want %q", name, err, test.want)
+		}
+	}
+}

@@ -1,0 +1,119 @@
+package check
+
+import (
+	"context"
+	"net"
+	"net/netip"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/manifests/drill"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/decide"
+	"github.com/refloat-dev/refloat/recovery/queue"
+)
+
+// nameFree checks that the temporary name of a drill is free.
+func (c *Checker) nameFree(ctx context.Context, run *v1beta1.RecoveryRun, _ *Findings) error {
+	name := recovery.TargetName(run, run.Status.Pinned.Plan.Cluster.Name)
+	_, obs, err := c.Observe(ctx, run, name)
+	if err != nil {
+		return err
+	}
+	if !obs.Exists {
+		return c.noMisdirectedDrill(ctx, run)
+	}
+	return recovery.Faultf(v1beta1.ReasonNameTaken,
+		"Cluster %s/%s already has the temporary name of this drill; it was not changed. "+
+			"Delete it if it is unused, or start another drill, which gets another name",
+		run.Namespace, name)
+}
+
+// noMisdirectedDrill refuses a drill while the Cluster of an earlier one exists in whose place another
+// cluster answered. The next drill would fail, too.
+func (c *Checker) noMisdirectedDrill(ctx context.Context, run *v1beta1.RecoveryRun) error {
+	left, err := c.RunsThat(ctx, run.Namespace, func(other *v1beta1.RecoveryRun) bool {
+		s := other.Status
+		return other.Spec.Operation == v1beta1.OperationDrill && s.FinishedAt != nil &&
+			s.Failure != nil && decide.Mistaken(s.Failure) && s.Target != nil && s.Target.UID != ""
+	}, queue.OfPlan(run.Spec.PlanRef.Name))
+	if err != nil {
+		return err
+	}
+	for i := range left {
+		target := left[i].Status.Target
+		_, obs, err := c.Observe(ctx, run, target.Name)
+		if err != nil {
+			return err
+		}
+		if obs.Exists && obs.UID == target.UID {
+			return recovery.Faultf(v1beta1.ReasonDrillRefused,
+				"Cluster %s/%s of drill %s still exists, because another cluster answered in its place. "+
+					"Find out which one (refloat why %s), then delete the Cluster",
+				run.Namespace, target.Name, left[i].Name, left[i].Name)
+		}
+	}
+	return nil
+}
+
+// isolated checks that a drill's cluster shares nothing with the live one.
+func (c *Checker) isolated(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	clusters, live, err := c.Observe(ctx, run, run.Status.Pinned.Plan.Cluster.Name)
+	if err != nil {
+		return err
+	}
+	if err := f.Manifests.Cluster.OwnNames(); err != nil {
+		return err
+	}
+	if err := clusters.Unclaimed(ctx, f.Manifests.Cluster); err != nil {
+		return err
+	}
+	return f.Manifests.Cluster.Isolated(live.Endpoint)
+}
+
+// Drilled returns what the drill profile changes, as the preflight found it.
+func (f *Findings) Drilled() []drill.Change {
+	if f == nil || f.Manifests == nil {
+		return nil
+	}
+	return f.Manifests.Rendered.Drilled
+}
+
+const (
+	// maxOtherServers is the limit of PinnedInputs.OtherServers.
+	maxOtherServers = 256
+	// resolveLimit is the time for all their names.
+	resolveLimit = 3 * time.Second
+)
+
+// pinOtherServers records the addresses that the guard of a drill closes. A later rendering must get the same ones.
+// A name that does not resolve here stays open, because the drill must not depend on the DNS of other clusters.
+func (c *Checker) pinOtherServers(ctx context.Context, run *v1beta1.RecoveryRun) error {
+	if run.Spec.Operation != v1beta1.OperationDrill {
+		return nil
+	}
+	clusters, err := c.ClustersOf(ctx, run, recovery.TargetName(run, run.Status.Pinned.Plan.Cluster.Name))
+	if err != nil {
+		return err
+	}
+	hosts, err := clusters.APIHosts(ctx, run.Namespace, maxOtherServers)
+	ctx, cancel := context.WithTimeout(ctx, resolveLimit)
+	defer cancel()
+	found := make([][]netip.Addr, len(hosts))
+	var lookups sync.WaitGroup
+	for i, host := range hosts {
+		lookups.Go(func() { found[i], _ = net.DefaultResolver.LookupNetIP(ctx, "ip", host) })
+	}
+	lookups.Wait()
+	var private []string
+	for _, ip := range slices.Concat(found...) {
+		if drill.Opens(ip.Unmap()) {
+			private = append(private, ip.Unmap().String())
+		}
+	}
+	private = slices.Compact(slices.Sorted(slices.Values(private)))
+	run.Status.Pinned.OtherServers = private[:min(len(private), maxOtherServers)]
+	return err
+}

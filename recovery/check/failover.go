@@ -1,0 +1,293 @@
+package check
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	apiequality "k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/manifests/render"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/report"
+)
+
+func (c *Checker) hooksUsable(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	if err := c.Hooks.CheckSecrets(ctx, run); err != nil {
+		return err
+	}
+	return c.Hooks.CheckDirectories(ctx, run.Namespace, f.Manifests.Rendered.Directories)
+}
+
+// bothClusters checks the new and the old cluster in parallel, because users wait for a failover and
+// the old one may be dead.
+func (c *Checker) bothClusters(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	old := &Findings{Previous: f.Previous, Manifests: f.Manifests, Standby: f.Standby}
+	var names []string
+	err := work.Parallel(ctx,
+		func() error { names = c.namesTakenOver(ctx, run, old.Manifests); return nil },
+		func() error { return c.standbyCreatable(ctx, run, f) },
+		func() error { return c.lossOfOld(ctx, run, old) },
+	)
+	f.Loss, f.Notes, f.Warnings = old.Loss, slices.Concat(f.Notes, old.Notes, names), names
+	return err
+}
+
+// standbyCreatable checks that a cluster that does not exist yet can be created.
+func (c *Checker) standbyCreatable(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	if f.Target != nil {
+		return nil
+	}
+	return c.all(ctx, run, f, (*Checker).clusterAccepted, (*Checker).findBlockers, (*Checker).noLeftovers)
+}
+
+// findStandby finds the cluster that takes over, if it exists: a matching standby, or the cluster of an
+// unfinished failover, which this one continues.
+func (c *Checker) findStandby(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	var err error
+	if f.Target, err = c.standby(ctx, run, f.Previous); err == nil && f.Target == nil {
+		return nil
+	}
+	if err == nil {
+		err = c.verifyStandby(ctx, run, f)
+	}
+	if err == nil {
+		f.Standby = true
+		return nil
+	}
+	fault := recovery.AsFault(err)
+	if fault == nil || fault.Reason != v1beta1.ReasonStandbyDiffers && fault.Reason != v1beta1.ReasonStandbyNotReady {
+		return err
+	}
+	failed, readErr := c.Active.OpenedBy(ctx, run)
+	if readErr != nil {
+		return readErr
+	}
+	_, obs, readErr := c.Observe(ctx, run, run.Status.Pinned.Plan.Cluster.Name)
+	if readErr != nil {
+		return readErr
+	}
+	if f.Target, f.Retried = queue.Completes(run, failed, f.Manifests.Rendered.ClusterDigest, obs); f.Target == nil {
+		f.badCommit = recovery.AsFault(err).Reason == v1beta1.ReasonStandbyDiffers // it may still match its last point
+		return err
+	}
+	if failed.Status.Pinned.FrozenSecret != "" && failed.Status.Pinned.Commit == f.Manifests.Rendered.Commit {
+		if f.Manifests, err = c.Renderer.RenderAs(ctx, run, failed); err != nil {
+			return err
+		}
+	}
+	if obs.UID != f.Target.UID {
+		return &capi.IdentityChangedError{Object: "Cluster " + obs.Incarnation.String(), Want: f.Target.UID, Got: obs.UID}
+	}
+	return nil
+}
+
+// standby returns the cluster that takes over if it already exists; nil if it has to be created.
+func (c *Checker) standby(ctx context.Context, run *v1beta1.RecoveryRun, old *v1beta1.Incarnation) (*v1beta1.Incarnation, error) {
+	clusters, obs, err := c.Observe(ctx, run, run.Status.Pinned.Plan.Cluster.Name)
+	if err == nil {
+		err = c.ownCluster(ctx, run, obs)
+	}
+	if err != nil || !obs.Exists {
+		return nil, err
+	}
+	switch {
+	case !obs.DeletingSince.IsZero():
+		return nil, recovery.Faultf(v1beta1.ReasonStandbyDeleted,
+			"standby Cluster %s is being deleted; start the failover again afterwards", obs.Incarnation)
+	case obs.Paused:
+		return nil, recovery.Faultf(v1beta1.ReasonClusterPaused, "standby Cluster %s is paused; unpause it first", obs.Incarnation)
+	}
+	return c.usable(ctx, clusters, run, obs, old)
+}
+
+// usable checks the identity of a standby, and that it answers.
+func (c *Checker) usable(
+	ctx context.Context, clusters *capi.Clusters, run *v1beta1.RecoveryRun, obs capi.Observation, old *v1beta1.Incarnation,
+) (*v1beta1.Incarnation, error) {
+	unusable := func(err error) error {
+		return recovery.Faultf(v1beta1.ReasonStandbyNotReady,
+			"standby Cluster %s cannot take over: %v; nothing was fenced. %s", obs.Incarnation, err, remedy(run))
+	}
+	if ok, why := obs.Reachable(); !ok {
+		return nil, unusable(fmt.Errorf("waiting for %s", why))
+	}
+	config, err := clusters.Connect(ctx, obs.Incarnation)
+	if err != nil {
+		return nil, unusable(err)
+	}
+	health, err := clusters.Probe(ctx, config, recovery.MinReadyNodes(run.Status.Pinned.Plan))
+	if wrong := recovery.AsFault(err); wrong != nil {
+		return nil, wrong
+	}
+	if err != nil {
+		return nil, unusable(err)
+	}
+	if err := c.NeverManagement(ctx, clusters, run.Namespace, config, health.KubeSystemUID); err != nil {
+		return nil, err
+	}
+	switch {
+	case old != nil && old.KubeSystemUID == health.KubeSystemUID:
+		return nil, recovery.Faultf(v1beta1.ReasonSameCluster,
+			"the kubeconfigs of Clusters %s and %s connect to the same cluster (kube-system UID %s)",
+			old.Name, obs.Name, health.KubeSystemUID)
+	case health.ReadyNodes < recovery.MinReadyNodes(run.Status.Pinned.Plan):
+		return nil, unusable(fmt.Errorf("%d of %d required nodes are Ready", health.ReadyNodes, recovery.MinReadyNodes(run.Status.Pinned.Plan)))
+	}
+	created := metav1.NewTime(obs.CreatedAt)
+	return &v1beta1.Incarnation{
+		Name:          obs.Name,
+		UID:           obs.UID,
+		CreatedAt:     &created,
+		KubeSystemUID: health.KubeSystemUID,
+		Simulated:     health.Simulated,
+	}, nil
+}
+
+// remedy returns what to do about a cluster that cannot take over.
+func remedy(run *v1beta1.RecoveryRun) string {
+	if f := run.Status.Failover; f.FromIdle { // it may be active, because it is uncertain whether it was fenced
+		return fmt.Sprintf("Fix it and start this run again, or fail over to plan %s to complete the unfinished failover", f.From.Plan)
+	}
+	return fmt.Sprintf("Fix it, or delete it (refloat teardown %s); then start the failover again", run.Status.Failover.To.Plan)
+}
+
+// verifyStandby compares a standby with the rendered manifests before anything is fenced. The
+// comparison is repeated after the fence.
+func (c *Checker) verifyStandby(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	target, err := c.Reach(ctx, run, *f.Target, capi.RoleApplier, capi.RoleVerifier)
+	if err != nil {
+		return err
+	}
+	settings, err := f.Manifests.VerifySettings(ctx, c.Access, run, f.Target.Name, false)
+	if err != nil {
+		return err
+	}
+	suspension, m, err := c.likeStandby(ctx, run, f)
+	if err != nil {
+		return err
+	}
+	v, err := c.Engine.Verify(ctx, m.Rendered, target, settings, func(engine.ApplyProgress) {})
+	if err != nil {
+		return err
+	}
+	if n := len(m.Rendered.State); v.Rendered != n || !v.Matches() {
+		return recovery.Faultf(v1beta1.ReasonStandbyDiffers, "standby Cluster %s cannot take over: %s; nothing was fenced. %s",
+			f.Target.Name, report.Mismatch(v.Verification, n), remedy(run))
+	}
+	run.Status.Pinned.Suspension, f.Manifests = suspension, m
+	return nil
+}
+
+// Time limits for checks of a cluster that was declared dead. The failover does not depend on them.
+const (
+	ungracefulProbe = 3 * time.Second
+	ungracefulLook  = 20 * time.Second
+	// rebuildProbe leaves time to report within ten seconds that the API server does not answer.
+	rebuildProbe = 8 * time.Second
+)
+
+// lookAtOld returns how long the cluster that a run has to delete may take to identify itself.
+func lookAtOld(run *v1beta1.RecoveryRun) time.Duration {
+	if recovery.FailsOver(run) && !recovery.IntentOf(run).Graceful() {
+		return ungracefulProbe
+	}
+	return rebuildProbe
+}
+
+// withTimeoutIfDead limits a check of the old cluster if the run declares it dead, because users wait.
+func withTimeoutIfDead(ctx context.Context, run *v1beta1.RecoveryRun, limit time.Duration) (context.Context, context.CancelFunc) {
+	if recovery.IntentOf(run).Graceful() {
+		return context.WithCancel(ctx)
+	}
+	return context.WithTimeout(ctx, limit)
+}
+
+// lossOfOld lists what would be lost with the old cluster, by the manifests of its own plan. In an
+// ungraceful failover these are only notes.
+func (c *Checker) lossOfOld(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	intent := recovery.IntentOf(run)
+	if !f.previousExists() {
+		return nil
+	}
+	if !intent.Deletes() {
+		return c.keepSecrets(ctx, run, f)
+	}
+	if f.skipsLoss(run) {
+		return nil
+	}
+	bounded, cancel := withTimeoutIfDead(ctx, run, ungracefulLook)
+	defer cancel()
+	old := &Findings{Previous: f.Previous, successor: successorOf(run, f)}
+	var err error
+	old.Manifests, err = c.OutgoingManifests(bounded, run, f.Manifests)
+	if err == nil {
+		err = c.checkLoss(bounded, run, old)
+	}
+	f.Loss, f.Notes = old.Loss, append(f.Notes, old.Notes...)
+	fault := recovery.AsFault(err)
+	switch {
+	case err == nil, intent.Graceful(), ctx.Err() != nil, fault != nil && fault.Reason == v1beta1.ReasonIdentityChanged:
+		return err
+	}
+	note := fmt.Sprintf("data loss unknown for Cluster %s: %v", f.Previous.Name, err)
+	if f.Loss.Preview == nil && f.Loss.Unreadable == "" {
+		f.Loss.Unreadable = note
+	}
+	f.Notes = append(f.Notes, note)
+	return nil
+}
+
+// OutgoingManifests returns the manifests of the cluster that a run replaces, given those of the new one.
+func (c *Checker) OutgoingManifests(ctx context.Context, run *v1beta1.RecoveryRun, incoming *rendering.Result) (*rendering.Result, error) {
+	plan, f := run.Status.Pinned.Plan, run.Status.Failover
+	if f == nil || sameState(plan, f.FromPlan, incoming.Rendered) && (plan.Data == nil) == (f.FromPlan.Data == nil) {
+		return incoming, nil
+	}
+	return c.renderOld(render.Urgent(ctx), run)
+}
+
+// renderOld renders the plan of the old cluster. A run that does without Git does so for this plan, too, if
+// that has a recovery point.
+func (c *Checker) renderOld(ctx context.Context, run *v1beta1.RecoveryRun) (*rendering.Result, error) {
+	old := asOutgoing(run)
+	if distrusted := recovery.AfterAttack(old); distrusted || run.Status.Pinned.Point != nil {
+		if m, err := c.replay(ctx, old, ""); err == nil || distrusted {
+			return m, err
+		}
+	}
+	return c.Renderer.Render(ctx, old, "")
+}
+
+// asOutgoing returns the rebuild that would bring back the old cluster of a failover.
+func asOutgoing(run *v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
+	as, record := run.DeepCopy(), run.Status.Failover
+	as.Spec.PlanRef.Name, as.Spec.Operation, as.Spec.Failover = record.From.Plan, v1beta1.OperationRebuild, nil
+	as.Status.Failover, as.Status.Target = nil, nil
+	as.Status.Pinned = &v1beta1.PinnedInputs{
+		PlanUID:        record.From.UID,
+		PlanGeneration: record.From.Generation,
+		Plan:           *record.FromPlan.DeepCopy(),
+	}
+	return as
+}
+
+// sameState reports whether one rendering is valid for both plans. With charts it is not, because
+// their output may depend on the cluster's version.
+func sameState(a, b v1beta1.RecoveryPlanSpec, rendered *engine.Rendered) bool {
+	asks := func(p v1beta1.RecoveryPlanSpec) v1beta1.RecoveryPlanSpec {
+		return v1beta1.RecoveryPlanSpec{
+			Source: p.Source, State: p.State, BootstrapSecrets: p.BootstrapSecrets, KnownKinds: p.KnownKinds, ArgoCD: p.ArgoCD,
+			Mirrors: p.Mirrors, Waves: v1beta1.WavePolicy{Optional: p.Waves.Optional},
+		}
+	}
+	return len(rendered.Charts) == 0 && apiequality.Semantic.DeepEqual(asks(a), asks(b))
+}

@@ -1,0 +1,210 @@
+package check
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"k8s.io/client-go/rest"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/data"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/gates"
+)
+
+// lossTimeout limits reading one whole cluster.
+const lossTimeout = 3 * time.Minute
+
+// checkLoss lists what would be lost with the cluster that a run has to delete, and refuses the
+// run by the plan's policy. The findings get the result even then, for the report.
+//
+// A silent cluster counts as unreachable after two failed checks in one phase, at least a minute
+// apart. One that is already being deleted counts sooner, and one that a FailoverPolicy found dead
+// at once.
+func (c *Checker) checkLoss(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	if !f.previousExists() || f.skipsLoss(run) {
+		return nil // there is nothing to lose, or it is unknown what
+	}
+	began := c.Clock.Now()
+	next := *cmp.Or(f.successor, successorOf(run, f))
+	found, err := c.findLoss(ctx, run, f.Previous, f.Manifests, next)
+	if err == nil && found.Preview != nil {
+		found, err = c.lossBesideGit(ctx, run, f.Previous, next, found), c.identifiedSince(ctx, run, f.Previous)
+	}
+	if err != nil {
+		return err
+	}
+	if found.Preview == nil && found.Unreadable == "" {
+		return nil
+	}
+	silent := c.Work.Silence(run.UID, found.Preview == nil, began)
+	if !found.Silent { // a partial answer that took long is as good as several
+		silent = max(silent, c.Clock.Since(began))
+	}
+	if found.Preview == nil && recovery.IntentOf(run).Graceful() && silent < gates.LossCheckTimeout(run, found) {
+		return fmt.Errorf("check Cluster %s for data loss: %s", f.Previous.Name, found.Unreadable)
+	}
+	found.LongAfterFailure = c.longAfterFailure(ctx, run)
+	fault, note := gates.JudgeLoss(run, f.Previous.Name, found)
+	f.Loss = found
+	if note != "" {
+		f.Notes = append(f.Notes, note)
+	}
+	if fault != nil {
+		return fault
+	}
+	if found.Silent { // the policy has let a dead cluster go
+		return nil
+	}
+	return c.keepSecrets(ctx, run, f)
+}
+
+// keepSecrets saves the Secrets of the cluster that a run replaces, if it answers. If that fails, only an
+// ungraceful run continues.
+func (c *Checker) keepSecrets(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	intent := recovery.IntentOf(run)
+	if f.Previous.KubeSystemUID == "" {
+		return nil
+	}
+	limit := storeLimit
+	if !intent.Graceful() {
+		limit = ungracefulLook
+	}
+	bounded, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	err := c.Renderer.KeepSecrets(bounded, run, *f.Previous)
+	if err != nil && !intent.Graceful() {
+		f.Notes = append(f.Notes, fmt.Sprintf("the kept Secrets may be outdated: %v", err))
+		return ctx.Err()
+	}
+	return err
+}
+
+// longAfterFailure reports whether a repetition started long after the run that failed, for example because of a hold. It is
+// also true if that is unknown.
+func (c *Checker) longAfterFailure(ctx context.Context, run *v1beta1.RecoveryRun) bool {
+	if recovery.Repeats(run) == nil {
+		return false
+	}
+	plan, _ := c.Plan(ctx, run)
+	return plan == nil || plan.Status.FailedCommit == nil || run.Status.StartedAt.Sub(plan.Status.FailedCommit.FinishedAt.Time) > time.Hour
+}
+
+// skipsLoss skips the check for a cluster that was declared dead and did not answer, and notes that.
+func (f *Findings) skipsLoss(run *v1beta1.RecoveryRun) bool {
+	if recovery.IntentOf(run).Graceful() || f.Previous.KubeSystemUID != "" {
+		return false
+	}
+	f.Loss.Unreadable = "it does not answer"
+	f.Notes = append(f.Notes, fmt.Sprintf("data loss unknown for Cluster %s: %s", f.Previous.Name, f.Loss.Unreadable))
+	return true
+}
+
+// identifiedSince adds the identity of a cluster that did not answer at first and does now. Only a
+// cluster with a known identity is drained.
+func (c *Checker) identifiedSince(ctx context.Context, run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation) error {
+	if previous.KubeSystemUID != "" {
+		return nil
+	}
+	clusters, obs, err := c.Observe(ctx, run, previous.Name)
+	if err != nil {
+		return err
+	}
+	if obs.UID != previous.UID {
+		return &capi.IdentityChangedError{Object: "Cluster " + obs.Incarnation.String(), Want: previous.UID, Got: obs.UID}
+	}
+	answer, err := c.identifyPrevious(ctx, clusters, run, obs)
+	if err == nil && answer.uid == "" {
+		return fmt.Errorf("Cluster %s answered before, but its identity cannot be read now", obs.Incarnation)
+	}
+	previous.KubeSystemUID = answer.uid
+	return err
+}
+
+// findLoss checks the live cluster. An unreadable cluster is not an error, because the plan may
+// allow that. Errors are Faults, or may pass.
+func (c *Checker) findLoss(
+	ctx context.Context, run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation, m *rendering.Result, next data.Successor,
+) (gates.LossFound, error) {
+	none, inc := gates.LossFound{}, access.Incarnation(run, previous)
+	clusters, obs, err := c.Observe(ctx, run, inc.Name)
+	if err != nil {
+		return none, err
+	}
+	config, health, unreadable, err := reached(ctx, run, clusters, obs)
+	if err != nil || config == nil {
+		return unreadable, err
+	}
+	if pinned := previous.KubeSystemUID; pinned != "" && health.KubeSystemUID != pinned {
+		return none, recovery.Faultf(v1beta1.ReasonIdentityChanged,
+			"the kubeconfig of Cluster %s connects to a different cluster than before (kube-system UID %s, not %s)",
+			inc, health.KubeSystemUID, pinned)
+	}
+	plan := recovery.OutgoingPlan(run)
+	addOns, err := m.AddOns(ctx, clusters, inc.Name)
+	if err != nil {
+		return none, err
+	}
+	settings := engine.LossSettings{
+		Rules:     gates.LossRules(plan, c.Clock.Now()),
+		Expected:  append(gates.ExpectedOn(plan), addOns...),
+		ClusterID: health.KubeSystemUID,
+	}
+	if settings.Inventory, err = c.Inventory(ctx, inc.Namespace, inc.Name); err != nil {
+		return none, err
+	}
+	bounded, cancel := context.WithTimeout(ctx, lossTimeout)
+	defer cancel()
+	target, limited := c.Readable(bounded, config, previous)
+	target.Simulated = health.Simulated
+	var preview *loss.Preview
+	if settings.Rules.Backups, err = c.surveyData(bounded, run, target, m, next); err == nil {
+		preview, err = c.Engine.Loss(bounded, m.Rendered, target, settings)
+	}
+	switch {
+	case err == nil:
+		if limited != "" {
+			preview.Notes = append(preview.Notes, limited)
+		}
+		return gates.LossFound{Preview: preview}, nil
+	case recovery.AsFault(err) != nil || ctx.Err() != nil:
+		return none, err
+	}
+	return gates.LossFound{Unreadable: err.Error(), Going: !obs.DeletingSince.IsZero()}, nil
+}
+
+// reached connects to a cluster that is about to be deleted. If config is nil, the cluster cannot
+// be read for the reason in unreadable, or there is nothing to lose.
+func reached(
+	ctx context.Context, run *v1beta1.RecoveryRun, clusters *capi.Clusters, obs capi.Observation,
+) (config *rest.Config, health capi.Health, unreadable gates.LossFound, err error) {
+	config, err = access.ConnectAnyway(ctx, clusters, obs)
+	going := !obs.DeletingSince.IsZero()
+	var notReady *capi.NotReadyError
+	switch {
+	case access.LacksKubeconfig(err) && !obs.Initialized:
+		return nil, health, unreadable, nil // it never became a cluster
+	case errors.As(err, &notReady):
+		return nil, health, gates.LossFound{Unreadable: notReady.Error(), Silent: true, Going: going}, nil
+	case err != nil:
+		return nil, health, unreadable, err
+	}
+	health, err = clusters.Identify(ctx, config)
+	_, lost := errors.AsType[*capi.IdentityChangedError](err)
+	if recovery.AsFault(err) != nil && !(lost && recovery.IntentOf(run).Dead()) {
+		return nil, health, unreadable, err
+	}
+	if err != nil {
+		// A cluster that denies access is alive.
+		return nil, health, gates.LossFound{Unreadable: err.Error(), Silent: !access.Denied(err), Going: going}, ctx.Err()
+	}
+	return config, health, unreadable, nil
+}

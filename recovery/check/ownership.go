@@ -1,0 +1,133 @@
+package check
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/gates"
+)
+
+// ownCluster refuses the name of a cluster that is not certain to be the plan's.
+func (c *Checker) ownCluster(ctx context.Context, run *v1beta1.RecoveryRun, obs capi.Observation) error {
+	if obs.Foreign != nil {
+		return obs.Foreign
+	}
+	if obs.Plan != "" {
+		return nil
+	}
+	plan := recovery.PlanOf(run, obs.Name)
+	if err := c.onlyCluster(ctx, run, plan, obs.Name); err != nil {
+		return err
+	}
+	sharing, err := c.SharingPlans(ctx, run.Namespace, plan, obs.Name)
+	if err != nil || len(sharing) == 0 {
+		return err
+	}
+	record, err := c.ClusterRecord(ctx, run.Namespace, obs.Name)
+	if err != nil {
+		return err
+	}
+	if fault := gates.JudgeUnnamed(plan, obs, record, sharing); fault != nil {
+		return fault
+	}
+	return nil
+}
+
+// onlyCluster refuses a name while the plan has a Cluster under another one. After a typo, a run would
+// otherwise take the plan's cluster for gone, and start a second one beside it.
+func (c *Checker) onlyCluster(ctx context.Context, run *v1beta1.RecoveryRun, plan, name string) error {
+	clusters, err := c.ClustersOf(ctx, run, name)
+	if err != nil {
+		return err
+	}
+	other, err := clusters.OfPlan(ctx, run.Namespace, plan)
+	isolatesIt := recovery.AfterAttack(run) && run.Spec.Operation == v1beta1.OperationRebuild
+	if other == nil || other.Name == name || isolatesIt {
+		return err
+	}
+	if recovery.AfterAttack(run) {
+		return recovery.Faultf(v1beta1.ReasonClusterRenamed,
+			"the compromised Cluster %s is not isolated yet, and no run deletes it. To isolate and replace it: refloat rebuild %s",
+			other, plan)
+	}
+	return recovery.Faultf(v1beta1.ReasonClusterRenamed,
+		"plan %s has Cluster %s, but its spec.cluster.name is %s now. Set it to %s again. "+
+			"To change the name, first tear that Cluster down or hand it over: %s",
+		plan, other, name, other.Name, capi.HandOverCommand(*other, "OTHER-PLAN"))
+}
+
+// proveOwnership makes the proof that the deletion makes again, so that a run fails before it drains or
+// fences anything.
+func (c *Checker) proveOwnership(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	if f.Previous == nil || !recovery.IntentOf(run).Deletes() {
+		return nil
+	}
+	m := f.Manifests.Cluster
+	if recovery.FailsOver(run) {
+		m = nil // they are those of the incoming cluster
+	}
+	clusters, obs, err := c.Observe(ctx, run, f.Previous.Name)
+	if capi.Silent(err) && recovery.FailsOver(run) {
+		return nil // nothing can be deleted there, and the fence decides
+	}
+	if err != nil {
+		return err
+	}
+	if f.deletion, err = clusters.Prove(ctx, obs, m); err != nil {
+		f.unproven = true
+		return err
+	}
+	f.Previous.Deletes = f.deletion.Summary()
+	return nil
+}
+
+// previous finds the cluster that a rebuild would delete, if it is the plan's. Whether it answers does
+// not matter, and neither does the plan's teardown policy, which is a decision and not a fault.
+func (e *evaluation) previous(ctx context.Context) error {
+	if e.cutOff {
+		return nil
+	}
+	clusters, obs, err := e.Observe(ctx, e.run, e.run.Status.Pinned.Plan.Cluster.Name)
+	if err != nil {
+		return err
+	}
+	if err := e.hasRights(ctx, clusters, e.run.Namespace, nil); err != nil {
+		e.found.unproven = true
+		return err
+	}
+	if obs.Exists {
+		e.found.Previous = &v1beta1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: new(metav1.NewTime(obs.CreatedAt))}
+		err = cmp.Or(notPaused(obs), clusters.RefuseHome(ctx, obs.Incarnation))
+	}
+	if err = cmp.Or(e.ownCluster(ctx, e.run, obs), err); err == nil && obs.Exists {
+		e.identity(ctx, clusters, obs)
+	}
+	return err
+}
+
+// identityTimeout keeps a cluster that does not answer from delaying an evaluation.
+const identityTimeout = 3 * time.Second
+
+// identity warns if the kubeconfig is unsafe, has an old address or leads to another cluster. That is no
+// blocker: a cluster that has lost its data looks the same, and can be rebuilt as a dead one.
+func (e *evaluation) identity(ctx context.Context, clusters *capi.Clusters, obs capi.Observation) {
+	bounded, cancel := context.WithTimeout(ctx, identityTimeout)
+	defer cancel()
+	config, err := clusters.Connect(bounded, obs.Incarnation)
+	if err == nil {
+		if _, err = clusters.Identify(bounded, config); err != nil && recovery.AsFault(err) == nil && !access.Denied(err) {
+			err = staleAddress(ctx, clusters, config, obs.Endpoint, identityTimeout)
+		}
+	}
+	if fault := recovery.AsFault(err); fault != nil {
+		e.warn(verdict.CheckOwnership, "a graceful run would be refused: "+fault.Message)
+	}
+}

@@ -1,0 +1,289 @@
+// Package periodic is the controller that checks regularly whether the cluster of each plan could be
+// rebuilt. refloat check shows the result. Package verdict has the rules.
+package periodic
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/util/workqueue"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/history"
+	"github.com/refloat-dev/refloat/recovery/drain"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/shard"
+)
+
+// Evaluator keeps the condition Recoverable of plans current.
+type Evaluator struct {
+	*access.Access
+	Checker *check.Checker
+	History *history.Store
+	// Survey lists the external resources of a cluster.
+	Survey func(context.Context, engine.Target, drain.Mandate) (drain.Survey, error)
+	// Release ends the suspension of GitOps in the cluster of a plan, if it is due. passed is the commit that passed the
+	// evaluation, or empty.
+	Release func(ctx context.Context, plan *v1beta1.RecoveryPlan, passed string) error
+	// Role says which plans this process evaluates.
+	Role shard.Role
+
+	news news
+}
+
+const (
+	// evaluations is how many run at a time. Each costs as much as a preflight, and no user waits
+	// for them.
+	evaluations = 2
+	// busyEvery is how often to check whether a run of the plan is still working. Its end also
+	// triggers an evaluation.
+	busyEvery = time.Minute
+	// debounce is the delay after a change of a plan. Users often start a run right after it, and the
+	// evaluation waits for that run.
+	debounce = 2 * time.Second
+	// recordings is how often to try a status update when others write the plan at the same time.
+	recordings = 5
+	// firstBackoff and lastBackoff limit the delay after an error.
+	firstBackoff = 100 * time.Millisecond
+	lastBackoff  = 30 * time.Second
+)
+
+// SetupWithManager adds the controller to a manager.
+func (r *Evaluator) SetupWithManager(mgr ctrl.Manager) error {
+	woken := make(chan event.GenericEvent, 1024)
+	r.news.wake = woken
+	options := ctrlopts.New(evaluations, firstBackoff, lastBackoff)
+	ctrlopts.Fair(&options, func(key types.NamespacedName) ctrlopts.Class {
+		plan := &v1beta1.RecoveryPlan{}
+		if mgr.GetCache().Get(context.Background(), key, plan, client.UnsafeDisableDeepCopy) == nil && verdict.Requested(plan) {
+			return ctrlopts.Urgent // a user waits for refloat check --now
+		}
+		return ctrlopts.Normal
+	})
+	r.news.plans = mgr.GetCache()
+	err := ctrl.NewControllerManagedBy(mgr).
+		Named("recoverability").
+		Watches(&v1beta1.RecoveryPlan{}, r.debounced(),
+			builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, asks))).
+		Watches(&v1beta1.RecoveryRun{}, r.debounced(), builder.WithPredicates(ends)).
+		WatchesRawSource(source.Channel(woken, &handler.EnqueueRequestForObject{})).
+		WithOptions(options).
+		Complete(r)
+	if err != nil {
+		return fmt.Errorf("set up the controller for plan checks: %w", err)
+	}
+	return nil
+}
+
+// asks selects plans with a new request for an evaluation, from a user or a Git server, or with another last run.
+var asks = predicate.Funcs{
+	UpdateFunc: func(e event.UpdateEvent) bool {
+		was, ok := e.ObjectOld.(*v1beta1.RecoveryPlan)
+		is, also := e.ObjectNew.(*v1beta1.RecoveryPlan)
+		if !ok || !also {
+			return false
+		}
+		return verdict.Asked(was) != verdict.Asked(is) || lastRun(was) != lastRun(is) || verdict.Hurried(was, is)
+	},
+}
+
+func lastRun(plan *v1beta1.RecoveryPlan) types.UID {
+	if last := plan.Status.LastRun; last != nil {
+		return last.UID
+	}
+	return ""
+}
+
+// ends selects runs that finished or were deleted before. A finished run that leaves the cache does
+// not count.
+var ends = predicate.Funcs{
+	CreateFunc: func(event.CreateEvent) bool { return false },
+	DeleteFunc: func(e event.DeleteEvent) bool { return queue.HasWork(e.Object) },
+	UpdateFunc: func(e event.UpdateEvent) bool {
+		was, ok := e.ObjectOld.(*v1beta1.RecoveryRun)
+		is, also := e.ObjectNew.(*v1beta1.RecoveryRun)
+		return ok && also && was.Status.FinishedAt == nil && is.Status.FinishedAt != nil
+	},
+}
+
+// debounced triggers an evaluation a moment after the first change, so that it covers the changes
+// that follow at once.
+func (r *Evaluator) debounced() handler.EventHandler {
+	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
+	after := func(q queue, o client.Object) {
+		r.news.changed(planOf(o), r.Clock.Now())
+		q.AddAfter(reconcile.Request{NamespacedName: planOf(o)}, debounce)
+	}
+	return handler.Funcs{
+		CreateFunc:  func(_ context.Context, e event.CreateEvent, q queue) { after(q, e.Object) },
+		UpdateFunc:  func(_ context.Context, e event.UpdateEvent, q queue) { after(q, e.ObjectNew) },
+		DeleteFunc:  func(_ context.Context, e event.DeleteEvent, q queue) { after(q, e.Object) },
+		GenericFunc: func(_ context.Context, e event.GenericEvent, q queue) { after(q, e.Object) },
+	}
+}
+
+// planOf returns the key of a plan, or of the plan of a run.
+func planOf(o client.Object) client.ObjectKey {
+	if run, ok := o.(*v1beta1.RecoveryRun); ok {
+		return client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.PlanRef.Name}
+	}
+	return client.ObjectKeyFromObject(o)
+}
+
+// Reconcile evaluates a plan if it is due, and returns when it is due next.
+func (r *Evaluator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
+	plan := &v1beta1.RecoveryPlan{}
+	err := r.Reader.Get(ctx, request.NamespacedName, plan)
+	if apierrors.IsNotFound(err) || err == nil && (plan.DeletionTimestamp != nil || !r.Role.Evaluates(plan)) {
+		unobservePlan(request.NamespacedName)
+		r.news.forget(request.NamespacedName)
+		return ctrl.Result{}, nil
+	}
+	if err != nil {
+		return ctrl.Result{}, fmt.Errorf("read plan %s: %w", request, err)
+	}
+	observePlan(plan, r.Clock.Now())
+	if err := r.History.LabelPast(ctx, plan); err != nil {
+		return ctrl.Result{}, err
+	}
+	if err := r.Checker.Active.Inform(ctx, plan); err != nil {
+		return ctrl.Result{}, err
+	}
+	at, due := verdict.Due(plan, r.Clock.Now())
+	if !due {
+		return ctrl.Result{}, nil
+	}
+	if wait := at.Sub(r.Clock.Now()); wait > 0 && !r.news.outdated(plan) {
+		return ctrl.Result{RequeueAfter: wait}, nil
+	}
+	busy, err := r.working(ctx, plan)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if busy {
+		return ctrl.Result{RequeueAfter: busyEvery}, nil
+	}
+	facts := r.Checker.Evaluate(ctx, plan, r.news.since(plan, r.Clock.Now()))
+	v := verdict.Judge(facts)
+	if ctx.Err() != nil {
+		return ctrl.Result{}, nil // the process ends; the next one evaluates
+	}
+	r.news.found(ctx, plan, cmp.Or(v.Commit, facts.BrokenCommit))
+	return r.conclude(ctx, plan, v)
+}
+
+// Now evaluates a plan for a user who may not set its annotation, and records the result. request is unique.
+func (r *Evaluator) Now(ctx context.Context, plan *v1beta1.RecoveryPlan, request string) error {
+	if busy, err := r.working(ctx, plan); err != nil || busy {
+		return cmp.Or(err, fmt.Errorf("a run of plan %s is working, and the plan is checked when it ends. Follow it: refloat why %[1]s -n %s",
+			plan.Name, plan.Namespace))
+	}
+	asked := plan.DeepCopy()
+	metav1.SetMetaDataAnnotation(&asked.ObjectMeta, v1beta1.AnnotationEvaluate, request)
+	v := verdict.Judge(r.Checker.Evaluate(ctx, asked, time.Time{}))
+	if ctx.Err() != nil {
+		return fmt.Errorf("check plan %s: %w", plan.Name, ctx.Err())
+	}
+	_, err := r.conclude(ctx, plan, v)
+	return err
+}
+
+// working reports whether a run of the plan is under way, which makes the same checks itself and is
+// an intermediate state. Runs that wait for a user do not count.
+func (r *Evaluator) working(ctx context.Context, plan *v1beta1.RecoveryPlan) (bool, error) {
+	selections := []client.ListOption{queue.OfPlan(plan.Name), queue.Of(v1beta1.OperationFailover), queue.Of(v1beta1.OperationFailback)}
+	for _, selected := range selections {
+		all := &v1beta1.RecoveryRunList{}
+		err := r.Client.List(ctx, all, client.InNamespace(plan.Namespace), selected, queue.Present(), client.UnsafeDisableDeepCopy)
+		if err != nil {
+			return false, fmt.Errorf("list the runs of plan %s: %w", plan.Name, err)
+		}
+		for i := range all.Items {
+			run := &all.Items[i]
+			if !failover.Involves(run, plan.Name) || run.Status.FinishedAt != nil || recovery.CleansUpLate(run) {
+				continue
+			}
+			if phase := recovery.Current(run); phase == nil || phase.Name != v1beta1.PhaseApproval {
+				return true, nil
+			}
+		}
+	}
+	return false, nil
+}
+
+// conclude acts on a verdict, and records it. A process that is killed during a release has not recorded it, so the
+// next one finds the evaluation still due.
+func (r *Evaluator) conclude(ctx context.Context, plan *v1beta1.RecoveryPlan, v verdict.Verdict) (ctrl.Result, error) {
+	if err := r.Release(ctx, plan, v.Passed()); err != nil {
+		return ctrl.Result{}, err
+	}
+	return r.recordEvaluation(ctx, plan, v, r.ledger(ctx, plan))
+}
+
+// recordEvaluation writes the result into the current status of the plan, with the known external
+// resources of its cluster.
+func (r *Evaluator) recordEvaluation(
+	ctx context.Context, evaluated *v1beta1.RecoveryPlan, v verdict.Verdict, held *v1beta1.OutsideLedger,
+) (ctrl.Result, error) {
+	key := client.ObjectKeyFromObject(evaluated)
+	var err error
+	for range recordings {
+		plan := &v1beta1.RecoveryPlan{}
+		if err = r.Reader.Get(ctx, key, plan); err != nil {
+			break
+		}
+		if plan.UID != evaluated.UID {
+			return ctrl.Result{RequeueAfter: time.Millisecond}, nil // another plan of that name
+		}
+		now, pushedMeanwhile := r.Clock.Now(), verdict.Hurried(evaluated, plan)
+		verdict.Record(plan, v, evaluated.Generation, verdict.Asked(evaluated), now)
+		if pushedMeanwhile {
+			verdict.Hurry(plan, now)
+		}
+		r.History.ListPoints(ctx, plan)
+		if held != nil {
+			plan.Status.Ledger = held
+		}
+		if err = r.Client.Status().Update(ctx, plan); err == nil {
+			if r.Role.Evaluates(plan) { // nothing would update the metrics of a coordinator after Now
+				observePlan(plan, now)
+			}
+			return again(plan, now), nil
+		}
+		if !apierrors.IsConflict(err) {
+			break
+		}
+	}
+	if client.IgnoreNotFound(err) == nil {
+		return ctrl.Result{}, nil
+	}
+	return ctrl.Result{}, fmt.Errorf("update the status of plan %s: %w", key, err)
+}
+
+func again(plan *v1beta1.RecoveryPlan, now time.Time) ctrl.Result {
+	at, due := verdict.Due(plan, now)
+	if !due {
+		return ctrl.Result{}
+	}
+	return ctrl.Result{RequeueAfter: max(at.Sub(now), time.Second)}
+}

@@ -1,0 +1,39 @@
+package periodic
+
+import (
+	"context"
+	"time"
+
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery/detection/probe"
+	"github.com/refloat-dev/refloat/recovery/drain"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/steps"
+)
+
+// ledgerLimit limits the check of a cluster that may be dead.
+const ledgerLimit = 10 * time.Second
+
+// ledger lists the external resources of the plan's cluster; nil if the cluster cannot be read. In
+// that case the last known list stays valid.
+func (r *Evaluator) ledger(ctx context.Context, plan *v1beta1.RecoveryPlan) *v1beta1.OutsideLedger {
+	ctx, cancel := context.WithTimeout(ctx, ledgerLimit)
+	defer cancel()
+	config, inc, err := r.Live(ctx, plan)
+	if err != nil || config == nil {
+		return nil
+	}
+	// If no run created the cluster, Refloat creates nothing in it unasked, not even a read-only
+	// account.
+	if made, err := probe.Identity(ctx, r.Client, inc); err != nil || made == "" {
+		return nil
+	}
+	found, err := r.Survey(ctx, engine.Target{Config: r.ReadOnly(ctx, config)}, drain.Mandate{})
+	if err != nil {
+		ctrl.LoggerFrom(ctx).V(1).Info("cannot list the external resources of the cluster", "reason", err.Error())
+		return nil
+	}
+	return steps.NewLedger(inc.UID, found.Ledger, r.Clock.Now())
+}

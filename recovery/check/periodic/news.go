@@ -1,0 +1,126 @@
+package periodic
+
+import (
+	"context"
+	"maps"
+	"sync"
+	"time"
+
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
+)
+
+// news lets the plans of one repository share one request to Git for each interval. An evaluation accepts the answer
+// that a plan with the same source got since its own last one. No verdict gets older for that: when an evaluation finds a
+// new commit, all plans with the same source are evaluated at once.
+type news struct {
+	// plans is the cache, and wake starts an evaluation. Both are nil without a manager.
+	plans client.Reader
+	wake  chan<- event.GenericEvent
+
+	mu    sync.Mutex
+	known map[client.ObjectKey]planNews
+	// asked has the latest result of since for each source.
+	asked map[sourceIn]time.Time
+}
+
+type sourceIn struct {
+	verdict.Source
+	namespace string
+}
+
+type planNews struct {
+	// changed is when something last asked for an evaluation of the plan.
+	changed time.Time
+	// commit is the one that this process last found for the source of the plan. moved is true until the plan was
+	// evaluated after that.
+	commit string
+	moved  bool
+}
+
+func (n *news) edit(plan client.ObjectKey, change func(*planNews)) planNews {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.known == nil {
+		n.known = map[client.ObjectKey]planNews{}
+	}
+	known := n.known[plan]
+	change(&known)
+	n.known[plan] = known
+	return known
+}
+
+func (n *news) changed(plan client.ObjectKey, at time.Time) {
+	n.edit(plan, func(p *planNews) { p.changed = at })
+}
+
+func (n *news) forget(plan client.ObjectKey) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	delete(n.known, plan)
+}
+
+// since returns the time after which an answer of the Git server counts for an evaluation that begins now.
+func (n *news) since(plan *v1beta1.RecoveryPlan, now time.Time) time.Time {
+	since := n.edit(client.ObjectKeyFromObject(plan), func(p *planNews) { p.moved = false }).changed
+	source := sourceIn{verdict.SourceOf(plan), plan.Namespace}
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if last := plan.Status.Recoverability; last != nil && last.EvaluatedAt != nil {
+		// The status has whole seconds, and the last evaluation may have asked in that second.
+		if after := last.EvaluatedAt.Add(time.Second); after.After(since) && !verdict.Requested(plan) {
+			if since = n.asked[source]; since.Before(after) || since.After(now) {
+				since = now
+			}
+		}
+	}
+	if n.asked == nil {
+		n.asked = map[sourceIn]time.Time{}
+	}
+	if since.After(n.asked[source]) {
+		maps.DeleteFunc(n.asked, func(_ sourceIn, at time.Time) bool { return now.Sub(at).Abs() > 24*time.Hour })
+		n.asked[source] = since
+	}
+	return since
+}
+
+// outdated reports whether another plan has found a new commit for this one.
+func (n *news) outdated(plan *v1beta1.RecoveryPlan) bool {
+	return n.edit(client.ObjectKeyFromObject(plan), func(*planNews) {}).moved
+}
+
+// found takes the commit of an evaluation. If it is news, it wakes the other plans with the same source.
+func (n *news) found(ctx context.Context, plan *v1beta1.RecoveryPlan, commit string) {
+	if commit == "" || !n.learn(plan, commit, false) || n.plans == nil {
+		return
+	}
+	all := &v1beta1.RecoveryPlanList{}
+	if err := n.plans.List(ctx, all, client.InNamespace(plan.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "cannot list the plans; they see the new commit at their next evaluation")
+	}
+	for i := range all.Items {
+		other := &all.Items[i]
+		last := other.Status.Recoverability
+		stale := last != nil && last.Commit != commit
+		if verdict.SourceOf(other) == verdict.SourceOf(plan) && n.learn(other, commit, stale) && stale {
+			select {
+			case n.wake <- event.GenericEvent{Object: other}:
+			case <-ctx.Done():
+			}
+		}
+	}
+}
+
+// learn stores the commit of a plan, and reports whether it was another one.
+func (n *news) learn(plan *v1beta1.RecoveryPlan, commit string, stale bool) (isNews bool) {
+	n.edit(client.ObjectKeyFromObject(plan), func(p *planNews) {
+		if isNews = p.commit != commit; isNews {
+			p.commit, p.moved = commit, stale
+		}
+	})
+	return isNews
+}

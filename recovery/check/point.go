@@ -1,0 +1,277 @@
+package check
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/data"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/point"
+)
+
+// storeLimit limits one use of the store, so that a slow one does not take the time of the preflight.
+const storeLimit = 2 * time.Minute
+
+// fetchTimeout is how long a run waits for Git or a chart server before it falls back.
+const fetchTimeout = time.Minute
+
+// checkSource makes the checks of a run with Git or with a recovery point.
+func (c *Checker) checkSource(ctx context.Context, run *v1beta1.RecoveryRun) (*Findings, error) {
+	if run.Spec.Point != nil || recovery.AfterAttack(run) {
+		q, err := c.Renderer.Query(ctx, run)
+		if err != nil {
+			return &Findings{}, err
+		}
+		q.PointSelector = ptr.Deref(run.Spec.Point, v1beta1.PointSelector{})
+		return c.checkPoint(ctx, run, q, nil)
+	}
+	if skipped := recovery.Repeats(run); skipped != nil {
+		return c.checkRepetition(ctx, run, skipped)
+	}
+	f := &Findings{Located: run}
+	err := c.all(ctx, run, f, checksOf(run)...)
+	switch {
+	case c.Renderer.Points == nil:
+		return f, err
+	case recovery.MayFallBack(run):
+		return c.fallBack(ctx, run, f, err)
+	case recovery.IntentOf(run).Automated(), run.Spec.Operation == v1beta1.OperationTeardown:
+	case (f.badCommit || f.silent) && c.hasPoint(ctx, run, ""):
+		return f, withRemark(err, "To use the last verified recovery point instead, start a run with --last-verified")
+	}
+	return f, err
+}
+
+// leaveTimeForPoint keeps a server that hangs from using up the time in which a run could fall back.
+func (c *Checker) leaveTimeForPoint(ctx context.Context, run *v1beta1.RecoveryRun) (context.Context, context.CancelFunc) {
+	deadline := recovery.Deadline(run)
+	pointPossible := !deadline.IsZero() && c.Renderer.Points != nil && run.Status.Pinned.Point == nil
+	if !pointPossible || !recovery.MayFallBack(run) || !c.hasPoint(ctx, run, "") {
+		return context.WithCancel(ctx)
+	}
+	return context.WithTimeout(ctx, deadline.Sub(c.Clock.Now())/2)
+}
+
+// withRemark adds a sentence to an error. A Fault stays one.
+func withRemark(err error, remark string) error {
+	if fault := recovery.AsFault(err); fault != nil {
+		return &recovery.Fault{Reason: fault.Reason, Cause: fault.Cause, Message: strings.TrimSuffix(fault.Message, ".") + ". " + remark}
+	}
+	return fmt.Errorf("%w. %s", err, remark)
+}
+
+// checkPoint makes the checks of a run with a recovery point in place of Git. skipped is the commit that the
+// point replaces; nil if a user asked for the point.
+func (c *Checker) checkPoint(
+	ctx context.Context, run *v1beta1.RecoveryRun, q point.Query, skipped *v1beta1.SkippedCommit,
+) (*Findings, error) {
+	bounded, cancel := context.WithTimeout(ctx, storeLimit)
+	defer cancel()
+	p, damaged, err := c.Renderer.ChoosePoint(bounded, q)
+	if err != nil {
+		return &Findings{}, err
+	}
+	fromGit := run // the point has the reference of its time
+	run = rendering.PinPoint(run, p)
+	pinned := run.Status.Pinned
+	pinned.Skipped = skipped
+	pinned.Suspension = recovery.SuspensionFor(run, func() string { return c.head(ctx, fromGit) })
+	f := &Findings{Located: run, point: p}
+	if err = c.all(ctx, run, f, checksOf(run)...); err == nil && damaged != nil {
+		f.Manifests.Rendered.Warn("a recovery point was passed over: " + damaged.Error())
+	}
+	if err == nil && !f.Manifests.Suspends(run) {
+		pinned.Suspension = nil
+	}
+	f.point = nil // the findings stay in memory for the whole run
+	return f, err
+}
+
+// checkLastPoint checks the last verified point. If that no longer renders, for example with a rotated key, it
+// checks the newest, which the last deletion has stored for this reason.
+func (c *Checker) checkLastPoint(ctx context.Context, run *v1beta1.RecoveryRun, skipped *v1beta1.SkippedCommit) (*Findings, error) {
+	q, err := c.Renderer.Query(ctx, run)
+	if err != nil {
+		return &Findings{}, err
+	}
+	if recovery.Repeats(run) != nil {
+		q.Failed = skipped.Commit
+	}
+	f, err := c.checkPoint(ctx, run, q, skipped)
+	if f.badCommit {
+		q.Newest = true
+		return c.checkPoint(ctx, run, q, skipped)
+	}
+	return f, err
+}
+
+// checkRepetition checks a run that takes the place of one whose commit did not come up.
+func (c *Checker) checkRepetition(ctx context.Context, run *v1beta1.RecoveryRun, skipped *v1beta1.SkippedCommit) (*Findings, error) {
+	if !recovery.MayFallBack(run) {
+		return &Findings{}, recovery.Faultf(v1beta1.ReasonPlanChanged,
+			"the run was to use a recovery point, but plan %s no longer allows that (spec.source.fallback); nothing was deleted",
+			recovery.IncomingSide(run).Plan)
+	}
+	if recovery.FailsOver(run) {
+		if err := c.onlyOpenFailover(ctx, run); err != nil {
+			return &Findings{}, err
+		}
+		return c.checkLastPoint(ctx, run, skipped)
+	}
+	f, err := c.checkLastPoint(ctx, run, skipped)
+	if err == nil {
+		err = c.onlyFailedCluster(ctx, run, f)
+	}
+	return f, err
+}
+
+// onlyOpenFailover keeps a policy from starting a new failover after a user has completed or undone the failed one.
+func (c *Checker) onlyOpenFailover(ctx context.Context, run *v1beta1.RecoveryRun) error {
+	opened, err := c.Active.OpenedBy(ctx, run)
+	if err != nil || opened != nil && opened.Status.FallbackDue != nil {
+		return err
+	}
+	return recovery.Faultf(v1beta1.ReasonOutageOver,
+		"the run was to complete a failover from a recovery point, but another run has continued or undone that failover; nothing was changed")
+}
+
+// onlyFailedCluster keeps a schedule or a policy from replacing a cluster that may work with an older one.
+func (c *Checker) onlyFailedCluster(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	if recovery.IntentOf(run).Dead() || !f.previousExists() {
+		return nil
+	}
+	plan, err := c.Plan(ctx, run)
+	if err != nil || plan != nil && plan.Status.FailedCommit != nil && plan.Status.FailedCommit.ClusterUID == f.Previous.UID {
+		return err
+	}
+	return recovery.Faultf(v1beta1.ReasonClusterExists,
+		"Cluster %s/%s was not left by a failed rebuild, so only a user can replace it from a recovery point; nothing was deleted",
+		run.Namespace, f.Previous.Name)
+}
+
+// fallBack returns the findings for the last verified recovery point if they are better than those for the
+// current commit. Otherwise it returns those.
+func (c *Checker) fallBack(ctx context.Context, run *v1beta1.RecoveryRun, current *Findings, failed error) (*Findings, error) {
+	current.HasFallback = failed == nil &&
+		run.Spec.Operation != v1beta1.OperationTeardown &&
+		c.hasPoint(ctx, run, current.Manifests.Rendered.Commit)
+	skipped := current.unusableCommit(failed)
+	if skipped == nil || !c.pointMayDecide(ctx, run, current) {
+		return current, failed
+	}
+	f, err := c.checkLastPoint(ctx, run, skipped)
+	switch {
+	case err == nil && (failed != nil || len(f.Blockers) == 0 || len(f.Blockers) < len(current.Blockers)):
+		return f, nil
+	case err != nil && failed != nil && recovery.AsFault(err) == nil:
+		// The store or the cluster may answer later, so the failure of the commit does not end the run.
+		return current, fmt.Errorf("the last verified recovery point: %w. It is needed because %s", err, recovery.WhySkipped(skipped))
+	case err != nil && failed != nil: // the notes of a failed preflight are not kept
+		return current, withRemark(failed, "The run cannot fall back: "+err.Error())
+	case err != nil:
+		current.Notes = append(current.Notes, "the run cannot fall back to a recovery point: "+err.Error())
+	}
+	return current, failed
+}
+
+// pointMayDecide reports whether a run may delete the cluster that it found on the strength of a recovery point.
+// A bad commit still stops a teardown, unless the cluster was already made from a point: a cluster that has
+// followed Git is newer than what the next morning would bring.
+func (c *Checker) pointMayDecide(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) bool {
+	if run.Spec.Operation != v1beta1.OperationTeardown {
+		return c.onlyFailedCluster(ctx, run, f) == nil
+	}
+	if f.silent {
+		return true
+	}
+	plan, err := c.Plan(ctx, run)
+	if err != nil || plan == nil || f.Previous == nil {
+		return false
+	}
+	made := plan.Status.Rebuilt
+	return made != nil && made.Point != "" && made.ClusterUID == f.Previous.UID
+}
+
+// unusableCommit returns why the commit of a preflight is a reason to fall back; nil if it is not.
+func (f *Findings) unusableCommit(failed error) *v1beta1.SkippedCommit {
+	s := &v1beta1.SkippedCommit{}
+	switch {
+	case f.badCommit:
+		s.Message = failed.Error()
+	case len(f.Blockers) > 0:
+		s.Message = f.Blockers[0].Message
+	default:
+		return nil
+	}
+	if f.Manifests != nil {
+		s.Commit, s.Author = f.Manifests.Rendered.Commit, f.Manifests.Rendered.Author
+	} else if bad, ok := errors.AsType[*engine.CommitError](failed); ok {
+		s.Commit, s.Author = bad.Commit, bad.Author
+	}
+	s.Message = text.Shorten(s.Message, recovery.MaxWaiting)
+	return s
+}
+
+// ofCommit marks a check whose Fault is that of the commit.
+func ofCommit(do check) check {
+	return func(c *Checker, ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+		err := do(c, ctx, run, f)
+		f.badCommit = recovery.AsFault(err) != nil
+		return err
+	}
+}
+
+// lossBesideGit replaces losses that would stop a run from a recovery point by those of a run from Git, if these
+// would not. The objects of later commits are missing in the point, but Git still has them.
+func (c *Checker) lossBesideGit(
+	ctx context.Context, run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation, next data.Successor, found gates.LossFound,
+) gates.LossFound {
+	refused, _ := gates.JudgeLoss(run, previous.Name, found)
+	if refused == nil || run.Status.Pinned.Point == nil || recovery.AfterAttack(run) {
+		return found
+	}
+	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
+	if err != nil || plan == nil {
+		return found
+	}
+	bounded, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	var commit string
+	if failed := recovery.Repeats(run); failed != nil && !recovery.FailsOver(run) { // the branch may have moved on
+		commit = failed.Commit
+	}
+	current, err := c.Renderer.RenderFrozen(bounded, rebuildOf(plan), commit, nil)
+	if err != nil {
+		return found
+	}
+	fromGit, err := c.findLoss(ctx, run, previous, current, next)
+	if refused, _ := gates.JudgeLoss(run, previous.Name, fromGit); err != nil || fromGit.Preview == nil || refused != nil {
+		return found
+	}
+	return fromGit
+}
+
+// hasPoint reports whether a run could use a point that is verified, or that has another commit than the given one.
+// It has little time, because the answer must not delay the run.
+func (c *Checker) hasPoint(ctx context.Context, run *v1beta1.RecoveryRun, commit string) bool {
+	ctx, cancel := context.WithTimeout(ctx, storeLook)
+	defer cancel()
+	q, err := c.Renderer.Query(ctx, run)
+	if err != nil {
+		return false
+	}
+	q.Failed = commit
+	entries, err := c.Renderer.Points.List(ctx, q.ID)
+	return err == nil && slices.ContainsFunc(entries, func(e point.Entry) bool { return e.Err == nil && q.Allows(e) })
+}

@@ -1,0 +1,105 @@
+package check
+
+import (
+	"context"
+	"fmt"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/queue"
+)
+
+// checkRetry checks that a run can continue with the cluster that a failed one created.
+func (c *Checker) checkRetry(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	if recovery.AfterAttack(run) {
+		return recovery.Faultf(v1beta1.ReasonCannotRetry,
+			"plan %s is marked as compromised, so no run continues with an earlier cluster. Start another one: refloat rebuild %[1]s",
+			run.Spec.PlanRef.Name)
+	}
+	failed, err := c.failedRun(ctx, run)
+	if err != nil {
+		return err
+	}
+	var fault *recovery.Fault
+	if f.Target, f.Retried, fault = queue.Retry(run, failed); fault != nil {
+		return fault
+	}
+	if used := failed.Status.Pinned.Point; used != nil { // a retry would apply the commit that the point replaced
+		return recovery.Faultf(v1beta1.ReasonCannotRetry,
+			"run %s cannot be retried, because it used a recovery point. Start another one: refloat rebuild %s --point %s",
+			failed.Name, run.Spec.PlanRef.Name, used.Name)
+	}
+	if err := c.stillThere(ctx, run, f.Target); err != nil {
+		return err
+	}
+	if err := c.notYetUp(ctx, run, f.Target); err != nil {
+		return err
+	}
+	if err := c.all(ctx, run, f, (*Checker).secretsExist, (*Checker).render); err != nil {
+		return err
+	}
+	if f.Manifests.Rendered.Commit == failed.Status.Pinned.Commit && failed.Status.Pinned.FrozenSecret != "" {
+		// The cluster already has the generated chart output, so that its passwords stay the same.
+		if f.Manifests, err = c.Renderer.RenderAs(ctx, run, failed); err != nil {
+			return err
+		}
+	}
+	if f.Manifests.Rendered.ClusterDigest != failed.Status.Pinned.ClusterDigest {
+		return recovery.Faultf(v1beta1.ReasonCannotRetry,
+			"run %s cannot be retried: the Cluster API manifests in %s changed since it created Cluster %s; start a rebuild instead",
+			failed.Name, run.Status.Pinned.Plan.Cluster.Path, f.Target.Name)
+	}
+	return c.noLeftovers(ctx, run, f)
+}
+
+// failedRun returns the run that is retried; nil if it does not exist.
+func (c *Checker) failedRun(ctx context.Context, run *v1beta1.RecoveryRun) (*v1beta1.RecoveryRun, error) {
+	failed := &v1beta1.RecoveryRun{}
+	err := c.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.RetryOf}, failed)
+	if apierrors.IsNotFound(err) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read the failed run %s: %w", run.Spec.RetryOf, err)
+	}
+	return failed, nil
+}
+
+// notYetUp refuses a cluster that another run has brought up since. Users work in it, and applying
+// everything again would undo their changes.
+func (c *Checker) notYetUp(ctx context.Context, run *v1beta1.RecoveryRun, target *v1beta1.Incarnation) error {
+	up, err := c.RunsThat(ctx, run.Namespace, func(other *v1beta1.RecoveryRun) bool {
+		return other.UID != run.UID && other.Status.RecoveredAt != nil
+	}, queue.ThatMade(target.UID))
+	if err != nil || len(up) == 0 {
+		return err
+	}
+	return recovery.Faultf(v1beta1.ReasonCannotRetry,
+		"run %s cannot be retried: run %s has since recovered Cluster %s. To check the cluster: refloat verify %s",
+		run.Spec.RetryOf, up[0].Name, target.Name, run.Spec.PlanRef.Name)
+}
+
+// stillThere refuses a cluster that is no longer the one that the failed run created.
+func (c *Checker) stillThere(ctx context.Context, run *v1beta1.RecoveryRun, target *v1beta1.Incarnation) error {
+	_, obs, err := c.Observe(ctx, run, target.Name)
+	if err != nil {
+		return err
+	}
+	inc := access.Incarnation(run, target)
+	switch {
+	case !obs.Exists || !obs.DeletingSince.IsZero():
+		return recovery.Faultf(v1beta1.ReasonCannotRetry,
+			"run %s cannot be retried: its Cluster %s was deleted or is being deleted; start a rebuild instead",
+			run.Spec.RetryOf, inc)
+	case obs.UID != target.UID:
+		return &capi.IdentityChangedError{Object: "Cluster " + inc.String(), Want: target.UID, Got: obs.UID}
+	case obs.Paused:
+		return recovery.Faultf(v1beta1.ReasonClusterPaused, "Cluster %s is paused; unpause it first", inc)
+	}
+	return nil
+}

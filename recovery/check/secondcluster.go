@@ -1,0 +1,155 @@
+package check
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/discovery"
+	"k8s.io/client-go/metadata"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/schedules"
+)
+
+// maxIdentities limits the objects of one kind whose identities are read.
+const maxIdentities = 5000
+
+// namesOldCluster finds manifests with a value that is deleted with the present cluster. It runs after creatable,
+// which has connected to that.
+func (e *evaluation) namesOldCluster(ctx context.Context) error {
+	if e.manifests == nil || e.cutOff || recovery.FailsOver(e.run) {
+		return nil
+	}
+	m := e.manifests.Cluster
+	clusters, err := e.ClustersOf(ctx, e.run, m.Name)
+	if err != nil {
+		return err
+	}
+	generated, err := clusters.Generated(ctx, m)
+	if err != nil || len(generated) == 0 {
+		return err
+	}
+	identities := identitiesIn(ctx, e.present)
+	for value, is := range generated {
+		identities[value] = verdict.Identity{Is: is}
+	}
+	var objects []manifests.Object
+	for _, src := range m.Sources() {
+		objects = append(objects, manifests.Object{Unstructured: src.Object, Origin: manifests.ParseOrigin(src.From)})
+	}
+	e.facts.Faults = append(e.facts.Faults, verdict.NamesOldCluster(append(objects, e.manifests.Rendered.State...), identities)...)
+	return nil
+}
+
+// issuerID matches the part of an OIDC issuer that a cloud generates.
+var issuerID = regexp.MustCompile(`"issuer":\s*"[^"]*/([0-9A-Fa-f-]{32,36})/?"`)
+
+// identitiesIn returns what a cluster tells of its identities. One that does not answer blocks nothing: it may be dead.
+func identitiesIn(ctx context.Context, config *rest.Config) map[string]verdict.Identity {
+	all := map[string]verdict.Identity{}
+	if config == nil {
+		return all
+	}
+	ctx, cancel := context.WithTimeout(ctx, stageLimit)
+	defer cancel()
+	objects, err := metadata.NewForConfig(config)
+	server, errServer := discovery.NewDiscoveryClientForConfig(config)
+	if err != nil || errServer != nil {
+		return all
+	}
+	for _, resource := range []string{"namespaces", "serviceaccounts", "persistentvolumeclaims", "persistentvolumes", "nodes"} {
+		list, err := objects.Resource(corev1.SchemeGroupVersion.WithResource(resource)).List(ctx, metav1.ListOptions{Limit: maxIdentities})
+		if err != nil {
+			return all
+		}
+		for _, o := range list.Items {
+			all[string(o.UID)] = verdict.Identity{Is: fmt.Sprintf("the UID of %s/%s", resource, o.Name)}
+			if resource == "nodes" {
+				all[o.Name] = verdict.Identity{Is: "the name of a node, which the next cluster may not have", MayReturn: true}
+			} else if resource == "persistentvolumes" && o.Annotations["pv.kubernetes.io/provisioned-by"] != "" {
+				all[o.Name] = verdict.Identity{Is: "the name of a volume that is not in the repository", Volume: true}
+			}
+		}
+	}
+	document, _ := server.RESTClient().Get().AbsPath("/.well-known/openid-configuration").DoRaw(ctx) // not all clusters have one
+	if id := issuerID.FindSubmatch(document); id != nil {
+		all[string(id[1])] = verdict.Identity{Is: "the ID of its OIDC issuer"}
+	}
+	return all
+}
+
+// underSchedules reads the schedules of the plan together with its manifests.
+func (e *evaluation) underSchedules(ctx context.Context) error {
+	if e.manifests == nil {
+		return nil
+	}
+	var all v1beta1.RecoveryScheduleList
+	if err := e.Client.List(ctx, &all, client.InNamespace(e.plan.Namespace)); err != nil {
+		return fmt.Errorf("list the schedules: %w", err)
+	}
+	slices.SortFunc(all.Items, func(a, b v1beta1.RecoverySchedule) int { return strings.Compare(a.Name, b.Name) })
+	for _, s := range all.Items {
+		table, err := schedules.Compile(&s.Spec, nil)
+		if err != nil || s.Spec.Suspend { // the status of the schedule has the error
+			continue
+		}
+		if selects, err := schedules.Selector(&s.Spec); err == nil && selects(e.plan) {
+			faults := verdict.UnderSchedule(s.Name, table, e.manifests.Rendered.State, e.findings, e.facts.Now)
+			e.facts.Faults = append(e.facts.Faults, faults...)
+		}
+	}
+	return nil
+}
+
+// namesTakenOver warns if the new cluster of a failover cannot take over DNS names, and no switch does that.
+func (c *Checker) namesTakenOver(ctx context.Context, run *v1beta1.RecoveryRun, incoming *rendering.Result) []string {
+	published := verdict.Published(incoming.Rendered.State, incoming.Rendered.Scrub)
+	if len(run.Status.Failover.Policy.Switch) > 0 || published == nil {
+		return nil
+	}
+	ctx, cancel := withTimeoutIfDead(ctx, run, ungracefulLook)
+	defer cancel()
+	outgoing, err := c.OutgoingManifests(ctx, run, incoming)
+	if err != nil {
+		return nil // the check for data loss reports it
+	}
+	return verdict.NamesLeftBehind(verdict.Published(outgoing.Rendered.State, outgoing.Rendered.Scrub), published)
+}
+
+// namesOfOthers gives the same warning before any failover. A plan does not name its standby, so the check reads
+// what the last evaluations of the other plans found.
+func (e *evaluation) namesOfOthers(ctx context.Context) error {
+	if e.manifests == nil {
+		return nil
+	}
+	e.facts.DNS = verdict.Published(e.manifests.Rendered.State, e.manifests.Rendered.Scrub)
+	if e.facts.DNS == nil || e.plan.Spec.Failover != nil && len(e.plan.Spec.Failover.Switch) > 0 {
+		return nil
+	}
+	var all v1beta1.RecoveryPlanList
+	if err := e.Client.List(ctx, &all, client.InNamespace(e.plan.Namespace)); err != nil {
+		return fmt.Errorf("list the plans: %w", err)
+	}
+	slices.SortFunc(all.Items, func(a, b v1beta1.RecoveryPlan) int { return strings.Compare(a.Name, b.Name) })
+	for _, other := range all.Items {
+		if other.Status.Recoverability == nil || other.Spec.Cluster.Name == e.plan.Spec.Cluster.Name {
+			continue
+		}
+		if warnings := verdict.NamesLeftBehind(e.facts.DNS, other.Status.Recoverability.DNS); len(warnings) > 0 {
+			e.warn(verdict.CheckOldCluster, fmt.Sprintf("after a failover to plan %s, %s", other.Name, warnings[0]))
+			break
+		}
+	}
+	return nil
+}

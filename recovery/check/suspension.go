@@ -1,0 +1,86 @@
+package check
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/queue"
+)
+
+// headLimit limits the request to each remote. It is short, because a run from a recovery point does not need Git.
+const headLimit = 3 * time.Second
+
+// head returns the commit that the plan of a run refers to; empty if no remote tells.
+func (c *Checker) head(ctx context.Context, run *v1beta1.RecoveryRun) string {
+	plan := run.Status.Pinned.Plan
+	credentials, err := c.Source(ctx, run, plan.Source)
+	if err != nil {
+		return ""
+	}
+	answers, _ := c.Engine.Probe(ctx, engine.RequestFor(plan, run.Namespace, plan.Cluster.Name, "", credentials), headLimit)
+	for _, answer := range answers {
+		if answer.Err == nil {
+			return cmp.Or(answer.Tip, plan.Source.Ref.Commit)
+		}
+	}
+	return ""
+}
+
+// likeStandby returns the suspension that a standby has, and the manifests with it. A failover applies nothing to a
+// standby, so it neither suspends nor releases one.
+func (c *Checker) likeStandby(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) (
+	*v1beta1.GitOpsSuspension, *rendering.Result, error,
+) {
+	planned := run.Status.Pinned.Suspension
+	if recovery.AfterAttack(run) { // a standby that follows Git must not match
+		return planned, f.Manifests, nil
+	}
+	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
+	if err != nil {
+		return nil, nil, err
+	}
+	var has *v1beta1.GitOpsSuspension
+	if s := recovery.Suspended(plan, f.Target.UID); s != nil {
+		has = &s.GitOpsSuspension
+	}
+	if (has == nil) == (planned == nil) {
+		return has, f.Manifests, nil
+	}
+	drops := has == nil && f.Manifests.Suspends(run)
+	if drops {
+		if err := c.notLeftByFailover(ctx, run, f); err != nil {
+			return nil, nil, err
+		}
+	}
+	as := run.DeepCopy()
+	as.Status.Pinned.Suspension = has
+	f.Manifests.PinSources(as.Status.Pinned)
+	m, err := c.Renderer.With(f.point).RenderFrozen(ctx, as, f.Manifests.Rendered.Commit, f.Manifests.Rendered.Frozen)
+	if err == nil && drops {
+		const follows = "GitOps is not suspended in the standby, which was running before. Revert the commit that the run passed over"
+		m.Rendered.Warn(follows)
+	}
+	return has, m, err
+}
+
+// notLeftByFailover returns a Fault if the run can continue a failed failover on the cluster. That suspends GitOps, which
+// is needed even if the cluster matches: it may follow the commit that failed.
+func (c *Checker) notLeftByFailover(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+	failed, err := c.Active.OpenedBy(ctx, run)
+	if err != nil {
+		return err
+	}
+	_, obs, err := c.Observe(ctx, run, f.Target.Name)
+	if err != nil {
+		return err
+	}
+	if target, _ := queue.Completes(run, failed, f.Manifests.Rendered.ClusterDigest, obs); target == nil {
+		return nil
+	}
+	return recovery.Faultf(v1beta1.ReasonStandbyDiffers, "GitOps is not suspended in the cluster that run %s left", failed.Name)
+}

@@ -1,0 +1,237 @@
+package verdict
+
+import (
+	"hash/fnv"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+const (
+	// DefaultEvery is the default interval between two evaluations of a plan.
+	DefaultEvery = 30 * time.Minute
+	// settle is the minimum age of a plan before its first evaluation. Often the command that
+	// creates the plan also starts a run.
+	settle = 10 * time.Second
+	// unsureEvery is the longest time until a check that could not run is retried.
+	unsureEvery = 5 * time.Minute
+	// maxAsked limits how much of a request is stored, in bytes.
+	maxAsked = 64
+)
+
+// Every returns the interval between two evaluations; 0 when evaluations only run on request.
+func Every(plan *v1beta1.RecoveryPlan) time.Duration {
+	if plan.Temporary() {
+		return 0
+	}
+	if every := plan.Spec.Evaluate.Every; every != nil {
+		return max(every.Duration, 0)
+	}
+	return DefaultEvery
+}
+
+// Asked returns the evaluation request in the plan's annotation; empty for none.
+func Asked(plan *v1beta1.RecoveryPlan) string {
+	asked := plan.Annotations[v1beta1.AnnotationEvaluate]
+	return strings.ToValidUTF8(asked[:min(len(asked), maxAsked)], "")
+}
+
+// Requested reports whether the request in the plan's annotation has no answer yet.
+func Requested(plan *v1beta1.RecoveryPlan) bool {
+	asked, last := Asked(plan), plan.Status.Recoverability
+	return asked != "" && (last == nil || last.Asked != asked)
+}
+
+// Hurry moves the next evaluation of a plan to now. It returns false if the plan was never evaluated.
+func Hurry(plan *v1beta1.RecoveryPlan, now time.Time) bool {
+	last := plan.Status.Recoverability
+	if last == nil {
+		return false
+	}
+	last.NextAt = new(metav1.NewTime(now))
+	return true
+}
+
+// Hurried reports whether Hurry has changed a plan.
+func Hurried(before, after *v1beta1.RecoveryPlan) bool {
+	was, is := before.Status.Recoverability, after.Status.Recoverability
+	return was != nil && is != nil && was.EvaluatedAt.Equal(is.EvaluatedAt) && !was.NextAt.Equal(is.NextAt)
+}
+
+// Source is equal for the plans of a namespace that get the same commit from the same request to a Git server.
+type Source struct {
+	URL, Secret string
+	Ref         v1beta1.GitRef
+}
+
+// SourceOf returns the Source of a plan.
+func SourceOf(plan *v1beta1.RecoveryPlan) Source {
+	s := Source{URL: plan.Spec.Source.URL, Ref: plan.Spec.Source.Ref}
+	if secret := plan.Spec.Source.SecretRef; secret != nil {
+		s.Secret = secret.Name
+	}
+	return s
+}
+
+// Due returns when to evaluate a plan next; false when this only happens on request.
+func Due(plan *v1beta1.RecoveryPlan, now time.Time) (time.Time, bool) {
+	last := plan.Status.Recoverability
+	if Requested(plan) {
+		return now, true
+	}
+	every := Every(plan)
+	switch {
+	case every == 0: // only Hurry sets a time
+		return now, plan.Spec.Evaluate.WebhookSecretRef != nil && last != nil && last.NextAt != nil
+	case last == nil || last.EvaluatedAt == nil:
+		return latest(now, plan.CreationTimestamp.Add(settle)), true
+	case observedGeneration(plan) != plan.Generation, ranSince(plan, last.EvaluatedAt.Time, now), last.NextAt == nil:
+		return now, true
+	case last.NextAt.Sub(now) > 2*every, last.EvaluatedAt.Sub(now) > every:
+		return now, true // the clock was set back
+	}
+	return latest(now, last.NextAt.Time), true
+}
+
+// ranSince reports whether a run of the plan ended after the evaluation. Its result may change the
+// verdict.
+func ranSince(plan *v1beta1.RecoveryPlan, evaluated, now time.Time) bool {
+	last := plan.Status.LastRun
+	return last != nil && last.FinishedAt.After(evaluated) && !last.FinishedAt.After(now)
+}
+
+// observedGeneration returns the generation of the plan that the verdict is about.
+func observedGeneration(plan *v1beta1.RecoveryPlan) int64 {
+	if c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable); c != nil {
+		return c.ObservedGeneration
+	}
+	return 0
+}
+
+// Next returns when to evaluate a plan again after an evaluation now; zero if only on request. An
+// unknown result is retried sooner, and so are blockers after a failed rebuild, because a schedule waits for
+// the fix. So does a cluster in which GitOps is suspended. The time is up to 10% early, to spread plans that were
+// created together.
+func Next(plan *v1beta1.RecoveryPlan, status metav1.ConditionStatus, now time.Time) time.Time {
+	every := Every(plan)
+	if every == 0 {
+		return time.Time{}
+	}
+	last := plan.Status.LastRun
+	awaited := last != nil && last.Operation == v1beta1.OperationRebuild && last.Result == v1beta1.ResultFailed
+	suspended := plan.Status.Suspended != nil && !plan.Status.Suspended.AfterAttack
+	if status == metav1.ConditionUnknown || status == metav1.ConditionFalse && awaited || suspended {
+		every = min(every, unsureEvery)
+	}
+	const parts = 1000
+	h := fnv.New32a()
+	_, _ = h.Write([]byte(string(plan.UID) + strconv.FormatInt(now.Unix(), 10))) // never fails
+	return now.Add(every - every/10*time.Duration(h.Sum32()%parts)/parts)
+}
+
+// Record writes an evaluation of the given generation into the plan's status.
+func Record(plan *v1beta1.RecoveryPlan, v Verdict, generation int64, asked string, now time.Time) {
+	at := metav1.NewTime(now)
+	r := &v1beta1.Recoverability{
+		EvaluatedAt: &at,
+		Commit:      v.Commit,
+		Blockers:    v.Blockers,
+		Deletes:     v.Deletes,
+		Volumes:     v.Volumes,
+		DNS:         v.DNS,
+		Expiries:    v.Expiries,
+		Asked:       asked,
+	}
+	if last := plan.Status.Recoverability; last != nil {
+		r.History = last.History
+		if v.Commit == "" && len(last.Expiries) > 0 {
+			r.Expiries = last.Expiries // the manifests were not read, and alerts about their dates must stay
+		}
+	}
+	r.History = withChange(r.History, v, now)
+	if n := len(v.Blockers); n > maxListed {
+		r.Blockers, r.More = v.Blockers[:maxListed], int32(n-maxListed)
+	}
+	if next := Next(plan, v.Status, now); !next.IsZero() {
+		if e := nextBlocking(r.Expiries, now); e != nil && e.At.Time.Before(next) {
+			next = e.At.Add(time.Second) // a certificate is still valid in its last second
+		}
+		at := metav1.NewTime(next)
+		r.NextAt = &at
+	}
+	plan.Status.Recoverability = r
+	if v.Infrastructure != "" {
+		plan.Status.Infrastructure = v.Infrastructure
+	}
+	meta.SetStatusCondition(&plan.Status.Conditions, metav1.Condition{
+		Type: v1beta1.ConditionRecoverable, Status: v.Status, Reason: v.Reason, Message: v.Message,
+		ObservedGeneration: generation, LastTransitionTime: at,
+	})
+	if v.Approvals == nil {
+		meta.RemoveStatusCondition(&plan.Status.Conditions, v1beta1.ConditionApprovalsTrusted)
+		return
+	}
+	trusted := metav1.Condition{
+		Type:               v1beta1.ConditionApprovalsTrusted,
+		Status:             metav1.ConditionTrue,
+		Reason:             v1beta1.ReasonPoliciesInPlace,
+		Message:            "the API server verifies who approves a run",
+		ObservedGeneration: generation,
+		LastTransitionTime: at,
+	}
+	if v.Approvals.Unproven != "" {
+		trusted.Status, trusted.Reason = metav1.ConditionFalse, v1beta1.ReasonPoliciesMissing
+		trusted.Message = oneLine("approvals do not count: " + v.Approvals.Unproven)
+	}
+	meta.SetStatusCondition(&plan.Status.Conditions, trusted)
+}
+
+// FoundUnsteady reports whether the last evaluation found that rendering the commit again gives
+// another result. Runs do not render twice to find out.
+func FoundUnsteady(plan *v1beta1.RecoveryPlan, commit string) bool {
+	last := plan.Status.Recoverability
+	return last != nil && last.Commit == commit && slices.ContainsFunc(last.Blockers, func(b v1beta1.RecoverabilityBlocker) bool {
+		return b.Check == string(CheckRendering) && b.Severity == v1beta1.SeverityBlocker
+	})
+}
+
+// overdue is how late an evaluation may be before the last result no longer counts. Evaluations
+// wait while a run of the plan is active.
+const overdue = 2 * time.Hour
+
+// Standing returns the current status of a plan, and why it is Unknown. An evaluation that is too
+// old, of another generation, or from before an expiry does not count. Nor do blockers that a later run has disproved.
+func Standing(plan *v1beta1.RecoveryPlan, now time.Time) (status metav1.ConditionStatus, why string) {
+	c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)
+	r, proof := plan.Status.Recoverability, recovery.LastDrill(plan)
+	switch {
+	case c == nil || r == nil || r.EvaluatedAt == nil:
+		return metav1.ConditionUnknown, "it has not been evaluated yet"
+	case c.ObservedGeneration != plan.Generation:
+		return metav1.ConditionUnknown, "the plan has changed since its evaluation"
+	case r.NextAt != nil && now.Sub(r.NextAt.Time) > Every(plan)+overdue:
+		return metav1.ConditionUnknown, "its evaluation is overdue: is the controller running?"
+	case c.Status == metav1.ConditionFalse && proof != nil && proof.Point == "" && proof.FinishedAt.After(r.EvaluatedAt.Time):
+		return metav1.ConditionUnknown, "run " + proof.Name + " has succeeded since its evaluation"
+	case c.Status == metav1.ConditionUnknown:
+		return c.Status, c.Message
+	}
+	if e := nextBlocking(r.Expiries, r.EvaluatedAt.Time); c.Status == metav1.ConditionTrue && e != nil && !e.At.After(now) {
+		return metav1.ConditionUnknown, e.Subject + " has expired since the evaluation"
+	}
+	return c.Status, ""
+}
+
+func latest(a, b time.Time) time.Time {
+	if b.After(a) {
+		return b
+	}
+	return a
+}
