@@ -21,13 +21,12 @@ rm -rf $work
 mkdir -p $work
 cp -R docs $work/src
 mv $work/src/book.toml $work
-rm -r $work/src/decisions
 
-# The pages link to files with relative paths, so that they also work in a clone. The site has neither
-# the code nor the decisions, so those links lead to the repository.
-(cd $work/src && find . -name '*.md') | while read -r page; do
+# The pages link to files with relative paths, so that they also work in a clone. The site does not have
+# the code, so those links lead to the repository. mdBook turns each README.md into index.html, but not the links to it.
+(cd $work/src && find . -name '*.md' ! -name SUMMARY.md) | while read -r page; do
 	up=$(dirname "$page" | sed 's|^\.||; s|/[^/]*|\\.\\./|g')
-	sed -i -e "s|]($up\.\./|]($repository/blob/main/|g" -e "s|](${up}decisions|]($repository/blob/main/docs/decisions|g" "$work/src/$page"
+	sed -i -e "s|]($up\.\./|]($repository/blob/main/|g" -e 's|\(]([a-z/]*\)README\.md|\1index.html|g' "$work/src/$page"
 done
 
 mdbook-mermaid install $work

@@ -17,11 +17,11 @@ import (
 	"github.com/refloat-dev/refloat/internal/yamldoc"
 )
 
-// guides returns the documentation for users.
+// guides returns the pages of the documentation.
 func guides(t *testing.T) map[string]string {
 	t.Helper()
 	files := []string{"../../README.md", "../../SCOPE.md", "../../CHANGELOG.md"}
-	for _, dir := range []string{"", "start", "guides", "guides/providers", "reference", "internals"} {
+	for _, dir := range []string{"", "start", "guides", "guides/providers", "reference", "internals", "decisions"} {
 		pages, err := filepath.Glob(filepath.Join("../../docs", dir, "*.md"))
 		if err != nil || len(pages) == 0 {
 			t.Fatalf("no page in docs/%s: %v", dir, err)
@@ -222,9 +222,6 @@ func TestGuidesLinkToFiles(t *testing.T) {
 func TestGuidesAreInTheContents(t *testing.T) {
 	contents := guides(t)["../../docs/SUMMARY.md"]
 	err := fs.WalkDir(os.DirFS("../../docs"), ".", func(page string, _ fs.DirEntry, err error) error {
-		if page == "decisions" {
-			return fs.SkipDir
-		}
 		if filepath.Ext(page) == ".md" && page != "SUMMARY.md" && !strings.Contains(contents, "]("+page+")") {
 			t.Errorf("docs/SUMMARY.md lacks %s", page)
 		}

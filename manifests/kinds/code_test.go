@@ -15,7 +15,7 @@ import (
 // subjects are the domains of what Refloat is about: Kubernetes with Cluster API, Flux, Argo CD and itself.
 var subjects = []string{"k8s.io", "x-k8s.io", "fluxcd.io", "fluxcd.controlplane.io", "argoproj.io", "refloat.dev"}
 
-// algorithms has the files that may name the API groups of a domain. Decision 0302 has the reasons.
+// algorithms has the files that may name the API groups of a domain. docs/decisions/kinds.md has the reasons.
 var algorithms = map[string][]string{
 	"azure.com":                  {"providers/capi/rename.go"},
 	"bitnami.com":                {"manifests/sealedsecrets/*", "manifests/lint/sealed.go", "manifests/drill/credentials.go"},

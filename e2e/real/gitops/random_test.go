@@ -176,7 +176,7 @@ func (f *fleet) appliesServerSide(u *unit) bool {
 func (f *fleet) addObject(u *unit) object {
 	kind := pick(f, slices.DeleteFunc(f.kinds(u), func(kind string) bool { return slices.Contains(f.without, kind) }))
 	// With server-side apply, Argo CD and Helm keep a key that was removed from stringData, while Refloat's cluster
-	// matches Git. So only the value of such a key changes. See docs/decisions/0390.
+	// matches Git. So only the value of such a key changes. See docs/decisions/gitops.md.
 	o := object{"kind": kind, "name": f.newName(kind), "serverSide": f.appliesServerSide(u)}
 	for _, field := range f.fields(kind) {
 		o[field] = f.random.IntN(4)
