@@ -167,7 +167,7 @@ linters:
             - github.com/refloat-dev/refloat/providers/capi
             - github.com/refloat-dev/refloat/schedules
             - github.com/refloat-dev/refloat/recovery$
-            - github.com/refloat-dev/refloat/recovery/detection$
+            - github.com/refloat-dev/refloat/recovery/detect$
             - github.com/refloat-dev/refloat/recovery/drain
             - github.com/refloat-dev/refloat/recovery/gates
           deny:

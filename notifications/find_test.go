@@ -11,7 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/detection"
+	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -270,7 +270,7 @@ func TestLargestSchedule(t *testing.T) {
 func TestEarlierOutagesAreStillEvents(t *testing.T) {
 	p := &v1beta1.FailoverPolicy{}
 	for _, age := range []time.Duration{30 * time.Hour, 3 * time.Hour, 2 * time.Hour} {
-		p.Status.EarlierOutages = detection.Earlier(&p.Status)
+		p.Status.EarlierOutages = detect.Earlier(&p.Status)
 		p.Status.Outage = &v1beta1.Outage{Since: *ago(age), ResolvedAt: ago(age - time.Minute)}
 	}
 	if events := ofPolicy(p, ago(0).Time); len(events) != 2 || events[0].ID == events[1].ID {

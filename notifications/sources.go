@@ -13,7 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/detection"
+	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/cron"
@@ -33,7 +33,7 @@ func ofPolicy(policy *v1beta1.FailoverPolicy, now time.Time) []Event {
 func aboutPolicy(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage) Event {
 	return Event{
 		ID: idOf(v1beta1.EventOutage, policy.UID, outage.Since.UnixMicro()), Type: v1beta1.EventOutage, State: Open, Time: outage.Since.Time,
-		Namespace: policy.Namespace, Plan: detection.PlanOf(policy, outage), Policy: policy.Name, Run: outage.Run,
+		Namespace: policy.Namespace, Plan: detect.PlanOf(policy, outage), Policy: policy.Name, Run: outage.Run,
 		Command: fmt.Sprintf("refloat get policies %s -n %s", policy.Name, policy.Namespace),
 	}
 }
@@ -51,7 +51,7 @@ func ofResolved(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage, now time
 }
 
 func ofOutage(policy *v1beta1.FailoverPolicy) []Event {
-	outage := detection.Unresolved(policy)
+	outage := detect.Unresolved(policy)
 	if outage == nil {
 		return nil
 	}

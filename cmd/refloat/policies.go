@@ -7,8 +7,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	recoverycontroller "github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/controller/access/management"
-	"github.com/refloat-dev/refloat/recovery/detection/controller"
-	"github.com/refloat-dev/refloat/recovery/detection/probe"
+	"github.com/refloat-dev/refloat/recovery/detect/controller"
+	"github.com/refloat-dev/refloat/recovery/detect/probe"
 )
 
 // setUpFailover adds the failover controller. It reads clusters as the planner, and creates runs as

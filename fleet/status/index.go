@@ -11,7 +11,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery/detection"
+	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -60,8 +60,8 @@ func indexOf(in *Objects, now time.Time) *index {
 	}
 	for i := range in.Policies {
 		p := &in.Policies[i]
-		if outage := cmp.Or(detection.Unresolved(p), detection.Current(p)); outage != nil {
-			x.outages[key(p.Namespace, detection.PlanOf(p, outage))] = p
+		if outage := cmp.Or(detect.Unresolved(p), detect.Current(p)); outage != nil {
+			x.outages[key(p.Namespace, detect.PlanOf(p, outage))] = p
 		}
 		if meta.IsStatusConditionFalse(p.Status.Conditions, v1beta1.ConditionReady) && !p.Spec.Suspend {
 			ready := meta.FindStatusCondition(p.Status.Conditions, v1beta1.ConditionReady)

@@ -18,7 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/notifications"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/detection"
+	"github.com/refloat-dev/refloat/recovery/detect"
 )
 
 const (
@@ -93,7 +93,7 @@ func notifiersOfNamespace(cache client.Reader) handler.EventHandler {
 			return
 		}
 		delay := gather
-		if policy, ok := o.(*v1beta1.FailoverPolicy); ok && detection.Unresolved(policy) != nil {
+		if policy, ok := o.(*v1beta1.FailoverPolicy); ok && detect.Unresolved(policy) != nil {
 			delay = gatherOutages
 		}
 		for i := range list.Items {

@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/detection/probe"
+	"github.com/refloat-dev/refloat/recovery/detect/probe"
 )
 
 const (

@@ -13,7 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check"
-	"github.com/refloat-dev/refloat/recovery/detection"
+	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
@@ -81,7 +81,7 @@ func (r *Reconciler) downSince(ctx context.Context, run *v1beta1.RecoveryRun, pl
 		ctrl.LoggerFrom(ctx).Error(err, "cannot list failover policies; the report has no downtime")
 	}
 	for i := range policies.Items {
-		if outage := detection.Unresolved(&policies.Items[i]); outage != nil && detection.PlanOf(&policies.Items[i], outage) == plan {
+		if outage := detect.Unresolved(&policies.Items[i]); outage != nil && detect.PlanOf(&policies.Items[i], outage) == plan {
 			return &outage.Since
 		}
 	}

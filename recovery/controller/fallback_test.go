@@ -12,7 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/detection"
+	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
@@ -76,7 +76,7 @@ func (w *storing) outage(spec v1beta1.FailoverPolicySpec) (*v1beta1.FailoverPoli
 	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}, Spec: spec}
 	policy.Status.Outage = &v1beta1.Outage{ClusterUID: w.uid("dev"), Since: since, ConfirmedAt: since}
 	w.must(w.store.Store.Create(w.t.Context(), policy))
-	run := detection.RunFor(detection.Observation{Policy: policy}, w.planNow(), "it is dead")
+	run := detect.RunFor(detect.Observation{Policy: policy}, w.planNow(), "it is dead")
 	w.must(w.store.Store.Create(w.t.Context(), run))
 	return policy, run.Name
 }
@@ -91,7 +91,7 @@ func (w *storing) repeat(policy *v1beta1.FailoverPolicy, name string) string {
 	w.must(w.store.Store.Delete(w.t.Context(), policy))
 	policy.ResourceVersion, policy.Status.Outage.Attempts, policy.Status.Outage.OverAt = "", 1, new(metav1.NewMicroTime(w.clock.Now()))
 	w.must(w.store.Store.Create(w.t.Context(), policy))
-	run := detection.RepetitionOf(detection.Observation{Policy: policy, Failed: failed}, "again")
+	run := detect.RepetitionOf(detect.Observation{Policy: policy, Failed: failed}, "again")
 	w.must(w.store.Store.Create(w.t.Context(), run))
 	return run.Name
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery/detection/probe"
+	"github.com/refloat-dev/refloat/recovery/detect/probe"
 )
 
 // TestFrozenDeletionIsFenced freezes a controller that is about to delete the cluster, at each of

@@ -35,7 +35,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/observe"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
-	"github.com/refloat-dev/refloat/recovery/detection/probe"
+	"github.com/refloat-dev/refloat/recovery/detect/probe"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/record"
 )

@@ -43,7 +43,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery/detection/probe"
+	"github.com/refloat-dev/refloat/recovery/detect/probe"
 	"github.com/refloat-dev/refloat/recovery/drain"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/failover"

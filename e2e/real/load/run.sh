@@ -5,4 +5,4 @@ set -eu
 sh hack/test.sh -tags e2e,real -timeout 60m -run "$RUN" ./e2e/support/lightfleet
 [ -z "$RUN" ] || exit 0
 sh hack/test.sh -tags e2e,real -timeout 40m -run '^TestFiveThousandObjects$' ./manifests/apply
-sh hack/test.sh -tags e2e,real -timeout 0 -parallel 8 -run '^TestSoak$' ./recovery/detection/controller -soak "${SOAK:-20m}"
+sh hack/test.sh -tags e2e,real -timeout 0 -parallel 8 -run '^TestSoak$' ./recovery/detect/controller -soak "${SOAK:-20m}"

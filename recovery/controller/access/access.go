@@ -12,7 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/controller/access/management"
-	"github.com/refloat-dev/refloat/recovery/detection/probe"
+	"github.com/refloat-dev/refloat/recovery/detect/probe"
 )
 
 // Access reaches objects, Secrets and clusters.

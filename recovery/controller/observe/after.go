@@ -12,7 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/api/v1beta1/planorder"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/detection"
+	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -117,8 +117,8 @@ func (r *Observer) other(
 		}
 	}
 	for i := range policies {
-		if outage := detection.Unresolved(&policies[i]); outage != nil && detection.PlanOf(&policies[i], outage) == plan.Name {
-			other.Outage = detection.EndedBy(outage, other.Runs) == nil // the policy may not have seen that run yet
+		if outage := detect.Unresolved(&policies[i]); outage != nil && detect.PlanOf(&policies[i], outage) == plan.Name {
+			other.Outage = detect.EndedBy(outage, other.Runs) == nil // the policy may not have seen that run yet
 		}
 	}
 	other.Cluster = r.clusterOf(ctx, plan)

@@ -1,0 +1,76 @@
+package detect
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+)
+
+// LabelPolicy is the label of a run with the UID of the policy that started it.
+const LabelPolicy = "refloat.dev/failover-policy"
+
+// RunFor returns the run for the current outage, with the evidence.
+func RunFor(o Observation, plan *v1beta1.RecoveryPlan, reason string) *v1beta1.RecoveryRun {
+	policy, outage := o.Policy, o.Policy.Status.Outage
+	run := &v1beta1.RecoveryRun{
+		ObjectMeta: nextRun(policy, outage, plan.Name),
+		Spec: v1beta1.RecoveryRunSpec{
+			PlanRef: v1beta1.PlanReference{Name: plan.Name}, Operation: v1beta1.OperationRebuild, Cluster: plan.Spec.Cluster.Name,
+			Reason: Clip("FailoverPolicy " + policy.Name + ": " + reason),
+			Proposal: &v1beta1.Proposal{
+				PolicyRef: v1beta1.PolicyReference{Name: policy.Name}, UID: policy.UID,
+				ClusterUID: outage.ClusterUID, OutageSince: outage.Since,
+				NeedsApproval: !o.Automatic(),
+				Evidence:      Evidence(o),
+			},
+		},
+	}
+	if to := policy.Spec.Action.To; policy.Spec.Action.Operation == v1beta1.FailoverToStandby && to != nil {
+		run.Spec.Operation = v1beta1.OperationFailover
+		run.Spec.Failover = &v1beta1.FailoverRequest{To: *to, Mode: v1beta1.FailoverUngraceful}
+	}
+	return run
+}
+
+// RepetitionOf returns the run that uses a recovery point in the place of a failed one. If either the policy or
+// the failed run needs an approval, it needs one of its own.
+func RepetitionOf(o Observation, reason string) *v1beta1.RecoveryRun {
+	policy, failed := o.Policy, o.Failed
+	outage, first := policy.Status.Outage, failed.Spec.DeepCopy()
+	proposal := first.Proposal
+	proposal.Skipped = failed.Status.FallbackDue.DeepCopy()
+	proposal.NeedsApproval = proposal.NeedsApproval || !o.Automatic()
+	if first.Operation == v1beta1.OperationRebuild {
+		proposal.ClusterUID = failed.Status.Target.UID
+	}
+	return &v1beta1.RecoveryRun{
+		ObjectMeta: nextRun(policy, outage, first.PlanRef.Name),
+		Spec: v1beta1.RecoveryRunSpec{
+			PlanRef: first.PlanRef, Operation: first.Operation, Cluster: first.Cluster, Failover: first.Failover,
+			Reason: Clip("FailoverPolicy " + policy.Name + ": " + reason), Proposal: proposal,
+		},
+	}
+}
+
+func nextRun(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage, plan string) metav1.ObjectMeta {
+	return metav1.ObjectMeta{
+		Namespace: policy.Namespace, Name: RunName(policy.UID, outage.ClusterUID, plan, outage.Since.Time, outage.Attempts+1),
+		Labels: map[string]string{LabelPolicy: string(policy.UID)},
+	}
+}
+
+// Evidence returns the state of every signal as it is stored.
+func Evidence(o Observation) []v1beta1.SignalStatus {
+	var out []v1beta1.SignalStatus
+	for _, s := range o.Samples {
+		since := s.Since
+		if since.IsZero() {
+			since = o.Now
+		}
+		stored := metav1.NewMicroTime(since.Truncate(time.Microsecond))
+		out = append(out, v1beta1.SignalStatus{Name: s.Name, State: s.State, Since: stored, Message: Clip(s.Message)})
+	}
+	return out
+}
