@@ -23,7 +23,7 @@ func AsFault(err error) *Fault {
 	)
 	switch {
 	case errors.As(err, &input), errors.As(err, &name):
-		return &Fault{Reason: v1beta1.ReasonBadClusterManifests, Message: err.Error()}
+		return &Fault{Reason: v1beta1.ReasonClusterManifestsInvalid, Message: err.Error()}
 	case errors.As(err, &foreign):
 		return &Fault{Reason: v1beta1.ReasonForeignCluster, Message: err.Error()}
 	case errors.As(err, &identity) && identity.Kubeconfig, errors.As(err, &refused) && refused.Reason == v1beta1.ReasonIdentityChanged:

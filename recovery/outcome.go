@@ -19,7 +19,7 @@ func OutcomeOf(run *v1beta1.RecoveryRun) v1beta1.DrillOutcome {
 	}
 	if f := run.Status.Failure; f != nil {
 		switch f.Reason {
-		case v1beta1.ReasonInterrupted, v1beta1.ReasonCancelled, v1beta1.ReasonRunDeleted:
+		case v1beta1.ReasonInterrupted, v1beta1.ReasonCancelled:
 			return v1beta1.DrillInterrupted
 		}
 		return v1beta1.DrillFailed
@@ -137,8 +137,8 @@ func ResultOf(run *v1beta1.RecoveryRun) v1beta1.Result {
 // impossible, or a cluster was protected.
 func saysNothing(reason string) bool {
 	switch reason {
-	case v1beta1.ReasonInterrupted, v1beta1.ReasonCancelled, v1beta1.ReasonRunDeleted, v1beta1.ReasonNameTaken,
-		v1beta1.ReasonDrillRefused, v1beta1.ReasonDrillProfileInvalid, v1beta1.ReasonSecretsNotKept,
+	case v1beta1.ReasonInterrupted, v1beta1.ReasonCancelled, v1beta1.ReasonRequestRefused,
+		v1beta1.ReasonDrillRefused, v1beta1.ReasonSecretsNotKept,
 		v1beta1.ReasonTeardownForbidden, v1beta1.ReasonHeld, v1beta1.ReasonWouldLose, v1beta1.ReasonLossUnknown, v1beta1.ReasonNotBackedUp,
 		v1beta1.ReasonLeftoverCollides, v1beta1.ReasonOvertaken, v1beta1.ReasonJustRebuilt,
 		v1beta1.ReasonOutageOver, v1beta1.ReasonLivesAgain, v1beta1.ReasonNotActive,
@@ -169,7 +169,7 @@ func RecordPlanReady(plan *v1beta1.RecoveryPlan, run *v1beta1.RecoveryRun, now t
 		return // the run says nothing about the plan in its current version
 	}
 	ready := metav1.Condition{
-		Type: v1beta1.ConditionReady, Status: metav1.ConditionTrue, Reason: v1beta1.ReasonRendered,
+		Type: v1beta1.ConditionReady, Status: metav1.ConditionTrue, Reason: v1beta1.ReasonAsExpected,
 		Message:            fmt.Sprintf("%s at commit %s", Extent(pinned), pinned.Commit),
 		ObservedGeneration: plan.Generation, LastTransitionTime: metav1.NewTime(now),
 	}

@@ -14,7 +14,7 @@ import (
 // Pauses reports whether a wait with this reason is for Refloat itself, or for a budget.
 func Pauses(reason string) bool {
 	switch reason {
-	case v1beta1.ReasonNoMemory, v1beta1.ReasonNoController, v1beta1.ReasonLargeBuild, v1beta1.ReasonNoSlot:
+	case v1beta1.ReasonNoMemory, v1beta1.ReasonNoController, v1beta1.ReasonLargeBuild, v1beta1.ReasonBudgetExceeded:
 		return true
 	}
 	return false
@@ -27,7 +27,7 @@ func Unadmitted(run *v1beta1.RecoveryRun) bool {
 
 // WaitsForSlot reports whether the status of a run says that it waits for a budget.
 func WaitsForSlot(run *v1beta1.RecoveryRun) bool {
-	return run.Status.Waiting != nil && run.Status.Waiting.Reason == v1beta1.ReasonNoSlot
+	return run.Status.Waiting != nil && run.Status.Waiting.Reason == v1beta1.ReasonBudgetExceeded
 }
 
 // RecordAdmitted ends such a wait, if there is one, and extends the limits of the phase and of a drain by it.

@@ -94,9 +94,9 @@ func NeedsPoint(run *v1beta1.RecoveryRun) bool {
 // works, and the next deletion checks the store again.
 func RecordPoint(run *v1beta1.RecoveryRun, name string, err error, now time.Time) {
 	if err != nil {
-		SetCondition(run, now, v1beta1.ConditionPointStored, metav1.ConditionFalse, v1beta1.ReasonNotStored,
+		SetCondition(run, now, v1beta1.ConditionPointStored, metav1.ConditionFalse, v1beta1.ReasonFailed,
 			"no recovery point was stored: "+err.Error())
 		return
 	}
-	SetCondition(run, now, v1beta1.ConditionPointStored, metav1.ConditionTrue, v1beta1.ReasonStored, "recovery point "+name)
+	SetCondition(run, now, v1beta1.ConditionPointStored, metav1.ConditionTrue, v1beta1.ReasonSucceeded, "recovery point "+name)
 }

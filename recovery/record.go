@@ -66,7 +66,7 @@ func RecordStart(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan, now time.
 	if p := run.Spec.Point; p != nil && p.Compromised && (!AfterAttack(run) || p.Before.Before(s.Pinned.Plan.CompromisedSince)) {
 		s.Pinned.Plan.CompromisedSince = p.Before
 	}
-	SetCondition(run, now, v1beta1.ConditionSucceeded, metav1.ConditionUnknown, v1beta1.ReasonRunning, "the run is in progress")
+	SetCondition(run, now, v1beta1.ConditionSucceeded, metav1.ConditionUnknown, v1beta1.ReasonRunInProgress, "the run is in progress")
 	enter(run, v1beta1.PhasePreflight, now)
 }
 
@@ -80,14 +80,14 @@ func RecordAdvance(run *v1beta1.RecoveryRun, message string, now time.Time) {
 	leave(run, message, now)
 	switch name {
 	case v1beta1.PhaseBootstrap:
-		SetCondition(run, now, v1beta1.ConditionClusterProvisioned, metav1.ConditionTrue, v1beta1.ReasonUsable, message)
+		SetCondition(run, now, v1beta1.ConditionClusterProvisioned, metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
 	case v1beta1.PhaseTeardown, v1beta1.PhaseCleanup:
-		SetCondition(run, now, v1beta1.ConditionCleanedUp, metav1.ConditionTrue, v1beta1.ReasonDeleted, message)
+		SetCondition(run, now, v1beta1.ConditionCleanedUp, metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
 	case v1beta1.PhaseWaves:
-		SetCondition(run, now, v1beta1.ConditionStateApplied, metav1.ConditionTrue, v1beta1.ReasonApplied, message)
+		SetCondition(run, now, v1beta1.ConditionStateApplied, metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
 	case v1beta1.PhaseSwitch:
 		Hooked(run).SwitchedAt = Micro(onward(run, now))
-		SetCondition(run, now, v1beta1.ConditionSwitched, metav1.ConditionTrue, v1beta1.ReasonSwitched, message)
+		SetCondition(run, now, v1beta1.ConditionSwitched, metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
 		recordObjective(run, now)
 	}
 	following := next(run, name)
@@ -114,7 +114,7 @@ func RecordFailure(run *v1beta1.RecoveryRun, failure v1beta1.Failure, now time.T
 	}
 	objective := run.Status.Pinned != nil && run.Status.Pinned.Plan.Objective.RecoveryTime != nil
 	if objective && run.Spec.Operation != v1beta1.OperationTeardown && RecoveredAt(run) == nil {
-		SetCondition(run, now, v1beta1.ConditionObjectiveMet, metav1.ConditionFalse, v1beta1.ReasonNotRecovered,
+		SetCondition(run, now, v1beta1.ConditionObjectiveMet, metav1.ConditionFalse, v1beta1.ReasonFailed,
 			"the cluster was not recovered")
 	}
 	leave(run, failure.Message, now)
@@ -141,7 +141,7 @@ func RecordVerified(run *v1beta1.RecoveryRun, now time.Time) {
 	s := &run.Status
 	now = onward(run, now)
 	s.RecoveredAt, s.Waiting = Micro(now), nil
-	SetCondition(run, now, v1beta1.ConditionVerified, metav1.ConditionTrue, v1beta1.ReasonMatches, Verdict(s.Verification))
+	SetCondition(run, now, v1beta1.ConditionVerified, metav1.ConditionTrue, v1beta1.ReasonSucceeded, Verdict(s.Verification))
 	recordObjective(run, now)
 }
 
@@ -150,7 +150,7 @@ func recordObjective(run *v1beta1.RecoveryRun, now time.Time) {
 		return
 	}
 	met, message := DataObjective(run)
-	status, reason := metav1.ConditionTrue, v1beta1.ReasonInTime
+	status, reason := metav1.ConditionTrue, v1beta1.ReasonSucceeded
 	if !met {
 		status, reason = metav1.ConditionFalse, v1beta1.ReasonDataTooOld
 	}
@@ -199,7 +199,7 @@ func RecordFinish(run *v1beta1.RecoveryRun, at time.Time) {
 	if s.Data != nil {
 		message += "; " + s.Data.Summary
 	}
-	SetCondition(run, at, v1beta1.ConditionSucceeded, metav1.ConditionTrue, v1beta1.ReasonDone, message)
+	SetCondition(run, at, v1beta1.ConditionSucceeded, metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
 	if c := meta.FindStatusCondition(s.Conditions, v1beta1.ConditionPointStored); c != nil && c.Status == metav1.ConditionFalse {
 		addToVerdict(run, at, "; "+text.Shorten(c.Message, MaxFailure/2))
 	}
@@ -209,19 +209,19 @@ func RecordFinish(run *v1beta1.RecoveryRun, at time.Time) {
 // RecordNoReport records that a finished run has no report.
 func RecordNoReport(run *v1beta1.RecoveryRun, at time.Time) {
 	const message = "the report could not be stored"
-	SetCondition(run, at, v1beta1.ConditionReportStored, metav1.ConditionFalse, v1beta1.ReasonNotStored, message)
+	SetCondition(run, at, v1beta1.ConditionReportStored, metav1.ConditionFalse, v1beta1.ReasonFailed, message)
 	addToVerdict(run, at, "; "+message)
 }
 
 // RecordArchived records whether the store has the report of a finished run. The result of the run stays as it is.
 func RecordArchived(run *v1beta1.RecoveryRun, err error, at time.Time) {
 	if err != nil {
-		SetCondition(run, at, v1beta1.ConditionReportStored, metav1.ConditionFalse, v1beta1.ReasonNotStored,
+		SetCondition(run, at, v1beta1.ConditionReportStored, metav1.ConditionFalse, v1beta1.ReasonFailed,
 			text.Shorten("the report is not in the store, so it will be deleted with the run: "+err.Error(), MaxWaiting))
 		addToVerdict(run, at, "; the report could not be written to the store")
 		return
 	}
-	SetCondition(run, at, v1beta1.ConditionReportStored, metav1.ConditionTrue, v1beta1.ReasonStored, "the report is in the store")
+	SetCondition(run, at, v1beta1.ConditionReportStored, metav1.ConditionTrue, v1beta1.ReasonSucceeded, "the report is in the store")
 }
 
 func addToVerdict(run *v1beta1.RecoveryRun, at time.Time, remark string) {

@@ -10,7 +10,7 @@ import (
 
 // literalReason matches the usual ways to set or compare a reason with a string literal.
 var literalReason = regexp.MustCompile(`(Faultf\(|Failedf\(o, |InputFault\(|\b[rR]eason(:| ==| !=| =) +|metav1\.Condition(True|False|Unknown), |` +
-	`refusedf\(|notReadyf\(|\.inactive\(|` +
+	`refusedf\(|notReadyf\(|Failure = failed\(|\.inactive\(|` +
 	`corev1\.EventType\w+, |\.event\([\w.]+, |[rR]eason \{\s+case |v1beta1\.Reason\w+[:,]\s+case )"[A-Z]\w+"`)
 
 // TestReasonsAreConstants keeps reasons.go complete. With a literal, the compiler would not notice
@@ -37,5 +37,17 @@ func TestReasonsAreConstants(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+	}
+}
+
+// TestFewReasons keeps the list short enough to read, and to write alerts for.
+func TestFewReasons(t *testing.T) {
+	source, err := os.ReadFile("reasons.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const most = 120
+	if n := len(regexp.MustCompile(`\bReason\w+ += "`).FindAll(source, -1)); n == 0 || n > most {
+		t.Errorf("there are %d reasons (limit %d); use one with the same remedy, and put the detail in the message", n, most)
 	}
 }

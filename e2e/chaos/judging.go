@@ -126,7 +126,10 @@ func (t *trial) runsOn(run *v1beta1.RecoveryRun) []auditlog.Breach {
 // failover, and a new run continues it.
 func (t *trial) refused(run *v1beta1.RecoveryRun) bool {
 	kind, f := t.point.Fault.Kind, run.Status.Failure
-	if f == nil || f.Reason != "SwitchFailed" || kind != faultproxy.Conflict && kind != faultproxy.Storm {
+	if f == nil || f.Reason != v1beta1.ReasonHookFailed || f.Phase != v1beta1.PhaseSwitch {
+		return false
+	}
+	if kind != faultproxy.Conflict && kind != faultproxy.Storm {
 		return false
 	}
 	return slices.ContainsFunc(t.sequence.Hits(), func(h faultproxy.Hit) bool { return h.Request.Server == auditlog.Receiver })

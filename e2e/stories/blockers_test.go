@@ -78,11 +78,11 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 	if err := c.Create(t.Context(), policy); err != nil {
 		t.Fatal(err)
 	}
-	awaitPolicy(t, name, "a healthy cluster", reason(v1beta1.ConditionClusterHealthy, "Alive"))
+	awaitPolicy(t, name, "a healthy cluster", reason(v1beta1.ConditionClusterHealthy, "AsExpected"))
 	revive := keepDead(t, name)
 	run = await(t, awaitPolicy(t, name, "a proposal", proposes).Status.Outage.Run, "the end", finished)
 	revive()
-	awaitPolicy(t, name, "a healthy cluster", reason(v1beta1.ConditionClusterHealthy, "Alive"))
+	awaitPolicy(t, name, "a healthy cluster", reason(v1beta1.ConditionClusterHealthy, "AsExpected"))
 	if err := c.Delete(t.Context(), policy); err != nil {
 		t.Fatal(err)
 	}

@@ -75,7 +75,7 @@ func TestPolicy(t *testing.T) {
 		Breaker:   noBreaker,
 	}
 	check(t, managementClient(t).Create(t.Context(), policy))
-	awaitPolicy(t, s.name, "a healthy cluster", reason(v1beta1.ConditionClusterHealthy, "Alive"))
+	awaitPolicy(t, s.name, "a healthy cluster", reason(v1beta1.ConditionClusterHealthy, "AsExpected"))
 	chat := notified(t, s.name)
 
 	s.stepWithoutDeletion(t, "a user rejects a rebuild", func(t *testing.T, s *story) { proposalIsRejected(t, s, chat) })
@@ -147,8 +147,8 @@ func proposalIsApproved(t *testing.T, s *story, chat *inbox) {
 	if e := proposal.Evidence; len(e) != 1 || e[0].State != v1beta1.SignalFailing || proposal.ClusterUID != run.Status.Previous.UID {
 		t.Errorf("the proposal is %+v", proposal)
 	}
-	awaitPolicy(t, s.name, "the reason AwaitingApproval", reason(v1beta1.ConditionArmed, "AwaitingApproval"))
-	box.run(t, "get", "policies", s.name).says(t, 0, "False", "AwaitingApproval", run.Name)
+	awaitPolicy(t, s.name, "the reason ApprovalRequired", reason(v1beta1.ConditionArmed, "ApprovalRequired"))
+	box.run(t, "get", "policies", s.name).says(t, 0, "False", "ApprovalRequired", run.Name)
 	if clusterUID(t, s.name) != before {
 		t.Fatal("the cluster was replaced without an approval")
 	}
@@ -170,7 +170,7 @@ func proposalIsApproved(t *testing.T, s *story, chat *inbox) {
 	box.run(t, "report", run.Name).says(t, 0, "it is dead", "api-server", "downtime")
 
 	// The policy now watches the standby.
-	awaitPolicy(t, s.name, "a healthy standby", reason(v1beta1.ConditionClusterHealthy, "Alive"))
+	awaitPolicy(t, s.name, "a healthy standby", reason(v1beta1.ConditionClusterHealthy, "AsExpected"))
 	box.must(t, "sandbox", "break", beacon)
 	second := awaitPolicy(t, s.name, "a proposal", proposes).Status.Outage
 	if second.Plan != beacon {

@@ -90,7 +90,7 @@ func (w *week) outage() {
 		Breaker: noBreaker,
 	}}
 	check(t, managementClient(t).Create(t.Context(), policy))
-	awaitPolicy(t, w.plan, "a healthy cluster", reason(v1beta1.ConditionClusterHealthy, v1beta1.ReasonAlive))
+	awaitPolicy(t, w.plan, "a healthy cluster", reason(v1beta1.ConditionClusterHealthy, v1beta1.ReasonAsExpected))
 	box.run(t, "get", "policies", w.plan).says(t, 0, "Watching", "its runs wait for approval", "spec.teardown.loss.unreachable")
 	box.run(t, "status", w.plan).says(t, 0, "failover policy week: its runs wait for approval")
 

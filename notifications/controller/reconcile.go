@@ -131,7 +131,7 @@ func (r *Reconciler) check(ctx context.Context, n *v1beta1.Notifier) {
 		notifications.RecordFailure(n, v1beta1.ReasonInvalid, err, r.Clock.Now())
 		return
 	}
-	notifications.RecordReady(n, v1beta1.ReasonConfigured, "the notifier is valid", r.Clock.Now())
+	notifications.RecordReady(n, v1beta1.ReasonAsExpected, "the notifier is valid", r.Clock.Now())
 }
 
 func (r *Reconciler) receiver(ctx context.Context, n *v1beta1.Notifier) (*receivers.Receiver, error) {
@@ -167,14 +167,14 @@ func (r *Reconciler) attempt(ctx context.Context, n *v1beta1.Notifier, current, 
 	switch {
 	case err == nil && to.Rejected() != nil:
 		message := "the last email did not reach all recipients: " + to.Rejected().Error()
-		notifications.RecordReady(n, v1beta1.ReasonPartlyDelivered, message, r.Clock.Now())
+		notifications.RecordReady(n, v1beta1.ReasonWarning, message, r.Clock.Now())
 	case err == nil:
-		notifications.RecordReady(n, v1beta1.ReasonDelivered, "the receiver accepted the last notification", r.Clock.Now())
+		notifications.RecordReady(n, v1beta1.ReasonSucceeded, "the receiver accepted the last notification", r.Clock.Now())
 	case ctx.Err() != nil: // this process is stopping, and the next one continues at once
 		n.Status.RetryAt = nil
 	default:
 		ctrl.LoggerFrom(ctx).Error(err, "cannot send a notification", "waiting", len(events)-sent)
-		notifications.RecordFailure(n, v1beta1.ReasonDeliveryFailed, err, r.Clock.Now())
+		notifications.RecordFailure(n, v1beta1.ReasonFailed, err, r.Clock.Now())
 	}
 	return nil
 }

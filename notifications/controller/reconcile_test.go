@@ -155,7 +155,7 @@ func TestRestartsRepeatNothing(t *testing.T) {
 	w.after(0, maxRequests+2, 0)
 	w.writes = 0 // nothing is left to write
 	w.after(time.Hour, maxRequests+2, 0)
-	w.ready("True Delivered")
+	w.ready("True Succeeded")
 	if got := w.requests()[0].Message; !strings.HasSuffix(got, "(TimedOut): the details") {
 		t.Errorf("the message is %q", got)
 	}
@@ -171,10 +171,10 @@ func TestReceiverFails(t *testing.T) {
 	}
 	w.failRuns(3)
 	w.after(0, 2, 5*time.Second)
-	w.ready("False DeliveryFailed: the receiver answers 403 Forbidden")
+	w.ready("False Failed: the receiver answers 403 Forbidden")
 	w.after(time.Second, 2, 4*time.Second)
 	w.after(4*time.Second, 4, 0)
-	w.ready("True Delivered")
+	w.ready("True Succeeded")
 	if got := w.requests(); got[2].ID != got[1].ID || got[3].ID == got[0].ID {
 		t.Errorf("it did not continue with the rejected event: %+v", got)
 	}
@@ -208,7 +208,7 @@ func TestRejectedRecipientIsInTheStatus(t *testing.T) {
 	})
 	w.failRuns(1)
 	w.after(0, 0, 0)
-	w.ready("True PartlyDelivered: the last email did not reach all recipients: the mail server rejects the recipient left@example.com with code 550")
+	w.ready("True Warning: the last email did not reach all recipients: the mail server rejects the recipient left@example.com with code 550")
 }
 
 func TestStatusCannotBeWritten(t *testing.T) {
@@ -296,7 +296,7 @@ func TestSecretIsCreatedLater(t *testing.T) {
 	w.ready("False Invalid: read Secret hook")
 	w.must(w.c.Create(t.Context(), w.secret()))
 	w.after(5*time.Second, 0, 0)
-	w.ready("True Configured")
+	w.ready("True AsExpected")
 }
 
 // TestChangedNotifierGetsOpenEvents also checks that a failure in between does not lose them, and

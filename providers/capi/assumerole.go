@@ -57,7 +57,7 @@ func (c *Clusters) AssumeRole(ctx context.Context, admin *rest.Config, role Role
 func (c *Clusters) AssumeRoleWith(ctx context.Context, admin *rest.Config, role Role, more ...rbacv1.PolicyRule) (*rest.Config, error) {
 	rights, ok := roles[role]
 	if !ok {
-		return nil, refusedf(v1beta1.ReasonUnknownRole, "unknown role %q", role)
+		return nil, refusedf(v1beta1.ReasonInternalError, "unknown role %q", role)
 	}
 	rights = rights.with(more)
 	access, err := probeClient(admin)
@@ -94,7 +94,7 @@ func (l *tokenIssuer) failed(admin *rest.Config, verb string, err error) error {
 	if wrong := unproven(err); wrong != nil {
 		return wrong
 	}
-	return notReadyf(v1beta1.ReasonNoAccess,
+	return notReadyf(v1beta1.ReasonNoAnswer,
 		"cannot %s the service account kube-system/%s at %s: %s", verb, l.role, admin.Host, oneLine(err.Error()))
 }
 

@@ -51,9 +51,9 @@ func TestBlocker(t *testing.T) {
 		reason  string
 	}{
 		"a pre-terminate hook of a Machine": {held: []held{pool, hooked(clusterv1.MachineDeletingWaitingForPreTerminateHookReason), infra("no")},
-			reason: "MachineHook", want: "Machine m-1 (finalizer example.com/held): Waiting for hooks to succeed (hooks: " + hook + ")"},
+			reason: "DeletionHook", want: "Machine m-1 (finalizer example.com/held): Waiting for hooks to succeed (hooks: " + hook + ")"},
 		"a pre-drain hook of a Machine": {held: []held{pool, hooked(clusterv1.MachineDeletingWaitingForPreDrainHookReason), infra("no")},
-			reason: "MachineHook", want: "Machine m-1 (finalizer example.com/held): Waiting for hooks to succeed (hooks: " + hook + ")"},
+			reason: "DeletionHook", want: "Machine m-1 (finalizer example.com/held): Waiting for hooks to succeed (hooks: " + hook + ")"},
 		"volumes of a Machine": {held: []held{pool, machine("Waiting for Node volumes to be detached\n* pv-1"), infra("no")},
 			want: "Machine m-1 (finalizer example.com/held): Waiting for Node volumes to be detached * pv-1"},
 		"the cloud": {held: []held{pool, machine("Waiting for FakeMachine to be deleted"), infra("the quota is used up")},
@@ -63,11 +63,11 @@ func TestBlocker(t *testing.T) {
 		"a finalizer of another controller": {held: []held{machine("Deletion completed")}, want: "Machine m-1 (finalizer example.com/held)"},
 		"a hook of the Cluster": {cluster: []metav1.Condition{
 			{Type: "Deleting", Status: "True", Reason: clusterv1.ClusterDeletingWaitingForBeforeDeleteHookReason, Message: "Waiting for BeforeClusterDelete hook"},
-		}, reason: "ClusterHook", want: "Cluster dev (finalizer cluster.cluster.x-k8s.io): Waiting for BeforeClusterDelete hook"},
+		}, reason: "DeletionHook", want: "Cluster dev (finalizer cluster.cluster.x-k8s.io): Waiting for BeforeClusterDelete hook"},
 		"a hook of the Cluster with a reason": {cluster: []metav1.Condition{
 			{Type: "Deleting", Status: "True", Reason: clusterv1.ClusterDeletingWaitingForBeforeDeleteHookReason, Message: "Waiting for BeforeClusterDelete hook"},
 			{Type: "TopologyReconciled", Status: "False", Reason: "Deleting", Message: "Cluster is deleting. Following hooks are blocking delete: BeforeClusterDelete: a backup runs"},
-		}, reason: "ClusterHook", want: "Cluster dev (finalizer cluster.cluster.x-k8s.io): Waiting for BeforeClusterDelete hook: Cluster is deleting. Following hooks are blocking delete: BeforeClusterDelete: a backup runs"},
+		}, reason: "DeletionHook", want: "Cluster dev (finalizer cluster.cluster.x-k8s.io): Waiting for BeforeClusterDelete hook: Cluster is deleting. Following hooks are blocking delete: BeforeClusterDelete: a backup runs"},
 		"a finalizer of another controller on the Cluster": {foreign: true, cluster: []metav1.Condition{
 			{Type: "Deleting", Status: "True", Reason: clusterv1.DeletionCompletedReason, Message: "Deletion completed"},
 		}, want: "Cluster dev (finalizer example.com/held)"},

@@ -224,7 +224,7 @@ func standsFor(live *corev1.Secret, part map[string][]byte, stamp Stamp) (mine b
 	case live == nil:
 		return false, nil
 	case live.DeletionTimestamp != nil:
-		return false, notReadyf(v1beta1.ReasonStillDeleting, "Secret %s/%s is being deleted", live.Namespace, live.Name)
+		return false, notReadyf(v1beta1.ReasonConflict, "Secret %s/%s is being deleted", live.Namespace, live.Name)
 	case !maps.EqualFunc(live.Data, part, bytes.Equal):
 		return false, conflict(live)
 	}

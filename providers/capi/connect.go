@@ -75,7 +75,7 @@ func (c *Clusters) kubeconfig(ctx context.Context, inc Incarnation) (*rest.Confi
 	}
 	config, err := ParseKubeconfig(holder.Data[secret.KubeconfigDataName])
 	if err != nil {
-		return nil, refusedf(v1beta1.ReasonUnsafeKubeconfig, "Secret %s: %v", key, err)
+		return nil, refusedf(v1beta1.ReasonWrongKubeconfig, "Secret %s: %v", key, err)
 	}
 	return config, nil
 }
@@ -83,7 +83,7 @@ func (c *Clusters) kubeconfig(ctx context.Context, inc Incarnation) (*rest.Confi
 // checkHolder returns an error unless the Secret belongs to this incarnation.
 func checkHolder(holder *corev1.Secret, inc Incarnation) error {
 	stale := func(format string, args ...any) error {
-		return notReadyf(v1beta1.ReasonStaleKubeconfig, "Secret %s/%s: %s", holder.Namespace, holder.Name, fmt.Sprintf(format, args...))
+		return notReadyf(v1beta1.ReasonWrongKubeconfig, "Secret %s/%s: %s", holder.Namespace, holder.Name, fmt.Sprintf(format, args...))
 	}
 	if label := holder.Labels[clusterv1.ClusterNameLabel]; label != inc.Name {
 		return stale("label %s is %q, not %q", clusterv1.ClusterNameLabel, label, inc.Name)
@@ -209,7 +209,7 @@ func probeClient(config *rest.Config) (kubernetes.Interface, error) {
 	bounded.Timeout = probeTimeout
 	access, err := kubernetes.NewForConfig(bounded)
 	if err != nil {
-		return nil, notReadyf(v1beta1.ReasonBadCredentials, "the kubeconfig has invalid credentials")
+		return nil, notReadyf(v1beta1.ReasonWrongKubeconfig, "the kubeconfig has invalid credentials")
 	}
 	return access, nil
 }

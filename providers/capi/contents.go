@@ -306,10 +306,9 @@ func deletionMessage(live *unstructured.Unstructured) string {
 // deletionReason returns the reason for a deletion that waits for a hook; otherwise "".
 func deletionReason(live *unstructured.Unstructured) string {
 	switch conditionsOf(live)[clusterv1.DeletingCondition].Reason {
-	case clusterv1.ClusterDeletingWaitingForBeforeDeleteHookReason:
-		return v1beta1.ReasonClusterHook
-	case clusterv1.MachineDeletingWaitingForPreDrainHookReason, clusterv1.MachineDeletingWaitingForPreTerminateHookReason:
-		return v1beta1.ReasonMachineHook
+	case clusterv1.ClusterDeletingWaitingForBeforeDeleteHookReason,
+		clusterv1.MachineDeletingWaitingForPreDrainHookReason, clusterv1.MachineDeletingWaitingForPreTerminateHookReason:
+		return v1beta1.ReasonDeletionHook
 	}
 	return ""
 }

@@ -153,7 +153,7 @@ func forbidden(src Source, err error) error {
 	if src.Object.GetKind() == "Secret" && !strings.Contains(why, "cannot create resource") {
 		why = "a policy forbids it"
 	}
-	return refusedf(v1beta1.ReasonForbidden,
+	return refusedf(v1beta1.ReasonMissingRights,
 		"Refloat cannot create %s (%s): %s. Grant Refloat the rights to get, create, patch and delete it, or fix the policy",
 		describe(src.Object), src.From, why)
 }
@@ -278,7 +278,7 @@ func (c *Clusters) createOne(ctx context.Context, m *Manifests, src Source, stam
 	live := newUnstructured(u.GroupVersionKind())
 	if err := c.Reader.Get(ctx, client.ObjectKeyFromObject(u), live); err != nil {
 		if apierrors.IsNotFound(err) {
-			return nil, &NotReadyError{Reason: v1beta1.ReasonVanished, Message: describe(u) + " was deleted during its creation"}
+			return nil, &NotReadyError{Reason: v1beta1.ReasonConflict, Message: describe(u) + " was deleted during its creation"}
 		}
 		return nil, fmt.Errorf("read %s: %w", describe(u), err)
 	}
@@ -286,7 +286,7 @@ func (c *Clusters) createOne(ctx context.Context, m *Manifests, src Source, stam
 		return nil, &ForeignError{Object: describe(live), Run: found.Run}
 	}
 	if live.GetDeletionTimestamp() != nil {
-		return nil, &NotReadyError{Reason: v1beta1.ReasonStillDeleting, Message: describe(live) + " is being deleted"}
+		return nil, &NotReadyError{Reason: v1beta1.ReasonConflict, Message: describe(live) + " is being deleted"}
 	}
 	return live, nil
 }

@@ -34,7 +34,7 @@ func (c *Clusters) Delete(ctx context.Context, inc Incarnation, stamp Stamp, m *
 		return errNoDestroyer(inc)
 	}
 	if inc.UID == "" || stamp.Run == "" {
-		return refusedf(v1beta1.ReasonNotPinned, "Cluster %s: a deletion needs the UID of the cluster and of the run", inc)
+		return refusedf(v1beta1.ReasonInternalError, "Cluster %s: a deletion needs the UID of the cluster and of the run", inc)
 	}
 	cluster, err := c.deletable(ctx, inc, stamp)
 	if err == nil && cluster != nil && unstarted(cluster) { // Cluster API does not delete paused Clusters
@@ -166,7 +166,7 @@ func (c *Clusters) claim(ctx context.Context, cluster *clusterv1.Cluster, stamp 
 
 // errNoDestroyer returns the error of a client without the right to delete.
 func errNoDestroyer(inc Incarnation) error {
-	return refusedf(v1beta1.ReasonNoDestroyer, "Cluster %s: this client of the management cluster has no right to delete it", inc)
+	return refusedf(v1beta1.ReasonMissingRights, "Cluster %s: this client of the management cluster has no right to delete it", inc)
 }
 
 // unlessChanged turns a conflict into a NotReadyError.

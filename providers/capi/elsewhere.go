@@ -24,13 +24,13 @@ const elsewhereTimeout = 40 * time.Second
 func (c *Clusters) Elsewhere(kubeconfig []byte) (*Clusters, error) {
 	config, err := ParseKubeconfig(kubeconfig)
 	if err != nil {
-		return nil, &RefusedError{Reason: v1beta1.ReasonUnsafeKubeconfig, Message: err.Error()}
+		return nil, &RefusedError{Reason: v1beta1.ReasonWrongKubeconfig, Message: err.Error()}
 	}
 	dialer := &httpclient.Dialer{}
 	config.Timeout, config.Dial, config.Proxy = elsewhereTimeout, dialer.DialContext, dialer.Proxy
 	far, err := client.New(config, client.Options{Scheme: c.Client.Scheme()})
 	if err != nil { // the cause may quote a certificate or a key
-		return nil, refusedf(v1beta1.ReasonUnsafeKubeconfig, "the kubeconfig has an invalid certificate or key")
+		return nil, refusedf(v1beta1.ReasonWrongKubeconfig, "the kubeconfig has an invalid certificate or key")
 	}
 	far = AnyVersion(far)
 	return &Clusters{

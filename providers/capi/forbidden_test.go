@@ -73,7 +73,7 @@ func TestPreflightForbidden(t *testing.T) {
 				}
 				err = w.Preflight(t.Context(), m)
 				var refused *capi.RefusedError
-				if test.passes && err != nil || !test.passes && (!errors.As(err, &refused) || refused.Reason != "Forbidden") {
+				if test.passes && err != nil || !test.passes && (!errors.As(err, &refused) || refused.Reason != "MissingRights") {
 					t.Fatalf("got %v", err)
 				}
 				if err != nil && (!strings.Contains(err.Error(), kind) || kind == "Secret" && strings.Contains(err.Error(), "canary")) {

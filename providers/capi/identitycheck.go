@@ -47,7 +47,7 @@ func (c *Clusters) addIdentityCheck(ctx context.Context, config *rest.Config, ob
 	}
 	server, err := url.Parse(config.Host)
 	if err != nil {
-		return refusedf(v1beta1.ReasonUnsafeKubeconfig, "%s has an invalid server URL", kubeconfigOf(obs.Incarnation))
+		return refusedf(v1beta1.ReasonWrongKubeconfig, "%s has an invalid server URL", kubeconfigOf(obs.Incarnation))
 	}
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper {
 		return &identityCheck{

@@ -20,14 +20,12 @@ import (
 // checkOf maps reasons of faults to checks, where the step in which they occur does not tell the
 // check.
 var checkOf = map[string]verdict.Check{
-	v1beta1.ReasonRepositoryUnusable:      verdict.CheckGit,
-	v1beta1.ReasonNotPromoted:             verdict.CheckGit,
-	v1beta1.ReasonSecretNotFound:          verdict.CheckSecrets,
-	v1beta1.ReasonSigningKeyInvalid:       verdict.CheckSecrets,
-	v1beta1.ReasonBootstrapSecretEmpty:    verdict.CheckBootstrapSecrets,
-	v1beta1.ReasonClusterManifestsInvalid: verdict.CheckClusterManifest,
-	v1beta1.ReasonMissingRights:           verdict.CheckRights,
-	v1beta1.ReasonInternalError:           verdict.CheckItself,
+	v1beta1.ReasonRepositoryUnusable:     verdict.CheckGit,
+	v1beta1.ReasonNotPromoted:            verdict.CheckGit,
+	v1beta1.ReasonSecretUnusable:         verdict.CheckSecrets,
+	v1beta1.ReasonBootstrapSecretInvalid: verdict.CheckBootstrapSecrets,
+	v1beta1.ReasonMissingRights:          verdict.CheckRights,
+	v1beta1.ReasonInternalError:          verdict.CheckItself,
 }
 
 // classify returns which check an error belongs to, and whether the error may pass by itself. For an
@@ -55,7 +53,7 @@ func classify(err error, remotes []verdict.Remote, step verdict.Check) (check ve
 		return step, true
 	case step == verdict.CheckBootstrapSecrets:
 		return step, false
-	case step == verdict.CheckRendering && fault.Reason == v1beta1.ReasonBadClusterManifests:
+	case step == verdict.CheckRendering && fault.Reason == v1beta1.ReasonClusterManifestsInvalid:
 		return verdict.CheckClusterManifest, false
 	}
 	if named, ok := checkOf[fault.Reason]; ok {

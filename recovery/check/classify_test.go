@@ -29,11 +29,11 @@ func TestSorted(t *testing.T) {
 		"it takes too long":      {fmt.Errorf("render: %w", context.DeadlineExceeded), verdict.CheckRendering, verdict.CheckRendering, true},
 		"the own repository":     {&manifests.UnreachableError{URL: "https://own"}, verdict.CheckRendering, verdict.CheckGit, false},
 		"another repository":     {&manifests.UnreachableError{URL: "https://other"}, verdict.CheckRendering, verdict.CheckSources, false},
-		"a bootstrap Secret":     {recovery.Faultf("SecretNotFound", "gone"), verdict.CheckBootstrapSecrets, verdict.CheckBootstrapSecrets, false},
-		"another Secret":         {recovery.Faultf("SecretNotFound", "gone"), verdict.CheckRendering, verdict.CheckSecrets, false},
+		"a bootstrap Secret":     {recovery.Faultf("SecretUnusable", "gone"), verdict.CheckBootstrapSecrets, verdict.CheckBootstrapSecrets, false},
+		"another Secret":         {recovery.Faultf("SecretUnusable", "gone"), verdict.CheckRendering, verdict.CheckSecrets, false},
 		"a right is missing":     {&capi.RefusedError{Reason: v1beta1.ReasonMissingRights}, verdict.CheckClusterAPI, verdict.CheckRights, false},
 		"a defect":               {recovery.Faultf("InternalError", "index out of range"), verdict.CheckLint, verdict.CheckItself, true},
-		"a fault of any other":   {recovery.Faultf("NothingToApply", "empty"), verdict.CheckRendering, verdict.CheckRendering, false},
+		"a fault of any other":   {recovery.Faultf("StateInvalid", "empty"), verdict.CheckRendering, verdict.CheckRendering, false},
 	} {
 		if check, unsure := classify(test.err, own, test.step); check != test.check || unsure != test.unsure {
 			t.Errorf("%s: %s, unsure %t; want %s, %t", name, check, unsure, test.check, test.unsure)

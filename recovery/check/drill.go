@@ -25,7 +25,7 @@ func (c *Checker) nameFree(ctx context.Context, run *v1beta1.RecoveryRun, _ *Fin
 	if !obs.Exists {
 		return c.noMisdirectedDrill(ctx, run)
 	}
-	return recovery.Faultf(v1beta1.ReasonNameTaken,
+	return recovery.Faultf(v1beta1.ReasonRequestRefused,
 		"Cluster %s/%s already has the temporary name of this drill; it was not changed. "+
 			"Delete it if it is unused, or start another drill, which gets another name",
 		run.Namespace, name)

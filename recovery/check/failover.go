@@ -101,7 +101,7 @@ func (c *Checker) standby(ctx context.Context, run *v1beta1.RecoveryRun, old *v1
 	}
 	switch {
 	case !obs.DeletingSince.IsZero():
-		return nil, recovery.Faultf(v1beta1.ReasonStandbyDeleted,
+		return nil, recovery.Faultf(v1beta1.ReasonRequestRefused,
 			"standby Cluster %s is being deleted; start the failover again afterwards", obs.Incarnation)
 	case obs.Paused:
 		return nil, recovery.Faultf(v1beta1.ReasonClusterPaused, "standby Cluster %s is paused; unpause it first", obs.Incarnation)
@@ -136,8 +136,8 @@ func (c *Checker) usable(
 	}
 	switch {
 	case old != nil && old.KubeSystemUID == health.KubeSystemUID:
-		return nil, recovery.Faultf(v1beta1.ReasonSameCluster,
-			"the kubeconfigs of Clusters %s and %s connect to the same cluster (kube-system UID %s)",
+		return nil, recovery.Faultf(v1beta1.ReasonInvalid,
+			"the kubeconfigs of Clusters %s and %s connect to the same cluster (kube-system UID %s); correct their Secrets",
 			old.Name, obs.Name, health.KubeSystemUID)
 	case health.ReadyNodes < recovery.MinReadyNodes(run.Status.Pinned.Plan):
 		return nil, unusable(fmt.Errorf("%d of %d required nodes are Ready", health.ReadyNodes, recovery.MinReadyNodes(run.Status.Pinned.Plan)))

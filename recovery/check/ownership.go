@@ -54,11 +54,11 @@ func (c *Checker) onlyCluster(ctx context.Context, run *v1beta1.RecoveryRun, pla
 		return err
 	}
 	if recovery.AfterAttack(run) {
-		return recovery.Faultf(v1beta1.ReasonClusterRenamed,
+		return recovery.Faultf(v1beta1.ReasonInvalid,
 			"the compromised Cluster %s is not isolated yet, and no run deletes it. To isolate and replace it: refloat rebuild %s",
 			other, plan)
 	}
-	return recovery.Faultf(v1beta1.ReasonClusterRenamed,
+	return recovery.Faultf(v1beta1.ReasonInvalid,
 		"plan %s has Cluster %s, but its spec.cluster.name is %s now. Set it to %s again. "+
 			"To change the name, first tear that Cluster down or hand it over: %s",
 		plan, other, name, other.Name, capi.HandOverCommand(*other, "OTHER-PLAN"))

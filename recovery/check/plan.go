@@ -40,7 +40,7 @@ func (e *evaluation) ordered(ctx context.Context) error {
 		}
 	}
 	if err := graph.Cycle(e.plan.Name); err != nil {
-		return recovery.Faultf(v1beta1.ReasonAfterCycle, "%v", err)
+		return recovery.Faultf(v1beta1.ReasonAfterNotMet, "%v", err)
 	}
 	return nil
 }

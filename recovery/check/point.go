@@ -119,7 +119,7 @@ func (c *Checker) checkLastPoint(ctx context.Context, run *v1beta1.RecoveryRun, 
 // checkRepetition checks a run that takes the place of one whose commit did not come up.
 func (c *Checker) checkRepetition(ctx context.Context, run *v1beta1.RecoveryRun, skipped *v1beta1.SkippedCommit) (*Findings, error) {
 	if !recovery.MayFallBack(run) {
-		return &Findings{}, recovery.Faultf(v1beta1.ReasonPlanChanged,
+		return &Findings{}, recovery.Faultf(v1beta1.ReasonRequestRefused,
 			"the run was to use a recovery point, but plan %s no longer allows that (spec.source.fallback); nothing was deleted",
 			recovery.IncomingSide(run).Plan)
 	}

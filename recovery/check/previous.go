@@ -166,7 +166,7 @@ func staleAddress(ctx context.Context, clusters *capi.Clusters, config *rest.Con
 	if _, err := clusters.Identify(ctx, there); err != nil && !access.Denied(err) {
 		return nil
 	}
-	return recovery.Faultf(v1beta1.ReasonStaleKubeconfig,
+	return recovery.Faultf(v1beta1.ReasonWrongKubeconfig,
 		"the cluster is not dead: it answers at its endpoint %s, but its kubeconfig names %s; nothing was deleted. "+
 			"Correct the kubeconfig Secret, or delete it so that Cluster API recreates it",
 		endpoint, config.Host)

@@ -17,7 +17,7 @@ import (
 // checkRetry checks that a run can continue with the cluster that a failed one created.
 func (c *Checker) checkRetry(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
 	if recovery.AfterAttack(run) {
-		return recovery.Faultf(v1beta1.ReasonCannotRetry,
+		return recovery.Faultf(v1beta1.ReasonRequestRefused,
 			"plan %s is marked as compromised, so no run continues with an earlier cluster. Start another one: refloat rebuild %[1]s",
 			run.Spec.PlanRef.Name)
 	}
@@ -30,7 +30,7 @@ func (c *Checker) checkRetry(ctx context.Context, run *v1beta1.RecoveryRun, f *F
 		return fault
 	}
 	if used := failed.Status.Pinned.Point; used != nil { // a retry would apply the commit that the point replaced
-		return recovery.Faultf(v1beta1.ReasonCannotRetry,
+		return recovery.Faultf(v1beta1.ReasonRequestRefused,
 			"run %s cannot be retried, because it used a recovery point. Start another one: refloat rebuild %s --point %s",
 			failed.Name, run.Spec.PlanRef.Name, used.Name)
 	}
@@ -50,7 +50,7 @@ func (c *Checker) checkRetry(ctx context.Context, run *v1beta1.RecoveryRun, f *F
 		}
 	}
 	if f.Manifests.Rendered.ClusterDigest != failed.Status.Pinned.ClusterDigest {
-		return recovery.Faultf(v1beta1.ReasonCannotRetry,
+		return recovery.Faultf(v1beta1.ReasonRequestRefused,
 			"run %s cannot be retried: the Cluster API manifests in %s changed since it created Cluster %s; start a rebuild instead",
 			failed.Name, run.Status.Pinned.Plan.Cluster.Path, f.Target.Name)
 	}
@@ -79,7 +79,7 @@ func (c *Checker) notYetUp(ctx context.Context, run *v1beta1.RecoveryRun, target
 	if err != nil || len(up) == 0 {
 		return err
 	}
-	return recovery.Faultf(v1beta1.ReasonCannotRetry,
+	return recovery.Faultf(v1beta1.ReasonRequestRefused,
 		"run %s cannot be retried: run %s has since recovered Cluster %s. To check the cluster: refloat verify %s",
 		run.Spec.RetryOf, up[0].Name, target.Name, run.Spec.PlanRef.Name)
 }
@@ -93,7 +93,7 @@ func (c *Checker) stillThere(ctx context.Context, run *v1beta1.RecoveryRun, targ
 	inc := access.Incarnation(run, target)
 	switch {
 	case !obs.Exists || !obs.DeletingSince.IsZero():
-		return recovery.Faultf(v1beta1.ReasonCannotRetry,
+		return recovery.Faultf(v1beta1.ReasonRequestRefused,
 			"run %s cannot be retried: its Cluster %s was deleted or is being deleted; start a rebuild instead",
 			run.Spec.RetryOf, inc)
 	case obs.UID != target.UID:

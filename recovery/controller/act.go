@@ -127,7 +127,7 @@ func (r *Reconciler) fail(ctx context.Context, o recovery.Observation, d recover
 func (r *Reconciler) markLate(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
 	err := r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { recovery.RecordLate(run, d.Message, now) })
 	if err == nil {
-		r.event(o.Run, v1beta1.ReasonCleanupLate, "%s", d.Message)
+		r.event(o.Run, v1beta1.ReasonWarning, "%s", d.Message)
 	}
 	return err
 }

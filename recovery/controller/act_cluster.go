@@ -286,7 +286,7 @@ func (r *Reconciler) markApplied(ctx context.Context, o recovery.Observation) er
 		return err
 	}
 	return clusters.MarkApplied(ctx, access.Incarnation(o.Run, o.Run.Status.Target), metav1.Condition{
-		Type: v1beta1.ConditionGitStateApplied, Status: metav1.ConditionTrue, Reason: v1beta1.ReasonVerified,
+		Type: v1beta1.ConditionGitStateApplied, Status: metav1.ConditionTrue, Reason: v1beta1.ReasonSucceeded,
 		Message: fmt.Sprintf("run %s applied and verified commit %s", o.Run.Name, o.Run.Status.Pinned.Commit),
 	})
 }

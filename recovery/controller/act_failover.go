@@ -20,7 +20,7 @@ func (r *Reconciler) askUnfenced(ctx context.Context, o recovery.Observation, d 
 	if err != nil {
 		return err
 	}
-	r.event(o.Run, v1beta1.ReasonCouldNotFence, "%s", d.Message)
+	r.event(o.Run, v1beta1.ReasonUnfenced, "%s", d.Message)
 	r.work.Forget(work.KeyOf(o.Run, recovery.JobHook)) // it is tried again while the user decides
 	return nil
 }

@@ -38,10 +38,10 @@ func (r *Reconciler) suspendOwners(ctx context.Context, o recovery.Observation) 
 		}
 		timer := work.Key{Run: o.Run.UID, What: "suspend owner", Of: ref.String()}
 		if busy && r.Clock.Since(r.work.Since(timer)) < busyOwnerTimeout {
-			return &capi.NotReadyError{Reason: v1beta1.ReasonOwnerBusy, Message: ref.String() + " is suspended, but may still be applying objects"}
+			return &capi.NotReadyError{Reason: v1beta1.ReasonGitOpsOwner, Message: ref.String() + " is suspended, but may still be applying objects"}
 		}
 		all[i].Suspended = true
-		r.event(o.Run, v1beta1.ReasonOwnerSuspended, "%s is suspended, so that it leaves Cluster %s alone", ref, inc.Name)
+		r.event(o.Run, v1beta1.ReasonGitOpsOwner, "%s is suspended, so that it leaves Cluster %s alone", ref, inc.Name)
 	}
 	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) { run.Status.GitOpsOwners = all })
 }

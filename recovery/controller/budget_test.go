@@ -120,7 +120,7 @@ func TestBudget(t *testing.T) {
 			}
 			w.requestRun("run", test.operation)
 			if test.reason == "BudgetExceeded" && !strings.Contains(test.says, "0s") {
-				run := w.until("run", "its wait", waitsFor(v1beta1.ReasonNoSlot))
+				run := w.until("run", "its wait", waitsFor(v1beta1.ReasonBudgetExceeded))
 				s, until := run.Status.Waiting, recovery.Current(run).StartedAt.Add(time.Hour)
 				if !strings.HasPrefix(s.For, "a slot of TeardownBudget nightly: ") || s.Until == nil || !s.Until.Time.Equal(until) {
 					t.Errorf("waiting %+v", s)
@@ -158,7 +158,7 @@ func TestTurnByTurn(t *testing.T) {
 		t.Fatalf("%+v", f)
 	}
 	w.requestRun("second", v1beta1.OperationTeardown)
-	run := w.until("second", "its wait", waitsFor(v1beta1.ReasonNoSlot))
+	run := w.until("second", "its wait", waitsFor(v1beta1.ReasonBudgetExceeded))
 	free := w.run("first").Status.Previous.DeleteRequestedAt.Add(time.Hour)
 	if want := "1 clusters were deleted in the last hour or are about to be (limit 1); the next slot is free at " + free.UTC().Format(time.RFC3339); !strings.Contains(run.Status.Waiting.For, want) {
 		t.Errorf("it waits for %q, want %q", run.Status.Waiting.For, want)
@@ -199,7 +199,7 @@ func TestTwoRunsWantTheLastSlot(t *testing.T) {
 		return nil
 	}
 	w.requestRun("run", v1beta1.OperationTeardown)
-	run := w.until("run", "its wait", waitsFor(v1beta1.ReasonNoSlot))
+	run := w.until("run", "its wait", waitsFor(v1beta1.ReasonBudgetExceeded))
 	if !raced || !strings.Contains(run.Status.Waiting.For, "down or about to be: other") || len(w.deletes) != 0 {
 		t.Errorf("raced %t, waits for %q", raced, run.Status.Waiting.For)
 	}
@@ -238,7 +238,7 @@ func TestBudgetOfAPlanThatIsGone(t *testing.T) {
 	run := w.until("run", "the approval", inPhase(v1beta1.PhaseApproval))
 	w.must(w.store.Store.Delete(t.Context(), &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "plan"}}))
 	w.approve("grace", run, nil)
-	if f := w.finish("run").Status.Failure; f == nil || f.Reason != "BudgetUnknown" || len(w.deletes) != 0 {
+	if f := w.finish("run").Status.Failure; f == nil || f.Reason != "BudgetInvalid" || len(w.deletes) != 0 {
 		t.Errorf("%+v, deleted %v", f, w.deletes)
 	}
 }
@@ -257,7 +257,7 @@ func TestKillUnderABudget(t *testing.T) {
 	}
 	// The sibling comes up once the run waits for it.
 	drive := func(w *world) *v1beta1.RecoveryRun {
-		w.until("run", "its wait", waitsFor(v1beta1.ReasonNoSlot))
+		w.until("run", "its wait", waitsFor(v1beta1.ReasonBudgetExceeded))
 		w.verified("other")
 		return w.finish("run")
 	}
@@ -327,7 +327,7 @@ func TestNoTurnAfterAWeekend(t *testing.T) {
 	w.requestFor("other", "first", v1beta1.OperationTeardown)
 	w.finish("first")
 	w.requestRun("second", v1beta1.OperationTeardown)
-	w.until("second", "its wait", waitsFor(v1beta1.ReasonNoSlot))
+	w.until("second", "its wait", waitsFor(v1beta1.ReasonBudgetExceeded))
 
 	w.clock.Step(62 * time.Hour)
 	w.replace()

@@ -82,7 +82,7 @@ func TestRebuildAfterAnAttack(t *testing.T) {
 	var schedule v1beta1.RecoveryRunSpec
 	w.scheduled(&schedule)
 	scheduled := func(s *v1beta1.RecoveryRunSpec) { s.Schedule = schedule.Schedule }
-	w.failsWith(w.start("evening", v1beta1.OperationTeardown, scheduled), v1beta1.ReasonClusterRenamed)
+	w.failsWith(w.start("evening", v1beta1.OperationTeardown, scheduled), v1beta1.ReasonInvalid, "is not isolated yet")
 	w.failsWith(w.start("newest", v1beta1.OperationRebuild, func(s *v1beta1.RecoveryRunSpec) { s.Point = &v1beta1.PointSelector{Commit: bad} }), v1beta1.ReasonPointUnusable)
 	if _, err := ReleasePlan(t.Context(), w.store.Store, w.r.Engine, w.planNow(), nil); err == nil || !strings.Contains(err.Error(), "stored during the attack") {
 		t.Errorf("a release before the rebuild: %v", err)

@@ -90,7 +90,7 @@ func TestCheckedAgainAfterApproval(t *testing.T) {
 		change       func(*world)
 		reason, says string
 	}{
-		"a bootstrap Secret is gone": {func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.secret("age"))) }, "SecretNotFound", "age"},
+		"a bootstrap Secret is gone": {func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.secret("age"))) }, "SecretUnusable", "age"},
 		"the plan forbids it": {func(w *world) {
 			plan := w.planned()
 			plan.Spec.Teardown.Policy = v1beta1.TeardownForbidden

@@ -159,11 +159,11 @@ func TestApprovalThatIsWithdrawn(t *testing.T) {
 				at := metav1.NewTime(w.clock.Now().Add(20 * time.Minute))
 				a.Spec.ExpiresAt, approval = &at, a
 			})
-			w.until("run", "a slot", waitsFor(v1beta1.ReasonNoSlot))
+			w.until("run", "a slot", waitsFor(v1beta1.ReasonBudgetExceeded))
 			test.change(w, approval)
 			w.must(w.store.Store.Delete(t.Context(), w.budgeted()))
 			f := w.finish("run").Status.Failure
-			if test.says == "" && f != nil || test.says != "" && (f == nil || f.Reason != "ApprovalWithdrawn" || !strings.Contains(f.Message, test.says) || len(w.deletes) > 0) {
+			if test.says == "" && f != nil || test.says != "" && (f == nil || f.Reason != "ApprovalRequired" || !strings.Contains(f.Message, test.says) || len(w.deletes) > 0) {
 				t.Errorf("failure %+v, %d deletes", f, len(w.deletes))
 			}
 		})

@@ -162,7 +162,7 @@ func TestSurveyMissesOneAnswer(t *testing.T) {
 	w.budget(perHour(0))
 	w.drains.surveyErr = errors.New("connection refused")
 	w.requestRun("run", v1beta1.OperationTeardown)
-	w.until("run", "a slot", waitsFor(v1beta1.ReasonNoSlot))
+	w.until("run", "a slot", waitsFor(v1beta1.ReasonBudgetExceeded))
 	w.clock.Step(10 * time.Minute)
 	w.must(w.store.Store.Delete(t.Context(), w.budgeted()))
 	w.until("run", "another try", func(run *v1beta1.RecoveryRun) bool {

@@ -54,7 +54,7 @@ func TestDrillEndedInAnyPhaseCleansUp(t *testing.T) {
 		}, v1beta1.DrillInterrupted, "Cancelled"},
 		"interrupted":   {func(w *world) { w.requestRun("urgent", v1beta1.OperationRebuild) }, v1beta1.DrillInterrupted, "Interrupted"},
 		"by a failover": {func(w *world) { w.requestRun("urgent", "Failover") }, v1beta1.DrillInterrupted, "Interrupted"},
-		"deleted":       {func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.run("run"))) }, v1beta1.DrillInterrupted, "RunDeleted"},
+		"deleted":       {func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.run("run"))) }, v1beta1.DrillInterrupted, "Cancelled"},
 	}
 	for name, way := range ways {
 		for _, phase := range drillPhases {
@@ -180,7 +180,7 @@ func TestDrillWhoseNameIsTaken(t *testing.T) {
 				w.edit(taken, func(c *clusterv1.Cluster) { c.Annotations = nil })
 			}
 			run := w.finish("run")
-			if f := run.Status.Failure; f == nil || f.Reason != "NameTaken" || f.Phase != v1beta1.PhasePreflight || !strings.Contains(f.Message, "start another drill") {
+			if f := run.Status.Failure; f == nil || f.Reason != "RequestRefused" || f.Phase != v1beta1.PhasePreflight || !strings.Contains(f.Message, "start another drill") {
 				t.Errorf("failure %+v", f)
 			}
 			if w.uid(taken) != inc.UID || len(w.deletes) > 0 {

@@ -154,7 +154,7 @@ func TestFailoverAndBack(t *testing.T) {
 	}
 
 	w.requestRun("again", v1beta1.OperationFailover)
-	w.failsWith("again", "AlreadyActive")
+	w.failsWith("again", "ActiveConflict", "is already active")
 	w.requestRun("back-door", v1beta1.OperationRebuild)
 	w.failsWith("back-door", "NotActive", "refloat failover back plan", "epoch 1")
 
@@ -167,7 +167,7 @@ func TestFailoverAndBack(t *testing.T) {
 	w.requestRun("rebuild", v1beta1.OperationRebuild)
 	w.succeeds("rebuild")
 	w.requestRun("nothing", v1beta1.OperationFailback)
-	w.failsWith("nothing", "AlreadyActive")
+	w.failsWith("nothing", "ActiveConflict", "is already active")
 }
 
 // TestFailoverToItself refuses two plans with the same cluster, and plans that do not exist.
@@ -183,7 +183,7 @@ func TestFailoverToItself(t *testing.T) {
 	other.Spec.Cluster.Name = "dev"
 	w.must(w.store.Store.Update(t.Context(), other))
 	w.requestRun("same", v1beta1.OperationFailover)
-	w.failsWith("same", "SameCluster", "are for the same cluster")
+	w.failsWith("same", "Invalid", "are for the same cluster")
 	if w.uid("dev") != inc.UID || len(w.deletes) > 0 {
 		t.Error("the cluster was touched")
 	}
@@ -310,9 +310,9 @@ func TestFailoverContinues(t *testing.T) {
 	w.plan(switches)
 	w.other()
 	old := w.existing(earlier)
-	w.engine.applyErr = recovery.Faultf("WavesFailed", "Deployment a did not become ready")
+	w.engine.applyErr = recovery.Faultf("NotApplied", "Deployment a did not become ready")
 	w.requestRun("over", v1beta1.OperationFailover)
-	w.failsWith("over", "WavesFailed")
+	w.failsWith("over", "NotApplied")
 	spare := w.uid("spare")
 	w.engine.applyErr = nil
 	w.engine.wrote = map[string]int{}

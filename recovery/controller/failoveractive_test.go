@@ -73,7 +73,7 @@ func TestActiveForAnother(t *testing.T) {
 				PlanRef: v1beta1.PlanReference{Name: from}, Operation: v1beta1.OperationFailover,
 				Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: to}, Mode: v1beta1.FailoverUngraceful},
 			}}))
-			w.turnedDown(from, "ActiveForAnother")
+			w.turnedDown(from, "ActiveConflict", "a failover here could stop it")
 		}
 	}
 }
@@ -89,7 +89,7 @@ func TestActiveRecordChangedByAnotherRun(t *testing.T) {
 	w.until("over", "the question", inPhase(v1beta1.PhaseApproval))
 	w.setActive("plan", "dev", 7)
 	w.approve("grace", w.run("over"), nil)
-	w.failsWith("over", "ActiveChanged")
+	w.failsWith("over", "ActiveUnknown", "changed during the preflight")
 	if w.uid("dev") != old.UID || w.active().Epoch != 7 {
 		t.Error("something was touched")
 	}
@@ -117,7 +117,7 @@ func TestTeardownOfActiveCluster(t *testing.T) {
 		w.must(w.store.Store.Create(t.Context(), run))
 	}
 	down("down", "other", "spare", nil)
-	w.failsWith("down", "Active", "cluster spare", "Fail back")
+	w.failsWith("down", "ActiveConflict", "cluster spare", "Fail back")
 	if w.uid("spare") != spare {
 		t.Fatal("it was touched")
 	}
@@ -126,7 +126,7 @@ func TestTeardownOfActiveCluster(t *testing.T) {
 	w.must(w.store.Store.Create(t.Context(), again))
 	w.succeeds("again") // a user fixed it, and it is active as before
 	down("down-again", "other", "spare", nil)
-	w.failsWith("down-again", "Active", "cluster spare", "Fail back")
+	w.failsWith("down-again", "ActiveConflict", "cluster spare", "Fail back")
 	w.requestRun("back", v1beta1.OperationFailback)
 	w.succeeds("back")
 	down("primary", "plan", "dev", nil)

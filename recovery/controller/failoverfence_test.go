@@ -36,7 +36,7 @@ func TestCouldNotFence(t *testing.T) {
 	}
 	run := w.until("over", "the question", couldNot)
 	c := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionFenced)
-	if c == nil || c.Status != metav1.ConditionFalse || c.Reason != "CouldNotFence" || !strings.Contains(c.Message, "403 Forbidden") {
+	if c == nil || c.Status != metav1.ConditionFalse || c.Reason != "Unfenced" || !strings.Contains(c.Message, "403 Forbidden") {
 		t.Errorf("condition %+v", c)
 	}
 	for range 20 {

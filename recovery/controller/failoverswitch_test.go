@@ -29,7 +29,7 @@ func TestSwitchFails(t *testing.T) {
 				return "200 OK", nil
 			}
 			w.requestRun("over", v1beta1.OperationFailover)
-			w.failsWith("over", "SwitchFailed", "hook switch-pager", "500")
+			w.failsWith("over", "HookFailed", "hook switch-pager", "500")
 			if s := w.active(); s.Plan != "plan" || s.Pending.Plan != "other" || s.Epoch != 1 {
 				t.Fatalf("%+v serves", s)
 			}
@@ -104,7 +104,7 @@ func TestSwitchDirectoryRefused(t *testing.T) {
 			old := w.existing(earlier)
 			w.engine.record = test.record
 			w.requestRun("over", v1beta1.OperationFailover)
-			run := w.failsWith("over", "SwitchInvalid", "record.yaml", test.says)
+			run := w.failsWith("over", "HookFailed", "record.yaml", test.says)
 			if run.Status.Failure.Phase != v1beta1.PhasePreflight || w.uid("dev") != old.UID || w.active() != nil || len(w.posts) > 0 || w.applies > 0 {
 				t.Errorf("something was touched in %s", run.Status.Failure.Phase)
 			}

@@ -79,7 +79,7 @@ func TestLostChartOutputIsNotGeneratedAgain(t *testing.T) {
 			w.replace()
 			w.store.HoldProvisioning("dev", "")
 			f := w.finish("run").Status.Failure
-			if f == nil || f.Reason != "FrozenStateLost" || strings.Contains(f.Message, "canary") {
+			if f == nil || f.Reason != "RenderChanged" || strings.Contains(f.Message, "canary") {
 				t.Errorf("failure %+v", f)
 			}
 		})

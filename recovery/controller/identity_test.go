@@ -79,7 +79,7 @@ func TestDrillMustNotHoldTheLiveAddress(t *testing.T) {
 	}
 	w.requestRun("run", v1beta1.OperationDrill)
 	run := w.finish("run")
-	if f := run.Status.Failure; f == nil || f.Reason != "BadClusterManifests" || f.Phase != v1beta1.PhasePreflight {
+	if f := run.Status.Failure; f == nil || f.Reason != "ClusterManifestsInvalid" || f.Phase != v1beta1.PhasePreflight {
 		t.Errorf("failure %+v", f)
 	}
 }

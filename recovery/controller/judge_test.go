@@ -98,7 +98,7 @@ func TestFailedDrillKeepsTheCluster(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.engine.applyErr = recovery.Faultf("WavesFailed", "Deployment web never became ready")
+	w.engine.applyErr = recovery.Faultf("NotApplied", "Deployment web never became ready")
 	w.requestRun("drill", v1beta1.OperationDrill)
 	w.finish("drill")
 	w.engine.applyErr, w.engine.commit = nil, strings.Repeat("b", 40)
@@ -120,7 +120,7 @@ func TestFailingDrillKeepsTheCluster(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	w.existing(earlier)
-	w.engine.applyErr = recovery.Faultf("WavesFailed", "Deployment web never became ready")
+	w.engine.applyErr = recovery.Faultf("NotApplied", "Deployment web never became ready")
 	w.requestRun("drill", v1beta1.OperationDrill)
 	drill := w.until("drill", "the cleanup", inPhase(v1beta1.PhaseCleanup))
 	w.store.HoldDeletion(drill.Status.Target.Name, true)
@@ -171,7 +171,7 @@ func TestTeardownNeedsTheSigningKey(t *testing.T) {
 	})
 	w.existing(earlier)
 	w.requestRun("run", v1beta1.OperationTeardown)
-	if f := w.finish("run").Status.Failure; f == nil || f.Reason != "SecretNotFound" || len(w.deletes) > 0 {
+	if f := w.finish("run").Status.Failure; f == nil || f.Reason != "SecretUnusable" || len(w.deletes) > 0 {
 		t.Errorf("failure %+v", f)
 	}
 }

@@ -144,7 +144,7 @@ func TestIdentityThatCannotBeKept(t *testing.T) {
 			s.Data["more"] = make([]byte, 200<<10)
 			w.must(w.store.Store.Update(w.t.Context(), s))
 		}, "CAKeysUnknown", "more than 128 KiB"},
-		"the repository brings its own": {func(w *world, inc capi.Incarnation) { w.identity(inc, "ca", "sa"); w.engine.sources = own }, "BadClusterManifests", "capi/ca.yaml:1"},
+		"the repository brings its own": {func(w *world, inc capi.Incarnation) { w.identity(inc, "ca", "sa"); w.engine.sources = own }, "ClusterManifestsInvalid", "capi/ca.yaml:1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)

@@ -86,7 +86,7 @@ func TestLongApproval(t *testing.T) {
 func TestOneMissedAnswerAfterAnApproval(t *testing.T) {
 	w := decided(t, v1beta1.OperationTeardown, 20*time.Hour, nil, nil)
 	w.budget(perHour(0), func(s *v1beta1.TeardownBudgetSpec) { s.PlanSelector.MatchLabels = nil })
-	w.until("run", "its turn", waitsFor(v1beta1.ReasonNoSlot))
+	w.until("run", "its turn", waitsFor(v1beta1.ReasonBudgetExceeded))
 	w.engine.lossErr = errors.New("connection refused")
 	w.clock.Step(10 * time.Minute)
 	w.must(w.store.Store.Delete(t.Context(), w.budgeted()))

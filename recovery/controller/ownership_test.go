@@ -95,7 +95,7 @@ func TestReferenceToAnotherCluster(t *testing.T) {
 		w.must(unstructured.SetNestedField(sources[0].Object.Object, "prod", "spec", "controlPlaneRef", "name"))
 		return sources
 	}
-	w.refusedBoth("plan", v1beta1.OperationRebuild, "BadClusterManifests", "FakeControlPlane prod, which is not in the cluster path")
+	w.refusedBoth("plan", v1beta1.OperationRebuild, "ClusterManifestsInvalid", "FakeControlPlane prod, which is not in the cluster path")
 
 	w.engine.sources = nil
 	w.edit("dev", func(c *clusterv1.Cluster) { c.Spec.ControlPlaneRef.Name = "prod" })
@@ -121,7 +121,7 @@ func TestBrokenReferences(t *testing.T) {
 			edit(sources[0].Object.Object["spec"].(map[string]any))
 			return sources
 		}
-		w.refusedBoth("plan", v1beta1.OperationRebuild, "BadClusterManifests", says)
+		w.refusedBoth("plan", v1beta1.OperationRebuild, "ClusterManifestsInvalid", says)
 	}
 }
 
@@ -248,10 +248,10 @@ func TestPlanHasOneCluster(t *testing.T) {
 	plan := w.planNow()
 	plan.Spec.Cluster.Name = "typo"
 	w.must(w.store.Store.Update(t.Context(), plan))
-	w.refusedBoth("plan", v1beta1.OperationRebuild, "ClusterRenamed", "Set it to dev again")
-	w.refusedBoth("plan", v1beta1.OperationTeardown, "ClusterRenamed", "Set it to dev again")
+	w.refusedBoth("plan", v1beta1.OperationRebuild, "Invalid", "Set it to dev again")
+	w.refusedBoth("plan", v1beta1.OperationTeardown, "Invalid", "Set it to dev again")
 	w.requestRun("over", v1beta1.OperationFailover)
-	w.turnedDown("over", "ClusterRenamed")
+	w.turnedDown("over", "Invalid", "its spec.cluster.name is")
 }
 
 func TestQuotaHasRoomForTheNextCluster(t *testing.T) {
@@ -287,7 +287,7 @@ func TestStaleAddress(t *testing.T) {
 	w.must(err)
 	w.must(w.store.Store.Update(t.Context(), held))
 	w.ungraceful("run")
-	if refusal, v := w.turnedDown("run", "StaleKubeconfig").Status.Failure, w.checked("plan"); refusal != nil && !reported(v, refusal.Message) {
+	if refusal, v := w.turnedDown("run", "WrongKubeconfig").Status.Failure, w.checked("plan"); refusal != nil && !reported(v, refusal.Message) {
 		t.Errorf("refloat check found only %v", v.Blockers)
 	}
 }
@@ -305,9 +305,9 @@ func TestRotate(t *testing.T) {
 	w.plan(nil)
 	old := w.existing(earlier)
 	w.engine.sources = key(map[string]any{capi.AnnotationShared: "true"})
-	w.refusedBoth("plan", v1beta1.OperationRebuild, "BadClusterManifests", "also after this commit is reverted")
+	w.refusedBoth("plan", v1beta1.OperationRebuild, "ClusterManifestsInvalid", "also after this commit is reverted")
 	w.engine.sources = key(map[string]any{})
-	w.refusedBoth("plan", v1beta1.OperationRebuild, "BadClusterManifests", "spec.cluster.ca is Rotate")
+	w.refusedBoth("plan", v1beta1.OperationRebuild, "ClusterManifestsInvalid", "spec.cluster.ca is Rotate")
 	w.engine.sources = nil
 
 	config, err := clientcmd.RESTConfigFromKubeConfig(w.secret("dev-kubeconfig").Data["value"])

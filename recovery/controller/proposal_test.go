@@ -29,7 +29,7 @@ func TestProposalAsksTheCluster(t *testing.T) {
 		"it answers, but denies":    {world: func(w *world) { w.store.Workload(w.uid("dev")).Deny() }, says: "rejects the credentials"},
 		"the outage is over":        {world: dead, policy: func(p *v1beta1.FailoverPolicy) { at := metav1.NowMicro(); p.Status.Outage.OverAt = &at }, says: "the outage ended at"},
 		"the breaker opened":        {world: dead, policy: armed("BreakerOpen"), says: "because of BreakerOpen"},
-		"the policy cools down":     {world: dead, policy: armed("CoolingDown")},
+		"the policy cools down":     {world: dead, policy: armed("RateLimited")},
 		"a policy of the same name": {world: dead, policy: func(p *v1beta1.FailoverPolicy) { p.UID = "another" }, says: "no longer exists"},
 	} {
 		t.Run(name, func(t *testing.T) {

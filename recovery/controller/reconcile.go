@@ -203,7 +203,7 @@ func (r *Reconciler) wait(ctx context.Context, o recovery.Observation, d recover
 // nextLook returns the longest time that a run may wait without an event; 0 for no limit.
 func (r *Reconciler) nextLook(o recovery.Observation, d recovery.Decision) time.Duration {
 	run, again := o.Run, d.Again
-	if role := r.observer.Role; role.IsShard() || role.Coordinates() && d.Reason == v1beta1.ReasonLocked {
+	if role := r.observer.Role; role.IsShard() || role.Coordinates() && d.Reason == v1beta1.ReasonRunInProgress {
 		again = sooner(again, lookAcrossShards)
 	}
 	if elsewhere := failover.AgainElsewhere(run); elsewhere > 0 {
@@ -268,8 +268,7 @@ func (r *Reconciler) announce(before, after *v1beta1.RecoveryRun) {
 func (r *Reconciler) event(run *v1beta1.RecoveryRun, reason, format string, args ...any) {
 	kind := corev1.EventTypeNormal
 	switch reason {
-	case v1beta1.ReasonFailed, v1beta1.ReasonCouldNotFence, v1beta1.ReasonWarning,
-		v1beta1.ReasonCleanupLate, v1beta1.ReasonDeletionBlocked:
+	case v1beta1.ReasonFailed, v1beta1.ReasonUnfenced, v1beta1.ReasonWarning, v1beta1.ReasonDeletionBlocked:
 		kind = corev1.EventTypeWarning
 	}
 	note := fmt.Sprintf(format, args...)

@@ -61,7 +61,7 @@ func TestRecordLosesAFailover(t *testing.T) {
 			damage(w)
 
 			w.requestFor("other", "down", v1beta1.OperationTeardown)
-			w.failsWith("down", "Active")
+			w.failsWith("down", "ActiveConflict", "is active for another plan")
 			var message string
 			for _, operation := range []v1beta1.Operation{v1beta1.OperationRebuild, v1beta1.OperationFailover, v1beta1.OperationFailback} {
 				w.requestRun(string(operation), operation)
@@ -91,7 +91,7 @@ func TestRecordIsDeletedDuringTheSwitch(t *testing.T) {
 		return "200 OK", w.store.Store.Delete(t.Context(), recordOf("dev"))
 	}
 	w.requestRun("over", v1beta1.OperationFailover)
-	w.failsWith("over", "ActiveChanged", "start the failover again")
+	w.failsWith("over", "ActiveUnknown", "start the failover again")
 	w.hook = nil
 	w.requestRun("again", v1beta1.OperationFailover)
 	w.succeeds("again")

@@ -55,7 +55,7 @@ func TestRunEndsWithoutTheStore(t *testing.T) {
 	w.breakStore()
 	run := w.succeeds(w.start("run", v1beta1.OperationDrill, nil))
 	stored := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionReportStored)
-	if stored == nil || stored.Reason != v1beta1.ReasonNotStored || !strings.Contains(stored.Message, w.dir) || w.report(run).FinishedAt == nil {
+	if stored == nil || stored.Reason != v1beta1.ReasonFailed || !strings.Contains(stored.Message, w.dir) || w.report(run).FinishedAt == nil {
 		t.Errorf("conditions: %+v", run.Status.Conditions)
 	}
 }

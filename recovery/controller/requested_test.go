@@ -52,10 +52,10 @@ func TestRequestThatIsOutOfDate(t *testing.T) {
 		reason, says string
 	}{
 		"nothing":                  {func(*world, *v1beta1.RecoverySchedule) {}, "", ""},
-		"deleted":                  {func(w *world, s *v1beta1.RecoverySchedule) { w.must(w.store.Store.Delete(w.t.Context(), s)) }, "Withdrawn", "schedule nightly, which requested the run, was deleted"},
-		"suspended":                {edit(func(_ *world, s *v1beta1.RecoverySchedule) { s.Spec.Suspend = true }), "Withdrawn", "is suspended"},
-		"edited":                   {edit(func(_ *world, s *v1beta1.RecoverySchedule) { s.Spec.Teardown.Cron = "0 22 * * *" }), "Withdrawn", "another timetable"},
-		"for others":               {edit(func(_ *world, s *v1beta1.RecoverySchedule) { s.Spec.PlanRef.Name = "test" }), "Withdrawn", "no longer selects plan plan"},
+		"deleted":                  {func(w *world, s *v1beta1.RecoverySchedule) { w.must(w.store.Store.Delete(w.t.Context(), s)) }, "Interrupted", "schedule nightly, which requested the run, was deleted"},
+		"suspended":                {edit(func(_ *world, s *v1beta1.RecoverySchedule) { s.Spec.Suspend = true }), "Interrupted", "is suspended"},
+		"edited":                   {edit(func(_ *world, s *v1beta1.RecoverySchedule) { s.Spec.Teardown.Cron = "0 22 * * *" }), "Interrupted", "another timetable"},
+		"for others":               {edit(func(_ *world, s *v1beta1.RecoverySchedule) { s.Spec.PlanRef.Name = "test" }), "Interrupted", "no longer selects plan plan"},
 		"a hold that has begun":    {holdFrom(0), "Held", "audit"},
 		"a hold that begins later": {holdFrom(24 * time.Hour), "", ""},
 		"its time":                 {func(w *world, _ *v1beta1.RecoverySchedule) { w.clock.Step(3 * time.Hour) }, "NotStarted", "could not start by"},

@@ -12,13 +12,10 @@ import (
 )
 
 // turnedDown drives a run to its end and checks that it failed before it touched anything.
-func (w *world) turnedDown(name, reason string) *v1beta1.RecoveryRun {
+func (w *world) turnedDown(name, reason string, says ...string) *v1beta1.RecoveryRun {
 	w.t.Helper()
 	before := len(w.deletes)
-	run := w.finish(name)
-	if f := run.Status.Failure; f == nil || f.Reason != reason {
-		w.t.Errorf("run %s: %+v, want %s", name, f, reason)
-	}
+	run := w.failsWith(name, reason, says...)
 	if len(w.deletes) != before {
 		w.t.Errorf("run %s deleted a cluster", name)
 	}

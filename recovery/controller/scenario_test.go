@@ -230,7 +230,7 @@ func TestTargetDisturbed(t *testing.T) {
 		"gone": {func(w *world) {
 			w.must(w.store.Store.Delete(w.t.Context(), w.cluster("dev")))
 			w.must(w.store.Settle(w.t.Context()))
-		}, "ClusterVanished"},
+		}, "ClusterDeleted"},
 		"another behind the kubeconfig": {func(w *world) { w.store.Workload(w.uid("dev")).SetIdentity("imposter") }, "IdentityChanged"},
 		"management behind the kubeconfig": {func(w *world) {
 			w.store.Workload(w.uid("dev")).SetIdentity(fake.SystemUID)

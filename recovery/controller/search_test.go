@@ -494,7 +494,7 @@ func (t *team) judgeActive(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan,
 }
 
 // refusalsOfRequests depend on who requests what and when, so refloat check cannot know them.
-var refusalsOfRequests = []string{"Cancelled", "DuplicateRun", "Held", "TeardownForbidden", "LivesAgain", "LossUnknown", "ClusterExists", "Withdrawn"}
+var refusalsOfRequests = []string{"Cancelled", "DuplicateRun", "Held", "TeardownForbidden", "LivesAgain", "LossUnknown", "ClusterExists", "Interrupted"}
 
 // aboutTheRequest also counts the time limit of a graceful run for a dead cluster. It can pass before
 // LossUnknown does, because a new controller starts to wait for the cluster again.

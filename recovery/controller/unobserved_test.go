@@ -171,11 +171,11 @@ func TestDrillWhoseManagementClusterDied(t *testing.T) {
 // TestEndedWithoutManagementCluster ends runs whose management cluster does not answer. Nothing is
 // deleted because of that, and the lock is free soon.
 func TestEndedWithoutManagementCluster(t *testing.T) {
-	for reason, end := range map[string]func(*world){
-		"Cancelled": func(w *world) {
+	for how, end := range map[string]func(*world){
+		"cancelled": func(w *world) {
 			w.revise("run", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "enough"} })
 		},
-		"RunDeleted": func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.run("run"))) },
+		"deleted": func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.run("run"))) },
 	} {
 		for when, reached := range map[string]func(*v1beta1.RecoveryRun) bool{
 			"approval": inPhase(v1beta1.PhaseApproval),
@@ -186,7 +186,7 @@ func TestEndedWithoutManagementCluster(t *testing.T) {
 			"provision": inPhase(v1beta1.PhaseProvision),
 			"waves":     inPhase(v1beta1.PhaseWaves),
 		} {
-			t.Run(reason+"/"+when, func(t *testing.T) {
+			t.Run(how+"/"+when, func(t *testing.T) {
 				w := newWorld(t)
 				w.abroad()
 				w.plan(func(p *v1beta1.RecoveryPlan) {

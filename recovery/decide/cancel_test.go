@@ -59,7 +59,7 @@ func TestRequestsExpire(t *testing.T) {
 		"too old, lock free":           {in(teardown, "", unstarted, requested(48*time.Hour), lock(recovery.LockFree)), "NotStarted"},
 		"took the lock, then was idle": {in(teardown, "", unstarted, requested(48*time.Hour), lock(recovery.LockMine)), "NotStarted"},
 		"as confirmed":                 {in(teardown, "", unstarted, requested(time.Hour), meant("dev")), ""},
-		"another cluster":              {in(teardown, "", unstarted, requested(time.Hour), meant("dev-eu")), "PlanChanged"},
+		"another cluster":              {in(teardown, "", unstarted, requested(time.Hour), meant("dev-eu")), "RequestRefused"},
 	} {
 		got := ""
 		if d := Next(test.o); d.Failure != nil {

@@ -116,7 +116,7 @@ func TestTakenApprovalNeedsThePolicies(t *testing.T) {
 		t.Errorf("after a late rejection: decided %+v", d)
 	}
 	d := Next(in(rebuild, v1beta1.PhaseTeardown, asking, approvedBy("grace"), taken, func(o *recovery.Observation) { o.Unproven = "a policy is missing" }))
-	if d.Action != recovery.Fail || d.Failure.Reason != "ApprovalWithdrawn" || !strings.Contains(d.Failure.Message, "a policy is missing") {
+	if d.Action != recovery.Fail || d.Failure.Reason != "ApprovalRequired" || !strings.Contains(d.Failure.Message, "a policy is missing") {
 		t.Errorf("decided %+v, %+v", d, d.Failure)
 	}
 }
@@ -130,7 +130,7 @@ func TestOverrideNeedsThePolicies(t *testing.T) {
 		t.Errorf("with the policies: %+v", d)
 	}
 	d := Next(in(teardown, v1beta1.PhaseTeardown, held, overriding, func(o *recovery.Observation) { o.Unproven = "a policy is missing" }))
-	if d.Action != recovery.Fail || d.Failure.Reason != "OverrideUnproven" {
+	if d.Action != recovery.Fail || d.Failure.Reason != "ApprovalRequired" || !strings.Contains(d.Failure.Message, "spec.overrides does not count") {
 		t.Errorf("without: %+v", d)
 	}
 }
@@ -142,7 +142,7 @@ func TestDemandOfTheController(t *testing.T) {
 	o := in(rebuild, v1beta1.PhaseTeardown)
 	o.Run.Status.Pinned.Plan.Teardown = v1beta1.TeardownPolicy{Policy: v1beta1.TeardownAllowed, ServiceAccounts: []string{"fleet/default"}}
 	o.Demand = d
-	if late := Next(o); late.Action != recovery.Fail || late.Failure.Reason != "ApprovalDemanded" {
+	if late := Next(o); late.Action != recovery.Fail || late.Failure.Reason != "ApprovalRequired" || !strings.Contains(late.Failure.Message, "--require-approval") {
 		t.Errorf("a run without approval: %+v", late)
 	}
 	if drilled := Next(in(drilling, v1beta1.PhaseCleanup, func(o *recovery.Observation) { o.Demand = d })); drilled.Action != recovery.RecordDelete {

@@ -122,7 +122,7 @@ func TestRecoveryPointObjective(t *testing.T) {
 		data         *v1beta1.DataRecord
 		reason, says string // empty if there is no condition
 	}{
-		"met":              {point, lost(minutes(5)), v1beta1.ReasonInTime, "lost the writes of 5m, the objective is 5m"},
+		"met":              {point, lost(minutes(5)), v1beta1.ReasonSucceeded, "lost the writes of 5m, the objective is 5m"},
 		"missed":           {point, lost(minutes(6)), v1beta1.ReasonDataTooOld, "lost the writes of 6m, the objective is 5m"},
 		"unknown":          {point, lost(nil), v1beta1.ReasonDataTooOld, "not measured"},
 		"no record":        {point, nil, v1beta1.ReasonDataTooOld, "not measured"},
@@ -138,7 +138,7 @@ func TestRecoveryPointObjective(t *testing.T) {
 		if got == nil {
 			got = &metav1.Condition{}
 		}
-		if got.Reason != test.reason || (got.Status == metav1.ConditionTrue) != (test.reason == v1beta1.ReasonInTime) || !strings.Contains(got.Message, test.says) {
+		if got.Reason != test.reason || (got.Status == metav1.ConditionTrue) != (test.reason == v1beta1.ReasonSucceeded) || !strings.Contains(got.Message, test.says) {
 			t.Errorf("%s: %+v, want %s with %q", name, got, test.reason, test.says)
 		}
 	}

@@ -91,7 +91,7 @@ func inPhase(o recovery.Observation) recovery.Decision {
 		return failover.Rehearse(o)
 	}
 	if o.Run.Status.Failover == nil && (phase == v1beta1.PhaseFence || phase == v1beta1.PhaseSwitch || phase == v1beta1.PhaseCommit) {
-		return recovery.Failedf(o, v1beta1.ReasonFailoverUnknown,
+		return recovery.Failedf(o, v1beta1.ReasonActiveUnknown,
 			"status.failover of the run is missing, probably because its status was edited; start another run")
 	}
 	switch phase {
@@ -102,7 +102,7 @@ func inPhase(o recovery.Observation) recovery.Decision {
 	case v1beta1.PhaseCommit:
 		return steps.OnTarget(o, func() recovery.Decision { return recovery.Decision{Action: recovery.CommitActive} })
 	}
-	return recovery.Failedf(o, v1beta1.ReasonUnknownPhase,
+	return recovery.Failedf(o, v1beta1.ReasonInternalError,
 		"the run's status has phase %q, which this version of Refloat does not know", phase)
 }
 

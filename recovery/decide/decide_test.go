@@ -252,7 +252,7 @@ func TestDecide(t *testing.T) {
 		"bootstrap: not asked":                    {in(rebuild, v1beta1.PhaseBootstrap), recovery.Wait, "API server of dev"},
 		"bootstrap: no answer":                    {in(rebuild, v1beta1.PhaseBootstrap, cluster(func(c *recovery.Cluster) { c.HealthErr = errors.New("connection refused") })), recovery.Wait, "the API server of dev (connection refused)"},
 		"bootstrap: unsafe": {in(rebuild, v1beta1.PhaseBootstrap, cluster(func(c *recovery.Cluster) {
-			c.HealthErr = &capi.RefusedError{Reason: "UnsafeKubeconfig", Message: "exec"}
+			c.HealthErr = &capi.RefusedError{Reason: "WrongKubeconfig", Message: "exec"}
 		})), recovery.Fail, "exec"},
 		"bootstrap: identity unknown": {in(rebuild, v1beta1.PhaseBootstrap, health(1, "system"), func(o *recovery.Observation) { o.Run.Status.Target.KubeSystemUID = "" }), recovery.PinSystem, ""},
 		"bootstrap: another identity": {in(rebuild, v1beta1.PhaseBootstrap, health(1, "imposter")), recovery.Fail, "connects to a different cluster"},
@@ -314,7 +314,7 @@ func TestReasonsToWait(t *testing.T) {
 		o    recovery.Observation
 		want string
 	}{
-		{in(rebuild, "", unstarted, lock(recovery.LockTaken)), v1beta1.ReasonLocked},
+		{in(rebuild, "", unstarted, lock(recovery.LockTaken)), v1beta1.ReasonRunInProgress},
 		{in(rebuild, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkBackoff})), v1beta1.ReasonRetrying},
 		{in(rebuild, v1beta1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.Paused = true })), v1beta1.ReasonClusterPaused},
 		{in(rebuild, v1beta1.PhaseBootstrap, health(0, "system")), ""},
@@ -322,7 +322,7 @@ func TestReasonsToWait(t *testing.T) {
 		{deleting(nil, false), v1beta1.ReasonClusterDeleting},
 		{deleting(nil, true), v1beta1.ReasonClusterPaused},
 		{deleting(&capi.Item{}, false), v1beta1.ReasonDeletionBlocked},
-		{deleting(&capi.Item{Reason: v1beta1.ReasonMachineHook}, false), v1beta1.ReasonMachineHook},
+		{deleting(&capi.Item{Reason: v1beta1.ReasonDeletionHook}, false), v1beta1.ReasonDeletionHook},
 		{left(capi.Item{Owned: true}), v1beta1.ReasonLeftovers},
 		{left(capi.Item{Owned: true, InUse: true}), v1beta1.ReasonClassInUse},
 		{left(capi.Item{Deleting: true, Finalizers: []string{"example.com/held"}}), v1beta1.ReasonDeletionBlocked},

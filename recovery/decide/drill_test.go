@@ -138,7 +138,7 @@ func TestDrillOptions(t *testing.T) {
 		t.Errorf("options %+v, %v", o, err)
 	}
 	_, err = steps.DrillOptions(v1beta1.DrillPolicy{Egress: &v1beta1.DrillEgress{Allow: []v1beta1.DrillDestination{{CIDR: "999.0.0.0/8"}}}})
-	if fault := recovery.AsFault(err); fault == nil || fault.Reason != "DrillProfileInvalid" {
+	if fault := recovery.AsFault(err); fault == nil || fault.Reason != "DrillRefused" {
 		t.Errorf("a CIDR that is none: %v", err)
 	}
 }

@@ -22,26 +22,29 @@ func TestOutgoing(t *testing.T) {
 		record   *v1beta1.ActiveRole
 		to       string
 		from     string
-		refused  string
-		rebuilds bool // whether the primary plan may be rebuilt
+		refused  string // a part of the message
+		rebuilds bool   // whether the primary plan may be rebuilt
 	}{
 		"nothing ever took over":          {to: "b", from: "a", rebuilds: true},
-		"to itself":                       {to: "a", refused: "AlreadyActive", rebuilds: true},
+		"to itself":                       {to: "a", refused: "is already active", rebuilds: true},
 		"b is active, back to a":          {record: role("b", ""), to: "a", from: "b"},
 		"b is active, on to c":            {record: role("b", ""), to: "c", from: "b"},
-		"b is active, to b":               {record: role("b", ""), to: "b", refused: "AlreadyActive"},
+		"b is active, to b":               {record: role("b", ""), to: "b", refused: "is already active"},
 		"a is active again":               {record: role("a", ""), to: "b", from: "a", rebuilds: true},
 		"open to b, completed":            {record: role("a", "b"), to: "b", from: "a"},
 		"open to b, undone":               {record: role("a", "b"), to: "a", from: "b"},
-		"open to b, a third one":          {record: role("a", "b"), to: "c", refused: "TransitionOpen"},
+		"open to b, a third one":          {record: role("a", "b"), to: "c", refused: "is unfinished"},
 		"a failback that is open, again":  {record: role("b", "a"), to: "a", from: "b"},
 		"a failback that is open, undone": {record: role("b", "a"), to: "b", from: "a"},
 		"an undoing that is open, again":  {record: role("b", "a"), to: "a", from: "b"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			from, fault := record.Outgoing("a", test.record, test.to)
-			if reason := reasonOf(fault); from != test.from || reason != test.refused {
-				t.Errorf("from %q, refused as %q; want %q, %q", from, reason, test.from, test.refused)
+			if from != test.from || (fault != nil) != (test.refused != "") {
+				t.Fatalf("from %q, refused: %v; want %q, %q", from, fault, test.from, test.refused)
+			}
+			if fault != nil && (fault.Reason != v1beta1.ReasonActiveConflict || !strings.Contains(fault.Message, test.refused)) {
+				t.Errorf("refused as %+v, want %q", fault, test.refused)
 			}
 			if fault := record.ActiveElsewhere("a", test.record); (fault == nil) != test.rebuilds {
 				t.Errorf("a rebuild is refused: %v", fault)
@@ -112,13 +115,6 @@ func TestBound(t *testing.T) {
 			t.Errorf("%s: %v", name, fault)
 		}
 	}
-}
-
-func reasonOf(f *recovery.Fault) string {
-	if f == nil {
-		return ""
-	}
-	return f.Reason
 }
 
 // TestAllLocks checks that all of several locks have to be held, and that the worst one decides.

@@ -71,7 +71,7 @@ func TestOutageOverSays(t *testing.T) {
 		"another cluster":  {policy(func(f *v1beta1.FailoverPolicy) { f.Status.Outage.ClusterUID = "new" }), "no longer reports the outage"},
 		"no outage at all": {policy(func(f *v1beta1.FailoverPolicy) { f.Status.Outage = nil }), "no longer reports the outage"},
 		"the breaker":      {policy(armedBy("BreakerOpen")), "because of BreakerOpen"},
-		"cooling down":     {policy(armedBy("CoolingDown")), ""},
+		"cooling down":     {policy(armedBy("RateLimited")), ""},
 	} {
 		if got := gates.OutageOver(p, c.policy); got == "" != (c.says == "") || !strings.Contains(got, c.says) {
 			t.Errorf("%s: %q, want %q", name, got, c.says)

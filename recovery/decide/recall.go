@@ -32,7 +32,7 @@ func Unrecorded(o recovery.Observation) *v1beta1.RecoveryRun {
 func reconsider(o recovery.Observation) recovery.Decision {
 	o.Run = Unrecorded(o)
 	d := decide(o)
-	if d.Reason == v1beta1.ReasonNoSlot { // a budget counts its hour from the record
+	if d.Reason == v1beta1.ReasonBudgetExceeded { // a budget counts its hour from the record
 		return gates.TooLateToWait(o, d.Waiting)
 	}
 	if d.Action == recovery.RecordDelete {

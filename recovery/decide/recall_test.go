@@ -32,9 +32,9 @@ func TestRecall(t *testing.T) {
 		"a hold":                   {[]change{hold(t0.Add(time.Hour))}, recovery.Fail, "Held", "its drain had begun"},
 		"a hold, overridden":       {[]change{hold(t0.Add(time.Hour)), func(o *recovery.Observation) { o.Run.Spec.Overrides = []v1beta1.Override{v1beta1.OverrideHolds} }}, recovery.Delete, "", ""},
 		"a hold of all plans":      {[]change{byTimetable, allHeld(v1beta1.HoldAutomatic)}, recovery.Fail, "Held", "its drain had begun"},
-		"it is active for another": {[]change{func(o *recovery.Observation) { o.ActiveForAnother = true }}, recovery.Fail, "Active", ""},
+		"it is active for another": {[]change{func(o *recovery.Observation) { o.ActiveForAnother = true }}, recovery.Fail, "ActiveConflict", ""},
 		"cancelled":                {[]change{cancelled}, recovery.Fail, "Cancelled", "was cancelled: wrong cluster"},
-		"the run was deleted":      {[]change{deleted}, recovery.Fail, "RunDeleted", ""},
+		"the run was deleted":      {[]change{deleted}, recovery.Fail, "Cancelled", ""},
 		"a budget":                 {[]change{full}, recovery.Fail, "BudgetExceeded", "its drain had begun"},
 		"a malformed budget":       {[]change{broken}, recovery.Fail, "BudgetInvalid", ""},
 		"too much time":            {[]change{late}, recovery.Fail, "TimedOut", ""},
@@ -50,7 +50,7 @@ func TestRecall(t *testing.T) {
 				t.Error("a decision changed the run")
 			}
 			o.Cluster.DeletingSince = t0
-			if d := Next(o); d.Reason == v1beta1.ReasonNoSlot || d.Failure != nil && strings.Contains(d.Failure.Message, "was not deleted") {
+			if d := Next(o); d.Reason == v1beta1.ReasonBudgetExceeded || d.Failure != nil && strings.Contains(d.Failure.Message, "was not deleted") {
 				t.Errorf("once it was sent: %+v, %+v", d, d.Failure)
 			}
 		})

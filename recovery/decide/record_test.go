@@ -96,7 +96,7 @@ func TestAFailoverRecoversWithItsSwitch(t *testing.T) {
 		recovery.RecordVerified(run, t0.Add(time.Minute))
 		for recovery.Current(run) != nil {
 			if recovery.Current(run).Name == test.fails {
-				recovery.RecordFailure(run, v1beta1.Failure{Phase: test.fails, Reason: "SwitchFailed"}, t0.Add(time.Hour))
+				recovery.RecordFailure(run, v1beta1.Failure{Phase: test.fails, Reason: "HookFailed"}, t0.Add(time.Hour))
 				break
 			}
 			recovery.RecordAdvance(run, "", t0.Add(time.Hour))
@@ -198,7 +198,7 @@ func TestTimesNeverGoBack(t *testing.T) {
 // plan.
 func TestPlanReady(t *testing.T) {
 	for reason, want := range map[string]metav1.ConditionStatus{
-		"": metav1.ConditionTrue, "StateInvalid": metav1.ConditionFalse, "SecretNotFound": metav1.ConditionFalse,
+		"": metav1.ConditionTrue, "StateInvalid": metav1.ConditionFalse, "SecretUnusable": metav1.ConditionFalse,
 		"WouldLose": metav1.ConditionTrue, "TeardownForbidden": metav1.ConditionTrue, "Held": metav1.ConditionTrue, "LeftoverCollides": metav1.ConditionTrue,
 		"Cancelled": metav1.ConditionTrue, "OutageOver": metav1.ConditionTrue,
 	} {

@@ -44,7 +44,7 @@ func TestRetry(t *testing.T) {
 		switch {
 		case test.refuse == "" && (fault != nil || target.UID != "new" || target.KubeSystemUID != "system" || retried.UID != "first-uid" || !retried.StartedAt.Equal(recovery.Micro(t0))):
 			t.Errorf("%s: %+v, %+v, %v", name, target, retried, fault)
-		case test.refuse != "" && (fault == nil || fault.Reason != "CannotRetry" || !strings.Contains(fault.Message, test.refuse)):
+		case test.refuse != "" && (fault == nil || fault.Reason != "RequestRefused" || !strings.Contains(fault.Message, test.refuse)):
 			t.Errorf("%s: %v, want %q", name, fault, test.refuse)
 		}
 	}

@@ -68,7 +68,7 @@ func lockAndStart(o recovery.Observation) recovery.Decision {
 		until := latestStart(o.Run)
 		return recovery.Decision{
 			Action:  recovery.Wait,
-			Reason:  v1beta1.ReasonLocked,
+			Reason:  v1beta1.ReasonRunInProgress,
 			Holder:  o.Lock.Holder,
 			Waiting: fmt.Sprintf("run %s on cluster %s", o.Lock.Holder, o.Lock.Cluster),
 			Until:   until,
@@ -134,7 +134,7 @@ func pointless(o recovery.Observation) *recovery.Fault {
 			"RecoveryPlan %s/%s does not exist; create it, then start another run",
 			run.Namespace, run.Spec.PlanRef.Name)
 	case o.Unwanted != "":
-		return recovery.Faultf(v1beta1.ReasonWithdrawn,
+		return recovery.Faultf(v1beta1.ReasonInterrupted,
 			"schedule %s, which requested the run, %s; nothing was done", run.Spec.Schedule.Name, o.Unwanted)
 	case !run.CreationTimestamp.IsZero() && !o.Now.Add(o.ClocksDiffer).Before(latestStart(run)):
 		return notStarted(o)
@@ -145,7 +145,7 @@ func pointless(o recovery.Observation) *recovery.Fault {
 		}
 	}
 	if plan, cluster := failover.ConfirmedCluster(o); run.Spec.Cluster != "" && run.Spec.Cluster != cluster {
-		return recovery.Faultf(v1beta1.ReasonPlanChanged,
+		return recovery.Faultf(v1beta1.ReasonRequestRefused,
 			"plan %s is now for cluster %s, but the run was requested for %s; nothing was deleted. Start another run",
 			plan, cluster, run.Spec.Cluster)
 	}
@@ -235,7 +235,7 @@ func whenDeleted(o recovery.Observation) *recovery.Decision {
 	if o.Run.DeletionTimestamp == nil || o.Run.Status.Failure != nil || recovery.CleaningUp(o.Run) {
 		return nil
 	}
-	return new(recovery.Failedf(o, v1beta1.ReasonRunDeleted, "the run was deleted"))
+	return new(recovery.Failedf(o, v1beta1.ReasonCancelled, "the run was deleted"))
 }
 
 // Mistaken reports whether a cluster answered that the run did not create. The provider may have

@@ -24,7 +24,7 @@ func named(name string, wait time.Duration, b recovery.Budget) recovery.Budget {
 
 // awaiting makes the run wait for a slot since t0, for at most an hour.
 func awaiting(o *recovery.Observation) {
-	recovery.RecordWaiting(o.Run, recovery.Decision{Reason: v1beta1.ReasonNoSlot, Waiting: "a slot", Until: t0.Add(time.Hour)}, t0)
+	recovery.RecordWaiting(o.Run, recovery.Decision{Reason: v1beta1.ReasonBudgetExceeded, Waiting: "a slot", Until: t0.Add(time.Hour)}, t0)
 }
 
 // TestSlots runs one minute after the phase began.

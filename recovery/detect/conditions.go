@@ -22,9 +22,9 @@ func healthy(o Observation, v Verdict) metav1.Condition {
 	case o.Cluster == "":
 		c.Reason, c.Message = v1beta1.ReasonNoCluster, "the cluster does not exist"
 	case Current(o.Policy) != nil:
-		c.Status, c.Reason, c.Message = metav1.ConditionFalse, v1beta1.ReasonDead, Summarize(o.Samples)
+		c.Status, c.Reason, c.Message = metav1.ConditionFalse, v1beta1.ReasonClusterDead, Summarize(o.Samples)
 	case v.Alive:
-		c.Status, c.Reason, c.Message = metav1.ConditionTrue, v1beta1.ReasonAlive, "enough signals are healthy"
+		c.Status, c.Reason, c.Message = metav1.ConditionTrue, v1beta1.ReasonAsExpected, "enough signals are healthy"
 	case v.Dead:
 		c.Reason, c.Message = v1beta1.ReasonSuspected, Summarize(o.Samples)
 	default:
@@ -44,7 +44,7 @@ func armed(o Observation, outage *v1beta1.Outage, dead bool) metav1.Condition {
 	switch {
 	case c.Reason != "":
 	case o.Now.Before(cooledDown(o)):
-		c.Reason = v1beta1.ReasonCoolingDown
+		c.Reason = v1beta1.ReasonRateLimited
 		c.Message = "the policy started a run recently; the next one can start at " + cooledDown(o).UTC().Format(time.RFC3339)
 	default:
 		c.Status, c.Reason, c.Message = metav1.ConditionTrue, v1beta1.ReasonWatching, "an outage starts a run"
@@ -71,7 +71,7 @@ func disarmed(o Observation, dead bool) (reason, message string) {
 	case o.CannotAct != "":
 		return o.CannotActReason, o.CannotAct
 	case dead && o.Breaker.Unsure:
-		return v1beta1.ReasonFleetUnknown, o.Breaker.Why
+		return v1beta1.ReasonUnknown, o.Breaker.Why
 	}
 	return "", ""
 }
@@ -88,11 +88,11 @@ func whyNoFurtherRun(o Observation, outage *v1beta1.Outage) (reason, message str
 		return v1beta1.ReasonCalledOff,
 			fmt.Sprintf("run %s was rejected, cancelled or deleted, so no more runs are started for this outage", o.Run.Name)
 	case o.Run != nil && !o.Run.Finished && o.Run.AwaitsApproval:
-		return v1beta1.ReasonAwaitingApproval, fmt.Sprintf("run %s is waiting for approval: refloat run approve %[1]s", o.Run.Name)
+		return v1beta1.ReasonApprovalRequired, fmt.Sprintf("run %s is waiting for approval: refloat run approve %[1]s", o.Run.Name)
 	case o.Run != nil && !o.Run.Finished:
 		return v1beta1.ReasonRunInProgress, fmt.Sprintf("run %s is in progress for this outage", o.Run.Name)
 	case outage.Attempts >= attempts:
-		return v1beta1.ReasonAttemptsUsedUp,
+		return v1beta1.ReasonRateLimited,
 			fmt.Sprintf("%d runs were started for this outage, which is the maximum (spec.maxAttempts); continue manually", outage.Attempts)
 	}
 	return "", ""

@@ -72,6 +72,8 @@ type Barrier struct {
 	Reason, Message string
 	// Until is when the barrier ends without a change; zero if it does not.
 	Until time.Time
+	// AllPlans is true for a Hold that stops all plans, not only this one.
+	AllPlans bool
 }
 
 // Run is a run that a policy started.

@@ -76,25 +76,25 @@ func TestDecide(t *testing.T) {
 		"no cluster":                          {with(dead(100), func(o *detect.Observation) { o.Cluster = "" }), detect.Rest, "NoCluster", metav1.ConditionUnknown, 0},
 		"no plan":                             {with(dead(100), func(o *detect.Observation) { o.Problem, o.ProblemReason = "none", "PlanNotFound" }), detect.Rest, "PlanNotFound", metav1.ConditionUnknown, 0},
 		"all signals unknown":                 {with(dead(100), func(o *detect.Observation) { o.Samples = []detect.Sample{sample(v1beta1.SignalUnknown, 0)} }), detect.Rest, "Watching", metav1.ConditionUnknown, 0},
-		"cooling down, confirmed":             {requestedAt(dead(100), 50, failed), detect.Confirm, "CoolingDown", metav1.ConditionUnknown, 0},
-		"cooling down, its run did nothing":   {requestedAt(before(dead(200), true), 50, detect.Run{}), detect.Confirm, "CoolingDown", metav1.ConditionUnknown, 0},
+		"cooling down, confirmed":             {requestedAt(dead(100), 50, failed), detect.Confirm, "RateLimited", metav1.ConditionUnknown, 0},
+		"cooling down, its run did nothing":   {requestedAt(before(dead(200), true), 50, detect.Run{}), detect.Confirm, "RateLimited", metav1.ConditionUnknown, 0},
 		"cooled down, its run did nothing":    {requestedAt(before(dead(350), true), 50, detect.Run{}), detect.Confirm, "Watching", metav1.ConditionUnknown, 0},
-		"cooling down, its run did something": {requestedAt(before(dead(350), false), 50, detect.Run{}), detect.Confirm, "CoolingDown", metav1.ConditionUnknown, 0},
+		"cooling down, its run did something": {requestedAt(before(dead(350), false), 50, detect.Run{}), detect.Confirm, "RateLimited", metav1.ConditionUnknown, 0},
 		"an outage starts a run":              {outage(dead(12), 0), detect.Request, "Watching", metav1.ConditionFalse, 0},
-		"an outage behind a barrier": {with(outage(dead(12), 0), func(o *detect.Observation) { o.Barrier = detect.Barrier{Reason: "RunUnderWay"} }),
-			detect.Rest, "RunUnderWay", metav1.ConditionFalse, 0},
+		"an outage behind a barrier": {with(outage(dead(12), 0), func(o *detect.Observation) { o.Barrier = detect.Barrier{Reason: "RunInProgress"} }),
+			detect.Rest, "RunInProgress", metav1.ConditionFalse, 0},
 		"the breaker opens, and another run waits": {with(requestedAt(outage(dead(20), 1), 12, untouched), func(o *detect.Observation) {
-			o.Barrier = detect.Barrier{Reason: "RunUnderWay"}
+			o.Barrier = detect.Barrier{Reason: "RunInProgress"}
 			o.Breaker.Since = at(15)
 		}), detect.Rest, "BreakerOpen", metav1.ConditionFalse, 22},
 		"an outage behind the breaker":       {with(outage(dead(12), 0), func(o *detect.Observation) { o.Breaker.Since = at(1) }), detect.Rest, "BreakerOpen", metav1.ConditionFalse, 17},
 		"the run waits":                      {requestedAt(outage(dead(20), 1), 12, untouched), detect.Rest, "RunInProgress", metav1.ConditionFalse, 22},
-		"the proposal waits":                 {requestedAt(outage(dead(20), 1), 12, proposed), detect.Rest, "AwaitingApproval", metav1.ConditionFalse, 22},
-		"the last proposal waits for hours":  {requestedAt(outage(dead(9999), 2), 12, proposed), detect.Rest, "AwaitingApproval", metav1.ConditionFalse, 10001},
+		"the proposal waits":                 {requestedAt(outage(dead(20), 1), 12, proposed), detect.Rest, "ApprovalRequired", metav1.ConditionFalse, 22},
+		"the last proposal waits for hours":  {requestedAt(outage(dead(9999), 2), 12, proposed), detect.Rest, "ApprovalRequired", metav1.ConditionFalse, 10001},
 		"the run works":                      {requestedAt(outage(dead(20), 1), 12, working), detect.Rest, "RunInProgress", metav1.ConditionFalse, 22},
-		"it failed; not again at once":       {requestedAt(outage(dead(3611), 1), 12, failed), detect.Rest, "CoolingDown", metav1.ConditionFalse, 3612},
+		"it failed; not again at once":       {requestedAt(outage(dead(3611), 1), 12, failed), detect.Rest, "RateLimited", metav1.ConditionFalse, 3612},
 		"it failed; again":                   {requestedAt(outage(dead(3612), 1), 12, failed), detect.Request, "Watching", metav1.ConditionFalse, 0},
-		"attempts are used up":               {requestedAt(outage(dead(9999), 2), 12, failed), detect.Rest, "AttemptsUsedUp", metav1.ConditionFalse, 0},
+		"attempts are used up":               {requestedAt(outage(dead(9999), 2), 12, failed), detect.Rest, "RateLimited", metav1.ConditionFalse, 0},
 		"it succeeded, and yet":              {requestedAt(outage(dead(9999), 1), 12, succeeded), detect.Rest, "Watching", metav1.ConditionFalse, 0},
 		"alive again, not for long":          {requestedAt(outage(alive(59, 30), 1), 12, untouched), detect.Rest, "RunInProgress", metav1.ConditionFalse, 60},
 		"alive again: withdraw":              {requestedAt(outage(alive(60, 30), 1), 12, untouched), detect.Withdraw, "", metav1.ConditionFalse, 0},
@@ -120,6 +120,10 @@ func TestDecide(t *testing.T) {
 			d := detect.Decide(c.o)
 			if d.Action != c.want || d.Armed.Reason != c.armed || d.Healthy.Status != c.health {
 				t.Errorf("%s, armed %s, healthy %s; want %s, %s, %s", d.Action, d.Armed.Reason, d.Healthy.Status, c.want, c.armed, c.health)
+			}
+			// A cooldown ends by itself. Attempts that are used up need a user.
+			if c.armed == v1beta1.ReasonRateLimited && strings.Contains(d.Armed.Message, "spec.maxAttempts") != (name == "attempts are used up") {
+				t.Errorf("it is not armed because %s", d.Armed.Message)
 			}
 			if c.again == 0 != d.Again.IsZero() && d.Action == detect.Rest || c.again != 0 && !d.Again.Equal(at(c.again)) {
 				t.Errorf("again at %s, want second %d", d.Again, c.again)

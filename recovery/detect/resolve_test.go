@@ -70,11 +70,11 @@ func TestOutageIsResolved(t *testing.T) {
 // TestLimitedPolicyKeepsWatching checks that an outage is recorded even if the policy cannot do what it says.
 func TestLimitedPolicyKeepsWatching(t *testing.T) {
 	o := dead(100)
-	o.Policy.Spec.Mode, o.CannotActReason, o.CannotAct = v1beta1.FailoverAutomatic, v1beta1.ReasonCannotAct, "the plan forbids it"
+	o.Policy.Spec.Mode, o.CannotActReason, o.CannotAct = v1beta1.FailoverAutomatic, v1beta1.ReasonWouldFail, "the plan forbids it"
 	if d := detect.Decide(o); d.Action != detect.Confirm {
 		t.Errorf("a policy that can start no run does not record the outage: %+v", d)
 	}
-	if d := detect.Decide(outage(o, 0)); d.Action != detect.Rest || d.Armed.Reason != v1beta1.ReasonCannotAct {
+	if d := detect.Decide(outage(o, 0)); d.Action != detect.Rest || d.Armed.Reason != v1beta1.ReasonWouldFail {
 		t.Errorf("it starts a run: %+v", d)
 	}
 	o.CannotAct, o.ProposesOnly = "", "it has a single signal"

@@ -121,7 +121,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 	made := cluster.Objects
 	directories, digest, err := renderDirectories(ctx, snapshot, request, options, cluster.digest)
 	if err != nil {
-		return nil, InputFault(v1beta1.ReasonSwitchInvalid, fmt.Errorf("%s%w", at, err))
+		return nil, InputFault(v1beta1.ReasonHookFailed, fmt.Errorf("%s%w", at, err))
 	}
 	expanded, err := e.expand(ctx, snapshot, request, capi.KubernetesVersion(made))
 	if err != nil {

@@ -73,7 +73,7 @@ func Pointless(o recovery.Observation) *recovery.Fault {
 	case !recovery.FailsOver(run):
 		return sides.Fault // only a failback brings back a fenced cluster
 	case run.Spec.Failover == nil:
-		return recovery.Faultf(v1beta1.ReasonNoFailover, "spec.failover of run %s is not set: it names the plan that takes over", run.Name)
+		return recovery.Faultf(v1beta1.ReasonInvalid, "spec.failover of run %s is not set: it names the plan that takes over", run.Name)
 	case sides.Fault != nil:
 		return sides.Fault
 	case sides.To == nil:
@@ -87,7 +87,7 @@ func Pointless(o recovery.Observation) *recovery.Fault {
 }
 
 func sameCluster(from, to *v1beta1.RecoveryPlan) *recovery.Fault {
-	return recovery.Faultf(v1beta1.ReasonSameCluster,
+	return recovery.Faultf(v1beta1.ReasonInvalid,
 		"plans %s and %s are for the same cluster, %s; set another spec.cluster.name in plan %[2]s",
 		from.Name, to.Name, to.Spec.Cluster.Name)
 }
@@ -133,12 +133,12 @@ func RecordEpoch(run *v1beta1.RecoveryRun, epoch int64) { run.Status.Failover.Ep
 // RecordFenced records the result of the fence and ends the phase.
 func RecordFenced(run *v1beta1.RecoveryRun, message string, now time.Time) {
 	f := run.Status.Failover
-	outcome, reason := v1beta1.FenceDone, v1beta1.ReasonFenced
+	outcome := v1beta1.FenceDone
 	if f.FromIdle || run.Status.Previous == nil && recovery.FenceHook(f) == nil {
-		outcome, reason = v1beta1.FenceNothing, v1beta1.ReasonNothingToFence
+		outcome = v1beta1.FenceNothing
 	}
 	f.Fence = &v1beta1.FenceRecord{Outcome: outcome}
-	recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionTrue, reason, message)
+	recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
 	recovery.RecordAdvance(run, message, now)
 }
 

@@ -132,7 +132,7 @@ func RecordAskUnfenced(run *v1beta1.RecoveryRun, message string, now time.Time) 
 	run.Status.Failover.Fence = &v1beta1.FenceRecord{Asked: &v1beta1.ApprovalRecord{
 		Digest: "sha256:" + hex.EncodeToString(sum[:]), TargetUID: target.UID, RequestedAt: *recovery.Micro(now),
 	}}
-	recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionFalse, v1beta1.ReasonCouldNotFence, message)
+	recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionFalse, v1beta1.ReasonUnfenced, message)
 }
 
 // RecordUnfenced lets the run continue without a fence after a user approved that.

@@ -106,7 +106,7 @@ func RecordAnswered(run *v1beta1.RecoveryRun, name, answer string, now time.Time
 	}
 	if name == "fence"+recovery.Again {
 		run.Status.Failover.Fence.Outcome = v1beta1.FenceDone
-		recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionTrue, v1beta1.ReasonFencedLate,
+		recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionTrue, v1beta1.ReasonSucceeded,
 			"hook fence answered "+answer+", after a user had let the run continue")
 	}
 }
@@ -130,7 +130,7 @@ func Switch(o recovery.Observation) recovery.Decision {
 		if call.Kind == "Fence" {
 			return recovery.Decision{Action: recovery.RecordJob, Job: recovery.JobHook}
 		}
-		return recovery.Failedf(o, v1beta1.ReasonSwitchFailed,
+		return recovery.Failedf(o, v1beta1.ReasonHookFailed,
 			"%s; Cluster %s is verified but not active. Fix the hook and start the failover again; it continues from here",
 			f.Message, o.Run.Status.Target.Name)
 	})

@@ -14,7 +14,7 @@ import (
 // create their runs in any order and repeat failed ones, so theirs wait for as long as they may.
 func AfterOthers(o recovery.Observation) (recovery.Decision, *recovery.Fault) {
 	if o.Cycle != nil {
-		return recovery.Decision{}, recovery.Faultf(v1beta1.ReasonAfterCycle, "%v; nothing was done", o.Cycle)
+		return recovery.Decision{}, recovery.Faultf(v1beta1.ReasonAfterNotMet, "%v; nothing was done", o.Cycle)
 	}
 	var first recovery.Decision
 	for _, other := range o.Others {
@@ -26,7 +26,7 @@ func AfterOthers(o recovery.Observation) (recovery.Decision, *recovery.Fault) {
 			wanted, judge = "the drill of plan "+other.Name+" (spec.after)", mustBeDrilled
 		}
 		awaited, obstacle := judge(o.Run, other)
-		d := recovery.Decision{Reason: v1beta1.ReasonOtherPlan, Waiting: wanted + ": " + obstacle}
+		d := recovery.Decision{Reason: v1beta1.ReasonAfterNotMet, Waiting: wanted + ": " + obstacle}
 		switch {
 		case awaited != nil:
 			d.Holder, d.Waiting = awaited.Name, wanted+": run "+awaited.Name+" is in progress"

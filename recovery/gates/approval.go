@@ -20,7 +20,7 @@ func Approval(o recovery.Observation) recovery.Decision {
 	}
 	asked, previous := o.Run.Status.Approval, recovery.OutgoingTarget(o.Run)
 	if asked == nil {
-		return recovery.Failedf(o, v1beta1.ReasonApprovalUnknown,
+		return recovery.Failedf(o, v1beta1.ReasonApprovalRequired,
 			"status.approval of the run is missing, probably because its status was edited; start another run")
 	}
 	if o.Cluster.Exists && o.Cluster.UID != previous.UID {
@@ -48,7 +48,7 @@ func awaitApproval(o recovery.Observation, refused []string) recovery.Decision {
 		what = "the replacement of the compromised Cluster " + old.Name
 	}
 	if _, why := requestedBy(o.Run); why != "" && SecondPerson(o.Run) {
-		return recovery.Failedf(o, v1beta1.ReasonNotApprovable, "%s cannot be approved: %s; nothing was deleted", what, why)
+		return recovery.Failedf(o, v1beta1.ReasonApprovalRequired, "%s cannot be approved: %s; nothing was deleted", what, why)
 	}
 	waiting := fmt.Sprintf("%s to approve %s: refloat run approve %s -n %s", approver(o.Run), what, o.Run.Name, o.Run.Namespace)
 	d := recovery.Decision{Action: recovery.Wait, Waiting: waiting}
@@ -120,7 +120,7 @@ func withdrawn(o recovery.Observation) *recovery.Decision {
 			why = no
 		}
 	}
-	return new(recovery.Failedf(o, v1beta1.ReasonApprovalWithdrawn,
+	return new(recovery.Failedf(o, v1beta1.ReasonApprovalRequired,
 		"approval %s by %s no longer counts: %s; %s. Start another run and have it approved",
 		asked.Name, asked.ApprovedBy, why, notDeleted(o.Run)))
 }

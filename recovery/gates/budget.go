@@ -93,7 +93,7 @@ func CountBudget(b *v1beta1.TeardownBudget, facts BudgetFacts, now time.Time) v1
 	meta.SetStatusCondition(&s.Conditions, metav1.Condition{
 		Type:               v1beta1.ConditionReady,
 		Status:             metav1.ConditionTrue,
-		Reason:             v1beta1.ReasonCounted,
+		Reason:             v1beta1.ReasonAsExpected,
 		Message:            "the budget limits the runs of the selected plans",
 		ObservedGeneration: b.Generation,
 		LastTransitionTime: metav1.NewTime(now),

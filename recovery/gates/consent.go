@@ -36,7 +36,7 @@ func demanded(o recovery.Observation) *recovery.Decision {
 	if previous == nil || previous.UID == "" || recovery.OutgoingPlan(o.Run).Teardown.Policy == v1beta1.TeardownNeedsApproval {
 		return nil
 	}
-	return new(recovery.Failedf(o, v1beta1.ReasonApprovalDemanded,
+	return new(recovery.Failedf(o, v1beta1.ReasonApprovalRequired,
 		"the controller requires approval for every deletion (--require-approval), but the run started without it; %s. "+
 			"Start another run and have it approved",
 		notDeleted(o.Run)))
@@ -48,7 +48,7 @@ func unprovenOverride(o recovery.Observation) *recovery.Decision {
 	if o.Unproven == "" || len(o.Run.Spec.Overrides) == 0 {
 		return nil
 	}
-	return new(recovery.Failedf(o, v1beta1.ReasonOverrideUnproven,
+	return new(recovery.Failedf(o, v1beta1.ReasonApprovalRequired,
 		"spec.overrides does not count: %s; %s", o.Unproven, notDeleted(o.Run)))
 }
 

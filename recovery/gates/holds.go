@@ -73,7 +73,7 @@ func standsIn(o recovery.Observation) *recovery.Decision {
 	if !o.ActiveForAnother || o.Run.Spec.Ignores(v1beta1.OverrideHolds) {
 		return nil
 	}
-	return new(recovery.Failedf(o, v1beta1.ReasonActive,
+	return new(recovery.Failedf(o, v1beta1.ReasonActiveConflict,
 		"cluster %s is active for another plan, or a failover to it is unfinished; %s. "+
 			"Fail back that plan when its own cluster can serve users again, or use --override holds",
 		recovery.OutgoingSide(o.Run).Cluster, notDeleted(o.Run)))

@@ -50,7 +50,7 @@ func NotRecovered(run *v1beta1.RecoveryRun) (note string, fault *recovery.Fault)
 	case run.Status.RecoveredAt != nil:
 		return "", nil
 	case run.Status.FinishedAt == nil:
-		return "", recovery.Faultf(v1beta1.ReasonUnderWay,
+		return "", recovery.Faultf(v1beta1.ReasonRunInProgress,
 			"run %s is changing the cluster; try again when it has ended (refloat run watch %s)", run.Name, run.Name)
 	}
 	phase := "before its end"

@@ -119,7 +119,7 @@ func notUp(run *v1beta1.RecoveryRun) string {
 		return ""
 	}
 	reasons := []string{
-		v1beta1.ReasonTimedOut, v1beta1.ReasonWavesFailed, v1beta1.ReasonNotApplied,
+		v1beta1.ReasonTimedOut, v1beta1.ReasonNotApplied,
 		v1beta1.ReasonNotMatching, v1beta1.ReasonNotRestored, v1beta1.ReasonCheckFailed,
 	}
 	for _, kind := range []string{v1beta1.ConditionClusterProvisioned, v1beta1.ConditionStateApplied, v1beta1.ConditionVerified} {

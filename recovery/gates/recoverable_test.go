@@ -89,14 +89,14 @@ func TestRecordFailedCommit(t *testing.T) {
 		run.Status.Pinned.RebuildDigest = "manifests"
 		return run
 	}
-	cleanup := ended("b", v1beta1.PhaseWaves, "WavesFailed")
+	cleanup := ended("b", v1beta1.PhaseWaves, "NotApplied")
 	recovery.RecordFailure(cleanup, v1beta1.Failure{Phase: v1beta1.PhaseCleanup, Reason: "TimedOut", Message: "stuck"}, now)
 	for name, test := range map[string]struct {
 		known *v1beta1.FailedCommit
 		run   *v1beta1.RecoveryRun
 		want  string
 	}{
-		"an object fails":                {nil, ended("b", v1beta1.PhaseWaves, "WavesFailed"), "b run"},
+		"an object fails":                {nil, ended("b", v1beta1.PhaseWaves, "NotApplied"), "b run"},
 		"no machine comes":               {nil, ended("b", v1beta1.PhaseProvision, "TimedOut"), "b run"},
 		"something else is there":        {nil, ended("b", v1beta1.PhaseVerify, "NotMatching"), "b run"},
 		"then the cleanup fails":         {nil, cleanup, "b run"},
@@ -110,7 +110,7 @@ func TestRecordFailedCommit(t *testing.T) {
 		"another one succeeds":           {known, ended("b", "", ""), "a first"},
 		"the same manifests succeed":     {&v1beta1.FailedCommit{Commit: "a", Run: "first", Digest: "manifests"}, same(ended("b", "", "")), ""},
 		"its cluster comes up after all": {&v1beta1.FailedCommit{Commit: "a", Run: "first", ClusterUID: "made"}, ended("b", "", ""), ""},
-		"another one fails":              {known, ended("b", v1beta1.PhaseWaves, "WavesFailed"), "b run"},
+		"another one fails":              {known, ended("b", v1beta1.PhaseWaves, "NotApplied"), "b run"},
 		"cancelled, and one was known":   {known, ended("a", v1beta1.PhaseWaves, "Cancelled"), "a first"},
 		"ended before it had any commit": {known, ended("", v1beta1.PhasePreflight, "RepositoryUnusable"), "a first"},
 	} {

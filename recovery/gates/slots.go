@@ -70,7 +70,7 @@ func awaitSlot(o recovery.Observation, b recovery.Budget) recovery.Decision {
 		return overBudget(o, fmt.Sprintf("TeardownBudget %s had no free slot within %s: %s", b.Budget.Name, text.Duration(limit), why))
 	}
 	return recovery.Decision{
-		Action: recovery.Wait, Reason: v1beta1.ReasonNoSlot, Waiting: fmt.Sprintf("%s (for at most %s)", slot, text.Duration(limit)),
+		Action: recovery.Wait, Reason: v1beta1.ReasonBudgetExceeded, Waiting: fmt.Sprintf("%s (for at most %s)", slot, text.Duration(limit)),
 		Until: until, Again: min(again, until.Sub(o.Now)),
 	}
 }

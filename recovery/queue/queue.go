@@ -95,7 +95,7 @@ func waits(run *v1beta1.RecoveryRun) bool {
 // of its shard.
 func WaitsOutside(run *v1beta1.RecoveryRun) bool {
 	w := run.Status.Waiting
-	return w != nil && (w.Reason == v1beta1.ReasonOtherPlan || w.Reason == v1beta1.ReasonNoController && run.Status.StartedAt == nil)
+	return w != nil && (w.Reason == v1beta1.ReasonAfterNotMet || w.Reason == v1beta1.ReasonNoController && run.Status.StartedAt == nil)
 }
 
 // compare orders the runs in a queue: drills last, then by priority, then by due time.

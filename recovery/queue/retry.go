@@ -13,7 +13,7 @@ import (
 // checks whether the cluster still exists.
 func Retry(run, failed *v1beta1.RecoveryRun) (*v1beta1.Incarnation, *v1beta1.RetriedRun, *recovery.Fault) {
 	no := func(why string) (*v1beta1.Incarnation, *v1beta1.RetriedRun, *recovery.Fault) {
-		return nil, nil, recovery.Faultf(v1beta1.ReasonCannotRetry,
+		return nil, nil, recovery.Faultf(v1beta1.ReasonRequestRefused,
 			"run %s cannot be retried: %s; start a rebuild instead", run.Spec.RetryOf, why)
 	}
 	if failed == nil {
@@ -42,8 +42,7 @@ func WhyNoRetry(failed *v1beta1.RecoveryRun, plan types.UID) string {
 		return "it is a run of another plan"
 	case target == nil || target.UID == "":
 		return "it failed in " + string(f.Phase) + ", before it created a cluster"
-	case f.Reason == v1beta1.ReasonIdentityChanged, f.Reason == v1beta1.ReasonClusterVanished,
-		f.Reason == v1beta1.ReasonClusterDeleted, f.Reason == v1beta1.ReasonManagementCluster:
+	case f.Reason == v1beta1.ReasonIdentityChanged, f.Reason == v1beta1.ReasonClusterDeleted, f.Reason == v1beta1.ReasonManagementCluster:
 		return "its cluster was replaced or deleted (" + f.Reason + ")"
 	}
 	return ""
@@ -79,7 +78,7 @@ func Completes(
 	}
 	target, pinned := failed.Status.Target, failed.Status.Pinned
 	switch f := failed.Status.Failure; f.Reason {
-	case v1beta1.ReasonIdentityChanged, v1beta1.ReasonClusterVanished, v1beta1.ReasonClusterDeleted, v1beta1.ReasonManagementCluster:
+	case v1beta1.ReasonIdentityChanged, v1beta1.ReasonClusterDeleted, v1beta1.ReasonManagementCluster:
 		if f.Phase != v1beta1.PhaseFence { // there it was the old cluster
 			return nil, nil
 		}

@@ -14,7 +14,7 @@ func Remembered(s *v1beta1.ActiveRole, to v1beta1.FailoverSide) *v1beta1.Recover
 	run.Name, run.UID = s.Pending.Run.Name, s.Pending.Run.UID
 	run.Status = v1beta1.RecoveryRunStatus{
 		StartedAt: &s.Pending.StartedAt, FinishedAt: &s.Pending.StartedAt,
-		Failure:  &v1beta1.Failure{Phase: v1beta1.PhaseProvision, Reason: v1beta1.ReasonRunDeleted},
+		Failure:  &v1beta1.Failure{Phase: v1beta1.PhaseProvision, Reason: v1beta1.ReasonCancelled},
 		Failover: &v1beta1.FailoverRecord{To: to},
 		Pinned:   &v1beta1.PinnedInputs{ClusterDigest: s.Pending.ClusterDigest},
 		Target:   &v1beta1.Incarnation{Name: to.Cluster}, // the mark on the Cluster shows whether the run created it
@@ -34,12 +34,12 @@ func Outgoing(primary string, s *v1beta1.ActiveRole, to string) (string, *recove
 	case to == s.Plan:
 		from = s.Pending.Plan
 	default:
-		return "", recovery.Faultf(v1beta1.ReasonTransitionOpen,
+		return "", recovery.Faultf(v1beta1.ReasonActiveConflict,
 			"the failover of run %s from plan %s to plan %s is unfinished: first fail over to %s to complete it, or to %s to undo it",
 			s.Pending.Run.Name, s.Plan, s.Pending.Plan, s.Pending.Plan, s.Plan)
 	}
 	if from == to {
-		return "", recovery.Faultf(v1beta1.ReasonAlreadyActive, "the cluster of plan %s is already active; nothing was done", to)
+		return "", recovery.Faultf(v1beta1.ReasonActiveConflict, "the cluster of plan %s is already active; nothing was done", to)
 	}
 	return from, nil
 }
@@ -119,7 +119,7 @@ func Idle(s *v1beta1.ActiveRole, from string, opened *v1beta1.RecoveryRun) bool 
 func Bound(cluster string, records map[string]*v1beta1.ActiveRole) *recovery.Fault {
 	for _, primary := range slices.Sorted(maps.Keys(records)) {
 		if s := records[primary]; s != nil && (s.Cluster == cluster || s.Pending.Cluster == cluster) {
-			return recovery.Faultf(v1beta1.ReasonActiveForAnother,
+			return recovery.Faultf(v1beta1.ReasonActiveConflict,
 				"cluster %s is active for the users of cluster %s, or about to be (epoch %d), and a failover here could stop it. "+
 					"Fail back to %[2]s first, or delete its plan and its ClusterRecord if it is gone for good",
 				cluster, primary, s.Epoch)

@@ -35,7 +35,7 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) (int64, err
 			return nil
 		}
 		if s.Epoch != f.FoundEpoch {
-			return recovery.Faultf(v1beta1.ReasonActiveChanged,
+			return recovery.Faultf(v1beta1.ReasonActiveUnknown,
 				"the active cluster of plan %s changed during the preflight (epoch %d, not %d); start another run",
 				run.Spec.PlanRef.Name, s.Epoch, f.FoundEpoch)
 		}
@@ -105,7 +105,7 @@ func (r *Records) Commit(ctx context.Context, o recovery.Observation) error {
 			return nil
 		}
 		if s.Pending.Run.UID != run.UID || s.Epoch != epoch {
-			return recovery.Faultf(v1beta1.ReasonActiveChanged,
+			return recovery.Faultf(v1beta1.ReasonActiveUnknown,
 				"ClusterRecord %s no longer has this failover (epoch %d, not %d), because it was changed or deleted; start the failover again",
 				run.Status.Failover.PrimaryCluster, s.Epoch, epoch)
 		}

@@ -19,17 +19,17 @@ const (
 
 var (
 	interruptions = []string{
-		v1beta1.ReasonInterrupted, v1beta1.ReasonCancelled, v1beta1.ReasonRunDeleted,
-		v1beta1.ReasonOutageOver, v1beta1.ReasonLivesAgain, v1beta1.ReasonWithdrawn,
+		v1beta1.ReasonInterrupted, v1beta1.ReasonCancelled,
+		v1beta1.ReasonOutageOver, v1beta1.ReasonLivesAgain,
 	}
 	refusals = []string{
 		v1beta1.ReasonTeardownForbidden, v1beta1.ReasonHeld, v1beta1.ReasonWouldLose, v1beta1.ReasonLossUnknown,
-		v1beta1.ReasonLeftoverCollides, v1beta1.ReasonBudgetExceeded, v1beta1.ReasonBudgetInvalid, v1beta1.ReasonBudgetUnknown,
-		v1beta1.ReasonNotStarted, v1beta1.ReasonPlanChanged, v1beta1.ReasonNameTaken, v1beta1.ReasonDrillRefused,
-		v1beta1.ReasonCannotRetry, v1beta1.ReasonNotActive, v1beta1.ReasonAlreadyActive, v1beta1.ReasonTransitionOpen,
+		v1beta1.ReasonLeftoverCollides, v1beta1.ReasonBudgetExceeded, v1beta1.ReasonBudgetInvalid,
+		v1beta1.ReasonNotStarted, v1beta1.ReasonRequestRefused, v1beta1.ReasonDrillRefused,
+		v1beta1.ReasonNotActive, v1beta1.ReasonActiveConflict,
 		v1beta1.ReasonForeignCluster, v1beta1.ReasonClusterExists, v1beta1.ReasonClassInUse, v1beta1.ReasonObjectInUse,
 		v1beta1.ReasonNotOwned,
-		v1beta1.ReasonDuplicateRun, v1beta1.ReasonOvertaken, v1beta1.ReasonJustRebuilt, v1beta1.ReasonAfterCycle, v1beta1.ReasonAfterNotMet,
+		v1beta1.ReasonDuplicateRun, v1beta1.ReasonOvertaken, v1beta1.ReasonJustRebuilt, v1beta1.ReasonAfterNotMet,
 	}
 )
 

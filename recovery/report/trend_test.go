@@ -94,7 +94,7 @@ func TestInterruptedRunsDoNotMissTheObjective(t *testing.T) {
 		"would lose":       {v1beta1.PhasePreflight, "WouldLose", "Refused"},
 		"provision late":   {v1beta1.PhaseProvision, "TimedOut", "Failed"},
 		"a broken state":   {v1beta1.PhasePreflight, "StateInvalid", "Failed"},
-		"a missing secret": {v1beta1.PhasePreflight, "SecretNotFound", "Failed"},
+		"a missing secret": {v1beta1.PhasePreflight, "SecretUnusable", "Failed"},
 	} {
 		run := finishedRun()
 		run.Status.RecoveredAt = nil
@@ -111,7 +111,7 @@ func TestInterruptedRunsDoNotMissTheObjective(t *testing.T) {
 func TestFailedFailoverHasNoRecoveryTime(t *testing.T) {
 	run := finishedRun()
 	run.Spec.Operation, run.Status.Failover = v1beta1.OperationFailover, &v1beta1.FailoverRecord{}
-	run.Status.Failure = &v1beta1.Failure{Phase: v1beta1.PhaseSwitch, Reason: "SwitchFailed", Message: "500"}
+	run.Status.Failure = &v1beta1.Failure{Phase: v1beta1.PhaseSwitch, Reason: "HookFailed", Message: "500"}
 	if p, _ := PastOf(run); p.RecoveryTimeSeconds != nil || p.ObjectiveMet {
 		t.Errorf("%+v", p)
 	}

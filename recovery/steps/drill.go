@@ -28,7 +28,7 @@ func DrillOptions(policy v1beta1.DrillPolicy) (*drill.Options, error) {
 	o.OpenEgress = policy.Egress.Policy == v1beta1.EgressAllow
 	for i, d := range policy.Egress.Allow {
 		if _, err := netip.ParsePrefix(d.CIDR); err != nil {
-			return nil, recovery.Faultf(v1beta1.ReasonDrillProfileInvalid,
+			return nil, recovery.Faultf(v1beta1.ReasonDrillRefused,
 				"spec.drill.egress.allow[%d].cidr: %q is not a CIDR such as 10.1.2.0/24", i, d.CIDR)
 		}
 		o.Destinations = append(o.Destinations, drill.Destination{CIDR: d.CIDR, Ports: d.Ports})

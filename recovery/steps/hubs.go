@@ -129,7 +129,7 @@ func RecordHubOutcome(run *v1beta1.RecoveryRun, task recovery.HubTask, work reco
 		return
 	}
 	if summary, all := registrations(run); all {
-		recovery.SetCondition(run, now, v1beta1.ConditionRegistered, metav1.ConditionTrue, v1beta1.ReasonRegistered, summary)
+		recovery.SetCondition(run, now, v1beta1.ConditionRegistered, metav1.ConditionTrue, v1beta1.ReasonSucceeded, summary)
 	} else {
 		recovery.SetCondition(run, now, v1beta1.ConditionRegistered, metav1.ConditionFalse, v1beta1.ReasonTimedOut, summary)
 	}

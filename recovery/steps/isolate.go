@@ -13,7 +13,7 @@ import (
 // nothing to that cluster. A hub that fails does not stop the run, because users wait for the new cluster.
 func Isolate(o recovery.Observation) recovery.Decision {
 	if o.Run.Status.Compromised == nil {
-		return recovery.Failedf(o, v1beta1.ReasonUnknownPhase,
+		return recovery.Failedf(o, v1beta1.ReasonInternalError,
 			"status.compromised of the run is missing, probably because its status was edited; start another run")
 	}
 	if d := suspendFirst(o); d != nil {
@@ -36,7 +36,7 @@ func RecordIsolated(run *v1beta1.RecoveryRun, answer string, now time.Time) {
 		recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionFalse, v1beta1.ReasonUnfenced, message)
 	} else {
 		message += "; hook fence answered " + answer
-		recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionTrue, v1beta1.ReasonFenced, message)
+		recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
 	}
 	recovery.RecordAdvance(run, message, now)
 }

@@ -118,7 +118,7 @@ func OnTarget(o recovery.Observation, then func() recovery.Decision) recovery.De
 	target := o.Run.Status.Target
 	switch {
 	case !o.Cluster.Exists:
-		return recovery.Failedf(o, v1beta1.ReasonClusterVanished,
+		return recovery.Failedf(o, v1beta1.ReasonClusterDeleted,
 			"Cluster %s/%s was deleted during the run by a user or another tool", o.Run.Namespace, target.Name)
 	case o.Cluster.UID != target.UID:
 		return recovery.Failed(o, gates.IdentityChanged(o, target))

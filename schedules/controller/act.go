@@ -190,7 +190,7 @@ func (p *pass) look(plan *v1beta1.RecoveryPlan, seen *schedules.Observed, d sche
 		return err
 	}
 	if err != nil {
-		p.warn(plan, v1beta1.ReasonUseUnknown, "cannot check whether the cluster is in use, so it counts as not in use: %v", err)
+		p.warn(plan, v1beta1.ReasonUnknown, "cannot check whether the cluster is in use, so it counts as not in use: %v", err)
 	}
 	seen.Use = &schedules.Use{Reason: reason}
 	return nil
@@ -218,10 +218,8 @@ func (p *pass) result(
 	switch handledTime.Outcome {
 	case v1beta1.OutcomeMissed:
 		p.warn(plan, v1beta1.ReasonTimeMissed, "%s of %s missed: %s", direction, record.Nominal, handledTime.Message)
-	case v1beta1.OutcomeSkipped:
+	case v1beta1.OutcomeSkipped, v1beta1.OutcomeSuperseded:
 		p.say(plan, v1beta1.ReasonTimeSkipped, "%s of %s skipped: %s", direction, record.Nominal, handledTime.Message)
-	case v1beta1.OutcomeSuperseded:
-		p.say(plan, v1beta1.ReasonTimeSuperseded, "%s of %s skipped: %s", direction, record.Nominal, handledTime.Message)
 	}
 }
 

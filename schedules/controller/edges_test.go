@@ -68,7 +68,7 @@ func TestSuspendAndResume(t *testing.T) {
 	w.at("20:00", s)
 	w.edit(s, func() { s.Spec.Suspend = false })
 	w.at("20:30", s)
-	w.condition(s, v1beta1.ConditionReady, metav1.ConditionTrue, "Scheduled", "1 plan")
+	w.condition(s, v1beta1.ConditionReady, metav1.ConditionTrue, "AsExpected", "1 plan")
 	w.runs(0)
 	w.at("1 20:00", s)
 	w.runs(1)
@@ -94,7 +94,7 @@ func TestLabelComesLater(t *testing.T) {
 		s.PlanRef, s.PlanSelector = nil, &metav1.LabelSelector{MatchLabels: map[string]string{"tier": "dev"}}
 	})
 	w.at("12:00", s)
-	w.condition(s, v1beta1.ConditionReady, metav1.ConditionFalse, "NoPlan", "no plan")
+	w.condition(s, v1beta1.ConditionReady, metav1.ConditionFalse, "PlanNotFound", "no plan")
 	w.edit(plan, func() { plan.Labels = map[string]string{"tier": "dev"} })
 	w.at("20:10", s)
 	w.runs(0)

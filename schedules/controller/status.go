@@ -60,9 +60,9 @@ func (p *pass) suspended() {
 
 func (p *pass) ready(ctx context.Context, plans []*v1beta1.RecoveryPlan) error {
 	if len(plans) == 0 {
-		p.condition(v1beta1.ConditionReady, false, v1beta1.ReasonNoPlan, "no plan matches the schedule")
+		p.condition(v1beta1.ConditionReady, false, v1beta1.ReasonPlanNotFound, "no plan matches the schedule")
 	} else {
-		p.condition(v1beta1.ConditionReady, true, v1beta1.ReasonScheduled, "the schedule applies to "+text.Count(len(plans), "plan"))
+		p.condition(v1beta1.ConditionReady, true, v1beta1.ReasonAsExpected, "the schedule applies to "+text.Count(len(plans), "plan"))
 	}
 	return p.consistent(ctx, plans)
 }
@@ -73,25 +73,26 @@ func (p *pass) consistent(ctx context.Context, plans []*v1beta1.RecoveryPlan) er
 		return err
 	}
 	if plan != "" {
-		p.condition(conditionConsistent, false, v1beta1.ReasonOverlap, fmt.Sprintf("plan %s is also in schedule %s; both apply", plan, other))
+		p.condition(conditionConsistent, false, v1beta1.ReasonInconsistent,
+			fmt.Sprintf("plan %s is also in schedule %s; both apply", plan, other))
 		return nil
 	}
 	if p.table.Has(v1beta1.DirectionTeardown) && !p.table.Has(v1beta1.DirectionRebuild) {
-		p.condition(conditionConsistent, false, v1beta1.ReasonNoRebuild,
+		p.condition(conditionConsistent, false, v1beta1.ReasonInconsistent,
 			"the schedule deletes clusters and never rebuilds them. Is spec.rebuild missing?")
 		return nil
 	}
 	if clash := p.table.Clash(p.now); clash != "" {
-		p.condition(conditionConsistent, false, v1beta1.ReasonSameMinute, clash)
+		p.condition(conditionConsistent, false, v1beta1.ReasonInconsistent, clash)
 		return nil
 	}
 	if p.beyond > 0 {
-		p.condition(conditionConsistent, false, v1beta1.ReasonTooManyPlans,
+		p.condition(conditionConsistent, false, v1beta1.ReasonInconsistent,
 			fmt.Sprintf("the schedule selects %d plans too many (maximum: %d). "+
 				"It ignores the last ones by name; add another schedule for them", p.beyond, schedules.MaxPlans))
 		return nil
 	}
-	p.condition(conditionConsistent, true, v1beta1.ReasonConsistent, "no problems found")
+	p.condition(conditionConsistent, true, v1beta1.ReasonAsExpected, "no problems found")
 	return nil
 }
 
@@ -122,10 +123,10 @@ func (p *pass) calendarState(err error) {
 		return
 	}
 	if err != nil {
-		p.condition(conditionCalendar, false, v1beta1.ReasonUnreadable, err.Error())
+		p.condition(conditionCalendar, false, v1beta1.ReasonFailed, err.Error())
 		return
 	}
-	p.condition(conditionCalendar, true, v1beta1.ReasonRead, "the calendar was read")
+	p.condition(conditionCalendar, true, v1beta1.ReasonAsExpected, "the calendar was read")
 }
 
 // upcoming is when the next teardown, rebuild and drill of any plan is due.

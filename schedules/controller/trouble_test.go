@@ -20,14 +20,14 @@ import (
 func TestOverlap(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(nil)
-	w.condition(s, "Consistent", metav1.ConditionTrue, "Consistent", "")
+	w.condition(s, "Consistent", metav1.ConditionTrue, "AsExpected", "")
 	other := w.schedule("weekends", func(s *v1beta1.RecoveryScheduleSpec) { s.PlanRef, s.PlanSelector = nil, &metav1.LabelSelector{} })
 	w.at("12:30", s, other)
-	w.condition(s, "Consistent", metav1.ConditionFalse, "Overlap", "plan dev is also in schedule weekends")
-	w.condition(other, "Consistent", metav1.ConditionFalse, "Overlap", "plan dev is also in schedule dev")
+	w.condition(s, "Consistent", metav1.ConditionFalse, "Inconsistent", "plan dev is also in schedule weekends")
+	w.condition(other, "Consistent", metav1.ConditionFalse, "Inconsistent", "plan dev is also in schedule dev")
 	w.edit(other, func() { other.Spec.Suspend = true })
 	w.at("12:40", s, other)
-	w.condition(s, "Consistent", metav1.ConditionTrue, "Consistent", "")
+	w.condition(s, "Consistent", metav1.ConditionTrue, "AsExpected", "")
 	if c := meta.FindStatusCondition(other.Status.Conditions, "Consistent"); c != nil {
 		t.Errorf("a suspended schedule says %+v", c)
 	}
@@ -37,23 +37,23 @@ func TestSameMinute(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) { s.Rebuild.Cron = "0 8,20 * * 5" })
 	friday := w.base.AddDate(0, 0, (12-int(w.base.Weekday()))%7)
-	w.condition(s, "Consistent", metav1.ConditionFalse, "SameMinute", "both due at "+friday.Format(time.DateOnly)+"T20:00")
+	w.condition(s, "Consistent", metav1.ConditionFalse, "Inconsistent", "both due at "+friday.Format(time.DateOnly)+"T20:00")
 }
 
 func TestNoRebuild(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) { s.Rebuild = nil })
-	w.condition(s, "Consistent", metav1.ConditionFalse, "NoRebuild", "never rebuilds them")
+	w.condition(s, "Consistent", metav1.ConditionFalse, "Inconsistent", "never rebuilds them")
 }
 
 func TestNoPlan(t *testing.T) {
 	w := newWorld(t)
 	s := w.schedule("dev", nil)
 	w.at("20:00", s)
-	w.condition(s, v1beta1.ConditionReady, metav1.ConditionFalse, "NoPlan", "no plan")
+	w.condition(s, v1beta1.ConditionReady, metav1.ConditionFalse, "PlanNotFound", "no plan")
 	w.plan("dev", nil)
 	w.at("20:10", s)
-	w.condition(s, v1beta1.ConditionReady, metav1.ConditionTrue, "Scheduled", "")
+	w.condition(s, v1beta1.ConditionReady, metav1.ConditionTrue, "AsExpected", "")
 	w.runs(0)
 }
 
@@ -84,7 +84,7 @@ func TestCalendarInConfigMap(t *testing.T) {
 			ExceptConfigMapRef: &v1beta1.ConfigMapKeyReference{Name: "holidays", Key: "it.ics"}, Skips: []v1beta1.Direction{rebuild, teardown},
 		}
 	})
-	w.condition(s, "CalendarRead", metav1.ConditionFalse, "Unreadable", "ConfigMap holidays")
+	w.condition(s, "CalendarRead", metav1.ConditionFalse, "Failed", "ConfigMap holidays")
 	w.at("20:00", s)
 	w.outcome(s, teardown, "20:00", v1beta1.OutcomeSkipped)
 	w.tells("cannot read the calendar")
@@ -97,7 +97,7 @@ func TestCalendarInConfigMap(t *testing.T) {
 	held := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "holidays"}, Data: map[string]string{"it.ics": holiday(w.time("1 0:00"))}}
 	w.must(w.c.Create(t.Context(), held))
 	w.at("1 20:00", s)
-	w.condition(s, "CalendarRead", metav1.ConditionTrue, "Read", "")
+	w.condition(s, "CalendarRead", metav1.ConditionTrue, "AsExpected", "")
 	w.outcome(s, teardown, "1 20:00", v1beta1.OutcomeSkipped)
 	w.tells("calendar: Holiday")
 	w.at("2 20:00", s)
@@ -225,7 +225,7 @@ func TestOffForAWeekend(t *testing.T) {
 	w.at("5 13:00", s)
 	w.outcome(s, rebuild, "5 8:00", v1beta1.OutcomeRequested)
 	w.outcome(s, teardown, "4 20:00", v1beta1.OutcomeSuperseded)
-	w.tells("Normal TimeSuperseded")
+	w.tells("Normal TimeSkipped: Teardown of ")
 	w.runs(1)
 }
 

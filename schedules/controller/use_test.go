@@ -87,7 +87,7 @@ func TestUseUnknown(t *testing.T) {
 		if run := w.runs(1)[0]; run.Spec.PlanRef.Name != "dev" {
 			t.Errorf("run of %s", run.Spec.PlanRef.Name)
 		}
-		w.tells("dev Warning UseUnknown: cannot check whether the cluster is in use, so it counts as not in use: it does not answer")
+		w.tells("dev Warning Unknown: cannot check whether the cluster is in use, so it counts as not in use: it does not answer")
 		close(release)
 		w.triggered()
 		w.must(w.reconcile(s))

@@ -186,7 +186,7 @@ func TestCalendarByURL(t *testing.T) {
 		}
 		w.triggered()
 		w.must(w.reconcile(s))
-		w.condition(s, "CalendarRead", metav1.ConditionTrue, "Read", "")
+		w.condition(s, "CalendarRead", metav1.ConditionTrue, "AsExpected", "")
 		w.at("17:30", s)
 		w.at("20:00", s)
 		w.triggered() // it is downloaded again after six hours
@@ -198,7 +198,7 @@ func TestCalendarByURL(t *testing.T) {
 		w.at("1 3:00", s)
 		w.triggered()
 		w.must(w.reconcile(s))
-		w.condition(s, "CalendarRead", metav1.ConditionFalse, "Unreadable", "the server answers 500")
+		w.condition(s, "CalendarRead", metav1.ConditionFalse, "Failed", "the server answers 500")
 		for _, c := range s.Status.Conditions {
 			if strings.Contains(c.Message, canary) || strings.Contains(c.Message, "token") {
 				t.Errorf("a secret is shown: %s", c.Message)
@@ -213,7 +213,7 @@ func TestCalendarByURL(t *testing.T) {
 		w.at("1 21:00", s)
 		w.triggered()
 		w.must(w.reconcile(s))
-		w.condition(s, "CalendarRead", metav1.ConditionTrue, "Read", "")
+		w.condition(s, "CalendarRead", metav1.ConditionTrue, "AsExpected", "")
 	})
 }
 
@@ -232,7 +232,7 @@ func TestCalendarThatHangs(t *testing.T) {
 		time.Sleep(time.Minute) //nolint:forbidigo // it only advances the virtual clock
 		w.triggered()
 		w.must(w.reconcile(s))
-		w.condition(s, "CalendarRead", metav1.ConditionFalse, "Unreadable", "deadline exceeded")
+		w.condition(s, "CalendarRead", metav1.ConditionFalse, "Failed", "deadline exceeded")
 		w.outcome(s, rebuild, "8:00", v1beta1.OutcomeRequested)
 	})
 }
@@ -252,7 +252,7 @@ func TestQueueOfCalendars(t *testing.T) {
 		w.runs(0)
 		w.at("8:01", all...)
 		w.runs(6)
-		w.condition(all[5], "CalendarRead", metav1.ConditionFalse, "Unreadable", "has not answered yet")
+		w.condition(all[5], "CalendarRead", metav1.ConditionFalse, "Failed", "has not answered yet")
 		time.Sleep(time.Hour) //nolint:forbidigo // all downloads end in this virtual time
 	})
 }

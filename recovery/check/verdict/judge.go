@@ -113,14 +113,14 @@ func Judge(f Facts) Verdict {
 	blockers := Count(v.Blockers, v1beta1.SeverityBlocker)
 	switch {
 	case blockers > 0:
-		v.Status, v.Reason = metav1.ConditionFalse, v1beta1.ReasonBlocked
+		v.Status, v.Reason = metav1.ConditionFalse, v1beta1.ReasonUnrecoverable
 		v.Message = fmt.Sprintf("%s: first %s: %s", text.Count(blockers, "blocker"), v.Blockers[0].Check, v.Blockers[0].Message)
 	case unsure != "":
 		v.Status, v.Reason, v.Message = metav1.ConditionUnknown, v1beta1.ReasonCheckFailed, unsure
 	case f.Rendered == nil:
 		v.Status, v.Reason, v.Message = metav1.ConditionUnknown, v1beta1.ReasonCheckFailed, "nothing was rendered"
 	default:
-		v.Reason = v1beta1.ReasonRecoverable
+		v.Reason = v1beta1.ReasonAsExpected
 		v.Message = fmt.Sprintf("%s at commit %.12s; %s",
 			text.Count(f.Rendered.Objects, "object"), v.Commit, text.Count(len(v.Blockers), "warning"))
 		if next := nextBlocking(v.Expiries, f.Now); next != nil {

@@ -181,7 +181,7 @@ func Record(plan *v1beta1.RecoveryPlan, v Verdict, generation int64, asked strin
 	trusted := metav1.Condition{
 		Type:               v1beta1.ConditionApprovalsTrusted,
 		Status:             metav1.ConditionTrue,
-		Reason:             v1beta1.ReasonPoliciesInPlace,
+		Reason:             v1beta1.ReasonAsExpected,
 		Message:            "the API server verifies who approves a run",
 		ObservedGeneration: generation,
 		LastTransitionTime: at,

@@ -37,7 +37,7 @@ func (a *Access) Inventory(ctx context.Context, namespace, cluster string) (*ver
 	}
 	inventory := &verify.Inventory{}
 	if err := pack.Unpack(held.BinaryData[keyInventory], inventory); err != nil {
-		return nil, recovery.Faultf(v1beta1.ReasonInventoryDamaged,
+		return nil, recovery.Faultf(v1beta1.ReasonInvalid,
 			"key %s of ConfigMap %s/%s is damaged; remove the key", keyInventory, namespace, held.Name)
 	}
 	return inventory, nil
@@ -91,7 +91,7 @@ func memoryIn(held *corev1.ConfigMap) (*data.Memory, error) {
 	}
 	m := &data.Memory{}
 	if pack.Unpack(held.BinaryData[keyData], m) != nil || m.Exact && m.Last == nil {
-		return nil, recovery.Faultf(v1beta1.ReasonInventoryDamaged,
+		return nil, recovery.Faultf(v1beta1.ReasonInvalid,
 			"key %s of ConfigMap %s/%s is damaged; remove the key, and set spec.data.restore of the plan to Always",
 			keyData, held.Namespace, held.Name)
 	}

@@ -26,7 +26,7 @@ func (a *Access) Secret(ctx context.Context, run *v1beta1.RecoveryRun, name, fie
 	key := client.ObjectKey{Namespace: run.Namespace, Name: name}
 	found, err := Optional(ctx, a.Reader, "Secret", key, &corev1.Secret{})
 	if err == nil && found == nil {
-		return nil, unlessDestroyed(run, recovery.Faultf(v1beta1.ReasonSecretNotFound, "Secret %s (%s) does not exist", key, field))
+		return nil, unlessDestroyed(run, recovery.Faultf(v1beta1.ReasonSecretUnusable, "Secret %s (%s) does not exist", key, field))
 	}
 	return found, err
 }
@@ -75,7 +75,7 @@ func (a *Access) BootstrapSecretAt(ctx context.Context, run *v1beta1.RecoveryRun
 		return engine.BootstrapSecret{}, err
 	}
 	if len(s.Data) == 0 {
-		fault := recovery.Faultf(v1beta1.ReasonBootstrapSecretEmpty, "Secret %s/%s (%s) is empty", run.Namespace, s.Name, field)
+		fault := recovery.Faultf(v1beta1.ReasonBootstrapSecretInvalid, "Secret %s/%s (%s) is empty", run.Namespace, s.Name, field)
 		return engine.BootstrapSecret{}, unlessDestroyed(run, fault)
 	}
 	s.Name = entry.SecretRef.Name
@@ -99,12 +99,12 @@ func (a *Access) SigningKey(ctx context.Context, run *v1beta1.RecoveryRun) (*att
 	}
 	text, ok := s.Data[SigningKeyField]
 	if !ok {
-		return nil, recovery.Faultf(v1beta1.ReasonSigningKeyInvalid,
+		return nil, recovery.Faultf(v1beta1.ReasonSecretUnusable,
 			"Secret %s/%s (%s) has no key %s", run.Namespace, s.Name, field, SigningKeyField)
 	}
 	key, err := attestation.ParseSigningKey(text)
 	if err != nil {
-		return nil, recovery.Faultf(v1beta1.ReasonSigningKeyInvalid,
+		return nil, recovery.Faultf(v1beta1.ReasonSecretUnusable,
 			"Secret %s/%s (%s) has an invalid %s: %v", run.Namespace, s.Name, field, SigningKeyField, err)
 	}
 	return key, nil

@@ -41,7 +41,7 @@ func (r *Budgets) Read(ctx context.Context, o recovery.Observation, phase v1beta
 		return nil, err
 	}
 	if plan == nil || plan.UID != side.UID {
-		return []recovery.Budget{{Budget: &all[0], Fault: recovery.Faultf(v1beta1.ReasonBudgetUnknown,
+		return []recovery.Budget{{Budget: &all[0], Fault: recovery.Faultf(v1beta1.ReasonBudgetInvalid,
 			"plan %s no longer exists, so it is unknown whether TeardownBudget %s selects it; the cluster was not deleted",
 			side.Plan, all[0].Name)}}, nil
 	}

@@ -23,7 +23,7 @@ const switchManager = "refloat-switch"
 func (c *Caller) CheckDirectories(ctx context.Context, namespace string, directories map[string][]capi.Source) error {
 	for name, objects := range directories {
 		if len(objects) == 0 {
-			return recovery.Faultf(v1beta1.ReasonSwitchInvalid, "the directory of switch %s has no objects (spec.failover.switch)", name)
+			return recovery.Faultf(v1beta1.ReasonHookFailed, "the directory of switch %s has no objects (spec.failover.switch)", name)
 		}
 		if err := c.dryRunAll(ctx, namespace, objects); err != nil {
 			return err
@@ -87,14 +87,14 @@ func (c *Caller) applyOne(
 	case err == nil:
 		return u.GetResourceVersion(), nil
 	case apierrors.IsConflict(err) && apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict):
-		return "", recovery.Faultf(v1beta1.ReasonSwitchInvalid,
+		return "", recovery.Faultf(v1beta1.ReasonHookFailed,
 			"%s has fields of another field manager: %s; leave them to field manager %s",
 			what, oneLine(err), switchManager)
 	case apierrors.IsForbidden(err):
-		return "", recovery.Faultf(v1beta1.ReasonSwitchInvalid,
+		return "", recovery.Faultf(v1beta1.ReasonHookFailed,
 			"cannot write %s: %s; allow refloat-applier to create and patch it", what, oneLine(err))
 	case apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
-		return "", recovery.Faultf(v1beta1.ReasonSwitchInvalid, "the management cluster rejects %s: %s", what, oneLine(err))
+		return "", recovery.Faultf(v1beta1.ReasonHookFailed, "the management cluster rejects %s: %s", what, oneLine(err))
 	}
 	return "", fmt.Errorf("apply %s: %w", what, err)
 }
@@ -105,7 +105,7 @@ func (c *Caller) checkAllowed(src capi.Source, namespace string) error {
 	u := src.Object
 	gvk := u.GroupVersionKind()
 	no := func(format string, args ...any) error {
-		return recovery.Faultf(v1beta1.ReasonSwitchInvalid, "%s: %s %s %s", src.From, gvk.Kind, u.GetName(), fmt.Sprintf(format, args...))
+		return recovery.Faultf(v1beta1.ReasonHookFailed, "%s: %s %s %s", src.From, gvk.Kind, u.GetName(), fmt.Sprintf(format, args...))
 	}
 	mapping, err := c.Clusters.Client.RESTMapper().RESTMapping(gvk.GroupKind(), gvk.Version)
 	switch {

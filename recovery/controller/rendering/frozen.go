@@ -76,7 +76,7 @@ func (r *Renderer) thaw(ctx context.Context, run *v1beta1.RecoveryRun) ([]gitops
 	held := &corev1.Secret{}
 	err := r.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: name}, held)
 	if apierrors.IsNotFound(err) || err == nil && !metav1.IsControlledBy(held, run) {
-		return nil, recovery.Faultf(v1beta1.ReasonFrozenStateLost,
+		return nil, recovery.Faultf(v1beta1.ReasonRenderChanged,
 			"Secret %s/%s with the chart output of the run no longer exists; start another run", run.Namespace, name)
 	}
 	if err != nil {
@@ -84,7 +84,7 @@ func (r *Renderer) thaw(ctx context.Context, run *v1beta1.RecoveryRun) ([]gitops
 	}
 	var releases []gitops.FrozenRelease
 	if err := pack.Unpack(held.Data[frozenKey], &releases); err != nil {
-		return nil, recovery.Faultf(v1beta1.ReasonFrozenStateLost,
+		return nil, recovery.Faultf(v1beta1.ReasonRenderChanged,
 			"Secret %s/%s with the chart output of the run was changed; start another run", run.Namespace, name)
 	}
 	return releases, nil

@@ -170,12 +170,12 @@ func (r *Renderer) RenderFrozen(
 // checked refuses a rendering that no run can use.
 func checked(run *v1beta1.RecoveryRun, request engine.RenderRequest, rendered *engine.Rendered) (*Result, error) {
 	if len(rendered.Charts) > mostCharts {
-		return nil, recovery.Faultf(v1beta1.ReasonTooManyCharts,
+		return nil, recovery.Faultf(v1beta1.ReasonStateInvalid,
 			"commit %s needs %d charts (limit %d); split the plan, or commit charts to the repository",
 			rendered.Commit, len(rendered.Charts), mostCharts)
 	}
 	if len(rendered.State) == 0 {
-		return nil, recovery.Faultf(v1beta1.ReasonNothingToApply, "commit %s has no objects in the paths of spec.state", rendered.Commit)
+		return nil, recovery.Faultf(v1beta1.ReasonStateInvalid, "commit %s has no objects in the paths of spec.state", rendered.Commit)
 	}
 	cluster, err := (&engine.ClusterPath{Objects: rendered.Cluster, Live: rendered.Live}).Parse(request)
 	if err != nil {

@@ -33,15 +33,15 @@ func (w *world) deleteCluster() {
 // TestDeathIsAlwaysReported checks design rule 23: what prevents a run does not prevent the alarm.
 func TestDeathIsAlwaysReported(t *testing.T) {
 	for reason, prevent := range map[string]func(*world){
-		"Busy": func(w *world) {
+		"ClusterBusy": func(w *world) {
 			w.mu.Lock()
 			defer w.mu.Unlock()
 			w.clusters["prod"].conditions = []metav1.Condition{
 				{Type: clusterv1.ClusterScalingUpCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.Now()},
 			}
 		},
-		"RunUnderWay": func(w *world) { w.teardown(v1beta1.RecoveryRunStatus{}) },
-		"AllHeld": func(w *world) {
+		"RunInProgress": func(w *world) { w.teardown(v1beta1.RecoveryRunStatus{}) },
+		"Held": func(w *world) {
 			w.must(w.c.Create(w.t.Context(), &v1beta1.Hold{ObjectMeta: w.named("h"), Spec: v1beta1.HoldSpec{Reason: "a freeze"}}))
 		},
 		"NoCluster": (*world).deleteCluster,

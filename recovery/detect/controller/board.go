@@ -177,7 +177,7 @@ func (b *board) judge(key client.ObjectKey, j judgment, now time.Time) (detect.B
 	from := now
 	if w := b.known[key]; w != nil {
 		w.verdict, w.judged = j.verdict, true
-		w.barred = j.barrier.Reason != "" && j.barrier.Reason != v1beta1.ReasonAllHeld
+		w.barred = j.barrier.Reason != "" && !j.barrier.AllPlans
 		switch {
 		case j.barrier.Reason != "":
 			w.from = time.Time{}

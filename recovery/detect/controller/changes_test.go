@@ -51,7 +51,7 @@ func TestAnotherPolicyLeaves(t *testing.T) {
 		other := w.policy("zone", nil)
 		w.until(other, "healthy", lives)
 		w.edit(other, func() { other.Spec.PlanRef.Name = "prod" })
-		w.until(other, "second", has(v1beta1.ConditionReady, "AnotherPolicy"))
+		w.until(other, "second", has(v1beta1.ConditionReady, "Conflict"))
 		w.edit(p, func() { p.Spec.PlanRef.Name = "zone" })
 		w.until(other, "alone", lives)
 	})
@@ -84,7 +84,7 @@ func TestRunOfAnotherPlan(t *testing.T) {
 			Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "prod"}},
 		}}
 		w.must(w.c.Create(t.Context(), run))
-		w.until(p, "left to the run", has(v1beta1.ConditionArmed, "RunUnderWay"))
+		w.until(p, "left to the run", has(v1beta1.ConditionArmed, "RunInProgress"))
 		w.must(w.c.Delete(t.Context(), run))
 		w.until(p, "armed again", has(v1beta1.ConditionArmed, "Watching"))
 	})

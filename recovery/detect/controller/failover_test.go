@@ -179,7 +179,7 @@ func TestBarriers(t *testing.T) {
 		}
 		w.must(w.c.Create(t.Context(), run))
 		w.must(w.c.Delete(t.Context(), hold))
-		w.until(p, "left to the other run", has(v1beta1.ConditionArmed, "RunUnderWay"))
+		w.until(p, "left to the other run", has(v1beta1.ConditionArmed, "RunInProgress"))
 		w.sleep(time.Minute)
 		w.runs(1)
 		w.must(w.c.Delete(t.Context(), run))
@@ -194,7 +194,7 @@ func TestHoldOfAllPlans(t *testing.T) {
 		hold := &v1beta1.Hold{ObjectMeta: w.named("stop")}
 		hold.Spec = v1beta1.HoldSpec{Runs: v1beta1.HoldAutomatic, Reason: "the data center moves"}
 		w.must(w.c.Create(t.Context(), hold))
-		w.until(p, "stopped", has(v1beta1.ConditionArmed, "AllHeld"))
+		w.until(p, "stopped", has(v1beta1.ConditionArmed, "Held"))
 		w.set("prod", refused)
 		w.until(p, "suspected", has(v1beta1.ConditionClusterHealthy, "Suspected"))
 		w.noRunFor(time.Minute)
@@ -212,7 +212,7 @@ func TestHoldOfAllNamespaces(t *testing.T) {
 		hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: w.options.System, Name: "stop"}}
 		hold.Spec.Reason = "the data center moves"
 		w.must(w.c.Create(t.Context(), hold))
-		w.until(p, "stopped", has(v1beta1.ConditionArmed, "AllHeld"))
+		w.until(p, "stopped", has(v1beta1.ConditionArmed, "Held"))
 		w.must(w.c.Delete(t.Context(), hold))
 		w.until(p, "armed again", has(v1beta1.ConditionArmed, "Watching"))
 	})
@@ -237,7 +237,7 @@ func TestProblems(t *testing.T) {
 		p := w.healthyPolicy(nil)
 		second := &v1beta1.FailoverPolicy{ObjectMeta: w.named("second"), Spec: v1beta1.FailoverPolicySpec{PlanRef: p.Spec.PlanRef}}
 		w.must(w.c.Create(t.Context(), second))
-		w.until(second, "refused", has(v1beta1.ConditionReady, "AnotherPolicy"))
+		w.until(second, "refused", has(v1beta1.ConditionReady, "Conflict"))
 		w.must(w.c.Delete(t.Context(), p))
 		w.until(second, "the only one", lives)
 		lost := &v1beta1.FailoverPolicy{ObjectMeta: w.named("lost")}
@@ -246,7 +246,7 @@ func TestProblems(t *testing.T) {
 		w.until(lost, "refused", has(v1beta1.ConditionReady, "PlanNotFound"))
 
 		w.plan("twin", "prod")
-		for to, reason := range map[string]string{"none": "StandbyNotFound", "twin": "SameCluster"} {
+		for to, reason := range map[string]string{"none": "PlanNotFound", "twin": "Invalid"} {
 			w.edit(second, func() { failOverTo(to)(&second.Spec) })
 			w.until(second, "refused", has(v1beta1.ConditionReady, reason))
 		}

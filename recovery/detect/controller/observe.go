@@ -96,7 +96,7 @@ func (r *Reconciler) remember(ctx context.Context, o *detect.Observation, plan *
 		if o.Planned, err = r.deletedByRun(ctx, plan.Namespace, last.UID); !o.Planned {
 			o.Vanished = last.UID
 		}
-	case reason == v1beta1.ReasonDeleting:
+	case reason == v1beta1.ReasonClusterDeleting:
 		o.Planned, err = r.deletedByRun(ctx, plan.Namespace, seen.UID)
 	default:
 		o.Planned = reason == v1beta1.ReasonNotActive || !seen.Initialized
@@ -154,7 +154,7 @@ func (r *Reconciler) plan(ctx context.Context, o *detect.Observation) (*v1beta1.
 	}
 	for i := range policies.Items {
 		if other := &policies.Items[i]; other.UID != policy.UID && other.Spec.PlanRef == policy.Spec.PlanRef && before(other, policy) {
-			return problem(v1beta1.ReasonAnotherPolicy, "FailoverPolicy %s already watches this plan; delete one of the two", other.Name)
+			return problem(v1beta1.ReasonConflict, "FailoverPolicy %s already watches this plan; delete one of the two", other.Name)
 		}
 	}
 	// A standby with a policy of its own is left to that one.
@@ -284,14 +284,14 @@ func (r *Reconciler) barrier(
 	}
 	for i := range holds {
 		if holds[i].Spec.PlanRef != nil {
-			return heldBy(&holds[i], v1beta1.ReasonHeld), nil
+			return heldBy(&holds[i]), nil
 		}
 	}
 	if len(runs) > 0 {
-		return bar(v1beta1.ReasonRunUnderWay, "%s run %s is in progress", runs[0].Spec.Operation, runs[0].Name), nil
+		return bar(v1beta1.ReasonRunInProgress, "%s run %s is in progress", runs[0].Spec.Operation, runs[0].Name), nil
 	}
 	if len(holds) > 0 {
-		return heldBy(&holds[0], v1beta1.ReasonAllHeld), nil
+		return heldBy(&holds[0]), nil
 	}
 	return detect.Barrier{}, nil
 }
@@ -309,8 +309,9 @@ func (r *Reconciler) runsInTheWay(ctx context.Context, policy *v1beta1.FailoverP
 	return runs, nil
 }
 
-func heldBy(hold *v1beta1.Hold, reason string) detect.Barrier {
-	b := bar(reason, "%s", gates.SayHold(hold, "protects the cluster"))
+func heldBy(hold *v1beta1.Hold) detect.Barrier {
+	b := bar(v1beta1.ReasonHeld, "%s", gates.SayHold(hold, "protects the cluster"))
+	b.AllPlans = hold.Spec.PlanRef == nil
 	if hold.Spec.Until != nil {
 		b.Until = hold.Spec.Until.Time
 	}
@@ -351,18 +352,18 @@ func ofCluster(plan *v1beta1.RecoveryPlan, seen capi.Observation, now time.Time)
 		return bar(v1beta1.ReasonNotActive,
 			"the cluster of plan %s is active instead; to return to this one: refloat failover back %s", active.Plan, plan.Name)
 	case !seen.DeletingSince.IsZero():
-		return bar(v1beta1.ReasonDeleting, "Cluster %s is being deleted", seen.Name)
+		return bar(v1beta1.ReasonClusterDeleting, "Cluster %s is being deleted", seen.Name)
 	case seen.Paused:
-		return bar(v1beta1.ReasonPaused, "Cluster %s is paused", seen.Name)
+		return bar(v1beta1.ReasonClusterPaused, "Cluster %s is paused", seen.Name)
 	case !seen.Initialized:
-		return bar(v1beta1.ReasonProvisioning, "Cluster %s is still being created", seen.Name)
+		return bar(v1beta1.ReasonClusterBusy, "Cluster %s is still being created", seen.Name)
 	}
 	for _, kind := range busy {
 		c := meta.FindStatusCondition(seen.Conditions, kind)
 		if c == nil || c.Status != metav1.ConditionTrue || now.Sub(c.LastTransitionTime.Time) > busyFor || rollingSinceCreation(c, seen) {
 			continue
 		}
-		b := bar(v1beta1.ReasonBusy, "Cluster API is changing Cluster %s (%s is True)", seen.Name, kind)
+		b := bar(v1beta1.ReasonClusterBusy, "Cluster API is changing Cluster %s (%s is True)", seen.Name, kind)
 		b.Until = c.LastTransitionTime.Add(busyFor + time.Second)
 		return b
 	}

@@ -55,9 +55,9 @@ func TestRollingOut(t *testing.T) {
 		want         string
 	}{
 		"since the first nodes":     {"RollingOut", 10 * time.Minute, time.Minute, ""},
-		"an in-place upgrade":       {"RollingOut", 48 * time.Hour, time.Minute, v1beta1.ReasonBusy},
+		"an in-place upgrade":       {"RollingOut", 48 * time.Hour, time.Minute, v1beta1.ReasonClusterBusy},
 		"it never ends":             {"RollingOut", 48 * time.Hour, 2 * time.Hour, ""},
-		"a new cluster scales, too": {"ScalingUp", 10 * time.Minute, time.Minute, v1beta1.ReasonBusy},
+		"a new cluster scales, too": {"ScalingUp", 10 * time.Minute, time.Minute, v1beta1.ReasonClusterBusy},
 	} {
 		since := metav1.NewTime(created.Add(c.began))
 		seen := capi.Observation{Initialized: true, CreatedAt: created, Conditions: []metav1.Condition{{Type: c.kind, Status: metav1.ConditionTrue, LastTransitionTime: since}}}

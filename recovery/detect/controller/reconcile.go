@@ -137,7 +137,7 @@ func (r *Reconciler) act(
 		if err := r.withdraw(ctx, policy.Namespace, o.Run.Name, d.Message); err != nil {
 			return nil, nil, err
 		}
-		return policy, &policyEvent{corev1.EventTypeNormal, v1beta1.ReasonRunWithdrawn, fmt.Sprintf("run %s: %s", o.Run.Name, d.Message)}, nil
+		return policy, &policyEvent{corev1.EventTypeNormal, v1beta1.ReasonCancelled, fmt.Sprintf("run %s: %s", o.Run.Name, d.Message)}, nil
 	case detect.End:
 		s.Outage.OverAt, s.Outage.Untouched, s.Outage.AwaitsRecovery = &now, o.Run.Harmless(), s.Outage.ResolvedAt == nil
 		return policy, &policyEvent{corev1.EventTypeNormal, v1beta1.ReasonOutageOver, d.Message}, nil

@@ -23,7 +23,7 @@ func (r *Reconciler) limits(ctx context.Context, o *detect.Observation, plan *v1
 		o.CannotActReason, o.CannotAct = reason, fmt.Sprintf(format, args...)
 	}
 	if deletes(policy, plan) && plan.Spec.Teardown.Policy == v1beta1.TeardownForbidden {
-		cannot(v1beta1.ReasonCannotAct,
+		cannot(v1beta1.ReasonWouldFail,
 			"RecoveryPlan %s forbids deleting its cluster (spec.teardown.policy), which this policy requires", plan.Name)
 	}
 	o.ProposesOnly = whyNotAutomatic(policy, plan)
@@ -34,11 +34,11 @@ func (r *Reconciler) limits(ctx context.Context, o *detect.Observation, plan *v1
 	standby := &v1beta1.RecoveryPlan{}
 	switch err := r.Client.Get(ctx, client.ObjectKey{Namespace: policy.Namespace, Name: to.Name}, standby); {
 	case apierrors.IsNotFound(err):
-		cannot(v1beta1.ReasonStandbyNotFound, "spec.action.to: RecoveryPlan %s not found in namespace %s", to.Name, policy.Namespace)
+		cannot(v1beta1.ReasonPlanNotFound, "spec.action.to: RecoveryPlan %s not found in namespace %s", to.Name, policy.Namespace)
 	case err != nil:
 		return fmt.Errorf("read plan %s: %w", to.Name, err)
 	case standby.Spec.Cluster.Name == plan.Spec.Cluster.Name:
-		cannot(v1beta1.ReasonSameCluster,
+		cannot(v1beta1.ReasonInvalid,
 			"spec.action.to: RecoveryPlan %s is for the watched cluster %s; use a plan for another cluster", to.Name, plan.Spec.Cluster.Name)
 	}
 	return nil

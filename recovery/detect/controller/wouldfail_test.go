@@ -27,7 +27,7 @@ func TestRunWouldFail(t *testing.T) {
 		recoverable := func(status metav1.ConditionStatus) {
 			w.must(w.c.Get(t.Context(), client.ObjectKeyFromObject(standby), standby))
 			standby.Status.Conditions = []metav1.Condition{{
-				Type: v1beta1.ConditionRecoverable, Status: status, Reason: "Blocked", Message: "Git: the branch is gone",
+				Type: v1beta1.ConditionRecoverable, Status: status, Reason: "Unrecoverable", Message: "Git: the branch is gone",
 				ObservedGeneration: standby.Generation, LastTransitionTime: metav1.Now(),
 			}}
 			w.must(w.c.Status().Update(t.Context(), standby))

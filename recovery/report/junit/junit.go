@@ -130,7 +130,7 @@ func verification(v *report.Verification) junit.Suite {
 	s := junit.Suite{Name: "verification"}
 	all := junit.Case{Class: class, Name: "the live cluster matches the repository"}
 	if !v.Matches() {
-		all.Failure = failed("NotMatching", v.Summary())
+		all.Failure = failed(v1beta1.ReasonNotMatching, v.Summary())
 	}
 	s.Cases = append(s.Cases, all)
 	for _, list := range v.Details.Named() {
@@ -158,9 +158,9 @@ func promises(r *report.Report) junit.Suite {
 		c := junit.Case{Class: class, Name: "recovery time objective"}
 		switch {
 		case r.RecoveryTimeSeconds == nil:
-			c.Failure = failed("NotRecovered", "the cluster was not recovered; the objective is "+report.Seconds(o.RecoveryTimeSeconds))
+			c.Failure = failed(v1beta1.ReasonFailed, "the cluster was not recovered; the objective is "+report.Seconds(o.RecoveryTimeSeconds))
 		case !o.Met:
-			c.Failure = failed("ObjectiveMissed", fmt.Sprintf("recovery took %s; the objective is %s",
+			c.Failure = failed(v1beta1.ReasonTooLate, fmt.Sprintf("recovery took %s; the objective is %s",
 				report.Seconds(*r.RecoveryTimeSeconds), report.Seconds(o.RecoveryTimeSeconds)))
 		}
 		if r.RecoveryTimeSeconds != nil {
@@ -178,7 +178,7 @@ func promises(r *report.Report) junit.Suite {
 	if r.CleanedUp != nil {
 		c := junit.Case{Class: class, Name: "cleanup"}
 		if !*r.CleanedUp {
-			c.Failure = failed("NotCleanedUp", "cleanup is incomplete: some resources may still exist")
+			c.Failure = failed(v1beta1.ReasonCleanupFailed, "cleanup is incomplete: some resources may still exist")
 		}
 		s.Cases = append(s.Cases, c)
 	}

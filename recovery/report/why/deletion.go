@@ -17,12 +17,11 @@ func stuck(run *v1beta1.RecoveryRun, reason string) []string {
 		return []string{unpause}
 	case v1beta1.ReasonClusterDeleting:
 		return resumedOwners(run)
-	case v1beta1.ReasonClusterHook:
+	case v1beta1.ReasonDeletionHook:
 		return append(resumedOwners(run),
-			"fix the runtime extension that blocks the deletion with the hook BeforeClusterDelete: kubectl get extensionconfigs")
-	case v1beta1.ReasonMachineHook:
-		return append(resumedOwners(run),
-			"wait until the owner of the hook removes its annotation from the Machine. Remove it yourself only if the Machine is no longer needed")
+			"for the hook BeforeClusterDelete, fix its runtime extension: kubectl get extensionconfigs",
+			"for other hooks, wait until the owner removes its annotation from the Machine. "+
+				"Remove it yourself only if the Machine is no longer needed")
 	case v1beta1.ReasonDeletionBlocked:
 		return append(resumedOwners(run),
 			"fix the controller that owns the finalizer. Remove the finalizer only if no external resources are left")

@@ -37,7 +37,7 @@ func (by adviser) undo(run *v1beta1.RecoveryRun) string {
 func (by adviser) aboutUnfinishedFailover(run *v1beta1.RecoveryRun) []string {
 	f := run.Status.Failover
 	if f == nil || f.Epoch == 0 ||
-		!slices.Contains([]string{v1beta1.ReasonCancelled, v1beta1.ReasonRunDeleted, v1beta1.ReasonOutageOver}, run.Status.Failure.Reason) {
+		!slices.Contains([]string{v1beta1.ReasonCancelled, v1beta1.ReasonOutageOver}, run.Status.Failure.Reason) {
 		return nil
 	}
 	return []string{
@@ -55,22 +55,20 @@ func (by adviser) ofTakeover(run *v1beta1.RecoveryRun) []string {
 	switch run.Status.Failure.Reason {
 	case v1beta1.ReasonNotActive:
 		return []string{"to return to the cluster of this plan: " + by.refloat("failover back", run.Spec.PlanRef.Name)}
-	case v1beta1.ReasonAlreadyActive, v1beta1.ReasonTransitionOpen, v1beta1.ReasonNoFailover:
+	case v1beta1.ReasonActiveConflict:
 		return []string{
 			"see which plan is active: kubectl get recoveryplan " + run.Spec.PlanRef.Name + " -n " + run.Namespace + " -o yaml (status.active)",
 		}
 	case v1beta1.ReasonLivesAgain:
 		return []string{"to keep the old cluster active: " + by.undo(run), "to fail over anyway: " + by.takeover(run)}
-	case v1beta1.ReasonSameCluster:
-		return []string{"set a different spec.cluster.name in the other plan", request}
-	case v1beta1.ReasonStandbyDiffers, v1beta1.ReasonStandbyNotReady, v1beta1.ReasonStandbyDeleted:
+	case v1beta1.ReasonStandbyDiffers, v1beta1.ReasonStandbyNotReady:
 		return []string{"see what differs: " + by.refloat("verify", "PLAN"), "or delete the standby: " + by.refloat("teardown", "PLAN"), request}
-	case v1beta1.ReasonSwitchFailed, v1beta1.ReasonSwitchInvalid, v1beta1.ReasonHookFailed:
+	case v1beta1.ReasonHookFailed:
 		return []string{
 			"fix the hook or directory in the message: spec.failover of plan " + run.Spec.PlanRef.Name,
 			request + " (completed steps are not repeated)",
 		}
-	case v1beta1.ReasonActiveChanged, v1beta1.ReasonActiveUnknown, v1beta1.ReasonFailoverUnknown:
+	case v1beta1.ReasonActiveUnknown:
 		cluster := "CLUSTER"
 		if f := run.Status.Failover; f != nil {
 			cluster = f.PrimaryCluster

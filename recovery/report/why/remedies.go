@@ -32,8 +32,8 @@ func retryMayHelp(f *v1beta1.Failure) bool {
 	switch f.Phase {
 	case v1beta1.PhaseBootstrap, v1beta1.PhaseSecrets, v1beta1.PhaseWaves, v1beta1.PhaseVerify:
 		return !slices.Contains([]string{
-			v1beta1.ReasonIdentityChanged, v1beta1.ReasonClusterVanished, v1beta1.ReasonClusterDeleted,
-			v1beta1.ReasonManagementCluster, v1beta1.ReasonOlderCluster, v1beta1.ReasonStaleKubeconfig,
+			v1beta1.ReasonIdentityChanged, v1beta1.ReasonClusterDeleted,
+			v1beta1.ReasonManagementCluster, v1beta1.ReasonOlderCluster, v1beta1.ReasonWrongKubeconfig,
 		}, f.Reason)
 	}
 	return false
@@ -50,13 +50,11 @@ func (by adviser) remedies(run *v1beta1.RecoveryRun) []string {
 		return fix("create the plan: kubectl apply -f PLAN.yaml")
 	case v1beta1.ReasonRepositoryUnusable:
 		return fix("fix access to the repository: spec.source.url, ref and secretRef of the plan")
-	case v1beta1.ReasonStateInvalid, v1beta1.ReasonNothingToApply:
+	case v1beta1.ReasonStateInvalid:
 		return fix("fix the repository (see the message), and check it offline: refloat lint --git . --path DIR")
-	case v1beta1.ReasonClusterManifestsInvalid, v1beta1.ReasonBadClusterManifests:
+	case v1beta1.ReasonClusterManifestsInvalid:
 		return fix("fix the Cluster API manifests in spec.cluster.path of the plan (see the message)")
-	case v1beta1.ReasonSecretNotFound, v1beta1.ReasonBootstrapSecretEmpty, v1beta1.ReasonBootstrapSecretInvalid,
-		v1beta1.ReasonSigningKeyInvalid, v1beta1.ReasonManagementKubeconfig, v1beta1.ReasonSameManagementCluster,
-		v1beta1.ReasonManagementClusterChanged:
+	case v1beta1.ReasonSecretUnusable, v1beta1.ReasonBootstrapSecretInvalid:
 		return fix("create or fix the Secret in namespace " + run.Namespace)
 	case v1beta1.ReasonGitOpsOwner, v1beta1.ReasonObjectInUse:
 		return fix("suspend the GitOps object or release the shared object that the message names; see docs/guides/providers.md")
@@ -68,7 +66,7 @@ func (by adviser) remedies(run *v1beta1.RecoveryRun) []string {
 			by.again(run) + " (to ignore holds, add --override holds --reason …)",
 		}
 	case v1beta1.ReasonWouldLose, v1beta1.ReasonLossUnknown, v1beta1.ReasonLeftoverCollides, v1beta1.ReasonClassInUse,
-		v1beta1.ReasonBudgetExceeded, v1beta1.ReasonBudgetInvalid, v1beta1.ReasonBudgetUnknown:
+		v1beta1.ReasonBudgetExceeded, v1beta1.ReasonBudgetInvalid:
 		return fix(by.beforeDeletion(run)...)
 	case v1beta1.ReasonUnrecoverable:
 		plan := recovery.IncomingSide(run).Plan
@@ -77,7 +75,7 @@ func (by adviser) remedies(run *v1beta1.RecoveryRun) []string {
 			"fix them, " + by.again(run) + " (to delete the cluster anyway, add --override unrecoverable --reason …)",
 		}
 	case v1beta1.ReasonForeignCluster, v1beta1.ReasonClusterPaused, v1beta1.ReasonIdentityChanged,
-		v1beta1.ReasonClusterVanished, v1beta1.ReasonClusterDeleted, v1beta1.ReasonOlderCluster, v1beta1.ReasonStaleKubeconfig,
+		v1beta1.ReasonClusterDeleted, v1beta1.ReasonOlderCluster, v1beta1.ReasonWrongKubeconfig,
 		v1beta1.ReasonNotOwned, v1beta1.ReasonCANotRotated, v1beta1.ReasonQuotaExceeded:
 		return fix(by.aboutCluster(run)...)
 	case v1beta1.ReasonManagementCluster:
@@ -99,7 +97,7 @@ func (by adviser) aboutCluster(run *v1beta1.RecoveryRun) []string {
 	case f.Reason == v1beta1.ReasonNotOwned, f.Reason == v1beta1.ReasonCANotRotated, f.Reason == v1beta1.ReasonQuotaExceeded:
 		return []string{"do what the message says, and check the plan: " + by.refloat("check", run.Spec.PlanRef.Name, "--now")}
 	// A failover has two clusters. Advice that names one of them could destroy the healthy one.
-	case f.Reason == v1beta1.ReasonStaleKubeconfig, f.Cause == v1beta1.ReasonWrongKubeconfig && recovery.FailsOver(run):
+	case f.Reason == v1beta1.ReasonWrongKubeconfig, f.Cause == v1beta1.ReasonWrongKubeconfig && recovery.FailsOver(run):
 		return []string{"correct the kubeconfig Secret in the message, or delete it; Cluster API recreates it"}
 	case f.Reason == v1beta1.ReasonClusterPaused:
 		return []string{unpause}
@@ -138,11 +136,10 @@ func (by adviser) requestAgain(run *v1beta1.RecoveryRun) []string {
 	}
 	again := strings.TrimPrefix(by.again(run), "then ")
 	switch run.Status.Failure.Reason {
-	case v1beta1.ReasonRunDeleted, v1beta1.ReasonCancelled, v1beta1.ReasonInterrupted, v1beta1.ReasonWithdrawn,
+	case v1beta1.ReasonCancelled, v1beta1.ReasonInterrupted,
 		v1beta1.ReasonDuplicateRun, v1beta1.ReasonOvertaken:
 		return []string{"if you still need it, " + again}
-	case v1beta1.ReasonNotStarted, v1beta1.ReasonPlanChanged, v1beta1.ReasonRenderChanged, v1beta1.ReasonFrozenStateLost,
-		v1beta1.ReasonNameTaken, v1beta1.ReasonUnknownPhase, v1beta1.ReasonCannotRetry:
+	case v1beta1.ReasonNotStarted, v1beta1.ReasonRequestRefused, v1beta1.ReasonRenderChanged:
 		return []string{again}
 	}
 	return nil
@@ -152,7 +149,7 @@ func (by adviser) requestAgain(run *v1beta1.RecoveryRun) []string {
 // cluster recovered or the run was stopped. Another run could delete a healthy cluster.
 func (by adviser) withdrawn(run *v1beta1.RecoveryRun) []string {
 	p := run.Spec.Proposal
-	stopped := []string{v1beta1.ReasonCancelled, v1beta1.ReasonOutageOver, v1beta1.ReasonRunDeleted, v1beta1.ReasonHeld}
+	stopped := []string{v1beta1.ReasonCancelled, v1beta1.ReasonOutageOver, v1beta1.ReasonHeld}
 	if p == nil || !slices.Contains(stopped, run.Status.Failure.Reason) {
 		return nil
 	}
@@ -177,7 +174,7 @@ func (by adviser) beforeDeletion(run *v1beta1.RecoveryRun) []string {
 			"see which runs have the slots: " + by.refloat("get", "budgets"),
 			"wait for a slot, or change the budget: spec.maxPerHour, maxDown and waitFor",
 		}
-	case v1beta1.ReasonBudgetInvalid, v1beta1.ReasonBudgetUnknown:
+	case v1beta1.ReasonBudgetInvalid:
 		return []string{"fix or delete the budget in the message: kubectl get teardownbudgets -n " + run.Namespace}
 	default:
 		if run.Status.Pinned != nil {
@@ -244,7 +241,7 @@ func (by adviser) byPhase(run *v1beta1.RecoveryRun, f *v1beta1.Failure) []string
 			by.again(run),
 		}
 	case v1beta1.PhasePreflight:
-		if f.Reason == v1beta1.ReasonDrillRefused || f.Reason == v1beta1.ReasonDrillProfileInvalid {
+		if f.Reason == v1beta1.ReasonDrillRefused {
 			return []string{"see what a drill changes: " + by.refloat("plan", run.Spec.PlanRef.Name, "--drill"),
 				"set in spec.drill of the plan how to treat the objects in the message", by.again(run)}
 		}
@@ -301,7 +298,7 @@ func (by adviser) aboutWait(run *v1beta1.RecoveryRun, reason string) []string {
 			"wait: this time does not count against a limit",
 			"split kustomizations with 2,000 objects or more, remove the field openapi from others, or add shards",
 		}
-	case v1beta1.ReasonNoSlot:
+	case v1beta1.ReasonBudgetExceeded:
 		return []string{
 			"see which runs have the slots: " + by.refloat("get", "budgets"),
 			"or change the budget: spec.maxPerHour, maxDown and waitFor",

@@ -283,7 +283,7 @@ func (a *Answer) OfferPoint(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan
 
 // ofCommit are the reasons of failures that another commit may not have.
 var ofCommit = []string{
-	v1beta1.ReasonRepositoryUnusable, v1beta1.ReasonStateInvalid, v1beta1.ReasonClusterManifestsInvalid, v1beta1.ReasonBadClusterManifests,
-	v1beta1.ReasonNothingToApply, v1beta1.ReasonNotApplied, v1beta1.ReasonWavesFailed, v1beta1.ReasonNotMatching,
+	v1beta1.ReasonRepositoryUnusable, v1beta1.ReasonStateInvalid, v1beta1.ReasonClusterManifestsInvalid,
+	v1beta1.ReasonNotApplied, v1beta1.ReasonNotMatching,
 	v1beta1.ReasonTimedOut, v1beta1.ReasonCheckFailed,
 }

@@ -52,7 +52,7 @@ func waitsBecause(run *v1beta1.RecoveryRun, reason, what string) *v1beta1.Recove
 }
 
 func withoutSlot() *v1beta1.RecoveryRun {
-	run := waitsBecause(in(teardown, v1beta1.PhaseTeardown), "NoSlot", "a slot of TeardownBudget nightly: 2 clusters are deleted (limit 2)")
+	run := waitsBecause(in(teardown, v1beta1.PhaseTeardown), "BudgetExceeded", "a slot of TeardownBudget nightly: 2 clusters are deleted (limit 2)")
 	run.Status.Waiting.Until = micro(t0.Add(time.Hour))
 	return run
 }
@@ -60,7 +60,7 @@ func withoutSlot() *v1beta1.RecoveryRun {
 // behind returns a run that waits for the lock of another run.
 func behind(holder string) *v1beta1.RecoveryRun {
 	run := in(rebuild)
-	recovery.RecordWaiting(run, recovery.Decision{Reason: "Locked", Holder: holder, Waiting: "run " + holder + " on cluster dev"}, t0)
+	recovery.RecordWaiting(run, recovery.Decision{Reason: "RunInProgress", Holder: holder, Waiting: "run " + holder + " on cluster dev"}, t0)
 	return run
 }
 
@@ -147,11 +147,11 @@ func TestExplain(t *testing.T) {
 			"unpaused", "", "spec.paused and the annotation"},
 		"a finalizer": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "DeletionBlocked", "Cluster API to delete Cluster dev; blocked by Machine m-1 (finalizer machine.example.com): the cloud does not answer"), why.Waiting,
 			"finalizer machine.example.com", "fails in", "fix the controller that owns the finalizer"},
-		"a hook of a Machine": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "MachineHook", "Cluster API to delete Cluster dev; blocked by Machine m-1 (finalizer machine.cluster.x-k8s.io): Waiting for pre-terminate hooks to succeed (hooks: pre-terminate.delete.hook.machine.cluster.x-k8s.io/backup)"), why.Waiting,
+		"a hook of a Machine": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "DeletionHook", "Cluster API to delete Cluster dev; blocked by Machine m-1 (finalizer machine.cluster.x-k8s.io): Waiting for pre-terminate hooks to succeed (hooks: pre-terminate.delete.hook.machine.cluster.x-k8s.io/backup)"), why.Waiting,
 			"hook.machine.cluster.x-k8s.io/backup", "fails in", "removes its annotation from the Machine"},
-		"a hook of the Cluster": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "ClusterHook", "Cluster API to delete Cluster dev; blocked by Cluster dev (finalizer cluster.cluster.x-k8s.io): Waiting for BeforeClusterDelete hook"), why.Waiting,
+		"a hook of the Cluster": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "DeletionHook", "Cluster API to delete Cluster dev; blocked by Cluster dev (finalizer cluster.cluster.x-k8s.io): Waiting for BeforeClusterDelete hook"), why.Waiting,
 			"BeforeClusterDelete", "fails in", "kubectl get extensionconfigs"},
-		"a hook that never ends": {timesOut(sent(in(teardown, v1beta1.PhaseTeardown)), "ClusterHook", "Teardown did not end within 30m; it waited for Cluster API to delete Cluster dev; blocked by Cluster dev: Waiting for BeforeClusterDelete hook"), why.Failed,
+		"a hook that never ends": {timesOut(sent(in(teardown, v1beta1.PhaseTeardown)), "DeletionHook", "Teardown did not end within 30m; it waited for Cluster API to delete Cluster dev; blocked by Cluster dev: Waiting for BeforeClusterDelete hook"), why.Failed,
 			"BeforeClusterDelete", "may continue", "kubectl get extensionconfigs"},
 		"a leftover": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "Leftovers", "leftovers to be deleted: Secret dev-cloud"), why.Waiting, "Secret dev-cloud", "fails in", "--dry-run=server -n fleet"},
 		"a leftover that others need": {waitsBecause(sent(in(teardown, v1beta1.PhaseTeardown)), "ClassInUse", "leftovers to be deleted: ClusterClass std: Cluster fleet/b uses it"), why.Waiting,
@@ -180,7 +180,7 @@ func TestExplain(t *testing.T) {
 		"no plan":             {fails(in(rebuild), "PlanNotFound", "RecoveryPlan fleet/dev does not exist"), why.Failed, "does not exist", "has finished", "create the plan"},
 		"broken YAML": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "StateInvalid", "state/web.yaml:3: bad indentation"), why.Failed,
 			"state/web.yaml:3", "Cluster dev was not touched", "refloat lint"},
-		"a bootstrap Secret is missing": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "SecretNotFound", "Secret fleet/sops-age does not exist"), why.Failed,
+		"a bootstrap Secret is missing": {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "SecretUnusable", "Secret fleet/sops-age does not exist"), why.Failed,
 			"sops-age", "was not touched", "create or fix the Secret in namespace fleet"},
 		"forbidden": {fails(notDeleted(in(teardown, v1beta1.PhasePreflight)), "TeardownForbidden", "the plan forbids deleting Cluster fleet/dev (spec.teardown.policy)"), why.Refused,
 			"forbids", "was not touched", "spec.teardown.policy"},
@@ -197,7 +197,7 @@ func TestExplain(t *testing.T) {
 			"wrong cluster", "Cluster dev was drained but not deleted: 1 of 2 external resources were released; stopped workloads were restarted", "refloat teardown dev"},
 		"not approved":      {fails(notDeleted(in(teardown, v1beta1.PhaseApproval)), "TimedOut", "Approval did not end within 24h"), why.Refused, "24h", "was not touched", "approved in time"},
 		"replaced":          {fails(notDeleted(in(rebuild, v1beta1.PhaseTeardown)), "IdentityChanged", "Cluster fleet/dev is not the one that the run recorded"), why.Failed, "not the one", "was not touched", "who else changes"},
-		"deleted by a user": {fails(in(rebuild, v1beta1.PhaseWaves), "ClusterVanished", "Cluster fleet/dev was deleted during the run by a user or another tool"), why.Failed, "was deleted", "stays as it is", "who else"},
+		"deleted by a user": {fails(in(rebuild, v1beta1.PhaseWaves), "ClusterDeleted", "Cluster fleet/dev was deleted during the run by a user or another tool"), why.Failed, "was deleted", "stays as it is", "who else"},
 		"provision late":    {fails(in(rebuild, v1beta1.PhaseProvision), "TimedOut", "Provision did not end within 20m"), why.Failed, "20m", "not verified", "clusterctl describe"},
 		"not applied":       {fails(in(rebuild, v1beta1.PhaseWaves), "NotApplied", "Deployment shop/web failed"), why.Failed, "shop/web", "stays as it is, not verified", "every object and its message"},
 		"differs":           {fails(in(rebuild, v1beta1.PhaseVerify), "NotMatching", "1 of 9 objects differs"), why.Failed, "1 of 9", "not verified", "what differs"},
@@ -212,7 +212,7 @@ func TestExplain(t *testing.T) {
 			run.Status.Failover.Fence = &v1beta1.FenceRecord{Asked: &v1beta1.ApprovalRecord{}}
 		}), "a decision, because Cluster dev could not be fenced"), why.Waiting, "could not be fenced", "continues when this is done", "refloat run approve dev-1 --unfenced"},
 		"a fence":                     {waits(takesOver(v1beta1.PhaseFence, nil), "Cluster API to delete Cluster dev"), why.Waiting, "to delete Cluster dev", "otherwise Refloat asks for your decision in", ""},
-		"a switch hook":               {fails(takesOver(v1beta1.PhaseSwitch, nil), "SwitchFailed", "hook switch-dns answers 500"), why.Failed, "500", "Cluster spare of plan other exists but is not active", "refloat failover dev --to other"},
+		"a switch hook":               {fails(takesOver(v1beta1.PhaseSwitch, nil), "HookFailed", "hook switch-dns answers 500"), why.Failed, "500", "Cluster spare of plan other exists but is not active", "refloat failover dev --to other"},
 		"a failover called off":       {fails(takesOver(v1beta1.PhaseFence, nil), "Cancelled", "the run was cancelled: not today"), why.Interrupted, "not today", "may or may not be fenced", "refloat failover back dev"},
 		"a standby":                   {fails(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) { run.Status.Failover.Epoch = 0 }), "StandbyDiffers", "1 of 9"), why.Failed, "1 of 9", "nothing was fenced", "refloat teardown PLAN"},
 		"a failback from the unknown": {fails(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) { run.Status.Failover.Epoch = 0 }), "LossUnknown", "data loss unknown"), why.Refused, "data loss unknown", "nothing was fenced", "start this run again with --ungraceful"},
@@ -261,7 +261,7 @@ func withdrawnProposal(reason string) *v1beta1.RecoveryRun {
 // TestNoRebuildAdviceForHealthyClusters checks that the advice for a withdrawn proposal is not to
 // rebuild its cluster, which is healthy.
 func TestNoRebuildAdviceForHealthyClusters(t *testing.T) {
-	for reason, state := range map[string]why.State{"Cancelled": why.Interrupted, "OutageOver": why.Interrupted, "RunDeleted": why.Interrupted, "Held": why.Refused} {
+	for reason, state := range map[string]why.State{"Cancelled": why.Interrupted, "OutageOver": why.Interrupted, "Held": why.Refused} {
 		a := why.Explain(withdrawnProposal(reason), t0, "fleet")
 		if a.State != state {
 			t.Errorf("%s: %s", reason, a.State)
@@ -285,11 +285,11 @@ func TestCommandsNameTheNamespace(t *testing.T) {
 	untouched.Status.Target = nil
 	for name, run := range map[string]*v1beta1.RecoveryRun{
 		"approval":   waits(in(teardown, v1beta1.PhaseApproval), "a user other than ada to approve"),
-		"budget":     waitsBecause(in(teardown, v1beta1.PhaseTeardown), "NoSlot", "a slot of TeardownBudget nightly"),
+		"budget":     waitsBecause(in(teardown, v1beta1.PhaseTeardown), "BudgetExceeded", "a slot of TeardownBudget nightly"),
 		"other run":  behind("dev-0"),
 		"waves":      fails(in(rebuild, v1beta1.PhaseWaves), "NotApplied", "Deployment shop/web failed"),
 		"loss":       fails(untouched, "WouldLose", "1 object"),
-		"failover":   fails(takesOver(v1beta1.PhaseSwitch, nil), "SwitchFailed", "500"),
+		"failover":   fails(takesOver(v1beta1.PhaseSwitch, nil), "HookFailed", "500"),
 		"serving":    fails(in(rebuild), "NotActive", "plan other has been active"),
 		"withdrawn":  withdrawnProposal("Cancelled"),
 		"drill":      fails(in(drill, v1beta1.PhasePreflight), "DrillRefused", "a Secret"),

@@ -74,7 +74,7 @@ func (f *Finder) Find(ctx context.Context, at Place) (*capi.Clusters, types.UID,
 		return nil, "", err
 	}
 	if at.UID != "" && uid != at.UID {
-		return nil, "", recovery.Faultf(v1beta1.ReasonManagementClusterChanged,
+		return nil, "", recovery.Faultf(v1beta1.ReasonSecretUnusable,
 			"the kubeconfig in %s connects to a different management cluster than before (kube-system UID %s, not %s); "+
 				"nothing was changed there. Restore the Secret",
 			secretOf(at), uid, at.UID)
@@ -84,7 +84,7 @@ func (f *Finder) Find(ctx context.Context, at Place) (*capi.Clusters, types.UID,
 		return nil, "", err
 	}
 	if uid == own {
-		return nil, "", recovery.Faultf(v1beta1.ReasonSameManagementCluster,
+		return nil, "", recovery.Faultf(v1beta1.ReasonSecretUnusable,
 			"the kubeconfig in %s connects to the management cluster of the plan itself; "+
 				"use the kubeconfig of another one, or recreate the plan without spec.cluster.managementCluster",
 			secretOf(at))
@@ -101,7 +101,7 @@ func (f *Finder) open(ctx context.Context, at Place) (*capi.Clusters, error) {
 	ref, held := at.Named.KubeConfig.SecretRef, &corev1.Secret{}
 	err := f.Reader.Get(ctx, client.ObjectKey{Namespace: at.Namespace, Name: ref.Name}, held)
 	if apierrors.IsNotFound(err) {
-		return nil, recovery.Faultf(v1beta1.ReasonSecretNotFound,
+		return nil, recovery.Faultf(v1beta1.ReasonSecretUnusable,
 			"%s does not exist; create it with the kubeconfig of the other management cluster", secretOf(at))
 	}
 	if err != nil {
@@ -109,11 +109,11 @@ func (f *Finder) open(ctx context.Context, at Place) (*capi.Clusters, error) {
 	}
 	kubeconfig := held.Data[kubeconfigKey]
 	if len(kubeconfig) == 0 {
-		return nil, recovery.Faultf(v1beta1.ReasonManagementKubeconfig, "%s has no kubeconfig in key %s", secretOf(at), kubeconfigKey)
+		return nil, recovery.Faultf(v1beta1.ReasonSecretUnusable, "%s has no kubeconfig in key %s", secretOf(at), kubeconfigKey)
 	}
 	clusters, err := f.dial(kubeconfig)
 	if refused, ok := errors.AsType[*capi.RefusedError](err); ok {
-		return nil, recovery.Faultf(v1beta1.ReasonManagementKubeconfig, "%s: %s; nothing was changed", secretOf(at), refused.Message)
+		return nil, recovery.Faultf(v1beta1.ReasonSecretUnusable, "%s: %s; nothing was changed", secretOf(at), refused.Message)
 	}
 	return clusters, err
 }
