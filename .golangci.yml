@@ -190,6 +190,7 @@ linters:
           files: ["${base-path}/manifests/**", "!$test"]
           list-mode: lax
           allow:
+            - github.com/refloat-dev/refloat/api/keys
             - github.com/refloat-dev/refloat/internal
             - github.com/refloat-dev/refloat/manifests
           deny:
@@ -228,6 +229,7 @@ linters:
           files: ["${base-path}/providers/local/**", "!$test"]
           list-mode: lax
           allow:
+            - github.com/refloat-dev/refloat/api/keys
             - github.com/refloat-dev/refloat/internal
             - github.com/refloat-dev/refloat/providers/local
           deny:
@@ -268,6 +270,10 @@ linters:
           deny:
             - pkg: github.com/refloat-dev/refloat
               desc: everything else imports the API
+        api-keys:
+          files: ["${base-path}/api/keys/**", "!$test"]
+          allow:
+            - $gostd
         internal:
           files: ["${base-path}/internal/**", "!$test"]
           list-mode: lax

@@ -15,6 +15,7 @@ import (
 	"k8s.io/apiserver/pkg/authentication/user"
 	"k8s.io/apiserver/pkg/cel/environment"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -44,7 +45,7 @@ func TestChangedByIsFilledIn(t *testing.T) {
 		u := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "refloat.dev/v1beta1", "kind": "RecoverySchedule", "spec": map[string]any{"suspend": suspend}}}
 		u.SetName("nightly")
 		if by != "" {
-			u.SetAnnotations(map[string]string{v1beta1.AnnotationChangedBy: by, "other": "kept"})
+			u.SetAnnotations(map[string]string{keys.AnnotationChangedBy: by, "other": "kept"})
 		}
 		return u
 	}
@@ -76,7 +77,7 @@ func TestChangedByIsFilledIn(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 			continue
 		}
-		if got := out.(*unstructured.Unstructured).GetAnnotations()[v1beta1.AnnotationChangedBy]; got != c.want {
+		if got := out.(*unstructured.Unstructured).GetAnnotations()[keys.AnnotationChangedBy]; got != c.want {
 			t.Errorf("%s: changed by %q, want %q", name, got, c.want)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/api/v1beta1/admission"
 	"github.com/refloat-dev/refloat/deploy"
@@ -49,7 +50,7 @@ func planWith(policy v1beta1.TeardownRule) *v1beta1.RecoveryPlan {
 }
 
 func signed[T client.Object](o T, user string) T {
-	o.SetAnnotations(map[string]string{v1beta1.AnnotationChangedBy: user})
+	o.SetAnnotations(map[string]string{keys.AnnotationChangedBy: user})
 	return o
 }
 
@@ -131,7 +132,7 @@ func (u *users) filledIn() {
 			if err := adam.Create(ctx, probe, client.DryRunAll); err != nil {
 				return err
 			}
-			if probe.GetAnnotations()[v1beta1.AnnotationChangedBy] == "" {
+			if probe.GetAnnotations()[keys.AnnotationChangedBy] == "" {
 				return fmt.Errorf("%T names no user", probe)
 			}
 		}
@@ -141,7 +142,7 @@ func (u *users) filledIn() {
 	u.must(adam.Create(ctx, plan))
 	by := func(o client.Object, what, want string) {
 		u.t.Helper()
-		if got := o.GetAnnotations()[v1beta1.AnnotationChangedBy]; got != want {
+		if got := o.GetAnnotations()[keys.AnnotationChangedBy]; got != want {
 			u.t.Errorf("%T, after %s: changed by %q, want %q", o, what, got, want)
 		}
 	}
@@ -159,7 +160,7 @@ func (u *users) filledIn() {
 	by(plan, "another path", "adam")
 	patch(schedule, func() { schedule.Spec.Suspend = true })
 	patch(plan, func() { plan.Spec.Teardown.Policy = v1beta1.TeardownAllowed })
-	me := schedule.Annotations[v1beta1.AnnotationChangedBy]
+	me := schedule.Annotations[keys.AnnotationChangedBy]
 	if me == "adam" || me == "" {
 		u.t.Errorf("the administrator changed it, and it says %q", me)
 	}
@@ -171,7 +172,7 @@ func (u *users) filledIn() {
 	by(plan, "a promoted commit", me)
 	promotedByAdam := func(what string) {
 		u.t.Helper()
-		if got := plan.Annotations[v1beta1.AnnotationPromotedBy]; got != "adam" {
+		if got := plan.Annotations[keys.AnnotationPromotedBy]; got != "adam" {
 			u.t.Errorf("after %s: promoted by %q, want adam", what, got)
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -79,7 +80,7 @@ func workElsewhere(t *testing.T, access *rest.Config) {
 	must(err)
 	must(far.RefuseHome(ctx, inc))
 	must(far.MarkActive(ctx, inc, 1, true))
-	must(far.MarkApplied(ctx, inc, metav1.Condition{Type: capi.GateCondition, Status: metav1.ConditionTrue, Reason: "Verified"}))
+	must(far.MarkApplied(ctx, inc, metav1.Condition{Type: v1beta1.ConditionGitStateApplied, Status: metav1.ConditionTrue, Reason: "Verified"}))
 	must(far.Fence(ctx, inc, capi.Stamp{Run: "run", Epoch: 2}))
 	if err := far.Delete(ctx, inc, run, nil); err == nil {
 		t.Error("a process that was deposed deleted the Cluster")

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -23,7 +24,7 @@ func (u *users) holds() {
 	const refused = "otto cannot create, change or delete a hold without spec.planRef"
 	dev := &v1beta1.PlanReference{Name: "dev"}
 	by := func(user string, h *v1beta1.Hold) *v1beta1.Hold {
-		h.Annotations = map[string]string{v1beta1.AnnotationChangedBy: user}
+		h.Annotations = map[string]string{keys.AnnotationChangedBy: user}
 		return h
 	}
 	u.tries("otto", by("otto", hold("one", dev)), "")

@@ -161,22 +161,9 @@ func WithAnnotation(object map[string]any, key, value string) map[string]any {
 // cluster has an Apply entry of this manager, the run wrote it.
 const FieldManager = "refloat"
 
-// BootstrapSecretLabel marks objects that a run creates in addition to the manifests: bootstrap
-// Secrets and their namespaces. Verification does not report them as extra.
-const BootstrapSecretLabel = "refloat.dev/bootstrap-secret"
-
 // HookRecord returns the ID of the ConfigMap where a run records finished work that must not be
 // repeated, such as deleted hooks. The record only applies to this cluster.
 func HookRecord() ID { return ID{Kind: "ConfigMap", Namespace: "kube-system", Name: "refloat-hooks"} }
-
-// AnnotationDisposable marks an object, a claim or a namespace that does not need to be restored. The value is the reason.
-const AnnotationDisposable = "refloat.dev/disposable"
-
-// AnnotationUnfinished is on an object that takes several requests to write, until the last one.
-const AnnotationUnfinished = "refloat.dev/unfinished"
-
-// AccessLabel marks the ServiceAccounts that Refloat uses in a cluster, and their RBAC objects.
-const AccessLabel = "refloat.dev/access"
 
 // UserAccountPrefix starts the name of the ServiceAccount of a user with spec.access, and of its bindings.
 const UserAccountPrefix = "refloat-user-"

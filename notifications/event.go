@@ -12,7 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
-// EventTest is the type of the event that v1beta1.AnnotationTest requests.
+// EventTest is the type of the event that keys.AnnotationTest requests.
 const EventTest v1beta1.EventType = "Test"
 
 // Limits of the texts of an event, in bytes.

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -117,7 +118,7 @@ func selector(spec *v1beta1.NotifierSpec, o Objects) (func(plan string) bool, er
 }
 
 func test(n *v1beta1.Notifier, now time.Time) []Event {
-	value := n.Annotations[v1beta1.AnnotationTest]
+	value := n.Annotations[keys.AnnotationTest]
 	if value == "" {
 		return nil
 	}

@@ -21,9 +21,6 @@ import (
 	"fmt"
 )
 
-// Finalizer keeps a run until its lock is released. It keeps a drill until its cluster is deleted.
-const Finalizer = "refloat.dev/run"
-
 // Fault is an error that a retry cannot fix: bad input, a refusal, or a cluster that does not
 // become healthy. Actions with other errors are retried.
 type Fault struct {

@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -45,7 +46,7 @@ func SuspensionNote(run *v1beta1.RecoveryRun) string {
 
 // Suspended returns the record of a plan if it is about this cluster, and no user has released that; otherwise nil.
 func Suspended(plan *v1beta1.RecoveryPlan, cluster types.UID) *v1beta1.SuspendedCluster {
-	if plan == nil || plan.Annotations[v1beta1.AnnotationReleased] == string(cluster) {
+	if plan == nil || plan.Annotations[keys.AnnotationReleased] == string(cluster) {
 		return nil
 	}
 	if s := plan.Status.Suspended; s != nil && s.ClusterUID == cluster {

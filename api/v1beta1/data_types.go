@@ -4,9 +4,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// AnnotationResume has the merge patch that undoes what a last backup did to an object of a workload cluster.
-const AnnotationResume = "refloat.dev/resume-with"
-
 // RestoreRule sets when a new cluster may start without data.
 //
 // +kubebuilder:validation:Enum=IfBackedUp;Always

@@ -2,9 +2,6 @@ package v1beta1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// AnnotationHubPlan on an object of a hub names the only plan that may change it, as NAMESPACE/NAME.
-const AnnotationHubPlan = "refloat.dev/registered-by"
-
 // ConditionRegistered of a run is True when every hub of the plan has the new cluster.
 const ConditionRegistered = "Registered"
 

@@ -4,9 +4,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// AnnotationTest on a Notifier sends one test notification for each new value.
-const AnnotationTest = "refloat.dev/test"
-
 // Notifier sends events about the plans of its namespace to one receiver, such as a Slack channel.
 //
 // +kubebuilder:object:root=true

@@ -4,10 +4,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// AnnotationPromotedBy names the user who last set the commit of a plan with promotedFrom, or added or
-// removed promotedFrom. The API server refuses any name other than that of the user who makes the change.
-const AnnotationPromotedBy = "refloat.dev/promoted-by"
-
 // PromotedFrom sets which commits refloat cluster promote may write to ref.commit.
 type PromotedFrom struct {
 	// Plan names the plan in the same namespace whose cluster must have been verified at the commit.

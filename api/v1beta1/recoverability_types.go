@@ -10,9 +10,6 @@ const ConditionRecoverable = "Recoverable"
 // verifies who approves. Otherwise, approvals do not count.
 const ConditionApprovalsTrusted = "ApprovalsTrusted"
 
-// AnnotationEvaluate of a plan requests an evaluation now. Each new value requests one.
-const AnnotationEvaluate = "refloat.dev/evaluate"
-
 // EvaluatePolicy sets how often Refloat checks whether the cluster can be rebuilt.
 type EvaluatePolicy struct {
 	// Every is the time between two evaluations. With 0s, Refloat evaluates the plan only on

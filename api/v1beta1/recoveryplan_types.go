@@ -4,6 +4,8 @@ import (
 	"cmp"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/keys"
 )
 
 // RecoveryPlan describes one cluster: how to create it through Cluster API, and the manifests in
@@ -412,9 +414,5 @@ type Objective struct {
 	RecoveryPoint *metav1.Duration `json:"recoveryPoint,omitempty"`
 }
 
-// LabelTemporary with the value "true" marks a plan that refloat drill -f created for one drill. It is
-// not evaluated, no schedule selects it, and its rules do not apply to other plans for its cluster.
-const LabelTemporary = "refloat.dev/temporary"
-
 // Temporary reports whether the plan has LabelTemporary.
-func (p *RecoveryPlan) Temporary() bool { return p.Labels[LabelTemporary] == "true" }
+func (p *RecoveryPlan) Temporary() bool { return p.Labels[keys.LabelTemporary] == "true" }

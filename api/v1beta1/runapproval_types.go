@@ -5,10 +5,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// AnnotationChangedBy names the user who last changed a schedule or spec.teardown of a plan. The
-// API server refuses any name other than that of the user who makes the change.
-const AnnotationChangedBy = "refloat.dev/changed-by"
-
 // RunApproval approves or rejects what one run is about to delete. It is valid only for that run, that commit
 // and that cluster.
 //

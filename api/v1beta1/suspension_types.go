@@ -5,9 +5,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// AnnotationReleased of a plan has the UID of the Cluster that a user released. Users cannot write the status.
-const AnnotationReleased = "refloat.dev/released"
-
 // GitOpsSuspension keeps Flux, Argo CD and hubs from deploying to a cluster, until it is released.
 type GitOpsSuspension struct {
 	// AfterAttack is true if only a user can release the cluster.

@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/username"
 )
@@ -36,10 +37,10 @@ func updatePlan(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan
 		return c.Update(ctx, plan)
 	}
 	if !samePromotion(spec.Source, live.Spec.Source) {
-		metav1.SetMetaDataAnnotation(&plan.ObjectMeta, v1beta1.AnnotationPromotedBy, user)
+		metav1.SetMetaDataAnnotation(&plan.ObjectMeta, keys.AnnotationPromotedBy, user)
 	}
 	unsigned := maps.Clone(plan.Annotations)
-	metav1.SetMetaDataAnnotation(&plan.ObjectMeta, v1beta1.AnnotationChangedBy, user)
+	metav1.SetMetaDataAnnotation(&plan.ObjectMeta, keys.AnnotationChangedBy, user)
 	tried := plan.DeepCopy()
 	if err := c.Update(ctx, tried, client.DryRunAll); err != nil {
 		return err

@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
@@ -93,7 +94,7 @@ func evaluateNow(
 	ctx context.Context, c client.WithWatch, plan *v1beta1.RecoveryPlan, timeout time.Duration,
 ) (*v1beta1.RecoveryPlan, error) {
 	request := time.Now().UTC().Format(time.RFC3339Nano)
-	annotations := map[string]string{v1beta1.AnnotationEvaluate: request}
+	annotations := map[string]string{keys.AnnotationEvaluate: request}
 	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": annotations}})
 	if err != nil {
 		return nil, err

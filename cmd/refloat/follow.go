@@ -14,9 +14,9 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -114,7 +114,7 @@ const cleanupTimeout = 10 * time.Second
 // awaitCleanup waits until the controller removes the finalizer of a finished run, and reports whether it did. By then
 // the run has updated the status of its plan, which the next command of a script may read.
 func awaitCleanup(ctx context.Context, c client.WithWatch, run *v1beta1.RecoveryRun) bool {
-	cleanedUp := func(run *v1beta1.RecoveryRun) bool { return !slices.Contains(run.Finalizers, recovery.Finalizer) }
+	cleanedUp := func(run *v1beta1.RecoveryRun) bool { return !slices.Contains(run.Finalizers, keys.FinalizerRun) }
 	if cleanedUp(run) || keepsCopy(run) { // such a drill has its finalizer for as long as the copy exists
 		return true
 	}

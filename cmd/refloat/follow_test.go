@@ -18,8 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -135,7 +135,7 @@ func TestDetachedMessage(t *testing.T) {
 // TestFollowingEndsAfterTheCleanup checks that a command does not return while the plan still lacks the result of its run.
 func TestFollowingEndsAfterTheCleanup(t *testing.T) {
 	run := named(drillAt(3))
-	run.Finalizers = []string{recovery.Finalizer}
+	run.Finalizers = []string{keys.FinalizerRun}
 	for name, test := range map[string]struct {
 		last  watch.Event
 		warns bool

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/release"
 	"github.com/refloat-dev/refloat/manifests"
@@ -44,7 +45,7 @@ func newLintCommand(t terminal) *cobra.Command {
 		Long: `Find problems that only show on a new cluster: objects and Secrets that the old cluster has and
 Git does not, and dependencies in the wrong order. Each finding has a place, a reason and a fix.
 
-The annotation ` + lint.IgnoreAnnotation + `: RULE[,RULE] of an object disables rules for it.
+The annotation ` + keys.AnnotationLintIgnore + `: RULE[,RULE] of an object disables rules for it.
 
 Exit codes: 0 no finding at or above --fail-on; 1 findings; 2 wrong usage, or the repository
 cannot be read; 3 no such finding, but charts or other sources could not be read.`,

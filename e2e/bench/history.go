@@ -19,9 +19,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
-	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
 // version is a build of Refloat to measure.
@@ -249,7 +249,7 @@ func (f *fleet) finished(ctx context.Context, n int) error {
 		for i := first; i < min(n, first+perRequest); i++ {
 			run := finishedRun(i/perPlan, i%perPlan)
 			if i%perPlan < perPlan-20 {
-				run.Labels = map[string]string{queue.LabelPast: string(run.Spec.Operation)}
+				run.Labels = map[string]string{keys.LabelPast: string(run.Spec.Operation)}
 			}
 			raw, err := json.Marshal(run)
 			if err != nil {

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/lightfleet"
 )
@@ -54,7 +55,7 @@ func benchOverlays(ctx context.Context, out io.Writer, s settings) error {
 
 // evaluateAll asks for an evaluation of each plan, and waits for the answers.
 func evaluateAll(ctx context.Context, f *lightfleet.Fleet, n int, request string) error {
-	annotations := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, v1beta1.AnnotationEvaluate, request)
+	annotations := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, keys.AnnotationEvaluate, request)
 	patch := client.RawPatch(types.MergePatchType, annotations)
 	for i := range n {
 		plan := &v1beta1.RecoveryPlan{}

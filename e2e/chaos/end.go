@@ -17,12 +17,11 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
-	"github.com/refloat-dev/refloat/recovery/shard"
 )
 
 // outcome is the end of a run: its result and all existing objects, without values that differ
@@ -190,14 +189,14 @@ func (m mask) of(u *unstructured.Unstructured) (any, error) {
 		{"status", "epoch"}, {"status", "pinned", "clusterDigest"}, {"status", "lastRun", "recoveryTime"},
 		{"status", "lastDrill", "recoveryTime"}, {"status", "phase"}, {"status", "reportRef", "bytes"},
 		{"status", "rebuilt", "digest"}, {"status", "pinned", "rebuildDigest"}, {"status", "failedCommit", "digest"},
-		{"spec", "controlPlaneEndpoint", "port"}, {"metadata", "annotations", capi.AnnotationEpoch},
-		{"metadata", "annotations", capi.AnnotationObjects}, // it lists UIDs
+		{"spec", "controlPlaneEndpoint", "port"}, {"metadata", "annotations", keys.AnnotationEpoch},
+		{"metadata", "annotations", keys.AnnotationObjects}, // it lists UIDs
 		{"spec", "requests"}, {"spec", "storeID"}, // they have digests of UIDs
 		{"status", "points"}, // the store is compared instead
 	} {
 		unstructured.RemoveNestedField(u.Object, path...)
 	}
-	if unstructured.RemoveNestedField(u.Object, "metadata", "labels", shard.Label); len(u.GetLabels()) == 0 {
+	if unstructured.RemoveNestedField(u.Object, "metadata", "labels", keys.LabelShard); len(u.GetLabels()) == 0 {
 		u.SetLabels(nil)
 	}
 	if u.GetKind() == "Secret" {

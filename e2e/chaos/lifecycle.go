@@ -21,9 +21,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
-	"github.com/refloat-dev/refloat/providers/capi"
 )
 
 const (
@@ -171,7 +171,7 @@ func (l *lifecycle) report(ctx context.Context, cluster *clusterv1.Cluster) erro
 
 // serve gives a Cluster a control plane with its own proxy.
 func (l *lifecycle) serve(ctx context.Context, cluster *clusterv1.Cluster) (*faultproxy.Front, *plane, error) {
-	old := cluster.Annotations[capi.AnnotationRun] == earlier
+	old := cluster.Annotations[keys.AnnotationRun] == earlier
 	server, plane := auditlog.Workload, l.new
 	if old {
 		server, plane = auditlog.Live, l.live

@@ -11,10 +11,10 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/auditlog"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
 // secondName is the name of a run that another user creates while the first one is in progress.
@@ -24,7 +24,7 @@ const secondName = runName + "-second"
 // cache until the first run is checked.
 func secondRequest(ctx context.Context, t *trial) error {
 	run := newRequest(t.namespace, secondName, t.point.Operation)
-	run.Labels = map[string]string{queue.LabelPast: string(t.point.Operation)}
+	run.Labels = map[string]string{keys.LabelPast: string(t.point.Operation)}
 	return t.client.Create(ctx, run)
 }
 
@@ -71,7 +71,7 @@ func (t *trial) repeat(ctx context.Context, first *v1beta1.RecoveryRun) ([]audit
 func (t *trial) secondRun(ctx context.Context, first *v1beta1.RecoveryRun) (*v1beta1.RecoveryRun, error) {
 	if t.point.Fault.action != nil {
 		second := newRequest(t.namespace, secondName, t.point.Operation)
-		patch := fmt.Appendf(nil, `{"metadata":{"labels":{%q:null}}}`, queue.LabelPast)
+		patch := fmt.Appendf(nil, `{"metadata":{"labels":{%q:null}}}`, keys.LabelPast)
 		return second, t.client.Patch(ctx, second, client.RawPatch(types.MergePatchType, patch))
 	}
 	if err := t.client.Delete(ctx, first); err != nil {

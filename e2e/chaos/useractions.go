@@ -13,9 +13,9 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
 
@@ -181,12 +181,12 @@ func wrongKubeconfig(ctx context.Context, t *trial) error {
 // copiedCluster makes the old Cluster look like a copy: its annotation has the UID of another
 // Cluster.
 func copiedCluster(ctx context.Context, t *trial) error {
-	return t.annotateCluster(ctx, capi.AnnotationIncarnation, "the-original")
+	return t.annotateCluster(ctx, keys.AnnotationIncarnation, "the-original")
 }
 
 // otherPlan makes the plan of the run a copy of the one that has the old Cluster.
 func otherPlan(ctx context.Context, t *trial) error {
-	return t.annotateCluster(ctx, capi.AnnotationPlan, "the-original")
+	return t.annotateCluster(ctx, keys.AnnotationPlan, "the-original")
 }
 
 func (t *trial) annotateCluster(ctx context.Context, key, value string) error {

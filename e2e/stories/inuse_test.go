@@ -14,9 +14,9 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
-	"github.com/refloat-dev/refloat/recovery/gates/inuse"
 )
 
 // TestScheduleLooksForUse checks that a teardown waits while a Lease in the cluster marks it as in
@@ -28,7 +28,7 @@ func TestScheduleLooksForUse(t *testing.T) {
 	box.must(t, "rebuild", "-f", repo.plan(t, name, "", "state"), "--confirm", name)
 	leases := kubernetes.NewForConfigOrDie(workload(t, name)).CoordinationV1().Leases("default")
 	lease := &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Name: "run-42", Labels: map[string]string{inuse.LabelInUse: "true"}},
+		ObjectMeta: metav1.ObjectMeta{Name: "run-42", Labels: map[string]string{keys.LabelInUse: "true"}},
 		Spec:       coordinationv1.LeaseSpec{RenewTime: ptr.To(metav1.NewMicroTime(time.Now())), LeaseDurationSeconds: ptr.To[int32](3600)},
 	}
 	if _, err := leases.Create(t.Context(), lease, metav1.CreateOptions{}); err != nil {

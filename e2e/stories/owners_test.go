@@ -11,9 +11,9 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv/fluxpeer"
-	"github.com/refloat-dev/refloat/providers/capi"
 )
 
 const fluxAPI, argoAPI = "kustomize.toolkit.fluxcd.io/v1", "argoproj.io/v1alpha1"
@@ -71,7 +71,7 @@ func nightWithFlux(t *testing.T, names []string) {
 		return fieldOf(managed(t, "v1", "ConfigMap", names[0]), "data") == "map[kept:a]", nil
 	})
 	reconcileFlux(t, "day")
-	if now := managed(t, clusterAPI, "Cluster", names[0]); string(now.GetUID()) != rebuilt || now.GetAnnotations()[capi.AnnotationRun] == "" {
+	if now := managed(t, clusterAPI, "Cluster", names[0]); string(now.GetUID()) != rebuilt || now.GetAnnotations()[keys.AnnotationRun] == "" {
 		t.Errorf("Flux replaced the Cluster or removed its stamp: %v", now.GetAnnotations())
 	}
 	box.run(t, "rebuild", names[0], "--confirm", names[0], "--again").says(t, 0, "Kustomization default/fleet is active")

@@ -13,8 +13,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/providers/capi"
 )
 
 // ownership makes ordinary mistakes around a healthy cluster. Each of them once destroyed it, or
@@ -84,7 +84,7 @@ func ownership(t *testing.T, s *story) {
 			t.Errorf("the stored plan changed: %s", fieldOf(now, "spec"))
 		}
 		temporary := &v1beta1.RecoveryPlanList{}
-		if err := managementClient(t).List(t.Context(), temporary, client.HasLabels{v1beta1.LabelTemporary}); err != nil {
+		if err := managementClient(t).List(t.Context(), temporary, client.HasLabels{keys.LabelTemporary}); err != nil {
 			t.Fatal(err)
 		}
 		for _, plan := range temporary.Items {
@@ -119,7 +119,7 @@ func copiedCluster(t *testing.T, s *story) {
 		t.Fatal(err)
 	}
 	r := box.run(t, "rebuild", "-f", s.repo.plan(t, copied, "", "state"), "--confirm", copied)
-	if r.code != 1 || !strings.Contains(r.stderr, fmt.Sprintf("kubectl annotate cluster %s -n default --field-manager=refloat --overwrite %s=%s", copied, capi.AnnotationAdopt, again.UID)) {
+	if r.code != 1 || !strings.Contains(r.stderr, fmt.Sprintf("kubectl annotate cluster %s -n default --field-manager=refloat --overwrite %s=%s", copied, keys.AnnotationAdopt, again.UID)) {
 		t.Errorf("a rebuild of the copy: exit code %d\n%s", r.code, r.stderr)
 	}
 	if clusterUID(t, copied) != string(again.UID) {

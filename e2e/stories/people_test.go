@@ -14,6 +14,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -26,7 +27,7 @@ func TestOneAccountAlone(t *testing.T) {
 	before := clusterUID(t, name)
 	eve := as(t, "eve")
 	schedule := createSchedule(t, eve, name, func(schedule *v1beta1.RecoverySchedule, next time.Time) {
-		schedule.Annotations = map[string]string{v1beta1.AnnotationChangedBy: "eve"}
+		schedule.Annotations = map[string]string{keys.AnnotationChangedBy: "eve"}
 		schedule.Spec = timetable(name, next, next.Add(6*time.Hour))
 	})
 	run := await(t, nextOf(t, managementClient(t), schedule, nil).Name, "the approval", func(r *v1beta1.RecoveryRun) bool {

@@ -18,12 +18,11 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/api/v1beta1/admission"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/recovery/gates"
-	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
 func emptyManagement(t *testing.T) *Management {
@@ -76,7 +75,7 @@ func TestRestore(t *testing.T) {
 			must(t, err)
 			break
 		}
-		if run, err := m.get(ctx, objects[4]); err == nil && nested.String(run.Object, "status", "finishedAt") == "" && run.GetLabels()[queue.LabelPast] == "" {
+		if run, err := m.get(ctx, objects[4]); err == nil && nested.String(run.Object, "status", "finishedAt") == "" && run.GetLabels()[keys.LabelPast] == "" {
 			t.Fatal("the controller can see the old run as a new one")
 		}
 	}
@@ -89,11 +88,11 @@ func TestRestore(t *testing.T) {
 		"mark":                  {cluster.GetAnnotations()["refloat.dev/incarnation"], uid + "/system"},
 		"provider's annotation": {cluster.GetAnnotations()["provider.example/id"], uidPrefix + "1"},
 		"cluster of the plan":   {nested.String(plan.Object, "status", "rebuilt", "clusterUID"), uid},
-		"time of the backup":    {plan.GetAnnotations()[gates.AnnotationRestored], "2001-09-09T01:46:40Z"},
+		"time of the backup":    {plan.GetAnnotations()[keys.AnnotationRestored], "2001-09-09T01:46:40Z"},
 		"earlier author":        {plan.GetAnnotations()["refloat.dev/earlier-authors"], "ana"},
 		"failure of the run":    {nested.String(run.Object, "status", "failure", "reason"), v1beta1.ReasonRestored},
-		"first UID of the run":  {run.GetAnnotations()[gates.AnnotationRequestUID], uidPrefix + "4"},
-		"label of the run":      {run.GetLabels()[queue.LabelPast], ""},
+		"first UID of the run":  {run.GetAnnotations()[keys.AnnotationRequestUID], uidPrefix + "4"},
+		"label of the run":      {run.GetLabels()[keys.LabelPast], ""},
 		"password":              {nested.String(read(6).Object, "data", "password"), "Y2FuYXJ5"},
 	} {
 		if is[0] != is[1] {

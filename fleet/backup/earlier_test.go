@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/api/keys"
 )
 
 // TestUnstartedClusterStaysPaused covers a backup from the moment in which a run created a Cluster.
@@ -17,7 +17,7 @@ func TestUnstartedClusterStaysPaused(t *testing.T) {
 	b := &Backup{Objects: parse(t, `{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: a, annotations: {refloat.dev/unstarted: a}}, spec: {paused: true}}`)}
 	objects, _, err := prepare(b, "ana")
 	must(t, err)
-	if objects[0].GetAnnotations()[capi.AnnotationUnstarted] != "" || unpause(objects[0]) {
+	if objects[0].GetAnnotations()[keys.AnnotationUnstarted] != "" || unpause(objects[0]) {
 		t.Error("Refloat may unpause and delete the Cluster")
 	}
 	if got := (&Management{}).problem(t.Context(), b, b.Objects[0], objects[0]); !strings.Contains(got, "was being created") {

@@ -17,23 +17,12 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
-	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/steps"
-)
-
-const (
-	// annotationPaused marks the objects that a restore paused, and no others.
-	annotationPaused = "refloat.dev/paused-by-restore"
-	// annotationRequest has the fields of a run that only its requester can set.
-	annotationRequest = "refloat.dev/original-request"
-	// labelRestored marks the Holds that a restore creates.
-	labelRestored = "refloat.dev/held-by-restore"
 )
 
 // prepare returns the objects to write, still with their old UIDs, and notes for the user who
@@ -63,12 +52,12 @@ func prepare(b *Backup, user string) (objects []*object, notes []string, err err
 			renumber(o, generations[nested.String(o.Object, "status", "pinned", "planUID")], "status", "pinned", "planGeneration")
 		case kindOf(o) == planKind:
 			renumber(o, o.GetGeneration(), "status", "rebuilt", "planGeneration")
-			annotate(o, gates.AnnotationRestored, b.TakenAt.UTC().Format(time.RFC3339))
+			annotate(o, keys.AnnotationRestored, b.TakenAt.UTC().Format(time.RFC3339))
 		case kindOf(o) == recordKind: // no run continues
 			unstructured.RemoveNestedField(o.Object, "spec", "holder")
 		case kindOf(o) == clusterKind:
 			// It may have been started after the backup, and any run may delete an unstarted Cluster.
-			unstructured.RemoveNestedField(o.Object, "metadata", "annotations", capi.AnnotationUnstarted)
+			unstructured.RemoveNestedField(o.Object, "metadata", "annotations", keys.AnnotationUnstarted)
 		case kindOf(o) == policyKind: // an outage must be seen again before it starts a run
 			for _, field := range []string{"outage", "signals", "reports", "conditions"} {
 				unstructured.RemoveNestedField(o.Object, "status", field)
@@ -88,7 +77,7 @@ func prepare(b *Backup, user string) (objects []*object, notes []string, err err
 func neverResumed(b *Backup) (notes []string) {
 	for _, o := range b.Objects {
 		field := pauseFields[kindOf(o)]
-		if field != nil && kindOf(o) != clusterKind && isPaused(o) && o.GetAnnotations()[annotationPaused] != "" {
+		if field != nil && kindOf(o) != clusterKind && isPaused(o) && o.GetAnnotations()[keys.AnnotationPausedByRestore] != "" {
 			notes = append(notes, fmt.Sprintf("%s was still paused by an earlier restore, and stays paused. To resume it, remove its %s",
 				nameOf(o), strings.Join(field, ".")))
 		}
@@ -117,7 +106,7 @@ func withoutCluster(b *Backup, user string) (holds []*object, notes []string) {
 	return holds, []string{
 		fmt.Sprintf("the backup has no Cluster for %s (%s), so Holds stop their automatic runs. "+
 			"Check at your provider that none was created after the backup, then: kubectl delete holds -A -l %s",
-			text.Count(len(down), "plan"), recovery.Some(down), labelRestored),
+			text.Count(len(down), "plan"), recovery.Some(down), keys.LabelHeldByRestore),
 	}
 }
 
@@ -131,8 +120,8 @@ func holdOf(plan *object, b *Backup, user string) *object {
 	hold.SetNamespace(plan.GetNamespace())
 	hold.SetName("restored-" + string(plan.GetUID()))
 	hold.SetUID(types.UID(hold.GetName())) // objects are ordered by UID
-	hold.SetLabels(map[string]string{labelRestored: "true"})
-	annotate(hold, v1beta1.AnnotationChangedBy, user)
+	hold.SetLabels(map[string]string{keys.LabelHeldByRestore: "true"})
+	annotate(hold, keys.AnnotationChangedBy, user)
 	return hold
 }
 
@@ -163,7 +152,7 @@ func endRun(o *object, at time.Time) error {
 		return nil
 	}
 	request, err := json.Marshal(map[string]any{"requestedBy": run.Spec.RequestedBy, "overrides": run.Spec.Overrides})
-	annotate(o, annotationRequest, string(request))
+	annotate(o, keys.AnnotationOriginalRequest, string(request))
 	unstructured.RemoveNestedField(o.Object, "spec", "requestedBy")
 	unstructured.RemoveNestedField(o.Object, "spec", "overrides")
 	return err
@@ -197,8 +186,8 @@ func sign(o *object, user string) {
 	guarded := kindOf(o) == planKind && (limited || nested.String(o.Object, "spec", "teardown", "policy") == "NeedsApproval")
 	promoted := nested.String(o.Object, "spec", "source", "promotedFrom", "plan") != "" &&
 		nested.String(o.Object, "spec", "source", "ref", "commit") != ""
-	signIn(o, v1beta1.AnnotationPromotedBy, user, guarded && promoted)
-	signIn(o, v1beta1.AnnotationChangedBy, user, guarded)
+	signIn(o, keys.AnnotationPromotedBy, user, guarded && promoted)
+	signIn(o, keys.AnnotationChangedBy, user, guarded)
 }
 
 // signIn names the user in an annotation that is required or already set. It keeps the name that it
@@ -209,7 +198,7 @@ func signIn(o *object, annotation, user string, required bool) {
 	if ours(o) && last != "" && last != user {
 		// The newest comes first, because a run takes only the first names of a long list.
 		earlier = slices.DeleteFunc(earlier, func(name string) bool { return name == last })
-		annotate(o, v1beta1.AnnotationEarlierAuthors, strings.Join(slices.Insert(earlier, 0, last), "\n"))
+		annotate(o, keys.AnnotationEarlierAuthors, strings.Join(slices.Insert(earlier, 0, last), "\n"))
 	}
 	if required || ours(o) && last != "" {
 		annotate(o, annotation, user)
@@ -236,10 +225,10 @@ func pause(o *object) {
 		return
 	}
 	if isPaused(o) { // the annotation can be left from an earlier restore
-		unstructured.RemoveNestedField(o.Object, "metadata", "annotations", annotationPaused)
+		unstructured.RemoveNestedField(o.Object, "metadata", "annotations", keys.AnnotationPausedByRestore)
 		return
 	}
-	annotate(o, annotationPaused, "true")
+	annotate(o, keys.AnnotationPausedByRestore, "true")
 	if field[0] == "metadata" {
 		set(o, "true", field...)
 		return
@@ -252,10 +241,10 @@ func pause(o *object) {
 
 // unpause reverses pause, and reports whether it changed the object.
 func unpause(o *object) bool {
-	if o.GetAnnotations()[annotationPaused] == "" {
+	if o.GetAnnotations()[keys.AnnotationPausedByRestore] == "" {
 		return false
 	}
-	unstructured.RemoveNestedField(o.Object, "metadata", "annotations", annotationPaused)
+	unstructured.RemoveNestedField(o.Object, "metadata", "annotations", keys.AnnotationPausedByRestore)
 	unstructured.RemoveNestedField(o.Object, pauseFields[kindOf(o)]...)
 	return true
 }
@@ -345,7 +334,7 @@ func (r renamed) in(saved *object) *object {
 	for _, field := range []string{"labels", "annotations"} {
 		values, _ := metadata[field].(map[string]any)
 		for key, value := range values {
-			if strings.HasPrefix(key, v1beta1.GroupVersion.Group+"/") {
+			if strings.HasPrefix(key, keys.Prefix) {
 				values[key] = r.replace(value)
 			}
 		}
@@ -388,8 +377,8 @@ func (r renamed) fresh(saved *object) *object {
 	if kindOf(o) == runKind {
 		// Until it has its status, it looks like a new run. The label hides it from the controller,
 		// and the annotation marks it as a copy.
-		set(o, nested.String(o.Object, "spec", "operation"), "metadata", "labels", queue.LabelPast)
-		annotate(o, gates.AnnotationRequestUID, string(saved.GetUID()))
+		set(o, nested.String(o.Object, "spec", "operation"), "metadata", "labels", keys.LabelPast)
+		annotate(o, keys.AnnotationRequestUID, string(saved.GetUID()))
 	}
 	return o
 }

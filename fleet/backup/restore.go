@@ -21,8 +21,7 @@ import (
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/recovery/gates"
-	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/api/keys"
 )
 
 const (
@@ -292,9 +291,9 @@ func (m *Management) link(ctx context.Context, want *object) error {
 		maps.Copy(annotations, want.GetAnnotations())
 		if kindOf(want) == runKind {
 			// It keeps the old UID, so that the run is refused as a copy if it ever loses its status.
-			annotations[gates.AnnotationRequestUID] = live.GetAnnotations()[gates.AnnotationRequestUID]
-			if labels := live.GetLabels(); want.GetLabels()[queue.LabelPast] == "" {
-				delete(labels, queue.LabelPast)
+			annotations[keys.AnnotationRequestUID] = live.GetAnnotations()[keys.AnnotationRequestUID]
+			if labels := live.GetLabels(); want.GetLabels()[keys.LabelPast] == "" {
+				delete(labels, keys.LabelPast)
 				live.SetLabels(labels)
 			}
 		}

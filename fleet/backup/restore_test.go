@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -47,7 +48,7 @@ func (r racing) Create(ctx context.Context, o client.Object, options ...client.C
 // user restores the schedule, and another one unpauses it.
 func TestAuthorCannotLeaveThroughALongList(t *testing.T) {
 	schedule := parse(t, `{apiVersion: refloat.dev/v1beta1, kind: RecoverySchedule, metadata: {name: nights, annotations: {refloat.dev/changed-by: ada}}}`)[0]
-	annotate(schedule, v1beta1.AnnotationEarlierAuthors, strings.ReplaceAll("a b c d e f g h i j k l m n o ada", " ", "\n"))
+	annotate(schedule, keys.AnnotationEarlierAuthors, strings.ReplaceAll("a b c d e f g h i j k l m n o ada", " ", "\n"))
 	sign(schedule, "root")
 	sign(schedule, "grace")
 	if got := v1beta1.EarlierAuthors(schedule.GetAnnotations()); !slices.Equal(got[:3], []string{"root", "ada", "a"}) {
@@ -73,7 +74,7 @@ func TestSignPromotedPlan(t *testing.T) {
 	} {
 		plan := parse(t, "{apiVersion: refloat.dev/v1beta1, kind: RecoveryPlan, metadata: {name: prod, annotations: {"+c.annotations+"}}, spec: {"+c.spec+"}}")[0]
 		sign(plan, "root")
-		if a := plan.GetAnnotations(); a[v1beta1.AnnotationChangedBy] != "root" || a[v1beta1.AnnotationPromotedBy] != c.promotedBy || a[v1beta1.AnnotationEarlierAuthors] != c.earlier {
+		if a := plan.GetAnnotations(); a[keys.AnnotationChangedBy] != "root" || a[keys.AnnotationPromotedBy] != c.promotedBy || a[keys.AnnotationEarlierAuthors] != c.earlier {
 			t.Errorf("%s: annotations %q", name, a)
 		}
 	}

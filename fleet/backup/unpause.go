@@ -21,6 +21,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/controller/heartbeat"
@@ -89,11 +90,11 @@ func (m *Management) problem(ctx context.Context, b *Backup, saved, live *object
 		return "objects of its namespace were created or deleted all the time while the backup was taken"
 	case saved.GetDeletionTimestamp() != nil:
 		return "it was being deleted when the backup was taken"
-	case saved.GetAnnotations()[capi.AnnotationUnstarted] != "":
+	case saved.GetAnnotations()[keys.AnnotationUnstarted] != "":
 		return "it was being created when the backup was taken"
 	case isPaused(saved):
 		return "it was paused when the backup was taken"
-	case live.GetAnnotations()[annotationPaused] == "":
+	case live.GetAnnotations()[keys.AnnotationPausedByRestore] == "":
 		return "the restore did not pause it"
 	case pausedByUser:
 		return "it has the annotation " + clusterv1.PausedAnnotation
@@ -131,7 +132,7 @@ func (m *Management) Listen(ctx context.Context, checked []Checked, c clock.Cloc
 	}
 	var all sync.WaitGroup
 	for i, one := range checked {
-		if !one.Paused || one.Problem != "" || one.cluster.GetAnnotations()[capi.AnnotationPlan] == "" {
+		if !one.Paused || one.Problem != "" || one.cluster.GetAnnotations()[keys.AnnotationPlan] == "" {
 			continue
 		}
 		all.Go(func() {

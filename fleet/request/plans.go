@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/rand"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/internal/username"
@@ -71,13 +72,13 @@ func flatten(path string, value any, into map[string]string) error {
 }
 
 // Temporary returns a plan for one drill of a spec. It has a name of its own and none of the labels by
-// which schedules select plans. See v1beta1.LabelTemporary.
+// which schedules select plans. See keys.LabelTemporary.
 func Temporary(desired *v1beta1.RecoveryPlan) *v1beta1.RecoveryPlan {
 	const longest = 40
 	return &v1beta1.RecoveryPlan{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: desired.Namespace, Name: recovery.Bounded(desired.Name, longest) + "-file-" + rand.String(5),
-			Labels: map[string]string{v1beta1.LabelTemporary: "true"},
+			Labels: map[string]string{keys.LabelTemporary: "true"},
 		},
 		Spec: *desired.Spec.DeepCopy(),
 	}
@@ -99,10 +100,10 @@ func DeleteWith(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan
 // admission refuses plans that need an approval.
 func CreatePlan(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan) error {
 	if user, err := username.Ask(ctx, c); err == nil {
-		metav1.SetMetaDataAnnotation(&plan.ObjectMeta, v1beta1.AnnotationChangedBy, user)
-		delete(plan.Annotations, v1beta1.AnnotationPromotedBy) // the file may name another user
+		metav1.SetMetaDataAnnotation(&plan.ObjectMeta, keys.AnnotationChangedBy, user)
+		delete(plan.Annotations, keys.AnnotationPromotedBy) // the file may name another user
 		if src := plan.Spec.Source; src.PromotedFrom != nil && src.Ref.Commit != "" {
-			plan.Annotations[v1beta1.AnnotationPromotedBy] = user
+			plan.Annotations[keys.AnnotationPromotedBy] = user
 		}
 	}
 	return c.Create(ctx, plan)

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/internal/username"
@@ -58,7 +59,7 @@ func Snooze(ctx context.Context, c client.Client, now, until time.Time, reason s
 // Hold creates a hold in the name of the user, who may then end it without the right to override holds.
 func Hold(ctx context.Context, c client.Client, hold *v1beta1.Hold) error {
 	if user, err := username.Ask(ctx, c); err == nil { // otherwise, admission decides
-		metav1.SetMetaDataAnnotation(&hold.ObjectMeta, v1beta1.AnnotationChangedBy, user)
+		metav1.SetMetaDataAnnotation(&hold.ObjectMeta, keys.AnnotationChangedBy, user)
 	}
 	return c.Create(ctx, hold)
 }

@@ -16,6 +16,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/status"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
@@ -109,7 +110,7 @@ func TestBuild(t *testing.T) {
 		"a release has begun": {changes{suspended(v1beta1.SuspendedCluster{ReleasedAt: &metav1.Time{Time: now}, Message: "no hub"})},
 			"!Up, today 20:00, GitOps is being resumed; no hub"},
 		"a user has released it": {changes{suspended(v1beta1.SuspendedCluster{}), func(in *objects) {
-			in.Plans[0].Annotations = map[string]string{v1beta1.AnnotationReleased: "uid"}
+			in.Plans[0].Annotations = map[string]string{keys.AnnotationReleased: "uid"}
 		}}, "Up, today 20:00, "},
 		"the suspended cluster is gone": {changes{suspended(v1beta1.SuspendedCluster{}), down}, "Down, tomorrow 08:00, "},
 		"suspended, and its Cluster is hidden": {changes{suspended(v1beta1.SuspendedCluster{}), down, func(in *objects) {

@@ -14,10 +14,10 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/consent"
-	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -152,7 +152,7 @@ func (f *fleet) nightly(p *v1beta1.RecoveryPlan) {
 		for _, r := range []*v1beta1.RecoveryRun{evening, morning} {
 			r.Spec.Schedule = &v1beta1.ScheduledTime{Name: "office-hours", UID: "1", Nominal: "2026-12-01T08:00", Due: *r.Status.StartedAt}
 			if night > 2 {
-				r.Labels = map[string]string{queue.LabelPast: string(r.Spec.Operation)}
+				r.Labels = map[string]string{keys.LabelPast: string(r.Spec.Operation)}
 			}
 		}
 		if at := morning.Status.FinishedAt.Time; night < 2 {

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/health"
@@ -106,7 +107,7 @@ func (e *engine) listForAdoption(
 // also change nothing.
 func (e *engine) mayAdopt(object manifests.Object, r cluster.Resource, m metav1.Object, live *unstructured.Unstructured) bool {
 	switch {
-	case m.GetDeletionTimestamp() != nil, m.GetAnnotations()[manifests.AnnotationUnfinished] != "":
+	case m.GetDeletionTimestamp() != nil, m.GetAnnotations()[keys.AnnotationUnfinished] != "":
 		return false
 	case !managed(m.GetManagedFields(), object.Manager()) && !bare(object):
 		return false

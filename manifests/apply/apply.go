@@ -61,7 +61,7 @@ type Options struct {
 	// cluster. If it returns an error, the run ends without writing anything.
 	Guard func(context.Context) error
 	// Before is optional. It runs before each attempt to send an object, for requests that must come first.
-	// Its error counts as that of the attempt. See also Final and manifests.AnnotationUnfinished.
+	// Its error counts as that of the attempt. See also Final and keys.AnnotationUnfinished.
 	Before func(context.Context, *cluster.Client, manifests.Object, cluster.Resource) error
 	// Random returns a number in [0,1) that spreads retries. Nil means math/rand.
 	Random func() float64

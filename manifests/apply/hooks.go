@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/manifests/health"
@@ -207,7 +208,7 @@ func (e *engine) writeRecord(ctx context.Context, object manifests.Object) error
 		"metadata": map[string]any{
 			"namespace": recordNamespace,
 			"name":      recordName,
-			"labels":    map[string]string{manifests.BootstrapSecretLabel: "true"},
+			"labels":    map[string]string{keys.LabelBootstrapSecret: "true"},
 		},
 		"data": map[string]string{key: object.ID().String() + " at " + e.Clock.Now().UTC().Format(time.RFC3339)},
 	})

@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -30,7 +31,7 @@ const UnitName = "drill profile"
 
 // added returns an object that is not in the manifests.
 func added(apiVersion, kind, namespace, name string, spec map[string]any) manifests.Object {
-	metadata := map[string]any{"name": name, "labels": map[string]any{Label: "quarantine"}}
+	metadata := map[string]any{"name": name, "labels": map[string]any{keys.LabelDrill: "quarantine"}}
 	if namespace != "" {
 		metadata["namespace"] = namespace
 	}

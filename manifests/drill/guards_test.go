@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/order"
@@ -65,7 +66,7 @@ func TestGuards(t *testing.T) {
 {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent, namespace: kube-system}, spec: {template: {metadata: {labels: {y: agent}}, spec: {containers: [{name: c, image: agent}]}}}}`,
 		drill.Options{Networks: []string{"10.128.0.0/14"}, Destinations: []drill.Destination{{CIDR: "192.0.2.0/24", Ports: []int32{443}}}})
 	deny := find(r, "NetworkPolicy", drill.EgressName)
-	if deny == nil || deny.GetNamespace() != "a" || deny.GetLabels()[drill.Label] == "" {
+	if deny == nil || deny.GetNamespace() != "a" || deny.GetLabels()[keys.LabelDrill] == "" {
 		t.Fatalf("namespace a may connect to the outside: %v", r.Changes)
 	}
 	spec := jsonOf(t, deny.Object["spec"])

@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
@@ -96,7 +97,7 @@ func unselect(pod map[string]any, matches func(key string) bool) []string {
 		for _, e := range nested.Maps(term, "matchExpressions") {
 			if key := nested.String(e, "key"); matches(key) && e["operator"] != "NotIn" && e["operator"] != "DoesNotExist" {
 				// A term without expressions would match no node, so this one matches all.
-				e["key"], e["operator"], removed[key] = Label, "DoesNotExist", true
+				e["key"], e["operator"], removed[key] = keys.LabelDrill, "DoesNotExist", true
 				delete(e, "values")
 			}
 		}

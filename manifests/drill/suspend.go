@@ -6,12 +6,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
-
-// AnnotationResume is on each object that SuspendGitOps has changed. It has the JSON merge patch that undoes the change.
-const AnnotationResume = "refloat.dev/resume"
 
 // SuspendGitOps returns objects that follow no repository. An object that cannot be suspended is omitted if the
 // repository is distrusted. Otherwise it stays, because no release would bring it back. SuspendGitOps changes nothing
@@ -51,7 +49,7 @@ func (q *quarantine) suspendUntilRelease(i int, fields map[string]any) {
 	if err != nil {
 		q.refuse(i, fmt.Sprintf("cannot be suspended (%v)", err), "use an earlier recovery point")
 	} else if changed {
-		q.annotate(i, AnnotationResume, string(undo))
+		q.annotate(i, keys.AnnotationResume, string(undo))
 		q.rules(i).HealthIgnored = true
 		q.record(i, "GitOps", "is suspended", "it would deploy the latest commit")
 	}
@@ -83,27 +81,27 @@ func SuspendPatch(u *unstructured.Unstructured) ([]byte, error) {
 		return nil, nil
 	}
 	suspended := q.objects[0]
-	return withResume(valuesOf(suspended.Object, fields), suspended.GetAnnotations()[AnnotationResume])
+	return withResume(valuesOf(suspended.Object, fields), suspended.GetAnnotations()[keys.AnnotationResume])
 }
 
 // ResumePatch returns the JSON merge patch that resumes an object which SuspendGitOps has changed; nil for other
 // objects. It touches only the fields that suspend this kind, whatever the annotation says.
 func ResumePatch(u *unstructured.Unstructured) ([]byte, error) {
-	undo, suspended := u.GetAnnotations()[AnnotationResume]
+	undo, suspended := u.GetAnnotations()[keys.AnnotationResume]
 	if !suspended {
 		return nil, nil
 	}
 	var before map[string]any
 	if err := json.Unmarshal([]byte(undo), &before); err != nil {
 		return nil, fmt.Errorf("annotation %s of %s is not a JSON object; resume the object yourself, and remove the annotation",
-			AnnotationResume, manifests.IDOf(u))
+			keys.AnnotationResume, manifests.IDOf(u))
 	}
 	return withResume(valuesOf(before, kinds.Of(u.GroupVersionKind().GroupKind()).Suspend), nil)
 }
 
-// withResume adds AnnotationResume to a merge patch, and encodes that. A nil value removes the annotation.
+// withResume adds keys.AnnotationResume to a merge patch, and encodes that. A nil value removes the annotation.
 func withResume(patch map[string]any, value any) ([]byte, error) {
-	if err := unstructured.SetNestedField(patch, value, "metadata", "annotations", AnnotationResume); err != nil {
+	if err := unstructured.SetNestedField(patch, value, "metadata", "annotations", keys.AnnotationResume); err != nil {
 		return nil, err
 	}
 	return json.Marshal(patch)

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 )
@@ -83,7 +84,7 @@ func patched(t *testing.T, u *unstructured.Unstructured, patch []byte) *unstruct
 // TestResumeChangesNothingElse matters because the release has the rights of an administrator.
 func TestResumeChangesNothingElse(t *testing.T) {
 	u := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "source.toolkit.fluxcd.io/v1", "kind": "GitRepository"}}
-	u.SetAnnotations(map[string]string{AnnotationResume: `{"spec": {"interval": "1h"}}`})
+	u.SetAnnotations(map[string]string{keys.AnnotationResume: `{"spec": {"interval": "1h"}}`})
 	if patch, err := ResumePatch(u); err != nil || string(patch) != `{"metadata":{"annotations":{"refloat.dev/resume":null}},"spec":{"suspend":null}}` {
 		t.Errorf("got %s, %v", patch, err)
 	}

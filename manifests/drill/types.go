@@ -10,9 +10,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 )
 
-// Label marks the objects that a drill adds.
-const Label = "refloat.dev/drill"
-
 // Version is the version of the rules. It is part of the digest of a drill, because another
 // version can return other objects for the same commit.
 const Version = 6

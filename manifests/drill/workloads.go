@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -176,7 +177,7 @@ func (q *quarantine) scaleToZero(w *workload, rule, why string) {
 	case "Pod", "Job":
 		q.omit(w.at, rule, why)
 	case "DaemonSet":
-		q.set(w.at, "nowhere", "spec", "template", "spec", "nodeSelector", Label)
+		q.set(w.at, "nowhere", "spec", "template", "spec", "nodeSelector", keys.LabelDrill)
 		q.record(w.at, rule, "runs on no node", why)
 	default:
 		q.set(w.at, int64(0), "spec", "replicas")

@@ -19,6 +19,7 @@ import (
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/rest"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
@@ -67,7 +68,7 @@ func assertHandedOver(t *testing.T, namespace string) {
 	t.Helper()
 	u, err := in(helmReleases, namespace).Get(t.Context(), "db", metav1.GetOptions{})
 	must(t, err)
-	if nested.Field(u.Object, "spec", "suspend") != nil || u.GetAnnotations()[manifests.AnnotationUnfinished] != "" {
+	if nested.Field(u.Object, "spec", "suspend") != nil || u.GetAnnotations()[keys.AnnotationUnfinished] != "" {
 		t.Errorf("the HelmRelease is still suspended: %v", u.Object)
 	}
 	history := nested.Maps(u.Object, "status", "history")

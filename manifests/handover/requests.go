@@ -7,6 +7,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 )
@@ -20,12 +21,12 @@ func isFinished(ctx context.Context, c *cluster.Client, o manifests.Object, r cl
 	if err != nil {
 		return false, err
 	}
-	return live.GetAnnotations()[manifests.AnnotationUnfinished] == "", nil
+	return live.GetAnnotations()[keys.AnnotationUnfinished] == "", nil
 }
 
 // applyUnfinished applies an early form of an object. The next apply of the same manager removes the mark.
 func applyUnfinished(ctx context.Context, c *cluster.Client, u *unstructured.Unstructured, r cluster.Resource, manager string) error {
-	marked := &unstructured.Unstructured{Object: manifests.WithAnnotation(u.Object, manifests.AnnotationUnfinished, "true")}
+	marked := &unstructured.Unstructured{Object: manifests.WithAnnotation(u.Object, keys.AnnotationUnfinished, "true")}
 	return applyAs(ctx, c, marked, r, manager)
 }
 

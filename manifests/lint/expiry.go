@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -23,7 +24,7 @@ var expiryRules = []Rule{
 		"Replace the certificate, or let cert-manager issue it."},
 	{credentialExpiry, Warning, "A token, key or license has expired or expires within 30 days",
 		"The running cluster may have a newer one, or may need it only at startup. A new cluster gets this one.",
-		"Replace it, and update the annotation " + expiry.Annotation + " if the object has one."},
+		"Replace it, and update the annotation " + keys.AnnotationExpires + " if the object has one."},
 }
 
 // AboutExpiry reports whether a rule is about the date of a certificate or credential. Its messages
@@ -37,7 +38,7 @@ func expiryRule(d expiry.Date) string {
 	return credentialExpiry
 }
 
-// Unsuppressed removes the dates that the IgnoreAnnotation of their object suppresses.
+// Unsuppressed removes the dates that the keys.AnnotationLintIgnore of their object suppresses.
 func Unsuppressed(dates []expiry.Date, annotations map[string]string) []expiry.Date {
 	it := &item{annotations: annotations}
 	return slices.DeleteFunc(dates, func(d expiry.Date) bool { return it.ignores(expiryRule(d)) })
@@ -86,7 +87,7 @@ func givenItem(s gitops.BootstrapSecret) *item {
 func (c *checker) stated(it *item, name string) {
 	dates, err := expiry.Stated(it.annotations)
 	if err != nil {
-		c.report(it, finding{rule: credentialExpiry, subject: expiry.Annotation, message: fmt.Sprintf("%s: %v", name, err),
+		c.report(it, finding{rule: credentialExpiry, subject: keys.AnnotationExpires, message: fmt.Sprintf("%s: %v", name, err),
 			why: "Refloat cannot warn before the credential expires.", fix: "Fix the annotation."})
 	}
 	for _, d := range dates {

@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/gitops"
@@ -16,10 +17,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/kinds/builtin"
 	"github.com/refloat-dev/refloat/manifests/redact"
 )
-
-// IgnoreAnnotation is an annotation with a comma-separated list of rules. Findings of these
-// rules about the object are counted but not reported.
-const IgnoreAnnotation = "refloat.dev/lint-ignore"
 
 // Input contains the rendered repository.
 type Input struct {
@@ -213,7 +210,7 @@ func sample(items []*item) string {
 
 // ignores reports whether the annotation of the object suppresses a rule.
 func (it *item) ignores(rule string) bool {
-	for _, name := range strings.Split(it.annotations[IgnoreAnnotation], ",") {
+	for _, name := range strings.Split(it.annotations[keys.AnnotationLintIgnore], ",") {
 		if strings.TrimSpace(name) == rule {
 			return true
 		}

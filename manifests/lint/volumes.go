@@ -6,6 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -56,8 +57,8 @@ func (c *checker) volumeOf(it *item, claim map[string]any, name string) {
 
 func (c *checker) disposable(it *item) bool {
 	namespace := c.find(namespaceKind, "", it.id.Namespace)
-	return it.annotations[manifests.AnnotationDisposable] != "" ||
-		namespace != nil && namespace.annotations[manifests.AnnotationDisposable] != ""
+	return it.annotations[keys.AnnotationDisposable] != "" ||
+		namespace != nil && namespace.annotations[keys.AnnotationDisposable] != ""
 }
 
 // classOf returns the StorageClass of a claim; nil if the repository lacks it.

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
@@ -170,7 +171,7 @@ func (v *verifier) sortOut() {
 // name of a binding is that of its account, a dot and more.
 func ofUser(s stray) bool {
 	name, _, _ := strings.Cut(s.id.Name, ".")
-	if s.labels[manifests.AccessLabel] == "" || !strings.HasPrefix(name, manifests.UserAccountPrefix) {
+	if s.labels[keys.LabelAccess] == "" || !strings.HasPrefix(name, manifests.UserAccountPrefix) {
 		return false
 	}
 	if s.id.Group == rbacv1.GroupName && strings.HasSuffix(s.id.Kind, "RoleBinding") {
@@ -251,7 +252,7 @@ func ofRefloat(s stray) bool {
 		return subject["kind"] != "ServiceAccount" || subject["namespace"] != metav1.NamespaceSystem || subject["name"] != accountOf(s.id)
 	}
 	account := s.id == manifests.ID{Kind: "ServiceAccount", Namespace: metav1.NamespaceSystem, Name: s.id.Name}
-	return s.labels[manifests.AccessLabel] != "" && !slices.ContainsFunc(s.subjects, other) &&
+	return s.labels[keys.LabelAccess] != "" && !slices.ContainsFunc(s.subjects, other) &&
 		(account || s.id.Group == rbacv1.GroupName && s.id.Namespace == "")
 }
 
@@ -261,7 +262,7 @@ func classify(s stray, makers *makers, wanted map[manifests.ID]bool) (Class, str
 	switch {
 	case wanted[s.id] && !strings.HasPrefix(s.id.Name, manifests.HubAccountPrefix):
 		return Expected, addOn
-	case s.labels[manifests.BootstrapSecretLabel] != "" &&
+	case s.labels[keys.LabelBootstrapSecret] != "" &&
 		(s.id.Kind == "Secret" || s.id.Kind == "Namespace" || s.id == manifests.HookRecord()):
 		return Expected, BootstrapSecretByLabel
 	case ofRefloat(s) && (wanted[s.id] || slices.Contains(accounts, accountOf(s.id))):

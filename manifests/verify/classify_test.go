@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
@@ -63,13 +64,13 @@ var corpus = []situation{
 	one("applied by an earlier commit", "Deployment.apps shop/old", Extra, by("refloat", "kube-controller-manager")),
 	one("made by an operator", "Secret shop/operator-key", Extra, by("manager")),
 	one("bootstrap Secret", "Secret shop/bootstrap", Expected, by("refloat")),
-	one("access by label", "ClusterRoleBinding.rbac.authorization.k8s.io refloat:applier", Expected, label(manifests.AccessLabel, "true")),
-	one("account of a user", "ServiceAccount kube-system/refloat-user-a", Expected, label(manifests.AccessLabel, "true")),
-	one("account of a user elsewhere", "ServiceAccount shop/refloat-user-a", Extra, label(manifests.AccessLabel, "true"), by("kubectl")),
-	one("binding of a user", "RoleBinding"+rbac+"shop/refloat-user-a.1", Expected, label(manifests.AccessLabel, "true"), bound("refloat-user-a")),
-	one("binding of a user for another", "RoleBinding"+rbac+"shop/refloat-user-a.1", Extra, label(manifests.AccessLabel, "true"), bound("default")),
-	one("label of an access on what is none", "Secret shop/x", Extra, label(manifests.AccessLabel, "true")),
-	one("bootstrap Secret by label", "Secret shop/x", Expected, label(manifests.BootstrapSecretLabel, "true")),
+	one("access by label", "ClusterRoleBinding.rbac.authorization.k8s.io refloat:applier", Expected, label(keys.LabelAccess, "true")),
+	one("account of a user", "ServiceAccount kube-system/refloat-user-a", Expected, label(keys.LabelAccess, "true")),
+	one("account of a user elsewhere", "ServiceAccount shop/refloat-user-a", Extra, label(keys.LabelAccess, "true"), by("kubectl")),
+	one("binding of a user", "RoleBinding"+rbac+"shop/refloat-user-a.1", Expected, label(keys.LabelAccess, "true"), bound("refloat-user-a")),
+	one("binding of a user for another", "RoleBinding"+rbac+"shop/refloat-user-a.1", Extra, label(keys.LabelAccess, "true"), bound("default")),
+	one("label of an access on what is none", "Secret shop/x", Extra, label(keys.LabelAccess, "true")),
+	one("bootstrap Secret by label", "Secret shop/x", Expected, label(keys.LabelBootstrapSecret, "true")),
 
 	one("endpoints of a service", "Endpoints shop/web", Derived),
 	one("endpoints of nothing", "Endpoints shop/other", Extra, by("kubectl-create")),
@@ -118,11 +119,11 @@ var corpus = []situation{
 	one("bootstrap role", "ClusterRole"+rbac+"admin", System, label(bootstrapping, "rbac-defaults")),
 	one("system role", "ClusterRole"+rbac+"system:x", System),
 	one("system binding by hand", "ClusterRoleBinding"+rbac+"system:stranger", Extra, by("kubectl-create")),
-	one("label of an access with another name", "ClusterRoleBinding"+rbac+"mine", Extra, label(manifests.AccessLabel, "true")),
-	one("access for another user", "ClusterRoleBinding"+rbac+"refloat-prober", Extra, label(manifests.AccessLabel, "true"), func(s *stray) {
+	one("label of an access with another name", "ClusterRoleBinding"+rbac+"mine", Extra, label(keys.LabelAccess, "true")),
+	one("access for another user", "ClusterRoleBinding"+rbac+"refloat-prober", Extra, label(keys.LabelAccess, "true"), func(s *stray) {
 		s.subjects = []map[string]any{{"kind": "User", "name": "stranger"}}
 	}),
-	one("label of a bootstrap Secret on a binding", "ClusterRoleBinding"+rbac+"mine", Extra, label(manifests.BootstrapSecretLabel, "true")),
+	one("label of a bootstrap Secret on a binding", "ClusterRoleBinding"+rbac+"mine", Extra, label(keys.LabelBootstrapSecret, "true")),
 	one("role of kubeadm", "ClusterRoleBinding"+rbac+"kubeadm:node-autoapprove-bootstrap", System, by("kubeadm")),
 	one("role by hand", "ClusterRole"+rbac+"mine", Extra, by("kubectl-create")),
 	one("node", "Node n1", System, by("whoever")),

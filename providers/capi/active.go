@@ -5,6 +5,8 @@ import (
 	"strconv"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/keys"
 )
 
 // MarkActive records on one incarnation whether it is active since an epoch. A higher epoch is not
@@ -18,16 +20,17 @@ func (c *Clusters) MarkActive(ctx context.Context, inc Incarnation, epoch int64,
 	if err != nil {
 		return err
 	}
-	found, err := strconv.ParseInt(cluster.Annotations[AnnotationActiveEpoch], 10, 64)
-	if err == nil && found > epoch || err == nil && found == epoch && cluster.Annotations[AnnotationActive] == strconv.FormatBool(serves) {
+	found, err := strconv.ParseInt(cluster.Annotations[keys.AnnotationActiveEpoch], 10, 64)
+	marked := found == epoch && cluster.Annotations[keys.AnnotationActive] == strconv.FormatBool(serves)
+	if err == nil && (found > epoch || marked) {
 		return nil
 	}
 	before := cluster.DeepCopy()
 	if cluster.Annotations == nil {
 		cluster.Annotations = map[string]string{}
 	}
-	cluster.Annotations[AnnotationActiveEpoch] = strconv.FormatInt(epoch, 10)
-	cluster.Annotations[AnnotationActive] = strconv.FormatBool(serves)
+	cluster.Annotations[keys.AnnotationActiveEpoch] = strconv.FormatInt(epoch, 10)
+	cluster.Annotations[keys.AnnotationActive] = strconv.FormatBool(serves)
 	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
 	return unlessChanged(c.Destroyer.Patch(ctx, cluster, patch), inc, "mark")
 }

@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 )
 
@@ -38,7 +39,7 @@ func (c *Clusters) AddOns(ctx context.Context, inc Incarnation, m *Manifests) (o
 		if client.IgnoreNotFound(failed) != nil && !meta.IsNoMatchError(failed) && !apierrors.IsForbidden(failed) {
 			err = fmt.Errorf("read %s %s/%s: %w", kind, inc.Namespace, name, failed)
 		}
-		if u.GetLabels()[LabelCluster] != "" {
+		if u.GetLabels()[keys.LabelCluster] != "" {
 			return nil // it is deleted with this or another cluster, and is not in the cluster path
 		}
 		return u.Object
@@ -72,7 +73,7 @@ func (m *Manifests) resourcesOf(raw map[string]any, named bool) []addonsv1.Resou
 		return nil
 	}
 	selector, err := metav1.LabelSelectorAsSelector(&set.Spec.ClusterSelector)
-	all := labels.Merge(m.cluster.Object.GetLabels(), labels.Set{LabelCluster: m.Name})
+	all := labels.Merge(m.cluster.Object.GetLabels(), labels.Set{keys.LabelCluster: m.Name})
 	if m.class().Name != "" {
 		named, all[clusterv1.ClusterTopologyOwnedLabel] = true, ""
 	}

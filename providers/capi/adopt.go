@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
@@ -53,7 +54,7 @@ func (c *Clusters) toAdopt(ctx context.Context, m *Manifests, obs Observation) (
 			return nil, err
 		}
 		after.verdicts[live.UID] = true
-		if leftover := item.Abandoned() && live.Labels[LabelCluster] == m.Name; !item.Goes() && !leftover {
+		if leftover := item.Abandoned() && live.Labels[keys.LabelCluster] == m.Name; !item.Goes() && !leftover {
 			sources, staying = append(sources, src), append(staying, live)
 		}
 	}
@@ -78,7 +79,7 @@ func adoptable(ctx context.Context, src Source, live *metav1.PartialObjectMetada
 		return &ForeignError{Object: describe(live), Run: stamp.Run}
 	case appliedByAnother(live, obs):
 		return inUse(src, obs.Name, owners.Of(live).String()+" applies it")
-	case owners.Protected(live) && src.Object.GetAnnotations()[AnnotationShared] != "false":
+	case owners.Protected(live) && src.Object.GetAnnotations()[keys.AnnotationShared] != "false":
 		return refusedf(v1beta1.ReasonObjectInUse,
 			`%s (%s) is protected from pruning. To keep it, %s; to delete it with the Cluster, use "false"`,
 			describe(live), src.From, markShared)
@@ -105,7 +106,7 @@ func inUse(src Source, cluster, because string) error {
 // comesWith reports whether the permission to delete a Cluster includes an object of its cluster
 // path: a user adopted the Cluster or has to, or the same GitOps object applies both.
 func comesWith(live *metav1.PartialObjectMetadata, obs Observation) bool {
-	if of := cmp.Or(live.Labels[LabelCluster], live.Labels[clusterv1.ClusterNameLabel], obs.Name); of != obs.Name {
+	if of := cmp.Or(live.Labels[keys.LabelCluster], live.Labels[clusterv1.ClusterNameLabel], obs.Name); of != obs.Name {
 		return false
 	}
 	return obs.Adopted || obs.Foreign != nil || obs.Owner != (owners.Ref{}) && owners.Of(live) == obs.Owner

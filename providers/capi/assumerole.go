@@ -23,14 +23,11 @@ import (
 	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/ptr"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 const (
-	// LabelAccess marks the accounts and rights that AssumeRole creates in a workload cluster.
-	LabelAccess = "refloat.dev/access"
-	// annotationRights is the digest of the rights that an account was created with.
-	annotationRights = "refloat.dev/rights"
 	// accessFieldManager is the field manager of the accounts.
 	accessFieldManager = "refloat-access"
 
@@ -104,13 +101,13 @@ func (l *tokenIssuer) ensure(ctx context.Context) (made bool, err error) {
 	digest := l.rights.digest(l.role)
 	accounts := l.access.CoreV1().ServiceAccounts(metav1.NamespaceSystem)
 	found, err := accounts.Get(ctx, string(l.role), metav1.GetOptions{})
-	if err == nil && found.Annotations[annotationRights] == digest {
+	if err == nil && found.Annotations[keys.AnnotationRights] == digest {
 		return false, nil
 	}
 	if err != nil && !apierrors.IsNotFound(err) {
 		return false, err
 	}
-	labels := map[string]string{LabelAccess: "true"}
+	labels := map[string]string{keys.LabelAccess: "true"}
 	rbac := l.access.RbacV1()
 	if len(l.rights.rules) > 0 {
 		role := rbacv1ac.ClusterRole(l.role.clusterWide()).WithLabels(labels)
@@ -129,7 +126,7 @@ func (l *tokenIssuer) ensure(ctx context.Context) (made bool, err error) {
 		return false, err
 	}
 	account := corev1ac.ServiceAccount(string(l.role), metav1.NamespaceSystem).WithLabels(labels).
-		WithAnnotations(map[string]string{annotationRights: digest}).WithAutomountServiceAccountToken(false)
+		WithAnnotations(map[string]string{keys.AnnotationRights: digest}).WithAutomountServiceAccountToken(false)
 	_, err = accounts.Apply(ctx, account, applyingAccess)
 	return true, err
 }

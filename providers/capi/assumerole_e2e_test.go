@@ -10,6 +10,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/utils/ptr"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
@@ -31,7 +32,7 @@ func TestLentAccess(t *testing.T) {
 				may(t, assumeRole(t, plane.Config, role), role)
 			}
 			account, err := admin.CoreV1().ServiceAccounts("kube-system").Get(t.Context(), string(role), metav1.GetOptions{})
-			if err != nil || account.Labels[capi.LabelAccess] != "true" || ptr.Deref(account.AutomountServiceAccountToken, true) {
+			if err != nil || account.Labels[keys.LabelAccess] != "true" || ptr.Deref(account.AutomountServiceAccountToken, true) {
 				t.Errorf("account %+v, %v", account, err)
 			}
 		})

@@ -29,10 +29,10 @@ const (
 	// endpoint is the address of the API server. address is any other address, range or CIDR.
 	endpoint
 	address
-	// datastore is the URL of an external database, or a Secret with it. keys is a Secret with CA keys.
+	// datastore is the URL of an external database, or a Secret with it. caKeys is a Secret with CA keys.
 	// Messages do not quote them.
 	datastore
-	keys
+	caKeys
 )
 
 // field is a field that only one cluster can use with a given value.

@@ -21,6 +21,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/refloat-dev/refloat/api/keys"
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
@@ -180,13 +182,13 @@ func TestDelete(t *testing.T) {
 			edit(t, w, func(c *clusterv1.Cluster) { c.Labels["x"] = "y" })
 		}},
 		"a newer process took over meanwhile": {stamp: stamp, first: "changed before Refloat could delete it", want: "newer process", between: func(t *testing.T, w *world) {
-			edit(t, w, func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationEpoch] = "2" })
+			edit(t, w, func(c *clusterv1.Cluster) { c.Annotations[keys.AnnotationEpoch] = "2" })
 		}},
 		"of another tool": {stamp: stamp, want: "was not created by Refloat", before: func(t *testing.T, w *world) {
 			edit(t, w, func(c *clusterv1.Cluster) { c.Annotations = nil })
 		}},
 		"handed over": {stamp: stamp, deleted: true, before: func(t *testing.T, w *world) {
-			edit(t, w, func(c *clusterv1.Cluster) { c.Annotations = map[string]string{capi.AnnotationAdopt: string(c.UID)} })
+			edit(t, w, func(c *clusterv1.Cluster) { c.Annotations = map[string]string{keys.AnnotationAdopt: string(c.UID)} })
 		}},
 		"replaced meanwhile": {stamp: stamp, first: "changed before Refloat could delete it", want: "is not the expected one", between: func(t *testing.T, w *world) {
 			edit(t, w, func(c *clusterv1.Cluster) { c.Finalizers = nil })
@@ -353,7 +355,7 @@ func TestActive(t *testing.T) {
 // TestAvailableBesidesOurGate makes Available wait for Refloat's own condition, declared on the
 // Cluster or in its class, and for another one.
 func TestAvailableBesidesOurGate(t *testing.T) {
-	ours := clusterv1.ClusterAvailabilityGate{ConditionType: capi.GateCondition}
+	ours := clusterv1.ClusterAvailabilityGate{ConditionType: v1beta1.ConditionGitStateApplied}
 	dns := clusterv1.ClusterAvailabilityGate{ConditionType: "DNSReady"}
 	pressure := clusterv1.ClusterAvailabilityGate{ConditionType: "Pressure", Polarity: clusterv1.NegativePolarityCondition}
 	parts := []string{"RemoteConnectionProbe", "InfrastructureReady", "ControlPlaneAvailable", "WorkersAvailable", "TopologyReconciled"}

@@ -14,6 +14,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 )
 
@@ -117,7 +118,7 @@ func (m *Manifests) hasParts(src Source) error {
 		case m.indexOf(part.kind, part.name) >= 0:
 		case m.holds(part.kind, part.name):
 			return fault(src, "%s refers to %s %s, which Cluster API deletes with the cluster, so it cannot be shared; remove the annotation %s",
-				part.field, part.kind, part.name, AnnotationShared)
+				part.field, part.kind, part.name, keys.AnnotationShared)
 		default:
 			return fault(src, "%s refers to %s %s, which is not in the cluster path; correct the name, or add the object there",
 				part.field, part.kind, part.name)

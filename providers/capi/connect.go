@@ -21,6 +21,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/secret"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -219,7 +220,8 @@ func identify(ctx context.Context, config *rest.Config, access kubernetes.Interf
 	if err != nil {
 		return Health{}, unready(config, "namespace kube-system", err)
 	}
-	return Health{KubeSystemUID: system.UID, CreatedAt: system.CreationTimestamp.Time, Simulated: system.Labels[LabelSimulated] == "true"}, nil
+	simulated := system.Labels[keys.LabelSimulated] == "true"
+	return Health{KubeSystemUID: system.UID, CreatedAt: system.CreationTimestamp.Time, Simulated: simulated}, nil
 }
 
 // Foreign text: /readyz of the API server answers with a list in plain text.

@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	words "github.com/refloat-dev/refloat/internal/text"
@@ -143,7 +144,7 @@ func belongs(o *metav1.ObjectMeta, gvk schema.GroupVersionKind, inc Incarnation,
 	if inc.UID != "" && slices.ContainsFunc(o.OwnerReferences, func(ref metav1.OwnerReference) bool { return ref.UID == inc.UID }) {
 		return true
 	}
-	return o.Labels[clusterv1.ClusterNameLabel] == inc.Name || o.Labels[LabelCluster] == inc.Name ||
+	return o.Labels[clusterv1.ClusterNameLabel] == inc.Name || o.Labels[keys.LabelCluster] == inc.Name ||
 		gvk.Kind == "Secret" && wellKnown[o.Name]
 }
 
@@ -152,7 +153,7 @@ func itemOf(o *metav1.PartialObjectMetadata, gvk schema.GroupVersionKind) Item {
 	stamp, stamped := stampOf(o.Annotations)
 	item := Item{
 		Kind: gvk.Kind, Name: o.Name, UID: o.UID, Finalizers: o.Finalizers, Deleting: o.DeletionTimestamp != nil,
-		Made: stamped && stamp.Run != "" && o.Labels[LabelCluster] != "",
+		Made: stamped && stamp.Run != "" && o.Labels[keys.LabelCluster] != "",
 		gvk:  gvk, version: o.ResourceVersion, stamp: stamp,
 	}
 	for _, ref := range o.OwnerReferences {

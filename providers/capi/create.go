@@ -20,6 +20,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 )
@@ -227,7 +228,7 @@ func (c *Clusters) CreateWhile(ctx context.Context, m *Manifests, stamp Stamp, w
 	if err := wanted(ctx); err != nil {
 		return Incarnation{}, err
 	}
-	m = m.Annotated(AnnotationPlan, c.plan).Annotated(AnnotationObjects, strings.Join(uids, " "))
+	m = m.Annotated(keys.AnnotationPlan, c.plan).Annotated(keys.AnnotationObjects, strings.Join(uids, " "))
 	cluster, err := c.createOne(ctx, m, paused(m.cluster), stamp)
 	if err != nil {
 		return Incarnation{}, err
@@ -249,10 +250,10 @@ func (c *Clusters) CreateWhile(ctx context.Context, m *Manifests, stamp Stamp, w
 	return inc, nil
 }
 
-// paused returns the manifest of a Cluster with spec.paused and AnnotationUnstarted.
+// paused returns the manifest of a Cluster with spec.paused and keys.AnnotationUnstarted.
 func paused(cluster Source) Source {
 	out := Source{Object: cluster.Object.DeepCopy(), From: cluster.From}
-	annotate(out.Object, AnnotationUnstarted, out.Object.GetName())
+	annotate(out.Object, keys.AnnotationUnstarted, out.Object.GetName())
 	spec := nested.Map(out.Object.Object, "spec")
 	if spec == nil {
 		spec = map[string]any{}
@@ -318,7 +319,7 @@ func (c *Clusters) own(ctx context.Context, src Source, inc Incarnation) error {
 			return nil
 		}
 		owned := live.DeepCopy()
-		owned.SetLabels(labels.Merge(owned.GetLabels(), labels.Set{LabelCluster: inc.Name}))
+		owned.SetLabels(labels.Merge(owned.GetLabels(), labels.Set{keys.LabelCluster: inc.Name}))
 		owned.SetOwnerReferences(append(owned.GetOwnerReferences(), metav1.OwnerReference{
 			APIVersion: servedVersion(c.Client.RESTMapper()).String(), Kind: "Cluster", Name: inc.Name, UID: inc.UID,
 		}))
@@ -335,12 +336,12 @@ func (c *Clusters) own(ctx context.Context, src Source, inc Incarnation) error {
 
 func mark(u *unstructured.Unstructured, cluster string, stamp Stamp) {
 	annotations := labels.Merge(u.GetAnnotations(), labels.Set{
-		AnnotationRun:   string(stamp.Run),
-		AnnotationEpoch: strconv.FormatInt(stamp.Epoch, 10),
+		keys.AnnotationRun:   string(stamp.Run),
+		keys.AnnotationEpoch: strconv.FormatInt(stamp.Epoch, 10),
 	})
 	delete(annotations, corev1.LastAppliedConfigAnnotation)
 	u.SetAnnotations(annotations)
-	u.SetLabels(labels.Merge(u.GetLabels(), labels.Set{LabelCluster: cluster}))
+	u.SetLabels(labels.Merge(u.GetLabels(), labels.Set{keys.LabelCluster: cluster}))
 }
 
 // maxEpoch is higher than any run gets. Each start of a controller adds one epoch.
@@ -349,8 +350,8 @@ const maxEpoch = 1 << 31
 // stampOf returns the stamp of an object. ok is false if it has none. An invalid epoch counts as 0,
 // which is lower than that of every process.
 func stampOf(annotations map[string]string) (stamp Stamp, ok bool) {
-	run := annotations[AnnotationRun]
-	epoch, err := strconv.ParseInt(annotations[AnnotationEpoch], 10, 64)
+	run := annotations[keys.AnnotationRun]
+	epoch, err := strconv.ParseInt(annotations[keys.AnnotationEpoch], 10, 64)
 	if err != nil || epoch < 0 || epoch > maxEpoch {
 		epoch = 0
 	}

@@ -13,6 +13,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -156,8 +157,8 @@ func (c *Clusters) claim(ctx context.Context, cluster *clusterv1.Cluster, stamp 
 	if cluster.Annotations == nil {
 		cluster.Annotations = map[string]string{}
 	}
-	cluster.Annotations[AnnotationRun] = string(stamp.Run)
-	cluster.Annotations[AnnotationEpoch] = strconv.FormatInt(stamp.Epoch, 10)
+	cluster.Annotations[keys.AnnotationRun] = string(stamp.Run)
+	cluster.Annotations[keys.AnnotationEpoch] = strconv.FormatInt(stamp.Epoch, 10)
 	for name, value := range c.Labels {
 		metav1.SetMetaDataLabel(&cluster.ObjectMeta, name, value)
 	}

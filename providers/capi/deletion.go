@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
@@ -317,9 +318,9 @@ func (c *cascade) sorted() []*object {
 	return objects
 }
 
-// createdWith parses AnnotationObjects. It returns nil for a Cluster that was handed over as a whole.
+// createdWith parses keys.AnnotationObjects. It returns nil for a Cluster that was handed over as a whole.
 func createdWith(cluster *object) map[types.UID]bool {
-	list, recorded := cluster.Annotations[AnnotationObjects]
+	list, recorded := cluster.Annotations[keys.AnnotationObjects]
 	if !recorded || cluster.adopted() {
 		return nil
 	}

@@ -5,7 +5,7 @@
 //
 //   - Everything is addressed by name and UID. If an object of the right name has another UID, the
 //     functions return an IdentityChangedError.
-//   - Every object from Create has the UID of its run (AnnotationRun). Objects of another
+//   - Every object from Create has the UID of its run (keys.AnnotationRun). Objects of another
 //     run, or without a run, are not changed. They are a ForeignError.
 //   - Create and Delete can be repeated after a crash. They return nil if their work is already
 //     done.
@@ -25,41 +25,6 @@ import (
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-)
-
-const (
-	// AnnotationRun is the UID of the run that created or last claimed an object.
-	AnnotationRun = "refloat.dev/run"
-	// AnnotationEpoch is the epoch of that run at that time. See Stamp.
-	AnnotationEpoch = "refloat.dev/epoch"
-	// AnnotationPlan is the name of the only plan whose runs may delete the Cluster. A user hands the
-	// Cluster to another plan by changing it.
-	AnnotationPlan = "refloat.dev/plan"
-	// AnnotationObjects lists the UIDs of the objects that the Cluster was created with.
-	AnnotationObjects = "refloat.dev/objects"
-	// AnnotationAdopt allows a run to delete a Cluster that Refloat did not create, or another object
-	// together with a Cluster. Its value is the UID of the annotated object.
-	AnnotationAdopt = "refloat.dev/adopt"
-	// AnnotationIncarnation allows a run to delete the Cluster with this UID. After a slash, it has
-	// the UID of the kube-system namespace in that cluster, when Refloat knows it.
-	AnnotationIncarnation = "refloat.dev/incarnation"
-	// AnnotationUnstarted has the name of a Cluster that Refloat created paused and did not start yet.
-	AnnotationUnstarted = "refloat.dev/unstarted"
-	// AnnotationActiveEpoch is the epoch of the last failover that the Cluster took part in.
-	AnnotationActiveEpoch = "refloat.dev/active-epoch"
-	// AnnotationActive is whether the Cluster is active since that epoch.
-	AnnotationActive = "refloat.dev/active"
-	// AnnotationShared with the value "true" marks an object in the cluster path that Refloat never
-	// renames, changes or deletes.
-	AnnotationShared = "refloat.dev/shared"
-	// LabelCluster is the name of the Cluster that an object was created with.
-	LabelCluster = "refloat.dev/cluster"
-	// GateCondition is set on a Cluster when the workloads are applied and verified. It can be used
-	// in spec.availabilityGates.
-	GateCondition = "refloat.dev/GitStateApplied"
-	// LabelSimulated with the value "true" on the kube-system namespace of a workload cluster means
-	// that the cluster runs no containers.
-	LabelSimulated = "refloat.dev/simulated"
 )
 
 // Clusters gives access to one management cluster.

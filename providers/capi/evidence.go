@@ -6,9 +6,11 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/keys"
 )
 
-// keptPrefix starts AnnotationPlan of a compromised Cluster. No plan can have such a name, so no run deletes it.
+// keptPrefix starts keys.AnnotationPlan of a compromised Cluster. No plan can have such a name, so no run deletes it.
 const keptPrefix = "compromised/"
 
 // Kept reports whether the Cluster is kept after an attack.
@@ -24,7 +26,7 @@ func (c *Clusters) Pause(ctx context.Context, inc Incarnation) error {
 // KeepAsEvidence takes a Cluster away from the plan.
 func (c *Clusters) KeepAsEvidence(ctx context.Context, inc Incarnation) error {
 	return c.edit(ctx, inc, "mark", func(cluster *unstructured.Unstructured) {
-		cluster.SetAnnotations(map[string]string{AnnotationPlan: keptPrefix + c.plan})
+		cluster.SetAnnotations(map[string]string{keys.AnnotationPlan: keptPrefix + c.plan})
 	})
 }
 

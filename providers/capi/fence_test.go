@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
 
@@ -113,7 +114,7 @@ func TestFenceIgnoresOtherClusters(t *testing.T) {
 			if err := w.Store.Get(t.Context(), key, live); err != nil {
 				t.Fatal(err)
 			}
-			if got := live.Annotations[capi.AnnotationRun]; got != test.want {
+			if got := live.Annotations[keys.AnnotationRun]; got != test.want {
 				t.Errorf("stamp of %q, want %q", got, test.want)
 			}
 		})

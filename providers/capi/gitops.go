@@ -15,6 +15,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
@@ -179,7 +180,7 @@ func (c *Clusters) handOver(ctx context.Context, cluster *metav1.PartialObjectMe
 	}
 	ours := func(all map[string]string) map[string]string {
 		all = maps.Clone(all)
-		maps.DeleteFunc(all, func(key, _ string) bool { return !strings.HasPrefix(key, "refloat.dev/") })
+		maps.DeleteFunc(all, func(key, _ string) bool { return !strings.HasPrefix(key, keys.Prefix) })
 		return all
 	}
 	marks := &metav1.PartialObjectMetadata{TypeMeta: cluster.TypeMeta, ObjectMeta: metav1.ObjectMeta{

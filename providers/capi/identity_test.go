@@ -7,13 +7,15 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/refloat-dev/refloat/api/keys"
 )
 
 // TestStandsFor checks existing Secrets with the names of kept CA keys.
 func TestStandsFor(t *testing.T) {
 	part := map[string][]byte{"tls.crt": []byte("c"), "tls.key": []byte("k")}
 	held := func(change func(*corev1.Secret)) *corev1.Secret {
-		s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{AnnotationRun: "run", AnnotationEpoch: "1"}}, Data: part}
+		s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{keys.AnnotationRun: "run", keys.AnnotationEpoch: "1"}}, Data: part}
 		change(s)
 		return s
 	}
@@ -24,7 +26,7 @@ func TestStandsFor(t *testing.T) {
 	}{
 		"none":           {nil, false, nil},
 		"made before":    {held(func(*corev1.Secret) {}), true, nil},
-		"of another run": {held(func(s *corev1.Secret) { s.Annotations[AnnotationRun] = "other" }), false, nil},
+		"of another run": {held(func(s *corev1.Secret) { s.Annotations[keys.AnnotationRun] = "other" }), false, nil},
 		"without a run":  {held(func(s *corev1.Secret) { s.Annotations = nil }), false, nil},
 		"other keys":     {held(func(s *corev1.Secret) { s.Data = map[string][]byte{"tls.key": []byte("x")} }), false, new(*RefusedError)},
 		"being deleted":  {held(func(s *corev1.Secret) { now := metav1.Now(); s.DeletionTimestamp = &now }), false, new(*NotReadyError)},

@@ -12,6 +12,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -32,10 +33,10 @@ type Recorded struct {
 	KubeSystemUID types.UID
 }
 
-// markOf parses AnnotationIncarnation into the UID of the Cluster and that of its kube-system
+// markOf parses keys.AnnotationIncarnation into the UID of the Cluster and that of its kube-system
 // namespace, which can be empty.
 func markOf(annotations map[string]string) (cluster, kubeSystem types.UID) {
-	first, second, _ := strings.Cut(annotations[AnnotationIncarnation], "/")
+	first, second, _ := strings.Cut(annotations[keys.AnnotationIncarnation], "/")
 	return types.UID(first), types.UID(second)
 }
 
@@ -59,14 +60,14 @@ func (c *Clusters) ownership(ctx context.Context, cluster *clusterv1.Cluster) (k
 		return cmp.Or(kubeSystem, known.KubeSystemUID), c.ofAnotherPlan(cluster), nil
 	}
 	if c.plan != "" {
-		handOver += " " + AnnotationPlan + "=" + c.plan
+		handOver += " " + keys.AnnotationPlan + "=" + c.plan
 	}
 	return "", &ForeignError{Object: "Cluster " + inc.String(), Adopt: handOver, Copied: stamped}, nil
 }
 
 // ofAnotherPlan returns a ForeignError if a Cluster names another plan than that of this access.
 func (c *Clusters) ofAnotherPlan(cluster *clusterv1.Cluster) *ForeignError {
-	plan := cluster.Annotations[AnnotationPlan]
+	plan := cluster.Annotations[keys.AnnotationPlan]
 	if plan == "" || plan == c.plan {
 		return nil
 	}
@@ -76,14 +77,14 @@ func (c *Clusters) ofAnotherPlan(cluster *clusterv1.Cluster) *ForeignError {
 
 // HandOverCommand returns the command that gives a Cluster to a plan.
 func HandOverCommand(inc Incarnation, plan string) string {
-	return annotateCommand("cluster", inc.Namespace, inc.Name, AnnotationPlan+"="+plan)
+	return annotateCommand("cluster", inc.Namespace, inc.Name, keys.AnnotationPlan+"="+plan)
 }
 
 // OfPlan returns a Cluster of a namespace that names a plan and is not that of a drill; nil if there is none.
 func (c *Clusters) OfPlan(ctx context.Context, namespace, plan string) (*Incarnation, error) {
 	list, err := c.metadataOfKind(ctx, c.clusterGVK(), namespace)
 	for _, o := range list {
-		if o.Annotations[AnnotationPlan] == plan && !ThrowAway(o.Name) && o.DeletionTimestamp == nil {
+		if o.Annotations[keys.AnnotationPlan] == plan && !ThrowAway(o.Name) && o.DeletionTimestamp == nil {
 			return &Incarnation{Namespace: namespace, Name: o.Name, UID: o.UID}, nil
 		}
 	}
@@ -93,7 +94,7 @@ func (c *Clusters) OfPlan(ctx context.Context, namespace, plan string) (*Incarna
 // unstarted reports whether Refloat created a Cluster and did not start it yet; see CreateWhile.
 // Nothing exists for it, so any run may delete it.
 func unstarted(cluster *clusterv1.Cluster) bool {
-	return ptr.Deref(cluster.Spec.Paused, false) && cluster.Annotations[AnnotationUnstarted] == cluster.Name
+	return ptr.Deref(cluster.Spec.Paused, false) && cluster.Annotations[keys.AnnotationUnstarted] == cluster.Name
 }
 
 // start marks a Cluster as one that Refloat may delete, and unpauses it if Refloat paused it.
@@ -101,16 +102,16 @@ func start(cluster *clusterv1.Cluster, kubeSystem types.UID) {
 	if unstarted(cluster) {
 		cluster.Spec.Paused = nil
 	}
-	delete(cluster.Annotations, AnnotationUnstarted)
+	delete(cluster.Annotations, keys.AnnotationUnstarted)
 	if cluster.Annotations == nil {
 		cluster.Annotations = map[string]string{}
 	}
-	cluster.Annotations[AnnotationIncarnation] = strings.TrimSuffix(string(cluster.UID)+"/"+string(kubeSystem), "/")
+	cluster.Annotations[keys.AnnotationIncarnation] = strings.TrimSuffix(string(cluster.UID)+"/"+string(kubeSystem), "/")
 }
 
 // adopted reports whether a user allowed Refloat to delete this Cluster.
 func adopted(cluster *clusterv1.Cluster) bool {
-	return cluster.Annotations[AnnotationAdopt] == string(cluster.UID)
+	return cluster.Annotations[keys.AnnotationAdopt] == string(cluster.UID)
 }
 
 func (c *Clusters) recorded(ctx context.Context, inc Incarnation, run types.UID) (Recorded, error) {
@@ -125,7 +126,7 @@ func (c *Clusters) recorded(ctx context.Context, inc Incarnation, run types.UID)
 
 // adoptCommand returns the command that allows Refloat to delete an object.
 func adoptCommand(resource, namespace, name string, uid types.UID) string {
-	return annotateCommand(resource, namespace, name, AnnotationAdopt+"="+string(uid))
+	return annotateCommand(resource, namespace, name, keys.AnnotationAdopt+"="+string(uid))
 }
 
 // annotateCommand names a field manager, because Flux would remove an annotation of kubectl's own.
@@ -133,7 +134,7 @@ func annotateCommand(resource, namespace, name, annotation string) string {
 	return fmt.Sprintf("kubectl annotate %s %s -n %s --field-manager=refloat --overwrite %s", resource, name, namespace, annotation)
 }
 
-// Pin records in AnnotationIncarnation that Refloat may delete this incarnation, and the UID of its
+// Pin records in keys.AnnotationIncarnation that Refloat may delete this incarnation, and the UID of its
 // kube-system namespace, unless that is empty. It starts a Cluster that was just created, and names
 // the plan on one that names none. A recorded UID is not overwritten. If it differs, Pin returns an
 // IdentityChangedError.
@@ -147,7 +148,7 @@ func (c *Clusters) Pin(ctx context.Context, inc Incarnation, kubeSystem types.UI
 			return err
 		}
 		bound, known := markOf(cluster.Annotations)
-		unnamed := c.plan != "" && cluster.Annotations[AnnotationPlan] == ""
+		unnamed := c.plan != "" && cluster.Annotations[keys.AnnotationPlan] == ""
 		switch {
 		case bound != inc.UID:
 			known = ""
@@ -159,7 +160,7 @@ func (c *Clusters) Pin(ctx context.Context, inc Incarnation, kubeSystem types.UI
 		before := cluster.DeepCopy()
 		start(cluster, cmp.Or(kubeSystem, known))
 		if unnamed {
-			cluster.Annotations[AnnotationPlan] = c.plan
+			cluster.Annotations[keys.AnnotationPlan] = c.plan
 		}
 		err = c.Destroyer.Patch(ctx, cluster, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 		if !apierrors.IsConflict(err) {
@@ -175,6 +176,6 @@ func (c *Clusters) AllowDeletion(ctx context.Context, inc Incarnation) error {
 	before := c.clusterNamed(inc)
 	cluster := before.DeepCopy()
 	cluster.SetUID(inc.UID)
-	cluster.SetAnnotations(map[string]string{AnnotationAdopt: string(inc.UID), AnnotationPlan: c.plan})
+	cluster.SetAnnotations(map[string]string{keys.AnnotationAdopt: string(inc.UID), keys.AnnotationPlan: c.plan})
 	return unlessChanged(c.Client.Patch(ctx, cluster, client.MergeFrom(before)), inc, "adopt")
 }

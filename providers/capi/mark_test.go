@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
@@ -66,14 +67,14 @@ func TestCopiedCluster(t *testing.T) {
 		want             string // empty if it may be deleted
 	}{
 		"unchanged":                 {want: "is a copy of a Cluster that Refloat created"},
-		"handed over":               {change: annotate(capi.AnnotationAdopt, itself)},
-		"of one handed over":        {original: annotate(capi.AnnotationAdopt, itself), want: "is a copy"},
-		"handed over without a UID": {change: annotate(capi.AnnotationAdopt, func(*clusterv1.Cluster) string { return "true" }), want: "is a copy"},
-		"of one without a mark": {original: func(c *clusterv1.Cluster) { delete(c.Annotations, capi.AnnotationIncarnation) },
+		"handed over":               {change: annotate(keys.AnnotationAdopt, itself)},
+		"of one handed over":        {original: annotate(keys.AnnotationAdopt, itself), want: "is a copy"},
+		"handed over without a UID": {change: annotate(keys.AnnotationAdopt, func(*clusterv1.Cluster) string { return "true" }), want: "is a copy"},
+		"of one without a mark": {original: func(c *clusterv1.Cluster) { delete(c.Annotations, keys.AnnotationIncarnation) },
 			want: "kubectl annotate cluster copy -n fleet --field-manager=refloat --overwrite refloat.dev/adopt=uid-"},
-		"a paused copy of one without a mark": {original: func(c *clusterv1.Cluster) { delete(c.Annotations, capi.AnnotationIncarnation) },
+		"a paused copy of one without a mark": {original: func(c *clusterv1.Cluster) { delete(c.Annotations, keys.AnnotationIncarnation) },
 			change: func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) }, want: "is a copy"},
-		"interrupted before the mark": {change: func(c *clusterv1.Cluster) { delete(c.Annotations, capi.AnnotationIncarnation) },
+		"interrupted before the mark": {change: func(c *clusterv1.Cluster) { delete(c.Annotations, keys.AnnotationIncarnation) },
 			records: capi.Recorded{Made: true}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -191,8 +192,8 @@ func TestPausedByUser(t *testing.T) {
 	w := newWorld(t, interceptor.Funcs{})
 	inc := w.made(t)
 	amend(t, w, func(c *clusterv1.Cluster) {
-		delete(c.Annotations, capi.AnnotationIncarnation)
-		c.Annotations[capi.AnnotationAdopt], c.Spec.Paused = string(c.UID), new(true)
+		delete(c.Annotations, keys.AnnotationIncarnation)
+		c.Annotations[keys.AnnotationAdopt], c.Spec.Paused = string(c.UID), new(true)
 	})
 	if seen, err := w.Observe(t.Context(), "fleet", "dev"); err != nil || !seen.Paused {
 		t.Errorf("seen as %+v, %v", seen, err)

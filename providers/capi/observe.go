@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
@@ -55,7 +56,7 @@ type Observation struct {
 	// Endpoint of the API server, as host:port. It is empty until it is known.
 	Endpoint   string
 	Conditions []metav1.Condition
-	// Gated is true if Available waits for GateCondition. Then Refloat cannot wait for Available
+	// Gated is true if Available waits for v1beta1.ConditionGitStateApplied. Then Refloat cannot wait for Available
 	// before the workloads are applied.
 	Gated bool
 	// Initialized is true when the infrastructure is provisioned and the control plane has answered
@@ -87,10 +88,10 @@ func (c *Clusters) Observe(ctx context.Context, namespace, name string) (Observa
 		CreatedAt:   cluster.CreationTimestamp.Time,
 		Generation:  cluster.Generation,
 		Stamp:       stamp,
-		Plan:        cluster.Annotations[AnnotationPlan],
+		Plan:        cluster.Annotations[keys.AnnotationPlan],
 		Adopted:     adopted(cluster),
 		Owner:       owners.Of(cluster),
-		Active:      cluster.Annotations[AnnotationActive] == "true",
+		Active:      cluster.Annotations[keys.AnnotationActive] == "true",
 		Paused: ptr.Deref(cluster.Spec.Paused, false) && (!unstarted(cluster) || cluster.DeletionTimestamp != nil) ||
 			hasKey(cluster.Annotations, clusterv1.PausedAnnotation),
 		Phase:      cluster.Status.Phase,
@@ -105,7 +106,7 @@ func (c *Clusters) Observe(ctx context.Context, namespace, name string) (Observa
 		return Observation{}, err
 	}
 	for _, gate := range obs.gates {
-		obs.Gated = obs.Gated || gate.ConditionType == GateCondition
+		obs.Gated = obs.Gated || gate.ConditionType == v1beta1.ConditionGitStateApplied
 	}
 	obs.topology = cluster.Spec.Topology.IsDefined()
 	if cluster.DeletionTimestamp != nil {
@@ -210,7 +211,8 @@ func (o Observation) availableButForUs() bool {
 		if gate.Polarity == clusterv1.NegativePolarityCondition {
 			normal = metav1.ConditionFalse
 		}
-		if gate.ConditionType != GateCondition && !meta.IsStatusConditionPresentAndEqual(o.Conditions, gate.ConditionType, normal) {
+		ours := gate.ConditionType == v1beta1.ConditionGitStateApplied
+		if !ours && !meta.IsStatusConditionPresentAndEqual(o.Conditions, gate.ConditionType, normal) {
 			return false
 		}
 	}

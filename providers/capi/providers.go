@@ -154,7 +154,7 @@ var known = merge([]provider{
 			{is: datastore, path: "kine.dataSourceSecretName"},
 			{is: datastore, path: "kine.dataSource"},
 			{is: datastore, path: "kineDataSourceURL"}, {is: datastore, path: "kineDataSourceSecretName"},
-			{path: "externalCluster.etcdPrefix"}, {path: "persistence.hostPath"}, {is: keys, path: "certificateRefs.name"},
+			{path: "externalCluster.etcdPrefix"}, {path: "persistence.hostPath"}, {is: caKeys, path: "certificateRefs.name"},
 		},
 	},
 	{ // OpenShift with the assisted installer, commit 24cdcec8

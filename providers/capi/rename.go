@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 )
 
@@ -140,7 +141,7 @@ func (r *renamer) confine(u *unstructured.Unstructured) {
 	if labels == nil {
 		labels = map[string]any{}
 	}
-	labels[LabelCluster] = r.newName
+	labels[keys.LabelCluster] = r.newName
 	selector["matchLabels"] = labels
 }
 

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/username"
 )
@@ -158,7 +159,7 @@ func lacks(ctx context.Context, account client.Reader, missing []string, namespa
 	}
 	for _, role := range []string{"planner", "applier", "destroyer"} {
 		if strings.HasSuffix(name, ":refloat-"+role) {
-			how = "Allow it in a ClusterRole with the label refloat.dev/aggregate-to-" + role + "=true"
+			how = "Allow it in a ClusterRole with the label " + keys.LabelAggregateTo + role + "=true"
 		}
 	}
 	if namespace != "" {

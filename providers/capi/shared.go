@@ -13,12 +13,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 )
 
 // markShared is the advice for an object that does not belong to one cluster.
-const markShared = "mark it as shared in Git (annotation " + AnnotationShared + `: "true")`
+const markShared = "mark it as shared in Git (annotation " + keys.AnnotationShared + `: "true")`
 
 // isShared reports whether an object of the cluster path outlives the cluster. Published templates
 // contain identities and address pools that all clusters of a team use.
@@ -26,7 +27,7 @@ func isShared(u *unstructured.Unstructured) bool {
 	kind := u.GroupVersionKind().GroupKind()
 	identity := inClusterAPI(kind.Group) && strings.HasSuffix(kind.Kind, "Identity")
 	return !isCluster(u) &&
-		(u.GetAnnotations()[AnnotationShared] == "true" || identity || clusterScoped(u) || slices.Contains(known.external, kind.String()))
+		(u.GetAnnotations()[keys.AnnotationShared] == "true" || identity || clusterScoped(u) || slices.Contains(known.external, kind.String()))
 }
 
 func clusterScoped(u *unstructured.Unstructured) bool {
@@ -55,7 +56,7 @@ func (m *Manifests) takeShared(objects []Source) (others []Source, err error) {
 		switch of := nested.String(src.Object.Object, "spec", "clusterName"); {
 		case of != "" && src.Object.GroupVersionKind().Group == classKind.Group:
 			return nil, fault(src, "belongs to Cluster %s (spec.clusterName), so it cannot be shared; remove the annotation %s",
-				of, AnnotationShared)
+				of, keys.AnnotationShared)
 		case m.mayCreate(src.Object) && signingKeyIn(src.Object) == m.Name:
 			return nil, fault(src, "would be a signing key of the cluster, also after this commit is reverted, so it cannot be shared; "+
 				"remove or rename it")
@@ -103,7 +104,7 @@ func (c *Clusters) sharedStay(ctx context.Context, m *Manifests) error {
 		if err != nil && !apierrors.IsForbidden(err) {
 			return err
 		}
-		if live != nil && live.Labels[LabelCluster] == m.Name {
+		if live != nil && live.Labels[keys.LabelCluster] == m.Name {
 			return refusedf(v1beta1.ReasonObjectInUse, "%s (%s) is shared, but would still be deleted with Cluster %s. Release it: %s",
 				describe(live), src.From, m.Name, releaseCommand(strings.ToLower(keyOf(src.Object).GroupKind.String()), m.Namespace, live.Name))
 		}
@@ -113,7 +114,7 @@ func (c *Clusters) sharedStay(ctx context.Context, m *Manifests) error {
 
 func releaseCommand(resource, namespace, name string) string {
 	return fmt.Sprintf(`kubectl patch %s %s -n %s --type merge -p '{"metadata":{"ownerReferences":null,"labels":{%q:null}}}'`,
-		resource, name, namespace, LabelCluster)
+		resource, name, namespace, keys.LabelCluster)
 }
 
 // mayCreate reports whether Refloat creates a shared object if it is missing. Users who can push to

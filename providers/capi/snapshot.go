@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 )
 
@@ -40,12 +41,12 @@ func (o *object) name() objectName { return nameOf(o.kind.Kind, o.Name) }
 func (o *object) resource() string { return strings.ToLower(o.kind.String()) }
 
 // adopted reports whether a user allowed Refloat to delete this object.
-func (o *object) adopted() bool { return o.Annotations[AnnotationAdopt] == string(o.UID) }
+func (o *object) adopted() bool { return o.Annotations[keys.AnnotationAdopt] == string(o.UID) }
 
 // createdFor reports whether the object says that Refloat created it for a cluster. That counts only
 // where no Cluster lists it.
 func (o *object) createdFor(cluster string) bool {
-	return o.kind != clusterKind && o.Annotations[AnnotationRun] != "" && o.Labels[LabelCluster] == cluster
+	return o.kind != clusterKind && o.Annotations[keys.AnnotationRun] != "" && o.Labels[keys.LabelCluster] == cluster
 }
 
 // abandonedBy reports whether Refloat created the object for a cluster, and nothing owns it.
@@ -59,7 +60,7 @@ func (o *object) clusters() []string {
 	if o.kind == clusterKind {
 		return []string{o.Name}
 	}
-	names := []string{o.Labels[LabelCluster], o.Labels[clusterv1.ClusterNameLabel], ""}
+	names := []string{o.Labels[keys.LabelCluster], o.Labels[clusterv1.ClusterNameLabel], ""}
 	if o.kind.Group == clusterKind.Group {
 		names[2] = text(o.spec["clusterName"])
 	}

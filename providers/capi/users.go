@@ -20,6 +20,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -28,11 +29,6 @@ const (
 	UserAccountPrefix = "refloat-user-"
 	// UserTokenLife is the lifetime of the token of a user. An API server grants no shorter one.
 	UserTokenLife = 10 * time.Minute
-
-	// The annotations say for whom an account or a binding is, and which plan grants it.
-	annotationUser      = "refloat.dev/user"
-	annotationGroup     = "refloat.dev/group"
-	annotationGrantedBy = "refloat.dev/granted-by"
 )
 
 // Grant is one role that a plan gives to one group. Without a namespace, it applies to the whole cluster.
@@ -77,8 +73,8 @@ func (c *Clusters) UserToken(ctx context.Context, admin *rest.Config, u User) (t
 		return "", nil, err
 	}
 	l := &tokenIssuer{access: access, role: Role(u.account()), life: UserTokenLife, now: c.Clock.Now}
-	account := corev1ac.ServiceAccount(u.account(), metav1.NamespaceSystem).WithLabels(map[string]string{LabelAccess: "true"}).
-		WithAnnotations(map[string]string{annotationUser: u.Name}).WithAutomountServiceAccountToken(false)
+	account := corev1ac.ServiceAccount(u.account(), metav1.NamespaceSystem).WithLabels(map[string]string{keys.LabelAccess: "true"}).
+		WithAnnotations(map[string]string{keys.AnnotationUser: u.Name}).WithAutomountServiceAccountToken(false)
 	if _, err := access.CoreV1().ServiceAccounts(metav1.NamespaceSystem).Apply(ctx, account, applyingAccess); err != nil {
 		return "", nil, l.failed(admin, "create", err)
 	}
@@ -114,8 +110,8 @@ func bind(ctx context.Context, access kubernetes.Interface, u User, g Grant) (*a
 	if err != nil {
 		return nil, err
 	}
-	labels := map[string]string{LabelAccess: "true"}
-	annotations := map[string]string{annotationUser: u.Name, annotationGroup: g.Group, annotationGrantedBy: u.Plan}
+	labels := map[string]string{keys.LabelAccess: "true"}
+	annotations := map[string]string{keys.AnnotationUser: u.Name, keys.AnnotationGroup: g.Group, keys.AnnotationGrantedBy: u.Plan}
 	ref := rbacv1ac.RoleRef().WithAPIGroup(rbacv1.GroupName).WithKind("ClusterRole").WithName(g.ClusterRole)
 	subject := rbacv1ac.Subject().WithKind(rbacv1.ServiceAccountKind).WithName(u.account()).WithNamespace(metav1.NamespaceSystem)
 	if g.Namespace == "" {
@@ -146,9 +142,10 @@ func RevokeUsers(ctx context.Context, admin *rest.Config, plan string, kept []Gr
 	if err != nil {
 		return err
 	}
-	rbac, ours := access.RbacV1(), metav1.ListOptions{LabelSelector: LabelAccess}
+	rbac, ours := access.RbacV1(), metav1.ListOptions{LabelSelector: keys.LabelAccess}
 	revoked := func(o metav1.ObjectMeta, ref rbacv1.RoleRef) bool {
-		return o.Annotations[annotationGrantedBy] == plan && !slices.Contains(kept, Grant{o.Annotations[annotationGroup], ref.Name, o.Namespace})
+		grant := Grant{o.Annotations[keys.AnnotationGroup], ref.Name, o.Namespace}
+		return o.Annotations[keys.AnnotationGrantedBy] == plan && !slices.Contains(kept, grant)
 	}
 	everywhere, err := rbac.ClusterRoleBindings().List(ctx, ours)
 	if err != nil {

@@ -16,6 +16,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/local/clusterapi"
@@ -50,7 +51,7 @@ func TestOnlyV1beta1IsServed(t *testing.T) {
 	inc, err := clusters.Create(t.Context(), m, stamp)
 	must(err, direct.Status().Patch(t.Context(), sources[0].Object, client.RawPatch(types.MergePatchType, []byte(`{"status":{"infrastructureReady":true,"controlPlaneReady":true,
 		"v1beta2":{"conditions":[{"type":"Available","status":"True","reason":"Available","message":"","lastTransitionTime":"2026-01-01T00:00:00Z"}]}}}`))))
-	must(clusters.MarkApplied(t.Context(), inc, metav1.Condition{Type: capi.GateCondition, Status: metav1.ConditionTrue, Reason: "Verified"}))
+	must(clusters.MarkApplied(t.Context(), inc, metav1.Condition{Type: v1beta1.ConditionGitStateApplied, Status: metav1.ConditionTrue, Reason: "Verified"}))
 	obs, err := clusters.Observe(t.Context(), "default", "old")
 	if must(err); !obs.Initialized || obs.Paused || obs.Foreign != nil || len(obs.Conditions) != 2 {
 		t.Errorf("observed %+v", obs)

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/certtest"
 	"github.com/refloat-dev/refloat/manifests"
@@ -36,7 +37,7 @@ func TestExpiring(t *testing.T) {
 	}
 	const signer = `a valid-before="%s" ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI%s` + "\n"
 	rotated := secret("rotated", "ca.crt", ca(2021))
-	rotated.Annotations = map[string]string{lint.IgnoreAnnotation: "certificate-expiry"}
+	rotated.Annotations = map[string]string{keys.AnnotationLintIgnore: "certificate-expiry"}
 	reader := fake.NewClientBuilder().WithObjects(
 		rotated,
 		secret("git", "ca.crt", ca(2029)), secret("hook", "ca.crt", ca(2033)),

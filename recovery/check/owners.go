@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
@@ -32,7 +33,7 @@ func (c *Checker) findOwners(ctx context.Context, run *v1beta1.RecoveryRun, f *F
 	if f.addOwners(name, found) != nil { // annotations of other tenants must not stop a rebuild
 		f.Owners = f.Owners[:mostOwners]
 		f.Notes = append(f.Notes, fmt.Sprintf("%d objects name Cluster %s in the annotation %s; Refloat resumes at most %d",
-			len(found), name, owners.AnnotationSuspendedFor, mostOwners))
+			len(found), name, keys.AnnotationSuspendedFor, mostOwners))
 	}
 	return err
 }

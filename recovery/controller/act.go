@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check"
@@ -36,9 +37,9 @@ func (r *Reconciler) setFinalizer(ctx context.Context, o recovery.Observation, d
 	change := controllerutil.RemoveFinalizer
 	if d.Action == recovery.AddFinalizer {
 		change = controllerutil.AddFinalizer
-		metav1.SetMetaDataAnnotation(&run.ObjectMeta, gates.AnnotationRequestUID, string(run.UID))
+		metav1.SetMetaDataAnnotation(&run.ObjectMeta, keys.AnnotationRequestUID, string(run.UID))
 	}
-	change(run, recovery.Finalizer)
+	change(run, keys.FinalizerRun)
 	patch := client.MergeFromWithOptions(o.Run, client.MergeFromWithOptimisticLock{})
 	if err := r.Client.Patch(ctx, run, patch); err != nil {
 		return fmt.Errorf("set the finalizers of run %s: %w", run.Name, err)
@@ -58,8 +59,8 @@ func (r *Reconciler) start(ctx context.Context, o recovery.Observation) error {
 			outgoing = o.Sides.From
 		}
 		run.Status.DownSince = r.downSince(ctx, run, outgoing.Name)
-		run.Status.Pinned.ChangedBy = outgoing.Annotations[v1beta1.AnnotationChangedBy]
-		run.Status.Pinned.PromotedBy = outgoing.Annotations[v1beta1.AnnotationPromotedBy]
+		run.Status.Pinned.ChangedBy = outgoing.Annotations[keys.AnnotationChangedBy]
+		run.Status.Pinned.PromotedBy = outgoing.Annotations[keys.AnnotationPromotedBy]
 		run.Status.Pinned.EarlierAuthors = v1beta1.EarlierAuthors(outgoing.Annotations)
 	})
 	if err == nil {

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -145,7 +146,7 @@ func (w *world) as(role shard.Role, down ...string) {
 
 func (w *world) labelPlan(name string) {
 	plan := w.planned()
-	metav1.SetMetaDataLabel(&plan.ObjectMeta, shard.Label, name)
+	metav1.SetMetaDataLabel(&plan.ObjectMeta, keys.LabelShard, name)
 	w.must(w.store.Store.Update(w.t.Context(), plan))
 }
 

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -107,7 +108,7 @@ func TestEvaluationWithTheRealEngine(t *testing.T) {
 	} {
 		repo.Commit(map[string]string{"state/all.yaml": test.state, "capi/cluster.yaml": test.cluster, "sealed/one.yaml": sealed})
 		plan := w.planned()
-		plan.Annotations = map[string]string{v1beta1.AnnotationEvaluate: string(rune('a' + i))}
+		plan.Annotations = map[string]string{keys.AnnotationEvaluate: string(rune('a' + i))}
 		w.must(w.store.Store.Update(t.Context(), plan))
 		w.evaluate()
 		plan = w.planned()

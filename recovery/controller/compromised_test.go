@@ -12,9 +12,9 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 )
 
@@ -51,7 +51,7 @@ func (w *storing) changePlan(change func(*v1beta1.RecoveryPlanSpec)) {
 func (w *storing) keptAndReplaced(run *v1beta1.RecoveryRun) {
 	w.t.Helper()
 	old := w.cluster("dev")
-	if !ptr.Deref(old.Spec.Paused, false) || old.Annotations[capi.AnnotationPlan] != "compromised/plan" || len(w.deletes) > 0 {
+	if !ptr.Deref(old.Spec.Paused, false) || old.Annotations[keys.AnnotationPlan] != "compromised/plan" || len(w.deletes) > 0 {
 		w.t.Errorf("the old Cluster has %v and %+v; deletions: %v", old.Annotations, old.Spec, w.deletes)
 	}
 	if s := run.Status; s.Pinned.Commit != w.good || s.Target.Name != "dev-2" || s.CA != nil {
@@ -143,7 +143,7 @@ func TestFailedFenceHookIsCalledByTheNextRun(t *testing.T) {
 
 func TestOnlyTheOwnClusterIsIsolated(t *testing.T) {
 	w, _ := attacked(t, nil)
-	w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "other" })
+	w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[keys.AnnotationPlan] = "other" })
 	w.failsWith(w.start("run", v1beta1.OperationRebuild, nil), v1beta1.ReasonForeignCluster)
 	if w.cluster("dev").Spec.Paused != nil {
 		t.Error("the Cluster of another plan was paused")
@@ -194,7 +194,7 @@ func (w *storing) toStandby() func(*v1beta1.RecoveryRunSpec) {
 
 func TestNoFailoverToAStandbyThatTrustsTheRepository(t *testing.T) {
 	w, _ := attacked(t, nil)
-	w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "compromised/plan" })
+	w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[keys.AnnotationPlan] = "compromised/plan" })
 	w.failsWith(w.start("run", v1beta1.OperationFailover, w.toStandby()), v1beta1.ReasonRepositoryUnusable, "still trusts the same repository")
 }
 
@@ -256,7 +256,7 @@ func TestRenamedClusterSharesNoAddress(t *testing.T) {
 		},
 		"after the release": func(w *storing) {
 			w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.CompromisedSince = nil })
-			w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "compromised/plan" })
+			w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[keys.AnnotationPlan] = "compromised/plan" })
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

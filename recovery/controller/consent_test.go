@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -58,7 +59,7 @@ func TestApprovalsWithoutPolicies(t *testing.T) {
 	trusted := func(request string) *metav1.Condition {
 		t.Helper()
 		plan := w.planned()
-		metav1.SetMetaDataAnnotation(&plan.ObjectMeta, v1beta1.AnnotationEvaluate, request)
+		metav1.SetMetaDataAnnotation(&plan.ObjectMeta, keys.AnnotationEvaluate, request)
 		w.must(w.store.Store.Update(t.Context(), plan))
 		w.evaluate()
 		return meta.FindStatusCondition(w.planned().Status.Conditions, v1beta1.ConditionApprovalsTrusted)

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -137,7 +138,7 @@ func TestFailoverElsewhere(t *testing.T) {
 	}
 	held := &clusterv1.Cluster{}
 	w.must(w.far.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "spare"}, held))
-	if held.Annotations[capi.AnnotationRun] != string(run.UID) || held.Annotations[capi.AnnotationActive] != "true" {
+	if held.Annotations[keys.AnnotationRun] != string(run.UID) || held.Annotations[keys.AnnotationActive] != "true" {
 		t.Errorf("the Cluster is marked %v", held.Annotations)
 	}
 	w.requestRun("back", v1beta1.OperationFailback)

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/internal/helper"
@@ -375,7 +376,7 @@ func TestEvaluationOnRequest(t *testing.T) {
 	w.ready(func(p *v1beta1.RecoveryPlan) { p.Spec.Evaluate.Every = &metav1.Duration{} })
 	for i, request := range []string{"", "a", "a", "b"} {
 		plan := w.planned()
-		plan.Annotations = map[string]string{v1beta1.AnnotationEvaluate: request}
+		plan.Annotations = map[string]string{keys.AnnotationEvaluate: request}
 		w.must(w.store.Store.Update(t.Context(), plan))
 		if wait := w.evaluate(); wait != 0 {
 			t.Errorf("looked again in %s", wait)

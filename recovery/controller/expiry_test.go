@@ -8,9 +8,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/certtest"
-	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 )
 
 // TestExpiredSecretsOfPlan checks that an expired credential of the plan is a warning, and that an expired
@@ -22,7 +22,7 @@ func TestExpiredSecretsOfPlan(t *testing.T) {
 		p.Spec.Source.SecretRef = &v1beta1.LocalSecretReference{Name: "git"}
 	})
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "git", Annotations: map[string]string{expiry.Annotation: "2020-03-01"}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "git", Annotations: map[string]string{keys.AnnotationExpires: "2020-03-01"}},
 		Data:       map[string][]byte{"password": []byte("canary")},
 	}))
 	inc := w.existing(earlier)

@@ -10,11 +10,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/record"
@@ -141,7 +141,7 @@ func TestFailoverAndBack(t *testing.T) {
 	if body.Kind != "Switch" || body.Epoch != 1 || body.From.Cluster != "dev" || body.To.Cluster != "spare" || body.To.Endpoint == "" {
 		t.Errorf("the hook got %+v", body)
 	}
-	if !w.serves("other", 1) || w.cluster("spare").Annotations[capi.AnnotationActiveEpoch] != "1" || w.cluster("spare").Annotations[capi.AnnotationActive] != "true" {
+	if !w.serves("other", 1) || w.cluster("spare").Annotations[keys.AnnotationActiveEpoch] != "1" || w.cluster("spare").Annotations[keys.AnnotationActive] != "true" {
 		t.Errorf("%+v serves, annotations %v", w.active(), w.cluster("spare").Annotations)
 	}
 	plan := &v1beta1.RecoveryPlan{}

@@ -11,9 +11,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -74,7 +74,7 @@ func TestCouldNotFence(t *testing.T) {
 	if !strings.Contains(done.Message, "could not be fenced and may still run") {
 		t.Errorf("the verdict: %s", done.Message)
 	}
-	if w.cluster("dev").Annotations[capi.AnnotationActive] != "false" || !w.serves("other", 1) {
+	if w.cluster("dev").Annotations[keys.AnnotationActive] != "false" || !w.serves("other", 1) {
 		t.Errorf("%+v serves", w.active())
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -131,10 +132,10 @@ func TestDeposedProcessMakesNoCluster(t *testing.T) {
 				if o.GetObjectKind().GroupVersionKind().Group == clusterv1.GroupVersion.Group && !dry {
 					made++
 				}
-				if o.GetLabels()[capi.LabelCluster] != "" && !dry && deposed {
+				if o.GetLabels()[keys.LabelCluster] != "" && !dry && deposed {
 					others++
 				}
-				if o.GetLabels()[capi.LabelCluster] != "" && !dry && !deposed {
+				if o.GetLabels()[keys.LabelCluster] != "" && !dry && !deposed {
 					deposed = true
 					run := w.run("run")
 					run.Status.Epoch++ // as Claim does in another process

@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/decay/images"
@@ -69,7 +70,7 @@ func (w *world) askRegistries(more func(*Options)) {
 func (w *world) checkNow() string {
 	w.t.Helper()
 	plan := w.planned()
-	plan.Annotations = map[string]string{v1beta1.AnnotationEvaluate: plan.ResourceVersion}
+	plan.Annotations = map[string]string{keys.AnnotationEvaluate: plan.ResourceVersion}
 	w.must(w.store.Store.Update(w.t.Context(), plan))
 	w.evaluate()
 	var lines []string

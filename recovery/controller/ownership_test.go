@@ -15,6 +15,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -68,10 +69,10 @@ func TestCopiedPlan(t *testing.T) {
 
 	w.requestRun("morning", v1beta1.OperationRebuild)
 	w.succeeds("morning")
-	w.edit("dev", func(c *clusterv1.Cluster) { delete(c.Annotations, capi.AnnotationPlan) })
+	w.edit("dev", func(c *clusterv1.Cluster) { delete(c.Annotations, keys.AnnotationPlan) })
 	w.refusedBoth("plan", v1beta1.OperationTeardown, "ForeignCluster", "names no plan, and plan copy is also for it")
 
-	w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "copy" })
+	w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[keys.AnnotationPlan] = "copy" })
 	w.refusedBoth("plan", v1beta1.OperationTeardown, "ForeignCluster", "belongs to plan copy")
 	if listed := w.checked("copy").Deletes; !slices.Equal(listed, deleted) {
 		t.Errorf("refloat check lists %v, and the report listed %v", listed, deleted)
@@ -203,7 +204,7 @@ func TestFailbackFencesTheActiveCluster(t *testing.T) {
 	w.requestRun("not-handed-over", v1beta1.OperationFailback)
 	w.turnedDown("not-handed-over", "ForeignCluster")
 
-	w.edit("spare", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = renamed.Name })
+	w.edit("spare", func(c *clusterv1.Cluster) { c.Annotations[keys.AnnotationPlan] = renamed.Name })
 	w.requestRun("back", v1beta1.OperationFailback)
 	w.succeeds("back")
 	if got := w.clusters(); !slices.Equal(got, []string{"dev"}) {
@@ -304,7 +305,7 @@ func TestRotate(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
 	old := w.existing(earlier)
-	w.engine.sources = key(map[string]any{capi.AnnotationShared: "true"})
+	w.engine.sources = key(map[string]any{keys.AnnotationShared: "true"})
 	w.refusedBoth("plan", v1beta1.OperationRebuild, "ClusterManifestsInvalid", "also after this commit is reverted")
 	w.engine.sources = key(map[string]any{})
 	w.refusedBoth("plan", v1beta1.OperationRebuild, "ClusterManifestsInvalid", "spec.cluster.ca is Rotate")
@@ -375,7 +376,7 @@ func TestHoldOutlivesItsPlan(t *testing.T) {
 			hold(w)
 			w.copyPlan("renamed")
 			w.must(w.store.Store.Delete(t.Context(), w.planNow()))
-			w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[capi.AnnotationPlan] = "renamed" })
+			w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[keys.AnnotationPlan] = "renamed" })
 			for _, name := range []string{"down", "down-again"} {
 				w.requestFor("renamed", name, v1beta1.OperationTeardown)
 				w.turnedDown(name, v1beta1.ReasonHeld)

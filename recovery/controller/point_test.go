@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
@@ -231,7 +232,7 @@ func TestVerifiedRunSucceedsWithoutItsPoint(t *testing.T) {
 
 func TestOnlyTheDrillOfAStoredPlanLeavesAPoint(t *testing.T) {
 	for temporary, want := range map[string]bool{"false": true, "true": false} {
-		w := newStoring(t, func(p *v1beta1.RecoveryPlan) { p.Labels = map[string]string{v1beta1.LabelTemporary: temporary} })
+		w := newStoring(t, func(p *v1beta1.RecoveryPlan) { p.Labels = map[string]string{keys.LabelTemporary: temporary} })
 		w.succeeds(w.start("drill", v1beta1.OperationDrill, nil))
 		if points, _ := filepath.Glob(filepath.Join(w.dir, "point-*")); len(points) > 0 != want {
 			t.Errorf("with temporary=%s, the points are %v", temporary, points)

@@ -9,6 +9,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -46,7 +47,7 @@ func MarkReleased(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPl
 	released := plan.DeepCopy()
 	released.Spec.CompromisedSince = nil
 	if s := plan.Status.Suspended; s != nil {
-		metav1.SetMetaDataAnnotation(&released.ObjectMeta, v1beta1.AnnotationReleased, string(s.ClusterUID))
+		metav1.SetMetaDataAnnotation(&released.ObjectMeta, keys.AnnotationReleased, string(s.ClusterUID))
 	}
 	if err := c.Patch(ctx, released, client.MergeFrom(plan)); err != nil {
 		return fmt.Errorf("record the release in plan %s: %w", plan.Name, err)

@@ -6,6 +6,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
@@ -17,7 +18,7 @@ func TestRunFromGitAfterRestore(t *testing.T) {
 	w.plan(nil)
 	w.existing(earlier)
 	restored := &v1beta1.RecoveryPlan{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "restored", Annotations: map[string]string{gates.AnnotationRestored: "2020-01-01T00:00:00Z"}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "restored", Annotations: map[string]string{keys.AnnotationRestored: "2020-01-01T00:00:00Z"}},
 		Spec:       w.planNow().Spec,
 	}
 	restored.Spec.Cluster.Name = "other"
@@ -33,14 +34,14 @@ func TestRunFromGitAfterRestore(t *testing.T) {
 	if run := w.turnedDown("march", v1beta1.ReasonDuplicateRun); !gates.Remembers(w.clusterRecord("dev"), run) {
 		t.Error("the run can come back when the annotation of the restore is removed")
 	}
-	apply("june", map[string]string{gates.AnnotationAfterRestore: string(w.planNow().UID)})
+	apply("june", map[string]string{keys.AnnotationAfterRestore: string(w.planNow().UID)})
 	w.succeeds("june")
 }
 
 func TestEarlierAuthorsArePinned(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(plan *v1beta1.RecoveryPlan) {
-		plan.Annotations = map[string]string{v1beta1.AnnotationEarlierAuthors: "CN=Ada Lovelace,O=Example\n\nbob\nbob"}
+		plan.Annotations = map[string]string{keys.AnnotationEarlierAuthors: "CN=Ada Lovelace,O=Example\n\nbob\nbob"}
 	})
 	w.requestRun("march", v1beta1.OperationRebuild)
 	w.until("march", "the start", func(run *v1beta1.RecoveryRun) bool {

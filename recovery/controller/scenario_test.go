@@ -121,7 +121,7 @@ func TestRebuildWithoutPredecessor(t *testing.T) {
 		t.Errorf("failure %+v, previous %+v, clusters %v", run.Status.Failure, run.Status.Previous, w.clusters())
 	}
 	cluster := w.cluster("dev")
-	if !meta.IsStatusConditionTrue(cluster.Status.Conditions, capi.GateCondition) {
+	if !meta.IsStatusConditionTrue(cluster.Status.Conditions, v1beta1.ConditionGitStateApplied) {
 		t.Error("the Cluster does not say that the state is applied")
 	}
 	r := w.report(run)

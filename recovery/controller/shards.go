@@ -9,6 +9,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -42,8 +43,8 @@ func (r *Reconciler) setUpCoordinator(mgr ctrl.Manager, o Options, notify func(c
 // assignShard comes after the lock, so a plan moves to another shard only between its runs.
 func (r *Reconciler) assignShard(ctx context.Context, o recovery.Observation) error {
 	return r.patchMetadata(ctx, o.Run, func(m *metav1.ObjectMeta) {
-		if delete(m.Labels, shard.Label); o.Shard.Name != "" {
-			metav1.SetMetaDataLabel(m, shard.Label, o.Shard.Name)
+		if delete(m.Labels, keys.LabelShard); o.Shard.Name != "" {
+			metav1.SetMetaDataLabel(m, keys.LabelShard, o.Shard.Name)
 		}
 	})
 }
@@ -55,7 +56,7 @@ func (r *Reconciler) labeledForAnother(run *v1beta1.RecoveryRun) bool {
 }
 
 func (r *Reconciler) unshard(ctx context.Context, run *v1beta1.RecoveryRun) error {
-	return r.patchMetadata(ctx, run, func(m *metav1.ObjectMeta) { delete(m.Labels, shard.Label) })
+	return r.patchMetadata(ctx, run, func(m *metav1.ObjectMeta) { delete(m.Labels, keys.LabelShard) })
 }
 
 // elsewhere handles a run that another process carries out. The coordinator tells it what its shard cannot see.
@@ -71,11 +72,11 @@ func (r *Reconciler) elsewhere(ctx context.Context, o recovery.Observation) (ctr
 		return ctrl.Result{}, err
 	case r.observer.ShardDown(shard.Of(o.Run)):
 		return r.abandoned(ctx, o, urgent != "")
-	case urgent == "" || o.Run.Status.FinishedAt != nil || o.Run.Annotations[shard.AnnotationYield] != "":
+	case urgent == "" || o.Run.Status.FinishedAt != nil || o.Run.Annotations[keys.AnnotationYieldTo] != "":
 		return ctrl.Result{}, nil
 	}
 	return ctrl.Result{}, r.patchMetadata(ctx, o.Run, func(m *metav1.ObjectMeta) {
-		metav1.SetMetaDataAnnotation(m, shard.AnnotationYield, urgent)
+		metav1.SetMetaDataAnnotation(m, keys.AnnotationYieldTo, urgent)
 	})
 }
 

@@ -10,6 +10,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -20,7 +21,7 @@ func (w *world) classOf(inc capi.Incarnation) {
 	w.t.Helper()
 	w.must(w.store.Store.Create(w.t.Context(), &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: "clusterclasses." + clusterv1.GroupVersion.Group}}))
 	w.must(w.store.Store.Create(w.t.Context(), &clusterv1.ClusterClass{ObjectMeta: metav1.ObjectMeta{
-		Namespace: inc.Namespace, Name: "std", Labels: map[string]string{capi.LabelCluster: inc.Name},
+		Namespace: inc.Namespace, Name: "std", Labels: map[string]string{keys.LabelCluster: inc.Name},
 		OwnerReferences: []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: inc.Name, UID: inc.UID}},
 	}}))
 }
@@ -103,7 +104,7 @@ func TestSecretOfAPlanProtectsItsCluster(t *testing.T) {
 func (w *world) tieAgeTo(inc capi.Incarnation) {
 	secret := &corev1.Secret{}
 	w.must(w.store.Store.Get(w.t.Context(), client.ObjectKey{Namespace: namespace, Name: "age"}, secret))
-	secret.Labels = map[string]string{capi.LabelCluster: inc.Name}
+	secret.Labels = map[string]string{keys.LabelCluster: inc.Name}
 	secret.OwnerReferences = []metav1.OwnerReference{{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: inc.Name, UID: inc.UID}}
 	w.must(w.store.Store.Update(w.t.Context(), secret))
 }

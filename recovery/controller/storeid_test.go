@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -140,7 +141,7 @@ func TestRestoredPlanNamesItsAuthor(t *testing.T) {
 	p.Spec.Cluster.Name = "dev"
 	asRoot := interceptor.NewClient(w.store.Store, interceptor.Funcs{Create: answerUser})
 	w.must(request.Restore(t.Context(), asRoot, p, func(string) {}))
-	if author := w.planned().Annotations[v1beta1.AnnotationChangedBy]; author != "root" {
+	if author := w.planned().Annotations[keys.AnnotationChangedBy]; author != "root" {
 		t.Errorf("the author is %q", author)
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -101,7 +101,7 @@ func waitingForTurn(cached client.Reader) handler.MapFunc {
 // name.
 func workingOn(cached client.Reader, role shard.Role) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		stamp := types.UID(o.GetAnnotations()[capi.AnnotationRun])
+		stamp := types.UID(o.GetAnnotations()[keys.AnnotationRun])
 		return runsAmong(ctx, cached, o.GetNamespace(), queue.UnderWay(), func(run *v1beta1.RecoveryRun) bool {
 			if !role.CarriesOut(run) {
 				return false

@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/api/v1beta1/admission"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
@@ -177,7 +178,7 @@ func (w *world) count(verb string, o client.Object) {
 	if o == nil {
 		return
 	}
-	run := o.GetAnnotations()[capi.AnnotationRun]
+	run := o.GetAnnotations()[keys.AnnotationRun]
 	switch {
 	case verb == "create" && run != "":
 		w.creates[fmt.Sprintf("%T %s %s of %s", o, o.GetObjectKind().GroupVersionKind().Kind, o.GetName(), run)]++

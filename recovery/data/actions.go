@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -42,7 +43,7 @@ func newTask(s *source, name string, keys []string, volumes []*volume) task {
 
 // variables returns all variables. Each list is read at most once, and only if an expression needs it.
 func (t task) variables(v *view) map[string]any {
-	queries := map[string]query{"live": named(t.Unstructured), "claims": {kind: claimKind}, "pods": {kind: podKind, labels: label}}
+	queries := map[string]query{"live": named(t.Unstructured), "claims": {kind: claimKind}, "pods": {kind: podKind, labels: keys.LabelData}}
 	for name := range t.tool.Reads {
 		queries[name] = query{kind: t.tool.Read(name), namespace: t.GetNamespace()}
 	}

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
@@ -195,7 +196,7 @@ func (p *Plan) chooseNewest(s *source, m Memory, found map[*source][]point) (cho
 			}
 		}
 		if best == nil {
-			return nil, s.failf("no complete backup has %s; annotate a claim that may start empty with refloat.dev/disposable", some(wanted))
+			return nil, s.failf("no complete backup has %s; annotate a claim that may start empty with %s", some(wanted), keys.AnnotationDisposable)
 		}
 		// The backup can have more: replicas that an autoscaler added, but also the volumes of other tools.
 		best.Volumes = slices.DeleteFunc(slices.Clone(best.Volumes), func(k string) bool {

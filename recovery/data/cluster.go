@@ -19,13 +19,12 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
 const (
 	manager = "refloat-data"
-	// label marks what this package creates. Pods, Jobs and ConfigMaps with it are deleted when they have served.
-	label = "refloat.dev/data"
 	// lookAgain is how often a wait reads the cluster without an event, because a kind may not be served yet or
 	// a write may be accepted later. settle is the least time between two reads.
 	lookAgain = 2 * time.Second
@@ -247,7 +246,7 @@ func object(kind schema.GroupVersionKind, namespace, name string) *unstructured.
 func (c *Cluster) cleanUp(ctx context.Context, untilGone bool) error {
 	return c.await(ctx, stepLimit, func(v *view) (waiting string, err error) {
 		for _, kind := range []schema.GroupVersionKind{jobKind, configMapKind, podKind} {
-			for _, u := range v.list(query{kind: kind, labels: label + "," + label + "!=" + recordLabel}) {
+			for _, u := range v.list(query{kind: kind, labels: keys.LabelData + "," + keys.LabelData + "!=" + recordLabel}) {
 				waiting = fmt.Sprintf("%s %s to be deleted", u.GetKind(), key(u))
 				if u.GetDeletionTimestamp() == nil {
 					if err := c.guard(ctx); err != nil {

@@ -14,6 +14,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -47,7 +48,7 @@ func (s *site) wantTidy(gone bool) {
 	s.t.Helper()
 	for _, kind := range []schema.GroupVersionKind{podKind, jobKind, configMapKind} {
 		for _, u := range s.list(kind) {
-			if u.GetLabels()[label] != "" && u.GetNamespace() != "kube-system" && (u.GetDeletionTimestamp() == nil || gone) {
+			if u.GetLabels()[keys.LabelData] != "" && u.GetNamespace() != "kube-system" && (u.GetDeletionTimestamp() == nil || gone) {
 				s.t.Errorf("%s %s was left behind", kind.Kind, key(u))
 			}
 		}

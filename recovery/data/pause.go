@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -40,10 +40,10 @@ func stopping(u *unstructured.Unstructured) map[string]any {
 // pause patches a live object, and stores in the same write how to undo that. The first undo stays.
 func (c *Cluster) pause(ctx context.Context, live *unstructured.Unstructured, patch map[string]any) error {
 	u := &unstructured.Unstructured{Object: patch}
-	if live.GetAnnotations()[v1beta1.AnnotationResume] == "" {
+	if live.GetAnnotations()[keys.AnnotationResumeWith] == "" {
 		undo, err := json.Marshal(undoing(patch, live.Object))
 		if err == nil {
-			err = unstructured.SetNestedField(patch, string(undo), "metadata", "annotations", v1beta1.AnnotationResume)
+			err = unstructured.SetNestedField(patch, string(undo), "metadata", "annotations", keys.AnnotationResumeWith)
 		}
 		if err != nil {
 			return failf("the patch for %s %s is invalid: %v", live.GetKind(), key(live), err)
@@ -132,7 +132,7 @@ func stopped(u *unstructured.Unstructured) bool {
 // running reports whether a pod that this package did not create can still write.
 func running(pod *unstructured.Unstructured) bool {
 	phase := nested.String(pod.Object, "status", "phase")
-	return phase != "Succeeded" && phase != "Failed" && pod.GetLabels()[label] == ""
+	return phase != "Succeeded" && phase != "Failed" && pod.GetLabels()[keys.LabelData] == ""
 }
 
 // Resume undoes BackUp in a cluster that stays. It needs no Plan, because a failed run may have none.
@@ -164,12 +164,12 @@ func (c *Cluster) Resume(ctx context.Context) error {
 
 func (c *Cluster) resume(ctx context.Context, u *unstructured.Unstructured) error {
 	var undo map[string]any
-	if u.GetAnnotations()[v1beta1.AnnotationResume] == "" {
+	if u.GetAnnotations()[keys.AnnotationResumeWith] == "" {
 		return nil
 	}
-	if json.Unmarshal([]byte(u.GetAnnotations()[v1beta1.AnnotationResume]), &undo) != nil || undo == nil ||
-		unstructured.SetNestedField(undo, nil, "metadata", "annotations", v1beta1.AnnotationResume) != nil {
-		return fmt.Errorf("restart %s %s: its annotation %s is not a merge patch", u.GetKind(), key(u), v1beta1.AnnotationResume)
+	if json.Unmarshal([]byte(u.GetAnnotations()[keys.AnnotationResumeWith]), &undo) != nil || undo == nil ||
+		unstructured.SetNestedField(undo, nil, "metadata", "annotations", keys.AnnotationResumeWith) != nil {
+		return fmt.Errorf("restart %s %s: its annotation %s is not a merge patch", u.GetKind(), key(u), keys.AnnotationResumeWith)
 	}
 	if err := c.guard(ctx); err != nil {
 		return err

@@ -9,15 +9,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/kinds/workload"
 	"github.com/refloat-dev/refloat/manifests/order"
 )
-
-// AnnotationProof marks a suspended CronJob whose Job prints facts about the data.
-const AnnotationProof = "refloat.dev/proof"
 
 // maxProofs is the limit of DataRecord.Proofs.
 const maxProofs = 32
@@ -74,7 +72,7 @@ func Find(objects []manifests.Object) (*Plan, error) {
 			"add a Velero Schedule or another source from docs/guides/data.md")
 	case len(p.proofs) > maxProofs:
 		return nil, failf("%d CronJobs have the annotation %s (limit %d); let one print the facts of several",
-			len(p.proofs), AnnotationProof, maxProofs)
+			len(p.proofs), keys.AnnotationProof, maxProofs)
 	}
 	slices.SortFunc(p.sources, preferred)
 	for _, s := range p.sources {
@@ -96,7 +94,7 @@ func (p *Plan) add(o manifests.Object) error {
 	case facts.Restore != nil:
 		return failf("%s (%s) would restore a second time, because the plan has spec.data; remove it from the repository", o.ID(), o.Origin)
 	case proves && (o.ID().GroupKind() != cronJobKind.GroupKind() || !nested.Bool(o.Object, "spec", "suspend")):
-		return failf("%s (%s) has the annotation %s, so it must be a CronJob with spec.suspend: true", o.ID(), o.Origin, AnnotationProof)
+		return failf("%s (%s) has the annotation %s, so it must be a CronJob with spec.suspend: true", o.ID(), o.Origin, keys.AnnotationProof)
 	case proves:
 		p.proofs = append(p.proofs, o.Unstructured)
 	case facts.Backup != nil:
@@ -112,7 +110,7 @@ func (p *Plan) add(o manifests.Object) error {
 }
 
 func isProof(u *unstructured.Unstructured) bool {
-	_, annotated := u.GetAnnotations()[AnnotationProof]
+	_, annotated := u.GetAnnotations()[keys.AnnotationProof]
 	return annotated
 }
 

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -61,18 +62,18 @@ func (c *Cluster) prove(ctx context.Context, p *Plan, namespaces []string, attem
 func jobOf(cronJob *unstructured.Unstructured, attempt string) *unstructured.Unstructured {
 	name := fmt.Sprintf("refloat-proof-%.8x", sha256.Sum256([]byte(key(cronJob)+attempt)))
 	job := object(jobKind, cronJob.GetNamespace(), name)
-	job.SetLabels(map[string]string{label: name})
+	job.SetLabels(map[string]string{keys.LabelData: name})
 	spec := runtime.DeepCopyJSON(nested.Map(cronJob.Object, "spec", "jobTemplate", "spec"))
 	delete(spec, "ttlSecondsAfterFinished")
 	if spec != nil {
 		job.Object["spec"] = spec
-		_ = unstructured.SetNestedField(spec, name, "template", "metadata", "labels", label) // the API server refuses such a template
+		_ = unstructured.SetNestedField(spec, name, "template", "metadata", "labels", keys.LabelData) // the API server refuses such a template
 	}
 	return job
 }
 
 func podsOf(job *unstructured.Unstructured) query {
-	return query{kind: podKind, namespace: job.GetNamespace(), labels: label + "=" + job.GetName()}
+	return query{kind: podKind, namespace: job.GetNamespace(), labels: keys.LabelData + "=" + job.GetName()}
 }
 
 // startProof creates a Job if needed, and waits until it has had a running pod or has ended.

@@ -11,12 +11,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 )
 
-// recordLabel is the value of label on the ConfigMap with the result of a restore. It stays in the cluster, so
+// recordLabel is the value of keys.LabelData on the ConfigMap with the result of a restore. It stays in the cluster, so
 // that no later call restores over data that the workloads have changed since.
 const recordLabel = "record"
 
@@ -45,7 +46,7 @@ type RestoreOptions struct {
 // at the same time, except those of Plan.Held. ctx must have a deadline.
 func (c *Cluster) Restore(ctx context.Context, p *Plan, o RestoreOptions) (*v1beta1.DataRecord, error) {
 	kept := object(configMapKind, metav1.NamespaceSystem, "refloat-data-"+o.Attempt)
-	kept.SetLabels(map[string]string{label: recordLabel})
+	kept.SetLabels(map[string]string{keys.LabelData: recordLabel})
 	var record *v1beta1.DataRecord
 	err := c.await(ctx, stepLimit, func(v *view) (string, error) {
 		for _, u := range v.list(named(kept)) {

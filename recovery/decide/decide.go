@@ -5,6 +5,7 @@ package decide
 import (
 	"slices"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/failover"
@@ -127,5 +128,5 @@ func finishing(o recovery.Observation) recovery.Decision {
 }
 
 func hasFinalizer(run *v1beta1.RecoveryRun) bool {
-	return slices.Contains(run.Finalizers, recovery.Finalizer)
+	return slices.Contains(run.Finalizers, keys.FinalizerRun)
 }

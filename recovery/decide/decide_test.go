@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -22,7 +23,7 @@ var t0 = time.Date(2026, 11, 23, 9, 0, 0, 0, time.UTC)
 // in returns an observation of a run in a phase, one minute later, with all earlier phases done.
 // The zero phase is the time between the last phase and the end.
 func in(operation v1beta1.Operation, phase v1beta1.Phase, changes ...func(*recovery.Observation)) recovery.Observation {
-	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Generation: 1, Finalizers: []string{recovery.Finalizer}}}
+	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Generation: 1, Finalizers: []string{keys.FinalizerRun}}}
 	run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation}
 	plan := &v1beta1.RecoveryPlan{Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}, BootstrapSecrets: []v1beta1.BootstrapSecret{{}}}}
 	recovery.RecordStart(run, plan, t0)
@@ -276,7 +277,7 @@ func TestDecide(t *testing.T) {
 		"verify: not marked yet":      {in(rebuild, v1beta1.PhaseVerify, recovered, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.MarkApplied, ""},
 		"verify: recorded":            {in(rebuild, v1beta1.PhaseVerify, recovered, func(o *recovery.Observation) { o.Now = t0.Add(time.Minute - 1) }), recovery.MarkApplied, ""},
 		"verify: marked": {in(rebuild, v1beta1.PhaseVerify, recovered, cluster(func(c *recovery.Cluster) {
-			c.Conditions = append(c.Conditions, metav1.Condition{Type: capi.GateCondition, Status: metav1.ConditionTrue})
+			c.Conditions = append(c.Conditions, metav1.Condition{Type: v1beta1.ConditionGitStateApplied, Status: metav1.ConditionTrue})
 		})), recovery.Advance, ""},
 	} {
 		t.Run(name, func(t *testing.T) {

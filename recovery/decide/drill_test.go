@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/steps"
@@ -78,7 +79,7 @@ func TestOutranked(t *testing.T) {
 		v1beta1.PhaseWaves: recovery.Fail, v1beta1.PhaseVerify: recovery.Fail, v1beta1.PhaseCleanup: recovery.ReleaseLock,
 	} {
 		run := drillRun(func(r *v1beta1.RecoveryRun) {
-			r.Finalizers = []string{recovery.Finalizer}
+			r.Finalizers = []string{keys.FinalizerRun}
 			r.Status.StartedAt, r.Status.Epoch = &at, 1
 			r.Status.Pinned = &v1beta1.PinnedInputs{}
 			r.Status.Target = &v1beta1.Incarnation{Name: "t", UID: types.UID("t")}

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/failover"
@@ -139,7 +140,7 @@ func TestAllLocks(t *testing.T) {
 // takingOver returns a failover in its Fence phase, from plan a with cluster dev to plan b with
 // cluster spare.
 func takingOver(phase v1beta1.Phase, changes ...func(*recovery.Observation)) recovery.Observation {
-	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Generation: 1, Finalizers: []string{recovery.Finalizer}}}
+	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Generation: 1, Finalizers: []string{keys.FinalizerRun}}}
 	run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "a"}, Operation: v1beta1.OperationFailover, Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "b"}}}
 	plan := func(name, cluster string) *v1beta1.RecoveryPlan {
 		return &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name)}, Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: cluster}}}

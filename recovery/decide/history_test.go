@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -40,7 +41,7 @@ func TestExpired(t *testing.T) {
 	large := func(r *v1beta1.RecoveryRun) {
 		r.Status.ReportRef = &v1beta1.LocalConfigMapReference{Bytes: queue.MostStored / 2}
 	}
-	reporting := func(r *v1beta1.RecoveryRun) { r.Finalizers = []string{recovery.Finalizer} }
+	reporting := func(r *v1beta1.RecoveryRun) { r.Finalizers = []string{keys.FinalizerRun} }
 	for name, test := range map[string]struct {
 		runs []run
 		want string

@@ -6,6 +6,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -72,7 +73,7 @@ func TestHoldInTheQueue(t *testing.T) {
 		"a rebuild, all held":  {rebuild, []change{byTimetable, allHeld(v1beta1.HoldAll)}, recovery.TakeLock},
 		"a drill, all held":    {drilling, []change{byTimetable, allHeld(v1beta1.HoldAll)}, recovery.TakeLock},
 	} {
-		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Finalizers: []string{recovery.Finalizer}, CreationTimestamp: metav1.NewTime(t0)}}
+		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Finalizers: []string{keys.FinalizerRun}, CreationTimestamp: metav1.NewTime(t0)}}
 		run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: c.operation}
 		plan := &v1beta1.RecoveryPlan{Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}}}
 		o := recovery.Observation{Now: t0, Run: run, Plan: plan, Lock: recovery.Lock{State: recovery.LockFree}}

@@ -5,11 +5,9 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
-
-// LabelPolicy is the label of a run with the UID of the policy that started it.
-const LabelPolicy = "refloat.dev/failover-policy"
 
 // RunFor returns the run for the current outage, with the evidence.
 func RunFor(o Observation, plan *v1beta1.RecoveryPlan, reason string) *v1beta1.RecoveryRun {
@@ -57,7 +55,7 @@ func RepetitionOf(o Observation, reason string) *v1beta1.RecoveryRun {
 func nextRun(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage, plan string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{
 		Namespace: policy.Namespace, Name: RunName(policy.UID, outage.ClusterUID, plan, outage.Since.Time, outage.Attempts+1),
-		Labels: map[string]string{LabelPolicy: string(policy.UID)},
+		Labels: map[string]string{keys.LabelFailoverPolicy: string(policy.UID)},
 	}
 }
 

@@ -12,10 +12,9 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-)
 
-// AnnotationReplicas stores how many replicas a workload had before the drain stopped it.
-const AnnotationReplicas = "refloat.dev/replicas-before-teardown"
+	"github.com/refloat-dev/refloat/api/keys"
+)
 
 const manager = "refloat-drain"
 
@@ -240,8 +239,10 @@ func (c Client) setTerminationDeadline(ctx context.Context, ref Ref) error {
 // before is nil, it removes the annotation.
 func (c Client) scale(ctx context.Context, ref Ref, replicas int32, before *string) error {
 	patch, err := json.Marshal(map[string]any{
-		"metadata": map[string]any{"uid": ref.UID, "resourceVersion": ref.Version, "annotations": map[string]any{AnnotationReplicas: before}},
-		"spec":     map[string]any{"replicas": replicas},
+		"metadata": map[string]any{
+			"uid": ref.UID, "resourceVersion": ref.Version, "annotations": map[string]any{keys.AnnotationReplicasBeforeTeardown: before},
+		},
+		"spec": map[string]any{"replicas": replicas},
 	})
 	if err != nil {
 		return fmt.Errorf("write the patch of %s: %w", ref, err)
@@ -271,7 +272,8 @@ func (c Client) Resume(ctx context.Context) error {
 		if replicas == 0 {
 			n, err := strconv.ParseInt(w.before, 10, 32)
 			if err != nil || n <= 0 {
-				failed = append(failed, fmt.Errorf("restart %s: its annotation %s is not a number of replicas", w.Ref, AnnotationReplicas))
+				failed = append(failed, fmt.Errorf("restart %s: its annotation %s is not a number of replicas",
+					w.Ref, keys.AnnotationReplicasBeforeTeardown))
 				continue
 			}
 			replicas = int32(n)

@@ -18,6 +18,8 @@ import (
 	dynamicfake "k8s.io/client-go/dynamic/fake"
 	"k8s.io/client-go/kubernetes/fake"
 	clienttesting "k8s.io/client-go/testing"
+
+	"github.com/refloat-dev/refloat/api/keys"
 )
 
 // cluster returns a client for a cluster with the given objects. No controllers run in it.
@@ -47,7 +49,7 @@ func drainReleases(t *testing.T) {
 		}
 		if a.GetVerb() == "patch" { // the pods end at once
 			stopped := deployment(about("f", "kustomize-controller", flux), 0, 0)
-			stopped.Annotations = map[string]string{AnnotationReplicas: "2"}
+			stopped.Annotations = map[string]string{keys.AnnotationReplicasBeforeTeardown: "2"}
 			return true, &stopped, kube.Tracker().Update(appsv1.SchemeGroupVersion.WithResource("deployments"), &stopped, "f")
 		}
 		return false, nil, nil
@@ -97,7 +99,7 @@ func TestOnlyGitOps(t *testing.T) {
 func TestResumeReportsInvalidReplicas(t *testing.T) {
 	marked := func(name, before string, replicas int32) *appsv1.Deployment {
 		d := deployment(about("f", name), replicas, replicas)
-		d.Annotations = map[string]string{AnnotationReplicas: before}
+		d.Annotations = map[string]string{keys.AnnotationReplicasBeforeTeardown: before}
 		return &d
 	}
 	c, kube := cluster(marked("edited", "many", 0), marked("none", "0", 0), marked("runs", "many", 1), marked("stopped", "2", 0))

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -129,7 +130,8 @@ func workloads(c Contents) []workload {
 	var out []workload
 	add := func(ref Ref, o metav1.Object, wanted *int32, running int32) {
 		ref.Replicas = ptr.Deref(wanted, 1) // the default of the API server
-		out = append(out, workload{Ref: ref, labels: o.GetLabels(), running: running > 0, before: o.GetAnnotations()[AnnotationReplicas]})
+		before := o.GetAnnotations()[keys.AnnotationReplicasBeforeTeardown]
+		out = append(out, workload{Ref: ref, labels: o.GetLabels(), running: running > 0, before: before})
 	}
 	for i := range c.Deployments {
 		d := &c.Deployments[i]

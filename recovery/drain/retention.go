@@ -6,6 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -77,7 +78,7 @@ func (t *externalObject) retention(newest time.Time, m Mandate) (retention, bool
 		return retention{}, false
 	case t.kind.Type == kinds.DNSName && !t.disposable:
 		return retention{
-			why:  "its records may not point at this cluster; to have them deleted, annotate it with " + manifests.AnnotationDisposable,
+			why:  "its records may not point at this cluster; to have them deleted, annotate it with " + keys.AnnotationDisposable,
 			kept: true,
 		}, true
 	case !t.charged && t.kind.Type != kinds.DNSName:

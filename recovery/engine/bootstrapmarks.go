@@ -6,11 +6,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/decay/expiry"
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/kinds"
-	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/sealedsecrets"
 )
 
@@ -32,7 +30,7 @@ var recognized = []string{
 	"managed-by", // Argo CD: whether the Secret was created through its UI or API
 	"reconcile.fluxcd.io/watch",
 	sealedsecrets.KeyLabel,
-	expiry.Annotation, lint.IgnoreAnnotation, // for lint, which reads the Secret as it will exist
+	keys.AnnotationExpires, keys.AnnotationLintIgnore, // for lint, which reads the Secret as it will exist
 }
 
 // ofTools are the domains of keys that tools write. Cluster Secrets of Argo CD are an exception to
@@ -53,7 +51,7 @@ func (s BootstrapSecret) Expandable() gitops.BootstrapSecret {
 // bootstrapSecretLabels returns the labels to copy, with the label that marks bootstrap Secrets.
 func bootstrapSecretLabels(source *corev1.Secret) map[string]string {
 	labels := kept(source, source.Labels)
-	labels[manifests.BootstrapSecretLabel] = "true"
+	labels[keys.LabelBootstrapSecret] = "true"
 	return labels
 }
 

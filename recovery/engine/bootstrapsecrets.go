@@ -12,8 +12,8 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"k8s.io/client-go/kubernetes"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/cluster"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -43,7 +43,7 @@ func (e *engine) WriteBootstrapSecrets(ctx context.Context, target Target, secre
 }
 
 func writeBootstrapSecret(ctx context.Context, client kubernetes.Interface, s BootstrapSecret) error {
-	mark := map[string]string{manifests.BootstrapSecretLabel: "true"}
+	mark := map[string]string{keys.LabelBootstrapSecret: "true"}
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: s.Namespace, Labels: mark}}
 	_, err := client.CoreV1().Namespaces().Create(ctx, namespace, metav1.CreateOptions{FieldManager: bootstrapSecretManager})
 	if err != nil && !apierrors.IsAlreadyExists(err) {

@@ -15,7 +15,7 @@ import (
 	"k8s.io/client-go/kubernetes/fake"
 	clienttesting "k8s.io/client-go/testing"
 
-	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -64,7 +64,7 @@ func TestBootstrapSecretKeepsItsLabels(t *testing.T) {
 		"cluster.x-k8s.io/cluster-name":                "management",
 	}}})
 	want := map[string]string{
-		manifests.BootstrapSecretLabel:                 "true",
+		keys.LabelBootstrapSecret:                      "true",
 		"argocd.argoproj.io/secret-type":               "repository",
 		"sealedsecrets.bitnami.com/sealed-secrets-key": "active",
 	}
@@ -99,7 +99,7 @@ func TestClusterSecretKeepsItsLabels(t *testing.T) {
 		t.Fatal(err)
 	}
 	labels := map[string]string{
-		manifests.BootstrapSecretLabel: "true", "argocd.argoproj.io/secret-type": "cluster", "env": "prod", "team.example.com/tier": "1",
+		keys.LabelBootstrapSecret: "true", "argocd.argoproj.io/secret-type": "cluster", "env": "prod", "team.example.com/tier": "1",
 	}
 	annotations := map[string]string{"region": "eu", "managed-by": "argocd.argoproj.io"}
 	if !maps.Equal(got.Labels, labels) || !maps.Equal(got.Annotations, annotations) {

@@ -10,6 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
@@ -68,7 +69,7 @@ func (c *drillCopy) drill(state *gitops.Result) (*drill.Result, error) {
 func (c *drillCopy) moveEndpoints(r *drill.Result) (refusals []drill.Refusal) {
 	for _, host := range c.LiveServers {
 		for i, o := range r.Objects {
-			if o.GetLabels()[drill.Label] != "" || c.Keeps(o.ID()) || !capi.Mentions(o.Unstructured, host) {
+			if o.GetLabels()[keys.LabelDrill] != "" || c.Keeps(o.ID()) || !capi.Mentions(o.Unstructured, host) {
 				continue
 			}
 			own := o.DeepCopy()

@@ -7,10 +7,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/certtest"
 	"github.com/refloat-dev/refloat/e2e/support/gittest"
-	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/source"
 )
@@ -24,7 +24,7 @@ func TestLintSeesDatesOfBootstrapSecrets(t *testing.T) {
 	server := gittest.NewServer(t, map[string]*gittest.Repo{"fleet.git": fleet})
 	end := time.Date(2031, time.March, 1, 0, 0, 0, 0, time.UTC)
 	secret := BootstrapSecret{Namespace: "web", Secret: &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Name: "vault", Annotations: map[string]string{expiry.Annotation: "2032-03-01"}},
+		ObjectMeta: metav1.ObjectMeta{Name: "vault", Annotations: map[string]string{keys.AnnotationExpires: "2032-03-01"}},
 		Data:       map[string][]byte{"ca.crt": []byte(certtest.CA(t, "ca", end).PEM)},
 	}}
 	e := New(Options{CacheDir: t.TempDir()})

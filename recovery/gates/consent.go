@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -82,7 +83,7 @@ func WhyNotBy(run *v1beta1.RecoveryRun, user string) string {
 		return fmt.Sprintf("%s last changed the promoted commit of plan %s", user, recovery.OutgoingSide(run).Plan)
 	case among(earlierAuthors(run), user):
 		return fmt.Sprintf("%s last changed the plan or the schedule before the management cluster was restored (annotation %s)",
-			user, v1beta1.AnnotationEarlierAuthors)
+			user, keys.AnnotationEarlierAuthors)
 	}
 	for _, requester := range append([]string{by}, earlierOfSchedule(run)...) {
 		if account != "" && (strings.EqualFold(requester, changedBy) || among(run.Status.Pinned.EarlierAuthors, requester)) {
@@ -122,7 +123,7 @@ func requestedBy(run *v1beta1.RecoveryRun) (user, why string) {
 		did = fmt.Sprintf("last changed RecoverySchedule %s, which requested the run", by.Name)
 		user = by.ChangedBy
 		why = fmt.Sprintf("RecoverySchedule %s, which requested the run, has no annotation %s: set it to your user name",
-			by.Name, v1beta1.AnnotationChangedBy)
+			by.Name, keys.AnnotationChangedBy)
 	}
 	if user == "" {
 		return "", why
@@ -134,7 +135,7 @@ func requestedBy(run *v1beta1.RecoveryRun) (user, why string) {
 		if account := serviceAccount(earlier); account != "" && !countsAsUser(run, account) {
 			return "", fmt.Sprintf(
 				"service account %s is in the annotation %s of RecoverySchedule %s, and several users can act as it: %s, or remove the annotation",
-				account, v1beta1.AnnotationEarlierAuthors, run.Spec.Schedule.Name, nameAccount)
+				account, keys.AnnotationEarlierAuthors, run.Spec.Schedule.Name, nameAccount)
 		}
 	}
 	return user, ""

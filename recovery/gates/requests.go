@@ -7,16 +7,13 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
-
-// AnnotationRequestUID holds the UID that a run had when Refloat first saw it. Backups, moves and
-// exported files keep annotations and drop the status, so a run with another UID is a copy.
-const AnnotationRequestUID = "refloat.dev/request-uid"
 
 const (
 	// digestSize is the length of a name or a UID in an entry of ClusterRecord.Requests.
@@ -36,10 +33,10 @@ const (
 func Repeated(o recovery.Observation) *recovery.Fault {
 	run := o.Run
 	const again = "nothing was done. To do it again, create a run with another name"
-	if taken := run.Annotations[AnnotationRequestUID]; taken != "" && taken != string(run.UID) {
+	if taken := run.Annotations[keys.AnnotationRequestUID]; taken != "" && taken != string(run.UID) {
 		return recovery.Faultf(v1beta1.ReasonDuplicateRun,
 			"the run is a copy of an earlier one (annotation %s is %s, not its own UID); %s and without that annotation",
-			AnnotationRequestUID, text.Shorten(taken, 64), again)
+			keys.AnnotationRequestUID, text.Shorten(taken, 64), again)
 	}
 	for _, label := range kinds.Collect(func(p *kinds.Product) []string { return p.RestoreLabels }) {
 		if restore := run.Labels[label]; restore != "" {

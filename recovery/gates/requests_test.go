@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -50,7 +51,7 @@ func TestDuplicateRun(t *testing.T) {
 }
 
 func annotated(uid string) func(*v1beta1.RecoveryRun) {
-	return func(r *v1beta1.RecoveryRun) { r.Annotations = map[string]string{AnnotationRequestUID: uid} }
+	return func(r *v1beta1.RecoveryRun) { r.Annotations = map[string]string{keys.AnnotationRequestUID: uid} }
 }
 
 // TestRememberedRequests checks that the list stays within its limits, and that neither drills nor

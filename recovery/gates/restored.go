@@ -6,26 +6,21 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 const (
-	// AnnotationRestored marks a plan that was restored from a backup of the management cluster. Its
-	// value is the time of the backup.
-	AnnotationRestored = "refloat.dev/restored"
-	// AnnotationAfterRestore has the UID of the run's plan. A restore gives each plan a new UID, so
-	// the annotation proves that the run was written afterwards.
-	AnnotationAfterRestore = "refloat.dev/after-restore"
-
 	annotationHelmRelease = "meta.helm.sh/release-name"
 )
 
 // MayBeOld reports whether a run was applied from a file and does not prove that it is newer than its
 // plan.
 func MayBeOld(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan) bool {
-	return plan != nil && !recovery.IntentOf(run).Automated() && applied(run) && run.Annotations[AnnotationAfterRestore] != string(plan.UID)
+	return plan != nil && !recovery.IntentOf(run).Automated() && applied(run) &&
+		run.Annotations[keys.AnnotationAfterRestore] != string(plan.UID)
 }
 
 // applied reports whether a tool wrote the run that creates objects again if they are missing.
@@ -40,7 +35,7 @@ func applied(run *v1beta1.RecoveryRun) bool {
 // AnyRestored reports whether one of the plans was restored. The plan of a run can be newer than the
 // backup, too, so all plans of its namespace count.
 func AnyRestored(plans []v1beta1.RecoveryPlan) bool {
-	return slices.ContainsFunc(plans, func(p v1beta1.RecoveryPlan) bool { return p.Annotations[AnnotationRestored] != "" })
+	return slices.ContainsFunc(plans, func(p v1beta1.RecoveryPlan) bool { return p.Annotations[keys.AnnotationRestored] != "" })
 }
 
 // RepeatedAfterRestore refuses a run that the lost management cluster may have carried out after its
@@ -52,5 +47,5 @@ func RepeatedAfterRestore(o recovery.Observation) *recovery.Fault {
 	return recovery.Faultf(v1beta1.ReasonDuplicateRun,
 		"the run was applied from a file, and may have run before the management cluster was restored; nothing was done. "+
 			"If you still need it, apply it with another name and the annotation %s: %s",
-		AnnotationAfterRestore, o.Plan.UID)
+		keys.AnnotationAfterRestore, o.Plan.UID)
 }

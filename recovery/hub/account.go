@@ -18,8 +18,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/providers/capi"
 )
 
 // importTokenLife is the lifetime of the token with which a hub installs its agent.
@@ -58,7 +58,7 @@ func (s *session) credentials(ctx context.Context, role string, issue tokenSourc
 	if err != nil {
 		return credentials{}, fmt.Errorf("connect to Cluster %s: %w", s.Cluster, err)
 	}
-	name, labels := manifests.HubAccountPrefix+s.Hub.Name, map[string]string{capi.LabelAccess: "true"}
+	name, labels := manifests.HubAccountPrefix+s.Hub.Name, map[string]string{keys.LabelAccess: "true"}
 	if err := s.bind(ctx, cluster, name, cmp.Or(role, "cluster-admin")); err != nil {
 		return credentials{}, err
 	}
@@ -84,11 +84,11 @@ func (s *session) bind(ctx context.Context, cluster kubernetes.Interface, name, 
 	}
 	bindings := cluster.RbacV1().ClusterRoleBindings()
 	old, err := bindings.Get(ctx, name, metav1.GetOptions{})
-	if err == nil && old.RoleRef.Name != role && old.Labels[capi.LabelAccess] != "" {
+	if err == nil && old.RoleRef.Name != role && old.Labels[keys.LabelAccess] != "" {
 		err = bindings.Delete(ctx, name, *metav1.NewPreconditionDeleteOptions(string(old.UID)))
 	}
 	if err == nil || apierrors.IsNotFound(err) {
-		_, err = bindings.Apply(ctx, rbacv1ac.ClusterRoleBinding(name).WithLabels(map[string]string{capi.LabelAccess: "true"}).
+		_, err = bindings.Apply(ctx, rbacv1ac.ClusterRoleBinding(name).WithLabels(map[string]string{keys.LabelAccess: "true"}).
 			WithRoleRef(rbacv1ac.RoleRef().WithAPIGroup(rbacv1.GroupName).WithKind("ClusterRole").WithName(role)).
 			WithSubjects(rbacv1ac.Subject().WithKind(rbacv1.ServiceAccountKind).WithNamespace(metav1.NamespaceSystem).WithName(name)), applying)
 	}

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/recovery"
@@ -21,9 +22,6 @@ const (
 	argoSecretType = "argocd.argoproj.io/secret-type"
 	argoSkip       = "argocd.argoproj.io/skip-reconcile"
 	argoInCluster  = "https://kubernetes.default.svc"
-	// annotationPreviousServer is the address before the last change, to find Applications that
-	// still use it.
-	annotationPreviousServer = "refloat.dev/previous-server"
 )
 
 var applications = schema.GroupVersionResource{Group: "argoproj.io", Version: "v1alpha1", Resource: "applications"}
@@ -81,7 +79,7 @@ func pointTo(secret *corev1.Secret, cluster string, c credentials) (err error) {
 		CAData     []byte `json:"caData,omitempty"`
 	}{ServerName: c.serverName, CAData: c.ca}
 	if old := string(secret.Data["server"]); old != "" && !sameServer(old, c.server) {
-		annotate(secret, annotationPreviousServer, old)
+		annotate(secret, keys.AnnotationPreviousServer, old)
 	}
 	if len(secret.Data["name"]) == 0 {
 		secret.Data["name"] = []byte(cluster)
@@ -96,7 +94,7 @@ func sameServer(a, b string) bool { return strings.TrimRight(a, "/") == strings.
 // stranded returns a warning about Applications that name the previous address. Refloat does not
 // edit them, because they come from Git. An ApplicationSet updates its own.
 func (s *session) stranded(ctx context.Context, secret *corev1.Secret) string {
-	old := secret.Annotations[annotationPreviousServer]
+	old := secret.Annotations[keys.AnnotationPreviousServer]
 	if old == "" {
 		return ""
 	}

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -49,7 +50,7 @@ func detached(o metav1.Object) bool {
 	if secret, ok := o.(*corev1.Secret); ok && hasHiddenKubeconfig(secret) {
 		return true
 	}
-	return o != nil && o.GetAnnotations()[annotationPaused] != ""
+	return o != nil && o.GetAnnotations()[keys.AnnotationPaused] != ""
 }
 
 type right = authorizationv1.ResourceAttributes

@@ -16,14 +16,13 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
 const (
-	// annotationPaused marks a pause that Refloat set, so that it never ends the pause of a user.
-	annotationPaused = "refloat.dev/paused"
 	// pageSize limits the answer to a list request.
 	pageSize = 200
 )
@@ -118,9 +117,9 @@ func failed(verb, object string, err error) error {
 
 // owns refuses an object that was not given to this plan, and remembers any other.
 func (s *session) owns(o metav1.Object, object string) error {
-	if o.GetAnnotations()[v1beta1.AnnotationHubPlan] != s.Plan {
+	if o.GetAnnotations()[keys.AnnotationRegisteredBy] != s.Plan {
 		return refused("%s on the hub does not belong to this plan; if it is for this cluster, annotate it with %s=%s",
-			object, v1beta1.AnnotationHubPlan, s.Plan)
+			object, keys.AnnotationRegisteredBy, s.Plan)
 	}
 	if o.GetDeletionTimestamp() != nil {
 		return fmt.Errorf("%s on the hub is being deleted", object)
@@ -142,16 +141,16 @@ func annotate(o metav1.Object, key, value string) {
 func pause(o metav1.Object, key string) {
 	if _, set := o.GetAnnotations()[key]; !set {
 		annotate(o, key, "true")
-		annotate(o, annotationPaused, "true")
+		annotate(o, keys.AnnotationPaused, "true")
 	}
 }
 
 // unpause undoes pause. It reports whether the annotation is gone.
 func unpause(o metav1.Object, key string) bool {
 	all := o.GetAnnotations()
-	if all[annotationPaused] != "" {
+	if all[keys.AnnotationPaused] != "" {
 		delete(all, key)
-		delete(all, annotationPaused)
+		delete(all, keys.AnnotationPaused)
 		o.SetAnnotations(all)
 	}
 	_, set := all[key]

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/recovery"
@@ -25,11 +26,6 @@ const (
 	ocmImmediateImport = "import.open-cluster-management.io/immediate-import"
 	ocmImportSecret    = "auto-import-secret"
 	ocmLease           = "managed-cluster-lease"
-
-	// annotationImported identifies the last import that was started. annotationHeartbeat is the last
-	// heartbeat before that.
-	annotationImported  = "refloat.dev/imported"
-	annotationHeartbeat = "refloat.dev/heartbeat-before-import"
 )
 
 var (
@@ -71,7 +67,7 @@ func (s *session) createManagedCluster(ctx context.Context, name string) (*unstr
 	cluster := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"hubAcceptsClient": true}}}
 	cluster.SetGroupVersionKind(managedClusters.GroupVersion().WithKind("ManagedCluster"))
 	cluster.SetName(name)
-	annotate(cluster, v1beta1.AnnotationHubPlan, s.Plan)
+	annotate(cluster, keys.AnnotationRegisteredBy, s.Plan)
 	s.label(cluster)
 	if err := s.Guard(ctx); err != nil {
 		return nil, err
@@ -101,7 +97,7 @@ func (s *session) editManagedCluster(ctx context.Context, cluster *unstructured.
 		pause(cluster, ocmDisableImport)
 	case s.Step == v1beta1.HubReattach:
 		unpause(cluster, ocmDisableImport)
-	case cluster.GetAnnotations()[annotationImported] == string(s.UID)+s.Again:
+	case cluster.GetAnnotations()[keys.AnnotationImported] == string(s.UID)+s.Again:
 		err = s.continueImport(ctx, cluster)
 	default:
 		err = s.startImport(ctx, cluster)
@@ -125,8 +121,8 @@ func (s *session) startImport(ctx context.Context, cluster *unstructured.Unstruc
 		return err
 	}
 	s.label(cluster)
-	annotate(cluster, annotationImported, string(s.UID)+s.Again)
-	annotate(cluster, annotationHeartbeat, heartbeat)
+	annotate(cluster, keys.AnnotationImported, string(s.UID)+s.Again)
+	annotate(cluster, keys.AnnotationHeartbeatBeforeImport, heartbeat)
 	allowed := unpause(cluster, ocmDisableImport)
 	if s.Hub.OCM.Import == v1beta1.HubImportNone {
 		return nil
@@ -155,7 +151,7 @@ func (s *session) continueImport(ctx context.Context, cluster *unstructured.Unst
 		return nil
 	}
 	heartbeat, err := s.heartbeat(ctx, cluster.GetName())
-	if err == nil && heartbeat == cluster.GetAnnotations()[annotationHeartbeat] {
+	if err == nil && heartbeat == cluster.GetAnnotations()[keys.AnnotationHeartbeatBeforeImport] {
 		annotate(cluster, ocmImmediateImport, "")
 	}
 	return err
@@ -206,7 +202,7 @@ func (s *session) joined(ctx context.Context, cluster *unstructured.Unstructured
 	if err != nil {
 		return Result{}, err
 	}
-	if heartbeat == "" || heartbeat == cluster.GetAnnotations()[annotationHeartbeat] {
+	if heartbeat == "" || heartbeat == cluster.GetAnnotations()[keys.AnnotationHeartbeatBeforeImport] {
 		return Result{}, fmt.Errorf("the agent of the new cluster has not renewed Lease %s/%s", name, ocmLease)
 	}
 	return s.compliance(ctx, name), nil

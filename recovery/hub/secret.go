@@ -8,6 +8,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -21,7 +22,7 @@ func (s *session) editSecret(ctx context.Context, ref *v1beta1.HubSecret, change
 	secrets, object := s.kube.CoreV1().Secrets(ref.Namespace), secretName(ref)
 	found, err := secrets.Get(ctx, ref.SecretName, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
-		return nil, refused("%s does not exist on the hub; create it with the annotation %s=%s", object, v1beta1.AnnotationHubPlan, s.Plan)
+		return nil, refused("%s does not exist on the hub; create it with the annotation %s=%s", object, keys.AnnotationRegisteredBy, s.Plan)
 	}
 	if err != nil {
 		return nil, failed("read", object, err)

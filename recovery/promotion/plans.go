@@ -14,11 +14,11 @@ import (
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 // Origin returns the plan that a plan with promotedFrom takes its commits from.
@@ -37,7 +37,7 @@ func Running(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan) (
 	if obs.Exists && apierrors.IsForbidden(err) {
 		err = nil // only the kubeconfig Secret is unknown, and a promotion does not need it
 	}
-	if !obs.Exists || !obs.DeletingSince.IsZero() || obs.Paused && plan.Annotations[gates.AnnotationRestored] != "" {
+	if !obs.Exists || !obs.DeletingSince.IsZero() || obs.Paused && plan.Annotations[keys.AnnotationRestored] != "" {
 		return "", err
 	}
 	return obs.UID, err
@@ -128,7 +128,7 @@ func Apply(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, to 
 		promoted := At(live, to.Commit)
 		promoted.Spec.Source.PromotedFrom.Point = to.Points[0]
 		if to.Commit != live.Spec.Source.Ref.Commit {
-			metav1.SetMetaDataAnnotation(&promoted.ObjectMeta, v1beta1.AnnotationPromotedBy, user)
+			metav1.SetMetaDataAnnotation(&promoted.ObjectMeta, keys.AnnotationPromotedBy, user)
 		}
 		lockedPatch := client.MergeFromWithOptions(live, client.MergeFromWithOptimisticLock{})
 		return c.Patch(ctx, promoted, lockedPatch, client.FieldOwner("refloat-promote"))

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/store"
 	"github.com/refloat-dev/refloat/manifests/inputs"
@@ -149,7 +150,7 @@ func TestApplyAndStandbys(t *testing.T) {
 	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "prod"}}
 	policy.Spec.PlanRef.Name, policy.Spec.Action.To = "prod", &v1beta1.PlanReference{Name: "standby"}
 	plan := planFrom("prod", "qa")
-	plan.Annotations = map[string]string{v1beta1.AnnotationChangedBy: "lin"}
+	plan.Annotations = map[string]string{keys.AnnotationChangedBy: "lin"}
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(plan, planFrom("qa", ""), At(planFrom("standby", "qa"), "a"), policy).Build()
 	must(t, c.Get(t.Context(), client.ObjectKeyFromObject(plan), plan))
 	evaluated := plan.DeepCopy() // a new status must not stop a promotion
@@ -167,7 +168,7 @@ func TestApplyAndStandbys(t *testing.T) {
 	// A user who only confirms the commit does not replace the one who set it.
 	must(t, Apply(t.Context(), c, plan, Candidate{Commit: "b", Points: []string{"p3"}}, "bob"))
 	must(t, c.Get(t.Context(), client.ObjectKeyFromObject(plan), plan))
-	if a := plan.Annotations; a[v1beta1.AnnotationPromotedBy] != "ada" || a[v1beta1.AnnotationChangedBy] != "lin" {
+	if a := plan.Annotations; a[keys.AnnotationPromotedBy] != "ada" || a[keys.AnnotationChangedBy] != "lin" {
 		t.Errorf("annotations %q, want promoted by ada and changed by lin", a)
 	}
 	for commit, want := range map[string][]string{"a": nil, "b": {"standby"}} {

@@ -6,15 +6,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
-// LabelPast marks finished runs that no controller needs any more. Its value is the operation.
-// Caches leave these runs out, so that memory use and start time do not grow with the history.
-const LabelPast = "refloat.dev/past"
-
 // present selects the runs without the label.
-var present, _ = labels.Parse("!" + LabelPast) // the selector is constant and always valid
+var present, _ = labels.Parse("!" + keys.LabelPast) // the selector is constant and always valid
 
 // Present selects the runs without LabelPast.
 func Present() client.ListOption { return client.MatchingLabelsSelector{Selector: present} }

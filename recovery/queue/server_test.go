@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
@@ -55,7 +56,7 @@ func TestRunsAreFound(t *testing.T) {
 		}
 	}
 	made := &v1beta1.Incarnation{Name: "dev", UID: "cluster", KubeSystemUID: "system"}
-	make("old", "dev", v1beta1.OperationRebuild, v1beta1.RecoveryRunStatus{FinishedAt: &at}, map[string]string{queue.LabelPast: "Rebuild"})
+	make("old", "dev", v1beta1.OperationRebuild, v1beta1.RecoveryRunStatus{FinishedAt: &at}, map[string]string{keys.LabelPast: "Rebuild"})
 	make("last", "dev", v1beta1.OperationRebuild, v1beta1.RecoveryRunStatus{FinishedAt: &at, Target: made}, nil)
 	make("now", "dev", v1beta1.OperationDrill, v1beta1.RecoveryRunStatus{StartedAt: &at}, nil)
 	make("other", "test", v1beta1.OperationTeardown, v1beta1.RecoveryRunStatus{}, nil)

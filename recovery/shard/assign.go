@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 )
@@ -48,10 +49,10 @@ func (a *Assigner) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Re
 	}
 	chosen := a.emptiest(all.Items, plan.UID)
 	labeled := plan.DeepCopy()
-	metav1.SetMetaDataLabel(&labeled.ObjectMeta, Label, strconv.Itoa(chosen))
+	metav1.SetMetaDataLabel(&labeled.ObjectMeta, keys.LabelShard, strconv.Itoa(chosen))
 	patch := client.MergeFromWithOptions(plan, client.MergeFromWithOptimisticLock{})
 	if err := a.Client.Patch(ctx, labeled, patch); client.IgnoreNotFound(err) != nil {
-		return ctrl.Result{}, fmt.Errorf("set the label %s of plan %s: %w", Label, request, err)
+		return ctrl.Result{}, fmt.Errorf("set the label %s of plan %s: %w", keys.LabelShard, request, err)
 	}
 	a.given[plan.UID] = chosen
 	return ctrl.Result{}, nil

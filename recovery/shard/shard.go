@@ -15,16 +15,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
-
-// Label names the shard of a plan, a run or a Cluster: a number from 0.
-const Label = "refloat.dev/shard"
-
-// AnnotationYield is set on a drill by the coordinator. It names the more urgent run that the drill has to yield to.
-const AnnotationYield = "refloat.dev/yield-to"
 
 // Awaited is what a run waits for while its shard has no controller.
 func Awaited(name string) string {
@@ -32,7 +27,7 @@ func Awaited(name string) string {
 }
 
 // Of returns the shard of an object; empty if it has none.
-func Of(o metav1.Object) string { return o.GetLabels()[Label] }
+func Of(o metav1.Object) string { return o.GetLabels()[keys.LabelShard] }
 
 // Role is what one process does. The zero value is a controller without shards.
 type Role struct {
@@ -87,7 +82,7 @@ func (r Role) Labels() map[string]string {
 	if !r.IsShard() {
 		return nil
 	}
-	return map[string]string{Label: r.Name}
+	return map[string]string{keys.LabelShard: r.Name}
 }
 
 // Cached configures the cache of the process. config reaches the management cluster, to find its version of Cluster API.

@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -16,7 +17,7 @@ func TestExactlyOneProcessHasEachRun(t *testing.T) {
 	for _, label := range []string{"", "0", "1", "2", "-1", "01", "+1", "one"} {
 		for _, started := range []*metav1.MicroTime{nil, {}} {
 			run, have := &v1beta1.RecoveryRun{}, 0
-			run.Labels, run.Status.StartedAt = map[string]string{Label: label}, started
+			run.Labels, run.Status.StartedAt = map[string]string{keys.LabelShard: label}, started
 			for _, role := range []Role{{Shards: 2}, {Name: "0"}, {Name: "1"}} {
 				if role.CarriesOut(run) {
 					have++
@@ -33,7 +34,7 @@ func TestExactlyOneProcessHasEachRun(t *testing.T) {
 func TestEmptiest(t *testing.T) {
 	var plans []v1beta1.RecoveryPlan
 	for i, label := range []string{"0", "0", "", "7", "", ""} {
-		plans = append(plans, v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{UID: types.UID(rune('a' + i)), Labels: map[string]string{Label: label}}})
+		plans = append(plans, v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{UID: types.UID(rune('a' + i)), Labels: map[string]string{keys.LabelShard: label}}})
 	}
 	a := &Assigner{Role: Role{Shards: 2}}
 	for i, want := range []int{1, 1, 0, 1} {

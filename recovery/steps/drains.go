@@ -7,6 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
@@ -194,11 +195,11 @@ func RecordResumed(run *v1beta1.RecoveryRun, err error, now time.Time) {
 		return
 	}
 	record.Message = fmt.Sprintf("stopped workloads could not be restarted (%v): if the cluster stays, scale up those with the annotation %s",
-		err, drain.AnnotationReplicas)
+		err, keys.AnnotationReplicasBeforeTeardown)
 	if fault := recovery.AsFault(err); fault != nil && fault.Reason == v1beta1.ReasonDrainInterrupted {
 		record.Message = fault.Message
 	} else if recovery.BacksUp(run) {
-		record.Message += ", and patch those with the annotation " + v1beta1.AnnotationResume + " as it says"
+		record.Message += ", and patch those with the annotation " + keys.AnnotationResumeWith + " as it says"
 	}
 	record.Message = text.Shorten(record.Message, recovery.MaxMessage)
 	if f := run.Status.Failure; f != nil { // part of the failure, because the user has to act

@@ -12,13 +12,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/schedules"
 )
-
-// LabelSchedule is the label of a run with the UID of the schedule that started it.
-const LabelSchedule = "refloat.dev/schedule"
 
 // act carries out a decision. It has one effect.
 func (p *pass) act(
@@ -117,7 +115,7 @@ func (p *pass) runFor(plan *v1beta1.RecoveryPlan, state schedules.State, d sched
 	requested := &v1beta1.ScheduledTime{
 		Name:           schedule.Name,
 		UID:            schedule.UID,
-		ChangedBy:      schedule.Annotations[v1beta1.AnnotationChangedBy],
+		ChangedBy:      schedule.Annotations[keys.AnnotationChangedBy],
 		Nominal:        due.Nominal.String(),
 		Due:            metav1.NewMicroTime(due.Start),
 		Concurrency:    schedules.Concurrency(&schedule.Spec),
@@ -134,7 +132,7 @@ func (p *pass) runFor(plan *v1beta1.RecoveryPlan, state schedules.State, d sched
 	return &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: plan.Namespace, Name: schedules.RunName(schedule.UID, plan.Name, due, d.Attempt),
-			Labels: map[string]string{LabelSchedule: string(schedule.UID)},
+			Labels: map[string]string{keys.LabelSchedule: string(schedule.UID)},
 		},
 		Spec: v1beta1.RecoveryRunSpec{
 			PlanRef: v1beta1.PlanReference{Name: plan.Name}, Operation: v1beta1.Operation(due.Operation), Cluster: plan.Spec.Cluster.Name,

@@ -9,8 +9,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/schedules/controller"
 )
 
 const (
@@ -34,7 +34,7 @@ func TestADay(t *testing.T) {
 	}
 	w.at("20:00", s)
 	run := w.runs(1)[0]
-	if run.Spec.Operation != v1beta1.OperationTeardown || run.Spec.Schedule.UID != s.UID || run.Labels[controller.LabelSchedule] != string(s.UID) {
+	if run.Spec.Operation != v1beta1.OperationTeardown || run.Spec.Schedule.UID != s.UID || run.Labels[keys.LabelSchedule] != string(s.UID) {
 		t.Errorf("run %+v", run.Spec)
 	}
 	if run.Spec.RequestedBy == "" {
@@ -284,7 +284,7 @@ func TestDrillAfterOneThatCannotCleanUp(t *testing.T) {
 func TestRunNamesEarlierAuthors(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(nil)
-	w.edit(s, func() { s.Annotations = map[string]string{v1beta1.AnnotationEarlierAuthors: "ada"} })
+	w.edit(s, func() { s.Annotations = map[string]string{keys.AnnotationEarlierAuthors: "ada"} })
 	w.at("19:00", s)
 	w.at("20:00", s)
 	if got := w.runs(1)[0].Spec.Schedule.EarlierAuthors; len(got) != 1 || got[0] != "ada" {

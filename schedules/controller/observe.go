@@ -19,10 +19,10 @@ import (
 const (
 	// indexPlan indexes runs, holds and schedules by the name of their plan. Holds without a plan, and
 	// schedules that select plans by labels, have the value anyPlan.
-	indexPlan = "refloat.dev/plan"
+	indexPlan = "plan"
 	anyPlan   = "*"
 	// indexCluster indexes plans by the name of their cluster.
-	indexCluster = "refloat.dev/cluster"
+	indexCluster = "cluster"
 )
 
 // plans returns the schedule's plans by name.

@@ -9,8 +9,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/providers/capi"
 )
 
 // Case is one run with everything that is known about it from outside.
@@ -85,8 +85,8 @@ func newHistory(c Case) *history {
 			h.deletes = append(h.deletes, e)
 		case e.is("clusters"):
 			o := e.object()
-			epoch, _ := strconv.ParseInt(o.Annotations[capi.AnnotationEpoch], 10, 64)
-			h.stamps = append(h.stamps, stamp{e, o.UID, types.UID(o.Annotations[capi.AnnotationRun]), epoch})
+			epoch, _ := strconv.ParseInt(o.Annotations[keys.AnnotationEpoch], 10, 64)
+			h.stamps = append(h.stamps, stamp{e, o.UID, types.UID(o.Annotations[keys.AnnotationRun]), epoch})
 		}
 	}
 	return h

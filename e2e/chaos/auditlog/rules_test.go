@@ -12,8 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/providers/capi"
 )
 
 var began = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
@@ -86,7 +86,7 @@ func (w *teller) finalizers(names ...string) {
 
 func (w *teller) cluster(verb string, uid types.UID, epoch int64) {
 	c := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "dev", UID: uid,
-		Annotations: map[string]string{capi.AnnotationRun: "run-uid", capi.AnnotationEpoch: fmt.Sprint(epoch)}, Labels: map[string]string{capi.LabelCluster: "dev"}}}
+		Annotations: map[string]string{keys.AnnotationRun: "run-uid", keys.AnnotationEpoch: fmt.Sprint(epoch)}, Labels: map[string]string{keys.LabelCluster: "dev"}}}
 	w.say(Management, verb, "cluster.x-k8s.io", "clusters", "n", "dev", nil, c)
 }
 

@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/providers/capi"
 )
 
 // Takeover has the additional data of a failover. Case.Cluster is active before it and is replaced
@@ -143,7 +143,7 @@ func (h *history) ledRight() []string {
 			out.add(e.User.Username == inCharge || !led[inCharge], "%s: the run had been taken over by %s, which led users since", e, inCharge)
 			led[e.User.Username] = true
 		case e.is("clusters") && e.object().UID == h.LiveUID:
-			out.add(e.object().Annotations[capi.AnnotationActive] != "true", "%s: the old cluster is marked as active", e)
+			out.add(e.object().Annotations[keys.AnnotationActive] != "true", "%s: the old cluster is marked as active", e)
 		}
 	}
 	return out
@@ -171,7 +171,7 @@ func (h *history) sendings() []sending {
 		}
 	}
 	for _, e := range h.Events {
-		marked := e.is("clusters") && e.object().UID != h.LiveUID && e.object().Annotations[capi.AnnotationActive] == "true"
+		marked := e.is("clusters") && e.object().UID != h.LiveUID && e.object().Annotations[keys.AnnotationActive] == "true"
 		if e.Server == Management && e.Wrote() && (marked || h.leadsUsers(e)) {
 			out = append(out, sending{e.String(), e.Received.Time})
 		}

@@ -12,13 +12,13 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/providers/capi"
 )
 
 func (w *teller) side(verb, name string, uid types.UID, serves string) {
-	c := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: name, UID: uid, Labels: map[string]string{capi.LabelCluster: name},
-		Annotations: map[string]string{capi.AnnotationRun: "run-uid", capi.AnnotationEpoch: "1", capi.AnnotationActive: serves}}}
+	c := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: name, UID: uid, Labels: map[string]string{keys.LabelCluster: name},
+		Annotations: map[string]string{keys.AnnotationRun: "run-uid", keys.AnnotationEpoch: "1", keys.AnnotationActive: serves}}}
 	w.say(Management, verb, "cluster.x-k8s.io", "clusters", "n", name, nil, c)
 }
 

@@ -3,8 +3,8 @@ package auditlog
 import (
 	"strconv"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/providers/capi"
 )
 
 // touches returns the writes to Clusters and to workload clusters.
@@ -97,10 +97,10 @@ func markedWhenCreated(h *history) []string {
 			continue
 		}
 		o := e.object()
-		_, err := strconv.ParseInt(o.Annotations[capi.AnnotationEpoch], 10, 64)
-		out.add(o.Annotations[capi.AnnotationRun] == string(h.RunUID) && err == nil && o.Labels[capi.LabelCluster] != "",
+		_, err := strconv.ParseInt(o.Annotations[keys.AnnotationEpoch], 10, 64)
+		out.add(o.Annotations[keys.AnnotationRun] == string(h.RunUID) && err == nil && o.Labels[keys.LabelCluster] != "",
 			"%s: run %q, epoch %q, cluster %q",
-			e, o.Annotations[capi.AnnotationRun], o.Annotations[capi.AnnotationEpoch], o.Labels[capi.LabelCluster])
+			e, o.Annotations[keys.AnnotationRun], o.Annotations[keys.AnnotationEpoch], o.Labels[keys.LabelCluster])
 	}
 	return out
 }

@@ -42,9 +42,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv/hostpods"
-	"github.com/refloat-dev/refloat/providers/local/api"
 )
 
 // cluster is one incarnation of a cluster. After a rebuild, get it again.
@@ -192,10 +192,10 @@ func (c *cluster) labelAsReal() error {
 	if err != nil {
 		return err
 	}
-	if system.Labels[api.SimulatedLabel] == "" {
+	if system.Labels[keys.LabelSimulated] == "" {
 		return errors.New("the provider has not labeled the cluster")
 	}
-	system.Labels[api.SimulatedLabel] = "false"
+	system.Labels[keys.LabelSimulated] = "false"
 	_, err = namespaces.Update(c.t.Context(), system, metav1.UpdateOptions{})
 	return err
 }

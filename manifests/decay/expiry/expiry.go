@@ -14,11 +14,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/text"
 )
-
-// Annotation states when the content of an object expires, for tokens that do not tell.
-const Annotation = "refloat.dev/expires"
 
 // Kind is the kind of thing that expires, as messages name it.
 type Kind string
@@ -32,7 +30,7 @@ const (
 	Token          Kind = "token"
 	SignedURL      Kind = "signed URL"
 	License        Kind = "license"
-	// Credential is the kind of a date from the Annotation.
+	// Credential is the kind of a date from keys.AnnotationExpires.
 	Credential Kind = "credential"
 )
 
@@ -40,7 +38,7 @@ const (
 type Date struct {
 	Kind Kind
 	At   time.Time
-	// Field is the key in a Secret or ConfigMap, or the path of a field. It is empty for the Annotation.
+	// Field is the key in a Secret or ConfigMap, or the path of a field. It is empty for keys.AnnotationExpires.
 	Field string
 	// Pointer is the JSON pointer of the field. Only Object sets it.
 	Pointer string
@@ -111,16 +109,16 @@ func Data(data map[string][]byte) (all []Date) {
 	return sorted(all)
 }
 
-// Stated returns the date in the Annotation, if there is one. The error does not quote it.
+// Stated returns the date in keys.AnnotationExpires, if there is one. The error does not quote it.
 func Stated(annotations map[string]string) ([]Date, error) {
-	value, set := annotations[Annotation]
+	value, set := annotations[keys.AnnotationExpires]
 	if !set || strings.HasPrefix(value, "ENC[") { // encrypted with SOPS
 		return nil, nil
 	}
 	at := parseTime(strings.TrimSpace(value))
 	switch {
 	case at.Unix() <= 0:
-		return nil, fmt.Errorf("annotation %s is not a date; write it as YYYY-MM-DD", Annotation)
+		return nil, fmt.Errorf("annotation %s is not a date; write it as YYYY-MM-DD", keys.AnnotationExpires)
 	case at.Unix() >= never:
 		return nil, nil
 	}

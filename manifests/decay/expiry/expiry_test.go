@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/e2e/support/certtest"
 	"github.com/refloat-dev/refloat/manifests/decay/expiry"
 )
@@ -119,7 +120,7 @@ func TestStated(t *testing.T) {
 		"2031-03-01": "credential 2031-03-01", "2031-03-02T00:30:00+01:00": "credential 2031-03-01", "9999-12-31": "", "ENC[AES256_GCM,data:AA]": "",
 		"": "error", "March": "error", "2031-13-01": "error",
 	} {
-		dates, err := expiry.Stated(map[string]string{expiry.Annotation: value})
+		dates, err := expiry.Stated(map[string]string{keys.AnnotationExpires: value})
 		got := described(dates)
 		if err != nil {
 			got = "error"

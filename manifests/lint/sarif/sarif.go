@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"strings"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/lint"
 )
@@ -109,7 +110,7 @@ func Write(w io.Writer, r *lint.Report, toolVersion string) error {
 	}
 	for _, f := range r.Ignored {
 		ignored := resultOf(f, index)
-		ignored.Suppressions = []suppression{{Kind: "inSource", Justification: "annotation " + lint.IgnoreAnnotation}}
+		ignored.Suppressions = []suppression{{Kind: "inSource", Justification: "annotation " + keys.AnnotationLintIgnore}}
 		one.Results = append(one.Results, ignored)
 	}
 	encoder := json.NewEncoder(w)

@@ -7,9 +7,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
@@ -42,7 +42,7 @@ func (j *judge) changed(f verify.Finding) (Item, bool) {
 // ofSuspension reports whether a field of the spec differs because a run has suspended the object. Its controller may
 // own the field by now, because it has added defaults.
 func ofSuspension(l *verify.Live, c verify.Change) bool {
-	if l == nil || l.Annotations[drill.AnnotationResume] == "" || verify.ByHand(c.Manager) {
+	if l == nil || l.Annotations[keys.AnnotationResume] == "" || verify.ByHand(c.Manager) {
 		return false
 	}
 	for field := range nested.Map(kinds.Of(l.ID.GroupKind()).Suspend, "spec") {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -14,7 +15,7 @@ import (
 )
 
 // AnnotationDisposable exempts an object from the check.
-const AnnotationDisposable = manifests.AnnotationDisposable
+const AnnotationDisposable = keys.AnnotationDisposable
 
 // Rules define what counts as a loss.
 type Rules struct {
@@ -165,7 +166,7 @@ func (j *judge) class(l *verify.Live) (Class, string) {
 
 // ofHub reports whether an object is the account of a hub, or its binding.
 func ofHub(l *verify.Live) bool {
-	return l.Labels[manifests.AccessLabel] != "" &&
+	return l.Labels[keys.LabelAccess] != "" &&
 		strings.HasPrefix(l.ID.Name, manifests.HubAccountPrefix) &&
 		(l.ID.Kind == "ServiceAccount" || l.ID.Kind == "ClusterRoleBinding")
 }
@@ -204,7 +205,7 @@ func (j *judge) expectedClass(l *verify.Live) (Class, string) {
 	if l.ID == manifests.HookRecord() {
 		return InGit, "it records which hooks are done"
 	}
-	if l.Labels[manifests.BootstrapSecretLabel] != "" && l.Reason == verify.BootstrapSecretByLabel {
+	if l.Labels[keys.LabelBootstrapSecret] != "" && l.Reason == verify.BootstrapSecretByLabel {
 		return Lost, "it has the label of a bootstrap Secret, but is not in spec.bootstrapSecrets of the plan"
 	}
 	return InGit, l.Reason

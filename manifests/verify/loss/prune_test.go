@@ -7,8 +7,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 )
@@ -138,7 +138,7 @@ func TestSuspensionIsNoLoss(t *testing.T) {
 		"another field":                 {"{}", "spec.template", controller, 1},
 		"a user changed it":             {"{}", "spec.generators[0].list", "kubectl-edit", 1},
 	} {
-		set := resource("argoproj.io/v1alpha1 ApplicationSet argocd/teams", annotation(drill.AnnotationResume, test.undo))
+		set := resource("argoproj.io/v1alpha1 ApplicationSet argocd/teams", annotation(keys.AnnotationResume, test.undo))
 		c := loss.Contents{
 			Live:    []verify.Live{{ID: idOf(set), Class: verify.Rendered, Annotations: set.GetAnnotations()}},
 			Changed: []verify.Finding{{ID: idOf(set), Changes: []verify.Change{{Path: test.path, Live: "{}", Manager: test.manager}}}},

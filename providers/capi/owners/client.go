@@ -13,6 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/keys"
 )
 
 const (
@@ -147,9 +149,9 @@ func (c Client) Reverted(ctx context.Context, owner Owner) (string, error) {
 		return "", err
 	}
 	kept, _, _ := unstructured.NestedStringSlice(set.Object, "spec", "preservedFields", "annotations")
-	if slices.Contains(kept, argoSkip) && slices.Contains(kept, AnnotationSuspendedFor) {
+	if slices.Contains(kept, argoSkip) && slices.Contains(kept, keys.AnnotationSuspendedFor) {
 		return "", nil
 	}
 	return fmt.Sprintf("%s would undo a suspension. Add %s and %s to its spec.preservedFields.annotations",
-		set.Ref(), argoSkip, AnnotationSuspendedFor), nil
+		set.Ref(), argoSkip, keys.AnnotationSuspendedFor), nil
 }

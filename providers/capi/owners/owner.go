@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
 )
 
@@ -84,7 +85,7 @@ func (o Owner) Clusters() []string {
 }
 
 func clustersOf(o metav1.Object) []string {
-	return strings.FieldsFunc(o.GetAnnotations()[AnnotationSuspendedFor], func(r rune) bool { return r == ',' })
+	return strings.FieldsFunc(o.GetAnnotations()[keys.AnnotationSuspendedFor], func(r rune) bool { return r == ',' })
 }
 
 // Busy reports whether a suspended owner may still be applying objects. Flux confirms the request in
@@ -121,7 +122,7 @@ func (o Owner) with(clusters []string) Owner {
 			_ = unstructured.SetNestedField(out.Object, value, fields...) // the parents are maps
 		}
 	}
-	set(strings.Join(clusters, ","), "metadata", "annotations", AnnotationSuspendedFor)
+	set(strings.Join(clusters, ","), "metadata", "annotations", keys.AnnotationSuspendedFor)
 	if o.GetKind() == Application {
 		set("true", "metadata", "annotations", argoSkip)
 		return out

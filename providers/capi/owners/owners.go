@@ -14,6 +14,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/api/keys"
 )
 
 // Kinds of owners.
@@ -23,20 +25,13 @@ const (
 	Application   = "Application"
 )
 
-// AnnotationSuspendedFor lists the clusters for which Refloat suspended an owner, as namespace/name,
-// separated by commas.
-const AnnotationSuspendedFor = "refloat.dev/suspended-for"
-
 // FluxManager is the field manager of Flux's Kustomizations.
 const FluxManager = "kustomize-controller"
 
 const (
 	argoTracking = "argocd.argoproj.io/tracking-id"
-	// argoOwner names the Application until Argo CD labels a new Cluster. A tracking ID that is not
-	// exactly Argo CD's could make another Application prune the Cluster.
-	argoOwner   = "refloat.dev/application"
-	argoSkip    = "argocd.argoproj.io/skip-reconcile"
-	fluxRequest = "reconcile.fluxcd.io/requestedAt"
+	argoSkip     = "argocd.argoproj.io/skip-reconcile"
+	fluxRequest  = "reconcile.fluxcd.io/requestedAt"
 )
 
 var versions = map[string]schema.GroupVersion{
@@ -64,7 +59,7 @@ func Of(o metav1.Object) Ref {
 	if name == "" && strings.HasPrefix(Manager(o), "argocd") { // most charts set this label, too
 		name = labels["app.kubernetes.io/instance"]
 	}
-	if name = cmp.Or(name, o.GetAnnotations()[argoOwner]); name == "" {
+	if name = cmp.Or(name, o.GetAnnotations()[keys.AnnotationApplication]); name == "" {
 		return Ref{}
 	}
 	if namespace, rest, qualified := strings.Cut(name, "_"); qualified {
@@ -100,7 +95,7 @@ func isTool(manager string) bool {
 // Mark sets the labels or the annotation by which Of finds the owner.
 func (r Ref) Mark(o *metav1.PartialObjectMetadata) {
 	if r.Kind == Application {
-		metav1.SetMetaDataAnnotation(&o.ObjectMeta, argoOwner, r.Name)
+		metav1.SetMetaDataAnnotation(&o.ObjectMeta, keys.AnnotationApplication, r.Name)
 		return
 	}
 	metav1.SetMetaDataLabel(&o.ObjectMeta, versions[r.Kind].Group+"/name", r.Name)
@@ -113,8 +108,8 @@ func (r Ref) UnmarkCommand(o *metav1.PartialObjectMetadata) string {
 	switch {
 	case r.Kind != Application:
 		return fmt.Sprintf("kubectl label %s %s/name-", object, versions[r.Kind].Group)
-	case o.Annotations[argoTracking] != "" || o.Annotations[argoOwner] != "":
-		return fmt.Sprintf("kubectl annotate %s %s- %s-", object, argoTracking, argoOwner)
+	case o.Annotations[argoTracking] != "" || o.Annotations[keys.AnnotationApplication] != "":
+		return fmt.Sprintf("kubectl annotate %s %s- %s-", object, argoTracking, keys.AnnotationApplication)
 	}
 	return fmt.Sprintf("kubectl label %s argocd.argoproj.io/instance- app.kubernetes.io/instance-", object)
 }
@@ -124,7 +119,7 @@ func (r Ref) SuspendCommand() string { return r.command("suspend", argoSkip+"=tr
 
 // ResumeCommand returns the command with which a user resumes the owner.
 func (r Ref) ResumeCommand() string {
-	return r.command("resume", argoSkip+"- "+AnnotationSuspendedFor+"-")
+	return r.command("resume", argoSkip+"- "+keys.AnnotationSuspendedFor+"-")
 }
 
 func (r Ref) command(verb, annotations string) string {

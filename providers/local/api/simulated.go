@@ -2,13 +2,7 @@
 // packages below it, one per API group.
 package api
 
-// SimulatedLabel marks clusters with a real control plane and simulated nodes and pods. Its value
-// is SimulatedValue, or "false" if the nodes run containers. It is on every LocalCluster and LocalControlPlane that the provider manages.
-// It is also on the namespace kube-system of the cluster, for clients that have only its
-// kubeconfig.
-const SimulatedLabel = "refloat.dev/simulated"
-
-// SimulatedValue is the value of SimulatedLabel.
+// SimulatedValue is the value of keys.LabelSimulated.
 const SimulatedValue = "true"
 
 // KubeletAnnotation marks a Node that runs containers. The node is started while the value is

@@ -20,11 +20,9 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/cache"
 	watchtools "k8s.io/client-go/tools/watch"
-)
 
-// digestAnnotation is the digest of an installed definition. A comparison of the definitions
-// themselves would fail, because the API server adds defaults.
-const digestAnnotation = "refloat.dev/installed-digest"
+	"github.com/refloat-dev/refloat/api/keys"
+)
 
 // inParallel is the number of definitions to install at the same time. The API server compiles a
 // schema for each.
@@ -87,11 +85,12 @@ func install(
 	}
 	sum := sha256.Sum256(spec)
 	digest := hex.EncodeToString(sum[:])
-	metav1.SetMetaDataAnnotation(&wanted.ObjectMeta, digestAnnotation, digest)
+	metav1.SetMetaDataAnnotation(&wanted.ObjectMeta, keys.AnnotationInstalledDigest, digest)
 
 	live, err := client.Create(ctx, wanted, metav1.CreateOptions{})
 	if apierrors.IsAlreadyExists(err) {
-		if live, err = client.Get(ctx, wanted.Name, metav1.GetOptions{}); err == nil && live.Annotations[digestAnnotation] != digest {
+		live, err = client.Get(ctx, wanted.Name, metav1.GetOptions{})
+		if err == nil && live.Annotations[keys.AnnotationInstalledDigest] != digest {
 			wanted.ResourceVersion = live.ResourceVersion
 			live, err = client.Update(ctx, wanted, metav1.UpdateOptions{})
 		}

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/providers/local/api"
 	controlplanev1 "github.com/refloat-dev/refloat/providers/local/api/controlplane/v1alpha1"
 	infrav1 "github.com/refloat-dev/refloat/providers/local/api/infrastructure/v1alpha1"
@@ -85,7 +86,7 @@ func TestClusterIsProvisioned(t *testing.T) {
 	if got.Status.Initialization.Provisioned != nil {
 		t.Fatal("provisioned before the control plane answered")
 	}
-	if !slices.Contains(got.Finalizers, infrav1.ClusterFinalizer) || got.Labels[api.SimulatedLabel] != api.SimulatedValue {
+	if !slices.Contains(got.Finalizers, infrav1.ClusterFinalizer) || got.Labels[keys.LabelSimulated] != api.SimulatedValue {
 		t.Errorf("finalizers %v, labels %v", got.Finalizers, got.Labels)
 	}
 	if diff := cmp.Diff([]clusterv1.FailureDomain{{Name: "a"}, {Name: "b"}}, got.Status.FailureDomains); diff != "" {

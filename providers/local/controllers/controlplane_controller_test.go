@@ -14,6 +14,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/providers/local/api"
 	controlplanev1 "github.com/refloat-dev/refloat/providers/local/api/controlplane/v1alpha1"
 	infrav1 "github.com/refloat-dev/refloat/providers/local/api/infrastructure/v1alpha1"
@@ -87,7 +88,7 @@ func TestControlPlaneWaitsForTheRuntime(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.settle(b.controlPlanes)
-	if label := b.controlPlane().Labels[api.SimulatedLabel]; b.planes.want == nil || !b.planes.want.Containers || label != "false" {
+	if label := b.controlPlane().Labels[keys.LabelSimulated]; b.planes.want == nil || !b.planes.want.Containers || label != "false" {
 		t.Errorf("requested %+v, label %q", b.planes.want, label)
 	}
 }
@@ -132,7 +133,7 @@ func TestControlPlaneStarts(t *testing.T) {
 			t.Errorf("condition %s: %v", kind, conditions.Get(p, kind))
 		}
 	}
-	if p.Status.ObservedGeneration != p.Generation || p.Labels[api.SimulatedLabel] != api.SimulatedValue {
+	if p.Status.ObservedGeneration != p.Generation || p.Labels[keys.LabelSimulated] != api.SimulatedValue {
 		t.Errorf("observed generation %d of %d, labels %v", p.Status.ObservedGeneration, p.Generation, p.Labels)
 	}
 	if half := 365 * 24 * time.Hour / 2; result.RequeueAfter < half-time.Hour || result.RequeueAfter > half+time.Hour {

@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
-	"github.com/refloat-dev/refloat/providers/local/api"
+	"github.com/refloat-dev/refloat/api/keys"
 )
 
 // takeOn sets the finalizer and the label of simulated clusters on an object before anything else
@@ -25,10 +25,10 @@ func takeOn(ctx context.Context, c client.Client, o client.Object, finalizer str
 		return false, fmt.Errorf("copy %T: the copy is not an object", o)
 	}
 	changed := controllerutil.AddFinalizer(o, finalizer)
-	if simulated := strconv.FormatBool(!containers); o.GetLabels()[api.SimulatedLabel] != simulated {
+	if simulated := strconv.FormatBool(!containers); o.GetLabels()[keys.LabelSimulated] != simulated {
 		labels := map[string]string{}
 		maps.Copy(labels, o.GetLabels())
-		labels[api.SimulatedLabel] = simulated
+		labels[keys.LabelSimulated] = simulated
 		o.SetLabels(labels)
 		changed = true
 	}

@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/recovery"
@@ -199,7 +200,7 @@ func (r *Evaluator) Now(ctx context.Context, plan *v1beta1.RecoveryPlan, request
 			plan.Name, plan.Namespace))
 	}
 	asked := plan.DeepCopy()
-	metav1.SetMetaDataAnnotation(&asked.ObjectMeta, v1beta1.AnnotationEvaluate, request)
+	metav1.SetMetaDataAnnotation(&asked.ObjectMeta, keys.AnnotationEvaluate, request)
 	v := verdict.Judge(r.Checker.Evaluate(ctx, asked, time.Time{}))
 	if ctx.Err() != nil {
 		return fmt.Errorf("check plan %s: %w", plan.Name, ctx.Err())

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -49,7 +50,7 @@ func TestAlertsOfPlansAreAboutMetricsThatExist(t *testing.T) {
 func TestWhatWakesAnEvaluation(t *testing.T) {
 	plan := func(request string, run types.UID, evaluated bool) *v1beta1.RecoveryPlan {
 		p := &v1beta1.RecoveryPlan{}
-		p.Annotations = map[string]string{v1beta1.AnnotationEvaluate: request}
+		p.Annotations = map[string]string{keys.AnnotationEvaluate: request}
 		p.Status.LastRun = &v1beta1.LastRun{UID: run}
 		if evaluated {
 			p.Status.Recoverability = &v1beta1.Recoverability{Commit: "a"}

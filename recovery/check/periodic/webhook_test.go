@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -49,7 +50,7 @@ func TestWhichAnswersAnEvaluationAccepts(t *testing.T) {
 		"on a request of unknown age":    {asked: "now"},
 	} {
 		plan, n := &v1beta1.RecoveryPlan{}, &news{}
-		plan.Annotations = map[string]string{v1beta1.AnnotationEvaluate: test.asked}
+		plan.Annotations = map[string]string{keys.AnnotationEvaluate: test.asked}
 		plan.Status.Recoverability = &v1beta1.Recoverability{EvaluatedAt: new(metav1.NewTime(at(100)))}
 		n.changed(client.ObjectKeyFromObject(plan), test.changed)
 		other := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "other"}}

@@ -8,7 +8,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/api/keys"
 )
 
 var t0 = time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
@@ -101,7 +101,7 @@ func TestBounds(t *testing.T) {
 	}
 	f.Faults = append(f.Faults, Fault{Check: CheckItself, Message: strings.Repeat("ü\n", 2000)})
 	plan := planAt()
-	plan.Annotations = map[string]string{v1beta1.AnnotationEvaluate: strings.Repeat("ü", 100)}
+	plan.Annotations = map[string]string{keys.AnnotationEvaluate: strings.Repeat("ü", 100)}
 	Record(plan, Judge(f), 1, Asked(plan), t0)
 	r := plan.Status.Recoverability
 	if len(r.Blockers) != maxListed || r.More != 5 || r.Blockers[0].Check != string(CheckItself) {

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -39,7 +40,7 @@ func Every(plan *v1beta1.RecoveryPlan) time.Duration {
 
 // Asked returns the evaluation request in the plan's annotation; empty for none.
 func Asked(plan *v1beta1.RecoveryPlan) string {
-	asked := plan.Annotations[v1beta1.AnnotationEvaluate]
+	asked := plan.Annotations[keys.AnnotationEvaluate]
 	return strings.ToValidUTF8(asked[:min(len(asked), maxAsked)], "")
 }
 

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -30,7 +31,7 @@ func evaluated(at time.Time) func(*v1beta1.RecoveryPlan) {
 
 func asking(what string) func(*v1beta1.RecoveryPlan) {
 	return func(p *v1beta1.RecoveryPlan) {
-		p.Annotations = map[string]string{v1beta1.AnnotationEvaluate: what}
+		p.Annotations = map[string]string{keys.AnnotationEvaluate: what}
 	}
 }
 

@@ -13,8 +13,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -157,7 +157,7 @@ func (r *Budgets) downElsewhere(ctx context.Context, plans []*v1beta1.RecoveryPl
 // works reports whether a Cluster counts as up: Cluster API calls it available and, if Refloat
 // created it, it was verified.
 func works(c *clusterv1.Cluster) bool {
-	_, made := c.Labels[capi.LabelCluster]
+	_, made := c.Labels[keys.LabelCluster]
 	return up(c.DeletionTimestamp == nil, made, c.Status.Conditions)
 }
 

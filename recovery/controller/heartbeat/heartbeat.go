@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
@@ -69,7 +70,7 @@ func (r *Renewer) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Res
 	if err := r.Cache.Get(ctx, request.NamespacedName, cluster); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	if cluster.Annotations[capi.AnnotationPlan] == "" || cluster.DeletionTimestamp != nil {
+	if cluster.Annotations[keys.AnnotationPlan] == "" || cluster.DeletionTimestamp != nil {
 		return ctrl.Result{}, nil
 	}
 	now := r.Clusters.Clock.Now()
@@ -82,7 +83,7 @@ func (r *Renewer) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Res
 		c, err = r.connect(ctx, cluster)
 	}
 	if c != nil {
-		lease := coordinationac.Lease(capi.ManagerLease, metav1.NamespaceSystem).WithLabels(map[string]string{capi.LabelAccess: "true"}).
+		lease := coordinationac.Lease(capi.ManagerLease, metav1.NamespaceSystem).WithLabels(map[string]string{keys.LabelAccess: "true"}).
 			WithSpec(coordinationac.LeaseSpec().WithHolderIdentity(c.holder).WithRenewTime(metav1.NewMicroTime(now)))
 		if _, err = c.leases.Apply(ctx, lease, metav1.ApplyOptions{FieldManager: "refloat-access", Force: true}); err == nil {
 			r.connections.Store(request.NamespacedName, c)

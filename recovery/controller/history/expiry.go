@@ -9,6 +9,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
@@ -39,7 +40,7 @@ func (s *Store) LabelPast(ctx context.Context, plan *v1beta1.RecoveryPlan) error
 	}
 	for _, run := range queue.Past(plan.Name, seen.Items) {
 		past := run.DeepCopy()
-		metav1.SetMetaDataLabel(&past.ObjectMeta, queue.LabelPast, string(run.Spec.Operation))
+		metav1.SetMetaDataLabel(&past.ObjectMeta, keys.LabelPast, string(run.Spec.Operation))
 		if err := s.Client.Patch(ctx, past, client.MergeFrom(run)); client.IgnoreNotFound(err) != nil {
 			return fmt.Errorf("label run %s as past: %w", run.Name, err)
 		}

@@ -11,6 +11,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/verify/attestation"
 	"github.com/refloat-dev/refloat/recovery"
@@ -19,9 +20,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
-
-// annotationFinishedAt marks a final report. Its value is when the run finished.
-const annotationFinishedAt = "refloat.dev/finished-at"
 
 // StoredReport returns the state of the report in its ConfigMap.
 func (s *Store) StoredReport(ctx context.Context, run *v1beta1.RecoveryRun) (recovery.StoredReport, error) {
@@ -110,7 +108,7 @@ func (s *Store) StoreInterim(ctx context.Context, run *v1beta1.RecoveryRun, add 
 }
 
 // finalSince returns when the run of a final report finished; empty for an interim report.
-func finalSince(held *corev1.ConfigMap) string { return held.Annotations[annotationFinishedAt] }
+func finalSince(held *corev1.ConfigMap) string { return held.Annotations[keys.AnnotationFinishedAt] }
 
 // earlierIn returns the report in a ConfigMap; an empty one if it cannot be read.
 func earlierIn(held *corev1.ConfigMap) *report.Report {
@@ -141,7 +139,7 @@ func (s *Store) write(
 	cm.BinaryData = data
 	cm.Annotations = map[string]string{}
 	if finishedAt != "" {
-		cm.Annotations[annotationFinishedAt] = finishedAt
+		cm.Annotations[keys.AnnotationFinishedAt] = finishedAt
 	}
 	if held == nil {
 		err = s.Client.Create(ctx, cm)

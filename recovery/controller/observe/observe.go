@@ -13,6 +13,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/serverclock"
 	"github.com/refloat-dev/refloat/recovery"
@@ -246,7 +247,7 @@ func (r *Observer) MoreUrgent(ctx context.Context, run *v1beta1.RecoveryRun) (st
 		return "", nil
 	}
 	if r.Role.IsShard() {
-		return run.Annotations[shard.AnnotationYield], nil
+		return run.Annotations[keys.AnnotationYieldTo], nil
 	}
 	all := &v1beta1.RecoveryRunList{}
 	if err := r.Client.List(ctx, all, client.InNamespace(run.Namespace), queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {

@@ -17,6 +17,7 @@ import (
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/detect"
 )
@@ -217,7 +218,7 @@ func (a *APIServer) keepLease(ctx context.Context) error {
 		return err
 	}
 	lease := &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Name: capi.ProbeLease, Labels: map[string]string{capi.LabelAccess: "true"}},
+		ObjectMeta: metav1.ObjectMeta{Name: capi.ProbeLease, Labels: map[string]string{keys.LabelAccess: "true"}},
 		Spec:       coordinationv1.LeaseSpec{RenewTime: renewed, HolderIdentity: ptr.To(leaseHolder)},
 	}
 	_, err = leases.Create(ctx, lease, metav1.CreateOptions{})

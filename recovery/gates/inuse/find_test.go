@@ -26,6 +26,7 @@ import (
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -76,10 +77,10 @@ func TestFind(t *testing.T) {
 	}
 	wants(jobs, now, "")
 
-	makeLease(t, kube, "off", map[string]string{inuse.LabelInUse: "false"}, now)
+	makeLease(t, kube, "off", map[string]string{keys.LabelInUse: "false"}, now)
 	makeLease(t, kube, "unmarked", nil, now)
 	wants(leases, now, "")
-	makeLease(t, kube, "run-42", map[string]string{inuse.LabelInUse: ""}, now)
+	makeLease(t, kube, "run-42", map[string]string{keys.LabelInUse: ""}, now)
 	wants(leases, now, "Lease default/run-42 lasts until ")
 	wants(leases, now.Add(2*time.Minute), "")
 

@@ -17,13 +17,11 @@ import (
 	"k8s.io/client-go/metadata"
 	"k8s.io/client-go/rest"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 const (
-	// LabelInUse is the label of a Lease whose holder uses the cluster, unless the value is
-	// "false".
-	LabelInUse = "refloat.dev/in-use"
 	// MaxObjects limits how many objects are read.
 	MaxObjects = 10_000
 	// page is the size of one page of a list.
@@ -133,7 +131,7 @@ func (l *look) pages(
 }
 
 func (l *look) leases(ctx context.Context) (string, error) {
-	selector := LabelInUse + "," + LabelInUse + "!=false"
+	selector := keys.LabelInUse + "," + keys.LabelInUse + "!=false"
 	return l.pages(ctx, "leases", selector, func(ctx context.Context, o metav1.ListOptions) (string, int, string, error) {
 		list, err := l.Kube.CoordinationV1().Leases("").List(ctx, o)
 		if err != nil {

@@ -9,6 +9,7 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/verify"
 )
@@ -28,7 +29,7 @@ func running(job *batchv1.Job, now time.Time) string {
 // renewed returns the use by a Lease that has not expired. A Lease without a duration does not
 // count.
 func renewed(lease *coordinationv1.Lease, now time.Time) string {
-	value, ok := lease.Labels[LabelInUse]
+	value, ok := lease.Labels[keys.LabelInUse]
 	if !ok || value == "false" || lease.Spec.RenewTime == nil || lease.Spec.LeaseDurationSeconds == nil {
 		return ""
 	}

@@ -8,6 +8,8 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+
+	"github.com/refloat-dev/refloat/api/keys"
 )
 
 var now = time.Date(2026, 11, 30, 20, 0, 0, 0, time.UTC)
@@ -40,7 +42,7 @@ func TestRunning(t *testing.T) {
 
 func TestRenewed(t *testing.T) {
 	const use = "Lease ci/run-42 lasts until 2026-11-30 20:00:30Z"
-	marked := func(value string) map[string]string { return map[string]string{LabelInUse: value} }
+	marked := func(value string) map[string]string { return map[string]string{keys.LabelInUse: value} }
 	for name, c := range map[string]struct {
 		labels   map[string]string
 		renewed  *metav1.Time

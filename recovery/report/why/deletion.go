@@ -3,6 +3,7 @@ package why
 import (
 	"fmt"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -48,6 +49,6 @@ func resumedOwners(run *v1beta1.RecoveryRun) (advice []string) {
 
 // releaseClass returns the command that keeps a ClusterClass when its Cluster is deleted.
 func releaseClass(run *v1beta1.RecoveryRun) string {
-	const patch = `{"metadata":{"ownerReferences":null,"labels":{"refloat.dev/cluster":null}}}`
+	const patch = `{"metadata":{"ownerReferences":null,"labels":{"` + keys.LabelCluster + `":null}}}`
 	return fmt.Sprintf("kubectl patch clusterclass NAME -n %s --type merge -p '"+patch+"'", run.Namespace)
 }

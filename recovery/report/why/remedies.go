@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/decide"
@@ -287,7 +288,7 @@ func (by adviser) aboutWait(run *v1beta1.RecoveryRun, reason string) []string {
 	case v1beta1.ReasonClusterDeleting:
 		return nil
 	case v1beta1.ReasonNoController:
-		return []string{"see why the shard does not run: kubectl get pods -A -l app.kubernetes.io/name=refloat -L refloat.dev/shard"}
+		return []string{"see why the shard does not run: kubectl get pods -A -l app.kubernetes.io/name=refloat -L " + keys.LabelShard}
 	case v1beta1.ReasonNoMemory:
 		return []string{
 			"wait: this time does not count against a limit",

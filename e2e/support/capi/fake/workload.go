@@ -21,7 +21,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/api/keys"
 )
 
 // Workload is the API server of a workload cluster. It answers only what a probe asks.
@@ -135,7 +135,7 @@ func (w *Workload) serve(rw http.ResponseWriter, r *http.Request) {
 		ns.Name, ns.UID = metav1.NamespaceSystem, w.system
 		ns.CreationTimestamp = metav1.NewTime(w.created)
 		if w.simulated {
-			ns.Labels = map[string]string{capi.LabelSimulated: "true"}
+			ns.Labels = map[string]string{keys.LabelSimulated: "true"}
 		}
 		body = ns
 	case "/api/v1/nodes":

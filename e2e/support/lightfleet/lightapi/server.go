@@ -20,7 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/discovery"
 
-	"github.com/refloat-dev/refloat/providers/local/api"
+	"github.com/refloat-dev/refloat/api/keys"
 )
 
 // Server is the API server of one cluster.
@@ -43,7 +43,7 @@ func (s *Server) AddNode(name string) { s.add("nodes", "Node", name) }
 
 func (s *Server) add(resource, kind, name string) {
 	c, _ := contentOf(fmt.Appendf(nil, `{"apiVersion":"v1","kind":%q,"metadata":{"labels":{%q:"true"}}}`,
-		kind, api.SimulatedLabel)) // it is valid
+		kind, keys.LabelSimulated)) // it is valid
 	s.put(target{GroupResource: schema.GroupResource{Resource: resource}, name: name}, c, "kube-apiserver", false)
 }
 

@@ -24,6 +24,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/providers/local/api"
 	controlplanev1 "github.com/refloat-dev/refloat/providers/local/api/controlplane/v1alpha1"
 	infrav1 "github.com/refloat-dev/refloat/providers/local/api/infrastructure/v1alpha1"
@@ -166,8 +167,8 @@ func checkMark(ctx context.Context, t *testing.T, c client.Client) {
 	if err := c.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, system); err != nil {
 		t.Fatal(err)
 	}
-	if got := system.Labels[api.SimulatedLabel]; got != api.SimulatedValue {
-		t.Errorf("label %s of kube-system is %q", api.SimulatedLabel, got)
+	if got := system.Labels[keys.LabelSimulated]; got != api.SimulatedValue {
+		t.Errorf("label %s of kube-system is %q", keys.LabelSimulated, got)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/providers/local/api"
 )
 
@@ -97,7 +98,7 @@ func (p *Pool) nodes() []*corev1.Node {
 // withKubelet turns a simulated node into one that runs containers. Its kubelet writes the status.
 func withKubelet(node *corev1.Node) {
 	delete(node.Labels, "type")
-	node.Labels[api.SimulatedLabel], node.Labels[corev1.LabelArchStable] = "false", runtime.GOARCH
+	node.Labels[keys.LabelSimulated], node.Labels[corev1.LabelArchStable] = "false", runtime.GOARCH
 	node.Annotations = map[string]string{api.KubeletAnnotation: api.KubeletRunning}
 	node.Status = corev1.NodeStatus{}
 }
@@ -115,7 +116,7 @@ func (p *Pool) nodeLabels(name string, index int) map[string]string {
 func nodeLabels(extra map[string]string, kind, kindValue, name, zone string) map[string]string {
 	all := merged(extra, map[string]string{
 		kind:                           kindValue,
-		api.SimulatedLabel:             api.SimulatedValue,
+		keys.LabelSimulated:            api.SimulatedValue,
 		"type":                         "kwok",
 		corev1.LabelHostname:           name,
 		corev1.LabelOSStable:           "linux",

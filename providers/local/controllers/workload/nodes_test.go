@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"github.com/refloat-dev/refloat/providers/local/api"
+	"github.com/refloat-dev/refloat/api/keys"
 )
 
 func pool(count int) *Pool {
@@ -38,7 +38,7 @@ func TestNodesOfAPool(t *testing.T) {
 	}
 	third := nodes[2]
 	want := map[string]string{
-		PoolLabel: poolName, api.SimulatedLabel: "true", "type": "kwok", "tier": "front",
+		PoolLabel: poolName, keys.LabelSimulated: "true", "type": "kwok", "tier": "front",
 		corev1.LabelHostname: "node-3", corev1.LabelOSStable: "linux", corev1.LabelArchStable: "amd64",
 		corev1.LabelInstanceTypeStable: "local", corev1.LabelTopologyZone: "a", corev1.LabelTopologyRegion: "local",
 	}

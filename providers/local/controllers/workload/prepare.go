@@ -13,6 +13,7 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/providers/local/api"
 )
 
@@ -44,7 +45,7 @@ func prepare(ctx context.Context, c client.Client, simulated bool) error {
 	system := &corev1.Namespace{}
 	err := c.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, system)
 	switch {
-	case err == nil && system.Labels[api.SimulatedLabel] != "":
+	case err == nil && system.Labels[keys.LabelSimulated] != "":
 		return nil
 	case err != nil && !apierrors.IsNotFound(err):
 		return fmt.Errorf("read namespace %s: %w", metav1.NamespaceSystem, err)
@@ -57,7 +58,7 @@ func prepare(ctx context.Context, c client.Client, simulated bool) error {
 	// The API server creates kube-system shortly after it is ready. Server-side apply creates it if
 	// it does not exist yet, so there is no need to wait.
 	mark := corev1ac.Namespace(metav1.NamespaceSystem).
-		WithLabels(map[string]string{api.SimulatedLabel: strconv.FormatBool(simulated)})
+		WithLabels(map[string]string{keys.LabelSimulated: strconv.FormatBool(simulated)})
 	if err := c.Apply(ctx, mark, fieldOwner, client.ForceOwnership); err != nil {
 		return fmt.Errorf("label namespace %s: %w", metav1.NamespaceSystem, err)
 	}
@@ -69,7 +70,7 @@ func storageClasses() []*storagev1.StorageClass {
 		return &storagev1.StorageClass{
 			ObjectMeta: metav1.ObjectMeta{
 				Name:   name,
-				Labels: map[string]string{api.SimulatedLabel: api.SimulatedValue},
+				Labels: map[string]string{keys.LabelSimulated: api.SimulatedValue},
 			},
 			Provisioner:       Provisioner,
 			ReclaimPolicy:     ptr.To(corev1.PersistentVolumeReclaimDelete),

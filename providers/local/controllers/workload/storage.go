@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/providers/local/api"
 )
 
@@ -190,7 +191,7 @@ func wantsVolume(claim *corev1.PersistentVolumeClaim, class *storagev1.StorageCl
 }
 
 func disposable(volume *corev1.PersistentVolume) bool {
-	return volume.Labels[api.SimulatedLabel] == api.SimulatedValue &&
+	return volume.Labels[keys.LabelSimulated] == api.SimulatedValue &&
 		volume.DeletionTimestamp.IsZero() &&
 		volume.Status.Phase == corev1.VolumeReleased &&
 		volume.Spec.PersistentVolumeReclaimPolicy == corev1.PersistentVolumeReclaimDelete
@@ -203,7 +204,7 @@ func volumeFor(claim *corev1.PersistentVolumeClaim, class *storagev1.StorageClas
 	return &corev1.PersistentVolume{
 		ObjectMeta: metav1.ObjectMeta{
 			Name:        name,
-			Labels:      map[string]string{api.SimulatedLabel: api.SimulatedValue},
+			Labels:      map[string]string{keys.LabelSimulated: api.SimulatedValue},
 			Annotations: map[string]string{provisionedByAnnotation: class.Provisioner},
 		},
 		Spec: corev1.PersistentVolumeSpec{

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/providers/local/api"
 )
 
@@ -105,7 +106,7 @@ func TestClaimGetsItsVolumeOnce(t *testing.T) {
 		t.Fatalf("%d volumes (%v), want 1", len(volumes.Items), err)
 	}
 	got := volumes.Items[0]
-	if got.Name != "pvc-claim-uid" || got.Annotations[provisionedByAnnotation] != "disk.example.com" || got.Labels[api.SimulatedLabel] != "true" {
+	if got.Name != "pvc-claim-uid" || got.Annotations[provisionedByAnnotation] != "disk.example.com" || got.Labels[keys.LabelSimulated] != "true" {
 		t.Errorf("metadata %+v", got.ObjectMeta)
 	}
 	want := corev1.PersistentVolumeSpec{
@@ -196,7 +197,7 @@ func TestPrepareOnce(t *testing.T) {
 	if err := c.Get(t.Context(), client.ObjectKey{Name: metav1.NamespaceSystem}, system); err != nil {
 		t.Fatal(err)
 	}
-	if system.Labels[api.SimulatedLabel] != api.SimulatedValue {
+	if system.Labels[keys.LabelSimulated] != api.SimulatedValue {
 		t.Errorf("labels of kube-system: %v", system.Labels)
 	}
 	var classes storagev1.StorageClassList
