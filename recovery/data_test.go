@@ -25,7 +25,7 @@ func fencing(graceful bool, method v1beta1.FenceMethod, finished *metav1.MicroTi
 	return func(r *v1beta1.RecoveryRun) {
 		r.Spec.Operation, r.Spec.Failover = v1beta1.OperationFailover, &v1beta1.FailoverRequest{}
 		if graceful {
-			r.Spec.Failover.Mode = v1beta1.FailoverGraceful
+			r.Spec.Expect.State = v1beta1.ExpectAlive
 		}
 		r.Status.Failover = &v1beta1.FailoverRecord{FromPlan: r.Status.Pinned.Plan}
 		r.Status.Failover.Policy.Fence.Method, r.Status.Pinned.Plan.Data = method, nil
@@ -45,7 +45,7 @@ func TestBacksUp(t *testing.T) {
 		"rebuild":               {func(*v1beta1.RecoveryRun) {}, true},
 		"without spec.data":     {func(r *v1beta1.RecoveryRun) { r.Status.Pinned.Plan.Data = nil }, false},
 		"drill":                 {func(r *v1beta1.RecoveryRun) { r.Spec.Operation = v1beta1.OperationDrill }, false},
-		"ungraceful":            {func(r *v1beta1.RecoveryRun) { r.Spec.Ungraceful = true }, false},
+		"ungraceful":            {func(r *v1beta1.RecoveryRun) { r.Spec.Expect.State = v1beta1.ExpectUnreachable }, false},
 		"after an outage":       {afterOutage, false},
 		"graceful failover":     {fencing(true, v1beta1.FenceDeleteAfterHook, nil), true},
 		"ungraceful failover":   {fencing(false, v1beta1.FenceDeleteAfterHook, nil), false},

@@ -1,8 +1,6 @@
 package recovery
 
 import (
-	"k8s.io/utils/ptr"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -82,11 +80,10 @@ func IntentOf(run *v1beta1.RecoveryRun) Intent {
 		in.Fate = FateBy(f.Policy.Fence.Method)
 	}
 
-	mode := ptr.Deref(spec.Failover, v1beta1.FailoverRequest{}).Mode
-	switch {
-	case spec.Ungraceful, FailsOver(run) && mode == "" && in.Fate != LeftAlone:
+	switch state := spec.Expect.State; {
+	case state == v1beta1.ExpectUnreachable, FailsOver(run) && state == "" && in.Fate != LeftAlone:
 		in.Old = DeadIfSilent
-	case FailsOver(run) && mode != v1beta1.FailoverGraceful:
+	case FailsOver(run) && state != v1beta1.ExpectAlive:
 		in.Old = DeclaredDead
 	case in.By == ByPolicy && Repeats(run) == nil: // a repetition replaces the cluster that the first run left
 		in.Old = FoundDead

@@ -13,11 +13,11 @@ func TestIntentOf(t *testing.T) {
 	for file, want := range map[string]Intent{
 		"spec: {operation: Teardown, schedule: {}}":                             {By: BySchedule, Old: Alive, Fate: Deleted, Drains: true},
 		"status: {pinned: {plan: {teardown: {drain: {policy: Skip}}}}}":         {By: ByUser, Old: Alive, Fate: Deleted},
-		"spec: {ungraceful: true}":                                              {By: ByUser, Old: DeadIfSilent, Fate: Deleted, Urgent: true},
+		"spec: {expect: {state: Unreachable}}":                                  {By: ByUser, Old: DeadIfSilent, Fate: Deleted, Urgent: true},
 		"spec: {proposal: {}}":                                                  {By: ByPolicy, Old: FoundDead, Fate: Deleted, Urgent: true},
 		"spec: {proposal: {skipped: {}}}":                                       {By: ByPolicy, Old: Alive, Fate: Deleted, Drains: true, Urgent: true},
-		failover + "{mode: Graceful}}":                                          {By: ByUser, Old: Alive, Fate: Deleted, Drains: true, Urgent: true},
-		failover + "{mode: Ungraceful}, proposal: {}}":                          {By: ByPolicy, Old: DeclaredDead, Fate: Deleted, Urgent: true},
+		failover + "{}, expect: {state: Alive}}":                                {By: ByUser, Old: Alive, Fate: Deleted, Drains: true, Urgent: true},
+		failover + "{}, expect: {state: Dead}, proposal: {}}":                   {By: ByPolicy, Old: DeclaredDead, Fate: Deleted, Urgent: true},
 		failover + "{}}, status: {failover: {fromIdle: true}}":                  {By: ByUser, Old: DeclaredDead, Fate: LeftAlone, Urgent: true},
 		failover + "{}}, status: {failover: {policy: {fence: {method: Hook}}}}": {By: ByUser, Old: DeadIfSilent, Fate: Fenced, Urgent: true},
 	} {

@@ -75,9 +75,6 @@ type Observation struct {
 	Cycle  error
 	// Unwanted is why the schedule no longer wants the run.
 	Unwanted string
-	// Restored is true if a plan of the namespace was restored from a backup. It is read only before
-	// the start, and only for runs that were applied from a file.
-	Restored bool
 	// MoreUrgent is the run that a drill has to yield to; empty if there is none.
 	MoreUrgent string
 	// Marked is a plan that was marked as compromised after the run pinned it; empty if there is none.

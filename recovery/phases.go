@@ -52,7 +52,7 @@ func drillSequence(run *v1beta1.RecoveryRun, phases, rebuild []v1beta1.Phase) []
 	if rehearsal != nil && len(rehearsal.Policy.Switch) > 0 {
 		phases = append(phases, v1beta1.PhaseSwitch)
 	}
-	if run.Spec.Keep != nil {
+	if run.Spec.Drill.Keep != nil {
 		phases = append(phases, v1beta1.PhaseKeep)
 	}
 	return append(phases, v1beta1.PhaseCleanup)

@@ -15,7 +15,7 @@ import (
 // nothing from the point, so it does not matter who starts it.
 func MayFallBack(run *v1beta1.RecoveryRun) bool {
 	s := run.Spec
-	if s.Operation == v1beta1.OperationDrill || s.RetryOf != "" || run.Status.Pinned.Plan.Source.Fallback == v1beta1.FallbackNever {
+	if s.Operation == v1beta1.OperationDrill || s.Rebuild.RetryOf != "" || run.Status.Pinned.Plan.Source.Fallback == v1beta1.FallbackNever {
 		return false
 	}
 	return s.Schedule != nil || s.Proposal != nil || s.Operation == v1beta1.OperationTeardown

@@ -123,7 +123,7 @@ func RecordFailure(run *v1beta1.RecoveryRun, failure v1beta1.Failure, now time.T
 // RecordCleanup enters the Keep or Cleanup phase of a failed drill.
 func RecordCleanup(run *v1beta1.RecoveryRun, now time.Time) {
 	leave(run, "", now)
-	if run.Spec.Keep != nil && Entered(run, v1beta1.PhaseKeep) == nil {
+	if run.Spec.Drill.Keep != nil && Entered(run, v1beta1.PhaseKeep) == nil {
 		enter(run, v1beta1.PhaseKeep, now)
 		return
 	}

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -23,6 +25,8 @@ const (
 // Observed is what is known about one plan at one moment.
 type Observed struct {
 	Now time.Time
+	// ClusterUID is the UID of the Cluster; empty if there is none.
+	ClusterUID types.UID
 	// Since is when the timetable began to apply to the plan. Earlier times do not count.
 	Since time.Time
 	// Teardown and Rebuild are the last scheduled times that were handled.

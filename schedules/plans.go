@@ -65,7 +65,7 @@ func History(runs []v1beta1.RecoveryRun, plan string) []time.Duration {
 		s := run.Status
 		// A drill takes as long as a rebuild. A failover has other steps.
 		likeRebuild := run.Spec.Operation == v1beta1.OperationRebuild || run.Spec.Operation == v1beta1.OperationDrill
-		if run.Spec.PlanRef.Name != plan || !likeRebuild || run.Spec.RetryOf != "" ||
+		if run.Spec.PlanRef.Name != plan || !likeRebuild || run.Spec.Rebuild.RetryOf != "" ||
 			s.FinishedAt == nil || s.Failure != nil || s.StartedAt == nil || s.RecoveredAt == nil {
 			continue
 		}

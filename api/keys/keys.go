@@ -72,9 +72,6 @@ const (
 	// AnnotationRestored marks a plan that was restored from a backup of the management cluster. Its value is the time of
 	// the backup.
 	AnnotationRestored = "refloat.dev/restored"
-	// AnnotationAfterRestore has the UID of the run's plan. A restore gives each plan a new UID, so the annotation proves
-	// that the run was written afterwards.
-	AnnotationAfterRestore = "refloat.dev/after-restore"
 	// AnnotationOriginalRequest has the fields of a restored run that only its requester can set.
 	AnnotationOriginalRequest = "refloat.dev/original-request"
 	// AnnotationPausedByRestore marks the objects that a restore paused, and no others.

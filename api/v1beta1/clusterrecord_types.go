@@ -12,6 +12,7 @@ import (
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:shortName=rrecord,categories=dr
+// +kubebuilder:selectablefield:JSONPath=`.spec.incarnation.kubeSystemUID`
 // +kubebuilder:printcolumn:name="Plan",type=string,JSONPath=`.spec.plans[0]`
 // +kubebuilder:printcolumn:name="Holder",type=string,JSONPath=`.spec.holder.name`
 // +kubebuilder:printcolumn:name="Active",type=string,JSONPath=`.spec.active.cluster`
@@ -48,6 +49,30 @@ type ClusterRecordSpec struct {
 	//
 	// +optional
 	Holder *RunIdentity `json:"holder,omitempty"`
+	// Incarnation is the Cluster that had this name when a run last looked. It may be deleted since.
+	//
+	// +optional
+	Incarnation KnownIncarnation `json:"incarnation,omitzero"`
+	// DeletedUID is the UID of the last Cluster that a run deleted. Any other Cluster that disappears is an outage.
+	//
+	// +optional
+	DeletedUID types.UID `json:"deletedUID,omitempty"`
+	// RecoveredAt is when a run last verified a cluster of this name. A drill does not count.
+	//
+	// +optional
+	RecoveredAt metav1.MicroTime `json:"recoveredAt,omitzero"`
+	// Leftovers are the addresses and volumes that deleted clusters and drills may have left since then, the oldest
+	// first. A new cluster must not request them.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=256
+	Leftovers []RecordedLeftover `json:"leftovers,omitempty"`
+	// MisdirectedDrill is the copy of the last drill in whose place another cluster answered. Refloat does not
+	// delete that Cluster, and starts no drill while it exists.
+	//
+	// +optional
+	MisdirectedDrill *DrillCopy `json:"misdirectedDrill,omitempty"`
 	// Active says which cluster serves the users of this one. The first failover sets it.
 	//
 	// +optional
@@ -93,6 +118,67 @@ func (s *ClusterRecordSpec) SetPlan(plan string) {
 	const maxFormer = 8
 	former := slices.DeleteFunc(s.Plans, func(name string) bool { return name == plan })
 	s.Plans = append([]string{plan}, former[:min(len(former), maxFormer)]...)
+}
+
+// SetClusterUID records which Cluster has the name. If it is another one, what was known of the last one is dropped.
+func (s *ClusterRecordSpec) SetClusterUID(uid types.UID) {
+	if s.Incarnation.UID != uid {
+		s.Incarnation = KnownIncarnation{UID: uid}
+	}
+}
+
+// KnownIncarnation is one Cluster object, with the runs that worked on it.
+type KnownIncarnation struct {
+	// UID of the Cluster object.
+	UID types.UID `json:"uid"`
+	// KubeSystemUID is the UID of the kube-system namespace in the cluster.
+	//
+	// +optional
+	KubeSystemUID types.UID `json:"kubeSystemUID,omitempty"`
+	// Run is the last run that verified the cluster. Until one has, it is the last run that tried. It is
+	// empty for an imported cluster.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Run string `json:"run,omitempty"`
+	// Recovered is true if a run has verified the cluster.
+	//
+	// +optional
+	Recovered bool `json:"recovered,omitempty"`
+}
+
+// RecordedLeftover is an external resource that a deleted cluster may still use.
+type RecordedLeftover struct {
+	// Kind is LoadBalancer or Volume.
+	//
+	// +kubebuilder:validation:MaxLength=32
+	Kind string `json:"kind"`
+	// ID is the address or the volume handle.
+	//
+	// +kubebuilder:validation:MaxLength=512
+	ID string `json:"id"`
+	// Object in the cluster that the resource belonged to.
+	//
+	// +kubebuilder:validation:MaxLength=512
+	Object string `json:"object"`
+	// Run that deleted the cluster.
+	//
+	// +kubebuilder:validation:MaxLength=253
+	Run string `json:"run"`
+	// LeftAt is when the run deleted the cluster, or found that it was gone.
+	LeftAt metav1.MicroTime `json:"leftAt"`
+}
+
+// DrillCopy is the temporary Cluster of a drill.
+type DrillCopy struct {
+	// Name of the Cluster object.
+	//
+	// +kubebuilder:validation:MaxLength=63
+	Name string `json:"name"`
+	// Run is the drill.
+	//
+	// +kubebuilder:validation:MaxLength=253
+	Run string `json:"run"`
 }
 
 // RunIdentity identifies one run in the same namespace.

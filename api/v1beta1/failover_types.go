@@ -151,30 +151,10 @@ type SwitchDirectory struct {
 	Path string `json:"path"`
 }
 
-// FailoverMode sets how a failover treats the active cluster.
-//
-// +kubebuilder:validation:Enum=Ungraceful;Graceful
-type FailoverMode string
-
-const (
-	// FailoverUngraceful assumes that the active cluster is dead. It is not drained, and data loss
-	// does not block the failover.
-	FailoverUngraceful FailoverMode = "Ungraceful"
-	// FailoverGraceful moves away from a working cluster. It is drained, and all rules of a
-	// teardown apply.
-	FailoverGraceful FailoverMode = "Graceful"
-)
-
 // FailoverRequest names the plan whose cluster takes over.
 type FailoverRequest struct {
 	// To names the plan whose cluster takes over. For a Failback, it is planRef.
 	To PlanReference `json:"to"`
-	// Mode is Graceful (drain the active cluster and check for data loss first) or Ungraceful (the
-	// active cluster is dead). By default, the active cluster is assumed dead, and the failover is
-	// refused if its API server answers.
-	//
-	// +optional
-	Mode FailoverMode `json:"mode,omitempty"`
 }
 
 // FailoverRecord is the record of a Failover or Failback.

@@ -135,12 +135,10 @@ type Proposal struct {
 	PolicyRef PolicyReference `json:"policyRef"`
 	// UID of the policy.
 	UID types.UID `json:"uid"`
-	// ClusterUID is the UID of the dead Cluster. The run does not change any other Cluster.
-	ClusterUID types.UID `json:"clusterUID"`
 	// OutageSince is when the outage started. If it ends early, so does the run.
 	OutageSince metav1.MicroTime `json:"outageSince"`
 	// Skipped is set if the run repeats one whose commit did not come up. It uses the last verified recovery point.
-	// For a rebuild, ClusterUID is then the Cluster that the failed run left.
+	// For a rebuild, spec.expect.clusterUID is then the Cluster that the failed run left.
 	//
 	// +optional
 	Skipped *SkippedCommit `json:"skipped,omitempty"`

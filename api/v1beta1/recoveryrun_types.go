@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 )
 
 // RecoveryRun carries out one operation on the cluster of a plan. Its spec is immutable, except for cancel.
@@ -14,7 +15,6 @@ import (
 // +kubebuilder:selectablefield:JSONPath=`.spec.planRef.name`
 // +kubebuilder:selectablefield:JSONPath=`.spec.operation`
 // +kubebuilder:selectablefield:JSONPath=`.status.finishedAt`
-// +kubebuilder:selectablefield:JSONPath=`.status.target.uid`
 // +kubebuilder:selectablefield:JSONPath=`.status.target.kubeSystemUID`
 // +kubebuilder:printcolumn:name="Plan",type=string,JSONPath=`.spec.planRef.name`
 // +kubebuilder:printcolumn:name="Operation",type=string,JSONPath=`.spec.operation`
@@ -60,19 +60,29 @@ const (
 	OperationFailback Operation = "Failback"
 )
 
-// RecoveryRunSpec is the operation to carry out. Only cancel can be changed.
+// RecoveryRunSpec is the operation to carry out. It is a union: operation decides which of rebuild, drill and
+// failover may be set. Only cancel can be changed.
 //
-// +kubebuilder:validation:XValidation:rule="self.planRef == oldSelf.planRef && self.operation == oldSelf.operation && (has(self.reason) ? self.reason : \"\") == (has(oldSelf.reason) ? oldSelf.reason : \"\") && (has(self.requestedBy) ? self.requestedBy : \"\") == (has(oldSelf.requestedBy) ? oldSelf.requestedBy : \"\") && (has(self.cluster) ? self.cluster : \"\") == (has(oldSelf.cluster) ? oldSelf.cluster : \"\") && (has(self.retryOf) ? self.retryOf : \"\") == (has(oldSelf.retryOf) ? oldSelf.retryOf : \"\") && (has(self.overrides) ? self.overrides : []) == (has(oldSelf.overrides) ? oldSelf.overrides : []) && (has(self.keepExisting) && self.keepExisting) == (has(oldSelf.keepExisting) && oldSelf.keepExisting) && (has(self.again) && self.again) == (has(oldSelf.again) && oldSelf.again) && (has(self.ungraceful) && self.ungraceful) == (has(oldSelf.ungraceful) && oldSelf.ungraceful) && has(self.point) == has(oldSelf.point) && (!has(self.point) || self.point == oldSelf.point) && has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal) || self.proposal == oldSelf.proposal) && has(self.schedule) == has(oldSelf.schedule) && (!has(self.schedule) || self.schedule == oldSelf.schedule) && has(self.failover) == has(oldSelf.failover) && (!has(self.failover) || self.failover == oldSelf.failover) && has(self.rehearses) == has(oldSelf.rehearses) && (!has(self.rehearses) || self.rehearses == oldSelf.rehearses) && has(self.keep) == has(oldSelf.keep) && (!has(self.keep) || duration(self.keep) == duration(oldSelf.keep))",message="only spec.cancel of a run can change; create another run"
+// +kubebuilder:validation:XValidation:rule="self.planRef == oldSelf.planRef && self.operation == oldSelf.operation",message="only spec.cancel of a run can change; create another run"
+// +kubebuilder:validation:XValidation:rule="self.?reason.orValue(\"\") == oldSelf.?reason.orValue(\"\") && self.?requestedBy.orValue(\"\") == oldSelf.?requestedBy.orValue(\"\") && self.?overrides.orValue([]) == oldSelf.?overrides.orValue([])",message="only spec.cancel of a run can change; create another run"
+// +kubebuilder:validation:XValidation:rule="self.?expect.?cluster.orValue(\"\") == oldSelf.?expect.?cluster.orValue(\"\") && self.?expect.?clusterUID.orValue(\"\") == oldSelf.?expect.?clusterUID.orValue(\"\") && self.?expect.?state.orValue(\"\") == oldSelf.?expect.?state.orValue(\"\")",message="only spec.cancel of a run can change; create another run"
+// +kubebuilder:validation:XValidation:rule="self.?rebuild.?retryOf.orValue(\"\") == oldSelf.?rebuild.?retryOf.orValue(\"\") && self.?rebuild.?again.orValue(false) == oldSelf.?rebuild.?again.orValue(false)",message="only spec.cancel of a run can change; create another run"
+// +kubebuilder:validation:XValidation:rule="self.?drill.?rehearses.?name.orValue(\"\") == oldSelf.?drill.?rehearses.?name.orValue(\"\") && duration(self.?drill.?keep.orValue('0s')) == duration(oldSelf.?drill.?keep.orValue('0s'))",message="only spec.cancel of a run can change; create another run"
+// +kubebuilder:validation:XValidation:rule="has(self.failover) == has(oldSelf.failover) && (!has(self.failover) || self.failover == oldSelf.failover)",message="only spec.cancel of a run can change; create another run"
+// +kubebuilder:validation:XValidation:rule="has(self.point) == has(oldSelf.point) && (!has(self.point) || self.point == oldSelf.point)",message="only spec.cancel of a run can change; create another run"
+// +kubebuilder:validation:XValidation:rule="has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal) || self.proposal == oldSelf.proposal)",message="only spec.cancel of a run can change; create another run"
+// +kubebuilder:validation:XValidation:rule="has(self.schedule) == has(oldSelf.schedule) && (!has(self.schedule) || self.schedule == oldSelf.schedule)",message="only spec.cancel of a run can change; create another run"
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.cancel) || has(self.cancel) && self.cancel == oldSelf.cancel",message="a cancellation cannot be changed or removed"
-// +kubebuilder:validation:XValidation:rule="!has(self.retryOf) || self.operation == 'Rebuild'",message="only a Rebuild can be a retry"
-// +kubebuilder:validation:XValidation:rule="!has(self.point) || self.operation != 'Teardown' && !has(self.retryOf)",message="a Teardown and a retry cannot have point"
-// +kubebuilder:validation:XValidation:rule="!has(self.point) || !has(self.point.compromised) || !self.point.compromised || self.operation == 'Drill' && has(self.point.before)",message="only a Drill with point.before can have point.compromised; for other runs, set spec.compromisedSince of the plan"
-// +kubebuilder:validation:XValidation:rule="!has(self.keep) && !has(self.rehearses) || self.operation == 'Drill'",message="only a Drill can have keep or rehearses"
-// +kubebuilder:validation:XValidation:rule="!has(self.rehearses) || self.rehearses.name != self.planRef.name",message="rehearses names the plan that fails over, and planRef the one that takes over"
-// +kubebuilder:validation:XValidation:rule="!has(self.again) || !self.again || self.operation == 'Rebuild'",message="only a Rebuild can have again"
-// +kubebuilder:validation:XValidation:rule="!has(self.ungraceful) || !self.ungraceful || self.operation == 'Rebuild' && !has(self.retryOf)",message="only a Rebuild without retryOf can have ungraceful; for a failover, use failover.mode"
+// +kubebuilder:validation:XValidation:rule="!has(self.rebuild) || self.operation == 'Rebuild'",message="only a Rebuild can have rebuild"
+// +kubebuilder:validation:XValidation:rule="!has(self.drill) || self.operation == 'Drill'",message="only a Drill can have drill"
 // +kubebuilder:validation:XValidation:rule="(self.operation in ['Failover', 'Failback']) == has(self.failover)",message="a Failover or Failback requires failover; other operations do not allow it"
 // +kubebuilder:validation:XValidation:rule="!has(self.failover) || (self.operation == 'Failback') == (self.failover.to.name == self.planRef.name)",message="failover.to must be planRef for a Failback, and another plan for a Failover"
+// +kubebuilder:validation:XValidation:rule="self.?drill.?rehearses.?name.orValue(\"\") != self.planRef.name",message="drill.rehearses names the plan that fails over, and planRef the one that takes over"
+// +kubebuilder:validation:XValidation:rule="self.?expect.?state.orValue(\"\") != 'Dead' || has(self.failover)",message="only a Failover or Failback can have expect.state Dead; for a Rebuild, use Unreachable"
+// +kubebuilder:validation:XValidation:rule="self.?expect.?state.orValue(\"\") != 'Unreachable' || has(self.failover) || self.operation == 'Rebuild' && !self.?rebuild.?retryOf.hasValue()",message="a Teardown, a Drill and a retry cannot have expect.state Unreachable"
+// +kubebuilder:validation:XValidation:rule="!has(self.point) || self.operation != 'Teardown' && !self.?rebuild.?retryOf.hasValue()",message="a Teardown and a retry cannot have point"
+// +kubebuilder:validation:XValidation:rule="!has(self.proposal) || self.?expect.?clusterUID.hasValue()",message="a proposal requires expect.clusterUID"
+// +kubebuilder:validation:XValidation:rule="!has(self.point) || !has(self.point.compromised) || !self.point.compromised || self.operation == 'Drill' && has(self.point.before)",message="only a Drill with point.before can have point.compromised; for other runs, set spec.compromisedSince of the plan"
 // +kubebuilder:validation:XValidation:rule="!has(self.overrides) || size(self.overrides) == 0 || has(self.reason) && size(self.reason) > 0 && has(self.requestedBy) && size(self.requestedBy) > 0",message="overrides need a reason and requestedBy"
 type RecoveryRunSpec struct {
 	// PlanRef names a plan in the same namespace.
@@ -80,7 +90,25 @@ type RecoveryRunSpec struct {
 	// Operation is Rebuild (delete and recreate the cluster), Teardown (delete it), Drill (test a
 	// rebuild on a temporary copy), Failover (switch to the cluster of another plan) or Failback
 	// (switch back).
+	//
+	// +unionDiscriminator
 	Operation Operation `json:"operation"`
+	// Rebuild has the options of a Rebuild.
+	//
+	// +optional
+	Rebuild RebuildRequest `json:"rebuild,omitzero"`
+	// Drill has the options of a Drill.
+	//
+	// +optional
+	Drill DrillRequest `json:"drill,omitzero"`
+	// Failover names the plan whose cluster takes over. It is required for Failover and Failback.
+	//
+	// +optional
+	Failover *FailoverRequest `json:"failover,omitempty"`
+	// Expect describes the cluster that the run deletes or fences.
+	//
+	// +optional
+	Expect Expectation `json:"expect,omitzero"`
 	// Reason is stored in the report.
 	//
 	// +optional
@@ -91,33 +119,11 @@ type RecoveryRunSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	RequestedBy string `json:"requestedBy,omitempty"`
-	// Cluster is the expected cluster name. The run fails if the plan has another.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=63
-	Cluster string `json:"cluster,omitempty"`
-	// RetryOf names a failed Rebuild of the same plan that created its cluster. This run continues
-	// with that cluster instead of deleting it, and uses the commit that the plan refers to now.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=253
-	RetryOf string `json:"retryOf,omitempty"`
 	// Point makes the run use a recovery point instead of Git and chart servers. An empty object chooses
 	// the last verified point.
 	//
 	// +optional
 	Point *PointSelector `json:"point,omitempty"`
-	// Keep is how long a drill keeps its copy after the result, also after a failure. Cancel the run to
-	// delete the copy sooner.
-	//
-	// +optional
-	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('168h')",message="must be longer than 0s and at most 168h"
-	Keep *metav1.Duration `json:"keep,omitempty"`
-	// Rehearses names a plan whose failover to planRef a drill rehearses. The drill calls the drillURL of
-	// each hook of that plan, and changes neither cluster.
-	//
-	// +optional
-	Rehearses *PlanReference `json:"rehearses,omitempty"`
 	// Schedule is set if a schedule created the run.
 	//
 	// +optional
@@ -134,25 +140,76 @@ type RecoveryRunSpec struct {
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=2
 	Overrides []Override `json:"overrides,omitempty"`
-	// KeepExisting makes a Rebuild fail if the cluster exists.
-	//
-	// +optional
-	KeepExisting bool `json:"keepExisting,omitempty"`
-	// Again rebuilds the cluster even if another run rebuilt it after this run was created, or
-	// within the last hour from the same manifests.
-	//
-	// +optional
-	Again bool `json:"again,omitempty"`
-	// Ungraceful is for a dead cluster: the Rebuild accepts data loss, and fails if it answers.
-	Ungraceful bool `json:"ungraceful,omitempty"`
-	// Failover names the plan whose cluster takes over. It is required for Failover and Failback.
-	//
-	// +optional
-	Failover *FailoverRequest `json:"failover,omitempty"`
 	// Cancel ends the run. A deletion that was sent continues.
 	//
 	// +optional
 	Cancel *Cancellation `json:"cancel,omitempty"`
+}
+
+// Expectation describes the cluster that a run deletes or fences, as the requester saw it. In a failover, that is
+// the active cluster.
+type Expectation struct {
+	// Cluster is the name of the cluster. The run fails if the plan has another.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	Cluster string `json:"cluster,omitempty"`
+	// ClusterUID is the UID of the Cluster object. The run deletes or fences no other Cluster. Without
+	// it, the run fails if a Cluster exists, so a Rebuild only starts a cluster that is down.
+	//
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=128
+	ClusterUID types.UID `json:"clusterUID,omitempty"`
+	// State is Alive (drain the cluster, and apply all teardown rules), Unreachable (accept data loss, but
+	// fail if its API server answers) or Dead (accept data loss, even if it answers). The default is
+	// Unreachable for a Failover or Failback, and otherwise Alive.
+	//
+	// +optional
+	State ExpectedState `json:"state,omitempty"`
+}
+
+// ExpectedState is what the requester of a run assumes about the old cluster.
+//
+// +kubebuilder:validation:Enum=Alive;Unreachable;Dead
+type ExpectedState string
+
+const (
+	// ExpectAlive is for a cluster that works.
+	ExpectAlive ExpectedState = "Alive"
+	// ExpectUnreachable is for a cluster that is dead as long as its API server does not answer.
+	ExpectUnreachable ExpectedState = "Unreachable"
+	// ExpectDead is for a cluster that cannot serve its users, whether or not its API server answers.
+	ExpectDead ExpectedState = "Dead"
+)
+
+// RebuildRequest has the options of a Rebuild.
+type RebuildRequest struct {
+	// RetryOf names a failed Rebuild of the same plan that created its cluster. This run continues
+	// with that cluster instead of deleting it, and uses the commit that the plan refers to now.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	RetryOf string `json:"retryOf,omitempty"`
+	// Again rebuilds the cluster even if another run rebuilt it from the same manifests within the last hour.
+	//
+	// +optional
+	Again bool `json:"again,omitempty"`
+}
+
+// DrillRequest has the options of a Drill.
+type DrillRequest struct {
+	// Keep is how long the drill keeps its copy after the result, also after a failure. Cancel the run to
+	// delete the copy sooner.
+	//
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('168h')",message="must be longer than 0s and at most 168h"
+	Keep *metav1.Duration `json:"keep,omitempty"`
+	// Rehearses names a plan whose failover to planRef the drill rehearses. The drill calls the drillURL of
+	// each hook of that plan, and changes neither cluster.
+	//
+	// +optional
+	Rehearses *PlanReference `json:"rehearses,omitempty"`
 }
 
 // Override is a protection of the cluster that a run ignores.

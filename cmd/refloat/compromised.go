@@ -37,11 +37,13 @@ func (o *runOptions) checkCompromised(op operationCommand) error {
 // ordinary one, so that schedules and policies follow the same rules.
 func rebuildCompromised(
 	ctx context.Context, t terminal, c client.WithWatch, plan *v1beta1.RecoveryPlan, op operationCommand, o *runOptions,
-) error {
+) (err error) {
 	since := *o.point.Before
 	statement := consent.OfPlans(plan, plan, op.operation, true)
 	if plan.Spec.CompromisedSince == nil {
 		op.does, statement.Compromised = "isolates and replaces", true
+	} else if op.expect, err = request.Expect(ctx, c, plan); err != nil { // the run deletes the first replacement
+		return err
 	}
 	if err := confirm(t, op, plan.Namespace, statement, o.confirmed); err != nil {
 		return err

@@ -42,7 +42,7 @@ func (o *runOptions) rehearsal(
 	ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan,
 ) (*v1beta1.RecoveryPlan, operationCommand, error) {
 	op := drillCommand
-	op.customize = func(s *v1beta1.RecoveryRunSpec) { s.Rehearses = &v1beta1.PlanReference{Name: plan.Name} }
+	op.customize = func(s *v1beta1.RecoveryRunSpec) { s.Drill.Rehearses = &v1beta1.PlanReference{Name: plan.Name} }
 	standby, err := o.standby(ctx, c, plan)
 	if err != nil {
 		return nil, op, err

@@ -99,14 +99,13 @@ It also undoes a failover that stopped the plan's cluster and then failed.
 	return cmd
 }
 
-// mode returns the mode of the failover. Without a flag, the run checks whether the active cluster
-// is dead.
-func (o *failoverOptions) mode() v1beta1.FailoverMode {
+// expectedState returns what the flags say about the active cluster. Without one, the run checks whether it is dead.
+func (o *failoverOptions) expectedState() v1beta1.ExpectedState {
 	switch {
 	case o.graceful:
-		return v1beta1.FailoverGraceful
+		return v1beta1.ExpectAlive
 	case o.ungraceful:
-		return v1beta1.FailoverUngraceful
+		return v1beta1.ExpectDead
 	}
 	return ""
 }
@@ -176,11 +175,14 @@ func (o *failoverOptions) prepare(
 	case undoes:
 		op.does, statement.Undoes = "may delete", true
 	}
-	op.customize = func(s *v1beta1.RecoveryRunSpec) {
-		s.Cluster = from.Spec.Cluster.Name
-		s.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: to.Name}, Mode: o.mode()}
+	if op.expect, err = request.Expect(ctx, c, from); err != nil {
+		return nil, op, err
 	}
-	return &statement, op, o.requireExplicitMode(ctx, c, from, o.mode())
+	op.customize = func(s *v1beta1.RecoveryRunSpec) {
+		s.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: to.Name}}
+		s.Expect.State = o.expectedState()
+	}
+	return &statement, op, o.requireExplicitState(ctx, c, from, o.expectedState())
 }
 
 func (o *runOptions) addTo(flags *pflag.FlagSet) {
@@ -207,12 +209,12 @@ func (o *runOptions) standby(ctx context.Context, c client.Client, plan *v1beta1
 	return nil, usageError("no standby is named. Set spec.failover.to of plan %s, or give --to for a single plan", plan.Name)
 }
 
-// requireExplicitMode asks for --graceful or --ungraceful if the active cluster looks alive to Cluster API.
+// requireExplicitState asks for --graceful or --ungraceful if the active cluster looks alive to Cluster API.
 // Errors are ignored, because a failover must also work when this cannot be checked.
-func (o *failoverOptions) requireExplicitMode(
-	ctx context.Context, c client.Reader, from *v1beta1.RecoveryPlan, mode v1beta1.FailoverMode,
+func (o *failoverOptions) requireExplicitState(
+	ctx context.Context, c client.Reader, from *v1beta1.RecoveryPlan, state v1beta1.ExpectedState,
 ) error {
-	if mode == v1beta1.FailoverGraceful || o.ungraceful || from.Spec.Cluster.ManagementCluster != nil {
+	if state == v1beta1.ExpectAlive || o.ungraceful || from.Spec.Cluster.ManagementCluster != nil {
 		return nil
 	}
 	cluster := &clusterv1.Cluster{}

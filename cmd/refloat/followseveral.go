@@ -68,7 +68,7 @@ func followSeveral(ctx context.Context, t terminal, c client.WithWatch, runs []*
 
 // planOf returns the plan that the user selected.
 func planOf(run *v1beta1.RecoveryRun) string {
-	return cmp.Or(run.Spec.Rehearses, &run.Spec.PlanRef).Name
+	return cmp.Or(run.Spec.Drill.Rehearses, &run.Spec.PlanRef).Name
 }
 
 func listRuns(t terminal, runs []*v1beta1.RecoveryRun, output outputFormat) error {

@@ -56,6 +56,6 @@ func retryRun(ctx context.Context, t terminal, c client.WithWatch, key client.Ob
 	}
 	op := rebuildCommand
 	op.use = "retry"
-	op.customize = func(s *v1beta1.RecoveryRunSpec) { s.RetryOf = failed.Name }
+	op.customize = func(s *v1beta1.RecoveryRunSpec) { s.Rebuild.RetryOf = failed.Name }
 	return requestRun(ctx, t, c, plan, op, o)
 }

@@ -32,6 +32,8 @@ type operationCommand struct {
 	keep bool
 	// does is what happens to the cluster, in one word; the default is deletes.
 	does string
+	// expect names the cluster that the user confirmed. Without its UID, the run deletes and fences nothing.
+	expect v1beta1.Expectation
 	// customize changes the spec of the run for this command; it can be nil.
 	customize func(*v1beta1.RecoveryRunSpec)
 }
@@ -139,7 +141,7 @@ func newRunCommand(t terminal, a *access, op operationCommand) *cobra.Command {
 		flags.StringVar(&o.confirmed, "confirm", "", "skip the prompt; must match the cluster name, or with -l all names, separated by commas")
 	}
 	if op.confirm && op.operation == v1beta1.OperationRebuild {
-		flags.BoolVar(&o.again, "again", false, "rebuild again, even if the cluster is being rebuilt or was rebuilt within the last hour")
+		flags.BoolVar(&o.again, "again", false, "rebuild even if the cluster was rebuilt within the last hour")
 		flags.BoolVar(&o.ungraceful, "ungraceful", false, "the cluster is dead: do not drain it, and accept data loss")
 	}
 	return cmd
@@ -205,10 +207,13 @@ func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1beta
 			plan.Spec.Cluster.Name)
 		return nil
 	case unconfirmed:
-		// The user confirmed no deletion, so the run must fail if the cluster appears before it starts.
-		op.customize = func(s *v1beta1.RecoveryRunSpec) { s.KeepExisting = true }
+		// The run gets no UID, so it fails if the cluster appears before it starts.
 		say(t.Err, "cluster %s does not exist; creating it", plan.Spec.Cluster.Name)
 	case op.confirm:
+		var err error
+		if op.expect, err = request.Expect(ctx, c, plan); err != nil {
+			return err
+		}
 		statement := consent.OfPlans(plan, plan, op.operation, !o.ungraceful)
 		if err := confirm(t, op, plan.Namespace, statement, o.confirmed); err != nil {
 			return err
@@ -246,15 +251,18 @@ func requestRun(
 
 func (o *runOptions) spec(op operationCommand) v1beta1.RecoveryRunSpec {
 	spec := v1beta1.RecoveryRunSpec{
-		Operation:  op.operation,
-		Reason:     o.reason,
-		Overrides:  o.overrides,
-		Again:      o.again,
-		Ungraceful: o.ungraceful,
-		Point:      o.point,
+		Operation: op.operation,
+		Reason:    o.reason,
+		Overrides: o.overrides,
+		Expect:    op.expect,
+		Rebuild:   v1beta1.RebuildRequest{Again: o.again},
+		Point:     o.point,
+	}
+	if o.ungraceful {
+		spec.Expect.State = v1beta1.ExpectUnreachable
 	}
 	if o.keep > 0 {
-		spec.Keep = &metav1.Duration{Duration: o.keep}
+		spec.Drill.Keep = &metav1.Duration{Duration: o.keep}
 	}
 	if op.customize != nil {
 		op.customize(&spec)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -34,7 +35,7 @@ func newRuns(t *testing.T, c client.Reader) (specs []v1beta1.RecoveryRunSpec) {
 		t.Fatal(err)
 	}
 	for _, run := range runs.Items {
-		if run.Spec.Cluster != "" {
+		if run.Spec.Expect.Cluster != "" {
 			specs = append(specs, run.Spec)
 		}
 	}
@@ -43,7 +44,9 @@ func newRuns(t *testing.T, c client.Reader) (specs []v1beta1.RecoveryRunSpec) {
 
 // TestConfirmOnlyADeletion checks that no run can delete a cluster unless the user confirmed it.
 func TestConfirmOnlyADeletion(t *testing.T) {
-	up := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-eu"}}
+	up := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-eu", UID: "live"}}
+	recorded := &v1beta1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-eu"}}
+	recorded.Spec.Incarnation.UID = "recorded"
 	creating := named(&v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: v1beta1.OperationRebuild}})
 	hidden := interceptor.Funcs{Get: func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {
 		return apierrors.NewForbidden(schema.GroupResource{}, "dev-eu", errors.New("no"))
@@ -56,16 +59,18 @@ func TestConfirmOnlyADeletion(t *testing.T) {
 		elsewhere             bool
 		confirmed, says, runs string
 	}{
-		"rebuild, down":             {op: rebuildCommand, says: "does not exist; creating it", runs: "keeps"},
-		"rebuild, down, confirmed":  {op: rebuildCommand, confirmed: "dev-eu", runs: "deletes"},
-		"rebuild, down, wrong name": {op: rebuildCommand, confirmed: "prod", says: "does not match"},
-		"rebuild, up":               {op: rebuildCommand, objects: []client.Object{up}, says: asks},
-		"rebuild, cannot read":      {op: rebuildCommand, funcs: hidden, says: asks},
-		"teardown, down":            {op: teardownCommand, says: "does not exist; nothing was changed"},
-		"teardown, down, confirmed": {op: teardownCommand, confirmed: "dev-eu", says: "only deletes objects that it left behind", runs: "deletes"},
-		"teardown, being created":   {op: teardownCommand, objects: []client.Object{creating}, says: asks},
-		"teardown, elsewhere":       {op: teardownCommand, elsewhere: true, says: asks},
-		"wake, elsewhere":           {op: wakeCommand, objects: []client.Object{up}, elsewhere: true, runs: "keeps"},
+		"rebuild, down":                  {op: rebuildCommand, says: "does not exist; creating it", runs: "names no Cluster"},
+		"rebuild, down, confirmed":       {op: rebuildCommand, confirmed: "dev-eu", runs: "names no Cluster"},
+		"rebuild, down, wrong name":      {op: rebuildCommand, confirmed: "prod", says: "does not match"},
+		"rebuild, up":                    {op: rebuildCommand, objects: []client.Object{up}, says: asks},
+		"rebuild, up, confirmed":         {op: rebuildCommand, objects: []client.Object{up, recorded}, confirmed: "dev-eu", runs: "names live"},
+		"teardown, elsewhere, confirmed": {op: teardownCommand, objects: []client.Object{up, recorded}, elsewhere: true, confirmed: "dev-eu", runs: "names recorded"},
+		"rebuild, cannot read":           {op: rebuildCommand, funcs: hidden, says: "read the UID of the cluster from ClusterRecord fleet/dev-eu"},
+		"teardown, down":                 {op: teardownCommand, says: "does not exist; nothing was changed"},
+		"teardown, down, confirmed":      {op: teardownCommand, confirmed: "dev-eu", says: "only deletes objects that it left behind", runs: "names no Cluster"},
+		"teardown, being created":        {op: teardownCommand, objects: []client.Object{creating}, says: asks},
+		"teardown, elsewhere":            {op: teardownCommand, elsewhere: true, says: asks},
+		"wake, elsewhere":                {op: wakeCommand, objects: []client.Object{up}, elsewhere: true, runs: "names no Cluster"},
 	} {
 		plan, c := devPlan(), managementOf(t, test.funcs, test.objects...)
 		if test.elsewhere {
@@ -75,7 +80,7 @@ func TestConfirmOnlyADeletion(t *testing.T) {
 		err := startPlan(t.Context(), terminal{Out: io.Discard, Err: &output}, c, plan, test.op, &runOptions{detach: true, confirmed: test.confirmed})
 		runs := ""
 		for _, spec := range newRuns(t, c) {
-			runs += map[bool]string{true: "keeps", false: "deletes"}[spec.KeepExisting]
+			runs += "names " + cmp.Or(string(spec.Expect.ClusterUID), "no Cluster")
 		}
 		if got := fmt.Sprint(output.String(), err); !strings.Contains(got, test.says) || runs != test.runs {
 			t.Errorf("%s: %q, runs %q", name, got, runs)
@@ -123,7 +128,7 @@ func TestFileWithThreePlans(t *testing.T) {
 	} {
 		c := managementOf(t, interceptor.Funcs{
 			Create: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
-				if run, ok := o.(*v1beta1.RecoveryRun); ok && test.ofB != nil && run.Spec.Cluster == "b" {
+				if run, ok := o.(*v1beta1.RecoveryRun); ok && test.ofB != nil && run.Spec.Expect.Cluster == "b" {
 					return test.ofB
 				}
 				return c.Create(ctx, o, opts...)

@@ -16,12 +16,12 @@ func setUpSchedules(mgr ctrl.Manager, access roles, system string, maxActive int
 	if err != nil {
 		return err
 	}
-	exists, err := recoverycontroller.NewExists(mgr, options)
+	clusterUID, err := recoverycontroller.NewClusterUID(mgr, options)
 	if err != nil {
 		return err
 	}
 	return controller.SetupWithManager(mgr, controller.Options{
 		Access: access.scheduler, InUse: inUse, Elsewhere: record.NewReplaced(mgr.GetAPIReader()),
-		Exists: exists, Clock: wall, System: system, MaxActive: maxActive,
+		ClusterUID: clusterUID, Clock: wall, System: system, MaxActive: maxActive,
 	})
 }

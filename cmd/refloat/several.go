@@ -75,10 +75,9 @@ func (o *runOptions) requestFor(
 	switch down := op.confirm && request.Down(ctx, c, plan); {
 	case down && op.operation == v1beta1.OperationTeardown:
 		return existing(nil)
-	case down:
-		op.customize = func(s *v1beta1.RecoveryRunSpec) { s.KeepExisting = true }
-	case op.confirm:
+	case op.confirm && !down:
 		one.stops = plan.Spec.Cluster.Name
+		op.expect, err = request.Expect(ctx, c, plan)
 	case o.rehearse:
 		plan, op, err = o.rehearsal(ctx, c, plan)
 	}

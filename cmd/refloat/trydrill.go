@@ -103,7 +103,8 @@ func (r *tryCall) Drill(ctx context.Context, plan *v1beta1.RecoveryPlan) (*repor
 	run := &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, Name: "drill-" + plan.Name},
 		Spec: v1beta1.RecoveryRunSpec{
-			PlanRef: v1beta1.PlanReference{Name: plan.Name}, Operation: v1beta1.OperationDrill, Cluster: plan.Name, Reason: "refloat try",
+			PlanRef: v1beta1.PlanReference{Name: plan.Name}, Operation: v1beta1.OperationDrill,
+			Expect: v1beta1.Expectation{Cluster: plan.Name}, Reason: "refloat try",
 		},
 	}
 	if err := r.client.Create(ctx, run); err != nil {

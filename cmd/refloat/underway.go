@@ -13,7 +13,8 @@ import (
 // sameFlags returns an error unless a run does what the flags ask for.
 func (o *runOptions) sameFlags(run *v1beta1.RecoveryRun) error {
 	otherPoint := o.point != nil && !equality.Semantic.DeepEqual(o.point, run.Spec.Point)
-	if o.ungraceful != run.Spec.Ungraceful || !slices.Equal(o.overrides, run.Spec.Overrides) || otherPoint {
+	ungraceful := run.Spec.Expect.State == v1beta1.ExpectUnreachable
+	if o.ungraceful != ungraceful || !slices.Equal(o.overrides, run.Spec.Overrides) || otherPoint {
 		return usageError("run %s is already doing this, with other flags. "+
 			"Cancel it first (refloat run cancel %[1]s -n %s --reason WHY), or leave out the flags to follow it",
 			run.Name, run.Namespace)
@@ -28,7 +29,7 @@ func attach(ctx context.Context, t terminal, c client.WithWatch, run *v1beta1.Re
 	}
 	say(t.Err, "run %s is already doing this; following it", run.Name)
 	if op.operation == v1beta1.OperationRebuild && !op.keep {
-		say(t.Err, "to rebuild the cluster again after that run, use --again")
+		say(t.Err, "to rebuild the cluster again, wait for that run and use --again")
 	}
 	if o.file != "" {
 		say(t.Err, "%s was not applied", o.file)

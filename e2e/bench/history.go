@@ -90,7 +90,8 @@ func benchStart(ctx context.Context, out io.Writer, s settings, compared []versi
 			}
 		}
 		run := requested(name, v1beta1.OperationFailover)
-		run.Spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: name + "-spare"}, Mode: v1beta1.FailoverUngraceful}
+		run.Spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: name + "-spare"}}
+		run.Spec.Expect.State = v1beta1.ExpectDead
 		if err := f.Client.Create(ctx, run); err != nil {
 			return err
 		}

@@ -25,7 +25,7 @@ const secondName = runName + "-second"
 func secondRequest(ctx context.Context, t *trial) error {
 	run := newRequest(t.namespace, secondName, t.point.Operation)
 	run.Labels = map[string]string{keys.LabelPast: string(t.point.Operation)}
-	return t.client.Create(ctx, run)
+	return t.create(ctx, run)
 }
 
 // repeat repeats a run that succeeded: it reveals the run of the second user, or deletes the run
@@ -88,10 +88,11 @@ func (t *trial) secondRun(ctx context.Context, first *v1beta1.RecoveryRun) (*v1b
 	if err := errors.Join(t.client.Delete(ctx, old), t.client.Create(ctx, plan)); err != nil {
 		return nil, err
 	}
+	// It names the present Cluster, so only its own name can stop it.
 	again := newRequest(t.namespace, runName, t.point.Operation)
 	var last error
 	err := until(ctx, 20*time.Millisecond, func() bool {
-		last = t.client.Create(ctx, again)
+		last = t.create(ctx, again)
 		return !apierrors.IsAlreadyExists(last)
 	})
 	if err != nil {

@@ -176,10 +176,8 @@ func newRequest(namespace, name string, operation v1beta1.Operation) *v1beta1.Re
 		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: planName}, Operation: operation, Reason: "chaos"},
 	}
 	if takesOver(operation) {
-		run.Spec.Failover = &v1beta1.FailoverRequest{
-			To:   v1beta1.PlanReference{Name: sidesOf(operation).toPlan},
-			Mode: v1beta1.FailoverUngraceful,
-		}
+		run.Spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: sidesOf(operation).toPlan}}
+		run.Spec.Expect.State = v1beta1.ExpectDead
 	}
 	return run
 }
@@ -204,7 +202,21 @@ func (t *trial) requestRun(ctx context.Context, clusters *capi.Clusters) (*v1bet
 	if err := t.prepareBudget(ctx); err != nil {
 		return nil, err
 	}
-	return run, c.Create(ctx, run)
+	return run, t.create(ctx, run)
+}
+
+// create creates a run for the Cluster that it would delete now, as the commands do.
+func (t *trial) create(ctx context.Context, run *v1beta1.RecoveryRun) error {
+	name := clusterName
+	if takesOver(run.Spec.Operation) {
+		name = sidesOf(run.Spec.Operation).from
+	}
+	obs, err := (&capi.Clusters{Client: t.client, Reader: t.client, Clock: t.clock}).Observe(ctx, t.namespace, name)
+	if err != nil {
+		return err
+	}
+	run.Spec.Expect.ClusterUID = obs.UID
+	return t.client.Create(ctx, run)
 }
 
 // prepareBudget creates a budget with free slots. Its status is written in advance, so that the

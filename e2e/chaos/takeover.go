@@ -124,7 +124,7 @@ func (t *trial) again(ctx context.Context, failed *v1beta1.RecoveryRun) ([]audit
 	}
 	defer t.stopAll()
 	run := newRequest(t.namespace, runName+"-again", t.point.Operation)
-	if err := t.client.Create(ctx, run); err != nil {
+	if err := t.create(ctx, run); err != nil {
 		return nil, fmt.Errorf("request the failover again: %w", err)
 	}
 	breach := func(format string, args ...any) []auditlog.Breach {

@@ -297,8 +297,12 @@ func (m *Management) link(ctx context.Context, want *object) error {
 				live.SetLabels(labels)
 			}
 		}
-		if active, found, _ := unstructured.NestedMap(want.Object, "spec", "active"); found && kindOf(want) == recordKind {
-			set(live, active, "spec", "active") // it has the UIDs of a run and a Cluster
+		if spec, found, _ := unstructured.NestedMap(want.Object, "spec"); found && kindOf(want) == recordKind {
+			for _, field := range []string{"active", "incarnation"} { // they have the UIDs of runs and Clusters
+				if spec[field] != nil {
+					set(live, spec[field], "spec", field)
+				}
+			}
 		}
 		live.SetAnnotations(annotations)
 		ofStatus := slices.DeleteFunc(live.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return e.Subresource != "status" })

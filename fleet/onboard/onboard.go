@@ -28,7 +28,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery/detect/probe"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/repoconfig"
 )
@@ -92,7 +92,7 @@ type Importer struct {
 func New(c client.Client, namespace string, o Options) *Importer {
 	return &Importer{
 		client: c, namespace: namespace, options: o, fetched: map[string]func() (*source.Snapshot, error){},
-		clusters: &capi.Clusters{Client: c, Reader: c, Clock: clock.RealClock{}, Records: probe.Records(c)},
+		clusters: &capi.Clusters{Client: c, Reader: c, Clock: clock.RealClock{}, Records: access.Records(c)},
 	}
 }
 

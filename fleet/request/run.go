@@ -53,7 +53,7 @@ func Run(
 		return nil, fmt.Errorf("ask the management cluster for your user name: %w", err)
 	}
 	spec.PlanRef, spec.RequestedBy = v1beta1.PlanReference{Name: plan.Name}, user
-	spec.Cluster = cmp.Or(spec.Cluster, plan.Spec.Cluster.Name)
+	spec.Expect.Cluster = cmp.Or(spec.Expect.Cluster, plan.Spec.Cluster.Name)
 	// The name is chosen here, so that the run can be found if the answer gets lost.
 	name := text.NamePrefix(plan.Name, maxPrefix) + "-" + verb + "-" + utilrand.String(5)
 	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: plan.Namespace, Name: name}, Spec: spec}

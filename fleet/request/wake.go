@@ -27,7 +27,7 @@ func Wake(
 		}
 		return nil, false, nil
 	}
-	spec := v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationRebuild, Reason: reason, KeepExisting: true, Point: point}
+	spec := v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationRebuild, Reason: reason, Point: point}
 	run, err = Run(ctx, c, plan, "wake", spec)
 	return run, err == nil, err
 }
@@ -44,6 +44,25 @@ func Exists(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan) *b
 		return new(cluster != nil)
 	}
 	return nil
+}
+
+// Expect returns what a run needs to delete or fence the present cluster of a plan. Call it before the user confirms, so
+// that the consent is for this cluster. If the Cluster cannot be read, the UID is the last one that the controller saw.
+func Expect(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan) (v1beta1.Expectation, error) {
+	expect := v1beta1.Expectation{Cluster: plan.Spec.Cluster.Name}
+	if cluster, known := clusterOf(ctx, c, plan); known {
+		if cluster != nil {
+			expect.ClusterUID = cluster.UID
+		}
+		return expect, nil
+	}
+	record := &v1beta1.ClusterRecord{}
+	key := client.ObjectKey{Namespace: plan.Namespace, Name: expect.Cluster}
+	if err := c.Get(ctx, key, record); client.IgnoreNotFound(err) != nil {
+		return expect, fmt.Errorf("read the UID of the cluster from ClusterRecord %s: %w", key, err)
+	}
+	expect.ClusterUID = record.Spec.Incarnation.UID
+	return expect, nil
 }
 
 // clusterOf returns the Cluster of a plan; nil if there is none. This is unknown if the user cannot

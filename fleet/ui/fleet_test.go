@@ -171,7 +171,7 @@ func (f *fleet) propose(p *v1beta1.RecoveryPlan, standby string) {
 	r := f.run(p.Name+"-outage", p.Name, v1beta1.OperationRebuild, 2*time.Minute)
 	asked := *recovery.Micro(enter(r, v1beta1.PhaseApproval, 5*time.Second, ""))
 	r.Spec.Proposal = &v1beta1.Proposal{
-		PolicyRef: v1beta1.PolicyReference{Name: policy.Name}, UID: "1", ClusterUID: "2", OutageSince: asked, NeedsApproval: true,
+		PolicyRef: v1beta1.PolicyReference{Name: policy.Name}, UID: "1", OutageSince: asked, NeedsApproval: true,
 		Evidence: []v1beta1.SignalStatus{{Name: "api-server", State: v1beta1.SignalFailing, Since: asked, Message: "connection refused"}},
 	}
 	r.Status.Previous, r.Status.Approval = &v1beta1.Incarnation{Name: p.Name}, &v1beta1.ApprovalRecord{Digest: "sha256:2", TargetUID: "2", RequestedAt: asked}

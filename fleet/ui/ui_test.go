@@ -140,9 +140,9 @@ func assertActions(t *testing.T, c client.Client, namespace, user, approver stri
 	must(t, c.List(t.Context(), approvals, client.InNamespace(namespace)))
 	var got []string
 	for _, r := range runs.Items {
-		// A rebuild without keepExisting could delete a cluster.
-		if r.Spec.RequestedBy == user && (r.Spec.KeepExisting || r.Spec.Operation == v1beta1.OperationDrill) {
-			got = append(got, string(r.Spec.Operation)+" "+r.Spec.Cluster)
+		// A rebuild that names a UID could delete a cluster.
+		if r.Spec.RequestedBy == user && r.Spec.Expect.ClusterUID == "" {
+			got = append(got, string(r.Spec.Operation)+" "+r.Spec.Expect.Cluster)
 		}
 	}
 	for _, a := range approvals.Items {

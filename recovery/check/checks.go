@@ -32,6 +32,8 @@ var checks = []struct {
 	preflight check
 	evaluated []step
 }{
+	// The Cluster is the one that the request names.
+	{deletions | failovers, (*Checker).asExpected, aboutTheRequest},
 	// The cluster belongs to the plan, may be deleted, and is not a management cluster.
 	{deletions | failovers | rehearsals, (*Checker).findPrevious, []step{
 		{checkEach, verdict.CheckManagement, (*evaluation).managed},
@@ -144,7 +146,7 @@ func same(as verdict.Check, do check) []step {
 
 func checksOf(run *v1beta1.RecoveryRun) []check {
 	switch {
-	case run.Spec.RetryOf != "":
+	case run.Spec.Rebuild.RetryOf != "":
 		return []check{(*Checker).provePromotion, (*Checker).checkRetry, (*Checker).findOwners}
 	case recovery.FailsOver(run):
 		return checksFor(failovers)

@@ -75,14 +75,18 @@ func (c *Checker) noLeftovers(ctx context.Context, run *v1beta1.RecoveryRun, f *
 	if run.Spec.Operation == v1beta1.OperationTeardown {
 		return nil
 	}
-	outgoing := recovery.OutgoingSide(run).Plan
-	others, err := c.RunsOfSides(ctx, run)
+	incoming, outgoing := recovery.IncomingSide(run), recovery.OutgoingSide(run)
+	made, err := c.ClusterRecord(ctx, run.Namespace, incoming.Cluster)
+	var replaced v1beta1.ClusterRecordSpec
+	if err == nil && outgoing.Cluster != incoming.Cluster {
+		replaced, err = c.ClusterRecord(ctx, run.Namespace, outgoing.Cluster)
+	}
 	if err != nil {
 		return err
 	}
-	left := steps.LeftSince(run, others)
+	left := steps.LeftSince(made, replaced)
 	if len(left) > 0 && f.Previous != nil && run.Spec.Operation != v1beta1.OperationDrill {
-		plan, err := c.PlanNamed(ctx, run.Namespace, outgoing)
+		plan, err := c.PlanNamed(ctx, run.Namespace, outgoing.Plan)
 		if err != nil {
 			return err
 		}

@@ -35,7 +35,7 @@ func TestFailoverWithData(t *testing.T) {
 		"a standby has its own":      {database: standby, change: byHook},
 		"graceful without a backup": {database: standby, want: "takes no last backup", change: func(r *run) {
 			byHook(r)
-			r.Spec.Failover.Mode = v1beta1.FailoverGraceful
+			r.Spec.Expect.State = v1beta1.ExpectAlive
 		}},
 		"Argo CD undoes it":     {database: standby, rules: healed, want: "Application argocd/shop would undo the promotion of Cluster.postgresql.cnpg.io shop/db"},
 		"Argo CD ignores it":    {database: standby, rules: manifests.Rules{SelfHealed: true, Ignore: []manifests.IgnoredFields{{Pointers: []string{"/spec/replica"}}}}},
@@ -49,7 +49,7 @@ func TestFailoverWithData(t *testing.T) {
 		if err := cmp.Or(err, errPlan); err != nil {
 			t.Fatal(err)
 		}
-		r := &run{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationFailover, Failover: &v1beta1.FailoverRequest{Mode: v1beta1.FailoverUngraceful}}}
+		r := &run{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationFailover, Failover: &v1beta1.FailoverRequest{}, Expect: v1beta1.Expectation{State: v1beta1.ExpectDead}}}
 		r.Status.Failover = &v1beta1.FailoverRecord{}
 		if test.change != nil {
 			test.change(r)

@@ -11,8 +11,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/decide"
-	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
 // nameFree checks that the temporary name of a drill is free.
@@ -34,28 +32,19 @@ func (c *Checker) nameFree(ctx context.Context, run *v1beta1.RecoveryRun, _ *Fin
 // noMisdirectedDrill refuses a drill while the Cluster of an earlier one exists in whose place another
 // cluster answered. The next drill would fail, too.
 func (c *Checker) noMisdirectedDrill(ctx context.Context, run *v1beta1.RecoveryRun) error {
-	left, err := c.RunsThat(ctx, run.Namespace, func(other *v1beta1.RecoveryRun) bool {
-		s := other.Status
-		return other.Spec.Operation == v1beta1.OperationDrill && s.FinishedAt != nil &&
-			s.Failure != nil && decide.Mistaken(s.Failure) && s.Target != nil && s.Target.UID != ""
-	}, queue.OfPlan(run.Spec.PlanRef.Name))
-	if err != nil {
+	record, err := c.ClusterRecord(ctx, run.Namespace, run.Status.Pinned.Plan.Cluster.Name)
+	left := record.MisdirectedDrill
+	if err != nil || left == nil {
 		return err
 	}
-	for i := range left {
-		target := left[i].Status.Target
-		_, obs, err := c.Observe(ctx, run, target.Name)
-		if err != nil {
-			return err
-		}
-		if obs.Exists && obs.UID == target.UID {
-			return recovery.Faultf(v1beta1.ReasonDrillRefused,
-				"Cluster %s/%s of drill %s still exists, because another cluster answered in its place. "+
-					"Find out which one (refloat why %s), then delete the Cluster",
-				run.Namespace, target.Name, left[i].Name, left[i].Name)
-		}
+	_, obs, err := c.Observe(ctx, run, left.Name)
+	if err != nil || !obs.Exists {
+		return err
 	}
-	return nil
+	return recovery.Faultf(v1beta1.ReasonDrillRefused,
+		"Cluster %s/%s of drill %s still exists, because another cluster answered in its place. "+
+			"Find out which one (refloat why %[3]s), then delete the Cluster",
+		run.Namespace, left.Name, left.Run)
 }
 
 // isolated checks that a drill's cluster shares nothing with the live one.

@@ -66,7 +66,7 @@ func TestHowLongARunWaitsForRegistries(t *testing.T) {
 		"a teardown of a silent cluster":  {spec{Operation: v1beta1.OperationTeardown}, silent, 0},
 		"a user and a silent cluster":     {spec{}, silent, ungracefulProbe},
 		"a policy found it dead":          {proposed, silent, ungracefulProbe},
-		"ungraceful":                      {spec{Ungraceful: true}, silent, ungracefulProbe},
+		"ungraceful":                      {spec{Expect: v1beta1.Expectation{State: v1beta1.ExpectUnreachable}}, silent, ungracefulProbe},
 		"no cluster":                      {scheduled, nil, imagesOfNew},
 	} {
 		if got := shortTimeoutOf(&v1beta1.RecoveryRun{Spec: c.spec}, c.previous); got != c.want {

@@ -135,11 +135,6 @@ func (c *Checker) findPrevious(ctx context.Context, run *v1beta1.RecoveryRun, f 
 	} else if err != nil {
 		return err
 	}
-	if run.Spec.KeepExisting && f.previousExists() {
-		return recovery.Faultf(v1beta1.ReasonClusterExists,
-			"Cluster %s/%s already exists, and the run must keep it (spec.keepExisting); nothing was deleted. To replace it: refloat rebuild %s",
-			run.Namespace, plan.Cluster.Name, run.Spec.PlanRef.Name)
-	}
 	return nil
 }
 

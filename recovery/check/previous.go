@@ -53,21 +53,38 @@ func (c *Checker) Previous(ctx context.Context, run *v1beta1.RecoveryRun, plan v
 	if run.Status.Failover != nil {
 		run.Status.Failover.Answered = answer.alive != ""
 	}
-	if err != nil || !deletes && !recovery.FailsOver(run) || answer.never || run.Spec.KeepExisting {
+	if err != nil || !deletes && !recovery.FailsOver(run) || answer.never {
 		return inc, err
 	}
 	found := gates.LossFound{Unreadable: answer.missing, Silent: true, Going: !obs.DeletingSince.IsZero()}
 	return inc, gates.JudgeAnswer(run, obs.Name, answer.alive, found, answer.silent)
 }
 
-// mayDelete refuses to delete a Cluster that is paused, newer than the run, or protected by another
-// plan.
+// asExpected refuses a run at once if the Cluster is not the one that its request names. The gates ask the same before
+// anything changes, so this check leaves errors to the next one.
+func (c *Checker) asExpected(ctx context.Context, run *v1beta1.RecoveryRun, _ *Findings) error {
+	bounded, cancel := context.WithTimeout(ctx, lookAtOld(run))
+	defer cancel()
+	_, obs, _ := c.Observe(bounded, run, recovery.OutgoingSide(run).Cluster)
+	fault := gates.JudgeExpectation(run, obs.UID)
+	if fault == nil {
+		return nil
+	}
+	// Commands take the UID from the record if they cannot read the Cluster.
+	err := c.ChangeClusterRecord(ctx, run.Namespace, obs.Name, func(record *v1beta1.ClusterRecordSpec) error {
+		record.SetClusterUID(obs.UID)
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return fault
+}
+
+// mayDelete refuses to delete a Cluster that is paused, or protected by another plan.
 func (c *Checker) mayDelete(ctx context.Context, run *v1beta1.RecoveryRun, plan v1beta1.RecoveryPlanSpec, obs capi.Observation) error {
 	if err := notPaused(obs); err != nil {
 		return err
-	}
-	if fault := gates.Overtaken(run, obs); fault != nil {
-		return fault
 	}
 	sharing, err := c.SharingPlans(ctx, run.Namespace, recovery.OutgoingSide(run).Plan, plan.Cluster.Name)
 	if err != nil {
@@ -139,7 +156,7 @@ func (c *Checker) identified(
 	switch {
 	case err == nil:
 		return answer{uid: health.KubeSystemUID, alive: "its API server answers"}, health.KubeSystemUID, nil
-	case lost && intent.Dead() && (!run.Spec.Ungraceful || leadsTo(config, endpoint)):
+	case lost && intent.Dead() && (recovery.FailsOver(run) || intent.Old == recovery.FoundDead || leadsTo(config, endpoint)):
 		return answer{missing: err.Error()}, changed.Got, nil
 	case recovery.AsFault(err) != nil || ctx.Err() != nil:
 		return answer{}, "", err

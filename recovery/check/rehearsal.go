@@ -22,8 +22,9 @@ func (c *Checker) failoverPossible(ctx context.Context, run *v1beta1.RecoveryRun
 	to := &v1beta1.RecoveryPlan{Spec: run.Status.Pinned.Plan}
 	to.Name, to.UID = record.To.Plan, record.To.UID
 	real := run.DeepCopy()
-	real.Spec.PlanRef.Name, real.Spec.Operation, real.Spec.Rehearses, real.Status.Rehearsal = from.Name, v1beta1.OperationFailover, nil, nil
-	real.Spec.Failover = &v1beta1.FailoverRequest{To: run.Spec.PlanRef, Mode: v1beta1.FailoverUngraceful}
+	real.Spec.PlanRef.Name, real.Spec.Operation, real.Spec.Drill.Rehearses, real.Status.Rehearsal = from.Name, v1beta1.OperationFailover, nil, nil
+	real.Spec.Failover = &v1beta1.FailoverRequest{To: run.Spec.PlanRef}
+	real.Spec.Expect.State = v1beta1.ExpectDead
 	failover.RecordSides(real, from, recovery.Sides{From: from, To: to}, nil)
 	if real, err = c.Located(ctx, real); err == nil {
 		err = c.all(ctx, real, &Findings{point: f.point}, append(checksFor(rehearsals), (*Checker).standbyCreatable)...)

@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/detect/probe"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 const (
@@ -73,7 +73,7 @@ func (c *Checker) dryRunCluster(ctx context.Context, run *v1beta1.RecoveryRun) (
 	}
 	// If no run created the cluster, Refloat creates no account in it unasked. A dry run writes
 	// nothing.
-	if made, err := probe.Identity(ctx, c.Client, inc); err != nil || made == "" {
+	if made, err := access.IdentityOf(ctx, c.Reader, inc); err != nil || made == "" {
 		return config, err
 	}
 	return c.AssumeRole(ctx, config, capi.RoleApplier)

@@ -60,12 +60,12 @@ func (c *Checker) checkRetry(ctx context.Context, run *v1beta1.RecoveryRun, f *F
 // failedRun returns the run that is retried; nil if it does not exist.
 func (c *Checker) failedRun(ctx context.Context, run *v1beta1.RecoveryRun) (*v1beta1.RecoveryRun, error) {
 	failed := &v1beta1.RecoveryRun{}
-	err := c.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.RetryOf}, failed)
+	err := c.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.Rebuild.RetryOf}, failed)
 	if apierrors.IsNotFound(err) {
 		return nil, nil
 	}
 	if err != nil {
-		return nil, fmt.Errorf("read the failed run %s: %w", run.Spec.RetryOf, err)
+		return nil, fmt.Errorf("read the failed run %s: %w", run.Spec.Rebuild.RetryOf, err)
 	}
 	return failed, nil
 }
@@ -73,15 +73,14 @@ func (c *Checker) failedRun(ctx context.Context, run *v1beta1.RecoveryRun) (*v1b
 // notYetUp refuses a cluster that another run has brought up since. Users work in it, and applying
 // everything again would undo their changes.
 func (c *Checker) notYetUp(ctx context.Context, run *v1beta1.RecoveryRun, target *v1beta1.Incarnation) error {
-	up, err := c.RunsThat(ctx, run.Namespace, func(other *v1beta1.RecoveryRun) bool {
-		return other.UID != run.UID && other.Status.RecoveredAt != nil
-	}, queue.ThatMade(target.UID))
-	if err != nil || len(up) == 0 {
+	record, err := c.ClusterRecord(ctx, run.Namespace, target.Name)
+	known := record.Incarnation
+	if err != nil || known.UID != target.UID || !known.Recovered {
 		return err
 	}
 	return recovery.Faultf(v1beta1.ReasonRequestRefused,
 		"run %s cannot be retried: run %s has since recovered Cluster %s. To check the cluster: refloat verify %s",
-		run.Spec.RetryOf, up[0].Name, target.Name, run.Spec.PlanRef.Name)
+		run.Spec.Rebuild.RetryOf, known.Run, target.Name, run.Spec.PlanRef.Name)
 }
 
 // stillThere refuses a cluster that is no longer the one that the failed run created.
@@ -95,7 +94,7 @@ func (c *Checker) stillThere(ctx context.Context, run *v1beta1.RecoveryRun, targ
 	case !obs.Exists || !obs.DeletingSince.IsZero():
 		return recovery.Faultf(v1beta1.ReasonRequestRefused,
 			"run %s cannot be retried: its Cluster %s was deleted or is being deleted; start a rebuild instead",
-			run.Spec.RetryOf, inc)
+			run.Spec.Rebuild.RetryOf, inc)
 	case obs.UID != target.UID:
 		return &capi.IdentityChangedError{Object: "Cluster " + inc.String(), Want: target.UID, Got: obs.UID}
 	case obs.Paused:

@@ -50,7 +50,7 @@ func (r *Reconciler) setFinalizer(ctx context.Context, o recovery.Observation, d
 func (r *Reconciler) start(ctx context.Context, o recovery.Observation) error {
 	err := r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		recovery.RecordStart(run, o.Plan, now)
-		if run.Spec.Rehearses != nil {
+		if run.Spec.Drill.Rehearses != nil {
 			failover.RecordRehearsal(run, o.Sides.From, o.Plan)
 		}
 		outgoing := o.Plan
@@ -136,6 +136,9 @@ func (r *Reconciler) markLate(ctx context.Context, o recovery.Observation, d rec
 // finish records the result of the run, with the time of its report.
 func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
 	r.startUnrecorded(ctx, o.Run)
+	if err := r.history.RememberResult(ctx, o.Run); err != nil {
+		return err
+	}
 	at := o.Report.FinishedAt
 	if at.IsZero() {
 		at = o.Now // there is no report: the run was deleted, or the report could not be stored

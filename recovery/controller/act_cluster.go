@@ -20,7 +20,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/decide"
 	"github.com/refloat-dev/refloat/recovery/gates"
-	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
@@ -160,13 +159,12 @@ func (r *Reconciler) notAnother(ctx context.Context, run *v1beta1.RecoveryRun, s
 	if p := run.Status.Previous; p != nil && p.KubeSystemUID == system {
 		return taken("the cluster that it replaces")
 	}
-	isOther := func(other *v1beta1.RecoveryRun) bool { return other.UID != run.UID }
-	others, err := r.RunsThat(ctx, run.Namespace, isOther, queue.ThatFound(system))
-	switch {
-	case err != nil:
+	creator, err := r.CreatorOf(ctx, run, system)
+	if err != nil {
 		return err
-	case len(others) > 0:
-		return taken("the cluster that run " + others[len(others)-1].Name + " created")
+	}
+	if creator != "" {
+		return taken("the cluster that run " + creator + " created")
 	}
 	live := run.Status.Pinned.Plan.Cluster.Name
 	if live == run.Status.Target.Name {

@@ -338,7 +338,7 @@ func TestOwnChecksGiveBackTheMemoryOfTheComparison(t *testing.T) {
 func TestOnlyAnOutageRendersUrgently(t *testing.T) {
 	for name, spec := range map[string]v1beta1.RecoveryRunSpec{
 		"rebuild":                   {Operation: v1beta1.OperationRebuild},
-		"rebuild of a dead cluster": {Operation: v1beta1.OperationRebuild, Ungraceful: true},
+		"rebuild of a dead cluster": {Operation: v1beta1.OperationRebuild, Expect: v1beta1.Expectation{State: v1beta1.ExpectUnreachable}},
 		"failover":                  {Operation: v1beta1.OperationFailover},
 	} {
 		o := recovery.Observation{Run: &v1beta1.RecoveryRun{Spec: spec}}

@@ -188,7 +188,8 @@ func (w *storing) toStandby() func(*v1beta1.RecoveryRunSpec) {
 	standby.Spec.CompromisedSince, standby.Spec.Cluster.Name, standby.Spec.Cluster.NameInGit = nil, "standby", "dev"
 	w.must(w.store.Store.Create(w.t.Context(), standby))
 	return func(s *v1beta1.RecoveryRunSpec) {
-		s.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "standby"}, Mode: v1beta1.FailoverGraceful}
+		s.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "standby"}}
+		s.Expect.State = v1beta1.ExpectAlive
 	}
 }
 

@@ -18,7 +18,7 @@ func (w *world) requestBy(user, name string, operation v1beta1.Operation) {
 	w.t.Helper()
 	w.must(w.store.Store.Create(w.t.Context(), &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation, RequestedBy: user, Failover: takesOver(operation)},
+		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation, RequestedBy: user, Failover: takesOver(operation), Expect: expectedBy(operation)},
 	}))
 }
 

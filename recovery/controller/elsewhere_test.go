@@ -60,36 +60,36 @@ func (w *world) dial(kubeconfig []byte) (*capi.Clusters, error) {
 }
 
 // TestExists checks that the plan's management cluster is asked.
-func TestExists(t *testing.T) {
+func TestClusterUID(t *testing.T) {
 	w := newWorld(t)
 	w.abroad()
 	w.plan(madeElsewhere)
 	plan := &v1beta1.RecoveryPlan{}
 	w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
-	exists := existing(w.r.Access, w.store.Store)
-	if there, err := exists(t.Context(), plan); there || err != nil {
-		t.Errorf("before it was made: %t, %v", there, err)
+	uidOf := clusterUID(w.r.Access, w.store.Store)
+	if there, err := uidOf(t.Context(), plan); there != "" || err != nil {
+		t.Errorf("before it was made: %q, %v", there, err)
 	}
 	w.requestRun("up", v1beta1.OperationRebuild)
 	w.succeeds("up")
-	if there, err := exists(t.Context(), plan); !there || err != nil {
-		t.Errorf("afterwards: %t, %v", there, err)
+	if there, err := uidOf(t.Context(), plan); there == "" || err != nil {
+		t.Errorf("afterwards: %q, %v", there, err)
 	}
 	w.lost = true
-	if _, err := exists(t.Context(), plan); err == nil {
+	if _, err := uidOf(t.Context(), plan); err == nil {
 		t.Error("a management cluster that gives no answer has none")
 	}
 	w.lost = false
-	if _, err := exists(t.Context(), plan); err == nil {
+	if _, err := uidOf(t.Context(), plan); err == nil {
 		t.Error("it is asked again at once")
 	}
 	w.clock.Step(time.Minute)
-	if there, err := exists(t.Context(), plan); !there || err != nil {
-		t.Errorf("a minute later: %t, %v", there, err)
+	if there, err := uidOf(t.Context(), plan); there == "" || err != nil {
+		t.Errorf("a minute later: %q, %v", there, err)
 	}
 	plan.Spec.Cluster.ManagementCluster = nil
-	if there, err := exists(t.Context(), plan); there || err != nil {
-		t.Errorf("here: %t, %v", there, err)
+	if there, err := uidOf(t.Context(), plan); there != "" || err != nil {
+		t.Errorf("here: %q, %v", there, err)
 	}
 }
 

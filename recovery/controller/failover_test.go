@@ -50,11 +50,19 @@ func byHook(p *v1beta1.RecoveryPlan) {
 func takesOver(operation v1beta1.Operation) *v1beta1.FailoverRequest {
 	switch operation {
 	case v1beta1.OperationFailover:
-		return &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "other"}, Mode: v1beta1.FailoverUngraceful}
+		return &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "other"}}
 	case v1beta1.OperationFailback:
-		return &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "plan"}, Mode: v1beta1.FailoverUngraceful}
+		return &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "plan"}}
 	}
 	return nil
+}
+
+// expectedBy makes failovers ungraceful.
+func expectedBy(operation v1beta1.Operation) v1beta1.Expectation {
+	if takesOver(operation) != nil {
+		return v1beta1.Expectation{State: v1beta1.ExpectDead}
+	}
+	return v1beta1.Expectation{}
 }
 
 // calls returns the keys of all hook calls, without the run.
@@ -229,7 +237,7 @@ func TestGracefulFailover(t *testing.T) {
 		w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
 			Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationFailover,
-				Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "other"}, Mode: v1beta1.FailoverGraceful}},
+				Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "other"}}, Expect: v1beta1.Expectation{State: v1beta1.ExpectAlive}},
 		}))
 	}
 	graceful("precious")
@@ -276,7 +284,7 @@ func TestDrainedBeforeItIsStopped(t *testing.T) {
 			w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{
 				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "over"},
 				Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationFailover,
-					Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "other"}, Mode: v1beta1.FailoverGraceful}},
+					Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "other"}}, Expect: v1beta1.Expectation{State: v1beta1.ExpectAlive}},
 			}))
 			w.succeeds("over")
 			if outcome() != want {

@@ -71,7 +71,7 @@ func TestActiveForAnother(t *testing.T) {
 		for from, to := range map[string]string{"third": "other", "other": "third"} {
 			w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: from}, Spec: v1beta1.RecoveryRunSpec{
 				PlanRef: v1beta1.PlanReference{Name: from}, Operation: v1beta1.OperationFailover,
-				Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: to}, Mode: v1beta1.FailoverUngraceful},
+				Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: to}}, Expect: v1beta1.Expectation{State: v1beta1.ExpectDead},
 			}}))
 			w.turnedDown(from, "ActiveConflict", "a failover here could stop it")
 		}
@@ -109,7 +109,7 @@ func TestTeardownOfActiveCluster(t *testing.T) {
 	down := func(name, plan, cluster string, change func(*v1beta1.RecoveryRun)) {
 		run := &v1beta1.RecoveryRun{
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-			Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: plan}, Operation: v1beta1.OperationTeardown, Cluster: cluster},
+			Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: plan}, Operation: v1beta1.OperationTeardown, Expect: v1beta1.Expectation{Cluster: cluster, ClusterUID: w.uid(cluster)}},
 		}
 		if change != nil {
 			change(run)

@@ -142,7 +142,7 @@ func TestPolicyFallsBack(t *testing.T) {
 		w, policy, name := failing(t, automatic)
 		repetition := w.run(w.repeat(policy, name))
 		w.must(w.store.Store.Delete(t.Context(), repetition))
-		w.succeeds(w.start("retry", v1beta1.OperationRebuild, func(s *v1beta1.RecoveryRunSpec) { s.RetryOf = name }))
+		w.succeeds(w.start("retry", v1beta1.OperationRebuild, func(s *v1beta1.RecoveryRunSpec) { s.Rebuild.RetryOf = name }))
 		w.failsWith(w.start("late", v1beta1.OperationRebuild, repetition.Spec.DeepCopyInto), v1beta1.ReasonClusterExists)
 	})
 	t.Run("a failover", func(t *testing.T) {
@@ -166,7 +166,9 @@ func TestPolicyFallsBack(t *testing.T) {
 		w, policy, name := failing(t, toStandby)
 		repetition := w.run(w.repeat(policy, name))
 		w.must(w.store.Store.Delete(t.Context(), repetition))
-		w.succeeds(w.start("back", v1beta1.OperationFailback, func(s *v1beta1.RecoveryRunSpec) { s.Failover = takesOver(s.Operation) }))
+		w.succeeds(w.start("back", v1beta1.OperationFailback, func(s *v1beta1.RecoveryRunSpec) {
+			s.Failover, s.Expect = takesOver(s.Operation), expectedBy(s.Operation)
+		}))
 		w.failsWith(w.start("late", v1beta1.OperationFailover, repetition.Spec.DeepCopyInto), v1beta1.ReasonOutageOver, "undone")
 	})
 }
@@ -174,7 +176,7 @@ func TestPolicyFallsBack(t *testing.T) {
 func TestFailoverAndPoints(t *testing.T) {
 	graceful := func(s *v1beta1.RecoveryRunSpec) {
 		s.Failover = takesOver(s.Operation)
-		s.Failover.Mode = v1beta1.FailoverGraceful
+		s.Expect.State = v1beta1.ExpectAlive
 	}
 	t.Run("the old cluster gets a point", func(t *testing.T) {
 		w := newStoring(t, nil)

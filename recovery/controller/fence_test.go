@@ -12,7 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery/detect/probe"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 // TestFrozenDeletionIsFenced freezes a controller that is about to delete the cluster, at each of
@@ -69,7 +69,7 @@ func frozenDeletion(t *testing.T, begin func(*world) (*fake.Management, capi.Inc
 			here = w.store.Store
 		}
 		w.r = newReconciler(here, here, w.store.Clusters(here), w.options(), w.r.Events, func(work func()) { work() }, func(client.ObjectKey) {})
-		w.r.Clusters.Records = probe.Records(here)
+		w.r.Clusters.Records = access.Records(here)
 		w.r.Managements.Dial = func([]byte) (*capi.Clusters, error) { return place.Clusters(slow), nil }
 		for range 10 {
 			_ = w.reconcile("run") // a process that lost the run may return errors

@@ -52,7 +52,7 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 			if test.world != nil {
 				test.world(w)
 			}
-			run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: test.operation, Failover: takesOver(test.operation)}}
+			run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: test.operation, Failover: takesOver(test.operation), Expect: expectedBy(test.operation)}}
 			run.Namespace, run.Name = namespace, "run"
 			if test.request != nil {
 				test.request(&run.Spec)

@@ -56,13 +56,14 @@ func TestLeftoverCollides(t *testing.T) {
 		operation v1beta1.Operation
 		collides  bool
 	}{
-		"rebuild":             {operation: v1beta1.OperationRebuild, collides: true},
-		"drill":               {operation: v1beta1.OperationDrill, collides: true},
-		"teardown":            {operation: v1beta1.OperationTeardown},
-		"another address":     {change: func(w *world) { w.engine.state = []manifests.Object{asking("192.0.2.2")} }, operation: v1beta1.OperationRebuild},
-		"waived":              {change: func(w *world) { w.waive(w.clock.Now().Add(time.Hour)) }, operation: v1beta1.OperationRebuild},
-		"waived, but no more": {change: func(w *world) { w.waive(w.clock.Now()) }, operation: v1beta1.OperationRebuild, collides: true},
-		"refused once before": {change: func(w *world) { w.requestRun("first", v1beta1.OperationRebuild); w.finish("first") }, operation: v1beta1.OperationRebuild, collides: true},
+		"rebuild":                  {operation: v1beta1.OperationRebuild, collides: true},
+		"drill":                    {operation: v1beta1.OperationDrill, collides: true},
+		"teardown":                 {operation: v1beta1.OperationTeardown},
+		"another address":          {change: func(w *world) { w.engine.state = []manifests.Object{asking("192.0.2.2")} }, operation: v1beta1.OperationRebuild},
+		"waived":                   {change: func(w *world) { w.waive(w.clock.Now().Add(time.Hour)) }, operation: v1beta1.OperationRebuild},
+		"waived, but no more":      {change: func(w *world) { w.waive(w.clock.Now()) }, operation: v1beta1.OperationRebuild, collides: true},
+		"the teardown was deleted": {change: (*world).deleteFinishedRuns, operation: v1beta1.OperationRebuild, collides: true},
+		"refused once before":      {change: func(w *world) { w.requestRun("first", v1beta1.OperationRebuild); w.finish("first") }, operation: v1beta1.OperationRebuild, collides: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := leaving(t)
@@ -74,7 +75,7 @@ func TestLeftoverCollides(t *testing.T) {
 			if !test.collides && f != nil || test.collides && (f == nil || f.Reason != "LeftoverCollides" || f.Phase != v1beta1.PhasePreflight) {
 				t.Fatalf("failure %+v, want a collision: %t", f, test.collides)
 			}
-			if test.collides && !strings.Contains(f.Message, "LoadBalancer 192.0.2.1 may still be in use by Service shop/web of the deleted Cluster dev (run down, ") {
+			if test.collides && !strings.Contains(f.Message, "LoadBalancer 192.0.2.1 may still be in use by Service shop/web of a deleted Cluster (run down, ") {
 				t.Errorf("it says %q", f.Message)
 			}
 			if test.collides && !strings.Contains(f.Message, "but Service shop/web (state/web.yaml:3) requests it in spec.loadBalancerIP; nothing was deleted. Release it by hand") {

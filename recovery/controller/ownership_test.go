@@ -171,7 +171,7 @@ func TestRecordsOutliveThePlan(t *testing.T) {
 	w.turnedDown("up", "NotActive")
 	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "back"}, Spec: v1beta1.RecoveryRunSpec{
 		PlanRef: v1beta1.PlanReference{Name: "renamed"}, Operation: v1beta1.OperationFailback,
-		Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "renamed"}, Mode: v1beta1.FailoverUngraceful},
+		Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "renamed"}}, Expect: v1beta1.Expectation{State: v1beta1.ExpectDead},
 	}}))
 	w.succeeds("back")
 	if got := w.clusters(); !slices.Equal(got, []string{"dev"}) {
@@ -226,7 +226,7 @@ func TestFencedClusterStaysDown(t *testing.T) {
 	w.must(w.store.Store.Create(t.Context(), third))
 	w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "to-fenced"}, Spec: v1beta1.RecoveryRunSpec{
 		PlanRef: v1beta1.PlanReference{Name: third.Name}, Operation: v1beta1.OperationFailover,
-		Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "plan"}, Mode: v1beta1.FailoverUngraceful},
+		Failover: &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "plan"}}, Expect: v1beta1.Expectation{State: v1beta1.ExpectDead},
 	}}))
 	w.turnedDown("to-fenced", "NotActive")
 

@@ -70,7 +70,9 @@ func TestFailoverOutdatesTheBackup(t *testing.T) {
 	w.repo.Commit(map[string]string{"spare/cluster.yaml": w.clusterFile("spare")})
 	w.must(w.store.Store.Create(t.Context(), other))
 	w.remember(func(m *data.Memory) { m.Exact = false }) // as the restore does
-	w.succeeds(w.start("over", v1beta1.OperationFailover, func(s *v1beta1.RecoveryRunSpec) { s.Failover = takesOver(s.Operation) }))
+	w.succeeds(w.start("over", v1beta1.OperationFailover, func(s *v1beta1.RecoveryRunSpec) {
+		s.Failover, s.Expect = takesOver(s.Operation), expectedBy(s.Operation)
+	}))
 	w.must(w.r.ForgetData(t.Context(), namespace, "dev"))
 	w.must(w.r.recallData(t.Context(), w.run("night"), "dev", true))
 	if m, err := w.r.DataMemory(t.Context(), namespace, "dev"); err != nil || m == nil || m.Exact {

@@ -49,7 +49,8 @@ func TestProposalAsksTheCluster(t *testing.T) {
 			run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}}
 			run.Spec = v1beta1.RecoveryRunSpec{
 				PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild,
-				Proposal: &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", ClusterUID: inc.UID, OutageSince: since},
+				Expect:   v1beta1.Expectation{ClusterUID: inc.UID},
+				Proposal: &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", OutageSince: since},
 			}
 			w.must(w.store.Store.Create(t.Context(), run))
 			done := w.finish("run")
@@ -80,7 +81,8 @@ func TestProposalForALostRegion(t *testing.T) {
 	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}}
 	run.Spec = v1beta1.RecoveryRunSpec{
 		PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationFailover, Failover: takesOver(v1beta1.OperationFailover),
-		Proposal: &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", ClusterUID: inc.UID, OutageSince: since},
+		Expect:   v1beta1.Expectation{ClusterUID: inc.UID, State: v1beta1.ExpectDead},
+		Proposal: &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", OutageSince: since},
 	}
 	w.must(w.store.Store.Create(t.Context(), run))
 	w.until("run", "a manual fence", recovery.AskedUnfenced)

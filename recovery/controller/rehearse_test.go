@@ -74,9 +74,9 @@ func TestPolicyWaitsForTheHelper(t *testing.T) {
 	w.must(w.store.Store.Create(t.Context(), policy))
 	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}, Spec: v1beta1.RecoveryRunSpec{
 		PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationFailover, Failover: takesOver(v1beta1.OperationFailover),
-		Proposal: &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: policy.UID, ClusterUID: inc.UID, OutageSince: since},
+		Expect:   v1beta1.Expectation{ClusterUID: inc.UID, State: v1beta1.ExpectDead},
+		Proposal: &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: policy.UID, OutageSince: since},
 	}}
-	run.Spec.Failover.Mode = v1beta1.FailoverUngraceful
 	w.must(w.store.Store.Create(t.Context(), run))
 	w.engine.rehearseErr = fmt.Errorf("no helper: %w", &helper.UnavailableError{})
 	w.until("run", "the helper", func(run *v1beta1.RecoveryRun) bool {

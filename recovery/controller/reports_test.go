@@ -36,7 +36,7 @@ func TestEveryReportIsInTheStore(t *testing.T) {
 	if first := w.report(w.run("first")); len(first.History) != 1 || first.History[0].Run != "drill" || first.CriticalPath == nil {
 		t.Errorf("history %+v, critical path %v", first.History, first.CriticalPath)
 	}
-	refused := w.finish(w.start("refused", v1beta1.OperationDrill, func(s *v1beta1.RecoveryRunSpec) { s.Cluster = "another" }))
+	refused := w.finish(w.start("refused", v1beta1.OperationDrill, func(s *v1beta1.RecoveryRunSpec) { s.Expect.Cluster = "another" }))
 	if refused.Status.StartedAt != nil || !meta.IsStatusConditionTrue(refused.Status.Conditions, v1beta1.ConditionReportStored) {
 		t.Errorf("the refused run has %+v", refused.Status)
 	}

@@ -27,7 +27,7 @@ func (w *world) insist(name string) {
 	w.t.Helper()
 	w.must(w.store.Store.Create(w.t.Context(), &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild, Again: true},
+		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild, Rebuild: v1beta1.RebuildRequest{Again: true}},
 	}))
 }
 
@@ -86,13 +86,13 @@ func TestSecondRebuild(t *testing.T) {
 	w.existing(earlier)
 	w.clock.Step(time.Minute)
 	w.requestRun("first", v1beta1.OperationRebuild)
-	w.until("first", "its start", func(run *v1beta1.RecoveryRun) bool { return run.Status.StartedAt != nil })
 	w.requestRun("second", v1beta1.OperationRebuild)
+	w.until("first", "the deletion", func(*v1beta1.RecoveryRun) bool { return len(w.clusters()) == 0 })
 	w.requestRun("third", v1beta1.OperationTeardown)
 	w.step("second")
 	w.succeeds("first")
 	w.turnedDown("second", "Overtaken")
-	w.turnedDown("third", "Overtaken")
+	w.turnedDown("third", "ClusterExists")
 
 	w.clock.Step(time.Minute)
 	w.requestRun("fourth", v1beta1.OperationRebuild)

@@ -2,39 +2,40 @@ package controller
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
-// TestRunFromGitAfterRestore applies runs as Flux does. Their plan is newer than the backup, so only
-// another plan shows the restore.
+// TestRunFromGitAfterRestore applies a run that the lost management cluster carried out after its last backup. No
+// record has its name, but the restore gave the Cluster another UID.
 func TestRunFromGitAfterRestore(t *testing.T) {
 	w := newWorld(t)
 	w.plan(nil)
-	w.existing(earlier)
-	restored := &v1beta1.RecoveryPlan{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "restored", Annotations: map[string]string{keys.AnnotationRestored: "2020-01-01T00:00:00Z"}},
-		Spec:       w.planNow().Spec,
-	}
-	restored.Spec.Cluster.Name = "other"
-	w.must(w.store.Store.Create(t.Context(), restored))
-	apply := func(name string, annotations map[string]string) {
+	restored := w.existing(earlier)
+	apply := func(name string, cluster types.UID) {
 		w.must(w.store.Store.Create(t.Context(), &v1beta1.RecoveryRun{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: map[string]string{"kustomize.toolkit.fluxcd.io/name": "fleet"}, Annotations: annotations},
-			Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild},
+			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+			Spec: v1beta1.RecoveryRunSpec{
+				PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild,
+				Expect: v1beta1.Expectation{ClusterUID: cluster}, Rebuild: v1beta1.RebuildRequest{Again: true},
+			},
 		}))
 	}
 
-	apply("march", nil)
-	if run := w.turnedDown("march", v1beta1.ReasonDuplicateRun); !gates.Remembers(w.clusterRecord("dev"), run) {
-		t.Error("the run can come back when the annotation of the restore is removed")
+	apply("march", "before-the-restore")
+	if run := w.turnedDown("march", v1beta1.ReasonOvertaken); !strings.Contains(run.Status.Failure.Message, "start the Rebuild again") {
+		t.Errorf("it does not say what to do: %s", run.Status.Failure.Message)
 	}
-	apply("june", map[string]string{keys.AnnotationAfterRestore: string(w.planNow().UID)})
+	if known := w.clusterRecord("dev").Incarnation.UID; known != restored.UID {
+		t.Errorf("the record has UID %q, so a command that cannot read the Cluster would be refused again", known)
+	}
+	apply("june", restored.UID)
 	w.succeeds("june")
 }
 

@@ -27,7 +27,7 @@ func failedRebuild(t *testing.T) *world {
 
 func (w *world) retry(name, of string) {
 	w.t.Helper()
-	run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild, RetryOf: of}}
+	run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild, Rebuild: v1beta1.RebuildRequest{RetryOf: of}}}
 	run.Namespace, run.Name = namespace, name
 	w.must(w.store.Store.Create(w.t.Context(), run))
 }

@@ -82,6 +82,10 @@ func TestWhatPeopleDid(t *testing.T) {
 		"a drill after one that reached another cluster": {
 			{Action: "rebuild", Plan: "dev"}, {Action: "let another cluster answer", Name: "dev", Number: 2}, {Action: "drill", Plan: "dev"}, {Action: "drill", Plan: "dev"},
 		},
+		"a drill after a deleted one that reached another cluster": {
+			{Action: "rebuild", Plan: "dev"}, {Action: "let another cluster answer", Name: "dev", Number: 2}, {Action: "drill", Plan: "dev"},
+			{Action: "delete the finished runs"}, {Action: "drill", Plan: "dev"},
+		},
 		"two primaries with one standby": {
 			{Action: "fail over", Plan: "prod"}, {Action: "delete a plan", Plan: "prod"}, {Action: "fail over", Plan: "dev"}, {Action: "fail back", Plan: "dev"},
 		},
@@ -140,7 +144,7 @@ var actions = map[string]func(*team, userStep){
 	"teardown": func(t *team, s userStep) { t.request(s.Plan, v1beta1.OperationTeardown, nil) },
 	"drill":    func(t *team, s userStep) { t.request(s.Plan, v1beta1.OperationDrill, nil) },
 	"rebuild as dead": func(t *team, s userStep) {
-		t.request(s.Plan, v1beta1.OperationRebuild, func(spec *v1beta1.RecoveryRunSpec) { spec.Ungraceful = true })
+		t.request(s.Plan, v1beta1.OperationRebuild, func(spec *v1beta1.RecoveryRunSpec) { spec.Expect.State = v1beta1.ExpectUnreachable })
 	},
 	"rebuild while the controller crashes": func(t *team, s userStep) {
 		t.killAt, t.after = t.writes+1+s.Number, s.Number%2 == 0
@@ -250,6 +254,7 @@ var actions = map[string]func(*team, userStep){
 	"damage or lose a file of the store": func(t *team, s userStep) { t.files.spoil(s.Number) },
 	"lose all files of the store":        func(t *team, _ userStep) { clear(t.files.files) },
 	"rebuild from the last point":        func(t *team, s userStep) { t.request(s.Plan, v1beta1.OperationRebuild, lastVerified) },
+	"delete the finished runs":           func(t *team, _ userStep) { t.deleteFinishedRuns() },
 	"restart the controller":             func(t *team, _ userStep) { t.replace() },
 }
 
@@ -398,14 +403,18 @@ func (t *team) due(plan string, operation v1beta1.Operation) {
 		plan = "standby"
 	}
 	t.request(plan, operation, func(spec *v1beta1.RecoveryRunSpec) {
-		spec.RequestedBy, spec.KeepExisting = "", operation == v1beta1.OperationRebuild
+		spec.RequestedBy = ""
+		if p := t.planNamed(plan); p != nil && operation == v1beta1.OperationRebuild { // it only wakes the cluster
+			spec.Expect.Cluster = p.Spec.Cluster.Name
+		}
 		spec.Schedule = &v1beta1.ScheduledTime{Name: s.Name, UID: s.UID, Timetable: schedules.Digest(&s.Spec), Due: metav1.NewMicroTime(t.clock.Now())}
 	})
 }
 
 func (t *team) switchTo(plan string, operation v1beta1.Operation, to string) {
 	t.request(plan, operation, func(spec *v1beta1.RecoveryRunSpec) {
-		spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: to}, Mode: v1beta1.FailoverUngraceful}
+		spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: to}}
+		spec.Expect.State = v1beta1.ExpectDead
 	})
 }
 
@@ -549,7 +558,7 @@ func (t *team) judgeDeletion(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPla
 		return "which is active in place of another"
 	case t.noPoint[uid] != nil && (t.leftBy[uid] == nil || t.leftBy[uid].Status.RecoveredAt != nil): // otherwise it never worked
 		return "although no recovery point brings it back: " + t.noPoint[uid].Error()
-	case run.Spec.Ungraceful:
+	case run.Spec.Expect.State == v1beta1.ExpectUnreachable:
 		return "which it took for dead"
 	case run.Spec.Operation == v1beta1.OperationRebuild && run.Spec.Cancel == nil && t.engine.verdict == nil && run.Status.Failure != nil:
 		return "and did not bring it back: " + run.Status.Failure.Message

@@ -35,7 +35,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/observe"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
-	"github.com/refloat-dev/refloat/recovery/detect/probe"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/record"
 )
@@ -178,7 +177,7 @@ func NewClusters(mgr ctrl.Manager, o Options) (*capi.Clusters, error) {
 		Clock:     o.Clock,
 		Endpoint:  own.Host,
 		CA:        own.CAData,
-		Records:   probe.Records(mgr.GetClient()),
+		Records:   access.Records(mgr.GetAPIReader()),
 		Labels:    o.Role.Labels(),
 		Shared:    capi.NewSharedReads(),
 	}, nil

@@ -320,7 +320,9 @@ func TestFailoverAndSuspension(t *testing.T) {
 		w.failsWith(again, v1beta1.ReasonNotApplied)
 		w.engine.applyErr = nil
 		w.repo.Commit(map[string]string{"state/fix.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: fix, namespace: default}\n"})
-		run := w.succeeds(w.start("by-hand", v1beta1.OperationFailover, func(s *v1beta1.RecoveryRunSpec) { s.Failover = takesOver(s.Operation) }))
+		run := w.succeeds(w.start("by-hand", v1beta1.OperationFailover, func(s *v1beta1.RecoveryRunSpec) {
+			s.Failover, s.Expect = takesOver(s.Operation), expectedBy(s.Operation)
+		}))
 		if run.Status.Retried == nil || w.engine.suspensions != 1 || w.engine.resumptions != 1 {
 			t.Errorf("%d suspensions and %d resumptions, after %+v", w.engine.suspensions, w.engine.resumptions, run.Status.Retried)
 		}

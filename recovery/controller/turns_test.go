@@ -40,7 +40,7 @@ func TestTurns(t *testing.T) {
 	}
 }
 
-// TestKeepExisting checks that an existing cluster is left alone, and a missing one is created.
+// TestKeepExisting checks that without a UID in the request, an existing cluster is left alone, and a missing one is created.
 func TestKeepExisting(t *testing.T) {
 	for _, exists := range []bool{true, false} {
 		t.Run(fmt.Sprint(exists), func(t *testing.T) {
@@ -50,7 +50,7 @@ func TestKeepExisting(t *testing.T) {
 				w.existing(earlier)
 			}
 			run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}}
-			run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild, KeepExisting: true}
+			run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild, Expect: v1beta1.Expectation{Cluster: "dev"}}
 			w.must(w.store.Store.Create(t.Context(), run))
 			run = w.finish("run")
 			if f := run.Status.Failure; exists != (f != nil && f.Reason == "ClusterExists") {

@@ -227,12 +227,15 @@ func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1bet
 	if err != nil {
 		return nil, nil, err
 	}
-	runs := &v1beta1.RecoveryRunList{}
-	if err := a.Reader.List(ctx, runs, client.InNamespace(o.Namespace)); err != nil {
-		return nil, nil, fmt.Errorf("list runs: %w", err)
+	record, err := access.CurrentRecord(ctx, a.Reader, o.Namespace, obs.Name)
+	var run *v1beta1.RecoveryRun
+	if name := record.Incarnation.Run; name != "" && err == nil {
+		run, err = access.Optional(ctx, a.Reader, "run", client.ObjectKey{Namespace: o.Namespace, Name: name}, &v1beta1.RecoveryRun{})
 	}
-	run := gates.LastApplied(runs.Items, o.Plan, obs.UID)
-	if run == nil {
+	if err != nil {
+		return nil, nil, err
+	}
+	if !gates.AppliedTo(run, o.Plan, obs.UID) {
 		run, err = asImported(ctx, clusters, plan, obs)
 		return plan, run, err
 	}

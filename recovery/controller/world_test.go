@@ -44,11 +44,12 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery/detect/probe"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/drain"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/record"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -117,8 +118,14 @@ func newWorld(t testing.TB) *world {
 	w := &world{t: t, clock: clocktesting.NewFakeClock(time.Now().UTC().Truncate(time.Second)), creates: map[string]int{}, deletes: map[types.UID]int{}}
 	w.store = fake.New(t, fake.Options{
 		Clock: w.clock, StatusOf: []client.Object{&v1beta1.RecoveryRun{}, &v1beta1.RecoveryPlan{}, &v1beta1.TeardownBudget{}, &v1beta1.RecoverySchedule{}},
-		Indexes: map[client.Object]map[string]client.IndexerFunc{&v1beta1.RecoveryRun{}: queue.Fields(), &v1beta1.RecoveryPlan{}: queue.PlanFields()},
+		Indexes: map[client.Object]map[string]client.IndexerFunc{
+			&v1beta1.RecoveryRun{}: queue.Fields(), &v1beta1.RecoveryPlan{}: queue.PlanFields(),
+			&v1beta1.ClusterRecord{}: {queue.FieldRecordSystem: func(o client.Object) []string {
+				return []string{string(o.(*v1beta1.ClusterRecord).Spec.Incarnation.KubeSystemUID)}
+			}},
+		},
 	})
+	w.store.Store = interceptor.NewClient(w.store.Store, interceptor.Funcs{Create: w.createAsCommand})
 	policies, err := admissionPolicies()
 	w.must(err)
 	for _, policy := range policies {
@@ -128,6 +135,34 @@ func newWorld(t testing.TB) *world {
 	w.drains = &scriptedDrain{w: w, survey: drain.Survey{Needed: true}, out: drain.Outcome{Complete: true}, stopped: map[string]bool{}}
 	w.replace()
 	return w
+}
+
+// createAsCommand gives a new run the UID of the present Cluster, as the commands do. A test that sets
+// spec.expect.cluster or the UID gets the run that it wrote.
+func (w *world) createAsCommand(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
+	run, ok := o.(*v1beta1.RecoveryRun)
+	if ok && run.Spec.Expect.Cluster == "" && run.Spec.Expect.ClusterUID == "" {
+		run.Spec.Expect.ClusterUID = w.uidOfOutgoing(ctx, c, run)
+	}
+	return c.Create(ctx, o, opts...)
+}
+
+func (w *world) uidOfOutgoing(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun) types.UID {
+	plan := &v1beta1.RecoveryPlan{}
+	if c.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.PlanRef.Name}, plan) != nil {
+		return ""
+	}
+	if run.Spec.Failover != nil {
+		active, _ := record.Active(ctx, c, plan)
+		from, _ := record.Outgoing(plan.Name, active, run.Spec.Failover.To.Name)
+		_ = c.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: from}, plan) // the run reports what is wrong
+	}
+	if plan.Spec.Cluster.ManagementCluster != nil && w.far != nil {
+		c = w.far.Store
+	}
+	cluster := &clusterv1.Cluster{}
+	_ = c.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: plan.Spec.Cluster.Name}, cluster)
+	return cluster.UID
 }
 
 // replace replaces the controller by one without any state.
@@ -141,7 +176,7 @@ func (w *world) replace() {
 		w.configure(&o)
 	}
 	w.r = newReconciler(c, c, w.store.Clusters(c), o, &events.FakeRecorder{}, func(work func()) { work() }, func(run client.ObjectKey) { w.woken = append(w.woken, run.Name) })
-	w.r.Clusters.Records = probe.Records(c)
+	w.r.Clusters.Records = access.Records(c)
 	w.r.Managements.Dial, w.r.AssumeRole = w.dial, w.assumeRole
 }
 
@@ -316,7 +351,7 @@ func (w *world) requestRun(name string, operation v1beta1.Operation) {
 	w.t.Helper()
 	w.must(w.store.Store.Create(w.t.Context(), &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation, Failover: takesOver(operation)},
+		Spec:       v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: operation, Failover: takesOver(operation), Expect: expectedBy(operation)},
 	}))
 }
 
@@ -336,6 +371,20 @@ func (w *world) run(name string) *v1beta1.RecoveryRun {
 	run := &v1beta1.RecoveryRun{}
 	w.must(w.store.Store.Get(w.t.Context(), types.NamespacedName{Namespace: namespace, Name: name}, run))
 	return run
+}
+
+// deleteFinishedRuns deletes the history, as a user who cleans up would. The garbage collector would delete the reports.
+func (w *world) deleteFinishedRuns() {
+	w.t.Helper()
+	runs := &v1beta1.RecoveryRunList{}
+	w.must(w.store.Store.List(w.t.Context(), runs))
+	for _, run := range runs.Items {
+		if !queue.HasWork(&run) {
+			report := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: run.Namespace, Name: run.Name + "-report"}}
+			w.must(w.store.Store.Delete(w.t.Context(), &run))
+			w.must(client.IgnoreNotFound(w.store.Store.Delete(w.t.Context(), report)))
+		}
+	}
 }
 
 func (w *world) reconcile(name string) error {

@@ -83,7 +83,7 @@ func TestCopiedClusterStays(t *testing.T) {
 // ungraceful requests the rebuild of a cluster that a user declared dead.
 func (w *world) ungraceful(name string) {
 	w.t.Helper()
-	run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild, RequestedBy: "ada", Ungraceful: true}}
+	run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild, RequestedBy: "ada", Expect: v1beta1.Expectation{State: v1beta1.ExpectUnreachable}}}
 	run.Namespace, run.Name = namespace, name
 	w.must(w.store.Store.Create(w.t.Context(), run))
 }

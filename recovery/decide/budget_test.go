@@ -216,7 +216,9 @@ func TestDeadClusterUnderABudget(t *testing.T) {
 		"dead": {true, true, true}, "down, but taken for alive": {true, false, false}, "works": {false, true, false},
 	} {
 		run := ranTo("a", false, false)
-		run.Spec.Ungraceful = test.ungraceful
+		if test.ungraceful {
+			run.Spec.Expect.State = v1beta1.ExpectUnreachable
+		}
 		if w := gates.WeighBudget(b, run, factsOf(map[string]bool{"a": test.dead, "b": true}), t0); (w.Full == "") != test.allowed {
 			t.Errorf("%s: %q", name, w.Full)
 		}

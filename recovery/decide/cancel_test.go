@@ -49,7 +49,9 @@ func TestRequestsExpire(t *testing.T) {
 	requested := func(ago time.Duration) change {
 		return func(o *recovery.Observation) { o.Run.CreationTimestamp = metav1.NewTime(o.Now.Add(-ago)) }
 	}
-	meant := func(cluster string) change { return func(o *recovery.Observation) { o.Run.Spec.Cluster = cluster } }
+	meant := func(cluster string) change {
+		return func(o *recovery.Observation) { o.Run.Spec.Expect.Cluster = cluster }
+	}
 	for name, test := range map[string]struct {
 		o    recovery.Observation
 		want string

@@ -47,7 +47,7 @@ func TestBackupComesBeforeTheDrain(t *testing.T) {
 	release, end := actions{starts(recovery.JobDrain), records(recovery.JobDrain)}, actions{recovery.RecordDelete}
 	all, noBackup := slices.Concat(survey, backUp, release, end), slices.Concat(survey, release, end)
 	undrained := func(o *recovery.Observation) { o.Run.Status.Target.Drain = nil }
-	ungraceful := func(o *recovery.Observation) { o.Run.Spec.Ungraceful = true }
+	ungraceful := func(o *recovery.Observation) { o.Run.Spec.Expect.State = v1beta1.ExpectUnreachable }
 	for name, test := range map[string]struct {
 		o      recovery.Observation
 		needed bool

@@ -28,6 +28,7 @@ func in(operation v1beta1.Operation, phase v1beta1.Phase, changes ...func(*recov
 	plan := &v1beta1.RecoveryPlan{Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}, BootstrapSecrets: []v1beta1.BootstrapSecret{{}}}}
 	recovery.RecordStart(run, plan, t0)
 	if operation != v1beta1.OperationDrill {
+		run.Spec.Expect.ClusterUID = "old"
 		run.Status.Previous = &v1beta1.Incarnation{Name: "dev", UID: "old"}
 	}
 	if operation != v1beta1.OperationTeardown {

@@ -152,6 +152,7 @@ func takingOver(phase v1beta1.Phase, changes ...func(*recovery.Observation)) rec
 	}
 	recovery.RecordStart(run, primary, t0)
 	failover.RecordSides(run, primary, recovery.Sides{From: primary, To: plan("b", "spare")}, nil)
+	run.Spec.Expect.ClusterUID = "old"
 	run.Status.Previous = &v1beta1.Incarnation{Name: "dev", UID: "old"}
 	run.Status.Target = &v1beta1.Incarnation{Name: "spare", UID: "new", KubeSystemUID: "system"}
 	for recovery.Current(run) != nil && recovery.Current(run).Name != phase {
@@ -221,7 +222,7 @@ func TestDecideFailover(t *testing.T) {
 		o.Run.Status.Failover.FromPlan.Teardown.Policy = v1beta1.TeardownNeedsApproval
 		asked(o)
 	}
-	graceful := func(o *recovery.Observation) { o.Run.Spec.Failover.Mode = v1beta1.FailoverGraceful }
+	graceful := func(o *recovery.Observation) { o.Run.Spec.Expect.State = v1beta1.ExpectAlive }
 	held := func(o *recovery.Observation) {
 		o.Holds = []v1beta1.Hold{{Spec: v1beta1.HoldSpec{Until: new(metav1.NewTime(t0.Add(time.Hour)))}}}
 	}

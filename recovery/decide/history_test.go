@@ -60,8 +60,7 @@ func TestExpired(t *testing.T) {
 		"keys of what is down":             {[]run{of("a", teardown, keeps), of("b", teardown), of("c", teardown)}, ""},
 		"older copies of keys":             {[]run{of("a", teardown, keeps), of("b", teardown, keeps), of("c", teardown, keeps), of("d", teardown)}, "a b"},
 		"keys that another has":            {[]run{of("a", rebuild, keeps), of("b", teardown, holdsFor("a")), of("c", rebuild), of("d", rebuild)}, ""},
-		"a leftover that may block":        {[]run{of("a", teardown, left), of("b", teardown), of("c", teardown)}, ""},
-		"a leftover that does not block":   {[]run{of("a", teardown, left), of("b", teardown), of("c", teardown), of("d", rebuild, proven)}, "a"},
+		"a leftover, which the record has": {[]run{of("a", teardown, left), of("b", teardown), of("c", teardown)}, "a"},
 		"many on the last day":             {[]run{of("a", drilling, today), of("b", drilling, today), of("c", drilling, today)}, ""},
 		"the same day, yesterday":          {[]run{of("b", drilling, yesterday), of("a", drilling, yesterday), of("c", drilling, yesterday)}, "c"},
 	} {

@@ -40,7 +40,7 @@ func TestCollide(t *testing.T) {
 		waivers []v1beta1.LossWaiver
 		want    string
 	}{
-		"address":                 {left: lb, state: service, want: "LoadBalancer 192.0.2.1 may still be in use by Service shop/old of the deleted Cluster dev (run r, 2026-11-23T09:00:00Z), but Service shop/web (a.yaml:1) requests it in spec.loadBalancerIP"},
+		"address":                 {left: lb, state: service, want: "LoadBalancer 192.0.2.1 may still be in use by Service shop/old of a deleted Cluster (run r, 2026-11-23T09:00:00Z), but Service shop/web (a.yaml:1) requests it in spec.loadBalancerIP"},
 		"of no cluster":           {left: lb, state: ingress},
 		"waived":                  {left: lb, state: service, waivers: waived("192.0.2.1", t0.Add(time.Hour))},
 		"waived, over":            {left: lb, state: service, waivers: waived("192.0.2.1", t0), want: "192.0.2.1"},
@@ -52,7 +52,9 @@ func TestCollide(t *testing.T) {
 		"kind that is not known":  {left: v1beta1.Leftover{Kind: "Other", ID: "192.0.2.1"}, state: service},
 		"same ID, different kind": {left: v1beta1.Leftover{Kind: "Volume", ID: "192.0.2.1"}, state: service},
 	} {
-		got := steps.Collide([]steps.Left{{Run: "r", At: t0, Cluster: "dev", Leftovers: []v1beta1.Leftover{test.left}}}, stateOf(t, test.state), test.waivers, t0)
+		run := deletedBy(v1beta1.FailoverSide{Cluster: "dev"}, 0)
+		run.Name, run.Status.Previous.Drain.Left = "r", []v1beta1.Leftover{test.left}
+		got := steps.Collide(recordAfter("dev", run).Leftovers, stateOf(t, test.state), test.waivers, t0)
 		if (len(got) > 0) != (test.want != "") || len(got) > 0 && !strings.Contains(got[0], test.want) {
 			t.Errorf("%s: %q, want %q", name, got, test.want)
 		}
@@ -61,6 +63,58 @@ func TestCollide(t *testing.T) {
 
 func pinnedFor(cluster string) *v1beta1.PinnedInputs {
 	return &v1beta1.PinnedInputs{Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: cluster}}}
+}
+
+// recordAfter returns the record of a cluster after runs that held its lock one after the other.
+func recordAfter(cluster string, runs ...v1beta1.RecoveryRun) (record v1beta1.ClusterRecordSpec) {
+	for _, run := range runs {
+		if run.Status.RecoveredAt != nil && run.Status.Target == nil {
+			run.Status.Target = &v1beta1.Incarnation{UID: run.UID}
+		}
+		record.Holder = &v1beta1.RunIdentity{UID: run.UID}
+		steps.AddResult(&record, cluster, &run)
+		steps.AddResult(&record, cluster, &run) // as after a crash
+	}
+	return record
+}
+
+// TestAddResult checks what the record says of the Cluster after some runs.
+func TestAddResult(t *testing.T) {
+	made := func(name string, cluster types.UID, recovered bool) v1beta1.RecoveryRun {
+		run := v1beta1.RecoveryRun{}
+		run.Name, run.UID, run.Status.Pinned = name, types.UID(name), pinnedFor("dev")
+		run.Status.Target = &v1beta1.Incarnation{Name: "dev", UID: cluster, KubeSystemUID: "in-" + cluster}
+		if recovered {
+			run.Status.RecoveredAt = recovery.Micro(t0)
+		}
+		return run
+	}
+	drill := made("drill", "copy", true)
+	drill.Spec.Operation = drilling
+	refused := v1beta1.RecoveryRun{Status: v1beta1.RecoveryRunStatus{Pinned: pinnedFor("dev"), Previous: &v1beta1.Incarnation{UID: "one"}}}
+	good := v1beta1.KnownIncarnation{UID: "one", KubeSystemUID: "in-one", Run: "good", Recovered: true}
+	type runs = []v1beta1.RecoveryRun
+	for name, test := range map[string]struct {
+		runs runs
+		want v1beta1.KnownIncarnation
+	}{
+		"a rebuild":                {runs{made("older", "zero", true), made("good", "one", true)}, good},
+		"a later run that failed":  {runs{made("good", "one", true), made("bad", "one", false)}, good},
+		"a drill":                  {runs{made("good", "one", true), drill}, good},
+		"a refused teardown":       {runs{made("good", "one", true), refused}, good},
+		"an imported cluster":      {runs{refused}, v1beta1.KnownIncarnation{UID: "one"}},
+		"a retry that failed, too": {runs{made("failed", "two", false), made("retry", "two", false)}, v1beta1.KnownIncarnation{UID: "two", KubeSystemUID: "in-two", Run: "retry"}},
+	} {
+		if got := recordAfter("dev", test.runs...); got.Incarnation != test.want || got.DeletedUID != "" {
+			t.Errorf("%s: %+v, want %+v", name, got, test.want)
+		}
+	}
+
+	record, late := recordAfter("dev", made("good", "one", true)), made("late", "zero", true)
+	steps.AddResult(&record, "dev", &late)
+	if record.Incarnation != good {
+		t.Errorf("a run without the lock changed the record: %+v", record.Incarnation)
+	}
 }
 
 func TestLeftSince(t *testing.T) {
@@ -84,8 +138,6 @@ func TestLeftSince(t *testing.T) {
 		run.Status.RecoveredAt = recovery.Micro(at)
 		return run
 	}
-	self := &v1beta1.RecoveryRun{}
-	self.UID, self.Status.Pinned = "self", pinnedFor("dev")
 	for name, test := range map[string]struct {
 		runs []v1beta1.RecoveryRun
 		want string
@@ -95,16 +147,16 @@ func TestLeftSince(t *testing.T) {
 		"of another cluster":        {[]v1beta1.RecoveryRun{deleting("a", "other", teardown, t0, "x")}, ""},
 		"nothing left":              {[]v1beta1.RecoveryRun{deleting("a", "dev", teardown, t0)}, ""},
 		"never deleted":             {[]v1beta1.RecoveryRun{deleting("a", "dev", teardown, time.Time{}, "x")}, ""},
-		"itself":                    {[]v1beta1.RecoveryRun{deleting("self", "dev", rebuild, t0, "x")}, ""},
 		"a run that never started":  {[]v1beta1.RecoveryRun{{}}, ""},
 		"verified by the same":      {[]v1beta1.RecoveryRun{verified(deleting("a", "dev", rebuild, t0, "x"), t0.Add(time.Minute))}, ""},
 		"verified by a later one":   {[]v1beta1.RecoveryRun{deleting("a", "dev", teardown, t0, "x"), verified(deleting("b", "dev", rebuild, time.Time{}), t0.Add(time.Minute))}, ""},
-		"verified before":           {[]v1beta1.RecoveryRun{deleting("a", "dev", teardown, t0, "x"), verified(deleting("b", "dev", rebuild, time.Time{}), t0.Add(-time.Minute))}, "a"},
+		"verified before":           {[]v1beta1.RecoveryRun{verified(deleting("b", "dev", rebuild, time.Time{}), t0.Add(-time.Minute)), deleting("a", "dev", teardown, t0, "x")}, "a"},
 		"a drill, verified before":  {[]v1beta1.RecoveryRun{verified(deleting("a", "dev", drilling, t0, "x"), t0.Add(-time.Minute))}, "a"},
-		"two, in the order of time": {[]v1beta1.RecoveryRun{deleting("a", "dev", rebuild, t0, "x"), deleting("b", "dev", teardown, t0.Add(-time.Hour), "y")}, "b a"},
+		"two, in the order of time": {[]v1beta1.RecoveryRun{deleting("b", "dev", teardown, t0.Add(-time.Hour), "y"), deleting("a", "dev", rebuild, t0, "x")}, "b a"},
+		"the same address twice":    {[]v1beta1.RecoveryRun{deleting("b", "dev", teardown, t0.Add(-time.Hour), "x"), deleting("a", "dev", rebuild, t0, "x")}, "a"},
 	} {
 		var names []string
-		for _, l := range steps.LeftSince(self, test.runs) {
+		for _, l := range steps.LeftSince(recordAfter("dev", test.runs...), v1beta1.ClusterRecordSpec{}) {
 			names = append(names, l.Run)
 		}
 		if got := strings.Join(names, " "); got != test.want {
@@ -143,9 +195,13 @@ func TestLeftByFailovers(t *testing.T) {
 		"failover, after it was rebuilt":   {moves(dev, spare, 5), []v1beta1.RecoveryRun{moves(spare, dev, 2), makes(spare, 3, true)}, ""},
 		"failover, after dev came back up": {moves(dev, spare, 5), []v1beta1.RecoveryRun{deletedBy(dev, 1), makes(dev, 3, true)}, ""},
 	} {
-		test.run.UID = "self"
+		from, to := recovery.OutgoingSide(&test.run).Cluster, recovery.IncomingSide(&test.run).Cluster
+		var replaced v1beta1.ClusterRecordSpec
+		if from != to {
+			replaced = recordAfter(from, test.runs...)
+		}
 		var names []string
-		for _, l := range steps.LeftSince(&test.run, test.runs) {
+		for _, l := range steps.LeftSince(recordAfter(to, test.runs...), replaced) {
 			names = append(names, l.Run)
 		}
 		if got := strings.Join(names, " "); got != test.want {
@@ -156,18 +212,18 @@ func TestLeftByFailovers(t *testing.T) {
 
 // TestNotHeld checks that resources which the cluster to be deleted uses by now block nothing.
 func TestNotHeld(t *testing.T) {
-	left := []steps.Left{{Run: "r", Leftovers: []v1beta1.Leftover{{Kind: "LoadBalancer", ID: "192.0.2.1"}, {Kind: "LoadBalancer", ID: "192.0.2.2"}}}}
+	left := []v1beta1.RecordedLeftover{{Kind: "LoadBalancer", ID: "192.0.2.1"}, {Kind: "LoadBalancer", ID: "192.0.2.2"}}
 	ledger := &v1beta1.OutsideLedger{ClusterUID: "spare", Resources: []v1beta1.Leftover{{Kind: "LoadBalancer", ID: "192.0.2.1"}, {Kind: "Volume", ID: "192.0.2.2"}}}
 	for _, test := range []struct {
 		ledger  *v1beta1.OutsideLedger
 		cluster types.UID
 		want    int
 	}{{ledger, "spare", 1}, {ledger, "another", 2}, {nil, "spare", 2}} {
-		if got := steps.NotHeld(left, test.ledger, test.cluster); len(got[0].Leftovers) != test.want {
+		if got := steps.NotHeld(left, test.ledger, test.cluster); len(got) != test.want {
 			t.Errorf("%s: %+v", test.cluster, got)
 		}
 	}
-	if len(left[0].Leftovers) != 2 {
+	if left[0].ID != "192.0.2.1" {
 		t.Error("what was given changed")
 	}
 }
@@ -176,7 +232,7 @@ func TestNotHeld(t *testing.T) {
 func deletedBy(plan v1beta1.FailoverSide, hour int) v1beta1.RecoveryRun {
 	run := v1beta1.RecoveryRun{}
 	run.Name, run.UID, run.Spec.Operation = "down", "down", teardown
-	run.Status.Pinned = &v1beta1.PinnedInputs{PlanUID: plan.UID}
+	run.Status.Pinned = pinnedFor(plan.Cluster)
 	run.Status.Previous = &v1beta1.Incarnation{Name: plan.Plan, DeleteRequestedAt: recovery.Micro(t0.Add(time.Duration(hour) * time.Hour)),
 		Drain: &v1beta1.DrainRecord{Left: []v1beta1.Leftover{{Kind: "LoadBalancer", ID: "x"}}}}
 	return run

@@ -15,7 +15,7 @@ import (
 // proposal makes the run one that a policy requested for the cluster that it would delete.
 func proposal(o *recovery.Observation) {
 	o.Run.Spec.Proposal = &v1beta1.Proposal{
-		PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", ClusterUID: "old", OutageSince: metav1.NewMicroTime(t0), NeedsApproval: true,
+		PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", OutageSince: metav1.NewMicroTime(t0), NeedsApproval: true,
 	}
 }
 
@@ -32,7 +32,6 @@ func TestOutageOver(t *testing.T) {
 		"it is over":                     {in(rebuild, v1beta1.PhaseTeardown, proposal, outageOver), recovery.Fail},
 		"over, though approved":          {in(rebuild, v1beta1.PhaseTeardown, asking, proposal, approvedBy("grace"), outageOver), recovery.Fail},
 		"not a proposal":                 {in(rebuild, v1beta1.PhaseTeardown, outageOver), recovery.RecordDelete},
-		"another cluster is there now":   {in(rebuild, v1beta1.PhaseTeardown, proposal, func(o *recovery.Observation) { o.Run.Spec.Proposal.ClusterUID = "older" }), recovery.Fail},
 		"over once the deletion is sent": {in(rebuild, v1beta1.PhaseTeardown, proposal, outageOver, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.Wait},
 		"a cluster that would be drained is not: the dead give nothing back": {in(rebuild, v1beta1.PhaseTeardown, proposal, func(o *recovery.Observation) {
 			o.Run.Status.Previous.KubeSystemUID = "system"
@@ -50,8 +49,22 @@ func TestOutageOver(t *testing.T) {
 	}
 }
 
+// TestAnotherClusterIsThere checks that no run drains, fences or deletes a Cluster that its request does not name.
+func TestAnotherClusterIsThere(t *testing.T) {
+	older := func(o *recovery.Observation) { o.Run.Spec.Expect.ClusterUID = "older" }
+	for name, o := range map[string]recovery.Observation{
+		"teardown": in(teardown, v1beta1.PhaseTeardown, older),
+		"policy":   in(rebuild, v1beta1.PhaseTeardown, proposal, older),
+		"failover": takingOver(v1beta1.PhaseFence, older),
+	} {
+		if d := Next(o); d.Action != recovery.Fail || d.Failure.Reason != v1beta1.ReasonOvertaken {
+			t.Errorf("%s: %s with %+v", name, d.Action, d.Failure)
+		}
+	}
+}
+
 func TestOutageOverSays(t *testing.T) {
-	p := &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", ClusterUID: "old", OutageSince: metav1.NewMicroTime(t0)}
+	p := &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", OutageSince: metav1.NewMicroTime(t0)}
 	policy := func(change func(*v1beta1.FailoverPolicy)) *v1beta1.FailoverPolicy {
 		f := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Name: "prod", UID: "policy-uid"}}
 		f.Status.Outage = &v1beta1.Outage{ClusterUID: "old", Since: metav1.NewMicroTime(t0)}
@@ -73,7 +86,7 @@ func TestOutageOverSays(t *testing.T) {
 		"the breaker":      {policy(armedBy("BreakerOpen")), "because of BreakerOpen"},
 		"cooling down":     {policy(armedBy("RateLimited")), ""},
 	} {
-		if got := gates.OutageOver(p, c.policy); got == "" != (c.says == "") || !strings.Contains(got, c.says) {
+		if got := gates.OutageOver(&v1beta1.RecoveryRunSpec{Proposal: p, Expect: v1beta1.Expectation{ClusterUID: "old"}}, c.policy); got == "" != (c.says == "") || !strings.Contains(got, c.says) {
 			t.Errorf("%s: %q, want %q", name, got, c.says)
 		}
 	}
@@ -110,7 +123,7 @@ func TestProposalsWait(t *testing.T) {
 
 // TestSeenAlive checks that a fence ends only because of facts about the cluster.
 func TestSeenAlive(t *testing.T) {
-	p, over := &v1beta1.Proposal{UID: "policy-uid", ClusterUID: "old"}, metav1.NewMicroTime(t0)
+	p, over := &v1beta1.Proposal{UID: "policy-uid"}, metav1.NewMicroTime(t0)
 	policy := func(changes ...func(*v1beta1.FailoverPolicy)) *v1beta1.FailoverPolicy {
 		f := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Name: "prod", UID: "policy-uid"}}
 		f.Status.Outage = &v1beta1.Outage{ClusterUID: "old"}
@@ -135,7 +148,7 @@ func TestSeenAlive(t *testing.T) {
 		"another policy":           {policy(ended, healthy, func(f *v1beta1.FailoverPolicy) { f.UID = "other" }), false},
 		"another cluster's outage": {policy(ended, healthy, func(f *v1beta1.FailoverPolicy) { f.Status.Outage.ClusterUID = "new" }), false},
 	} {
-		if got := gates.SeenAlive(p, c.policy); (got != "") != c.want {
+		if got := gates.SeenAlive(&v1beta1.RecoveryRunSpec{Proposal: p, Expect: v1beta1.Expectation{ClusterUID: "old"}}, c.policy); (got != "") != c.want {
 			t.Errorf("%s: %q", name, got)
 		}
 	}

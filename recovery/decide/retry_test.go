@@ -13,7 +13,7 @@ import (
 func TestRetry(t *testing.T) {
 	request := in(rebuild, v1beta1.PhasePreflight).Run
 	request.Status.Pinned.PlanUID = "plan"
-	request.Spec.RetryOf = "first"
+	request.Spec.Rebuild.RetryOf = "first"
 	failing := func(phase v1beta1.Phase, changes ...func(*v1beta1.RecoveryRun)) *v1beta1.RecoveryRun {
 		run := in(rebuild, phase).Run
 		run.Name, run.UID, run.Status.Pinned.PlanUID = "first", "first-uid", "plan"

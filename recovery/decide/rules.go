@@ -90,7 +90,7 @@ func accept(o recovery.Observation) *recovery.Decision {
 		return &recovery.Decision{Action: recovery.RememberRequest}
 	}
 	// The name is stored first, so that the run stays refused if a tool creates it again.
-	if fault := cmp.Or(gates.RepeatedAfterRestore(o), pointless(o)); fault != nil {
+	if fault := pointless(o); fault != nil {
 		return new(recovery.Failed(o, fault))
 	}
 	return nil
@@ -144,10 +144,10 @@ func pointless(o recovery.Observation) *recovery.Fault {
 			return fault
 		}
 	}
-	if plan, cluster := failover.ConfirmedCluster(o); run.Spec.Cluster != "" && run.Spec.Cluster != cluster {
+	if plan, cluster := failover.ConfirmedCluster(o); run.Spec.Expect.Cluster != "" && run.Spec.Expect.Cluster != cluster {
 		return recovery.Faultf(v1beta1.ReasonRequestRefused,
 			"plan %s is now for cluster %s, but the run was requested for %s; nothing was deleted. Start another run",
-			plan, cluster, run.Spec.Cluster)
+			plan, cluster, run.Spec.Expect.Cluster)
 	}
 	_, outOfOrder := gates.AfterOthers(o)
 	return cmp.Or(failover.Pointless(o), outOfOrder)
@@ -238,16 +238,6 @@ func whenDeleted(o recovery.Observation) *recovery.Decision {
 	return new(recovery.Failedf(o, v1beta1.ReasonCancelled, "the run was deleted"))
 }
 
-// Mistaken reports whether a cluster answered that the run did not create. The provider may have
-// confused a drill's cluster with the live one and would delete that, so a user has to check first.
-func Mistaken(f *v1beta1.Failure) bool {
-	switch f.Reason {
-	case v1beta1.ReasonOlderCluster, v1beta1.ReasonIdentityChanged, v1beta1.ReasonManagementCluster:
-		return f.Phase != v1beta1.PhasePreflight
-	}
-	return false
-}
-
 // whenFailed ends a failed run. A drill first cleans up.
 func whenFailed(o recovery.Observation) *recovery.Decision {
 	failure := o.Run.Status.Failure
@@ -257,7 +247,7 @@ func whenFailed(o recovery.Observation) *recovery.Decision {
 	if recovery.CleaningUp(o.Run) && failure.Phase != v1beta1.PhaseCleanup {
 		return nil // under way, with its own limit
 	}
-	made := o.Run.Spec.Operation == v1beta1.OperationDrill && o.Run.Status.Target != nil && !Mistaken(failure)
+	made := o.Run.Spec.Operation == v1beta1.OperationDrill && o.Run.Status.Target != nil && !steps.Misdirected(failure)
 	if made && recovery.Entered(o.Run, v1beta1.PhaseCleanup) == nil {
 		return &recovery.Decision{Action: recovery.CleanUp}
 	}

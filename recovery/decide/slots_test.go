@@ -110,7 +110,7 @@ func TestWaitingForASlotDoesNotCount(t *testing.T) {
 // end only failovers.
 func TestLossOfADeletedCluster(t *testing.T) {
 	found := gates.LossFound{Unreadable: "no answer", Silent: true, Going: true}
-	graceful := func(o *recovery.Observation) { o.Run.Spec.Failover.Mode = v1beta1.FailoverGraceful }
+	graceful := func(o *recovery.Observation) { o.Run.Spec.Expect.State = v1beta1.ExpectAlive }
 	for name, test := range map[string]struct {
 		o    recovery.Observation
 		want string

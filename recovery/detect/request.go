@@ -15,11 +15,12 @@ func RunFor(o Observation, plan *v1beta1.RecoveryPlan, reason string) *v1beta1.R
 	run := &v1beta1.RecoveryRun{
 		ObjectMeta: nextRun(policy, outage, plan.Name),
 		Spec: v1beta1.RecoveryRunSpec{
-			PlanRef: v1beta1.PlanReference{Name: plan.Name}, Operation: v1beta1.OperationRebuild, Cluster: plan.Spec.Cluster.Name,
+			PlanRef: v1beta1.PlanReference{Name: plan.Name}, Operation: v1beta1.OperationRebuild,
+			Expect: v1beta1.Expectation{Cluster: plan.Spec.Cluster.Name, ClusterUID: outage.ClusterUID},
 			Reason: Clip("FailoverPolicy " + policy.Name + ": " + reason),
 			Proposal: &v1beta1.Proposal{
 				PolicyRef: v1beta1.PolicyReference{Name: policy.Name}, UID: policy.UID,
-				ClusterUID: outage.ClusterUID, OutageSince: outage.Since,
+				OutageSince:   outage.Since,
 				NeedsApproval: !o.Automatic(),
 				Evidence:      Evidence(o),
 			},
@@ -27,7 +28,8 @@ func RunFor(o Observation, plan *v1beta1.RecoveryPlan, reason string) *v1beta1.R
 	}
 	if to := policy.Spec.Action.To; policy.Spec.Action.Operation == v1beta1.FailoverToStandby && to != nil {
 		run.Spec.Operation = v1beta1.OperationFailover
-		run.Spec.Failover = &v1beta1.FailoverRequest{To: *to, Mode: v1beta1.FailoverUngraceful}
+		run.Spec.Failover = &v1beta1.FailoverRequest{To: *to}
+		run.Spec.Expect.State = v1beta1.ExpectDead
 	}
 	return run
 }
@@ -41,12 +43,12 @@ func RepetitionOf(o Observation, reason string) *v1beta1.RecoveryRun {
 	proposal.Skipped = failed.Status.FallbackDue.DeepCopy()
 	proposal.NeedsApproval = proposal.NeedsApproval || !o.Automatic()
 	if first.Operation == v1beta1.OperationRebuild {
-		proposal.ClusterUID = failed.Status.Target.UID
+		first.Expect.ClusterUID = failed.Status.Target.UID
 	}
 	return &v1beta1.RecoveryRun{
 		ObjectMeta: nextRun(policy, outage, first.PlanRef.Name),
 		Spec: v1beta1.RecoveryRunSpec{
-			PlanRef: first.PlanRef, Operation: first.Operation, Cluster: first.Cluster, Failover: first.Failover,
+			PlanRef: first.PlanRef, Operation: first.Operation, Expect: first.Expect, Failover: first.Failover,
 			Reason: Clip("FailoverPolicy " + policy.Name + ": " + reason), Proposal: proposal,
 		},
 	}

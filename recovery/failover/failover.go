@@ -66,9 +66,9 @@ func Pointless(o recovery.Observation) *recovery.Fault {
 			"RecoveryPlan %s/%s does not exist; create it, then start another run", run.Namespace, plan)
 	}
 	switch {
-	case run.Spec.Rehearses != nil && sides.From == nil:
-		return missing(run.Spec.Rehearses.Name)
-	case run.Spec.Rehearses != nil:
+	case run.Spec.Drill.Rehearses != nil && sides.From == nil:
+		return missing(run.Spec.Drill.Rehearses.Name)
+	case run.Spec.Drill.Rehearses != nil:
 		return WhyNoRehearsal(sides.From, o.Plan)
 	case !recovery.FailsOver(run):
 		return sides.Fault // only a failback brings back a fenced cluster

@@ -15,6 +15,7 @@ type Gate func(recovery.Observation) *recovery.Decision
 
 // refusals are the gates that fail a run. Those that let it wait are in package steps.
 var refusals = []Gate{
+	unexpected,       // The request does not name this Cluster.
 	rejected,         // An approver rejected it.
 	calledOff,        // The outage that caused the run is over.
 	withdrawn,        // Its approval was deleted or has expired.

@@ -1,7 +1,6 @@
 package gates
 
 import (
-	"cmp"
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -10,37 +9,13 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// LastApplied returns the run whose commit a live Cluster is compared with: the last one that verified
-// it, otherwise the last one that worked on it. It returns nil if no known run applied anything to
-// this Cluster. Drills have their own Clusters.
-func LastApplied(runs []v1beta1.RecoveryRun, plan string, cluster types.UID) *v1beta1.RecoveryRun {
-	var best *v1beta1.RecoveryRun
-	for i := range runs {
-		run := &runs[i]
-		target := run.Status.Target
-		if run.Status.Pinned == nil || run.Status.StartedAt == nil || target == nil || cluster == "" || target.UID != cluster ||
-			target.KubeSystemUID == "" || run.Spec.Operation == v1beta1.OperationDrill || recovery.IncomingSide(run).Plan != plan {
-			continue
-		}
-		if best == nil || later(run, best) > 0 {
-			best = run
-		}
+// AppliedTo reports whether a run applied the manifests of a plan to this Cluster, or began to. run can be nil.
+func AppliedTo(run *v1beta1.RecoveryRun, plan string, cluster types.UID) bool {
+	if run == nil || run.Status.Pinned == nil || run.Status.Target == nil {
+		return false
 	}
-	return best
-}
-
-// later compares two runs of one Cluster. Runs that recovered it come last.
-func later(a, b *v1beta1.RecoveryRun) int {
-	x, y := a.Status.RecoveredAt, b.Status.RecoveredAt
-	switch {
-	case x != nil && y != nil:
-		return x.Compare(y.Time)
-	case x != nil:
-		return 1
-	case y != nil:
-		return -1
-	}
-	return cmp.Or(a.Status.StartedAt.Compare(b.Status.StartedAt.Time), cmp.Compare(a.Name, b.Name))
+	target := run.Status.Target
+	return target.UID == cluster && target.KubeSystemUID != "" && recovery.IncomingSide(run).Plan == plan
 }
 
 // NotRecovered returns a note if the run did not recover its cluster, and a Fault if it is still

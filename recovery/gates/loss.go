@@ -184,7 +184,7 @@ func remedy(operation v1beta1.Operation, silent bool) string {
 			"or set spec.teardown.loss.policy of the plan to Warn"
 	}
 	if operation == v1beta1.OperationRebuild {
-		return "make it reachable, or, if it is dead, add --ungraceful (spec.ungraceful: true)"
+		return "make it reachable, or, if it is dead, add --ungraceful (spec.expect.state: Unreachable)"
 	}
 	return "make it reachable, or set spec.teardown.loss.policy of the plan to Warn"
 }

@@ -12,7 +12,8 @@ import (
 
 // OutageOver returns why the outage that caused a run is over; empty if it is not. policy is nil if
 // it does not exist.
-func OutageOver(p *v1beta1.Proposal, policy *v1beta1.FailoverPolicy) string {
+func OutageOver(request *v1beta1.RecoveryRunSpec, policy *v1beta1.FailoverPolicy) string {
+	p := request.Proposal
 	if policy == nil || policy.UID != p.UID {
 		return fmt.Sprintf("FailoverPolicy %s, which requested the run, no longer exists", p.PolicyRef.Name)
 	}
@@ -22,7 +23,7 @@ func OutageOver(p *v1beta1.Proposal, policy *v1beta1.FailoverPolicy) string {
 		return fmt.Sprintf("FailoverPolicy %s is suspended", policy.Name)
 	case p.Skipped != nil: // the outage ended when the first run deleted the dead cluster
 		return ""
-	case outage == nil || outage.ClusterUID != p.ClusterUID || !outage.Since.Equal(&p.OutageSince):
+	case outage == nil || outage.ClusterUID != request.Expect.ClusterUID || !outage.Since.Equal(&p.OutageSince):
 		return fmt.Sprintf("FailoverPolicy %s no longer reports the outage", policy.Name)
 	case outage.OverAt != nil:
 		return fmt.Sprintf("FailoverPolicy %s reports that the outage ended at %s", policy.Name, outage.OverAt.UTC().Format(time.RFC3339))
@@ -45,12 +46,8 @@ func calledOff(o recovery.Observation) *recovery.Decision {
 		return new(recovery.Failed(o, notDead(o.Run, recovery.OutgoingSide(o.Run).Cluster, o.OutageOver)))
 	}
 	why := o.OutageOver
-	previous := o.Run.Status.Previous
-	switch {
-	case previous == nil && f != nil && p.Skipped == nil:
+	if o.Run.Status.Previous == nil && f != nil && p.Skipped == nil {
 		why = "it no longer exists"
-	case previous != nil && previous.UID != "" && previous.UID != p.ClusterUID:
-		why = fmt.Sprintf("it was replaced by another cluster (UID %s, not %s)", previous.UID, p.ClusterUID)
 	}
 	if why == "" {
 		return nil

@@ -6,12 +6,12 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/kinds"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -114,16 +114,35 @@ func digest(text string) string {
 	return base64.RawURLEncoding.EncodeToString(sum[:bytes])
 }
 
-// Overtaken refuses to delete a Cluster that is newer than the run: the user meant the previous
-// one. Both times are those of the API server.
-func Overtaken(run *v1beta1.RecoveryRun, obs capi.Observation) *recovery.Fault {
-	if run.Spec.Again || run.CreationTimestamp.IsZero() || !obs.CreatedAt.After(run.CreationTimestamp.Time) {
+// JudgeExpectation refuses to delete or fence a Cluster that the request does not name. found is the UID of the
+// Cluster; empty if there is none. A run that waited behind another one, or that was restored or applied again, names
+// a UID that is gone.
+func JudgeExpectation(run *v1beta1.RecoveryRun, found types.UID) *recovery.Fault {
+	expected, cluster := run.Spec.Expect.ClusterUID, recovery.OutgoingSide(run).Cluster
+	switch {
+	case found == "" || found == expected:
 		return nil
+	case expected == "":
+		return recovery.Faultf(v1beta1.ReasonClusterExists,
+			"Cluster %s/%s already exists, and the run does not name it; nothing was deleted. "+
+				"If you mean this cluster, start another run with refloat, or with spec.expect.clusterUID: %s",
+			run.Namespace, cluster, found)
 	}
 	return recovery.Faultf(v1beta1.ReasonOvertaken,
-		"Cluster %s was created %s after this %s was requested, so the request was for an older cluster; nothing was deleted. "+
-			"If you mean the new one, start the %s again",
-		obs.Incarnation, text.Duration(obs.CreatedAt.Sub(run.CreationTimestamp.Time).Round(time.Second)), run.Spec.Operation, run.Spec.Operation)
+		"Cluster %s/%s has UID %s, but the %s was requested for an earlier cluster with UID %s; nothing was deleted. "+
+			"If you mean the new one, start the %[4]s again",
+		run.Namespace, cluster, found, run.Spec.Operation, expected)
+}
+
+func unexpected(o recovery.Observation) *recovery.Decision {
+	previous := o.Run.Status.Previous
+	if previous == nil {
+		return nil
+	}
+	if fault := JudgeExpectation(o.Run, previous.UID); fault != nil {
+		return new(recovery.Failed(o, fault))
+	}
+	return nil
 }
 
 // momentAgo is how long a rebuilt cluster is protected from another rebuild from the same
@@ -136,7 +155,10 @@ const momentAgo = time.Hour
 func JustRebuilt(
 	run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan, previous *v1beta1.Incarnation, commit, digest string, now time.Time,
 ) *recovery.Fault {
-	if run.Spec.Operation != v1beta1.OperationRebuild || run.Spec.Again || plan == nil || previous == nil || previous.KubeSystemUID == "" {
+	if run.Spec.Operation != v1beta1.OperationRebuild || run.Spec.Rebuild.Again {
+		return nil
+	}
+	if plan == nil || previous == nil || previous.KubeSystemUID == "" {
 		return nil
 	}
 	last := plan.Status.Rebuilt
@@ -150,7 +172,7 @@ func JustRebuilt(
 	}
 	return recovery.Faultf(v1beta1.ReasonJustRebuilt,
 		"run %s rebuilt Cluster %s/%s from the same manifests %s ago, and the cluster answers; nothing was deleted. "+
-			"To rebuild it anyway, use --again (spec.again: true)",
+			"To rebuild it anyway, use --again (spec.rebuild.again: true)",
 		last.Run, run.Namespace, previous.Name, text.Duration(max(now.Sub(last.At.Time), 0).Round(time.Second)))
 }
 

@@ -11,7 +11,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -108,7 +107,7 @@ func TestJustRebuilt(t *testing.T) {
 		refused bool
 	}{
 		"the same a moment ago":                {change: func(*given) {}, refused: true},
-		"on request":                           {change: func(g *given) { g.run.Spec.Again = true }},
+		"on request":                           {change: func(g *given) { g.run.Spec.Rebuild.Again = true }},
 		"another commit":                       {change: func(g *given) { g.commit, g.digest = "b", "new" }},
 		"another commit, the same manifests":   {change: func(g *given) { g.commit = "b" }, refused: true},
 		"another generation of the plan":       {change: func(g *given) { g.run.Status.Pinned.PlanGeneration = 2 }},
@@ -135,20 +134,28 @@ func TestJustRebuilt(t *testing.T) {
 	}
 }
 
-// TestOvertaken checks that a run deletes only a cluster that existed when the run was created.
-func TestOvertaken(t *testing.T) {
+// TestJudgeExpectation checks that a run deletes only the Cluster that its request names.
+func TestJudgeExpectation(t *testing.T) {
 	t.Parallel()
-	requested := time.Now()
-	for made, refused := range map[time.Duration]bool{-time.Hour: false, 0: false, time.Second: true} {
-		run := aRequest("run", "1", v1beta1.OperationTeardown)
-		run.CreationTimestamp = metav1.NewTime(requested)
-		obs := capi.Observation{CreatedAt: requested.Add(made)}
-		if fault := Overtaken(run, obs); (fault != nil) != refused {
-			t.Errorf("made %s after the request: %v", made, fault)
+	for _, test := range []struct {
+		expected, found types.UID
+		reason          string
+	}{
+		{"old", "old", ""},
+		{"old", "", ""},
+		{"", "", ""},
+		{"old", "new", v1beta1.ReasonOvertaken},
+		{"", "new", v1beta1.ReasonClusterExists},
+	} {
+		run := aRequest("run", "1", v1beta1.OperationRebuild)
+		run.Spec.Expect.ClusterUID, run.Spec.Rebuild.Again = test.expected, true
+		run.Status.Pinned = &v1beta1.PinnedInputs{}
+		got := ""
+		if fault := JudgeExpectation(run, test.found); fault != nil {
+			got = fault.Reason
 		}
-		run.Spec.Again = true
-		if fault := Overtaken(run, obs); fault != nil {
-			t.Errorf("on request: %v", fault)
+		if got != test.reason {
+			t.Errorf("expected %q, found %q: reason %q, want %q", test.expected, test.found, got, test.reason)
 		}
 	}
 }

@@ -48,12 +48,13 @@ func EndRevived(o recovery.Observation) *recovery.Decision {
 
 // SeenAlive returns why the policy that requested a run sees its cluster alive again; empty if it
 // does not. Changes of the policy itself prove nothing.
-func SeenAlive(p *v1beta1.Proposal, policy *v1beta1.FailoverPolicy) string {
+func SeenAlive(request *v1beta1.RecoveryRunSpec, policy *v1beta1.FailoverPolicy) string {
+	p := request.Proposal
 	if p == nil || policy == nil || policy.UID != p.UID {
 		return ""
 	}
 	outage := policy.Status.Outage
-	if outage == nil || outage.ClusterUID != p.ClusterUID || outage.OverAt == nil {
+	if outage == nil || outage.ClusterUID != request.Expect.ClusterUID || outage.OverAt == nil {
 		return ""
 	}
 	if !meta.IsStatusConditionTrue(policy.Status.Conditions, v1beta1.ConditionClusterHealthy) {

@@ -17,11 +17,11 @@ func notDead(run *v1beta1.RecoveryRun, cluster, why string) *recovery.Fault {
 	if recovery.FailsOver(run) {
 		return recovery.Faultf(v1beta1.ReasonLivesAgain,
 			"Cluster %s is active and not dead: %s; nothing was changed. "+
-				"Start the failover with --graceful to drain the cluster first, or with --ungraceful to take over without that (spec.failover.mode)",
+				"Start the failover with --graceful to drain the cluster first, or with --ungraceful to take over without that (spec.expect.state)",
 			cluster, why)
 	}
 	return recovery.Faultf(v1beta1.ReasonLivesAgain,
-		"Cluster %s is not dead: %s; nothing was deleted. Start the rebuild without --ungraceful (spec.ungraceful)",
+		"Cluster %s is not dead: %s; nothing was deleted. Start the rebuild without --ungraceful (spec.expect.state)",
 		cluster, why)
 }
 

@@ -12,15 +12,16 @@ import (
 // TestJudgeAnswer checks rebuilds for each answer of the old cluster's API server.
 func TestJudgeAnswer(t *testing.T) {
 	type change = func(*v1beta1.RecoveryRun)
-	flag := func(r *v1beta1.RecoveryRun) { r.Spec.Ungraceful = true }
+	flag := func(r *v1beta1.RecoveryRun) { r.Spec.Expect.State = v1beta1.ExpectUnreachable }
 	allowed := func(r *v1beta1.RecoveryRun) {
 		r.Status.Pinned.Plan.Teardown.Loss.Unreachable = v1beta1.UnreachableAllowRebuild
 	}
 	scheduled := func(r *v1beta1.RecoveryRun) { r.Spec.Schedule = &v1beta1.ScheduledTime{} }
 	policy := func(r *v1beta1.RecoveryRun) { r.Spec.Proposal = &v1beta1.Proposal{} }
-	failsOver := func(mode v1beta1.FailoverMode) change {
+	failsOver := func(mode v1beta1.ExpectedState) change {
 		return func(r *v1beta1.RecoveryRun) {
-			r.Spec.Operation, r.Spec.Failover = v1beta1.OperationFailover, &v1beta1.FailoverRequest{Mode: mode}
+			r.Spec.Operation, r.Spec.Failover = v1beta1.OperationFailover, &v1beta1.FailoverRequest{}
+			r.Spec.Expect.State = mode
 			r.Status.Failover = &v1beta1.FailoverRecord{}
 		}
 	}
@@ -43,8 +44,8 @@ func TestJudgeAnswer(t *testing.T) {
 		"allowed, but by a schedule":     {change: func(r *v1beta1.RecoveryRun) { scheduled(r); allowed(r) }, silent: recovery.SilenceTimeout, reason: "LossUnknown"},
 		"failover, alive":                {change: failsOver(""), answer: "it answers", reason: v1beta1.ReasonLivesAgain, says: "--graceful"},
 		"failover, silent":               {change: failsOver("")},
-		"ungraceful failover, alive":     {change: failsOver(v1beta1.FailoverUngraceful), answer: "it answers"},
-		"graceful failover, alive":       {change: failsOver(v1beta1.FailoverGraceful), answer: "it answers"},
+		"ungraceful failover, alive":     {change: failsOver(v1beta1.ExpectDead), answer: "it answers"},
+		"graceful failover, alive":       {change: failsOver(v1beta1.ExpectAlive), answer: "it answers"},
 		"found dead by a policy":         {change: func(r *v1beta1.RecoveryRun) { policy(r); allowed(r) }},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -70,16 +71,16 @@ func TestJudgeAnswer(t *testing.T) {
 // TestMustStayDead: a cluster that answers before the fence is kept, unless the user said that it goes anyway.
 func TestMustStayDead(t *testing.T) {
 	for name, test := range map[string]struct {
-		mode  v1beta1.FailoverMode
+		mode  v1beta1.ExpectedState
 		epoch int64
 		kept  bool
 	}{
 		"no mode":            {kept: true},
 		"the fence began":    {epoch: 2},
-		"ungraceful":         {mode: v1beta1.FailoverUngraceful},
-		"graceful, answered": {mode: v1beta1.FailoverGraceful},
+		"ungraceful":         {mode: v1beta1.ExpectDead},
+		"graceful, answered": {mode: v1beta1.ExpectAlive},
 	} {
-		run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationFailover, Failover: &v1beta1.FailoverRequest{Mode: test.mode}}}
+		run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationFailover, Failover: &v1beta1.FailoverRequest{}, Expect: v1beta1.Expectation{State: test.mode}}}
 		run.Status.Failover = &v1beta1.FailoverRecord{Epoch: test.epoch}
 		d := calledOff(recovery.Observation{Run: run, OutageOver: "its API server answers"})
 		if (d != nil) != test.kept || d != nil && d.Failure.Reason != v1beta1.ReasonLivesAgain {

@@ -10,7 +10,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 const (
@@ -83,7 +82,7 @@ func beyond(plan string, runs []v1beta1.RecoveryRun, tooMuch func(run *v1beta1.R
 }
 
 // stillNeeded returns the runs with information that exists nowhere else: the CA keys and the
-// manifests of the cluster, the keys of a deleted one, what an earlier one may have left outside,
+// manifests of the cluster, the keys of a deleted one,
 // and the last proof of each operation. finished starts with the newest run.
 func stillNeeded(finished []*v1beta1.RecoveryRun) map[types.UID]bool {
 	needed, last := map[types.UID]bool{}, map[string]bool{}
@@ -92,8 +91,7 @@ func stillNeeded(finished []*v1beta1.RecoveryRun) map[types.UID]bool {
 			last[what], needed[run.UID] = true, true
 		}
 	}
-	keys := ""                    // Secret with the newest keys
-	verified := map[string]bool{} // plans that a later run verified on a cluster
+	keys := "" // Secret with the newest keys
 	for _, run := range finished {
 		s, drilled := run.Status, run.Spec.Operation == v1beta1.OperationDrill
 		if s.Target != nil && !drilled {
@@ -104,12 +102,6 @@ func stillNeeded(finished []*v1beta1.RecoveryRun) map[types.UID]bool {
 		}
 		first("copy of the keys", keys == recovery.CAKeysName(run), run)
 		first("proof by "+string(run.Spec.Operation), s.RecoveredAt != nil, run)
-		if inc := steps.LeftOutside(run); inc != nil && inc.Drain.LeftCount > 0 && !verified[recovery.OutgoingSide(run).Plan] {
-			needed[run.UID] = true
-		}
-		if steps.Settles(run) {
-			verified[recovery.IncomingSide(run).Plan] = true
-		}
 	}
 	return needed
 }

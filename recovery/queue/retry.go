@@ -14,7 +14,7 @@ import (
 func Retry(run, failed *v1beta1.RecoveryRun) (*v1beta1.Incarnation, *v1beta1.RetriedRun, *recovery.Fault) {
 	no := func(why string) (*v1beta1.Incarnation, *v1beta1.RetriedRun, *recovery.Fault) {
 		return nil, nil, recovery.Faultf(v1beta1.ReasonRequestRefused,
-			"run %s cannot be retried: %s; start a rebuild instead", run.Spec.RetryOf, why)
+			"run %s cannot be retried: %s; start a rebuild instead", run.Spec.Rebuild.RetryOf, why)
 	}
 	if failed == nil {
 		return no("it does not exist in namespace " + run.Namespace)

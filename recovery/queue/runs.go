@@ -19,7 +19,6 @@ const (
 	fieldFinished  = "status.finishedAt"
 	fieldPlan      = "spec.planRef.name"
 	fieldOperation = "spec.operation"
-	fieldCluster   = "status.target.uid"
 	fieldSystem    = "status.target.kubeSystemUID"
 )
 
@@ -35,14 +34,17 @@ func Of(operation v1beta1.Operation) client.ListOption {
 	return client.MatchingFields{fieldOperation: string(operation)}
 }
 
-// ThatMade selects the runs that created the Cluster with this UID, or continued with it.
-func ThatMade[T ~string](cluster T) client.ListOption {
-	return client.MatchingFields{fieldCluster: string(cluster)}
-}
-
 // ThatFound selects the runs whose cluster has a kube-system namespace with this UID.
 func ThatFound[T ~string](system T) client.ListOption {
 	return client.MatchingFields{fieldSystem: string(system)}
+}
+
+// FieldRecordSystem is the field by which the API server selects ClusterRecords.
+const FieldRecordSystem = "spec.incarnation.kubeSystemUID"
+
+// RecordsOf selects the ClusterRecords whose last cluster has a kube-system namespace with this UID.
+func RecordsOf[T ~string](system T) client.ListOption {
+	return client.MatchingFields{FieldRecordSystem: string(system)}
 }
 
 // Fields returns the indexed fields of runs with the functions that read their values.
@@ -68,7 +70,6 @@ func Fields() map[string]client.IndexerFunc {
 		}),
 		fieldPlan:      of(func(run *v1beta1.RecoveryRun) string { return run.Spec.PlanRef.Name }),
 		fieldOperation: of(func(run *v1beta1.RecoveryRun) string { return string(run.Spec.Operation) }),
-		fieldCluster:   of(func(run *v1beta1.RecoveryRun) string { return string(target(run).UID) }),
 		fieldSystem:    of(func(run *v1beta1.RecoveryRun) string { return string(target(run).KubeSystemUID) }),
 	}
 }

@@ -83,9 +83,8 @@ func TestRunsAreFound(t *testing.T) {
 		"unfinished":   {queue.Unfinished(), "now other", "now other"},
 		"of a plan":    {queue.OfPlan("dev"), "last now old", "last now"},
 		"of a kind":    {queue.Of(v1beta1.OperationRebuild), "last old", "last"},
-		"by cluster":   {queue.ThatMade(made.UID), "last", "last"},
 		"from inside":  {queue.ThatFound(made.KubeSystemUID), "last", "last"},
-		"none of them": {queue.ThatMade("another"), "", ""},
+		"none of them": {queue.ThatFound("another"), "", ""},
 	} {
 		for _, from := range []struct {
 			client.Reader

@@ -98,7 +98,7 @@ func (r *Records) ObserveSides(ctx context.Context, o *recovery.Observation) err
 		var err error
 		if run.Spec.Operation == v1beta1.OperationRebuild {
 			o.Sides.Fault, err = r.Replaced(ctx, o.Plan)
-		} else if of := run.Spec.Rehearses; of != nil {
+		} else if of := run.Spec.Drill.Rehearses; of != nil {
 			o.Sides.From, err = r.PlanNamed(ctx, run.Namespace, of.Name)
 		}
 		return err

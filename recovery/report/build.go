@@ -116,7 +116,7 @@ func (r *Report) outcome(run *v1beta1.RecoveryRun) {
 	if f := recovery.Hooked(run); f != nil {
 		r.Hooks = f.Hooks
 	}
-	if of := run.Spec.Rehearses; of != nil {
+	if of := run.Spec.Drill.Rehearses; of != nil {
 		r.Rehearsed = of.Name
 	}
 	if cleaned := meta.FindStatusCondition(s.Conditions, v1beta1.ConditionCleanedUp); cleaned != nil {

@@ -97,8 +97,8 @@ func WhenOutranked(o recovery.Observation) *recovery.Decision {
 func Keep(o recovery.Observation) recovery.Decision {
 	run, name := o.Run, o.Run.Status.Target.Name
 	until := recovery.Current(run).StartedAt.Time
-	if run.Spec.Keep != nil {
-		until = until.Add(min(run.Spec.Keep.Duration, recovery.LongestLimit))
+	if run.Spec.Drill.Keep != nil {
+		until = until.Add(min(run.Spec.Drill.Keep.Duration, recovery.LongestLimit))
 	}
 	over := ""
 	switch failure := run.Status.Failure; {

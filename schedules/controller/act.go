@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/keys"
@@ -72,7 +73,7 @@ func (p *pass) requestRun(
 	if err != nil {
 		return err
 	}
-	run := p.runFor(plan, seen.State, d)
+	run := p.runFor(plan, seen.ClusterUID, d)
 	for _, skipped := range seen.Skipped {
 		if d.Due.Operation == v1beta1.DirectionRebuild && skipped.Nominal == run.Spec.Schedule.Nominal {
 			run.Spec.Schedule.Skipped = skipped.Commit.DeepCopy()
@@ -108,9 +109,9 @@ func (p *pass) addSavedTime(down time.Duration) {
 	p.schedule.Status.Saved = &metav1.Duration{Duration: total}
 }
 
-// runFor returns the run for a scheduled time. A rebuild that only brings back a cluster after a
-// teardown keeps a cluster that was created since. A broken one is recreated.
-func (p *pass) runFor(plan *v1beta1.RecoveryPlan, state schedules.State, d schedules.Decision) *v1beta1.RecoveryRun {
+// runFor returns the run for a scheduled time. It deletes only the Cluster that exists now, so it keeps one that a user
+// creates before it starts.
+func (p *pass) runFor(plan *v1beta1.RecoveryPlan, cluster types.UID, d schedules.Decision) *v1beta1.RecoveryRun {
 	due, schedule := d.Due, p.schedule
 	requested := &v1beta1.ScheduledTime{
 		Name:           schedule.Name,
@@ -135,10 +136,10 @@ func (p *pass) runFor(plan *v1beta1.RecoveryPlan, state schedules.State, d sched
 			Labels: map[string]string{keys.LabelSchedule: string(schedule.UID)},
 		},
 		Spec: v1beta1.RecoveryRunSpec{
-			PlanRef: v1beta1.PlanReference{Name: plan.Name}, Operation: v1beta1.Operation(due.Operation), Cluster: plan.Spec.Cluster.Name,
-			Reason:       fmt.Sprintf("schedule %s, %s %s", schedule.Name, due.Nominal, p.table.Zone()),
-			Schedule:     requested,
-			KeepExisting: due.Operation == v1beta1.DirectionRebuild && p.table.Wakes() && state == schedules.Down,
+			PlanRef: v1beta1.PlanReference{Name: plan.Name}, Operation: v1beta1.Operation(due.Operation),
+			Expect:   v1beta1.Expectation{Cluster: plan.Spec.Cluster.Name, ClusterUID: cluster},
+			Reason:   fmt.Sprintf("schedule %s, %s %s", schedule.Name, due.Nominal, p.table.Zone()),
+			Schedule: requested,
 		},
 	}
 }

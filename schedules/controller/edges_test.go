@@ -166,8 +166,8 @@ func TestBrokenIsRecreated(t *testing.T) {
 		}
 		w.at("1 8:00", s)
 		for _, run := range w.runs(map[bool]int{true: 2, false: 1}[broken]) {
-			if run.Spec.Schedule != nil && run.Spec.KeepExisting == broken {
-				t.Errorf("broken %t: keepExisting %t", broken, run.Spec.KeepExisting)
+			if run.Spec.Schedule != nil && (run.Spec.Expect.ClusterUID != "") != broken {
+				t.Errorf("broken %t: it deletes Cluster %q", broken, run.Spec.Expect.ClusterUID)
 			}
 		}
 	}
@@ -251,7 +251,7 @@ func TestScheduledDrill(t *testing.T) {
 	w.at("12:30", s)
 	w.at("12:31", s)
 	run := w.runs(1)[0]
-	if run.Spec.Operation != v1beta1.OperationDrill || run.Spec.Schedule.UID != s.UID || run.Spec.KeepExisting {
+	if run.Spec.Operation != v1beta1.OperationDrill || run.Spec.Schedule.UID != s.UID {
 		t.Errorf("run %+v", run.Spec)
 	}
 	if known := s.Status.Plans[0].Drill; known == nil || known.Outcome != v1beta1.OutcomeRequested || known.Run != run.Name {

@@ -82,11 +82,11 @@ func (p *pass) observe(ctx context.Context, plan *v1beta1.RecoveryPlan, known *v
 	if seen.Holds, err = p.holds(ctx, plan); err != nil {
 		return seen, err
 	}
-	exists, err := p.Exists(ctx, plan)
+	seen.ClusterUID, err = p.ClusterUID(ctx, plan)
 	switch {
 	case err != nil:
 		return seen, fmt.Errorf("check whether the cluster exists: %w", err)
-	case !exists:
+	case seen.ClusterUID == "":
 		seen.State = schedules.Down
 	case failed:
 		seen.State = schedules.Broken

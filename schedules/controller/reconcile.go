@@ -11,6 +11,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -31,8 +32,8 @@ type Reconciler struct {
 	Reader   client.Reader
 	Recorder events.EventRecorder
 	Clock    clock.PassiveClock
-	// Exists reports whether the cluster of a plan exists, no matter who created it.
-	Exists func(ctx context.Context, plan *v1beta1.RecoveryPlan) (bool, error)
+	// ClusterUID returns the UID of the Cluster of a plan, no matter who created it; empty if there is none.
+	ClusterUID func(ctx context.Context, plan *v1beta1.RecoveryPlan) (types.UID, error)
 	// Elsewhere returns why another plan's cluster is active instead of this one's; empty when it
 	// is not. It is called before a rebuild, and nil without failovers.
 	Elsewhere func(ctx context.Context, plan *v1beta1.RecoveryPlan) (string, error)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/client-go/util/workqueue"
@@ -39,8 +40,8 @@ type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 type Options struct {
 	// Clock defaults to the machine's clock.
 	Clock clock.Clock
-	// Exists is documented in Reconciler.
-	Exists func(ctx context.Context, plan *v1beta1.RecoveryPlan) (bool, error)
+	// ClusterUID is documented in Reconciler.
+	ClusterUID func(ctx context.Context, plan *v1beta1.RecoveryPlan) (types.UID, error)
 	// Elsewhere is documented in Reconciler.
 	Elsewhere func(ctx context.Context, plan *v1beta1.RecoveryPlan) (string, error)
 	// InUse returns how the cluster of a plan is used; empty when it is not.
@@ -102,7 +103,7 @@ func newReconciler(
 	call func(client.ObjectKey),
 ) *Reconciler {
 	r := &Reconciler{
-		Client: c, Reader: reader, Recorder: recorder, Clock: o.Clock, Exists: o.Exists, Elsewhere: o.Elsewhere,
+		Client: c, Reader: reader, Recorder: recorder, Clock: o.Clock, ClusterUID: o.ClusterUID, Elsewhere: o.Elsewhere,
 		MaxActive: o.MaxActive, System: o.System, call: set,
 		calendars: newFetched(download, o.Clock.Now, call),
 	}

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	clocktesting "k8s.io/utils/clock/testing"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -95,7 +96,12 @@ func (w *world) restart() {
 		Elsewhere: func(_ context.Context, plan *v1beta1.RecoveryPlan) (string, error) {
 			return w.elsewhere[plan.Name], nil
 		},
-		Exists: func(_ context.Context, plan *v1beta1.RecoveryPlan) (bool, error) { return !w.down[plan.Name], nil },
+		ClusterUID: func(_ context.Context, plan *v1beta1.RecoveryPlan) (types.UID, error) {
+			if w.down[plan.Name] {
+				return "", nil
+			}
+			return types.UID("uid-" + plan.Name), nil
+		},
 		InUse: func(ctx context.Context, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy) (string, error) {
 			return w.use(ctx, plan, policy)
 		},

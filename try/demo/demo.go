@@ -141,7 +141,7 @@ func (d *Demo) start(ctx context.Context, name string, operation v1beta1.Operati
 		Spec: v1beta1.RecoveryRunSpec{
 			PlanRef:   d.planRef(),
 			Operation: operation,
-			Cluster:   d.Plan.Spec.Cluster.Name,
+			Expect:    v1beta1.Expectation{Cluster: d.Plan.Spec.Cluster.Name},
 			Reason:    "refloat demo",
 		},
 	}

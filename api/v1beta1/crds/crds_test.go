@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/apimachinery/pkg/util/validation/field"
+	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
@@ -169,7 +170,7 @@ func TestDefinitionsAreAccepted(t *testing.T) {
 func TestRunIsImmutable(t *testing.T) {
 	refused := rulesOf(t, "RecoveryRun")
 	requested := func() v1beta1.RecoveryRunSpec {
-		return v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: "Drill", Reason: "monthly", RequestedBy: "ada", Cluster: "dev"}
+		return v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: "Drill", Reason: "monthly", RequestedBy: "ada", Expect: v1beta1.Expectation{Cluster: "dev"}}
 	}
 	cancelled := requested()
 	cancelled.Cancel = &v1beta1.Cancellation{Reason: "wrong cluster"}
@@ -186,12 +187,13 @@ func TestRunIsImmutable(t *testing.T) {
 		"reason":               {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Reason = "" }, true},
 		"requester":            {requested(), func(s *v1beta1.RecoveryRunSpec) { s.RequestedBy = "grace" }, true},
 		"requester taken away": {requested(), func(s *v1beta1.RecoveryRunSpec) { s.RequestedBy = "" }, true},
-		"cluster":              {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Cluster = "prod" }, true},
-		"what is retried":      {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Operation, s.RetryOf = "Rebuild", "dev-1" }, true},
+		"cluster":              {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Expect.Cluster = "prod" }, true},
+		"UID of the cluster":   {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Expect.ClusterUID = "uid" }, true},
+		"what is retried":      {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Operation, s.Rebuild.RetryOf = "Rebuild", "dev-1" }, true},
 		"holds overridden":     {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Overrides = []v1beta1.Override{"Holds"} }, true},
 		"overrides, no name":   {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Overrides, s.RequestedBy = []v1beta1.Override{"Holds"}, "" }, true},
-		"kept":                 {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Keep = &metav1.Duration{Duration: time.Hour} }, true},
-		"rehearsal":            {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Rehearses = &v1beta1.PlanReference{Name: "prod"} }, true},
+		"kept":                 {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Drill.Keep = &metav1.Duration{Duration: time.Hour} }, true},
+		"rehearsal":            {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Drill.Rehearses = &v1beta1.PlanReference{Name: "prod"} }, true},
 		"cancelled no more":    {cancelled, func(s *v1beta1.RecoveryRunSpec) { s.Cancel = nil }, true},
 		"cancelled otherwise":  {cancelled, func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "done"} }, true},
 		"cancelled, no reason": {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{} }, true},
@@ -200,6 +202,31 @@ func TestRunIsImmutable(t *testing.T) {
 		test.change(&to)
 		if errs := refused(to, test.from); (len(errs) > 0) != test.refused {
 			t.Errorf("%s: refused for %v, want refused %t", name, errs, test.refused)
+		}
+	}
+}
+
+// TestOperationIsAUnion checks that a run has only the options of its operation.
+func TestOperationIsAUnion(t *testing.T) {
+	refused := rulesOf(t, "RecoveryRun")
+	for text, want := range map[string]bool{
+		"operation: Rebuild, rebuild: {again: true}, expect: {state: Unreachable}":  false,
+		"operation: Drill, drill: {keep: 1h, rehearses: {name: prod}}":              false,
+		"operation: Failover, failover: {to: {name: spare}}, expect: {state: Dead}": false,
+		"operation: Teardown, rebuild: {again: true}":                               true,
+		"operation: Rebuild, drill: {keep: 1h}":                                     true,
+		"operation: Drill, drill: {rehearses: {name: dev}}":                         true,
+		"operation: Rebuild, expect: {state: Dead}":                                 true,
+		"operation: Teardown, expect: {state: Unreachable}":                         true,
+		"operation: Rebuild, rebuild: {retryOf: a}, expect: {state: Unreachable}":   true,
+		"operation: Rebuild, rebuild: {retryOf: a}, point: {}":                      true,
+	} {
+		var spec v1beta1.RecoveryRunSpec
+		if err := yaml.UnmarshalStrict([]byte("{planRef: {name: dev}, "+text+"}"), &spec); err != nil {
+			t.Fatal(err)
+		}
+		if errs := refused(spec, spec); (len(errs) > 0) != want {
+			t.Errorf("%s: refused for %v, want refused %t", text, errs, want)
 		}
 	}
 }

@@ -88,7 +88,7 @@ func TestFailoverRequestValidation(t *testing.T) {
 		return v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "dev"}, Operation: operation, Failover: failover}
 	}
 	graceful := request("Failover", to("other"))
-	graceful.Failover.Mode = v1beta1.FailoverGraceful
+	graceful.Expect.State = v1beta1.ExpectAlive
 	for name, test := range map[string]struct {
 		is, was v1beta1.RecoveryRunSpec // was equals is, but has no operation if it is empty
 		refused bool

@@ -147,6 +147,10 @@ spec:
                 - epoch
                 - plan
                 type: object
+              deletedUID:
+                description: DeletedUID is the UID of the last Cluster that a run
+                  deleted. Any other Cluster that disappears is an outage.
+                type: string
               holder:
                 description: Holder is the run that has the lock of the cluster. The
                   lock is free when that run is finished or gone.
@@ -161,6 +165,29 @@ spec:
                     type: string
                 required:
                 - name
+                - uid
+                type: object
+              incarnation:
+                description: Incarnation is the Cluster that had this name when a
+                  run last looked. It may be deleted since.
+                properties:
+                  kubeSystemUID:
+                    description: KubeSystemUID is the UID of the kube-system namespace
+                      in the cluster.
+                    type: string
+                  recovered:
+                    description: Recovered is true if a run has verified the cluster.
+                    type: boolean
+                  run:
+                    description: |-
+                      Run is the last run that verified the cluster. Until one has, it is the last run that tried. It is
+                      empty for an imported cluster.
+                    maxLength: 253
+                    type: string
+                  uid:
+                    description: UID of the Cluster object.
+                    type: string
+                required:
                 - uid
                 type: object
               keptSecrets:
@@ -187,6 +214,63 @@ spec:
                 maxItems: 256
                 type: array
                 x-kubernetes-list-type: atomic
+              leftovers:
+                description: |-
+                  Leftovers are the addresses and volumes that deleted clusters and drills may have left since then, the oldest
+                  first. A new cluster must not request them.
+                items:
+                  description: RecordedLeftover is an external resource that a deleted
+                    cluster may still use.
+                  properties:
+                    id:
+                      description: ID is the address or the volume handle.
+                      maxLength: 512
+                      type: string
+                    kind:
+                      description: Kind is LoadBalancer or Volume.
+                      maxLength: 32
+                      type: string
+                    leftAt:
+                      description: LeftAt is when the run deleted the cluster, or
+                        found that it was gone.
+                      format: date-time
+                      type: string
+                    object:
+                      description: Object in the cluster that the resource belonged
+                        to.
+                      maxLength: 512
+                      type: string
+                    run:
+                      description: Run that deleted the cluster.
+                      maxLength: 253
+                      type: string
+                  required:
+                  - id
+                  - kind
+                  - leftAt
+                  - object
+                  - run
+                  type: object
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: atomic
+              misdirectedDrill:
+                description: |-
+                  MisdirectedDrill is the copy of the last drill in whose place another cluster answered. Refloat does not
+                  delete that Cluster, and starts no drill while it exists.
+                properties:
+                  name:
+                    description: Name of the Cluster object.
+                    maxLength: 63
+                    type: string
+                  run:
+                    description: Run is the drill.
+                    maxLength: 253
+                    type: string
+                required:
+                - name
+                - run
+                type: object
               plans:
                 description: Plans are the plans that have rebuilt or deleted the
                   cluster, the latest first. Their holds outlive them.
@@ -207,6 +291,11 @@ spec:
                 maxItems: 1024
                 type: array
                 x-kubernetes-list-type: set
+              recoveredAt:
+                description: RecoveredAt is when a run last verified a cluster of
+                  this name. A drill does not count.
+                format: date-time
+                type: string
               requests:
                 additionalProperties:
                   type: string
@@ -223,6 +312,8 @@ spec:
                 type: string
             type: object
         type: object
+    selectableFields:
+    - jsonPath: .spec.incarnation.kubeSystemUID
     served: true
     storage: true
     subresources: {}

@@ -69,14 +69,10 @@ spec:
           metadata:
             type: object
           spec:
-            description: RecoveryRunSpec is the operation to carry out. Only cancel
-              can be changed.
+            description: |-
+              RecoveryRunSpec is the operation to carry out. It is a union: operation decides which of rebuild, drill and
+              failover may be set. Only cancel can be changed.
             properties:
-              again:
-                description: |-
-                  Again rebuilds the cluster even if another run rebuilt it after this run was created, or
-                  within the last hour from the same manifests.
-                type: boolean
               cancel:
                 description: Cancel ends the run. A deletion that was sent continues.
                 properties:
@@ -88,24 +84,61 @@ spec:
                 required:
                 - reason
                 type: object
-              cluster:
-                description: Cluster is the expected cluster name. The run fails if
-                  the plan has another.
-                maxLength: 63
-                type: string
+              drill:
+                description: Drill has the options of a Drill.
+                properties:
+                  keep:
+                    description: |-
+                      Keep is how long the drill keeps its copy after the result, also after a failure. Cancel the run to
+                      delete the copy sooner.
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be longer than 0s and at most 168h
+                      rule: duration(self) > duration('0s') && duration(self) <= duration('168h')
+                  rehearses:
+                    description: |-
+                      Rehearses names a plan whose failover to planRef the drill rehearses. The drill calls the drillURL of
+                      each hook of that plan, and changes neither cluster.
+                    properties:
+                      name:
+                        description: Name of the plan.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                type: object
+              expect:
+                description: Expect describes the cluster that the run deletes or
+                  fences.
+                properties:
+                  cluster:
+                    description: Cluster is the name of the cluster. The run fails
+                      if the plan has another.
+                    maxLength: 63
+                    type: string
+                  clusterUID:
+                    description: |-
+                      ClusterUID is the UID of the Cluster object. The run deletes or fences no other Cluster. Without
+                      it, the run fails if a Cluster exists, so a Rebuild only starts a cluster that is down.
+                    maxLength: 128
+                    type: string
+                  state:
+                    description: |-
+                      State is Alive (drain the cluster, and apply all teardown rules), Unreachable (accept data loss, but
+                      fail if its API server answers) or Dead (accept data loss, even if it answers). The default is
+                      Unreachable for a Failover or Failback, and otherwise Alive.
+                    enum:
+                    - Alive
+                    - Unreachable
+                    - Dead
+                    type: string
+                type: object
               failover:
                 description: Failover names the plan whose cluster takes over. It
                   is required for Failover and Failback.
                 properties:
-                  mode:
-                    description: |-
-                      Mode is Graceful (drain the active cluster and check for data loss first) or Ungraceful (the
-                      active cluster is dead). By default, the active cluster is assumed dead, and the failover is
-                      refused if its API server answers.
-                    enum:
-                    - Ungraceful
-                    - Graceful
-                    type: string
                   to:
                     description: To names the plan whose cluster takes over. For a
                       Failback, it is planRef.
@@ -121,17 +154,6 @@ spec:
                 required:
                 - to
                 type: object
-              keep:
-                description: |-
-                  Keep is how long a drill keeps its copy after the result, also after a failure. Cancel the run to
-                  delete the copy sooner.
-                type: string
-                x-kubernetes-validations:
-                - message: must be longer than 0s and at most 168h
-                  rule: duration(self) > duration('0s') && duration(self) <= duration('168h')
-              keepExisting:
-                description: KeepExisting makes a Rebuild fail if the cluster exists.
-                type: boolean
               operation:
                 description: |-
                   Operation is Rebuild (delete and recreate the cluster), Teardown (delete it), Drill (test a
@@ -198,10 +220,6 @@ spec:
               proposal:
                 description: Proposal is set if a FailoverPolicy created the run.
                 properties:
-                  clusterUID:
-                    description: ClusterUID is the UID of the dead Cluster. The run
-                      does not change any other Cluster.
-                    type: string
                   evidence:
                     description: Evidence is the result of each signal.
                     items:
@@ -258,7 +276,7 @@ spec:
                   skipped:
                     description: |-
                       Skipped is set if the run repeats one whose commit did not come up. It uses the last verified recovery point.
-                      For a rebuild, ClusterUID is then the Cluster that the failed run left.
+                      For a rebuild, spec.expect.clusterUID is then the Cluster that the failed run left.
                     properties:
                       author:
                         description: Author is the name in the commit. Git does not
@@ -280,7 +298,6 @@ spec:
                     description: UID of the policy.
                     type: string
                 required:
-                - clusterUID
                 - outageSince
                 - policyRef
                 - uid
@@ -289,29 +306,24 @@ spec:
                 description: Reason is stored in the report.
                 maxLength: 1024
                 type: string
-              rehearses:
-                description: |-
-                  Rehearses names a plan whose failover to planRef a drill rehearses. The drill calls the drillURL of
-                  each hook of that plan, and changes neither cluster.
+              rebuild:
+                description: Rebuild has the options of a Rebuild.
                 properties:
-                  name:
-                    description: Name of the plan.
+                  again:
+                    description: Again rebuilds the cluster even if another run rebuilt
+                      it from the same manifests within the last hour.
+                    type: boolean
+                  retryOf:
+                    description: |-
+                      RetryOf names a failed Rebuild of the same plan that created its cluster. This run continues
+                      with that cluster instead of deleting it, and uses the commit that the plan refers to now.
                     maxLength: 253
-                    minLength: 1
                     type: string
-                required:
-                - name
                 type: object
               requestedBy:
                 description: RequestedBy is the user who creates the run, and cannot
                   approve it.
                 maxLength: 1024
-                type: string
-              retryOf:
-                description: |-
-                  RetryOf names a failed Rebuild of the same plan that created its cluster. This run continues
-                  with that cluster instead of deleting it, and uses the commit that the plan refers to now.
-                maxLength: 253
                 type: string
               schedule:
                 description: Schedule is set if a schedule created the run.
@@ -399,59 +411,45 @@ spec:
                 - nominal
                 - uid
                 type: object
-              ungraceful:
-                description: 'Ungraceful is for a dead cluster: the Rebuild accepts
-                  data loss, and fails if it answers.'
-                type: boolean
             required:
             - operation
             - planRef
             type: object
             x-kubernetes-validations:
             - message: only spec.cancel of a run can change; create another run
-              rule: 'self.planRef == oldSelf.planRef && self.operation == oldSelf.operation
-                && (has(self.reason) ? self.reason : "") == (has(oldSelf.reason) ?
-                oldSelf.reason : "") && (has(self.requestedBy) ? self.requestedBy
-                : "") == (has(oldSelf.requestedBy) ? oldSelf.requestedBy : "") &&
-                (has(self.cluster) ? self.cluster : "") == (has(oldSelf.cluster) ?
-                oldSelf.cluster : "") && (has(self.retryOf) ? self.retryOf : "") ==
-                (has(oldSelf.retryOf) ? oldSelf.retryOf : "") && (has(self.overrides)
-                ? self.overrides : []) == (has(oldSelf.overrides) ? oldSelf.overrides
-                : []) && (has(self.keepExisting) && self.keepExisting) == (has(oldSelf.keepExisting)
-                && oldSelf.keepExisting) && (has(self.again) && self.again) == (has(oldSelf.again)
-                && oldSelf.again) && (has(self.ungraceful) && self.ungraceful) ==
-                (has(oldSelf.ungraceful) && oldSelf.ungraceful) && has(self.point)
-                == has(oldSelf.point) && (!has(self.point) || self.point == oldSelf.point)
-                && has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal)
-                || self.proposal == oldSelf.proposal) && has(self.schedule) == has(oldSelf.schedule)
-                && (!has(self.schedule) || self.schedule == oldSelf.schedule) && has(self.failover)
-                == has(oldSelf.failover) && (!has(self.failover) || self.failover
-                == oldSelf.failover) && has(self.rehearses) == has(oldSelf.rehearses)
-                && (!has(self.rehearses) || self.rehearses == oldSelf.rehearses) &&
-                has(self.keep) == has(oldSelf.keep) && (!has(self.keep) || duration(self.keep)
-                == duration(oldSelf.keep))'
+              rule: self.planRef == oldSelf.planRef && self.operation == oldSelf.operation
+            - message: only spec.cancel of a run can change; create another run
+              rule: self.?reason.orValue("") == oldSelf.?reason.orValue("") && self.?requestedBy.orValue("")
+                == oldSelf.?requestedBy.orValue("") && self.?overrides.orValue([])
+                == oldSelf.?overrides.orValue([])
+            - message: only spec.cancel of a run can change; create another run
+              rule: self.?expect.?cluster.orValue("") == oldSelf.?expect.?cluster.orValue("")
+                && self.?expect.?clusterUID.orValue("") == oldSelf.?expect.?clusterUID.orValue("")
+                && self.?expect.?state.orValue("") == oldSelf.?expect.?state.orValue("")
+            - message: only spec.cancel of a run can change; create another run
+              rule: self.?rebuild.?retryOf.orValue("") == oldSelf.?rebuild.?retryOf.orValue("")
+                && self.?rebuild.?again.orValue(false) == oldSelf.?rebuild.?again.orValue(false)
+            - message: only spec.cancel of a run can change; create another run
+              rule: self.?drill.?rehearses.?name.orValue("") == oldSelf.?drill.?rehearses.?name.orValue("")
+                && duration(self.?drill.?keep.orValue('0s')) == duration(oldSelf.?drill.?keep.orValue('0s'))
+            - message: only spec.cancel of a run can change; create another run
+              rule: has(self.failover) == has(oldSelf.failover) && (!has(self.failover)
+                || self.failover == oldSelf.failover)
+            - message: only spec.cancel of a run can change; create another run
+              rule: has(self.point) == has(oldSelf.point) && (!has(self.point) ||
+                self.point == oldSelf.point)
+            - message: only spec.cancel of a run can change; create another run
+              rule: has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal)
+                || self.proposal == oldSelf.proposal)
+            - message: only spec.cancel of a run can change; create another run
+              rule: has(self.schedule) == has(oldSelf.schedule) && (!has(self.schedule)
+                || self.schedule == oldSelf.schedule)
             - message: a cancellation cannot be changed or removed
               rule: '!has(oldSelf.cancel) || has(self.cancel) && self.cancel == oldSelf.cancel'
-            - message: only a Rebuild can be a retry
-              rule: '!has(self.retryOf) || self.operation == ''Rebuild'''
-            - message: a Teardown and a retry cannot have point
-              rule: '!has(self.point) || self.operation != ''Teardown'' && !has(self.retryOf)'
-            - message: only a Drill with point.before can have point.compromised;
-                for other runs, set spec.compromisedSince of the plan
-              rule: '!has(self.point) || !has(self.point.compromised) || !self.point.compromised
-                || self.operation == ''Drill'' && has(self.point.before)'
-            - message: only a Drill can have keep or rehearses
-              rule: '!has(self.keep) && !has(self.rehearses) || self.operation ==
-                ''Drill'''
-            - message: rehearses names the plan that fails over, and planRef the one
-                that takes over
-              rule: '!has(self.rehearses) || self.rehearses.name != self.planRef.name'
-            - message: only a Rebuild can have again
-              rule: '!has(self.again) || !self.again || self.operation == ''Rebuild'''
-            - message: only a Rebuild without retryOf can have ungraceful; for a failover,
-                use failover.mode
-              rule: '!has(self.ungraceful) || !self.ungraceful || self.operation ==
-                ''Rebuild'' && !has(self.retryOf)'
+            - message: only a Rebuild can have rebuild
+              rule: '!has(self.rebuild) || self.operation == ''Rebuild'''
+            - message: only a Drill can have drill
+              rule: '!has(self.drill) || self.operation == ''Drill'''
             - message: a Failover or Failback requires failover; other operations
                 do not allow it
               rule: (self.operation in ['Failover', 'Failback']) == has(self.failover)
@@ -459,6 +457,23 @@ spec:
                 for a Failover
               rule: '!has(self.failover) || (self.operation == ''Failback'') == (self.failover.to.name
                 == self.planRef.name)'
+            - message: drill.rehearses names the plan that fails over, and planRef
+                the one that takes over
+              rule: self.?drill.?rehearses.?name.orValue("") != self.planRef.name
+            - message: only a Failover or Failback can have expect.state Dead; for
+                a Rebuild, use Unreachable
+              rule: self.?expect.?state.orValue("") != 'Dead' || has(self.failover)
+            - message: a Teardown, a Drill and a retry cannot have expect.state Unreachable
+              rule: self.?expect.?state.orValue("") != 'Unreachable' || has(self.failover)
+                || self.operation == 'Rebuild' && !self.?rebuild.?retryOf.hasValue()
+            - message: a Teardown and a retry cannot have point
+              rule: '!has(self.point) || self.operation != ''Teardown'' && !self.?rebuild.?retryOf.hasValue()'
+            - message: a proposal requires expect.clusterUID
+              rule: '!has(self.proposal) || self.?expect.?clusterUID.hasValue()'
+            - message: only a Drill with point.before can have point.compromised;
+                for other runs, set spec.compromisedSince of the plan
+              rule: '!has(self.point) || !has(self.point.compromised) || !self.point.compromised
+                || self.operation == ''Drill'' && has(self.point.before)'
             - message: overrides need a reason and requestedBy
               rule: '!has(self.overrides) || size(self.overrides) == 0 || has(self.reason)
                 && size(self.reason) > 0 && has(self.requestedBy) && size(self.requestedBy)
@@ -1994,7 +2009,6 @@ spec:
     - jsonPath: .spec.planRef.name
     - jsonPath: .spec.operation
     - jsonPath: .status.finishedAt
-    - jsonPath: .status.target.uid
     - jsonPath: .status.target.kubeSystemUID
     served: true
     storage: true

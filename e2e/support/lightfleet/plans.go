@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/wait"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -37,13 +38,18 @@ func (f *Fleet) CreatePlans(ctx context.Context, n int, evaluate map[string]any)
 
 // Request creates a run for a plan, with the name PLAN-suffix.
 func (f *Fleet) Request(ctx context.Context, plan, suffix string, operation v1beta1.Operation) error {
+	cluster := &clusterv1.Cluster{}
+	if err := f.Client.Get(ctx, client.ObjectKey{Namespace: Namespace, Name: plan}, cluster); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("read Cluster %s: %w", plan, err)
+	}
 	return f.Client.Create(ctx, &v1beta1.RecoveryRun{
 		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: plan + "-" + suffix},
 		Spec: v1beta1.RecoveryRunSpec{
 			PlanRef:     v1beta1.PlanReference{Name: plan},
 			Operation:   operation,
 			RequestedBy: controlplane.Admin.Name,
-			Again:       operation == v1beta1.OperationRebuild,
+			Rebuild:     v1beta1.RebuildRequest{Again: operation == v1beta1.OperationRebuild},
+			Expect:      v1beta1.Expectation{ClusterUID: cluster.UID},
 		},
 	})
 }

@@ -14,6 +14,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/watch"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
@@ -139,7 +140,7 @@ func (w *World) Start(ctx context.Context) (*Running, error) {
 		return nil, err
 	}
 	err = controller.SetupWithManager(mgr, controller.Options{
-		Clock: w.Clock, Exists: func(context.Context, *v1beta1.RecoveryPlan) (bool, error) { return true, nil },
+		Clock: w.Clock, ClusterUID: func(context.Context, *v1beta1.RecoveryPlan) (types.UID, error) { return "up", nil },
 	})
 	if err != nil {
 		return nil, err

@@ -7,7 +7,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery/detect/probe"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/drain"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/steps"
@@ -27,7 +27,7 @@ func (r *Evaluator) ledger(ctx context.Context, plan *v1beta1.RecoveryPlan) *v1b
 	}
 	// If no run created the cluster, Refloat creates nothing in it unasked, not even a read-only
 	// account.
-	if made, err := probe.Identity(ctx, r.Client, inc); err != nil || made == "" {
+	if made, err := access.IdentityOf(ctx, r.Reader, inc); err != nil || made == "" {
 		return nil
 	}
 	found, err := r.Survey(ctx, engine.Target{Config: r.ReadOnly(ctx, config)}, drain.Mandate{})

@@ -12,7 +12,6 @@ import (
 
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/controller/access/management"
-	"github.com/refloat-dev/refloat/recovery/detect/probe"
 )
 
 // Access reaches objects, Secrets and clusters.
@@ -49,5 +48,5 @@ func New(c client.Client, reader client.Reader, clusters *capi.Clusters) *Access
 // clusters. endpoint is the address of the management cluster. If it is empty, that cluster is recognized only by its
 // namespace kube-system.
 func ForUser(c client.Client, endpoint string) *Access {
-	return New(c, c, &capi.Clusters{Client: c, Reader: c, Clock: clock.RealClock{}, Endpoint: endpoint, Records: probe.Records(c)})
+	return New(c, c, &capi.Clusters{Client: c, Reader: c, Clock: clock.RealClock{}, Endpoint: endpoint, Records: Records(c)})
 }

@@ -8,8 +8,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -115,39 +113,6 @@ func ClusterOf(ctx context.Context, cached client.Reader, namespace string) func
 // Incarnation returns the identity of a cluster that the run pinned.
 func Incarnation(run *v1beta1.RecoveryRun, pinned *v1beta1.Incarnation) capi.Incarnation {
 	return capi.Incarnation{Namespace: run.Namespace, Name: pinned.Name, UID: pinned.UID}
-}
-
-// RunsOfSides returns the runs that created or deleted one of the run's two clusters, including those of
-// former plans and failovers of other plans. Runs that may have left something are never labeled as past.
-func (a *Access) RunsOfSides(ctx context.Context, run *v1beta1.RecoveryRun) ([]v1beta1.RecoveryRun, error) {
-	incoming, outgoing := recovery.IncomingSide(run), recovery.OutgoingSide(run)
-	clusters, plans := sets.New(incoming.Cluster, outgoing.Cluster), sets.New(incoming.Plan, outgoing.Plan)
-	for cluster := range clusters {
-		record, err := a.ClusterRecord(ctx, run.Namespace, cluster)
-		if err != nil {
-			return nil, err
-		}
-		plans.Insert(record.Plans...)
-	}
-	selections := []client.ListOption{queue.Of(v1beta1.OperationFailover), queue.Of(v1beta1.OperationFailback)}
-	for plan := range plans {
-		selections = append(selections, queue.OfPlan(plan))
-	}
-	seen := map[types.UID]bool{}
-	var others []v1beta1.RecoveryRun
-	for _, selected := range selections {
-		found, err := a.RunsThat(ctx, run.Namespace, func(other *v1beta1.RecoveryRun) bool {
-			return !seen[other.UID] && clusters.HasAny(recovery.IncomingSide(other).Cluster, recovery.OutgoingSide(other).Cluster)
-		}, selected, queue.Present())
-		if err != nil {
-			return nil, err
-		}
-		for i := range found {
-			seen[found[i].UID] = true
-		}
-		others = append(others, found...)
-	}
-	return others, nil
 }
 
 // RunsOfPlan returns the runs of the same plan that are not past: the latest ones, and those that

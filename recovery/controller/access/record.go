@@ -6,15 +6,91 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // ClusterRecord reads the record of a cluster without a cache. It is empty if there is none yet.
 func (a *Access) ClusterRecord(ctx context.Context, namespace, cluster string) (v1beta1.ClusterRecordSpec, error) {
 	record, err := a.readRecord(ctx, namespace, cluster)
 	return record.Spec, err
+}
+
+// CurrentRecord reads the record of a cluster, and adds what the holder of its lock has done so far. A run writes that
+// into the record only at its end. The reader must not be a cache.
+func CurrentRecord(ctx context.Context, reader client.Reader, namespace, cluster string) (v1beta1.ClusterRecordSpec, error) {
+	record, err := (&Access{Reader: reader}).ClusterRecord(ctx, namespace, cluster)
+	if err != nil || record.Holder == nil {
+		return record, err
+	}
+	holder, err := Optional(ctx, reader, "run", client.ObjectKey{Namespace: namespace, Name: record.Holder.Name}, &v1beta1.RecoveryRun{})
+	if holder != nil && holder.UID == record.Holder.UID {
+		steps.AddResult(&record, cluster, holder)
+	}
+	return record, err
+}
+
+// IdentityOf returns the kube-system UID of a Cluster that a run created, or took over as a standby; empty for any other.
+func IdentityOf(ctx context.Context, reader client.Reader, inc capi.Incarnation) (types.UID, error) {
+	record, err := CurrentRecord(ctx, reader, inc.Namespace, inc.Name)
+	if known := record.Incarnation; known.UID == inc.UID && known.Run != "" {
+		return known.KubeSystemUID, err
+	}
+	return "", err
+}
+
+// Records returns what runs recorded about the Clusters that they created. The reader must not be a cache.
+func Records(reader client.Reader) capi.Records {
+	return func(ctx context.Context, inc capi.Incarnation, by types.UID) (capi.Recorded, error) {
+		// The runs come first, because a run writes the record before it finishes. The copy of a drill has no record.
+		runs := &v1beta1.RecoveryRunList{}
+		if err := reader.List(ctx, runs, client.InNamespace(inc.Namespace), queue.Unfinished()); err != nil {
+			return capi.Recorded{}, fmt.Errorf("list the runs that may have created Cluster %s: %w", inc, err)
+		}
+		for i := range runs.Items {
+			target := runs.Items[i].Status.Target
+			if target == nil || target.Name != inc.Name {
+				continue
+			}
+			unpinned := target.UID == "" && runs.Items[i].UID == by
+			if target.UID == inc.UID || unpinned {
+				return capi.Recorded{Made: true, KubeSystemUID: target.KubeSystemUID}, nil
+			}
+		}
+		record, err := (&Access{Reader: reader}).ClusterRecord(ctx, inc.Namespace, inc.Name)
+		if known := record.Incarnation; known.UID == inc.UID && known.Run != "" {
+			return capi.Recorded{Made: true, KubeSystemUID: known.KubeSystemUID}, nil
+		}
+		return capi.Recorded{}, err
+	}
+}
+
+// CreatorOf returns the run that created a cluster with this kube-system UID, other than the target of run; empty if
+// none is known.
+func (a *Access) CreatorOf(ctx context.Context, run *v1beta1.RecoveryRun, system types.UID) (string, error) {
+	working := func(other *v1beta1.RecoveryRun) bool { return other.UID != run.UID && other.Status.FinishedAt == nil }
+	others, err := a.RunsThat(ctx, run.Namespace, working, queue.ThatFound(system))
+	if err != nil {
+		return "", err
+	}
+	if len(others) > 0 {
+		return others[0].Name, nil
+	}
+	records := &v1beta1.ClusterRecordList{}
+	if err := a.Reader.List(ctx, records, client.InNamespace(run.Namespace), queue.RecordsOf(system)); err != nil {
+		return "", fmt.Errorf("list the ClusterRecords with kube-system UID %s: %w", system, err)
+	}
+	for i := range records.Items {
+		if known := records.Items[i].Spec.Incarnation; known.Run != "" && known.UID != run.Status.Target.UID {
+			return known.Run, nil
+		}
+	}
+	return "", nil
 }
 
 func (a *Access) readRecord(ctx context.Context, namespace, cluster string) (*v1beta1.ClusterRecord, error) {

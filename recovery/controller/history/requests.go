@@ -2,10 +2,15 @@ package history
 
 import (
 	"context"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // RememberRequest stores the run in the record of its cluster before anything else.
@@ -14,4 +19,23 @@ func (s *Store) RememberRequest(ctx context.Context, o recovery.Observation) err
 		gates.Remember(record, o.Run)
 		return nil
 	})
+}
+
+// RememberResult stores what a run did in the records of its clusters. It comes before the run finishes and frees
+// its locks, so the next run finds it there.
+func (s *Store) RememberResult(ctx context.Context, run *v1beta1.RecoveryRun) error {
+	if run.Status.Previous == nil && run.Status.Target == nil {
+		return nil
+	}
+	for _, cluster := range slices.Compact([]string{recovery.OutgoingSide(run).Cluster, recovery.IncomingSide(run).Cluster}) {
+		err := s.ChangeClusterRecord(ctx, run.Namespace, cluster, func(record *v1beta1.ClusterRecordSpec) error {
+			steps.AddResult(record, cluster, run)
+			return nil
+		})
+		// A namespace that is being deleted accepts no new record, and waits for this run.
+		if err != nil && !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
+			return err
+		}
+	}
+	return nil
 }

@@ -112,7 +112,7 @@ func (c *Caller) bodyOf(ctx context.Context, run *v1beta1.RecoveryRun, call *rec
 		Kind:      call.Kind,
 		Hook:      call.Name,
 		Namespace: run.Namespace,
-		Plan:      cmp.Or(run.Spec.Rehearses, &run.Spec.PlanRef).Name,
+		Plan:      cmp.Or(run.Spec.Drill.Rehearses, &run.Spec.PlanRef).Name,
 		Run:       run.Name,
 		RunUID:    run.UID,
 		Operation: string(run.Spec.Operation),

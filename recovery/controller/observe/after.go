@@ -24,7 +24,7 @@ const otherLook = 5 * time.Second
 // reports runs in the order of their creation.
 func (r *Observer) others(ctx context.Context, o *recovery.Observation) error {
 	own := slices.DeleteFunc([]*v1beta1.RecoveryPlan{o.Sides.To, o.Plan}, func(p *v1beta1.RecoveryPlan) bool { return p == nil })
-	if o.Run.Spec.Rehearses != nil && o.Sides.From != nil {
+	if o.Run.Spec.Drill.Rehearses != nil && o.Sides.From != nil {
 		own = append(own, o.Sides.From)
 	}
 	down := o.Run.Spec.Operation == v1beta1.OperationTeardown
@@ -111,7 +111,7 @@ func (r *Observer) other(
 	}
 	for i := range runs {
 		run := &runs[i]
-		rehearses := run.Spec.Rehearses != nil && run.Spec.Rehearses.Name == name
+		rehearses := run.Spec.Drill.Rehearses != nil && run.Spec.Drill.Rehearses.Name == name
 		if run.UID != waiting.UID && (rehearses || failover.Involves(run, name) || failover.Involves(run, plan.Name)) {
 			other.Runs = append(other.Runs, run)
 		}

@@ -23,7 +23,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/record"
 	"github.com/refloat-dev/refloat/recovery/shard"
@@ -207,12 +206,6 @@ func (r *Observer) queued(ctx context.Context, o *recovery.Observation) (err err
 			return err
 		}
 		if err = r.holds(ctx, o, o.Plan.Spec.Cluster.Name, planNames); err != nil {
-			return err
-		}
-	}
-	if gates.MayBeOld(o.Run, o.Plan) {
-		plans := &v1beta1.RecoveryPlanList{}
-		if err = r.Pages(ctx, o.Run.Namespace, plans, func() { o.Restored = o.Restored || gates.AnyRestored(plans.Items) }); err != nil {
 			return err
 		}
 	}

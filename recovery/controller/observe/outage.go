@@ -98,11 +98,11 @@ func (r *Observer) outage(ctx context.Context, o *recovery.Observation, phase v1
 		if err != nil {
 			return err
 		}
-		o.OutageOver = gates.OutageOver(proposal, policy)
+		o.OutageOver = gates.OutageOver(&o.Run.Spec, policy)
 		if recovery.Deletes(phase) && o.OutageOver == "" && !gates.Leaves(o.Run) && intent.Dead() {
 			o.OutageOver = r.answers(ctx, o.Run)
 		}
-		o.Revived.Why = gates.SeenAlive(proposal, policy)
+		o.Revived.Why = gates.SeenAlive(&o.Run.Spec, policy)
 	} else if intent.Old == recovery.DeadIfSilent && !recovery.FenceBegan(o.Run) && recovery.Deletes(phase) {
 		bounded, cancel := context.WithTimeout(ctx, reviveLook)
 		defer cancel()

@@ -20,6 +20,10 @@ func (w *world) teardown(status v1beta1.RecoveryRunStatus) {
 	w.must(w.c.Create(w.t.Context(), run))
 	run.Status = status
 	w.must(w.c.Status().Update(w.t.Context(), run))
+	if status.StartedAt != nil {
+		holder := &v1beta1.RunIdentity{Name: run.Name, UID: run.UID}
+		w.must(w.c.Create(w.t.Context(), &v1beta1.ClusterRecord{ObjectMeta: w.named("prod"), Spec: v1beta1.ClusterRecordSpec{Holder: holder}}))
+	}
 }
 
 // deleteCluster lets the Cluster prod disappear while no controller runs.
@@ -62,6 +66,20 @@ func TestDeathIsAlwaysReported(t *testing.T) {
 	}
 }
 
+// TestTeardownOfADeletedRunIsNoOutage removes the run of a teardown before the policy sees that the Cluster is gone.
+func TestTeardownOfADeletedRunIsNoOutage(t *testing.T) {
+	inMemory(t, func(t *testing.T, w *world) {
+		p := w.healthyPolicy(nil)
+		w.must(w.c.Create(t.Context(), &v1beta1.ClusterRecord{ObjectMeta: w.named("prod"), Spec: v1beta1.ClusterRecordSpec{DeletedUID: "uid-prod"}}))
+		w.deleteCluster()
+		w.sleep(time.Minute)
+		w.until(p, "without a cluster", has(v1beta1.ConditionArmed, "NoCluster"))
+		if reported(p) {
+			t.Errorf("the status is %+v", p.Status)
+		}
+	})
+}
+
 func TestTeardownIsNoOutage(t *testing.T) {
 	inMemory(t, func(t *testing.T, w *world) {
 		p := w.healthyPolicy(nil)
@@ -69,6 +87,7 @@ func TestTeardownIsNoOutage(t *testing.T) {
 		w.teardown(v1beta1.RecoveryRunStatus{
 			StartedAt: now, Previous: &v1beta1.Incarnation{Name: "prod", UID: "uid-prod", DeleteRequestedAt: now},
 			Phases: []v1beta1.PhaseRecord{{Name: v1beta1.PhaseTeardown, StartedAt: *now}},
+			Pinned: &v1beta1.PinnedInputs{Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "prod"}}},
 		})
 		w.set("prod", refused)
 		w.sleep(time.Minute)
@@ -102,7 +121,7 @@ func TestPolicyFollowsTheActiveCluster(t *testing.T) {
 			w.until(reporter, "requested", requested)
 			w.sleep(time.Minute)
 			run := w.runs(1)[0].Spec
-			if run.Operation != v1beta1.OperationRebuild || run.Cluster != "standby" || !run.Proposal.NeedsApproval {
+			if run.Operation != v1beta1.OperationRebuild || run.Expect.Cluster != "standby" || !run.Proposal.NeedsApproval {
 				t.Errorf("the run is %+v", run)
 			}
 			w.until(p, "unchanged", func(p *v1beta1.FailoverPolicy) bool { return p.Spec.PlanRef.Name == "prod" })

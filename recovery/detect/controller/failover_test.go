@@ -24,9 +24,9 @@ func proposeAndWithdraw(t *testing.T, w *world) {
 	run := w.runs(1)[0]
 	spec := run.Spec
 	switch {
-	case spec.Operation != v1beta1.OperationRebuild, spec.PlanRef.Name != "prod", spec.Cluster != "prod", spec.RequestedBy == "":
+	case spec.Operation != v1beta1.OperationRebuild, spec.PlanRef.Name != "prod", spec.Expect.Cluster != "prod", spec.RequestedBy == "":
 		t.Errorf("the run is %+v", spec)
-	case spec.Proposal == nil || !spec.Proposal.NeedsApproval || spec.Proposal.ClusterUID != "uid-prod" || spec.Proposal.UID != p.UID:
+	case spec.Proposal == nil || !spec.Proposal.NeedsApproval || spec.Expect.ClusterUID != "uid-prod" || spec.Proposal.UID != p.UID:
 		t.Errorf("the proposal is %+v", spec.Proposal)
 	case len(spec.Proposal.Evidence) != 1 || spec.Proposal.Evidence[0].Message != "connection refused":
 		t.Errorf("the evidence is %+v", spec.Proposal.Evidence)
@@ -227,7 +227,7 @@ func failOverToStandby(t *testing.T, w *world) {
 	w.until(p, "requested", requested)
 	spec := w.runs(1)[0].Spec
 	if spec.Operation != v1beta1.OperationFailover || spec.Failover == nil || spec.Failover.To.Name != "standby" ||
-		spec.Failover.Mode != v1beta1.FailoverUngraceful || !spec.Proposal.NeedsApproval {
+		spec.Expect.State != v1beta1.ExpectDead || !spec.Proposal.NeedsApproval {
 		t.Errorf("the run is %+v", spec)
 	}
 }

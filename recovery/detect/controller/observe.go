@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/detect/probe"
 	"github.com/refloat-dev/refloat/recovery/failover"
@@ -64,7 +65,7 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1beta1.FailoverPolicy
 	o.Cluster = seen.UID
 	what := subject{policy: policy.UID, generation: policy.Generation, cluster: seen.Incarnation}
 	r.board.ensure(r.life, key, what, timingsOf(policy), func(ctx context.Context) func() {
-		return r.probe(ctx, policy.DeepCopy(), probe.AccessTo(clusters, r.Client, seen), what)
+		return r.probe(ctx, policy.DeepCopy(), probe.AccessTo(clusters, r.Reader, seen), what)
 	})
 	runs, err := r.runsInTheWay(ctx, policy)
 	if err != nil {
@@ -93,11 +94,11 @@ func (r *Reconciler) remember(ctx context.Context, o *detect.Observation, plan *
 	status.Cluster = nil
 	switch reason := ofCluster(plan, seen, o.Now).Reason; {
 	case !seen.Exists && last != nil && last.Name == plan.Spec.Cluster.Name:
-		if o.Planned, err = r.deletedByRun(ctx, plan.Namespace, last.UID); !o.Planned {
+		if o.Planned, err = r.deletedByRun(ctx, plan, last.UID); !o.Planned {
 			o.Vanished = last.UID
 		}
 	case reason == v1beta1.ReasonClusterDeleting:
-		o.Planned, err = r.deletedByRun(ctx, plan.Namespace, seen.UID)
+		o.Planned, err = r.deletedByRun(ctx, plan, seen.UID)
 	default:
 		o.Planned = reason == v1beta1.ReasonNotActive || !seen.Initialized
 	}
@@ -107,20 +108,10 @@ func (r *Reconciler) remember(ctx context.Context, o *detect.Observation, plan *
 	return err
 }
 
-// deletedByRun reports whether a run has requested the deletion of a Cluster. The cache may not have that
-// request yet, so a run in the phase that sends it counts, too.
-func (r *Reconciler) deletedByRun(ctx context.Context, namespace string, cluster types.UID) (bool, error) {
-	all := &v1beta1.RecoveryRunList{}
-	if err := r.Client.List(ctx, all, client.InNamespace(namespace), client.UnsafeDisableDeepCopy); err != nil {
-		return false, fmt.Errorf("list runs: %w", err)
-	}
-	return slices.ContainsFunc(all.Items, func(run v1beta1.RecoveryRun) bool {
-		previous, phase := run.Status.Previous, recovery.Current(&run)
-		if previous == nil || previous.UID != cluster {
-			return false
-		}
-		return previous.DeleteRequestedAt != nil || phase != nil && recovery.Deletes(phase.Name)
-	}), nil
+// deletedByRun reports whether a run has requested the deletion of a plan's Cluster.
+func (r *Reconciler) deletedByRun(ctx context.Context, plan *v1beta1.RecoveryPlan, cluster types.UID) (bool, error) {
+	record, err := access.CurrentRecord(ctx, r.Reader, plan.Namespace, plan.Spec.Cluster.Name)
+	return err == nil && record.DeletedUID == cluster, err
 }
 
 // remade tells the board when a run of the policy replaced a dead cluster.

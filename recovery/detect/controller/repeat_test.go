@@ -25,7 +25,7 @@ func repeatAfterTheOutage(t *testing.T, w *world) {
 	w.until(p, "repeated", func(p *v1beta1.FailoverPolicy) bool { return p.Status.Outage.Run != failed.Name })
 	second := &v1beta1.RecoveryRun{}
 	w.must(w.c.Get(t.Context(), client.ObjectKey{Namespace: p.Namespace, Name: p.Status.Outage.Run}, second))
-	if got := second.Spec.Proposal; got.Skipped == nil || got.ClusterUID != "left" || !got.NeedsApproval {
+	if got := second.Spec.Proposal; got.Skipped == nil || second.Spec.Expect.ClusterUID != "left" || !got.NeedsApproval {
 		t.Errorf("the proposal is %+v", got)
 	}
 	w.runs(2)

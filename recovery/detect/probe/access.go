@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 // Clusters gives access to the probed clusters.
@@ -30,10 +31,10 @@ func (e Elsewhere) Of(plan *v1beta1.RecoveryPlan, here Clusters) Clusters {
 	return e(plan)
 }
 
-// AccessTo returns the prober's access to one cluster. It reads runs to identify the cluster. If
+// AccessTo returns the prober's access to one cluster. It reads its record to identify the cluster. If
 // the cluster's management cluster does not answer, there are no credentials. Connect then returns
 // only the address, to check whether anything answers there.
-func AccessTo(clusters Clusters, runs client.Reader, seen capi.Observation) Access {
+func AccessTo(clusters Clusters, reader client.Reader, seen capi.Observation) Access {
 	inc := seen.Incarnation
 	return Access{
 		Connect: func(ctx context.Context) (*rest.Config, error) {
@@ -43,7 +44,7 @@ func AccessTo(clusters Clusters, runs client.Reader, seen capi.Observation) Acce
 			}
 			return config, err
 		},
-		Identity: func(ctx context.Context) (types.UID, error) { return Identity(ctx, runs, inc) },
+		Identity: func(ctx context.Context) (types.UID, error) { return access.IdentityOf(ctx, reader, inc) },
 		AssumeRole: func(ctx context.Context, admin *rest.Config) (*rest.Config, error) {
 			return clusters.AssumeRole(ctx, admin, capi.RoleProber)
 		},

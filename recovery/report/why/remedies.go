@@ -8,7 +8,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/decide"
+	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // again returns the last step of most remedies.
@@ -22,7 +22,7 @@ func (by adviser) again(run *v1beta1.RecoveryRun) string {
 	if recovery.FailsOver(run) {
 		return "then start the failover again: " + by.takeover(run)
 	}
-	if from := run.Spec.Rehearses; from != nil {
+	if from := run.Spec.Drill.Rehearses; from != nil {
 		return "then start a new run: " + by.refloat("drill", from.Name, "--failover")
 	}
 	return "then start a new run: " + by.refloat(strings.ToLower(string(run.Spec.Operation)), run.Spec.PlanRef.Name)
@@ -118,7 +118,7 @@ func (by adviser) requestAgain(run *v1beta1.RecoveryRun) []string {
 	if do := by.aboutUnfinishedFailover(run); do != nil {
 		return do
 	}
-	if run.Spec.Operation == v1beta1.OperationDrill && run.Status.Target != nil && decide.Mistaken(run.Status.Failure) {
+	if run.Spec.Operation == v1beta1.OperationDrill && run.Status.Target != nil && steps.Misdirected(run.Status.Failure) {
 		return []string{
 			fmt.Sprintf("find out which cluster answers before you delete Cluster %s: "+
 				"its provider may delete the other cluster, too. Refloat deleted neither", run.Status.Target.Name),

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -14,21 +15,21 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
-// NewExists returns a function that reports whether a plan's cluster exists. An unreachable
+// NewClusterUID returns a function that returns the UID of a plan's Cluster; empty if there is none. An unreachable
 // management cluster is an error.
-func NewExists(mgr ctrl.Manager, o Options) (func(context.Context, *v1beta1.RecoveryPlan) (bool, error), error) {
+func NewClusterUID(mgr ctrl.Manager, o Options) (func(context.Context, *v1beta1.RecoveryPlan) (types.UID, error), error) {
 	a, err := accessOf(mgr, o)
 	if err != nil {
 		return nil, err
 	}
-	return existing(a, mgr.GetCache()), nil
+	return clusterUID(a, mgr.GetCache()), nil
 }
 
 // remoteTimeout is how long to wait for another management cluster, because other plans wait, too.
 // If it does not answer, it is not asked again for a minute.
 const remoteTimeout = 5 * time.Second
 
-func existing(a *access.Access, cached client.Reader) func(context.Context, *v1beta1.RecoveryPlan) (bool, error) {
+func clusterUID(a *access.Access, cached client.Reader) func(context.Context, *v1beta1.RecoveryPlan) (types.UID, error) {
 	var mu sync.Mutex
 	type place struct {
 		namespace string
@@ -40,17 +41,18 @@ func existing(a *access.Access, cached client.Reader) func(context.Context, *v1b
 	}
 	cluster := capi.ClusterMetadata(a.Client.RESTMapper())
 	failed := map[place]failure{}
-	return func(ctx context.Context, plan *v1beta1.RecoveryPlan) (bool, error) {
+	return func(ctx context.Context, plan *v1beta1.RecoveryPlan) (types.UID, error) {
 		if plan.Spec.Cluster.ManagementCluster == nil {
-			err := cached.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: plan.Spec.Cluster.Name}, cluster.DeepCopy())
-			return err == nil, client.IgnoreNotFound(err)
+			found := cluster.DeepCopy()
+			err := cached.Get(ctx, client.ObjectKey{Namespace: plan.Namespace, Name: plan.Spec.Cluster.Name}, found)
+			return found.UID, client.IgnoreNotFound(err)
 		}
 		at := place{plan.Namespace, *plan.Spec.Cluster.ManagementCluster}
 		mu.Lock()
 		last := failed[at]
 		mu.Unlock()
 		if last.err != nil && a.Clock.Since(last.at) < time.Minute {
-			return false, fmt.Errorf("the last attempt failed: %w", last.err)
+			return "", fmt.Errorf("the last attempt failed: %w", last.err)
 		}
 		ctx, cancel := context.WithTimeout(ctx, remoteTimeout)
 		defer cancel()
@@ -60,6 +62,6 @@ func existing(a *access.Access, cached client.Reader) func(context.Context, *v1b
 		if delete(failed, at); err != nil {
 			failed[at] = failure{a.Clock.Now(), err}
 		}
-		return obs.Exists, err
+		return obs.UID, err
 	}
 }

@@ -1,0 +1,87 @@
+package steps
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+// maxLeftovers is the limit of ClusterRecordSpec.Leftovers.
+const maxLeftovers = 256
+
+// AddResult adds what a run has done so far to the record of one of its clusters, so that no later run needs this one.
+// It can be repeated. Only the holder of the lock says which Cluster has the name, because any other run may be outdated.
+func AddResult(record *v1beta1.ClusterRecordSpec, cluster string, run *v1beta1.RecoveryRun) {
+	if run.Status.Pinned == nil {
+		return
+	}
+	holds := record.Holder != nil && record.Holder.UID == run.UID
+	if cluster == recovery.OutgoingSide(run).Cluster {
+		addLeftovers(record, leftBy(run))
+		if holds {
+			addPrevious(record, run.Status.Previous)
+		}
+	}
+	target := run.Status.Target
+	if cluster != recovery.IncomingSide(run).Cluster || target == nil || target.UID == "" {
+		return
+	}
+	if run.Spec.Operation != v1beta1.OperationDrill {
+		if holds {
+			addTarget(record, run)
+		}
+	} else if failure := run.Status.Failure; failure != nil && Misdirected(failure) {
+		record.MisdirectedDrill = &v1beta1.DrillCopy{Name: target.Name, Run: run.Name}
+	}
+}
+
+// addLeftovers replaces earlier entries for the same resources. If the list is full, the oldest entries are dropped.
+func addLeftovers(record *v1beta1.ClusterRecordSpec, left []v1beta1.RecordedLeftover) {
+	for _, l := range left {
+		if l.LeftAt.Before(&record.RecoveredAt) {
+			continue
+		}
+		others := slices.DeleteFunc(record.Leftovers, func(known v1beta1.RecordedLeftover) bool {
+			return known.Kind == l.Kind && known.ID == l.ID
+		})
+		record.Leftovers = append(others[max(len(others)-maxLeftovers+1, 0):], l)
+	}
+}
+
+func addPrevious(record *v1beta1.ClusterRecordSpec, previous *v1beta1.Incarnation) {
+	if previous == nil || previous.UID == "" {
+		return
+	}
+	addIncarnation(record, previous)
+	if previous.DeleteRequestedAt != nil {
+		record.DeletedUID = previous.UID
+	}
+}
+
+func addTarget(record *v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun) {
+	addIncarnation(record, run.Status.Target)
+	known, recoveredAt := &record.Incarnation, run.Status.RecoveredAt
+	if recoveredAt != nil || !known.Recovered {
+		known.Run = run.Name
+	}
+	if recoveredAt != nil { // no leftover blocked these manifests
+		known.Recovered, record.RecoveredAt, record.Leftovers = true, *recoveredAt, nil
+	}
+}
+
+func addIncarnation(record *v1beta1.ClusterRecordSpec, inc *v1beta1.Incarnation) {
+	record.SetClusterUID(inc.UID)
+	record.Incarnation.KubeSystemUID = cmp.Or(inc.KubeSystemUID, record.Incarnation.KubeSystemUID)
+}
+
+// Misdirected reports whether a cluster answered that the run did not create. The provider may have
+// confused a drill's cluster with the live one and would delete that, so a user has to check first.
+func Misdirected(f *v1beta1.Failure) bool {
+	switch f.Reason {
+	case v1beta1.ReasonOlderCluster, v1beta1.ReasonIdentityChanged, v1beta1.ReasonManagementCluster:
+		return f.Phase != v1beta1.PhasePreflight
+	}
+	return false
+}
