@@ -19,7 +19,7 @@ func TestBadCommitIsAnnounced(t *testing.T) {
 	}
 	runs := make([]v1beta1.RecoveryRun, 2)
 	for i, skipped := range []*v1beta1.SkippedCommit{nil, {Commit: "0123456789ab", Author: "Ada", Message: "payments.yaml is missing"}} {
-		runs[i].Status.Pinned = &v1beta1.PinnedInputs{Point: &v1beta1.RecoveryPoint{Verified: true}, Skipped: skipped}
+		runs[i].Status.Pinned = &v1beta1.PinnedInputs{Point: &v1beta1.PinnedPoint{Verified: true}, Skipped: skipped}
 		recovery.RecordPointUsed(&runs[i], at)
 	}
 	events, _, err := Find(&v1beta1.Notifier{}, Objects{Plans: plans, Runs: runs}, at)

@@ -48,11 +48,6 @@ const (
 	// TakeSlot takes a slot of a budget. EndWait records that the run no longer waits for one.
 	TakeSlot Action = "TakeSlot"
 	EndWait  Action = "EndWait"
-	// KeepCA copies the CA keys of a cluster for the next one.
-	KeepCA Action = "KeepCA"
-	// HandCAOn leaves the CA keys to the plan if the run is deleted before a new cluster has
-	// them.
-	HandCAOn Action = "HandCAOn"
 	// RecordDelete records the deletion before it is sent.
 	RecordDelete Action = "RecordDelete"
 	// Delete sends the deletion of the Cluster.

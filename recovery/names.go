@@ -10,12 +10,6 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
-// CAKeysName returns the name of the Secret in which a run keeps the CA keys of the cluster that
-// it deletes.
-func CAKeysName(run *v1beta1.RecoveryRun) string {
-	return Bounded(run.Name+"-ca-keys", MaxReportName)
-}
-
 const (
 	// MaxReportName is the maximum length of an object name.
 	MaxReportName = 253

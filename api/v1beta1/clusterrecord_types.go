@@ -97,6 +97,11 @@ type ClusterRecordSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=256
 	KeptSecrets []KeptSecret `json:"keptSecrets,omitempty"`
+	// CAKeysSavedAt is the time of the copy of the cluster's CA keys in the store. With spec.cluster.ca: Keep, no
+	// cluster is created if the store lacks that copy. It is unset if the last cluster got new keys that were not saved.
+	//
+	// +optional
+	CAKeysSavedAt *metav1.Time `json:"caKeysSavedAt,omitempty"`
 	// Requests has digests of the names and UIDs of earlier runs, by operation. Refloat refuses a run
 	// that is created again.
 	//

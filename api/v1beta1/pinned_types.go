@@ -25,7 +25,7 @@ type PinnedInputs struct {
 	// Point is the recovery point that the commit, the charts and the paths of the plan come from.
 	//
 	// +optional
-	Point *RecoveryPoint `json:"point,omitempty"`
+	Point *PinnedPoint `json:"point,omitempty"`
 	// Skipped is set if the run fell back to Point.
 	//
 	// +optional
@@ -127,6 +127,22 @@ type PinnedInputs struct {
 	//
 	// +optional
 	ManagementUID types.UID `json:"managementUID,omitempty"`
+}
+
+// PinnedPoint is the recovery point that a run uses. The status of the plan says more about it.
+type PinnedPoint struct {
+	// Name of the point.
+	//
+	// +kubebuilder:validation:MaxLength=25
+	Name string `json:"name"`
+	// Commit of the point.
+	//
+	// +kubebuilder:validation:MaxLength=64
+	Commit string `json:"commit"`
+	// Verified is true if a cluster was made from the point and matched it.
+	//
+	// +optional
+	Verified bool `json:"verified,omitempty"`
 }
 
 // PinnedChart is a Helm chart that the manifests request, and the version that was fetched.

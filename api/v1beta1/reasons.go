@@ -104,7 +104,6 @@ const (
 	// ReasonActiveUnknown means that the record of the active cluster is not what the run expects.
 	ReasonActiveUnknown           = "ActiveUnknown"
 	ReasonBootstrapSecretInvalid  = "BootstrapSecretInvalid"
-	ReasonCAKeysLost              = "CAKeysLost"
 	ReasonCheckFailed             = "CheckFailed"
 	ReasonCleanupFailed           = "CleanupFailed"
 	ReasonClusterDeleted          = "ClusterDeleted"

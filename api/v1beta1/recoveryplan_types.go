@@ -217,8 +217,8 @@ type ClusterTemplate struct {
 	// +optional
 	ManagementCluster *ManagementCluster `json:"managementCluster,omitempty"`
 	// CA sets which CA keys a rebuilt cluster gets: the keys of its certificate authorities and
-	// service accounts. Rotate creates new keys. Keep reuses the keys of the previous cluster, or
-	// imported ones, so existing client certificates keep working. Drills always get new keys.
+	// service accounts. Rotate creates new keys. Keep reuses the keys of the previous cluster, which
+	// Refloat saves in the store, so existing client certificates keep working. Drills always get new keys.
 	//
 	// +optional
 	// +kubebuilder:default=Rotate

@@ -350,11 +350,6 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Target *Incarnation `json:"target,omitempty"`
-	// CA refers to the CA keys for the next cluster: those of the previous cluster, those that an
-	// earlier run kept, or imported ones.
-	//
-	// +optional
-	CA *KeptCA `json:"ca,omitempty"`
 	// Failover is the record of a Failover or Failback.
 	//
 	// +optional

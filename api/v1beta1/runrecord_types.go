@@ -65,27 +65,6 @@ type Incarnation struct {
 	Drain *DrainRecord `json:"drain,omitempty"`
 }
 
-// KeptCA refers to the CA keys of a cluster that its successor gets.
-type KeptCA struct {
-	// SecretName is the name of the Secret with the keys, in the namespace of the run. The run
-	// creates the Secret before it changes anything, and the Secret is deleted with the run.
-	//
-	// +kubebuilder:validation:MaxLength=253
-	SecretName string `json:"secretName"`
-	// Parts that are kept: ca, etcd, proxy and sa.
-	//
-	// +optional
-	// +listType=set
-	// +kubebuilder:validation:MaxItems=8
-	Parts []string `json:"parts,omitempty"`
-	// Fingerprint is the SHA-256 of the CA certificate of the cluster.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=64
-	Fingerprint string           `json:"fingerprint,omitempty"`
-	KeptAt      metav1.MicroTime `json:"keptAt"`
-}
-
 // PhaseRecord is a phase that a run has started.
 type PhaseRecord struct {
 	Name      Phase            `json:"name"`

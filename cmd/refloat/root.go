@@ -116,7 +116,7 @@ func commandGroups(t terminal, a *access) []commandGroup {
 			newKubeconfigCommand(t, a), newCheckCommand(t, a), newVerifyCommand(t, a), newLossCommand(t, a),
 			noun("cluster", "Import, restore, hold, promote, register or release a cluster",
 				newImportCommand(t, a), newHoldCommand(t, a), newPromoteCommand(t, a), newRegisterCommand(t, a),
-				newCACommand(t, a), newReleaseCommand(t, a), newRestorePlanCommand(t, a)),
+				newReleaseCommand(t, a), newRestorePlanCommand(t, a)),
 		}},
 		{"Run Refloat", []*cobra.Command{newManagementCommand(t, a), newSandboxCommand(t), newVersionCommand(t)}},
 	}

@@ -55,7 +55,7 @@ func TestWhatOutlivesACluster(t *testing.T) {
 		keeps(t, s.rebuild(t))
 	})
 	s.stepWithoutDeletion(t, "a drill and the logs do not get the Secret", keptSecretStaysSecret)
-	s.step(t, "keys from a file", caKeysFromAFile)
+	s.step(t, "the logs do not get the keys", caKeysStaySecret)
 	s.step(t, "new keys", func(t *testing.T, s *story) {
 		patchSpec(t, s.name, `{"cluster":{"ca":"Rotate"}}`)
 		s.rebuild(t)

@@ -22,25 +22,19 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // prepare returns the objects to write, still with their old UIDs, and notes for the user who
 // restores them. It does not change b.
 func prepare(b *Backup, user string) (objects []*object, notes []string, err error) {
-	generations, imported := map[string]int64{}, map[types.NamespacedName]bool{}
+	generations := map[string]int64{}
 	for _, plan := range b.ofKind(planKind) {
 		generations[string(plan.GetUID())] = plan.GetGeneration()
-		imported[types.NamespacedName{Namespace: plan.GetNamespace(), Name: steps.ImportedName(plan.GetName())}] = true
 	}
 	for _, saved := range b.Objects {
 		o := saved.DeepCopy()
 		switch {
 		case ours(o) && o.GetDeletionTimestamp() != nil && kindOf(o) != runKind:
-			continue
-		case kindOf(o) == secretKind && imported[keyOf(o)]:
-			// Its creation time decides whether it replaces the keys of the cluster.
-			notes = append(notes, nameOf(o)+" with imported CA keys is not restored. If you still need them: refloat cluster ca import")
 			continue
 		case kindOf(o) == runKind:
 			if nested.String(o.Object, "status", "finishedAt") == "" {

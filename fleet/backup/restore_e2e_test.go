@@ -14,10 +14,9 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
-	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 )
 
-func TestRestoreClassAndKeptKeys(t *testing.T) {
+func TestRestoreClassAndStoppedCluster(t *testing.T) {
 	ctx, m, objects := t.Context(), emptyManagement(t), parse(t, classFleet)
 	m.Client = racing{m.Client}
 	b := &Backup{Format: format, TakenAt: m.Clock.Now(), Objects: objects}
@@ -46,12 +45,6 @@ func TestRestoreClassAndKeptKeys(t *testing.T) {
 	must(t, m.Client.List(ctx, holds))
 	if len(holds.Items) != 1 || holds.Items[0].Spec.PlanRef.Name != "down" || holds.Items[0].Spec.Runs != v1beta1.HoldAutomatic {
 		t.Errorf("want a hold that keeps schedules from creating the cluster that was down, got %+v", holds.Items)
-	}
-
-	plan := &v1beta1.RecoveryPlan{}
-	must(t, m.Client.Get(ctx, keyOf(objects[7]), plan))
-	if keys, from, err := cakeys.Export(ctx, m.Client, plan); err != nil || string(keys["sa"]["tls.key"]) != "kept" {
-		t.Errorf("the next cluster does not get the kept keys: from %q, error %v", from, err)
 	}
 
 	for _, want := range []bool{true, false} {

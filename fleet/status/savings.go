@@ -30,8 +30,6 @@ type change struct {
 	// before and after are the UIDs of the cluster; empty for none.
 	before, after types.UID
 	scheduled     bool
-	// hasKeys is true if the run may be kept for its CA keys, long after later runs were deleted.
-	hasKeys bool
 }
 
 // SavingsOf returns the savings that the runs of one plan prove; nil if none of them has deleted or created the
@@ -66,7 +64,7 @@ func unbroken(runs []v1beta1.RecoveryRun) []change {
 	}
 	slices.SortFunc(changes, func(a, b change) int { return a.at.Compare(b.at) })
 	for i := len(changes) - 1; i > 0; i-- {
-		if earlier := changes[i-1]; earlier.after != changes[i].before || i == 1 && earlier.hasKeys {
+		if changes[i-1].after != changes[i].before {
 			return changes[i:]
 		}
 	}
@@ -81,7 +79,7 @@ func changeOf(run *v1beta1.RecoveryRun) (c change) {
 	}
 	switch began := recovery.Entered(run, v1beta1.PhaseProvision); {
 	case run.Spec.Operation == v1beta1.OperationTeardown && c.before != "" && s.FinishedAt != nil && s.Failure == nil:
-		c.at, c.scheduled, c.hasKeys = s.FinishedAt.Time, run.Spec.Schedule != nil, s.CA != nil
+		c.at, c.scheduled = s.FinishedAt.Time, run.Spec.Schedule != nil
 	case began != nil && s.Target != nil && changesCluster(run):
 		c.at, c.after = began.StartedAt.Time, s.Target.UID
 	}

@@ -37,23 +37,21 @@ func created(ago int, cluster types.UID, operation v1beta1.Operation) run {
 
 func TestSavings(t *testing.T) {
 	woke := func(ago int, cluster types.UID) run { return created(ago, cluster, v1beta1.OperationRebuild) }
-	keys := func(r *run) { r.Status.CA = &v1beta1.KeptCA{} }
 	for name, test := range map[string]struct {
 		runs []run
 		down bool
 		want string
 	}{
-		"no runs":                    {nil, true, "unknown"},
-		"two nights":                 {[]run{woke(4, "c"), slept(40, "a"), woke(28, "b"), slept(16, "b")}, false, "24h of 40h, short"},
-		"still down":                 {[]run{slept(5, "a", keys)}, true, "5h of 5h, short"},
-		"created without a run":      {[]run{slept(5, "a")}, false, "0h of 5h, short"},
-		"a night before the period":  {[]run{slept(760, "a"), woke(750, "b"), slept(725, "b"), woke(715, "c")}, false, "5h of 720h"},
-		"deleted by a user":          {[]run{slept(5, "a", func(r *run) { r.Spec.Schedule = nil })}, true, "0h of 5h, short"},
-		"a teardown that failed":     {[]run{woke(9, "a"), slept(5, "a", func(r *run) { r.Status.Failure = &v1beta1.Failure{} })}, true, "0h of 9h, short"},
-		"a drill at night":           {[]run{slept(16, "a"), created(10, "copy", v1beta1.OperationDrill), woke(4, "b")}, false, "12h of 16h, short"},
-		"a rebuild is missing":       {[]run{slept(900, "a"), slept(16, "x"), woke(4, "y")}, false, "12h of 16h, short"},
-		"an old rebuild is kept":     {[]run{woke(900, "a"), woke(28, "x"), slept(16, "x"), woke(4, "y")}, false, "12h of 28h, short"},
-		"an old teardown keeps keys": {[]run{slept(900, "a", keys), woke(28, "x"), slept(16, "x", keys), woke(4, "y")}, false, "12h of 28h, short"},
+		"no runs":                   {nil, true, "unknown"},
+		"two nights":                {[]run{woke(4, "c"), slept(40, "a"), woke(28, "b"), slept(16, "b")}, false, "24h of 40h, short"},
+		"still down":                {[]run{slept(5, "a")}, true, "5h of 5h, short"},
+		"created without a run":     {[]run{slept(5, "a")}, false, "0h of 5h, short"},
+		"a night before the period": {[]run{slept(760, "a"), woke(750, "b"), slept(725, "b"), woke(715, "c")}, false, "5h of 720h"},
+		"deleted by a user":         {[]run{slept(5, "a", func(r *run) { r.Spec.Schedule = nil })}, true, "0h of 5h, short"},
+		"a teardown that failed":    {[]run{woke(9, "a"), slept(5, "a", func(r *run) { r.Status.Failure = &v1beta1.Failure{} })}, true, "0h of 9h, short"},
+		"a drill at night":          {[]run{slept(16, "a"), created(10, "copy", v1beta1.OperationDrill), woke(4, "b")}, false, "12h of 16h, short"},
+		"a rebuild is missing":      {[]run{slept(900, "a"), slept(16, "x"), woke(4, "y")}, false, "12h of 16h, short"},
+		"an old rebuild is kept":    {[]run{woke(900, "a"), woke(28, "x"), slept(16, "x"), woke(4, "y")}, false, "12h of 28h, short"},
 	} {
 		got := "unknown"
 		if s := status.SavingsOf(test.runs, test.down, now); s != nil {

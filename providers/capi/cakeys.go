@@ -3,6 +3,10 @@ package capi
 import (
 	"bytes"
 	"context"
+	"crypto/sha256"
+	"crypto/x509"
+	"encoding/hex"
+	"encoding/pem"
 	"fmt"
 	"maps"
 	"slices"
@@ -46,16 +50,6 @@ const maxIdentity = 128 << 10
 // have another type than Cluster API's. They remain, so they are not included. If the provider has
 // no such Secrets, CAKeys returns a RefusedError.
 func (c *Clusters) CAKeys(ctx context.Context, inc Incarnation) (CAKeys, error) {
-	return c.caKeys(ctx, inc, func(s *corev1.Secret) bool { return s.Type == clusterv1.ClusterSecretType })
-}
-
-// WholeCAKeys also includes the Secrets that remain. It is for recreating the cluster on another
-// management cluster.
-func (c *Clusters) WholeCAKeys(ctx context.Context, inc Incarnation) (CAKeys, error) {
-	return c.caKeys(ctx, inc, func(*corev1.Secret) bool { return true })
-}
-
-func (c *Clusters) caKeys(ctx context.Context, inc Incarnation, wanted func(*corev1.Secret) bool) (CAKeys, error) {
 	found, etcdElsewhere := CAKeys{}, false
 	for _, p := range identityParts {
 		held, err := c.identitySecret(ctx, inc.Namespace, inc.Name, string(p.purpose))
@@ -76,36 +70,30 @@ func (c *Clusters) caKeys(ctx context.Context, inc Incarnation, wanted func(*cor
 		case sizeOf(held.Data) > maxIdentity:
 			return nil, refusedf(v1beta1.ReasonCAKeysUnknown,
 				"Secret %s/%s has more than %d KiB, the maximum for CA keys", held.Namespace, held.Name, maxIdentity>>10)
-		case wanted(held):
+		case held.Type == clusterv1.ClusterSecretType:
 			found[string(p.purpose)] = held.Data
 		}
 	}
 	return found, nil
 }
 
-// Check returns an error if CA keys from another source are invalid. The error names the wrong
-// part and does not quote its data.
-func (id CAKeys) Check() error {
-	_, etcdElsewhere := id[string(secret.APIServerEtcdClient)]
-	known := map[string]bool{}
-	for _, p := range identityParts {
-		known[string(p.purpose)] = true
-		data, has := id[string(p.purpose)]
-		needs := needed(p.purpose, etcdElsewhere)
-		switch {
-		case !has && p.optional:
-		case !complete(data, needs):
-			return fmt.Errorf("its %s has no %s", p.purpose, strings.Join(needs, " and "))
-		case sizeOf(data) > maxIdentity:
-			return fmt.Errorf("its %s has more than %d KiB", p.purpose, maxIdentity>>10)
-		}
+// Fingerprint returns the SHA-256 of the certificate of the cluster's CA; empty if the keys have none.
+func (id CAKeys) Fingerprint() string {
+	return Fingerprint(id[string(secret.ClusterCA)][secret.TLSCrtDataName])
+}
+
+// Fingerprint returns the SHA-256 of the first certificate in PEM, as tools show it; empty for
+// anything else.
+func Fingerprint(certificate []byte) string {
+	block, _ := pem.Decode(certificate)
+	if block == nil || block.Type != "CERTIFICATE" {
+		return ""
 	}
-	for purpose := range id {
-		if !known[purpose] {
-			return fmt.Errorf("%.40q is not part of the CA keys", purpose)
-		}
+	if _, err := x509.ParseCertificate(block.Bytes); err != nil {
+		return ""
 	}
-	return nil
+	sum := sha256.Sum256(block.Bytes)
+	return hex.EncodeToString(sum[:])
 }
 
 // needed returns the required data keys of a part.
@@ -148,7 +136,7 @@ func (m *Manifests) HoldsCAKeys() error {
 	for _, src := range m.others {
 		if purpose := m.authority(src); purpose != "" && purpose != secret.Kubeconfig {
 			return fault(src, "contains the %s of the cluster, but the plan keeps the existing one (spec.cluster.ca). "+
-				"Remove the Secret from the repository; refloat cluster ca import stores keys for a plan", purpose)
+				"Remove the Secret from the repository; to use your own keys, create it on the management cluster", purpose)
 		}
 	}
 	return nil

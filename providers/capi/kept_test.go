@@ -32,21 +32,21 @@ func TestIdentityOfControlPlanes(t *testing.T) {
 	}
 	type secrets map[string]func(*corev1.Secret)
 	for name, test := range map[string]struct {
-		has         secrets
-		kept, whole string
-		refused     string
+		has     secrets
+		kept    string
+		refused string
 	}{
-		"KubeadmControlPlane": {secrets{"ca": kubeadm, "etcd": kubeadm, "proxy": kubeadm, "sa": kubeadm}, "ca etcd proxy sa", "ca etcd proxy sa", ""},
-		"KubeadmConfig":       {secrets{"ca": owned("KubeadmConfig"), "etcd": owned("KubeadmConfig"), "proxy": owned("KubeadmConfig"), "sa": owned("KubeadmConfig")}, "ca etcd proxy sa", "ca etcd proxy sa", ""},
-		"a corporate CA":      {secrets{"ca": hand(corev1.SecretTypeTLS), "etcd": kubeadm, "proxy": kubeadm, "sa": kubeadm}, "etcd proxy sa", "ca etcd proxy sa", ""},
+		"KubeadmControlPlane": {secrets{"ca": kubeadm, "etcd": kubeadm, "proxy": kubeadm, "sa": kubeadm}, "ca etcd proxy sa", ""},
+		"KubeadmConfig":       {secrets{"ca": owned("KubeadmConfig"), "etcd": owned("KubeadmConfig"), "proxy": owned("KubeadmConfig"), "sa": owned("KubeadmConfig")}, "ca etcd proxy sa", ""},
+		"a corporate CA":      {secrets{"ca": hand(corev1.SecretTypeTLS), "etcd": kubeadm, "proxy": kubeadm, "sa": kubeadm}, "etcd proxy sa", ""},
 		"external etcd, as documented": {secrets{"ca": kubeadm, "proxy": kubeadm, "sa": kubeadm, "etcd": keyless(hand(corev1.SecretTypeOpaque)), "apiserver-etcd-client": hand(corev1.SecretTypeTLS)},
-			"ca proxy sa", "apiserver-etcd-client ca etcd proxy sa", ""},
+			"ca proxy sa", ""},
 		"external etcd, whose Secrets are deleted": {secrets{"ca": kubeadm, "proxy": kubeadm, "sa": kubeadm, "etcd": keyless(kubeadm), "apiserver-etcd-client": kubeadm},
-			"apiserver-etcd-client ca etcd proxy sa", "apiserver-etcd-client ca etcd proxy sa", ""},
-		"etcd without its key":       {secrets{"ca": kubeadm, "sa": kubeadm, "etcd": keyless(kubeadm)}, "", "", "Secret fleet/dev-etcd is missing, or has no tls.crt and tls.key"},
-		"external etcd, without key": {secrets{"ca": kubeadm, "sa": kubeadm, "apiserver-etcd-client": keyless(kubeadm)}, "", "", "Secret fleet/dev-apiserver-etcd-client"},
-		"a managed control plane":    {secrets{}, "", "", "Secret fleet/dev-ca is missing"},
-		"a CA without its key":       {secrets{"ca": keyless(kubeadm), "sa": kubeadm}, "", "", "Secret fleet/dev-ca is missing, or has no"},
+			"apiserver-etcd-client ca etcd proxy sa", ""},
+		"etcd without its key":       {secrets{"ca": kubeadm, "sa": kubeadm, "etcd": keyless(kubeadm)}, "", "Secret fleet/dev-etcd is missing, or has no tls.crt and tls.key"},
+		"external etcd, without key": {secrets{"ca": kubeadm, "sa": kubeadm, "apiserver-etcd-client": keyless(kubeadm)}, "", "Secret fleet/dev-apiserver-etcd-client"},
+		"a managed control plane":    {secrets{}, "", "Secret fleet/dev-ca is missing"},
+		"a CA without its key":       {secrets{"ca": keyless(kubeadm), "sa": kubeadm}, "", "Secret fleet/dev-ca is missing, or has no"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, interceptor.Funcs{})
@@ -66,40 +66,10 @@ func TestIdentityOfControlPlanes(t *testing.T) {
 				}
 				return
 			}
-			whole, wholeErr := w.WholeCAKeys(t.Context(), inc)
-			if err = errors.Join(err, wholeErr, whole.Check()); err != nil {
-				t.Fatal(err)
-			}
-			for _, c := range []struct {
-				got  capi.CAKeys
-				want string
-			}{{kept, test.kept}, {whole, test.whole}} {
-				if got := strings.Join(slices.Sorted(maps.Keys(c.got)), " "); got != c.want {
-					t.Errorf("got %q, want %q", got, c.want)
-				}
+			if got := strings.Join(slices.Sorted(maps.Keys(kept)), " "); err != nil || got != test.kept {
+				t.Errorf("got %q and %v, want %q", got, err, test.kept)
 			}
 		})
-	}
-}
-
-// TestIdentityCheck checks that errors name the wrong part and do not quote its data.
-func TestIdentityCheck(t *testing.T) {
-	pair := map[string][]byte{"tls.crt": []byte("c"), "tls.key": []byte("canary")}
-	for name, test := range map[string]struct {
-		id   capi.CAKeys
-		want string
-	}{
-		"whole":         {capi.CAKeys{"ca": pair, "sa": pair}, ""},
-		"no accounts":   {capi.CAKeys{"ca": pair}, "its sa has no tls.crt and tls.key"},
-		"unknown part":  {capi.CAKeys{"ca": pair, "sa": pair, "x": pair}, `"x" is not part of the CA keys`},
-		"a huge part":   {capi.CAKeys{"ca": pair, "sa": {"tls.crt": make([]byte, 200<<10), "tls.key": []byte("k")}}, "its sa has more than 128 KiB"},
-		"half an etcd":  {capi.CAKeys{"ca": pair, "sa": pair, "etcd": {"tls.crt": []byte("c")}}, "its etcd has no"},
-		"external etcd": {capi.CAKeys{"ca": pair, "sa": pair, "etcd": {"tls.crt": []byte("c")}, "apiserver-etcd-client": pair}, ""},
-	} {
-		err := test.id.Check()
-		if (err == nil) != (test.want == "") || err != nil && (!strings.Contains(err.Error(), test.want) || strings.Contains(err.Error(), "canary")) {
-			t.Errorf("%s: %v, want %q", name, err, test.want)
-		}
 	}
 }
 

@@ -37,7 +37,7 @@ func (c *Clusters) Rotates(ctx context.Context, obs Observation, m *Manifests) e
 	for _, src := range m.others {
 		if signingKeyIn(src.Object) == m.Name {
 			return fault(src, "has a private key of the cluster, but spec.cluster.ca is Rotate. "+
-				"Remove the Secret from the repository; to use your own keys, set the field to Keep and run refloat cluster ca import")
+				"Remove the Secret from the repository; to use your own keys, set the field to Keep and create it on the management cluster")
 		}
 	}
 	line := c.lineage(obs.Incarnation)

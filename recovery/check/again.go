@@ -30,7 +30,7 @@ func (c *Checker) CheckAgain(ctx context.Context, run *v1beta1.RecoveryRun, m *r
 	// Blockers did not matter to a failover while the cluster did not answer.
 	answers := run.Status.Previous.KubeSystemUID == "" && f.Previous.KubeSystemUID != ""
 	if err == nil {
-		err = c.pointStored(ctx, run, f)
+		err = c.all(ctx, run, f, (*Checker).saveCAKeys, (*Checker).pointStored)
 	}
 	if err == nil && (answers || !recovery.FailsOver(run) || slices.ContainsFunc(f.Blockers, aboutPoint)) {
 		err = c.noBlockers(ctx, run, f)

@@ -113,6 +113,8 @@ var checks = []struct {
 	{failovers | rehearsals, (*Checker).samePromotion, aboutTheRequest},
 	// The store still has the kept Secrets. It follows the check for losses, which saves them again.
 	{deletions | failovers, (*Checker).storeHasItsFiles, []step{{checkEach, verdict.CheckRecoveryPoint, (*evaluation).storeComplete}}},
+	// The store has the CA keys, if the plan keeps them.
+	{deletions, (*Checker).saveCAKeys, aboutTheRequest},
 	// A recovery point can bring the deleted cluster back.
 	{deletions | failovers, (*Checker).pointStored, []step{{storeLimit, verdict.CheckRecoveryPoint, (*evaluation).pointReadable}}},
 	{deletions | failovers, (*Checker).findConsequences, aboutTheRequest},

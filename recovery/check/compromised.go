@@ -17,7 +17,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/exposure"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/report"
-	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // findCompromised finds the cluster that a rebuild isolates. It reads only the management cluster. Once the
@@ -51,7 +50,7 @@ func (c *Checker) findCompromised(ctx context.Context, run *v1beta1.RecoveryRun,
 		}
 	}
 	certificate, err := clusters.CACertificate(ctx, old.Incarnation)
-	f.Compromised = &v1beta1.CompromisedCluster{Name: old.Name, UID: old.UID, CAFingerprint: steps.Fingerprint(certificate)}
+	f.Compromised = &v1beta1.CompromisedCluster{Name: old.Name, UID: old.UID, CAFingerprint: capi.Fingerprint(certificate)}
 	return err
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 // ErrNothingToLose means that there is no cluster.
@@ -49,7 +50,7 @@ func PreviewPlan(ctx context.Context, c client.Client, o LossOptions) (*PlanLoss
 
 // PreviewLoss is PreviewPlan with any access.
 func PreviewLoss(ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan) (*PlanLoss, error) {
-	r := &Checker{Access: a, Engine: e, Renderer: &rendering.Renderer{Access: a, Engine: e}}
+	r := &Checker{Access: a, Engine: e, Renderer: &rendering.Renderer{Keeper: point.Keeper{Access: a}, Engine: e}}
 	_, obs, err := r.ObservePlan(ctx, plan)
 	if err != nil {
 		return nil, err

@@ -179,7 +179,7 @@ func (c *Checker) recordKnowsTheStore(ctx context.Context, run *v1beta1.Recovery
 	message := fmt.Sprintf("ClusterRecord %s is newer than the recovery points and kept Secrets of that name, so they are not used; "+
 		"if they are yours, run refloat cluster restore %s -n %s", plan.Cluster.Name, q.Plan.Name, q.Plan.Namespace)
 	deletes := f.previousExists() && intent.Graceful()
-	hasState := plan.Data != nil || len(plan.KeptSecrets) > 0
+	hasState := plan.Data != nil || len(plan.KeptSecrets) > 0 || plan.Cluster.CA == v1beta1.CAKeep
 	if (deletes || hasState && intent.Automated()) && !run.Spec.Ignores(v1beta1.OverrideUnrecoverable) {
 		return recovery.Faultf(v1beta1.ReasonPointUnusable, "%s, and otherwise refloat drill %s", message, q.Plan.Name)
 	}

@@ -18,7 +18,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
@@ -35,7 +34,6 @@ type Checker struct {
 	*access.Access
 	Engine   engine.Engine
 	Renderer *rendering.Renderer
-	CAKeys   *cakeys.Store
 	Active   *record.Records
 	Hooks    *hooks.Caller
 	// Work remembers how long a cluster has not answered. Only Check and CheckAgain need it.
@@ -60,8 +58,6 @@ type Findings struct {
 	Retried *v1beta1.RetriedRun
 	// Standby is true if Target only has to be verified again.
 	Standby bool
-	// CA refers to the CA keys that the new cluster gets, if they are not those of the previous one.
-	CA *v1beta1.KeptCA
 	// Loss lists what would be lost with the previous cluster. CheckAgain sets LookedAt.
 	Loss     gates.LossFound
 	LookedAt time.Time

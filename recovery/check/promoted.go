@@ -43,7 +43,7 @@ func (c *Checker) provePromotion(ctx context.Context, run *v1beta1.RecoveryRun, 
 	var originID point.ID
 	origin, err := c.PlanNamed(ctx, run.Namespace, pinned.Plan.Source.PromotedFrom.Plan)
 	if origin != nil {
-		originID, err = c.StoreID(ctx, client.ObjectKeyFromObject(origin), origin.Spec)
+		originID, err = c.Renderer.StoreID(ctx, client.ObjectKeyFromObject(origin), origin.Spec)
 	}
 	if err != nil {
 		return err

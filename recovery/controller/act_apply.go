@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -179,4 +180,32 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 		r.event(o.Run, v1beta1.ReasonFailed, "%s: %s", failure.Phase, failure.Message)
 	}
 	return err
+}
+
+func (r *Reconciler) writeBootstrapSecrets(ctx context.Context, o recovery.Observation) error {
+	secrets, err := r.BootstrapSecrets(ctx, o.Run)
+	if err != nil {
+		return err
+	}
+	saved, note, err := r.points.SecretsForNewCluster(ctx, o.Run)
+	if err != nil {
+		return err
+	}
+	if len(saved) > 0 {
+		m, err := rendering.Unpacked(r.work, o.Run.UID)
+		if err != nil {
+			return err
+		}
+		secrets = append(secrets, engine.KeptToWrite(saved, secrets, m.Rendered.State, o.Run.Status.Retried != nil)...)
+	}
+	target, err := r.ownedTarget(ctx, o)
+	if err != nil {
+		return err
+	}
+	if err := r.Engine.WriteBootstrapSecrets(ctx, target, secrets); err != nil {
+		return err
+	}
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
+		recovery.RecordAdvance(run, text.Count(len(secrets), "Secret")+" written"+note, now)
+	})
 }

@@ -42,7 +42,7 @@ func (r *Reconciler) lastBackup(ctx context.Context, a attempt) (any, error) {
 			a.Run.Status.Previous.Name, m.Rendered.Confidential.Scrub(err.Error()))
 	}
 	if err == nil && record != nil {
-		r.storeData(ctx, a.Run)
+		r.points.StoreData(ctx, a.Run)
 	}
 	return record, err
 }

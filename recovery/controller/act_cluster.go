@@ -20,7 +20,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/decide"
 	"github.com/refloat-dev/refloat/recovery/gates"
-	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // create creates the cluster and pins its UID. If it is interrupted, the next attempt finds what it
@@ -33,7 +32,15 @@ func (r *Reconciler) create(ctx context.Context, o recovery.Observation) error {
 	if err != nil {
 		return err
 	}
-	manifests, err := r.caKeys.AddTo(ctx, o, m.Cluster)
+	clusters, err := r.ClustersOf(ctx, o.Run, o.Run.Status.Target.Name)
+	if err != nil {
+		return err
+	}
+	keys, err := r.points.CAKeysForNewCluster(ctx, o.Run)
+	if err != nil {
+		return err
+	}
+	manifests, err := clusters.WithCAKeys(ctx, m.Cluster, keys, access.StampOf(o))
 	if err != nil {
 		return err
 	}
@@ -41,10 +48,6 @@ func (r *Reconciler) create(ctx context.Context, o recovery.Observation) error {
 		if owner.Cluster == manifests.Name {
 			manifests = manifests.CreatedFor(recovery.OwnerRef(owner))
 		}
-	}
-	clusters, err := r.ClustersOf(ctx, o.Run, o.Run.Status.Target.Name)
-	if err != nil {
-		return err
 	}
 	if err := r.expectData(ctx, o.Run); err != nil {
 		return err
@@ -123,9 +126,7 @@ func (r *Reconciler) pinSystem(ctx context.Context, o recovery.Observation) erro
 	if err := rotated(ctx, clusters, o.Run); err != nil {
 		return err
 	}
-	if note := steps.OtherAuthority(o.Run, config.CAData); note != "" {
-		r.event(o.Run, v1beta1.ReasonWarning, "%s", note)
-	}
+	r.points.CompareCA(ctx, o.Run, config.CAData)
 	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
 		run.Status.Target.KubeSystemUID = health.KubeSystemUID
 		run.Status.Target.Simulated = health.Simulated
@@ -139,7 +140,7 @@ func rotated(ctx context.Context, clusters *capi.Clusters, run *v1beta1.Recovery
 		return nil
 	}
 	certificate, err := clusters.CACertificate(ctx, access.Incarnation(run, run.Status.Target))
-	if err != nil || steps.Fingerprint(certificate) != previous.CAFingerprint {
+	if err != nil || capi.Fingerprint(certificate) != previous.CAFingerprint {
 		return err
 	}
 	return recovery.Faultf(v1beta1.ReasonCANotRotated,
@@ -300,29 +301,4 @@ func (r *Reconciler) pinFoundTarget(ctx context.Context, o recovery.Observation)
 		return err
 	}
 	return r.pinTarget(ctx, o, o.Cluster.Incarnation)
-}
-
-func (r *Reconciler) keepCA(ctx context.Context, o recovery.Observation) error {
-	kept, err := r.caKeys.Keep(ctx, o.Run, o.Now)
-	if err != nil {
-		return err
-	}
-	if err := r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) { steps.RecordCAKeys(run, kept) }); err != nil {
-		return err
-	}
-	r.caKeys.RemoveHandedOver(ctx, o.Run)
-	return nil
-}
-
-// handOverCA leaves the CA keys of a deleted run to its plan. If they are lost, the run ends anyway.
-func (r *Reconciler) handOverCA(ctx context.Context, o recovery.Observation) error {
-	keys, err := r.caKeys.Read(ctx, o.Run, o.Run.Status.CA)
-	if recovery.AsFault(err) != nil {
-		r.event(o.Run, v1beta1.ReasonWarning, "%v", err)
-	} else if err != nil {
-		return err
-	} else if err := r.caKeys.HandOver(ctx, o.Run, o.Plan, keys); err != nil {
-		return err
-	}
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) { run.Status.CA = nil })
 }

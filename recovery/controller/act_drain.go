@@ -178,7 +178,7 @@ func (r *Reconciler) drain(ctx context.Context, a attempt) (any, error) {
 	}
 	bounded, cancel := context.WithTimeout(ctx, left)
 	defer cancel()
-	r.keepSecretsAgain(bounded, a.Run)
+	r.points.KeepSecretsAgain(bounded, a.Run)
 	since := r.Clock.Now()
 	return r.Drainer.Drain(bounded, target, drain.Options{
 		Newest: newest(record), Limit: limit, Mandate: steps.DrainMandate(a.Run, r.Clock.Now()), Kept: steps.KeptOutside(record),
@@ -232,7 +232,7 @@ func (r *Reconciler) resumeDrained(ctx context.Context, o recovery.Observation) 
 		err = r.Drainer.Resume(bounded, target)
 	}
 	if err == nil && recovery.BacksUp(o.Run) {
-		r.storeData(bounded, o.Run)
+		r.points.StoreData(bounded, o.Run)
 	}
 	timer := work.Key{Run: o.Run.UID, What: "resume workloads"}
 	var gone *capi.NotFoundError

@@ -20,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 func (r *Reconciler) preflight(ctx context.Context, a attempt) (any, error) {
@@ -71,7 +72,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 			p.Plan, p.Point, p.Skipped = found.Plan, found.Point, found.Skipped
 			recovery.RecordPointUsed(run, now)
 		}
-		run.Status.Previous, run.Status.Compromised, run.Status.CA = f.Previous, f.Compromised, f.CA
+		run.Status.Previous, run.Status.Compromised = f.Previous, f.Compromised
 		run.Status.Blockers, run.Status.GitOpsOwners = f.Blockers, f.Owners
 		gates.RecordLoss(run, f.Loss)
 		if stored {
@@ -126,12 +127,7 @@ func pinRendering(p *v1beta1.PinnedInputs, f *check.Findings, drill bool) {
 // Cluster says so. A failover stores which cluster its standby takes over from.
 func (r *Reconciler) recordPlan(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	side, f := recovery.IncomingSide(run), run.Status.Failover
-	q, err := r.renderer.Query(ctx, run)
-	if err != nil {
-		return err
-	}
-	return r.ChangeClusterRecord(ctx, run.Namespace, side.Cluster, func(record *v1beta1.ClusterRecordSpec) error {
-		record.StoreID = cmp.Or(record.StoreID, string(q.ID))
+	_, err := r.points.PinID(ctx, point.PlanOf(run), run.Status.Pinned.Plan, func(record *v1beta1.ClusterRecordSpec) {
 		switch {
 		case run.Spec.Operation == v1beta1.OperationDrill:
 		case f == nil:
@@ -139,8 +135,8 @@ func (r *Reconciler) recordPlan(ctx context.Context, run *v1beta1.RecoveryRun) e
 		case f.PrimaryCluster != side.Cluster && !slices.Contains(record.Primaries, f.PrimaryCluster):
 			record.Primaries = append(record.Primaries, f.PrimaryCluster)
 		}
-		return nil
 	})
+	return err
 }
 
 // pinFound stores the identity of the cluster that the run deletes, so that later runs know it.

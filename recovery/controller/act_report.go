@@ -90,7 +90,7 @@ func (r *Reconciler) archive(ctx context.Context, a attempt) (any, error) {
 	err := work.Safely(bounded, func() error { return r.history.Archive(bounded, run) })
 	// These runs can let writes go on, and store no verified point for the plan that has the last backup.
 	if s := run.Status; s.Target != nil && run.Spec.Operation != v1beta1.OperationDrill && (s.Failure != nil || recovery.FailsOver(run)) {
-		r.storeData(bounded, run)
+		r.points.StoreData(bounded, run)
 	}
 	return archived{err}, ctx.Err()
 }

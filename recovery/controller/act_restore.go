@@ -36,7 +36,7 @@ func (r *Reconciler) expectData(ctx context.Context, run *v1beta1.RecoveryRun) e
 		from = s.Compromised.Name
 	}
 	recall := !hadOne && !recovery.FailsOver(run) && s.Pinned.Plan.Data.Restore != v1beta1.RestoreAlways
-	if err := r.recallData(ctx, run, from, recall); err != nil {
+	if err := r.points.RecallData(ctx, run, from, recall); err != nil {
 		return err
 	}
 	var first data.Memory

@@ -34,7 +34,6 @@ func (r *Reconciler) actionTable() map[recovery.Action]action {
 		// Delete a cluster.
 		recovery.TakeSlot:      r.budgets.TakeSlot,
 		recovery.EndWait:       r.record(recovery.RecordAdmitted),
-		recovery.KeepCA:        plain(r.keepCA),
 		recovery.SuspendOwners: plain(r.suspendOwners),
 		recovery.ResumeDrained: plain(r.resumeDrained),
 		recovery.RecordDelete:  plain(r.recordDelete),
@@ -64,7 +63,6 @@ func (r *Reconciler) actionTable() map[recovery.Action]action {
 		recovery.StoreReport:     plain(r.history.StoreFinal),
 		recovery.Finish:          plain(r.finish),
 		recovery.InformPlan:      plain(r.history.InformPlan),
-		recovery.HandCAOn:        plain(r.handOverCA),
 		recovery.ReleaseLock:     plain(r.locks.Release),
 		recovery.RemoveFinalizer: r.setFinalizer,
 	}

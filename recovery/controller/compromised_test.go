@@ -16,6 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
+	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 func withFenceHook(p *v1beta1.RecoveryPlan) {
@@ -54,9 +55,10 @@ func (w *storing) keptAndReplaced(run *v1beta1.RecoveryRun) {
 	if !ptr.Deref(old.Spec.Paused, false) || old.Annotations[keys.AnnotationPlan] != "compromised/plan" || len(w.deletes) > 0 {
 		w.t.Errorf("the old Cluster has %v and %+v; deletions: %v", old.Annotations, old.Spec, w.deletes)
 	}
-	if s := run.Status; s.Pinned.Commit != w.good || s.Target.Name != "dev-2" || s.CA != nil {
-		w.t.Errorf("the run has commit %s, the target %+v and the CA keys %+v", s.Pinned.Commit, s.Target, s.CA)
+	if s := run.Status; s.Pinned.Commit != w.good || s.Target.Name != "dev-2" {
+		w.t.Errorf("the run has commit %s and the target %+v", s.Pinned.Commit, s.Target)
 	}
+	w.hasNoKeys("dev-2")
 }
 
 func TestUnreadablePointDoesNotAllowARelease(t *testing.T) {
@@ -115,6 +117,20 @@ func TestRebuildAfterAnAttack(t *testing.T) {
 	if e := w.report(morning).Exposure; len(e.Secrets) != 3 {
 		t.Errorf("the exposure of the second rebuild is %+v", e)
 	}
+}
+
+// TestKeysOfACompromisedClusterAreRetired releases the plan while its new cluster is down.
+func TestKeysOfACompromisedClusterAreRetired(t *testing.T) {
+	w := newStoring(t, keep)
+	w.identity(w.existing(earlier), "ca", "sa")
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	w.clock.Step(time.Hour)
+	w.mark(metav1.NewTime(w.clock.Now()))
+	w.keptAndReplaced(w.succeeds(w.start("run", v1beta1.OperationRebuild, nil)))
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+	w.must(w.release())
+	w.succeeds(w.start("morning", v1beta1.OperationRebuild, nil))
+	w.hasNoKeys("dev-2")
 }
 
 func TestAttackWithoutGit(t *testing.T) {
@@ -288,11 +304,9 @@ func TestDrillOfARenamedPlan(t *testing.T) {
 
 func TestPointsOfACompromisedPlanDoNotExpire(t *testing.T) {
 	w, _ := attacked(t, nil)
-	o := Options{Clock: w.clock}
-	w.configure(&o)
 	left := func() int {
-		w.must(pruneOnce(t.Context(), w.r.Access, o))
-		entries, err := o.Points.List(t.Context(), w.storeID("dev"))
+		w.must(w.r.points.Prune(t.Context(), point.Retention{}))
+		entries, err := w.r.points.Points.List(t.Context(), w.storeID("dev"))
 		w.must(err)
 		return len(entries)
 	}

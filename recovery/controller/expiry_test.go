@@ -16,7 +16,7 @@ import (
 // TestExpiredSecretsOfPlan checks that an expired credential of the plan is a warning, and that an expired
 // CA that the plan keeps stops a deletion.
 func TestExpiredSecretsOfPlan(t *testing.T) {
-	w := newWorld(t)
+	w, _ := newKeeping(t)
 	w.ready(func(p *v1beta1.RecoveryPlan) {
 		keep(p)
 		p.Spec.Source.SecretRef = &v1beta1.LocalSecretReference{Name: "git"}

@@ -50,7 +50,7 @@ func (r *Reconciler) jobTable() map[recovery.Job]job {
 		recovery.JobVerify:    {run: r.verify, record: plain(r.recordVerification), copies: copiesCompared},
 		recovery.JobHook:      {run: r.callHook, record: plain(r.recordAnswer)},
 		recovery.JobHub:       {run: r.callHub, record: r.recordHubOutcome},
-		recovery.JobPoint:     {run: r.tryToStorePoint, record: plain(r.recordPoint), copies: copiesCompared},
+		recovery.JobPoint:     {run: r.storePoint, record: plain(r.recordPoint), copies: copiesCompared},
 		recovery.JobArchive:   {run: r.archive, record: plain(r.finish)},
 	}
 }

@@ -2,12 +2,15 @@ package controller
 
 import (
 	"errors"
+	"fmt"
+	"maps"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
-	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
@@ -18,10 +21,30 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 )
 
 func keep(p *v1beta1.RecoveryPlan) { p.Spec.Cluster.CA = v1beta1.CAKeep }
+
+// newKeeping returns a world whose controller has a store in memory, and that store.
+func newKeeping(t *testing.T) (*world, *faultyStore) {
+	keeping := &team{world: newWorld(t)}
+	keeping.useRepositoryAndStore()
+	return keeping.world, keeping.files
+}
+
+// dropSecrets deletes the kept Secrets of all clusters.
+func (s *faultyStore) dropSecrets() {
+	maps.DeleteFunc(s.files, func(name string, _ []byte) bool { return strings.HasPrefix(name, "secrets-") })
+}
+
+// hasNoKeys checks that the run gave a cluster no keys, so that its provider creates new ones.
+func (w *world) hasNoKeys(cluster string) {
+	w.t.Helper()
+	err := w.store.Store.Get(w.t.Context(), types.NamespacedName{Namespace: namespace, Name: cluster + "-ca"}, &corev1.Secret{})
+	if !apierrors.IsNotFound(err) {
+		w.t.Errorf("Secret %s-ca: %v, want none", cluster, err)
+	}
+}
 
 // identity writes the Secrets of a cluster as a control plane provider does.
 func (w *world) identity(inc capi.Incarnation, purposes ...string) {
@@ -62,20 +85,13 @@ func (w *world) assertKept(run *v1beta1.RecoveryRun, purposes ...string) {
 			w.t.Errorf("Secret %s: owners %+v", s.Name, s.OwnerReferences)
 		}
 	}
-	kept := w.secret("run-ca-keys")
-	if kept.Type != cakeys.SecretType || len(kept.Labels) > 0 || !metav1.IsControlledBy(kept, run) {
-		w.t.Errorf("Secret %s: type %s, labels %v, owners %v", kept.Name, kept.Type, kept.Labels, kept.OwnerReferences)
-	}
-	if diff := cmp.Diff(purposes, run.Status.CA.Parts); diff != "" {
-		w.t.Errorf("parts (-want +got):\n%s", diff)
-	}
 }
 
 // TestKeepCAKeys rebuilds a cluster with the keys of the old one, and kills the controller at
 // every write.
 func TestKeepCAKeys(t *testing.T) {
 	begin := func(t *testing.T) *world {
-		w := newWorld(t)
+		w, _ := newKeeping(t)
 		w.plan(keep)
 		w.identity(w.existing(earlier), "ca", "etcd", "proxy", "sa")
 		w.requestRun("run", v1beta1.OperationRebuild)
@@ -101,20 +117,19 @@ func TestIdentityIsRotated(t *testing.T) {
 		"a drill":         {keep, v1beta1.OperationDrill, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
+			w, _ := newKeeping(t)
 			w.plan(test.plan)
 			if test.exists {
 				w.identity(w.existing(earlier), "ca", "proxy", "sa")
 			}
 			w.requestRun("run", test.operation)
-			run := w.finish("run")
-			if run.Status.Failure != nil || run.Status.CA != nil {
-				t.Errorf("failure %+v, CA keys %+v", run.Status.Failure, run.Status.CA)
+			w.fail = func(verb string, o client.Object) error {
+				if verb == "create" && strings.HasSuffix(o.GetName(), "-ca") {
+					t.Errorf("the run created %s", o.GetName())
+				}
+				return nil
 			}
-			err := w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "run-ca-keys"}, &corev1.Secret{})
-			if client.IgnoreNotFound(err) != nil || err == nil {
-				t.Errorf("a Secret of the run: %v", err)
-			}
+			w.succeeds("run")
 		})
 	}
 }
@@ -147,7 +162,7 @@ func TestIdentityThatCannotBeKept(t *testing.T) {
 		"the repository brings its own": {func(w *world, inc capi.Incarnation) { w.identity(inc, "ca", "sa"); w.engine.sources = own }, "ClusterManifestsInvalid", "capi/ca.yaml:1"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
+			w, _ := newKeeping(t)
 			w.plan(keep)
 			test.world(w, w.existing(earlier))
 			w.requestRun("run", v1beta1.OperationRebuild)
@@ -165,7 +180,7 @@ func TestIdentityThatCannotBeKept(t *testing.T) {
 // TestIdentityProvidedByUser checks that CA keys that a user provided stay where they are and are
 // not copied.
 func TestIdentityProvidedByUser(t *testing.T) {
-	w := newWorld(t)
+	w, _ := newKeeping(t)
 	w.plan(keep)
 	w.identity(w.existing(earlier), "ca", "proxy", "sa")
 	theirs := w.secret("dev-ca")
@@ -179,6 +194,9 @@ func TestIdentityProvidedByUser(t *testing.T) {
 		t.Fatalf("%+v", run.Status.Failure)
 	}
 	w.assertKept(run, "proxy", "sa")
+	if saved, _, err := w.r.points.CAKeysOf(t.Context(), run, nil); err != nil || len(saved) != 2 {
+		t.Errorf("the store has %d parts: %v", len(saved), err)
+	}
 	if s := w.secret("dev-ca"); s.UID != theirs.UID || len(s.OwnerReferences) > 0 {
 		t.Errorf("Secret dev-ca was touched: %+v", s.ObjectMeta)
 	}
@@ -187,29 +205,49 @@ func TestIdentityProvidedByUser(t *testing.T) {
 // TestIdentityThatIsLost checks that new CA keys do not replace those that are lost between the
 // deletion and the creation.
 func TestIdentityThatIsLost(t *testing.T) {
-	for name, spoil := range map[string]func(*world){
-		"deleted": func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), w.secret("run-ca-keys"))) },
-		"changed": func(w *world) {
-			s := w.secret("run-ca-keys")
-			delete(s.Data, "sa.tls.key")
-			delete(s.Data, "sa.tls.crt")
-			w.must(w.store.Store.Update(w.t.Context(), s))
+	for name, spoil := range map[string]func(*world, *faultyStore){
+		"deleted": func(_ *world, s *faultyStore) { s.dropSecrets() },
+		"damaged": func(_ *world, s *faultyStore) {
+			for name := range s.files {
+				if strings.HasPrefix(name, "secrets-") {
+					s.files[name] = []byte("damaged")
+				}
+			}
 		},
+		"the record is deleted": func(w *world, _ *faultyStore) { w.must(w.store.Store.Delete(t.Context(), recordOf("dev"))) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
+			w, files := newKeeping(t)
 			w.plan(keep)
 			w.identity(w.existing(earlier), "ca", "sa")
+			w.store.HoldDeletion("dev", true)
 			w.requestRun("run", v1beta1.OperationRebuild)
 			w.until("run", "the deletion", func(*v1beta1.RecoveryRun) bool { return len(w.deletes) > 0 })
-			spoil(w)
-			if f := w.finish("run").Status.Failure; f == nil || f.Reason != "CAKeysLost" || f.Phase != v1beta1.PhaseProvision {
-				t.Errorf("failure %+v", f)
-			}
+			spoil(w, files)
+			w.store.HoldDeletion("dev", false)
+			w.failsWith("run", v1beta1.ReasonSecretsNotKept, "has lost its copy of the CA keys")
 			if len(w.clusters()) != 0 {
 				t.Errorf("clusters %v", w.clusters())
 			}
 		})
+	}
+}
+
+// TestClusterStaysIfItsKeysAreNotSaved checks that not even an override deletes the only copy of the keys.
+func TestClusterStaysIfItsKeysAreNotSaved(t *testing.T) {
+	w, files := newKeeping(t)
+	w.plan(keep)
+	w.identity(w.existing(earlier), "ca", "sa")
+	files.fault = syscall.ENOSPC
+	w.requestRun("run", v1beta1.OperationRebuild)
+	w.revise("run", func(s *v1beta1.RecoveryRunSpec) { s.Overrides = []v1beta1.Override{v1beta1.OverrideUnrecoverable} })
+	w.until("run", "a retry", func(run *v1beta1.RecoveryRun) bool {
+		return run.Status.Waiting != nil && run.Status.Waiting.Reason == v1beta1.ReasonRetrying
+	})
+	w.clock.Step(time.Hour)
+	w.failsWith("run", v1beta1.ReasonTimedOut, "save the CA keys")
+	if len(w.deletes) > 0 {
+		t.Error("the cluster was deleted")
 	}
 }
 
@@ -222,7 +260,7 @@ func TestIdentityOfAFailedRun(t *testing.T) {
 		"all but the Cluster":    func(o client.Object) bool { return o.GetObjectKind().GroupVersionKind().Kind == "Cluster" },
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
+			w, _ := newKeeping(t)
 			w.plan(keep)
 			w.identity(w.existing(earlier), "ca", "sa")
 			w.fail = func(verb string, o client.Object) error {
@@ -251,66 +289,122 @@ func TestIdentityOfAFailedRun(t *testing.T) {
 	}
 }
 
-// TestIdentityOutlivesTheCluster checks that a rebuild uses the CA keys that were stored or
-// imported while there was no cluster.
+// keysAndDown returns a world in which a teardown has saved the keys, and its run is gone.
+func keysAndDown(t *testing.T) (*world, *faultyStore) {
+	w, files := newKeeping(t)
+	w.plan(keep)
+	w.identity(w.existing(earlier), "ca", "sa")
+	w.requestRun("down", v1beta1.OperationTeardown)
+	w.must(w.store.Store.Delete(t.Context(), w.succeeds("down")))
+	return w, files
+}
+
+// TestIdentityOutlivesTheCluster checks that a rebuild uses the saved CA keys while there is no cluster.
 func TestIdentityOutlivesTheCluster(t *testing.T) {
-	imported := func(w *world) {
-		plan := &v1beta1.RecoveryPlan{}
-		w.must(w.store.Store.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: "plan"}, plan))
-		id := capi.CAKeys{}
-		for _, purpose := range []string{"ca", "sa"} {
-			id[purpose] = map[string][]byte{"tls.crt": []byte("certificate of " + purpose), "tls.key": []byte("key of " + purpose)}
-		}
-		_, err := cakeys.Import(t.Context(), w.store.Store, plan, id)
-		w.must(err)
+	byHand := func(w *world, key string) {
+		data := map[string][]byte{"tls.crt": []byte("certificate of ca"), "tls.key": []byte(key)}
+		w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "dev-ca"}, Data: data}))
 	}
-	torn := func(w *world) {
-		w.identity(w.existing(earlier), "ca", "sa")
-		w.requestRun("down", v1beta1.OperationTeardown)
-		if run := w.finish("down"); run.Status.Failure != nil || run.Status.CA == nil {
-			t.Fatalf("teardown: %+v", run.Status)
-		}
-	}
-	in := func(name string, data map[string][]byte) func(*world) {
-		return func(w *world) {
-			w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Data: data}))
-		}
-	}
-	same := map[string][]byte{"tls.crt": []byte("certificate of ca"), "tls.key": []byte("key of ca")}
 	for name, test := range map[string]struct {
-		steps  []func(*world)
-		reason string
+		night        func(*world, *faultyStore)
+		reason, says string
 	}{
-		"torn down":                  {[]func(*world){torn}, ""},
-		"imported":                   {[]func(*world){imported}, ""},
-		"imported twice":             {[]func(*world){imported, imported}, ""},
-		"restored by hand":           {[]func(*world){torn, in("dev-ca", same)}, ""},
-		"other keys made by hand":    {[]func(*world){torn, in("dev-ca", map[string][]byte{"tls.key": []byte("x")})}, "CAKeysConflict"},
-		"another owner's in place":   {[]func(*world){in("plan.ca-keys", same)}, "CAKeysUnknown"},
-		"the copy is gone":           {[]func(*world){torn, func(w *world) { w.must(w.store.Store.Delete(t.Context(), w.secret("down-ca-keys"))) }}, "CAKeysLost"},
-		"gone and imported":          {[]func(*world){torn, func(w *world) { w.must(w.store.Store.Delete(t.Context(), w.secret("down-ca-keys"))) }, imported}, ""},
-		"imported over a live one's": {[]func(*world){func(w *world) { w.identity(w.existing(earlier), "sa") }, imported}, ""},
+		"torn down":               {night: func(*world, *faultyStore) {}},
+		"restored by hand":        {night: func(w *world, _ *faultyStore) { byHand(w, "key of ca") }},
+		"other keys made by hand": {func(w *world, _ *faultyStore) { byHand(w, "x") }, v1beta1.ReasonCAKeysConflict, "with other keys"},
+		"the copy is gone":        {func(_ *world, s *faultyStore) { s.dropSecrets() }, v1beta1.ReasonSecretsNotKept, "has lost its copy"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
-			w.plan(keep)
-			for _, step := range test.steps {
-				step(w)
-				w.clock.Step(2 * time.Second)
-			}
-			w.requestRun("run", v1beta1.OperationRebuild)
-			run := w.finish("run")
-			if f := run.Status.Failure; f != nil || test.reason != "" {
-				if f == nil || f.Reason != test.reason || f.Phase != v1beta1.PhasePreflight {
-					t.Errorf("failure %+v, want %q", f, test.reason)
-				}
+			w, files := keysAndDown(t)
+			test.night(w, files)
+			if test.reason != "" {
+				w.refusedBoth("plan", v1beta1.OperationRebuild, test.reason, test.says)
 				return
 			}
-			for _, purpose := range []string{"ca", "sa"} {
-				if key := string(w.secret("dev-" + purpose).Data["tls.key"]); key != "key of "+purpose {
-					t.Errorf("the new cluster has %q", key)
-				}
-			}
+			w.requestRun("run", v1beta1.OperationRebuild)
+			w.succeeds("run")
+			w.sameKeys(w.store)
 		})
 	}
+}
+
+// TestRotatedKeysDoNotComeBack checks that the saved keys end with the first cluster that gets new ones.
+func TestRotatedKeysDoNotComeBack(t *testing.T) {
+	w, _ := keysAndDown(t)
+	for i, step := range []struct {
+		ca        v1beta1.CARule
+		operation v1beta1.Operation
+	}{{v1beta1.CARotate, v1beta1.OperationRebuild}, {v1beta1.CARotate, v1beta1.OperationTeardown}, {v1beta1.CAKeep, v1beta1.OperationRebuild}} {
+		plan := w.planNow()
+		plan.Spec.Cluster.CA = step.ca
+		w.must(w.store.Store.Update(t.Context(), plan))
+		w.clock.Step(2 * time.Hour)
+		w.requestRun(fmt.Sprint("run", i), step.operation)
+		w.succeeds(fmt.Sprint("run", i))
+		w.hasNoKeys("dev")
+	}
+}
+
+// sameKeys compares the keys of the plan's cluster on a management cluster with the first ones.
+func (w *world) sameKeys(at *fake.Management) {
+	w.t.Helper()
+	for _, purpose := range []string{"ca", "sa"} {
+		s := &corev1.Secret{}
+		err := at.Store.Get(w.t.Context(), types.NamespacedName{Namespace: namespace, Name: "dev-" + purpose}, s)
+		if err != nil || string(s.Data["tls.key"]) != "key of "+purpose {
+			w.t.Errorf("the cluster has %q, %v", s.Data["tls.key"], err)
+		}
+	}
+}
+
+// TestIdentityOutlivesItsRun deletes a rebuild after each of its writes. The next rebuild still gives the cluster its keys.
+func TestIdentityOutlivesItsRun(t *testing.T) {
+	deletedAtEveryWrite(t, func(t *testing.T) *world {
+		w, _ := newKeeping(t)
+		w.plan(keep)
+		w.identity(w.existing(earlier), "ca", "sa")
+		w.requestRun("run", v1beta1.OperationRebuild)
+		return w
+	}, func(t *testing.T, w *world) {
+		w.insist("again")
+		w.succeeds("again")
+		w.sameKeys(w.store)
+	})
+}
+
+// TestIdentityOfAClusterThatGoes checks that a rebuild uses the copy of the keys if the cluster is
+// being deleted, because its Secrets may be gone first.
+func TestIdentityOfAClusterThatGoes(t *testing.T) {
+	w, _ := newKeeping(t)
+	w.plan(func(p *v1beta1.RecoveryPlan) {
+		keep(p)
+		p.Spec.Teardown.Loss.Unreachable = v1beta1.UnreachableAllowRebuild
+	})
+	w.identity(w.existing(earlier), "ca", "sa")
+	w.store.HoldDeletion("dev", true)
+	w.requestRun("first", v1beta1.OperationRebuild)
+	w.until("first", "the deletion", func(*v1beta1.RecoveryRun) bool { return len(w.deletes) > 0 })
+	w.revise("first", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "no"} })
+	w.failsWith("first", "Cancelled")
+	w.must(w.store.Store.Delete(t.Context(), w.secret("dev-ca")))
+	w.requestRun("run", v1beta1.OperationRebuild)
+	w.until("run", "the teardown", inPhase(v1beta1.PhaseTeardown))
+	w.store.HoldDeletion("dev", false)
+	w.succeeds("run")
+	w.sameKeys(w.store)
+}
+
+// TestIdentityElsewhere keeps the keys of a cluster on another management cluster.
+func TestIdentityElsewhere(t *testing.T) {
+	w, _ := newKeeping(t)
+	w.abroad()
+	w.plan(func(p *v1beta1.RecoveryPlan) { keep(p); madeElsewhere(p) })
+	w.identityAt(w.far, w.existingElsewhere(), "ca", "sa")
+	w.requestRun("down", v1beta1.OperationTeardown)
+	w.succeeds("down")
+	w.requestRun("run", v1beta1.OperationRebuild)
+	w.succeeds("run")
+	w.at("", "dev")
+	w.sameKeys(w.far)
+	w.hasNoKeys("dev") // not on this management cluster
 }

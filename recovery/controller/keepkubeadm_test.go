@@ -21,7 +21,7 @@ func TestKubeadmTakesTheKeptKeys(t *testing.T) {
 		kept bool
 	}{"Keep": {keep, true}, "Rotate": {nil, false}} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
+			w, _ := newKeeping(t)
 			w.plan(test.plan)
 			w.identity(w.existing(earlier), "ca", "etcd", "proxy", "sa")
 			w.requestRun("run", v1beta1.OperationRebuild)

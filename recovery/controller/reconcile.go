@@ -19,7 +19,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/check/periodic"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/budget"
-	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 	"github.com/refloat-dev/refloat/recovery/controller/history"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/observe"
@@ -28,6 +27,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/decide"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/record"
 )
 
@@ -49,7 +49,7 @@ type Reconciler struct {
 	renderer  *rendering.Renderer
 	locks     *record.Locks
 	budgets   *budget.Budgets
-	caKeys    *cakeys.Store
+	points    point.Keeper
 	active    *record.Records
 	hooks     *hooks.Caller
 	history   *history.Store

@@ -28,13 +28,13 @@ import (
 	"github.com/refloat-dev/refloat/recovery/check/periodic"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/budget"
-	"github.com/refloat-dev/refloat/recovery/controller/cakeys"
 	"github.com/refloat-dev/refloat/recovery/controller/heartbeat"
 	"github.com/refloat-dev/refloat/recovery/controller/history"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/observe"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/record"
 )
@@ -81,7 +81,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		return fmt.Errorf("set up the shutdown of background work: %w", err)
 	}
 	if o.Points != nil && !o.Role.IsShard() {
-		if err := mgr.Add(manager.RunnableFunc(func(ctx context.Context) error { return prunePoints(ctx, r.Access, o) })); err != nil {
+		if err := mgr.Add(manager.RunnableFunc(func(ctx context.Context) error { return prunePoints(ctx, r.points, o) })); err != nil {
 			return fmt.Errorf("set up the retention of recovery points: %w", err)
 		}
 	}
@@ -210,22 +210,23 @@ func newReconciler(
 	a.DrainRights, pool.Budget = o.Drainer.Rights, o.Memory
 	r := &Reconciler{
 		Access: a, Engine: o.Engine, Drainer: o.Drainer, Events: recorder,
-		work:     pool,
-		claims:   work.NewClaims(),
-		renderer: &rendering.Renderer{Access: a, Engine: o.Engine, AlwaysDrill: o.Partial, Points: o.Points},
-		locks:    &record.Locks{Access: a, Notify: notify},
-		budgets:  &budget.Budgets{Access: a},
-		caKeys:   &cakeys.Store{Access: a},
-		active:   &record.Records{Access: a},
-		hooks:    &hooks.Caller{Access: a, Post: o.Post, Work: pool},
-		history:  &history.Store{Access: a, Points: o.Points},
+		work:    pool,
+		claims:  work.NewClaims(),
+		locks:   &record.Locks{Access: a, Notify: notify},
+		budgets: &budget.Budgets{Access: a},
+		active:  &record.Records{Access: a},
+		hooks:   &hooks.Caller{Access: a, Post: o.Post, Work: pool},
+		history: &history.Store{Access: a, Points: o.Points},
 	}
+	r.points = point.Keeper{Access: a, Points: o.Points}
+	r.points.Warn = func(run *v1beta1.RecoveryRun, message string) { r.event(run, v1beta1.ReasonWarning, "%s", message) }
+	r.renderer = &rendering.Renderer{Keeper: r.points, Engine: o.Engine, AlwaysDrill: o.Partial}
 	r.observer = &observe.Observer{
 		Access: a, Work: pool, Claims: r.claims, Locks: r.locks, Budgets: r.budgets, Active: r.active, History: r.history,
 		System: o.System, Demand: o.Demand, MaxActive: o.MaxActive, Role: o.Role,
 	}
 	r.checker = &check.Checker{
-		Access: a, Engine: o.Engine, Renderer: r.renderer, CAKeys: r.caKeys, Active: r.active, Hooks: r.hooks, Work: pool,
+		Access: a, Engine: o.Engine, Renderer: r.renderer, Active: r.active, Hooks: r.hooks, Work: pool,
 		Demand: o.Demand, Images: o.Images,
 	}
 	r.evaluator = &periodic.Evaluator{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey, Role: o.Role}

@@ -21,7 +21,7 @@ import (
 
 func (w *world) storeID(cluster string) point.ID {
 	spec := v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: cluster}}
-	id, err := (&access.Access{Reader: w.store.Store}).StoreID(w.t.Context(), client.ObjectKey{Namespace: namespace}, spec)
+	id, err := point.Keeper{Access: &access.Access{Reader: w.store.Store}}.StoreID(w.t.Context(), client.ObjectKey{Namespace: namespace}, spec)
 	w.must(err)
 	return id
 }

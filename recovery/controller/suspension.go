@@ -20,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 const (
@@ -132,7 +133,8 @@ func (r releaser) replacesAvoided(ctx context.Context, plan *v1beta1.RecoveryPla
 	if s.Avoid == "" || newest.Commit == s.Commit {
 		return nil
 	}
-	avoided, err := (&rendering.Renderer{Access: r.Access, Engine: r.engine}).RenderFrozen(ctx, access.AsRun(plan), s.Avoid, nil)
+	renderer := &rendering.Renderer{Keeper: point.Keeper{Access: r.Access}, Engine: r.engine}
+	avoided, err := renderer.RenderFrozen(ctx, access.AsRun(plan), s.Avoid, nil)
 	switch {
 	case recovery.AsFault(err) != nil: // it is gone or does not render, unlike the newest one
 		return nil

@@ -68,7 +68,7 @@ func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine
 	if err != nil {
 		return nil, err
 	}
-	pinned, renderer := run.Status.Pinned, &rendering.Renderer{Access: a, Engine: o.Engine}
+	pinned, renderer := run.Status.Pinned, &rendering.Renderer{Keeper: point.Keeper{Access: a}, Engine: o.Engine}
 	imported := pinned.Commit == ""
 	if imported {
 		renderer.Points = o.Points
@@ -202,7 +202,7 @@ func RenderPlan(ctx context.Context, c client.Client, e engine.Engine, plan *v1b
 }
 
 func renderNewest(ctx context.Context, a *access.Access, e engine.Engine, plan *v1beta1.RecoveryPlan) (*rendering.Result, error) {
-	return (&rendering.Renderer{Access: a, Engine: e}).Render(ctx, access.AsRun(plan), "")
+	return (&rendering.Renderer{Keeper: point.Keeper{Access: a}, Engine: e}).Render(ctx, access.AsRun(plan), "")
 }
 
 func runningCluster(ctx context.Context, a *access.Access, plan *v1beta1.RecoveryPlan) (*capi.Clusters, capi.Observation, error) {

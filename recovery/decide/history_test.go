@@ -30,9 +30,6 @@ func TestExpired(t *testing.T) {
 	}
 	proven := func(r *v1beta1.RecoveryRun) { r.Status.RecoveredAt = r.Status.FinishedAt }
 	makes := func(r *v1beta1.RecoveryRun) { r.Status.Target = &v1beta1.Incarnation{Name: "dev", UID: "new"} }
-	keeps := func(r *v1beta1.RecoveryRun) {
-		r.Status.CA = &v1beta1.KeptCA{SecretName: recovery.CAKeysName(r)}
-	}
 	left := func(r *v1beta1.RecoveryRun) {
 		r.Status.Previous = &v1beta1.Incarnation{Name: "dev", DeleteRequestedAt: r.Status.FinishedAt, Drain: &v1beta1.DrainRecord{LeftCount: 1}}
 	}
@@ -57,9 +54,6 @@ func TestExpired(t *testing.T) {
 		"the last proof":                   {[]run{of("a", drilling, proven), of("b", drilling, proven), of("c", drilling), of("d", drilling)}, "a"},
 		"the run that created the cluster": {[]run{of("a", rebuild, makes), of("b", rebuild, makes), of("c", rebuild), of("d", rebuild)}, "a"},
 		"the cluster of a drill":           {[]run{of("a", drilling, makes), of("b", drilling), of("c", drilling)}, "a"},
-		"keys of what is down":             {[]run{of("a", teardown, keeps), of("b", teardown), of("c", teardown)}, ""},
-		"older copies of keys":             {[]run{of("a", teardown, keeps), of("b", teardown, keeps), of("c", teardown, keeps), of("d", teardown)}, "a b"},
-		"keys that another has":            {[]run{of("a", rebuild, keeps), of("b", teardown, holdsFor("a")), of("c", rebuild), of("d", rebuild)}, ""},
 		"a leftover, which the record has": {[]run{of("a", teardown, left), of("b", teardown), of("c", teardown)}, "a"},
 		"many on the last day":             {[]run{of("a", drilling, today), of("b", drilling, today), of("c", drilling, today)}, ""},
 		"the same day, yesterday":          {[]run{of("b", drilling, yesterday), of("a", drilling, yesterday), of("c", drilling, yesterday)}, "c"},
@@ -82,13 +76,6 @@ func TestExpired(t *testing.T) {
 				t.Errorf("%q go, want %q", s, test.want)
 			}
 		})
-	}
-}
-
-// holdsFor gives a run the only reference to another run's copy of the keys.
-func holdsFor(name string) func(*v1beta1.RecoveryRun) {
-	return func(r *v1beta1.RecoveryRun) {
-		r.Status.CA = &v1beta1.KeptCA{SecretName: name + "-ca-keys"}
 	}
 }
 

@@ -23,8 +23,6 @@ func whenFinished(o recovery.Observation) *recovery.Decision {
 	switch {
 	case !o.PlanInformed:
 		return &recovery.Decision{Action: recovery.InformPlan}
-	case steps.MustLeaveCAKeys(o): // before the lock is released and the next run looks for it
-		return &recovery.Decision{Action: recovery.HandCAOn}
 	case o.Lock.State == recovery.LockMine || o.Lock.Held:
 		return &recovery.Decision{Action: recovery.ReleaseLock}
 	case hasFinalizer(o.Run):
@@ -307,7 +305,7 @@ func WhenLate(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 // is never too late, and a hub has a limit of its own.
 func begins(o recovery.Observation, d recovery.Decision) bool {
 	switch d.Action {
-	case recovery.Wait, recovery.TakeSlot, recovery.KeepCA, recovery.SuspendOwners, recovery.Create:
+	case recovery.Wait, recovery.TakeSlot, recovery.SuspendOwners, recovery.Create:
 		return true
 	case recovery.StartJob, recovery.RecordCall, recovery.RecordDelete, recovery.Delete:
 		return !recovery.CleaningUp(o.Run) && d.Hub == nil

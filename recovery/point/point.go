@@ -5,7 +5,8 @@
 // is compressed, encrypted, and named after a signature of its content: see Key. Blobs are written
 // before the point that names them, so a process that is killed leaves no incomplete point.
 //
-// The same store keeps the final reports of all runs, and the Secrets of spec.keptSecrets: see Report and AddSecrets.
+// The same store keeps the final reports of all runs, the Secrets of spec.keptSecrets and kept CA keys: see Report and
+// AddSecrets. Library reads and writes the files. Keeper is what runs and requests do with them.
 package point
 
 import (

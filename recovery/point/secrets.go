@@ -86,15 +86,20 @@ func (l *Library) AddSecrets(ctx context.Context, q Query, names []v1beta1.KeptS
 // Secrets returns the newest Secrets of a cluster that were not saved during an attack. If their file cannot be used,
 // the error wraps ErrUnusable: older ones could be an outdated Terraform state.
 func (l *Library) Secrets(ctx context.Context, q Query) ([]corev1.Secret, error) {
+	file, err := l.newestSecrets(ctx, q)
+	return file.Secrets, err
+}
+
+func (l *Library) newestSecrets(ctx context.Context, q Query) (secretsFile, error) {
 	files, err := l.filesOf(ctx, secretsPrefix, q.ID.inNames())
 	for _, file := range slices.Backward(files) {
 		if held, err := l.secrets(ctx, file); err != nil {
-			return nil, err
+			return secretsFile{}, err
 		} else if held.allowedBy(q) {
-			return held.Secrets, nil
+			return *held, nil
 		}
 	}
-	return nil, err
+	return secretsFile{}, err
 }
 
 func (l *Library) secrets(ctx context.Context, file fileName) (*secretsFile, error) {

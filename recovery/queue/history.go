@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery"
 )
 
 const (
@@ -81,8 +80,7 @@ func beyond(plan string, runs []v1beta1.RecoveryRun, tooMuch func(run *v1beta1.R
 	return old
 }
 
-// stillNeeded returns the runs with information that exists nowhere else: the CA keys and the
-// manifests of the cluster, the keys of a deleted one,
+// stillNeeded returns the runs with information that exists nowhere else: the manifests of the cluster,
 // and the last proof of each operation. finished starts with the newest run.
 func stillNeeded(finished []*v1beta1.RecoveryRun) map[types.UID]bool {
 	needed, last := map[types.UID]bool{}, map[string]bool{}
@@ -91,16 +89,11 @@ func stillNeeded(finished []*v1beta1.RecoveryRun) map[types.UID]bool {
 			last[what], needed[run.UID] = true, true
 		}
 	}
-	keys := "" // Secret with the newest keys
 	for _, run := range finished {
 		s, drilled := run.Status, run.Spec.Operation == v1beta1.OperationDrill
 		if s.Target != nil && !drilled {
 			first("maker of "+s.Target.Name, s.Target.UID != "", run)
 		}
-		if s.CA != nil && keys == "" {
-			keys, needed[run.UID] = s.CA.SecretName, true
-		}
-		first("copy of the keys", keys == recovery.CAKeysName(run), run)
 		first("proof by "+string(run.Spec.Operation), s.RecoveredAt != nil, run)
 	}
 	return needed

@@ -51,7 +51,6 @@ func DeleteCluster(o recovery.Observation, inc *v1beta1.Incarnation) recovery.De
 var lastChecks = []gates.Gate{
 	gates.WithSlots,    // The run has a slot of every TeardownBudget.
 	gates.PreviewFirst, // After a wait, the preflight was repeated.
-	keepFirst,          // The CA keys are copied, if the plan keeps them.
 	suspendFirst,       // Flux or Argo CD does not recreate the cluster.
 	detachFirst,        // The hubs of the plan leave the cluster alone.
 }

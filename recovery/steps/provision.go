@@ -73,12 +73,7 @@ func mayWork(o recovery.Observation, phase v1beta1.Phase) bool {
 // Provision creates the Cluster and waits for its control plane.
 func Provision(o recovery.Observation) recovery.Decision {
 	if o.Run.Status.Target.UID == "" {
-		return WithMaterials(o, func() recovery.Decision {
-			if d := keepFirst(o); d != nil {
-				return *d
-			}
-			return recovery.Decision{Action: recovery.Create}
-		})
+		return WithMaterials(o, func() recovery.Decision { return recovery.Decision{Action: recovery.Create} })
 	}
 	return OnTarget(o, func() recovery.Decision {
 		if ok, why := o.Cluster.Reachable(); !ok {

@@ -231,8 +231,8 @@ spec:
                     default: Rotate
                     description: |-
                       CA sets which CA keys a rebuilt cluster gets: the keys of its certificate authorities and
-                      service accounts. Rotate creates new keys. Keep reuses the keys of the previous cluster, or
-                      imported ones, so existing client certificates keep working. Drills always get new keys.
+                      service accounts. Rotate creates new keys. Keep reuses the keys of the previous cluster, which
+                      Refloat saves in the store, so existing client certificates keep working. Drills always get new keys.
                     enum:
                     - Rotate
                     - Keep

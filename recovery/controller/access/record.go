@@ -17,7 +17,7 @@ import (
 
 // ClusterRecord reads the record of a cluster without a cache. It is empty if there is none yet.
 func (a *Access) ClusterRecord(ctx context.Context, namespace, cluster string) (v1beta1.ClusterRecordSpec, error) {
-	record, err := a.readRecord(ctx, namespace, cluster)
+	record, err := a.ReadClusterRecord(ctx, namespace, cluster)
 	return record.Spec, err
 }
 
@@ -93,7 +93,8 @@ func (a *Access) CreatorOf(ctx context.Context, run *v1beta1.RecoveryRun, system
 	return "", nil
 }
 
-func (a *Access) readRecord(ctx context.Context, namespace, cluster string) (*v1beta1.ClusterRecord, error) {
+// ReadClusterRecord is like ClusterRecord, but returns the whole object.
+func (a *Access) ReadClusterRecord(ctx context.Context, namespace, cluster string) (*v1beta1.ClusterRecord, error) {
 	record := &v1beta1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: cluster}}
 	if err := a.Reader.Get(ctx, client.ObjectKeyFromObject(record), record); client.IgnoreNotFound(err) != nil {
 		return record, fmt.Errorf("read ClusterRecord %s/%s: %w", namespace, cluster, err)
@@ -104,7 +105,7 @@ func (a *Access) readRecord(ctx context.Context, namespace, cluster string) (*v1
 // ChangeClusterRecord reads the record of a cluster, and writes it if change has changed it without an error. The
 // API server refuses the write if another process wrote the record meanwhile.
 func (a *Access) ChangeClusterRecord(ctx context.Context, namespace, cluster string, change func(*v1beta1.ClusterRecordSpec) error) error {
-	record, err := a.readRecord(ctx, namespace, cluster)
+	record, err := a.ReadClusterRecord(ctx, namespace, cluster)
 	if err != nil {
 		return err
 	}

@@ -30,7 +30,7 @@ func (s *Store) ListPoints(ctx context.Context, plan *v1beta1.RecoveryPlan) {
 	ctx, cancel := context.WithTimeout(ctx, listLimit)
 	defer cancel()
 	var entries []point.Entry
-	id, err := s.StoreID(ctx, client.ObjectKeyFromObject(plan), plan.Spec)
+	id, err := point.Keeper{Access: s.Access}.StoreID(ctx, client.ObjectKeyFromObject(plan), plan.Spec)
 	if err == nil {
 		entries, err = s.Points.List(ctx, id)
 	}

@@ -1,60 +1,24 @@
 package rendering
 
 import (
-	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"time"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/exposure"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
-
-// PlanOf names the plan whose recovery points a run uses and stores.
-func PlanOf(run *v1beta1.RecoveryRun) types.NamespacedName {
-	return types.NamespacedName{Namespace: run.Namespace, Name: recovery.IncomingSide(run).Plan}
-}
-
-// Query returns the query for the last verified recovery point that a run can use.
-func (r *Renderer) Query(ctx context.Context, run *v1beta1.RecoveryRun) (point.Query, error) {
-	return r.query(ctx, PlanOf(run), run.Status.Pinned.Plan)
-}
-
-// OutgoingQuery is like Query, for the cluster whose data and Secrets a run saves or restores.
-func (r *Renderer) OutgoingQuery(ctx context.Context, run *v1beta1.RecoveryRun) (point.Query, error) {
-	plan := types.NamespacedName{Namespace: run.Namespace, Name: recovery.OutgoingSide(run).Plan}
-	return r.query(ctx, plan, recovery.OutgoingPlan(run))
-}
-
-func (r *Renderer) query(ctx context.Context, plan types.NamespacedName, spec v1beta1.RecoveryPlanSpec) (point.Query, error) {
-	id, err := r.StoreID(ctx, plan, spec)
-	return point.Query{ID: id, Plan: plan, CompromisedSince: ptr.Deref(spec.CompromisedSince, metav1.Time{}).Time}, err
-}
-
-// ChoosePoint is point.Library.Choose. If no point can be used, the error is a Fault.
-func (r *Renderer) ChoosePoint(ctx context.Context, q point.Query) (p *point.Point, skipped, err error) {
-	if r.Points == nil {
-		return nil, nil, recovery.Faultf(v1beta1.ReasonPointUnusable, "the controller has no store for recovery points")
-	}
-	p, skipped, err = r.Points.Choose(ctx, q)
-	if errors.Is(err, point.ErrUnusable) {
-		return nil, nil, recovery.Faultf(v1beta1.ReasonPointUnusable, "%v", err)
-	}
-	return p, skipped, err
-}
 
 // PinPoint returns a copy of a run that uses a recovery point.
 func PinPoint(run *v1beta1.RecoveryRun, p *point.Point) *v1beta1.RecoveryRun {
 	run = run.DeepCopy()
 	pinned := run.Status.Pinned
 	pinned.Plan, pinned.Unpromoted = recovery.UsePoint(pinned.Plan, p.Spec), ""
-	pinned.Point = &v1beta1.RecoveryPoint{Name: p.Name, Time: new(metav1.NewTime(p.Time)), Commit: p.Commit, Verified: p.Verified, Run: p.Run}
+	pinned.Point = &v1beta1.PinnedPoint{Name: p.Name, Commit: p.Commit, Verified: p.Verified}
 	return run
 }
 
@@ -106,7 +70,7 @@ func (r *Renderer) Point(ctx context.Context, run *v1beta1.RecoveryRun, m *Resul
 
 func (r *Renderer) setting(ctx context.Context, run *v1beta1.RecoveryRun, m *Result) (s point.Setting, err error) {
 	s.Inventory = exposure.Inventory(m.Rendered.State)
-	plan, err := r.PlanNamed(ctx, run.Namespace, PlanOf(run).Name)
+	plan, err := r.PlanNamed(ctx, run.Namespace, point.PlanOf(run).Name)
 	if err != nil {
 		return s, err
 	}
@@ -120,16 +84,20 @@ func (r *Renderer) setting(ctx context.Context, run *v1beta1.RecoveryRun, m *Res
 	return s, err
 }
 
-// AddPoint stores a point, and returns its name. The record gets the ID first, or the point would be lost when a
-// restore gives the record another UID.
-func (r *Renderer) AddPoint(ctx context.Context, p point.Point) (string, error) {
-	err := r.ChangeClusterRecord(ctx, p.Plan.Namespace, p.Spec.Cluster.Name, func(record *v1beta1.ClusterRecordSpec) error {
-		record.StoreID = cmp.Or(record.StoreID, string(p.ID))
-		p.ID = point.ID(record.StoreID)
-		return nil
-	})
+// StoreVerified stores the manifests that a run has verified as a recovery point, and returns its name.
+func (r *Renderer) StoreVerified(ctx context.Context, pool *work.Pool, run *v1beta1.RecoveryRun) (string, error) {
+	m, err := Unpacked(pool, run.UID)
+	if err != nil { // another process verified the cluster
+		if m, err = r.Render(ctx, run, run.Status.Pinned.Commit); err != nil {
+			return "", fmt.Errorf("render commit %.12s again: %w", run.Status.Pinned.Commit, err)
+		}
+	}
+	if m.Differs(run) {
+		return "", errors.New("since Refloat restarted, the commit no longer renders to what was verified; run a drill")
+	}
+	p, err := r.Point(ctx, run, m, run.Status.RecoveredAt.Time)
 	if err != nil {
 		return "", err
 	}
-	return r.Points.Add(ctx, p)
+	return r.AddVerified(ctx, run, p)
 }

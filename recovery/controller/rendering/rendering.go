@@ -24,7 +24,7 @@ import (
 
 // Renderer renders the commits of runs.
 type Renderer struct {
-	*access.Access
+	point.Keeper
 	Engine engine.Engine
 	// Confirm is that of engine.RenderRequest.
 	Confirm bool
@@ -33,8 +33,6 @@ type Renderer struct {
 	// AlwaysDrill gives every run the drill profile. It is for a temporary sandbox with a user's
 	// repository, where no cluster is the real one.
 	AlwaysDrill bool
-	// Points is nil without a store.
-	Points *point.Library
 
 	loaded *point.Point
 }

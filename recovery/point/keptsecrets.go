@@ -1,4 +1,4 @@
-package rendering
+package point
 
 import (
 	"context"
@@ -7,71 +7,54 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/point"
 )
 
 var errNoStore = recovery.Faultf(v1beta1.ReasonSecretsNotKept,
 	"spec.keptSecrets needs a store for recovery points, and the controller has none")
 
-// planFor returns the pinned plan of one of the two clusters of a run.
-func planFor(run *v1beta1.RecoveryRun, cluster string) (types.NamespacedName, v1beta1.RecoveryPlanSpec) {
-	plan := types.NamespacedName{Namespace: run.Namespace, Name: recovery.PlanOf(run, cluster)}
-	if cluster == recovery.OutgoingSide(run).Cluster {
-		return plan, recovery.OutgoingPlan(run)
-	}
-	return plan, run.Status.Pinned.Plan
-}
-
 // KeepSecrets saves the Secrets of spec.keptSecrets from one of the clusters of a run, and lists them in its record.
-func (r *Renderer) KeepSecrets(ctx context.Context, run *v1beta1.RecoveryRun, of v1beta1.Incarnation) error {
+func (k Keeper) KeepSecrets(ctx context.Context, run *v1beta1.RecoveryRun, of v1beta1.Incarnation) error {
 	plan, spec := planFor(run, of.Name)
 	names := spec.KeptSecrets
 	if len(names) == 0 || run.Spec.Operation == v1beta1.OperationDrill {
 		return nil
 	}
-	if r.Points == nil {
+	if k.Points == nil {
 		return errNoStore
 	}
-	q, err := r.query(ctx, plan, spec)
+	q, err := k.query(ctx, plan, spec)
 	if err != nil {
 		return err
 	}
-	target, err := r.Reach(ctx, run, of, capi.RoleVerifier)
+	target, err := k.Reach(ctx, run, of, capi.RoleVerifier)
 	var live []corev1.Secret
 	if err == nil {
 		live, err = engine.ReadKeptSecrets(ctx, target, names)
 	}
 	if err == nil {
-		err = r.Points.AddSecrets(ctx, q, names, live, r.Clock.Now())
+		err = k.Points.AddSecrets(ctx, q, names, live, k.Clock.Now())
 	}
 	if err != nil {
 		return fmt.Errorf("save the Secrets of spec.keptSecrets: %w", err)
 	}
-	saved, err := r.savedSecrets(ctx, q) // a damaged file with a later time would hide the new one
+	saved, err := k.savedSecrets(ctx, q) // a damaged file with a later time would hide the new one
 	if err != nil {
 		return err
 	}
-	return r.ChangeClusterRecord(ctx, run.Namespace, of.Name, func(record *v1beta1.ClusterRecordSpec) error {
-		record.KeptSecrets = slices.DeleteFunc(slices.Clone(names), func(name v1beta1.KeptSecret) bool {
-			return lacks(saved, name) && !slices.Contains(record.KeptSecrets, name)
-		})
+	return k.ChangeClusterRecord(ctx, run.Namespace, of.Name, func(record *v1beta1.ClusterRecordSpec) error {
+		record.KeptSecrets = mustHave(names, record.KeptSecrets, saved)
 		return nil
 	})
 }
 
-func lacks(saved []corev1.Secret, name v1beta1.KeptSecret) bool {
-	return len(point.Pick([]v1beta1.KeptSecret{name}, saved)) == 0
-}
-
-func (r *Renderer) savedSecrets(ctx context.Context, q point.Query) ([]corev1.Secret, error) {
-	saved, err := r.Points.Secrets(ctx, q)
-	if errors.Is(err, point.ErrUnusable) {
+func (k Keeper) savedSecrets(ctx context.Context, q Query) ([]corev1.Secret, error) {
+	saved, err := k.Points.Secrets(ctx, q)
+	if errors.Is(err, ErrUnusable) {
 		return nil, recovery.Faultf(v1beta1.ReasonSecretsNotKept,
 			"the Secrets of spec.keptSecrets cannot be read: %v. To use an older copy, delete that file", err)
 	} else if err != nil {
@@ -82,27 +65,27 @@ func (r *Renderer) savedSecrets(ctx context.Context, q point.Query) ([]corev1.Se
 
 // KeptSecrets returns the saved Secrets that the new cluster of a run gets. In a failover, those of the cluster that
 // it replaces come first. If a record lists a copy that the store lacks, it returns the others with a Fault (design rule 20).
-func (r *Renderer) KeptSecrets(ctx context.Context, run *v1beta1.RecoveryRun) ([]corev1.Secret, error) {
+func (k Keeper) KeptSecrets(ctx context.Context, run *v1beta1.RecoveryRun) ([]corev1.Secret, error) {
 	names := run.Status.Pinned.Plan.KeptSecrets
 	if len(names) == 0 || run.Spec.Operation == v1beta1.OperationDrill {
 		return nil, nil
 	}
-	if r.Points == nil {
+	if k.Points == nil {
 		return nil, errNoStore
 	}
 	var all []corev1.Secret
 	var lost error
 	for _, cluster := range slices.Compact([]string{recovery.OutgoingSide(run).Cluster, recovery.IncomingSide(run).Cluster}) {
 		plan, spec := planFor(run, cluster)
-		q, err := r.query(ctx, plan, spec)
+		q, err := k.query(ctx, plan, spec)
 		if err != nil {
 			return nil, err
 		}
-		record, err := r.ClusterRecord(ctx, run.Namespace, cluster)
+		record, err := k.ClusterRecord(ctx, run.Namespace, cluster)
 		if err != nil {
 			return nil, err
 		}
-		saved, err := r.savedSecrets(ctx, q)
+		saved, err := k.savedSecrets(ctx, q)
 		if err != nil {
 			return nil, err
 		}
@@ -115,5 +98,28 @@ func (r *Renderer) KeptSecrets(ctx context.Context, run *v1beta1.RecoveryRun) ([
 			}
 		}
 	}
-	return point.Pick(names, all), lost
+	return Pick(names, all), lost
+}
+
+// KeepSecretsAgain saves what controllers have changed since the preflight, such as a password that the last backup
+// already has. It only warns, because the preflight has saved a copy.
+func (k Keeper) KeepSecretsAgain(ctx context.Context, run *v1beta1.RecoveryRun) {
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	defer cancel()
+	if err := k.KeepSecrets(ctx, run, *recovery.Outgoing(run)); err != nil {
+		k.Warn(run, "the kept Secrets are those of the preflight: "+err.Error())
+	}
+}
+
+// SecretsForNewCluster returns KeptSecrets, and a note with those that the cluster does not get. It only warns about
+// the store in an ungraceful failover, because that may have failed with the cluster.
+func (k Keeper) SecretsForNewCluster(ctx context.Context, run *v1beta1.RecoveryRun) (saved []corev1.Secret, note string, err error) {
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	defer cancel()
+	saved, err = k.KeptSecrets(ctx, run)
+	if err != nil && recovery.FailsOver(run) && !recovery.IntentOf(run).Graceful() {
+		k.Warn(run, "the failover continues without some kept Secrets: "+err.Error())
+		return saved, "; not all were kept: " + err.Error(), nil
+	}
+	return saved, missingNote(run, saved), err
 }

@@ -1,0 +1,53 @@
+package main
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	agecrypt "filippo.io/age"
+	"github.com/spf13/pflag"
+
+	"github.com/refloat-dev/refloat/manifests/render/sops"
+)
+
+// recipientsFlag has the age public keys for which a file is encrypted.
+type recipientsFlag []string
+
+func (f *recipientsFlag) add(flags *pflag.FlagSet) {
+	flags.StringArrayVar((*[]string)(f), "recipient", nil, "age public key to encrypt for (repeatable)")
+}
+
+func (f *recipientsFlag) read() ([]agecrypt.Recipient, error) {
+	if len(*f) == 0 {
+		return nil, usageError("--recipient age1… is required. To create a key: age-keygen")
+	}
+	var recipients []agecrypt.Recipient
+	for _, text := range slices.Compact(slices.Sorted(slices.Values(*f))) {
+		parsed, err := agecrypt.ParseRecipients(strings.NewReader(strings.TrimSpace(text)))
+		if err != nil { // it could quote a private key
+			return nil, usageError("a recipient is not a public age key (age1…)")
+		}
+		recipients = append(recipients, parsed...)
+	}
+	return recipients, nil
+}
+
+// readAgeKeys reads the file of --identity.
+func readAgeKeys(file string) ([]agecrypt.Identity, error) {
+	if file == "" {
+		return nil, usageError("--identity is required: the file with the private age key (AGE-SECRET-KEY-1…)")
+	}
+	text, err := readSmall(file)
+	if err != nil {
+		return nil, usageError("--identity: %w", err)
+	}
+	if strings.HasPrefix(string(text), "age-encryption.org/") || strings.HasPrefix(string(text), "-----BEGIN AGE ENCRYPTED FILE-----") {
+		return nil, usageError("--identity %s is protected by a passphrase. Decrypt it first: age --decrypt", file)
+	}
+	keys, err := sops.AgeIdentities(file, text)
+	if err != nil {
+		return nil, usageError("--identity: %w", err)
+	}
+	return slices.Collect(maps.Values(keys)), nil
+}

@@ -1,0 +1,76 @@
+package point
+
+import (
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+// PlanOf names the plan whose recovery points a run uses and stores.
+func PlanOf(run *v1beta1.RecoveryRun) types.NamespacedName {
+	return types.NamespacedName{Namespace: run.Namespace, Name: recovery.IncomingSide(run).Plan}
+}
+
+// planFor returns the pinned plan of one of the two clusters of a run.
+func planFor(run *v1beta1.RecoveryRun, cluster string) (types.NamespacedName, v1beta1.RecoveryPlanSpec) {
+	plan := types.NamespacedName{Namespace: run.Namespace, Name: recovery.PlanOf(run, cluster)}
+	if cluster == recovery.OutgoingSide(run).Cluster {
+		return plan, recovery.OutgoingPlan(run)
+	}
+	return plan, run.Status.Pinned.Plan
+}
+
+// KeepsCAKeys reports whether the next cluster gets the CA keys of the cluster that the run
+// deletes. After a teardown, the next rebuild creates that cluster.
+func KeepsCAKeys(run *v1beta1.RecoveryRun) bool {
+	if run.Spec.Operation != v1beta1.OperationRebuild && run.Spec.Operation != v1beta1.OperationTeardown {
+		return false
+	}
+	return run.Status.Pinned.Plan.Cluster.CA == v1beta1.CAKeep && !recovery.AfterAttack(run)
+}
+
+// otherAuthority returns a message if the kubeconfig of a new cluster has another CA than the kept one; empty if
+// not, or if that is unknown.
+func otherAuthority(cluster string, kept capi.CAKeys, certificate []byte) string {
+	want, got := kept.Fingerprint(), capi.Fingerprint(certificate)
+	if want == "" || got == "" || got == want {
+		return ""
+	}
+	return fmt.Sprintf("Cluster %s has cluster CA %s instead of the saved one (%s), because its provider creates its own keys; "+
+		"update the clients of the old cluster",
+		cluster, got, want)
+}
+
+func lacks(saved []corev1.Secret, name v1beta1.KeptSecret) bool {
+	return len(Pick([]v1beta1.KeptSecret{name}, saved)) == 0
+}
+
+// mustHave returns the names that a record lists from now on: those with a copy, and those whose copy was lost.
+func mustHave(names, listed []v1beta1.KeptSecret, saved []corev1.Secret) []v1beta1.KeptSecret {
+	return slices.DeleteFunc(slices.Clone(names), func(name v1beta1.KeptSecret) bool {
+		return lacks(saved, name) && !slices.Contains(listed, name)
+	})
+}
+
+// missingNote says which kept Secrets the new cluster of a run does not get; empty if it gets all.
+func missingNote(run *v1beta1.RecoveryRun, saved []corev1.Secret) string {
+	var missing []string
+	for _, name := range run.Status.Pinned.Plan.KeptSecrets {
+		if lacks(saved, name) {
+			missing = append(missing, name.Namespace+"/"+name.Name)
+		}
+	}
+	switch {
+	case len(missing) == 0:
+		return ""
+	case run.Spec.Operation == v1beta1.OperationDrill:
+		return "; a drill gets no kept Secrets"
+	}
+	return "; no copy was saved yet of " + recovery.Some(missing)
+}

@@ -1,0 +1,246 @@
+package point
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/uuid"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/data"
+)
+
+const (
+	// WriteTimeout is how long a run waits for the store to take something.
+	WriteTimeout = 2 * time.Minute
+	// readTimeout is short, because a new cluster waits for it.
+	readTimeout = 10 * time.Second
+)
+
+// Keeper connects runs with the store. The ClusterRecord tells it which files are those of a cluster, and which must exist.
+type Keeper struct {
+	*access.Access
+	// Points is nil without a store.
+	Points *Library
+	// Warn reports a problem that does not stop a run. Only the methods that say "warns" need it.
+	Warn func(run *v1beta1.RecoveryRun, message string)
+}
+
+// RecordOf returns the record of a plan's cluster. If that has no identity in the store yet, the result has the one that
+// it will get.
+func (k Keeper) RecordOf(ctx context.Context, plan types.NamespacedName, spec v1beta1.RecoveryPlanSpec) (v1beta1.ClusterRecordSpec, error) {
+	record, err := k.ReadClusterRecord(ctx, plan.Namespace, spec.Cluster.Name)
+	if err == nil && record.Spec.StoreID == "" && spec.Cluster.NameInGit != "" {
+		var former v1beta1.ClusterRecordSpec
+		former, err = k.formerRecord(ctx, plan, spec)
+		inherit(&record.Spec, former)
+	}
+	switch id := record.Spec.StoreID; {
+	case err != nil:
+	case id == "": // without a record, the ID has to match nothing
+		record.Spec.StoreID = string(NewID(plan.Namespace, record.Name, cmp.Or(record.UID, uuid.NewUUID())))
+	case !strings.HasPrefix(id, plan.Namespace+"/"):
+		err = recovery.Faultf(v1beta1.ReasonPointUnusable,
+			"spec.storeID of ClusterRecord %s/%s is not that of a cluster in its namespace; remove the field", plan.Namespace, record.Name)
+	}
+	return record.Spec, err
+}
+
+// inherit gives a record without an identity in the store that of another one.
+func inherit(record *v1beta1.ClusterRecordSpec, from v1beta1.ClusterRecordSpec) {
+	if record.StoreID == "" {
+		record.StoreID, record.CAKeysSavedAt = from.StoreID, from.CAKeysSavedAt
+	}
+}
+
+// formerRecord returns the record that a plan's cluster had under an earlier name: the plan's newest one. A plan
+// that was renamed or never rebuilt has none. After an attack, the name in Git decides then. The result can be empty.
+func (k Keeper) formerRecord(
+	ctx context.Context, plan types.NamespacedName, spec v1beta1.RecoveryPlanSpec,
+) (v1beta1.ClusterRecordSpec, error) {
+	nameInGit := spec.Cluster.NameInGit
+	var newest, original v1beta1.ClusterRecord
+	page := &v1beta1.ClusterRecordList{}
+	err := k.Pages(ctx, plan.Namespace, page, func() {
+		for _, record := range page.Items {
+			if record.Name == nameInGit {
+				original = record
+			}
+			if record.Spec.Plan() == plan.Name && !record.CreationTimestamp.Before(&newest.CreationTimestamp) {
+				newest = record
+			}
+		}
+	})
+	if err != nil || newest.Name != "" || spec.CompromisedSince == nil {
+		return newest.Spec, err
+	}
+	others, err := k.SharingPlans(ctx, plan.Namespace, plan.Name, nameInGit)
+	if len(others) > 0 { // the plan only has the manifests in common with that cluster
+		return v1beta1.ClusterRecordSpec{}, err
+	}
+	return original.Spec, err
+}
+
+// StoreID returns the identity in the store of a plan's cluster.
+func (k Keeper) StoreID(ctx context.Context, plan types.NamespacedName, spec v1beta1.RecoveryPlanSpec) (ID, error) {
+	record, err := k.RecordOf(ctx, plan, spec)
+	return ID(record.StoreID), err
+}
+
+// PinID writes the identity of a plan's cluster into its record, and returns it. It comes before each write to the
+// store, or the files would be lost when a restore gives the record another UID. change may change more of the record.
+func (k Keeper) PinID(
+	ctx context.Context, plan types.NamespacedName, spec v1beta1.RecoveryPlanSpec, change func(*v1beta1.ClusterRecordSpec),
+) (id ID, err error) {
+	known, err := k.RecordOf(ctx, plan, spec)
+	if err != nil {
+		return "", err
+	}
+	err = k.ChangeClusterRecord(ctx, plan.Namespace, spec.Cluster.Name, func(record *v1beta1.ClusterRecordSpec) error {
+		inherit(record, known)
+		id = ID(record.StoreID)
+		if change != nil {
+			change(record)
+		}
+		return nil
+	})
+	return id, err
+}
+
+// Query returns the query for the last verified recovery point that a run can use.
+func (k Keeper) Query(ctx context.Context, run *v1beta1.RecoveryRun) (Query, error) {
+	return k.query(ctx, PlanOf(run), run.Status.Pinned.Plan)
+}
+
+// OutgoingQuery is like Query, for the cluster whose data and Secrets a run saves or restores.
+func (k Keeper) OutgoingQuery(ctx context.Context, run *v1beta1.RecoveryRun) (Query, error) {
+	plan := types.NamespacedName{Namespace: run.Namespace, Name: recovery.OutgoingSide(run).Plan}
+	return k.query(ctx, plan, recovery.OutgoingPlan(run))
+}
+
+func (k Keeper) query(ctx context.Context, plan types.NamespacedName, spec v1beta1.RecoveryPlanSpec) (Query, error) {
+	id, err := k.StoreID(ctx, plan, spec)
+	return Query{ID: id, Plan: plan, CompromisedSince: ptr.Deref(spec.CompromisedSince, metav1.Time{}).Time}, err
+}
+
+// ChoosePoint is Library.Choose. If no point can be used, the error is a Fault.
+func (k Keeper) ChoosePoint(ctx context.Context, q Query) (p *Point, skipped, err error) {
+	if k.Points == nil {
+		return nil, nil, recovery.Faultf(v1beta1.ReasonPointUnusable, "the controller has no store for recovery points")
+	}
+	p, skipped, err = k.Points.Choose(ctx, q)
+	if errors.Is(err, ErrUnusable) {
+		return nil, nil, recovery.Faultf(v1beta1.ReasonPointUnusable, "%v", err)
+	}
+	return p, skipped, err
+}
+
+// AddPoint stores a point under the identity of its cluster, and returns its name.
+func (k Keeper) AddPoint(ctx context.Context, p Point) (name string, err error) {
+	if p.ID, err = k.PinID(ctx, p.Plan, p.Spec, nil); err != nil {
+		return "", err
+	}
+	return k.Points.Add(ctx, p)
+}
+
+// AddVerified stores the point that a run has verified, and the Secrets and CA keys of its cluster. It only warns
+// about these copies, because they are for a failure of the cluster.
+func (k Keeper) AddVerified(ctx context.Context, run *v1beta1.RecoveryRun, p Point) (name string, err error) {
+	target, drill := run.Status.Target, run.Spec.Operation == v1beta1.OperationDrill
+	p.Verified, p.Operation, p.Restored = true, run.Spec.Operation, run.Status.Data
+	p.Simulated = target != nil && target.Simulated
+	if from := p.Spec.Source.PromotedFrom; from != nil && run.Status.Pinned.Unpromoted == "" {
+		p.Promoted = from.Point
+	}
+	if !drill && p.Spec.Data != nil {
+		if p.Data, err = k.DataMemory(ctx, run.Namespace, recovery.IncomingSide(run).Cluster); err != nil {
+			return "", err
+		}
+	}
+	if !drill && target != nil {
+		err = k.KeepSecrets(ctx, run, *target)
+		if p.Spec.Cluster.CA == v1beta1.CAKeep {
+			err = errors.Join(err, k.SaveCAKeys(ctx, run, target))
+		}
+		if err != nil {
+			k.Warn(run, err.Error())
+		}
+	}
+	return k.AddPoint(ctx, p)
+}
+
+// StoreData copies what is known of the data of the old cluster to the store. It only warns, because the preflight
+// has read a point back.
+func (k Keeper) StoreData(ctx context.Context, run *v1beta1.RecoveryRun) {
+	if k.Points == nil || recovery.OutgoingPlan(run).Data == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, WriteTimeout)
+	defer cancel()
+	m, err := k.DataMemory(ctx, run.Namespace, recovery.OutgoingSide(run).Cluster)
+	var q Query
+	if err == nil {
+		q, err = k.OutgoingQuery(ctx, run)
+	}
+	if err == nil && m != nil && !m.Unfilled {
+		err = k.Points.AddData(ctx, q, run.Name, *m, k.Clock.Now())
+	}
+	if err != nil {
+		k.Warn(run, "the state of the last backup was not stored in a recovery point, so only this management cluster knows it: "+err.Error())
+	}
+}
+
+// RecallData brings what is known of the data of a cluster up to the recovery points, because the management cluster
+// may have been lost or restored. If the store fails, it only warns, unless the cluster could then start empty.
+func (k Keeper) RecallData(ctx context.Context, run *v1beta1.RecoveryRun, cluster string, mayBeFirst bool) error {
+	known, err := k.DataMemory(ctx, run.Namespace, cluster)
+	if err != nil || k.Points == nil {
+		return err
+	}
+	q, err := k.OutgoingQuery(ctx, run)
+	if err != nil {
+		return err
+	}
+	bounded, cancel := context.WithTimeout(ctx, readTimeout)
+	defer cancel()
+	switch stored, err := k.Points.Recall(bounded, q, known); {
+	case err != nil && known == nil && mayBeFirst:
+		return fmt.Errorf("look for the last backup of cluster %s in the recovery points: %w", cluster, err)
+	case err != nil:
+		k.Warn(run, "the recovery points were not searched for a newer last backup: "+err.Error())
+	case stored != nil:
+		return k.ChangeDataMemory(ctx, run.Namespace, cluster, *stored, func(m *data.Memory) { *m = *stored })
+	}
+	return nil
+}
+
+// Prune deletes expired points. It keeps all points of compromised plans: only an old one is clean, and the later ones
+// are evidence.
+func (k Keeper) Prune(ctx context.Context, r Retention) error {
+	plans := &v1beta1.RecoveryPlanList{}
+	if err := k.Client.List(ctx, plans, client.UnsafeDisableDeepCopy); err != nil {
+		return fmt.Errorf("list the plans: %w", err)
+	}
+	r.Exempt = map[ID]bool{}
+	for _, plan := range plans.Items {
+		if plan.Spec.CompromisedSince == nil {
+			continue
+		}
+		id, err := k.StoreID(ctx, client.ObjectKeyFromObject(&plan), plan.Spec)
+		if err != nil {
+			return err
+		}
+		r.Exempt[id] = true
+	}
+	return k.Points.Prune(ctx, r, k.Clock.Now())
+}
