@@ -218,7 +218,9 @@ func (u *users) requests() {
 	u.tries("vera", lasting, "cannot have finalizers")
 	u.tries("vera", request(v1beta1.RequestRegister, "vera"), "needs the role refloat-operator")
 	u.tries("otto", request(v1beta1.RequestRegister, "otto"), "")
-	for _, kind := range []v1beta1.RequestType{v1beta1.RequestRelease, v1beta1.RequestPreviewPromotion} {
+	for _, kind := range []v1beta1.RequestType{
+		v1beta1.RequestRelease, v1beta1.RequestPreviewPromotion, v1beta1.RequestMarkCompromised, v1beta1.RequestRestore,
+	} {
 		u.tries("otto", request(kind, "otto"), "needs the role refloat-administrator")
 		u.tries("adam", request(kind, "adam"), "")
 	}

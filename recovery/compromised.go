@@ -3,25 +3,51 @@ package recovery
 import (
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 // CompromisedSince returns the time from which a run trusts neither Git nor the earlier cluster; zero if it
 // trusts both.
 func CompromisedSince(run *v1beta1.RecoveryRun) time.Time {
-	if p := run.Status.Pinned; p != nil && p.Plan.CompromisedSince != nil {
-		return p.Plan.CompromisedSince.Time
+	if p := run.Status.Pinned; p != nil && p.CompromisedSince != nil {
+		return p.CompromisedSince.Time
 	}
 	return time.Time{}
+}
+
+// OutgoingCompromisedSince is like CompromisedSince, for the plan of OutgoingPlan.
+func OutgoingCompromisedSince(run *v1beta1.RecoveryRun) time.Time {
+	if f := run.Status.Failover; f != nil && !CleaningUp(run) {
+		return ptr.Deref(f.FromCompromisedSince, metav1.Time{}).Time
+	}
+	return CompromisedSince(run)
 }
 
 // AfterAttack reports whether the plan of a run is marked as compromised.
 func AfterAttack(run *v1beta1.RecoveryRun) bool { return !CompromisedSince(run).IsZero() }
 
-// MarkedLater reports whether a plan distrusts more now than a run's copy of it.
-func MarkedLater(now *v1beta1.RecoveryPlan, pinned v1beta1.RecoveryPlanSpec) bool {
-	since := now.Spec.CompromisedSince
-	return since != nil && (pinned.CompromisedSince == nil || since.Before(pinned.CompromisedSince))
+// MarkedLater reports whether a mark distrusts more than the time that a run has pinned, which can be zero.
+func MarkedLater(mark *v1beta1.Compromise, pinned time.Time) bool {
+	return mark != nil && (pinned.IsZero() || mark.Since.Time.Before(pinned))
+}
+
+// NamesEvidence returns a Fault if a plan names its compromised cluster instead of the replacement; otherwise nil. The
+// plan can be nil.
+func NamesEvidence(plan *v1beta1.RecoveryPlan) *Fault {
+	if plan == nil || plan.Status.Compromise == nil {
+		return nil
+	}
+	cluster, replacement := plan.Spec.Cluster, plan.Status.Compromise.Replacement
+	if cluster.Name == replacement && cluster.OriginalName() != replacement {
+		return nil
+	}
+	return Faultf(v1beta1.ReasonInvalid,
+		"plan %s is marked as compromised, and its old cluster is kept as evidence; nothing was changed. "+
+			"Set spec.cluster.name to %s, and spec.cluster.nameInGit to the name in the manifests, also in Git",
+		plan.Name, replacement)
 }
 
 // Isolated returns the compromised cluster that a run isolates; nil if there is none. It is never

@@ -52,7 +52,7 @@ func PointNote(pinned *v1beta1.PinnedInputs) string {
 	if !pinned.Point.Verified {
 		note += ", which was never verified"
 	}
-	if since := pinned.Plan.CompromisedSince; since != nil {
+	if since := pinned.CompromisedSince; since != nil {
 		return note + ", because nothing is trusted since " + since.UTC().Format(time.RFC3339)
 	}
 	if pinned.Skipped != nil {

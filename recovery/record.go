@@ -63,8 +63,9 @@ func RecordStart(run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan, now time.
 	s.Epoch++
 	s.StartedAt = Micro(now)
 	s.Pinned = &v1beta1.PinnedInputs{PlanUID: plan.UID, PlanGeneration: plan.Generation, Plan: *plan.Spec.DeepCopy()}
-	if p := run.Spec.Point; p != nil && p.Compromised && (!AfterAttack(run) || p.Before.Before(s.Pinned.Plan.CompromisedSince)) {
-		s.Pinned.Plan.CompromisedSince = p.Before
+	s.Pinned.CompromisedSince = plan.CompromisedSince()
+	if p := run.Spec.Point; p != nil && p.Compromised && (!AfterAttack(run) || p.Before.Before(s.Pinned.CompromisedSince)) {
+		s.Pinned.CompromisedSince = p.Before
 	}
 	SetCondition(run, now, v1beta1.ConditionSucceeded, metav1.ConditionUnknown, v1beta1.ReasonRunInProgress, "the run is in progress")
 	enter(run, v1beta1.PhasePreflight, now)

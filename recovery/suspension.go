@@ -59,7 +59,7 @@ func Suspended(plan *v1beta1.RecoveryPlan, cluster types.UID) *v1beta1.Suspended
 // the commit that passed the check, or empty.
 func StaysSuspended(plan *v1beta1.RecoveryPlan, passed string) string {
 	switch s := plan.Status.Suspended; {
-	case s.AfterAttack || plan.Spec.CompromisedSince != nil:
+	case s.AfterAttack || plan.Status.Compromise != nil:
 		return "when the repository is clean: refloat cluster release " + plan.Name
 	case s.ReleasedAt != nil: // a part of the cluster may follow the branch already
 		return ""

@@ -16,6 +16,7 @@ func TestSuspensionFor(t *testing.T) {
 	bad := &v1beta1.SkippedCommit{Commit: "bad"}
 	for name, test := range map[string]struct {
 		operation v1beta1.Operation
+		since     *metav1.Time
 		plan      v1beta1.RecoveryPlanSpec
 		skipped   *v1beta1.SkippedCommit
 		head      string
@@ -33,12 +34,13 @@ func TestSuspensionFor(t *testing.T) {
 			head: "bad", want: &suspension{Avoid: "bad"},
 		},
 		"an attack": {
-			operation: v1beta1.OperationRebuild, plan: v1beta1.RecoveryPlanSpec{CompromisedSince: new(metav1.Unix(1e9, 0))},
+			operation: v1beta1.OperationRebuild, since: new(metav1.Unix(1e9, 0)),
 			head: "good", want: &suspension{AfterAttack: true},
 		},
 	} {
 		run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: test.operation}}
 		run.Status.Pinned = &v1beta1.PinnedInputs{Plan: test.plan, Point: &v1beta1.PinnedPoint{Commit: "good"}, Skipped: test.skipped}
+		run.Status.Pinned.CompromisedSince = test.since
 		if got := recovery.SuspensionFor(run, func() string { return test.head }); !reflect.DeepEqual(got, test.want) {
 			t.Errorf("%s: got %+v, want %+v", name, got, test.want)
 		}
@@ -60,7 +62,10 @@ func TestStaysSuspended(t *testing.T) {
 		"a release has begun":           {releasedAt: at},
 		"marked while it was under way": {marked: at, releasedAt: at, want: "refloat cluster release"},
 	} {
-		plan := &v1beta1.RecoveryPlan{Spec: v1beta1.RecoveryPlanSpec{CompromisedSince: test.marked}}
+		plan := &v1beta1.RecoveryPlan{}
+		if test.marked != nil {
+			plan.Status.Compromise = &v1beta1.Compromise{Since: *test.marked}
+		}
 		plan.Status.Suspended = &v1beta1.SuspendedCluster{ReleasedAt: test.releasedAt}
 		plan.Status.Suspended.AfterAttack, plan.Status.Suspended.Avoid = test.afterAttack, "bad"
 		if got := recovery.StaysSuspended(plan, test.passed); (got == "") != (test.want == "") || !strings.Contains(got, test.want) {

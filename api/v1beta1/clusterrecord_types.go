@@ -102,6 +102,11 @@ type ClusterRecordSpec struct {
 	//
 	// +optional
 	CAKeysSavedAt *metav1.Time `json:"caKeysSavedAt,omitempty"`
+	// Compromise is set after an attack, for the compromised cluster and for its replacement. The command
+	// refloat rebuild --compromised asks the controller to set it, and refloat cluster release to remove it.
+	//
+	// +optional
+	Compromise *Compromise `json:"compromise,omitempty"`
 	// Requests has digests of the names and UIDs of earlier runs, by operation. Refloat refuses a run
 	// that is created again.
 	//
@@ -184,6 +189,18 @@ type DrillCopy struct {
 	//
 	// +kubebuilder:validation:MaxLength=253
 	Run string `json:"run"`
+}
+
+// Compromise marks a cluster and its repository as not trusted. All runs then use a recovery point from before the attack,
+// create new CA keys, and leave Flux and Argo CD suspended.
+type Compromise struct {
+	// Since is the earliest time at which the attack can have begun.
+	Since metav1.Time `json:"since"`
+	// Replacement is the name of the new cluster. The compromised one is kept as evidence, and a plan that names it can only be drilled.
+	//
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=50
+	Replacement string `json:"replacement"`
 }
 
 // RunIdentity identifies one run in the same namespace.

@@ -175,6 +175,10 @@ type FailoverRecord struct {
 	// +kubebuilder:validation:Type=object
 	// +kubebuilder:pruning:PreserveUnknownFields
 	FromPlan RecoveryPlanSpec `json:"fromPlan"`
+	// FromCompromisedSince is set if that plan was marked as compromised when the run started.
+	//
+	// +optional
+	FromCompromisedSince *metav1.Time `json:"fromCompromisedSince,omitempty"`
 	// FromManagementUID is the UID of the kube-system namespace of the management cluster in
 	// FromPlan. It is empty if FromPlan has none, or if that cluster did not answer in the
 	// preflight.

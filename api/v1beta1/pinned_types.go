@@ -26,6 +26,10 @@ type PinnedInputs struct {
 	//
 	// +optional
 	Point *PinnedPoint `json:"point,omitempty"`
+	// CompromisedSince is the time from which the run trusts neither Git nor the earlier cluster.
+	//
+	// +optional
+	CompromisedSince *metav1.Time `json:"compromisedSince,omitempty"`
 	// Skipped is set if the run fell back to Point.
 	//
 	// +optional

@@ -2,7 +2,7 @@ package v1beta1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// PlanRequest asks the controller for something that needs the Secrets of a plan, which users may not read.
+// PlanRequest asks the controller for something that needs the Secrets of a plan or writes its ClusterRecord.
 // The command line creates it. The controller deletes it a minute after the answer.
 //
 // +kubebuilder:object:root=true
@@ -33,7 +33,7 @@ type PlanRequestList struct {
 
 // RequestType says what a PlanRequest asks for.
 //
-// +kubebuilder:validation:Enum=Credentials;Check;Loss;Verify;VerifyLatest;Register;Release;PreviewPromotion
+// +kubebuilder:validation:Enum=Credentials;Check;Loss;Verify;VerifyLatest;Register;Release;PreviewPromotion;MarkCompromised;Restore
 type RequestType string
 
 // The types of requests. Each belongs to a command.
@@ -46,6 +46,8 @@ const (
 	RequestRegister         RequestType = "Register"
 	RequestRelease          RequestType = "Release"
 	RequestPreviewPromotion RequestType = "PreviewPromotion"
+	RequestMarkCompromised  RequestType = "MarkCompromised"
+	RequestRestore          RequestType = "Restore"
 )
 
 // PlanRequestSpec says who asks for what.
@@ -53,7 +55,8 @@ type PlanRequestSpec struct {
 	// PlanRef names a plan in the same namespace.
 	PlanRef PlanReference `json:"planRef"`
 	// Type is what the user asks for. Register needs the right to create runs. Release and
-	// PreviewPromotion need the verb override on the plan.
+	// PreviewPromotion need the verb override on the plan. MarkCompromised and Release need the right to patch the plan.
+	// Restore needs the right to create plans, and the key of the store.
 	Type RequestType `json:"type"`
 	// Options are those of the command, as JSON.
 	//

@@ -32,6 +32,10 @@ type RecoveryPlanStatus struct {
 	//
 	// +optional
 	Rebuilt *RebuiltCluster `json:"rebuilt,omitempty"`
+	// Compromise is set while the plan is marked as compromised. It is a copy: runs decide by the ClusterRecord.
+	//
+	// +optional
+	Compromise *Compromise `json:"compromise,omitempty"`
 	// Suspended is the cluster of the plan while GitOps is suspended in it, because it was made from a recovery point.
 	//
 	// +optional

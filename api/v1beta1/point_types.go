@@ -24,7 +24,7 @@ type PointSelector struct {
 	//
 	// +optional
 	Before *metav1.Time `json:"before,omitempty"`
-	// Compromised makes a drill act as if spec.compromisedSince of the plan were the time of before.
+	// Compromised makes a drill act as if the plan were marked as compromised since the time of before.
 	//
 	// +optional
 	Compromised bool `json:"compromised,omitempty"`

@@ -126,7 +126,7 @@ const (
 	ReasonRepositoryUnusable = "RepositoryUnusable"
 	// ReasonSecretUnusable means that a Secret that the plan names is missing or has the wrong content.
 	ReasonSecretUnusable = "SecretUnusable"
-	// ReasonSecretsNotKept means that a run cannot save or read the Secrets of spec.keptSecrets.
+	// ReasonSecretsNotKept means that a run cannot save or read the Secrets of spec.keptSecrets, or the CA keys.
 	ReasonSecretsNotKept  = "SecretsNotKept"
 	ReasonStandbyDiffers  = "StandbyDiffers"
 	ReasonStandbyNotReady = "StandbyNotReady"

@@ -26,12 +26,21 @@ import (
 // +kubebuilder:printcolumn:name="Active",type=string,JSONPath=`.status.active.plan`,priority=1
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:validation:XValidation:rule="!has(self.spec.after) || self.spec.after.all(p, p.name != self.metadata.name)",message="a plan cannot wait for itself; remove its name from spec.after"
+// +kubebuilder:validation:XValidation:rule="!has(oldSelf.status) || !has(oldSelf.status.compromise) || self.spec.cluster.name == oldSelf.spec.cluster.name && has(self.spec.cluster.nameInGit) == has(oldSelf.spec.cluster.nameInGit) || self.spec.cluster.name == oldSelf.status.compromise.replacement && has(self.spec.cluster.nameInGit) && self.spec.cluster.nameInGit != self.spec.cluster.name",message="the plan is marked as compromised, and its old cluster is kept as evidence. Until refloat cluster release, spec.cluster.name must be status.compromise.replacement, and spec.cluster.nameInGit the name in the manifests"
 type RecoveryPlan struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
 	Spec   RecoveryPlanSpec   `json:"spec"`
 	Status RecoveryPlanStatus `json:"status,omitempty"`
+}
+
+// CompromisedSince returns the time of the plan's mark; nil if its status has none.
+func (p *RecoveryPlan) CompromisedSince() *metav1.Time {
+	if p.Status.Compromise == nil {
+		return nil
+	}
+	return p.Status.Compromise.Since.DeepCopy()
 }
 
 // RecoveryPlanList is a list of plans.
@@ -46,9 +55,6 @@ type RecoveryPlanList struct {
 // RecoveryPlanSpec describes the cluster and the rules for its runs. A run copies the spec when it
 // starts, so later edits do not affect it.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.compromisedSince) || has(oldSelf.compromisedSince) == (self.cluster.name == oldSelf.cluster.name)",message="the compromised cluster is kept, so cluster.name must change when compromisedSince is set, and then stay; use refloat rebuild --compromised"
-// +kubebuilder:validation:XValidation:rule="!has(oldSelf.compromisedSince) || self.cluster.name == oldSelf.cluster.name",message="the compromised cluster is kept as evidence, so cluster.name cannot change until refloat cluster release has removed compromisedSince"
-// +kubebuilder:validation:XValidation:rule="!has(self.compromisedSince) || has(self.cluster.nameInGit) && self.cluster.nameInGit != self.cluster.name",message="compromisedSince requires a cluster.nameInGit that differs from cluster.name"
 // +kubebuilder:validation:XValidation:rule="!has(self.data) || !has(self.teardown) || !has(self.teardown.drain) || !has(self.teardown.drain.policy) || self.teardown.drain.policy != 'Skip'",message="the last backup is a part of the drain, so spec.data cannot be used with teardown.drain.policy Skip"
 // +kubebuilder:validation:XValidation:rule="has(self.data) || !has(self.objective) || !has(self.objective.recoveryPoint)",message="objective.recoveryPoint is measured when a run restores data, so it needs spec.data"
 type RecoveryPlanSpec struct {
@@ -56,12 +62,6 @@ type RecoveryPlanSpec struct {
 	Source GitSource `json:"source"`
 	// Cluster describes how to create the cluster.
 	Cluster ClusterTemplate `json:"cluster"`
-	// CompromisedSince is the time from which the repository and the cluster cannot be trusted. While it is
-	// set, all runs use a recovery point from before that time, create new CA keys, and leave Flux and Argo CD
-	// suspended. The command refloat rebuild --compromised sets it, and refloat cluster release removes it.
-	//
-	// +optional
-	CompromisedSince *metav1.Time `json:"compromisedSince,omitempty"`
 	// State lists the directories of the repository with the workloads of the cluster.
 	//
 	// +listType=atomic

@@ -82,7 +82,7 @@ const (
 // +kubebuilder:validation:XValidation:rule="self.?expect.?state.orValue(\"\") != 'Unreachable' || has(self.failover) || self.operation == 'Rebuild' && !self.?rebuild.?retryOf.hasValue()",message="a Teardown, a Drill and a retry cannot have expect.state Unreachable"
 // +kubebuilder:validation:XValidation:rule="!has(self.point) || self.operation != 'Teardown' && !self.?rebuild.?retryOf.hasValue()",message="a Teardown and a retry cannot have point"
 // +kubebuilder:validation:XValidation:rule="!has(self.proposal) || self.?expect.?clusterUID.hasValue()",message="a proposal requires expect.clusterUID"
-// +kubebuilder:validation:XValidation:rule="!has(self.point) || !has(self.point.compromised) || !self.point.compromised || self.operation == 'Drill' && has(self.point.before)",message="only a Drill with point.before can have point.compromised; for other runs, set spec.compromisedSince of the plan"
+// +kubebuilder:validation:XValidation:rule="!has(self.point) || !has(self.point.compromised) || !self.point.compromised || self.operation == 'Drill' && has(self.point.before)",message="only a Drill with point.before can have point.compromised; for other runs, mark the plan with refloat rebuild --compromised"
 // +kubebuilder:validation:XValidation:rule="!has(self.overrides) || size(self.overrides) == 0 || has(self.reason) && size(self.reason) > 0 && has(self.requestedBy) && size(self.requestedBy) > 0",message="overrides need a reason and requestedBy"
 type RecoveryRunSpec struct {
 	// PlanRef names a plan in the same namespace.

@@ -16,7 +16,7 @@ import (
 // updatePlan changes the spec of a plan, and records the user if spec.teardown or the promoted commit
 // changes. A dry run shows whether spec.teardown does, because the API server adds defaults.
 func updatePlan(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan, spec v1beta1.RecoveryPlanSpec, dryRun bool) error {
-	if plan.Spec.CompromisedSince != nil && spec.CompromisedSince == nil {
+	if mark := plan.Status.Compromise; mark != nil && spec.Cluster.Name != mark.Replacement {
 		return usageError("plan %s is marked as compromised, and its old Cluster is kept as evidence; nothing was changed. "+
 			"Leave out the file, or remove the mark when the repository is clean: refloat cluster release %[1]s", plan.Name)
 	}

@@ -40,7 +40,7 @@ func rebuildCompromised(
 ) (err error) {
 	since := *o.point.Before
 	statement := consent.OfPlans(plan, plan, op.operation, true)
-	if plan.Spec.CompromisedSince == nil {
+	if plan.Status.Compromise == nil || recovery.NamesEvidence(plan) != nil {
 		op.does, statement.Compromised = "isolates and replaces", true
 	} else if op.expect, err = request.Expect(ctx, c, plan); err != nil { // the run deletes the first replacement
 		return err
@@ -48,14 +48,15 @@ func rebuildCompromised(
 	if err := confirm(t, op, plan.Namespace, statement, o.confirmed); err != nil {
 		return err
 	}
-	if err := request.MarkCompromised(ctx, c, plan, since, time.Now()); err != nil {
+	if err := request.MarkCompromised(ctx, c, plan, since); err != nil {
 		return explain(err, "mark the plan as compromised")
 	}
-	say(t.Err, "plan %s now has spec.compromisedSince: %s, spec.cluster.name: %s and spec.cluster.nameInGit: %s. "+
+	say(t.Err, "plan %s is marked as compromised since %s. It now has spec.cluster.name: %s and spec.cluster.nameInGit: %s. "+
 		"If the plan is in Git, commit the same",
-		plan.Name, plan.Spec.CompromisedSince.UTC().Format(time.RFC3339), plan.Spec.Cluster.Name, plan.Spec.Cluster.NameInGit)
-	if plan.Spec.CompromisedSince.Before(&since) {
-		say(t.Err, "warning: the plan keeps its earlier time. If that was too early, change spec.compromisedSince with kubectl")
+		plan.Name, plan.CompromisedSince().UTC().Format(time.RFC3339), plan.Spec.Cluster.Name, plan.Spec.Cluster.NameInGit)
+	if plan.CompromisedSince().Before(&since) {
+		say(t.Err, "warning: the plan keeps its earlier time. If that was too early, "+
+			"a cluster administrator can change spec.compromise.since: kubectl edit clusterrecord %s -n %s", plan.Spec.Cluster.Name, plan.Namespace)
 	}
 	if others, _ := request.SameRepository(ctx, c, plan); len(others) > 0 { // it is only a hint
 		say(t.Err, "warning: these plans still trust the same repository: %s", recovery.Some(others))
@@ -86,7 +87,7 @@ First remove the bad commits, and check what the cluster would get: refloat veri
 The release is refused while Flux or Argo CD could delete data at the newest commit.
 
 If you may read the Secrets of the namespace, the command runs on this machine, and must reach the cluster.
-Otherwise it asks the controller, which needs the role refloat-administrator.`,
+Otherwise, and after an attack, it asks the controller, which needs the role refloat-administrator.`,
 		Args: oneArg("the name of a plan"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return releasePlan(cmd.Context(), t, a, args[0])
@@ -104,7 +105,7 @@ func releasePlan(ctx context.Context, t terminal, a *access, name string) error 
 		return explain(err, "release plan "+name)
 	}
 	say(t.Out, "plan %s follows Git again", name)
-	if plan.Spec.CompromisedSince != nil {
+	if plan.Status.Compromise != nil {
 		say(t.Err, "warning: the last recovery point still has the exposed Secrets from Git, and so does the cluster "+
 			"unless Flux or Argo CD replaces them. Now run: refloat rebuild %s -n %s", name, plan.Namespace)
 	}
@@ -114,16 +115,15 @@ func releasePlan(ctx context.Context, t terminal, a *access, name string) error 
 	return register(ctx, t, a, name, "")
 }
 
-func resumeAndTrust(ctx context.Context, t terminal, c client.Client, plan *v1beta1.RecoveryPlan) (running bool, err error) {
-	ask := askerFor(ctx, c, plan)
-	if ask == nil {
+func resumeAndTrust(ctx context.Context, t terminal, c client.WithWatch, plan *v1beta1.RecoveryPlan) (running bool, err error) {
+	if plan.Status.Compromise == nil && askerFor(ctx, c, plan) == nil { // only the controller may remove the mark
 		e, err := userEngine()
 		if err != nil {
 			return false, err
 		}
 		return controller.ReleasePlan(ctx, c, e, plan, func(id manifests.ID) { say(t.Out, "resumed %s", id) })
 	}
-	answer, err := ask(v1beta1.RequestRelease, planrequest.Options{})
+	answer, err := planrequest.Ask(ctx, c, plan, v1beta1.RequestRelease, planrequest.Options{})
 	if err != nil {
 		return false, err
 	}

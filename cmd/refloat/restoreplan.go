@@ -17,8 +17,9 @@ func newRestorePlanCommand(t terminal, a *access) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "restore [PLAN] --store URL --store-key FILE", Short: "Get a plan and its Secrets back from the store",
 		Long: `Create a plan and the Secrets that it names from its newest recovery point. Without PLAN, list the
-plans in the store. The cluster gets its recovery points and kept Secrets back, also in a new namespace.
-Plans and Secrets that exist are not changed, and no cluster is created.
+plans in the store. The cluster gets its recovery points, kept Secrets and CA keys back, also in a
+new namespace. Plans and Secrets that exist are not changed, and no cluster is created.
+You need the role refloat-administrator and the key of the store.
 
 Install Cluster API, its providers and Refloat first, and give the controller the same store and key.
 Then create the cluster: refloat rebuild PLAN --last-verified
@@ -86,7 +87,7 @@ func restorePlan(ctx context.Context, t terminal, a *access, points *point.Libra
 	}
 	say(t.Err, "recovery point %s has plan %s as of %s", p.Name, p.Plan.Name, p.Time.UTC().Format(time.RFC3339))
 	name = p.Plan.Name // the plan may have been renamed since
-	if err := request.Restore(ctx, c, p, func(line string) { say(t.Out, "%s", line) }); err != nil {
+	if err := request.Restore(ctx, c, points, p, func(line string) { say(t.Out, "%s", line) }); err != nil {
 		return explain(err, "restore plan "+name)
 	}
 	from := "--last-verified"

@@ -33,7 +33,6 @@ func TestChanges(t *testing.T) {
 		{"after: [{name: a}]", "after: [{name: a}, {name: b}]", `[spec.after: [{"name":"a"}] -> [{"name":"a"},{"name":"b"}]]`, false},
 		{"after: [{name: a}]", "after: [{name: b}]", `[spec.after: [{"name":"a"}] -> [{"name":"b"}]]`, true},
 		{"keptSecrets: [{namespace: a, name: b}]", "{}", `[spec.keptSecrets: [{"name":"b","namespace":"a"}] -> not set]`, true},
-		{"compromisedSince: 2026-01-01T00:00:00Z", "{}", `[spec.compromisedSince: "2026-01-01T00:00:00Z" -> not set]`, true},
 		{"state: [{path: a}]", "state: [{path: b}]", `[spec.state: [{"path":"a"}] -> [{"path":"b"}]]`, false},
 	} {
 		var specs [2]v1beta1.RecoveryPlanSpec

@@ -15,7 +15,6 @@ var weakens = map[string]func(Change) bool{
 	"spec.cluster.managementCluster": always,
 	"spec.cluster.name":              always,
 	"spec.cluster.nameInGit":         always,
-	"spec.compromisedSince":          always,
 	"spec.drill.egress":              always,
 	"spec.drill.overrides":           always,
 	"spec.evaluate.images":           always,

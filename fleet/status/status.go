@@ -173,7 +173,7 @@ func (c *Cluster) Problem() string {
 		return c.Reason
 	case c.Suspended != nil:
 		return c.whySuspended()
-	case c.plan != nil && c.plan.Spec.CompromisedSince != nil:
+	case c.plan != nil && c.plan.Status.Compromise != nil:
 		return "marked as compromised; when the repository is clean: refloat cluster release " + c.Plan
 	case c.State == Up && c.Point != "":
 		return "rebuilt from recovery point " + c.Point + ", not from Git"

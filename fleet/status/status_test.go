@@ -194,7 +194,7 @@ func TestBuild(t *testing.T) {
 			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionRecoverable, Status: metav1.ConditionFalse}}
 			in.Plans[0].Status.Recoverability = &v1beta1.Recoverability{EvaluatedAt: &metav1.Time{Time: now}, Blockers: []v1beta1.RecoverabilityBlocker{{Check: string(verdict.CheckGit), Message: "no branch"}}}
 		}}, "!Up, today 20:00, cannot be rebuilt from Git, but has a recovery point: no branch"},
-		"compromised": {changes{func(in *objects) { in.Plans[0].Spec.CompromisedSince = &metav1.Time{Time: now} }},
+		"compromised": {changes{func(in *objects) { in.Plans[0].Status.Compromise = &v1beta1.Compromise{Since: metav1.NewTime(now)} }},
 			"!Up, today 20:00, marked as compromised; when the repository is clean: refloat cluster release dev"},
 		"no right to list clusters": {changes{down, func(in *objects) { in.Hidden = []string{"clusters"} }}, "Unknown, , cannot list clusters"},
 		"elsewhere": {changes{down, func(in *objects) {

@@ -97,18 +97,21 @@ func (c *Checker) earlierCluster(ctx context.Context, run *v1beta1.RecoveryRun) 
 
 // standbyDistrusts refuses a failover from a compromised plan to one that would read the same repository.
 func (*Checker) standbyDistrusts(_ context.Context, run *v1beta1.RecoveryRun, _ *Findings) error {
-	from := recovery.OutgoingPlan(run)
-	if from.CompromisedSince == nil || recovery.AfterAttack(run) || !engine.IsRepository(from.Source, run.Status.Pinned.Plan.Source.URL) {
+	from, since := recovery.OutgoingPlan(run), recovery.OutgoingCompromisedSince(run)
+	if since.IsZero() || recovery.AfterAttack(run) || !engine.IsRepository(from.Source, run.Status.Pinned.Plan.Source.URL) {
 		return nil
 	}
 	return recovery.Faultf(v1beta1.ReasonRepositoryUnusable,
 		"plan %s is marked as compromised, and plan %s still trusts the same repository. "+
 			"Mark it first: refloat rebuild %[2]s --compromised --before %s",
-		recovery.OutgoingSide(run).Plan, recovery.IncomingSide(run).Plan, from.CompromisedSince.UTC().Format(time.RFC3339))
+		recovery.OutgoingSide(run).Plan, recovery.IncomingSide(run).Plan, since.UTC().Format(time.RFC3339))
 }
 
 // compromised reminds users that runs ignore the commit that an evaluation checks.
 func (e *evaluation) compromised(context.Context) error {
+	if fault := recovery.NamesEvidence(e.plan); fault != nil {
+		return fault
+	}
 	if recovery.AfterAttack(e.run) {
 		e.warn(verdict.CheckOwnership, fmt.Sprintf(
 			"the plan is marked as compromised since %s, so runs use an earlier recovery point instead of Git. "+

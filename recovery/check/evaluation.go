@@ -135,6 +135,7 @@ func rebuildOf(plan *v1beta1.RecoveryPlan) *v1beta1.RecoveryRun {
 	}
 	run.Namespace, run.Name, run.UID = plan.Namespace, plan.Name, plan.UID
 	run.Status.Pinned = &v1beta1.PinnedInputs{PlanUID: plan.UID, PlanGeneration: plan.Generation, Plan: *plan.Spec.DeepCopy()}
+	run.Status.Pinned.CompromisedSince = plan.CompromisedSince()
 	return run
 }
 

@@ -273,9 +273,10 @@ func asOutgoing(run *v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 	as.Spec.PlanRef.Name, as.Spec.Operation, as.Spec.Failover = record.From.Plan, v1beta1.OperationRebuild, nil
 	as.Status.Failover, as.Status.Target = nil, nil
 	as.Status.Pinned = &v1beta1.PinnedInputs{
-		PlanUID:        record.From.UID,
-		PlanGeneration: record.From.Generation,
-		Plan:           *record.FromPlan.DeepCopy(),
+		PlanUID:          record.From.UID,
+		PlanGeneration:   record.From.Generation,
+		Plan:             *record.FromPlan.DeepCopy(),
+		CompromisedSince: record.FromCompromisedSince,
 	}
 	return as
 }

@@ -21,6 +21,9 @@ func (c *Checker) failoverPossible(ctx context.Context, run *v1beta1.RecoveryRun
 	}
 	to := &v1beta1.RecoveryPlan{Spec: run.Status.Pinned.Plan}
 	to.Name, to.UID = record.To.Plan, record.To.UID
+	if since := run.Status.Pinned.CompromisedSince; since != nil {
+		to.Status.Compromise = &v1beta1.Compromise{Since: *since}
+	}
 	real := run.DeepCopy()
 	real.Spec.PlanRef.Name, real.Spec.Operation, real.Spec.Drill.Rehearses, real.Status.Rehearsal = from.Name, v1beta1.OperationFailover, nil, nil
 	real.Spec.Failover = &v1beta1.FailoverRequest{To: run.Spec.PlanRef}

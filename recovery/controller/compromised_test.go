@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -35,12 +37,14 @@ func attacked(t *testing.T, change func(*v1beta1.RecoveryPlan)) (w *storing, bad
 	return w, bad
 }
 
+// mark does what refloat rebuild --compromised does before it starts a run, with a name that does not depend on the time.
 func (w *storing) mark(since metav1.Time) {
-	w.changePlan(func(s *v1beta1.RecoveryPlanSpec) {
-		s.CompromisedSince, s.Cluster.Name, s.Cluster.NameInGit = &since, "dev-2", "dev"
-	})
+	w.must(w.r.points.Mark(w.t.Context(), w.planNow(), since, "dev-2"))
+	w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.Cluster.Name, s.Cluster.NameInGit = "dev-2", "dev" })
 	clear(w.deletes)
 }
+
+func (w *storing) unmark() { w.must(w.r.points.Unmark(w.t.Context(), w.planNow())) }
 
 func (w *storing) changePlan(change func(*v1beta1.RecoveryPlanSpec)) {
 	plan := w.planNow()
@@ -201,7 +205,7 @@ func TestIsolationSurvivesKillAtEveryWrite(t *testing.T) {
 // toStandby creates a second plan with the same repository, and returns the request for a failover to it.
 func (w *storing) toStandby() func(*v1beta1.RecoveryRunSpec) {
 	standby := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "standby", UID: "standby"}, Spec: w.planNow().Spec}
-	standby.Spec.CompromisedSince, standby.Spec.Cluster.Name, standby.Spec.Cluster.NameInGit = nil, "standby", "dev"
+	standby.Spec.Cluster.Name, standby.Spec.Cluster.NameInGit = "standby", "dev"
 	w.must(w.store.Store.Create(w.t.Context(), standby))
 	return func(s *v1beta1.RecoveryRunSpec) {
 		s.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "standby"}}
@@ -264,15 +268,14 @@ func TestRenamedClusterSharesNoAddress(t *testing.T) {
 	for name, later := range map[string]func(*storing){
 		"beside the old cluster": func(*storing) {},
 		"on a new management cluster": func(w *storing) {
-			since := *w.planNow().Spec.CompromisedSince
-			w.changePlan(func(s *v1beta1.RecoveryPlanSpec) {
-				s.CompromisedSince, s.Cluster.Name, s.Cluster.NameInGit = nil, "dev", ""
-			})
+			since := *w.planNow().CompromisedSince()
+			w.unmark()
+			w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.Cluster.Name, s.Cluster.NameInGit = "dev", "" })
 			w.succeeds(w.start("gone", v1beta1.OperationTeardown, nil))
 			w.mark(since)
 		},
 		"after the release": func(w *storing) {
-			w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.CompromisedSince = nil })
+			w.unmark()
 			w.edit("dev", func(c *clusterv1.Cluster) { c.Annotations[keys.AnnotationPlan] = "compromised/plan" })
 		},
 	} {
@@ -313,8 +316,76 @@ func TestPointsOfACompromisedPlanDoNotExpire(t *testing.T) {
 	if n := left(); n != 2 {
 		t.Errorf("%d points are left during the attack", n)
 	}
-	w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.CompromisedSince = nil })
+	w.unmark()
 	if n := left(); n != 1 {
 		t.Errorf("%d points are left without the mark", n)
+	}
+}
+
+func TestInvalidIdentityDoesNotStopPruning(t *testing.T) {
+	w := newStoring(t, nil)
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	w.succeeds(w.start("second", v1beta1.OperationDrill, nil))
+	w.secondPlan("other", func(s *v1beta1.RecoveryPlanSpec) { s.Cluster.Name = "other" })
+	record := recordOf("other")
+	record.Spec.StoreID, record.Spec.Compromise = "invalid", &v1beta1.Compromise{Since: metav1.NewTime(w.clock.Now()), Replacement: "other"}
+	w.must(w.store.Store.Create(t.Context(), record))
+	w.clock.Step(time.Hour)
+	w.must(w.r.points.Prune(t.Context(), point.Retention{}))
+	if entries, err := w.r.points.Points.List(t.Context(), w.storeID("dev")); err != nil || len(entries) != 1 {
+		t.Errorf("%d points are left: %v", len(entries), err)
+	}
+}
+
+// TestMarkOnRequest kills the controller at each write of the mark, and repeats the command.
+func TestMarkOnRequest(t *testing.T) {
+	for write := 1; write <= 3; write++ {
+		w := newStoring(t, nil)
+		w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+		err := request.MarkCompromised(t.Context(), w.asRoot(), w.planNow(), metav1.Unix(1e9, 0))
+		if !strings.Contains(fmt.Sprint(err), "nothing was changed") || w.planNow().Status.Compromise != nil {
+			t.Errorf("a mark before the first point: %v", err)
+		}
+		w.clock.Step(time.Hour)
+		since := metav1.NewTime(w.clock.Now())
+		w.killAt, w.after = w.writes+write, true
+		if err := request.MarkCompromised(t.Context(), w.asRoot(), w.planNow(), since); err == nil {
+			t.Fatalf("the controller was not killed at write %d", write)
+		}
+		w.replace()
+		w.failsWith(w.start("evening", v1beta1.OperationTeardown, nil), v1beta1.ReasonInvalid, "kept as evidence")
+		w.must(request.MarkCompromised(t.Context(), w.asRoot(), w.planNow(), since))
+		run := w.succeeds(w.start("run", v1beta1.OperationRebuild, nil))
+		if names := w.clusters(); len(names) != 2 || !run.Status.Pinned.CompromisedSince.Equal(&since) {
+			t.Errorf("write %d: the Clusters are %v, and the run has the mark %v", write, names, run.Status.Pinned.CompromisedSince)
+		}
+	}
+}
+
+// TestMarkOutlivesItsPlan creates the plan again under other names, as Flux would from the files before and after the attack.
+func TestMarkOutlivesItsPlan(t *testing.T) {
+	w, _ := attacked(t, nil)
+	w.succeeds(w.start("run", v1beta1.OperationRebuild, nil))
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+	before := w.secondPlan("before", func(s *v1beta1.RecoveryPlanSpec) { s.Cluster.Name, s.Cluster.NameInGit = "dev", "" })
+	after := w.secondPlan("after", func(*v1beta1.RecoveryPlanSpec) {})
+	w.must(w.store.Store.Delete(t.Context(), w.planNow()))
+	w.failsWith(w.start("old", v1beta1.OperationRebuild, before), v1beta1.ReasonInvalid, "Set spec.cluster.name to dev-2")
+	if run := w.succeeds(w.start("new", v1beta1.OperationRebuild, after)); run.Status.Pinned.Commit != w.good {
+		t.Errorf("the renamed plan used commit %s", run.Status.Pinned.Commit)
+	}
+}
+
+func TestRestoreAfterAnAttackKeepsTheMark(t *testing.T) {
+	w, _ := attacked(t, nil)
+	w.succeeds(w.start("run", v1beta1.OperationRebuild, nil))
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+	w.loseManagement()
+	w.must(w.restore(w.newestPoint()))
+	if run := w.succeeds(w.start("morning", v1beta1.OperationRebuild, nil)); run.Status.Pinned.Commit != w.good {
+		t.Errorf("the restored plan used commit %s", run.Status.Pinned.Commit)
+	}
+	if w.planNow().Status.Compromise == nil {
+		t.Error("the plan does not show the mark")
 	}
 }

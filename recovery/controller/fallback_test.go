@@ -10,7 +10,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -292,7 +291,7 @@ func TestPlanThatBreaksAGoodCommit(t *testing.T) {
 	p, _, err := o.Points.Choose(t.Context(), point.Query{ID: w.storeID("dev"), Newest: true})
 	w.must(err)
 	w.must(w.store.Store.Delete(t.Context(), w.planNow()))
-	w.must(request.Restore(t.Context(), w.store.Store, p, func(string) {}))
+	w.must(w.restore(p))
 	if state := w.planNow().Spec.State; len(state) != 2 {
 		t.Errorf("the restored plan has the paths of the old point: %+v", state)
 	}

@@ -309,7 +309,11 @@ func TestIdentityOutlivesTheCluster(t *testing.T) {
 		night        func(*world, *faultyStore)
 		reason, says string
 	}{
-		"torn down":               {night: func(*world, *faultyStore) {}},
+		"torn down": {night: func(*world, *faultyStore) {}},
+		"only the store is left": {night: func(w *world, _ *faultyStore) {
+			w.loseManagement()
+			w.must(w.restore(w.newestPoint()))
+		}},
 		"restored by hand":        {night: func(w *world, _ *faultyStore) { byHand(w, "key of ca") }},
 		"other keys made by hand": {func(w *world, _ *faultyStore) { byHand(w, "x") }, v1beta1.ReasonCAKeysConflict, "with other keys"},
 		"the copy is gone":        {func(_ *world, s *faultyStore) { s.dropSecrets() }, v1beta1.ReasonSecretsNotKept, "has lost its copy"},
@@ -342,6 +346,11 @@ func TestRotatedKeysDoNotComeBack(t *testing.T) {
 		w.requestRun(fmt.Sprint("run", i), step.operation)
 		w.succeeds(fmt.Sprint("run", i))
 		w.hasNoKeys("dev")
+	}
+	w.loseManagement()
+	w.must(w.restore(w.newestPoint()))
+	if record, err := w.r.ClusterRecord(t.Context(), namespace, "dev"); err != nil || record.CAKeysSavedAt != nil {
+		t.Errorf("a restore lists the keys of %v: %v", record.CAKeysSavedAt, err)
 	}
 }
 

@@ -54,6 +54,8 @@ type requests struct {
 	check  func(ctx context.Context, plan *v1beta1.RecoveryPlan, request string) error
 }
 
+func (r *requests) keeper() point.Keeper { return point.Keeper{Access: r.Access, Points: r.points} }
+
 func (r *requests) setUp(mgr ctrl.Manager) error {
 	add := func(name string, workers int) error {
 		mine := predicate.NewPredicateFuncs(func(o client.Object) bool {
@@ -112,6 +114,10 @@ func (r *requests) answer(ctx context.Context, request *v1beta1.PlanRequest) (no
 	if err := json.Unmarshal([]byte(cmp.Or(request.Spec.Options, "{}")), &o); err != nil {
 		return none, fmt.Errorf("spec.options of the request: %w", err)
 	}
+	if request.Spec.Type == v1beta1.RequestRestore { // its user creates the plan afterward
+		lines, err := r.keeper().Restore(ctx, o.Ticket, request.Namespace, request.Spec.User)
+		return planrequest.Answer{Lines: lines}, err
+	}
 	plan, err := r.PlanNamed(ctx, request.Namespace, request.Spec.PlanRef.Name)
 	if err != nil {
 		return none, err
@@ -145,6 +151,8 @@ func (r *requests) do(
 		return r.register(ctx, plan, o.Hub)
 	case v1beta1.RequestRelease:
 		return r.release(ctx, plan)
+	case v1beta1.RequestMarkCompromised:
+		return planrequest.Answer{}, r.keeper().Mark(ctx, plan, o.Since, point.ReplacementName(plan.Spec.Cluster, r.Clock.Now()))
 	case v1beta1.RequestPreviewPromotion:
 		_, _, refused := r.Live(ctx, plan) // as for the revealing requests
 		return previewPromotion(ctx, r.Access, r.engine, plan, o.Commit, refused)
@@ -214,7 +222,7 @@ func (r *requests) register(ctx context.Context, plan *v1beta1.RecoveryPlan, nam
 	return a, err
 }
 
-// release does not change the plan. Its user does that afterward.
+// release does not annotate the plan. Its user does that afterward.
 func (r *requests) release(ctx context.Context, plan *v1beta1.RecoveryPlan) (a planrequest.Answer, err error) {
 	resumed := func(id manifests.ID) { a.Lines = append(a.Lines, id.String()) }
 	running, err := releaser{Access: r.Access, engine: r.engine}.forUser(ctx, plan, resumed)

@@ -44,7 +44,9 @@ func NewRegistrar(ctx context.Context, c client.Client, management *rest.Config,
 }
 
 func newRegistrar(ctx context.Context, a *access.Access, management *rest.Config, plan *v1beta1.RecoveryPlan) (*Registrar, error) {
-	if plan.Spec.CompromisedSince != nil {
+	if record, err := a.ClusterRecord(ctx, plan.Namespace, plan.Spec.Cluster.Name); err != nil {
+		return nil, err
+	} else if record.Compromise != nil {
 		return nil, fmt.Errorf("plan %s is marked as compromised, and a hub could deploy the attacker's commit. "+
 			"When the repository is clean: refloat cluster release %[1]s",
 			plan.Name)

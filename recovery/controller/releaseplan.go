@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
@@ -45,7 +46,6 @@ func ReleasePlan(
 // MarkReleased is the last step of ReleasePlan, which changes the plan.
 func MarkReleased(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan) error {
 	released := plan.DeepCopy()
-	released.Spec.CompromisedSince = nil
 	if s := plan.Status.Suspended; s != nil {
 		metav1.SetMetaDataAnnotation(&released.ObjectMeta, keys.AnnotationReleased, string(s.ClusterUID))
 	}
@@ -55,8 +55,23 @@ func MarkReleased(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPl
 	return nil
 }
 
-// forUser does not rely on the status of the plan, which lacks the clusters of failed runs.
+// forUser resumes the cluster, and then removes the mark of an attack. Only the controller has the right for the latter.
 func (r releaser) forUser(ctx context.Context, plan *v1beta1.RecoveryPlan, resumed func(manifests.ID)) (running bool, err error) {
+	plan = plan.DeepCopy()
+	if err := r.ReadMarks(ctx, plan); err != nil {
+		return false, err
+	}
+	if running, err = r.resumeIfSafe(ctx, plan, resumed); err != nil {
+		return running, err
+	}
+	return running, point.Keeper{Access: r.Access}.Unmark(ctx, plan)
+}
+
+// resumeIfSafe does not rely on the status of the plan, which lacks the clusters of failed runs.
+func (r releaser) resumeIfSafe(ctx context.Context, plan *v1beta1.RecoveryPlan, resumed func(manifests.ID)) (running bool, err error) {
+	if fault := recovery.NamesEvidence(plan); fault != nil {
+		return false, fault
+	}
 	if err := r.idle(ctx, plan); err != nil {
 		return false, err
 	}
@@ -87,7 +102,7 @@ func (r releaser) idle(ctx context.Context, plan *v1beta1.RecoveryPlan) error {
 func newestPointIsClean(plan *v1beta1.RecoveryPlan) error {
 	points := plan.Status.Points
 	switch i := slices.IndexFunc(points, func(p v1beta1.RecoveryPoint) bool { return p.Problem == "" }); {
-	case plan.Spec.CompromisedSince == nil:
+	case plan.Status.Compromise == nil:
 	case i >= 0 && points[i].Suspect:
 		return fmt.Errorf(
 			"the newest recovery point was stored during the attack, so a schedule could fall back to it. First: refloat rebuild %s",

@@ -123,7 +123,8 @@ func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported <-chan event.Ge
 		Watches(&v1beta1.RunApproval{}, handler.EnqueueRequestsFromMapFunc(approvedRun)).
 		Watches(&v1beta1.TeardownBudget{}, handler.EnqueueRequestsFromMapFunc(waitingForTurn(cached)),
 			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&v1beta1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(stoppedBy(cached)), builder.WithPredicates(editedOrGone)).
+		Watches(&v1beta1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(stoppedBy(cached)),
+			builder.WithPredicates(predicate.Or[client.Object](editedOrGone, newlyMarked))).
 		Watches(capi.ClusterMetadata(mgr.GetRESTMapper()), handler.EnqueueRequestsFromMapFunc(workingOn(cached, o.Role))).
 		WatchesRawSource(source.Channel(reported, &handler.EnqueueRequestForObject{})).
 		WithOptions(options)

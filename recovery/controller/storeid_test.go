@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"net/http"
@@ -8,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -16,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/planrequest"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
@@ -64,12 +67,7 @@ func TestNextUserOfANamespaceGetsNothing(t *testing.T) {
 			t.Errorf("refloat check says %v", v.Blockers)
 		}
 		if hasKey {
-			points := w.r.renderer.Points
-			clusters, err := points.Clusters(t.Context(), point.Query{Plan: client.ObjectKeyFromObject(w.planned())})
-			w.must(err)
-			p, _, err := points.Choose(t.Context(), point.Query{ID: clusters[0].ID})
-			w.must(err)
-			w.must(request.Restore(t.Context(), w.store.Store, p, func(string) {}))
+			w.must(w.restore(w.newestPoint()))
 		}
 		w.succeeds(w.start("new", v1beta1.OperationRebuild, nil))
 		if w.gotKeptSecret() != hasKey {
@@ -117,7 +115,7 @@ func TestDeletedRecordStopsADeletion(t *testing.T) {
 	w.refusedBoth("plan", v1beta1.OperationTeardown, v1beta1.ReasonPointUnusable, "otherwise refloat drill plan")
 	w.succeeds(w.start("drill", v1beta1.OperationDrill, nil))
 	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
-	if err := request.Restore(t.Context(), w.store.Store, old, func(string) {}); !strings.Contains(fmt.Sprint(err), "other recovery points") {
+	if err := w.restore(old); !strings.Contains(fmt.Sprint(err), "other recovery points") {
 		t.Errorf("a restore replaced the new identity: %v", err)
 	}
 }
@@ -134,14 +132,87 @@ func TestClusterWithAnotherNameKeepsItsSecrets(t *testing.T) {
 	}
 }
 
+// asRoot returns the client of a user who may write neither records nor Secrets. The controller answers its requests at once.
+func (w *world) asRoot() client.WithWatch {
+	answering := &requests{Access: w.r.Access, engine: w.r.Engine, points: w.r.points.Points}
+	create := func(ctx context.Context, c client.WithWatch, o client.Object, options ...client.CreateOption) error {
+		switch o := o.(type) {
+		case *v1beta1.ClusterRecord, *corev1.Secret:
+			return errors.New("forbidden")
+		case *v1beta1.PlanRequest:
+			answer, err := answering.answer(ctx, o)
+			if err != nil {
+				answer.Error = err.Error()
+			}
+			o.Status.AnsweredAt = &metav1.Time{}
+			o.Status.Answer, err = planrequest.Seal(answer, o.Spec.Recipient)
+			return err
+		}
+		return answerUser(ctx, c, o, options...)
+	}
+	return interceptor.NewClient(w.store.Store, interceptor.Funcs{Create: create})
+}
+
+// newestPoint returns the point that refloat cluster restore chooses.
+func (w *world) newestPoint() *point.Point {
+	q := point.Query{Plan: requestFor("plan").NamespacedName, Newest: true}
+	clusters, err := w.r.points.Points.Clusters(w.t.Context(), q)
+	w.must(err)
+	q.ID = clusters[0].ID
+	p, _, err := w.r.points.Points.Choose(w.t.Context(), q)
+	w.must(err)
+	return p
+}
+
+func (w *world) restore(p *point.Point) error {
+	return request.Restore(w.t.Context(), w.asRoot(), w.r.points.Points, p, func(string) {})
+}
+
+// loseManagement deletes the plan and all records.
+func (w *world) loseManagement() {
+	w.must(w.store.Store.Delete(w.t.Context(), w.planNow()))
+	w.must(w.store.Store.DeleteAllOf(w.t.Context(), &v1beta1.ClusterRecord{}, client.InNamespace(namespace)))
+}
+
 // TestRestoredPlanNamesItsAuthor checks the annotation without which the API server refuses a plan that needs approvals.
 func TestRestoredPlanNamesItsAuthor(t *testing.T) {
-	w := newWorld(t)
-	p := &point.Point{ID: "fleet/dev/1", Plan: requestFor("plan").NamespacedName}
-	p.Spec.Cluster.Name = "dev"
-	asRoot := interceptor.NewClient(w.store.Store, interceptor.Funcs{Create: answerUser})
-	w.must(request.Restore(t.Context(), asRoot, p, func(string) {}))
-	if author := w.planned().Annotations[keys.AnnotationChangedBy]; author != "root" {
-		t.Errorf("the author is %q", author)
+	w := keptAndDown(t)
+	w.loseManagement()
+	w.must(w.store.Store.Delete(t.Context(), w.secret("git")))
+	w.must(w.restore(w.newestPoint()))
+	if author := w.planned().Annotations[keys.AnnotationChangedBy]; author != "root" || len(w.secret("git").Data) == 0 {
+		t.Errorf("the author is %q, or the Secret of the plan is empty", author)
 	}
+}
+
+func TestRestoreNeedsTheKeyOfTheStore(t *testing.T) {
+	w := keptAndDown(t)
+	w.loseManagement()
+	p, points := w.newestPoint(), w.r.points.Points
+	w.newKey()
+	key, err := point.ReadKey(w.key)
+	w.must(err)
+	for name, ticket := range map[string]point.Ticket{
+		"no proof":             {ID: p.ID, Point: p.Name},
+		"another key":          point.New(nil, key).Ticket(p, "mallory"),
+		"that of another user": points.Ticket(p, "root"),
+	} {
+		if _, err := w.r.points.Restore(t.Context(), ticket, namespace, "mallory"); !strings.Contains(fmt.Sprint(err), "does not prove") {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+	if _, err := w.r.points.Restore(t.Context(), points.Ticket(p, "root"), "other", "root"); err == nil {
+		t.Error("a ticket works in another namespace")
+	}
+	if record, err := w.r.ClusterRecord(t.Context(), namespace, "dev"); err != nil || record.StoreID != "" {
+		t.Errorf("the record is %+v: %v", record, err)
+	}
+}
+
+func TestRestoredRecordListsTheCopies(t *testing.T) {
+	w := keptAndDown(t)
+	w.loseManagement()
+	w.must(w.restore(w.newestPoint()))
+	w.must(errors.Join(os.RemoveAll(w.dir), os.Mkdir(w.dir, 0o700)))
+	w.failsWith(w.start("morning", v1beta1.OperationRebuild, nil), v1beta1.ReasonSecretsNotKept, "has lost its copy of Secret shop/state")
 }

@@ -166,8 +166,8 @@ func (r releaser) register(ctx context.Context, plan *v1beta1.RecoveryPlan) (fai
 	return failed
 }
 
-// record replaces status.suspended of a plan. It fails if that or the spec has changed since the check, for example
-// because the plan was marked as compromised.
+// record replaces status.suspended of a plan. It fails if that, the spec or the mark of an attack has changed since
+// the check.
 func (r releaser) record(ctx context.Context, checked *v1beta1.RecoveryPlan, next *v1beta1.SuspendedCluster) error {
 	if equality.Semantic.DeepEqual(checked.Status.Suspended, next) {
 		return nil
@@ -176,8 +176,8 @@ func (r releaser) record(ctx context.Context, checked *v1beta1.RecoveryPlan, nex
 	if err != nil {
 		return err
 	}
-	sameSpec := plan != nil && plan.Generation == checked.Generation
-	if !sameSpec || !equality.Semantic.DeepEqual(plan.Status.Suspended, checked.Status.Suspended) {
+	same := plan != nil && plan.Generation == checked.Generation && plan.CompromisedSince().Equal(checked.CompromisedSince())
+	if !same || !equality.Semantic.DeepEqual(plan.Status.Suspended, checked.Status.Suspended) {
 		return fmt.Errorf("plan %s has changed during its check", checked.Name)
 	}
 	plan.Status.Suspended = next

@@ -220,8 +220,13 @@ func TestOnlyAUserReleasesAfterAnAttack(t *testing.T) {
 	w.pushSettings("green")
 	w.staysSuspended("refloat cluster release")
 	w.must(w.release())
-	if plan := w.planNow(); plan.Spec.CompromisedSince != nil || recovery.Suspended(plan, w.uid("dev-2")) != nil {
+	if plan := w.planNow(); plan.Status.Compromise != nil || recovery.Suspended(plan, w.uid("dev-2")) != nil {
 		t.Errorf("the plan is %+v", plan)
+	}
+	for _, cluster := range []string{"dev", "dev-2"} {
+		if record, err := w.r.ClusterRecord(t.Context(), namespace, cluster); err != nil || record.Compromise != nil {
+			t.Errorf("the record of %s has the mark %+v: %v", cluster, record.Compromise, err)
+		}
 	}
 	w.clock.Step(time.Hour)
 	w.evaluate()
@@ -233,12 +238,7 @@ func TestOnlyAUserReleasesAfterAnAttack(t *testing.T) {
 func TestMarkDuringACheckStopsTheRelease(t *testing.T) {
 	w := fallenBack(t)
 	fix := w.pushSettings("green")
-	w.engine.onLook = func() {
-		plan := w.planNow()
-		plan.Spec.CompromisedSince = new(metav1.NewTime(w.clock.Now()))
-		plan.Generation++
-		w.must(w.store.Store.Update(t.Context(), plan))
-	}
+	w.engine.onLook = func() { w.must(w.r.points.Mark(t.Context(), w.planNow(), metav1.NewTime(w.clock.Now()), "dev-2")) }
 	if err := w.r.evaluator.Release(t.Context(), w.planNow(), fix); err == nil || w.engine.resumptions > 0 {
 		t.Errorf("got %v after %d resumptions", err, w.engine.resumptions)
 	}

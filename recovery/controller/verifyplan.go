@@ -74,7 +74,7 @@ func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine
 		renderer.Points = o.Points
 	}
 	if pinned.Suspension != nil && run.Status.RecoveredAt != nil && recovery.Suspended(plan, run.Status.Target.UID) == nil {
-		pinned.Suspension, pinned.Plan.CompromisedSince, pinned.RenderDigest = nil, nil, "" // the cluster was released
+		pinned.Suspension, pinned.CompromisedSince, pinned.RenderDigest = nil, nil, "" // the cluster was released
 	}
 	m, err := renderApplied(ctx, renderer, run, o.Points)
 	if err != nil {

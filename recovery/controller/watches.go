@@ -144,6 +144,16 @@ var editedOrGone = predicate.And(
 	predicate.Funcs{CreateFunc: func(event.CreateEvent) bool { return false }},
 )
 
+// newlyMarked selects plans that distrust more than before.
+var newlyMarked = predicate.Funcs{
+	CreateFunc: func(event.CreateEvent) bool { return false },
+	UpdateFunc: func(e event.UpdateEvent) bool {
+		before, wasPlan := e.ObjectOld.(*v1beta1.RecoveryPlan)
+		after, isPlan := e.ObjectNew.(*v1beta1.RecoveryPlan)
+		return wasPlan && isPlan && after.Status.Compromise != nil && !after.CompromisedSince().Equal(before.CompromisedSince())
+	},
+}
+
 // requestedBy maps a changed or deleted schedule to its runs that have not started.
 func requestedBy(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
@@ -161,7 +171,7 @@ func stoppedBy(cached client.Reader) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		plan, ok := o.(*v1beta1.RecoveryPlan)
 		return runsWhere(ctx, cached, o.GetNamespace(), func(run *v1beta1.RecoveryRun) bool {
-			return queue.WaitsOutside(run) || ok && plan.Spec.CompromisedSince != nil && run.Status.StartedAt != nil
+			return queue.WaitsOutside(run) || ok && plan.Status.Compromise != nil && run.Status.StartedAt != nil
 		})
 	}
 }

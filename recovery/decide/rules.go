@@ -137,6 +137,10 @@ func pointless(o recovery.Observation) *recovery.Fault {
 	case !run.CreationTimestamp.IsZero() && !o.Now.Add(o.ClocksDiffer).Before(latestStart(run)):
 		return notStarted(o)
 	}
+	evidence := cmp.Or(recovery.NamesEvidence(o.Plan), recovery.NamesEvidence(o.Sides.From), recovery.NamesEvidence(o.Sides.To))
+	if evidence != nil && run.Spec.Operation != v1beta1.OperationDrill {
+		return evidence
+	}
 	if run.Spec.Operation == v1beta1.OperationTeardown { // other runs may find nothing to delete
 		if fault := gates.HeldBy(o, o.Plan.Spec.Cluster.Name); fault != nil {
 			return fault

@@ -119,6 +119,7 @@ func RecordSides(run *v1beta1.RecoveryRun, primary *v1beta1.RecoveryPlan, sides 
 	}
 	run.Status.Failover = record
 	run.Status.Pinned.Plan = *sides.To.Spec.DeepCopy()
+	record.FromCompromisedSince, run.Status.Pinned.CompromisedSince = sides.From.CompromisedSince(), sides.To.CompromisedSince()
 	// Only the failover policy of the primary plan counts. It is stored in record.Policy.
 	record.FromPlan.Failover, run.Status.Pinned.Plan.Failover = nil, nil
 }

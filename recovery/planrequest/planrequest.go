@@ -1,4 +1,4 @@
-// Package planrequest is how a user asks the controller for something that needs the Secrets of a plan.
+// Package planrequest is how a user asks the controller for something that needs the Secrets of a plan, or writes its record.
 // The API server checks who asks, and the answer is encrypted to a key that only the asking process has.
 package planrequest
 
@@ -24,6 +24,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/pack"
 )
@@ -38,6 +39,10 @@ type Options struct {
 	Hub string `json:"hub,omitempty"`
 	// Commit is the commit to promote.
 	Commit string `json:"commit,omitempty"`
+	// Since is the earliest time at which an attack can have begun.
+	Since metav1.Time `json:"since,omitzero"`
+	// Ticket says which recovery point to restore.
+	Ticket point.Ticket `json:"ticket,omitzero"`
 }
 
 // Answer is the answer to a request. Each type uses some of its fields.

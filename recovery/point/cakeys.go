@@ -137,7 +137,8 @@ func (k Keeper) addCAKeys(ctx context.Context, id ID, keys capi.CAKeys) (*metav1
 			secret.Data[purpose+"."+key] = value
 		}
 	}
-	if err := k.Points.AddSecrets(ctx, caQuery(id), []v1beta1.KeptSecret{{Name: caSecret}}, []corev1.Secret{secret}, k.Clock.Now()); err != nil {
+	names := []v1beta1.KeptSecret{{Name: caSecret}}
+	if err := k.Points.AddSecrets(ctx, caQuery(id), names, []corev1.Secret{secret}, k.Clock.Now()); err != nil {
 		return nil, err
 	}
 	_, savedAt, err := k.newestCAKeys(ctx, id) // a damaged file with a later time would hide the new one

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/data"
 )
@@ -48,10 +46,7 @@ func (l *Library) AddData(ctx context.Context, q Query, run string, m data.Memor
 		return err
 	}
 	p.Verified, p.Operation, p.Simulated, p.Promoted, p.Restored = false, "", false, "", nil
-	p.Run, p.Time, p.Data, p.Spec.CompromisedSince = run, now.UTC(), &m, nil
-	if !q.CompromisedSince.IsZero() {
-		p.Spec.CompromisedSince = &metav1.Time{Time: q.CompromisedSince}
-	}
+	p.Run, p.Time, p.Data, p.CompromisedSince = run, now.UTC(), &m, q.CompromisedSince.UTC()
 	_, err = l.Add(ctx, *p)
 	return err
 }

@@ -3,6 +3,8 @@ package point
 import (
 	"fmt"
 	"slices"
+	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -18,12 +20,30 @@ func PlanOf(run *v1beta1.RecoveryRun) types.NamespacedName {
 }
 
 // planFor returns the pinned plan of one of the two clusters of a run.
-func planFor(run *v1beta1.RecoveryRun, cluster string) (types.NamespacedName, v1beta1.RecoveryPlanSpec) {
-	plan := types.NamespacedName{Namespace: run.Namespace, Name: recovery.PlanOf(run, cluster)}
+func planFor(run *v1beta1.RecoveryRun, cluster string) v1beta1.RecoveryPlanSpec {
 	if cluster == recovery.OutgoingSide(run).Cluster {
-		return plan, recovery.OutgoingPlan(run)
+		return recovery.OutgoingPlan(run)
 	}
-	return plan, run.Status.Pinned.Plan
+	return run.Status.Pinned.Plan
+}
+
+// ReplacementName returns the name of the cluster that replaces a compromised one. It has the date, because the old
+// cluster is kept.
+func ReplacementName(cluster v1beta1.ClusterTemplate, now time.Time) string {
+	const maxClusterName = 50
+	original, suffix := cluster.OriginalName(), now.UTC().Format("-0102-150405")
+	return strings.TrimRight(original[:min(len(original), maxClusterName-len(suffix))], "-") + suffix
+}
+
+// earliest returns the mark after another report of an attack. One that exists keeps its replacement, and gets the earlier time.
+func earliest(existing *v1beta1.Compromise, reported v1beta1.Compromise) *v1beta1.Compromise {
+	if existing != nil {
+		reported.Replacement = existing.Replacement
+		if existing.Since.Before(&reported.Since) {
+			reported.Since = existing.Since
+		}
+	}
+	return &reported
 }
 
 // KeepsCAKeys reports whether the next cluster gets the CA keys of the cluster that the run

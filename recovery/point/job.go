@@ -8,10 +8,8 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/uuid"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -42,7 +40,7 @@ func (k Keeper) RecordOf(ctx context.Context, plan types.NamespacedName, spec v1
 	record, err := k.ReadClusterRecord(ctx, plan.Namespace, spec.Cluster.Name)
 	if err == nil && record.Spec.StoreID == "" && spec.Cluster.NameInGit != "" {
 		var former v1beta1.ClusterRecordSpec
-		former, err = k.formerRecord(ctx, plan, spec)
+		former, err = k.formerRecord(ctx, plan)
 		inherit(&record.Spec, former)
 	}
 	switch id := record.Spec.StoreID; {
@@ -63,32 +61,19 @@ func inherit(record *v1beta1.ClusterRecordSpec, from v1beta1.ClusterRecordSpec) 
 	}
 }
 
-// formerRecord returns the record that a plan's cluster had under an earlier name: the plan's newest one. A plan
-// that was renamed or never rebuilt has none. After an attack, the name in Git decides then. The result can be empty.
-func (k Keeper) formerRecord(
-	ctx context.Context, plan types.NamespacedName, spec v1beta1.RecoveryPlanSpec,
-) (v1beta1.ClusterRecordSpec, error) {
-	nameInGit := spec.Cluster.NameInGit
-	var newest, original v1beta1.ClusterRecord
+// formerRecord returns the record that a plan's cluster had under an earlier name: the plan's newest one. It is empty for
+// a plan that was renamed or never rebuilt.
+func (k Keeper) formerRecord(ctx context.Context, plan types.NamespacedName) (v1beta1.ClusterRecordSpec, error) {
+	var newest v1beta1.ClusterRecord
 	page := &v1beta1.ClusterRecordList{}
 	err := k.Pages(ctx, plan.Namespace, page, func() {
 		for _, record := range page.Items {
-			if record.Name == nameInGit {
-				original = record
-			}
 			if record.Spec.Plan() == plan.Name && !record.CreationTimestamp.Before(&newest.CreationTimestamp) {
 				newest = record
 			}
 		}
 	})
-	if err != nil || newest.Name != "" || spec.CompromisedSince == nil {
-		return newest.Spec, err
-	}
-	others, err := k.SharingPlans(ctx, plan.Namespace, plan.Name, nameInGit)
-	if len(others) > 0 { // the plan only has the manifests in common with that cluster
-		return v1beta1.ClusterRecordSpec{}, err
-	}
-	return original.Spec, err
+	return newest.Spec, err
 }
 
 // StoreID returns the identity in the store of a plan's cluster.
@@ -119,18 +104,23 @@ func (k Keeper) PinID(
 
 // Query returns the query for the last verified recovery point that a run can use.
 func (k Keeper) Query(ctx context.Context, run *v1beta1.RecoveryRun) (Query, error) {
-	return k.query(ctx, PlanOf(run), run.Status.Pinned.Plan)
+	id, err := k.StoreID(ctx, PlanOf(run), run.Status.Pinned.Plan)
+	return Query{ID: id, Plan: PlanOf(run), CompromisedSince: recovery.CompromisedSince(run)}, err
 }
 
 // OutgoingQuery is like Query, for the cluster whose data and Secrets a run saves or restores.
 func (k Keeper) OutgoingQuery(ctx context.Context, run *v1beta1.RecoveryRun) (Query, error) {
 	plan := types.NamespacedName{Namespace: run.Namespace, Name: recovery.OutgoingSide(run).Plan}
-	return k.query(ctx, plan, recovery.OutgoingPlan(run))
+	id, err := k.StoreID(ctx, plan, recovery.OutgoingPlan(run))
+	return Query{ID: id, Plan: plan, CompromisedSince: recovery.OutgoingCompromisedSince(run)}, err
 }
 
-func (k Keeper) query(ctx context.Context, plan types.NamespacedName, spec v1beta1.RecoveryPlanSpec) (Query, error) {
-	id, err := k.StoreID(ctx, plan, spec)
-	return Query{ID: id, Plan: plan, CompromisedSince: ptr.Deref(spec.CompromisedSince, metav1.Time{}).Time}, err
+// queryFor returns the query for one of the two clusters of a run.
+func (k Keeper) queryFor(ctx context.Context, run *v1beta1.RecoveryRun, cluster string) (Query, error) {
+	if cluster == recovery.OutgoingSide(run).Cluster {
+		return k.OutgoingQuery(ctx, run)
+	}
+	return k.Query(ctx, run)
 }
 
 // ChoosePoint is Library.Choose. If no point can be used, the error is a Fault.
@@ -231,16 +221,23 @@ func (k Keeper) Prune(ctx context.Context, r Retention) error {
 	if err := k.Client.List(ctx, plans, client.UnsafeDisableDeepCopy); err != nil {
 		return fmt.Errorf("list the plans: %w", err)
 	}
+	namespaces := map[string]bool{} // the controller may have no rights in others
+	for i := range plans.Items {
+		namespaces[plans.Items[i].Namespace] = true
+	}
 	r.Exempt = map[ID]bool{}
-	for _, plan := range plans.Items {
-		if plan.Spec.CompromisedSince == nil {
-			continue
-		}
-		id, err := k.StoreID(ctx, client.ObjectKeyFromObject(&plan), plan.Spec)
+	for namespace := range namespaces {
+		page := &v1beta1.ClusterRecordList{}
+		err := k.Pages(ctx, namespace, page, func() {
+			for _, record := range page.Items {
+				if record.Spec.Compromise != nil {
+					r.Exempt[ID(record.Spec.StoreID)] = true
+				}
+			}
+		})
 		if err != nil {
 			return err
 		}
-		r.Exempt[id] = true
 	}
 	return k.Points.Prune(ctx, r, k.Clock.Now())
 }

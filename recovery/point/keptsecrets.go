@@ -19,15 +19,14 @@ var errNoStore = recovery.Faultf(v1beta1.ReasonSecretsNotKept,
 
 // KeepSecrets saves the Secrets of spec.keptSecrets from one of the clusters of a run, and lists them in its record.
 func (k Keeper) KeepSecrets(ctx context.Context, run *v1beta1.RecoveryRun, of v1beta1.Incarnation) error {
-	plan, spec := planFor(run, of.Name)
-	names := spec.KeptSecrets
+	names := planFor(run, of.Name).KeptSecrets
 	if len(names) == 0 || run.Spec.Operation == v1beta1.OperationDrill {
 		return nil
 	}
 	if k.Points == nil {
 		return errNoStore
 	}
-	q, err := k.query(ctx, plan, spec)
+	q, err := k.queryFor(ctx, run, of.Name)
 	if err != nil {
 		return err
 	}
@@ -76,8 +75,7 @@ func (k Keeper) KeptSecrets(ctx context.Context, run *v1beta1.RecoveryRun) ([]co
 	var all []corev1.Secret
 	var lost error
 	for _, cluster := range slices.Compact([]string{recovery.OutgoingSide(run).Cluster, recovery.IncomingSide(run).Cluster}) {
-		plan, spec := planFor(run, cluster)
-		q, err := k.query(ctx, plan, spec)
+		q, err := k.queryFor(ctx, run, cluster)
 		if err != nil {
 			return nil, err
 		}
@@ -91,7 +89,7 @@ func (k Keeper) KeptSecrets(ctx context.Context, run *v1beta1.RecoveryRun) ([]co
 		}
 		all = append(all, saved...)
 		for _, name := range record.KeptSecrets {
-			if slices.Contains(names, name) && lacks(all, name) && spec.CompromisedSince == nil { // a copy can be from the attack
+			if slices.Contains(names, name) && lacks(all, name) && q.CompromisedSince.IsZero() { // a copy can be from the attack
 				lost = recovery.Faultf(v1beta1.ReasonSecretsNotKept,
 					"the store has lost its copy of Secret %s/%s of cluster %s; bring the files of the store back, or remove it from spec.keptSecrets",
 					name.Namespace, name.Name, cluster)

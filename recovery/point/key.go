@@ -131,6 +131,7 @@ const (
 	forReport  = "report"
 	forSecrets = "set of Secrets"
 	forKey     = "key"
+	forTicket  = "ticket"
 )
 
 func (k *Key) sign(purpose string, content []byte) string {

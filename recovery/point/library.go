@@ -144,9 +144,7 @@ func (l *Library) describe(ctx context.Context, e *Entry) error {
 	e.Run, e.Commit, e.Time, e.Verified = m.Run, m.Commit, m.Time, m.Verified
 	e.Operation, e.Simulated, e.Promoted = m.Operation, m.Simulated, m.Promoted
 	e.ID, e.plan, e.Repository = m.ID, m.Plan, m.Spec.Source.URL
-	if since := m.Spec.CompromisedSince; since != nil {
-		e.compromisedSince = since.Time
-	}
+	e.compromisedSince = m.CompromisedSince
 	e.blobs, e.Data, e.remembers = m.blobs(), m.aboutData(), m.Data != nil
 	l.entries.Store(e.file, *e)
 	return nil

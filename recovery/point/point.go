@@ -44,6 +44,8 @@ type Point struct {
 	// Operation is that of the Run that verified the point. Simulated is true if its cluster ran no containers.
 	Operation v1beta1.Operation `json:"operation,omitempty"`
 	Simulated bool              `json:"simulated,omitempty"`
+	// CompromisedSince is that of the plan's mark at Time; zero without one. All inputs of the point are older.
+	CompromisedSince time.Time `json:"compromisedSince,omitzero"`
 	// Promoted is the point of another plan that Run found to prove the commit; empty if there was none.
 	Promoted string `json:"promoted,omitempty"`
 	// Ref is the reference that led to the commit.

@@ -279,6 +279,12 @@ spec:
     - expression: "!(object.spec.type in ['Release', 'PreviewPromotion']) || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).name(object.spec.planRef.name).check('override').allowed()"
       message: this needs the role refloat-administrator, or another one with the verb override on the plan
       reason: Forbidden
+    - expression: "!(object.spec.type in ['MarkCompromised', 'Release']) || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).name(object.spec.planRef.name).check('patch').allowed()"
+      message: this needs the role refloat-administrator, or another one that may patch the plan
+      reason: Forbidden
+    - expression: "object.spec.type != 'Restore' || authorizer.group('refloat.dev').resource('recoveryplans').namespace(request.namespace).check('create').allowed()"
+      message: this needs the role refloat-administrator, or another one that may create plans
+      reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -147,6 +147,33 @@ spec:
                 - epoch
                 - plan
                 type: object
+              caKeysSavedAt:
+                description: |-
+                  CAKeysSavedAt is the time of the copy of the cluster's CA keys in the store. With spec.cluster.ca: Keep, no
+                  cluster is created if the store lacks that copy. It is unset if the last cluster got new keys that were not saved.
+                format: date-time
+                type: string
+              compromise:
+                description: |-
+                  Compromise is set after an attack, for the compromised cluster and for its replacement. The command
+                  refloat rebuild --compromised asks the controller to set it, and refloat cluster release to remove it.
+                properties:
+                  replacement:
+                    description: Replacement is the name of the new cluster. The compromised
+                      one is kept as evidence, and a plan that names it can only be
+                      drilled.
+                    maxLength: 50
+                    minLength: 1
+                    type: string
+                  since:
+                    description: Since is the earliest time at which the attack can
+                      have begun.
+                    format: date-time
+                    type: string
+                required:
+                - replacement
+                - since
+                type: object
               deletedUID:
                 description: DeletedUID is the UID of the last Cluster that a run
                   deleted. Any other Cluster that disappears is an outage.

@@ -35,7 +35,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          PlanRequest asks the controller for something that needs the Secrets of a plan, which users may not read.
+          PlanRequest asks the controller for something that needs the Secrets of a plan or writes its ClusterRecord.
           The command line creates it. The controller deletes it a minute after the answer.
         properties:
           apiVersion:
@@ -91,7 +91,8 @@ spec:
               type:
                 description: |-
                   Type is what the user asks for. Register needs the right to create runs. Release and
-                  PreviewPromotion need the verb override on the plan.
+                  PreviewPromotion need the verb override on the plan. MarkCompromised and Release need the right to patch the plan.
+                  Restore needs the right to create plans, and the key of the store.
                 enum:
                 - Credentials
                 - Check
@@ -101,6 +102,8 @@ spec:
                 - Register
                 - Release
                 - PreviewPromotion
+                - MarkCompromised
+                - Restore
                 type: string
               user:
                 description: User is the user who creates the request. The API server

@@ -330,13 +330,6 @@ spec:
                 - message: managementCluster cannot be added or removed later. Create
                     another plan for the new management cluster and fail over to it
                   rule: has(self.managementCluster) == has(oldSelf.managementCluster)
-              compromisedSince:
-                description: |-
-                  CompromisedSince is the time from which the repository and the cluster cannot be trusted. While it is
-                  set, all runs use a recovery point from before that time, create new CA keys, and leave Flux and Argo CD
-                  suspended. The command refloat rebuild --compromised sets it, and refloat cluster release removes it.
-                format: date-time
-                type: string
               data:
                 description: |-
                   Data makes runs take a last backup before they delete the cluster, and restore it in the next one. They
@@ -1692,17 +1685,6 @@ spec:
             - state
             type: object
             x-kubernetes-validations:
-            - message: the compromised cluster is kept, so cluster.name must change
-                when compromisedSince is set, and then stay; use refloat rebuild --compromised
-              rule: '!has(self.compromisedSince) || has(oldSelf.compromisedSince)
-                == (self.cluster.name == oldSelf.cluster.name)'
-            - message: the compromised cluster is kept as evidence, so cluster.name
-                cannot change until refloat cluster release has removed compromisedSince
-              rule: '!has(oldSelf.compromisedSince) || self.cluster.name == oldSelf.cluster.name'
-            - message: compromisedSince requires a cluster.nameInGit that differs
-                from cluster.name
-              rule: '!has(self.compromisedSince) || has(self.cluster.nameInGit) &&
-                self.cluster.nameInGit != self.cluster.name'
             - message: the last backup is a part of the drain, so spec.data cannot
                 be used with teardown.drain.policy Skip
               rule: '!has(self.data) || !has(self.teardown) || !has(self.teardown.drain)
@@ -1748,6 +1730,26 @@ spec:
                 - cluster
                 - epoch
                 - plan
+                type: object
+              compromise:
+                description: 'Compromise is set while the plan is marked as compromised.
+                  It is a copy: runs decide by the ClusterRecord.'
+                properties:
+                  replacement:
+                    description: Replacement is the name of the new cluster. The compromised
+                      one is kept as evidence, and a plan that names it can only be
+                      drilled.
+                    maxLength: 50
+                    minLength: 1
+                    type: string
+                  since:
+                    description: Since is the earliest time at which the attack can
+                      have begun.
+                    format: date-time
+                    type: string
+                required:
+                - replacement
+                - since
                 type: object
               conditions:
                 items:
@@ -2348,6 +2350,14 @@ spec:
         x-kubernetes-validations:
         - message: a plan cannot wait for itself; remove its name from spec.after
           rule: '!has(self.spec.after) || self.spec.after.all(p, p.name != self.metadata.name)'
+        - message: the plan is marked as compromised, and its old cluster is kept
+            as evidence. Until refloat cluster release, spec.cluster.name must be
+            status.compromise.replacement, and spec.cluster.nameInGit the name in
+            the manifests
+          rule: '!has(oldSelf.status) || !has(oldSelf.status.compromise) || self.spec.cluster.name
+            == oldSelf.spec.cluster.name && has(self.spec.cluster.nameInGit) == has(oldSelf.spec.cluster.nameInGit)
+            || self.spec.cluster.name == oldSelf.status.compromise.replacement &&
+            has(self.spec.cluster.nameInGit) && self.spec.cluster.nameInGit != self.spec.cluster.name'
     selectableFields:
     - jsonPath: .spec.cluster.name
     - jsonPath: .spec.cluster.managementCluster.kubeConfig.secretRef.name

@@ -208,8 +208,8 @@ spec:
                     pattern: ^[0-9a-f]{7,40}$
                     type: string
                   compromised:
-                    description: Compromised makes a drill act as if spec.compromisedSince
-                      of the plan were the time of before.
+                    description: Compromised makes a drill act as if the plan were
+                      marked as compromised since the time of before.
                     type: boolean
                   name:
                     description: Name of the point, as refloat get points shows it.
@@ -471,7 +471,7 @@ spec:
             - message: a proposal requires expect.clusterUID
               rule: '!has(self.proposal) || self.?expect.?clusterUID.hasValue()'
             - message: only a Drill with point.before can have point.compromised;
-                for other runs, set spec.compromisedSince of the plan
+                for other runs, mark the plan with refloat rebuild --compromised
               rule: '!has(self.point) || !has(self.point.compromised) || !self.point.compromised
                 || self.operation == ''Drill'' && has(self.point.before)'
             - message: overrides need a reason and requestedBy
@@ -542,36 +542,6 @@ spec:
                 maxItems: 16
                 type: array
                 x-kubernetes-list-type: atomic
-              ca:
-                description: |-
-                  CA refers to the CA keys for the next cluster: those of the previous cluster, those that an
-                  earlier run kept, or imported ones.
-                properties:
-                  fingerprint:
-                    description: Fingerprint is the SHA-256 of the CA certificate
-                      of the cluster.
-                    maxLength: 64
-                    type: string
-                  keptAt:
-                    format: date-time
-                    type: string
-                  parts:
-                    description: 'Parts that are kept: ca, etcd, proxy and sa.'
-                    items:
-                      type: string
-                    maxItems: 8
-                    type: array
-                    x-kubernetes-list-type: set
-                  secretName:
-                    description: |-
-                      SecretName is the name of the Secret with the keys, in the namespace of the run. The run
-                      creates the Secret before it changes anything, and the Secret is deleted with the run.
-                    maxLength: 253
-                    type: string
-                required:
-                - keptAt
-                - secretName
-                type: object
               checks:
                 description: Checks are the results of spec.verify.checks of the plan.
                 items:
@@ -889,6 +859,11 @@ spec:
                     - plan
                     - uid
                     type: object
+                  fromCompromisedSince:
+                    description: FromCompromisedSince is set if that plan was marked
+                      as compromised when the run started.
+                    format: date-time
+                    type: string
                   fromIdle:
                     description: |-
                       FromIdle is true if the failover that this run reverts ended before it sent users to From or
@@ -1291,6 +1266,11 @@ spec:
                     description: CommitTime is when the commit was made.
                     format: date-time
                     type: string
+                  compromisedSince:
+                    description: CompromisedSince is the time from which the run trusts
+                      neither Git nor the earlier cluster.
+                    format: date-time
+                    type: string
                   earlierAuthors:
                     description: |-
                       EarlierAuthors last changed spec.teardown or the promoted commit before a restore of the
@@ -1371,66 +1351,19 @@ spec:
                       charts and the paths of the plan come from.
                     properties:
                       commit:
+                        description: Commit of the point.
                         maxLength: 64
                         type: string
-                      data:
-                        description: |-
-                          Data is BackedUp if the point records a last backup, Outdated if it records that writes went on after one,
-                          and Restored if the verified cluster got data.
-                        enum:
-                        - BackedUp
-                        - Outdated
-                        - Restored
-                        type: string
-                      deletedAt:
-                        description: DeletedAt is when a run deleted the cluster that
-                          was verified, if the plan knows that.
-                        format: date-time
-                        type: string
-                      failedIn:
-                        description: FailedIn is a later run that failed at the same
-                          commit.
-                        maxLength: 253
-                        type: string
                       name:
+                        description: Name of the point.
                         maxLength: 25
                         type: string
-                      operation:
-                        description: Operation of that run, if it verified the point.
-                        enum:
-                        - Rebuild
-                        - Teardown
-                        - Drill
-                        - Failover
-                        - Failback
-                        type: string
-                      problem:
-                        description: Problem is why the point cannot be used. Only
-                          its name is known then.
-                        maxLength: 1024
-                        type: string
-                      run:
-                        description: Run that stored the point.
-                        maxLength: 253
-                        type: string
-                      simulated:
-                        description: Simulated is true if the cluster ran no containers.
-                        type: boolean
-                      suspect:
-                        description: Suspect is true if the point was stored during
-                          an attack, so that it may have the attacker's commit.
-                        type: boolean
-                      time:
-                        description: Time is when the cluster was verified, or when
-                          the run started that stored a point without that.
-                        format: date-time
-                        type: string
                       verified:
-                        description: |-
-                          Verified is true if a cluster was made from the point and matched it. Otherwise the point was stored
-                          before a deletion, and has only passed the preflight.
+                        description: Verified is true if a cluster was made from the
+                          point and matched it.
                         type: boolean
                     required:
+                    - commit
                     - name
                     type: object
                   promotedBy:

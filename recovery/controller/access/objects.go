@@ -157,6 +157,6 @@ func (a *Access) Report(ctx context.Context, run *v1beta1.RecoveryRun) (*corev1.
 func AsRun(plan *v1beta1.RecoveryPlan) *v1beta1.RecoveryRun {
 	run := &v1beta1.RecoveryRun{}
 	run.Namespace, run.Spec.PlanRef.Name = plan.Namespace, plan.Name
-	run.Status.Pinned = &v1beta1.PinnedInputs{PlanUID: plan.UID, Plan: plan.Spec}
+	run.Status.Pinned = &v1beta1.PinnedInputs{PlanUID: plan.UID, Plan: plan.Spec, CompromisedSince: plan.CompromisedSince()}
 	return run
 }

@@ -128,3 +128,19 @@ func (a *Access) save(ctx context.Context, kind string, o client.Object) (err er
 	}
 	return nil
 }
+
+// ReadMarks replaces status.compromise of plans in memory by what their records say, because that copy may be missing,
+// for example in a plan that was created again. It skips nil.
+func (a *Access) ReadMarks(ctx context.Context, plans ...*v1beta1.RecoveryPlan) error {
+	for _, plan := range plans {
+		if plan == nil {
+			continue
+		}
+		record, err := a.ClusterRecord(ctx, plan.Namespace, plan.Spec.Cluster.Name)
+		if err != nil {
+			return err
+		}
+		plan.Status.Compromise = record.Compromise
+	}
+	return nil
+}

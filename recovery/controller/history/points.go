@@ -21,8 +21,8 @@ const (
 	listLimit = 5 * time.Second
 )
 
-// ListPoints copies the newest recovery points into the status of a plan, because users have no access to
-// the store. If the store does not answer, the list stays as it is.
+// ListPoints copies the mark of an attack and the newest recovery points into the status of a plan, because users have no
+// access to the store. If the store does not answer, the list stays as it is.
 func (s *Store) ListPoints(ctx context.Context, plan *v1beta1.RecoveryPlan) {
 	if s.Points == nil {
 		return
@@ -30,9 +30,10 @@ func (s *Store) ListPoints(ctx context.Context, plan *v1beta1.RecoveryPlan) {
 	ctx, cancel := context.WithTimeout(ctx, listLimit)
 	defer cancel()
 	var entries []point.Entry
-	id, err := point.Keeper{Access: s.Access}.StoreID(ctx, client.ObjectKeyFromObject(plan), plan.Spec)
+	record, err := point.Keeper{Access: s.Access}.RecordOf(ctx, client.ObjectKeyFromObject(plan), plan.Spec)
 	if err == nil {
-		entries, err = s.Points.List(ctx, id)
+		plan.Status.Compromise = record.Compromise
+		entries, err = s.Points.List(ctx, point.ID(record.StoreID))
 	}
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "cannot list the recovery points", "plan", plan.Name)
@@ -50,7 +51,7 @@ func (s *Store) ListPoints(ctx context.Context, plan *v1beta1.RecoveryPlan) {
 		}
 		copied = copied || e.IsCopy()
 		p := e.Listed()
-		if since := plan.Spec.CompromisedSince; since != nil && !e.Predates(since.Time) {
+		if since := plan.CompromisedSince(); since != nil && !e.Predates(since.Time) {
 			p.Suspect = true
 		}
 		if e.Err != nil {

@@ -5,8 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -133,25 +131,34 @@ func (r *Observer) underWay(ctx context.Context, o *recovery.Observation, phase 
 
 // marked returns a plan of the run that was marked as compromised after the start. The plan of a failover's old
 // cluster counts while that cluster can still be kept, and if the standby trusts the same repository. Before a
-// deletion and at the end, which has no phase, the cache is not enough.
+// deletion and at the end, which has no phase, it reads the record. Otherwise it does so only if the cached plan has a mark.
 func (r *Observer) marked(ctx context.Context, run *v1beta1.RecoveryRun, phase v1beta1.Phase) (string, error) {
-	var reader client.Reader = r.Client
-	pinned := map[string]v1beta1.RecoveryPlanSpec{recovery.IncomingSide(run).Plan: run.Status.Pinned.Plan}
+	type pinned struct {
+		v1beta1.FailoverSide
+		since time.Time
+	}
+	sides := []pinned{{recovery.IncomingSide(run), recovery.CompromisedSince(run)}}
 	p, from := run.Status.Previous, recovery.OutgoingPlan(run)
 	whole := p != nil && p.DeleteRequestedAt == nil && recovery.IntentOf(run).Deletes()
-	if whole || !recovery.AfterAttack(run) && engine.IsRepository(from.Source, run.Status.Pinned.Plan.Source.URL) {
-		pinned[recovery.OutgoingSide(run).Plan] = from
+	trustsSame := !recovery.AfterAttack(run) && engine.IsRepository(from.Source, run.Status.Pinned.Plan.Source.URL)
+	if run.Status.Failover != nil && (whole || trustsSame) {
+		sides = append(sides, pinned{recovery.OutgoingSide(run), recovery.OutgoingCompromisedSince(run)})
 	}
-	if phase == "" || whole && recovery.Deletes(phase) {
-		reader = r.Reader
-	}
-	for _, name := range slices.Sorted(maps.Keys(pinned)) {
+	uncached := phase == "" || whole && recovery.Deletes(phase)
+	for _, side := range sides {
 		plan := &v1beta1.RecoveryPlan{}
-		if err := reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: name}, plan); client.IgnoreNotFound(err) != nil {
-			return "", fmt.Errorf("read plan %s: %w", name, err)
+		if err := r.Client.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: side.Plan}, plan); client.IgnoreNotFound(err) != nil {
+			return "", fmt.Errorf("read plan %s: %w", side.Plan, err)
 		}
-		if recovery.MarkedLater(plan, pinned[name]) {
-			return name, nil
+		if !uncached && !recovery.MarkedLater(plan.Status.Compromise, side.since) {
+			continue
+		}
+		record, err := r.ClusterRecord(ctx, run.Namespace, side.Cluster)
+		if err != nil {
+			return "", err
+		}
+		if recovery.MarkedLater(record.Compromise, side.since) {
+			return side.Plan, nil
 		}
 	}
 	return "", nil
@@ -225,7 +232,11 @@ func (r *Observer) planAndLocks(ctx context.Context, o *recovery.Observation) (e
 		if o.Record, err = r.ClusterRecord(ctx, o.Plan.Namespace, o.Plan.Spec.Cluster.Name); err != nil {
 			return err
 		}
+		o.Plan.Status.Compromise = o.Record.Compromise
 		if err = r.Active.ObserveSides(ctx, o); err != nil {
+			return err
+		}
+		if err = r.ReadMarks(ctx, o.Sides.From, o.Sides.To); err != nil {
 			return err
 		}
 	}

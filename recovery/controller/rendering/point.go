@@ -65,6 +65,7 @@ func (r *Renderer) Point(ctx context.Context, run *v1beta1.RecoveryRun, m *Resul
 	return point.Point{
 		ID: q.ID, Plan: q.Plan, Spec: spec, Run: run.Name, Time: at.UTC(), Inputs: content, Setting: setting,
 		Ref: refOf(m.Rendered.Origin), Commit: m.Rendered.Commit, Charts: pins.Charts, Sources: pins.Sources,
+		CompromisedSince: recovery.CompromisedSince(run).UTC(),
 	}, err
 }
 
