@@ -121,6 +121,7 @@ linters:
             - github.com/refloat-dev/refloat/recovery/drain
             - github.com/refloat-dev/refloat/recovery/failover
             - github.com/refloat-dev/refloat/recovery/gates
+            - github.com/refloat-dev/refloat/recovery/hub
             - github.com/refloat-dev/refloat/recovery/queue
             - github.com/refloat-dev/refloat/recovery/steps
           deny:
@@ -138,10 +139,12 @@ linters:
             - github.com/refloat-dev/refloat/recovery$
             - github.com/refloat-dev/refloat/recovery/drain
             - github.com/refloat-dev/refloat/recovery/gates
+            - github.com/refloat-dev/refloat/recovery/hook
+            - github.com/refloat-dev/refloat/recovery/hub
             - github.com/refloat-dev/refloat/recovery/steps
           deny:
             - pkg: github.com/refloat-dev/refloat
-              desc: failover knows only steps and gates
+              desc: failover knows only steps, gates, hubs and hooks
         recovery-steps:
           files: ["${base-path}/recovery/steps/**", "!$test"]
           list-mode: lax
@@ -154,9 +157,10 @@ linters:
             - github.com/refloat-dev/refloat/recovery$
             - github.com/refloat-dev/refloat/recovery/drain
             - github.com/refloat-dev/refloat/recovery/gates
+            - github.com/refloat-dev/refloat/recovery/hub
           deny:
             - pkg: github.com/refloat-dev/refloat
-              desc: steps know only gates
+              desc: steps know only gates and hubs
         recovery-gates:
           files: ["${base-path}/recovery/gates/*.go", "!$test"]
           list-mode: lax
@@ -170,9 +174,10 @@ linters:
             - github.com/refloat-dev/refloat/recovery/detect$
             - github.com/refloat-dev/refloat/recovery/drain
             - github.com/refloat-dev/refloat/recovery/gates
+            - github.com/refloat-dev/refloat/recovery/hub
           deny:
             - pkg: github.com/refloat-dev/refloat
-              desc: gates know only what a run is
+              desc: gates know only what a run is, and what hubs install
         recovery-run:
           files: ["${base-path}/recovery/*.go", "!$test"]
           list-mode: lax

@@ -65,7 +65,7 @@ func asks(r *v1beta1.RecoveryRun) {
 func approved(r *v1beta1.RecoveryRun) { r.Status.Approval.ApprovedAt = ago(0) }
 
 func unfenced(r *v1beta1.RecoveryRun) {
-	r.Status.Failover = &v1beta1.FailoverRecord{Fence: &v1beta1.FenceRecord{Asked: &v1beta1.ApprovalRecord{Digest: "b", RequestedAt: *ago(0)}}}
+	r.Status.Failover = &v1beta1.FailoverRecord{Fence: v1beta1.FenceStarted, Waiver: &v1beta1.FenceWaiver{Digest: "b", RequestedAt: *ago(0)}}
 }
 
 func tooSlow(r *v1beta1.RecoveryRun) {

@@ -35,7 +35,7 @@ const (
 	// StartJob starts an attempt of Decision.Job in the background. RecordJob writes its result into the status.
 	StartJob  Action = "StartJob"
 	RecordJob Action = "RecordJob"
-	// RecordCall records the call of a hook or a hub before its job starts.
+	// RecordCall records Decision.Call before its first attempt.
 	RecordCall Action = "RecordCall"
 	// ResumeDrained restarts what a drain stopped in a cluster that is not deleted after all.
 	ResumeDrained Action = "ResumeDrained"
@@ -64,11 +64,8 @@ const (
 	WriteBootstrapSecrets Action = "WriteBootstrapSecrets"
 	// RaiseEpoch gives the active-cluster record its next epoch before the run touches the active cluster.
 	RaiseEpoch Action = "RaiseEpoch"
-	// RecordFence ends the fence. AskUnfenced records that the fence failed. TakeUnfenced continues
-	// without a fence after a user approved that.
-	RecordFence  Action = "RecordFence"
-	AskUnfenced  Action = "AskUnfenced"
-	TakeUnfenced Action = "TakeUnfenced"
+	// AskUnfenced records that the fence failed, and asks a user to let the run continue without it.
+	AskUnfenced Action = "AskUnfenced"
 	// CommitActive makes the new cluster the active one.
 	CommitActive Action = "CommitActive"
 	// MarkApplied sets the condition on the Cluster.
@@ -95,8 +92,7 @@ type Decision struct {
 	Action Action
 	// Job is set with StartJob and RecordJob.
 	Job Job
-	// Message is the result of the phase that an Advance ends, or the text of MarkLate,
-	// RecordFence or AskUnfenced.
+	// Message is the result of the phase that an Advance ends, or the text of MarkLate or AskUnfenced.
 	Message string
 	// Waiting, with Wait, completes the sentence "waiting for …". Since and Until are zero if the
 	// times of the phase apply.
@@ -107,12 +103,12 @@ type Decision struct {
 	// Again, with Wait, is when to check again without an event. It is 0 if a watch reports every
 	// change or the deadline is enough.
 	Again time.Duration
-	// Approval is set with TakeApproval and TakeUnfenced.
+	// Approval is set with TakeApproval.
 	Approval *v1beta1.RunApproval
 	// Budget, with TakeSlot, has the status as counted.
 	Budget *v1beta1.TeardownBudget
-	// Hub is set with the actions on hubs.
-	Hub *HubTask
+	// Call is set with RecordCall and with the steps of JobCall.
+	Call *Call
 	// Failure is set with Fail.
 	Failure *v1beta1.Failure
 }

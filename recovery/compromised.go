@@ -66,7 +66,7 @@ func IsolatingCall(run *v1beta1.RecoveryRun) *Call {
 	if f == nil || f.Fence.Hook == nil {
 		return nil
 	}
-	return &Call{Name: "fence", Kind: "Fence", Hook: *f.Fence.Hook}
+	return &Call{Step: v1beta1.CallFence, Name: FenceName, Hook: f.Fence.Hook}
 }
 
 // isolateTimeout returns the limit of the phase Isolate.

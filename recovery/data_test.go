@@ -27,8 +27,10 @@ func fencing(graceful bool, method v1beta1.FenceMethod, finished *metav1.MicroTi
 		if graceful {
 			r.Spec.Expect.State = v1beta1.ExpectAlive
 		}
-		r.Status.Failover = &v1beta1.FailoverRecord{FromPlan: r.Status.Pinned.Plan}
-		r.Status.Failover.Policy.Fence.Method, r.Status.Pinned.Plan.Data = method, nil
+		r.Status.Failover = &v1beta1.FailoverRecord{}
+		r.Status.Pinned.FromPlan = r.Status.Pinned.Plan
+		r.Status.Pinned.FromPlan.Failover = &v1beta1.PlanFailover{Fence: v1beta1.FencePolicy{Method: method}}
+		r.Status.Pinned.Plan.Data = nil
 		r.Status.Phases = []v1beta1.PhaseRecord{{Name: v1beta1.PhaseFence, FinishedAt: finished}}
 	}
 }

@@ -3,6 +3,8 @@ package recovery
 import (
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -30,19 +32,15 @@ func HookTimeout(h v1beta1.Hook) time.Duration {
 }
 
 func failoverDeadline(run *v1beta1.RecoveryRun, phase v1beta1.Phase, from time.Time) time.Time {
-	f := Hooked(run)
-	if f == nil {
-		return time.Time{}
-	}
 	switch phase {
 	case v1beta1.PhaseFence:
 		return from.Add(FenceTimeout(run))
 	case v1beta1.PhaseSwitch:
-		limit := hooksTimeout(SwitchCalls(f))
-		if Waived(f) {
-			limit += HookTimeout(*FenceHook(f))
+		calls := SwitchCalls(run)
+		if fence := FenceCall(run); fence != nil && Waived(run) {
+			calls = append(calls, *fence)
 		}
-		return from.Add(limit)
+		return from.Add(hooksTimeout(calls))
 	case v1beta1.PhaseCommit:
 		return from.Add(LongestLimit) // users are on the new cluster already, so giving up would not help them
 	}
@@ -52,16 +50,15 @@ func failoverDeadline(run *v1beta1.RecoveryRun, phase v1beta1.Phase, from time.T
 // FenceTimeout returns the time limit of the whole fence. The default is the sum of its parts.
 func FenceTimeout(run *v1beta1.RecoveryRun) time.Duration {
 	intent := IntentOf(run)
-	f := Hooked(run)
-	if d := f.Policy.Fence.Timeout.Duration; d > 0 {
+	if d := PinnedFailover(run).Fence.Timeout.Duration; d > 0 && !Rehearses(run) {
 		return min(d, LongestLimit)
 	}
 	var limit time.Duration
-	if hook := FenceHook(f); hook != nil {
-		limit += HookTimeout(*hook) + hookSlack
+	if call := FenceCall(run); call != nil {
+		limit += HookTimeout(*call.Hook) + hookSlack
 	}
 	if intent.Deletes() {
-		plan := f.FromPlan
+		plan := OutgoingPlan(run)
 		limit += orDefault(plan.Teardown.Timeout.Duration, DefaultTeardownTimeout) + detachTime(run)
 		if intent.Drains {
 			limit += SilenceTimeout + DataTimeout(plan) + DrainTimeout(plan)
@@ -73,7 +70,7 @@ func FenceTimeout(run *v1beta1.RecoveryRun) time.Duration {
 func hooksTimeout(calls []Call) time.Duration {
 	sum := hookSlack
 	for _, c := range calls {
-		sum += HookTimeout(c.Hook)
+		sum += HookTimeout(ptr.Deref(c.Hook, v1beta1.Hook{}))
 	}
 	return sum
 }

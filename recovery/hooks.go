@@ -1,73 +1,79 @@
 package recovery
 
 import (
-	"cmp"
 	"strings"
+
+	"k8s.io/utils/ptr"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
-// Call is one hook call of a run. Its record has the same name.
-type Call struct {
-	Name string
-	// Kind of the message: Fence or Switch.
-	Kind string
-	Hook v1beta1.Hook
-	// Apply is the directory to apply instead of calling a hook; empty for a hook.
-	Apply string
+// FenceName is the name of the call of the fence hook.
+const FenceName = "fence"
+
+// Rehearses reports whether the run is a drill that rehearses a failover.
+func Rehearses(run *v1beta1.RecoveryRun) bool {
+	return run.Spec.Operation == v1beta1.OperationDrill && run.Spec.Drill.Rehearses != nil
 }
 
-// Key lets a receiver recognize a repeated message. It is the same for every attempt of the run, in
-// every process.
-func (c Call) Key(run *v1beta1.RecoveryRun) string {
-	return string(run.UID) + "/" + strings.TrimSuffix(c.Name, Again)
+// PinnedFailover returns spec.failover of the primary plan, from the start of a failover or its rehearsal. It is
+// empty for other runs.
+func PinnedFailover(run *v1beta1.RecoveryRun) v1beta1.PlanFailover {
+	if run.Status.Pinned == nil {
+		return v1beta1.PlanFailover{}
+	}
+	return ptr.Deref(run.Status.Pinned.FromPlan.Failover, v1beta1.PlanFailover{})
 }
 
-// Again marks the last attempt of a call after a user let the run continue without it.
-const Again = "-again"
+// FenceCall returns the call that stops the old cluster of a failover; nil if there is none. A drill gets the
+// address for drills.
+func FenceCall(run *v1beta1.RecoveryRun) *Call {
+	fence, f := PinnedFailover(run).Fence, run.Status.Failover
+	if !FencesByHook(fence) || f != nil && f.FromIdle {
+		return nil
+	}
+	hook := *fence.Hook
+	if !FailsOver(run) {
+		hook.URL = fence.DrillURL
+	}
+	return &Call{Step: v1beta1.CallFence, Name: FenceName, Hook: &hook}
+}
 
-// Hooked returns the record with the hooks of a run: that of a failover, or of its rehearsal. Otherwise it is nil.
-func Hooked(run *v1beta1.RecoveryRun) *v1beta1.FailoverRecord {
-	return cmp.Or(run.Status.Failover, run.Status.Rehearsal)
+// FencesByHook reports whether a fence calls its hook.
+func FencesByHook(fence v1beta1.FencePolicy) bool {
+	return fence.Hook != nil && (fence.Method == v1beta1.FenceHook || fence.Method == v1beta1.FenceDeleteAfterHook)
+}
+
+// FenceRecord returns the record of the call of the fence hook; nil if that has not begun.
+func FenceRecord(run *v1beta1.RecoveryRun) *v1beta1.CallRecord {
+	return Call{Step: v1beta1.CallFence, Name: FenceName}.Record(run)
 }
 
 // Waived reports whether a user let the run continue although the fence hook had not answered.
-func Waived(f *v1beta1.FailoverRecord) bool {
-	h := HookRecord(f, "fence")
-	return FenceHook(f) != nil && f.Fence != nil && f.Fence.Asked != nil && f.Fence.Asked.ApprovedAt != nil && h != nil && h.AnsweredAt == nil
+func Waived(run *v1beta1.RecoveryRun) bool {
+	f, record := run.Status.Failover, FenceRecord(run)
+	approved := f != nil && f.Waiver != nil && f.Fence != v1beta1.FenceStarted
+	return approved && record != nil && record.Outcome != v1beta1.CallDone
 }
 
-// FenceHook returns the hook that stops the old cluster; nil if there is none.
-func FenceHook(f *v1beta1.FailoverRecord) *v1beta1.Hook {
-	if f.FromIdle {
-		return nil
-	}
-	if f.Policy.Fence.Method == v1beta1.FenceHook || f.Policy.Fence.Method == v1beta1.FenceDeleteAfterHook {
-		return f.Policy.Fence.Hook
-	}
-	return nil
-}
-
-// SwitchCalls send users to the new cluster.
-func SwitchCalls(f *v1beta1.FailoverRecord) []Call {
+// SwitchCalls returns the calls that send users to the new cluster. A drill gets the addresses for drills. It gets no
+// directories, because its preflight applies them as a dry run.
+func SwitchCalls(run *v1beta1.RecoveryRun) []Call {
 	var calls []Call
-	for _, s := range f.Policy.Switch {
-		hook := v1beta1.Hook{URL: s.URL, SecretRef: s.SecretRef, Timeout: s.Timeout}
-		call := Call{Name: "switch-" + s.Name, Kind: "Switch", Hook: hook}
-		if s.Apply != nil {
-			call.Apply = strings.ReplaceAll(s.Apply.Path, "${CLUSTER_NAME}", f.To.Cluster)
+	drill := !FailsOver(run)
+	for _, s := range PinnedFailover(run).Switch {
+		call := Call{Step: v1beta1.CallSwitch, Name: "switch-" + s.Name}
+		switch {
+		case s.Apply != nil && drill:
+			continue
+		case s.Apply != nil:
+			call.Apply = strings.ReplaceAll(s.Apply.Path, "${CLUSTER_NAME}", IncomingSide(run).Cluster)
+		case drill:
+			call.Hook = &v1beta1.Hook{URL: s.DrillURL, SecretRef: s.SecretRef, Timeout: s.Timeout}
+		default:
+			call.Hook = &v1beta1.Hook{URL: s.URL, SecretRef: s.SecretRef, Timeout: s.Timeout}
 		}
 		calls = append(calls, call)
 	}
 	return calls
-}
-
-// HookRecord returns the record of a call; nil if the call was not made.
-func HookRecord(f *v1beta1.FailoverRecord, name string) *v1beta1.HookRecord {
-	for i := range f.Hooks {
-		if f.Hooks[i].Name == name {
-			return &f.Hooks[i]
-		}
-	}
-	return nil
 }

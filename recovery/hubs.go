@@ -1,7 +1,6 @@
 package recovery
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -19,54 +18,33 @@ const (
 	longestHubBackoff = 30 * time.Second
 )
 
-// HubTask is one step of a run on one hub.
-type HubTask struct {
-	Step v1beta1.HubStep
-	Hub  v1beta1.Hub
-}
-
-// ForNewCluster reports whether the step is about the cluster that the run creates.
-func (t HubTask) ForNewCluster() bool {
-	return t.Step == v1beta1.HubAnnounce || t.Step == v1beta1.HubRegister
-}
-
 // Announces reports whether a plan tells a hub about each new cluster before its workloads start.
 func Announces(plan v1beta1.RecoveryPlanSpec) bool {
 	return slices.ContainsFunc(plan.Hubs, func(h v1beta1.Hub) bool { return h.Announce })
 }
 
-// Limit returns how long the step is tried. An attempt that began within it may take as long again.
-func (t HubTask) Limit(run *v1beta1.RecoveryRun) time.Duration {
+// HubCall returns the call of a step on a hub. An attempt that began within its limit may take as long again.
+func HubCall(run *v1beta1.RecoveryRun, step v1beta1.CallStep, hub v1beta1.Hub) Call {
+	call := Call{Step: step, Name: hub.Name, Hub: &hub, Limit: detachTimeout}
 	switch {
-	case t.ForNewCluster():
-		return orDefault(t.Hub.Timeout.Duration, defaultRegisterTimeout)
-	case t.Step == v1beta1.HubDetach && IntentOf(run).Dead():
-		return deadDetachTimeout
+	case step == v1beta1.CallAnnounce || step == v1beta1.CallRegister:
+		call.Limit = RegisterTimeout(hub)
+	case step == v1beta1.CallDetach && IntentOf(run).Dead():
+		call.Limit = deadDetachTimeout
 	}
-	return detachTimeout
+	return call
 }
 
-// Record returns the record of the step; nil if it has not begun.
-func (t HubTask) Record(run *v1beta1.RecoveryRun) *v1beta1.HubRecord {
-	for i := range run.Status.Hubs {
-		if h := &run.Status.Hubs[i]; h.Step == t.Step && h.Name == t.Hub.Name {
-			return h
-		}
-	}
-	return nil
+// RegisterTimeout returns how long Refloat tries to tell a hub about a new cluster.
+func RegisterTimeout(hub v1beta1.Hub) time.Duration {
+	return orDefault(hub.Timeout.Duration, defaultRegisterTimeout)
 }
 
-// Subject returns the plan and the cluster that the step is about.
-func (t HubTask) Subject(run *v1beta1.RecoveryRun) (v1beta1.FailoverSide, *v1beta1.Incarnation) {
-	if t.ForNewCluster() {
-		return IncomingSide(run), run.Status.Target
-	}
-	return OutgoingSide(run), cmp.Or(Isolated(run), run.Status.Previous)
-}
-
-// ManagedClusterName returns the name that an OCM hub has for a cluster.
-func ManagedClusterName(ocm *v1beta1.HubManagedCluster, cluster string) string {
-	return cmp.Or(ocm.Name, cluster)
+// Registered reports whether every call of the Register phase succeeded.
+func Registered(run *v1beta1.RecoveryRun) bool {
+	return !slices.ContainsFunc(run.Status.Calls, func(c v1beta1.CallRecord) bool {
+		return c.Step == v1beta1.CallRegister && c.Outcome != v1beta1.CallDone
+	})
 }
 
 // withRegister adds the Register phase if the plan has hubs. The phase has no deadline, because each

@@ -77,7 +77,7 @@ func IntentOf(run *v1beta1.RecoveryRun) Intent {
 	if f := run.Status.Failover; f != nil && f.FromIdle {
 		in.Fate = LeftAlone
 	} else if f != nil {
-		in.Fate = FateBy(f.Policy.Fence.Method)
+		in.Fate = FateBy(PinnedFailover(run).Fence.Method)
 	}
 
 	switch state := spec.Expect.State; {

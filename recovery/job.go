@@ -18,7 +18,7 @@ const (
 	JobRender Job = "Render"
 	// JobRecheck repeats the last checks of the preflight after a wait.
 	JobRecheck Job = "Recheck"
-	// JobIsolate pauses and fences a compromised cluster.
+	// JobIsolate takes a compromised cluster away from its plan, and keeps it paused.
 	JobIsolate Job = "Isolate"
 	// JobSurvey lists the external resources of a cluster before its deletion.
 	JobSurvey Job = "Survey"
@@ -30,10 +30,8 @@ const (
 	JobApply Job = "Apply"
 	// JobVerify compares the cluster with the manifests.
 	JobVerify Job = "Verify"
-	// JobHook calls the next hook of a failover.
-	JobHook Job = "Hook"
-	// JobHub takes the last step on a hub that the run has recorded.
-	JobHub Job = "Hub"
+	// JobCall makes one attempt of a Call.
+	JobCall Job = "Call"
 	// JobPoint stores the recovery point of a verified run.
 	JobPoint Job = "Point"
 	// JobArchive writes the final report to the store. The run finishes when that is recorded.

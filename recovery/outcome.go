@@ -33,8 +33,9 @@ func OutcomeOf(run *v1beta1.RecoveryRun) v1beta1.DrillOutcome {
 
 func verdictOf(run *v1beta1.RecoveryRun) string {
 	f := run.Status.Failover
-	s := fmt.Sprintf("Cluster %s of plan %s is active (epoch %d), %s", f.To.Cluster, f.To.Plan, f.Epoch, Verdict(run.Status.Verification))
-	if f.Fence != nil && f.Fence.Outcome == v1beta1.FenceWaived {
+	s := fmt.Sprintf("Cluster %s of plan %s is active (epoch %d), %s",
+		f.To.Cluster, f.To.Plan, f.ActiveEpoch, Verdict(run.Status.Verification))
+	if f.Fence == v1beta1.FenceWaived {
 		s += fmt.Sprintf("; Cluster %s of plan %s could not be fenced and may still run", f.From.Cluster, f.From.Plan)
 	}
 	return s
@@ -74,13 +75,16 @@ func Verdict(v *v1beta1.VerificationSummary) string {
 // RecoveredAt returns when the run recovered its cluster; nil if it has not. With switch hooks, a
 // failover has recovered when users are sent to the new cluster. A failed one never has.
 func RecoveredAt(run *v1beta1.RecoveryRun) *metav1.MicroTime {
-	switch f := Hooked(run); {
-	case f == nil:
+	switched := Entered(run, v1beta1.PhaseSwitch)
+	switch {
+	case run.Status.Failover == nil && !Rehearses(run):
 		return run.Status.RecoveredAt
 	case run.Status.Failure != nil && run.Status.Failure.Phase != v1beta1.PhaseCleanup:
 		return nil
-	case slices.Contains(Sequence(run), v1beta1.PhaseSwitch):
-		return f.SwitchedAt
+	case switched != nil && meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionSwitched):
+		return switched.FinishedAt
+	case switched != nil || slices.Contains(Sequence(run), v1beta1.PhaseSwitch):
+		return nil
 	}
 	return run.Status.RecoveredAt
 }

@@ -36,7 +36,7 @@ func failoverSequence(run *v1beta1.RecoveryRun, before, rebuild []v1beta1.Phase)
 	} else {
 		phases = append(phases, rebuild...)
 	}
-	if f != nil && (len(f.Policy.Switch) > 0 || Waived(f)) {
+	if len(SwitchCalls(run)) > 0 || Waived(run) {
 		phases = append(phases, v1beta1.PhaseSwitch)
 	}
 	return append(withRegister(run, phases), v1beta1.PhaseCommit) // users do not wait for a hub
@@ -44,12 +44,11 @@ func failoverSequence(run *v1beta1.RecoveryRun, before, rebuild []v1beta1.Phase)
 
 // drillSequence returns the phases of a drill, with those of the failover that it rehearses.
 func drillSequence(run *v1beta1.RecoveryRun, phases, rebuild []v1beta1.Phase) []v1beta1.Phase {
-	rehearsal := run.Status.Rehearsal
-	if rehearsal != nil {
+	if Rehearses(run) {
 		phases = append(phases, v1beta1.PhaseFence)
 	}
 	phases = append(phases, rebuild...)
-	if rehearsal != nil && len(rehearsal.Policy.Switch) > 0 {
+	if len(SwitchCalls(run)) > 0 {
 		phases = append(phases, v1beta1.PhaseSwitch)
 	}
 	if run.Spec.Drill.Keep != nil {

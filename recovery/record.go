@@ -86,8 +86,15 @@ func RecordAdvance(run *v1beta1.RecoveryRun, message string, now time.Time) {
 		SetCondition(run, now, v1beta1.ConditionCleanedUp, metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
 	case v1beta1.PhaseWaves:
 		SetCondition(run, now, v1beta1.ConditionStateApplied, metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
+	case v1beta1.PhaseRegister:
+		status, reason := metav1.ConditionTrue, v1beta1.ReasonSucceeded
+		if !Registered(run) {
+			status, reason = metav1.ConditionFalse, v1beta1.ReasonTimedOut
+		}
+		SetCondition(run, now, v1beta1.ConditionRegistered, status, reason, message)
+	case v1beta1.PhaseFence:
+		recordFenced(run, message, now)
 	case v1beta1.PhaseSwitch:
-		Hooked(run).SwitchedAt = Micro(onward(run, now))
 		SetCondition(run, now, v1beta1.ConditionSwitched, metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
 		recordObjective(run, now)
 	}
@@ -98,6 +105,19 @@ func RecordAdvance(run *v1beta1.RecoveryRun, message string, now time.Time) {
 	if following != "" {
 		enter(run, following, now)
 	}
+}
+
+// recordFenced records that a fence succeeded. A waiver that the run asked for is no longer needed.
+func recordFenced(run *v1beta1.RecoveryRun, message string, now time.Time) {
+	f := run.Status.Failover
+	if f == nil || f.Fence != v1beta1.FenceStarted {
+		return
+	}
+	f.Fence, f.Waiver = v1beta1.FenceDone, nil
+	if f.FromIdle || run.Status.Previous == nil && FenceCall(run) == nil {
+		f.Fence = v1beta1.FenceNothing
+	}
+	SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
 }
 
 // RecordFailure ends the current phase with the reason why the run cannot succeed. If the cleanup

@@ -29,8 +29,8 @@ func OutgoingPlan(run *v1beta1.RecoveryRun) v1beta1.RecoveryPlanSpec {
 
 // OutgoingPlanInStatus is like OutgoingPlan, but changes to it change the status of the run.
 func OutgoingPlanInStatus(run *v1beta1.RecoveryRun) *v1beta1.RecoveryPlanSpec {
-	if f := run.Status.Failover; f != nil && !CleaningUp(run) {
-		return &f.FromPlan
+	if run.Status.Failover != nil && !CleaningUp(run) {
+		return &run.Status.Pinned.FromPlan
 	}
 	return &run.Status.Pinned.Plan
 }
@@ -63,7 +63,7 @@ func PlanOf(run *v1beta1.RecoveryRun, cluster string) string {
 func ownSide(run *v1beta1.RecoveryRun) v1beta1.FailoverSide {
 	side := v1beta1.FailoverSide{Plan: run.Spec.PlanRef.Name}
 	if p := run.Status.Pinned; p != nil {
-		side.UID, side.Generation, side.Cluster = p.PlanUID, p.PlanGeneration, p.Plan.Cluster.Name
+		side.UID, side.Cluster = p.PlanUID, p.Plan.Cluster.Name
 	}
 	return side
 }
@@ -71,7 +71,7 @@ func ownSide(run *v1beta1.RecoveryRun) v1beta1.FailoverSide {
 // FenceBegan reports whether the active-cluster record already has the new epoch. Before that, nothing was
 // touched and the old cluster stays the active one.
 func FenceBegan(run *v1beta1.RecoveryRun) bool {
-	return run.Status.Failover != nil && run.Status.Failover.Epoch != 0
+	return run.Status.Failover != nil && run.Status.Failover.Fence != ""
 }
 
 // LeftOpen says how to complete or undo a failover that ended after its fence began.
@@ -81,13 +81,13 @@ func LeftOpen(run *v1beta1.RecoveryRun) string {
 		undo = fmt.Sprintf("refloat failover %s --to %s", run.Spec.PlanRef.Name, f.From.Plan)
 	}
 	return fmt.Sprintf("the failover from plan %s to plan %s (epoch %d) is unfinished: start it again to complete it, or undo it (%s)",
-		f.From.Plan, f.To.Plan, f.Epoch, undo)
+		f.From.Plan, f.To.Plan, f.ActiveEpoch, undo)
 }
 
 // AskedUnfenced reports whether the run waits for a user to let it continue without a fence.
 func AskedUnfenced(run *v1beta1.RecoveryRun) bool {
 	f := run.Status.Failover
-	return f != nil && f.Fence != nil && f.Fence.Asked != nil && f.Fence.Outcome == ""
+	return f != nil && f.Fence == v1beta1.FenceStarted && f.Waiver != nil
 }
 
 // AwaitedApproval returns the approval that a run waits for; nil if it waits for none.
@@ -96,7 +96,8 @@ func AwaitedApproval(run *v1beta1.RecoveryRun) *v1beta1.ApprovalRecord {
 	case run.Status.FinishedAt != nil || run.Status.Failure != nil:
 		return nil
 	case AskedUnfenced(run):
-		return run.Status.Failover.Fence.Asked
+		waiver := run.Status.Failover.Waiver
+		return &v1beta1.ApprovalRecord{Digest: waiver.Digest, TargetUID: OutgoingTarget(run).UID, RequestedAt: waiver.RequestedAt}
 	case asked != nil && asked.ApprovedAt == nil:
 		return asked
 	}

@@ -157,132 +157,89 @@ type FailoverRequest struct {
 	To PlanReference `json:"to"`
 }
 
-// FailoverRecord is the record of a Failover or Failback.
+// FailoverRecord is the record of a Failover or Failback. The calls of its hooks are in status.calls.
 type FailoverRecord struct {
-	// Policy is a copy of spec.failover of the primary plan, from the start of the run.
-	//
-	// +kubebuilder:validation:Schemaless
-	// +kubebuilder:validation:Type=object
-	// +kubebuilder:pruning:PreserveUnknownFields
-	Policy PlanFailover `json:"policy"`
 	// PrimaryCluster is the name of the Cluster of the primary plan.
 	PrimaryCluster string `json:"primaryCluster"`
 	// From is the plan whose cluster was active when the run started.
 	From FailoverSide `json:"from"`
-	// FromPlan is a copy of the spec of that plan. Its teardown rules apply to the fence.
-	//
-	// +kubebuilder:validation:Schemaless
-	// +kubebuilder:validation:Type=object
-	// +kubebuilder:pruning:PreserveUnknownFields
-	FromPlan RecoveryPlanSpec `json:"fromPlan"`
 	// FromCompromisedSince is set if that plan was marked as compromised when the run started.
 	//
 	// +optional
 	FromCompromisedSince *metav1.Time `json:"fromCompromisedSince,omitempty"`
-	// FromManagementUID is the UID of the kube-system namespace of the management cluster in
-	// FromPlan. It is empty if FromPlan has none, or if that cluster did not answer in the
-	// preflight.
+	// FromManagementUID is the UID of the kube-system namespace of that plan's management cluster. It is
+	// empty if the plan names none, or if that cluster did not answer in the preflight.
 	//
 	// +optional
 	FromManagementUID types.UID `json:"fromManagementUID,omitempty"`
-	// Answered is true if the API server of the old cluster answered the preflight.
+	// FromAlive is true if the API server of the old cluster answered in the preflight. Holds then protect it.
 	//
 	// +optional
-	Answered bool `json:"answered,omitempty"`
-	// To is the plan whose cluster takes over.
-	To FailoverSide `json:"to"`
-	// FoundEpoch is the epoch of the active cluster when the run started.
-	FoundEpoch int64 `json:"foundEpoch"`
-	// Epoch is the epoch that this run sets before it changes anything. It is 0 until then.
-	//
-	// +optional
-	Epoch int64 `json:"epoch,omitempty"`
-	// Standby is true if the cluster that takes over existed and was verified.
-	//
-	// +optional
-	Standby bool `json:"standby,omitempty"`
+	FromAlive bool `json:"fromAlive,omitempty"`
 	// FromIdle is true if the failover that this run reverts ended before it sent users to From or
 	// created anything there. Then this run does not change From.
 	//
 	// +optional
 	FromIdle bool `json:"fromIdle,omitempty"`
-	// Fence is the record of stopping the old cluster.
+	// To is the plan whose cluster takes over.
+	To FailoverSide `json:"to"`
+	// Standby is true if the cluster that takes over existed and was verified.
 	//
 	// +optional
-	Fence *FenceRecord `json:"fence,omitempty"`
-	// Hooks that were called.
+	Standby bool `json:"standby,omitempty"`
+	// ActiveEpoch is the epoch that this failover has in the ClusterRecord of the primary cluster. It is one more
+	// than the record had when the run started.
+	ActiveEpoch int64 `json:"activeEpoch"`
+	// Fence is Started from when the ClusterRecord has this failover, and then Fenced, Nothing (there was no
+	// cluster to stop) or Unfenced (a user waived it). While it is empty, the old cluster is untouched.
 	//
 	// +optional
-	// +listType=map
-	// +listMapKey=name
-	// +kubebuilder:validation:MaxItems=18
-	Hooks []HookRecord `json:"hooks,omitempty"`
-	// SwitchedAt is when the last switch hook answered.
+	Fence FenceState `json:"fence,omitempty"`
+	// Waiver is set if the fence did not succeed, so that only a user can let the run continue.
 	//
 	// +optional
-	SwitchedAt *metav1.MicroTime `json:"switchedAt,omitempty"`
-	// CommittedAt is when the new cluster became the active one.
-	//
-	// +optional
-	CommittedAt *metav1.MicroTime `json:"committedAt,omitempty"`
+	Waiver *FenceWaiver `json:"waiver,omitempty"`
 }
 
 // FailoverSide is one of the two plans of a failover.
 type FailoverSide struct {
 	// Plan is the name of the plan, in the namespace of the run.
 	Plan string `json:"plan"`
-	// UID and Generation identify the version of the plan that was copied.
-	UID        types.UID `json:"uid"`
-	Generation int64     `json:"generation"`
+	// UID of the plan.
+	UID types.UID `json:"uid"`
 	// Cluster is the name of the plan's Cluster.
 	Cluster string `json:"cluster"`
 }
 
-// FenceOutcome is the result of a fence.
-type FenceOutcome string
+// FenceState is how far the fence of a failover is.
+//
+// +kubebuilder:validation:Enum=Started;Fenced;Nothing;Unfenced
+type FenceState string
 
 const (
+	// FenceStarted means that the old cluster may have been touched.
+	FenceStarted FenceState = "Started"
 	// FenceDone means that the old cluster is stopped.
-	FenceDone FenceOutcome = "Fenced"
+	FenceDone FenceState = "Fenced"
 	// FenceNothing means that there was no cluster to stop.
-	FenceNothing FenceOutcome = "Nothing"
+	FenceNothing FenceState = "Nothing"
 	// FenceWaived means that a user let the run continue although the old cluster may still run.
-	FenceWaived FenceOutcome = "Unfenced"
+	FenceWaived FenceState = "Unfenced"
 )
 
-// FenceRecord is the record of stopping the old cluster.
-type FenceRecord struct {
-	// Outcome is empty until the fence ends.
+// FenceWaiver is the approval that a failover needs to continue without a fence.
+type FenceWaiver struct {
+	// Digest that the RunApproval must have. It differs from that of the run's first approval.
+	Digest string `json:"digest"`
+	// RequestedAt is when the run started to wait for the approval.
+	RequestedAt metav1.MicroTime `json:"requestedAt"`
+	// ApprovedBy is the user who let the run continue.
 	//
 	// +optional
-	Outcome FenceOutcome `json:"outcome,omitempty"`
-	// Asked is the approval that the run needs to continue without a fence, after the fence failed.
-	//
-	// +optional
-	Asked *ApprovalRecord `json:"asked,omitempty"`
-	// Reason that the user gave with this approval.
+	ApprovedBy string `json:"approvedBy,omitempty"`
+	// Reason from the approval.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Reason string `json:"reason,omitempty"`
-}
-
-// HookRecord is the record of one hook.
-type HookRecord struct {
-	// Name is fence or switch-NAME. It is fence-again for the last attempt
-	// of a fence that a user waived.
-	//
-	// +kubebuilder:validation:MaxLength=80
-	Name string `json:"name"`
-	// SentAt is recorded before the first attempt.
-	SentAt metav1.MicroTime `json:"sentAt"`
-	// AnsweredAt is when the hook answered 2xx.
-	//
-	// +optional
-	AnsweredAt *metav1.MicroTime `json:"answeredAt,omitempty"`
-	// Answer is the HTTP status, such as 204 No Content.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=128
-	Answer string `json:"answer,omitempty"`
 }

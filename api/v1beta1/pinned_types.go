@@ -126,6 +126,14 @@ type PinnedInputs struct {
 	// +kubebuilder:validation:Type=object
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Plan RecoveryPlanSpec `json:"plan"`
+	// FromPlan is a copy of the spec of the plan that a failover leaves, also if a drill only rehearses that. Its
+	// teardown rules apply to the fence. Its field failover is that of the primary plan.
+	//
+	// +optional
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:validation:Type=object
+	// +kubebuilder:pruning:PreserveUnknownFields
+	FromPlan RecoveryPlanSpec `json:"fromPlan,omitzero"`
 	// ManagementUID is the UID of the kube-system namespace of the other management cluster. It is
 	// empty if the plan has none.
 	//

@@ -286,7 +286,7 @@ type RecoveryRunStatus struct {
 	// +optional
 	Outcome DrillOutcome `json:"outcome,omitempty"`
 	// RecoveredAt is when the cluster was verified. The recovery time ends here. For a failover
-	// with switch hooks, it ends at failover.switchedAt.
+	// with switch hooks, it ends with the phase Switch.
 	//
 	// +optional
 	RecoveredAt *metav1.MicroTime `json:"recoveredAt,omitempty"`
@@ -312,12 +312,12 @@ type RecoveryRunStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	GitOpsOwners []GitOpsOwner `json:"gitOpsOwners,omitempty"`
-	// Hubs lists the steps of the run on hubs, in order.
+	// Calls lists the calls of hooks and hubs, in order.
 	//
 	// +optional
 	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=24
-	Hubs []HubRecord `json:"hubs,omitempty"`
+	// +kubebuilder:validation:MaxItems=48
+	Calls []CallRecord `json:"calls,omitempty"`
 	// Retried is the failed run that this run continues.
 	//
 	// +optional
@@ -354,13 +354,6 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Failover *FailoverRecord `json:"failover,omitempty"`
-	// Rehearsal is the record of the failover that a drill rehearses. Its policy has only the hooks for drills.
-	//
-	// +optional
-	// +kubebuilder:validation:Schemaless
-	// +kubebuilder:validation:Type=object
-	// +kubebuilder:pruning:PreserveUnknownFields
-	Rehearsal *FailoverRecord `json:"rehearsal,omitempty"`
 	// Phases that the run has started, in order.
 	//
 	// +optional

@@ -10,8 +10,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller"
-	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/planrequest"
 )
 
@@ -68,11 +68,11 @@ func register(ctx context.Context, t terminal, a *access, name, only string) err
 // registrarFor returns a function that registers the cluster of a plan with one hub.
 func registrarFor(
 	ctx context.Context, t terminal, a *access, c client.Client, plan *v1beta1.RecoveryPlan,
-) (func(v1beta1.Hub) (hub.Result, error), error) {
+) (func(v1beta1.Hub) (recovery.Answer, error), error) {
 	if ask := askerFor(ctx, c, plan); ask != nil {
-		return func(h v1beta1.Hub) (hub.Result, error) {
+		return func(h v1beta1.Hub) (recovery.Answer, error) {
 			answer, err := ask(v1beta1.RequestRegister, planrequest.Options{Hub: h.Name})
-			return hub.Result{Message: strings.Join(answer.Lines, "; "), Warning: strings.Join(answer.Warnings, "; ")}, err
+			return recovery.Answer{Message: strings.Join(answer.Lines, "; "), Warning: strings.Join(answer.Warnings, "; ")}, err
 		}, nil
 	}
 	management, err := a.config()
@@ -80,7 +80,7 @@ func registrarFor(
 		return nil, err
 	}
 	registrar, err := controller.NewRegistrar(ctx, c, management, plan)
-	return func(h v1beta1.Hub) (hub.Result, error) {
+	return func(h v1beta1.Hub) (recovery.Answer, error) {
 		return registrar.Register(ctx, h, func(reason string) { say(t.Err, "hub %s: waiting: %s", h.Name, reason) })
 	}, err
 }

@@ -148,7 +148,7 @@ func (h *fleetHub) rebuild(plan string, flags ...string) result {
 	t.Helper()
 	run := start(t, append([]string{"rebuild", "-f", plan, "--confirm", spoke}, flags...)...)
 	await(t, run, "the import to begin", func(r *v1beta1.RecoveryRun) bool {
-		return finished(r) || slices.ContainsFunc(r.Status.Hubs, func(s v1beta1.HubRecord) bool { return s.Name == "acm" && s.Step == v1beta1.HubRegister })
+		return finished(r) || slices.ContainsFunc(r.Status.Calls, func(s v1beta1.CallRecord) bool { return s.Name == "acm" && s.Step == v1beta1.CallRegister })
 	})
 	h.importAsACM()
 	if r := await(t, run, "the end", finished); !succeeded(r) {

@@ -119,8 +119,8 @@ func askedOf(run *v1beta1.RecoveryRun, unfenced bool) (*v1beta1.ApprovalRecord, 
 	switch {
 	case run.Status.FinishedAt != nil:
 		return nil, RefusedError(fmt.Sprintf("run %s does not need approval: it has finished", run.Name))
-	case unfenced && recovery.AskedUnfenced(run):
-		return run.Status.Failover.Fence.Asked, nil
+	case unfenced && recovery.AskedUnfenced(run) && run.Status.Failure == nil:
+		return recovery.AwaitedApproval(run), nil
 	case unfenced:
 		return nil, RefusedError(fmt.Sprintf("run %s does not wait for --unfenced", run.Name))
 	case run.Status.Approval != nil && run.Status.Approval.ApprovedAt == nil:

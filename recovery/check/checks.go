@@ -152,7 +152,7 @@ func checksOf(run *v1beta1.RecoveryRun) []check {
 		return []check{(*Checker).provePromotion, (*Checker).checkRetry, (*Checker).findOwners}
 	case recovery.FailsOver(run):
 		return checksFor(failovers)
-	case run.Status.Rehearsal != nil:
+	case recovery.Rehearses(run):
 		return append(checksFor(drills), (*Checker).failoverPossible)
 	case run.Spec.Operation == v1beta1.OperationDrill:
 		return checksFor(drills)

@@ -22,7 +22,9 @@ func TestFailoverWithData(t *testing.T) {
 		standby = "replica: {enabled: true, source: main}"
 	)
 	type run = v1beta1.RecoveryRun
-	byHook := func(r *run) { r.Status.Failover.Policy.Fence.Method = v1beta1.FenceHook }
+	byHook := func(r *run) {
+		r.Status.Pinned.FromPlan.Failover = &v1beta1.PlanFailover{Fence: v1beta1.FencePolicy{Method: v1beta1.FenceHook}}
+	}
 	healed := manifests.Rules{SelfHealed: true}
 	for name, test := range map[string]struct {
 		database string
@@ -50,7 +52,7 @@ func TestFailoverWithData(t *testing.T) {
 			t.Fatal(err)
 		}
 		r := &run{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationFailover, Failover: &v1beta1.FailoverRequest{}, Expect: v1beta1.Expectation{State: v1beta1.ExpectDead}}}
-		r.Status.Failover = &v1beta1.FailoverRecord{}
+		r.Status.Failover, r.Status.Pinned = &v1beta1.FailoverRecord{}, &v1beta1.PinnedInputs{}
 		if test.change != nil {
 			test.change(r)
 		}

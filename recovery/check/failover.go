@@ -248,8 +248,8 @@ func (c *Checker) lossOfOld(ctx context.Context, run *v1beta1.RecoveryRun, f *Fi
 
 // OutgoingManifests returns the manifests of the cluster that a run replaces, given those of the new one.
 func (c *Checker) OutgoingManifests(ctx context.Context, run *v1beta1.RecoveryRun, incoming *rendering.Result) (*rendering.Result, error) {
-	plan, f := run.Status.Pinned.Plan, run.Status.Failover
-	if f == nil || sameState(plan, f.FromPlan, incoming.Rendered) && (plan.Data == nil) == (f.FromPlan.Data == nil) {
+	plan, from := run.Status.Pinned.Plan, run.Status.Pinned.FromPlan
+	if run.Status.Failover == nil || sameState(plan, from, incoming.Rendered) && (plan.Data == nil) == (from.Data == nil) {
 		return incoming, nil
 	}
 	return c.renderOld(render.Urgent(ctx), run)
@@ -274,10 +274,10 @@ func asOutgoing(run *v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 	as.Status.Failover, as.Status.Target = nil, nil
 	as.Status.Pinned = &v1beta1.PinnedInputs{
 		PlanUID:          record.From.UID,
-		PlanGeneration:   record.From.Generation,
-		Plan:             *record.FromPlan.DeepCopy(),
+		Plan:             as.Status.Pinned.FromPlan,
 		CompromisedSince: record.FromCompromisedSince,
 	}
+	as.Status.Pinned.Plan.Failover = nil // it may be that of another plan
 	return as
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
+	"github.com/refloat-dev/refloat/recovery/hook"
 	"github.com/refloat-dev/refloat/recovery/hub"
 )
 
@@ -34,20 +35,8 @@ func (e *evaluation) hubs(ctx context.Context) error {
 func (e *evaluation) askHub(ctx context.Context, h v1beta1.Hub) (hub.Checked, error) {
 	ctx, cancel := context.WithTimeout(ctx, checkHub)
 	defer cancel()
-	if h.Hook != nil {
-		if h.Hook.SecretRef == nil {
-			return hub.Checked{}, nil
-		}
-		_, err := e.Secret(ctx, e.run, h.Hook.SecretRef.Name, "spec.hubs")
-		return hub.Checked{}, err
-	}
-	kubeconfig, err := e.HubKubeconfig(ctx, e.run, h)
-	if err != nil {
-		return hub.Checked{}, err
-	}
-	return hub.Check(ctx, hub.Request{
-		HubTask: recovery.HubTask{Hub: h}, Kubeconfig: kubeconfig, Plan: e.plan.Namespace + "/" + e.plan.Name, Cluster: e.plan.Spec.Cluster.Name,
-	})
+	request := hub.Request{Hub: h, Plan: e.plan.Namespace + "/" + e.plan.Name, Cluster: e.plan.Spec.Cluster.Name}
+	return hub.Caller{Hooks: hook.Sender{Secret: e.Secret}}.Check(ctx, e.run, request)
 }
 
 // hubFaults judges the check of a hub. Only a refusal to detach an existing cluster stops a run.

@@ -18,11 +18,11 @@ import (
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/record"
@@ -35,7 +35,7 @@ type Checker struct {
 	Engine   engine.Engine
 	Renderer *rendering.Renderer
 	Active   *record.Records
-	Hooks    *hooks.Caller
+	Hooks    *failover.Caller
 	// Work remembers how long a cluster has not answered. Only Check and CheckAgain need it.
 	Work *work.Pool
 	// Demand is the approval that every deletion needs; nil if the plans decide.

@@ -51,7 +51,7 @@ func (c *Checker) Previous(ctx context.Context, run *v1beta1.RecoveryRun, plan v
 	answer, err := c.identifyPrevious(ctx, clusters, run, obs)
 	inc.KubeSystemUID = answer.uid
 	if run.Status.Failover != nil {
-		run.Status.Failover.Answered = answer.alive != ""
+		run.Status.Failover.FromAlive = answer.alive != ""
 	}
 	if err != nil || !deletes && !recovery.FailsOver(run) || answer.never {
 		return inc, err

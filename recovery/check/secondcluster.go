@@ -115,7 +115,7 @@ func (e *evaluation) underSchedules(ctx context.Context) error {
 // namesTakenOver warns if the new cluster of a failover cannot take over DNS names, and no switch does that.
 func (c *Checker) namesTakenOver(ctx context.Context, run *v1beta1.RecoveryRun, incoming *rendering.Result) []string {
 	published := verdict.Published(incoming.Rendered.State, incoming.Rendered.Scrub)
-	if len(run.Status.Failover.Policy.Switch) > 0 || published == nil {
+	if len(recovery.SwitchCalls(run)) > 0 || published == nil {
 		return nil
 	}
 	ctx, cancel := withTimeoutIfDead(ctx, run, ungracefulLook)

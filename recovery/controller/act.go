@@ -20,7 +20,12 @@ import (
 )
 
 func (r *Reconciler) takeApproval(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { gates.RecordApproval(run, d.Approval, now) })
+	record := gates.RecordApproval
+	if recovery.AskedUnfenced(o.Run) {
+		r.work.Drop(o.Run.UID) // it ends the attempts to fence
+		record = failover.RecordUnfenced
+	}
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { record(run, d.Approval, now) })
 }
 
 func (r *Reconciler) advance(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
@@ -50,8 +55,8 @@ func (r *Reconciler) setFinalizer(ctx context.Context, o recovery.Observation, d
 func (r *Reconciler) start(ctx context.Context, o recovery.Observation) error {
 	err := r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		recovery.RecordStart(run, o.Plan, now)
-		if run.Spec.Drill.Rehearses != nil {
-			failover.RecordRehearsal(run, o.Sides.From, o.Plan)
+		if recovery.Rehearses(run) {
+			run.Status.Pinned.FromPlan = *o.Sides.From.Spec.DeepCopy()
 		}
 		outgoing := o.Plan
 		if recovery.FailsOver(run) {

@@ -82,7 +82,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 		if run.Status.Failover != nil {
 			run.Status.Failover.Standby = f.Standby
 			run.Status.Failover.FromManagementUID = f.Located.Status.Failover.FromManagementUID
-			run.Status.Failover.Answered = f.Located.Status.Failover.Answered
+			run.Status.Failover.FromAlive = f.Located.Status.Failover.FromAlive
 		}
 		if f.Target == nil && run.Spec.Operation != v1beta1.OperationTeardown {
 			run.Status.Target = &v1beta1.Incarnation{Name: f.Manifests.Cluster.Name}

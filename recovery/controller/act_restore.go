@@ -157,10 +157,10 @@ func (r *Reconciler) restoreOptions(ctx context.Context, o recovery.Observation)
 		Always:  failsOver || run.Status.Pinned.Plan.Data.Restore == v1beta1.RestoreAlways,
 		Older:   run.Spec.Ignores(v1beta1.OverrideUnrecoverable),
 		Promote: failsOver, Exists: failsOver && run.Status.Failover.Standby,
-		Shared: recovery.AfterAttack(run) || failsOver && (!recovery.IntentOf(run).Deletes() || recovery.Waived(run.Status.Failover)),
+		Shared: recovery.AfterAttack(run) || failsOver && (!recovery.IntentOf(run).Deletes() || recovery.Waived(run)),
 	}
 	if options.Exists { // a standby can be promoted more than once
-		options.Attempt += fmt.Sprint("-", run.Status.Failover.Epoch)
+		options.Attempt += fmt.Sprint("-", run.Status.Failover.ActiveEpoch)
 	}
 	options.Filled = func(ctx context.Context) error {
 		if err := r.OwnsRun(ctx, o); err != nil || drill {

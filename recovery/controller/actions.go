@@ -7,6 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
 // action carries out a decision. It can be repeated with the same result, so it is retried after an
@@ -49,11 +50,9 @@ func (r *Reconciler) actionTable() map[recovery.Action]action {
 		recovery.MarkApplied:           plain(r.markApplied),
 
 		// Fail over.
-		recovery.RaiseEpoch:   plain(r.raiseEpoch),
-		recovery.RecordFence:  r.recordFence,
+		recovery.RaiseEpoch:   inOrder(plain(r.active.Begin), r.record(failover.RecordStarted)),
 		recovery.AskUnfenced:  r.askUnfenced,
-		recovery.TakeUnfenced: r.takeUnfenced,
-		recovery.CommitActive: plain(r.commit),
+		recovery.CommitActive: inOrder(plain(r.active.Commit), r.record(failover.RecordCommitted)),
 
 		// End.
 		recovery.Fail:            r.fail,
@@ -72,6 +71,16 @@ func (r *Reconciler) actionTable() map[recovery.Action]action {
 func plain(do func(context.Context, recovery.Observation) error) action {
 	return func(ctx context.Context, o recovery.Observation, _ recovery.Decision) error {
 		return do(ctx, o)
+	}
+}
+
+// inOrder is an action that has an effect and then records it.
+func inOrder(effect, record action) action {
+	return func(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
+		if err := effect(ctx, o, d); err != nil {
+			return err
+		}
+		return record(ctx, o, d)
 	}
 }
 

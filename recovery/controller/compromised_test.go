@@ -17,7 +17,9 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/httpclient"
-	"github.com/refloat-dev/refloat/recovery/controller/hooks"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
@@ -98,9 +100,10 @@ func TestRebuildAfterAnAttack(t *testing.T) {
 	}
 	run := w.succeeds(w.start("run", v1beta1.OperationRebuild, nil))
 	w.keptAndReplaced(run)
-	if body := w.posts[0].Body.(hooks.Body); body.Kind != "Fence" || body.From.UID != w.uid("dev") || body.To.Cluster != "dev-2" || !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced) {
+	if body := w.posts[0].Body.(failover.Message); body.Kind != "Fence" || body.From.UID != w.uid("dev") || body.To.Cluster != "dev-2" || !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced) {
 		t.Errorf("the hook got %+v; conditions: %+v", body, run.Status.Conditions)
 	}
+	wantCalls(t, run, "Fence fence Done")
 	if e := w.report(run).Exposure; e == nil || len(e.Secrets) != 3 || e.Secrets[2].ID != "Secret default/planted" || len(e.Commits) != 1 || e.Commits[0].Commit != bad {
 		t.Errorf("the exposure is %+v", e)
 	}
@@ -149,8 +152,13 @@ func TestAttackWithoutGit(t *testing.T) {
 
 func TestFailedFenceHookIsCalledByTheNextRun(t *testing.T) {
 	w, _ := attacked(t, withFenceHook)
-	w.hook = func(httpclient.Message) (string, error) { return "", httpclient.Refusal("403 Forbidden") }
-	w.failsWith(w.start("refused", v1beta1.OperationRebuild, nil), v1beta1.ReasonHookFailed)
+	w.hook = func(httpclient.Message) (string, error) {
+		if !ptr.Deref(w.cluster("dev").Spec.Paused, false) || recovery.FenceRecord(w.run("refused")) == nil {
+			t.Error("the hook was called before the Cluster was paused and the call was recorded")
+		}
+		return "", httpclient.Refusal("403 Forbidden")
+	}
+	wantCalls(t, w.failsWith(w.start("refused", v1beta1.OperationRebuild, nil), v1beta1.ReasonHookFailed), "Fence fence Refused")
 	if names := w.clusters(); len(names) != 1 {
 		t.Errorf("the Clusters are %v", names)
 	}
@@ -258,8 +266,8 @@ func TestOwnerOfACompromisedClusterStaysSuspended(t *testing.T) {
 func TestHubLosesTheCompromisedClusterAndWaitsForTheRelease(t *testing.T) {
 	w, _ := attacked(t, func(p *v1beta1.RecoveryPlan) { p.Spec.Hubs = []v1beta1.Hub{hookHub} })
 	w.posts = nil
-	hubSteps(t, w.succeeds(w.start("run", v1beta1.OperationRebuild, nil)), "Detach cmdb Done")
-	if len(w.posts) != 1 || w.posts[0].Body.(hooks.HubBody).UID != w.uid("dev") {
+	wantCalls(t, w.succeeds(w.start("run", v1beta1.OperationRebuild, nil)), "Detach cmdb Done")
+	if len(w.posts) != 1 || w.posts[0].Body.(hub.Message).UID != w.uid("dev") {
 		t.Errorf("the hub got %+v", w.posts)
 	}
 }

@@ -259,7 +259,7 @@ func TestLostManagementCluster(t *testing.T) {
 			}
 			w.replace() // the next process asks the same
 			w.step("over")
-			asked := run.Status.Failover.Fence.Asked
+			asked := recovery.AwaitedApproval(run)
 			w.must(w.store.Store.Create(t.Context(), &v1beta1.RunApproval{
 				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "yes"},
 				Spec: v1beta1.RunApprovalSpec{
@@ -267,7 +267,7 @@ func TestLostManagementCluster(t *testing.T) {
 				},
 			}))
 			run = w.succeeds("over")
-			if run.Status.Failover.Fence.Outcome != v1beta1.FenceWaived || !w.serves("other", 1) {
+			if run.Status.Failover.Fence != v1beta1.FenceWaived || !w.serves("other", 1) {
 				t.Errorf("fence %+v, %+v serves", run.Status.Failover.Fence, w.active())
 			}
 			w.at("spare", "dev")

@@ -16,7 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/hooks"
+	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/record"
 )
 
@@ -145,7 +145,7 @@ func TestFailoverAndBack(t *testing.T) {
 	if got := w.calls(); !slices.Equal(got, []string{"switch-dns", "switch-pager"}) || len(w.posts) != 2 {
 		t.Errorf("hooks %v in %d messages", got, len(w.posts))
 	}
-	body := w.posts[0].Body.(hooks.Body)
+	body := w.posts[0].Body.(failover.Message)
 	if body.Kind != "Switch" || body.Epoch != 1 || body.From.Cluster != "dev" || body.To.Cluster != "spare" || body.To.Endpoint == "" {
 		t.Errorf("the hook got %+v", body)
 	}

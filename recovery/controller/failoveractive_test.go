@@ -43,7 +43,7 @@ func TestUndoLeavesTheStandby(t *testing.T) {
 			if w.uid("spare") != spare || w.uid("dev") != dev || len(w.deletes) > 0 || slices.Contains(w.calls(), "fence") || !w.serves("plan", 2) {
 				t.Errorf("deleted %v, calls %v, %+v serves", w.deletes, w.calls(), w.active())
 			}
-			if f := run.Status.Failover.Fence; f.Outcome != v1beta1.FenceNothing {
+			if f := run.Status.Failover; f.Fence != v1beta1.FenceNothing {
 				t.Errorf("fence %+v", f)
 			}
 		})

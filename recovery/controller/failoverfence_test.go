@@ -45,7 +45,7 @@ func TestCouldNotFence(t *testing.T) {
 	if got := w.clusters(); !slices.Equal(got, []string{"dev"}) {
 		t.Fatalf("clusters %v before the approval", got)
 	}
-	asked := run.Status.Failover.Fence.Asked
+	asked := recovery.AwaitedApproval(run)
 	say := func(name string, change func(*v1beta1.RunApprovalSpec)) {
 		a := &v1beta1.RunApproval{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: v1beta1.RunApprovalSpec{
 			RunRef: v1beta1.RunReference{Name: "over"}, Digest: asked.Digest, TargetUID: string(asked.TargetUID), ApprovedBy: "ada", Reason: "I pulled the plug", Unfenced: true,
@@ -66,8 +66,8 @@ func TestCouldNotFence(t *testing.T) {
 	}
 	say("yes", nil)
 	run = w.succeeds("over")
-	f := run.Status.Failover.Fence
-	if f.Outcome != v1beta1.FenceWaived || f.Asked.ApprovedBy != "ada" || f.Reason != "I pulled the plug" || !meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionFenced) {
+	f := run.Status.Failover
+	if f.Fence != v1beta1.FenceWaived || f.Waiver.ApprovedBy != "ada" || f.Waiver.Reason != "I pulled the plug" || !meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionFenced) {
 		t.Errorf("fence %+v", f)
 	}
 	done := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionSucceeded)
@@ -98,7 +98,7 @@ func TestFenceHookIsFixed(t *testing.T) {
 	}
 	w.hook = nil
 	run := w.succeeds("over")
-	if f := run.Status.Failover.Fence; f.Outcome != v1beta1.FenceDone || !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced) {
+	if f := run.Status.Failover; f.Fence != v1beta1.FenceDone || !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced) {
 		t.Errorf("fence %+v", f)
 	}
 }
@@ -129,7 +129,7 @@ func TestFenceHookWithoutItsSecret(t *testing.T) {
 	}
 	w.must(w.store.Store.Create(t.Context(), power()))
 	run := w.succeeds("over")
-	if f := run.Status.Failover.Fence; f.Outcome != v1beta1.FenceDone {
+	if f := run.Status.Failover; f.Fence != v1beta1.FenceDone {
 		t.Errorf("fence %+v", f)
 	}
 }
@@ -157,7 +157,7 @@ func TestWaivedFenceIsTriedAgain(t *testing.T) {
 			}
 			w.requestRun("over", v1beta1.OperationFailover)
 			run := w.until("over", "the question", recovery.AskedUnfenced)
-			asked := run.Status.Failover.Fence.Asked
+			asked := recovery.AwaitedApproval(run)
 			w.must(w.store.Store.Create(t.Context(), &v1beta1.RunApproval{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "yes"}, Spec: v1beta1.RunApprovalSpec{
 				RunRef: v1beta1.RunReference{Name: "over"}, Digest: asked.Digest, TargetUID: string(asked.TargetUID), ApprovedBy: "ada", Reason: "I pulled the plug", Unfenced: true,
 			}}))
@@ -168,7 +168,7 @@ func TestWaivedFenceIsTriedAgain(t *testing.T) {
 			if answers {
 				want = v1beta1.FenceDone
 			}
-			if f := run.Status.Failover.Fence; f.Outcome != want || meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced) != answers || late {
+			if f := run.Status.Failover; f.Fence != want || meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced) != answers || late {
 				t.Errorf("fence %+v, called after the switch: %t", f, late)
 			}
 			if calls := w.calls(); len(calls) != 3 {
@@ -197,7 +197,7 @@ func TestFenceTakesTooLong(t *testing.T) {
 		c.Finalizers = slices.DeleteFunc(c.Finalizers, func(s string) bool { return s == "example.com/stuck" })
 	})
 	run := w.succeeds("over")
-	if f := run.Status.Failover.Fence; f.Outcome != v1beta1.FenceDone || !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced) {
+	if f := run.Status.Failover; f.Fence != v1beta1.FenceDone || !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced) {
 		t.Errorf("fence %+v", f)
 	}
 }

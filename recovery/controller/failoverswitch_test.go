@@ -77,7 +77,7 @@ func TestSwitchByDirectory(t *testing.T) {
 	if record() != "spare" || w.applies != 1 {
 		t.Errorf("the record leads to %s after %d requests", record(), w.applies)
 	}
-	if h := run.Status.Failover.Hooks; len(h) != 2 || h[1].Name != "switch-dns" || h[1].Answer != "1 objects applied" {
+	if h := run.Status.Calls; len(h) != 2 || h[1].Name != "switch-dns" || h[1].Message != "1 objects applied" {
 		t.Errorf("hooks %+v", h)
 	}
 }

@@ -13,7 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
-	"github.com/refloat-dev/refloat/recovery/controller/hooks"
+	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -43,11 +43,11 @@ func hubWorld(t *testing.T, operation v1beta1.Operation, hubs ...v1beta1.Hub) *w
 	return w
 }
 
-// hubSteps checks the records of a run.
-func hubSteps(t *testing.T, run *v1beta1.RecoveryRun, want ...string) {
+// wantCalls checks the records of a run.
+func wantCalls(t *testing.T, run *v1beta1.RecoveryRun, want ...string) {
 	t.Helper()
 	var got []string
-	for _, h := range run.Status.Hubs {
+	for _, h := range run.Status.Calls {
 		got = append(got, fmt.Sprintf("%s %s %s", h.Step, h.Name, h.Outcome))
 	}
 	if !slices.Equal(got, want) {
@@ -59,7 +59,7 @@ func TestHubIsToldAfterEveryKill(t *testing.T) {
 	begin := func(t *testing.T) *world {
 		w := hubWorld(t, v1beta1.OperationRebuild, hookHub)
 		w.hook = func(m httpclient.Message) (string, error) {
-			s, body := w.run("run").Status, m.Body.(hooks.HubBody)
+			s, body := w.run("run").Status, m.Body.(hub.Message)
 			if body.Kind == "Detach" && (s.Previous.Drain != nil || body.UID != s.Previous.UID) || body.Kind == "Register" && (s.RecoveredAt == nil || body.UID != s.Target.UID) {
 				t.Errorf("%+v in %+v", body, s)
 			}
@@ -68,7 +68,7 @@ func TestHubIsToldAfterEveryKill(t *testing.T) {
 		return w
 	}
 	killing{begin: begin, right: func(t *testing.T, w *world, run *v1beta1.RecoveryRun) {
-		hubSteps(t, run, "Detach cmdb Done", "Register cmdb Done")
+		wantCalls(t, run, "Detach cmdb Done", "Register cmdb Done")
 		if !slices.Equal(w.calls(), []string{"hub-cmdb-Detach", "hub-cmdb-Register"}) || !meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionRegistered) {
 			t.Errorf("calls %v, conditions %v", w.calls(), run.Status.Conditions)
 		}
@@ -79,7 +79,7 @@ func TestDeadHubOnlyDelaysARebuild(t *testing.T) {
 	w := hubWorld(t, v1beta1.OperationRebuild, hookHub)
 	w.hook = func(httpclient.Message) (string, error) { return "", errors.New("no answer") }
 	run := w.succeeds("run")
-	hubSteps(t, run, "Detach cmdb TimedOut", "Register cmdb TimedOut")
+	wantCalls(t, run, "Detach cmdb TimedOut", "Register cmdb TimedOut")
 	deviates := slices.ContainsFunc(w.report(run).Deviations, func(d report.Deviation) bool { return d.Kind == "HubFailed" && strings.Contains(d.What, "no answer") })
 	if !deviates || !meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionRegistered) {
 		t.Errorf("deviations %v, conditions %v", w.report(run).Deviations, run.Status.Conditions)
@@ -89,20 +89,20 @@ func TestDeadHubOnlyDelaysARebuild(t *testing.T) {
 func TestNoWorkloadsWithoutTheAnnouncement(t *testing.T) {
 	vault := hookHub
 	vault.Announce = true
-	hubSteps(t, hubWorld(t, v1beta1.OperationRebuild, vault).succeeds("run"), "Detach cmdb Done", "Announce cmdb Done", "Register cmdb Done")
+	wantCalls(t, hubWorld(t, v1beta1.OperationRebuild, vault).succeeds("run"), "Detach cmdb Done", "Announce cmdb Done", "Register cmdb Done")
 	w := hubWorld(t, v1beta1.OperationRebuild, vault)
 	w.hook = func(httpclient.Message) (string, error) { return "", errors.New("no answer") }
 	run := w.failsWith("run", "HookFailed", "was not announced to hub cmdb")
-	if hubSteps(t, run, "Detach cmdb TimedOut", "Announce cmdb TimedOut"); run.Status.Failure.Phase != v1beta1.PhaseBootstrap {
+	if wantCalls(t, run, "Detach cmdb TimedOut", "Announce cmdb TimedOut"); run.Status.Failure.Phase != v1beta1.PhaseBootstrap {
 		t.Errorf("the run failed in %s", run.Status.Failure.Phase)
 	}
-	hubSteps(t, hubWorld(t, v1beta1.OperationDrill, vault).succeeds("run"))
+	wantCalls(t, hubWorld(t, v1beta1.OperationDrill, vault).succeeds("run"))
 }
 
 func TestHubThatRefusesKeepsTheCluster(t *testing.T) {
 	w := hubWorld(t, v1beta1.OperationTeardown, hookHub, brokenHub)
 	run := w.failsWith("run", "HubRefused", "hub argo: Secret fleet/missing", "Nothing was deleted")
-	hubSteps(t, run, "Detach cmdb Done", "Detach argo Refused", "Reattach cmdb Done")
+	wantCalls(t, run, "Detach cmdb Done", "Detach argo Refused", "Reattach cmdb Done")
 	if len(w.deletes) > 0 || run.Status.Previous.Drain != nil {
 		t.Errorf("deletes %v, drain %v", w.deletes, run.Status.Previous.Drain)
 	}
@@ -111,20 +111,20 @@ func TestHubThatRefusesKeepsTheCluster(t *testing.T) {
 func TestHubThatRefusesDoesNotStopAFailover(t *testing.T) {
 	w := hubWorld(t, v1beta1.OperationFailover, brokenHub, hookHub)
 	run := w.succeeds("run")
-	hubSteps(t, run, "Detach argo Refused", "Detach cmdb Done", "Register argo TimedOut", "Register cmdb Done")
-	old, replacement := w.posts[0].Body.(hooks.HubBody), w.posts[1].Body.(hooks.HubBody)
+	wantCalls(t, run, "Detach argo Refused", "Detach cmdb Done", "Register argo TimedOut", "Register cmdb Done")
+	old, replacement := w.posts[0].Body.(hub.Message), w.posts[1].Body.(hub.Message)
 	if old.Plan != "plan" || old.Cluster != "dev" || replacement.Plan != "other" || replacement.Cluster != "spare" || !w.serves("other", 1) {
 		t.Errorf("%+v, %+v, active %+v", old, replacement, w.active())
 	}
 }
 
 func TestTeardownLeavesTheHubDetached(t *testing.T) {
-	hubSteps(t, hubWorld(t, v1beta1.OperationTeardown, hookHub).succeeds("run"), "Detach cmdb Done")
+	wantCalls(t, hubWorld(t, v1beta1.OperationTeardown, hookHub).succeeds("run"), "Detach cmdb Done")
 }
 
 func TestDrillTellsNoHub(t *testing.T) {
 	w := hubWorld(t, v1beta1.OperationDrill, hookHub)
-	if hubSteps(t, w.succeeds("run")); len(w.posts) > 0 {
+	if wantCalls(t, w.succeeds("run")); len(w.posts) > 0 {
 		t.Errorf("calls %v", w.calls())
 	}
 }

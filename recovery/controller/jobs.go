@@ -2,7 +2,6 @@ package controller
 
 import (
 	"context"
-	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -10,7 +9,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/failover"
-	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // job says how a recovery.Job is carried out.
@@ -28,8 +26,8 @@ type job struct {
 type attempt struct {
 	recovery.Observation
 	key work.Key
-	// hub is that of the decision.
-	hub *recovery.HubTask
+	// call is that of the decision.
+	call *recovery.Call
 	// previous is the result of the attempt before; nil for the first.
 	previous any
 	// tell reports what the attempt waits for.
@@ -42,14 +40,13 @@ func (r *Reconciler) jobTable() map[recovery.Job]job {
 		recovery.JobPreflight: {run: r.preflight, record: plain(r.recordPreflight), copies: copiesCompared},
 		recovery.JobRender:    {run: r.renderAgain, record: plain(r.recordRender), copies: copiesCompared},
 		recovery.JobRecheck:   {run: r.recheck, record: plain(r.recordRecheck), copies: copiesCompared},
-		recovery.JobIsolate:   {run: r.isolate, record: plain(r.recordIsolated)},
+		recovery.JobIsolate:   {run: r.callers.isolate, record: r.record(failover.RecordIsolated)},
 		recovery.JobSurvey:    {run: r.survey, record: plain(r.recordSurvey)},
 		recovery.JobBackup:    {run: r.lastBackup, record: plain(r.recordBackup)},
 		recovery.JobDrain:     {run: r.drain, record: plain(r.recordDrain)},
 		recovery.JobApply:     {run: r.apply, record: plain(r.recordWaves), copies: copiesHeld},
 		recovery.JobVerify:    {run: r.verify, record: plain(r.recordVerification), copies: copiesCompared},
-		recovery.JobHook:      {run: r.callHook, record: plain(r.recordAnswer)},
-		recovery.JobHub:       {run: r.callHub, record: r.recordHubOutcome},
+		recovery.JobCall:      {run: r.callers.call, record: r.recordOutcome},
 		recovery.JobPoint:     {run: r.storePoint, record: plain(r.recordPoint), copies: copiesCompared},
 		recovery.JobArchive:   {run: r.archive, record: plain(r.finish)},
 	}
@@ -67,7 +64,7 @@ func (r *Reconciler) startJob(ctx context.Context, o recovery.Observation, d rec
 	}
 	previous, _ := work.Result[any](r.work, key) // the only error is that there is none
 	r.work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
-		return job.run(ctx, attempt{Observation: o, key: key, hub: d.Hub, previous: previous, tell: tell})
+		return job.run(ctx, attempt{Observation: o, key: key, call: d.Call, previous: previous, tell: tell})
 	})
 	return nil
 }
@@ -79,15 +76,4 @@ func (r *Reconciler) recordJob(ctx context.Context, o recovery.Observation, d re
 // resultOf returns the result of a job that has ended; an error if this process does not have it.
 func resultOf[T any](r *Reconciler, run *v1beta1.RecoveryRun, job recovery.Job) (T, error) {
 	return work.Result[T](r.work, work.KeyOf(run, job))
-}
-
-// recordCall records the call of a hub or a hook before it is made.
-func (r *Reconciler) recordCall(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
-		if d.Hub != nil {
-			steps.RecordHubStep(run, *d.Hub, now)
-		} else {
-			failover.RecordCalled(run, failover.PendingCall(run).Name, now)
-		}
-	})
 }

@@ -25,10 +25,10 @@ func TestCancelledTeardownGivesNothingBack(t *testing.T) {
 		return nil
 	}
 	w.until(w.start("run", v1beta1.OperationTeardown, nil), "the hub", func(run *v1beta1.RecoveryRun) bool {
-		return len(run.Status.Hubs) > 0 && run.Status.Hubs[0].Outcome != ""
+		return len(run.Status.Calls) > 0 && run.Status.Calls[0].Outcome != ""
 	})
 	w.mark(metav1.NewTime(w.clock.Now()))
-	hubSteps(t, w.failsWith("run", v1beta1.ReasonCancelled), "Detach cmdb Done")
+	wantCalls(t, w.failsWith("run", v1beta1.ReasonCancelled), "Detach cmdb Done")
 	if !w.owner().Suspended() {
 		t.Error("Flux is resumed, so a commit can delete the evidence")
 	}

@@ -19,8 +19,8 @@ import (
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check"
-	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/hook"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/shard"
 )
@@ -40,8 +40,8 @@ type Options struct {
 	Engine engine.Engine
 	// Drainer releases the external resources of a cluster; nil means package drain.
 	Drainer Drainer
-	// Post calls the hooks of failovers; nil means httpclient.Post.
-	Post hooks.Poster
+	// Post calls the hooks of failovers and hubs; nil means httpclient.Post.
+	Post hook.Poster
 	// AllowRemoteBases lets kustomizations refer to files by URL.
 	AllowRemoteBases bool
 	// Partial and Offline are as in engine.Options. With Partial, every run has the drill profile.

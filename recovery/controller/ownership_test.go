@@ -102,7 +102,7 @@ func TestReferenceToAnotherCluster(t *testing.T) {
 	w.edit("dev", func(c *clusterv1.Cluster) { c.Spec.ControlPlaneRef.Name = "prod" })
 	w.refusedBoth("plan", v1beta1.OperationTeardown, v1beta1.ReasonNotOwned, "it belongs to Cluster prod")
 	w.requestRun("over", v1beta1.OperationFailover)
-	if run := w.turnedDown("over", v1beta1.ReasonNotOwned); run.Status.Failover.Epoch != 0 {
+	if run := w.turnedDown("over", v1beta1.ReasonNotOwned); run.Status.Failover.Fence != "" {
 		t.Error("the failover began")
 	}
 }

@@ -20,7 +20,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/history"
-	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/observe"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
@@ -51,7 +50,7 @@ type Reconciler struct {
 	budgets   *budget.Budgets
 	points    point.Keeper
 	active    *record.Records
-	hooks     *hooks.Caller
+	callers   callers
 	history   *history.Store
 }
 

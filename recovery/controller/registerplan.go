@@ -16,8 +16,8 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/hook"
 	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -35,7 +35,7 @@ type Registrar struct {
 	cluster    capi.Incarnation
 	// again tells this registration from earlier ones of the same cluster.
 	again string
-	post  hooks.Poster
+	post  hook.Poster
 }
 
 // NewRegistrar connects to the cluster of a plan. management is the configuration of c.
@@ -70,11 +70,10 @@ func newRegistrar(ctx context.Context, a *access.Access, management *rest.Config
 
 // Register tries until the hub has the cluster, refuses it, or its timeout ends. It calls waiting
 // with each new reason for waiting.
-func (r *Registrar) Register(ctx context.Context, h v1beta1.Hub, waiting func(string)) (result hub.Result, err error) {
-	task, last := recovery.HubTask{Step: v1beta1.HubRegister, Hub: h}, ""
-	limit := task.Limit(nil)
+func (r *Registrar) Register(ctx context.Context, h v1beta1.Hub, waiting func(string)) (result recovery.Answer, err error) {
+	limit, last := recovery.RegisterTimeout(h), ""
 	err = wait.PollUntilContextTimeout(ctx, registerEvery, limit, true, func(ctx context.Context) (done bool, err error) {
-		if result, err = r.attempt(ctx, task); err == nil || recovery.AsFault(err) != nil {
+		if result, err = r.attempt(ctx, h); err == nil || recovery.AsFault(err) != nil {
 			return true, err
 		}
 		// Shortly before the deadline, the rate limiter of a client fails. That must not hide the reason.
@@ -92,43 +91,23 @@ func (r *Registrar) Register(ctx context.Context, h v1beta1.Hub, waiting func(st
 	return result, err
 }
 
-func (r *Registrar) attempt(ctx context.Context, task recovery.HubTask) (hub.Result, error) {
+func (r *Registrar) attempt(ctx context.Context, h v1beta1.Hub) (recovery.Answer, error) {
 	run := &v1beta1.RecoveryRun{}
 	run.Namespace = r.plan.Namespace
 	cluster, err := r.guard(ctx)
 	if err != nil {
-		return hub.Result{}, err
+		return recovery.Answer{}, err
 	}
-	if task.Hub.Hook != nil {
-		return r.callHook(ctx, run, task.Hub, cluster.Endpoint)
-	}
-	ctx, cancel := context.WithTimeout(ctx, hubAttempt)
-	defer cancel()
-	kubeconfig, err := r.access.HubKubeconfig(ctx, run, task.Hub)
-	if err != nil {
-		return hub.Result{}, err
-	}
-	return hub.Do(ctx, hub.Request{
-		HubTask: task, Kubeconfig: kubeconfig, Management: r.management, Plan: r.plan.Namespace + "/" + r.plan.Name,
-		Cluster: r.cluster.Name, UID: r.cluster.UID, Again: r.again,
+	caller := hub.Caller{Hooks: hook.Sender{Secret: r.access.Secret, Post: r.post, Clock: r.access.Clock}}
+	return caller.Attempt(ctx, run, hub.Request{
+		Step: v1beta1.CallRegister, Hub: h, Management: r.management, Plan: r.plan.Namespace + "/" + r.plan.Name,
+		Cluster: r.cluster.Name, UID: r.cluster.UID, Endpoint: cluster.Endpoint, Again: r.again,
 		Guard: func(ctx context.Context) error {
 			_, err := r.guard(ctx)
 			return err
 		},
 		Workload: func(context.Context) (*rest.Config, error) { return r.workload, nil },
 	})
-}
-
-func (r *Registrar) callHook(ctx context.Context, run *v1beta1.RecoveryRun, h v1beta1.Hub, endpoint string) (hub.Result, error) {
-	m, err := (&hooks.Caller{Access: r.access}).HubMessage(ctx, run, *h.Hook, fmt.Sprintf("%s/%s", r.cluster.UID, r.again), hooks.HubBody{
-		Kind: string(v1beta1.HubRegister), Hook: h.Name, Namespace: r.plan.Namespace, Plan: r.plan.Name,
-		Cluster: r.cluster.Name, UID: r.cluster.UID, Endpoint: endpoint,
-	})
-	if err != nil {
-		return hub.Result{}, err
-	}
-	answer, err := r.post(ctx, m)
-	return hub.Result{Message: "the hook answered " + answer}, err
 }
 
 // guard observes the cluster. It returns a Fault if a run may have detached it, so that its pause

@@ -14,7 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/hooks"
+	"github.com/refloat-dev/refloat/recovery/hub"
 )
 
 // TestRegistrarCallsHook checks the message, and that none is sent during a run or after the deletion.
@@ -22,7 +22,7 @@ func TestRegistrarCallsHook(t *testing.T) {
 	t.Setenv(httpclient.AllowEnv, "127.0.0.1/32,::1/128")
 	calls := make(chan string, 10)
 	server := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
-		var b hooks.HubBody
+		var b hub.Message
 		json.NewDecoder(r.Body).Decode(&b)
 		calls <- fmt.Sprintln(b.Kind, b.Hook, b.Plan, b.UID, r.Header.Get("Authorization"), r.Header.Get("Idempotency-Key"))
 	}))
@@ -41,7 +41,7 @@ func TestRegistrarCallsHook(t *testing.T) {
 
 	stops := func(reason string) {
 		t.Helper()
-		_, err := r.attempt(t.Context(), recovery.HubTask{Step: v1beta1.HubRegister, Hub: h})
+		_, err := r.attempt(t.Context(), h)
 		if fault := recovery.AsFault(err); fault == nil || fault.Reason != reason || len(calls) > 0 {
 			t.Errorf("error %v after %d calls, want %s and none", err, len(calls), reason)
 		}

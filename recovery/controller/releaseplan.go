@@ -16,8 +16,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/hook"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
@@ -27,7 +27,7 @@ type releaser struct {
 	*access.Access
 	engine engine.Engine
 	// post calls the hooks of hubs. A user registers the cluster afterward, so only afterCheck needs it.
-	post hooks.Poster
+	post hook.Poster
 }
 
 // ReleasePlan lets the cluster of a plan follow Git again, with the rights of a user. It calls resumed for each

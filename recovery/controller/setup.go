@@ -30,7 +30,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/heartbeat"
 	"github.com/refloat-dev/refloat/recovery/controller/history"
-	"github.com/refloat-dev/refloat/recovery/controller/hooks"
 	"github.com/refloat-dev/refloat/recovery/controller/observe"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
@@ -216,18 +215,18 @@ func newReconciler(
 		locks:   &record.Locks{Access: a, Notify: notify},
 		budgets: &budget.Budgets{Access: a},
 		active:  &record.Records{Access: a},
-		hooks:   &hooks.Caller{Access: a, Post: o.Post, Work: pool},
 		history: &history.Store{Access: a, Points: o.Points},
 	}
 	r.points = point.Keeper{Access: a, Points: o.Points}
 	r.points.Warn = func(run *v1beta1.RecoveryRun, message string) { r.event(run, v1beta1.ReasonWarning, "%s", message) }
 	r.renderer = &rendering.Renderer{Keeper: r.points, Engine: o.Engine, AlwaysDrill: o.Partial}
+	r.callers = newCallers(r, o.Post)
 	r.observer = &observe.Observer{
 		Access: a, Work: pool, Claims: r.claims, Locks: r.locks, Budgets: r.budgets, Active: r.active, History: r.history,
 		System: o.System, Demand: o.Demand, MaxActive: o.MaxActive, Role: o.Role,
 	}
 	r.checker = &check.Checker{
-		Access: a, Engine: o.Engine, Renderer: r.renderer, Active: r.active, Hooks: r.hooks, Work: pool,
+		Access: a, Engine: o.Engine, Renderer: r.renderer, Active: r.active, Hooks: r.callers.hooks, Work: pool,
 		Demand: o.Demand, Images: o.Images,
 	}
 	r.evaluator = &periodic.Evaluator{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey, Role: o.Role}

@@ -14,7 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/hooks"
+	"github.com/refloat-dev/refloat/recovery/hub"
 )
 
 const followsBranch = `apiVersion: apiextensions.k8s.io/v1
@@ -59,7 +59,7 @@ func (w *storing) pushSettings(color string) string {
 
 func (w *storing) registrations() (n int) {
 	for _, m := range w.posts {
-		if body, ok := m.Body.(hooks.HubBody); ok && body.Kind != "Detach" {
+		if body, ok := m.Body.(hub.Message); ok && body.Kind != "Detach" {
 			n++
 		}
 	}
@@ -94,7 +94,7 @@ func (w *storing) release() error {
 func TestFallbackSuspendsGitOpsUntilAFix(t *testing.T) {
 	w := fallenBack(t)
 	run := w.run("morning")
-	hubSteps(t, run)
+	wantCalls(t, run)
 	if notes := w.report(run).Notes; len(notes) < 2 || !strings.Contains(notes[1], "GitOps is suspended") {
 		t.Errorf("the notes are %q", notes)
 	}
@@ -127,7 +127,7 @@ func TestNextMorningIsSuspendedAgain(t *testing.T) {
 	w.succeeds(w.start("third-night", v1beta1.OperationTeardown, scheduled))
 	w.pushSettings("green")
 	run := w.succeeds(w.start("third-morning", v1beta1.OperationRebuild, scheduled))
-	hubSteps(t, run, "Register cmdb Done")
+	wantCalls(t, run, "Register cmdb Done")
 	w.evaluate()
 	if s := w.planNow().Status.Suspended; s != nil || run.Status.Pinned.Suspension != nil || w.engine.resumptions > 0 {
 		t.Errorf("the plan has %+v, and the run %+v", s, run.Status.Pinned.Suspension)
@@ -156,7 +156,7 @@ func TestUserChoosesAPoint(t *testing.T) {
 	}
 	t.Run("the branch has its commit", func(t *testing.T) {
 		_, run := begin(t, func(*storing) {})
-		if hubSteps(t, run, "Register cmdb Done"); run.Status.Pinned.Suspension != nil {
+		if wantCalls(t, run, "Register cmdb Done"); run.Status.Pinned.Suspension != nil {
 			t.Error("GitOps is suspended")
 		}
 	})
@@ -290,7 +290,7 @@ func TestFailedTeardownGivesASuspendedClusterToNoHub(t *testing.T) {
 	w := fallenBack(t)
 	w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.Hubs = append(s.Hubs, brokenHub) })
 	run := w.failsWith(w.start("next-night", v1beta1.OperationTeardown, nil), v1beta1.ReasonHubRefused)
-	hubSteps(t, run, "Detach cmdb Done", "Detach argo Refused")
+	wantCalls(t, run, "Detach cmdb Done", "Detach argo Refused")
 }
 
 func TestFailoverAndSuspension(t *testing.T) {

@@ -153,7 +153,7 @@ func TestHoldInAFailover(t *testing.T) {
 		o := in(teardown, v1beta1.PhaseApproval, hold(t0.Add(time.Hour)))
 		o.Run.Spec.Operation, o.Run.Spec.Failover = v1beta1.OperationFailover, &v1beta1.FailoverRequest{}
 		o.Run.Spec.Expect.State = v1beta1.ExpectDead
-		o.Run.Status.Failover = &v1beta1.FailoverRecord{Answered: answered}
+		o.Run.Status.Failover = &v1beta1.FailoverRecord{FromAlive: answered}
 		if d := gates.HeldBack(o); (d != nil) != answered || d != nil && d.Failure.Reason != v1beta1.ReasonHeld {
 			t.Errorf("answered %t: %+v", answered, d)
 		}

@@ -37,7 +37,7 @@ func failCancelled(o recovery.Observation, why string) *recovery.Decision {
 	if p := run.Status.Previous; p != nil && p.DeleteRequestedAt != nil {
 		fault.Message += "; " + describePrevious(o, p)
 	}
-	if f := run.Status.Failover; f != nil && f.Epoch > 0 && recovery.Entered(run, v1beta1.PhaseRegister) == nil {
+	if recovery.FenceBegan(run) && recovery.Entered(run, v1beta1.PhaseRegister) == nil {
 		fault.Message += "; " + recovery.LeftOpen(run)
 	}
 	return new(recovery.Failed(o, fault))
@@ -47,7 +47,7 @@ func failCancelled(o recovery.Observation, why string) *recovery.Decision {
 // deleting its own cluster.
 func Cancellable(run *v1beta1.RecoveryRun) bool {
 	recovered := run.Status.RecoveredAt
-	if run.Status.Rehearsal != nil { // no user waits for its switch
+	if recovery.Rehearses(run) { // no user waits for its switch
 		recovered = recovery.RecoveredAt(run)
 	}
 	return run.Status.Failure == nil && recovered == nil && !recovery.CleaningUp(run)

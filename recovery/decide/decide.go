@@ -10,6 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
@@ -65,7 +66,7 @@ func inPhase(o recovery.Observation) recovery.Decision {
 	case v1beta1.PhaseApproval:
 		return gates.Approval(o)
 	case v1beta1.PhaseIsolate:
-		return steps.Isolate(o)
+		return failover.Isolate(o)
 	case v1beta1.PhaseTeardown:
 		return steps.DeleteCluster(o, o.Run.Status.Previous)
 	case v1beta1.PhaseProvision:
@@ -79,7 +80,7 @@ func inPhase(o recovery.Observation) recovery.Decision {
 	case v1beta1.PhaseVerify:
 		return steps.OnTarget(o, func() recovery.Decision { return steps.Verification(o) })
 	case v1beta1.PhaseRegister:
-		return steps.OnTarget(o, func() recovery.Decision { return steps.Register(o) })
+		return steps.OnTarget(o, func() recovery.Decision { return hub.Register(o) })
 	case v1beta1.PhaseKeep:
 		return steps.Keep(o)
 	case v1beta1.PhaseCleanup:
@@ -88,7 +89,7 @@ func inPhase(o recovery.Observation) recovery.Decision {
 
 	// The other phases are those of a failover.
 	phase := current.Name
-	if o.Run.Status.Rehearsal != nil && (phase == v1beta1.PhaseFence || phase == v1beta1.PhaseSwitch) {
+	if recovery.Rehearses(o.Run) && (phase == v1beta1.PhaseFence || phase == v1beta1.PhaseSwitch) {
 		return failover.Rehearse(o)
 	}
 	if o.Run.Status.Failover == nil && (phase == v1beta1.PhaseFence || phase == v1beta1.PhaseSwitch || phase == v1beta1.PhaseCommit) {
@@ -111,7 +112,7 @@ func finishing(o recovery.Observation) recovery.Decision {
 	if steps.ResumesOwners(o.Run) {
 		return recovery.Decision{Action: recovery.ResumeOwners}
 	}
-	if d := steps.Reattach(o); d != nil {
+	if d := hub.Reattach(o); d != nil {
 		return *d
 	}
 	// The ConfigMap is deleted with its run, and a namespace that is being deleted accepts no new one. The store

@@ -173,27 +173,37 @@ func inFailover(change func(*v1beta1.FailoverRecord)) func(*recovery.Observation
 	return func(o *recovery.Observation) { change(o.Run.Status.Failover) }
 }
 
-func answered(names ...string) func(*recovery.Observation) {
-	return inFailover(func(f *v1beta1.FailoverRecord) {
-		for _, name := range names {
-			f.Hooks = append(f.Hooks, v1beta1.HookRecord{Name: name, SentAt: *recovery.Micro(t0), AnsweredAt: recovery.Micro(t0), Answer: "200 OK"})
-		}
-	})
+// inPolicy changes the pinned spec.failover.
+func inPolicy(change func(*v1beta1.PlanFailover)) func(*recovery.Observation) {
+	return func(o *recovery.Observation) { change(o.Run.Status.Pinned.FromPlan.Failover) }
 }
 
-func epoch(o *recovery.Observation) { o.Run.Status.Failover.Epoch = 1 }
+// called records calls of hooks with an outcome.
+func called(outcome v1beta1.CallOutcome, message string, names ...string) func(*recovery.Observation) {
+	return func(o *recovery.Observation) {
+		for _, name := range names {
+			record := v1beta1.CallRecord{Step: v1beta1.CallFence, Name: name, StartedAt: *recovery.Micro(t0), Outcome: outcome, Message: message}
+			if strings.HasPrefix(name, "switch-") {
+				record.Step = v1beta1.CallSwitch
+			}
+			o.Run.Status.Calls = append(o.Run.Status.Calls, record)
+		}
+	}
+}
+
+func answered(names ...string) func(*recovery.Observation) {
+	return called(v1beta1.CallDone, "200 OK", names...)
+}
+
+func epoch(o *recovery.Observation) { failover.RecordStarted(o.Run, t0) }
 
 func refusedHook(o *recovery.Observation) {
-	o.Jobs[recovery.JobHook] = recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("HookFailed", "answers 403")}
+	o.Jobs[recovery.JobCall] = recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("HookFailed", "answers 403")}
 }
 
 func asked(o *recovery.Observation) { failover.RecordAskUnfenced(o.Run, "the hook answers 403", t0) }
 
-func sent(name string) func(*recovery.Observation) {
-	return inFailover(func(f *v1beta1.FailoverRecord) {
-		f.Hooks = append(f.Hooks, v1beta1.HookRecord{Name: name, SentAt: *recovery.Micro(t0)})
-	})
-}
+func sent(name string) func(*recovery.Observation) { return called("", "", name) }
 
 func at(d time.Duration) func(*recovery.Observation) {
 	return func(o *recovery.Observation) { o.Now = t0.Add(d) }
@@ -202,8 +212,8 @@ func at(d time.Duration) func(*recovery.Observation) {
 // yes adds an approval that lets the run continue without a fence.
 func yes(change func(*v1beta1.RunApproval)) func(*recovery.Observation) {
 	return func(o *recovery.Observation) {
-		ask := o.Run.Status.Failover.Fence.Asked
-		a := v1beta1.RunApproval{Spec: v1beta1.RunApprovalSpec{Digest: ask.Digest, TargetUID: string(ask.TargetUID), ApprovedBy: "ada", Reason: "unplugged", Unfenced: true}}
+		digest, target := o.Run.Status.Failover.Waiver.Digest, o.Run.Status.Previous.UID
+		a := v1beta1.RunApproval{Spec: v1beta1.RunApprovalSpec{Digest: digest, TargetUID: string(target), ApprovedBy: "ada", Reason: "unplugged", Unfenced: true}}
 		if change != nil {
 			change(&a)
 		}
@@ -219,7 +229,7 @@ func TestDecideFailover(t *testing.T) {
 	}
 	secondPerson := func(o *recovery.Observation) {
 		o.Run.Spec.RequestedBy = "ada"
-		o.Run.Status.Failover.FromPlan.Teardown.Policy = v1beta1.TeardownNeedsApproval
+		o.Run.Status.Pinned.FromPlan.Teardown.Policy = v1beta1.TeardownNeedsApproval
 		asked(o)
 	}
 	graceful := func(o *recovery.Observation) { o.Run.Spec.Expect.State = v1beta1.ExpectAlive }
@@ -229,15 +239,15 @@ func TestDecideFailover(t *testing.T) {
 	full := func(o *recovery.Observation) {
 		o.Budgets = []recovery.Budget{{Budget: &v1beta1.TeardownBudget{ObjectMeta: metav1.ObjectMeta{Name: "b"}}, Full: "1 of 1 is taken"}}
 	}
-	longFence := inFailover(func(f *v1beta1.FailoverRecord) { f.Policy.Fence.Timeout.Duration = time.Hour })
+	longFence := inPolicy(func(p *v1beta1.PlanFailover) { p.Fence.Timeout.Duration = time.Hour })
 	paused := func(o *recovery.Observation) { // for three days, and no hook has stopped the cluster
-		o.Run.Status.Failover.Policy.Fence.Method = v1beta1.FenceDelete
+		o.Run.Status.Pinned.FromPlan.Failover.Fence.Method = v1beta1.FenceDelete
 		recovery.Current(o.Run).Paused = &metav1.Duration{Duration: 72 * time.Hour}
 		o.Now = t0.Add(72 * time.Hour)
 	}
 	no := yes(func(a *v1beta1.RunApproval) { a.Spec.Rejected = true })
-	byHook := inFailover(func(f *v1beta1.FailoverRecord) { f.Policy.Fence.Method = v1beta1.FenceHook })
-	calling := func(o *recovery.Observation) { o.Jobs[recovery.JobHook] = recovery.Work{State: recovery.WorkRunning} }
+	byHook := inPolicy(func(p *v1beta1.PlanFailover) { p.Fence.Method = v1beta1.FenceHook })
+	calling := func(o *recovery.Observation) { o.Jobs[recovery.JobCall] = recovery.Work{State: recovery.WorkRunning} }
 	lives := func(since time.Duration) func(*recovery.Observation) {
 		return func(o *recovery.Observation) { o.Revived = recovery.Revived{Why: "it answers", Since: t0.Add(since)} }
 	}
@@ -249,21 +259,21 @@ func TestDecideFailover(t *testing.T) {
 		"it may live again":               {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(time.Hour-time.Second)), recovery.Wait, "to prove that it is alive again"},
 		"it lives again":                  {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0)), recovery.Fail, "undo it (refloat failover back a)"},
 		"it lives, a hook is on its way":  {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), calling), recovery.Wait, "a decision, because Cluster dev could not be fenced"},
-		"it lives, the hook has answered": {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), func(o *recovery.Observation) { o.Jobs[recovery.JobHook] = recovery.Work{State: recovery.WorkReady} }), records(recovery.JobHook), ""},
+		"it lives, the hook has answered": {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), func(o *recovery.Observation) { o.Jobs[recovery.JobCall] = recovery.Work{State: recovery.WorkReady} }), records(recovery.JobCall), ""},
 		"it only answers":                 {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), func(o *recovery.Observation) { o.Revived.Why = "0 of 1 nodes" }), recovery.Wait, "0 of 1 nodes"},
-		"it lives, a user knows":          {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), yes(nil)), recovery.TakeUnfenced, ""},
+		"it lives, a user knows":          {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), yes(nil)), recovery.TakeApproval, ""},
 		"it lives, the hook was told":     {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), asked, at(time.Hour), lives(0)), recovery.RecordDelete, ""},
-		"it lives, its deletion was sent": {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, deleting, at(time.Hour), lives(0)), starts(recovery.JobHook), ""},
+		"it lives, its deletion was sent": {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, deleting, at(time.Hour), lives(0)), starts(recovery.JobCall), ""},
 		"it lived when the run began": {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), asked, at(time.Hour), lives(0), func(o *recovery.Observation) {
 			o.Run.Status.Previous.KubeSystemUID = "system"
-		}), starts(recovery.JobHook), ""},
+		}), starts(recovery.JobCall), ""},
 		"the epoch comes first":         {takingOver(v1beta1.PhaseFence), recovery.RaiseEpoch, ""},
 		"renders differently, may work": {takingOver(v1beta1.PhaseFence, graceful, differently), recovery.Fail, "renders differently"},
 		"renders differently, dead":     {takingOver(v1beta1.PhaseFence, differently), records(recovery.JobRender), ""},
 		"not without a render":          {takingOver(v1beta1.PhaseFence, func(o *recovery.Observation) { o.Jobs[recovery.JobRender] = recovery.Work{} }), starts(recovery.JobRender), ""},
 		"then the hook is recorded":     {takingOver(v1beta1.PhaseFence, epoch), recovery.RecordCall, ""},
-		"and called":                    {takingOver(v1beta1.PhaseFence, epoch, sent("fence")), starts(recovery.JobHook), ""},
-		"its answer is kept":            {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), func(o *recovery.Observation) { o.Jobs[recovery.JobHook] = recovery.Work{State: recovery.WorkReady} }), records(recovery.JobHook), ""},
+		"and called":                    {takingOver(v1beta1.PhaseFence, epoch, sent("fence")), starts(recovery.JobCall), ""},
+		"its answer is kept":            {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), func(o *recovery.Observation) { o.Jobs[recovery.JobCall] = recovery.Work{State: recovery.WorkReady} }), records(recovery.JobCall), ""},
 		"a refusal is a question":       {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook), recovery.AskUnfenced, "answers 403"},
 		"then the Cluster goes":         {takingOver(v1beta1.PhaseFence, epoch, answered("fence")), recovery.RecordDelete, ""},
 		"and the fence waits for it":    {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), deleting), recovery.Wait, "Cluster API to delete"},
@@ -271,22 +281,22 @@ func TestDecideFailover(t *testing.T) {
 		"an error for too long is one":  {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), at(11*time.Minute)), recovery.RecordDelete, ""},
 		"the question waits":            {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked), recovery.Wait, "refloat run approve run -n fleet --unfenced"},
 		"the fence continues meanwhile": {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), asked, at(time.Hour)), recovery.RecordDelete, ""},
-		"and may end it":                {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), asked, func(o *recovery.Observation) { o.Cluster = recovery.Cluster{} }), recovery.RecordFence, "deleted"},
+		"and may end it":                {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), asked, func(o *recovery.Observation) { o.Cluster = recovery.Cluster{} }), recovery.Advance, "deleted"},
 		"too long before the epoch": {takingOver(v1beta1.PhaseFence, at(10*time.Minute), func(o *recovery.Observation) {
 			o.Jobs[recovery.JobRender] = recovery.Work{State: recovery.WorkBackoff, Waiting: "no route", RetryAt: t0.Add(11 * time.Minute)}
 		}), recovery.Fail, "did not end within 10m"},
 		"no yes counts before the epoch": {takingOver(v1beta1.PhaseFence, asked, yes(nil), func(o *recovery.Observation) {
 			o.Jobs[recovery.JobRender] = recovery.Work{State: recovery.WorkRunning}
 		}), recovery.Wait, "to be rendered again"},
-		"a yes":                     {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(nil)), recovery.TakeUnfenced, ""},
+		"a yes":                     {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(nil)), recovery.TakeApproval, ""},
 		"a no":                      {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, no), recovery.Wait, "it is a rejection"},
 		"a plain yes":               {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1beta1.RunApproval) { a.Spec.Unfenced = false })), recovery.Wait, "it was given without --unfenced"},
 		"a yes to another action":   {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1beta1.RunApproval) { a.Spec.Digest = "x" })), recovery.Wait, "it does not match"},
 		"a yes for another cluster": {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1beta1.RunApproval) { a.Spec.TargetUID = "x" })), recovery.Wait, "another cluster"},
 		"a late yes":                {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, asked, yes(func(a *v1beta1.RunApproval) { a.Spec.ExpiresAt = &metav1.Time{Time: t0} })), recovery.Wait, "expired"},
 		"a yes to oneself":          {takingOver(v1beta1.PhaseFence, epoch, sent("fence"), refusedHook, secondPerson, yes(nil)), recovery.Wait, "ada requested the run"},
-		"nothing to delete":         {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), func(o *recovery.Observation) { o.Run.Status.Previous, o.Cluster = nil, recovery.Cluster{} }), recovery.RecordFence, "answered 200 OK"},
-		"a hook alone":              {takingOver(v1beta1.PhaseFence, epoch, byHook, answered("fence")), recovery.RecordFence, "answered 200 OK"},
+		"nothing to delete":         {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), func(o *recovery.Observation) { o.Run.Status.Previous, o.Cluster = nil, recovery.Cluster{} }), recovery.Advance, "answered 200 OK"},
+		"a hook alone":              {takingOver(v1beta1.PhaseFence, epoch, byHook, answered("fence")), recovery.Advance, "answered 200 OK"},
 		"a hold keeps no dead one": {takingOver(v1beta1.PhaseFence, func(o *recovery.Observation) {
 			o.Holds = []v1beta1.Hold{{Spec: v1beta1.HoldSpec{Until: new(metav1.NewTime(t0.Add(time.Hour)))}}}
 		}), recovery.RaiseEpoch, ""},
@@ -300,8 +310,9 @@ func TestDecideFailover(t *testing.T) {
 		"cancelled after the epoch":                      {takingOver(v1beta1.PhaseFence, epoch, func(o *recovery.Observation) { o.Run.Spec.Cancel = &v1beta1.Cancellation{Reason: "no"} }), recovery.Fail, "undo it (refloat failover back a)"},
 		"another cluster of the name":                    {takingOver(v1beta1.PhaseFence, epoch, answered("fence"), func(o *recovery.Observation) { o.Cluster = alive("third") }), recovery.Fail, "third"},
 		"the first switch hook":                          {takingOver(v1beta1.PhaseSwitch), recovery.RecordCall, ""},
-		"the second":                                     {takingOver(v1beta1.PhaseSwitch, answered("switch-dns"), sent("switch-lb")), starts(recovery.JobHook), ""},
-		"a switch hook fails":                            {takingOver(v1beta1.PhaseSwitch, sent("switch-dns"), refusedHook), recovery.Fail, "start the failover again"},
+		"the second":                                     {takingOver(v1beta1.PhaseSwitch, answered("switch-dns"), sent("switch-lb")), starts(recovery.JobCall), ""},
+		"a switch hook fails":                            {takingOver(v1beta1.PhaseSwitch, sent("switch-dns"), refusedHook), records(recovery.JobCall), ""},
+		"that ends the run":                              {takingOver(v1beta1.PhaseSwitch, called(v1beta1.CallRefused, "answers 403", "switch-dns")), recovery.Fail, "start the failover again"},
 		"all have answered":                              {takingOver(v1beta1.PhaseSwitch, answered("switch-dns", "switch-lb")), recovery.Advance, ""},
 		"the new side is gone":                           {takingOver(v1beta1.PhaseSwitch, func(o *recovery.Observation) { o.Cluster = recovery.Cluster{} }), recovery.Fail, "deleted during the run"},
 		"commit at once":                                 {takingOver(v1beta1.PhaseCommit), recovery.CommitActive, ""},
@@ -330,10 +341,12 @@ func TestSequenceOfFailover(t *testing.T) {
 	}{
 		"elsewhere": {func(*recovery.Observation) {}, []v1beta1.Phase{"Preflight", "Fence", "Provision", "Bootstrap", "Waves", "Verify", "Switch", "Commit"}},
 		"a standby": {inFailover(func(f *v1beta1.FailoverRecord) { f.Standby = true }), []v1beta1.Phase{"Preflight", "Fence", "Verify", "Switch", "Commit"}},
-		"no hooks":  {inFailover(func(f *v1beta1.FailoverRecord) { f.Policy.Switch = nil; f.Standby = true }), []v1beta1.Phase{"Preflight", "Fence", "Verify", "Commit"}},
-		"approval": {inFailover(func(f *v1beta1.FailoverRecord) {
-			f.Standby, f.FromPlan.Teardown.Policy = true, v1beta1.TeardownNeedsApproval
-		}), []v1beta1.Phase{"Preflight", "Approval", "Fence", "Verify", "Switch", "Commit"}},
+		"no hooks": {func(o *recovery.Observation) {
+			o.Run.Status.Pinned.FromPlan.Failover.Switch, o.Run.Status.Failover.Standby = nil, true
+		}, []v1beta1.Phase{"Preflight", "Fence", "Verify", "Commit"}},
+		"approval": {func(o *recovery.Observation) {
+			o.Run.Status.Failover.Standby, o.Run.Status.Pinned.FromPlan.Teardown.Policy = true, v1beta1.TeardownNeedsApproval
+		}, []v1beta1.Phase{"Preflight", "Approval", "Fence", "Verify", "Switch", "Commit"}},
 	} {
 		if got := recovery.Sequence(takingOver(v1beta1.PhasePreflight, test.change).Run); !slices.Equal(got, test.want) {
 			t.Errorf("%s: %v, want %v", name, got, test.want)

@@ -91,7 +91,7 @@ func TestAFailoverRecoversWithItsSwitch(t *testing.T) {
 		run := takingOver(v1beta1.PhaseVerify).Run
 		run.Status.Pinned.Plan.Objective.RecoveryTime = &metav1.Duration{Duration: 10 * time.Minute}
 		if !test.hooks {
-			run.Status.Failover.Policy.Switch = nil
+			run.Status.Pinned.FromPlan.Failover.Switch = nil
 		}
 		recovery.RecordVerified(run, t0.Add(time.Minute))
 		for recovery.Current(run) != nil {

@@ -312,7 +312,8 @@ func begins(o recovery.Observation, d recovery.Decision) bool {
 	case recovery.Wait, recovery.TakeSlot, recovery.SuspendOwners, recovery.Create:
 		return true
 	case recovery.StartJob, recovery.RecordCall, recovery.RecordDelete, recovery.Delete:
-		return !recovery.CleaningUp(o.Run) && d.Hub == nil
+		ownLimit := d.Call != nil && d.Call.Limit > 0
+		return !recovery.CleaningUp(o.Run) && !ownLimit
 	}
 	return false
 }

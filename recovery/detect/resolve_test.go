@@ -37,7 +37,8 @@ func TestOutageIsResolved(t *testing.T) {
 		"users are not switched yet": {func(o observation) {
 			s := rebuild(o)
 			o.Since[0].Spec.Operation, s.RecoveredAt = v1beta1.OperationFailover, recovery.Micro(at(95))
-			s.Failover = &v1beta1.FailoverRecord{Policy: v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{}}}}
+			s.Failover, s.Pinned = &v1beta1.FailoverRecord{}, &v1beta1.PinnedInputs{}
+			s.Pinned.FromPlan.Failover = &v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{}}}
 		}, open},
 		"another tool created it": {func(observation) {}, "Refloat has not verified"},
 		"the old one answers":     {func(o observation) { o.Cluster = "uid" }, "answers again. The downtime was 1m30s."},

@@ -12,12 +12,12 @@ import (
 // ManagedBy returns the management cluster of one of the run's clusters, and its pinned UID; nil is
 // the one that has the run. The two clusters of a failover can have different ones.
 func ManagedBy(run *v1beta1.RecoveryRun, cluster string) (named *v1beta1.ManagementCluster, pinned types.UID) {
-	if f := run.Status.Failover; f != nil && cluster == f.From.Cluster {
-		return f.FromPlan.Cluster.ManagementCluster, f.FromManagementUID
-	}
 	p := run.Status.Pinned
 	if p == nil {
 		return nil, ""
+	}
+	if f := run.Status.Failover; f != nil && cluster == f.From.Cluster {
+		return p.FromPlan.Cluster.ManagementCluster, f.FromManagementUID
 	}
 	return p.Plan.Cluster.ManagementCluster, p.ManagementUID
 }

@@ -1,13 +1,13 @@
 // Package failover decides which cluster is active: it fences the old one, sends users to the new
 // one, and records that the new one is active.
+//
+// fence.go, switch.go, rehearsal.go and isolate.go have the decisions, which are pure. job.go and directory.go have the effects.
 package failover
 
 import (
 	"fmt"
 	"slices"
 	"time"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
@@ -104,48 +104,34 @@ func ConfirmedCluster(o recovery.Observation) (plan, cluster string) {
 // RecordSides pins the two plans of a failover. The run creates the cluster of the plan that takes
 // over.
 func RecordSides(run *v1beta1.RecoveryRun, primary *v1beta1.RecoveryPlan, sides recovery.Sides, s *v1beta1.ActiveRole) {
-	record := &v1beta1.FailoverRecord{
+	run.Status.Failover = &v1beta1.FailoverRecord{
 		PrimaryCluster: primary.Spec.Cluster.Name,
 		FromIdle:       sides.FromIdle,
 		From:           sideOf(sides.From),
-		FromPlan:       *sides.From.Spec.DeepCopy(),
 		To:             sideOf(sides.To),
-	}
-	if primary.Spec.Failover != nil {
-		record.Policy = *primary.Spec.Failover.DeepCopy()
+		ActiveEpoch:    1,
 	}
 	if s != nil {
-		record.FoundEpoch = s.Epoch
+		run.Status.Failover.ActiveEpoch = s.Epoch + 1
 	}
-	run.Status.Failover = record
-	run.Status.Pinned.Plan = *sides.To.Spec.DeepCopy()
-	record.FromCompromisedSince, run.Status.Pinned.CompromisedSince = sides.From.CompromisedSince(), sides.To.CompromisedSince()
-	// Only the failover policy of the primary plan counts. It is stored in record.Policy.
-	record.FromPlan.Failover, run.Status.Pinned.Plan.Failover = nil, nil
+	pinned := run.Status.Pinned
+	pinned.FromPlan, pinned.Plan = *sides.From.Spec.DeepCopy(), *sides.To.Spec.DeepCopy()
+	run.Status.Failover.FromCompromisedSince, pinned.CompromisedSince = sides.From.CompromisedSince(), sides.To.CompromisedSince()
+	// Only the hooks of the primary plan count.
+	pinned.FromPlan.Failover, pinned.Plan.Failover = primary.Spec.Failover.DeepCopy(), nil
 }
 
 func sideOf(plan *v1beta1.RecoveryPlan) v1beta1.FailoverSide {
-	return v1beta1.FailoverSide{Plan: plan.Name, UID: plan.UID, Generation: plan.Generation, Cluster: plan.Spec.Cluster.Name}
+	return v1beta1.FailoverSide{Plan: plan.Name, UID: plan.UID, Cluster: plan.Spec.Cluster.Name}
 }
 
-// RecordEpoch stores the new epoch of the active-cluster record.
-func RecordEpoch(run *v1beta1.RecoveryRun, epoch int64) { run.Status.Failover.Epoch = epoch }
-
-// RecordFenced records the result of the fence and ends the phase.
-func RecordFenced(run *v1beta1.RecoveryRun, message string, now time.Time) {
-	f := run.Status.Failover
-	outcome := v1beta1.FenceDone
-	if f.FromIdle || run.Status.Previous == nil && recovery.FenceHook(f) == nil {
-		outcome = v1beta1.FenceNothing
-	}
-	f.Fence = &v1beta1.FenceRecord{Outcome: outcome}
-	recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
-	recovery.RecordAdvance(run, message, now)
+// RecordStarted records that the ClusterRecord has the failover, so that the old cluster may be touched.
+func RecordStarted(run *v1beta1.RecoveryRun, _ time.Time) {
+	run.Status.Failover.Fence = v1beta1.FenceStarted
 }
 
 // RecordCommitted records that the new cluster is active, and ends the phase.
 func RecordCommitted(run *v1beta1.RecoveryRun, now time.Time) {
 	f := run.Status.Failover
-	f.CommittedAt = recovery.Micro(now)
-	recovery.RecordAdvance(run, fmt.Sprintf("Cluster %s of plan %s is active (epoch %d)", f.To.Cluster, f.To.Plan, f.Epoch), now)
+	recovery.RecordAdvance(run, fmt.Sprintf("Cluster %s of plan %s is active (epoch %d)", f.To.Cluster, f.To.Plan, f.ActiveEpoch), now)
 }

@@ -30,7 +30,7 @@ func Fence(o recovery.Observation) recovery.Decision {
 
 // LateFence asks a user once the time limit of the fence has passed. The run keeps trying to fence.
 func LateFence(o recovery.Observation, d recovery.Decision) *recovery.Decision {
-	if f := o.Run.Status.Failover; d.Action != recovery.Wait || f == nil || f.Fence != nil {
+	if f := o.Run.Status.Failover; d.Action != recovery.Wait || f.Fence != v1beta1.FenceStarted || f.Waiver != nil {
 		return nil
 	}
 	message := fmt.Sprintf("fencing did not end within %s; it waits for %s", text.Duration(recovery.FenceTimeout(o.Run)), d.Waiting)
@@ -39,7 +39,7 @@ func LateFence(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 
 func fencing(o recovery.Observation) recovery.Decision {
 	f, previous := o.Run.Status.Failover, o.Run.Status.Previous
-	if f.Epoch == 0 {
+	if !recovery.FenceBegan(o.Run) {
 		return steps.CheckFirst(o, recovery.Decision{Action: recovery.RaiseEpoch})
 	}
 	if steps.DrainsYet(o.Run) {
@@ -47,29 +47,29 @@ func fencing(o recovery.Observation) recovery.Decision {
 			return *d
 		}
 	}
-	if call := PendingCall(o.Run); call != nil {
-		return calling(o, call, func(fault *recovery.Fault) recovery.Decision {
-			return recovery.Decision{Action: recovery.AskUnfenced, Message: fault.Message}
-		})
+	if call := recovery.FenceCall(o.Run); call != nil {
+		d, work := call.Next(o), o.Jobs[recovery.JobCall]
+		if d != nil && d.Action == recovery.RecordJob && work.State == recovery.WorkFailed {
+			return recovery.Decision{Action: recovery.AskUnfenced, Message: work.Fault.Message} // the call stays open
+		}
+		if d != nil {
+			return *d
+		}
 	}
 	message := "there was nothing to fence: Cluster " + f.From.Cluster + " does not exist"
 	if f.FromIdle {
 		message = "there was nothing to fence: the failover to Cluster " + f.From.Cluster + " ended before users were sent there"
 	}
-	if h := recovery.HookRecord(f, "fence"); h != nil {
-		message = "hook fence answered " + h.Answer
+	if record := recovery.FenceRecord(o.Run); record != nil {
+		message = "hook fence answered " + record.Message
 	}
 	if previous == nil || !recovery.IntentOf(o.Run).Deletes() {
-		return recovery.Decision{Action: recovery.RecordFence, Message: message}
+		return recovery.Decision{Action: recovery.Advance, Message: message}
 	}
 	if o.Cluster.Silent != "" {
 		return unreachable(o)
 	}
-	d := steps.DeleteCluster(o, previous)
-	if d.Action == recovery.Advance {
-		d.Action = recovery.RecordFence
-	}
-	return d
+	return steps.DeleteCluster(o, previous)
 }
 
 // unreachable waits for the old cluster's management cluster, which has to delete the Cluster. It
@@ -84,9 +84,9 @@ func unreachable(o recovery.Observation) recovery.Decision {
 
 // unfenced keeps trying to fence, and waits for a user to let the run continue without a fence.
 func unfenced(o recovery.Observation, d recovery.Decision) recovery.Decision {
-	asked := o.Run.Status.Failover.Fence.Asked
-	if d.Action == recovery.RecordFence || d.Action == recovery.Fail || !recovery.FenceBegan(o.Run) {
-		return d // the fence succeeded, has to stop, or has not begun
+	asked := o.Run.Status.Failover.Waiver
+	if d.Action == recovery.Advance || d.Action == recovery.Fail {
+		return d // the fence succeeded, or has to stop
 	}
 	var refused []string
 	for i := range o.Approvals {
@@ -95,7 +95,7 @@ func unfenced(o recovery.Observation, d recovery.Decision) recovery.Decision {
 			refused = append(refused, fmt.Sprintf("approval %s does not count: %s", a.Name, why))
 			continue
 		}
-		return recovery.Decision{Action: recovery.TakeUnfenced, Approval: a}
+		return recovery.Decision{Action: recovery.TakeApproval, Approval: a}
 	}
 	if back := gates.EndRevived(o); back != nil {
 		return *back
@@ -122,24 +122,20 @@ func whyNotUnfenced(o recovery.Observation, a *v1beta1.RunApproval) string {
 	if !a.Spec.Unfenced {
 		return "it was given without --unfenced"
 	}
-	return cmp.Or(gates.Mismatch(o.Run.Status.Failover.Fence.Asked, a, o.Now), gates.WhyNotBy(o.Run, a.Spec.ApprovedBy), o.Unproven)
+	return cmp.Or(gates.Mismatch(recovery.AwaitedApproval(o.Run), a, o.Now), gates.WhyNotBy(o.Run, a.Spec.ApprovedBy), o.Unproven)
 }
 
 // RecordAskUnfenced records that the fence failed, and what a user has to approve.
 func RecordAskUnfenced(run *v1beta1.RecoveryRun, message string, now time.Time) {
 	sum := sha256.Sum256([]byte("unfenced\n" + recovery.ApprovalDigest(run)))
-	target := recovery.OutgoingTarget(run)
-	run.Status.Failover.Fence = &v1beta1.FenceRecord{Asked: &v1beta1.ApprovalRecord{
-		Digest: "sha256:" + hex.EncodeToString(sum[:]), TargetUID: target.UID, RequestedAt: *recovery.Micro(now),
-	}}
+	run.Status.Failover.Waiver = &v1beta1.FenceWaiver{Digest: "sha256:" + hex.EncodeToString(sum[:]), RequestedAt: *recovery.Micro(now)}
 	recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionFalse, v1beta1.ReasonUnfenced, message)
 }
 
 // RecordUnfenced lets the run continue without a fence after a user approved that.
 func RecordUnfenced(run *v1beta1.RecoveryRun, a *v1beta1.RunApproval, now time.Time) {
-	record := run.Status.Failover.Fence
-	record.Outcome, record.Reason = v1beta1.FenceWaived, a.Spec.Reason
-	record.Asked.Name, record.Asked.ApprovedBy, record.Asked.ApprovedAt = a.Name, a.Spec.ApprovedBy, recovery.Micro(now)
+	f := run.Status.Failover
+	f.Fence, f.Waiver.ApprovedBy, f.Waiver.Reason = v1beta1.FenceWaived, a.Spec.ApprovedBy, a.Spec.Reason
 	message := fmt.Sprintf("NOT fenced; %s let the run continue: %s", a.Spec.ApprovedBy, a.Spec.Reason)
 	recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionFalse, v1beta1.ReasonUnfenced, message)
 	recovery.RecordAdvance(run, message, now)

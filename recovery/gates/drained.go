@@ -14,7 +14,7 @@ func DrainInterrupted(run *v1beta1.RecoveryRun) bool {
 // confirmed that the cluster is stopped for good.
 func LeftStopped(run *v1beta1.RecoveryRun) bool {
 	p, f := run.Status.Previous, run.Status.Failover
-	if f != nil && f.Fence != nil && f.Fence.Outcome == v1beta1.FenceWaived {
+	if f != nil && f.Fence == v1beta1.FenceWaived {
 		return false
 	}
 	return p != nil && p.Drain != nil && p.Drain.ResumedAt == nil &&

@@ -59,7 +59,7 @@ func overrides(run *v1beta1.RecoveryRun, h *v1beta1.Hold) bool {
 // declared dead and that does not answer.
 func held(o recovery.Observation) *recovery.Decision {
 	intent := recovery.IntentOf(o.Run)
-	if f := o.Run.Status.Failover; f != nil && !f.Answered && intent.Dead() && intent.By == recovery.ByUser {
+	if f := o.Run.Status.Failover; f != nil && !f.FromAlive && intent.Dead() && intent.By == recovery.ByUser {
 		return nil
 	}
 	if fault := HeldBy(o, recovery.OutgoingSide(o.Run).Cluster); fault != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/hub"
 )
 
 // deletingTimeout is how long a run waits for a silent cluster that is already being deleted.
@@ -77,7 +78,7 @@ func PreviewFirst(o recovery.Observation) *recovery.Decision {
 // cluster, because no hook had stopped it.
 func pausedInFence(run *v1beta1.RecoveryRun) bool {
 	current := recovery.Current(run)
-	return current != nil && current.Paused != nil && recovery.HookRecord(run.Status.Failover, "fence") == nil
+	return current != nil && current.Paused != nil && recovery.FenceRecord(run) == nil
 }
 
 // beforeApproval reports whether the last check is older than the approval. Users keep working
@@ -303,7 +304,7 @@ func LossRules(plan v1beta1.RecoveryPlanSpec, now time.Time) loss.Rules {
 
 // ExpectedOfPlan returns the objects that a cluster may have besides the manifests, and that no label marks as such.
 func ExpectedOfPlan(plan v1beta1.RecoveryPlanSpec) []manifests.ID {
-	return append(ExpectedOfHubs(plan), recovery.KeptSecrets(plan)...)
+	return append(hub.Installed(plan), recovery.KeptSecrets(plan)...)
 }
 
 // ExpectedOn returns the objects that a run writes to a cluster besides the manifests from Git.

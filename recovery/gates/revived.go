@@ -13,13 +13,13 @@ import (
 // If it already answered when a user's failover began, that user wants it stopped.
 func MayRevive(run *v1beta1.RecoveryRun) bool {
 	p := run.Status.Previous
-	if !recovery.AskedUnfenced(run) || !recovery.FenceBegan(run) || recovery.IntentOf(run).Graceful() {
+	if !recovery.AskedUnfenced(run) || recovery.IntentOf(run).Graceful() {
 		return false
 	}
 	if p == nil || p.DeleteRequestedAt != nil {
 		return false
 	}
-	if h := recovery.HookRecord(run.Status.Failover, "fence"); h != nil && h.AnsweredAt != nil {
+	if call := recovery.FenceRecord(run); call != nil && call.Outcome == v1beta1.CallDone {
 		return false
 	}
 	return run.Spec.Proposal != nil || p.KubeSystemUID == ""
@@ -30,10 +30,18 @@ func HoldsBack(run *v1beta1.RecoveryRun) bool {
 	return MayRevive(run) && run.Status.Waiting != nil && run.Status.Waiting.Reason == v1beta1.ReasonMayBeAlive
 }
 
+// FenceAttempt returns the state of this process's attempt to call the fence hook.
+func FenceAttempt(o recovery.Observation) recovery.WorkState {
+	if call := recovery.OpenCall(o.Run); call == nil || call.Step != v1beta1.CallFence {
+		return recovery.WorkNone
+	}
+	return o.Jobs[recovery.JobCall].State
+}
+
 // EndRevived ends a failover whose old cluster has been alive for SilenceTimeout, because a single
 // answer proves little. It waits while a hook is being called, which may stop the cluster.
 func EndRevived(o recovery.Observation) *recovery.Decision {
-	f, hook := o.Run.Status.Failover, o.Jobs[recovery.JobHook].State
+	f, hook := o.Run.Status.Failover, FenceAttempt(o)
 	if o.Revived.Why == "" || !MayRevive(o.Run) || hook == recovery.WorkRunning || hook == recovery.WorkReady {
 		return nil
 	}

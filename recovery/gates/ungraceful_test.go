@@ -72,16 +72,16 @@ func TestJudgeAnswer(t *testing.T) {
 func TestMustStayDead(t *testing.T) {
 	for name, test := range map[string]struct {
 		mode  v1beta1.ExpectedState
-		epoch int64
+		fence v1beta1.FenceState
 		kept  bool
 	}{
 		"no mode":            {kept: true},
-		"the fence began":    {epoch: 2},
+		"the fence began":    {fence: v1beta1.FenceStarted},
 		"ungraceful":         {mode: v1beta1.ExpectDead},
 		"graceful, answered": {mode: v1beta1.ExpectAlive},
 	} {
 		run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationFailover, Failover: &v1beta1.FailoverRequest{}, Expect: v1beta1.Expectation{State: test.mode}}}
-		run.Status.Failover = &v1beta1.FailoverRecord{Epoch: test.epoch}
+		run.Status.Failover = &v1beta1.FailoverRecord{Fence: test.fence}
 		d := calledOff(recovery.Observation{Run: run, OutageOver: "its API server answers"})
 		if (d != nil) != test.kept || d != nil && d.Failure.Reason != v1beta1.ReasonLivesAgain {
 			t.Errorf("%s: %+v", name, d)
@@ -93,7 +93,7 @@ func TestMustStayDead(t *testing.T) {
 func TestApprovalOfAFailover(t *testing.T) {
 	run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationFailover, Failover: &v1beta1.FailoverRequest{}}}
 	run.Status.Pinned, run.Status.Failover = &v1beta1.PinnedInputs{}, &v1beta1.FailoverRecord{}
-	run.Status.Failover.FromPlan.Teardown.Policy = v1beta1.TeardownNeedsApproval
+	run.Status.Pinned.FromPlan.Teardown.Policy = v1beta1.TeardownNeedsApproval
 	if recovery.NeedsApproval(run) {
 		t.Error("there is nothing to fence")
 	}

@@ -26,7 +26,13 @@ const (
 
 var applications = schema.GroupVersionResource{Group: "argoproj.io", Version: "v1alpha1", Resource: "applications"}
 
-func (s *session) argoCD(ctx context.Context) (Result, error) {
+var argoCDKind = kind{
+	matches:  func(hub v1beta1.Hub) bool { return hub.ArgoCD != nil },
+	resource: secretsResource,
+	step:     (*session).argoCD,
+}
+
+func (s *session) argoCD(ctx context.Context) (recovery.Answer, error) {
 	ref := s.Hub.ArgoCD
 	secret, err := s.editSecret(ctx, ref, func(secret *corev1.Secret) error {
 		switch {
@@ -34,7 +40,7 @@ func (s *session) argoCD(ctx context.Context) (Result, error) {
 			return refused("%s on the hub is not a cluster Secret of Argo CD: it lacks the label %s=cluster", secretName(ref), argoSecretType)
 		case sameServer(string(secret.Data["server"]), argoInCluster):
 			return refused("%s on the hub is for the cluster that Argo CD runs on; name the Secret of Cluster %s", secretName(ref), s.Cluster)
-		case s.Step == v1beta1.HubDetach:
+		case s.Step == v1beta1.CallDetach:
 			if skips, _ := strconv.ParseBool(secret.Annotations[argoSkip]); !skips {
 				delete(secret.Annotations, argoSkip) // "false" is not the pause of a user
 			}
@@ -42,7 +48,7 @@ func (s *session) argoCD(ctx context.Context) (Result, error) {
 			return nil
 		}
 		unpause(secret, argoSkip)
-		if s.Step == v1beta1.HubReattach {
+		if s.Step == v1beta1.CallReattach {
 			return nil
 		}
 		c, err := s.credentials(ctx, ref.ClusterRole, lastingToken)
@@ -52,12 +58,13 @@ func (s *session) argoCD(ctx context.Context) (Result, error) {
 		return pointTo(secret, s.Cluster, c)
 	})
 	if err != nil {
-		return Result{}, err
+		return recovery.Answer{}, err
 	}
-	if s.Step != v1beta1.HubRegister {
+	if s.Step != v1beta1.CallRegister {
 		return s.toggled(secretName(ref)), nil
 	}
-	return Result{Message: fmt.Sprintf("%s points to %s", secretName(ref), secret.Data["server"]), Warning: s.stranded(ctx, secret)}, nil
+	message := fmt.Sprintf("%s points to %s", secretName(ref), secret.Data["server"])
+	return recovery.Answer{Message: message, Warning: s.stranded(ctx, secret)}, nil
 }
 
 // pointTo replaces the address, the CA and the credentials in a cluster Secret. Everything else stays.

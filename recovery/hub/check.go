@@ -15,7 +15,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery"
 )
 
 // Checked describes a hub that would let a run detach the cluster.
@@ -30,27 +29,28 @@ type Checked struct {
 // and Workload of the request.
 func Check(ctx context.Context, r Request) (Checked, error) {
 	wouldWrite := errors.New("the step would write")
-	r.Step, r.Guard = v1beta1.HubDetach, func(context.Context) error { return wouldWrite }
+	r.Step, r.Guard = v1beta1.CallDetach, func(context.Context) error { return wouldWrite }
 	s, err := open(r)
 	if err != nil {
 		return Checked{}, err
 	}
 	defer s.close()
-	_, err = s.step(ctx)
+	_, err = s.kind.step(s, ctx)
 	if errors.Is(err, wouldWrite) {
 		err = s.allowed(ctx, s.update())
 	}
 	if err != nil {
 		return Checked{}, err
 	}
-	return Checked{Detached: detached(s.found), NoRegister: s.allowed(ctx, s.registerRights()...)}, nil
+	return Checked{Detached: s.detached(), NoRegister: s.allowed(ctx, s.registerRights()...)}, nil
 }
 
-func detached(o metav1.Object) bool {
-	if secret, ok := o.(*corev1.Secret); ok && hasHiddenKubeconfig(secret) {
-		return true
+// detached reports whether a run has paused the registration that was found.
+func (s *session) detached() bool {
+	if s.kind.detached != nil {
+		return s.kind.detached(s.found)
 	}
-	return o != nil && o.GetAnnotations()[keys.AnnotationPaused] != ""
+	return s.found != nil && s.found.GetAnnotations()[keys.AnnotationPaused] != ""
 }
 
 type right = authorizationv1.ResourceAttributes
@@ -63,63 +63,15 @@ func rightTo(verb string, resource schema.GroupVersionResource, namespace, name 
 
 // update returns the right to change the object that was found.
 func (s *session) update() right {
-	resource := secretsResource
-	if s.Hub.OCM != nil {
-		resource = managedClusters
-	}
-	return rightTo("update", resource, s.found.GetNamespace(), s.found.GetName())
+	return rightTo("update", s.kind.resource, s.found.GetNamespace(), s.found.GetName())
 }
 
 // registerRights returns the rights that Register needs, besides reading the registration.
 func (s *session) registerRights() []right {
-	if s.Hub.OCM == nil {
-		return []right{s.update()}
+	if s.kind.registerRights != nil {
+		return s.kind.registerRights(s)
 	}
-	name := recovery.ManagedClusterName(s.Hub.OCM, s.Cluster)
-	rights := []right{
-		rightTo("update", managedClusters, "", name),
-		rightTo("get", leases, name, ocmLease),
-		rightTo("list", policies, name, ""),
-	}
-	if s.found == nil {
-		accept := right{
-			Verb:        "update",
-			Group:       "register.open-cluster-management.io",
-			Resource:    managedClusters.Resource,
-			Subresource: "accept",
-			Name:        name,
-		}
-		rights = append(rights, rightTo("create", managedClusters, "", ""), accept)
-	}
-	rights = append(rights, joinRights(s.found, s.Hub.OCM.Labels[ocmClusterSet])...)
-	if s.Hub.OCM.Import != v1beta1.HubImportNone {
-		rights = append(rights, rightTo("create", secretsResource, name, ""), rightTo("update", secretsResource, name, ocmImportSecret))
-	}
-	return rights
-}
-
-// joinRights returns the rights that the webhook of OCM demands to move a cluster to a set: one for
-// the old set, and one for the new set. The cluster is nil if it does not exist yet.
-func joinRights(cluster metav1.Object, to string) (rights []right) {
-	from := ""
-	if cluster != nil {
-		from = cluster.GetLabels()[ocmClusterSet]
-	}
-	if to == "" || to == from {
-		return nil
-	}
-	for _, set := range []string{from, to} {
-		if set != "" {
-			rights = append(rights, right{
-				Verb:        "create",
-				Group:       managedClusters.Group,
-				Resource:    "managedclustersets",
-				Subresource: "join",
-				Name:        set,
-			})
-		}
-	}
-	return rights
+	return []right{s.update()}
 }
 
 // allowed returns a Fault that lists the rights that the account lacks on the hub.

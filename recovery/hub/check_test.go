@@ -26,7 +26,7 @@ func TestCheck(t *testing.T) {
 		if got, err := Check(t.Context(), r); err != nil || got != (Checked{}) || readSecret(t, "default", name).ResourceVersion != before.ResourceVersion {
 			t.Errorf("%s: %+v, %v; want no finding and no change", name, got, err)
 		}
-		succeeds(t, r, v1beta1.HubDetach)
+		succeeds(t, r, v1beta1.CallDetach)
 		if got, err := Check(t.Context(), r); err != nil || got != (Checked{Detached: true}) {
 			t.Errorf("%s, detached: %+v, %v", name, got, err)
 		}

@@ -28,6 +28,7 @@ var inClusterNames = []string{"kubernetes.default", "kubernetes.default.svc", "k
 // session is a request with the clients for its hub.
 type session struct {
 	Request
+	kind    kind
 	kube    kubernetes.Interface
 	dynamic dynamic.Interface
 	close   func()

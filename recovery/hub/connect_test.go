@@ -33,7 +33,7 @@ func kubeconfigOf(t *testing.T, config *rest.Config) []byte {
 
 func TestHubsFollowTheAddressRules(t *testing.T) {
 	t.Setenv(httpclient.AllowEnv, "")
-	if err := fails(t, argo(t, "dev"), v1beta1.HubDetach, httpclient.AllowEnv); recovery.AsFault(err) == nil {
+	if err := fails(t, argo(t, "dev"), v1beta1.CallDetach, httpclient.AllowEnv); recovery.AsFault(err) == nil {
 		t.Errorf("%v is not a Fault", err)
 	}
 }
@@ -42,11 +42,11 @@ func TestCommandsReachTheirManagementCluster(t *testing.T) {
 	t.Setenv(httpclient.AllowEnv, "")
 	r := argo(t, "missing")
 	r.Management = plane.Config
-	fails(t, r, v1beta1.HubDetach, "does not exist")
+	fails(t, r, v1beta1.CallDetach, "does not exist")
 	r.Kubeconfig = kubeconfigOf(t, &rest.Config{Host: argoInCluster, BearerToken: "wrong"})
-	fails(t, r, v1beta1.HubDetach, "Unauthorized") // the credentials of the user are not used
+	fails(t, r, v1beta1.CallDetach, "Unauthorized") // the credentials of the user are not used
 	r.Kubeconfig = kubeconfigOf(t, &rest.Config{Host: "https://169.254.169.254", BearerToken: "wrong"})
-	fails(t, r, v1beta1.HubDetach, "not allowed")
+	fails(t, r, v1beta1.CallDetach, "not allowed")
 }
 
 func TestBadAnswers(t *testing.T) {
@@ -66,7 +66,7 @@ func TestBadAnswers(t *testing.T) {
 		url, ca := serve(t, handler)
 		r := request(t, v1beta1.Hub{Name: "acm", OCM: &v1beta1.HubManagedCluster{}})
 		r.Kubeconfig = kubeconfigOf(t, &rest.Config{Host: url, BearerToken: "token", TLSClientConfig: rest.TLSClientConfig{CAData: ca}})
-		if err := fails(t, r, v1beta1.HubDetach, want); strings.Contains(err.Error(), "canary") {
+		if err := fails(t, r, v1beta1.CallDetach, want); strings.Contains(err.Error(), "canary") {
 			t.Errorf("the error quotes the answer: %v", err)
 		}
 	}

@@ -5,8 +5,10 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery"
 )
 
 // fluxKeys are the keys in which Flux looks for a kubeconfig by default.
@@ -15,15 +17,25 @@ var fluxKeys = []string{"value", "value.yaml"}
 // detachedPrefix hides a key from Flux. Without a kubeconfig, Flux neither applies nor prunes.
 const detachedPrefix = "detached."
 
-func (s *session) flux(ctx context.Context) (Result, error) {
+var fluxKind = kind{
+	matches:  func(hub v1beta1.Hub) bool { return hub.Flux != nil },
+	resource: secretsResource,
+	step:     (*session).flux,
+	detached: func(registration metav1.Object) bool {
+		secret, ok := registration.(*corev1.Secret)
+		return ok && hasHiddenKubeconfig(secret)
+	},
+}
+
+func (s *session) flux(ctx context.Context) (recovery.Answer, error) {
 	ref, server := s.Hub.Flux, ""
 	edited, err := s.editSecret(ctx, ref, func(secret *corev1.Secret) error {
-		if s.Step == v1beta1.HubDetach {
+		if s.Step == v1beta1.CallDetach {
 			renameKeys(secret, "", detachedPrefix)
 			return nil
 		}
 		renameKeys(secret, detachedPrefix, "")
-		if s.Step == v1beta1.HubReattach {
+		if s.Step == v1beta1.CallReattach {
 			return nil
 		}
 		c, err := s.credentials(ctx, ref.ClusterRole, lastingToken)
@@ -40,18 +52,18 @@ func (s *session) flux(ctx context.Context) (Result, error) {
 		return err
 	})
 	if err != nil {
-		return Result{}, err
+		return recovery.Answer{}, err
 	}
-	if s.Step == v1beta1.HubDetach && !hasHiddenKubeconfig(edited) {
-		return Result{
+	if s.Step == v1beta1.CallDetach && !hasHiddenKubeconfig(edited) {
+		return recovery.Answer{
 			Message: secretName(ref) + " is not paused",
 			Warning: secretName(ref) + " has no key value or value.yaml; if Flux reads another key, change it to value",
 		}, nil
 	}
-	if s.Step != v1beta1.HubRegister {
+	if s.Step != v1beta1.CallRegister {
 		return s.toggled(secretName(ref)), nil
 	}
-	return Result{Message: secretName(ref) + " points to " + server}, nil
+	return recovery.Answer{Message: secretName(ref) + " points to " + server}, nil
 }
 
 // hasHiddenKubeconfig reports whether a Secret has a kubeconfig that is hidden from Flux.

@@ -1,6 +1,8 @@
 // Package hub detaches a cluster from a central Argo CD, Flux or Open Cluster Management,
 // and registers the next one. It deletes nothing on a hub and removes no label, because hubs answer
 // that by deleting workloads. Every step can be repeated.
+//
+// decide.go says when a run calls a hub, job.go makes the call, and kinds.go lists the kinds of hubs.
 package hub
 
 import (
@@ -29,7 +31,8 @@ const (
 
 // Request is one step on one hub.
 type Request struct {
-	recovery.HubTask
+	Step v1beta1.CallStep
+	Hub  v1beta1.Hub
 	// Kubeconfig is the access to the hub.
 	Kubeconfig []byte
 	// Management is how a command reaches the management cluster; nil in the controller. If that is
@@ -40,47 +43,39 @@ type Request struct {
 	// Cluster and UID identify the Cluster.
 	Cluster string
 	UID     types.UID
-	// Again makes an OCM hub import the same Cluster again, once for each value.
+	// Endpoint is the address of its API server, for a hook.
+	Endpoint string
+	// Again is set outside of a run. A hub takes each value for a new registration of the same Cluster.
 	Again string
-	// Workload returns access to the new cluster that may create accounts. Only Register calls it.
+	// Workload returns access to the new cluster that may create accounts. Only Announce and Register call it.
 	Workload func(context.Context) (*rest.Config, error)
 	// Guard is called between reading an object of the hub and writing it. It returns an error if
 	// this process no longer owns the run.
 	Guard func(context.Context) error
 }
 
-// Result describes a step that succeeded. It contains no credentials.
-type Result struct{ Message, Warning string }
-
 // Do makes one attempt. It returns a recovery.Fault if the plan or the hub has to be fixed. Any
 // other error may pass, and includes that the cluster has not joined yet.
-func Do(ctx context.Context, r Request) (Result, error) {
+func Do(ctx context.Context, r Request) (recovery.Answer, error) {
 	s, err := open(r)
 	if err != nil {
-		return Result{}, err
+		return recovery.Answer{}, err
 	}
 	defer s.close()
-	return s.step(ctx)
+	return s.kind.step(s, ctx)
 }
 
 func open(r Request) (*session, error) {
+	k, known := kindOf(r.Hub)
+	if !known {
+		return nil, refused("hub %s has no kind; set one in spec.hubs", r.Hub.Name)
+	}
 	s, err := connect(r)
 	if err != nil {
 		return nil, refused("Secret %s (spec.hubs): %v", r.Hub.KubeConfig.SecretRef.Name, err)
 	}
+	s.kind = k
 	return s, nil
-}
-
-func (s *session) step(ctx context.Context) (Result, error) {
-	switch {
-	case s.Hub.ArgoCD != nil:
-		return s.argoCD(ctx)
-	case s.Hub.Flux != nil:
-		return s.flux(ctx)
-	case s.Hub.OCM != nil:
-		return s.ocm(ctx)
-	}
-	return Result{}, refused("set one of argoCD, flux, ocm and hook")
 }
 
 func refused(format string, args ...any) error {
@@ -158,11 +153,11 @@ func unpause(o metav1.Object, key string) bool {
 }
 
 // toggled is the result of Detach and Reattach.
-func (s *session) toggled(object string) Result {
-	if s.Step == v1beta1.HubDetach {
-		return Result{Message: object + " is paused"}
+func (s *session) toggled(object string) recovery.Answer {
+	if s.Step == v1beta1.CallDetach {
+		return recovery.Answer{Message: object + " is paused"}
 	}
-	return Result{Message: object + " is as before the run"}
+	return recovery.Answer{Message: object + " is as before the run"}
 }
 
 // each visits the objects of a namespace on the hub. A kind that the hub does not have has none.

@@ -43,17 +43,17 @@ func TestArgoCD(t *testing.T) {
 		app("name: generated, ownerReferences: [{apiVersion: argoproj.io/v1alpha1, kind: ApplicationSet, name: all, uid: all, controller: true}]", `server: "https://old"`))
 	r, before := argo(t, "dev"), readSecret(t, "default", "dev")
 
-	succeeds(t, r, v1beta1.HubDetach)
+	succeeds(t, r, v1beta1.CallDetach)
 	if s := readSecret(t, "default", "dev"); s.Annotations[argoSkip] != "true" || !maps.Equal(s.Labels, before.Labels) || string(s.Data["server"]) != "https://old" {
 		t.Errorf("detached: %v", s)
 	}
-	succeeds(t, r, v1beta1.HubReattach)
+	succeeds(t, r, v1beta1.CallReattach)
 	if s := readSecret(t, "default", "dev"); !maps.Equal(s.Annotations, before.Annotations) {
 		t.Errorf("reattached: %v", s.Annotations)
 	}
 
-	succeeds(t, r, v1beta1.HubDetach)
-	result := succeeds(t, r, v1beta1.HubRegister)
+	succeeds(t, r, v1beta1.CallDetach)
+	result := succeeds(t, r, v1beta1.CallRegister)
 	if want := "Applications still use the old address https://old: by-address; set their destination.name to dev"; result.Warning != want {
 		t.Errorf("warning %q, want %q", result.Warning, want)
 	}
@@ -75,9 +75,9 @@ func TestRoleOfTheHub(t *testing.T) {
 	apply(t, clusterSecret("role", ours, "https://old"))
 	r := argo(t, "role")
 	r.Hub.Name, r.Hub.ArgoCD.ClusterRole = "role", "missing"
-	fails(t, r, v1beta1.HubRegister, `ClusterRole "missing" (spec.hubs) does not exist`)
+	fails(t, r, v1beta1.CallRegister, `ClusterRole "missing" (spec.hubs) does not exist`)
 	for _, r.Hub.ArgoCD.ClusterRole = range []string{"cluster-admin", "view"} {
-		succeeds(t, r, v1beta1.HubRegister)
+		succeeds(t, r, v1beta1.CallRegister)
 	}
 	binding, err := kubernetes.NewForConfigOrDie(plane.Config).RbacV1().ClusterRoleBindings().Get(t.Context(), "refloat-hub-role", metav1.GetOptions{})
 	if must(t, err); binding.RoleRef.Name != "view" {
@@ -87,7 +87,7 @@ func TestRoleOfTheHub(t *testing.T) {
 
 func TestPauseOfAUserStays(t *testing.T) {
 	apply(t, clusterSecret("paused", ours+", "+argoSkip+": 'true'", "https://old"))
-	for _, step := range []v1beta1.HubStep{v1beta1.HubDetach, v1beta1.HubReattach, v1beta1.HubRegister} {
+	for _, step := range []v1beta1.CallStep{v1beta1.CallDetach, v1beta1.CallReattach, v1beta1.CallRegister} {
 		if succeeds(t, argo(t, "paused"), step); readSecret(t, "default", "paused").Annotations[argoSkip] != "true" {
 			t.Errorf("%s ended the pause", step)
 		}
@@ -104,7 +104,7 @@ func TestSecretsOfOthersAreRefused(t *testing.T) {
 		r := argo(t, name)
 		r.Guard = func(context.Context) error { t.Errorf("%s is written", name); return nil }
 		r.Workload = func(context.Context) (*rest.Config, error) { return nil, errors.New("credentials were created") }
-		for _, step := range []v1beta1.HubStep{v1beta1.HubDetach, v1beta1.HubRegister} {
+		for _, step := range []v1beta1.CallStep{v1beta1.CallDetach, v1beta1.CallRegister} {
 			if err := fails(t, r, step, want); recovery.AsFault(err) == nil {
 				t.Errorf("%s: %v is not a Fault", name, err)
 			}
@@ -116,7 +116,7 @@ func TestDeposedProcessWritesNothing(t *testing.T) {
 	apply(t, clusterSecret("deposed", ours, "https://old"))
 	r, before := argo(t, "deposed"), readSecret(t, "default", "deposed")
 	r.Guard = func(context.Context) error { return errors.New("deposed") }
-	if fails(t, r, v1beta1.HubDetach, "deposed"); readSecret(t, "default", "deposed").ResourceVersion != before.ResourceVersion {
+	if fails(t, r, v1beta1.CallDetach, "deposed"); readSecret(t, "default", "deposed").ResourceVersion != before.ResourceVersion {
 		t.Error("the Secret was written")
 	}
 }
@@ -129,9 +129,9 @@ func TestAnswersOfTheHubAreNotQuoted(t *testing.T) {
 		`{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: quote}, spec: {policyName: quote, validationActions: [Deny]}}`)
 	r := argo(t, "quoted")
 	eventually(t, func() error { // until the policy is in force
-		r.Step = v1beta1.HubDetach
+		r.Step = v1beta1.CallDetach
 		if readSecret(t, "default", "quoted").Annotations[argoSkip] != "" {
-			r.Step = v1beta1.HubReattach
+			r.Step = v1beta1.CallReattach
 		}
 		_, err := Do(t.Context(), r)
 		if err == nil {
@@ -148,22 +148,22 @@ func TestUnsafeKubeconfigIsRefused(t *testing.T) {
 	r := argo(t, "dev")
 	r.Kubeconfig = []byte(`{current-context: a, contexts: [{name: a, context: {cluster: a, user: a}}], clusters: [{name: a, cluster: {server: "https://kubernetes.default.svc"}}],
 users: [{name: a, user: {tokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token}}]}`)
-	fails(t, r, v1beta1.HubDetach, "refers to files")
+	fails(t, r, v1beta1.CallDetach, "refers to files")
 }
 
 func TestFlux(t *testing.T) {
 	apply(t, `{apiVersion: v1, kind: Secret, metadata: {name: flux, namespace: default, annotations: {`+ours+`}}, stringData: {value.yaml: old}}`)
 	r := request(t, v1beta1.Hub{Name: "flux", Flux: &v1beta1.HubSecret{Namespace: "default", SecretName: "flux", ClusterRole: "view"}})
-	succeeds(t, r, v1beta1.HubDetach)
+	succeeds(t, r, v1beta1.CallDetach)
 	if data := readSecret(t, "default", "flux").Data; len(data) != 1 || string(data["detached.value.yaml"]) != "old" {
 		t.Errorf("detached: %s", data)
 	}
-	succeeds(t, r, v1beta1.HubReattach)
+	succeeds(t, r, v1beta1.CallReattach)
 	if data := readSecret(t, "default", "flux").Data; len(data) != 1 || string(data["value.yaml"]) != "old" {
 		t.Errorf("reattached: %s", data)
 	}
-	succeeds(t, r, v1beta1.HubDetach)
-	succeeds(t, r, v1beta1.HubRegister)
+	succeeds(t, r, v1beta1.CallDetach)
+	succeeds(t, r, v1beta1.CallRegister)
 	data := readSecret(t, "default", "flux").Data
 	if len(data) != 2 {
 		t.Errorf("%d keys", len(data))
@@ -175,12 +175,12 @@ func TestFlux(t *testing.T) {
 func TestDetachClaimsNoPauseThatItDidNotSet(t *testing.T) {
 	apply(t, clusterSecret("running", ours+", "+argoSkip+": 'false'", "https://old"),
 		`{apiVersion: v1, kind: Secret, metadata: {name: other-key, namespace: default, annotations: {`+ours+`}}, stringData: {config: old}}`)
-	succeeds(t, argo(t, "running"), v1beta1.HubDetach)
+	succeeds(t, argo(t, "running"), v1beta1.CallDetach)
 	if got := readSecret(t, "default", "running").Annotations[argoSkip]; got != "true" {
 		t.Errorf("%s is %q", argoSkip, got)
 	}
 	r := request(t, v1beta1.Hub{Name: "flux", Flux: &v1beta1.HubSecret{Namespace: "default", SecretName: "other-key"}})
-	if result := succeeds(t, r, v1beta1.HubDetach); result.Warning == "" {
+	if result := succeeds(t, r, v1beta1.CallDetach); result.Warning == "" {
 		t.Errorf("no warning: %+v", result)
 	}
 }
@@ -209,28 +209,28 @@ func TestOCM(t *testing.T) {
 		return request(t, v1beta1.Hub{Name: "acm", OCM: &spec})
 	}
 
-	fails(t, ocm(v1beta1.HubManagedCluster{Name: "foreign"}), v1beta1.HubRegister, "does not belong to this plan")
+	fails(t, ocm(v1beta1.HubManagedCluster{Name: "foreign"}), v1beta1.CallRegister, "does not belong to this plan")
 	manual := ocm(v1beta1.HubManagedCluster{Name: "manual", Import: v1beta1.HubImportNone})
 	manual.Workload = func(context.Context) (*rest.Config, error) { return nil, errors.New("credentials were created") }
-	fails(t, manual, v1beta1.HubRegister, "HubAcceptedManagedCluster")
+	fails(t, manual, v1beta1.CallRegister, "HubAcceptedManagedCluster")
 
 	// The first cluster.
 	r := ocm(v1beta1.HubManagedCluster{Labels: map[string]string{"tier": "dev", ocmClusterSet: "europe"}})
-	succeeds(t, r, v1beta1.HubDetach)
-	fails(t, r, v1beta1.HubRegister, "the hub has not created namespace dev")
+	succeeds(t, r, v1beta1.CallDetach)
+	fails(t, r, v1beta1.CallRegister, "the hub has not created namespace dev")
 	apply(t, `{apiVersion: v1, kind: Namespace, metadata: {name: dev}}`, policy("a.audit", "Compliant"), policy("a.quota", "NonCompliant"), policy("a.new", "Pending"))
-	fails(t, r, v1beta1.HubRegister, "HubAcceptedManagedCluster")
+	fails(t, r, v1beta1.CallRegister, "HubAcceptedManagedCluster")
 	first := readSecret(t, "dev", ocmImportSecret)
 	logsInWith(t, first.Data["kubeconfig"])
 	var conditions []string
 	for _, c := range []string{"HubAcceptedManagedCluster", "ManagedClusterJoined", "ManagedClusterConditionAvailable"} {
-		fails(t, r, v1beta1.HubRegister, c)
+		fails(t, r, v1beta1.CallRegister, c)
 		conditions = append(conditions, `{"type":"`+c+`","status":"True","reason":"Test","message":"","lastTransitionTime":"2026-01-01T00:00:00Z"}`)
 		patch(`{"status":{"conditions":[`+strings.Join(conditions, ",")+`]}}`, "status")
 	}
 	heartbeat("10:00")
-	want := Result{"ManagedCluster dev is joined and available, policies: 1 compliant, 1 not compliant, 1 pending", "not compliant: a.quota"}
-	if got := succeeds(t, r, v1beta1.HubRegister); got != want {
+	want := recovery.Answer{"ManagedCluster dev is joined and available, policies: 1 compliant, 1 not compliant, 1 pending", "not compliant: a.quota"}
+	if got := succeeds(t, r, v1beta1.CallRegister); got != want {
 		t.Errorf("%+v, want %+v", got, want)
 	}
 	const completed = `{"metadata":{"labels":{"vendor":"Other"},"annotations":{"` + ocmImmediateImport + `":"Completed"}}}`
@@ -240,7 +240,7 @@ func TestOCM(t *testing.T) {
 	if got, err := Check(t.Context(), r); err != nil || got != (Checked{}) {
 		t.Errorf("check of a registered cluster: %+v, %v", got, err)
 	}
-	succeeds(t, r, v1beta1.HubDetach)
+	succeeds(t, r, v1beta1.CallDetach)
 	if got, err := Check(t.Context(), r); err != nil || !got.Detached {
 		t.Errorf("check of a detached cluster: %+v, %v", got, err)
 	}
@@ -248,11 +248,11 @@ func TestOCM(t *testing.T) {
 		t.Errorf("detached: %v", u)
 	}
 	r.UID = "second"
-	fails(t, r, v1beta1.HubRegister, "has not renewed Lease")
+	fails(t, r, v1beta1.CallRegister, "has not renewed Lease")
 	patch(completed) // as ACM does even if the import failed
-	fails(t, r, v1beta1.HubRegister, "has not renewed Lease")
+	fails(t, r, v1beta1.CallRegister, "has not renewed Lease")
 	heartbeat("10:05")
-	succeeds(t, r, v1beta1.HubRegister)
+	succeeds(t, r, v1beta1.CallRegister)
 	u := patch("{}")
 	trigger, triggered := u.GetAnnotations()[ocmImmediateImport]
 	addresses, _, _ := unstructured.NestedSlice(u.Object, "spec", "managedClusterClientConfigs")
@@ -266,14 +266,14 @@ func TestOCM(t *testing.T) {
 	}
 
 	patch(completed)
-	if succeeds(t, r, v1beta1.HubRegister); patch("{}").GetAnnotations()[ocmImmediateImport] != "Completed" {
+	if succeeds(t, r, v1beta1.CallRegister); patch("{}").GetAnnotations()[ocmImmediateImport] != "Completed" {
 		t.Error("the import was requested again after the agent had reported")
 	}
 
 	// A user repeats the import.
 	second := readSecret(t, "dev", ocmImportSecret)
 	r.Again = "later"
-	if fails(t, r, v1beta1.HubRegister, "has not renewed Lease"); readSecret(t, "dev", ocmImportSecret).ResourceVersion == second.ResourceVersion {
+	if fails(t, r, v1beta1.CallRegister, "has not renewed Lease"); readSecret(t, "dev", ocmImportSecret).ResourceVersion == second.ResourceVersion {
 		t.Error("the hub has no new token")
 	}
 }

@@ -26,8 +26,14 @@ type Identity struct {
 	JWKS   json.RawMessage `json:"jwks,omitempty"`
 }
 
-// IdentityOf reads the identity of a cluster.
-func IdentityOf(ctx context.Context, config *rest.Config) (Identity, error) {
+// identityOf reads the identity of a cluster.
+func identityOf(ctx context.Context, reach func(context.Context) (*rest.Config, error)) (Identity, error) {
+	ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
+	defer cancel()
+	config, err := reach(ctx)
+	if err != nil {
+		return Identity{}, err
+	}
 	id := Identity{Server: config.Host, CACertificate: string(config.CAData)}
 	server, err := discovery.NewDiscoveryClientForConfig(config)
 	if err != nil {

@@ -61,14 +61,14 @@ func request(t *testing.T, hub v1beta1.Hub) Request {
 	must(t, err)
 	hub.KubeConfig = &v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "hub"}}
 	return Request{
-		HubTask: recovery.HubTask{Hub: hub}, Kubeconfig: kubeconfig, Plan: "fleet/dev", Cluster: "dev", UID: "first",
+		Hub: hub, Kubeconfig: kubeconfig, Plan: "fleet/dev", Cluster: "dev", UID: "first",
 		Guard:    func(context.Context) error { return nil },
 		Workload: func(context.Context) (*rest.Config, error) { return plane.Config, nil },
 	}
 }
 
 // succeeds repeats a step until it succeeds, and then once more.
-func succeeds(t *testing.T, r Request, step v1beta1.HubStep) (result Result) {
+func succeeds(t *testing.T, r Request, step v1beta1.CallStep) (result recovery.Answer) {
 	t.Helper()
 	r.Step = step
 	eventually(t, func() (err error) { result, err = Do(t.Context(), r); return err })
@@ -79,7 +79,7 @@ func succeeds(t *testing.T, r Request, step v1beta1.HubStep) (result Result) {
 	return result
 }
 
-func fails(t *testing.T, r Request, step v1beta1.HubStep, want string) error {
+func fails(t *testing.T, r Request, step v1beta1.CallStep, want string) error {
 	t.Helper()
 	r.Step = step
 	_, err := Do(t.Context(), r)

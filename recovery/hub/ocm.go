@@ -1,6 +1,7 @@
 package hub
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"errors"
@@ -17,6 +18,8 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -34,30 +37,46 @@ var (
 	leases          = schema.GroupVersionResource{Group: "coordination.k8s.io", Version: "v1", Resource: "leases"}
 )
 
+var ocmKind = kind{
+	matches:        func(hub v1beta1.Hub) bool { return hub.OCM != nil },
+	resource:       managedClusters,
+	step:           (*session).ocm,
+	registerRights: (*session).ocmRights,
+	installs: func(hub v1beta1.Hub, cluster string) []manifests.ID {
+		policyCopies := manifests.ID{Kind: "Namespace", Name: managedClusterName(hub.OCM, cluster)}
+		return []manifests.ID{verify.Klusterlet(), policyCopies}
+	},
+}
+
+// managedClusterName returns the name that the hub has for a cluster.
+func managedClusterName(ocm *v1beta1.HubManagedCluster, cluster string) string {
+	return cmp.Or(ocm.Name, cluster)
+}
+
 // ocm never deletes the ManagedCluster or clears hubAcceptsClient. The hub would delete the
 // namespace of the cluster with its ManifestWorks, and the agent would delete their workloads.
-func (s *session) ocm(ctx context.Context) (Result, error) {
-	name := recovery.ManagedClusterName(s.Hub.OCM, s.Cluster)
+func (s *session) ocm(ctx context.Context) (recovery.Answer, error) {
+	name := managedClusterName(s.Hub.OCM, s.Cluster)
 	object := "ManagedCluster " + name
 	found, err := s.dynamic.Resource(managedClusters).Get(ctx, name, metav1.GetOptions{})
 	switch {
-	case apierrors.IsNotFound(err) && s.Step != v1beta1.HubRegister:
-		return Result{Message: object + " does not exist"}, nil
+	case apierrors.IsNotFound(err) && s.Step != v1beta1.CallRegister:
+		return recovery.Answer{Message: object + " does not exist"}, nil
 	case apierrors.IsNotFound(err):
 		found, err = s.createManagedCluster(ctx, name)
 	default:
 		err = failed("read", object, err)
 	}
 	if err != nil {
-		return Result{}, err
+		return recovery.Answer{}, err
 	}
 	if err := s.owns(found.DeepCopy(), object); err != nil { // Check needs it without the edits
-		return Result{}, err
+		return recovery.Answer{}, err
 	}
 	if err := s.editManagedCluster(ctx, found); err != nil {
-		return Result{}, err
+		return recovery.Answer{}, err
 	}
-	if s.Step != v1beta1.HubRegister {
+	if s.Step != v1beta1.CallRegister {
 		return s.toggled(object), nil
 	}
 	return s.joined(ctx, found)
@@ -93,9 +112,9 @@ func (s *session) editManagedCluster(ctx context.Context, cluster *unstructured.
 	before := cluster.DeepCopy()
 	var err error
 	switch {
-	case s.Step == v1beta1.HubDetach:
+	case s.Step == v1beta1.CallDetach:
 		pause(cluster, ocmDisableImport)
-	case s.Step == v1beta1.HubReattach:
+	case s.Step == v1beta1.CallReattach:
 		unpause(cluster, ocmDisableImport)
 	case cluster.GetAnnotations()[keys.AnnotationImported] == string(s.UID)+s.Again:
 		err = s.continueImport(ctx, cluster)
@@ -191,19 +210,19 @@ func (s *session) heartbeat(ctx context.Context, namespace string) (string, erro
 
 // joined returns an error until the new cluster is available. The conditions alone do not prove
 // that: they stay true for minutes after the old cluster is gone.
-func (s *session) joined(ctx context.Context, cluster *unstructured.Unstructured) (Result, error) {
+func (s *session) joined(ctx context.Context, cluster *unstructured.Unstructured) (recovery.Answer, error) {
 	name := cluster.GetName()
 	for _, condition := range []string{"HubAcceptedManagedCluster", "ManagedClusterJoined", "ManagedClusterConditionAvailable"} {
 		if !isTrue(cluster, condition) {
-			return Result{}, fmt.Errorf("condition %s of ManagedCluster %s is not True", condition, name)
+			return recovery.Answer{}, fmt.Errorf("condition %s of ManagedCluster %s is not True", condition, name)
 		}
 	}
 	heartbeat, err := s.heartbeat(ctx, name)
 	if err != nil {
-		return Result{}, err
+		return recovery.Answer{}, err
 	}
 	if heartbeat == "" || heartbeat == cluster.GetAnnotations()[keys.AnnotationHeartbeatBeforeImport] {
-		return Result{}, fmt.Errorf("the agent of the new cluster has not renewed Lease %s/%s", name, ocmLease)
+		return recovery.Answer{}, fmt.Errorf("the agent of the new cluster has not renewed Lease %s/%s", name, ocmLease)
 	}
 	return s.compliance(ctx, name), nil
 }
@@ -218,8 +237,8 @@ func isTrue(cluster *unstructured.Unstructured, condition string) bool {
 }
 
 // compliance returns the result for a cluster that has joined, with the state of its policies.
-func (s *session) compliance(ctx context.Context, name string) Result {
-	r := Result{Message: "ManagedCluster " + name + " is joined and available"}
+func (s *session) compliance(ctx context.Context, name string) recovery.Answer {
+	r := recovery.Answer{Message: "ManagedCluster " + name + " is joined and available"}
 	var violated []string
 	total, compliant := 0, 0
 	err := s.each(ctx, policies, name, func(policy *unstructured.Unstructured) {
@@ -243,4 +262,53 @@ func (s *session) compliance(ctx context.Context, name string) Result {
 		r.Warning = "not compliant: " + recovery.Some(violated)
 	}
 	return r
+}
+
+// ocmRights returns the rights that Register needs, besides reading the registration.
+func (s *session) ocmRights() []right {
+	name := managedClusterName(s.Hub.OCM, s.Cluster)
+	rights := []right{
+		rightTo("update", managedClusters, "", name),
+		rightTo("get", leases, name, ocmLease),
+		rightTo("list", policies, name, ""),
+	}
+	if s.found == nil {
+		accept := right{
+			Verb:        "update",
+			Group:       "register.open-cluster-management.io",
+			Resource:    managedClusters.Resource,
+			Subresource: "accept",
+			Name:        name,
+		}
+		rights = append(rights, rightTo("create", managedClusters, "", ""), accept)
+	}
+	rights = append(rights, joinRights(s.found, s.Hub.OCM.Labels[ocmClusterSet])...)
+	if s.Hub.OCM.Import != v1beta1.HubImportNone {
+		rights = append(rights, rightTo("create", secretsResource, name, ""), rightTo("update", secretsResource, name, ocmImportSecret))
+	}
+	return rights
+}
+
+// joinRights returns the rights that the webhook of OCM demands to move a cluster to a set: one for
+// the old set, and one for the new set. The cluster is nil if it does not exist yet.
+func joinRights(cluster metav1.Object, to string) (rights []right) {
+	from := ""
+	if cluster != nil {
+		from = cluster.GetLabels()[ocmClusterSet]
+	}
+	if to == "" || to == from {
+		return nil
+	}
+	for _, set := range []string{from, to} {
+		if set != "" {
+			rights = append(rights, right{
+				Verb:        "create",
+				Group:       managedClusters.Group,
+				Resource:    "managedclustersets",
+				Subresource: "join",
+				Name:        set,
+			})
+		}
+	}
+	return rights
 }

@@ -37,7 +37,7 @@ func slim(o any) (any, error) {
 	s.Approval, s.Progress, s.Waiting, s.Verification, s.Loss, s.OverriddenHolds = nil, nil, nil, nil, nil, nil
 	if p := s.Pinned; p != nil {
 		s.Pinned = &v1beta1.PinnedInputs{
-			Commit: p.Commit, PlanUID: p.PlanUID, PlanGeneration: p.PlanGeneration,
+			Commit: p.Commit, PlanUID: p.PlanUID, PlanGeneration: p.PlanGeneration, FromPlan: p.FromPlan,
 			Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: p.Plan.Cluster.Name}, Objective: p.Plan.Objective},
 		}
 	}

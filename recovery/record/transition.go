@@ -26,18 +26,18 @@ func (r *Records) transition(ctx context.Context, o recovery.Observation, change
 }
 
 // Begin begins the transition in the active-cluster record and marks the active cluster, before that
-// cluster is touched. It returns the new epoch.
-func (r *Records) Begin(ctx context.Context, o recovery.Observation) (int64, error) {
+// cluster is touched.
+func (r *Records) Begin(ctx context.Context, o recovery.Observation) error {
 	run, f := o.Run, o.Run.Status.Failover
-	epoch := f.FoundEpoch + 1
+	epoch := f.ActiveEpoch
 	err := r.transition(ctx, o, func(s *v1beta1.ActiveRole) error {
 		if s.Pending.Run.UID == run.UID {
 			return nil
 		}
-		if s.Epoch != f.FoundEpoch {
+		if s.Epoch != epoch-1 {
 			return recovery.Faultf(v1beta1.ReasonActiveUnknown,
 				"the active cluster of plan %s changed during the preflight (epoch %d, not %d); start another run",
-				run.Spec.PlanRef.Name, s.Epoch, f.FoundEpoch)
+				run.Spec.PlanRef.Name, s.Epoch, epoch-1)
 		}
 		idle, err := r.stillIdle(ctx, run, s)
 		if err != nil {
@@ -55,14 +55,14 @@ func (r *Records) Begin(ctx context.Context, o recovery.Observation) (int64, err
 		return nil
 	})
 	if err != nil {
-		return 0, err
+		return err
 	}
 	// A management cluster that was lost with the cluster does not block the failover, because the
 	// record itself is here.
 	if err := r.markActive(ctx, run, run.Status.Previous, epoch, false); err != nil && !capi.Silent(err) {
-		return 0, err
+		return err
 	}
-	return epoch, nil
+	return nil
 }
 
 // stillIdle reports whether earlier runs left the new cluster alone: no transition is open, or the same
@@ -93,7 +93,7 @@ func (r *Records) markActive(ctx context.Context, run *v1beta1.RecoveryRun, inc 
 
 // Commit ends the transition with the new cluster active, and copies that to the plan's status.
 func (r *Records) Commit(ctx context.Context, o recovery.Observation) error {
-	run, to, epoch := o.Run, o.Run.Status.Failover.To, o.Run.Status.Failover.Epoch
+	run, to, epoch := o.Run, o.Run.Status.Failover.To, o.Run.Status.Failover.ActiveEpoch
 	active := v1beta1.ActiveStatus{
 		Plan: to.Plan, Cluster: to.Cluster, UID: run.Status.Target.UID, Epoch: epoch, Since: metav1.NewMicroTime(o.Now), Run: run.Name,
 	}

@@ -34,7 +34,7 @@ func Build(run *v1beta1.RecoveryRun, earlier *Report) *Report {
 	if p := s.Previous; p != nil && p.DeleteRequestedAt != nil && p.RecalledAt == nil && !unsure {
 		r.Deleted = p.Deletes
 	}
-	r.Hubs, r.Checks = s.Hubs, s.Checks
+	r.Calls, r.Checks = s.Calls, s.Checks
 	r.outcome(run)
 	r.asked(run)
 	r.pinned(run)
@@ -112,9 +112,6 @@ func (r *Report) outcome(run *v1beta1.RecoveryRun) {
 		if s.DownSince != nil {
 			r.DowntimeSeconds = new(recovery.RecoveredAt(run).Sub(s.DownSince.Time).Seconds())
 		}
-	}
-	if f := recovery.Hooked(run); f != nil {
-		r.Hooks = f.Hooks
 	}
 	if of := run.Spec.Drill.Rehearses; of != nil {
 		r.Rehearsed = of.Name

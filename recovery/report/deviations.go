@@ -84,8 +84,11 @@ func (d *deviations) outcome(r *Report) {
 }
 
 func (d *deviations) hubs(r *Report) {
-	for _, h := range r.Hubs {
-		if h.Outcome != v1beta1.HubDone {
+	for _, h := range r.Calls {
+		if !h.Step.OnHub() {
+			continue
+		}
+		if h.Outcome != v1beta1.CallDone {
 			d.add("HubFailed", fmt.Sprintf("%s on hub %s did not succeed: %s", h.Step, h.Name, cmp.Or(h.Message, "the run ended first")))
 		}
 		if h.Warning != "" {

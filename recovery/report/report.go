@@ -62,9 +62,8 @@ type Report struct {
 	DowntimeSeconds *float64   `json:"downtimeSeconds,omitempty"`
 	// Checks are the results of the plan's own checks.
 	Checks []v1beta1.CheckResult `json:"checks,omitempty"`
-	// Rehearsed is the plan whose failover a drill rehearsed, and Hooks are the calls of that or of a failover.
-	Rehearsed string               `json:"rehearsed,omitempty"`
-	Hooks     []v1beta1.HookRecord `json:"hooks,omitempty"`
+	// Rehearsed is the plan whose failover a drill rehearsed.
+	Rehearsed string `json:"rehearsed,omitempty"`
 	// Data is what the run backed up or restored. DataObjective is absent if there was nothing to compare.
 	Data          *v1beta1.DataRecord `json:"data,omitempty"`
 	DataObjective *DataObjective      `json:"dataObjective,omitempty"`
@@ -75,8 +74,8 @@ type Report struct {
 	Loss *loss.Preview `json:"loss,omitempty"`
 	// Deleted names the objects on the management cluster that were deleted with the previous cluster.
 	Deleted []string `json:"deleted,omitempty"`
-	// Hubs are the steps of the run on the hubs of the plan.
-	Hubs []v1beta1.HubRecord `json:"hubs,omitempty"`
+	// Calls are the calls of hooks and hubs.
+	Calls []v1beta1.CallRecord `json:"calls,omitempty"`
 	// Drilled are the changes that the drill profile made to the workload manifests.
 	Drilled []drill.Change `json:"drilled,omitempty"`
 	// Exposure is set if the plan is marked as compromised.

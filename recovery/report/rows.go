@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -127,8 +126,14 @@ func (r *Report) ResultRows() []Row {
 			Rating: ratings[c.Outcome],
 		})
 	}
-	for _, h := range r.Hooks {
-		rows = append(rows, Row{Name: "hook", Value: h.Name + ": " + cmp.Or(h.Answer, "did not succeed")})
+	for _, call := range r.Calls {
+		switch {
+		case call.Step.OnHub(): // the phase Register and the deviations show these
+		case call.Outcome == v1beta1.CallDone:
+			rows = append(rows, Row{Name: "hook", Value: call.Name + ": " + call.Message})
+		default:
+			rows = append(rows, Row{Name: "hook", Value: call.Name + ": did not succeed", Note: call.Message})
+		}
 	}
 	if r.CleanedUp != nil {
 		row := Row{Name: "cleaned up", Value: "yes", Rating: Good}

@@ -9,6 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/hub"
 )
 
 // DeleteCluster deletes one cluster and waits until nothing of it is left.
@@ -51,8 +52,8 @@ func DeleteCluster(o recovery.Observation, inc *v1beta1.Incarnation) recovery.De
 var lastChecks = []gates.Gate{
 	gates.WithSlots,    // The run has a slot of every TeardownBudget.
 	gates.PreviewFirst, // After a wait, the preflight was repeated.
-	suspendFirst,       // Flux or Argo CD does not recreate the cluster.
-	detachFirst,        // The hubs of the plan leave the cluster alone.
+	SuspendFirst,       // Flux or Argo CD does not recreate the cluster.
+	hub.DetachFirst,    // The hubs of the plan leave the cluster alone.
 }
 
 // CheckFirst returns the decision to delete a cluster only if no gate refuses it, the manifests for the

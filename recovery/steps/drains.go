@@ -35,12 +35,12 @@ func drainFirst(o recovery.Observation, inc *v1beta1.Incarnation) *recovery.Deci
 // DrainsYet reports whether the old cluster of a failover still has to be drained before the fence
 // hook, which may power it off. A cluster that only a hook fences is not drained.
 func DrainsYet(run *v1beta1.RecoveryRun) bool {
-	f, p := run.Status.Failover, run.Status.Previous
+	p := run.Status.Previous
 	if !recovery.FenceBegan(run) || p == nil || p.KubeSystemUID == "" {
 		return false
 	}
 	intent := recovery.IntentOf(run)
-	hookAhead := recovery.FenceHook(f) != nil && recovery.HookRecord(f, "fence") == nil
+	hookAhead := recovery.FenceCall(run) != nil && recovery.FenceRecord(run) == nil
 	drained := p.Drain != nil && p.Drain.FinishedAt != nil
 	return intent.Deletes() && intent.Drains && hookAhead && !drained
 }

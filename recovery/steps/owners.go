@@ -24,7 +24,7 @@ func ToSuspend(run *v1beta1.RecoveryRun, owner v1beta1.GitOpsOwner) bool {
 	return !owner.Suspended && old != nil && owner.Cluster == old.Name
 }
 
-func suspendFirst(o recovery.Observation) *recovery.Decision {
+func SuspendFirst(o recovery.Observation) *recovery.Decision {
 	for _, owner := range o.Run.Status.GitOpsOwners {
 		if (o.Cluster.Exists || o.Run.Status.Compromised != nil) && ToSuspend(o.Run, owner) {
 			return &recovery.Decision{Action: recovery.SuspendOwners}

@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/hub"
 )
 
 // This file decides the phases of a new cluster. All but the preflight first check that the Cluster
@@ -65,7 +66,7 @@ func mayWork(o recovery.Observation, phase v1beta1.Phase) bool {
 	if phase != v1beta1.PhaseTeardown && phase != v1beta1.PhaseFence {
 		return false
 	}
-	stopped := o.Run.Status.Failover != nil && len(o.Run.Status.Failover.Hooks) > 0
+	stopped := phase == v1beta1.PhaseFence && recovery.FenceRecord(o.Run) != nil
 	gone := o.Cluster.Silent == "" && (!o.Cluster.Exists || !o.Cluster.DeletingSince.IsZero())
 	return !gone && !stopped && !recovery.IntentOf(o.Run).Dead()
 }
@@ -156,7 +157,7 @@ func Bootstrap(o recovery.Observation) recovery.Decision {
 		case health.ReadyNodes < want:
 			return awaitNodes(o, want)
 		}
-		if d := announce(o); d != nil {
+		if d := hub.Announce(o); d != nil {
 			return *d
 		}
 		return recovery.Decision{Action: recovery.Advance, Message: "the API server answers, " + nodesReady(health.ReadyNodes)}

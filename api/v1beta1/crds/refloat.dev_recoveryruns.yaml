@@ -542,6 +542,60 @@ spec:
                 maxItems: 16
                 type: array
                 x-kubernetes-list-type: atomic
+              calls:
+                description: Calls lists the calls of hooks and hubs, in order.
+                items:
+                  description: CallRecord is one call of a hook or a hub, with all
+                    its attempts.
+                  properties:
+                    message:
+                      description: Message is the answer, such as 204 No Content,
+                        or the last error.
+                      maxLength: 1024
+                      type: string
+                    name:
+                      description: |-
+                        Name of the hub or the hook. A hook is named fence or switch-NAME. The last attempt of a fence that a user
+                        waived is named fence-again.
+                      maxLength: 80
+                      type: string
+                    outcome:
+                      description: |-
+                        Outcome is Done, Refused or TimedOut. It is empty while the call is in progress, and if the run stopped
+                        waiting for it. The call may have taken effect then.
+                      enum:
+                      - Done
+                      - Refused
+                      - TimedOut
+                      type: string
+                    startedAt:
+                      description: StartedAt is recorded before the first attempt.
+                      format: date-time
+                      type: string
+                    step:
+                      description: Step is Fence or Switch for a hook of spec.failover,
+                        and Detach, Reattach, Announce or Register for a hub.
+                      enum:
+                      - Fence
+                      - Switch
+                      - Detach
+                      - Reattach
+                      - Announce
+                      - Register
+                      type: string
+                    warning:
+                      description: Warning is what needs attention although the call
+                        succeeded, such as violated policies.
+                      maxLength: 1024
+                      type: string
+                  required:
+                  - name
+                  - startedAt
+                  - step
+                  type: object
+                maxItems: 48
+                type: array
+                x-kubernetes-list-type: atomic
               checks:
                 description: Checks are the results of spec.verify.checks of the plan.
                 items:
@@ -771,70 +825,22 @@ spec:
               failover:
                 description: Failover is the record of a Failover or Failback.
                 properties:
-                  answered:
-                    description: Answered is true if the API server of the old cluster
-                      answered the preflight.
-                    type: boolean
-                  committedAt:
-                    description: CommittedAt is when the new cluster became the active
-                      one.
-                    format: date-time
-                    type: string
-                  epoch:
-                    description: Epoch is the epoch that this run sets before it changes
-                      anything. It is 0 until then.
+                  activeEpoch:
+                    description: |-
+                      ActiveEpoch is the epoch that this failover has in the ClusterRecord of the primary cluster. It is one more
+                      than the record had when the run started.
                     format: int64
                     type: integer
                   fence:
-                    description: Fence is the record of stopping the old cluster.
-                    properties:
-                      asked:
-                        description: Asked is the approval that the run needs to continue
-                          without a fence, after the fence failed.
-                        properties:
-                          approvedAt:
-                            format: date-time
-                            type: string
-                          approvedBy:
-                            type: string
-                          digest:
-                            description: Digest of the plan, operation, commit, manifests
-                              and cluster to delete.
-                            type: string
-                          name:
-                            description: Name of the RunApproval that the run used.
-                            type: string
-                          reason:
-                            description: Reason from the approval.
-                            maxLength: 1024
-                            type: string
-                          requestedAt:
-                            description: RequestedAt is when the run started to wait
-                              for approval.
-                            format: date-time
-                            type: string
-                          targetUID:
-                            description: TargetUID is the UID of the Cluster that
-                              the run deletes.
-                            type: string
-                        required:
-                        - digest
-                        - requestedAt
-                        - targetUID
-                        type: object
-                      outcome:
-                        description: Outcome is empty until the fence ends.
-                        type: string
-                      reason:
-                        description: Reason that the user gave with this approval.
-                        maxLength: 1024
-                        type: string
-                    type: object
-                  foundEpoch:
-                    description: FoundEpoch is the epoch of the active cluster when
-                      the run started.
-                    format: int64
-                    type: integer
+                    description: |-
+                      Fence is Started from when the ClusterRecord has this failover, and then Fenced, Nothing (there was no
+                      cluster to stop) or Unfenced (a user waived it). While it is empty, the old cluster is untouched.
+                    enum:
+                    - Started
+                    - Fenced
+                    - Nothing
+                    - Unfenced
+                    type: string
                   from:
                     description: From is the plan whose cluster was active when the
                       run started.
@@ -842,23 +848,22 @@ spec:
                       cluster:
                         description: Cluster is the name of the plan's Cluster.
                         type: string
-                      generation:
-                        format: int64
-                        type: integer
                       plan:
                         description: Plan is the name of the plan, in the namespace
                           of the run.
                         type: string
                       uid:
-                        description: UID and Generation identify the version of the
-                          plan that was copied.
+                        description: UID of the plan.
                         type: string
                     required:
                     - cluster
-                    - generation
                     - plan
                     - uid
                     type: object
+                  fromAlive:
+                    description: FromAlive is true if the API server of the old cluster
+                      answered in the preflight. Holds then protect it.
+                    type: boolean
                   fromCompromisedSince:
                     description: FromCompromisedSince is set if that plan was marked
                       as compromised when the run started.
@@ -871,52 +876,9 @@ spec:
                     type: boolean
                   fromManagementUID:
                     description: |-
-                      FromManagementUID is the UID of the kube-system namespace of the management cluster in
-                      FromPlan. It is empty if FromPlan has none, or if that cluster did not answer in the
-                      preflight.
+                      FromManagementUID is the UID of the kube-system namespace of that plan's management cluster. It is
+                      empty if the plan names none, or if that cluster did not answer in the preflight.
                     type: string
-                  fromPlan:
-                    description: FromPlan is a copy of the spec of that plan. Its
-                      teardown rules apply to the fence.
-                    type: object
-                    x-kubernetes-preserve-unknown-fields: true
-                  hooks:
-                    description: Hooks that were called.
-                    items:
-                      description: HookRecord is the record of one hook.
-                      properties:
-                        answer:
-                          description: Answer is the HTTP status, such as 204 No Content.
-                          maxLength: 128
-                          type: string
-                        answeredAt:
-                          description: AnsweredAt is when the hook answered 2xx.
-                          format: date-time
-                          type: string
-                        name:
-                          description: |-
-                            Name is fence or switch-NAME. It is fence-again for the last attempt
-                            of a fence that a user waived.
-                          maxLength: 80
-                          type: string
-                        sentAt:
-                          description: SentAt is recorded before the first attempt.
-                          format: date-time
-                          type: string
-                      required:
-                      - name
-                      - sentAt
-                      type: object
-                    maxItems: 18
-                    type: array
-                    x-kubernetes-list-map-keys:
-                    - name
-                    x-kubernetes-list-type: map
-                  policy:
-                    description: Policy is a copy of spec.failover of the primary
-                      plan, from the start of the run.
-                    type: object
-                    x-kubernetes-preserve-unknown-fields: true
                   primaryCluster:
                     description: PrimaryCluster is the name of the Cluster of the
                       primary plan.
@@ -925,38 +887,51 @@ spec:
                     description: Standby is true if the cluster that takes over existed
                       and was verified.
                     type: boolean
-                  switchedAt:
-                    description: SwitchedAt is when the last switch hook answered.
-                    format: date-time
-                    type: string
                   to:
                     description: To is the plan whose cluster takes over.
                     properties:
                       cluster:
                         description: Cluster is the name of the plan's Cluster.
                         type: string
-                      generation:
-                        format: int64
-                        type: integer
                       plan:
                         description: Plan is the name of the plan, in the namespace
                           of the run.
                         type: string
                       uid:
-                        description: UID and Generation identify the version of the
-                          plan that was copied.
+                        description: UID of the plan.
                         type: string
                     required:
                     - cluster
-                    - generation
                     - plan
                     - uid
                     type: object
+                  waiver:
+                    description: Waiver is set if the fence did not succeed, so that
+                      only a user can let the run continue.
+                    properties:
+                      approvedBy:
+                        description: ApprovedBy is the user who let the run continue.
+                        type: string
+                      digest:
+                        description: Digest that the RunApproval must have. It differs
+                          from that of the run's first approval.
+                        type: string
+                      reason:
+                        description: Reason from the approval.
+                        maxLength: 1024
+                        type: string
+                      requestedAt:
+                        description: RequestedAt is when the run started to wait for
+                          the approval.
+                        format: date-time
+                        type: string
+                    required:
+                    - digest
+                    - requestedAt
+                    type: object
                 required:
-                - foundEpoch
+                - activeEpoch
                 - from
-                - fromPlan
-                - policy
                 - primaryCluster
                 - to
                 type: object
@@ -1046,44 +1021,6 @@ spec:
                   - namespace
                   type: object
                 maxItems: 16
-                type: array
-                x-kubernetes-list-type: atomic
-              hubs:
-                description: Hubs lists the steps of the run on hubs, in order.
-                items:
-                  description: HubRecord is one step on one hub.
-                  properties:
-                    message:
-                      description: Message is the result, or the last error.
-                      maxLength: 1024
-                      type: string
-                    name:
-                      description: Name of the hub.
-                      maxLength: 40
-                      type: string
-                    outcome:
-                      description: Outcome is Done, Refused or TimedOut. It is empty
-                        while the step is in progress.
-                      type: string
-                    startedAt:
-                      description: StartedAt is recorded before the first request
-                        to the hub.
-                      format: date-time
-                      type: string
-                    step:
-                      description: Step is Detach, Reattach, Announce or Register.
-                      type: string
-                    warning:
-                      description: Warning is what needs attention although the step
-                        succeeded, such as violated policies.
-                      maxLength: 1024
-                      type: string
-                  required:
-                  - name
-                  - startedAt
-                  - step
-                  type: object
-                maxItems: 24
                 type: array
                 x-kubernetes-list-type: atomic
               loss:
@@ -1281,6 +1218,12 @@ spec:
                     maxItems: 16
                     type: array
                     x-kubernetes-list-type: atomic
+                  fromPlan:
+                    description: |-
+                      FromPlan is a copy of the spec of the plan that a failover leaves, also if a drill only rehearses that. Its
+                      teardown rules apply to the fence. Its field failover is that of the primary plan.
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
                   frozenSecret:
                     description: |-
                       FrozenSecret is the name of a Secret with random values that charts generated, such as
@@ -1652,14 +1595,9 @@ spec:
               recoveredAt:
                 description: |-
                   RecoveredAt is when the cluster was verified. The recovery time ends here. For a failover
-                  with switch hooks, it ends at failover.switchedAt.
+                  with switch hooks, it ends with the phase Switch.
                 format: date-time
                 type: string
-              rehearsal:
-                description: Rehearsal is the record of the failover that a drill
-                  rehearses. Its policy has only the hooks for drills.
-                type: object
-                x-kubernetes-preserve-unknown-fields: true
               reportRef:
                 description: ReportRef names the ConfigMap with the report, in the
                   namespace of the run.

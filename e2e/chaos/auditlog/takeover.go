@@ -10,6 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery"
 )
 
 // Takeover has the additional data of a failover. Case.Cluster is active before it and is replaced
@@ -118,8 +119,8 @@ func oneServes(h *history) []string {
 	for _, s := range h.sendings() {
 		out.add(!stopped.IsZero() && stopped.Before(s.at), "%s: Cluster %s was still there", s.what, h.Cluster)
 		run := h.statusAt(s.at)
-		hasFence := run != nil && run.Status.Failover != nil && run.Status.Failover.Fence != nil
-		ready := hasFence && run.Status.Failover.Fence.Outcome == v1beta1.FenceDone && run.Status.RecoveredAt != nil
+		fenced := run != nil && run.Status.Failover != nil && run.Status.Failover.Fence == v1beta1.FenceDone
+		ready := fenced && run.Status.RecoveredAt != nil
 		out.add(ready, "%s: the run had not recorded that the old side is fenced and the new one verified", s.what)
 	}
 	for _, e := range h.inside {
@@ -217,7 +218,7 @@ func (h *history) waitsFor(name string, at time.Time) bool {
 	if run == nil || run.Status.Failover == nil || run.Status.FinishedAt != nil {
 		return false
 	}
-	return slices.ContainsFunc(run.Status.Failover.Hooks, func(r v1beta1.HookRecord) bool { return r.Name == name && r.AnsweredAt == nil })
+	return slices.ContainsFunc(run.Status.Calls, func(c v1beta1.CallRecord) bool { return c.Name == name && c.Outcome == "" })
 }
 
 // failoverIsDefinite compares the result with the record. After a success, the new plan must be
@@ -240,7 +241,8 @@ func failoverIsDefinite(h *history) []string {
 		}
 		f := s.run.Status.Failover
 		if s.run.Status.Failure == nil {
-			out.add(last.holder == t.ToPlan && last.pending == "" && f != nil && f.Epoch == last.epoch && f.CommittedAt != nil,
+			committed := f != nil && f.ActiveEpoch == last.epoch && recovery.Entered(&s.run, v1beta1.PhaseCommit) != nil
+			out.add(last.holder == t.ToPlan && last.pending == "" && committed,
 				"%s: the run succeeded, and the record has %q as active at epoch %d, pending %q",
 				s.Event, last.holder, last.epoch, last.pending)
 			continue

@@ -42,7 +42,7 @@ func failover(t *testing.T) Case {
 	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		at := w.now()
 		s.StartedAt, s.Epoch, s.ObservedGeneration = &at, 1, 1
-		s.Pinned, s.Failover = &v1beta1.PinnedInputs{Commit: "c", RenderDigest: "d", ClusterDigest: "e", Objects: 1}, &v1beta1.FailoverRecord{}
+		s.Pinned, s.Failover = &v1beta1.PinnedInputs{Commit: "c", RenderDigest: "d", ClusterDigest: "e", Objects: 1}, &v1beta1.FailoverRecord{ActiveEpoch: 1}
 		s.Conditions = []metav1.Condition{w.condition("Succeeded", "Unknown")}
 		w.enter(v1beta1.PhasePreflight)(s)
 	})
@@ -57,12 +57,12 @@ func failover(t *testing.T) Case {
 	w.side("patch", "dev", "old", "false")
 	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		at := w.now()
-		s.Failover.Epoch, s.Previous.DeleteRequestedAt = 1, &at
+		s.Failover.Fence, s.Previous.DeleteRequestedAt = v1beta1.FenceStarted, &at
 	})
 	w.say(Management, "delete", "cluster.x-k8s.io", "clusters", "n", "dev", bound("old"), nil)
 	known.Stopped["old"] = w.clock
 	w.record(func(s *v1beta1.RecoveryRunStatus) {
-		s.Failover.Fence = &v1beta1.FenceRecord{Outcome: v1beta1.FenceDone}
+		s.Failover.Fence = v1beta1.FenceDone
 		w.enter(v1beta1.PhaseProvision)(s)
 	})
 	w.side("create", "spare", "new", "")
@@ -79,10 +79,10 @@ func failover(t *testing.T) Case {
 	})
 	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		w.enter(v1beta1.PhaseSwitch)(s)
-		s.Failover.Hooks = []v1beta1.HookRecord{{Name: "switch-dns", SentAt: w.now()}}
+		s.Calls = []v1beta1.CallRecord{{Step: v1beta1.CallSwitch, Name: "switch-dns", StartedAt: w.now()}}
 	})
 	w.call(known)
-	w.record(func(s *v1beta1.RecoveryRunStatus) { at := w.now(); s.Failover.Hooks[0].AnsweredAt = &at })
+	w.record(func(s *v1beta1.RecoveryRunStatus) { s.Calls[0].Outcome = v1beta1.CallDone })
 	w.say(Management, "patch", "", "configmaps", "n", "users", nil, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "users"}})
 	w.record(w.enter(v1beta1.PhaseCommit))
 	w.side("patch", "spare", "new", "true")
@@ -91,7 +91,7 @@ func failover(t *testing.T) Case {
 	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		w.leave(s)
 		at := w.now()
-		s.FinishedAt, s.Failover.CommittedAt = &at, &at
+		s.FinishedAt = &at
 		s.Conditions, s.ReportRef, s.Phase = nil, &v1beta1.LocalConfigMapReference{Name: "run-report"}, "Succeeded"
 		for _, kind := range []string{"Succeeded", "Verified", "StateApplied", "ClusterProvisioned", "CleanedUp", "Fenced", "Switched"} {
 			s.Conditions = append(s.Conditions, w.condition(kind, "True"))
@@ -164,7 +164,7 @@ var craftedFailovers = []struct {
 	{"hooks-act-once", "the key of another hook", repeated(time.Millisecond, func(c *Call) { c.Hook = "pager" })},
 	{"hooks-act-once", "another epoch", called(func(c *Call) { c.Message.Epoch = 2 })},
 	{"hooks-act-once", "after the answer", repeated(50*time.Millisecond, func(*Call) {})},
-	{"hooks-act-once", "not recorded", recorded(6, func(r *v1beta1.RecoveryRun) { r.Status.Failover.Hooks = nil })},
+	{"hooks-act-once", "not recorded", recorded(6, func(r *v1beta1.RecoveryRun) { r.Status.Calls = nil })},
 	{"failover-is-definite", "not passed on", drop("update", "clusterrecords", 1)},
 	{"failover-is-definite", "passed on and failed", recorded(10, func(r *v1beta1.RecoveryRun) { r.Status.Failure = &v1beta1.Failure{} })},
 	{"failover-is-definite", "gone without a record", func(c *Case) {

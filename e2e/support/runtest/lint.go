@@ -106,8 +106,9 @@ func (l *linter) success() {
 	}
 	if recovery.FailsOver(l.run) {
 		f := s.Failover
-		l.check(f != nil && f.Fence != nil && f.Fence.Outcome != "", "a failover succeeded without a result of the fence")
-		l.check(f != nil && f.CommittedAt != nil && f.Epoch > f.FoundEpoch, "a failover succeeded without a new epoch")
+		l.check(recovery.FenceBegan(l.run) && f.Fence != v1beta1.FenceStarted, "a failover succeeded without a result of the fence")
+		committed := recovery.Entered(l.run, v1beta1.PhaseCommit) != nil
+		l.check(f != nil && committed && f.ActiveEpoch > 0, "a failover succeeded without a new epoch")
 	}
 	if l.run.Spec.Operation == v1beta1.OperationDrill {
 		l.check(l.holds(v1beta1.ConditionCleanedUp), "a drill succeeded without cleaning up")

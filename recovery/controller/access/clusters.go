@@ -79,7 +79,7 @@ func (a *Access) Located(ctx context.Context, run *v1beta1.RecoveryRun) (*v1beta
 	if f == nil {
 		return run, nil
 	}
-	if f.FromManagementUID, err = find(f.FromPlan); capi.Silent(err) && !recovery.IntentOf(run).Graceful() {
+	if f.FromManagementUID, err = find(run.Status.Pinned.FromPlan); capi.Silent(err) && !recovery.IntentOf(run).Graceful() {
 		err = ctx.Err()
 	}
 	return run, err

@@ -21,6 +21,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/record"
 	"github.com/refloat-dev/refloat/recovery/shard"
@@ -84,7 +85,7 @@ func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Obs
 	}
 	if o.Run.Status.StartedAt == nil {
 		err = r.queued(ctx, &o)
-	} else if steps.ResumesOwners(o.Run) || steps.Reattach(o) != nil {
+	} else if steps.ResumesOwners(o.Run) || hub.Reattach(o) != nil {
 		err = r.handBackBlockers(ctx, &o)
 	}
 	o.HasStore = r.History.Points != nil

@@ -62,7 +62,7 @@ func (r *Observer) revived(ctx context.Context, o *recovery.Observation) {
 		return
 	}
 	whole := o.Revived.Why != ""
-	if !whole && o.Jobs[recovery.JobHook].State == recovery.WorkNone {
+	if !whole && gates.FenceAttempt(*o) == recovery.WorkNone {
 		bounded, cancel := context.WithTimeout(ctx, reviveLook)
 		defer cancel()
 		o.Revived.Why, whole = r.oldSide(bounded, o.Run)
@@ -73,7 +73,7 @@ func (r *Observer) revived(ctx context.Context, o *recovery.Observation) {
 // oldSide returns how the old cluster of a failover answers. If its management cluster did not
 // answer at the start, the cluster is not pinned: it is read but never touched.
 func (r *Observer) oldSide(ctx context.Context, run *v1beta1.RecoveryRun) (why string, whole bool) {
-	previous, nodes := run.Status.Previous, recovery.MinReadyNodes(run.Status.Failover.FromPlan)
+	previous, nodes := run.Status.Previous, recovery.MinReadyNodes(run.Status.Pinned.FromPlan)
 	named, pinned := failover.ManagedBy(run, previous.Name)
 	clusters, _, err := r.Managements.Find(ctx, management.Place{Namespace: run.Namespace, Named: named, UID: pinned})
 	if err != nil {

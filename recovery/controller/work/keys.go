@@ -1,13 +1,10 @@
 package work
 
 import (
-	"strconv"
-
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
 // Key identifies an entry of a Pool: a job of a run, or a value or timer that the run keeps in memory.
@@ -22,13 +19,8 @@ type Key struct {
 // answer to one is never taken for that to the next.
 func KeyOf(run *v1beta1.RecoveryRun, job recovery.Job) Key {
 	key := Key{Run: run.UID, What: job}
-	switch job {
-	case recovery.JobHook:
-		if call := failover.PendingCall(run); call != nil {
-			key.Of = call.Name
-		}
-	case recovery.JobHub:
-		key.Of = strconv.Itoa(len(run.Status.Hubs))
+	if call := recovery.OpenCall(run); job == recovery.JobCall && call != nil {
+		key.Of = string(call.Step) + " " + call.Name
 	}
 	return key
 }

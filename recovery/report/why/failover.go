@@ -35,8 +35,7 @@ func (by adviser) undo(run *v1beta1.RecoveryRun) string {
 // aboutUnfinishedFailover returns advice for a failover that was stopped after it began to take the old cluster out
 // of service; nil for other runs.
 func (by adviser) aboutUnfinishedFailover(run *v1beta1.RecoveryRun) []string {
-	f := run.Status.Failover
-	if f == nil || f.Epoch == 0 ||
+	if !recovery.FenceBegan(run) ||
 		!slices.Contains([]string{v1beta1.ReasonCancelled, v1beta1.ReasonOutageOver}, run.Status.Failure.Reason) {
 		return nil
 	}
@@ -82,7 +81,7 @@ func (by adviser) ofTakeover(run *v1beta1.RecoveryRun) []string {
 // afterTakeover describes what a failed failover leaves behind.
 func afterTakeover(run *v1beta1.RecoveryRun) string {
 	f, p := run.Status.Failover, run.Status.Previous
-	if f == nil || f.Epoch == 0 {
+	if !recovery.FenceBegan(run) {
 		return "; nothing was fenced"
 	}
 	var left []string

@@ -86,7 +86,7 @@ func takesOver(phase v1beta1.Phase, change func(*v1beta1.RecoveryRun)) *v1beta1.
 	run := in(v1beta1.OperationFailover, phase)
 	run.Spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: "other"}}
 	run.Status.Failover = &v1beta1.FailoverRecord{
-		From: v1beta1.FailoverSide{Plan: "dev", Cluster: "dev"}, To: v1beta1.FailoverSide{Plan: "other", Cluster: "spare"}, Epoch: 1,
+		From: v1beta1.FailoverSide{Plan: "dev", Cluster: "dev"}, To: v1beta1.FailoverSide{Plan: "other", Cluster: "spare"}, ActiveEpoch: 1, Fence: v1beta1.FenceStarted,
 	}
 	if change != nil {
 		change(run)
@@ -209,13 +209,13 @@ func TestExplain(t *testing.T) {
 		"a drill stays": {fails(in(drill, v1beta1.PhaseCleanup), "TimedOut", "Cleanup did not end within 30m"), why.Failed, "30m", "Cluster dev of the drill may still exist", "blocks the deletion"},
 		"a defect":      {fails(notDeleted(in(rebuild, v1beta1.PhasePreflight)), "InternalError", "bug in Refloat (index out of range); the log has details"), why.Failed, "bug in Refloat", "", "this is a bug in Refloat"},
 		"no fence": {waits(takesOver(v1beta1.PhaseFence, func(run *v1beta1.RecoveryRun) {
-			run.Status.Failover.Fence = &v1beta1.FenceRecord{Asked: &v1beta1.ApprovalRecord{}}
+			run.Status.Failover.Waiver = &v1beta1.FenceWaiver{}
 		}), "a decision, because Cluster dev could not be fenced"), why.Waiting, "could not be fenced", "continues when this is done", "refloat run approve dev-1 --unfenced"},
 		"a fence":                     {waits(takesOver(v1beta1.PhaseFence, nil), "Cluster API to delete Cluster dev"), why.Waiting, "to delete Cluster dev", "otherwise Refloat asks for your decision in", ""},
 		"a switch hook":               {fails(takesOver(v1beta1.PhaseSwitch, nil), "HookFailed", "hook switch-dns answers 500"), why.Failed, "500", "Cluster spare of plan other exists but is not active", "refloat failover dev --to other"},
 		"a failover called off":       {fails(takesOver(v1beta1.PhaseFence, nil), "Cancelled", "the run was cancelled: not today"), why.Interrupted, "not today", "may or may not be fenced", "refloat failover back dev"},
-		"a standby":                   {fails(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) { run.Status.Failover.Epoch = 0 }), "StandbyDiffers", "1 of 9"), why.Failed, "1 of 9", "nothing was fenced", "refloat teardown PLAN"},
-		"a failback from the unknown": {fails(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) { run.Status.Failover.Epoch = 0 }), "LossUnknown", "data loss unknown"), why.Refused, "data loss unknown", "nothing was fenced", "start this run again with --ungraceful"},
+		"a standby":                   {fails(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) { run.Status.Failover.Fence = "" }), "StandbyDiffers", "1 of 9"), why.Failed, "1 of 9", "nothing was fenced", "refloat teardown PLAN"},
+		"a failback from the unknown": {fails(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) { run.Status.Failover.Fence = "" }), "LossUnknown", "data loss unknown"), why.Refused, "data loss unknown", "nothing was fenced", "start this run again with --ungraceful"},
 		"another plan is active":      {fails(in(rebuild), "NotActive", "plan other has been active"), why.Refused, "plan other has been active", "has finished", "refloat failover back dev"},
 		"done": {func() *v1beta1.RecoveryRun {
 			run := in(teardown, v1beta1.PhaseTeardown)
@@ -241,7 +241,7 @@ func TestExplain(t *testing.T) {
 // TestWrongKubeconfigOfAStandby checks that a fault of a standby does not lead a user to rebuild the
 // cluster that serves.
 func TestWrongKubeconfigOfAStandby(t *testing.T) {
-	run := takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) { run.Status.Failover.Epoch = 0 })
+	run := takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) { run.Status.Failover.Fence = "" })
 	fails(run, "IdentityChanged", "Secret fleet/spare-kubeconfig leads to another cluster").Status.Failure.Cause = v1beta1.ReasonWrongKubeconfig
 	do := strings.Join(why.Explain(run, t0.Add(time.Minute), "fleet").Do, "\n")
 	if !strings.Contains(do, "Secret in the message") || strings.Contains(do, "dev-kubeconfig") || strings.Contains(do, "refloat rebuild") {
@@ -320,7 +320,7 @@ func TestLossAdviceNamesThePlanOfTheDeletedCluster(t *testing.T) {
 		run := fails(takesOver(v1beta1.PhasePreflight, func(run *v1beta1.RecoveryRun) {
 			run.Spec.Operation, run.Spec.Failover = v1beta1.OperationFailback, nil
 			f := run.Status.Failover
-			f.From, f.To, f.Epoch = f.To, f.From, 0
+			f.From, f.To, f.Fence = f.To, f.From, ""
 		}), reason, "1 object would be lost with Cluster spare")
 		do := strings.Join(why.Explain(run, t0, "fleet").Do, "\n")
 		if !strings.Contains(do, "refloat loss other") || strings.Contains(do, "loss dev") || strings.Contains(do, "adopt dev") || !strings.Contains(do, "refloat failover back dev") {
@@ -335,7 +335,7 @@ func TestNoLimitInThePast(t *testing.T) {
 	late := t0.Add(1000 * time.Hour)
 	asks := takesOver(v1beta1.PhaseFence, func(run *v1beta1.RecoveryRun) {
 		recovery.RecordWaiting(run, recovery.Decision{Waiting: "the hook of the fence"}, t0) // with a limit
-		run.Status.Failover.Fence = &v1beta1.FenceRecord{Asked: &v1beta1.ApprovalRecord{}}
+		run.Status.Failover.Waiver = &v1beta1.FenceWaiver{}
 	})
 	for _, now := range []time.Time{t0, late} {
 		if a := why.Explain(asks, now, "fleet"); a.Until != nil || strings.Contains(a.Next, "fails") {

@@ -1,4 +1,4 @@
-package steps
+package failover
 
 import (
 	"time"
@@ -7,6 +7,8 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/hub"
+	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // Isolate takes a compromised cluster away from its GitOps owners and hubs, and then pauses and fences it. It sends
@@ -16,26 +18,30 @@ func Isolate(o recovery.Observation) recovery.Decision {
 		return recovery.Failedf(o, v1beta1.ReasonInternalError,
 			"status.compromised of the run is missing, probably because its status was edited; start another run")
 	}
-	if d := suspendFirst(o); d != nil {
+	if d := steps.SuspendFirst(o); d != nil {
 		return *d
 	}
-	for _, hub := range o.Run.Status.Pinned.Plan.Hubs {
-		if d := onHub(o, recovery.HubTask{Step: v1beta1.HubDetach, Hub: hub}); d != nil {
+	if d := hub.CallAll(o, v1beta1.CallDetach); d != nil {
+		return *d
+	}
+	if call := recovery.IsolatingCall(o.Run); call != nil {
+		if d := requireAll(o, *call); d != nil {
 			return *d
 		}
 	}
-	waiting := "Cluster " + o.Run.Status.Compromised.Name + " to be paused and fenced"
+	// The plan gives the Cluster up last, so that the next run calls a hook that failed again.
+	waiting := "Cluster " + o.Run.Status.Compromised.Name + " to be paused and kept"
 	return recovery.JobIsolate.Await(o, waiting)
 }
 
-// RecordIsolated ends the phase. answer is that of the fence hook; empty if the plan has none.
-func RecordIsolated(run *v1beta1.RecoveryRun, answer string, now time.Time) {
+// RecordIsolated ends the phase.
+func RecordIsolated(run *v1beta1.RecoveryRun, now time.Time) {
 	message := "Cluster " + run.Status.Compromised.Name + " is paused and kept"
-	if answer == "" {
+	if call := recovery.FenceRecord(run); call == nil {
 		message += ", but still runs: the plan has no spec.failover.fence.hook, so cut off its network yourself"
 		recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionFalse, v1beta1.ReasonUnfenced, message)
 	} else {
-		message += "; hook fence answered " + answer
+		message += "; hook fence answered " + call.Message
 		recovery.SetCondition(run, now, v1beta1.ConditionFenced, metav1.ConditionTrue, v1beta1.ReasonSucceeded, message)
 	}
 	recovery.RecordAdvance(run, message, now)

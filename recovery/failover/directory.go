@@ -1,4 +1,4 @@
-package hooks
+package failover
 
 import (
 	"context"
@@ -13,7 +13,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 )
 
 // switchManager is the field manager of switches. They do not take over fields of other managers.
@@ -35,12 +34,15 @@ func (c *Caller) CheckDirectories(ctx context.Context, namespace string, directo
 // applyDirectory writes one directory to the management cluster; it can be repeated. This process
 // may have been frozen and replaced, and users sent back since. So it reads each object, checks
 // that it still owns the run, and changes only the version that it read.
-func (c *Caller) applyDirectory(ctx context.Context, o recovery.Observation, call *recovery.Call) (string, error) {
-	m, err := rendering.Held(c.Work, o.Run.UID)
+func (c *Caller) applyDirectory(ctx context.Context, o recovery.Observation, call recovery.Call) (string, error) {
+	if err := c.OwnsRun(ctx, o); err != nil {
+		return "", err
+	}
+	directories, err := c.Directories(o.Run.UID)
 	if err != nil {
 		return "", err
 	}
-	objects := m.Rendered.Directories[call.Name]
+	objects := directories[call.Name]
 	for _, src := range objects {
 		if err := c.checkAllowed(src, o.Run.Namespace); err != nil {
 			return "", err

@@ -1,0 +1,60 @@
+package hub
+
+import (
+	"context"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/recovery"
+)
+
+// kinds are the hubs that Refloat reaches with a kubeconfig. Each is defined in a file of its own.
+var kinds = []kind{argoCDKind, fluxKind, ocmKind}
+
+// kind is all that Refloat knows about one kind of hub.
+type kind struct {
+	// matches reports whether a hub of a plan is of this kind.
+	matches func(v1beta1.Hub) bool
+	// resource is that of the registration, which is the object that Detach changes.
+	resource schema.GroupVersionResource
+	// step makes one attempt of Detach, Reattach or Register. It must pass the registration to session.owns, and call
+	// Guard before each write.
+	step func(*session, context.Context) (recovery.Answer, error)
+
+	// The other fields are optional.
+
+	// detached reports whether a run has paused a registration, if step does not use pause for that.
+	detached func(registration metav1.Object) bool
+	// registerRights returns the rights that Register needs, if updating the registration is not enough.
+	registerRights func(*session) []right
+	// installs returns the objects that the hub creates in a cluster.
+	installs func(hub v1beta1.Hub, cluster string) []manifests.ID
+}
+
+// kindOf returns the kind of a hub. It reports false for a hook.
+func kindOf(hub v1beta1.Hub) (kind, bool) {
+	for _, k := range kinds {
+		if k.matches(hub) {
+			return k, true
+		}
+	}
+	return kind{}, false
+}
+
+// Installed returns the objects that the cluster of a plan has because of its hubs: their accounts and their agents.
+func Installed(plan v1beta1.RecoveryPlanSpec) []manifests.ID {
+	var all []manifests.ID
+	for _, hub := range plan.Hubs {
+		account := manifests.HubAccountPrefix + hub.Name
+		all = append(all,
+			manifests.ID{Kind: "ServiceAccount", Namespace: "kube-system", Name: account},
+			manifests.ID{Group: "rbac.authorization.k8s.io", Kind: "ClusterRoleBinding", Name: account})
+		if k, _ := kindOf(hub); k.installs != nil {
+			all = append(all, k.installs(hub, plan.Cluster.Name)...)
+		}
+	}
+	return all
+}
