@@ -82,7 +82,10 @@ func tooOld(r *v1beta1.RecoveryRun) {
 
 func policy(outage *v1beta1.Outage) Objects {
 	p := v1beta1.FailoverPolicy{ObjectMeta: named("watch")}
-	p.Spec.PlanRef.Name, p.Status.Outage = "prod", outage
+	p.Spec.PlanRef.Name = "prod"
+	if outage != nil {
+		p.Status.Outages = []v1beta1.Outage{*outage}
+	}
 	p.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionArmed, Status: metav1.ConditionFalse, Message: "too many look dead"}}
 	return Objects{Policies: []v1beta1.FailoverPolicy{p}}
 }
@@ -122,7 +125,8 @@ func TestFind(t *testing.T) {
 		"an outage":             {objects: policy(&v1beta1.Outage{Since: *ago(time.Minute), Run: "r1"}), want: "Outage open: The cluster of plan fleet/prod is dead | The signals of policy watch have failed since 2026-11-30 18:49 UTC. The policy created run r1."},
 		"an outage without run": {objects: policy(&v1beta1.Outage{Since: *ago(time.Minute)}), want: "does not start a run: too many look dead"},
 		"an older outage":       {objects: policy(&v1beta1.Outage{Since: *ago(100 * time.Hour)}), want: "Outage open"},
-		"an outage that ended":  {objects: policy(&v1beta1.Outage{Since: *ago(time.Minute), OverAt: ago(0)})},
+		"its cluster is gone":   {objects: policy(&v1beta1.Outage{Since: *ago(time.Minute), OverAt: ago(0)}), want: "Outage open"},
+		"an outage that ended":  {objects: policy(&v1beta1.Outage{Since: *ago(100 * time.Hour), OverAt: ago(99 * time.Hour), ResolvedAt: ago(99 * time.Hour)})},
 		"no outage":             {objects: policy(nil)},
 
 		"a run in progress": {objects: run()},
@@ -270,8 +274,7 @@ func TestLargestSchedule(t *testing.T) {
 func TestEarlierOutagesAreStillEvents(t *testing.T) {
 	p := &v1beta1.FailoverPolicy{}
 	for _, age := range []time.Duration{30 * time.Hour, 3 * time.Hour, 2 * time.Hour} {
-		p.Status.EarlierOutages = detect.Earlier(&p.Status)
-		p.Status.Outage = &v1beta1.Outage{Since: *ago(age), ResolvedAt: ago(age - time.Minute)}
+		detect.AddOutage(&p.Status, v1beta1.Outage{Since: *ago(age), ResolvedAt: ago(age - time.Minute)})
 	}
 	if events := ofPolicy(p, ago(0).Time); len(events) != 2 || events[0].ID == events[1].ID {
 		t.Errorf("the ends of the last day: %+v", events)

@@ -24,10 +24,10 @@ const keepResults = 24 * time.Hour
 
 func ofPolicy(policy *v1beta1.FailoverPolicy, now time.Time) []Event {
 	var events []Event
-	for i := range policy.Status.EarlierOutages {
-		events = append(events, ofResolved(policy, &policy.Status.EarlierOutages[i], now)...)
+	for _, outage := range slices.Backward(policy.Status.Outages) {
+		events = append(events, ofResolved(policy, &outage, now)...)
 	}
-	return slices.Concat(events, ofResolved(policy, policy.Status.Outage, now), ofOutage(policy))
+	return append(events, ofOutage(policy)...)
 }
 
 func aboutPolicy(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage) Event {
@@ -40,7 +40,7 @@ func aboutPolicy(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage) Event {
 
 // ofResolved returns the end of an outage. A receiver that was down all that time gets it, too.
 func ofResolved(policy *v1beta1.FailoverPolicy, outage *v1beta1.Outage, now time.Time) []Event {
-	if outage == nil || outage.ResolvedAt == nil || now.Sub(outage.ResolvedAt.Time) > keepResults {
+	if outage.ResolvedAt == nil || now.Sub(outage.ResolvedAt.Time) > keepResults {
 		return nil
 	}
 	e := aboutPolicy(policy, outage)

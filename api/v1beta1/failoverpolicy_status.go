@@ -42,20 +42,25 @@ type FailoverPolicyStatus struct {
 	//
 	// +optional
 	Cluster *WatchedCluster `json:"cluster,omitempty"`
-	// Outage is the current outage, or the last one.
-	//
-	// +optional
-	Outage *Outage `json:"outage,omitempty"`
-	// EarlierOutages are the last ones before it, so that a receiver that was down can be told about them.
+	// Outages are the last outages, newest first. Only the first can be unresolved. The others are kept so that a
+	// receiver that was down can be told about them.
 	//
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
-	EarlierOutages []Outage `json:"earlierOutages,omitempty"`
+	Outages []Outage `json:"outages,omitempty"`
 	// LastRequestedAt is when the policy last created a run.
 	//
 	// +optional
 	LastRequestedAt *metav1.MicroTime `json:"lastRequestedAt,omitempty"`
+}
+
+// LastOutage returns the current outage, or the last one; nil if there was none.
+func (s *FailoverPolicyStatus) LastOutage() *Outage {
+	if len(s.Outages) == 0 {
+		return nil
+	}
+	return &s.Outages[0]
 }
 
 // WatchedCluster identifies a cluster and its API server.
@@ -101,10 +106,6 @@ type Outage struct {
 	//
 	// +optional
 	OverAt *metav1.MicroTime `json:"overAt,omitempty"`
-	// AwaitsRecovery is true while the dead cluster is gone and no other one has been verified.
-	//
-	// +optional
-	AwaitsRecovery bool `json:"awaitsRecovery,omitempty"`
 	// ResolvedAt is when users had a cluster again, or when the policy stopped waiting for that.
 	//
 	// +optional

@@ -18,7 +18,7 @@ import (
 // +kubebuilder:printcolumn:name="Healthy",type=string,JSONPath=`.status.conditions[?(@.type=="ClusterHealthy")].status`
 // +kubebuilder:printcolumn:name="Armed",type=string,JSONPath=`.status.conditions[?(@.type=="Armed")].status`
 // +kubebuilder:printcolumn:name="Reason",type=string,JSONPath=`.status.conditions[?(@.type=="Armed")].reason`
-// +kubebuilder:printcolumn:name="Run",type=string,JSONPath=`.status.outage.run`
+// +kubebuilder:printcolumn:name="Run",type=string,JSONPath=`.status.outages[0].run`
 // +kubebuilder:printcolumn:name="Signals",type=string,JSONPath=`.status.conditions[?(@.type=="ClusterHealthy")].message`
 // +kubebuilder:printcolumn:name="Status",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].message`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`

@@ -80,7 +80,7 @@ func TestBlockersKeepTheCluster(t *testing.T) {
 	}
 	awaitPolicy(t, name, "a healthy cluster", reason(v1beta1.ConditionClusterHealthy, "AsExpected"))
 	revive := keepDead(t, name)
-	run = await(t, awaitPolicy(t, name, "a proposal", proposes).Status.Outage.Run, "the end", finished)
+	run = await(t, awaitPolicy(t, name, "a proposal", proposes).Status.LastOutage().Run, "the end", finished)
 	revive()
 	awaitPolicy(t, name, "a healthy cluster", reason(v1beta1.ConditionClusterHealthy, "AsExpected"))
 	if err := c.Delete(t.Context(), policy); err != nil {

@@ -57,7 +57,7 @@ func reason(kind, want string) func(*v1beta1.FailoverPolicy) bool {
 }
 
 func proposes(p *v1beta1.FailoverPolicy) bool {
-	return p.Status.Outage != nil && p.Status.Outage.OverAt == nil && p.Status.Outage.Run != ""
+	return p.Status.LastOutage() != nil && p.Status.LastOutage().OverAt == nil && p.Status.LastOutage().Run != ""
 }
 
 // TestPolicy lets a watched cluster die three times, and then its standby. Each death creates a run. A webhook must learn of the outages
@@ -92,13 +92,13 @@ const beacon = "beacon"
 func outage(t *testing.T, name string, chat *inbox) *v1beta1.RecoveryRun {
 	t.Helper()
 	box.must(t, "sandbox", "break", name)
-	id := awaitPolicy(t, name, "a proposal", proposes).Status.Outage.Run
+	id := awaitPolicy(t, name, "a proposal", proposes).Status.LastOutage().Run
 	run := await(t, id, "the approval", waitsFor("to approve"))
 	chat.gets(t, "Outage open", "ApprovalWaiting open")
 	return run
 }
 
-func outageIsOver(p *v1beta1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil }
+func outageIsOver(p *v1beta1.FailoverPolicy) bool { return p.Status.LastOutage().OverAt != nil }
 
 func proposalIsWithdrawn(t *testing.T, s *story, chat *inbox) {
 	run := outage(t, s.name, chat)
@@ -125,8 +125,8 @@ func proposalIsRejected(t *testing.T, s *story, chat *inbox) {
 	await(t, run.Name, "the end", finished)
 	chat.gets(t, "ApprovalWaiting closed")
 	policy := awaitPolicy(t, s.name, "the reason CalledOff", reason(v1beta1.ConditionArmed, v1beta1.ReasonCalledOff))
-	if policy.Status.Outage.Attempts != 1 {
-		t.Errorf("the policy started another run: %+v", policy.Status.Outage)
+	if policy.Status.LastOutage().Attempts != 1 {
+		t.Errorf("the policy started another run: %+v", policy.Status.LastOutage())
 	}
 	out := approver("report", s.name).stdout
 	if !strings.Contains(strings.Join(strings.Fields(out), " "), "rejected by "+user+": the network team is on it") {
@@ -172,7 +172,7 @@ func proposalIsApproved(t *testing.T, s *story, chat *inbox) {
 	// The policy now watches the standby.
 	awaitPolicy(t, s.name, "a healthy standby", reason(v1beta1.ConditionClusterHealthy, "AsExpected"))
 	box.must(t, "sandbox", "break", beacon)
-	second := awaitPolicy(t, s.name, "a proposal", proposes).Status.Outage
+	second := awaitPolicy(t, s.name, "a proposal", proposes).Status.LastOutage()
 	if second.Plan != beacon {
 		t.Errorf("the second outage is %+v", second)
 	}

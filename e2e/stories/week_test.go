@@ -97,7 +97,7 @@ func (w *week) outage() {
 	box.must(t, "sandbox", "break", w.plan)
 	opened := w.chat.gets(t, "Outage open", "ApprovalWaiting open")
 	w.pager.gets(t, "RefloatOutage firing")
-	outage := awaitPolicy(t, w.plan, "a proposal", proposes).Status.Outage
+	outage := awaitPolicy(t, w.plan, "a proposal", proposes).Status.LastOutage()
 	t.Logf("the first message came %s after the first failed probe", opened.at.Sub(outage.Since.Time).Round(10*time.Millisecond))
 	box.must(t, "run", "approve", outage.Run, "--confirm", w.plan, "--reason", "it is dead")
 	run := await(t, outage.Run, "its end", finished)

@@ -50,7 +50,7 @@ func (x *index) state(plan *v1beta1.RecoveryPlan, runs []*v1beta1.RecoveryRun) (
 		return Down, ""
 	case deleting:
 		return Stopping, ""
-	case policy != nil && (elsewhere || cluster == nil || policy.Status.Outage.ClusterUID == cluster.UID):
+	case policy != nil && (elsewhere || cluster == nil || policy.Status.LastOutage().ClusterUID == cluster.UID):
 		return Unhealthy, "failover policy " + policy.Name + " reports an outage"
 	case elsewhere:
 		return Unknown, "it is on another management cluster"

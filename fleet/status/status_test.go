@@ -79,10 +79,10 @@ func running(operation v1beta1.Operation, phase v1beta1.Phase) func(*objects) {
 func outage(of string) func(*objects) {
 	return func(in *objects) {
 		p := v1beta1.FailoverPolicy{ObjectMeta: named("watch")}
-		p.Spec.PlanRef.Name, p.Status.Outage = "dev", &v1beta1.Outage{ClusterUID: "uid"}
+		p.Spec.PlanRef.Name, p.Status.Outages = "dev", []v1beta1.Outage{{ClusterUID: "uid"}}
 		p.Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionClusterHealthy, Status: metav1.ConditionFalse}}
 		if in.Policies = append(in.Policies, p); of != "dev-eu" {
-			p.Status.Outage.ClusterUID = "another"
+			p.Status.LastOutage().ClusterUID = "another"
 		}
 	}
 }

@@ -305,7 +305,7 @@ func TestSecretIsCreatedLater(t *testing.T) {
 func TestChangedNotifierGetsOpenEvents(t *testing.T) {
 	w := newWorld(t)
 	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: "watch"}}
-	policy.Status.Outage = &v1beta1.Outage{Since: *recovery.Micro(w.clock.Now())}
+	policy.Status.Outages = []v1beta1.Outage{{Since: *recovery.Micro(w.clock.Now())}}
 	w.must(w.c.Create(t.Context(), policy))
 	w.failRuns(1)
 	w.after(0, 2, 0)

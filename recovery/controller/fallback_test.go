@@ -73,7 +73,7 @@ func (w *storing) outage(spec v1beta1.FailoverPolicySpec) (*v1beta1.FailoverPoli
 	w.store.Workload(w.uid("dev")).Stop()
 	since := metav1.NewMicroTime(w.clock.Now())
 	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}, Spec: spec}
-	policy.Status.Outage = &v1beta1.Outage{ClusterUID: w.uid("dev"), Since: since, ConfirmedAt: since}
+	policy.Status.Outages = []v1beta1.Outage{{ClusterUID: w.uid("dev"), Since: since, ConfirmedAt: since}}
 	w.must(w.store.Store.Create(w.t.Context(), policy))
 	run := detect.RunFor(detect.Observation{Policy: policy}, w.planNow(), "it is dead")
 	w.must(w.store.Store.Create(w.t.Context(), run))
@@ -88,7 +88,7 @@ func (w *storing) repeat(policy *v1beta1.FailoverPolicy, name string) string {
 	}
 	w.engine.applyErr = nil
 	w.must(w.store.Store.Delete(w.t.Context(), policy))
-	policy.ResourceVersion, policy.Status.Outage.Attempts, policy.Status.Outage.OverAt = "", 1, new(metav1.NewMicroTime(w.clock.Now()))
+	policy.ResourceVersion, policy.Status.LastOutage().Attempts, policy.Status.LastOutage().OverAt = "", 1, new(metav1.NewMicroTime(w.clock.Now()))
 	w.must(w.store.Store.Create(w.t.Context(), policy))
 	run := detect.RepetitionOf(detect.Observation{Policy: policy, Failed: failed}, "again")
 	w.must(w.store.Store.Create(w.t.Context(), run))

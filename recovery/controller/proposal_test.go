@@ -27,7 +27,7 @@ func TestProposalAsksTheCluster(t *testing.T) {
 		"it is dead":                {world: dead},
 		"it answers":                {says: "its API server answers"},
 		"it answers, but denies":    {world: func(w *world) { w.store.Workload(w.uid("dev")).Deny() }, says: "rejects the credentials"},
-		"the outage is over":        {world: dead, policy: func(p *v1beta1.FailoverPolicy) { at := metav1.NowMicro(); p.Status.Outage.OverAt = &at }, says: "the outage ended at"},
+		"the outage is over":        {world: dead, policy: func(p *v1beta1.FailoverPolicy) { at := metav1.NowMicro(); p.Status.LastOutage().OverAt = &at }, says: "the outage ended at"},
 		"the breaker opened":        {world: dead, policy: armed("BreakerOpen"), says: "because of BreakerOpen"},
 		"the policy cools down":     {world: dead, policy: armed("RateLimited")},
 		"a policy of the same name": {world: dead, policy: func(p *v1beta1.FailoverPolicy) { p.UID = "another" }, says: "no longer exists"},
@@ -38,7 +38,7 @@ func TestProposalAsksTheCluster(t *testing.T) {
 			inc := w.existing(earlier)
 			since := metav1.NewMicroTime(w.clock.Now())
 			policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}}
-			policy.Status.Outage = &v1beta1.Outage{ClusterUID: inc.UID, Since: since, ConfirmedAt: since}
+			policy.Status.Outages = []v1beta1.Outage{{ClusterUID: inc.UID, Since: since, ConfirmedAt: since}}
 			if c.policy != nil {
 				c.policy(policy)
 			}
@@ -75,7 +75,7 @@ func TestProposalForALostRegion(t *testing.T) {
 	inc := w.existingElsewhere()
 	since := metav1.NewMicroTime(w.clock.Now())
 	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}}
-	policy.Status.Outage = &v1beta1.Outage{ClusterUID: inc.UID, Since: since, ConfirmedAt: since}
+	policy.Status.Outages = []v1beta1.Outage{{ClusterUID: inc.UID, Since: since, ConfirmedAt: since}}
 	w.must(w.store.Store.Create(t.Context(), policy))
 	w.lost = true
 	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}}

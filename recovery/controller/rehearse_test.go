@@ -70,7 +70,7 @@ func TestPolicyWaitsForTheHelper(t *testing.T) {
 	inc, since := w.existing(earlier), metav1.NewMicroTime(w.clock.Now())
 	w.store.Workload(inc.UID).Stop()
 	policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "prod", UID: "policy-uid"}}
-	policy.Status.Outage = &v1beta1.Outage{ClusterUID: inc.UID, Since: since, ConfirmedAt: since}
+	policy.Status.Outages = []v1beta1.Outage{{ClusterUID: inc.UID, Since: since, ConfirmedAt: since}}
 	w.must(w.store.Store.Create(t.Context(), policy))
 	run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "run"}, Spec: v1beta1.RecoveryRunSpec{
 		PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationFailover, Failover: takesOver(v1beta1.OperationFailover),

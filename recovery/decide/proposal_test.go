@@ -67,7 +67,7 @@ func TestOutageOverSays(t *testing.T) {
 	p := &v1beta1.Proposal{PolicyRef: v1beta1.PolicyReference{Name: "prod"}, UID: "policy-uid", OutageSince: metav1.NewMicroTime(t0)}
 	policy := func(change func(*v1beta1.FailoverPolicy)) *v1beta1.FailoverPolicy {
 		f := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Name: "prod", UID: "policy-uid"}}
-		f.Status.Outage = &v1beta1.Outage{ClusterUID: "old", Since: metav1.NewMicroTime(t0)}
+		f.Status.Outages = []v1beta1.Outage{{ClusterUID: "old", Since: metav1.NewMicroTime(t0)}}
 		change(f)
 		return f
 	}
@@ -79,10 +79,10 @@ func TestOutageOverSays(t *testing.T) {
 		"it is not over":   {policy(func(*v1beta1.FailoverPolicy) {}), ""},
 		"the policy went":  {nil, "no longer exists"},
 		"another policy":   {policy(func(f *v1beta1.FailoverPolicy) { f.UID = "other" }), "no longer exists"},
-		"it is over":       {policy(func(f *v1beta1.FailoverPolicy) { f.Status.Outage.OverAt = &ended }), "the outage ended at"},
-		"another outage":   {policy(func(f *v1beta1.FailoverPolicy) { f.Status.Outage.Since = ended }), "no longer reports the outage"},
-		"another cluster":  {policy(func(f *v1beta1.FailoverPolicy) { f.Status.Outage.ClusterUID = "new" }), "no longer reports the outage"},
-		"no outage at all": {policy(func(f *v1beta1.FailoverPolicy) { f.Status.Outage = nil }), "no longer reports the outage"},
+		"it is over":       {policy(func(f *v1beta1.FailoverPolicy) { f.Status.LastOutage().OverAt = &ended }), "the outage ended at"},
+		"another outage":   {policy(func(f *v1beta1.FailoverPolicy) { f.Status.LastOutage().Since = ended }), "no longer reports the outage"},
+		"another cluster":  {policy(func(f *v1beta1.FailoverPolicy) { f.Status.LastOutage().ClusterUID = "new" }), "no longer reports the outage"},
+		"no outage at all": {policy(func(f *v1beta1.FailoverPolicy) { f.Status.Outages = nil }), "no longer reports the outage"},
 		"the breaker":      {policy(armedBy("BreakerOpen")), "because of BreakerOpen"},
 		"cooling down":     {policy(armedBy("RateLimited")), ""},
 	} {
@@ -126,13 +126,13 @@ func TestSeenAlive(t *testing.T) {
 	p, over := &v1beta1.Proposal{UID: "policy-uid"}, metav1.NewMicroTime(t0)
 	policy := func(changes ...func(*v1beta1.FailoverPolicy)) *v1beta1.FailoverPolicy {
 		f := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{Name: "prod", UID: "policy-uid"}}
-		f.Status.Outage = &v1beta1.Outage{ClusterUID: "old"}
+		f.Status.Outages = []v1beta1.Outage{{ClusterUID: "old"}}
 		for _, change := range changes {
 			change(f)
 		}
 		return f
 	}
-	ended := func(f *v1beta1.FailoverPolicy) { f.Status.Outage.OverAt = &over }
+	ended := func(f *v1beta1.FailoverPolicy) { f.Status.LastOutage().OverAt = &over }
 	healthy := func(f *v1beta1.FailoverPolicy) {
 		f.Status.Conditions = append(f.Status.Conditions, metav1.Condition{Type: v1beta1.ConditionClusterHealthy, Status: metav1.ConditionTrue})
 	}
@@ -146,7 +146,7 @@ func TestSeenAlive(t *testing.T) {
 		"the breaker is open":      {policy(armedBy("BreakerOpen")), false},
 		"the policy is gone":       {nil, false},
 		"another policy":           {policy(ended, healthy, func(f *v1beta1.FailoverPolicy) { f.UID = "other" }), false},
-		"another cluster's outage": {policy(ended, healthy, func(f *v1beta1.FailoverPolicy) { f.Status.Outage.ClusterUID = "new" }), false},
+		"another cluster's outage": {policy(ended, healthy, func(f *v1beta1.FailoverPolicy) { f.Status.LastOutage().ClusterUID = "new" }), false},
 	} {
 		if got := gates.SeenAlive(&v1beta1.RecoveryRunSpec{Proposal: p, Expect: v1beta1.Expectation{ClusterUID: "old"}}, c.policy); (got != "") != c.want {
 			t.Errorf("%s: %q", name, got)

@@ -38,6 +38,11 @@ type Observation struct {
 	WouldFail string
 	// Cluster is the UID of the watched cluster; empty when there is none.
 	Cluster types.UID
+	// MadeByRun and Verified are true if that Cluster has the stamp of a run, and the condition that a run has verified
+	// it. The Cluster says so, because the run may be deleted.
+	MadeByRun, Verified bool
+	// Watched is that cluster while it is expected to be up. The status keeps it.
+	Watched *v1beta1.WatchedCluster
 	// Unreadable is why it is unknown whether the cluster exists. Cluster is empty then.
 	Unreadable string
 	// Vanished is the UID of the watched Cluster if it is gone, and no run has deleted it.
@@ -170,7 +175,7 @@ func repeats(o Observation) bool {
 
 // Current returns the current outage of a policy; nil when there is none.
 func Current(policy *v1beta1.FailoverPolicy) *v1beta1.Outage {
-	if outage := policy.Status.Outage; outage != nil && outage.OverAt == nil {
+	if outage := policy.Status.LastOutage(); outage != nil && outage.OverAt == nil {
 		return outage
 	}
 	return nil
@@ -275,7 +280,7 @@ func cooledDown(o Observation) time.Time {
 	if d := o.Policy.Spec.Cooldown; d != nil {
 		cooldown = max(d.Duration, 0)
 	}
-	if before := o.Policy.Status.Outage; before != nil && before.OverAt != nil && before.Untouched {
+	if before := o.Policy.Status.LastOutage(); before != nil && before.OverAt != nil && before.Untouched {
 		cooldown = min(cooldown, untouchedCooldown)
 	}
 	return last.Add(cooldown)

@@ -27,7 +27,7 @@ func alive(now, since int) detect.Observation {
 }
 
 func outage(o detect.Observation, attempts int32) detect.Observation {
-	o.Policy.Status.Outage = &v1beta1.Outage{ClusterUID: "uid", Since: metav1.NewMicroTime(at(0)), ConfirmedAt: metav1.NewMicroTime(at(12)), Attempts: attempts}
+	o.Policy.Status.Outages = []v1beta1.Outage{{ClusterUID: "uid", Since: metav1.NewMicroTime(at(0)), ConfirmedAt: metav1.NewMicroTime(at(12)), Attempts: attempts}}
 	return o
 }
 
@@ -41,7 +41,8 @@ func requestedAt(o detect.Observation, second int, run detect.Run) detect.Observ
 func before(o detect.Observation, untouched bool) detect.Observation {
 	o = outage(o, 1)
 	over := metav1.NewMicroTime(at(60))
-	o.Policy.Status.Outage.OverAt, o.Policy.Status.Outage.Untouched = &over, untouched
+	o.Policy.Status.LastOutage().OverAt, o.Policy.Status.LastOutage().Untouched = &over, untouched
+	o.Policy.Status.LastOutage().ResolvedAt = &over
 	return o
 }
 

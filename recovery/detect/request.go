@@ -11,7 +11,7 @@ import (
 
 // RunFor returns the run for the current outage, with the evidence.
 func RunFor(o Observation, plan *v1beta1.RecoveryPlan, reason string) *v1beta1.RecoveryRun {
-	policy, outage := o.Policy, o.Policy.Status.Outage
+	policy, outage := o.Policy, o.Policy.Status.LastOutage()
 	run := &v1beta1.RecoveryRun{
 		ObjectMeta: nextRun(policy, outage, plan.Name),
 		Spec: v1beta1.RecoveryRunSpec{
@@ -38,7 +38,7 @@ func RunFor(o Observation, plan *v1beta1.RecoveryPlan, reason string) *v1beta1.R
 // the failed run needs an approval, it needs one of its own.
 func RepetitionOf(o Observation, reason string) *v1beta1.RecoveryRun {
 	policy, failed := o.Policy, o.Failed
-	outage, first := policy.Status.Outage, failed.Spec.DeepCopy()
+	outage, first := policy.Status.LastOutage(), failed.Spec.DeepCopy()
 	proposal := first.Proposal
 	proposal.Skipped = failed.Status.FallbackDue.DeepCopy()
 	proposal.NeedsApproval = proposal.NeedsApproval || !o.Automatic()

@@ -15,7 +15,7 @@ import (
 // Unresolved returns the outage of a policy until users have a cluster again; otherwise nil. That is later than the
 // end of the dead cluster, and it can be earlier, because a failover may leave that cluster as it is.
 func Unresolved(policy *v1beta1.FailoverPolicy) *v1beta1.Outage {
-	if outage := policy.Status.Outage; outage != nil && outage.ResolvedAt == nil && (outage.OverAt == nil || outage.AwaitsRecovery) {
+	if outage := policy.Status.LastOutage(); outage != nil && outage.ResolvedAt == nil {
 		return outage
 	}
 	return nil
@@ -28,7 +28,7 @@ func resolution(o Observation, v Verdict) (how string, changed bool) {
 	if !unresolved && (Current(o.Policy) == nil || o.Cluster == "") {
 		return "", false
 	}
-	how = resolved(o, o.Policy.Status.Outage, v)
+	how = resolved(o, o.Policy.Status.LastOutage(), v)
 	return how, unresolved == (how != "")
 }
 
@@ -63,31 +63,38 @@ func resolved(o Observation, outage *v1beta1.Outage, v Verdict) string {
 		return fmt.Sprintf("The policy now watches the cluster of plan %s.", o.Policy.Spec.PlanRef.Name)
 	case tornDown >= 0:
 		return fmt.Sprintf("The cluster is down on purpose: run %s deleted it.", o.Since[tornDown].Name)
-	case outage.OverAt == nil || !v.Alive || slices.ContainsFunc(o.Since, o.unverified):
+	case outage.OverAt == nil || !v.Alive || slices.ContainsFunc(o.Since, o.replaces):
 		return ""
 	case o.Cluster == outage.ClusterUID:
 		return fmt.Sprintf("The cluster answers again. The downtime was %s.", downtime(outage, v.Since))
+	case o.Verified:
+		return fmt.Sprintf("A new cluster answers, which a run has verified. The downtime was at least %s.", downtime(outage, v.Since))
+	case o.MadeByRun:
+		return ""
 	}
 	return fmt.Sprintf("A new cluster answers, which Refloat has not verified. The downtime was %s.", downtime(outage, v.Since))
 }
 
-// unverified reports whether a run is replacing the cluster that answers, or has created it and not verified it.
-func (o Observation) unverified(run *v1beta1.RecoveryRun) bool {
+// replaces reports whether an unfinished run is deleting the cluster that answers, or has created it.
+func (o Observation) replaces(run *v1beta1.RecoveryRun) bool {
 	target := run.Status.Target
-	return run.Status.FinishedAt == nil && gates.Leaves(run) || target != nil && target.UID == o.Cluster
+	created := target != nil && target.UID == o.Cluster
+	return run.Status.FinishedAt == nil && (gates.Leaves(run) || created)
 }
 
 func downtime(outage *v1beta1.Outage, until time.Time) string {
 	return text.Duration(max(until.Sub(outage.Since.Time), 0).Round(time.Second))
 }
 
-// Earlier returns the outages that a status keeps when another one begins. One that was never resolved is left out,
-// because the new one continues it.
-func Earlier(s *v1beta1.FailoverPolicyStatus) []v1beta1.Outage {
-	const most = 16
-	all := slices.Clone(s.EarlierOutages)
-	if s.Outage != nil && s.Outage.ResolvedAt != nil {
-		all = append(all, *s.Outage)
+// maxOutages is how many outages a status keeps.
+const maxOutages = 16
+
+// AddOutage puts a new outage first in a status. It replaces one that was never resolved, because it continues that.
+func AddOutage(s *v1beta1.FailoverPolicyStatus, outage v1beta1.Outage) {
+	earlier := s.Outages
+	if last := s.LastOutage(); last != nil && last.ResolvedAt == nil {
+		earlier = earlier[1:]
 	}
-	return all[max(len(all)-most, 0):]
+	all := append([]v1beta1.Outage{outage}, earlier...)
+	s.Outages = all[:min(len(all), maxOutages)]
 }

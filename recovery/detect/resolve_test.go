@@ -15,6 +15,7 @@ func TestOutageIsResolved(t *testing.T) {
 	rebuild := func(o observation) *v1beta1.RecoveryRunStatus {
 		run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationRebuild}}
 		run.Name, run.Status.Target, o.Since = "r", &v1beta1.Incarnation{UID: "new"}, append(o.Since, run)
+		o.MadeByRun = true
 		return &run.Status
 	}
 	fenced := func(o observation) {
@@ -32,8 +33,10 @@ func TestOutageIsResolved(t *testing.T) {
 			s := rebuild(o)
 			s.FinishedAt, s.Failure = recovery.Micro(at(95)), &v1beta1.Failure{}
 		}, open},
-		"it is verified":      {func(o observation) { rebuild(o).RecoveredAt = recovery.Micro(at(95)) }, "verified after rebuild r. The downtime was 1m35s."},
-		"a retry verified it": {func(o observation) { rebuild(o); rebuild(o).RecoveredAt = recovery.Micro(at(95)) }, "is verified"},
+		"the failed run is deleted":    {func(o observation) { rebuild(o); o.Since = nil }, open},
+		"the verifying run is deleted": {func(o observation) { rebuild(o); o.Since, o.Verified = nil, true }, "which a run has verified"},
+		"it is verified":               {func(o observation) { rebuild(o).RecoveredAt = recovery.Micro(at(95)) }, "verified after rebuild r. The downtime was 1m35s."},
+		"a retry verified it":          {func(o observation) { rebuild(o); rebuild(o).RecoveredAt = recovery.Micro(at(95)) }, "is verified"},
 		"users are not switched yet": {func(o observation) {
 			s := rebuild(o)
 			o.Since[0].Spec.Operation, s.RecoveredAt = v1beta1.OperationFailover, recovery.Micro(at(95))
@@ -50,11 +53,11 @@ func TestOutageIsResolved(t *testing.T) {
 		"a hook fenced the dead one": {fenced, "another plan is active"},
 		"the dead one is active again": {func(o observation) {
 			fenced(o)
-			o.Barrier.Reason, o.Policy.Status.Outage.ResolvedAt = "", recovery.Micro(at(95))
+			o.Barrier.Reason, o.Policy.Status.LastOutage().ResolvedAt = "", recovery.Micro(at(95))
 		}, reopens},
 	} {
 		o := before(alive(100, 90), false)
-		o.Cluster, o.Policy.Status.Outage.AwaitsRecovery = "new", true
+		o.Cluster, o.Policy.Status.LastOutage().ResolvedAt = "new", nil
 		test.change(&o)
 		got := open
 		if d := detect.Decide(o); d.Action == detect.Resolve && d.Message == "" {

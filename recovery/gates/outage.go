@@ -17,7 +17,7 @@ func OutageOver(request *v1beta1.RecoveryRunSpec, policy *v1beta1.FailoverPolicy
 	if policy == nil || policy.UID != p.UID {
 		return fmt.Sprintf("FailoverPolicy %s, which requested the run, no longer exists", p.PolicyRef.Name)
 	}
-	outage := policy.Status.Outage
+	outage := policy.Status.LastOutage()
 	switch {
 	case p.Skipped != nil && policy.Spec.Suspend:
 		return fmt.Sprintf("FailoverPolicy %s is suspended", policy.Name)

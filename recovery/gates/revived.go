@@ -61,7 +61,7 @@ func SeenAlive(request *v1beta1.RecoveryRunSpec, policy *v1beta1.FailoverPolicy)
 	if p == nil || policy == nil || policy.UID != p.UID {
 		return ""
 	}
-	outage := policy.Status.Outage
+	outage := policy.Status.LastOutage()
 	if outage == nil || outage.ClusterUID != request.Expect.ClusterUID || outage.OverAt == nil {
 		return ""
 	}

@@ -46,7 +46,7 @@ func Outgoing(primary string, s *v1beta1.ActiveRole, to string) (string, *recove
 
 // PlanOfActive returns the plan of a cluster that the active-cluster record names. recorded was its plan
 // when the record was written, and plans are those for the cluster now. A plan can be renamed or given
-// another cluster, and a fence must still reach the cluster that serves users.
+// another cluster, and a fence must still reach the cluster that serves users. With a Fault, the name is only the likeliest one.
 func PlanOfActive(cluster, recorded string, plans []v1beta1.RecoveryPlan) (string, *recovery.Fault) {
 	switch {
 	case slices.ContainsFunc(plans, func(p v1beta1.RecoveryPlan) bool { return p.Name == recorded }):
@@ -54,7 +54,11 @@ func PlanOfActive(cluster, recorded string, plans []v1beta1.RecoveryPlan) (strin
 	case len(plans) == 1:
 		return plans[0].Name, nil
 	}
-	return "", recovery.Faultf(v1beta1.ReasonPlanNotFound,
+	likeliest := recorded
+	if len(plans) > 0 {
+		likeliest = plans[0].Name
+	}
+	return likeliest, recovery.Faultf(v1beta1.ReasonPlanNotFound,
 		"cluster %s took over with plan %s, which no longer exists or is for another cluster now; nothing was done. "+
 			"Apply that plan with spec.cluster.name %s, then start another run",
 		cluster, recorded, cluster)

@@ -34,7 +34,7 @@ spec:
     - jsonPath: .status.conditions[?(@.type=="Armed")].reason
       name: Reason
       type: string
-    - jsonPath: .status.outage.run
+    - jsonPath: .status.outages[0].run
       name: Run
       type: string
     - jsonPath: .status.conditions[?(@.type=="ClusterHealthy")].message
@@ -406,8 +406,16 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
-              earlierOutages:
-                description: EarlierOutages are the last ones before it, so that a
+              lastRequestedAt:
+                description: LastRequestedAt is when the policy last created a run.
+                format: date-time
+                type: string
+              observedGeneration:
+                format: int64
+                type: integer
+              outages:
+                description: |-
+                  Outages are the last outages, newest first. Only the first can be unresolved. The others are kept so that a
                   receiver that was down can be told about them.
                 items:
                   description: Outage is an outage of a cluster.
@@ -417,10 +425,6 @@ spec:
                         created for this outage.
                       format: int32
                       type: integer
-                    awaitsRecovery:
-                      description: AwaitsRecovery is true while the dead cluster is
-                        gone and no other one has been verified.
-                      type: boolean
                     clusterUID:
                       description: ClusterUID is the UID of the dead Cluster.
                       type: string
@@ -467,68 +471,6 @@ spec:
                 maxItems: 16
                 type: array
                 x-kubernetes-list-type: atomic
-              lastRequestedAt:
-                description: LastRequestedAt is when the policy last created a run.
-                format: date-time
-                type: string
-              observedGeneration:
-                format: int64
-                type: integer
-              outage:
-                description: Outage is the current outage, or the last one.
-                properties:
-                  attempts:
-                    description: Attempts is the number of runs that the policy created
-                      for this outage.
-                    format: int32
-                    type: integer
-                  awaitsRecovery:
-                    description: AwaitsRecovery is true while the dead cluster is
-                      gone and no other one has been verified.
-                    type: boolean
-                  clusterUID:
-                    description: ClusterUID is the UID of the dead Cluster.
-                    type: string
-                  confirmedAt:
-                    description: ConfirmedAt is when they had failed for long enough.
-                    format: date-time
-                    type: string
-                  overAt:
-                    description: OverAt is when the cluster had worked again for long
-                      enough, or no longer existed.
-                    format: date-time
-                    type: string
-                  plan:
-                    description: 'Plan is the plan of the dead cluster: that of the
-                      policy, or the standby that was active for it.'
-                    maxLength: 253
-                    type: string
-                  resolution:
-                    description: Resolution says how the outage ended.
-                    maxLength: 1024
-                    type: string
-                  resolvedAt:
-                    description: ResolvedAt is when users had a cluster again, or
-                      when the policy stopped waiting for that.
-                    format: date-time
-                    type: string
-                  run:
-                    description: Run is the last run that the policy created.
-                    maxLength: 253
-                    type: string
-                  since:
-                    description: Since is when enough signals started to fail.
-                    format: date-time
-                    type: string
-                  untouched:
-                    description: Untouched is true if the outage ended before that
-                      run changed anything.
-                    type: boolean
-                required:
-                - clusterUID
-                - confirmedAt
-                - since
-                type: object
               signals:
                 description: Signals is the result of each signal when one of them
                   last changed.

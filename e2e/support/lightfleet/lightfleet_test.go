@@ -255,7 +255,7 @@ func TestBreakerCountsAllShards(t *testing.T) {
 
 	outage.Store(true)
 	for _, name := range dead {
-		s := w.awaitPolicy(name, func(s v1beta1.FailoverPolicyStatus) bool { return s.Outage != nil })
+		s := w.awaitPolicy(name, func(s v1beta1.FailoverPolicyStatus) bool { return len(s.Outages) > 0 })
 		if armed := meta.FindStatusCondition(s.Conditions, v1beta1.ConditionArmed); armed.Reason != v1beta1.ReasonBreakerOpen || !strings.Contains(armed.Message, "2 of 4") {
 			t.Errorf("policy %s has an outage and %+v", name, armed)
 		}

@@ -58,7 +58,7 @@ func TestDeathIsAlwaysReported(t *testing.T) {
 				cluster.set(refused)
 				w.sleep(time.Minute)
 				w.until(p, "reporting the outage", reported)
-				if requested(p) || !has(v1beta1.ConditionArmed, reason)(p) || p.Status.Outage.ClusterUID != "uid-prod" {
+				if requested(p) || !has(v1beta1.ConditionArmed, reason)(p) || p.Status.LastOutage().ClusterUID != "uid-prod" {
 					t.Errorf("the status is %+v", p.Status)
 				}
 			})
@@ -93,8 +93,8 @@ func TestTeardownIsNoOutage(t *testing.T) {
 		w.sleep(time.Minute)
 		w.deleteCluster()
 		w.until(p, "without a cluster", has(v1beta1.ConditionArmed, "NoCluster"))
-		if p.Status.Outage != nil {
-			t.Errorf("it reports %+v", p.Status.Outage)
+		if p.Status.LastOutage() != nil {
+			t.Errorf("it reports %+v", p.Status.LastOutage())
 		}
 	})
 }
@@ -125,8 +125,8 @@ func TestPolicyFollowsTheActiveCluster(t *testing.T) {
 				t.Errorf("the run is %+v", run)
 			}
 			w.until(p, "unchanged", func(p *v1beta1.FailoverPolicy) bool { return p.Spec.PlanRef.Name == "prod" })
-			if reporter.Status.Outage.Plan != "standby" || reported(p) == ownPolicy {
-				t.Errorf("the outages are %+v and %+v", reporter.Status.Outage, p.Status.Outage)
+			if reporter.Status.LastOutage().Plan != "standby" || reported(p) == ownPolicy {
+				t.Errorf("the outages are %+v and %+v", reporter.Status.LastOutage(), p.Status.LastOutage())
 			}
 		})
 	}

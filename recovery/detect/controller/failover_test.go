@@ -30,8 +30,8 @@ func proposeAndWithdraw(t *testing.T, w *world) {
 		t.Errorf("the proposal is %+v", spec.Proposal)
 	case len(spec.Proposal.Evidence) != 1 || spec.Proposal.Evidence[0].Message != "connection refused":
 		t.Errorf("the evidence is %+v", spec.Proposal.Evidence)
-	case !spec.Proposal.OutageSince.Equal(&p.Status.Outage.Since):
-		t.Errorf("the outage began at %s, the run says %s", p.Status.Outage.Since, spec.Proposal.OutageSince)
+	case !spec.Proposal.OutageSince.Equal(&p.Status.LastOutage().Since):
+		t.Errorf("the outage began at %s, the run says %s", p.Status.LastOutage().Since, spec.Proposal.OutageSince)
 	}
 	w.start() // a new process without any readings
 	// The new controller finds a status that it would write itself, so only a change shows that it probes.
@@ -67,7 +67,7 @@ func TestFleetLooksDead(t *testing.T) {
 				for _, p := range all {
 					w.until(p, "frozen", has(v1beta1.ConditionArmed, "BreakerOpen"))
 				}
-				w.until(all[0], "the outage", func(p *v1beta1.FailoverPolicy) bool { return p.Status.Outage != nil })
+				w.until(all[0], "the outage", func(p *v1beta1.FailoverPolicy) bool { return p.Status.LastOutage() != nil })
 				w.noRunFor(10 * time.Second)
 				for _, p := range all[1:] {
 					w.set(p.Name, up)

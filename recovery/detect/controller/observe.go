@@ -12,7 +12,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -24,12 +23,13 @@ import (
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 // observe gathers the input for a decision about a policy. The plan is nil when the policy has a
 // problem.
 func (r *Reconciler) observe(ctx context.Context, policy *v1beta1.FailoverPolicy) (detect.Observation, *v1beta1.RecoveryPlan, error) {
-	o := detect.Observation{Now: r.Clock.Now(), Policy: policy}
+	o := detect.Observation{Now: r.Clock.Now(), Policy: policy, Watched: policy.Status.Cluster}
 	key := client.ObjectKeyFromObject(policy)
 	if err := cmp.Or(r.lastRun(ctx, &o), r.failedRun(ctx, &o), r.runsSince(ctx, &o)); err != nil {
 		return o, nil, err
@@ -40,7 +40,7 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1beta1.FailoverPolicy
 	}
 	if plan == nil || policy.Spec.Suspend {
 		if plan == nil || plan.Spec.Cluster.ManagementCluster == nil {
-			policy.Status.Cluster = nil // a cluster that is deleted meanwhile is no outage
+			o.Watched = nil // a cluster that is deleted meanwhile is no outage
 		}
 		r.board.rest(key)
 		return o, plan, nil
@@ -53,9 +53,13 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1beta1.FailoverPolicy
 	}
 	if unreadable == "" {
 		r.remade(policy, seen)
-		if err := r.remember(ctx, &o, plan, seen); err != nil {
-			return o, plan, err
+		byRun := false
+		if leaving := detect.Leaving(policy, plan, seen); leaving != "" {
+			if byRun, err = r.deletedByRun(ctx, plan, leaving); err != nil {
+				return o, plan, err
+			}
 		}
+		o = detect.Expect(o, plan, seen, byRun)
 	}
 	if !seen.Exists {
 		o.Unreadable = unreadable
@@ -63,6 +67,8 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1beta1.FailoverPolicy
 		return o, plan, nil
 	}
 	o.Cluster = seen.UID
+	o.MadeByRun = seen.Stamp.Run != "" || unreadable != "" // what is unknown must not end an outage
+	o.Verified = meta.IsStatusConditionTrue(seen.Conditions, v1beta1.ConditionGitStateApplied)
 	what := subject{policy: policy.UID, generation: policy.Generation, cluster: seen.Incarnation}
 	r.board.ensure(r.life, key, what, timingsOf(policy), func(ctx context.Context) func() {
 		return r.probe(ctx, policy.DeepCopy(), probe.AccessTo(clusters, r.Reader, seen), what)
@@ -86,28 +92,6 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1beta1.FailoverPolicy
 	return o, plan, nil
 }
 
-// remember keeps the cluster in the status while it is expected to be up, and notices when it has vanished.
-// A paused Cluster is forgotten, because clusterctl move pauses a Cluster before it deletes it.
-func (r *Reconciler) remember(ctx context.Context, o *detect.Observation, plan *v1beta1.RecoveryPlan, seen capi.Observation) error {
-	var err error
-	status, last := &o.Policy.Status, o.Policy.Status.Cluster
-	status.Cluster = nil
-	switch reason := ofCluster(plan, seen, o.Now).Reason; {
-	case !seen.Exists && last != nil && last.Name == plan.Spec.Cluster.Name:
-		if o.Planned, err = r.deletedByRun(ctx, plan, last.UID); !o.Planned {
-			o.Vanished = last.UID
-		}
-	case reason == v1beta1.ReasonClusterDeleting:
-		o.Planned, err = r.deletedByRun(ctx, plan, seen.UID)
-	default:
-		o.Planned = reason == v1beta1.ReasonNotActive || !seen.Initialized
-	}
-	if seen.Exists && !seen.Paused && !o.Planned {
-		status.Cluster = &v1beta1.WatchedCluster{Name: seen.Name, UID: seen.UID, Endpoint: seen.Endpoint}
-	}
-	return err
-}
-
 // deletedByRun reports whether a run has requested the deletion of a plan's Cluster.
 func (r *Reconciler) deletedByRun(ctx context.Context, plan *v1beta1.RecoveryPlan, cluster types.UID) (bool, error) {
 	record, err := access.CurrentRecord(ctx, r.Reader, plan.Namespace, plan.Spec.Cluster.Name)
@@ -116,7 +100,7 @@ func (r *Reconciler) deletedByRun(ctx context.Context, plan *v1beta1.RecoveryPla
 
 // remade tells the board when a run of the policy replaced a dead cluster.
 func (r *Reconciler) remade(policy *v1beta1.FailoverPolicy, seen capi.Observation) {
-	outage, requested := policy.Status.Outage, policy.Status.LastRequestedAt
+	outage, requested := policy.Status.LastOutage(), policy.Status.LastRequestedAt
 	if outage != nil && outage.Run != "" && requested != nil && seen.UID != outage.ClusterUID {
 		r.board.remade(client.ObjectKeyFromObject(policy), requested.Time)
 	}
@@ -149,7 +133,10 @@ func (r *Reconciler) plan(ctx context.Context, o *detect.Observation) (*v1beta1.
 		}
 	}
 	// A standby with a policy of its own is left to that one.
-	standby := activeStandby(ctx, r.Client, plan)
+	standby, err := activeStandby(ctx, r.Client, plan)
+	if err != nil {
+		return nil, err
+	}
 	watches := func(p v1beta1.FailoverPolicy) bool { return p.Spec.PlanRef.Name == standby.Name }
 	if standby != nil && !slices.ContainsFunc(policies.Items, watches) {
 		plan, policy.Spec = standby, detect.Following(policy.Spec, standby.Name)
@@ -158,22 +145,20 @@ func (r *Reconciler) plan(ctx context.Context, o *detect.Observation) (*v1beta1.
 }
 
 // activeStandby returns the plan whose cluster is active in the place of a plan's own; nil if there is none.
-func activeStandby(ctx context.Context, cached client.Reader, plan *v1beta1.RecoveryPlan) *v1beta1.RecoveryPlan {
+func activeStandby(ctx context.Context, cached client.Reader, plan *v1beta1.RecoveryPlan) (*v1beta1.RecoveryPlan, error) {
 	active, plans := plan.Status.Active, &v1beta1.RecoveryPlanList{}
 	if active == nil || active.Plan == plan.Name {
-		return nil
+		return nil, nil
 	}
 	if err := cached.List(ctx, plans, client.InNamespace(plan.Namespace), client.UnsafeDisableDeepCopy); err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "list plans from the cache")
+		return nil, fmt.Errorf("list plans to find the standby of plan %s: %w", plan.Name, err)
 	}
-	// Either the plan or, after an attack, the cluster can have another name by now.
-	if i := slices.IndexFunc(plans.Items, func(p v1beta1.RecoveryPlan) bool { return p.Name == active.Plan }); i >= 0 {
-		return plans.Items[i].DeepCopy()
+	// A doubt stops a failover, but must not stop the alarm. After an attack, for example, the cluster has another name.
+	name, _ := record.PlanOfActive(active.Cluster, active.Plan, gates.SharingPlans(plans.Items, plan.Name, active.Cluster))
+	if i := slices.IndexFunc(plans.Items, func(p v1beta1.RecoveryPlan) bool { return p.Name == name }); i >= 0 {
+		return plans.Items[i].DeepCopy(), nil
 	}
-	if renamed := gates.SharingPlans(plans.Items, plan.Name, active.Cluster); len(renamed) > 0 {
-		return renamed[0].DeepCopy()
-	}
-	return nil
+	return nil, nil
 }
 
 // before reports which of two policies for the same plan acts.
@@ -212,7 +197,7 @@ func (r *Reconciler) lastRun(ctx context.Context, o *detect.Observation) error {
 // failedRun finds the run of the last outage if it is to be repeated. The cache is enough, because a finished
 // run does not change.
 func (r *Reconciler) failedRun(ctx context.Context, o *detect.Observation) error {
-	outage := o.Policy.Status.Outage
+	outage := o.Policy.Status.LastOutage()
 	if outage == nil || outage.Run == "" {
 		return nil
 	}

@@ -35,7 +35,7 @@ func TestInTheWay(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			policy := &v1beta1.FailoverPolicy{ObjectMeta: metav1.ObjectMeta{UID: "policy-uid"}}
 			policy.Spec.PlanRef.Name = "plan"
-			policy.Status.Outage = &v1beta1.Outage{ClusterUID: "dead", Since: since, Run: c.recorded}
+			policy.Status.Outages = []v1beta1.Outage{{ClusterUID: "dead", Since: since, Run: c.recorded}}
 			run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: "run"}}
 			run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: c.operation, Proposal: c.proposal}
 			if got := inTheWay(policy, run); got != c.want {

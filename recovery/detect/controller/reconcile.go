@@ -114,19 +114,20 @@ func (r *Reconciler) act(
 	s.ObservedGeneration = policy.Generation
 	setConditions(o, policy, d)
 	s.Signals = signalsOf(o, s.Signals)
-	now := metav1.NewMicroTime(o.Now)
+	s.Cluster = o.Watched
+	outage, now := s.LastOutage(), metav1.NewMicroTime(o.Now)
 	switch d.Action {
 	case detect.Confirm:
-		s.EarlierOutages = detect.Earlier(s)
-		s.Outage = &v1beta1.Outage{Plan: plan.Name, ClusterUID: cmp.Or(o.Cluster, o.Vanished), Since: *recovery.Micro(d.Since), ConfirmedAt: now}
+		dead := cmp.Or(o.Cluster, o.Vanished)
+		detect.AddOutage(s, v1beta1.Outage{Plan: plan.Name, ClusterUID: dead, Since: *recovery.Micro(d.Since), ConfirmedAt: now})
 		return policy, &policyEvent{corev1.EventTypeWarning, v1beta1.ReasonClusterDead, d.Message}, nil
 	case detect.Request, detect.Repeat:
 		name, err := r.requestRun(ctx, policy, plan, o, d)
 		if err != nil {
 			return nil, nil, err
 		}
-		s.Outage.Attempts++
-		s.Outage.Run, s.LastRequestedAt = name, &now
+		outage.Attempts++
+		outage.Run, s.LastRequestedAt = name, &now
 		verb := "proposed"
 		if o.Automatic() {
 			verb = "started"
@@ -139,12 +140,12 @@ func (r *Reconciler) act(
 		}
 		return policy, &policyEvent{corev1.EventTypeNormal, v1beta1.ReasonCancelled, fmt.Sprintf("run %s: %s", o.Run.Name, d.Message)}, nil
 	case detect.End:
-		s.Outage.OverAt, s.Outage.Untouched, s.Outage.AwaitsRecovery = &now, o.Run.Harmless(), s.Outage.ResolvedAt == nil
+		outage.OverAt, outage.Untouched = &now, o.Run.Harmless()
 		return policy, &policyEvent{corev1.EventTypeNormal, v1beta1.ReasonOutageOver, d.Message}, nil
 	case detect.Resolve:
-		s.Outage.ResolvedAt, s.Outage.Resolution, s.Outage.AwaitsRecovery = nil, detect.Clip(d.Message), false
+		outage.ResolvedAt, outage.Resolution = nil, detect.Clip(d.Message)
 		if d.Message != "" {
-			s.Outage.ResolvedAt = &now
+			outage.ResolvedAt = &now
 		}
 	case detect.Rest:
 	}

@@ -22,9 +22,9 @@ func repeatAfterTheOutage(t *testing.T, w *world) {
 	failed.Status.FinishedAt, failed.Status.Target = new(metav1.NowMicro()), &v1beta1.Incarnation{Name: "prod", UID: "left"}
 	failed.Status.FallbackDue = &v1beta1.SkippedCommit{Commit: "bad", Message: "it crashes"}
 	w.must(w.c.Status().Update(t.Context(), failed))
-	w.until(p, "repeated", func(p *v1beta1.FailoverPolicy) bool { return p.Status.Outage.Run != failed.Name })
+	w.until(p, "repeated", func(p *v1beta1.FailoverPolicy) bool { return p.Status.LastOutage().Run != failed.Name })
 	second := &v1beta1.RecoveryRun{}
-	w.must(w.c.Get(t.Context(), client.ObjectKey{Namespace: p.Namespace, Name: p.Status.Outage.Run}, second))
+	w.must(w.c.Get(t.Context(), client.ObjectKey{Namespace: p.Namespace, Name: p.Status.LastOutage().Run}, second))
 	if got := second.Spec.Proposal; got.Skipped == nil || second.Spec.Expect.ClusterUID != "left" || !got.NeedsApproval {
 		t.Errorf("the proposal is %+v", got)
 	}

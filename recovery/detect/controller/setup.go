@@ -192,7 +192,11 @@ func activePlan(ctx context.Context, cached client.Reader, policy *v1beta1.Failo
 	if err := cached.Get(ctx, key, plan, client.UnsafeDisableDeepCopy); err != nil {
 		return nil
 	}
-	return cmp.Or(activeStandby(ctx, cached, plan), plan)
+	standby, err := activeStandby(ctx, cached, plan)
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "cannot map an event to policies") // a handler cannot return it
+	}
+	return cmp.Or(standby, plan)
 }
 
 func policiesWhere(

@@ -43,8 +43,8 @@ func (w *world) survive(p *v1beta1.FailoverPolicy, tr trouble, restart bool) {
 	}
 	w.set(p.Name, up)
 	w.until(p, "healthy again", lives)
-	if p.Status.Outage != nil {
-		w.t.Fatalf("%s is taken for an outage: %+v", tr.name, p.Status.Outage)
+	if p.Status.LastOutage() != nil {
+		w.t.Fatalf("%s is taken for an outage: %+v", tr.name, p.Status.LastOutage())
 	}
 }
 

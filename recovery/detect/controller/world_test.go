@@ -195,10 +195,10 @@ func lives(p *v1beta1.FailoverPolicy) bool {
 }
 
 func requested(p *v1beta1.FailoverPolicy) bool {
-	return p.Status.Outage != nil && p.Status.Outage.Run != ""
+	return p.Status.LastOutage() != nil && p.Status.LastOutage().Run != ""
 }
 
-func over(p *v1beta1.FailoverPolicy) bool { return p.Status.Outage.OverAt != nil }
+func over(p *v1beta1.FailoverPolicy) bool { return p.Status.LastOutage().OverAt != nil }
 
 // runs returns all runs. It fails if their number is not want.
 func (w *world) runs(want int) []v1beta1.RecoveryRun {
