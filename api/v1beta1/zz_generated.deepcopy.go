@@ -1099,13 +1099,8 @@ func (in *FailoverPolicyStatus) DeepCopyInto(out *FailoverPolicyStatus) {
 		*out = new(WatchedCluster)
 		**out = **in
 	}
-	if in.Outage != nil {
-		in, out := &in.Outage, &out.Outage
-		*out = new(Outage)
-		(*in).DeepCopyInto(*out)
-	}
-	if in.EarlierOutages != nil {
-		in, out := &in.EarlierOutages, &out.EarlierOutages
+	if in.Outages != nil {
+		in, out := &in.Outages, &out.Outages
 		*out = make([]Outage, len(*in))
 		for i := range *in {
 			(*in)[i].DeepCopyInto(&(*out)[i])

@@ -195,11 +195,11 @@ func (r *Reconciler) identity(ctx context.Context, run *v1beta1.RecoveryRun, nam
 		return "", err
 	}
 	health, err := clusters.Probe(ctx, config, 0)
-	key := work.Key{Run: run.UID, What: "live"}
-	if err != nil && r.Clock.Since(r.work.Since(key)) < recovery.SilenceTimeout {
+	const timer work.Timer = "live"
+	if err != nil && r.work.Elapsed(run.UID, timer) < recovery.SilenceTimeout {
 		return "", err // it may have answered a moment ago, and be the cluster in question
 	}
-	r.work.Forget(key)
+	r.work.Reset(run.UID, timer)
 	if err != nil {
 		return "", nil //nolint:nilerr // one that is dead cannot be the one that answered
 	}

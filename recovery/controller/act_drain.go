@@ -234,10 +234,9 @@ func (r *Reconciler) resumeDrained(ctx context.Context, o recovery.Observation) 
 	if err == nil && recovery.BacksUp(o.Run) {
 		r.points.StoreData(bounded, o.Run)
 	}
-	timer := work.Key{Run: o.Run.UID, What: "resume workloads"}
 	var gone *capi.NotFoundError
 	lasts := errors.As(err, &gone) || recovery.AsFault(err) != nil
-	if err != nil && !lasts && r.Clock.Since(r.work.Since(timer)) < resumeRetryTimeout {
+	if err != nil && !lasts && r.work.Elapsed(o.Run.UID, "resume workloads") < resumeRetryTimeout {
 		return fmt.Errorf("restart the stopped workloads of Cluster %s: %w", o.Run.Status.Previous.Name, err)
 	}
 	if err != nil {

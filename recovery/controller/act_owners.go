@@ -36,8 +36,8 @@ func (r *Reconciler) suspendOwners(ctx context.Context, o recovery.Observation) 
 		if err != nil {
 			return err
 		}
-		timer := work.Key{Run: o.Run.UID, What: "suspend owner", Of: ref.String()}
-		if busy && r.Clock.Since(r.work.Since(timer)) < busyOwnerTimeout {
+		timer := work.Timer("suspend " + ref.String())
+		if busy && r.work.Elapsed(o.Run.UID, timer) < busyOwnerTimeout {
 			return &capi.NotReadyError{Reason: v1beta1.ReasonGitOpsOwner, Message: ref.String() + " is suspended, but may still be applying objects"}
 		}
 		all[i].Suspended = true
@@ -59,8 +59,7 @@ func (r *Reconciler) resumeOwners(ctx context.Context, o recovery.Observation) e
 			all[i].Outcome, err = clusters.ResumeOwner(ctx, ref, inc, func(ctx context.Context) error { return r.OwnsRun(ctx, o) })
 		}
 		if err != nil {
-			timer := work.Key{Run: o.Run.UID, What: "resume owners"}
-			if r.Clock.Since(r.work.Since(timer)) < steps.ResumeTimeout {
+			if r.work.Elapsed(o.Run.UID, "resume owners") < steps.ResumeTimeout {
 				return err
 			}
 			reason = v1beta1.ReasonWarning

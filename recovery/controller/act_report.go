@@ -65,11 +65,11 @@ func linkReport(run *v1beta1.RecoveryRun) {
 // without them: the cluster matters more than its report.
 func (r *Reconciler) storeDetails(ctx context.Context, o recovery.Observation) (bool, error) {
 	stored, err := r.storeInterim(ctx, o)
-	key := work.Key{Run: o.Run.UID, What: "details"}
-	if err != nil && r.Clock.Since(r.work.Since(key)) < recovery.ReportTimeout {
+	const timer work.Timer = "details"
+	if err != nil && r.work.Elapsed(o.Run.UID, timer) < recovery.ReportTimeout {
 		return false, err
 	}
-	r.work.Forget(key)
+	r.work.Reset(o.Run.UID, timer)
 	if err != nil {
 		r.event(o.Run, v1beta1.ReasonWarning, "the run continues, but its report has no details of each object: %v", err)
 		return false, nil

@@ -7,7 +7,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// Key identifies an entry of a Pool: a job of a run, or a value or timer that the run keeps in memory.
+// Key identifies an entry of a Pool: a job of a run, or a value that the run keeps in memory.
 type Key struct {
 	Run  types.UID
 	What recovery.Job

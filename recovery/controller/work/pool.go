@@ -32,9 +32,7 @@ type job struct {
 	lastErr  string
 	retryAt  time.Time
 	failures int
-	// first is when the work first started, and run is the run that it is for.
-	first    time.Time
-	last     time.Time // last time that a condition was seen, for keys without work
+	// run is the run that the work is for.
 	run      client.ObjectKey
 	notified time.Time
 }
@@ -52,13 +50,17 @@ type Pool struct {
 	mu      sync.Mutex
 	jobs    map[Key]*job
 	demands map[Key]*demand
+	timers  map[types.UID]map[Timer]span
 	stopped bool
 	running sync.WaitGroup
 }
 
 // NewPool returns an empty Pool. spawn starts a goroutine, and notify wakes the reconciler of a run.
 func NewPool(c clock.PassiveClock, spawn func(func()), notify func(client.ObjectKey)) *Pool {
-	return &Pool{clock: c, spawn: spawn, notify: notify, jobs: map[Key]*job{}, demands: map[Key]*demand{}}
+	return &Pool{
+		clock: c, spawn: spawn, notify: notify,
+		jobs: map[Key]*job{}, demands: map[Key]*demand{}, timers: map[types.UID]map[Timer]span{},
+	}
 }
 
 const (
@@ -93,7 +95,7 @@ func (w *Pool) enter(key Key, run client.ObjectKey) (*job, *demand, context.Cont
 	defer w.mu.Unlock()
 	j := w.jobs[key]
 	if j == nil {
-		j = &job{first: w.clock.Now()}
+		j = &job{}
 		w.jobs[key] = j
 	}
 	j.run = run
@@ -191,31 +193,6 @@ func (w *Pool) Put(key Key, result any) {
 	w.jobs[key] = &job{state: recovery.WorkReady, result: result}
 }
 
-// Since returns when it was first called for a key without work, until used resets it.
-func (w *Pool) Since(key Key) time.Time {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if w.jobs[key] == nil {
-		w.jobs[key] = &job{first: w.clock.Now()}
-	}
-	return w.jobs[key].first
-}
-
-// lasting returns since when a condition lasts that a check, which started at began, has just seen
-// again. After the first check it does not last yet, however long the check took. After more than
-// gap it is a new condition.
-func (w *Pool) lasting(key Key, began time.Time, gap time.Duration) time.Time {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	now, j := w.clock.Now(), w.jobs[key]
-	if j == nil || began.Sub(j.last) > gap {
-		w.jobs[key] = &job{first: began, last: now}
-		return now
-	}
-	j.last = now
-	return j.first
-}
-
 // Forget removes finished work whose result was recorded, so that it can start again.
 func (w *Pool) Forget(key Key) {
 	w.mu.Lock()
@@ -238,11 +215,12 @@ func Result[T any](w *Pool, key Key) (T, error) {
 	return none, fmt.Errorf("the result of %s was lost; repeating it", key.What)
 }
 
-// Drop removes all work of a run and cancels what is running. It does not wait.
+// Drop removes all work and timers of a run, and cancels what is running. It does not wait.
 func (w *Pool) Drop(run types.UID) {
 	defer w.release(func(key Key, _ *demand) bool { return key.Run == run })
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	delete(w.timers, run)
 	for key, j := range w.jobs {
 		if key.Run == run {
 			if j.cancel != nil {
@@ -281,19 +259,4 @@ func (w *Pool) Stop() {
 	}
 	w.mu.Unlock()
 	w.running.Wait()
-}
-
-// silenceGap is the maximum time between two checks of a silent cluster. A preflight may render in
-// between.
-const silenceGap = 5 * time.Minute
-
-// Silence records one check of the cluster that a run deletes. It returns how long the cluster has
-// not answered, over all checks in the phase. began is when this check began.
-func (w *Pool) Silence(run types.UID, silent bool, began time.Time) time.Duration {
-	key := Key{Run: run, What: "silence"}
-	if !silent {
-		w.Forget(key)
-		return 0
-	}
-	return w.clock.Since(w.lasting(key, began, silenceGap))
 }

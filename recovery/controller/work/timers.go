@@ -1,0 +1,65 @@
+package work
+
+import (
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// Timer names something that a run tries, or observes, for a limited time. It starts again in a new process.
+type Timer string
+
+// span is when a timer was first and last asked for.
+type span struct{ first, last time.Time }
+
+// Elapsed returns the time since it was first called for a timer of a run.
+func (w *Pool) Elapsed(run types.UID, timer Timer) time.Duration {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	timers, now := w.timersOf(run), w.clock.Now()
+	if _, started := timers[timer]; !started {
+		timers[timer] = span{first: now}
+	}
+	return now.Sub(timers[timer].first)
+}
+
+// Reset stops a timer, so that it starts from zero the next time.
+func (w *Pool) Reset(run types.UID, timer Timer) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	delete(w.timers[run], timer)
+}
+
+const (
+	silence Timer = "silence"
+	// silenceGap is the maximum time between two checks of a silent cluster. A preflight may render in between.
+	silenceGap = 5 * time.Minute
+)
+
+// Silence records one check of the cluster that a run deletes. It returns how long the cluster has
+// not answered, over all checks in the phase. began is when this check began. After the first
+// check it returns 0, however long that took.
+func (w *Pool) Silence(run types.UID, silent bool, began time.Time) time.Duration {
+	if !silent {
+		w.Reset(run, silence)
+		return 0
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	timers, now := w.timersOf(run), w.clock.Now()
+	known, started := timers[silence]
+	if !started || began.Sub(known.last) > silenceGap {
+		timers[silence] = span{first: began, last: now}
+		return 0
+	}
+	timers[silence] = span{first: known.first, last: now}
+	return now.Sub(known.first)
+}
+
+// timersOf returns the timers of a run. The caller holds the lock.
+func (w *Pool) timersOf(run types.UID) map[Timer]span {
+	if w.timers[run] == nil {
+		w.timers[run] = map[Timer]span{}
+	}
+	return w.timers[run]
+}
