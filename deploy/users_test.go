@@ -120,7 +120,7 @@ func (u *users) roles() {
 		{"create update patch delete", "recoveryplans recoveryschedules failoverpolicies notifiers teardownbudgets", plans},
 		{"override", "recoveryplans", plans},
 		{"create delete", "runapprovals", []string{"anna"}},
-		{"update patch", "recoveryruns/status recoveryplans/status recoveryschedules/status runapprovals", nil},
+		{"update patch", "recoveryruns/status recoveryplans/status recoveryschedules/status clusterrecords clusterrecords/status runapprovals", nil},
 	} {
 		for verb := range strings.FieldsSeq(q.verbs) {
 			for resource := range strings.FieldsSeq(q.resources) {

@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/schedules"
 )
 
 // maxEvents is how many IDs fit into the status of a Notifier.
@@ -31,6 +32,7 @@ type Objects struct {
 	Plans     []v1beta1.RecoveryPlan
 	Runs      []v1beta1.RecoveryRun
 	Schedules []v1beta1.RecoverySchedule
+	Records   []v1beta1.ClusterRecord
 	Policies  []v1beta1.FailoverPolicy
 }
 
@@ -47,9 +49,7 @@ func Find(n *v1beta1.Notifier, o Objects, now time.Time) (events []Event, again 
 	for i := range o.Policies {
 		events = append(events, ofPolicy(&o.Policies[i], now)...)
 	}
-	for i := range o.Schedules {
-		events = append(events, ofSchedule(&o.Schedules[i], now)...)
-	}
+	events = append(events, ofSchedules(o, now)...)
 	for i := range o.Runs {
 		events = append(events, OfRun(&o.Runs[i], now)...)
 		if due := Due(&o.Runs[i]); due.After(now) {
@@ -108,8 +108,11 @@ func selector(spec *v1beta1.NotifierSpec, o Objects) (func(plan string) bool, er
 		if i < 0 {
 			return nil, fmt.Errorf("spec.scheduleRef: schedule %s not found", spec.ScheduleRef.Name)
 		}
-		for _, plan := range o.Schedules[i].Status.Plans {
-			names.Insert(plan.Name)
+		selects, invalid := schedules.Selector(&o.Schedules[i].Spec)
+		for i := range o.Plans {
+			if invalid != nil || selects(&o.Plans[i]) { // a mistake in the schedule must not silence the notifier
+				names.Insert(o.Plans[i].Name)
+			}
 		}
 	default:
 		return func(string) bool { return true }, nil

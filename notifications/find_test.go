@@ -90,19 +90,24 @@ func policy(outage *v1beta1.Outage) Objects {
 	return Objects{Policies: []v1beta1.FailoverPolicy{p}}
 }
 
-// schedule returns a schedule whose plans all have one record, stored as the controller does.
-func schedule(record v1beta1.PlanRecord, plans ...string) Objects {
-	s := v1beta1.RecoverySchedule{ObjectMeta: named("office")}
-	s.Spec.TimeZone = "Europe/Rome"
+// schedule returns a schedule with its plans, whose records all have the same entry.
+func schedule(entry v1beta1.ScheduleRecord, plans ...string) Objects {
+	o := Objects{Schedules: []v1beta1.RecoverySchedule{{ObjectMeta: named("office")}}}
+	o.Schedules[0].Spec = v1beta1.RecoveryScheduleSpec{TimeZone: "Europe/Rome", PlanRef: &v1beta1.PlanReference{Name: plans[0]}}
 	for _, name := range plans {
-		s.Status.Plans = append(s.Status.Plans, v1beta1.ScheduledPlan{Name: name, UID: types.UID(name), PlanRecord: record})
+		plan, record := v1beta1.RecoveryPlan{ObjectMeta: named(name)}, v1beta1.ClusterRecord{ObjectMeta: named(name)}
+		plan.UID, plan.Spec.Cluster.Name = types.UID(name), name
+		entry.Name, entry.PlanUID = "office", plan.UID
+		record.Status.Schedules = []v1beta1.ScheduleRecord{entry}
+		o.Plans, o.Records = append(o.Plans, plan), append(o.Records, record)
 	}
-	schedules.Pack(&s.Status, s.UID)
-	return Objects{Schedules: []v1beta1.RecoverySchedule{s}}
+	return o
 }
 
-func handled(outcome v1beta1.HandledOutcome, before time.Duration) *v1beta1.HandledTime {
-	return &v1beta1.HandledTime{Nominal: "2026-11-30T06:00", At: *ago(before), Outcome: outcome, Message: "more than 12h late"}
+func handled(operation v1beta1.Direction, outcome v1beta1.TransitionOutcome, before time.Duration) v1beta1.ScheduleRecord {
+	return v1beta1.ScheduleRecord{Transitions: []v1beta1.Transition{
+		{Operation: operation, Nominal: "2026-11-30T06:00", At: *ago(before), Outcome: outcome, Message: "more than 12h late"},
+	}}
 }
 
 func find(t *testing.T, spec v1beta1.NotifierSpec, o Objects, at time.Time) ([]Event, time.Time) {
@@ -115,7 +120,7 @@ func find(t *testing.T, spec v1beta1.NotifierSpec, o Objects, at time.Time) ([]E
 }
 
 func TestFind(t *testing.T) {
-	suspended := schedule(v1beta1.PlanRecord{Notified: "2026-11-30T20:00"}, "dev")
+	suspended := schedule(v1beta1.ScheduleRecord{Notified: "2026-11-30T20:00"}, "dev")
 	suspended.Schedules[0].Spec.Suspend = true
 	for name, test := range map[string]struct {
 		objects Objects
@@ -150,16 +155,16 @@ func TestFind(t *testing.T) {
 		"late for the objective": {objects: run(objective), want: "due at 2026-11-30 18:20 UTC"},
 		"late, but ready now":    {objects: run(readyIn(0), tooSlow)},
 		"a slow teardown":        {objects: run(objective, does(v1beta1.OperationTeardown))},
-		"a missed rebuild":       {objects: schedule(v1beta1.PlanRecord{Rebuild: handled(v1beta1.OutcomeMissed, time.Hour)}, "dev"), want: "RebuildLate once: The rebuild of plan fleet/dev did not start"},
+		"a missed rebuild":       {objects: schedule(handled("Rebuild", v1beta1.OutcomeMissed, time.Hour), "dev"), want: "RebuildLate once: The rebuild of plan fleet/dev did not start"},
 
 		"a slow drill":               {objects: run(does(v1beta1.OperationDrill), ended, tooSlow), want: "DrillMissed once: The drill of plan fleet/dev missed its objective | Run r1 recovered the cluster in 40m"},
 		"a drill with old data":      {objects: run(does(v1beta1.OperationDrill), ended, tooOld), want: "in 40m. Data: lost the writes of 1h, the objective is 1m."},
-		"a missed drill":             {objects: schedule(v1beta1.PlanRecord{Drill: handled(v1beta1.OutcomeMissed, 30*time.Hour)}, "dev"), want: "missed 2026-11-30 06:00 Europe/Rome: more than 12h late. | refloat drill dev -n fleet"},
-		"missed before the notifier": {objects: schedule(v1beta1.PlanRecord{Drill: handled(v1beta1.OutcomeMissed, 50*time.Hour)}, "dev")},
-		"a skipped drill":            {objects: schedule(v1beta1.PlanRecord{Drill: handled(v1beta1.OutcomeSkipped, time.Hour)}, "dev")},
+		"a missed drill":             {objects: schedule(handled("Drill", v1beta1.OutcomeMissed, 30*time.Hour), "dev"), want: "missed 2026-11-30 06:00 Europe/Rome: more than 12h late. | refloat drill dev -n fleet"},
+		"missed before the notifier": {objects: schedule(handled("Drill", v1beta1.OutcomeMissed, 50*time.Hour), "dev")},
+		"a skipped drill":            {objects: schedule(handled("Drill", v1beta1.OutcomeSkipped, time.Hour), "dev")},
 
-		"a teardown":           {objects: schedule(v1beta1.PlanRecord{Notified: "2026-11-30T20:00"}, "dev"), want: "TeardownNear once: The cluster of plan fleet/dev will be deleted at 20:00 CET"},
-		"a past teardown":      {objects: schedule(v1beta1.PlanRecord{Notified: "2026-11-30T19:50"}, "dev")},
+		"a teardown":           {objects: schedule(v1beta1.ScheduleRecord{Notified: "2026-11-30T20:00"}, "dev"), want: "TeardownNear once: The cluster of plan fleet/dev will be deleted at 20:00 CET"},
+		"a past teardown":      {objects: schedule(v1beta1.ScheduleRecord{Notified: "2026-11-30T19:50"}, "dev")},
 		"a suspended schedule": {objects: suspended},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -216,7 +221,7 @@ func TestSecondApprovalIsAnotherEvent(t *testing.T) {
 
 // TestTeardownInARepeatedHour announces both times that are 02:30 in Rome on this day.
 func TestTeardownInARepeatedHour(t *testing.T) {
-	o := schedule(v1beta1.PlanRecord{Notified: "2027-10-31T02:30"}, "dev")
+	o := schedule(v1beta1.ScheduleRecord{Notified: "2027-10-31T02:30"}, "dev")
 	for _, hour := range []int{0, 1} {
 		at := time.Date(2027, 10, 31, hour, 30, 0, 0, time.UTC)
 		if events, _ := find(t, v1beta1.NotifierSpec{}, o, at.Add(-15*time.Minute)); len(events) != 1 || !events[0].Time.Equal(at) {
@@ -226,9 +231,9 @@ func TestTeardownInARepeatedHour(t *testing.T) {
 }
 
 func TestScope(t *testing.T) {
-	o := schedule(v1beta1.PlanRecord{Notified: "2026-11-30T20:00"}, "dev")
+	o := schedule(v1beta1.ScheduleRecord{Notified: "2026-11-30T20:00"}, "dev")
 	o.Runs, o.Policies = run(failed("TimedOut")).Runs, policy(&v1beta1.Outage{Since: *ago(0)}).Policies
-	o.Plans = []v1beta1.RecoveryPlan{{ObjectMeta: named("dev")}, {ObjectMeta: named("prod")}}
+	o.Plans = append(o.Plans, v1beta1.RecoveryPlan{ObjectMeta: named("prod")})
 	o.Plans[1].Labels = map[string]string{"tier": "prod"}
 	for name, test := range map[string]struct {
 		spec v1beta1.NotifierSpec
@@ -256,18 +261,15 @@ func TestScope(t *testing.T) {
 	}
 }
 
-// TestLargestSchedule checks that the plans that share a record each have their own event.
+// TestLargestSchedule checks that each plan has its own event.
 func TestLargestSchedule(t *testing.T) {
 	var plans []string
 	for i := range schedules.MaxPlans {
 		plans = append(plans, fmt.Sprint("dev-", i))
 	}
-	o := schedule(v1beta1.PlanRecord{Notified: "2026-11-30T20:00"}, plans...)
+	o := schedule(v1beta1.ScheduleRecord{Notified: "2026-11-30T20:00"}, plans...)
 	if events, _ := find(t, v1beta1.NotifierSpec{}, o, now); len(idsOf(events)) != len(plans) {
 		t.Errorf("%d events for %d plans", len(idsOf(events)), len(plans))
-	}
-	if len(o.Schedules[0].Status.Records) != 1 {
-		t.Error("the cached schedule was changed")
 	}
 }
 

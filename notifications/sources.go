@@ -15,7 +15,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/report"
-	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
 
@@ -195,7 +194,7 @@ func expected(run *v1beta1.RecoveryRun) bool {
 	case v1beta1.ReasonHeld:
 		return scheduled
 	case v1beta1.ReasonNotStarted:
-		return scheduled && run.Spec.Operation != v1beta1.OperationTeardown // ofSchedule reports it as missed
+		return scheduled && run.Spec.Operation != v1beta1.OperationTeardown // ofSchedules reports it as missed
 	}
 	return report.EndingOf(failure.Phase, failure.Reason) == report.EndingInterrupted
 }
@@ -217,30 +216,46 @@ func about(run *v1beta1.RecoveryRun, kind v1beta1.EventType, state State, at tim
 	return e
 }
 
-func ofSchedule(s *v1beta1.RecoverySchedule, now time.Time) []Event {
-	status := s.Status.DeepCopy()
-	schedules.Unpack(status, s.UID)
-	zone, err := cron.LoadZone(cmp.Or(s.Spec.TimeZone, "UTC"))
-	announces := err == nil && !s.Spec.Suspend
+// ofSchedules returns the events of the schedules that the record of a plan's cluster has.
+func ofSchedules(o Objects, now time.Time) []Event {
+	records := make(map[string]v1beta1.ClusterRecordStatus, len(o.Records))
+	for i := range o.Records {
+		records[o.Records[i].Name] = o.Records[i].Status
+	}
+	byName, zones := map[string]*v1beta1.RecoverySchedule{}, map[string]*time.Location{}
+	for i := range o.Schedules {
+		s := &o.Schedules[i]
+		byName[s.Name] = s
+		if zone, err := cron.LoadZone(cmp.Or(s.Spec.TimeZone, "UTC")); err == nil && !s.Spec.Suspend {
+			zones[s.Name] = zone
+		}
+	}
 	var events []Event
-	for i := range status.Plans {
-		plan := &status.Plans[i]
-		events = append(events, missed(s, plan, v1beta1.EventRebuildLate, plan.Rebuild)...)
-		events = append(events, missed(s, plan, v1beta1.EventDrillMissed, plan.Drill)...)
-		if announces {
-			events = append(events, near(s, plan, zone, now)...)
+	for i := range o.Plans {
+		plan := &o.Plans[i]
+		for _, entry := range records[plan.Spec.Cluster.Name].Schedules {
+			s := byName[entry.Name]
+			if s == nil || entry.PlanUID != plan.UID {
+				continue
+			}
+			for _, t := range entry.Transitions {
+				events = append(events, missed(s, plan, t)...)
+			}
+			if zone, announces := zones[s.Name]; announces {
+				events = append(events, near(s, plan, entry.Notified, zone, now)...)
+			}
 		}
 	}
 	return events
 }
 
-func missed(s *v1beta1.RecoverySchedule, plan *v1beta1.ScheduledPlan, kind v1beta1.EventType, h *v1beta1.HandledTime) []Event {
-	if h == nil || h.Outcome != v1beta1.OutcomeMissed {
+func missed(s *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan, h v1beta1.Transition) []Event {
+	if h.Outcome != v1beta1.OutcomeMissed || h.Operation == v1beta1.DirectionTeardown {
 		return nil
 	}
-	operation, command := "drill", "drill"
-	if kind == v1beta1.EventRebuildLate {
-		operation, command = "rebuild", "schedule wake"
+	kind, operation, command := v1beta1.EventDrillMissed, "drill", "drill"
+	if h.Operation == v1beta1.DirectionRebuild {
+		kind, operation, command = v1beta1.EventRebuildLate, "rebuild", "schedule wake"
 	}
 	return one(Event{
 		ID:        idOf(kind, s.UID, plan.UID, h.Nominal),
@@ -257,19 +272,19 @@ func missed(s *v1beta1.RecoverySchedule, plan *v1beta1.ScheduledPlan, kind v1bet
 }
 
 // near returns the teardown that the schedule announced, until it starts.
-func near(s *v1beta1.RecoverySchedule, plan *v1beta1.ScheduledPlan, zone *time.Location, now time.Time) []Event {
+func near(s *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan, notified string, zone *time.Location, now time.Time) []Event {
 	const layout = "2006-01-02T15:04"
-	parsed, err := time.ParseInLocation(layout, plan.Notified, zone)
+	parsed, err := time.ParseInLocation(layout, notified, zone)
 	if err != nil {
 		return nil // no teardown was announced
 	}
 	// A local time occurs twice when the clocks go back, and Go may return either instant.
 	for _, at := range []time.Time{parsed.Add(-time.Hour), parsed, parsed.Add(time.Hour)} {
-		if !at.After(now) || at.Format(layout) != plan.Notified {
+		if !at.After(now) || at.Format(layout) != notified {
 			continue
 		}
 		return one(Event{
-			ID: idOf(v1beta1.EventTeardownNear, s.UID, plan.UID, plan.Notified), Type: v1beta1.EventTeardownNear, State: Once,
+			ID: idOf(v1beta1.EventTeardownNear, s.UID, plan.UID, notified), Type: v1beta1.EventTeardownNear, State: Once,
 			Namespace: s.Namespace, Plan: plan.Name, Schedule: s.Name, Time: at,
 			Title:   fmt.Sprintf("The cluster of plan %s/%s will be deleted at %s", s.Namespace, plan.Name, at.Format("15:04 MST")),
 			Message: fmt.Sprintf("Schedule %s deletes it. To keep it longer, snooze the teardown.", s.Name),

@@ -11,7 +11,7 @@ import (
 )
 
 // State is the state of a plan's cluster.
-type State string
+type State = v1beta1.ClusterState
 
 // The states of a cluster that a schedule distinguishes.
 const (
@@ -30,24 +30,20 @@ type Observed struct {
 	// Since is when the timetable began to apply to the plan. Earlier times do not count.
 	Since time.Time
 	// Teardown and Rebuild are the last scheduled times that were handled.
-	Teardown, Rebuild *v1beta1.HandledTime
+	Teardown, Rebuild *v1beta1.Transition
 	// Drill is the last time of a drill that was handled, and Drilling an unfinished drill of the
 	// plan.
-	Drill     *v1beta1.HandledTime
+	Drill     *v1beta1.Transition
 	Drilling  *Busy
 	Notified  string
-	Postponed *v1beta1.Postponement
+	Postponed *v1beta1.Transition
 	Pace      Pace
 	State     State
 	// Busy is an unfinished rebuild or teardown of the plan.
 	Busy *Busy
 	// Queued are other runs of the schedule that have not started.
 	Queued []Busy
-	// Finished is when the last rebuild or teardown of the plan ended.
-	Finished time.Time
-	// DownSince is when the last teardown of the plan ended; zero when it was rebuilt since.
-	DownSince time.Time
-	Holds     []Hold
+	Holds  []Hold
 	// Unlocated is true while it is unknown whether another plan's cluster is active instead.
 	// Elsewhere is the reason when one is, and otherwise empty.
 	Unlocated bool
@@ -57,20 +53,10 @@ type Observed struct {
 	// GaveWay are runs of the schedule that ended before they changed anything, because of a hold,
 	// or that left the work to a recovery point, and when they ended. Their times are made up for.
 	GaveWay map[string]time.Time
-	// Skipped are the commits that rebuilds of the schedule could not bring up.
-	Skipped []Skipped
 	// Failed is when the run of Rebuild failed, if no other run has changed the cluster since; otherwise zero.
 	// Fixed is true if the plan has become recoverable after that.
 	Failed time.Time
 	Fixed  bool
-	// GivenUp are runs of the schedule that could not start in time.
-	GivenUp []string
-}
-
-// Skipped is a commit that a recovery point replaces for one scheduled time.
-type Skipped struct {
-	Nominal string
-	Commit  *v1beta1.SkippedCommit
 }
 
 // Busy is an unfinished run.
@@ -143,7 +129,7 @@ type Decision struct {
 	// Handled are the results of scheduled times, by operation.
 	Handled map[v1beta1.Direction]Handled
 	// Postponed is the time that waits; nil when none does.
-	Postponed *v1beta1.Postponement
+	Postponed *v1beta1.Transition
 	// Retract is true when the announced teardown no longer starts at that time, as after a snooze.
 	Retract bool
 	// Message explains the action to the user.
@@ -163,38 +149,45 @@ const (
 
 // Decide returns what to do about a plan. If several times are due, only the latest counts.
 func (t *Timetable) Decide(o Observed) Decision {
-	d := Decision{Action: Rest, Handled: map[v1beta1.Direction]Handled{}}
-	o = t.withRetry(o)
-	due, ok := t.latest(o, &d)
-	if ok {
-		t.act(o, due, &d)
+	d := newDecider(t, o)
+	d.allowRetry()
+	if due, ok := d.latest(); ok {
+		d.act(due)
 	}
 	if d.Action == Rest && len(d.Handled) > 0 {
 		d.Action = Record
 	}
 	if d.Action == Rest || d.Action == Record || d.Action == Postpone {
-		t.notify(o, &d)
+		d.notify()
+		d.again()
 	}
-	if d.Action == Rest || d.Action == Record || d.Action == Postpone || d.Action == Notify {
-		t.again(o, &d)
-	}
-	return d
+	return d.Decision
+}
+
+// decider makes one decision about one plan. The timetable only knows when something is due.
+type decider struct {
+	Decision
+	table *Timetable
+	seen  Observed
+}
+
+func newDecider(t *Timetable, o Observed) *decider {
+	return &decider{table: t, seen: o, Decision: Decision{Action: Rest, Handled: map[v1beta1.Direction]Handled{}}}
 }
 
 // latest returns the latest of the due times, and records the results of the others.
-func (t *Timetable) latest(o Observed, d *Decision) (Due, bool) {
+func (d *decider) latest() (Due, bool) {
+	o := &d.seen
 	var chosen *Due
 	for _, name := range []v1beta1.Direction{v1beta1.DirectionRebuild, v1beta1.DirectionTeardown} {
 		last := o.handled(name)
-		due, ok := t.LastOf(name, o.Since, o.Now, o.Pace)
-		if ok && o.open(due, last) && t.overtaken(o, due) {
+		due, ok := d.table.LastOf(name, o.Since, o.Now, o.Pace)
+		if ok && o.open(due, last) && d.overtaken(due) {
 			d.Handled[name] = due.result(v1beta1.OutcomeSuperseded, fmt.Sprintf("a later %s replaces it", opposite(name)))
 			continue
 		}
 		if !ok || !o.open(due, last) {
-			if raw, ok := t.lastAny(name, o.Since, o.Now, o.Pace); ok && raw.Skipped != "" && o.newer(raw, last) {
-				d.Handled[name] = raw.result(v1beta1.OutcomeSkipped, raw.Skipped)
-			}
+			d.recordSkipped(name)
 			continue
 		}
 		if chosen != nil && !due.Start.After(chosen.Start) {
@@ -212,6 +205,14 @@ func (t *Timetable) latest(o Observed, d *Decision) (Due, bool) {
 	return *chosen, true
 }
 
+// recordSkipped records the latest time of an operation if the timetable skips it.
+func (d *decider) recordSkipped(name v1beta1.Direction) {
+	due, ok := d.table.lastAny(name, d.seen.Since, d.seen.Now, d.seen.Pace)
+	if ok && due.Skipped != "" && d.seen.newer(due, d.seen.handled(name)) {
+		d.Handled[name] = due.result(v1beta1.OutcomeSkipped, due.Skipped)
+	}
+}
+
 // holding returns the latest teardown or rebuild time, whether it was handled or not.
 func (t *Timetable) holding(o Observed) (Due, bool) {
 	rebuild, up := t.LastOf(v1beta1.DirectionRebuild, o.Since, o.Now, o.Pace)
@@ -223,10 +224,10 @@ func (t *Timetable) holding(o Observed) (Due, bool) {
 }
 
 // overtaken reports whether a later time of the opposite operation was already handled.
-func (t *Timetable) overtaken(o Observed, due Due) bool {
-	other := t.directions[opposite(due.Operation)]
-	last := o.handled(opposite(due.Operation))
-	return other != nil && last != nil && last.At.After(o.Since) && !due.Start.After(last.At.Add(t.offset(other, o.Pace)))
+func (d *decider) overtaken(due Due) bool {
+	other := d.table.directions[opposite(due.Operation)]
+	last := d.seen.handled(opposite(due.Operation))
+	return other != nil && last != nil && last.At.After(d.seen.Since) && !due.Start.After(last.At.Add(d.table.offset(other, d.seen.Pace)))
 }
 
 // Holding returns whether the timetable wants the cluster up (Rebuild) or down (Teardown). It
@@ -243,23 +244,23 @@ func (d *Decision) supersede(old, by Due) {
 	d.Handled[old.Operation] = old.result(v1beta1.OutcomeSuperseded, fmt.Sprintf("the %s of %s replaces it", by.Operation, by.Nominal))
 }
 
-func (t *Timetable) act(o Observed, due Due, d *Decision) {
+func (d *decider) act(due Due) {
 	switch {
-	case d.withdrawOutdated(o, due):
-	case o.Busy != nil && (t.requested(o, due) || !t.late(o, due)):
-		t.decideWhileBusy(o, due, d)
-	case t.satisfied(due, o.State):
-		d.Handled[due.Operation] = due.result(v1beta1.OutcomeUnchanged, "the cluster was already "+strings.ToLower(string(o.State)))
-	case t.late(o, due):
-		d.Handled[due.Operation] = due.missed(t.deadline, "spec.startingDeadline")
-	case t.blocked(o, due, d):
+	case d.withdrawOutdated(due):
+	case d.seen.Busy != nil && (d.requested(due) || !d.late(due)):
+		d.decideWhileBusy(due)
+	case d.table.satisfied(due, d.seen.State):
+		d.Handled[due.Operation] = due.result(v1beta1.OutcomeUnchanged, "the cluster was already "+strings.ToLower(string(d.seen.State)))
+	case d.late(due):
+		d.Handled[due.Operation] = due.missed(d.table.deadline, "spec.startingDeadline")
+	case d.blocked(due):
 	default:
-		d.requestRun(t, o, due)
+		d.requestRun(due)
 	}
 }
 
-func (d *Decision) requestRun(t *Timetable, o Observed, due Due) {
-	d.Action, d.Due, d.Attempt, d.StartBy = Request, due, o.attempts(due)+1, t.startBy(o, due)
+func (d *decider) requestRun(due Due) {
+	d.Action, d.Due, d.Attempt, d.StartBy = Request, due, d.seen.attempts(due)+1, d.startBy(due)
 }
 
 func (o Observed) attempts(due Due) int32 {
@@ -271,21 +272,22 @@ func (o Observed) attempts(due Due) int32 {
 
 // blocked reports whether the run must wait or is skipped: because of a hold, another active cluster,
 // use of the cluster, or a run for the same time that has just ended.
-func (t *Timetable) blocked(o Observed, due Due, d *Decision) bool {
-	return t.held(o, due, d) || t.elsewhere(o, due, d) || t.used(o, due, d) || paused(o, due, d)
+func (d *decider) blocked(due Due) bool {
+	return d.held(due) || d.elsewhere(due) || d.used(due) || d.paused(due)
 }
 
-func (t *Timetable) requested(o Observed, due Due) bool {
-	b := o.Busy
+func (d *decider) requested(due Due) bool {
+	b := d.seen.Busy
 	return b != nil && b.Ours && b.Operation == due.Operation && b.Nominal == due.Nominal.String()
 }
 
 // decideWhileBusy decides when there is an unfinished run. It may be the run for this time, an outdated one
 // that is cancelled, or one that must end first.
-func (t *Timetable) decideWhileBusy(o Observed, due Due, d *Decision) {
+func (d *decider) decideWhileBusy(due Due) {
+	o := &d.seen
 	busy := o.Busy
 	switch {
-	case t.requested(o, due):
+	case d.requested(due):
 		if last := o.handled(due.Operation); last == nil || last.Nominal != busy.Nominal || last.Run != busy.Run {
 			h := due.result(v1beta1.OutcomeRequested, "")
 			h.Run, h.Attempt = busy.Run, o.attempts(due)+1
@@ -294,7 +296,7 @@ func (t *Timetable) decideWhileBusy(o Observed, due Due, d *Decision) {
 	case busy.Ours && !busy.Started && !busy.Cancelled:
 		d.withdraw(busy.Run, due)
 	default:
-		d.postpone(due, o.Now.Add(busyPause), "run "+busy.Run+" is active", o)
+		d.postpone(due, o.Now.Add(busyPause), "run "+busy.Run+" is active")
 	}
 }
 
@@ -305,8 +307,8 @@ func (d *Decision) withdraw(run string, due Due) {
 
 // withdrawOutdated cancels a queued run whose time has passed, even if another run is active. Otherwise it
 // would start unexpectedly later.
-func (d *Decision) withdrawOutdated(o Observed, due Due) bool {
-	for _, q := range o.Queued {
+func (d *decider) withdrawOutdated(due Due) bool {
+	for _, q := range d.seen.Queued {
 		if q.Operation != due.Operation || q.Nominal != due.Nominal.String() {
 			d.withdraw(q.Run, due)
 			return true
@@ -323,22 +325,23 @@ func (t *Timetable) satisfied(due Due, state State) bool {
 }
 
 // again sets when the decision can change without an event.
-func (t *Timetable) again(o Observed, d *Decision) {
-	if next, ok := t.Next(o.Now, o.Pace); ok {
+func (d *decider) again() {
+	o := &d.seen
+	if next, ok := d.table.Next(o.Now, o.Pace); ok {
 		d.sooner(next.Start)
 	}
-	if t.notice == 0 {
+	if d.table.notice == 0 {
 		return
 	}
 	after := o.Now
 	if d.Action == Notify {
 		after = d.Due.Start
 	}
-	if next, ok := t.NextOf(v1beta1.DirectionTeardown, after, o.Pace); ok {
-		if at := next.Start.Add(-t.notice); at.After(o.Now) {
+	if next, ok := d.table.NextOf(v1beta1.DirectionTeardown, after, o.Pace); ok {
+		if at := next.Start.Add(-d.table.notice); at.After(o.Now) {
 			d.sooner(at)
-		} else if next, ok := t.NextOf(v1beta1.DirectionTeardown, next.Start, o.Pace); ok {
-			d.sooner(next.Start.Add(-t.notice))
+		} else if next, ok := d.table.NextOf(v1beta1.DirectionTeardown, next.Start, o.Pace); ok {
+			d.sooner(next.Start.Add(-d.table.notice))
 		}
 	}
 }

@@ -21,15 +21,15 @@ func (t *Timetable) addDrill(spec *v1beta1.DrillTimes) error {
 // is up or not. Until their deadline, they wait for other runs of the plan, and for holds that stop
 // all automatic runs.
 func (t *Timetable) DecideDrill(o Observed) Decision {
-	d := Decision{Action: Rest, Handled: map[v1beta1.Direction]Handled{}}
+	d := newDecider(t, o)
 	if !t.Has(v1beta1.DirectionDrill) {
-		return d
+		return d.Decision
 	}
 	due, ok := t.LastOf(v1beta1.DirectionDrill, o.Since, o.Now, o.Pace)
 	if ok && o.open(due, o.Drill) {
-		t.drill(o, due, &d)
-	} else if raw, ok := t.lastAny(v1beta1.DirectionDrill, o.Since, o.Now, o.Pace); ok && raw.Skipped != "" && o.newer(raw, o.Drill) {
-		d.Handled[v1beta1.DirectionDrill] = raw.result(v1beta1.OutcomeSkipped, raw.Skipped)
+		d.drill(due)
+	} else {
+		d.recordSkipped(v1beta1.DirectionDrill)
 	}
 	if d.Action == Rest && len(d.Handled) > 0 {
 		d.Action = Record
@@ -37,10 +37,11 @@ func (t *Timetable) DecideDrill(o Observed) Decision {
 	if next, ok := t.NextOf(v1beta1.DirectionDrill, o.Now, o.Pace); ok && d.Action != Request {
 		d.sooner(next.Start)
 	}
-	return d
+	return d.Decision
 }
 
-func (t *Timetable) drill(o Observed, due Due, d *Decision) {
+func (d *decider) drill(due Due) {
+	o := &d.seen
 	switch b := o.Drilling; {
 	case b != nil && b.Ours && b.Nominal == due.Nominal.String():
 		h := due.result(v1beta1.OutcomeRequested, "")
@@ -52,6 +53,6 @@ func (t *Timetable) drill(o Observed, due Due, d *Decision) {
 		d.Again = o.Now.Add(busyPause)
 		d.sooner(due.Start.Add(drillDeadline + time.Second))
 	default:
-		d.requestRun(t, o, due)
+		d.requestRun(due)
 	}
 }

@@ -23,7 +23,7 @@ func TestDecideDrill(t *testing.T) {
 		spec    func(*v1beta1.RecoveryScheduleSpec)
 		seen    func(*Observed)
 		want    Action
-		outcome v1beta1.HandledOutcome
+		outcome v1beta1.TransitionOutcome
 		again   string
 	}{
 		"before its time":                   {now: "2026-12-01 02:59", want: Rest, again: first},

@@ -8,7 +8,7 @@ import (
 	"github.com/refloat-dev/refloat/schedules/cron"
 )
 
-func (o Observed) handled(name v1beta1.Direction) *v1beta1.HandledTime {
+func (o Observed) handled(name v1beta1.Direction) *v1beta1.Transition {
 	switch name {
 	case v1beta1.DirectionTeardown:
 		return o.Teardown
@@ -21,7 +21,7 @@ func (o Observed) handled(name v1beta1.Direction) *v1beta1.HandledTime {
 // newer reports whether a time is later than the last one that was handled. It also compares local
 // times, so that a repeated hour or a clock that was set back repeats nothing. Times from before a
 // change of the timetable do not count: they may be in another time zone.
-func (o Observed) newer(due Due, last *v1beta1.HandledTime) bool {
+func (o Observed) newer(due Due, last *v1beta1.Transition) bool {
 	if last != nil && last.At.Time.Equal(due.Tick) {
 		return false // with jitter, it can be from before the change and start after it
 	}
@@ -33,11 +33,11 @@ func (o Observed) newer(due Due, last *v1beta1.HandledTime) bool {
 }
 
 // open reports whether a time must be handled: it was not yet, or its run gave way.
-func (o Observed) open(due Due, last *v1beta1.HandledTime) bool {
+func (o Observed) open(due Due, last *v1beta1.Transition) bool {
 	return o.newer(due, last) || o.gaveWay(due, last)
 }
 
-func (o Observed) gaveWay(due Due, last *v1beta1.HandledTime) bool {
+func (o Observed) gaveWay(due Due, last *v1beta1.Transition) bool {
 	return last != nil && last.Nominal == due.Nominal.String() && !o.GaveWay[last.Run].IsZero()
 }
 
@@ -49,27 +49,26 @@ const (
 	maxFixedAttempts = 6
 )
 
-// withRetry treats a rebuild that failed like one that gave way, so that it is started again. It does so only
+// allowRetry treats a rebuild that failed like one that gave way, so that it is started again. It does so only
 // until the next teardown is due. Without teardowns, it replaces an existing cluster only within the deadline.
-func (t *Timetable) withRetry(o Observed) Observed {
+func (d *decider) allowRetry() {
+	o := d.seen
 	if o.Failed.IsZero() || o.Rebuild == nil || o.State == Up {
-		return o
+		return
 	}
 	limit := int32(maxAttempts)
 	if o.Fixed {
 		limit = maxFixedAttempts
 	}
-	due, ok := t.holding(o)
+	due, ok := d.table.holding(o)
 	if !ok || due.Operation != v1beta1.DirectionRebuild || o.Rebuild.Attempts >= limit {
-		return o
+		return
 	}
-	retried := o
-	retried.GaveWay = map[string]time.Time{o.Rebuild.Run: o.Failed}
-	maps.Copy(retried.GaveWay, o.GaveWay)
-	if t.late(retried, due) {
-		return o
+	d.seen.GaveWay = map[string]time.Time{o.Rebuild.Run: o.Failed}
+	maps.Copy(d.seen.GaveWay, o.GaveWay)
+	if d.late(due) {
+		d.seen = o
 	}
-	return retried
 }
 
 // clockSlack is how far in the future a recorded time may be. If it is later, the clock was wrong
@@ -86,11 +85,13 @@ func (o Observed) mistaken(at time.Time, due Due) bool {
 func Mistaken(since, now time.Time) bool { return since.After(now.Add(clockSlack)) }
 
 // Record stores the result of a scheduled time.
-func (o *Observed) Record(d v1beta1.Direction, h *v1beta1.HandledTime) {
-	switch d {
-	case v1beta1.DirectionTeardown:
+func (o *Observed) Record(h *v1beta1.Transition) {
+	switch {
+	case h.Outcome == v1beta1.OutcomePostponed:
+		o.Postponed = h
+	case h.Operation == v1beta1.DirectionTeardown:
 		o.Teardown = h
-	case v1beta1.DirectionDrill:
+	case h.Operation == v1beta1.DirectionDrill:
 		o.Drill = h
 	default:
 		o.Rebuild = h

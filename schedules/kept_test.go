@@ -14,7 +14,7 @@ func TestNextTeardown(t *testing.T) {
 	day := func(d, hour int) time.Time { return time.Date(2026, 11, d, hour, 0, 0, 0, time.UTC) }
 	for name, test := range map[string]struct {
 		until     []time.Time
-		postponed *v1beta1.Postponement
+		postponed *v1beta1.Transition
 		want      time.Time
 	}{
 		"no hold":                   {want: day(23, 20)},
@@ -22,9 +22,9 @@ func TestNextTeardown(t *testing.T) {
 		"a snooze":                  {until: []time.Time{day(23, 22), day(23, 21)}, want: day(23, 22)},
 		"a night":                   {until: []time.Time{day(24, 8)}, want: day(24, 20)},
 		"three nights and a bit":    {until: []time.Time{day(26, 21)}, want: day(26, 21)},
-		"put off already":           {postponed: &v1beta1.Postponement{Operation: v1beta1.DirectionTeardown, Until: metav1.NewMicroTime(day(23, 13))}, want: day(23, 13)},
-		"put off long ago":          {postponed: &v1beta1.Postponement{Operation: v1beta1.DirectionTeardown, Until: metav1.NewMicroTime(day(23, 11))}, want: day(23, 20)},
-		"a rebuild that is put off": {postponed: &v1beta1.Postponement{Operation: v1beta1.DirectionRebuild, Until: metav1.NewMicroTime(day(23, 13))}, want: day(23, 20)},
+		"put off already":           {postponed: &v1beta1.Transition{Operation: v1beta1.DirectionTeardown, Until: metav1.NewMicroTime(day(23, 13))}, want: day(23, 13)},
+		"put off long ago":          {postponed: &v1beta1.Transition{Operation: v1beta1.DirectionTeardown, Until: metav1.NewMicroTime(day(23, 11))}, want: day(23, 20)},
+		"a rebuild that is put off": {postponed: &v1beta1.Transition{Operation: v1beta1.DirectionRebuild, Until: metav1.NewMicroTime(day(23, 13))}, want: day(23, 20)},
 	} {
 		table, err := Compile(&v1beta1.RecoveryScheduleSpec{
 			PlanRef:  &v1beta1.PlanReference{Name: "dev"},

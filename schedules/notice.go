@@ -12,40 +12,41 @@ import (
 
 // notify announces a teardown shortly before it starts. A teardown that a hold prevents is
 // announced before the hold ends, so that the user can extend the hold.
-func (t *Timetable) notify(o Observed, d *Decision) {
-	d.Retract = o.Notified != "" && o.Notified > t.minute(o.Now) // unless it is confirmed below
-	if t.notice == 0 || o.State == Down {
+func (d *decider) notify() {
+	o := &d.seen
+	d.Retract = o.Notified != "" && o.Notified > d.table.minute(o.Now) // unless it is confirmed below
+	if d.table.notice == 0 || o.State == Down {
 		return
 	}
-	due, ok := t.nextTeardown(o, d)
+	due, ok := d.nextTeardown()
 	if !ok || !due.Start.After(o.Now) {
 		return
 	}
-	if at := due.Start.Add(-t.notice); at.After(o.Now) {
+	if at := due.Start.Add(-d.table.notice); at.After(o.Now) {
 		d.sooner(at)
 		return
 	}
-	if o.Notified == t.minute(due.Start) {
+	if o.Notified == d.table.minute(due.Start) {
 		d.Retract = false
 		return
 	}
 	d.Action, d.Due = Notify, due
 	d.Message = fmt.Sprintf("the cluster will be deleted at %s (in %s)",
-		due.Start.In(t.zone).Format("15:04 MST"), model.Duration(due.Start.Sub(o.Now).Round(time.Second)))
+		due.Start.In(d.table.zone).Format("15:04 MST"), model.Duration(due.Start.Sub(o.Now).Round(time.Second)))
 }
 
 // nextTeardown returns the next teardown with its actual start.
-func (t *Timetable) nextTeardown(o Observed, d *Decision) (Due, bool) {
+func (d *decider) nextTeardown() (Due, bool) {
 	if d.Action == Postpone {
 		due := d.Due
 		due.Start = d.goes
 		return due, !d.goes.IsZero()
 	}
-	due, ok := t.NextOf(v1beta1.DirectionTeardown, o.Now, o.Pace)
-	return due, ok && o.HoldAt(due.Operation, due.Start) == nil
+	due, ok := d.table.NextOf(v1beta1.DirectionTeardown, d.seen.Now, d.seen.Pace)
+	return due, ok && d.seen.HoldAt(due.Operation, due.Start) == nil
 }
 
 func (t *Timetable) minute(at time.Time) string { return cron.NominalOf(at.In(t.zone)).String() }
 
-// NoticeOf returns the value under which the status records that a teardown was announced.
+// NoticeOf returns the value under which the ClusterRecord says that a teardown was announced.
 func (t *Timetable) NoticeOf(d Decision) string { return t.minute(d.Due.Start) }

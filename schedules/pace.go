@@ -1,11 +1,13 @@
 package schedules
 
 import (
+	"cmp"
 	"fmt"
 	"hash/fnv"
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -23,12 +25,12 @@ const (
 
 // Expected returns the expected duration of a rebuild. history are the plan's
 // recovery times, the latest first. objective is the recovery-time objective; 0 for none.
-func (t *Timetable) Expected(history []time.Duration, objective time.Duration) time.Duration {
+func (t *Timetable) Expected(history []metav1.Duration, objective time.Duration) time.Duration {
 	if len(history) > 0 {
 		sorted := slices.Clone(history[:min(len(history), measured)])
-		slices.Sort(sorted)
+		slices.SortFunc(sorted, func(a, b metav1.Duration) int { return cmp.Compare(a.Duration, b.Duration) })
 		nearest := (len(sorted)*share + 99) / 100
-		return min(sorted[nearest-1], maxExpected)
+		return min(sorted[nearest-1].Duration, maxExpected)
 	}
 	switch {
 	case t.expected > 0:

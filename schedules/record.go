@@ -5,20 +5,21 @@ import (
 	"time"
 
 	"github.com/prometheus/common/model"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
-// maxMessage limits messages in the status, in bytes.
+// maxMessage limits messages in a ClusterRecord, in bytes.
 const maxMessage = 256
 
 // Handled is the result of a scheduled time.
 type Handled struct {
 	Due     Due
-	Outcome v1beta1.HandledOutcome
-	// Reason and Message are those of v1beta1.HandledTime.
+	Outcome v1beta1.TransitionOutcome
+	// Reason and Message are those of v1beta1.Transition.
 	Reason, Message string
 	// Run is the run that was created, and Attempt its number.
 	Run     string
@@ -27,7 +28,7 @@ type Handled struct {
 	At time.Time
 }
 
-func (due Due) result(outcome v1beta1.HandledOutcome, message string) Handled {
+func (due Due) result(outcome v1beta1.TransitionOutcome, message string) Handled {
 	return Handled{Due: due, Outcome: outcome, Message: text.Shorten(message, maxMessage)}
 }
 
@@ -40,21 +41,81 @@ func (d Decision) Requested(run string, now time.Time) Handled {
 	return Handled{Due: d.Due, Outcome: v1beta1.OutcomeRequested, Run: run, Attempt: d.Attempt, At: now}
 }
 
-// Record returns the result in the format of the status.
-func (d Handled) Record() *v1beta1.HandledTime {
-	h := &v1beta1.HandledTime{
-		Nominal:  d.Due.Nominal.String(),
-		At:       micro(d.Due.Tick),
-		Outcome:  d.Outcome,
-		Reason:   d.Reason,
-		Message:  d.Message,
-		Run:      d.Run,
-		Attempts: d.Attempt,
+// Record returns the result in the format of the ClusterRecord.
+func (d Handled) Record() *v1beta1.Transition {
+	return &v1beta1.Transition{
+		Operation: d.Due.Operation,
+		Nominal:   d.Due.Nominal.String(),
+		At:        micro(d.Due.Tick),
+		Outcome:   d.Outcome,
+		Reason:    d.Reason,
+		Message:   d.Message,
+		Run:       d.Run,
+		Attempts:  d.Attempt,
 	}
-	if !d.At.IsZero() {
-		h.Late = &metav1.Duration{Duration: d.At.Sub(d.Due.Start).Truncate(time.Millisecond)}
+}
+
+// Recall returns what the entry of a ClusterRecord says about a plan at one moment. Without an entry, no earlier time counts.
+func (t *Timetable) Recall(
+	schedule *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan, entry *v1beta1.ScheduleRecord, now time.Time,
+) Observed {
+	if entry == nil {
+		entry = &v1beta1.ScheduleRecord{Since: micro(now)}
 	}
-	return h
+	o := Observed{Now: now, Since: entry.Since.Time, Notified: entry.Notified, GaveWay: map[string]time.Time{}}
+	if since := schedule.Status.Since; since != nil && since.After(o.Since) {
+		o.Since = since.Time
+	}
+	o.Pace.Expected = t.Expected(entry.RecoveryTimes, orDefault(plan.Spec.Objective.RecoveryTime, 0))
+	o.Pace.Jitter = Jitter(schedule.UID, plan.Name, orDefault(schedule.Spec.Jitter, 0))
+	for _, transition := range entry.Transitions {
+		o.Record(&transition)
+		if transition.Result == v1beta1.TransitionYielded {
+			o.GaveWay[transition.Run] = transition.FinishedAt.Time
+		}
+	}
+	if last := o.Rebuild; last != nil && last.Result == v1beta1.TransitionFailed && !entry.ChangedAt.After(last.FinishedAt.Time) {
+		o.Failed, o.Fixed = last.FinishedAt.Time, becameRecoverable(plan, last)
+	}
+	return o
+}
+
+// becameRecoverable reports whether an evaluation after a failed run says yes, and something has changed since
+// that run started: the verdict or the commit.
+func becameRecoverable(plan *v1beta1.RecoveryPlan, failed *v1beta1.Transition) bool {
+	c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)
+	if c == nil || c.Status != metav1.ConditionTrue {
+		return false
+	}
+	found := plan.Status.Recoverability
+	if found == nil || found.EvaluatedAt == nil || found.EvaluatedAt.Unix() < failed.FinishedAt.Unix() {
+		return false
+	}
+	return c.LastTransitionTime.After(failed.StartedAt.Time) || failed.Commit != "" && failed.Commit != found.Commit
+}
+
+// Save writes the scheduled times and the notice back to the entry that they were recalled from.
+func (o Observed) Save(entry *v1beta1.ScheduleRecord) {
+	entry.Notified, entry.Transitions = o.Notified, nil
+	for _, transition := range []*v1beta1.Transition{o.Teardown, o.Rebuild, o.Drill, o.Postponed} {
+		if transition != nil {
+			entry.Transitions = append(entry.Transitions, *transition)
+		}
+	}
+}
+
+// Unnoticed reports whether a time has passed that was neither handled nor postponed.
+func (t *Timetable) Unnoticed(o Observed) bool {
+	for name := range t.directions {
+		due, ok := t.LastOf(name, o.Since, o.Now, o.Pace)
+		if !ok || !o.newer(due, o.handled(name)) {
+			continue
+		}
+		if p := o.Postponed; p == nil || p.Operation != name || p.Nominal != due.Nominal.String() {
+			return true
+		}
+	}
+	return false
 }
 
 func micro(t time.Time) metav1.MicroTime {

@@ -1,8 +1,6 @@
 package schedules
 
 import (
-	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -20,7 +18,7 @@ func TestStartBy(t *testing.T) {
 	gaveWay := func(o *Observed) {
 		o.Teardown = done(t, "2026-11-30 20:00", "Requested")
 		o.Teardown.Run, o.GaveWay = "first", map[string]time.Time{"first": at(t, "2026-11-30 20:30")}
-		o.Postponed = &v1beta1.Postponement{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:00"))}
+		o.Postponed = &v1beta1.Transition{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:00"))}
 	}
 	for name, test := range map[string]struct {
 		now  string
@@ -168,20 +166,10 @@ func TestExcused(t *testing.T) {
 		{Observed{State: Broken, Holds: on}, false},
 		{Observed{State: Up, Busy: ours("Teardown")}, true},
 		{Observed{State: Down, Busy: ours("Rebuild")}, false},
-		{Observed{State: Up, Postponed: &v1beta1.Postponement{}}, true},
+		{Observed{State: Up, Postponed: &v1beta1.Transition{}}, true},
 	} {
 		if test.o.Now = now; test.o.Excused() != test.want {
 			t.Errorf("%d: %+v", i, test.o)
 		}
 	}
-}
-
-// planNames returns names of typical length.
-func planNames(n int) []string {
-	var names []string
-	for i := range n {
-		names = append(names, fmt.Sprintf("team-%02d-dev-eu-%04d", i%40, i))
-	}
-	slices.Sort(names)
-	return names
 }

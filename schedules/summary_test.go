@@ -1,25 +1,35 @@
 package schedules
 
 import (
+	"cmp"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
+// entryOf returns an entry whose last time has the result of a run.
+func entryOf(operation v1beta1.Direction, nominal string, status v1beta1.RecoveryRunStatus) *v1beta1.ScheduleRecord {
+	entry := &v1beta1.ScheduleRecord{Transitions: []v1beta1.Transition{
+		{Operation: operation, Nominal: nominal, Outcome: v1beta1.OutcomeRequested, Run: "run"},
+	}}
+	RecordRuns(entry, "dev", []v1beta1.RecoveryRun{{ObjectMeta: metav1.ObjectMeta{Name: "run"}, Status: status}}, time.Time{})
+	return entry
+}
+
 func TestSummaryOfDrills(t *testing.T) {
-	plans := make([]v1beta1.ScheduledPlan, 3)
-	for i, outcome := range []v1beta1.DrillOutcome{v1beta1.DrillMissed, v1beta1.DrillSucceeded, v1beta1.ReasonDataTooOld} {
-		plans[i].Drill = &v1beta1.HandledTime{Nominal: "2026-11-30T08:00", Outcome: v1beta1.OutcomeRequested, Run: string(outcome)}
+	var entries []*v1beta1.ScheduleRecord
+	for _, status := range []v1beta1.RecoveryRunStatus{
+		{Outcome: v1beta1.DrillMissed},
+		{Outcome: v1beta1.DrillSucceeded},
+		{Outcome: v1beta1.DrillMissed, Conditions: []metav1.Condition{{Reason: v1beta1.ReasonDataTooOld}}},
+	} {
+		status.FinishedAt = &metav1.MicroTime{}
+		entries = append(entries, entryOf(v1beta1.DirectionDrill, "2026-11-30T08:00", status))
 	}
-	got := Summary(plans, func(outcome string) *v1beta1.RecoveryRun {
-		run := &v1beta1.RecoveryRun{Status: v1beta1.RecoveryRunStatus{FinishedAt: &metav1.MicroTime{}, Outcome: v1beta1.DrillOutcome(outcome)}}
-		if outcome == v1beta1.ReasonDataTooOld {
-			run.Status.Outcome, run.Status.Conditions = v1beta1.DrillMissed, []metav1.Condition{{Reason: outcome}}
-		}
-		return run
-	})
+	got := Summary(entries)
 	if want := "Drill 2026-11-30T08:00: 1 passed, 1 too slow, 1 with old data"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
@@ -38,17 +48,16 @@ func TestSummary(t *testing.T) {
 		"1 deleted, 1 failed, 1 delayed": {"failed", "", "done"},
 		"1 started, 1 deleted":           {"done", "busy"},
 	} {
-		plans := make([]v1beta1.ScheduledPlan, len(states))
-		for i, state := range states {
-			plans[i].Name = "dev"
-			plans[i].Drill = &v1beta1.HandledTime{Nominal: "2026-11-30T08:00", Outcome: v1beta1.OutcomeMissed}
+		var entries []*v1beta1.ScheduleRecord
+		for _, state := range states {
+			entry := entryOf(v1beta1.DirectionTeardown, at, cmp.Or(runs[state], runs["failed"]).Status)
+			entry.Transitions = append(entry.Transitions, v1beta1.Transition{Operation: v1beta1.DirectionDrill, Nominal: "2026-11-30T08:00", Outcome: v1beta1.OutcomeMissed})
 			if runs[state] == nil {
-				plans[i].Postponed = &v1beta1.Postponement{Operation: v1beta1.DirectionTeardown, Nominal: at, Reason: state}
-			} else {
-				plans[i].Teardown = &v1beta1.HandledTime{Nominal: at, Outcome: v1beta1.OutcomeRequested, Run: state}
+				entry.Transitions = append(entry.Transitions, v1beta1.Transition{Operation: v1beta1.DirectionTeardown, Nominal: at, Outcome: v1beta1.OutcomePostponed, Reason: state})
 			}
+			entries = append(entries, entry)
 		}
-		if got := Summary(plans, func(name string) *v1beta1.RecoveryRun { return runs[name] }); got != "Teardown "+at+": "+want {
+		if got := Summary(entries); got != "Teardown "+at+": "+want {
 			t.Errorf("got %q, want %s", got, want)
 		}
 	}
@@ -65,11 +74,12 @@ func TestSummaryTellsHoldsFromSnoozes(t *testing.T) {
 				Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Until: &metav1.Time{Time: at(t, until)}},
 			})
 			d := table.Decide(Observed{Now: at(t, "2026-11-30 20:00"), Since: at(t, "2026-11-30 12:00"), State: Up, Holds: []Hold{hold}})
-			plan := v1beta1.ScheduledPlan{Name: "dev", Postponed: d.Postponed}
+			seen, entry := Observed{Postponed: d.Postponed}, &v1beta1.ScheduleRecord{}
 			if skipped, ok := d.Handled[v1beta1.DirectionTeardown]; ok {
-				plan.Teardown = skipped.Record()
+				seen.Record(skipped.Record())
 			}
-			if got := Summary([]v1beta1.ScheduledPlan{plan}, nil); got != "Teardown 2026-11-30T20:00: "+want {
+			seen.Save(entry)
+			if got := Summary([]*v1beta1.ScheduleRecord{entry}); got != "Teardown 2026-11-30T20:00: "+want {
 				t.Errorf("until %s: got %q, want %s", until, got, want)
 			}
 		}

@@ -42,15 +42,15 @@ func TestBadSchedules(t *testing.T) {
 }
 
 func TestExpected(t *testing.T) {
-	minutes := func(n ...int) (all []time.Duration) {
+	minutes := func(n ...int) (all []metav1.Duration) {
 		for _, m := range n {
-			all = append(all, time.Duration(m)*time.Minute)
+			all = append(all, metav1.Duration{Duration: time.Duration(m) * time.Minute})
 		}
 		return all
 	}
 	table := compiled(t, office(), nil)
 	for _, test := range []struct {
-		history   []time.Duration
+		history   []metav1.Duration
 		objective time.Duration
 		want      time.Duration
 	}{
@@ -102,14 +102,38 @@ func TestHistory(t *testing.T) {
 		}
 	}
 	agreed := after(1210)
-	got := History([]v1beta1.RecoveryRun{
+	runs := []v1beta1.RecoveryRun{
 		run(v1beta1.OperationRebuild, 1230, v1beta1.PhaseRecord{Name: v1beta1.PhaseApproval, StartedAt: after(10), FinishedAt: &agreed}),
 		run(v1beta1.OperationRebuild, 100, v1beta1.PhaseRecord{Name: v1beta1.PhaseTeardown, StartedAt: after(10), Paused: within(time.Hour)}),
 		run(v1beta1.OperationDrill, 20, v1beta1.PhaseRecord{Name: v1beta1.PhaseCleanup, StartedAt: after(21), Paused: within(time.Hour)}),
 		run(v1beta1.OperationFailover, 10), run(v1beta1.OperationTeardown, 5),
-	}, "dev")
-	if want := []time.Duration{30 * time.Minute, 40 * time.Minute, 20 * time.Minute}; !slices.Equal(got, want) {
-		t.Errorf("got %s, want %s", got, want)
+	}
+	entry := &v1beta1.ScheduleRecord{}
+	for _, left := range [][]v1beta1.RecoveryRun{runs, runs, nil} { // each run counts once, and still when it is gone
+		RecordRuns(entry, "dev", left, begun.Add(24*time.Hour))
+		if want := []metav1.Duration{*within(30 * time.Minute), *within(40 * time.Minute), *within(20 * time.Minute)}; !slices.Equal(entry.RecoveryTimes, want) {
+			t.Errorf("got %v, want %v", entry.RecoveryTimes, want)
+		}
+	}
+}
+
+// TestDowntime checks that the time without a cluster counts once, also after a run whose clock was a year ahead.
+func TestDowntime(t *testing.T) {
+	run := func(operation v1beta1.Operation, when string) v1beta1.RecoveryRun {
+		done := micro(at(t, when))
+		return v1beta1.RecoveryRun{
+			Spec:   v1beta1.RecoveryRunSpec{Operation: operation, Schedule: &v1beta1.ScheduledTime{Name: "office"}},
+			Status: v1beta1.RecoveryRunStatus{StartedAt: &done, FinishedAt: &done},
+		}
+	}
+	runs := []v1beta1.RecoveryRun{run("Rebuild", "2027-11-30 08:00"), run("Teardown", "2026-11-30 20:00"), run("Rebuild", "2026-12-01 08:00")}
+	entry := &v1beta1.ScheduleRecord{Name: "office"}
+	RecordRuns(entry, "dev", runs[:1], at(t, "2027-11-30 08:00"))
+	RecordRuns(entry, "dev", runs[:1], at(t, "2026-11-30 09:00"))
+	for _, want := range []time.Duration{12 * time.Hour, 0} {
+		if got := RecordRuns(entry, "dev", runs, at(t, "2026-12-01 09:00")).Downtime; got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
 	}
 }
 
@@ -124,7 +148,7 @@ func TestFoldRunsOnce(t *testing.T) {
 		seen.Now = now
 		for d := table.Decide(seen); d.Action == Request; d = table.Decide(seen) {
 			requests = append(requests, d.Due.Nominal.String())
-			seen.Record(d.Due.Operation, d.Requested("x", now).Record())
+			seen.Record(d.Requested("x", now).Record())
 		}
 	}
 	if got := strings.Join(requests, " "); got != "2026-10-25T02:30 2026-10-26T02:30" {

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // stops reports whether a hold stops an operation. Most holds only prevent the deletion of a
@@ -42,7 +41,8 @@ func (t *Timetable) CanWait(o Observed, due Due, until time.Time) bool {
 }
 
 // held postpones a time because of a hold, or skips it if it cannot wait until the hold ends.
-func (t *Timetable) held(o Observed, due Due, d *Decision) bool {
+func (d *decider) held(due Due) bool {
+	o := &d.seen
 	hold := o.HoldAt(due.Operation, o.Now)
 	if hold == nil {
 		return false
@@ -52,11 +52,11 @@ func (t *Timetable) held(o Observed, due Due, d *Decision) bool {
 		reason = v1beta1.ReasonSnoozed
 	}
 	switch {
-	case hold.Until.Equal(Forever) && !t.replaces(o, due):
-		d.postpone(due, t.nextHoldCheck(o, due), hold.String(), o)
+	case hold.Until.Equal(Forever) && !d.table.replaces(d.seen, due):
+		d.postpone(due, d.nextHoldCheck(due), hold.String())
 		d.Postponed.Reason = reason
-	case t.CanWait(o, due, hold.Until):
-		d.postpone(due, hold.Until, hold.String(), o)
+	case d.table.CanWait(d.seen, due, hold.Until):
+		d.postpone(due, hold.Until, hold.String())
 		d.Postponed.Reason = reason
 		d.Postponed.Until, d.Again = micro(hold.Until), hold.Until // the end may have changed since it was recorded
 		if due.Operation == v1beta1.DirectionTeardown {
@@ -72,18 +72,19 @@ func (t *Timetable) held(o Observed, due Due, d *Decision) bool {
 
 // nextHoldCheck returns when to check a hold without an end again: when the opposite operation is due.
 // The deletion of the hold triggers an earlier check.
-func (t *Timetable) nextHoldCheck(o Observed, due Due) time.Time {
-	if next, ok := t.turnsAfter(due, o.Pace); ok && next.After(o.Now) {
+func (d *decider) nextHoldCheck(due Due) time.Time {
+	if next, ok := d.table.turnsAfter(due, d.seen.Pace); ok && next.After(d.seen.Now) {
 		return next
 	}
-	return o.Now.Add(24 * time.Hour)
+	return d.seen.Now.Add(24 * time.Hour)
 }
 
 // wayPause is the wait after a run gave way, because the cause may not be in the cache yet.
 const wayPause = time.Minute
 
 // paused postpones a time whose last run has just ended.
-func paused(o Observed, due Due, d *Decision) bool {
+func (d *decider) paused(due Due) bool {
+	o := &d.seen
 	last := o.handled(due.Operation)
 	if !o.gaveWay(due, last) {
 		return false
@@ -95,32 +96,32 @@ func paused(o Observed, due Due, d *Decision) bool {
 	if !o.Now.Before(until) {
 		return false
 	}
-	d.postpone(due, until, "run "+last.Run+" has just ended and is repeated", o)
+	d.postpone(due, until, "run "+last.Run+" has just ended and is repeated")
 	return true
 }
 
 // startBy returns how long a run may wait in the queue: until the opposite operation is due. If it never is, the deadline
 // keeps the run from deleting a cluster on the next day. The result is zero if the schedule sets no limit.
-func (t *Timetable) startBy(o Observed, due Due) time.Time {
+func (d *decider) startBy(due Due) time.Time {
 	if due.Operation == v1beta1.DirectionDrill {
 		return time.Time{}
 	}
-	if next, ok := t.turnsAfter(due, o.Pace); ok {
+	if next, ok := d.table.turnsAfter(due, d.seen.Pace); ok {
 		return next
 	}
-	if !t.deletes(o, due) {
+	if !d.deletes(due) {
 		return time.Time{}
 	}
-	from := t.waited(o, due)
-	if from.After(o.Now) { // a hold ended early
-		from = o.Now
+	from := d.waited(due)
+	if from.After(d.seen.Now) { // a hold ended early
+		from = d.seen.Now
 	}
-	return from.Add(t.deadline)
+	return from.Add(d.table.deadline)
 }
 
 // deletes reports whether a run would delete a cluster that may be in use.
-func (t *Timetable) deletes(o Observed, due Due) bool {
-	return due.Operation == v1beta1.DirectionTeardown || t.replaces(o, due)
+func (d *decider) deletes(due Due) bool {
+	return due.Operation == v1beta1.DirectionTeardown || d.table.replaces(d.seen, due)
 }
 
 // replaces reports whether a rebuild is for a cluster that the schedule never takes down. Such a cluster may be in use
@@ -132,12 +133,13 @@ func (t *Timetable) replaces(o Observed, due Due) bool {
 // late reports whether the deadline for a deletion has passed. Time that the run had to wait does not count
 // if the wait began before the deadline. So a hold on the next morning does not revive a teardown that was
 // missed in the evening.
-func (t *Timetable) late(o Observed, due Due) bool {
-	return t.deletes(o, due) && o.Now.Sub(t.waited(o, due)) > t.deadline
+func (d *decider) late(due Due) bool {
+	return d.deletes(due) && d.seen.Now.Sub(d.waited(due)) > d.table.deadline
 }
 
-// waited returns until when a time had to wait, according to the status and to consecutive holds.
-func (t *Timetable) waited(o Observed, due Due) time.Time {
+// waited returns until when a time had to wait, according to the record and to consecutive holds.
+func (d *decider) waited(due Due) time.Time {
+	o := &d.seen
 	base := due.Start
 	if p := o.Postponed; p != nil && p.Operation == due.Operation && p.Nominal == due.Nominal.String() && p.Until.After(base) {
 		base = p.Until.Time
@@ -147,7 +149,7 @@ func (t *Timetable) waited(o Observed, due Due) time.Time {
 	}
 	for range o.Holds {
 		for _, h := range o.Holds {
-			deadline := base.Add(t.deadline)
+			deadline := base.Add(d.table.deadline)
 			beganInTime := !h.Created.After(deadline) && !h.From.After(deadline)
 			if beganInTime && h.Until.After(base) && o.stops(h, due.Operation) {
 				base = h.Until
@@ -159,33 +161,34 @@ func (t *Timetable) waited(o Observed, due Due) time.Time {
 
 // elsewhere reports whether a rebuild must wait or is skipped, because another plan's cluster is or
 // may be active. Only a failback brings a fenced cluster back, never a schedule.
-func (t *Timetable) elsewhere(o Observed, due Due, d *Decision) bool {
+func (d *decider) elsewhere(due Due) bool {
 	if due.Operation != v1beta1.DirectionRebuild {
 		return false
 	}
 	switch {
-	case o.Unlocated:
+	case d.seen.Unlocated:
 		d.Action, d.Due = Locate, due
-	case o.Elsewhere == "":
+	case d.seen.Elsewhere == "":
 		return false
 	default:
-		d.Handled[due.Operation] = due.result(v1beta1.OutcomeSkipped, o.Elsewhere)
+		d.Handled[due.Operation] = due.result(v1beta1.OutcomeSkipped, d.seen.Elsewhere)
 	}
 	return true
 }
 
 // used reports whether a teardown must wait, because the cluster is in use or because this is not
 // known yet.
-func (t *Timetable) used(o Observed, due Due, d *Decision) bool {
-	if t.inUse == nil || due.Operation != v1beta1.DirectionTeardown {
+func (d *decider) used(due Due) bool {
+	o := &d.seen
+	if d.table.inUse == nil || due.Operation != v1beta1.DirectionTeardown {
 		return false
 	}
-	end := due.Start.Add(orDefault(t.inUse.AtMost, defaultAtMost))
+	end := due.Start.Add(orDefault(d.table.inUse.AtMost, defaultAtMost))
 	if !o.Now.Before(end) {
 		return false
 	}
 	if p := o.Postponed; o.Use == nil && p != nil && p.Nominal == due.Nominal.String() && p.Until.After(o.Now) {
-		d.postpone(due, p.Until.Time, p.Message, o)
+		d.postpone(due, p.Until.Time, p.Message)
 		return true
 	}
 	if o.Use == nil {
@@ -196,23 +199,22 @@ func (t *Timetable) used(o Observed, due Due, d *Decision) bool {
 	if o.Use.Reason == "" {
 		return false
 	}
-	until := o.Now.Add(orDefault(t.inUse.Postpone, defaultPostpone))
+	until := o.Now.Add(orDefault(d.table.inUse.Postpone, defaultPostpone))
 	if until.After(end) {
 		until = end
 	}
-	d.postpone(due, until, "in use: "+o.Use.Reason, o)
+	d.postpone(due, until, "in use: "+o.Use.Reason)
 	return true
 }
 
 // postpone postpones a time. It keeps the recorded postponement if the message is the same.
-func (d *Decision) postpone(due Due, until time.Time, message string, o Observed) {
-	message = text.Shorten(message, maxMessage)
+func (d *decider) postpone(due Due, until time.Time, message string) {
 	d.Action, d.Due = Postpone, due
-	d.Postponed = &v1beta1.Postponement{Operation: due.Operation, Nominal: due.Nominal.String(), Message: message, Until: micro(until)}
-	if p := o.Postponed; p != nil && p.Until.After(o.Now) {
+	d.Postponed = due.result(v1beta1.OutcomePostponed, message).Record()
+	d.Postponed.Until = micro(until)
+	if p := d.seen.Postponed; p != nil && p.Until.After(d.seen.Now) {
 		sameTime := p.Nominal == d.Postponed.Nominal && p.Operation == due.Operation
-		sameMessage := p.Message == message || p.Message == text.Shorten(message, briefly)
-		if sameTime && sameMessage {
+		if sameTime && p.Message == d.Postponed.Message {
 			d.Postponed = p.DeepCopy()
 		}
 	}

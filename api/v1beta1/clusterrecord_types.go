@@ -11,6 +11,7 @@ import (
 // and the Cluster itself. The controller writes it. Delete it only when you no longer use the name.
 //
 // +kubebuilder:object:root=true
+// +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=rrecord,categories=dr
 // +kubebuilder:selectablefield:JSONPath=`.spec.incarnation.kubeSystemUID`
 // +kubebuilder:printcolumn:name="Plan",type=string,JSONPath=`.spec.plans[0]`
@@ -23,6 +24,8 @@ type ClusterRecord struct {
 
 	// +optional
 	Spec ClusterRecordSpec `json:"spec,omitempty"`
+	// +optional
+	Status ClusterRecordStatus `json:"status,omitzero"`
 }
 
 // ClusterRecordList is a list of records.
@@ -201,6 +204,26 @@ type Compromise struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=50
 	Replacement string `json:"replacement"`
+}
+
+// ClusterRecordStatus is what schedules remember about a cluster. If it is lost, they continue with their next time.
+type ClusterRecordStatus struct {
+	// Schedules has an entry for each schedule and each plan of the cluster that it selects.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=128
+	Schedules []ScheduleRecord `json:"schedules,omitempty"`
+}
+
+// Schedule returns what a schedule remembers about a plan; nil if nothing.
+func (s ClusterRecordStatus) Schedule(name string, plan types.UID) *ScheduleRecord {
+	for i := range s.Schedules {
+		if entry := &s.Schedules[i]; entry.Name == name && entry.PlanUID == plan {
+			return entry
+		}
+	}
+	return nil
 }
 
 // RunIdentity identifies one run in the same namespace.

@@ -5,7 +5,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// RecoveryScheduleStatus is the observed state of a schedule.
+// RecoveryScheduleStatus is the observed state of a schedule. What it did for each cluster is in the ClusterRecord.
 type RecoveryScheduleStatus struct {
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
@@ -19,14 +19,10 @@ type RecoveryScheduleStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Timetable string `json:"timetable,omitempty"`
-	// Since is when the current timetable took effect.
+	// Since is when the current timetable took effect. It is empty while the schedule is suspended.
 	//
 	// +optional
 	Since *metav1.MicroTime `json:"since,omitempty"`
-	// Suspended is true if the schedule is paused.
-	//
-	// +optional
-	Suspended bool `json:"suspended,omitempty"`
 	// PlanCount is the number of plans of the schedule.
 	//
 	// +optional
@@ -48,139 +44,151 @@ type RecoveryScheduleStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Last string `json:"last,omitempty"`
-	// Saved is the total time that clusters of the schedule were down.
+}
+
+// ScheduleRecord is what one schedule remembers about one plan of a cluster.
+type ScheduleRecord struct {
+	// Name of the schedule.
 	//
-	// +optional
-	Saved *metav1.Duration `json:"saved,omitempty"`
-	// Plans of the schedule.
-	//
-	// +optional
-	// +listType=map
-	// +listMapKey=name
-	// +kubebuilder:validation:MaxItems=5000
-	Plans []ScheduledPlan `json:"plans,omitempty"`
-	// Records are results that ten plans or more have in common.
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name"`
+	// PlanUID identifies the plan. The next plan of the cluster continues with this entry.
+	PlanUID types.UID `json:"planUID"`
+	// Since is when the schedule began to apply to the plan. Earlier times do not count.
+	Since metav1.MicroTime `json:"since"`
+	// Transitions has the last time that was handled for each operation, and a time that is postponed.
 	//
 	// +optional
 	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=500
-	Records []PlanRecord `json:"records,omitempty"`
-}
-
-// ScheduledPlan is the status of one plan of a schedule.
-type ScheduledPlan struct {
-	Name string `json:"name"`
-	// UID of the plan, because names can be reused.
-	UID types.UID `json:"uid"`
-	// Since is when the schedule started to apply to the plan, if that was after the timetable took
-	// effect.
-	//
-	// +optional
-	Since *metav1.MicroTime `json:"since,omitempty"`
-	// Postponed is a run that is delayed.
-	//
-	// +optional
-	Postponed *Postponement `json:"postponed,omitempty"`
-	// Record is the position, starting with 1, of the entry in records with the results of this
-	// plan.
-	//
-	// +optional
-	Record     int32 `json:"record,omitempty"`
-	PlanRecord `json:",inline"`
-}
-
-// PlanRecord is the last result of each operation for a plan.
-type PlanRecord struct {
-	// Teardown is the last teardown that the schedule handled.
-	//
-	// +optional
-	Teardown *HandledTime `json:"teardown,omitempty"`
-	// Rebuild is the last rebuild that the schedule handled.
-	//
-	// +optional
-	Rebuild *HandledTime `json:"rebuild,omitempty"`
-	// Drill is the last drill that the schedule handled.
-	//
-	// +optional
-	Drill *HandledTime `json:"drill,omitempty"`
+	// +kubebuilder:validation:MaxItems=4
+	Transitions []Transition `json:"transitions,omitempty"`
 	// Notified is the local time of the last teardown that users were notified of.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=16
 	Notified string `json:"notified,omitempty"`
+	// State is how the last run that changed the cluster left it.
+	//
+	// +optional
+	State ClusterState `json:"state,omitempty"`
+	// ChangedAt is when that run finished.
+	//
+	// +optional
+	ChangedAt metav1.MicroTime `json:"changedAt,omitzero"`
+	// RecoveryTimes are the durations of the last rebuilds and drills without their waits for users, the latest first.
+	//
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=20
+	RecoveryTimes []metav1.Duration `json:"recoveryTimes,omitempty"`
+	// MeasuredAt is when the latest of these runs finished.
+	//
+	// +optional
+	MeasuredAt metav1.MicroTime `json:"measuredAt,omitzero"`
 }
 
-// HandledOutcome is the result of one time of a schedule.
+// ClusterState is the state of a cluster as schedules see it. A cluster is Broken if its last rebuild failed.
 //
-// +kubebuilder:validation:Enum=Requested;Missed;Skipped;Superseded;Unchanged
-type HandledOutcome string
+// +kubebuilder:validation:Enum=Up;Down;Broken
+type ClusterState string
 
-// Results of one time of a schedule.
+// TransitionOutcome is what a schedule did about one of its times.
+//
+// +kubebuilder:validation:Enum=Requested;Postponed;Missed;Skipped;Superseded;Unchanged
+type TransitionOutcome string
+
+// What a schedule can do about one of its times.
 const (
 	// OutcomeRequested means that a run was created.
-	OutcomeRequested HandledOutcome = "Requested"
-	// OutcomeMissed means that the run could not be created before its deadline.
-	OutcomeMissed HandledOutcome = "Missed"
+	OutcomeRequested TransitionOutcome = "Requested"
+	// OutcomePostponed means that the time is due and waits.
+	OutcomePostponed TransitionOutcome = "Postponed"
+	// OutcomeMissed means that the run could not start before its deadline.
+	OutcomeMissed TransitionOutcome = "Missed"
 	// OutcomeSkipped means that a calendar or a hold prevented the run.
-	OutcomeSkipped HandledOutcome = "Skipped"
+	OutcomeSkipped TransitionOutcome = "Skipped"
 	// OutcomeSuperseded means that a later time was due first.
-	OutcomeSuperseded HandledOutcome = "Superseded"
+	OutcomeSuperseded TransitionOutcome = "Superseded"
 	// OutcomeUnchanged means that the cluster was already up or down as required.
-	OutcomeUnchanged HandledOutcome = "Unchanged"
+	OutcomeUnchanged TransitionOutcome = "Unchanged"
 )
 
-// HandledTime is a time of the schedule and its result.
-type HandledTime struct {
+// TransitionResult is how the run of a scheduled time ended.
+//
+// +kubebuilder:validation:Enum=Succeeded;TooSlow;DataTooOld;Failed;Yielded;Aborted
+type TransitionResult string
+
+// How the run of a scheduled time can end.
+const (
+	TransitionSucceeded TransitionResult = "Succeeded"
+	// TransitionTooSlow means that a drill missed the RTO.
+	TransitionTooSlow TransitionResult = "TooSlow"
+	// TransitionDataTooOld means that a drill missed the RPO.
+	TransitionDataTooOld TransitionResult = "DataTooOld"
+	// TransitionFailed means that the run started and failed. A rebuild is tried again.
+	TransitionFailed TransitionResult = "Failed"
+	// TransitionYielded means that the run gave way to a hold or to a recovery point. Another run makes up for it.
+	TransitionYielded TransitionResult = "Yielded"
+	// TransitionAborted means that the run was refused, or that a user stopped it.
+	TransitionAborted TransitionResult = "Aborted"
+)
+
+// Transition is a time of a schedule and what became of it.
+type Transition struct {
+	// Operation that was due.
+	Operation Direction `json:"operation"`
 	// Nominal is the local time without an offset, such as 2026-03-29T02:30.
 	//
 	// +kubebuilder:validation:MaxLength=16
 	Nominal string `json:"nominal"`
 	// At is the instant of that time.
 	At metav1.MicroTime `json:"at"`
-	// Outcome is the result.
-	Outcome HandledOutcome `json:"outcome"`
-	// Run that was created. It is empty in entries for several plans.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=253
-	Run string `json:"run,omitempty"`
-	// Attempts is the number of runs for this time.
-	//
-	// +optional
-	Attempts int32 `json:"attempts,omitempty"`
-	// Late is how long after this time the run was created. In entries for several plans, it is the
-	// longest delay.
-	//
-	// +optional
-	Late *metav1.Duration `json:"late,omitempty"`
-	// Reason is Held or Snoozed if a user caused the result.
+	// Outcome is what the schedule did.
+	Outcome TransitionOutcome `json:"outcome"`
+	// Reason is Held or Snoozed if a user caused the outcome.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Reason string `json:"reason,omitempty"`
-	// Message explains the result, if needed.
+	// Message explains the outcome, if needed.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Message string `json:"message,omitempty"`
-}
-
-// Postponement is a run that is delayed.
-type Postponement struct {
-	Operation Direction `json:"operation"`
-	// +kubebuilder:validation:MaxLength=16
-	Nominal string `json:"nominal"`
-	// Until is when Refloat checks again, at the latest.
-	Until metav1.MicroTime `json:"until"`
-	// Reason is Held or Snoozed if a user delayed the run.
+	// Until is when Refloat checks a postponed time again, at the latest.
+	//
+	// +optional
+	Until metav1.MicroTime `json:"until,omitzero"`
+	// Attempts is the number of runs for this time.
+	//
+	// +optional
+	Attempts int32 `json:"attempts,omitempty"`
+	// Run is the last of these runs.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Run string `json:"run,omitempty"`
+	// Result is how the run ended. It is empty until then.
+	//
+	// +optional
+	Result TransitionResult `json:"result,omitempty"`
+	// StartedAt is when the finished run started.
+	//
+	// +optional
+	StartedAt metav1.MicroTime `json:"startedAt,omitzero"`
+	// FinishedAt is when the run ended.
+	//
+	// +optional
+	FinishedAt metav1.MicroTime `json:"finishedAt,omitzero"`
+	// Commit is the one that the finished run used.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
-	Reason string `json:"reason,omitempty"`
-	// Message is what the run waits for.
+	Commit string `json:"commit,omitempty"`
+	// Skipped is a commit that did not come up. Further runs for this time use a recovery point instead.
 	//
-	// +kubebuilder:validation:MaxLength=256
-	Message string `json:"message"`
+	// +optional
+	Skipped *SkippedCommit `json:"skipped,omitempty"`
 }
 
 // ScheduledTime identifies the schedule, and the time in it, that a run is for.

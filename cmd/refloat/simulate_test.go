@@ -70,15 +70,15 @@ func TestSimulateLiveSchedule(t *testing.T) {
 	hold := &v1beta1.Hold{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "stop"}, Spec: v1beta1.HoldSpec{Reason: "audit"}}
 	foreign := hold.DeepCopy()
 	foreign.Spec.PlanRef = &v1beta1.PlanReference{Name: "qa"}
-	waits := schedule.DeepCopy()
-	waits.Status.Plans = []v1beta1.ScheduledPlan{{Name: "dev", Postponed: &v1beta1.Postponement{
-		Operation: v1beta1.DirectionTeardown, Nominal: noon.Format(time.DateOnly) + "T11:00",
+	waits := &v1beta1.ClusterRecord{ObjectMeta: plan.ObjectMeta}
+	waits.Status.Schedules = []v1beta1.ScheduleRecord{{Name: "office", Transitions: []v1beta1.Transition{{
+		Operation: v1beta1.DirectionTeardown, Nominal: noon.Format(time.DateOnly) + "T11:00", Outcome: v1beta1.OutcomePostponed,
 		Until: metav1.NewMicroTime(noon.Add(time.Hour)), Message: "in use: Job ci/build",
-	}}}
+	}}}}
 	for says, objects := range map[string][]client.Object{
 		"2 operations, ":                       {schedule, plan, foreign},
 		"dev   (no teardown)  hold fleet/stop": {schedule, plan, hold},
-		"delayed (in use: Job ci/build)":       {waits, plan},
+		"delayed (in use: Job ci/build)":       {schedule, waits, plan},
 		"no plan matches schedule office":      {schedule},
 	} {
 		var out strings.Builder

@@ -57,6 +57,7 @@ func (o *uiOptions) setUp(mgr ctrl.Manager, server *rest.Config, namespace strin
 	// Otherwise the first viewer would wait for these informers, above all on a replica that does not lead.
 	for _, kind := range []client.Object{
 		&v1beta1.RecoveryPlan{}, &v1beta1.RecoverySchedule{}, &v1beta1.Hold{}, &v1beta1.FailoverPolicy{}, &clusterv1.Cluster{},
+		&v1beta1.ClusterRecord{},
 	} {
 		if _, err := mgr.GetCache().GetInformer(context.Background(), kind); err != nil && !meta.IsNoMatchError(err) { // Cluster API may be older
 			return fmt.Errorf("cache %T: %w", kind, err)

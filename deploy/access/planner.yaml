@@ -47,7 +47,7 @@ rules:
   # The lock of a cluster, and what outlives its runs.
   - apiGroups: [refloat.dev]
     resources: [clusterrecords]
-    verbs: [get, list, create, update]
+    verbs: [get, list, watch, create, update]
   # The report of a run.
   - apiGroups: [""]
     resources: [configmaps]

@@ -11,6 +11,10 @@ rules:
   - apiGroups: [refloat.dev]
     resources: [recoveryschedules/status, failoverpolicies/status]
     verbs: [update]
+  # What schedules remember about a cluster. The lock and the storeID are in the spec, which this does not reach.
+  - apiGroups: [refloat.dev]
+    resources: [clusterrecords/status]
+    verbs: [update]
   # Calendars, by the names in schedules.
   - apiGroups: [""]
     resources: [configmaps]

@@ -58,15 +58,22 @@ func postponedFor(t *testing.T, c client.WithWatch, schedule *v1beta1.RecoverySc
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
-	events, err := c.Watch(ctx, &v1beta1.RecoveryScheduleList{}, client.InNamespace(schedule.Namespace))
+	events, err := c.Watch(ctx, &v1beta1.ClusterRecordList{}, client.InNamespace(schedule.Namespace))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer events.Stop()
 	for e := range events.ResultChan() {
-		s, ok := e.Object.(*v1beta1.RecoverySchedule)
-		if ok && s.UID == schedule.UID && len(s.Status.Plans) == 1 && s.Status.Plans[0].Postponed != nil {
-			return s.Status.Plans[0].Postponed.Message
+		record, ok := e.Object.(*v1beta1.ClusterRecord)
+		if !ok {
+			continue
+		}
+		for _, entry := range record.Status.Schedules {
+			for _, transition := range entry.Transitions {
+				if entry.Name == schedule.Name && transition.Outcome == v1beta1.OutcomePostponed {
+					return transition.Message
+				}
+			}
 		}
 	}
 	t.Fatal("nothing was postponed")

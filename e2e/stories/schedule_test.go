@@ -229,8 +229,21 @@ func checkSchedules(t *testing.T, schedule, name string) {
 		t.Fatal(err)
 	}
 	s := listed.Status
-	if s.NextTeardown == nil || s.NextRebuild == nil || len(s.Plans) != 1 || s.Plans[0].Rebuild == nil || s.Plans[0].Rebuild.Outcome != v1beta1.OutcomeRequested {
+	if s.NextTeardown == nil || s.NextRebuild == nil || s.PlanCount != 1 {
 		t.Errorf("status %+v", s)
+	}
+	var record v1beta1.ClusterRecord
+	if err := managementClient(t).Get(t.Context(), client.ObjectKey{Namespace: listed.Namespace, Name: name}, &record); err != nil {
+		t.Fatal(err)
+	}
+	rebuilt := func(t v1beta1.Transition) bool {
+		return t.Operation == v1beta1.DirectionRebuild && t.Outcome == v1beta1.OutcomeRequested
+	}
+	remembers := func(e v1beta1.ScheduleRecord) bool {
+		return e.Name == schedule && slices.ContainsFunc(e.Transitions, rebuilt)
+	}
+	if !slices.ContainsFunc(record.Status.Schedules, remembers) {
+		t.Errorf("the record has %+v", record.Status)
 	}
 	out := box.must(t, "schedule", "simulate", schedule, "--days", "2").stdout
 	if !strings.Contains(out, "Teardown") || !strings.Contains(out, "Rebuild") {

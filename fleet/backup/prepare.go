@@ -228,8 +228,8 @@ func pause(o *object) {
 		return
 	}
 	set(o, true, field...)
-	if kindOf(o) == scheduleKind && o.Object["status"] != nil {
-		set(o, true, "status", "suspended") // so it skips all times before it is resumed
+	if kindOf(o) == scheduleKind {
+		unstructured.RemoveNestedField(o.Object, "status", "since") // so it skips all times before it is resumed
 	}
 }
 

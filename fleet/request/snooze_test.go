@@ -133,8 +133,11 @@ func TestSnooze(t *testing.T) {
 }
 
 func TestUnsnooze(t *testing.T) {
-	delayed := nightly()
-	delayed.Status.Plans = []v1beta1.ScheduledPlan{{Name: "dev", Postponed: &v1beta1.Postponement{Operation: v1beta1.DirectionTeardown}}}
+	delayed := &v1beta1.ClusterRecord{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
+	delayed.Status.Schedules = []v1beta1.ScheduleRecord{{
+		Name: nightly().Name, PlanUID: planNamed("dev").UID,
+		Transitions: []v1beta1.Transition{{Operation: v1beta1.DirectionTeardown, Outcome: v1beta1.OutcomePostponed}},
+	}}
 	audit := &v1beta1.Hold{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev-x7k2p", GenerateName: "dev-"},
 		Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "dev"}, Reason: "audit"},
@@ -146,7 +149,7 @@ func TestUnsnooze(t *testing.T) {
 		left    int
 	}{
 		"no longer snoozed; its next teardown is Nov 30 20:00 CET": {planNamed("dev"), []client.Object{nightly()}, 0, 1},
-		"its delayed teardown is due now":                          {planNamed("dev"), []client.Object{delayed}, 4 * time.Hour, 1},
+		"its delayed teardown is due now":                          {planNamed("dev"), []client.Object{nightly(), delayed}, 4 * time.Hour, 1},
 		"hold dev-x7k2p still applies: audit":                      {planNamed("dev"), []client.Object{nightly(), audit}, 0, 2},
 		"cluster other is not snoozed":                             {planNamed("other"), nil, 0, 3},
 	} {

@@ -25,9 +25,10 @@ type Teardown struct {
 // Latest returns until when the teardown can be delayed.
 func (t Teardown) Latest() time.Time { return t.Due.Add(t.Limit) }
 
-// agenda has the schedules and runs of one namespace.
+// agenda has the schedules, records and runs of one namespace.
 type agenda struct {
 	schedules v1beta1.RecoveryScheduleList
+	records   v1beta1.ClusterRecordList
 	runs      v1beta1.RecoveryRunList
 }
 
@@ -35,6 +36,9 @@ func readAgenda(ctx context.Context, c client.Reader, namespace string) (*agenda
 	a := &agenda{}
 	if err := c.List(ctx, &a.schedules, client.InNamespace(namespace)); err != nil {
 		return nil, fmt.Errorf("list the schedules: %w", err)
+	}
+	if err := c.List(ctx, &a.records, client.InNamespace(namespace)); err != nil {
+		return nil, fmt.Errorf("list the cluster records: %w", err)
 	}
 	if err := c.List(ctx, &a.runs, client.InNamespace(namespace)); err != nil {
 		return nil, fmt.Errorf("list the runs: %w", err)
@@ -53,7 +57,7 @@ func (a *agenda) teardowns(plan *v1beta1.RecoveryPlan, now time.Time) (first, st
 		}
 		due, ok := a.requestedTeardown(s, plan)
 		if !ok {
-			due, ok = teardownOf(s, plan, now)
+			due, ok = a.teardownOf(s, plan, now)
 		}
 		one := Teardown{Schedule: s.Name, Due: due, Limit: schedules.MaxSnooze(&s.Spec)}
 		if ok && (first.Schedule == "" || one.Due.Before(first.Due)) {
@@ -109,19 +113,23 @@ func (a *agenda) caveat(plan *v1beta1.RecoveryPlan) string {
 const inGrace = 8 * 24 * time.Hour
 
 // teardownOf returns the teardown that a snooze now applies to: a delayed one, or the next one.
-func teardownOf(s *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan, now time.Time) (time.Time, bool) {
+func (a *agenda) teardownOf(s *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan, now time.Time) (time.Time, bool) {
 	table, err := schedules.Compile(&s.Spec, nil)
 	if err != nil {
 		return time.Time{}, false
 	}
-	pace := table.PaceOf(s, plan, nil)
-	for _, known := range s.Status.Plans {
-		if p := known.Postponed; known.Name == plan.Name && p != nil && p.Operation == v1beta1.DirectionTeardown {
-			if due, ok := table.LastOf(v1beta1.DirectionTeardown, now.Add(-inGrace), now, pace); ok {
-				return due.Start, true
-			}
+	var entry *v1beta1.ScheduleRecord
+	for i := range a.records.Items {
+		if record := &a.records.Items[i]; record.Name == plan.Spec.Cluster.Name {
+			entry = record.Status.Schedule(s.Name, plan.UID)
 		}
 	}
-	due, ok := table.NextOf(v1beta1.DirectionTeardown, now, pace)
+	seen := table.Recall(s, plan, entry, now)
+	if p := seen.Postponed; p != nil && p.Operation == v1beta1.DirectionTeardown {
+		if due, ok := table.LastOf(v1beta1.DirectionTeardown, now.Add(-inGrace), now, seen.Pace); ok {
+			return due.Start, true
+		}
+	}
+	due, ok := table.NextOf(v1beta1.DirectionTeardown, now, seen.Pace)
 	return due.Start, ok
 }

@@ -24,6 +24,8 @@ type index struct {
 	runs      map[types.NamespacedName][]*v1beta1.RecoveryRun
 	schedules map[types.NamespacedName][]*schedule
 	outages   map[types.NamespacedName]*v1beta1.FailoverPolicy
+	// scheduled is by cluster.
+	scheduled map[types.NamespacedName]v1beta1.ClusterRecordStatus
 	// limited has, by plan, why its failover policy cannot do what it says.
 	limited map[types.NamespacedName]string
 	// pairs are by plan.
@@ -44,6 +46,7 @@ func indexOf(in *Objects, now time.Time) *index {
 		runs: map[types.NamespacedName][]*v1beta1.RecoveryRun{}, schedules: map[types.NamespacedName][]*schedule{},
 		outages: map[types.NamespacedName]*v1beta1.FailoverPolicy{}, holds: map[types.NamespacedName][]schedules.Hold{},
 		limited: map[types.NamespacedName]string{}, pairs: map[types.NamespacedName]pairing{},
+		scheduled: map[types.NamespacedName]v1beta1.ClusterRecordStatus{},
 	}
 	for _, resource := range in.Hidden {
 		x.warnings = append(x.warnings, fmt.Sprintf("cannot list %s, so states and times may be missing or wrong. "+
@@ -51,6 +54,9 @@ func indexOf(in *Objects, now time.Time) *index {
 	}
 	for i := range in.Clusters {
 		x.clusters[key(in.Clusters[i].Namespace, in.Clusters[i].Name)] = &in.Clusters[i]
+	}
+	for i := range in.Records {
+		x.scheduled[key(in.Records[i].Namespace, in.Records[i].Name)] = in.Records[i].Status
 	}
 	for i := range in.Runs {
 		run := &in.Runs[i]

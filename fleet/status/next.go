@@ -1,7 +1,6 @@
 package status
 
 import (
-	"slices"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -22,8 +21,6 @@ type schedule struct {
 	object  *v1beta1.RecoverySchedule
 	table   *schedules.Timetable
 	selects func(*v1beta1.RecoveryPlan) bool
-	// known has the status of each plan, by name.
-	known map[string]*v1beta1.ScheduledPlan
 }
 
 func compile(object *v1beta1.RecoverySchedule, calendar schedules.Exceptions) (*schedule, error) {
@@ -35,29 +32,19 @@ func compile(object *v1beta1.RecoverySchedule, calendar schedules.Exceptions) (*
 	if err != nil {
 		return nil, err
 	}
-	status := object.Status
-	status.Plans = slices.Clone(status.Plans) // Unpack changes them
-	schedules.Unpack(&status, object.UID)
-	s := &schedule{object: object, table: table, selects: selects, known: make(map[string]*v1beta1.ScheduledPlan, len(status.Plans))}
-	for i := range status.Plans {
-		s.known[status.Plans[i].Name] = &status.Plans[i]
-	}
-	return s, nil
+	return &schedule{object: object, table: table, selects: selects}, nil
 }
 
-// observe returns what the schedule knows about a cluster. To avoid reading all finished runs, it
-// estimates the duration of a rebuild from the last one only.
+// observe returns what the schedule knows about a cluster. Until it has measured a rebuild, it takes the last one of the plan.
 func (s *schedule) observe(c *Cluster, now time.Time) schedules.Observed {
-	seen := schedules.Observed{Now: now, Since: now, Holds: c.holds, State: schedules.Up}
+	entry := c.scheduled.Schedule(s.object.Name, c.plan.UID)
+	seen := s.table.Recall(s.object, c.plan, entry, now)
+	seen.Holds, seen.State = c.holds, schedules.Up
 	if c.State == Down {
 		seen.State = schedules.Down
 	}
-	if known := s.known[c.Plan]; known != nil && known.UID == c.plan.UID {
-		seen.Since, seen.Postponed = schedules.Counted(&s.object.Status, known), known.Postponed
-		seen.Teardown, seen.Rebuild = known.Teardown, known.Rebuild
-	}
-	seen.Pace = s.table.PaceOf(s.object, c.plan, nil)
-	if took := c.RecoveryTime(); took > 0 {
+	measured := entry != nil && len(entry.RecoveryTimes) > 0
+	if took := c.RecoveryTime(); !measured && took > 0 {
 		seen.Pace.Expected = took
 	}
 	return seen

@@ -33,6 +33,7 @@ func Read(ctx context.Context, c client.Reader, namespace string) (*Objects, err
 		clusters      clusterv1.ClusterList
 		runs          v1beta1.RecoveryRunList
 		timetables    v1beta1.RecoveryScheduleList
+		records       v1beta1.ClusterRecordList
 		holds, global v1beta1.HoldList
 		policies      v1beta1.FailoverPolicyList
 	)
@@ -47,6 +48,7 @@ func Read(ctx context.Context, c client.Reader, namespace string) (*Objects, err
 		{resource: clustersResource, into: &clusters, options: here},
 		{resource: "runs", into: &runs, options: []client.ListOption{here[0], queue.Unfinished(), queue.Present()}},
 		{resource: "schedules", into: &timetables, options: here},
+		{resource: "records", into: &records, options: here},
 		{resource: "holds", into: &holds, options: here},
 		{resource: "policies", into: &policies, options: here},
 		{resource: "holds", into: &global},
@@ -71,7 +73,7 @@ func Read(ctx context.Context, c client.Reader, namespace string) (*Objects, err
 	}
 	in := &Objects{
 		Plans: plans.Items, Clusters: clusters.Items, Runs: runs.Items, Schedules: timetables.Items, Holds: holds.Items,
-		GlobalHolds: global.Items, Policies: policies.Items, Calendars: readCalendars(ctx, c, timetables.Items),
+		GlobalHolds: global.Items, Records: records.Items, Policies: policies.Items, Calendars: readCalendars(ctx, c, timetables.Items),
 	}
 	for _, l := range lists {
 		if l.hidden && l.into != &global { // most users may not read the namespace of the controller

@@ -28,6 +28,7 @@ type Objects struct {
 	// Runs are the unfinished runs.
 	Runs      []v1beta1.RecoveryRun
 	Schedules []v1beta1.RecoverySchedule
+	Records   []v1beta1.ClusterRecord
 	Holds     []v1beta1.Hold
 	// GlobalHolds are the holds in the namespace of the controller.
 	GlobalHolds []v1beta1.Hold
@@ -87,6 +88,7 @@ type Cluster struct {
 	plan      *v1beta1.RecoveryPlan
 	live      *clusterv1.Cluster
 	schedules []*schedule
+	scheduled v1beta1.ClusterRecordStatus
 	holds     []schedules.Hold
 }
 
@@ -128,6 +130,7 @@ func (x *index) cluster(plan *v1beta1.RecoveryPlan, now time.Time) Cluster {
 		LastDrill: recovery.LastDrill(plan), Objective: plan.Spec.Objective.RecoveryTime,
 		PolicyProblem: x.limited[key(plan.Namespace, plan.Name)], plan: plan, schedules: x.schedulesOf(plan), holds: x.holdsOf(plan),
 	}
+	c.scheduled = x.scheduled[key(plan.Namespace, c.Name)]
 	runs := x.runs[key(plan.Namespace, plan.Name)]
 	c.State, c.Reason = x.state(plan, runs)
 	if run := Foremost(runs); run != nil {

@@ -130,8 +130,10 @@ func TestBuild(t *testing.T) {
 			}})
 		}}, "Up, today 15:00, "},
 		"the rebuild already ran": {changes{down, func(in *objects) {
-			in.Schedules[0].Status.Plans = []v1beta1.ScheduledPlan{{Name: "dev", UID: "uid", Record: 1}}
-			in.Schedules[0].Status.Records = []v1beta1.PlanRecord{{Rebuild: &v1beta1.HandledTime{Nominal: "2026-12-02T08:00"}}}
+			in.Records = []v1beta1.ClusterRecord{{ObjectMeta: named("dev-eu")}}
+			in.Records[0].Status.Schedules = []v1beta1.ScheduleRecord{{
+				Name: "office", PlanUID: "uid", Transitions: []v1beta1.Transition{{Operation: v1beta1.DirectionRebuild, Nominal: "2026-12-02T08:00"}},
+			}}
 		}}, "Down, Thu 08:00, "},
 		"snoozed":                    {changes{held("dev", 11, all)}, "Up, today 23:00, held: demo"},
 		"held past the next morning": {changes{held("", 22, all)}, "Up, tomorrow 20:00, held: demo"},

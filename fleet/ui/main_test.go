@@ -102,7 +102,7 @@ func seed(t testing.TB, f *fleet) client.Client {
 	eventually(t, "the definitions", func() bool {
 		for _, list := range []client.ObjectList{
 			&v1beta1.RecoveryPlanList{}, &v1beta1.RecoveryRunList{}, &v1beta1.RecoveryScheduleList{}, &v1beta1.HoldList{},
-			&v1beta1.FailoverPolicyList{}, &v1beta1.RunApprovalList{},
+			&v1beta1.FailoverPolicyList{}, &v1beta1.RunApprovalList{}, &v1beta1.ClusterRecordList{},
 		} {
 			if c.List(t.Context(), list, client.Limit(1)) != nil {
 				return false

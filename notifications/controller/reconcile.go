@@ -114,11 +114,14 @@ func (r *Reconciler) objects(ctx context.Context, n *v1beta1.Notifier) (notifica
 	plans := &v1beta1.RecoveryPlanList{}
 	runs := &v1beta1.RecoveryRunList{}
 	schedules := &v1beta1.RecoveryScheduleList{}
+	records := &v1beta1.ClusterRecordList{}
 	policies := &v1beta1.FailoverPolicyList{}
-	if err := errors.Join(list(plans), list(runs), list(schedules), list(policies)); err != nil {
+	if err := errors.Join(list(plans), list(runs), list(schedules), list(records), list(policies)); err != nil {
 		return notifications.Objects{}, fmt.Errorf("list the objects of the namespace: %w", err)
 	}
-	return notifications.Objects{Plans: plans.Items, Runs: runs.Items, Schedules: schedules.Items, Policies: policies.Items}, nil
+	return notifications.Objects{
+		Plans: plans.Items, Runs: runs.Items, Schedules: schedules.Items, Records: records.Items, Policies: policies.Items,
+	}, nil
 }
 
 // check reports mistakes in a new or invalid Notifier before it has anything to send.

@@ -47,7 +47,8 @@ func SetupWithManager(mgr ctrl.Manager, wall clock.PassiveClock) error {
 			predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: planChanged},
 		))).
 		Watches(&v1beta1.RecoveryRun{}, all, builder.WithPredicates(predicate.Funcs{UpdateFunc: runChanged})).
-		Watches(&v1beta1.RecoverySchedule{}, all).
+		Watches(&v1beta1.RecoverySchedule{}, all, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&v1beta1.ClusterRecord{}, all, builder.WithPredicates(predicate.Funcs{UpdateFunc: recordChanged})).
 		Watches(&v1beta1.FailoverPolicy{}, all).
 		WithOptions(ctrlopts.New(workers, firstBackoff, lastBackoff)).
 		Complete(&Reconciler{Client: mgr.GetClient(), Reader: mgr.GetAPIReader(), Clock: wall})
@@ -81,6 +82,22 @@ func planChanged(e event.UpdateEvent) bool {
 	was, ok := e.ObjectOld.(*v1beta1.RecoveryPlan)
 	is, isPlan := e.ObjectNew.(*v1beta1.RecoveryPlan)
 	return !ok || !isPlan || !slices.Equal(notifications.OfPlan(was), notifications.OfPlan(is))
+}
+
+// recordChanged reports whether a schedule has announced a teardown or missed a time.
+func recordChanged(e event.UpdateEvent) bool {
+	news := func(o client.Object) (times []string) {
+		for _, entry := range o.(*v1beta1.ClusterRecord).Status.Schedules {
+			times = append(times, entry.Notified)
+			for _, t := range entry.Transitions {
+				if t.Outcome == v1beta1.OutcomeMissed {
+					times = append(times, t.Nominal)
+				}
+			}
+		}
+		return times
+	}
+	return !slices.Equal(news(e.ObjectOld), news(e.ObjectNew))
 }
 
 // notifiersOfNamespace returns a handler that queues all Notifiers in the namespace of an object.

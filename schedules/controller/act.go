@@ -5,12 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/keys"
@@ -20,16 +18,11 @@ import (
 )
 
 // act carries out a decision. It has one effect.
-func (p *pass) act(
-	ctx context.Context,
-	plan *v1beta1.RecoveryPlan,
-	known *v1beta1.ScheduledPlan,
-	seen *schedules.Observed,
-	d schedules.Decision,
-) error {
+func (p *planPass) act(ctx context.Context, d schedules.Decision) error {
+	plan, seen := p.plan, &p.seen
 	switch d.Action {
 	case schedules.Request:
-		return p.requestRun(ctx, plan, known, seen, d)
+		return p.requestRun(ctx, d)
 	case schedules.Withdraw:
 		if err := p.cancel(ctx, p.schedule.Namespace, d.Run, "schedule "+p.schedule.Name+": "+d.Message); err != nil {
 			return err
@@ -47,12 +40,11 @@ func (p *pass) act(
 		seen.Unlocated, seen.Elsewhere = false, where
 		return nil
 	case schedules.Look:
-		return p.look(plan, seen, d)
+		return p.look(d)
 	case schedules.Notify:
-		known.Notified = p.table.NoticeOf(d)
-		seen.Notified = known.Notified
+		seen.Notified = p.table.NoticeOf(d)
 		d.Message += fmt.Sprintf(". To keep it: refloat schedule snooze %s --for 2h --reason WHY", plan.Name)
-		p.pendingEvents = append(p.pendingEvents, func() {
+		p.reports = append(p.reports, func() {
 			p.Recorder.Eventf(plan, p.schedule, corev1.EventTypeNormal, v1beta1.ReasonTeardownNear, "Notify",
 				"schedule %s: %s", p.schedule.Name, d.Message)
 		})
@@ -62,22 +54,16 @@ func (p *pass) act(
 }
 
 // requestRun creates the run for a scheduled time. Its name ensures that there is only one.
-func (p *pass) requestRun(
-	ctx context.Context,
-	plan *v1beta1.RecoveryPlan,
-	known *v1beta1.ScheduledPlan,
-	seen *schedules.Observed,
-	d schedules.Decision,
-) error {
+func (p *planPass) requestRun(ctx context.Context, d schedules.Decision) error {
 	me, err := p.me.Ask(ctx, p.Client)
 	if err != nil {
 		return err
 	}
-	run := p.runFor(plan, seen.ClusterUID, d)
-	for _, skipped := range seen.Skipped {
-		if d.Due.Operation == v1beta1.DirectionRebuild && skipped.Nominal == run.Spec.Schedule.Nominal {
-			run.Spec.Schedule.Skipped = skipped.Commit.DeepCopy()
-		}
+	run := p.runFor(d)
+	last := p.seen.Rebuild
+	repeats := d.Due.Operation == v1beta1.DirectionRebuild && last != nil && last.Nominal == run.Spec.Schedule.Nominal
+	if repeats && !p.seen.Fixed { // after a fix, the run tries the current commit
+		run.Spec.Schedule.Skipped = last.Skipped.DeepCopy()
 	}
 	run.Spec.RequestedBy = me // approvals only count from another user
 	err = p.Client.Create(ctx, run)
@@ -87,32 +73,19 @@ func (p *pass) requestRun(
 	if err != nil {
 		return fmt.Errorf("create run %s: %w", run.Name, err)
 	}
-	if down := seen.DownSince; !down.IsZero() && seen.State == schedules.Down && d.Due.Operation == v1beta1.DirectionRebuild {
-		p.addSavedTime(p.now.Sub(down))
-	}
-	p.result(plan, known, seen, d.Due.Operation, d.Requested(run.Name, p.now))
+	p.result(d.Requested(run.Name, p.seen.Now))
 	if d.Due.Operation == v1beta1.DirectionDrill {
-		seen.Drilling = p.busyOf(run)
+		p.seen.Drilling = p.busyOf(run)
 	} else {
-		seen.Busy = p.busyOf(run)
+		p.seen.Busy = p.busyOf(run)
 	}
 	return nil
 }
 
-// addSavedTime counts how long the cluster was down.
-func (p *pass) addSavedTime(down time.Duration) {
-	savedSeconds.WithLabelValues(p.schedule.Namespace, p.schedule.Name).Add(down.Seconds())
-	total := down.Truncate(time.Second)
-	if so := p.schedule.Status.Saved; so != nil {
-		total += so.Duration
-	}
-	p.schedule.Status.Saved = &metav1.Duration{Duration: total}
-}
-
 // runFor returns the run for a scheduled time. It deletes only the Cluster that exists now, so it keeps one that a user
 // creates before it starts.
-func (p *pass) runFor(plan *v1beta1.RecoveryPlan, cluster types.UID, d schedules.Decision) *v1beta1.RecoveryRun {
-	due, schedule := d.Due, p.schedule
+func (p *planPass) runFor(d schedules.Decision) *v1beta1.RecoveryRun {
+	due, schedule, plan := d.Due, p.schedule, p.plan
 	requested := &v1beta1.ScheduledTime{
 		Name:           schedule.Name,
 		UID:            schedule.UID,
@@ -125,7 +98,7 @@ func (p *pass) runFor(plan *v1beta1.RecoveryPlan, cluster types.UID, d schedules
 		EarlierAuthors: v1beta1.EarlierAuthors(schedule.Annotations),
 	}
 	if !d.StartBy.IsZero() {
-		requested.StartBy = new(metav1.NewMicroTime(d.StartBy.UTC().Truncate(time.Microsecond)))
+		requested.StartBy = new(micro(d.StartBy))
 	}
 	if !due.ReadyBy.IsZero() {
 		requested.ReadyBy = new(metav1.NewTime(due.ReadyBy))
@@ -137,14 +110,14 @@ func (p *pass) runFor(plan *v1beta1.RecoveryPlan, cluster types.UID, d schedules
 		},
 		Spec: v1beta1.RecoveryRunSpec{
 			PlanRef: v1beta1.PlanReference{Name: plan.Name}, Operation: v1beta1.Operation(due.Operation),
-			Expect:   v1beta1.Expectation{Cluster: plan.Spec.Cluster.Name, ClusterUID: cluster},
+			Expect:   v1beta1.Expectation{Cluster: plan.Spec.Cluster.Name, ClusterUID: p.seen.ClusterUID},
 			Reason:   fmt.Sprintf("schedule %s, %s %s", schedule.Name, due.Nominal, p.table.Zone()),
 			Schedule: requested,
 		},
 	}
 }
 
-func (p *pass) ours(ctx context.Context, want *v1beta1.RecoveryRun) error {
+func (p *planPass) ours(ctx context.Context, want *v1beta1.RecoveryRun) error {
 	run := &v1beta1.RecoveryRun{}
 	err := p.Client.Get(ctx, client.ObjectKeyFromObject(want), run)
 	if apierrors.IsNotFound(err) {
@@ -179,60 +152,51 @@ func (r *Reconciler) cancel(ctx context.Context, namespace, name, reason string)
 }
 
 // look checks whether the cluster is in use. If that is unknown, it counts as not in use.
-func (p *pass) look(plan *v1beta1.RecoveryPlan, seen *schedules.Observed, d schedules.Decision) error {
+func (p *planPass) look(d schedules.Decision) error {
 	if p.looks == nil {
-		seen.Use = &schedules.Use{}
+		p.seen.Use = &schedules.Use{}
 		return nil
 	}
-	reason, err := p.looks.take(client.ObjectKeyFromObject(p.schedule), plan, *p.schedule.Spec.Teardown.InUse, d.Due.Nominal.String())
+	reason, err := p.looks.take(client.ObjectKeyFromObject(p.schedule), p.plan, *p.schedule.Spec.Teardown.InUse, d.Due.Nominal.String())
 	if errors.Is(err, errLooking) {
 		return err
 	}
 	if err != nil {
-		p.warn(plan, v1beta1.ReasonUnknown, "cannot check whether the cluster is in use, so it counts as not in use: %v", err)
+		p.warn(v1beta1.ReasonUnknown, "cannot check whether the cluster is in use, so it counts as not in use: %v", err)
 	}
-	seen.Use = &schedules.Use{Reason: reason}
+	p.seen.Use = &schedules.Use{Reason: reason}
 	return nil
 }
 
 // result records the result of a scheduled time, with an event if it is unusual.
-func (p *pass) result(
-	plan *v1beta1.RecoveryPlan,
-	known *v1beta1.ScheduledPlan,
-	seen *schedules.Observed,
-	direction v1beta1.Direction,
-	handledTime schedules.Handled,
-) {
-	record := handledTime.Record()
-	seen.Record(direction, record)
-	switch direction {
-	case v1beta1.DirectionTeardown:
-		known.Teardown = record
-	case v1beta1.DirectionDrill:
-		known.Drill = record
-	default:
-		known.Rebuild = record
-	}
-	observeHandled(p.schedule, handledTime)
-	switch handledTime.Outcome {
+func (p *planPass) result(handled schedules.Handled) {
+	t := handled.Record()
+	p.seen.Record(t)
+	p.reports = append(p.reports, func() { observeHandled(p.schedule, handled) })
+	switch t.Outcome {
 	case v1beta1.OutcomeMissed:
-		p.warn(plan, v1beta1.ReasonTimeMissed, "%s of %s missed: %s", direction, record.Nominal, handledTime.Message)
+		p.warn(v1beta1.ReasonTimeMissed, "%s of %s missed: %s", t.Operation, t.Nominal, t.Message)
 	case v1beta1.OutcomeSkipped, v1beta1.OutcomeSuperseded:
-		p.say(plan, v1beta1.ReasonTimeSkipped, "%s of %s skipped: %s", direction, record.Nominal, handledTime.Message)
+		p.event(corev1.EventTypeNormal, v1beta1.ReasonTimeSkipped, "%s of %s skipped: %s", t.Operation, t.Nominal, t.Message)
 	}
 }
 
-func (p *pass) warn(plan *v1beta1.RecoveryPlan, reason, format string, args ...any) {
-	p.event(plan, corev1.EventTypeWarning, reason, format, args...)
+// reportNews counts how long the cluster was down, and warns about each run that could not start in time.
+func (p *planPass) reportNews(news schedules.News) {
+	p.reports = append(p.reports, func() { observeNews(p.schedule, news) })
+	for _, t := range news.Missed {
+		p.warn(v1beta1.ReasonTimeMissed, "%s of %s missed: run %s could not start in time. Details: refloat why %[3]s",
+			t.Operation, t.Nominal, t.Run)
+	}
 }
 
-func (p *pass) say(plan *v1beta1.RecoveryPlan, reason, format string, args ...any) {
-	p.event(plan, corev1.EventTypeNormal, reason, format, args...)
+func (p *planPass) warn(reason, format string, args ...any) {
+	p.event(corev1.EventTypeWarning, reason, format, args...)
 }
 
-func (p *pass) event(plan *v1beta1.RecoveryPlan, kind, reason, format string, args ...any) {
+func (p *planPass) event(kind, reason, format string, args ...any) {
 	note := text.Shorten(fmt.Sprintf(format, args...), maxNote)
-	p.pendingEvents = append(p.pendingEvents, func() { p.Recorder.Eventf(plan, p.schedule, kind, reason, "Schedule", "%s", note) })
+	p.reports = append(p.reports, func() { p.Recorder.Eventf(p.plan, p.schedule, kind, reason, "Schedule", "%s", note) })
 }
 
 // maxNote is the maximum length of an event's note in bytes, with some reserve.

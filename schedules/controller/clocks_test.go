@@ -2,13 +2,17 @@ package controller_test
 
 import (
 	"net/http"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
 	"github.com/refloat-dev/refloat/internal/serverclock"
+	"github.com/refloat-dev/refloat/schedules/controller"
 )
 
 type roundTripFunc func() *http.Response
@@ -53,4 +57,29 @@ func TestClocksDiffer(t *testing.T) {
 	w.serverTime(wall, w.time("20:05"))
 	w.at("20:01", s)
 	w.runs(1)
+	w.condition(s, v1beta1.ConditionReady, metav1.ConditionTrue, "AsExpected", "")
+}
+
+// TestClockJumps checks that all schedules and plans are reconciled when the clock is set a year ahead, and when it is corrected.
+func TestClockJumps(t *testing.T) {
+	inBubble(t, func(t *testing.T, w *world) {
+		w.office(nil)
+		wall := &scheduleload.Clock{}
+		var jumps atomic.Int32
+		go controller.WatchClock(t.Context(), wall, func() { jumps.Add(1); w.r.WakeAll() })
+		for _, step := range []struct {
+			by    time.Duration
+			jumps int32
+		}{{0, 0}, {365 * 24 * time.Hour, 1}, {-time.Second, 1}, {-365 * 24 * time.Hour, 2}, {0, 2}} {
+			synctest.Wait()
+			wall.Set(wall.Now().Add(step.by))
+			time.Sleep(time.Minute) //nolint:forbidigo // it only advances the virtual clock
+			if got := jumps.Load(); got != step.jumps {
+				t.Errorf("after a step of %s: %d jumps, want %d", step.by, got, step.jumps)
+			}
+		}
+		if schedules, plans := len(w.called), w.wokenPlans(); schedules != 2 || plans != "dev dev" {
+			t.Errorf("triggered %d schedules and the plans %q", schedules, plans)
+		}
+	})
 }

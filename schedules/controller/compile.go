@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/calendar"
 )
@@ -26,34 +27,63 @@ type revision struct {
 type compiled struct {
 	from  revision
 	table *schedules.Timetable
+	// invalid is why there is no table. unreadable is why it lacks the current calendar.
+	invalid, unreadable error
+	// readAt is when the calendar was read, and again when it must be read at the latest.
+	readAt, again time.Time
 }
 
-func (p *pass) compile(ctx context.Context) (*schedules.Timetable, time.Time, error) {
-	exceptions, version, again, err := p.exceptions(ctx)
-	if err != nil {
-		return nil, again, err
+const (
+	// reread is how often a ConfigMap with a calendar is read again, besides whenever something is due.
+	reread = 15 * time.Minute
+	// sharedRead is how long the plans of a schedule share one read of it.
+	sharedRead = 5 * time.Second
+)
+
+// compile returns the timetable of a schedule. An error means that nothing can be decided yet, not that the schedule is invalid.
+func (r *Reconciler) compile(ctx context.Context, schedule *v1beta1.RecoverySchedule, now time.Time) (compiled, error) {
+	key := client.ObjectKeyFromObject(schedule)
+	stored, _ := r.tables.Load(key)
+	last, _ := stored.(compiled)
+	c := compiled{from: revision{uid: schedule.UID, generation: schedule.Generation}, readAt: now}
+	var parsed *calendar.Calendar
+	switch spec := schedule.Spec.Calendar; {
+	case spec == nil:
+	case spec.URL != "":
+		parsed, c.from.calendar, c.again, c.unreadable = r.calendars.get(key, spec, now)
+		if errors.Is(c.unreadable, errBeingFetched) {
+			return c, c.unreadable
+		}
+	case last.from.uid == c.from.uid && last.from.generation == c.from.generation && now.Sub(last.readAt).Abs() < sharedRead:
+		return last, nil
+	default:
+		ref, held := spec.ExceptConfigMapRef, &corev1.ConfigMap{}
+		err := r.Reader.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: ref.Name}, held)
+		if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) {
+			return c, fmt.Errorf("read the calendar: %w", err)
+		}
+		if err == nil {
+			parsed, err = parsedCalendar(held, ref.Key)
+		}
+		if err != nil {
+			c.unreadable = fmt.Errorf("spec.calendar: ConfigMap %s: %w", ref.Name, err)
+		}
+		c.from.calendar, c.again = fmt.Sprintf("ConfigMap %s/%s %v", held.UID, held.ResourceVersion, err), now.Add(reread)
 	}
-	key := client.ObjectKeyFromObject(p.schedule)
-	current := revision{uid: p.schedule.UID, generation: p.schedule.Generation, calendar: version}
-	cached, _ := p.tables.Load(key)
-	if c, ok := cached.(compiled); ok && c.from == current {
-		return c.table, again, nil
+	var exceptions schedules.Exceptions
+	if parsed != nil {
+		exceptions = parsed
+	} else if c.unreadable != nil { // a missing or invalid calendar must not keep clusters down
+		exceptions = unavailable{c.unreadable}
 	}
-	table, err := schedules.Compile(&p.schedule.Spec, exceptions)
-	if err != nil {
-		return nil, again, err
+	if c.from == last.from {
+		c.table, c.invalid = last.table, last.invalid
+	} else {
+		c.table, c.invalid = schedules.Compile(&schedule.Spec, exceptions)
 	}
-	p.tables.Store(key, compiled{from: current, table: table})
-	return table, again, nil
+	r.tables.Store(key, c)
+	return c, nil
 }
-
-// laterError means that nothing can be decided yet. The schedule itself may be valid.
-type laterError struct{ error }
-
-func (e *laterError) Unwrap() error { return e.error }
-
-// reread is how often a ConfigMap with a calendar is read again, besides whenever something is due.
-const reread = 15 * time.Minute
 
 // unavailable replaces a calendar that cannot be read.
 type unavailable struct{ err error }
@@ -61,45 +91,6 @@ type unavailable struct{ err error }
 // Covering implements schedules.Exceptions.
 func (u unavailable) Covering(time.Time, *time.Location) (calendar.Entry, bool, error) {
 	return calendar.Entry{}, false, u.err
-}
-
-// exceptions returns the calendar of the schedule and its version. A missing or invalid calendar
-// must not keep clusters down, so its replacement returns errors.
-func (p *pass) exceptions(ctx context.Context) (schedules.Exceptions, string, time.Time, error) {
-	spec := p.schedule.Spec.Calendar
-	if spec == nil {
-		p.calendarState(nil)
-		return nil, "", time.Time{}, nil
-	}
-	if spec.URL != "" {
-		parsed, version, again, err := p.calendars.get(client.ObjectKeyFromObject(p.schedule), spec, p.now)
-		if errors.Is(err, errBeingFetched) {
-			return nil, "", again, &laterError{err}
-		}
-		p.calendarState(err)
-		if parsed == nil {
-			return unavailable{err}, version, again, nil
-		}
-		return parsed, version, again, nil
-	}
-	ref := spec.ExceptConfigMapRef
-	held := &corev1.ConfigMap{}
-	err := p.Reader.Get(ctx, client.ObjectKey{Namespace: p.schedule.Namespace, Name: ref.Name}, held)
-	if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) {
-		return nil, "", time.Time{}, &laterError{fmt.Errorf("read the calendar: %w", err)}
-	}
-	again := p.now.Add(reread)
-	version := "ConfigMap " + string(held.UID) + "/" + held.ResourceVersion
-	if err == nil {
-		var parsed *calendar.Calendar
-		if parsed, err = parsedCalendar(held, ref.Key); err == nil {
-			p.calendarState(nil)
-			return parsed, version, again, nil
-		}
-	}
-	err = fmt.Errorf("spec.calendar: ConfigMap %s: %w", ref.Name, err)
-	p.calendarState(err)
-	return unavailable{err}, version + " " + err.Error(), again, nil
 }
 
 func parsedCalendar(held *corev1.ConfigMap, key string) (*calendar.Calendar, error) {

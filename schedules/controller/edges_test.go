@@ -7,7 +7,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -22,14 +21,14 @@ const (
 func TestADay(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(nil)
-	version := s.ResourceVersion
+	version := w.version(s)
 	for _, at := range []string{"12:00", "13:00", "19:59"} {
 		w.at(at, s)
 	}
-	if s.ResourceVersion != version {
-		t.Errorf("written although nothing happened: %s, %s", version, s.ResourceVersion)
+	if w.version(s) != version {
+		t.Errorf("written although nothing happened: %s, %s", version, w.version(s))
 	}
-	if again := w.again[client.ObjectKeyFromObject(s)]; !again.Equal(w.time("20:00")) {
+	if again := w.again["dev"]; !again.Equal(w.time("20:00")) {
 		t.Errorf("to be called up at %s", again)
 	}
 	w.at("20:00", s)
@@ -41,16 +40,16 @@ func TestADay(t *testing.T) {
 		t.Error("spec.requestedBy is empty, so the run cannot be approved")
 	}
 	w.outcome(s, teardown, "20:00", v1beta1.OutcomeRequested)
-	version = s.ResourceVersion
+	version = w.version(s)
 	w.at("20:01", s)
-	if s.ResourceVersion != version {
+	if w.version(s) != version {
 		t.Error("written although nothing happened")
 	}
 	w.finish()
 	w.at("20:10", s)
-	version = s.ResourceVersion // with the result of the run
+	version = w.version(s) // with the result of the run
 	w.at("21:00", s)
-	if s.ResourceVersion != version {
+	if w.version(s) != version {
 		t.Error("written although nothing happened since the run ended")
 	}
 	w.at("1 8:00", s)
@@ -117,7 +116,7 @@ func (w *world) hold(until string) *v1beta1.Hold {
 
 func (w *world) postponed(s *v1beta1.RecoverySchedule, until, says string) {
 	w.t.Helper()
-	p := s.Status.Plans[0].Postponed
+	p := w.remembered(s).Postponed
 	if p == nil || !p.Until.Time.Equal(w.time(until)) || !strings.Contains(p.Message, says) {
 		w.t.Errorf("postponed: %+v, want until %s, %q", p, w.time(until), says)
 	}
@@ -234,7 +233,7 @@ func TestRefusedIsNotBroken(t *testing.T) {
 }
 
 // TestScheduledDrill checks that a drill starts once, regardless of holds, and appears in the
-// status.
+// record.
 func TestScheduledDrill(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) { s.Drill = &v1beta1.DrillTimes{Cron: "30 12 * * *"} })
@@ -242,7 +241,7 @@ func TestScheduledDrill(t *testing.T) {
 	if next := s.Status.NextDrill; next == nil || !next.Equal(&metav1.Time{Time: w.time("12:30")}) {
 		t.Errorf("next drill %v", next)
 	}
-	if again := w.again[client.ObjectKeyFromObject(s)]; again.After(w.time("12:30")) {
+	if again := w.again["dev"]; again.After(w.time("12:30")) {
 		t.Errorf("to be called up at %s", again)
 	}
 	w.at("12:30", s)
@@ -251,7 +250,7 @@ func TestScheduledDrill(t *testing.T) {
 	if run.Spec.Operation != v1beta1.OperationDrill || run.Spec.Schedule.UID != s.UID {
 		t.Errorf("run %+v", run.Spec)
 	}
-	if known := s.Status.Plans[0].Drill; known == nil || known.Outcome != v1beta1.OutcomeRequested || known.Run != run.Name {
+	if known := w.remembered(s).Drill; known == nil || known.Outcome != v1beta1.OutcomeRequested || known.Run != run.Name {
 		t.Errorf("recorded %+v", known)
 	}
 	w.at("20:00", s) // the active drill blocks nothing

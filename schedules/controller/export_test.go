@@ -2,16 +2,18 @@ package controller
 
 import (
 	"context"
-	"time"
 
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// NewReconciler returns a Reconciler for tests, which call Reconcile themselves.
-func NewReconciler(c client.Client, recorder events.EventRecorder, o Options, set func(client.ObjectKey, time.Time), call func(client.ObjectKey)) *Reconciler {
-	return newReconciler(c, c, recorder, o, set, call)
+// NewReconciler returns a Reconciler for tests, which reconcile by themselves.
+func NewReconciler(scheduler, planner client.Client, recorder events.EventRecorder, o Options, wakeSchedule, wakePlan func(client.ObjectKey)) *Reconciler {
+	return newReconciler(scheduler, scheduler, planner, recorder, o, wakeSchedule, wakePlan)
 }
+
+// WakeAll exports wakeAll for tests.
+func (r *Reconciler) WakeAll() { r.wakeAll() }
 
 // FetchWith replaces the download of calendars.
 func (r *Reconciler) FetchWith(read func(context.Context, string) ([]byte, error)) {
@@ -23,3 +25,6 @@ var Download = download
 
 // Indexes exports indexes for tests.
 var Indexes = indexes
+
+// WatchClock exports watchClock for tests.
+var WatchClock = watchClock

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/schedules"
@@ -17,19 +16,19 @@ func TestHoldPostpones(t *testing.T) {
 	w.at("20:00", s)
 	w.postponed(s, "23:30", "hold release: release night")
 	w.nextTeardown(s, "23:30")
-	version := s.ResourceVersion
+	version := w.version(s)
 	w.at("23:25", s)
-	if s.ResourceVersion != version {
+	if w.version(s) != version {
 		t.Error("written although nothing happened")
 	}
 	w.runs(0)
-	if again := w.again[client.ObjectKeyFromObject(s)]; !again.Equal(w.time("23:30")) {
+	if again := w.again["dev"]; !again.Equal(w.time("23:30")) {
 		t.Errorf("to be called up at %s", again)
 	}
 	w.at("23:30", s)
 	w.runs(1)
-	if s.Status.Plans[0].Postponed != nil {
-		t.Errorf("still postponed: %+v", s.Status.Plans[0].Postponed)
+	if w.remembered(s).Postponed != nil {
+		t.Errorf("still postponed: %+v", w.remembered(s).Postponed)
 	}
 }
 

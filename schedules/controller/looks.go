@@ -56,7 +56,7 @@ func newLooks(
 }
 
 // take returns and removes the result of the check for a scheduled time. While there is none, it
-// returns errLooking, and done is called when the check has finished.
+// returns errLooking, and done is called with the plan when the check has finished.
 func (l *looks) take(schedule client.ObjectKey, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy, nominal string) (string, error) {
 	key := lookKey{schedule, plan.UID}
 	l.mu.Lock()
@@ -72,11 +72,11 @@ func (l *looks) take(schedule client.ObjectKey, plan *v1beta1.RecoveryPlan, poli
 	}
 	begun := &looked{nominal: nominal}
 	l.made[key] = begun
-	go l.make(schedule, plan.DeepCopy(), policy, begun)
+	go l.make(plan.DeepCopy(), policy, begun)
 	return "", errLooking
 }
 
-func (l *looks) make(schedule client.ObjectKey, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy, into *looked) {
+func (l *looks) make(plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy, into *looked) {
 	l.slots <- struct{}{}
 	ctx, cancel := context.WithTimeout(context.Background(), lookTimeout)
 	reason, err := l.look(ctx, plan, policy)
@@ -85,7 +85,7 @@ func (l *looks) make(schedule client.ObjectKey, plan *v1beta1.RecoveryPlan, poli
 	l.mu.Lock()
 	into.over, into.at, into.reason, into.err = true, l.now(), reason, err
 	l.mu.Unlock()
-	l.done(schedule)
+	l.done(client.ObjectKeyFromObject(plan))
 }
 
 func (l *looks) forget(schedule client.ObjectKey) {

@@ -26,7 +26,7 @@ import (
 )
 
 // inMemory returns a client with the indexes of the controller. Like an API server, it sets metadata, and refuses runs and
-// statuses of schedules that break the rules of their definitions. All objects count as created at the given time.
+// statuses that break the rules of their definitions. All objects count as created at the given time.
 func inMemory(t *testing.T, created time.Time) client.WithWatch {
 	t.Helper()
 	scheme := runtime.NewScheme()
@@ -37,7 +37,7 @@ func inMemory(t *testing.T, created time.Time) client.WithWatch {
 	}
 	builder := fake.NewClientBuilder().WithScheme(scheme).
 		WithObjectTracker(clienttesting.NewObjectTracker(scheme, serializer.NewCodecFactory(scheme).UniversalDecoder())).
-		WithStatusSubresource(&v1beta1.RecoveryPlan{}, &v1beta1.RecoveryRun{}, &v1beta1.RecoverySchedule{})
+		WithStatusSubresource(&v1beta1.RecoveryPlan{}, &v1beta1.RecoveryRun{}, &v1beta1.RecoverySchedule{}, &v1beta1.ClusterRecord{})
 	if err := controller.Indexes(indexer{builder}); err != nil {
 		t.Fatal(err)
 	}
@@ -74,6 +74,11 @@ func inMemory(t *testing.T, created time.Time) client.WithWatch {
 					return err
 				}
 			}
+			if record, ok := o.(*v1beta1.ClusterRecord); ok {
+				if err := validate(ctx, recordStatus, &record.Status); err != nil {
+					return err
+				}
+			}
 			return c.Status().Update(ctx, o, opts...)
 		},
 	}).Build()
@@ -86,7 +91,7 @@ func (i indexer) IndexField(_ context.Context, o client.Object, field string, va
 	return nil
 }
 
-var runSpec, scheduleStatus = rulesOf("RecoveryRun", "spec"), rulesOf("RecoverySchedule", "status")
+var runSpec, scheduleStatus, recordStatus = rulesOf("RecoveryRun", "spec"), rulesOf("RecoverySchedule", "status"), rulesOf("ClusterRecord", "status")
 
 // rulesOf compiles the rules of a field once, because that is slow.
 func rulesOf(kind, field string) func() (*specrules.Rules, error) {

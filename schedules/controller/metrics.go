@@ -2,6 +2,7 @@ package controller
 
 import (
 	"github.com/prometheus/client_golang/prometheus"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -46,12 +47,17 @@ func observeHandled(s *v1beta1.RecoverySchedule, handledTime schedules.Handled) 
 	}
 }
 
-func observeMissed(s *v1beta1.RecoverySchedule, of v1beta1.Direction) {
-	timesTotal.WithLabelValues(s.Namespace, s.Name, string(of), string(v1beta1.OutcomeMissed)).Inc()
+func observeNews(s *v1beta1.RecoverySchedule, news schedules.News) {
+	for _, t := range news.Missed {
+		timesTotal.WithLabelValues(s.Namespace, s.Name, string(t.Operation), string(t.Outcome)).Inc()
+	}
+	if news.Downtime > 0 {
+		savedSeconds.WithLabelValues(s.Namespace, s.Name).Add(news.Downtime.Seconds())
+	}
 }
 
-func (p *pass) observePlan(plan *v1beta1.RecoveryPlan, seen schedules.Observed) {
-	labels := []string{p.schedule.Namespace, p.schedule.Name, plan.Name}
+func (p *planPass) observePlan() {
+	seen, labels := &p.seen, []string{p.schedule.Namespace, p.schedule.Name, p.plan.Name}
 	if want, ok := p.table.Holding(seen.Now, seen.Since, seen.Pace); ok {
 		wanted.WithLabelValues(labels...).Set(flag(want == v1beta1.DirectionRebuild))
 	} else {
@@ -72,9 +78,9 @@ func (u upcoming) observe(s *v1beta1.RecoverySchedule) {
 }
 
 // unobservePlan removes the metrics of a plan that is no longer selected.
-func unobservePlan(s *v1beta1.RecoverySchedule, plan string) {
+func unobservePlan(schedule client.ObjectKey, plan string) {
 	for _, g := range []*prometheus.GaugeVec{wanted, found, held} {
-		g.DeleteLabelValues(s.Namespace, s.Name, plan)
+		g.DeleteLabelValues(schedule.Namespace, schedule.Name, plan)
 	}
 }
 

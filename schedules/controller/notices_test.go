@@ -13,16 +13,17 @@ import (
 )
 
 // TestNotice checks that there is one event before a teardown, and that notifiers find the notice
-// in the status until a snooze.
+// in the record until a snooze.
 func TestNotice(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(func(s *v1beta1.RecoveryScheduleSpec) {
 		s.Teardown.Notice = v1beta1.TeardownNotice{Before: &metav1.Duration{Duration: 15 * time.Minute}}
 	})
 	found := func() []notifications.Event {
-		all := &v1beta1.RecoveryScheduleList{}
-		w.must(w.c.List(t.Context(), all, client.InNamespace(w.ns)))
-		events, _, err := notifications.Find(&v1beta1.Notifier{}, notifications.Objects{Schedules: all.Items}, w.clock.Now())
+		plans := &v1beta1.RecoveryPlanList{}
+		w.must(w.c.List(t.Context(), plans, client.InNamespace(w.ns)))
+		all := notifications.Objects{Plans: plans.Items, Schedules: []v1beta1.RecoverySchedule{*s}, Records: []v1beta1.ClusterRecord{*w.record()}}
+		events, _, err := notifications.Find(&v1beta1.Notifier{}, all, w.clock.Now())
 		w.must(err)
 		return events
 	}

@@ -88,8 +88,7 @@ func TestNoNoticeDuringAHold(t *testing.T) {
 	w.runs(1)
 }
 
-// TestManyPlans checks that the status stores common records of many plans only once, and that the
-// controller can read them again.
+// TestManyPlans checks that a new controller continues with the records of all plans.
 func TestManyPlans(t *testing.T) {
 	w := newWorld(t)
 	const n = 30
@@ -100,7 +99,7 @@ func TestManyPlans(t *testing.T) {
 	w.at("12:00", s)
 	w.at("20:00", s)
 	runs := w.runs(n)
-	if len(s.Status.Records) != 1 || s.Status.Plans[n-1].Record != 1 || s.Status.Plans[n-1].Teardown != nil {
+	if !strings.HasSuffix(s.Status.Last, ": 30 started") {
 		t.Errorf("status %+v", s.Status)
 	}
 	version := s.ResourceVersion
@@ -110,7 +109,7 @@ func TestManyPlans(t *testing.T) {
 		t.Error("written although nothing happened")
 	}
 	w.refuse(runs[:1], v1beta1.ReasonHeld)
-	w.at("20:40", s) // after the hold the run is repeated, although its name is not in the status
+	w.at("20:40", s) // after the hold the run is repeated
 	for _, run := range w.runs(n + 1) {
 		if run.Spec.PlanRef.Name != runs[0].Spec.PlanRef.Name && !strings.HasPrefix(run.Name, run.Spec.PlanRef.Name+"-teardown-") {
 			t.Errorf("run %s", run.Name)

@@ -1,15 +1,12 @@
 package controller
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -17,7 +14,7 @@ import (
 )
 
 const (
-	// indexPlan indexes runs, holds and schedules by the name of their plan. Holds without a plan, and
+	// indexPlan indexes plans, runs, holds and schedules by the name of their plan. Holds without a plan, and
 	// schedules that select plans by labels, have the value anyPlan.
 	indexPlan = "plan"
 	anyPlan   = "*"
@@ -25,97 +22,110 @@ const (
 	indexCluster = "cluster"
 )
 
-// plans returns the schedule's plans by name.
-func (p *pass) plans(ctx context.Context, selects func(*v1beta1.RecoveryPlan) bool) ([]*v1beta1.RecoveryPlan, error) {
-	if ref := p.schedule.Spec.PlanRef; ref != nil {
-		plan := &v1beta1.RecoveryPlan{}
-		err := p.Client.Get(ctx, client.ObjectKey{Namespace: p.schedule.Namespace, Name: ref.Name}, plan)
-		if apierrors.IsNotFound(err) {
-			return nil, nil
-		}
-		if err != nil {
-			return nil, fmt.Errorf("read plan %s: %w", ref.Name, err)
-		}
-		return []*v1beta1.RecoveryPlan{plan}, nil
+// observe records the runs that have finished, and reads what a decision needs.
+func (p *planPass) observe(ctx context.Context, entry *v1beta1.ScheduleRecord, at place, now time.Time) error {
+	runs, err := p.runs(ctx, entry)
+	if err != nil {
+		return err
 	}
-	list := &v1beta1.RecoveryPlanList{}
-	if err := p.Client.List(ctx, list, client.InNamespace(p.schedule.Namespace), client.UnsafeDisableDeepCopy); err != nil {
-		return nil, fmt.Errorf("list the plans: %w", err)
-	}
-	var plans []*v1beta1.RecoveryPlan
-	for i := range list.Items {
-		if plan := &list.Items[i]; plan.DeletionTimestamp == nil && selects(plan) {
-			plans = append(plans, plan.DeepCopy())
+	news := schedules.RecordRuns(entry, p.plan.Name, runs, now)
+	p.reportNews(news)
+	p.seen = p.recall(entry, at, now)
+	p.seen.Unlocated = p.Elsewhere != nil
+	for i := range runs {
+		if runs[i].Status.FinishedAt == nil {
+			p.observeUnfinished(&runs[i])
 		}
 	}
-	slices.SortFunc(plans, func(a, b *v1beta1.RecoveryPlan) int { return cmp.Compare(a.Name, b.Name) })
-	p.beyond = max(len(plans)-schedules.MaxPlans, 0)
-	return plans[:len(plans)-p.beyond], nil
-}
-
-func (p *pass) observe(ctx context.Context, plan *v1beta1.RecoveryPlan, known *v1beta1.ScheduledPlan) (schedules.Observed, error) {
-	seen := schedules.Observed{
-		Now:       p.now,
-		Since:     schedules.Counted(&p.schedule.Status, known),
-		Teardown:  known.Teardown,
-		Rebuild:   known.Rebuild,
-		Drill:     known.Drill,
-		Notified:  known.Notified,
-		Postponed: known.Postponed,
-		Unlocated: p.Elsewhere != nil,
+	if p.seen.Holds, err = p.holds(ctx, p.plan); err != nil {
+		return err
 	}
-	of := []client.ListOption{client.InNamespace(plan.Namespace), client.MatchingFields{indexPlan: plan.Name}, client.UnsafeDisableDeepCopy}
-	runs := &v1beta1.RecoveryRunList{}
-	if err := p.Client.List(ctx, runs, of...); err != nil {
-		return seen, fmt.Errorf("list the runs: %w", err)
-	}
-	seen.Pace = p.table.PaceOf(p.schedule, plan, runs.Items)
-	seen.Pace.Behind = max(schedules.Behind(p.behind, seen.Pace.Expected), p.chained)
-	failed := p.history(runs.Items, plan.Name, &seen)
-	if run := failedRebuild(runs.Items, known.Rebuild); run != nil {
-		seen.Failed, seen.Fixed = run.Status.FinishedAt.Time, becameRecoverable(plan, run)
-	}
-	if seen.Fixed {
-		seen.Skipped = nil // the next run tries the current commit
-	}
-	var err error
-	if seen.Holds, err = p.holds(ctx, plan); err != nil {
-		return seen, err
-	}
-	seen.ClusterUID, err = p.ClusterUID(ctx, plan)
+	p.seen.ClusterUID, err = p.ClusterUID(ctx, p.plan)
 	switch {
 	case err != nil:
-		return seen, fmt.Errorf("check whether the cluster exists: %w", err)
-	case seen.ClusterUID == "":
-		seen.State = schedules.Down
-	case failed:
-		seen.State = schedules.Broken
+		return fmt.Errorf("check whether the cluster exists: %w", err)
+	case p.seen.ClusterUID == "":
+		p.seen.State = schedules.Down
+	case entry.State == schedules.Broken:
+		p.seen.State = schedules.Broken
 	default:
-		seen.State = schedules.Up
+		p.seen.State = schedules.Up
 	}
-	return seen, nil
+	return nil
+}
+
+// runs returns the runs of the plan, and those from before it was renamed whose result is not recorded yet.
+func (p *planPass) runs(ctx context.Context, entry *v1beta1.ScheduleRecord) ([]v1beta1.RecoveryRun, error) {
+	list := &v1beta1.RecoveryRunList{}
+	ofPlan := client.MatchingFields{indexPlan: p.plan.Name}
+	if err := p.Client.List(ctx, list, client.InNamespace(p.plan.Namespace), ofPlan, client.UnsafeDisableDeepCopy); err != nil {
+		return nil, fmt.Errorf("list the runs: %w", err)
+	}
+	runs := list.Items
+	for _, t := range entry.Transitions {
+		if t.Run == "" || t.Result != "" || slices.ContainsFunc(runs, func(run v1beta1.RecoveryRun) bool { return run.Name == t.Run }) {
+			continue
+		}
+		var run v1beta1.RecoveryRun
+		err := p.Client.Get(ctx, client.ObjectKey{Namespace: p.plan.Namespace, Name: t.Run}, &run)
+		if client.IgnoreNotFound(err) != nil {
+			return nil, fmt.Errorf("read run %s: %w", t.Run, err)
+		}
+		if err == nil {
+			runs = append(runs, run)
+		}
+	}
+	return runs, nil
+}
+
+// schedulesOf returns the schedules that select a plan. One with an invalid selector may, so it is among them.
+// They are shallow copies.
+func schedulesOf(ctx context.Context, cached client.Reader, plan *v1beta1.RecoveryPlan) ([]*v1beta1.RecoverySchedule, error) {
+	var all []*v1beta1.RecoverySchedule
+	for _, key := range []string{plan.Name, anyPlan} {
+		list := &v1beta1.RecoveryScheduleList{}
+		err := cached.List(ctx, list, client.InNamespace(plan.Namespace), client.MatchingFields{indexPlan: key}, client.UnsafeDisableDeepCopy)
+		if err != nil {
+			return nil, fmt.Errorf("list the schedules: %w", err)
+		}
+		for i := range list.Items {
+			s := &list.Items[i]
+			if selects, err := schedules.Selector(&s.Spec); s.DeletionTimestamp == nil && (err != nil || selects(plan)) {
+				all = append(all, s)
+			}
+		}
+	}
+	return all, nil
+}
+
+func plansOfCluster(ctx context.Context, cached client.Reader, namespace, cluster string) ([]v1beta1.RecoveryPlan, error) {
+	list := &v1beta1.RecoveryPlanList{}
+	err := cached.List(ctx, list, client.InNamespace(namespace), client.MatchingFields{indexCluster: cluster}, client.UnsafeDisableDeepCopy)
+	if err != nil {
+		return nil, fmt.Errorf("list the plans: %w", err)
+	}
+	return list.Items, nil
 }
 
 // holds returns the holds on all plans for the same cluster, because its runs respect them all, and
 // those without a plan.
-func (p *pass) holds(ctx context.Context, plan *v1beta1.RecoveryPlan) ([]schedules.Hold, error) {
-	planNames := &v1beta1.RecoveryPlanList{}
-	ofCluster := client.MatchingFields{indexCluster: plan.Spec.Cluster.Name}
-	if err := p.Client.List(ctx, planNames, client.InNamespace(plan.Namespace), ofCluster, client.UnsafeDisableDeepCopy); err != nil {
-		return nil, fmt.Errorf("list the plans: %w", err)
+func (r *Reconciler) holds(ctx context.Context, plan *v1beta1.RecoveryPlan) ([]schedules.Hold, error) {
+	plans, err := plansOfCluster(ctx, r.Client, plan.Namespace, plan.Spec.Cluster.Name)
+	if err != nil {
+		return nil, err
 	}
 	on := []client.ObjectKey{{Namespace: plan.Namespace, Name: anyPlan}}
-	if p.System != "" && p.System != plan.Namespace {
-		on = append(on, client.ObjectKey{Namespace: p.System, Name: anyPlan})
+	if r.System != "" && r.System != plan.Namespace {
+		on = append(on, client.ObjectKey{Namespace: r.System, Name: anyPlan})
 	}
-	for i := range planNames.Items {
-		on = append(on, client.ObjectKeyFromObject(&planNames.Items[i]))
+	for i := range plans {
+		on = append(on, client.ObjectKeyFromObject(&plans[i]))
 	}
 	var found []schedules.Hold
 	for _, key := range on {
 		holds := &v1beta1.HoldList{}
 		forPlan := client.MatchingFields{indexPlan: key.Name}
-		if err := p.Client.List(ctx, holds, client.InNamespace(key.Namespace), forPlan, client.UnsafeDisableDeepCopy); err != nil {
+		if err := r.Client.List(ctx, holds, client.InNamespace(key.Namespace), forPlan, client.UnsafeDisableDeepCopy); err != nil {
 			return nil, fmt.Errorf("list the holds: %w", err)
 		}
 		for i := range holds.Items {
@@ -127,68 +137,7 @@ func (p *pass) holds(ctx context.Context, plan *v1beta1.RecoveryPlan) ([]schedul
 	return found, nil
 }
 
-// history reads the plan's rebuilds and teardowns. It reports whether the last one that changed the
-// cluster was a failed rebuild. After a successful failover to the plan, earlier failures do not
-// count.
-func (p *pass) history(runs []v1beta1.RecoveryRun, plan string, seen *schedules.Observed) (failed bool) {
-	last := tookOver(runs, plan)
-	for i := range runs {
-		run := &runs[i]
-		p.notStarted(run, seen)
-		// Only the copy of such a drill is left, which may stay for long.
-		late := meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionCleanedUp) ||
-			slices.ContainsFunc(run.Status.Phases, func(p v1beta1.PhaseRecord) bool { return p.Name == v1beta1.PhaseKeep })
-		if run.Spec.Operation == v1beta1.OperationDrill && run.Status.FinishedAt == nil && !late {
-			// Drills of the schedule itself take precedence.
-			if b := p.busyOf(run); seen.Drilling == nil || b.Ours && b.Nominal > seen.Drilling.Nominal {
-				seen.Drilling = b
-			}
-		}
-		if run.Spec.Operation != v1beta1.OperationRebuild && run.Spec.Operation != v1beta1.OperationTeardown {
-			continue
-		}
-		ended := run.Status.FinishedAt
-		if ended == nil {
-			p.observeUnfinished(run, seen)
-			continue
-		}
-		if ended.After(seen.Finished) {
-			seen.Finished, seen.DownSince = ended.Time, time.Time{}
-			if run.Spec.Operation == v1beta1.OperationTeardown && run.Status.Failure == nil {
-				seen.DownSince = ended.Time
-			}
-		}
-		if touched(run) && ended.After(last) {
-			last, failed = ended.Time, run.Spec.Operation == v1beta1.OperationRebuild && run.Status.Failure != nil
-		}
-	}
-	return failed
-}
-
-// tookOver returns when the plan's cluster last became active by a successful failover or failback;
-// zero for never.
-func tookOver(runs []v1beta1.RecoveryRun, plan string) time.Time {
-	var last time.Time
-	for i := range runs {
-		s := runs[i].Status
-		if s.Failover != nil && s.Failover.To.Plan == plan && s.Failure == nil && s.FinishedAt != nil && s.FinishedAt.After(last) {
-			last = s.FinishedAt.Time
-		}
-	}
-	return last
-}
-
-// touched reports whether a run created a cluster or began to delete one. A run that was refused
-// before that left the cluster as it was.
-func touched(run *v1beta1.RecoveryRun) bool {
-	previous, target := run.Status.Previous, run.Status.Target
-	succeeded := run.Status.FinishedAt != nil && run.Status.Failure == nil
-	created := target != nil && target.UID != ""
-	deleted := previous != nil && previous.DeleteRequestedAt != nil
-	return succeeded || created || deleted
-}
-
-func (p *pass) busyOf(run *v1beta1.RecoveryRun) *schedules.Busy {
+func (p *planPass) busyOf(run *v1beta1.RecoveryRun) *schedules.Busy {
 	b := &schedules.Busy{Run: run.Name, Started: run.Status.StartedAt != nil, Cancelled: run.Spec.Cancel != nil}
 	if by := run.Spec.Schedule; by != nil && by.UID == p.schedule.UID {
 		b.Ours, b.Operation, b.Nominal = true, v1beta1.Direction(run.Spec.Operation), by.Nominal
@@ -198,60 +147,26 @@ func (p *pass) busyOf(run *v1beta1.RecoveryRun) *schedules.Busy {
 
 // observeUnfinished stores an unfinished run. A started run takes precedence over a queued one. Other runs of
 // the schedule that have not started are stored in Queued.
-func (p *pass) observeUnfinished(run *v1beta1.RecoveryRun, seen *schedules.Observed) {
-	b := p.busyOf(run)
-	if seen.Busy == nil || b.Started && !seen.Busy.Started {
-		seen.Busy, b = b, seen.Busy
+func (p *planPass) observeUnfinished(run *v1beta1.RecoveryRun) {
+	seen, b := &p.seen, p.busyOf(run)
+	if schedules.Changes(run) {
+		seen.Failed, seen.Fixed = time.Time{}, false // the failed rebuild is no longer the last change
 	}
-	if b != nil && b.Ours && !b.Started && !b.Cancelled {
-		seen.Queued = append(seen.Queued, *b)
-	}
-}
-
-// begin updates the list of plans in the status. Times before a plan was added, before the
-// timetable changed, or before a suspension ended do not count.
-func (p *pass) begin(plans []*v1beta1.RecoveryPlan) {
-	status := &p.schedule.Status
-	now := metav1.NewMicroTime(p.now.UTC().Truncate(time.Microsecond))
-	digest := schedules.Digest(&p.schedule.Spec)
-	first := status.Timetable == ""
-	switch {
-	case first:
-		created := metav1.NewMicroTime(p.schedule.CreationTimestamp.UTC())
-		status.Timetable, status.Since = digest, &created
-	case status.Timetable != digest || status.Suspended && !p.schedule.Spec.Suspend,
-		status.Since != nil && schedules.Mistaken(status.Since.Time, p.now):
-		status.Timetable, status.Since = digest, &now
-	}
-	status.Suspended = p.schedule.Spec.Suspend
-	old := map[string]v1beta1.ScheduledPlan{}
-	for _, known := range status.Plans {
-		old[known.Name] = known
-	}
-	status.Plans = make([]v1beta1.ScheduledPlan, 0, len(plans))
-	for _, plan := range plans {
-		created := now
-		if first {
-			created = metav1.NewMicroTime(plan.CreationTimestamp.UTC())
+	switch run.Spec.Operation {
+	case v1beta1.OperationDrill:
+		// Only the copy of such a drill is left, which may stay for long.
+		onlyCopy := meta.IsStatusConditionFalse(run.Status.Conditions, v1beta1.ConditionCleanedUp) ||
+			slices.ContainsFunc(run.Status.Phases, func(p v1beta1.PhaseRecord) bool { return p.Name == v1beta1.PhaseKeep })
+		// Drills of the schedule itself take precedence.
+		if !onlyCopy && (seen.Drilling == nil || b.Ours && b.Nominal > seen.Drilling.Nominal) {
+			seen.Drilling = b
 		}
-		known := p.known(old[plan.Name], plan, created)
-		status.Plans = append(status.Plans, known)
-		delete(old, plan.Name)
+	case v1beta1.OperationRebuild, v1beta1.OperationTeardown:
+		if seen.Busy == nil || b.Started && !seen.Busy.Started {
+			seen.Busy, b = b, seen.Busy
+		}
+		if b != nil && b.Ours && !b.Started && !b.Cancelled {
+			seen.Queued = append(seen.Queued, *b)
+		}
 	}
-	for name := range old {
-		unobservePlan(p.schedule, name)
-	}
-	status.PlanCount = int32(min(len(plans), schedules.MaxPlans)) //nolint:gosec // bounded
-}
-
-// known returns what the status contains about a plan, unless it is about a deleted plan of the
-// same name.
-func (p *pass) known(old v1beta1.ScheduledPlan, plan *v1beta1.RecoveryPlan, since metav1.MicroTime) v1beta1.ScheduledPlan {
-	if old.UID != plan.UID || old.Since != nil && schedules.Mistaken(old.Since.Time, p.now) {
-		old = v1beta1.ScheduledPlan{Name: plan.Name, UID: plan.UID, Since: &since}
-	}
-	if from := p.schedule.Status.Since; old.Since != nil && from != nil && !old.Since.After(from.Time) {
-		old.Since = nil // the schedule's own time is not earlier and applies
-	}
-	return old
 }

@@ -25,7 +25,7 @@ const (
 )
 
 // condition sets a condition.
-func (p *pass) condition(kind string, ok bool, reason, message string) {
+func (p *schedulePass) condition(kind string, ok bool, reason, message string) {
 	status := metav1.ConditionTrue
 	if !ok {
 		status = metav1.ConditionFalse
@@ -37,29 +37,17 @@ func (p *pass) condition(kind string, ok bool, reason, message string) {
 }
 
 // inactive sets the status of a schedule that starts no runs.
-func (p *pass) inactive(reason, message string) {
+func (p *schedulePass) inactive(reason, message string) {
 	meta.RemoveStatusCondition(&p.schedule.Status.Conditions, conditionConsistent)
 	unobserve(p.schedule.Namespace, p.schedule.Name)
 	p.condition(v1beta1.ConditionReady, false, reason, message)
 	upcoming{}.into(&p.schedule.Status)
 }
 
-func (p *pass) refuse(err error) {
-	p.schedule.Status.ObservedGeneration = p.schedule.Generation
-	p.inactive(v1beta1.ReasonInvalid, err.Error())
-}
-
-// suspended sets the status of a suspended schedule. Its runs that have not started end by
-// themselves.
-func (p *pass) suspended() {
-	p.inactive(v1beta1.ReasonSuspended, "the schedule is suspended. Times that pass meanwhile are skipped")
-	for i := range p.schedule.Status.Plans {
-		p.schedule.Status.Plans[i].Postponed = nil
-	}
-}
-
-func (p *pass) ready(ctx context.Context, plans []*v1beta1.RecoveryPlan) error {
-	if len(plans) == 0 {
+func (p *schedulePass) ready(ctx context.Context, plans []*v1beta1.RecoveryPlan) error {
+	if skew := p.skews.first(client.ObjectKeyFromObject(p.schedule)); skew != "" {
+		p.condition(v1beta1.ConditionReady, false, v1beta1.ReasonClocksDiffer, skew)
+	} else if len(plans) == 0 {
 		p.condition(v1beta1.ConditionReady, false, v1beta1.ReasonPlanNotFound, "no plan matches the schedule")
 	} else {
 		p.condition(v1beta1.ConditionReady, true, v1beta1.ReasonAsExpected, "the schedule applies to "+text.Count(len(plans), "plan"))
@@ -67,7 +55,7 @@ func (p *pass) ready(ctx context.Context, plans []*v1beta1.RecoveryPlan) error {
 	return p.consistent(ctx, plans)
 }
 
-func (p *pass) consistent(ctx context.Context, plans []*v1beta1.RecoveryPlan) error {
+func (p *schedulePass) consistent(ctx context.Context, plans []*v1beta1.RecoveryPlan) error {
 	plan, other, err := p.overlap(ctx, plans)
 	if err != nil {
 		return err
@@ -98,7 +86,7 @@ func (p *pass) consistent(ctx context.Context, plans []*v1beta1.RecoveryPlan) er
 
 // overlap returns a plan that another schedule selects too. It only reads schedules for which this
 // is possible.
-func (p *pass) overlap(ctx context.Context, plans []*v1beta1.RecoveryPlan) (plan, other string, err error) {
+func (p *schedulePass) overlap(ctx context.Context, plans []*v1beta1.RecoveryPlan) (plan, other string, err error) {
 	keys := []string{anyPlan}
 	for _, plan := range plans {
 		keys = append(keys, plan.Name)
@@ -117,7 +105,7 @@ func (p *pass) overlap(ctx context.Context, plans []*v1beta1.RecoveryPlan) (plan
 	return "", "", nil
 }
 
-func (p *pass) calendarState(err error) {
+func (p *schedulePass) calendarState(err error) {
 	if p.schedule.Spec.Calendar == nil {
 		meta.RemoveStatusCondition(&p.schedule.Status.Conditions, conditionCalendar)
 		return
@@ -153,15 +141,4 @@ func (u upcoming) into(status *v1beta1.RecoveryScheduleStatus) {
 	}
 	status.NextTeardown, status.NextRebuild = at(v1beta1.DirectionTeardown), at(v1beta1.DirectionRebuild)
 	status.NextDrill = at(v1beta1.DirectionDrill)
-}
-
-// cachedRun returns a function that reads a run from the cache. It returns nil for an unknown run.
-func (p *pass) cachedRun(ctx context.Context) func(string) *v1beta1.RecoveryRun {
-	return func(name string) *v1beta1.RecoveryRun {
-		run := &v1beta1.RecoveryRun{}
-		if p.Client.Get(ctx, client.ObjectKey{Namespace: p.schedule.Namespace, Name: name}, run, client.UnsafeDisableDeepCopy) != nil {
-			return nil
-		}
-		return run
-	}
 }

@@ -180,7 +180,7 @@ func TestBehindARun(t *testing.T) {
 }
 
 // TestKilledBeforeRecording stops the controller after it created a run and before it wrote the
-// status. The next controller must not create a second run.
+// record. The next controller must not create a second run.
 func TestKilledBeforeRecording(t *testing.T) {
 	for name, meanwhile := range map[string]func(*world){
 		"the run waits":   func(*world) {},
@@ -192,7 +192,7 @@ func TestKilledBeforeRecording(t *testing.T) {
 			s := w.office(nil)
 			w.fail = func() error { return errors.New("killed") }
 			w.clock.SetTime(w.time("20:00"))
-			if err := w.reconcile(s); err == nil {
+			if err := w.reconcilePlans(); err == nil {
 				t.Fatal("nothing failed")
 			}
 			w.tells("")
@@ -203,7 +203,7 @@ func TestKilledBeforeRecording(t *testing.T) {
 			w.at("20:01", s)
 			w.at("20:20", s)
 			w.runs(1)
-			if h := s.Status.Plans[0].Teardown; h == nil || h.Nominal != w.time("20:00").Format("2006-01-02T15:04") {
+			if h := w.remembered(s).Teardown; h == nil || h.Nominal != w.time("20:00").Format("2006-01-02T15:04") {
 				t.Errorf("recorded %+v", h)
 			}
 		})
@@ -263,19 +263,22 @@ func TestClockThatWasAhead(t *testing.T) {
 func TestForget(t *testing.T) {
 	w := newWorld(t)
 	s := w.office(nil)
-	key := client.ObjectKeyFromObject(s)
 	w.must(w.c.Delete(t.Context(), s))
 	w.clock.SetTime(w.time("20:00"))
 	if err := client.IgnoreNotFound(w.reconcile(s)); err != nil {
 		t.Fatal(err)
 	}
+	if woken := w.wokenPlans(); woken != "dev" {
+		t.Errorf("triggered the plans %q", woken)
+	}
+	w.must(w.reconcilePlans())
 	w.runs(0)
-	if again := w.again[key]; !again.IsZero() {
-		t.Errorf("to be called up at %s", again)
+	if again, left := w.again["dev"], w.record().Status.Schedules; !again.IsZero() || len(left) > 0 {
+		t.Errorf("to be called up at %s, and the record has %+v", again, left)
 	}
 }
 
-// TestLongName checks that a long name fits into the status.
+// TestLongName checks that a long name fits into the record.
 func TestLongName(t *testing.T) {
 	w := newWorld(t)
 	name := strings.Repeat("a", 253)

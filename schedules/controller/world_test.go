@@ -2,7 +2,9 @@ package controller_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -21,6 +23,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
+	"github.com/refloat-dev/refloat/schedules"
 	"github.com/refloat-dev/refloat/schedules/controller"
 )
 
@@ -40,8 +43,10 @@ type world struct {
 	// fail returns the error of a status update; nil to let it succeed.
 	fail func() error
 
-	called chan client.ObjectKey
-	again  map[client.ObjectKey]time.Time
+	// called gets the schedules that were triggered, and woken the plans.
+	called, woken chan client.ObjectKey
+	// again is when each plan wants its next reconcile; zero for never.
+	again map[string]time.Time
 
 	mu     sync.Mutex
 	events []string
@@ -56,7 +61,8 @@ func newWorld(t *testing.T) *world {
 	w := &world{
 		t: t, ns: fmt.Sprint("fleet-", worlds.Add(1)), c: inMemory(t, base.Add(-36*time.Hour)),
 		base: base, clock: clocktesting.NewFakeClock(base),
-		down: map[string]bool{}, called: make(chan client.ObjectKey, 100), again: map[client.ObjectKey]time.Time{},
+		down: map[string]bool{}, again: map[string]time.Time{},
+		called: make(chan client.ObjectKey, 100), woken: make(chan client.ObjectKey, 100),
 	}
 	w.restart()
 	return w
@@ -74,6 +80,7 @@ func (w *world) triggered() {
 	synctest.Wait()
 	select {
 	case <-w.called:
+	case <-w.woken:
 	default:
 		w.t.Fatal("no reconcile was triggered")
 	}
@@ -82,6 +89,13 @@ func (w *world) triggered() {
 // restart replaces the controller by a new one without any memory.
 func (w *world) restart() {
 	c := interceptor.NewClient(w.c, interceptor.Funcs{
+		// The scheduler has no right to write the spec of a record.
+		Create: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
+			if _, ok := o.(*v1beta1.ClusterRecord); ok {
+				return errors.New("forbidden")
+			}
+			return c.Create(ctx, o, opts...)
+		},
 		SubResourceUpdate: func(ctx context.Context, c client.Client, sub string, o client.Object, opts ...client.SubResourceUpdateOption) error {
 			if w.fail != nil {
 				if err := w.fail(); err != nil {
@@ -106,7 +120,7 @@ func (w *world) restart() {
 			return w.use(ctx, plan, policy)
 		},
 	}
-	w.r = controller.NewReconciler(c, w, o, func(key client.ObjectKey, at time.Time) { w.again[key] = at }, func(key client.ObjectKey) { w.called <- key })
+	w.r = controller.NewReconciler(c, w.c, w, o, func(key client.ObjectKey) { w.called <- key }, func(key client.ObjectKey) { w.woken <- key })
 }
 
 // Eventf implements events.EventRecorder.
@@ -190,12 +204,76 @@ func (w *world) at(text string, all ...*v1beta1.RecoverySchedule) {
 	}
 }
 
+// reconcile reconciles a schedule and the plans of the namespace, and then the schedule again for its summary.
 func (w *world) reconcile(s *v1beta1.RecoverySchedule) error {
 	w.t.Helper()
-	key := client.ObjectKeyFromObject(s)
-	if _, err := w.r.Reconcile(w.t.Context(), ctrl.Request{NamespacedName: key}); err != nil {
+	if err := w.reconcileSchedule(s); err != nil || s.Status.ObservedGeneration == 0 {
+		return err // it may still wait for its calendar
+	}
+	w.wokenPlans()
+	if err := w.reconcilePlans(); err != nil {
 		return err
 	}
+	return w.reconcileSchedule(s)
+}
+
+// wokenPlans returns the plans that were triggered since the last call, sorted.
+func (w *world) wokenPlans() string {
+	var names []string
+	for len(w.woken) > 0 {
+		names = append(names, (<-w.woken).Name)
+	}
+	slices.Sort(names)
+	return strings.Join(names, " ")
+}
+
+func (w *world) reconcilePlans() error {
+	plans := &v1beta1.RecoveryPlanList{}
+	failed := w.c.List(w.t.Context(), plans, client.InNamespace(w.ns))
+	for _, plan := range plans.Items {
+		result, err := w.r.ReconcilePlan(w.t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(&plan)})
+		failed = errors.Join(failed, err)
+		delete(w.again, plan.Name)
+		if result.RequeueAfter > 0 {
+			w.again[plan.Name] = w.clock.Now().Add(result.RequeueAfter)
+		}
+	}
+	return failed
+}
+
+// record returns the record of the cluster dev.
+func (w *world) record() *v1beta1.ClusterRecord {
+	w.t.Helper()
+	record := &v1beta1.ClusterRecord{}
+	w.must(w.c.Get(w.t.Context(), client.ObjectKey{Namespace: w.ns, Name: "dev"}, record))
+	return record
+}
+
+// version changes with each write to a schedule or to the record of the cluster dev.
+func (w *world) version(s *v1beta1.RecoverySchedule) string {
+	return s.ResourceVersion + "/" + w.record().ResourceVersion
+}
+
+// remembered returns what the record of the cluster dev has of a schedule.
+func (w *world) remembered(s *v1beta1.RecoverySchedule) (seen schedules.Observed) {
+	w.t.Helper()
+	for _, entry := range w.record().Status.Schedules {
+		for i := range entry.Transitions {
+			if entry.Name == s.Name {
+				seen.Record(&entry.Transitions[i])
+			}
+		}
+	}
+	return seen
+}
+
+func (w *world) reconcileSchedule(s *v1beta1.RecoverySchedule) error {
+	w.t.Helper()
+	key := client.ObjectKeyFromObject(s)
+	if _, err := w.r.ReconcileSchedule(w.t.Context(), ctrl.Request{NamespacedName: key}); err != nil {
+		return err
+	}
+	*s = v1beta1.RecoverySchedule{ObjectMeta: s.ObjectMeta}
 	if err := w.c.Get(w.t.Context(), key, s); err != nil {
 		return err
 	}
@@ -257,11 +335,11 @@ func (w *world) condition(s *v1beta1.RecoverySchedule, kind string, status metav
 	}
 }
 
-func (w *world) outcome(s *v1beta1.RecoverySchedule, direction v1beta1.Direction, nominal string, want v1beta1.HandledOutcome) {
+func (w *world) outcome(s *v1beta1.RecoverySchedule, direction v1beta1.Direction, nominal string, want v1beta1.TransitionOutcome) {
 	w.t.Helper()
-	handled := s.Status.Plans[0].Teardown
+	handled := w.remembered(s).Teardown
 	if direction == v1beta1.DirectionRebuild {
-		handled = s.Status.Plans[0].Rebuild
+		handled = w.remembered(s).Rebuild
 	}
 	if handled == nil || handled.Outcome != want || handled.Nominal != w.time(nominal).Format("2006-01-02T15:04") {
 		w.t.Errorf("%s is %+v, want %s of %s", direction, handled, want, w.time(nominal))

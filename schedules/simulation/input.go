@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -30,7 +31,7 @@ type Input struct {
 	Schedules  []v1beta1.RecoverySchedule
 	Plans      []v1beta1.RecoveryPlan
 	Holds      []v1beta1.Hold
-	Runs       []v1beta1.RecoveryRun
+	Records    []v1beta1.ClusterRecord
 	ConfigMaps []corev1.ConfigMap
 	// Calendar replaces the calendar of each schedule. It can be nil.
 	Calendar *calendar.Calendar
@@ -101,23 +102,23 @@ func decode[T any](document []byte, list *[]T) error {
 	return nil
 }
 
-// ReadCluster reads a schedule from the management cluster, with its calendar and the plans, holds and runs of its namespace.
+// ReadCluster reads a schedule from the management cluster, with its calendar and the plans, holds and records of its namespace.
 func ReadCluster(ctx context.Context, c client.Reader, key client.ObjectKey) (*Input, error) {
 	var schedule v1beta1.RecoverySchedule
 	if err := c.Get(ctx, key, &schedule); err != nil {
 		return nil, err
 	}
 	var (
-		plans v1beta1.RecoveryPlanList
-		holds v1beta1.HoldList
-		runs  v1beta1.RecoveryRunList
+		plans   v1beta1.RecoveryPlanList
+		holds   v1beta1.HoldList
+		records v1beta1.ClusterRecordList
 	)
-	for _, list := range []client.ObjectList{&plans, &holds, &runs} {
+	for _, list := range []client.ObjectList{&plans, &holds, &records} {
 		if err := c.List(ctx, list, client.InNamespace(key.Namespace)); err != nil {
 			return nil, err
 		}
 	}
-	in := &Input{Schedules: []v1beta1.RecoverySchedule{schedule}, Plans: plans.Items, Holds: holds.Items, Runs: runs.Items}
+	in := &Input{Schedules: []v1beta1.RecoverySchedule{schedule}, Plans: plans.Items, Holds: holds.Items, Records: records.Items}
 	if spec := schedule.Spec.Calendar; spec != nil && spec.ExceptConfigMapRef != nil {
 		var holidays corev1.ConfigMap
 		err := c.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: spec.ExceptConfigMapRef.Name}, &holidays)
@@ -193,19 +194,18 @@ func (in *Input) compile(object *v1beta1.RecoverySchedule, warn func(format stri
 	slices.SortFunc(plans, func(a, b *v1beta1.RecoveryPlan) int { return cmp.Compare(a.Name, b.Name) })
 	chains := schedules.Chains{}
 	for _, i := range schedules.DependentsFirst(plans) {
-		plan := Plan{RecoveryPlan: plans[i]}
-		plan.Pace = s.Timetable.PaceOf(object, plans[i], in.Runs)
+		var entry *v1beta1.ScheduleRecord
+		for j := range in.Records {
+			entry = cmp.Or(entry, in.Records[j].Status.Schedule(s.Name, plans[i].UID))
+		}
+		seen := s.Timetable.Recall(object, plans[i], entry, time.Time{})
+		plan := Plan{RecoveryPlan: plans[i], Pace: seen.Pace, Postponed: seen.Postponed}
 		rounds := schedules.Rounds(i, len(plans), schedules.Concurrency(&s.Spec), 0)
 		plan.Pace.Behind = max(schedules.Behind(rounds, plan.Pace.Expected), chains[plan.Name])
 		chains.Add(plans[i], plan.Pace)
 		for j := range in.Holds {
 			if h := &in.Holds[j]; h.Namespace == s.Namespace && h.Covers(s.Namespace, map[string]bool{plan.Name: true}) {
 				plan.Holds = append(plan.Holds, schedules.HoldOf(h))
-			}
-		}
-		for j := range s.Status.Plans {
-			if known := &s.Status.Plans[j]; known.Name == plan.Name {
-				plan.Postponed = known.Postponed
 			}
 		}
 		s.Plans = append(s.Plans, plan)

@@ -28,7 +28,7 @@ type Plan struct {
 	Pace  schedules.Pace
 	Holds []schedules.Hold
 	// Postponed is a time that is already due and waits; nil when none does.
-	Postponed *v1beta1.Postponement
+	Postponed *v1beta1.Transition
 }
 
 // Span is a time span. Until is exclusive.

@@ -124,13 +124,13 @@ func TestRunRefuses(t *testing.T) {
 // TestDelays checks that a teardown waits for the end of a hold or a postponement, or is skipped when the rebuild is due by then.
 func TestDelays(t *testing.T) {
 	at := func(day, hour int) time.Time { return time.Date(2026, 12, day, hour, 0, 0, 0, time.UTC) }
-	postponed := func(nominal string, until time.Time) *v1beta1.Postponement {
-		return &v1beta1.Postponement{Operation: "Teardown", Nominal: nominal, Until: metav1.NewMicroTime(until), Message: "in use"}
+	postponed := func(nominal string, until time.Time) *v1beta1.Transition {
+		return &v1beta1.Transition{Operation: "Teardown", Nominal: nominal, Until: metav1.NewMicroTime(until), Message: "in use"}
 	}
 	const morning, evening = "02T08:00 dev Rebuild\n", "02T20:00 dev Teardown"
 	for name, test := range map[string]struct {
 		hold      schedules.Hold
-		postponed *v1beta1.Postponement
+		postponed *v1beta1.Transition
 		want      string
 	}{
 		"a snooze":                 {hold: schedules.Hold{Until: at(2, 22)}, want: morning + "02T22:00 dev Teardown"},

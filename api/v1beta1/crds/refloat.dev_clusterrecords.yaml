@@ -338,9 +338,179 @@ spec:
                 maxLength: 200
                 type: string
             type: object
+          status:
+            description: ClusterRecordStatus is what schedules remember about a cluster.
+              If it is lost, they continue with their next time.
+            properties:
+              schedules:
+                description: Schedules has an entry for each schedule and each plan
+                  of the cluster that it selects.
+                items:
+                  description: ScheduleRecord is what one schedule remembers about
+                    one plan of a cluster.
+                  properties:
+                    changedAt:
+                      description: ChangedAt is when that run finished.
+                      format: date-time
+                      type: string
+                    measuredAt:
+                      description: MeasuredAt is when the latest of these runs finished.
+                      format: date-time
+                      type: string
+                    name:
+                      description: Name of the schedule.
+                      maxLength: 253
+                      type: string
+                    notified:
+                      description: Notified is the local time of the last teardown
+                        that users were notified of.
+                      maxLength: 16
+                      type: string
+                    planUID:
+                      description: PlanUID identifies the plan. The next plan of the
+                        cluster continues with this entry.
+                      type: string
+                    recoveryTimes:
+                      description: RecoveryTimes are the durations of the last rebuilds
+                        and drills without their waits for users, the latest first.
+                      items:
+                        type: string
+                      maxItems: 20
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    since:
+                      description: Since is when the schedule began to apply to the
+                        plan. Earlier times do not count.
+                      format: date-time
+                      type: string
+                    state:
+                      description: State is how the last run that changed the cluster
+                        left it.
+                      enum:
+                      - Up
+                      - Down
+                      - Broken
+                      type: string
+                    transitions:
+                      description: Transitions has the last time that was handled
+                        for each operation, and a time that is postponed.
+                      items:
+                        description: Transition is a time of a schedule and what became
+                          of it.
+                        properties:
+                          at:
+                            description: At is the instant of that time.
+                            format: date-time
+                            type: string
+                          attempts:
+                            description: Attempts is the number of runs for this time.
+                            format: int32
+                            type: integer
+                          commit:
+                            description: Commit is the one that the finished run used.
+                            maxLength: 64
+                            type: string
+                          finishedAt:
+                            description: FinishedAt is when the run ended.
+                            format: date-time
+                            type: string
+                          message:
+                            description: Message explains the outcome, if needed.
+                            maxLength: 256
+                            type: string
+                          nominal:
+                            description: Nominal is the local time without an offset,
+                              such as 2026-03-29T02:30.
+                            maxLength: 16
+                            type: string
+                          operation:
+                            description: Operation that was due.
+                            enum:
+                            - Rebuild
+                            - Teardown
+                            - Drill
+                            type: string
+                          outcome:
+                            description: Outcome is what the schedule did.
+                            enum:
+                            - Requested
+                            - Postponed
+                            - Missed
+                            - Skipped
+                            - Superseded
+                            - Unchanged
+                            type: string
+                          reason:
+                            description: Reason is Held or Snoozed if a user caused
+                              the outcome.
+                            maxLength: 64
+                            type: string
+                          result:
+                            description: Result is how the run ended. It is empty
+                              until then.
+                            enum:
+                            - Succeeded
+                            - TooSlow
+                            - DataTooOld
+                            - Failed
+                            - Yielded
+                            - Aborted
+                            type: string
+                          run:
+                            description: Run is the last of these runs.
+                            maxLength: 253
+                            type: string
+                          skipped:
+                            description: Skipped is a commit that did not come up.
+                              Further runs for this time use a recovery point instead.
+                            properties:
+                              author:
+                                description: Author is the name in the commit. Git
+                                  does not check it.
+                                maxLength: 256
+                                type: string
+                              commit:
+                                description: Commit is empty if it could not be fetched.
+                                maxLength: 64
+                                type: string
+                              message:
+                                description: Message is the error.
+                                maxLength: 1024
+                                type: string
+                            required:
+                            - message
+                            type: object
+                          startedAt:
+                            description: StartedAt is when the finished run started.
+                            format: date-time
+                            type: string
+                          until:
+                            description: Until is when Refloat checks a postponed
+                              time again, at the latest.
+                            format: date-time
+                            type: string
+                        required:
+                        - at
+                        - nominal
+                        - operation
+                        - outcome
+                        type: object
+                      maxItems: 4
+                      type: array
+                      x-kubernetes-list-type: atomic
+                  required:
+                  - name
+                  - planUID
+                  - since
+                  type: object
+                maxItems: 128
+                type: array
+                x-kubernetes-list-type: atomic
+            type: object
         type: object
     selectableFields:
     - jsonPath: .spec.incarnation.kubeSystemUID
     served: true
     storage: true
-    subresources: {}
+    subresources:
+      status: {}

@@ -159,21 +159,22 @@ func (r *Running) Kill() error {
 
 // Settled waits until n schedules are ready and have computed their next time.
 func (w *World) Settled(ctx context.Context, n int) error {
-	return w.each(ctx, n, func(s *v1beta1.RecoverySchedule) bool { return s.Status.NextTeardown != nil })
+	return each(ctx, w, &v1beta1.RecoveryScheduleList{}, n, func(s *v1beta1.RecoverySchedule) bool { return s.Status.NextTeardown != nil })
 }
 
-// Requested waits until n schedules have recorded their run.
+// Requested waits until the records of n clusters have their run.
 func (w *World) Requested(ctx context.Context, n int) error {
-	return w.each(ctx, n, func(s *v1beta1.RecoverySchedule) bool {
-		return len(s.Status.Plans) == 1 && s.Status.Plans[0].Teardown != nil && s.Status.Plans[0].Teardown.Outcome == v1beta1.OutcomeRequested
+	requested := func(t v1beta1.Transition) bool { return t.Outcome == v1beta1.OutcomeRequested }
+	return each(ctx, w, &v1beta1.ClusterRecordList{}, n, func(record *v1beta1.ClusterRecord) bool {
+		return len(record.Status.Schedules) == 1 && slices.ContainsFunc(record.Status.Schedules[0].Transitions, requested)
 	})
 }
 
-func (w *World) each(ctx context.Context, n int, is func(*v1beta1.RecoverySchedule) bool) error {
+func each[T client.Object](ctx context.Context, w *World, list client.ObjectList, n int, is func(T) bool) error {
 	seen := map[string]bool{}
-	return w.until(ctx, &v1beta1.RecoveryScheduleList{}, client.InNamespace(Namespace), func(e watch.Event) bool {
-		if s, ok := e.Object.(*v1beta1.RecoverySchedule); ok && is(s) {
-			seen[s.Name] = true
+	return w.until(ctx, list, client.InNamespace(Namespace), func(e watch.Event) bool {
+		if o, ok := e.Object.(T); ok && is(o) {
+			seen[o.GetName()] = true
 		}
 		return len(seen) >= n
 	})

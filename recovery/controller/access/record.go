@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -103,7 +104,7 @@ func (a *Access) ReadClusterRecord(ctx context.Context, namespace, cluster strin
 }
 
 // ChangeClusterRecord reads the record of a cluster, and writes it if change has changed it without an error. The
-// API server refuses the write if another process wrote the record meanwhile.
+// API server refuses the write if another process wrote the spec meanwhile.
 func (a *Access) ChangeClusterRecord(ctx context.Context, namespace, cluster string, change func(*v1beta1.ClusterRecordSpec) error) error {
 	record, err := a.ReadClusterRecord(ctx, namespace, cluster)
 	if err != nil {
@@ -113,7 +114,18 @@ func (a *Access) ChangeClusterRecord(ctx context.Context, namespace, cluster str
 	if err := change(&record.Spec); err != nil || equality.Semantic.DeepEqual(record.Spec, before.Spec) {
 		return err
 	}
-	return a.save(ctx, "ClusterRecord", record)
+	err = a.save(ctx, "ClusterRecord", record)
+	if !apierrors.IsConflict(err) {
+		return err
+	}
+	// A schedule that wrote the status has changed nothing that change has read.
+	live, readErr := a.ReadClusterRecord(ctx, namespace, cluster)
+	sameSpec := live.UID == before.UID && equality.Semantic.DeepEqual(live.Spec, before.Spec)
+	if readErr != nil || !sameSpec || equality.Semantic.DeepEqual(live.Status, before.Status) {
+		return err
+	}
+	live.Spec = record.Spec
+	return a.save(ctx, "ClusterRecord", live)
 }
 
 // save updates an object that was read, and creates one that was not found. kind names it in errors.

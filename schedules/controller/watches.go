@@ -1,0 +1,165 @@
+package controller
+
+import (
+	"context"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+)
+
+// planEdited passes changes of a plan's spec and labels.
+var planEdited = predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, predicate.LabelChangedPredicate{})
+
+// newVerdict passes the only change of a plan's status that matters.
+var newVerdict predicate.Predicate = predicate.Funcs{
+	UpdateFunc: func(e event.UpdateEvent) bool { return recoverableAt(e.ObjectOld) != recoverableAt(e.ObjectNew) },
+}
+
+// recoverableAt returns the commit with which a plan is recoverable; empty if it is not.
+func recoverableAt(o client.Object) string {
+	plan, ok := o.(*v1beta1.RecoveryPlan)
+	if !ok || plan.Status.Recoverability == nil || !meta.IsStatusConditionTrue(plan.Status.Conditions, v1beta1.ConditionRecoverable) {
+		return ""
+	}
+	return plan.Status.Recoverability.Commit
+}
+
+// runMoved passes runs that were created, started, finished or deleted.
+var runMoved = predicate.Funcs{
+	UpdateFunc: func(e event.UpdateEvent) bool {
+		before, ok1 := e.ObjectOld.(*v1beta1.RecoveryRun)
+		after, ok2 := e.ObjectNew.(*v1beta1.RecoveryRun)
+		if !ok1 || !ok2 {
+			return false
+		}
+		started := (before.Status.StartedAt == nil) != (after.Status.StartedAt == nil)
+		finished := (before.Status.FinishedAt == nil) != (after.Status.FinishedAt == nil)
+		return started || finished
+	},
+	// Ignore runs that a schedule created.
+	CreateFunc: func(e event.CreateEvent) bool {
+		run, ok := e.Object.(*v1beta1.RecoveryRun)
+		return ok && run.Spec.Schedule == nil
+	},
+	// The end of a finished run was already reported. It leaves the cache when it gets LabelPast.
+	DeleteFunc: func(e event.DeleteEvent) bool {
+		run, ok := e.Object.(*v1beta1.RecoveryRun)
+		return ok && run.Status.FinishedAt == nil
+	},
+}
+
+// statusChanged ignores the writes of runs to a ClusterRecord.
+var statusChanged = predicate.Funcs{
+	UpdateFunc: func(e event.UpdateEvent) bool {
+		return !equality.Semantic.DeepEqual(e.ObjectOld.(*v1beta1.ClusterRecord).Status, e.ObjectNew.(*v1beta1.ClusterRecord).Status)
+	},
+}
+
+// delayPerPlan is how long a large schedule gathers the news of its plans. Its status sums them all up, so a reconcile for
+// each would cost the square of their number. What is due for a plan does not wait for that.
+const delayPerPlan = 10 * time.Millisecond
+
+// gathered is like handler.EnqueueRequestsFromMapFunc, with the delay of each schedule.
+func gathered(cached client.Reader, of handler.MapFunc) handler.EventHandler {
+	add := func(ctx context.Context, o client.Object, q requestQueue) {
+		for _, request := range of(ctx, o) {
+			schedule := &v1beta1.RecoverySchedule{}
+			_ = cached.Get(ctx, request.NamespacedName, schedule, client.UnsafeDisableDeepCopy) // one that is gone has no delay
+			q.AddAfter(request, time.Duration(schedule.Status.PlanCount)*delayPerPlan)
+		}
+	}
+	return handler.Funcs{
+		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requestQueue) { add(ctx, e.Object, q) },
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
+			add(ctx, e.ObjectOld, q) // a plan may have lost the selected labels
+			add(ctx, e.ObjectNew, q)
+		},
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requestQueue) { add(ctx, e.Object, q) },
+	}
+}
+
+func requestFor(namespace, name string) reconcile.Request {
+	return reconcile.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}}
+}
+
+func schedulesOfPlan(cached client.Reader) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+		all, err := schedulesOf(ctx, cached, o.(*v1beta1.RecoveryPlan))
+		if err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "cannot read the cache")
+		}
+		for _, s := range all {
+			requests = append(requests, requestFor(s.Namespace, s.Name))
+		}
+		return requests
+	}
+}
+
+func schedulesOfRecord(_ context.Context, o client.Object) (requests []reconcile.Request) {
+	for _, entry := range o.(*v1beta1.ClusterRecord).Status.Schedules {
+		requests = append(requests, requestFor(o.GetNamespace(), entry.Name))
+	}
+	return requests
+}
+
+func schedulesOfHold(cached client.Reader, system string) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+		for _, plan := range heldPlans(ctx, cached, o.(*v1beta1.Hold), system) {
+			requests = append(requests, schedulesOfPlan(cached)(ctx, &plan)...)
+		}
+		return requests
+	}
+}
+
+func plansOfHold(cached client.Reader, system string) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+		for _, plan := range heldPlans(ctx, cached, o.(*v1beta1.Hold), system) {
+			requests = append(requests, requestFor(plan.Namespace, plan.Name))
+		}
+		return requests
+	}
+}
+
+// heldPlans returns the plan of a hold. Without one, it returns the plans of its namespace, or all if it is in the controller's.
+func heldPlans(ctx context.Context, cached client.Reader, hold *v1beta1.Hold, system string) []v1beta1.RecoveryPlan {
+	options := []client.ListOption{client.UnsafeDisableDeepCopy}
+	if ref := hold.Spec.PlanRef; ref != nil {
+		options = append(options, client.InNamespace(hold.Namespace), client.MatchingFields{indexPlan: ref.Name})
+	} else if hold.Namespace != system {
+		options = append(options, client.InNamespace(hold.Namespace))
+	}
+	list := &v1beta1.RecoveryPlanList{}
+	if err := cached.List(ctx, list, options...); err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "cannot read the cache")
+	}
+	return list.Items
+}
+
+func plansOfRecord(cached client.Reader) handler.MapFunc {
+	return func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+		plans, err := plansOfCluster(ctx, cached, o.GetNamespace(), o.GetName())
+		if err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "cannot read the cache")
+		}
+		for i := range plans {
+			requests = append(requests, requestFor(o.GetNamespace(), plans[i].Name))
+		}
+		return requests
+	}
+}
+
+func plansOfRun(_ context.Context, o client.Object) (requests []reconcile.Request) {
+	for _, name := range plansOf(o.(*v1beta1.RecoveryRun)) {
+		requests = append(requests, requestFor(o.GetNamespace(), name))
+	}
+	return requests
+}
