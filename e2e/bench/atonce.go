@@ -31,7 +31,7 @@ func benchAtOnce(ctx context.Context, out io.Writer, s settings) (err error) {
 }
 
 func rebuildAtOnce(ctx context.Context, v version, s settings) (took time.Duration, failed int, err error) {
-	f, err := startFleet(ctx)
+	f, err := startFleet(ctx, v)
 	if err != nil {
 		return 0, 0, err
 	}

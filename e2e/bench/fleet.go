@@ -13,8 +13,6 @@ import (
 	"syscall"
 	"time"
 
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	"github.com/refloat-dev/refloat/e2e/support/scheduleload"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	local "github.com/refloat-dev/refloat/providers/local/crds"
@@ -28,7 +26,12 @@ type fleet struct {
 	work  string
 }
 
-func startFleet(ctx context.Context) (f *fleet, err error) {
+// startFleet starts a fleet with the kinds of a build.
+func startFleet(ctx context.Context, v version) (f *fleet, err error) {
+	definitions, err := v.definitions()
+	if err != nil {
+		return nil, err
+	}
 	f = &fleet{}
 	if f.work, err = os.MkdirTemp("", "bench-fleet-"); err != nil {
 		return nil, err
@@ -41,7 +44,7 @@ func startFleet(ctx context.Context) (f *fleet, err error) {
 	if f.plane, err = testenv.Start(ctx, testenv.Options{}); err != nil {
 		return f, err
 	}
-	if f.World, err = scheduleload.New(ctx, f.plane.Config); err != nil {
+	if f.World, err = scheduleload.New(ctx, f.plane.Config, definitions...); err != nil {
 		return f, err
 	}
 	if err := testenv.InstallClusterAPI(ctx, f.plane.Config); err != nil {
@@ -79,20 +82,6 @@ type controller struct {
 	kill func() error
 }
 
-// addKinds installs the kinds that only an older build has. Its controller does not start without them.
-func (f *fleet) addKinds(ctx context.Context, v version) error {
-	all, err := testenv.Kustomize(filepath.Join(v.source, "api", "v1alpha1", "crds"))
-	if err != nil {
-		return err
-	}
-	for _, definition := range all {
-		if err := f.Client.Create(ctx, definition); client.IgnoreAlreadyExists(err) != nil {
-			return fmt.Errorf("install %s: %w", definition.GetName(), err)
-		}
-	}
-	return nil
-}
-
 // command returns the subcommand that starts the controller.
 func (v version) command(ctx context.Context) []string {
 	if exec.CommandContext(ctx, v.refloat, "management", "controller", "--leader-elect=false", "--help").Run() != nil {
@@ -102,11 +91,6 @@ func (v version) command(ctx context.Context) []string {
 }
 
 func (f *fleet) run(ctx context.Context, v version, flags ...string) (*controller, error) {
-	if v.source != "" {
-		if err := f.addKinds(ctx, v); err != nil {
-			return nil, err
-		}
-	}
 	log, err := os.Create(filepath.Join(f.work, "controller.log"))
 	if err != nil {
 		return nil, err

@@ -64,8 +64,10 @@ func benchHistory(ctx context.Context, out io.Writer, s settings) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, clean()) }()
-	if err := benchStart(ctx, out, s, compared); err != nil {
-		return err
+	for _, v := range compared {
+		if err := benchStart(ctx, out, s, v); err != nil {
+			return err
+		}
 	}
 	return benchBeside(ctx, out, s, compared)
 }
@@ -73,8 +75,8 @@ func benchHistory(ctx context.Context, out io.Writer, s settings) (err error) {
 // startLimit is the time limit for the start of a controller.
 const startLimit = 2 * time.Minute
 
-func benchStart(ctx context.Context, out io.Writer, s settings, compared []version) (err error) {
-	f, err := startFleet(ctx)
+func benchStart(ctx context.Context, out io.Writer, s settings, v version) (err error) {
+	f, err := startFleet(ctx, v)
 	if err != nil {
 		return err
 	}
@@ -82,40 +84,38 @@ func benchStart(ctx context.Context, out io.Writer, s settings, compared []versi
 	if err := f.finished(ctx, s.finishedRuns); err != nil {
 		return err
 	}
-	for _, v := range compared {
-		name := strings.ReplaceAll(v.name, "_", "-") + "outage"
-		for _, plan := range []string{name, name + "-spare"} {
-			if err := f.Client.Create(ctx, scheduleload.Plan(plan)); err != nil {
-				return err
-			}
-		}
-		run := requested(name, v1beta1.OperationFailover)
-		run.Spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: name + "-spare"}}
-		run.Spec.Expect.State = v1beta1.ExpectDead
-		if err := f.Client.Create(ctx, run); err != nil {
+	name := strings.ReplaceAll(v.name, "_", "-") + "outage"
+	for _, plan := range []string{name, name + "-spare"} {
+		if err := f.Client.Create(ctx, scheduleload.Plan(plan)); err != nil {
 			return err
 		}
-		began := time.Now()
-		c, err := f.run(ctx, v)
-		if err != nil {
-			return err
-		}
-		err = f.await(ctx, startLimit, func(run *v1beta1.RecoveryRun) bool { return run.Status.StartedAt != nil }, run)
-		took := time.Since(began)
-		mib, memoryErr := c.peak()
-		_, stopErr := c.stop()
-		if err := errors.Join(memoryErr, stopErr); err != nil {
-			return err
-		}
-		switch {
-		case errors.Is(err, context.DeadlineExceeded) && v.name != "":
-			fmt.Fprintf(os.Stderr, "the older build did not begin within %s\n", startLimit)
-		case err != nil:
-			return err
-		}
-		figure(out, "history."+v.name+"start_seconds", took.Seconds(), "s")
-		figure(out, "history."+v.name+"start_mib", mib, "MiB")
 	}
+	run := requested(name, v1beta1.OperationFailover)
+	run.Spec.Failover = &v1beta1.FailoverRequest{To: v1beta1.PlanReference{Name: name + "-spare"}}
+	run.Spec.Expect.State = v1beta1.ExpectDead
+	if err := f.Client.Create(ctx, run); err != nil {
+		return err
+	}
+	began := time.Now()
+	c, err := f.run(ctx, v)
+	if err != nil {
+		return err
+	}
+	err = f.await(ctx, startLimit, func(run *v1beta1.RecoveryRun) bool { return run.Status.StartedAt != nil }, run)
+	took := time.Since(began)
+	mib, memoryErr := c.peak()
+	_, stopErr := c.stop()
+	if err := errors.Join(memoryErr, stopErr); err != nil {
+		return err
+	}
+	switch {
+	case errors.Is(err, context.DeadlineExceeded) && v.name != "":
+		fmt.Fprintf(os.Stderr, "the older build did not begin within %s\n", startLimit)
+	case err != nil:
+		return err
+	}
+	figure(out, "history."+v.name+"start_seconds", took.Seconds(), "s")
+	figure(out, "history."+v.name+"start_mib", mib, "MiB")
 	return nil
 }
 
@@ -132,7 +132,7 @@ func benchBeside(ctx context.Context, out io.Writer, s settings, compared []vers
 }
 
 func rebuildBeside(ctx context.Context, v version, s settings) (took time.Duration, err error) {
-	f, err := startFleet(ctx)
+	f, err := startFleet(ctx, v)
 	if err != nil {
 		return 0, err
 	}

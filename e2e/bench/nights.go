@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -29,22 +30,38 @@ type night struct {
 
 func (n night) cpuPerCluster() float64 { return n.cpu[0] / float64(n.clusters) }
 
-// benchNights lets one schedule build fleets of several sizes, tear them down and rebuild them.
-func benchNights(ctx context.Context, out io.Writer, s settings) error {
+// benchNights measures the nights of this build and of an older one.
+func benchNights(ctx context.Context, out io.Writer, s settings) (err error) {
+	s.older = s.scale.olderNights
+	compared, clean, err := s.versions(ctx)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, clean()) }()
+	for _, v := range compared {
+		if err := s.nightsOf(ctx, out, v); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// nightsOf lets one schedule build fleets of several sizes, tear them down and rebuild them.
+func (s settings) nightsOf(ctx context.Context, out io.Writer, v version) error {
 	var nights []night
 	for size := range strings.SplitSeq(s.scale.fleets, ",") {
 		clusters, err := strconv.Atoi(size)
 		if err != nil {
 			return fmt.Errorf("-fleets: %w", err)
 		}
-		n, err := s.nightOf(ctx, clusters, func(ctx context.Context, v version, f *lightfleet.Fleet) ([]*controller, error) {
+		n, err := s.nightOf(ctx, v, clusters, func(ctx context.Context, v version, f *lightfleet.Fleet) ([]*controller, error) {
 			c, err := v.startOn(ctx, f)
 			return []*controller{c}, err
 		}, nil)
 		if err != nil {
 			return err
 		}
-		name := "nights." + size + "_"
+		name := "nights." + v.name + size + "_"
 		figure(out, name+"verified", float64(n.verified), "clusters")
 		figure(out, name+"done_twice", float64(n.repeated), "clusters")
 		figure(out, name+"minutes", n.minutes, "min")
@@ -55,22 +72,23 @@ func benchNights(ctx context.Context, out io.Writer, s settings) error {
 	}
 	slices.SortFunc(nights, func(a, b night) int { return a.clusters - b.clusters })
 	for i, n := range nights[1:] {
-		figure(out, fmt.Sprintf("nights.%d_cpu_per_cluster_growth", n.clusters), n.cpuPerCluster()/nights[i].cpuPerCluster(), "x")
+		name := fmt.Sprintf("nights.%s%d_cpu_per_cluster_growth", v.name, n.clusters)
+		figure(out, name, n.cpuPerCluster()/nights[i].cpuPerCluster(), "x")
 	}
-	if s.scale.plot == "" {
+	if s.scale.plot == "" || v.name != "" {
 		return nil
 	}
 	return os.WriteFile(s.scale.plot, plot(nights), 0o644) //nolint:gosec // it is for the docs
 }
 
 // nightOf measures one night with the controllers that start returns. then may be nil, and is called after it.
-func (s settings) nightOf(ctx context.Context, clusters int, start func(context.Context, version, *lightfleet.Fleet) ([]*controller, error),
+func (s settings) nightOf(
+	ctx context.Context,
+	v version,
+	clusters int,
+	start func(context.Context, version, *lightfleet.Fleet) ([]*controller, error),
 	then func(context.Context, *lightfleet.Fleet) error,
 ) (n night, err error) {
-	v := version{}
-	if v.refloat, err = built(); err != nil {
-		return n, err
-	}
 	n.clusters = clusters
 	err = onFleet(ctx, v, lightfleet.SmallBase(s.scale.baseObjects), clusters, func(ctx context.Context, f *lightfleet.Fleet) error {
 		controllers, err := start(ctx, v, f)

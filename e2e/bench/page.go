@@ -41,18 +41,28 @@ func benchPage(ctx context.Context, out io.Writer, s settings) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, clean()) }()
-	f, err := startFleet(ctx)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, f.stop(context.WithoutCancel(ctx))) }()
-	token, err := f.viewer(ctx)
-	if err := errors.Join(err, f.forPage(ctx)); err != nil {
-		return err
+	var fleets []*fleet
+	var tokens []string
+	defer func() {
+		for _, f := range fleets {
+			err = errors.Join(err, f.stop(context.WithoutCancel(ctx)))
+		}
+	}()
+	for _, v := range compared { // each has its own kinds
+		f, err := startFleet(ctx, v)
+		if err != nil {
+			return err
+		}
+		fleets = append(fleets, f)
+		token, err := f.viewer(ctx)
+		if err := errors.Join(err, f.forPage(ctx)); err != nil {
+			return err
+		}
+		tokens = append(tokens, token)
 	}
 	var times [2][]float64
 	for n := range 2 * s.rounds {
-		took, err := f.firstView(ctx, compared[n%2], token)
+		took, err := fleets[n%2].firstView(ctx, compared[n%2], tokens[n%2])
 		if err != nil {
 			return err
 		}

@@ -65,7 +65,7 @@ func modelPoint(ctx context.Context, base string) (p point.Point, err error) {
 	if err != nil {
 		return p, err
 	}
-	f, err := startFleet(ctx)
+	f, err := startFleet(ctx, version{})
 	if err != nil {
 		return p, err
 	}

@@ -26,7 +26,7 @@ func benchPreflight(ctx context.Context, out io.Writer, s settings) (err error) 
 		fmt.Fprintln(os.Stderr, "the figures of the preflight need kube-prometheus: make bench CASES=DIR")
 		return nil
 	}
-	f, err := startFleet(ctx)
+	f, err := startFleet(ctx, version{})
 	if err != nil {
 		return err
 	}

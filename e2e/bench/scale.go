@@ -20,14 +20,15 @@ import (
 // The figures of docs/scale.md use fleets with one base and an overlay for each cluster: see package lightfleet.
 
 type scaleSettings struct {
-	plans, olderPlans, baseObjects int
-	older, fleets, plot            string
+	plans, olderPlans, baseObjects   int
+	older, olderNights, fleets, plot string
 }
 
 func (s *scaleSettings) add() {
 	flag.IntVar(&s.plans, "plans", 100, "plans for overlays, rebuilds, starved and shards")
 	flag.IntVar(&s.olderPlans, "older-plans", 100, "plans for the older build in overlays and rebuilds; their figures are per plan")
 	flag.StringVar(&s.older, "older-for-scale", "4fa74079", "commit of Refloat that overlays and rebuilds are compared with; empty for none")
+	flag.StringVar(&s.olderNights, "older-for-nights", "36f0c755", "commit of Refloat that nights are compared with; empty for none")
 	flag.StringVar(&s.fleets, "fleets", "10,100,1000", "numbers of clusters for nights")
 	flag.IntVar(&s.baseObjects, "base-objects", 20, "objects in the base for nights and shards")
 	flag.StringVar(&s.plot, "plot", "", "file for the plot of nights")
@@ -70,17 +71,33 @@ func onFleet(
 	}
 }
 
-// definitions returns those of an older build.
-func (v version) definitions() (all []*apiextensionsv1.CustomResourceDefinition, err error) {
+// definitions returns those of an older build; nil for this one. If the build has another API version, they also serve
+// its objects under the version of this build, which the clients of the benchmark ask for.
+func (v version) definitions() ([]*apiextensionsv1.CustomResourceDefinition, error) {
 	if v.source == "" {
 		return nil, nil
 	}
-	objects, err := testenv.Kustomize(filepath.Join(v.source, "api", "v1alpha1", "crds"))
-	for _, u := range objects {
-		all = append(all, &apiextensionsv1.CustomResourceDefinition{})
-		err = errors.Join(err, runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, all[len(all)-1]))
+	dirs, err := filepath.Glob(filepath.Join(v.source, "api", "v*", "crds"))
+	if err != nil || len(dirs) != 1 {
+		return nil, fmt.Errorf("%s must have one folder api/VERSION/crds, and has %d", v.source, len(dirs))
 	}
-	return all, err
+	objects, err := testenv.Kustomize(dirs[0])
+	if err != nil {
+		return nil, err
+	}
+	var all []*apiextensionsv1.CustomResourceDefinition
+	for _, u := range objects {
+		d := &apiextensionsv1.CustomResourceDefinition{}
+		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, d); err != nil {
+			return nil, fmt.Errorf("read %s in %s: %w", u.GetName(), dirs[0], err)
+		}
+		if alias := *d.Spec.Versions[0].DeepCopy(); alias.Name != v1beta1.GroupVersion.Version {
+			alias.Name, alias.Storage = v1beta1.GroupVersion.Version, false
+			d.Spec.Versions = append(d.Spec.Versions, alias)
+		}
+		all = append(all, d)
+	}
+	return all, nil
 }
 
 // startOn starts a controller, and waits until it is idle.

@@ -58,8 +58,10 @@ func (s settings) nightOfAll(
 		all       []*controller
 		addresses []string
 	)
-	n, err = s.nightOf(ctx, s.scale.plans, func(ctx context.Context, v version, f *lightfleet.Fleet) ([]*controller, error) {
-		build = v
+	if build.refloat, err = built(); err != nil {
+		return n, nil, err
+	}
+	n, err = s.nightOf(ctx, build, s.scale.plans, func(ctx context.Context, v version, f *lightfleet.Fleet) ([]*controller, error) {
 		for _, flag := range flags {
 			port, err := controlplane.ReservePort(ctx, filepath.Join(f.Dir, "metrics"+flag))
 			if err != nil {

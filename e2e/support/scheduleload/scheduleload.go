@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -43,8 +44,8 @@ const Namespace = "fleet"
 // parallel is the number of parallel requests and reconciles.
 const parallel = 16
 
-// New installs the API on a server.
-func New(ctx context.Context, config *rest.Config) (*World, error) {
+// New installs the API on a server. definitions replace those of Refloat, for another build.
+func New(ctx context.Context, config *rest.Config, definitions ...*apiextensionsv1.CustomResourceDefinition) (*World, error) {
 	w := &World{Config: rest.CopyConfig(config), Clock: &Clock{}, scheme: runtime.NewScheme()}
 	w.Config.QPS = -1
 	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, v1beta1.AddToScheme} {
@@ -56,9 +57,10 @@ func New(ctx context.Context, config *rest.Config) (*World, error) {
 	if w.Client, err = client.NewWithWatch(w.Config, client.Options{Scheme: w.scheme}); err != nil {
 		return nil, err
 	}
-	definitions, err := crds.All()
-	if err != nil {
-		return nil, err
+	if len(definitions) == 0 {
+		if definitions, err = crds.All(); err != nil {
+			return nil, err
+		}
 	}
 	if err := testenv.InstallCRDs(ctx, w.Config, definitions); err != nil {
 		return nil, err
