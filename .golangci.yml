@@ -230,6 +230,13 @@ linters:
               desc: it knows neither Git nor runs
             - pkg: github.com/go-git/go-git
               desc: providers do not know Git
+        providers-capi-pure:
+          files: ["${base-path}/providers/capi/{template,proof}/**", "!$test"]
+          deny:
+            - pkg: sigs.k8s.io/controller-runtime
+              desc: it decides on objects that the caller has read
+            - pkg: k8s.io/client-go
+              desc: it decides on objects that the caller has read
         providers-local:
           files: ["${base-path}/providers/local/**", "!$test"]
           list-mode: lax

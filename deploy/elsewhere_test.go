@@ -22,6 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // workElsewhere does everything that runs do with a cluster on another management cluster. It uses
@@ -60,11 +61,11 @@ func workElsewhere(t *testing.T, access *rest.Config) {
 		t.Fatalf("which management cluster: %q, %v", uid, err)
 	}
 
-	object := func(apiVersion, kind, name string, more map[string]any) capi.Source {
+	object := func(apiVersion, kind, name string, more map[string]any) template.Source {
 		more["apiVersion"], more["kind"], more["metadata"] = apiVersion, kind, map[string]any{"name": name}
-		return capi.Source{Object: &unstructured.Unstructured{Object: more}, From: "cluster.yaml"}
+		return template.Source{Object: &unstructured.Unstructured{Object: more}, From: "cluster.yaml"}
 	}
-	m, err := capi.Parse([]capi.Source{
+	m, err := template.Parse([]template.Source{
 		object(clusterv1.GroupVersion.String(), "Cluster", "isle", map[string]any{"spec": map[string]any{
 			"controlPlaneEndpoint": map[string]any{"host": "192.0.2.1", "port": int64(6443)},
 		}}),
@@ -73,19 +74,19 @@ func workElsewhere(t *testing.T, access *rest.Config) {
 	}, "isle", "fleet")
 	must(err)
 	run := capi.Stamp{Run: "run", Epoch: 1}
-	must(far.Entitled(ctx, "fleet", m))
-	must(far.Preflight(ctx, m))
-	must(far.Obstacles(ctx, m))
+	must(far.Checks().Entitled(ctx, "fleet", m))
+	must(far.Checks().Preflight(ctx, m))
+	must(far.Checks().Obstacles(ctx, m))
 	inc, err := far.Create(ctx, m, run)
 	must(err)
-	must(far.RefuseHome(ctx, inc))
+	must(far.Workloads().RefuseHome(ctx, inc))
 	must(far.MarkActive(ctx, inc, 1, true))
 	must(far.MarkApplied(ctx, inc, metav1.Condition{Type: v1beta1.ConditionGitStateApplied, Status: metav1.ConditionTrue, Reason: "Verified"}))
 	must(far.Fence(ctx, inc, capi.Stamp{Run: "run", Epoch: 2}))
 	if err := far.Delete(ctx, inc, run, nil); err == nil {
 		t.Error("a process that was deposed deleted the Cluster")
 	}
-	items, err := far.Contents(ctx, inc)
+	items, err := far.Catalog().Contents(ctx, inc)
 	if err != nil || len(items) != 2 {
 		t.Errorf("the cluster consists of %v, %v; want a Secret and a ConfigMap", items, err)
 	}

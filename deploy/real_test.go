@@ -49,7 +49,7 @@ func TestInstall(t *testing.T) {
 	}
 	// Refloat built this cluster, and later drains it.
 	assume := func(t *testing.T, role capi.Role) {
-		if _, err := (&capi.Clusters{Clock: clock.RealClock{}}).AssumeRole(t.Context(), plane.Config, role); err != nil {
+		if _, err := (&capi.Clusters{Clock: clock.RealClock{}}).Workloads().AssumeRole(t.Context(), plane.Config, role); err != nil {
 			t.Fatal(err)
 		}
 	}

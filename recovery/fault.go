@@ -5,6 +5,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // AsFault returns the Fault for an error that a retry cannot fix, otherwise nil. The typed errors
@@ -15,8 +16,8 @@ func AsFault(err error) *Fault {
 		return fault
 	}
 	var (
-		input    *capi.InputError
-		name     *capi.NameError
+		input    *template.InputError
+		name     *template.NameError
 		foreign  *capi.ForeignError
 		identity *capi.IdentityChangedError
 		refused  *capi.RefusedError

@@ -26,7 +26,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/order"
 	"github.com/refloat-dev/refloat/manifests/order/text"
 	"github.com/refloat-dev/refloat/manifests/source"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // repositoryFlags say what lint, plan and render read.
@@ -277,7 +277,7 @@ func (o *planOptions) showOrder(t terminal, snapshot *source.Snapshot, rendered 
 	}
 	graph, err := order.Build(rendered.Objects, order.Options{
 		Units: rendered.Units, ExistingNamespace: hasBootstrapSecret, KnownKind: o.state.knownKind,
-		Release: cmp.Or(o.state.version, capi.KubernetesVersion(cluster)),
+		Release: cmp.Or(o.state.version, template.KubernetesVersion(cluster)),
 	})
 	if err == nil {
 		err = graph.Stuck(o.existing(options))

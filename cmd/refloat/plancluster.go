@@ -13,7 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/source"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
@@ -22,7 +22,7 @@ import (
 // management cluster.
 func clusterPath(
 	ctx context.Context, snapshot *source.Snapshot, plan *v1beta1.RecoveryPlan, drill bool, o gitops.Options,
-) (*capi.Manifests, error) {
+) (*template.Manifests, error) {
 	run := &v1beta1.RecoveryRun{}
 	if drill {
 		run.Spec.Operation = v1beta1.OperationDrill
@@ -72,7 +72,7 @@ type clusterObject struct {
 	Origin string `json:"origin"`
 }
 
-func clusterView(sources []capi.Source) (view []clusterObject) {
+func clusterView(sources []template.Source) (view []clusterObject) {
 	for _, src := range sources {
 		view = append(view, clusterObject{src.Object.GetKind(), src.Object.GetName(), src.From})
 	}
@@ -80,7 +80,7 @@ func clusterView(sources []capi.Source) (view []clusterObject) {
 }
 
 // clusterText lists the Cluster API objects in the order of their creation.
-func clusterText(sources []capi.Source) string {
+func clusterText(sources []template.Source) string {
 	if len(sources) == 0 {
 		return ""
 	}
@@ -96,7 +96,7 @@ func clusterText(sources []capi.Source) string {
 // only drills are warnings.
 func lintCluster(
 	ctx context.Context, snapshot *source.Snapshot, plan *v1beta1.RecoveryPlan, o gitops.Options,
-) (m *capi.Manifests, faults []lint.Fault, warnings []string) {
+) (m *template.Manifests, faults []lint.Fault, warnings []string) {
 	if plan == nil {
 		return nil, nil, nil
 	}
@@ -111,9 +111,9 @@ func lintCluster(
 		return nil, faults, nil
 	}
 	from := ""
-	if input, ok := errors.AsType[*capi.InputError](err); ok {
+	if input, ok := errors.AsType[*template.InputError](err); ok {
 		from = input.From
-	} else if name, ok := errors.AsType[*capi.NameError](err); ok {
+	} else if name, ok := errors.AsType[*template.NameError](err); ok {
 		from = name.From
 	}
 	at := manifests.ParseOrigin(cmp.Or(from, plan.Spec.Cluster.Path))

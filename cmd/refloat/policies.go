@@ -20,7 +20,7 @@ func setUpFailover(mgr ctrl.Manager, access roles, system string, wall clock.Wit
 	}
 	finder := &management.Finder{Here: clusters, Reader: mgr.GetAPIReader()}
 	return controller.SetupWithManager(mgr, controller.Options{
-		Access: access.scheduler, Clusters: clusters, Clock: wall, System: system,
+		Access: access.scheduler, Clusters: clusters.Workloads(), Clock: wall, System: system,
 		Elsewhere: func(plan *v1beta1.RecoveryPlan) probe.Clusters { return finder.Watch(management.PlaceOf(plan)) },
 	})
 }

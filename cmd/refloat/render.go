@@ -14,7 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/source"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 func newRenderCommand(t terminal, a *access) *cobra.Command {
@@ -74,7 +74,7 @@ Exit codes: 0 done; 1 an image cannot be pulled; 2 wrong usage, or the repositor
 type preview struct {
 	*gitops.Result
 	options gitops.Options
-	cluster []capi.Source
+	cluster []template.Source
 	changes []drill.Change
 }
 
@@ -89,7 +89,7 @@ func (o *planOptions) render(ctx context.Context, t terminal, snapshot *source.S
 	if err != nil {
 		return nil, err
 	}
-	options.Helm.KubeVersion = cmp.Or(o.state.version, capi.KubernetesVersion(cluster.Objects), options.Helm.KubeVersion)
+	options.Helm.KubeVersion = cmp.Or(o.state.version, template.KubernetesVersion(cluster.Objects), options.Helm.KubeVersion)
 	options.Unapplied = o.unapplied
 	o.state.forPaths(&options, paths)
 	rendered, err := gitops.Expand(ctx, snapshot, paths, options)

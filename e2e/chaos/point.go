@@ -20,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/chaos/faultproxy"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // Point is one operation with one fault at one write.
@@ -261,7 +262,7 @@ func (t *trial) prepare(ctx context.Context, played *sync.WaitGroup) (*v1beta1.R
 	if err != nil {
 		return nil, err
 	}
-	m, err := capi.Parse(sources, name, t.namespace)
+	m, err := template.Parse(sources, name, t.namespace)
 	if err != nil {
 		return nil, err
 	}

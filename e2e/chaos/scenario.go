@@ -19,6 +19,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
@@ -242,14 +243,14 @@ func (t *trial) prepareBudget(ctx context.Context) error {
 }
 
 // clusterSources returns the manifests of the cluster that an earlier run created.
-func clusterSources(name string) ([]capi.Source, error) {
-	var out []capi.Source
+func clusterSources(name string) ([]template.Source, error) {
+	var out []template.Source
 	for i, document := range strings.Split(files["capi/cluster.yaml"], "\n---\n") {
 		u := &unstructured.Unstructured{}
 		if err := yaml.Unmarshal([]byte(strings.ReplaceAll(document, "${CLUSTER_NAME}", name)), &u.Object); err != nil {
 			return nil, err
 		}
-		out = append(out, capi.Source{Object: u, From: fmt.Sprintf("cluster.yaml, document %d", i+1)})
+		out = append(out, template.Source{Object: u, From: fmt.Sprintf("cluster.yaml, document %d", i+1)})
 	}
 	return out, nil
 }

@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/e2e/support/capi/conformance"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // TestLocalProviderConforms runs the conformance suite with the local provider and the real Cluster
@@ -45,7 +45,7 @@ func conformanceTarget(t *testing.T, manifests, namespace string) conformance.Ta
 	return conformance.Target{
 		Clusters:  actingClusters(t),
 		Namespace: namespace,
-		Sources:   func(name string) []capi.Source { return sourcesOf(t, manifests, name) },
+		Sources:   func(name string) []template.Source { return sourcesOf(t, manifests, name) },
 		Timeout:   5 * time.Minute,
 		MinNodes:  3,
 		Await: func(ctx context.Context, what string, done func(context.Context) (bool, error)) error {

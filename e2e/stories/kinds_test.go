@@ -19,6 +19,7 @@ import (
 
 	"github.com/refloat-dev/refloat/deploy"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // everyKind has the kinds that the cluster path of a plan can contain besides the cluster itself.
@@ -178,18 +179,18 @@ func actingClusters(t *testing.T) *capi.Clusters {
 	}
 }
 
-func parsed(t *testing.T, text, name string) *capi.Manifests {
+func parsed(t *testing.T, text, name string) *template.Manifests {
 	t.Helper()
-	m, err := capi.Parse(sourcesOf(t, text, name), name, "default")
+	m, err := template.Parse(sourcesOf(t, text, name), name, "default")
 	if err != nil {
 		t.Fatal(err)
 	}
 	return m
 }
 
-func preflighted(t *testing.T, clusters *capi.Clusters, m *capi.Manifests) {
+func preflighted(t *testing.T, clusters *capi.Clusters, m *template.Manifests) {
 	t.Helper()
-	if err := errors.Join(clusters.Entitled(t.Context(), m.Namespace, m), clusters.Preflight(t.Context(), m), clusters.Obstacles(t.Context(), m)); err != nil {
+	if err := errors.Join(clusters.Checks().Entitled(t.Context(), m.Namespace, m), clusters.Checks().Preflight(t.Context(), m), clusters.Checks().Obstacles(t.Context(), m)); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -197,7 +198,7 @@ func preflighted(t *testing.T, clusters *capi.Clusters, m *capi.Manifests) {
 func nothingLeft(t *testing.T, clusters *capi.Clusters, inc capi.Incarnation) {
 	t.Helper()
 	eventually(t, "nothing to be left of "+inc.Name, func(ctx context.Context) (bool, error) {
-		left, err := clusters.Contents(ctx, inc)
+		left, err := clusters.Catalog().Contents(ctx, inc)
 		return len(left) == 0, err
 	})
 }

@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery/controller"
 )
 
@@ -66,16 +66,16 @@ func fieldOf(u *unstructured.Unstructured, path string) string {
 }
 
 // sourcesOf returns the example's objects with another name.
-func sourcesOf(t *testing.T, manifests, name string) []capi.Source {
+func sourcesOf(t *testing.T, manifests, name string) []template.Source {
 	t.Helper()
 	text := strings.NewReplacer("${CLUSTER_NAME}", name, "${NAMESPACE}", "default").Replace(manifests)
-	var sources []capi.Source
+	var sources []template.Source
 	for i, document := range strings.Split(text, "\n---\n") {
 		u := &unstructured.Unstructured{}
 		if err := yaml.Unmarshal([]byte(document), &u.Object); err != nil {
 			t.Fatal(err)
 		}
-		sources = append(sources, capi.Source{Object: u, From: fmt.Sprintf("cluster.yaml, document %d", i+1)})
+		sources = append(sources, template.Source{Object: u, From: fmt.Sprintf("cluster.yaml, document %d", i+1)})
 	}
 	return sources
 }

@@ -119,7 +119,8 @@ func (b *Backup) differs(cluster *object, nodes []corev1.Node, simulated bool) s
 func (m *Management) connect(ctx context.Context, cluster *object) (*capi.Clusters, *rest.Config, error) {
 	c := capi.AnyVersion(m.Client)
 	clusters := &capi.Clusters{Client: c, Reader: c, Clock: m.Clock}
-	config, err := clusters.Connect(ctx, capi.Incarnation{Namespace: cluster.GetNamespace(), Name: cluster.GetName(), UID: cluster.GetUID()})
+	inc := capi.Incarnation{Namespace: cluster.GetNamespace(), Name: cluster.GetName(), UID: cluster.GetUID()}
+	config, err := clusters.Workloads().Connect(ctx, inc)
 	return clusters, config, err
 }
 
@@ -173,7 +174,7 @@ func (m *Management) nodes(ctx context.Context, cluster *object) (nodes []corev1
 	if err != nil {
 		return nil, false, err
 	}
-	health, err := clusters.Identify(ctx, config)
+	health, err := clusters.Workloads().Identify(ctx, config)
 	if err != nil {
 		return nil, false, err
 	}

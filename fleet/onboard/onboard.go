@@ -28,6 +28,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/repoconfig"
@@ -105,7 +106,7 @@ func (i *Importer) WithoutPlan(ctx context.Context) (names []string, err error) 
 	err = i.client.List(ctx, clusters, client.InNamespace(i.namespace))
 	for _, cluster := range clusters.Items {
 		planned := slices.ContainsFunc(plans.Items, func(p v1beta1.RecoveryPlan) bool { return p.Spec.Cluster.Name == cluster.Name })
-		if !planned && !capi.ThrowAway(cluster.Name) && cluster.DeletionTimestamp == nil {
+		if !planned && !template.ThrowAway(cluster.Name) && cluster.DeletionTimestamp == nil {
 			names = append(names, cluster.Name)
 		}
 	}
@@ -187,18 +188,20 @@ func (i *Importer) check(ctx context.Context, d *Draft, obs capi.Observation) {
 	if obs.Paused {
 		d.lacks("Unpause the Cluster; Cluster API does not delete paused Clusters")
 	}
-	found, notes, err := i.clusters.Owners(ctx, obs.Incarnation, m)
+	found, notes, err := i.clusters.GitOps().Owners(ctx, obs.Incarnation, m)
 	for _, owner := range found {
 		notes = append(notes, fmt.Sprintf("Refloat suspends %s while the cluster is deleted. That needs the rights in deploy/gitops", owner))
 	}
 	d.Notes = append(d.Notes, notes...)
-	errs := []error{err, i.clusters.RefuseHome(ctx, obs.Incarnation)}
+	errs := []error{err, i.clusters.Workloads().RefuseHome(ctx, obs.Incarnation)}
 	if m != nil {
-		absent, err := i.clusters.NotInPath(ctx, m)
+		absent, err := i.clusters.Checks().NotInPath(ctx, m)
 		for _, object := range absent {
 			d.lacks("Add %s to %s; a rebuilt cluster would not have it", object, d.Plan.Spec.Cluster.Path)
 		}
-		errs, d.Notes = append(errs, err, cmp.Or(i.clusters.Preflight(ctx, m), i.clusters.Obstacles(ctx, m))), append(d.Notes, m.Notes...)
+		checks := i.clusters.Checks()
+		errs = append(errs, err, cmp.Or(checks.Preflight(ctx, m), checks.Obstacles(ctx, m)))
+		d.Notes = append(d.Notes, m.Notes...)
 	}
 	for _, err := range errs {
 		if err != nil {
@@ -208,7 +211,7 @@ func (i *Importer) check(ctx context.Context, d *Draft, obs capi.Observation) {
 }
 
 // render returns the manifests in the cluster path; nil if they cannot be read.
-func (i *Importer) render(ctx context.Context, d *Draft) *capi.Manifests {
+func (i *Importer) render(ctx context.Context, d *Draft) *template.Manifests {
 	spec := &d.Plan.Spec
 	if spec.Source.URL == "" || spec.Cluster.Path == "" {
 		d.lacks("Commit the Cluster API manifests of the cluster, and pass their location: --git URL --cluster-path DIR")
@@ -230,7 +233,7 @@ func (i *Importer) render(ctx context.Context, d *Draft) *capi.Manifests {
 	}
 	request := engine.RequestFor(*spec, i.namespace, spec.Cluster.Name, "", engine.Access{})
 	rendered, err := engine.RenderCluster(ctx, snapshot, request, gitops.Options{Options: render.Options{Decrypt: withoutKeys{draft: d}}})
-	var m *capi.Manifests
+	var m *template.Manifests
 	if err == nil {
 		m, err = rendered.Parse(request)
 	}

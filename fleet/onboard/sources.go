@@ -143,7 +143,7 @@ func (i *Importer) findState(ctx context.Context, d *Draft, obs capi.Observation
 	addState(ctx, &d.Plan.Spec, i.client, i.namespace, func(k owners.Owner) bool {
 		return k.Text("spec", "kubeConfig", "secretRef", "name") == obs.Name+"-kubeconfig"
 	})
-	config, err := i.clusters.Connect(ctx, obs.Incarnation)
+	config, err := i.clusters.Workloads().Connect(ctx, obs.Incarnation)
 	if err != nil || len(d.Plan.Spec.State) > 0 {
 		return
 	}

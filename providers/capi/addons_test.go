@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // An add-on that selects the Cluster by its name comes back only if Cluster API sets that label.
@@ -21,13 +21,13 @@ func TestAddOnSelectedByName(t *testing.T) {
 			spec: {clusterSelector: {matchLabels: {cluster.x-k8s.io/cluster-name: dev}}, resources: [{kind: ConfigMap, name: a}]}}`,
 		`{apiVersion: addons.cluster.x-k8s.io/v1beta2, kind: ClusterResourceSetBinding, metadata: {name: dev}, spec: {bindings: [{clusterResourceSetName: a}]}}`,
 	} {
-		u := decode(t, object)[0].Object
+		u := fake.Decode(t, object)[0].Object
 		u.SetNamespace(inc.Namespace)
 		if err := w.Store.Create(t.Context(), u); err != nil {
 			t.Fatal(err)
 		}
 	}
-	m, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+	m, err := template.Parse(fake.Sources("dev"), "dev", "fleet")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,7 +37,7 @@ func TestAddOnSelectedByName(t *testing.T) {
 		if err := w.Store.Patch(t.Context(), cluster, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":`+labels+`}}`))); err != nil {
 			t.Fatal(err)
 		}
-		if got, err := w.AddOns(t.Context(), inc, m); err != nil || len(got) != want {
+		if got, err := w.Catalog().AddOns(t.Context(), inc, m); err != nil || len(got) != want {
 			t.Errorf("with the labels %s: %d objects, want %d: %v", labels, len(got), want, err)
 		}
 	}

@@ -3,7 +3,6 @@ package capi
 import (
 	"cmp"
 	"context"
-	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -11,20 +10,21 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // Adopt makes a Cluster the owner of the objects in its cluster path that a user or a GitOps tool
 // created, so that they are deleted with it. Call it right before the deletion. Its errors are those
 // of Obstacles and Prove.
-func (c *Clusters) Adopt(ctx context.Context, m *Manifests, obs Observation) error {
+func (c *Clusters) Adopt(ctx context.Context, m *template.Manifests, obs Observation) error {
 	if obs.Foreign != nil || !obs.Adopted && obs.Owner == (owners.Ref{}) {
 		return nil
 	}
-	adopted, err := c.toAdopt(ctx, m, obs)
+	adopted, err := c.Checks().toAdopt(ctx, m, obs)
 	if err != nil || len(adopted) == 0 {
 		return err
 	}
-	if _, err := c.Prove(ctx, obs, m); err != nil {
+	if _, err := c.Catalog().Prove(ctx, obs, m); err != nil {
 		return err
 	}
 	for _, src := range adopted {
@@ -37,12 +37,12 @@ func (c *Clusters) Adopt(ctx context.Context, m *Manifests, obs Observation) err
 
 // toAdopt returns the objects of the manifests that exist and would outlive the Cluster. It returns
 // an error if Refloat may not delete one of them.
-func (c *Clusters) toAdopt(ctx context.Context, m *Manifests, obs Observation) ([]Source, error) {
-	var sources []Source
+func (c *Checks) toAdopt(ctx context.Context, m *template.Manifests, obs Observation) ([]template.Source, error) {
+	var sources []template.Source
 	var staying []*metav1.PartialObjectMetadata
-	line, after := c.lineage(obs.Incarnation), c.lineage(obs.Incarnation)
-	for _, src := range m.others {
-		live, err := c.metadataOf(ctx, src.Object)
+	line, after := c.catalog.lineage(obs.Incarnation), c.catalog.lineage(obs.Incarnation)
+	for _, src := range m.Others {
+		live, err := c.catalog.metadataOf(ctx, src.Object)
 		if err != nil {
 			return nil, err
 		}
@@ -70,7 +70,7 @@ func (c *Clusters) toAdopt(ctx context.Context, m *Manifests, obs Observation) (
 }
 
 // adoptable returns an error if Refloat may not delete a live object with the Cluster.
-func adoptable(ctx context.Context, src Source, live *metav1.PartialObjectMetadata, obs Observation, after *lineage) error {
+func adoptable(ctx context.Context, src template.Source, live *metav1.PartialObjectMetadata, obs Observation, after *lineage) error {
 	goes, err := after.goes(ctx, live)
 	switch stamp, _ := stampOf(live.Annotations); {
 	case err != nil:
@@ -82,7 +82,7 @@ func adoptable(ctx context.Context, src Source, live *metav1.PartialObjectMetada
 	case owners.Protected(live) && src.Object.GetAnnotations()[keys.AnnotationShared] != "false":
 		return refusedf(v1beta1.ReasonObjectInUse,
 			`%s (%s) is protected from pruning. To keep it, %s; to delete it with the Cluster, use "false"`,
-			describe(live), src.From, markShared)
+			describe(live), src.From, template.ShareAdvice)
 	}
 	return nil
 }
@@ -93,14 +93,9 @@ func appliedByAnother(live *metav1.PartialObjectMetadata, obs Observation) bool 
 	return owner != (owners.Ref{}) && owner != obs.Owner
 }
 
-// indexOf returns the position of an object among those that belong to the cluster, or -1.
-func (m *Manifests) indexOf(kind, name string) int {
-	return slices.IndexFunc(m.others, func(s Source) bool { return s.Object.GetKind() == kind && s.Object.GetName() == name })
-}
-
-func inUse(src Source, cluster, because string) error {
+func inUse(src template.Source, cluster, because string) error {
 	return refusedf(v1beta1.ReasonObjectInUse, "%s (%s) would be deleted with Cluster %s, but %s; %s",
-		describe(src.Object), src.From, cluster, because, markShared)
+		describe(src.Object), src.From, cluster, because, template.ShareAdvice)
 }
 
 // comesWith reports whether the permission to delete a Cluster includes an object of its cluster

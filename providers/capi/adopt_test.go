@@ -15,6 +15,7 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 func TestAdoption(t *testing.T) {
@@ -41,11 +42,11 @@ func TestAdoption(t *testing.T) {
 	} {
 		w := newWorld(t, interceptor.Funcs{})
 		inc := w.made(t)
-		live := decode(t, fmt.Sprintf(secret, test.live))[0].Object
-		m, err := capi.Parse(append(fake.Sources("dev"), decode(t, fmt.Sprintf(secret, test.inGit))...), "dev", "fleet")
+		live := fake.Decode(t, fmt.Sprintf(secret, test.live))[0].Object
+		m, err := template.Parse(append(fake.Sources("dev"), fake.Decode(t, fmt.Sprintf(secret, test.inGit))...), "dev", "fleet")
 		err = errors.Join(err, w.Store.Create(t.Context(), live))
 		if test.and != "" {
-			err = errors.Join(err, w.Store.Create(t.Context(), decode(t, test.and)[0].Object))
+			err = errors.Join(err, w.Store.Create(t.Context(), fake.Decode(t, test.and)[0].Object))
 		}
 		if test.adopted {
 			err = errors.Join(err, w.AllowDeletion(t.Context(), inc))
@@ -70,17 +71,17 @@ func TestLiveAddresses(t *testing.T) {
 	w := newWorld(t, interceptor.Funcs{})
 	const cluster = "{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: %s, namespace: fleet}, spec: {controlPlaneEndpoint: {host: %s}}}"
 	const pool = "{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeCluster, metadata: {name: dev, namespace: fleet}, spec: {addresses: [%s]}}"
-	for _, src := range decode(t, fmt.Sprintf(cluster, "other", "10.0.0.7"), fmt.Sprintf(pool, "10.0.1.0/24")) {
+	for _, src := range fake.Decode(t, fmt.Sprintf(cluster, "other", "10.0.0.7"), fmt.Sprintf(pool, "10.0.1.0/24")) {
 		if err := w.Store.Create(t.Context(), src.Object); err != nil {
 			t.Fatal(err)
 		}
 	}
 	for address, want := range map[string]string{"10.0.0.6": "<nil>", "10.0.0.7": "of Cluster fleet/other", "10.0.1.9": "overlaps 10.0.1.0/24 of the live cluster"} {
-		m, err := capi.Parse(decode(t, fmt.Sprintf(cluster, "dev", address)), "dev", "fleet")
+		m, err := template.Parse(fake.Decode(t, fmt.Sprintf(cluster, "dev", address)), "dev", "fleet")
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := fmt.Sprint(w.Unclaimed(t.Context(), m.Rename("dev-drill", decode(t, fmt.Sprintf(pool, ""))...))); !strings.Contains(got, want) {
+		if got := fmt.Sprint(w.Checks().Unclaimed(t.Context(), m.Rename("dev-drill", fake.Decode(t, fmt.Sprintf(pool, ""))...))); !strings.Contains(got, want) {
 			t.Errorf("%s: %s, want %s", address, got, want)
 		}
 	}
@@ -88,8 +89,8 @@ func TestLiveAddresses(t *testing.T) {
 
 func TestSharedObjects(t *testing.T) {
 	const shared = `{apiVersion: %scluster.x-k8s.io/v1beta2, kind: %s, metadata: {name: a, annotations: {refloat.dev/shared: "true"}}, spec: %s}`
-	parse := func(objects ...string) (*capi.Manifests, error) {
-		return capi.Parse(append(fake.Sources("dev"), decode(t, objects...)...), "dev", "fleet")
+	parse := func(objects ...string) (*template.Manifests, error) {
+		return template.Parse(append(fake.Sources("dev"), fake.Decode(t, objects...)...), "dev", "fleet")
 	}
 	if _, err := parse(fmt.Sprintf(shared, "", "MachineDeployment", "{clusterName: prod}")); !strings.Contains(fmt.Sprint(err), "cannot be shared") {
 		t.Errorf("workers for another cluster: %v", err)
@@ -106,12 +107,12 @@ func TestDrillCreatesSharedObjectsWithLiveValues(t *testing.T) {
 	const settings = `{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: fleet, annotations: {refloat.dev/shared: "true"}}, data: {for: %s}}`
 	const addOn = `{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeCluster, metadata: {name: b, namespace: fleet, annotations: {refloat.dev/shared: "true"}}, spec: {clusterSelector: {}}}`
 	w := newWorld(t, interceptor.Funcs{})
-	objects := decode(t, fmt.Sprintf(settings, "drill"), addOn)
-	m, err := capi.Parse(append(fake.Sources("dev"), objects...), "dev", "fleet")
+	objects := fake.Decode(t, fmt.Sprintf(settings, "drill"), addOn)
+	m, err := template.Parse(append(fake.Sources("dev"), objects...), "dev", "fleet")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = w.Create(t.Context(), m.Rename("dev-drill", decode(t, fmt.Sprintf(settings, "live"))...), capi.Stamp{Run: "a", Epoch: 1})
+	_, err = w.Create(t.Context(), m.Rename("dev-drill", fake.Decode(t, fmt.Sprintf(settings, "live"))...), capi.Stamp{Run: "a", Epoch: 1})
 	read := func(i int) error {
 		return w.Store.Get(t.Context(), client.ObjectKeyFromObject(objects[i].Object), objects[i].Object)
 	}
@@ -125,13 +126,13 @@ func TestDrillCreatesSharedObjectsWithLiveValues(t *testing.T) {
 
 func TestSecretThatLeftGitStaysWhileItIsUsed(t *testing.T) {
 	w := newWorld(t, interceptor.Funcs{})
-	plan := decode(t, "{apiVersion: refloat.dev/v1beta1, kind: RecoveryPlan, metadata: {name: b, namespace: fleet}, spec: {source: {secretRef: {name: cloud}}}}")[0].Object
-	before, _ := capi.Parse(append(fake.Sources("dev"), decode(t, "{apiVersion: v1, kind: Secret, metadata: {name: cloud}}")...), "dev", "fleet")
-	now, _ := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+	plan := fake.Decode(t, "{apiVersion: refloat.dev/v1beta1, kind: RecoveryPlan, metadata: {name: b, namespace: fleet}, spec: {source: {secretRef: {name: cloud}}}}")[0].Object
+	before, _ := template.Parse(append(fake.Sources("dev"), fake.Decode(t, "{apiVersion: v1, kind: Secret, metadata: {name: cloud}}")...), "dev", "fleet")
+	now, _ := template.Parse(fake.Sources("dev"), "dev", "fleet")
 	_, err := w.Create(t.Context(), before, capi.Stamp{Run: "a", Epoch: 1})
-	user := decode(t, "{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeCluster, metadata: {name: prod, namespace: fleet}, spec: {identityRef: {name: cloud}}}")[0].Object
+	user := fake.Decode(t, "{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeCluster, metadata: {name: prod, namespace: fleet}, spec: {identityRef: {name: cloud}}}")[0].Object
 	_, unproven := w.prove(t, now)
-	if err := errors.Join(err, unproven, w.Obstacles(t.Context(), now), w.Store.Create(t.Context(), plan)); err != nil {
+	if err := errors.Join(err, unproven, w.Checks().Obstacles(t.Context(), now), w.Store.Create(t.Context(), plan)); err != nil {
 		t.Fatal(err)
 	}
 	says := func(err error, want string) {
@@ -140,7 +141,7 @@ func TestSecretThatLeftGitStaysWhileItIsUsed(t *testing.T) {
 			t.Errorf("%v, want %q", err, want)
 		}
 	}
-	says(w.SecretsStay(t.Context(), before), "plan b uses it; mark it as shared")
+	says(w.Checks().SecretsStay(t.Context(), before), "plan b uses it; mark it as shared")
 	says(w.refusal(t, before), "plan b uses it; mark it as shared")
 	says(w.refusal(t, now), "plan b uses it; release it")
 	if err := w.Store.Create(t.Context(), user); err != nil {
@@ -152,20 +153,20 @@ func TestSecretThatLeftGitStaysWhileItIsUsed(t *testing.T) {
 
 func TestClusterTakesNoObjectOutsideOfThePath(t *testing.T) {
 	const cluster = "{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: dev}, spec: {infrastructureRef: {kind: FakeCluster, name: dev}}}"
-	if _, err := capi.Parse(decode(t, cluster), "dev", "fleet"); !strings.Contains(fmt.Sprint(err), "FakeCluster dev, which is not in the cluster path") {
+	if _, err := template.Parse(fake.Decode(t, cluster), "dev", "fleet"); !strings.Contains(fmt.Sprint(err), "FakeCluster dev, which is not in the cluster path") {
 		t.Errorf("infrastructure outside of the path: %v", err)
 	}
-	_, err := capi.Parse(decode(t, cluster, `{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeCluster, metadata: {name: dev, annotations: {refloat.dev/shared: "true"}}}`), "dev", "fleet")
+	_, err := template.Parse(fake.Decode(t, cluster, `{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeCluster, metadata: {name: dev, annotations: {refloat.dev/shared: "true"}}}`), "dev", "fleet")
 	if !strings.Contains(fmt.Sprint(err), "cannot be shared") {
 		t.Errorf("shared infrastructure: %v", err)
 	}
 
 	w := newWorld(t, interceptor.Funcs{})
-	m, _ := capi.Parse(append(fake.Sources("dev"), decode(t, "{apiVersion: addons.cluster.x-k8s.io/v1beta2, kind: ClusterResourceSet, metadata: {name: a}, spec: {resources: [{kind: ConfigMap, name: cni}]}}")...), "dev", "fleet")
-	if err := w.Store.Create(t.Context(), decode(t, "{apiVersion: v1, kind: ConfigMap, metadata: {name: cni, namespace: fleet, uid: a}}")[0].Object); err != nil {
+	m, _ := template.Parse(append(fake.Sources("dev"), fake.Decode(t, "{apiVersion: addons.cluster.x-k8s.io/v1beta2, kind: ClusterResourceSet, metadata: {name: a}, spec: {resources: [{kind: ConfigMap, name: cni}]}}")...), "dev", "fleet")
+	if err := w.Store.Create(t.Context(), fake.Decode(t, "{apiVersion: v1, kind: ConfigMap, metadata: {name: cni, namespace: fleet, uid: a}}")[0].Object); err != nil {
 		t.Fatal(err)
 	}
-	if err := w.Obstacles(t.Context(), m.Rename("dev-drill")); !strings.Contains(fmt.Sprint(err), "ConfigMap cni, which would be deleted") {
+	if err := w.Checks().Obstacles(t.Context(), m.Rename("dev-drill")); !strings.Contains(fmt.Sprint(err), "ConfigMap cni, which would be deleted") {
 		t.Errorf("an add-on outside of the path: %v", err)
 	}
 }
@@ -180,12 +181,12 @@ func TestNotFoundIsNoProof(t *testing.T) {
 				}
 				return apierrors.NewNotFound(schema.GroupResource{Resource: kind}, "")
 			}})
-			m, _ := capi.Parse(append(fake.Sources("dev"), decode(t, "{apiVersion: v1, kind: Secret, metadata: {name: cloud}}")...), "dev", "fleet")
+			m, _ := template.Parse(append(fake.Sources("dev"), fake.Decode(t, "{apiVersion: v1, kind: Secret, metadata: {name: cloud}}")...), "dev", "fleet")
 			_, err := w.prove(t, m)
-			if err = cmp.Or(err, w.SecretsStay(t.Context(), m)); !strings.Contains(fmt.Sprint(err), "list "+kind+" in") || apierrors.IsNotFound(err) {
+			if err = cmp.Or(err, w.Checks().SecretsStay(t.Context(), m)); !strings.Contains(fmt.Sprint(err), "list "+kind+" in") || apierrors.IsNotFound(err) {
 				t.Errorf("the error is %v", err)
 			}
-			if _, err := w.Contents(t.Context(), capi.Incarnation{Namespace: "fleet", Name: "dev"}); err != nil {
+			if _, err := w.Catalog().Contents(t.Context(), capi.Incarnation{Namespace: "fleet", Name: "dev"}); err != nil {
 				t.Errorf("the search for leftovers fails, too: %v", err)
 			}
 		})

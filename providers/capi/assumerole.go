@@ -46,12 +46,12 @@ const (
 // rights than the administrator of Connect. It creates the account if needed. Tokens are valid for
 // an hour and are renewed. The administrator's credentials are used for nothing else. The caller
 // must have checked that this is the right cluster.
-func (c *Clusters) AssumeRole(ctx context.Context, admin *rest.Config, role Role) (*rest.Config, error) {
-	return c.AssumeRoleWith(ctx, admin, role)
+func (w *Workloads) AssumeRole(ctx context.Context, admin *rest.Config, role Role) (*rest.Config, error) {
+	return w.AssumeRoleWith(ctx, admin, role)
 }
 
 // AssumeRoleWith adds rules to those of the role.
-func (c *Clusters) AssumeRoleWith(ctx context.Context, admin *rest.Config, role Role, more ...rbacv1.PolicyRule) (*rest.Config, error) {
+func (w *Workloads) AssumeRoleWith(ctx context.Context, admin *rest.Config, role Role, more ...rbacv1.PolicyRule) (*rest.Config, error) {
 	rights, ok := roles[role]
 	if !ok {
 		return nil, refusedf(v1beta1.ReasonInternalError, "unknown role %q", role)
@@ -61,7 +61,7 @@ func (c *Clusters) AssumeRoleWith(ctx context.Context, admin *rest.Config, role 
 	if err != nil {
 		return nil, err
 	}
-	l := &tokenIssuer{access: access, role: role, rights: rights, life: tokenLife, now: c.Clock.Now}
+	l := &tokenIssuer{access: access, role: role, rights: rights, life: tokenLife, now: w.clusters.Clock.Now}
 	made, err := l.ensure(ctx)
 	if err != nil {
 		return nil, l.failed(admin, "create", err)

@@ -25,7 +25,7 @@ import (
 func assumeRole(t *testing.T, admin *rest.Config, role capi.Role) kubernetes.Interface {
 	t.Helper()
 	began := time.Now()
-	config, err := (&capi.Clusters{Clock: clock.RealClock{}}).AssumeRole(t.Context(), admin, role)
+	config, err := (&capi.Clusters{Clock: clock.RealClock{}}).Workloads().AssumeRole(t.Context(), admin, role)
 	if err != nil {
 		t.Fatalf("assume %s: %v", role, err)
 	}
@@ -116,7 +116,7 @@ func TestLentTokensAreRenewed(t *testing.T) {
 	} {
 		tokens, asked = 0, ""
 		clusters := &capi.Clusters{Clock: clocktesting.NewFakePassiveClock(time.Now().Add(-test.ago))}
-		config, err := clusters.AssumeRole(t.Context(), admin, capi.RoleVerifier)
+		config, err := clusters.Workloads().AssumeRole(t.Context(), admin, capi.RoleVerifier)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -152,7 +152,7 @@ func TestLostTokenRequests(t *testing.T) {
 				}
 				return "token"
 			}, func(string) {})
-			config, err := (&capi.Clusters{Clock: clock.RealClock{}}).AssumeRole(t.Context(), admin, capi.RoleVerifier)
+			config, err := (&capi.Clusters{Clock: clock.RealClock{}}).Workloads().AssumeRole(t.Context(), admin, capi.RoleVerifier)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -102,7 +102,7 @@ func TestBlocker(t *testing.T) {
 			cluster.Status.Conditions = test.cluster
 			must(w.Store.Status().Update(t.Context(), cluster))
 
-			blocker, err := w.Blocker(t.Context(), inc)
+			blocker, err := w.Catalog().Blocker(t.Context(), inc)
 			must(err)
 			got := ""
 			if blocker != nil {

@@ -23,6 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // CAKeys has the CA keys and other keys of a cluster, by purpose (ca, etcd, proxy, sa), each with
@@ -49,7 +50,7 @@ const maxIdentity = 128 << 10
 // CAKeys reads the keys of an incarnation that are deleted with it. Secrets that a user created
 // have another type than Cluster API's. They remain, so they are not included. If the provider has
 // no such Secrets, CAKeys returns a RefusedError.
-func (c *Clusters) CAKeys(ctx context.Context, inc Incarnation) (CAKeys, error) {
+func (c *Catalog) CAKeys(ctx context.Context, inc Incarnation) (CAKeys, error) {
 	found, etcdElsewhere := CAKeys{}, false
 	for _, p := range identityParts {
 		held, err := c.identitySecret(ctx, inc.Namespace, inc.Name, string(p.purpose))
@@ -117,10 +118,10 @@ func sizeOf(data map[string][]byte) int {
 }
 
 // identitySecret returns the Secret for a purpose, or nil.
-func (c *Clusters) identitySecret(ctx context.Context, namespace, cluster, purpose string) (*corev1.Secret, error) {
+func (c *Catalog) identitySecret(ctx context.Context, namespace, cluster, purpose string) (*corev1.Secret, error) {
 	held := &corev1.Secret{}
 	key := types.NamespacedName{Namespace: namespace, Name: secret.Name(cluster, secret.Purpose(purpose))}
-	err := c.Reader.Get(ctx, key, held)
+	err := c.reader.Get(ctx, key, held)
 	if apierrors.IsNotFound(err) {
 		return nil, nil
 	}
@@ -130,24 +131,12 @@ func (c *Clusters) identitySecret(ctx context.Context, namespace, cluster, purpo
 	return held, nil
 }
 
-// HoldsCAKeys returns an error if the manifests have their own CA keys, because then there is
-// nothing to keep.
-func (m *Manifests) HoldsCAKeys() error {
-	for _, src := range m.others {
-		if purpose := m.authority(src); purpose != "" && purpose != secret.Kubeconfig {
-			return fault(src, "contains the %s of the cluster, but the plan keeps the existing one (spec.cluster.ca). "+
-				"Remove the Secret from the repository; to use your own keys, create it on the management cluster", purpose)
-		}
-	}
-	return nil
-}
-
 // Fits returns an error if a Secret with other keys uses the name of one from the CA keys, and
 // would remain after the incarnation is deleted.
-func (c *Clusters) Fits(ctx context.Context, inc Incarnation, id CAKeys) error {
-	line := c.lineage(inc)
+func (c *Checks) Fits(ctx context.Context, inc Incarnation, id CAKeys) error {
+	line := c.catalog.lineage(inc)
 	for _, purpose := range slices.Sorted(maps.Keys(id)) {
-		live, err := c.identitySecret(ctx, inc.Namespace, inc.Name, purpose)
+		live, err := c.catalog.identitySecret(ctx, inc.Namespace, inc.Name, purpose)
 		if err != nil {
 			return err
 		}
@@ -181,9 +170,9 @@ func conflict(s *corev1.Secret) error {
 // WithCAKeys returns the manifests with the Secrets of the CA keys. They are created before the
 // Cluster, so that the control plane provider finds them. An existing Secret with the same data is
 // kept. One with other data is a RefusedError.
-func (c *Clusters) WithCAKeys(ctx context.Context, m *Manifests, id CAKeys, stamp Stamp) (*Manifests, error) {
+func (c *Catalog) WithCAKeys(ctx context.Context, m *template.Manifests, id CAKeys, stamp Stamp) (*template.Manifests, error) {
 	out := *m
-	out.others = slices.Clone(m.others)
+	out.Others = slices.Clone(m.Others)
 	for _, purpose := range slices.Sorted(maps.Keys(id)) {
 		live, err := c.identitySecret(ctx, m.Namespace, m.Name, purpose)
 		if err != nil {
@@ -200,7 +189,7 @@ func (c *Clusters) WithCAKeys(ctx context.Context, m *Manifests, id CAKeys, stam
 		if err != nil {
 			return nil, err
 		}
-		out.others = slices.Insert(out.others, 0, src)
+		out.Others = slices.Insert(out.Others, 0, src)
 	}
 	return &out, nil
 }
@@ -220,14 +209,14 @@ func standsFor(live *corev1.Secret, part map[string][]byte, stamp Stamp) (mine b
 	return found.Run == stamp.Run, nil
 }
 
-func identitySource(m *Manifests, purpose string, data map[string][]byte) (Source, error) {
+func identitySource(m *template.Manifests, purpose string, data map[string][]byte) (template.Source, error) {
 	made := &corev1.Secret{Type: clusterv1.ClusterSecretType, Data: data}
 	made.Namespace, made.Name = m.Namespace, secret.Name(m.Name, secret.Purpose(purpose))
 	made.Labels = map[string]string{clusterv1.ClusterNameLabel: m.Name}
 	made.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(made)
 	if err != nil {
-		return Source{}, fmt.Errorf("convert Secret %s: %w", client.ObjectKeyFromObject(made), err)
+		return template.Source{}, fmt.Errorf("convert Secret %s: %w", client.ObjectKeyFromObject(made), err)
 	}
-	return Source{Object: &unstructured.Unstructured{Object: content}, From: "the CA keys of the previous cluster"}, nil
+	return template.Source{Object: &unstructured.Unstructured{Object: content}, From: "the CA keys of the previous cluster"}, nil
 }

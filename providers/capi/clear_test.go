@@ -15,6 +15,7 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // TestClear checks that Clear deletes what other runs left without a Cluster, but not what this run
@@ -28,7 +29,7 @@ func TestClear(t *testing.T) {
 		}
 		return c.Create(ctx, o, opts...)
 	}})
-	m, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+	m, err := template.Parse(fake.Sources("dev"), "dev", "fleet")
 	if err != nil {
 		t.Fatal(err)
 	}

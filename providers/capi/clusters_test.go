@@ -25,6 +25,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 var stamp = capi.Stamp{Run: "run-1", Epoch: 1}
@@ -41,7 +42,7 @@ func newWorld(t *testing.T, funcs interceptor.Funcs) *world {
 
 func (w *world) made(t *testing.T) capi.Incarnation {
 	t.Helper()
-	m, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+	m, err := template.Parse(fake.Sources("dev"), "dev", "fleet")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,7 +89,7 @@ func TestCreateContinuesAfterEveryCrash(t *testing.T) {
 					return hit(func() error { return c.Patch(ctx, o, p, opts...) })
 				},
 			})
-			m, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+			m, err := template.Parse(fake.Sources("dev"), "dev", "fleet")
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -141,11 +142,11 @@ func TestPreflight(t *testing.T) {
 		"management endpoint": {[]string{ok + "\nspec: {controlPlaneEndpoint: {host: management.invalid, port: 6443}}"}, "spec.controlPlaneEndpoint is the address of the management cluster"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			m, err := capi.Parse(decode(t, test.documents...), "dev", "fleet")
+			m, err := template.Parse(fake.Decode(t, test.documents...), "dev", "fleet")
 			if err != nil {
 				t.Fatal(err)
 			}
-			err = w.Preflight(t.Context(), m)
+			err = w.Checks().Preflight(t.Context(), m)
 			if test.want == "" && err == nil {
 				return
 			}
@@ -279,7 +280,7 @@ func TestStuckDeletionNamesTheDeepestBlocker(t *testing.T) {
 	if err := w.Settle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	blocker, err := w.Blocker(t.Context(), inc)
+	blocker, err := w.Catalog().Blocker(t.Context(), inc)
 	if err != nil || blocker == nil {
 		t.Fatalf("blocker %v, %v", blocker, err)
 	}
@@ -414,7 +415,7 @@ func TestAvailableBesidesOurGate(t *testing.T) {
 // discarded, and it is reported as an obstacle before anything is deleted.
 func TestObjectsWithOtherOwnersStay(t *testing.T) {
 	w := newWorld(t, interceptor.Funcs{})
-	m, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+	m, err := template.Parse(fake.Sources("dev"), "dev", "fleet")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -432,7 +433,7 @@ func TestObjectsWithOtherOwnersStay(t *testing.T) {
 		t.Fatal(err)
 	}
 	var foreign *capi.ForeignError
-	if err := w.Obstacles(t.Context(), m); !errors.As(err, &foreign) {
+	if err := w.Checks().Obstacles(t.Context(), m); !errors.As(err, &foreign) {
 		t.Errorf("obstacles: %v", err)
 	}
 	if err := w.Discard(t.Context(), inc, stamp); err != nil {
@@ -447,7 +448,7 @@ func TestObjectsWithOtherOwnersStay(t *testing.T) {
 // created.
 func TestDiscardOfADeposedProcess(t *testing.T) {
 	w := newWorld(t, interceptor.Funcs{})
-	m, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+	m, err := template.Parse(fake.Sources("dev"), "dev", "fleet")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -468,7 +469,7 @@ func TestDiscardOfADeposedProcess(t *testing.T) {
 	if err := w.Discard(t.Context(), inc, stamp); !errors.As(err, &deposed) {
 		t.Errorf("got %v", err)
 	}
-	if items, err := w.Contents(t.Context(), inc); err != nil || len(items) != 1 {
+	if items, err := w.Catalog().Contents(t.Context(), inc); err != nil || len(items) != 1 {
 		t.Errorf("left %v, %v", items, err)
 	}
 	if err := w.Discard(t.Context(), inc, newer); err != nil {
@@ -488,7 +489,7 @@ func TestEmptyKubeconfigIsNotReady(t *testing.T) {
 		t.Fatal(err)
 	}
 	var wait *capi.NotReadyError
-	if _, err := w.Connect(t.Context(), inc); !errors.As(err, &wait) {
+	if _, err := w.Workloads().Connect(t.Context(), inc); !errors.As(err, &wait) {
 		t.Errorf("error %v", err)
 	}
 }
@@ -555,7 +556,7 @@ func TestConnectRefuses(t *testing.T) {
 			if err := w.Store.Update(t.Context(), holder); err != nil {
 				t.Fatal(err)
 			}
-			_, err = w.Connect(t.Context(), inc)
+			_, err = w.Workloads().Connect(t.Context(), inc)
 			var refused *capi.RefusedError
 			var stale *capi.NotReadyError
 			if !errors.As(err, &refused) && !errors.As(err, &stale) {
@@ -571,28 +572,28 @@ func TestConnectRefuses(t *testing.T) {
 func TestRefuseManagement(t *testing.T) {
 	w := newWorld(t, interceptor.Funcs{})
 	inc := w.made(t)
-	config, err := w.Connect(t.Context(), inc)
+	config, err := w.Workloads().Connect(t.Context(), inc)
 	if err != nil {
 		t.Fatal(err)
 	}
-	health, err := w.Probe(t.Context(), config, 1)
+	health, err := w.Workloads().Probe(t.Context(), config, 1)
 	if err != nil || health.ReadyNodes != 1 || !health.Simulated {
 		t.Fatalf("probe %+v, %v", health, err)
 	}
-	if err := w.RefuseManagement(t.Context(), config, health.KubeSystemUID); err != nil {
+	if err := w.Workloads().RefuseManagement(t.Context(), config, health.KubeSystemUID); err != nil {
 		t.Errorf("a workload cluster was refused: %v", err)
 	}
 	w.Workload(inc.UID).SetIdentity(fake.SystemUID)
-	health, err = w.Probe(t.Context(), config, 1)
+	health, err = w.Workloads().Probe(t.Context(), config, 1)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := w.RefuseManagement(t.Context(), config, health.KubeSystemUID); err == nil {
+	if err := w.Workloads().RefuseManagement(t.Context(), config, health.KubeSystemUID); err == nil {
 		t.Error("the management cluster was accepted by identity")
 	}
 	for _, host := range []string{"https://management.invalid:6443", "management.invalid:6443/"} {
 		config.Host = host
-		if err := w.RefuseManagement(t.Context(), config, ""); err == nil {
+		if err := w.Workloads().RefuseManagement(t.Context(), config, ""); err == nil {
 			t.Errorf("the management endpoint %s was accepted", host)
 		}
 	}
@@ -600,14 +601,29 @@ func TestRefuseManagement(t *testing.T) {
 
 func TestErrorMessages(t *testing.T) {
 	for err, want := range map[error]string{
-		&capi.InputError{Problem: "p"}:                   "p",
-		&capi.InputError{Object: "A b", Problem: "p"}:    "A b: p",
-		&capi.ForeignError{Object: "A b", Run: "r"}:      "belongs to run r",
-		&capi.NotFoundError{Namespace: "n", Name: "c"}:   "Cluster n/c does not exist",
-		fmt.Errorf("x: %w", &capi.DeposedError{Mine: 1}): "newer process",
+		&template.InputError{Problem: "p"}:                "p",
+		&template.InputError{Object: "A b", Problem: "p"}: "A b: p",
+		&capi.ForeignError{Object: "A b", Run: "r"}:       "belongs to run r",
+		&capi.NotFoundError{Namespace: "n", Name: "c"}:    "Cluster n/c does not exist",
+		fmt.Errorf("x: %w", &capi.DeposedError{Mine: 1}):  "newer process",
 	} {
 		if !strings.Contains(err.Error(), want) {
 			t.Errorf("%q lacks %q", err, want)
+		}
+	}
+}
+
+// TestAvailableWhileRollingOut checks that a run does not wait for RollingOut, which stays True if the
+// version of a kubelet has a vendor's suffix.
+func TestAvailableWhileRollingOut(t *testing.T) {
+	o := capi.Observation{Exists: true, Initialized: true, Kubeconfig: true, Conditions: []metav1.Condition{
+		{Type: clusterv1.ClusterAvailableCondition, Status: metav1.ConditionTrue},
+		{Type: clusterv1.ClusterRollingOutCondition, Status: metav1.ConditionTrue},
+		{Type: clusterv1.ClusterControlPlaneMachinesUpToDateCondition, Status: metav1.ConditionFalse},
+	}}
+	for _, check := range []func() (bool, string){o.Reachable, o.Available} {
+		if ok, why := check(); !ok {
+			t.Errorf("waits for %s", why)
 		}
 	}
 }

@@ -25,6 +25,12 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
+// Workloads connects to the API servers of clusters, and makes sure that the right one answers.
+type Workloads struct {
+	clusters *Clusters
+	catalog  *Catalog
+}
+
 const (
 	// maxKubeconfig is the maximum size of a kubeconfig in bytes.
 	maxKubeconfig = 256 << 10
@@ -33,13 +39,18 @@ const (
 	nodePage     = 500
 )
 
+// Observe is Clusters.Observe. It finds the incarnation to connect to.
+func (w *Workloads) Observe(ctx context.Context, namespace, name string) (Observation, error) {
+	return w.clusters.Observe(ctx, namespace, name)
+}
+
 // Connect returns the access to one incarnation from the kubeconfig Secret that Cluster API wrote.
 // The provider controls this Secret. A kubeconfig that runs a program, reads a file, skips the
 // check of the server or uses a proxy is a RefusedError. Nothing is sent to a cluster other than
 // that of the incarnation: such a request fails with an IdentityChangedError or a RefusedError.
 // Requests have no rate limit, so callers must set one.
-func (c *Clusters) Connect(ctx context.Context, inc Incarnation) (*rest.Config, error) {
-	obs, err := c.Observe(ctx, inc.Namespace, inc.Name)
+func (w *Workloads) Connect(ctx context.Context, inc Incarnation) (*rest.Config, error) {
+	obs, err := w.clusters.Observe(ctx, inc.Namespace, inc.Name)
 	if err != nil {
 		return nil, err
 	}
@@ -49,19 +60,19 @@ func (c *Clusters) Connect(ctx context.Context, inc Incarnation) (*rest.Config, 
 	if obs.UID != inc.UID {
 		return nil, &IdentityChangedError{Object: "Cluster " + inc.String(), Want: inc.UID, Got: obs.UID}
 	}
-	config, err := c.kubeconfig(ctx, inc)
+	config, err := w.kubeconfig(ctx, inc)
 	if err != nil {
 		return nil, err
 	}
-	c.renewToken(config, inc)
-	return config, c.addIdentityCheck(ctx, config, obs)
+	w.renewToken(config, inc)
+	return config, w.addIdentityCheck(ctx, config, obs)
 }
 
 // kubeconfig reads the kubeconfig Secret of an incarnation.
-func (c *Clusters) kubeconfig(ctx context.Context, inc Incarnation) (*rest.Config, error) {
+func (w *Workloads) kubeconfig(ctx context.Context, inc Incarnation) (*rest.Config, error) {
 	key := types.NamespacedName{Namespace: inc.Namespace, Name: secret.Name(inc.Name, secret.Kubeconfig)}
 	holder := &corev1.Secret{}
-	err := c.Client.Get(ctx, key, holder)
+	err := w.clusters.Client.Get(ctx, key, holder)
 	if apierrors.IsNotFound(err) {
 		return nil, notReadyf(v1beta1.ReasonNoKubeconfig, "Secret %s does not exist yet", key)
 	}
@@ -176,7 +187,7 @@ type Health struct {
 // Probe asks a workload cluster for /readyz, the kube-system namespace and its nodes, until
 // minNodes of them are Ready. If the API server is not healthy, Probe returns a NotReadyError, with
 // v1beta1.ReasonDenied if it refuses the credentials. Too few nodes are not an error.
-func (c *Clusters) Probe(ctx context.Context, config *rest.Config, minNodes int) (Health, error) {
+func (w *Workloads) Probe(ctx context.Context, config *rest.Config, minNodes int) (Health, error) {
 	access, err := probeClient(config)
 	if err != nil {
 		return Health{}, err
@@ -197,7 +208,7 @@ func (c *Clusters) Probe(ctx context.Context, config *rest.Config, minNodes int)
 
 // Identify asks a workload cluster only for its identity. An API server that reports itself unready
 // because of a single failed check may still have users. Errors are those of Probe.
-func (c *Clusters) Identify(ctx context.Context, config *rest.Config) (Health, error) {
+func (w *Workloads) Identify(ctx context.Context, config *rest.Config) (Health, error) {
 	access, err := probeClient(config)
 	if err != nil {
 		return Health{}, err

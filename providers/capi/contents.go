@@ -10,21 +10,19 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/secret"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	words "github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/providers/capi/proof"
 )
 
 // Item is an object on the management cluster that belongs to a workload cluster.
@@ -75,7 +73,7 @@ func (i Item) String() string {
 // Contents lists the objects of one incarnation besides the Cluster itself: objects of Cluster API
 // kinds, Secrets and ConfigMaps that have its name or are owned by it. A deletion is complete when
 // the Cluster is gone and Contents is empty.
-func (c *Clusters) Contents(ctx context.Context, inc Incarnation) ([]Item, error) {
+func (c *Catalog) Contents(ctx context.Context, inc Incarnation) ([]Item, error) {
 	kinds, err := c.kinds(ctx)
 	if err != nil {
 		return nil, err
@@ -113,17 +111,9 @@ func (c *Clusters) Contents(ctx context.Context, inc Incarnation) ([]Item, error
 // listsAtOnce is the maximum number of parallel list requests.
 const listsAtOnce = 16
 
-// lister returns the client for objects of clusters. Only the Destroyer may list Secrets.
-func (c *Clusters) lister() client.Reader {
-	if c.Destroyer != nil {
-		return c.Destroyer
-	}
-	return c.Reader
-}
-
 // listAll lists the metadata of every kind, in the order of kinds. The items must not be changed.
-func (c *Clusters) listAll(ctx context.Context, kinds []schema.GroupVersionKind, namespace string) ([][]*object, error) {
-	lists := make([][]*object, len(kinds))
+func (c *Catalog) listAll(ctx context.Context, kinds []schema.GroupVersionKind, namespace string) ([][]*proof.Object, error) {
+	lists := make([][]*proof.Object, len(kinds))
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(listsAtOnce)
 	for i, gvk := range kinds {
@@ -162,42 +152,10 @@ func itemOf(o *metav1.PartialObjectMetadata, gvk schema.GroupVersionKind) Item {
 	return item
 }
 
-// kinds lists the namespaced kinds that Contents reads.
-func (c *Clusters) kinds(ctx context.Context) ([]schema.GroupVersionKind, error) {
-	definitions := &metav1.PartialObjectMetadataList{}
-	definitions.SetGroupVersionKind(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
-	if err := c.lister().List(ctx, definitions); err != nil {
-		return nil, fmt.Errorf("list CustomResourceDefinitions: %w", err)
-	}
-	kinds := []schema.GroupVersionKind{corev1.SchemeGroupVersion.WithKind("Secret"), corev1.SchemeGroupVersion.WithKind("ConfigMap")}
-	mapper := c.Client.RESTMapper()
-	for _, definition := range definitions.Items {
-		resource, group, _ := strings.Cut(definition.Name, ".")
-		if !inClusterAPI(group) && !slices.Contains(known.clusterOwned, definition.Name) {
-			continue
-		}
-		gvk, err := mapper.KindFor(schema.GroupVersionResource{Group: group, Resource: resource})
-		if meta.IsNoMatchError(err) {
-			continue // the kind is defined but not served (yet)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("look up %s: %w", definition.Name, err)
-		}
-		mapping, err := mapper.RESTMapping(gvk.GroupKind(), gvk.Version)
-		if err != nil {
-			return nil, fmt.Errorf("look up %s: %w", gvk, err)
-		}
-		if mapping.Scope.Name() == meta.RESTScopeNameNamespace {
-			kinds = append(kinds, gvk)
-		}
-	}
-	return kinds, nil
-}
-
 // Blocker returns the object that blocks the deletion of a Cluster: one that is being deleted, has
 // finalizers, and has no such object below it. If there is none, it returns the Cluster, if that
 // reports what it waits for. It returns nil if nothing is known to block the deletion.
-func (c *Clusters) Blocker(ctx context.Context, inc Incarnation) (*Item, error) {
+func (c *Catalog) Blocker(ctx context.Context, inc Incarnation) (*Item, error) {
 	items, err := c.Contents(ctx, inc)
 	if err != nil {
 		return nil, err
@@ -207,7 +165,7 @@ func (c *Clusters) Blocker(ctx context.Context, inc Incarnation) (*Item, error) 
 		blocker = &Item{Kind: "Cluster", Name: inc.Name, UID: inc.UID, gvk: c.clusterGVK()}
 	}
 	live := newUnstructured(blocker.gvk)
-	err = c.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: blocker.Name}, live)
+	err = c.reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: blocker.Name}, live)
 	if apierrors.IsNotFound(err) || err == nil && live.GetUID() != blocker.UID {
 		return nil, nil // gone meanwhile
 	}
@@ -219,7 +177,7 @@ func (c *Clusters) Blocker(ctx context.Context, inc Incarnation) (*Item, error) 
 	if failure := failureOf(live); blocker.ofProvider() && failure != "" {
 		blocker.Message = failure
 	} else {
-		blocker.AtWork = deletionInProgress(live, c.Clock.Now())
+		blocker.AtWork = deletionInProgress(live, c.clock.Now())
 	}
 	ordinary := len(blocker.Finalizers) == 0 || slices.Contains(blocker.Finalizers, clusterv1.ClusterFinalizer)
 	if blocker.UID == inc.UID && blocker.Message == "" && ordinary {
@@ -320,8 +278,8 @@ func conditionsOf(live *unstructured.Unstructured) map[string]metav1.Condition {
 	conditions := nested.Maps(live.Object, "status", "conditions")
 	newer := nested.Maps(live.Object, "status", "v1beta2", "conditions") // of v1beta1 objects
 	for _, c := range append(conditions, newer...) {
-		found[text(c["type"])] = metav1.Condition{
-			Status: metav1.ConditionStatus(text(c["status"])), Reason: text(c["reason"]), Message: text(c["message"]),
+		found[nested.String(c, "type")] = metav1.Condition{
+			Status: metav1.ConditionStatus(nested.String(c, "status")), Reason: nested.String(c, "reason"), Message: nested.String(c, "message"),
 		}
 	}
 	return found

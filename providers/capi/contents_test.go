@@ -39,7 +39,7 @@ func TestContentsAreReadInPages(t *testing.T) {
 	whole := newWorld(t, interceptor.Funcs{})
 	paged := newWorld(t, interceptor.Funcs{List: onePerPage})
 	names := func(w *world) (out []string) {
-		items, err := w.Contents(t.Context(), w.made(t))
+		items, err := w.Catalog().Contents(t.Context(), w.made(t))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -79,7 +79,7 @@ func TestForeignFinalizerOnTheCluster(t *testing.T) {
 	if err := w.Settle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	blocker, err := w.Blocker(t.Context(), inc)
+	blocker, err := w.Catalog().Blocker(t.Context(), inc)
 	if err != nil || blocker == nil {
 		t.Fatalf("blocker %v, %v", blocker, err)
 	}

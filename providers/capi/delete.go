@@ -15,6 +15,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // Delete deletes one incarnation through Cluster API. It first proves that all that goes with it
@@ -30,7 +31,7 @@ import (
 // Delete returns nil if the deletion is in progress, whoever started it, and a NotFoundError if the
 // cluster is gone. After an IdentityChangedError, ForeignError, RefusedError or DeposedError, nothing
 // was deleted.
-func (c *Clusters) Delete(ctx context.Context, inc Incarnation, stamp Stamp, m *Manifests) error {
+func (c *Clusters) Delete(ctx context.Context, inc Incarnation, stamp Stamp, m *template.Manifests) error {
 	if c.Destroyer == nil {
 		return errNoDestroyer(inc)
 	}
@@ -40,7 +41,7 @@ func (c *Clusters) Delete(ctx context.Context, inc Incarnation, stamp Stamp, m *
 	cluster, err := c.deletable(ctx, inc, stamp)
 	if err == nil && cluster != nil && unstarted(cluster) { // Cluster API does not delete paused Clusters
 		// Once it is started, Cluster API takes over what it refers to.
-		if _, err = c.Prove(ctx, Observation{Incarnation: inc}, m); err == nil {
+		if _, err = c.Catalog().Prove(ctx, Observation{Incarnation: inc}, m); err == nil {
 			err = c.Pin(ctx, inc, "")
 		}
 		if err == nil {
@@ -131,9 +132,9 @@ func (c *Clusters) deletable(ctx context.Context, inc Incarnation, stamp Stamp) 
 
 // proven makes the proof for a deletable Cluster, and returns it as deletable does. It reads the Cluster
 // again, because its status may have changed meanwhile. Its references must not have.
-func (c *Clusters) proven(ctx context.Context, before *clusterv1.Cluster, stamp Stamp, m *Manifests) (*clusterv1.Cluster, error) {
+func (c *Clusters) proven(ctx context.Context, before *clusterv1.Cluster, stamp Stamp, m *template.Manifests) (*clusterv1.Cluster, error) {
 	inc := Incarnation{Namespace: before.Namespace, Name: before.Name, UID: before.UID}
-	if _, err := c.Prove(ctx, Observation{Incarnation: inc}, m); err != nil {
+	if _, err := c.Catalog().Prove(ctx, Observation{Incarnation: inc}, m); err != nil {
 		return nil, err
 	}
 	if c.Confirm != nil {
@@ -223,12 +224,12 @@ func (c *Clusters) Clear(ctx context.Context, inc Incarnation, run types.UID) er
 // discard deletes abandoned objects, except those of the run kept and those of a newer process than
 // that of stamp.
 func (c *Clusters) discard(ctx context.Context, inc Incarnation, kept types.UID, stamp Stamp) error {
-	items, err := c.Contents(ctx, inc)
+	items, err := c.Catalog().Contents(ctx, inc)
 	items = slices.DeleteFunc(items, func(item Item) bool { return !item.Abandoned() || item.stamp.Run == kept })
 	if err != nil || len(items) == 0 {
 		return err
 	}
-	if _, err := c.Prove(ctx, Observation{Incarnation: inc}, nil); err != nil {
+	if _, err := c.Catalog().Prove(ctx, Observation{Incarnation: inc}, nil); err != nil {
 		return err
 	}
 	for _, item := range items {

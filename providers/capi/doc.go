@@ -1,6 +1,9 @@
 // Package capi creates, observes and deletes workload clusters through Cluster API, on any
 // management cluster and with any infrastructure provider.
 //
+// Clusters is the entry. It leads to Catalog, Checks, Workloads and GitOps. The packages below need no client:
+// template reads and renames the manifests of a cluster, and proof decides what may be deleted with it.
+//
 // Recovery runs rely on these rules:
 //
 //   - Everything is addressed by name and UID. If an object of the right name has another UID, the
@@ -19,15 +22,13 @@ package capi
 
 import (
 	"context"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Clusters gives access to one management cluster.
+// Clusters creates, observes and deletes the Clusters of one management cluster.
 type Clusters struct {
 	// Client creates and changes objects, and reads the kubeconfigs of clusters. Its RESTMapper
 	// knows which kinds exist. Like the other clients, it must not read from a cache.
@@ -73,6 +74,27 @@ func (c *Clusters) For(plan string) *Clusters {
 	return &scoped
 }
 
+// Catalog returns the access that only reads what the management cluster has.
+func (c *Clusters) Catalog() *Catalog {
+	catalog := &Catalog{
+		client: c.Client, reader: c.Reader, lister: c.Reader, clock: c.Clock,
+		shared: c.Shared, lowPriority: c.LowPriority, elsewhere: c.Home != nil,
+	}
+	if c.Destroyer != nil {
+		catalog.lister = c.Destroyer
+	}
+	return catalog
+}
+
+// Checks returns the checks of the next cluster.
+func (c *Clusters) Checks() *Checks { return &Checks{clusters: c, catalog: c.Catalog()} }
+
+// Workloads returns the access to the API servers of the clusters.
+func (c *Clusters) Workloads() *Workloads { return &Workloads{clusters: c, catalog: c.Catalog()} }
+
+// GitOps returns the access to the objects of Flux and Argo CD that apply Clusters.
+func (c *Clusters) GitOps() *GitOps { return &GitOps{clusters: c, catalog: c.Catalog()} }
+
 // Stamp identifies who acts on an object.
 type Stamp struct {
 	// Run is the UID of the RecoveryRun.
@@ -90,8 +112,3 @@ type Incarnation struct {
 
 // String returns the name for messages.
 func (i Incarnation) String() string { return i.Namespace + "/" + i.Name }
-
-// inClusterAPI reports whether a group belongs to Cluster API or one of its providers.
-func inClusterAPI(group string) bool {
-	return group == clusterv1.GroupVersion.Group || strings.HasSuffix(group, "."+clusterv1.GroupVersion.Group)
-}

@@ -5,38 +5,9 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
-
-// InputError is an error in the manifests that a user wrote.
-type InputError struct {
-	// From is the position as file:line, or the path if the error is not in a single object.
-	From string
-	// Object is kind and name of the wrong object. It is empty if the error is not in a single
-	// object.
-	Object string
-	// Problem is one sentence with the problem and the fix.
-	Problem string
-}
-
-func (e *InputError) Error() string {
-	message := e.Problem
-	if e.Object != "" {
-		message = e.Object + ": " + message
-	}
-	if e.From != "" {
-		message = e.From + ": " + message
-	}
-	return message
-}
-
-// NameError means that the manifests have a Cluster with another name than expected.
-type NameError struct {
-	From, Want, Got string
-}
-
-func (e *NameError) Error() string {
-	return fmt.Sprintf("%s: Cluster %s: the plan's cluster is %s; use that name or ${CLUSTER_NAME}", e.From, e.Got, e.Want)
-}
 
 // NotFoundError means that a cluster does not exist. A deletion ends with it.
 type NotFoundError struct {
@@ -75,10 +46,10 @@ func (e *ForeignError) Error() string {
 	case e.Adopt != "":
 		return fmt.Sprintf("%s exists and was not created by Refloat. Delete it, or allow Refloat to delete it: %s", e.Object, e.Adopt)
 	case e.Run == "":
-		return fmt.Sprintf("%s exists and was not created by Refloat; delete it, or %s", e.Object, markShared)
+		return fmt.Sprintf("%s exists and was not created by Refloat; delete it, or %s", e.Object, template.ShareAdvice)
 	}
 	return fmt.Sprintf("%s exists and belongs to run %s. Wait for the cleanup of that run, or delete the object. "+
-		"If several clusters share it, %s", e.Object, e.Run, markShared)
+		"If several clusters share it, %s", e.Object, e.Run, template.ShareAdvice)
 }
 
 // IdentityChangedError means that an object has another UID than expected: it was deleted and

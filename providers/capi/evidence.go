@@ -35,7 +35,7 @@ func (c *Clusters) edit(ctx context.Context, inc Incarnation, verb string, set f
 	if c.Destroyer == nil {
 		return errNoDestroyer(inc)
 	}
-	before := c.clusterNamed(inc)
+	before := c.Catalog().clusterNamed(inc)
 	cluster := before.DeepCopy()
 	cluster.SetUID(inc.UID)
 	set(cluster)

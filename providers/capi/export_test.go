@@ -20,10 +20,10 @@ var WhyNotReady = whyNotReady
 var AtWork = deletionInProgress
 
 // Listed describes the objects of a kind, as the proof of a deletion gets them.
-func (c *Clusters) Listed(ctx context.Context, kind schema.GroupVersionKind, namespace string, specs bool) (all []string, err error) {
-	objects, err := c.listShared(ctx, c.lister(), query{kind: kind, namespace: namespace, specs: specs})
+func (c *Catalog) Listed(ctx context.Context, kind schema.GroupVersionKind, namespace string, specs bool) (all []string, err error) {
+	objects, err := c.listShared(ctx, c.lister, query{kind: kind, namespace: namespace, specs: specs})
 	for _, o := range objects {
-		all = append(all, fmt.Sprintln(o, o.UID, o.ResourceVersion, o.DeletionTimestamp, o.Labels, o.spec))
+		all = append(all, fmt.Sprintln(o, o.UID, o.ResourceVersion, o.DeletionTimestamp, o.Labels, o.Spec))
 	}
 	return all, err
 }

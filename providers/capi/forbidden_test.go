@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // TestDeniedAgain checks that Preflight refuses a cluster that exists if a webhook would deny its
@@ -28,18 +29,18 @@ func TestDeniedAgain(t *testing.T) {
 			return c.Create(ctx, o, opts...)
 		},
 	})
-	m, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+	m, err := template.Parse(fake.Sources("dev"), "dev", "fleet")
 	if err != nil {
 		t.Fatal(err)
 	}
 	denying = true
-	if err := w.Preflight(t.Context(), m); err != nil {
+	if err := w.Checks().Preflight(t.Context(), m); err != nil {
 		t.Errorf("a new cluster: %v", err)
 	}
 	denying = false
 	w.made(t)
 	denying = true
-	refused, ok := errors.AsType[*capi.RefusedError](w.Preflight(t.Context(), m))
+	refused, ok := errors.AsType[*capi.RefusedError](w.Checks().Preflight(t.Context(), m))
 	if !ok || refused.Reason != v1beta1.ReasonDeniedAgain || !strings.Contains(refused.Message, "no label team") {
 		t.Errorf("one that exists: %v", refused)
 	}
@@ -67,11 +68,11 @@ func TestPreflightForbidden(t *testing.T) {
 						return c.Create(ctx, o, opts...)
 					},
 				})
-				m, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+				m, err := template.Parse(fake.Sources("dev"), "dev", "fleet")
 				if err != nil {
 					t.Fatal(err)
 				}
-				err = w.Preflight(t.Context(), m)
+				err = w.Checks().Preflight(t.Context(), m)
 				var refused *capi.RefusedError
 				if test.passes && err != nil || !test.passes && (!errors.As(err, &refused) || refused.Reason != "MissingRights") {
 					t.Fatalf("got %v", err)

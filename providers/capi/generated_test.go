@@ -15,12 +15,13 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // changeInfrastructure sets fields of the live infrastructure of the cluster dev, as its provider would.
-func (w *world) changeInfrastructure(t *testing.T, fields string) *capi.Manifests {
+func (w *world) changeInfrastructure(t *testing.T, fields string) *template.Manifests {
 	t.Helper()
-	m, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+	m, err := template.Parse(fake.Sources("dev"), "dev", "fleet")
 	live, more := &unstructured.Unstructured{}, map[string]any{}
 	for _, src := range m.Sources() {
 		if src.Object.GroupVersionKind().GroupKind().String() == m.Infrastructure() {
@@ -43,7 +44,7 @@ func TestGeneratedHasTheOwnNetwork(t *testing.T) {
 	m := w.changeInfrastructure(t, `spec: {network: {
 		vpc: {id: vpc-0123abcd, tags: {sigs.k8s.io/cluster-api-provider-aws/cluster/dev: owned}},
 		subnets: [{id: subnet-0123abcd, tags: {kubernetes.io/cluster/dev: shared}}, {id: subnet-4567abcd, tags: {sigs.k8s.io/cluster-api-provider-aws/cluster/other: owned}}]}}`)
-	values, err := w.Generated(t.Context(), m)
+	values, err := w.Checks().Generated(t.Context(), m)
 	if err != nil || values["vpc-0123abcd"] == "" || values[string(inc.UID)] == "" || values["subnet-0123abcd"]+values["subnet-4567abcd"] != "" {
 		t.Errorf("%v, %v", values, err)
 	}
@@ -58,7 +59,7 @@ func TestTroubleIsTheErrorOfTheCloud(t *testing.T) {
 		w := newWorld(t, interceptor.Funcs{})
 		inc := w.made(t)
 		w.changeInfrastructure(t, "status: {conditions: ["+conditions+"]}")
-		if got, err := w.Trouble(t.Context(), inc); err != nil || !strings.HasSuffix(got, want) || (got == "") != (want == "") {
+		if got, err := w.Catalog().Trouble(t.Context(), inc); err != nil || !strings.HasSuffix(got, want) || (got == "") != (want == "") {
 			t.Errorf("%q, %v; want %q", got, err, want)
 		}
 	}
@@ -90,15 +91,15 @@ func TestProviderAtWorkBlocksNothing(t *testing.T) {
 func TestGeneratedHasAnExportedAddress(t *testing.T) {
 	w := newWorld(t, interceptor.Funcs{})
 	w.made(t)
-	exported := decode(t, `{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: HetznerCluster, metadata: {name: dev, namespace: fleet},
+	exported := fake.Decode(t, `{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: HetznerCluster, metadata: {name: dev, namespace: fleet},
 		spec: {controlPlaneEndpoint: {host: 192.0.2.1}}}`)[0]
 	live := exported.Object.DeepCopy()
 	live.Object["status"] = map[string]any{"controlPlaneLoadBalancer": map[string]any{"ipv4": "192.0.2.1"}}
-	m, err := capi.Parse(append(fake.Sources("dev"), exported), "dev", "fleet")
+	m, err := template.Parse(append(fake.Sources("dev"), exported), "dev", "fleet")
 	if err = errors.Join(err, w.Store.Create(t.Context(), live)); err != nil {
 		t.Fatal(err)
 	}
-	if values, err := w.Generated(t.Context(), m); err != nil || values["192.0.2.1"] == "" {
+	if values, err := w.Checks().Generated(t.Context(), m); err != nil || values["192.0.2.1"] == "" {
 		t.Errorf("%v, %v", values, err)
 	}
 }

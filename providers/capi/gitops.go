@@ -10,7 +10,6 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -19,23 +18,30 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	words "github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
-func (c *Clusters) owners() owners.Client {
-	return owners.Client{Reader: c.Reader, Writer: c.Destroyer}
+// GitOps suspends and resumes the objects of Flux and Argo CD that would recreate a Cluster during its deletion.
+type GitOps struct {
+	clusters *Clusters
+	catalog  *Catalog
+}
+
+func (g *GitOps) owners() owners.Client {
+	return owners.Client{Reader: g.clusters.Reader, Writer: g.clusters.Destroyer}
 }
 
 // Owners returns the Flux and Argo CD objects to suspend before a Cluster is deleted, and notes for
 // users. With m, it includes the owners of its other objects. It returns a RefusedError if Refloat
 // cannot suspend one. It changes nothing.
-func (c *Clusters) Owners(ctx context.Context, inc Incarnation, m *Manifests) (found []owners.Ref, notes []string, err error) {
-	manifests := []Source{{Object: c.clusterNamed(inc)}}
+func (g *GitOps) Owners(ctx context.Context, inc Incarnation, m *template.Manifests) (found []owners.Ref, notes []string, err error) {
+	manifests := []template.Source{{Object: g.catalog.clusterNamed(inc)}}
 	if m != nil {
-		manifests = append(manifests, m.others...)
+		manifests = append(manifests, m.Others...)
 	}
 	seen := map[owners.Ref]bool{{}: true}
 	for i, src := range manifests {
-		live, err := c.metadataOf(ctx, src.Object)
+		live, err := g.catalog.metadataOf(ctx, src.Object)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -51,7 +57,7 @@ func (c *Clusters) Owners(ctx context.Context, inc Incarnation, m *Manifests) (f
 			continue
 		}
 		seen[named] = true
-		owner, err := c.suspendable(ctx, inc, live)
+		owner, err := g.suspendable(ctx, inc, live)
 		switch {
 		case err != nil:
 			return nil, nil, err
@@ -70,9 +76,9 @@ func (c *Clusters) Owners(ctx context.Context, inc Incarnation, m *Manifests) (f
 
 // suspendable returns the owner of an object after a check that Refloat can suspend it; nil if it
 // has none.
-func (c *Clusters) suspendable(ctx context.Context, inc Incarnation, live *metav1.PartialObjectMetadata) (*owners.Owner, error) {
+func (g *GitOps) suspendable(ctx context.Context, inc Incarnation, live *metav1.PartialObjectMetadata) (*owners.Owner, error) {
 	named := owners.Of(live)
-	owner, err := c.owners().Find(ctx, live)
+	owner, err := g.owners().Find(ctx, live)
 	switch {
 	case live.Kind != clusterv1.ClusterKind && owner == nil && (err == nil || apierrors.IsForbidden(err)):
 		return nil, nil // users remove an outdated label only from the Cluster
@@ -87,12 +93,12 @@ func (c *Clusters) suspendable(ctx context.Context, inc Incarnation, live *metav
 	case owner.Manual():
 		return owner, nil
 	}
-	why, err := c.owners().Reverted(ctx, *owner)
+	why, err := g.owners().Reverted(ctx, *owner)
 	if why != "" {
 		return nil, ownerRefusal(owner.Ref(), inc, "%s", why)
 	}
-	if err == nil && c.Destroyer != nil {
-		err = c.owners().MaySuspend(ctx, *owner, inc.String())
+	if err == nil && g.clusters.Destroyer != nil {
+		err = g.owners().MaySuspend(ctx, *owner, inc.String())
 	}
 	return owner, ifForbidden(err, owner.Ref(), inc)
 }
@@ -111,16 +117,16 @@ func ifForbidden(err error, ref owners.Ref, inc Incarnation) error {
 }
 
 // SuspendedOwners returns the owners that earlier runs left suspended for a cluster.
-func (c *Clusters) SuspendedOwners(ctx context.Context, inc Incarnation) ([]owners.Ref, error) {
-	return c.owners().SuspendedFor(ctx, inc.String())
+func (g *GitOps) SuspendedOwners(ctx context.Context, inc Incarnation) ([]owners.Ref, error) {
+	return g.owners().SuspendedFor(ctx, inc.String())
 }
 
 // SuspendOwner suspends an owner for a cluster, and reports whether it may still be applying objects.
 // It can be repeated. wanted is the same as for CreateWhile.
-func (c *Clusters) SuspendOwner(
+func (g *GitOps) SuspendOwner(
 	ctx context.Context, ref owners.Ref, inc Incarnation, wanted func(context.Context) error,
 ) (busy bool, err error) {
-	owner, err := c.owners().Get(ctx, ref)
+	owner, err := g.owners().Get(ctx, ref)
 	if err != nil || owner == nil {
 		return false, ifForbidden(err, ref, inc)
 	}
@@ -128,31 +134,31 @@ func (c *Clusters) SuspendOwner(
 		return false, err
 	}
 	suspended := owner.SuspendFor(inc.String())
-	err = c.owners().Change(ctx, *owner, suspended)
+	err = g.owners().Change(ctx, *owner, suspended)
 	return suspended.Busy(), ifForbidden(err, ref, inc)
 }
 
 // ResumeOwner ends the suspension for a cluster if the Cluster exists, and returns the outcome for
 // users. It can be repeated. wanted is the same as for CreateWhile.
-func (c *Clusters) ResumeOwner(
+func (g *GitOps) ResumeOwner(
 	ctx context.Context, ref owners.Ref, inc Incarnation, wanted func(context.Context) error,
 ) (outcome string, err error) {
-	owner, err := c.owners().Get(ctx, ref)
+	owner, err := g.owners().Get(ctx, ref)
 	if err != nil || owner == nil {
 		return "no longer exists", err
 	}
-	cluster, err := c.metadataOf(ctx, c.clusterNamed(inc))
+	cluster, err := g.catalog.metadataOf(ctx, g.catalog.clusterNamed(inc))
 	if err = cmp.Or(err, wanted(ctx)); err != nil {
 		return "", err
 	}
 	after := *owner
 	if cluster != nil && cluster.DeletionTimestamp == nil {
-		if err := c.handOver(ctx, cluster, *owner); err != nil {
+		if err := g.handOver(ctx, cluster, *owner); err != nil {
 			return "", err
 		}
 		after = owner.ResumeFor(inc.String())
 	}
-	switch err := c.owners().Change(ctx, *owner, after); {
+	switch err := g.owners().Change(ctx, *owner, after); {
 	case !after.Suspended():
 		return "is active", err
 	case len(after.Clusters()) == 0:
@@ -164,17 +170,17 @@ func (c *Clusters) ResumeOwner(
 
 // CreatedFor returns manifests whose fields belong to the owner's field manager. Otherwise, a field
 // would stay when a later commit removes it.
-func (m *Manifests) CreatedFor(ref owners.Ref) *Manifests {
+func CreatedFor(m *template.Manifests, ref owners.Ref) *template.Manifests {
 	out := *m
 	if ref.Kind == owners.Kustomization {
-		out.manager = owners.FluxManager
+		out.Manager = owners.FluxManager
 	}
 	return &out
 }
 
 // handOver labels a new Cluster for its owner, which may stay suspended for other clusters. It also
 // claims Refloat's own labels and annotations, which Flux would remove after CreatedFor.
-func (c *Clusters) handOver(ctx context.Context, cluster *metav1.PartialObjectMetadata, owner owners.Owner) error {
+func (g *GitOps) handOver(ctx context.Context, cluster *metav1.PartialObjectMetadata, owner owners.Owner) error {
 	if owners.Of(cluster) != (owners.Ref{}) || !owner.Applies(cluster) {
 		return nil
 	}
@@ -190,17 +196,10 @@ func (c *Clusters) handOver(ctx context.Context, cluster *metav1.PartialObjectMe
 	owner.Ref().Mark(marks)
 	data, err := json.Marshal(marks)
 	if err == nil {
-		err = c.Destroyer.Patch(ctx, marks, client.RawPatch(types.ApplyPatchType, data), client.FieldOwner("refloat"))
+		err = g.clusters.Destroyer.Patch(ctx, marks, client.RawPatch(types.ApplyPatchType, data), client.FieldOwner("refloat"))
 	}
 	if err != nil {
 		return fmt.Errorf("label Cluster %s for %s: %w", cluster.Name, owner.Ref(), err)
 	}
 	return nil
-}
-
-func (c *Clusters) clusterNamed(inc Incarnation) *unstructured.Unstructured {
-	u := newUnstructured(c.clusterGVK())
-	u.SetNamespace(inc.Namespace)
-	u.SetName(inc.Name)
-	return u
 }

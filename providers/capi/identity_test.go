@@ -9,6 +9,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/refloat-dev/refloat/api/keys"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // TestStandsFor checks existing Secrets with the names of kept CA keys.
@@ -40,7 +41,7 @@ func TestStandsFor(t *testing.T) {
 
 // TestIdentitySource checks the Secrets that a control plane provider looks for.
 func TestIdentitySource(t *testing.T) {
-	src, err := identitySource(&Manifests{Namespace: "fleet", Name: "dev"}, "ca", map[string][]byte{"tls.crt": []byte("c")})
+	src, err := identitySource(&template.Manifests{Namespace: "fleet", Name: "dev"}, "ca", map[string][]byte{"tls.crt": []byte("c")})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -27,8 +27,8 @@ const maxNamespace = 1 << 20
 // who can write the kubeconfig Secret, or swaps two of them by mistake, could make a drain change
 // another cluster.
 type identityCheck struct {
-	clusters *Clusters
-	inc      Incarnation
+	catalog *Catalog
+	inc     Incarnation
 	// want is the UID of kube-system. It is empty if Refloat has never read it.
 	want types.UID
 	// foreignCA is true if the kubeconfig trusts another CA than the one in the CA Secret of the
@@ -40,8 +40,8 @@ type identityCheck struct {
 }
 
 // addIdentityCheck adds the identity check to an access.
-func (c *Clusters) addIdentityCheck(ctx context.Context, config *rest.Config, obs Observation) error {
-	foreignCA, err := c.trustsForeignCA(ctx, config, obs)
+func (w *Workloads) addIdentityCheck(ctx context.Context, config *rest.Config, obs Observation) error {
+	foreignCA, err := w.trustsForeignCA(ctx, config, obs)
 	if err != nil {
 		return err
 	}
@@ -51,7 +51,7 @@ func (c *Clusters) addIdentityCheck(ctx context.Context, config *rest.Config, ob
 	}
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper {
 		return &identityCheck{
-			clusters:  c,
+			catalog:   w.catalog,
 			inc:       obs.Incarnation,
 			want:      obs.KubeSystemUID,
 			foreignCA: foreignCA,
@@ -64,11 +64,11 @@ func (c *Clusters) addIdentityCheck(ctx context.Context, config *rest.Config, ob
 
 // trustsForeignCA reports whether a kubeconfig trusts another CA than the one of the Cluster. It does not
 // check new Clusters, because their provider may still be writing both Secrets.
-func (c *Clusters) trustsForeignCA(ctx context.Context, config *rest.Config, obs Observation) (bool, error) {
+func (w *Workloads) trustsForeignCA(ctx context.Context, config *rest.Config, obs Observation) (bool, error) {
 	if obs.KubeSystemUID == "" && !obs.Adopted {
 		return false, nil
 	}
-	held, err := c.identitySecret(ctx, obs.Namespace, obs.Name, string(secret.ClusterCA))
+	held, err := w.catalog.identitySecret(ctx, obs.Namespace, obs.Name, string(secret.ClusterCA))
 	if err != nil || held == nil {
 		return false, err
 	}
@@ -123,7 +123,7 @@ func (p *identityCheck) check(ctx context.Context, got types.UID) error {
 	if p.want != "" && got == p.want {
 		return nil
 	}
-	other, err := p.clusters.markedAs(ctx, p.inc, got)
+	other, err := p.catalog.markedAs(ctx, p.inc, got)
 	switch {
 	case err != nil:
 		return err
@@ -166,11 +166,11 @@ func kubeconfigOf(inc Incarnation) string {
 
 // markedAs returns the other Cluster with this kube-system UID in its annotation, or "". If it may
 // not list Clusters in all namespaces, it lists those in the namespace of the Cluster.
-func (c *Clusters) markedAs(ctx context.Context, inc Incarnation, kubeSystem types.UID) (string, error) {
+func (c *Catalog) markedAs(ctx context.Context, inc Incarnation, kubeSystem types.UID) (string, error) {
 	ctx = notAdvisory(ctx)
-	list, err := c.listShared(ctx, c.Reader, query{kind: c.clusterGVK()})
+	list, err := c.listShared(ctx, c.reader, query{kind: c.clusterGVK()})
 	if apierrors.IsForbidden(err) {
-		list, err = c.listShared(ctx, c.Reader, query{kind: c.clusterGVK(), namespace: inc.Namespace})
+		list, err = c.listShared(ctx, c.reader, query{kind: c.clusterGVK(), namespace: inc.Namespace})
 	}
 	if apierrors.IsForbidden(err) {
 		return "", nil // the user may read only this Cluster

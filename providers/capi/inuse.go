@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -14,34 +13,36 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/providers/capi/proof"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
-
-var classKind = clusterv1.GroupVersion.WithKind("ClusterClass")
 
 // classesFree returns an error if a ClusterClass would be deleted with an incarnation although
 // another Cluster uses it. Cluster API refuses to delete such a class, so the deletion would never
 // end.
-func (c *Clusters) classesFree(ctx context.Context, line *lineage) error {
+func (c *Checks) classesFree(ctx context.Context, line *lineage) error {
 	inc := line.inc
 	// Few clusters have a class of their own, and its users may be any of the Clusters.
-	classes, err := c.metadataOfKind(ctx, servedVersion(c.Client.RESTMapper()).WithKind(classKind.Kind), inc.Namespace)
-	if err == nil && !slices.ContainsFunc(classes, func(class *object) bool { return belongs(&class.ObjectMeta, classKind, inc, nil) }) {
+	served := servedVersion(c.clusters.Client.RESTMapper()).WithKind(template.ClassKind.Kind)
+	classes, err := c.catalog.metadataOfKind(ctx, served, inc.Namespace)
+	isOwn := func(class *proof.Object) bool { return belongs(&class.ObjectMeta, template.ClassKind, inc, nil) }
+	if err == nil && !slices.ContainsFunc(classes, isOwn) {
 		return nil
 	}
-	users, err := c.classUsers(ctx, inc)
+	users, err := c.catalog.classUsers(ctx, inc)
 	if err != nil {
 		return err
 	}
 	for _, name := range slices.Sorted(maps.Keys(users)) {
-		class := newMetadata(classKind)
-		err := c.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: name}, class)
-		if apierrors.IsNotFound(err) || err == nil && !belongs(&class.ObjectMeta, classKind, inc, nil) {
+		class := newMetadata(template.ClassKind)
+		err := c.clusters.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: name}, class)
+		if apierrors.IsNotFound(err) || err == nil && !belongs(&class.ObjectMeta, template.ClassKind, inc, nil) {
 			continue
 		}
 		if err != nil {
 			return fmt.Errorf("read ClusterClass %s/%s: %w", inc.Namespace, name, err)
 		}
-		item := itemOf(class, classKind)
+		item := itemOf(class, template.ClassKind)
 		if item.Owned, err = line.goes(ctx, class); err != nil {
 			return err
 		}
@@ -56,7 +57,7 @@ func (c *Clusters) classesFree(ctx context.Context, line *lineage) error {
 
 // classUsers returns, for each ClusterClass in the namespace of the incarnation, another Cluster
 // that uses it. It includes Clusters of other namespaces if it may list them.
-func (c *Clusters) classUsers(ctx context.Context, inc Incarnation) (map[string]string, error) {
+func (c *Catalog) classUsers(ctx context.Context, inc Incarnation) (map[string]string, error) {
 	users := map[string]string{}
 	add := func(cluster *clusterv1.Cluster) {
 		class := cluster.GetClassKey()
@@ -76,26 +77,10 @@ func (c *Clusters) classUsers(ctx context.Context, inc Incarnation) (map[string]
 	return users, nil
 }
 
-// eachCluster calls each for all Clusters of a namespace, or of all namespaces.
-func (c *Clusters) eachCluster(ctx context.Context, namespace string, each func(*clusterv1.Cluster)) error {
-	for next := ""; ; {
-		page := &clusterv1.ClusterList{}
-		if err := c.Reader.List(ctx, page, client.InNamespace(namespace), client.Limit(listPage), client.Continue(next)); err != nil {
-			return err
-		}
-		for i := range page.Items {
-			each(&page.Items[i])
-		}
-		if next = page.Continue; next == "" {
-			return nil
-		}
-	}
-}
-
 // Leftovers returns the Contents of an incarnation whose Cluster is gone. If another Cluster uses a
 // ClusterClass among them, the item names it.
-func (c *Clusters) Leftovers(ctx context.Context, inc Incarnation) ([]Item, error) {
-	isClass := func(i Item) bool { return i.gvk.GroupKind() == classKind.GroupKind() }
+func (c *Catalog) Leftovers(ctx context.Context, inc Incarnation) ([]Item, error) {
+	isClass := func(i Item) bool { return i.gvk.GroupKind() == template.ClassKind.GroupKind() }
 	items, err := c.Contents(ctx, inc)
 	if err != nil || !slices.ContainsFunc(items, isClass) {
 		return items, err
@@ -114,12 +99,12 @@ func (c *Clusters) Leftovers(ctx context.Context, inc Incarnation) ([]Item, erro
 
 // classExists returns an error if the Cluster could not be recreated, because its ClusterClass does
 // not exist.
-func (c *Clusters) classExists(ctx context.Context, m *Manifests) error {
-	if class := m.class(); class.Name != "" && !m.holds("ClusterClass", class.Name) {
-		about := newMetadata(classKind)
-		err := c.Reader.Get(ctx, class, about)
+func (c *Checks) classExists(ctx context.Context, m *template.Manifests) error {
+	if class := m.Class(); class.Name != "" && !m.Holds("ClusterClass", class.Name) {
+		about := newMetadata(template.ClassKind)
+		err := c.clusters.Reader.Get(ctx, class, about)
 		if apierrors.IsNotFound(err) {
-			return fault(m.cluster, "uses ClusterClass %s, which does not exist; apply the class first", class)
+			return m.Cluster.Errorf("uses ClusterClass %s, which does not exist; apply the class first", class)
 		}
 		if err != nil && !apierrors.IsForbidden(err) {
 			return fmt.Errorf("read ClusterClass %s: %w", class, err)
@@ -127,9 +112,3 @@ func (c *Clusters) classExists(ctx context.Context, m *Manifests) error {
 	}
 	return nil
 }
-
-var throwAway = regexp.MustCompile(`-drill-[0-9a-f]{6}$`)
-
-// ThrowAway reports whether a Cluster has the name of a drill's cluster. Such a Cluster is deleted
-// anyway.
-func ThrowAway(name string) bool { return throwAway.MatchString(name) }

@@ -19,10 +19,11 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // classy returns the manifests of a cluster of ClusterClass std, with or without the class.
-func classy(t *testing.T, name string, withClass bool) *capi.Manifests {
+func classy(t *testing.T, name string, withClass bool) *template.Manifests {
 	t.Helper()
 	sources := fake.Sources(name)
 	sources[0].Object.Object["spec"] = map[string]any{"topology": map[string]any{"classRef": map[string]any{"name": "std"}, "version": "v1.36.3"}}
@@ -30,9 +31,9 @@ func classy(t *testing.T, name string, withClass bool) *capi.Manifests {
 		class := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{}}}
 		class.SetGroupVersionKind(clusterv1.GroupVersion.WithKind("ClusterClass"))
 		class.SetName("std")
-		sources = append(sources, capi.Source{From: "class.yaml:1", Object: class})
+		sources = append(sources, template.Source{From: "class.yaml:1", Object: class})
 	}
-	m, err := capi.Parse(sources, name, "fleet")
+	m, err := template.Parse(sources, name, "fleet")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -100,7 +101,7 @@ func TestSharedClass(t *testing.T) {
 			if test.change != nil {
 				test.change(t, w, inc, class)
 			}
-			err = w.Obstacles(t.Context(), classy(t, "dev", !test.moved))
+			err = w.Checks().Obstacles(t.Context(), classy(t, "dev", !test.moved))
 			var refused *capi.RefusedError
 			if test.user == "" && err != nil || test.user != "" && (!errors.As(err, &refused) || refused.Reason != "ClassInUse" || !strings.Contains(err.Error(), test.user)) {
 				t.Errorf("obstacles: %v, want %q", err, test.user)
@@ -113,20 +114,20 @@ func TestSharedClass(t *testing.T) {
 // that does not exist has no such check.
 func TestClusterWithoutItsClass(t *testing.T) {
 	w, m := newWorld(t, interceptor.Funcs{}), classy(t, "dev", false)
-	if err := w.Obstacles(t.Context(), m); err != nil {
+	if err := w.Checks().Obstacles(t.Context(), m); err != nil {
 		t.Errorf("without a Cluster: %v", err)
 	}
 	if _, err := w.Create(t.Context(), parsed(t, "dev"), stamp); err != nil {
 		t.Fatal(err)
 	}
-	if err := w.Obstacles(t.Context(), m); !strings.Contains(fmt.Sprint(err), "ClusterClass fleet/std, which does not exist") {
+	if err := w.Checks().Obstacles(t.Context(), m); !strings.Contains(fmt.Sprint(err), "ClusterClass fleet/std, which does not exist") {
 		t.Errorf("with a Cluster: %v", err)
 	}
 }
 
-func parsed(t *testing.T, name string) *capi.Manifests {
+func parsed(t *testing.T, name string) *template.Manifests {
 	t.Helper()
-	m, err := capi.Parse(fake.Sources(name), name, "fleet")
+	m, err := template.Parse(fake.Sources(name), name, "fleet")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -146,14 +147,14 @@ func TestClassOfAnotherPlanIsNotChanged(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, test := range map[string]struct {
-		m    *capi.Manifests
+		m    *template.Manifests
 		uses string
 	}{
 		"a plan that names it":            {classy(t, "b", false), "std"},
 		"a drill":                         {classy(t, "dev", true).Rename("dev-drill"), "std-"},
 		"a drill of a plan that names it": {classy(t, "b", false).Rename("b-drill"), "std"},
 	} {
-		if err := w.Obstacles(t.Context(), test.m); err != nil {
+		if err := w.Checks().Obstacles(t.Context(), test.m); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
 		inc, err := w.Create(t.Context(), test.m, capi.Stamp{Run: "run-2", Epoch: 1})

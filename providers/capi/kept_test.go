@@ -14,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // TestIdentityOfControlPlanes reads Secrets as the kubeadm providers create them, and as users do
@@ -58,7 +59,7 @@ func TestIdentityOfControlPlanes(t *testing.T) {
 				}
 			}
 			inc := capi.Incarnation{Namespace: "fleet", Name: "dev"}
-			kept, err := w.CAKeys(t.Context(), inc)
+			kept, err := w.Catalog().CAKeys(t.Context(), inc)
 			var refused *capi.RefusedError
 			if test.refused != "" {
 				if !errors.As(err, &refused) || refused.Reason != "CAKeysUnknown" || !strings.Contains(err.Error(), test.refused) {
@@ -74,7 +75,7 @@ func TestIdentityOfControlPlanes(t *testing.T) {
 }
 
 // keepingState returns a kubeadm cluster with an external etcd.
-func keepingState(endpoint, prefix string, list bool) []capi.Source {
+func keepingState(endpoint, prefix string, list bool) []template.Source {
 	sources := fake.Sources("dev")
 	var args any = map[string]any{"etcd-prefix": prefix}
 	if list {
@@ -91,7 +92,7 @@ func keepingState(endpoint, prefix string, list bool) []capi.Source {
 // old one.
 func TestEtcdElsewhere(t *testing.T) {
 	for name, test := range map[string]struct {
-		next    []capi.Source
+		next    []template.Source
 		refused bool
 	}{
 		"the same":          {keepingState("https://a:2379", "", false), true},
@@ -102,13 +103,13 @@ func TestEtcdElsewhere(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, interceptor.Funcs{})
-			for i, sources := range [][]capi.Source{keepingState("https://a:2379", "", false), test.next} {
-				m, err := capi.Parse(sources, "dev", "fleet")
+			for i, sources := range [][]template.Source{keepingState("https://a:2379", "", false), test.next} {
+				m, err := template.Parse(sources, "dev", "fleet")
 				if err != nil {
 					t.Fatal(err)
 				}
-				err = w.Obstacles(t.Context(), m)
-				var input *capi.InputError
+				err = w.Checks().Obstacles(t.Context(), m)
+				var input *template.InputError
 				if refused := errors.As(err, &input) && strings.Contains(err.Error(), "cluster.yaml:20") && strings.Contains(err.Error(), "keeps the data of the old cluster"); refused != (i == 1 && test.refused) || !refused && err != nil {
 					t.Errorf("manifests %d: %v", i, err)
 				}
@@ -121,7 +122,7 @@ func TestEtcdElsewhere(t *testing.T) {
 		})
 	}
 	for prefix, refused := range map[string]bool{"": true, "/live": true, "/dev-drill": false} {
-		m, err := capi.Parse(keepingState("https://a:2379", prefix, true), "dev", "fleet")
+		m, err := template.Parse(keepingState("https://a:2379", prefix, true), "dev", "fleet")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -11,6 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/providers/capi/proof"
 )
 
 // maxLineage is the maximum number of levels of owners to follow. Cluster API has six.
@@ -30,9 +32,9 @@ type lineage struct {
 	verdicts map[types.UID]bool
 }
 
-func (c *Clusters) lineage(inc Incarnation) *lineage {
+func (c *Catalog) lineage(inc Incarnation) *lineage {
 	return &lineage{
-		reader: c.Reader, mapper: c.Client.RESTMapper(), inc: inc,
+		reader: c.reader, mapper: c.client.RESTMapper(), inc: inc,
 		known: map[types.UID]*metav1.PartialObjectMetadata{}, verdicts: map[types.UID]bool{},
 	}
 }
@@ -40,7 +42,7 @@ func (c *Clusters) lineage(inc Incarnation) *lineage {
 // goes reports whether the garbage collector deletes an object.
 func (l *lineage) goes(ctx context.Context, o *metav1.PartialObjectMetadata) (bool, error) {
 	// Only the proof reads specs. It refuses the deletion if a borrower would not release the object.
-	owners := slices.DeleteFunc(slices.Clone(o.OwnerReferences), func(ref metav1.OwnerReference) bool { return borrows(ref, o.Kind) })
+	owners := slices.DeleteFunc(slices.Clone(o.OwnerReferences), func(ref metav1.OwnerReference) bool { return proof.Borrows(ref, o.Kind) })
 	return l.allGo(ctx, owners, 0)
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // TestGoes gives a Secret different owners. Refloat may wait for its deletion only if the garbage
@@ -93,7 +94,7 @@ func TestGoes(t *testing.T) {
 			if err := w.Store.Update(t.Context(), held); err != nil {
 				t.Fatal(err)
 			}
-			items, err := w.Contents(t.Context(), inc)
+			items, err := w.Catalog().Contents(t.Context(), inc)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -110,12 +111,12 @@ func TestGoes(t *testing.T) {
 			if !found {
 				t.Error("not among the contents")
 			}
-			m, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+			m, err := template.Parse(fake.Sources("dev"), "dev", "fleet")
 			if err != nil {
 				t.Fatal(err)
 			}
 			var foreign *capi.ForeignError
-			if err := w.Obstacles(t.Context(), m); errors.As(err, &foreign) == test.goes {
+			if err := w.Checks().Obstacles(t.Context(), m); errors.As(err, &foreign) == test.goes {
 				t.Errorf("obstacles: %v", err)
 			}
 		})

@@ -17,6 +17,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/resourceversion"
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/providers/capi/proof"
 )
 
 // query selects all objects of a kind in a namespace, or in all namespaces if that is empty.
@@ -29,11 +31,11 @@ type query struct {
 
 // listing is the answer to a query at one resource version. Its objects are sorted by name, and must not be changed.
 type listing struct {
-	objects []*object
+	objects []*proof.Object
 	version string
 }
 
-func byName(a, b *object) int {
+func byName(a, b *proof.Object) int {
 	return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 }
 
@@ -46,13 +48,13 @@ func (q query) emptyList() client.ObjectList {
 	return list
 }
 
-// objectOf converts an item of a list or a watch. It returns nil for anything else, such as the error of a watch.
-func (q query) objectOf(item runtime.Object) *object {
+// ObjectOf converts an item of a list or a watch. It returns nil for anything else, such as the error of a watch.
+func (q query) objectOf(item runtime.Object) *proof.Object {
 	switch item := item.(type) {
 	case *unstructured.Unstructured:
-		return objectOf(item)
+		return proof.ObjectOf(item)
 	case *metav1.PartialObjectMetadata:
-		o := &object{kind: q.kind.GroupKind(), ObjectMeta: item.ObjectMeta}
+		o := &proof.Object{Kind: q.kind.GroupKind(), ObjectMeta: item.ObjectMeta}
 		o.ManagedFields = nil
 		return o
 	}
@@ -68,7 +70,7 @@ var errNotServed = errors.New("the API server does not serve this version; if a 
 
 // list reads all objects. The listing is empty if the kind is not installed.
 func (q query) list(ctx context.Context, lister client.Reader) (listing, error) {
-	var objects []*object
+	var objects []*proof.Object
 	add := func(item runtime.Object) error {
 		objects = append(objects, q.objectOf(item))
 		return nil
@@ -133,7 +135,7 @@ var errNoWatch = errors.New("the client cannot watch")
 // agreesWith reports whether a listing has the objects of the first page of a list, and as many as all its pages.
 func (l listing) agreesWith(first *metav1.PartialObjectMetadataList) bool {
 	for i := range first.Items {
-		item := &object{ObjectMeta: first.Items[i].ObjectMeta}
+		item := &proof.Object{ObjectMeta: first.Items[i].ObjectMeta}
 		if at, found := slices.BinarySearchFunc(l.objects, item, byName); !found || l.objects[at].ResourceVersion != item.ResourceVersion {
 			return false
 		}
@@ -145,7 +147,7 @@ func (l listing) agreesWith(first *metav1.PartialObjectMetadataList) bool {
 }
 
 // replay returns the objects of an earlier listing with all changes up to a resource version.
-func (q query) replay(ctx context.Context, watcher client.WithWatch, earlier listing, until string) ([]*object, error) {
+func (q query) replay(ctx context.Context, watcher client.WithWatch, earlier listing, until string) ([]*proof.Object, error) {
 	l := listing{slices.Clone(earlier.objects), earlier.version}
 	for l.version != until { // a watch may end before it has sent all changes
 		before := l.version
@@ -190,7 +192,7 @@ func (q query) advance(ctx context.Context, watcher client.WithWatch, l *listing
 }
 
 // applyChange adds, replaces or deletes one of the sorted objects, in place.
-func applyChange(objects []*object, o *object, deleted bool) []*object {
+func applyChange(objects []*proof.Object, o *proof.Object, deleted bool) []*proof.Object {
 	at, found := slices.BinarySearchFunc(objects, o, byName)
 	end := at
 	if found {

@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/local/clusterapi"
@@ -49,7 +50,7 @@ func TestCatchingUpEqualsAList(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			compareWithLists(t, direct, name == "specs", func(namespace string, i int) *unstructured.Unstructured {
-				return decode(t, fmt.Sprintf(manifest, namespace, i))[0].Object
+				return fake.Decode(t, fmt.Sprintf(manifest, namespace, i))[0].Object
 			})
 		})
 	}
@@ -78,7 +79,7 @@ func proveTwice(t *testing.T, direct client.WithWatch) {
   spec: {clusterSelector: {matchLabels: {a: b}}, resources: [{kind: Secret, name: %s}]}}`
 	ctx := t.Context()
 	create := func(format string, args ...any) *unstructured.Unstructured {
-		u := decode(t, fmt.Sprintf(format, args...))[0].Object
+		u := fake.Decode(t, fmt.Sprintf(format, args...))[0].Object
 		succeed(t, direct.Create(ctx, u))
 		return u
 	}
@@ -92,7 +93,7 @@ func proveTwice(t *testing.T, direct client.WithWatch) {
 	proveWith := func(secret string) error {
 		succeed(t, direct.Patch(ctx, last, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"resources":[{"kind":"Secret","name":"`+secret+`"}]}}`))))
 		lists.Store(0)
-		_, err := clusters.Prove(ctx, capi.Observation{Incarnation: capi.Incarnation{Namespace: namespace, Name: "dev"}}, nil)
+		_, err := clusters.Catalog().Prove(ctx, capi.Observation{Incarnation: capi.Incarnation{Namespace: namespace, Name: "dev"}}, nil)
 		return err
 	}
 	for range attempts {
@@ -142,8 +143,8 @@ func compareWithLists(t *testing.T, direct client.WithWatch, specs bool, object 
 				t.Fatalf("after %s, each read listed all objects", name)
 			}
 			succeed(t, step(i))
-			got, err := shared.Listed(ctx, kind, "default", specs)
-			want, other := (&capi.Clusters{Reader: direct}).Listed(ctx, kind, "default", specs)
+			got, err := shared.Catalog().Listed(ctx, kind, "default", specs)
+			want, other := (&capi.Clusters{Reader: direct}).Catalog().Listed(ctx, kind, "default", specs)
 			if succeed(t, err, other); len(want) != objects || !slices.Equal(got, want) {
 				t.Fatalf("after %s, got\n%v\nwant\n%v", name, got, want)
 			}

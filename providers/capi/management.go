@@ -3,8 +3,10 @@ package capi
 import (
 	"context"
 	"encoding/pem"
+	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -14,14 +16,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/httpclient"
 )
 
 // RefuseManagement returns a RefusedError if the access leads to the management cluster itself,
 // which is never a target. It compares the endpoint and the UID of kube-system. If the cluster does
 // not answer, its UID is unknown. Then a common CA is enough to refuse.
-func (c *Clusters) RefuseManagement(ctx context.Context, config *rest.Config, kubeSystem types.UID) error {
-	if c.Home != nil {
-		if err := c.Home.RefuseManagement(ctx, config, kubeSystem); err != nil {
+func (w *Workloads) RefuseManagement(ctx context.Context, config *rest.Config, kubeSystem types.UID) error {
+	if w.clusters.Home != nil {
+		if err := w.clusters.Home.Workloads().RefuseManagement(ctx, config, kubeSystem); err != nil {
 			return err
 		}
 	}
@@ -29,17 +32,17 @@ func (c *Clusters) RefuseManagement(ctx context.Context, config *rest.Config, ku
 		return refusedf(v1beta1.ReasonManagementCluster,
 			"the cluster at %s is the management cluster itself (%s); Refloat never deletes or rebuilds it", config.Host, how)
 	}
-	if sameEndpoint(c.Endpoint, config.Host) {
+	if sameEndpoint(w.clusters.Endpoint, config.Host) {
 		return refused("same endpoint")
 	}
 	if kubeSystem == "" {
-		if sameAuthority(c.CA, config.CAData) {
+		if sameAuthority(w.clusters.CA, config.CAData) {
 			return refused("no answer, and the same CA")
 		}
 		return nil
 	}
 	own := &corev1.Namespace{}
-	if err := c.Reader.Get(ctx, types.NamespacedName{Name: metav1.NamespaceSystem}, own); err != nil {
+	if err := w.clusters.Reader.Get(ctx, types.NamespacedName{Name: metav1.NamespaceSystem}, own); err != nil {
 		return fmt.Errorf("read namespace kube-system of the management cluster: %w", err)
 	}
 	if own.UID == kubeSystem {
@@ -50,9 +53,9 @@ func (c *Clusters) RefuseManagement(ctx context.Context, config *rest.Config, ku
 
 // RefuseHome returns a RefusedError if the management cluster runs on machines of this Cluster,
 // according to the annotations of its nodes. The Cluster need not answer.
-func (c *Clusters) RefuseHome(ctx context.Context, inc Incarnation) error {
-	if c.Home != nil {
-		if err := c.Home.RefuseHome(ctx, inc); err != nil {
+func (w *Workloads) RefuseHome(ctx context.Context, inc Incarnation) error {
+	if w.clusters.Home != nil {
+		if err := w.clusters.Home.Workloads().RefuseHome(ctx, inc); err != nil {
 			return err
 		}
 	}
@@ -60,7 +63,7 @@ func (c *Clusters) RefuseHome(ctx context.Context, inc Incarnation) error {
 	for {
 		nodes := &metav1.PartialObjectMetadataList{}
 		nodes.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("NodeList"))
-		if err := c.Reader.List(ctx, nodes, client.Limit(nodePage), client.Continue(next)); err != nil {
+		if err := w.clusters.Reader.List(ctx, nodes, client.Limit(nodePage), client.Continue(next)); err != nil {
 			return fmt.Errorf("list the nodes of the management cluster: %w", err)
 		}
 		for i := range nodes.Items {
@@ -97,4 +100,66 @@ func sameEndpoint(a, b string) bool {
 		return strings.TrimSuffix(s, ":443")
 	}
 	return a != "" && normal(a) == normal(b)
+}
+
+// elsewhereTimeout is the time limit of one request to another management cluster. API servers
+// allow themselves and their webhooks less.
+const elsewhereTimeout = 40 * time.Second
+
+// Elsewhere returns the access to another management cluster from a kubeconfig that a user
+// provides. A kubeconfig that Connect would refuse is a RefusedError, without any quotes from it.
+// Connections follow the address rules of httpclient. Elsewhere sends no request.
+func (c *Clusters) Elsewhere(kubeconfig []byte) (*Clusters, error) {
+	config, err := ParseKubeconfig(kubeconfig)
+	if err != nil {
+		return nil, &RefusedError{Reason: v1beta1.ReasonWrongKubeconfig, Message: err.Error()}
+	}
+	dialer := &httpclient.Dialer{}
+	config.Timeout, config.Dial, config.Proxy = elsewhereTimeout, dialer.DialContext, dialer.Proxy
+	far, err := client.New(config, client.Options{Scheme: c.Client.Scheme()})
+	if err != nil { // the cause may quote a certificate or a key
+		return nil, refusedf(v1beta1.ReasonWrongKubeconfig, "the kubeconfig has an invalid certificate or key")
+	}
+	far = AnyVersion(far)
+	return &Clusters{
+		Client: far, Reader: far, Destroyer: far, Clock: c.Clock, Endpoint: config.Host, CA: config.CAData, Home: c,
+	}, nil
+}
+
+// Management returns the identity of this management cluster: the UID of its kube-system namespace,
+// read now. If there is no answer, it returns a NotReadyError with v1beta1.ReasonManagementSilent.
+func (c *Clusters) Management(ctx context.Context) (types.UID, error) {
+	bounded, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	system := &corev1.Namespace{}
+	err := c.Reader.Get(bounded, types.NamespacedName{Name: metav1.NamespaceSystem}, system)
+	if err != nil && ctx.Err() != nil {
+		return "", ctx.Err()
+	}
+	if err != nil {
+		return "", notReadyf(v1beta1.ReasonManagementSilent,
+			"cannot read the identity of the management cluster at %s: %s", c.Endpoint, oneLine(err.Error()))
+	}
+	return system.UID, nil
+}
+
+// Silent reports whether an error has v1beta1.ReasonManagementSilent.
+func Silent(err error) bool {
+	notReady, ok := errors.AsType[*NotReadyError](err)
+	return ok && notReady.Reason == v1beta1.ReasonManagementSilent
+}
+
+// skew is the accepted difference between the clocks of two API servers.
+const skew = time.Minute
+
+// RefuseOlder returns a RefusedError if the cluster that answered is older than its Cluster.
+// Cluster API creates everything after the Cluster, so the access leads to another cluster.
+func RefuseOlder(cluster Observation, health Health) error {
+	if !health.CreatedAt.Before(cluster.CreatedAt.Add(-skew)) {
+		return nil
+	}
+	return refusedf(v1beta1.ReasonOlderCluster,
+		"the kubeconfig of Cluster %s leads to another, older cluster (its kube-system namespace is from %s, the Cluster from %s); "+
+			"nothing was changed there. Check the manifests for an address or CA of that cluster",
+		cluster.Incarnation, health.CreatedAt.UTC().Format(time.RFC3339), cluster.CreatedAt.UTC().Format(time.RFC3339))
 }

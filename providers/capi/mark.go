@@ -3,7 +3,7 @@ package capi
 import (
 	"cmp"
 	"context"
-	"fmt"
+	"strconv"
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -14,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/providers/capi/proof"
 )
 
 // kubectl, clusterctl move and restored backups copy annotations together with the object. So the
@@ -55,7 +56,7 @@ func (c *Clusters) ownership(ctx context.Context, cluster *clusterv1.Cluster) (k
 			return "", nil, err
 		}
 	}
-	handOver := adoptCommand("cluster", inc.Namespace, inc.Name, inc.UID)
+	handOver := proof.AdoptCommand("cluster", inc.Namespace, inc.Name, inc.UID)
 	if bound == cluster.UID || known.Made || adopted(cluster) || unstarted(cluster) {
 		return cmp.Or(kubeSystem, known.KubeSystemUID), c.ofAnotherPlan(cluster), nil
 	}
@@ -77,18 +78,7 @@ func (c *Clusters) ofAnotherPlan(cluster *clusterv1.Cluster) *ForeignError {
 
 // HandOverCommand returns the command that gives a Cluster to a plan.
 func HandOverCommand(inc Incarnation, plan string) string {
-	return annotateCommand("cluster", inc.Namespace, inc.Name, keys.AnnotationPlan+"="+plan)
-}
-
-// OfPlan returns a Cluster of a namespace that names a plan and is not that of a drill; nil if there is none.
-func (c *Clusters) OfPlan(ctx context.Context, namespace, plan string) (*Incarnation, error) {
-	list, err := c.metadataOfKind(ctx, c.clusterGVK(), namespace)
-	for _, o := range list {
-		if o.Annotations[keys.AnnotationPlan] == plan && !ThrowAway(o.Name) && o.DeletionTimestamp == nil {
-			return &Incarnation{Namespace: namespace, Name: o.Name, UID: o.UID}, nil
-		}
-	}
-	return nil, err
+	return proof.AnnotateCommand("cluster", inc.Namespace, inc.Name, keys.AnnotationPlan+"="+plan)
 }
 
 // unstarted reports whether Refloat created a Cluster and did not start it yet; see CreateWhile.
@@ -122,16 +112,6 @@ func (c *Clusters) recorded(ctx context.Context, inc Incarnation, run types.UID)
 		return c.Home.recorded(ctx, inc, run)
 	}
 	return Recorded{}, nil
-}
-
-// adoptCommand returns the command that allows Refloat to delete an object.
-func adoptCommand(resource, namespace, name string, uid types.UID) string {
-	return annotateCommand(resource, namespace, name, keys.AnnotationAdopt+"="+string(uid))
-}
-
-// annotateCommand names a field manager, because Flux would remove an annotation of kubectl's own.
-func annotateCommand(resource, namespace, name, annotation string) string {
-	return fmt.Sprintf("kubectl annotate %s %s -n %s --field-manager=refloat --overwrite %s", resource, name, namespace, annotation)
 }
 
 // Pin records in keys.AnnotationIncarnation that Refloat may delete this incarnation, and the UID of its
@@ -173,9 +153,35 @@ func (c *Clusters) Pin(ctx context.Context, inc Incarnation, kubeSystem types.UI
 // AllowDeletion hands a Cluster to the plan, as a user does with kubectl. It fails if the Cluster was
 // recreated meanwhile.
 func (c *Clusters) AllowDeletion(ctx context.Context, inc Incarnation) error {
-	before := c.clusterNamed(inc)
+	before := c.Catalog().clusterNamed(inc)
 	cluster := before.DeepCopy()
 	cluster.SetUID(inc.UID)
 	cluster.SetAnnotations(map[string]string{keys.AnnotationAdopt: string(inc.UID), keys.AnnotationPlan: c.plan})
 	return unlessChanged(c.Client.Patch(ctx, cluster, client.MergeFrom(before)), inc, "adopt")
+}
+
+// MarkActive records on one incarnation whether it is active since an epoch. A higher epoch is not
+// overwritten. It makes one attempt. After a NotFoundError or IdentityChangedError, there is no
+// Cluster to update. If the Cluster changed meanwhile, it returns a NotReadyError.
+func (c *Clusters) MarkActive(ctx context.Context, inc Incarnation, epoch int64, serves bool) error {
+	if c.Destroyer == nil {
+		return errNoDestroyer(inc)
+	}
+	cluster, err := c.getCluster(ctx, inc)
+	if err != nil {
+		return err
+	}
+	found, err := strconv.ParseInt(cluster.Annotations[keys.AnnotationActiveEpoch], 10, 64)
+	marked := found == epoch && cluster.Annotations[keys.AnnotationActive] == strconv.FormatBool(serves)
+	if err == nil && (found > epoch || marked) {
+		return nil
+	}
+	before := cluster.DeepCopy()
+	if cluster.Annotations == nil {
+		cluster.Annotations = map[string]string{}
+	}
+	cluster.Annotations[keys.AnnotationActiveEpoch] = strconv.FormatInt(epoch, 10)
+	cluster.Annotations[keys.AnnotationActive] = strconv.FormatBool(serves)
+	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
+	return unlessChanged(c.Destroyer.Patch(ctx, cluster, patch), inc, "mark")
 }

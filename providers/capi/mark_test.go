@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // copied creates a copy of the Cluster with its annotations and another UID, as kubectl, clusterctl
@@ -114,7 +115,7 @@ func TestWrongKubeconfig(t *testing.T) {
 			if test.change != nil {
 				test.change(t, w, inc)
 			}
-			config, err := w.Connect(t.Context(), inc)
+			config, err := w.Workloads().Connect(t.Context(), inc)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -123,7 +124,7 @@ func TestWrongKubeconfig(t *testing.T) {
 			if lost != test.lost || test.want != "" && !strings.Contains(err.Error(), test.want) {
 				t.Errorf("a write: %v, want it to say %q", err, test.want)
 			}
-			_, err = w.Identify(t.Context(), config)
+			_, err = w.Workloads().Identify(t.Context(), config)
 			if (err == nil) != (test.want == "") || test.want != "" && !strings.Contains(err.Error(), test.want) {
 				t.Errorf("identified: %v, want %q", err, test.want)
 			}
@@ -137,9 +138,9 @@ func TestIdentityCheckAcceptsNoOlderList(t *testing.T) {
 	w.Shared = capi.NewSharedReads()
 	ctx, inc := capi.Advisory(t.Context(), w.Clusters.Clock.Now().Add(-time.Second)), w.made(t)
 	identify := func() error {
-		config, err := w.Connect(ctx, inc)
+		config, err := w.Workloads().Connect(ctx, inc)
 		if err == nil {
-			_, err = w.Identify(ctx, config)
+			_, err = w.Workloads().Identify(ctx, config)
 		}
 		return err
 	}
@@ -155,7 +156,7 @@ func TestIdentityCheckAcceptsNoOlderList(t *testing.T) {
 // pinned creates a cluster whose kube-system UID is recorded.
 func pinned(t *testing.T, w *world, name string) capi.Incarnation {
 	t.Helper()
-	m, err := capi.Parse(fake.Sources(name), name, "fleet")
+	m, err := template.Parse(fake.Sources(name), name, "fleet")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -210,7 +211,7 @@ func TestPausedByUser(t *testing.T) {
 // it, and the next run can delete it.
 func TestLateCreation(t *testing.T) {
 	w := newWorld(t, interceptor.Funcs{})
-	m, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+	m, err := template.Parse(fake.Sources("dev"), "dev", "fleet")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // TestOffered checks that only the versions of a ClusterClass are returned.
@@ -45,19 +46,19 @@ func TestOffered(t *testing.T) {
 			if err := store.Store.Create(t.Context(), class); err != nil {
 				t.Fatal(err)
 			}
-			var sources []capi.Source
+			var sources []template.Source
 			for _, text := range test.documents {
 				u := &unstructured.Unstructured{}
 				if err := yaml.Unmarshal([]byte(text), &u.Object); err != nil {
 					t.Fatal(err)
 				}
-				sources = append(sources, capi.Source{Object: u, From: "a.yaml:1"})
+				sources = append(sources, template.Source{Object: u, From: "a.yaml:1"})
 			}
-			m, err := capi.Parse(sources, "dev", "fleet")
+			m, err := template.Parse(sources, "dev", "fleet")
 			if err != nil {
 				t.Fatal(err)
 			}
-			got, err := store.Clusters(store.Store).Offered(t.Context(), m)
+			got, err := store.Clusters(store.Store).Checks().Offered(t.Context(), m)
 			if err != nil || (got == nil) != (test.want == nil) || got != nil && (got.Class != test.want.Class || got.Wanted != test.want.Wanted || !slices.Equal(got.Versions, test.want.Versions)) {
 				t.Errorf("%+v, %v, want %+v", got, err, test.want)
 			}

@@ -18,22 +18,24 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/proof"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
-func (w *world) prove(t *testing.T, m *capi.Manifests) (capi.Deletion, error) {
+func (w *world) prove(t *testing.T, m *template.Manifests) (proof.Deletion, error) {
 	t.Helper()
 	obs, err := w.Observe(t.Context(), "fleet", "dev")
 	if err != nil {
 		t.Fatal(err)
 	}
-	return w.Prove(t.Context(), obs, m)
+	return w.Catalog().Prove(t.Context(), obs, m)
 }
 
 // refusal returns why a preflight would not delete the cluster dev.
-func (w *world) refusal(t *testing.T, m *capi.Manifests) error {
+func (w *world) refusal(t *testing.T, m *template.Manifests) error {
 	t.Helper()
 	_, err := w.prove(t, m)
-	return cmp.Or(w.Obstacles(t.Context(), m), err)
+	return cmp.Or(w.Checks().Obstacles(t.Context(), m), err)
 }
 
 // TestProve changes the surroundings of a cluster that a plan created. Prove must list what goes with
@@ -42,14 +44,14 @@ func TestProve(t *testing.T) {
 	const (
 		core         = "apiVersion: cluster.x-k8s.io/v1beta2"
 		controlPlane = "apiVersion: controlplane.cluster.x-k8s.io/v1beta2, kind: FakeControlPlane"
-		template     = "apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeMachineTemplate"
+		machines     = "apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: FakeMachineTemplate"
 		pool         = "apiVersion: ipam.metal3.io/v1alpha1, kind: IPPool"
 		ofDev        = "ownerReferences: [{" + core + ", kind: Cluster, name: dev, uid: DEV}]"
 		toProd       = `{"spec":{"controlPlaneRef":{"name":"prod"}}}`
 		prodCluster  = "{" + core + ", kind: Cluster, metadata: {name: prod, uid: prod, labels: {cni: calico}}, spec: {controlPlaneRef: {kind: FakeControlPlane, name: %s}}}"
 		set          = "{apiVersion: addons.cluster.x-k8s.io/v1beta2, kind: ClusterResourceSet, metadata: {name: cni, " + ofDev + "}, spec: {clusterSelector: %s}}"
 		// The fake serves no HetznerCluster, so a template stands for it.
-		hetzner = "{" + template + ", metadata: {name: hetzner, uid: h, " + ofDev + "}, spec: {hetznerSecretRef: {name: %s}}}"
+		hetzner = "{" + machines + ", metadata: {name: hetzner, uid: h, " + ofDev + "}, spec: {hetznerSecretRef: {name: %s}}}"
 		token   = "{apiVersion: v1, kind: Secret, metadata: {name: hcloud, ownerReferences: [{apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: HetznerCluster, name: hetzner, uid: h}]}}"
 	)
 	for name, test := range map[string]struct {
@@ -79,33 +81,33 @@ func TestProve(t *testing.T) {
 			"{" + controlPlane + ", metadata: {name: prod, labels: {cluster.x-k8s.io/cluster-name: prod}}}",
 		}},
 		"it owns another Cluster": {refused: true, after: []string{"{" + core + ", kind: Cluster, metadata: {name: copy, " + ofDev + "}}"}, want: "Cluster fleet/copy would be deleted"},
-		"an older object that it came to own": {refused: true, before: []string{"{" + template + ", metadata: {name: old, uid: old, " + ofDev + "}}"},
+		"an older object that it came to own": {refused: true, before: []string{"{" + machines + ", metadata: {name: old, uid: old, " + ofDev + "}}"},
 			want: "kubectl annotate fakemachinetemplate.infrastructure.cluster.x-k8s.io old -n fleet --field-manager=refloat --overwrite refloat.dev/adopt=old"},
-		"the same, adopted":                  {before: []string{"{" + template + ", metadata: {name: old, uid: old, annotations: {refloat.dev/adopt: old}, " + ofDev + "}}"}, want: "old (handed over)"},
-		"the same, a copy of an adopted one": {refused: true, before: []string{"{" + template + ", metadata: {name: old, annotations: {refloat.dev/adopt: old}, " + ofDev + "}}"}, want: "did not create it"},
-		"the same, in Git": {before: []string{"{" + template + ", metadata: {name: old, " + ofDev + "}}"}, want: "old (handed over)",
-			inGit: "{" + template + `, metadata: {name: old, annotations: {refloat.dev/shared: "true"}}}`},
-		"the same, with an adopted Cluster": {before: []string{"{" + template + ", metadata: {name: old, " + ofDev + "}}"}, want: "old (handed over)",
+		"the same, adopted":                  {before: []string{"{" + machines + ", metadata: {name: old, uid: old, annotations: {refloat.dev/adopt: old}, " + ofDev + "}}"}, want: "old (handed over)"},
+		"the same, a copy of an adopted one": {refused: true, before: []string{"{" + machines + ", metadata: {name: old, annotations: {refloat.dev/adopt: old}, " + ofDev + "}}"}, want: "did not create it"},
+		"the same, in Git": {before: []string{"{" + machines + ", metadata: {name: old, " + ofDev + "}}"}, want: "old (handed over)",
+			inGit: "{" + machines + `, metadata: {name: old, annotations: {refloat.dev/shared: "true"}}}`},
+		"the same, with an adopted Cluster": {before: []string{"{" + machines + ", metadata: {name: old, " + ofDev + "}}"}, want: "old (handed over)",
 			patch: `{"metadata":{"annotations":{"refloat.dev/adopt":"DEV"}}}`},
 		"the same, with an owner that stays": {want: "dev-workers (created), Secret", before: []string{
-			"{" + template + ", metadata: {name: old, ownerReferences: [{" + core + ", kind: Cluster, name: dev, uid: DEV}, {apiVersion: example.com/v1, kind: Other, name: a, uid: a}]}}",
+			"{" + machines + ", metadata: {name: old, ownerReferences: [{" + core + ", kind: Cluster, name: dev, uid: DEV}, {apiVersion: example.com/v1, kind: Other, name: a, uid: a}]}}",
 		}},
 		"what an older object owns": {refused: true, want: "Secret fleet/below", before: []string{
-			"{" + template + ", metadata: {name: old, uid: old, annotations: {refloat.dev/adopt: old}, " + ofDev + "}}",
-			"{apiVersion: v1, kind: Secret, metadata: {name: below, ownerReferences: [{" + template + ", name: old, uid: old}]}}",
+			"{" + machines + ", metadata: {name: old, uid: old, annotations: {refloat.dev/adopt: old}, " + ofDev + "}}",
+			"{apiVersion: v1, kind: Secret, metadata: {name: below, ownerReferences: [{" + machines + ", name: old, uid: old}]}}",
 		}},
 		"a token that Hetzner's provider releases": {before: []string{token}, after: []string{fmt.Sprintf(hetzner, "hcloud")}, want: "hetzner (derived)"},
 		"a token that it no longer uses":           {refused: true, before: []string{token}, after: []string{fmt.Sprintf(hetzner, "next")}, want: "Secret fleet/hcloud would be deleted"},
 		"an address pool":                          {refused: true, after: []string{"{" + pool + ", metadata: {name: nodes, " + ofDev + "}}"}, want: "IPPool fleet/nodes would be deleted"},
 		"a pool of an adopted Cluster":             {refused: true, after: []string{"{" + pool + ", metadata: {name: nodes, " + ofDev + "}}"}, want: "IPPool", patch: `{"metadata":{"annotations":{"refloat.dev/adopt":"DEV"}}}`},
 		"an adopted pool":                          {refused: true, want: "could not create it again", after: []string{"{" + pool + ", metadata: {name: nodes, uid: a, annotations: {refloat.dev/adopt: a}, " + ofDev + "}}"}},
-		"a template that Flux applies":             {want: "old (handed over)", before: []string{"{" + template + ", metadata: {name: old, labels: {kustomize.toolkit.fluxcd.io/name: platform}, " + ofDev + "}}"}},
-		"what its add-on made for a drill":         {want: "of-drill (derived)", after: []string{"{" + template + ", metadata: {name: of-drill, labels: {cluster.x-k8s.io/cluster-name: dev-drill-0a1b2c}, " + ofDev + "}}"}},
+		"a template that Flux applies":             {want: "old (handed over)", before: []string{"{" + machines + ", metadata: {name: old, labels: {kustomize.toolkit.fluxcd.io/name: platform}, " + ofDev + "}}"}},
+		"what its add-on made for a drill":         {want: "of-drill (derived)", after: []string{"{" + machines + ", metadata: {name: of-drill, labels: {cluster.x-k8s.io/cluster-name: dev-drill-0a1b2c}, " + ofDev + "}}"}},
 		"newer credentials with a user": {refused: true, want: "FakeMachineTemplate fleet/a uses it", after: []string{
-			"{apiVersion: v1, kind: Secret, metadata: {name: cloud, " + ofDev + "}}", "{" + template + ", metadata: {name: a}, spec: {secretName: cloud}}",
+			"{apiVersion: v1, kind: Secret, metadata: {name: cloud, " + ofDev + "}}", "{" + machines + ", metadata: {name: a}, spec: {secretName: cloud}}",
 		}},
 		"credentials that end like a generated Secret": {refused: true, want: "FakeMachineTemplate fleet/a uses it", after: []string{
-			"{apiVersion: v1, kind: Secret, metadata: {name: dev-git-token, " + ofDev + "}}", "{" + template + ", metadata: {name: a}, spec: {secretName: dev-git-token}}",
+			"{apiVersion: v1, kind: Secret, metadata: {name: dev-git-token, " + ofDev + "}}", "{" + machines + ", metadata: {name: a}, spec: {secretName: dev-git-token}}",
 		}},
 		"a plan needs such credentials": {refused: true, want: "plan b uses it", after: []string{
 			"{apiVersion: v1, kind: Secret, metadata: {name: corp-ca, " + ofDev + "}}", fmt.Sprintf(planNaming, "corp-ca"),
@@ -118,12 +120,12 @@ func TestProve(t *testing.T) {
 		"an add-on that selects another":   {refused: true, after: []string{fmt.Sprintf(prodCluster, "prod"), fmt.Sprintf(set, "{matchLabels: {cni: calico}}")}, want: "Cluster fleet/prod uses it"},
 		"an add-on that selects no other":  {after: []string{fmt.Sprintf(prodCluster, "prod"), fmt.Sprintf(set, "{matchLabels: {cni: cilium}}")}, want: "ClusterResourceSet cni (derived)"},
 		"a set that selects nothing":       {after: []string{fmt.Sprintf(prodCluster, "prod"), fmt.Sprintf(set, "{}")}, want: "ClusterResourceSet cni (derived)"},
-		"its Secret has a user":            {refused: true, after: []string{"{" + template + ", metadata: {name: a}, spec: {secretName: dev-cloud}}"}, want: "FakeMachineTemplate fleet/a uses it"},
-		"a namesake elsewhere has a user":  {after: []string{"{" + template + ", metadata: {name: a}, spec: {secretRef: {name: dev-cloud, namespace: shop}}}"}, want: "Secret dev-cloud (created)"},
-		"a drill uses its Secret":          {after: []string{"{" + template + ", metadata: {name: a, labels: {refloat.dev/cluster: dev-drill-0a1b2c}}, spec: {secretName: dev-cloud}}"}, want: "dev-cloud"},
-		"a shared object needs its access": {after: []string{"{" + template + ", metadata: {name: a}, spec: {secretName: dev-kubeconfig}}"}, want: "dev-kubeconfig (derived)"},
+		"its Secret has a user":            {refused: true, after: []string{"{" + machines + ", metadata: {name: a}, spec: {secretName: dev-cloud}}"}, want: "FakeMachineTemplate fleet/a uses it"},
+		"a namesake elsewhere has a user":  {after: []string{"{" + machines + ", metadata: {name: a}, spec: {secretRef: {name: dev-cloud, namespace: shop}}}"}, want: "Secret dev-cloud (created)"},
+		"a drill uses its Secret":          {after: []string{"{" + machines + ", metadata: {name: a, labels: {refloat.dev/cluster: dev-drill-0a1b2c}}, spec: {secretName: dev-cloud}}"}, want: "dev-cloud"},
+		"a shared object needs its access": {after: []string{"{" + machines + ", metadata: {name: a}, spec: {secretName: dev-kubeconfig}}"}, want: "dev-kubeconfig (derived)"},
 		"another cluster needs its access": {refused: true, want: "uses it",
-			after: []string{"{" + template + ", metadata: {name: a, labels: {cluster.x-k8s.io/cluster-name: prod}}, spec: {secretName: dev-kubeconfig}}"}},
+			after: []string{"{" + machines + ", metadata: {name: a, labels: {cluster.x-k8s.io/cluster-name: prod}}, spec: {secretName: dev-kubeconfig}}"}},
 		"handed to another plan": {refused: true, patch: `{"metadata":{"annotations":{"refloat.dev/plan":"other"}}}`, want: "belongs to plan other"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -144,7 +146,7 @@ func TestProve(t *testing.T) {
 			for offset, objects := range map[time.Duration][]string{-time.Hour: test.before, time.Minute: test.after} {
 				clock.SetTime(created.Add(offset))
 				for _, object := range objects {
-					u := decode(t, strings.ReplaceAll(object, "DEV", string(inc.UID)))[0].Object
+					u := fake.Decode(t, strings.ReplaceAll(object, "DEV", string(inc.UID)))[0].Object
 					u.SetNamespace("fleet")
 					must(w.Store.Create(t.Context(), u))
 				}
@@ -156,9 +158,9 @@ func TestProve(t *testing.T) {
 			}
 			sources := fake.Sources("dev")
 			if test.inGit != "" {
-				sources = append(sources, decode(t, test.inGit)...)
+				sources = append(sources, fake.Decode(t, test.inGit)...)
 			}
-			m, err := capi.Parse(sources, "dev", "fleet")
+			m, err := template.Parse(sources, "dev", "fleet")
 			must(err)
 			deletion, err := w.prove(t, m)
 			got := strings.Join(deletion.Summary(), ", ")
@@ -199,9 +201,9 @@ func TestDiscardWhatALeftoverOwns(t *testing.T) {
 }
 
 func TestSummaryIsBounded(t *testing.T) {
-	for _, objects := range []int{capi.MaxSummary, capi.MaxSummary + 1} {
-		summary := make(capi.Deletion, objects).Summary()
-		if last := summary[len(summary)-1]; len(summary) != capi.MaxSummary || (last == "2 more") != (objects > capi.MaxSummary) {
+	for _, objects := range []int{proof.MaxSummary, proof.MaxSummary + 1} {
+		summary := make(proof.Deletion, objects).Summary()
+		if last := summary[len(summary)-1]; len(summary) != proof.MaxSummary || (last == "2 more") != (objects > proof.MaxSummary) {
 			t.Errorf("%d objects: %d entries, the last is %q", objects, len(summary), last)
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/username"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // Right is a set of verbs that an account needs for a resource.
@@ -31,24 +32,24 @@ func RightTo(resource string, verbs ...string) Right {
 // Entitled returns a RefusedError if an account of Refloat on this management cluster lacks a right
 // to delete a cluster, or to create the manifests. Without manifests, it checks only the deletion.
 // Otherwise, a run would fail after it deleted the Cluster.
-func (c *Clusters) Entitled(ctx context.Context, namespace string, m *Manifests) error {
-	kinds, err := c.kinds(ctx)
+func (c *Checks) Entitled(ctx context.Context, namespace string, m *template.Manifests) error {
+	kinds, err := c.catalog.kinds(ctx)
 	if apierrors.IsForbidden(err) {
-		return lacks(ctx, c.lister(), []string{"list customresourcedefinitions.apiextensions.k8s.io"}, "")
+		return lacks(ctx, c.catalog.lister, []string{"list customresourcedefinitions.apiextensions.k8s.io"}, "")
 	}
 	if err != nil {
 		return err
 	}
 	planner, applier, destroyer := c.needs(kinds, m)
 	group, ctx := errgroup.WithContext(ctx)
-	group.Go(func() error { return Allowed(ctx, c.Reader, namespace, planner) })
-	group.Go(func() error { return Allowed(ctx, c.Client, namespace, applier) })
-	group.Go(func() error { return Allowed(ctx, c.lister(), namespace, destroyer) })
+	group.Go(func() error { return Allowed(ctx, c.clusters.Reader, namespace, planner) })
+	group.Go(func() error { return Allowed(ctx, c.clusters.Client, namespace, applier) })
+	group.Go(func() error { return Allowed(ctx, c.catalog.lister, namespace, destroyer) })
 	return group.Wait()
 }
 
 // needs returns the rights that the three accounts need for these kinds.
-func (c *Clusters) needs(kinds []schema.GroupVersionKind, m *Manifests) (planner, applier, destroyer []Right) {
+func (c *Checks) needs(kinds []schema.GroupVersionKind, m *template.Manifests) (planner, applier, destroyer []Right) {
 	planner = []Right{RightTo("clusters.cluster.x-k8s.io", "get", "list")}
 	applier = []Right{RightTo("secrets", "get")}
 	destroyer = []Right{RightTo("clusters.cluster.x-k8s.io", "list", "patch", "delete")}
@@ -62,7 +63,7 @@ func (c *Clusters) needs(kinds []schema.GroupVersionKind, m *Manifests) (planner
 	}
 	planner = append(planner, RightTo("resourcequotas", "list"))
 	applier = append(applier, RightTo("clusters.cluster.x-k8s.io", "create"), RightTo("clusters/status.cluster.x-k8s.io", "patch"))
-	for _, src := range m.others {
+	for _, src := range m.Others {
 		if resource, served := c.resourceOf(src.Object.GroupVersionKind()); served { // otherwise, Preflight reports it
 			planner = append(planner, Right{resource, []string{"get"}})
 			applier = append(applier, Right{resource, []string{"create", "patch"}})
@@ -72,8 +73,8 @@ func (c *Clusters) needs(kinds []schema.GroupVersionKind, m *Manifests) (planner
 	return planner, applier, destroyer
 }
 
-func (c *Clusters) resourceOf(gvk schema.GroupVersionKind) (resource schema.GroupResource, served bool) {
-	mapping, err := c.Client.RESTMapper().RESTMapping(gvk.GroupKind(), gvk.Version)
+func (c *Checks) resourceOf(gvk schema.GroupVersionKind) (resource schema.GroupResource, served bool) {
+	mapping, err := c.clusters.Client.RESTMapper().RESTMapping(gvk.GroupKind(), gvk.Version)
 	if err != nil {
 		return schema.GroupResource{}, false
 	}

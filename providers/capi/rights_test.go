@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // TestEntitled uses an API server that allows everything except the rights of a case, with and
@@ -46,14 +46,14 @@ func TestEntitled(t *testing.T) {
 				}
 				return nil
 			}})
-			m, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+			m, err := template.Parse(fake.Sources("dev"), "dev", "fleet")
 			if err != nil {
 				t.Fatal(err)
 			}
 			if test.bare {
 				m = nil
 			}
-			if err = w.Entitled(t.Context(), "fleet", m); test.want == "" && err != nil || test.want != "" && (err == nil || !strings.Contains(err.Error(), test.want)) {
+			if err = w.Checks().Entitled(t.Context(), "fleet", m); test.want == "" && err != nil || test.want != "" && (err == nil || !strings.Contains(err.Error(), test.want)) {
 				t.Errorf("got %v, want %q", err, test.want)
 			}
 		})

@@ -2,47 +2,25 @@ package capi
 
 import (
 	"context"
-	"slices"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/cluster-api/util/secret"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
-
-// signingKeys are the purposes of the Secrets with which their holder can issue credentials for a
-// cluster. If such a Secret exists, control plane providers use it without checking who created it.
-var signingKeys = []secret.Purpose{secret.ClusterCA, secret.ServiceAccount, secret.FrontProxyCA, secret.EtcdCA}
-
-// signingKeyIn returns the cluster for which a manifest has a private signing key, or "". The CA of an
-// external etcd has no key.
-func signingKeyIn(u *unstructured.Unstructured) (cluster string) {
-	if u.GetAPIVersion() != "v1" || u.GetKind() != "Secret" {
-		return ""
-	}
-	cluster, purpose, err := secret.ParseSecretName(u.GetName())
-	hasKey := func(field string) bool {
-		_, found, _ := unstructured.NestedFieldNoCopy(u.Object, field, secret.TLSKeyDataName)
-		return found
-	}
-	if err != nil || !slices.Contains(signingKeys, purpose) || !hasKey("data") && !hasKey("stringData") {
-		return ""
-	}
-	return cluster
-}
 
 // Rotates returns an error unless the next cluster gets new keys: an InputError if the manifests have
 // keys, and a RefusedError if a Secret with keys would outlive the observed cluster.
-func (c *Clusters) Rotates(ctx context.Context, obs Observation, m *Manifests) error {
-	for _, src := range m.others {
-		if signingKeyIn(src.Object) == m.Name {
-			return fault(src, "has a private key of the cluster, but spec.cluster.ca is Rotate. "+
+func (c *Checks) Rotates(ctx context.Context, obs Observation, m *template.Manifests) error {
+	for _, src := range m.Others {
+		if template.SigningKeyIn(src.Object) == m.Name {
+			return src.Errorf("has a private key of the cluster, but spec.cluster.ca is Rotate. " +
 				"Remove the Secret from the repository; to use your own keys, set the field to Keep and create it on the management cluster")
 		}
 	}
-	line := c.lineage(obs.Incarnation)
-	for _, purpose := range signingKeys {
-		live, err := c.identitySecret(ctx, obs.Namespace, obs.Name, string(purpose))
+	line := c.catalog.lineage(obs.Incarnation)
+	for _, purpose := range template.SigningKeys {
+		live, err := c.catalog.identitySecret(ctx, obs.Namespace, obs.Name, string(purpose))
 		if err != nil {
 			return err
 		}
@@ -68,7 +46,7 @@ func (c *Clusters) Rotates(ctx context.Context, obs Observation, m *Manifests) e
 }
 
 // CACertificate returns the CA certificate of a cluster as PEM; nil if its provider has no such Secret.
-func (c *Clusters) CACertificate(ctx context.Context, inc Incarnation) ([]byte, error) {
+func (c *Catalog) CACertificate(ctx context.Context, inc Incarnation) ([]byte, error) {
 	held, err := c.identitySecret(ctx, inc.Namespace, inc.Name, string(secret.ClusterCA))
 	if err != nil || held == nil {
 		return nil, err

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/refloat-dev/refloat/internal/memo"
+	"github.com/refloat-dev/refloat/providers/capi/proof"
 )
 
 // SharedReads lets callers that list the same kind at the same time share one request, and reads only the changes of a
@@ -78,8 +79,8 @@ const (
 )
 
 // worthCatchingUp reports whether a caller reads the changes since the last read, which takes a second or two.
-func (c *Clusters) worthCatchingUp(ctx context.Context, last sharedRead) bool {
-	lowPriority := c.LowPriority || ctx.Value(advisoryKey{}) != nil
+func (c *Catalog) worthCatchingUp(ctx context.Context, last sharedRead) bool {
+	lowPriority := c.lowPriority || ctx.Value(advisoryKey{}) != nil
 	return len(last.objects) >= slowList || lowPriority && len(last.objects) >= longList
 }
 
@@ -93,24 +94,24 @@ func withSharedWaitTimeout(ctx context.Context) (context.Context, context.Cancel
 }
 
 // metadataOfKind lists the metadata of one kind, without managedFields. The objects must not be changed.
-func (c *Clusters) metadataOfKind(ctx context.Context, gvk schema.GroupVersionKind, namespace string) ([]*object, error) {
-	return c.listShared(ctx, c.lister(), query{kind: gvk, namespace: namespace})
+func (c *Catalog) metadataOfKind(ctx context.Context, gvk schema.GroupVersionKind, namespace string) ([]*proof.Object, error) {
+	return c.listShared(ctx, c.lister, query{kind: gvk, namespace: namespace})
 }
 
 // listShared answers a query, possibly with the request of another caller. The objects must not be changed.
-func (c *Clusters) listShared(ctx context.Context, lister client.Reader, q query) ([]*object, error) {
-	alone := func() ([]*object, error) {
+func (c *Catalog) listShared(ctx context.Context, lister client.Reader, q query) ([]*proof.Object, error) {
+	alone := func() ([]*proof.Object, error) {
 		all, err := q.list(ctx, lister)
 		return all.objects, err
 	}
-	s := c.Shared
+	s := c.shared
 	if s == nil {
 		return alone()
 	}
 	called := s.ticks.Add(1)
 	since, _ := ctx.Value(advisoryKey{}).(time.Time)
 	serves := func(r sharedRead) bool {
-		return r.tick > called || !since.IsZero() && r.at.After(since) && c.Clock.Since(r.at).Abs() < adviceLasts
+		return r.tick > called || !since.IsZero() && r.at.After(since) && c.clock.Since(r.at).Abs() < adviceLasts
 	}
 	last, _ := s.last.Get(q)
 	if serves(last) {
@@ -140,8 +141,8 @@ func (c *Clusters) listShared(ctx context.Context, lister client.Reader, q query
 }
 
 // readAgain catches up with an earlier read. If that is empty or too old, or if anything goes wrong, it lists the objects.
-func (c *Clusters) readAgain(ctx context.Context, lister client.Reader, q query, earlier sharedRead) (next sharedRead, err error) {
-	next.tick, next.at, next.listedAt = c.Shared.ticks.Add(1), c.Clock.Now(), earlier.listedAt
+func (c *Catalog) readAgain(ctx context.Context, lister client.Reader, q query, earlier sharedRead) (next sharedRead, err error) {
+	next.tick, next.at, next.listedAt = c.shared.ticks.Add(1), c.clock.Now(), earlier.listedAt
 	if earlier.version != "" && next.at.Sub(earlier.at).Abs() < readLasts && next.at.Sub(earlier.listedAt).Abs() < listLasts {
 		bounded, cancel := withSharedWaitTimeout(ctx)
 		defer cancel()
@@ -151,7 +152,7 @@ func (c *Clusters) readAgain(ctx context.Context, lister client.Reader, q query,
 		}
 	}
 	if next.version == "" {
-		next.tick, next.at = c.Shared.ticks.Add(1), c.Clock.Now() // callers that came during the watch can share the list
+		next.tick, next.at = c.shared.ticks.Add(1), c.clock.Now() // callers that came during the watch can share the list
 		next.listedAt = next.at
 		next.listing, err = q.list(ctx, lister)
 	}

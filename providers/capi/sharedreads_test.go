@@ -17,6 +17,8 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/providers/capi/proof"
 )
 
 // scripted is an API server for one kind.
@@ -92,7 +94,7 @@ func TestSharedReadsAreFresh(t *testing.T) {
 			return int(time.Since(began).Milliseconds()), 1
 		}}
 		read := func(ctx context.Context) time.Duration {
-			got, _ := c.listShared(ctx, server, query{})
+			got, _ := c.Catalog().listShared(ctx, server, query{})
 			at, _ := time.ParseDuration(got[0].ResourceVersion + "ms")
 			return at
 		}
@@ -154,14 +156,14 @@ func TestChangesCountOnlyIfNoneIsMissing(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			c := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}, LowPriority: !test.urgent}
 			test.server.state = func(int64) (int, int) { return 10, test.objects }
-			before, _ := c.listShared(t.Context(), &test.server, query{})
+			before, _ := c.Catalog().listShared(t.Context(), &test.server, query{})
 			for range test.age / time.Second { // catching up does not make the list younger
-				_, _ = c.listShared(t.Context(), &test.server, query{})
+				_, _ = c.Catalog().listShared(t.Context(), &test.server, query{})
 				pass(time.Second)
 			}
 			pass(test.idle)
 			test.server.state = func(int64) (int, int) { return test.version, test.objects + test.added }
-			got, err := c.listShared(t.Context(), &test.server, query{})
+			got, err := c.Catalog().listShared(t.Context(), &test.server, query{})
 			if err != nil || len(got) != test.objects+test.added || got[1].ResourceVersion != strconv.Itoa(test.want) {
 				t.Fatalf("%s: got %d objects and %v; the second has version %s, want %d", name, len(got), err, got[1].ResourceVersion, test.want)
 			}
@@ -183,15 +185,15 @@ func TestCallersDuringACatchUp(t *testing.T) {
 				return int(version.Load()), longList
 			}}
 			ctx := Advisory(t.Context(), time.Time{})
-			_, _ = c.listShared(ctx, server, query{})
+			_, _ = c.Catalog().listShared(ctx, server, query{})
 			server.listErr = failure
 			var callers sync.WaitGroup
-			callers.Go(func() { _, _ = c.listShared(ctx, server, query{}) })
+			callers.Go(func() { _, _ = c.Catalog().listShared(ctx, server, query{}) })
 			synctest.Wait()
 			version.Store(15)
 			for range 3 {
 				callers.Go(func() {
-					got, err := c.listShared(ctx, server, query{})
+					got, err := c.Catalog().listShared(ctx, server, query{})
 					if !errors.Is(err, failure) || err == nil && (got[0].ResourceVersion != "10" || got[1].ResourceVersion != "15") {
 						t.Errorf("got %v, want %v, or objects that lack the change", err, failure)
 					}
@@ -211,13 +213,13 @@ func TestCallerKeepsTimeForItsOwnRequest(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			first, version := &Clusters{Shared: NewSharedReads(), Clock: clock.RealClock{}, LowPriority: true}, 0
 			server := &scripted{hangs: true, state: func(int64) (int, int) { version++; return version, longList }}
-			_, _ = first.listShared(t.Context(), server, query{})
-			go func() { _, _ = first.listShared(t.Context(), server, query{}) }()
+			_, _ = first.Catalog().listShared(t.Context(), server, query{})
+			go func() { _, _ = first.Catalog().listShared(t.Context(), server, query{}) }()
 			synctest.Wait()
 			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 			defer cancel()
 			second, began := &Clusters{Shared: first.Shared, Clock: first.Clock, LowPriority: lowPriority}, time.Now()
-			if _, err := second.listShared(ctx, server, query{}); err != nil || time.Since(began) != want {
+			if _, err := second.Catalog().listShared(ctx, server, query{}); err != nil || time.Since(began) != want {
 				t.Errorf("the caller waited %s, want %s, and got %v", time.Since(began), want, err)
 			}
 		})
@@ -229,9 +231,9 @@ func TestChangesKeepNamespacesApart(t *testing.T) {
 	in := func(namespace string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: namespace, Name: "dev"} }
 	var l listing
 	for _, namespace := range []string{"a-b", "b", "a"} {
-		l.objects = applyChange(l.objects, &object{ObjectMeta: in(namespace)}, false)
+		l.objects = applyChange(l.objects, &proof.Object{ObjectMeta: in(namespace)}, false)
 	}
-	l.objects = applyChange(l.objects, &object{ObjectMeta: in("b")}, true)
+	l.objects = applyChange(l.objects, &proof.Object{ObjectMeta: in("b")}, true)
 	page := &metav1.PartialObjectMetadataList{Items: []metav1.PartialObjectMetadata{{ObjectMeta: in("a-b")}, {ObjectMeta: in("a")}}}
 	if !l.agreesWith(page) {
 		t.Errorf("got %v", l.objects)

@@ -21,13 +21,13 @@ type token struct {
 
 // renewToken makes an access read the Secret again when the API server refuses its token, and repeat
 // the request.
-func (c *Clusters) renewToken(config *rest.Config, inc Incarnation) {
+func (w *Workloads) renewToken(config *rest.Config, inc Incarnation) {
 	if config.BearerToken == "" {
 		return
 	}
 	host := config.Host
 	t := &token{first: "Bearer " + config.BearerToken, read: func(ctx context.Context) string {
-		now, err := c.kubeconfig(ctx, inc)
+		now, err := w.kubeconfig(ctx, inc)
 		if err != nil || now.Host != host || now.BearerToken == "" {
 			return "" // the caller gets the refusal of the API server
 		}

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/internal/nested"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // maxTroubled limits the objects that Trouble reads.
@@ -20,12 +21,12 @@ const maxTroubled = 20
 
 // Trouble returns the error that the infrastructure provider reports for a cluster or one of its machines; empty if
 // there is none. The conditions of the Cluster have only a summary, such as "6 of 8 completed".
-func (c *Clusters) Trouble(ctx context.Context, inc Incarnation) (string, error) {
+func (c *Catalog) Trouble(ctx context.Context, inc Incarnation) (string, error) {
 	items, err := c.Contents(ctx, inc)
 	items = slices.DeleteFunc(items, func(i Item) bool { return !i.ofProvider() || strings.HasSuffix(i.Kind, "Template") })
 	for _, item := range items[:min(len(items), maxTroubled)] {
 		live := newUnstructured(item.gvk)
-		if err := c.Reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: item.Name}, live); client.IgnoreNotFound(err) != nil {
+		if err := c.reader.Get(ctx, types.NamespacedName{Namespace: inc.Namespace, Name: item.Name}, live); client.IgnoreNotFound(err) != nil {
 			return "", fmt.Errorf("read %s %s: %w", item.Kind, item.Name, err)
 		}
 		if failure := failureOf(live); failure != "" {
@@ -37,7 +38,7 @@ func (c *Clusters) Trouble(ctx context.Context, inc Incarnation) (string, error)
 
 // ofProvider reports whether an item stands for infrastructure or for a control plane that a cloud runs.
 func (i Item) ofProvider() bool {
-	return strings.HasPrefix(i.gvk.Group, "infrastructure.") || isManaged(i.Kind)
+	return strings.HasPrefix(i.gvk.Group, "infrastructure.") || template.IsManaged(i.Kind)
 }
 
 // failedReason matches the reasons of errors.
@@ -51,18 +52,18 @@ func failureOf(live *unstructured.Unstructured) (summary string) {
 	current := nested.Map(live.Object, "status")
 	for _, status := range []map[string]any{current, nested.Map(current, "deprecated", "v1beta1")} {
 		for _, c := range nested.Maps(status, "conditions") {
-			reason := text(c["reason"])
+			reason := nested.String(c, "reason")
 			failed := c["severity"] == "Error" || c["severity"] == "Warning" || failedReason.MatchString(reason)
 			if c["status"] != "False" || !failed {
 				continue
 			}
-			described := strings.TrimSuffix(fmt.Sprintf("%s: %s: %s", c["type"], reason, oneLine(text(c["message"]))), ": ")
+			described := strings.TrimSuffix(fmt.Sprintf("%s: %s: %s", c["type"], reason, oneLine(nested.String(c, "message"))), ": ")
 			if c["type"] != "Ready" {
 				return described
 			}
 			summary = cmp.Or(summary, described)
 		}
-		if message := cmp.Or(text(status["failureMessage"]), text(status["errorMessage"])); message != "" {
+		if message := cmp.Or(nested.String(status, "failureMessage"), nested.String(status, "errorMessage")); message != "" {
 			return "an error: " + oneLine(message)
 		}
 	}

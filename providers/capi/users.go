@@ -67,12 +67,12 @@ func shortDigest(v any) string { return fmt.Sprintf("%.10x", sha256.Sum256(fmt.A
 // UserToken creates the service account of a user with its bindings, and returns a token for
 // UserTokenLife. The notes name grants that have no effect. The caller must have checked that this is
 // the right cluster.
-func (c *Clusters) UserToken(ctx context.Context, admin *rest.Config, u User) (token string, notes []string, err error) {
+func (w *Workloads) UserToken(ctx context.Context, admin *rest.Config, u User) (token string, notes []string, err error) {
 	access, err := probeClient(admin)
 	if err != nil {
 		return "", nil, err
 	}
-	l := &tokenIssuer{access: access, role: Role(u.account()), life: UserTokenLife, now: c.Clock.Now}
+	l := &tokenIssuer{access: access, role: Role(u.account()), life: UserTokenLife, now: w.clusters.Clock.Now}
 	account := corev1ac.ServiceAccount(u.account(), metav1.NamespaceSystem).WithLabels(map[string]string{keys.LabelAccess: "true"}).
 		WithAnnotations(map[string]string{keys.AnnotationUser: u.Name}).WithAutomountServiceAccountToken(false)
 	if _, err := access.CoreV1().ServiceAccounts(metav1.NamespaceSystem).Apply(ctx, account, applyingAccess); err != nil {

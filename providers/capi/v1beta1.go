@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"slices"
-	"strings"
 	"sync/atomic"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -19,13 +17,15 @@ import (
 	clusterv1beta1 "sigs.k8s.io/cluster-api/api/core/v1beta1" //nolint:staticcheck // the only version of Cluster API 1.10
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // servedVersion returns v1beta1 if the management cluster serves no newer version of Clusters, as
 // with Cluster API 1.10. Otherwise it returns v1beta2.
 func servedVersion(mapper meta.RESTMapper) schema.GroupVersion {
-	if _, err := mapper.RESTMapping(clusterKind, clusterv1.GroupVersion.Version); meta.IsNoMatchError(err) {
-		if _, err := mapper.RESTMapping(clusterKind, clusterv1beta1.GroupVersion.Version); err == nil {
+	if _, err := mapper.RESTMapping(template.ClusterKind, clusterv1.GroupVersion.Version); meta.IsNoMatchError(err) {
+		if _, err := mapper.RESTMapping(template.ClusterKind, clusterv1beta1.GroupVersion.Version); err == nil {
 			return clusterv1beta1.GroupVersion
 		}
 	}
@@ -33,8 +33,8 @@ func servedVersion(mapper meta.RESTMapper) schema.GroupVersion {
 }
 
 // clusterGVK returns the kind of Clusters in the version that is served.
-func (c *Clusters) clusterGVK() schema.GroupVersionKind {
-	return servedVersion(c.Client.RESTMapper()).WithKind(clusterv1.ClusterKind)
+func (c *Catalog) clusterGVK() schema.GroupVersionKind {
+	return servedVersion(c.client.RESTMapper()).WithKind(clusterv1.ClusterKind)
 }
 
 // ClusterMetadata returns an object to watch or cache Clusters in a version that is served.
@@ -182,23 +182,4 @@ func (s anyStatus) Patch(ctx context.Context, o client.Object, patch client.Patc
 		return err
 	}
 	return convert(s.SubResourceWriter.Patch(ctx, old, client.RawPatch(types.MergePatchType, data), options...), old, o)
-}
-
-// convertReferences converts the references of a v1beta2 object that still have the format of
-// v1beta1, and returns a note for each.
-func convertReferences(src Source) (notes []string) {
-	gvk := src.Object.GroupVersionKind()
-	if gvk.Version != clusterv1.GroupVersion.Version || gvk.Group != clusterv1.GroupVersion.Group && gvk.Kind != "KubeadmControlPlane" {
-		return nil
-	}
-	for n := range walk("spec", src.Object.Object["spec"]) {
-		ref, _ := n.value.(map[string]any)
-		if slices.Contains(partFields, n.key) && strings.Count(text(ref["apiVersion"]), "/") == 1 && !strings.Contains(n.path, "[") {
-			ref["apiGroup"], _ = groupOf(ref)
-			delete(ref, "apiVersion")
-			note := fault(src, "%s has apiVersion, but v1beta2 needs apiGroup. Refloat converts it; kubectl and Flux do not", n.path)
-			notes = append(notes, note.Error())
-		}
-	}
-	return notes
 }

@@ -17,8 +17,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/providers/local/clusterapi"
 )
 
@@ -44,10 +46,10 @@ func TestOnlyV1beta1IsServed(t *testing.T) {
 	must(err)
 	c := capi.AnyVersion(direct)
 	clusters := &capi.Clusters{Client: c, Reader: c, Destroyer: c, Clock: clock.RealClock{}}
-	sources := decode(t, "{apiVersion: cluster.x-k8s.io/v1beta1, kind: Cluster, metadata: {name: old, namespace: default}}", "{apiVersion: v1, kind: ConfigMap, metadata: {name: old}}")
-	m, err := capi.Parse(sources, "old", "default")
+	sources := fake.Decode(t, "{apiVersion: cluster.x-k8s.io/v1beta1, kind: Cluster, metadata: {name: old, namespace: default}}", "{apiVersion: v1, kind: ConfigMap, metadata: {name: old}}")
+	m, err := template.Parse(sources, "old", "default")
 	must(err)
-	must(clusters.Entitled(t.Context(), "default", m), clusters.Preflight(t.Context(), m), clusters.Obstacles(t.Context(), m))
+	must(clusters.Checks().Entitled(t.Context(), "default", m), clusters.Checks().Preflight(t.Context(), m), clusters.Checks().Obstacles(t.Context(), m))
 	inc, err := clusters.Create(t.Context(), m, stamp)
 	must(err, direct.Status().Patch(t.Context(), sources[0].Object, client.RawPatch(types.MergePatchType, []byte(`{"status":{"infrastructureReady":true,"controlPlaneReady":true,
 		"v1beta2":{"conditions":[{"type":"Available","status":"True","reason":"Available","message":"","lastTransitionTime":"2026-01-01T00:00:00Z"}]}}}`))))
@@ -60,7 +62,7 @@ func TestOnlyV1beta1IsServed(t *testing.T) {
 	if must(direct.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: "old"}, owned)); owned.OwnerReferences[0].APIVersion != "cluster.x-k8s.io/v1beta1" {
 		t.Errorf("the garbage collector cannot find the owner %+v", owned.OwnerReferences)
 	}
-	must(clusters.Obstacles(t.Context(), m), clusters.Delete(t.Context(), inc, capi.Stamp{Run: "run-2", Epoch: 1}, nil))
+	must(clusters.Checks().Obstacles(t.Context(), m), clusters.Delete(t.Context(), inc, capi.Stamp{Run: "run-2", Epoch: 1}, nil))
 	if obs, err = clusters.Observe(t.Context(), "default", "old"); err != nil || obs.Exists {
 		t.Errorf("after the deletion: %+v, %v", obs, err)
 	}

@@ -19,13 +19,13 @@ func (c *Checker) caAsPlanned(ctx context.Context, run *v1beta1.RecoveryRun, f *
 		return err
 	}
 	if f.Previous != nil && obs.Exists {
-		certificate, err := clusters.CACertificate(ctx, obs.Incarnation)
+		certificate, err := clusters.Catalog().CACertificate(ctx, obs.Incarnation)
 		if err != nil {
 			return err
 		}
 		f.Previous.CAFingerprint = capi.Fingerprint(certificate)
 	}
-	return clusters.Rotates(ctx, obs, f.Manifests.Cluster)
+	return clusters.Checks().Rotates(ctx, obs, f.Manifests.Cluster)
 }
 
 // caKeepable checks that the CA keys can be read from the previous cluster or from the store, and that nothing blocks them.
@@ -50,7 +50,7 @@ func (c *Checker) caKeepable(ctx context.Context, run *v1beta1.RecoveryRun, f *F
 	if err != nil {
 		return err
 	}
-	return clusters.Fits(ctx, inc, keys)
+	return clusters.Checks().Fits(ctx, inc, keys)
 }
 
 // saveCAKeys copies the CA keys to the store. No override skips it, because they are deleted even with a dead cluster.

@@ -49,7 +49,7 @@ func (c *Checker) findCompromised(ctx context.Context, run *v1beta1.RecoveryRun,
 			return err
 		}
 	}
-	certificate, err := clusters.CACertificate(ctx, old.Incarnation)
+	certificate, err := clusters.Catalog().CACertificate(ctx, old.Incarnation)
 	f.Compromised = &v1beta1.CompromisedCluster{Name: old.Name, UID: old.UID, CAFingerprint: capi.Fingerprint(certificate)}
 	return err
 }
@@ -70,7 +70,7 @@ func (c *Checker) apartFromOriginal(ctx context.Context, run *v1beta1.RecoveryRu
 		return err
 	}
 	if err = cmp.Or(m.OwnNames(), m.Isolated(original.Endpoint)); err == nil && !own.Exists { // or it finds its own address
-		err = clusters.Unclaimed(ctx, m)
+		err = clusters.Checks().Unclaimed(ctx, m)
 	}
 	if err != nil {
 		return fmt.Errorf("cluster %s runs beside cluster %s (spec.cluster.nameInGit), like a drill: %w", cluster.Name, cluster.NameInGit, err)
@@ -86,7 +86,7 @@ func (c *Checker) earlierCluster(ctx context.Context, run *v1beta1.RecoveryRun) 
 		return nil, capi.Observation{}, err
 	}
 	name := cluster.OriginalName()
-	if named, err := clusters.OfPlan(ctx, run.Namespace, run.Spec.PlanRef.Name); err != nil {
+	if named, err := clusters.Catalog().OfPlan(ctx, run.Namespace, run.Spec.PlanRef.Name); err != nil {
 		return nil, capi.Observation{}, err
 	} else if named != nil {
 		name = named.Name

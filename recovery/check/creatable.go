@@ -8,6 +8,8 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/proof"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/steps"
 )
@@ -36,15 +38,16 @@ func (c *Checker) clusterCreatable(ctx context.Context, run *v1beta1.RecoveryRun
 	if err := c.hasRights(ctx, clusters, run.Namespace, m); err != nil {
 		return err
 	}
-	again := clusters.Preflight(ctx, m)
+	again := clusters.Checks().Preflight(ctx, m)
 	if again != nil && !deniedAgain(again) {
 		return again
 	}
-	return cmp.Or(m.UsesParts(), clusters.Obstacles(ctx, m), clusters.SecretsStay(ctx, m), clusters.HasRoom(ctx, m, freed(run, f)), again)
+	checks := clusters.Checks()
+	return cmp.Or(m.UsesParts(), checks.Obstacles(ctx, m), checks.SecretsStay(ctx, m), checks.HasRoom(ctx, m, freed(run, f)), again)
 }
 
 // freed returns what is deleted before the new cluster is created, on the same management cluster.
-func freed(run *v1beta1.RecoveryRun, f *Findings) capi.Deletion {
+func freed(run *v1beta1.RecoveryRun, f *Findings) proof.Deletion {
 	if !equality.Semantic.DeepEqual(recovery.OutgoingPlan(run).Cluster.ManagementCluster, run.Status.Pinned.Plan.Cluster.ManagementCluster) {
 		return nil
 	}
@@ -62,11 +65,11 @@ var records = []capi.Right{
 
 // hasRights checks all rights that a run needs later, when its cluster is gone. Without manifests it
 // checks only those for the deletion.
-func (c *Checker) hasRights(ctx context.Context, clusters *capi.Clusters, namespace string, m *capi.Manifests) error {
+func (c *Checker) hasRights(ctx context.Context, clusters *capi.Clusters, namespace string, m *template.Manifests) error {
 	if err := capi.Allowed(ctx, c.Client, namespace, records); err != nil {
 		return err
 	}
-	return clusters.Entitled(ctx, namespace, m)
+	return clusters.Checks().Entitled(ctx, namespace, m)
 }
 
 // noLeftovers refuses a run whose new manifests request what an earlier cluster may still use. The

@@ -56,7 +56,7 @@ func (c *Checker) isolated(ctx context.Context, run *v1beta1.RecoveryRun, f *Fin
 	if err := f.Manifests.Cluster.OwnNames(); err != nil {
 		return err
 	}
-	if err := clusters.Unclaimed(ctx, f.Manifests.Cluster); err != nil {
+	if err := clusters.Checks().Unclaimed(ctx, f.Manifests.Cluster); err != nil {
 		return err
 	}
 	return f.Manifests.Cluster.Isolated(live.Endpoint)
@@ -87,7 +87,7 @@ func (c *Checker) pinOtherServers(ctx context.Context, run *v1beta1.RecoveryRun)
 	if err != nil {
 		return err
 	}
-	hosts, err := clusters.APIHosts(ctx, run.Namespace, maxOtherServers)
+	hosts, err := clusters.Catalog().APIHosts(ctx, run.Namespace, maxOtherServers)
 	ctx, cancel := context.WithTimeout(ctx, resolveLimit)
 	defer cancel()
 	found := make([][]netip.Addr, len(hosts))

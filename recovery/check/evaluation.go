@@ -364,7 +364,7 @@ func (e *evaluation) offered(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	offer, err := clusters.Offered(ctx, e.manifests.Cluster)
+	offer, err := clusters.Checks().Offered(ctx, e.manifests.Cluster)
 	if err != nil || offer == nil {
 		return err
 	}

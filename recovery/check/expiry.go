@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 )
@@ -177,7 +178,7 @@ func signerDates(verify *source.Verify, signedBy []source.Signature, now time.Ti
 }
 
 // clusterDates returns the dates in the Cluster API manifests.
-func clusterDates(sources []capi.Source) (found []verdict.Expiry) {
+func clusterDates(sources []template.Source) (found []verdict.Expiry) {
 	for _, s := range sources {
 		stated, _ := expiry.Stated(s.Object.GetAnnotations()) // without a date if it is invalid
 		name := fmt.Sprintf("%s %s of the cluster's manifests", s.Object.GetKind(), s.Object.GetName())

@@ -19,7 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/source"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -53,7 +53,7 @@ func TestExpiring(t *testing.T) {
 	e := &evaluation{Checker: &Checker{Access: &access.Access{Reader: reader}}, run: rebuildOf(plan), facts: objectives(plan, march(2030))}
 	e.manifests = &rendering.Result{Rendered: &engine.Rendered{
 		SignedBy: []source.Signature{{Method: source.MethodOpenPGP, Key: "ABCD", Expires: march(2031)}},
-		Cluster:  []capi.Source{{Object: &unstructured.Unstructured{Object: map[string]any{"kind": "KubeadmConfig", "spec": map[string]any{"ca": ca(2035)}}}}},
+		Cluster:  []template.Source{{Object: &unstructured.Unstructured{Object: map[string]any{"kind": "KubeadmConfig", "spec": map[string]any{"ca": ca(2035)}}}}},
 	}}
 	e.expired = expiredInLint(&lint.Report{Expiries: []lint.Expiry{
 		{Rule: "credential-expiry", Severity: lint.Warning, Subject: "token in Secret a", At: march(2028)},

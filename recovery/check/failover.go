@@ -120,11 +120,11 @@ func (c *Checker) usable(
 	if ok, why := obs.Reachable(); !ok {
 		return nil, unusable(fmt.Errorf("waiting for %s", why))
 	}
-	config, err := clusters.Connect(ctx, obs.Incarnation)
+	config, err := clusters.Workloads().Connect(ctx, obs.Incarnation)
 	if err != nil {
 		return nil, unusable(err)
 	}
-	health, err := clusters.Probe(ctx, config, recovery.MinReadyNodes(run.Status.Pinned.Plan))
+	health, err := clusters.Workloads().Probe(ctx, config, recovery.MinReadyNodes(run.Status.Pinned.Plan))
 	if wrong := recovery.AsFault(err); wrong != nil {
 		return nil, wrong
 	}

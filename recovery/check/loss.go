@@ -197,7 +197,7 @@ func reached(
 	case err != nil:
 		return nil, health, unreadable, err
 	}
-	health, err = clusters.Identify(ctx, config)
+	health, err = clusters.Workloads().Identify(ctx, config)
 	_, lost := errors.AsType[*capi.IdentityChangedError](err)
 	if recovery.AsFault(err) != nil && !(lost && recovery.IntentOf(run).Dead()) {
 		return nil, health, unreadable, err

@@ -29,7 +29,7 @@ func (c *Checker) findOwners(ctx context.Context, run *v1beta1.RecoveryRun, f *F
 	if err != nil {
 		return err
 	}
-	found, err := clusters.SuspendedOwners(ctx, capi.Incarnation{Namespace: run.Namespace, Name: name})
+	found, err := clusters.GitOps().SuspendedOwners(ctx, capi.Incarnation{Namespace: run.Namespace, Name: name})
 	if f.addOwners(name, found) != nil { // annotations of other tenants must not stop a rebuild
 		f.Owners = f.Owners[:mostOwners]
 		f.Notes = append(f.Notes, fmt.Sprintf("%d objects name Cluster %s in the annotation %s; Refloat resumes at most %d",
@@ -53,7 +53,7 @@ func (c *Checker) ownersOfPrevious(ctx context.Context, run *v1beta1.RecoveryRun
 	if recovery.FailsOver(run) {
 		m = nil // they are those of the incoming cluster
 	}
-	found, notes, err := clusters.Owners(ctx, access.Incarnation(run, f.Previous), m)
+	found, notes, err := clusters.GitOps().Owners(ctx, access.Incarnation(run, f.Previous), m)
 	f.Notes = append(f.Notes, notes...)
 	return cmp.Or(err, f.addOwners(f.Previous.Name, found))
 }
@@ -68,7 +68,7 @@ func (c *Checker) ownersOfCompromised(ctx context.Context, run *v1beta1.Recovery
 	var found []owners.Ref
 	clusters, err := c.ClustersOf(ctx, run, old.Name)
 	if err == nil {
-		found, _, err = clusters.Owners(ctx, capi.Incarnation{Namespace: run.Namespace, Name: old.Name, UID: old.UID}, nil)
+		found, _, err = clusters.GitOps().Owners(ctx, capi.Incarnation{Namespace: run.Namespace, Name: old.Name, UID: old.UID}, nil)
 	}
 	if err = cmp.Or(err, f.addOwners(old.Name, found)); err != nil {
 		warning := fmt.Sprintf("if Flux or Argo CD applies Cluster %s, suspend it yourself: %v", old.Name, err)

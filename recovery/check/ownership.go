@@ -48,7 +48,7 @@ func (c *Checker) onlyCluster(ctx context.Context, run *v1beta1.RecoveryRun, pla
 	if err != nil {
 		return err
 	}
-	other, err := clusters.OfPlan(ctx, run.Namespace, plan)
+	other, err := clusters.Catalog().OfPlan(ctx, run.Namespace, plan)
 	isolatesIt := recovery.AfterAttack(run) && run.Spec.Operation == v1beta1.OperationRebuild
 	if other == nil || other.Name == name || isolatesIt {
 		return err
@@ -81,7 +81,7 @@ func (c *Checker) proveOwnership(ctx context.Context, run *v1beta1.RecoveryRun, 
 	if err != nil {
 		return err
 	}
-	if f.deletion, err = clusters.Prove(ctx, obs, m); err != nil {
+	if f.deletion, err = clusters.Catalog().Prove(ctx, obs, m); err != nil {
 		f.unproven = true
 		return err
 	}
@@ -105,7 +105,7 @@ func (e *evaluation) previous(ctx context.Context) error {
 	}
 	if obs.Exists {
 		e.found.Previous = &v1beta1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: new(metav1.NewTime(obs.CreatedAt))}
-		err = cmp.Or(notPaused(obs), clusters.RefuseHome(ctx, obs.Incarnation))
+		err = cmp.Or(notPaused(obs), clusters.Workloads().RefuseHome(ctx, obs.Incarnation))
 	}
 	if err = cmp.Or(e.ownCluster(ctx, e.run, obs), err); err == nil && obs.Exists {
 		e.identity(ctx, clusters, obs)
@@ -121,9 +121,9 @@ const identityTimeout = 3 * time.Second
 func (e *evaluation) identity(ctx context.Context, clusters *capi.Clusters, obs capi.Observation) {
 	bounded, cancel := context.WithTimeout(ctx, identityTimeout)
 	defer cancel()
-	config, err := clusters.Connect(bounded, obs.Incarnation)
+	config, err := clusters.Workloads().Connect(bounded, obs.Incarnation)
 	if err == nil {
-		if _, err = clusters.Identify(bounded, config); err != nil && recovery.AsFault(err) == nil && !access.Denied(err) {
+		if _, err = clusters.Workloads().Identify(bounded, config); err != nil && recovery.AsFault(err) == nil && !access.Denied(err) {
 			err = staleAddress(ctx, clusters, config, obs.Endpoint, identityTimeout)
 		}
 	}

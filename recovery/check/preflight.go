@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/proof"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/consent"
@@ -73,7 +74,7 @@ type Findings struct {
 	Blockers []v1beta1.RecoverabilityBlocker
 
 	// deletion is what the proof of ownership found, and unproven is true if it failed.
-	deletion capi.Deletion
+	deletion proof.Deletion
 	unproven bool
 	// point replaces Git; nil if it does not. badCommit is true if the error of the preflight is that of the commit.
 	point     *point.Point

@@ -123,7 +123,7 @@ func (c *Checker) identifyPrevious(
 	ctx context.Context, clusters *capi.Clusters, run *v1beta1.RecoveryRun, obs capi.Observation,
 ) (answer, error) {
 	inc := obs.Incarnation
-	if err := clusters.RefuseHome(ctx, inc); err != nil {
+	if err := clusters.Workloads().RefuseHome(ctx, inc); err != nil {
 		return answer{}, err
 	}
 	config, err := access.ConnectAnyway(ctx, clusters, obs)
@@ -151,7 +151,7 @@ func (c *Checker) identified(
 	bounded, cancel := context.WithTimeout(ctx, lookAtOld(run))
 	defer cancel()
 	began := c.Clock.Now()
-	health, err := clusters.Identify(bounded, config)
+	health, err := clusters.Workloads().Identify(bounded, config)
 	changed, lost := errors.AsType[*capi.IdentityChangedError](err)
 	switch {
 	case err == nil:
@@ -180,7 +180,7 @@ func staleAddress(ctx context.Context, clusters *capi.Clusters, config *rest.Con
 	defer cancel()
 	there := rest.CopyConfig(config)
 	there.Host = "https://" + endpoint
-	if _, err := clusters.Identify(ctx, there); err != nil && !access.Denied(err) {
+	if _, err := clusters.Workloads().Identify(ctx, there); err != nil && !access.Denied(err) {
 		return nil
 	}
 	return recovery.Faultf(v1beta1.ReasonWrongKubeconfig,
@@ -205,7 +205,7 @@ func (f *Findings) lost(run *v1beta1.RecoveryRun, err error) {
 
 // remainder finds objects of an earlier run that failed before it created a Cluster.
 func remainder(ctx context.Context, clusters *capi.Clusters, inc capi.Incarnation) (*v1beta1.Incarnation, error) {
-	items, err := clusters.Contents(ctx, inc)
+	items, err := clusters.Catalog().Contents(ctx, inc)
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
@@ -35,7 +36,7 @@ func (e *evaluation) creatable(ctx context.Context) error {
 	if result == nil {
 		return err
 	}
-	release := capi.KubernetesVersion(e.manifests.Rendered.Cluster)
+	release := template.KubernetesVersion(e.manifests.Rendered.Cluster)
 	for _, r := range result.Refusals {
 		e.facts.Refusals = append(e.facts.Refusals, refused(r, release))
 	}

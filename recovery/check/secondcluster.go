@@ -36,7 +36,7 @@ func (e *evaluation) namesOldCluster(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	generated, err := clusters.Generated(ctx, m)
+	generated, err := clusters.Checks().Generated(ctx, m)
 	if err != nil || len(generated) == 0 {
 		return err
 	}

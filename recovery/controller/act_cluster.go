@@ -14,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
@@ -40,13 +41,13 @@ func (r *Reconciler) create(ctx context.Context, o recovery.Observation) error {
 	if err != nil {
 		return err
 	}
-	manifests, err := clusters.WithCAKeys(ctx, m.Cluster, keys, access.StampOf(o))
+	manifests, err := clusters.Catalog().WithCAKeys(ctx, m.Cluster, keys, access.StampOf(o))
 	if err != nil {
 		return err
 	}
 	for _, owner := range o.Run.Status.GitOpsOwners {
 		if owner.Cluster == manifests.Name {
-			manifests = manifests.CreatedFor(recovery.OwnerRef(owner))
+			manifests = capi.CreatedFor(manifests, recovery.OwnerRef(owner))
 		}
 	}
 	if err := r.expectData(ctx, o.Run); err != nil {
@@ -106,12 +107,12 @@ func (r *Reconciler) pinSystem(ctx context.Context, o recovery.Observation) erro
 	if err != nil {
 		return err
 	}
-	config, err := clusters.Connect(ctx, access.Incarnation(o.Run, o.Run.Status.Target))
+	config, err := clusters.Workloads().Connect(ctx, access.Incarnation(o.Run, o.Run.Status.Target))
 	if err != nil {
 		return err
 	}
 	health := o.Cluster.Health
-	if err := clusters.RefuseManagement(ctx, config, health.KubeSystemUID); err != nil {
+	if err := clusters.Workloads().RefuseManagement(ctx, config, health.KubeSystemUID); err != nil {
 		return err
 	}
 	if err := capi.RefuseOlder(o.Cluster.Observation, *health); err != nil {
@@ -139,7 +140,7 @@ func rotated(ctx context.Context, clusters *capi.Clusters, run *v1beta1.Recovery
 	if previous == nil || previous.CAFingerprint == "" {
 		return nil
 	}
-	certificate, err := clusters.CACertificate(ctx, access.Incarnation(run, run.Status.Target))
+	certificate, err := clusters.Catalog().CACertificate(ctx, access.Incarnation(run, run.Status.Target))
 	if err != nil || capi.Fingerprint(certificate) != previous.CAFingerprint {
 		return err
 	}
@@ -185,7 +186,7 @@ func (r *Reconciler) identity(ctx context.Context, run *v1beta1.RecoveryRun, nam
 	if err != nil || !obs.Exists {
 		return "", err
 	}
-	config, err := clusters.Connect(ctx, obs.Incarnation)
+	config, err := clusters.Workloads().Connect(ctx, obs.Incarnation)
 	var notReady *capi.NotReadyError
 	var gone *capi.NotFoundError
 	if errors.As(err, &notReady) || errors.As(err, &gone) || recovery.AsFault(err) != nil {
@@ -194,7 +195,7 @@ func (r *Reconciler) identity(ctx context.Context, run *v1beta1.RecoveryRun, nam
 	if err != nil {
 		return "", err
 	}
-	health, err := clusters.Probe(ctx, config, 0)
+	health, err := clusters.Workloads().Probe(ctx, config, 0)
 	const timer work.Timer = "live"
 	if err != nil && r.work.Elapsed(run.UID, timer) < recovery.SilenceTimeout {
 		return "", err // it may have answered a moment ago, and be the cluster in question
@@ -208,7 +209,7 @@ func (r *Reconciler) identity(ctx context.Context, run *v1beta1.RecoveryRun, nam
 
 // outgoingManifests returns the cluster path of the cluster that a run deletes; nil for a failover,
 // which has only that of the incoming cluster, and for the cleanup, which must work without Git.
-func (r *Reconciler) outgoingManifests(run *v1beta1.RecoveryRun) (*capi.Manifests, error) {
+func (r *Reconciler) outgoingManifests(run *v1beta1.RecoveryRun) (*template.Manifests, error) {
 	if recovery.CleaningUp(run) || recovery.FailsOver(run) {
 		return nil, nil
 	}

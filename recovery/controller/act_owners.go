@@ -32,7 +32,7 @@ func (r *Reconciler) suspendOwners(ctx context.Context, o recovery.Observation) 
 			continue
 		}
 		ref := recovery.OwnerRef(owner)
-		busy, err := clusters.SuspendOwner(ctx, ref, inc, func(ctx context.Context) error { return r.OwnsRun(ctx, o) })
+		busy, err := clusters.GitOps().SuspendOwner(ctx, ref, inc, func(ctx context.Context) error { return r.OwnsRun(ctx, o) })
 		if err != nil {
 			return err
 		}
@@ -56,7 +56,7 @@ func (r *Reconciler) resumeOwners(ctx context.Context, o recovery.Observation) e
 			all[i].Outcome, err = "is not resumed, because a commit could delete the evidence. After the investigation: "+ref.ResumeCommand(), nil
 		} else if err == nil {
 			inc := capi.Incarnation{Namespace: o.Run.Namespace, Name: owner.Cluster}
-			all[i].Outcome, err = clusters.ResumeOwner(ctx, ref, inc, func(ctx context.Context) error { return r.OwnsRun(ctx, o) })
+			all[i].Outcome, err = clusters.GitOps().ResumeOwner(ctx, ref, inc, func(ctx context.Context) error { return r.OwnsRun(ctx, o) })
 		}
 		if err != nil {
 			if r.work.Elapsed(o.Run.UID, "resume owners") < steps.ResumeTimeout {

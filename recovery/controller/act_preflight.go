@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
@@ -110,7 +111,7 @@ func pinRendering(p *v1beta1.PinnedInputs, f *check.Findings, drill bool) {
 	p.Commit, p.RenderDigest, p.ClusterDigest = rendered.Commit, rendered.Digest, rendered.ClusterDigest
 	p.RebuildDigest, p.Author = rendered.RebuildDigest, rendered.Author
 	for _, src := range f.Manifests.Cluster.Sources() {
-		if _, resource := capi.Borrowed(src); drill && resource != "" {
+		if _, resource := template.Borrowed(src); drill && resource != "" {
 			p.Borrowed = resource
 		}
 	}

@@ -14,7 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -67,7 +67,7 @@ func (w *world) sibling(name string, up bool) {
 // verified creates a cluster that an earlier run verified.
 func (w *world) verified(name string) {
 	w.t.Helper()
-	m, err := capi.Parse(fake.Sources(name), name, namespace)
+	m, err := template.Parse(fake.Sources(name), name, namespace)
 	w.must(err)
 	clusters := w.store.Clusters(w.store.Store)
 	inc, err := clusters.Create(w.t.Context(), m, earlier)

@@ -8,7 +8,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
@@ -29,7 +29,7 @@ func newCallers(r *Reconciler, post hook.Poster) callers {
 		target, err := r.ownedTarget(ctx, o)
 		return target.Config, err
 	}
-	directories := func(run types.UID) (map[string][]capi.Source, error) {
+	directories := func(run types.UID) (map[string][]template.Source, error) {
 		m, err := rendering.Held(r.work, run)
 		if err != nil {
 			return nil, err

@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -172,7 +173,7 @@ func TestDrillWhoseNameIsTaken(t *testing.T) {
 			w.plan(nil)
 			w.requestRun("run", v1beta1.OperationDrill)
 			taken := recovery.TargetName(w.run("run"), "dev")
-			m, err := capi.Parse(fake.Sources(taken), taken, namespace)
+			m, err := template.Parse(fake.Sources(taken), taken, namespace)
 			w.must(err)
 			inc, err := w.store.Clusters(w.store.Store).Create(t.Context(), m, earlier)
 			w.must(err)
@@ -233,7 +234,7 @@ func TestCleanupNamesABorrowedResource(t *testing.T) {
 		w := newWorld(t)
 		w.plan(nil)
 		w.existing(earlier)
-		w.engine.sources = func(name string) []capi.Source {
+		w.engine.sources = func(name string) []template.Source {
 			borrower := fake.Sources(name)[1]
 			borrower.Object.SetKind("HetznerCluster")
 			borrower.Object.Object["spec"] = map[string]any{"controlPlaneLoadBalancer": map[string]any{"name": "spare-for-" + name}}

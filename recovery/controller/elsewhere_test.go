@@ -19,6 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -189,7 +190,7 @@ func TestKillElsewhere(t *testing.T) {
 // existingElsewhere creates the plan's cluster there, as an earlier run would have.
 func (w *world) existingElsewhere() capi.Incarnation {
 	w.t.Helper()
-	m, err := capi.Parse(fake.Sources("dev"), "dev", namespace)
+	m, err := template.Parse(fake.Sources("dev"), "dev", namespace)
 	w.must(err)
 	inc, err := w.far.Clusters(w.far.Store).Create(w.t.Context(), m, earlier)
 	w.must(err)

@@ -26,7 +26,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/render/sops"
 	"github.com/refloat-dev/refloat/manifests/source"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -148,15 +148,15 @@ func breakages() map[string]breakage {
 			w.engine.rehearsal.Gaps = []rehearsal.Gap{{Reason: "no answer", Count: 2, First: manifests.ID{Kind: "Pod", Name: "q"}}}
 		}, status: "False", found: []string{"Validation", "wValidation"}, says: "Pod p (a.yaml:3) cannot be created, because the API server rejects it: spec.hostname: too long\nnot tested: 2 objects, such as Pod q: no answer"},
 		"lint has a bug": {world: func(w *world) { w.engine.panicsOnLint = true }, status: "Unknown", found: []string{"wEvaluation"}, says: "bug in Refloat"},
-		"another name": {world: func(w *world) { w.engine.sources = func(string) []capi.Source { return fake.Sources("other") } },
+		"another name": {world: func(w *world) { w.engine.sources = func(string) []template.Source { return fake.Sources("other") } },
 			status: "False", found: []string{"ClusterManifests"}, says: "other"},
 		"a provider is not installed": {world: func(w *world) {
-			w.engine.sources = func(name string) []capi.Source {
+			w.engine.sources = func(name string) []template.Source {
 				o := &unstructured.Unstructured{}
 				o.SetAPIVersion("infrastructure.cluster.x-k8s.io/v1beta2")
 				o.SetKind("NobodysCluster")
 				o.SetName(name)
-				return append(fake.Sources(name), capi.Source{Object: o, From: "a.yaml:1"})
+				return append(fake.Sources(name), template.Source{Object: o, From: "a.yaml:1"})
 			}
 		}, status: "False", found: []string{"ClusterAPI"}, says: "is not served by the management cluster"},
 		"a foreign object has the same name": {world: func(w *world) {

@@ -10,6 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // TestDrillNeverTakesAnotherClusterForItsOwn lets the kubeconfig of a drill's cluster lead to
@@ -72,7 +73,7 @@ func TestDrillMustNotHoldTheLiveAddress(t *testing.T) {
 	w.must(w.store.Store.Get(t.Context(), key, live))
 	live.Spec.ControlPlaneEndpoint = clusterv1.APIEndpoint{Host: "api.example.com", Port: 6443}
 	w.must(w.store.Store.Update(t.Context(), live))
-	w.engine.sources = func(name string) []capi.Source {
+	w.engine.sources = func(name string) []template.Source {
 		sources := fake.Sources(name)
 		sources[1].Object.Object["spec"] = map[string]any{"script": "curl https://api.example.com:6443"}
 		return sources

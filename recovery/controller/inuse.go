@@ -32,7 +32,7 @@ func accessOf(mgr ctrl.Manager, o Options) (*access.Access, error) {
 		return nil, err
 	}
 	a := access.New(mgr.GetClient(), mgr.GetAPIReader(), clusters)
-	a.AssumeRole = clusters.AssumeRoleWith
+	a.AssumeRole = clusters.Workloads().AssumeRoleWith
 	return a, nil
 }
 

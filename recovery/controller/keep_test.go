@@ -20,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -136,9 +137,9 @@ func TestIdentityIsRotated(t *testing.T) {
 
 // TestIdentityThatCannotBeKept checks that the run is refused before anything is deleted.
 func TestIdentityThatCannotBeKept(t *testing.T) {
-	own := func(name string) []capi.Source {
+	own := func(name string) []template.Source {
 		u := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "Secret", "metadata": map[string]any{"name": name + "-ca"}}}
-		return append(fake.Sources(name), capi.Source{Object: u, From: "capi/ca.yaml:1"})
+		return append(fake.Sources(name), template.Source{Object: u, From: "capi/ca.yaml:1"})
 	}
 	for name, test := range map[string]struct {
 		world  func(*world, capi.Incarnation)

@@ -28,7 +28,7 @@ func TestManagementClusterIsNeverDeleted(t *testing.T) {
 	}
 	lost := func(w *world) { w.must(w.store.Store.Delete(w.t.Context(), kubeconfig(w))) }
 	authority := func(w *world, inc capi.Incarnation) {
-		config, err := w.r.Clusters.Connect(w.t.Context(), inc)
+		config, err := w.r.Clusters.Workloads().Connect(w.t.Context(), inc)
 		w.must(err)
 		w.r.Clusters.CA = append([]byte("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"), config.CAData...)
 	}

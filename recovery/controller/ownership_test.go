@@ -18,7 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 )
@@ -91,7 +91,7 @@ func TestReferenceToAnotherCluster(t *testing.T) {
 	w.other()
 	w.existing(earlier)
 	w.verified("prod")
-	w.engine.sources = func(name string) []capi.Source {
+	w.engine.sources = func(name string) []template.Source {
 		sources := fake.Sources(name)
 		w.must(unstructured.SetNestedField(sources[0].Object.Object, "prod", "spec", "controlPlaneRef", "name"))
 		return sources
@@ -117,7 +117,7 @@ func TestBrokenReferences(t *testing.T) {
 		w := newWorld(t)
 		w.plan(nil)
 		w.existing(earlier)
-		w.engine.sources = func(name string) []capi.Source {
+		w.engine.sources = func(name string) []template.Source {
 			sources := fake.Sources(name)
 			edit(sources[0].Object.Object["spec"].(map[string]any))
 			return sources
@@ -295,9 +295,9 @@ func TestStaleAddress(t *testing.T) {
 
 // TestRotate tries the ways in which a key could outlive a rebuild with spec.cluster.ca Rotate.
 func TestRotate(t *testing.T) {
-	key := func(annotations map[string]any) func(string) []capi.Source {
-		return func(name string) []capi.Source {
-			return append(fake.Sources(name), capi.Source{From: "ca.yaml:1", Object: &unstructured.Unstructured{Object: map[string]any{
+	key := func(annotations map[string]any) func(string) []template.Source {
+		return func(name string) []template.Source {
+			return append(fake.Sources(name), template.Source{From: "ca.yaml:1", Object: &unstructured.Unstructured{Object: map[string]any{
 				"apiVersion": "v1", "kind": "Secret", "metadata": map[string]any{"name": name + "-ca", "annotations": annotations}, "stringData": map[string]any{"tls.key": "planted"},
 			}}})
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -37,10 +38,10 @@ func TestPreflightDestroysNothing(t *testing.T) {
 		"a teardown without a possible rebuild": {operation: v1beta1.OperationTeardown,
 			world: func(w *world) { w.engine.renderErr = recovery.Faultf("StateInvalid", "state/a.yaml:3: no kind") }, want: "state/a.yaml:3: no kind"},
 		"no cluster in the manifests": {world: func(w *world) {
-			w.engine.sources = func(string) []capi.Source { return fake.Sources("dev")[1:] }
+			w.engine.sources = func(string) []template.Source { return fake.Sources("dev")[1:] }
 		}, want: "no Cluster"},
 		"another cluster in the manifests": {world: func(w *world) {
-			w.engine.sources = func(string) []capi.Source { return fake.Sources("prod") }
+			w.engine.sources = func(string) []template.Source { return fake.Sources("prod") }
 		}, want: "Cluster prod: the plan's cluster is dev"},
 		"bootstrap Secret missing": {plan: func(p *v1beta1.RecoveryPlan) { p.Spec.BootstrapSecrets[0].SecretRef.Name = "lost" }, want: "Secret fleet/lost (spec.bootstrapSecrets[0]) does not exist"},
 		"login missing":            {plan: func(p *v1beta1.RecoveryPlan) { p.Spec.Source.SecretRef = &v1beta1.LocalSecretReference{Name: "lost"} }, want: "spec.source.secretRef"},
@@ -60,7 +61,7 @@ func TestPreflightDestroysNothing(t *testing.T) {
 			w.store.Workload(w.uid("dev")).SetIdentity(fake.SystemUID)
 		}, want: "management cluster itself"},
 		"an obstacle": {world: func(w *world) {
-			w.engine.sources = func(name string) []capi.Source { return append(fake.Sources(name), foreignSecret(w, name)) }
+			w.engine.sources = func(name string) []template.Source { return append(fake.Sources(name), foreignSecret(w, name)) }
 		}, want: "Secret fleet/dev-extra exists and was not created by Refloat"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -95,7 +96,7 @@ func TestPreflightDestroysNothing(t *testing.T) {
 	}
 }
 
-func foreignSecret(w *world, name string) capi.Source {
+func foreignSecret(w *world, name string) template.Source {
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name + "-extra"}}
 	w.must(client.IgnoreAlreadyExists(w.store.Store.Create(w.t.Context(), secret)))
 	src := fake.Sources(name)[4]
@@ -315,7 +316,7 @@ func TestFailedDrillCleansUp(t *testing.T) {
 			if names := w.clusters(); len(names) != 1 || w.uid("dev") != inc.UID {
 				t.Errorf("clusters left: %v", names)
 			}
-			left, err := w.store.Clusters(w.store.Store).Contents(t.Context(), capi.Incarnation{Namespace: namespace, Name: recovery.TargetName(run, "dev")})
+			left, err := w.store.Clusters(w.store.Store).Catalog().Contents(t.Context(), capi.Incarnation{Namespace: namespace, Name: recovery.TargetName(run, "dev")})
 			if err != nil || len(left) > 0 {
 				t.Errorf("left over: %v, %v", left, err)
 			}

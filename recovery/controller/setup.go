@@ -69,7 +69,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		return err
 	}
 	r := newReconciler(mgr.GetClient(), clusters.Reader, clusters, o, mgr.GetEventRecorder("refloat"), func(work func()) { go work() }, notify)
-	r.AssumeRole = clusters.AssumeRoleWith
+	r.AssumeRole = clusters.Workloads().AssumeRoleWith
 	stop := manager.RunnableFunc(func(ctx context.Context) error {
 		<-ctx.Done()
 		close(done)

@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // classOf creates a ClusterClass that is deleted with a Cluster.
@@ -32,7 +33,7 @@ func (w *world) neighbour() {
 	sources := fake.Sources("b")
 	spec, _ := sources[0].Object.Object["spec"].(map[string]any)
 	spec["topology"] = map[string]any{"classRef": map[string]any{"name": "std"}, "version": "v1.36.3"}
-	m, err := capi.Parse(sources, "b", namespace)
+	m, err := template.Parse(sources, "b", namespace)
 	w.must(err)
 	_, err = w.store.Clusters(w.store.Store).Create(w.t.Context(), m, capi.Stamp{Run: "run-of-b", Epoch: 1})
 	w.must(err)

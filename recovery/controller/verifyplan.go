@@ -167,7 +167,7 @@ func openPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1be
 	if err != nil {
 		return nil, err
 	}
-	config, err := clusters.Connect(ctx, obs.Incarnation)
+	config, err := clusters.Workloads().Connect(ctx, obs.Incarnation)
 	if err != nil {
 		return nil, err
 	}
@@ -186,7 +186,7 @@ func openPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1be
 	}
 	pinned := v1beta1.Incarnation{Name: obs.Name, UID: obs.UID, KubeSystemUID: obs.KubeSystemUID}
 	simulated := func(ctx context.Context) (bool, error) {
-		health, err := clusters.Identify(ctx, config)
+		health, err := clusters.Workloads().Identify(ctx, config)
 		return health.Simulated, err
 	}
 	return &LivePlan{pinned: pinned, Config: config, Rendered: m.Rendered, AddOns: addOns, Inventory: inventory, Simulated: simulated}, nil

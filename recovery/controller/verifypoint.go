@@ -15,11 +15,11 @@ import (
 func asImported(
 	ctx context.Context, clusters *capi.Clusters, plan *v1beta1.RecoveryPlan, obs capi.Observation,
 ) (*v1beta1.RecoveryRun, error) {
-	config, err := clusters.Connect(ctx, obs.Incarnation)
+	config, err := clusters.Workloads().Connect(ctx, obs.Incarnation)
 	if err != nil {
 		return nil, err
 	}
-	health, err := clusters.Identify(ctx, config)
+	health, err := clusters.Workloads().Identify(ctx, config)
 	run := access.AsRun(plan)
 	run.Status.Target = &v1beta1.Incarnation{Name: obs.Name, UID: obs.UID, KubeSystemUID: health.KubeSystemUID, Simulated: health.Simulated}
 	return run, err

@@ -44,6 +44,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/drain"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -358,7 +359,7 @@ func (w *world) requestRun(name string, operation v1beta1.Operation) {
 // existing creates a cluster as an earlier run would have.
 func (w *world) existing(stamp capi.Stamp) capi.Incarnation {
 	w.t.Helper()
-	m, err := capi.Parse(fake.Sources("dev"), "dev", namespace)
+	m, err := template.Parse(fake.Sources("dev"), "dev", namespace)
 	w.must(err)
 	inc, err := w.store.Clusters(w.store.Store).For("plan").Create(w.t.Context(), m, stamp)
 	w.must(err)
@@ -495,7 +496,7 @@ type scripted struct {
 	commit string
 	// clusterDigest is "cluster" when empty.
 	clusterDigest string
-	sources       func(name string) []capi.Source // fake.Sources when nil
+	sources       func(name string) []template.Source // fake.Sources when nil
 
 	renderErr, secretsErr, applyErr, verifyErr error
 	verdict                                    *report.Verification
@@ -584,7 +585,7 @@ func (s *scripted) Render(_ context.Context, request engine.RenderRequest) (*eng
 	r.State = append(r.State, s.state...)
 	for _, d := range request.Directories {
 		if r.Directories == nil {
-			r.Directories = map[string][]capi.Source{}
+			r.Directories = map[string][]template.Source{}
 		}
 		r.Directories[d.Call] = s.directory(d)
 	}
@@ -592,14 +593,14 @@ func (s *scripted) Render(_ context.Context, request engine.RenderRequest) (*eng
 }
 
 // directory returns the objects of a switch: a DNS record that leads to the cluster.
-func (s *scripted) directory(d failover.Directory) []capi.Source {
+func (s *scripted) directory(d failover.Directory) []template.Source {
 	u := &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{"name": "record"}, "data": map[string]any{"to": d.Cluster},
 	}}
 	if s.record != nil {
 		s.record(u)
 	}
-	return []capi.Source{{Object: u, From: d.Path + "/record.yaml"}}
+	return []template.Source{{Object: u, From: d.Path + "/record.yaml"}}
 }
 
 func (s *scripted) WriteBootstrapSecrets(ctx context.Context, target engine.Target, secrets []engine.BootstrapSecret) error {

@@ -12,7 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/runtest"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -32,7 +32,7 @@ func TestTargetName(t *testing.T) {
 		if len(got) > 50 || seen[got] || strings.Contains(got, "--") {
 			t.Errorf("drill: %q", got)
 		}
-		if seen[got] = true; !capi.ThrowAway(got) || capi.ThrowAway(long+"-drill-room") {
+		if seen[got] = true; !template.ThrowAway(got) || template.ThrowAway(long+"-drill-room") {
 			t.Errorf("%s can be confused with a user's name", got)
 		}
 		if recovery.TargetName(run(drilling, uid), long) != got {

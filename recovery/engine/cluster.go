@@ -16,13 +16,13 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/source"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // ClusterPath has the rendered Cluster API manifests of a plan.
 type ClusterPath struct {
 	// Objects are for the cluster of the request. For a drill, Live are those of the plan's cluster.
-	Objects, Live      []capi.Source
+	Objects, Live      []template.Source
 	digest, liveDigest string
 }
 
@@ -46,7 +46,7 @@ func RenderCluster(ctx context.Context, snapshot *source.Snapshot, request Rende
 	}
 	for i, p := range request.ForDrill.Patches {
 		if err := request.patch(p, variables).Apply(out.Objects); err != nil {
-			return nil, &capi.InputError{From: request.ClusterPath, Problem: fmt.Sprintf("spec.drill.patches[%d] of the plan %v", i, err)}
+			return nil, &template.InputError{From: request.ClusterPath, Problem: fmt.Sprintf("spec.drill.patches[%d] of the plan %v", i, err)}
 		}
 	}
 	return out, nil
@@ -55,8 +55,8 @@ func RenderCluster(ctx context.Context, snapshot *source.Snapshot, request Rende
 // withRenamed adds the objects of a live cluster that does not have the name in Git, because a drill must share
 // nothing with either.
 func withRenamed(
-	ctx context.Context, snapshot *source.Snapshot, request RenderRequest, o gitops.Options, original []capi.Source,
-) ([]capi.Source, error) {
+	ctx context.Context, snapshot *source.Snapshot, request RenderRequest, o gitops.Options, original []template.Source,
+) ([]template.Source, error) {
 	if request.PlannedName == request.ClusterName || request.PlannedName == request.originalName() {
 		return original, nil
 	}
@@ -74,13 +74,13 @@ func withRenamed(
 
 // Parse checks the objects. Those of a drill may use the plan's name or ${CLUSTER_NAME}, and are
 // renamed, so that no object has the name of a live one.
-func (c *ClusterPath) Parse(request RenderRequest) (*capi.Manifests, error) {
-	m, err := capi.Parse(c.Objects, request.ClusterName, request.Namespace)
+func (c *ClusterPath) Parse(request RenderRequest) (*template.Manifests, error) {
+	m, err := template.Parse(c.Objects, request.ClusterName, request.Namespace)
 	if !request.renames() {
 		return m, err
 	}
-	if _, misnamed := errors.AsType[*capi.NameError](err); misnamed {
-		m, err = capi.Parse(c.Objects, request.originalName(), request.Namespace)
+	if _, misnamed := errors.AsType[*template.NameError](err); misnamed {
+		m, err = template.Parse(c.Objects, request.originalName(), request.Namespace)
 	}
 	if err != nil {
 		return nil, err
@@ -108,8 +108,8 @@ func (r RenderRequest) variables(cluster string, more ...map[string]string) map[
 	return all
 }
 
-func (r RenderRequest) patch(p v1beta1.DrillPatch, variables map[string]string) capi.Patch {
-	return capi.Patch{
+func (r RenderRequest) patch(p v1beta1.DrillPatch, variables map[string]string) template.Patch {
+	return template.Patch{
 		From: p.From, To: render.Substitute(p.To, variables).(string), Text: render.Substitute(p.Patch, variables).(string),
 		Selects: func(u *unstructured.Unstructured) bool {
 			id := manifests.Object{Unstructured: u}.ID()
@@ -122,16 +122,16 @@ func (r RenderRequest) patch(p v1beta1.DrillPatch, variables map[string]string) 
 // renderDirectory renders objects for the management cluster, and returns their digest.
 func renderDirectory(
 	ctx context.Context, snapshot *source.Snapshot, path string, variables map[string]string, o gitops.Options,
-) ([]capi.Source, string, error) {
+) ([]template.Source, string, error) {
 	o.Variables, o.DefaultNamespace, o.PathNamespaces = variables, variables["NAMESPACE"], nil
 	o.Helm.Pins, o.Helm.Frozen = nil, nil // they are those of the workloads
 	result, err := gitops.RenderDirectory(ctx, snapshot, path, variables["CLUSTER_NAME"], o)
 	if err != nil {
 		return nil, "", err
 	}
-	var out []capi.Source
+	var out []template.Source
 	for _, each := range result.Objects {
-		out = append(out, capi.Source{Object: each.Unstructured, From: each.Origin.String()})
+		out = append(out, template.Source{Object: each.Unstructured, From: each.Origin.String()})
 	}
-	return out, result.Digest, capi.UnsetVariables(out, variables)
+	return out, result.Digest, template.UnsetVariables(out, variables)
 }

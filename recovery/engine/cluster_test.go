@@ -13,7 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/source"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 const (
@@ -22,7 +22,7 @@ const (
 )
 
 // clusterOf renders and checks a cluster path for the plan's cluster or for a drill.
-func clusterOf(t *testing.T, files map[string]string, plan v1beta1.RecoveryPlanSpec, name string, secrets ...gitops.BootstrapSecret) (*capi.Manifests, error) {
+func clusterOf(t *testing.T, files map[string]string, plan v1beta1.RecoveryPlanSpec, name string, secrets ...gitops.BootstrapSecret) (*template.Manifests, error) {
 	t.Helper()
 	tree := fstest.MapFS{}
 	for file, content := range files {
@@ -41,7 +41,7 @@ func clusterOf(t *testing.T, files map[string]string, plan v1beta1.RecoveryPlanS
 }
 
 // written returns the objects of a cluster as JSON without quotes.
-func written(t *testing.T, m *capi.Manifests) string {
+func written(t *testing.T, m *template.Manifests) string {
 	t.Helper()
 	raw, err := json.Marshal(m.Sources())
 	if err != nil {
@@ -130,7 +130,7 @@ func TestVersionsOfControlPlanes(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := capi.KubernetesVersion(m.Sources()); got != test[1] {
+		if got := template.KubernetesVersion(m.Sources()); got != test[1] {
 			t.Errorf("%s: %q, want %q", kind, got, test[1])
 		}
 	}

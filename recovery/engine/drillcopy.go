@@ -16,16 +16,16 @@ import (
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/kinds"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // drillCopy puts all that reaches the cluster of a drill through the rules: the workloads, and the add-ons in the
 // cluster path.
 type drillCopy struct {
 	drill.Options
-	sources []capi.Source
-	files   []capi.AddOnFile
-	// name and liveName are those of the drill's cluster and the real one. moved is the result of capi.MovedEndpoints.
+	sources []template.Source
+	files   []template.AddOnFile
+	// name and liveName are those of the drill's cluster and the real one. moved is the result of template.MovedEndpoints.
 	name, liveName string
 	moved          map[string]string
 }
@@ -34,9 +34,9 @@ func newCopy(cluster *ClusterPath, liveName string, o drill.Options) *drillCopy 
 	c := &drillCopy{
 		Options:  o,
 		sources:  cluster.Objects,
-		files:    capi.AddOnFiles(cluster.Objects),
+		files:    template.AddOnFiles(cluster.Objects),
 		liveName: liveName,
-		moved:    capi.MovedEndpoints(cluster.Live, cluster.Objects),
+		moved:    template.MovedEndpoints(cluster.Live, cluster.Objects),
 	}
 	c.LiveServers = slices.Sorted(maps.Keys(c.moved))
 	for _, src := range c.sources {
@@ -69,12 +69,12 @@ func (c *drillCopy) drill(state *gitops.Result) (*drill.Result, error) {
 func (c *drillCopy) moveEndpoints(r *drill.Result) (refusals []drill.Refusal) {
 	for _, host := range c.LiveServers {
 		for i, o := range r.Objects {
-			if o.GetLabels()[keys.LabelDrill] != "" || c.Keeps(o.ID()) || !capi.Mentions(o.Unstructured, host) {
+			if o.GetLabels()[keys.LabelDrill] != "" || c.Keeps(o.ID()) || !template.Mentions(o.Unstructured, host) {
 				continue
 			}
 			own := o.DeepCopy()
-			patch := capi.Patch{From: host, To: c.moved[host], Selects: func(*unstructured.Unstructured) bool { return true }}
-			if patch.To == "" || patch.Apply([]capi.Source{{Object: own}}) != nil {
+			patch := template.Patch{From: host, To: c.moved[host], Selects: func(*unstructured.Unstructured) bool { return true }}
+			if patch.To == "" || patch.Apply([]template.Source{{Object: own}}) != nil {
 				refusals = append(refusals, drill.Refusal{
 					Object: o.ID(),
 					Origin: o.Origin,
@@ -100,7 +100,7 @@ func (c *drillCopy) moveEndpoints(r *drill.Result) (refusals []drill.Refusal) {
 func (c *drillCopy) checkSources(r *drill.Result) (refusals []drill.Refusal) {
 	for _, src := range c.sources {
 		id, why := manifests.IDOf(src.Object), ""
-		if where, resource := capi.Borrowed(src); where != "" {
+		if where, resource := template.Borrowed(src); where != "" {
 			why = fmt.Sprintf("uses the existing resource %s (%s), which the provider changes and does not restore", resource, where)
 		}
 		if chart := nested.String(src.Object.Object, "spec", "chartName"); chart != "" && !c.needsChart(chart, src.Object) {
@@ -154,7 +154,7 @@ func (c *drillCopy) leavesLiveAlone(u *unstructured.Unstructured) bool {
 	for _, o := range settings {
 		content := &unstructured.Unstructured{Object: maps.Clone(o.Object)}
 		delete(content.Object, "metadata") // its own name can be that of the Cluster
-		if capi.Mentions(content, c.liveName) {
+		if template.Mentions(content, c.liveName) {
 			return false
 		}
 		manifests.EachText(content, func(_ func() string, text string) {

@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -22,12 +22,12 @@ func Drilled(state *gitops.Result, request RenderRequest, cluster *ClusterPath) 
 		return nil, nil
 	}
 	o := *request.Drill
-	network := capi.NetworkOf(cluster.Objects)
+	network := template.NetworkOf(cluster.Objects)
 	o.Networks = network.CIDRs
 	if network.APIPort != 0 {
 		o.APIPorts = []int32{network.APIPort}
 	}
-	o.OlderThan130 = capi.OlderThan(capi.KubernetesVersion(cluster.Objects), "1.30.0")
+	o.OlderThan130 = template.OlderThan(template.KubernetesVersion(cluster.Objects), "1.30.0")
 	o.BootstrapSecrets = map[manifests.ID][]string{}
 	for _, s := range request.BootstrapSecrets {
 		for key := range s.Data {

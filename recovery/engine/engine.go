@@ -22,7 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -90,9 +90,9 @@ type Rendered struct {
 	// Waves is the number of waves in which State is applied.
 	Waves int
 	// Cluster and Live are the same as in ClusterPath.
-	Cluster, Live []capi.Source
+	Cluster, Live []template.Source
 	// Directories are the manifests of a failover's switch, by call.
-	Directories map[string][]capi.Source
+	Directories map[string][]template.Source
 	// BootstrapSecretNamespaces and KnownKinds are copied from the request, for ordering.
 	BootstrapSecretNamespaces []string
 	KnownKinds                KnownKinds

@@ -31,7 +31,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/manifests/render/helm"
 	"github.com/refloat-dev/refloat/manifests/source"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/repoconfig"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -123,7 +123,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 	if err != nil {
 		return nil, InputFault(v1beta1.ReasonHookFailed, fmt.Errorf("%s%w", at, err))
 	}
-	expanded, err := e.expand(ctx, snapshot, request, capi.KubernetesVersion(made))
+	expanded, err := e.expand(ctx, snapshot, request, template.KubernetesVersion(made))
 	if err != nil {
 		return nil, InputFault(v1beta1.ReasonStateInvalid, fmt.Errorf("%s%w", at, err))
 	}
@@ -155,7 +155,7 @@ func (e *engine) render(ctx context.Context, snapshot *source.Snapshot, request 
 		return nil, err
 	}
 	state.Objects = manifests.Optional(state.Objects, request.Optional)
-	graph, err := e.order(state, request, plan, capi.KubernetesVersion(made))
+	graph, err := e.order(state, request, plan, template.KubernetesVersion(made))
 	if err != nil {
 		return nil, InputFault(v1beta1.ReasonStateInvalid, fmt.Errorf("%s%w", at, state.Private.ScrubError(err)))
 	}
@@ -229,11 +229,11 @@ func (e *engine) expand(ctx context.Context, snapshot *source.Snapshot, request 
 // manifests.
 func renderDirectories(
 	ctx context.Context, snapshot *source.Snapshot, request RenderRequest, o gitops.Options, digest string,
-) (map[string][]capi.Source, string, error) {
+) (map[string][]template.Source, string, error) {
 	if len(request.Directories) == 0 {
 		return nil, digest, nil
 	}
-	out, sum := map[string][]capi.Source{}, sha256.New()
+	out, sum := map[string][]template.Source{}, sha256.New()
 	fmt.Fprintln(sum, digest)
 	for _, d := range request.Directories {
 		objects, digest, err := renderDirectory(ctx, snapshot, d.Path, request.variables(d.Cluster), o)

@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/source"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -25,8 +25,8 @@ func (e *engine) Probe(ctx context.Context, request RenderRequest, each time.Dur
 }
 
 // LintPlan tells lint what a plan does for the next cluster. A managed control plane always gets new keys.
-func LintPlan(in *lint.Input, plan v1beta1.RecoveryPlanSpec, cluster []capi.Source) {
-	in.Planned, in.KeepsKeys = true, plan.Cluster.CA == v1beta1.CAKeep && !capi.Managed(cluster)
+func LintPlan(in *lint.Input, plan v1beta1.RecoveryPlanSpec, cluster []template.Source) {
+	in.Planned, in.KeepsKeys = true, plan.Cluster.CA == v1beta1.CAKeep && !template.Managed(cluster)
 	in.Announces, in.Kept = recovery.Announces(plan), recovery.KeptSecrets(plan)
 }
 
@@ -35,12 +35,12 @@ func (e *engine) lint(rendered *Rendered, plan v1beta1.RecoveryPlanSpec, now tim
 		Objects:    rendered.State,
 		Units:      rendered.Units,
 		KnownKinds: rendered.KnownKinds,
-		Release:    capi.KubernetesVersion(rendered.Cluster),
+		Release:    template.KubernetesVersion(rendered.Cluster),
 		Now:        now,
 	}
 	in.Given, in.Restored, in.Ignore = rendered.given, plan.Data != nil, rendered.ignore
 	LintPlan(&in, plan, rendered.Cluster)
-	in.Settings = LintSettings(capi.Settings(rendered.Cluster))
+	in.Settings = LintSettings(template.Settings(rendered.Cluster))
 	if rendered.expanded != nil {
 		in.Private = rendered.expanded.Private
 		skipped, _ := lint.Pitfalls(rendered.expanded.Warnings, false) // they may have what the others miss

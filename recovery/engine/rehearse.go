@@ -6,13 +6,13 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/refloat-dev/refloat/manifests/apply/rehearsal"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // Rehearse implements Engine.
 func (e *engine) Rehearse(ctx context.Context, rendered *Rendered, present *rest.Config, required bool) (*rehearsal.Result, error) {
 	return rehearsal.Run(ctx, rendered.State, rehearsal.Options{
-		Release: capi.KubernetesVersion(rendered.Cluster), Present: present, Confidential: rendered.Confidential, Clock: e.Clock,
+		Release: template.KubernetesVersion(rendered.Cluster), Present: present, Confidential: rendered.Confidential, Clock: e.Clock,
 		Memory: e.rehearsed, Digest: rendered.Digest, Required: required,
 	})
 }

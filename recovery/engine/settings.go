@@ -3,11 +3,11 @@ package engine
 import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/lint"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // LintSettings converts the flags in the manifests of a cluster for lint, which knows no Cluster API.
-func LintSettings(settings []capi.Setting) (out []lint.Setting) {
+func LintSettings(settings []template.Setting) (out []lint.Setting) {
 	for _, s := range settings {
 		out = append(out, lint.Setting{
 			Object:    manifests.Object{Unstructured: s.Object, Origin: manifests.ParseOrigin(s.From)},

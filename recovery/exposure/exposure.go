@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 	"github.com/refloat-dev/refloat/manifests/source"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -29,7 +29,7 @@ type Facts struct {
 	Plan      v1beta1.RecoveryPlanSpec
 	// State and Cluster are the manifests of the recovery point that the run uses.
 	State   []manifests.Object
-	Cluster []capi.Source
+	Cluster []template.Source
 	// Later are the objects of later points that hold Secrets, as far as they could be read.
 	Later    []manifests.ID
 	LaterErr error

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -19,7 +19,7 @@ import (
 const switchManager = "refloat-switch"
 
 // CheckDirectories checks with dry runs that the directories of a switch can be applied.
-func (c *Caller) CheckDirectories(ctx context.Context, namespace string, directories map[string][]capi.Source) error {
+func (c *Caller) CheckDirectories(ctx context.Context, namespace string, directories map[string][]template.Source) error {
 	for name, objects := range directories {
 		if len(objects) == 0 {
 			return recovery.Faultf(v1beta1.ReasonHookFailed, "the directory of switch %s has no objects (spec.failover.switch)", name)
@@ -61,7 +61,7 @@ func (c *Caller) applyDirectory(ctx context.Context, o recovery.Observation, cal
 	return fmt.Sprintf("%d objects applied", len(objects)), nil
 }
 
-func (c *Caller) dryRunAll(ctx context.Context, namespace string, objects []capi.Source) error {
+func (c *Caller) dryRunAll(ctx context.Context, namespace string, objects []template.Source) error {
 	for _, src := range objects {
 		if err := c.checkAllowed(src, namespace); err != nil {
 			return err
@@ -78,7 +78,7 @@ func (c *Caller) dryRunAll(ctx context.Context, namespace string, objects []capi
 // applyOne applies one object and returns its new version. If at is set, the object has to have
 // that version.
 func (c *Caller) applyOne(
-	ctx context.Context, namespace string, src capi.Source, at string, options ...client.ApplyOption,
+	ctx context.Context, namespace string, src template.Source, at string, options ...client.ApplyOption,
 ) (version string, err error) {
 	u := src.Object.DeepCopy()
 	u.SetNamespace(namespace)
@@ -103,7 +103,7 @@ func (c *Caller) applyOne(
 
 // checkAllowed refuses objects that a switch must not write: clusters, Refloat's own objects, Secrets,
 // and anything outside of the plan's namespace.
-func (c *Caller) checkAllowed(src capi.Source, namespace string) error {
+func (c *Caller) checkAllowed(src template.Source, namespace string) error {
 	u := src.Object
 	gvk := u.GroupVersionKind()
 	no := func(format string, args ...any) error {

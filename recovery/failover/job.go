@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/hook"
 )
@@ -31,7 +32,7 @@ type Caller struct {
 	// Clusters accesses the management cluster that has the run.
 	Clusters *capi.Clusters
 	// Directories returns the rendered directories of a run, by the name of their call.
-	Directories func(run types.UID) (map[string][]capi.Source, error)
+	Directories func(run types.UID) (map[string][]template.Source, error)
 }
 
 // Message is the JSON message that an HTTP hook receives.

@@ -63,7 +63,7 @@ func (k Keeper) CAKeysOf(ctx context.Context, run *v1beta1.RecoveryRun, of *v1be
 			return keys, false, err
 		}
 	}
-	keys, err = clusters.CAKeys(ctx, access.Incarnation(run, of))
+	keys, err = clusters.Catalog().CAKeys(ctx, access.Incarnation(run, of))
 	return keys, true, err
 }
 

@@ -16,7 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/manifests/source"
-	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
@@ -32,7 +32,7 @@ type Linter struct {
 	// Plan is empty if there is none.
 	Plan v1beta1.RecoveryPlanSpec
 	// Cluster has the Cluster API manifests of the plan; nil if there is none, or if they have ClusterFaults.
-	Cluster       *capi.Manifests
+	Cluster       *template.Manifests
 	ClusterFaults []lint.Fault
 	// Unread are the faults for files that were not rendered, and may have objects of the cluster.
 	Unread []lint.Fault
@@ -68,7 +68,7 @@ func (l Linter) Check(ctx context.Context, snapshot *source.Snapshot, paths []st
 	in.Release, in.Now, in.Restored = l.Release, l.Now, l.Plan.Data != nil
 	if l.Cluster != nil {
 		engine.LintPlan(&in, l.Plan, l.Cluster.Sources())
-		in.Release = cmp.Or(in.Release, capi.KubernetesVersion(l.Cluster.Sources()))
+		in.Release = cmp.Or(in.Release, template.KubernetesVersion(l.Cluster.Sources()))
 		in.Settings = engine.LintSettings(l.Cluster.Settings())
 	}
 	in.Sources = l.sources(options)
@@ -88,7 +88,7 @@ func (l Linter) Check(ctx context.Context, snapshot *source.Snapshot, paths []st
 
 // sources returns what lint needs to find sources that are gone.
 func (l Linter) sources(options gitops.Options) lint.Sources {
-	var objects []capi.Source
+	var objects []template.Source
 	if l.Cluster != nil {
 		objects = l.Cluster.Sources()
 	}

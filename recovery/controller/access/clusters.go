@@ -99,7 +99,7 @@ func (a *Access) Stamp(ctx context.Context, run *v1beta1.RecoveryRun, inc *v1bet
 func (a *Access) NeverManagement(
 	ctx context.Context, clusters *capi.Clusters, namespace string, config *rest.Config, kubeSystem types.UID,
 ) error {
-	if err := clusters.RefuseManagement(ctx, config, kubeSystem); err != nil {
+	if err := clusters.Workloads().RefuseManagement(ctx, config, kubeSystem); err != nil {
 		return err
 	}
 	var named []v1beta1.RecoveryPlan
@@ -124,7 +124,7 @@ func (a *Access) Live(ctx context.Context, plan *v1beta1.RecoveryPlan) (*rest.Co
 	if err != nil || !obs.Exists || !obs.DeletingSince.IsZero() {
 		return nil, capi.Incarnation{}, err
 	}
-	config, err := clusters.Connect(ctx, obs.Incarnation)
+	config, err := clusters.Workloads().Connect(ctx, obs.Incarnation)
 	if LacksKubeconfig(err) && !obs.Initialized {
 		return nil, capi.Incarnation{}, nil // it never became a cluster
 	}
@@ -153,11 +153,11 @@ func (a *Access) ReadOnly(ctx context.Context, admin *rest.Config) *rest.Config 
 // proven refuses a management cluster. The access itself already refuses any cluster other than the
 // known one. If none is known yet, proven stores the identity.
 func (a *Access) proven(ctx context.Context, clusters *capi.Clusters, config *rest.Config, obs capi.Observation) error {
-	health, err := clusters.Probe(ctx, config, 0)
+	health, err := clusters.Workloads().Probe(ctx, config, 0)
 	if err != nil {
 		return err
 	}
-	if err := clusters.RefuseManagement(ctx, config, health.KubeSystemUID); err != nil {
+	if err := clusters.Workloads().RefuseManagement(ctx, config, health.KubeSystemUID); err != nil {
 		return err
 	}
 	if obs.KubeSystemUID != "" || !obs.Adopted || clusters.Destroyer == nil {

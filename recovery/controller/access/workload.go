@@ -29,12 +29,12 @@ func (a *Access) Reach(
 	if err != nil {
 		return engine.Target{}, err
 	}
-	config, err := clusters.Connect(ctx, inc)
+	config, err := clusters.Workloads().Connect(ctx, inc)
 	if err != nil {
 		return engine.Target{}, err
 	}
 	guard := func(ctx context.Context) error {
-		health, err := clusters.Probe(ctx, config, 0)
+		health, err := clusters.Workloads().Probe(ctx, config, 0)
 		if err != nil {
 			return err
 		}
@@ -73,7 +73,7 @@ func (a *Access) Reach(
 // ConnectAnyway connects to a cluster that has to be deleted. Without a kubeconfig, the connection
 // has no credentials, which is enough to see whether the API server answers.
 func ConnectAnyway(ctx context.Context, clusters *capi.Clusters, obs capi.Observation) (*rest.Config, error) {
-	config, err := clusters.Connect(ctx, obs.Incarnation)
+	config, err := clusters.Workloads().Connect(ctx, obs.Incarnation)
 	if LacksKubeconfig(err) && obs.Initialized && obs.Endpoint != "" {
 		return &rest.Config{Host: "https://" + obs.Endpoint, TLSClientConfig: rest.TLSClientConfig{Insecure: true}}, nil
 	}

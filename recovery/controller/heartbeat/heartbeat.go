@@ -105,11 +105,11 @@ func (r *Renewer) connect(ctx context.Context, cluster *metav1.PartialObjectMeta
 	if err != nil || holder == obs.KubeSystemUID {
 		return nil, err
 	}
-	config, err := r.Clusters.Connect(ctx, obs.Incarnation)
+	config, err := r.Clusters.Workloads().Connect(ctx, obs.Incarnation)
 	if err != nil {
 		return nil, err
 	}
-	if config, err = r.Clusters.AssumeRole(ctx, config, capi.RoleProber); err != nil {
+	if config, err = r.Clusters.Workloads().AssumeRole(ctx, config, capi.RoleProber); err != nil {
 		return nil, err
 	}
 	config.Timeout = requestTimeout

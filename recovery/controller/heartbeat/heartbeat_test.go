@@ -15,6 +15,7 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/capi/fake"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // hurried is a clock whose waits end at once.
@@ -66,7 +67,7 @@ func TestRenewedByAnother(t *testing.T) {
 func TestOnlyThePinnedClusterGetsALease(t *testing.T) {
 	ctx, m := t.Context(), fake.New(t, fake.Options{Clock: clocktesting.NewFakeClock(time.Now())})
 	r := &Renewer{Cache: m.Store, Clusters: m.Clusters(m.Store)}
-	manifests, err := capi.Parse(fake.Sources("dev"), "dev", "fleet")
+	manifests, err := template.Parse(fake.Sources("dev"), "dev", "fleet")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -91,14 +91,14 @@ const blockedAfter = 3 * time.Second
 
 func (r *Observer) remains(ctx context.Context, clusters *capi.Clusters, cluster *recovery.Cluster, inc capi.Incarnation) error {
 	if !cluster.Exists {
-		items, err := clusters.Leftovers(ctx, inc)
+		items, err := clusters.Catalog().Leftovers(ctx, inc)
 		cluster.Leftovers = items
 		return err
 	}
 	if cluster.DeletingSince.IsZero() || r.Clock.Since(cluster.DeletingSince) < blockedAfter {
 		return nil
 	}
-	blocker, err := clusters.Blocker(ctx, inc)
+	blocker, err := clusters.Catalog().Blocker(ctx, inc)
 	if err != nil { // the deletion does not depend on the explanation
 		ctrl.LoggerFrom(ctx).Error(err, "cannot find what blocks the deletion")
 	}
@@ -111,7 +111,7 @@ func (r *Observer) trouble(ctx context.Context, clusters *capi.Clusters, cluster
 		return
 	}
 	var err error
-	if cluster.Trouble, err = clusters.Trouble(ctx, cluster.Incarnation); err != nil { // the run does not depend on the explanation
+	if cluster.Trouble, err = clusters.Catalog().Trouble(ctx, cluster.Incarnation); err != nil { // the run does not depend on the explanation
 		ctrl.LoggerFrom(ctx).Error(err, "cannot find what holds the cluster up")
 	}
 }
@@ -121,10 +121,10 @@ func healthOf(ctx context.Context, clusters *capi.Clusters, cluster *recovery.Cl
 	if !cluster.Exists || cluster.UID != target.UID {
 		return nil
 	}
-	config, err := clusters.Connect(ctx, access.Incarnation(run, target))
+	config, err := clusters.Workloads().Connect(ctx, access.Incarnation(run, target))
 	var health capi.Health
 	if err == nil {
-		health, err = clusters.Probe(ctx, config, recovery.MinReadyNodes(run.Status.Pinned.Plan))
+		health, err = clusters.Workloads().Probe(ctx, config, recovery.MinReadyNodes(run.Status.Pinned.Plan))
 	}
 	var notReady *capi.NotReadyError
 	switch {

@@ -129,7 +129,7 @@ func (r *Observer) answers(ctx context.Context, run *v1beta1.RecoveryRun) string
 	}
 	// An API server that reports itself as not ready may still have users, so it only has to
 	// identify itself.
-	_, err = clusters.Identify(ctx, config)
+	_, err = clusters.Workloads().Identify(ctx, config)
 	return describeAnswer(err)
 }
 
@@ -148,11 +148,11 @@ func describeAnswer(err error) string {
 // answersWith returns how a cluster answers, and whether it has enough Ready nodes. why is empty if
 // it does not answer, or answers as another cluster.
 func (r *Observer) answersWith(ctx context.Context, clusters *capi.Clusters, inc capi.Incarnation, nodes int) (why string, whole bool) {
-	config, err := clusters.Connect(ctx, inc)
+	config, err := clusters.Workloads().Connect(ctx, inc)
 	if err != nil {
 		return "", false
 	}
-	health, err := clusters.Probe(ctx, config, nodes)
+	health, err := clusters.Workloads().Probe(ctx, config, nodes)
 	if err != nil {
 		return describeAnswer(err), false
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -53,7 +54,7 @@ func (r *Renderer) DrillOptions(run *v1beta1.RecoveryRun) (*drill.Options, error
 // Result has the rendered manifests of a run, in memory.
 type Result struct {
 	Rendered *engine.Rendered
-	Cluster  *capi.Manifests
+	Cluster  *template.Manifests
 	// Repository is the URL that the manifests were rendered for. That of a recovery point can be an old one.
 	Repository string
 	// Packed is set only by Pack.
@@ -231,7 +232,7 @@ func (r *Renderer) RenderAs(ctx context.Context, run, other *v1beta1.RecoveryRun
 
 // AddOns returns the objects that Cluster API applies to a cluster besides the workloads.
 func (m *Result) AddOns(ctx context.Context, clusters *capi.Clusters, name string) (ids []manifests.ID, err error) {
-	objects, err := clusters.AddOns(ctx, capi.Incarnation{Namespace: m.Cluster.Namespace, Name: name}, m.Cluster)
+	objects, err := clusters.Catalog().AddOns(ctx, capi.Incarnation{Namespace: m.Cluster.Namespace, Name: name}, m.Cluster)
 	for _, u := range objects {
 		id := manifests.IDOf(u)
 		// Manifests often give a namespace to cluster-scoped objects, too.

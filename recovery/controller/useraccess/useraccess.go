@@ -73,7 +73,7 @@ func (i Issuer) Issue(
 	if err != nil || unavailable != nil {
 		return planrequest.Answer{Denied: err != nil}, cmp.Or(err, unavailable)
 	}
-	token, notes, err := i.Clusters.UserToken(ctx, admin, capi.User{Name: request.User, Plan: plan.Name, Grants: grants})
+	token, notes, err := i.Clusters.Workloads().UserToken(ctx, admin, capi.User{Name: request.User, Plan: plan.Name, Grants: grants})
 	if err != nil {
 		return a, err
 	}

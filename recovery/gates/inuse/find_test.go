@@ -42,7 +42,7 @@ func TestMain(m *testing.M) {
 
 // TestFind checks a real cluster with the permissions of a verifier.
 func TestFind(t *testing.T) {
-	limited, err := (&capi.Clusters{Clock: clock.RealClock{}}).AssumeRole(t.Context(), plane.Config, capi.RoleVerifier)
+	limited, err := (&capi.Clusters{Clock: clock.RealClock{}}).Workloads().AssumeRole(t.Context(), plane.Config, capi.RoleVerifier)
 	if err != nil {
 		t.Fatal(err)
 	}

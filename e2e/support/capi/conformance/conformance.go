@@ -12,6 +12,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // Target is a management cluster with the provider under test.
@@ -20,7 +21,7 @@ type Target struct {
 	Namespace string
 	// Sources returns the manifests of a small cluster with the given name in them, not renamed
 	// afterwards.
-	Sources func(name string) []capi.Source
+	Sources func(name string) []template.Source
 	// Await returns nil when done reports true. It calls done again whenever something may have
 	// changed. When ctx ends, it fails with a message that names what.
 	Await func(ctx context.Context, what string, done func(context.Context) (bool, error)) error
@@ -77,7 +78,7 @@ func life(t *testing.T, target Target) {
 	if system := target.usable(t, second); system == firstSystem {
 		t.Error("the recreated cluster has the kube-system namespace of the first one")
 	}
-	if _, err := target.Clusters.Connect(t.Context(), first); !errors.As(err, &changed) {
+	if _, err := target.Clusters.Workloads().Connect(t.Context(), first); !errors.As(err, &changed) {
 		t.Errorf("Connect to the deleted cluster: %v, want IdentityChangedError", err)
 	}
 	target.remove(t, second, capi.Stamp{Run: "run-2", Epoch: 2})
@@ -111,19 +112,19 @@ func foreign(t *testing.T, target Target) {
 	target.remove(t, inc, stamp)
 }
 
-func (target Target) parse(t *testing.T, name string) *capi.Manifests {
+func (target Target) parse(t *testing.T, name string) *template.Manifests {
 	t.Helper()
-	m, err := capi.Parse(target.Sources(name), name, target.Namespace)
+	m, err := template.Parse(target.Sources(name), name, target.Namespace)
 	if err != nil {
 		t.Fatalf("parse: %v", err)
 	}
-	if err := target.Clusters.Preflight(t.Context(), m); err != nil {
+	if err := target.Clusters.Checks().Preflight(t.Context(), m); err != nil {
 		t.Fatalf("preflight: %v", err)
 	}
 	return m
 }
 
-func (target Target) create(t *testing.T, m *capi.Manifests, stamp capi.Stamp) capi.Incarnation {
+func (target Target) create(t *testing.T, m *template.Manifests, stamp capi.Stamp) capi.Incarnation {
 	t.Helper()
 	inc, err := target.Clusters.Create(t.Context(), m, stamp)
 	if err != nil {
@@ -152,18 +153,18 @@ func (target Target) usable(t *testing.T, inc capi.Incarnation) string {
 	if err != nil {
 		t.Fatalf("probe %s: %v", inc, err)
 	}
-	if err := target.Clusters.RefuseManagement(t.Context(), config, ""); err != nil {
+	if err := target.Clusters.Workloads().RefuseManagement(t.Context(), config, ""); err != nil {
 		t.Errorf("the cluster counts as the management cluster: %v", err)
 	}
 	return system
 }
 
 func (target Target) probe(ctx context.Context, inc capi.Incarnation) (capi.Health, *rest.Config, error) {
-	config, err := target.Clusters.Connect(ctx, inc)
+	config, err := target.Clusters.Workloads().Connect(ctx, inc)
 	if err != nil {
 		return capi.Health{}, nil, err
 	}
-	health, err := target.Clusters.Probe(ctx, config, target.MinNodes)
+	health, err := target.Clusters.Workloads().Probe(ctx, config, target.MinNodes)
 	return health, config, err
 }
 
@@ -184,7 +185,7 @@ func (target Target) remove(t *testing.T, inc capi.Incarnation, stamp capi.Stamp
 		if err != nil || obs.Exists {
 			return false, err
 		}
-		left, err := target.Clusters.Contents(ctx, inc)
+		left, err := target.Clusters.Catalog().Contents(ctx, inc)
 		return len(left) == 0, err
 	})
 }

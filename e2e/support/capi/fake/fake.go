@@ -28,9 +28,11 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/yaml"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
+	"github.com/refloat-dev/refloat/providers/capi/template"
 )
 
 // Kinds of the fake provider.
@@ -156,7 +158,7 @@ func scopeOf(gvk schema.GroupVersionKind) meta.RESTScope {
 }
 
 // Sources returns the manifests of a cluster of the fake provider.
-func Sources(name string) []capi.Source {
+func Sources(name string) []template.Source {
 	ref := func(gvk schema.GroupVersionKind) map[string]any {
 		return map[string]any{"apiGroup": gvk.Group, "kind": gvk.Kind, "name": name}
 	}
@@ -169,7 +171,7 @@ func Sources(name string) []capi.Source {
 	secret := &unstructured.Unstructured{Object: map[string]any{"stringData": map[string]any{"token": "a"}}}
 	secret.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
 	secret.SetName(name + "-cloud")
-	return []capi.Source{
+	return []template.Source{
 		{From: "cluster.yaml:1", Object: object(clusterv1.GroupVersion.WithKind("Cluster"), name, map[string]any{
 			"infrastructureRef": ref(InfraClusterKind), "controlPlaneRef": ref(ControlPlaneKind),
 		})},
@@ -210,4 +212,18 @@ func (m *Management) MoveWorkload(from, to types.UID) {
 		m.workloads[to] = w
 		delete(m.workloads, from)
 	}
+}
+
+// Decode returns YAML documents as manifests. The first is at f:1.
+func Decode(t testing.TB, documents ...string) []template.Source {
+	t.Helper()
+	var out []template.Source
+	for i, document := range documents {
+		u := &unstructured.Unstructured{}
+		if err := yaml.Unmarshal([]byte(document), &u.Object); err != nil {
+			t.Fatal(err)
+		}
+		out = append(out, template.Source{Object: u, From: fmt.Sprintf("f:%d", i+1)})
+	}
+	return out
 }

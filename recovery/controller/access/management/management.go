@@ -162,7 +162,7 @@ func (f *Finder) RefuseManaging(ctx context.Context, plans []v1beta1.RecoveryPla
 		if _, silent := other.Management(ctx); silent != nil {
 			known = ""
 		}
-		err = other.RefuseManagement(ctx, config, known)
+		err = other.Workloads().RefuseManagement(ctx, config, known)
 		if refused, ok := errors.AsType[*capi.RefusedError](err); ok {
 			return recovery.Faultf(refused.Reason, "plan %s creates its cluster through this one: %s", plans[i].Name, refused.Message)
 		}

@@ -33,10 +33,10 @@ func (w *Watched) Connect(ctx context.Context, inc capi.Incarnation) (*rest.Conf
 	if err != nil {
 		return nil, err
 	}
-	return clusters.Connect(ctx, inc)
+	return clusters.Workloads().Connect(ctx, inc)
 }
 
 // AssumeRole calls capi.Clusters.AssumeRole. It needs no request to the management cluster.
 func (w *Watched) AssumeRole(ctx context.Context, admin *rest.Config, role capi.Role) (*rest.Config, error) {
-	return w.finder.Here.AssumeRole(ctx, admin, role)
+	return w.finder.Here.Workloads().AssumeRole(ctx, admin, role)
 }

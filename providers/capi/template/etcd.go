@@ -1,0 +1,90 @@
+package template
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/refloat-dev/refloat/internal/nested"
+)
+
+// etcd is an external etcd that a kubeadm control plane uses.
+type etcd struct {
+	endpoints []string // sorted
+	prefix    string   // of the keys; empty for the default
+}
+
+func (e etcd) String() string {
+	s := strings.Join(e.endpoints, ", ")
+	if e.prefix != "" {
+		s += " under " + e.prefix
+	}
+	return s
+}
+
+// etcdOf returns the external etcd of an object of any kind, or nil.
+func etcdOf(in any) *etcd {
+	switch v := in.(type) {
+	case map[string]any:
+		if config, ok := v["clusterConfiguration"].(map[string]any); ok {
+			if endpoints, _, _ := unstructured.NestedStringSlice(config, "etcd", "external", "endpoints"); len(endpoints) > 0 {
+				slices.Sort(endpoints)
+				return &etcd{endpoints: endpoints, prefix: etcdPrefix(config)}
+			}
+		}
+		for _, child := range v {
+			if found := etcdOf(child); found != nil {
+				return found
+			}
+		}
+	case []any:
+		for _, child := range v {
+			if found := etcdOf(child); found != nil {
+				return found
+			}
+		}
+	}
+	return nil
+}
+
+// etcdPrefix returns the etcd-prefix argument of the API server. The arguments are a list, or a map
+// before v1beta2.
+func etcdPrefix(config map[string]any) string {
+	for _, arg := range arguments(nested.Field(config, "apiServer", "extraArgs")) {
+		if arg[0] == "etcd-prefix" {
+			return arg[1]
+		}
+	}
+	return ""
+}
+
+// StartsEmpty returns an InputError if the new cluster would find the data of the old one in an external database.
+func (m *Manifests) StartsEmpty(read ReadLive) error {
+	return cmp.Or(m.etcdStays(read), m.datastoreStays(read))
+}
+
+// etcdStays returns an error if the new cluster would use the same external etcd and prefix as the
+// old one. It would then start with all objects of the old cluster.
+func (m *Manifests) etcdStays(read ReadLive) error {
+	for _, src := range m.Others {
+		wanted := etcdOf(src.Object.Object)
+		if wanted == nil {
+			continue
+		}
+		live, err := read([]Source{src})
+		if err != nil {
+			return err
+		}
+		same := func(old Source) bool {
+			used := etcdOf(old.Object.Object)
+			return used != nil && used.String() == wanted.String()
+		}
+		if slices.ContainsFunc(live, same) {
+			return src.Errorf("uses an external etcd (%s), which keeps the data of the old cluster after a deletion. "+
+				"Use an empty etcd or another etcd-prefix for the new cluster", wanted)
+		}
+	}
+	return nil
+}
