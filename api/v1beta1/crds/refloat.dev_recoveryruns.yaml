@@ -419,19 +419,32 @@ spec:
             - message: only spec.cancel of a run can change; create another run
               rule: self.planRef == oldSelf.planRef && self.operation == oldSelf.operation
             - message: only spec.cancel of a run can change; create another run
-              rule: self.?reason.orValue("") == oldSelf.?reason.orValue("") && self.?requestedBy.orValue("")
-                == oldSelf.?requestedBy.orValue("") && self.?overrides.orValue([])
-                == oldSelf.?overrides.orValue([])
+              rule: '(has(self.reason) ? self.reason : "") == (has(oldSelf.reason)
+                ? oldSelf.reason : "") && (has(self.requestedBy) ? self.requestedBy
+                : "") == (has(oldSelf.requestedBy) ? oldSelf.requestedBy : "") &&
+                (has(self.overrides) ? self.overrides : []) == (has(oldSelf.overrides)
+                ? oldSelf.overrides : [])'
             - message: only spec.cancel of a run can change; create another run
-              rule: self.?expect.?cluster.orValue("") == oldSelf.?expect.?cluster.orValue("")
-                && self.?expect.?clusterUID.orValue("") == oldSelf.?expect.?clusterUID.orValue("")
-                && self.?expect.?state.orValue("") == oldSelf.?expect.?state.orValue("")
+              rule: '(has(self.expect) && has(self.expect.cluster) ? self.expect.cluster
+                : "") == (has(oldSelf.expect) && has(oldSelf.expect.cluster) ? oldSelf.expect.cluster
+                : "") && (has(self.expect) && has(self.expect.clusterUID) ? self.expect.clusterUID
+                : "") == (has(oldSelf.expect) && has(oldSelf.expect.clusterUID) ?
+                oldSelf.expect.clusterUID : "") && (has(self.expect) && has(self.expect.state)
+                ? self.expect.state : "") == (has(oldSelf.expect) && has(oldSelf.expect.state)
+                ? oldSelf.expect.state : "")'
             - message: only spec.cancel of a run can change; create another run
-              rule: self.?rebuild.?retryOf.orValue("") == oldSelf.?rebuild.?retryOf.orValue("")
-                && self.?rebuild.?again.orValue(false) == oldSelf.?rebuild.?again.orValue(false)
+              rule: '(has(self.rebuild) && has(self.rebuild.retryOf) ? self.rebuild.retryOf
+                : "") == (has(oldSelf.rebuild) && has(oldSelf.rebuild.retryOf) ? oldSelf.rebuild.retryOf
+                : "") && (has(self.rebuild) && has(self.rebuild.again) ? self.rebuild.again
+                : false) == (has(oldSelf.rebuild) && has(oldSelf.rebuild.again) ?
+                oldSelf.rebuild.again : false)'
             - message: only spec.cancel of a run can change; create another run
-              rule: self.?drill.?rehearses.?name.orValue("") == oldSelf.?drill.?rehearses.?name.orValue("")
-                && duration(self.?drill.?keep.orValue('0s')) == duration(oldSelf.?drill.?keep.orValue('0s'))
+              rule: '(has(self.drill) && has(self.drill.rehearses) && has(self.drill.rehearses.name)
+                ? self.drill.rehearses.name : "") == (has(oldSelf.drill) && has(oldSelf.drill.rehearses)
+                && has(oldSelf.drill.rehearses.name) ? oldSelf.drill.rehearses.name
+                : "") && duration(has(self.drill) && has(self.drill.keep) ? self.drill.keep
+                : ''0s'') == duration(has(oldSelf.drill) && has(oldSelf.drill.keep)
+                ? oldSelf.drill.keep : ''0s'')'
             - message: only spec.cancel of a run can change; create another run
               rule: has(self.failover) == has(oldSelf.failover) && (!has(self.failover)
                 || self.failover == oldSelf.failover)
@@ -459,17 +472,21 @@ spec:
                 == self.planRef.name)'
             - message: drill.rehearses names the plan that fails over, and planRef
                 the one that takes over
-              rule: self.?drill.?rehearses.?name.orValue("") != self.planRef.name
+              rule: '(has(self.drill) && has(self.drill.rehearses) && has(self.drill.rehearses.name)
+                ? self.drill.rehearses.name : "") != self.planRef.name'
             - message: only a Failover or Failback can have expect.state Dead; for
                 a Rebuild, use Unreachable
-              rule: self.?expect.?state.orValue("") != 'Dead' || has(self.failover)
+              rule: '(has(self.expect) && has(self.expect.state) ? self.expect.state
+                : "") != ''Dead'' || has(self.failover)'
             - message: a Teardown, a Drill and a retry cannot have expect.state Unreachable
-              rule: self.?expect.?state.orValue("") != 'Unreachable' || has(self.failover)
-                || self.operation == 'Rebuild' && !self.?rebuild.?retryOf.hasValue()
+              rule: '(has(self.expect) && has(self.expect.state) ? self.expect.state
+                : "") != ''Unreachable'' || has(self.failover) || self.operation ==
+                ''Rebuild'' && !(has(self.rebuild) && has(self.rebuild.retryOf))'
             - message: a Teardown and a retry cannot have point
-              rule: '!has(self.point) || self.operation != ''Teardown'' && !self.?rebuild.?retryOf.hasValue()'
+              rule: '!has(self.point) || self.operation != ''Teardown'' && !(has(self.rebuild)
+                && has(self.rebuild.retryOf))'
             - message: a proposal requires expect.clusterUID
-              rule: '!has(self.proposal) || self.?expect.?clusterUID.hasValue()'
+              rule: '!has(self.proposal) || (has(self.expect) && has(self.expect.clusterUID))'
             - message: only a Drill with point.before can have point.compromised;
                 for other runs, mark the plan with refloat rebuild --compromised
               rule: '!has(self.point) || !has(self.point.compromised) || !self.point.compromised
