@@ -54,7 +54,7 @@ func DataObjective(run *v1beta1.RecoveryRun) (met bool, message string) {
 	if run.Status.Pinned == nil || RecoveredAt(run) == nil {
 		return true, ""
 	}
-	limit, d := run.Status.Pinned.Plan.Objective.RecoveryPoint, run.Status.Data
+	limit, d := run.Status.Pinned.Plan.Objective.LostWrites, run.Status.Data
 	switch {
 	case limit == nil || run.Status.Target != nil && run.Status.Target.Simulated:
 		return true, ""

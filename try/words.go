@@ -16,7 +16,7 @@ var flags = strings.NewReplacer(
 	" (in a plan: spec.knownKinds)", "",
 	"spec.knownKinds of the plan", "assume.kinds in .refloat.yaml",
 	"add it to spec.argoCD.clusters of the plan or use --argocd-cluster", "name it with --argocd-cluster",
-	"spec.mirrors of the plan, or --mirror", "--mirror",
+	"spec.dependencyMirrors of the plan, or --mirror", "--mirror",
 	"spec.bootstrapSecrets of the plan", "a --bootstrap-file",
 	"spec.bootstrapSecrets", "a --bootstrap-file",
 	", the namespace of the path in the plan,", ",",

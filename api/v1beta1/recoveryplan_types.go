@@ -56,7 +56,7 @@ type RecoveryPlanList struct {
 // starts, so later edits do not affect it.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.data) || !has(self.teardown) || !has(self.teardown.drain) || !has(self.teardown.drain.policy) || self.teardown.drain.policy != 'Skip'",message="the last backup is a part of the drain, so spec.data cannot be used with teardown.drain.policy Skip"
-// +kubebuilder:validation:XValidation:rule="has(self.data) || !has(self.objective) || !has(self.objective.recoveryPoint)",message="objective.recoveryPoint is measured when a run restores data, so it needs spec.data"
+// +kubebuilder:validation:XValidation:rule="has(self.data) || !has(self.objective) || !has(self.objective.lostWrites)",message="objective.lostWrites is measured when a run restores data, so it needs spec.data"
 type RecoveryPlanSpec struct {
 	// Source is the Git repository with the Cluster API manifests and the workloads of the cluster.
 	Source GitSource `json:"source"`
@@ -90,14 +90,14 @@ type RecoveryPlanSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=256
 	KnownKinds []KnownKind `json:"knownKinds,omitempty"`
-	// Mirrors replace addresses of Helm charts, OCI artifacts and other Git repositories in the
-	// manifests, even if these can be reached. If several mirrors match, the longest match wins. For
-	// copies of the plan's own repository, use source.mirrors.
+	// DependencyMirrors replace addresses of Helm charts, OCI artifacts and other Git repositories in
+	// the manifests, even if these can be reached. If several mirrors match, the longest match wins.
+	// For copies of the plan's own repository, use source.mirrors.
 	//
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
-	Mirrors []Mirror `json:"mirrors,omitempty"`
+	DependencyMirrors []Mirror `json:"dependencyMirrors,omitempty"`
 	// ArgoCD describes the Argo CD that the Applications in the repository are for.
 	//
 	// +optional
@@ -396,7 +396,7 @@ type ObjectPattern struct {
 	Name string `json:"name,omitempty"`
 }
 
-// Objective sets the recovery objectives of a cluster.
+// Objective sets the RTO and the RPO of a cluster.
 type Objective struct {
 	// RecoveryTime is the recovery time objective (RTO). It counts from the start of the run until
 	// the cluster is verified and, in a failover, until every switch hook has answered. A run that
@@ -405,13 +405,13 @@ type Objective struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('168h')",message="must be longer than 0s and at most 168h"
 	RecoveryTime *metav1.Duration `json:"recoveryTime,omitempty"`
-	// RecoveryPoint is the recovery point objective (RPO): the longest time whose writes may be lost. It counts
+	// LostWrites is the recovery point objective (RPO): the longest time whose writes may be lost. It counts
 	// from the restored backup until writes stopped, and needs spec.data. A run that would lose more does not
 	// delete a cluster that answers. After a failure, it succeeds with the condition ObjectiveMet False.
 	//
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="duration(self) > duration('0s') && duration(self) <= duration('8760h')",message="must be longer than 0s and at most 8760h"
-	RecoveryPoint *metav1.Duration `json:"recoveryPoint,omitempty"`
+	LostWrites *metav1.Duration `json:"lostWrites,omitempty"`
 }
 
 // Temporary reports whether the plan has LabelTemporary.

@@ -2075,8 +2075,8 @@ func (in *Objective) DeepCopyInto(out *Objective) {
 		*out = new(v1.Duration)
 		**out = **in
 	}
-	if in.RecoveryPoint != nil {
-		in, out := &in.RecoveryPoint, &out.RecoveryPoint
+	if in.LostWrites != nil {
+		in, out := &in.LostWrites, &out.LostWrites
 		*out = new(v1.Duration)
 		**out = **in
 	}
@@ -2843,8 +2843,8 @@ func (in *RecoveryPlanSpec) DeepCopyInto(out *RecoveryPlanSpec) {
 		*out = make([]KnownKind, len(*in))
 		copy(*out, *in)
 	}
-	if in.Mirrors != nil {
-		in, out := &in.Mirrors, &out.Mirrors
+	if in.DependencyMirrors != nil {
+		in, out := &in.DependencyMirrors, &out.DependencyMirrors
 		*out = make([]Mirror, len(*in))
 		for i := range *in {
 			(*in)[i].DeepCopyInto(&(*out)[i])

@@ -202,7 +202,7 @@ func (o *lintOptions) expandOptions(secrets []manifests.ID) (gitops.Options, err
 	options.AllowRemoteBases, options.Decrypt, options.Decryption = o.remote, lint.Closed{}, closed{}
 	options.Mode, options.Screen = gitops.Lint, &gitops.Screen{}
 	if o.plan != nil {
-		for _, m := range o.plan.Spec.Mirrors {
+		for _, m := range o.plan.Spec.DependencyMirrors {
 			if m.SecretRef == nil { // lint cannot read a Secret
 				options.Helm.Mirrors = append(options.Helm.Mirrors, gitops.Mirror{From: m.From, To: m.To})
 			}

@@ -349,7 +349,7 @@ func (o *planOptions) expandOptions() (gitops.Options, error) {
 	if o.lenient {
 		options = lenient(options, o.existing(options))
 	}
-	for _, m := range o.spec.Mirrors {
+	for _, m := range o.spec.DependencyMirrors {
 		options.Helm.Mirrors = append(options.Helm.Mirrors, gitops.Mirror{From: m.From, To: m.To})
 	}
 	return options, err

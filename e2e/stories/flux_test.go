@@ -43,7 +43,7 @@ func (f fluxRepository) serveCharts(t *testing.T) (mirrors string) {
 	newer := filesOf(t, "../testdata/charts/podinfo", "")
 	newer["Chart.yaml"] = strings.Replace(newer["Chart.yaml"], "6.7.0", "6.8.0-rc.1", 1)
 	server.Add(charttest.Pack(newer))
-	return fmt.Sprintf(`  mirrors:
+	return fmt.Sprintf(`  dependencyMirrors:
     - {from: %q, to: %q}
     - {from: %q, to: %q}
     - {from: %q, to: %q}

@@ -240,7 +240,7 @@ func (d *driver) replace(id manifests.ID, before, a *attempt) {
 func withMirrors(err error) error {
 	var repository *manifests.UnreachableError
 	if errors.As(err, &repository) && repository.Git() && repository.Why == manifests.NoAnswer {
-		return fmt.Errorf("%w; or use a mirror: spec.mirrors of the plan, or --mirror", err)
+		return fmt.Errorf("%w; or use a mirror: spec.dependencyMirrors of the plan, or --mirror", err)
 	}
 	return err
 }

@@ -84,7 +84,7 @@ func (c *Checker) objectiveKept(ctx context.Context, run *v1beta1.RecoveryRun, f
 	if intent.Graceful() || !recovery.FailsOver(run) || !intent.Deletes() || run.Spec.Proposal != nil {
 		return nil
 	}
-	if run.Spec.Ignores(v1beta1.OverrideUnrecoverable) || run.Status.Pinned.Plan.Objective.RecoveryPoint == nil {
+	if run.Spec.Ignores(v1beta1.OverrideUnrecoverable) || run.Status.Pinned.Plan.Objective.LostWrites == nil {
 		return nil
 	}
 	if f.Previous == nil || f.Previous.KubeSystemUID == "" {
@@ -151,8 +151,8 @@ func (c *Checker) missedObjective(ctx context.Context, run *v1beta1.RecoveryRun,
 	if _, known := errors.AsType[*data.Error](err); known {
 		return err.Error()
 	}
-	if limit := run.Status.Pinned.Plan.Objective.RecoveryPoint; limit != nil && age > limit.Duration {
-		return fmt.Sprintf("the newest backup of %s lacks the writes of %s, and spec.objective.recoveryPoint allows %s",
+	if limit := run.Status.Pinned.Plan.Objective.LostWrites; limit != nil && age > limit.Duration {
+		return fmt.Sprintf("the newest backup of %s lacks the writes of %s, and spec.objective.lostWrites allows %s",
 			volume, text.Duration(age), text.Duration(limit.Duration))
 	}
 	return ""

@@ -84,8 +84,8 @@ func secretsOf(plan v1beta1.RecoveryPlanSpec) (all []planSecret) {
 	if m := plan.Cluster.ManagementCluster; m != nil {
 		add(&m.KubeConfig.SecretRef, "spec.cluster.managementCluster", secret.KubeconfigDataName)
 	}
-	for _, m := range plan.Mirrors {
-		add(m.SecretRef, "spec.mirrors", login...)
+	for _, m := range plan.DependencyMirrors {
+		add(m.SecretRef, "spec.dependencyMirrors", login...)
 	}
 	if len(plan.Source.Mirrors) > 0 {
 		login = nil // another remote may still answer

@@ -46,7 +46,7 @@ func TestExpiring(t *testing.T) {
 	).Build()
 	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet"}}
 	plan.Spec.Source.SecretRef = &v1beta1.LocalSecretReference{Name: "git"}
-	plan.Spec.Mirrors = []v1beta1.Mirror{{SecretRef: &v1beta1.LocalSecretReference{Name: "missing"}}}
+	plan.Spec.DependencyMirrors = []v1beta1.Mirror{{SecretRef: &v1beta1.LocalSecretReference{Name: "missing"}}}
 	plan.Spec.Source.Verify = &v1beta1.GitVerification{SecretRef: v1beta1.LocalSecretReference{Name: "signers"}}
 	plan.Spec.Cluster.ManagementCluster = &v1beta1.ManagementCluster{KubeConfig: v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "far"}}}
 	plan.Spec.Failover = &v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{SecretRef: &v1beta1.LocalSecretReference{Name: "hook"}}, {SecretRef: &v1beta1.LocalSecretReference{Name: "rotated"}}}}

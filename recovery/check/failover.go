@@ -287,7 +287,7 @@ func sameState(a, b v1beta1.RecoveryPlanSpec, rendered *engine.Rendered) bool {
 	asks := func(p v1beta1.RecoveryPlanSpec) v1beta1.RecoveryPlanSpec {
 		return v1beta1.RecoveryPlanSpec{
 			Source: p.Source, State: p.State, BootstrapSecrets: p.BootstrapSecrets, KnownKinds: p.KnownKinds, ArgoCD: p.ArgoCD,
-			Mirrors: p.Mirrors, Waves: v1beta1.WavePolicy{Optional: p.Waves.Optional},
+			DependencyMirrors: p.DependencyMirrors, Waves: v1beta1.WavePolicy{Optional: p.Waves.Optional},
 		}
 	}
 	return len(rendered.Charts) == 0 && apiequality.Semantic.DeepEqual(asks(a), asks(b))

@@ -13,7 +13,7 @@ import (
 func (e *evaluation) onlyCached(context.Context) error {
 	if e.manifests != nil && len(e.manifests.Rendered.OnlyCached) > 0 {
 		r := e.manifests.Rendered
-		e.warn(verdict.CheckSources, r.Scrub(someOf(r.OnlyCached))+"; fix the address, or add a mirror to spec.mirrors")
+		e.warn(verdict.CheckSources, r.Scrub(someOf(r.OnlyCached))+"; fix the address, or add a mirror to spec.dependencyMirrors")
 	}
 	return nil
 }

@@ -30,7 +30,7 @@ func TestChartsArePinned(t *testing.T) {
 	w.engine.pinned = []gitops.SourcePin{other, {URL: "oci://quay.io/app", Requested: "tag latest", Revision: aChart("1").Digest, Digest: aChart("1").Digest}}
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "mirror"}, Data: map[string][]byte{"password": []byte("canary-mirror")}}))
 	w.plan(func(p *v1beta1.RecoveryPlan) {
-		p.Spec.Mirrors = []v1beta1.Mirror{{From: "oci://quay.io", To: "oci://mirror.example.com/quay", SecretRef: &v1beta1.LocalSecretReference{Name: "mirror"}}}
+		p.Spec.DependencyMirrors = []v1beta1.Mirror{{From: "oci://quay.io", To: "oci://mirror.example.com/quay", SecretRef: &v1beta1.LocalSecretReference{Name: "mirror"}}}
 	})
 	w.requestRun("run", v1beta1.OperationRebuild)
 	w.store.HoldProvisioning("dev", "wait")
@@ -76,10 +76,10 @@ func TestChartsArePinned(t *testing.T) {
 func TestMissingMirrorCredentialsAreFoundInPreflight(t *testing.T) {
 	w := newWorld(t)
 	w.plan(func(p *v1beta1.RecoveryPlan) {
-		p.Spec.Mirrors = []v1beta1.Mirror{{From: "oci://quay.io", To: "oci://mirror.example.com", SecretRef: &v1beta1.LocalSecretReference{Name: "lost"}}}
+		p.Spec.DependencyMirrors = []v1beta1.Mirror{{From: "oci://quay.io", To: "oci://mirror.example.com", SecretRef: &v1beta1.LocalSecretReference{Name: "lost"}}}
 	})
 	w.requestRun("run", v1beta1.OperationRebuild)
-	if f := w.finish("run").Status.Failure; f == nil || f.Phase != v1beta1.PhasePreflight || !strings.Contains(f.Message, "spec.mirrors[0].secretRef") {
+	if f := w.finish("run").Status.Failure; f == nil || f.Phase != v1beta1.PhasePreflight || !strings.Contains(f.Message, "spec.dependencyMirrors[0].secretRef") {
 		t.Errorf("failure %+v", f)
 	}
 }

@@ -97,7 +97,7 @@ func TestImagesAreAskedFor(t *testing.T) {
 	}}))
 	w.ready(func(p *v1beta1.RecoveryPlan) {
 		p.Spec.BootstrapSecrets = append(p.Spec.BootstrapSecrets, v1beta1.BootstrapSecret{SecretRef: v1beta1.LocalSecretReference{Name: "pull"}, Namespace: "shop"})
-		p.Spec.Mirrors = []v1beta1.Mirror{{From: "oci://docker.io/bitnami", To: "oci://" + registry.host + "/copies"}}
+		p.Spec.DependencyMirrors = []v1beta1.Mirror{{From: "oci://docker.io/bitnami", To: "oci://" + registry.host + "/copies"}}
 	})
 	expect := func(what string, requests int64, findings ...string) {
 		t.Helper()

@@ -113,9 +113,9 @@ func TestRecoveryPointObjective(t *testing.T) {
 	lost := func(loss *metav1.Duration) *v1beta1.DataRecord {
 		return &v1beta1.DataRecord{Restored: true, Loss: loss}
 	}
-	point := v1beta1.Objective{RecoveryPoint: minutes(5)}
+	point := v1beta1.Objective{LostWrites: minutes(5)}
 	both := func(n int) v1beta1.Objective {
-		return v1beta1.Objective{RecoveryPoint: minutes(5), RecoveryTime: minutes(n)}
+		return v1beta1.Objective{LostWrites: minutes(5), RecoveryTime: minutes(n)}
 	}
 	for name, test := range map[string]struct {
 		objective    v1beta1.Objective

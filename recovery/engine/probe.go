@@ -49,7 +49,7 @@ func (e *engine) lint(rendered *Rendered, plan v1beta1.RecoveryPlanSpec, now tim
 	for _, s := range plan.BootstrapSecrets {
 		in.BootstrapSecrets = append(in.BootstrapSecrets, manifests.ID{Kind: "Secret", Namespace: s.Namespace, Name: s.SecretRef.Name})
 	}
-	in.Sources = LintSources(plan.Mirrors, rendered.Cluster)
+	in.Sources = LintSources(plan.DependencyMirrors, rendered.Cluster)
 	in.Sources.Served = rendered.served
 	report, err := lint.Run(in)
 	if err != nil {

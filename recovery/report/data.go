@@ -14,9 +14,9 @@ import (
 
 // DataObjective is the recovery point objective and whether it was met.
 type DataObjective struct {
-	RecoveryPointSeconds float64 `json:"recoveryPointSeconds"`
-	Met                  bool    `json:"met"`
-	Message              string  `json:"message"`
+	LostWritesSeconds float64 `json:"lostWritesSeconds"`
+	Met               bool    `json:"met"`
+	Message           string  `json:"message"`
 }
 
 // The limits of DataRows. maxFact leaves room for a SHA-256 sum with a prefix.
@@ -31,9 +31,9 @@ func (r *Report) data(run *v1beta1.RecoveryRun) {
 	}
 	if met, message := recovery.DataObjective(run); message != "" {
 		r.DataObjective = &DataObjective{
-			RecoveryPointSeconds: run.Status.Pinned.Plan.Objective.RecoveryPoint.Seconds(),
-			Met:                  met,
-			Message:              message,
+			LostWritesSeconds: run.Status.Pinned.Plan.Objective.LostWrites.Seconds(),
+			Met:               met,
+			Message:           message,
 		}
 	}
 }
@@ -51,9 +51,9 @@ func (r *Report) LostWritesRow() Row {
 	row := Row{Name: "lost writes", Value: recovery.LostWrites(r.Data)}
 	switch o := r.DataObjective; {
 	case o != nil && o.Met:
-		row.Note, row.Rating = "objective "+Seconds(o.RecoveryPointSeconds)+": met", Good
+		row.Note, row.Rating = "objective "+Seconds(o.LostWritesSeconds)+": met", Good
 	case o != nil:
-		row.Value, row.Note, row.Rating = cmp.Or(row.Value, "unknown"), "objective "+Seconds(o.RecoveryPointSeconds)+": missed", Bad
+		row.Value, row.Note, row.Rating = cmp.Or(row.Value, "unknown"), "objective "+Seconds(o.LostWritesSeconds)+": missed", Bad
 	case row.Value != "" && r.Data.Loss == nil:
 		row.Rating = Warning
 	}

@@ -92,7 +92,7 @@ func (l Linter) sources(options gitops.Options) lint.Sources {
 	if l.Cluster != nil {
 		objects = l.Cluster.Sources()
 	}
-	out := engine.LintSources(l.Plan.Mirrors, objects)
+	out := engine.LintSources(l.Plan.DependencyMirrors, objects)
 	for _, m := range options.Helm.Mirrors {
 		out.Mirrors = append(out.Mirrors, m.From)
 	}

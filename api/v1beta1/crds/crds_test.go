@@ -35,7 +35,7 @@ func TestPlanValidation(t *testing.T) {
 	}
 	charts := func(from, to string) func(*v1beta1.RecoveryPlanSpec) {
 		return func(p *v1beta1.RecoveryPlanSpec) {
-			p.Mirrors = append(p.Mirrors, v1beta1.Mirror{From: from, To: to})
+			p.DependencyMirrors = append(p.DependencyMirrors, v1beta1.Mirror{From: from, To: to})
 		}
 	}
 	verified := func(mode v1beta1.GitVerifyMode, ref v1beta1.GitRef) func(*v1beta1.RecoveryPlanSpec) {

@@ -32,8 +32,8 @@ func TestDataValidation(t *testing.T) {
 		`teardown: {drain: {policy: Skip}}`:           "",
 		`data: {}, teardown: {drain: {policy: Skip}}`: "cannot be used with teardown.drain.policy Skip",
 		`objective: {recoveryTime: 1h}`:               "",
-		`objective: {recoveryPoint: 1h}`:              "needs spec.data",
-		`data: {}, objective: {recoveryPoint: 1h}`:    "",
+		`objective: {lostWrites: 1h}`:                 "needs spec.data",
+		`data: {}, objective: {lostWrites: 1h}`:       "",
 	} {
 		if errs := rules.Broken(t.Context(), defaulted(fields), nil); (len(errs) == 0) != (says == "") || !strings.Contains(fmt.Sprint(errs), says) {
 			t.Errorf("%s: refused for %v, want %q", fields, errs, says)

@@ -68,7 +68,7 @@ func TestRecoveryPointValidation(t *testing.T) {
 	for age, no := range map[time.Duration]bool{0: true, -time.Hour: true, time.Second: false, 8760 * time.Hour: false, 8761 * time.Hour: true} {
 		spec := v1beta1.RecoveryPlanSpec{
 			Source: v1beta1.GitSource{URL: "https://git.example.com/a.git"}, Cluster: v1beta1.ClusterTemplate{Name: "dev", Path: "capi"},
-			State: []v1beta1.StatePath{{Path: "state"}}, Objective: v1beta1.Objective{RecoveryPoint: &metav1.Duration{Duration: age}},
+			State: []v1beta1.StatePath{{Path: "state"}}, Objective: v1beta1.Objective{LostWrites: &metav1.Duration{Duration: age}},
 			Data: &v1beta1.DataPolicy{},
 		}
 		if errs := refused(spec); (len(errs) > 0) != no {

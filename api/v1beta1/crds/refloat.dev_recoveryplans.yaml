@@ -352,6 +352,62 @@ spec:
                     - message: must be longer than 0s and at most 168h
                       rule: duration(self) > duration('0s') && duration(self) <= duration('168h')
                 type: object
+              dependencyMirrors:
+                description: |-
+                  DependencyMirrors replace addresses of Helm charts, OCI artifacts and other Git repositories in
+                  the manifests, even if these can be reached. If several mirrors match, the longest match wins.
+                  For copies of the plan's own repository, use source.mirrors.
+                items:
+                  description: Mirror replaces an address in the manifests.
+                  properties:
+                    from:
+                      description: |-
+                        From is the address to replace, or its beginning up to a slash: oci://quay.io matches the
+                        whole registry. Write ssh addresses without the user.
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: must be an https, http, oci or ssh address without
+                          credentials
+                        rule: self.matches('^(https?|oci|ssh)://[^/?#@]+(/[^?#@]*)?$')
+                    secretRef:
+                      description: |-
+                        SecretRef names a Secret in the namespace of the plan with username and password,
+                        .dockerconfigjson or bearerToken, and ca.crt for a private CA. Credentials in the manifests
+                        are never sent to a mirror.
+                      properties:
+                        name:
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    to:
+                      description: |-
+                        To is the address to use instead. http is allowed only for loopback addresses. Refloat
+                        connects to an OCI registry on a loopback address without TLS.
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: must be an https or oci address without credentials,
+                          or http on this machine
+                        rule: self.matches('^(https|oci)://[^/?#@]+(/[^?#@]*)?$')
+                          || self.matches('^http://(127[.][0-9.]+|localhost|[[]::1[]])(:[0-9]+)?(/[^?#@]*)?$')
+                  required:
+                  - from
+                  - to
+                  type: object
+                  x-kubernetes-validations:
+                  - message: the mirror of an OCI registry must also be an oci address
+                    rule: '!self.from.startsWith(''oci://'') || self.to.startsWith(''oci://'')'
+                  - message: the mirror of Git repositories cannot be an OCI registry
+                    rule: '!self.from.startsWith(''ssh://'') || !self.to.startsWith(''oci://'')'
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               drill:
                 default: {}
                 description: Drill sets what a drill of this plan changes and may
@@ -1019,69 +1075,13 @@ spec:
                 maxItems: 256
                 type: array
                 x-kubernetes-list-type: atomic
-              mirrors:
-                description: |-
-                  Mirrors replace addresses of Helm charts, OCI artifacts and other Git repositories in the
-                  manifests, even if these can be reached. If several mirrors match, the longest match wins. For
-                  copies of the plan's own repository, use source.mirrors.
-                items:
-                  description: Mirror replaces an address in the manifests.
-                  properties:
-                    from:
-                      description: |-
-                        From is the address to replace, or its beginning up to a slash: oci://quay.io matches the
-                        whole registry. Write ssh addresses without the user.
-                      maxLength: 1024
-                      minLength: 1
-                      type: string
-                      x-kubernetes-validations:
-                      - message: must be an https, http, oci or ssh address without
-                          credentials
-                        rule: self.matches('^(https?|oci|ssh)://[^/?#@]+(/[^?#@]*)?$')
-                    secretRef:
-                      description: |-
-                        SecretRef names a Secret in the namespace of the plan with username and password,
-                        .dockerconfigjson or bearerToken, and ca.crt for a private CA. Credentials in the manifests
-                        are never sent to a mirror.
-                      properties:
-                        name:
-                          maxLength: 253
-                          minLength: 1
-                          type: string
-                      required:
-                      - name
-                      type: object
-                    to:
-                      description: |-
-                        To is the address to use instead. http is allowed only for loopback addresses. Refloat
-                        connects to an OCI registry on a loopback address without TLS.
-                      maxLength: 1024
-                      minLength: 1
-                      type: string
-                      x-kubernetes-validations:
-                      - message: must be an https or oci address without credentials,
-                          or http on this machine
-                        rule: self.matches('^(https|oci)://[^/?#@]+(/[^?#@]*)?$')
-                          || self.matches('^http://(127[.][0-9.]+|localhost|[[]::1[]])(:[0-9]+)?(/[^?#@]*)?$')
-                  required:
-                  - from
-                  - to
-                  type: object
-                  x-kubernetes-validations:
-                  - message: the mirror of an OCI registry must also be an oci address
-                    rule: '!self.from.startsWith(''oci://'') || self.to.startsWith(''oci://'')'
-                  - message: the mirror of Git repositories cannot be an OCI registry
-                    rule: '!self.from.startsWith(''ssh://'') || !self.to.startsWith(''oci://'')'
-                maxItems: 16
-                type: array
-                x-kubernetes-list-type: atomic
               objective:
                 description: Objective sets the recovery objectives of the cluster
                   (RTO and RPO).
                 properties:
-                  recoveryPoint:
+                  lostWrites:
                     description: |-
-                      RecoveryPoint is the recovery point objective (RPO): the longest time whose writes may be lost. It counts
+                      LostWrites is the recovery point objective (RPO): the longest time whose writes may be lost. It counts
                       from the restored backup until writes stopped, and needs spec.data. A run that would lose more does not
                       delete a cluster that answers. After a failure, it succeeds with the condition ObjectiveMet False.
                     type: string
@@ -1690,9 +1690,9 @@ spec:
               rule: '!has(self.data) || !has(self.teardown) || !has(self.teardown.drain)
                 || !has(self.teardown.drain.policy) || self.teardown.drain.policy
                 != ''Skip'''
-            - message: objective.recoveryPoint is measured when a run restores data,
+            - message: objective.lostWrites is measured when a run restores data,
                 so it needs spec.data
-              rule: has(self.data) || !has(self.objective) || !has(self.objective.recoveryPoint)
+              rule: has(self.data) || !has(self.objective) || !has(self.objective.lostWrites)
           status:
             description: RecoveryPlanStatus is the observed state of a plan.
             properties:

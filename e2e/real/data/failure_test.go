@@ -59,9 +59,9 @@ func TestFailure(t *testing.T) {
 	c.write(20).stop()
 	c.backUpDatabaseLog()
 
-	b.writePlan("  objective: {recoveryPoint: 1s}\n")
+	b.writePlan("  objective: {lostWrites: 1s}\n")
 	b.applyPlan(b.planFile)
-	if r := b.Run("check", plan, "--now"); !strings.Contains(r.Stdout, "spec.objective.recoveryPoint allows 1s") {
+	if r := b.Run("check", plan, "--now"); !strings.Contains(r.Stdout, "spec.objective.lostWrites allows 1s") {
 		t.Errorf("check does not warn:\n%s\n%s", r.Stdout, r.Stderr)
 	}
 

@@ -127,10 +127,10 @@ func (a *Access) BootstrapSecretData(ctx context.Context, run *v1beta1.RecoveryR
 // Mirrors returns the mirrors of the plan with their credentials.
 func (a *Access) Mirrors(ctx context.Context, run *v1beta1.RecoveryRun) ([]gitops.Mirror, error) {
 	var out []gitops.Mirror
-	for i, m := range run.Status.Pinned.Plan.Mirrors {
+	for i, m := range run.Status.Pinned.Plan.DependencyMirrors {
 		mirror := gitops.Mirror{From: m.From, To: m.To}
 		if m.SecretRef != nil {
-			s, err := a.Secret(ctx, run, m.SecretRef.Name, fmt.Sprintf("spec.mirrors[%d].secretRef", i))
+			s, err := a.Secret(ctx, run, m.SecretRef.Name, fmt.Sprintf("spec.dependencyMirrors[%d].secretRef", i))
 			if err != nil {
 				return nil, err
 			}

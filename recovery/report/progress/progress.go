@@ -89,7 +89,7 @@ func Outcome(run *v1beta1.RecoveryRun) string {
 		}
 		if met, message := recovery.DataObjective(run); message != "" {
 			lost := cmp.Or(recovery.LostWrites(s.Data), "unknown")
-			return recovery.WithLoss(line, lost) + objective(s.Pinned.Plan.Objective.RecoveryPoint.Duration, met)
+			return recovery.WithLoss(line, lost) + objective(s.Pinned.Plan.Objective.LostWrites.Duration, met)
 		}
 		line = recovery.WithLoss(line, recovery.LostWrites(s.Data))
 	}
