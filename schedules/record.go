@@ -87,8 +87,8 @@ func becameRecoverable(plan *v1beta1.RecoveryPlan, failed *v1beta1.Transition) b
 	if c == nil || c.Status != metav1.ConditionTrue {
 		return false
 	}
-	found := plan.Status.Recoverability
-	if found == nil || found.EvaluatedAt == nil || found.EvaluatedAt.Unix() < failed.FinishedAt.Unix() {
+	found := plan.Status.Check
+	if found == nil || found.CheckedAt == nil || found.CheckedAt.Unix() < failed.FinishedAt.Unix() {
 		return false
 	}
 	return c.LastTransitionTime.After(failed.StartedAt.Time) || failed.Commit != "" && failed.Commit != found.Commit

@@ -38,8 +38,8 @@ const (
 	// one on each line. They still cannot approve. The API server lets a user change it only if the change also makes or
 	// leaves that user the last author.
 	AnnotationEarlierAuthors = "refloat.dev/earlier-authors"
-	// AnnotationEvaluate of a plan requests an evaluation now. Each new value requests one.
-	AnnotationEvaluate = "refloat.dev/evaluate"
+	// AnnotationCheck of a plan requests a check now. Each new value requests one.
+	AnnotationCheck = "refloat.dev/check"
 	// AnnotationReleased of a plan has the UID of the Cluster that a user released. Users cannot write the status.
 	AnnotationReleased = "refloat.dev/released"
 	// AnnotationTest on a Notifier sends one test notification for each new value.
@@ -60,7 +60,7 @@ const (
 	LabelPast = "refloat.dev/past"
 	// LabelShard names the shard of a plan, a run or a Cluster: a number from 0.
 	LabelShard = "refloat.dev/shard"
-	// LabelTemporary with the value "true" marks a plan that refloat drill -f created for one drill. It is not evaluated,
+	// LabelTemporary with the value "true" marks a plan that refloat drill -f created for one drill. It is not checked,
 	// no schedule selects it, and its rules do not apply to other plans for its cluster.
 	LabelTemporary = "refloat.dev/temporary"
 	// FinalizerRun keeps a run until its lock is released. It keeps a drill until its cluster is deleted.

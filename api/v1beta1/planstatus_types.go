@@ -55,10 +55,10 @@ type RecoveryPlanStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=317
 	Infrastructure string `json:"infrastructure,omitempty"`
-	// Recoverability is the result of the last evaluation.
+	// Check is the result of the last check.
 	//
 	// +optional
-	Recoverability *Recoverability `json:"recoverability,omitempty"`
+	Check *CheckStatus `json:"check,omitempty"`
 	// Ledger lists the load balancers, volumes and other external resources of the cluster when it
 	// was last read. They may be left over if the cluster dies.
 	//

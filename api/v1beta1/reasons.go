@@ -99,7 +99,7 @@ const (
 	ReasonWouldLose     = "WouldLose"
 )
 
-// Reasons why a run fails: see Failure. An evaluation reports the same reasons for its plan.
+// Reasons why a run fails: see Failure. A check reports the same reasons for its plan.
 const (
 	// ReasonActiveUnknown means that the record of the active cluster is not what the run expects.
 	ReasonActiveUnknown           = "ActiveUnknown"

@@ -157,11 +157,11 @@ type RecoveryPlanSpec struct {
 	// +optional
 	// +kubebuilder:default={}
 	Drill DrillPolicy `json:"drill,omitzero"`
-	// Evaluate sets how often Refloat checks whether the cluster can be rebuilt.
+	// Check sets how often Refloat checks whether the cluster can be rebuilt.
 	//
 	// +optional
 	// +kubebuilder:default={}
-	Evaluate EvaluatePolicy `json:"evaluate,omitzero"`
+	Check CheckPolicy `json:"check,omitzero"`
 	// HourlyPrice is what the cluster costs in an hour, as an amount and a currency, such as "1.20 EUR".
 	// Refloat uses it only to show what its schedule has saved.
 	//

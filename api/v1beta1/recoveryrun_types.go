@@ -345,7 +345,7 @@ type RecoveryRunStatus struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
-	Blockers []RecoverabilityBlocker `json:"blockers,omitempty"`
+	Blockers []Finding `json:"blockers,omitempty"`
 	// Target is the cluster that the run creates.
 	//
 	// +optional

@@ -36,7 +36,7 @@ func newCheckCommand(t terminal, a *access) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "check PLAN", Short: "Check whether a cluster can be rebuilt",
 		Long: `Check whether a cluster can be rebuilt, and show what blocks it, what expires, and how the result
-changed. The controller checks each plan every half hour (spec.evaluate). --now asks for another
+changed. The controller checks each plan every half hour (spec.check). --now asks for another
 check and waits for it.
 
 Exit codes: 0 it can be rebuilt; 1 it cannot; 2 wrong usage; 3 unknown.`,
@@ -67,7 +67,7 @@ func checkPlan(ctx context.Context, t terminal, c client.WithWatch, key client.O
 	}
 	if o.now {
 		say(t.Err, "waiting for the controller to check plan %s; a run of the plan comes first", plan.Name)
-		if plan, err = evaluateNow(ctx, c, plan, o.timeout); err != nil {
+		if plan, err = checkNow(ctx, c, plan, o.timeout); err != nil {
 			return err
 		}
 	}
@@ -89,12 +89,12 @@ func checkPlan(ctx context.Context, t terminal, c client.WithWatch, key client.O
 	return &exitError{code: exitUnknown}
 }
 
-// evaluateNow requests an evaluation and waits for the result.
-func evaluateNow(
+// checkNow requests a check and waits for the result.
+func checkNow(
 	ctx context.Context, c client.WithWatch, plan *v1beta1.RecoveryPlan, timeout time.Duration,
 ) (*v1beta1.RecoveryPlan, error) {
 	request := time.Now().UTC().Format(time.RFC3339Nano)
-	annotations := map[string]string{keys.AnnotationEvaluate: request}
+	annotations := map[string]string{keys.AnnotationCheck: request}
 	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": annotations}})
 	if err != nil {
 		return nil, err
@@ -108,7 +108,7 @@ func evaluateNow(
 		}
 	}
 	if err != nil {
-		return nil, explain(err, "ask for an evaluation")
+		return nil, explain(err, "ask for a check")
 	}
 	for {
 		found, err := awaitAnswer(waitCtx, c, client.ObjectKeyFromObject(plan), request)
@@ -120,7 +120,7 @@ func evaluateNow(
 				"Is the controller running? Does a run of the plan block it? See refloat get runs",
 				plan.Name, text.Duration(timeout))
 		case err != nil:
-			return nil, explain(err, "wait for the evaluation")
+			return nil, explain(err, "wait for the check")
 		}
 	}
 }
@@ -158,8 +158,8 @@ func awaitAnswer(ctx context.Context, c client.WithWatch, key client.ObjectKey, 
 }
 
 func answered(plan *v1beta1.RecoveryPlan, request string) bool {
-	r := plan.Status.Recoverability
-	return r != nil && r.Asked == request
+	r := plan.Status.Check
+	return r != nil && r.LastHandledRequest == request
 }
 
 // checkAnswer is the JSON and YAML output of check.
@@ -182,8 +182,8 @@ func checkAnswerOf(plan *v1beta1.RecoveryPlan, now time.Time) checkAnswer {
 
 func (a checkAnswer) print(w io.Writer) error {
 	text := fmt.Sprintf("plan %s: %s\n", a.Plan, a.Sentence())
-	if a.EvaluatedAt != nil {
-		text += fmt.Sprintf("\nEvaluated   %s (%s ago)\n", a.EvaluatedAt.UTC().Format(time.RFC3339), age(a.EvaluatedAt.Time))
+	if a.CheckedAt != nil {
+		text += fmt.Sprintf("\nChecked     %s (%s ago)\n", a.CheckedAt.UTC().Format(time.RFC3339), age(a.CheckedAt.Time))
 		next := "with --now"
 		if a.NextAt != nil {
 			next = a.NextAt.UTC().Format(time.RFC3339)
@@ -203,9 +203,6 @@ func (a checkAnswer) print(w io.Writer) error {
 		}
 		text += fmt.Sprintf("%-7s  %-17s  %s\n", b.Severity, b.Check, b.Message)
 	}
-	if a.More > 0 {
-		text += fmt.Sprintf("and %d more\n", a.More)
-	}
 	if a.Recoverable == metav1.ConditionFalse && a.Commit == "" {
 		text += "\nThe manifests could not be rendered, so the checks of their content were skipped. refloat lint checks the readable parts.\n"
 	}
@@ -224,12 +221,12 @@ func deletes(objects []string, when string) string {
 // ownership returns what the last check of a plan says about the deletion of its cluster. Users may
 // lack the rights to make the proof themselves.
 func ownership(plan *v1beta1.RecoveryPlan) string {
-	if plan == nil || plan.Status.Recoverability == nil || plan.Status.Recoverability.EvaluatedAt == nil {
+	if plan == nil || plan.Status.Check == nil || plan.Status.Check.CheckedAt == nil {
 		return ""
 	}
-	r := plan.Status.Recoverability
-	when := " (checked " + age(r.EvaluatedAt.Time) + " ago)"
-	for _, b := range r.Blockers {
+	r := plan.Status.Check
+	when := " (checked " + age(r.CheckedAt.Time) + " ago)"
+	for _, b := range r.Findings {
 		if b.Check == string(verdict.CheckOwnership) {
 			return "\nA teardown would be refused" + when + ": " + b.Message + "\n"
 		}

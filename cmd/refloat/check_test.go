@@ -12,7 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 )
 
-func evaluatedPlan(change func(*verdict.Facts)) *v1beta1.RecoveryPlan {
+func checkedPlan(change func(*verdict.Facts)) *v1beta1.RecoveryPlan {
 	plan := &v1beta1.RecoveryPlan{}
 	plan.Namespace, plan.Name, plan.UID, plan.Generation = "fleet", "dev", "u", 3
 	facts := verdict.Facts{Now: noon, Rendered: &verdict.Rendered{Commit: strings.Repeat("ab", 20), Objects: 3}}
@@ -22,18 +22,18 @@ func evaluatedPlan(change func(*verdict.Facts)) *v1beta1.RecoveryPlan {
 }
 
 func TestCheckPrintsProblems(t *testing.T) {
-	plan := evaluatedPlan(func(f *verdict.Facts) {
+	plan := checkedPlan(func(f *verdict.Facts) {
 		f.Faults = []verdict.Fault{{Check: verdict.CheckBootstrapSecrets, Message: "Secret fleet/age is gone"}}
 		f.MaxDrillAge = time.Hour
 	})
-	plan.Status.Recoverability.NextAt = nil
+	plan.Status.Check.NextAt = nil
 	var out bytes.Buffer
 	if err := checkAnswerOf(plan, noon).print(&out); err != nil {
 		t.Fatal(err)
 	}
 	want := []string{
 		"plan fleet/dev: its cluster cannot be rebuilt", "",
-		"Evaluated   2026-11-23T12:00:00Z", "Next        with --now", "Commit      " + strings.Repeat("ab", 20), "",
+		"Checked     2026-11-23T12:00:00Z", "Next        with --now", "Commit      " + strings.Repeat("ab", 20), "",
 		"Blocker  BootstrapSecrets   Secret fleet/age is gone",
 		"Warning  LastDrill          no rebuild or drill has succeeded yet: run refloat drill", "",
 	}
@@ -45,7 +45,7 @@ func TestCheckPrintsProblems(t *testing.T) {
 		t.Error(diff)
 	}
 	out.Reset()
-	if err := checkAnswerOf(&v1beta1.RecoveryPlan{}, noon).print(&out); err != nil || !strings.Contains(out.String(), "unknown: it has not been evaluated yet") {
+	if err := checkAnswerOf(&v1beta1.RecoveryPlan{}, noon).print(&out); err != nil || !strings.Contains(out.String(), "unknown: it has not been checked yet") {
 		t.Errorf("%v %q", err, out.String())
 	}
 }
@@ -55,7 +55,7 @@ func TestCheckNamesTheRun(t *testing.T) {
 	for operation, want := range map[v1beta1.Operation]string{
 		"": "Last drill  dev-1,", v1beta1.OperationDrill: "Last drill  dev-1,", v1beta1.OperationRebuild: "Last rebuild  dev-1,", v1beta1.OperationFailover: "Last failover  dev-1,",
 	} {
-		plan := evaluatedPlan(func(*verdict.Facts) {})
+		plan := checkedPlan(func(*verdict.Facts) {})
 		plan.Status.LastDrill = &v1beta1.LastRun{Name: "dev-1", Operation: operation}
 		var out bytes.Buffer
 		if err := checkAnswerOf(plan, noon).print(&out); err != nil || !strings.Contains(out.String(), "\n"+want) {
@@ -69,7 +69,7 @@ func expiringCA(f *verdict.Facts) {
 }
 
 func TestCheckPrintsDatesAndHistory(t *testing.T) {
-	plan := evaluatedPlan(func(f *verdict.Facts) {
+	plan := checkedPlan(func(f *verdict.Facts) {
 		f.Faults = []verdict.Fault{{Check: verdict.CheckImages, Message: "gone"}}
 	})
 	later := verdict.Facts{Now: noon.Add(time.Hour), Rendered: &verdict.Rendered{Commit: strings.Repeat("cd", 20)}}
@@ -94,7 +94,7 @@ History
 }
 
 func TestCheckSaysWhatItSkipped(t *testing.T) {
-	plan := evaluatedPlan(func(f *verdict.Facts) {
+	plan := checkedPlan(func(f *verdict.Facts) {
 		f.Rendered, f.Faults = nil, []verdict.Fault{{Check: verdict.CheckCharts, Message: "gone"}}
 	})
 	var out bytes.Buffer

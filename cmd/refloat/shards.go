@@ -11,7 +11,7 @@ import (
 // addRole adds the flags that divide the plans between controllers.
 func addRole(flags *pflag.FlagSet, r *shard.Role) {
 	flags.IntVar(&r.Shards, "shards", 0,
-		"number of shards that carry out runs and evaluate plans for this controller; 0 = it does that itself")
+		"number of shards that carry out runs and check plans for this controller; 0 = it does that itself")
 	flags.StringVar(&r.Name, "shard", "", "work as this shard, a number from 0, for the controller that has --shards")
 }
 

@@ -19,7 +19,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Shard {{ $labels.shard }} of Refloat has no controller
-          description: Its plans are not evaluated, and its runs wait. Check the pods of Refloat.
+          description: Its plans are not checked, and its runs wait. Check the pods of Refloat.
   - name: refloat-plans
     rules:
       - alert: RefloatPlanNotRecoverable

@@ -15,7 +15,7 @@ tests:
           - exp_labels: {severity: critical, shard: "1"}
             exp_annotations:
               summary: Shard 1 of Refloat has no controller
-              description: Its plans are not evaluated, and its runs wait. Check the pods of Refloat.
+              description: Its plans are not checked, and its runs wait. Check the pods of Refloat.
   - name: a plan is blocked for longer than a quarter of an hour, another one for less, a third is unknown
     interval: 1m
     input_series:

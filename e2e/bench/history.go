@@ -197,7 +197,7 @@ func (f *fleet) rebuilds(ctx context.Context, repository string, n int) ([]*v1be
 	for i := range n {
 		plan := scheduleload.Plan(fmt.Sprintf("web-%03d", i))
 		plan.Spec.Source.URL, plan.Spec.Cluster.Path = "file://"+repository, "cluster"
-		plan.Spec.Evaluate.Every = &metav1.Duration{}
+		plan.Spec.Check.Every = &metav1.Duration{}
 		run := requested(plan.Name, v1beta1.OperationRebuild)
 		if err := errors.Join(f.Client.Create(ctx, plan), f.Client.Create(ctx, run)); err != nil {
 			return nil, err

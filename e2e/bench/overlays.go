@@ -55,7 +55,7 @@ func benchOverlays(ctx context.Context, out io.Writer, s settings) error {
 
 // evaluateAll asks for an evaluation of each plan, and waits for the answers.
 func evaluateAll(ctx context.Context, f *lightfleet.Fleet, n int, request string) error {
-	annotations := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, keys.AnnotationEvaluate, request)
+	annotations := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, keys.AnnotationCheck, request)
 	patch := client.RawPatch(types.MergePatchType, annotations)
 	for i := range n {
 		plan := &v1beta1.RecoveryPlan{}
@@ -66,11 +66,11 @@ func evaluateAll(ctx context.Context, f *lightfleet.Fleet, n int, request string
 	}
 	var blocked error
 	err := f.AwaitPlans(ctx, n, func(plan *v1beta1.RecoveryPlan) bool {
-		r := plan.Status.Recoverability
+		r := plan.Status.Check
 		if r != nil && r.Commit == "" {
-			blocked = fmt.Errorf("plan %s was not rendered: %+v", plan.Name, r.Blockers)
+			blocked = fmt.Errorf("plan %s was not rendered: %+v", plan.Name, r.Findings)
 		}
-		return r != nil && r.Asked == request
+		return r != nil && r.LastHandledRequest == request
 	})
 	return errors.Join(err, blocked)
 }

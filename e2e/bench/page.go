@@ -131,7 +131,7 @@ func (f *fleet) evaluatedPlan(ctx context.Context, i int) error {
 		return err
 	}
 	plan.Status = v1beta1.RecoveryPlanStatus{
-		Conditions: holds(v1beta1.ConditionRecoverable), Recoverability: &v1beta1.Recoverability{EvaluatedAt: &now},
+		Conditions: holds(v1beta1.ConditionRecoverable), Check: &v1beta1.CheckStatus{CheckedAt: &now},
 		LastDrill: &v1beta1.LastRun{
 			Name:         "drill",
 			Operation:    v1beta1.OperationDrill,

@@ -68,9 +68,9 @@ func benchPreflight(ctx context.Context, out io.Writer, s settings) (err error) 
 // morning creates a plan, and returns the CPU seconds of its rebuild.
 func (f *fleet) morning(ctx context.Context, c *controller, name, repository string, evaluated bool) (float64, error) {
 	plan := scheduleload.Plan(name)
-	plan.Spec.Source.URL, plan.Spec.Cluster.Path, plan.Spec.Evaluate.Images = "file://"+repository, "cluster", v1beta1.ImagesSkip
+	plan.Spec.Source.URL, plan.Spec.Cluster.Path, plan.Spec.Check.Images = "file://"+repository, "cluster", v1beta1.ImagesSkip
 	if !evaluated {
-		plan.Spec.Evaluate.Every = &metav1.Duration{}
+		plan.Spec.Check.Every = &metav1.Duration{}
 	}
 	if err := f.Client.Create(ctx, plan); err != nil {
 		return 0, err
@@ -78,7 +78,7 @@ func (f *fleet) morning(ctx context.Context, c *controller, name, repository str
 	const look, timeout = time.Second, 10 * time.Minute
 	err := wait.PollUntilContextTimeout(ctx, look, timeout, true, func(ctx context.Context) (bool, error) {
 		err := f.Client.Get(ctx, client.ObjectKeyFromObject(plan), plan)
-		return !evaluated || plan.Status.Recoverability != nil, err
+		return !evaluated || plan.Status.Check != nil, err
 	})
 	if err = errors.Join(err, c.quiet(ctx)); err != nil {
 		return 0, fmt.Errorf("wait for the evaluation of plan %s: %w", name, err)

@@ -166,7 +166,7 @@ func planOf(namespace, repository string) *v1beta1.RecoveryPlan {
 				Namespace: "flux-system",
 			}},
 			Objective: v1beta1.Objective{RecoveryTime: &metav1.Duration{Duration: time.Hour}},
-			Evaluate:  v1beta1.EvaluatePolicy{Every: &metav1.Duration{}}, // its writes would be counted
+			Check:     v1beta1.CheckPolicy{Every: &metav1.Duration{}}, // its writes would be counted
 		},
 	}
 }

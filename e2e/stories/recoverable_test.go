@@ -30,7 +30,7 @@ func TestRecoverable(t *testing.T) {
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
 	c := managementClient(t)
 	plan := &v1beta1.RecoveryPlan{}
-	text, err := os.ReadFile(repo.plan(t, name, "  evaluate: {every: 1m, maxDrillAge: 24h}\n", "state"))
+	text, err := os.ReadFile(repo.plan(t, name, "  check: {every: 1m, maxDrillAge: 24h}\n", "state"))
 	if err == nil {
 		err = yaml.Unmarshal(text, plan)
 	}
@@ -41,13 +41,13 @@ func TestRecoverable(t *testing.T) {
 		t.Fatal(err)
 	}
 	good := becomes(t, c, name, metav1.ConditionTrue)
-	if r := good.Status.Recoverability; len(r.Blockers) != 1 || r.Blockers[0].Check != "LastDrill" || r.Commit != repo.git(t, "rev-parse", "HEAD") || r.NextAt == nil || r.NextAt.Sub(r.EvaluatedAt.Time) > 75*time.Second {
+	if r := good.Status.Check; len(r.Findings) != 1 || r.Findings[0].Check != "LastDrill" || r.Commit != repo.git(t, "rev-parse", "HEAD") || r.NextAt == nil || r.NextAt.Sub(r.CheckedAt.Time) > 75*time.Second {
 		t.Errorf("it found %+v", r)
 	}
 
 	repo.commit(t, map[string]string{"state/a.yaml": aNamespace + "---\nkind: [broken\n"})
 	bad := becomes(t, c, name, metav1.ConditionFalse)
-	if r := bad.Status.Recoverability; r.Blockers[0].Check != "Rendering" || !strings.Contains(r.Blockers[0].Message, "state/a.yaml") {
+	if r := bad.Status.Check; r.Findings[0].Check != "Rendering" || !strings.Contains(r.Findings[0].Message, "state/a.yaml") {
 		t.Errorf("it found %+v", r)
 	}
 	if out := box.must(t, "status", name, "-n", "default").stdout; !strings.Contains(out, " Down ") || !strings.Contains(out, " no ") {

@@ -37,7 +37,7 @@ func TestWeekOfATeam(t *testing.T) {
 	parallel(t)
 	w := &week{T: t, plan: "week"}
 	repo := newRepository(t, map[string]string{"state/a.yaml": aNamespace})
-	box.must(t, "rebuild", "-f", repo.plan(t, w.plan, "  evaluate: {every: 0s}\n  access: [{group: developers, clusterRole: view}]\n", "state"), "--confirm", w.plan)
+	box.must(t, "rebuild", "-f", repo.plan(t, w.plan, "  check: {every: 0s}\n  access: [{group: developers, clusterRole: view}]\n", "state"), "--confirm", w.plan)
 	w.developer = newMember(t, "wendy", "refloat-viewer", "developers")
 	w.developer.kubeconfig(0, "refloat/default/"+w.plan, w.plan)
 	w.chat = notified(t, w.plan, v1beta1.EventUnrecoverable)

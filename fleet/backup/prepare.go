@@ -271,7 +271,7 @@ func earliest(o *object) int {
 		return 3 * apart
 	case len(o.GetOwnerReferences()) > 0 && o.GetLabels()[clusterv1.ClusterNameLabel] == "":
 		return 1 // right after its owners
-	case kind == planKind: // late, or the controller would evaluate it before it has its status
+	case kind == planKind: // late, or the controller would check it before it has its status
 		return 2*apart + apart/2
 	}
 	return 2 * apart

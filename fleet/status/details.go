@@ -12,7 +12,7 @@ type Details struct {
 	Spec *v1beta1.RecoveryPlanSpec
 	// Rebuilt is nil unless Refloat created the cluster that exists now.
 	Rebuilt *v1beta1.RebuiltCluster
-	// NextCommit is the commit that the last evaluation rendered; empty if there is none.
+	// NextCommit is the commit that the last check rendered; empty if there is none.
 	NextCommit string
 	// Versions of Kubernetes on the control plane. There are several during an upgrade, and none if the Cluster
 	// does not exist or reports none.
@@ -30,8 +30,8 @@ func (c *Cluster) Details() Details {
 	d := Details{Spec: &c.plan.Spec, Rebuilt: c.rebuilt(), Points: s.Points}
 	d.Sleeps = slices.ContainsFunc(c.schedules, func(s *schedule) bool { return s.object.Spec.Teardown != nil })
 	d.Provider, _, _ = strings.Cut(s.Infrastructure, ".")
-	if s.Recoverability != nil {
-		d.NextCommit = s.Recoverability.Commit
+	if s.Check != nil {
+		d.NextCommit = s.Check.Commit
 	}
 	if c.live == nil {
 		return d

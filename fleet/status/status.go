@@ -79,8 +79,8 @@ type Cluster struct {
 	// RecoverableUntil is the next expiry after which a rebuild fails; nil if none is known.
 	RecoverableUntil *v1beta1.Expiry `json:"recoverableUntil,omitempty"`
 	// Blockers lists blockers first, then warnings.
-	Blockers []v1beta1.RecoverabilityBlocker `json:"blockers,omitempty"`
-	LastRun  *v1beta1.LastRun                `json:"lastRun,omitempty"`
+	Blockers []v1beta1.Finding `json:"blockers,omitempty"`
+	LastRun  *v1beta1.LastRun  `json:"lastRun,omitempty"`
 	// LastDrill is the last drill or rebuild that succeeded.
 	LastDrill *v1beta1.LastRun `json:"lastDrill,omitempty"`
 	Objective *metav1.Duration `json:"objective,omitempty"`

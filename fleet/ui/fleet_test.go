@@ -57,7 +57,7 @@ func (f *fleet) plan(name, tier string, up bool, took, ago time.Duration) *v1bet
 	p := add(f, name, &v1beta1.RecoveryPlan{Spec: planSpec(name)})
 	p.Labels, p.Generation = map[string]string{"tier": tier}, 1
 	p.Status.Conditions = condition(v1beta1.ConditionRecoverable, metav1.ConditionTrue)
-	p.Status.Recoverability = &v1beta1.Recoverability{EvaluatedAt: &metav1.Time{Time: now}}
+	p.Status.Check = &v1beta1.CheckStatus{CheckedAt: &metav1.Time{Time: now}}
 	if took > 0 {
 		p.Status.LastDrill = &v1beta1.LastRun{
 			Name: name + "-drill", Operation: v1beta1.OperationDrill, Result: v1beta1.ResultSucceeded, RecoveryTime: took.String(), FinishedAt: metav1.NewTime(now.Add(-ago)),
@@ -71,8 +71,8 @@ func (f *fleet) plan(name, tier string, up bool, took, ago time.Duration) *v1bet
 	return p
 }
 
-func block(p *v1beta1.RecoveryPlan, findings ...v1beta1.RecoverabilityBlocker) {
-	p.Status.Conditions, p.Status.Recoverability.Blockers = condition(v1beta1.ConditionRecoverable, metav1.ConditionFalse), findings
+func block(p *v1beta1.RecoveryPlan, findings ...v1beta1.Finding) {
+	p.Status.Conditions, p.Status.Check.Findings = condition(v1beta1.ConditionRecoverable, metav1.ConditionFalse), findings
 }
 
 func (f *fleet) schedule(name, tier, teardown, readyBy string) *v1beta1.RecoverySchedule {
@@ -139,7 +139,7 @@ func (f *fleet) nightly(p *v1beta1.RecoveryPlan) {
 	commit := strings.Repeat("a405b39113", 4)
 	p.Spec.HourlyPrice, p.Spec.After = "1.20 EUR", []v1beta1.PlanReference{{Name: "qa"}}
 	p.Spec.Access = []v1beta1.GroupAccess{{Group: "platform", ClusterRole: "admin"}, {Group: "developers", ClusterRole: "edit", Namespaces: []string{"shop", "search"}}}
-	p.Status.Infrastructure, p.Status.Recoverability.Commit = "AWSCluster.infrastructure.cluster.x-k8s.io", strings.Repeat("7be01c55d2", 4)
+	p.Status.Infrastructure, p.Status.Check.Commit = "AWSCluster.infrastructure.cluster.x-k8s.io", strings.Repeat("7be01c55d2", 4)
 	p.Status.Rebuilt = &v1beta1.RebuiltCluster{Run: p.Name + "-morning-0", Commit: commit, At: metav1.NewTime(now.Add(-6 * time.Hour))}
 	for night := range 5 {
 		ago := time.Duration(night)*oneDay + 6*time.Hour + 30*time.Minute
@@ -191,8 +191,8 @@ func team(t testing.TB, namespace string) *fleet {
 	f.plan("staging", "none", true, 618*s, 9*oneDay)
 	f.plan("training", "none", false, 0, 0)
 	block(f.plan("prod-us", "prod", true, 771*s, 2*oneDay),
-		v1beta1.RecoverabilityBlocker{Check: "Secrets", Severity: v1beta1.SeverityBlocker, Message: "Secret sops-age not found"},
-		v1beta1.RecoverabilityBlocker{Check: "Sources", Severity: v1beta1.SeverityWarning, Message: "chart cert-manager has no fixed version, so a rebuild may get another one"})
+		v1beta1.Finding{Check: "Secrets", Severity: v1beta1.SeverityBlocker, Message: "Secret sops-age not found"},
+		v1beta1.Finding{Check: "Sources", Severity: v1beta1.SeverityWarning, Message: "chart cert-manager has no fixed version, so a rebuild may get another one"})
 	f.schedule("office-hours", "dev", "0 20 * * 1-5", "0 8 * * 1-5").Spec.Calendar = &v1beta1.ExceptionCalendar{
 		ExceptConfigMapRef: &v1beta1.ConfigMapKeyReference{Name: "holidays", Key: "it.ics"},
 	}
@@ -233,7 +233,7 @@ func thousand(namespace string) *fleet {
 		p := f.plan(clusterName(i), fmt.Sprint(i/50), i%3 != 0, time.Duration(400+i)*time.Second, oneDay)
 		switch i % 10 {
 		case 0:
-			block(p, v1beta1.RecoverabilityBlocker{Check: "Rendering", Severity: v1beta1.SeverityBlocker, Message: long})
+			block(p, v1beta1.Finding{Check: "Rendering", Severity: v1beta1.SeverityBlocker, Message: long})
 		case 1:
 			f.hold(p.Name, long, time.Duration(6*60+i)*time.Minute)
 		case 2:

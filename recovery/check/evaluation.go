@@ -142,7 +142,7 @@ func rebuildOf(plan *v1beta1.RecoveryPlan) *v1beta1.RecoveryRun {
 // objectives returns the objectives of a plan, and what was measured.
 func objectives(plan *v1beta1.RecoveryPlan, now time.Time) verdict.Facts {
 	f := verdict.Facts{Now: now, Failed: plan.Status.FailedCommit}
-	if age := plan.Spec.Evaluate.MaxDrillAge; age != nil {
+	if age := plan.Spec.Check.MaxDrillAge; age != nil {
 		f.MaxDrillAge = age.Duration
 	}
 	if objective := plan.Spec.Objective.RecoveryTime; objective != nil {

@@ -36,7 +36,7 @@ type ImageOptions struct {
 	Registries *images.Registries
 	// Offline limits the requests to mirrors and to registries on loopback.
 	Offline bool
-	// Simulated is like Offline for plans without spec.evaluate.images. It is for the sandbox, whose
+	// Simulated is like Offline for plans without spec.check.images. It is for the sandbox, whose
 	// nodes usually pull nothing.
 	Simulated bool
 }
@@ -78,7 +78,7 @@ func forPlan(plan *v1beta1.RecoveryPlan) fetched {
 // pullable asks the registries for the images of the commit. It runs before lint, which uses the
 // answers.
 func (e *evaluation) pullable(ctx context.Context) error {
-	policy := e.run.Status.Pinned.Plan.Evaluate.Images
+	policy := e.run.Status.Pinned.Plan.Check.Images
 	if e.manifests == nil || e.Images.Registries == nil || policy == v1beta1.ImagesSkip {
 		return nil
 	}
@@ -170,7 +170,7 @@ func (r imageRules) faults(all []images.Image) (out []verdict.Fault) {
 		}
 	}
 	warn(tolerated, "cannot be pulled")
-	warn(unknown, "could not be checked (if only the nodes have access, set spec.evaluate.images to Skip)")
+	warn(unknown, "could not be checked (if only the nodes have access, set spec.check.images to Skip)")
 	return out
 }
 
@@ -178,7 +178,7 @@ func (r imageRules) faults(all []images.Image) (out []verdict.Fault) {
 func (r imageRules) exemption(image images.Image, use images.Use) string {
 	switch {
 	case r.warn:
-		return "spec.evaluate.images is Warn"
+		return "spec.check.images is Warn"
 	case r.otherNodes && image.Status == images.WrongPlatform:
 		return "the new nodes may have another platform"
 	case image.Status == images.WrongPlatform && !slices.ContainsFunc(image.UsedBy, needsAPod):
@@ -207,7 +207,7 @@ func blockerOf(image images.Image, use images.Use) string {
 	if origin := use.Origin.String(); origin != "" {
 		at += " (" + origin + ")"
 	}
-	advice := "; push the image or use another one. If the nodes get it elsewhere, set spec.evaluate.images to Warn"
+	advice := "; push the image or use another one. If the nodes get it elsewhere, set spec.check.images to Warn"
 	if image.Retired != "" {
 		advice = "."
 	}

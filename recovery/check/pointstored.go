@@ -32,7 +32,7 @@ func (c *Checker) pointStored(ctx context.Context, run *v1beta1.RecoveryRun, f *
 	}
 	if err := c.ensurePoint(bounded, run, m); err != nil {
 		others := slices.DeleteFunc(slices.Clone(f.Blockers), aboutPoint)
-		f.Blockers = slices.Insert(others[:min(len(others), maxBlockers-1)], 0, v1beta1.RecoverabilityBlocker{
+		f.Blockers = slices.Insert(others[:min(len(others), maxBlockers-1)], 0, v1beta1.Finding{
 			Check: string(verdict.CheckRecoveryPoint), Severity: v1beta1.SeverityBlocker,
 			Message: text.Shorten(fmt.Sprintf("no recovery point is stored for plan %s: %v", run.Spec.PlanRef.Name, err), recovery.MaxWaiting),
 		})
@@ -40,7 +40,7 @@ func (c *Checker) pointStored(ctx context.Context, run *v1beta1.RecoveryRun, f *
 	return ctx.Err()
 }
 
-func aboutPoint(b v1beta1.RecoverabilityBlocker) bool {
+func aboutPoint(b v1beta1.Finding) bool {
 	return b.Check == string(verdict.CheckRecoveryPoint)
 }
 

@@ -71,7 +71,7 @@ type Findings struct {
 	// Notes become events. Warnings are those that users must act on during the run, so its phase shows them, too.
 	Notes, Warnings []string
 	// Blockers are those that refloat check would report.
-	Blockers []v1beta1.RecoverabilityBlocker
+	Blockers []v1beta1.Finding
 
 	// deletion is what the proof of ownership found, and unproven is true if it failed.
 	deletion proof.Deletion

@@ -143,10 +143,10 @@ func (e *evaluation) namesOfOthers(ctx context.Context) error {
 	}
 	slices.SortFunc(all.Items, func(a, b v1beta1.RecoveryPlan) int { return strings.Compare(a.Name, b.Name) })
 	for _, other := range all.Items {
-		if other.Status.Recoverability == nil || other.Spec.Cluster.Name == e.plan.Spec.Cluster.Name {
+		if other.Status.Check == nil || other.Spec.Cluster.Name == e.plan.Spec.Cluster.Name {
 			continue
 		}
-		if warnings := verdict.NamesLeftBehind(e.facts.DNS, other.Status.Recoverability.DNS); len(warnings) > 0 {
+		if warnings := verdict.NamesLeftBehind(e.facts.DNS, other.Status.Check.DNS); len(warnings) > 0 {
 			e.warn(verdict.CheckOldCluster, fmt.Sprintf("after a failover to plan %s, %s", other.Name, warnings[0]))
 			break
 		}

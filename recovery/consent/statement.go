@@ -36,7 +36,7 @@ type Statement struct {
 	LastBackup bool
 }
 
-// OfPlans returns the statement for a run that does not exist yet, as far as the last evaluation tells. The
+// OfPlans returns the statement for a run that does not exist yet, as far as the last check tells. The
 // two plans are the same unless it is a failover.
 func OfPlans(from, to *v1beta1.RecoveryPlan, operation v1beta1.Operation, graceful bool) Statement {
 	s := Statement{
@@ -49,10 +49,10 @@ func OfPlans(from, to *v1beta1.RecoveryPlan, operation v1beta1.Operation, gracef
 		s.Next = to.Spec.Cluster.Name
 	}
 	c := meta.FindStatusCondition(to.Status.Conditions, v1beta1.ConditionRecoverable)
-	if r := to.Status.Recoverability; r != nil && c != nil && c.ObservedGeneration == to.Generation {
+	if r := to.Status.Check; r != nil && c != nil && c.ObservedGeneration == to.Generation {
 		s.Volumes = r.Volumes
 	}
-	if r := from.Status.Recoverability; r != nil && from.Name != to.Name {
+	if r := from.Status.Check; r != nil && from.Name != to.Name {
 		s.OldVolumes = r.Volumes
 	}
 	return s

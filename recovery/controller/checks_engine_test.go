@@ -80,7 +80,7 @@ func TestEvaluationWithTheRealEngine(t *testing.T) {
 		p.Spec.Source = v1beta1.GitSource{
 			URL: server.URL("fleet.git"), SecretRef: &v1beta1.LocalSecretReference{Name: "git"}, Mirrors: []v1beta1.GitMirror{{URL: "http://127.0.0.1:1/fleet.git"}},
 		}
-		p.Spec.Evaluate.Every = &metav1.Duration{}
+		p.Spec.Check.Every = &metav1.Duration{}
 	})
 	withoutSecret("age")(w)
 	w.must(w.store.Store.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "git"}, Data: map[string][]byte{"ca.crt": server.CA()}}))
@@ -108,13 +108,13 @@ func TestEvaluationWithTheRealEngine(t *testing.T) {
 	} {
 		repo.Commit(map[string]string{"state/all.yaml": test.state, "capi/cluster.yaml": test.cluster, "sealed/one.yaml": sealed})
 		plan := w.planned()
-		plan.Annotations = map[string]string{keys.AnnotationEvaluate: string(rune('a' + i))}
+		plan.Annotations = map[string]string{keys.AnnotationCheck: string(rune('a' + i))}
 		w.must(w.store.Store.Update(t.Context(), plan))
 		w.evaluate()
 		plan = w.planned()
 		c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)
-		var found, dead []v1beta1.RecoverabilityBlocker
-		for _, b := range plan.Status.Recoverability.Blockers {
+		var found, dead []v1beta1.Finding
+		for _, b := range plan.Status.Check.Findings {
 			if b.Check == "Git" {
 				dead = append(dead, b)
 			} else {

@@ -59,7 +59,7 @@ func TestApprovalsWithoutPolicies(t *testing.T) {
 	trusted := func(request string) *metav1.Condition {
 		t.Helper()
 		plan := w.planned()
-		metav1.SetMetaDataAnnotation(&plan.ObjectMeta, keys.AnnotationEvaluate, request)
+		metav1.SetMetaDataAnnotation(&plan.ObjectMeta, keys.AnnotationCheck, request)
 		w.must(w.store.Store.Update(t.Context(), plan))
 		w.evaluate()
 		return meta.FindStatusCondition(w.planned().Status.Conditions, v1beta1.ConditionApprovalsTrusted)

@@ -177,7 +177,7 @@ func breakages() map[string]breakage {
 		"its hub has no Secret": {plan: func(p *v1beta1.RecoveryPlan) {
 			p.Spec.Hubs = []v1beta1.Hub{{Name: "hub", Hook: &v1beta1.Hook{URL: "https://hub.example.com", SecretRef: &v1beta1.LocalSecretReference{Name: "gone"}}}}
 		}, status: "True", found: []string{"wHubs"}},
-		"never drilled": {plan: func(p *v1beta1.RecoveryPlan) { p.Spec.Evaluate.MaxDrillAge = &metav1.Duration{Duration: time.Hour} },
+		"never drilled": {plan: func(p *v1beta1.RecoveryPlan) { p.Spec.Check.MaxDrillAge = &metav1.Duration{Duration: time.Hour} },
 			status: "True", found: []string{"wLastDrill"}},
 	}
 }
@@ -206,7 +206,7 @@ func TestEveryBlockerStopsADeletion(t *testing.T) {
 				})
 			}
 			if deleted := len(w.deletes) > 0; deleted == blocked {
-				t.Errorf("deleted: %t; refloat check found %v", deleted, w.planned().Status.Recoverability.Blockers)
+				t.Errorf("deleted: %t; refloat check found %v", deleted, w.planned().Status.Check.Findings)
 			}
 		})
 	}
@@ -250,12 +250,12 @@ func TestEvaluation(t *testing.T) {
 			plan := w.planned()
 			c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)
 			if c == nil || c.Status != test.status {
-				t.Fatalf("condition %+v, want %s; %+v", c, test.status, plan.Status.Recoverability)
+				t.Fatalf("condition %+v, want %s; %+v", c, test.status, plan.Status.Check)
 			}
 			var found []string
 			text := c.Message
-			for _, b := range plan.Status.Recoverability.Blockers {
-				mark := map[v1beta1.BlockerSeverity]string{v1beta1.SeverityWarning: "w"}[b.Severity]
+			for _, b := range plan.Status.Check.Findings {
+				mark := map[v1beta1.FindingSeverity]string{v1beta1.SeverityWarning: "w"}[b.Severity]
 				found, text = append(found, mark+b.Check), text+"\n"+b.Message
 			}
 			if !slices.Equal(found, test.found) || !strings.Contains(text, test.says) || strings.Contains(text, "canary") {
@@ -373,10 +373,10 @@ func TestEvaluationWhileOthersWrite(t *testing.T) {
 // regular ones.
 func TestEvaluationOnRequest(t *testing.T) {
 	w := newWorld(t)
-	w.ready(func(p *v1beta1.RecoveryPlan) { p.Spec.Evaluate.Every = &metav1.Duration{} })
+	w.ready(func(p *v1beta1.RecoveryPlan) { p.Spec.Check.Every = &metav1.Duration{} })
 	for i, request := range []string{"", "a", "a", "b"} {
 		plan := w.planned()
-		plan.Annotations = map[string]string{keys.AnnotationEvaluate: request}
+		plan.Annotations = map[string]string{keys.AnnotationCheck: request}
 		w.must(w.store.Store.Update(t.Context(), plan))
 		if wait := w.evaluate(); wait != 0 {
 			t.Errorf("looked again in %s", wait)

@@ -33,7 +33,7 @@ func TestExpiredSecretsOfPlan(t *testing.T) {
 
 	w.evaluate()
 	var found string
-	for _, b := range w.planned().Status.Recoverability.Blockers {
+	for _, b := range w.planned().Status.Check.Findings {
 		found += fmt.Sprintf("%s %s: %s\n", b.Severity, b.Check, b.Message)
 	}
 	for _, want := range []string{

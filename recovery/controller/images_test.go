@@ -70,11 +70,11 @@ func (w *world) askRegistries(more func(*Options)) {
 func (w *world) checkNow() string {
 	w.t.Helper()
 	plan := w.planned()
-	plan.Annotations = map[string]string{keys.AnnotationEvaluate: plan.ResourceVersion}
+	plan.Annotations = map[string]string{keys.AnnotationCheck: plan.ResourceVersion}
 	w.must(w.store.Store.Update(w.t.Context(), plan))
 	w.evaluate()
 	var lines []string
-	for _, b := range w.planned().Status.Recoverability.Blockers {
+	for _, b := range w.planned().Status.Check.Findings {
 		lines = append(lines, fmt.Sprint(b.Severity, " ", b.Check, " ", b.Message))
 	}
 	return strings.Join(lines, "\n")
@@ -144,7 +144,7 @@ func TestImagesAreAskedFor(t *testing.T) {
 
 	setPolicy := func(policy v1beta1.ImagePolicy) {
 		plan := w.planned()
-		plan.Spec.Evaluate.Images = policy
+		plan.Spec.Check.Images = policy
 		w.must(w.store.Store.Update(t.Context(), plan))
 	}
 	setPolicy(v1beta1.ImagesWarn)

@@ -50,7 +50,7 @@ func TestCheckTriesTheCredentialsOfTheTool(t *testing.T) {
 	url := server.URL("fleet.git")
 	for name, test := range map[string]struct {
 		url, password, planned string
-		severity               v1beta1.BlockerSeverity
+		severity               v1beta1.FindingSeverity
 		says                   string
 	}{
 		"right":                   {url, "right", url, "", ""},
@@ -77,7 +77,7 @@ func TestCheckTriesTheCredentialsOfTheTool(t *testing.T) {
 			w.replace()
 			w.ready(nil)
 			w.evaluate()
-			found := w.planned().Status.Recoverability.Blockers
+			found := w.planned().Status.Check.Findings
 			switch {
 			case strings.Contains(fmt.Sprint(found), "canary"):
 				t.Errorf("the password is shown: %v", found)

@@ -49,7 +49,7 @@ func TestNoDefaultBranchBeforeTheFirstPromotion(t *testing.T) {
 	w.ready(promotedTo(""))
 	w.existing(earlier)
 	w.evaluate()
-	if plan := w.planned(); !meta.IsStatusConditionFalse(plan.Status.Conditions, v1beta1.ConditionRecoverable) || !strings.Contains(fmt.Sprint(plan.Status.Recoverability), "no commit was promoted") {
+	if plan := w.planned(); !meta.IsStatusConditionFalse(plan.Status.Conditions, v1beta1.ConditionRecoverable) || !strings.Contains(fmt.Sprint(plan.Status.Check), "no commit was promoted") {
 		t.Errorf("status %+v", plan.Status)
 	}
 	for _, operation := range []v1beta1.Operation{v1beta1.OperationRebuild, v1beta1.OperationTeardown, v1beta1.OperationDrill} {

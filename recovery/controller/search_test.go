@@ -483,7 +483,7 @@ func reported(checked verdict.Verdict, refusal string) bool {
 	quotes := func(outer, inner string) bool {
 		return strings.Contains(drillSuffix.ReplaceAllString(outer, ""), fmt.Sprintf("%.30s", drillSuffix.ReplaceAllString(inner, "")))
 	}
-	return slices.ContainsFunc(checked.Blockers, func(b v1beta1.RecoverabilityBlocker) bool {
+	return slices.ContainsFunc(checked.Blockers, func(b v1beta1.Finding) bool {
 		return quotes(b.Message, refusal) || quotes(refusal, b.Message)
 	})
 }

@@ -106,7 +106,7 @@ func TestFallbackSuspendsGitOpsUntilAFix(t *testing.T) {
 		t.Error("a hub can get the cluster before the release")
 	}
 	w.staysSuspended("does not pass")
-	if next := w.planNow().Status.Recoverability.NextAt.Sub(w.clock.Now()); next > 5*time.Minute {
+	if next := w.planNow().Status.Check.NextAt.Sub(w.clock.Now()); next > 5*time.Minute {
 		t.Errorf("a fix waits for %s", next)
 	}
 	w.pushSettings("green")

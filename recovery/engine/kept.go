@@ -31,7 +31,7 @@ func keyOfKept(request RenderRequest, s *source.Snapshot, kubernetes string) (sh
 	return inputsOf(request, fmt.Sprintf("%q %q %q %q %d", s.Ref, s.URL, s.Origin, s.Aliases, len(s.SignedBy)), kubernetes)
 }
 
-// expandOrReuse renders the workload manifests, unless a kept rendering has the same inputs. An evaluation renders
+// expandOrReuse renders the workload manifests, unless a kept rendering has the same inputs. A check renders
 // until two results were equal. A replay always renders, because it has to show that a point is complete.
 func (e *engine) expandOrReuse(
 	ctx context.Context, snapshot *source.Snapshot, request RenderRequest, kubernetes string,

@@ -25,7 +25,7 @@ type AtStake struct {
 
 // JudgeBlockers decides whether a run may delete a cluster despite blockers. It returns a Fault if
 // not, otherwise a note for users, which may be empty.
-func JudgeBlockers(run *v1beta1.RecoveryRun, d AtStake, blockers []v1beta1.RecoverabilityBlocker) (*recovery.Fault, string) {
+func JudgeBlockers(run *v1beta1.RecoveryRun, d AtStake, blockers []v1beta1.Finding) (*recovery.Fault, string) {
 	if len(blockers) == 0 {
 		return nil, ""
 	}

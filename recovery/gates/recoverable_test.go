@@ -55,7 +55,7 @@ func TestJudgeBlockers(t *testing.T) {
 		run := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "prod"}, Operation: v1beta1.OperationRebuild}}
 		s := AtStake{Incarnation: &v1beta1.Incarnation{Name: "eu", UID: "1", KubeSystemUID: "2"}, Loss: LossFound{Preview: &loss.Preview{}}}
 		test.change(run, &s)
-		fault, note := JudgeBlockers(run, s, []v1beta1.RecoverabilityBlocker{{Check: "Lint", Message: "a.yaml:1: no"}, {Check: "Lint", Message: "second"}})
+		fault, note := JudgeBlockers(run, s, []v1beta1.Finding{{Check: "Lint", Message: "a.yaml:1: no"}, {Check: "Lint", Message: "second"}})
 		if (fault != nil) != test.refused || (note != "") == test.refused {
 			t.Errorf("%s: fault %v, note %q", name, fault, note)
 		}

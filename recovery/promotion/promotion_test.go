@@ -154,7 +154,7 @@ func TestApplyAndStandbys(t *testing.T) {
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(plan, planFrom("qa", ""), At(planFrom("standby", "qa"), "a"), policy).Build()
 	must(t, c.Get(t.Context(), client.ObjectKeyFromObject(plan), plan))
 	evaluated := plan.DeepCopy() // a new status must not stop a promotion
-	evaluated.Status.Recoverability = &v1beta1.Recoverability{Commit: "a"}
+	evaluated.Status.Check = &v1beta1.CheckStatus{Commit: "a"}
 	must(t, c.Update(t.Context(), evaluated))
 
 	must(t, Apply(t.Context(), c, plan, Candidate{Commit: "b", Points: []string{"p2", "p1"}}, "ada"))

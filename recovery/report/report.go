@@ -38,7 +38,7 @@ type Report struct {
 	Overrides       []v1beta1.Override `json:"overrides,omitempty"`
 	HoldsOverridden []Hold             `json:"holdsOverridden,omitempty"`
 	// Blockers are the blockers that did not stop the run.
-	Blockers []v1beta1.RecoverabilityBlocker `json:"blockers,omitempty"`
+	Blockers []v1beta1.Finding `json:"blockers,omitempty"`
 	// CommitAgeSeconds is the age of Commit when the run started: the recovery point of the
 	// configuration.
 	Commit           string     `json:"commit,omitempty"`

@@ -1,5 +1,5 @@
 // Package shard divides the plans between controllers. A shard is a manager with a label selector and a Lease of its
-// own. It evaluates its plans, and carries out their runs once they have started.
+// own. It checks its plans, and carries out their runs once they have started.
 //
 // Whatever needs a view of all plans stays with the coordinator: schedules, failover policies with their breaker,
 // notifications, and the decision that a run may start. So limits and spec.after hold across shards without any
@@ -64,8 +64,8 @@ func (r Role) CarriesOut(run *v1beta1.RecoveryRun) bool {
 	return !started || !r.Has(Of(run))
 }
 
-// Evaluates reports whether the process evaluates a plan.
-func (r Role) Evaluates(plan *v1beta1.RecoveryPlan) bool {
+// Checks reports whether the process checks a plan.
+func (r Role) Checks(plan *v1beta1.RecoveryPlan) bool {
 	return !r.Coordinates() && (!r.IsShard() || Of(plan) == r.Name)
 }
 

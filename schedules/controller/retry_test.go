@@ -37,7 +37,7 @@ func (w *world) evaluated(s *v1beta1.RecoverySchedule, verdict metav1.ConditionS
 	w.clock.SetTime(w.clock.Now().Add(10 * time.Minute))
 	plan, now := &v1beta1.RecoveryPlan{}, metav1.NewTime(w.clock.Now())
 	w.must(w.c.Get(w.t.Context(), client.ObjectKey{Namespace: w.ns, Name: "dev"}, plan))
-	plan.Status.Recoverability = &v1beta1.Recoverability{EvaluatedAt: &now}
+	plan.Status.Check = &v1beta1.CheckStatus{CheckedAt: &now}
 	meta.SetStatusCondition(&plan.Status.Conditions, metav1.Condition{Type: v1beta1.ConditionRecoverable, Status: verdict, Reason: "Test", LastTransitionTime: now})
 	w.must(w.c.Status().Update(w.t.Context(), plan))
 	w.must(w.reconcile(s))

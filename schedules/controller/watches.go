@@ -27,10 +27,10 @@ var newVerdict predicate.Predicate = predicate.Funcs{
 // recoverableAt returns the commit with which a plan is recoverable; empty if it is not.
 func recoverableAt(o client.Object) string {
 	plan, ok := o.(*v1beta1.RecoveryPlan)
-	if !ok || plan.Status.Recoverability == nil || !meta.IsStatusConditionTrue(plan.Status.Conditions, v1beta1.ConditionRecoverable) {
+	if !ok || plan.Status.Check == nil || !meta.IsStatusConditionTrue(plan.Status.Conditions, v1beta1.ConditionRecoverable) {
 		return ""
 	}
-	return plan.Status.Recoverability.Commit
+	return plan.Status.Check.Commit
 }
 
 // runMoved passes runs that were created, started, finished or deleted.

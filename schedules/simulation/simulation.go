@@ -181,10 +181,10 @@ func warnings(all []Schedule, from time.Time) []string {
 				warn("plan %s is in two schedules, %s and %s", plan.Name, other, s.Name)
 			}
 			scheduleOf[key] = s.Name
-			if plan.Status.Recoverability == nil {
+			if plan.Status.Check == nil {
 				continue
 			}
-			for _, b := range plan.Status.Recoverability.Blockers {
+			for _, b := range plan.Status.Check.Findings {
 				if b.Check == schedules.Check {
 					warn("plan %s: %s", plan.Name, b.Message)
 				}

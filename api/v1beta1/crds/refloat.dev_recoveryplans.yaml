@@ -224,6 +224,54 @@ spec:
                 maxItems: 128
                 type: array
                 x-kubernetes-list-type: atomic
+              check:
+                default: {}
+                description: Check sets how often Refloat checks whether the cluster
+                  can be rebuilt.
+                properties:
+                  every:
+                    default: 30m
+                    description: |-
+                      Every is the time between two checks. With 0s, Refloat checks the plan only on request:
+                      refloat check --now.
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be at least 1m and at most 168h, or 0s to check
+                        only on request
+                      rule: duration(self) == duration('0s') || (duration(self) >=
+                        duration('1m') && duration(self) <= duration('168h'))
+                  images:
+                    description: |-
+                      Images sets what happens if a registry does not have an image for the nodes. Block, the
+                      default, makes it a blocker, which also stops deletions. Use Warn or Skip if the nodes can pull
+                      images that the management cluster cannot see.
+                    enum:
+                    - Block
+                    - Warn
+                    - Skip
+                    type: string
+                  maxDrillAge:
+                    description: |-
+                      MaxDrillAge is the maximum time since the last successful rebuild or drill. If it is
+                      exceeded, the check warns.
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be at least 1h and at most 17520h
+                      rule: duration(self) >= duration('1h') && duration(self) <=
+                        duration('17520h')
+                  webhookSecretRef:
+                    description: |-
+                      WebhookSecretRef lets the Git server start a check after a push. The key "token" of the Secret is the
+                      secret of the webhook, whose path is /git/NAMESPACE/SECRET.
+                    properties:
+                      name:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                type: object
               cluster:
                 description: Cluster describes how to create the cluster.
                 properties:
@@ -611,54 +659,6 @@ spec:
                     and egress
                   rule: '!has(self.profile) || self.profile != ''None'' || !has(self.overrides)
                     && !has(self.egress)'
-              evaluate:
-                default: {}
-                description: Evaluate sets how often Refloat checks whether the cluster
-                  can be rebuilt.
-                properties:
-                  every:
-                    default: 30m
-                    description: |-
-                      Every is the time between two evaluations. With 0s, Refloat evaluates the plan only on
-                      request: refloat check --now.
-                    type: string
-                    x-kubernetes-validations:
-                    - message: must be at least 1m and at most 168h, or 0s to evaluate
-                        only on request
-                      rule: duration(self) == duration('0s') || (duration(self) >=
-                        duration('1m') && duration(self) <= duration('168h'))
-                  images:
-                    description: |-
-                      Images sets what happens if a registry does not have an image for the nodes. Block, the
-                      default, makes it a blocker, which also stops deletions. Use Warn or Skip if the nodes can pull
-                      images that the management cluster cannot see.
-                    enum:
-                    - Block
-                    - Warn
-                    - Skip
-                    type: string
-                  maxDrillAge:
-                    description: |-
-                      MaxDrillAge is the maximum time since the last successful rebuild or drill. If it is
-                      exceeded, the evaluation has a warning.
-                    type: string
-                    x-kubernetes-validations:
-                    - message: must be at least 1h and at most 17520h
-                      rule: duration(self) >= duration('1h') && duration(self) <=
-                        duration('17520h')
-                  webhookSecretRef:
-                    description: |-
-                      WebhookSecretRef lets the Git server start an evaluation after a push. The key "token" of the Secret is the
-                      secret of the webhook, whose path is /git/NAMESPACE/SECRET.
-                    properties:
-                      name:
-                        maxLength: 253
-                        minLength: 1
-                        type: string
-                    required:
-                    - name
-                    type: object
-                type: object
               failover:
                 description: Failover sets how the cluster of another plan replaces
                   this one.
@@ -1731,6 +1731,174 @@ spec:
                 - epoch
                 - plan
                 type: object
+              check:
+                description: Check is the result of the last check.
+                properties:
+                  checkedAt:
+                    description: CheckedAt is when the plan was last checked.
+                    format: date-time
+                    type: string
+                  commit:
+                    description: Commit that was rendered. It is empty if none could
+                      be rendered.
+                    maxLength: 64
+                    type: string
+                  deletes:
+                    description: |-
+                      Deletes names the objects on the management cluster that a teardown would delete. It is empty
+                      if there is no cluster, or if not all of them provably belong to the plan.
+                    items:
+                      maxLength: 400
+                      type: string
+                    maxItems: 24
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  dns:
+                    description: DNS is what external-dns publishes for the cluster.
+                      The checks of other plans read it.
+                    properties:
+                      names:
+                        description: Names are the first ones in alphabetical order.
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      owners:
+                        description: Owners has the values of --txt-owner-id.
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - names
+                    - owners
+                    type: object
+                  expiries:
+                    description: |-
+                      Expiries are the dates at which certificates, keys and sources stop working, the earliest
+                      first.
+                    items:
+                      description: Expiry is a date at which something that the cluster
+                        needs stops working.
+                      properties:
+                        at:
+                          description: At is when it expires.
+                          format: date-time
+                          type: string
+                        blocks:
+                          description: Blocks is true if a rebuild fails after that
+                            time.
+                          type: boolean
+                        subject:
+                          description: Subject names what expires.
+                          maxLength: 256
+                          type: string
+                      required:
+                      - at
+                      - subject
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  findings:
+                    description: Findings lists blockers first, then warnings. In
+                      a long list, the last entry counts the rest.
+                    items:
+                      description: Finding is a problem that blocks a rebuild or puts
+                        it at risk.
+                      properties:
+                        check:
+                          description: Check that found it, as one CamelCase word.
+                          maxLength: 63
+                          type: string
+                        message:
+                          description: Message is the problem and how to fix it.
+                          maxLength: 1024
+                          type: string
+                        severity:
+                          description: FindingSeverity is the severity of a finding.
+                          enum:
+                          - Blocker
+                          - Warning
+                          type: string
+                      required:
+                      - check
+                      - message
+                      - severity
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  history:
+                    description: |-
+                      History lists the checks that changed the result, the oldest first. Unknown results are
+                      left out.
+                    items:
+                      description: CheckChange is a check with another result than
+                        the one before it.
+                      properties:
+                        at:
+                          description: At is the time of the check.
+                          format: date-time
+                          type: string
+                        blockedBy:
+                          description: BlockedBy is the check that found the first
+                            blocker. It is empty if the cluster could be rebuilt.
+                          maxLength: 63
+                          type: string
+                        commit:
+                          description: Commit that was checked. It is empty if none
+                            could be rendered.
+                          maxLength: 64
+                          type: string
+                        message:
+                          description: Message is the start of the first blocker.
+                            Without one, it says until when the cluster can be rebuilt.
+                          maxLength: 320
+                          type: string
+                      required:
+                      - at
+                      type: object
+                    maxItems: 20
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  lastHandledRequest:
+                    description: LastHandledRequest is the value of the annotation
+                      refloat.dev/check that was answered last.
+                    maxLength: 64
+                    type: string
+                  nextAt:
+                    description: NextAt is when the next check is due. It is unset
+                      if the plan is checked only on request.
+                    format: date-time
+                    type: string
+                  volumes:
+                    description: Volumes says what a rebuild does with the claims
+                      and databases of the commit.
+                    properties:
+                      empty:
+                        description: Empty are those for which Refloat restores nothing.
+                        items:
+                          maxLength: 400
+                          type: string
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      restored:
+                        description: Restored are those that get their data from a
+                          backup, an archive or another database.
+                        items:
+                          maxLength: 400
+                          type: string
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                type: object
               compromise:
                 description: 'Compromise is set while the plan is marked as compromised.
                   It is a copy: runs decide by the ClusterRecord.'
@@ -2128,184 +2296,6 @@ spec:
                 - commit
                 - planGeneration
                 - run
-                type: object
-              recoverability:
-                description: Recoverability is the result of the last evaluation.
-                properties:
-                  asked:
-                    description: Asked is the value of the annotation refloat.dev/evaluate
-                      that was answered last.
-                    maxLength: 64
-                    type: string
-                  blockers:
-                    description: Blockers lists blockers first, then warnings.
-                    items:
-                      description: RecoverabilityBlocker is a finding that blocks
-                        a rebuild or puts it at risk.
-                      properties:
-                        check:
-                          description: Check that found it, as one CamelCase word.
-                          maxLength: 63
-                          type: string
-                        message:
-                          description: Message is the problem and how to fix it.
-                          maxLength: 1024
-                          type: string
-                        severity:
-                          description: BlockerSeverity is the severity of a finding.
-                          enum:
-                          - Blocker
-                          - Warning
-                          type: string
-                      required:
-                      - check
-                      - message
-                      - severity
-                      type: object
-                    maxItems: 16
-                    type: array
-                    x-kubernetes-list-type: atomic
-                  commit:
-                    description: Commit that was rendered. It is empty if none could
-                      be rendered.
-                    maxLength: 64
-                    type: string
-                  deletes:
-                    description: |-
-                      Deletes names the objects on the management cluster that a teardown would delete. It is empty
-                      if there is no cluster, or if not all of them provably belong to the plan.
-                    items:
-                      maxLength: 400
-                      type: string
-                    maxItems: 24
-                    type: array
-                    x-kubernetes-list-type: atomic
-                  dns:
-                    description: DNS is what external-dns publishes for the cluster.
-                      The evaluations of other plans read it.
-                    properties:
-                      names:
-                        description: Names are the first ones in alphabetical order.
-                        items:
-                          maxLength: 253
-                          type: string
-                        maxItems: 64
-                        type: array
-                        x-kubernetes-list-type: atomic
-                      owners:
-                        description: Owners has the values of --txt-owner-id.
-                        items:
-                          maxLength: 253
-                          type: string
-                        maxItems: 64
-                        type: array
-                        x-kubernetes-list-type: atomic
-                    required:
-                    - names
-                    - owners
-                    type: object
-                  evaluatedAt:
-                    description: EvaluatedAt is when the plan was last evaluated.
-                    format: date-time
-                    type: string
-                  expiries:
-                    description: |-
-                      Expiries are the dates at which certificates, keys and sources stop working, the earliest
-                      first.
-                    items:
-                      description: Expiry is a date at which something that the cluster
-                        needs stops working.
-                      properties:
-                        at:
-                          description: At is when it expires.
-                          format: date-time
-                          type: string
-                        blocks:
-                          description: Blocks is true if a rebuild fails after that
-                            time.
-                          type: boolean
-                        subject:
-                          description: Subject names what expires.
-                          maxLength: 256
-                          type: string
-                      required:
-                      - at
-                      - subject
-                      type: object
-                    maxItems: 16
-                    type: array
-                    x-kubernetes-list-type: atomic
-                  history:
-                    description: |-
-                      History lists the evaluations that changed the result, the oldest first. Unknown results are
-                      left out.
-                    items:
-                      description: RecoverabilityChange is an evaluation with another
-                        result than the one before it.
-                      properties:
-                        at:
-                          description: At is the time of the evaluation.
-                          format: date-time
-                          type: string
-                        check:
-                          description: Check that found the first blocker, or Expiry
-                            if the cluster could be rebuilt until a date.
-                          maxLength: 63
-                          type: string
-                        commit:
-                          description: Commit that was evaluated. It is empty if none
-                            could be rendered.
-                          maxLength: 64
-                          type: string
-                        message:
-                          description: Message is the start of the first blocker,
-                            or the date and what expires then.
-                          maxLength: 320
-                          type: string
-                        recoverable:
-                          description: Recoverable is true if the cluster could be
-                            rebuilt.
-                          type: boolean
-                      required:
-                      - at
-                      - recoverable
-                      type: object
-                    maxItems: 20
-                    type: array
-                    x-kubernetes-list-type: atomic
-                  more:
-                    description: More is the number of further findings that are not
-                      listed.
-                    format: int32
-                    type: integer
-                  nextAt:
-                    description: |-
-                      NextAt is when the next evaluation is due. It is unset if the plan is evaluated only on
-                      request.
-                    format: date-time
-                    type: string
-                  volumes:
-                    description: Volumes says what a rebuild does with the claims
-                      and databases of the commit.
-                    properties:
-                      empty:
-                        description: Empty are those for which Refloat restores nothing.
-                        items:
-                          maxLength: 400
-                          type: string
-                        maxItems: 32
-                        type: array
-                        x-kubernetes-list-type: atomic
-                      restored:
-                        description: Restored are those that get their data from a
-                          backup, an archive or another database.
-                        items:
-                          maxLength: 400
-                          type: string
-                        maxItems: 32
-                        type: array
-                        x-kubernetes-list-type: atomic
-                    type: object
                 type: object
               suspended:
                 description: Suspended is the cluster of the plan while GitOps is

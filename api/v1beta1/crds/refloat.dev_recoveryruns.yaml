@@ -534,8 +534,8 @@ spec:
               blockers:
                 description: Blockers that the run ignored.
                 items:
-                  description: RecoverabilityBlocker is a finding that blocks a rebuild
-                    or puts it at risk.
+                  description: Finding is a problem that blocks a rebuild or puts
+                    it at risk.
                   properties:
                     check:
                       description: Check that found it, as one CamelCase word.
@@ -546,7 +546,7 @@ spec:
                       maxLength: 1024
                       type: string
                     severity:
-                      description: BlockerSeverity is the severity of a finding.
+                      description: FindingSeverity is the severity of a finding.
                       enum:
                       - Blocker
                       - Warning

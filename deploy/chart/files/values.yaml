@@ -54,7 +54,7 @@ cacheClaim: ""
 # A ConfigMap with a key NAME.yaml for each operator that you describe to Refloat yourself.
 kindsConfigMap: ""
 
-# More Deployments that share the evaluations and the runs. They need store.keySecret, and store.url or store.claim.
+# More Deployments that share the checks and the runs. They need store.keySecret, and store.url or store.claim.
 # All other values apply to each of them, except cacheClaim.
 shards: 0
 # One replica is active, and the others take over. Default: 2 with store.url and store.keySecret, otherwise 1.

@@ -320,7 +320,7 @@ var crafted = []struct {
 	{"proven-before-deleted", "no commit", recorded(1, func(r *v1beta1.RecoveryRun) { r.Status.Pinned.Commit = "" })},
 	{"proven-before-deleted", "preflight still under way", recorded(1, func(r *v1beta1.RecoveryRun) { r.Status.Phases[0].FinishedAt = nil })},
 	{"proven-before-deleted", "a blocker", recorded(1, func(r *v1beta1.RecoveryRun) {
-		r.Status.Previous.KubeSystemUID, r.Status.Blockers = "old-system", []v1beta1.RecoverabilityBlocker{{Check: "Lint"}}
+		r.Status.Previous.KubeSystemUID, r.Status.Blockers = "old-system", []v1beta1.Finding{{Check: "Lint"}}
 	})},
 	{"budgets-are-kept", "one too many", budget(1, "other", "run-uid")},
 	{"budgets-are-kept", "no slot", func(c *Case) { c.Budget = "nightly" }},

@@ -53,7 +53,7 @@ type world struct {
 	commit  string
 }
 
-func newWorld(t *testing.T, plans int, evaluate map[string]any) *world {
+func newWorld(t *testing.T, plans int, check map[string]any) *world {
 	ctrl.SetLogger(logr.Discard())
 	ctx, cancel := context.WithTimeout(t.Context(), 15*time.Minute+time.Duration(plans)*3*time.Second)
 	t.Cleanup(cancel)
@@ -66,7 +66,7 @@ func newWorld(t *testing.T, plans int, evaluate map[string]any) *world {
 	t.Cleanup(func() { w.must(w.Stop()) })
 	w.commit, err = w.Git.CommitFleet(ctx, SmallBase(12), plans)
 	w.must(err)
-	w.must(w.CreatePlans(ctx, plans, evaluate))
+	w.must(w.CreatePlans(ctx, plans, check))
 	return w
 }
 
@@ -124,10 +124,10 @@ func (w *world) why(run string) string {
 	return string(out)
 }
 
-func (w *world) evaluatedAt(commit string) {
+func (w *world) checkedAt(commit string) {
 	w.t.Helper()
 	w.must(w.AwaitPlans(w.ctx, plans, func(plan *v1beta1.RecoveryPlan) bool {
-		return meta.IsStatusConditionTrue(plan.Status.Conditions, v1beta1.ConditionRecoverable) && plan.Status.Recoverability.Commit == commit
+		return meta.IsStatusConditionTrue(plan.Status.Conditions, v1beta1.ConditionRecoverable) && plan.Status.Check.Commit == commit
 	}))
 }
 
@@ -159,7 +159,7 @@ func TestShards(t *testing.T) {
 	}
 	second := w.controller("--shard=1")
 	w.await("up", plans, finished)
-	w.evaluatedAt(w.commit)
+	w.checkedAt(w.commit)
 
 	// The standby of the first shard does nothing until its leader is frozen. The second shard has none.
 	standby := w.controller("--shard=0")
@@ -286,7 +286,7 @@ func TestPlansShareARepository(t *testing.T) {
 	w.must(w.Client.Create(w.ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: "push"}, StringData: map[string]string{"token": "right"}}))
 	address := testenv.Address(t)
 	w.controller()
-	w.evaluatedAt(w.commit)
+	w.checkedAt(w.commit)
 	w.controller("--webhook-addr=" + address) // a standby
 	w.must(wait.PollUntilContextCancel(w.ctx, 100*time.Millisecond, true, func(ctx context.Context) (bool, error) {
 		connection, err := (&net.Dialer{}).DialContext(ctx, "tcp", address)
@@ -307,7 +307,7 @@ func TestPlansShareARepository(t *testing.T) {
 	if wrong, right := push("wrong"), push("right"); wrong != http.StatusUnauthorized || right != http.StatusAccepted {
 		t.Errorf("the wrong token got %d, and the right one %d", wrong, right)
 	}
-	w.evaluatedAt(pushed)
+	w.checkedAt(pushed)
 	if downloads := w.Git.Downloads.Load(); downloads != 2 {
 		t.Errorf("%d downloads of two commits", downloads)
 	}
@@ -322,7 +322,7 @@ func TestPlansShareARepository(t *testing.T) {
 	pushed, err = w.Git.Commit(w.ctx, map[string]string{"base/kustomization.yaml": "resources: [all.yaml]\n"})
 	w.must(err)
 	push("right")
-	w.evaluatedAt(pushed)
+	w.checkedAt(pushed)
 
 	w.Git.Limited.Store(true)
 	w.requestAll("up", v1beta1.OperationRebuild)

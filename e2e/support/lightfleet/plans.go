@@ -16,16 +16,16 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/controlplane"
 )
 
-// CreatePlans creates a plan for each of n overlays. evaluate is their spec.evaluate. No registry is asked for images.
-func (f *Fleet) CreatePlans(ctx context.Context, n int, evaluate map[string]any) error {
+// CreatePlans creates a plan for each of n overlays. check is their spec.check. No registry is asked for images.
+func (f *Fleet) CreatePlans(ctx context.Context, n int, check map[string]any) error {
 	settings := map[string]any{"images": v1beta1.ImagesSkip}
-	maps.Copy(settings, evaluate)
+	maps.Copy(settings, check)
 	for i := range n {
 		plan := &unstructured.Unstructured{Object: map[string]any{ // an older build has other fields
 			"apiVersion": v1beta1.GroupVersion.String(), "kind": "RecoveryPlan",
 			"metadata": map[string]any{"namespace": Namespace, "name": Name(i), "labels": map[string]any{"tier": "dev"}},
 			"spec": map[string]any{
-				"source": map[string]any{"url": f.Git.URL, "ref": map[string]any{"branch": "main"}}, "evaluate": settings,
+				"source": map[string]any{"url": f.Git.URL, "ref": map[string]any{"branch": "main"}}, "check": settings,
 				"cluster": map[string]any{"name": Name(i), "path": "capi"}, "state": []any{map[string]any{"path": "clusters/" + Name(i)}},
 			},
 		}}
@@ -121,7 +121,7 @@ func (f *Fleet) AwaitPlans(ctx context.Context, n int, holds func(*v1beta1.Recov
 	})
 	if err != nil {
 		return fmt.Errorf("%d of %d plans are as expected; %s has the labels %v and %+v: %w",
-			found, n, last.Name, last.Labels, last.Status.Recoverability, err)
+			found, n, last.Name, last.Labels, last.Status.Check, err)
 	}
 	return nil
 }

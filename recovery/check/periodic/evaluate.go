@@ -83,7 +83,7 @@ func (r *Evaluator) SetupWithManager(mgr ctrl.Manager) error {
 	})
 	r.news.plans = mgr.GetCache()
 	err := ctrl.NewControllerManagedBy(mgr).
-		Named("recoverability").
+		Named("check").
 		Watches(&v1beta1.RecoveryPlan{}, r.debounced(),
 			builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, asks))).
 		Watches(&v1beta1.RecoveryRun{}, r.debounced(), builder.WithPredicates(ends)).
@@ -155,7 +155,7 @@ func planOf(o client.Object) client.ObjectKey {
 func (r *Evaluator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	plan := &v1beta1.RecoveryPlan{}
 	err := r.Reader.Get(ctx, request.NamespacedName, plan)
-	if apierrors.IsNotFound(err) || err == nil && (plan.DeletionTimestamp != nil || !r.Role.Evaluates(plan)) {
+	if apierrors.IsNotFound(err) || err == nil && (plan.DeletionTimestamp != nil || !r.Role.Checks(plan)) {
 		unobservePlan(request.NamespacedName)
 		r.news.forget(request.NamespacedName)
 		return ctrl.Result{}, nil
@@ -200,7 +200,7 @@ func (r *Evaluator) Now(ctx context.Context, plan *v1beta1.RecoveryPlan, request
 			plan.Name, plan.Namespace))
 	}
 	asked := plan.DeepCopy()
-	metav1.SetMetaDataAnnotation(&asked.ObjectMeta, keys.AnnotationEvaluate, request)
+	metav1.SetMetaDataAnnotation(&asked.ObjectMeta, keys.AnnotationCheck, request)
 	v := verdict.Judge(r.Checker.Evaluate(ctx, asked, time.Time{}))
 	if ctx.Err() != nil {
 		return fmt.Errorf("check plan %s: %w", plan.Name, ctx.Err())
@@ -266,7 +266,7 @@ func (r *Evaluator) recordEvaluation(
 			plan.Status.Ledger = held
 		}
 		if err = r.Client.Status().Update(ctx, plan); err == nil {
-			if r.Role.Evaluates(plan) { // nothing would update the metrics of a coordinator after Now
+			if r.Role.Checks(plan) { // nothing would update the metrics of a coordinator after Now
 				observePlan(plan, now)
 			}
 			return again(plan, now), nil

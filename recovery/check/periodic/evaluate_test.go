@@ -50,10 +50,10 @@ func TestAlertsOfPlansAreAboutMetricsThatExist(t *testing.T) {
 func TestWhatWakesAnEvaluation(t *testing.T) {
 	plan := func(request string, run types.UID, evaluated bool) *v1beta1.RecoveryPlan {
 		p := &v1beta1.RecoveryPlan{}
-		p.Annotations = map[string]string{keys.AnnotationEvaluate: request}
+		p.Annotations = map[string]string{keys.AnnotationCheck: request}
 		p.Status.LastRun = &v1beta1.LastRun{UID: run}
 		if evaluated {
-			p.Status.Recoverability = &v1beta1.Recoverability{Commit: "a"}
+			p.Status.Check = &v1beta1.CheckStatus{Commit: "a"}
 		}
 		return p
 	}
@@ -96,7 +96,7 @@ func TestExpiriesAreMetrics(t *testing.T) {
 	}
 	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
 	for _, subject := range []string{"the old CA", "the new CA"} {
-		plan.Status.Recoverability = &v1beta1.Recoverability{Expiries: []v1beta1.Expiry{
+		plan.Status.Check = &v1beta1.CheckStatus{Expiries: []v1beta1.Expiry{
 			{Subject: subject, At: metav1.Unix(100, 0), Blocks: true}, {Subject: subject, At: metav1.Unix(200, 0), Blocks: true},
 		}}
 		observePlan(plan, time.Time{})

@@ -42,15 +42,15 @@ func observePlan(plan *v1beta1.RecoveryPlan, now time.Time) {
 	default:
 		planRecoverable.DeleteLabelValues(plan.Namespace, plan.Name)
 	}
-	if plan.Status.Recoverability == nil {
+	if plan.Status.Check == nil {
 		return
 	}
-	for _, severity := range []v1beta1.BlockerSeverity{v1beta1.SeverityBlocker, v1beta1.SeverityWarning} {
-		count := verdict.Count(plan.Status.Recoverability.Blockers, severity)
+	for _, severity := range []v1beta1.FindingSeverity{v1beta1.SeverityBlocker, v1beta1.SeverityWarning} {
+		count := verdict.Count(plan.Status.Check.Findings, severity)
 		planBlockers.WithLabelValues(plan.Namespace, plan.Name, string(severity)).Set(float64(count))
 	}
 	planExpiry.DeletePartialMatch(prometheus.Labels{"namespace": plan.Namespace, "plan": plan.Name})
-	for _, e := range slices.Backward(plan.Status.Recoverability.Expiries) { // of a subject's dates, the earliest counts
+	for _, e := range slices.Backward(plan.Status.Check.Expiries) { // of a subject's dates, the earliest counts
 		planExpiry.WithLabelValues(plan.Namespace, plan.Name, e.Subject, strconv.FormatBool(e.Blocks)).Set(float64(e.At.Unix()))
 	}
 }

@@ -70,9 +70,9 @@ func (n *news) since(plan *v1beta1.RecoveryPlan, now time.Time) time.Time {
 	source := sourceIn{verdict.SourceOf(plan), plan.Namespace}
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if last := plan.Status.Recoverability; last != nil && last.EvaluatedAt != nil {
+	if last := plan.Status.Check; last != nil && last.CheckedAt != nil {
 		// The status has whole seconds, and the last evaluation may have asked in that second.
-		if after := last.EvaluatedAt.Add(time.Second); after.After(since) && !verdict.Requested(plan) {
+		if after := last.CheckedAt.Add(time.Second); after.After(since) && !verdict.Requested(plan) {
 			if since = n.asked[source]; since.Before(after) || since.After(now) {
 				since = now
 			}
@@ -104,7 +104,7 @@ func (n *news) found(ctx context.Context, plan *v1beta1.RecoveryPlan, commit str
 	}
 	for i := range all.Items {
 		other := &all.Items[i]
-		last := other.Status.Recoverability
+		last := other.Status.Check
 		stale := last != nil && last.Commit != commit
 		if verdict.SourceOf(other) == verdict.SourceOf(plan) && n.learn(other, commit, stale) && stale {
 			select {

@@ -33,7 +33,7 @@ const (
 	requestTimeout = 10 * time.Second
 )
 
-// Webhook starts an evaluation of the plans that name a Secret in spec.evaluate.webhookSecretRef. It does not parse
+// Webhook starts an evaluation of the plans that name a Secret in spec.check.webhookSecretRef. It does not parse
 // the body: the repository says what has changed, so a request that is forged or repeated only costs a look at it.
 type Webhook struct {
 	// Client reads all plans from a cache, and Reader reads from the API server.
@@ -66,7 +66,7 @@ func (h *Webhook) ServeHTTP(w http.ResponseWriter, request *http.Request) {
 	}
 	if err == nil && !authentic(request.Header, http.MaxBytesReader(w, request.Body, maxPush), secret.Data["token"]) {
 		http.Error(w,
-			"the request is not signed with the key \"token\" of a Secret that a plan names in spec.evaluate.webhookSecretRef",
+			"the request is not signed with the key \"token\" of a Secret that a plan names in spec.check.webhookSecretRef",
 			http.StatusUnauthorized)
 		return
 	}
@@ -116,7 +116,7 @@ func (h *Webhook) plansOf(ctx context.Context, secret client.ObjectKey) (plans [
 	taken := map[group]int{}
 	for i := range all.Items {
 		plan := &all.Items[i]
-		ref, last, of := plan.Spec.Evaluate.WebhookSecretRef, plan.Status.Recoverability, group{verdict.SourceOf(plan), shard.Of(plan)}
+		ref, last, of := plan.Spec.Check.WebhookSecretRef, plan.Status.Check, group{verdict.SourceOf(plan), shard.Of(plan)}
 		if ref == nil || ref.Name != secret.Name || taken[of] >= 2 && verdict.Every(plan) > 0 {
 			continue
 		}

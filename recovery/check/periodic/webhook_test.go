@@ -50,8 +50,8 @@ func TestWhichAnswersAnEvaluationAccepts(t *testing.T) {
 		"on a request of unknown age":    {asked: "now"},
 	} {
 		plan, n := &v1beta1.RecoveryPlan{}, &news{}
-		plan.Annotations = map[string]string{keys.AnnotationEvaluate: test.asked}
-		plan.Status.Recoverability = &v1beta1.Recoverability{EvaluatedAt: new(metav1.NewTime(at(100)))}
+		plan.Annotations = map[string]string{keys.AnnotationCheck: test.asked}
+		plan.Status.Check = &v1beta1.CheckStatus{CheckedAt: new(metav1.NewTime(at(100)))}
 		n.changed(client.ObjectKeyFromObject(plan), test.changed)
 		other := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Name: "other"}}
 		other.Spec.Source.Ref.Branch = test.branch

@@ -19,24 +19,23 @@ type Health struct {
 	// Why is why Recoverable is Unknown.
 	Why string `json:"why,omitempty"`
 	// Until is the next expiry that blocks a rebuild. It is only set if Recoverable is True.
-	Until       *v1beta1.Expiry                 `json:"until,omitempty"`
-	EvaluatedAt *metav1.Time                    `json:"evaluatedAt,omitempty"`
-	NextAt      *metav1.Time                    `json:"nextAt,omitempty"`
-	Commit      string                          `json:"commit,omitempty"`
-	Blockers    []v1beta1.RecoverabilityBlocker `json:"blockers,omitempty"`
-	More        int32                           `json:"more,omitempty"`
-	Deletes     []string                        `json:"deletes,omitempty"`
-	Expiries    []v1beta1.Expiry                `json:"expiries,omitempty"`
+	Until     *v1beta1.Expiry   `json:"until,omitempty"`
+	CheckedAt *metav1.Time      `json:"checkedAt,omitempty"`
+	NextAt    *metav1.Time      `json:"nextAt,omitempty"`
+	Commit    string            `json:"commit,omitempty"`
+	Blockers  []v1beta1.Finding `json:"blockers,omitempty"`
+	Deletes   []string          `json:"deletes,omitempty"`
+	Expiries  []v1beta1.Expiry  `json:"expiries,omitempty"`
 	// History has the oldest change first.
-	History []v1beta1.RecoverabilityChange `json:"history,omitempty"`
+	History []v1beta1.CheckChange `json:"history,omitempty"`
 }
 
 // HealthOf returns the health of a plan at a time.
 func HealthOf(plan *v1beta1.RecoveryPlan, now time.Time) Health {
 	var h Health
 	h.Recoverable, h.Why = Standing(plan, now)
-	if r := plan.Status.Recoverability; r != nil {
-		h.EvaluatedAt, h.NextAt, h.Commit, h.Blockers, h.More = r.EvaluatedAt, r.NextAt, r.Commit, r.Blockers, r.More
+	if r := plan.Status.Check; r != nil {
+		h.CheckedAt, h.NextAt, h.Commit, h.Blockers = r.CheckedAt, r.NextAt, r.Commit, r.Findings
 		h.Deletes, h.Expiries, h.History = r.Deletes, r.Expiries, r.History
 	}
 	if h.Recoverable == metav1.ConditionTrue {
@@ -59,10 +58,10 @@ func (h Health) Sentence() string {
 }
 
 // Describe returns a change in one line, for example "no: Images: ...".
-func Describe(c v1beta1.RecoverabilityChange) string {
+func Describe(c v1beta1.CheckChange) string {
 	switch {
-	case !c.Recoverable:
-		return "no: " + c.Check + ": " + c.Message
+	case c.BlockedBy != "":
+		return "no: " + c.BlockedBy + ": " + c.Message
 	case c.Message != "":
 		return "yes, " + c.Message
 	}
@@ -71,19 +70,19 @@ func Describe(c v1beta1.RecoverabilityChange) string {
 
 // withChange returns the history with a verdict, if its result is known and new. Blockers are
 // compared by their check, because their messages can contain the time.
-func withChange(history []v1beta1.RecoverabilityChange, v Verdict, now time.Time) []v1beta1.RecoverabilityChange {
-	c := v1beta1.RecoverabilityChange{At: metav1.NewTime(now), Recoverable: v.Status == metav1.ConditionTrue, Commit: v.Commit}
+func withChange(history []v1beta1.CheckChange, v Verdict, now time.Time) []v1beta1.CheckChange {
+	c := v1beta1.CheckChange{At: metav1.NewTime(now), Commit: v.Commit}
 	switch next := nextBlocking(v.Expiries, now); {
 	case v.Status == metav1.ConditionUnknown:
 		return history
-	case !c.Recoverable && len(v.Blockers) > 0:
-		c.Check, c.Message = v.Blockers[0].Check, text.Shorten(v.Blockers[0].Message, maxChange)
+	case v.Status == metav1.ConditionFalse:
+		c.BlockedBy, c.Message = v.Blockers[0].Check, text.Shorten(v.Blockers[0].Message, maxChange)
 	case next != nil:
-		c.Check, c.Message = string(CheckExpiry), until(next)
+		c.Message = until(next)
 	}
 	if len(history) > 0 {
 		last := history[len(history)-1]
-		if last.Recoverable == c.Recoverable && last.Check == c.Check && (!c.Recoverable || last.Message == c.Message) {
+		if last.BlockedBy == c.BlockedBy && (c.BlockedBy != "" || last.Message == c.Message) {
 			return history
 		}
 	}

@@ -79,7 +79,7 @@ func TestAYesEndsWithItsExpiry(t *testing.T) {
 	if at, _ := Due(plan, newYear); !at.Equal(ca.At.Add(time.Second)) {
 		t.Errorf("the next evaluation is at %s", at)
 	}
-	if h := HealthOf(plan, ca.At); h.Recoverable != metav1.ConditionUnknown || h.Why != "the CA has expired since the evaluation" {
+	if h := HealthOf(plan, ca.At); h.Recoverable != metav1.ConditionUnknown || h.Why != "the CA has expired since the last check" {
 		t.Errorf("%s: %s", h.Recoverable, h.Why)
 	}
 }
@@ -124,7 +124,7 @@ func TestHistoryListsChanges(t *testing.T) {
 		recorded(plan, expiring(0))
 		h = recorded(plan, broken(CheckGit, strings.Repeat("x", 2000), false))
 	}
-	if last := h.History[len(h.History)-1]; len(h.History) != maxHistory || last.Recoverable || len(last.Message) > maxChange {
+	if last := h.History[len(h.History)-1]; len(h.History) != maxHistory || last.BlockedBy == "" || len(last.Message) > maxChange {
 		t.Errorf("%d changes, the last is %v", len(h.History), last)
 	}
 }

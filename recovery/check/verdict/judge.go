@@ -30,7 +30,7 @@ type Verdict struct {
 	Reason  string
 	Message string
 	// Blockers lists blockers first, then warnings, each in the order of the checks.
-	Blockers []v1beta1.RecoverabilityBlocker
+	Blockers []v1beta1.Finding
 	// Commit is the rendered commit, and Infrastructure the kind of infrastructure that it uses.
 	Commit, Infrastructure string
 	// Expiries has the earliest date first, and at most as many as the status can hold.
@@ -43,7 +43,7 @@ type Verdict struct {
 }
 
 // Blocking returns the blockers without the warnings, at most as many as the status can hold.
-func (v Verdict) Blocking() []v1beta1.RecoverabilityBlocker {
+func (v Verdict) Blocking() []v1beta1.Finding {
 	return v.Blockers[:min(Count(v.Blockers, v1beta1.SeverityBlocker), maxListed)]
 }
 
@@ -61,7 +61,7 @@ func warning(check Check, message string) Fault {
 	return Fault{Check: check, Message: message, Warning: true}
 }
 
-func (f Fault) severity() v1beta1.BlockerSeverity {
+func (f Fault) severity() v1beta1.FindingSeverity {
 	if f.Warning || f.Unsure {
 		return v1beta1.SeverityWarning
 	}
@@ -101,7 +101,7 @@ func Judge(f Facts) Verdict {
 	}
 	unsure := ""
 	for _, one := range all {
-		v.Blockers = append(v.Blockers, v1beta1.RecoverabilityBlocker{
+		v.Blockers = append(v.Blockers, v1beta1.Finding{
 			Check:    string(one.Check),
 			Severity: one.severity(),
 			Message:  oneLine(one.Message),
@@ -259,7 +259,7 @@ func drill(f Facts) []Fault {
 		return []Fault{warning(CheckLastDrill, "no rebuild or drill has succeeded yet: run refloat drill")}
 	case f.Now.Sub(f.LastDrill) > f.MaxDrillAge:
 		return []Fault{warning(CheckLastDrill,
-			fmt.Sprintf("the last rebuild or drill that succeeded was %s, and spec.evaluate.maxDrillAge is %s: run refloat drill",
+			fmt.Sprintf("the last rebuild or drill that succeeded was %s, and spec.check.maxDrillAge is %s: run refloat drill",
 				ago(f.Now, f.LastDrill), text.Duration(f.MaxDrillAge)))}
 	}
 	return nil
@@ -276,7 +276,7 @@ func recoveryTime(f Facts) []Fault {
 }
 
 // Count returns how many entries have a severity.
-func Count(all []v1beta1.RecoverabilityBlocker, severity v1beta1.BlockerSeverity) int {
+func Count(all []v1beta1.Finding, severity v1beta1.FindingSeverity) int {
 	n := 0
 	for _, b := range all {
 		if b.Severity == severity {
@@ -286,7 +286,7 @@ func Count(all []v1beta1.RecoverabilityBlocker, severity v1beta1.BlockerSeverity
 	return n
 }
 
-func weight(s v1beta1.BlockerSeverity) int {
+func weight(s v1beta1.FindingSeverity) int {
 	if s == v1beta1.SeverityBlocker {
 		return 0
 	}

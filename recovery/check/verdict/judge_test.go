@@ -65,7 +65,7 @@ func TestJudge(t *testing.T) {
 		}, "False",
 			[]string{"Blocker KubernetesVersion: ClusterClass fleet/k does not offer Kubernetes v1.34.1, only v1.35.1, v1.36.3"}},
 		"never drilled":           {func(f *Facts) { f.MaxDrillAge = time.Hour }, "True", []string{"Warning LastDrill: no rebuild or drill has succeeded yet"}},
-		"drilled long ago":        {func(f *Facts) { f.MaxDrillAge, f.LastDrill = 24*time.Hour, t0.Add(-73*time.Hour) }, "True", []string{"Warning LastDrill: the last rebuild or drill that succeeded was 3 days ago, and spec.evaluate.maxDrillAge is 24h"}},
+		"drilled long ago":        {func(f *Facts) { f.MaxDrillAge, f.LastDrill = 24*time.Hour, t0.Add(-73*time.Hour) }, "True", []string{"Warning LastDrill: the last rebuild or drill that succeeded was 3 days ago, and spec.check.maxDrillAge is 24h"}},
 		"drilled in time":         {func(f *Facts) { f.MaxDrillAge, f.LastDrill = 24*time.Hour, t0.Add(-24*time.Hour) }, "True", nil},
 		"no drills required":      {func(f *Facts) { f.LastDrill = t0.Add(-9000 * time.Hour) }, "True", nil},
 		"slow":                    {func(f *Facts) { f.RecoveryTime, f.Objective = 61*time.Minute, time.Hour }, "True", []string{"Warning RecoveryTime: the last recovery took 1h1m, longer than the objective of 1h"}},
@@ -101,17 +101,17 @@ func TestBounds(t *testing.T) {
 	}
 	f.Faults = append(f.Faults, Fault{Check: CheckItself, Message: strings.Repeat("ü\n", 2000)})
 	plan := planAt()
-	plan.Annotations = map[string]string{keys.AnnotationEvaluate: strings.Repeat("ü", 100)}
+	plan.Annotations = map[string]string{keys.AnnotationCheck: strings.Repeat("ü", 100)}
 	Record(plan, Judge(f), 1, Asked(plan), t0)
-	r := plan.Status.Recoverability
-	if len(r.Blockers) != maxListed || r.More != 5 || r.Blockers[0].Check != string(CheckItself) {
-		t.Errorf("%d blockers and %d more, the first %+v", len(r.Blockers), r.More, r.Blockers[0])
+	r := plan.Status.Check
+	if len(r.Findings) != maxListed || !strings.HasPrefix(r.Findings[maxListed-1].Message, "6 more") || r.Findings[0].Check != string(CheckItself) {
+		t.Errorf("findings: %+v", r.Findings)
 	}
-	if m := r.Blockers[0].Message; len(m) > maxMessage || strings.ContainsAny(m, "\n\uFFFD") {
+	if m := r.Findings[0].Message; len(m) > maxMessage || strings.ContainsAny(m, "\n\uFFFD") {
 		t.Errorf("%d bytes: %q", len(m), m)
 	}
-	if len(r.Asked) > maxAsked || !strings.HasPrefix(r.Asked, "üü") || strings.Contains(r.Asked, "\uFFFD") {
-		t.Errorf("asked %q", r.Asked)
+	if len(r.LastHandledRequest) > maxAsked || !strings.HasPrefix(r.LastHandledRequest, "üü") || strings.Contains(r.LastHandledRequest, "\uFFFD") {
+		t.Errorf("asked %q", r.LastHandledRequest)
 	}
 	if at, due := Due(plan, t0); !due || !at.After(t0) {
 		t.Error("a request that was cut is answered again and again")

@@ -1,6 +1,7 @@
 package verdict
 
 import (
+	"fmt"
 	"hash/fnv"
 	"slices"
 	"strconv"
@@ -32,7 +33,7 @@ func Every(plan *v1beta1.RecoveryPlan) time.Duration {
 	if plan.Temporary() {
 		return 0
 	}
-	if every := plan.Spec.Evaluate.Every; every != nil {
+	if every := plan.Spec.Check.Every; every != nil {
 		return max(every.Duration, 0)
 	}
 	return DefaultEvery
@@ -40,19 +41,19 @@ func Every(plan *v1beta1.RecoveryPlan) time.Duration {
 
 // Asked returns the evaluation request in the plan's annotation; empty for none.
 func Asked(plan *v1beta1.RecoveryPlan) string {
-	asked := plan.Annotations[keys.AnnotationEvaluate]
+	asked := plan.Annotations[keys.AnnotationCheck]
 	return strings.ToValidUTF8(asked[:min(len(asked), maxAsked)], "")
 }
 
 // Requested reports whether the request in the plan's annotation has no answer yet.
 func Requested(plan *v1beta1.RecoveryPlan) bool {
-	asked, last := Asked(plan), plan.Status.Recoverability
-	return asked != "" && (last == nil || last.Asked != asked)
+	asked, last := Asked(plan), plan.Status.Check
+	return asked != "" && (last == nil || last.LastHandledRequest != asked)
 }
 
 // Hurry moves the next evaluation of a plan to now. It returns false if the plan was never evaluated.
 func Hurry(plan *v1beta1.RecoveryPlan, now time.Time) bool {
-	last := plan.Status.Recoverability
+	last := plan.Status.Check
 	if last == nil {
 		return false
 	}
@@ -62,8 +63,8 @@ func Hurry(plan *v1beta1.RecoveryPlan, now time.Time) bool {
 
 // Hurried reports whether Hurry has changed a plan.
 func Hurried(before, after *v1beta1.RecoveryPlan) bool {
-	was, is := before.Status.Recoverability, after.Status.Recoverability
-	return was != nil && is != nil && was.EvaluatedAt.Equal(is.EvaluatedAt) && !was.NextAt.Equal(is.NextAt)
+	was, is := before.Status.Check, after.Status.Check
+	return was != nil && is != nil && was.CheckedAt.Equal(is.CheckedAt) && !was.NextAt.Equal(is.NextAt)
 }
 
 // Source is equal for the plans of a namespace that get the same commit from the same request to a Git server.
@@ -83,19 +84,19 @@ func SourceOf(plan *v1beta1.RecoveryPlan) Source {
 
 // Due returns when to evaluate a plan next; false when this only happens on request.
 func Due(plan *v1beta1.RecoveryPlan, now time.Time) (time.Time, bool) {
-	last := plan.Status.Recoverability
+	last := plan.Status.Check
 	if Requested(plan) {
 		return now, true
 	}
 	every := Every(plan)
 	switch {
 	case every == 0: // only Hurry sets a time
-		return now, plan.Spec.Evaluate.WebhookSecretRef != nil && last != nil && last.NextAt != nil
-	case last == nil || last.EvaluatedAt == nil:
+		return now, plan.Spec.Check.WebhookSecretRef != nil && last != nil && last.NextAt != nil
+	case last == nil || last.CheckedAt == nil:
 		return latest(now, plan.CreationTimestamp.Add(settle)), true
-	case observedGeneration(plan) != plan.Generation, ranSince(plan, last.EvaluatedAt.Time, now), last.NextAt == nil:
+	case observedGeneration(plan) != plan.Generation, ranSince(plan, last.CheckedAt.Time, now), last.NextAt == nil:
 		return now, true
-	case last.NextAt.Sub(now) > 2*every, last.EvaluatedAt.Sub(now) > every:
+	case last.NextAt.Sub(now) > 2*every, last.CheckedAt.Sub(now) > every:
 		return now, true // the clock was set back
 	}
 	return latest(now, last.NextAt.Time), true
@@ -140,26 +141,23 @@ func Next(plan *v1beta1.RecoveryPlan, status metav1.ConditionStatus, now time.Ti
 // Record writes an evaluation of the given generation into the plan's status.
 func Record(plan *v1beta1.RecoveryPlan, v Verdict, generation int64, asked string, now time.Time) {
 	at := metav1.NewTime(now)
-	r := &v1beta1.Recoverability{
-		EvaluatedAt: &at,
-		Commit:      v.Commit,
-		Blockers:    v.Blockers,
-		Deletes:     v.Deletes,
-		Volumes:     v.Volumes,
-		DNS:         v.DNS,
-		Expiries:    v.Expiries,
-		Asked:       asked,
+	r := &v1beta1.CheckStatus{
+		CheckedAt:          &at,
+		Commit:             v.Commit,
+		Findings:           shortened(v.Blockers),
+		Deletes:            v.Deletes,
+		Volumes:            v.Volumes,
+		DNS:                v.DNS,
+		Expiries:           v.Expiries,
+		LastHandledRequest: asked,
 	}
-	if last := plan.Status.Recoverability; last != nil {
+	if last := plan.Status.Check; last != nil {
 		r.History = last.History
 		if v.Commit == "" && len(last.Expiries) > 0 {
 			r.Expiries = last.Expiries // the manifests were not read, and alerts about their dates must stay
 		}
 	}
 	r.History = withChange(r.History, v, now)
-	if n := len(v.Blockers); n > maxListed {
-		r.Blockers, r.More = v.Blockers[:maxListed], int32(n-maxListed)
-	}
 	if next := Next(plan, v.Status, now); !next.IsZero() {
 		if e := nextBlocking(r.Expiries, now); e != nil && e.At.Time.Before(next) {
 			next = e.At.Add(time.Second) // a certificate is still valid in its last second
@@ -167,7 +165,7 @@ func Record(plan *v1beta1.RecoveryPlan, v Verdict, generation int64, asked strin
 		at := metav1.NewTime(next)
 		r.NextAt = &at
 	}
-	plan.Status.Recoverability = r
+	plan.Status.Check = r
 	if v.Infrastructure != "" {
 		plan.Status.Infrastructure = v.Infrastructure
 	}
@@ -194,11 +192,22 @@ func Record(plan *v1beta1.RecoveryPlan, v Verdict, generation int64, asked strin
 	meta.SetStatusCondition(&plan.Status.Conditions, trusted)
 }
 
+// shortened returns as many findings as the status can hold. The last one then counts the rest.
+func shortened(all []v1beta1.Finding) []v1beta1.Finding {
+	if len(all) <= maxListed {
+		return all
+	}
+	const kept = maxListed - 1
+	rest := all[kept]
+	rest.Message = fmt.Sprintf("%d more findings of this and other checks are not listed", len(all)-kept)
+	return append(slices.Clone(all[:kept]), rest)
+}
+
 // FoundUnsteady reports whether the last evaluation found that rendering the commit again gives
 // another result. Runs do not render twice to find out.
 func FoundUnsteady(plan *v1beta1.RecoveryPlan, commit string) bool {
-	last := plan.Status.Recoverability
-	return last != nil && last.Commit == commit && slices.ContainsFunc(last.Blockers, func(b v1beta1.RecoverabilityBlocker) bool {
+	last := plan.Status.Check
+	return last != nil && last.Commit == commit && slices.ContainsFunc(last.Findings, func(b v1beta1.Finding) bool {
 		return b.Check == string(CheckRendering) && b.Severity == v1beta1.SeverityBlocker
 	})
 }
@@ -211,21 +220,21 @@ const overdue = 2 * time.Hour
 // old, of another generation, or from before an expiry does not count. Nor do blockers that a later run has disproved.
 func Standing(plan *v1beta1.RecoveryPlan, now time.Time) (status metav1.ConditionStatus, why string) {
 	c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)
-	r, proof := plan.Status.Recoverability, recovery.LastDrill(plan)
+	r, proof := plan.Status.Check, recovery.LastDrill(plan)
 	switch {
-	case c == nil || r == nil || r.EvaluatedAt == nil:
-		return metav1.ConditionUnknown, "it has not been evaluated yet"
+	case c == nil || r == nil || r.CheckedAt == nil:
+		return metav1.ConditionUnknown, "it has not been checked yet"
 	case c.ObservedGeneration != plan.Generation:
-		return metav1.ConditionUnknown, "the plan has changed since its evaluation"
+		return metav1.ConditionUnknown, "the plan has changed since its last check"
 	case r.NextAt != nil && now.Sub(r.NextAt.Time) > Every(plan)+overdue:
-		return metav1.ConditionUnknown, "its evaluation is overdue: is the controller running?"
-	case c.Status == metav1.ConditionFalse && proof != nil && proof.Point == "" && proof.FinishedAt.After(r.EvaluatedAt.Time):
-		return metav1.ConditionUnknown, "run " + proof.Name + " has succeeded since its evaluation"
+		return metav1.ConditionUnknown, "its next check is overdue: is the controller running?"
+	case c.Status == metav1.ConditionFalse && proof != nil && proof.Point == "" && proof.FinishedAt.After(r.CheckedAt.Time):
+		return metav1.ConditionUnknown, "run " + proof.Name + " has succeeded since its last check"
 	case c.Status == metav1.ConditionUnknown:
 		return c.Status, c.Message
 	}
-	if e := nextBlocking(r.Expiries, r.EvaluatedAt.Time); c.Status == metav1.ConditionTrue && e != nil && !e.At.After(now) {
-		return metav1.ConditionUnknown, e.Subject + " has expired since the evaluation"
+	if e := nextBlocking(r.Expiries, r.CheckedAt.Time); c.Status == metav1.ConditionTrue && e != nil && !e.At.After(now) {
+		return metav1.ConditionUnknown, e.Subject + " has expired since the last check"
 	}
 	return c.Status, ""
 }

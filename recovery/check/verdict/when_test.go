@@ -14,7 +14,7 @@ import (
 )
 
 func every(d time.Duration) func(*v1beta1.RecoveryPlan) {
-	return func(p *v1beta1.RecoveryPlan) { p.Spec.Evaluate.Every = &metav1.Duration{Duration: d} }
+	return func(p *v1beta1.RecoveryPlan) { p.Spec.Check.Every = &metav1.Duration{Duration: d} }
 }
 
 func planAt(change ...func(*v1beta1.RecoveryPlan)) *v1beta1.RecoveryPlan {
@@ -31,7 +31,7 @@ func evaluated(at time.Time) func(*v1beta1.RecoveryPlan) {
 
 func asking(what string) func(*v1beta1.RecoveryPlan) {
 	return func(p *v1beta1.RecoveryPlan) {
-		p.Annotations = map[string]string{keys.AnnotationEvaluate: what}
+		p.Annotations = map[string]string{keys.AnnotationCheck: what}
 	}
 }
 
@@ -44,7 +44,7 @@ func TestDue(t *testing.T) {
 		}
 	}
 	hooked := func(p *v1beta1.RecoveryPlan) {
-		p.Spec.Evaluate.WebhookSecretRef = &v1beta1.LocalSecretReference{Name: "a"}
+		p.Spec.Check.WebhookSecretRef = &v1beta1.LocalSecretReference{Name: "a"}
 	}
 	pushed := func(p *v1beta1.RecoveryPlan) { Hurry(p, t0) }
 	const soon = -1 // between 27 and 30 minutes
@@ -137,7 +137,7 @@ func TestStanding(t *testing.T) {
 		status metav1.ConditionStatus
 		why    string
 	}{
-		"new":        {plan: planAt(), status: "Unknown", why: "not been evaluated yet"},
+		"new":        {plan: planAt(), status: "Unknown", why: "not been checked yet"},
 		"known":      {plan: planAt(evaluated(t0)), status: "True"},
 		"late":       {plan: planAt(evaluated(t0)), now: 150 * time.Minute, status: "True"},
 		"too late":   {plan: planAt(evaluated(t0)), now: 4 * time.Hour, status: "Unknown", why: "overdue"},

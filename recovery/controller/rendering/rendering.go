@@ -29,7 +29,7 @@ type Renderer struct {
 	Engine engine.Engine
 	// Confirm is that of engine.RenderRequest.
 	Confirm bool
-	// Since is that of engine.RenderRequest, for an evaluation.
+	// Since is that of engine.RenderRequest, for a check.
 	Since time.Time
 	// AlwaysDrill gives every run the drill profile. It is for a temporary sandbox with a user's
 	// repository, where no cluster is the real one.

@@ -30,7 +30,7 @@ func healthOf(h *verdict.Health) *healthView {
 	}
 	for _, c := range slices.Backward(h.History) {
 		row := changeRow{At: stamp(c.At.Time), Commit: c.Commit, Result: verdict.Describe(c), Class: "bad"}
-		if c.Recoverable {
+		if c.BlockedBy == "" {
 			row.Class = "good"
 		}
 		v.Changes = append(v.Changes, row)

@@ -2,25 +2,24 @@ package v1beta1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// ConditionRecoverable of a plan is True if the last evaluation found nothing that blocks a
-// rebuild.
+// ConditionRecoverable of a plan is True if the last check found nothing that blocks a rebuild.
 const ConditionRecoverable = "Recoverable"
 
 // ConditionApprovalsTrusted of a plan that needs approval for deletions is True if the API server
 // verifies who approves. Otherwise, approvals do not count.
 const ConditionApprovalsTrusted = "ApprovalsTrusted"
 
-// EvaluatePolicy sets how often Refloat checks whether the cluster can be rebuilt.
-type EvaluatePolicy struct {
-	// Every is the time between two evaluations. With 0s, Refloat evaluates the plan only on
-	// request: refloat check --now.
+// CheckPolicy sets how often Refloat checks whether the cluster can be rebuilt.
+type CheckPolicy struct {
+	// Every is the time between two checks. With 0s, Refloat checks the plan only on request:
+	// refloat check --now.
 	//
 	// +optional
 	// +kubebuilder:default="30m"
-	// +kubebuilder:validation:XValidation:rule="duration(self) == duration('0s') || (duration(self) >= duration('1m') && duration(self) <= duration('168h'))",message="must be at least 1m and at most 168h, or 0s to evaluate only on request"
+	// +kubebuilder:validation:XValidation:rule="duration(self) == duration('0s') || (duration(self) >= duration('1m') && duration(self) <= duration('168h'))",message="must be at least 1m and at most 168h, or 0s to check only on request"
 	Every *metav1.Duration `json:"every,omitempty"`
 	// MaxDrillAge is the maximum time since the last successful rebuild or drill. If it is
-	// exceeded, the evaluation has a warning.
+	// exceeded, the check warns.
 	//
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="duration(self) >= duration('1h') && duration(self) <= duration('17520h')",message="must be at least 1h and at most 17520h"
@@ -31,7 +30,7 @@ type EvaluatePolicy struct {
 	//
 	// +optional
 	Images ImagePolicy `json:"images,omitempty"`
-	// WebhookSecretRef lets the Git server start an evaluation after a push. The key "token" of the Secret is the
+	// WebhookSecretRef lets the Git server start a check after a push. The key "token" of the Secret is the
 	// secret of the webhook, whose path is /git/NAMESPACE/SECRET.
 	//
 	// +optional
@@ -52,25 +51,25 @@ const (
 	ImagesSkip ImagePolicy = "Skip"
 )
 
-// BlockerSeverity is the severity of a finding.
+// FindingSeverity is the severity of a finding.
 //
 // +kubebuilder:validation:Enum=Blocker;Warning
-type BlockerSeverity string
+type FindingSeverity string
 
 const (
 	// SeverityBlocker means that a rebuild would fail.
-	SeverityBlocker BlockerSeverity = "Blocker"
+	SeverityBlocker FindingSeverity = "Blocker"
 	// SeverityWarning means that a rebuild would work, but maybe too late or not for certain.
-	SeverityWarning BlockerSeverity = "Warning"
+	SeverityWarning FindingSeverity = "Warning"
 )
 
-// RecoverabilityBlocker is a finding that blocks a rebuild or puts it at risk.
-type RecoverabilityBlocker struct {
+// Finding is a problem that blocks a rebuild or puts it at risk.
+type Finding struct {
 	// Check that found it, as one CamelCase word.
 	//
 	// +kubebuilder:validation:MaxLength=63
 	Check    string          `json:"check"`
-	Severity BlockerSeverity `json:"severity"`
+	Severity FindingSeverity `json:"severity"`
 	// Message is the problem and how to fix it.
 	//
 	// +kubebuilder:validation:MaxLength=1024
@@ -91,23 +90,21 @@ type Expiry struct {
 	Blocks bool `json:"blocks,omitempty"`
 }
 
-// RecoverabilityChange is an evaluation with another result than the one before it.
-type RecoverabilityChange struct {
-	// At is the time of the evaluation.
+// CheckChange is a check with another result than the one before it.
+type CheckChange struct {
+	// At is the time of the check.
 	At metav1.Time `json:"at"`
-	// Recoverable is true if the cluster could be rebuilt.
-	Recoverable bool `json:"recoverable"`
-	// Commit that was evaluated. It is empty if none could be rendered.
+	// Commit that was checked. It is empty if none could be rendered.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Commit string `json:"commit,omitempty"`
-	// Check that found the first blocker, or Expiry if the cluster could be rebuilt until a date.
+	// BlockedBy is the check that found the first blocker. It is empty if the cluster could be rebuilt.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
-	Check string `json:"check,omitempty"`
-	// Message is the start of the first blocker, or the date and what expires then.
+	BlockedBy string `json:"blockedBy,omitempty"`
+	// Message is the start of the first blocker. Without one, it says until when the cluster can be rebuilt.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=320
@@ -149,32 +146,28 @@ type PublishedNames struct {
 	Names []string `json:"names"`
 }
 
-// Recoverability is the result of the last evaluation of a plan.
-type Recoverability struct {
-	// EvaluatedAt is when the plan was last evaluated.
+// CheckStatus is the result of the last check of a plan.
+type CheckStatus struct {
+	// CheckedAt is when the plan was last checked.
 	//
 	// +optional
-	EvaluatedAt *metav1.Time `json:"evaluatedAt,omitempty"`
+	CheckedAt *metav1.Time `json:"checkedAt,omitempty"`
 	// Commit that was rendered. It is empty if none could be rendered.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Commit string `json:"commit,omitempty"`
-	// Blockers lists blockers first, then warnings.
+	// Findings lists blockers first, then warnings. In a long list, the last entry counts the rest.
 	//
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
-	Blockers []RecoverabilityBlocker `json:"blockers,omitempty"`
-	// More is the number of further findings that are not listed.
-	//
-	// +optional
-	More int32 `json:"more,omitempty"`
+	Findings []Finding `json:"findings,omitempty"`
 	// Volumes says what a rebuild does with the claims and databases of the commit.
 	//
 	// +optional
 	Volumes *Volumes `json:"volumes,omitempty"`
-	// DNS is what external-dns publishes for the cluster. The evaluations of other plans read it.
+	// DNS is what external-dns publishes for the cluster. The checks of other plans read it.
 	//
 	// +optional
 	DNS *PublishedNames `json:"dns,omitempty"`
@@ -193,21 +186,20 @@ type Recoverability struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	Expiries []Expiry `json:"expiries,omitempty"`
-	// History lists the evaluations that changed the result, the oldest first. Unknown results are
+	// History lists the checks that changed the result, the oldest first. Unknown results are
 	// left out.
 	//
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20
-	History []RecoverabilityChange `json:"history,omitempty"`
-	// NextAt is when the next evaluation is due. It is unset if the plan is evaluated only on
-	// request.
+	History []CheckChange `json:"history,omitempty"`
+	// NextAt is when the next check is due. It is unset if the plan is checked only on request.
 	//
 	// +optional
 	NextAt *metav1.Time `json:"nextAt,omitempty"`
-	// Asked is the value of the annotation refloat.dev/evaluate that was answered last.
+	// LastHandledRequest is the value of the annotation refloat.dev/check that was answered last.
 	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
-	Asked string `json:"asked,omitempty"`
+	LastHandledRequest string `json:"lastHandledRequest,omitempty"`
 }
