@@ -227,7 +227,7 @@ func ownership(plan *v1beta1.RecoveryPlan) string {
 	r := plan.Status.Check
 	when := " (checked " + age(r.CheckedAt.Time) + " ago)"
 	for _, b := range r.Findings {
-		if b.Check == string(verdict.CheckOwnership) {
+		if b.Check == verdict.CheckOwnership {
 			return "\nA teardown would be refused" + when + ": " + b.Message + "\n"
 		}
 	}

@@ -12,19 +12,19 @@ import (
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 )
 
-func checkedPlan(change func(*verdict.Facts)) *v1beta1.RecoveryPlan {
+func checkedPlan(change func(*verdict.Verdict)) *v1beta1.RecoveryPlan {
 	plan := &v1beta1.RecoveryPlan{}
 	plan.Namespace, plan.Name, plan.UID, plan.Generation = "fleet", "dev", "u", 3
-	facts := verdict.Facts{Now: noon, Rendered: &verdict.Rendered{Commit: strings.Repeat("ab", 20), Objects: 3}}
-	change(&facts)
-	verdict.Record(plan, verdict.Judge(facts), plan.Generation, "", noon)
+	v := verdict.Verdict{Commit: strings.Repeat("ab", 20), Objects: 3}
+	change(&v)
+	verdict.Record(plan, v, plan.Generation, "", noon)
 	return plan
 }
 
 func TestCheckPrintsProblems(t *testing.T) {
-	plan := checkedPlan(func(f *verdict.Facts) {
-		f.Faults = []verdict.Fault{{Check: verdict.CheckBootstrapSecrets, Message: "Secret fleet/age is gone"}}
-		f.MaxDrillAge = time.Hour
+	plan := checkedPlan(func(v *verdict.Verdict) {
+		v.Add("BootstrapSecrets", v1beta1.SeverityBlocker, "Secret fleet/age is gone")
+		v.Add("LastDrill", v1beta1.SeverityWarning, "no rebuild or drill has succeeded yet: run refloat drill")
 	})
 	plan.Status.Check.NextAt = nil
 	var out bytes.Buffer
@@ -55,7 +55,7 @@ func TestCheckNamesTheRun(t *testing.T) {
 	for operation, want := range map[v1beta1.Operation]string{
 		"": "Last drill  dev-1,", v1beta1.OperationDrill: "Last drill  dev-1,", v1beta1.OperationRebuild: "Last rebuild  dev-1,", v1beta1.OperationFailover: "Last failover  dev-1,",
 	} {
-		plan := checkedPlan(func(*verdict.Facts) {})
+		plan := checkedPlan(func(*verdict.Verdict) {})
 		plan.Status.LastDrill = &v1beta1.LastRun{Name: "dev-1", Operation: operation}
 		var out bytes.Buffer
 		if err := checkAnswerOf(plan, noon).print(&out); err != nil || !strings.Contains(out.String(), "\n"+want) {
@@ -64,19 +64,19 @@ func TestCheckNamesTheRun(t *testing.T) {
 	}
 }
 
-func expiringCA(f *verdict.Facts) {
-	f.Expiries = []verdict.Expiry{{Subject: "the CA", At: noon.AddDate(0, 0, 100), Blocks: true}, {Subject: "a token", At: noon.AddDate(0, 0, -3)}}
+func expiringCA(v *verdict.Verdict) {
+	v.Expiries = []verdict.Expiry{{Subject: "the CA", At: noon.AddDate(0, 0, 100), Blocks: true}, {Subject: "a token", At: noon.AddDate(0, 0, -3)}}
 }
 
 func TestCheckPrintsDatesAndHistory(t *testing.T) {
-	plan := checkedPlan(func(f *verdict.Facts) {
-		f.Faults = []verdict.Fault{{Check: verdict.CheckImages, Message: "gone"}}
+	plan := checkedPlan(func(v *verdict.Verdict) {
+		v.Add("Images", v1beta1.SeverityBlocker, "gone")
 	})
-	later := verdict.Facts{Now: noon.Add(time.Hour), Rendered: &verdict.Rendered{Commit: strings.Repeat("cd", 20)}}
+	later, now := verdict.Verdict{Commit: strings.Repeat("cd", 20)}, noon.Add(time.Hour)
 	expiringCA(&later)
-	verdict.Record(plan, verdict.Judge(later), plan.Generation, "", later.Now)
+	verdict.Record(plan, later, plan.Generation, "", now)
 	var out bytes.Buffer
-	if err := checkAnswerOf(plan, later.Now).print(&out); err != nil {
+	if err := checkAnswerOf(plan, now).print(&out); err != nil {
 		t.Fatal(err)
 	}
 	const end = `
@@ -94,8 +94,9 @@ History
 }
 
 func TestCheckSaysWhatItSkipped(t *testing.T) {
-	plan := checkedPlan(func(f *verdict.Facts) {
-		f.Rendered, f.Faults = nil, []verdict.Fault{{Check: verdict.CheckCharts, Message: "gone"}}
+	plan := checkedPlan(func(v *verdict.Verdict) {
+		v.Commit = ""
+		v.Add("Charts", v1beta1.SeverityBlocker, "gone")
 	})
 	var out bytes.Buffer
 	if err := checkAnswerOf(plan, noon).print(&out); err != nil || !strings.Contains(out.String(), "the checks of their content were skipped") {

@@ -13,7 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/helper"
-	"github.com/refloat-dev/refloat/recovery/check/verdict"
+	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/schedules/calendar"
 	"github.com/refloat-dev/refloat/schedules/simulation"
 )
@@ -89,8 +89,8 @@ func (o *simulateOptions) readManifests(ctx context.Context, t terminal, in []si
 	}
 	for _, s := range in {
 		from, _ := instant(o.from, s.Timetable.Zone(), time.Now()) // the simulation has accepted it
-		for _, fault := range verdict.UnderSchedule(s.Name, s.Timetable, checked.Objects, checked.Report.Findings, from) {
-			say(t.Err, "warning: %s", fault.Message)
+		for _, finding := range check.UnderSchedule(s.Name, s.Timetable, checked.Objects, checked.Report.Findings, from) {
+			say(t.Err, "warning: %s", finding)
 		}
 	}
 	return nil

@@ -208,7 +208,7 @@ func (c *Cluster) busy() bool { return c.Run != nil && c.Run.Phase != v1beta1.Ph
 func (c *Cluster) whyUnrecoverable() string {
 	usable := func(p v1beta1.RecoveryPoint) bool { return p.Verified && !p.Suspect }
 	first := c.Blockers[0]
-	ofCommit := first.Check == string(verdict.CheckGit) || first.Check == string(verdict.CheckRendering)
+	ofCommit := first.Check == verdict.CheckGit || first.Check == verdict.CheckRendering
 	if ofCommit && c.plan != nil && slices.ContainsFunc(c.plan.Status.Points, usable) {
 		return "cannot be rebuilt from Git, but has a recovery point: " + first.Message
 	}

@@ -194,7 +194,7 @@ func TestBuild(t *testing.T) {
 		"blocked by Git": {changes{func(in *objects) {
 			in.Plans[0].Status.Points = []v1beta1.RecoveryPoint{{Verified: true}}
 			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionRecoverable, Status: metav1.ConditionFalse}}
-			in.Plans[0].Status.Check = &v1beta1.CheckStatus{CheckedAt: &metav1.Time{Time: now}, Findings: []v1beta1.Finding{{Check: string(verdict.CheckGit), Message: "no branch"}}}
+			in.Plans[0].Status.Check = &v1beta1.CheckStatus{CheckedAt: &metav1.Time{Time: now}, Findings: []v1beta1.Finding{{Check: verdict.CheckGit, Message: "no branch"}}}
 		}}, "!Up, today 20:00, cannot be rebuilt from Git, but has a recovery point: no branch"},
 		"compromised": {changes{func(in *objects) { in.Plans[0].Status.Compromise = &v1beta1.Compromise{Since: metav1.NewTime(now)} }},
 			"!Up, today 20:00, marked as compromised; when the repository is clean: refloat cluster release dev"},

@@ -9,62 +9,64 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 )
 
-// CheckAgain repeats the checks with the pinned manifests after a wait, for example for an approval.
-// It returns the findings also with an error.
-func (c *Checker) CheckAgain(ctx context.Context, run *v1beta1.RecoveryRun, m *rendering.Result) (*Findings, error) {
-	f := &Findings{
-		Manifests: m,
-		Previous:  run.Status.Previous.DeepCopy(),
-		Blockers:  run.Status.Blockers,
-		Owners:    slices.Clone(run.Status.GitOpsOwners),
+// CheckAgain takes the second look with the pinned manifests, after a wait. It finds a Secret, a right or a provider that
+// is gone, and data that is new. It returns the result also with an error.
+func (c *Checker) CheckAgain(ctx context.Context, run *v1beta1.RecoveryRun, m *rendering.Result) (*Result, error) {
+	s := c.subject(run.DeepCopy())
+	s.Manifests = m
+	s.Previous = run.Status.Previous.DeepCopy()
+	s.Blockers = run.Status.Blockers
+	s.Owners = slices.Clone(run.Status.GitOpsOwners)
+	if target := run.Status.Target; target != nil && target.UID != "" { // the standby exists
+		s.Target = target
 	}
-	if err := c.all(ctx, run, f, (*Checker).stillCreatable, (*Checker).findOwners); err != nil {
-		return f, err
-	}
-	look := c.checkLoss
-	if recovery.FailsOver(run) {
-		look = c.lossOfOld
-	}
-	err := look(ctx, run, f)
-	f.LookedAt = c.Clock.Now() // the end counts, otherwise a large cluster would be checked forever
-	// Blockers did not matter to a failover while the cluster did not answer.
-	answers := run.Status.Previous.KubeSystemUID == "" && f.Previous.KubeSystemUID != ""
-	if err == nil {
-		err = c.all(ctx, run, f, (*Checker).saveCAKeys, (*Checker).pointStored)
-	}
-	if err == nil && (answers || !recovery.FailsOver(run) || slices.ContainsFunc(f.Blockers, aboutPoint)) {
-		err = c.noBlockers(ctx, run, f)
-	}
-	return f, err
+	err := s.untilBlocked(ctx, secondLook)
+	return new(s.Result), err
 }
 
-// stillCreatable finds a Secret, a right or a provider that is gone, and a plan that now forbids the
-// deletion.
-func (c *Checker) stillCreatable(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	run = run.DeepCopy()
-	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
+// stillDeletable refuses a plan that now forbids the deletion, and what findPrevious refuses.
+func stillDeletable(ctx context.Context, s *Subject) []Finding {
+	run := s.run
+	plan, err := s.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
 	if err != nil {
-		return err
+		return failure(err)
 	}
 	if plan != nil && recovery.IntentOf(run).Deletes() && plan.Spec.Teardown.Policy == v1beta1.TeardownForbidden {
-		return recovery.Faultf(v1beta1.ReasonTeardownForbidden,
+		return refusal(v1beta1.ReasonTeardownForbidden,
 			"plan %s now forbids deleting Cluster %s (spec.teardown.policy); nothing was deleted",
-			plan.Name, f.Previous.Name)
+			plan.Name, s.Previous.Name)
 	}
-	if err := c.all(ctx, run, &Findings{}, (*Checker).findPrevious, (*Checker).secretsExist); err != nil {
-		return err
-	}
-	if err := c.proveOwnership(ctx, run, f); err != nil {
-		return err
-	}
-	if target := run.Status.Target; target != nil && target.UID != "" { // the standby exists
+	return findPrevious(ctx, s.subject(run.DeepCopy())) // the run stays with the cluster that it has recorded
+}
+
+// findBlockersAgain is findBlockers, except for a failover, and for a run that continues without its plan.
+func findBlockersAgain(ctx context.Context, s *Subject) []Finding {
+	if s.Target != nil || recovery.FailsOver(s.run) {
 		return nil
 	}
-	if err := c.clusterAccepted(ctx, run, f); err != nil {
-		return err
+	plan, err := s.Plan(ctx, s.run)
+	if err != nil || plan == nil {
+		return failure(err)
 	}
-	if plan == nil || recovery.FailsOver(run) { // a run continues without its plan
+	return findBlockers(ctx, s)
+}
+
+// checkLossAgain looks for losses, and records when.
+func checkLossAgain(ctx context.Context, s *Subject) []Finding {
+	look := checkLoss
+	if recovery.FailsOver(s.run) {
+		look = lossOfOld
+	}
+	found := look(ctx, s)
+	s.LookedAt = s.Clock.Now() // the end counts, otherwise a large cluster would be checked forever
+	return found
+}
+
+// noBlockersAgain is noBlockers. A failover has judged its blockers already, unless the old cluster did not answer then.
+func noBlockersAgain(ctx context.Context, s *Subject) []Finding {
+	answersNow := s.run.Status.Previous.KubeSystemUID == "" && s.Previous.KubeSystemUID != ""
+	if recovery.FailsOver(s.run) && !answersNow && !slices.ContainsFunc(s.Blockers, aboutPoint) {
 		return nil
 	}
-	return c.findBlockers(ctx, run, f)
+	return noBlockers(ctx, s)
 }

@@ -12,48 +12,50 @@ import (
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
-// findBlockers checks the commit of a run like refloat check. All other checks of that command are already
-// part of the preflight.
-func (c *Checker) findBlockers(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+// findBlockers makes the checks of the commit, as refloat check does. Their blockers do not end the run yet.
+func findBlockers(ctx context.Context, s *Subject) []Finding {
+	run := s.run
 	intent := recovery.IntentOf(run)
-	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
+	plan, err := s.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
 	if err != nil {
-		return err
+		return failure(err)
 	}
 	if plan == nil {
-		return recovery.Faultf(v1beta1.ReasonPlanNotFound,
+		return refusal(v1beta1.ReasonPlanNotFound,
 			"plan %s was deleted during the preflight; nothing else was deleted. Create the plan, then start another run",
 			recovery.IncomingSide(run).Plan)
 	}
-	e := &evaluation{Checker: c, run: run, facts: objectives(plan, c.Clock.Now()), plan: plan, fetched: forRun(run, f.Previous), found: f}
-	e.deletes = intent.Deletes() && f.previousExists()
-	e.rendered(f.Manifests)
-	if failed := e.facts.Failed; failed != nil && run.Status.Pinned.Point != nil && failed.Digest != f.Manifests.Rendered.RebuildDigest {
-		e.facts.Failed = nil // see FailedCommit.IsAbout
-	}
-	e.facts.Rendered.Unsteady = verdict.FoundUnsteady(plan, f.Manifests.Rendered.Commit)
-	e.take(ctx, commitChecks)
+	s.plan, s.now = plan, s.Clock.Now()
+	s.registries = forRun(run, s.Previous)
+	s.deletes = intent.Deletes() && s.previousExists()
+	s.unsteady = verdict.FoundUnsteady(plan, s.Manifests.Rendered.Commit)
+	findings := s.all(ctx, commits)
 	if ctx.Err() != nil {
-		return ctx.Err()
+		return failure(ctx.Err())
 	}
 	// A user who says that the cluster is dead cannot wait for a helper that may never come, but a build
 	// ends soon. A policy can be wrong about a silent cluster.
-	waits := intent.Graceful() || run.Spec.Proposal != nil && e.deletes
-	if e.unavailable != nil && waits || errors.Is(e.unavailable, helper.ErrBuilding) {
-		return e.unavailable // the preflight tries again
+	waits := intent.Graceful() || run.Spec.Proposal != nil && s.deletes
+	for _, f := range findings {
+		_, unavailable := errors.AsType[*helper.UnavailableError](f.err)
+		if unavailable && (waits || errors.Is(f.err, helper.ErrBuilding)) {
+			return []Finding{f} // the preflight tries again
+		}
 	}
-	f.Blockers = verdict.Judge(e.facts).Blocking()
-	f.neverUp = f.leftBy(e.facts.Failed)
+	var v verdict.Verdict
+	addTo(&v, findings)
+	s.Blockers = v.Blocking()
+	s.neverUp = s.leftBy(s.failed)
 	return nil
 }
 
 // leftBy reports whether the previous cluster is still as a failed run left it. Once Git has changed, it may have
 // been fixed, so that blockers count again.
-func (f *Findings) leftBy(failed *v1beta1.FailedCommit) bool {
-	if failed == nil || f.Previous == nil || failed.ClusterUID == "" {
+func (s *Subject) leftBy(failed *v1beta1.FailedCommit) bool {
+	if failed == nil || s.Previous == nil || failed.ClusterUID == "" {
 		return false
 	}
-	return failed.ClusterUID == f.Previous.UID && failed.Has(f.Manifests.Rendered.Commit, f.Manifests.Rendered.RebuildDigest)
+	return failed.ClusterUID == s.Previous.UID && failed.Has(s.Manifests.Rendered.Commit, s.Manifests.Rendered.RebuildDigest)
 }
 
 func deniedAgain(err error) bool {
@@ -62,17 +64,17 @@ func deniedAgain(err error) bool {
 }
 
 // noBlockers refuses to delete a cluster that may work if there are blockers.
-func (*Checker) noBlockers(_ context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	fault, note := gates.JudgeBlockers(run, f.atStake(), f.Blockers)
+func noBlockers(_ context.Context, s *Subject) []Finding {
+	fault, note := gates.JudgeBlockers(s.run, s.atStake(), s.Blockers)
 	if fault != nil {
-		return fault
+		return failure(fault)
 	}
 	if note != "" {
-		f.Notes = append(f.Notes, note)
+		s.Notes = append(s.Notes, note)
 	}
 	return nil
 }
 
-func (f *Findings) atStake() gates.AtStake {
-	return gates.AtStake{Incarnation: f.Previous, Loss: f.Loss, NeverUp: f.neverUp}
+func (s *Subject) atStake() gates.AtStake {
+	return gates.AtStake{Incarnation: s.Previous, Loss: s.Loss, NeverUp: s.neverUp}
 }

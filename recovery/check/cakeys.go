@@ -10,43 +10,44 @@ import (
 )
 
 // caAsPlanned checks that the next cluster gets the keys that spec.cluster.ca asks for.
-func (c *Checker) caAsPlanned(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	if point.KeepsCAKeys(run) {
-		return c.caKeepable(ctx, run, f)
+func caAsPlanned(ctx context.Context, s *Subject) []Finding {
+	if point.KeepsCAKeys(s.run) {
+		return failure(caKeepable(ctx, s))
 	}
-	clusters, obs, err := c.Observe(ctx, run, f.Manifests.Cluster.Name)
+	clusters, obs, err := s.Observe(ctx, s.run, s.Manifests.Cluster.Name)
 	if err != nil {
-		return err
+		return failure(err)
 	}
-	if f.Previous != nil && obs.Exists {
+	if s.Previous != nil && obs.Exists {
 		certificate, err := clusters.Catalog().CACertificate(ctx, obs.Incarnation)
 		if err != nil {
-			return err
+			return failure(err)
 		}
-		f.Previous.CAFingerprint = capi.Fingerprint(certificate)
+		s.Previous.CAFingerprint = capi.Fingerprint(certificate)
 	}
-	return clusters.Checks().Rotates(ctx, obs, f.Manifests.Cluster)
+	return failure(clusters.Checks().Rotates(ctx, obs, s.Manifests.Cluster))
 }
 
 // caKeepable checks that the CA keys can be read from the previous cluster or from the store, and that nothing blocks them.
-func (c *Checker) caKeepable(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	if err := f.Manifests.Cluster.HoldsCAKeys(); err != nil {
+func caKeepable(ctx context.Context, s *Subject) error {
+	run := s.run
+	if err := s.Manifests.Cluster.HoldsCAKeys(); err != nil {
 		return err
 	}
-	keys, live, err := c.Renderer.CAKeysOf(ctx, run, f.Previous)
+	keys, live, err := s.Renderer.CAKeysOf(ctx, run, s.Previous)
 	inc := capi.Incarnation{Namespace: run.Namespace, Name: run.Status.Pinned.Plan.Cluster.Name}
-	if f.Previous != nil {
-		inc = access.Incarnation(run, f.Previous)
+	if s.Previous != nil {
+		inc = access.Incarnation(run, s.Previous)
 	}
-	f.caDates = caDates(inc.Name, keys)
+	s.caDates = caDates(inc.Name, keys)
 	switch {
 	case err != nil || live || run.Spec.Operation == v1beta1.OperationTeardown:
 		return err
 	case len(keys) == 0:
-		f.Notes = append(f.Notes, "there are no CA keys to keep; the new cluster gets new ones")
+		s.Notes = append(s.Notes, "there are no CA keys to keep; the new cluster gets new ones")
 		return nil
 	}
-	clusters, err := c.ClustersOf(ctx, run, inc.Name)
+	clusters, err := s.ClustersOf(ctx, run, inc.Name)
 	if err != nil {
 		return err
 	}
@@ -54,11 +55,11 @@ func (c *Checker) caKeepable(ctx context.Context, run *v1beta1.RecoveryRun, f *F
 }
 
 // saveCAKeys copies the CA keys to the store. No override skips it, because they are deleted even with a dead cluster.
-func (c *Checker) saveCAKeys(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	if !point.KeepsCAKeys(run) || !f.previousExists() {
+func saveCAKeys(ctx context.Context, s *Subject) []Finding {
+	if !point.KeepsCAKeys(s.run) || !s.previousExists() {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeLimit)
 	defer cancel()
-	return c.Renderer.SaveCAKeys(ctx, run, f.Previous)
+	return failure(s.Renderer.SaveCAKeys(ctx, s.run, s.Previous))
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/source"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/exposure"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -21,59 +20,62 @@ import (
 
 // findCompromised finds the cluster that a rebuild isolates. It reads only the management cluster. Once the
 // new cluster exists, there is none.
-func (c *Checker) findCompromised(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+func findCompromised(ctx context.Context, s *Subject) []Finding {
+	run := s.run
 	plan := run.Status.Pinned.Plan
-	if !recovery.AfterAttack(run) || run.Spec.Operation != v1beta1.OperationRebuild || f.previousExists() {
+	if !recovery.AfterAttack(run) || run.Spec.Operation != v1beta1.OperationRebuild || s.previousExists() {
 		return nil
 	}
-	clusters, old, err := c.earlierCluster(ctx, run)
+	clusters, old, err := s.earlierCluster(ctx, run)
 	if err != nil {
-		return err
+		return failure(err)
 	}
 	if !old.Exists {
 		warning := "this management cluster has no earlier Cluster of the plan, so nothing was fenced or detached"
-		f.Manifests.Rendered.Warn(warning) // unlike f.Notes, its warnings reach the report
+		s.Manifests.Rendered.Warn(warning) // unlike s.Notes, its warnings reach the report
 		return nil
 	}
 	if old.Foreign != nil && !old.Kept() {
-		return old.Foreign
+		return failure(old.Foreign)
 	}
 	if len(plan.Drill.Variables)+len(plan.Drill.Patches) > 0 {
-		f.Notes = append(f.Notes, "the new cluster has the variables and patches of spec.drill, so it may be smaller than the old one")
+		s.Notes = append(s.Notes, "the new cluster has the variables and patches of spec.drill, so it may be smaller than the old one")
 	}
 	if old.Kept() {
 		return nil
 	}
 	if call := recovery.IsolatingCall(run); call != nil && call.Hook.SecretRef != nil {
-		if _, err := c.Secret(ctx, run, call.Hook.SecretRef.Name, "spec.failover.fence.hook"); err != nil {
-			return err
+		if _, err := s.Secret(ctx, run, call.Hook.SecretRef.Name, "spec.failover.fence.hook"); err != nil {
+			return failure(err)
 		}
 	}
 	certificate, err := clusters.Catalog().CACertificate(ctx, old.Incarnation)
-	f.Compromised = &v1beta1.CompromisedCluster{Name: old.Name, UID: old.UID, CAFingerprint: capi.Fingerprint(certificate)}
-	return err
+	s.Compromised = &v1beta1.CompromisedCluster{Name: old.Name, UID: old.UID, CAFingerprint: capi.Fingerprint(certificate)}
+	return failure(err)
 }
 
 // apartFromOriginal checks that a renamed cluster shares no address or cloud resource with the one that has the name
 // in Git. That cluster may run even if this management cluster does not know it, and after the release.
-func (c *Checker) apartFromOriginal(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	cluster, m := run.Status.Pinned.Plan.Cluster, f.Manifests.Cluster
+func apartFromOriginal(ctx context.Context, s *Subject) []Finding {
+	run := s.run
+	cluster, m := run.Status.Pinned.Plan.Cluster, s.Manifests.Cluster
 	if cluster.OriginalName() == cluster.Name || run.Spec.Operation == v1beta1.OperationTeardown {
 		return nil
 	}
-	clusters, own, err := c.Observe(ctx, run, cluster.Name)
+	clusters, own, err := s.Observe(ctx, run, cluster.Name)
 	if err != nil {
-		return err
+		return failure(err)
 	}
 	original, err := clusters.Observe(ctx, run.Namespace, cluster.NameInGit)
 	if err != nil {
-		return err
+		return failure(err)
 	}
 	if err = cmp.Or(m.OwnNames(), m.Isolated(original.Endpoint)); err == nil && !own.Exists { // or it finds its own address
 		err = clusters.Checks().Unclaimed(ctx, m)
 	}
 	if err != nil {
-		return fmt.Errorf("cluster %s runs beside cluster %s (spec.cluster.nameInGit), like a drill: %w", cluster.Name, cluster.NameInGit, err)
+		return failure(fmt.Errorf("cluster %s runs beside cluster %s (spec.cluster.nameInGit), like a drill: %w",
+			cluster.Name, cluster.NameInGit, err))
 	}
 	return nil
 }
@@ -96,40 +98,43 @@ func (c *Checker) earlierCluster(ctx context.Context, run *v1beta1.RecoveryRun) 
 }
 
 // standbyDistrusts refuses a failover from a compromised plan to one that would read the same repository.
-func (*Checker) standbyDistrusts(_ context.Context, run *v1beta1.RecoveryRun, _ *Findings) error {
+func standbyDistrusts(_ context.Context, s *Subject) []Finding {
+	run := s.run
 	from, since := recovery.OutgoingPlan(run), recovery.OutgoingCompromisedSince(run)
 	if since.IsZero() || recovery.AfterAttack(run) || !engine.IsRepository(from.Source, run.Status.Pinned.Plan.Source.URL) {
 		return nil
 	}
-	return recovery.Faultf(v1beta1.ReasonRepositoryUnusable,
+	return refusal(v1beta1.ReasonRepositoryUnusable,
 		"plan %s is marked as compromised, and plan %s still trusts the same repository. "+
 			"Mark it first: refloat rebuild %[2]s --compromised --before %s",
 		recovery.OutgoingSide(run).Plan, recovery.IncomingSide(run).Plan, since.UTC().Format(time.RFC3339))
 }
 
-// compromised reminds users that runs ignore the commit that an evaluation checks.
-func (e *evaluation) compromised(context.Context) error {
-	if fault := recovery.NamesEvidence(e.plan); fault != nil {
-		return fault
+// attackKnown blocks a plan that names the compromised cluster again, and reminds users that runs ignore the commit that
+// refloat check renders.
+func attackKnown(_ context.Context, s *Subject) []Finding {
+	if fault := recovery.NamesEvidence(s.plan); fault != nil {
+		return failure(fault)
 	}
-	if recovery.AfterAttack(e.run) {
-		e.warn(verdict.CheckOwnership, fmt.Sprintf(
-			"the plan is marked as compromised since %s, so runs use an earlier recovery point instead of Git. "+
-				"When the repository is clean: refloat cluster release %s",
-			recovery.CompromisedSince(e.run).UTC().Format(time.RFC3339), e.plan.Name))
+	if !recovery.AfterAttack(s.run) {
+		return nil
 	}
-	return nil
+	return warning(fmt.Sprintf(
+		"the plan is marked as compromised since %s, so runs use an earlier recovery point instead of Git. "+
+			"When the repository is clean: refloat cluster release %s",
+		recovery.CompromisedSince(s.run).UTC().Format(time.RFC3339), s.plan.Name), "")
 }
 
 // exposureLimit limits the search for later points and commits, which must not delay the new cluster.
 const exposureLimit = 20 * time.Second
 
 // findExposure lists what to rotate and to review. What it cannot read is named in the list, and stops no run.
-func (c *Checker) findExposure(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+func findExposure(ctx context.Context, s *Subject) []Finding {
+	run := s.run
 	if !recovery.AfterAttack(run) || run.Spec.Operation == v1beta1.OperationTeardown {
 		return nil
 	}
-	rendered := f.Manifests.Rendered
+	rendered := s.Manifests.Rendered
 	facts := exposure.Facts{
 		Since:     recovery.CompromisedSince(run),
 		Namespace: run.Namespace,
@@ -137,10 +142,10 @@ func (c *Checker) findExposure(ctx context.Context, run *v1beta1.RecoveryRun, f 
 		State:     rendered.State,
 		Cluster:   rendered.Cluster,
 	}
-	facts.Later, facts.LaterErr = c.laterObjects(ctx, run)
-	facts.Commits, facts.Continues, facts.CommitsErr = c.laterCommits(ctx, run, rendered.Commit)
-	f.exposure = exposure.Of(facts)
-	return ctx.Err()
+	facts.Later, facts.LaterErr = s.laterObjects(ctx, run)
+	facts.Commits, facts.Continues, facts.CommitsErr = s.laterCommits(ctx, run, rendered.Commit)
+	s.exposure = exposure.Of(facts)
+	return failure(ctx.Err())
 }
 
 // laterObjects returns the workloads of the points after the pinned one, and of those of the attack. The pinned one
@@ -179,9 +184,9 @@ func (c *Checker) laterCommits(ctx context.Context, run *v1beta1.RecoveryRun, ba
 }
 
 // Exposed returns the exposure of a compromised plan; nil for others.
-func (f *Findings) Exposed() *report.Exposure {
-	if f == nil {
+func (r *Result) Exposed() *report.Exposure {
+	if r == nil {
 		return nil
 	}
-	return f.exposure
+	return r.exposure
 }

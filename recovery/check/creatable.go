@@ -3,6 +3,9 @@ package check
 import (
 	"cmp"
 	"context"
+	"fmt"
+	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 
@@ -16,26 +19,55 @@ import (
 
 // clusterAccepted is clusterCreatable for a run. If a webhook would not accept an existing object
 // again, that is a blocker and not an error: it protects only a cluster that may work.
-func (c *Checker) clusterAccepted(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	err := c.clusterCreatable(ctx, run, f)
-	// A teardown may be what relieves a quota, so a user can override that, too.
-	fault := recovery.AsFault(err)
-	if deniedAgain(err) || fault != nil && fault.Reason == v1beta1.ReasonQuotaExceeded && run.Spec.Operation == v1beta1.OperationTeardown {
-		f.again = err
+func clusterAccepted(ctx context.Context, s *Subject) []Finding {
+	if s.Target != nil { // the standby exists
 		return nil
 	}
-	return err
+	err := clusterCreatable(ctx, s)
+	// A teardown may be what relieves a quota, so a user can override that, too.
+	fault := recovery.AsFault(err)
+	relievesQuota := fault != nil && fault.Reason == v1beta1.ReasonQuotaExceeded && s.run.Spec.Operation == v1beta1.OperationTeardown
+	if deniedAgain(err) || relievesQuota {
+		s.again = err
+		return nil
+	}
+	return failure(err)
+}
+
+// acceptedAgain reports the blocker that clusterAccepted has left to the checks of the commit.
+func acceptedAgain(_ context.Context, s *Subject) []Finding { return failure(s.again) }
+
+// versionOffered compares the requested version with those that the cluster's class offers, if the class lists any.
+func versionOffered(ctx context.Context, s *Subject) []Finding {
+	clusters, err := s.ClustersOf(ctx, s.run, s.Manifests.Cluster.Name)
+	if err != nil {
+		return failure(err)
+	}
+	offer, err := clusters.Checks().Offered(ctx, s.Manifests.Cluster)
+	if err != nil || offer == nil {
+		return failure(err)
+	}
+	return judgeVersion(offer.Wanted, offer.Class, offer.Versions)
+}
+
+func judgeVersion(wanted, class string, offered []string) []Finding {
+	if wanted == "" || len(offered) == 0 || slices.Contains(offered, wanted) {
+		return nil
+	}
+	shown := strings.Join(offered[:min(len(offered), 8)], ", ")
+	return blocker(fmt.Sprintf("ClusterClass %s does not offer Kubernetes %s, only %s", class, wanted, shown),
+		"choose one of them in the cluster's manifests")
 }
 
 // clusterCreatable checks that the management cluster accepts the manifests, that Refloat has the rights to
 // create and delete the cluster, and that no foreign objects are in its place.
-func (c *Checker) clusterCreatable(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	m := f.Manifests.Cluster
-	clusters, err := c.ClustersOf(ctx, run, m.Name)
+func clusterCreatable(ctx context.Context, s *Subject) error {
+	m := s.Manifests.Cluster
+	clusters, err := s.ClustersOf(ctx, s.run, m.Name)
 	if err != nil {
 		return err
 	}
-	if err := c.hasRights(ctx, clusters, run.Namespace, m); err != nil {
+	if err := s.hasRights(ctx, clusters, s.run.Namespace, m); err != nil {
 		return err
 	}
 	again := clusters.Checks().Preflight(ctx, m)
@@ -43,15 +75,16 @@ func (c *Checker) clusterCreatable(ctx context.Context, run *v1beta1.RecoveryRun
 		return again
 	}
 	checks := clusters.Checks()
-	return cmp.Or(m.UsesParts(), checks.Obstacles(ctx, m), checks.SecretsStay(ctx, m), checks.HasRoom(ctx, m, freed(run, f)), again)
+	return cmp.Or(m.UsesParts(), checks.Obstacles(ctx, m), checks.SecretsStay(ctx, m), checks.HasRoom(ctx, m, freed(s)), again)
 }
 
 // freed returns what is deleted before the new cluster is created, on the same management cluster.
-func freed(run *v1beta1.RecoveryRun, f *Findings) proof.Deletion {
+func freed(s *Subject) proof.Deletion {
+	run := s.run
 	if !equality.Semantic.DeepEqual(recovery.OutgoingPlan(run).Cluster.ManagementCluster, run.Status.Pinned.Plan.Cluster.ManagementCluster) {
 		return nil
 	}
-	return f.deletion
+	return s.deletion
 }
 
 // records are the rights for what a run writes besides its cluster: its lock, its report and its
@@ -74,36 +107,37 @@ func (c *Checker) hasRights(ctx context.Context, clusters *capi.Clusters, namesp
 
 // noLeftovers refuses a run whose new manifests request what an earlier cluster may still use. The
 // cluster of a retry exists and may use it itself, so there it only adds notes.
-func (c *Checker) noLeftovers(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+func noLeftovers(ctx context.Context, s *Subject) []Finding {
+	run := s.run
 	if run.Spec.Operation == v1beta1.OperationTeardown {
 		return nil
 	}
 	incoming, outgoing := recovery.IncomingSide(run), recovery.OutgoingSide(run)
-	made, err := c.ClusterRecord(ctx, run.Namespace, incoming.Cluster)
+	made, err := s.ClusterRecord(ctx, run.Namespace, incoming.Cluster)
 	var replaced v1beta1.ClusterRecordSpec
 	if err == nil && outgoing.Cluster != incoming.Cluster {
-		replaced, err = c.ClusterRecord(ctx, run.Namespace, outgoing.Cluster)
+		replaced, err = s.ClusterRecord(ctx, run.Namespace, outgoing.Cluster)
 	}
 	if err != nil {
-		return err
+		return failure(err)
 	}
 	left := steps.LeftSince(made, replaced)
-	if len(left) > 0 && f.Previous != nil && run.Spec.Operation != v1beta1.OperationDrill {
-		plan, err := c.PlanNamed(ctx, run.Namespace, outgoing.Plan)
+	if len(left) > 0 && s.Previous != nil && run.Spec.Operation != v1beta1.OperationDrill {
+		plan, err := s.PlanNamed(ctx, run.Namespace, outgoing.Plan)
 		if err != nil {
-			return err
+			return failure(err)
 		}
 		if plan != nil {
-			left = steps.NotHeld(left, plan.Status.Ledger, f.Previous.UID)
+			left = steps.NotHeld(left, plan.Status.Ledger, s.Previous.UID)
 		}
 	}
-	collisions := steps.Collide(left, f.Manifests.Rendered.State, run.Status.Pinned.Plan.Teardown.Loss.Waivers, c.Clock.Now())
-	if f.Retried != nil {
-		f.Notes = append(f.Notes, collisions...)
+	collisions := steps.Collide(left, s.Manifests.Rendered.State, run.Status.Pinned.Plan.Teardown.Loss.Waivers, s.Clock.Now())
+	if s.Retried != nil {
+		s.Notes = append(s.Notes, collisions...)
 		return nil
 	}
 	if fault := steps.JudgeLeftovers(run, collisions); fault != nil {
-		return fault
+		return failure(fault)
 	}
 	return nil
 }

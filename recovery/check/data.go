@@ -11,7 +11,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/data"
@@ -19,12 +18,12 @@ import (
 )
 
 // successorOf returns the cluster that gets the data of the one that a run replaces.
-func successorOf(run *v1beta1.RecoveryRun, f *Findings) *data.Successor {
-	failover := run.Status.Failover
+func successorOf(s *Subject) *data.Successor {
+	failover := s.run.Status.Failover
 	return &data.Successor{
-		Plan:     f.Manifests.Rendered.Data,
+		Plan:     s.Manifests.Rendered.Data,
 		Promotes: failover != nil,
-		Exists:   failover != nil && (f.Standby || failover.Standby),
+		Exists:   failover != nil && (s.Standby || failover.Standby),
 	}
 }
 
@@ -56,30 +55,32 @@ func (c *Checker) surveyData(
 
 // dataRestorable refuses a run that would restore a database from the wrong archive, or lose more
 // writes than it has to.
-func (c *Checker) dataRestorable(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	plan := f.Manifests.Rendered.Data
+func dataRestorable(ctx context.Context, s *Subject) []Finding {
+	run := s.run
+	plan := s.Manifests.Rendered.Data
 	if plan == nil {
 		return nil
 	}
-	memory, err := c.DataMemory(ctx, run.Namespace, recovery.OutgoingSide(run).Cluster)
+	memory, err := s.DataMemory(ctx, run.Namespace, recovery.OutgoingSide(run).Cluster)
 	if err != nil {
-		return err
+		return failure(err)
 	}
 	// A last backup checks the archive on the live cluster, which may have followed Git to another one.
 	if memory != nil && (memory.Exact || memory.Unfilled || !recovery.BacksUp(run) || recovery.FailsOver(run)) {
 		if err := plan.CheckStores(*memory); err != nil {
-			return recovery.Faultf(v1beta1.ReasonNotRestored, "%v; nothing was deleted", err)
+			return refusal(v1beta1.ReasonNotRestored, "%v; nothing was deleted", err)
 		}
 	}
-	if err := cmp.Or(keptOldCluster(run, f), promotionLasts(run, plan)); err != nil {
-		return err
+	if err := cmp.Or(keptOldCluster(s), promotionLasts(run, plan)); err != nil {
+		return failure(err)
 	}
-	return c.objectiveKept(ctx, run, f)
+	return failure(objectiveKept(ctx, s))
 }
 
 // objectiveKept is for an ungraceful failover, which is the only run that deletes a cluster that answers without a
 // last backup. It lets a policy go on, because that cannot ask a user.
-func (c *Checker) objectiveKept(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+func objectiveKept(ctx context.Context, s *Subject) error {
+	run := s.run
 	intent := recovery.IntentOf(run)
 	if intent.Graceful() || !recovery.FailsOver(run) || !intent.Deletes() || run.Spec.Proposal != nil {
 		return nil
@@ -87,28 +88,28 @@ func (c *Checker) objectiveKept(ctx context.Context, run *v1beta1.RecoveryRun, f
 	if run.Spec.Ignores(v1beta1.OverrideUnrecoverable) || run.Status.Pinned.Plan.Objective.LostWrites == nil {
 		return nil
 	}
-	if f.Previous == nil || f.Previous.KubeSystemUID == "" {
+	if s.Previous == nil || s.Previous.KubeSystemUID == "" {
 		return nil
 	}
 	ctx, cancel := withTimeoutIfDead(ctx, run, ungracefulLook)
 	defer cancel()
-	if why := c.missedObjective(ctx, run, f); why != "" {
+	if why := missedObjective(ctx, s); why != "" {
 		return recovery.Faultf(v1beta1.ReasonWouldLose,
 			"%s. Cluster %s answers and was not deleted; add --graceful to take a last backup, or --override unrecoverable",
-			why, f.Previous.Name)
+			why, s.Previous.Name)
 	}
 	return nil
 }
 
 // keptOldCluster refuses what is unsafe if the fence of a failover does not delete the old cluster. It then takes no
 // last backup, and a failback can start the old database again.
-func keptOldCluster(run *v1beta1.RecoveryRun, f *Findings) error {
-	intent := recovery.IntentOf(run)
+func keptOldCluster(s *Subject) error {
+	intent := recovery.IntentOf(s.run)
 	const instead = "set spec.failover.fence.method to DeleteAfterHook"
-	switch shared := f.Manifests.Rendered.Data.SharedArchives(); {
-	case intent.Deletes() || run.Status.Failover.FromIdle:
+	switch shared := s.Manifests.Rendered.Data.SharedArchives(); {
+	case intent.Deletes() || s.run.Status.Failover.FromIdle:
 		return nil
-	case len(shared) > 0 && !f.Standby:
+	case len(shared) > 0 && !s.Standby:
 		return recovery.Faultf(v1beta1.ReasonNotRestored,
 			"%s would continue the archive of a cluster that is kept; make it a standby database, or %s",
 			recovery.Some(shared), instead)
@@ -134,8 +135,9 @@ func promotionLasts(run *v1beta1.RecoveryRun, plan *data.Plan) error {
 
 // missedObjective returns why a failure of the cluster would lose too much now. It is empty if it would not, or
 // if the cluster does not answer.
-func (c *Checker) missedObjective(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) string {
-	clusters, obs, err := c.Observe(ctx, run, recovery.OutgoingSide(run).Cluster)
+func missedObjective(ctx context.Context, s *Subject) string {
+	run := s.run
+	clusters, obs, err := s.Observe(ctx, run, recovery.OutgoingSide(run).Cluster)
 	if err != nil || !obs.Exists {
 		return ""
 	}
@@ -143,11 +145,11 @@ func (c *Checker) missedObjective(ctx context.Context, run *v1beta1.RecoveryRun,
 	if err != nil || config == nil || health.Simulated {
 		return ""
 	}
-	cluster, err := data.Connect(config, c.Clock)
+	cluster, err := data.Connect(config, s.Clock)
 	if err != nil {
 		return ""
 	}
-	age, volume, err := cluster.AtRisk(ctx, f.Manifests.Rendered.Data)
+	age, volume, err := cluster.AtRisk(ctx, s.Manifests.Rendered.Data)
 	if _, known := errors.AsType[*data.Error](err); known {
 		return err.Error()
 	}
@@ -160,12 +162,12 @@ func (c *Checker) missedObjective(ctx context.Context, run *v1beta1.RecoveryRun,
 
 // dataProtected warns about what a failure would lose. It blocks nothing, because a planned deletion takes a
 // last backup.
-func (e *evaluation) dataProtected(ctx context.Context) error {
-	if e.manifests == nil || e.manifests.Rendered.Data == nil || e.cutOff {
+func dataProtected(ctx context.Context, s *Subject) []Finding {
+	if s.Manifests.Rendered.Data == nil {
 		return nil
 	}
-	if why := e.missedObjective(ctx, e.run, &Findings{Manifests: e.manifests}); why != "" {
-		e.warn(verdict.CheckData, "if the cluster failed now, data would be lost: "+why)
+	if why := missedObjective(ctx, s); why != "" {
+		return warning("if the cluster failed now, data would be lost: "+why, "")
 	}
 	return nil
 }
@@ -177,19 +179,20 @@ func volumesOf(m *rendering.Result) *v1beta1.Volumes {
 		for i, name := range names {
 			names[i] = text.Line(m.Rendered.Scrub(name), maxName)
 		}
-		return verdict.Truncate(names, maxListed, "%d more")
+		return truncate(names, maxListed, "%d more")
 	}
 	restored, empty := data.Restores(m.Rendered.Data, m.Rendered.State)
 	return &v1beta1.Volumes{Restored: listed(restored), Empty: listed(empty)}
 }
 
 // findConsequences finds what users have to know before they approve the run.
-func (c *Checker) findConsequences(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	from, fromErr := c.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
-	to, toErr := c.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
+func findConsequences(ctx context.Context, s *Subject) []Finding {
+	run := s.run
+	from, fromErr := s.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
+	to, toErr := s.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
 	if from != nil && to != nil {
-		f.Statement = consent.OfPlans(from, to, run.Spec.Operation, recovery.IntentOf(run).Drains)
+		s.Statement = consent.OfPlans(from, to, run.Spec.Operation, recovery.IntentOf(run).Drains)
 	}
-	f.Statement.Volumes = volumesOf(f.Manifests)
-	return cmp.Or(fromErr, toErr)
+	s.Statement.Volumes = volumesOf(s.Manifests)
+	return failure(cmp.Or(fromErr, toErr))
 }

@@ -56,7 +56,9 @@ func TestFailoverWithData(t *testing.T) {
 		if test.change != nil {
 			test.change(r)
 		}
-		err = cmp.Or(keptOldCluster(r, &Findings{Manifests: &rendering.Result{Rendered: &engine.Rendered{Data: plan}}}), promotionLasts(r, plan))
+		s := &Subject{run: r}
+		s.Manifests = &rendering.Result{Rendered: &engine.Rendered{Data: plan}}
+		err = cmp.Or(keptOldCluster(s), promotionLasts(r, plan))
 		if (err == nil) != (test.want == "") || err != nil && !strings.Contains(err.Error(), test.want) {
 			t.Errorf("%s: %v, want %q", name, err, test.want)
 		}

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"net"
 	"net/netip"
@@ -14,16 +15,17 @@ import (
 )
 
 // nameFree checks that the temporary name of a drill is free.
-func (c *Checker) nameFree(ctx context.Context, run *v1beta1.RecoveryRun, _ *Findings) error {
+func nameFree(ctx context.Context, s *Subject) []Finding {
+	run := s.run
 	name := recovery.TargetName(run, run.Status.Pinned.Plan.Cluster.Name)
-	_, obs, err := c.Observe(ctx, run, name)
+	_, obs, err := s.Observe(ctx, run, name)
 	if err != nil {
-		return err
+		return failure(err)
 	}
 	if !obs.Exists {
-		return c.noMisdirectedDrill(ctx, run)
+		return failure(s.noMisdirectedDrill(ctx, run))
 	}
-	return recovery.Faultf(v1beta1.ReasonRequestRefused,
+	return refusal(v1beta1.ReasonRequestRefused,
 		"Cluster %s/%s already has the temporary name of this drill; it was not changed. "+
 			"Delete it if it is unused, or start another drill, which gets another name",
 		run.Namespace, name)
@@ -48,26 +50,26 @@ func (c *Checker) noMisdirectedDrill(ctx context.Context, run *v1beta1.RecoveryR
 }
 
 // isolated checks that a drill's cluster shares nothing with the live one.
-func (c *Checker) isolated(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	clusters, live, err := c.Observe(ctx, run, run.Status.Pinned.Plan.Cluster.Name)
+func isolated(ctx context.Context, s *Subject) []Finding {
+	clusters, live, err := s.Observe(ctx, s.run, s.run.Status.Pinned.Plan.Cluster.Name)
 	if err != nil {
-		return err
+		return failure(err)
 	}
-	if err := f.Manifests.Cluster.OwnNames(); err != nil {
-		return err
+	if err := s.Manifests.Cluster.OwnNames(); err != nil {
+		return failure(err)
 	}
-	if err := clusters.Checks().Unclaimed(ctx, f.Manifests.Cluster); err != nil {
-		return err
+	if err := clusters.Checks().Unclaimed(ctx, s.Manifests.Cluster); err != nil {
+		return failure(err)
 	}
-	return f.Manifests.Cluster.Isolated(live.Endpoint)
+	return failure(s.Manifests.Cluster.Isolated(live.Endpoint))
 }
 
 // Drilled returns what the drill profile changes, as the preflight found it.
-func (f *Findings) Drilled() []drill.Change {
-	if f == nil || f.Manifests == nil {
+func (r *Result) Drilled() []drill.Change {
+	if r == nil || r.Manifests == nil {
 		return nil
 	}
-	return f.Manifests.Rendered.Drilled
+	return r.Manifests.Rendered.Drilled
 }
 
 const (
@@ -105,4 +107,20 @@ func (c *Checker) pinOtherServers(ctx context.Context, run *v1beta1.RecoveryRun)
 	private = slices.Compact(slices.Sorted(slices.Values(private)))
 	run.Status.Pinned.OtherServers = private[:min(len(private), maxOtherServers)]
 	return err
+}
+
+// drillable warns if a drill would be refused. A rebuild works all the same.
+func drillable(ctx context.Context, s *Subject) []Finding {
+	run := s.run.DeepCopy()
+	run.Spec.Operation = v1beta1.OperationDrill
+	s.Manifests.PinSources(run.Status.Pinned)
+	copied := s.subject(run)
+	var err error
+	if copied.Manifests, err = s.Renderer.RenderFrozen(ctx, run, s.Manifests.Rendered.Commit, nil); err == nil {
+		err = cmp.Or(s.noMisdirectedDrill(ctx, run), errorOf(isolated(ctx, copied)))
+	}
+	if fault := recovery.AsFault(err); fault != nil {
+		return warning("a drill would be refused: "+fault.Message, "")
+	}
+	return nil // other errors say nothing about a rebuild
 }

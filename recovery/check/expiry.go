@@ -1,7 +1,6 @@
 package check
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -25,30 +24,37 @@ import (
 // maxExpired limits the warnings about dates that have passed, so that others fit into the status.
 const maxExpired = 4
 
-// expiring adds the dates that lint does not see: those of the plan's Secrets, of its allowed signers and of
-// the cluster's manifests. A date that has passed is only a warning, because other steps use these
-// credentials and fail if they are refused.
-func (e *evaluation) expiring(ctx context.Context) error {
-	found, verify, err := e.secretDates(ctx)
-	if e.manifests != nil {
-		found = append(found, signerDates(verify, e.manifests.Rendered.SignedBy, e.facts.Now)...)
-		found = append(found, clusterDates(e.manifests.Rendered.Cluster)...)
+// nothingExpires collects the dates of lint, and those that lint does not see: of the kept CA keys, of the plan's Secrets, of
+// its allowed signers and of the cluster's manifests. Most dates that have passed are only warnings, because other checks
+// use these credentials and fail if they are refused.
+func nothingExpires(ctx context.Context, s *Subject) []Finding {
+	dates, verify, unreadable := secretDates(ctx, s)
+	if s.Manifests != nil {
+		dates = append(dates, signerDates(verify, s.Manifests.Rendered.SignedBy, s.now)...)
+		dates = append(dates, clusterDates(s.Manifests.Rendered.Cluster)...)
 	}
-	for _, one := range found {
-		e.record(one)
+	all := slices.Clone(s.caDates)
+	var expired []string
+	if s.linted != nil {
+		expired = expiredInLint(s.linted, s.now)
+		for _, one := range s.linted.Expiries {
+			all = append(all, verdict.Expiry{Subject: one.Subject, At: one.At, Blocks: one.Severity == lint.Error})
+		}
 	}
-	for _, message := range verdict.Truncate(e.expired, maxExpired, "%d other credentials expired, too") {
-		e.warn(verdict.CheckExpiry, message)
+	for _, one := range dates {
+		if !s.now.Before(one.At) {
+			one.Blocks = false
+			expired = append(expired, expiredMessage(one.Subject, one.At, s.now))
+		}
+		all = append(all, one)
 	}
-	return err
-}
+	s.verdict.Expiries = all
 
-func (e *evaluation) record(one verdict.Expiry) {
-	if !e.facts.Now.Before(one.At) {
-		one.Blocks = false
-		e.expired = append(e.expired, expiredMessage(one.Subject, one.At, e.facts.Now))
+	found := append(expiredCA(s.caDates, s.now), unreadable...)
+	for _, message := range slices.Concat(truncate(expired, maxExpired, "%d other credentials expired, too"), verdict.Near(all, s.now)) {
+		found = append(found, warning(message, "")...)
 	}
-	e.facts.Expiries = append(e.facts.Expiries, one)
+	return found
 }
 
 func expiredMessage(subject string, at, now time.Time) string {
@@ -108,40 +114,40 @@ func secretsOf(plan v1beta1.RecoveryPlanSpec) (all []planSecret) {
 	return all
 }
 
-// secretDates reads the Secrets of the plan. It skips missing ones, which other steps report.
-func (e *evaluation) secretDates(ctx context.Context) (found []verdict.Expiry, verify *source.Verify, err error) {
-	plan := e.run.Status.Pinned.Plan
+// secretDates reads the Secrets of the plan. It skips missing ones, which other checks report.
+func secretDates(ctx context.Context, s *Subject) (dates []verdict.Expiry, verify *source.Verify, unreadable []Finding) {
+	plan := s.run.Status.Pinned.Plan
 	for _, named := range secretsOf(plan) {
-		s, failed := e.Secret(ctx, e.run, named.name, named.field)
-		if failed != nil {
-			err = cmp.Or(err, unlessFault(failed))
+		read, err := s.Secret(ctx, s.run, named.name, named.field)
+		if err != nil {
+			unreadable = append(unreadable, unlessFault(err)...)
 			continue
 		}
-		name := fmt.Sprintf("Secret %s/%s of %s", s.Namespace, s.Name, named.field)
-		stated, invalid := expiry.Stated(s.Annotations)
+		name := fmt.Sprintf("Secret %s/%s of %s", read.Namespace, read.Name, named.field)
+		stated, invalid := expiry.Stated(read.Annotations)
 		if invalid != nil {
-			e.warn(verdict.CheckExpiry, fmt.Sprintf("%s: %v", name, invalid))
+			unreadable = append(unreadable, warning(fmt.Sprintf("%s: %v", name, invalid), "")...)
 		}
-		for _, d := range lint.Unsuppressed(append(stated, expiry.Data(inUse(s.Data, named.needed))...), s.Annotations) {
+		for _, d := range lint.Unsuppressed(append(stated, expiry.Data(inUse(read.Data, named.needed))...), read.Annotations) {
 			blocks := slices.Contains(named.needed, d.Field) || d.Kind == expiry.Credential && len(named.needed) > 0
-			found = append(found, verdict.Expiry{Subject: d.In(name), At: d.At, Blocks: blocks})
+			dates = append(dates, verdict.Expiry{Subject: d.In(name), At: d.At, Blocks: blocks})
 		}
 	}
 	if v := plan.Source.Verify; v != nil {
-		s, failed := e.Secret(ctx, e.run, v.SecretRef.Name, "spec.source.verify.secretRef")
-		if failed != nil {
-			return found, nil, cmp.Or(err, unlessFault(failed))
+		signers, err := s.Secret(ctx, s.run, v.SecretRef.Name, "spec.source.verify.secretRef")
+		if err != nil {
+			return dates, nil, append(unreadable, unlessFault(err)...)
 		}
-		verify = source.VerifyFrom(source.VerifyMode(v.Mode), s.Data)
+		verify = source.VerifyFrom(source.VerifyMode(v.Mode), signers.Data)
 	}
-	return found, verify, err
+	return dates, verify, unreadable
 }
 
-func unlessFault(err error) error {
+func unlessFault(err error) []Finding {
 	if recovery.AsFault(err) != nil {
 		return nil
 	}
-	return err
+	return failure(err)
 }
 
 // inUse returns the data of a Secret. A kubeconfig among the needed keys has only its current context.
@@ -202,13 +208,17 @@ func caDates(cluster string, keys capi.CAKeys) (found []verdict.Expiry) {
 	return found
 }
 
-// keptCA adds the dates of caDates. No other step would notice that one has passed.
-func (e *evaluation) keptCA(dates []verdict.Expiry) {
+// expiredCA reports the dates of caDates that have passed. No other check would notice them.
+func expiredCA(dates []verdict.Expiry, now time.Time) (found []Finding) {
 	for _, one := range dates {
-		e.facts.Expiries = append(e.facts.Expiries, one)
-		if !e.facts.Now.Before(one.At) {
-			e.facts.Faults = append(e.facts.Faults, verdict.Fault{Check: verdict.CheckExpiry, Warning: !one.Blocks,
-				Message: expiry.Sentence(one.Subject, one.At, e.facts.Now) + "; renew it, or set spec.cluster.ca of the plan to Rotate"})
+		if now.Before(one.At) {
+			continue
 		}
+		finding := warning
+		if one.Blocks {
+			finding = blocker
+		}
+		found = append(found, finding(expiry.Sentence(one.Subject, one.At, now), "renew it, or set spec.cluster.ca of the plan to Rotate")...)
 	}
+	return found
 }

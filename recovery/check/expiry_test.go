@@ -50,26 +50,24 @@ func TestExpiring(t *testing.T) {
 	plan.Spec.Source.Verify = &v1beta1.GitVerification{SecretRef: v1beta1.LocalSecretReference{Name: "signers"}}
 	plan.Spec.Cluster.ManagementCluster = &v1beta1.ManagementCluster{KubeConfig: v1beta1.KubeConfigReference{SecretRef: v1beta1.LocalSecretReference{Name: "far"}}}
 	plan.Spec.Failover = &v1beta1.PlanFailover{Switch: []v1beta1.SwitchHook{{SecretRef: &v1beta1.LocalSecretReference{Name: "hook"}}, {SecretRef: &v1beta1.LocalSecretReference{Name: "rotated"}}}}
-	e := &evaluation{Checker: &Checker{Access: &access.Access{Reader: reader}}, run: rebuildOf(plan), facts: objectives(plan, march(2030))}
-	e.manifests = &rendering.Result{Rendered: &engine.Rendered{
+	s := &Subject{Checker: &Checker{Access: &access.Access{Reader: reader}}, run: rebuildOf(plan), now: march(2030)}
+	s.Manifests = &rendering.Result{Rendered: &engine.Rendered{
 		SignedBy: []source.Signature{{Method: source.MethodOpenPGP, Key: "ABCD", Expires: march(2031)}},
 		Cluster:  []template.Source{{Object: &unstructured.Unstructured{Object: map[string]any{"kind": "KubeadmConfig", "spec": map[string]any{"ca": ca(2035)}}}}},
 	}}
-	e.expired = expiredInLint(&lint.Report{Expiries: []lint.Expiry{
+	s.linted = &lint.Report{Expiries: []lint.Expiry{
 		{Rule: "credential-expiry", Severity: lint.Warning, Subject: "token in Secret a", At: march(2028)},
 		{Rule: "credential-expiry", Severity: lint.Warning, Subject: "later", At: march(2031)},
 		{Rule: "certificate-expiry", Severity: lint.Error, Subject: "listed as an error", At: march(2028)},
-	}}, e.facts.Now)
-	if err := e.expiring(t.Context()); err != nil {
-		t.Fatal(err)
-	}
+	}}
+	found := nothingExpires(t.Context(), s)
 	var got []string
-	for _, one := range e.facts.Expiries {
+	for _, one := range s.verdict.Expiries[len(s.linted.Expiries):] {
 		kind, _, _ := strings.Cut(one.Subject, " ")
 		got = append(got, fmt.Sprint(one.At.Year(), " ", kind, " ", one.Blocks))
 	}
-	for _, f := range e.facts.Faults {
-		got = append(got, fmt.Sprint(f.Message, " ", f.Warning))
+	for _, f := range found {
+		got = append(got, fmt.Sprint(f.Message, " ", f.Severity == Warning))
 	}
 	slices.Sort(got)
 	want := []string{

@@ -20,72 +20,75 @@ import (
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
-func (c *Checker) hooksUsable(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	if err := c.Hooks.CheckSecrets(ctx, run); err != nil {
-		return err
+// hooksUsable checks the Secrets and the manifests of the hooks.
+func hooksUsable(ctx context.Context, s *Subject) []Finding {
+	if err := s.Hooks.CheckSecrets(ctx, s.run); err != nil {
+		return failure(err)
 	}
-	return c.Hooks.CheckDirectories(ctx, run.Namespace, f.Manifests.Rendered.Directories)
+	return failure(s.Hooks.CheckDirectories(ctx, s.run.Namespace, s.Manifests.Rendered.Directories))
 }
 
 // bothClusters checks the new and the old cluster in parallel, because users wait for a failover and
 // the old one may be dead.
-func (c *Checker) bothClusters(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	old := &Findings{Previous: f.Previous, Manifests: f.Manifests, Standby: f.Standby}
+func bothClusters(ctx context.Context, s *Subject) []Finding {
+	old := s.subject(s.run)
+	old.Previous, old.Manifests, old.Standby = s.Previous, s.Manifests, s.Standby
 	var names []string
 	err := work.Parallel(ctx,
-		func() error { names = c.namesTakenOver(ctx, run, old.Manifests); return nil },
-		func() error { return c.standbyCreatable(ctx, run, f) },
-		func() error { return c.lossOfOld(ctx, run, old) },
+		func() error { names = s.namesTakenOver(ctx, s.run, old.Manifests); return nil },
+		func() error { return errorOf(standbyCreatable(ctx, s)) },
+		func() error { return errorOf(lossOfOld(ctx, old)) },
 	)
-	f.Loss, f.Notes, f.Warnings = old.Loss, slices.Concat(f.Notes, old.Notes, names), names
-	return err
+	s.Loss, s.Notes, s.Warnings = old.Loss, slices.Concat(s.Notes, old.Notes, names), names
+	return failure(err)
 }
 
 // standbyCreatable checks that a cluster that does not exist yet can be created.
-func (c *Checker) standbyCreatable(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	if f.Target != nil {
+func standbyCreatable(ctx context.Context, s *Subject) []Finding {
+	if s.Target != nil {
 		return nil
 	}
-	return c.all(ctx, run, f, (*Checker).clusterAccepted, (*Checker).findBlockers, (*Checker).noLeftovers)
+	return s.inTurn(ctx, clusterAccepted, findBlockers, noLeftovers)
 }
 
 // findStandby finds the cluster that takes over, if it exists: a matching standby, or the cluster of an
 // unfinished failover, which this one continues.
-func (c *Checker) findStandby(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+func findStandby(ctx context.Context, s *Subject) []Finding {
+	run := s.run
 	var err error
-	if f.Target, err = c.standby(ctx, run, f.Previous); err == nil && f.Target == nil {
+	if s.Target, err = s.standby(ctx, run, s.Previous); err == nil && s.Target == nil {
 		return nil
 	}
 	if err == nil {
-		err = c.verifyStandby(ctx, run, f)
+		err = verifyStandby(ctx, s)
 	}
 	if err == nil {
-		f.Standby = true
+		s.Standby = true
 		return nil
 	}
 	fault := recovery.AsFault(err)
 	if fault == nil || fault.Reason != v1beta1.ReasonStandbyDiffers && fault.Reason != v1beta1.ReasonStandbyNotReady {
-		return err
+		return failure(err)
 	}
-	failed, readErr := c.Active.OpenedBy(ctx, run)
+	failed, readErr := s.Active.OpenedBy(ctx, run)
 	if readErr != nil {
-		return readErr
+		return failure(readErr)
 	}
-	_, obs, readErr := c.Observe(ctx, run, run.Status.Pinned.Plan.Cluster.Name)
+	_, obs, readErr := s.Observe(ctx, run, run.Status.Pinned.Plan.Cluster.Name)
 	if readErr != nil {
-		return readErr
+		return failure(readErr)
 	}
-	if f.Target, f.Retried = queue.Completes(run, failed, f.Manifests.Rendered.ClusterDigest, obs); f.Target == nil {
-		f.badCommit = recovery.AsFault(err).Reason == v1beta1.ReasonStandbyDiffers // it may still match its last point
-		return err
+	if s.Target, s.Retried = queue.Completes(run, failed, s.Manifests.Rendered.ClusterDigest, obs); s.Target == nil {
+		s.badCommit = recovery.AsFault(err).Reason == v1beta1.ReasonStandbyDiffers // it may still match its last point
+		return failure(err)
 	}
-	if failed.Status.Pinned.FrozenSecret != "" && failed.Status.Pinned.Commit == f.Manifests.Rendered.Commit {
-		if f.Manifests, err = c.Renderer.RenderAs(ctx, run, failed); err != nil {
-			return err
+	if failed.Status.Pinned.FrozenSecret != "" && failed.Status.Pinned.Commit == s.Manifests.Rendered.Commit {
+		if s.Manifests, err = s.Renderer.RenderAs(ctx, run, failed); err != nil {
+			return failure(err)
 		}
 	}
-	if obs.UID != f.Target.UID {
-		return &capi.IdentityChangedError{Object: "Cluster " + obs.Incarnation.String(), Want: f.Target.UID, Got: obs.UID}
+	if obs.UID != s.Target.UID {
+		return failure(&capi.IdentityChangedError{Object: "Cluster " + obs.Incarnation.String(), Want: s.Target.UID, Got: obs.UID})
 	}
 	return nil
 }
@@ -162,28 +165,29 @@ func remedy(run *v1beta1.RecoveryRun) string {
 
 // verifyStandby compares a standby with the rendered manifests before anything is fenced. The
 // comparison is repeated after the fence.
-func (c *Checker) verifyStandby(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	target, err := c.Reach(ctx, run, *f.Target, capi.RoleApplier, capi.RoleVerifier)
+func verifyStandby(ctx context.Context, s *Subject) error {
+	run := s.run
+	target, err := s.Reach(ctx, run, *s.Target, capi.RoleApplier, capi.RoleVerifier)
 	if err != nil {
 		return err
 	}
-	settings, err := f.Manifests.VerifySettings(ctx, c.Access, run, f.Target.Name, false)
+	settings, err := s.Manifests.VerifySettings(ctx, s.Access, run, s.Target.Name, false)
 	if err != nil {
 		return err
 	}
-	suspension, m, err := c.likeStandby(ctx, run, f)
+	suspension, m, err := likeStandby(ctx, s)
 	if err != nil {
 		return err
 	}
-	v, err := c.Engine.Verify(ctx, m.Rendered, target, settings, func(engine.ApplyProgress) {})
+	v, err := s.Engine.Verify(ctx, m.Rendered, target, settings, func(engine.ApplyProgress) {})
 	if err != nil {
 		return err
 	}
 	if n := len(m.Rendered.State); v.Rendered != n || !v.Matches() {
 		return recovery.Faultf(v1beta1.ReasonStandbyDiffers, "standby Cluster %s cannot take over: %s; nothing was fenced. %s",
-			f.Target.Name, report.Mismatch(v.Verification, n), remedy(run))
+			s.Target.Name, report.Mismatch(v.Verification, n), remedy(run))
 	}
-	run.Status.Pinned.Suspension, f.Manifests = suspension, m
+	run.Status.Pinned.Suspension, s.Manifests = suspension, m
 	return nil
 }
 
@@ -213,36 +217,38 @@ func withTimeoutIfDead(ctx context.Context, run *v1beta1.RecoveryRun, limit time
 
 // lossOfOld lists what would be lost with the old cluster, by the manifests of its own plan. In an
 // ungraceful failover these are only notes.
-func (c *Checker) lossOfOld(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+func lossOfOld(ctx context.Context, s *Subject) []Finding {
+	run := s.run
 	intent := recovery.IntentOf(run)
-	if !f.previousExists() {
+	if !s.previousExists() {
 		return nil
 	}
 	if !intent.Deletes() {
-		return c.keepSecrets(ctx, run, f)
+		return failure(keepSecrets(ctx, s))
 	}
-	if f.skipsLoss(run) {
+	if s.skipsLoss() {
 		return nil
 	}
 	bounded, cancel := withTimeoutIfDead(ctx, run, ungracefulLook)
 	defer cancel()
-	old := &Findings{Previous: f.Previous, successor: successorOf(run, f)}
+	old := s.subject(run)
+	old.Previous, old.successor = s.Previous, successorOf(s)
 	var err error
-	old.Manifests, err = c.OutgoingManifests(bounded, run, f.Manifests)
+	old.Manifests, err = s.OutgoingManifests(bounded, run, s.Manifests)
 	if err == nil {
-		err = c.checkLoss(bounded, run, old)
+		err = errorOf(checkLoss(bounded, old))
 	}
-	f.Loss, f.Notes = old.Loss, append(f.Notes, old.Notes...)
+	s.Loss, s.Notes = old.Loss, append(s.Notes, old.Notes...)
 	fault := recovery.AsFault(err)
 	switch {
 	case err == nil, intent.Graceful(), ctx.Err() != nil, fault != nil && fault.Reason == v1beta1.ReasonIdentityChanged:
-		return err
+		return failure(err)
 	}
-	note := fmt.Sprintf("data loss unknown for Cluster %s: %v", f.Previous.Name, err)
-	if f.Loss.Preview == nil && f.Loss.Unreadable == "" {
-		f.Loss.Unreadable = note
+	note := fmt.Sprintf("data loss unknown for Cluster %s: %v", s.Previous.Name, err)
+	if s.Loss.Preview == nil && s.Loss.Unreadable == "" {
+		s.Loss.Unreadable = note
 	}
-	f.Notes = append(f.Notes, note)
+	s.Notes = append(s.Notes, note)
 	return nil
 }
 

@@ -1,13 +1,13 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/hook"
 	"github.com/refloat-dev/refloat/recovery/hub"
 )
@@ -15,50 +15,41 @@ import (
 // checkHub limits the requests to one hub.
 const checkHub = 10 * time.Second
 
-// hubs checks that each hub answers and allows what a rebuild needs. It calls no hook.
-func (e *evaluation) hubs(ctx context.Context) error {
-	plan := e.run.Status.Pinned.Plan
-	if len(plan.Hubs) == 0 || e.cutOff {
+// hubsLetGo checks that each hub answers and allows what a rebuild needs. It calls no hook. A run learns the same when it
+// detaches the cluster.
+func hubsLetGo(ctx context.Context, s *Subject) (found []Finding) {
+	plan := s.run.Status.Pinned.Plan
+	if len(plan.Hubs) == 0 {
 		return nil
 	}
-	_, cluster, err := e.Observe(ctx, e.run, plan.Cluster.Name)
+	_, cluster, err := s.Observe(ctx, s.run, plan.Cluster.Name)
 	if err != nil {
-		return err
+		return failure(err)
 	}
 	for _, h := range plan.Hubs {
-		checked, err := e.askHub(ctx, h)
-		e.facts.Faults = append(e.facts.Faults, hubFaults(e.plan.Name, h, cluster.Exists, checked, err)...)
+		checked, err := askHub(ctx, s, h)
+		found = append(found, judgeHub(s.plan.Name, h, cluster.Exists, checked, err)...)
 	}
-	return nil
+	return found
 }
 
-func (e *evaluation) askHub(ctx context.Context, h v1beta1.Hub) (hub.Checked, error) {
+func askHub(ctx context.Context, s *Subject, h v1beta1.Hub) (hub.Checked, error) {
 	ctx, cancel := context.WithTimeout(ctx, checkHub)
 	defer cancel()
-	request := hub.Request{Hub: h, Plan: e.plan.Namespace + "/" + e.plan.Name, Cluster: e.plan.Spec.Cluster.Name}
-	return hub.Caller{Hooks: hook.Sender{Secret: e.Secret}}.Check(ctx, e.run, request)
+	request := hub.Request{Hub: h, Plan: s.plan.Namespace + "/" + s.plan.Name, Cluster: s.plan.Spec.Cluster.Name}
+	return hub.Caller{Hooks: hook.Sender{Secret: s.Secret}}.Check(ctx, s.run, request)
 }
 
-// hubFaults judges the check of a hub. Only a refusal to detach an existing cluster stops a run.
-func hubFaults(plan string, h v1beta1.Hub, exists bool, checked hub.Checked, err error) []verdict.Fault {
-	var out []verdict.Fault
-	add := func(warning bool, format string, args ...any) {
-		out = append(out, verdict.Fault{
-			Check:   verdict.CheckHubs,
-			Warning: warning,
-			Message: "hub " + h.Name + " " + fmt.Sprintf(format, args...),
-		})
-	}
+// judgeHub judges the check of a hub. Only a refusal to detach an existing cluster stops a run.
+func judgeHub(plan string, h v1beta1.Hub, exists bool, checked hub.Checked, err error) (found []Finding) {
 	switch {
 	case exists && recovery.AsFault(err) != nil:
-		add(false, "would stop a rebuild or teardown: %v", err)
-	case err != nil:
-		add(true, "may not get the next cluster: %v", err)
-	case checked.NoRegister != nil:
-		add(true, "may not get the next cluster: %v", checked.NoRegister)
+		found = blocker(fmt.Sprintf("hub %s would stop a rebuild or teardown: %v", h.Name, err), "")
+	case err != nil || checked.NoRegister != nil:
+		found = warning(fmt.Sprintf("hub %s may not get the next cluster: %v", h.Name, cmp.Or(err, checked.NoRegister)), "")
 	}
 	if exists && checked.Detached {
-		add(true, "is still detached from the cluster. To fix it: refloat cluster register %s", plan)
+		found = append(found, warning("hub "+h.Name+" is still detached from the cluster", "run refloat cluster register "+plan)...)
 	}
-	return out
+	return found
 }

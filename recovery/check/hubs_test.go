@@ -16,7 +16,7 @@ func TestHubFaults(t *testing.T) {
 		exists   bool
 		checked  hub.Checked
 		err      error
-		warnings string // for each fault, whether it is only a warning
+		warnings string // for each finding, whether it is only a warning
 	}{
 		"healthy":                {exists: true, warnings: "[]"},
 		"refuses to detach":      {exists: true, err: refusal, warnings: "[false]"},
@@ -27,8 +27,8 @@ func TestHubFaults(t *testing.T) {
 		"detached while down":    {checked: hub.Checked{Detached: true}, warnings: "[]"},
 	} {
 		var got []bool
-		for _, f := range hubFaults("dev", v1beta1.Hub{Name: "argo"}, c.exists, c.checked, c.err) {
-			got = append(got, f.Warning)
+		for _, f := range judgeHub("dev", v1beta1.Hub{Name: "argo"}, c.exists, c.checked, c.err) {
+			got = append(got, f.Severity == Warning)
 		}
 		if fmt.Sprint(got) != c.warnings {
 			t.Errorf("%s: %v, want %s", name, got, c.warnings)

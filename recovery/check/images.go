@@ -13,8 +13,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/decay/images"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/check/verdict"
-	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
@@ -41,19 +39,17 @@ type ImageOptions struct {
 	Simulated bool
 }
 
-// fetched is what an evaluation learns from registries and repositories.
-type fetched struct {
+// registryUse says how the registries are asked.
+type registryUse struct {
 	// query says which earlier answers of registries count.
 	query images.Query
 	// shortTimeout is a shorter limit for the requests; 0 for none. The nodes are then not asked either.
 	shortTimeout time.Duration
-	// renderErr is why the commit did not render.
-	renderErr error
 }
 
-// forRun lets a run see an image that was deleted or pushed since the last evaluation.
-func forRun(run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation) fetched {
-	return fetched{query: images.Query{MaxAge: answerForRun, Retry: true}, shortTimeout: shortTimeoutOf(run, previous)}
+// forRun lets a run see an image that was deleted or pushed since the last check.
+func forRun(run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation) registryUse {
+	return registryUse{query: images.Query{MaxAge: answerForRun, Retry: true}, shortTimeout: shortTimeoutOf(run, previous)}
 }
 
 // shortTimeoutOf limits how long a slow registry can delay a recovery. It returns 0 if the run deletes a
@@ -70,50 +66,45 @@ func shortTimeoutOf(run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation) tim
 	return 0
 }
 
-// forPlan lets refloat check --now see a fix at once.
-func forPlan(plan *v1beta1.RecoveryPlan) fetched {
-	return fetched{query: images.Query{Retry: verdict.Requested(plan)}}
-}
-
-// pullable asks the registries for the images of the commit. It runs before lint, which uses the
+// imagesPullable asks the registries for the images of the commit. It runs before lint, which uses the
 // answers.
-func (e *evaluation) pullable(ctx context.Context) error {
-	policy := e.run.Status.Pinned.Plan.Check.Images
-	if e.manifests == nil || e.Images.Registries == nil || policy == v1beta1.ImagesSkip {
+func imagesPullable(ctx context.Context, s *Subject) []Finding {
+	policy := s.run.Status.Pinned.Plan.Check.Images
+	if s.Images.Registries == nil || policy == v1beta1.ImagesSkip {
 		return nil
 	}
-	secrets, err := e.BootstrapSecretData(ctx, e.run)
+	secrets, err := s.BootstrapSecretData(ctx, s.run)
 	if err != nil {
-		return err
+		return failure(err)
 	}
-	mirrors, err := e.Mirrors(ctx, e.run)
+	mirrors, err := s.Mirrors(ctx, s.run)
 	if err != nil {
-		return err
+		return failure(err)
 	}
-	ctx, cancel := context.WithTimeout(ctx, cmp.Or(e.fetched.shortTimeout, imagesLimit))
+	ctx, cancel := context.WithTimeout(ctx, cmp.Or(s.registries.shortTimeout, imagesLimit))
 	defer cancel()
-	query, rendered := e.fetched.query, e.manifests.Rendered
-	query.Offline = e.Images.Offline || e.Images.Simulated && policy == ""
-	query.Mirror, query.Nodes = engine.ImageMirrors(mirrors), func() []images.Platform { return e.platforms(ctx) }
-	answers := e.Images.Registries.Check(ctx, rendered.Images(secrets), query)
+	query, rendered := s.registries.query, s.Manifests.Rendered
+	query.Offline = s.Images.Offline || s.Images.Simulated && policy == ""
+	query.Mirror, query.Nodes = engine.ImageMirrors(mirrors), func() []images.Platform { return platforms(ctx, s) }
+	answers := s.Images.Registries.Check(ctx, rendered.Images(secrets), query)
 	images.Explain(answers)
-	e.manifests = &rendering.Result{Rendered: rendered.Checked(answers, policy), Cluster: e.manifests.Cluster}
-	rules := imageRules{warn: policy == v1beta1.ImagesWarn, otherNodes: otherNodes(e.plan, rendered.RebuildDigest)}
-	for _, fault := range rules.faults(answers) {
-		fault.Message = rendered.Scrub(fault.Message)
-		e.facts.Faults = append(e.facts.Faults, fault)
+	s.withImages = rendered.Checked(answers, policy)
+	rules := imageRules{warn: policy == v1beta1.ImagesWarn, otherNodes: otherNodes(s.plan, rendered.RebuildDigest)}
+	found := rules.judge(answers)
+	for i := range found {
+		found[i].Message = rendered.Scrub(found[i].Message)
 	}
-	return nil
+	return found
 }
 
 // platforms returns those of the nodes that the plan's cluster has now; none if it cannot be asked.
-func (e *evaluation) platforms(ctx context.Context) (all []images.Platform) {
-	if e.plan == nil || e.fetched.shortTimeout > 0 {
+func platforms(ctx context.Context, s *Subject) (all []images.Platform) {
+	if s.registries.shortTimeout > 0 {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, stageLimit)
 	defer cancel()
-	config, _, err := e.Live(ctx, e.plan)
+	config, _, err := s.Live(ctx, s.plan)
 	if err != nil || config == nil {
 		return nil
 	}
@@ -129,7 +120,7 @@ func (e *evaluation) platforms(ctx context.Context) (all []images.Platform) {
 // otherNodes reports whether the Cluster API manifests changed since the cluster was created. The
 // new nodes may then have another architecture.
 func otherNodes(plan *v1beta1.RecoveryPlan, rebuildDigest string) bool {
-	if plan == nil || plan.Status.Rebuilt == nil {
+	if plan.Status.Rebuilt == nil {
 		return false
 	}
 	_, was, _ := strings.Cut(plan.Status.Rebuilt.Digest, "/")
@@ -140,9 +131,9 @@ func otherNodes(plan *v1beta1.RecoveryPlan, rebuildDigest string) bool {
 // imageRules decide which images block a rebuild.
 type imageRules struct{ warn, otherNodes bool }
 
-// faults returns a blocker for each missing image, one warning for the missing images that do not
+// judge returns a blocker for each missing image, one warning for the missing images that do not
 // block, and one for all images that could not be checked. Lint reports invalid names.
-func (r imageRules) faults(all []images.Image) (out []verdict.Fault) {
+func (r imageRules) judge(all []images.Image) (out []Finding) {
 	var blocking, tolerated, unknown []string
 	for _, image := range all {
 		use := image.UsedBy[max(slices.IndexFunc(image.UsedBy, func(u images.Use) bool { return u.Dispensable == "" }), 0)]
@@ -156,17 +147,13 @@ func (r imageRules) faults(all []images.Image) (out []verdict.Fault) {
 			blocking = append(blocking, blockerOf(image, use))
 		}
 	}
-	blocking = verdict.Truncate(blocking, mostImageBlockers, "%d more images cannot be pulled: see refloat render --images")
+	blocking = truncate(blocking, mostImageBlockers, "%d more images cannot be pulled: see refloat render --images")
 	for _, message := range blocking {
-		out = append(out, verdict.Fault{Check: verdict.CheckImages, Message: message})
+		out = append(out, blocker(message, "")...)
 	}
 	warn := func(names []string, what string) {
 		if names = slices.Compact(names); len(names) > 0 {
-			out = append(out, verdict.Fault{
-				Check:   verdict.CheckImages,
-				Warning: true,
-				Message: text.Count(len(names), "image") + " " + what + ": " + someOf(names),
-			})
+			out = append(out, warning(text.Count(len(names), "image")+" "+what+": "+someOf(names), "")...)
 		}
 	}
 	warn(tolerated, "cannot be pulled")

@@ -40,9 +40,9 @@ func TestWhichImagesBlock(t *testing.T) {
 		"other nodes":      {rules: imageRules{otherNodes: true}, all: append(some(1, images.WrongPlatform, needed), some(1, images.NotFound, needed)...), want: "Bw"},
 	} {
 		got := ""
-		for _, f := range c.rules.faults(c.all) {
-			got += map[bool]string{false: "B", true: "w"}[f.Warning]
-			if f.Unsure {
+		for _, f := range c.rules.judge(c.all) {
+			got += map[bool]string{false: "B", true: "w"}[f.Severity == Warning]
+			if f.Severity == Unknown {
 				t.Errorf("%s: %q makes the plan unknown", name, f.Message)
 			}
 		}

@@ -24,54 +24,55 @@ import (
 const lossTimeout = 3 * time.Minute
 
 // checkLoss lists what would be lost with the cluster that a run has to delete, and refuses the
-// run by the plan's policy. The findings get the result even then, for the report.
+// run by the plan's policy. The subject gets the losses even then, for the report.
 //
 // A silent cluster counts as unreachable after two failed checks in one phase, at least a minute
 // apart. One that is already being deleted counts sooner, and one that a FailoverPolicy found dead
 // at once.
-func (c *Checker) checkLoss(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	if !f.previousExists() || f.skipsLoss(run) {
+func checkLoss(ctx context.Context, s *Subject) []Finding {
+	run := s.run
+	if !s.previousExists() || s.skipsLoss() {
 		return nil // there is nothing to lose, or it is unknown what
 	}
-	began := c.Clock.Now()
-	next := *cmp.Or(f.successor, successorOf(run, f))
-	found, err := c.findLoss(ctx, run, f.Previous, f.Manifests, next)
+	began := s.Clock.Now()
+	next := *cmp.Or(s.successor, successorOf(s))
+	found, err := s.findLoss(ctx, run, s.Previous, s.Manifests, next)
 	if err == nil && found.Preview != nil {
-		found, err = c.lossBesideGit(ctx, run, f.Previous, next, found), c.identifiedSince(ctx, run, f.Previous)
+		found, err = s.lossBesideGit(ctx, run, s.Previous, next, found), s.identifiedSince(ctx, run, s.Previous)
 	}
 	if err != nil {
-		return err
+		return failure(err)
 	}
 	if found.Preview == nil && found.Unreadable == "" {
 		return nil
 	}
-	silent := c.Work.Silence(run.UID, found.Preview == nil, began)
+	silent := s.Work.Silence(run.UID, found.Preview == nil, began)
 	if !found.Silent { // a partial answer that took long is as good as several
-		silent = max(silent, c.Clock.Since(began))
+		silent = max(silent, s.Clock.Since(began))
 	}
 	if found.Preview == nil && recovery.IntentOf(run).Graceful() && silent < gates.LossCheckTimeout(run, found) {
-		return fmt.Errorf("check Cluster %s for data loss: %s", f.Previous.Name, found.Unreadable)
+		return failure(fmt.Errorf("check Cluster %s for data loss: %s", s.Previous.Name, found.Unreadable))
 	}
-	found.LongAfterFailure = c.longAfterFailure(ctx, run)
-	fault, note := gates.JudgeLoss(run, f.Previous.Name, found)
-	f.Loss = found
+	found.LongAfterFailure = s.longAfterFailure(ctx, run)
+	fault, note := gates.JudgeLoss(run, s.Previous.Name, found)
+	s.Loss = found
 	if note != "" {
-		f.Notes = append(f.Notes, note)
+		s.Notes = append(s.Notes, note)
 	}
 	if fault != nil {
-		return fault
+		return failure(fault)
 	}
 	if found.Silent { // the policy has let a dead cluster go
 		return nil
 	}
-	return c.keepSecrets(ctx, run, f)
+	return failure(keepSecrets(ctx, s))
 }
 
 // keepSecrets saves the Secrets of the cluster that a run replaces, if it answers. If that fails, only an
 // ungraceful run continues.
-func (c *Checker) keepSecrets(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	intent := recovery.IntentOf(run)
-	if f.Previous.KubeSystemUID == "" {
+func keepSecrets(ctx context.Context, s *Subject) error {
+	intent := recovery.IntentOf(s.run)
+	if s.Previous.KubeSystemUID == "" {
 		return nil
 	}
 	limit := storeLimit
@@ -80,9 +81,9 @@ func (c *Checker) keepSecrets(ctx context.Context, run *v1beta1.RecoveryRun, f *
 	}
 	bounded, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	err := c.Renderer.KeepSecrets(bounded, run, *f.Previous)
+	err := s.Renderer.KeepSecrets(bounded, s.run, *s.Previous)
 	if err != nil && !intent.Graceful() {
-		f.Notes = append(f.Notes, fmt.Sprintf("the kept Secrets may be outdated: %v", err))
+		s.Notes = append(s.Notes, fmt.Sprintf("the kept Secrets may be outdated: %v", err))
 		return ctx.Err()
 	}
 	return err
@@ -99,12 +100,12 @@ func (c *Checker) longAfterFailure(ctx context.Context, run *v1beta1.RecoveryRun
 }
 
 // skipsLoss skips the check for a cluster that was declared dead and did not answer, and notes that.
-func (f *Findings) skipsLoss(run *v1beta1.RecoveryRun) bool {
-	if recovery.IntentOf(run).Graceful() || f.Previous.KubeSystemUID != "" {
+func (s *Subject) skipsLoss() bool {
+	if recovery.IntentOf(s.run).Graceful() || s.Previous.KubeSystemUID != "" {
 		return false
 	}
-	f.Loss.Unreadable = "it does not answer"
-	f.Notes = append(f.Notes, fmt.Sprintf("data loss unknown for Cluster %s: %s", f.Previous.Name, f.Loss.Unreadable))
+	s.Loss.Unreadable = "it does not answer"
+	s.Notes = append(s.Notes, fmt.Sprintf("data loss unknown for Cluster %s: %s", s.Previous.Name, s.Loss.Unreadable))
 	return true
 }
 

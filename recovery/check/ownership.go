@@ -10,7 +10,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
@@ -66,59 +65,57 @@ func (c *Checker) onlyCluster(ctx context.Context, run *v1beta1.RecoveryRun, pla
 
 // proveOwnership makes the proof that the deletion makes again, so that a run fails before it drains or
 // fences anything.
-func (c *Checker) proveOwnership(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	if f.Previous == nil || !recovery.IntentOf(run).Deletes() {
+func proveOwnership(ctx context.Context, s *Subject) []Finding {
+	run := s.run
+	if s.Previous == nil || !recovery.IntentOf(run).Deletes() {
 		return nil
 	}
-	m := f.Manifests.Cluster
+	m := s.Manifests.Cluster
 	if recovery.FailsOver(run) {
 		m = nil // they are those of the incoming cluster
 	}
-	clusters, obs, err := c.Observe(ctx, run, f.Previous.Name)
+	clusters, obs, err := s.Observe(ctx, run, s.Previous.Name)
 	if capi.Silent(err) && recovery.FailsOver(run) {
 		return nil // nothing can be deleted there, and the fence decides
 	}
 	if err != nil {
-		return err
+		return failure(err)
 	}
-	if f.deletion, err = clusters.Catalog().Prove(ctx, obs, m); err != nil {
-		f.unproven = true
-		return err
+	if s.deletion, err = clusters.Catalog().Prove(ctx, obs, m); err != nil {
+		s.unproven = true
+		return failure(err)
 	}
-	f.Previous.Deletes = f.deletion.Summary()
+	s.Previous.Deletes = s.deletion.Summary()
 	return nil
 }
 
-// previous finds the cluster that a rebuild would delete, if it is the plan's. Whether it answers does
+// previousOwned finds the cluster that a rebuild would delete, if it is the plan's. Whether it answers does
 // not matter, and neither does the plan's teardown policy, which is a decision and not a fault.
-func (e *evaluation) previous(ctx context.Context) error {
-	if e.cutOff {
-		return nil
-	}
-	clusters, obs, err := e.Observe(ctx, e.run, e.run.Status.Pinned.Plan.Cluster.Name)
+func previousOwned(ctx context.Context, s *Subject) []Finding {
+	clusters, obs, err := s.Observe(ctx, s.run, s.run.Status.Pinned.Plan.Cluster.Name)
 	if err != nil {
-		return err
+		return failure(err)
 	}
-	if err := e.hasRights(ctx, clusters, e.run.Namespace, nil); err != nil {
-		e.found.unproven = true
-		return err
+	if err := s.hasRights(ctx, clusters, s.run.Namespace, nil); err != nil {
+		s.unproven = true
+		return failure(err)
 	}
 	if obs.Exists {
-		e.found.Previous = &v1beta1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: new(metav1.NewTime(obs.CreatedAt))}
+		s.Previous = &v1beta1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: new(metav1.NewTime(obs.CreatedAt))}
 		err = cmp.Or(notPaused(obs), clusters.Workloads().RefuseHome(ctx, obs.Incarnation))
 	}
-	if err = cmp.Or(e.ownCluster(ctx, e.run, obs), err); err == nil && obs.Exists {
-		e.identity(ctx, clusters, obs)
+	if err = cmp.Or(s.ownCluster(ctx, s.run, obs), err); err == nil && obs.Exists {
+		return kubeconfigWorks(ctx, clusters, obs)
 	}
-	return err
+	return failure(err)
 }
 
-// identityTimeout keeps a cluster that does not answer from delaying an evaluation.
+// identityTimeout keeps a cluster that does not answer from delaying a check.
 const identityTimeout = 3 * time.Second
 
-// identity warns if the kubeconfig is unsafe, has an old address or leads to another cluster. That is no
+// kubeconfigWorks warns if the kubeconfig is unsafe, has an old address or leads to another cluster. That is no
 // blocker: a cluster that has lost its data looks the same, and can be rebuilt as a dead one.
-func (e *evaluation) identity(ctx context.Context, clusters *capi.Clusters, obs capi.Observation) {
+func kubeconfigWorks(ctx context.Context, clusters *capi.Clusters, obs capi.Observation) []Finding {
 	bounded, cancel := context.WithTimeout(ctx, identityTimeout)
 	defer cancel()
 	config, err := clusters.Workloads().Connect(bounded, obs.Incarnation)
@@ -128,6 +125,7 @@ func (e *evaluation) identity(ctx context.Context, clusters *capi.Clusters, obs 
 		}
 	}
 	if fault := recovery.AsFault(err); fault != nil {
-		e.warn(verdict.CheckOwnership, "a graceful run would be refused: "+fault.Message)
+		return warning("a graceful run would be refused: "+fault.Message, "")
 	}
+	return nil
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/utils/ptr"
@@ -27,11 +26,11 @@ const storeLimit = 2 * time.Minute
 const fetchTimeout = time.Minute
 
 // checkSource makes the checks of a run with Git or with a recovery point.
-func (c *Checker) checkSource(ctx context.Context, run *v1beta1.RecoveryRun) (*Findings, error) {
+func (c *Checker) checkSource(ctx context.Context, run *v1beta1.RecoveryRun) (*Subject, error) {
 	if run.Spec.Point != nil || recovery.AfterAttack(run) {
 		q, err := c.Renderer.Query(ctx, run)
 		if err != nil {
-			return &Findings{}, err
+			return c.subject(run), err
 		}
 		q.PointSelector = ptr.Deref(run.Spec.Point, v1beta1.PointSelector{})
 		return c.checkPoint(ctx, run, q, nil)
@@ -39,18 +38,18 @@ func (c *Checker) checkSource(ctx context.Context, run *v1beta1.RecoveryRun) (*F
 	if skipped := recovery.Repeats(run); skipped != nil {
 		return c.checkRepetition(ctx, run, skipped)
 	}
-	f := &Findings{Located: run}
-	err := c.all(ctx, run, f, checksOf(run)...)
+	s := c.subject(run)
+	err := s.untilBlocked(ctx, occasionOf(run))
 	switch {
 	case c.Renderer.Points == nil:
-		return f, err
+		return s, err
 	case recovery.MayFallBack(run):
-		return c.fallBack(ctx, run, f, err)
+		return c.fallBack(ctx, run, s, err)
 	case recovery.IntentOf(run).Automated(), run.Spec.Operation == v1beta1.OperationTeardown:
-	case (f.badCommit || f.silent) && c.hasPoint(ctx, run, ""):
-		return f, withRemark(err, "To use the last verified recovery point instead, start a run with --last-verified")
+	case (s.badCommit || s.silent) && c.hasPoint(ctx, run, ""):
+		return s, withRemark(err, "To use the last verified recovery point instead, start a run with --last-verified")
 	}
-	return f, err
+	return s, err
 }
 
 // leaveTimeForPoint keeps a server that hangs from using up the time in which a run could fall back.
@@ -63,77 +62,69 @@ func (c *Checker) leaveTimeForPoint(ctx context.Context, run *v1beta1.RecoveryRu
 	return context.WithTimeout(ctx, deadline.Sub(c.Clock.Now())/2)
 }
 
-// withRemark adds a sentence to an error. A Fault stays one.
-func withRemark(err error, remark string) error {
-	if fault := recovery.AsFault(err); fault != nil {
-		return &recovery.Fault{Reason: fault.Reason, Cause: fault.Cause, Message: strings.TrimSuffix(fault.Message, ".") + ". " + remark}
-	}
-	return fmt.Errorf("%w. %s", err, remark)
-}
-
 // checkPoint makes the checks of a run with a recovery point in place of Git. skipped is the commit that the
 // point replaces; nil if a user asked for the point.
 func (c *Checker) checkPoint(
 	ctx context.Context, run *v1beta1.RecoveryRun, q point.Query, skipped *v1beta1.SkippedCommit,
-) (*Findings, error) {
+) (*Subject, error) {
 	bounded, cancel := context.WithTimeout(ctx, storeLimit)
 	defer cancel()
 	p, damaged, err := c.Renderer.ChoosePoint(bounded, q)
 	if err != nil {
-		return &Findings{}, err
+		return c.subject(run), err
 	}
 	fromGit := run // the point has the reference of its time
 	run = rendering.PinPoint(run, p)
 	pinned := run.Status.Pinned
 	pinned.Skipped = skipped
 	pinned.Suspension = recovery.SuspensionFor(run, func() string { return c.head(ctx, fromGit) })
-	f := &Findings{Located: run, point: p}
-	if err = c.all(ctx, run, f, checksOf(run)...); err == nil && damaged != nil {
-		f.Manifests.Rendered.Warn("a recovery point was passed over: " + damaged.Error())
+	s := c.subject(run)
+	s.point = p
+	if err = s.untilBlocked(ctx, occasionOf(run)); err == nil && damaged != nil {
+		s.Manifests.Rendered.Warn("a recovery point was passed over: " + damaged.Error())
 	}
-	if err == nil && !f.Manifests.Suspends(run) {
+	if err == nil && !s.Manifests.Suspends(run) {
 		pinned.Suspension = nil
 	}
-	f.point = nil // the findings stay in memory for the whole run
-	return f, err
+	return s, err
 }
 
 // checkLastPoint checks the last verified point. If that no longer renders, for example with a rotated key, it
 // checks the newest, which the last deletion has stored for this reason.
-func (c *Checker) checkLastPoint(ctx context.Context, run *v1beta1.RecoveryRun, skipped *v1beta1.SkippedCommit) (*Findings, error) {
+func (c *Checker) checkLastPoint(ctx context.Context, run *v1beta1.RecoveryRun, skipped *v1beta1.SkippedCommit) (*Subject, error) {
 	q, err := c.Renderer.Query(ctx, run)
 	if err != nil {
-		return &Findings{}, err
+		return c.subject(run), err
 	}
 	if recovery.Repeats(run) != nil {
 		q.Failed = skipped.Commit
 	}
-	f, err := c.checkPoint(ctx, run, q, skipped)
-	if f.badCommit {
+	s, err := c.checkPoint(ctx, run, q, skipped)
+	if s.badCommit {
 		q.Newest = true
 		return c.checkPoint(ctx, run, q, skipped)
 	}
-	return f, err
+	return s, err
 }
 
 // checkRepetition checks a run that takes the place of one whose commit did not come up.
-func (c *Checker) checkRepetition(ctx context.Context, run *v1beta1.RecoveryRun, skipped *v1beta1.SkippedCommit) (*Findings, error) {
+func (c *Checker) checkRepetition(ctx context.Context, run *v1beta1.RecoveryRun, skipped *v1beta1.SkippedCommit) (*Subject, error) {
 	if !recovery.MayFallBack(run) {
-		return &Findings{}, recovery.Faultf(v1beta1.ReasonRequestRefused,
+		return c.subject(run), recovery.Faultf(v1beta1.ReasonRequestRefused,
 			"the run was to use a recovery point, but plan %s no longer allows that (spec.source.fallback); nothing was deleted",
 			recovery.IncomingSide(run).Plan)
 	}
 	if recovery.FailsOver(run) {
 		if err := c.onlyOpenFailover(ctx, run); err != nil {
-			return &Findings{}, err
+			return c.subject(run), err
 		}
 		return c.checkLastPoint(ctx, run, skipped)
 	}
-	f, err := c.checkLastPoint(ctx, run, skipped)
+	s, err := c.checkLastPoint(ctx, run, skipped)
 	if err == nil {
-		err = c.onlyFailedCluster(ctx, run, f)
+		err = onlyFailedCluster(ctx, s)
 	}
-	return f, err
+	return s, err
 }
 
 // onlyOpenFailover keeps a policy from starting a new failover after a user has completed or undone the failed one.
@@ -147,33 +138,33 @@ func (c *Checker) onlyOpenFailover(ctx context.Context, run *v1beta1.RecoveryRun
 }
 
 // onlyFailedCluster keeps a schedule or a policy from replacing a cluster that may work with an older one.
-func (c *Checker) onlyFailedCluster(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	if recovery.IntentOf(run).Dead() || !f.previousExists() {
+func onlyFailedCluster(ctx context.Context, s *Subject) error {
+	if recovery.IntentOf(s.run).Dead() || !s.previousExists() {
 		return nil
 	}
-	plan, err := c.Plan(ctx, run)
-	if err != nil || plan != nil && plan.Status.FailedCommit != nil && plan.Status.FailedCommit.ClusterUID == f.Previous.UID {
+	plan, err := s.Plan(ctx, s.run)
+	if err != nil || plan != nil && plan.Status.FailedCommit != nil && plan.Status.FailedCommit.ClusterUID == s.Previous.UID {
 		return err
 	}
 	return recovery.Faultf(v1beta1.ReasonClusterExists,
 		"Cluster %s/%s was not left by a failed rebuild, so only a user can replace it from a recovery point; nothing was deleted",
-		run.Namespace, f.Previous.Name)
+		s.run.Namespace, s.Previous.Name)
 }
 
-// fallBack returns the findings for the last verified recovery point if they are better than those for the
-// current commit. Otherwise it returns those.
-func (c *Checker) fallBack(ctx context.Context, run *v1beta1.RecoveryRun, current *Findings, failed error) (*Findings, error) {
+// fallBack returns the subject with the last verified recovery point if its checks end better than those of the
+// current commit. Otherwise it returns the current one.
+func (c *Checker) fallBack(ctx context.Context, run *v1beta1.RecoveryRun, current *Subject, failed error) (*Subject, error) {
 	current.HasFallback = failed == nil &&
 		run.Spec.Operation != v1beta1.OperationTeardown &&
 		c.hasPoint(ctx, run, current.Manifests.Rendered.Commit)
 	skipped := current.unusableCommit(failed)
-	if skipped == nil || !c.pointMayDecide(ctx, run, current) {
+	if skipped == nil || !pointMayDecide(ctx, current) {
 		return current, failed
 	}
-	f, err := c.checkLastPoint(ctx, run, skipped)
+	s, err := c.checkLastPoint(ctx, run, skipped)
 	switch {
-	case err == nil && (failed != nil || len(f.Blockers) == 0 || len(f.Blockers) < len(current.Blockers)):
-		return f, nil
+	case err == nil && (failed != nil || len(s.Blockers) == 0 || len(s.Blockers) < len(current.Blockers)):
+		return s, nil
 	case err != nil && failed != nil && recovery.AsFault(err) == nil:
 		// The store or the cluster may answer later, so the failure of the commit does not end the run.
 		return current, fmt.Errorf("the last verified recovery point: %w. It is needed because %s", err, recovery.WhySkipped(skipped))
@@ -188,47 +179,47 @@ func (c *Checker) fallBack(ctx context.Context, run *v1beta1.RecoveryRun, curren
 // pointMayDecide reports whether a run may delete the cluster that it found on the strength of a recovery point.
 // A bad commit still stops a teardown, unless the cluster was already made from a point: a cluster that has
 // followed Git is newer than what the next morning would bring.
-func (c *Checker) pointMayDecide(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) bool {
-	if run.Spec.Operation != v1beta1.OperationTeardown {
-		return c.onlyFailedCluster(ctx, run, f) == nil
+func pointMayDecide(ctx context.Context, s *Subject) bool {
+	if s.run.Spec.Operation != v1beta1.OperationTeardown {
+		return onlyFailedCluster(ctx, s) == nil
 	}
-	if f.silent {
+	if s.silent {
 		return true
 	}
-	plan, err := c.Plan(ctx, run)
-	if err != nil || plan == nil || f.Previous == nil {
+	plan, err := s.Plan(ctx, s.run)
+	if err != nil || plan == nil || s.Previous == nil {
 		return false
 	}
 	made := plan.Status.Rebuilt
-	return made != nil && made.Point != "" && made.ClusterUID == f.Previous.UID
+	return made != nil && made.Point != "" && made.ClusterUID == s.Previous.UID
 }
 
 // unusableCommit returns why the commit of a preflight is a reason to fall back; nil if it is not.
-func (f *Findings) unusableCommit(failed error) *v1beta1.SkippedCommit {
-	s := &v1beta1.SkippedCommit{}
+func (s *Subject) unusableCommit(failed error) *v1beta1.SkippedCommit {
+	skipped := &v1beta1.SkippedCommit{}
 	switch {
-	case f.badCommit:
-		s.Message = failed.Error()
-	case len(f.Blockers) > 0:
-		s.Message = f.Blockers[0].Message
+	case s.badCommit:
+		skipped.Message = failed.Error()
+	case len(s.Blockers) > 0:
+		skipped.Message = s.Blockers[0].Message
 	default:
 		return nil
 	}
-	if f.Manifests != nil {
-		s.Commit, s.Author = f.Manifests.Rendered.Commit, f.Manifests.Rendered.Author
+	if s.Manifests != nil {
+		skipped.Commit, skipped.Author = s.Manifests.Rendered.Commit, s.Manifests.Rendered.Author
 	} else if bad, ok := errors.AsType[*engine.CommitError](failed); ok {
-		s.Commit, s.Author = bad.Commit, bad.Author
+		skipped.Commit, skipped.Author = bad.Commit, bad.Author
 	}
-	s.Message = text.Shorten(s.Message, recovery.MaxWaiting)
-	return s
+	skipped.Message = text.Shorten(skipped.Message, recovery.MaxWaiting)
+	return skipped
 }
 
-// ofCommit marks a check whose Fault is that of the commit.
-func ofCommit(do check) check {
-	return func(c *Checker, ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-		err := do(c, ctx, run, f)
-		f.badCommit = recovery.AsFault(err) != nil
-		return err
+// ofCommit marks a check whose Fault is that of the commit, so that a run may fall back to a recovery point.
+func ofCommit(do Func) Func {
+	return func(ctx context.Context, s *Subject) []Finding {
+		found := do(ctx, s)
+		s.badCommit = recovery.AsFault(errorOf(found)) != nil
+		return found
 	}
 }
 

@@ -11,7 +11,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
@@ -20,41 +19,43 @@ import (
 const maxBlockers = 16
 
 // pointStored adds a blocker unless the store returns a point that brings the cluster back (design rule 18).
-func (c *Checker) pointStored(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	if c.Renderer.Points == nil || !f.needsPoint(ctx, run, c.Renderer.Points) {
+func pointStored(ctx context.Context, s *Subject) []Finding {
+	run := s.run
+	if s.Renderer.Points == nil || !s.needsPoint(ctx) {
 		return nil
 	}
 	bounded, cancel := context.WithTimeout(ctx, storeLimit)
 	defer cancel()
-	m := f.Manifests
+	m := s.Manifests
 	if recovery.FailsOver(run) { // the manifests are those of the other cluster
 		run, m = asOutgoing(run), nil
 	}
-	if err := c.ensurePoint(bounded, run, m); err != nil {
-		others := slices.DeleteFunc(slices.Clone(f.Blockers), aboutPoint)
-		f.Blockers = slices.Insert(others[:min(len(others), maxBlockers-1)], 0, v1beta1.Finding{
-			Check: string(verdict.CheckRecoveryPoint), Severity: v1beta1.SeverityBlocker,
+	if err := s.ensurePoint(bounded, run, m); err != nil {
+		others := slices.DeleteFunc(slices.Clone(s.Blockers), aboutPoint)
+		s.Blockers = slices.Insert(others[:min(len(others), maxBlockers-1)], 0, v1beta1.Finding{
+			Check: checkRecoveryPoint, Severity: v1beta1.SeverityBlocker,
 			Message: text.Shorten(fmt.Sprintf("no recovery point is stored for plan %s: %v", run.Spec.PlanRef.Name, err), recovery.MaxWaiting),
 		})
 	}
-	return ctx.Err()
+	return failure(ctx.Err())
 }
 
 func aboutPoint(b v1beta1.Finding) bool {
-	return b.Check == string(verdict.CheckRecoveryPoint)
+	return b.Check == checkRecoveryPoint
 }
 
 // needsPoint reports whether a point has yet to be read back for the cluster that a run deletes.
-func (f *Findings) needsPoint(ctx context.Context, run *v1beta1.RecoveryRun, points *point.Library) bool {
+func (s *Subject) needsPoint(ctx context.Context) bool {
+	run := s.run
 	switch {
-	case !f.atStake().Protected(run):
+	case !s.atStake().Protected(run):
 		return false
-	case len(f.Blockers) > 0 && !run.Spec.Ignores(v1beta1.OverrideUnrecoverable): // the run ends anyway
+	case len(s.Blockers) > 0 && !run.Spec.Ignores(v1beta1.OverrideUnrecoverable): // the run ends anyway
 		return false
 	case recovery.FailsOver(run): // a store that failed together with the cluster must not stop its failover
-		return recovery.IntentOf(run).Graceful() || f.Previous.KubeSystemUID != ""
+		return recovery.IntentOf(run).Graceful() || s.Previous.KubeSystemUID != ""
 	}
-	return f.point == nil || points.CheckKey(ctx) != nil // otherwise this preflight has just rendered one
+	return s.point == nil || s.Renderer.Points.CheckKey(ctx) != nil // otherwise this preflight has just rendered one
 }
 
 // ensurePoint reads the last verified point back and renders it. It does the same with a new point of the run's
@@ -104,14 +105,14 @@ func (c *Checker) replay(ctx context.Context, run *v1beta1.RecoveryRun, name str
 
 // pointReadable reads the last point back. A deletion would store a new one if it cannot be used, so only a
 // lost key or a store that does not answer is a blocker.
-func (e *evaluation) pointReadable(ctx context.Context) error {
-	points := e.Renderer.Points
+func pointReadable(ctx context.Context, s *Subject) []Finding {
+	points := s.Renderer.Points
 	if points == nil {
 		return nil
 	}
-	q, err := e.Renderer.Query(ctx, e.run)
+	q, err := s.Renderer.Query(ctx, s.run)
 	if err != nil {
-		return err
+		return failure(err)
 	}
 	err = points.CheckKey(ctx)
 	if err == nil {
@@ -119,30 +120,32 @@ func (e *evaluation) pointReadable(ctx context.Context) error {
 		err = cmp.Or(failed, damaged)
 	}
 	_, none := errors.AsType[*point.NoPointError](err)
-	made := e.plan.Status.Rebuilt
+	made := s.plan.Status.Rebuilt
 	if err == nil || none && made == nil {
 		return nil
 	}
-	fault := verdict.Fault{Check: verdict.CheckRecoveryPoint, Message: err.Error(), Warning: errors.Is(err, point.ErrUnusable)}
+	message := err.Error()
 	if none { // a store that has lost its files looks like a new one
-		fault.Message = fmt.Sprintf("the store has no usable recovery point, although run %s verified a cluster, so a rebuild needs Git. "+
+		message = fmt.Sprintf("the store has no usable recovery point, although run %s verified a cluster, so a rebuild needs Git. "+
 			"Check that the store has its files, or run a drill",
 			made.Run)
 	}
-	e.facts.Faults = append(e.facts.Faults, fault)
-	return nil
+	if errors.Is(err, point.ErrUnusable) {
+		return warning(message, "")
+	}
+	return blocker(message, "")
 }
 
 // storeHasItsFiles refuses a run after which the cluster would lack a kept Secret. A store that does not answer is
 // left to the steps that need it, and nothing of this delays the failover from a dead cluster.
-func (c *Checker) storeHasItsFiles(ctx context.Context, run *v1beta1.RecoveryRun, _ *Findings) error {
-	if c.Renderer.Points == nil || recovery.FailsOver(run) && recovery.IntentOf(run).Dead() {
+func storeHasItsFiles(ctx context.Context, s *Subject) []Finding {
+	if s.Renderer.Points == nil || recovery.FailsOver(s.run) && recovery.IntentOf(s.run).Dead() {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeLook)
 	defer cancel()
-	if _, err := c.Renderer.KeptSecrets(ctx, run); recovery.AsFault(err) != nil {
-		return err
+	if _, err := s.Renderer.KeptSecrets(ctx, s.run); recovery.AsFault(err) != nil {
+		return failure(err)
 	}
 	return nil
 }
@@ -151,47 +154,38 @@ func (c *Checker) storeHasItsFiles(ctx context.Context, run *v1beta1.RecoveryRun
 const storeLook = 10 * time.Second
 
 // storeComplete only warns while the cluster exists, because its deletion saves the Secrets again.
-func (e *evaluation) storeComplete(ctx context.Context) error {
-	err := e.storeHasItsFiles(ctx, e.run, e.found)
-	if err != nil && e.found.previousExists() {
-		e.warn(verdict.CheckRecoveryPoint, err.Error())
-		return nil
+func storeComplete(ctx context.Context, s *Subject) []Finding {
+	found := storeHasItsFiles(ctx, s)
+	if len(found) > 0 && s.previousExists() {
+		return warning(found[0].Message, "")
 	}
-	return err
+	return found
 }
 
 // recordKnowsTheStore notices a new record for a name that the store knows: the old one was deleted, alone or with its
 // namespace or management cluster. No working cluster is deleted then, and only a user may start one without its state.
-func (c *Checker) recordKnowsTheStore(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	if c.Renderer.Points == nil {
+func recordKnowsTheStore(ctx context.Context, s *Subject) []Finding {
+	run := s.run
+	if s.Renderer.Points == nil {
 		return nil
 	}
-	q, err := c.Renderer.Query(ctx, run)
+	q, err := s.Renderer.Query(ctx, run)
 	if err != nil {
-		return err
+		return failure(err)
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeLook)
 	defer cancel()
-	if earlier, _ := c.Renderer.Points.OnlyOfNamesake(ctx, q.ID); !earlier { // other checks report a store that fails
+	if earlier, _ := s.Renderer.Points.OnlyOfNamesake(ctx, q.ID); !earlier { // other checks report a store that fails
 		return nil
 	}
 	plan, intent := run.Status.Pinned.Plan, recovery.IntentOf(run)
 	message := fmt.Sprintf("ClusterRecord %s is newer than the recovery points and kept Secrets of that name, so they are not used; "+
 		"if they are yours, run refloat cluster restore %s -n %s", plan.Cluster.Name, q.Plan.Name, q.Plan.Namespace)
-	deletes := f.previousExists() && intent.Graceful()
+	deletes := s.previousExists() && intent.Graceful()
 	hasState := plan.Data != nil || len(plan.KeptSecrets) > 0 || plan.Cluster.CA == v1beta1.CAKeep
 	if (deletes || hasState && intent.Automated()) && !run.Spec.Ignores(v1beta1.OverrideUnrecoverable) {
-		return recovery.Faultf(v1beta1.ReasonPointUnusable, "%s, and otherwise refloat drill %s", message, q.Plan.Name)
+		return refusal(v1beta1.ReasonPointUnusable, "%s, and otherwise refloat drill %s", message, q.Plan.Name)
 	}
-	f.Warnings = append(f.Warnings, message)
-	return nil
-}
-
-func (e *evaluation) recordComplete(ctx context.Context) error {
-	f := &Findings{Previous: e.found.Previous}
-	err := e.recordKnowsTheStore(ctx, e.run, f)
-	for _, warning := range f.Warnings {
-		e.warn(verdict.CheckRecoveryPoint, warning)
-	}
-	return err
+	s.Warnings = append(s.Warnings, message)
+	return warning(message, "")
 }

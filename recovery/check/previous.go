@@ -18,9 +18,11 @@ import (
 	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
-// Previous finds the cluster that the run has to delete, and refuses the run if it may not; nil if
+// PreviousCluster finds the cluster that the run has to delete, and refuses the run if it may not; nil if
 // there is no such cluster.
-func (c *Checker) Previous(ctx context.Context, run *v1beta1.RecoveryRun, plan v1beta1.RecoveryPlanSpec) (*v1beta1.Incarnation, error) {
+func (c *Checker) PreviousCluster(
+	ctx context.Context, run *v1beta1.RecoveryRun, plan v1beta1.RecoveryPlanSpec,
+) (*v1beta1.Incarnation, error) {
 	clusters, obs, err := c.Observe(ctx, run, plan.Cluster.Name)
 	if err != nil {
 		return nil, err
@@ -62,23 +64,24 @@ func (c *Checker) Previous(ctx context.Context, run *v1beta1.RecoveryRun, plan v
 
 // asExpected refuses a run at once if the Cluster is not the one that its request names. The gates ask the same before
 // anything changes, so this check leaves errors to the next one.
-func (c *Checker) asExpected(ctx context.Context, run *v1beta1.RecoveryRun, _ *Findings) error {
+func asExpected(ctx context.Context, s *Subject) []Finding {
+	run := s.run
 	bounded, cancel := context.WithTimeout(ctx, lookAtOld(run))
 	defer cancel()
-	_, obs, _ := c.Observe(bounded, run, recovery.OutgoingSide(run).Cluster)
+	_, obs, _ := s.Observe(bounded, run, recovery.OutgoingSide(run).Cluster)
 	fault := gates.JudgeExpectation(run, obs.UID)
 	if fault == nil {
 		return nil
 	}
 	// Commands take the UID from the record if they cannot read the Cluster.
-	err := c.ChangeClusterRecord(ctx, run.Namespace, obs.Name, func(record *v1beta1.ClusterRecordSpec) error {
+	err := s.ChangeClusterRecord(ctx, run.Namespace, obs.Name, func(record *v1beta1.ClusterRecordSpec) error {
 		record.SetClusterUID(obs.UID)
 		return nil
 	})
 	if err != nil {
-		return err
+		return failure(err)
 	}
-	return fault
+	return failure(fault)
 }
 
 // mayDelete refuses to delete a Cluster that is paused, or protected by another plan.
@@ -197,10 +200,10 @@ func leadsTo(config *rest.Config, endpoint string) bool {
 
 // lost records that the management cluster of a cluster that was declared dead did not answer. The
 // run does not touch that Cluster, even if it comes back.
-func (f *Findings) lost(run *v1beta1.RecoveryRun, err error) {
-	run.Status.Failover.FromManagementUID = ""
-	f.Previous = &v1beta1.Incarnation{Name: run.Status.Failover.From.Cluster}
-	f.Notes = append(f.Notes, fmt.Sprintf("Cluster %s can only be fenced by a hook or manually: %v", f.Previous.Name, err))
+func (s *Subject) lost(err error) {
+	s.run.Status.Failover.FromManagementUID = ""
+	s.Previous = &v1beta1.Incarnation{Name: s.run.Status.Failover.From.Cluster}
+	s.Notes = append(s.Notes, fmt.Sprintf("Cluster %s can only be fenced by a hook or manually: %v", s.Previous.Name, err))
 }
 
 // remainder finds objects of an earlier run that failed before it created a Cluster.

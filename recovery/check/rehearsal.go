@@ -10,14 +10,18 @@ import (
 
 // failoverPossible makes the checks of the failover that a drill rehearses, with a run that exists only in memory.
 // They change neither cluster.
-func (c *Checker) failoverPossible(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+func failoverPossible(ctx context.Context, s *Subject) []Finding {
+	run := s.run
+	if !recovery.Rehearses(run) {
+		return nil
+	}
 	name, side := run.Spec.Drill.Rehearses.Name, recovery.IncomingSide(run)
-	from, err := c.PlanNamed(ctx, run.Namespace, name)
+	from, err := s.PlanNamed(ctx, run.Namespace, name)
 	if err != nil {
-		return err
+		return failure(err)
 	}
 	if from == nil {
-		return recovery.Faultf(v1beta1.ReasonCannotRehearse, "plan %s no longer exists", name)
+		return refusal(v1beta1.ReasonCannotRehearse, "plan %s no longer exists", name)
 	}
 	to := &v1beta1.RecoveryPlan{Spec: run.Status.Pinned.Plan}
 	to.Name, to.UID = side.Plan, side.UID
@@ -29,12 +33,14 @@ func (c *Checker) failoverPossible(ctx context.Context, run *v1beta1.RecoveryRun
 	real.Spec.Failover = &v1beta1.FailoverRequest{To: run.Spec.PlanRef}
 	real.Spec.Expect.State = v1beta1.ExpectDead
 	failover.RecordSides(real, from, recovery.Sides{From: from, To: to}, nil)
-	if real, err = c.Located(ctx, real); err == nil {
-		err = c.all(ctx, real, &Findings{point: f.point}, append(checksFor(rehearsals), (*Checker).standbyCreatable)...)
+	if real, err = s.Access.Located(ctx, real); err == nil {
+		rehearsed := s.subject(real)
+		rehearsed.point = s.point
+		err = rehearsed.untilBlocked(ctx, rehearsals)
 	}
 	if fault := recovery.AsFault(err); fault != nil {
-		return recovery.Faultf(v1beta1.ReasonCannotRehearse,
+		return refusal(v1beta1.ReasonCannotRehearse,
 			"a failover from plan %s to plan %s would be refused: %s", from.Name, to.Name, fault.Message)
 	}
-	return err
+	return failure(err)
 }

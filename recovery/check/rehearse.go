@@ -20,34 +20,38 @@ const (
 	rehearsalLimit = 90 * time.Second
 	// stageLimit limits the search for a cluster for the dry runs, which may be dead.
 	stageLimit = 10 * time.Second
+	// maxRefusals limits the refused objects that are listed, and maxGaps the reasons why a refusal is unknown.
+	maxRefusals, maxGaps = 8, 3
 )
 
-// creatable finds objects that the API server of a new cluster would refuse. The present cluster
+// objectsAccepted finds objects that the API server of a new cluster would refuse. The present cluster
 // may have them, because updates of existing objects can pass.
-func (e *evaluation) creatable(ctx context.Context) error {
-	if e.manifests == nil {
-		return nil
-	}
+func objectsAccepted(ctx context.Context, s *Subject) []Finding {
 	// An unreachable cluster blocks nothing: it may be dead, and a rebuild is the way to replace
 	// it.
-	present, why := e.dryRunCluster(ctx, e.run)
-	e.present = present
-	result, err := e.Engine.Rehearse(ctx, e.manifests.Rendered, present, e.deletes)
+	present, why := s.dryRunCluster(ctx, s.run)
+	s.present = present
+	result, err := s.Engine.Rehearse(ctx, s.Manifests.Rendered, present, s.deletes)
+	found := failure(err)
 	if result == nil {
-		return err
+		return found
 	}
-	release := template.KubernetesVersion(e.manifests.Rendered.Cluster)
+	release := template.KubernetesVersion(s.Manifests.Rendered.Cluster)
+	var refusals []string
 	for _, r := range result.Refusals {
-		e.facts.Refusals = append(e.facts.Refusals, refused(r, release))
+		refusals = append(refusals, refused(r, release))
 	}
-	for _, gap := range result.Gaps {
-		text := gap.String()
+	for _, message := range truncate(refusals, maxRefusals, "%d more objects would be refused") {
+		found = append(found, blocker(message, "")...)
+	}
+	for _, gap := range result.Gaps[:min(len(result.Gaps), maxGaps)] {
+		message := gap.String()
 		if why != nil {
-			text += ": " + why.Error()
+			message += ": " + why.Error()
 		}
-		e.facts.Unrehearsed = append(e.facts.Unrehearsed, text)
+		found = append(found, warning(message, "")...)
 	}
-	return err
+	return found
 }
 
 func refused(r rehearsal.Refusal, release string) string {

@@ -15,46 +15,47 @@ import (
 )
 
 // checkRetry checks that a run can continue with the cluster that a failed one created.
-func (c *Checker) checkRetry(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
+func checkRetry(ctx context.Context, s *Subject) []Finding {
+	run := s.run
 	if recovery.AfterAttack(run) {
-		return recovery.Faultf(v1beta1.ReasonRequestRefused,
+		return refusal(v1beta1.ReasonRequestRefused,
 			"plan %s is marked as compromised, so no run continues with an earlier cluster. Start another one: refloat rebuild %[1]s",
 			run.Spec.PlanRef.Name)
 	}
-	failed, err := c.failedRun(ctx, run)
+	failed, err := s.failedRun(ctx, run)
 	if err != nil {
-		return err
+		return failure(err)
 	}
 	var fault *recovery.Fault
-	if f.Target, f.Retried, fault = queue.Retry(run, failed); fault != nil {
-		return fault
+	if s.Target, s.Retried, fault = queue.Retry(run, failed); fault != nil {
+		return failure(fault)
 	}
 	if used := failed.Status.Pinned.Point; used != nil { // a retry would apply the commit that the point replaced
-		return recovery.Faultf(v1beta1.ReasonRequestRefused,
+		return refusal(v1beta1.ReasonRequestRefused,
 			"run %s cannot be retried, because it used a recovery point. Start another one: refloat rebuild %s --point %s",
 			failed.Name, run.Spec.PlanRef.Name, used.Name)
 	}
-	if err := c.stillThere(ctx, run, f.Target); err != nil {
-		return err
+	if err := s.stillThere(ctx, run, s.Target); err != nil {
+		return failure(err)
 	}
-	if err := c.notYetUp(ctx, run, f.Target); err != nil {
-		return err
+	if err := s.notYetUp(ctx, run, s.Target); err != nil {
+		return failure(err)
 	}
-	if err := c.all(ctx, run, f, (*Checker).secretsExist, (*Checker).render); err != nil {
-		return err
+	if found := s.inTurn(ctx, bootstrapSecretsExist, signingKeyExists, commitRenders); found != nil {
+		return found
 	}
-	if f.Manifests.Rendered.Commit == failed.Status.Pinned.Commit && failed.Status.Pinned.FrozenSecret != "" {
+	if s.Manifests.Rendered.Commit == failed.Status.Pinned.Commit && failed.Status.Pinned.FrozenSecret != "" {
 		// The cluster already has the generated chart output, so that its passwords stay the same.
-		if f.Manifests, err = c.Renderer.RenderAs(ctx, run, failed); err != nil {
-			return err
+		if s.Manifests, err = s.Renderer.RenderAs(ctx, run, failed); err != nil {
+			return failure(err)
 		}
 	}
-	if f.Manifests.Rendered.ClusterDigest != failed.Status.Pinned.ClusterDigest {
-		return recovery.Faultf(v1beta1.ReasonRequestRefused,
+	if s.Manifests.Rendered.ClusterDigest != failed.Status.Pinned.ClusterDigest {
+		return refusal(v1beta1.ReasonRequestRefused,
 			"run %s cannot be retried: the Cluster API manifests in %s changed since it created Cluster %s; start a rebuild instead",
-			failed.Name, run.Status.Pinned.Plan.Cluster.Path, f.Target.Name)
+			failed.Name, run.Status.Pinned.Plan.Cluster.Path, s.Target.Name)
 	}
-	return c.noLeftovers(ctx, run, f)
+	return noLeftovers(ctx, s)
 }
 
 // failedRun returns the run that is retried; nil if it does not exist.

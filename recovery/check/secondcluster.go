@@ -16,8 +16,8 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
+	"github.com/refloat-dev/refloat/manifests/lint"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/check/verdict"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/schedules"
 )
@@ -25,39 +25,38 @@ import (
 // maxIdentities limits the objects of one kind whose identities are read.
 const maxIdentities = 5000
 
-// namesOldCluster finds manifests with a value that is deleted with the present cluster. It runs after creatable,
-// which has connected to that.
-func (e *evaluation) namesOldCluster(ctx context.Context) error {
-	if e.manifests == nil || e.cutOff || recovery.FailsOver(e.run) {
+// oldClusterUnnamed finds manifests with a value that is deleted with the present cluster. It runs after
+// objectsAccepted, which has connected to that.
+func oldClusterUnnamed(ctx context.Context, s *Subject) []Finding {
+	if recovery.FailsOver(s.run) {
 		return nil
 	}
-	m := e.manifests.Cluster
-	clusters, err := e.ClustersOf(ctx, e.run, m.Name)
+	m := s.Manifests.Cluster
+	clusters, err := s.ClustersOf(ctx, s.run, m.Name)
 	if err != nil {
-		return err
+		return failure(err)
 	}
 	generated, err := clusters.Checks().Generated(ctx, m)
 	if err != nil || len(generated) == 0 {
-		return err
+		return failure(err)
 	}
-	identities := identitiesIn(ctx, e.present)
+	identities := identitiesIn(ctx, s.present)
 	for value, is := range generated {
-		identities[value] = verdict.Identity{Is: is}
+		identities[value] = identity{Is: is}
 	}
 	var objects []manifests.Object
 	for _, src := range m.Sources() {
 		objects = append(objects, manifests.Object{Unstructured: src.Object, Origin: manifests.ParseOrigin(src.From)})
 	}
-	e.facts.Faults = append(e.facts.Faults, verdict.NamesOldCluster(append(objects, e.manifests.Rendered.State...), identities)...)
-	return nil
+	return namesOldCluster(append(objects, s.Manifests.Rendered.State...), identities)
 }
 
 // issuerID matches the part of an OIDC issuer that a cloud generates.
 var issuerID = regexp.MustCompile(`"issuer":\s*"[^"]*/([0-9A-Fa-f-]{32,36})/?"`)
 
 // identitiesIn returns what a cluster tells of its identities. One that does not answer blocks nothing: it may be dead.
-func identitiesIn(ctx context.Context, config *rest.Config) map[string]verdict.Identity {
-	all := map[string]verdict.Identity{}
+func identitiesIn(ctx context.Context, config *rest.Config) map[string]identity {
+	all := map[string]identity{}
 	if config == nil {
 		return all
 	}
@@ -74,47 +73,47 @@ func identitiesIn(ctx context.Context, config *rest.Config) map[string]verdict.I
 			return all
 		}
 		for _, o := range list.Items {
-			all[string(o.UID)] = verdict.Identity{Is: fmt.Sprintf("the UID of %s/%s", resource, o.Name)}
+			all[string(o.UID)] = identity{Is: fmt.Sprintf("the UID of %s/%s", resource, o.Name)}
 			if resource == "nodes" {
-				all[o.Name] = verdict.Identity{Is: "the name of a node, which the next cluster may not have", MayReturn: true}
+				all[o.Name] = identity{Is: "the name of a node, which the next cluster may not have", MayReturn: true}
 			} else if resource == "persistentvolumes" && o.Annotations["pv.kubernetes.io/provisioned-by"] != "" {
-				all[o.Name] = verdict.Identity{Is: "the name of a volume that is not in the repository", Volume: true}
+				all[o.Name] = identity{Is: "the name of a volume that is not in the repository", Volume: true}
 			}
 		}
 	}
 	document, _ := server.RESTClient().Get().AbsPath("/.well-known/openid-configuration").DoRaw(ctx) // not all clusters have one
 	if id := issuerID.FindSubmatch(document); id != nil {
-		all[string(id[1])] = verdict.Identity{Is: "the ID of its OIDC issuer"}
+		all[string(id[1])] = identity{Is: "the ID of its OIDC issuer"}
 	}
 	return all
 }
 
 // underSchedules reads the schedules of the plan together with its manifests.
-func (e *evaluation) underSchedules(ctx context.Context) error {
-	if e.manifests == nil {
-		return nil
-	}
+func underSchedules(ctx context.Context, s *Subject) (found []Finding) {
 	var all v1beta1.RecoveryScheduleList
-	if err := e.Client.List(ctx, &all, client.InNamespace(e.plan.Namespace)); err != nil {
-		return fmt.Errorf("list the schedules: %w", err)
+	if err := s.Client.List(ctx, &all, client.InNamespace(s.plan.Namespace)); err != nil {
+		return failure(fmt.Errorf("list the schedules: %w", err))
 	}
 	slices.SortFunc(all.Items, func(a, b v1beta1.RecoverySchedule) int { return strings.Compare(a.Name, b.Name) })
-	for _, s := range all.Items {
-		table, err := schedules.Compile(&s.Spec, nil)
-		if err != nil || s.Spec.Suspend { // the status of the schedule has the error
+	var linted []lint.Finding
+	if s.linted != nil {
+		linted = s.linted.Findings
+	}
+	for _, schedule := range all.Items {
+		table, err := schedules.Compile(&schedule.Spec, nil)
+		if err != nil || schedule.Spec.Suspend { // the status of the schedule has the error
 			continue
 		}
-		if selects, err := schedules.Selector(&s.Spec); err == nil && selects(e.plan) {
-			faults := verdict.UnderSchedule(s.Name, table, e.manifests.Rendered.State, e.findings, e.facts.Now)
-			e.facts.Faults = append(e.facts.Faults, faults...)
+		if selects, err := schedules.Selector(&schedule.Spec); err == nil && selects(s.plan) {
+			found = append(found, UnderSchedule(schedule.Name, table, s.Manifests.Rendered.State, linted, s.now)...)
 		}
 	}
-	return nil
+	return found
 }
 
 // namesTakenOver warns if the new cluster of a failover cannot take over DNS names, and no switch does that.
 func (c *Checker) namesTakenOver(ctx context.Context, run *v1beta1.RecoveryRun, incoming *rendering.Result) []string {
-	published := verdict.Published(incoming.Rendered.State, incoming.Rendered.Scrub)
+	published := publishedBy(incoming.Rendered.State, incoming.Rendered.Scrub)
 	if len(recovery.SwitchCalls(run)) > 0 || published == nil {
 		return nil
 	}
@@ -124,31 +123,27 @@ func (c *Checker) namesTakenOver(ctx context.Context, run *v1beta1.RecoveryRun, 
 	if err != nil {
 		return nil // the check for data loss reports it
 	}
-	return verdict.NamesLeftBehind(verdict.Published(outgoing.Rendered.State, outgoing.Rendered.Scrub), published)
+	return namesLeftBehind(publishedBy(outgoing.Rendered.State, outgoing.Rendered.Scrub), published)
 }
 
 // namesOfOthers gives the same warning before any failover. A plan does not name its standby, so the check reads
-// what the last evaluations of the other plans found.
-func (e *evaluation) namesOfOthers(ctx context.Context) error {
-	if e.manifests == nil {
-		return nil
-	}
-	e.facts.DNS = verdict.Published(e.manifests.Rendered.State, e.manifests.Rendered.Scrub)
-	if e.facts.DNS == nil || e.plan.Spec.Failover != nil && len(e.plan.Spec.Failover.Switch) > 0 {
+// what the last checks of the other plans found.
+func namesOfOthers(ctx context.Context, s *Subject) []Finding {
+	s.verdict.DNS = publishedBy(s.Manifests.Rendered.State, s.Manifests.Rendered.Scrub)
+	if s.verdict.DNS == nil || s.plan.Spec.Failover != nil && len(s.plan.Spec.Failover.Switch) > 0 {
 		return nil
 	}
 	var all v1beta1.RecoveryPlanList
-	if err := e.Client.List(ctx, &all, client.InNamespace(e.plan.Namespace)); err != nil {
-		return fmt.Errorf("list the plans: %w", err)
+	if err := s.Client.List(ctx, &all, client.InNamespace(s.plan.Namespace)); err != nil {
+		return failure(fmt.Errorf("list the plans: %w", err))
 	}
 	slices.SortFunc(all.Items, func(a, b v1beta1.RecoveryPlan) int { return strings.Compare(a.Name, b.Name) })
 	for _, other := range all.Items {
-		if other.Status.Check == nil || other.Spec.Cluster.Name == e.plan.Spec.Cluster.Name {
+		if other.Status.Check == nil || other.Spec.Cluster.Name == s.plan.Spec.Cluster.Name {
 			continue
 		}
-		if warnings := verdict.NamesLeftBehind(e.facts.DNS, other.Status.Check.DNS); len(warnings) > 0 {
-			e.warn(verdict.CheckOldCluster, fmt.Sprintf("after a failover to plan %s, %s", other.Name, warnings[0]))
-			break
+		if warnings := namesLeftBehind(s.verdict.DNS, other.Status.Check.DNS); len(warnings) > 0 {
+			return warning(fmt.Sprintf("after a failover to plan %s, %s", other.Name, warnings[0]), "")
 		}
 	}
 	return nil

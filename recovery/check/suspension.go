@@ -33,34 +33,33 @@ func (c *Checker) head(ctx context.Context, run *v1beta1.RecoveryRun) string {
 
 // likeStandby returns the suspension that a standby has, and the manifests with it. A failover applies nothing to a
 // standby, so it neither suspends nor releases one.
-func (c *Checker) likeStandby(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) (
-	*v1beta1.GitOpsSuspension, *rendering.Result, error,
-) {
+func likeStandby(ctx context.Context, s *Subject) (*v1beta1.GitOpsSuspension, *rendering.Result, error) {
+	run := s.run
 	planned := run.Status.Pinned.Suspension
 	if recovery.AfterAttack(run) { // a standby that follows Git must not match
-		return planned, f.Manifests, nil
+		return planned, s.Manifests, nil
 	}
-	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
+	plan, err := s.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
 	if err != nil {
 		return nil, nil, err
 	}
 	var has *v1beta1.GitOpsSuspension
-	if s := recovery.Suspended(plan, f.Target.UID); s != nil {
-		has = &s.GitOpsSuspension
+	if suspended := recovery.Suspended(plan, s.Target.UID); suspended != nil {
+		has = &suspended.GitOpsSuspension
 	}
 	if (has == nil) == (planned == nil) {
-		return has, f.Manifests, nil
+		return has, s.Manifests, nil
 	}
-	drops := has == nil && f.Manifests.Suspends(run)
+	drops := has == nil && s.Manifests.Suspends(run)
 	if drops {
-		if err := c.notLeftByFailover(ctx, run, f); err != nil {
+		if err := notLeftByFailover(ctx, s); err != nil {
 			return nil, nil, err
 		}
 	}
 	as := run.DeepCopy()
 	as.Status.Pinned.Suspension = has
-	f.Manifests.PinSources(as.Status.Pinned)
-	m, err := c.Renderer.With(f.point).RenderFrozen(ctx, as, f.Manifests.Rendered.Commit, f.Manifests.Rendered.Frozen)
+	s.Manifests.PinSources(as.Status.Pinned)
+	m, err := s.Renderer.With(s.point).RenderFrozen(ctx, as, s.Manifests.Rendered.Commit, s.Manifests.Rendered.Frozen)
 	if err == nil && drops {
 		const follows = "GitOps is not suspended in the standby, which was running before. Revert the commit that the run passed over"
 		m.Rendered.Warn(follows)
@@ -70,16 +69,16 @@ func (c *Checker) likeStandby(ctx context.Context, run *v1beta1.RecoveryRun, f *
 
 // notLeftByFailover returns a Fault if the run can continue a failed failover on the cluster. That suspends GitOps, which
 // is needed even if the cluster matches: it may follow the commit that failed.
-func (c *Checker) notLeftByFailover(ctx context.Context, run *v1beta1.RecoveryRun, f *Findings) error {
-	failed, err := c.Active.OpenedBy(ctx, run)
+func notLeftByFailover(ctx context.Context, s *Subject) error {
+	failed, err := s.Active.OpenedBy(ctx, s.run)
 	if err != nil {
 		return err
 	}
-	_, obs, err := c.Observe(ctx, run, f.Target.Name)
+	_, obs, err := s.Observe(ctx, s.run, s.Target.Name)
 	if err != nil {
 		return err
 	}
-	if target, _ := queue.Completes(run, failed, f.Manifests.Rendered.ClusterDigest, obs); target == nil {
+	if target, _ := queue.Completes(s.run, failed, s.Manifests.Rendered.ClusterDigest, obs); target == nil {
 		return nil
 	}
 	return recovery.Faultf(v1beta1.ReasonStandbyDiffers, "GitOps is not suspended in the cluster that run %s left", failed.Name)

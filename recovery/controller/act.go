@@ -113,10 +113,10 @@ func (r *Reconciler) fail(ctx context.Context, o recovery.Observation, d recover
 		if stored {
 			linkReport(run)
 		}
-		if f, none := resultOf[*check.Findings](r, run, recovery.JobPreflight); none == nil && f != nil {
+		if f, none := resultOf[*check.Result](r, run, recovery.JobPreflight); none == nil && f != nil {
 			gates.RecordLoss(run, f.Loss)
 		}
-		f, none := resultOf[*check.Findings](r, run, recovery.JobRecheck)
+		f, none := resultOf[*check.Result](r, run, recovery.JobRecheck)
 		if none == nil && f != nil && f.Loss != (gates.LossFound{}) {
 			gates.RecordLossAgain(run, f.Loss, f.LookedAt)
 		}

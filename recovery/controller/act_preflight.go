@@ -25,11 +25,11 @@ import (
 )
 
 func (r *Reconciler) preflight(ctx context.Context, a attempt) (any, error) {
-	return packed(r.checker.Check(r.forRendering(ctx, a), a.Run))
+	return packed(r.checker.CheckRun(r.forRendering(ctx, a), a.Run))
 }
 
 // packed packs the manifests of findings, which stay in memory for the whole run.
-func packed(f *check.Findings, err error) (*check.Findings, error) {
+func packed(f *check.Result, err error) (*check.Result, error) {
 	if f != nil && f.Manifests != nil {
 		f.Manifests = f.Manifests.Pack()
 	}
@@ -37,7 +37,7 @@ func packed(f *check.Findings, err error) (*check.Findings, error) {
 }
 
 func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation) error {
-	f, err := resultOf[*check.Findings](r, o.Run, recovery.JobPreflight)
+	f, err := resultOf[*check.Result](r, o.Run, recovery.JobPreflight)
 	if err != nil {
 		return err
 	}
@@ -106,7 +106,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 }
 
 // pinRendering records what the Preflight rendered, so that later phases apply the same objects.
-func pinRendering(p *v1beta1.PinnedInputs, f *check.Findings, drill bool) {
+func pinRendering(p *v1beta1.PinnedInputs, f *check.Result, drill bool) {
 	rendered := f.Manifests.Rendered
 	p.Commit, p.RenderDigest, p.ClusterDigest = rendered.Commit, rendered.Digest, rendered.ClusterDigest
 	p.RebuildDigest, p.Author = rendered.RebuildDigest, rendered.Author
@@ -141,7 +141,7 @@ func (r *Reconciler) recordPlan(ctx context.Context, run *v1beta1.RecoveryRun) e
 }
 
 // pinFound stores the identity of the cluster that the run deletes, so that later runs know it.
-func (r *Reconciler) pinFound(ctx context.Context, f *check.Findings) error {
+func (r *Reconciler) pinFound(ctx context.Context, f *check.Result) error {
 	if f.Previous == nil || f.Previous.KubeSystemUID == "" {
 		return nil
 	}
@@ -168,7 +168,7 @@ func (r *Reconciler) recheck(ctx context.Context, a attempt) (any, error) {
 // recordRecheck stores what the repeated checks found.
 func (r *Reconciler) recordRecheck(ctx context.Context, o recovery.Observation) error {
 	key := work.KeyOf(o.Run, recovery.JobRecheck)
-	f, err := work.Result[*check.Findings](r.work, key)
+	f, err := work.Result[*check.Result](r.work, key)
 	if err != nil {
 		return err
 	}

@@ -32,7 +32,7 @@ func (r *Reconciler) storeInterim(ctx context.Context, o recovery.Observation) (
 	key := work.KeyOf(o.Run, detailsOf[current.Name])
 	objects, noObjects := work.Result[[]report.Object](r.work, key)
 	compared, noVerdict := work.Result[*comparison](r.work, key)
-	found, noFindings := work.Result[*check.Findings](r.work, key)
+	found, noFindings := work.Result[*check.Result](r.work, key)
 	previewed := noFindings == nil && found != nil && found.Loss != (gates.LossFound{})
 	exposed := found.Exposed()
 	if noObjects != nil && noVerdict != nil && !previewed && len(found.Drilled()) == 0 && exposed == nil {

@@ -110,7 +110,7 @@ func TestRebuildAfterAnAttack(t *testing.T) {
 	if points := w.planNow().Status.Points; len(points) != 3 || points[0].Suspect || !points[1].Suspect || points[2].Suspect {
 		t.Errorf("the points are %+v", points)
 	}
-	if v := w.checked("plan"); !slices.ContainsFunc(v.Blockers, func(b v1beta1.Finding) bool {
+	if v := w.checked("plan"); !slices.ContainsFunc(v.Findings, func(b v1beta1.Finding) bool {
 		return strings.Contains(b.Message, "refloat cluster release")
 	}) {
 		t.Errorf("refloat check: %+v", v)

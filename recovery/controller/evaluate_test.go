@@ -35,7 +35,7 @@ import (
 // evaluate runs one evaluation and returns when the next one is due.
 func (w *world) evaluate() time.Duration {
 	w.t.Helper()
-	result, err := w.r.evaluator.Reconcile(w.t.Context(), requestFor("plan"))
+	result, err := w.r.planChecks.Reconcile(w.t.Context(), requestFor("plan"))
 	w.must(err)
 	return result.RequeueAfter
 }
@@ -147,7 +147,7 @@ func breakages() map[string]breakage {
 			w.engine.rehearsal.Refusals = []rehearsal.Refusal{{ID: manifests.ID{Kind: "Pod", Name: "p"}, Origin: manifests.Origin{File: "a.yaml", Line: 3}, Message: "spec.hostname: too long"}}
 			w.engine.rehearsal.Gaps = []rehearsal.Gap{{Reason: "no answer", Count: 2, First: manifests.ID{Kind: "Pod", Name: "q"}}}
 		}, status: "False", found: []string{"Validation", "wValidation"}, says: "Pod p (a.yaml:3) cannot be created, because the API server rejects it: spec.hostname: too long\nnot tested: 2 objects, such as Pod q: no answer"},
-		"lint has a bug": {world: func(w *world) { w.engine.panicsOnLint = true }, status: "Unknown", found: []string{"wEvaluation"}, says: "bug in Refloat"},
+		"lint has a bug": {world: func(w *world) { w.engine.panicsOnLint = true }, status: "Unknown", found: []string{"wInternal"}, says: "bug in Refloat"},
 		"another name": {world: func(w *world) { w.engine.sources = func(string) []template.Source { return fake.Sources("other") } },
 			status: "False", found: []string{"ClusterManifests"}, says: "other"},
 		"a provider is not installed": {world: func(w *world) {

@@ -67,7 +67,7 @@ func TestManagementClusterIsNeverDeleted(t *testing.T) {
 			w.plan(nil)
 			inc := w.existing(earlier)
 			test.change(w, inc)
-			_, err := w.r.checker.Previous(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace},
+			_, err := w.r.checker.PreviousCluster(t.Context(), &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace},
 				Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}}, Status: v1beta1.RecoveryRunStatus{Pinned: &v1beta1.PinnedInputs{}}},
 				v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}})
 			if test.refuse == "" && err != nil || test.refuse != "" && (err == nil || !strings.Contains(err.Error(), test.refuse)) {

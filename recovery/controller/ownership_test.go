@@ -34,14 +34,14 @@ func (w *world) checked(name string) verdict.Verdict {
 	w.t.Helper()
 	plan := &v1beta1.RecoveryPlan{}
 	w.must(w.store.Store.Get(w.t.Context(), client.ObjectKey{Namespace: namespace, Name: name}, plan))
-	return verdict.Judge(w.r.checker.Evaluate(w.t.Context(), plan, time.Time{}))
+	return w.r.checker.CheckPlan(w.t.Context(), plan, time.Time{})
 }
 
 // refusedBoth checks that refloat check reports what a run then refuses, and that nothing is deleted.
 func (w *world) refusedBoth(plan string, operation v1beta1.Operation, reason, says string) {
 	w.t.Helper()
 	if v := w.checked(plan); !strings.Contains(fmt.Sprint(v.Blocking()), says) {
-		w.t.Errorf("refloat check %s: %v, want a blocker with %q", plan, v.Blockers, says)
+		w.t.Errorf("refloat check %s: %v, want a blocker with %q", plan, v.Findings, says)
 	}
 	name := fmt.Sprint("refused-", w.writes)
 	w.requestFor(plan, name, operation)
@@ -289,7 +289,7 @@ func TestStaleAddress(t *testing.T) {
 	w.must(w.store.Store.Update(t.Context(), held))
 	w.ungraceful("run")
 	if refusal, v := w.turnedDown("run", "WrongKubeconfig").Status.Failure, w.checked("plan"); refusal != nil && !reported(v, refusal.Message) {
-		t.Errorf("refloat check found only %v", v.Blockers)
+		t.Errorf("refloat check found only %v", v.Findings)
 	}
 }
 
@@ -340,8 +340,8 @@ func TestCheckWarnsOfARefusedDrill(t *testing.T) {
 	}
 	w.requestRun("drill", v1beta1.OperationDrill)
 	refusal := w.finish("drill").Status.Failure
-	if v := w.checked("plan"); refusal == nil || v.Status != metav1.ConditionTrue || !strings.Contains(fmt.Sprint(v.Blockers), "a drill would be refused") {
-		t.Errorf("the drill: %+v; refloat check: %s, %v", refusal, v.Status, v.Blockers)
+	if v := w.checked("plan"); refusal == nil || v.Status() != metav1.ConditionTrue || !strings.Contains(fmt.Sprint(v.Findings), "a drill would be refused") {
+		t.Errorf("the drill: %+v; refloat check: %s, %v", refusal, v.Status(), v.Findings)
 	}
 }
 

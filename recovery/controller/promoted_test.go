@@ -82,8 +82,8 @@ func TestCommitSetByHand(t *testing.T) {
 		plan.Spec.Source.PromotedFrom.Point = proof
 		w.must(w.store.Store.Update(t.Context(), plan))
 		warning := "commit " + w.good[:12] + " was set by hand"
-		if v := w.checked("plan"); len(v.Blocking()) > 0 || strings.Contains(fmt.Sprint(v.Blockers), warning) != warns {
-			t.Errorf("%s: refloat check says %v", name, v.Blockers)
+		if v := w.checked("plan"); len(v.Blocking()) > 0 || strings.Contains(fmt.Sprint(v.Findings), warning) != warns {
+			t.Errorf("%s: refloat check says %v", name, v.Findings)
 		}
 		if notes := fmt.Sprint(w.report(w.succeeds(w.start(name, v1beta1.OperationRebuild, nil))).Notes); strings.Contains(notes, warning) != warns {
 			t.Errorf("%s: the run says %s", name, notes)

@@ -42,16 +42,16 @@ type Reconciler struct {
 	work    *work.Pool
 	claims  *work.Claims
 
-	observer  *observe.Observer
-	checker   *check.Checker
-	evaluator *periodic.Evaluator
-	renderer  *rendering.Renderer
-	locks     *record.Locks
-	budgets   *budget.Budgets
-	points    point.Keeper
-	active    *record.Records
-	callers   callers
-	history   *history.Store
+	observer   *observe.Observer
+	checker    *check.Checker
+	planChecks *periodic.Reconciler
+	renderer   *rendering.Renderer
+	locks      *record.Locks
+	budgets    *budget.Budgets
+	points     point.Keeper
+	active     *record.Records
+	callers    callers
+	history    *history.Store
 }
 
 // maxSteps limits the steps within one call of Reconcile. Then other runs have their turn.

@@ -456,7 +456,7 @@ func (t *team) carryOut(file *v1beta1.RecoveryRun) {
 	if plan == nil {
 		return
 	}
-	checked := verdict.Judge(t.r.checker.Evaluate(t.t.Context(), plan, time.Time{}))
+	checked := t.r.checker.CheckPlan(t.t.Context(), plan, time.Time{})
 	existed := t.live(plan.Spec.Cluster.Name) != nil
 	run := t.drive(file)
 	for uid, cluster := range before {
@@ -471,7 +471,7 @@ func (t *team) carryOut(file *v1beta1.RecoveryRun) {
 	}
 	t.judgeActive(run, plan, existed)
 	if f := run.Status.Failure; f != nil && f.Phase == v1beta1.PhasePreflight && !recovery.FailsOver(run) && !t.aboutTheRequest(plan, f.Reason) && !t.unknownToCheck(run) && !reported(checked, f.Message) {
-		t.t.Fatalf("refloat check %s found %v, and then a %s was refused: %s: %s", plan.Name, checked.Blockers, run.Spec.Operation, f.Reason, f.Message)
+		t.t.Fatalf("refloat check %s found %v, and then a %s was refused: %s: %s", plan.Name, checked.Findings, run.Spec.Operation, f.Reason, f.Message)
 	}
 }
 
@@ -483,7 +483,7 @@ func reported(checked verdict.Verdict, refusal string) bool {
 	quotes := func(outer, inner string) bool {
 		return strings.Contains(drillSuffix.ReplaceAllString(outer, ""), fmt.Sprintf("%.30s", drillSuffix.ReplaceAllString(inner, "")))
 	}
-	return slices.ContainsFunc(checked.Blockers, func(b v1beta1.Finding) bool {
+	return slices.ContainsFunc(checked.Findings, func(b v1beta1.Finding) bool {
 		return quotes(b.Message, refusal) || quotes(refusal, b.Message)
 	})
 }

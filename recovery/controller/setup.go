@@ -93,11 +93,11 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		return fmt.Errorf("set up the controller for runs: %w", err)
 	}
 	if !o.Role.Coordinates() {
-		if err := r.evaluator.SetupWithManager(mgr); err != nil || o.Role.IsShard() {
+		if err := r.planChecks.SetupWithManager(mgr); err != nil || o.Role.IsShard() {
 			return err
 		}
 	}
-	asked := &requests{Access: r.Access, engine: o.Engine, points: o.Points, check: r.evaluator.Now}
+	asked := &requests{Access: r.Access, engine: o.Engine, points: o.Points, check: r.planChecks.Now}
 	return errors.Join(r.budgets.SetupWithManager(mgr), asked.setUp(mgr))
 }
 
@@ -229,8 +229,8 @@ func newReconciler(
 		Access: a, Engine: o.Engine, Renderer: r.renderer, Active: r.active, Hooks: r.callers.hooks, Work: pool,
 		Demand: o.Demand, Images: o.Images,
 	}
-	r.evaluator = &periodic.Evaluator{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey, Role: o.Role}
-	r.evaluator.Release = releaser{Access: a, engine: o.Engine, post: o.Post}.afterCheck
+	r.planChecks = &periodic.Reconciler{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey, Role: o.Role}
+	r.planChecks.Release = releaser{Access: a, engine: o.Engine, post: o.Post}.afterCheck
 	r.actions, r.jobs = r.actionTable(), r.jobTable()
 	r.observer.Jobs = slices.Collect(maps.Keys(r.jobs))
 	return r

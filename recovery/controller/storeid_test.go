@@ -63,8 +63,8 @@ func TestNextUserOfANamespaceGetsNothing(t *testing.T) {
 		w.must(w.store.Store.Delete(t.Context(), recordOf("dev"))) // it goes with its namespace
 		w.failsWith(w.start("old", v1beta1.OperationRebuild, lastVerified), v1beta1.ReasonPointUnusable)
 		w.failsWith(w.start("morning", v1beta1.OperationRebuild, w.scheduled), v1beta1.ReasonPointUnusable, "cluster restore")
-		if v := w.checked("plan"); len(v.Blocking()) > 0 || !strings.Contains(fmt.Sprint(v.Blockers), "refloat cluster restore plan") {
-			t.Errorf("refloat check says %v", v.Blockers)
+		if v := w.checked("plan"); len(v.Blocking()) > 0 || !strings.Contains(fmt.Sprint(v.Findings), "refloat cluster restore plan") {
+			t.Errorf("refloat check says %v", v.Findings)
 		}
 		if hasKey {
 			w.must(w.restore(w.newestPoint()))
@@ -81,7 +81,7 @@ func TestLostCopyOfASecretIsABlocker(t *testing.T) {
 	w.must(errors.Join(os.RemoveAll(w.dir), os.Mkdir(w.dir, 0o700)))
 	const says = "has lost its copy of Secret shop/state"
 	if v := w.checked("plan"); !strings.Contains(fmt.Sprint(v.Blocking()), says) {
-		t.Errorf("refloat check says %v", v.Blockers)
+		t.Errorf("refloat check says %v", v.Findings)
 	}
 	w.failsWith(w.start("morning", v1beta1.OperationRebuild, nil), v1beta1.ReasonSecretsNotKept, says)
 	if got := w.clusters(); len(got) > 0 {

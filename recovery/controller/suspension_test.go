@@ -208,7 +208,7 @@ func TestCommitThatArrivesAfterTheCheckDoesNotRelease(t *testing.T) {
 	w := fallenBack(t)
 	checked := w.pushSettings("green")
 	w.pushSettings("red")
-	w.must(w.r.evaluator.Release(t.Context(), w.planNow(), checked))
+	w.must(w.r.planChecks.Release(t.Context(), w.planNow(), checked))
 	if s := w.planNow().Status.Suspended; s == nil || !strings.Contains(s.Message, "not checked yet") || w.engine.resumptions > 0 {
 		t.Errorf("the plan has %+v", s)
 	}
@@ -239,7 +239,7 @@ func TestMarkDuringACheckStopsTheRelease(t *testing.T) {
 	w := fallenBack(t)
 	fix := w.pushSettings("green")
 	w.engine.onLook = func() { w.must(w.r.points.Mark(t.Context(), w.planNow(), metav1.NewTime(w.clock.Now()), "dev-2")) }
-	if err := w.r.evaluator.Release(t.Context(), w.planNow(), fix); err == nil || w.engine.resumptions > 0 {
+	if err := w.r.planChecks.Release(t.Context(), w.planNow(), fix); err == nil || w.engine.resumptions > 0 {
 		t.Errorf("got %v after %d resumptions", err, w.engine.resumptions)
 	}
 }
@@ -252,7 +252,7 @@ func TestReleaseSurvivesKillAtEveryWrite(t *testing.T) {
 		w := fallenBack(t)
 		w.pushSettings("green")
 		w.killAt, w.after = w.writes+(n+1)/2, n%2 == 0
-		if _, err := w.r.evaluator.Reconcile(t.Context(), requestFor("plan")); !errors.Is(err, errKilled) {
+		if _, err := w.r.planChecks.Reconcile(t.Context(), requestFor("plan")); !errors.Is(err, errKilled) {
 			break
 		}
 		w.replace()

@@ -18,7 +18,7 @@ const ledgerLimit = 10 * time.Second
 
 // ledger lists the external resources of the plan's cluster; nil if the cluster cannot be read. In
 // that case the last known list stays valid.
-func (r *Evaluator) ledger(ctx context.Context, plan *v1beta1.RecoveryPlan) *v1beta1.OutsideLedger {
+func (r *Reconciler) ledger(ctx context.Context, plan *v1beta1.RecoveryPlan) *v1beta1.OutsideLedger {
 	ctx, cancel := context.WithTimeout(ctx, ledgerLimit)
 	defer cancel()
 	config, inc, err := r.Live(ctx, plan)

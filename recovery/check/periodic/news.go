@@ -14,11 +14,11 @@ import (
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 )
 
-// news lets the plans of one repository share one request to Git for each interval. An evaluation accepts the answer
-// that a plan with the same source got since its own last one. No verdict gets older for that: when an evaluation finds a
-// new commit, all plans with the same source are evaluated at once.
+// news lets the plans of one repository share one request to Git for each interval. A check accepts the answer
+// that a plan with the same source got since its own last one. No verdict gets older for that: when a check finds a
+// new commit, all plans with the same source are checked at once.
 type news struct {
-	// plans is the cache, and wake starts an evaluation. Both are nil without a manager.
+	// plans is the cache, and wake starts a check. Both are nil without a manager.
 	plans client.Reader
 	wake  chan<- event.GenericEvent
 
@@ -34,10 +34,10 @@ type sourceIn struct {
 }
 
 type planNews struct {
-	// changed is when something last asked for an evaluation of the plan.
+	// changed is when something last asked for a check of the plan.
 	changed time.Time
 	// commit is the one that this process last found for the source of the plan. moved is true until the plan was
-	// evaluated after that.
+	// checked after that.
 	commit string
 	moved  bool
 }
@@ -64,14 +64,14 @@ func (n *news) forget(plan client.ObjectKey) {
 	delete(n.known, plan)
 }
 
-// since returns the time after which an answer of the Git server counts for an evaluation that begins now.
+// since returns the time after which an answer of the Git server counts for a check that begins now.
 func (n *news) since(plan *v1beta1.RecoveryPlan, now time.Time) time.Time {
 	since := n.edit(client.ObjectKeyFromObject(plan), func(p *planNews) { p.moved = false }).changed
 	source := sourceIn{verdict.SourceOf(plan), plan.Namespace}
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if last := plan.Status.Check; last != nil && last.CheckedAt != nil {
-		// The status has whole seconds, and the last evaluation may have asked in that second.
+		// The status has whole seconds, and the last check may have asked in that second.
 		if after := last.CheckedAt.Add(time.Second); after.After(since) && !verdict.Requested(plan) {
 			if since = n.asked[source]; since.Before(after) || since.After(now) {
 				since = now
@@ -93,14 +93,14 @@ func (n *news) outdated(plan *v1beta1.RecoveryPlan) bool {
 	return n.edit(client.ObjectKeyFromObject(plan), func(*planNews) {}).moved
 }
 
-// found takes the commit of an evaluation. If it is news, it wakes the other plans with the same source.
+// found takes the commit of a check. If it is news, it wakes the other plans with the same source.
 func (n *news) found(ctx context.Context, plan *v1beta1.RecoveryPlan, commit string) {
 	if commit == "" || !n.learn(plan, commit, false) || n.plans == nil {
 		return
 	}
 	all := &v1beta1.RecoveryPlanList{}
 	if err := n.plans.List(ctx, all, client.InNamespace(plan.Namespace), client.UnsafeDisableDeepCopy); err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "cannot list the plans; they see the new commit at their next evaluation")
+		ctrl.LoggerFrom(ctx).Error(err, "cannot list the plans; they see the new commit at their next check")
 	}
 	for i := range all.Items {
 		other := &all.Items[i]

@@ -33,7 +33,7 @@ const (
 	requestTimeout = 10 * time.Second
 )
 
-// Webhook starts an evaluation of the plans that name a Secret in spec.check.webhookSecretRef. It does not parse
+// Webhook starts a check of the plans that name a Secret in spec.check.webhookSecretRef. It does not parse
 // the body: the repository says what has changed, so a request that is forged or repeated only costs a look at it.
 type Webhook struct {
 	// Client reads all plans from a cache, and Reader reads from the API server.
@@ -76,7 +76,7 @@ func (h *Webhook) ServeHTTP(w http.ResponseWriter, request *http.Request) {
 		}
 	}
 	if err != nil {
-		ctrl.Log.Error(err, "cannot start an evaluation for a webhook", "secret", key.String())
+		ctrl.Log.Error(err, "cannot start a check for a webhook", "secret", key.String())
 		http.Error(w, "the management cluster does not answer; send the request again", http.StatusServiceUnavailable)
 		return
 	}
@@ -102,7 +102,7 @@ func authentic(header http.Header, body io.Reader, token []byte) bool {
 }
 
 // plansOf returns the plans that name a Secret, but of those with the same source and shard only two. If one of them
-// finds a new commit, it wakes the others. The second is for when a run keeps the first from being evaluated. A plan
+// finds a new commit, it wakes the others. The second is for when a run keeps the first from being checked. A plan
 // without an interval is not woken, so it is always returned.
 func (h *Webhook) plansOf(ctx context.Context, secret client.ObjectKey) (plans []client.ObjectKey, err error) {
 	all := &v1beta1.RecoveryPlanList{}
@@ -127,7 +127,7 @@ func (h *Webhook) plansOf(ctx context.Context, secret client.ObjectKey) (plans [
 	return plans, nil
 }
 
-// hurry writes to the status, because another process may evaluate the plan.
+// hurry writes to the status, because another process may check the plan.
 func (h *Webhook) hurry(ctx context.Context, key client.ObjectKey) error {
 	return client.IgnoreNotFound(retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 		plan := &v1beta1.RecoveryPlan{}

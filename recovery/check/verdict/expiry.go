@@ -67,12 +67,12 @@ func nextBlocking(all []v1beta1.Expiry, after time.Time) *v1beta1.Expiry {
 	return nil
 }
 
-// nearExpiries warns of the dates in the next 30 days.
-func nearExpiries(f Facts) []Fault {
-	near := slices.DeleteFunc(sorted(f.Expiries), func(e v1beta1.Expiry) bool { return !e.At.After(f.Now) || e.At.Sub(f.Now) > notice })
-	var out []Fault
+// Near returns the warnings about the dates in the next 30 days.
+func Near(expiries []Expiry, now time.Time) []string {
+	near := slices.DeleteFunc(sorted(expiries), func(e v1beta1.Expiry) bool { return !e.At.After(now) || e.At.Sub(now) > notice })
+	var out []string
 	for i, e := range near {
-		message := fmt.Sprintf("%s expires on %s, %s", e.Subject, Day(e.At.Time), Left(f.Now, e.At.Time))
+		message := fmt.Sprintf("%s expires on %s, %s", e.Subject, Day(e.At.Time), Left(now, e.At.Time))
 		if e.Blocks {
 			message += "; a rebuild fails after that"
 		}
@@ -80,7 +80,7 @@ func nearExpiries(f Facts) []Fault {
 			message = fmt.Sprintf("%d more dates in the next 30 days", len(near)-maxNear)
 		}
 		if i <= maxNear {
-			out = append(out, warning(CheckExpiry, message))
+			out = append(out, message)
 		}
 	}
 	return out
@@ -93,7 +93,7 @@ func Day(t time.Time) string { return t.UTC().Format(time.DateOnly) }
 func Left(now, at time.Time) string {
 	switch d := at.Sub(now); {
 	case d <= 0:
-		return ago(now, at)
+		return Ago(now, at)
 	case d < 2*time.Hour:
 		return "in " + text.Count(int(d.Minutes()), "minute")
 	case d < 48*time.Hour:

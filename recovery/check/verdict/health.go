@@ -72,11 +72,11 @@ func Describe(c v1beta1.CheckChange) string {
 // compared by their check, because their messages can contain the time.
 func withChange(history []v1beta1.CheckChange, v Verdict, now time.Time) []v1beta1.CheckChange {
 	c := v1beta1.CheckChange{At: metav1.NewTime(now), Commit: v.Commit}
-	switch next := nextBlocking(v.Expiries, now); {
-	case v.Status == metav1.ConditionUnknown:
+	switch next := nextBlocking(sorted(v.Expiries), now); {
+	case v.Status() == metav1.ConditionUnknown:
 		return history
-	case v.Status == metav1.ConditionFalse:
-		c.BlockedBy, c.Message = v.Blockers[0].Check, text.Shorten(v.Blockers[0].Message, maxChange)
+	case v.Status() == metav1.ConditionFalse:
+		c.BlockedBy, c.Message = v.Findings[0].Check, text.Shorten(v.Findings[0].Message, maxChange)
 	case next != nil:
 		c.Message = until(next)
 	}

@@ -17,9 +17,9 @@ import (
 )
 
 const (
-	// DefaultEvery is the default interval between two evaluations of a plan.
+	// DefaultEvery is the default interval between two checks of a plan.
 	DefaultEvery = 30 * time.Minute
-	// settle is the minimum age of a plan before its first evaluation. Often the command that
+	// settle is the minimum age of a plan before its first check. Often the command that
 	// creates the plan also starts a run.
 	settle = 10 * time.Second
 	// unsureEvery is the longest time until a check that could not run is retried.
@@ -28,7 +28,7 @@ const (
 	maxAsked = 64
 )
 
-// Every returns the interval between two evaluations; 0 when evaluations only run on request.
+// Every returns the interval between two checks; 0 when checks only run on request.
 func Every(plan *v1beta1.RecoveryPlan) time.Duration {
 	if plan.Temporary() {
 		return 0
@@ -39,7 +39,7 @@ func Every(plan *v1beta1.RecoveryPlan) time.Duration {
 	return DefaultEvery
 }
 
-// Asked returns the evaluation request in the plan's annotation; empty for none.
+// Asked returns the check request in the plan's annotation; empty for none.
 func Asked(plan *v1beta1.RecoveryPlan) string {
 	asked := plan.Annotations[keys.AnnotationCheck]
 	return strings.ToValidUTF8(asked[:min(len(asked), maxAsked)], "")
@@ -51,7 +51,7 @@ func Requested(plan *v1beta1.RecoveryPlan) bool {
 	return asked != "" && (last == nil || last.LastHandledRequest != asked)
 }
 
-// Hurry moves the next evaluation of a plan to now. It returns false if the plan was never evaluated.
+// Hurry moves the next check of a plan to now. It returns false if the plan was never checked.
 func Hurry(plan *v1beta1.RecoveryPlan, now time.Time) bool {
 	last := plan.Status.Check
 	if last == nil {
@@ -82,7 +82,7 @@ func SourceOf(plan *v1beta1.RecoveryPlan) Source {
 	return s
 }
 
-// Due returns when to evaluate a plan next; false when this only happens on request.
+// Due returns when to check a plan next; false when this only happens on request.
 func Due(plan *v1beta1.RecoveryPlan, now time.Time) (time.Time, bool) {
 	last := plan.Status.Check
 	if Requested(plan) {
@@ -102,11 +102,11 @@ func Due(plan *v1beta1.RecoveryPlan, now time.Time) (time.Time, bool) {
 	return latest(now, last.NextAt.Time), true
 }
 
-// ranSince reports whether a run of the plan ended after the evaluation. Its result may change the
+// ranSince reports whether a run of the plan ended after the check. Its result may change the
 // verdict.
-func ranSince(plan *v1beta1.RecoveryPlan, evaluated, now time.Time) bool {
+func ranSince(plan *v1beta1.RecoveryPlan, checked, now time.Time) bool {
 	last := plan.Status.LastRun
-	return last != nil && last.FinishedAt.After(evaluated) && !last.FinishedAt.After(now)
+	return last != nil && last.FinishedAt.After(checked) && !last.FinishedAt.After(now)
 }
 
 // observedGeneration returns the generation of the plan that the verdict is about.
@@ -117,7 +117,7 @@ func observedGeneration(plan *v1beta1.RecoveryPlan) int64 {
 	return 0
 }
 
-// Next returns when to evaluate a plan again after an evaluation now; zero if only on request. An
+// Next returns when to check a plan again after a check now; zero if only on request. An
 // unknown result is retried sooner, and so are blockers after a failed rebuild, because a schedule waits for
 // the fix. So does a cluster in which GitOps is suspended. The time is up to 10% early, to spread plans that were
 // created together.
@@ -138,17 +138,17 @@ func Next(plan *v1beta1.RecoveryPlan, status metav1.ConditionStatus, now time.Ti
 	return now.Add(every - every/10*time.Duration(h.Sum32()%parts)/parts)
 }
 
-// Record writes an evaluation of the given generation into the plan's status.
+// Record writes a check of the given generation into the plan's status.
 func Record(plan *v1beta1.RecoveryPlan, v Verdict, generation int64, asked string, now time.Time) {
 	at := metav1.NewTime(now)
 	r := &v1beta1.CheckStatus{
 		CheckedAt:          &at,
 		Commit:             v.Commit,
-		Findings:           shortened(v.Blockers),
+		Findings:           shortened(v.Findings),
 		Deletes:            v.Deletes,
 		Volumes:            v.Volumes,
-		DNS:                v.DNS,
-		Expiries:           v.Expiries,
+		DNS:                bounded(v.DNS),
+		Expiries:           listed(sorted(v.Expiries), now),
 		LastHandledRequest: asked,
 	}
 	if last := plan.Status.Check; last != nil {
@@ -158,7 +158,7 @@ func Record(plan *v1beta1.RecoveryPlan, v Verdict, generation int64, asked strin
 		}
 	}
 	r.History = withChange(r.History, v, now)
-	if next := Next(plan, v.Status, now); !next.IsZero() {
+	if next := Next(plan, v.Status(), now); !next.IsZero() {
 		if e := nextBlocking(r.Expiries, now); e != nil && e.At.Time.Before(next) {
 			next = e.At.Add(time.Second) // a certificate is still valid in its last second
 		}
@@ -169,10 +169,7 @@ func Record(plan *v1beta1.RecoveryPlan, v Verdict, generation int64, asked strin
 	if v.Infrastructure != "" {
 		plan.Status.Infrastructure = v.Infrastructure
 	}
-	meta.SetStatusCondition(&plan.Status.Conditions, metav1.Condition{
-		Type: v1beta1.ConditionRecoverable, Status: v.Status, Reason: v.Reason, Message: v.Message,
-		ObservedGeneration: generation, LastTransitionTime: at,
-	})
+	meta.SetStatusCondition(&plan.Status.Conditions, v.condition(generation, now))
 	if v.Approvals == nil {
 		meta.RemoveStatusCondition(&plan.Status.Conditions, v1beta1.ConditionApprovalsTrusted)
 		return
@@ -203,20 +200,20 @@ func shortened(all []v1beta1.Finding) []v1beta1.Finding {
 	return append(slices.Clone(all[:kept]), rest)
 }
 
-// FoundUnsteady reports whether the last evaluation found that rendering the commit again gives
+// FoundUnsteady reports whether the last check found that rendering the commit again gives
 // another result. Runs do not render twice to find out.
 func FoundUnsteady(plan *v1beta1.RecoveryPlan, commit string) bool {
 	last := plan.Status.Check
 	return last != nil && last.Commit == commit && slices.ContainsFunc(last.Findings, func(b v1beta1.Finding) bool {
-		return b.Check == string(CheckRendering) && b.Severity == v1beta1.SeverityBlocker
+		return b.Check == CheckRendering && b.Severity == v1beta1.SeverityBlocker
 	})
 }
 
-// overdue is how late an evaluation may be before the last result no longer counts. Evaluations
+// overdue is how late a check may be before the last result no longer counts. Checks
 // wait while a run of the plan is active.
 const overdue = 2 * time.Hour
 
-// Standing returns the current status of a plan, and why it is Unknown. An evaluation that is too
+// Standing returns the current status of a plan, and why it is Unknown. A check that is too
 // old, of another generation, or from before an expiry does not count. Nor do blockers that a later run has disproved.
 func Standing(plan *v1beta1.RecoveryPlan, now time.Time) (status metav1.ConditionStatus, why string) {
 	c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)

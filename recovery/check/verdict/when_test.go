@@ -25,8 +25,8 @@ func planAt(change ...func(*v1beta1.RecoveryPlan)) *v1beta1.RecoveryPlan {
 	return plan
 }
 
-func evaluated(at time.Time) func(*v1beta1.RecoveryPlan) {
-	return func(p *v1beta1.RecoveryPlan) { Record(p, Judge(well()), p.Generation, Asked(p), at) }
+func checked(at time.Time) func(*v1beta1.RecoveryPlan) {
+	return func(p *v1beta1.RecoveryPlan) { Record(p, well(), p.Generation, Asked(p), at) }
 }
 
 func asking(what string) func(*v1beta1.RecoveryPlan) {
@@ -35,7 +35,7 @@ func asking(what string) func(*v1beta1.RecoveryPlan) {
 	}
 }
 
-// TestDue checks when plans are evaluated.
+// TestDue checks when plans are checked.
 func TestDue(t *testing.T) {
 	edited := func(p *v1beta1.RecoveryPlan) { p.Generation++ }
 	ran := func(at time.Time) func(*v1beta1.RecoveryPlan) {
@@ -54,28 +54,28 @@ func TestDue(t *testing.T) {
 		after time.Duration // from now
 		never bool
 	}{
-		"new":                           {plan: planAt(), after: settle},
-		"new, a while ago":              {plan: planAt(), now: time.Minute},
-		"evaluated":                     {plan: planAt(evaluated(t0)), after: soon},
-		"evaluated long ago":            {plan: planAt(evaluated(t0)), now: time.Hour},
-		"changed":                       {plan: planAt(evaluated(t0), edited)},
-		"a run ended since":             {plan: planAt(evaluated(t0), ran(t0.Add(time.Second))), now: time.Minute},
-		"a run that ends tomorrow":      {plan: planAt(evaluated(t0), ran(t0.Add(24*time.Hour))), after: soon},
-		"a run ended before":            {plan: planAt(evaluated(t0), ran(t0)), after: soon},
-		"asked":                         {plan: planAt(evaluated(t0), asking("a"))},
-		"asked before it was new":       {plan: planAt(asking("a"))},
-		"answered":                      {plan: planAt(asking("a"), evaluated(t0)), after: soon},
-		"asked again":                   {plan: planAt(asking("a"), evaluated(t0), asking("b"))},
-		"suspended":                     {plan: planAt(every(0)), now: time.Hour, never: true},
-		"suspended after an evaluation": {plan: planAt(evaluated(t0), every(0), edited), now: time.Hour, never: true},
-		"suspended, a run ended":        {plan: planAt(every(0), evaluated(t0), ran(t0.Add(time.Second))), now: time.Hour, never: true},
-		"suspended and asked":           {plan: planAt(every(0), asking("a")), now: time.Hour},
-		"suspended and answered":        {plan: planAt(every(0), asking("a"), evaluated(t0)), now: time.Hour, never: true},
-		"pushed":                        {plan: planAt(hooked, evaluated(t0), pushed)},
-		"only on a push":                {plan: planAt(hooked, every(0), evaluated(t0)), never: true},
-		"only on a push, and pushed":    {plan: planAt(hooked, every(0), evaluated(t0), pushed)},
-		"resumed":                       {plan: planAt(every(0), asking("a"), evaluated(t0), every(time.Hour)), now: time.Minute},
-		"the clock was set back":        {plan: planAt(evaluated(t0)), now: -2 * time.Hour},
+		"new":                        {plan: planAt(), after: settle},
+		"new, a while ago":           {plan: planAt(), now: time.Minute},
+		"checked":                    {plan: planAt(checked(t0)), after: soon},
+		"checked long ago":           {plan: planAt(checked(t0)), now: time.Hour},
+		"changed":                    {plan: planAt(checked(t0), edited)},
+		"a run ended since":          {plan: planAt(checked(t0), ran(t0.Add(time.Second))), now: time.Minute},
+		"a run that ends tomorrow":   {plan: planAt(checked(t0), ran(t0.Add(24*time.Hour))), after: soon},
+		"a run ended before":         {plan: planAt(checked(t0), ran(t0)), after: soon},
+		"asked":                      {plan: planAt(checked(t0), asking("a"))},
+		"asked before it was new":    {plan: planAt(asking("a"))},
+		"answered":                   {plan: planAt(asking("a"), checked(t0)), after: soon},
+		"asked again":                {plan: planAt(asking("a"), checked(t0), asking("b"))},
+		"suspended":                  {plan: planAt(every(0)), now: time.Hour, never: true},
+		"suspended after a check":    {plan: planAt(checked(t0), every(0), edited), now: time.Hour, never: true},
+		"suspended, a run ended":     {plan: planAt(every(0), checked(t0), ran(t0.Add(time.Second))), now: time.Hour, never: true},
+		"suspended and asked":        {plan: planAt(every(0), asking("a")), now: time.Hour},
+		"suspended and answered":     {plan: planAt(every(0), asking("a"), checked(t0)), now: time.Hour, never: true},
+		"pushed":                     {plan: planAt(hooked, checked(t0), pushed)},
+		"only on a push":             {plan: planAt(hooked, every(0), checked(t0)), never: true},
+		"only on a push, and pushed": {plan: planAt(hooked, every(0), checked(t0), pushed)},
+		"resumed":                    {plan: planAt(every(0), asking("a"), checked(t0), every(time.Hour)), now: time.Minute},
+		"the clock was set back":     {plan: planAt(checked(t0)), now: -2 * time.Hour},
 	} {
 		t.Run(name, func(t *testing.T) {
 			now := t0.Add(test.now)
@@ -91,7 +91,7 @@ func TestDue(t *testing.T) {
 	}
 }
 
-// TestEvaluationsAreSpreadOut checks that plans that were evaluated at the same moment are not evaluated
+// TestEvaluationsAreSpreadOut checks that plans that were checked at the same moment are not checked
 // together again.
 func TestEvaluationsAreSpreadOut(t *testing.T) {
 	seen := map[time.Duration]bool{}
@@ -130,7 +130,7 @@ func TestUnknownIsRetriedSooner(t *testing.T) {
 // TestStanding checks that results for another generation, or from long ago, do not count.
 func TestStanding(t *testing.T) {
 	unsure := well()
-	unsure.Faults = []Fault{{Check: CheckVersion, Message: "timeout", Unsure: true}}
+	unsure.AddUnknown("KubernetesVersion", "timeout")
 	for name, test := range map[string]struct {
 		plan   *v1beta1.RecoveryPlan
 		now    time.Duration
@@ -138,12 +138,12 @@ func TestStanding(t *testing.T) {
 		why    string
 	}{
 		"new":        {plan: planAt(), status: "Unknown", why: "not been checked yet"},
-		"known":      {plan: planAt(evaluated(t0)), status: "True"},
-		"late":       {plan: planAt(evaluated(t0)), now: 150 * time.Minute, status: "True"},
-		"too late":   {plan: planAt(evaluated(t0)), now: 4 * time.Hour, status: "Unknown", why: "overdue"},
-		"when asked": {plan: planAt(every(0), evaluated(t0)), now: 1000 * time.Hour, status: "True"},
-		"changed":    {plan: planAt(evaluated(t0), func(p *v1beta1.RecoveryPlan) { p.Generation++ }), status: "Unknown", why: "changed"},
-		"unsure":     {plan: planAt(func(p *v1beta1.RecoveryPlan) { Record(p, Judge(unsure), 1, "", t0) }), status: "Unknown", why: "timeout"},
+		"known":      {plan: planAt(checked(t0)), status: "True"},
+		"late":       {plan: planAt(checked(t0)), now: 150 * time.Minute, status: "True"},
+		"too late":   {plan: planAt(checked(t0)), now: 4 * time.Hour, status: "Unknown", why: "overdue"},
+		"when asked": {plan: planAt(every(0), checked(t0)), now: 1000 * time.Hour, status: "True"},
+		"changed":    {plan: planAt(checked(t0), func(p *v1beta1.RecoveryPlan) { p.Generation++ }), status: "Unknown", why: "changed"},
+		"unsure":     {plan: planAt(func(p *v1beta1.RecoveryPlan) { Record(p, unsure, 1, "", t0) }), status: "Unknown", why: "timeout"},
 	} {
 		if status, why := Standing(test.plan, t0.Add(test.now)); status != test.status || !strings.Contains(why, test.why) || (why == "") != (test.why == "") {
 			t.Errorf("%s: %s, %q", name, status, why)

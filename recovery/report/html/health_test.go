@@ -12,13 +12,12 @@ import (
 
 func TestThePageOfAPlanShowsItsHealth(t *testing.T) {
 	plan, now := &v1beta1.RecoveryPlan{}, time.Date(2027, 2, 20, 0, 0, 0, 0, time.UTC)
-	for _, f := range []verdict.Facts{
-		{Faults: []verdict.Fault{{Check: verdict.CheckImages, Message: "<b>web</b> is gone"}}},
-		{Expiries: []verdict.Expiry{{Subject: "the CA", At: now.AddDate(0, 0, 9), Blocks: true}}},
-	} {
-		f.Now, f.Rendered = now, &verdict.Rendered{Commit: "c0ffee"}
-		verdict.Record(plan, verdict.Judge(f), 0, "", now)
-	}
+	blocked := verdict.Verdict{Commit: "c0ffee"}
+	blocked.Add("Images", v1beta1.SeverityBlocker, "<b>web</b> is gone")
+	verdict.Record(plan, blocked, 0, "", now)
+	expiring := verdict.Verdict{Commit: "c0ffee", Expiries: []verdict.Expiry{{Subject: "the CA", At: now.AddDate(0, 0, 9), Blocks: true}}}
+	expiring.Add("Expiry", v1beta1.SeverityWarning, verdict.Near(expiring.Expiries, now)[0])
+	verdict.Record(plan, expiring, 0, "", now)
 	trend := report.TrendOf("fleet", "dev", nil)
 	trend.Health = new(verdict.HealthOf(plan, now))
 	var page strings.Builder

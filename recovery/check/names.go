@@ -1,4 +1,4 @@
-package verdict
+package check
 
 import (
 	"fmt"
@@ -12,12 +12,12 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// maxPublished and maxName are the limits of v1beta1.PublishedNames.
-const maxPublished, maxName = 64, 253
+// maxName is the limit of a name in v1beta1.PublishedNames.
+const maxName = 253
 
-// Published returns the DNS names of the manifests and their owners; nil if it finds no name, or nothing that publishes them.
+// publishedBy returns the DNS names of the manifests and their owners; nil if it finds no name, or nothing that publishes them.
 // The result is for a status, so it leaves out the names that scrub changes, such as those with a value of a Secret.
-func Published(objects []manifests.Object, scrub func(string) string) *v1beta1.PublishedNames {
+func publishedBy(objects []manifests.Object, scrub func(string) string) *v1beta1.PublishedNames {
 	var owners []string
 	for _, o := range objects {
 		if controller, container := kinds.PublisherIn(o.Object); controller != nil {
@@ -34,17 +34,9 @@ func Published(objects []manifests.Object, scrub func(string) string) *v1beta1.P
 	return &v1beta1.PublishedNames{Owners: owners, Names: names}
 }
 
-// bounded returns as much as the status of a plan can hold.
-func bounded(p *v1beta1.PublishedNames) *v1beta1.PublishedNames {
-	if p == nil {
-		return nil
-	}
-	return &v1beta1.PublishedNames{Owners: p.Owners[:min(len(p.Owners), maxPublished)], Names: p.Names[:min(len(p.Names), maxPublished)]}
-}
-
-// NamesLeftBehind returns a warning if two clusters publish the same DNS names under different owners. The second
+// namesLeftBehind returns a warning if two clusters publish the same DNS names under different owners. The second
 // leaves the records of the first alone. Each can be nil.
-func NamesLeftBehind(first, second *v1beta1.PublishedNames) []string {
+func namesLeftBehind(first, second *v1beta1.PublishedNames) []string {
 	if first == nil || second == nil {
 		return nil
 	}

@@ -1,4 +1,4 @@
-package verdict
+package check
 
 import (
 	"cmp"
@@ -22,10 +22,10 @@ const foresight = 400 * 24 * time.Hour
 // UnderSchedule warns about what a schedule uses up, and about the jobs and backups that it never reaches.
 func UnderSchedule(
 	name string, table *schedules.Timetable, objects []manifests.Object, findings []lint.Finding, now time.Time,
-) (faults []Fault) {
+) (found []Finding) {
 	lives := table.Lives(now, now.Add(foresight))
 	warn := func(format string, args ...any) {
-		faults = append(faults, Fault{Check: CheckSchedule, Warning: true, Message: fmt.Sprintf(format, args...)})
+		found = append(found, warning(fmt.Sprintf(format, args...), "")...)
 	}
 	for _, f := range findings {
 		if f.Limit == nil {
@@ -46,7 +46,7 @@ func UnderSchedule(
 		warn("%s would never run, because schedule %s has deleted the cluster whenever one is due; move their times: %s",
 			text.Count(len(never), "object"), name, strings.Join(never, ", "))
 	}
-	return faults
+	return found
 }
 
 // neverDue reports whether an object has a task whose times all fall outside of the lives of the clusters.

@@ -36,31 +36,31 @@ import (
 	"github.com/refloat-dev/refloat/recovery/shard"
 )
 
-// Evaluator keeps the condition Recoverable of plans current.
-type Evaluator struct {
+// Reconciler keeps the condition Recoverable of plans current.
+type Reconciler struct {
 	*access.Access
 	Checker *check.Checker
 	History *history.Store
 	// Survey lists the external resources of a cluster.
 	Survey func(context.Context, engine.Target, drain.Mandate) (drain.Survey, error)
 	// Release ends the suspension of GitOps in the cluster of a plan, if it is due. passed is the commit that passed the
-	// evaluation, or empty.
+	// check, or empty.
 	Release func(ctx context.Context, plan *v1beta1.RecoveryPlan, passed string) error
-	// Role says which plans this process evaluates.
+	// Role says which plans this process checks.
 	Role shard.Role
 
 	news news
 }
 
 const (
-	// evaluations is how many run at a time. Each costs as much as a preflight, and no user waits
+	// parallelChecks is how many plans are checked at a time. Each costs as much as a preflight, and no user waits
 	// for them.
-	evaluations = 2
+	parallelChecks = 2
 	// busyEvery is how often to check whether a run of the plan is still working. Its end also
-	// triggers an evaluation.
+	// triggers a check.
 	busyEvery = time.Minute
 	// debounce is the delay after a change of a plan. Users often start a run right after it, and the
-	// evaluation waits for that run.
+	// check waits for that run.
 	debounce = 2 * time.Second
 	// recordings is how often to try a status update when others write the plan at the same time.
 	recordings = 5
@@ -70,10 +70,10 @@ const (
 )
 
 // SetupWithManager adds the controller to a manager.
-func (r *Evaluator) SetupWithManager(mgr ctrl.Manager) error {
+func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 	woken := make(chan event.GenericEvent, 1024)
 	r.news.wake = woken
-	options := ctrlopts.New(evaluations, firstBackoff, lastBackoff)
+	options := ctrlopts.New(parallelChecks, firstBackoff, lastBackoff)
 	ctrlopts.Fair(&options, func(key types.NamespacedName) ctrlopts.Class {
 		plan := &v1beta1.RecoveryPlan{}
 		if mgr.GetCache().Get(context.Background(), key, plan, client.UnsafeDisableDeepCopy) == nil && verdict.Requested(plan) {
@@ -96,7 +96,7 @@ func (r *Evaluator) SetupWithManager(mgr ctrl.Manager) error {
 	return nil
 }
 
-// asks selects plans with a new request for an evaluation, from a user or a Git server, or with another last run.
+// asks selects plans with a new request for a check, from a user or a Git server, or with another last run.
 var asks = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		was, ok := e.ObjectOld.(*v1beta1.RecoveryPlan)
@@ -127,9 +127,9 @@ var ends = predicate.Funcs{
 	},
 }
 
-// debounced triggers an evaluation a moment after the first change, so that it covers the changes
+// debounced triggers a check a moment after the first change, so that it covers the changes
 // that follow at once.
-func (r *Evaluator) debounced() handler.EventHandler {
+func (r *Reconciler) debounced() handler.EventHandler {
 	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 	after := func(q queue, o client.Object) {
 		r.news.changed(planOf(o), r.Clock.Now())
@@ -151,8 +151,8 @@ func planOf(o client.Object) client.ObjectKey {
 	return client.ObjectKeyFromObject(o)
 }
 
-// Reconcile evaluates a plan if it is due, and returns when it is due next.
-func (r *Evaluator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
+// Reconcile checks a plan if it is due, and returns when it is due next.
+func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	plan := &v1beta1.RecoveryPlan{}
 	err := r.Reader.Get(ctx, request.NamespacedName, plan)
 	if apierrors.IsNotFound(err) || err == nil && (plan.DeletionTimestamp != nil || !r.Role.Checks(plan)) {
@@ -184,24 +184,23 @@ func (r *Evaluator) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.R
 	if busy {
 		return ctrl.Result{RequeueAfter: busyEvery}, nil
 	}
-	facts := r.Checker.Evaluate(ctx, plan, r.news.since(plan, r.Clock.Now()))
-	v := verdict.Judge(facts)
+	v := r.Checker.CheckPlan(ctx, plan, r.news.since(plan, r.Clock.Now()))
 	if ctx.Err() != nil {
-		return ctrl.Result{}, nil // the process ends; the next one evaluates
+		return ctrl.Result{}, nil // the process ends; the next one checks
 	}
-	r.news.found(ctx, plan, cmp.Or(v.Commit, facts.BrokenCommit))
+	r.news.found(ctx, plan, cmp.Or(v.Commit, v.BrokenCommit))
 	return r.conclude(ctx, plan, v)
 }
 
-// Now evaluates a plan for a user who may not set its annotation, and records the result. request is unique.
-func (r *Evaluator) Now(ctx context.Context, plan *v1beta1.RecoveryPlan, request string) error {
+// Now checks a plan for a user who may not set its annotation, and records the result. request is unique.
+func (r *Reconciler) Now(ctx context.Context, plan *v1beta1.RecoveryPlan, request string) error {
 	if busy, err := r.working(ctx, plan); err != nil || busy {
 		return cmp.Or(err, fmt.Errorf("a run of plan %s is working, and the plan is checked when it ends. Follow it: refloat why %[1]s -n %s",
 			plan.Name, plan.Namespace))
 	}
 	asked := plan.DeepCopy()
 	metav1.SetMetaDataAnnotation(&asked.ObjectMeta, keys.AnnotationCheck, request)
-	v := verdict.Judge(r.Checker.Evaluate(ctx, asked, time.Time{}))
+	v := r.Checker.CheckPlan(ctx, asked, time.Time{})
 	if ctx.Err() != nil {
 		return fmt.Errorf("check plan %s: %w", plan.Name, ctx.Err())
 	}
@@ -211,7 +210,7 @@ func (r *Evaluator) Now(ctx context.Context, plan *v1beta1.RecoveryPlan, request
 
 // working reports whether a run of the plan is under way, which makes the same checks itself and is
 // an intermediate state. Runs that wait for a user do not count.
-func (r *Evaluator) working(ctx context.Context, plan *v1beta1.RecoveryPlan) (bool, error) {
+func (r *Reconciler) working(ctx context.Context, plan *v1beta1.RecoveryPlan) (bool, error) {
 	selections := []client.ListOption{queue.OfPlan(plan.Name), queue.Of(v1beta1.OperationFailover), queue.Of(v1beta1.OperationFailback)}
 	for _, selected := range selections {
 		all := &v1beta1.RecoveryRunList{}
@@ -233,31 +232,31 @@ func (r *Evaluator) working(ctx context.Context, plan *v1beta1.RecoveryPlan) (bo
 }
 
 // conclude acts on a verdict, and records it. A process that is killed during a release has not recorded it, so the
-// next one finds the evaluation still due.
-func (r *Evaluator) conclude(ctx context.Context, plan *v1beta1.RecoveryPlan, v verdict.Verdict) (ctrl.Result, error) {
+// next one finds the check still due.
+func (r *Reconciler) conclude(ctx context.Context, plan *v1beta1.RecoveryPlan, v verdict.Verdict) (ctrl.Result, error) {
 	if err := r.Release(ctx, plan, v.Passed()); err != nil {
 		return ctrl.Result{}, err
 	}
-	return r.recordEvaluation(ctx, plan, v, r.ledger(ctx, plan))
+	return r.record(ctx, plan, v, r.ledger(ctx, plan))
 }
 
-// recordEvaluation writes the result into the current status of the plan, with the known external
+// record writes the result into the current status of the plan, with the known external
 // resources of its cluster.
-func (r *Evaluator) recordEvaluation(
-	ctx context.Context, evaluated *v1beta1.RecoveryPlan, v verdict.Verdict, held *v1beta1.OutsideLedger,
+func (r *Reconciler) record(
+	ctx context.Context, checked *v1beta1.RecoveryPlan, v verdict.Verdict, held *v1beta1.OutsideLedger,
 ) (ctrl.Result, error) {
-	key := client.ObjectKeyFromObject(evaluated)
+	key := client.ObjectKeyFromObject(checked)
 	var err error
 	for range recordings {
 		plan := &v1beta1.RecoveryPlan{}
 		if err = r.Reader.Get(ctx, key, plan); err != nil {
 			break
 		}
-		if plan.UID != evaluated.UID {
+		if plan.UID != checked.UID {
 			return ctrl.Result{RequeueAfter: time.Millisecond}, nil // another plan of that name
 		}
-		now, pushedMeanwhile := r.Clock.Now(), verdict.Hurried(evaluated, plan)
-		verdict.Record(plan, v, evaluated.Generation, verdict.Asked(evaluated), now)
+		now, pushedMeanwhile := r.Clock.Now(), verdict.Hurried(checked, plan)
+		verdict.Record(plan, v, checked.Generation, verdict.Asked(checked), now)
 		if pushedMeanwhile {
 			verdict.Hurry(plan, now)
 		}

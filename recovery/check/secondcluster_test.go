@@ -1,4 +1,4 @@
-package verdict
+package check
 
 import (
 	"cmp"
@@ -30,16 +30,16 @@ func objectsOf(t *testing.T, documents ...string) (all []manifests.Object) {
 	return all
 }
 
-func wantFault(t *testing.T, name string, faults []Fault, want string, warning bool) {
+func wantFinding(t *testing.T, name string, found []Finding, want string, warning bool) {
 	t.Helper()
-	if want == "" && len(faults) > 0 || want != "" && (len(faults) != 1 || faults[0].Warning != warning || !strings.Contains(faults[0].Message, want)) {
-		t.Errorf("%s: %+v, want %q", name, faults, want)
+	if want == "" && len(found) > 0 || want != "" && (len(found) != 1 || (found[0].Severity == Warning) != warning || !strings.Contains(found[0].Message, want)) {
+		t.Errorf("%s: %+v, want %q", name, found, want)
 	}
 }
 
 func TestNamesOldCluster(t *testing.T) {
 	const uid = "11111111-2222-3333-4444-555555555555"
-	identities := map[string]Identity{
+	identities := map[string]identity{
 		"ABC.eks.example.com": {Is: "the server"}, uid: {Is: "a claim"}, "pvc-" + uid: {Is: "a volume", Volume: true},
 		"ip-10-0-0-7": {Is: "a node", MayReturn: true}, "worker": {Is: "a node", MayReturn: true},
 	}
@@ -55,7 +55,7 @@ func TestNamesOldCluster(t *testing.T) {
 		"a committed volume":   {objects: []string{"v1 PersistentVolumeClaim a spec: {volumeName: pvc-" + uid + "}", "v1 PersistentVolume pvc-" + uid + " spec: {}"}},
 		"the disk of a volume": {objects: []string{"v1 PersistentVolume a spec: {csi: {volumeHandle: /disks/pvc-" + uid + "}}"}},
 	} {
-		wantFault(t, name, NamesOldCluster(objectsOf(t, test.objects...), identities), test.want, test.want == "is a node")
+		wantFinding(t, name, namesOldCluster(objectsOf(t, test.objects...), identities), test.want, test.want == "is a node")
 	}
 }
 
@@ -88,23 +88,23 @@ func TestUnderSchedule(t *testing.T) {
 			t.Fatal(err)
 		}
 		objects := objectsOf(t, cmp.Or(test.object, "v1 Namespace a spec: {}"))
-		wantFault(t, name, UnderSchedule("nights", table, objects, test.findings, time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)), test.want, true)
+		wantFinding(t, name, UnderSchedule("nights", table, objects, test.findings, time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)), test.want, true)
 	}
 }
 
 func TestNamesLeftBehind(t *testing.T) {
 	cluster := func(owner, host string) *v1beta1.PublishedNames {
-		return Published(objectsOf(t, "apps/v1 Deployment dns spec: {template: {spec: {containers: [{image: external-dns, args: [--txt-owner-id="+owner+"]}]}}}",
+		return publishedBy(objectsOf(t, "apps/v1 Deployment dns spec: {template: {spec: {containers: [{image: external-dns, args: [--txt-owner-id="+owner+"]}]}}}",
 			"networking.k8s.io/v1 Ingress web spec: {rules: [{host: "+host+"}]}"), strings.NewReplacer("hidden", "***").Replace)
 	}
 	if got := cluster("east", "shop.hidden.example.com"); got != nil {
 		t.Errorf("a confidential name: %v", got)
 	}
 	east := cluster("east", "shop.example.com")
-	if got := NamesLeftBehind(east, cluster("west", "shop.example.com")); len(got) != 1 || !strings.HasPrefix(got[0], "shop.example.com may keep pointing") {
+	if got := namesLeftBehind(east, cluster("west", "shop.example.com")); len(got) != 1 || !strings.HasPrefix(got[0], "shop.example.com may keep pointing") {
 		t.Errorf("another owner: %q", got)
 	}
-	if got := append(NamesLeftBehind(east, east), NamesLeftBehind(east, cluster("west", "west.example.com"))...); len(got) > 0 {
+	if got := append(namesLeftBehind(east, east), namesLeftBehind(east, cluster("west", "west.example.com"))...); len(got) > 0 {
 		t.Errorf("the same owner, or another name: %q", got)
 	}
 }

@@ -46,13 +46,13 @@ func TestAlertsOfPlansAreAboutMetricsThatExist(t *testing.T) {
 }
 
 // TestWhatWakesAnEvaluation checks that a request, the end of a run, and its result in the plan
-// trigger an evaluation, but not the evaluation's own writes.
+// trigger a check, but not the check's own writes.
 func TestWhatWakesAnEvaluation(t *testing.T) {
-	plan := func(request string, run types.UID, evaluated bool) *v1beta1.RecoveryPlan {
+	plan := func(request string, run types.UID, checked bool) *v1beta1.RecoveryPlan {
 		p := &v1beta1.RecoveryPlan{}
 		p.Annotations = map[string]string{keys.AnnotationCheck: request}
 		p.Status.LastRun = &v1beta1.LastRun{UID: run}
-		if evaluated {
+		if checked {
 			p.Status.Check = &v1beta1.CheckStatus{Commit: "a"}
 		}
 		return p
@@ -71,7 +71,7 @@ func TestWhatWakesAnEvaluation(t *testing.T) {
 	}{
 		"a request":            {asks, plan("", "1", false), plan("a", "1", false), true},
 		"a plan learns of it":  {asks, plan("a", "1", true), plan("a", "2", true), true},
-		"an evaluation":        {asks, plan("a", "1", false), plan("a", "1", true), false},
+		"a check":              {asks, plan("a", "1", false), plan("a", "1", true), false},
 		"a run ends":           {ends, run(false), run(true), true},
 		"a run continues":      {ends, run(false), run(false), false},
 		"a run ended long ago": {ends, run(true), run(true), false},

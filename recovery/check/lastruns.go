@@ -1,0 +1,89 @@
+package check
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
+	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/queue"
+)
+
+// commitCameUp blocks a commit that a rebuild or drill could not bring up, and warns if none has succeeded for too long.
+func commitCameUp(ctx context.Context, s *Subject) []Finding {
+	if s.Manifests == nil {
+		return drilledLately(s.plan, s.now)
+	}
+	found := failure(findFailed(ctx, s))
+	failed, m := s.failed, s.Manifests.Rendered
+	if failed == nil || !failed.Has(m.Commit, m.RebuildDigest) {
+		return append(found, drilledLately(s.plan, s.now)...)
+	}
+	same := ""
+	if failed.Commit != m.Commit {
+		same = ", which has the same manifests"
+	}
+	message := fmt.Sprintf("run %s could not bring up commit %.12s%s, %s: %s",
+		failed.Run, failed.Commit, same, verdict.Ago(s.now, failed.FinishedAt.Time), failed.Message)
+	return append(found, blocker(message, "fix it, or test it again with refloat drill")...)
+}
+
+// findFailed finds the commit that failed last. The plan's status names that of a drill only after the drill has deleted
+// its cluster.
+func findFailed(ctx context.Context, s *Subject) error {
+	m := s.Manifests.Rendered
+	s.failed = s.plan.Status.FailedCommit
+	if s.failed != nil && s.run.Status.Pinned.Point != nil && s.failed.Digest != m.RebuildDigest {
+		s.failed = nil // see FailedCommit.IsAbout
+	}
+	var provenAt time.Time
+	if last := recovery.LastDrill(s.plan); last != nil {
+		provenAt = last.FinishedAt.Time
+	}
+	cleaning, err := s.RunsThat(ctx, s.run.Namespace, func(run *v1beta1.RecoveryRun) bool {
+		if run.Status.FinishedAt != nil || run.Spec.Operation != v1beta1.OperationDrill {
+			return false
+		}
+		failed := gates.FailedCommitOf(run, s.now)
+		// A run that ended well since then may have brought the commit up.
+		return failed != nil && failed.Has(m.Commit, m.RebuildDigest) && provenAt.Before(run.Status.StartedAt.Time)
+	}, queue.OfPlan(s.plan.Name), queue.Present())
+	if len(cleaning) > 0 && (s.failed == nil || !s.failed.Has(m.Commit, m.RebuildDigest)) {
+		s.failed = gates.FailedCommitOf(&cleaning[0], s.now)
+	}
+	return err
+}
+
+// drilledLately warns if the last rebuild or drill that succeeded is older than the plan allows.
+func drilledLately(plan *v1beta1.RecoveryPlan, now time.Time) []Finding {
+	maxAge, last := plan.Spec.Check.MaxDrillAge, recovery.LastDrill(plan)
+	switch {
+	case maxAge == nil || maxAge.Duration <= 0:
+		return nil
+	case last == nil:
+		return warning("no rebuild or drill has succeeded yet", "run refloat drill")
+	case now.Sub(last.FinishedAt.Time) > maxAge.Duration:
+		return warning(fmt.Sprintf("the last rebuild or drill that succeeded was %s, and spec.check.maxDrillAge is %s",
+			verdict.Ago(now, last.FinishedAt.Time), text.Duration(maxAge.Duration)), "run refloat drill")
+	}
+	return nil
+}
+
+// recoveredInTime warns if the last recovery missed the objective of the plan.
+func recoveredInTime(_ context.Context, s *Subject) []Finding {
+	objective, last := s.plan.Spec.Objective.RecoveryTime, recovery.LastDrill(s.plan)
+	if objective == nil || objective.Duration <= 0 || last == nil {
+		return nil
+	}
+	took, err := time.ParseDuration(last.RecoveryTime)
+	if err != nil || took <= objective.Duration {
+		return nil
+	}
+	message := fmt.Sprintf("the last recovery took %s, longer than the objective of %s",
+		text.Duration(took), text.Duration(objective.Duration))
+	return warning(message, "see where the time goes with refloat report, or change spec.objective.recoveryTime")
+}

@@ -1,0 +1,134 @@
+// Package check has the checks that show whether a cluster can be rebuilt. The preflight of a run and refloat check take
+// them from one list, which is in checks.go. No check changes or deletes a cluster.
+//
+// To add a check, write a Func and add a line to that list.
+package check
+
+import (
+	"time"
+
+	"k8s.io/client-go/rest"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/manifests/lint"
+	"github.com/refloat-dev/refloat/manifests/source"
+	"github.com/refloat-dev/refloat/providers/capi/proof"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/check/verdict"
+	"github.com/refloat-dev/refloat/recovery/consent"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/rendering"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/data"
+	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/point"
+	"github.com/refloat-dev/refloat/recovery/record"
+	"github.com/refloat-dev/refloat/recovery/report"
+)
+
+// Checker checks runs and plans.
+type Checker struct {
+	*access.Access
+	Engine   engine.Engine
+	Renderer *rendering.Renderer
+	Active   *record.Records
+	Hooks    *failover.Caller
+	// Work remembers how long a cluster has not answered. Only CheckRun and CheckAgain need it.
+	Work *work.Pool
+	// Demand is the approval that every deletion needs; nil if the plans decide.
+	Demand *recovery.Demand
+	Images ImageOptions
+}
+
+// Subject is what is checked, with what earlier checks have learned about it.
+type Subject struct {
+	*Checker
+	Result
+
+	// run is the run that is checked. For refloat check, it is the rebuild that would start now.
+	run *v1beta1.RecoveryRun
+	// plan is the plan whose cluster is created, with its status, and now is when it was read. A run has them only for
+	// the checks of its commit.
+	plan *v1beta1.RecoveryPlan
+	now  time.Time
+	// verdict collects what the status of the plan shows besides findings. A run ignores it.
+	verdict verdict.Verdict
+
+	// blind is true if something is missing for the rendering, and cutOff without access to the management cluster.
+	// A run ends as soon as one of them is true.
+	blind, cutOff bool
+	// credentials are those of the repository; nil if they are missing.
+	credentials *engine.Access
+
+	// point replaces Git; nil if it does not.
+	point *point.Point
+	// badCommit is true if the error of the preflight is that of the commit, and silent if Git or a chart server did
+	// not answer. Both decide whether a run falls back to a recovery point.
+	badCommit, silent bool
+	// remotes are the answers of the repository and its mirrors, in this order.
+	remotes []source.Probed
+	// renderErr is why the commit did not render, and unsteady is true if it renders differently each time.
+	renderErr error
+	unsteady  bool
+	// registries says how to ask for images, and withImages are the manifests with the answers.
+	registries registryUse
+	withImages *engine.Rendered
+	// linted is the report of lint; nil if it did not run.
+	linted *lint.Report
+	// failed is the last commit with which a rebuild or drill failed; nil for none.
+	failed *v1beta1.FailedCommit
+
+	// deletes is true if a run would delete an existing cluster, and neverUp if that cluster never came up.
+	deletes, neverUp bool
+	// present is access to that cluster; nil if it cannot be asked.
+	present *rest.Config
+	// deletion is what the proof of ownership found, and unproven is true if it failed.
+	deletion proof.Deletion
+	unproven bool
+	// successor is set if another plan gets the data of the previous cluster.
+	successor *data.Successor
+	// again is set if a webhook would not accept an existing object again, or a quota has no room for it.
+	again error
+	// caDates are the dates of the CA keys that the new cluster gets.
+	caDates []verdict.Expiry
+}
+
+// Result is what a preflight has learned, and the run records.
+type Result struct {
+	Manifests *rendering.Result
+	// Located is the run with the identities of its management clusters.
+	Located *v1beta1.RecoveryRun
+	// Previous is the cluster that the run deletes or replaces; nil if there is none.
+	Previous *v1beta1.Incarnation
+	// Compromised is the cluster that the run isolates, and exposure what an attacker could reach.
+	Compromised *v1beta1.CompromisedCluster
+	exposure    *report.Exposure
+	// Target and Retried are set if the run continues with the cluster of a failed one.
+	Target  *v1beta1.Incarnation
+	Retried *v1beta1.RetriedRun
+	// Standby is true if Target only has to be verified again.
+	Standby bool
+	// Loss lists what would be lost with the previous cluster. CheckAgain sets LookedAt.
+	Loss     gates.LossFound
+	LookedAt time.Time
+	// Owners are the Flux and Argo CD objects that the run suspends or resumes.
+	Owners []v1beta1.GitOpsOwner
+	// Statement has the consequences of the run that its status does not show.
+	Statement consent.Statement
+	// HasFallback is as in PinnedInputs.
+	HasFallback bool
+	// Notes become events. Warnings are those that users must act on during the run, so its phase shows them, too.
+	Notes, Warnings []string
+	// Blockers are those that refloat check would report.
+	Blockers []v1beta1.Finding
+}
+
+// subject returns the subject for a run.
+func (c *Checker) subject(run *v1beta1.RecoveryRun) *Subject {
+	return &Subject{Checker: c, run: run, Result: Result{Located: run}}
+}
+
+// previousExists reports whether the run found a Cluster, and not only the remains of one.
+func (s *Subject) previousExists() bool { return s.Previous != nil && s.Previous.UID != "" }
