@@ -80,7 +80,7 @@ func (t *Timetable) Recall(
 	return o
 }
 
-// becameRecoverable reports whether an evaluation after a failed run says yes, and something has changed since
+// becameRecoverable reports whether a check after a failed run says yes, and something has changed since
 // that run started: the verdict or the commit.
 func becameRecoverable(plan *v1beta1.RecoveryPlan, failed *v1beta1.Transition) bool {
 	c := meta.FindStatusCondition(plan.Status.Conditions, v1beta1.ConditionRecoverable)

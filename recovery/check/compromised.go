@@ -110,7 +110,7 @@ func standbyDistrusts(_ context.Context, s *Subject) []Finding {
 		recovery.OutgoingSide(run).Plan, recovery.IncomingSide(run).Plan, since.UTC().Format(time.RFC3339))
 }
 
-// attackKnown blocks a plan that names the compromised cluster again, and reminds users that runs ignore the commit that
+// attackKnown blocks a plan that names its compromised cluster, and reminds users that runs ignore the commit that
 // refloat check renders.
 func attackKnown(_ context.Context, s *Subject) []Finding {
 	if fault := recovery.NamesEvidence(s.plan); fault != nil {

@@ -56,7 +56,7 @@ func standbyCreatable(ctx context.Context, s *Subject) []Finding {
 func findStandby(ctx context.Context, s *Subject) []Finding {
 	run := s.run
 	var err error
-	if s.Target, err = s.standby(ctx, run, s.Previous); err == nil && s.Target == nil {
+	if s.Target, err = standby(ctx, s); err == nil && s.Target == nil {
 		return nil
 	}
 	if err == nil {
@@ -94,10 +94,11 @@ func findStandby(ctx context.Context, s *Subject) []Finding {
 }
 
 // standby returns the cluster that takes over if it already exists; nil if it has to be created.
-func (c *Checker) standby(ctx context.Context, run *v1beta1.RecoveryRun, old *v1beta1.Incarnation) (*v1beta1.Incarnation, error) {
-	clusters, obs, err := c.Observe(ctx, run, run.Status.Pinned.Plan.Cluster.Name)
+func standby(ctx context.Context, s *Subject) (*v1beta1.Incarnation, error) {
+	run := s.run
+	clusters, obs, err := s.Observe(ctx, run, run.Status.Pinned.Plan.Cluster.Name)
 	if err == nil {
-		err = c.ownCluster(ctx, run, obs)
+		err = s.ownCluster(ctx, run, obs)
 	}
 	if err != nil || !obs.Exists {
 		return nil, err
@@ -109,13 +110,12 @@ func (c *Checker) standby(ctx context.Context, run *v1beta1.RecoveryRun, old *v1
 	case obs.Paused:
 		return nil, recovery.Faultf(v1beta1.ReasonClusterPaused, "standby Cluster %s is paused; unpause it first", obs.Incarnation)
 	}
-	return c.usable(ctx, clusters, run, obs, old)
+	return usable(ctx, s, clusters, obs)
 }
 
 // usable checks the identity of a standby, and that it answers.
-func (c *Checker) usable(
-	ctx context.Context, clusters *capi.Clusters, run *v1beta1.RecoveryRun, obs capi.Observation, old *v1beta1.Incarnation,
-) (*v1beta1.Incarnation, error) {
+func usable(ctx context.Context, s *Subject, clusters *capi.Clusters, obs capi.Observation) (*v1beta1.Incarnation, error) {
+	run := s.run
 	unusable := func(err error) error {
 		return recovery.Faultf(v1beta1.ReasonStandbyNotReady,
 			"standby Cluster %s cannot take over: %v; nothing was fenced. %s", obs.Incarnation, err, remedy(run))
@@ -134,14 +134,14 @@ func (c *Checker) usable(
 	if err != nil {
 		return nil, unusable(err)
 	}
-	if err := c.NeverManagement(ctx, clusters, run.Namespace, config, health.KubeSystemUID); err != nil {
+	if err := s.NeverManagement(ctx, clusters, run.Namespace, config, health.KubeSystemUID); err != nil {
 		return nil, err
 	}
 	switch {
-	case old != nil && old.KubeSystemUID == health.KubeSystemUID:
+	case s.Previous != nil && s.Previous.KubeSystemUID == health.KubeSystemUID:
 		return nil, recovery.Faultf(v1beta1.ReasonInvalid,
 			"the kubeconfigs of Clusters %s and %s connect to the same cluster (kube-system UID %s); correct their Secrets",
-			old.Name, obs.Name, health.KubeSystemUID)
+			s.Previous.Name, obs.Name, health.KubeSystemUID)
 	case health.ReadyNodes < recovery.MinReadyNodes(run.Status.Pinned.Plan):
 		return nil, unusable(fmt.Errorf("%d of %d required nodes are Ready", health.ReadyNodes, recovery.MinReadyNodes(run.Status.Pinned.Plan)))
 	}

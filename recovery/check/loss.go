@@ -38,7 +38,7 @@ func checkLoss(ctx context.Context, s *Subject) []Finding {
 	next := *cmp.Or(s.successor, successorOf(s))
 	found, err := s.findLoss(ctx, run, s.Previous, s.Manifests, next)
 	if err == nil && found.Preview != nil {
-		found, err = s.lossBesideGit(ctx, run, s.Previous, next, found), s.identifiedSince(ctx, run, s.Previous)
+		found, err = lossBesideGit(ctx, s, next, found), identifiedSince(ctx, s)
 	}
 	if err != nil {
 		return failure(err)
@@ -53,7 +53,7 @@ func checkLoss(ctx context.Context, s *Subject) []Finding {
 	if found.Preview == nil && recovery.IntentOf(run).Graceful() && silent < gates.LossCheckTimeout(run, found) {
 		return failure(fmt.Errorf("check Cluster %s for data loss: %s", s.Previous.Name, found.Unreadable))
 	}
-	found.LongAfterFailure = s.longAfterFailure(ctx, run)
+	found.LongAfterFailure = longAfterFailure(ctx, s)
 	fault, note := gates.JudgeLoss(run, s.Previous.Name, found)
 	s.Loss = found
 	if note != "" {
@@ -91,11 +91,12 @@ func keepSecrets(ctx context.Context, s *Subject) error {
 
 // longAfterFailure reports whether a repetition started long after the run that failed, for example because of a hold. It is
 // also true if that is unknown.
-func (c *Checker) longAfterFailure(ctx context.Context, run *v1beta1.RecoveryRun) bool {
+func longAfterFailure(ctx context.Context, s *Subject) bool {
+	run := s.run
 	if recovery.Repeats(run) == nil {
 		return false
 	}
-	plan, _ := c.Plan(ctx, run)
+	plan, _ := s.Plan(ctx, run)
 	return plan == nil || plan.Status.FailedCommit == nil || run.Status.StartedAt.Sub(plan.Status.FailedCommit.FinishedAt.Time) > time.Hour
 }
 
@@ -111,22 +112,22 @@ func (s *Subject) skipsLoss() bool {
 
 // identifiedSince adds the identity of a cluster that did not answer at first and does now. Only a
 // cluster with a known identity is drained.
-func (c *Checker) identifiedSince(ctx context.Context, run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation) error {
-	if previous.KubeSystemUID != "" {
+func identifiedSince(ctx context.Context, s *Subject) error {
+	if s.Previous.KubeSystemUID != "" {
 		return nil
 	}
-	clusters, obs, err := c.Observe(ctx, run, previous.Name)
+	clusters, obs, err := s.Observe(ctx, s.run, s.Previous.Name)
 	if err != nil {
 		return err
 	}
-	if obs.UID != previous.UID {
-		return &capi.IdentityChangedError{Object: "Cluster " + obs.Incarnation.String(), Want: previous.UID, Got: obs.UID}
+	if obs.UID != s.Previous.UID {
+		return &capi.IdentityChangedError{Object: "Cluster " + obs.Incarnation.String(), Want: s.Previous.UID, Got: obs.UID}
 	}
-	answer, err := c.identifyPrevious(ctx, clusters, run, obs)
+	answer, err := s.identifyPrevious(ctx, clusters, s.run, obs)
 	if err == nil && answer.uid == "" {
 		return fmt.Errorf("Cluster %s answered before, but its identity cannot be read now", obs.Incarnation)
 	}
-	previous.KubeSystemUID = answer.uid
+	s.Previous.KubeSystemUID = answer.uid
 	return err
 }
 

@@ -53,13 +53,14 @@ func (c *Checker) checkSource(ctx context.Context, run *v1beta1.RecoveryRun) (*S
 }
 
 // leaveTimeForPoint keeps a server that hangs from using up the time in which a run could fall back.
-func (c *Checker) leaveTimeForPoint(ctx context.Context, run *v1beta1.RecoveryRun) (context.Context, context.CancelFunc) {
+func leaveTimeForPoint(ctx context.Context, s *Subject) (context.Context, context.CancelFunc) {
+	run := s.run
 	deadline := recovery.Deadline(run)
-	pointPossible := !deadline.IsZero() && c.Renderer.Points != nil && run.Status.Pinned.Point == nil
-	if !pointPossible || !recovery.MayFallBack(run) || !c.hasPoint(ctx, run, "") {
+	pointPossible := !deadline.IsZero() && s.Renderer.Points != nil && run.Status.Pinned.Point == nil
+	if !pointPossible || !recovery.MayFallBack(run) || !s.hasPoint(ctx, run, "") {
 		return context.WithCancel(ctx)
 	}
-	return context.WithTimeout(ctx, deadline.Sub(c.Clock.Now())/2)
+	return context.WithTimeout(ctx, deadline.Sub(s.Clock.Now())/2)
 }
 
 // checkPoint makes the checks of a run with a recovery point in place of Git. skipped is the commit that the
@@ -225,14 +226,13 @@ func ofCommit(do Func) Func {
 
 // lossBesideGit replaces losses that would stop a run from a recovery point by those of a run from Git, if these
 // would not. The objects of later commits are missing in the point, but Git still has them.
-func (c *Checker) lossBesideGit(
-	ctx context.Context, run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation, next data.Successor, found gates.LossFound,
-) gates.LossFound {
-	refused, _ := gates.JudgeLoss(run, previous.Name, found)
+func lossBesideGit(ctx context.Context, s *Subject, next data.Successor, found gates.LossFound) gates.LossFound {
+	run := s.run
+	refused, _ := gates.JudgeLoss(run, s.Previous.Name, found)
 	if refused == nil || run.Status.Pinned.Point == nil || recovery.AfterAttack(run) {
 		return found
 	}
-	plan, err := c.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
+	plan, err := s.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
 	if err != nil || plan == nil {
 		return found
 	}
@@ -242,12 +242,12 @@ func (c *Checker) lossBesideGit(
 	if failed := recovery.Repeats(run); failed != nil && !recovery.FailsOver(run) { // the branch may have moved on
 		commit = failed.Commit
 	}
-	current, err := c.Renderer.RenderFrozen(bounded, rebuildOf(plan), commit, nil)
+	current, err := s.Renderer.RenderFrozen(bounded, rebuildOf(plan), commit, nil)
 	if err != nil {
 		return found
 	}
-	fromGit, err := c.findLoss(ctx, run, previous, current, next)
-	if refused, _ := gates.JudgeLoss(run, previous.Name, fromGit); err != nil || fromGit.Preview == nil || refused != nil {
+	fromGit, err := s.findLoss(ctx, run, s.Previous, current, next)
+	if refused, _ := gates.JudgeLoss(run, s.Previous.Name, fromGit); err != nil || fromGit.Preview == nil || refused != nil {
 		return found
 	}
 	return fromGit

@@ -29,7 +29,7 @@ const (
 func objectsAccepted(ctx context.Context, s *Subject) []Finding {
 	// An unreachable cluster blocks nothing: it may be dead, and a rebuild is the way to replace
 	// it.
-	present, why := s.dryRunCluster(ctx, s.run)
+	present, why := dryRunCluster(ctx, s)
 	s.present = present
 	result, err := s.Engine.Rehearse(ctx, s.Manifests.Rendered, present, s.deletes)
 	found := failure(err)
@@ -64,7 +64,8 @@ func refused(r rehearsal.Refusal, release string) string {
 
 // dryRunCluster returns access to the cluster that a run would replace, for dry runs; nil if there is none
 // or it cannot be asked.
-func (c *Checker) dryRunCluster(ctx context.Context, run *v1beta1.RecoveryRun) (*rest.Config, error) {
+func dryRunCluster(ctx context.Context, s *Subject) (*rest.Config, error) {
+	run := s.run
 	if !recovery.IntentOf(run).Graceful() {
 		return nil, nil //nolint:nilnil // the run takes the cluster for dead
 	}
@@ -72,14 +73,14 @@ func (c *Checker) dryRunCluster(ctx context.Context, run *v1beta1.RecoveryRun) (
 	defer cancel()
 	plan := &v1beta1.RecoveryPlan{Spec: recovery.OutgoingPlan(run)}
 	plan.Namespace, plan.Name = run.Namespace, recovery.OutgoingSide(run).Plan
-	config, inc, err := c.Live(ctx, plan)
-	if err != nil || config == nil || c.AssumeRole == nil {
+	config, inc, err := s.Live(ctx, plan)
+	if err != nil || config == nil || s.AssumeRole == nil {
 		return config, err
 	}
 	// If no run created the cluster, Refloat creates no account in it unasked. A dry run writes
 	// nothing.
-	if made, err := access.IdentityOf(ctx, c.Reader, inc); err != nil || made == "" {
+	if made, err := access.IdentityOf(ctx, s.Reader, inc); err != nil || made == "" {
 		return config, err
 	}
-	return c.AssumeRole(ctx, config, capi.RoleApplier)
+	return s.AssumeRole(ctx, config, capi.RoleApplier)
 }

@@ -29,7 +29,7 @@ const (
 // commitRenders fetches and renders the commit of a run.
 func commitRenders(ctx context.Context, s *Subject) []Finding {
 	run := s.run
-	bounded, cancel := s.leaveTimeForPoint(ctx, run)
+	bounded, cancel := leaveTimeForPoint(ctx, s)
 	defer cancel()
 	var queued atomic.Bool
 	var err error

@@ -1,5 +1,5 @@
 // Package check has the checks that show whether a cluster can be rebuilt. The preflight of a run and refloat check take
-// them from one list, which is in checks.go. No check changes or deletes a cluster.
+// them from one list, which is in checks.go. No check deletes anything, and those of refloat check only read.
 //
 // To add a check, write a Func and add a line to that list.
 package check

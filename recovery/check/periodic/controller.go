@@ -53,8 +53,8 @@ type Reconciler struct {
 }
 
 const (
-	// parallelChecks is how many plans are checked at a time. Each costs as much as a preflight, and no user waits
-	// for them.
+	// parallelChecks is how many plans are checked at a time. Each costs as much as a preflight, and no user
+	// waits for it.
 	parallelChecks = 2
 	// busyEvery is how often to check whether a run of the plan is still working. Its end also
 	// triggers a check.
