@@ -118,12 +118,14 @@ linters:
             - github.com/refloat-dev/refloat/providers/capi
             - github.com/refloat-dev/refloat/schedules
             - github.com/refloat-dev/refloat/recovery$
-            - github.com/refloat-dev/refloat/recovery/drain
+            - github.com/refloat-dev/refloat/recovery/teardown/drain
             - github.com/refloat-dev/refloat/recovery/failover
             - github.com/refloat-dev/refloat/recovery/gates
             - github.com/refloat-dev/refloat/recovery/hub
             - github.com/refloat-dev/refloat/recovery/queue
-            - github.com/refloat-dev/refloat/recovery/steps
+            - github.com/refloat-dev/refloat/recovery/drill$
+            - github.com/refloat-dev/refloat/recovery/rebuild$
+            - github.com/refloat-dev/refloat/recovery/teardown$
           deny:
             - pkg: github.com/refloat-dev/refloat
               desc: a decision is pure
@@ -137,16 +139,18 @@ linters:
             - github.com/refloat-dev/refloat/providers/capi
             - github.com/refloat-dev/refloat/schedules
             - github.com/refloat-dev/refloat/recovery$
-            - github.com/refloat-dev/refloat/recovery/drain
+            - github.com/refloat-dev/refloat/recovery/teardown/drain
             - github.com/refloat-dev/refloat/recovery/gates
             - github.com/refloat-dev/refloat/recovery/hook
             - github.com/refloat-dev/refloat/recovery/hub
-            - github.com/refloat-dev/refloat/recovery/steps
+            - github.com/refloat-dev/refloat/recovery/drill$
+            - github.com/refloat-dev/refloat/recovery/rebuild$
+            - github.com/refloat-dev/refloat/recovery/teardown$
           deny:
             - pkg: github.com/refloat-dev/refloat
-              desc: failover knows only steps, gates, hubs and hooks
-        recovery-steps:
-          files: ["${base-path}/recovery/steps/**", "!$test"]
+              desc: failover knows only the other phases, gates, hubs and hooks
+        recovery-phases:
+          files: ["${base-path}/recovery/{drill,rebuild,teardown}/*.go", "!$test"]
           list-mode: lax
           allow:
             - github.com/refloat-dev/refloat/api
@@ -155,12 +159,12 @@ linters:
             - github.com/refloat-dev/refloat/providers/capi
             - github.com/refloat-dev/refloat/schedules
             - github.com/refloat-dev/refloat/recovery$
-            - github.com/refloat-dev/refloat/recovery/drain
+            - github.com/refloat-dev/refloat/recovery/teardown/drain
             - github.com/refloat-dev/refloat/recovery/gates
             - github.com/refloat-dev/refloat/recovery/hub
           deny:
             - pkg: github.com/refloat-dev/refloat
-              desc: steps know only gates and hubs
+              desc: the decisions of phases know only gates and hubs
         recovery-gates:
           files: ["${base-path}/recovery/gates/*.go", "!$test"]
           list-mode: lax
@@ -172,7 +176,7 @@ linters:
             - github.com/refloat-dev/refloat/schedules
             - github.com/refloat-dev/refloat/recovery$
             - github.com/refloat-dev/refloat/recovery/detect$
-            - github.com/refloat-dev/refloat/recovery/drain
+            - github.com/refloat-dev/refloat/recovery/teardown/drain
             - github.com/refloat-dev/refloat/recovery/gates
             - github.com/refloat-dev/refloat/recovery/hub
           deny:
@@ -187,7 +191,7 @@ linters:
             - github.com/refloat-dev/refloat/manifests
             - github.com/refloat-dev/refloat/providers/capi
             - github.com/refloat-dev/refloat/schedules
-            - github.com/refloat-dev/refloat/recovery/drain
+            - github.com/refloat-dev/refloat/recovery/teardown/drain
           deny:
             - pkg: github.com/refloat-dev/refloat
               desc: what a run is does not depend on how it is decided

@@ -9,7 +9,6 @@ import (
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/gitops"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // drilled applies the changes of a drill to the manifests, with --drill. If the plan has spec.data, it also says what
@@ -19,7 +18,7 @@ func (o *planOptions) drilled(
 ) (changes []drill.Change, err error) {
 	request := engine.RenderRequest{BootstrapSecrets: options.BootstrapSecrets}
 	if o.drill && o.spec.Drill.Profile != v1beta1.ProfileNone {
-		if request.Drill, err = steps.DrillOptions(o.spec.Drill); err != nil {
+		if request.Drill, err = engine.DrillOptions(o.spec.Drill); err != nil {
 			return nil, badInput(err)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/local/assets"
 	"github.com/refloat-dev/refloat/providers/local/sandbox"
 	"github.com/refloat-dev/refloat/recovery/report"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 	"github.com/refloat-dev/refloat/try"
 	"github.com/refloat-dev/refloat/try/workdir"
 )
@@ -91,7 +91,7 @@ func (r *tryCall) Start(ctx context.Context) (string, error) {
 func watchInSandbox(ctx context.Context, t terminal, c client.WithWatch, run client.ObjectKey) (*v1beta1.RecoveryRun, error) {
 	view := newRunView(t.Err, smart(t.Err, t.Getenv))
 	defer view.erase()
-	view.phasesOnly, view.omitted = true, steps.Undrained // a sandbox has no external resources
+	view.phasesOnly, view.omitted = true, teardown.Undrained // a sandbox has no external resources
 	return watchRun(ctx, c, run, view)
 }
 

@@ -14,7 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi/proof"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // clusterAccepted is clusterCreatable for a run. If a webhook would not accept an existing object
@@ -121,22 +121,22 @@ func noLeftovers(ctx context.Context, s *Subject) []Finding {
 	if err != nil {
 		return failure(err)
 	}
-	left := steps.LeftSince(made, replaced)
+	left := teardown.LeftSince(made, replaced)
 	if len(left) > 0 && s.Previous != nil && run.Spec.Operation != v1beta1.OperationDrill {
 		plan, err := s.PlanNamed(ctx, run.Namespace, outgoing.Plan)
 		if err != nil {
 			return failure(err)
 		}
 		if plan != nil {
-			left = steps.NotHeld(left, plan.Status.Ledger, s.Previous.UID)
+			left = teardown.NotHeld(left, plan.Status.Ledger, s.Previous.UID)
 		}
 	}
-	collisions := steps.Collide(left, s.Manifests.Rendered.State, run.Status.Pinned.Plan.Teardown.Loss.Waivers, s.Clock.Now())
+	collisions := teardown.Collide(left, s.Manifests.Rendered.State, run.Status.Pinned.Plan.Teardown.Loss.Waivers, s.Clock.Now())
 	if s.Retried != nil {
 		s.Notes = append(s.Notes, collisions...)
 		return nil
 	}
-	if fault := steps.JudgeLeftovers(run, collisions); fault != nil {
+	if fault := teardown.JudgeLeftovers(run, collisions); fault != nil {
 		return failure(fault)
 	}
 	return nil

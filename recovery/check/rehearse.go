@@ -12,7 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 const (
@@ -79,7 +79,7 @@ func dryRunCluster(ctx context.Context, s *Subject) (*rest.Config, error) {
 	}
 	// If no run created the cluster, Refloat creates no account in it unasked. A dry run writes
 	// nothing.
-	if made, err := access.IdentityOf(ctx, s.Reader, inc); err != nil || made == "" {
+	if made, err := record.IdentityOf(ctx, s.Reader, inc); err != nil || made == "" {
 		return config, err
 	}
 	return s.AssumeRole(ctx, config, capi.RoleApplier)

@@ -18,8 +18,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/data"
-	"github.com/refloat-dev/refloat/recovery/drain"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/teardown"
+	"github.com/refloat-dev/refloat/recovery/teardown/drain"
 )
 
 // untilRestore is the time that a rebuild gets to reach its restore.
@@ -134,7 +134,7 @@ func (r *Reconciler) recordBackup(ctx context.Context, o recovery.Observation) e
 	if err != nil {
 		return err
 	}
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { steps.RecordBackup(run, record, now) })
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { teardown.RecordBackup(run, record, now) })
 }
 
 // resumeWriters undoes the last backup of a cluster that stays. If the drain has deleted volumes, the writers

@@ -18,9 +18,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
-	"github.com/refloat-dev/refloat/recovery/drain"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/teardown"
+	"github.com/refloat-dev/refloat/recovery/teardown/drain"
 )
 
 // Drainer releases the external resources of a cluster. Package drain describes each method.
@@ -104,11 +104,11 @@ func (drainer) Resume(ctx context.Context, target engine.Target) error {
 }
 
 func (r *Reconciler) recordSurvey(ctx context.Context, o recovery.Observation) error {
-	found, err := resultOf[steps.Surveyed](r, o.Run, recovery.JobSurvey)
+	found, err := resultOf[teardown.Surveyed](r, o.Run, recovery.JobSurvey)
 	if err != nil {
 		return err
 	}
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { steps.RecordSurvey(run, found, now) })
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { teardown.RecordSurvey(run, found, now) })
 }
 
 func (r *Reconciler) recordDrain(ctx context.Context, o recovery.Observation) error {
@@ -116,7 +116,7 @@ func (r *Reconciler) recordDrain(ctx context.Context, o recovery.Observation) er
 	if err != nil {
 		return err
 	}
-	err = r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { steps.RecordDrain(run, out, now) })
+	err = r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { teardown.RecordDrain(run, out, now) })
 	if err == nil && !out.Complete {
 		r.event(o.Run, v1beta1.ReasonWarning,
 			"the drain of Cluster %s timed out while waiting for %s", recovery.Outgoing(o.Run).Name, out.Waiting)
@@ -125,7 +125,7 @@ func (r *Reconciler) recordDrain(ctx context.Context, o recovery.Observation) er
 }
 
 func (r *Reconciler) recordHeld(ctx context.Context, o recovery.Observation) error {
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { steps.RecordLedger(run, o.Cluster.Ledger, now) })
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { teardown.RecordLedger(run, o.Cluster.Ledger, now) })
 }
 
 // survey lists the external resources of the cluster. A dead cluster is deleted without a drain. So
@@ -137,25 +137,25 @@ func (r *Reconciler) survey(ctx context.Context, a attempt) (any, error) {
 	if err == nil {
 		bounded, cancel := context.WithTimeout(ctx, recovery.SilenceTimeout)
 		defer cancel()
-		found, err = r.Drainer.Survey(bounded, target, steps.DrainMandate(a.Run, r.Clock.Now()))
+		found, err = r.Drainer.Survey(bounded, target, teardown.DrainMandate(a.Run, r.Clock.Now()))
 	}
 	silent := r.work.Silence(a.Run.UID, err != nil, began)
 	if err == nil {
-		return steps.Surveyed{Survey: found}, nil
+		return teardown.Surveyed{Survey: found}, nil
 	}
 	fault := recovery.AsFault(err)
 	switch {
 	case fault != nil && recovery.Current(a.Run).Name == v1beta1.PhaseCleanup:
-		return steps.Surveyed{Outcome: v1beta1.DrainSkipped, Message: "not drained: " + fault.Message}, nil
+		return teardown.Surveyed{Outcome: v1beta1.DrainSkipped, Message: "not drained: " + fault.Message}, nil
 	case fault != nil || ctx.Err() != nil || silent < recovery.SilenceTimeout:
-		return steps.Surveyed{}, err
+		return teardown.Surveyed{}, err
 	}
 	if l := a.Run.Status.Loss; recovery.BacksUp(a.Run) && (l == nil || l.Unreadable == "") { // the check for losses counted on the backup
-		return steps.Surveyed{}, recovery.Faultf(v1beta1.ReasonNotBackedUp,
+		return teardown.Surveyed{}, recovery.Faultf(v1beta1.ReasonNotBackedUp,
 			"Cluster %s was not deleted, because it does not answer and so got no last backup: %v",
 			a.Run.Status.Previous.Name, err)
 	}
-	return steps.Surveyed{Outcome: v1beta1.DrainUnreachable, Message: "not drained: " + err.Error()}, nil
+	return teardown.Surveyed{Outcome: v1beta1.DrainUnreachable, Message: "not drained: " + err.Error()}, nil
 }
 
 // drain drains until the plan's time limit, which counts from the first attempt.
@@ -181,7 +181,7 @@ func (r *Reconciler) drain(ctx context.Context, a attempt) (any, error) {
 	r.points.KeepSecretsAgain(bounded, a.Run)
 	since := r.Clock.Now()
 	return r.Drainer.Drain(bounded, target, drain.Options{
-		Newest: newest(record), Limit: limit, Mandate: steps.DrainMandate(a.Run, r.Clock.Now()), Kept: steps.KeptOutside(record),
+		Newest: newest(record), Limit: limit, Mandate: teardown.DrainMandate(a.Run, r.Clock.Now()), Kept: teardown.KeptOutside(record),
 		Guard: r.guard(a.Observation, target),
 		Progress: func(reason, waiting string) {
 			a.tell(work.Progress{Reason: reason, Waiting: waiting, Since: since, Until: until})
@@ -242,5 +242,5 @@ func (r *Reconciler) resumeDrained(ctx context.Context, o recovery.Observation) 
 	if err != nil {
 		r.event(o.Run, v1beta1.ReasonWarning, "cannot restart the stopped workloads of Cluster %s: %v", o.Run.Status.Previous.Name, err)
 	}
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { steps.RecordResumed(run, err, now) })
+	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { teardown.RecordResumed(run, err, now) })
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // busyOwnerTimeout is how long a suspended owner gets to finish applying. After that, its controller is
@@ -21,14 +21,14 @@ const busyOwnerTimeout = 30 * time.Second
 
 // suspendOwners suspends the Flux and Argo CD objects that would recreate the outgoing cluster.
 func (r *Reconciler) suspendOwners(ctx context.Context, o recovery.Observation) error {
-	inc := access.Incarnation(o.Run, steps.Replaced(o.Run))
+	inc := access.Incarnation(o.Run, teardown.Replaced(o.Run))
 	clusters, err := r.ClustersOf(ctx, o.Run, inc.Name)
 	if err != nil {
 		return err
 	}
 	all := slices.Clone(o.Run.Status.GitOpsOwners)
 	for i, owner := range all {
-		if !steps.ToSuspend(o.Run, owner) {
+		if !teardown.ToSuspend(o.Run, owner) {
 			continue
 		}
 		ref := recovery.OwnerRef(owner)
@@ -59,7 +59,7 @@ func (r *Reconciler) resumeOwners(ctx context.Context, o recovery.Observation) e
 			all[i].Outcome, err = clusters.GitOps().ResumeOwner(ctx, ref, inc, func(ctx context.Context) error { return r.OwnsRun(ctx, o) })
 		}
 		if err != nil {
-			if r.work.Elapsed(o.Run.UID, "resume owners") < steps.ResumeTimeout {
+			if r.work.Elapsed(o.Run.UID, "resume owners") < teardown.ResumeTimeout {
 				return err
 			}
 			reason = v1beta1.ReasonWarning

@@ -24,7 +24,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/shard"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // occupy lets another run take all memory of the controller, until w.r.work.Drop("other").
@@ -239,7 +239,7 @@ func TestWaitForAControllerPausesTheDrain(t *testing.T) {
 	if got := recovery.DrainEnd(record, time.Minute).Sub(began); got != time.Hour+time.Minute {
 		t.Errorf("the drain may take until %s after its start", got)
 	}
-	steps.RecordBackup(run, nil, began.Add(2*time.Hour))
+	teardown.RecordBackup(run, nil, began.Add(2*time.Hour))
 	if got := recovery.DrainEnd(record, time.Minute).Sub(began); got != 2*time.Hour+time.Minute {
 		t.Errorf("the drain may take until %s after the start of the backup", got)
 	}

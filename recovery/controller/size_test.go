@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery/drain"
+	"github.com/refloat-dev/refloat/recovery/teardown/drain"
 )
 
 // TestRunOfManyObjectsStaysSmall has 10,000 objects to apply, and as many external resources with

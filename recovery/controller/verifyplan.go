@@ -19,6 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/point"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 // VerifyOptions are the parameters of VerifyPlan.
@@ -227,9 +228,9 @@ func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1bet
 	if err != nil {
 		return nil, nil, err
 	}
-	record, err := access.CurrentRecord(ctx, a.Reader, o.Namespace, obs.Name)
+	current, err := record.Current(ctx, a.Reader, o.Namespace, obs.Name)
 	var run *v1beta1.RecoveryRun
-	if name := record.Incarnation.Run; name != "" && err == nil {
+	if name := current.Incarnation.Run; name != "" && err == nil {
 		run, err = access.Optional(ctx, a.Reader, "run", client.ObjectKey{Namespace: o.Namespace, Name: name}, &v1beta1.RecoveryRun{})
 	}
 	if err != nil {

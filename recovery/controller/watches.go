@@ -15,9 +15,9 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/drill"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/shard"
-	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // finished selects runs that have their result. They may still have to clean up.
@@ -82,9 +82,9 @@ func drillsInTheWay(cached client.Reader) handler.MapFunc {
 		if !ok || run.Status.FinishedAt != nil || run.Spec.Operation == v1beta1.OperationDrill {
 			return nil
 		}
-		return runsAmong(ctx, cached, run.Namespace, queue.Of(v1beta1.OperationDrill), func(drill *v1beta1.RecoveryRun) bool {
-			running := drill.Status.StartedAt != nil && drill.Status.FinishedAt == nil
-			return running && steps.MoreUrgent(drill, []v1beta1.RecoveryRun{*run}, access.ClusterOf(ctx, cached, run.Namespace)) != ""
+		return runsAmong(ctx, cached, run.Namespace, queue.Of(v1beta1.OperationDrill), func(other *v1beta1.RecoveryRun) bool {
+			running := other.Status.StartedAt != nil && other.Status.FinishedAt == nil
+			return running && drill.MoreUrgent(other, []v1beta1.RecoveryRun{*run}, access.ClusterOf(ctx, cached, run.Namespace)) != ""
 		})
 	}
 }

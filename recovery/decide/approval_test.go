@@ -82,7 +82,7 @@ func TestApproval(t *testing.T) {
 		"long after the limit":        {[]change{func(o *recovery.Observation) { o.Now = t0.Add(25 * time.Hour) }}, recovery.Fail, "Approval did not end within 24h"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			d := Next(in(rebuild, v1beta1.PhaseTeardown, append([]change{asking}, test.changes...)...))
+			d := Next(in(rebuilding, v1beta1.PhaseTeardown, append([]change{asking}, test.changes...)...))
 			text := d.Waiting
 			if d.Failure != nil {
 				text = d.Failure.Message
@@ -97,7 +97,7 @@ func TestApproval(t *testing.T) {
 // TestDigestOfAnApproval changes everything that a user approves, one after the other.
 func TestDigestOfAnApproval(t *testing.T) {
 	digest := func(change func(*v1beta1.RecoveryRun)) string {
-		o := in(rebuild, v1beta1.PhaseTeardown)
+		o := in(rebuilding, v1beta1.PhaseTeardown)
 		change(o.Run)
 		return recovery.ApprovalDigest(o.Run)
 	}
@@ -107,7 +107,7 @@ func TestDigestOfAnApproval(t *testing.T) {
 	}
 	for name, change := range map[string]func(*v1beta1.RecoveryRun){
 		"run":       func(r *v1beta1.RecoveryRun) { r.UID = "another" },
-		"operation": func(r *v1beta1.RecoveryRun) { r.Spec.Operation = teardown },
+		"operation": func(r *v1beta1.RecoveryRun) { r.Spec.Operation = tearingDown },
 		"plan":      func(r *v1beta1.RecoveryRun) { r.Status.Pinned.PlanUID = "another" },
 		"its edit":  func(r *v1beta1.RecoveryRun) { r.Status.Pinned.PlanGeneration++ },
 		"commit":    func(r *v1beta1.RecoveryRun) { r.Status.Pinned.Commit = "another" },
@@ -127,14 +127,14 @@ func TestHeldBack(t *testing.T) {
 		o    recovery.Observation
 		want recovery.Action
 	}{
-		"held":                     {in(teardown, v1beta1.PhaseTeardown, hold(soon)), recovery.Fail},
-		"rebuild held":             {in(rebuild, v1beta1.PhaseTeardown, hold(soon)), recovery.Fail},
-		"over":                     {in(teardown, v1beta1.PhaseTeardown, hold(t0.Add(time.Minute))), recovery.RecordDelete},
-		"in the past":              {in(teardown, v1beta1.PhaseTeardown, hold(t0)), recovery.RecordDelete},
-		"being lifted":             {in(teardown, v1beta1.PhaseTeardown, hold(soon, func(h *v1beta1.Hold) { h.DeletionTimestamp = &metav1.Time{Time: t0} })), recovery.RecordDelete},
-		"overridden":               {in(teardown, v1beta1.PhaseTeardown, hold(soon), func(o *recovery.Observation) { o.Run.Spec.Overrides = []v1beta1.Override{v1beta1.OverrideHolds} }), recovery.RecordDelete},
-		"deletion recorded before": {in(teardown, v1beta1.PhaseTeardown, requested, hold(soon)), recovery.Fail},
-		"deletion sent before":     {in(teardown, v1beta1.PhaseTeardown, requested, hold(soon), cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.Wait},
+		"held":                     {in(tearingDown, v1beta1.PhaseTeardown, hold(soon)), recovery.Fail},
+		"rebuild held":             {in(rebuilding, v1beta1.PhaseTeardown, hold(soon)), recovery.Fail},
+		"over":                     {in(tearingDown, v1beta1.PhaseTeardown, hold(t0.Add(time.Minute))), recovery.RecordDelete},
+		"in the past":              {in(tearingDown, v1beta1.PhaseTeardown, hold(t0)), recovery.RecordDelete},
+		"being lifted":             {in(tearingDown, v1beta1.PhaseTeardown, hold(soon, func(h *v1beta1.Hold) { h.DeletionTimestamp = &metav1.Time{Time: t0} })), recovery.RecordDelete},
+		"overridden":               {in(tearingDown, v1beta1.PhaseTeardown, hold(soon), func(o *recovery.Observation) { o.Run.Spec.Overrides = []v1beta1.Override{v1beta1.OverrideHolds} }), recovery.RecordDelete},
+		"deletion recorded before": {in(tearingDown, v1beta1.PhaseTeardown, requested, hold(soon)), recovery.Fail},
+		"deletion sent before":     {in(tearingDown, v1beta1.PhaseTeardown, requested, hold(soon), cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.Wait},
 		"cleanup of a drill":       {in(drilling, v1beta1.PhaseCleanup, hold(soon)), recovery.RecordDelete},
 	} {
 		d := Next(test.o)
@@ -150,7 +150,7 @@ func TestHeldBack(t *testing.T) {
 // TestHoldInAFailover checks that a hold protects a cluster that answers, but not a dead one.
 func TestHoldInAFailover(t *testing.T) {
 	for _, answered := range []bool{false, true} {
-		o := in(teardown, v1beta1.PhaseApproval, hold(t0.Add(time.Hour)))
+		o := in(tearingDown, v1beta1.PhaseApproval, hold(t0.Add(time.Hour)))
 		o.Run.Spec.Operation, o.Run.Spec.Failover = v1beta1.OperationFailover, &v1beta1.FailoverRequest{}
 		o.Run.Spec.Expect.State = v1beta1.ExpectDead
 		o.Run.Status.Failover = &v1beta1.FailoverRecord{FromAlive: answered}

@@ -21,18 +21,18 @@ func TestCancelled(t *testing.T) {
 		want recovery.Action
 		says string
 	}{
-		"queued":              {in(rebuild, "", unstarted, cancelled), recovery.Fail, "wrong cluster"},
-		"behind another run":  {in(rebuild, "", unstarted, cancelled, lock(recovery.LockTaken)), recovery.Fail, "wrong cluster"},
-		"in preflight":        {in(rebuild, v1beta1.PhasePreflight, cancelled), recovery.Fail, "wrong cluster"},
-		"before the deletion": {in(teardown, v1beta1.PhaseTeardown, cancelled), recovery.Fail, "was cancelled: wrong cluster"},
-		"after it was sent":   {in(teardown, v1beta1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 }), cancelled), recovery.Fail, "the deletion of Cluster dev has begun and continues"},
-		"after it was done":   {in(rebuild, v1beta1.PhaseProvision, requested, cancelled), recovery.Fail, "; the old Cluster dev was deleted"},
-		"in the waves":        {in(rebuild, v1beta1.PhaseWaves, cancelled), recovery.Fail, "wrong cluster"},
+		"queued":              {in(rebuilding, "", unstarted, cancelled), recovery.Fail, "wrong cluster"},
+		"behind another run":  {in(rebuilding, "", unstarted, cancelled, lock(recovery.LockTaken)), recovery.Fail, "wrong cluster"},
+		"in preflight":        {in(rebuilding, v1beta1.PhasePreflight, cancelled), recovery.Fail, "wrong cluster"},
+		"before the deletion": {in(tearingDown, v1beta1.PhaseTeardown, cancelled), recovery.Fail, "was cancelled: wrong cluster"},
+		"after it was sent":   {in(tearingDown, v1beta1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 }), cancelled), recovery.Fail, "the deletion of Cluster dev has begun and continues"},
+		"after it was done":   {in(rebuilding, v1beta1.PhaseProvision, requested, cancelled), recovery.Fail, "; the old Cluster dev was deleted"},
+		"in the waves":        {in(rebuilding, v1beta1.PhaseWaves, cancelled), recovery.Fail, "wrong cluster"},
 		"a drill":             {in(drilling, v1beta1.PhaseWaves, cancelled), recovery.Fail, "wrong cluster"},
 		"a drill, after":      {in(drilling, v1beta1.PhaseWaves, cancelled, failedIn(v1beta1.PhaseWaves)), recovery.CleanUp, ""},
 		"a drill cleans up":   {in(drilling, v1beta1.PhaseCleanup, cancelled), recovery.RecordDelete, ""},
-		"verified":            {in(rebuild, v1beta1.PhaseVerify, recovered, cancelled, func(o *recovery.Observation) { o.Now = t0 }), recovery.MarkApplied, ""},
-		"finished":            {in(rebuild, "", finished, cancelled, finalReport), recovery.InformPlan, ""},
+		"verified":            {in(rebuilding, v1beta1.PhaseVerify, recovered, cancelled, func(o *recovery.Observation) { o.Now = t0 }), recovery.MarkApplied, ""},
+		"finished":            {in(rebuilding, "", finished, cancelled, finalReport), recovery.InformPlan, ""},
 	} {
 		d := Next(test.o)
 		if step(d) != test.want {
@@ -56,12 +56,12 @@ func TestRequestsExpire(t *testing.T) {
 		o    recovery.Observation
 		want string
 	}{
-		"in time":                      {in(teardown, "", unstarted, requested(23*time.Hour), lock(recovery.LockTaken)), ""},
-		"too old":                      {in(teardown, "", unstarted, requested(24*time.Hour), lock(recovery.LockTaken)), "NotStarted"},
-		"too old, lock free":           {in(teardown, "", unstarted, requested(48*time.Hour), lock(recovery.LockFree)), "NotStarted"},
-		"took the lock, then was idle": {in(teardown, "", unstarted, requested(48*time.Hour), lock(recovery.LockMine)), "NotStarted"},
-		"as confirmed":                 {in(teardown, "", unstarted, requested(time.Hour), meant("dev")), ""},
-		"another cluster":              {in(teardown, "", unstarted, requested(time.Hour), meant("dev-eu")), "RequestRefused"},
+		"in time":                      {in(tearingDown, "", unstarted, requested(23*time.Hour), lock(recovery.LockTaken)), ""},
+		"too old":                      {in(tearingDown, "", unstarted, requested(24*time.Hour), lock(recovery.LockTaken)), "NotStarted"},
+		"too old, lock free":           {in(tearingDown, "", unstarted, requested(48*time.Hour), lock(recovery.LockFree)), "NotStarted"},
+		"took the lock, then was idle": {in(tearingDown, "", unstarted, requested(48*time.Hour), lock(recovery.LockMine)), "NotStarted"},
+		"as confirmed":                 {in(tearingDown, "", unstarted, requested(time.Hour), meant("dev")), ""},
+		"another cluster":              {in(tearingDown, "", unstarted, requested(time.Hour), meant("dev-eu")), "RequestRefused"},
 	} {
 		got := ""
 		if d := Next(test.o); d.Failure != nil {

@@ -90,7 +90,7 @@ func TestOneAccountAlone(t *testing.T) {
 		"a proposal, by an account":  {[]change{proposal, approvedBy(bot)}, recovery.Wait, "cannot approve"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			d := Next(in(rebuild, v1beta1.PhaseTeardown, append([]change{asking}, test.changes...)...))
+			d := Next(in(rebuilding, v1beta1.PhaseTeardown, append([]change{asking}, test.changes...)...))
 			text := d.Waiting
 			if d.Failure != nil {
 				text = d.Failure.Message
@@ -109,13 +109,13 @@ func TestTakenApprovalNeedsThePolicies(t *testing.T) {
 		recovery.Current(o.Run).Name = v1beta1.PhaseTeardown
 		o.Run.Status.Approval.Name, o.Run.Status.Approval.ApprovedBy, o.Run.Status.Approval.ApprovedAt = "yes-grace", "grace", recovery.Micro(t0)
 	}
-	if d := Next(in(rebuild, v1beta1.PhaseTeardown, asking, approvedBy("grace"), taken)); d.Action != recovery.RecordDelete {
+	if d := Next(in(rebuilding, v1beta1.PhaseTeardown, asking, approvedBy("grace"), taken)); d.Action != recovery.RecordDelete {
 		t.Fatalf("decided %+v", d)
 	}
-	if d := Next(in(rebuild, v1beta1.PhaseTeardown, asking, approvedBy("grace"), taken, rejectedBy("lin"))); d.Action != recovery.Fail {
+	if d := Next(in(rebuilding, v1beta1.PhaseTeardown, asking, approvedBy("grace"), taken, rejectedBy("lin"))); d.Action != recovery.Fail {
 		t.Errorf("after a late rejection: decided %+v", d)
 	}
-	d := Next(in(rebuild, v1beta1.PhaseTeardown, asking, approvedBy("grace"), taken, func(o *recovery.Observation) { o.Unproven = "a policy is missing" }))
+	d := Next(in(rebuilding, v1beta1.PhaseTeardown, asking, approvedBy("grace"), taken, func(o *recovery.Observation) { o.Unproven = "a policy is missing" }))
 	if d.Action != recovery.Fail || d.Failure.Reason != "ApprovalRequired" || !strings.Contains(d.Failure.Message, "a policy is missing") {
 		t.Errorf("decided %+v, %+v", d, d.Failure)
 	}
@@ -126,10 +126,10 @@ func TestTakenApprovalNeedsThePolicies(t *testing.T) {
 func TestOverrideNeedsThePolicies(t *testing.T) {
 	overriding := func(o *recovery.Observation) { o.Run.Spec.Overrides = []v1beta1.Override{v1beta1.OverrideHolds} }
 	held := hold(t0.Add(2 * time.Minute))
-	if d := Next(in(teardown, v1beta1.PhaseTeardown, held, overriding)); d.Action != recovery.RecordDelete {
+	if d := Next(in(tearingDown, v1beta1.PhaseTeardown, held, overriding)); d.Action != recovery.RecordDelete {
 		t.Errorf("with the policies: %+v", d)
 	}
-	d := Next(in(teardown, v1beta1.PhaseTeardown, held, overriding, func(o *recovery.Observation) { o.Unproven = "a policy is missing" }))
+	d := Next(in(tearingDown, v1beta1.PhaseTeardown, held, overriding, func(o *recovery.Observation) { o.Unproven = "a policy is missing" }))
 	if d.Action != recovery.Fail || d.Failure.Reason != "ApprovalRequired" || !strings.Contains(d.Failure.Message, "spec.overrides does not count") {
 		t.Errorf("without: %+v", d)
 	}
@@ -139,7 +139,7 @@ func TestOverrideNeedsThePolicies(t *testing.T) {
 // than the run. If the plan names service accounts, too, only those in both lists count.
 func TestDemandOfTheController(t *testing.T) {
 	d := &recovery.Demand{ServiceAccounts: []string{"ci/bot"}}
-	o := in(rebuild, v1beta1.PhaseTeardown)
+	o := in(rebuilding, v1beta1.PhaseTeardown)
 	o.Run.Status.Pinned.Plan.Teardown = v1beta1.TeardownPolicy{Policy: v1beta1.TeardownAllowed, ServiceAccounts: []string{"fleet/default"}}
 	o.Demand = d
 	if late := Next(o); late.Action != recovery.Fail || late.Failure.Reason != "ApprovalRequired" || !strings.Contains(late.Failure.Message, "--require-approval") {

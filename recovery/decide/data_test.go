@@ -11,8 +11,8 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/drain"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/teardown"
+	"github.com/refloat-dev/refloat/recovery/teardown/drain"
 )
 
 func withData(o *recovery.Observation) {
@@ -29,11 +29,11 @@ func untilDeletion(o recovery.Observation, survey drain.Survey) (actions []recov
 		case starts(recovery.JobSurvey), starts(recovery.JobBackup), starts(recovery.JobDrain):
 			o.Jobs[d.Job] = recovery.Work{State: recovery.WorkReady}
 		case records(recovery.JobSurvey):
-			steps.RecordSurvey(o.Run, steps.Surveyed{Survey: survey}, o.Now)
+			teardown.RecordSurvey(o.Run, teardown.Surveyed{Survey: survey}, o.Now)
 		case records(recovery.JobBackup):
-			steps.RecordBackup(o.Run, &v1beta1.DataRecord{}, o.Now)
+			teardown.RecordBackup(o.Run, &v1beta1.DataRecord{}, o.Now)
 		case records(recovery.JobDrain):
-			steps.RecordDrain(o.Run, drain.Outcome{Complete: true}, o.Now)
+			teardown.RecordDrain(o.Run, drain.Outcome{Complete: true}, o.Now)
 		default:
 			return actions
 		}
@@ -53,12 +53,12 @@ func TestBackupComesBeforeTheDrain(t *testing.T) {
 		needed bool
 		want   actions
 	}{
-		"teardown":           {in(teardown, v1beta1.PhaseTeardown, known, withData), true, all},
-		"rebuild":            {in(rebuild, v1beta1.PhaseTeardown, known, withData), true, all},
-		"nothing to release": {in(teardown, v1beta1.PhaseTeardown, known, withData), false, all},
-		"without spec.data":  {in(teardown, v1beta1.PhaseTeardown, known), true, noBackup},
+		"teardown":           {in(tearingDown, v1beta1.PhaseTeardown, known, withData), true, all},
+		"rebuild":            {in(rebuilding, v1beta1.PhaseTeardown, known, withData), true, all},
+		"nothing to release": {in(tearingDown, v1beta1.PhaseTeardown, known, withData), false, all},
+		"without spec.data":  {in(tearingDown, v1beta1.PhaseTeardown, known), true, noBackup},
 		"drill":              {in(drilling, v1beta1.PhaseCleanup, undrained, withData), true, noBackup},
-		"ungraceful":         {in(rebuild, v1beta1.PhaseTeardown, known, withData, ungraceful), true, end},
+		"ungraceful":         {in(rebuilding, v1beta1.PhaseTeardown, known, withData, ungraceful), true, end},
 	} {
 		if got := untilDeletion(test.o, drain.Survey{Needed: test.needed}); !slices.Equal(got, test.want) {
 			t.Errorf("%s: decided %v, want %v", name, got, test.want)
@@ -79,7 +79,7 @@ func TestNothingGoesBeforeTheBackup(t *testing.T) {
 		"held meanwhile":            {[]change{hold(t0.Add(time.Hour))}, recovery.Fail},
 		"another process":           {[]change{materials(recovery.Work{})}, starts(recovery.JobRender)},
 	} {
-		o := in(teardown, v1beta1.PhaseTeardown, append(test.changes, withData, drained(func(*v1beta1.DrainRecord) {}))...)
+		o := in(tearingDown, v1beta1.PhaseTeardown, append(test.changes, withData, drained(func(*v1beta1.DrainRecord) {}))...)
 		if d := Next(o); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
 		}
@@ -88,7 +88,7 @@ func TestNothingGoesBeforeTheBackup(t *testing.T) {
 
 func TestFailedBackupKeepsTheCluster(t *testing.T) {
 	failed := work(recovery.Work{State: recovery.WorkFailed, Fault: &recovery.Fault{Reason: v1beta1.ReasonNotBackedUp, Message: "the bucket is full"}})
-	o := in(rebuild, v1beta1.PhaseTeardown, withData, drained(func(*v1beta1.DrainRecord) {}), failed)
+	o := in(rebuilding, v1beta1.PhaseTeardown, withData, drained(func(*v1beta1.DrainRecord) {}), failed)
 	d := Next(o)
 	if d.Action != recovery.Fail || d.Failure.Reason != v1beta1.ReasonNotBackedUp {
 		t.Fatalf("decided %+v", d)
@@ -98,8 +98,8 @@ func TestFailedBackupKeepsTheCluster(t *testing.T) {
 	if d := Next(o); d.Action != recovery.ResumeDrained {
 		t.Fatalf("after the failure: decided %+v", d)
 	}
-	steps.RecordBackup(o.Run, &v1beta1.DataRecord{}, o.Now)
-	steps.RecordResumed(o.Run, nil, o.Now)
+	teardown.RecordBackup(o.Run, &v1beta1.DataRecord{}, o.Now)
+	teardown.RecordResumed(o.Run, nil, o.Now)
 	if data := o.Run.Status.Data; data != nil { // it is no longer the last one when the writers run again
 		t.Errorf("the run still has the backup %+v", data)
 	}
@@ -131,7 +131,7 @@ func TestRecoveryPointObjective(t *testing.T) {
 		"only in time":     {both(20), lost(minutes(6)), v1beta1.ReasonDataTooOld, "recovered in 10m, the objective is 20m; lost the writes of 6m"},
 		"only late":        {both(1), lost(minutes(0)), v1beta1.ReasonTooLate, "the objective is 1m; lost the writes of"},
 	} {
-		run := in(rebuild, v1beta1.PhaseVerify).Run
+		run := in(rebuilding, v1beta1.PhaseVerify).Run
 		run.Status.Pinned.Plan.Objective, run.Status.Data = test.objective, test.data
 		recovery.RecordVerified(run, t0.Add(10*time.Minute))
 		got := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionObjectiveMet)

@@ -8,10 +8,12 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/drill"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/hub"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/rebuild"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // Next returns the next action. It is a pure function. A recorded deletion that was not sent is
@@ -44,7 +46,7 @@ func aroundPhase(o recovery.Observation) *recovery.Decision {
 		whenDeleted,         // A user deleted the run.
 		whenCancelled,       // A user cancelled it.
 		whenMarked,          // A user reported an attack.
-		steps.WhenOutranked, // A drill yields to a more urgent run.
+		drill.WhenOutranked, // A drill yields to a more urgent run.
 		whenLockLost,        // Another run took the lock of the cluster.
 		whenFailed,          // Clean up after a failure, then finish.
 	} {
@@ -62,29 +64,29 @@ func inPhase(o recovery.Observation) recovery.Decision {
 	}
 	switch current.Name {
 	case v1beta1.PhasePreflight:
-		return steps.Preflight(o)
+		return preflight(o)
 	case v1beta1.PhaseApproval:
 		return gates.Approval(o)
 	case v1beta1.PhaseIsolate:
 		return failover.Isolate(o)
 	case v1beta1.PhaseTeardown:
-		return steps.DeleteCluster(o, o.Run.Status.Previous)
+		return teardown.DeleteCluster(o, o.Run.Status.Previous)
 	case v1beta1.PhaseProvision:
-		return steps.Provision(o)
+		return rebuild.Provision(o)
 	case v1beta1.PhaseBootstrap:
-		return steps.Bootstrap(o)
+		return rebuild.Bootstrap(o)
 	case v1beta1.PhaseSecrets:
-		return steps.OnTarget(o, func() recovery.Decision { return steps.Secrets(o) })
+		return rebuild.OnTarget(o, func() recovery.Decision { return rebuild.Secrets(o) })
 	case v1beta1.PhaseWaves:
-		return steps.OnTarget(o, func() recovery.Decision { return steps.Waves(o) })
+		return rebuild.OnTarget(o, func() recovery.Decision { return rebuild.Waves(o) })
 	case v1beta1.PhaseVerify:
-		return steps.OnTarget(o, func() recovery.Decision { return steps.Verification(o) })
+		return rebuild.OnTarget(o, func() recovery.Decision { return rebuild.Verification(o) })
 	case v1beta1.PhaseRegister:
-		return steps.OnTarget(o, func() recovery.Decision { return hub.Register(o) })
+		return rebuild.OnTarget(o, func() recovery.Decision { return hub.Register(o) })
 	case v1beta1.PhaseKeep:
-		return steps.Keep(o)
+		return drill.Keep(o)
 	case v1beta1.PhaseCleanup:
-		return steps.DeleteCluster(o, o.Run.Status.Target)
+		return teardown.DeleteCluster(o, o.Run.Status.Target)
 	}
 
 	// The other phases are those of a failover.
@@ -100,16 +102,16 @@ func inPhase(o recovery.Observation) recovery.Decision {
 	case v1beta1.PhaseFence:
 		return failover.Fence(o)
 	case v1beta1.PhaseSwitch:
-		return steps.OnTarget(o, func() recovery.Decision { return failover.Switch(o) })
+		return rebuild.OnTarget(o, func() recovery.Decision { return failover.Switch(o) })
 	case v1beta1.PhaseCommit:
-		return steps.OnTarget(o, func() recovery.Decision { return recovery.Decision{Action: recovery.CommitActive} })
+		return rebuild.OnTarget(o, func() recovery.Decision { return recovery.Decision{Action: recovery.CommitActive} })
 	}
 	return recovery.Failedf(o, v1beta1.ReasonInternalError,
 		"the run's status has phase %q, which this version of Refloat does not know", phase)
 }
 
 func finishing(o recovery.Observation) recovery.Decision {
-	if steps.ResumesOwners(o.Run) {
+	if teardown.ResumesOwners(o.Run) {
 		return recovery.Decision{Action: recovery.ResumeOwners}
 	}
 	if d := hub.Reattach(o); d != nil {
@@ -130,4 +132,13 @@ func finishing(o recovery.Observation) recovery.Decision {
 
 func hasFinalizer(run *v1beta1.RecoveryRun) bool {
 	return slices.Contains(run.Finalizers, keys.FinalizerRun)
+}
+
+// preflight waits for the checks that run before anything changes.
+func preflight(o recovery.Observation) recovery.Decision {
+	what := "the repository to be fetched, rendered and checked"
+	if o.Jobs[recovery.JobPreflight].State == recovery.WorkBackoff { // the work may have failed because of a cluster, not the repository
+		what = "the preflight checks"
+	}
+	return recovery.JobPreflight.Await(o, what)
 }

@@ -61,9 +61,9 @@ func alive(uid string) recovery.Cluster {
 }
 
 const (
-	rebuild  = v1beta1.OperationRebuild
-	teardown = v1beta1.OperationTeardown
-	drilling = v1beta1.OperationDrill
+	rebuilding  = v1beta1.OperationRebuild
+	tearingDown = v1beta1.OperationTeardown
+	drilling    = v1beta1.OperationDrill
 )
 
 type change = func(*recovery.Observation)
@@ -156,128 +156,128 @@ func TestDecide(t *testing.T) {
 		want recovery.Action
 		says string // part of the waiting text or the failure
 	}{
-		"queued: plan missing":        {in(rebuild, "", unstarted, func(o *recovery.Observation) { o.Plan = nil }), recovery.Fail, "RecoveryPlan fleet/plan does not exist"},
-		"queued: no finalizer":        {in(rebuild, "", unstarted, func(o *recovery.Observation) { o.Run.Finalizers = nil }), recovery.AddFinalizer, ""},
-		"queued: lock free":           {in(rebuild, "", unstarted, lock(recovery.LockFree)), recovery.TakeLock, ""},
-		"queued: lock taken":          {in(rebuild, "", unstarted, lock(recovery.LockTaken)), recovery.Wait, "run other on cluster spare"},
-		"queued: lock mine":           {in(rebuild, "", unstarted), recovery.Start, ""},
-		"queued: deleted with lock":   {in(rebuild, "", unstarted, deleted), recovery.ReleaseLock, ""},
-		"queued: deleted":             {in(rebuild, "", unstarted, deleted, lock(recovery.LockTaken)), recovery.RemoveFinalizer, ""},
-		"queued: deleted and tidied":  {in(rebuild, "", unstarted, deleted, lock(recovery.LockTaken), func(o *recovery.Observation) { o.Run.Finalizers = nil }), recovery.Rest, ""},
-		"queued: failed":              {in(rebuild, "", unstarted, failedIn(v1beta1.PhasePreflight)), recovery.StoreReport, ""},
-		"taken over by another":       {in(rebuild, v1beta1.PhaseWaves, func(o *recovery.Observation) { o.Run.Status.Epoch = 2 }), recovery.Rest, ""},
-		"and left alone by that":      {in(rebuild, v1beta1.PhaseWaves, func(o *recovery.Observation) { o.Run.Status.Epoch, o.Untended = 2, takeBackTimeout }), recovery.Claim, ""},
-		"new process":                 {in(rebuild, v1beta1.PhaseWaves, func(o *recovery.Observation) { o.Claimed = 0 }), recovery.Claim, ""},
-		"deposed process":             {in(rebuild, v1beta1.PhaseWaves, func(o *recovery.Observation) { o.Run.Status.Epoch = 2 }), recovery.Rest, ""},
-		"lock removed by a user":      {in(rebuild, v1beta1.PhaseWaves, lock(recovery.LockFree)), recovery.TakeLock, ""},
-		"lock taken by another":       {in(rebuild, v1beta1.PhaseWaves, lock(recovery.LockTaken)), recovery.Fail, "run other took the lock"},
+		"queued: plan missing":        {in(rebuilding, "", unstarted, func(o *recovery.Observation) { o.Plan = nil }), recovery.Fail, "RecoveryPlan fleet/plan does not exist"},
+		"queued: no finalizer":        {in(rebuilding, "", unstarted, func(o *recovery.Observation) { o.Run.Finalizers = nil }), recovery.AddFinalizer, ""},
+		"queued: lock free":           {in(rebuilding, "", unstarted, lock(recovery.LockFree)), recovery.TakeLock, ""},
+		"queued: lock taken":          {in(rebuilding, "", unstarted, lock(recovery.LockTaken)), recovery.Wait, "run other on cluster spare"},
+		"queued: lock mine":           {in(rebuilding, "", unstarted), recovery.Start, ""},
+		"queued: deleted with lock":   {in(rebuilding, "", unstarted, deleted), recovery.ReleaseLock, ""},
+		"queued: deleted":             {in(rebuilding, "", unstarted, deleted, lock(recovery.LockTaken)), recovery.RemoveFinalizer, ""},
+		"queued: deleted and tidied":  {in(rebuilding, "", unstarted, deleted, lock(recovery.LockTaken), func(o *recovery.Observation) { o.Run.Finalizers = nil }), recovery.Rest, ""},
+		"queued: failed":              {in(rebuilding, "", unstarted, failedIn(v1beta1.PhasePreflight)), recovery.StoreReport, ""},
+		"taken over by another":       {in(rebuilding, v1beta1.PhaseWaves, func(o *recovery.Observation) { o.Run.Status.Epoch = 2 }), recovery.Rest, ""},
+		"and left alone by that":      {in(rebuilding, v1beta1.PhaseWaves, func(o *recovery.Observation) { o.Run.Status.Epoch, o.Untended = 2, takeBackTimeout }), recovery.Claim, ""},
+		"new process":                 {in(rebuilding, v1beta1.PhaseWaves, func(o *recovery.Observation) { o.Claimed = 0 }), recovery.Claim, ""},
+		"deposed process":             {in(rebuilding, v1beta1.PhaseWaves, func(o *recovery.Observation) { o.Run.Status.Epoch = 2 }), recovery.Rest, ""},
+		"lock removed by a user":      {in(rebuilding, v1beta1.PhaseWaves, lock(recovery.LockFree)), recovery.TakeLock, ""},
+		"lock taken by another":       {in(rebuilding, v1beta1.PhaseWaves, lock(recovery.LockTaken)), recovery.Fail, "run other took the lock"},
 		"lock lost while cleaning up": {in(drilling, v1beta1.PhaseCleanup, lock(recovery.LockTaken)), recovery.RecordDelete, ""},
-		"deleted, its lock too":       {in(rebuild, v1beta1.PhaseWaves, deleted, lock(recovery.LockFree)), recovery.Fail, "the run was deleted"},
+		"deleted, its lock too":       {in(rebuilding, v1beta1.PhaseWaves, deleted, lock(recovery.LockFree)), recovery.Fail, "the run was deleted"},
 		"lock taken when all is done": {in(drilling, v1beta1.PhaseCleanup, lock(recovery.LockTaken), func(o *recovery.Observation) { recovery.RecordAdvance(o.Run, "", t0) }), recovery.StoreReport, ""},
-		"deleted, its lock taken":     {in(rebuild, v1beta1.PhaseWaves, deleted, lock(recovery.LockTaken)), recovery.Fail, "the run was deleted"},
+		"deleted, its lock taken":     {in(rebuilding, v1beta1.PhaseWaves, deleted, lock(recovery.LockTaken)), recovery.Fail, "the run was deleted"},
 		"deleted drill, its lock too": {in(drilling, v1beta1.PhaseWaves, deleted, lock(recovery.LockFree), failedIn(v1beta1.PhaseWaves)), recovery.CleanUp, ""},
-		"deleted in the middle":       {in(rebuild, v1beta1.PhaseWaves, deleted), recovery.Fail, "deleted"},
+		"deleted in the middle":       {in(rebuilding, v1beta1.PhaseWaves, deleted), recovery.Fail, "deleted"},
 		"deleted while cleaning up":   {in(drilling, v1beta1.PhaseCleanup, deleted), recovery.RecordDelete, ""},
-		"deleted and failed":          {in(rebuild, v1beta1.PhaseWaves, deleted, failedIn(v1beta1.PhaseWaves)), recovery.Finish, ""},
-		"late":                        {in(rebuild, v1beta1.PhaseProvision, unmade, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.Fail, "did not end within 20m"},
-		"late but verified": {in(rebuild, v1beta1.PhaseVerify, recovered, func(o *recovery.Observation) {
+		"deleted and failed":          {in(rebuilding, v1beta1.PhaseWaves, deleted, failedIn(v1beta1.PhaseWaves)), recovery.Finish, ""},
+		"late":                        {in(rebuilding, v1beta1.PhaseProvision, unmade, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.Fail, "did not end within 20m"},
+		"late but verified": {in(rebuilding, v1beta1.PhaseVerify, recovered, func(o *recovery.Observation) {
 			o.Now, o.Run.Status.Waiting = t0.Add(time.Hour), &v1beta1.Waiting{For: "MarkApplied to succeed"}
 		}), recovery.Advance, ""},
-		"failed rebuild":                 {in(rebuild, v1beta1.PhaseWaves, failedIn(v1beta1.PhaseWaves)), recovery.StoreReport, ""},
-		"failed rebuild, reported":       {in(rebuild, v1beta1.PhaseWaves, failedIn(v1beta1.PhaseWaves), finalReport), recovery.Finish, ""},
+		"failed rebuild":                 {in(rebuilding, v1beta1.PhaseWaves, failedIn(v1beta1.PhaseWaves)), recovery.StoreReport, ""},
+		"failed rebuild, reported":       {in(rebuilding, v1beta1.PhaseWaves, failedIn(v1beta1.PhaseWaves), finalReport), recovery.Finish, ""},
 		"failed drill":                   {in(drilling, v1beta1.PhaseWaves, failedIn(v1beta1.PhaseWaves)), recovery.CleanUp, ""},
 		"failed drill that made nothing": {in(drilling, v1beta1.PhasePreflight, failedIn(v1beta1.PhasePreflight), func(o *recovery.Observation) { o.Run.Status.Target = nil }), recovery.StoreReport, ""},
 		"failed drill, cleaning up": {in(drilling, v1beta1.PhaseWaves, failedIn(v1beta1.PhaseWaves), func(o *recovery.Observation) { recovery.RecordCleanup(o.Run, t0) }),
 			recovery.RecordDelete, ""},
 		"failed cleanup": {in(drilling, v1beta1.PhaseCleanup, failedIn(v1beta1.PhaseCleanup)), recovery.StoreReport, ""},
-		"finished":       {in(rebuild, v1beta1.PhaseWaves, finished), recovery.InformPlan, ""},
-		"finished, plan informed": {in(rebuild, v1beta1.PhaseWaves, finished, func(o *recovery.Observation) { o.PlanInformed = true }),
+		"finished":       {in(rebuilding, v1beta1.PhaseWaves, finished), recovery.InformPlan, ""},
+		"finished, plan informed": {in(rebuilding, v1beta1.PhaseWaves, finished, func(o *recovery.Observation) { o.PlanInformed = true }),
 			recovery.ReleaseLock, ""},
-		"finished, released": {in(rebuild, v1beta1.PhaseWaves, finished, lock(recovery.LockFree), func(o *recovery.Observation) { o.PlanInformed = true }),
+		"finished, released": {in(rebuilding, v1beta1.PhaseWaves, finished, lock(recovery.LockFree), func(o *recovery.Observation) { o.PlanInformed = true }),
 			recovery.RemoveFinalizer, ""},
-		"finished, tidied": {in(rebuild, v1beta1.PhaseWaves, finished, lock(recovery.LockTaken), func(o *recovery.Observation) { o.PlanInformed = true; o.Run.Finalizers = nil }),
+		"finished, tidied": {in(rebuilding, v1beta1.PhaseWaves, finished, lock(recovery.LockTaken), func(o *recovery.Observation) { o.PlanInformed = true; o.Run.Finalizers = nil }),
 			recovery.Rest, ""},
-		"unknown phase":   {in(rebuild, v1beta1.PhaseWaves, func(o *recovery.Observation) { recovery.Current(o.Run).Name = "Dance" }), recovery.Fail, `phase "Dance"`},
-		"all phases done": {in(rebuild, "", func(*recovery.Observation) {}), recovery.StoreReport, ""},
+		"unknown phase":   {in(rebuilding, v1beta1.PhaseWaves, func(o *recovery.Observation) { recovery.Current(o.Run).Name = "Dance" }), recovery.Fail, `phase "Dance"`},
+		"all phases done": {in(rebuilding, "", func(*recovery.Observation) {}), recovery.StoreReport, ""},
 
-		"preflight: not begun": {in(rebuild, v1beta1.PhasePreflight), starts(recovery.JobPreflight), ""},
-		"preflight: running":   {in(rebuild, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning})), recovery.Wait, "the repository"},
-		"preflight: done":      {in(rebuild, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobPreflight), ""},
-		"preflight: fault":     {in(rebuild, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "a.yaml:3")})), recovery.Fail, "a.yaml:3"},
-		"preflight: hiccup": {in(rebuild, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkBackoff, Waiting: "no route", RetryAt: t0.Add(2 * time.Minute)})),
+		"preflight: not begun": {in(rebuilding, v1beta1.PhasePreflight), starts(recovery.JobPreflight), ""},
+		"preflight: running":   {in(rebuilding, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning})), recovery.Wait, "the repository"},
+		"preflight: done":      {in(rebuilding, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobPreflight), ""},
+		"preflight: fault":     {in(rebuilding, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "a.yaml:3")})), recovery.Fail, "a.yaml:3"},
+		"preflight: hiccup": {in(rebuilding, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkBackoff, Waiting: "no route", RetryAt: t0.Add(2 * time.Minute)})),
 			recovery.Wait, "retrying: no route"},
-		"preflight: next attempt": {in(rebuild, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning, LastError: "no route"})),
+		"preflight: next attempt": {in(rebuilding, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning, LastError: "no route"})),
 			recovery.Wait, "checked; the last attempt failed: no route"},
-		"preflight: next attempt gets further": {in(rebuild, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning, LastError: "no route", Waiting: "a large build"})),
+		"preflight: next attempt gets further": {in(rebuilding, v1beta1.PhasePreflight, work(recovery.Work{State: recovery.WorkRunning, LastError: "no route", Waiting: "a large build"})),
 			recovery.Wait, "a large build"},
 
-		"teardown: alive":                  {in(teardown, v1beta1.PhaseTeardown), recovery.RecordDelete, ""},
-		"teardown: inputs lost":            {in(teardown, v1beta1.PhaseTeardown, materials(recovery.Work{})), starts(recovery.JobRender), ""},
-		"teardown: recorded, inputs lost":  {in(rebuild, v1beta1.PhaseTeardown, requested, materials(recovery.Work{})), starts(recovery.JobRender), ""},
-		"teardown: inputs changed":         {in(teardown, v1beta1.PhaseTeardown, materials(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "digest")})), recovery.Fail, "digest"},
-		"teardown: remains, inputs lost":   {in(rebuild, v1beta1.PhaseTeardown, materials(recovery.Work{}), gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), starts(recovery.JobRender), ""},
-		"teardown: leftovers, inputs lost": {in(rebuild, v1beta1.PhaseTeardown, requested, materials(recovery.Work{}), gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), recovery.Discard, ""},
+		"teardown: alive":                  {in(tearingDown, v1beta1.PhaseTeardown), recovery.RecordDelete, ""},
+		"teardown: inputs lost":            {in(tearingDown, v1beta1.PhaseTeardown, materials(recovery.Work{})), starts(recovery.JobRender), ""},
+		"teardown: recorded, inputs lost":  {in(rebuilding, v1beta1.PhaseTeardown, requested, materials(recovery.Work{})), starts(recovery.JobRender), ""},
+		"teardown: inputs changed":         {in(tearingDown, v1beta1.PhaseTeardown, materials(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "digest")})), recovery.Fail, "digest"},
+		"teardown: remains, inputs lost":   {in(rebuilding, v1beta1.PhaseTeardown, materials(recovery.Work{}), gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), starts(recovery.JobRender), ""},
+		"teardown: leftovers, inputs lost": {in(rebuilding, v1beta1.PhaseTeardown, requested, materials(recovery.Work{}), gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), recovery.Discard, ""},
 		"cleanup: inputs lost":             {in(drilling, v1beta1.PhaseCleanup, materials(recovery.Work{})), recovery.RecordDelete, ""},
-		"teardown: recorded":               {in(teardown, v1beta1.PhaseTeardown, requested), recovery.Delete, ""},
-		"teardown: deletion sent":          {in(teardown, v1beta1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0; c.Blocker = &capi.Item{Kind: "Machine", Name: "m"} })), recovery.Wait, "blocked by Machine m"},
-		"teardown: paused":                 {in(teardown, v1beta1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0; c.Paused = true })), recovery.Wait, "unpaused"},
-		"teardown: replaced":               {in(teardown, v1beta1.PhaseTeardown, cluster(func(c *recovery.Cluster) { c.UID = "third" })), recovery.Fail, "is not the one that the run recorded"},
-		"teardown: gone":                   {in(teardown, v1beta1.PhaseTeardown, requested, gone()), recovery.Advance, ""},
-		"teardown: gone by itself":         {in(teardown, v1beta1.PhaseTeardown, gone()), recovery.Advance, ""},
-		"teardown: leftovers going":        {in(teardown, v1beta1.PhaseTeardown, requested, gone(capi.Item{Kind: "Machine", Name: "m", Deleting: true})), recovery.Wait, "Machine m"},
-		"teardown: leftovers ours":         {in(teardown, v1beta1.PhaseTeardown, requested, gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), recovery.Discard, ""},
-		"teardown: leftovers foreign":      {in(teardown, v1beta1.PhaseTeardown, requested, gone(capi.Item{Kind: "Secret", Name: "s"})), recovery.Advance, ""},
+		"teardown: recorded":               {in(tearingDown, v1beta1.PhaseTeardown, requested), recovery.Delete, ""},
+		"teardown: deletion sent":          {in(tearingDown, v1beta1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0; c.Blocker = &capi.Item{Kind: "Machine", Name: "m"} })), recovery.Wait, "blocked by Machine m"},
+		"teardown: paused":                 {in(tearingDown, v1beta1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0; c.Paused = true })), recovery.Wait, "unpaused"},
+		"teardown: replaced":               {in(tearingDown, v1beta1.PhaseTeardown, cluster(func(c *recovery.Cluster) { c.UID = "third" })), recovery.Fail, "is not the one that the run recorded"},
+		"teardown: gone":                   {in(tearingDown, v1beta1.PhaseTeardown, requested, gone()), recovery.Advance, ""},
+		"teardown: gone by itself":         {in(tearingDown, v1beta1.PhaseTeardown, gone()), recovery.Advance, ""},
+		"teardown: leftovers going":        {in(tearingDown, v1beta1.PhaseTeardown, requested, gone(capi.Item{Kind: "Machine", Name: "m", Deleting: true})), recovery.Wait, "Machine m"},
+		"teardown: leftovers ours":         {in(tearingDown, v1beta1.PhaseTeardown, requested, gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), recovery.Discard, ""},
+		"teardown: leftovers foreign":      {in(tearingDown, v1beta1.PhaseTeardown, requested, gone(capi.Item{Kind: "Secret", Name: "s"})), recovery.Advance, ""},
 		"cleanup: made before a crash": {in(drilling, v1beta1.PhaseCleanup, func(o *recovery.Observation) {
 			o.Run.Status.Target.UID = ""
 			o.Cluster.Stamp.Run = "run-uid"
 		}), recovery.PinTarget, ""},
 		"cleanup: of another": {in(drilling, v1beta1.PhaseCleanup, func(o *recovery.Observation) { o.Run.Status.Target.UID = "" }), recovery.Fail, "was not changed"},
 
-		"provision: nothing made":                 {in(rebuild, v1beta1.PhaseProvision, unmade), recovery.Create, ""},
-		"provision: inputs lost":                  {in(rebuild, v1beta1.PhaseProvision, unmade, materials(recovery.Work{})), starts(recovery.JobRender), ""},
-		"provision: inputs on way":                {in(rebuild, v1beta1.PhaseProvision, unmade, materials(recovery.Work{State: recovery.WorkRunning})), recovery.Wait, "rendered again"},
-		"provision: inputs changed":               {in(rebuild, v1beta1.PhaseProvision, unmade, materials(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "digest")})), recovery.Fail, "digest"},
-		"provision: renders differently":          {in(rebuild, v1beta1.PhaseProvision, unmade, differently), records(recovery.JobRender), ""},
+		"provision: nothing made":                 {in(rebuilding, v1beta1.PhaseProvision, unmade), recovery.Create, ""},
+		"provision: inputs lost":                  {in(rebuilding, v1beta1.PhaseProvision, unmade, materials(recovery.Work{})), starts(recovery.JobRender), ""},
+		"provision: inputs on way":                {in(rebuilding, v1beta1.PhaseProvision, unmade, materials(recovery.Work{State: recovery.WorkRunning})), recovery.Wait, "rendered again"},
+		"provision: inputs changed":               {in(rebuilding, v1beta1.PhaseProvision, unmade, materials(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "digest")})), recovery.Fail, "digest"},
+		"provision: renders differently":          {in(rebuilding, v1beta1.PhaseProvision, unmade, differently), records(recovery.JobRender), ""},
 		"drill: renders differently":              {in(drilling, v1beta1.PhaseProvision, unmade, differently), recovery.Fail, "renders differently"},
-		"waves: renders differently":              {in(rebuild, v1beta1.PhaseWaves, differently), records(recovery.JobRender), ""},
-		"verify: renders differently":             {in(rebuild, v1beta1.PhaseVerify, differently), recovery.Fail, "renders differently"},
-		"teardown: renders differently":           {in(rebuild, v1beta1.PhaseTeardown, differently), recovery.Fail, "renders differently"},
-		"teardown: recorded, renders differently": {in(rebuild, v1beta1.PhaseTeardown, requested, differently), recovery.Fail, "renders differently"},
-		"teardown: sent, renders differently":     {in(rebuild, v1beta1.PhaseTeardown, requested, differently, gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), recovery.Discard, ""},
-		"provision: not serving":                  {in(rebuild, v1beta1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.Initialized = false })), recovery.Wait, "the control plane of dev to start"},
-		"provision: no kubeconfig":                {in(rebuild, v1beta1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.Kubeconfig = false })), recovery.Wait, "Secret fleet/dev-kubeconfig"},
-		"provision: serving":                      {in(rebuild, v1beta1.PhaseProvision), recovery.Advance, ""},
-		"provision: no workers yet":               {in(rebuild, v1beta1.PhaseProvision, wanting), recovery.Advance, ""},
-		"provision: vanished":                     {in(rebuild, v1beta1.PhaseProvision, gone()), recovery.Fail, "was deleted during the run"},
-		"provision: replaced":                     {in(rebuild, v1beta1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.UID = "third" })), recovery.Fail, "is not the one that the run recorded"},
-		"provision: being deleted":                {in(rebuild, v1beta1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.Fail, "being deleted"},
-		"bootstrap: not asked":                    {in(rebuild, v1beta1.PhaseBootstrap), recovery.Wait, "API server of dev"},
-		"bootstrap: no answer":                    {in(rebuild, v1beta1.PhaseBootstrap, cluster(func(c *recovery.Cluster) { c.HealthErr = errors.New("connection refused") })), recovery.Wait, "the API server of dev (connection refused)"},
-		"bootstrap: unsafe": {in(rebuild, v1beta1.PhaseBootstrap, cluster(func(c *recovery.Cluster) {
+		"waves: renders differently":              {in(rebuilding, v1beta1.PhaseWaves, differently), records(recovery.JobRender), ""},
+		"verify: renders differently":             {in(rebuilding, v1beta1.PhaseVerify, differently), recovery.Fail, "renders differently"},
+		"teardown: renders differently":           {in(rebuilding, v1beta1.PhaseTeardown, differently), recovery.Fail, "renders differently"},
+		"teardown: recorded, renders differently": {in(rebuilding, v1beta1.PhaseTeardown, requested, differently), recovery.Fail, "renders differently"},
+		"teardown: sent, renders differently":     {in(rebuilding, v1beta1.PhaseTeardown, requested, differently, gone(capi.Item{Kind: "Secret", Name: "s", Made: true})), recovery.Discard, ""},
+		"provision: not serving":                  {in(rebuilding, v1beta1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.Initialized = false })), recovery.Wait, "the control plane of dev to start"},
+		"provision: no kubeconfig":                {in(rebuilding, v1beta1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.Kubeconfig = false })), recovery.Wait, "Secret fleet/dev-kubeconfig"},
+		"provision: serving":                      {in(rebuilding, v1beta1.PhaseProvision), recovery.Advance, ""},
+		"provision: no workers yet":               {in(rebuilding, v1beta1.PhaseProvision, wanting), recovery.Advance, ""},
+		"provision: vanished":                     {in(rebuilding, v1beta1.PhaseProvision, gone()), recovery.Fail, "was deleted during the run"},
+		"provision: replaced":                     {in(rebuilding, v1beta1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.UID = "third" })), recovery.Fail, "is not the one that the run recorded"},
+		"provision: being deleted":                {in(rebuilding, v1beta1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.Fail, "being deleted"},
+		"bootstrap: not asked":                    {in(rebuilding, v1beta1.PhaseBootstrap), recovery.Wait, "API server of dev"},
+		"bootstrap: no answer":                    {in(rebuilding, v1beta1.PhaseBootstrap, cluster(func(c *recovery.Cluster) { c.HealthErr = errors.New("connection refused") })), recovery.Wait, "the API server of dev (connection refused)"},
+		"bootstrap: unsafe": {in(rebuilding, v1beta1.PhaseBootstrap, cluster(func(c *recovery.Cluster) {
 			c.HealthErr = &capi.RefusedError{Reason: "WrongKubeconfig", Message: "exec"}
 		})), recovery.Fail, "exec"},
-		"bootstrap: identity unknown": {in(rebuild, v1beta1.PhaseBootstrap, health(1, "system"), func(o *recovery.Observation) { o.Run.Status.Target.KubeSystemUID = "" }), recovery.PinSystem, ""},
-		"bootstrap: another identity": {in(rebuild, v1beta1.PhaseBootstrap, health(1, "imposter")), recovery.Fail, "connects to a different cluster"},
-		"bootstrap: no nodes":         {in(rebuild, v1beta1.PhaseBootstrap, health(0, "system")), recovery.Wait, "1 node of dev"},
-		"bootstrap: a node says why":  {in(rebuild, v1beta1.PhaseBootstrap, health(0, "system"), func(o *recovery.Observation) { o.Cluster.Health.NotReady = "node a is not Ready: no CNI" }), recovery.Wait, "0 are; node a is not Ready: no CNI"},
-		"bootstrap: usable":           {in(rebuild, v1beta1.PhaseBootstrap, health(1, "system")), recovery.Advance, ""},
-		"secrets":                     {in(rebuild, v1beta1.PhaseSecrets), recovery.WriteBootstrapSecrets, ""},
-		"secrets: vanished":           {in(rebuild, v1beta1.PhaseSecrets, gone()), recovery.Fail, "was deleted during the run"},
-		"waves: not begun":            {in(rebuild, v1beta1.PhaseWaves), starts(recovery.JobApply), ""},
-		"waves: inputs lost":          {in(rebuild, v1beta1.PhaseWaves, materials(recovery.Work{})), starts(recovery.JobRender), ""},
-		"waves: running":              {in(rebuild, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkRunning, Waiting: "Deployment x"})), recovery.Wait, "Deployment x"},
-		"waves: done":                 {in(rebuild, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobApply), ""},
-		"waves: failed":               {in(rebuild, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "Deployment x")})), recovery.Fail, "Deployment x"},
-		"waves: vanished":             {in(rebuild, v1beta1.PhaseWaves, gone(), work(recovery.Work{State: recovery.WorkReady})), recovery.Fail, "was deleted during the run"},
-		"bootstrap: long without":     {in(rebuild, v1beta1.PhaseBootstrap, health(0, "system"), func(o *recovery.Observation) { o.Now = t0.Add(2 * time.Minute) }), recovery.Wait, "minReadyNodes of the plan to 0"},
-		"verify: no workers yet":      {in(rebuild, v1beta1.PhaseVerify, wanting), recovery.Wait, "WorkersNotAvailable"},
-		"verify: workers went":        {in(rebuild, v1beta1.PhaseVerify, wanting, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify), ""},
-		"verify: not begun":           {in(rebuild, v1beta1.PhaseVerify), starts(recovery.JobVerify), ""},
-		"verify: inputs lost":         {in(rebuild, v1beta1.PhaseVerify, materials(recovery.Work{})), starts(recovery.JobRender), ""},
-		"verify: done":                {in(rebuild, v1beta1.PhaseVerify, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify), ""},
-		"verify: not marked yet":      {in(rebuild, v1beta1.PhaseVerify, recovered, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.MarkApplied, ""},
-		"verify: recorded":            {in(rebuild, v1beta1.PhaseVerify, recovered, func(o *recovery.Observation) { o.Now = t0.Add(time.Minute - 1) }), recovery.MarkApplied, ""},
-		"verify: marked": {in(rebuild, v1beta1.PhaseVerify, recovered, cluster(func(c *recovery.Cluster) {
+		"bootstrap: identity unknown": {in(rebuilding, v1beta1.PhaseBootstrap, health(1, "system"), func(o *recovery.Observation) { o.Run.Status.Target.KubeSystemUID = "" }), recovery.PinSystem, ""},
+		"bootstrap: another identity": {in(rebuilding, v1beta1.PhaseBootstrap, health(1, "imposter")), recovery.Fail, "connects to a different cluster"},
+		"bootstrap: no nodes":         {in(rebuilding, v1beta1.PhaseBootstrap, health(0, "system")), recovery.Wait, "1 node of dev"},
+		"bootstrap: a node says why":  {in(rebuilding, v1beta1.PhaseBootstrap, health(0, "system"), func(o *recovery.Observation) { o.Cluster.Health.NotReady = "node a is not Ready: no CNI" }), recovery.Wait, "0 are; node a is not Ready: no CNI"},
+		"bootstrap: usable":           {in(rebuilding, v1beta1.PhaseBootstrap, health(1, "system")), recovery.Advance, ""},
+		"secrets":                     {in(rebuilding, v1beta1.PhaseSecrets), recovery.WriteBootstrapSecrets, ""},
+		"secrets: vanished":           {in(rebuilding, v1beta1.PhaseSecrets, gone()), recovery.Fail, "was deleted during the run"},
+		"waves: not begun":            {in(rebuilding, v1beta1.PhaseWaves), starts(recovery.JobApply), ""},
+		"waves: inputs lost":          {in(rebuilding, v1beta1.PhaseWaves, materials(recovery.Work{})), starts(recovery.JobRender), ""},
+		"waves: running":              {in(rebuilding, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkRunning, Waiting: "Deployment x"})), recovery.Wait, "Deployment x"},
+		"waves: done":                 {in(rebuilding, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobApply), ""},
+		"waves: failed":               {in(rebuilding, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("X", "Deployment x")})), recovery.Fail, "Deployment x"},
+		"waves: vanished":             {in(rebuilding, v1beta1.PhaseWaves, gone(), work(recovery.Work{State: recovery.WorkReady})), recovery.Fail, "was deleted during the run"},
+		"bootstrap: long without":     {in(rebuilding, v1beta1.PhaseBootstrap, health(0, "system"), func(o *recovery.Observation) { o.Now = t0.Add(2 * time.Minute) }), recovery.Wait, "minReadyNodes of the plan to 0"},
+		"verify: no workers yet":      {in(rebuilding, v1beta1.PhaseVerify, wanting), recovery.Wait, "WorkersNotAvailable"},
+		"verify: workers went":        {in(rebuilding, v1beta1.PhaseVerify, wanting, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify), ""},
+		"verify: not begun":           {in(rebuilding, v1beta1.PhaseVerify), starts(recovery.JobVerify), ""},
+		"verify: inputs lost":         {in(rebuilding, v1beta1.PhaseVerify, materials(recovery.Work{})), starts(recovery.JobRender), ""},
+		"verify: done":                {in(rebuilding, v1beta1.PhaseVerify, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify), ""},
+		"verify: not marked yet":      {in(rebuilding, v1beta1.PhaseVerify, recovered, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.MarkApplied, ""},
+		"verify: recorded":            {in(rebuilding, v1beta1.PhaseVerify, recovered, func(o *recovery.Observation) { o.Now = t0.Add(time.Minute - 1) }), recovery.MarkApplied, ""},
+		"verify: marked": {in(rebuilding, v1beta1.PhaseVerify, recovered, cluster(func(c *recovery.Cluster) {
 			c.Conditions = append(c.Conditions, metav1.Condition{Type: v1beta1.ConditionGitStateApplied, Status: metav1.ConditionTrue})
 		})), recovery.Advance, ""},
 	} {
@@ -306,21 +306,21 @@ func TestDecide(t *testing.T) {
 // TestReasonsToWait checks the reasons that the advice of refloat why depends on.
 func TestReasonsToWait(t *testing.T) {
 	deleting := func(blocker *capi.Item, paused bool) recovery.Observation {
-		return in(teardown, v1beta1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince, c.Blocker, c.Paused = t0, blocker, paused }))
+		return in(tearingDown, v1beta1.PhaseTeardown, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince, c.Blocker, c.Paused = t0, blocker, paused }))
 	}
 	left := func(item capi.Item) recovery.Observation {
-		return in(teardown, v1beta1.PhaseTeardown, requested, gone(item))
+		return in(tearingDown, v1beta1.PhaseTeardown, requested, gone(item))
 	}
 	later := func(o *recovery.Observation) { o.Now = o.Now.Add(time.Minute) }
 	for _, test := range []struct {
 		o    recovery.Observation
 		want string
 	}{
-		{in(rebuild, "", unstarted, lock(recovery.LockTaken)), v1beta1.ReasonRunInProgress},
-		{in(rebuild, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkBackoff})), v1beta1.ReasonRetrying},
-		{in(rebuild, v1beta1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.Paused = true })), v1beta1.ReasonClusterPaused},
-		{in(rebuild, v1beta1.PhaseBootstrap, health(0, "system")), ""},
-		{in(rebuild, v1beta1.PhaseBootstrap, health(0, "system"), later), v1beta1.ReasonNodesLate},
+		{in(rebuilding, "", unstarted, lock(recovery.LockTaken)), v1beta1.ReasonRunInProgress},
+		{in(rebuilding, v1beta1.PhaseWaves, work(recovery.Work{State: recovery.WorkBackoff})), v1beta1.ReasonRetrying},
+		{in(rebuilding, v1beta1.PhaseProvision, cluster(func(c *recovery.Cluster) { c.Paused = true })), v1beta1.ReasonClusterPaused},
+		{in(rebuilding, v1beta1.PhaseBootstrap, health(0, "system")), ""},
+		{in(rebuilding, v1beta1.PhaseBootstrap, health(0, "system"), later), v1beta1.ReasonNodesLate},
 		{deleting(nil, false), v1beta1.ReasonClusterDeleting},
 		{deleting(nil, true), v1beta1.ReasonClusterPaused},
 		{deleting(&capi.Item{}, false), v1beta1.ReasonDeletionBlocked},
@@ -376,16 +376,16 @@ func TestEndSeenLate(t *testing.T) {
 		o    recovery.Observation
 		want recovery.Action
 	}{
-		"preflight done":          {in(rebuild, v1beta1.PhasePreflight, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobPreflight)},
-		"preflight not begun":     {in(rebuild, v1beta1.PhasePreflight, late), recovery.Fail},
-		"teardown done":           {in(rebuild, v1beta1.PhaseTeardown, late, gone()), recovery.Advance},
-		"teardown not begun":      {in(rebuild, v1beta1.PhaseTeardown, late), recovery.Fail},
-		"serving":                 {in(rebuild, v1beta1.PhaseProvision, late), recovery.Advance},
-		"cluster not made":        {in(rebuild, v1beta1.PhaseProvision, late, unmade), recovery.Fail},
-		"bootstrapped":            {in(rebuild, v1beta1.PhaseBootstrap, late, health(1, "system")), recovery.Advance},
-		"applied":                 {in(rebuild, v1beta1.PhaseWaves, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobApply)},
-		"apply not begun":         {in(rebuild, v1beta1.PhaseWaves, late), recovery.Fail},
-		"verified":                {in(rebuild, v1beta1.PhaseVerify, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify)},
+		"preflight done":          {in(rebuilding, v1beta1.PhasePreflight, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobPreflight)},
+		"preflight not begun":     {in(rebuilding, v1beta1.PhasePreflight, late), recovery.Fail},
+		"teardown done":           {in(rebuilding, v1beta1.PhaseTeardown, late, gone()), recovery.Advance},
+		"teardown not begun":      {in(rebuilding, v1beta1.PhaseTeardown, late), recovery.Fail},
+		"serving":                 {in(rebuilding, v1beta1.PhaseProvision, late), recovery.Advance},
+		"cluster not made":        {in(rebuilding, v1beta1.PhaseProvision, late, unmade), recovery.Fail},
+		"bootstrapped":            {in(rebuilding, v1beta1.PhaseBootstrap, late, health(1, "system")), recovery.Advance},
+		"applied":                 {in(rebuilding, v1beta1.PhaseWaves, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobApply)},
+		"apply not begun":         {in(rebuilding, v1beta1.PhaseWaves, late), recovery.Fail},
+		"verified":                {in(rebuilding, v1beta1.PhaseVerify, late, work(recovery.Work{State: recovery.WorkReady})), records(recovery.JobVerify)},
 		"cleanup not begun":       {in(drilling, v1beta1.PhaseCleanup, late), recovery.RecordDelete},
 		"cleanup not sent":        {in(drilling, v1beta1.PhaseCleanup, late, requested), recovery.Delete},
 		"cleanup stuck":           {in(drilling, v1beta1.PhaseCleanup, late, requested, deleting), recovery.MarkLate},
@@ -402,7 +402,7 @@ func TestEndSeenLate(t *testing.T) {
 }
 
 func TestLimitOfATeardown(t *testing.T) {
-	if got := recovery.Deadline(in(teardown, v1beta1.PhaseTeardown).Run).Sub(t0); got != 36*time.Minute {
+	if got := recovery.Deadline(in(tearingDown, v1beta1.PhaseTeardown).Run).Sub(t0); got != 36*time.Minute {
 		t.Errorf("Teardown: %s", got)
 	}
 }
@@ -422,13 +422,13 @@ func TestLimitsDoNotOverflow(t *testing.T) {
 		"longest":  {math.MaxInt64, math.MaxInt32, week + 24*time.Hour},
 		"shortest": {1, math.MaxInt32, math.MaxInt32*2 + 1},
 	} {
-		run := in(rebuild, v1beta1.PhaseWaves).Run
+		run := in(rebuilding, v1beta1.PhaseWaves).Run
 		run.Status.Pinned.Waves, run.Status.Pinned.Plan.Waves.Timeout.Duration = test.waves, test.timeout
 		if got := recovery.Deadline(run).Sub(t0); got != test.want {
 			t.Errorf("%s: %s, want %s", name, got, test.want)
 		}
 	}
-	run := in(rebuild, v1beta1.PhaseProvision).Run
+	run := in(rebuilding, v1beta1.PhaseProvision).Run
 	run.Status.Pinned.Plan.Cluster.Ready.Timeout.Duration = math.MaxInt64
 	if got := recovery.Deadline(run).Sub(t0); got != week {
 		t.Errorf("Provision: %s", got)
@@ -440,11 +440,11 @@ func TestSequences(t *testing.T) {
 		o    recovery.Observation
 		want string
 	}{
-		"rebuild":                           {in(rebuild, ""), "Preflight Teardown Provision Bootstrap Secrets Waves Verify"},
-		"rebuild without predecessor":       {in(rebuild, "", func(o *recovery.Observation) { o.Run.Status.Previous = nil }), "Preflight Provision Bootstrap Secrets Waves Verify"},
-		"rebuild without bootstrap Secrets": {in(rebuild, "", func(o *recovery.Observation) { o.Run.Status.Pinned.Plan.BootstrapSecrets = nil }), "Preflight Teardown Provision Bootstrap Waves Verify"},
-		"teardown":                          {in(teardown, ""), "Preflight Teardown"},
-		"teardown of nothing":               {in(teardown, "", func(o *recovery.Observation) { o.Run.Status.Previous = nil }), "Preflight"},
+		"rebuild":                           {in(rebuilding, ""), "Preflight Teardown Provision Bootstrap Secrets Waves Verify"},
+		"rebuild without predecessor":       {in(rebuilding, "", func(o *recovery.Observation) { o.Run.Status.Previous = nil }), "Preflight Provision Bootstrap Secrets Waves Verify"},
+		"rebuild without bootstrap Secrets": {in(rebuilding, "", func(o *recovery.Observation) { o.Run.Status.Pinned.Plan.BootstrapSecrets = nil }), "Preflight Teardown Provision Bootstrap Waves Verify"},
+		"teardown":                          {in(tearingDown, ""), "Preflight Teardown"},
+		"teardown of nothing":               {in(tearingDown, "", func(o *recovery.Observation) { o.Run.Status.Previous = nil }), "Preflight"},
 		"drill":                             {in(drilling, ""), "Preflight Provision Bootstrap Secrets Waves Verify Cleanup"},
 	} {
 		var got []string

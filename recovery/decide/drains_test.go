@@ -11,8 +11,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/drain"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/teardown"
+	"github.com/refloat-dev/refloat/recovery/teardown/drain"
 )
 
 // known sets the identity of the cluster that is to be deleted, as if it had answered.
@@ -43,24 +43,24 @@ func TestDrainFirst(t *testing.T) {
 		o    recovery.Observation
 		want recovery.Action
 	}{
-		"asked first":               {in(teardown, v1beta1.PhaseTeardown, known), starts(recovery.JobSurvey)},
-		"before a rebuild":          {in(rebuild, v1beta1.PhaseTeardown, known), starts(recovery.JobSurvey)},
+		"asked first":               {in(tearingDown, v1beta1.PhaseTeardown, known), starts(recovery.JobSurvey)},
+		"before a rebuild":          {in(rebuilding, v1beta1.PhaseTeardown, known), starts(recovery.JobSurvey)},
 		"after a drill":             {in(drilling, v1beta1.PhaseCleanup, undrained), starts(recovery.JobSurvey)},
-		"it never answered":         {in(teardown, v1beta1.PhaseTeardown), recovery.RecordDelete},
-		"not wanted":                {in(teardown, v1beta1.PhaseTeardown, known, skip), recovery.RecordDelete},
-		"deleted by a user":         {in(teardown, v1beta1.PhaseTeardown, known, deleting), recovery.RecordDelete},
-		"held":                      {in(teardown, v1beta1.PhaseTeardown, known, held), recovery.Fail},
-		"held meanwhile":            {in(teardown, v1beta1.PhaseTeardown, begun, held), recovery.Fail},
-		"another process":           {in(teardown, v1beta1.PhaseTeardown, known, materials(recovery.Work{})), starts(recovery.JobRender)},
-		"asked":                     {in(teardown, v1beta1.PhaseTeardown, known, ready), records(recovery.JobSurvey)},
-		"begun":                     {in(teardown, v1beta1.PhaseTeardown, begun), starts(recovery.JobDrain)},
-		"under way":                 {in(teardown, v1beta1.PhaseTeardown, begun, running), recovery.Wait},
-		"over":                      {in(teardown, v1beta1.PhaseTeardown, begun, ready), records(recovery.JobDrain)},
-		"nothing to do":             {in(teardown, v1beta1.PhaseTeardown, ended(v1beta1.DrainNothing)), recovery.RecordDelete},
-		"drained":                   {in(teardown, v1beta1.PhaseTeardown, ended(v1beta1.DrainComplete)), recovery.RecordDelete},
-		"out of time":               {in(teardown, v1beta1.PhaseTeardown, ended(v1beta1.DrainTimedOut)), recovery.RecordDelete},
-		"deletion recorded already": {in(teardown, v1beta1.PhaseTeardown, ended(v1beta1.DrainComplete), requested), recovery.Delete},
-		"late":                      {in(teardown, v1beta1.PhaseTeardown, begun, running, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.Fail},
+		"it never answered":         {in(tearingDown, v1beta1.PhaseTeardown), recovery.RecordDelete},
+		"not wanted":                {in(tearingDown, v1beta1.PhaseTeardown, known, skip), recovery.RecordDelete},
+		"deleted by a user":         {in(tearingDown, v1beta1.PhaseTeardown, known, deleting), recovery.RecordDelete},
+		"held":                      {in(tearingDown, v1beta1.PhaseTeardown, known, held), recovery.Fail},
+		"held meanwhile":            {in(tearingDown, v1beta1.PhaseTeardown, begun, held), recovery.Fail},
+		"another process":           {in(tearingDown, v1beta1.PhaseTeardown, known, materials(recovery.Work{})), starts(recovery.JobRender)},
+		"asked":                     {in(tearingDown, v1beta1.PhaseTeardown, known, ready), records(recovery.JobSurvey)},
+		"begun":                     {in(tearingDown, v1beta1.PhaseTeardown, begun), starts(recovery.JobDrain)},
+		"under way":                 {in(tearingDown, v1beta1.PhaseTeardown, begun, running), recovery.Wait},
+		"over":                      {in(tearingDown, v1beta1.PhaseTeardown, begun, ready), records(recovery.JobDrain)},
+		"nothing to do":             {in(tearingDown, v1beta1.PhaseTeardown, ended(v1beta1.DrainNothing)), recovery.RecordDelete},
+		"drained":                   {in(tearingDown, v1beta1.PhaseTeardown, ended(v1beta1.DrainComplete)), recovery.RecordDelete},
+		"out of time":               {in(tearingDown, v1beta1.PhaseTeardown, ended(v1beta1.DrainTimedOut)), recovery.RecordDelete},
+		"deletion recorded already": {in(tearingDown, v1beta1.PhaseTeardown, ended(v1beta1.DrainComplete), requested), recovery.Delete},
+		"late":                      {in(tearingDown, v1beta1.PhaseTeardown, begun, running, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), recovery.Fail},
 		"a drill is never late":     {in(drilling, v1beta1.PhaseCleanup, undrained, func(o *recovery.Observation) { o.Now = t0.Add(time.Hour) }), starts(recovery.JobSurvey)},
 	} {
 		if d := Next(test.o); step(d) != test.want {
@@ -91,42 +91,42 @@ func TestInterruptedDrain(t *testing.T) {
 		"deleted":             {[]change{ended(v1beta1.DrainComplete), requested, gone, failing}, recovery.StoreReport},
 		"never sent":          {[]change{ended(v1beta1.DrainComplete), requested, failing}, recovery.ResumeDrained},
 		"unknown":             {[]change{ended(v1beta1.DrainComplete), requested, silent, failing}, recovery.ResumeDrained},
-		"done":                {[]change{ended(v1beta1.DrainComplete), failing, func(o *recovery.Observation) { steps.RecordResumed(o.Run, nil, t0) }}, recovery.StoreReport},
-		"in vain":             {[]change{ended(v1beta1.DrainComplete), failing, func(o *recovery.Observation) { steps.RecordResumed(o.Run, errors.New("dead"), t0) }}, recovery.StoreReport},
+		"done":                {[]change{ended(v1beta1.DrainComplete), failing, func(o *recovery.Observation) { teardown.RecordResumed(o.Run, nil, t0) }}, recovery.StoreReport},
+		"in vain":             {[]change{ended(v1beta1.DrainComplete), failing, func(o *recovery.Observation) { teardown.RecordResumed(o.Run, errors.New("dead"), t0) }}, recovery.StoreReport},
 	} {
-		if d := Next(in(teardown, v1beta1.PhaseTeardown, test.changes...)); step(d) != test.want {
+		if d := Next(in(tearingDown, v1beta1.PhaseTeardown, test.changes...)); step(d) != test.want {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
 		}
 	}
 }
 
 func TestRecordDrain(t *testing.T) {
-	o := in(teardown, v1beta1.PhaseTeardown, known)
+	o := in(tearingDown, v1beta1.PhaseTeardown, known)
 	entries := []drain.Entry{{Kind: drain.LoadBalancer, ID: "192.0.2.1", Object: "Service shop/web"}, {Kind: drain.Volume, ID: "csi vol-1", Object: "PersistentVolume v", Kept: true}}
-	steps.RecordSurvey(o.Run, steps.Surveyed{Survey: drain.Survey{Needed: true, Newest: t0, Ledger: entries}}, t0)
+	teardown.RecordSurvey(o.Run, teardown.Surveyed{Survey: drain.Survey{Needed: true, Newest: t0, Ledger: entries}}, t0)
 	record := o.Run.Status.Previous.Drain
 	if record.Found != 2 || record.FinishedAt != nil || !record.Newest.Equal(&metav1.Time{Time: t0}) {
 		t.Errorf("surveyed: %+v", record)
 	}
-	steps.RecordDrain(o.Run, drain.Outcome{Complete: true, Left: entries[1:]}, t0)
+	teardown.RecordDrain(o.Run, drain.Outcome{Complete: true, Left: entries[1:]}, t0)
 	if record.Outcome != v1beta1.DrainComplete || record.LeftCount != 1 || record.Left[0].ID != "csi vol-1" || !strings.HasPrefix(record.Message, "1 of 2 ") {
 		t.Errorf("drained: %+v", record)
 	}
 	o.Cluster = recovery.Cluster{}
-	if d := steps.DeleteCluster(o, o.Run.Status.Previous); d.Action != recovery.Advance || !strings.Contains(d.Message, "check for leftovers (1): Volume csi vol-1") {
+	if d := teardown.DeleteCluster(o, o.Run.Status.Previous); d.Action != recovery.Advance || !strings.Contains(d.Message, "check for leftovers (1): Volume csi vol-1") {
 		t.Errorf("%+v", d)
 	}
 
-	steps.RecordSurvey(o.Run, steps.Surveyed{Survey: drain.Survey{Needed: true, Ledger: entries}}, t0)
+	teardown.RecordSurvey(o.Run, teardown.Surveyed{Survey: drain.Survey{Needed: true, Ledger: entries}}, t0)
 	record = o.Run.Status.Previous.Drain
-	steps.RecordDrain(o.Run, drain.Outcome{Unreadable: true, Waiting: "the cluster to answer"}, t0)
+	teardown.RecordDrain(o.Run, drain.Outcome{Unreadable: true, Waiting: "the cluster to answer"}, t0)
 	if record.Outcome != v1beta1.DrainTimedOut || record.LeftCount != 2 || !strings.HasPrefix(record.Message, "0 of 2 ") {
 		t.Errorf("never seen again: %+v", record)
 	}
 
 	many := make([]drain.Entry, 100)
-	steps.RecordDrain(o.Run, drain.Outcome{Waiting: "Service shop/web to be released", Left: many, Refused: []string{"Service shop/web: Forbidden"}}, t0)
-	if record.Outcome != v1beta1.DrainTimedOut || record.LeftCount != 100 || len(record.Left) != steps.MaxLeft ||
+	teardown.RecordDrain(o.Run, drain.Outcome{Waiting: "Service shop/web to be released", Left: many, Refused: []string{"Service shop/web: Forbidden"}}, t0)
+	if record.Outcome != v1beta1.DrainTimedOut || record.LeftCount != 100 || len(record.Left) != teardown.MaxLeft ||
 		!strings.Contains(record.Message, "Service shop/web to be released") || !strings.Contains(record.Message, "Forbidden") {
 		t.Errorf("out of time: %+v", record)
 	}
@@ -136,22 +136,22 @@ func TestRecordDrain(t *testing.T) {
 func TestDataOutside(t *testing.T) {
 	orders, pictures := manifests.ID{Group: "rds.aws.upbound.io", Kind: "Instance", Name: "orders"}, manifests.ID{Group: "s3.services.k8s.aws", Kind: "Bucket", Namespace: "shop", Name: "pictures"}
 	for _, policy := range []v1beta1.LossRule{v1beta1.LossRefuse, v1beta1.LossWarn} {
-		o := in(teardown, v1beta1.PhaseTeardown, known)
+		o := in(tearingDown, v1beta1.PhaseTeardown, known)
 		l := &o.Run.Status.Pinned.Plan.Teardown.Loss
 		l.Policy = policy
 		l.Waivers = []v1beta1.LossWaiver{
 			{Object: v1beta1.ObjectPattern{Kind: "Instance"}, Reason: "empty every morning", Until: metav1.NewTime(t0.Add(time.Hour))},
 			{Object: v1beta1.ObjectPattern{Name: "*"}, Reason: "names no kind", Until: metav1.NewTime(t0.Add(time.Hour))},
 		}
-		m := steps.DrainMandate(o.Run, t0)
+		m := teardown.DrainMandate(o.Run, t0)
 		if !m.MayLose(orders) || m.MayLose(pictures) {
 			t.Errorf("%s: orders may go %t, pictures %t", policy, m.MayLose(orders), m.MayLose(pictures))
 		}
-		if steps.DrainMandate(o.Run, t0.Add(2*time.Hour)).MayLose(orders) {
+		if teardown.DrainMandate(o.Run, t0.Add(2*time.Hour)).MayLose(orders) {
 			t.Errorf("%s: orders may go when the waiver is over", policy)
 		}
 	}
-	if o := in(drilling, v1beta1.PhaseCleanup, known); !steps.DrainMandate(o.Run, t0).Drill {
+	if o := in(drilling, v1beta1.PhaseCleanup, known); !teardown.DrainMandate(o.Run, t0).Drill {
 		t.Error("a drill may delete what the live cluster uses")
 	}
 }
@@ -174,10 +174,10 @@ func TestNothingIsLeft(t *testing.T) {
 		"not drained":        {func(r *v1beta1.RecoveryRun) { r.Status.Pinned.Plan.Teardown.Drain.Policy = v1beta1.DrainSkip }, false},
 		"a borrowed network": {func(r *v1beta1.RecoveryRun) { r.Status.Pinned.Borrowed = "vpc-0123abcd" }, false},
 	} {
-		o := in(teardown, v1beta1.PhaseTeardown, known)
+		o := in(tearingDown, v1beta1.PhaseTeardown, known)
 		test.change(o.Run)
 		o.Cluster = recovery.Cluster{}
-		if d := steps.DeleteCluster(o, o.Run.Status.Previous); d.Action != recovery.Advance || strings.Contains(d.Message, "nothing is left") != test.want {
+		if d := teardown.DeleteCluster(o, o.Run.Status.Previous); d.Action != recovery.Advance || strings.Contains(d.Message, "nothing is left") != test.want {
 			t.Errorf("%s: %+v", name, d)
 		}
 	}

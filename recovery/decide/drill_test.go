@@ -10,7 +10,8 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/drill"
+	"github.com/refloat-dev/refloat/recovery/engine"
 )
 
 func drillRun(change func(*v1beta1.RecoveryRun)) *v1beta1.RecoveryRun {
@@ -57,7 +58,7 @@ func TestMoreUrgent(t *testing.T) {
 			if test.want {
 				want = "other"
 			}
-			if got := steps.MoreUrgent(drillRun(test.drill), []v1beta1.RecoveryRun{*drillRun(nil), *other}, noCluster); got != want {
+			if got := drill.MoreUrgent(drillRun(test.drill), []v1beta1.RecoveryRun{*drillRun(nil), *other}, noCluster); got != want {
 				t.Errorf("gives way to %q, want %q", got, want)
 			}
 		})
@@ -66,7 +67,7 @@ func TestMoreUrgent(t *testing.T) {
 	first.Name, later.Name = "first", "later"
 	first.Spec.Operation, later.Spec.Operation = v1beta1.OperationRebuild, v1beta1.OperationRebuild
 	later.CreationTimestamp = metav1.NewTime(time.Unix(1, 0))
-	if got := steps.MoreUrgent(drillRun(nil), []v1beta1.RecoveryRun{*later, *first}, noCluster); got != "first" {
+	if got := drill.MoreUrgent(drillRun(nil), []v1beta1.RecoveryRun{*later, *first}, noCluster); got != "first" {
 		t.Errorf("gives way to %q first", got)
 	}
 }
@@ -90,7 +91,7 @@ func TestOutranked(t *testing.T) {
 		if step(d) != want || want == recovery.Fail && d.Failure.Reason != "Interrupted" {
 			t.Errorf("in %s: %+v, want %s", phase, d, want)
 		}
-		if o.MoreUrgent = ""; steps.WhenOutranked(o) != nil {
+		if o.MoreUrgent = ""; drill.WhenOutranked(o) != nil {
 			t.Errorf("in %s it does not yield", phase)
 		}
 	}
@@ -128,7 +129,7 @@ func TestOutcomes(t *testing.T) {
 }
 
 func TestDrillOptions(t *testing.T) {
-	o, err := steps.DrillOptions(v1beta1.DrillPolicy{
+	o, err := engine.DrillOptions(v1beta1.DrillPolicy{
 		Overrides: []v1beta1.DrillOverride{
 			{ObjectPattern: v1beta1.ObjectPattern{Kind: "Deployment", Name: "a"}, Action: v1beta1.DrillKeep, Reason: "reads only"},
 			{ObjectPattern: v1beta1.ObjectPattern{Name: "b"}, Action: v1beta1.DrillOmit},
@@ -138,7 +139,7 @@ func TestDrillOptions(t *testing.T) {
 	if err != nil || len(o.Overrides) != 2 || o.Overrides[0].Action != "Keep" || o.Overrides[0].Reason != "reads only" || o.Overrides[1].Action != "Omit" || o.OpenEgress || o.Destinations[0].CIDR != "192.0.2.0/24" {
 		t.Errorf("options %+v, %v", o, err)
 	}
-	_, err = steps.DrillOptions(v1beta1.DrillPolicy{Egress: &v1beta1.DrillEgress{Allow: []v1beta1.DrillDestination{{CIDR: "999.0.0.0/8"}}}})
+	_, err = engine.DrillOptions(v1beta1.DrillPolicy{Egress: &v1beta1.DrillEgress{Allow: []v1beta1.DrillDestination{{CIDR: "999.0.0.0/8"}}}})
 	if fault := recovery.AsFault(err); fault == nil || fault.Reason != "DrillRefused" {
 		t.Errorf("a CIDR that is none: %v", err)
 	}

@@ -46,15 +46,15 @@ func TestExpired(t *testing.T) {
 		"none":                             {nil, ""},
 		"within the limit":                 {[]run{of("a", drilling), of("b", drilling)}, ""},
 		"the oldest go first":              {[]run{of("a", drilling), of("b", drilling), of("c", drilling), of("d", drilling)}, "a b"},
-		"each operation counts":            {[]run{of("a", teardown), of("b", rebuild), of("c", teardown), of("d", rebuild), of("e", drilling)}, ""},
+		"each operation counts":            {[]run{of("a", tearingDown), of("b", rebuilding), of("c", tearingDown), of("d", rebuilding), of("e", drilling)}, ""},
 		"one under way":                    {[]run{of("a", drilling, running), of("b", drilling), of("c", drilling)}, ""},
 		"one that has to report":           {[]run{of("a", drilling, reporting), of("b", drilling), of("c", drilling)}, ""},
 		"of another plan":                  {[]run{of("a", drilling, another), of("b", drilling), of("c", drilling)}, ""},
-		"large reports":                    {[]run{of("a", teardown), of("b", drilling, large), of("c", rebuild, large), of("d", drilling)}, "a b"},
+		"large reports":                    {[]run{of("a", tearingDown), of("b", drilling, large), of("c", rebuilding, large), of("d", drilling)}, "a b"},
 		"the last proof":                   {[]run{of("a", drilling, proven), of("b", drilling, proven), of("c", drilling), of("d", drilling)}, "a"},
-		"the run that created the cluster": {[]run{of("a", rebuild, makes), of("b", rebuild, makes), of("c", rebuild), of("d", rebuild)}, "a"},
+		"the run that created the cluster": {[]run{of("a", rebuilding, makes), of("b", rebuilding, makes), of("c", rebuilding), of("d", rebuilding)}, "a"},
 		"the cluster of a drill":           {[]run{of("a", drilling, makes), of("b", drilling), of("c", drilling)}, "a"},
-		"a leftover, which the record has": {[]run{of("a", teardown, left), of("b", teardown), of("c", teardown)}, "a"},
+		"a leftover, which the record has": {[]run{of("a", tearingDown, left), of("b", tearingDown), of("c", tearingDown)}, "a"},
 		"many on the last day":             {[]run{of("a", drilling, today), of("b", drilling, today), of("c", drilling, today)}, ""},
 		"the same day, yesterday":          {[]run{of("b", drilling, yesterday), of("a", drilling, yesterday), of("c", drilling, yesterday)}, "c"},
 	} {
@@ -92,7 +92,7 @@ func TestPast(t *testing.T) {
 		run := v1beta1.RecoveryRun{}
 		run.Name, run.Spec.PlanRef.Name, run.Spec.Operation = fmt.Sprintf("run-%02d", i), "plan", drilling
 		if i%3 == 0 {
-			run.Spec.Operation = teardown
+			run.Spec.Operation = tearingDown
 		}
 		run.UID, run.Status.FinishedAt = types.UID(run.Name), recovery.Micro(t0.Add(time.Duration(i)*time.Minute))
 		runs = append(runs, run)
@@ -118,13 +118,13 @@ func TestYearFitsEtcd(t *testing.T) {
 			var kept []v1beta1.RecoveryRun
 			for night := range 365 {
 				now := t0.Add(time.Duration(night) * 24 * time.Hour)
-				for operation, reported := range map[v1beta1.Operation]int{teardown: 1500, rebuild: 60 * test.objects} {
+				for operation, reported := range map[v1beta1.Operation]int{tearingDown: 1500, rebuilding: 60 * test.objects} {
 					run := v1beta1.RecoveryRun{}
 					run.Name = fmt.Sprintf("%s-%03d", operation, night)
 					run.UID, run.Annotations = types.UID(run.Name), map[string]string{"stands for": strings.Repeat("x", 5200)}
 					run.Spec.PlanRef.Name, run.Spec.Operation = plan.Name, operation
 					run.Status.FinishedAt, run.Status.ReportRef = recovery.Micro(now), &v1beta1.LocalConfigMapReference{Bytes: int64(reported)}
-					if operation == rebuild {
+					if operation == rebuilding {
 						run.Status.RecoveredAt, run.Status.Target = recovery.Micro(now), &v1beta1.Incarnation{Name: "dev", UID: run.UID}
 					}
 					kept = append(kept, run)

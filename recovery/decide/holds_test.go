@@ -35,14 +35,14 @@ func TestHoldOfAllPlans(t *testing.T) {
 		o    recovery.Observation
 		want recovery.Action
 	}{
-		"a schedule":                {in(teardown, v1beta1.PhaseTeardown, byTimetable, allHeld(v1beta1.HoldAutomatic)), recovery.Fail},
-		"a proposal":                {in(rebuild, v1beta1.PhaseTeardown, proposal, allHeld(v1beta1.HoldAutomatic)), recovery.Fail},
-		"a manual run":              {in(teardown, v1beta1.PhaseTeardown, allHeld(v1beta1.HoldAutomatic)), recovery.RecordDelete},
-		"a manual run, all held":    {in(teardown, v1beta1.PhaseTeardown, allHeld(v1beta1.HoldAll)), recovery.Fail},
-		"a schedule, all held":      {in(teardown, v1beta1.PhaseTeardown, byTimetable, allHeld(v1beta1.HoldAll)), recovery.Fail},
-		"without the default":       {in(teardown, v1beta1.PhaseTeardown, allHeld("")), recovery.Fail},
-		"too late":                  {in(teardown, v1beta1.PhaseTeardown, byTimetable, allHeld(v1beta1.HoldAutomatic), sent), recovery.Wait},
-		"overridden from elsewhere": {in(teardown, v1beta1.PhaseTeardown, overriding, allHeld(v1beta1.HoldAll)), recovery.Fail},
+		"a schedule":                {in(tearingDown, v1beta1.PhaseTeardown, byTimetable, allHeld(v1beta1.HoldAutomatic)), recovery.Fail},
+		"a proposal":                {in(rebuilding, v1beta1.PhaseTeardown, proposal, allHeld(v1beta1.HoldAutomatic)), recovery.Fail},
+		"a manual run":              {in(tearingDown, v1beta1.PhaseTeardown, allHeld(v1beta1.HoldAutomatic)), recovery.RecordDelete},
+		"a manual run, all held":    {in(tearingDown, v1beta1.PhaseTeardown, allHeld(v1beta1.HoldAll)), recovery.Fail},
+		"a schedule, all held":      {in(tearingDown, v1beta1.PhaseTeardown, byTimetable, allHeld(v1beta1.HoldAll)), recovery.Fail},
+		"without the default":       {in(tearingDown, v1beta1.PhaseTeardown, allHeld("")), recovery.Fail},
+		"too late":                  {in(tearingDown, v1beta1.PhaseTeardown, byTimetable, allHeld(v1beta1.HoldAutomatic), sent), recovery.Wait},
+		"overridden from elsewhere": {in(tearingDown, v1beta1.PhaseTeardown, overriding, allHeld(v1beta1.HoldAll)), recovery.Fail},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := Next(c.o)
@@ -65,12 +65,12 @@ func TestHoldInTheQueue(t *testing.T) {
 		changes   []change
 		want      recovery.Action
 	}{
-		"a manual run":         {rebuild, []change{allHeld(v1beta1.HoldAutomatic)}, recovery.TakeLock},
-		"a scheduled rebuild":  {rebuild, []change{byTimetable, allHeld(v1beta1.HoldAutomatic)}, recovery.Wait},
+		"a manual run":         {rebuilding, []change{allHeld(v1beta1.HoldAutomatic)}, recovery.TakeLock},
+		"a scheduled rebuild":  {rebuilding, []change{byTimetable, allHeld(v1beta1.HoldAutomatic)}, recovery.Wait},
 		"a scheduled drill":    {drilling, []change{byTimetable, allHeld(v1beta1.HoldAutomatic)}, recovery.Wait},
-		"a proposal":           {rebuild, []change{proposal, allHeld(v1beta1.HoldAutomatic)}, recovery.Wait},
-		"a scheduled teardown": {teardown, []change{byTimetable, allHeld(v1beta1.HoldAutomatic)}, recovery.Fail},
-		"a rebuild, all held":  {rebuild, []change{byTimetable, allHeld(v1beta1.HoldAll)}, recovery.TakeLock},
+		"a proposal":           {rebuilding, []change{proposal, allHeld(v1beta1.HoldAutomatic)}, recovery.Wait},
+		"a scheduled teardown": {tearingDown, []change{byTimetable, allHeld(v1beta1.HoldAutomatic)}, recovery.Fail},
+		"a rebuild, all held":  {rebuilding, []change{byTimetable, allHeld(v1beta1.HoldAll)}, recovery.TakeLock},
 		"a drill, all held":    {drilling, []change{byTimetable, allHeld(v1beta1.HoldAll)}, recovery.TakeLock},
 	} {
 		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "run", UID: "run-uid", Finalizers: []string{keys.FinalizerRun}, CreationTimestamp: metav1.NewTime(t0)}}

@@ -13,7 +13,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/record"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 func stateOf(t *testing.T, text string) []manifests.Object {
@@ -54,7 +55,7 @@ func TestCollide(t *testing.T) {
 	} {
 		run := deletedBy(v1beta1.FailoverSide{Cluster: "dev"}, 0)
 		run.Name, run.Status.Previous.Drain.Left = "r", []v1beta1.Leftover{test.left}
-		got := steps.Collide(recordAfter("dev", run).Leftovers, stateOf(t, test.state), test.waivers, t0)
+		got := teardown.Collide(recordAfter("dev", run).Leftovers, stateOf(t, test.state), test.waivers, t0)
 		if (len(got) > 0) != (test.want != "") || len(got) > 0 && !strings.Contains(got[0], test.want) {
 			t.Errorf("%s: %q, want %q", name, got, test.want)
 		}
@@ -66,16 +67,16 @@ func pinnedFor(cluster string) *v1beta1.PinnedInputs {
 }
 
 // recordAfter returns the record of a cluster after runs that held its lock one after the other.
-func recordAfter(cluster string, runs ...v1beta1.RecoveryRun) (record v1beta1.ClusterRecordSpec) {
+func recordAfter(cluster string, runs ...v1beta1.RecoveryRun) (known v1beta1.ClusterRecordSpec) {
 	for _, run := range runs {
 		if run.Status.RecoveredAt != nil && run.Status.Target == nil {
 			run.Status.Target = &v1beta1.Incarnation{UID: run.UID}
 		}
-		record.Holder = &v1beta1.RunIdentity{UID: run.UID}
-		steps.AddResult(&record, cluster, &run)
-		steps.AddResult(&record, cluster, &run) // as after a crash
+		known.Holder = &v1beta1.RunIdentity{UID: run.UID}
+		record.AddResult(&known, cluster, &run)
+		record.AddResult(&known, cluster, &run) // as after a crash
 	}
-	return record
+	return known
 }
 
 // TestAddResult checks what the record says of the Cluster after some runs.
@@ -110,10 +111,10 @@ func TestAddResult(t *testing.T) {
 		}
 	}
 
-	record, late := recordAfter("dev", made("good", "one", true)), made("late", "zero", true)
-	steps.AddResult(&record, "dev", &late)
-	if record.Incarnation != good {
-		t.Errorf("a run without the lock changed the record: %+v", record.Incarnation)
+	known, late := recordAfter("dev", made("good", "one", true)), made("late", "zero", true)
+	record.AddResult(&known, "dev", &late)
+	if known.Incarnation != good {
+		t.Errorf("a run without the lock changed the record: %+v", known.Incarnation)
 	}
 }
 
@@ -143,20 +144,20 @@ func TestLeftSince(t *testing.T) {
 		want string
 	}{
 		"none":                      {},
-		"a teardown":                {[]v1beta1.RecoveryRun{deleting("a", "dev", teardown, t0, "x")}, "a"},
-		"of another cluster":        {[]v1beta1.RecoveryRun{deleting("a", "other", teardown, t0, "x")}, ""},
-		"nothing left":              {[]v1beta1.RecoveryRun{deleting("a", "dev", teardown, t0)}, ""},
-		"never deleted":             {[]v1beta1.RecoveryRun{deleting("a", "dev", teardown, time.Time{}, "x")}, ""},
+		"a teardown":                {[]v1beta1.RecoveryRun{deleting("a", "dev", tearingDown, t0, "x")}, "a"},
+		"of another cluster":        {[]v1beta1.RecoveryRun{deleting("a", "other", tearingDown, t0, "x")}, ""},
+		"nothing left":              {[]v1beta1.RecoveryRun{deleting("a", "dev", tearingDown, t0)}, ""},
+		"never deleted":             {[]v1beta1.RecoveryRun{deleting("a", "dev", tearingDown, time.Time{}, "x")}, ""},
 		"a run that never started":  {[]v1beta1.RecoveryRun{{}}, ""},
-		"verified by the same":      {[]v1beta1.RecoveryRun{verified(deleting("a", "dev", rebuild, t0, "x"), t0.Add(time.Minute))}, ""},
-		"verified by a later one":   {[]v1beta1.RecoveryRun{deleting("a", "dev", teardown, t0, "x"), verified(deleting("b", "dev", rebuild, time.Time{}), t0.Add(time.Minute))}, ""},
-		"verified before":           {[]v1beta1.RecoveryRun{verified(deleting("b", "dev", rebuild, time.Time{}), t0.Add(-time.Minute)), deleting("a", "dev", teardown, t0, "x")}, "a"},
+		"verified by the same":      {[]v1beta1.RecoveryRun{verified(deleting("a", "dev", rebuilding, t0, "x"), t0.Add(time.Minute))}, ""},
+		"verified by a later one":   {[]v1beta1.RecoveryRun{deleting("a", "dev", tearingDown, t0, "x"), verified(deleting("b", "dev", rebuilding, time.Time{}), t0.Add(time.Minute))}, ""},
+		"verified before":           {[]v1beta1.RecoveryRun{verified(deleting("b", "dev", rebuilding, time.Time{}), t0.Add(-time.Minute)), deleting("a", "dev", tearingDown, t0, "x")}, "a"},
 		"a drill, verified before":  {[]v1beta1.RecoveryRun{verified(deleting("a", "dev", drilling, t0, "x"), t0.Add(-time.Minute))}, "a"},
-		"two, in the order of time": {[]v1beta1.RecoveryRun{deleting("b", "dev", teardown, t0.Add(-time.Hour), "y"), deleting("a", "dev", rebuild, t0, "x")}, "b a"},
-		"the same address twice":    {[]v1beta1.RecoveryRun{deleting("b", "dev", teardown, t0.Add(-time.Hour), "x"), deleting("a", "dev", rebuild, t0, "x")}, "a"},
+		"two, in the order of time": {[]v1beta1.RecoveryRun{deleting("b", "dev", tearingDown, t0.Add(-time.Hour), "y"), deleting("a", "dev", rebuilding, t0, "x")}, "b a"},
+		"the same address twice":    {[]v1beta1.RecoveryRun{deleting("b", "dev", tearingDown, t0.Add(-time.Hour), "x"), deleting("a", "dev", rebuilding, t0, "x")}, "a"},
 	} {
 		var names []string
-		for _, l := range steps.LeftSince(recordAfter("dev", test.runs...), v1beta1.ClusterRecordSpec{}) {
+		for _, l := range teardown.LeftSince(recordAfter("dev", test.runs...), v1beta1.ClusterRecordSpec{}) {
 			names = append(names, l.Run)
 		}
 		if got := strings.Join(names, " "); got != test.want {
@@ -201,7 +202,7 @@ func TestLeftByFailovers(t *testing.T) {
 			replaced = recordAfter(from, test.runs...)
 		}
 		var names []string
-		for _, l := range steps.LeftSince(recordAfter(to, test.runs...), replaced) {
+		for _, l := range teardown.LeftSince(recordAfter(to, test.runs...), replaced) {
 			names = append(names, l.Run)
 		}
 		if got := strings.Join(names, " "); got != test.want {
@@ -219,7 +220,7 @@ func TestNotHeld(t *testing.T) {
 		cluster types.UID
 		want    int
 	}{{ledger, "spare", 1}, {ledger, "another", 2}, {nil, "spare", 2}} {
-		if got := steps.NotHeld(left, test.ledger, test.cluster); len(got) != test.want {
+		if got := teardown.NotHeld(left, test.ledger, test.cluster); len(got) != test.want {
 			t.Errorf("%s: %+v", test.cluster, got)
 		}
 	}
@@ -231,7 +232,7 @@ func TestNotHeld(t *testing.T) {
 // deletedBy returns a teardown of a plan that left something behind.
 func deletedBy(plan v1beta1.FailoverSide, hour int) v1beta1.RecoveryRun {
 	run := v1beta1.RecoveryRun{}
-	run.Name, run.UID, run.Spec.Operation = "down", "down", teardown
+	run.Name, run.UID, run.Spec.Operation = "down", "down", tearingDown
 	run.Status.Pinned = pinnedFor(plan.Cluster)
 	run.Status.Previous = &v1beta1.Incarnation{Name: plan.Plan, DeleteRequestedAt: recovery.Micro(t0.Add(time.Duration(hour) * time.Hour)),
 		Drain: &v1beta1.DrainRecord{Left: []v1beta1.Leftover{{Kind: "LoadBalancer", ID: "x"}}}}
@@ -245,7 +246,7 @@ func TestCollisionsNameThePlan(t *testing.T) {
 		"of plan a": {Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "a"}}},
 		"of plan b": takingOver(v1beta1.PhaseFence).Run,
 	} {
-		if fault := steps.JudgeLeftovers(run, []string{"LoadBalancer 192.0.2.1"}); !strings.HasSuffix(fault.Message, want) {
+		if fault := teardown.JudgeLeftovers(run, []string{"LoadBalancer 192.0.2.1"}); !strings.HasSuffix(fault.Message, want) {
 			t.Errorf("%s, want %s", fault.Message, want)
 		}
 	}

@@ -28,12 +28,12 @@ func TestOutageOver(t *testing.T) {
 		o    recovery.Observation
 		want recovery.Action
 	}{
-		"it continues":                   {in(rebuild, v1beta1.PhaseTeardown, proposal), recovery.RecordDelete},
-		"it is over":                     {in(rebuild, v1beta1.PhaseTeardown, proposal, outageOver), recovery.Fail},
-		"over, though approved":          {in(rebuild, v1beta1.PhaseTeardown, asking, proposal, approvedBy("grace"), outageOver), recovery.Fail},
-		"not a proposal":                 {in(rebuild, v1beta1.PhaseTeardown, outageOver), recovery.RecordDelete},
-		"over once the deletion is sent": {in(rebuild, v1beta1.PhaseTeardown, proposal, outageOver, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.Wait},
-		"a cluster that would be drained is not: the dead give nothing back": {in(rebuild, v1beta1.PhaseTeardown, proposal, func(o *recovery.Observation) {
+		"it continues":                   {in(rebuilding, v1beta1.PhaseTeardown, proposal), recovery.RecordDelete},
+		"it is over":                     {in(rebuilding, v1beta1.PhaseTeardown, proposal, outageOver), recovery.Fail},
+		"over, though approved":          {in(rebuilding, v1beta1.PhaseTeardown, asking, proposal, approvedBy("grace"), outageOver), recovery.Fail},
+		"not a proposal":                 {in(rebuilding, v1beta1.PhaseTeardown, outageOver), recovery.RecordDelete},
+		"over once the deletion is sent": {in(rebuilding, v1beta1.PhaseTeardown, proposal, outageOver, requested, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.Wait},
+		"a cluster that would be drained is not: the dead give nothing back": {in(rebuilding, v1beta1.PhaseTeardown, proposal, func(o *recovery.Observation) {
 			o.Run.Status.Previous.KubeSystemUID = "system"
 		}), recovery.RecordDelete},
 	} {
@@ -53,8 +53,8 @@ func TestOutageOver(t *testing.T) {
 func TestAnotherClusterIsThere(t *testing.T) {
 	older := func(o *recovery.Observation) { o.Run.Spec.Expect.ClusterUID = "older" }
 	for name, o := range map[string]recovery.Observation{
-		"teardown": in(teardown, v1beta1.PhaseTeardown, older),
-		"policy":   in(rebuild, v1beta1.PhaseTeardown, proposal, older),
+		"teardown": in(tearingDown, v1beta1.PhaseTeardown, older),
+		"policy":   in(rebuilding, v1beta1.PhaseTeardown, proposal, older),
 		"failover": takingOver(v1beta1.PhaseFence, older),
 	} {
 		if d := Next(o); d.Action != recovery.Fail || d.Failure.Reason != v1beta1.ReasonOvertaken {
@@ -101,7 +101,7 @@ func armedBy(reason string) func(*v1beta1.FailoverPolicy) {
 // TestProposalsWait checks that proposals wait for a user whatever the plan sets, and that unknown
 // losses of a dead cluster do not end them.
 func TestProposalsWait(t *testing.T) {
-	o := in(rebuild, v1beta1.PhasePreflight, proposal)
+	o := in(rebuilding, v1beta1.PhasePreflight, proposal)
 	if !recovery.NeedsApproval(o.Run) {
 		t.Error("a proposal without approval needs one")
 	}

@@ -41,7 +41,7 @@ func TestRecall(t *testing.T) {
 		"another cluster":          {[]change{cluster(func(c *recovery.Cluster) { c.UID = "newer" })}, recovery.Fail, "IdentityChanged", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			o := in(teardown, v1beta1.PhaseTeardown, append([]change{ended(v1beta1.DrainComplete), requested}, test.between...)...)
+			o := in(tearingDown, v1beta1.PhaseTeardown, append([]change{ended(v1beta1.DrainComplete), requested}, test.between...)...)
 			d := Next(o)
 			if step(d) != test.want || test.reason != "" && (d.Failure.Reason != test.reason || !strings.Contains(d.Failure.Message, test.says) || strings.Contains(d.Failure.Message, "has begun and continues")) {
 				t.Errorf("decided %+v, %+v, want %s %s", d, d.Failure, test.want, test.reason)

@@ -22,7 +22,7 @@ func TestTargetName(t *testing.T) {
 		r.UID, r.Spec.Operation = types.UID(uid), operation
 		return r
 	}
-	if got := recovery.TargetName(run(rebuild, "a"), "dev"); got != "dev" {
+	if got := recovery.TargetName(run(rebuilding, "a"), "dev"); got != "dev" {
 		t.Errorf("rebuild: %s", got)
 	}
 	long := strings.Repeat("x", 36) + "-" + strings.Repeat("y", 13)
@@ -64,7 +64,7 @@ func TestCleanupFailureIsAdded(t *testing.T) {
 
 func TestObjective(t *testing.T) {
 	for took, want := range map[time.Duration]metav1.ConditionStatus{time.Minute: metav1.ConditionTrue, time.Minute + time.Second: metav1.ConditionFalse} {
-		run := in(rebuild, v1beta1.PhaseVerify).Run
+		run := in(rebuilding, v1beta1.PhaseVerify).Run
 		run.Status.Pinned.Plan.Objective.RecoveryTime = &metav1.Duration{Duration: time.Minute}
 		recovery.RecordVerified(run, t0.Add(took))
 		if got := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionObjectiveMet); got == nil || got.Status != want {
@@ -109,7 +109,7 @@ func TestAFailoverRecoversWithItsSwitch(t *testing.T) {
 }
 
 func TestWaitingKeepsItsStart(t *testing.T) {
-	run := in(rebuild, v1beta1.PhaseProvision).Run
+	run := in(rebuilding, v1beta1.PhaseProvision).Run
 	if !recovery.RecordWaiting(run, recovery.Decision{Waiting: "x"}, t0) || recovery.RecordWaiting(run, recovery.Decision{Waiting: "x"}, t0.Add(time.Minute)) {
 		t.Error("a change is not reported, or no change is")
 	}
@@ -125,7 +125,7 @@ func TestWaitingKeepsItsStart(t *testing.T) {
 // TestLintFindsFaults breaks a valid status in each way that Lint has to find.
 func TestLintFindsFaults(t *testing.T) {
 	good := func() *v1beta1.RecoveryRun {
-		run := in(rebuild, v1beta1.PhaseVerify).Run
+		run := in(rebuilding, v1beta1.PhaseVerify).Run
 		run.Status.Verification = &v1beta1.VerificationSummary{Rendered: 1, Matched: 1}
 		run.Status.ReportRef = &v1beta1.LocalConfigMapReference{Name: "r"}
 		recovery.RecordVerified(run, t0)
@@ -163,7 +163,7 @@ func TestLintFindsFaults(t *testing.T) {
 // TestTimesNeverGoBack sets the clock back in every phase and checks that nothing ends before it
 // begins.
 func TestTimesNeverGoBack(t *testing.T) {
-	for _, operation := range []v1beta1.Operation{rebuild, v1beta1.OperationTeardown, drilling} {
+	for _, operation := range []v1beta1.Operation{rebuilding, v1beta1.OperationTeardown, drilling} {
 		run := in(operation, v1beta1.PhasePreflight).Run
 		now := t0
 		for range 10 {

@@ -11,11 +11,11 @@ import (
 )
 
 func TestRetry(t *testing.T) {
-	request := in(rebuild, v1beta1.PhasePreflight).Run
+	request := in(rebuilding, v1beta1.PhasePreflight).Run
 	request.Status.Pinned.PlanUID = "plan"
 	request.Spec.Rebuild.RetryOf = "first"
 	failing := func(phase v1beta1.Phase, changes ...func(*v1beta1.RecoveryRun)) *v1beta1.RecoveryRun {
-		run := in(rebuild, phase).Run
+		run := in(rebuilding, phase).Run
 		run.Name, run.UID, run.Status.Pinned.PlanUID = "first", "first-uid", "plan"
 		recovery.RecordFailure(run, v1beta1.Failure{Phase: phase, Reason: "TimedOut", Message: "it took too long"}, t0.Add(time.Minute))
 		recovery.RecordFinish(run, t0.Add(time.Minute))

@@ -8,9 +8,10 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/drill"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // These rules come before the decision of the phase. Each returns nil if it does not apply.
@@ -249,11 +250,11 @@ func whenFailed(o recovery.Observation) *recovery.Decision {
 	if recovery.CleaningUp(o.Run) && failure.Phase != v1beta1.PhaseCleanup {
 		return nil // under way, with its own limit
 	}
-	made := o.Run.Spec.Operation == v1beta1.OperationDrill && o.Run.Status.Target != nil && !steps.Misdirected(failure)
+	made := o.Run.Spec.Operation == v1beta1.OperationDrill && o.Run.Status.Target != nil && !drill.Misdirected(failure)
 	if made && recovery.Entered(o.Run, v1beta1.PhaseCleanup) == nil {
 		return &recovery.Decision{Action: recovery.CleanUp}
 	}
-	if gates.DrainInterrupted(o.Run) || steps.LivesOn(o) {
+	if gates.DrainInterrupted(o.Run) || teardown.LivesOn(o) {
 		return &recovery.Decision{Action: recovery.ResumeDrained}
 	}
 	return new(finishing(o))

@@ -33,7 +33,9 @@ func TestSlots(t *testing.T) {
 	mine, broken := named("mine", time.Hour, recovery.Budget{Mine: true}), named("broken", time.Hour, recovery.Budget{Fault: recovery.Faultf("BudgetInvalid", "broken")})
 	frozen := named("frozen", time.Hour, recovery.Budget{Mine: true, Full: "it allows no deletions"})
 	deleting := cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })
-	tearDown := func(changes ...change) recovery.Observation { return in(teardown, v1beta1.PhaseTeardown, changes...) }
+	tearDown := func(changes ...change) recovery.Observation {
+		return in(tearingDown, v1beta1.PhaseTeardown, changes...)
+	}
 	for name, test := range map[string]struct {
 		o    recovery.Observation
 		want recovery.Action
@@ -41,7 +43,7 @@ func TestSlots(t *testing.T) {
 	}{
 		"no budget":              {tearDown(), recovery.RecordDelete, ""},
 		"a slot is free":         {tearDown(under(free)), recovery.TakeSlot, ""},
-		"rebuild":                {in(rebuild, v1beta1.PhaseTeardown, under(free)), recovery.TakeSlot, ""},
+		"rebuild":                {in(rebuilding, v1beta1.PhaseTeardown, under(free)), recovery.TakeSlot, ""},
 		"has one":                {tearDown(under(mine)), recovery.RecordDelete, ""},
 		"before the drain":       {tearDown(under(free), pinnedSystem), recovery.TakeSlot, ""},
 		"two, one is taken":      {tearDown(under(mine, free)), recovery.TakeSlot, ""},
@@ -83,7 +85,7 @@ func pinnedSystem(o *recovery.Observation) { o.Run.Status.Previous.KubeSystemUID
 // TestSlotsAreTakenInOrder checks that slots are taken in the order of names, so that two runs
 // never wait for each other.
 func TestSlotsAreTakenInOrder(t *testing.T) {
-	o := in(teardown, v1beta1.PhaseTeardown, under(named("b", time.Hour, recovery.Budget{}), named("a", time.Hour, recovery.Budget{})))
+	o := in(tearingDown, v1beta1.PhaseTeardown, under(named("b", time.Hour, recovery.Budget{}), named("a", time.Hour, recovery.Budget{})))
 	if d := Next(o); d.Action != recovery.TakeSlot || d.Budget.Name != "a" {
 		t.Errorf("%+v", d)
 	}
@@ -91,7 +93,7 @@ func TestSlotsAreTakenInOrder(t *testing.T) {
 
 // TestWaitingForASlotDoesNotCount checks that the wait does not count against the limit of the phase.
 func TestWaitingForASlotDoesNotCount(t *testing.T) {
-	o := in(teardown, v1beta1.PhaseTeardown)
+	o := in(tearingDown, v1beta1.PhaseTeardown)
 	before := recovery.Deadline(o.Run)
 	awaiting(&o)
 	recovery.RecordAdmitted(o.Run, t0.Add(40*time.Minute))
@@ -99,7 +101,7 @@ func TestWaitingForASlotDoesNotCount(t *testing.T) {
 		t.Errorf("the limit moved by %s", got)
 	}
 
-	o = in(teardown, v1beta1.PhaseTeardown, awaiting)
+	o = in(tearingDown, v1beta1.PhaseTeardown, awaiting)
 	recovery.RecordAdmitted(o.Run, t0.Add(62*time.Hour))
 	if got := recovery.Deadline(o.Run).Sub(before); got != time.Hour {
 		t.Errorf("after a wait of at most an hour, the limit moved by %s", got)
@@ -115,8 +117,8 @@ func TestLossOfADeletedCluster(t *testing.T) {
 		o    recovery.Observation
 		want string
 	}{
-		"teardown":          {in(teardown, v1beta1.PhasePreflight), ""},
-		"rebuild":           {in(rebuild, v1beta1.PhasePreflight), ""},
+		"teardown":          {in(tearingDown, v1beta1.PhasePreflight), ""},
+		"rebuild":           {in(rebuilding, v1beta1.PhasePreflight), ""},
 		"graceful failover": {takingOver(v1beta1.PhasePreflight, graceful), "LossUnknown"},
 	} {
 		fault, _ := gates.JudgeLoss(test.o.Run, "dev", found)
@@ -154,27 +156,27 @@ func TestOldPreviews(t *testing.T) {
 		o    recovery.Observation
 		want recovery.Action
 	}{
-		"fresh":                {in(teardown, v1beta1.PhaseTeardown), recovery.RecordDelete},
-		"old":                  {in(teardown, v1beta1.PhaseTeardown, old), starts(recovery.JobRecheck)},
-		"approved since":       {in(teardown, v1beta1.PhaseTeardown, asking, approvedBy("grace"), approved), starts(recovery.JobRecheck)},
-		"old, rebuild":         {in(rebuild, v1beta1.PhaseTeardown, old), starts(recovery.JobRecheck)},
-		"before the drain":     {in(teardown, v1beta1.PhaseTeardown, old, pinnedSystem), starts(recovery.JobRecheck)},
-		"a clock set back":     {in(teardown, v1beta1.PhaseTeardown, func(o *recovery.Observation) { o.Now = t0.Add(-time.Hour) }), starts(recovery.JobRecheck)},
-		"after the turn":       {in(teardown, v1beta1.PhaseTeardown, old, under(named("free", time.Hour, recovery.Budget{}))), recovery.TakeSlot},
-		"under way":            {in(teardown, v1beta1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkRunning})), recovery.Wait},
-		"found nothing":        {in(teardown, v1beta1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkReady})), records(recovery.JobRecheck)},
-		"found something":      {in(teardown, v1beta1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("WouldLose", "1 object")})), recovery.Fail},
-		"looked again":         {in(teardown, v1beta1.PhaseTeardown, old, looked), recovery.RecordDelete},
-		"looked again in vain": {in(teardown, v1beta1.PhaseTeardown, old, unreadable), recovery.RecordDelete},
-		"nothing to drain":     {in(teardown, v1beta1.PhaseTeardown, old, draining), starts(recovery.JobRecheck)},
-		"drained":              {in(teardown, v1beta1.PhaseTeardown, old, ended(v1beta1.DrainComplete)), recovery.RecordDelete},
-		"deletion recorded":    {in(teardown, v1beta1.PhaseTeardown, old, requested), starts(recovery.JobRecheck)},
+		"fresh":                {in(tearingDown, v1beta1.PhaseTeardown), recovery.RecordDelete},
+		"old":                  {in(tearingDown, v1beta1.PhaseTeardown, old), starts(recovery.JobRecheck)},
+		"approved since":       {in(tearingDown, v1beta1.PhaseTeardown, asking, approvedBy("grace"), approved), starts(recovery.JobRecheck)},
+		"old, rebuild":         {in(rebuilding, v1beta1.PhaseTeardown, old), starts(recovery.JobRecheck)},
+		"before the drain":     {in(tearingDown, v1beta1.PhaseTeardown, old, pinnedSystem), starts(recovery.JobRecheck)},
+		"a clock set back":     {in(tearingDown, v1beta1.PhaseTeardown, func(o *recovery.Observation) { o.Now = t0.Add(-time.Hour) }), starts(recovery.JobRecheck)},
+		"after the turn":       {in(tearingDown, v1beta1.PhaseTeardown, old, under(named("free", time.Hour, recovery.Budget{}))), recovery.TakeSlot},
+		"under way":            {in(tearingDown, v1beta1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkRunning})), recovery.Wait},
+		"found nothing":        {in(tearingDown, v1beta1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkReady})), records(recovery.JobRecheck)},
+		"found something":      {in(tearingDown, v1beta1.PhaseTeardown, old, preview(recovery.Work{State: recovery.WorkFailed, Fault: recovery.Faultf("WouldLose", "1 object")})), recovery.Fail},
+		"looked again":         {in(tearingDown, v1beta1.PhaseTeardown, old, looked), recovery.RecordDelete},
+		"looked again in vain": {in(tearingDown, v1beta1.PhaseTeardown, old, unreadable), recovery.RecordDelete},
+		"nothing to drain":     {in(tearingDown, v1beta1.PhaseTeardown, old, draining), starts(recovery.JobRecheck)},
+		"drained":              {in(tearingDown, v1beta1.PhaseTeardown, old, ended(v1beta1.DrainComplete)), recovery.RecordDelete},
+		"deletion recorded":    {in(tearingDown, v1beta1.PhaseTeardown, old, requested), starts(recovery.JobRecheck)},
 		"drill":                {in(drilling, v1beta1.PhaseCleanup, old), recovery.RecordDelete},
-		"went, and stands":     {in(teardown, v1beta1.PhaseTeardown, going), starts(recovery.JobRecheck)},
-		"went, and recorded":   {in(teardown, v1beta1.PhaseTeardown, going, requested), starts(recovery.JobRecheck)},
-		"still goes":           {in(teardown, v1beta1.PhaseTeardown, going, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.RecordDelete},
-		"deleted by a user":    {in(teardown, v1beta1.PhaseTeardown, old, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.RecordDelete},
-		"preview of the record": {in(teardown, v1beta1.PhaseTeardown, func(o *recovery.Observation) {
+		"went, and stands":     {in(tearingDown, v1beta1.PhaseTeardown, going), starts(recovery.JobRecheck)},
+		"went, and recorded":   {in(tearingDown, v1beta1.PhaseTeardown, going, requested), starts(recovery.JobRecheck)},
+		"still goes":           {in(tearingDown, v1beta1.PhaseTeardown, going, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.RecordDelete},
+		"deleted by a user":    {in(tearingDown, v1beta1.PhaseTeardown, old, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.RecordDelete},
+		"preview of the record": {in(tearingDown, v1beta1.PhaseTeardown, func(o *recovery.Observation) {
 			at := metav1.NewTime(t0.Add(-gates.PreviewHolds))
 			o.Run.Status.Loss = &v1beta1.LossSummary{At: &at}
 		}), starts(recovery.JobRecheck)},

@@ -25,22 +25,22 @@ func TestUnobserved(t *testing.T) {
 		want recovery.Action
 		says string
 	}{
-		"nothing else":           {in(rebuild, v1beta1.PhaseWaves, blind(0)), recovery.Wait, "an answer"},
-		"cancelled":              {in(rebuild, v1beta1.PhaseWaves, blind(0), cancelled), recovery.Fail, "wrong cluster"},
-		"deleted":                {in(teardown, v1beta1.PhaseTeardown, blind(0), deleted), recovery.Fail, "the run was deleted"},
-		"lock lost":              {in(rebuild, v1beta1.PhaseWaves, blind(0), lock(recovery.LockTaken)), recovery.Fail, "other took the lock"},
-		"lock not read":          {in(rebuild, v1beta1.PhaseWaves, blind(0), lock(recovery.LockUnknown)), recovery.Wait, "an answer"},
-		"a deletion on its way":  {in(teardown, v1beta1.PhaseTeardown, blind(0), recorded, cancelled), recovery.Wait, "an answer"},
-		"a deletion long ago":    {in(teardown, v1beta1.PhaseTeardown, blind(recovery.SilenceTimeout), recorded, cancelled), recovery.Fail, "is being deleted: no route to host"},
-		"a deletion before":      {in(rebuild, v1beta1.PhaseWaves, blind(0), recorded, cancelled), recovery.Fail, "the old Cluster dev was deleted"},
-		"a deletion not sent":    {in(teardown, v1beta1.PhaseTeardown, recorded, cancelled), recovery.Fail, "cancelled: wrong cluster"},
+		"nothing else":           {in(rebuilding, v1beta1.PhaseWaves, blind(0)), recovery.Wait, "an answer"},
+		"cancelled":              {in(rebuilding, v1beta1.PhaseWaves, blind(0), cancelled), recovery.Fail, "wrong cluster"},
+		"deleted":                {in(tearingDown, v1beta1.PhaseTeardown, blind(0), deleted), recovery.Fail, "the run was deleted"},
+		"lock lost":              {in(rebuilding, v1beta1.PhaseWaves, blind(0), lock(recovery.LockTaken)), recovery.Fail, "other took the lock"},
+		"lock not read":          {in(rebuilding, v1beta1.PhaseWaves, blind(0), lock(recovery.LockUnknown)), recovery.Wait, "an answer"},
+		"a deletion on its way":  {in(tearingDown, v1beta1.PhaseTeardown, blind(0), recorded, cancelled), recovery.Wait, "an answer"},
+		"a deletion long ago":    {in(tearingDown, v1beta1.PhaseTeardown, blind(recovery.SilenceTimeout), recorded, cancelled), recovery.Fail, "is being deleted: no route to host"},
+		"a deletion before":      {in(rebuilding, v1beta1.PhaseWaves, blind(0), recorded, cancelled), recovery.Fail, "the old Cluster dev was deleted"},
+		"a deletion not sent":    {in(tearingDown, v1beta1.PhaseTeardown, recorded, cancelled), recovery.Fail, "cancelled: wrong cluster"},
 		"a drill that blocks":    {in(drilling, v1beta1.PhaseWaves, blind(0), outranked), recovery.Fail, "more urgent"},
 		"a cleanup that blocks":  {in(drilling, v1beta1.PhaseCleanup, blind(0), outranked), recovery.ReleaseLock, ""},
 		"a cleanup is never cut": {in(drilling, v1beta1.PhaseCleanup, blind(0), cancelled, deleted), recovery.Wait, "an answer"},
-		"Register waits":         {in(rebuild, v1beta1.PhaseVerify, registering, blind(time.Minute)), recovery.Wait, "an answer"},
-		"Register ends":          {in(rebuild, v1beta1.PhaseVerify, registering, blind(registerReadTimeout)), recovery.Fail, "for an answer"},
-		"not taken over yet":     {in(rebuild, v1beta1.PhaseWaves, blind(0), cancelled, func(o *recovery.Observation) { o.Claimed = 0 }), recovery.Claim, ""},
-		"taken over":             {in(rebuild, v1beta1.PhaseWaves, blind(0), cancelled, func(o *recovery.Observation) { o.Run.Status.Epoch = 9 }), recovery.Rest, ""},
+		"Register waits":         {in(rebuilding, v1beta1.PhaseVerify, registering, blind(time.Minute)), recovery.Wait, "an answer"},
+		"Register ends":          {in(rebuilding, v1beta1.PhaseVerify, registering, blind(registerReadTimeout)), recovery.Fail, "for an answer"},
+		"not taken over yet":     {in(rebuilding, v1beta1.PhaseWaves, blind(0), cancelled, func(o *recovery.Observation) { o.Claimed = 0 }), recovery.Claim, ""},
+		"taken over":             {in(rebuilding, v1beta1.PhaseWaves, blind(0), cancelled, func(o *recovery.Observation) { o.Run.Status.Epoch = 9 }), recovery.Rest, ""},
 	} {
 		d := Unobserved(test.o, "an answer")
 		message := d.Waiting
@@ -57,7 +57,7 @@ func TestUnobserved(t *testing.T) {
 // read.
 func TestUnobservedClusterIsNotTouched(t *testing.T) {
 	harmless := map[recovery.Action]bool{recovery.Wait: true, recovery.Fail: true, recovery.MarkLate: true, recovery.ReleaseLock: true}
-	for _, operation := range []v1beta1.Operation{rebuild, teardown, drilling} {
+	for _, operation := range []v1beta1.Operation{rebuilding, tearingDown, drilling} {
 		for _, phase := range recovery.Sequence(in(operation, "").Run) {
 			for _, age := range []time.Duration{0, 24 * time.Hour} {
 				for _, change := range []change{func(*recovery.Observation) {}, requested, cancelled, deleted, outranked} {

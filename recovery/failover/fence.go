@@ -15,7 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // Fence stops the active cluster. It raises the epoch of the active-cluster record, then calls the hook
@@ -40,10 +40,10 @@ func LateFence(o recovery.Observation, d recovery.Decision) *recovery.Decision {
 func fencing(o recovery.Observation) recovery.Decision {
 	f, previous := o.Run.Status.Failover, o.Run.Status.Previous
 	if !recovery.FenceBegan(o.Run) {
-		return steps.CheckFirst(o, recovery.Decision{Action: recovery.RaiseEpoch})
+		return teardown.CheckFirst(o, recovery.Decision{Action: recovery.RaiseEpoch})
 	}
-	if steps.DrainsYet(o.Run) {
-		if d := steps.Draining(o, previous); d != nil {
+	if teardown.DrainsYet(o.Run) {
+		if d := teardown.Draining(o, previous); d != nil {
 			return *d
 		}
 	}
@@ -69,7 +69,7 @@ func fencing(o recovery.Observation) recovery.Decision {
 	if o.Cluster.Silent != "" {
 		return unreachable(o)
 	}
-	return steps.DeleteCluster(o, previous)
+	return teardown.DeleteCluster(o, previous)
 }
 
 // unreachable waits for the old cluster's management cluster, which has to delete the Cluster. It

@@ -8,7 +8,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/hub"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // Isolate takes a compromised cluster away from its GitOps owners and hubs, and then pauses and fences it. It sends
@@ -18,7 +18,7 @@ func Isolate(o recovery.Observation) recovery.Decision {
 		return recovery.Failedf(o, v1beta1.ReasonInternalError,
 			"status.compromised of the run is missing, probably because its status was edited; start another run")
 	}
-	if d := steps.SuspendFirst(o); d != nil {
+	if d := teardown.SuspendFirst(o); d != nil {
 		return *d
 	}
 	if d := hub.CallAll(o, v1beta1.CallDetach); d != nil {

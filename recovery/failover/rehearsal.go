@@ -6,7 +6,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/rebuild"
 )
 
 // A drill that rehearses a failover has no status.failover and no previous cluster, so nothing that fences or deletes
@@ -52,7 +52,7 @@ func Rehearse(o recovery.Observation) recovery.Decision {
 	}
 	if recovery.Current(o.Run).Name == v1beta1.PhaseSwitch {
 		if d := requireAll(o, recovery.SwitchCalls(o.Run)...); d != nil {
-			return steps.OnTarget(o, func() recovery.Decision { return *d })
+			return rebuild.OnTarget(o, func() recovery.Decision { return *d })
 		}
 		return advance("the drill hooks of the switch answered")
 	}

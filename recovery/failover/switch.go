@@ -7,7 +7,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // fenceAgain is the name of the last attempt of a fence hook that a user waived.
@@ -25,7 +24,7 @@ func Switch(o recovery.Observation) recovery.Decision {
 	for _, call := range recovery.SwitchCalls(o.Run) {
 		d := call.Next(o)
 		if d != nil && d.Action == recovery.StartJob && call.Apply != "" {
-			return steps.WithMaterials(o, func() recovery.Decision { return *d })
+			return recovery.WithManifests(o, func() recovery.Decision { return *d })
 		}
 		if d != nil {
 			return *d

@@ -13,7 +13,7 @@ import (
 // Gate returns what a run does instead of deleting its cluster; nil if it may continue.
 type Gate func(recovery.Observation) *recovery.Decision
 
-// refusals are the gates that fail a run. Those that let it wait are in package steps.
+// refusals are the gates that fail a run. Those that let it wait are in package teardown.
 var refusals = []Gate{
 	unexpected,       // The request does not name this Cluster.
 	rejected,         // An approver rejected it.

@@ -5,7 +5,7 @@ set -eu
 export CGO_ENABLED=1
 # shellcheck disable=SC2046 # one argument for each package
 sh hack/test.sh -race -tags e2e -timeout 30m -run "$RUN" -p $(($(nproc) + 2)) \
-	./manifests/apply ./recovery/detect/... ./schedules/controller ./recovery/drain ./recovery/queue ./recovery/engine \
+	./manifests/apply ./recovery/detect/... ./schedules/controller ./recovery/teardown/drain ./recovery/queue ./recovery/engine \
 	./providers/capi/... $("$GO" list ./recovery/controller/... | tail -n +2)
 [ -z "$RUN" ] || exit 0
 # In the tests of recovery/controller only reads are concurrent, so a few runs of each operation suffice.

@@ -7,10 +7,10 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/drain"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/record"
+	"github.com/refloat-dev/refloat/recovery/teardown"
+	"github.com/refloat-dev/refloat/recovery/teardown/drain"
 )
 
 // ledgerLimit limits the check of a cluster that may be dead.
@@ -27,7 +27,7 @@ func (r *Reconciler) ledger(ctx context.Context, plan *v1beta1.RecoveryPlan) *v1
 	}
 	// If no run created the cluster, Refloat creates nothing in it unasked, not even a read-only
 	// account.
-	if made, err := access.IdentityOf(ctx, r.Reader, inc); err != nil || made == "" {
+	if made, err := record.IdentityOf(ctx, r.Reader, inc); err != nil || made == "" {
 		return nil
 	}
 	found, err := r.Survey(ctx, engine.Target{Config: r.ReadOnly(ctx, config)}, drain.Mandate{})
@@ -35,5 +35,5 @@ func (r *Reconciler) ledger(ctx context.Context, plan *v1beta1.RecoveryPlan) *v1
 		ctrl.LoggerFrom(ctx).V(1).Info("cannot list the external resources of the cluster", "reason", err.Error())
 		return nil
 	}
-	return steps.NewLedger(inc.UID, found.Ledger, r.Clock.Now())
+	return teardown.NewLedger(inc.UID, found.Ledger, r.Clock.Now())
 }

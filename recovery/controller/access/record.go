@@ -13,36 +13,12 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery/queue"
-	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // ClusterRecord reads the record of a cluster without a cache. It is empty if there is none yet.
 func (a *Access) ClusterRecord(ctx context.Context, namespace, cluster string) (v1beta1.ClusterRecordSpec, error) {
 	record, err := a.ReadClusterRecord(ctx, namespace, cluster)
 	return record.Spec, err
-}
-
-// CurrentRecord reads the record of a cluster, and adds what the holder of its lock has done so far. A run writes that
-// into the record only at its end. The reader must not be a cache.
-func CurrentRecord(ctx context.Context, reader client.Reader, namespace, cluster string) (v1beta1.ClusterRecordSpec, error) {
-	record, err := (&Access{Reader: reader}).ClusterRecord(ctx, namespace, cluster)
-	if err != nil || record.Holder == nil {
-		return record, err
-	}
-	holder, err := Optional(ctx, reader, "run", client.ObjectKey{Namespace: namespace, Name: record.Holder.Name}, &v1beta1.RecoveryRun{})
-	if holder != nil && holder.UID == record.Holder.UID {
-		steps.AddResult(&record, cluster, holder)
-	}
-	return record, err
-}
-
-// IdentityOf returns the kube-system UID of a Cluster that a run created, or took over as a standby; empty for any other.
-func IdentityOf(ctx context.Context, reader client.Reader, inc capi.Incarnation) (types.UID, error) {
-	record, err := CurrentRecord(ctx, reader, inc.Namespace, inc.Name)
-	if known := record.Incarnation; known.UID == inc.UID && known.Run != "" {
-		return known.KubeSystemUID, err
-	}
-	return "", err
 }
 
 // Records returns what runs recorded about the Clusters that they created. The reader must not be a cache.

@@ -10,7 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 // RememberRequest stores the run in the record of its cluster before anything else.
@@ -28,8 +28,8 @@ func (s *Store) RememberResult(ctx context.Context, run *v1beta1.RecoveryRun) er
 		return nil
 	}
 	for _, cluster := range slices.Compact([]string{recovery.OutgoingSide(run).Cluster, recovery.IncomingSide(run).Cluster}) {
-		err := s.ChangeClusterRecord(ctx, run.Namespace, cluster, func(record *v1beta1.ClusterRecordSpec) error {
-			steps.AddResult(record, cluster, run)
+		err := s.ChangeClusterRecord(ctx, run.Namespace, cluster, func(spec *v1beta1.ClusterRecordSpec) error {
+			record.AddResult(spec, cluster, run)
 			return nil
 		})
 		// A namespace that is being deleted accepts no new record, and waits for this run.

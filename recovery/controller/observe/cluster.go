@@ -11,7 +11,8 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/rebuild"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // Fenced is like ClustersOf, but first sets the epoch on the cluster if that failed when this process
@@ -32,7 +33,7 @@ func (r *Observer) Fenced(ctx context.Context, run *v1beta1.RecoveryRun, inc *v1
 // lastLedger returns the last known external resources of a cluster that is gone and was not
 // drained.
 func (r *Observer) lastLedger(ctx context.Context, run *v1beta1.RecoveryRun, inc *v1beta1.Incarnation) (*v1beta1.OutsideLedger, error) {
-	if inc.UID == "" || !steps.Ledgerless(inc) {
+	if inc.UID == "" || !teardown.Ledgerless(inc) {
 		return nil, nil //nolint:nilnil // nothing is asked
 	}
 	plan, err := r.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
@@ -107,7 +108,7 @@ func (r *Observer) remains(ctx context.Context, clusters *capi.Clusters, cluster
 }
 
 func (r *Observer) trouble(ctx context.Context, clusters *capi.Clusters, cluster *recovery.Cluster) {
-	if available, _ := cluster.Available(); available || !cluster.Exists || r.Clock.Since(cluster.CreatedAt) < steps.TroubleEvery {
+	if available, _ := cluster.Available(); available || !cluster.Exists || r.Clock.Since(cluster.CreatedAt) < rebuild.TroubleEvery {
 		return
 	}
 	var err error

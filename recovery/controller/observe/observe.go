@@ -15,17 +15,18 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/serverclock"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/controller/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/history"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/drill"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/record"
 	"github.com/refloat-dev/refloat/recovery/shard"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // Observer reads runs, and their plans, locks and clusters.
@@ -85,7 +86,7 @@ func (r *Observer) Read(ctx context.Context, key client.ObjectKey) (recovery.Obs
 	}
 	if o.Run.Status.StartedAt == nil {
 		err = r.queued(ctx, &o)
-	} else if steps.ResumesOwners(o.Run) || hub.Reattach(o) != nil {
+	} else if teardown.ResumesOwners(o.Run) || hub.Reattach(o) != nil {
 		err = r.handBackBlockers(ctx, &o)
 	}
 	o.HasStore = r.History.Points != nil
@@ -192,7 +193,7 @@ func (r *Observer) ending(ctx context.Context, o *recovery.Observation) {
 		// Storing the report reads it as well, and that is given up after a while.
 		ctrl.LoggerFrom(ctx).Error(err, "cannot read the report; it counts as missing")
 	}
-	if !steps.DeletionUnconfirmed(o.Run) {
+	if !teardown.DeletionUnconfirmed(o.Run) {
 		return
 	}
 	if _, o.Cluster.Observation, err = r.Observe(ctx, o.Run, o.Run.Status.Previous.Name); err != nil {
@@ -258,7 +259,7 @@ func (r *Observer) MoreUrgent(ctx context.Context, run *v1beta1.RecoveryRun) (st
 	if err := r.Client.List(ctx, all, client.InNamespace(run.Namespace), queue.Unfinished(), client.UnsafeDisableDeepCopy); err != nil {
 		return "", fmt.Errorf("list more urgent runs: %w", err)
 	}
-	return steps.MoreUrgent(run, all.Items, access.ClusterOf(ctx, r.Client, run.Namespace)), nil
+	return drill.MoreUrgent(run, all.Items, access.ClusterOf(ctx, r.Client, run.Namespace)), nil
 }
 
 // shardFor returns where a run of a plan will be carried out. A run for an outage does not wait for a shard.

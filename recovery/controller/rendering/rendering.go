@@ -20,7 +20,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/point"
-	"github.com/refloat-dev/refloat/recovery/steps"
 )
 
 // Renderer renders the commits of runs.
@@ -44,7 +43,7 @@ func (r *Renderer) DrillOptions(run *v1beta1.RecoveryRun) (*drill.Options, error
 	if run.Spec.Operation != v1beta1.OperationDrill && !r.AlwaysDrill || policy.Profile == v1beta1.ProfileNone {
 		return nil, nil
 	}
-	o, err := steps.DrillOptions(policy)
+	o, err := engine.DrillOptions(policy)
 	if err == nil {
 		o.OtherServers = run.Status.Pinned.OtherServers
 	}

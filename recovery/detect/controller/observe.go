@@ -17,7 +17,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/detect/probe"
 	"github.com/refloat-dev/refloat/recovery/failover"
@@ -94,8 +93,8 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1beta1.FailoverPolicy
 
 // deletedByRun reports whether a run has requested the deletion of a plan's Cluster.
 func (r *Reconciler) deletedByRun(ctx context.Context, plan *v1beta1.RecoveryPlan, cluster types.UID) (bool, error) {
-	record, err := access.CurrentRecord(ctx, r.Reader, plan.Namespace, plan.Spec.Cluster.Name)
-	return err == nil && record.DeletedUID == cluster, err
+	current, err := record.Current(ctx, r.Reader, plan.Namespace, plan.Spec.Cluster.Name)
+	return err == nil && current.DeletedUID == cluster, err
 }
 
 // remade tells the board when a run of the policy replaced a dead cluster.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 // Clusters gives access to the probed clusters.
@@ -44,7 +44,7 @@ func AccessTo(clusters Clusters, reader client.Reader, seen capi.Observation) Ac
 			}
 			return config, err
 		},
-		Identity: func(ctx context.Context) (types.UID, error) { return access.IdentityOf(ctx, reader, inc) },
+		Identity: func(ctx context.Context) (types.UID, error) { return record.IdentityOf(ctx, reader, inc) },
 		AssumeRole: func(ctx context.Context, admin *rest.Config) (*rest.Config, error) {
 			return clusters.AssumeRole(ctx, admin, capi.RoleProber)
 		},

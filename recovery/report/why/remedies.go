@@ -8,7 +8,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/steps"
+	"github.com/refloat-dev/refloat/recovery/drill"
 )
 
 // again returns the last step of most remedies.
@@ -118,7 +118,7 @@ func (by adviser) requestAgain(run *v1beta1.RecoveryRun) []string {
 	if do := by.aboutUnfinishedFailover(run); do != nil {
 		return do
 	}
-	if run.Spec.Operation == v1beta1.OperationDrill && run.Status.Target != nil && steps.Misdirected(run.Status.Failure) {
+	if run.Spec.Operation == v1beta1.OperationDrill && run.Status.Target != nil && drill.Misdirected(run.Status.Failure) {
 		return []string{
 			fmt.Sprintf("find out which cluster answers before you delete Cluster %s: "+
 				"its provider may delete the other cluster, too. Refloat deleted neither", run.Status.Target.Name),

@@ -1,4 +1,4 @@
-package steps
+package teardown
 
 import (
 	"fmt"
@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/drain"
+	"github.com/refloat-dev/refloat/recovery/teardown/drain"
 )
 
 // LeftSince returns what earlier incarnations of a run's clusters left behind. made is the record of the cluster that
@@ -36,9 +36,9 @@ func NotHeld(left []v1beta1.RecordedLeftover, ledger *v1beta1.OutsideLedger, clu
 	})
 }
 
-// leftBy returns the resources that the cluster which a run deleted, or found dead, may still use. A plan that skips
+// LeftBy returns the resources that the cluster which a run deleted, or found dead, may still use. A plan that skips
 // the drain has none.
-func leftBy(run *v1beta1.RecoveryRun) (left []v1beta1.RecordedLeftover) {
+func LeftBy(run *v1beta1.RecoveryRun) (left []v1beta1.RecordedLeftover) {
 	inc := run.Status.Previous
 	if run.Spec.Operation == v1beta1.OperationDrill {
 		inc = run.Status.Target

@@ -21,7 +21,7 @@ import (
 
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/recovery/drain"
+	"github.com/refloat-dev/refloat/recovery/teardown/drain"
 )
 
 // definitions are the kinds as in the CRDs of their projects, but without schemas: kind, group,

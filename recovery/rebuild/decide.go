@@ -1,6 +1,8 @@
 // Package steps decides within the phases of a run, except Approval (package gates) and those of a
 // failover (package failover).
-package steps
+// Package rebuild decides the phases of a new cluster, from Provision to Verify. Each first checks that the Cluster is
+// still the one that the run created. It is pure. Package builder carries the decisions out.
+package rebuild
 
 import (
 	"cmp"
@@ -17,64 +19,10 @@ import (
 	"github.com/refloat-dev/refloat/recovery/hub"
 )
 
-// This file decides the phases of a new cluster. All but the preflight first check that the Cluster
-// is still the one that the run created.
-
-// Preflight waits for the checks that run before anything changes.
-func Preflight(o recovery.Observation) recovery.Decision {
-	what := "the repository to be fetched, rendered and checked"
-	if o.Jobs[recovery.JobPreflight].State == recovery.WorkBackoff { // the work may have failed because of a cluster, not the repository
-		what = "the preflight checks"
-	}
-	return recovery.JobPreflight.Await(o, what)
-}
-
-// WithMaterials makes sure that the rendered manifests are in memory.
-func WithMaterials(o recovery.Observation, then func() recovery.Decision) recovery.Decision {
-	switch {
-	case o.Jobs[recovery.JobRender].State != recovery.WorkReady:
-		return recovery.JobRender.Await(o, "the pinned commit to be rendered again")
-	case o.Rerendered:
-		return rerendered(o, then)
-	}
-	return then()
-}
-
-// rerendered decides about a commit that renders differently after a restart, for example because
-// Refloat was upgraded. If a cluster has to come back, the run continues with the new manifests.
-// The preflight did not check these, so no cluster that may work is deleted for them, and no drill
-// is created from them.
-func rerendered(o recovery.Observation, then func() recovery.Decision) recovery.Decision {
-	instead := "Start another run"
-	switch phase := recovery.Current(o.Run).Name; {
-	case phase == v1beta1.PhaseSwitch:
-		return then() // nothing is applied to the cluster any more
-	case phase == v1beta1.PhaseVerify:
-		instead = fmt.Sprintf("To continue with the new cluster: refloat run retry %s -n %s", o.Run.Name, o.Run.Namespace)
-	case o.Run.Spec.Operation != v1beta1.OperationDrill && !mayWork(o, phase):
-		return recovery.Decision{Action: recovery.RecordJob, Job: recovery.JobRender}
-	}
-	return recovery.Failedf(o, v1beta1.ReasonRenderChanged,
-		"commit %.12s renders differently than in the preflight of the run, "+
-			"because Refloat was upgraded, or a bootstrap Secret or a remote base changed. %s",
-		o.Run.Status.Pinned.Commit, instead)
-}
-
-// mayWork reports whether the cluster that the phase deletes may still work: it is not being
-// deleted, no hook was called to stop it, and no user declared it dead.
-func mayWork(o recovery.Observation, phase v1beta1.Phase) bool {
-	if phase != v1beta1.PhaseTeardown && phase != v1beta1.PhaseFence {
-		return false
-	}
-	stopped := phase == v1beta1.PhaseFence && recovery.FenceRecord(o.Run) != nil
-	gone := o.Cluster.Silent == "" && (!o.Cluster.Exists || !o.Cluster.DeletingSince.IsZero())
-	return !gone && !stopped && !recovery.IntentOf(o.Run).Dead()
-}
-
 // Provision creates the Cluster and waits for its control plane.
 func Provision(o recovery.Observation) recovery.Decision {
 	if o.Run.Status.Target.UID == "" {
-		return WithMaterials(o, func() recovery.Decision { return recovery.Decision{Action: recovery.Create} })
+		return recovery.WithManifests(o, func() recovery.Decision { return recovery.Decision{Action: recovery.Create} })
 	}
 	return OnTarget(o, func() recovery.Decision {
 		if ok, why := o.Cluster.Reachable(); !ok {
@@ -131,7 +79,7 @@ func Secrets(o recovery.Observation) recovery.Decision {
 	if len(o.Run.Status.Pinned.Plan.KeptSecrets) == 0 {
 		return write()
 	}
-	return WithMaterials(o, write)
+	return recovery.WithManifests(o, write)
 }
 
 // Bootstrap waits until the API server answers and enough nodes are Ready, and then announces the cluster.
@@ -196,7 +144,7 @@ func lookSoon(o recovery.Observation) time.Duration {
 // Waves applies the workloads.
 func Waves(o recovery.Observation) recovery.Decision {
 	if o.Jobs[recovery.JobApply].State == recovery.WorkNone {
-		return WithMaterials(o, recovery.JobApply.Start)
+		return recovery.WithManifests(o, recovery.JobApply.Start)
 	}
 	return recovery.JobApply.Await(o, "the manifests to be applied")
 }
@@ -223,7 +171,7 @@ func Verification(o recovery.Observation) recovery.Decision {
 		if ok, why := o.Cluster.Available(); !ok {
 			return awaitCluster(o, why)
 		}
-		return WithMaterials(o, recovery.JobVerify.Start)
+		return recovery.WithManifests(o, recovery.JobVerify.Start)
 	}
 	return recovery.JobVerify.Await(o, "the comparison of the cluster with Git")
 }

@@ -1,4 +1,6 @@
-package steps
+// Package teardown decides how a run deletes a cluster: the last checks, the GitOps objects that would recreate it,
+// the drain, the deletion, and what is left. It is pure. Package destroyer carries the decisions out.
+package teardown
 
 import (
 	"cmp"
@@ -67,7 +69,7 @@ func CheckFirst(o recovery.Observation, destroy recovery.Decision) recovery.Deci
 			return *d
 		}
 	}
-	return WithMaterials(o, func() recovery.Decision {
+	return recovery.WithManifests(o, func() recovery.Decision {
 		for _, first := range lastChecks {
 			if d := first(o); d != nil {
 				return *d

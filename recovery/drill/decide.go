@@ -1,40 +1,15 @@
-package steps
+// Package drill decides what only a drill does: how long it keeps its copy, and when it yields to another run.
+// It is pure. The copy is created and deleted like any other cluster.
+package drill
 
 import (
 	"cmp"
 	"fmt"
-	"net/netip"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/manifests"
-	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/recovery"
 )
-
-// DrillOptions converts the drill policy of a plan to options for the drill profile.
-func DrillOptions(policy v1beta1.DrillPolicy) (*drill.Options, error) {
-	o := &drill.Options{}
-	for _, e := range policy.Overrides {
-		o.Overrides = append(o.Overrides, drill.Override{
-			Pattern: manifests.Pattern(e.ObjectPattern),
-			Action:  drill.Action(e.Action),
-			Reason:  e.Reason,
-		})
-	}
-	if policy.Egress == nil {
-		return o, nil
-	}
-	o.OpenEgress = policy.Egress.Policy == v1beta1.EgressAllow
-	for i, d := range policy.Egress.Allow {
-		if _, err := netip.ParsePrefix(d.CIDR); err != nil {
-			return nil, recovery.Faultf(v1beta1.ReasonDrillRefused,
-				"spec.drill.egress.allow[%d].cidr: %q is not a CIDR such as 10.1.2.0/24", i, d.CIDR)
-		}
-		o.Destinations = append(o.Destinations, drill.Destination{CIDR: d.CIDR, Ports: d.Ports})
-	}
-	return o, nil
-}
 
 // MoreUrgent returns the run for the same cluster that a drill has to yield to; empty if there is
 // none. Failovers, and runs of users and policies, come before every drill. Scheduled runs come
@@ -123,4 +98,14 @@ func Keep(o recovery.Observation) recovery.Decision {
 		}
 	}
 	return recovery.Decision{Action: recovery.Advance, Message: over}
+}
+
+// Misdirected reports whether a cluster answered that the run did not create. The provider may have
+// confused a drill's cluster with the live one and would delete that, so a user has to check first.
+func Misdirected(f *v1beta1.Failure) bool {
+	switch f.Reason {
+	case v1beta1.ReasonOlderCluster, v1beta1.ReasonIdentityChanged, v1beta1.ReasonManagementCluster:
+		return f.Phase != v1beta1.PhasePreflight
+	}
+	return false
 }

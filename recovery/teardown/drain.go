@@ -1,4 +1,4 @@
-package steps
+package teardown
 
 import (
 	"fmt"
@@ -11,8 +11,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/drain"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/teardown/drain"
 )
 
 // MaxLeft limits how many leftovers a record names. maxID and maxWhy limit the length of their

@@ -1,4 +1,4 @@
-package steps
+package teardown
 
 import (
 	"fmt"
@@ -10,7 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/drain"
+	"github.com/refloat-dev/refloat/recovery/teardown/drain"
 )
 
 // NewLedger lists the external resources of a running cluster.

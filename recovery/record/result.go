@@ -1,4 +1,4 @@
-package steps
+package record
 
 import (
 	"cmp"
@@ -6,6 +6,8 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/drill"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // maxLeftovers is the limit of ClusterRecordSpec.Leftovers.
@@ -19,7 +21,7 @@ func AddResult(record *v1beta1.ClusterRecordSpec, cluster string, run *v1beta1.R
 	}
 	holds := record.Holder != nil && record.Holder.UID == run.UID
 	if cluster == recovery.OutgoingSide(run).Cluster {
-		addLeftovers(record, leftBy(run))
+		addLeftovers(record, teardown.LeftBy(run))
 		if holds {
 			addPrevious(record, run.Status.Previous)
 		}
@@ -32,7 +34,7 @@ func AddResult(record *v1beta1.ClusterRecordSpec, cluster string, run *v1beta1.R
 		if holds {
 			addTarget(record, run)
 		}
-	} else if failure := run.Status.Failure; failure != nil && Misdirected(failure) {
+	} else if failure := run.Status.Failure; failure != nil && drill.Misdirected(failure) {
 		record.MisdirectedDrill = &v1beta1.DrillCopy{Name: target.Name, Run: run.Name}
 	}
 }
@@ -74,14 +76,4 @@ func addTarget(record *v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun) {
 func addIncarnation(record *v1beta1.ClusterRecordSpec, inc *v1beta1.Incarnation) {
 	record.SetClusterUID(inc.UID)
 	record.Incarnation.KubeSystemUID = cmp.Or(inc.KubeSystemUID, record.Incarnation.KubeSystemUID)
-}
-
-// Misdirected reports whether a cluster answered that the run did not create. The provider may have
-// confused a drill's cluster with the live one and would delete that, so a user has to check first.
-func Misdirected(f *v1beta1.Failure) bool {
-	switch f.Reason {
-	case v1beta1.ReasonOlderCluster, v1beta1.ReasonIdentityChanged, v1beta1.ReasonManagementCluster:
-		return f.Phase != v1beta1.PhasePreflight
-	}
-	return false
 }
