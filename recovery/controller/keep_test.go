@@ -252,6 +252,23 @@ func TestClusterStaysIfItsKeysAreNotSaved(t *testing.T) {
 	}
 }
 
+func TestKeysAreSavedAgainAfterAnApproval(t *testing.T) {
+	w, _ := newKeeping(t)
+	w.plan(func(p *v1beta1.RecoveryPlan) { keep(p); needsApproval(p) })
+	w.identity(w.existing(earlier), "ca", "sa")
+	w.requestBy("ada", "run", v1beta1.OperationRebuild)
+	w.stopIn("run", v1beta1.PhaseApproval)
+	renewed := w.secret("dev-sa")
+	renewed.Data["tls.key"] = []byte("renewed")
+	w.must(w.store.Store.Update(t.Context(), renewed))
+	w.clock.Step(10 * time.Minute)
+	w.approver = "grace"
+	w.succeeds("run")
+	if got := w.secret("dev-sa"); got.UID == renewed.UID || string(got.Data["tls.key"]) != "renewed" {
+		t.Errorf("the new cluster has the key %q", got.Data["tls.key"])
+	}
+}
+
 // TestIdentityOfAFailedRun checks that the next cluster gets the CA keys even if the failed run
 // had already created some of its Secrets.
 func TestIdentityOfAFailedRun(t *testing.T) {
