@@ -15,7 +15,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/exposure"
 	"github.com/refloat-dev/refloat/recovery/point"
-	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 // findCompromised finds the cluster that a rebuild isolates. It reads only the management cluster. Once the
@@ -181,12 +180,4 @@ func (c *Checker) laterCommits(ctx context.Context, run *v1beta1.RecoveryRun, ba
 		return nil, false, err
 	}
 	return engine.LogOfRef(ctx, src, credentials, base)
-}
-
-// Exposed returns the exposure of a compromised plan; nil for others.
-func (r *Result) Exposed() *report.Exposure {
-	if r == nil {
-		return nil
-	}
-	return r.exposure
 }

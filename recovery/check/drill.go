@@ -64,14 +64,6 @@ func isolated(ctx context.Context, s *Subject) []Finding {
 	return failure(s.Manifests.Cluster.Isolated(live.Endpoint))
 }
 
-// Drilled returns what the drill profile changes, as the preflight found it.
-func (r *Result) Drilled() []drill.Change {
-	if r == nil || r.Manifests == nil {
-		return nil
-	}
-	return r.Manifests.Rendered.Drilled
-}
-
 const (
 	// maxOtherServers is the limit of PinnedInputs.OtherServers.
 	maxOtherServers = 256

@@ -5,6 +5,7 @@
 package check
 
 import (
+	"cmp"
 	"time"
 
 	"k8s.io/client-go/rest"
@@ -123,6 +124,24 @@ type Result struct {
 	Notes, Warnings []string
 	// Blockers are those that refloat check would report.
 	Blockers []v1beta1.Finding
+}
+
+// Details returns the function that adds the losses and the exposure to a report; nil if the report gets nothing new.
+func (r *Result) Details() func(*report.Report) {
+	if r == nil {
+		return nil
+	}
+	previewed := r.Loss != (gates.LossFound{})
+	drilled := r.Manifests != nil && len(r.Manifests.Rendered.Drilled) > 0
+	if !previewed && !drilled && r.exposure == nil {
+		return nil
+	}
+	return func(earlier *report.Report) {
+		earlier.Exposure = cmp.Or(r.exposure, earlier.Exposure)
+		if previewed {
+			earlier.Loss = r.Loss.Preview
+		}
+	}
 }
 
 // subject returns the subject for a run.

@@ -3,91 +3,59 @@ package controller
 import (
 	"context"
 	"fmt"
-	"time"
+	"maps"
+	"slices"
 
-	"github.com/refloat-dev/refloat/api/v1beta1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/controller/action"
+	"github.com/refloat-dev/refloat/recovery/controller/work"
 )
 
-// action carries out a decision. It can be repeated with the same result, so it is retried after an
-// error.
-type action func(context.Context, recovery.Observation, recovery.Decision) error
-
-// actionTable returns everything that a run does, in the order of its phases.
-func (r *Reconciler) actionTable() map[recovery.Action]action {
-	return map[recovery.Action]action{
-		// Start and stop.
-		recovery.RememberRequest: plain(r.history.RememberRequest),
-		recovery.AddFinalizer:    r.setFinalizer,
-		recovery.TakeLock:        plain(r.locks.Take),
-		recovery.AssignShard:     plain(r.assignShard),
-		recovery.Start:           plain(r.start),
-		recovery.Claim:           plain(r.takeOver),
-		recovery.TakeApproval:    r.takeApproval,
-		recovery.Advance:         r.advance,
-
-		// Work in the background: see jobTable.
-		recovery.RecordCall: r.recordCall,
-		recovery.StartJob:   r.startJob,
-		recovery.RecordJob:  r.recordJob,
-
-		// Delete a cluster.
-		recovery.TakeSlot:      r.budgets.TakeSlot,
-		recovery.EndWait:       r.record(recovery.RecordAdmitted),
-		recovery.SuspendOwners: plain(r.suspendOwners),
-		recovery.ResumeDrained: plain(r.resumeDrained),
-		recovery.RecordDelete:  plain(r.recordDelete),
-		recovery.Delete:        r.delete,
-		recovery.Discard:       r.delete,
-		recovery.RecordHeld:    plain(r.recordHeld),
-
-		// Create a cluster.
-		recovery.Create:                plain(r.create),
-		recovery.PinTarget:             plain(r.pinFoundTarget),
-		recovery.PinSystem:             plain(r.pinSystem),
-		recovery.WriteBootstrapSecrets: plain(r.writeBootstrapSecrets),
-		recovery.MarkApplied:           plain(r.markApplied),
-
-		// Fail over.
-		recovery.RaiseEpoch:   inOrder(plain(r.active.Begin), r.record(failover.RecordStarted)),
-		recovery.AskUnfenced:  r.askUnfenced,
-		recovery.CommitActive: inOrder(plain(r.active.Commit), r.record(failover.RecordCommitted)),
-
-		// End.
-		recovery.Fail:            r.fail,
-		recovery.CleanUp:         plain(r.cleanUp),
-		recovery.MarkLate:        r.markLate,
-		recovery.ResumeOwners:    plain(r.resumeOwners),
-		recovery.StoreReport:     plain(r.history.StoreFinal),
-		recovery.Finish:          plain(r.finish),
-		recovery.InformPlan:      plain(r.history.InformPlan),
-		recovery.ReleaseLock:     plain(r.locks.Release),
-		recovery.RemoveFinalizer: r.setFinalizer,
+// add gives the controller the actions and jobs of some features.
+func (r *Reconciler) add(tables ...action.Table) {
+	for _, table := range tables {
+		maps.Copy(r.actions, table.Actions)
+		maps.Copy(r.jobs, table.Jobs)
 	}
+	r.observer.Jobs = slices.Collect(maps.Keys(r.jobs))
 }
 
-// plain is an action that needs only the observation.
-func plain(do func(context.Context, recovery.Observation) error) action {
-	return func(ctx context.Context, o recovery.Observation, _ recovery.Decision) error {
-		return do(ctx, o)
-	}
-}
+// ownTable returns what every run does, whatever its phases are.
+func (r *Reconciler) ownTable() action.Table {
+	return action.Table{
+		Actions: map[recovery.Action]action.Func{
+			// Start.
+			recovery.RememberRequest: action.Plain(r.History.RememberRequest),
+			recovery.AddFinalizer:    r.setFinalizer,
+			recovery.TakeLock:        action.Plain(r.locks.Take),
+			recovery.AssignShard:     action.Plain(r.assignShard),
+			recovery.Start:           action.Plain(r.start),
+			recovery.Claim:           action.Plain(r.takeOver),
 
-// inOrder is an action that has an effect and then records it.
-func inOrder(effect, record action) action {
-	return func(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-		if err := effect(ctx, o, d); err != nil {
-			return err
-		}
-		return record(ctx, o, d)
-	}
-}
+			// Continue.
+			recovery.TakeApproval: r.takeApproval,
+			recovery.TakeSlot:     r.budgets.TakeSlot,
+			recovery.EndWait:      r.Record(recovery.RecordAdmitted),
+			recovery.StartJob:     r.startJob,
+			recovery.RecordJob:    r.recordJob,
+			recovery.Advance:      r.advance,
 
-// record is an action that only changes the status of the run.
-func (r *Reconciler) record(change func(*v1beta1.RecoveryRun, time.Time)) action {
-	return func(ctx context.Context, o recovery.Observation, _ recovery.Decision) error {
-		return r.update(ctx, o, change)
+			// End.
+			recovery.Fail:            r.fail,
+			recovery.CleanUp:         action.Plain(r.cleanUp),
+			recovery.MarkLate:        r.markLate,
+			recovery.StoreReport:     action.Plain(r.History.StoreFinal),
+			recovery.Finish:          action.Plain(r.finish),
+			recovery.InformPlan:      action.Plain(r.History.InformPlan),
+			recovery.ReleaseLock:     action.Plain(r.locks.Release),
+			recovery.RemoveFinalizer: r.setFinalizer,
+		},
+		Jobs: map[recovery.Job]action.Job{
+			recovery.JobPoint:   {Run: r.storePoint, Record: action.Plain(r.recordPoint), Copies: action.CopiesCompared},
+			recovery.JobArchive: {Run: r.archive, Record: action.Plain(r.finish)},
+		},
 	}
 }
 
@@ -97,4 +65,25 @@ func (r *Reconciler) act(ctx context.Context, o recovery.Observation, d recovery
 		return fmt.Errorf("unknown action %s", d.Action)
 	}
 	return do(ctx, o, d)
+}
+
+// startJob starts an attempt when the controller has memory for it. Until then, the limit of the phase is paused.
+func (r *Reconciler) startJob(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
+	job, key := r.jobs[d.Job], work.KeyOf(o.Run, d.Job)
+	switch {
+	case job.Copies == 0:
+	case !r.Work.Admit(key, o.Run, r.MemoryFor(o.Run, job.Copies)):
+		return nil // the next observation shows the wait
+	case recovery.Unadmitted(o.Run): // the job computes its limits from the status
+		return r.Update(ctx, o, recovery.RecordAdmitted)
+	}
+	previous, _ := work.Result[any](r.Work, key) // the only error is that there is none
+	r.Work.Begin(key, client.ObjectKeyFromObject(o.Run), func(ctx context.Context, tell func(work.Progress)) (any, error) {
+		return job.Run(ctx, action.Attempt{Observation: o, Key: key, Call: d.Call, Previous: previous, Tell: tell})
+	})
+	return nil
+}
+
+func (r *Reconciler) recordJob(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
+	return r.jobs[d.Job].Record(ctx, o, d)
 }

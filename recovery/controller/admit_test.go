@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"slices"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -20,6 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/render"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/action"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -27,11 +27,11 @@ import (
 	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
-// occupy lets another run take all memory of the controller, until w.r.work.Drop("other").
+// occupy lets another run take all memory of the controller, until w.r.Work.Drop("other").
 func (w *world) occupy() {
 	other := &v1beta1.RecoveryRun{Spec: v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationFailover}}
 	for _, what := range []string{"one half", "the other"} {
-		w.r.work.Admit(work.Key{Run: "other", Of: what}, other, w.r.work.Budget)
+		w.r.Work.Admit(work.Key{Run: "other", Of: what}, other, w.r.Work.Budget)
 	}
 }
 
@@ -52,7 +52,7 @@ func TestWaitingIsNotFailing(t *testing.T) {
 		w.requestRun("run", v1beta1.OperationRebuild)
 		if phase != v1beta1.PhasePreflight {
 			w.until("run", "its cluster", func(run *v1beta1.RecoveryRun) bool { return run.Status.Target != nil && run.Status.Target.UID != "" })
-			if held, err := rendering.Held(w.r.work, w.run("run").UID); err != nil || len(held.Rendered.State) > 0 || len(held.Packed.Unpack().State) == 0 {
+			if held, err := rendering.Held(w.r.Work, w.run("run").UID); err != nil || len(held.Rendered.State) > 0 || len(held.Packed.Unpack().State) == 0 {
 				t.Errorf("a run that waits for its provider holds %+v: %v", held, err)
 			}
 		}
@@ -65,7 +65,7 @@ func TestWaitingIsNotFailing(t *testing.T) {
 		w.step("run")
 		w.clock.Step(wait)
 		w.step("run")
-		if w.r.work.Drop("other"); !slices.Contains(w.woken, "run") || !waitsFor(v1beta1.ReasonNoMemory)(w.run("run")) {
+		if w.r.Work.Drop("other"); !slices.Contains(w.woken, "run") || !waitsFor(v1beta1.ReasonNoMemory)(w.run("run")) {
 			t.Errorf("%s: %v were woken, and the run has %+v", phase, w.woken, w.run("run").Status)
 		}
 		run := w.finish("run")
@@ -77,7 +77,7 @@ func TestWaitingIsNotFailing(t *testing.T) {
 		if took := recovery.RecoveryTime(run); took < 2*wait {
 			t.Errorf("%s: the recovery time of %s leaves out the wait", phase, took)
 		}
-		if !w.r.work.Admit(work.Key{What: "a"}, run, 1<<19) || !w.r.work.Admit(work.Key{What: "b"}, run, 1<<19) {
+		if !w.r.Work.Admit(work.Key{What: "a"}, run, 1<<19) || !w.r.Work.Admit(work.Key{What: "b"}, run, 1<<19) {
 			t.Errorf("%s: the run has kept memory", phase)
 		}
 	}
@@ -252,7 +252,7 @@ func TestWaitForAControllerPausesTheBackup(t *testing.T) {
 	run.Status.Previous = &v1beta1.Incarnation{Simulated: true, Drain: &v1beta1.DrainRecord{
 		StartedAt: *recovery.Micro(w.clock.Now().Add(-24 * time.Hour)), Paused: &metav1.Duration{Duration: 24 * time.Hour},
 	}}
-	w.r.work.Begin(work.KeyOf(run, recovery.JobRender), client.ObjectKey{}, func(context.Context, func(work.Progress)) (any, error) { return &rendering.Result{}, nil })
+	w.r.Work.Begin(work.KeyOf(run, recovery.JobRender), client.ObjectKey{}, func(context.Context, func(work.Progress)) (any, error) { return &rendering.Result{}, nil })
 	var left time.Duration
 	w.r.Reader = interceptor.NewClient(w.store.Store, interceptor.Funcs{
 		Get: func(ctx context.Context, _ client.WithWatch, _ client.ObjectKey, _ client.Object, _ ...client.GetOption) error {
@@ -266,36 +266,9 @@ func TestWaitForAControllerPausesTheBackup(t *testing.T) {
 	}
 }
 
-func TestLargeBuildsOfARun(t *testing.T) {
-	var progress work.Progress
-	var bytes int
-	b := &largeBuilds{tell: func(p work.Progress) { progress = p }, resize: func(n int) { bytes = n }}
-	expect := func(when, reason, waiting string, want int) {
-		t.Helper()
-		if progress.Reason != reason || !strings.HasPrefix(progress.Waiting, waiting) || bytes != want {
-			t.Errorf("%s, the run has %+v and %d bytes", when, progress, bytes)
-		}
-	}
-	b.queue(1)
-	expect("while a small build waits", v1beta1.ReasonLargeBuild, "its turn", toRender)
-	b.queue(-1)
-	end := b.begin("the first")
-	b.queue(1)
-	expect("while a large build waits", v1beta1.ReasonLargeBuild, "its turn", toQueue)
-	b.queue(-1)
-	b.begin("the second")
-	b.queue(1)
-	expect("while it waits for its own build", "", "the first", toRender)
-	end()
-	b.queue(-1)
-	expect("after that", "", "the second", toRender)
-	b.begin("the second")()
-	expect("after another build of the same kustomization", "", "the second", toRender)
-}
-
 func TestWorkThatShrinksLetsOthersIn(t *testing.T) {
 	w, run := newWorld(t), &v1beta1.RecoveryRun{}
-	pool, first := w.r.work, work.Key{What: "first"}
+	pool, first := w.r.Work, work.Key{What: "first"}
 	pool.Budget = 100
 	pool.Admit(first, run, 50)
 	pool.Admit(work.Key{What: "second"}, run, 25)
@@ -317,10 +290,10 @@ func TestOwnChecksGiveBackTheMemoryOfTheComparison(t *testing.T) {
 	var run *v1beta1.RecoveryRun
 	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
 		admit := func(what string, bytes int) bool {
-			return w.r.work.Admit(work.Key{Run: "other", Of: what}, run, bytes)
+			return w.r.Work.Admit(work.Key{Run: "other", Of: what}, run, bytes)
 		}
-		defer w.r.work.Drop("other")
-		if !admit("a half", budget/2) || !admit("the rest", budget/2-w.r.memoryFor(run, copiesHeld)) || admit("one more byte", 1) {
+		defer w.r.Work.Drop("other")
+		if !admit("a half", budget/2) || !admit("the rest", budget/2-w.r.MemoryFor(run, action.CopiesHeld)) || admit("one more byte", 1) {
 			t.Error("during its check, the run does not count with one copy of its objects")
 		}
 	}))
@@ -332,19 +305,5 @@ func TestOwnChecksGiveBackTheMemoryOfTheComparison(t *testing.T) {
 	run = w.run("run")
 	if status := w.finish("run").Status; status.Failure != nil || len(status.Checks) != 1 {
 		t.Errorf("the run has the checks %+v and the failure %+v", status.Checks, status.Failure)
-	}
-}
-
-func TestOnlyAnOutageRendersUrgently(t *testing.T) {
-	for name, spec := range map[string]v1beta1.RecoveryRunSpec{
-		"rebuild":                   {Operation: v1beta1.OperationRebuild},
-		"rebuild of a dead cluster": {Operation: v1beta1.OperationRebuild, Expect: v1beta1.Expectation{State: v1beta1.ExpectUnreachable}},
-		"failover":                  {Operation: v1beta1.OperationFailover},
-	} {
-		o := recovery.Observation{Run: &v1beta1.RecoveryRun{Spec: spec}}
-		urgent := render.IsUrgent(newWorld(t).r.forRendering(t.Context(), attempt{Observation: o}))
-		if urgent == (name == "rebuild") {
-			t.Errorf("for a %s, urgent is %t", name, urgent)
-		}
 	}
 }

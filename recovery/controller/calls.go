@@ -10,79 +10,99 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/action"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/hook"
 	"github.com/refloat-dev/refloat/recovery/hub"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 // callers make the calls of runs.
 type callers struct {
+	*action.Env
 	hubs  hub.Caller
 	hooks *failover.Caller
 }
 
-func newCallers(r *Reconciler, post hook.Poster) callers {
+func newCallers(r *action.Env, post hook.Poster) callers {
 	sender := hook.Sender{Secret: r.Secret, Post: post, Clock: r.Clock}
 	target := func(ctx context.Context, o recovery.Observation) (*rest.Config, error) {
-		target, err := r.ownedTarget(ctx, o)
+		target, err := r.OwnedTarget(ctx, o)
 		return target.Config, err
 	}
 	directories := func(run types.UID) (map[string][]template.Source, error) {
-		m, err := rendering.Held(r.work, run)
+		m, err := rendering.Held(r.Work, run)
 		if err != nil {
 			return nil, err
 		}
 		return m.Rendered.Directories, nil
 	}
 	return callers{
+		Env:   r,
 		hubs:  hub.Caller{Hooks: sender, OwnsRun: r.OwnsRun, Target: target},
 		hooks: &failover.Caller{Access: r.Access, Hooks: sender, Clusters: r.Clusters, Directories: directories},
 	}
 }
 
-func (c callers) call(ctx context.Context, a attempt) (any, error) {
-	if a.call.Hub != nil {
-		return c.hubs.Call(ctx, a.Observation, *a.call)
+// table returns the calls of hubs and hooks, and the steps of a failover between them.
+func (c callers) table(active *record.Records) action.Table {
+	return action.Table{
+		Actions: map[recovery.Action]action.Func{
+			recovery.RecordCall:   c.recordCall,
+			recovery.RaiseEpoch:   action.InOrder(action.Plain(active.Begin), c.Record(failover.RecordStarted)),
+			recovery.AskUnfenced:  c.askUnfenced,
+			recovery.CommitActive: action.InOrder(action.Plain(active.Commit), c.Record(failover.RecordCommitted)),
+		},
+		Jobs: map[recovery.Job]action.Job{
+			recovery.JobIsolate: {Run: c.isolate, Record: c.Record(failover.RecordIsolated)},
+			recovery.JobCall:    {Run: c.call, Record: c.recordOutcome},
+		},
 	}
-	return c.hooks.Call(ctx, a.Observation, *a.call)
 }
 
-func (c callers) isolate(ctx context.Context, a attempt) (any, error) {
+func (c callers) call(ctx context.Context, a action.Attempt) (any, error) {
+	if a.Call.Hub != nil {
+		return c.hubs.Call(ctx, a.Observation, *a.Call)
+	}
+	return c.hooks.Call(ctx, a.Observation, *a.Call)
+}
+
+func (c callers) isolate(ctx context.Context, a action.Attempt) (any, error) {
 	return nil, c.hooks.KeepCompromised(ctx, a.Observation)
 }
 
-func (r *Reconciler) recordCall(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	return r.update(ctx, o, d.Call.RecordStart)
+func (c callers) recordCall(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
+	return c.Update(ctx, o, d.Call.RecordStart)
 }
 
 // recordOutcome records how a call ended.
-func (r *Reconciler) recordOutcome(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
+func (c callers) recordOutcome(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
 	last := o.Jobs[recovery.JobCall]
-	answer, err := resultOf[recovery.Answer](r, o.Run, recovery.JobCall)
+	answer, err := action.ResultOf[recovery.Answer](c.Env, o.Run, recovery.JobCall)
 	if err != nil && last.State == recovery.WorkReady {
 		return err
 	}
 	var record *v1beta1.CallRecord
-	err = r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
+	err = c.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		d.Call.RecordOutcome(run, last, answer)
 		record = d.Call.Record(run)
 		failover.RecordFencedLate(run, record, now)
 	})
 	if err == nil && record.Outcome != v1beta1.CallDone {
-		r.event(o.Run, v1beta1.ReasonWarning, "%s did not succeed: %s", d.Call, record.Message)
+		c.Event(o.Run, v1beta1.ReasonWarning, "%s did not succeed: %s", d.Call, record.Message)
 	}
 	return err
 }
 
 // askUnfenced asks a user to approve that the failover continues without a fence.
-func (r *Reconciler) askUnfenced(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	err := r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { failover.RecordAskUnfenced(run, d.Message, now) })
+func (c callers) askUnfenced(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
+	err := c.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { failover.RecordAskUnfenced(run, d.Message, now) })
 	if err != nil {
 		return err
 	}
-	r.event(o.Run, v1beta1.ReasonUnfenced, "%s", d.Message)
-	r.work.Forget(work.KeyOf(o.Run, recovery.JobCall)) // it is tried again while the user decides
+	c.Event(o.Run, v1beta1.ReasonUnfenced, "%s", d.Message)
+	c.Work.Forget(work.KeyOf(o.Run, recovery.JobCall)) // it is tried again while the user decides
 	return nil
 }

@@ -21,7 +21,7 @@ func (r *Reconciler) takeOver(ctx context.Context, o recovery.Observation) error
 // too.
 func (r *Reconciler) claim(ctx context.Context, o recovery.Observation) (*v1beta1.RecoveryRun, error) {
 	epoch := decide.NextEpoch(o)
-	claimed, err := r.updated(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
+	claimed, err := r.Updated(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		run.Status.Epoch = epoch
 		if !recovery.WaitsForSlot(run) { // that wait keeps its limit
 			recovery.RecordAdmitted(run, now)

@@ -41,12 +41,12 @@ func attacked(t *testing.T, change func(*v1beta1.RecoveryPlan)) (w *storing, bad
 
 // mark does what refloat rebuild --compromised does before it starts a run, with a name that does not depend on the time.
 func (w *storing) mark(since metav1.Time) {
-	w.must(w.r.points.Mark(w.t.Context(), w.planNow(), since, "dev-2"))
+	w.must(w.r.Points.Mark(w.t.Context(), w.planNow(), since, "dev-2"))
 	w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.Cluster.Name, s.Cluster.NameInGit = "dev-2", "dev" })
 	clear(w.deletes)
 }
 
-func (w *storing) unmark() { w.must(w.r.points.Unmark(w.t.Context(), w.planNow())) }
+func (w *storing) unmark() { w.must(w.r.Points.Unmark(w.t.Context(), w.planNow())) }
 
 func (w *storing) changePlan(change func(*v1beta1.RecoveryPlanSpec)) {
 	plan := w.planNow()
@@ -316,8 +316,8 @@ func TestDrillOfARenamedPlan(t *testing.T) {
 func TestPointsOfACompromisedPlanDoNotExpire(t *testing.T) {
 	w, _ := attacked(t, nil)
 	left := func() int {
-		w.must(w.r.points.Prune(t.Context(), point.Retention{}))
-		entries, err := w.r.points.Points.List(t.Context(), w.storeID("dev"))
+		w.must(w.r.Points.Prune(t.Context(), point.Retention{}))
+		entries, err := w.r.Points.Points.List(t.Context(), w.storeID("dev"))
 		w.must(err)
 		return len(entries)
 	}
@@ -339,8 +339,8 @@ func TestInvalidIdentityDoesNotStopPruning(t *testing.T) {
 	record.Spec.StoreID, record.Spec.Compromise = "invalid", &v1beta1.Compromise{Since: metav1.NewTime(w.clock.Now()), Replacement: "other"}
 	w.must(w.store.Store.Create(t.Context(), record))
 	w.clock.Step(time.Hour)
-	w.must(w.r.points.Prune(t.Context(), point.Retention{}))
-	if entries, err := w.r.points.Points.List(t.Context(), w.storeID("dev")); err != nil || len(entries) != 1 {
+	w.must(w.r.Points.Prune(t.Context(), point.Retention{}))
+	if entries, err := w.r.Points.Points.List(t.Context(), w.storeID("dev")); err != nil || len(entries) != 1 {
 		t.Errorf("%d points are left: %v", len(entries), err)
 	}
 }

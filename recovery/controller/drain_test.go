@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/teardown/destroyer"
 	"github.com/refloat-dev/refloat/recovery/teardown/drain"
 )
 
@@ -308,7 +309,7 @@ func TestResumeIsTriedAgain(t *testing.T) {
 		if comes {
 			w.drains.resumeErr = nil
 		} else {
-			w.clock.Step(resumeRetryTimeout)
+			w.clock.Step(destroyer.ResumeRetryTimeout)
 		}
 		run := w.finish("run")
 		if got := len(w.drains.stopped) == 0; got != comes {

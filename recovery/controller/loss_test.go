@@ -12,8 +12,8 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/teardown/destroyer"
 )
 
 // losing returns a preview with one object and one volume.
@@ -154,7 +154,7 @@ func TestBackupMustOutlastTheWeekend(t *testing.T) {
 	schedule, monday := w.nightly(), metav1.NewTime(w.clock.Now().Add(60*time.Hour)).Rfc3339Copy()
 	schedule.Status.NextRebuild = &monday
 	w.must(w.store.Store.Status().Update(t.Context(), schedule))
-	r := &Reconciler{Access: &access.Access{Reader: w.store.Store, Clock: w.clock}}
+	r := &destroyer.Destroyer{Env: w.r.Env}
 	for name, test := range map[string]struct {
 		operation v1beta1.Operation
 		schedule  *v1beta1.ScheduledTime
@@ -166,7 +166,7 @@ func TestBackupMustOutlastTheWeekend(t *testing.T) {
 		"manual teardown":      {v1beta1.OperationTeardown, nil, w.clock.Now()},
 	} {
 		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}, Spec: v1beta1.RecoveryRunSpec{Operation: test.operation, Schedule: test.schedule}}
-		if got, err := r.neededAt(t.Context(), run); err != nil || !got.Equal(test.rebuild.Add(time.Hour)) {
+		if got, err := r.BackupNeededAt(t.Context(), run); err != nil || !got.Equal(test.rebuild.Add(time.Hour)) {
 			t.Errorf("%s: backups must last until %v, want an hour after %v: %v", name, got, test.rebuild, err)
 		}
 	}

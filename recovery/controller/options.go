@@ -23,6 +23,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/hook"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/shard"
+	"github.com/refloat-dev/refloat/recovery/teardown/destroyer"
 )
 
 // Options are the settings of the controller.
@@ -39,7 +40,7 @@ type Options struct {
 	// Engine renders, applies and verifies manifests; nil means the manifests packages.
 	Engine engine.Engine
 	// Drainer releases the external resources of a cluster; nil means package drain.
-	Drainer Drainer
+	Drainer destroyer.Drainer
 	// Post calls the hooks of failovers and hubs; nil means httpclient.Post.
 	Post hook.Poster
 	// AllowRemoteBases lets kustomizations refer to files by URL.
@@ -81,7 +82,7 @@ func (o Options) withDefaults() Options {
 		})
 	}
 	if o.Drainer == nil {
-		o.Drainer = drainer{}
+		o.Drainer = destroyer.LiveDrainer{}
 	}
 	if o.Post == nil {
 		o.Post = httpclient.Post

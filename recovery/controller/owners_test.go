@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
+	"github.com/refloat-dev/refloat/recovery/teardown/destroyer"
 )
 
 // fluxWorld has a cluster that a Kustomization applies. The test fails if the Cluster is deleted
@@ -104,7 +105,7 @@ func TestDeletionWaitsForABusyOwner(t *testing.T) {
 	w.must(w.store.Store.Patch(t.Context(), w.owner().Unstructured, client.RawPatch(types.MergePatchType, []byte(`{"status":{"lastHandledReconcileAt":null}}`))))
 	w.requestRun("run", v1beta1.OperationTeardown)
 	w.succeeds("run")
-	if s := w.run("run").Status; s.Previous.DeleteRequestedAt.Sub(s.StartedAt.Time) < busyOwnerTimeout {
+	if s := w.run("run").Status; s.Previous.DeleteRequestedAt.Sub(s.StartedAt.Time) < destroyer.BusyOwnerTimeout {
 		t.Errorf("the run started at %v and deleted at %v", s.StartedAt, s.Previous.DeleteRequestedAt)
 	}
 }
@@ -122,7 +123,7 @@ func TestOwnerGetsItsOwnRetries(t *testing.T) {
 	waitsWith("overloaded")
 	w.revise("run", func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "no"} })
 	waitsWith("restart the stopped workloads")
-	w.clock.Step(resumeRetryTimeout)
+	w.clock.Step(destroyer.ResumeRetryTimeout)
 	failed := false
 	w.fail = func(verb string, o client.Object) error {
 		if failed || verb != "patch" || o.GetName() != "clusters" {

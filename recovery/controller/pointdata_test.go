@@ -20,7 +20,7 @@ func backedUpAndDown(t *testing.T) *storing {
 	w.remember(func(m *data.Memory) {
 		*m = data.Memory{Exact: true, At: w.clock.Now(), Last: &v1beta1.DataRecord{Summary: "the last one"}}
 	})
-	w.r.points.StoreData(t.Context(), w.run("night"))
+	w.r.Points.StoreData(t.Context(), w.run("night"))
 	return w
 }
 
@@ -74,7 +74,7 @@ func TestFailoverOutdatesTheBackup(t *testing.T) {
 		s.Failover, s.Expect = takesOver(s.Operation), expectedBy(s.Operation)
 	}))
 	w.must(w.r.ForgetData(t.Context(), namespace, "dev"))
-	w.must(w.r.points.RecallData(t.Context(), w.run("night"), "dev", true))
+	w.must(w.r.Points.RecallData(t.Context(), w.run("night"), "dev", true))
 	if m, err := w.r.DataMemory(t.Context(), namespace, "dev"); err != nil || m == nil || m.Exact {
 		t.Errorf("the store has the memory %+v, %v", m, err)
 	}

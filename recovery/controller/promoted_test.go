@@ -91,7 +91,7 @@ func TestCommitSetByHand(t *testing.T) {
 	}
 	rebuild("invented", "20260301T060000Z-00000000", true)
 	rebuild("invented-again", "20260301T060000Z-00000000", true)
-	name, err := w.r.history.Points.Add(t.Context(), qa)
+	name, err := w.r.History.Points.Add(t.Context(), qa)
 	w.must(err)
 	rebuild("promoted", name, false)
 	files, err := filepath.Glob(filepath.Join(w.dir, "point-*"+name[len(name)-8:]+"*"))

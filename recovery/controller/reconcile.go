@@ -6,9 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
+	"github.com/refloat-dev/refloat/recovery/rebuild/rebuilder"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 
@@ -18,40 +17,29 @@ import (
 	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/check/periodic"
 	"github.com/refloat-dev/refloat/recovery/consent/budget"
-	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/controller/history"
+	"github.com/refloat-dev/refloat/recovery/controller/action"
 	"github.com/refloat-dev/refloat/recovery/controller/observe"
-	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/decide"
-	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/failover"
-	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/record"
 )
 
-// Reconciler carries out the actions of runs, and is the only writer of their status.
+// Reconciler observes a run, decides, and carries out the action that a feature has for the decision.
 type Reconciler struct {
-	*access.Access
-	Engine  engine.Engine
-	Drainer Drainer
-	Events  events.EventRecorder
+	*action.Env
 
-	actions map[recovery.Action]action
-	jobs    map[recovery.Job]job
-	work    *work.Pool
+	actions map[recovery.Action]action.Func
+	jobs    map[recovery.Job]action.Job
 	claims  *work.Claims
 
 	observer   *observe.Observer
 	checker    *check.Checker
 	planChecks *periodic.Reconciler
-	renderer   *rendering.Renderer
 	locks      *record.Locks
 	budgets    *budget.Budgets
-	points     point.Keeper
+	rebuilder  *rebuilder.Rebuilder
 	active     *record.Records
-	callers    callers
-	history    *history.Store
 }
 
 // maxSteps limits the steps within one call of Reconcile. Then other runs have their turn.
@@ -62,7 +50,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	for range maxSteps {
 		o, err := r.observer.Read(ctx, request.NamespacedName)
 		if apierrors.IsNotFound(err) && o.Run.Name == "" { // the run itself, not an object that it needs
-			r.work.DropNamed(request.NamespacedName)
+			r.Work.DropNamed(request.NamespacedName)
 			return ctrl.Result{}, nil
 		}
 		if errors.Is(err, observe.ErrElsewhere) {
@@ -107,33 +95,33 @@ func (r *Reconciler) logAction(ctx context.Context, o recovery.Observation, d re
 
 // actionFailed handles a failed action. It returns nil to observe again at once.
 func (r *Reconciler) actionFailed(ctx context.Context, o recovery.Observation, d recovery.Decision, err error) error {
-	action := d.Step()
+	step := d.Step()
 	var gone *capi.NotFoundError
 	var deposed *capi.DeposedError
 	if errors.As(err, &gone) {
 		return nil // the next observation shows that it is gone
 	}
 	if errors.As(err, &deposed) {
-		r.work.Drop(o.Run.UID)
-		return fmt.Errorf("%s: %w", action, err)
+		r.Work.Drop(o.Run.UID)
+		return fmt.Errorf("%s: %w", step, err)
 	}
 	if d.Action == recovery.StoreReport && decide.ReportGivenUp(o) {
 		ctrl.LoggerFrom(ctx).Error(err, "cannot store the report; the run finishes without it")
 		return r.finish(ctx, o)
 	}
 	if apierrors.IsConflict(err) {
-		return fmt.Errorf("%s: %w", action, err)
+		return fmt.Errorf("%s: %w", step, err)
 	}
 	fault := recovery.AsFault(err)
 	if fault != nil && recovery.Current(o.Run) != nil && !decide.CleanupPending(o) && d.Action != recovery.MarkApplied {
 		return r.fail(ctx, o, recovery.Failed(o, fault))
 	}
 	if o.Run.Status.FinishedAt != nil {
-		return fmt.Errorf("%s: %w", action, err) // a finished run is not changed any more
+		return fmt.Errorf("%s: %w", step, err) // a finished run is not changed any more
 	}
-	waiting := fmt.Sprintf("%s to succeed, retrying: %v", action, err)
+	waiting := fmt.Sprintf("%s to succeed, retrying: %v", step, err)
 	retry := recovery.Decision{Action: recovery.Wait, Reason: v1beta1.ReasonRetrying, Waiting: waiting}
-	return r.instead(ctx, o, retry, fmt.Errorf("%s: %w", action, err))
+	return r.instead(ctx, o, retry, fmt.Errorf("%s: %w", step, err))
 }
 
 // unobserved handles a run of which something cannot be read. Requests to end it and its deadlines
@@ -174,7 +162,7 @@ func (r *Reconciler) wait(ctx context.Context, o recovery.Observation, d recover
 	run := o.Run.DeepCopy()
 	again := r.nextLook(o, d)
 	if d.Reason != v1beta1.ReasonNoMemory {
-		r.work.Decline(run.UID)
+		r.Work.Decline(run.UID)
 	}
 	news := recovery.RecordWaiting(run, d, o.Now)
 	for _, job := range o.Jobs {
@@ -194,7 +182,7 @@ func (r *Reconciler) wait(ctx context.Context, o recovery.Observation, d recover
 	}
 	reported := o.Run.Status.Waiting
 	if o.Cluster.Blocker != nil && !o.Cluster.Blocker.AtWork && (reported == nil || reported.For != run.Status.Waiting.For) {
-		r.event(run, v1beta1.ReasonDeletionBlocked, "the deletion of Cluster %s is blocked by %s", o.Cluster.Name, o.Cluster.Blocker)
+		r.Event(run, v1beta1.ReasonDeletionBlocked, "the deletion of Cluster %s is blocked by %s", o.Cluster.Name, o.Cluster.Blocker)
 	}
 	return ctrl.Result{RequeueAfter: again}, nil
 }
@@ -223,59 +211,9 @@ func sooner(a, b time.Duration) time.Duration {
 
 // forget removes the in-memory state of a run that this process no longer works on.
 func (r *Reconciler) forget(run *v1beta1.RecoveryRun) {
-	r.work.Drop(run.UID)
+	r.Work.Drop(run.UID)
 	r.observer.Forget(run.UID)
 	if run.Status.FinishedAt != nil || run.DeletionTimestamp != nil {
 		r.claims.Forget(run.UID)
 	}
 }
-
-// update writes a change of the status. The API server refuses it if the run changed since it was
-// observed.
-func (r *Reconciler) update(ctx context.Context, o recovery.Observation, change func(run *v1beta1.RecoveryRun, now time.Time)) error {
-	_, err := r.updated(ctx, o, change)
-	return err
-}
-
-// updated is like update, and returns the changed run.
-func (r *Reconciler) updated(
-	ctx context.Context, o recovery.Observation, change func(run *v1beta1.RecoveryRun, now time.Time),
-) (*v1beta1.RecoveryRun, error) {
-	run := o.Run.DeepCopy()
-	change(run, o.Now)
-	if err := r.Client.Status().Update(ctx, run); err != nil {
-		return nil, fmt.Errorf("update the status of run %s: %w", run.Name, err)
-	}
-	r.announce(o.Run, run)
-	return run, nil
-}
-
-func (r *Reconciler) announce(before, after *v1beta1.RecoveryRun) {
-	was, is := recovery.Current(before), recovery.Current(after)
-	switch {
-	case was != nil && (is == nil || is.Name != was.Name):
-		ended := after.Status.Phases[len(before.Status.Phases)-1]
-		r.event(after, v1beta1.ReasonPhaseFinished, "%s: %s", ended.Name, ended.Message)
-	case was == nil && is == nil:
-		return
-	}
-	if is != nil && (was == nil || is.Name != was.Name) {
-		r.event(after, v1beta1.ReasonPhaseStarted, "%s", is.Name)
-	}
-}
-
-func (r *Reconciler) event(run *v1beta1.RecoveryRun, reason, format string, args ...any) {
-	kind := corev1.EventTypeNormal
-	switch reason {
-	case v1beta1.ReasonFailed, v1beta1.ReasonUnfenced, v1beta1.ReasonWarning, v1beta1.ReasonDeletionBlocked:
-		kind = corev1.EventTypeWarning
-	}
-	note := fmt.Sprintf(format, args...)
-	if len(note) > maxNote {
-		note = note[:maxNote]
-	}
-	r.Events.Eventf(run, nil, kind, reason, "Recover", "%s", note)
-}
-
-// maxNote is the maximum length of an event's note, with room for a broken character.
-const maxNote = 1000

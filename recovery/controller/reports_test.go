@@ -16,7 +16,7 @@ import (
 // archived returns the run and the result of each report in the store.
 func (w *storing) archived() (reports []string) {
 	w.t.Helper()
-	problems, err := w.r.history.Points.Reports(w.t.Context(), point.ReportQuery{}, func(stored point.Report) error {
+	problems, err := w.r.History.Points.Reports(w.t.Context(), point.ReportQuery{}, func(stored point.Report) error {
 		r, err := report.FromJSON(stored.Content)
 		if err == nil {
 			reports = append(reports, r.Run+" "+string(r.Result))
@@ -83,13 +83,13 @@ func TestFinalReportIsNotOverwritten(t *testing.T) {
 	w.plan(nil)
 	w.requestRun("one", v1beta1.OperationDrill)
 	run := w.finish("one")
-	if err := w.r.history.StoreInterim(t.Context(), run, func(*report.Report) {}); err == nil {
+	if err := w.r.History.StoreInterim(t.Context(), run, func(*report.Report) {}); err == nil {
 		t.Error("an interim report took the place of the final one")
 	}
 	o, err := w.r.observer.Read(t.Context(), client.ObjectKeyFromObject(run))
 	w.must(err)
 	writes := w.writes
-	if w.must(w.r.history.StoreFinal(t.Context(), o)); w.writes != writes {
+	if w.must(w.r.History.StoreFinal(t.Context(), o)); w.writes != writes {
 		t.Error("the final report was written again")
 	}
 }

@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -26,8 +24,10 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/check/periodic"
+	"github.com/refloat-dev/refloat/recovery/check/preflight"
 	"github.com/refloat-dev/refloat/recovery/consent/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/action"
 	"github.com/refloat-dev/refloat/recovery/controller/heartbeat"
 	"github.com/refloat-dev/refloat/recovery/controller/history"
 	"github.com/refloat-dev/refloat/recovery/controller/observe"
@@ -35,7 +35,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/queue"
+	"github.com/refloat-dev/refloat/recovery/rebuild/rebuilder"
 	"github.com/refloat-dev/refloat/recovery/record"
+	"github.com/refloat-dev/refloat/recovery/teardown/destroyer"
 )
 
 const (
@@ -73,14 +75,14 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	stop := manager.RunnableFunc(func(ctx context.Context) error {
 		<-ctx.Done()
 		close(done)
-		r.work.Stop()
+		r.Work.Stop()
 		return nil
 	})
 	if err := mgr.Add(stop); err != nil {
 		return fmt.Errorf("set up the shutdown of background work: %w", err)
 	}
 	if o.Points != nil && !o.Role.IsShard() {
-		if err := mgr.Add(manager.RunnableFunc(func(ctx context.Context) error { return prunePoints(ctx, r.points, o) })); err != nil {
+		if err := mgr.Add(manager.RunnableFunc(func(ctx context.Context) error { return prunePoints(ctx, r.Points, o) })); err != nil {
 			return fmt.Errorf("set up the retention of recovery points: %w", err)
 		}
 	}
@@ -208,30 +210,37 @@ func newReconciler(
 ) *Reconciler {
 	a, pool := access.New(c, reader, clusters), work.NewPool(o.Clock, spawn, notify)
 	a.DrainRights, pool.Budget = o.Drainer.Rights, o.Memory
+	env := &action.Env{Access: a, Engine: o.Engine, Events: recorder, Work: pool, History: &history.Store{Access: a, Points: o.Points}}
+	env.Points = point.Keeper{Access: a, Points: o.Points}
+	env.Points.Warn = func(run *v1beta1.RecoveryRun, message string) { env.Event(run, v1beta1.ReasonWarning, "%s", message) }
+	env.Renderer = &rendering.Renderer{Keeper: env.Points, Engine: o.Engine, AlwaysDrill: o.Partial}
 	r := &Reconciler{
-		Access: a, Engine: o.Engine, Drainer: o.Drainer, Events: recorder,
-		work:    pool,
-		claims:  work.NewClaims(),
-		locks:   &record.Locks{Access: a, Notify: notify},
-		budgets: &budget.Budgets{Access: a},
-		active:  &record.Records{Access: a},
-		history: &history.Store{Access: a, Points: o.Points},
+		Env:       env,
+		actions:   map[recovery.Action]action.Func{},
+		jobs:      map[recovery.Job]action.Job{},
+		claims:    work.NewClaims(),
+		locks:     &record.Locks{Access: a, Notify: notify},
+		budgets:   &budget.Budgets{Access: a},
+		active:    &record.Records{Access: a},
+		rebuilder: &rebuilder.Rebuilder{Env: env},
 	}
-	r.points = point.Keeper{Access: a, Points: o.Points}
-	r.points.Warn = func(run *v1beta1.RecoveryRun, message string) { r.event(run, v1beta1.ReasonWarning, "%s", message) }
-	r.renderer = &rendering.Renderer{Keeper: r.points, Engine: o.Engine, AlwaysDrill: o.Partial}
-	r.callers = newCallers(r, o.Post)
+	calls := newCallers(env, o.Post)
 	r.observer = &observe.Observer{
-		Access: a, Work: pool, Claims: r.claims, Locks: r.locks, Budgets: r.budgets, Active: r.active, History: r.history,
+		Access: a, Work: pool, Claims: r.claims, Locks: r.locks, Budgets: r.budgets, Active: r.active, History: r.History,
 		System: o.System, Demand: o.Demand, MaxActive: o.MaxActive, Role: o.Role,
 	}
 	r.checker = &check.Checker{
-		Access: a, Engine: o.Engine, Renderer: r.renderer, Active: r.active, Hooks: r.callers.hooks, Work: pool,
+		Access: a, Engine: o.Engine, Renderer: r.Renderer, Active: r.active, Hooks: calls.hooks, Work: pool,
 		Demand: o.Demand, Images: o.Images,
 	}
-	r.planChecks = &periodic.Reconciler{Access: a, Checker: r.checker, History: r.history, Survey: o.Drainer.Survey, Role: o.Role}
+	r.planChecks = &periodic.Reconciler{Access: a, Checker: r.checker, History: r.History, Survey: o.Drainer.Survey, Role: o.Role}
 	r.planChecks.Release = releaser{Access: a, engine: o.Engine, post: o.Post}.afterCheck
-	r.actions, r.jobs = r.actionTable(), r.jobTable()
-	r.observer.Jobs = slices.Collect(maps.Keys(r.jobs))
+	r.add(
+		r.ownTable(),
+		(&preflight.Jobs{Env: env, Checker: r.checker}).Table(),
+		(&destroyer.Destroyer{Env: env, Drainer: o.Drainer, Checker: r.checker, Observer: r.observer}).Table(),
+		r.rebuilder.Table(),
+		calls.table(r.active),
+	)
 	return r
 }

@@ -26,7 +26,7 @@ func TestOldRunsLeaveTheCache(t *testing.T) {
 	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "dev"}}
 	for range 2 { // the second time there is nothing left to do
 		before := w.writes
-		w.must(w.r.history.LabelPast(t.Context(), plan))
+		w.must(w.r.History.LabelPast(t.Context(), plan))
 		left := &v1beta1.RecoveryRunList{}
 		w.must(w.store.Store.List(t.Context(), left, queue.Present()))
 		if len(left.Items) != 10 || left.Items[0].Name != "run-20" {

@@ -101,7 +101,7 @@ func TestDrillOfACopiedPlanStoresNoPoint(t *testing.T) {
 	w := newStoring(t, nil)
 	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 	w.succeeds(w.start("drill", v1beta1.OperationDrill, w.secondPlan("copy", func(*v1beta1.RecoveryPlanSpec) {})))
-	if entries, err := w.r.renderer.Points.List(t.Context(), w.storeID("dev")); err != nil || len(entries) != 1 {
+	if entries, err := w.r.Renderer.Points.List(t.Context(), w.storeID("dev")); err != nil || len(entries) != 1 {
 		t.Errorf("the points are %+v: %v", entries, err)
 	}
 }
@@ -109,7 +109,7 @@ func TestDrillOfACopiedPlanStoresNoPoint(t *testing.T) {
 func TestDeletedRecordStopsADeletion(t *testing.T) {
 	w := newStoring(t, nil)
 	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
-	old, _, err := w.r.renderer.Points.Choose(t.Context(), point.Query{ID: w.storeID("dev")})
+	old, _, err := w.r.Renderer.Points.Choose(t.Context(), point.Query{ID: w.storeID("dev")})
 	w.must(err)
 	w.must(w.store.Store.Delete(t.Context(), recordOf("dev")))
 	w.refusedBoth("plan", v1beta1.OperationTeardown, v1beta1.ReasonPointUnusable, "otherwise refloat drill plan")
@@ -134,7 +134,7 @@ func TestClusterWithAnotherNameKeepsItsSecrets(t *testing.T) {
 
 // asRoot returns the client of a user who may write neither records nor Secrets. The controller answers its requests at once.
 func (w *world) asRoot() client.WithWatch {
-	answering := &requests{Access: w.r.Access, engine: w.r.Engine, points: w.r.points.Points}
+	answering := &requests{Access: w.r.Access, engine: w.r.Engine, points: w.r.Points.Points}
 	create := func(ctx context.Context, c client.WithWatch, o client.Object, options ...client.CreateOption) error {
 		switch o := o.(type) {
 		case *v1beta1.ClusterRecord, *corev1.Secret:
@@ -156,16 +156,16 @@ func (w *world) asRoot() client.WithWatch {
 // newestPoint returns the point that refloat cluster restore chooses.
 func (w *world) newestPoint() *point.Point {
 	q := point.Query{Plan: requestFor("plan").NamespacedName, Newest: true}
-	clusters, err := w.r.points.Points.Clusters(w.t.Context(), q)
+	clusters, err := w.r.Points.Points.Clusters(w.t.Context(), q)
 	w.must(err)
 	q.ID = clusters[0].ID
-	p, _, err := w.r.points.Points.Choose(w.t.Context(), q)
+	p, _, err := w.r.Points.Points.Choose(w.t.Context(), q)
 	w.must(err)
 	return p
 }
 
 func (w *world) restore(p *point.Point) error {
-	return request.Restore(w.t.Context(), w.asRoot(), w.r.points.Points, p, func(string) {})
+	return request.Restore(w.t.Context(), w.asRoot(), w.r.Points.Points, p, func(string) {})
 }
 
 // loseManagement deletes the plan and all records.
@@ -188,7 +188,7 @@ func TestRestoredPlanNamesItsAuthor(t *testing.T) {
 func TestRestoreNeedsTheKeyOfTheStore(t *testing.T) {
 	w := keptAndDown(t)
 	w.loseManagement()
-	p, points := w.newestPoint(), w.r.points.Points
+	p, points := w.newestPoint(), w.r.Points.Points
 	w.newKey()
 	key, err := point.ReadKey(w.key)
 	w.must(err)
@@ -197,11 +197,11 @@ func TestRestoreNeedsTheKeyOfTheStore(t *testing.T) {
 		"another key":          point.New(nil, key).Ticket(p, "mallory"),
 		"that of another user": points.Ticket(p, "root"),
 	} {
-		if _, err := w.r.points.Restore(t.Context(), ticket, namespace, "mallory"); !strings.Contains(fmt.Sprint(err), "does not prove") {
+		if _, err := w.r.Points.Restore(t.Context(), ticket, namespace, "mallory"); !strings.Contains(fmt.Sprint(err), "does not prove") {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if _, err := w.r.points.Restore(t.Context(), points.Ticket(p, "root"), "other", "root"); err == nil {
+	if _, err := w.r.Points.Restore(t.Context(), points.Ticket(p, "root"), "other", "root"); err == nil {
 		t.Error("a ticket works in another namespace")
 	}
 	if record, err := w.r.ClusterRecord(t.Context(), namespace, "dev"); err != nil || record.StoreID != "" {

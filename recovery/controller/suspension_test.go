@@ -99,7 +99,7 @@ func TestFallbackSuspendsGitOpsUntilAFix(t *testing.T) {
 		t.Errorf("the notes are %q", notes)
 	}
 	w.replace()
-	if m, err := w.r.renderer.Render(t.Context(), run, w.good); err != nil || !m.Rendered.Suspended || m.Differs(run) {
+	if m, err := w.r.Renderer.Render(t.Context(), run, w.good); err != nil || !m.Rendered.Suspended || m.Differs(run) {
 		t.Errorf("after a restart, the run renders %+v, %v", m, err)
 	}
 	if _, err := NewRegistrar(t.Context(), w.store.Store, &rest.Config{}, w.planNow()); err == nil {
@@ -238,7 +238,7 @@ func TestOnlyAUserReleasesAfterAnAttack(t *testing.T) {
 func TestMarkDuringACheckStopsTheRelease(t *testing.T) {
 	w := fallenBack(t)
 	fix := w.pushSettings("green")
-	w.engine.onLook = func() { w.must(w.r.points.Mark(t.Context(), w.planNow(), metav1.NewTime(w.clock.Now()), "dev-2")) }
+	w.engine.onLook = func() { w.must(w.r.Points.Mark(t.Context(), w.planNow(), metav1.NewTime(w.clock.Now()), "dev-2")) }
 	if err := w.r.planChecks.Release(t.Context(), w.planNow(), fix); err == nil || w.engine.resumptions > 0 {
 		t.Errorf("got %v after %d resumptions", err, w.engine.resumptions)
 	}

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery/teardown/destroyer"
 )
 
 // endsAllTheSame drives a run that recorded a deletion but cannot send it. The run ends at its
@@ -28,7 +29,7 @@ func (w *world) endsAllTheSame(reason, why string) *v1beta1.RecoveryRun {
 	w.clock.Step(2 * time.Hour)
 	w.until("run", "its failure", func(run *v1beta1.RecoveryRun) bool { return run.Status.Failure != nil })
 	w.step("run")
-	w.clock.Step(resumeRetryTimeout)
+	w.clock.Step(destroyer.ResumeRetryTimeout)
 	run := w.finish("run")
 	if f := run.Status.Failure; f == nil || f.Reason != reason || !strings.Contains(f.Message, why) {
 		w.t.Errorf("failure %+v, want %s that says %q", f, reason, why)

@@ -20,6 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/teardown/destroyer"
 )
 
 // blind makes lists of Secrets fail, as with a broken conversion webhook or a missing right.
@@ -90,7 +91,7 @@ func TestWorkOfARunThatIsGone(t *testing.T) {
 	pool.Begin(work.Key{Run: "uid", What: "waves"}, client.ObjectKey{Namespace: namespace, Name: "gone"}, until)
 	pool.Put(work.Key{Run: "uid", What: recovery.JobRender}, &rendering.Result{})
 	pool.Put(other, &rendering.Result{})
-	w.r.work = pool
+	w.r.Work = pool
 	w.must(w.reconcile("gone"))
 	<-ended
 	for key, want := range map[work.Key]recovery.WorkState{{Run: "uid", What: "waves"}: recovery.WorkNone, {Run: "uid", What: recovery.JobRender}: recovery.WorkNone, other: recovery.WorkReady} {
@@ -111,11 +112,11 @@ func TestLiveClusterThatMissesOneAnswer(t *testing.T) {
 	run.Namespace, run.Name, run.UID = namespace, "drill", "drill"
 	run.Status.Target = &v1beta1.Incarnation{Name: "dev-drill"}
 	run.Status.Pinned = &v1beta1.PinnedInputs{Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}}}
-	if err := w.r.notAnother(t.Context(), run, "system"); err == nil {
+	if err := w.r.rebuilder.RefuseKnownCluster(t.Context(), run, "system"); err == nil {
 		t.Error("one missed answer is enough")
 	}
 	w.clock.Step(recovery.SilenceTimeout)
-	if err := w.r.notAnother(t.Context(), run, "system"); err != nil {
+	if err := w.r.rebuilder.RefuseKnownCluster(t.Context(), run, "system"); err != nil {
 		t.Errorf("a dead cluster keeps drills from being made: %v", err)
 	}
 }
@@ -210,7 +211,7 @@ func TestEndedWithoutManagementCluster(t *testing.T) {
 				end(w)
 				limit := 2 * recovery.SilenceTimeout
 				if when == "deletion" {
-					limit += resumeRetryTimeout // it was drained
+					limit += destroyer.ResumeRetryTimeout // it was drained
 				}
 				w.endsBy("run", began.Add(limit))
 				if len(w.deletes) != deleted {

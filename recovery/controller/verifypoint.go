@@ -27,7 +27,7 @@ func asImported(
 
 // firstPoint stores the commit that an imported cluster matches as a verified point. It returns what users should know.
 func firstPoint(ctx context.Context, renderer *rendering.Renderer, run *v1beta1.RecoveryRun, m *rendering.Result, matches bool) string {
-	note := fmt.Sprintf("No run created this cluster, so it was compared with the newest commit, %s. ", short(m.Rendered.Commit))
+	note := fmt.Sprintf("No run created this cluster, so it was compared with the newest commit, %.12s. ", m.Rendered.Commit)
 	switch {
 	case !matches || recovery.AfterAttack(run):
 		return note + "No recovery point was stored."

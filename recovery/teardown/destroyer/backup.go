@@ -1,4 +1,4 @@
-package controller
+package destroyer
 
 import (
 	"context"
@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/action"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/data"
@@ -25,38 +26,38 @@ import (
 // untilRestore is the time that a rebuild gets to reach its restore.
 const untilRestore = time.Hour
 
-func (r *Reconciler) lastBackup(ctx context.Context, a attempt) (any, error) {
-	m, err := rendering.Held(r.work, a.Run.UID)
+func (d *Destroyer) lastBackup(ctx context.Context, a action.Attempt) (any, error) {
+	m, err := rendering.Held(d.Work, a.Run.UID)
 	if err != nil {
 		return nil, err
 	}
 	until := recovery.DrainEnd(a.Run.Status.Previous.Drain, recovery.DataTimeout(recovery.OutgoingPlan(a.Run)))
-	bounded, cancel := context.WithTimeout(ctx, until.Sub(r.Clock.Now()))
+	bounded, cancel := context.WithTimeout(ctx, until.Sub(d.Clock.Now()))
 	defer cancel()
-	since := r.Clock.Now()
-	tell := func(waiting string) { a.tell(work.Progress{Waiting: waiting, Since: since, Until: until}) }
-	record, err := r.backUp(bounded, a.Observation, m, tell)
+	since := d.Clock.Now()
+	tell := func(waiting string) { a.Tell(work.Progress{Waiting: waiting, Since: since, Until: until}) }
+	record, err := d.backUp(bounded, a.Observation, m, tell)
 	if _, final := errors.AsType[*data.Error](err); final || err != nil && errors.Is(bounded.Err(), context.DeadlineExceeded) {
 		err = recovery.Faultf(v1beta1.ReasonNotBackedUp,
 			"Cluster %s was not deleted, because its last backup failed: %s",
 			a.Run.Status.Previous.Name, m.Rendered.Confidential.Scrub(err.Error()))
 	}
 	if err == nil && record != nil {
-		r.points.StoreData(ctx, a.Run)
+		d.Points.StoreData(ctx, a.Run)
 	}
 	return record, err
 }
 
 // backUp returns nil if the cluster has no data of its own.
-func (r *Reconciler) backUp(
+func (d *Destroyer) backUp(
 	ctx context.Context, o recovery.Observation, incoming *rendering.Result, tell func(string),
 ) (*v1beta1.DataRecord, error) {
 	run, previous := o.Run, o.Run.Status.Previous
-	memory, err := r.DataMemory(ctx, run.Namespace, previous.Name)
+	memory, err := d.DataMemory(ctx, run.Namespace, previous.Name)
 	if err != nil || previous.Simulated {
 		return nil, err
 	}
-	m, err := r.checker.OutgoingManifests(ctx, run, incoming)
+	m, err := d.Checker.OutgoingManifests(ctx, run, incoming)
 	if err != nil || m.Rendered.Data == nil {
 		return nil, err
 	}
@@ -68,44 +69,44 @@ func (r *Reconciler) backUp(
 			Exists:   recovery.FailsOver(run) && run.Status.Failover.Standby,
 		},
 		Remember: func(ctx context.Context, taken data.Memory) error {
-			if err := r.OwnsRun(ctx, o); err != nil {
+			if err := d.OwnsRun(ctx, o); err != nil {
 				return err
 			}
-			return r.ChangeDataMemory(ctx, run.Namespace, previous.Name, data.Memory{}, func(m *data.Memory) { *m = taken })
+			return d.ChangeDataMemory(ctx, run.Namespace, previous.Name, data.Memory{}, func(m *data.Memory) { *m = taken })
 		},
 	}
-	if options.NeededAt, err = r.neededAt(ctx, run); err != nil {
+	if options.NeededAt, err = d.BackupNeededAt(ctx, run); err != nil {
 		return nil, err
 	}
-	if err := r.stopGitOps(ctx, o, tell); err != nil {
+	if err := d.stopGitOps(ctx, o, tell); err != nil {
 		return nil, err
 	}
 	// To create pods in any namespace is as much as an administrator can do.
-	target, err := r.Reach(ctx, run, *previous, capi.RoleApplier)
+	target, err := d.Reach(ctx, run, *previous, capi.RoleApplier)
 	if err != nil {
 		return nil, err
 	}
-	cluster, err := data.Connect(target.Config, r.Clock)
+	cluster, err := data.Connect(target.Config, d.Clock)
 	if err != nil {
 		return nil, err
 	}
-	cluster.Guard, cluster.Progress = r.guard(o, target), func(waiting string) { tell(m.Rendered.Confidential.Scrub(waiting)) }
+	cluster.Guard, cluster.Progress = d.Guard(o, target), func(waiting string) { tell(m.Rendered.Confidential.Scrub(waiting)) }
 	return cluster.BackUp(ctx, m.Rendered.Data, options)
 }
 
 // stopGitOps keeps Flux and Argo CD from starting the writers again.
-func (r *Reconciler) stopGitOps(ctx context.Context, o recovery.Observation, tell func(string)) error {
-	target, err := r.outgoing(ctx, o)
+func (d *Destroyer) stopGitOps(ctx context.Context, o recovery.Observation, tell func(string)) error {
+	target, err := d.outgoing(ctx, o)
 	if err == nil { // as before a drain
-		err = r.Stamp(ctx, o.Run, o.Run.Status.Previous, access.StampOf(o))
+		err = d.Stamp(ctx, o.Run, o.Run.Status.Previous, access.StampOf(o))
 	}
 	if err != nil {
 		return err
 	}
 	bounded, cancel := context.WithTimeout(ctx, recovery.DrainTimeout(recovery.OutgoingPlan(o.Run)))
 	defer cancel()
-	options := drain.Options{OnlyGitOps: true, Guard: r.guard(o, target), Progress: func(_, waiting string) { tell(waiting) }}
-	out, err := r.Drainer.Drain(bounded, target, options)
+	options := drain.Options{OnlyGitOps: true, Guard: d.Guard(o, target), Progress: func(_, waiting string) { tell(waiting) }}
+	out, err := d.Drainer.Drain(bounded, target, options)
 	if err == nil && !out.Complete {
 		return recovery.Faultf(v1beta1.ReasonNotBackedUp,
 			"Cluster %s was not deleted, because its last backup timed out while waiting for %s",
@@ -114,12 +115,12 @@ func (r *Reconciler) stopGitOps(ctx context.Context, o recovery.Observation, tel
 	return err
 }
 
-// neededAt returns when the next cluster will restore the last backup, as far as a schedule tells.
-func (r *Reconciler) neededAt(ctx context.Context, run *v1beta1.RecoveryRun) (time.Time, error) {
-	at, schedule := r.Clock.Now(), &v1beta1.RecoverySchedule{}
+// BackupNeededAt returns when the next cluster will restore the last backup, as far as a schedule tells.
+func (d *Destroyer) BackupNeededAt(ctx context.Context, run *v1beta1.RecoveryRun) (time.Time, error) {
+	at, schedule := d.Clock.Now(), &v1beta1.RecoverySchedule{}
 	if run.Spec.Operation == v1beta1.OperationTeardown && run.Spec.Schedule != nil {
 		key := client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.Schedule.Name}
-		if err := r.Reader.Get(ctx, key, schedule); client.IgnoreNotFound(err) != nil {
+		if err := d.Reader.Get(ctx, key, schedule); client.IgnoreNotFound(err) != nil {
 			return at, fmt.Errorf("read schedule %s: %w", run.Spec.Schedule.Name, err)
 		}
 	}
@@ -129,35 +130,35 @@ func (r *Reconciler) neededAt(ctx context.Context, run *v1beta1.RecoveryRun) (ti
 	return at.Add(untilRestore), nil
 }
 
-func (r *Reconciler) recordBackup(ctx context.Context, o recovery.Observation) error {
-	record, err := resultOf[*v1beta1.DataRecord](r, o.Run, recovery.JobBackup)
+func (d *Destroyer) recordBackup(ctx context.Context, o recovery.Observation) error {
+	record, err := action.ResultOf[*v1beta1.DataRecord](d.Env, o.Run, recovery.JobBackup)
 	if err != nil {
 		return err
 	}
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { teardown.RecordBackup(run, record, now) })
+	return d.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { teardown.RecordBackup(run, record, now) })
 }
 
 // resumeWriters undoes the last backup of a cluster that stays. If the drain has deleted volumes, the writers
 // would start with empty ones, so they stay stopped and the backup stays the last one.
-func (r *Reconciler) resumeWriters(ctx context.Context, run *v1beta1.RecoveryRun) error {
+func (d *Destroyer) resumeWriters(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	previous := run.Status.Previous
 	if !recovery.BacksUp(run) {
 		return nil
 	}
-	target, err := r.Reach(ctx, run, *previous, capi.RoleApplier)
+	target, err := d.Reach(ctx, run, *previous, capi.RoleApplier)
 	if err != nil {
 		return err
 	}
-	cluster, err := data.Connect(target.Config, r.Clock)
+	cluster, err := data.Connect(target.Config, d.Clock)
 	if err != nil {
 		return err
 	}
 	cluster.Guard = target.Guard
-	memory, err := r.DataMemory(ctx, run.Namespace, previous.Name)
+	memory, err := d.DataMemory(ctx, run.Namespace, previous.Name)
 	intact := true
 	if err == nil && memory != nil && memory.Exact && strings.HasPrefix(memory.Attempt, string(run.UID)) {
 		if intact, err = cluster.Intact(ctx, *memory); err == nil && !memory.Unfilled {
-			err = r.ChangeDataMemory(ctx, run.Namespace, previous.Name, *memory, func(m *data.Memory) { m.Exact, m.Unfilled = !intact, !intact })
+			err = d.ChangeDataMemory(ctx, run.Namespace, previous.Name, *memory, func(m *data.Memory) { m.Exact, m.Unfilled = !intact, !intact })
 		}
 	}
 	switch {

@@ -1,4 +1,4 @@
-package controller
+package rebuilder
 
 import (
 	"errors"
@@ -28,6 +28,11 @@ type comparison struct {
 	inventory *verify.Inventory
 	// differs is when this process first saw that the cluster does not match.
 	differs time.Time
+}
+
+// Details implements action.Detailed.
+func (c *comparison) Details() func(*report.Report) {
+	return func(earlier *report.Report) { earlier.Verification = c.verification }
 }
 
 // compared judges a comparison by the previous one, which is nil at first. An error asks for

@@ -1,4 +1,5 @@
-package controller
+// Package preflight makes the checks of a run in the background, and pins what they found and rendered in its status.
+package preflight
 
 import (
 	"cmp"
@@ -18,14 +19,30 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/controller/action"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
-func (r *Reconciler) preflight(ctx context.Context, a attempt) (any, error) {
-	return packed(r.checker.CheckRun(r.forRendering(ctx, a), a.Run))
+// Jobs checks and renders for runs.
+type Jobs struct {
+	*action.Env
+	Checker *check.Checker
+}
+
+// Table returns the preflight, and the jobs that repeat a part of it after a restart or a wait.
+func (j *Jobs) Table() action.Table {
+	return action.Table{Jobs: map[recovery.Job]action.Job{
+		recovery.JobPreflight: {Run: j.preflight, Record: action.Plain(j.recordPreflight), Copies: action.CopiesCompared},
+		recovery.JobRender:    {Run: j.renderAgain, Record: action.Plain(j.recordRender), Copies: action.CopiesCompared},
+		recovery.JobRecheck:   {Run: j.recheck, Record: action.Plain(j.recordRecheck), Copies: action.CopiesCompared},
+	}}
+}
+
+func (j *Jobs) preflight(ctx context.Context, a action.Attempt) (any, error) {
+	return packed(j.Checker.CheckRun(j.ForRendering(ctx, a), a.Run))
 }
 
 // packed packs the manifests of findings, which stay in memory for the whole run.
@@ -36,34 +53,34 @@ func packed(f *check.Result, err error) (*check.Result, error) {
 	return f, err
 }
 
-func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation) error {
-	f, err := resultOf[*check.Result](r, o.Run, recovery.JobPreflight)
+func (j *Jobs) recordPreflight(ctx context.Context, o recovery.Observation) error {
+	f, err := action.ResultOf[*check.Result](j.Env, o.Run, recovery.JobPreflight)
 	if err != nil {
 		return err
 	}
 	if f.Target != nil {
 		// The epoch is set before the cluster is touched. No other run works on it, because this
 		// one has the lock.
-		if err := r.Stamp(ctx, f.Located, f.Target, access.StampOf(o)); err != nil {
+		if err := j.Stamp(ctx, f.Located, f.Target, access.StampOf(o)); err != nil {
 			return err
 		}
 	}
-	if err := r.pinFound(ctx, f); err != nil {
+	if err := j.pinFound(ctx, f); err != nil {
 		return err
 	}
-	if err := r.recordPlan(ctx, f.Located); err != nil {
+	if err := j.recordPlan(ctx, f.Located); err != nil {
 		return err
 	}
-	frozen, err := r.renderer.Freeze(ctx, o, f.Manifests.Rendered.Frozen)
+	frozen, err := j.Renderer.Freeze(ctx, o, f.Manifests.Rendered.Frozen)
 	if err != nil {
 		return err
 	}
-	r.work.Put(work.KeyOf(o.Run, recovery.JobRender), f.Manifests)
-	stored, err := r.storeInterim(ctx, o)
+	j.Work.Put(work.KeyOf(o.Run, recovery.JobRender), f.Manifests)
+	stored, err := j.StoreInterim(ctx, o)
 	if err != nil {
 		return err
 	}
-	err = r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
+	err = j.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		p := run.Status.Pinned
 		pinRendering(p, f, run.Spec.Operation == v1beta1.OperationDrill)
 		p.FrozenSecret = frozen
@@ -77,7 +94,7 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 		run.Status.Blockers, run.Status.GitOpsOwners = f.Blockers, f.Owners
 		gates.RecordLoss(run, f.Loss)
 		if stored {
-			linkReport(run)
+			action.LinkReport(run)
 		}
 		run.Status.Target, run.Status.Retried = f.Target, f.Retried
 		if run.Status.Failover != nil {
@@ -98,9 +115,9 @@ func (r *Reconciler) recordPreflight(ctx context.Context, o recovery.Observation
 	if err != nil {
 		return err
 	}
-	r.work.Silence(o.Run.UID, false, o.Now) // an approval may take a day, and a dead cluster may come back in that time
+	j.Work.Silence(o.Run.UID, false, o.Now) // an approval may take a day, and a dead cluster may come back in that time
 	for _, note := range append(f.Manifests.Notes(), f.Notes...) {
-		r.event(o.Run, v1beta1.ReasonWarning, "%s", note)
+		j.Event(o.Run, v1beta1.ReasonWarning, "%s", note)
 	}
 	return nil
 }
@@ -126,9 +143,9 @@ func pinRendering(p *v1beta1.PinnedInputs, f *check.Result, drill bool) {
 
 // recordPlan stores the identity of the cluster in the store, and whose cluster it is, for the time in which no
 // Cluster says so. A failover stores which cluster its standby takes over from.
-func (r *Reconciler) recordPlan(ctx context.Context, run *v1beta1.RecoveryRun) error {
+func (j *Jobs) recordPlan(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	side, f := recovery.IncomingSide(run), run.Status.Failover
-	_, err := r.points.PinID(ctx, point.PlanOf(run), run.Status.Pinned.Plan, func(record *v1beta1.ClusterRecordSpec) {
+	_, err := j.Points.PinID(ctx, point.PlanOf(run), run.Status.Pinned.Plan, func(record *v1beta1.ClusterRecordSpec) {
 		switch {
 		case run.Spec.Operation == v1beta1.OperationDrill:
 		case f == nil:
@@ -141,11 +158,11 @@ func (r *Reconciler) recordPlan(ctx context.Context, run *v1beta1.RecoveryRun) e
 }
 
 // pinFound stores the identity of the cluster that the run deletes, so that later runs know it.
-func (r *Reconciler) pinFound(ctx context.Context, f *check.Result) error {
+func (j *Jobs) pinFound(ctx context.Context, f *check.Result) error {
 	if f.Previous == nil || f.Previous.KubeSystemUID == "" {
 		return nil
 	}
-	clusters, err := r.ClustersOf(ctx, f.Located, f.Previous.Name)
+	clusters, err := j.ClustersOf(ctx, f.Located, f.Previous.Name)
 	if err != nil {
 		return err
 	}
@@ -157,28 +174,28 @@ func (r *Reconciler) pinFound(ctx context.Context, f *check.Result) error {
 }
 
 // recheck repeats the last checks of the preflight with the pinned rendering.
-func (r *Reconciler) recheck(ctx context.Context, a attempt) (any, error) {
-	m, err := rendering.Unpacked(r.work, a.Run.UID)
+func (j *Jobs) recheck(ctx context.Context, a action.Attempt) (any, error) {
+	m, err := rendering.Unpacked(j.Work, a.Run.UID)
 	if err != nil {
 		return nil, err
 	}
-	return packed(r.checker.CheckAgain(ctx, a.Run, m))
+	return packed(j.Checker.CheckAgain(ctx, a.Run, m))
 }
 
 // recordRecheck stores what the repeated checks found.
-func (r *Reconciler) recordRecheck(ctx context.Context, o recovery.Observation) error {
+func (j *Jobs) recordRecheck(ctx context.Context, o recovery.Observation) error {
 	key := work.KeyOf(o.Run, recovery.JobRecheck)
-	f, err := work.Result[*check.Result](r.work, key)
+	f, err := work.Result[*check.Result](j.Work, key)
 	if err != nil {
 		return err
 	}
-	stored, err := r.storeInterim(ctx, o)
+	stored, err := j.StoreInterim(ctx, o)
 	if err != nil {
 		return err
 	}
-	err = r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
+	err = j.Update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
 		if stored {
-			linkReport(run)
+			action.LinkReport(run)
 		}
 		if p := run.Status.Previous; p != nil {
 			p.KubeSystemUID, p.Deletes = cmp.Or(p.KubeSystemUID, f.Previous.KubeSystemUID), f.Previous.Deletes
@@ -189,9 +206,9 @@ func (r *Reconciler) recordRecheck(ctx context.Context, o recovery.Observation) 
 	if err != nil {
 		return err
 	}
-	r.work.Forget(key)
+	j.Work.Forget(key)
 	for _, note := range f.Notes {
-		r.event(o.Run, v1beta1.ReasonWarning, "%s", note)
+		j.Event(o.Run, v1beta1.ReasonWarning, "%s", note)
 	}
 	return nil
 }
@@ -208,9 +225,9 @@ func deletedOne(run *v1beta1.RecoveryRun) bool {
 
 // renderAgain renders the pinned commit again, after a restart. The next observation shows whether
 // the result differs.
-func (r *Reconciler) renderAgain(ctx context.Context, a attempt) (any, error) {
+func (j *Jobs) renderAgain(ctx context.Context, a action.Attempt) (any, error) {
 	run := a.Run
-	m, err := r.renderer.Render(r.forRendering(ctx, a), run, run.Status.Pinned.Commit)
+	m, err := j.Renderer.Render(j.ForRendering(ctx, a), run, run.Status.Pinned.Commit)
 	if errors.Is(err, helm.ErrLimit) || err != nil && deletedOne(run) {
 		// The same commit was rendered before, so the error may pass, and the cluster must come
 		// back: try again until the phase times out.
@@ -223,17 +240,17 @@ func (r *Reconciler) renderAgain(ctx context.Context, a attempt) (any, error) {
 }
 
 // recordRender pins manifests that differ from those of the preflight.
-func (r *Reconciler) recordRender(ctx context.Context, o recovery.Observation) error {
-	m, err := rendering.Unpacked(r.work, o.Run.UID)
+func (j *Jobs) recordRender(ctx context.Context, o recovery.Observation) error {
+	m, err := rendering.Unpacked(j.Work, o.Run.UID)
 	if err != nil {
 		return err
 	}
 	rendered := m.Rendered
-	frozen, err := r.renderer.Freeze(ctx, o, rendered.Frozen)
+	frozen, err := j.Renderer.Freeze(ctx, o, rendered.Frozen)
 	if err != nil {
 		return err
 	}
-	err = r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
+	err = j.Update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
 		p := run.Status.Pinned
 		if p.ReplacedDigest == "" {
 			p.ReplacedDigest = p.RenderDigest
@@ -248,7 +265,7 @@ func (r *Reconciler) recordRender(ctx context.Context, o recovery.Observation) e
 	if err != nil {
 		return err
 	}
-	r.event(o.Run, v1beta1.ReasonWarning,
+	j.Event(o.Run, v1beta1.ReasonWarning,
 		"commit %s renders differently since Refloat restarted; the run continues with the new manifests",
 		short(rendered.Commit))
 	return nil

@@ -1,4 +1,4 @@
-package controller
+package action
 
 import (
 	"context"
@@ -20,28 +20,28 @@ const (
 	toQueue = 2 << 20
 	// toConnect is for the connections and watches of a cluster.
 	toConnect = 2 << 20
-	// copiesHeld and copiesCompared are how often the objects are in memory. A comparison also reads them from the
+	// CopiesHeld and CopiesCompared are how often the objects are in memory. A comparison also reads them from the
 	// cluster, with their managedFields.
-	copiesHeld, copiesCompared = 1, 3
+	CopiesHeld, CopiesCompared = 1, 3
 )
 
-// memoryFor estimates the bytes of work that has this many copies of the objects of a run. If this process does not
+// MemoryFor estimates the bytes of work that has this many copies of the objects of a run. If this process does not
 // have them, the work has to render them.
-func (r *Reconciler) memoryFor(run *v1beta1.RecoveryRun, copies int) int {
-	held, err := rendering.Held(r.work, run.UID)
+func (e *Env) MemoryFor(run *v1beta1.RecoveryRun, copies int) int {
+	held, err := rendering.Held(e.Work, run.UID)
 	if err != nil {
 		return toRender
 	}
 	return toConnect + copies*held.Packed.Size()
 }
 
-// forRendering returns the context for an attempt that renders. The run shows its large builds and its waits for them.
-func (r *Reconciler) forRendering(ctx context.Context, a attempt) context.Context {
+// ForRendering returns the context for an attempt that renders. The run shows its large builds and its waits for them.
+func (e *Env) ForRendering(ctx context.Context, a Attempt) context.Context {
 	if recovery.IntentOf(a.Run).Urgent {
 		ctx = render.Urgent(ctx)
 	}
-	b := &largeBuilds{tell: a.tell, resize: func(bytes int) { r.work.Resize(a.key, bytes) }}
-	return render.OnLarge(render.OnQueue(ctx, b.queue), b.begin)
+	builds := &largeBuilds{tell: a.Tell, resize: func(bytes int) { e.Work.Resize(a.Key, bytes) }}
+	return render.OnLarge(render.OnQueue(ctx, builds.queue), builds.begin)
 }
 
 // largeBuilds follows the large builds of one run. While they all wait for their turn, the limit of its phase is paused,

@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check"
+	"github.com/refloat-dev/refloat/recovery/controller/action"
 	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -22,19 +23,19 @@ import (
 func (r *Reconciler) takeApproval(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
 	record := gates.RecordApproval
 	if recovery.AskedUnfenced(o.Run) {
-		r.work.Drop(o.Run.UID) // it ends the attempts to fence
+		r.Work.Drop(o.Run.UID) // it ends the attempts to fence
 		record = failover.RecordUnfenced
 	}
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { record(run, d.Approval, now) })
+	return r.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { record(run, d.Approval, now) })
 }
 
 func (r *Reconciler) advance(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { recovery.RecordAdvance(run, d.Message, now) })
+	return r.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { recovery.RecordAdvance(run, d.Message, now) })
 }
 
 func (r *Reconciler) cleanUp(ctx context.Context, o recovery.Observation) error {
-	r.work.Drop(o.Run.UID)
-	return r.update(ctx, o, recovery.RecordCleanup)
+	r.Work.Drop(o.Run.UID)
+	return r.Update(ctx, o, recovery.RecordCleanup)
 }
 
 func (r *Reconciler) setFinalizer(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
@@ -53,7 +54,7 @@ func (r *Reconciler) setFinalizer(ctx context.Context, o recovery.Observation, d
 }
 
 func (r *Reconciler) start(ctx context.Context, o recovery.Observation) error {
-	err := r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
+	err := r.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		recovery.RecordStart(run, o.Plan, now)
 		if recovery.Rehearses(run) {
 			run.Status.Pinned.FromPlan = *o.Sides.From.Spec.DeepCopy()
@@ -104,19 +105,19 @@ func (r *Reconciler) fail(ctx context.Context, o recovery.Observation, d recover
 	stored := false
 	if o.Run.DeletionTimestamp == nil {
 		var err error
-		if stored, err = r.storeInterim(ctx, o); err != nil {
+		if stored, err = r.StoreInterim(ctx, o); err != nil {
 			stored = false
 			ctrl.LoggerFrom(ctx).Error(err, "cannot store the details of each object; the failure is recorded without them")
 		}
 	}
-	err := r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
+	err := r.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		if stored {
-			linkReport(run)
+			action.LinkReport(run)
 		}
-		if f, none := resultOf[*check.Result](r, run, recovery.JobPreflight); none == nil && f != nil {
+		if f, none := action.ResultOf[*check.Result](r.Env, run, recovery.JobPreflight); none == nil && f != nil {
 			gates.RecordLoss(run, f.Loss)
 		}
-		f, none := resultOf[*check.Result](r, run, recovery.JobRecheck)
+		f, none := action.ResultOf[*check.Result](r.Env, run, recovery.JobRecheck)
 		if none == nil && f != nil && f.Loss != (gates.LossFound{}) {
 			gates.RecordLossAgain(run, f.Loss, f.LookedAt)
 		}
@@ -125,23 +126,23 @@ func (r *Reconciler) fail(ctx context.Context, o recovery.Observation, d recover
 	if err != nil {
 		return err
 	}
-	r.work.Drop(o.Run.UID)
-	r.event(o.Run, v1beta1.ReasonFailed, "%s: %s", failure.Phase, failure.Message)
+	r.Work.Drop(o.Run.UID)
+	r.Event(o.Run, v1beta1.ReasonFailed, "%s: %s", failure.Phase, failure.Message)
 	return nil
 }
 
 func (r *Reconciler) markLate(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	err := r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { recovery.RecordLate(run, d.Message, now) })
+	err := r.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { recovery.RecordLate(run, d.Message, now) })
 	if err == nil {
-		r.event(o.Run, v1beta1.ReasonWarning, "%s", d.Message)
+		r.Event(o.Run, v1beta1.ReasonWarning, "%s", d.Message)
 	}
 	return err
 }
 
 // finish records the result of the run, with the time of its report.
 func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
-	r.startUnrecorded(ctx, o.Run)
-	if err := r.history.RememberResult(ctx, o.Run); err != nil {
+	r.rebuilder.StartUnrecorded(ctx, o.Run)
+	if err := r.History.RememberResult(ctx, o.Run); err != nil {
 		return err
 	}
 	at := o.Report.FinishedAt
@@ -149,13 +150,13 @@ func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
 		at = o.Now // there is no report: the run was deleted, or the report could not be stored
 	}
 	var finished *v1beta1.RecoveryRun
-	err := r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
+	err := r.Update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
 		if o.Report.Final {
 			run.Status.ReportRef = &v1beta1.LocalConfigMapReference{Name: recovery.ReportName(run), Bytes: o.Report.Bytes}
 		}
 		recovery.RecordFinish(run, at)
 		run.Status.FallbackDue = gates.FallbackDue(run)
-		if archive, none := resultOf[archived](r, run, recovery.JobArchive); none == nil {
+		if archive, none := action.ResultOf[archived](r.Env, run, recovery.JobArchive); none == nil {
 			recovery.RecordArchived(run, archive.err, at)
 		} else if run.DeletionTimestamp == nil && !o.Report.Final {
 			recovery.RecordNoReport(run, at)
@@ -163,7 +164,7 @@ func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
 		finished = run
 	})
 	if err == nil && recovery.ResultOf(finished) == v1beta1.ResultSucceeded {
-		r.event(o.Run, v1beta1.ReasonSucceeded, "%s of plan %s", o.Run.Spec.Operation, o.Run.Spec.PlanRef.Name)
+		r.Event(o.Run, v1beta1.ReasonSucceeded, "%s of plan %s", o.Run.Spec.Operation, o.Run.Spec.PlanRef.Name)
 	}
 	return err
 }

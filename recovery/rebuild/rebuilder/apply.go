@@ -1,4 +1,4 @@
-package controller
+package rebuilder
 
 import (
 	"context"
@@ -11,6 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/action"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/engine"
@@ -18,21 +19,19 @@ import (
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
-// ownedTarget returns access to the cluster that the run created, optionally with another role for
-// reads. Getting it takes several requests, so another process may own the run afterwards.
-func (r *Reconciler) ownedTarget(ctx context.Context, o recovery.Observation, reads ...capi.Role) (engine.Target, error) {
-	target, err := r.Target(ctx, o.Run, reads...)
-	if err != nil {
-		return engine.Target{}, err
-	}
-	return target, r.OwnsRun(ctx, o)
+// applied is the result of the waves.
+type applied []report.Object
+
+// Details implements action.Detailed.
+func (objects applied) Details() func(*report.Report) {
+	return func(earlier *report.Report) { earlier.Waves = report.WavesOf(objects) }
 }
 
 // apply applies the waves. After a restart it starts them again, without writing anything
 // twice. On the cluster of a failed run, it also updates what that run applied.
-func (r *Reconciler) apply(ctx context.Context, a attempt) (any, error) {
+func (r *Rebuilder) apply(ctx context.Context, a action.Attempt) (any, error) {
 	run := a.Run
-	m, err := rendering.Unpacked(r.work, run.UID)
+	m, err := rendering.Unpacked(r.Work, run.UID)
 	if err != nil {
 		return nil, err
 	}
@@ -41,7 +40,7 @@ func (r *Reconciler) apply(ctx context.Context, a attempt) (any, error) {
 		Timeout:   recovery.WaveTimeout(plan),
 		Inherited: run.Status.Retried != nil || run.Status.Pinned.ReplacedDigest != "",
 	}
-	target, err := r.ownedTarget(ctx, a.Observation)
+	target, err := r.OwnedTarget(ctx, a.Observation)
 	if err != nil {
 		return nil, err
 	}
@@ -49,27 +48,28 @@ func (r *Reconciler) apply(ctx context.Context, a attempt) (any, error) {
 		return nil, err
 	}
 	if m.Rendered.Data != nil && !target.Simulated {
-		return r.applyAndRestore(ctx, a.Observation, m, target, limits, a.tell)
+		return r.applyAndRestore(ctx, a.Observation, m, target, limits, a.Tell)
 	}
-	return r.Engine.Apply(ctx, m.Rendered, target, limits, func(p engine.ApplyProgress) { a.tell(progressOf(p)) })
+	objects, err := r.Engine.Apply(ctx, m.Rendered, target, limits, func(p engine.ApplyProgress) { a.Tell(progressOf(p)) })
+	return applied(objects), err
 }
 
 func progressOf(p engine.ApplyProgress) work.Progress {
 	return work.Progress{Progress: p.Progress, Waiting: p.Waiting, Since: p.Since, Until: p.Until}
 }
 
-func (r *Reconciler) recordWaves(ctx context.Context, o recovery.Observation) error {
-	objects, err := resultOf[[]report.Object](r, o.Run, recovery.JobApply)
+func (r *Rebuilder) recordWaves(ctx context.Context, o recovery.Observation) error {
+	objects, err := action.ResultOf[applied](r.Env, o.Run, recovery.JobApply)
 	if err != nil {
 		return err
 	}
-	stored, err := r.storeDetails(ctx, o)
+	stored, err := r.StoreDetails(ctx, o)
 	if err != nil {
 		return err
 	}
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
+	return r.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		if stored {
-			linkReport(run)
+			action.LinkReport(run)
 		}
 		run.Status.Data = r.restored(run)
 		recovery.RecordAdvance(run, fmt.Sprintf("%d objects applied and settled", len(objects)), now)
@@ -78,39 +78,39 @@ func (r *Reconciler) recordWaves(ctx context.Context, o recovery.Observation) er
 
 // verify compares the cluster with the manifests, and repeats that while differences may still
 // disappear.
-func (r *Reconciler) verify(ctx context.Context, a attempt) (any, error) {
+func (r *Rebuilder) verify(ctx context.Context, a action.Attempt) (any, error) {
 	run := a.Run
-	m, err := rendering.Unpacked(r.work, run.UID)
+	m, err := rendering.Unpacked(r.Work, run.UID)
 	if err != nil {
 		return nil, err
 	}
-	before, _ := a.previous.(*comparison)
+	before, _ := a.Previous.(*comparison)
 	isNew := run.Status.Retried == nil && !recovery.FailsOver(run)
 	settings, err := m.VerifySettings(ctx, r.Access, run, run.Status.Target.Name, isNew)
 	if err != nil {
 		return nil, err
 	}
 	settings.StableFor = recovery.StableFor(run.Status.Pinned.Plan)
-	target, err := r.ownedTarget(ctx, a.Observation, capi.RoleVerifier)
+	target, err := r.OwnedTarget(ctx, a.Observation, capi.RoleVerifier)
 	if err != nil {
 		return nil, err
 	}
-	if err := r.promoteStandby(ctx, a.Observation, m, target, a.tell); err != nil {
+	if err := r.promoteStandby(ctx, a.Observation, m, target, a.Tell); err != nil {
 		return nil, err
 	}
-	v, err := r.Engine.Verify(ctx, m.Rendered, target, settings, func(p engine.ApplyProgress) { a.tell(progressOf(p)) })
+	v, err := r.Engine.Verify(ctx, m.Rendered, target, settings, func(p engine.ApplyProgress) { a.Tell(progressOf(p)) })
 	if err != nil {
 		return nil, err
 	}
 	c, err := compared(before, v, int(run.Status.Pinned.Objects), r.Clock.Now())
 	if err == nil && c.verification.Matches() {
-		r.work.Resize(a.key, r.memoryFor(run, copiesHeld)) // the checks can take minutes, and compare nothing
-		c.checks, err = r.ownChecks(run, m, target, a.tell).All(ctx, run.Status.Pinned.Plan.Verify.Checks)
+		r.Work.Resize(a.Key, r.MemoryFor(run, action.CopiesHeld)) // the checks can take minutes, and compare nothing
+		c.checks, err = r.ownChecks(run, m, target, a.Tell).All(ctx, run.Status.Pinned.Plan.Verify.Checks)
 	}
 	return c, err
 }
 
-func (r *Reconciler) ownChecks(
+func (r *Rebuilder) ownChecks(
 	run *v1beta1.RecoveryRun, m *rendering.Result, target engine.Target, tell func(work.Progress),
 ) smoketest.Runner {
 	return smoketest.Runner{
@@ -126,8 +126,8 @@ func (r *Reconciler) ownChecks(
 	}
 }
 
-func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observation) error {
-	c, err := resultOf[*comparison](r, o.Run, recovery.JobVerify)
+func (r *Rebuilder) recordVerification(ctx context.Context, o recovery.Observation) error {
+	c, err := action.ResultOf[*comparison](r.Env, o.Run, recovery.JobVerify)
 	if err != nil {
 		return err
 	}
@@ -145,14 +145,14 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 			return err
 		}
 	}
-	stored, err := r.storeDetails(ctx, o)
+	stored, err := r.StoreDetails(ctx, o)
 	if err != nil {
 		return err
 	}
 	var failure *v1beta1.Failure
-	err = r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
+	err = r.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		if stored {
-			linkReport(run)
+			action.LinkReport(run)
 		}
 		run.Status.Data = r.restored(run)
 		run.Status.Verification = &v1beta1.VerificationSummary{
@@ -177,35 +177,35 @@ func (r *Reconciler) recordVerification(ctx context.Context, o recovery.Observat
 		recovery.RecordFailure(run, *failure, now)
 	})
 	if err == nil && failure != nil {
-		r.event(o.Run, v1beta1.ReasonFailed, "%s: %s", failure.Phase, failure.Message)
+		r.Event(o.Run, v1beta1.ReasonFailed, "%s: %s", failure.Phase, failure.Message)
 	}
 	return err
 }
 
-func (r *Reconciler) writeBootstrapSecrets(ctx context.Context, o recovery.Observation) error {
+func (r *Rebuilder) writeBootstrapSecrets(ctx context.Context, o recovery.Observation) error {
 	secrets, err := r.BootstrapSecrets(ctx, o.Run)
 	if err != nil {
 		return err
 	}
-	saved, note, err := r.points.SecretsForNewCluster(ctx, o.Run)
+	saved, note, err := r.Points.SecretsForNewCluster(ctx, o.Run)
 	if err != nil {
 		return err
 	}
 	if len(saved) > 0 {
-		m, err := rendering.Unpacked(r.work, o.Run.UID)
+		m, err := rendering.Unpacked(r.Work, o.Run.UID)
 		if err != nil {
 			return err
 		}
 		secrets = append(secrets, engine.KeptToWrite(saved, secrets, m.Rendered.State, o.Run.Status.Retried != nil)...)
 	}
-	target, err := r.ownedTarget(ctx, o)
+	target, err := r.OwnedTarget(ctx, o)
 	if err != nil {
 		return err
 	}
 	if err := r.Engine.WriteBootstrapSecrets(ctx, target, secrets); err != nil {
 		return err
 	}
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
+	return r.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		recovery.RecordAdvance(run, text.Count(len(secrets), "Secret")+" written"+note, now)
 	})
 }

@@ -1,4 +1,4 @@
-package controller
+package rebuilder
 
 import (
 	"cmp"
@@ -10,26 +10,22 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
-	"github.com/refloat-dev/refloat/recovery/decide"
-	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 // create creates the cluster and pins its UID. If it is interrupted, the next attempt finds what it
 // created.
-func (r *Reconciler) create(ctx context.Context, o recovery.Observation) error {
+func (r *Rebuilder) create(ctx context.Context, o recovery.Observation) error {
 	if err := r.clear(ctx, o); err != nil {
 		return err
 	}
-	m, err := rendering.Held(r.work, o.Run.UID)
+	m, err := rendering.Held(r.Work, o.Run.UID)
 	if err != nil {
 		return err
 	}
@@ -37,7 +33,7 @@ func (r *Reconciler) create(ctx context.Context, o recovery.Observation) error {
 	if err != nil {
 		return err
 	}
-	keys, err := r.points.CAKeysForNewCluster(ctx, o.Run)
+	keys, err := r.Points.CAKeysForNewCluster(ctx, o.Run)
 	if err != nil {
 		return err
 	}
@@ -60,9 +56,9 @@ func (r *Reconciler) create(ctx context.Context, o recovery.Observation) error {
 	return r.pinTarget(ctx, o, inc)
 }
 
-// startUnrecorded starts a Cluster that the run created but did not record before it ended, so that
+// StartUnrecorded starts a Cluster that the run created but did not record before it ended, so that
 // a retry or a user can continue with it.
-func (r *Reconciler) startUnrecorded(ctx context.Context, run *v1beta1.RecoveryRun) {
+func (r *Rebuilder) StartUnrecorded(ctx context.Context, run *v1beta1.RecoveryRun) {
 	target := run.Status.Target
 	if target == nil || target.UID != "" {
 		return
@@ -78,7 +74,7 @@ func (r *Reconciler) startUnrecorded(ctx context.Context, run *v1beta1.RecoveryR
 
 // clear deletes what an unfinished failover may have left in the place of the new cluster. A
 // rebuild has its teardown for that.
-func (r *Reconciler) clear(ctx context.Context, o recovery.Observation) error {
+func (r *Rebuilder) clear(ctx context.Context, o recovery.Observation) error {
 	if !recovery.FailsOver(o.Run) || o.Cluster.Exists {
 		return nil
 	}
@@ -92,8 +88,8 @@ func (r *Reconciler) clear(ctx context.Context, o recovery.Observation) error {
 	return clusters.Clear(ctx, capi.Incarnation{Namespace: o.Run.Namespace, Name: o.Run.Status.Target.Name}, o.Run.UID)
 }
 
-func (r *Reconciler) pinTarget(ctx context.Context, o recovery.Observation, inc capi.Incarnation) error {
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
+func (r *Rebuilder) pinTarget(ctx context.Context, o recovery.Observation, inc capi.Incarnation) error {
+	return r.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		created := metav1.NewTime(now)
 		run.Status.Target.UID = inc.UID
 		run.Status.Target.CreatedAt = &created
@@ -102,7 +98,7 @@ func (r *Reconciler) pinTarget(ctx context.Context, o recovery.Observation, inc 
 
 // pinSystem pins the kube-system UID of the new cluster, unless it is that of the management
 // cluster or of another cluster.
-func (r *Reconciler) pinSystem(ctx context.Context, o recovery.Observation) error {
+func (r *Rebuilder) pinSystem(ctx context.Context, o recovery.Observation) error {
 	clusters, err := r.ClustersOf(ctx, o.Run, o.Run.Status.Target.Name)
 	if err != nil {
 		return err
@@ -118,7 +114,7 @@ func (r *Reconciler) pinSystem(ctx context.Context, o recovery.Observation) erro
 	if err := capi.RefuseOlder(o.Cluster.Observation, *health); err != nil {
 		return err
 	}
-	if err := r.notAnother(ctx, o.Run, health.KubeSystemUID); err != nil {
+	if err := r.RefuseKnownCluster(ctx, o.Run, health.KubeSystemUID); err != nil {
 		return err
 	}
 	if err := clusters.Pin(ctx, access.Incarnation(o.Run, o.Run.Status.Target), health.KubeSystemUID); err != nil {
@@ -127,8 +123,8 @@ func (r *Reconciler) pinSystem(ctx context.Context, o recovery.Observation) erro
 	if err := rotated(ctx, clusters, o.Run); err != nil {
 		return err
 	}
-	r.points.CompareCA(ctx, o.Run, config.CAData)
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
+	r.Points.CompareCA(ctx, o.Run, config.CAData)
+	return r.Update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
 		run.Status.Target.KubeSystemUID = health.KubeSystemUID
 		run.Status.Target.Simulated = health.Simulated
 	})
@@ -150,9 +146,9 @@ func rotated(ctx context.Context, clusters *capi.Clusters, run *v1beta1.Recovery
 		run.Namespace, run.Status.Target.Name, previous.CAFingerprint)
 }
 
-// notAnother refuses the kube-system UID of another known cluster: the previous one, the live one
+// RefuseKnownCluster refuses the kube-system UID of another known cluster: the previous one, the live one
 // in a drill, or one that another run created.
-func (r *Reconciler) notAnother(ctx context.Context, run *v1beta1.RecoveryRun, system types.UID) error {
+func (r *Rebuilder) RefuseKnownCluster(ctx context.Context, run *v1beta1.RecoveryRun, system types.UID) error {
 	taken := func(whose string) error {
 		return recovery.Faultf(v1beta1.ReasonIdentityChanged,
 			"the kubeconfig of Cluster %s/%s connects to %s (kube-system UID %s); nothing was written",
@@ -181,7 +177,7 @@ func (r *Reconciler) notAnother(ctx context.Context, run *v1beta1.RecoveryRun, s
 
 // identity returns the kube-system UID of a cluster; empty if the cluster does not exist or has not
 // answered for a minute.
-func (r *Reconciler) identity(ctx context.Context, run *v1beta1.RecoveryRun, name string) (types.UID, error) {
+func (r *Rebuilder) identity(ctx context.Context, run *v1beta1.RecoveryRun, name string) (types.UID, error) {
 	clusters, obs, err := r.Observe(ctx, run, name)
 	if err != nil || !obs.Exists {
 		return "", err
@@ -197,90 +193,19 @@ func (r *Reconciler) identity(ctx context.Context, run *v1beta1.RecoveryRun, nam
 	}
 	health, err := clusters.Workloads().Probe(ctx, config, 0)
 	const timer work.Timer = "live"
-	if err != nil && r.work.Elapsed(run.UID, timer) < recovery.SilenceTimeout {
+	if err != nil && r.Work.Elapsed(run.UID, timer) < recovery.SilenceTimeout {
 		return "", err // it may have answered a moment ago, and be the cluster in question
 	}
-	r.work.Reset(run.UID, timer)
+	r.Work.Reset(run.UID, timer)
 	if err != nil {
 		return "", nil //nolint:nilerr // one that is dead cannot be the one that answered
 	}
 	return health.KubeSystemUID, nil
 }
 
-// outgoingManifests returns the cluster path of the cluster that a run deletes; nil for a failover,
-// which has only that of the incoming cluster, and for the cleanup, which must work without Git.
-func (r *Reconciler) outgoingManifests(run *v1beta1.RecoveryRun) (*template.Manifests, error) {
-	if recovery.CleaningUp(run) || recovery.FailsOver(run) {
-		return nil, nil
-	}
-	m, err := rendering.Held(r.work, run.UID)
-	if err != nil {
-		return nil, err
-	}
-	return m.Cluster, nil
-}
-
-// adopt makes sure that the objects of the cluster path are deleted with the Cluster.
-func (r *Reconciler) adopt(ctx context.Context, o recovery.Observation) error {
-	m, err := r.outgoingManifests(o.Run)
-	if err != nil || m == nil {
-		return err
-	}
-	clusters, err := r.ClustersOf(ctx, o.Run, o.Cluster.Name)
-	if err != nil {
-		return err
-	}
-	return clusters.Adopt(ctx, m, o.Cluster.Observation)
-}
-
-// recordDelete records the deletion before it is sent.
-func (r *Reconciler) recordDelete(ctx context.Context, o recovery.Observation) error {
-	if err := r.adopt(ctx, o); err != nil {
-		return err
-	}
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
-		at := metav1.NewMicroTime(now)
-		recovery.Outgoing(run).DeleteRequestedAt = &at
-		if overridden := gates.Overridden(o); len(overridden) > 0 {
-			run.Status.OverriddenHolds = overridden
-		}
-	})
-}
-
-// delete sends the deletion of a Cluster, or deletes what is left of one that no longer exists.
-func (r *Reconciler) delete(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	inc := access.Incarnation(o.Run, recovery.Outgoing(o.Run))
-	clusters, err := r.ClustersOf(ctx, o.Run, inc.Name)
-	if err != nil {
-		return err
-	}
-	if d.Action == recovery.Discard {
-		return clusters.Discard(ctx, inc, access.StampOf(o))
-	}
-	m, err := r.outgoingManifests(o.Run)
-	if err != nil {
-		return err
-	}
-	clusters.Confirm = func(ctx context.Context) error { return r.stillDecided(ctx, o, d.Action) }
-	return clusters.Delete(ctx, inc, access.StampOf(o), m)
-}
-
-// stillDecided observes a run again, and returns an error unless its next action is the same. A user may have placed a
-// hold or cancelled the run meanwhile.
-func (r *Reconciler) stillDecided(ctx context.Context, before recovery.Observation, action recovery.Action) error {
-	o, err := r.observer.Read(ctx, client.ObjectKeyFromObject(before.Run))
-	if err == nil && (o.Run.UID != before.Run.UID || decide.Next(o).Action != action) {
-		return &capi.NotReadyError{
-			Reason:  v1beta1.ReasonConflict,
-			Message: "something changed before Refloat could delete Cluster " + before.Cluster.Name,
-		}
-	}
-	return err
-}
-
 // markApplied sets a condition that users can add to the availability gates of a Cluster, so that
 // Available also means rebuilt and verified.
-func (r *Reconciler) markApplied(ctx context.Context, o recovery.Observation) error {
+func (r *Rebuilder) markApplied(ctx context.Context, o recovery.Observation) error {
 	clusters, err := r.ClustersOf(ctx, o.Run, o.Run.Status.Target.Name)
 	if err != nil {
 		return err
@@ -293,7 +218,7 @@ func (r *Reconciler) markApplied(ctx context.Context, o recovery.Observation) er
 
 // pinFoundTarget pins a Cluster that this run created just before a crash. Pin also starts it,
 // because Cluster API does not delete paused Clusters.
-func (r *Reconciler) pinFoundTarget(ctx context.Context, o recovery.Observation) error {
+func (r *Rebuilder) pinFoundTarget(ctx context.Context, o recovery.Observation) error {
 	clusters, err := r.ClustersOf(ctx, o.Run, o.Run.Status.Target.Name)
 	if err != nil {
 		return err

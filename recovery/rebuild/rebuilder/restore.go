@@ -1,4 +1,4 @@
-package controller
+package rebuilder
 
 import (
 	"context"
@@ -16,14 +16,13 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 // restoredData names what a run has restored, which is in memory until the run records it.
 const restoredData = "restored"
 
 // expectData records that the cluster that a run is about to create has no data yet.
-func (r *Reconciler) expectData(ctx context.Context, run *v1beta1.RecoveryRun) error {
+func (r *Rebuilder) expectData(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	s, name := run.Status, run.Status.Target.Name
 	switch {
 	case run.Spec.Operation == v1beta1.OperationDrill:
@@ -36,7 +35,7 @@ func (r *Reconciler) expectData(ctx context.Context, run *v1beta1.RecoveryRun) e
 		from = s.Compromised.Name
 	}
 	recall := !hadOne && !recovery.FailsOver(run) && s.Pinned.Plan.Data.Restore != v1beta1.RestoreAlways
-	if err := r.points.RecallData(ctx, run, from, recall); err != nil {
+	if err := r.Points.RecallData(ctx, run, from, recall); err != nil {
 		return err
 	}
 	var first data.Memory
@@ -54,14 +53,14 @@ func (r *Reconciler) expectData(ctx context.Context, run *v1beta1.RecoveryRun) e
 }
 
 // applyAndRestore applies the manifests while the data is restored. If one fails, the other stops.
-func (r *Reconciler) applyAndRestore(
+func (r *Rebuilder) applyAndRestore(
 	ctx context.Context,
 	o recovery.Observation,
 	m *rendering.Result,
 	target engine.Target,
 	limits engine.ApplyLimits,
 	tell func(work.Progress),
-) ([]report.Object, error) {
+) (applied, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var lock sync.Mutex
@@ -102,7 +101,7 @@ func (r *Reconciler) applyAndRestore(
 }
 
 // promoteStandby takes the place of the restore if the new cluster of a failover exists already.
-func (r *Reconciler) promoteStandby(
+func (r *Rebuilder) promoteStandby(
 	ctx context.Context, o recovery.Observation, m *rendering.Result, target engine.Target, tell func(work.Progress),
 ) error {
 	if f := o.Run.Status.Failover; f == nil || !f.Standby || m.Rendered.Data == nil || target.Simulated {
@@ -112,7 +111,7 @@ func (r *Reconciler) promoteStandby(
 }
 
 // restore gives the new cluster of a run its data, and keeps the result for restored.
-func (r *Reconciler) restore(
+func (r *Rebuilder) restore(
 	ctx context.Context,
 	o recovery.Observation,
 	m *rendering.Result,
@@ -130,7 +129,7 @@ func (r *Reconciler) restore(
 	}
 	since, phase := r.Clock.Now(), recovery.Current(o.Run)
 	until := phase.StartedAt.Add(recovery.Paused(o.Run, phase.Name) + recovery.DataTimeout(o.Run.Status.Pinned.Plan))
-	cluster.Guard, options.Release = r.guard(o, target), release
+	cluster.Guard, options.Release = r.Guard(o, target), release
 	cluster.Progress = func(waiting string) {
 		tell(work.Progress{Waiting: m.Rendered.Confidential.Scrub(waiting), Since: since, Until: until})
 	}
@@ -142,12 +141,12 @@ func (r *Reconciler) restore(
 		return recovery.Faultf(v1beta1.ReasonNotRestored, "the data was not restored: %s", m.Rendered.Confidential.Scrub(err.Error()))
 	}
 	if err == nil {
-		r.work.Put(work.KeyOf(o.Run, restoredData), record)
+		r.Work.Put(work.KeyOf(o.Run, restoredData), record)
 	}
 	return err
 }
 
-func (r *Reconciler) restoreOptions(ctx context.Context, o recovery.Observation) (data.RestoreOptions, error) {
+func (r *Rebuilder) restoreOptions(ctx context.Context, o recovery.Observation) (data.RestoreOptions, error) {
 	run, failsOver := o.Run, recovery.FailsOver(o.Run)
 	from, to := recovery.OutgoingSide(run).Cluster, recovery.IncomingSide(run).Cluster
 	memory, err := r.DataMemory(ctx, run.Namespace, from)
@@ -178,8 +177,8 @@ func (r *Reconciler) restoreOptions(ctx context.Context, o recovery.Observation)
 }
 
 // restored returns what a run has restored, for its status; nil if its plan has no data.
-func (r *Reconciler) restored(run *v1beta1.RecoveryRun) *v1beta1.DataRecord {
-	record, none := work.Result[*v1beta1.DataRecord](r.work, work.KeyOf(run, restoredData))
+func (r *Rebuilder) restored(run *v1beta1.RecoveryRun) *v1beta1.DataRecord {
+	record, none := work.Result[*v1beta1.DataRecord](r.Work, work.KeyOf(run, restoredData))
 	switch s := run.Status; {
 	case none == nil:
 		return record
@@ -195,8 +194,8 @@ func (r *Reconciler) restored(run *v1beta1.RecoveryRun) *v1beta1.DataRecord {
 
 // rememberStores records that a verified cluster has data, so that no later one starts empty. An earlier time
 // would be wrong: until then, a database may have found the archive of another cluster.
-func (r *Reconciler) rememberStores(ctx context.Context, run *v1beta1.RecoveryRun, verified bool) error {
-	m, err := rendering.Held(r.work, run.UID)
+func (r *Rebuilder) rememberStores(ctx context.Context, run *v1beta1.RecoveryRun, verified bool) error {
+	m, err := rendering.Held(r.Work, run.UID)
 	if err != nil || !verified || m.Rendered.Data == nil || run.Spec.Operation == v1beta1.OperationDrill {
 		return err
 	}

@@ -1,4 +1,4 @@
-package controller
+package destroyer
 
 import (
 	"context"
@@ -15,14 +15,14 @@ import (
 	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
-// busyOwnerTimeout is how long a suspended owner gets to finish applying. After that, its controller is
+// BusyOwnerTimeout is how long a suspended owner gets to finish applying. After that, its controller is
 // down or only waits for health checks.
-const busyOwnerTimeout = 30 * time.Second
+const BusyOwnerTimeout = 30 * time.Second
 
 // suspendOwners suspends the Flux and Argo CD objects that would recreate the outgoing cluster.
-func (r *Reconciler) suspendOwners(ctx context.Context, o recovery.Observation) error {
+func (d *Destroyer) suspendOwners(ctx context.Context, o recovery.Observation) error {
 	inc := access.Incarnation(o.Run, teardown.Replaced(o.Run))
-	clusters, err := r.ClustersOf(ctx, o.Run, inc.Name)
+	clusters, err := d.ClustersOf(ctx, o.Run, inc.Name)
 	if err != nil {
 		return err
 	}
@@ -32,41 +32,41 @@ func (r *Reconciler) suspendOwners(ctx context.Context, o recovery.Observation) 
 			continue
 		}
 		ref := recovery.OwnerRef(owner)
-		busy, err := clusters.GitOps().SuspendOwner(ctx, ref, inc, func(ctx context.Context) error { return r.OwnsRun(ctx, o) })
+		busy, err := clusters.GitOps().SuspendOwner(ctx, ref, inc, func(ctx context.Context) error { return d.OwnsRun(ctx, o) })
 		if err != nil {
 			return err
 		}
 		timer := work.Timer("suspend " + ref.String())
-		if busy && r.work.Elapsed(o.Run.UID, timer) < busyOwnerTimeout {
+		if busy && d.Work.Elapsed(o.Run.UID, timer) < BusyOwnerTimeout {
 			return &capi.NotReadyError{Reason: v1beta1.ReasonGitOpsOwner, Message: ref.String() + " is suspended, but may still be applying objects"}
 		}
 		all[i].Suspended = true
-		r.event(o.Run, v1beta1.ReasonGitOpsOwner, "%s is suspended, so that it leaves Cluster %s alone", ref, inc.Name)
+		d.Event(o.Run, v1beta1.ReasonGitOpsOwner, "%s is suspended, so that it leaves Cluster %s alone", ref, inc.Name)
 	}
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) { run.Status.GitOpsOwners = all })
+	return d.Update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) { run.Status.GitOpsOwners = all })
 }
 
 // resumeOwners resumes the owners of clusters that exist, and records the outcome for each.
-func (r *Reconciler) resumeOwners(ctx context.Context, o recovery.Observation) error {
+func (d *Destroyer) resumeOwners(ctx context.Context, o recovery.Observation) error {
 	all := slices.Clone(o.Run.Status.GitOpsOwners)
 	for i, owner := range all {
 		ref, reason := recovery.OwnerRef(owner), v1beta1.ReasonGitOpsOwner
-		clusters, err := r.ClustersOf(ctx, o.Run, owner.Cluster)
+		clusters, err := d.ClustersOf(ctx, o.Run, owner.Cluster)
 		if old := o.Run.Status.Compromised; o.Marked != "" || old != nil && old.Name == owner.Cluster {
 			all[i].Outcome, err = "is not resumed, because a commit could delete the evidence. After the investigation: "+ref.ResumeCommand(), nil
 		} else if err == nil {
 			inc := capi.Incarnation{Namespace: o.Run.Namespace, Name: owner.Cluster}
-			all[i].Outcome, err = clusters.GitOps().ResumeOwner(ctx, ref, inc, func(ctx context.Context) error { return r.OwnsRun(ctx, o) })
+			all[i].Outcome, err = clusters.GitOps().ResumeOwner(ctx, ref, inc, func(ctx context.Context) error { return d.OwnsRun(ctx, o) })
 		}
 		if err != nil {
-			if r.work.Elapsed(o.Run.UID, "resume owners") < teardown.ResumeTimeout {
+			if d.Work.Elapsed(o.Run.UID, "resume owners") < teardown.ResumeTimeout {
 				return err
 			}
 			reason = v1beta1.ReasonWarning
 			all[i].Outcome = fmt.Sprintf("may still be suspended (%s); resume it only while Cluster %s exists: %s",
 				text.Line(err.Error(), 200), owner.Cluster, ref.ResumeCommand())
 		}
-		r.event(o.Run, reason, "%s %s", ref, all[i].Outcome)
+		d.Event(o.Run, reason, "%s %s", ref, all[i].Outcome)
 	}
-	return r.update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) { run.Status.GitOpsOwners = all })
+	return d.Update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) { run.Status.GitOpsOwners = all })
 }
