@@ -55,7 +55,8 @@ func benchOverlays(ctx context.Context, out io.Writer, s settings) error {
 
 // evaluateAll asks for an evaluation of each plan, and waits for the answers.
 func evaluateAll(ctx context.Context, f *lightfleet.Fleet, n int, request string) error {
-	annotations := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, keys.AnnotationCheck, request)
+	const olderKey = "refloat.dev/evaluate"
+	annotations := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q,%q:%[2]q}}}`, keys.AnnotationCheck, request, olderKey)
 	patch := client.RawPatch(types.MergePatchType, annotations)
 	for i := range n {
 		plan := &v1beta1.RecoveryPlan{}

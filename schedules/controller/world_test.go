@@ -114,7 +114,7 @@ func (w *world) restart() {
 			if w.down[plan.Name] {
 				return "", nil
 			}
-			return types.UID("uid-" + plan.Name), nil
+			return types.UID("uid-" + plan.Spec.Cluster.Name), nil
 		},
 		InUse: func(ctx context.Context, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy) (string, error) {
 			return w.use(ctx, plan, policy)

@@ -2,8 +2,10 @@ package lightfleet
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"maps"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -20,12 +22,16 @@ import (
 func (f *Fleet) CreatePlans(ctx context.Context, n int, check map[string]any) error {
 	settings := map[string]any{"images": v1beta1.ImagesSkip}
 	maps.Copy(settings, check)
+	field := "check"
+	if f.evaluates {
+		field = "evaluate"
+	}
 	for i := range n {
 		plan := &unstructured.Unstructured{Object: map[string]any{ // an older build has other fields
 			"apiVersion": v1beta1.GroupVersion.String(), "kind": "RecoveryPlan",
 			"metadata": map[string]any{"namespace": Namespace, "name": Name(i), "labels": map[string]any{"tier": "dev"}},
 			"spec": map[string]any{
-				"source": map[string]any{"url": f.Git.URL, "ref": map[string]any{"branch": "main"}}, "check": settings,
+				"source": map[string]any{"url": f.Git.URL, "ref": map[string]any{"branch": "main"}}, field: settings,
 				"cluster": map[string]any{"name": Name(i), "path": "capi"}, "state": []any{map[string]any{"path": "clusters/" + Name(i)}},
 			},
 		}}
@@ -107,8 +113,7 @@ func (f *Fleet) AwaitRuns(ctx context.Context, n int, holds func(*v1beta1.Recove
 func (f *Fleet) AwaitPlans(ctx context.Context, n int, holds func(*v1beta1.RecoveryPlan) bool) error {
 	found, last := 0, &v1beta1.RecoveryPlan{}
 	err := wait.PollUntilContextCancel(ctx, look, true, func(ctx context.Context) (bool, error) {
-		all := &v1beta1.RecoveryPlanList{}
-		err := f.Cache.List(ctx, all, client.UnsafeDisableDeepCopy)
+		all, err := f.plans(ctx)
 		found = 0
 		for i := range all.Items {
 			if holds(&all.Items[i]) {
@@ -124,4 +129,24 @@ func (f *Fleet) AwaitPlans(ctx context.Context, n int, holds func(*v1beta1.Recov
 			found, n, last.Name, last.Labels, last.Status.Check, err)
 	}
 	return nil
+}
+
+// plans reads the plans from the cache. The status of an older build gets the names of this one.
+func (f *Fleet) plans(ctx context.Context) (*v1beta1.RecoveryPlanList, error) {
+	all := &v1beta1.RecoveryPlanList{}
+	if !f.evaluates {
+		return all, f.Cache.List(ctx, all, client.UnsafeDisableDeepCopy)
+	}
+	older := &unstructured.UnstructuredList{}
+	older.SetGroupVersionKind(v1beta1.GroupVersion.WithKind("RecoveryPlanList"))
+	if err := f.Cache.List(ctx, older, client.UnsafeDisableDeepCopy); err != nil {
+		return all, err
+	}
+	raw, err := older.MarshalJSON()
+	if err != nil {
+		return all, err
+	}
+	renamed := strings.NewReplacer(
+		`"recoverability":`, `"check":`, `"evaluatedAt":`, `"checkedAt":`, `"asked":`, `"lastHandledRequest":`, `"blockers":`, `"findings":`)
+	return all, json.Unmarshal([]byte(renamed.Replace(string(raw))), all)
 }
