@@ -134,7 +134,7 @@ func startFailover(ctx context.Context, t terminal, a *access, op operationComma
 				return planRequest{}, err
 			}
 			start := func() (*v1beta1.RecoveryRun, error) { return request.Run(ctx, c, plan, op.use, o.spec(op)) }
-			return planRequest{stops: statement.Cluster, start: start}, nil
+			return planRequest{statement: statement, start: start}, nil
 		})
 	}
 	plan, err := findPlan(ctx, c, namespace, name)

@@ -17,6 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1/planorder"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/recovery/consent"
 )
 
 // forSeveral is the help for --selector.
@@ -45,8 +46,8 @@ func (o *runOptions) onePlanOrMore(cmd *cobra.Command, args []string) error {
 
 // planRequest is what a command does for one of several plans.
 type planRequest struct {
-	// stops is the cluster whose name the user has to confirm; empty if the run deletes and fences none.
-	stops string
+	// statement is what the user has to confirm; nil if the run deletes and fences no cluster.
+	statement *consent.Statement
 	// start returns the run to follow, or nil if there is nothing to do.
 	start func() (*v1beta1.RecoveryRun, error)
 }
@@ -76,7 +77,7 @@ func (o *runOptions) requestFor(
 	case down && op.operation == v1beta1.OperationTeardown:
 		return existing(nil)
 	case op.confirm && !down:
-		one.stops = plan.Spec.Cluster.Name
+		one.statement = new(consent.OfPlans(plan, plan, op.operation, !o.ungraceful))
 		op.expect, err = request.Expect(ctx, c, plan)
 	case o.rehearse:
 		plan, op, err = o.rehearsal(ctx, c, plan)
@@ -96,16 +97,17 @@ func startSeveral(ctx context.Context, t terminal, c client.WithWatch, namespace
 	if op.operation == v1beta1.OperationTeardown {
 		slices.Reverse(plans)
 	}
-	requests, stopped := make([]planRequest, len(plans)), []string(nil)
+	requests := make([]planRequest, len(plans))
+	var statements []consent.Statement
 	for i := range plans {
 		if requests[i], err = prepare(&plans[i]); err != nil {
 			return fmt.Errorf("plan %s: %w; no run was started", plans[i].Name, err)
 		}
-		if requests[i].stops != "" {
-			stopped = append(stopped, requests[i].stops)
+		if requests[i].statement != nil {
+			statements = append(statements, *requests[i].statement)
 		}
 	}
-	if err := confirmAll(t, op, stopped, o.confirmed); err != nil {
+	if err := confirmAll(t, op, statements, o.confirmed); err != nil {
 		return err
 	}
 	var runs []*v1beta1.RecoveryRun
@@ -150,9 +152,16 @@ func plansInOrder(ctx context.Context, c client.Reader, namespace, selector stri
 	return plans, nil
 }
 
-// confirmAll asks before several clusters are deleted or fenced. A script has to name each, because the selector may
-// match more plans than it did when the script was written.
-func confirmAll(t terminal, op operationCommand, clusters []string, given string) error {
+// confirmAll states the consequences and asks before several clusters are deleted or fenced. A script has to name each,
+// because the selector may match more plans than it did when the script was written.
+func confirmAll(t terminal, op operationCommand, statements []consent.Statement, given string) error {
+	var clusters []string
+	for _, statement := range statements {
+		clusters = append(clusters, statement.Cluster)
+		if given == "" {
+			say(t.Err, "%s\n", strings.Join(statement.Lines(), "\n"))
+		}
+	}
 	slices.Sort(clusters)
 	names, does := strings.Split(given, ","), "deletes "
 	if op.operation == v1beta1.OperationFailover {
