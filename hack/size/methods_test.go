@@ -22,8 +22,6 @@ var notSplitYet = []string{
 	"manifests/order.builder",
 	"manifests/render.survey",
 	"manifests/verify.verifier",
-	"recovery/check.Checker",
-	"recovery/controller.Reconciler",
 	"recovery/controller/access.Access",
 	"recovery/point.Library",
 }
