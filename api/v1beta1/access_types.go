@@ -4,11 +4,13 @@ package v1beta1
 type GroupAccess struct {
 	// Group is the name of the group, as the management cluster knows it.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Group string `json:"group"`
 	// ClusterRole is a role of the plan's cluster, such as view, edit or one from the repository.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	ClusterRole string `json:"clusterRole"`

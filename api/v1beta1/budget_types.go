@@ -23,6 +23,7 @@ type TeardownBudget struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// +required
 	Spec TeardownBudgetSpec `json:"spec"`
 	// +optional
 	Status TeardownBudgetStatus `json:"status,omitzero"`
@@ -43,6 +44,8 @@ type TeardownBudgetList struct {
 type TeardownBudgetSpec struct {
 	// PlanSelector selects plans in the namespace of the budget by their labels. An empty selector
 	// selects all plans.
+	//
+	// +required
 	PlanSelector metav1.LabelSelector `json:"planSelector"`
 	// MaxPerHour is the maximum number of clusters that runs may delete within any hour. 0 allows
 	// none.
@@ -70,6 +73,7 @@ type TeardownBudgetSpec struct {
 // TeardownBudgetStatus shows how much of the budget is used.
 type TeardownBudgetStatus struct {
 	// +optional
+	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// +optional
 	// +listType=map
@@ -101,14 +105,19 @@ type TeardownBudgetStatus struct {
 type TeardownSlot struct {
 	// Run is the name of the run, and UID its UID.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Run string `json:"run"`
 	// UID of the run.
+	//
+	// +required
 	UID types.UID `json:"uid"`
 	// Cluster that the run deletes.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=253
-	Cluster string           `json:"cluster"`
+	Cluster string `json:"cluster"`
+	// +required
 	TakenAt metav1.MicroTime `json:"takenAt"`
 	// DeletedAt is when the run recorded the deletion, if known.
 	//

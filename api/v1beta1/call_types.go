@@ -42,13 +42,18 @@ const (
 // CallRecord is one call of a hook or a hub, with all its attempts.
 type CallRecord struct {
 	// Step is Fence or Switch for a hook of spec.failover, and Detach, Reattach, Announce or Register for a hub.
+	//
+	// +required
 	Step CallStep `json:"step"`
 	// Name of the hub or the hook. A hook is named fence or switch-NAME. The last attempt of a fence that a user
 	// waived is named fence-again.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=80
 	Name string `json:"name"`
 	// StartedAt is recorded before the first attempt.
+	//
+	// +required
 	StartedAt metav1.MicroTime `json:"startedAt"`
 	// Outcome is Done, Refused or TimedOut. It is empty while the call is in progress, and if the run stopped
 	// waiting for it. The call may have taken effect then.

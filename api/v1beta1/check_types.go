@@ -67,11 +67,14 @@ const (
 type Finding struct {
 	// Check that found it, as one CamelCase word.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=63
-	Check    string          `json:"check"`
+	Check string `json:"check"`
+	// +required
 	Severity FindingSeverity `json:"severity"`
 	// Message is the problem and how to fix it.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message"`
 }
@@ -80,9 +83,12 @@ type Finding struct {
 type Expiry struct {
 	// Subject names what expires.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=256
 	Subject string `json:"subject"`
 	// At is when it expires.
+	//
+	// +required
 	At metav1.Time `json:"at"`
 	// Blocks is true if a rebuild fails after that time.
 	//
@@ -93,6 +99,8 @@ type Expiry struct {
 // CheckChange is a check with another result than the one before it.
 type CheckChange struct {
 	// At is the time of the check.
+	//
+	// +required
 	At metav1.Time `json:"at"`
 	// Commit that was checked. It is empty if none could be rendered.
 	//
@@ -134,12 +142,14 @@ type Volumes struct {
 type PublishedNames struct {
 	// Owners has the values of --txt-owner-id.
 	//
+	// +required
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:items:MaxLength=253
 	Owners []string `json:"owners"`
 	// Names are the first ones in alphabetical order.
 	//
+	// +required
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:items:MaxLength=253

@@ -143,6 +143,8 @@ func (s *ClusterRecordSpec) SetClusterUID(uid types.UID) {
 // KnownIncarnation is one Cluster object, with the runs that worked on it.
 type KnownIncarnation struct {
 	// UID of the Cluster object.
+	//
+	// +required
 	UID types.UID `json:"uid"`
 	// KubeSystemUID is the UID of the kube-system namespace in the cluster.
 	//
@@ -164,21 +166,27 @@ type KnownIncarnation struct {
 type RecordedLeftover struct {
 	// Kind is LoadBalancer or Volume.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=32
 	Kind string `json:"kind"`
 	// ID is the address or the volume handle.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=512
 	ID string `json:"id"`
 	// Object in the cluster that the resource belonged to.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=512
 	Object string `json:"object"`
 	// Run that deleted the cluster.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Run string `json:"run"`
 	// LeftAt is when the run deleted the cluster, or found that it was gone.
+	//
+	// +required
 	LeftAt metav1.MicroTime `json:"leftAt"`
 }
 
@@ -186,10 +194,12 @@ type RecordedLeftover struct {
 type DrillCopy struct {
 	// Name of the Cluster object.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=63
 	Name string `json:"name"`
 	// Run is the drill.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Run string `json:"run"`
 }
@@ -198,9 +208,12 @@ type DrillCopy struct {
 // create new CA keys, and leave Flux and Argo CD suspended.
 type Compromise struct {
 	// Since is the earliest time at which the attack can have begun.
+	//
+	// +required
 	Since metav1.Time `json:"since"`
 	// Replacement is the name of the new cluster. The compromised one is kept as evidence, and a plan that names it can only be drilled.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=50
 	Replacement string `json:"replacement"`
@@ -230,10 +243,13 @@ func (s ClusterRecordStatus) Schedule(name string, plan types.UID) *ScheduleReco
 type RunIdentity struct {
 	// Name of the run.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9][-.a-z0-9]*$`
 	Name string `json:"name"`
 	// UID of the run, because names can be used again.
+	//
+	// +required
 	UID types.UID `json:"uid"`
 }
 
@@ -251,11 +267,13 @@ type ActiveRole struct {
 type ActiveStatus struct {
 	// Plan is the plan of the active cluster.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Plan string `json:"plan"`
 	// Cluster is the name of the active cluster.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Cluster string `json:"cluster"`
@@ -264,6 +282,8 @@ type ActiveStatus struct {
 	// +optional
 	UID types.UID `json:"uid,omitempty"`
 	// Epoch increases with each failover, before a cluster is touched. A cluster with a lower epoch is not active.
+	//
+	// +required
 	Epoch int64 `json:"epoch"`
 	// Since is when the last failover ended.
 	//
@@ -280,20 +300,27 @@ type ActiveStatus struct {
 type PendingFailover struct {
 	// Plan is the plan of the cluster that takes over.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Plan string `json:"plan"`
 	// Cluster is the name of the cluster that takes over.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Cluster string `json:"cluster"`
 	// Run is the run that began the failover.
+	//
+	// +required
 	Run RunIdentity `json:"run"`
 	// StartedAt is when that run started.
+	//
+	// +required
 	StartedAt metav1.MicroTime `json:"startedAt"`
 	// ClusterDigest identifies the Cluster API manifests of the cluster that takes over.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=256
 	ClusterDigest string `json:"clusterDigest"`
 	// Untouched is true if earlier runs left that cluster alone. It is false if an earlier, unfinished

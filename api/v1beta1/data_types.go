@@ -36,6 +36,7 @@ type DataPolicy struct {
 type DataRecord struct {
 	// Summary says in one sentence what was done, and what was not checked.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=4096
 	Summary string `json:"summary"`
 	// StoppedAt is when writes to the data stopped: before the last backup, at the start of the outage, or
@@ -65,6 +66,8 @@ type DataRecord struct {
 // DataBackup is one backup of one tool.
 type DataBackup struct {
 	// Source is the object of the repository that configures the backup, such as a Velero Schedule.
+	//
+	// +required
 	Source string `json:"source"`
 	// Name of the backup. It is empty if the tool restored its newest data without naming it.
 	//
@@ -80,6 +83,7 @@ type DataBackup struct {
 	Expires *metav1.Time `json:"expires,omitempty"`
 	// Volumes are the claims, or the database, as NAMESPACE/NAME.
 	//
+	// +required
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=1024
 	Volumes []string `json:"volumes"`
@@ -97,6 +101,8 @@ type DataBackup struct {
 // DataProof has the facts that a Job of the repository printed about the data.
 type DataProof struct {
 	// Name is NAMESPACE/NAME of the CronJob.
+	//
+	// +required
 	Name string `json:"name"`
 	// Before are the facts before the last backup, and After those after the restore.
 	//

@@ -59,6 +59,8 @@ const (
 // DrainRecord is the record of a drain and of the external resources of the cluster.
 type DrainRecord struct {
 	// StartedAt is recorded before Refloat changes the first object.
+	//
+	// +required
 	StartedAt metav1.MicroTime `json:"startedAt"`
 	// Paused is how long the run has waited for Refloat since StartedAt. It extends the time limit.
 	//
@@ -104,10 +106,16 @@ type DrainRecord struct {
 // OutsideLedger lists the external resources of a running cluster.
 type OutsideLedger struct {
 	// ClusterUID is the UID of the Cluster that has the resources.
+	//
+	// +required
 	ClusterUID types.UID `json:"clusterUID"`
 	// SeenAt is when Refloat last read the list from the cluster.
+	//
+	// +required
 	SeenAt metav1.Time `json:"seenAt"`
 	// Count is the total number of external resources.
+	//
+	// +required
 	Count int32 `json:"count"`
 	// Resources lists the first of them.
 	//
@@ -120,13 +128,17 @@ type OutsideLedger struct {
 // Leftover is an external resource that may remain after its cluster is deleted.
 type Leftover struct {
 	// Kind is LoadBalancer, Volume, DNSName, Machine, Device, CloudResource or Cluster.
+	//
+	// +required
 	Kind string `json:"kind"`
 	// ID of the resource outside of the cluster, such as an IP address or a volume handle.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=512
 	ID string `json:"id"`
 	// Object in the cluster that the resource belongs to.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=512
 	Object string `json:"object"`
 	// Kept is true if the resource stays on purpose, by the policy of its object.

@@ -85,6 +85,8 @@ type DrillOverride struct {
 	ObjectPattern `json:",inline"`
 	// Action is Keep (apply the objects unchanged), ScaleToZero (run no pods), Suspend (set
 	// spec.suspend) or Omit (leave the objects out).
+	//
+	// +required
 	Action DrillAction `json:"action"`
 	// Reason is stored in the report. Keep requires a reason.
 	//
@@ -145,6 +147,7 @@ const (
 type DrillDestination struct {
 	// CIDR of the destination, such as 10.20.0.0/16.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:Pattern=`^([0-9]{1,3}([.][0-9]{1,3}){3}|[0-9A-Fa-f:]*:[0-9A-Fa-f:.]*)/[0-9]{1,3}$`
 	CIDR string `json:"cidr"`

@@ -79,6 +79,7 @@ type FencePolicy struct {
 type Hook struct {
 	// URL of the endpoint, without user and password. Put credentials into the Secret.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:Pattern=`^https?://[^\s@/?#\\]+([/?#][^\s]*)?$`
@@ -105,6 +106,7 @@ type Hook struct {
 type SwitchHook struct {
 	// Name of the hook, for status and reports.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
@@ -146,6 +148,7 @@ type SwitchDirectory struct {
 	// cluster that takes over. The manifests can also use ${NAMESPACE}. Refloat applies the objects
 	// to the namespace of the plan. Its service account needs the right to create and patch them.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	Path string `json:"path"`
@@ -154,14 +157,20 @@ type SwitchDirectory struct {
 // FailoverRequest names the plan whose cluster takes over.
 type FailoverRequest struct {
 	// To names the plan whose cluster takes over. For a Failback, it is planRef.
+	//
+	// +required
 	To PlanReference `json:"to"`
 }
 
 // FailoverRecord is the record of a Failover or Failback. The calls of its hooks are in status.calls.
 type FailoverRecord struct {
 	// PrimaryCluster is the name of the Cluster of the primary plan.
+	//
+	// +required
 	PrimaryCluster string `json:"primaryCluster"`
 	// From is the plan whose cluster was active when the run started.
+	//
+	// +required
 	From FailoverSide `json:"from"`
 	// FromCompromisedSince is set if that plan was marked as compromised when the run started.
 	//
@@ -182,6 +191,8 @@ type FailoverRecord struct {
 	// +optional
 	FromIdle bool `json:"fromIdle,omitempty"`
 	// To is the plan whose cluster takes over.
+	//
+	// +required
 	To FailoverSide `json:"to"`
 	// Standby is true if the cluster that takes over existed and was verified.
 	//
@@ -189,6 +200,8 @@ type FailoverRecord struct {
 	Standby bool `json:"standby,omitempty"`
 	// ActiveEpoch is the epoch that this failover has in the ClusterRecord of the primary cluster. It is one more
 	// than the record had when the run started.
+	//
+	// +required
 	ActiveEpoch int64 `json:"activeEpoch"`
 	// Fence is Started from when the ClusterRecord has this failover, and then Fenced, Nothing (there was no
 	// cluster to stop) or Unfenced (a user waived it). While it is empty, the old cluster is untouched.
@@ -204,10 +217,16 @@ type FailoverRecord struct {
 // FailoverSide is one of the two plans of a failover.
 type FailoverSide struct {
 	// Plan is the name of the plan, in the namespace of the run.
+	//
+	// +required
 	Plan string `json:"plan"`
 	// UID of the plan.
+	//
+	// +required
 	UID types.UID `json:"uid"`
 	// Cluster is the name of the plan's Cluster.
+	//
+	// +required
 	Cluster string `json:"cluster"`
 }
 
@@ -230,8 +249,12 @@ const (
 // FenceWaiver is the approval that a failover needs to continue without a fence.
 type FenceWaiver struct {
 	// Digest that the RunApproval must have. It differs from that of the run's first approval.
+	//
+	// +required
 	Digest string `json:"digest"`
 	// RequestedAt is when the run started to wait for the approval.
+	//
+	// +required
 	RequestedAt metav1.MicroTime `json:"requestedAt"`
 	// ApprovedBy is the user who let the run continue.
 	//

@@ -10,6 +10,7 @@ import (
 type Signal struct {
 	// Name of the signal, for status and reports.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
@@ -55,6 +56,7 @@ type APIServerSignal struct {
 type HTTPSignal struct {
 	// URL to request.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule="self.matches('^https?://[^/?#@]+([/?][^#@]*)?$')",message="must be an http or https address without credentials"
 	URL string `json:"url"`

@@ -24,6 +24,7 @@ const (
 // FailoverPolicyStatus is the observed state of a policy.
 type FailoverPolicyStatus struct {
 	// +optional
+	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// +optional
 	// +listType=map
@@ -67,9 +68,12 @@ func (s *FailoverPolicyStatus) LastOutage() *Outage {
 type WatchedCluster struct {
 	// Name of the Cluster object.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=63
 	Name string `json:"name"`
 	// UID of the Cluster object.
+	//
+	// +required
 	UID types.UID `json:"uid"`
 	// Endpoint of the API server, as host:port.
 	//
@@ -80,9 +84,13 @@ type WatchedCluster struct {
 
 // SignalStatus is the result of one signal.
 type SignalStatus struct {
-	Name  string      `json:"name"`
+	// +required
+	Name string `json:"name"`
+	// +required
 	State SignalState `json:"state"`
 	// Since is when the signal changed to this state.
+	//
+	// +required
 	Since metav1.MicroTime `json:"since"`
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
@@ -97,10 +105,16 @@ type Outage struct {
 	// +kubebuilder:validation:MaxLength=253
 	Plan string `json:"plan,omitempty"`
 	// ClusterUID is the UID of the dead Cluster.
+	//
+	// +required
 	ClusterUID types.UID `json:"clusterUID"`
 	// Since is when enough signals started to fail.
+	//
+	// +required
 	Since metav1.MicroTime `json:"since"`
 	// ConfirmedAt is when they had failed for long enough.
+	//
+	// +required
 	ConfirmedAt metav1.MicroTime `json:"confirmedAt"`
 	// OverAt is when the cluster had worked again for long enough, or no longer existed.
 	//
@@ -133,10 +147,16 @@ type Outage struct {
 // Proposal is the reason why a policy created a run.
 type Proposal struct {
 	// PolicyRef names the policy, in the namespace of the run.
+	//
+	// +required
 	PolicyRef PolicyReference `json:"policyRef"`
 	// UID of the policy.
+	//
+	// +required
 	UID types.UID `json:"uid"`
 	// OutageSince is when the outage started. If it ends early, so does the run.
+	//
+	// +required
 	OutageSince metav1.MicroTime `json:"outageSince"`
 	// Skipped is set if the run repeats one whose commit did not come up. It uses the last verified recovery point.
 	// For a rebuild, spec.expect.clusterUID is then the Cluster that the failed run left.
@@ -160,6 +180,7 @@ type Proposal struct {
 type PolicyReference struct {
 	// Name of the policy.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`

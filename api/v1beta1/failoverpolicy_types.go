@@ -26,6 +26,7 @@ type FailoverPolicy struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// +required
 	Spec FailoverPolicySpec `json:"spec"`
 	// +optional
 	Status FailoverPolicyStatus `json:"status,omitempty"`
@@ -58,6 +59,8 @@ const (
 type FailoverPolicySpec struct {
 	// PlanRef names a plan in the same namespace. The policy watches its cluster. If a plan has
 	// several policies, only the oldest one acts.
+	//
+	// +required
 	PlanRef PlanReference `json:"planRef"`
 	// Mode is Propose (a user must approve each run) or Automatic (runs start without approval).
 	//

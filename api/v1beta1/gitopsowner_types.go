@@ -4,10 +4,15 @@ package v1beta1
 // Cluster API manifests of a cluster to the management cluster.
 type GitOpsOwner struct {
 	// Cluster is the name of the cluster.
-	Cluster   string `json:"cluster"`
-	Kind      string `json:"kind"`
+	//
+	// +required
+	Cluster string `json:"cluster"`
+	// +required
+	Kind string `json:"kind"`
+	// +required
 	Namespace string `json:"namespace"`
-	Name      string `json:"name"`
+	// +required
+	Name string `json:"name"`
 	// Suspended is true after the run made sure that the owner applies nothing.
 	//
 	// +optional

@@ -8,6 +8,7 @@ package v1beta1
 type GitSource struct {
 	// URL of the repository (https, http, ssh, file or user@host:path), without credentials.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(https?|ssh|file)://') || self.matches('^[A-Za-z0-9_.-]+@[A-Za-z0-9_.-]+:')",message="must be an https, http, ssh or file URL, or user@host:path"
@@ -57,6 +58,7 @@ type GitSource struct {
 type GitMirror struct {
 	// URL of the mirror (https, http, ssh, file or user@host:path), without credentials.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(https?|ssh|file)://') || self.matches('^[A-Za-z0-9_.-]+@[A-Za-z0-9_.-]+:')",message="must be an https, http, ssh or file URL, or user@host:path"
@@ -84,6 +86,8 @@ type GitVerification struct {
 	Mode GitVerifyMode `json:"mode,omitempty"`
 	// SecretRef names a Secret in the namespace of the plan with the trusted keys. Each entry is an
 	// armored OpenPGP public key, or SSH public keys or allowed signers, one per line.
+	//
+	// +required
 	SecretRef LocalSecretReference `json:"secretRef"`
 }
 
@@ -119,6 +123,7 @@ type GitRef struct {
 
 // LocalSecretReference names a Secret in the same namespace.
 type LocalSecretReference struct {
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`

@@ -20,6 +20,7 @@ type Hold struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// +required
 	Spec HoldSpec `json:"spec"`
 }
 
@@ -64,6 +65,7 @@ type HoldSpec struct {
 	Until *metav1.Time `json:"until,omitempty"`
 	// Reason is shown to users whose run is refused.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	Reason string `json:"reason"`

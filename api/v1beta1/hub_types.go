@@ -13,6 +13,7 @@ const ConditionRegistered = "Registered"
 type Hub struct {
 	// Name of the hub, for status and reports.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
@@ -55,11 +56,13 @@ type Hub struct {
 type HubSecret struct {
 	// Namespace of the Secret.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Namespace string `json:"namespace"`
 	// SecretName is the name of the Secret.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
 	SecretName string `json:"secretName"`

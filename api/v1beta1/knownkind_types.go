@@ -4,11 +4,13 @@ package v1beta1
 type KnownKind struct {
 	// Group of the kind, such as cert-manager.io.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Group string `json:"group"`
 	// Kind of the custom resource, such as Certificate.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Kind string `json:"kind"`

@@ -79,10 +79,13 @@ type LossWaiver struct {
 	Leftover string `json:"leftover,omitempty"`
 	// Reason for the waiver, for other users and reports.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	Reason string `json:"reason"`
 	// Until is when the waiver expires.
+	//
+	// +required
 	Until metav1.Time `json:"until"`
 }
 
@@ -98,8 +101,12 @@ type LossSummary struct {
 	// +optional
 	LookedAt *metav1.Time `json:"lookedAt,omitempty"`
 	// Objects, Fields (of other objects) and Volumes are the numbers of losses.
+	//
+	// +required
 	Objects int32 `json:"objects"`
-	Fields  int32 `json:"fields"`
+	// +required
+	Fields int32 `json:"fields"`
+	// +required
 	Volumes int32 `json:"volumes"`
 	// Excused is how many of these losses are waived.
 	//

@@ -3,6 +3,8 @@ package v1beta1
 // ManagementCluster is another management cluster.
 type ManagementCluster struct {
 	// KubeConfig is the kubeconfig of the management cluster.
+	//
+	// +required
 	KubeConfig KubeConfigReference `json:"kubeConfig"`
 }
 
@@ -11,5 +13,7 @@ type KubeConfigReference struct {
 	// SecretRef names a Secret in the namespace of the plan, with the kubeconfig in the key value, as
 	// in Cluster API. The kubeconfig must be self-contained: it includes the CA of the API server,
 	// and uses no exec plugin, no files and no proxy.
+	//
+	// +required
 	SecretRef LocalSecretReference `json:"secretRef"`
 }

@@ -18,6 +18,7 @@ type Notifier struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// +required
 	Spec NotifierSpec `json:"spec"`
 	// +optional
 	Status NotifierStatus `json:"status,omitzero"`
@@ -40,9 +41,13 @@ type NotifierList struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.events) || !('Watchdog' in self.events) || self.type in ['Alertmanager', 'Webhook']",message="only the types Alertmanager and Webhook can get the event Watchdog"
 type NotifierSpec struct {
 	// Type is the kind of receiver.
+	//
+	// +required
 	Type ReceiverType `json:"type"`
 	// SecretRef names a Secret with the url of the receiver and its credentials. PagerDuty needs
 	// routingKey instead of url, and a Webhook also needs the key that signs its requests.
+	//
+	// +required
 	SecretRef LocalSecretReference `json:"secretRef"`
 	// Email sets the sender and the recipients for type Email.
 	//
@@ -73,6 +78,7 @@ type NotifierSpec struct {
 type ScheduleReference struct {
 	// Name of the schedule.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
@@ -97,11 +103,13 @@ const (
 type EmailAddresses struct {
 	// From is the sender, such as refloat@example.com.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=3
 	// +kubebuilder:validation:MaxLength=254
 	From string `json:"from"`
 	// To lists the recipients.
 	//
+	// +required
 	// +listType=set
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=16
@@ -140,6 +148,7 @@ const (
 // NotifierStatus records what the receiver got, so that a restarted controller does not repeat it.
 type NotifierStatus struct {
 	// +optional
+	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// +optional
 	// +listType=map
@@ -171,13 +180,19 @@ type NotifierStatus struct {
 
 // OpenEvent is an event whose end the receiver does not know yet.
 type OpenEvent struct {
+	// +required
 	// +kubebuilder:validation:MaxLength=16
-	ID   string    `json:"id"`
+	ID string `json:"id"`
+	// +required
 	Type EventType `json:"type"`
+	// +required
 	// +kubebuilder:validation:MaxLength=16
 	Severity string `json:"severity"`
+	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Plan string `json:"plan"`
 	// Since is when the event began.
+	//
+	// +required
 	Since metav1.Time `json:"since"`
 }

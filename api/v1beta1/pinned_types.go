@@ -8,6 +8,8 @@ import (
 // PinnedInputs are the inputs of a run, fixed in its preflight.
 type PinnedInputs struct {
 	// Commit is the full hash.
+	//
+	// +required
 	Commit string `json:"commit"`
 	// CommitTime is when the commit was made.
 	//
@@ -54,8 +56,12 @@ type PinnedInputs struct {
 	// +optional
 	Borrowed string `json:"borrowed,omitempty"`
 	// RenderDigest is the SHA-256 of the rendered workloads.
+	//
+	// +required
 	RenderDigest string `json:"renderDigest"`
 	// ClusterDigest is the SHA-256 of the rendered Cluster API manifests.
+	//
+	// +required
 	ClusterDigest string `json:"clusterDigest"`
 	// ReplacedDigest is the first RenderDigest, if the commit rendered differently after a restart
 	// of Refloat, for example after an upgrade, and the run continued with the new manifests.
@@ -89,12 +95,19 @@ type PinnedInputs struct {
 	// +kubebuilder:validation:MaxItems=128
 	Sources []PinnedSource `json:"sources,omitempty"`
 	// Objects is the number of rendered objects.
+	//
+	// +required
 	Objects int32 `json:"objects"`
 	// Waves is the number of waves of the workloads.
+	//
+	// +required
 	Waves int32 `json:"waves"`
 	// PlanUID and PlanGeneration identify the version of the plan that was copied.
-	PlanUID        types.UID `json:"planUID"`
-	PlanGeneration int64     `json:"planGeneration"`
+	//
+	// +required
+	PlanUID types.UID `json:"planUID"`
+	// +required
+	PlanGeneration int64 `json:"planGeneration"`
 	// ChangedBy is the user who last changed spec.teardown of the plan whose cluster the run
 	// deletes, if recorded. This user cannot approve the run.
 	//
@@ -122,6 +135,7 @@ type PinnedInputs struct {
 	Unpromoted string `json:"unpromoted,omitempty"`
 	// Plan is a copy of the spec of the plan. The run uses it until it ends.
 	//
+	// +required
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=object
 	// +kubebuilder:pruning:PreserveUnknownFields
@@ -145,10 +159,12 @@ type PinnedInputs struct {
 type PinnedPoint struct {
 	// Name of the point.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=25
 	Name string `json:"name"`
 	// Commit of the point.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=64
 	Commit string `json:"commit"`
 	// Verified is true if a cluster was made from the point and matched it.
@@ -161,6 +177,7 @@ type PinnedPoint struct {
 type PinnedChart struct {
 	// Repository of the chart, as in the manifests.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=2048
 	Repository string `json:"repository"`
 	// Name of the chart. It is empty if the repository is the chart itself.
@@ -175,10 +192,12 @@ type PinnedChart struct {
 	Requested string `json:"requested,omitempty"`
 	// Version that was fetched.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=256
 	Version string `json:"version"`
 	// Digest of the archive, as sha256:….
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=128
 	Digest string `json:"digest"`
 	// Manifest is the digest of the OCI manifest.
@@ -193,14 +212,17 @@ type PinnedChart struct {
 type PinnedSource struct {
 	// URL, as in the manifests.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=2048
 	URL string `json:"url"`
 	// Requested reference, such as "branch main" or "semver 1.x".
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=512
 	Requested string `json:"requested"`
 	// Revision that was fetched: a commit, or the digest of the artifact's manifest.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=128
 	Revision string `json:"revision"`
 	// Digest of the layer of the artifact.

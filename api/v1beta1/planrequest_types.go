@@ -16,6 +16,7 @@ type PlanRequest struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// +required
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a request is immutable; create another one"
 	Spec PlanRequestSpec `json:"spec"`
 	// +optional
@@ -53,10 +54,14 @@ const (
 // PlanRequestSpec says who asks for what.
 type PlanRequestSpec struct {
 	// PlanRef names a plan in the same namespace.
+	//
+	// +required
 	PlanRef PlanReference `json:"planRef"`
 	// Type is what the user asks for. Register needs the right to create runs. Release and
 	// PreviewPromotion need the verb override on the plan. MarkCompromised and Release need the right to patch the plan.
 	// Restore needs the right to create plans, and the key of the store.
+	//
+	// +required
 	Type RequestType `json:"type"`
 	// Options are those of the command, as JSON.
 	//
@@ -65,6 +70,7 @@ type PlanRequestSpec struct {
 	Options string `json:"options,omitempty"`
 	// User is the user who creates the request. The API server refuses any other name.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	User string `json:"user"`
@@ -77,6 +83,7 @@ type PlanRequestSpec struct {
 	Groups []string `json:"groups,omitempty"`
 	// Recipient is a public age key. The answer is encrypted to it.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=62
 	// +kubebuilder:validation:Pattern=`^age1[02-9ac-hj-np-z]{58}$`
 	Recipient string `json:"recipient"`

@@ -8,6 +8,7 @@ import (
 // RecoveryPlanStatus is the observed state of a plan.
 type RecoveryPlanStatus struct {
 	// +optional
+	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// +optional
 	// +listType=map
@@ -68,6 +69,7 @@ type RecoveryPlanStatus struct {
 
 // FailedCommit is a commit that a rebuild or drill failed with.
 type FailedCommit struct {
+	// +required
 	// +kubebuilder:validation:MaxLength=64
 	Commit string `json:"commit"`
 	// Digest identifies the manifests of the commit. Another commit can have the same.
@@ -77,6 +79,7 @@ type FailedCommit struct {
 	Digest string `json:"digest,omitempty"`
 	// Run that failed.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Run string `json:"run"`
 	// ClusterUID is the UID of the Cluster that the run created.
@@ -85,8 +88,10 @@ type FailedCommit struct {
 	ClusterUID types.UID `json:"clusterUID,omitempty"`
 	// Message of the failure.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=1024
-	Message    string      `json:"message"`
+	Message string `json:"message"`
+	// +required
 	FinishedAt metav1.Time `json:"finishedAt"`
 }
 
@@ -105,12 +110,16 @@ func (f *FailedCommit) IsAbout(pinned *PinnedInputs) bool {
 type RebuiltCluster struct {
 	// Run that created the cluster.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Run string `json:"run"`
 	// ClusterUID is the UID of the Cluster object.
+	//
+	// +required
 	ClusterUID types.UID `json:"clusterUID"`
 	// Commit that the cluster was created from.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=64
 	Commit string `json:"commit"`
 	// Digest of the rendered manifests of the commit.
@@ -119,6 +128,8 @@ type RebuiltCluster struct {
 	// +kubebuilder:validation:MaxLength=256
 	Digest string `json:"digest,omitempty"`
 	// PlanGeneration is the generation of the plan that the run used.
+	//
+	// +required
 	PlanGeneration int64 `json:"planGeneration"`
 	// Scheduled is true if a schedule created the run.
 	//
@@ -130,18 +141,23 @@ type RebuiltCluster struct {
 	// +kubebuilder:validation:MaxLength=25
 	Point string `json:"point,omitempty"`
 	// At is when the cluster was verified.
+	//
+	// +required
 	At metav1.Time `json:"at"`
 }
 
 // LastRun is a summary of a finished run of the plan.
 type LastRun struct {
+	// +required
 	Name string `json:"name"`
 	// UID of the run, because names can be reused.
 	//
 	// +optional
-	UID       types.UID `json:"uid,omitempty"`
+	UID types.UID `json:"uid,omitempty"`
+	// +required
 	Operation Operation `json:"operation"`
-	Result    Result    `json:"result"`
+	// +required
+	Result Result `json:"result"`
 	// Outcome of a drill.
 	//
 	// +optional
@@ -158,7 +174,8 @@ type LastRun struct {
 	// LostWrites is status.data.loss of the run, or "unknown". It is empty if the run restored no data.
 	//
 	// +optional
-	LostWrites string      `json:"lostWrites,omitempty"`
+	LostWrites string `json:"lostWrites,omitempty"`
+	// +required
 	FinishedAt metav1.Time `json:"finishedAt"`
 }
 

@@ -32,6 +32,7 @@ type PointSelector struct {
 
 // RecoveryPoint is a stored copy of the commits, charts and artifacts that a cluster was made from.
 type RecoveryPoint struct {
+	// +required
 	// +kubebuilder:validation:MaxLength=25
 	Name string `json:"name"`
 	// Time is when the cluster was verified, or when the run started that stored a point without that.
@@ -122,15 +123,18 @@ type SkippedCommit struct {
 	Author string `json:"author,omitempty"`
 	// Message is the error.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message"`
 }
 
 // CompromisedCluster is a cluster that is kept after an attack.
 type CompromisedCluster struct {
+	// +required
 	// +kubebuilder:validation:MaxLength=63
-	Name string    `json:"name"`
-	UID  types.UID `json:"uid"`
+	Name string `json:"name"`
+	// +required
+	UID types.UID `json:"uid"`
 	// CAFingerprint is the SHA-256 of its CA certificate, which the new cluster must not have.
 	//
 	// +optional

@@ -8,6 +8,7 @@ import (
 type PromotedFrom struct {
 	// Plan names the plan in the same namespace whose cluster must have been verified at the commit.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Plan string `json:"plan"`

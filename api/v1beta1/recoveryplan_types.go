@@ -31,7 +31,9 @@ type RecoveryPlan struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	Spec   RecoveryPlanSpec   `json:"spec"`
+	// +required
+	Spec RecoveryPlanSpec `json:"spec"`
+	// +optional
 	Status RecoveryPlanStatus `json:"status,omitempty"`
 }
 
@@ -59,11 +61,16 @@ type RecoveryPlanList struct {
 // +kubebuilder:validation:XValidation:rule="has(self.data) || !has(self.objective) || !has(self.objective.lostWrites)",message="objective.lostWrites is measured when a run restores data, so it needs spec.data"
 type RecoveryPlanSpec struct {
 	// Source is the Git repository with the Cluster API manifests and the workloads of the cluster.
+	//
+	// +required
 	Source GitSource `json:"source"`
 	// Cluster describes how to create the cluster.
+	//
+	// +required
 	Cluster ClusterTemplate `json:"cluster"`
 	// State lists the directories of the repository with the workloads of the cluster.
 	//
+	// +required
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=64
@@ -188,6 +195,7 @@ type ClusterTemplate struct {
 	// Name of the Cluster object in the manifests of path. Refloat creates it in the namespace of
 	// the plan.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=50
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
@@ -201,6 +209,7 @@ type ClusterTemplate struct {
 	// Path is the directory of the repository with the Cluster API manifests: plain YAML, a
 	// kustomization or a Helm chart. They can use ${CLUSTER_NAME}, ${NAMESPACE} and the variables.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	Path string `json:"path"`
@@ -270,6 +279,7 @@ type ClusterReadiness struct {
 type StatePath struct {
 	// Path of the directory in the repository.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	Path string `json:"path"`
@@ -293,6 +303,8 @@ type StatePath struct {
 // BootstrapSecret is a Secret that is copied to the new cluster before the workloads.
 type BootstrapSecret struct {
 	// SecretRef names the Secret in the namespace of the plan.
+	//
+	// +required
 	SecretRef LocalSecretReference `json:"secretRef"`
 	// DrillSecretRef names a Secret whose content a drill uses instead, such as credentials that can only read
 	// the backups. A drill restores data only if an entry has it.
@@ -301,6 +313,7 @@ type BootstrapSecret struct {
 	DrillSecretRef *LocalSecretReference `json:"drillSecretRef,omitempty"`
 	// Namespace on the new cluster. Refloat creates it if it does not exist.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
@@ -311,11 +324,13 @@ type BootstrapSecret struct {
 type KeptSecret struct {
 	// Namespace of the Secret. Refloat creates it if it does not exist.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Namespace string `json:"namespace"`
 	// Name of the Secret.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
@@ -329,6 +344,7 @@ type Mirror struct {
 	// From is the address to replace, or its beginning up to a slash: oci://quay.io matches the
 	// whole registry. Write ssh addresses without the user.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(https?|oci|ssh)://[^/?#@]+(/[^?#@]*)?$')",message="must be an https, http, oci or ssh address without credentials"
@@ -336,6 +352,7 @@ type Mirror struct {
 	// To is the address to use instead. http is allowed only for loopback addresses. Refloat
 	// connects to an OCI registry on a loopback address without TLS.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(https|oci)://[^/?#@]+(/[^?#@]*)?$') || self.matches('^http://(127[.][0-9.]+|localhost|[[]::1[]])(:[0-9]+)?(/[^?#@]*)?$')",message="must be an https or oci address without credentials, or http on this machine"

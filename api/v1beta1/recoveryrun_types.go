@@ -28,6 +28,7 @@ type RecoveryRun struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// +required
 	Spec RecoveryRunSpec `json:"spec"`
 	// +optional
 	Status RecoveryRunStatus `json:"status,omitempty"`
@@ -86,11 +87,14 @@ const (
 // +kubebuilder:validation:XValidation:rule="!has(self.overrides) || size(self.overrides) == 0 || has(self.reason) && size(self.reason) > 0 && has(self.requestedBy) && size(self.requestedBy) > 0",message="overrides need a reason and requestedBy"
 type RecoveryRunSpec struct {
 	// PlanRef names a plan in the same namespace.
+	//
+	// +required
 	PlanRef PlanReference `json:"planRef"`
 	// Operation is Rebuild (delete and recreate the cluster), Teardown (delete it), Drill (test a
 	// rebuild on a temporary copy), Failover (switch to the cluster of another plan) or Failback
 	// (switch back).
 	//
+	// +required
 	// +unionDiscriminator
 	Operation Operation `json:"operation"`
 	// Rebuild has the options of a Rebuild.
@@ -231,6 +235,7 @@ func (s *RecoveryRunSpec) Ignores(o Override) bool { return slices.Contains(s.Ov
 type Cancellation struct {
 	// Reason is stored in the report.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	Reason string `json:"reason"`
@@ -240,6 +245,7 @@ type Cancellation struct {
 type PlanReference struct {
 	// Name of the plan.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
@@ -258,6 +264,7 @@ const (
 // RecoveryRunStatus is the record of a run. A restarted controller continues the run from it.
 type RecoveryRunStatus struct {
 	// +optional
+	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// Phase is a summary for users.
 	//

@@ -22,6 +22,7 @@ type RecoverySchedule struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// +required
 	Spec RecoveryScheduleSpec `json:"spec"`
 	// +optional
 	Status RecoveryScheduleStatus `json:"status,omitempty"`
@@ -124,6 +125,8 @@ type CronExpression string
 // TeardownTimes sets when clusters are deleted.
 type TeardownTimes struct {
 	// Cron is when to delete the clusters: "0 20 * * 1-5", or a list such as "Mon-Thu 20:00, Fri 23:00".
+	//
+	// +required
 	Cron CronExpression `json:"cron"`
 	// Notice sets how users are notified before a teardown.
 	//
@@ -218,6 +221,8 @@ type RebuildTimes struct {
 // most twelve hours late.
 type DrillTimes struct {
 	// Cron is when to start the drills: minute, hour, day of the month, month, weekday.
+	//
+	// +required
 	Cron CronExpression `json:"cron"`
 }
 
@@ -269,11 +274,13 @@ type ExceptionCalendar struct {
 type ConfigMapKeyReference struct {
 	// Name of the ConfigMap.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
 	// Key in the ConfigMap.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Key string `json:"key"`

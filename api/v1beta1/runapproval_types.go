@@ -19,6 +19,7 @@ type RunApproval struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// +required
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="an approval is immutable; delete it and create another one"
 	Spec RunApprovalSpec `json:"spec"`
 }
@@ -37,20 +38,25 @@ type RunApprovalList struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.unfenced) || !self.unfenced || has(self.reason)",message="unfenced requires a reason"
 type RunApprovalSpec struct {
 	// RunRef names a run in the same namespace.
+	//
+	// +required
 	RunRef RunReference `json:"runRef"`
 	// Digest of what the run is about to do. Copy it from status.approval.digest of the run.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=128
 	Digest string `json:"digest"`
 	// TargetUID is the UID of the Cluster that the run deletes. Copy it from
 	// status.approval.targetUID of the run.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=128
 	TargetUID string `json:"targetUID"`
 	// ApprovedBy is the user who creates the approval. The API server refuses any other name.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	ApprovedBy string `json:"approvedBy"`
@@ -78,6 +84,7 @@ type RunApprovalSpec struct {
 type RunReference struct {
 	// Name of the run.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
@@ -86,10 +93,16 @@ type RunReference struct {
 // ApprovalRecord is the approval that a run needs, and the one that it used.
 type ApprovalRecord struct {
 	// Digest of the plan, operation, commit, manifests and cluster to delete.
+	//
+	// +required
 	Digest string `json:"digest"`
 	// TargetUID is the UID of the Cluster that the run deletes.
+	//
+	// +required
 	TargetUID types.UID `json:"targetUID"`
 	// RequestedAt is when the run started to wait for approval.
+	//
+	// +required
 	RequestedAt metav1.MicroTime `json:"requestedAt"`
 	// Name of the RunApproval that the run used.
 	//

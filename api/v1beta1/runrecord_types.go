@@ -7,12 +7,19 @@ import (
 
 // RetriedRun is a failed run that another run continues.
 type RetriedRun struct {
+	// +required
 	Name string `json:"name"`
 	// UID of the run.
+	//
+	// +required
 	UID types.UID `json:"uid"`
 	// StartedAt is when the first attempt started. The recovery time counts from here.
+	//
+	// +required
 	StartedAt metav1.MicroTime `json:"startedAt"`
 	// Phase that failed.
+	//
+	// +required
 	Phase Phase `json:"phase"`
 }
 
@@ -20,6 +27,8 @@ type RetriedRun struct {
 // incarnation.
 type Incarnation struct {
 	// Name of the Cluster object in the namespace of the run.
+	//
+	// +required
 	Name string `json:"name"`
 	// UID of the Cluster object.
 	//
@@ -67,7 +76,9 @@ type Incarnation struct {
 
 // PhaseRecord is a phase that a run has started.
 type PhaseRecord struct {
-	Name      Phase            `json:"name"`
+	// +required
+	Name Phase `json:"name"`
+	// +required
 	StartedAt metav1.MicroTime `json:"startedAt"`
 	// +optional
 	FinishedAt *metav1.MicroTime `json:"finishedAt,omitempty"`
@@ -86,9 +97,12 @@ type PhaseRecord struct {
 // Failure is the reason why a run failed.
 type Failure struct {
 	// Phase that failed.
+	//
+	// +required
 	Phase Phase `json:"phase"`
 	// Reason is one CamelCase word for programs.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
 	Reason string `json:"reason"`
@@ -100,15 +114,20 @@ type Failure struct {
 	Cause string `json:"cause,omitempty"`
 	// Message is one sentence that names the object, and the file and line or field.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=8192
 	Message string `json:"message"`
 }
 
 // Progress counts the objects of a run.
 type Progress struct {
-	Total       int32 `json:"total"`
-	Applied     int32 `json:"applied"`
-	Healthy     int32 `json:"healthy"`
+	// +required
+	Total int32 `json:"total"`
+	// +required
+	Applied int32 `json:"applied"`
+	// +required
+	Healthy int32 `json:"healthy"`
+	// +required
 	NotProvable int32 `json:"notProvable"`
 	// NotReported is the number of objects whose status no controller has written.
 	//
@@ -134,8 +153,10 @@ type Waiting struct {
 	Run string `json:"run,omitempty"`
 	// For is one sentence that names the object.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=1024
-	For   string           `json:"for"`
+	For string `json:"for"`
+	// +required
 	Since metav1.MicroTime `json:"since"`
 	// Until is when the run fails if it is still waiting.
 	//
@@ -145,12 +166,19 @@ type Waiting struct {
 
 // VerificationSummary counts the results of the comparison of the live cluster with the repository.
 type VerificationSummary struct {
-	Rendered    int32 `json:"rendered"`
-	Matched     int32 `json:"matched"`
-	Missing     int32 `json:"missing"`
-	Changed     int32 `json:"changed"`
-	Extra       int32 `json:"extra"`
-	Healthy     int32 `json:"healthy"`
+	// +required
+	Rendered int32 `json:"rendered"`
+	// +required
+	Matched int32 `json:"matched"`
+	// +required
+	Missing int32 `json:"missing"`
+	// +required
+	Changed int32 `json:"changed"`
+	// +required
+	Extra int32 `json:"extra"`
+	// +required
+	Healthy int32 `json:"healthy"`
+	// +required
 	NotProvable int32 `json:"notProvable"`
 	// NotReported is the number of objects whose status no controller has written. Their health is
 	// not proven. The report lists them.
@@ -182,6 +210,7 @@ type VerificationSummary struct {
 
 // LocalConfigMapReference names a ConfigMap in the same namespace.
 type LocalConfigMapReference struct {
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
@@ -193,6 +222,7 @@ type LocalConfigMapReference struct {
 
 // OverriddenHold is a Hold that a run ignored because of spec.overrides.
 type OverriddenHold struct {
+	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
 	// +optional

@@ -8,6 +8,7 @@ import (
 // RecoveryScheduleStatus is the observed state of a schedule. What it did for each cluster is in the ClusterRecord.
 type RecoveryScheduleStatus struct {
 	// +optional
+	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// +optional
 	// +listType=map
@@ -50,11 +51,16 @@ type RecoveryScheduleStatus struct {
 type ScheduleRecord struct {
 	// Name of the schedule.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
 	// PlanUID identifies the plan. The next plan of the cluster continues with this entry.
+	//
+	// +required
 	PlanUID types.UID `json:"planUID"`
 	// Since is when the schedule began to apply to the plan. Earlier times do not count.
+	//
+	// +required
 	Since metav1.MicroTime `json:"since"`
 	// Transitions has the last time that was handled for each operation, and a time that is postponed.
 	//
@@ -136,14 +142,21 @@ const (
 // Transition is a time of a schedule and what became of it.
 type Transition struct {
 	// Operation that was due.
+	//
+	// +required
 	Operation Direction `json:"operation"`
 	// Nominal is the local time without an offset, such as 2026-03-29T02:30.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=16
 	Nominal string `json:"nominal"`
 	// At is the instant of that time.
+	//
+	// +required
 	At metav1.MicroTime `json:"at"`
 	// Outcome is what the schedule did.
+	//
+	// +required
 	Outcome TransitionOutcome `json:"outcome"`
 	// Reason is Held or Snoozed if a user caused the outcome.
 	//
@@ -195,10 +208,13 @@ type Transition struct {
 type ScheduledTime struct {
 	// Name of the schedule, in the namespace of the run.
 	//
+	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
 	// UID of the schedule.
+	//
+	// +required
 	UID types.UID `json:"uid"`
 	// Skipped is set if the run repeats one whose commit did not come up. It uses the last verified recovery point.
 	//
@@ -219,9 +235,12 @@ type ScheduledTime struct {
 	EarlierAuthors []string `json:"earlierAuthors,omitempty"`
 	// Nominal is the local time without an offset, such as 2026-03-29T02:30.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=16
 	Nominal string `json:"nominal"`
 	// Due is when the run must start.
+	//
+	// +required
 	Due metav1.MicroTime `json:"due"`
 	// StartBy is the latest start. The default is one day after the run's creation.
 	//

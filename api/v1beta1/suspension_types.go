@@ -23,9 +23,12 @@ type GitOpsSuspension struct {
 type SuspendedCluster struct {
 	GitOpsSuspension `json:",inline"`
 	// ClusterUID is the UID of the Cluster object.
+	//
+	// +required
 	ClusterUID types.UID `json:"clusterUID"`
 	// Commit that the cluster has.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=64
 	Commit string `json:"commit"`
 	// ReleasedAt is when the controller decided to release the cluster. It then finishes the release, whatever

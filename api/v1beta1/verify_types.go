@@ -35,6 +35,8 @@ type VerifyPolicy struct {
 type AttestationPolicy struct {
 	// SecretRef names a Secret in the namespace of the plan. Its key.pem is an unencrypted private
 	// key in PEM (PKCS #8): Ed25519 or ECDSA P-256.
+	//
+	// +required
 	SecretRef LocalSecretReference `json:"secretRef"`
 }
 
@@ -44,6 +46,7 @@ type AttestationPolicy struct {
 type Check struct {
 	// Name of the check, for status and reports.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
@@ -75,11 +78,13 @@ type Check struct {
 type JobCheck struct {
 	// Namespace of the CronJob.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Namespace string `json:"namespace"`
 	// FromCronJob is the name of the CronJob.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=52
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
 	FromCronJob string `json:"fromCronJob"`
@@ -89,16 +94,19 @@ type JobCheck struct {
 type ServiceCheck struct {
 	// Namespace of the Service.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Namespace string `json:"namespace"`
 	// Name of the Service.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
 	// Port of the Service.
 	//
+	// +required
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	Port int32 `json:"port"`
@@ -123,13 +131,18 @@ const (
 
 // CheckResult is the record of a check.
 type CheckResult struct {
+	// +required
 	// +kubebuilder:validation:MaxLength=40
-	Name    string       `json:"name"`
+	Name string `json:"name"`
+	// +required
 	Outcome CheckOutcome `json:"outcome"`
 	// Message says what answered, or why the check failed.
 	//
+	// +required
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message"`
 	// Took is how long the check ran.
+	//
+	// +required
 	Took metav1.Duration `json:"took"`
 }

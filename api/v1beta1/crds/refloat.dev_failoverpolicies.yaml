@@ -412,6 +412,7 @@ spec:
                 type: string
               observedGeneration:
                 format: int64
+                minimum: 0
                 type: integer
               outages:
                 description: |-

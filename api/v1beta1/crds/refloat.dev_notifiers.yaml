@@ -276,6 +276,7 @@ spec:
                 type: string
               observedGeneration:
                 format: int64
+                minimum: 0
                 type: integer
               open:
                 description: Open lists the sent events that get a second notification

@@ -2180,6 +2180,7 @@ spec:
                 type: object
               observedGeneration:
                 format: int64
+                minimum: 0
                 type: integer
               points:
                 description: Points are the newest recovery points in the store, the

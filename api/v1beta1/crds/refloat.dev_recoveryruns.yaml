@@ -1086,6 +1086,7 @@ spec:
                 type: object
               observedGeneration:
                 format: int64
+                minimum: 0
                 type: integer
               outcome:
                 description: Outcome of a finished drill.

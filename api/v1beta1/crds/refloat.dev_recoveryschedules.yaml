@@ -617,6 +617,7 @@ spec:
                 type: string
               observedGeneration:
                 format: int64
+                minimum: 0
                 type: integer
               planCount:
                 description: PlanCount is the number of plans of the schedule.

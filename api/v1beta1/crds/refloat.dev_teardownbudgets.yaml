@@ -231,6 +231,7 @@ spec:
                 type: integer
               observedGeneration:
                 format: int64
+                minimum: 0
                 type: integer
               slots:
                 description: Slots are the runs that use the budget. A run takes a
