@@ -1,11 +1,14 @@
 package controller
 
 import (
+	"context"
+	"errors"
 	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -64,5 +67,21 @@ func TestRollingOut(t *testing.T) {
 		if got := ofCluster(&v1beta1.RecoveryPlan{}, seen, since.Add(c.lasts)); got.Reason != c.want {
 			t.Errorf("%s: %+v, want %q", name, got, c.want)
 		}
+	}
+}
+
+// unlistable is a reader whose lists fail.
+type unlistable struct{ client.Reader }
+
+func (unlistable) List(context.Context, client.ObjectList, ...client.ListOption) error {
+	return errors.New("no answer")
+}
+
+// TestUnknownStandbyIsAnError checks that a policy does not fall back to the fenced primary if it cannot list plans.
+func TestUnknownStandbyIsAnError(t *testing.T) {
+	plan := &v1beta1.RecoveryPlan{}
+	plan.Status.Active = &v1beta1.ActiveStatus{Plan: "standby", Cluster: "standby"}
+	if standby, err := activeStandby(t.Context(), unlistable{}, plan); err == nil {
+		t.Errorf("no error, and the standby is %v", standby)
 	}
 }
