@@ -22,8 +22,6 @@ var notSplitYet = []string{
 	"manifests/order.builder",
 	"manifests/render.survey",
 	"manifests/verify.verifier",
-	"recovery/controller/access.Access",
-	"recovery/point.Library",
 }
 
 var receiver = regexp.MustCompile(`(?m)^func \((?:\w+ )?\*?(\w+)`)

@@ -34,7 +34,7 @@ func (c *Checker) surveyData(
 	if m.Rendered.Data == nil || target.Simulated {
 		return nil, nil
 	}
-	memory, err := c.DataMemory(ctx, run.Namespace, recovery.OutgoingSide(run).Cluster)
+	memory, err := c.FactsOf(run.Namespace, recovery.OutgoingSide(run).Cluster).DataMemory(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -61,7 +61,7 @@ func dataRestorable(ctx context.Context, s *Subject) []Finding {
 	if plan == nil {
 		return nil
 	}
-	memory, err := s.DataMemory(ctx, run.Namespace, recovery.OutgoingSide(run).Cluster)
+	memory, err := s.FactsOf(run.Namespace, recovery.OutgoingSide(run).Cluster).DataMemory(ctx)
 	if err != nil {
 		return failure(err)
 	}

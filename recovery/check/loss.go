@@ -160,7 +160,7 @@ func (c *Checker) findLoss(
 		Expected:  append(gates.ExpectedOn(plan), addOns...),
 		ClusterID: health.KubeSystemUID,
 	}
-	if settings.Inventory, err = c.Inventory(ctx, inc.Namespace, inc.Name); err != nil {
+	if settings.Inventory, err = c.FactsOf(inc.Namespace, inc.Name).Inventory(ctx); err != nil {
 		return none, err
 	}
 	bounded, cancel := context.WithTimeout(ctx, lossTimeout)

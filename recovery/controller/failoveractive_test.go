@@ -183,7 +183,7 @@ func TestStandbyIsVerifiedWithItsInventory(t *testing.T) {
 	w.existing(earlier)
 	w.requestFor("other", "standby", v1beta1.OperationRebuild)
 	w.succeeds("standby")
-	w.must(w.r.RecordInventory(t.Context(), namespace, "spare", &verify.Inventory{ClusterID: "spare"}))
+	w.must(w.r.FactsOf(namespace, "spare").RecordInventory(t.Context(), &verify.Inventory{ClusterID: "spare"}))
 	w.requestBy("ada", "over", v1beta1.OperationFailover)
 	w.until("over", "the question", inPhase(v1beta1.PhaseApproval))
 	if w.engine.settings.Inventory == nil {

@@ -25,14 +25,14 @@ func backedUpAndDown(t *testing.T) *storing {
 }
 
 func (w *storing) remember(change func(*data.Memory)) {
-	w.must(w.r.ChangeDataMemory(w.t.Context(), namespace, "dev", data.Memory{}, change))
+	w.must(w.r.FactsOf(namespace, "dev").ChangeDataMemory(w.t.Context(), data.Memory{}, change))
 }
 
 func TestNewManagementClusterFindsTheLastBackup(t *testing.T) {
 	w := backedUpAndDown(t)
-	w.must(w.r.ForgetData(t.Context(), namespace, "dev"))
+	w.must(w.r.FactsOf(namespace, "dev").ForgetData(t.Context()))
 	w.succeeds(w.start("morning", v1beta1.OperationRebuild, nil))
-	if m, err := w.r.DataMemory(t.Context(), namespace, "dev"); err != nil || m == nil || !m.Exact || m.Last.Summary != "the last one" {
+	if m, err := w.r.FactsOf(namespace, "dev").DataMemory(t.Context()); err != nil || m == nil || !m.Exact || m.Last.Summary != "the last one" {
 		t.Errorf("the memory is %+v, %v", m, err)
 	}
 	if points := w.planNow().Status.Points; len(points) < 2 || !points[0].Verified || points[1].Data != v1beta1.PointBackedUp {
@@ -55,7 +55,7 @@ func TestFailedRunThatRestoredOutdatesTheBackup(t *testing.T) {
 
 func TestNoEmptyClusterWhileTheStoreFails(t *testing.T) {
 	w := backedUpAndDown(t)
-	w.must(w.r.ForgetData(t.Context(), namespace, "dev"))
+	w.must(w.r.FactsOf(namespace, "dev").ForgetData(t.Context()))
 	w.breakStore()
 	if run := w.retries(w.start("morning", v1beta1.OperationRebuild, nil)); run.Status.Target == nil || run.Status.Target.UID != "" {
 		t.Errorf("the target is %+v", run.Status.Target)
@@ -73,9 +73,9 @@ func TestFailoverOutdatesTheBackup(t *testing.T) {
 	w.succeeds(w.start("over", v1beta1.OperationFailover, func(s *v1beta1.RecoveryRunSpec) {
 		s.Failover, s.Expect = takesOver(s.Operation), expectedBy(s.Operation)
 	}))
-	w.must(w.r.ForgetData(t.Context(), namespace, "dev"))
+	w.must(w.r.FactsOf(namespace, "dev").ForgetData(t.Context()))
 	w.must(w.r.Points.RecallData(t.Context(), w.run("night"), "dev", true))
-	if m, err := w.r.DataMemory(t.Context(), namespace, "dev"); err != nil || m == nil || m.Exact {
+	if m, err := w.r.FactsOf(namespace, "dev").DataMemory(t.Context()); err != nil || m == nil || m.Exact {
 		t.Errorf("the store has the memory %+v, %v", m, err)
 	}
 }

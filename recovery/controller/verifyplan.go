@@ -181,7 +181,7 @@ func openPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1be
 		return nil, err
 	}
 	addOns = append(addOns, gates.ExpectedOfPlan(plan.Spec)...)
-	inventory, err := a.Inventory(ctx, plan.Namespace, obs.Name)
+	inventory, err := a.FactsOf(plan.Namespace, obs.Name).Inventory(ctx)
 	if err != nil {
 		return nil, err
 	}

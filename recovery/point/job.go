@@ -153,7 +153,7 @@ func (k Keeper) AddVerified(ctx context.Context, run *v1beta1.RecoveryRun, p Poi
 		p.Promoted = from.Point
 	}
 	if !drill && p.Spec.Data != nil {
-		if p.Data, err = k.DataMemory(ctx, run.Namespace, recovery.IncomingSide(run).Cluster); err != nil {
+		if p.Data, err = k.FactsOf(run.Namespace, recovery.IncomingSide(run).Cluster).DataMemory(ctx); err != nil {
 			return "", err
 		}
 	}
@@ -177,7 +177,7 @@ func (k Keeper) StoreData(ctx context.Context, run *v1beta1.RecoveryRun) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, WriteTimeout)
 	defer cancel()
-	m, err := k.DataMemory(ctx, run.Namespace, recovery.OutgoingSide(run).Cluster)
+	m, err := k.FactsOf(run.Namespace, recovery.OutgoingSide(run).Cluster).DataMemory(ctx)
 	var q Query
 	if err == nil {
 		q, err = k.OutgoingQuery(ctx, run)
@@ -193,7 +193,7 @@ func (k Keeper) StoreData(ctx context.Context, run *v1beta1.RecoveryRun) {
 // RecallData brings what is known of the data of a cluster up to the recovery points, because the management cluster
 // may have been lost or restored. If the store fails, it only warns, unless the cluster could then start empty.
 func (k Keeper) RecallData(ctx context.Context, run *v1beta1.RecoveryRun, cluster string, mayBeFirst bool) error {
-	known, err := k.DataMemory(ctx, run.Namespace, cluster)
+	known, err := k.FactsOf(run.Namespace, cluster).DataMemory(ctx)
 	if err != nil || k.Points == nil {
 		return err
 	}
@@ -209,7 +209,7 @@ func (k Keeper) RecallData(ctx context.Context, run *v1beta1.RecoveryRun, cluste
 	case err != nil:
 		k.Warn(run, "the recovery points were not searched for a newer last backup: "+err.Error())
 	case stored != nil:
-		return k.ChangeDataMemory(ctx, run.Namespace, cluster, *stored, func(m *data.Memory) { *m = *stored })
+		return k.FactsOf(run.Namespace, cluster).ChangeDataMemory(ctx, *stored, func(m *data.Memory) { *m = *stored })
 	}
 	return nil
 }

@@ -25,12 +25,12 @@ type Ticket struct {
 // Ticket returns the ticket of a user for a point.
 func (l *Library) Ticket(p *Point, user string) Ticket {
 	t := Ticket{ID: p.ID, Point: p.Name}
-	t.Proof = l.proof(t, p.Plan.Namespace, user)
+	t.Proof = l.key.proof(t, p.Plan.Namespace, user)
 	return t
 }
 
-func (l *Library) proof(t Ticket, namespace, user string) string {
-	return l.key.sign(forTicket, fmt.Appendf(nil, "%q %q %q %q", t.ID, t.Point, namespace, user))
+func (k *Key) proof(t Ticket, namespace, user string) string {
+	return k.sign(forTicket, fmt.Appendf(nil, "%q %q %q %q", t.ID, t.Point, namespace, user))
 }
 
 // PlanSpec returns the plan that a restore creates from a point.
@@ -39,7 +39,7 @@ func (p *Point) PlanSpec() v1beta1.RecoveryPlanSpec { return ptr.Deref(p.Setting
 // Restore creates the Secrets that the plan of a point names, and gives the record of its cluster the identity of the
 // point. It leaves Secrets alone that exist, so it can be repeated. It returns a line for each object.
 func (k Keeper) Restore(ctx context.Context, t Ticket, namespace, user string) (lines []string, err error) {
-	if k.Points == nil || !hmac.Equal([]byte(t.Proof), []byte(k.Points.proof(t, namespace, user))) {
+	if k.Points == nil || !hmac.Equal([]byte(t.Proof), []byte(k.Points.key.proof(t, namespace, user))) {
 		return nil, errors.New("the request does not prove that you have the key of the controller's store. Give both the same store and key")
 	}
 	if !strings.HasPrefix(string(t.ID), namespace+"/") {

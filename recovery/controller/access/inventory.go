@@ -17,11 +17,20 @@ import (
 	"github.com/refloat-dev/refloat/recovery/report/pack"
 )
 
-// readInventory returns the ConfigMap with the large facts about a cluster. It is empty if there is none yet.
-func (a *Access) readInventory(ctx context.Context, namespace, cluster string) (*corev1.ConfigMap, error) {
-	held := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: recovery.InventoryName(cluster)}}
-	if err := a.Reader.Get(ctx, client.ObjectKeyFromObject(held), held); client.IgnoreNotFound(err) != nil {
-		return nil, fmt.Errorf("read ConfigMap %s/%s: %w", namespace, held.Name, err)
+// Facts are the facts about a cluster that are too large for its record. They are in a ConfigMap.
+type Facts struct {
+	access             *Access
+	namespace, cluster string
+}
+
+// FactsOf returns access to the large facts about the cluster of a name.
+func (a *Access) FactsOf(namespace, cluster string) Facts { return Facts{a, namespace, cluster} }
+
+// read returns the ConfigMap. It is empty if there is none yet.
+func (f Facts) read(ctx context.Context) (*corev1.ConfigMap, error) {
+	held := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: recovery.InventoryName(f.cluster)}}
+	if err := f.access.Reader.Get(ctx, client.ObjectKeyFromObject(held), held); client.IgnoreNotFound(err) != nil {
+		return nil, fmt.Errorf("read ConfigMap %s/%s: %w", f.namespace, held.Name, err)
 	}
 	return held, nil
 }
@@ -30,22 +39,22 @@ func (a *Access) readInventory(ctx context.Context, namespace, cluster string) (
 const keyInventory = "inventory.json.gz"
 
 // Inventory returns what the cluster of a name had when it was new; nil if no run recorded that.
-func (a *Access) Inventory(ctx context.Context, namespace, cluster string) (*verify.Inventory, error) {
-	held, err := a.readInventory(ctx, namespace, cluster)
+func (f Facts) Inventory(ctx context.Context) (*verify.Inventory, error) {
+	held, err := f.read(ctx)
 	if err != nil || held.BinaryData[keyInventory] == nil {
 		return nil, err
 	}
 	inventory := &verify.Inventory{}
 	if err := pack.Unpack(held.BinaryData[keyInventory], inventory); err != nil {
 		return nil, recovery.Faultf(v1beta1.ReasonInvalid,
-			"key %s of ConfigMap %s/%s is damaged; remove the key", keyInventory, namespace, held.Name)
+			"key %s of ConfigMap %s/%s is damaged; remove the key", keyInventory, f.namespace, held.Name)
 	}
 	return inventory, nil
 }
 
 // RecordInventory stores the inventory of a new cluster. It never replaces one of the same cluster.
-func (a *Access) RecordInventory(ctx context.Context, namespace, cluster string, inventory *verify.Inventory) error {
-	held, err := a.readInventory(ctx, namespace, cluster)
+func (f Facts) RecordInventory(ctx context.Context, inventory *verify.Inventory) error {
+	held, err := f.read(ctx)
 	if err != nil {
 		return err
 	}
@@ -54,13 +63,13 @@ func (a *Access) RecordInventory(ctx context.Context, namespace, cluster string,
 	}
 	packed, err := pack.Pack(inventory)
 	if err != nil {
-		return fmt.Errorf("encode the inventory of cluster %s: %w", cluster, err)
+		return fmt.Errorf("encode the inventory of cluster %s: %w", f.cluster, err)
 	}
-	return a.writeBinary(ctx, held, keyInventory, packed)
+	return f.writeBinary(ctx, held, keyInventory, packed)
 }
 
 // writeBinary sets one key of the ConfigMap's binary data, or removes it for nil.
-func (a *Access) writeBinary(ctx context.Context, held *corev1.ConfigMap, key string, packed []byte) error {
+func (f Facts) writeBinary(ctx context.Context, held *corev1.ConfigMap, key string, packed []byte) error {
 	if bytes.Equal(held.BinaryData[key], packed) {
 		return nil
 	}
@@ -70,15 +79,15 @@ func (a *Access) writeBinary(ctx context.Context, held *corev1.ConfigMap, key st
 	if held.BinaryData[key] = packed; packed == nil {
 		delete(held.BinaryData, key)
 	}
-	return a.save(ctx, "ConfigMap", held)
+	return f.access.save(ctx, "ConfigMap", held)
 }
 
 // keyData is the key of the ConfigMap's binary data with what is known of the cluster's data.
 const keyData = "data.json.gz"
 
 // DataMemory returns what is known of the data of the clusters with a name; nil if nothing is.
-func (a *Access) DataMemory(ctx context.Context, namespace, cluster string) (*data.Memory, error) {
-	held, err := a.readInventory(ctx, namespace, cluster)
+func (f Facts) DataMemory(ctx context.Context) (*data.Memory, error) {
+	held, err := f.read(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -99,8 +108,8 @@ func memoryIn(held *corev1.ConfigMap) (*data.Memory, error) {
 }
 
 // ChangeDataMemory changes it, and starts from first if nothing is known yet.
-func (a *Access) ChangeDataMemory(ctx context.Context, namespace, cluster string, first data.Memory, change func(*data.Memory)) error {
-	held, err := a.readInventory(ctx, namespace, cluster)
+func (f Facts) ChangeDataMemory(ctx context.Context, first data.Memory, change func(*data.Memory)) error {
+	held, err := f.read(ctx)
 	if err != nil {
 		return err
 	}
@@ -112,16 +121,16 @@ func (a *Access) ChangeDataMemory(ctx context.Context, namespace, cluster string
 	change(m)
 	packed, err := pack.Pack(m)
 	if err != nil {
-		return fmt.Errorf("encode the backups of cluster %s: %w", cluster, err)
+		return fmt.Errorf("encode the backups of cluster %s: %w", f.cluster, err)
 	}
-	return a.writeBinary(ctx, held, keyData, packed)
+	return f.writeBinary(ctx, held, keyData, packed)
 }
 
 // ForgetData removes it.
-func (a *Access) ForgetData(ctx context.Context, namespace, cluster string) error {
-	held, err := a.readInventory(ctx, namespace, cluster)
+func (f Facts) ForgetData(ctx context.Context) error {
+	held, err := f.read(ctx)
 	if err != nil {
 		return err
 	}
-	return a.writeBinary(ctx, held, keyData, nil)
+	return f.writeBinary(ctx, held, keyData, nil)
 }

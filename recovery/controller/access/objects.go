@@ -115,13 +115,6 @@ func Incarnation(run *v1beta1.RecoveryRun, pinned *v1beta1.Incarnation) capi.Inc
 	return capi.Incarnation{Namespace: run.Namespace, Name: pinned.Name, UID: pinned.UID}
 }
 
-// RunsOfPlan returns the runs of the same plan that are not past: the latest ones, and those that
-// others need.
-func (a *Access) RunsOfPlan(ctx context.Context, run *v1beta1.RecoveryRun) ([]v1beta1.RecoveryRun, error) {
-	every := func(*v1beta1.RecoveryRun) bool { return true }
-	return a.RunsThat(ctx, run.Namespace, every, queue.OfPlan(run.Spec.PlanRef.Name), queue.Present())
-}
-
 // RunsThat returns the wanted runs among those that the API server selects.
 func (a *Access) RunsThat(
 	ctx context.Context, namespace string, wanted func(*v1beta1.RecoveryRun) bool, selected ...client.ListOption,

@@ -31,18 +31,6 @@ func (a *Access) OwnsRun(ctx context.Context, o recovery.Observation) error {
 	return nil
 }
 
-// OwnedByPlan makes an object be deleted with the plan. It does not block the deletion of the plan,
-// which would need another right.
-func OwnedByPlan(plan *v1beta1.RecoveryPlan) metav1.OwnerReference {
-	return metav1.OwnerReference{
-		APIVersion: v1beta1.GroupVersion.String(),
-		Kind:       "RecoveryPlan",
-		Name:       plan.Name,
-		UID:        plan.UID,
-		Controller: new(true),
-	}
-}
-
 // OwnedByRun makes an object be deleted with the run.
 func OwnedByRun(run *v1beta1.RecoveryRun) metav1.OwnerReference {
 	return *metav1.NewControllerRef(run, v1beta1.GroupVersion.WithKind("RecoveryRun"))

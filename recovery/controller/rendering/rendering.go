@@ -254,7 +254,7 @@ func (m *Result) VerifySettings(
 	addOns, err := m.AddOns(ctx, clusters, cluster)
 	settings.Expected = append(addOns, gates.ExpectedOfPlan(plan)...)
 	if err == nil && !isNew {
-		settings.Inventory, err = a.Inventory(ctx, run.Namespace, cluster)
+		settings.Inventory, err = a.FactsOf(run.Namespace, cluster).Inventory(ctx)
 	}
 	return settings, err
 }

@@ -132,7 +132,7 @@ func (r *Rebuilder) recordVerification(ctx context.Context, o recovery.Observati
 		return err
 	}
 	if c.inventory != nil && c.verification.Matches() && o.Run.Spec.Operation != v1beta1.OperationDrill {
-		if err := r.RecordInventory(ctx, o.Run.Namespace, o.Run.Status.Target.Name, c.inventory); err != nil {
+		if err := r.FactsOf(o.Run.Namespace, o.Run.Status.Target.Name).RecordInventory(ctx, c.inventory); err != nil {
 			return err
 		}
 	}

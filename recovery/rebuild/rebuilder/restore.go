@@ -28,7 +28,7 @@ func (r *Rebuilder) expectData(ctx context.Context, run *v1beta1.RecoveryRun) er
 	case run.Spec.Operation == v1beta1.OperationDrill:
 		return nil
 	case s.Pinned.Plan.Data == nil: // the user has chosen an empty cluster
-		return r.ForgetData(ctx, run.Namespace, name)
+		return r.FactsOf(run.Namespace, name).ForgetData(ctx)
 	}
 	from, hadOne := recovery.OutgoingSide(run).Cluster, s.Previous != nil && s.Previous.UID != "" || s.Compromised != nil
 	if s.Compromised != nil {
@@ -40,7 +40,7 @@ func (r *Rebuilder) expectData(ctx context.Context, run *v1beta1.RecoveryRun) er
 	}
 	var first data.Memory
 	if s.Compromised != nil {
-		before, err := r.DataMemory(ctx, run.Namespace, s.Compromised.Name)
+		before, err := r.FactsOf(run.Namespace, s.Compromised.Name).DataMemory(ctx)
 		if err != nil {
 			return err
 		}
@@ -49,7 +49,7 @@ func (r *Rebuilder) expectData(ctx context.Context, run *v1beta1.RecoveryRun) er
 	if hadOne && first.Stores == nil {
 		first.Stores = map[string]string{}
 	}
-	return r.ChangeDataMemory(ctx, run.Namespace, name, first, func(m *data.Memory) { m.Unfilled = true })
+	return r.FactsOf(run.Namespace, name).ChangeDataMemory(ctx, first, func(m *data.Memory) { m.Unfilled = true })
 }
 
 // applyAndRestore applies the manifests while the data is restored. If one fails, the other stops.
@@ -149,7 +149,7 @@ func (r *Rebuilder) restore(
 func (r *Rebuilder) restoreOptions(ctx context.Context, o recovery.Observation) (data.RestoreOptions, error) {
 	run, failsOver := o.Run, recovery.FailsOver(o.Run)
 	from, to := recovery.OutgoingSide(run).Cluster, recovery.IncomingSide(run).Cluster
-	memory, err := r.DataMemory(ctx, run.Namespace, from)
+	memory, err := r.FactsOf(run.Namespace, from).DataMemory(ctx)
 	drill := run.Spec.Operation == v1beta1.OperationDrill
 	options := data.RestoreOptions{
 		Attempt: string(run.Status.Target.KubeSystemUID), Memory: ptr.Deref(memory, data.Memory{}), StoppedAt: recovery.WritesStopped(run),
@@ -165,11 +165,11 @@ func (r *Rebuilder) restoreOptions(ctx context.Context, o recovery.Observation) 
 		if err := r.OwnsRun(ctx, o); err != nil || drill {
 			return err
 		}
-		err := r.ChangeDataMemory(ctx, run.Namespace, from, data.Memory{}, func(m *data.Memory) { m.Exact = false })
+		err := r.FactsOf(run.Namespace, from).ChangeDataMemory(ctx, data.Memory{}, func(m *data.Memory) { m.Exact = false })
 		if err != nil {
 			return err
 		}
-		return r.ChangeDataMemory(ctx, run.Namespace, to, data.Memory{}, func(m *data.Memory) {
+		return r.FactsOf(run.Namespace, to).ChangeDataMemory(ctx, data.Memory{}, func(m *data.Memory) {
 			m.Last, m.Exact, m.Unfilled = options.Memory.Last, false, false
 		})
 	}
@@ -199,7 +199,7 @@ func (r *Rebuilder) rememberStores(ctx context.Context, run *v1beta1.RecoveryRun
 	if err != nil || !verified || m.Rendered.Data == nil || run.Spec.Operation == v1beta1.OperationDrill {
 		return err
 	}
-	return r.ChangeDataMemory(ctx, run.Namespace, run.Status.Target.Name, data.Memory{}, func(memory *data.Memory) {
+	return r.FactsOf(run.Namespace, run.Status.Target.Name).ChangeDataMemory(ctx, data.Memory{}, func(memory *data.Memory) {
 		memory.Stores = m.Rendered.Data.Stores()
 	})
 }

@@ -53,7 +53,7 @@ func (d *Destroyer) backUp(
 	ctx context.Context, o recovery.Observation, incoming *rendering.Result, tell func(string),
 ) (*v1beta1.DataRecord, error) {
 	run, previous := o.Run, o.Run.Status.Previous
-	memory, err := d.DataMemory(ctx, run.Namespace, previous.Name)
+	memory, err := d.FactsOf(run.Namespace, previous.Name).DataMemory(ctx)
 	if err != nil || previous.Simulated {
 		return nil, err
 	}
@@ -72,7 +72,7 @@ func (d *Destroyer) backUp(
 			if err := d.OwnsRun(ctx, o); err != nil {
 				return err
 			}
-			return d.ChangeDataMemory(ctx, run.Namespace, previous.Name, data.Memory{}, func(m *data.Memory) { *m = taken })
+			return d.FactsOf(run.Namespace, previous.Name).ChangeDataMemory(ctx, data.Memory{}, func(m *data.Memory) { *m = taken })
 		},
 	}
 	if options.NeededAt, err = d.BackupNeededAt(ctx, run); err != nil {
@@ -154,11 +154,12 @@ func (d *Destroyer) resumeWriters(ctx context.Context, run *v1beta1.RecoveryRun)
 		return err
 	}
 	cluster.Guard = target.Guard
-	memory, err := d.DataMemory(ctx, run.Namespace, previous.Name)
+	facts := d.FactsOf(run.Namespace, previous.Name)
+	memory, err := facts.DataMemory(ctx)
 	intact := true
 	if err == nil && memory != nil && memory.Exact && strings.HasPrefix(memory.Attempt, string(run.UID)) {
 		if intact, err = cluster.Intact(ctx, *memory); err == nil && !memory.Unfilled {
-			err = d.ChangeDataMemory(ctx, run.Namespace, previous.Name, *memory, func(m *data.Memory) { m.Exact, m.Unfilled = !intact, !intact })
+			err = facts.ChangeDataMemory(ctx, *memory, func(m *data.Memory) { m.Exact, m.Unfilled = !intact, !intact })
 		}
 	}
 	switch {
