@@ -61,6 +61,18 @@ func (w *world) dial(kubeconfig []byte) (*capi.Clusters, error) {
 }
 
 // TestExists checks that the plan's management cluster is asked.
+// TestCheckRecordsAClusterElsewhere checks that commands can name a Cluster that no run has seen and they cannot read.
+func TestCheckRecordsAClusterElsewhere(t *testing.T) {
+	w := newWorld(t)
+	w.abroad()
+	w.ready(madeElsewhere)
+	imported := w.existingElsewhere()
+	w.evaluate()
+	if got := w.clusterRecord("dev").Incarnation; got != (v1beta1.KnownIncarnation{UID: imported.UID}) {
+		t.Errorf("the record has %+v, want only UID %s", got, imported.UID)
+	}
+}
+
 func TestClusterUID(t *testing.T) {
 	w := newWorld(t)
 	w.abroad()

@@ -237,6 +237,7 @@ func (r *Reconciler) conclude(ctx context.Context, plan *v1beta1.RecoveryPlan, v
 	if err := r.Release(ctx, plan, v.Passed()); err != nil {
 		return ctrl.Result{}, err
 	}
+	r.recordClusterUID(ctx, plan)
 	return r.record(ctx, plan, v, r.ledger(ctx, plan))
 }
 

@@ -37,3 +37,24 @@ func (r *Reconciler) ledger(ctx context.Context, plan *v1beta1.RecoveryPlan) *v1
 	}
 	return teardown.NewLedger(inc.UID, found.Ledger, r.Clock.Now())
 }
+
+// recordClusterUID keeps the UID of a Cluster on another management cluster in its record. Commands cannot read that
+// Cluster, and the first failover of an imported one must not be refused because it names no UID.
+func (r *Reconciler) recordClusterUID(ctx context.Context, plan *v1beta1.RecoveryPlan) {
+	if plan.Spec.Cluster.ManagementCluster == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, ledgerLimit)
+	defer cancel()
+	// The Cluster is read after the record, so the write fails if a run has begun since.
+	err := r.ChangeClusterRecord(ctx, plan.Namespace, plan.Spec.Cluster.Name, func(known *v1beta1.ClusterRecordSpec) error {
+		_, obs, err := r.ObservePlan(ctx, plan)
+		if err == nil && obs.Exists && known.Holder == nil {
+			known.SetClusterUID(obs.UID)
+		}
+		return err
+	})
+	if err != nil {
+		ctrl.LoggerFrom(ctx).V(1).Info("cannot record the UID of the Cluster", "reason", err.Error())
+	}
+}
