@@ -397,3 +397,23 @@ func TestRestoreAfterAnAttackKeepsTheMark(t *testing.T) {
 		t.Error("the plan does not show the mark")
 	}
 }
+
+// TestMarkOutlivesTheRecordOfTheReplacement deletes that record while the cluster is down.
+func TestMarkOutlivesTheRecordOfTheReplacement(t *testing.T) {
+	w, _ := attacked(t, nil)
+	w.succeeds(w.start("run", v1beta1.OperationRebuild, nil))
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+	w.must(w.store.Store.Delete(t.Context(), recordOf("dev-2")))
+	if run := w.succeeds(w.start("morning", v1beta1.OperationRebuild, nil)); run.Status.Pinned.Commit != w.good {
+		t.Errorf("the run used commit %s", run.Status.Pinned.Commit)
+	}
+	if w.clusterRecord("dev-2").Compromise == nil {
+		t.Error("the new record has no mark")
+	}
+
+	w.must(w.store.Store.Delete(t.Context(), recordOf("dev-2")))
+	w.unmark()
+	if mark := w.clusterRecord("dev").Compromise; mark != nil {
+		t.Errorf("after the release, the compromised cluster has the mark %+v", mark)
+	}
+}

@@ -44,9 +44,11 @@ func NewRegistrar(ctx context.Context, c client.Client, management *rest.Config,
 }
 
 func newRegistrar(ctx context.Context, a *access.Access, management *rest.Config, plan *v1beta1.RecoveryPlan) (*Registrar, error) {
-	if record, err := a.ClusterRecord(ctx, plan.Namespace, plan.Spec.Cluster.Name); err != nil {
+	plan = plan.DeepCopy()
+	if err := a.ReadMarks(ctx, plan); err != nil {
 		return nil, err
-	} else if record.Compromise != nil {
+	}
+	if plan.Status.Compromise != nil {
 		return nil, fmt.Errorf("plan %s is marked as compromised, and a hub could deploy the attacker's commit. "+
 			"When the repository is clean: refloat cluster release %[1]s",
 			plan.Name)

@@ -69,14 +69,14 @@ func (k Keeper) hasPointBefore(ctx context.Context, plan string, id ID, since ti
 // call can be repeated after a crash.
 func (k Keeper) Unmark(ctx context.Context, plan *v1beta1.RecoveryPlan) error {
 	own := plan.Spec.Cluster.Name
-	record, err := k.ClusterRecord(ctx, plan.Namespace, own)
-	if err != nil {
+	plan = plan.DeepCopy()
+	if err := k.ReadMarks(ctx, plan); err != nil {
 		return err
 	}
 	var marked []string
-	if mark := record.Compromise; mark != nil {
+	if mark := plan.Status.Compromise; mark != nil {
 		page := &v1beta1.ClusterRecordList{}
-		err = k.Pages(ctx, plan.Namespace, page, func() {
+		err := k.Pages(ctx, plan.Namespace, page, func() {
 			for _, other := range page.Items {
 				if c := other.Spec.Compromise; c != nil && c.Replacement == mark.Replacement && other.Name != own {
 					marked = append(marked, other.Name)

@@ -38,6 +38,9 @@ type Keeper struct {
 // it will get.
 func (k Keeper) RecordOf(ctx context.Context, plan types.NamespacedName, spec v1beta1.RecoveryPlanSpec) (v1beta1.ClusterRecordSpec, error) {
 	record, err := k.ReadClusterRecord(ctx, plan.Namespace, spec.Cluster.Name)
+	if err == nil {
+		record.Spec.Compromise, err = access.MarkOf(ctx, k.Access, plan.Namespace, spec.Cluster, record.Spec)
+	}
 	if err == nil && record.Spec.StoreID == "" && spec.Cluster.NameInGit != "" {
 		var former v1beta1.ClusterRecordSpec
 		former, err = k.formerRecord(ctx, plan)
@@ -92,6 +95,9 @@ func (k Keeper) PinID(
 		return "", err
 	}
 	err = k.ChangeClusterRecord(ctx, plan.Namespace, spec.Cluster.Name, func(record *v1beta1.ClusterRecordSpec) error {
+		if record.StoreID == "" { // from now on, only this record counts
+			record.Compromise = cmp.Or(record.Compromise, known.Compromise)
+		}
 		inherit(record, known)
 		id = ID(record.StoreID)
 		if change != nil {

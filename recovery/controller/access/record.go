@@ -128,7 +128,28 @@ func (a *Access) ReadMarks(ctx context.Context, plans ...*v1beta1.RecoveryPlan) 
 		if err != nil {
 			return err
 		}
-		plan.Status.Compromise = record.Compromise
+		if plan.Status.Compromise, err = MarkOf(ctx, a, plan.Namespace, plan.Spec.Cluster, record); err != nil {
+			return err
+		}
 	}
 	return nil
+}
+
+// MarkOf returns the mark of an attack for a cluster that has this record; nil if there is none. If the record of a
+// replacement was deleted, that of the compromised cluster still names it.
+func MarkOf(
+	ctx context.Context, a *Access, namespace string, cluster v1beta1.ClusterTemplate, record v1beta1.ClusterRecordSpec,
+) (mark *v1beta1.Compromise, err error) {
+	if record.Compromise != nil || record.StoreID != "" || cluster.NameInGit == "" {
+		return record.Compromise, nil
+	}
+	page := &v1beta1.ClusterRecordList{}
+	err = a.Pages(ctx, namespace, page, func() {
+		for _, other := range page.Items {
+			if c := other.Spec.Compromise; c != nil && c.Replacement == cluster.Name {
+				mark = c
+			}
+		}
+	})
+	return mark, err
 }

@@ -234,7 +234,9 @@ func (r *Observer) planAndLocks(ctx context.Context, o *recovery.Observation) (e
 		if o.Record, err = r.ClusterRecord(ctx, o.Plan.Namespace, o.Plan.Spec.Cluster.Name); err != nil {
 			return err
 		}
-		o.Plan.Status.Compromise = o.Record.Compromise
+		if o.Plan.Status.Compromise, err = access.MarkOf(ctx, r.Access, o.Plan.Namespace, o.Plan.Spec.Cluster, o.Record); err != nil {
+			return err
+		}
 		if err = r.Active.ObserveSides(ctx, o); err != nil {
 			return err
 		}
