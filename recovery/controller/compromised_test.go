@@ -17,7 +17,9 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/httpclient"
+	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/failover"
 	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -138,6 +140,30 @@ func TestKeysOfACompromisedClusterAreRetired(t *testing.T) {
 	w.must(w.release())
 	w.succeeds(w.start("morning", v1beta1.OperationRebuild, nil))
 	w.hasNoKeys("dev-2")
+}
+
+// TestKeysFollowTheClusterBackToItsName takes the guide's way to the old name. Another attack closes it for the keys.
+func TestKeysFollowTheClusterBackToItsName(t *testing.T) {
+	w := newStoring(t, keep)
+	w.identity(w.existing(earlier), "ca", "sa")
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	w.clock.Step(time.Hour)
+	w.mark(metav1.NewTime(w.clock.Now()))
+	w.succeeds(w.start("run", v1beta1.OperationRebuild, nil))
+	w.unmark()
+	w.identity(capi.Incarnation{Name: "dev-2", UID: w.uid("dev-2")}, "ca", "sa")
+	w.succeeds(w.start("night", v1beta1.OperationTeardown, nil))
+
+	renamed := w.planNow()
+	renamed.Spec.Cluster.Name, renamed.Spec.Cluster.NameInGit = "dev", ""
+	if saved, _, err := w.r.Points.CAKeysOf(t.Context(), access.AsRun(renamed), nil); err != nil || len(saved) != 2 {
+		t.Errorf("under its old name, the cluster gets %d parts of its keys: %v", len(saved), err)
+	}
+	w.clock.Step(time.Hour)
+	w.must(w.r.Points.Mark(t.Context(), w.planNow(), metav1.NewTime(w.clock.Now()), "dev-3"))
+	if at := w.clusterRecord("dev").CAKeysSavedAt; at != nil {
+		t.Errorf("after another attack, the first record lists the keys of %v", at)
+	}
 }
 
 func TestAttackWithoutGit(t *testing.T) {

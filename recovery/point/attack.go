@@ -32,6 +32,11 @@ func (k Keeper) Mark(ctx context.Context, plan *v1beta1.RecoveryPlan, since meta
 			return err
 		}
 	}
+	if old.Compromise == nil { // the attacker may have the saved keys
+		if err := k.noteForOriginalName(ctx, plan.Namespace, plan.Spec.Cluster, ID(old.StoreID), nil); err != nil {
+			return err
+		}
+	}
 	for _, cluster := range slices.Compact([]string{plan.Spec.Cluster.Name, mark.Replacement}) {
 		err := k.changeRecord(ctx, plan.Namespace, cluster, func(record *v1beta1.ClusterRecordSpec) error {
 			inherit(record, old)

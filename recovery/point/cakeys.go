@@ -38,8 +38,28 @@ func (k Keeper) SaveCAKeys(ctx context.Context, run *v1beta1.RecoveryRun, of *v1
 	if err != nil {
 		return fmt.Errorf("save the CA keys of Cluster %s: %w", of.Name, err)
 	}
-	return k.ChangeClusterRecord(ctx, run.Namespace, of.Name, func(record *v1beta1.ClusterRecordSpec) error {
+	err = k.ChangeClusterRecord(ctx, run.Namespace, of.Name, func(record *v1beta1.ClusterRecordSpec) error {
 		record.CAKeysSavedAt = savedAt
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return k.noteForOriginalName(ctx, run.Namespace, run.Status.Pinned.Plan.Cluster, id, savedAt)
+}
+
+// noteForOriginalName sets the time of the copy in the record that a renamed cluster had first, because its plan can go
+// back to that name. It leaves the record of another cluster alone.
+func (k Keeper) noteForOriginalName(
+	ctx context.Context, namespace string, cluster v1beta1.ClusterTemplate, id ID, savedAt *metav1.Time,
+) error {
+	if cluster.OriginalName() == cluster.Name {
+		return nil
+	}
+	return k.changeRecord(ctx, namespace, cluster.OriginalName(), func(record *v1beta1.ClusterRecordSpec) error {
+		if record.StoreID == string(id) {
+			record.CAKeysSavedAt = savedAt
+		}
 		return nil
 	})
 }
