@@ -22,6 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 // prepare returns the objects to write, still with their old UIDs, and notes for the user who
@@ -30,6 +31,10 @@ func prepare(b *Backup, user string) (objects []*object, notes []string, err err
 	generations := map[string]int64{}
 	for _, plan := range b.ofKind(planKind) {
 		generations[string(plan.GetUID())] = plan.GetGeneration()
+	}
+	runs := map[string]*object{}
+	for _, run := range b.ofKind(runKind) {
+		runs[string(run.GetUID())] = run
 	}
 	for _, saved := range b.Objects {
 		o := saved.DeepCopy()
@@ -48,12 +53,15 @@ func prepare(b *Backup, user string) (objects []*object, notes []string, err err
 			renumber(o, o.GetGeneration(), "status", "rebuilt", "planGeneration")
 			annotate(o, keys.AnnotationRestored, b.TakenAt.UTC().Format(time.RFC3339))
 		case kindOf(o) == recordKind: // no run continues
+			if err := addResult(o, runs[nested.String(o.Object, "spec", "holder", "uid")]); err != nil {
+				return nil, nil, fmt.Errorf("%s of the backup is invalid: %w", nameOf(o), err)
+			}
 			unstructured.RemoveNestedField(o.Object, "spec", "holder")
 		case kindOf(o) == clusterKind:
 			// It may have been started after the backup, and any run may delete an unstarted Cluster.
 			unstructured.RemoveNestedField(o.Object, "metadata", "annotations", keys.AnnotationUnstarted)
 		case kindOf(o) == policyKind: // an outage must be seen again before it starts a run
-			for _, field := range []string{"outage", "signals", "reports", "conditions"} {
+			for _, field := range []string{"outages", "signals", "conditions"} {
 				unstructured.RemoveNestedField(o.Object, "status", field)
 			}
 		}
@@ -149,6 +157,25 @@ func endRun(o *object, at time.Time) error {
 	annotate(o, keys.AnnotationOriginalRequest, string(request))
 	unstructured.RemoveNestedField(o.Object, "spec", "requestedBy")
 	unstructured.RemoveNestedField(o.Object, "spec", "overrides")
+	return err
+}
+
+// addResult adds to a ClusterRecord what the holder of its lock had done, which a run writes only at its end.
+// holder can be nil.
+func addResult(o, holder *object) error {
+	if holder == nil {
+		return nil
+	}
+	converter := runtime.DefaultUnstructuredConverter
+	saved, run := &v1beta1.ClusterRecord{}, &v1beta1.RecoveryRun{}
+	if err := cmp.Or(converter.FromUnstructured(o.Object, saved), converter.FromUnstructured(holder.Object, run)); err != nil {
+		return err
+	}
+	deleted := saved.Spec.DeletedUID
+	record.AddResult(&saved.Spec, saved.Name, run)
+	saved.Spec.DeletedUID = deleted // a Cluster that was being deleted is restored, so its loss is an outage again
+	spec, err := converter.ToUnstructured(&saved.Spec)
+	o.Object["spec"] = spec
 	return err
 }
 
