@@ -60,7 +60,6 @@ func (w *world) dial(kubeconfig []byte) (*capi.Clusters, error) {
 	return clusters, nil
 }
 
-// TestExists checks that the plan's management cluster is asked.
 // TestCheckRecordsAClusterElsewhere checks that commands can name a Cluster that no run has seen and they cannot read.
 func TestCheckRecordsAClusterElsewhere(t *testing.T) {
 	w := newWorld(t)
@@ -73,6 +72,7 @@ func TestCheckRecordsAClusterElsewhere(t *testing.T) {
 	}
 }
 
+// TestClusterUID checks that the plan's management cluster is asked.
 func TestClusterUID(t *testing.T) {
 	w := newWorld(t)
 	w.abroad()
