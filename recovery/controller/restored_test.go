@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -37,6 +38,37 @@ func TestRunFromGitAfterRestore(t *testing.T) {
 	}
 	apply("june", restored.UID)
 	w.succeeds("june")
+}
+
+// TestRunFromGitWaitsForTheHoldOfARestore applies a run again that started a cluster after the backup. The provider may
+// still have that cluster.
+func TestRunFromGitWaitsForTheHoldOfARestore(t *testing.T) {
+	for name, byTool := range map[string]metav1.ObjectMeta{
+		"Flux":              {Labels: map[string]string{"kustomize.toolkit.fluxcd.io/name": "fleet"}},
+		"Helm":              {Annotations: map[string]string{"meta.helm.sh/release-name": "fleet"}},
+		"client-side apply": {Annotations: map[string]string{corev1.LastAppliedConfigAnnotation: "{}"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			w.plan(nil)
+			hold := &v1beta1.Hold{
+				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "restored", Labels: map[string]string{keys.LabelHeldByRestore: "true"}},
+				Spec:       v1beta1.HoldSpec{PlanRef: &v1beta1.PlanReference{Name: "plan"}, Runs: v1beta1.HoldAutomatic, Reason: "a restore"},
+			}
+			run := &v1beta1.RecoveryRun{ObjectMeta: byTool}
+			run.Namespace, run.Name = namespace, "march"
+			run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: v1beta1.OperationRebuild}
+			w.must(w.store.Store.Create(t.Context(), hold))
+			w.must(w.store.Store.Create(t.Context(), run))
+			w.until("march", "the hold", func(run *v1beta1.RecoveryRun) bool {
+				return run.Status.StartedAt == nil && run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "Hold fleet/restored")
+			})
+			w.requestRun("by-hand", v1beta1.OperationRebuild)
+			w.succeeds("by-hand")
+			w.must(w.store.Store.Delete(t.Context(), hold))
+			w.turnedDown("march", v1beta1.ReasonClusterExists)
+		})
+	}
 }
 
 func TestEarlierAuthorsArePinned(t *testing.T) {

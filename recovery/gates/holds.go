@@ -2,10 +2,16 @@ package gates
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
+	"github.com/refloat-dev/refloat/providers/capi/owners"
 	"github.com/refloat-dev/refloat/recovery"
 )
 
@@ -46,7 +52,25 @@ func HeldBy(o recovery.Observation, cluster string) *recovery.Fault {
 
 // binds reports whether a hold of the run's plan is in force and applies to the run.
 func binds(h *v1beta1.Hold, o recovery.Observation) bool {
-	return h.InForce(o.Now) && (h.Spec.Runs != v1beta1.HoldAutomatic || recovery.IntentOf(o.Run).Automated())
+	if !h.InForce(o.Now) {
+		return false
+	}
+	// A tool may apply a run again that created the cluster after the backup, which would create a second one.
+	reapplied := h.Labels[keys.LabelHeldByRestore] != "" && AppliedFromFile(o.Run)
+	return h.Spec.Runs != v1beta1.HoldAutomatic || recovery.IntentOf(o.Run).Automated() || reapplied
+}
+
+// AppliedFromFile reports whether a tool wrote the run that creates objects again if they are missing.
+func AppliedFromFile(run *v1beta1.RecoveryRun) bool {
+	if owners.Of(run) != (owners.Ref{}) || owners.Manager(run) != "" {
+		return true
+	}
+	if run.Annotations["meta.helm.sh/release-name"] != "" || run.Annotations[corev1.LastAppliedConfigAnnotation] != "" {
+		return true
+	}
+	return slices.ContainsFunc(run.ManagedFields, func(e metav1.ManagedFieldsEntry) bool {
+		return e.Operation == metav1.ManagedFieldsOperationApply && e.Subresource == ""
+	})
 }
 
 // overrides reports whether the run ignores a hold. The API server checked the right to do so only

@@ -22,6 +22,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/drill"
 	"github.com/refloat-dev/refloat/recovery/engine"
+	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/record"
@@ -209,7 +210,8 @@ func (r *Observer) queued(ctx context.Context, o *recovery.Observation) (err err
 	if o.Behind, err = r.turn(ctx, *o); err != nil {
 		return err
 	}
-	if recovery.IntentOf(o.Run).Automated() && o.Plan != nil && o.Behind == "" {
+	mayBeHeld := recovery.IntentOf(o.Run).Automated() || gates.AppliedFromFile(o.Run)
+	if mayBeHeld && o.Plan != nil && o.Behind == "" {
 		planNames, err := r.PlanNamesOf(ctx, o.Run.Namespace, o.Plan.Name, o.Plan.Spec.Cluster.Name)
 		if err != nil {
 			return err
