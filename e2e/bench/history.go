@@ -199,7 +199,9 @@ func (f *fleet) rebuilds(ctx context.Context, repository string, n int) ([]*v1be
 		plan.Spec.Source.URL, plan.Spec.Cluster.Path = "file://"+repository, "cluster"
 		plan.Spec.Check.Every = &metav1.Duration{}
 		run := requested(plan.Name, v1beta1.OperationRebuild)
-		if err := errors.Join(f.Client.Create(ctx, plan), f.Client.Create(ctx, run)); err != nil {
+		// Builds of v1alpha1 have another name for spec.check. The API server drops it for newer ones.
+		older := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"evaluate":{"every":"0s"}}}`))
+		if err := errors.Join(f.Client.Create(ctx, plan), f.Client.Patch(ctx, plan, older), f.Client.Create(ctx, run)); err != nil {
 			return nil, err
 		}
 		all = append(all, run)
