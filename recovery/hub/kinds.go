@@ -21,14 +21,16 @@ type kind struct {
 	// resource is that of the registration, which is the object that Detach changes.
 	resource schema.GroupVersionResource
 	// step makes one attempt of Detach, Reattach or Register. It must pass the registration to session.owns, and call
-	// Guard before each write.
+	// Guard before each write. Detach pauses the registration with an update, because Reattach must undo it without
+	// knowing the endpoint.
 	step func(*session, context.Context) (recovery.Answer, error)
 
 	// The other fields are optional.
 
 	// detached reports whether a run has paused a registration, if step does not use pause for that.
 	detached func(registration metav1.Object) bool
-	// registerRights returns the rights that Register needs, if updating the registration is not enough.
+	// registerRights returns the rights that Register needs, if updating the registration is not enough. A kind whose
+	// registration can be missing must have it.
 	registerRights func(*session) []right
 	// installs returns the objects that the hub creates in a cluster.
 	installs func(hub v1beta1.Hub, cluster string) []manifests.ID
