@@ -82,7 +82,6 @@ const (
 // +kubebuilder:validation:XValidation:rule="(has(self.expect) && has(self.expect.state) ? self.expect.state : \"\") != 'Dead' || has(self.failover)",message="only a Failover or Failback can have expect.state Dead; for a Rebuild, use Unreachable"
 // +kubebuilder:validation:XValidation:rule="(has(self.expect) && has(self.expect.state) ? self.expect.state : \"\") != 'Unreachable' || has(self.failover) || self.operation == 'Rebuild' && !(has(self.rebuild) && has(self.rebuild.retryOf))",message="a Teardown, a Drill and a retry cannot have expect.state Unreachable"
 // +kubebuilder:validation:XValidation:rule="!has(self.point) || self.operation != 'Teardown' && !(has(self.rebuild) && has(self.rebuild.retryOf))",message="a Teardown and a retry cannot have point"
-// +kubebuilder:validation:XValidation:rule="!has(self.proposal) || (has(self.expect) && has(self.expect.clusterUID))",message="a proposal requires expect.clusterUID"
 // +kubebuilder:validation:XValidation:rule="!has(self.point) || !has(self.point.compromised) || !self.point.compromised || self.operation == 'Drill' && has(self.point.before)",message="only a Drill with point.before can have point.compromised; for other runs, mark the plan with refloat rebuild --compromised"
 // +kubebuilder:validation:XValidation:rule="!has(self.overrides) || size(self.overrides) == 0 || has(self.reason) && size(self.reason) > 0 && has(self.requestedBy) && size(self.requestedBy) > 0",message="overrides need a reason and requestedBy"
 type RecoveryRunSpec struct {

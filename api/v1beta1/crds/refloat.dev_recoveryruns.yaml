@@ -485,8 +485,6 @@ spec:
             - message: a Teardown and a retry cannot have point
               rule: '!has(self.point) || self.operation != ''Teardown'' && !(has(self.rebuild)
                 && has(self.rebuild.retryOf))'
-            - message: a proposal requires expect.clusterUID
-              rule: '!has(self.proposal) || (has(self.expect) && has(self.expect.clusterUID))'
             - message: only a Drill with point.before can have point.compromised;
                 for other runs, mark the plan with refloat rebuild --compromised
               rule: '!has(self.point) || !has(self.point.compromised) || !self.point.compromised
