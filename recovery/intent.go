@@ -85,7 +85,7 @@ func IntentOf(run *v1beta1.RecoveryRun) Intent {
 		in.Old = DeadIfSilent
 	case FailsOver(run) && state != v1beta1.ExpectAlive:
 		in.Old = DeclaredDead
-	case in.By == ByPolicy && Repeats(run) == nil: // a repetition replaces the cluster that the first run left
+	case in.By == ByPolicy && !Repeats(run): // a repetition replaces the cluster that the first run left
 		in.Old = FoundDead
 	}
 

@@ -15,7 +15,7 @@ func TestIntentOf(t *testing.T) {
 		"status: {pinned: {plan: {teardown: {drain: {policy: Skip}}}}}":                                   {By: ByUser, Old: Alive, Fate: Deleted},
 		"spec: {expect: {state: Unreachable}}":                                                            {By: ByUser, Old: DeadIfSilent, Fate: Deleted, Urgent: true},
 		"spec: {proposal: {}}":                                                                            {By: ByPolicy, Old: FoundDead, Fate: Deleted, Urgent: true},
-		"spec: {proposal: {skipped: {}}}":                                                                 {By: ByPolicy, Old: Alive, Fate: Deleted, Drains: true, Urgent: true},
+		"spec: {proposal: {}, skipped: {}}":                                                               {By: ByPolicy, Old: Alive, Fate: Deleted, Drains: true, Urgent: true},
 		failover + "{}, expect: {state: Alive}}":                                                          {By: ByUser, Old: Alive, Fate: Deleted, Drains: true, Urgent: true},
 		failover + "{}, expect: {state: Dead}, proposal: {}}":                                             {By: ByPolicy, Old: DeclaredDead, Fate: Deleted, Urgent: true},
 		failover + "{}}, status: {failover: {fromIdle: true}}":                                            {By: ByUser, Old: DeclaredDead, Fate: LeftAlone, Urgent: true},

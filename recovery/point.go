@@ -21,17 +21,8 @@ func MayFallBack(run *v1beta1.RecoveryRun) bool {
 	return s.Schedule != nil || s.Proposal != nil || s.Operation == v1beta1.OperationTeardown
 }
 
-// Repeats returns the commit that an earlier run could not bring up, if its schedule or its policy started this
-// run in its place; otherwise nil.
-func Repeats(run *v1beta1.RecoveryRun) *v1beta1.SkippedCommit {
-	switch s := run.Spec; {
-	case s.Schedule != nil:
-		return s.Schedule.Skipped
-	case s.Proposal != nil:
-		return s.Proposal.Skipped
-	}
-	return nil
-}
+// Repeats reports whether a schedule or a policy started a run in place of one whose commit did not come up.
+func Repeats(run *v1beta1.RecoveryRun) bool { return run.Spec.Skipped != nil }
 
 // UsePoint returns a plan that renders like an earlier version. All that protects
 // the cluster or names a Secret stays as it is now: an old point must not bring back an old permission.

@@ -73,8 +73,8 @@ func recordResult(transition *v1beta1.Transition, run *v1beta1.RecoveryRun) {
 	if s.Pinned != nil {
 		transition.Commit = s.Pinned.Commit
 	}
-	if by := run.Spec.Schedule; by != nil {
-		transition.Skipped = cmp.Or(s.FallbackDue, by.Skipped).DeepCopy()
+	if run.Spec.Schedule != nil {
+		transition.Skipped = cmp.Or(s.FallbackDue, run.Spec.Skipped).DeepCopy()
 	}
 	if s.Failure != nil && s.Failure.Reason == v1beta1.ReasonNotStarted {
 		transition.Outcome, transition.Message = v1beta1.OutcomeMissed, "the run could not start in time"

@@ -158,11 +158,6 @@ type Proposal struct {
 	//
 	// +required
 	OutageSince metav1.MicroTime `json:"outageSince"`
-	// Skipped is set if the run repeats one whose commit did not come up. It uses the last verified recovery point.
-	// For a rebuild, spec.expect.clusterUID is then the Cluster that the failed run left.
-	//
-	// +optional
-	Skipped *SkippedCommit `json:"skipped,omitempty"`
 	// NeedsApproval makes the run wait for approval, even if the plan does not require it.
 	//
 	// +optional

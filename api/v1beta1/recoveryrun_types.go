@@ -73,6 +73,7 @@ const (
 // +kubebuilder:validation:XValidation:rule="has(self.point) == has(oldSelf.point) && (!has(self.point) || self.point == oldSelf.point)",message="only spec.cancel of a run can change; create another run"
 // +kubebuilder:validation:XValidation:rule="has(self.proposal) == has(oldSelf.proposal) && (!has(self.proposal) || self.proposal == oldSelf.proposal)",message="only spec.cancel of a run can change; create another run"
 // +kubebuilder:validation:XValidation:rule="has(self.schedule) == has(oldSelf.schedule) && (!has(self.schedule) || self.schedule == oldSelf.schedule)",message="only spec.cancel of a run can change; create another run"
+// +kubebuilder:validation:XValidation:rule="has(self.skipped) == has(oldSelf.skipped) && (!has(self.skipped) || self.skipped == oldSelf.skipped)",message="only spec.cancel of a run can change; create another run"
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.cancel) || has(self.cancel) && self.cancel == oldSelf.cancel",message="a cancellation cannot be changed or removed"
 // +kubebuilder:validation:XValidation:rule="!has(self.rebuild) || self.operation == 'Rebuild'",message="only a Rebuild can have rebuild"
 // +kubebuilder:validation:XValidation:rule="!has(self.drill) || self.operation == 'Drill'",message="only a Drill can have drill"
@@ -82,6 +83,7 @@ const (
 // +kubebuilder:validation:XValidation:rule="(has(self.expect) && has(self.expect.state) ? self.expect.state : \"\") != 'Dead' || has(self.failover)",message="only a Failover or Failback can have expect.state Dead; for a Rebuild, use Unreachable"
 // +kubebuilder:validation:XValidation:rule="(has(self.expect) && has(self.expect.state) ? self.expect.state : \"\") != 'Unreachable' || has(self.failover) || self.operation == 'Rebuild' && !(has(self.rebuild) && has(self.rebuild.retryOf))",message="a Teardown, a Drill and a retry cannot have expect.state Unreachable"
 // +kubebuilder:validation:XValidation:rule="!has(self.point) || self.operation != 'Teardown' && !(has(self.rebuild) && has(self.rebuild.retryOf))",message="a Teardown and a retry cannot have point"
+// +kubebuilder:validation:XValidation:rule="!has(self.skipped) || has(self.schedule) || has(self.proposal)",message="only a run of a schedule or a policy can have skipped"
 // +kubebuilder:validation:XValidation:rule="!has(self.point) || !has(self.point.compromised) || !self.point.compromised || self.operation == 'Drill' && has(self.point.before)",message="only a Drill with point.before can have point.compromised; for other runs, mark the plan with refloat rebuild --compromised"
 // +kubebuilder:validation:XValidation:rule="!has(self.overrides) || size(self.overrides) == 0 || has(self.reason) && size(self.reason) > 0 && has(self.requestedBy) && size(self.requestedBy) > 0",message="overrides need a reason and requestedBy"
 type RecoveryRunSpec struct {
@@ -135,6 +137,11 @@ type RecoveryRunSpec struct {
 	//
 	// +optional
 	Proposal *Proposal `json:"proposal,omitempty"`
+	// Skipped is set if a schedule or a policy repeats a run whose commit did not come up. This run uses the last
+	// verified recovery point. For a rebuild, expect.clusterUID is the Cluster that the failed run left.
+	//
+	// +optional
+	Skipped *SkippedCommit `json:"skipped,omitempty"`
 	// Overrides lists protections to ignore: Holds (delete the cluster although a Hold protects it)
 	// and Unrecoverable (delete it although it cannot be rebuilt). They require reason and
 	// requestedBy, and are stored in the report.

@@ -216,10 +216,6 @@ type ScheduledTime struct {
 	//
 	// +required
 	UID types.UID `json:"uid"`
-	// Skipped is set if the run repeats one whose commit did not come up. It uses the last verified recovery point.
-	//
-	// +optional
-	Skipped *SkippedCommit `json:"skipped,omitempty"`
 	// ChangedBy is the user who last changed the schedule. This user cannot approve the run.
 	//
 	// +optional

@@ -93,7 +93,7 @@ func keepSecrets(ctx context.Context, s *Subject) error {
 // also true if that is unknown.
 func longAfterFailure(ctx context.Context, s *Subject) bool {
 	run := s.run
-	if recovery.Repeats(run) == nil {
+	if !recovery.Repeats(run) {
 		return false
 	}
 	plan, _ := s.Plan(ctx, run)

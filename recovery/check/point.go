@@ -35,7 +35,7 @@ func (c *Checker) checkSource(ctx context.Context, run *v1beta1.RecoveryRun) (*S
 		q.PointSelector = ptr.Deref(run.Spec.Point, v1beta1.PointSelector{})
 		return c.checkPoint(ctx, run, q, nil)
 	}
-	if skipped := recovery.Repeats(run); skipped != nil {
+	if skipped := run.Spec.Skipped; skipped != nil {
 		return c.checkRepetition(ctx, run, skipped)
 	}
 	s := c.subject(run)
@@ -97,7 +97,7 @@ func (c *Checker) checkLastPoint(ctx context.Context, run *v1beta1.RecoveryRun, 
 	if err != nil {
 		return c.subject(run), err
 	}
-	if recovery.Repeats(run) != nil {
+	if recovery.Repeats(run) {
 		q.Failed = skipped.Commit
 	}
 	s, err := c.checkPoint(ctx, run, q, skipped)
@@ -239,7 +239,7 @@ func lossBesideGit(ctx context.Context, s *Subject, next data.Successor, found g
 	bounded, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	var commit string
-	if failed := recovery.Repeats(run); failed != nil && !recovery.FailsOver(run) { // the branch may have moved on
+	if failed := run.Spec.Skipped; failed != nil && !recovery.FailsOver(run) { // the branch may have moved on
 		commit = failed.Commit
 	}
 	current, err := s.Renderer.RenderFrozen(bounded, rebuildOf(plan), commit, nil)

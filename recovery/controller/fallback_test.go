@@ -208,7 +208,7 @@ func (w *storing) repeatMorning() string {
 	w.clock.Step(-2 * time.Hour) // a repetition follows at once
 	return w.start("repeated", v1beta1.OperationRebuild, func(s *v1beta1.RecoveryRunSpec) {
 		s.Schedule = first.Spec.Schedule.DeepCopy()
-		s.Schedule.Skipped = first.Status.FallbackDue
+		s.Skipped = first.Status.FallbackDue
 	})
 }
 

@@ -296,7 +296,7 @@ func TestFallback(t *testing.T) {
 		}
 		repeat := func(s *v1beta1.RecoveryRunSpec) {
 			s.Schedule = first.Spec.Schedule.DeepCopy()
-			s.Schedule.Skipped = first.Status.FallbackDue
+			s.Skipped = first.Status.FallbackDue
 		}
 		if s := w.failsWith(w.start("repeated", v1beta1.OperationRebuild, repeat), v1beta1.ReasonNotApplied).Status; s.Pinned.Commit != w.good || s.FallbackDue != nil {
 			t.Errorf("the repetition has %+v", s)

@@ -40,7 +40,6 @@ func RepetitionOf(o Observation, reason string) *v1beta1.RecoveryRun {
 	policy, failed := o.Policy, o.Failed
 	outage, first := policy.Status.LastOutage(), failed.Spec.DeepCopy()
 	proposal := first.Proposal
-	proposal.Skipped = failed.Status.FallbackDue.DeepCopy()
 	proposal.NeedsApproval = proposal.NeedsApproval || !o.Automatic()
 	if first.Operation == v1beta1.OperationRebuild {
 		first.Expect.ClusterUID = failed.Status.Target.UID
@@ -49,7 +48,7 @@ func RepetitionOf(o Observation, reason string) *v1beta1.RecoveryRun {
 		ObjectMeta: nextRun(policy, outage, first.PlanRef.Name),
 		Spec: v1beta1.RecoveryRunSpec{
 			PlanRef: first.PlanRef, Operation: first.Operation, Expect: first.Expect, Failover: first.Failover,
-			Reason: Clip("FailoverPolicy " + policy.Name + ": " + reason), Proposal: proposal,
+			Reason: Clip("FailoverPolicy " + policy.Name + ": " + reason), Proposal: proposal, Skipped: failed.Status.FallbackDue.DeepCopy(),
 		},
 	}
 }

@@ -150,7 +150,7 @@ func JudgeLoss(run *v1beta1.RecoveryRun, cluster string, found LossFound) (*reco
 		allowed := found.Silent && run.Spec.Operation == v1beta1.OperationRebuild && run.Spec.Schedule == nil &&
 			(policy.Unreachable == v1beta1.UnreachableAllowRebuild || recovery.Proposed(run)) // the approver sees that the losses are unknown
 		// A repetition replaces only what its first run left half built, often with an API that has no backend.
-		halfBuilt := recovery.Repeats(run) != nil && !recovery.FailsOver(run) && !found.LongAfterFailure
+		halfBuilt := recovery.Repeats(run) && !recovery.FailsOver(run) && !found.LongAfterFailure
 		if warn || allowed || halfBuilt {
 			return nil, fmt.Sprintf("data loss unknown for Cluster %s: %s", cluster, found.Unreadable)
 		}

@@ -19,9 +19,9 @@ func OutageOver(request *v1beta1.RecoveryRunSpec, policy *v1beta1.FailoverPolicy
 	}
 	outage := policy.Status.LastOutage()
 	switch {
-	case p.Skipped != nil && policy.Spec.Suspend:
+	case request.Skipped != nil && policy.Spec.Suspend:
 		return fmt.Sprintf("FailoverPolicy %s is suspended", policy.Name)
-	case p.Skipped != nil: // the outage ended when the first run deleted the dead cluster
+	case request.Skipped != nil: // the outage ended when the first run deleted the dead cluster
 		return ""
 	case outage == nil || outage.ClusterUID != request.Expect.ClusterUID || !outage.Since.Equal(&p.OutageSince):
 		return fmt.Sprintf("FailoverPolicy %s no longer reports the outage", policy.Name)
@@ -46,7 +46,7 @@ func calledOff(o recovery.Observation) *recovery.Decision {
 		return new(recovery.Failed(o, notDead(o.Run, recovery.OutgoingSide(o.Run).Cluster, o.OutageOver)))
 	}
 	why := o.OutageOver
-	if o.Run.Status.Previous == nil && f != nil && p.Skipped == nil {
+	if o.Run.Status.Previous == nil && f != nil && !recovery.Repeats(o.Run) {
 		why = "it no longer exists"
 	}
 	if why == "" {

@@ -63,7 +63,7 @@ func (p *planPass) requestRun(ctx context.Context, d schedules.Decision) error {
 	last := p.seen.Rebuild
 	repeats := d.Due.Operation == v1beta1.DirectionRebuild && last != nil && last.Nominal == run.Spec.Schedule.Nominal
 	if repeats && !p.seen.Fixed { // after a fix, the run tries the current commit
-		run.Spec.Schedule.Skipped = last.Skipped.DeepCopy()
+		run.Spec.Skipped = last.Skipped.DeepCopy()
 	}
 	run.Spec.RequestedBy = me // approvals only count from another user
 	err = p.Client.Create(ctx, run)

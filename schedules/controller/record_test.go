@@ -84,7 +84,7 @@ func TestDeletedRunsChangeNothing(t *testing.T) {
 		w.deleteRuns()
 		w.restart()
 		w.at(next.at, s)
-		if got := w.runs(1)[0].Spec.Schedule.Skipped; got == nil || *got != *skipped {
+		if got := w.runs(1)[0].Spec.Skipped; got == nil || *got != *skipped {
 			t.Errorf("the run of %s skips %+v", next.at, got)
 		}
 	}

@@ -174,6 +174,9 @@ func TestRunIsImmutable(t *testing.T) {
 	}
 	cancelled := requested()
 	cancelled.Cancel = &v1beta1.Cancellation{Reason: "wrong cluster"}
+	repeated := requested()
+	repeated.Schedule = &v1beta1.ScheduledTime{Name: "nightly", UID: "uid", Nominal: "2026-12-01T20:00", Due: metav1.NewMicroTime(time.Unix(1, 0))}
+	repeated.Skipped = &v1beta1.SkippedCommit{Commit: "bad", Message: "it crashes"}
 	for name, test := range map[string]struct {
 		from    v1beta1.RecoveryRunSpec
 		change  func(*v1beta1.RecoveryRunSpec)
@@ -194,6 +197,8 @@ func TestRunIsImmutable(t *testing.T) {
 		"overrides, no name":   {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Overrides, s.RequestedBy = []v1beta1.Override{"Holds"}, "" }, true},
 		"kept":                 {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Drill.Keep = &metav1.Duration{Duration: time.Hour} }, true},
 		"rehearsal":            {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Drill.Rehearses = &v1beta1.PlanReference{Name: "prod"} }, true},
+		"still repeated":       {repeated, func(*v1beta1.RecoveryRunSpec) {}, false},
+		"repeated no more":     {repeated, func(s *v1beta1.RecoveryRunSpec) { s.Skipped = nil }, true},
 		"cancelled no more":    {cancelled, func(s *v1beta1.RecoveryRunSpec) { s.Cancel = nil }, true},
 		"cancelled otherwise":  {cancelled, func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{Reason: "done"} }, true},
 		"cancelled, no reason": {requested(), func(s *v1beta1.RecoveryRunSpec) { s.Cancel = &v1beta1.Cancellation{} }, true},
@@ -214,6 +219,7 @@ func TestOperationIsAUnion(t *testing.T) {
 		"operation: Drill, drill: {keep: 1h, rehearses: {name: prod}}":              false,
 		"operation: Failover, failover: {to: {name: spare}}, expect: {state: Dead}": false,
 		"operation: Teardown, rebuild: {again: true}":                               true,
+		"operation: Rebuild, skipped: {message: broken}":                            true,
 		"operation: Rebuild, drill: {keep: 1h}":                                     true,
 		"operation: Drill, drill: {rehearses: {name: dev}}":                         true,
 		"operation: Rebuild, expect: {state: Dead}":                                 true,

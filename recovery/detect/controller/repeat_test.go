@@ -25,8 +25,8 @@ func repeatAfterTheOutage(t *testing.T, w *world) {
 	w.until(p, "repeated", func(p *v1beta1.FailoverPolicy) bool { return p.Status.LastOutage().Run != failed.Name })
 	second := &v1beta1.RecoveryRun{}
 	w.must(w.c.Get(t.Context(), client.ObjectKey{Namespace: p.Namespace, Name: p.Status.LastOutage().Run}, second))
-	if got := second.Spec.Proposal; got.Skipped == nil || second.Spec.Expect.ClusterUID != "left" || !got.NeedsApproval {
-		t.Errorf("the proposal is %+v", got)
+	if got := second.Spec; got.Skipped == nil || got.Expect.ClusterUID != "left" || !got.Proposal.NeedsApproval {
+		t.Errorf("the request is %+v", got)
 	}
 	w.runs(2)
 }
