@@ -9,10 +9,6 @@ import (
 type RetriedRun struct {
 	// +required
 	Name string `json:"name"`
-	// UID of the run.
-	//
-	// +required
-	UID types.UID `json:"uid"`
 	// StartedAt is when the first attempt started. The recovery time counts from here.
 	//
 	// +required
@@ -43,10 +39,6 @@ type Incarnation struct {
 	//
 	// +optional
 	Simulated bool `json:"simulated,omitempty"`
-	// CreatedAt is the creation time of the Cluster object.
-	//
-	// +optional
-	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
 	// CAFingerprint is the SHA-256 of the CA certificate of a cluster whose successor must get another.
 	//
 	// +optional

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	apiequality "k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/render"
@@ -145,11 +144,9 @@ func usable(ctx context.Context, s *Subject, clusters *capi.Clusters, obs capi.O
 	case health.ReadyNodes < recovery.MinReadyNodes(run.Status.Pinned.Plan):
 		return nil, unusable(fmt.Errorf("%d of %d required nodes are Ready", health.ReadyNodes, recovery.MinReadyNodes(run.Status.Pinned.Plan)))
 	}
-	created := metav1.NewTime(obs.CreatedAt)
 	return &v1beta1.Incarnation{
 		Name:          obs.Name,
 		UID:           obs.UID,
-		CreatedAt:     &created,
 		KubeSystemUID: health.KubeSystemUID,
 		Simulated:     health.Simulated,
 	}, nil

@@ -5,8 +5,6 @@ import (
 	"context"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
@@ -101,7 +99,7 @@ func previousOwned(ctx context.Context, s *Subject) []Finding {
 		return failure(err)
 	}
 	if obs.Exists {
-		s.Previous = &v1beta1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: new(metav1.NewTime(obs.CreatedAt))}
+		s.Previous = &v1beta1.Incarnation{Name: obs.Name, UID: obs.UID}
 		err = cmp.Or(notPaused(obs), clusters.Workloads().RefuseHome(ctx, obs.Incarnation))
 	}
 	if err = cmp.Or(s.ownCluster(ctx, s.run, obs), err); err == nil && obs.Exists {

@@ -7,7 +7,6 @@ import (
 	"net/url"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 
@@ -48,8 +47,7 @@ func (c *Checker) PreviousCluster(
 			return nil, err
 		}
 	}
-	created := metav1.NewTime(obs.CreatedAt)
-	inc := &v1beta1.Incarnation{Name: obs.Name, UID: obs.UID, CreatedAt: &created}
+	inc := &v1beta1.Incarnation{Name: obs.Name, UID: obs.UID}
 	answer, err := c.identifyPrevious(ctx, clusters, run, obs)
 	inc.KubeSystemUID = answer.uid
 	if run.Status.Failover != nil {

@@ -127,10 +127,10 @@ func TestCompletesByTheMark(t *testing.T) {
 	failed := w.run("over")
 	found, err := w.r.Clusters.Observe(t.Context(), namespace, "spare")
 	w.must(err)
-	failed.Status.Target.UID, failed.Status.Target.CreatedAt = "", nil
+	failed.Status.Target.UID = ""
 	failed.Status.Failure, failed.Status.FinishedAt = &v1beta1.Failure{Reason: "Cancelled"}, failed.Status.StartedAt
 	going, _ := queue.Completes(failed, failed, failed.Status.Pinned.ClusterDigest, found)
-	if going == nil || going.UID != found.UID || going.CreatedAt == nil {
+	if going == nil || going.UID != found.UID {
 		t.Errorf("it goes on with %+v", going)
 	}
 	found.Stamp.Run = "another"

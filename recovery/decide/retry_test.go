@@ -42,7 +42,7 @@ func TestRetry(t *testing.T) {
 	} {
 		target, retried, fault := queue.Retry(request, test.failed)
 		switch {
-		case test.refuse == "" && (fault != nil || target.UID != "new" || target.KubeSystemUID != "system" || retried.UID != "first-uid" || !retried.StartedAt.Equal(recovery.Micro(t0))):
+		case test.refuse == "" && (fault != nil || target.UID != "new" || target.KubeSystemUID != "system" || retried.Name != "first" || !retried.StartedAt.Equal(recovery.Micro(t0))):
 			t.Errorf("%s: %+v, %+v, %v", name, target, retried, fault)
 		case test.refuse != "" && (fault == nil || fault.Reason != "RequestRefused" || !strings.Contains(fault.Message, test.refuse)):
 			t.Errorf("%s: %v, want %q", name, fault, test.refuse)

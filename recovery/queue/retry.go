@@ -1,7 +1,6 @@
 package queue
 
 import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -52,7 +51,6 @@ func WhyNoRetry(failed *v1beta1.RecoveryRun, plan types.UID) string {
 func inherited(failed *v1beta1.RecoveryRun) (*v1beta1.Incarnation, *v1beta1.RetriedRun) {
 	retried := &v1beta1.RetriedRun{
 		Name:      failed.Name,
-		UID:       failed.UID,
 		StartedAt: *failed.Status.StartedAt,
 		Phase:     failed.Status.Failure.Phase,
 	}
@@ -91,8 +89,7 @@ func Completes(
 		if !found.Exists || found.Name != target.Name || found.Stamp.Run != failed.UID {
 			return nil, nil
 		}
-		created := metav1.NewTime(found.CreatedAt)
-		going.UID, going.CreatedAt = found.UID, &created
+		going.UID = found.UID
 	}
 	return going, retried
 }

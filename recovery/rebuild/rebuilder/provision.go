@@ -89,10 +89,8 @@ func (r *Rebuilder) clear(ctx context.Context, o recovery.Observation) error {
 }
 
 func (r *Rebuilder) pinTarget(ctx context.Context, o recovery.Observation, inc capi.Incarnation) error {
-	return r.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
-		created := metav1.NewTime(now)
+	return r.Update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
 		run.Status.Target.UID = inc.UID
-		run.Status.Target.CreatedAt = &created
 	})
 }
 
