@@ -34,15 +34,16 @@ func OutcomeOf(run *v1beta1.RecoveryRun) v1beta1.DrillOutcome {
 func verdictOf(run *v1beta1.RecoveryRun) string {
 	f := run.Status.Failover
 	s := fmt.Sprintf("Cluster %s of plan %s is active (epoch %d), %s",
-		f.To.Cluster, f.To.Plan, f.ActiveEpoch, Verdict(run.Status.Verification))
+		f.To.Cluster, f.To.Plan, f.ActiveEpoch, Verdict(run))
 	if f.Fence == v1beta1.FenceWaived {
 		s += fmt.Sprintf("; Cluster %s of plan %s could not be fenced and may still run", f.From.Cluster, f.From.Plan)
 	}
 	return s
 }
 
-// Verdict summarizes a verification in one line; empty without one.
-func Verdict(v *v1beta1.VerificationSummary) string {
+// Verdict summarizes the verification of a run in one line; empty without one.
+func Verdict(run *v1beta1.RecoveryRun) string {
+	v := run.Status.Verification
 	if v == nil {
 		return ""
 	}
@@ -63,8 +64,8 @@ func Verdict(v *v1beta1.VerificationSummary) string {
 			s += fmt.Sprintf(", %d %s", part.count, part.what)
 		}
 	}
-	if v.StableFor != nil {
-		s += ", stable for " + text.Duration(v.StableFor.Duration)
+	if pinned := run.Status.Pinned; pinned != nil && StableFor(pinned.Plan) > 0 {
+		s += ", stable for " + text.Duration(StableFor(pinned.Plan))
 	}
 	if v.UnprovenHandover != "" {
 		s += "; the hand-over is not proven: " + v.UnprovenHandover

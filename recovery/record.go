@@ -162,7 +162,7 @@ func RecordVerified(run *v1beta1.RecoveryRun, now time.Time) {
 	s := &run.Status
 	now = onward(run, now)
 	s.RecoveredAt, s.Waiting = Micro(now), nil
-	SetCondition(run, now, v1beta1.ConditionVerified, metav1.ConditionTrue, v1beta1.ReasonSucceeded, Verdict(s.Verification))
+	SetCondition(run, now, v1beta1.ConditionVerified, metav1.ConditionTrue, v1beta1.ReasonSucceeded, Verdict(run))
 	recordObjective(run, now)
 }
 
@@ -212,7 +212,7 @@ func RecordFinish(run *v1beta1.RecoveryRun, at time.Time) {
 	}
 	message := "the cluster is deleted; it can be rebuilt from commit " + s.Pinned.Commit
 	if run.Spec.Operation != v1beta1.OperationTeardown {
-		message = Verdict(s.Verification)
+		message = Verdict(run)
 	}
 	if s.Failover != nil {
 		message = verdictOf(run)

@@ -108,10 +108,6 @@ type LossSummary struct {
 	Fields int32 `json:"fields"`
 	// +required
 	Volumes int32 `json:"volumes"`
-	// Excused is how many of these losses are waived.
-	//
-	// +optional
-	Excused int32 `json:"excused,omitempty"`
 	// Unreadable is why the cluster could not be read. It is empty if it was read.
 	//
 	// +optional

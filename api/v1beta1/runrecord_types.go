@@ -121,10 +121,6 @@ type Progress struct {
 	Healthy int32 `json:"healthy"`
 	// +required
 	NotProvable int32 `json:"notProvable"`
-	// NotReported is the number of objects whose status no controller has written.
-	//
-	// +optional
-	NotReported int32 `json:"notReported,omitempty"`
 	// Wave is the earliest incomplete wave, starting with 1.
 	//
 	// +optional
@@ -169,8 +165,6 @@ type VerificationSummary struct {
 	// +required
 	Extra int32 `json:"extra"`
 	// +required
-	Healthy int32 `json:"healthy"`
-	// +required
 	NotProvable int32 `json:"notProvable"`
 	// NotReported is the number of objects whose status no controller has written. Their health is
 	// not proven. The report lists them.
@@ -181,10 +175,6 @@ type VerificationSummary struct {
 	//
 	// +optional
 	Skipped int32 `json:"skipped,omitempty"`
-	// Exempt is the number of objects, fields and health checks that such rules exclude.
-	//
-	// +optional
-	Exempt int32 `json:"exempt,omitempty"`
 	// Weak is the number of objects that were compared only by their rendered fields.
 	//
 	// +optional
@@ -194,10 +184,6 @@ type VerificationSummary struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	UnprovenHandover string `json:"unprovenHandover,omitempty"`
-	// StableFor is how long all objects stayed healthy.
-	//
-	// +optional
-	StableFor *metav1.Duration `json:"stableFor,omitempty"`
 }
 
 // LocalConfigMapReference names a ConfigMap in the same namespace.

@@ -31,7 +31,9 @@ func TestUnprovenHandoverIsReported(t *testing.T) {
 	if err := r.WriteText(&text); err != nil || !strings.Contains(text.String(), want) {
 		t.Errorf("the report is %q: %v", text.String(), err)
 	}
-	if verdict := recovery.Verdict(&v1beta1.VerificationSummary{UnprovenHandover: "Flux cannot fetch it"}); !strings.Contains(verdict, want) {
+	run := &v1beta1.RecoveryRun{}
+	run.Status.Verification = &v1beta1.VerificationSummary{UnprovenHandover: "Flux cannot fetch it"}
+	if verdict := recovery.Verdict(run); !strings.Contains(verdict, want) {
 		t.Errorf("the run says %q", verdict)
 	}
 }

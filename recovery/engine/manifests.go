@@ -356,7 +356,7 @@ func progressOf(p apply.Progress) ApplyProgress {
 	return ApplyProgress{
 		Progress: v1beta1.Progress{
 			Total: int32(p.Total), Applied: int32(p.Applied), Healthy: int32(p.Healthy),
-			NotProvable: int32(p.NotProvable), NotReported: int32(p.NotReported), Wave: int32(p.Wave),
+			NotProvable: int32(p.NotProvable), Wave: int32(p.Wave),
 		},
 		Waiting: p.Waiting, Since: p.Since, Until: p.Until,
 	}

@@ -279,9 +279,6 @@ func RecordLoss(run *v1beta1.RecoveryRun, found LossFound) {
 		case loss.Data:
 			s.Volumes++
 		}
-		if !i.Counts() {
-			s.Excused++
-		}
 	}
 	run.Status.Loss = s
 }

@@ -157,11 +157,11 @@ const markTimeout = time.Minute
 func Verification(o recovery.Observation) recovery.Decision {
 	if o.Run.Status.RecoveredAt != nil {
 		if meta.IsStatusConditionTrue(o.Cluster.Conditions, v1beta1.ConditionGitStateApplied) {
-			return recovery.Decision{Action: recovery.Advance, Message: recovery.Verdict(o.Run.Status.Verification) + checked(o.Run.Status.Checks)}
+			return recovery.Decision{Action: recovery.Advance, Message: recovery.Verdict(o.Run) + checked(o.Run.Status.Checks)}
 		}
 		if o.Run.Status.Waiting != nil && !o.Now.Before(o.Run.Status.RecoveredAt.Add(markTimeout)) {
 			return recovery.Decision{Action: recovery.Advance, Message: fmt.Sprintf("%s; the condition %s could not be set on Cluster %s",
-				recovery.Verdict(o.Run.Status.Verification), v1beta1.ConditionGitStateApplied, o.Run.Status.Target.Name)}
+				recovery.Verdict(o.Run), v1beta1.ConditionGitStateApplied, o.Run.Status.Target.Name)}
 		}
 		return recovery.Decision{Action: recovery.MarkApplied}
 	}

@@ -144,7 +144,7 @@ func rebuild(t *testing.T) Case {
 	w.say(Workload, "list", "", "configmaps", "", "", nil, nil)
 	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		at := w.now()
-		s.RecoveredAt, s.Verification = &at, &v1beta1.VerificationSummary{Rendered: 2, Matched: 2, Healthy: 2}
+		s.RecoveredAt, s.Verification = &at, &v1beta1.VerificationSummary{Rendered: 2, Matched: 2}
 	})
 	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		w.leave(s)

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi"
@@ -157,12 +155,9 @@ func (r *Rebuilder) recordVerification(ctx context.Context, o recovery.Observati
 		run.Status.Data = r.restored(run)
 		run.Status.Verification = &v1beta1.VerificationSummary{
 			Rendered: int32(v.Rendered), Matched: int32(v.Matched), Missing: int32(v.Missing), Changed: int32(v.Changed),
-			Extra: int32(v.Extra), Healthy: int32(v.Healthy), NotProvable: int32(v.NotProvable), NotReported: int32(v.NotReported),
-			Skipped: int32(v.Skipped), Exempt: int32(v.Exempt), Weak: int32(v.Weak),
+			Extra: int32(v.Extra), NotProvable: int32(v.NotProvable), NotReported: int32(v.NotReported),
+			Skipped: int32(v.Skipped), Weak: int32(v.Weak),
 			UnprovenHandover: v.UnprovenHandover,
-		}
-		if v.StableSeconds > 0 {
-			run.Status.Verification.StableFor = &metav1.Duration{Duration: recovery.StableFor(run.Status.Pinned.Plan)}
 		}
 		run.Status.Checks = c.checks
 		switch objects := int(run.Status.Pinned.Objects); {
