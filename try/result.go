@@ -132,7 +132,7 @@ func (c *Cluster) Drilled(r *report.Report, kubernetes string, omitted int) {
 		}
 		return
 	}
-	failure := report.Failure{Phase: v1beta1.PhaseVerify, Message: "the cluster was not verified"}
+	failure := v1beta1.Failure{Phase: v1beta1.PhaseVerify, Message: "the cluster was not verified"}
 	if r.Failure != nil {
 		failure = *r.Failure
 	}

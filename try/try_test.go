@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/apply"
 	"github.com/refloat-dev/refloat/manifests/drill"
@@ -27,7 +28,7 @@ func TestVerdict(t *testing.T) {
 	verified := &report.Report{Verification: &report.Verification{Rendered: 1, Matched: 1}, RecoveryTimeSeconds: new(1.0)}
 	failed := func(applied *time.Time, message string) *report.Report {
 		return &report.Report{
-			Failure: &report.Failure{Phase: "Waves", Message: "Pod a/b: " + message},
+			Failure: &v1beta1.Failure{Phase: "Waves", Message: "Pod a/b: " + message},
 			Waves:   []report.Wave{{Objects: []report.Object{{ID: "Pod a/b", Origin: "a.yaml:3", Failed: true, Attempts: 1, AppliedAt: applied, Message: message}}}},
 		}
 	}
@@ -76,7 +77,7 @@ func TestVerdictWithContainers(t *testing.T) {
 	const crash = "pod b: container c ended with exit code 1; its log ends with: "
 	failed := func(cause, message string, others ...report.Object) *report.Report {
 		o := report.Object{ID: "Job a/b", Failed: true, Attempts: 1, AppliedAt: &time.Time{}, Cause: cause, Message: message, OutputShown: strings.HasPrefix(message, crash)}
-		return &report.Report{Failure: &report.Failure{Message: "Job a/b: " + message}, Waves: []report.Wave{{Objects: append(others, o)}}}
+		return &report.Report{Failure: &v1beta1.Failure{Message: "Job a/b: " + message}, Waves: []report.Wave{{Objects: append(others, o)}}}
 	}
 	timedOut := failed("Crash", "exit code 1")
 	timedOut.Failure.Phase, timedOut.Failure.Reason, timedOut.Waves[0].Objects[0].Failed = "Waves", "TimedOut", false

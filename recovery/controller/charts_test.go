@@ -58,10 +58,10 @@ func TestChartsArePinned(t *testing.T) {
 	w.must(w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: recovery.ReportName(run)}, held))
 	written, err := report.FromConfigMap(held)
 	w.must(err)
-	if !slices.Equal(written.Charts, []report.Chart{report.Chart(aChart("1.0.0"))}) {
+	if !slices.Equal(written.Charts, []v1beta1.PinnedChart{v1beta1.PinnedChart(aChart("1.0.0"))}) {
 		t.Errorf("the report lists %+v", written.Charts)
 	}
-	if len(written.Sources) != 2 || written.Sources[0] != report.Source(other) {
+	if len(written.Sources) != 2 || written.Sources[0] != v1beta1.PinnedSource(other) {
 		t.Errorf("the report lists %+v", written.Sources)
 	}
 	status, err := json.Marshal(run)

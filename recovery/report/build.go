@@ -34,14 +34,11 @@ func Build(run *v1beta1.RecoveryRun, earlier *Report) *Report {
 	if p := s.Previous; p != nil && p.DeleteRequestedAt != nil && p.RecalledAt == nil && !unsure {
 		r.Deleted = p.Deletes
 	}
-	r.Calls, r.Checks = s.Calls, s.Checks
+	r.Calls, r.Checks, r.Retried = s.Calls, s.Checks, s.Retried.DeepCopy()
 	r.outcome(run)
 	r.asked(run)
 	r.pinned(run)
 	r.data(run)
-	if first := s.Retried; first != nil {
-		r.Retried = &Retried{Run: first.Name, Phase: first.Phase, StartedAt: first.StartedAt.UTC()}
-	}
 	for _, p := range s.Phases {
 		phase := Phase{Name: p.Name, StartedAt: p.StartedAt.UTC(), FinishedAt: timeOf(p.FinishedAt), Message: p.Message}
 		if p.FinishedAt != nil {
@@ -72,40 +69,18 @@ func (r *Report) asked(run *v1beta1.RecoveryRun) {
 	if !run.CreationTimestamp.IsZero() {
 		r.RequestedAt = new(run.CreationTimestamp.UTC())
 	}
-	if by := run.Spec.Schedule; by != nil {
-		r.Schedule = &Schedule{Name: by.Name, Nominal: by.Nominal, Due: by.Due.UTC()}
-		if by.ReadyBy != nil {
-			r.Schedule.ReadyBy = new(by.ReadyBy.UTC())
-		}
-	}
-	if p := run.Spec.Proposal; p != nil {
-		r.Proposal = &Proposal{Policy: p.PolicyRef.Name, OutageSince: p.OutageSince.UTC()}
-		for _, e := range p.Evidence {
-			signal := Signal{Signal: e.Name, State: string(e.State), Since: e.Since.UTC(), Message: e.Message}
-			r.Proposal.Evidence = append(r.Proposal.Evidence, signal)
-		}
-	}
+	r.Schedule, r.Proposal = run.Spec.Schedule.DeepCopy(), run.Spec.Proposal.DeepCopy()
 	if a := run.Status.Approval; a != nil {
 		r.Approval = &Approval{RequestedAt: a.RequestedAt.UTC(), By: a.ApprovedBy, At: timeOf(a.ApprovedAt), Reason: a.Reason}
 		r.Approval.Consequences = run.Status.Consequences
 	}
-	for _, h := range run.Status.OverriddenHolds {
-		one := Hold{Name: h.Name, Reason: h.Reason}
-		if h.Until != nil {
-			one.Until = h.Until.UTC()
-		}
-		r.HoldsOverridden = append(r.HoldsOverridden, one)
-	}
-	r.Blockers = run.Status.Blockers
+	r.HoldsOverridden, r.Blockers = run.Status.OverriddenHolds, run.Status.Blockers
 }
 
 func (r *Report) outcome(run *v1beta1.RecoveryRun) {
 	s := run.Status
 	r.Outcome, r.DownSince = s.Outcome, timeOf(s.DownSince)
-	r.Result = recovery.ResultOf(run)
-	if f := s.Failure; f != nil {
-		r.Failure = &Failure{Phase: f.Phase, Reason: f.Reason, Message: f.Message}
-	}
+	r.Result, r.Failure = recovery.ResultOf(run), s.Failure.DeepCopy()
 	if s.StartedAt != nil && recovery.RecoveredAt(run) != nil {
 		took := recovery.RecoveryTime(run).Seconds()
 		r.RecoveryTimeSeconds = &took
@@ -140,18 +115,7 @@ func (r *Report) pinned(run *v1beta1.RecoveryRun) {
 			r.CommitAgeSeconds = new(max(s.StartedAt.Sub(at).Seconds(), 0))
 		}
 	}
-	for _, c := range s.Pinned.Charts {
-		r.Charts = append(r.Charts, Chart(c))
-	}
-	for _, other := range s.Pinned.Sources {
-		r.Sources = append(r.Sources, Source(other))
-	}
-	if o := s.Pinned.Origin; o != nil {
-		r.Origin = &Origin{From: o.From, Ref: o.Ref, SignedBy: slices.Clone(o.SignedBy)}
-		if o.FetchedAt != nil {
-			r.Origin.FetchedAt = new(o.FetchedAt.UTC())
-		}
-	}
+	r.Charts, r.Sources, r.Origin = s.Pinned.Charts, s.Pinned.Sources, s.Pinned.Origin.DeepCopy()
 	if limit := s.Pinned.Plan.Objective.RecoveryTime; limit != nil {
 		r.Objective = &Objective{RecoveryTimeSeconds: limit.Seconds(), Met: recovery.InTime(run)}
 	}

@@ -35,7 +35,7 @@ func Combine(reports []*Report) *Combined {
 		}
 		began := *r.StartedAt
 		if r.Retried != nil {
-			began = r.Retried.StartedAt
+			began = r.Retried.StartedAt.UTC()
 		}
 		if recovered++; first.IsZero() || began.Before(first) {
 			first = began

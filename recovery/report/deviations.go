@@ -79,7 +79,7 @@ func (d *deviations) outcome(r *Report) {
 		d.add("Simulated", "no container ran in the simulated cluster, so the health of workloads is unknown")
 	}
 	if first := r.Retried; first != nil {
-		d.add("Retry", fmt.Sprintf("the run continued run %s, which failed in %s; the recovery time includes both", first.Run, first.Phase))
+		d.add("Retry", fmt.Sprintf("the run continued run %s, which failed in %s; the recovery time includes both", first.Name, first.Phase))
 	}
 }
 
@@ -102,7 +102,7 @@ func (d *deviations) requests(r *Report) {
 	case len(r.HoldsOverridden) > 0:
 		var names []string
 		for _, h := range r.HoldsOverridden {
-			names = append(names, h.String())
+			names = append(names, holdLine(h))
 		}
 		d.count("HoldsOverridden", "holds were ignored", names, len(names))
 	case slices.Contains(r.Overrides, v1beta1.OverrideHolds):

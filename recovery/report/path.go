@@ -101,7 +101,7 @@ func PathOf(r *Report) *Path {
 		if requested := r.requested(); requested != nil && requested.Before(until) {
 			until = *requested
 		}
-		w.until(until, PartEarlier, "", fmt.Sprintf("run %s, which failed in %s", r.Retried.Run, r.Retried.Phase))
+		w.until(until, PartEarlier, "", fmt.Sprintf("run %s, which failed in %s", r.Retried.Name, r.Retried.Phase))
 	}
 	if r.StartedAt != nil {
 		w.until(*r.StartedAt, PartWaiting, "", "in the queue")
@@ -119,7 +119,7 @@ func PathOf(r *Report) *Path {
 	if r.RecoveryTimeSeconds != nil && r.StartedAt != nil {
 		began := *r.StartedAt
 		if r.Retried != nil {
-			began = r.Retried.StartedAt
+			began = r.Retried.StartedAt.UTC()
 		}
 		path.Recovery = shares(w.legs, began, began.Add(time.Duration(*r.RecoveryTimeSeconds*float64(time.Second))))
 	}
@@ -133,8 +133,8 @@ func (r *Report) span() (from, to time.Time) {
 			from = *t
 		}
 	}
-	if r.Retried != nil && !from.IsZero() && r.Retried.StartedAt.Before(from) {
-		from = r.Retried.StartedAt
+	if r.Retried != nil && !from.IsZero() && r.Retried.StartedAt.Time.Before(from) {
+		from = r.Retried.StartedAt.UTC()
 	}
 	if r.FinishedAt != nil {
 		return from, *r.FinishedAt

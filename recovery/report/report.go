@@ -6,7 +6,6 @@ package report
 
 import (
 	"encoding/json"
-	"fmt"
 	"time"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -27,32 +26,32 @@ type Report struct {
 	Cluster   string               `json:"cluster,omitempty"`
 	Reason    string               `json:"reason,omitempty"`
 	// RequestedBy is the user who requested the run. Schedule is set when a schedule did.
-	RequestedBy string    `json:"requestedBy,omitempty"`
-	Schedule    *Schedule `json:"schedule,omitempty"`
+	RequestedBy string                 `json:"requestedBy,omitempty"`
+	Schedule    *v1beta1.ScheduledTime `json:"schedule,omitempty"`
 	// Proposal is set when a failover policy started the run because of an outage.
-	Proposal    *Proposal  `json:"proposal,omitempty"`
-	Approval    *Approval  `json:"approval,omitempty"`
-	RequestedAt *time.Time `json:"requestedAt,omitempty"`
+	Proposal    *v1beta1.Proposal `json:"proposal,omitempty"`
+	Approval    *Approval         `json:"approval,omitempty"`
+	RequestedAt *time.Time        `json:"requestedAt,omitempty"`
 	// Overrides are the protections that the run was allowed to ignore. HoldsOverridden were
 	// active.
-	Overrides       []v1beta1.Override `json:"overrides,omitempty"`
-	HoldsOverridden []Hold             `json:"holdsOverridden,omitempty"`
+	Overrides       []v1beta1.Override       `json:"overrides,omitempty"`
+	HoldsOverridden []v1beta1.OverriddenHold `json:"holdsOverridden,omitempty"`
 	// Blockers are the blockers that did not stop the run.
 	Blockers []v1beta1.Finding `json:"blockers,omitempty"`
 	// CommitAgeSeconds is the age of Commit when the run started: the recovery point of the
 	// configuration.
-	Commit           string     `json:"commit,omitempty"`
-	CommitTime       *time.Time `json:"commitTime,omitempty"`
-	CommitAgeSeconds *float64   `json:"commitAgeSeconds,omitempty"`
-	Origin           *Origin    `json:"origin,omitempty"`
-	RenderDigest     string     `json:"renderDigest,omitempty"`
-	Charts           []Chart    `json:"charts,omitempty"`
-	Sources          []Source   `json:"sources,omitempty"`
-	Simulated        bool       `json:"simulated,omitempty"`
+	Commit           string                 `json:"commit,omitempty"`
+	CommitTime       *time.Time             `json:"commitTime,omitempty"`
+	CommitAgeSeconds *float64               `json:"commitAgeSeconds,omitempty"`
+	Origin           *v1beta1.CommitOrigin  `json:"origin,omitempty"`
+	RenderDigest     string                 `json:"renderDigest,omitempty"`
+	Charts           []v1beta1.PinnedChart  `json:"charts,omitempty"`
+	Sources          []v1beta1.PinnedSource `json:"sources,omitempty"`
+	Simulated        bool                   `json:"simulated,omitempty"`
 	// Retried is the failed run whose cluster this run continued.
-	Retried    *Retried   `json:"retried,omitempty"`
-	StartedAt  *time.Time `json:"startedAt,omitempty"`
-	FinishedAt *time.Time `json:"finishedAt,omitempty"`
+	Retried    *v1beta1.RetriedRun `json:"retried,omitempty"`
+	StartedAt  *time.Time          `json:"startedAt,omitempty"`
+	FinishedAt *time.Time          `json:"finishedAt,omitempty"`
 	// RecoveryTimeSeconds is from the start of the first attempt until the cluster was verified;
 	// absent when it was not.
 	RecoveryTimeSeconds *float64   `json:"recoveryTimeSeconds,omitempty"`
@@ -83,8 +82,8 @@ type Report struct {
 	// LossUnknown is why the loss is unknown; empty when it is known.
 	LossUnknown string `json:"lossUnknown,omitempty"`
 	// Attestation is a DSSE envelope with the final report as it was stored; absent if that is not signed.
-	Attestation json.RawMessage `json:"attestation,omitempty"`
-	Failure     *Failure        `json:"failure,omitempty"`
+	Attestation json.RawMessage  `json:"attestation,omitempty"`
+	Failure     *v1beta1.Failure `json:"failure,omitempty"`
 	// CleanedUp is absent when the run had nothing to delete.
 	CleanedUp *bool `json:"cleanedUp,omitempty"`
 	// CriticalPath shows where the time was spent. Deviations lists what was unusual.
@@ -97,36 +96,6 @@ type Report struct {
 	Unread []manifests.Warning `json:"unread,omitempty"`
 	// Truncated describes what was left out to limit the size of the report.
 	Truncated string `json:"truncated,omitempty"`
-}
-
-// Origin is where the commit came from.
-type Origin struct {
-	From      string     `json:"from,omitempty"`
-	Ref       string     `json:"ref,omitempty"`
-	FetchedAt *time.Time `json:"fetchedAt,omitempty"`
-	// SignedBy lists the verified signatures.
-	SignedBy []string `json:"signedBy,omitempty"`
-}
-
-// Chart is a fetched chart, with the requested and the actual version.
-type Chart struct {
-	Repository string `json:"repository"`
-	Name       string `json:"name,omitempty"`
-	Requested  string `json:"requested,omitempty"`
-	Version    string `json:"version"`
-	Digest     string `json:"digest"`
-	// Manifest is the digest of the OCI manifest.
-	Manifest string `json:"manifest,omitempty"`
-}
-
-// Source is another Git repository or an OCI artifact that the manifests refer to, with the fetched
-// revision.
-type Source struct {
-	URL       string `json:"url"`
-	Requested string `json:"requested"`
-	Revision  string `json:"revision"`
-	// Digest is the digest of the artifact's layer.
-	Digest string `json:"digest,omitempty"`
 }
 
 // Objective is the recovery-time objective and whether it was met.
@@ -146,14 +115,6 @@ type Phase struct {
 	Message           string  `json:"message,omitempty"`
 }
 
-// Schedule is the schedule and the time that started the run.
-type Schedule struct {
-	Name    string     `json:"name"`
-	Nominal string     `json:"nominal"`
-	Due     time.Time  `json:"due"`
-	ReadyBy *time.Time `json:"readyBy,omitempty"`
-}
-
 // Approval is the approval of the run. By and At are empty when it was not given.
 type Approval struct {
 	// Consequences are what the approver was told.
@@ -162,45 +123,6 @@ type Approval struct {
 	By           string     `json:"by,omitempty"`
 	At           *time.Time `json:"at,omitempty"`
 	Reason       string     `json:"reason,omitempty"`
-}
-
-// Proposal is the outage that caused the run, with the state of each signal.
-type Proposal struct {
-	Policy      string    `json:"policy"`
-	OutageSince time.Time `json:"outageSince"`
-	Evidence    []Signal  `json:"evidence,omitempty"`
-}
-
-// Signal is the state of one signal.
-type Signal struct {
-	Signal  string    `json:"signal"`
-	State   string    `json:"state"`
-	Since   time.Time `json:"since"`
-	Message string    `json:"message,omitempty"`
-}
-
-func (s Signal) String() string {
-	text := fmt.Sprintf("%s was %s since %s", s.Signal, s.State, s.Since.Format(time.RFC3339))
-	if s.Message != "" {
-		text += ": " + s.Message
-	}
-	return text
-}
-
-// Hold is a hold that was active when the cluster was deleted.
-type Hold struct {
-	Name   string `json:"name"`
-	Reason string `json:"reason,omitempty"`
-	// Until is zero if the hold had no end.
-	Until time.Time `json:"until,omitzero"`
-}
-
-// String returns the hold as one line for users.
-func (h Hold) String() string {
-	if h.Until.IsZero() {
-		return h.Name + ": " + h.Reason
-	}
-	return fmt.Sprintf("%s (until %s): %s", h.Name, h.Until.Format(time.RFC3339), h.Reason)
 }
 
 // Wave is one wave of objects.
@@ -345,19 +267,4 @@ type Group struct {
 	Reason  string `json:"reason"`
 	Count   int    `json:"count"`
 	Example string `json:"example"`
-}
-
-// Failure is why the run failed.
-type Failure struct {
-	Phase   v1beta1.Phase `json:"phase"`
-	Reason  string        `json:"reason"`
-	Message string        `json:"message"`
-}
-
-// Retried is the failed run that this run continued.
-type Retried struct {
-	Run string `json:"run"`
-	// Phase is the phase that failed. StartedAt is the start of the first attempt.
-	Phase     v1beta1.Phase `json:"phase"`
-	StartedAt time.Time     `json:"startedAt"`
 }

@@ -181,7 +181,7 @@ func TestOriginInReport(t *testing.T) {
 		SignedBy: []string{"commit signed by dev@example.com, SHA256:abc (SSH)"},
 	}
 	built := Build(run, nil)
-	if o := built.Origin; o == nil || o.Ref != "refs/heads/main" || !o.FetchedAt.Equal(fetched.Time) || len(o.SignedBy) != 1 {
+	if o := built.Origin; o == nil || o.Ref != "refs/heads/main" || !o.FetchedAt.Equal(&fetched) || len(o.SignedBy) != 1 {
 		t.Fatalf("origin %+v", o)
 	}
 	var text bytes.Buffer
@@ -213,7 +213,7 @@ func TestRequestInReport(t *testing.T) {
 	made := metav1.NewTime(t0.Add(-26 * time.Hour))
 	s.Pinned.CommitTime = &made
 	r := Build(run, nil)
-	if r.RequestedBy != "ada" || r.Schedule.Name != "nightly" || !r.Schedule.ReadyBy.Equal(t0.Add(time.Hour)) || r.Approval.By != "grace" || r.Approval.Reason != "seen" ||
+	if r.RequestedBy != "ada" || r.Schedule.Name != "nightly" || !r.Schedule.ReadyBy.Time.Equal(t0.Add(time.Hour)) || r.Approval.By != "grace" || r.Approval.Reason != "seen" ||
 		len(r.Overrides) != 1 || r.HoldsOverridden[0].Reason != "trade fair" || r.Phases[0].StoodStillSeconds != 9 ||
 		*r.CommitAgeSeconds != 26*3600 || !r.RequestedAt.Equal(t0.Add(-time.Minute)) {
 		t.Errorf("%+v", r)

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
@@ -58,13 +60,13 @@ func (r *Report) RequestRows() []Row {
 		add("rehearsal", fmt.Sprintf("of the failover from plan %s to plan %s", r.Rehearsed, r.Plan))
 	}
 	if s := r.Schedule; s != nil {
-		add("by schedule", fmt.Sprintf("%s, for %s, due %s", s.Name, s.Nominal, timestamp(&s.Due)))
-		add("ready by", timestamp(s.ReadyBy))
+		add("by schedule", fmt.Sprintf("%s, for %s, due %s", s.Name, s.Nominal, timestamp(&s.Due.Time)))
+		add("ready by", apiTimestamp(s.ReadyBy))
 	}
 	if p := r.Proposal; p != nil {
-		add("by policy", fmt.Sprintf("%s, for an outage since %s", p.Policy, timestamp(&p.OutageSince)))
+		add("by policy", fmt.Sprintf("%s, for an outage since %s", p.PolicyRef.Name, timestamp(&p.OutageSince.Time)))
 		for _, e := range p.Evidence {
-			add("evidence", e.String())
+			add("evidence", signalLine(e))
 		}
 	}
 	if a := r.Approval; a != nil && a.At != nil {
@@ -74,10 +76,10 @@ func (r *Report) RequestRows() []Row {
 		add("approval", "requested at "+timestamp(&a.RequestedAt)+", not given")
 	}
 	for _, h := range r.HoldsOverridden {
-		add("hold overridden", h.String())
+		add("hold overridden", holdLine(h))
 	}
 	if r.Retried != nil {
-		add("retry of", fmt.Sprintf("%s, which failed in %s; the recovery time includes it", r.Retried.Run, r.Retried.Phase))
+		add("retry of", fmt.Sprintf("%s, which failed in %s; the recovery time includes it", r.Retried.Name, r.Retried.Phase))
 	}
 	add("requested", timestamp(r.RequestedAt))
 	add("started", timestamp(r.StartedAt))
@@ -93,7 +95,8 @@ func (r *Report) SourceRows() []Row {
 	}
 	rows := []Row{{Name: "commit", Value: r.Commit}, committed}
 	if o := r.Origin; o != nil {
-		rows = append(rows, Row{Name: "from", Value: o.From}, Row{Name: "ref", Value: o.Ref}, Row{Name: "fetched", Value: timestamp(o.FetchedAt)})
+		rows = append(rows, Row{Name: "from", Value: o.From}, Row{Name: "ref", Value: o.Ref})
+		rows = append(rows, Row{Name: "fetched", Value: apiTimestamp(o.FetchedAt)})
 		for _, signature := range o.SignedBy {
 			rows = append(rows, Row{Name: "signature", Value: signature})
 		}
@@ -183,4 +186,26 @@ func timestamp(t *time.Time) string {
 		return ""
 	}
 	return t.UTC().Format(time.RFC3339)
+}
+
+func apiTimestamp(t *metav1.Time) string {
+	if t == nil {
+		return ""
+	}
+	return timestamp(&t.Time)
+}
+
+func signalLine(s v1beta1.SignalStatus) string {
+	line := fmt.Sprintf("%s was %s since %s", s.Name, s.State, timestamp(&s.Since.Time))
+	if s.Message != "" {
+		line += ": " + s.Message
+	}
+	return line
+}
+
+func holdLine(h v1beta1.OverriddenHold) string {
+	if h.Until == nil {
+		return h.Name + ": " + h.Reason
+	}
+	return fmt.Sprintf("%s (until %s): %s", h.Name, apiTimestamp(h.Until), h.Reason)
 }

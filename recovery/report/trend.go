@@ -81,7 +81,7 @@ func (r *Report) Past() Past {
 	}
 	from := *r.StartedAt
 	if r.Retried != nil {
-		from = r.Retried.StartedAt
+		from = r.Retried.StartedAt.UTC()
 		p.Phases = append(p.Phases, PhaseTime{Name: v1beta1.Phase(PartEarlier), Seconds: max(r.StartedAt.Sub(from).Seconds(), 0)})
 	}
 	recovered := from.Add(time.Duration(*r.RecoveryTimeSeconds * float64(time.Second)))

@@ -273,27 +273,6 @@ spec:
                     required:
                     - name
                     type: object
-                  skipped:
-                    description: |-
-                      Skipped is set if the run repeats one whose commit did not come up. It uses the last verified recovery point.
-                      For a rebuild, spec.expect.clusterUID is then the Cluster that the failed run left.
-                    properties:
-                      author:
-                        description: Author is the name in the commit. Git does not
-                          check it.
-                        maxLength: 256
-                        type: string
-                      commit:
-                        description: Commit is empty if it could not be fetched.
-                        maxLength: 64
-                        type: string
-                      message:
-                        description: Message is the error.
-                        maxLength: 1024
-                        type: string
-                    required:
-                    - message
-                    type: object
                   uid:
                     description: UID of the policy.
                     type: string
@@ -372,26 +351,6 @@ spec:
                     description: ReadyBy is when the cluster must be verified.
                     format: date-time
                     type: string
-                  skipped:
-                    description: Skipped is set if the run repeats one whose commit
-                      did not come up. It uses the last verified recovery point.
-                    properties:
-                      author:
-                        description: Author is the name in the commit. Git does not
-                          check it.
-                        maxLength: 256
-                        type: string
-                      commit:
-                        description: Commit is empty if it could not be fetched.
-                        maxLength: 64
-                        type: string
-                      message:
-                        description: Message is the error.
-                        maxLength: 1024
-                        type: string
-                    required:
-                    - message
-                    type: object
                   startBy:
                     description: StartBy is the latest start. The default is one day
                       after the run's creation.
@@ -410,6 +369,27 @@ spec:
                 - name
                 - nominal
                 - uid
+                type: object
+              skipped:
+                description: |-
+                  Skipped is set if a schedule or a policy repeats a run whose commit did not come up. This run uses the last
+                  verified recovery point. For a rebuild, expect.clusterUID is the Cluster that the failed run left.
+                properties:
+                  author:
+                    description: Author is the name in the commit. Git does not check
+                      it.
+                    maxLength: 256
+                    type: string
+                  commit:
+                    description: Commit is empty if it could not be fetched.
+                    maxLength: 64
+                    type: string
+                  message:
+                    description: Message is the error.
+                    maxLength: 1024
+                    type: string
+                required:
+                - message
                 type: object
             required:
             - operation
@@ -457,6 +437,9 @@ spec:
             - message: only spec.cancel of a run can change; create another run
               rule: has(self.schedule) == has(oldSelf.schedule) && (!has(self.schedule)
                 || self.schedule == oldSelf.schedule)
+            - message: only spec.cancel of a run can change; create another run
+              rule: has(self.skipped) == has(oldSelf.skipped) && (!has(self.skipped)
+                || self.skipped == oldSelf.skipped)
             - message: a cancellation cannot be changed or removed
               rule: '!has(oldSelf.cancel) || has(self.cancel) && self.cancel == oldSelf.cancel'
             - message: only a Rebuild can have rebuild
@@ -485,6 +468,8 @@ spec:
             - message: a Teardown and a retry cannot have point
               rule: '!has(self.point) || self.operation != ''Teardown'' && !(has(self.rebuild)
                 && has(self.rebuild.retryOf))'
+            - message: only a run of a schedule or a policy can have skipped
+              rule: '!has(self.skipped) || has(self.schedule) || has(self.proposal)'
             - message: only a Drill with point.before can have point.compromised;
                 for other runs, mark the plan with refloat rebuild --compromised
               rule: '!has(self.point) || !has(self.point.compromised) || !self.point.compromised
@@ -1046,10 +1031,6 @@ spec:
                     description: At is when the cluster was read.
                     format: date-time
                     type: string
-                  excused:
-                    description: Excused is how many of these losses are waived.
-                    format: int32
-                    type: integer
                   fields:
                     format: int32
                     type: integer
@@ -1443,10 +1424,6 @@ spec:
                       of a cluster whose successor must get another.
                     maxLength: 64
                     type: string
-                  createdAt:
-                    description: CreatedAt is the creation time of the Cluster object.
-                    format: date-time
-                    type: string
                   deleteRequestedAt:
                     description: DeleteRequestedAt is recorded before Refloat sends
                       the deletion of the Cluster.
@@ -1589,11 +1566,6 @@ spec:
                   notProvable:
                     format: int32
                     type: integer
-                  notReported:
-                    description: NotReported is the number of objects whose status
-                      no controller has written.
-                    format: int32
-                    type: integer
                   total:
                     format: int32
                     type: integer
@@ -1642,14 +1614,10 @@ spec:
                       recovery time counts from here.
                     format: date-time
                     type: string
-                  uid:
-                    description: UID of the run.
-                    type: string
                 required:
                 - name
                 - phase
                 - startedAt
-                - uid
                 type: object
               startedAt:
                 description: StartedAt is when the run got the lock of its cluster.
@@ -1662,10 +1630,6 @@ spec:
                     description: CAFingerprint is the SHA-256 of the CA certificate
                       of a cluster whose successor must get another.
                     maxLength: 64
-                    type: string
-                  createdAt:
-                    description: CreatedAt is the creation time of the Cluster object.
-                    format: date-time
                     type: string
                   deleteRequestedAt:
                     description: DeleteRequestedAt is recorded before Refloat sends
@@ -1804,15 +1768,7 @@ spec:
                   changed:
                     format: int32
                     type: integer
-                  exempt:
-                    description: Exempt is the number of objects, fields and health
-                      checks that such rules exclude.
-                    format: int32
-                    type: integer
                   extra:
-                    format: int32
-                    type: integer
-                  healthy:
                     format: int32
                     type: integer
                   matched:
@@ -1838,9 +1794,6 @@ spec:
                       by a rule in the repository.
                     format: int32
                     type: integer
-                  stableFor:
-                    description: StableFor is how long all objects stayed healthy.
-                    type: string
                   unprovenHandover:
                     description: UnprovenHandover says why Flux or Argo CD could not
                       confirm the commit, for example because it cannot reach Git.
@@ -1854,7 +1807,6 @@ spec:
                 required:
                 - changed
                 - extra
-                - healthy
                 - matched
                 - missing
                 - notProvable

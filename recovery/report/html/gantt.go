@@ -139,7 +139,7 @@ func barPart(p v1beta1.Phase) report.Part {
 // since returns the start of the recovery time.
 func since(r *report.Report) time.Time {
 	if r.Retried != nil {
-		return r.Retried.StartedAt
+		return r.Retried.StartedAt.UTC()
 	}
 	return *r.StartedAt
 }

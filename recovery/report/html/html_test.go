@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/reporttest"
 	"github.com/refloat-dev/refloat/manifests"
@@ -34,8 +36,8 @@ func TestPageContent(t *testing.T) {
 		}
 	}
 	r.History = []report.Past{past("shop-rebuild-5", 150), past("shop-rebuild-6", 140)}
-	r.HoldsOverridden = []report.Hold{{Name: "fair", Reason: "the trade fair", Until: reporttest.T0}}
-	r.Schedule = &report.Schedule{Name: "nightly", Nominal: "2026-11-23T09:00", Due: reporttest.T0}
+	r.HoldsOverridden = []v1beta1.OverriddenHold{{Name: "fair", Reason: "the trade fair", Until: new(metav1.NewTime(reporttest.T0))}}
+	r.Schedule = &v1beta1.ScheduledTime{Name: "nightly", Nominal: "2026-11-23T09:00", Due: metav1.NewMicroTime(reporttest.T0)}
 	r.LossUnknown = "the API server did not answer"
 	r.Deviations = nil
 	r.Drilled = []drill.Change{
@@ -74,12 +76,12 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 	took := 60.0
 	r.Operation, r.Result, r.Plan, r.Namespace, r.Run, r.Cluster, r.Reason, r.Commit, r.RenderDigest, r.RequestedBy = evil, evil, evil, evil, evil, evil, evil, evil, evil, evil
 	r.Approval.By, r.Approval.Reason = evil, evil
-	r.Schedule = &report.Schedule{Name: evil, Nominal: evil}
-	r.HoldsOverridden = []report.Hold{{Name: evil, Reason: evil}}
-	r.Origin = &report.Origin{From: evil, Ref: evil, SignedBy: []string{evil}}
-	r.Charts, r.Sources = []report.Chart{{Repository: evil, Name: evil, Requested: evil, Version: evil, Digest: evil}}, []report.Source{{URL: evil, Requested: evil, Revision: evil, Digest: evil}}
-	r.Retried = &report.Retried{Run: evil, Phase: evil, StartedAt: reporttest.T0.Add(-time.Hour)}
-	r.Failure = &report.Failure{Phase: evil, Reason: evil, Message: evil}
+	r.Schedule = &v1beta1.ScheduledTime{Name: evil, Nominal: evil}
+	r.HoldsOverridden = []v1beta1.OverriddenHold{{Name: evil, Reason: evil}}
+	r.Origin = &v1beta1.CommitOrigin{From: evil, Ref: evil, SignedBy: []string{evil}}
+	r.Charts, r.Sources = []v1beta1.PinnedChart{{Repository: evil, Name: evil, Requested: evil, Version: evil, Digest: evil}}, []v1beta1.PinnedSource{{URL: evil, Requested: evil, Revision: evil, Digest: evil}}
+	r.Retried = &v1beta1.RetriedRun{Name: evil, Phase: evil, StartedAt: metav1.NewMicroTime(reporttest.T0.Add(-time.Hour))}
+	r.Failure = &v1beta1.Failure{Phase: evil, Reason: evil, Message: evil}
 	r.Phases[0].Name, r.Phases[1].Message = evil, evil
 	o := &r.Waves[0].Objects[0]
 	o.ID, o.Origin, o.Status, o.Message = evil, evil, evil, evil
@@ -153,7 +155,7 @@ func TestPageIsBounded(t *testing.T) {
 func TestUnfinishedAndEmptyReports(t *testing.T) {
 	for name, r := range map[string]*report.Report{
 		"empty":       {Run: "r"},
-		"not begun":   {Run: "r", Operation: v1beta1.OperationDrill, Failure: &report.Failure{Phase: v1beta1.PhasePreflight, Message: "no plan"}},
+		"not begun":   {Run: "r", Operation: v1beta1.OperationDrill, Failure: &v1beta1.Failure{Phase: v1beta1.PhasePreflight, Message: "no plan"}},
 		"under way":   {Run: "r", StartedAt: &reporttest.T0, Phases: []report.Phase{{Name: v1beta1.PhasePreflight, StartedAt: reporttest.T0}}},
 		"no time":     {Run: "r", StartedAt: &reporttest.T0, FinishedAt: &reporttest.T0, Phases: []report.Phase{{Name: v1beta1.PhaseWaves, StartedAt: reporttest.T0, FinishedAt: &reporttest.T0}}},
 		"other times": {Run: "r", StartedAt: &reporttest.T0, FinishedAt: &time.Time{}, Objective: &report.Objective{}},

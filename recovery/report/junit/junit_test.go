@@ -38,7 +38,7 @@ func TestOutcomes(t *testing.T) {
 	}
 	cleaned := false
 	r.CleanedUp, r.Objective.Met = &cleaned, false
-	r.Failure = &report.Failure{Phase: v1beta1.PhaseVerify, Reason: "NotMatching", Message: "one object is missing\nand a second line"}
+	r.Failure = &v1beta1.Failure{Phase: v1beta1.PhaseVerify, Reason: "NotMatching", Message: "one object is missing\nand a second line"}
 	objects := r.Waves[0].Objects
 	objects[0].Status, objects[0].Message = "Failed", "refused"
 	objects[1].Status, objects[1].Optional = "Failed", true
@@ -58,7 +58,7 @@ func TestControlCharacters(t *testing.T) {
 	evil := "a\x00b\x08c\x1bd\ufffe\xff]]><testcase name=\"x\"/>&amp;\u2028"
 	r := reporttest.Report(3)
 	r.Plan, r.Run, r.Reason, r.Commit = evil, evil, evil, evil
-	r.Failure = &report.Failure{Phase: v1beta1.Phase(evil), Reason: evil, Message: evil}
+	r.Failure = &v1beta1.Failure{Phase: v1beta1.Phase(evil), Reason: evil, Message: evil}
 	r.Phases[0].Name = v1beta1.Phase(evil)
 	o := &r.Waves[0].Objects[0]
 	o.ID, o.Status, o.Message = evil, evil, evil

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/reporttest"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
@@ -64,8 +65,8 @@ func TestUntrustedTextStaysText(t *testing.T) {
 	r := reporttest.Report(3)
 	r.Plan, r.Run, r.Cluster, r.Reason, r.RequestedBy, r.Commit, r.Operation = evil, evil, evil, evil, evil, evil, evil
 	r.Approval.By, r.Approval.Reason = evil, evil
-	r.Schedule = &report.Schedule{Name: evil, Nominal: evil}
-	r.Failure = &report.Failure{Phase: evil, Reason: evil, Message: evil}
+	r.Schedule = &v1beta1.ScheduledTime{Name: evil, Nominal: evil}
+	r.Failure = &v1beta1.Failure{Phase: evil, Reason: evil, Message: evil}
 	r.Phases[0].Name = evil
 	r.Waves[0].Objects[0].ID = evil
 	r.Verification.Details.Missing = []report.Finding{{ID: evil, Detail: evil}}
