@@ -195,7 +195,7 @@ func startRun(ctx context.Context, t terminal, a *access, op operationCommand, o
 
 // startPlan starts the run of one plan, unless it is already running or has nothing to do.
 func startPlan(ctx context.Context, t terminal, c client.WithWatch, plan *v1beta1.RecoveryPlan, op operationCommand, o *runOptions) error {
-	if (op.confirm || op.keep) && !o.again {
+	if op.confirm || op.keep {
 		if run := request.Underway(ctx, c, plan, op.operation); run != nil {
 			return attach(ctx, t, c, run, op, o)
 		}

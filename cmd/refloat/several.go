@@ -65,7 +65,7 @@ func (o *runOptions) requestFor(
 			return run, err
 		}}, nil
 	}
-	if op.confirm && !o.again {
+	if op.confirm {
 		if run := request.Underway(ctx, c, plan, op.operation); run != nil {
 			if err := o.sameFlags(run); err != nil {
 				return one, err

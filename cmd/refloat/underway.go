@@ -12,6 +12,10 @@ import (
 
 // sameFlags returns an error unless a run does what the flags ask for.
 func (o *runOptions) sameFlags(run *v1beta1.RecoveryRun) error {
+	if o.again { // another run could not name the Cluster that this one creates
+		return usageError("run %s is rebuilding the cluster. Use --again when it has ended: refloat run watch %[1]s -n %s",
+			run.Name, run.Namespace)
+	}
 	otherPoint := o.point != nil && !equality.Semantic.DeepEqual(o.point, run.Spec.Point)
 	ungraceful := run.Spec.Expect.State == v1beta1.ExpectUnreachable
 	if o.ungraceful != ungraceful || !slices.Equal(o.overrides, run.Spec.Overrides) || otherPoint {

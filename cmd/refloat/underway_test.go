@@ -46,4 +46,8 @@ func TestAttach(t *testing.T) {
 	if out.String() != "recoveryrun/b-works is running\n" || !strings.Contains(output.String(), "--again") {
 		t.Errorf("it says %q and %q", out.String(), output.String())
 	}
+	err := startPlan(t.Context(), terminal{Out: &out, Err: &output}, c, plan, rebuildCommand, &runOptions{detach: true, again: true})
+	if exitCode(err) != exitUsage || !strings.Contains(err.Error(), "Use --again when it has ended") {
+		t.Errorf("with --again: %v", err)
+	}
 }
