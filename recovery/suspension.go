@@ -3,8 +3,6 @@ package recovery
 import (
 	"fmt"
 
-	"k8s.io/apimachinery/pkg/types"
-
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 )
@@ -20,7 +18,7 @@ func SuspensionFor(run *v1beta1.RecoveryRun, head func() string) *v1beta1.GitOps
 		return &v1beta1.GitOpsSuspension{AfterAttack: true}
 	case operation == v1beta1.OperationDrill && pinned.Plan.Drill.Profile != v1beta1.ProfileNone: // the profile does it
 		return nil
-	case pinned.Skipped != nil && FailsOver(run): // no plan remembers a commit that failed in a failover
+	case pinned.Skipped != nil && FailsOver(run): // no record remembers a commit that failed in a failover
 		return &v1beta1.GitOpsSuspension{Avoid: pinned.Skipped.Commit}
 	case pinned.Skipped != nil: // the check of the plan fails for as long as the reason lasts
 		return &v1beta1.GitOpsSuspension{}
@@ -44,21 +42,18 @@ func SuspensionNote(run *v1beta1.RecoveryRun) string {
 	return suspended + " until a newer commit passes refloat check. To end this earlier: " + release
 }
 
-// Suspended returns the record of a plan if it is about this cluster, and no user has released that; otherwise nil.
-func Suspended(plan *v1beta1.RecoveryPlan, cluster types.UID) *v1beta1.SuspendedCluster {
-	if plan == nil || plan.Annotations[keys.AnnotationReleased] == string(cluster) {
+// Suspended returns the suspension of a cluster; nil if it has none, or a user has released it in the plan. plan can be nil.
+func Suspended(plan *v1beta1.RecoveryPlan, cluster v1beta1.KnownIncarnation) *v1beta1.SuspendedCluster {
+	if plan != nil && plan.Annotations[keys.AnnotationReleased] == string(cluster.UID) {
 		return nil
 	}
-	if s := plan.Status.Suspended; s != nil && s.ClusterUID == cluster {
-		return s
-	}
-	return nil
+	return cluster.Suspended
 }
 
 // StaysSuspended returns why a check of a plan does not release its suspended cluster; empty if it does. passed is
 // the commit that passed the check, or empty.
-func StaysSuspended(plan *v1beta1.RecoveryPlan, passed string) string {
-	switch s := plan.Status.Suspended; {
+func StaysSuspended(plan *v1beta1.RecoveryPlan, s *v1beta1.SuspendedCluster, passed string) string {
+	switch {
 	case s.AfterAttack || plan.Status.Compromise != nil:
 		return "when the repository is clean: refloat cluster release " + plan.Name
 	case s.ReleasedAt != nil: // a part of the cluster may follow the branch already

@@ -66,9 +66,9 @@ func TestStaysSuspended(t *testing.T) {
 		if test.marked != nil {
 			plan.Status.Compromise = &v1beta1.Compromise{Since: *test.marked}
 		}
-		plan.Status.Suspended = &v1beta1.SuspendedCluster{ReleasedAt: test.releasedAt}
-		plan.Status.Suspended.AfterAttack, plan.Status.Suspended.Avoid = test.afterAttack, "bad"
-		if got := recovery.StaysSuspended(plan, test.passed); (got == "") != (test.want == "") || !strings.Contains(got, test.want) {
+		s := &v1beta1.SuspendedCluster{ReleasedAt: test.releasedAt}
+		s.AfterAttack, s.Avoid = test.afterAttack, "bad"
+		if got := recovery.StaysSuspended(plan, s, test.passed); (got == "") != (test.want == "") || !strings.Contains(got, test.want) {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)
 		}
 	}

@@ -40,7 +40,7 @@ const (
 	AnnotationEarlierAuthors = "refloat.dev/earlier-authors"
 	// AnnotationCheck of a plan requests a check now. Each new value requests one.
 	AnnotationCheck = "refloat.dev/check"
-	// AnnotationReleased of a plan has the UID of the Cluster that a user released. Users cannot write the status.
+	// AnnotationReleased of a plan has the UID of the Cluster that a user released. Users cannot write its record.
 	AnnotationReleased = "refloat.dev/released"
 	// AnnotationTest on a Notifier sends one test notification for each new value.
 	AnnotationTest = "refloat.dev/test"

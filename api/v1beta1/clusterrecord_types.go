@@ -64,6 +64,11 @@ type ClusterRecordSpec struct {
 	//
 	// +optional
 	RecoveredAt metav1.MicroTime `json:"recoveredAt,omitzero"`
+	// FailedCommit is the last commit that a rebuild or drill failed with. It is removed when a
+	// later run succeeds with the same commit.
+	//
+	// +optional
+	FailedCommit *FailedCommit `json:"failedCommit,omitempty"`
 	// Leftovers are the addresses and volumes that deleted clusters and drills may have left since then, the oldest
 	// first. A new cluster must not request them.
 	//
@@ -140,6 +145,14 @@ func (s *ClusterRecordSpec) SetClusterUID(uid types.UID) {
 	}
 }
 
+// IncarnationOf returns what is known of the Cluster with a UID. It is empty unless that Cluster had the name last.
+func (s *ClusterRecordSpec) IncarnationOf(uid types.UID) KnownIncarnation {
+	if s.Incarnation.UID != uid {
+		return KnownIncarnation{}
+	}
+	return s.Incarnation
+}
+
 // KnownIncarnation is one Cluster object, with the runs that worked on it.
 type KnownIncarnation struct {
 	// UID of the Cluster object.
@@ -160,6 +173,93 @@ type KnownIncarnation struct {
 	//
 	// +optional
 	Recovered bool `json:"recovered,omitempty"`
+	// Rebuilt is set if a Rebuild created and verified the cluster.
+	//
+	// +optional
+	Rebuilt *RebuiltCluster `json:"rebuilt,omitempty"`
+	// Suspended is set while GitOps is suspended in the cluster, because it was made from a recovery point.
+	//
+	// +optional
+	Suspended *SuspendedCluster `json:"suspended,omitempty"`
+	// Ledger lists the load balancers, volumes and other external resources of the cluster when it
+	// was last read. They may be left over if the cluster dies.
+	//
+	// +optional
+	Ledger *OutsideLedger `json:"ledger,omitempty"`
+}
+
+// FailedCommit is a commit that a rebuild or drill failed with.
+type FailedCommit struct {
+	// +required
+	// +kubebuilder:validation:MaxLength=64
+	Commit string `json:"commit"`
+	// Digest identifies the manifests of the commit. Another commit can have the same.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=129
+	Digest string `json:"digest,omitempty"`
+	// Run that failed.
+	//
+	// +required
+	// +kubebuilder:validation:MaxLength=253
+	Run string `json:"run"`
+	// ClusterUID is the UID of the Cluster that the run created.
+	//
+	// +optional
+	ClusterUID types.UID `json:"clusterUID,omitempty"`
+	// Message of the failure.
+	//
+	// +required
+	// +kubebuilder:validation:MaxLength=1024
+	Message string `json:"message"`
+	// +required
+	FinishedAt metav1.Time `json:"finishedAt"`
+}
+
+// Has reports whether the failure is about this commit, or about the same manifests in another one.
+func (f *FailedCommit) Has(commit, digest string) bool {
+	return f.Commit == commit || digest != "" && f.Digest == digest
+}
+
+// IsAbout is Has for the inputs of a run. A recovery point can have the same commit with other charts or
+// variables, so only its manifests count.
+func (f *FailedCommit) IsAbout(pinned *PinnedInputs) bool {
+	return f.Has(pinned.Commit, pinned.RebuildDigest) && (pinned.Point == nil || f.Digest == pinned.RebuildDigest)
+}
+
+// RebuiltCluster is a cluster that a Rebuild created and verified.
+type RebuiltCluster struct {
+	// Commit that the cluster was created from.
+	//
+	// +required
+	// +kubebuilder:validation:MaxLength=64
+	Commit string `json:"commit"`
+	// Digest of the rendered manifests of the commit.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	Digest string `json:"digest,omitempty"`
+	// PlanUID is the UID of the plan that the run used.
+	//
+	// +required
+	PlanUID types.UID `json:"planUID"`
+	// PlanGeneration is the generation of that plan.
+	//
+	// +required
+	PlanGeneration int64 `json:"planGeneration"`
+	// Scheduled is true if a schedule created the run.
+	//
+	// +optional
+	Scheduled bool `json:"scheduled,omitempty"`
+	// Point is the recovery point that the cluster was created from instead of Git.
+	//
+	// +optional
+	// +kubebuilder:validation:MaxLength=25
+	Point string `json:"point,omitempty"`
+	// At is when the cluster was verified.
+	//
+	// +required
+	At metav1.Time `json:"at"`
 }
 
 // RecordedLeftover is an external resource that a deleted cluster may still use.

@@ -2,7 +2,6 @@ package v1beta1
 
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 )
 
 // DrainRule sets whether a cluster is drained before it is deleted.
@@ -105,10 +104,6 @@ type DrainRecord struct {
 
 // OutsideLedger lists the external resources of a running cluster.
 type OutsideLedger struct {
-	// ClusterUID is the UID of the Cluster that has the resources.
-	//
-	// +required
-	ClusterUID types.UID `json:"clusterUID"`
 	// SeenAt is when Refloat last read the list from the cluster.
 	//
 	// +required

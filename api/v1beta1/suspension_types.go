@@ -2,7 +2,6 @@ package v1beta1
 
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 )
 
 // GitOpsSuspension keeps Flux, Argo CD and hubs from deploying to a cluster, until it is released.
@@ -22,10 +21,6 @@ type GitOpsSuspension struct {
 // SuspendedCluster is a verified cluster in which GitOps is suspended.
 type SuspendedCluster struct {
 	GitOpsSuspension `json:",inline"`
-	// ClusterUID is the UID of the Cluster object.
-	//
-	// +required
-	ClusterUID types.UID `json:"clusterUID"`
 	// Commit that the cluster has.
 	//
 	// +required

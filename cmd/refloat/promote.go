@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/fleet/request"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/manifests/source"
@@ -90,11 +91,15 @@ func (o *promoteOptions) run(ctx context.Context, t terminal, a *access, name st
 	if err != nil {
 		return orUnknown(err)
 	}
+	record, err := request.RecordOf(ctx, c, origin)
+	if err != nil {
+		return orUnknown(err)
+	}
 	v := &promotionView{
 		Plan:       name,
 		From:       origin.Name,
 		Current:    src.Ref.Commit,
-		Candidates: promotion.Candidates(src, origin, running, time.Now()),
+		Candidates: promotion.Candidates(src, origin, record, running, time.Now()),
 	}
 	err = o.promote(ctx, t, c, plan, v)
 	if written := v.write(t.Out, o.output); err != nil || written != nil {

@@ -65,7 +65,7 @@ func TestConfirmOnlyADeletion(t *testing.T) {
 		"rebuild, up":                    {op: rebuildCommand, objects: []client.Object{up}, says: asks},
 		"rebuild, up, confirmed":         {op: rebuildCommand, objects: []client.Object{up, recorded}, confirmed: "dev-eu", runs: "names live"},
 		"teardown, elsewhere, confirmed": {op: teardownCommand, objects: []client.Object{up, recorded}, elsewhere: true, confirmed: "dev-eu", runs: "names recorded"},
-		"rebuild, cannot read":           {op: rebuildCommand, funcs: hidden, says: "read the UID of the cluster from ClusterRecord fleet/dev-eu"},
+		"rebuild, cannot read":           {op: rebuildCommand, funcs: hidden, says: "read ClusterRecord fleet/dev-eu: forbidden"},
 		"teardown, down":                 {op: teardownCommand, says: "does not exist; nothing was changed"},
 		"teardown, down, confirmed":      {op: teardownCommand, confirmed: "dev-eu", says: "only deletes objects that it left behind", runs: "names no Cluster"},
 		"teardown, being created":        {op: teardownCommand, objects: []client.Object{creating}, says: asks},

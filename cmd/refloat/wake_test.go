@@ -39,8 +39,10 @@ func TestWakeOfARunningCluster(t *testing.T) {
 
 func TestWakeOfAClusterThatNeverCameUp(t *testing.T) {
 	plan := &v1beta1.RecoveryPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev"}}
-	plan.Spec.Cluster.Name, plan.Status.FailedCommit = "dev", &v1beta1.FailedCommit{ClusterUID: "broken"}
-	c := managementOf(t, interceptor.Funcs{}, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev", UID: "broken"}})
+	plan.Spec.Cluster.Name = "dev"
+	record := &v1beta1.ClusterRecord{ObjectMeta: plan.ObjectMeta}
+	record.Spec.FailedCommit = &v1beta1.FailedCommit{ClusterUID: "broken"}
+	c := managementOf(t, interceptor.Funcs{}, record, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "dev", UID: "broken"}})
 	var output strings.Builder
 	err := requestRun(t.Context(), terminal{Out: &output, Err: &output}, c, plan, wakeCommand, &runOptions{detach: true})
 	if err == nil || !strings.Contains(err.Error(), "refloat rebuild dev --last-verified") {

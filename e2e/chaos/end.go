@@ -188,7 +188,7 @@ func (m mask) of(u *unstructured.Unstructured) (any, error) {
 		{"metadata", "generation"},
 		{"status", "epoch"}, {"status", "pinned", "clusterDigest"}, {"status", "lastRun", "recoveryTime"},
 		{"status", "lastDrill", "recoveryTime"}, {"status", "phase"}, {"status", "reportRef", "bytes"},
-		{"status", "rebuilt", "digest"}, {"status", "pinned", "rebuildDigest"}, {"status", "failedCommit", "digest"},
+		{"spec", "incarnation", "rebuilt", "digest"}, {"status", "pinned", "rebuildDigest"}, {"spec", "failedCommit", "digest"},
 		{"spec", "controlPlaneEndpoint", "port"}, {"metadata", "annotations", keys.AnnotationEpoch},
 		{"metadata", "annotations", keys.AnnotationObjects}, // it lists UIDs
 		{"spec", "requests"}, {"spec", "storeID"}, // they have digests of UIDs

@@ -50,13 +50,14 @@ func prepare(b *Backup, user string) (objects []*object, notes []string, err err
 			}
 			renumber(o, generations[nested.String(o.Object, "status", "pinned", "planUID")], "status", "pinned", "planGeneration")
 		case kindOf(o) == planKind:
-			renumber(o, o.GetGeneration(), "status", "rebuilt", "planGeneration")
 			annotate(o, keys.AnnotationRestored, b.TakenAt.UTC().Format(time.RFC3339))
 		case kindOf(o) == recordKind: // no run continues
 			if err := addResult(o, runs[nested.String(o.Object, "spec", "holder", "uid")]); err != nil {
 				return nil, nil, fmt.Errorf("%s of the backup is invalid: %w", nameOf(o), err)
 			}
 			unstructured.RemoveNestedField(o.Object, "spec", "holder")
+			planUID := nested.String(o.Object, "spec", "incarnation", "rebuilt", "planUID")
+			renumber(o, generations[planUID], "spec", "incarnation", "rebuilt", "planGeneration")
 		case kindOf(o) == clusterKind:
 			// It may have been started after the backup, and any run may delete an unstarted Cluster.
 			unstructured.RemoveNestedField(o.Object, "metadata", "annotations", keys.AnnotationUnstarted)

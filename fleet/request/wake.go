@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 // Wake starts the cluster of a plan if it is down. It returns the run that does this, and reports
@@ -20,12 +21,13 @@ func Wake(
 		return run, false, nil
 	}
 	if cluster, _ := clusterOf(ctx, c, plan); cluster != nil && cluster.DeletionTimestamp == nil {
-		if failed := plan.Status.FailedCommit; failed != nil && failed.ClusterUID == cluster.UID {
+		record, err := RecordOf(ctx, c, plan)
+		if failed := record.FailedCommit; failed != nil && failed.ClusterUID == cluster.UID {
 			return nil, false, RefusedError(fmt.Sprintf("cluster %s exists, but run %s could not bring it up. "+
 				"Check it with refloat verify %s, or replace it: refloat rebuild %[3]s --last-verified",
 				cluster.Name, failed.Run, plan.Name))
 		}
-		return nil, false, nil
+		return nil, false, err
 	}
 	spec := v1beta1.RecoveryRunSpec{Operation: v1beta1.OperationRebuild, Reason: reason, Point: point}
 	run, err = Run(ctx, c, plan, "wake", spec)
@@ -56,13 +58,14 @@ func Expect(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan) (v
 		}
 		return expect, nil
 	}
-	record := &v1beta1.ClusterRecord{}
-	key := client.ObjectKey{Namespace: plan.Namespace, Name: expect.Cluster}
-	if err := c.Get(ctx, key, record); client.IgnoreNotFound(err) != nil {
-		return expect, fmt.Errorf("read the UID of the cluster from ClusterRecord %s: %w", key, err)
-	}
-	expect.ClusterUID = record.Spec.Incarnation.UID
-	return expect, nil
+	record, err := RecordOf(ctx, c, plan)
+	expect.ClusterUID = record.Incarnation.UID
+	return expect, err
+}
+
+// RecordOf reads the ClusterRecord of a plan's cluster. It is empty if there is none.
+func RecordOf(ctx context.Context, c client.Reader, plan *v1beta1.RecoveryPlan) (v1beta1.ClusterRecordSpec, error) {
+	return (&access.Access{Reader: c}).ClusterRecord(ctx, plan.Namespace, plan.Spec.Cluster.Name)
 }
 
 // clusterOf returns the Cluster of a plan; nil if there is none. This is unknown if the user cannot

@@ -27,7 +27,7 @@ type Details struct {
 // Details returns more facts about the cluster. The caller must not change them.
 func (c *Cluster) Details() Details {
 	s := &c.plan.Status
-	d := Details{Spec: &c.plan.Spec, Rebuilt: c.rebuilt(), Points: s.Points}
+	d := Details{Spec: &c.plan.Spec, Rebuilt: c.rebuilt, Points: s.Points}
 	d.Sleeps = slices.ContainsFunc(c.schedules, func(s *schedule) bool { return s.object.Spec.Teardown != nil })
 	d.Provider, _, _ = strings.Cut(s.Infrastructure, ".")
 	if s.Check != nil {
@@ -48,12 +48,4 @@ func (c *Cluster) Details() Details {
 		d.Versions = []string{wanted}
 	}
 	return d
-}
-
-// rebuilt returns the rebuild that created the cluster that exists now; nil if none did.
-func (c *Cluster) rebuilt() *v1beta1.RebuiltCluster {
-	if made := c.plan.Status.Rebuilt; made != nil && c.live != nil && made.ClusterUID == c.live.UID {
-		return made
-	}
-	return nil
 }

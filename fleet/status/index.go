@@ -24,8 +24,8 @@ type index struct {
 	runs      map[types.NamespacedName][]*v1beta1.RecoveryRun
 	schedules map[types.NamespacedName][]*schedule
 	outages   map[types.NamespacedName]*v1beta1.FailoverPolicy
-	// scheduled is by cluster.
-	scheduled map[types.NamespacedName]v1beta1.ClusterRecordStatus
+	// records are by cluster.
+	records map[types.NamespacedName]v1beta1.ClusterRecord
 	// limited has, by plan, why its failover policy cannot do what it says.
 	limited map[types.NamespacedName]string
 	// pairs are by plan.
@@ -46,7 +46,7 @@ func indexOf(in *Objects, now time.Time) *index {
 		runs: map[types.NamespacedName][]*v1beta1.RecoveryRun{}, schedules: map[types.NamespacedName][]*schedule{},
 		outages: map[types.NamespacedName]*v1beta1.FailoverPolicy{}, holds: map[types.NamespacedName][]schedules.Hold{},
 		limited: map[types.NamespacedName]string{}, pairs: map[types.NamespacedName]pairing{},
-		scheduled: map[types.NamespacedName]v1beta1.ClusterRecordStatus{},
+		records: map[types.NamespacedName]v1beta1.ClusterRecord{},
 	}
 	for _, resource := range in.Hidden {
 		x.warnings = append(x.warnings, fmt.Sprintf("cannot list %s, so states and times may be missing or wrong. "+
@@ -56,7 +56,7 @@ func indexOf(in *Objects, now time.Time) *index {
 		x.clusters[key(in.Clusters[i].Namespace, in.Clusters[i].Name)] = &in.Clusters[i]
 	}
 	for i := range in.Records {
-		x.scheduled[key(in.Records[i].Namespace, in.Records[i].Name)] = in.Records[i].Status
+		x.records[key(in.Records[i].Namespace, in.Records[i].Name)] = in.Records[i]
 	}
 	for i := range in.Runs {
 		run := &in.Runs[i]

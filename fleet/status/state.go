@@ -57,12 +57,11 @@ func (x *index) state(plan *v1beta1.RecoveryPlan, runs []*v1beta1.RecoveryRun) (
 	case cluster == nil:
 		return Unknown, "cannot list clusters"
 	}
-	return health(plan, cluster)
+	return health(cluster, x.records[key(cluster.Namespace, cluster.Name)].Spec.FailedCommit)
 }
 
 // health returns the state of a cluster that exists and that no run changes.
-func health(plan *v1beta1.RecoveryPlan, cluster *clusterv1.Cluster) (State, string) {
-	failed := plan.Status.FailedCommit
+func health(cluster *clusterv1.Cluster, failed *v1beta1.FailedCommit) (State, string) {
 	available := meta.FindStatusCondition(cluster.Status.Conditions, clusterv1.ClusterAvailableCondition)
 	switch {
 	case cluster.DeletionTimestamp != nil:

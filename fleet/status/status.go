@@ -88,6 +88,7 @@ type Cluster struct {
 	plan      *v1beta1.RecoveryPlan
 	live      *clusterv1.Cluster
 	schedules []*schedule
+	rebuilt   *v1beta1.RebuiltCluster
 	scheduled v1beta1.ClusterRecordStatus
 	holds     []schedules.Hold
 }
@@ -130,20 +131,22 @@ func (x *index) cluster(plan *v1beta1.RecoveryPlan, now time.Time) Cluster {
 		LastDrill: recovery.LastDrill(plan), Objective: plan.Spec.Objective.RecoveryTime,
 		PolicyProblem: x.limited[key(plan.Namespace, plan.Name)], plan: plan, schedules: x.schedulesOf(plan), holds: x.holdsOf(plan),
 	}
-	c.scheduled = x.scheduled[key(plan.Namespace, c.Name)]
+	record := x.records[key(plan.Namespace, c.Name)]
+	c.scheduled = record.Status
 	runs := x.runs[key(plan.Namespace, plan.Name)]
 	c.State, c.Reason = x.state(plan, runs)
 	if run := Foremost(runs); run != nil {
 		c.Run = summaryOf(run)
 	}
 	c.live = x.clusters[key(plan.Namespace, c.Name)]
-	if made := c.rebuilt(); made != nil {
-		c.Point = made.Point
-	}
 	if c.live != nil {
-		c.Suspended = recovery.Suspended(plan, c.live.UID)
-	} else if s := plan.Status.Suspended; s != nil && c.State == Unknown { // the next check removes it if the cluster is gone
-		c.Suspended = recovery.Suspended(plan, s.ClusterUID)
+		known := record.Spec.IncarnationOf(c.live.UID)
+		c.rebuilt, c.Suspended = known.Rebuilt, recovery.Suspended(plan, known)
+	} else if c.State == Unknown { // the next check removes it if the cluster is gone
+		c.Suspended = recovery.Suspended(plan, record.Spec.Incarnation)
+	}
+	if c.rebuilt != nil {
+		c.Point = c.rebuilt.Point
 	}
 	if a := plan.Status.Active; a != nil && a.Plan != plan.Name {
 		c.ActivePlan = a.Plan

@@ -100,7 +100,7 @@ func TestBuild(t *testing.T) {
 			in.Plans[0].Status.Conditions = []metav1.Condition{{Type: v1beta1.ConditionReady, Status: metav1.ConditionTrue}}
 		}}, "Down, tomorrow 08:00, "},
 		"from a point, and drilled since": {changes{func(in *objects) {
-			in.Plans[0].Status.Rebuilt = &v1beta1.RebuiltCluster{ClusterUID: "uid", Point: "p"}
+			recordOf(in).Incarnation.Rebuilt = &v1beta1.RebuiltCluster{Point: "p"}
 			in.Plans[0].Status.LastRun = &v1beta1.LastRun{Operation: v1beta1.OperationDrill, Result: v1beta1.ResultSucceeded}
 		}}, "!Up, today 20:00, rebuilt from recovery point p, not from Git"},
 		"GitOps is suspended": {changes{suspended(v1beta1.SuspendedCluster{Message: "no fix"})},
@@ -117,7 +117,7 @@ func TestBuild(t *testing.T) {
 			in.Hidden = []string{"clusters"}
 		}}, "!Unknown, , GitOps is suspended at commit c0ffee of a recovery point; a newer commit must pass refloat check"},
 		"an earlier cluster was from a point": {changes{func(in *objects) {
-			in.Plans[0].Status.Rebuilt = &v1beta1.RebuiltCluster{ClusterUID: "earlier", Point: "p"}
+			recordOf(in).Incarnation = v1beta1.KnownIncarnation{UID: "earlier", Rebuilt: &v1beta1.RebuiltCluster{Point: "p"}}
 		}}, "Up, today 20:00, "},
 		"a cluster of another namespace": {changes{func(in *objects) { in.Clusters[0].Namespace = "other" }}, "Down, tomorrow 08:00, "},
 		"a suspended schedule":           {changes{func(in *objects) { in.Schedules[0].Spec.Suspend = true }}, "Up, , "},
@@ -179,10 +179,10 @@ func TestBuild(t *testing.T) {
 			in.Clusters[0].Status.Conditions = []metav1.Condition{{Type: "Available", Status: metav1.ConditionFalse, Message: "no\nnodes"}}
 		}}, "!Unhealthy, today 20:00, not available: no nodes"},
 		"its rebuild failed": {changes{func(in *objects) {
-			in.Plans[0].Status.FailedCommit = &v1beta1.FailedCommit{Run: "r", ClusterUID: "uid"}
+			recordOf(in).FailedCommit = &v1beta1.FailedCommit{Run: "r", ClusterUID: "uid"}
 		}}, "!Unhealthy, today 20:00, its rebuild r failed"},
 		"a drill failed": {changes{func(in *objects) {
-			in.Plans[0].Status.FailedCommit = &v1beta1.FailedCommit{Run: "r", ClusterUID: "copy"}
+			recordOf(in).FailedCommit = &v1beta1.FailedCommit{Run: "r", ClusterUID: "copy"}
 			in.Plans[0].Status.LastRun = &v1beta1.LastRun{Operation: v1beta1.OperationDrill, Result: v1beta1.ResultFailed}
 		}}, "!Up, today 20:00, the last drill failed"},
 		"an outage":                    {changes{outage("dev-eu")}, "!Unhealthy, today 20:00, failover policy watch reports an outage"},
@@ -348,6 +348,13 @@ func TestRead(t *testing.T) {
 }
 
 func suspended(s v1beta1.SuspendedCluster) func(*objects) {
-	s.ClusterUID, s.Commit = "uid", "c0ffee"
-	return func(in *objects) { in.Plans[0].Status.Suspended = &s }
+	s.Commit = "c0ffee"
+	return func(in *objects) { recordOf(in).Incarnation.Suspended = &s }
+}
+
+// recordOf gives the cluster a record.
+func recordOf(in *objects) *v1beta1.ClusterRecordSpec {
+	in.Records = []v1beta1.ClusterRecord{{ObjectMeta: named("dev-eu")}}
+	in.Records[0].Spec.SetClusterUID("uid")
+	return &in.Records[0].Spec
 }

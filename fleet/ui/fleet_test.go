@@ -140,7 +140,8 @@ func (f *fleet) nightly(p *v1beta1.RecoveryPlan) {
 	p.Spec.HourlyPrice, p.Spec.After = "1.20 EUR", []v1beta1.PlanReference{{Name: "qa"}}
 	p.Spec.Access = []v1beta1.GroupAccess{{Group: "platform", ClusterRole: "admin"}, {Group: "developers", ClusterRole: "edit", Namespaces: []string{"shop", "search"}}}
 	p.Status.Infrastructure, p.Status.Check.Commit = "AWSCluster.infrastructure.cluster.x-k8s.io", strings.Repeat("7be01c55d2", 4)
-	p.Status.Rebuilt = &v1beta1.RebuiltCluster{Run: p.Name + "-morning-0", Commit: commit, At: metav1.NewTime(now.Add(-6 * time.Hour))}
+	record := add(f, p.Name, &v1beta1.ClusterRecord{})
+	record.Spec.Incarnation.Rebuilt = &v1beta1.RebuiltCluster{Commit: commit, At: metav1.NewTime(now.Add(-6 * time.Hour))}
 	for night := range 5 {
 		ago := time.Duration(night)*oneDay + 6*time.Hour + 30*time.Minute
 		evening := f.run(fmt.Sprint(p.Name, "-evening-", night), p.Name, v1beta1.OperationTeardown, ago+11*time.Hour+32*time.Minute-4*time.Second)

@@ -129,11 +129,12 @@ func seed(t testing.TB, f *fleet) client.Client {
 	}
 	must(t, all.Wait())
 	for _, o := range f.objects { // the API server chooses the UID of a Cluster
-		if p, ok := o.(*v1beta1.RecoveryPlan); ok && p.Status.Rebuilt != nil {
-			cluster := &clusterv1.Cluster{}
-			must(t, c.Get(t.Context(), client.ObjectKeyFromObject(p), cluster))
-			p.Status.Rebuilt.ClusterUID = cluster.UID
-			must(t, c.Status().Update(t.Context(), p))
+		if r, ok := o.(*v1beta1.ClusterRecord); ok && r.Spec.Incarnation.Rebuilt != nil {
+			cluster, record := &clusterv1.Cluster{}, &v1beta1.ClusterRecord{}
+			must(t, c.Get(t.Context(), client.ObjectKeyFromObject(r), cluster))
+			must(t, c.Get(t.Context(), client.ObjectKeyFromObject(r), record))
+			record.Spec.Incarnation.UID = cluster.UID
+			must(t, c.Update(t.Context(), record))
 		}
 	}
 	return c

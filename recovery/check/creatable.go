@@ -123,13 +123,8 @@ func noLeftovers(ctx context.Context, s *Subject) []Finding {
 	}
 	left := teardown.LeftSince(made, replaced)
 	if len(left) > 0 && s.Previous != nil && run.Spec.Operation != v1beta1.OperationDrill {
-		plan, err := s.PlanNamed(ctx, run.Namespace, outgoing.Plan)
-		if err != nil {
-			return failure(err)
-		}
-		if plan != nil {
-			left = teardown.NotHeld(left, plan.Status.Ledger, s.Previous.UID)
-		}
+		held := cmp.Or(made.IncarnationOf(s.Previous.UID).Ledger, replaced.IncarnationOf(s.Previous.UID).Ledger)
+		left = teardown.NotHeld(left, held)
 	}
 	collisions := teardown.Collide(left, s.Manifests.Rendered.State, run.Status.Pinned.Plan.Teardown.Loss.Waivers, s.Clock.Now())
 	if s.Retried != nil {

@@ -81,6 +81,10 @@ func imagesPullable(ctx context.Context, s *Subject) []Finding {
 	if err != nil {
 		return failure(err)
 	}
+	known, err := s.record(ctx)
+	if err != nil {
+		return failure(err)
+	}
 	ctx, cancel := context.WithTimeout(ctx, cmp.Or(s.registries.shortTimeout, imagesLimit))
 	defer cancel()
 	query, rendered := s.registries.query, s.Manifests.Rendered
@@ -89,7 +93,7 @@ func imagesPullable(ctx context.Context, s *Subject) []Finding {
 	answers := s.Images.Registries.Check(ctx, rendered.Images(secrets), query)
 	images.Explain(answers)
 	s.withImages = rendered.Checked(answers, policy)
-	rules := imageRules{warn: policy == v1beta1.ImagesWarn, otherNodes: otherNodes(s.plan, rendered.RebuildDigest)}
+	rules := imageRules{warn: policy == v1beta1.ImagesWarn, otherNodes: otherNodes(known.Incarnation.Rebuilt, rendered.RebuildDigest)}
 	found := rules.judge(answers)
 	for i := range found {
 		found[i].Message = rendered.Scrub(found[i].Message)
@@ -119,11 +123,11 @@ func platforms(ctx context.Context, s *Subject) (all []images.Platform) {
 
 // otherNodes reports whether the Cluster API manifests changed since the cluster was created. The
 // new nodes may then have another architecture.
-func otherNodes(plan *v1beta1.RecoveryPlan, rebuildDigest string) bool {
-	if plan.Status.Rebuilt == nil {
+func otherNodes(made *v1beta1.RebuiltCluster, rebuildDigest string) bool {
+	if made == nil {
 		return false
 	}
-	_, was, _ := strings.Cut(plan.Status.Rebuilt.Digest, "/")
+	_, was, _ := strings.Cut(made.Digest, "/")
 	_, is, _ := strings.Cut(rebuildDigest, "/")
 	return was != is
 }

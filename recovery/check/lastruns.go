@@ -9,8 +9,6 @@ import (
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
-	"github.com/refloat-dev/refloat/recovery/gates"
-	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
 // commitCameUp blocks a commit that a rebuild or drill could not bring up, and warns if none has succeeded for too long.
@@ -18,8 +16,13 @@ func commitCameUp(ctx context.Context, s *Subject) []Finding {
 	if s.Manifests == nil {
 		return drilledLately(s.plan, s.now)
 	}
-	found := failure(findFailed(ctx, s))
-	failed, m := s.failed, s.Manifests.Rendered
+	known, err := s.record(ctx)
+	found := failure(err)
+	failed, m := known.FailedCommit, s.Manifests.Rendered
+	if failed != nil && s.run.Status.Pinned.Point != nil && failed.Digest != m.RebuildDigest {
+		failed = nil // see FailedCommit.IsAbout
+	}
+	s.failed = failed
 	if failed == nil || !failed.Has(m.Commit, m.RebuildDigest) {
 		return append(found, drilledLately(s.plan, s.now)...)
 	}
@@ -30,32 +33,6 @@ func commitCameUp(ctx context.Context, s *Subject) []Finding {
 	message := fmt.Sprintf("run %s could not bring up commit %.12s%s, %s: %s",
 		failed.Run, failed.Commit, same, verdict.Ago(s.now, failed.FinishedAt.Time), failed.Message)
 	return append(found, blocker(message, "fix it, or test it again with refloat drill")...)
-}
-
-// findFailed finds the commit that failed last. The plan's status names that of a drill only after the drill has deleted
-// its cluster.
-func findFailed(ctx context.Context, s *Subject) error {
-	m := s.Manifests.Rendered
-	s.failed = s.plan.Status.FailedCommit
-	if s.failed != nil && s.run.Status.Pinned.Point != nil && s.failed.Digest != m.RebuildDigest {
-		s.failed = nil // see FailedCommit.IsAbout
-	}
-	var provenAt time.Time
-	if last := recovery.LastDrill(s.plan); last != nil {
-		provenAt = last.FinishedAt.Time
-	}
-	cleaning, err := s.RunsThat(ctx, s.run.Namespace, func(run *v1beta1.RecoveryRun) bool {
-		if run.Status.FinishedAt != nil || run.Spec.Operation != v1beta1.OperationDrill {
-			return false
-		}
-		failed := gates.FailedCommitOf(run, s.now)
-		// A run that ended well since then may have brought the commit up.
-		return failed != nil && failed.Has(m.Commit, m.RebuildDigest) && provenAt.Before(run.Status.StartedAt.Time)
-	}, queue.OfPlan(s.plan.Name), queue.Present())
-	if len(cleaning) > 0 && (s.failed == nil || !s.failed.Has(m.Commit, m.RebuildDigest)) {
-		s.failed = gates.FailedCommitOf(&cleaning[0], s.now)
-	}
-	return err
 }
 
 // drilledLately warns if the last rebuild or drill that succeeded is older than the plan allows.

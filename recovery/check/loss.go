@@ -96,8 +96,8 @@ func longAfterFailure(ctx context.Context, s *Subject) bool {
 	if !recovery.Repeats(run) {
 		return false
 	}
-	plan, _ := s.Plan(ctx, run)
-	return plan == nil || plan.Status.FailedCommit == nil || run.Status.StartedAt.Sub(plan.Status.FailedCommit.FinishedAt.Time) > time.Hour
+	known, _ := s.record(ctx)
+	return known.FailedCommit == nil || run.Status.StartedAt.Sub(known.FailedCommit.FinishedAt.Time) > time.Hour
 }
 
 // skipsLoss skips the check for a cluster that was declared dead and did not answer, and notes that.

@@ -143,8 +143,8 @@ func onlyFailedCluster(ctx context.Context, s *Subject) error {
 	if recovery.IntentOf(s.run).Dead() || !s.previousExists() {
 		return nil
 	}
-	plan, err := s.Plan(ctx, s.run)
-	if err != nil || plan != nil && plan.Status.FailedCommit != nil && plan.Status.FailedCommit.ClusterUID == s.Previous.UID {
+	known, err := s.record(ctx)
+	if err != nil || known.FailedCommit != nil && known.FailedCommit.ClusterUID == s.Previous.UID {
 		return err
 	}
 	return recovery.Faultf(v1beta1.ReasonClusterExists,
@@ -187,12 +187,12 @@ func pointMayDecide(ctx context.Context, s *Subject) bool {
 	if s.silent {
 		return true
 	}
-	plan, err := s.Plan(ctx, s.run)
-	if err != nil || plan == nil || s.Previous == nil {
+	known, err := s.record(ctx)
+	if err != nil || s.Previous == nil {
 		return false
 	}
-	made := plan.Status.Rebuilt
-	return made != nil && made.Point != "" && made.ClusterUID == s.Previous.UID
+	made := known.IncarnationOf(s.Previous.UID).Rebuilt
+	return made != nil && made.Point != ""
 }
 
 // unusableCommit returns why the commit of a preflight is a reason to fall back; nil if it is not.

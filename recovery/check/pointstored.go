@@ -114,21 +114,24 @@ func pointReadable(ctx context.Context, s *Subject) []Finding {
 	if err != nil {
 		return failure(err)
 	}
+	known, err := s.record(ctx)
+	if err != nil {
+		return failure(err)
+	}
 	err = points.CheckKey(ctx)
 	if err == nil {
 		_, damaged, failed := points.Choose(ctx, q)
 		err = cmp.Or(failed, damaged)
 	}
 	_, none := errors.AsType[*point.NoPointError](err)
-	made := s.plan.Status.Rebuilt
-	if err == nil || none && made == nil {
+	if err == nil || none && known.Incarnation.Rebuilt == nil {
 		return nil
 	}
 	message := err.Error()
 	if none { // a store that has lost its files looks like a new one
 		message = fmt.Sprintf("the store has no usable recovery point, although run %s verified a cluster, so a rebuild needs Git. "+
 			"Check that the store has its files, or run a drill",
-			made.Run)
+			known.Incarnation.Run)
 	}
 	if errors.Is(err, point.ErrUnusable) {
 		return warning(message, "")

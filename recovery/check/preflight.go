@@ -59,12 +59,12 @@ func smokeTestsDefined(_ context.Context, s *Subject) []Finding {
 
 // notJustRebuilt refuses a run if another one did the same a moment ago.
 func notJustRebuilt(ctx context.Context, s *Subject) []Finding {
-	plan, err := s.Plan(ctx, s.run)
+	known, err := s.record(ctx)
 	if err != nil {
 		return failure(err)
 	}
 	m := s.Manifests.Rendered
-	if fault := gates.JustRebuilt(s.run, plan, s.Previous, m.Commit, m.RebuildDigest, s.Clock.Now()); fault != nil {
+	if fault := gates.JustRebuilt(s.run, known, s.Previous, m.Commit, m.RebuildDigest, s.Clock.Now()); fault != nil {
 		return failure(fault)
 	}
 	return nil

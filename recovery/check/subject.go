@@ -6,6 +6,7 @@ package check
 
 import (
 	"cmp"
+	"context"
 	"time"
 
 	"k8s.io/client-go/rest"
@@ -151,3 +152,8 @@ func (c *Checker) subject(run *v1beta1.RecoveryRun) *Subject {
 
 // previousExists reports whether the run found a Cluster, and not only the remains of one.
 func (s *Subject) previousExists() bool { return s.Previous != nil && s.Previous.UID != "" }
+
+// record reads the ClusterRecord of the cluster that the run creates.
+func (s *Subject) record(ctx context.Context) (v1beta1.ClusterRecordSpec, error) {
+	return s.ClusterRecord(ctx, s.run.Namespace, recovery.IncomingSide(s.run).Cluster)
+}

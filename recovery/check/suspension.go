@@ -43,8 +43,12 @@ func likeStandby(ctx context.Context, s *Subject) (*v1beta1.GitOpsSuspension, *r
 	if err != nil {
 		return nil, nil, err
 	}
+	known, err := s.ClusterRecord(ctx, run.Namespace, s.Target.Name)
+	if err != nil {
+		return nil, nil, err
+	}
 	var has *v1beta1.GitOpsSuspension
-	if suspended := recovery.Suspended(plan, s.Target.UID); suspended != nil {
+	if suspended := recovery.Suspended(plan, known.IncarnationOf(s.Target.UID)); suspended != nil {
 		has = &suspended.GitOpsSuspension
 	}
 	if (has == nil) == (planned == nil) {

@@ -136,7 +136,7 @@ func TestLedgerOfADeadCluster(t *testing.T) {
 			w.clock.Step(time.Hour)
 			w.drains.survey.Ledger = []drain.Entry{{Kind: drain.LoadBalancer, ID: "192.0.2.1", Object: "Service shop/web"}}
 			w.evaluate()
-			if l := w.planned().Status.Ledger; l == nil || l.ClusterUID != inc.UID || l.Count != 1 || l.Resources[0].ID != "192.0.2.1" {
+			if l := w.clusterRecord("dev").Incarnation.Ledger; l == nil || l.Count != 1 || l.Resources[0].ID != "192.0.2.1" {
 				t.Fatalf("ledger %+v", l)
 			}
 			dies(w, inc)

@@ -282,8 +282,8 @@ func TestPlanThatBreaksAGoodCommit(t *testing.T) {
 	w.verifiedAndDown()
 	w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.State = append(s.State, v1beta1.StatePath{Path: "more"}) })
 	w.engine.applyErr = recovery.Faultf(v1beta1.ReasonNotApplied, "it crashes")
-	if run := w.succeeds(w.repeatMorning()); len(run.Status.Blockers) > 0 || w.planNow().Status.FailedCommit == nil {
-		t.Errorf("the point has the blockers %+v, and the plan the failure %+v", run.Status.Blockers, w.planNow().Status.FailedCommit)
+	if run := w.succeeds(w.repeatMorning()); len(run.Status.Blockers) > 0 || w.clusterRecord("dev").FailedCommit == nil {
+		t.Errorf("the point has the blockers %+v, and the record the failure %+v", run.Status.Blockers, w.clusterRecord("dev").FailedCommit)
 	}
 
 	var o Options

@@ -4,8 +4,10 @@ import (
 	"strings"
 	"testing"
 
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/lint"
@@ -142,16 +144,42 @@ func TestFailoverProvesTheOtherCommit(t *testing.T) {
 	w.plan(switches)
 	w.other()
 	w.store.Workload(w.known().UID).Stop() // a failed commit protects a cluster that answers
-	plan, key := &v1beta1.RecoveryPlan{}, client.ObjectKey{Namespace: namespace, Name: "other"}
-	w.must(w.store.Store.Get(t.Context(), key, plan))
-	plan.Status.FailedCommit = &v1beta1.FailedCommit{Commit: strings.Repeat("a", 40), Run: "drill", Message: "it never became ready"}
-	w.must(w.store.Store.Status().Update(t.Context(), plan))
+	w.must(w.r.ChangeClusterRecord(t.Context(), namespace, "spare", func(record *v1beta1.ClusterRecordSpec) error {
+		record.FailedCommit = &v1beta1.FailedCommit{Commit: strings.Repeat("a", 40), Run: "drill", Message: "it never became ready"}
+		return nil
+	}))
 	w.requestRun("over", v1beta1.OperationFailover)
 	w.succeeds("over")
-	w.must(w.store.Store.Get(t.Context(), key, plan))
-	if plan.Status.FailedCommit != nil {
-		t.Errorf("still failed: %+v", plan.Status.FailedCommit)
+	if failed := w.clusterRecord("spare").FailedCommit; failed != nil {
+		t.Errorf("still failed: %+v", failed)
 	}
+}
+
+// TestFailedCommitOutlivesThePlan also checks that the drill of a second plan does not replace the failure.
+func TestFailedCommitOutlivesThePlan(t *testing.T) {
+	w := newStoring(t, nil)
+	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
+	w.pushCrash()
+	w.failsWith(w.start("drill", v1beta1.OperationDrill, nil), v1beta1.ReasonNotApplied)
+	ofRenamed := w.secondPlan("renamed", func(*v1beta1.RecoveryPlanSpec) {})
+	w.pushSettings("red")
+	w.failsWith(w.start("second", v1beta1.OperationDrill, ofRenamed), v1beta1.ReasonNotApplied)
+	if failed := w.clusterRecord("dev").FailedCommit; failed == nil || failed.Run != "drill" {
+		t.Errorf("the record has %+v", failed)
+	}
+	w.failsWith(w.start("own", v1beta1.OperationDrill, nil), v1beta1.ReasonNotApplied)
+	w.engine.applyErr = nil
+	w.renamedTo("renamed")
+	w.failsWith(w.start("night", v1beta1.OperationTeardown, ofRenamed), v1beta1.ReasonUnrecoverable, "run own could not bring up")
+}
+
+// renamedTo deletes the plan, and hands its Cluster over to another one.
+func (w *world) renamedTo(plan string) {
+	w.must(w.store.Store.Delete(w.t.Context(), w.planNow()))
+	cluster := &clusterv1.Cluster{}
+	w.must(w.store.Store.Get(w.t.Context(), client.ObjectKey{Namespace: namespace, Name: "dev"}, cluster))
+	cluster.Annotations[keys.AnnotationPlan] = plan
+	w.must(w.store.Store.Update(w.t.Context(), cluster))
 }
 
 func kindsOf(all []report.Deviation) string {

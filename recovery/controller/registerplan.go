@@ -62,7 +62,11 @@ func newRegistrar(ctx context.Context, a *access.Access, management *rest.Config
 		return nil, fmt.Errorf("cluster %s is not running. A rebuild creates and registers it: refloat rebuild %s",
 			plan.Spec.Cluster.Name, plan.Name)
 	}
-	if s := recovery.Suspended(plan, r.cluster.UID); s != nil && s.ReleasedAt == nil {
+	known, err := a.ClusterRecord(ctx, plan.Namespace, r.cluster.Name)
+	if err != nil {
+		return nil, err
+	}
+	if s := recovery.Suspended(plan, known.IncarnationOf(r.cluster.UID)); s != nil && s.ReleasedAt == nil {
 		return nil, fmt.Errorf("GitOps is suspended in cluster %s, and a hub would deploy the newest commit. "+
 			"To allow that: refloat cluster release %s", r.cluster.Name, plan.Name)
 	}

@@ -45,9 +45,13 @@ func ReleasePlan(
 
 // MarkReleased is the last step of ReleasePlan, which changes the plan.
 func MarkReleased(ctx context.Context, c client.Client, plan *v1beta1.RecoveryPlan) error {
+	known, err := access.ForUser(c, "").ClusterRecord(ctx, plan.Namespace, plan.Spec.Cluster.Name)
+	if err != nil {
+		return err
+	}
 	released := plan.DeepCopy()
-	if s := plan.Status.Suspended; s != nil {
-		metav1.SetMetaDataAnnotation(&released.ObjectMeta, keys.AnnotationReleased, string(s.ClusterUID))
+	if known.Incarnation.Suspended != nil {
+		metav1.SetMetaDataAnnotation(&released.ObjectMeta, keys.AnnotationReleased, string(known.Incarnation.UID))
 	}
 	if err := c.Patch(ctx, released, client.MergeFrom(plan)); err != nil {
 		return fmt.Errorf("record the release in plan %s: %w", plan.Name, err)
@@ -67,7 +71,7 @@ func (r releaser) forUser(ctx context.Context, plan *v1beta1.RecoveryPlan, resum
 	return running, point.Keeper{Access: r.Access}.Unmark(ctx, plan)
 }
 
-// resumeIfSafe does not rely on the status of the plan, which lacks the clusters of failed runs.
+// resumeIfSafe does not rely on the record, which lacks the suspensions of failed runs.
 func (r releaser) resumeIfSafe(ctx context.Context, plan *v1beta1.RecoveryPlan, resumed func(manifests.ID)) (running bool, err error) {
 	if fault := recovery.NamesEvidence(plan); fault != nil {
 		return false, fault

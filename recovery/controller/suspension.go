@@ -19,6 +19,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/point"
+	"github.com/refloat-dev/refloat/recovery/record"
 )
 
 const (
@@ -31,33 +32,41 @@ const (
 // afterCheck releases the suspended cluster of a plan if a check allows that, and otherwise records why it stays.
 // passed is the commit that passed the check, or empty.
 func (r releaser) afterCheck(ctx context.Context, plan *v1beta1.RecoveryPlan, passed string) error {
-	if plan.Status.Suspended == nil {
-		return nil
+	known, err := r.ClusterRecord(ctx, plan.Namespace, plan.Spec.Cluster.Name)
+	if err != nil || known.Incarnation.Suspended == nil || plan.Temporary() {
+		return err
+	}
+	if second, err := record.IsSecondPlan(ctx, r.Access, &known, plan); err != nil || second {
+		return err // its branch says nothing about the cluster
 	}
 	plan = plan.DeepCopy()
+	if err := r.ReadMarks(ctx, plan); err != nil {
+		return err
+	}
+	cluster := &known.Incarnation
 	bounded, cancel := context.WithTimeout(ctx, releaseLimit)
 	defer cancel()
-	why := r.release(bounded, plan, passed)
+	why := r.release(bounded, plan, cluster, passed)
 	if why == nil {
-		return r.record(ctx, plan, nil)
+		return r.record(ctx, plan, cluster, nil)
 	}
-	stays := plan.Status.Suspended.DeepCopy()
+	stays := cluster.Suspended.DeepCopy()
 	stays.Message = text.Line(why.Error(), recovery.MaxWaiting)
-	return r.record(ctx, plan, stays)
+	return r.record(ctx, plan, cluster, stays)
 }
 
 // release returns why the cluster is still suspended; nil if it is released or gone. The decision is recorded before
 // the first object is resumed, so the next process finishes what this one began.
-func (r releaser) release(ctx context.Context, plan *v1beta1.RecoveryPlan, passed string) error {
-	config, cluster, err := r.Live(ctx, plan)
-	if err != nil || config == nil || recovery.Suspended(plan, cluster.UID) == nil {
+func (r releaser) release(ctx context.Context, plan *v1beta1.RecoveryPlan, cluster *v1beta1.KnownIncarnation, passed string) error {
+	config, live, err := r.Live(ctx, plan)
+	if err != nil || config == nil || live.UID != cluster.UID || recovery.Suspended(plan, *cluster) == nil {
 		return err
 	}
-	if why := recovery.StaysSuspended(plan, passed); why != "" {
+	if why := recovery.StaysSuspended(plan, cluster.Suspended, passed); why != "" {
 		return errors.New(why)
 	}
-	if plan.Status.Suspended.ReleasedAt == nil {
-		if err := r.decide(ctx, plan, passed); err != nil {
+	if cluster.Suspended.ReleasedAt == nil {
+		if err := r.decide(ctx, plan, cluster, passed); err != nil {
 			return err
 		}
 	}
@@ -65,11 +74,11 @@ func (r releaser) release(ctx context.Context, plan *v1beta1.RecoveryPlan, passe
 	if err := r.resume(ctx, plan, config, func(id manifests.ID) { log.Info("resumed", "object", id.String()) }); err != nil {
 		return err
 	}
-	return r.register(ctx, plan)
+	return r.register(ctx, plan, cluster.Suspended.ReleasedAt.Time)
 }
 
 // decide records that a commit releases the cluster, or returns why it does not.
-func (r releaser) decide(ctx context.Context, plan *v1beta1.RecoveryPlan, passed string) error {
+func (r releaser) decide(ctx context.Context, plan *v1beta1.RecoveryPlan, cluster *v1beta1.KnownIncarnation, passed string) error {
 	newest, err := r.deletesNothing(ctx, plan)
 	if err != nil {
 		return err
@@ -77,17 +86,18 @@ func (r releaser) decide(ctx context.Context, plan *v1beta1.RecoveryPlan, passed
 	if newest.Commit != passed {
 		return fmt.Errorf("commit %.12s was not checked yet", newest.Commit)
 	}
-	if err := r.replacesAvoided(ctx, plan, newest); err != nil {
+	if err := r.replacesAvoided(ctx, plan, cluster.Suspended, newest); err != nil {
 		return err
 	}
-	released := plan.Status.Suspended.DeepCopy()
+	released := cluster.Suspended.DeepCopy()
 	released.ReleasedAt, released.Message = new(metav1.NewTime(r.Clock.Now()).Rfc3339Copy()), ""
-	return r.record(ctx, plan, released)
+	return r.record(ctx, plan, cluster, released)
 }
 
 // replacesAvoided returns an error if a commit has the manifests of the one that the run passed over.
-func (r releaser) replacesAvoided(ctx context.Context, plan *v1beta1.RecoveryPlan, newest *engine.Rendered) error {
-	s := plan.Status.Suspended
+func (r releaser) replacesAvoided(
+	ctx context.Context, plan *v1beta1.RecoveryPlan, s *v1beta1.SuspendedCluster, newest *engine.Rendered,
+) error {
 	if s.Avoid == "" || newest.Commit == s.Commit {
 		return nil
 	}
@@ -105,7 +115,7 @@ func (r releaser) replacesAvoided(ctx context.Context, plan *v1beta1.RecoveryPla
 }
 
 // register gives the cluster to its hubs. One that does not answer delays the others, but does not stop them.
-func (r releaser) register(ctx context.Context, plan *v1beta1.RecoveryPlan) (failed error) {
+func (r releaser) register(ctx context.Context, plan *v1beta1.RecoveryPlan, releasedAt time.Time) (failed error) {
 	if len(plan.Spec.Hubs) == 0 {
 		return nil
 	}
@@ -114,7 +124,7 @@ func (r releaser) register(ctx context.Context, plan *v1beta1.RecoveryPlan) (fai
 		return err
 	}
 	registrar.post = r.post
-	registrar.again = plan.Status.Suspended.ReleasedAt.UTC().Format(time.RFC3339) // all attempts are one registration
+	registrar.again = releasedAt.UTC().Format(time.RFC3339) // all attempts are one registration
 	for _, h := range plan.Spec.Hubs {
 		h.Timeout.Duration = min(cmp.Or(h.Timeout.Duration, releaseHubLimit), releaseHubLimit)
 		if _, err := registrar.Register(ctx, h, func(string) {}); err != nil && failed == nil {
@@ -124,24 +134,28 @@ func (r releaser) register(ctx context.Context, plan *v1beta1.RecoveryPlan) (fai
 	return failed
 }
 
-// record replaces status.suspended of a plan. It fails if that, the spec or the mark of an attack has changed since
-// the check.
-func (r releaser) record(ctx context.Context, checked *v1beta1.RecoveryPlan, next *v1beta1.SuspendedCluster) error {
-	if equality.Semantic.DeepEqual(checked.Status.Suspended, next) {
+// record replaces the suspension of a cluster in its ClusterRecord. It fails if that, the plan or the mark of an attack
+// has changed since the check.
+func (r releaser) record(
+	ctx context.Context, checked *v1beta1.RecoveryPlan, cluster *v1beta1.KnownIncarnation, next *v1beta1.SuspendedCluster,
+) error {
+	if equality.Semantic.DeepEqual(cluster.Suspended, next) {
 		return nil
 	}
-	plan, err := r.PlanNamed(ctx, checked.Namespace, checked.Name)
-	if err != nil {
-		return err
+	err := r.ChangeClusterRecord(ctx, checked.Namespace, checked.Spec.Cluster.Name, func(known *v1beta1.ClusterRecordSpec) error {
+		plan, err := r.PlanNamed(ctx, checked.Namespace, checked.Name)
+		if err := cmp.Or(err, r.ReadMarks(ctx, plan)); err != nil {
+			return err
+		}
+		same := plan != nil && plan.Generation == checked.Generation && plan.CompromisedSince().Equal(checked.CompromisedSince())
+		if !same || !equality.Semantic.DeepEqual(known.IncarnationOf(cluster.UID).Suspended, cluster.Suspended) {
+			return fmt.Errorf("plan %s or its cluster has changed during the check", checked.Name)
+		}
+		known.Incarnation.Suspended = next
+		return nil
+	})
+	if err == nil {
+		cluster.Suspended = next
 	}
-	same := plan != nil && plan.Generation == checked.Generation && plan.CompromisedSince().Equal(checked.CompromisedSince())
-	if !same || !equality.Semantic.DeepEqual(plan.Status.Suspended, checked.Status.Suspended) {
-		return fmt.Errorf("plan %s has changed during its check", checked.Name)
-	}
-	plan.Status.Suspended = next
-	if err := r.Client.Status().Update(ctx, plan); err != nil {
-		return fmt.Errorf("update the status of plan %s: %w", plan.Name, err)
-	}
-	checked.Status.Suspended = next
-	return nil
+	return err
 }

@@ -66,13 +66,23 @@ func (w *storing) registrations() (n int) {
 	return n
 }
 
+func (w *storing) suspended() *v1beta1.SuspendedCluster {
+	return w.clusterRecord(w.planNow().Spec.Cluster.Name).Incarnation.Suspended
+}
+
+// suspendedIn returns the suspension of the Cluster that a plan has now, unless a user has released it.
+func (w *storing) suspendedIn(plan *v1beta1.RecoveryPlan) *v1beta1.SuspendedCluster {
+	record := w.clusterRecord(plan.Spec.Cluster.Name)
+	return recovery.Suspended(plan, record.IncarnationOf(w.uid(plan.Spec.Cluster.Name)))
+}
+
 // staysSuspended lets the next check of the plan run, which must not release its cluster.
 func (w *storing) staysSuspended(why string) {
 	w.t.Helper()
 	w.clock.Step(time.Hour)
 	w.evaluate()
-	if s := w.planNow().Status.Suspended; s == nil || !strings.Contains(s.Message, why) || w.engine.resumptions+w.registrations() > 0 {
-		w.t.Fatalf("want %q: the plan has %+v after %d resumptions and the calls %v", why, s, w.engine.resumptions, w.calls())
+	if s := w.suspended(); s == nil || !strings.Contains(s.Message, why) || w.engine.resumptions+w.registrations() > 0 {
+		w.t.Fatalf("want %q: the record has %+v after %d resumptions and the calls %v", why, s, w.engine.resumptions, w.calls())
 	}
 }
 
@@ -81,8 +91,8 @@ func (w *storing) isReleased() {
 	w.t.Helper()
 	w.clock.Step(time.Hour)
 	w.evaluate()
-	if s := w.planNow().Status.Suspended; s != nil || w.engine.resumptions == 0 || w.registrations() == 0 {
-		w.t.Fatalf("the plan has %+v after %d resumptions and the calls %v", s, w.engine.resumptions, w.calls())
+	if s := w.suspended(); s != nil || w.engine.resumptions == 0 || w.registrations() == 0 {
+		w.t.Fatalf("the record has %+v after %d resumptions and the calls %v", s, w.engine.resumptions, w.calls())
 	}
 }
 
@@ -113,14 +123,32 @@ func TestFallbackSuspendsGitOpsUntilAFix(t *testing.T) {
 	w.isReleased()
 }
 
+func TestRenamedPlanReleasesItsCluster(t *testing.T) {
+	w := fallenBack(t)
+	w.secondPlan("renamed", func(*v1beta1.RecoveryPlanSpec) {})
+	w.pushSettings("green")
+	releases := func() bool {
+		w.clock.Step(time.Hour)
+		_, err := w.r.planChecks.Reconcile(t.Context(), requestFor("renamed"))
+		w.must(err)
+		return w.engine.resumptions > 0 && w.clusterRecord("dev").Incarnation.Suspended == nil
+	}
+	if releases() {
+		t.Fatal("a second plan released the cluster")
+	}
+	if w.renamedTo("renamed"); !releases() {
+		t.Errorf("the record has %+v", w.clusterRecord("dev").Incarnation.Suspended)
+	}
+}
+
 func TestNextMorningIsSuspendedAgain(t *testing.T) {
 	w := fallenBack(t)
 	by := w.run("morning").Spec.Schedule
 	scheduled := func(s *v1beta1.RecoveryRunSpec) { s.Schedule = &v1beta1.ScheduledTime{Name: by.Name, UID: by.UID} }
 	w.succeeds(w.start("next-night", v1beta1.OperationTeardown, scheduled))
 	w.succeeds(w.start("next-morning", v1beta1.OperationRebuild, scheduled))
-	if recovery.Suspended(w.planNow(), w.uid("dev")) == nil {
-		t.Errorf("the plan has %+v", w.planNow().Status.Suspended)
+	if w.suspendedIn(w.planNow()) == nil {
+		t.Errorf("the record has %+v", w.suspended())
 	}
 	w.staysSuspended("does not pass")
 
@@ -129,8 +157,8 @@ func TestNextMorningIsSuspendedAgain(t *testing.T) {
 	run := w.succeeds(w.start("third-morning", v1beta1.OperationRebuild, scheduled))
 	wantCalls(t, run, "Register cmdb Done")
 	w.evaluate()
-	if s := w.planNow().Status.Suspended; s != nil || run.Status.Pinned.Suspension != nil || w.engine.resumptions > 0 {
-		t.Errorf("the plan has %+v, and the run %+v", s, run.Status.Pinned.Suspension)
+	if s := w.suspended(); s != nil || run.Status.Pinned.Suspension != nil || w.engine.resumptions > 0 {
+		t.Errorf("the record has %+v, and the run %+v", s, run.Status.Pinned.Suspension)
 	}
 }
 
@@ -181,7 +209,7 @@ func TestUserChoosesAPoint(t *testing.T) {
 		name := w.start("run", v1beta1.OperationRebuild, lastVerified)
 		w.stopIn(name, v1beta1.PhaseProvision)
 		w.replace()
-		if p := w.succeeds(name).Status.Pinned; p.Suspension != nil || p.ReplacedDigest != "" || w.planNow().Status.Suspended != nil {
+		if p := w.succeeds(name).Status.Pinned; p.Suspension != nil || p.ReplacedDigest != "" || w.suspended() != nil {
 			t.Errorf("the run pinned %+v", p)
 		}
 	})
@@ -209,8 +237,8 @@ func TestCommitThatArrivesAfterTheCheckDoesNotRelease(t *testing.T) {
 	checked := w.pushSettings("green")
 	w.pushSettings("red")
 	w.must(w.r.planChecks.Release(t.Context(), w.planNow(), checked))
-	if s := w.planNow().Status.Suspended; s == nil || !strings.Contains(s.Message, "not checked yet") || w.engine.resumptions > 0 {
-		t.Errorf("the plan has %+v", s)
+	if s := w.suspended(); s == nil || !strings.Contains(s.Message, "not checked yet") || w.engine.resumptions > 0 {
+		t.Errorf("the record has %+v", s)
 	}
 }
 
@@ -220,7 +248,7 @@ func TestOnlyAUserReleasesAfterAnAttack(t *testing.T) {
 	w.pushSettings("green")
 	w.staysSuspended("refloat cluster release")
 	w.must(w.release())
-	if plan := w.planNow(); plan.Status.Compromise != nil || recovery.Suspended(plan, w.uid("dev-2")) != nil {
+	if plan := w.planNow(); plan.Status.Compromise != nil || w.suspendedIn(plan) != nil {
 		t.Errorf("the plan is %+v", plan)
 	}
 	for _, cluster := range []string{"dev", "dev-2"} {
@@ -230,8 +258,8 @@ func TestOnlyAUserReleasesAfterAnAttack(t *testing.T) {
 	}
 	w.clock.Step(time.Hour)
 	w.evaluate()
-	if s := w.planNow().Status.Suspended; s != nil || w.engine.resumptions != 1 {
-		t.Errorf("the plan has %+v after %d resumptions", s, w.engine.resumptions)
+	if s := w.suspended(); s != nil || w.engine.resumptions != 1 {
+		t.Errorf("the record has %+v after %d resumptions", s, w.engine.resumptions)
 	}
 }
 
@@ -257,13 +285,13 @@ func TestReleaseSurvivesKillAtEveryWrite(t *testing.T) {
 		}
 		w.replace()
 		w.breakCommit()
-		if s := w.planNow().Status.Suspended; s != nil && s.ReleasedAt == nil {
+		if s := w.suspended(); s != nil && s.ReleasedAt == nil {
 			w.staysSuspended("does not pass")
 			continue
 		}
 		w.evaluate() // no time has passed
-		if s := w.planNow().Status.Suspended; s != nil || w.engine.resumptions == 0 || len(w.calls()) != 1 {
-			t.Errorf("after kill %d, the plan has %+v after %d resumptions and the calls %v", n, s, w.engine.resumptions, w.calls())
+		if s := w.suspended(); s != nil || w.engine.resumptions == 0 || len(w.calls()) != 1 {
+			t.Errorf("after kill %d, the record has %+v after %d resumptions and the calls %v", n, s, w.engine.resumptions, w.calls())
 		}
 		finished++
 	}
@@ -278,8 +306,8 @@ func TestReleaseTriesAHubAgain(t *testing.T) {
 	w.hook = func(httpclient.Message) (string, error) { return "", httpclient.Refusal("403 Forbidden") }
 	w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.Hubs[0].Timeout.Duration = time.Second })
 	w.evaluate()
-	if s := w.planNow().Status.Suspended; s == nil || s.ReleasedAt == nil || !strings.Contains(s.Message, "hub cmdb") {
-		t.Fatalf("the plan has %+v", s)
+	if s := w.suspended(); s == nil || s.ReleasedAt == nil || !strings.Contains(s.Message, "hub cmdb") {
+		t.Fatalf("the record has %+v", s)
 	}
 	w.hook = nil
 	w.changePlan(func(s *v1beta1.RecoveryPlanSpec) { s.Hubs[0] = hookHub })
@@ -308,7 +336,7 @@ func TestFailoverAndSuspension(t *testing.T) {
 		bad := w.pushCrash()
 		w.succeeds(w.repeat(w.outage(toStandby)))
 		other, err := w.r.PlanNamed(t.Context(), namespace, "other")
-		if s := recovery.Suspended(other, w.uid("spare")); err != nil || s == nil || s.Avoid != bad || w.engine.suspensions != 1 {
+		if s := w.suspendedIn(other); err != nil || s == nil || s.Avoid != bad || w.engine.suspensions != 1 {
 			t.Errorf("the standby has %+v after %d suspensions: %v", s, w.engine.suspensions, err)
 		}
 	})

@@ -74,7 +74,12 @@ func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine
 	if imported {
 		renderer.Points = o.Points
 	}
-	if pinned.Suspension != nil && run.Status.RecoveredAt != nil && recovery.Suspended(plan, run.Status.Target.UID) == nil {
+	known, err := a.ClusterRecord(ctx, run.Namespace, run.Status.Target.Name)
+	if err != nil {
+		return nil, err
+	}
+	suspended := recovery.Suspended(plan, known.IncarnationOf(run.Status.Target.UID))
+	if pinned.Suspension != nil && run.Status.RecoveredAt != nil && suspended == nil {
 		pinned.Suspension, pinned.CompromisedSince, pinned.RenderDigest = nil, nil, "" // the cluster was released
 	}
 	m, err := renderApplied(ctx, renderer, run, o.Points)

@@ -111,6 +111,14 @@ func TestAddResult(t *testing.T) {
 		}
 	}
 
+	replaces := made("replaces", "two", true)
+	replaces.Status.Previous = refused.Status.Previous
+	held := v1beta1.ClusterRecordSpec{Holder: &v1beta1.RunIdentity{UID: replaces.UID}}
+	held.Incarnation = v1beta1.KnownIncarnation{UID: "two", Suspended: &v1beta1.SuspendedCluster{}}
+	if record.AddResult(&held, "dev", &replaces); held.Incarnation.Suspended == nil || held.IncarnationOf("one").Suspended != nil {
+		t.Errorf("the suspension must stay with the new cluster: %+v", held.Incarnation)
+	}
+
 	known, late := recordAfter("dev", made("good", "one", true)), made("late", "zero", true)
 	record.AddResult(&known, "dev", &late)
 	if known.Incarnation != good {
@@ -214,14 +222,10 @@ func TestLeftByFailovers(t *testing.T) {
 // TestNotHeld checks that resources which the cluster to be deleted uses by now block nothing.
 func TestNotHeld(t *testing.T) {
 	left := []v1beta1.RecordedLeftover{{Kind: "LoadBalancer", ID: "192.0.2.1"}, {Kind: "LoadBalancer", ID: "192.0.2.2"}}
-	ledger := &v1beta1.OutsideLedger{ClusterUID: "spare", Resources: []v1beta1.Leftover{{Kind: "LoadBalancer", ID: "192.0.2.1"}, {Kind: "Volume", ID: "192.0.2.2"}}}
-	for _, test := range []struct {
-		ledger  *v1beta1.OutsideLedger
-		cluster types.UID
-		want    int
-	}{{ledger, "spare", 1}, {ledger, "another", 2}, {nil, "spare", 2}} {
-		if got := teardown.NotHeld(left, test.ledger, test.cluster); len(got) != test.want {
-			t.Errorf("%s: %+v", test.cluster, got)
+	ledger := &v1beta1.OutsideLedger{Resources: []v1beta1.Leftover{{Kind: "LoadBalancer", ID: "192.0.2.1"}, {Kind: "Volume", ID: "192.0.2.2"}}}
+	for ledger, want := range map[*v1beta1.OutsideLedger]int{ledger: 1, nil: 2} {
+		if got := teardown.NotHeld(left, ledger); len(got) != want {
+			t.Errorf("%+v: %+v", ledger, got)
 		}
 	}
 	if left[0].ID != "192.0.2.1" {

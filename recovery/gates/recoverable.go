@@ -60,22 +60,24 @@ func (d AtStake) Protected(run *v1beta1.RecoveryRun) bool {
 	return inc.KubeSystemUID != "" || !d.Loss.Silent && intent.Graceful()
 }
 
-// RecordFailedCommit records in the plan's status that its commit did not come up, until it does. A
-// failover brings up the commit of another plan.
-func RecordFailedCommit(plan *v1beta1.RecoveryPlan, run *v1beta1.RecoveryRun) {
-	s := run.Status
-	if s.Pinned == nil || s.Pinned.Commit == "" || s.FinishedAt == nil || recovery.FailsOver(run) {
+// RecordFailedCommit records that the commit of a run did not come up, until it does. A failover can only remove the entry.
+func RecordFailedCommit(record *v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun, now time.Time) {
+	s, known := run.Status, record.FailedCommit
+	if s.Pinned == nil || s.Pinned.Commit == "" {
 		return
 	}
-	known := plan.Status.FailedCommit
-	if s.RecoveredAt != nil {
-		if known != nil && (known.IsAbout(s.Pinned) || s.Target != nil && known.ClusterUID == s.Target.UID) {
-			plan.Status.FailedCommit = nil
+	if s.RecoveredAt == nil {
+		if failed := FailedCommitOf(run, now); failed != nil && !recovery.FailsOver(run) {
+			record.FailedCommit = failed
 		}
 		return
 	}
-	if failed := FailedCommitOf(run, s.FinishedAt.Time); failed != nil {
-		plan.Status.FailedCommit = failed
+	if known == nil {
+		return
+	}
+	cameUp := s.Target != nil && known.ClusterUID == s.Target.UID && !recovery.FailsOver(run)
+	if cameUp || known.IsAbout(s.Pinned) {
+		record.FailedCommit = nil
 	}
 }
 

@@ -114,10 +114,10 @@ func TestRecordFailedCommit(t *testing.T) {
 		"cancelled, and one was known":   {known, ended("a", v1beta1.PhaseWaves, "Cancelled"), "a first"},
 		"ended before it had any commit": {known, ended("", v1beta1.PhasePreflight, "RepositoryUnusable"), "a first"},
 	} {
-		plan := &v1beta1.RecoveryPlan{Status: v1beta1.RecoveryPlanStatus{FailedCommit: test.known}}
-		RecordFailedCommit(plan, test.run)
+		record := &v1beta1.ClusterRecordSpec{FailedCommit: test.known}
+		RecordFailedCommit(record, test.run, now)
 		got := ""
-		if f := plan.Status.FailedCommit; f != nil {
+		if f := record.FailedCommit; f != nil {
 			got = f.Commit + " " + f.Run
 			if len(f.Message) > 1024 {
 				t.Errorf("%s: a message of %d bytes", name, len(f.Message))

@@ -5,7 +5,6 @@ import (
 	"encoding/base64"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/keys"
@@ -153,43 +152,28 @@ const momentAgo = time.Hour
 // the same manifests. previous has no kube-system UID if the cluster did not answer: a dead cluster
 // may always be rebuilt. A scheduled run may repeat another one.
 func JustRebuilt(
-	run *v1beta1.RecoveryRun, plan *v1beta1.RecoveryPlan, previous *v1beta1.Incarnation, commit, digest string, now time.Time,
+	run *v1beta1.RecoveryRun, record v1beta1.ClusterRecordSpec, previous *v1beta1.Incarnation, commit, digest string, now time.Time,
 ) *recovery.Fault {
 	if run.Spec.Operation != v1beta1.OperationRebuild || run.Spec.Rebuild.Again {
 		return nil
 	}
-	if plan == nil || previous == nil || previous.KubeSystemUID == "" {
+	if previous == nil || previous.KubeSystemUID == "" {
 		return nil
 	}
-	last := plan.Status.Rebuilt
-	if last == nil || last.ClusterUID != previous.UID {
+	last, pinned := record.IncarnationOf(previous.UID).Rebuilt, run.Status.Pinned
+	if last == nil {
 		return nil
 	}
-	changed := last.Commit != commit && last.Digest != digest || last.PlanGeneration != run.Status.Pinned.PlanGeneration
+	changed := last.Commit != commit && last.Digest != digest || last.PlanGeneration != pinned.PlanGeneration
+	if last.PlanUID != pinned.PlanUID { // the generations of a renamed plan start again
+		changed = last.Digest != digest
+	}
 	bothScheduled := last.Scheduled && run.Spec.Schedule != nil
 	if changed || bothScheduled || now.Sub(last.At.Time) >= momentAgo {
 		return nil
 	}
 	return recovery.Faultf(v1beta1.ReasonJustRebuilt,
-		"run %s rebuilt Cluster %s/%s from the same manifests %s ago, and the cluster answers; nothing was deleted. "+
+		"Cluster %s/%s was rebuilt from the same manifests %s ago, and it answers (see run %s); nothing was deleted. "+
 			"To rebuild it anyway, use --again (spec.rebuild.again: true)",
-		last.Run, run.Namespace, previous.Name, text.Duration(max(now.Sub(last.At.Time), 0).Round(time.Second)))
-}
-
-// RecordRebuilt stores the result of a successful Rebuild in the plan.
-func RecordRebuilt(plan *v1beta1.RecoveryPlan, run *v1beta1.RecoveryRun) {
-	s := run.Status
-	if run.Spec.Operation != v1beta1.OperationRebuild || recovery.ResultOf(run) != v1beta1.ResultSucceeded {
-		return
-	}
-	if s.Target == nil || s.RecoveredAt == nil {
-		return
-	}
-	plan.Status.Rebuilt = &v1beta1.RebuiltCluster{
-		Run: run.Name, ClusterUID: s.Target.UID, Commit: s.Pinned.Commit, Digest: s.Pinned.RebuildDigest, PlanGeneration: s.Pinned.PlanGeneration,
-		Scheduled: run.Spec.Schedule != nil, At: metav1.NewTime(s.RecoveredAt.Time),
-	}
-	if used := s.Pinned.Point; used != nil {
-		plan.Status.Rebuilt.Point = used.Name
-	}
+		run.Namespace, previous.Name, text.Duration(max(now.Sub(last.At.Time), 0).Round(time.Second)), record.Incarnation.Run)
 }

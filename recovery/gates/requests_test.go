@@ -111,6 +111,8 @@ func TestJustRebuilt(t *testing.T) {
 		"another commit":                       {change: func(g *given) { g.commit, g.digest = "b", "new" }},
 		"another commit, the same manifests":   {change: func(g *given) { g.commit = "b" }, refused: true},
 		"another generation of the plan":       {change: func(g *given) { g.run.Status.Pinned.PlanGeneration = 2 }},
+		"a renamed plan":                       {change: func(g *given) { g.last.PlanUID, g.last.PlanGeneration = "old", 7 }, refused: true},
+		"renamed, with other manifests":        {change: func(g *given) { g.last.PlanUID, g.digest = "old", "new" }},
 		"another cluster since":                {change: func(g *given) { g.previous.UID = "other" }},
 		"the cluster does not answer":          {change: func(g *given) { g.previous.KubeSystemUID = "" }},
 		"the cluster is gone":                  {change: func(g *given) { g.previous = nil }},
@@ -122,13 +124,13 @@ func TestJustRebuilt(t *testing.T) {
 	} {
 		g := given{
 			run:      aRequest("second", "2", v1beta1.OperationRebuild),
-			last:     &v1beta1.RebuiltCluster{Run: "first", ClusterUID: "c", Commit: "a", Digest: "old", PlanGeneration: 1, At: metav1.NewTime(now.Add(-time.Minute))},
+			last:     &v1beta1.RebuiltCluster{Commit: "a", Digest: "old", PlanGeneration: 1, At: metav1.NewTime(now.Add(-time.Minute))},
 			previous: &v1beta1.Incarnation{Name: "dev", UID: "c", KubeSystemUID: "k"}, commit: "a", digest: "old",
 		}
 		g.run.Status.Pinned = &v1beta1.PinnedInputs{PlanGeneration: 1}
 		test.change(&g)
-		plan := &v1beta1.RecoveryPlan{Status: v1beta1.RecoveryPlanStatus{Rebuilt: g.last}}
-		if fault := JustRebuilt(g.run, plan, g.previous, g.commit, g.digest, now); (fault != nil) != test.refused {
+		record := v1beta1.ClusterRecordSpec{Incarnation: v1beta1.KnownIncarnation{UID: "c", Rebuilt: g.last}}
+		if fault := JustRebuilt(g.run, record, g.previous, g.commit, g.digest, now); (fault != nil) != test.refused {
 			t.Errorf("%s: %v", name, fault)
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/point"
@@ -32,9 +33,11 @@ type Candidate struct {
 	Refused string `json:"refused,omitempty"`
 }
 
-// Candidates judges the commits in the status of the other plan, for a source with promotedFrom. running is the
-// UID of that plan's Cluster. The commit whose point is the newest comes first; a drill does not move it up.
-func Candidates(src v1beta1.GitSource, origin *v1beta1.RecoveryPlan, running types.UID, now time.Time) []Candidate {
+// Candidates judges the commits in the status of the other plan, for a source with promotedFrom. record is that of its
+// cluster, and running the UID of its Cluster. The commit whose point is the newest comes first; a drill does not move it up.
+func Candidates(
+	src v1beta1.GitSource, origin *v1beta1.RecoveryPlan, record v1beta1.ClusterRecordSpec, running types.UID, now time.Time,
+) []Candidate {
 	var all, uncounted []Candidate
 	for _, p := range origin.Status.Points {
 		if !p.Verified || p.Time == nil {
@@ -50,10 +53,10 @@ func Candidates(src v1beta1.GitSource, origin *v1beta1.RecoveryPlan, running typ
 			c = &all[len(all)-1]
 		}
 		c.Points = append(c.Points, p.Name)
-		c.VerifiedSeconds += int64(verifiedFor(p, origin, running, now) / time.Second)
+		c.VerifiedSeconds += int64(verifiedFor(p, record.IncarnationOf(running), now) / time.Second)
 	}
 	for i := range all {
-		all[i].Refused = refusal(all[i], src.PromotedFrom.VerifiedFor, origin.Status.FailedCommit)
+		all[i].Refused = refusal(all[i], src.PromotedFrom.VerifiedFor, record.FailedCommit)
 	}
 	for _, c := range uncounted {
 		if Choose(all, c.Commit) == nil {
@@ -82,20 +85,20 @@ func counts(p v1beta1.RecoveryPoint, src v1beta1.GitSource, repository string) e
 
 // verifiedFor returns how long the cluster of a point has existed since its verification; 0 if no run of the plan
 // deleted it and it is gone, because its end is then unknown.
-func verifiedFor(p v1beta1.RecoveryPoint, origin *v1beta1.RecoveryPlan, running types.UID, now time.Time) time.Duration {
+func verifiedFor(p v1beta1.RecoveryPoint, running v1beta1.KnownIncarnation, now time.Time) time.Duration {
 	switch {
 	case p.DeletedAt != nil:
 		return max(p.DeletedAt.Sub(p.Time.Time), 0)
-	case isOf(p, origin, running):
+	case isOf(p, running):
 		return max(now.Sub(p.Time.Time), 0)
 	}
 	return 0
 }
 
-// isOf reports whether a point is that of the plan's last rebuild, and that rebuild created the cluster.
-func isOf(p v1beta1.RecoveryPoint, plan *v1beta1.RecoveryPlan, cluster types.UID) bool {
-	last := plan.Status.Rebuilt
-	return last != nil && last.ClusterUID == cluster && last.Run == p.Run && p.Time != nil && last.At.Unix() == p.Time.Unix()
+// isOf reports whether a point is that of the rebuild that created a cluster.
+func isOf(p v1beta1.RecoveryPoint, cluster v1beta1.KnownIncarnation) bool {
+	made := cluster.Rebuilt
+	return made != nil && p.Operation == v1beta1.OperationRebuild && p.Time != nil && made.At.Unix() == p.Time.Unix()
 }
 
 func refusal(c Candidate, need *metav1.Duration, failed *v1beta1.FailedCommit) string {
@@ -118,17 +121,37 @@ func Choose(all []Candidate, commit string) *Candidate {
 	return &all[i]
 }
 
-// Record notes at the points in a plan's status that a finished run deleted their cluster, or failed at their
-// commit. Call it before the run changes status.rebuilt.
-func Record(plan *v1beta1.RecoveryPlan, run *v1beta1.RecoveryRun) {
-	previous, failed := run.Status.Previous, gates.FailedCommitOf(run, run.Status.FinishedAt.Time)
+// RecordDeletion notes in a plan's status when a run deleted the cluster of a point. Call it while the ClusterRecord still
+// has that cluster.
+func RecordDeletion(ctx context.Context, a *access.Access, run *v1beta1.RecoveryRun) error {
+	previous := run.Status.Previous
+	if previous == nil || previous.DeleteRequestedAt == nil || previous.RecalledAt != nil {
+		return nil
+	}
+	plan, err := a.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
+	if err != nil || plan == nil {
+		return err
+	}
+	record, err := a.ClusterRecord(ctx, run.Namespace, previous.Name)
+	i := slices.IndexFunc(plan.Status.Points, func(p v1beta1.RecoveryPoint) bool { return isOf(p, record.IncarnationOf(previous.UID)) })
+	if i < 0 || plan.Status.Points[i].DeletedAt != nil {
+		return err
+	}
+	plan.Status.Points[i].DeletedAt = new(metav1.NewTime(previous.DeleteRequestedAt.Time).Rfc3339Copy())
+	if err := a.Client.Status().Update(ctx, plan); err != nil {
+		return fmt.Errorf("record the deletion in the status of plan %s: %w", plan.Name, err)
+	}
+	return nil
+}
+
+// RecordFailure notes at the points in a plan's status that a finished run failed at their commit.
+func RecordFailure(plan *v1beta1.RecoveryPlan, run *v1beta1.RecoveryRun) {
+	failed := gates.FailedCommitOf(run, run.Status.FinishedAt.Time)
+	if failed == nil || recovery.FailsOver(run) { // that brings up the commit of another plan
+		return
+	}
 	for i := range plan.Status.Points {
-		p := &plan.Status.Points[i]
-		deleted := previous != nil && previous.DeleteRequestedAt != nil && previous.RecalledAt == nil
-		if deleted && p.DeletedAt == nil && isOf(*p, plan, previous.UID) {
-			p.DeletedAt = new(metav1.NewTime(previous.DeleteRequestedAt.Time).Rfc3339Copy())
-		}
-		if failed != nil && failed.Commit == p.Commit && !recovery.FailsOver(run) { // that brings up the commit of another plan
+		if p := &plan.Status.Points[i]; p.Commit == failed.Commit {
 			p.FailedIn = run.Name
 		}
 	}

@@ -79,9 +79,10 @@ func TestCandidates(t *testing.T) {
 	} {
 		src, qa := planFrom("prod", "qa").Spec.Source, planFrom("qa", "")
 		src.PromotedFrom.VerifiedFor = &metav1.Duration{Duration: 24 * time.Hour}
-		qa.Status.Points, qa.Status.FailedCommit = test.points, &v1beta1.FailedCommit{Commit: "bad"}
-		qa.Status.Rebuilt = &v1beta1.RebuiltCluster{Run: "run", ClusterUID: "live", At: metav1.NewTime(hour(70))}
-		all := Candidates(src, qa, test.running, hour(100))
+		qa.Status.Points = test.points
+		record := v1beta1.ClusterRecordSpec{FailedCommit: &v1beta1.FailedCommit{Commit: "bad"}}
+		record.Incarnation = v1beta1.KnownIncarnation{UID: "live", Rebuilt: &v1beta1.RebuiltCluster{At: metav1.NewTime(hour(70))}}
+		all := Candidates(src, qa, record, test.running, hour(100))
 		var chosen, refused string
 		if c := Choose(all, ""); c != nil {
 			chosen = c.Commit

@@ -28,7 +28,7 @@ func Current(ctx context.Context, reader client.Reader, namespace, cluster strin
 // IdentityOf returns the kube-system UID of a Cluster that a run created, or took over as a standby; empty for any other.
 func IdentityOf(ctx context.Context, reader client.Reader, inc capi.Incarnation) (types.UID, error) {
 	record, err := Current(ctx, reader, inc.Namespace, inc.Name)
-	if known := record.Incarnation; known.UID == inc.UID && known.Run != "" {
+	if known := record.IncarnationOf(inc.UID); known.Run != "" {
 		return known.KubeSystemUID, err
 	}
 	return "", err

@@ -96,9 +96,15 @@ func (l *Locks) Release(ctx context.Context, o recovery.Observation) error {
 	}
 	for _, cluster := range failover.LockedClusters(o) {
 		err := l.ChangeClusterRecord(ctx, o.Run.Namespace, cluster, func(record *v1beta1.ClusterRecordSpec) error {
-			if record.Holder != nil && record.Holder.UID == o.Run.UID {
-				record.Holder = nil
+			if record.Holder == nil || record.Holder.UID != o.Run.UID {
+				return nil
 			}
+			if o.Run.Spec.Operation == v1beta1.OperationDrill && o.Run.Status.FinishedAt == nil { // it only keeps or deletes its copy
+				if err := AddCommit(ctx, l.Access, record, o.Run, o.Now); err != nil {
+					return err
+				}
+			}
+			record.Holder = nil
 			return nil
 		})
 		if err != nil {

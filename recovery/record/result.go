@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/drill"
@@ -23,7 +25,7 @@ func AddResult(record *v1beta1.ClusterRecordSpec, cluster string, run *v1beta1.R
 	if cluster == recovery.OutgoingSide(run).Cluster {
 		addLeftovers(record, teardown.LeftBy(run))
 		if holds {
-			addPrevious(record, run.Status.Previous)
+			addPrevious(record, run)
 		}
 	}
 	target := run.Status.Target
@@ -52,11 +54,15 @@ func addLeftovers(record *v1beta1.ClusterRecordSpec, left []v1beta1.RecordedLeft
 	}
 }
 
-func addPrevious(record *v1beta1.ClusterRecordSpec, previous *v1beta1.Incarnation) {
+func addPrevious(record *v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun) {
+	previous, target := run.Status.Previous, run.Status.Target
 	if previous == nil || previous.UID == "" {
 		return
 	}
-	addIncarnation(record, previous)
+	replaced := target != nil && target.UID != "" && target.UID == record.Incarnation.UID
+	if !replaced { // a repetition must keep what is known of the new cluster
+		addIncarnation(record, previous)
+	}
 	if previous.DeleteRequestedAt != nil {
 		record.DeletedUID = previous.UID
 	}
@@ -70,6 +76,17 @@ func addTarget(record *v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun) {
 	}
 	if recoveredAt != nil { // no leftover blocked these manifests
 		known.Recovered, record.RecoveredAt, record.Leftovers = true, *recoveredAt, nil
+	}
+	if recoveredAt == nil || run.Status.Failure != nil || run.Spec.Operation != v1beta1.OperationRebuild {
+		return
+	}
+	pinned := run.Status.Pinned
+	known.Rebuilt = &v1beta1.RebuiltCluster{
+		Commit: pinned.Commit, Digest: pinned.RebuildDigest, PlanUID: pinned.PlanUID, PlanGeneration: pinned.PlanGeneration,
+		Scheduled: run.Spec.Schedule != nil, At: metav1.NewTime(recoveredAt.Time).Rfc3339Copy(),
+	}
+	if pinned.Point != nil {
+		known.Rebuilt.Point = pinned.Point.Name
 	}
 }
 

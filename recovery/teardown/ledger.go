@@ -5,7 +5,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
@@ -13,13 +12,15 @@ import (
 	"github.com/refloat-dev/refloat/recovery/teardown/drain"
 )
 
-// NewLedger lists the external resources of a running cluster.
-func NewLedger(cluster types.UID, entries []drain.Entry, now time.Time) *v1beta1.OutsideLedger {
+// NewLedger lists the external resources of a running cluster; nil if it has none.
+func NewLedger(entries []drain.Entry, now time.Time) *v1beta1.OutsideLedger {
+	if len(entries) == 0 {
+		return nil
+	}
 	return &v1beta1.OutsideLedger{
-		ClusterUID: cluster,
-		SeenAt:     metav1.NewTime(now),
-		Count:      int32(len(entries)),
-		Resources:  listed(entries, func(drain.Entry) string { return "" }),
+		SeenAt:    metav1.NewTime(now),
+		Count:     int32(len(entries)),
+		Resources: listed(entries, func(drain.Entry) string { return "" }),
 	}
 }
 

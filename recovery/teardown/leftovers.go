@@ -6,7 +6,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests"
@@ -25,8 +24,8 @@ func LeftSince(made, replaced v1beta1.ClusterRecordSpec) []v1beta1.RecordedLefto
 
 // NotHeld removes the leftovers that are in the ledger of the running cluster which the run
 // deletes. That cluster uses them and will release them.
-func NotHeld(left []v1beta1.RecordedLeftover, ledger *v1beta1.OutsideLedger, cluster types.UID) []v1beta1.RecordedLeftover {
-	if ledger == nil || ledger.ClusterUID != cluster {
+func NotHeld(left []v1beta1.RecordedLeftover, ledger *v1beta1.OutsideLedger) []v1beta1.RecordedLeftover {
+	if ledger == nil {
 		return left
 	}
 	return slices.DeleteFunc(slices.Clone(left), func(l v1beta1.RecordedLeftover) bool {

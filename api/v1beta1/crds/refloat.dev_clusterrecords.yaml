@@ -178,6 +178,40 @@ spec:
                 description: DeletedUID is the UID of the last Cluster that a run
                   deleted. Any other Cluster that disappears is an outage.
                 type: string
+              failedCommit:
+                description: |-
+                  FailedCommit is the last commit that a rebuild or drill failed with. It is removed when a
+                  later run succeeds with the same commit.
+                properties:
+                  clusterUID:
+                    description: ClusterUID is the UID of the Cluster that the run
+                      created.
+                    type: string
+                  commit:
+                    maxLength: 64
+                    type: string
+                  digest:
+                    description: Digest identifies the manifests of the commit. Another
+                      commit can have the same.
+                    maxLength: 129
+                    type: string
+                  finishedAt:
+                    format: date-time
+                    type: string
+                  message:
+                    description: Message of the failure.
+                    maxLength: 1024
+                    type: string
+                  run:
+                    description: Run that failed.
+                    maxLength: 253
+                    type: string
+                required:
+                - commit
+                - finishedAt
+                - message
+                - run
+                type: object
               holder:
                 description: Holder is the run that has the lock of the cluster. The
                   lock is free when that run is finished or gone.
@@ -202,6 +236,97 @@ spec:
                     description: KubeSystemUID is the UID of the kube-system namespace
                       in the cluster.
                     type: string
+                  ledger:
+                    description: |-
+                      Ledger lists the load balancers, volumes and other external resources of the cluster when it
+                      was last read. They may be left over if the cluster dies.
+                    properties:
+                      count:
+                        description: Count is the total number of external resources.
+                        format: int32
+                        type: integer
+                      resources:
+                        description: Resources lists the first of them.
+                        items:
+                          description: Leftover is an external resource that may remain
+                            after its cluster is deleted.
+                          properties:
+                            id:
+                              description: ID of the resource outside of the cluster,
+                                such as an IP address or a volume handle.
+                              maxLength: 512
+                              type: string
+                            kept:
+                              description: Kept is true if the resource stays on purpose,
+                                by the policy of its object.
+                              type: boolean
+                            kind:
+                              description: Kind is LoadBalancer, Volume, DNSName,
+                                Machine, Device, CloudResource or Cluster.
+                              type: string
+                            object:
+                              description: Object in the cluster that the resource
+                                belongs to.
+                              maxLength: 512
+                              type: string
+                            why:
+                              description: Why the resource may be left over.
+                              maxLength: 256
+                              type: string
+                          required:
+                          - id
+                          - kind
+                          - object
+                          type: object
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      seenAt:
+                        description: SeenAt is when Refloat last read the list from
+                          the cluster.
+                        format: date-time
+                        type: string
+                    required:
+                    - count
+                    - seenAt
+                    type: object
+                  rebuilt:
+                    description: Rebuilt is set if a Rebuild created and verified
+                      the cluster.
+                    properties:
+                      at:
+                        description: At is when the cluster was verified.
+                        format: date-time
+                        type: string
+                      commit:
+                        description: Commit that the cluster was created from.
+                        maxLength: 64
+                        type: string
+                      digest:
+                        description: Digest of the rendered manifests of the commit.
+                        maxLength: 256
+                        type: string
+                      planGeneration:
+                        description: PlanGeneration is the generation of that plan.
+                        format: int64
+                        type: integer
+                      planUID:
+                        description: PlanUID is the UID of the plan that the run used.
+                        type: string
+                      point:
+                        description: Point is the recovery point that the cluster
+                          was created from instead of Git.
+                        maxLength: 25
+                        type: string
+                      scheduled:
+                        description: Scheduled is true if a schedule created the run.
+                        type: boolean
+                    required:
+                    - at
+                    - commit
+                    - planGeneration
+                    - planUID
+                    type: object
                   recovered:
                     description: Recovered is true if a run has verified the cluster.
                     type: boolean
@@ -211,6 +336,38 @@ spec:
                       empty for an imported cluster.
                     maxLength: 253
                     type: string
+                  suspended:
+                    description: Suspended is set while GitOps is suspended in the
+                      cluster, because it was made from a recovery point.
+                    properties:
+                      afterAttack:
+                        description: AfterAttack is true if only a user can release
+                          the cluster.
+                        type: boolean
+                      avoid:
+                        description: |-
+                          Avoid is a commit that the run passed over, although it may pass the check of the plan. Neither it nor a commit
+                          with the same manifests releases the cluster.
+                        maxLength: 64
+                        type: string
+                      commit:
+                        description: Commit that the cluster has.
+                        maxLength: 64
+                        type: string
+                      message:
+                        description: Message is why the last check of the plan did
+                          not release the cluster, or did not finish that.
+                        maxLength: 1024
+                        type: string
+                      releasedAt:
+                        description: |-
+                          ReleasedAt is when the controller decided to release the cluster. It then finishes the release, whatever
+                          the branch has.
+                        format: date-time
+                        type: string
+                    required:
+                    - commit
+                    type: object
                   uid:
                     description: UID of the Cluster object.
                     type: string

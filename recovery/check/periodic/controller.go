@@ -238,14 +238,19 @@ func (r *Reconciler) conclude(ctx context.Context, plan *v1beta1.RecoveryPlan, v
 		return ctrl.Result{}, err
 	}
 	r.recordClusterUID(ctx, plan)
-	return r.record(ctx, plan, v, r.ledger(ctx, plan))
+	if err := r.recordLedger(ctx, plan); err != nil {
+		return ctrl.Result{}, err
+	}
+	known, err := r.ClusterRecord(ctx, plan.Namespace, plan.Spec.Cluster.Name)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	v.Suspended = known.Incarnation.Suspended != nil && !known.Incarnation.Suspended.AfterAttack
+	return r.record(ctx, plan, v)
 }
 
-// record writes the result into the current status of the plan, with the known external
-// resources of its cluster.
-func (r *Reconciler) record(
-	ctx context.Context, checked *v1beta1.RecoveryPlan, v verdict.Verdict, held *v1beta1.OutsideLedger,
-) (ctrl.Result, error) {
+// record writes the result into the current status of the plan.
+func (r *Reconciler) record(ctx context.Context, checked *v1beta1.RecoveryPlan, v verdict.Verdict) (ctrl.Result, error) {
 	key := client.ObjectKeyFromObject(checked)
 	var err error
 	for range recordings {
@@ -262,9 +267,6 @@ func (r *Reconciler) record(
 			verdict.Hurry(plan, now)
 		}
 		r.History.ListPoints(ctx, plan)
-		if held != nil {
-			plan.Status.Ledger = held
-		}
 		if err = r.Client.Status().Update(ctx, plan); err == nil {
 			if r.Role.Checks(plan) { // nothing would update the metrics of a coordinator after Now
 				observePlan(plan, now)

@@ -16,26 +16,31 @@ import (
 // ledgerLimit limits the check of a cluster that may be dead.
 const ledgerLimit = 10 * time.Second
 
-// ledger lists the external resources of the plan's cluster; nil if the cluster cannot be read. In
-// that case the last known list stays valid.
-func (r *Reconciler) ledger(ctx context.Context, plan *v1beta1.RecoveryPlan) *v1beta1.OutsideLedger {
-	ctx, cancel := context.WithTimeout(ctx, ledgerLimit)
+// recordLedger lists the external resources of the plan's cluster in its record. If the cluster cannot be read, the
+// last known list stays valid.
+func (r *Reconciler) recordLedger(ctx context.Context, plan *v1beta1.RecoveryPlan) error {
+	bounded, cancel := context.WithTimeout(ctx, ledgerLimit)
 	defer cancel()
-	config, inc, err := r.Live(ctx, plan)
-	if err != nil || config == nil {
+	config, inc, _ := r.Live(bounded, plan)
+	if config == nil {
 		return nil
 	}
 	// If no run created the cluster, Refloat creates nothing in it unasked, not even a read-only
 	// account.
-	if made, err := record.IdentityOf(ctx, r.Reader, inc); err != nil || made == "" {
+	if made, _ := record.IdentityOf(bounded, r.Reader, inc); made == "" {
 		return nil
 	}
-	found, err := r.Survey(ctx, engine.Target{Config: r.ReadOnly(ctx, config)}, drain.Mandate{})
+	found, err := r.Survey(bounded, engine.Target{Config: r.ReadOnly(bounded, config)}, drain.Mandate{})
 	if err != nil {
 		ctrl.LoggerFrom(ctx).V(1).Info("cannot list the external resources of the cluster", "reason", err.Error())
 		return nil
 	}
-	return teardown.NewLedger(inc.UID, found.Ledger, r.Clock.Now())
+	return r.ChangeClusterRecord(ctx, plan.Namespace, inc.Name, func(known *v1beta1.ClusterRecordSpec) error {
+		if known.Incarnation.UID == inc.UID {
+			known.Incarnation.Ledger = teardown.NewLedger(found.Ledger, r.Clock.Now())
+		}
+		return nil
+	})
 }
 
 // recordClusterUID keeps the UID of a Cluster on another management cluster in its record. Commands cannot read that

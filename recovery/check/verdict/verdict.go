@@ -53,6 +53,8 @@ type Verdict struct {
 	Deletes []string
 	Volumes *v1beta1.Volumes
 	DNS     *v1beta1.PublishedNames
+	// Suspended is true if GitOps is suspended in the cluster until a commit passes.
+	Suspended bool
 
 	// unknown describes the first check that could not be made.
 	unknown string

@@ -121,14 +121,13 @@ func observedGeneration(plan *v1beta1.RecoveryPlan) int64 {
 // unknown result is retried sooner, and so are blockers after a failed rebuild, because a schedule waits for
 // the fix. So does a cluster in which GitOps is suspended. The time is up to 10% early, to spread plans that were
 // created together.
-func Next(plan *v1beta1.RecoveryPlan, status metav1.ConditionStatus, now time.Time) time.Time {
+func Next(plan *v1beta1.RecoveryPlan, status metav1.ConditionStatus, suspended bool, now time.Time) time.Time {
 	every := Every(plan)
 	if every == 0 {
 		return time.Time{}
 	}
 	last := plan.Status.LastRun
 	awaited := last != nil && last.Operation == v1beta1.OperationRebuild && last.Result == v1beta1.ResultFailed
-	suspended := plan.Status.Suspended != nil && !plan.Status.Suspended.AfterAttack
 	if status == metav1.ConditionUnknown || status == metav1.ConditionFalse && awaited || suspended {
 		every = min(every, unsureEvery)
 	}
@@ -158,7 +157,7 @@ func Record(plan *v1beta1.RecoveryPlan, v Verdict, generation int64, asked strin
 		}
 	}
 	r.History = withChange(r.History, v, now)
-	if next := Next(plan, v.Status(), now); !next.IsZero() {
+	if next := Next(plan, v.Status(), v.Suspended, now); !next.IsZero() {
 		if e := nextBlocking(r.Expiries, now); e != nil && e.At.Time.Before(next) {
 			next = e.At.Add(time.Second) // a certificate is still valid in its last second
 		}

@@ -98,7 +98,7 @@ func TestEvaluationsAreSpreadOut(t *testing.T) {
 	for i := range 50 {
 		p := planAt(every(10 * time.Minute))
 		p.UID = types.UID(fmt.Sprint("plan", i))
-		after := Next(p, metav1.ConditionTrue, t0).Sub(t0)
+		after := Next(p, metav1.ConditionTrue, false, t0).Sub(t0)
 		if after < 9*time.Minute || after > 10*time.Minute {
 			t.Errorf("next after %s", after)
 		}
@@ -113,16 +113,16 @@ func TestEvaluationsAreSpreadOut(t *testing.T) {
 // the plan allows.
 func TestUnknownIsRetriedSooner(t *testing.T) {
 	for often, most := range map[time.Duration]time.Duration{time.Hour: 5 * time.Minute, 2 * time.Minute: 2 * time.Minute} {
-		if after := Next(planAt(every(often)), metav1.ConditionUnknown, t0).Sub(t0); after > most || after < most-most/10 {
+		if after := Next(planAt(every(often)), metav1.ConditionUnknown, false, t0).Sub(t0); after > most || after < most-most/10 {
 			t.Errorf("every %s: again after %s", often, after)
 		}
 	}
 	down := planAt(every(time.Hour))
 	down.Status.LastRun = &v1beta1.LastRun{Operation: v1beta1.OperationRebuild, Result: v1beta1.ResultFailed}
-	if after := Next(down, metav1.ConditionFalse, t0).Sub(t0); after > unsureEvery {
+	if after := Next(down, metav1.ConditionFalse, false, t0).Sub(t0); after > unsureEvery {
 		t.Errorf("a schedule learns of a fix after %s", after)
 	}
-	if next := Next(planAt(every(0)), metav1.ConditionUnknown, t0); !next.IsZero() {
+	if next := Next(planAt(every(0)), metav1.ConditionUnknown, false, t0); !next.IsZero() {
 		t.Errorf("suspended: %s", next)
 	}
 }

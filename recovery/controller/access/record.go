@@ -40,7 +40,7 @@ func Records(reader client.Reader) capi.Records {
 			}
 		}
 		record, err := (&Access{Reader: reader}).ClusterRecord(ctx, inc.Namespace, inc.Name)
-		if known := record.Incarnation; known.UID == inc.UID && known.Run != "" {
+		if known := record.IncarnationOf(inc.UID); known.Run != "" {
 			return capi.Recorded{Made: true, KubeSystemUID: known.KubeSystemUID}, nil
 		}
 		return capi.Recorded{}, err

@@ -13,7 +13,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/promotion"
 )
 
@@ -39,26 +38,21 @@ func resultAt(run *v1beta1.RecoveryRun) time.Time {
 	return run.Status.FinishedAt.Time
 }
 
-// informStandby writes the result and the new recovery point into the plan that took over. It also removes
-// the failed commit from that plan, if the failover brought that commit up.
+// informStandby writes the result and the new recovery point into the plan that took over.
 func (s *Store) informStandby(ctx context.Context, run *v1beta1.RecoveryRun, result *v1beta1.LastRun) error {
-	if !recovery.FailsOver(run) || run.Status.RecoveredAt == nil {
+	standby := recovery.IncomingSide(run).Plan
+	if !recovery.FailsOver(run) || run.Status.RecoveredAt == nil || standby == run.Spec.PlanRef.Name {
 		return nil
 	}
-	before, err := s.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
+	before, err := s.PlanNamed(ctx, run.Namespace, standby)
 	if err != nil || before == nil {
 		return err
 	}
 	plan := before.DeepCopy()
-	if failed := plan.Status.FailedCommit; failed != nil && failed.IsAbout(run.Status.Pinned) {
-		plan.Status.FailedCommit = nil
-	}
-	if plan.Name != run.Spec.PlanRef.Name { // InformPlan lists those of the run's own plan
-		s.ListPoints(ctx, plan)
-		newer := plan.Status.LastRun == nil || !plan.Status.LastRun.FinishedAt.After(resultAt(run))
-		if newer && result.Result == v1beta1.ResultSucceeded {
-			plan.Status.LastRun, plan.Status.LastDrill = result, result
-		}
+	s.ListPoints(ctx, plan)
+	newer := plan.Status.LastRun == nil || !plan.Status.LastRun.FinishedAt.After(resultAt(run))
+	if newer && result.Result == v1beta1.ResultSucceeded {
+		plan.Status.LastRun, plan.Status.LastDrill = result, result
 	}
 	if equality.Semantic.DeepEqual(plan.Status, before.Status) {
 		return nil
@@ -96,10 +90,8 @@ func (s *Store) InformPlan(ctx context.Context, o recovery.Observation) error {
 	if before != nil && before.FinishedAt.After(resultAt(o.Run)) {
 		plan.Status.LastRun = before
 	} else {
-		gates.RecordFailedCommit(plan, o.Run)
 		recovery.RecordPlanReady(plan, o.Run, o.Now)
-		promotion.Record(plan, o.Run)
-		gates.RecordRebuilt(plan, o.Run)
+		promotion.RecordFailure(plan, o.Run)
 	}
 	if err := s.informStandby(ctx, o.Run, result); err != nil {
 		return err

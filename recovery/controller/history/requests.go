@@ -10,6 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/promotion"
 	"github.com/refloat-dev/refloat/recovery/record"
 )
 
@@ -27,10 +28,16 @@ func (s *Store) RememberResult(ctx context.Context, run *v1beta1.RecoveryRun) er
 	if run.Status.Previous == nil && run.Status.Target == nil {
 		return nil
 	}
+	if err := promotion.RecordDeletion(ctx, s.Access, run); err != nil {
+		return err
+	}
 	for _, cluster := range slices.Compact([]string{recovery.OutgoingSide(run).Cluster, recovery.IncomingSide(run).Cluster}) {
 		err := s.ChangeClusterRecord(ctx, run.Namespace, cluster, func(spec *v1beta1.ClusterRecordSpec) error {
 			record.AddResult(spec, cluster, run)
-			return nil
+			if cluster != recovery.IncomingSide(run).Cluster {
+				return nil
+			}
+			return record.AddCommit(ctx, s.Access, spec, run, s.Clock.Now())
 		})
 		// A namespace that is being deleted accepts no new record, and waits for this run.
 		if err != nil && !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {

@@ -36,14 +36,8 @@ func (r *Observer) lastLedger(ctx context.Context, run *v1beta1.RecoveryRun, inc
 	if inc.UID == "" || !teardown.Ledgerless(inc) {
 		return nil, nil //nolint:nilnil // nothing is asked
 	}
-	plan, err := r.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
-	if err != nil || plan == nil {
-		return nil, err
-	}
-	if l := plan.Status.Ledger; l != nil && l.ClusterUID == inc.UID && l.Count > 0 {
-		return l, nil
-	}
-	return nil, nil //nolint:nilnil // nothing is known
+	known, err := r.ClusterRecord(ctx, run.Namespace, inc.Name)
+	return known.IncarnationOf(inc.UID).Ledger, err
 }
 
 func (r *Observer) cluster(ctx context.Context, run *v1beta1.RecoveryRun, phase v1beta1.Phase) (recovery.Cluster, error) {

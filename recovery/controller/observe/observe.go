@@ -109,7 +109,11 @@ func (r *Observer) handBackBlockers(ctx context.Context, o *recovery.Observation
 		return err
 	}
 	plan, err := r.PlanNamed(ctx, o.Run.Namespace, recovery.OutgoingSide(o.Run).Plan)
-	o.Suspended = recovery.Suspended(plan, previous.UID) != nil
+	if err != nil {
+		return err
+	}
+	known, err := r.ClusterRecord(ctx, o.Run.Namespace, previous.Name)
+	o.Suspended = recovery.Suspended(plan, known.IncarnationOf(previous.UID)) != nil
 	return err
 }
 
@@ -177,13 +181,11 @@ func (r *Observer) drillsForAnother(ctx context.Context, run *v1beta1.RecoveryRu
 	if err != nil || plan == nil || plan.Temporary() {
 		return true, err
 	}
-	cluster := recovery.IncomingSide(run).Cluster
-	record, err := r.ClusterRecord(ctx, run.Namespace, cluster)
-	if err != nil || record.Plan() == plan.Name {
+	known, err := r.ClusterRecord(ctx, run.Namespace, recovery.IncomingSide(run).Cluster)
+	if err != nil {
 		return false, err
 	}
-	others, err := r.SharingPlans(ctx, run.Namespace, plan.Name, cluster)
-	return len(others) > 0, err
+	return record.IsSecondPlan(ctx, r.Access, &known, plan)
 }
 
 // ending reads what is needed after the last phase. Read errors are not returned, because they must

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	"k8s.io/apimachinery/pkg/api/equality"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -26,30 +25,41 @@ func (r *Rebuilder) alignInherited(ctx context.Context, run *v1beta1.RecoveryRun
 	return r.Engine.Resume(ctx, target, func(manifests.ID) {})
 }
 
-// recordSuspended tells the plan whether GitOps is suspended in the cluster that a run has verified. That cannot wait for
+// recordSuspended records whether GitOps is suspended in the cluster that a run has verified. That cannot wait for
 // the end of the run, because a failover may be committed days later.
 func (r *Rebuilder) recordSuspended(ctx context.Context, run *v1beta1.RecoveryRun) error {
 	pinned := run.Status.Pinned
 	if pinned.Suspension == nil && run.Status.Retried == nil || run.Spec.Operation == v1beta1.OperationDrill {
 		return nil
 	}
-	plan, err := r.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
-	if err != nil || plan == nil {
+	if err := r.History.RememberResult(ctx, run); err != nil { // from now on, the record is about the new cluster
 		return err
 	}
-	var now *v1beta1.SuspendedCluster
+	var suspended *v1beta1.SuspendedCluster
 	if pinned.Suspension != nil {
-		now = &v1beta1.SuspendedCluster{GitOpsSuspension: *pinned.Suspension, ClusterUID: run.Status.Target.UID, Commit: pinned.Commit}
+		suspended = &v1beta1.SuspendedCluster{GitOpsSuspension: *pinned.Suspension, Commit: pinned.Commit}
 	}
-	if equality.Semantic.DeepEqual(plan.Status.Suspended, now) {
+	side := recovery.IncomingSide(run)
+	err := r.ChangeClusterRecord(ctx, run.Namespace, side.Cluster, func(record *v1beta1.ClusterRecordSpec) error {
+		if record.Incarnation.UID != run.Status.Target.UID {
+			return fmt.Errorf("record the suspension: the run has lost the lock of cluster %s", side.Cluster)
+		}
+		record.Incarnation.Suspended = suspended
+		if suspended != nil { // only the checks of this plan may release it
+			record.SetPlan(side.Plan)
+		}
 		return nil
+	})
+	if err != nil || suspended == nil {
+		return err
 	}
-	plan.Status.Suspended = now
-	if verdict.Every(plan) > 0 { // the end of a failover starts no check of its standby
-		verdict.Hurry(plan, r.Clock.Now())
+	// The end of a failover starts no check of its standby.
+	plan, err := r.PlanNamed(ctx, run.Namespace, side.Plan)
+	if plan == nil || verdict.Every(plan) == 0 || !verdict.Hurry(plan, r.Clock.Now()) {
+		return err
 	}
 	if err := r.Client.Status().Update(ctx, plan); client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("record the suspension in the status of plan %s: %w", plan.Name, err)
+		return fmt.Errorf("request a check of plan %s: %w", plan.Name, err)
 	}
 	return nil
 }

@@ -1,0 +1,44 @@
+package record
+
+import (
+	"context"
+	"time"
+
+	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
+	"github.com/refloat-dev/refloat/recovery/gates"
+)
+
+// AddCommit adds to the record of a run's new cluster whether its commit came up. Only the holder of the lock does that,
+// so a drill that ends days later cannot undo what other runs have found.
+func AddCommit(ctx context.Context, a *access.Access, record *v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun, now time.Time) error {
+	if run.Status.Pinned == nil || record.Holder == nil || record.Holder.UID != run.UID {
+		return nil
+	}
+	if run.Spec.Operation == v1beta1.OperationDrill {
+		plan, err := a.PlanNamed(ctx, run.Namespace, recovery.IncomingSide(run).Plan)
+		if err != nil || plan == nil || plan.Temporary() {
+			return err
+		}
+		second, err := IsSecondPlan(ctx, a, record, plan)
+		if err != nil {
+			return err
+		}
+		// A second plan can have other manifests at the same commit.
+		if known := record.FailedCommit; second && known != nil && known.Digest != run.Status.Pinned.RebuildDigest {
+			return nil
+		}
+	}
+	gates.RecordFailedCommit(record, run, now)
+	return nil
+}
+
+// IsSecondPlan reports whether another plan names the cluster too, and this one did not have it last.
+func IsSecondPlan(ctx context.Context, a *access.Access, record *v1beta1.ClusterRecordSpec, plan *v1beta1.RecoveryPlan) (bool, error) {
+	if record.Plan() == plan.Name {
+		return false, nil
+	}
+	others, err := a.SharingPlans(ctx, plan.Namespace, plan.Name, plan.Spec.Cluster.Name)
+	return len(others) > 0, err
+}
