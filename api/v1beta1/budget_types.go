@@ -20,11 +20,18 @@ import (
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type TeardownBudget struct {
-	metav1.TypeMeta   `json:",inline"`
+	metav1.TypeMeta `json:",inline"`
+	// Standard object metadata.
+	//
+	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// Spec selects plans and sets their limits.
+	//
 	// +required
 	Spec TeardownBudgetSpec `json:"spec"`
+	// Status shows how much of the budget is used.
+	//
 	// +optional
 	Status TeardownBudgetStatus `json:"status,omitzero"`
 }
@@ -72,14 +79,20 @@ type TeardownBudgetSpec struct {
 
 // TeardownBudgetStatus shows how much of the budget is used.
 type TeardownBudgetStatus struct {
-	// +optional
-	// +kubebuilder:validation:Minimum=0
-	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+	// Conditions include Ready.
+	//
 	// +optional
 	// +listType=map
 	// +listMapKey=type
+	// +patchStrategy=merge
+	// +patchMergeKey=type
 	// +kubebuilder:validation:MaxItems=32
-	Conditions []metav1.Condition `json:"conditions,omitempty"`
+	Conditions []metav1.Condition `json:"conditions,omitempty" patchStrategy:"merge" patchMergeKey:"type"`
+	// ObservedGeneration is the generation of the spec that this status is for.
+	//
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// Clusters is the number of clusters of the selected plans, whether they exist or not.
 	//
 	// +optional
@@ -103,7 +116,7 @@ type TeardownBudgetStatus struct {
 
 // TeardownSlot is the use of a budget by one run.
 type TeardownSlot struct {
-	// Run is the name of the run, and UID its UID.
+	// Run is the name of the run.
 	//
 	// +required
 	// +kubebuilder:validation:MaxLength=253
@@ -117,6 +130,8 @@ type TeardownSlot struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Cluster string `json:"cluster"`
+	// TakenAt is when the run took the slot.
+	//
 	// +required
 	TakenAt metav1.MicroTime `json:"takenAt"`
 	// DeletedAt is when the run recorded the deletion, if known.

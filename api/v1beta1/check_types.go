@@ -70,6 +70,8 @@ type Finding struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=63
 	Check string `json:"check"`
+	// Severity is Blocker if a rebuild would fail, and Warning otherwise.
+	//
 	// +required
 	Severity FindingSeverity `json:"severity"`
 	// Message is the problem and how to fix it.

@@ -19,11 +19,19 @@ import (
 // +kubebuilder:printcolumn:name="Active",type=string,JSONPath=`.spec.active.cluster`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type ClusterRecord struct {
-	metav1.TypeMeta   `json:",inline"`
+	metav1.TypeMeta `json:",inline"`
+	// Standard object metadata.
+	//
+	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// Spec has the facts about a cluster. As in a Lease, they are not a status, because nothing could observe them again,
+	// and backup tools drop a status.
+	//
 	// +optional
 	Spec ClusterRecordSpec `json:"spec,omitempty"`
+	// Status is what schedules remember about a cluster. If it is lost, they continue with their next time.
+	//
 	// +optional
 	Status ClusterRecordStatus `json:"status,omitzero"`
 }
@@ -190,6 +198,8 @@ type KnownIncarnation struct {
 
 // FailedCommit is a commit that a rebuild or drill failed with.
 type FailedCommit struct {
+	// Commit is the full hash.
+	//
 	// +required
 	// +kubebuilder:validation:MaxLength=64
 	Commit string `json:"commit"`
@@ -212,6 +222,8 @@ type FailedCommit struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message"`
+	// FinishedAt is when the run ended.
+	//
 	// +required
 	FinishedAt metav1.Time `json:"finishedAt"`
 }

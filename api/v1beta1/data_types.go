@@ -53,10 +53,14 @@ type DataRecord struct {
 	//
 	// +optional
 	Loss *metav1.Duration `json:"loss,omitempty"`
+	// Backups that the run took or chose to restore.
+	//
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=1024
 	Backups []DataBackup `json:"backups,omitempty"`
+	// Proofs are what Jobs of the repository printed about the data.
+	//
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
@@ -104,10 +108,12 @@ type DataProof struct {
 	//
 	// +required
 	Name string `json:"name"`
-	// Before are the facts before the last backup, and After those after the restore.
+	// Before are the facts before the last backup.
 	//
 	// +optional
 	Before map[string]string `json:"before,omitempty"`
+	// After are the facts after the restore.
+	//
 	// +optional
 	After map[string]string `json:"after,omitempty"`
 }

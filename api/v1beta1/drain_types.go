@@ -74,14 +74,20 @@ type DrainRecord struct {
 	//
 	// +optional
 	Newest *metav1.Time `json:"newest,omitempty"`
+	// FinishedAt is when the drain ended.
+	//
 	// +optional
 	FinishedAt *metav1.MicroTime `json:"finishedAt,omitempty"`
+	// Outcome is how the drain ended.
+	//
 	// +optional
 	Outcome DrainOutcome `json:"outcome,omitempty"`
 	// ResumedAt is when Refloat restarted Flux and Argo CD because the cluster was not deleted.
 	//
 	// +optional
 	ResumedAt *metav1.MicroTime `json:"resumedAt,omitempty"`
+	// Message describes the outcome.
+	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=4096
 	Message string `json:"message,omitempty"`

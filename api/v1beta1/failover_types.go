@@ -167,6 +167,7 @@ type FailoverRecord struct {
 	// PrimaryCluster is the name of the Cluster of the primary plan.
 	//
 	// +required
+	// +kubebuilder:validation:MaxLength=63
 	PrimaryCluster string `json:"primaryCluster"`
 	// From is the plan whose cluster was active when the run started.
 	//
@@ -219,6 +220,7 @@ type FailoverSide struct {
 	// Plan is the name of the plan, in the namespace of the run.
 	//
 	// +required
+	// +kubebuilder:validation:MaxLength=253
 	Plan string `json:"plan"`
 	// UID of the plan.
 	//
@@ -227,6 +229,7 @@ type FailoverSide struct {
 	// Cluster is the name of the plan's Cluster.
 	//
 	// +required
+	// +kubebuilder:validation:MaxLength=63
 	Cluster string `json:"cluster"`
 }
 
@@ -251,6 +254,7 @@ type FenceWaiver struct {
 	// Digest that the RunApproval must have. It differs from that of the run's first approval.
 	//
 	// +required
+	// +kubebuilder:validation:MaxLength=128
 	Digest string `json:"digest"`
 	// RequestedAt is when the run started to wait for the approval.
 	//
@@ -259,6 +263,7 @@ type FenceWaiver struct {
 	// ApprovedBy is the user who let the run continue.
 	//
 	// +optional
+	// +kubebuilder:validation:MaxLength=1024
 	ApprovedBy string `json:"approvedBy,omitempty"`
 	// Reason from the approval.
 	//

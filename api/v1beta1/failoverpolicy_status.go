@@ -23,14 +23,20 @@ const (
 
 // FailoverPolicyStatus is the observed state of a policy.
 type FailoverPolicyStatus struct {
-	// +optional
-	// +kubebuilder:validation:Minimum=0
-	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+	// Conditions include ClusterHealthy and Armed.
+	//
 	// +optional
 	// +listType=map
 	// +listMapKey=type
+	// +patchStrategy=merge
+	// +patchMergeKey=type
 	// +kubebuilder:validation:MaxItems=16
-	Conditions []metav1.Condition `json:"conditions,omitempty"`
+	Conditions []metav1.Condition `json:"conditions,omitempty" patchStrategy:"merge" patchMergeKey:"type"`
+	// ObservedGeneration is the generation of the spec that this status is for.
+	//
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// Signals is the result of each signal when one of them last changed.
 	//
 	// +optional
@@ -84,14 +90,21 @@ type WatchedCluster struct {
 
 // SignalStatus is the result of one signal.
 type SignalStatus struct {
+	// Name of the signal.
+	//
 	// +required
+	// +kubebuilder:validation:MaxLength=63
 	Name string `json:"name"`
+	// State is Healthy, Failing, Silent or Unknown.
+	//
 	// +required
 	State SignalState `json:"state"`
 	// Since is when the signal changed to this state.
 	//
 	// +required
 	Since metav1.MicroTime `json:"since"`
+	// Message says what the last probe found.
+	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`

@@ -23,13 +23,20 @@ import (
 // +kubebuilder:printcolumn:name="Status",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].message`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type FailoverPolicy struct {
-	metav1.TypeMeta   `json:",inline"`
+	metav1.TypeMeta `json:",inline"`
+	// Standard object metadata.
+	//
+	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// Spec sets when a cluster counts as dead and what Refloat does then.
+	//
 	// +required
 	Spec FailoverPolicySpec `json:"spec"`
+	// Status is the observed state of a policy.
+	//
 	// +optional
-	Status FailoverPolicyStatus `json:"status,omitempty"`
+	Status FailoverPolicyStatus `json:"status,omitzero"`
 }
 
 // FailoverPolicyList is a list of policies.

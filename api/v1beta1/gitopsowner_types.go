@@ -6,11 +6,18 @@ type GitOpsOwner struct {
 	// Cluster is the name of the cluster.
 	//
 	// +required
+	// +kubebuilder:validation:MaxLength=253
 	Cluster string `json:"cluster"`
+	// Kind is Kustomization, HelmRelease or Application.
+	//
 	// +required
 	Kind string `json:"kind"`
+	// Namespace of the owner.
+	//
 	// +required
 	Namespace string `json:"namespace"`
+	// Name of the owner.
+	//
 	// +required
 	Name string `json:"name"`
 	// Suspended is true after the run made sure that the owner applies nothing.

@@ -117,12 +117,15 @@ type GitRef struct {
 	// Commit is the full hash of a commit.
 	//
 	// +optional
+	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:Pattern=`^[0-9a-f]{40}([0-9a-f]{24})?$`
 	Commit string `json:"commit,omitempty"`
 }
 
 // LocalSecretReference names a Secret in the same namespace.
 type LocalSecretReference struct {
+	// Name of the Secret.
+	//
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253

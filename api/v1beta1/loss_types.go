@@ -100,12 +100,16 @@ type LossSummary struct {
 	//
 	// +optional
 	LookedAt *metav1.Time `json:"lookedAt,omitempty"`
-	// Objects, Fields (of other objects) and Volumes are the numbers of losses.
+	// Objects is the number of objects that a deletion loses.
 	//
 	// +required
 	Objects int32 `json:"objects"`
+	// Fields is the number of losses in fields of other objects.
+	//
 	// +required
 	Fields int32 `json:"fields"`
+	// Volumes is the number of volumes that a deletion loses.
+	//
 	// +required
 	Volumes int32 `json:"volumes"`
 	// Unreadable is why the cluster could not be read. It is empty if it was read.

@@ -15,11 +15,19 @@ import (
 // +kubebuilder:printcolumn:name="Status",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].message`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type Notifier struct {
-	metav1.TypeMeta   `json:",inline"`
+	metav1.TypeMeta `json:",inline"`
+	// Standard object metadata.
+	//
+	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// Spec sets the receiver and the events that it gets. Without planRef, planSelector and scheduleRef, it gets the
+	// events of all plans in the namespace.
+	//
 	// +required
 	Spec NotifierSpec `json:"spec"`
+	// Status records what the receiver got, so that a restarted controller does not repeat it.
+	//
 	// +optional
 	Status NotifierStatus `json:"status,omitzero"`
 }
@@ -147,14 +155,20 @@ const (
 
 // NotifierStatus records what the receiver got, so that a restarted controller does not repeat it.
 type NotifierStatus struct {
-	// +optional
-	// +kubebuilder:validation:Minimum=0
-	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+	// Conditions include Ready.
+	//
 	// +optional
 	// +listType=map
 	// +listMapKey=type
+	// +patchStrategy=merge
+	// +patchMergeKey=type
 	// +kubebuilder:validation:MaxItems=8
-	Conditions []metav1.Condition `json:"conditions,omitempty"`
+	Conditions []metav1.Condition `json:"conditions,omitempty" patchStrategy:"merge" patchMergeKey:"type"`
+	// ObservedGeneration is the generation of the spec that this status is for.
+	//
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// LastSentAt is when the receiver last accepted a notification.
 	//
 	// +optional
@@ -180,14 +194,22 @@ type NotifierStatus struct {
 
 // OpenEvent is an event whose end the receiver does not know yet.
 type OpenEvent struct {
+	// ID of the event.
+	//
 	// +required
 	// +kubebuilder:validation:MaxLength=16
 	ID string `json:"id"`
+	// Type of the event.
+	//
 	// +required
 	Type EventType `json:"type"`
+	// Severity with which the event was sent.
+	//
 	// +required
 	// +kubebuilder:validation:MaxLength=16
 	Severity string `json:"severity"`
+	// Plan that the event is about.
+	//
 	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Plan string `json:"plan"`

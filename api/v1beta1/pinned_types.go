@@ -10,6 +10,7 @@ type PinnedInputs struct {
 	// Commit is the full hash.
 	//
 	// +required
+	// +kubebuilder:validation:MaxLength=64
 	Commit string `json:"commit"`
 	// CommitTime is when the commit was made.
 	//
@@ -58,10 +59,12 @@ type PinnedInputs struct {
 	// RenderDigest is the SHA-256 of the rendered workloads.
 	//
 	// +required
+	// +kubebuilder:validation:MaxLength=64
 	RenderDigest string `json:"renderDigest"`
 	// ClusterDigest is the SHA-256 of the rendered Cluster API manifests.
 	//
 	// +required
+	// +kubebuilder:validation:MaxLength=64
 	ClusterDigest string `json:"clusterDigest"`
 	// ReplacedDigest is the first RenderDigest, if the commit rendered differently after a restart
 	// of Refloat, for example after an upgrade, and the run continued with the new manifests.
@@ -102,10 +105,12 @@ type PinnedInputs struct {
 	//
 	// +required
 	Waves int32 `json:"waves"`
-	// PlanUID and PlanGeneration identify the version of the plan that was copied.
+	// PlanUID is the UID of the plan that was copied.
 	//
 	// +required
 	PlanUID types.UID `json:"planUID"`
+	// PlanGeneration is the generation of the plan that was copied.
+	//
 	// +required
 	PlanGeneration int64 `json:"planGeneration"`
 	// ChangedBy is the user who last changed spec.teardown of the plan whose cluster the run

@@ -13,12 +13,19 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:printcolumn:name="User",type=string,JSONPath=`.spec.user`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type PlanRequest struct {
-	metav1.TypeMeta   `json:",inline"`
+	metav1.TypeMeta `json:",inline"`
+	// Standard object metadata.
+	//
+	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// Spec says who asks for what.
+	//
 	// +required
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a request is immutable; create another one"
 	Spec PlanRequestSpec `json:"spec"`
+	// Status has the answer.
+	//
 	// +optional
 	Status PlanRequestStatus `json:"status,omitzero"`
 }

@@ -7,14 +7,20 @@ import (
 
 // RecoveryPlanStatus is the observed state of a plan.
 type RecoveryPlanStatus struct {
-	// +optional
-	// +kubebuilder:validation:Minimum=0
-	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+	// Conditions include Ready and Recoverable.
+	//
 	// +optional
 	// +listType=map
 	// +listMapKey=type
+	// +patchStrategy=merge
+	// +patchMergeKey=type
 	// +kubebuilder:validation:MaxItems=32
-	Conditions []metav1.Condition `json:"conditions,omitempty"`
+	Conditions []metav1.Condition `json:"conditions,omitempty" patchStrategy:"merge" patchMergeKey:"type"`
+	// ObservedGeneration is the generation of the spec that this status is for.
+	//
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// LastRun is the run that finished last.
 	//
 	// +optional
@@ -51,14 +57,21 @@ type RecoveryPlanStatus struct {
 
 // LastRun is a summary of a finished run of the plan.
 type LastRun struct {
+	// Name of the run.
+	//
 	// +required
+	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
 	// UID of the run, because names can be reused.
 	//
 	// +optional
 	UID types.UID `json:"uid,omitempty"`
+	// Operation of the run.
+	//
 	// +required
 	Operation Operation `json:"operation"`
+	// Result is Succeeded or Failed.
+	//
 	// +required
 	Result Result `json:"result"`
 	// Outcome of a drill.
@@ -73,11 +86,15 @@ type LastRun struct {
 	// RecoveryTime of a rebuild or drill. It is empty for other operations.
 	//
 	// +optional
+	// +kubebuilder:validation:MaxLength=64
 	RecoveryTime string `json:"recoveryTime,omitempty"`
 	// LostWrites is status.data.loss of the run, or "unknown". It is empty if the run restored no data.
 	//
 	// +optional
+	// +kubebuilder:validation:MaxLength=64
 	LostWrites string `json:"lostWrites,omitempty"`
+	// FinishedAt is when the run ended.
+	//
 	// +required
 	FinishedAt metav1.Time `json:"finishedAt"`
 }

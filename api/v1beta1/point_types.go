@@ -32,6 +32,8 @@ type PointSelector struct {
 
 // RecoveryPoint is a stored copy of the commits, charts and artifacts that a cluster was made from.
 type RecoveryPoint struct {
+	// Name of the recovery point in the store.
+	//
 	// +required
 	// +kubebuilder:validation:MaxLength=25
 	Name string `json:"name"`
@@ -39,6 +41,8 @@ type RecoveryPoint struct {
 	//
 	// +optional
 	Time *metav1.Time `json:"time,omitempty"`
+	// Commit that the point has.
+	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Commit string `json:"commit,omitempty"`
@@ -130,9 +134,13 @@ type SkippedCommit struct {
 
 // CompromisedCluster is a cluster that is kept after an attack.
 type CompromisedCluster struct {
+	// Name of the Cluster object.
+	//
 	// +required
 	// +kubebuilder:validation:MaxLength=63
 	Name string `json:"name"`
+	// UID of the Cluster object.
+	//
 	// +required
 	UID types.UID `json:"uid"`
 	// CAFingerprint is the SHA-256 of its CA certificate, which the new cluster must not have.

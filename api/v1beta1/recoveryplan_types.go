@@ -28,13 +28,21 @@ import (
 // +kubebuilder:validation:XValidation:rule="!has(self.spec.after) || self.spec.after.all(p, p.name != self.metadata.name)",message="a plan cannot wait for itself; remove its name from spec.after"
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.status) || !has(oldSelf.status.compromise) || self.spec.cluster.name == oldSelf.spec.cluster.name && has(self.spec.cluster.nameInGit) == has(oldSelf.spec.cluster.nameInGit) || self.spec.cluster.name == oldSelf.status.compromise.replacement && has(self.spec.cluster.nameInGit) && self.spec.cluster.nameInGit != self.spec.cluster.name",message="the plan is marked as compromised, and its old cluster is kept as evidence. Until refloat cluster release, spec.cluster.name must be status.compromise.replacement, and spec.cluster.nameInGit the name in the manifests"
 type RecoveryPlan struct {
-	metav1.TypeMeta   `json:",inline"`
+	metav1.TypeMeta `json:",inline"`
+	// Standard object metadata.
+	//
+	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// Spec describes the cluster and the rules for its runs. A run copies the spec when it starts, so later edits do not
+	// affect it.
+	//
 	// +required
 	Spec RecoveryPlanSpec `json:"spec"`
+	// Status is the observed state of a plan.
+	//
 	// +optional
-	Status RecoveryPlanStatus `json:"status,omitempty"`
+	Status RecoveryPlanStatus `json:"status,omitzero"`
 }
 
 // CompromisedSince returns the time of the plan's mark; nil if its status has none.
@@ -136,7 +144,7 @@ type RecoveryPlanSpec struct {
 	//
 	// +optional
 	// +kubebuilder:default={}
-	Waves WavePolicy `json:"waves,omitempty"`
+	Waves WavePolicy `json:"waves,omitzero"`
 	// Data makes runs take a last backup before they delete the cluster, and restore it in the next one. They
 	// use the tools in the repository, such as Velero and CloudNativePG. Write data: {} to turn it on.
 	//
@@ -150,7 +158,7 @@ type RecoveryPlanSpec struct {
 	//
 	// +optional
 	// +kubebuilder:default={}
-	Teardown TeardownPolicy `json:"teardown,omitempty"`
+	Teardown TeardownPolicy `json:"teardown,omitzero"`
 	// Failover sets how the cluster of another plan replaces this one.
 	//
 	// +optional
@@ -236,7 +244,7 @@ type ClusterTemplate struct {
 	//
 	// +optional
 	// +kubebuilder:default={}
-	Ready ClusterReadiness `json:"ready,omitempty"`
+	Ready ClusterReadiness `json:"ready,omitzero"`
 }
 
 // OriginalName returns the name that the manifests are written for.

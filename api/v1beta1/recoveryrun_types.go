@@ -25,13 +25,21 @@ import (
 // +kubebuilder:printcolumn:name="Waiting for",type=string,JSONPath=`.status.waiting.for`,priority=1
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type RecoveryRun struct {
-	metav1.TypeMeta   `json:",inline"`
+	metav1.TypeMeta `json:",inline"`
+	// Standard object metadata.
+	//
+	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// Spec is the operation to carry out. It is a union: operation decides which of rebuild, drill and failover may be
+	// set. Only cancel can be changed.
+	//
 	// +required
 	Spec RecoveryRunSpec `json:"spec"`
+	// Status is the record of a run. A restarted controller continues the run from it.
+	//
 	// +optional
-	Status RecoveryRunStatus `json:"status,omitempty"`
+	Status RecoveryRunStatus `json:"status,omitzero"`
 }
 
 // RecoveryRunList is a list of runs.
@@ -258,6 +266,8 @@ type PlanReference struct {
 }
 
 // Result is the result of a finished run.
+//
+// +kubebuilder:validation:MaxLength=32
 type Result string
 
 const (
@@ -269,6 +279,17 @@ const (
 
 // RecoveryRunStatus is the record of a run. A restarted controller continues the run from it.
 type RecoveryRunStatus struct {
+	// Conditions include Succeeded, which is the result of the run.
+	//
+	// +optional
+	// +listType=map
+	// +listMapKey=type
+	// +patchStrategy=merge
+	// +patchMergeKey=type
+	// +kubebuilder:validation:MaxItems=32
+	Conditions []metav1.Condition `json:"conditions,omitempty" patchStrategy:"merge" patchMergeKey:"type"`
+	// ObservedGeneration is the generation of the spec that this status is for.
+	//
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
@@ -276,11 +297,6 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Phase RunPhase `json:"phase,omitempty"`
-	// +optional
-	// +listType=map
-	// +listMapKey=type
-	// +kubebuilder:validation:MaxItems=32
-	Conditions []metav1.Condition `json:"conditions,omitempty"`
 	// Epoch counts the controller processes that took over this run. A process that finds a higher
 	// epoch than its own stops working on the run.
 	//

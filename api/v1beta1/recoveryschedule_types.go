@@ -19,13 +19,21 @@ import (
 // +kubebuilder:printcolumn:name="Last",type=string,JSONPath=`.status.last`,priority=1
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type RecoverySchedule struct {
-	metav1.TypeMeta   `json:",inline"`
+	metav1.TypeMeta `json:",inline"`
+	// Standard object metadata.
+	//
+	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// Spec sets when the clusters of the selected plans are deleted, rebuilt and drilled. A manual change of a cluster
+	// remains until the next time in the schedule.
+	//
 	// +required
 	Spec RecoveryScheduleSpec `json:"spec"`
+	// Status is the observed state of a schedule. What it did for each cluster is in the ClusterRecord.
+	//
 	// +optional
-	Status RecoveryScheduleStatus `json:"status,omitempty"`
+	Status RecoveryScheduleStatus `json:"status,omitzero"`
 }
 
 // RecoveryScheduleList is a list of schedules.
@@ -132,7 +140,7 @@ type TeardownTimes struct {
 	//
 	// +optional
 	// +kubebuilder:default={}
-	Notice TeardownNotice `json:"notice,omitempty"`
+	Notice TeardownNotice `json:"notice,omitzero"`
 	// InUse delays the teardown of a cluster that is in use.
 	//
 	// +optional

@@ -16,9 +16,14 @@ import (
 // +kubebuilder:printcolumn:name="Expires",type=string,JSONPath=`.spec.expiresAt`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type RunApproval struct {
-	metav1.TypeMeta   `json:",inline"`
+	metav1.TypeMeta `json:",inline"`
+	// Standard object metadata.
+	//
+	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
+	// Spec identifies what is approved and by whom.
+	//
 	// +required
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="an approval is immutable; delete it and create another one"
 	Spec RunApprovalSpec `json:"spec"`
@@ -95,6 +100,7 @@ type ApprovalRecord struct {
 	// Digest of the plan, operation, commit, manifests and cluster to delete.
 	//
 	// +required
+	// +kubebuilder:validation:MaxLength=128
 	Digest string `json:"digest"`
 	// TargetUID is the UID of the Cluster that the run deletes.
 	//
@@ -107,9 +113,15 @@ type ApprovalRecord struct {
 	// Name of the RunApproval that the run used.
 	//
 	// +optional
+	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name,omitempty"`
+	// ApprovedBy is the user who approved.
+	//
 	// +optional
+	// +kubebuilder:validation:MaxLength=1024
 	ApprovedBy string `json:"approvedBy,omitempty"`
+	// ApprovedAt is when the run accepted the approval.
+	//
 	// +optional
 	ApprovedAt *metav1.MicroTime `json:"approvedAt,omitempty"`
 	// Reason from the approval.

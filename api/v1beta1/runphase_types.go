@@ -1,9 +1,13 @@
 package v1beta1
 
 // RunPhase is a summary for users, derived from the recorded phases. Refloat does not read it.
+//
+// +kubebuilder:validation:MaxLength=32
 type RunPhase string
 
 // Phase names one part of a run.
+//
+// +kubebuilder:validation:MaxLength=32
 type Phase string
 
 // Phases of a run, in order. A run passes only through those that its operation needs.

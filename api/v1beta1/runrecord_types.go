@@ -7,7 +7,10 @@ import (
 
 // RetriedRun is a failed run that another run continues.
 type RetriedRun struct {
+	// Name of the run.
+	//
 	// +required
+	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
 	// StartedAt is when the first attempt started. The recovery time counts from here.
 	//
@@ -25,6 +28,7 @@ type Incarnation struct {
 	// Name of the Cluster object in the namespace of the run.
 	//
 	// +required
+	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
 	// UID of the Cluster object.
 	//
@@ -68,10 +72,16 @@ type Incarnation struct {
 
 // PhaseRecord is a phase that a run has started.
 type PhaseRecord struct {
+	// Name of the phase.
+	//
 	// +required
 	Name Phase `json:"name"`
+	// StartedAt is when the phase began.
+	//
 	// +required
 	StartedAt metav1.MicroTime `json:"startedAt"`
+	// FinishedAt is when the phase ended.
+	//
 	// +optional
 	FinishedAt *metav1.MicroTime `json:"finishedAt,omitempty"`
 	// Paused is how long the phase waited for the controller or for a TeardownBudget. This
@@ -113,12 +123,20 @@ type Failure struct {
 
 // Progress counts the objects of a run.
 type Progress struct {
+	// Total is the number of objects to apply.
+	//
 	// +required
 	Total int32 `json:"total"`
+	// Applied is the number of objects that were applied.
+	//
 	// +required
 	Applied int32 `json:"applied"`
+	// Healthy is the number of objects that are healthy.
+	//
 	// +required
 	Healthy int32 `json:"healthy"`
+	// NotProvable is the number of objects whose health cannot be shown, for example on simulated nodes.
+	//
 	// +required
 	NotProvable int32 `json:"notProvable"`
 	// Wave is the earliest incomplete wave, starting with 1.
@@ -144,6 +162,8 @@ type Waiting struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=1024
 	For string `json:"for"`
+	// Since is when the wait began.
+	//
 	// +required
 	Since metav1.MicroTime `json:"since"`
 	// Until is when the run fails if it is still waiting.
@@ -154,16 +174,28 @@ type Waiting struct {
 
 // VerificationSummary counts the results of the comparison of the live cluster with the repository.
 type VerificationSummary struct {
+	// Rendered is the number of rendered objects.
+	//
 	// +required
 	Rendered int32 `json:"rendered"`
+	// Matched is the number of objects that exist with all rendered fields.
+	//
 	// +required
 	Matched int32 `json:"matched"`
+	// Missing is the number of rendered objects that do not exist.
+	//
 	// +required
 	Missing int32 `json:"missing"`
+	// Changed is the number of objects that differ from the rendering, or could not be compared.
+	//
 	// +required
 	Changed int32 `json:"changed"`
+	// Extra is the number of objects that are not rendered, expected, derived or created by Kubernetes.
+	//
 	// +required
 	Extra int32 `json:"extra"`
+	// NotProvable is the number of objects whose health cannot be shown, for example on simulated nodes.
+	//
 	// +required
 	NotProvable int32 `json:"notProvable"`
 	// NotReported is the number of objects whose status no controller has written. Their health is
@@ -188,6 +220,8 @@ type VerificationSummary struct {
 
 // LocalConfigMapReference names a ConfigMap in the same namespace.
 type LocalConfigMapReference struct {
+	// Name of the ConfigMap.
+	//
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -200,12 +234,18 @@ type LocalConfigMapReference struct {
 
 // OverriddenHold is a Hold that a run ignored because of spec.overrides.
 type OverriddenHold struct {
+	// Name of the Hold.
+	//
 	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
+	// Reason from the Hold.
+	//
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Reason string `json:"reason,omitempty"`
+	// Until is when the Hold ends.
+	//
 	// +optional
 	Until *metav1.Time `json:"until,omitempty"`
 }

@@ -7,14 +7,20 @@ import (
 
 // RecoveryScheduleStatus is the observed state of a schedule. What it did for each cluster is in the ClusterRecord.
 type RecoveryScheduleStatus struct {
-	// +optional
-	// +kubebuilder:validation:Minimum=0
-	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+	// Conditions include Ready.
+	//
 	// +optional
 	// +listType=map
 	// +listMapKey=type
+	// +patchStrategy=merge
+	// +patchMergeKey=type
 	// +kubebuilder:validation:MaxItems=32
-	Conditions []metav1.Condition `json:"conditions,omitempty"`
+	Conditions []metav1.Condition `json:"conditions,omitempty" patchStrategy:"merge" patchMergeKey:"type"`
+	// ObservedGeneration is the generation of the spec that this status is for.
+	//
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// Timetable is a digest of the times in the spec. Times before the last change do not count.
 	//
 	// +optional

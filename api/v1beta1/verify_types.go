@@ -120,6 +120,8 @@ type ServiceCheck struct {
 }
 
 // CheckOutcome is the result of a check.
+//
+// +kubebuilder:validation:Enum=Passed;Failed;NotProvable
 type CheckOutcome string
 
 // Results of a check. On simulated nodes no container runs, so Jobs and Services are not provable.
@@ -131,9 +133,13 @@ const (
 
 // CheckResult is the record of a check.
 type CheckResult struct {
+	// Name of the check.
+	//
 	// +required
 	// +kubebuilder:validation:MaxLength=40
 	Name string `json:"name"`
+	// Outcome is Passed, Failed or NotProvable.
+	//
 	// +required
 	Outcome CheckOutcome `json:"outcome"`
 	// Message says what answered, or why the check failed.

@@ -57,8 +57,8 @@ spec:
             type: object
           spec:
             description: |-
-              ClusterRecordSpec has the facts about a cluster. As in a Lease, they are not a status, because
-              nothing could observe them again, and backup tools drop a status.
+              Spec has the facts about a cluster. As in a Lease, they are not a status, because nothing could observe them again,
+              and backup tools drop a status.
             properties:
               active:
                 description: Active says which cluster serves the users of this one.
@@ -188,6 +188,7 @@ spec:
                       created.
                     type: string
                   commit:
+                    description: Commit is the full hash.
                     maxLength: 64
                     type: string
                   digest:
@@ -196,6 +197,7 @@ spec:
                     maxLength: 129
                     type: string
                   finishedAt:
+                    description: FinishedAt is when the run ended.
                     format: date-time
                     type: string
                   message:
@@ -496,8 +498,8 @@ spec:
                 type: string
             type: object
           status:
-            description: ClusterRecordStatus is what schedules remember about a cluster.
-              If it is lost, they continue with their next time.
+            description: Status is what schedules remember about a cluster. If it
+              is lost, they continue with their next time.
             properties:
               schedules:
                 description: Schedules has an entry for each schedule and each plan

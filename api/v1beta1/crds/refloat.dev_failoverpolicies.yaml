@@ -73,8 +73,8 @@ spec:
           metadata:
             type: object
           spec:
-            description: FailoverPolicySpec sets when a cluster counts as dead and
-              what Refloat does then.
+            description: Spec sets when a cluster counts as dead and what Refloat
+              does then.
             properties:
               action:
                 default: {}
@@ -251,6 +251,7 @@ spec:
                                 (sent as bearer token). Both are optional.
                               properties:
                                 name:
+                                  description: Name of the Secret.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
@@ -324,7 +325,7 @@ spec:
               rule: '!has(self.action) || !has(self.action.to) || self.action.to.name
                 != self.planRef.name'
           status:
-            description: FailoverPolicyStatus is the observed state of a policy.
+            description: Status is the observed state of a policy.
             properties:
               cluster:
                 description: |-
@@ -347,6 +348,7 @@ spec:
                 - uid
                 type: object
               conditions:
+                description: Conditions include ClusterHealthy and Armed.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -411,6 +413,8 @@ spec:
                 format: date-time
                 type: string
               observedGeneration:
+                description: ObservedGeneration is the generation of the spec that
+                  this status is for.
                 format: int64
                 minimum: 0
                 type: integer
@@ -479,16 +483,19 @@ spec:
                   description: SignalStatus is the result of one signal.
                   properties:
                     message:
+                      description: Message says what the last probe found.
                       maxLength: 1024
                       type: string
                     name:
+                      description: Name of the signal.
+                      maxLength: 63
                       type: string
                     since:
                       description: Since is when the signal changed to this state.
                       format: date-time
                       type: string
                     state:
-                      description: SignalState is the result of a signal.
+                      description: State is Healthy, Failing, Silent or Unknown.
                       enum:
                       - Healthy
                       - Failing

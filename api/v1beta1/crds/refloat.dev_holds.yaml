@@ -61,7 +61,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: HoldSpec sets which plans and runs are held, when and why.
+            description: Spec sets which plans and runs are held, when and why.
             properties:
               cluster:
                 description: |-

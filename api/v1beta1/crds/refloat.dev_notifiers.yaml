@@ -57,8 +57,8 @@ spec:
             type: object
           spec:
             description: |-
-              NotifierSpec sets the receiver and the events that it gets. Without planRef, planSelector and
-              scheduleRef, it gets the events of all plans in the namespace.
+              Spec sets the receiver and the events that it gets. Without planRef, planSelector and scheduleRef, it gets the
+              events of all plans in the namespace.
             properties:
               email:
                 description: Email sets the sender and the recipients for type Email.
@@ -177,6 +177,7 @@ spec:
                   routingKey instead of url, and a Webhook also needs the key that signs its requests.
                 properties:
                   name:
+                    description: Name of the Secret.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -207,10 +208,11 @@ spec:
               rule: '!has(self.events) || !(''Watchdog'' in self.events) || self.type
                 in [''Alertmanager'', ''Webhook'']'
           status:
-            description: NotifierStatus records what the receiver got, so that a restarted
+            description: Status records what the receiver got, so that a restarted
               controller does not repeat it.
             properties:
               conditions:
+                description: Conditions include Ready.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -275,6 +277,8 @@ spec:
                 format: date-time
                 type: string
               observedGeneration:
+                description: ObservedGeneration is the generation of the spec that
+                  this status is for.
                 format: int64
                 minimum: 0
                 type: integer
@@ -286,12 +290,15 @@ spec:
                     know yet.
                   properties:
                     id:
+                      description: ID of the event.
                       maxLength: 16
                       type: string
                     plan:
+                      description: Plan that the event is about.
                       maxLength: 253
                       type: string
                     severity:
+                      description: Severity with which the event was sent.
                       maxLength: 16
                       type: string
                     since:
@@ -299,7 +306,7 @@ spec:
                       format: date-time
                       type: string
                     type:
-                      description: EventType is a kind of event that a Notifier sends.
+                      description: Type of the event.
                       enum:
                       - Outage
                       - ApprovalWaiting

@@ -56,7 +56,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: PlanRequestSpec says who asks for what.
+            description: Spec says who asks for what.
             properties:
               groups:
                 description: Groups are groups of the user. The API server refuses
@@ -121,7 +121,7 @@ spec:
             - message: a request is immutable; create another one
               rule: self == oldSelf
           status:
-            description: PlanRequestStatus has the answer.
+            description: Status has the answer.
             properties:
               answer:
                 description: Answer is the result or the error, encrypted to spec.recipient.

@@ -70,8 +70,8 @@ spec:
             type: object
           spec:
             description: |-
-              RecoveryPlanSpec describes the cluster and the rules for its runs. A run copies the spec when it
-              starts, so later edits do not affect it.
+              Spec describes the cluster and the rules for its runs. A run copies the spec when it starts, so later edits do not
+              affect it.
             properties:
               access:
                 description: |-
@@ -193,6 +193,7 @@ spec:
                         the backups. A drill restores data only if an entry has it.
                       properties:
                         name:
+                          description: Name of the Secret.
                           maxLength: 253
                           minLength: 1
                           type: string
@@ -211,6 +212,7 @@ spec:
                         the plan.
                       properties:
                         name:
+                          description: Name of the Secret.
                           maxLength: 253
                           minLength: 1
                           type: string
@@ -265,6 +267,7 @@ spec:
                       secret of the webhook, whose path is /git/NAMESPACE/SECRET.
                     properties:
                       name:
+                        description: Name of the Secret.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -301,6 +304,7 @@ spec:
                               and uses no exec plugin, no files and no proxy.
                             properties:
                               name:
+                                description: Name of the Secret.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
@@ -426,6 +430,7 @@ spec:
                         are never sent to a mirror.
                       properties:
                         name:
+                          description: Name of the Secret.
                           maxLength: 253
                           minLength: 1
                           type: string
@@ -686,6 +691,7 @@ spec:
                               token is sent as bearer token, and ca.crt is the CA of the endpoint.
                             properties:
                               name:
+                                description: Name of the Secret.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
@@ -783,6 +789,7 @@ spec:
                             hook of the fence.
                           properties:
                             name:
+                              description: Name of the Secret.
                               maxLength: 253
                               minLength: 1
                               type: string
@@ -914,6 +921,7 @@ spec:
                             token is sent as bearer token, and ca.crt is the CA of the endpoint.
                           properties:
                             name:
+                              description: Name of the Secret.
                               maxLength: 253
                               minLength: 1
                               type: string
@@ -953,6 +961,7 @@ spec:
                             and uses no exec plugin, no files and no proxy.
                           properties:
                             name:
+                              description: Name of the Secret.
                               maxLength: 253
                               minLength: 1
                               type: string
@@ -1136,6 +1145,7 @@ spec:
                             repository. The credentials of the repository are never sent to a mirror.
                           properties:
                             name:
+                              description: Name of the Secret.
                               maxLength: 253
                               minLength: 1
                               type: string
@@ -1207,6 +1217,7 @@ spec:
                         type: string
                       commit:
                         description: Commit is the full hash of a commit.
+                        maxLength: 64
                         pattern: ^[0-9a-f]{40}([0-9a-f]{24})?$
                         type: string
                       semver:
@@ -1233,6 +1244,7 @@ spec:
                       known_hosts.
                     properties:
                       name:
+                        description: Name of the Secret.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -1275,6 +1287,7 @@ spec:
                           armored OpenPGP public key, or SSH public keys or allowed signers, one per line.
                         properties:
                           name:
+                            description: Name of the Secret.
                             maxLength: 253
                             minLength: 1
                             type: string
@@ -1510,6 +1523,7 @@ spec:
                           key in PEM (PKCS #8): Ed25519 or ECDSA P-256.
                         properties:
                           name:
+                            description: Name of the Secret.
                             maxLength: 253
                             minLength: 1
                             type: string
@@ -1694,7 +1708,7 @@ spec:
                 so it needs spec.data
               rule: has(self.data) || !has(self.objective) || !has(self.objective.lostWrites)
           status:
-            description: RecoveryPlanStatus is the observed state of a plan.
+            description: Status is the observed state of a plan.
             properties:
               active:
                 description: Active is the plan whose cluster is active. It is set
@@ -1820,7 +1834,8 @@ spec:
                           maxLength: 1024
                           type: string
                         severity:
-                          description: FindingSeverity is the severity of a finding.
+                          description: Severity is Blocker if a rebuild would fail,
+                            and Warning otherwise.
                           enum:
                           - Blocker
                           - Warning
@@ -1920,6 +1935,7 @@ spec:
                 - since
                 type: object
               conditions:
+                description: Conditions include Ready and Recoverable.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1989,16 +2005,20 @@ spec:
                 description: LastDrill is the last rebuild or drill that succeeded.
                 properties:
                   finishedAt:
+                    description: FinishedAt is when the run ended.
                     format: date-time
                     type: string
                   lostWrites:
                     description: LostWrites is status.data.loss of the run, or "unknown".
                       It is empty if the run restored no data.
+                    maxLength: 64
                     type: string
                   name:
+                    description: Name of the run.
+                    maxLength: 253
                     type: string
                   operation:
-                    description: Operation is what a run does.
+                    description: Operation of the run.
                     enum:
                     - Rebuild
                     - Teardown
@@ -2022,9 +2042,11 @@ spec:
                   recoveryTime:
                     description: RecoveryTime of a rebuild or drill. It is empty for
                       other operations.
+                    maxLength: 64
                     type: string
                   result:
-                    description: Result is the result of a finished run.
+                    description: Result is Succeeded or Failed.
+                    maxLength: 32
                     type: string
                   uid:
                     description: UID of the run, because names can be reused.
@@ -2039,16 +2061,20 @@ spec:
                 description: LastRun is the run that finished last.
                 properties:
                   finishedAt:
+                    description: FinishedAt is when the run ended.
                     format: date-time
                     type: string
                   lostWrites:
                     description: LostWrites is status.data.loss of the run, or "unknown".
                       It is empty if the run restored no data.
+                    maxLength: 64
                     type: string
                   name:
+                    description: Name of the run.
+                    maxLength: 253
                     type: string
                   operation:
-                    description: Operation is what a run does.
+                    description: Operation of the run.
                     enum:
                     - Rebuild
                     - Teardown
@@ -2072,9 +2098,11 @@ spec:
                   recoveryTime:
                     description: RecoveryTime of a rebuild or drill. It is empty for
                       other operations.
+                    maxLength: 64
                     type: string
                   result:
-                    description: Result is the result of a finished run.
+                    description: Result is Succeeded or Failed.
+                    maxLength: 32
                     type: string
                   uid:
                     description: UID of the run, because names can be reused.
@@ -2086,6 +2114,8 @@ spec:
                 - result
                 type: object
               observedGeneration:
+                description: ObservedGeneration is the generation of the spec that
+                  this status is for.
                 format: int64
                 minimum: 0
                 type: integer
@@ -2097,6 +2127,7 @@ spec:
                     and artifacts that a cluster was made from.
                   properties:
                     commit:
+                      description: Commit that the point has.
                       maxLength: 64
                       type: string
                     data:
@@ -2119,6 +2150,7 @@ spec:
                       maxLength: 253
                       type: string
                     name:
+                      description: Name of the recovery point in the store.
                       maxLength: 25
                       type: string
                     operation:

@@ -70,8 +70,8 @@ spec:
             type: object
           spec:
             description: |-
-              RecoveryRunSpec is the operation to carry out. It is a union: operation decides which of rebuild, drill and
-              failover may be set. Only cancel can be changed.
+              Spec is the operation to carry out. It is a union: operation decides which of rebuild, drill and failover may be
+              set. Only cancel can be changed.
             properties:
               cancel:
                 description: Cancel ends the run. A deletion that was sent continues.
@@ -226,16 +226,19 @@ spec:
                       description: SignalStatus is the result of one signal.
                       properties:
                         message:
+                          description: Message says what the last probe found.
                           maxLength: 1024
                           type: string
                         name:
+                          description: Name of the signal.
+                          maxLength: 63
                           type: string
                         since:
                           description: Since is when the signal changed to this state.
                           format: date-time
                           type: string
                         state:
-                          description: SignalState is the result of a signal.
+                          description: State is Healthy, Failing, Silent or Unknown.
                           enum:
                           - Healthy
                           - Failing
@@ -479,23 +482,28 @@ spec:
                 && size(self.reason) > 0 && has(self.requestedBy) && size(self.requestedBy)
                 > 0'
           status:
-            description: RecoveryRunStatus is the record of a run. A restarted controller
-              continues the run from it.
+            description: Status is the record of a run. A restarted controller continues
+              the run from it.
             properties:
               approval:
                 description: Approval that the run needs, if its plan requires one.
                 properties:
                   approvedAt:
+                    description: ApprovedAt is when the run accepted the approval.
                     format: date-time
                     type: string
                   approvedBy:
+                    description: ApprovedBy is the user who approved.
+                    maxLength: 1024
                     type: string
                   digest:
                     description: Digest of the plan, operation, commit, manifests
                       and cluster to delete.
+                    maxLength: 128
                     type: string
                   name:
                     description: Name of the RunApproval that the run used.
+                    maxLength: 253
                     type: string
                   reason:
                     description: Reason from the approval.
@@ -529,7 +537,8 @@ spec:
                       maxLength: 1024
                       type: string
                     severity:
-                      description: FindingSeverity is the severity of a finding.
+                      description: Severity is Blocker if a rebuild would fail, and
+                        Warning otherwise.
                       enum:
                       - Blocker
                       - Warning
@@ -606,10 +615,15 @@ spec:
                       maxLength: 1024
                       type: string
                     name:
+                      description: Name of the check.
                       maxLength: 40
                       type: string
                     outcome:
-                      description: CheckOutcome is the result of a check.
+                      description: Outcome is Passed, Failed or NotProvable.
+                      enum:
+                      - Passed
+                      - Failed
+                      - NotProvable
                       type: string
                     took:
                       description: Took is how long the check ran.
@@ -633,19 +647,19 @@ spec:
                     maxLength: 128
                     type: string
                   name:
+                    description: Name of the Cluster object.
                     maxLength: 63
                     type: string
                   uid:
-                    description: |-
-                      UID is a type that holds unique ID values, including UUIDs.  Because we
-                      don't ONLY use UUIDs, this is an alias to string.  Being a type captures
-                      intent and helps make sure that UIDs and names do not get conflated.
+                    description: UID of the Cluster object.
                     type: string
                 required:
                 - name
                 - uid
                 type: object
               conditions:
+                description: Conditions include Succeeded, which is the result of
+                  the run.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -720,6 +734,7 @@ spec:
                   what it restored.
                 properties:
                   backups:
+                    description: Backups that the run took or chose to restore.
                     items:
                       description: DataBackup is one backup of one tool.
                       properties:
@@ -770,6 +785,8 @@ spec:
                       them is unknown.
                     type: string
                   proofs:
+                    description: Proofs are what Jobs of the repository printed about
+                      the data.
                     items:
                       description: DataProof has the facts that a Job of the repository
                         printed about the data.
@@ -777,12 +794,12 @@ spec:
                         after:
                           additionalProperties:
                             type: string
+                          description: After are the facts after the restore.
                           type: object
                         before:
                           additionalProperties:
                             type: string
-                          description: Before are the facts before the last backup,
-                            and After those after the restore.
+                          description: Before are the facts before the last backup.
                           type: object
                         name:
                           description: Name is NAMESPACE/NAME of the CronJob.
@@ -847,10 +864,12 @@ spec:
                     properties:
                       cluster:
                         description: Cluster is the name of the plan's Cluster.
+                        maxLength: 63
                         type: string
                       plan:
                         description: Plan is the name of the plan, in the namespace
                           of the run.
+                        maxLength: 253
                         type: string
                       uid:
                         description: UID of the plan.
@@ -882,6 +901,7 @@ spec:
                   primaryCluster:
                     description: PrimaryCluster is the name of the Cluster of the
                       primary plan.
+                    maxLength: 63
                     type: string
                   standby:
                     description: Standby is true if the cluster that takes over existed
@@ -892,10 +912,12 @@ spec:
                     properties:
                       cluster:
                         description: Cluster is the name of the plan's Cluster.
+                        maxLength: 63
                         type: string
                       plan:
                         description: Plan is the name of the plan, in the namespace
                           of the run.
+                        maxLength: 253
                         type: string
                       uid:
                         description: UID of the plan.
@@ -911,10 +933,12 @@ spec:
                     properties:
                       approvedBy:
                         description: ApprovedBy is the user who let the run continue.
+                        maxLength: 1024
                         type: string
                       digest:
                         description: Digest that the RunApproval must have. It differs
                           from that of the run's first approval.
+                        maxLength: 128
                         type: string
                       reason:
                         description: Reason from the approval.
@@ -953,6 +977,7 @@ spec:
                     type: string
                   phase:
                     description: Phase that failed.
+                    maxLength: 32
                     type: string
                   reason:
                     description: Reason is one CamelCase word for programs.
@@ -999,12 +1024,16 @@ spec:
                   properties:
                     cluster:
                       description: Cluster is the name of the cluster.
+                      maxLength: 253
                       type: string
                     kind:
+                      description: Kind is Kustomization, HelmRelease or Application.
                       type: string
                     name:
+                      description: Name of the owner.
                       type: string
                     namespace:
+                      description: Namespace of the owner.
                       type: string
                     outcome:
                       description: Outcome says at the end of the run whether the
@@ -1032,6 +1061,8 @@ spec:
                     format: date-time
                     type: string
                   fields:
+                    description: Fields is the number of losses in fields of other
+                      objects.
                     format: int32
                     type: integer
                   going:
@@ -1046,8 +1077,8 @@ spec:
                     format: date-time
                     type: string
                   objects:
-                    description: Objects, Fields (of other objects) and Volumes are
-                      the numbers of losses.
+                    description: Objects is the number of objects that a deletion
+                      loses.
                     format: int32
                     type: integer
                   unreadable:
@@ -1056,6 +1087,8 @@ spec:
                     maxLength: 1024
                     type: string
                   volumes:
+                    description: Volumes is the number of volumes that a deletion
+                      loses.
                     format: int32
                     type: integer
                 required:
@@ -1064,6 +1097,8 @@ spec:
                 - volumes
                 type: object
               observedGeneration:
+                description: ObservedGeneration is the generation of the spec that
+                  this status is for.
                 format: int64
                 minimum: 0
                 type: integer
@@ -1083,12 +1118,15 @@ spec:
                     of spec.overrides.
                   properties:
                     name:
+                      description: Name of the Hold.
                       maxLength: 253
                       type: string
                     reason:
+                      description: Reason from the Hold.
                       maxLength: 1024
                       type: string
                     until:
+                      description: Until is when the Hold ends.
                       format: date-time
                       type: string
                   required:
@@ -1099,6 +1137,7 @@ spec:
                 x-kubernetes-list-type: atomic
               phase:
                 description: Phase is a summary for users.
+                maxLength: 32
                 type: string
               phases:
                 description: Phases that the run has started, in order.
@@ -1106,6 +1145,7 @@ spec:
                   description: PhaseRecord is a phase that a run has started.
                   properties:
                     finishedAt:
+                      description: FinishedAt is when the phase ended.
                       format: date-time
                       type: string
                     message:
@@ -1113,7 +1153,8 @@ spec:
                       maxLength: 4096
                       type: string
                     name:
-                      description: Phase names one part of a run.
+                      description: Name of the phase.
+                      maxLength: 32
                       type: string
                     paused:
                       description: |-
@@ -1121,6 +1162,7 @@ spec:
                         time does not count towards the time limit of the phase.
                       type: string
                     startedAt:
+                      description: StartedAt is when the phase began.
                       format: date-time
                       type: string
                   required:
@@ -1192,9 +1234,11 @@ spec:
                   clusterDigest:
                     description: ClusterDigest is the SHA-256 of the rendered Cluster
                       API manifests.
+                    maxLength: 64
                     type: string
                   commit:
                     description: Commit is the full hash.
+                    maxLength: 64
                     type: string
                   commitTime:
                     description: CommitTime is when the commit was made.
@@ -1280,11 +1324,12 @@ spec:
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   planGeneration:
+                    description: PlanGeneration is the generation of the plan that
+                      was copied.
                     format: int64
                     type: integer
                   planUID:
-                    description: PlanUID and PlanGeneration identify the version of
-                      the plan that was copied.
+                    description: PlanUID is the UID of the plan that was copied.
                     type: string
                   point:
                     description: Point is the recovery point that the commit, the
@@ -1320,6 +1365,7 @@ spec:
                     type: string
                   renderDigest:
                     description: RenderDigest is the SHA-256 of the rendered workloads.
+                    maxLength: 64
                     type: string
                   replacedDigest:
                     description: |-
@@ -1447,6 +1493,7 @@ spec:
                           or none is needed. Nothing is released before.
                         type: boolean
                       finishedAt:
+                        description: FinishedAt is when the drain ended.
                         format: date-time
                         type: string
                       found:
@@ -1497,6 +1544,7 @@ spec:
                         format: int32
                         type: integer
                       message:
+                        description: Message describes the outcome.
                         maxLength: 4096
                         type: string
                       newest:
@@ -1506,7 +1554,7 @@ spec:
                         format: date-time
                         type: string
                       outcome:
-                        description: DrainOutcome is the result of a drain.
+                        description: Outcome is how the drain ended.
                         enum:
                         - NothingToDo
                         - Drained
@@ -1539,6 +1587,7 @@ spec:
                   name:
                     description: Name of the Cluster object in the namespace of the
                       run.
+                    maxLength: 253
                     type: string
                   recalledAt:
                     description: RecalledAt is when Refloat cancelled a recorded deletion
@@ -1558,15 +1607,20 @@ spec:
                 description: Progress of the current phase.
                 properties:
                   applied:
+                    description: Applied is the number of objects that were applied.
                     format: int32
                     type: integer
                   healthy:
+                    description: Healthy is the number of objects that are healthy.
                     format: int32
                     type: integer
                   notProvable:
+                    description: NotProvable is the number of objects whose health
+                      cannot be shown, for example on simulated nodes.
                     format: int32
                     type: integer
                   total:
+                    description: Total is the number of objects to apply.
                     format: int32
                     type: integer
                   wave:
@@ -1595,6 +1649,7 @@ spec:
                     format: int64
                     type: integer
                   name:
+                    description: Name of the ConfigMap.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -1605,9 +1660,12 @@ spec:
                 description: Retried is the failed run that this run continues.
                 properties:
                   name:
+                    description: Name of the run.
+                    maxLength: 253
                     type: string
                   phase:
                     description: Phase that failed.
+                    maxLength: 32
                     type: string
                   startedAt:
                     description: StartedAt is when the first attempt started. The
@@ -1654,6 +1712,7 @@ spec:
                           or none is needed. Nothing is released before.
                         type: boolean
                       finishedAt:
+                        description: FinishedAt is when the drain ended.
                         format: date-time
                         type: string
                       found:
@@ -1704,6 +1763,7 @@ spec:
                         format: int32
                         type: integer
                       message:
+                        description: Message describes the outcome.
                         maxLength: 4096
                         type: string
                       newest:
@@ -1713,7 +1773,7 @@ spec:
                         format: date-time
                         type: string
                       outcome:
-                        description: DrainOutcome is the result of a drain.
+                        description: Outcome is how the drain ended.
                         enum:
                         - NothingToDo
                         - Drained
@@ -1746,6 +1806,7 @@ spec:
                   name:
                     description: Name of the Cluster object in the namespace of the
                       run.
+                    maxLength: 253
                     type: string
                   recalledAt:
                     description: RecalledAt is when Refloat cancelled a recorded deletion
@@ -1766,18 +1827,28 @@ spec:
                   rendering.
                 properties:
                   changed:
+                    description: Changed is the number of objects that differ from
+                      the rendering, or could not be compared.
                     format: int32
                     type: integer
                   extra:
+                    description: Extra is the number of objects that are not rendered,
+                      expected, derived or created by Kubernetes.
                     format: int32
                     type: integer
                   matched:
+                    description: Matched is the number of objects that exist with
+                      all rendered fields.
                     format: int32
                     type: integer
                   missing:
+                    description: Missing is the number of rendered objects that do
+                      not exist.
                     format: int32
                     type: integer
                   notProvable:
+                    description: NotProvable is the number of objects whose health
+                      cannot be shown, for example on simulated nodes.
                     format: int32
                     type: integer
                   notReported:
@@ -1787,6 +1858,7 @@ spec:
                     format: int32
                     type: integer
                   rendered:
+                    description: Rendered is the number of rendered objects.
                     format: int32
                     type: integer
                   skipped:
@@ -1830,6 +1902,7 @@ spec:
                     maxLength: 253
                     type: string
                   since:
+                    description: Since is when the wait began.
                     format: date-time
                     type: string
                   until:

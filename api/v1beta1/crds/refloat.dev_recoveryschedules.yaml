@@ -73,8 +73,8 @@ spec:
             type: object
           spec:
             description: |-
-              RecoveryScheduleSpec sets when the clusters of the selected plans are deleted, rebuilt and
-              drilled. A manual change of a cluster remains until the next time in the schedule.
+              Spec sets when the clusters of the selected plans are deleted, rebuilt and drilled. A manual change of a cluster
+              remains until the next time in the schedule.
             properties:
               calendar:
                 description: Calendar lists holidays on which some operations are
@@ -535,10 +535,11 @@ spec:
               rule: '!has(self.teardown) || !has(self.rebuild) || !has(self.rebuild.readyBy)
                 || self.teardown.cron != self.rebuild.readyBy'
           status:
-            description: RecoveryScheduleStatus is the observed state of a schedule.
-              What it did for each cluster is in the ClusterRecord.
+            description: Status is the observed state of a schedule. What it did for
+              each cluster is in the ClusterRecord.
             properties:
               conditions:
+                description: Conditions include Ready.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -616,6 +617,8 @@ spec:
                 format: date-time
                 type: string
               observedGeneration:
+                description: ObservedGeneration is the generation of the spec that
+                  this status is for.
                 format: int64
                 minimum: 0
                 type: integer

@@ -59,7 +59,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: RunApprovalSpec identifies what is approved and by whom.
+            description: Spec identifies what is approved and by whom.
             properties:
               approvedBy:
                 description: ApprovedBy is the user who creates the approval. The

@@ -65,7 +65,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: TeardownBudgetSpec selects plans and sets their limits.
+            description: Spec selects plans and sets their limits.
             properties:
               maxDown:
                 anyOf:
@@ -151,7 +151,7 @@ spec:
             - message: set maxPerHour, maxDown or both
               rule: has(self.maxPerHour) || has(self.maxDown)
           status:
-            description: TeardownBudgetStatus shows how much of the budget is used.
+            description: Status shows how much of the budget is used.
             properties:
               clusters:
                 description: Clusters is the number of clusters of the selected plans,
@@ -159,6 +159,7 @@ spec:
                 format: int32
                 type: integer
               conditions:
+                description: Conditions include Ready.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -230,6 +231,8 @@ spec:
                 format: int32
                 type: integer
               observedGeneration:
+                description: ObservedGeneration is the generation of the spec that
+                  this status is for.
                 format: int64
                 minimum: 0
                 type: integer
@@ -253,10 +256,11 @@ spec:
                         deleted.
                       type: boolean
                     run:
-                      description: Run is the name of the run, and UID its UID.
+                      description: Run is the name of the run.
                       maxLength: 253
                       type: string
                     takenAt:
+                      description: TakenAt is when the run took the slot.
                       format: date-time
                       type: string
                     uid:
