@@ -26,7 +26,7 @@ mv $work/src/book.toml $work
 # the code, so those links lead to the repository. mdBook turns each README.md into index.html, but not the links to it.
 (cd $work/src && find . -name '*.md' ! -name SUMMARY.md) | while read -r page; do
 	up=$(dirname "$page" | sed 's|^\.||; s|/[^/]*|\\.\\./|g')
-	sed -i -e "s|]($up\.\./|]($repository/blob/main/|g" -e 's|\(]([a-z/]*\)README\.md|\1index.html|g' "$work/src/$page"
+	sed -i -e "s|]($up\.\./|]($repository/blob/main/|g" -e 's|\(]([a-z./]*\)README\.md|\1index.html|g' "$work/src/$page"
 done
 
 mdbook-mermaid install $work
