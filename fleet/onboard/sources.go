@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"net/url"
 	"path"
 	"regexp"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/manifests/source/worktree"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/owners"
 )
@@ -73,7 +73,7 @@ func (i *Importer) fromOwner(ctx context.Context, d *Draft, obs capi.Observation
 }
 
 func argoSource(application owners.Owner) v1beta1.GitSource {
-	src := v1beta1.GitSource{URL: withoutCredentials(application.Text("spec", "source", "repoURL"))}
+	src := v1beta1.GitSource{URL: worktree.WithoutUser(application.Text("spec", "source", "repoURL"))}
 	switch revision := application.Text("spec", "source", "targetRevision"); {
 	case fullCommit.MatchString(revision):
 		src.Ref.Commit = revision
@@ -100,7 +100,7 @@ func fluxSource(ctx context.Context, c client.Reader, kustomization owners.Owner
 	if err := c.Get(ctx, repositoryKey, repository.Unstructured); err != nil {
 		return v1beta1.GitSource{}, fmt.Errorf("read the source of %s: %w", kustomization.Ref(), err)
 	}
-	src := v1beta1.GitSource{URL: withoutCredentials(repository.Text("spec", "url")), Ref: fluxRef(repository)}
+	src := v1beta1.GitSource{URL: worktree.WithoutUser(repository.Text("spec", "url")), Ref: fluxRef(repository)}
 	if name := repository.Text("spec", "secretRef", "name"); name != "" {
 		src.SecretRef = &v1beta1.LocalSecretReference{Name: name}
 	}
@@ -123,14 +123,6 @@ func fluxRef(repository owners.Owner) v1beta1.GitRef {
 		return v1beta1.GitRef{Tag: ref("tag")}
 	}
 	return v1beta1.GitRef{Branch: cmp.Or(ref("branch"), "master")}
-}
-
-func withoutCredentials(address string) string {
-	if u, err := url.Parse(address); err == nil && u.User != nil && u.Scheme != "ssh" {
-		u.User = nil
-		return u.String()
-	}
-	return address
 }
 
 // findState finds the workloads in the same repository: those that Flux applies to the cluster from

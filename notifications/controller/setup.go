@@ -44,23 +44,18 @@ func SetupWithManager(mgr ctrl.Manager, wall clock.PassiveClock) error {
 			predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{},
 		))).
 		Watches(&v1beta1.RecoveryPlan{}, all, builder.WithPredicates(predicate.Or[client.Object](
-			predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: planChanged},
+			predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: ctrlopts.Updates(planChanged)},
 		))).
-		Watches(&v1beta1.RecoveryRun{}, all, builder.WithPredicates(predicate.Funcs{UpdateFunc: runChanged})).
+		Watches(&v1beta1.RecoveryRun{}, all, builder.WithPredicates(predicate.Funcs{UpdateFunc: ctrlopts.Updates(runChanged)})).
 		Watches(&v1beta1.RecoverySchedule{}, all, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&v1beta1.ClusterRecord{}, all, builder.WithPredicates(predicate.Funcs{UpdateFunc: recordChanged})).
+		Watches(&v1beta1.ClusterRecord{}, all, builder.WithPredicates(predicate.Funcs{UpdateFunc: ctrlopts.Updates(recordChanged)})).
 		Watches(&v1beta1.FailoverPolicy{}, all).
 		WithOptions(ctrlopts.New(workers, firstBackoff, lastBackoff)).
 		Complete(&Reconciler{Client: mgr.GetClient(), Reader: mgr.GetAPIReader(), Clock: wall})
 }
 
 // runChanged reports whether an update can change the events of a run. Most updates are progress.
-func runChanged(e event.UpdateEvent) bool {
-	was, ok := e.ObjectOld.(*v1beta1.RecoveryRun)
-	is, isRun := e.ObjectNew.(*v1beta1.RecoveryRun)
-	if !ok || !isRun {
-		return true
-	}
+func runChanged(was, is *v1beta1.RecoveryRun) bool {
 	awaited := func(run *v1beta1.RecoveryRun) string {
 		if asked := recovery.AwaitedApproval(run); asked != nil {
 			return asked.Digest
@@ -78,16 +73,14 @@ func fromPoint(run *v1beta1.RecoveryRun) bool {
 }
 
 // planChanged reports whether an update changes the events of a plan.
-func planChanged(e event.UpdateEvent) bool {
-	was, ok := e.ObjectOld.(*v1beta1.RecoveryPlan)
-	is, isPlan := e.ObjectNew.(*v1beta1.RecoveryPlan)
-	return !ok || !isPlan || !slices.Equal(notifications.OfPlan(was), notifications.OfPlan(is))
+func planChanged(was, is *v1beta1.RecoveryPlan) bool {
+	return !slices.Equal(notifications.OfPlan(was), notifications.OfPlan(is))
 }
 
 // recordChanged reports whether a schedule has announced a teardown or missed a time.
-func recordChanged(e event.UpdateEvent) bool {
-	news := func(o client.Object) (times []string) {
-		for _, entry := range o.(*v1beta1.ClusterRecord).Status.Schedules {
+func recordChanged(was, is *v1beta1.ClusterRecord) bool {
+	news := func(record *v1beta1.ClusterRecord) (times []string) {
+		for _, entry := range record.Status.Schedules {
 			times = append(times, entry.Notified)
 			for _, t := range entry.Transitions {
 				if t.Outcome == v1beta1.OutcomeMissed {
@@ -97,7 +90,7 @@ func recordChanged(e event.UpdateEvent) bool {
 		}
 		return times
 	}
-	return !slices.Equal(news(e.ObjectOld), news(e.ObjectNew))
+	return !slices.Equal(news(was), news(is))
 }
 
 // notifiersOfNamespace returns a handler that queues all Notifiers in the namespace of an object.

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -38,12 +37,9 @@ type PlanLoss struct {
 // PreviewPlan compares the plan's live cluster with the manifests that the plan refers to now. It
 // changes nothing. An error means that the losses are unknown.
 func PreviewPlan(ctx context.Context, c client.Client, o LossOptions) (*PlanLoss, error) {
-	plan := &v1beta1.RecoveryPlan{}
-	if err := c.Get(ctx, client.ObjectKey{Namespace: o.Namespace, Name: o.Plan}, plan); err != nil {
-		if apierrors.IsNotFound(err) {
-			return nil, fmt.Errorf("plan %q not found in namespace %q. List plans: refloat get plans", o.Plan, o.Namespace)
-		}
-		return nil, fmt.Errorf("read the plan: %w", err)
+	plan, err := access.RequirePlan(ctx, c, o.Namespace, o.Plan)
+	if err != nil {
+		return nil, err
 	}
 	return PreviewLoss(ctx, access.ForUser(c, ""), o.Engine, plan)
 }

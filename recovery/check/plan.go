@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 )
 
 // planLimit limits all checks of a plan. Those that were not made by then are unknown.
@@ -45,12 +46,9 @@ func (c *Checker) CheckPlan(ctx context.Context, plan *v1beta1.RecoveryPlan, sin
 
 // rebuildOf returns the rebuild that would be started now.
 func rebuildOf(plan *v1beta1.RecoveryPlan) *v1beta1.RecoveryRun {
-	run := &v1beta1.RecoveryRun{
-		Spec: v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: plan.Name}, Operation: v1beta1.OperationRebuild},
-	}
-	run.Namespace, run.Name, run.UID = plan.Namespace, plan.Name, plan.UID
-	run.Status.Pinned = &v1beta1.PinnedInputs{PlanUID: plan.UID, PlanGeneration: plan.Generation, Plan: *plan.Spec.DeepCopy()}
-	run.Status.Pinned.CompromisedSince = plan.CompromisedSince()
+	run := access.AsRun(plan.DeepCopy())
+	run.Name, run.UID, run.Spec.Operation = plan.Name, plan.UID, v1beta1.OperationRebuild
+	run.Status.Pinned.PlanGeneration = plan.Generation
 	return run
 }
 

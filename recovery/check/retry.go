@@ -2,9 +2,7 @@ package check
 
 import (
 	"context"
-	"fmt"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -22,7 +20,8 @@ func checkRetry(ctx context.Context, s *Subject) []Finding {
 			"plan %s is marked as compromised, so no run continues with an earlier cluster. Start another one: refloat rebuild %[1]s",
 			run.Spec.PlanRef.Name)
 	}
-	failed, err := s.failedRun(ctx, run)
+	key := client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.Rebuild.RetryOf}
+	failed, err := access.Optional(ctx, s.Reader, "the failed run", key, &v1beta1.RecoveryRun{})
 	if err != nil {
 		return failure(err)
 	}
@@ -58,25 +57,12 @@ func checkRetry(ctx context.Context, s *Subject) []Finding {
 	return noLeftovers(ctx, s)
 }
 
-// failedRun returns the run that is retried; nil if it does not exist.
-func (c *Checker) failedRun(ctx context.Context, run *v1beta1.RecoveryRun) (*v1beta1.RecoveryRun, error) {
-	failed := &v1beta1.RecoveryRun{}
-	err := c.Reader.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.Rebuild.RetryOf}, failed)
-	if apierrors.IsNotFound(err) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("read the failed run %s: %w", run.Spec.Rebuild.RetryOf, err)
-	}
-	return failed, nil
-}
-
 // notYetUp refuses a cluster that another run has brought up since. Users work in it, and applying
 // everything again would undo their changes.
 func (c *Checker) notYetUp(ctx context.Context, run *v1beta1.RecoveryRun, target *v1beta1.Incarnation) error {
 	record, err := c.ClusterRecord(ctx, run.Namespace, target.Name)
-	known := record.Incarnation
-	if err != nil || known.UID != target.UID || !known.Recovered {
+	known := record.IncarnationOf(target.UID)
+	if err != nil || !known.Recovered {
 		return err
 	}
 	return recovery.Faultf(v1beta1.ReasonRequestRefused,

@@ -118,12 +118,9 @@ func (r *requests) answer(ctx context.Context, request *v1beta1.PlanRequest) (no
 		lines, err := r.keeper().Restore(ctx, o.Ticket, request.Namespace, request.Spec.User)
 		return planrequest.Answer{Lines: lines}, err
 	}
-	plan, err := r.PlanNamed(ctx, request.Namespace, request.Spec.PlanRef.Name)
+	plan, err := access.RequirePlan(ctx, r.Reader, request.Namespace, request.Spec.PlanRef.Name)
 	if err != nil {
 		return none, err
-	}
-	if plan == nil {
-		return none, fmt.Errorf("plan %q not found in namespace %q. List plans: refloat get plans", request.Spec.PlanRef.Name, request.Namespace)
 	}
 	if slices.Contains(revealing, request.Spec.Type) {
 		if _, _, err := r.Live(ctx, plan); err != nil { // it refuses the management cluster, which has other tenants

@@ -12,7 +12,6 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -44,9 +43,6 @@ const (
 	// firstBackoff and lastBackoff limit the delay after a failed reconcile.
 	firstBackoff = 100 * time.Millisecond
 	lastBackoff  = 30 * time.Second
-	// workEvents is how many events of background work can wait for the queue. More than that block
-	// the work.
-	workEvents = 1024
 	// concurrent is how many runs are reconciled at a time. Most of them wait for an API server.
 	concurrent = 32
 )
@@ -55,17 +51,8 @@ const (
 // AddToScheme, and its cache needs queue.Index.
 func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	o = o.withDefaults()
-	reported := make(chan event.GenericEvent, workEvents)
-	done := make(chan struct{})
-	notify := func(run client.ObjectKey) {
-		e := event.GenericEvent{Object: &v1beta1.RecoveryRun{}}
-		e.Object.SetNamespace(run.Namespace)
-		e.Object.SetName(run.Name)
-		select {
-		case reported <- e:
-		case <-done: // the controller has stopped
-		}
-	}
+	reported := &ctrlopts.Trigger{}
+	notify := reported.Wake
 	clusters, err := NewClusters(mgr, o)
 	if err != nil {
 		return err
@@ -74,7 +61,6 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	r.AssumeRole = clusters.Workloads().AssumeRoleWith
 	stop := manager.RunnableFunc(func(ctx context.Context) error {
 		<-ctx.Done()
-		close(done)
 		r.Work.Stop()
 		return nil
 	})
@@ -104,7 +90,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 }
 
 // watch adds the controller with all that can let a run continue.
-func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported <-chan event.GenericEvent) error {
+func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported source.Source) error {
 	cached, options := mgr.GetCache(), ctrlopts.New(concurrent, firstBackoff, lastBackoff)
 	ctrlopts.Fair(&options, func(key types.NamespacedName) ctrlopts.Class {
 		run := &v1beta1.RecoveryRun{}
@@ -127,7 +113,7 @@ func (r *Reconciler) watch(mgr ctrl.Manager, o Options, reported <-chan event.Ge
 		Watches(&v1beta1.RecoveryPlan{}, handler.EnqueueRequestsFromMapFunc(stoppedBy(cached)),
 			builder.WithPredicates(predicate.Or[client.Object](editedOrGone, newlyMarked))).
 		Watches(capi.ClusterMetadata(mgr.GetRESTMapper()), handler.EnqueueRequestsFromMapFunc(workingOn(cached, o.Role))).
-		WatchesRawSource(source.Channel(reported, &handler.EnqueueRequestForObject{})).
+		WatchesRawSource(reported).
 		WithOptions(options)
 	if o.Role.IsShard() { // the rest is for runs that have not started
 		return b.Complete(r)

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -222,12 +221,9 @@ func runningCluster(ctx context.Context, a *access.Access, plan *v1beta1.Recover
 // lastApplied returns the plan, and the run that created its present cluster. For an imported cluster, that
 // run has no name and no commit.
 func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1beta1.RecoveryPlan, *v1beta1.RecoveryRun, error) {
-	plan := &v1beta1.RecoveryPlan{}
-	if err := a.Reader.Get(ctx, client.ObjectKey{Namespace: o.Namespace, Name: o.Plan}, plan); err != nil {
-		if apierrors.IsNotFound(err) {
-			return nil, nil, fmt.Errorf("plan %q not found in namespace %q. List plans: refloat get plans", o.Plan, o.Namespace)
-		}
-		return nil, nil, fmt.Errorf("read the plan: %w", err)
+	plan, err := access.RequirePlan(ctx, a.Reader, o.Namespace, o.Plan)
+	if err != nil {
+		return nil, nil, err
 	}
 	clusters, obs, err := runningCluster(ctx, a, plan)
 	if err != nil {

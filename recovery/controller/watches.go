@@ -13,6 +13,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/drill"
@@ -147,11 +148,9 @@ var editedOrGone = predicate.And(
 // newlyMarked selects plans that distrust more than before.
 var newlyMarked = predicate.Funcs{
 	CreateFunc: func(event.CreateEvent) bool { return false },
-	UpdateFunc: func(e event.UpdateEvent) bool {
-		before, wasPlan := e.ObjectOld.(*v1beta1.RecoveryPlan)
-		after, isPlan := e.ObjectNew.(*v1beta1.RecoveryPlan)
-		return wasPlan && isPlan && after.Status.Compromise != nil && !after.CompromisedSince().Equal(before.CompromisedSince())
-	},
+	UpdateFunc: ctrlopts.Updates(func(before, after *v1beta1.RecoveryPlan) bool {
+		return after.Status.Compromise != nil && !after.CompromisedSince().Equal(before.CompromisedSince())
+	}),
 }
 
 // requestedBy maps a changed or deleted schedule to its runs that have not started.

@@ -6,24 +6,21 @@
 package controller
 
 import (
-	"context"
 	"sync"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/username"
 )
 
 // Reconciler reconciles schedules and their plans.
 type Reconciler struct {
+	Options
 	// Client reads from a cache with the indexes of SetupWithManager, and writes as the scheduler.
 	Client client.Client
 	// Reader reads ConfigMaps with calendars from the API server. They are not watched, so that the
@@ -33,17 +30,7 @@ type Reconciler struct {
 	// status, because the storeID in the spec opens recovery points.
 	Records  client.Client
 	Recorder events.EventRecorder
-	Clock    clock.PassiveClock
-	// ClusterUID returns the UID of the Cluster of a plan, no matter who created it; empty if there is none.
-	ClusterUID func(ctx context.Context, plan *v1beta1.RecoveryPlan) (types.UID, error)
-	// Elsewhere returns why another plan's cluster is active instead of this one's; empty when it
-	// is not. It is called before a rebuild, and nil without failovers.
-	Elsewhere func(ctx context.Context, plan *v1beta1.RecoveryPlan) (string, error)
-	// MaxActive is the controller's limit for concurrent runs; 0 for none.
-	MaxActive int
-	// System is the controller's own namespace. Its holds can apply to all namespaces. Empty for
-	// none.
-	System    string
+
 	tables    sync.Map // client.ObjectKey of a schedule to compiled
 	rosters   sync.Map // client.ObjectKey of a schedule to *roster
 	skews     skews

@@ -5,13 +5,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync/atomic"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -33,21 +31,21 @@ const (
 	workers = 16
 )
 
-type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
-
 // Options configures the controller.
 type Options struct {
 	// Clock defaults to the machine's clock.
 	Clock clock.PassiveClock
-	// ClusterUID is documented in Reconciler.
+	// ClusterUID returns the UID of the Cluster of a plan, no matter who created it; empty if there is none.
 	ClusterUID func(ctx context.Context, plan *v1beta1.RecoveryPlan) (types.UID, error)
-	// Elsewhere is documented in Reconciler.
+	// Elsewhere returns why another plan's cluster is active instead of this one's; empty when it
+	// is not. It is called before a rebuild, and nil without failovers.
 	Elsewhere func(ctx context.Context, plan *v1beta1.RecoveryPlan) (string, error)
 	// InUse returns how the cluster of a plan is used; empty when it is not.
 	InUse func(ctx context.Context, plan *v1beta1.RecoveryPlan, policy v1beta1.InUsePolicy) (string, error)
-	// MaxActive and System are documented in Reconciler.
+	// MaxActive is the controller's limit for concurrent runs; 0 for none.
 	MaxActive int
-	System    string
+	// System is the controller's own namespace. Its holds can apply to all namespaces. Empty for none.
+	System string
 	// Access is the connection to the management cluster for writes and for calendars. The default
 	// is the manager's connection.
 	Access *rest.Config
@@ -72,8 +70,8 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	if err != nil {
 		return fmt.Errorf("set up the schedule controller: connect to the management cluster: %w", err)
 	}
-	ofSchedules, ofPlans := &trigger{}, &trigger{}
-	r := newReconciler(writer, reader, records, mgr.GetEventRecorder("refloat-schedules"), o, ofSchedules.wake, ofPlans.wake)
+	ofSchedules, ofPlans := &ctrlopts.Trigger{}, &ctrlopts.Trigger{}
+	r := newReconciler(writer, reader, records, mgr.GetEventRecorder("refloat-schedules"), o, ofSchedules.Wake, ofPlans.Wake)
 	cached := mgr.GetCache()
 	scheduled := ctrl.NewControllerManagedBy(mgr).
 		Named("recoveryschedule").
@@ -105,22 +103,6 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 	return nil
 }
 
-// trigger is a source of requests that the Reconciler makes itself.
-type trigger struct{ queue atomic.Pointer[requestQueue] }
-
-// Start implements source.Source.
-func (t *trigger) Start(_ context.Context, queue requestQueue) error {
-	t.queue.Store(&queue)
-	return nil
-}
-
-// wake adds a request. Before the start it need not, because a controller begins with all its objects.
-func (t *trigger) wake(key client.ObjectKey) {
-	if queue := t.queue.Load(); queue != nil {
-		(*queue).Add(reconcile.Request{NamespacedName: key})
-	}
-}
-
 // wakeAll triggers all schedules and their plans.
 func (r *Reconciler) wakeAll() {
 	r.rosters.Range(func(key, stored any) bool {
@@ -142,8 +124,7 @@ func newReconciler(
 	wakeSchedule, wakePlan func(client.ObjectKey),
 ) *Reconciler {
 	r := &Reconciler{
-		Client: c, Reader: reader, Records: records, Recorder: recorder, Clock: o.Clock, ClusterUID: o.ClusterUID, Elsewhere: o.Elsewhere,
-		MaxActive: o.MaxActive, System: o.System, wakeSchedule: wakeSchedule, wakePlan: wakePlan,
+		Options: o, Client: c, Reader: reader, Records: records, Recorder: recorder, wakeSchedule: wakeSchedule, wakePlan: wakePlan,
 		skews:     skews{of: map[client.ObjectKey]map[string]string{}},
 		calendars: newFetched(download, o.Clock.Now, wakeSchedule),
 	}

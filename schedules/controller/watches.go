@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
 )
 
 // planEdited passes changes of a plan's spec and labels.
@@ -35,16 +36,11 @@ func recoverableAt(o client.Object) string {
 
 // runMoved passes runs that were created, started, finished or deleted.
 var runMoved = predicate.Funcs{
-	UpdateFunc: func(e event.UpdateEvent) bool {
-		before, ok1 := e.ObjectOld.(*v1beta1.RecoveryRun)
-		after, ok2 := e.ObjectNew.(*v1beta1.RecoveryRun)
-		if !ok1 || !ok2 {
-			return false
-		}
+	UpdateFunc: ctrlopts.Updates(func(before, after *v1beta1.RecoveryRun) bool {
 		started := (before.Status.StartedAt == nil) != (after.Status.StartedAt == nil)
 		finished := (before.Status.FinishedAt == nil) != (after.Status.FinishedAt == nil)
 		return started || finished
-	},
+	}),
 	// Ignore runs that a schedule created.
 	CreateFunc: func(e event.CreateEvent) bool {
 		run, ok := e.Object.(*v1beta1.RecoveryRun)
@@ -59,9 +55,9 @@ var runMoved = predicate.Funcs{
 
 // statusChanged ignores the writes of runs to a ClusterRecord.
 var statusChanged = predicate.Funcs{
-	UpdateFunc: func(e event.UpdateEvent) bool {
-		return !equality.Semantic.DeepEqual(e.ObjectOld.(*v1beta1.ClusterRecord).Status, e.ObjectNew.(*v1beta1.ClusterRecord).Status)
-	},
+	UpdateFunc: ctrlopts.Updates(func(before, after *v1beta1.ClusterRecord) bool {
+		return !equality.Semantic.DeepEqual(before.Status, after.Status)
+	}),
 }
 
 // delayPerPlan is how long a large schedule gathers the news of its plans. Its status sums them all up, so a reconcile for
@@ -70,7 +66,7 @@ const delayPerPlan = 10 * time.Millisecond
 
 // gathered is like handler.EnqueueRequestsFromMapFunc, with the delay of each schedule.
 func gathered(cached client.Reader, of handler.MapFunc) handler.EventHandler {
-	add := func(ctx context.Context, o client.Object, q requestQueue) {
+	add := func(ctx context.Context, o client.Object, q ctrlopts.Queue) {
 		for _, request := range of(ctx, o) {
 			schedule := &v1beta1.RecoverySchedule{}
 			_ = cached.Get(ctx, request.NamespacedName, schedule, client.UnsafeDisableDeepCopy) // one that is gone has no delay
@@ -78,12 +74,12 @@ func gathered(cached client.Reader, of handler.MapFunc) handler.EventHandler {
 		}
 	}
 	return handler.Funcs{
-		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requestQueue) { add(ctx, e.Object, q) },
-		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
+		CreateFunc: func(ctx context.Context, e event.CreateEvent, q ctrlopts.Queue) { add(ctx, e.Object, q) },
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q ctrlopts.Queue) {
 			add(ctx, e.ObjectOld, q) // a plan may have lost the selected labels
 			add(ctx, e.ObjectNew, q)
 		},
-		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requestQueue) { add(ctx, e.Object, q) },
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q ctrlopts.Queue) { add(ctx, e.Object, q) },
 	}
 }
 

@@ -151,14 +151,14 @@ func (t *Tree) Addresses() (all []string) {
 	})
 	for _, remote := range remotes {
 		for _, address := range remote.Config().URLs {
-			all = append(all, withoutUser(address))
+			all = append(all, WithoutUser(address))
 		}
 	}
 	return all
 }
 
-// withoutUser removes the place where CI systems put their token.
-func withoutUser(address string) string {
+// WithoutUser removes the place where CI systems put their token.
+func WithoutUser(address string) string {
 	if u, err := url.Parse(address); err == nil && u.Scheme != "ssh" && u.User != nil {
 		u.User = nil
 		return u.String()
@@ -177,7 +177,7 @@ func SetAddresses(repository string, addresses []string) error {
 	}
 	origin := &config.RemoteConfig{Name: git.DefaultRemoteName}
 	for _, address := range addresses {
-		origin.URLs = append(origin.URLs, withoutUser(address))
+		origin.URLs = append(origin.URLs, WithoutUser(address))
 	}
 	_, err = repo.CreateRemote(origin)
 	return err

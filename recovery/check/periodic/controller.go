@@ -11,7 +11,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -19,7 +18,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
-	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -71,8 +69,6 @@ const (
 
 // SetupWithManager adds the controller to a manager.
 func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
-	woken := make(chan event.GenericEvent, 1024)
-	r.news.wake = woken
 	options := ctrlopts.New(parallelChecks, firstBackoff, lastBackoff)
 	ctrlopts.Fair(&options, func(key types.NamespacedName) ctrlopts.Class {
 		plan := &v1beta1.RecoveryPlan{}
@@ -87,7 +83,7 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 		Watches(&v1beta1.RecoveryPlan{}, r.debounced(),
 			builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, asks))).
 		Watches(&v1beta1.RecoveryRun{}, r.debounced(), builder.WithPredicates(ends)).
-		WatchesRawSource(source.Channel(woken, &handler.EnqueueRequestForObject{})).
+		WatchesRawSource(&r.news.trigger).
 		WithOptions(options).
 		Complete(r)
 	if err != nil {
@@ -98,14 +94,9 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 
 // asks selects plans with a new request for a check, from a user or a Git server, or with another last run.
 var asks = predicate.Funcs{
-	UpdateFunc: func(e event.UpdateEvent) bool {
-		was, ok := e.ObjectOld.(*v1beta1.RecoveryPlan)
-		is, also := e.ObjectNew.(*v1beta1.RecoveryPlan)
-		if !ok || !also {
-			return false
-		}
+	UpdateFunc: ctrlopts.Updates(func(was, is *v1beta1.RecoveryPlan) bool {
 		return verdict.Asked(was) != verdict.Asked(is) || lastRun(was) != lastRun(is) || verdict.Hurried(was, is)
-	},
+	}),
 }
 
 func lastRun(plan *v1beta1.RecoveryPlan) types.UID {
@@ -120,26 +111,22 @@ func lastRun(plan *v1beta1.RecoveryPlan) types.UID {
 var ends = predicate.Funcs{
 	CreateFunc: func(event.CreateEvent) bool { return false },
 	DeleteFunc: func(e event.DeleteEvent) bool { return queue.HasWork(e.Object) },
-	UpdateFunc: func(e event.UpdateEvent) bool {
-		was, ok := e.ObjectOld.(*v1beta1.RecoveryRun)
-		is, also := e.ObjectNew.(*v1beta1.RecoveryRun)
-		return ok && also && was.Status.FinishedAt == nil && is.Status.FinishedAt != nil
-	},
+	UpdateFunc: ctrlopts.Updates(func(was, is *v1beta1.RecoveryRun) bool {
+		return was.Status.FinishedAt == nil && is.Status.FinishedAt != nil
+	}),
 }
 
 // debounced triggers a check a moment after the first change, so that it covers the changes
 // that follow at once.
 func (r *Reconciler) debounced() handler.EventHandler {
-	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
-	after := func(q queue, o client.Object) {
+	after := func(q ctrlopts.Queue, o client.Object) {
 		r.news.changed(planOf(o), r.Clock.Now())
 		q.AddAfter(reconcile.Request{NamespacedName: planOf(o)}, debounce)
 	}
 	return handler.Funcs{
-		CreateFunc:  func(_ context.Context, e event.CreateEvent, q queue) { after(q, e.Object) },
-		UpdateFunc:  func(_ context.Context, e event.UpdateEvent, q queue) { after(q, e.ObjectNew) },
-		DeleteFunc:  func(_ context.Context, e event.DeleteEvent, q queue) { after(q, e.Object) },
-		GenericFunc: func(_ context.Context, e event.GenericEvent, q queue) { after(q, e.Object) },
+		CreateFunc: func(_ context.Context, e event.CreateEvent, q ctrlopts.Queue) { after(q, e.Object) },
+		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q ctrlopts.Queue) { after(q, e.ObjectNew) },
+		DeleteFunc: func(_ context.Context, e event.DeleteEvent, q ctrlopts.Queue) { after(q, e.Object) },
 	}
 }
 

@@ -8,9 +8,9 @@ import (
 
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
 )
 
@@ -18,9 +18,9 @@ import (
 // that a plan with the same source got since its own last one. No verdict gets older for that: when a check finds a
 // new commit, all plans with the same source are checked at once.
 type news struct {
-	// plans is the cache, and wake starts a check. Both are nil without a manager.
-	plans client.Reader
-	wake  chan<- event.GenericEvent
+	// plans is the cache; nil without a manager. trigger starts a check.
+	plans   client.Reader
+	trigger ctrlopts.Trigger
 
 	mu    sync.Mutex
 	known map[client.ObjectKey]planNews
@@ -107,10 +107,7 @@ func (n *news) found(ctx context.Context, plan *v1beta1.RecoveryPlan, commit str
 		last := other.Status.Check
 		stale := last != nil && last.Commit != commit
 		if verdict.SourceOf(other) == verdict.SourceOf(plan) && n.learn(other, commit, stale) && stale {
-			select {
-			case n.wake <- event.GenericEvent{Object: other}:
-			case <-ctx.Done():
-			}
+			n.trigger.Wake(client.ObjectKeyFromObject(other))
 		}
 	}
 }

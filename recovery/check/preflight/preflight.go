@@ -109,7 +109,7 @@ func (j *Jobs) recordPreflight(ctx context.Context, o recovery.Observation) erro
 		if recovery.NeedsApproval(run) {
 			run.Status.Consequences = f.Statement.ForRun(run).Lines()
 		}
-		summary := fmt.Sprintf("%s at commit %s%s", recovery.Extent(p), short(p.Commit), provenance(p.Origin))
+		summary := fmt.Sprintf("%s at commit %.12s%s", recovery.Extent(p), p.Commit, provenance(p.Origin))
 		recovery.RecordAdvance(run, strings.Join(append([]string{summary}, f.Warnings...), "; warning: "), now)
 	})
 	if err != nil {
@@ -213,11 +213,6 @@ func (j *Jobs) recordRecheck(ctx context.Context, o recovery.Observation) error 
 	return nil
 }
 
-func short(hash string) string {
-	const enough = 12
-	return hash[:min(len(hash), enough)]
-}
-
 // deletedOne reports whether the run has requested the deletion of a cluster.
 func deletedOne(run *v1beta1.RecoveryRun) bool {
 	return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
@@ -231,7 +226,7 @@ func (j *Jobs) renderAgain(ctx context.Context, a action.Attempt) (any, error) {
 	if errors.Is(err, helm.ErrLimit) || err != nil && deletedOne(run) {
 		// The same commit was rendered before, so the error may pass, and the cluster must come
 		// back: try again until the phase times out.
-		return nil, fmt.Errorf("render commit %s again: %s", short(run.Status.Pinned.Commit), err.Error())
+		return nil, fmt.Errorf("render commit %.12s again: %s", run.Status.Pinned.Commit, err.Error())
 	}
 	if err != nil {
 		return nil, err
@@ -266,8 +261,8 @@ func (j *Jobs) recordRender(ctx context.Context, o recovery.Observation) error {
 		return err
 	}
 	j.Event(o.Run, v1beta1.ReasonWarning,
-		"commit %s renders differently since Refloat restarted; the run continues with the new manifests",
-		short(rendered.Commit))
+		"commit %.12s renders differently since Refloat restarted; the run continues with the new manifests",
+		rendered.Commit)
 	return nil
 }
 

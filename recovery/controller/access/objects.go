@@ -100,6 +100,15 @@ func (a *Access) PlanNamed(ctx context.Context, namespace, name string) (*v1beta
 	return Optional(ctx, a.Reader, "plan", client.ObjectKey{Namespace: namespace, Name: name}, &v1beta1.RecoveryPlan{})
 }
 
+// RequirePlan reads a plan that a user has named. The error says so if it does not exist.
+func RequirePlan(ctx context.Context, reader client.Reader, namespace, name string) (*v1beta1.RecoveryPlan, error) {
+	plan, err := Optional(ctx, reader, "the plan", client.ObjectKey{Namespace: namespace, Name: name}, &v1beta1.RecoveryPlan{})
+	if err == nil && plan == nil {
+		return nil, fmt.Errorf("plan %q not found in namespace %q. List plans: refloat get plans", name, namespace)
+	}
+	return plan, err
+}
+
 // ClusterOf returns a function that looks up the cluster of a plan in a cache; empty if it has none.
 func ClusterOf(ctx context.Context, cached client.Reader, namespace string) func(plan string) string {
 	return func(name string) string {

@@ -158,11 +158,9 @@ func (i Issuer) drillCopy(ctx context.Context, plan *v1beta1.RecoveryPlan, name 
 func (i Issuer) SetupWithManager(mgr ctrl.Manager) error {
 	changed := predicate.Funcs{
 		CreateFunc: func(event.CreateEvent) bool { return false },
-		UpdateFunc: func(e event.UpdateEvent) bool {
-			was, ok := e.ObjectOld.(*v1beta1.RecoveryPlan)
-			is, also := e.ObjectNew.(*v1beta1.RecoveryPlan)
-			return ok && also && len(was.Spec.Access) > 0 && !equality.Semantic.DeepEqual(was.Spec.Access, is.Spec.Access)
-		},
+		UpdateFunc: ctrlopts.Updates(func(was, is *v1beta1.RecoveryPlan) bool {
+			return len(was.Spec.Access) > 0 && !equality.Semantic.DeepEqual(was.Spec.Access, is.Spec.Access)
+		}),
 	}
 	const workers = 8
 	return ctrl.NewControllerManagedBy(mgr).Named("useraccess").For(&v1beta1.RecoveryPlan{}, builder.WithPredicates(changed)).

@@ -12,12 +12,10 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
-	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/ctrlopts"
@@ -30,8 +28,6 @@ const (
 	// firstBackoff and lastBackoff limit the delay between retries after an error.
 	firstBackoff = 20 * time.Millisecond
 	lastBackoff  = 5 * time.Second
-	// calls is how many triggered reconciles can be queued before the probes block.
-	calls = 1024
 	// concurrent is how many policies are reconciled at the same time.
 	concurrent = 16
 )
@@ -66,20 +62,11 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 			return fmt.Errorf("set up the controller for failover policies: connect to the management cluster: %w", err)
 		}
 	}
-	called := make(chan event.GenericEvent, calls)
+	called := &ctrlopts.Trigger{}
 	life, end := context.WithCancel(context.Background())
 	r := &Reconciler{
 		Options: o, Client: writer, Reader: mgr.GetAPIReader(), Recorder: mgr.GetEventRecorder("refloat-failover"),
-		board: newBoard(), prober: probe.NewProber(o.Clock), life: life,
-		call: func(key client.ObjectKey) {
-			e := event.GenericEvent{Object: &v1beta1.FailoverPolicy{}}
-			e.Object.SetNamespace(key.Namespace)
-			e.Object.SetName(key.Name)
-			select {
-			case called <- e:
-			case <-life.Done(): // the controller has stopped
-			}
-		},
+		board: newBoard(), prober: probe.NewProber(o.Clock), life: life, call: called.Wake,
 	}
 	stop := manager.RunnableFunc(func(ctx context.Context) error {
 		<-ctx.Done()
@@ -104,7 +91,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) error {
 		Watches(&v1beta1.FailoverPolicy{}, handler.EnqueueRequestsFromMapFunc(sibling(cached)),
 			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(capi.ClusterMetadata(mgr.GetRESTMapper()), handler.EnqueueRequestsFromMapFunc(madeBy(cached))).
-		WatchesRawSource(source.Channel(called, &handler.EnqueueRequestForObject{})).
+		WatchesRawSource(called).
 		WithOptions(ctrlopts.New(concurrent, firstBackoff, lastBackoff)).
 		Complete(r)
 	if err != nil {
@@ -126,13 +113,11 @@ func plansOfRun(o client.Object) []string {
 }
 
 // moved ignores the progress of runs, but passes their start, recovery, end and changed specs.
-var moved = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-	before, ok := e.ObjectOld.(*v1beta1.RecoveryRun)
-	after, also := e.ObjectNew.(*v1beta1.RecoveryRun)
-	return ok && also && ((before.Status.StartedAt == nil) != (after.Status.StartedAt == nil) ||
+var moved = predicate.Funcs{UpdateFunc: ctrlopts.Updates(func(before, after *v1beta1.RecoveryRun) bool {
+	return (before.Status.StartedAt == nil) != (after.Status.StartedAt == nil) ||
 		(before.Status.FinishedAt == nil) != (after.Status.FinishedAt == nil) || before.Generation != after.Generation ||
-		(recovery.RecoveredAt(before) == nil) != (recovery.RecoveredAt(after) == nil))
-}}
+		(recovery.RecoveredAt(before) == nil) != (recovery.RecoveredAt(after) == nil)
+})}
 
 // watching maps an object that belongs to a plan to the policies that use this plan.
 func watching(cached client.Reader, plans func(client.Object) []string) handler.MapFunc {

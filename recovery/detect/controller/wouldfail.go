@@ -9,10 +9,10 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/internal/ctrlopts"
 	"github.com/refloat-dev/refloat/recovery/detect"
 )
 
@@ -135,12 +135,7 @@ func hookSecrets(f *v1beta1.PlanFailover) []v1beta1.LocalSecretReference {
 }
 
 // judged passes changes of the Recoverable condition and of the active cluster.
-var judged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-	before, ok := e.ObjectOld.(*v1beta1.RecoveryPlan)
-	after, also := e.ObjectNew.(*v1beta1.RecoveryPlan)
-	if !ok || !also {
-		return false
-	}
+var judged = predicate.Funcs{UpdateFunc: ctrlopts.Updates(func(before, after *v1beta1.RecoveryPlan) bool {
 	message := func(p *v1beta1.RecoveryPlan) string {
 		c, active := meta.FindStatusCondition(p.Status.Conditions, v1beta1.ConditionRecoverable), ""
 		if p.Status.Active != nil {
@@ -152,4 +147,4 @@ var judged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		return active + " " + string(c.Status) + c.Message
 	}
 	return message(before) != message(after)
-}}
+})}
