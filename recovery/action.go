@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -122,10 +123,7 @@ const LookAgain = time.Second
 
 // Failed returns the decision to fail the run.
 func Failed(o Observation, fault *Fault) Decision {
-	phase := v1beta1.PhasePreflight
-	if current := Current(o.Run); current != nil {
-		phase = current.Name
-	}
+	phase := cmp.Or(PhaseOf(o.Run), v1beta1.PhasePreflight)
 	return Decision{Action: Fail, Failure: &v1beta1.Failure{Phase: phase, Reason: fault.Reason, Cause: fault.Cause, Message: fault.Message}}
 }
 

@@ -18,15 +18,19 @@ const (
 )
 
 // InventoryName returns the name of the ConfigMap with the facts about a cluster that are too large for its record.
-func InventoryName(cluster string) string { return Bounded("refloat.cluster."+cluster, MaxReportName) }
+func InventoryName(cluster string) string {
+	return text.Bounded("refloat.cluster."+cluster, MaxReportName)
+}
 
 // ReportName returns the name of the ConfigMap with a run's report.
-func ReportName(run *v1beta1.RecoveryRun) string { return Bounded(run.Name+"-report", MaxReportName) }
+func ReportName(run *v1beta1.RecoveryRun) string {
+	return text.Bounded(run.Name+"-report", MaxReportName)
+}
 
 // FrozenName returns the name of the Secret with chart output that differs with each rendering.
 // Every process that takes the run over writes its own.
 func FrozenName(run *v1beta1.RecoveryRun, epoch int64) string {
-	return Bounded(fmt.Sprintf("%s-frozen-%d", run.Name, epoch), MaxReportName)
+	return text.Bounded(fmt.Sprintf("%s-frozen-%d", run.Name, epoch), MaxReportName)
 }
 
 // TargetName returns the name of the Cluster that a run creates: the plan's, or a temporary one for
@@ -41,15 +45,6 @@ func TargetName(run *v1beta1.RecoveryRun, cluster string) string {
 		base = strings.TrimRight(base[:maxDrillBase], "-")
 	}
 	return base + "-drill-" + hex.EncodeToString(sum[:3])
-}
-
-// Bounded shortens a name to a limit, with a digest at the end so that it stays unique.
-func Bounded(name string, limit int) string {
-	if len(name) <= limit {
-		return name
-	}
-	sum := sha256.Sum256([]byte(name))
-	return strings.TrimRight(name[:limit-9], "-.") + "-" + hex.EncodeToString(sum[:4])
 }
 
 // Some joins the first names, and says how many more there are.

@@ -126,6 +126,14 @@ func Current(run *v1beta1.RecoveryRun) *v1beta1.PhaseRecord {
 	return nil
 }
 
+// PhaseOf returns the name of the current phase; empty if there is none.
+func PhaseOf(run *v1beta1.RecoveryRun) v1beta1.Phase {
+	if current := Current(run); current != nil {
+		return current.Name
+	}
+	return ""
+}
+
 // Entered returns the record of a phase; nil if the run has not been in it.
 func Entered(run *v1beta1.RecoveryRun, phase v1beta1.Phase) *v1beta1.PhaseRecord {
 	for i := range run.Status.Phases {
@@ -254,14 +262,12 @@ func atMost(n int64, d, limit time.Duration) time.Duration {
 // CleaningUp reports whether a drill has its result, and keeps or deletes what it created. Nothing may keep it
 // from deleting that.
 func CleaningUp(run *v1beta1.RecoveryRun) bool {
-	current := Current(run)
-	return current != nil && current.Name == v1beta1.PhaseCleanup || Keeping(run)
+	return PhaseOf(run) == v1beta1.PhaseCleanup || Keeping(run)
 }
 
 // Keeping reports whether a drill is in the phase in which users can look at its copy.
 func Keeping(run *v1beta1.RecoveryRun) bool {
-	current := Current(run)
-	return current != nil && current.Name == v1beta1.PhaseKeep
+	return PhaseOf(run) == v1beta1.PhaseKeep
 }
 
 // CleansUpLate reports whether a drill's cluster is kept, or still exists after the limit. Other runs no longer

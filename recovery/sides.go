@@ -68,6 +68,11 @@ func ownSide(run *v1beta1.RecoveryRun) v1beta1.FailoverSide {
 	return side
 }
 
+// DeletionRequested reports whether a run has recorded that it deletes the previous cluster.
+func DeletionRequested(run *v1beta1.RecoveryRun) bool {
+	return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
+}
+
 // FenceBegan reports whether the active-cluster record already has the new epoch. Before that, nothing was
 // touched and the old cluster stays the active one.
 func FenceBegan(run *v1beta1.RecoveryRun) bool {

@@ -45,7 +45,7 @@ func at(t testing.TB, text string) time.Time {
 
 func done(t testing.TB, when string, outcome v1beta1.TransitionOutcome) *v1beta1.Transition {
 	t.Helper()
-	return &v1beta1.Transition{Nominal: strings.Replace(when, " ", "T", 1), At: micro(at(t, when)), Outcome: outcome, Attempts: 1}
+	return &v1beta1.Transition{Nominal: strings.Replace(when, " ", "T", 1), At: Micro(at(t, when)), Outcome: outcome, Attempts: 1}
 }
 
 func within(d time.Duration) *metav1.Duration { return &metav1.Duration{Duration: d} }
@@ -82,7 +82,7 @@ func decideCases(t *testing.T) map[string]decideCase {
 	}
 	inUse := func(s *v1beta1.RecoveryScheduleSpec) { s.Teardown.InUse = &v1beta1.InUsePolicy{Jobs: true} }
 	waited := func(o *Observed) {
-		o.Postponed = &v1beta1.Transition{Operation: "Teardown", Nominal: "2026-11-30T20:00", Message: "in use", Until: micro(at(t, "2026-11-30 21:30"))}
+		o.Postponed = &v1beta1.Transition{Operation: "Teardown", Nominal: "2026-11-30T20:00", Message: "in use", Until: Micro(at(t, "2026-11-30 21:30"))}
 	}
 	return map[string]decideCase{
 		"nothing is due":    {now: "2026-11-30 12:00", want: Rest, again: "2026-11-30 20:00", seen: func(o *Observed) { o.Since = at(t, "2026-11-30 09:00") }},
@@ -133,7 +133,7 @@ func decideCases(t *testing.T) map[string]decideCase {
 		"held into the next day": {now: "2026-11-30 20:00", want: Record, results: []string{"Teardown Skipped", "Rebuild Superseded"}, seen: hold("2026-12-01 09:00"), again: "2026-12-01 08:00"},
 		"after a hold":           {now: "2026-11-30 22:30", want: Request, due: "Teardown 2026-11-30T20:00", seen: hold("2026-11-30 22:00")},
 		"after a hold that was deleted": {now: "2026-11-30 21:30", want: Request, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) {
-			o.Postponed = &v1beta1.Transition{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:00"))}
+			o.Postponed = &v1beta1.Transition{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: Micro(at(t, "2026-11-30 23:00"))}
 		}},
 		"a hold in the past":                     {now: "2026-11-30 20:00", want: Request, due: "Teardown 2026-11-30T20:00", seen: hold("2026-11-30 19:00")},
 		"held without an end":                    {now: "2026-11-30 20:00", want: Postpone, due: "Teardown 2026-11-30T20:00", again: "2026-12-01 08:00", says: "hold demo: a demo", seen: forever(false)},
@@ -143,7 +143,7 @@ func decideCases(t *testing.T) map[string]decideCase {
 		"a hold of what is down":                 {now: "2026-12-01 08:00", want: Request, due: "Rebuild 2026-12-01T08:00", seen: func(o *Observed) { hold("2026-12-01 12:00")(o); o.State = Down }},
 		"behind another run":                     {now: "2026-11-30 20:00", want: Postpone, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) { o.Busy = &Busy{Run: "by-hand", Started: true} }, says: "run by-hand is active"},
 		"after another run": {now: "2026-11-30 23:00", want: Request, due: "Teardown 2026-11-30T20:00", seen: func(o *Observed) {
-			o.Postponed = &v1beta1.Transition{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:10"))}
+			o.Postponed = &v1beta1.Transition{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: Micro(at(t, "2026-11-30 23:10"))}
 		}},
 		"missed, then a run by hand":   {now: "2026-12-01 07:30", want: Record, results: []string{"Teardown Missed"}, seen: func(o *Observed) { o.Busy = &Busy{Run: "by-hand"} }},
 		"missed, and no run is active": {now: "2026-12-01 07:50", want: Record, results: []string{"Teardown Missed"}},
@@ -182,7 +182,7 @@ func decideCases(t *testing.T) map[string]decideCase {
 		"not in use":           {now: "2026-11-30 20:00", want: Request, due: "Teardown 2026-11-30T20:00", spec: inUse, seen: func(o *Observed) { o.Use = &Use{} }},
 		"in use for too long": {now: "2026-11-30 23:00", want: Request, due: "Teardown 2026-11-30T20:00", spec: inUse, seen: func(o *Observed) {
 			o.Use = &Use{"Job ci/build runs"}
-			o.Postponed = &v1beta1.Transition{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:00"))}
+			o.Postponed = &v1beta1.Transition{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: Micro(at(t, "2026-11-30 23:00"))}
 		}},
 		"in use, looked at once more": {now: "2026-11-30 21:30", want: Look, due: "Teardown 2026-11-30T20:00", spec: inUse, says: "in use", seen: waited},
 		"in use, and late by that": {now: "2026-11-30 21:30", want: Postpone, due: "Teardown 2026-11-30T20:00", spec: inUse, again: "2026-11-30 21:45", seen: func(o *Observed) {
@@ -195,7 +195,7 @@ func decideCases(t *testing.T) map[string]decideCase {
 		}},
 		"in use, near the end": {now: "2026-11-30 22:50", want: Postpone, due: "Teardown 2026-11-30T20:00", spec: inUse, again: "2026-11-30 23:00", seen: func(o *Observed) {
 			waited(o)
-			o.Postponed.Until = micro(at(t, "2026-11-30 22:50"))
+			o.Postponed.Until = Micro(at(t, "2026-11-30 22:50"))
 			o.Use = &Use{"Job ci/build runs"}
 		}},
 		"notice":          {now: "2026-11-30 19:50", want: Notify, due: "Teardown 2026-11-30T20:00", again: "2026-11-30 20:00", says: "(in 10m)", spec: noticed, seen: func(o *Observed) { o.Since = at(t, "2026-11-30 09:00") }},

@@ -46,7 +46,7 @@ func (d Handled) Record() *v1beta1.Transition {
 	return &v1beta1.Transition{
 		Operation: d.Due.Operation,
 		Nominal:   d.Due.Nominal.String(),
-		At:        micro(d.Due.Tick),
+		At:        Micro(d.Due.Tick),
 		Outcome:   d.Outcome,
 		Reason:    d.Reason,
 		Message:   d.Message,
@@ -60,7 +60,7 @@ func (t *Timetable) Recall(
 	schedule *v1beta1.RecoverySchedule, plan *v1beta1.RecoveryPlan, entry *v1beta1.ScheduleRecord, now time.Time,
 ) Observed {
 	if entry == nil {
-		entry = &v1beta1.ScheduleRecord{Since: micro(now)}
+		entry = &v1beta1.ScheduleRecord{Since: Micro(now)}
 	}
 	o := Observed{Now: now, Since: entry.Since.Time, Notified: entry.Notified, GaveWay: map[string]time.Time{}}
 	if since := schedule.Status.Since; since != nil && since.After(o.Since) {
@@ -118,7 +118,8 @@ func (t *Timetable) Unnoticed(o Observed) bool {
 	return false
 }
 
-func micro(t time.Time) metav1.MicroTime {
+// Micro returns a time as the API server stores it.
+func Micro(t time.Time) metav1.MicroTime {
 	return metav1.NewMicroTime(t.UTC().Truncate(time.Microsecond))
 }
 

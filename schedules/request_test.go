@@ -18,7 +18,7 @@ func TestStartBy(t *testing.T) {
 	gaveWay := func(o *Observed) {
 		o.Teardown = done(t, "2026-11-30 20:00", "Requested")
 		o.Teardown.Run, o.GaveWay = "first", map[string]time.Time{"first": at(t, "2026-11-30 20:30")}
-		o.Postponed = &v1beta1.Transition{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: micro(at(t, "2026-11-30 23:00"))}
+		o.Postponed = &v1beta1.Transition{Operation: "Teardown", Nominal: "2026-11-30T20:00", Until: Micro(at(t, "2026-11-30 23:00"))}
 	}
 	for name, test := range map[string]struct {
 		now  string

@@ -33,7 +33,7 @@ func RecordRuns(entry *v1beta1.ScheduleRecord, plan string, runs []v1beta1.Recov
 	// A time from a clock that was far ahead would hide all later runs.
 	for _, at := range []*metav1.MicroTime{&entry.ChangedAt, &entry.MeasuredAt} {
 		if Mistaken(at.Time, now) {
-			*at = micro(now)
+			*at = Micro(now)
 		}
 	}
 	var news News

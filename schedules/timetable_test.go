@@ -120,7 +120,7 @@ func TestHistory(t *testing.T) {
 // TestDowntime checks that the time without a cluster counts once, also after a run whose clock was a year ahead.
 func TestDowntime(t *testing.T) {
 	run := func(operation v1beta1.Operation, when string) v1beta1.RecoveryRun {
-		done := micro(at(t, when))
+		done := Micro(at(t, when))
 		return v1beta1.RecoveryRun{
 			Spec:   v1beta1.RecoveryRunSpec{Operation: operation, Schedule: &v1beta1.ScheduledTime{Name: "office"}},
 			Status: v1beta1.RecoveryRunStatus{StartedAt: &done, FinishedAt: &done},

@@ -58,7 +58,7 @@ func (d *decider) held(due Due) bool {
 	case d.table.CanWait(d.seen, due, hold.Until):
 		d.postpone(due, hold.Until, hold.String())
 		d.Postponed.Reason = reason
-		d.Postponed.Until, d.Again = micro(hold.Until), hold.Until // the end may have changed since it was recorded
+		d.Postponed.Until, d.Again = Micro(hold.Until), hold.Until // the end may have changed since it was recorded
 		if due.Operation == v1beta1.DirectionTeardown {
 			d.goes = hold.Until
 		}
@@ -211,7 +211,7 @@ func (d *decider) used(due Due) bool {
 func (d *decider) postpone(due Due, until time.Time, message string) {
 	d.Action, d.Due = Postpone, due
 	d.Postponed = due.result(v1beta1.OutcomePostponed, message).Record()
-	d.Postponed.Until = micro(until)
+	d.Postponed.Until = Micro(until)
 	if p := d.seen.Postponed; p != nil && p.Until.After(d.seen.Now) {
 		sameTime := p.Nominal == d.Postponed.Nominal && p.Operation == due.Operation
 		if sameTime && p.Message == d.Postponed.Message {

@@ -17,7 +17,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/internal/username"
-	"github.com/refloat-dev/refloat/recovery"
 )
 
 // Change is one field in which two plans differ.
@@ -77,7 +76,7 @@ func Temporary(desired *v1beta1.RecoveryPlan) *v1beta1.RecoveryPlan {
 	const longest = 40
 	return &v1beta1.RecoveryPlan{
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace: desired.Namespace, Name: recovery.Bounded(desired.Name, longest) + "-file-" + rand.String(5),
+			Namespace: desired.Namespace, Name: text.Bounded(desired.Name, longest) + "-file-" + rand.String(5),
 			Labels: map[string]string{keys.LabelTemporary: "true"},
 		},
 		Spec: *desired.Spec.DeepCopy(),

@@ -90,23 +90,16 @@ func changesCluster(run *v1beta1.RecoveryRun) bool {
 	return run.Spec.Operation != v1beta1.OperationDrill
 }
 
-func phaseOf(run *v1beta1.RecoveryRun) v1beta1.Phase {
-	if current := recovery.Current(run); current != nil {
-		return current.Name
-	}
-	return ""
-}
-
 // creates reports whether a run is creating the cluster of a plan.
 func creates(run *v1beta1.RecoveryRun, plan string) bool {
 	phases := []v1beta1.Phase{
 		v1beta1.PhaseProvision, v1beta1.PhaseBootstrap, v1beta1.PhaseSecrets, v1beta1.PhaseWaves, v1beta1.PhaseVerify,
 	}
-	return changesCluster(run) && incoming(run) == plan && slices.Contains(phases, phaseOf(run)) &&
+	return changesCluster(run) && incoming(run) == plan && slices.Contains(phases, recovery.PhaseOf(run)) &&
 		run.Status.RecoveredAt == nil && run.Status.Failure == nil
 }
 
 // deletes reports whether a run is draining or deleting the cluster of a plan.
 func deletes(run *v1beta1.RecoveryRun, plan string) bool {
-	return changesCluster(run) && incoming(run) == plan && phaseOf(run) == v1beta1.PhaseTeardown && run.Status.Failure == nil
+	return changesCluster(run) && incoming(run) == plan && recovery.PhaseOf(run) == v1beta1.PhaseTeardown && run.Status.Failure == nil
 }

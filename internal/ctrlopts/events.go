@@ -7,6 +7,7 @@ import (
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
@@ -35,5 +36,14 @@ func Updates[T client.Object](passes func(before, after T) bool) func(event.Upda
 		before, wasT := e.ObjectOld.(T)
 		after, isT := e.ObjectNew.(T)
 		return wasT && isT && passes(before, after)
+	}
+}
+
+// OnChange returns a handler that calls add with each object that was created, updated or deleted.
+func OnChange(add func(context.Context, client.Object, Queue)) handler.EventHandler {
+	return handler.Funcs{
+		CreateFunc: func(ctx context.Context, e event.CreateEvent, q Queue) { add(ctx, e.Object, q) },
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q Queue) { add(ctx, e.ObjectNew, q) },
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q Queue) { add(ctx, e.Object, q) },
 	}
 }

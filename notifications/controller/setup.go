@@ -5,12 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
@@ -95,8 +93,7 @@ func recordChanged(was, is *v1beta1.ClusterRecord) bool {
 
 // notifiersOfNamespace returns a handler that queues all Notifiers in the namespace of an object.
 func notifiersOfNamespace(cache client.Reader) handler.EventHandler {
-	type queue = workqueue.TypedRateLimitingInterface[ctrl.Request]
-	add := func(ctx context.Context, o client.Object, q queue) {
+	return ctrlopts.OnChange(func(ctx context.Context, o client.Object, q ctrlopts.Queue) {
 		list := &v1beta1.NotifierList{}
 		if err := cache.List(ctx, list, client.InNamespace(o.GetNamespace()), client.UnsafeDisableDeepCopy); err != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "cannot list notifiers")
@@ -109,10 +106,5 @@ func notifiersOfNamespace(cache client.Reader) handler.EventHandler {
 		for i := range list.Items {
 			q.AddAfter(ctrl.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])}, delay)
 		}
-	}
-	return handler.Funcs{
-		CreateFunc: func(ctx context.Context, e event.CreateEvent, q queue) { add(ctx, e.Object, q) },
-		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) { add(ctx, e.ObjectNew, q) },
-		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) { add(ctx, e.Object, q) },
-	}
+	})
 }

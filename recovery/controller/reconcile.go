@@ -84,13 +84,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 // logAction writes one line for each action that succeeded. Errors are in the run's status, and the
 // reconciler logs those that repeat.
 func (r *Reconciler) logAction(ctx context.Context, o recovery.Observation, d recovery.Decision, began time.Time) {
-	phase := v1beta1.Phase("")
-	if current := recovery.Current(o.Run); current != nil {
-		phase = current.Name
-	}
 	ctrl.LoggerFrom(ctx).Info("run continues",
-		"action", d.Step(), "phase", phase, "plan", o.Run.Spec.PlanRef.Name, "cluster", recovery.OutgoingSide(o.Run).Cluster,
-		"took", r.Clock.Since(began).Round(time.Millisecond).String())
+		"action", d.Step(), "phase", recovery.PhaseOf(o.Run), "plan", o.Run.Spec.PlanRef.Name,
+		"cluster", recovery.OutgoingSide(o.Run).Cluster, "took", r.Clock.Since(began).Round(time.Millisecond).String())
 }
 
 // actionFailed handles a failed action. It returns nil to observe again at once.

@@ -140,6 +140,5 @@ func usesHubs(run *v1beta1.RecoveryRun, plan string) bool {
 	if !failover.Involves(run, plan) || run.Status.FinishedAt != nil || run.Spec.Operation == v1beta1.OperationDrill {
 		return false
 	}
-	phase := recovery.Current(run)
-	return phase == nil || phase.Name != v1beta1.PhaseApproval
+	return recovery.PhaseOf(run) != v1beta1.PhaseApproval
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/runtest"
+	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 )
@@ -42,8 +43,8 @@ func TestTargetName(t *testing.T) {
 }
 
 func TestBoundedNamesDiffer(t *testing.T) {
-	a, b := recovery.Bounded(strings.Repeat("x", 64), 63), recovery.Bounded(strings.Repeat("x", 65), 63)
-	if a == b || len(a) > 63 || len(b) > 63 || recovery.Bounded("dev", 63) != "dev" {
+	a, b := text.Bounded(strings.Repeat("x", 64), 63), text.Bounded(strings.Repeat("x", 65), 63)
+	if a == b || len(a) > 63 || len(b) > 63 || text.Bounded("dev", 63) != "dev" {
 		t.Errorf("the names are %s and %s", a, b)
 	}
 }

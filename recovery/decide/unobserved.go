@@ -20,7 +20,7 @@ func Unobserved(o recovery.Observation, waiting string) recovery.Decision {
 	if d := aroundPhase(o); d != nil && (d.Action != recovery.Fail || !mayArrive(o)) {
 		return *d
 	}
-	if current := recovery.Current(o.Run); current != nil && current.Name == v1beta1.PhaseRegister && o.UnobservedFor >= registerReadTimeout {
+	if recovery.PhaseOf(o.Run) == v1beta1.PhaseRegister && o.UnobservedFor >= registerReadTimeout {
 		return recovery.Failedf(o, v1beta1.ReasonTimedOut,
 			"Register waited %s for %s", text.Duration(registerReadTimeout), waiting)
 	}
@@ -36,9 +36,5 @@ func mayArrive(o recovery.Observation) bool {
 // deletionRecorded reports whether the current phase deletes a cluster that the run did not create,
 // and the run recorded the deletion.
 func deletionRecorded(run *v1beta1.RecoveryRun) bool {
-	current, p := recovery.Current(run), run.Status.Previous
-	if current == nil || p == nil {
-		return false
-	}
-	return recovery.Deletes(current.Name) && p.DeleteRequestedAt != nil
+	return recovery.Deletes(recovery.PhaseOf(run)) && recovery.DeletionRequested(run)
 }

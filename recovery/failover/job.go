@@ -1,7 +1,6 @@
 package failover
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/hook"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // Access reads the plan and the clusters of a run.
@@ -108,7 +108,7 @@ func (c *Caller) messageOf(ctx context.Context, run *v1beta1.RecoveryRun, call r
 		RunUID:    run.UID,
 		Operation: string(run.Spec.Operation),
 		Reason:    run.Spec.Reason,
-		From:      c.describe(ctx, run, recovery.OutgoingSide(run), cmp.Or(recovery.Isolated(run), run.Status.Previous)),
+		From:      c.describe(ctx, run, recovery.OutgoingSide(run), teardown.Replaced(run)),
 		To:        c.describe(ctx, run, recovery.IncomingSide(run), run.Status.Target),
 	}
 	switch {

@@ -61,8 +61,7 @@ func idleForLong(run, waiting *v1beta1.RecoveryRun) bool {
 	if run.Status.StartedAt == nil {
 		return run.Spec.Schedule != nil && waiting.Spec.Schedule == nil
 	}
-	current := recovery.Current(run)
-	return current != nil && current.Name == v1beta1.PhaseApproval && run.Spec.Operation == v1beta1.OperationTeardown
+	return recovery.PhaseOf(run) == v1beta1.PhaseApproval && run.Spec.Operation == v1beta1.OperationTeardown
 }
 
 func whyNotUp(run *v1beta1.RecoveryRun, other recovery.OtherPlan, runs []*v1beta1.RecoveryRun) string {

@@ -59,6 +59,5 @@ func calledOff(o recovery.Observation) *recovery.Decision {
 
 // Leaves reports whether a run has begun to take a cluster out of service.
 func Leaves(run *v1beta1.RecoveryRun) bool {
-	s := run.Status
-	return s.Previous != nil && s.Previous.DeleteRequestedAt != nil || recovery.FenceBegan(run)
+	return recovery.DeletionRequested(run) || recovery.FenceBegan(run)
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // Current reads the record of a cluster, and adds what the holder of its lock has done so far. A run writes that
-// into the record only at its end. The reader must not be a cache.
+// into the record at its end, or when it suspends GitOps. The reader must not be a cache.
 func Current(ctx context.Context, reader client.Reader, namespace, cluster string) (v1beta1.ClusterRecordSpec, error) {
 	record, err := (&access.Access{Reader: reader}).ClusterRecord(ctx, namespace, cluster)
 	if err != nil || record.Holder == nil {

@@ -98,7 +98,7 @@ func (p *planPass) runFor(d schedules.Decision) *v1beta1.RecoveryRun {
 		EarlierAuthors: v1beta1.EarlierAuthors(schedule.Annotations),
 	}
 	if !d.StartBy.IsZero() {
-		requested.StartBy = new(micro(d.StartBy))
+		requested.StartBy = new(schedules.Micro(d.StartBy))
 	}
 	if !due.ReadyBy.IsZero() {
 		requested.ReadyBy = new(metav1.NewTime(due.ReadyBy))

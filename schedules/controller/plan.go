@@ -146,7 +146,7 @@ func (p *planPass) run(ctx context.Context, status *v1beta1.ClusterRecordStatus)
 // entryIn returns the entry of the schedule and the plan, and adds it if there is none. A renamed plan continues
 // with a copy of the entry that it had. If a time has passed while the cluster had no plan, no earlier time counts.
 func (p *planPass) entryIn(status *v1beta1.ClusterRecordStatus, at place, now time.Time) *v1beta1.ScheduleRecord {
-	entry := v1beta1.ScheduleRecord{Name: p.schedule.Name, PlanUID: p.plan.UID, Since: micro(now)}
+	entry := v1beta1.ScheduleRecord{Name: p.schedule.Name, PlanUID: p.plan.UID, Since: schedules.Micro(now)}
 	if own := status.Schedule(entry.Name, entry.PlanUID); own != nil {
 		if schedules.Mistaken(own.Since.Time, now) {
 			*own = entry
@@ -157,7 +157,7 @@ func (p *planPass) entryIn(status *v1beta1.ClusterRecordStatus, at place, now ti
 		entry = *status.Schedules[i].DeepCopy()
 		entry.PlanUID = p.plan.UID
 		if p.table.Unnoticed(p.recall(&entry, at, now)) {
-			entry.Since = micro(now)
+			entry.Since = schedules.Micro(now)
 		}
 	}
 	status.Schedules = append(status.Schedules, entry)

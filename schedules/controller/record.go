@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/schedules"
 )
 
 // cachedRecord returns the record of a plan's cluster, which must not be changed. It is empty if there is none yet.
@@ -57,7 +58,7 @@ func (p *schedulePass) enroll(ctx context.Context, plans []*v1beta1.RecoveryPlan
 	for _, plan := range plans {
 		record, err := p.cachedRecord(ctx, plan)
 		if err == nil && record.Status.Schedule(p.schedule.Name, plan.UID) == nil {
-			entry := v1beta1.ScheduleRecord{Name: p.schedule.Name, PlanUID: plan.UID, Since: micro(plan.CreationTimestamp.Time)}
+			entry := v1beta1.ScheduleRecord{Name: p.schedule.Name, PlanUID: plan.UID, Since: schedules.Micro(plan.CreationTimestamp.Time)}
 			err = p.saveStatus(ctx, record, v1beta1.ClusterRecordStatus{Schedules: append(slices.Clone(record.Status.Schedules), entry)})
 		}
 		if err != nil && !outdated(err) {

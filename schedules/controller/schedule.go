@@ -10,7 +10,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -185,10 +184,10 @@ func (p *schedulePass) begin(ctx context.Context, plans []*v1beta1.RecoveryPlan)
 	case p.schedule.Spec.Suspend:
 		status.Since = nil
 	case status.Timetable == "":
-		status.Since = new(micro(p.schedule.CreationTimestamp.Time))
+		status.Since = new(schedules.Micro(p.schedule.CreationTimestamp.Time))
 		p.enroll(ctx, plans)
 	case status.Timetable != digest, status.Since == nil, schedules.Mistaken(status.Since.Time, p.now):
-		status.Since = new(micro(p.now))
+		status.Since = new(schedules.Micro(p.now))
 	}
 	status.Timetable = digest
 	status.PlanCount = int32(min(len(plans), schedules.MaxPlans)) //nolint:gosec // bounded
@@ -234,8 +233,4 @@ func (p *schedulePass) summarize(ctx context.Context, plans []*v1beta1.RecoveryP
 		p.again = deadline.Earlier(p.again, at)
 	}
 	return places, nil
-}
-
-func micro(t time.Time) metav1.MicroTime {
-	return metav1.NewMicroTime(t.UTC().Truncate(time.Microsecond))
 }

@@ -52,36 +52,38 @@ func (p *schedulePass) ready(ctx context.Context, plans []*v1beta1.RecoveryPlan)
 	} else {
 		p.condition(v1beta1.ConditionReady, true, v1beta1.ReasonAsExpected, "the schedule applies to "+text.Count(len(plans), "plan"))
 	}
-	return p.consistent(ctx, plans)
-}
-
-func (p *schedulePass) consistent(ctx context.Context, plans []*v1beta1.RecoveryPlan) error {
-	plan, other, err := p.overlap(ctx, plans)
+	mistake, err := p.inconsistency(ctx, plans)
 	if err != nil {
 		return err
 	}
+	if mistake != "" {
+		p.condition(conditionConsistent, false, v1beta1.ReasonInconsistent, mistake)
+	} else {
+		p.condition(conditionConsistent, true, v1beta1.ReasonAsExpected, "no problems found")
+	}
+	return nil
+}
+
+// inconsistency returns a likely mistake of the schedule; empty if it finds none.
+func (p *schedulePass) inconsistency(ctx context.Context, plans []*v1beta1.RecoveryPlan) (string, error) {
+	plan, other, err := p.overlap(ctx, plans)
+	if err != nil {
+		return "", err
+	}
 	if plan != "" {
-		p.condition(conditionConsistent, false, v1beta1.ReasonInconsistent,
-			fmt.Sprintf("plan %s is also in schedule %s; both apply", plan, other))
-		return nil
+		return fmt.Sprintf("plan %s is also in schedule %s; both apply", plan, other), nil
 	}
 	if p.table.Has(v1beta1.DirectionTeardown) && !p.table.Has(v1beta1.DirectionRebuild) {
-		p.condition(conditionConsistent, false, v1beta1.ReasonInconsistent,
-			"the schedule deletes clusters and never rebuilds them. Is spec.rebuild missing?")
-		return nil
+		return "the schedule deletes clusters and never rebuilds them. Is spec.rebuild missing?", nil
 	}
 	if clash := p.table.Clash(p.now); clash != "" {
-		p.condition(conditionConsistent, false, v1beta1.ReasonInconsistent, clash)
-		return nil
+		return clash, nil
 	}
 	if p.beyond > 0 {
-		p.condition(conditionConsistent, false, v1beta1.ReasonInconsistent,
-			fmt.Sprintf("the schedule selects %d plans too many (maximum: %d). "+
-				"It ignores the last ones by name; add another schedule for them", p.beyond, schedules.MaxPlans))
-		return nil
+		return fmt.Sprintf("the schedule selects %d plans too many (maximum: %d). "+
+			"It ignores the last ones by name; add another schedule for them", p.beyond, schedules.MaxPlans), nil
 	}
-	p.condition(conditionConsistent, true, v1beta1.ReasonAsExpected, "no problems found")
-	return nil
+	return "", nil
 }
 
 // overlap returns a plan that another schedule selects too. It only reads schedules for which this

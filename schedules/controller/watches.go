@@ -53,7 +53,7 @@ var runMoved = predicate.Funcs{
 	},
 }
 
-// statusChanged ignores the writes of runs to a ClusterRecord.
+// statusChanged ignores the writes of runs and checks to a ClusterRecord.
 var statusChanged = predicate.Funcs{
 	UpdateFunc: ctrlopts.Updates(func(before, after *v1beta1.ClusterRecord) bool {
 		return !equality.Semantic.DeepEqual(before.Status, after.Status)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/internal/nested"
+	words "github.com/refloat-dev/refloat/internal/text"
 )
 
 // maxName is the longest name that Rename gives to an object. Cluster API copies names into labels,
@@ -89,19 +90,10 @@ func (r *renamer) follow(name string) (string, bool) {
 
 func (r *renamer) rename(name string) string {
 	if renamed, ok := r.follow(name); ok {
-		return bounded(renamed)
+		return words.Bounded(renamed, maxName)
 	}
 	sum := sha256.Sum256([]byte(r.newName))
-	return bounded(name + "-" + hex.EncodeToString(sum[:4]))
-}
-
-// bounded shortens a name to maxName. A hash of the full name keeps it unique.
-func bounded(name string) string {
-	if len(name) <= maxName {
-		return name
-	}
-	sum := sha256.Sum256([]byte(name))
-	return strings.TrimRight(name[:maxName-9], "-.") + "-" + hex.EncodeToString(sum[:4])
+	return words.Bounded(name+"-"+hex.EncodeToString(sum[:4]), maxName)
 }
 
 func (r *renamer) object(src Source) Source {

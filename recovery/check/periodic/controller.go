@@ -119,15 +119,10 @@ var ends = predicate.Funcs{
 // debounced triggers a check a moment after the first change, so that it covers the changes
 // that follow at once.
 func (r *Reconciler) debounced() handler.EventHandler {
-	after := func(q ctrlopts.Queue, o client.Object) {
+	return ctrlopts.OnChange(func(_ context.Context, o client.Object, q ctrlopts.Queue) {
 		r.news.changed(planOf(o), r.Clock.Now())
 		q.AddAfter(reconcile.Request{NamespacedName: planOf(o)}, debounce)
-	}
-	return handler.Funcs{
-		CreateFunc: func(_ context.Context, e event.CreateEvent, q ctrlopts.Queue) { after(q, e.Object) },
-		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q ctrlopts.Queue) { after(q, e.ObjectNew) },
-		DeleteFunc: func(_ context.Context, e event.DeleteEvent, q ctrlopts.Queue) { after(q, e.Object) },
-	}
+	})
 }
 
 // planOf returns the key of a plan, or of the plan of a run.
@@ -210,7 +205,7 @@ func (r *Reconciler) working(ctx context.Context, plan *v1beta1.RecoveryPlan) (b
 			if !failover.Involves(run, plan.Name) || run.Status.FinishedAt != nil || recovery.CleansUpLate(run) {
 				continue
 			}
-			if phase := recovery.Current(run); phase == nil || phase.Name != v1beta1.PhaseApproval {
+			if recovery.PhaseOf(run) != v1beta1.PhaseApproval {
 				return true, nil
 			}
 		}

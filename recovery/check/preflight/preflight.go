@@ -213,17 +213,12 @@ func (j *Jobs) recordRecheck(ctx context.Context, o recovery.Observation) error 
 	return nil
 }
 
-// deletedOne reports whether the run has requested the deletion of a cluster.
-func deletedOne(run *v1beta1.RecoveryRun) bool {
-	return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
-}
-
 // renderAgain renders the pinned commit again, after a restart. The next observation shows whether
 // the result differs.
 func (j *Jobs) renderAgain(ctx context.Context, a action.Attempt) (any, error) {
 	run := a.Run
 	m, err := j.Renderer.Render(j.ForRendering(ctx, a), run, run.Status.Pinned.Commit)
-	if errors.Is(err, helm.ErrLimit) || err != nil && deletedOne(run) {
+	if errors.Is(err, helm.ErrLimit) || err != nil && recovery.DeletionRequested(run) {
 		// The same commit was rendered before, so the error may pass, and the cluster must come
 		// back: try again until the phase times out.
 		return nil, fmt.Errorf("render commit %.12s again: %s", run.Status.Pinned.Commit, err.Error())

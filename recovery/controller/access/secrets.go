@@ -34,7 +34,7 @@ func (a *Access) Secret(ctx context.Context, run *v1beta1.RecoveryRun, name, fie
 // unlessDestroyed lets a run retry after a fault once the previous cluster is being deleted. Giving
 // up would leave no cluster, and the Secret may come back in time.
 func unlessDestroyed(run *v1beta1.RecoveryRun, fault *recovery.Fault) error {
-	if previous := run.Status.Previous; previous != nil && previous.DeleteRequestedAt != nil {
+	if recovery.DeletionRequested(run) {
 		return errors.New(fault.Message)
 	}
 	return fault

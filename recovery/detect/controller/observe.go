@@ -185,10 +185,7 @@ func (r *Reconciler) lastRun(ctx context.Context, o *detect.Observation) error {
 	o.Run = &detect.Run{
 		Name: run.Name, Finished: run.Status.FinishedAt != nil, Succeeded: run.Status.FinishedAt != nil && run.Status.Failure == nil,
 		Untouched: gates.Untouched(run), Cancelled: run.Spec.Cancel != nil || gates.Rejected(run),
-		Unfenced: gates.MayRevive(run),
-	}
-	if phase := recovery.Current(run); phase != nil {
-		o.Run.AwaitsApproval = phase.Name == v1beta1.PhaseApproval
+		Unfenced: gates.MayRevive(run), AwaitsApproval: recovery.PhaseOf(run) == v1beta1.PhaseApproval,
 	}
 	return nil
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/refloat-dev/refloat/internal/deadline"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/detect/probe"
 	"github.com/refloat-dev/refloat/recovery/gates"
@@ -247,13 +248,9 @@ func (r *Reconciler) ours(ctx context.Context, policy *v1beta1.FailoverPolicy, n
 // withdraw cancels a run that has changed nothing yet. If the run starts meanwhile, the update
 // fails with a conflict.
 func (r *Reconciler) withdraw(ctx context.Context, namespace, name, reason string) error {
-	run := &v1beta1.RecoveryRun{}
-	err := r.Reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, run)
-	if apierrors.IsNotFound(err) {
-		return nil
-	}
-	if err != nil {
-		return fmt.Errorf("read run %s: %w", name, err)
+	run, err := access.Optional(ctx, r.Reader, "run", client.ObjectKey{Namespace: namespace, Name: name}, &v1beta1.RecoveryRun{})
+	if run == nil {
+		return err
 	}
 	if !gates.Untouched(run) || run.Spec.Cancel != nil {
 		return nil // it has started and must finish

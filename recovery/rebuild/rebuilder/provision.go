@@ -1,7 +1,6 @@
 package rebuilder
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,6 +16,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // create creates the cluster and pins its UID. If it is interrupted, the next attempt finds what it
@@ -130,7 +130,7 @@ func (r *Rebuilder) pinSystem(ctx context.Context, o recovery.Observation) error
 
 // rotated fails a run whose new cluster has the CA of the old one, although the plan wants a new one.
 func rotated(ctx context.Context, clusters *capi.Clusters, run *v1beta1.RecoveryRun) error {
-	previous := cmp.Or(recovery.Isolated(run), run.Status.Previous)
+	previous := teardown.Replaced(run)
 	if previous == nil || previous.CAFingerprint == "" {
 		return nil
 	}

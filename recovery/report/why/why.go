@@ -258,7 +258,7 @@ func (by adviser) underWay(run *v1beta1.RecoveryRun, a Answer, now time.Time) An
 
 // otherwise describes what happens when the time limit passes.
 func otherwise(run *v1beta1.RecoveryRun, left time.Duration) string {
-	if phase := recovery.Current(run); phase != nil && phase.Name == v1beta1.PhaseFence && recovery.FailsOver(run) {
+	if recovery.PhaseOf(run) == v1beta1.PhaseFence && recovery.FailsOver(run) {
 		return fmt.Sprintf("; otherwise Refloat asks for your decision in %s", text.Duration(max(left, 0)))
 	}
 	if left <= 0 {
