@@ -124,14 +124,13 @@ func pointReadable(ctx context.Context, s *Subject) []Finding {
 		err = cmp.Or(failed, damaged)
 	}
 	_, none := errors.AsType[*point.NoPointError](err)
-	if err == nil || none && known.Incarnation.Rebuilt == nil {
+	if err == nil || none && known.RecoveredAt.IsZero() {
 		return nil
 	}
 	message := err.Error()
 	if none { // a store that has lost its files looks like a new one
-		message = fmt.Sprintf("the store has no usable recovery point, although run %s verified a cluster, so a rebuild needs Git. "+
-			"Check that the store has its files, or run a drill",
-			known.Incarnation.Run)
+		message = "the store has no usable recovery point, although a run has verified a cluster, so a rebuild needs Git. " +
+			"Check that the store has its files, or run a drill"
 	}
 	if errors.Is(err, point.ErrUnusable) {
 		return warning(message, "")

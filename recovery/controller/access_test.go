@@ -7,17 +7,9 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/client-go/rest"
 
-	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 )
-
-// The packages that share a label do not import each other.
-func TestLabelOfAccess(t *testing.T) {
-	if keys.LabelAccess != keys.LabelAccess {
-		t.Errorf("%s and %s are to be the same", keys.LabelAccess, keys.LabelAccess)
-	}
-}
 
 // TestRolesInTheCluster checks that every phase uses the credentials of its role, and only after
 // the identity of the cluster was checked.

@@ -35,6 +35,13 @@ func TestCheckWarnsOfAStoreThatHasLostItsFiles(t *testing.T) {
 	if !warns() || len(w.checked("plan").Blocking()) > 0 {
 		t.Errorf("refloat check: %+v", w.checked("plan"))
 	}
+	w.must(w.r.ChangeClusterRecord(t.Context(), namespace, "dev", func(record *v1beta1.ClusterRecordSpec) error {
+		record.SetClusterUID("of-a-failed-rebuild")
+		return nil
+	}))
+	if !warns() {
+		t.Error("a failed rebuild hides the warning")
+	}
 }
 
 func TestFailedMorningSaysWhyItDidNotFallBack(t *testing.T) {

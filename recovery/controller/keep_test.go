@@ -392,7 +392,7 @@ func TestIdentityOutlivesItsRun(t *testing.T) {
 		w.identity(w.existing(earlier), "ca", "sa")
 		w.requestRun("run", v1beta1.OperationRebuild)
 		return w
-	}, func(t *testing.T, w *world) {
+	}, func(_ *testing.T, w *world) {
 		w.insist("again")
 		w.succeeds("again")
 		w.sameKeys(w.store)

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/refloat-dev/refloat/recovery/rebuild/rebuilder"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -22,6 +21,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/decide"
 	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/rebuild/rebuilder"
 	"github.com/refloat-dev/refloat/recovery/record"
 )
 

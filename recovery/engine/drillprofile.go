@@ -9,7 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// Profile converts the drill policy of a plan to options for the drill profile.
+// DrillOptions converts the drill policy of a plan to options for the drill profile.
 func DrillOptions(policy v1beta1.DrillPolicy) (*drill.Options, error) {
 	o := &drill.Options{}
 	for _, e := range policy.Overrides {

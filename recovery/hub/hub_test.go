@@ -229,7 +229,7 @@ func TestOCM(t *testing.T) {
 		patch(`{"status":{"conditions":[`+strings.Join(conditions, ",")+`]}}`, "status")
 	}
 	heartbeat("10:00")
-	want := recovery.Answer{"ManagedCluster dev is joined and available, policies: 1 compliant, 1 not compliant, 1 pending", "not compliant: a.quota"}
+	want := recovery.Answer{Message: "ManagedCluster dev is joined and available, policies: 1 compliant, 1 not compliant, 1 pending", Warning: "not compliant: a.quota"}
 	if got := succeeds(t, r, v1beta1.CallRegister); got != want {
 		t.Errorf("%+v, want %+v", got, want)
 	}

@@ -1,5 +1,3 @@
-// Package steps decides within the phases of a run, except Approval (package gates) and those of a
-// failover (package failover).
 // Package rebuild decides the phases of a new cluster, from Provision to Verify. Each first checks that the Cluster is
 // still the one that the run created. It is pure. Package rebuilder carries the decisions out.
 package rebuild

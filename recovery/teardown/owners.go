@@ -24,6 +24,7 @@ func ToSuspend(run *v1beta1.RecoveryRun, owner v1beta1.GitOpsOwner) bool {
 	return !owner.Suspended && old != nil && owner.Cluster == old.Name
 }
 
+// SuspendFirst returns the decision to suspend the GitOps objects that would recreate the cluster; nil if none is left.
 func SuspendFirst(o recovery.Observation) *recovery.Decision {
 	for _, owner := range o.Run.Status.GitOpsOwners {
 		if (o.Cluster.Exists || o.Run.Status.Compromised != nil) && ToSuspend(o.Run, owner) {

@@ -20,9 +20,10 @@ const (
 	toQueue = 2 << 20
 	// toConnect is for the connections and watches of a cluster.
 	toConnect = 2 << 20
-	// CopiesHeld and CopiesCompared are how often the objects are in memory. A comparison also reads them from the
-	// cluster, with their managedFields.
-	CopiesHeld, CopiesCompared = 1, 3
+	// CopiesHeld is how often work that only holds the objects has them in memory.
+	CopiesHeld = 1
+	// CopiesCompared is that for a comparison, which also reads them from the cluster, with their managedFields.
+	CopiesCompared = 3
 )
 
 // MemoryFor estimates the bytes of work that has this many copies of the objects of a run. If this process does not

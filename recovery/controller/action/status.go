@@ -47,6 +47,7 @@ func (e *Env) announce(before, after *v1beta1.RecoveryRun) {
 	}
 }
 
+// Event sends a Kubernetes event about a run. The reason decides whether it is a warning.
 func (e *Env) Event(run *v1beta1.RecoveryRun, reason, format string, args ...any) {
 	kind := corev1.EventTypeNormal
 	switch reason {
