@@ -48,7 +48,7 @@ func TestHubs(t *testing.T) {
 	})
 	checked.says(t, 1, "does not belong to this plan")
 	patchByHand(t, hub.read("v1", "Secret", "argo"), `{"metadata":{"annotations":{"refloat.dev/registered-by":"default/spoke"}}}`)
-	longer := client.RawPatch(types.JSONPatchType, []byte(`[{"op":"remove","path":"/spec/hubs/0/timeout"}]`))
+	longer := client.RawPatch(types.JSONPatchType, []byte(`[{"op":"replace","path":"/spec/hubs/0/timeout","value":"10m"}]`))
 	check(t, hub.client.Patch(t.Context(), managed(t, v1beta1.GroupVersion.String(), "RecoveryPlan", spoke), longer))
 	box.run(t, "cluster", "register", spoke, "-n", "default", "--hub", "argo").says(t, 0, "hub argo: Secret spoke/argo points to https://")
 	first := hub.assertReachesSpoke()

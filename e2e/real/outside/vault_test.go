@@ -12,6 +12,7 @@ import (
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 )
 
 const (
@@ -53,6 +54,10 @@ func TestVault(t *testing.T) {
 		return call(ctx, vault+"auth/kubernetes/login", fields{"role": "shop", "jwt": token.Status.Token}, nil)
 	}
 	for morning, announce := range []bool{true, false, true} {
+		if morning > 0 { // without a terminal, rebuild -f refuses to change a hub
+			patch := w.Management().RESTClient().Patch(types.MergePatchType).AbsPath("/apis/refloat.dev/v1beta1/namespaces/default/recoveryplans/dev")
+			must(t, patch.Body([]byte(`{"spec":{"hubs":null}}`)).Do(ctx).Error())
+		}
 		w.Must("rebuild", "-f", w.plan("dev", "state", fmt.Sprintf("hubs: [{name: vault, announce: %t, hook: {url: %q}}]", announce, hook.URL)), "--confirm", "dev", "--again")
 		err := login()
 		if t.Logf("cluster %d, announce: %t, the error of the login: %v", morning+1, announce, err); (err == nil) != announce {
