@@ -33,7 +33,7 @@ type occasions int
 
 const (
 	// commits is for most new checks. refloat check makes them, and so does a run that deletes a cluster or creates a
-	// standby. Their blockers protect only a working cluster, and a run goes on if such a check cannot be made.
+	// standby. Their blockers protect only a working cluster, and a run continues if such a check cannot be made.
 	commits occasions = 1 << iota
 	// plans is for refloat check. What stops no deletion can only warn there.
 	plans
