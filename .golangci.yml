@@ -120,7 +120,7 @@ linters:
             - github.com/refloat-dev/refloat/recovery$
             - github.com/refloat-dev/refloat/recovery/teardown/drain
             - github.com/refloat-dev/refloat/recovery/failover
-            - github.com/refloat-dev/refloat/recovery/gates
+            - github.com/refloat-dev/refloat/recovery/consent$
             - github.com/refloat-dev/refloat/recovery/hub
             - github.com/refloat-dev/refloat/recovery/queue
             - github.com/refloat-dev/refloat/recovery/drill$
@@ -140,7 +140,7 @@ linters:
             - github.com/refloat-dev/refloat/schedules
             - github.com/refloat-dev/refloat/recovery$
             - github.com/refloat-dev/refloat/recovery/teardown/drain
-            - github.com/refloat-dev/refloat/recovery/gates
+            - github.com/refloat-dev/refloat/recovery/consent$
             - github.com/refloat-dev/refloat/recovery/hook
             - github.com/refloat-dev/refloat/recovery/hub
             - github.com/refloat-dev/refloat/recovery/drill$
@@ -148,7 +148,7 @@ linters:
             - github.com/refloat-dev/refloat/recovery/teardown$
           deny:
             - pkg: github.com/refloat-dev/refloat
-              desc: failover knows only the other phases, gates, hubs and hooks
+              desc: failover knows only the other phases, consent, hubs and hooks
         recovery-phases:
           files: ["${base-path}/recovery/{drill,rebuild,teardown}/*.go", "!$test"]
           list-mode: lax
@@ -160,13 +160,13 @@ linters:
             - github.com/refloat-dev/refloat/schedules
             - github.com/refloat-dev/refloat/recovery$
             - github.com/refloat-dev/refloat/recovery/teardown/drain
-            - github.com/refloat-dev/refloat/recovery/gates
+            - github.com/refloat-dev/refloat/recovery/consent$
             - github.com/refloat-dev/refloat/recovery/hub
           deny:
             - pkg: github.com/refloat-dev/refloat
-              desc: the decisions of phases know only gates and hubs
-        recovery-gates:
-          files: ["${base-path}/recovery/gates/*.go", "!$test"]
+              desc: the decisions of phases know only consent and hubs
+        recovery-consent:
+          files: ["${base-path}/recovery/consent/*.go", "!$test"]
           list-mode: lax
           allow:
             - github.com/refloat-dev/refloat/api
@@ -175,13 +175,9 @@ linters:
             - github.com/refloat-dev/refloat/providers/capi
             - github.com/refloat-dev/refloat/schedules
             - github.com/refloat-dev/refloat/recovery$
-            - github.com/refloat-dev/refloat/recovery/detect$
-            - github.com/refloat-dev/refloat/recovery/teardown/drain
-            - github.com/refloat-dev/refloat/recovery/gates
-            - github.com/refloat-dev/refloat/recovery/hub
           deny:
             - pkg: github.com/refloat-dev/refloat
-              desc: gates know only what a run is, and what hubs install
+              desc: consent knows only what a run is
         recovery-run:
           files: ["${base-path}/recovery/*.go", "!$test"]
           list-mode: lax

@@ -36,3 +36,10 @@ func AsFault(err error) *Fault {
 	}
 	return nil
 }
+
+// IdentityChanged returns the Fault for a Cluster that is not the pinned one.
+func IdentityChanged(o Observation, pinned *v1beta1.Incarnation) *Fault {
+	return Faultf(v1beta1.ReasonIdentityChanged,
+		"Cluster %s/%s is not the one that the run recorded (UID %s, not %s); it was not changed",
+		o.Run.Namespace, pinned.Name, o.Cluster.UID, pinned.UID)
+}

@@ -11,7 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery/check"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 func newLossCommand(t terminal, a *access) *cobra.Command {
@@ -95,7 +95,7 @@ func printLoss(t terminal, p *check.PlanLoss) error {
 	var b bytes.Buffer
 	lost := "nothing"
 	if !p.Clean() {
-		lost = gates.Losses(p.Preview)
+		lost = teardown.Losses(p.Preview)
 	}
 	say(&b, "%s would be lost with cluster %s: compared %d live objects with commit %.12s",
 		lost, p.Plan.Spec.Cluster.Name, p.Live, p.Rendered.Commit)

@@ -20,7 +20,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/template"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
 )
 
 const (
@@ -234,11 +234,11 @@ func (t *trial) prepareBudget(ctx context.Context) error {
 	if err := t.client.List(ctx, plans, client.InNamespace(t.namespace)); err != nil {
 		return err
 	}
-	facts := gates.BudgetFacts{Clusters: map[string]bool{}}
+	facts := consent.BudgetFacts{Clusters: map[string]bool{}}
 	for _, p := range plans.Items {
 		facts.Clusters[p.Spec.Cluster.Name] = true // they are not verified yet
 	}
-	b.Status = gates.CountBudget(b, facts, time.Now())
+	b.Status = consent.CountBudget(b, facts, time.Now())
 	return t.client.Status().Update(ctx, b)
 }
 

@@ -12,7 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/username"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
 )
 
 // ApprovalLifetime is the default time after which an unused approval expires.
@@ -39,29 +39,29 @@ func ToConfirm(run *v1beta1.RecoveryRun) string {
 
 // Approve approves a run as it was read. It returns a RefusedError if the run needs no approval, or
 // if an approval by this user would not count.
-func Approve(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun, consent Consent) (*v1beta1.RunApproval, error) {
-	asked, err := askedOf(run, consent.Unfenced)
+func Approve(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun, given Consent) (*v1beta1.RunApproval, error) {
+	asked, err := askedOf(run, given.Unfenced)
 	if err != nil {
 		return nil, err
 	}
-	if consent.Unfenced && consent.Reason == "" {
+	if given.Unfenced && given.Reason == "" {
 		return nil, RefusedError("--unfenced requires --reason")
 	}
-	approval, err := answerTo(ctx, c, run, asked, consent.Reason)
+	approval, err := answerTo(ctx, c, run, asked, given.Reason)
 	if err != nil {
 		return nil, err
 	}
-	if why := gates.WhyNotBy(run, approval.Spec.ApprovedBy); why != "" {
+	if why := consent.WhyNotBy(run, approval.Spec.ApprovedBy); why != "" {
 		return nil, RefusedError(fmt.Sprintf("you cannot approve run %s: %s. Ask another user", run.Name, why))
 	}
-	if cluster := ToConfirm(run); cluster != "" && !consent.Unfenced {
-		if err := consent.Confirm(cluster); err != nil {
+	if cluster := ToConfirm(run); cluster != "" && !given.Unfenced {
+		if err := given.Confirm(cluster); err != nil {
 			return nil, RefusedError(err.Error())
 		}
 	}
-	approval.Spec.Unfenced = consent.Unfenced
-	if !consent.Expires.IsZero() {
-		approval.Spec.ExpiresAt = &metav1.Time{Time: consent.Expires}
+	approval.Spec.Unfenced = given.Unfenced
+	if !given.Expires.IsZero() {
+		approval.Spec.ExpiresAt = &metav1.Time{Time: given.Expires}
 	}
 	if err := c.Create(ctx, approval); err != nil {
 		return nil, err

@@ -8,7 +8,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -95,13 +96,13 @@ func (a *agenda) requestedTeardown(s *v1beta1.RecoverySchedule, plan *v1beta1.Re
 func (a *agenda) caveat(plan *v1beta1.RecoveryPlan) string {
 	for _, run := range a.unfinished(plan) {
 		switch cluster := plan.Spec.Cluster.Name; {
-		case gates.Leaves(run):
+		case consent.Leaves(run):
 			return fmt.Sprintf("too late: run %s is already deleting cluster %s. To start it again afterward: refloat schedule wake %s",
 				run.Name, cluster, plan.Name)
 		case run.Spec.Ignores(v1beta1.OverrideHolds):
 			return fmt.Sprintf("the snooze does not stop run %s, which overrides holds and deletes cluster %s. To stop it: refloat run cancel %[1]s",
 				run.Name, cluster)
-		case !gates.Untouched(run):
+		case !teardown.Untouched(run):
 			return fmt.Sprintf("run %s is already draining cluster %s, so load balancers and volumes may be gone. "+
 				"To see whether the snooze stopped it: refloat why %[1]s", run.Name, cluster)
 		}

@@ -9,7 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check/verdict"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // findBlockers makes the checks of the commit, as refloat check does. Their blockers do not end the run yet.
@@ -65,7 +65,7 @@ func deniedAgain(err error) bool {
 
 // noBlockers refuses to delete a cluster that may work if there are blockers.
 func noBlockers(_ context.Context, s *Subject) []Finding {
-	fault, note := gates.JudgeBlockers(s.run, s.atStake(), s.Blockers)
+	fault, note := teardown.JudgeBlockers(s.run, s.atStake(), s.Blockers)
 	if fault != nil {
 		return failure(fault)
 	}
@@ -75,6 +75,6 @@ func noBlockers(_ context.Context, s *Subject) []Finding {
 	return nil
 }
 
-func (s *Subject) atStake() gates.AtStake {
-	return gates.AtStake{Incarnation: s.Previous, Loss: s.Loss, NeverUp: s.neverUp}
+func (s *Subject) atStake() teardown.AtStake {
+	return teardown.AtStake{Incarnation: s.Previous, Loss: s.Loss, NeverUp: s.neverUp}
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // lossTimeout limits reading one whole cluster.
@@ -50,11 +50,11 @@ func checkLoss(ctx context.Context, s *Subject) []Finding {
 	if !found.Silent { // a partial answer that took long is as good as several
 		silent = max(silent, s.Clock.Since(began))
 	}
-	if found.Preview == nil && recovery.IntentOf(run).Graceful() && silent < gates.LossCheckTimeout(run, found) {
+	if found.Preview == nil && recovery.IntentOf(run).Graceful() && silent < teardown.LossCheckTimeout(run, found) {
 		return failure(fmt.Errorf("check Cluster %s for data loss: %s", s.Previous.Name, found.Unreadable))
 	}
 	found.LongAfterFailure = longAfterFailure(ctx, s)
-	fault, note := gates.JudgeLoss(run, s.Previous.Name, found)
+	fault, note := teardown.JudgeLoss(run, s.Previous.Name, found)
 	s.Loss = found
 	if note != "" {
 		s.Notes = append(s.Notes, note)
@@ -135,8 +135,8 @@ func identifiedSince(ctx context.Context, s *Subject) error {
 // allow that. Errors are Faults, or may pass.
 func (c *Checker) findLoss(
 	ctx context.Context, run *v1beta1.RecoveryRun, previous *v1beta1.Incarnation, m *rendering.Result, next data.Successor,
-) (gates.LossFound, error) {
-	none, inc := gates.LossFound{}, access.Incarnation(run, previous)
+) (teardown.LossFound, error) {
+	none, inc := teardown.LossFound{}, access.Incarnation(run, previous)
 	clusters, obs, err := c.Observe(ctx, run, inc.Name)
 	if err != nil {
 		return none, err
@@ -156,8 +156,8 @@ func (c *Checker) findLoss(
 		return none, err
 	}
 	settings := engine.LossSettings{
-		Rules:     gates.LossRules(plan, c.Clock.Now()),
-		Expected:  append(gates.ExpectedOn(plan), addOns...),
+		Rules:     teardown.LossRules(plan, c.Clock.Now()),
+		Expected:  append(teardown.ExpectedOn(plan), addOns...),
 		ClusterID: health.KubeSystemUID,
 	}
 	if settings.Inventory, err = c.FactsOf(inc.Namespace, inc.Name).Inventory(ctx); err != nil {
@@ -176,18 +176,18 @@ func (c *Checker) findLoss(
 		if limited != "" {
 			preview.Notes = append(preview.Notes, limited)
 		}
-		return gates.LossFound{Preview: preview}, nil
+		return teardown.LossFound{Preview: preview}, nil
 	case recovery.AsFault(err) != nil || ctx.Err() != nil:
 		return none, err
 	}
-	return gates.LossFound{Unreadable: err.Error(), Going: !obs.DeletingSince.IsZero()}, nil
+	return teardown.LossFound{Unreadable: err.Error(), Going: !obs.DeletingSince.IsZero()}, nil
 }
 
 // reached connects to a cluster that is about to be deleted. If config is nil, the cluster cannot
 // be read for the reason in unreadable, or there is nothing to lose.
 func reached(
 	ctx context.Context, run *v1beta1.RecoveryRun, clusters *capi.Clusters, obs capi.Observation,
-) (config *rest.Config, health capi.Health, unreadable gates.LossFound, err error) {
+) (config *rest.Config, health capi.Health, unreadable teardown.LossFound, err error) {
 	config, err = access.ConnectAnyway(ctx, clusters, obs)
 	going := !obs.DeletingSince.IsZero()
 	var notReady *capi.NotReadyError
@@ -195,7 +195,7 @@ func reached(
 	case access.LacksKubeconfig(err) && !obs.Initialized:
 		return nil, health, unreadable, nil // it never became a cluster
 	case errors.As(err, &notReady):
-		return nil, health, gates.LossFound{Unreadable: notReady.Error(), Silent: true, Going: going}, nil
+		return nil, health, teardown.LossFound{Unreadable: notReady.Error(), Silent: true, Going: going}, nil
 	case err != nil:
 		return nil, health, unreadable, err
 	}
@@ -206,7 +206,7 @@ func reached(
 	}
 	if err != nil {
 		// A cluster that denies access is alive.
-		return nil, health, gates.LossFound{Unreadable: err.Error(), Silent: !access.Denied(err), Going: going}, ctx.Err()
+		return nil, health, teardown.LossFound{Unreadable: err.Error(), Silent: !access.Denied(err), Going: going}, ctx.Err()
 	}
 	return config, health, unreadable, nil
 }

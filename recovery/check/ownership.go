@@ -8,8 +8,8 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 // ownCluster refuses the name of a cluster that is not certain to be the plan's.
@@ -32,7 +32,7 @@ func (c *Checker) ownCluster(ctx context.Context, run *v1beta1.RecoveryRun, obs 
 	if err != nil {
 		return err
 	}
-	if fault := gates.JudgeUnnamed(plan, obs, record, sharing); fault != nil {
+	if fault := consent.JudgeUnnamed(plan, obs, record, sharing); fault != nil {
 		return fault
 	}
 	return nil

@@ -15,8 +15,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/point"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // storeLimit limits one use of the store, so that a slow one does not take the time of the preflight.
@@ -226,9 +226,9 @@ func ofCommit(do Func) Func {
 
 // lossBesideGit replaces losses that would stop a run from a recovery point by those of a run from Git, if these
 // would not. The objects of later commits are missing in the point, but Git still has them.
-func lossBesideGit(ctx context.Context, s *Subject, next data.Successor, found gates.LossFound) gates.LossFound {
+func lossBesideGit(ctx context.Context, s *Subject, next data.Successor, found teardown.LossFound) teardown.LossFound {
 	run := s.run
-	refused, _ := gates.JudgeLoss(run, s.Previous.Name, found)
+	refused, _ := teardown.JudgeLoss(run, s.Previous.Name, found)
 	if refused == nil || run.Status.Pinned.Point == nil || recovery.AfterAttack(run) {
 		return found
 	}
@@ -247,7 +247,7 @@ func lossBesideGit(ctx context.Context, s *Subject, next data.Successor, found g
 		return found
 	}
 	fromGit, err := s.findLoss(ctx, run, s.Previous, current, next)
-	if refused, _ := gates.JudgeLoss(run, s.Previous.Name, fromGit); err != nil || fromGit.Preview == nil || refused != nil {
+	if refused, _ := teardown.JudgeLoss(run, s.Previous.Name, fromGit); err != nil || fromGit.Preview == nil || refused != nil {
 		return found
 	}
 	return fromGit

@@ -6,8 +6,9 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/rebuild/smoketest"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // CheckRun is the preflight of a run. It stops at the first blocker. With an error, the result is nil, unless it lists
@@ -21,7 +22,7 @@ func (c *Checker) CheckRun(ctx context.Context, run *v1beta1.RecoveryRun) (*Resu
 		return nil, err
 	}
 	s, err := c.checkSource(ctx, run)
-	if err != nil && s.Loss == (gates.LossFound{}) {
+	if err != nil && s.Loss == (teardown.LossFound{}) {
 		return nil, err
 	}
 	return new(s.Result), err // a copy, because it stays in memory for the whole run
@@ -64,7 +65,7 @@ func notJustRebuilt(ctx context.Context, s *Subject) []Finding {
 		return failure(err)
 	}
 	m := s.Manifests.Rendered
-	if fault := gates.JustRebuilt(s.run, known, s.Previous, m.Commit, m.RebuildDigest, s.Clock.Now()); fault != nil {
+	if fault := consent.JustRebuilt(s.run, known, s.Previous, m.Commit, m.RebuildDigest, s.Clock.Now()); fault != nil {
 		return failure(fault)
 	}
 	return nil

@@ -13,8 +13,9 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // PreviousCluster finds the cluster that the run has to delete, and refuses the run if it may not; nil if
@@ -56,8 +57,8 @@ func (c *Checker) PreviousCluster(
 	if err != nil || !deletes && !recovery.FailsOver(run) || answer.never {
 		return inc, err
 	}
-	found := gates.LossFound{Unreadable: answer.missing, Silent: true, Going: !obs.DeletingSince.IsZero()}
-	return inc, gates.JudgeAnswer(run, obs.Name, answer.alive, found, answer.silent)
+	found := teardown.LossFound{Unreadable: answer.missing, Silent: true, Going: !obs.DeletingSince.IsZero()}
+	return inc, teardown.JudgeAnswer(run, obs.Name, answer.alive, found, answer.silent)
 }
 
 // asExpected refuses a run at once if the Cluster is not the one that its request names. The gates ask the same before
@@ -67,7 +68,7 @@ func asExpected(ctx context.Context, s *Subject) []Finding {
 	bounded, cancel := context.WithTimeout(ctx, lookAtOld(run))
 	defer cancel()
 	_, obs, _ := s.Observe(bounded, run, recovery.OutgoingSide(run).Cluster)
-	fault := gates.JudgeExpectation(run, obs.UID)
+	fault := consent.JudgeExpectation(run, obs.UID)
 	if fault == nil {
 		return nil
 	}
@@ -91,7 +92,7 @@ func (c *Checker) mayDelete(ctx context.Context, run *v1beta1.RecoveryRun, plan 
 	if err != nil {
 		return err
 	}
-	if fault := gates.JudgeSharingPlans(sharing, plan.Teardown.Policy); fault != nil {
+	if fault := consent.JudgeSharingPlans(sharing, plan.Teardown.Policy); fault != nil {
 		return fault
 	}
 	return nil

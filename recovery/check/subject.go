@@ -24,10 +24,10 @@ import (
 	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/failover"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/record"
 	"github.com/refloat-dev/refloat/recovery/report"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // Checker checks runs and plans.
@@ -113,7 +113,7 @@ type Result struct {
 	// Standby is true if Target only has to be verified again.
 	Standby bool
 	// Loss lists what would be lost with the previous cluster. CheckAgain sets LookedAt.
-	Loss     gates.LossFound
+	Loss     teardown.LossFound
 	LookedAt time.Time
 	// Owners are the Flux and Argo CD objects that the run suspends or resumes.
 	Owners []v1beta1.GitOpsOwner
@@ -132,7 +132,7 @@ func (r *Result) Details() func(*report.Report) {
 	if r == nil {
 		return nil
 	}
-	previewed := r.Loss != (gates.LossFound{})
+	previewed := r.Loss != (teardown.LossFound{})
 	drilled := r.Manifests != nil && len(r.Manifests.Rendered.Drilled) > 0
 	if !previewed && !drilled && r.exposure == nil {
 		return nil

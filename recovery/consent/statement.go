@@ -1,5 +1,3 @@
-// Package consent words what a user agrees to (design rule 23). The prompt of a command, refloat run approve,
-// refloat why, the web page and the notifications all show the same Statement.
 package consent
 
 import (

@@ -7,7 +7,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/gates/inuse"
+	"github.com/refloat-dev/refloat/recovery/teardown/inuse"
 )
 
 // InUse returns who uses the cluster of a plan, in one sentence; empty if it is not in use or does

@@ -14,14 +14,15 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller/action"
 	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/failover"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 func (r *Reconciler) takeApproval(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
-	record := gates.RecordApproval
+	record := consent.RecordApproval
 	if recovery.AskedUnfenced(o.Run) {
 		r.Work.Drop(o.Run.UID) // it ends the attempts to fence
 		record = failover.RecordUnfenced
@@ -115,11 +116,11 @@ func (r *Reconciler) fail(ctx context.Context, o recovery.Observation, d recover
 			action.LinkReport(run)
 		}
 		if f, none := action.ResultOf[*check.Result](r.Env, run, recovery.JobPreflight); none == nil && f != nil {
-			gates.RecordLoss(run, f.Loss)
+			teardown.RecordLoss(run, f.Loss)
 		}
 		f, none := action.ResultOf[*check.Result](r.Env, run, recovery.JobRecheck)
-		if none == nil && f != nil && f.Loss != (gates.LossFound{}) {
-			gates.RecordLossAgain(run, f.Loss, f.LookedAt)
+		if none == nil && f != nil && f.Loss != (teardown.LossFound{}) {
+			teardown.RecordLossAgain(run, f.Loss, f.LookedAt)
 		}
 		recovery.RecordFailure(run, *failure, now)
 	})
@@ -155,7 +156,7 @@ func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
 			run.Status.ReportRef = &v1beta1.LocalConfigMapReference{Name: recovery.ReportName(run), Bytes: o.Report.Bytes}
 		}
 		recovery.RecordFinish(run, at)
-		run.Status.FallbackDue = gates.FallbackDue(run)
+		run.Status.FallbackDue = recovery.FallbackDue(run)
 		if archive, none := action.ResultOf[archived](r.Env, run, recovery.JobArchive); none == nil {
 			recovery.RecordArchived(run, archive.err, at)
 		} else if run.DeletionTimestamp == nil && !o.Report.Final {

@@ -12,7 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 	"github.com/refloat-dev/refloat/recovery/teardown/destroyer"
 )
 
@@ -143,7 +143,7 @@ func TestRulesOfAPlan(t *testing.T) {
 		got.Rules.Waivers[0].Pattern != (manifests.Pattern{Kind: "Job", Name: "x-*"}) || !got.Rules.Waivers[0].Until.Equal(until.Time) {
 		t.Errorf("rules %+v", got.Rules)
 	}
-	want := gates.ExpectedOn(v1beta1.RecoveryPlanSpec{BootstrapSecrets: []v1beta1.BootstrapSecret{{SecretRef: v1beta1.LocalSecretReference{Name: "age"}, Namespace: "flux-system"}}})
+	want := teardown.ExpectedOn(v1beta1.RecoveryPlanSpec{BootstrapSecrets: []v1beta1.BootstrapSecret{{SecretRef: v1beta1.LocalSecretReference{Name: "age"}, Namespace: "flux-system"}}})
 	if len(got.Expected) != 2 || got.Expected[0] != want[0] || got.ClusterID == "" {
 		t.Errorf("expected %v, cluster %q", got.Expected, got.ClusterID)
 	}

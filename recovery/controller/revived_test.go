@@ -8,7 +8,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/httpclient"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
 func refusedByPower(httpclient.Message) (string, error) {
@@ -33,12 +33,12 @@ func TestOldSideLivesAgain(t *testing.T) {
 		w.requestRun(name, v1beta1.OperationFailover)
 		w.until(name, "the question", recovery.AskedUnfenced)
 		old.SetDown(false)
-		w.until(name, "a moment in which it answers", gates.HoldsBack)
+		w.until(name, "a moment in which it answers", failover.HoldsBack)
 		old.SetDown(true)
 		tried := len(w.posts)
 		w.until(name, "another attempt, since it is silent again", func(*v1beta1.RecoveryRun) bool { return len(w.posts) > tried })
 		old.SetDown(false)
-		w.until(name, "it to answer again", gates.HoldsBack)
+		w.until(name, "it to answer again", failover.HoldsBack)
 		tried = len(w.posts)
 		w.failsWith(name, v1beta1.ReasonLivesAgain, "its API server answers", "undo it (refloat failover back plan)")
 		if len(w.posts) != tried || len(w.deletes) > 0 {
@@ -67,7 +67,7 @@ func TestAnswersWithoutNodes(t *testing.T) {
 	w.until("over", "the question", recovery.AskedUnfenced)
 	old.SetNodes(0)
 	old.SetDown(false)
-	run := w.until("over", "an answer", gates.HoldsBack)
+	run := w.until("over", "an answer", failover.HoldsBack)
 	if !strings.Contains(run.Status.Waiting.For, "0 of 1 nodes Ready") {
 		t.Errorf("it waits for %s", run.Status.Waiting.For)
 	}
@@ -75,7 +75,7 @@ func TestAnswersWithoutNodes(t *testing.T) {
 	for range 120 {
 		w.step("over")
 	}
-	if run = w.run("over"); !gates.HoldsBack(run) || run.Status.Failure != nil || len(w.posts) != tried {
+	if run = w.run("over"); !failover.HoldsBack(run) || run.Status.Failure != nil || len(w.posts) != tried {
 		t.Errorf("after two minutes: %+v, %d attempts", run.Status.Failure, len(w.posts)-tried)
 	}
 	old.SetNodes(1)
@@ -98,7 +98,7 @@ func TestRegionReturns(t *testing.T) {
 	w.requestRun("over", v1beta1.OperationFailover)
 	w.until("over", "the question", recovery.AskedUnfenced)
 	w.lost = false
-	w.until("over", "an answer", gates.HoldsBack)
+	w.until("over", "an answer", failover.HoldsBack)
 	w.hook = nil
 	w.failsWith("over", v1beta1.ReasonLivesAgain)
 	w.at("", "dev")

@@ -16,9 +16,9 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/point"
 	"github.com/refloat-dev/refloat/recovery/record"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // VerifyOptions are the parameters of VerifyPlan.
@@ -96,7 +96,7 @@ func verifyPlan(ctx context.Context, a *access.Access, o VerifyOptions) (*engine
 		return nil, err
 	}
 	settings.Thorough = settings.Thorough || o.Thorough
-	settings.Expected = append(settings.Expected, gates.ExpectedOfPlan(plan.Spec)...) // refloat cluster register adds hubs later
+	settings.Expected = append(settings.Expected, teardown.ExpectedOfPlan(plan.Spec)...) // refloat cluster register adds hubs later
 	v, err := o.Engine.Verify(ctx, m.Rendered, target, settings, o.Tell)
 	if err != nil {
 		return nil, err
@@ -184,7 +184,7 @@ func openPlan(ctx context.Context, a *access.Access, e engine.Engine, plan *v1be
 	if err != nil {
 		return nil, err
 	}
-	addOns = append(addOns, gates.ExpectedOfPlan(plan.Spec)...)
+	addOns = append(addOns, teardown.ExpectedOfPlan(plan.Spec)...)
 	inventory, err := a.FactsOf(plan.Namespace, obs.Name).Inventory(ctx)
 	if err != nil {
 		return nil, err
@@ -237,11 +237,11 @@ func lastApplied(ctx context.Context, a *access.Access, o VerifyOptions) (*v1bet
 	if err != nil {
 		return nil, nil, err
 	}
-	if !gates.AppliedTo(run, o.Plan, obs.UID) {
+	if !record.AppliedTo(run, o.Plan, obs.UID) {
 		run, err = asImported(ctx, clusters, plan, obs)
 		return plan, run, err
 	}
-	note, fault := gates.NotRecovered(run)
+	note, fault := record.NotRecovered(run)
 	if fault != nil {
 		return nil, nil, fault
 	}

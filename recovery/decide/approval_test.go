@@ -9,7 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
 )
 
 // asking turns a run that is about to delete a cluster into one that waits for approval.
@@ -138,8 +138,8 @@ func TestHeldBack(t *testing.T) {
 		"cleanup of a drill":       {in(drilling, v1beta1.PhaseCleanup, hold(soon)), recovery.RecordDelete},
 	} {
 		d := Next(test.o)
-		if want := map[bool]int{true: 1}[name == "overridden"]; len(gates.Overridden(test.o)) != want {
-			t.Errorf("%s: overridden %+v", name, gates.Overridden(test.o))
+		if want := map[bool]int{true: 1}[name == "overridden"]; len(consent.Overridden(test.o)) != want {
+			t.Errorf("%s: overridden %+v", name, consent.Overridden(test.o))
 		}
 		if step(d) != test.want || d.Action == recovery.Fail && d.Failure.Reason != "Held" {
 			t.Errorf("%s: decided %+v, want %s", name, d, test.want)
@@ -154,7 +154,7 @@ func TestHoldInAFailover(t *testing.T) {
 		o.Run.Spec.Operation, o.Run.Spec.Failover = v1beta1.OperationFailover, &v1beta1.FailoverRequest{}
 		o.Run.Spec.Expect.State = v1beta1.ExpectDead
 		o.Run.Status.Failover = &v1beta1.FailoverRecord{FromAlive: answered}
-		if d := gates.HeldBack(o); (d != nil) != answered || d != nil && d.Failure.Reason != v1beta1.ReasonHeld {
+		if d := consent.HeldBack(o); (d != nil) != answered || d != nil && d.Failure.Reason != v1beta1.ReasonHeld {
 			t.Errorf("answered %t: %+v", answered, d)
 		}
 	}

@@ -14,7 +14,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
 )
 
 func perHour(n int32) *int32 { return &n }
@@ -52,8 +52,8 @@ func ranTo(name string, deleted, finished bool) *v1beta1.RecoveryRun {
 	return run
 }
 
-func factsOf(clusters map[string]bool, runs ...*v1beta1.RecoveryRun) gates.BudgetFacts {
-	f := gates.BudgetFacts{Clusters: clusters, Runs: map[types.UID]*v1beta1.RecoveryRun{}}
+func factsOf(clusters map[string]bool, runs ...*v1beta1.RecoveryRun) consent.BudgetFacts {
+	f := consent.BudgetFacts{Clusters: clusters, Runs: map[types.UID]*v1beta1.RecoveryRun{}}
 	for _, run := range runs {
 		f.Runs[run.UID] = run
 	}
@@ -90,7 +90,7 @@ func TestSlotsAreReleased(t *testing.T) {
 			facts = factsOf(facts.Clusters, test.run)
 		}
 		b := budgetOf(v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1)}, test.slot)
-		s := gates.CountBudget(b, facts, test.now)
+		s := consent.CountBudget(b, facts, test.now)
 		if (len(s.Slots) == 1) != test.kept || s.LastHour != test.hour || s.Down != test.down || s.Clusters != 2 || s.ObservedGeneration != 3 {
 			t.Errorf("%s: %+v", name, s)
 		}
@@ -113,7 +113,7 @@ func TestWeighBudget(t *testing.T) {
 	for name, test := range map[string]struct {
 		spec  v1beta1.TeardownBudgetSpec
 		slots []v1beta1.TeardownSlot
-		facts gates.BudgetFacts
+		facts consent.BudgetFacts
 		full  string // empty when there is a slot
 		free  time.Time
 	}{
@@ -135,18 +135,18 @@ func TestWeighBudget(t *testing.T) {
 		"failed before":         {spec: v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1), MaxDown: maxDown("1")}, slots: []v1beta1.TeardownSlot{slotOf("b", t0)}, facts: factsOf(up, ranTo("b", false, true))},
 	} {
 		b := budgetOf(test.spec, test.slots...)
-		w := gates.WeighBudget(b, ranTo("a", false, false), test.facts, now)
+		w := consent.WeighBudget(b, ranTo("a", false, false), test.facts, now)
 		if w.Mine || (w.Full == "") != (test.full == "") || !strings.Contains(w.Full, test.full) || !w.FreeAt.Equal(test.free) {
 			t.Errorf("%s: %q, free at %s; want %q, %s", name, w.Full, w.FreeAt, test.full, test.free)
 		}
 	}
 	many := budgetOf(v1beta1.TeardownBudgetSpec{MaxDown: maxDown("10000")})
 	facts := factsOf(up)
-	for i := range gates.MaxSlots {
+	for i := range consent.MaxSlots {
 		many.Status.Slots = append(many.Status.Slots, over(slotOf(fmt.Sprint("r", i), t0, t0)))
 	}
-	if w := gates.WeighBudget(many, ranTo("a", false, false), facts, now); !strings.Contains(w.Full, "slots, which is the maximum") {
-		t.Errorf("%d slots: %q", gates.MaxSlots, w.Full)
+	if w := consent.WeighBudget(many, ranTo("a", false, false), facts, now); !strings.Contains(w.Full, "slots, which is the maximum") {
+		t.Errorf("%d slots: %q", consent.MaxSlots, w.Full)
 	}
 }
 
@@ -156,13 +156,13 @@ func TestBudgetOfAFailback(t *testing.T) {
 	back := ranTo("a", false, false)
 	back.Status.Failover = &v1beta1.FailoverRecord{From: v1beta1.FailoverSide{Cluster: "b"}, To: v1beta1.FailoverSide{Cluster: "a"}}
 	b := budgetOf(v1beta1.TeardownBudgetSpec{MaxDown: maxDown("1")})
-	if w := gates.WeighBudget(b, back, factsOf(map[string]bool{"a": true, "b": false}), t0); w.Full != "" {
+	if w := consent.WeighBudget(b, back, factsOf(map[string]bool{"a": true, "b": false}), t0); w.Full != "" {
 		t.Errorf("the cluster that is down cannot be brought back: %q", w.Full)
 	}
-	if w := gates.WeighBudget(b, back, factsOf(map[string]bool{"a": true, "b": false, "c": true}), t0); !strings.Contains(w.Full, "down or about to be: c") {
+	if w := consent.WeighBudget(b, back, factsOf(map[string]bool{"a": true, "b": false, "c": true}), t0); !strings.Contains(w.Full, "down or about to be: c") {
 		t.Errorf("a third one is down: %q", w.Full)
 	}
-	if gates.RecordSlot(b, back, t0); b.Status.Slots[0].Cluster != "b" {
+	if consent.RecordSlot(b, back, t0); b.Status.Slots[0].Cluster != "b" {
 		t.Errorf("the slot is for %s", b.Status.Slots[0].Cluster)
 	}
 }
@@ -171,13 +171,13 @@ func TestBudgetOfAFailback(t *testing.T) {
 func TestOneSlotPerRun(t *testing.T) {
 	b, run := budgetOf(v1beta1.TeardownBudgetSpec{MaxPerHour: perHour(1)}), ranTo("a", false, false)
 	for range 2 {
-		gates.RecordSlot(b, run, t0)
+		consent.RecordSlot(b, run, t0)
 	}
 	want := []v1beta1.TeardownSlot{slotOf("a", t0)}
 	if diff := cmp.Diff(want, b.Status.Slots); diff != "" || b.Status.LastHour != 1 {
 		t.Errorf("%s, %+v", diff, b.Status)
 	}
-	if w := gates.WeighBudget(b, run, factsOf(nil, run), t0); !w.Mine || w.Full != "" {
+	if w := consent.WeighBudget(b, run, factsOf(nil, run), t0); !w.Mine || w.Full != "" {
 		t.Errorf("%+v", w)
 	}
 }
@@ -199,7 +199,7 @@ func TestSlotIsCheckedAgain(t *testing.T) {
 		"the first, two failed":     {first, map[string]bool{"a": false, "b": false, "c": true, "d": true}, "down or about to be: c, d"},
 		"the first, the second too": {first, map[string]bool{"a": false, "b": true, "c": true, "d": false}, "down or about to be: b, c"},
 	} {
-		w := gates.WeighBudget(b, test.run, factsOf(test.down, first, second), t0)
+		w := consent.WeighBudget(b, test.run, factsOf(test.down, first, second), t0)
 		if !w.Mine || (w.Full == "") != (test.full == "") || !strings.Contains(w.Full, test.full) {
 			t.Errorf("%s: %+v, want %q", name, w, test.full)
 		}
@@ -219,7 +219,7 @@ func TestDeadClusterUnderABudget(t *testing.T) {
 		if test.ungraceful {
 			run.Spec.Expect.State = v1beta1.ExpectUnreachable
 		}
-		if w := gates.WeighBudget(b, run, factsOf(map[string]bool{"a": test.dead, "b": true}), t0); (w.Full == "") != test.allowed {
+		if w := consent.WeighBudget(b, run, factsOf(map[string]bool{"a": test.dead, "b": true}), t0); (w.Full == "") != test.allowed {
 			t.Errorf("%s: %q", name, w.Full)
 		}
 	}
@@ -244,12 +244,12 @@ func TestBudgetSelects(t *testing.T) {
 		"none in percent":    {v1beta1.TeardownBudgetSpec{MaxDown: maxDown("0%")}, true, ""},
 		"number in a string": {v1beta1.TeardownBudgetSpec{MaxDown: &intstr.IntOrString{Type: intstr.String, StrVal: "3"}}, true, "spec.maxDown"},
 	} {
-		selects, fault := gates.BudgetSelects(budgetOf(test.spec), map[string]string{"tier": "dev"})
+		selects, fault := consent.BudgetSelects(budgetOf(test.spec), map[string]string{"tier": "dev"})
 		if selects != test.selects || (fault != nil) != (test.fault != "") || fault != nil && (fault.Reason != "BudgetInvalid" || !strings.Contains(fault.Message, test.fault)) {
 			t.Errorf("%s: %t, %+v", name, selects, fault)
 		}
 	}
-	if selects, _ := gates.BudgetSelects(budgetOf(v1beta1.TeardownBudgetSpec{PlanSelector: dev, MaxPerHour: perHour(1)}), nil, map[string]string{"tier": "dev"}); !selects {
+	if selects, _ := consent.BudgetSelects(budgetOf(v1beta1.TeardownBudgetSpec{PlanSelector: dev, MaxPerHour: perHour(1)}), nil, map[string]string{"tier": "dev"}); !selects {
 		t.Error("a budget for another plan of the cluster does not count")
 	}
 }

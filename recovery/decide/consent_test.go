@@ -8,7 +8,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
 )
 
 const bot = "system:serviceaccount:ci:bot"
@@ -148,16 +148,16 @@ func TestDemandOfTheController(t *testing.T) {
 	if drilled := Next(in(drilling, v1beta1.PhaseCleanup, func(o *recovery.Observation) { o.Demand = d })); drilled.Action != recovery.RecordDelete {
 		t.Errorf("a drill deletes what it made: %+v", drilled)
 	}
-	gates.RecordDemand(o.Run, d)
+	consent.RecordDemand(o.Run, d)
 	if rules := o.Run.Status.Pinned.Plan.Teardown; !recovery.NeedsApproval(o.Run) || !slices.Equal(rules.ServiceAccounts, d.ServiceAccounts) {
 		t.Errorf("pinned %+v", rules)
 	}
 	o.Run.Status.Pinned.Plan.Teardown.ServiceAccounts = []string{"ci/bot", "fleet/default"}
-	if gates.RecordDemand(o.Run, d); !slices.Equal(o.Run.Status.Pinned.Plan.Teardown.ServiceAccounts, d.ServiceAccounts) {
+	if consent.RecordDemand(o.Run, d); !slices.Equal(o.Run.Status.Pinned.Plan.Teardown.ServiceAccounts, d.ServiceAccounts) {
 		t.Errorf("pinned %+v", o.Run.Status.Pinned.Plan.Teardown)
 	}
 	o.Run.Status.Pinned.Plan.Teardown.Policy = v1beta1.TeardownForbidden
-	if gates.RecordDemand(o.Run, d); o.Run.Status.Pinned.Plan.Teardown.Policy != v1beta1.TeardownForbidden {
+	if consent.RecordDemand(o.Run, d); o.Run.Status.Pinned.Plan.Teardown.Policy != v1beta1.TeardownForbidden {
 		t.Error("the demand allows what the plan forbids")
 	}
 }

@@ -8,9 +8,9 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/drill"
 	"github.com/refloat-dev/refloat/recovery/failover"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/rebuild"
 	"github.com/refloat-dev/refloat/recovery/teardown"
@@ -66,7 +66,7 @@ func inPhase(o recovery.Observation) recovery.Decision {
 	case v1beta1.PhasePreflight:
 		return preflight(o)
 	case v1beta1.PhaseApproval:
-		return gates.Approval(o)
+		return consent.Approval(o)
 	case v1beta1.PhaseIsolate:
 		return failover.Isolate(o)
 	case v1beta1.PhaseTeardown:

@@ -15,7 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
 )
 
 var t0 = time.Date(2026, 11, 23, 9, 0, 0, 0, time.UTC)
@@ -71,7 +71,7 @@ type change = func(*recovery.Observation)
 func unstarted(o *recovery.Observation) {
 	o.Run.Status = v1beta1.RecoveryRunStatus{}
 	o.Plan = &v1beta1.RecoveryPlan{Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}}}
-	gates.Remember(&o.Record, o.Run)
+	consent.Remember(&o.Record, o.Run)
 }
 func deleted(o *recovery.Observation) { at := metav1.NewTime(t0); o.Run.DeletionTimestamp = &at }
 func lock(s recovery.LockState) change {

@@ -9,7 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
 )
 
 func byTimetable(o *recovery.Observation) {
@@ -50,7 +50,7 @@ func TestHoldOfAllPlans(t *testing.T) {
 				!strings.Contains(d.Failure.Message, "Hold refloat-system/stop protects cluster dev: the data center moves; nothing was deleted. Wait, or ask an administrator")) {
 				t.Errorf("%s %+v, want %s", d.Action, d.Failure, c.want)
 			}
-			if found := gates.Overridden(c.o); len(found) > 0 {
+			if found := consent.Overridden(c.o); len(found) > 0 {
 				t.Errorf("overridden %+v", found)
 			}
 		})
@@ -77,7 +77,7 @@ func TestHoldInTheQueue(t *testing.T) {
 		run.Spec = v1beta1.RecoveryRunSpec{PlanRef: v1beta1.PlanReference{Name: "plan"}, Operation: c.operation}
 		plan := &v1beta1.RecoveryPlan{Spec: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev"}}}
 		o := recovery.Observation{Now: t0, Run: run, Plan: plan, Lock: recovery.Lock{State: recovery.LockFree}}
-		gates.Remember(&o.Record, run)
+		consent.Remember(&o.Record, run)
 		for _, change := range c.changes {
 			change(&o)
 		}

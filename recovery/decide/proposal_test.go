@@ -9,7 +9,9 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
+	"github.com/refloat-dev/refloat/recovery/failover"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // proposal makes the run one that a policy requested for the cluster that it would delete.
@@ -86,7 +88,7 @@ func TestOutageOverSays(t *testing.T) {
 		"the breaker":      {policy(armedBy("BreakerOpen")), "because of BreakerOpen"},
 		"cooling down":     {policy(armedBy("RateLimited")), ""},
 	} {
-		if got := gates.OutageOver(&v1beta1.RecoveryRunSpec{Proposal: p, Expect: v1beta1.Expectation{ClusterUID: "old"}}, c.policy); got == "" != (c.says == "") || !strings.Contains(got, c.says) {
+		if got := consent.OutageOver(&v1beta1.RecoveryRunSpec{Proposal: p, Expect: v1beta1.Expectation{ClusterUID: "old"}}, c.policy); got == "" != (c.says == "") || !strings.Contains(got, c.says) {
 			t.Errorf("%s: %q, want %q", name, got, c.says)
 		}
 	}
@@ -105,15 +107,15 @@ func TestProposalsWait(t *testing.T) {
 	if !recovery.NeedsApproval(o.Run) {
 		t.Error("a proposal without approval needs one")
 	}
-	if gates.LossCheckTimeout(o.Run, gates.LossFound{}) != 0 {
+	if teardown.LossCheckTimeout(o.Run, teardown.LossFound{}) != 0 {
 		t.Error("a proposal waits to see that its cluster is silent")
 	}
-	found := gates.LossFound{Unreadable: "no answer", Silent: true}
-	if fault, note := gates.JudgeLoss(o.Run, "dev", found); fault != nil || note == "" {
+	found := teardown.LossFound{Unreadable: "no answer", Silent: true}
+	if fault, note := teardown.JudgeLoss(o.Run, "dev", found); fault != nil || note == "" {
 		t.Errorf("%v, %q", fault, note)
 	}
 	o.Run.Spec.Proposal.NeedsApproval = false
-	if fault, _ := gates.JudgeLoss(o.Run, "dev", found); fault == nil {
+	if fault, _ := teardown.JudgeLoss(o.Run, "dev", found); fault == nil {
 		t.Error("unknown data is lost without an approval")
 	}
 	if recovery.NeedsApproval(o.Run) {
@@ -148,7 +150,7 @@ func TestSeenAlive(t *testing.T) {
 		"another policy":           {policy(ended, healthy, func(f *v1beta1.FailoverPolicy) { f.UID = "other" }), false},
 		"another cluster's outage": {policy(ended, healthy, func(f *v1beta1.FailoverPolicy) { f.Status.LastOutage().ClusterUID = "new" }), false},
 	} {
-		if got := gates.SeenAlive(&v1beta1.RecoveryRunSpec{Proposal: p, Expect: v1beta1.Expectation{ClusterUID: "old"}}, c.policy); (got != "") != c.want {
+		if got := failover.SeenAlive(&v1beta1.RecoveryRunSpec{Proposal: p, Expect: v1beta1.Expectation{ClusterUID: "old"}}, c.policy); (got != "") != c.want {
 			t.Errorf("%s: %q", name, got)
 		}
 	}

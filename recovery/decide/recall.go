@@ -5,7 +5,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
 )
 
 // The controller may be down for hours after it recorded a deletion and before it sends it, and
@@ -33,7 +33,7 @@ func reconsider(o recovery.Observation) recovery.Decision {
 	o.Run = Unrecorded(o)
 	d := decide(o)
 	if d.Reason == v1beta1.ReasonBudgetExceeded { // a budget counts its hour from the record
-		return gates.TooLateToWait(o, d.Waiting)
+		return consent.TooLateToWait(o, d.Waiting)
 	}
 	if d.Action == recovery.RecordDelete {
 		d.Action = recovery.Delete

@@ -8,9 +8,10 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/drill"
 	"github.com/refloat-dev/refloat/recovery/failover"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
@@ -82,10 +83,10 @@ func lockAndStart(o recovery.Observation) recovery.Decision {
 // accept refuses a run that repeats an earlier one or cannot be wanted now, and stores a new one in
 // the record of its cluster; nil if neither is needed.
 func accept(o recovery.Observation) *recovery.Decision {
-	if fault := gates.Repeated(o); fault != nil {
+	if fault := consent.Repeated(o); fault != nil {
 		return new(recovery.Failed(o, fault))
 	}
-	if o.Plan != nil && !gates.Remembers(o.Record, o.Run) {
+	if o.Plan != nil && !consent.Remembers(o.Record, o.Run) {
 		return &recovery.Decision{Action: recovery.RememberRequest}
 	}
 	// The name is stored first, so that the run stays refused if a tool creates it again.
@@ -100,11 +101,11 @@ const lookBehind = 5 * time.Minute
 
 // notItsTurn returns what a run has to wait for before it may start. Waiting is empty if it may.
 func notItsTurn(o recovery.Observation) recovery.Decision {
-	d, _ := gates.AfterOthers(o)
+	d, _ := queue.AfterOthers(o)
 	if o.Shard.Missing != "" {
 		d = recovery.Decision{Reason: v1beta1.ReasonNoController, Waiting: o.Shard.Missing}
 	}
-	d.Action, d.Waiting, d.Until = recovery.Wait, cmp.Or(d.Waiting, gates.HeldInQueue(o), o.Behind), latestStart(o.Run)
+	d.Action, d.Waiting, d.Until = recovery.Wait, cmp.Or(d.Waiting, consent.HeldInQueue(o), o.Behind), latestStart(o.Run)
 	again := recovery.LookInQueue
 	if o.Behind != "" {
 		again = lookBehind
@@ -143,7 +144,7 @@ func pointless(o recovery.Observation) *recovery.Fault {
 		return evidence
 	}
 	if run.Spec.Operation == v1beta1.OperationTeardown { // other runs may find nothing to delete
-		if fault := gates.HeldBy(o, o.Plan.Spec.Cluster.Name); fault != nil {
+		if fault := consent.HeldBy(o, o.Plan.Spec.Cluster.Name); fault != nil {
 			return fault
 		}
 	}
@@ -152,7 +153,7 @@ func pointless(o recovery.Observation) *recovery.Fault {
 			"plan %s is now for cluster %s, but the run was requested for %s; nothing was deleted. Start another run",
 			plan, cluster, run.Spec.Expect.Cluster)
 	}
-	_, outOfOrder := gates.AfterOthers(o)
+	_, outOfOrder := queue.AfterOthers(o)
 	return cmp.Or(failover.Pointless(o), outOfOrder)
 }
 
@@ -254,7 +255,7 @@ func whenFailed(o recovery.Observation) *recovery.Decision {
 	if made && recovery.Entered(o.Run, v1beta1.PhaseCleanup) == nil {
 		return &recovery.Decision{Action: recovery.CleanUp}
 	}
-	if gates.DrainInterrupted(o.Run) || teardown.LivesOn(o) {
+	if recovery.DrainInterrupted(o.Run) || teardown.LivesOn(o) {
 		return &recovery.Decision{Action: recovery.ResumeDrained}
 	}
 	return new(finishing(o))

@@ -9,7 +9,8 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 func under(budgets ...recovery.Budget) change {
@@ -111,7 +112,7 @@ func TestWaitingForASlotDoesNotCount(t *testing.T) {
 // TestLossOfADeletedCluster checks that unknown losses of a cluster that is already being deleted
 // end only failovers.
 func TestLossOfADeletedCluster(t *testing.T) {
-	found := gates.LossFound{Unreadable: "no answer", Silent: true, Going: true}
+	found := teardown.LossFound{Unreadable: "no answer", Silent: true, Going: true}
 	graceful := func(o *recovery.Observation) { o.Run.Spec.Expect.State = v1beta1.ExpectAlive }
 	for name, test := range map[string]struct {
 		o    recovery.Observation
@@ -121,7 +122,7 @@ func TestLossOfADeletedCluster(t *testing.T) {
 		"rebuild":           {in(rebuilding, v1beta1.PhasePreflight), ""},
 		"graceful failover": {takingOver(v1beta1.PhasePreflight, graceful), "LossUnknown"},
 	} {
-		fault, _ := gates.JudgeLoss(test.o.Run, "dev", found)
+		fault, _ := teardown.JudgeLoss(test.o.Run, "dev", found)
 		got := ""
 		if fault != nil {
 			got = fault.Reason
@@ -129,8 +130,8 @@ func TestLossOfADeletedCluster(t *testing.T) {
 		if got != test.want {
 			t.Errorf("%s: %v, want %q", name, fault, test.want)
 		}
-		if waits := gates.LossCheckTimeout(test.o.Run, found) == recovery.SilenceTimeout; waits != (test.want != "") {
-			t.Errorf("%s: timeout %s", name, gates.LossCheckTimeout(test.o.Run, found))
+		if waits := teardown.LossCheckTimeout(test.o.Run, found) == recovery.SilenceTimeout; waits != (test.want != "") {
+			t.Errorf("%s: timeout %s", name, teardown.LossCheckTimeout(test.o.Run, found))
 		}
 	}
 }
@@ -138,17 +139,19 @@ func TestLossOfADeletedCluster(t *testing.T) {
 // TestOldPreviews checks that an old preview is repeated once before the cluster is touched.
 func TestOldPreviews(t *testing.T) {
 	old := func(o *recovery.Observation) {
-		o.Now = t0.Add(gates.PreviewHolds)
+		o.Now = t0.Add(teardown.PreviewHolds)
 	}
 	preview := func(w recovery.Work) change { return func(o *recovery.Observation) { o.Jobs[recovery.JobRecheck] = w } }
-	looked := func(o *recovery.Observation) { gates.RecordLossAgain(o.Run, gates.LossFound{}, t0.Add(time.Minute)) }
+	looked := func(o *recovery.Observation) {
+		teardown.RecordLossAgain(o.Run, teardown.LossFound{}, t0.Add(time.Minute))
+	}
 	unreadable := func(o *recovery.Observation) {
-		gates.RecordLossAgain(o.Run, gates.LossFound{Unreadable: "silent"}, t0.Add(time.Minute))
+		teardown.RecordLossAgain(o.Run, teardown.LossFound{Unreadable: "silent"}, t0.Add(time.Minute))
 	}
 	going := func(o *recovery.Observation) {
-		gates.RecordLoss(o.Run, gates.LossFound{Unreadable: "silent", Going: true})
+		teardown.RecordLoss(o.Run, teardown.LossFound{Unreadable: "silent", Going: true})
 	}
-	approved := func(o *recovery.Observation) { gates.RecordApproval(o.Run, &o.Approvals[0], t0.Add(time.Second)) }
+	approved := func(o *recovery.Observation) { consent.RecordApproval(o.Run, &o.Approvals[0], t0.Add(time.Second)) }
 	draining := func(o *recovery.Observation) {
 		o.Run.Status.Previous.Drain = &v1beta1.DrainRecord{StartedAt: *recovery.Micro(t0), FinishedAt: recovery.Micro(t0), Outcome: v1beta1.DrainNothing}
 	}
@@ -177,7 +180,7 @@ func TestOldPreviews(t *testing.T) {
 		"still goes":           {in(tearingDown, v1beta1.PhaseTeardown, going, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.RecordDelete},
 		"deleted by a user":    {in(tearingDown, v1beta1.PhaseTeardown, old, cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })), recovery.RecordDelete},
 		"preview of the record": {in(tearingDown, v1beta1.PhaseTeardown, func(o *recovery.Observation) {
-			at := metav1.NewTime(t0.Add(-gates.PreviewHolds))
+			at := metav1.NewTime(t0.Add(-teardown.PreviewHolds))
 			o.Run.Status.Loss = &v1beta1.LossSummary{At: &at}
 		}), starts(recovery.JobRecheck)},
 	} {

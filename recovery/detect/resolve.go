@@ -9,7 +9,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
 )
 
 // Unresolved returns the outage of a policy until users have a cluster again; otherwise nil. That is later than the
@@ -79,7 +79,7 @@ func resolved(o Observation, outage *v1beta1.Outage, v Verdict) string {
 func (o Observation) replaces(run *v1beta1.RecoveryRun) bool {
 	target := run.Status.Target
 	created := target != nil && target.UID == o.Cluster
-	return run.Status.FinishedAt == nil && (gates.Leaves(run) || created)
+	return run.Status.FinishedAt == nil && (consent.Leaves(run) || created)
 }
 
 func downtime(outage *v1beta1.Outage, until time.Time) string {

@@ -14,7 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
@@ -97,7 +97,7 @@ func unfenced(o recovery.Observation, d recovery.Decision) recovery.Decision {
 		}
 		return recovery.Decision{Action: recovery.TakeApproval, Approval: a}
 	}
-	if back := gates.EndRevived(o); back != nil {
+	if back := EndRevived(o); back != nil {
 		return *back
 	}
 	if d.Action != recovery.Wait && d.Action != recovery.AskUnfenced {
@@ -122,7 +122,7 @@ func whyNotUnfenced(o recovery.Observation, a *v1beta1.RunApproval) string {
 	if !a.Spec.Unfenced {
 		return "it was given without --unfenced"
 	}
-	return cmp.Or(gates.Mismatch(recovery.AwaitedApproval(o.Run), a, o.Now), gates.WhyNotBy(o.Run, a.Spec.ApprovedBy), o.Unproven)
+	return cmp.Or(consent.Mismatch(recovery.AwaitedApproval(o.Run), a, o.Now), consent.WhyNotBy(o.Run, a.Spec.ApprovedBy), o.Unproven)
 }
 
 // RecordAskUnfenced records that the fence failed, and what a user has to approve.

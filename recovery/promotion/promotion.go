@@ -18,7 +18,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/point"
 )
 
@@ -146,7 +145,7 @@ func RecordDeletion(ctx context.Context, a *access.Access, run *v1beta1.Recovery
 
 // RecordFailure notes at the points in a plan's status that a finished run failed at their commit.
 func RecordFailure(plan *v1beta1.RecoveryPlan, run *v1beta1.RecoveryRun) {
-	failed := gates.FailedCommitOf(run, run.Status.FinishedAt.Time)
+	failed := recovery.FailedCommitOf(run, run.Status.FinishedAt.Time)
 	if failed == nil || recovery.FailsOver(run) { // that brings up the commit of another plan
 		return
 	}

@@ -13,7 +13,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/hub"
 )
 
@@ -63,7 +62,7 @@ func OnTarget(o recovery.Observation, then func() recovery.Decision) recovery.De
 		return recovery.Failedf(o, v1beta1.ReasonClusterDeleted,
 			"Cluster %s/%s was deleted during the run by a user or another tool", o.Run.Namespace, target.Name)
 	case o.Cluster.UID != target.UID:
-		return recovery.Failed(o, gates.IdentityChanged(o, target))
+		return recovery.Failed(o, recovery.IdentityChanged(o, target))
 	case !o.Cluster.DeletingSince.IsZero():
 		return recovery.Failedf(o, v1beta1.ReasonClusterDeleted,
 			"Cluster %s/%s is being deleted by a user or another tool", o.Run.Namespace, target.Name)

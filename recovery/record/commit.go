@@ -7,7 +7,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 // AddCommit adds to the record of a run's new cluster whether its commit came up. Only the holder of the lock does that,
@@ -30,7 +29,7 @@ func AddCommit(ctx context.Context, a *access.Access, record *v1beta1.ClusterRec
 			return nil
 		}
 	}
-	gates.RecordFailedCommit(record, run, now)
+	recovery.RecordFailedCommit(record, run, now)
 	return nil
 }
 

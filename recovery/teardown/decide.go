@@ -1,5 +1,5 @@
-// Package teardown decides how a run deletes a cluster: the last checks, the GitOps objects that would recreate it,
-// the drain, the deletion, and what is left. It is pure. Package destroyer carries the decisions out.
+// Package teardown decides how a run deletes a cluster: what would be lost, the last checks, the GitOps objects that
+// would recreate it, the drain, the deletion, and what is left. It is pure. Package destroyer carries the decisions out.
 package teardown
 
 import (
@@ -10,7 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/hub"
 )
 
@@ -27,7 +27,7 @@ func DeleteCluster(o recovery.Observation, inc *v1beta1.Incarnation) recovery.De
 	case inc.UID == "" && cluster.Stamp.Run == o.Run.UID:
 		return recovery.Decision{Action: recovery.PinTarget}
 	case cluster.UID != inc.UID:
-		return recovery.Failed(o, gates.IdentityChanged(o, inc))
+		return recovery.Failed(o, recovery.IdentityChanged(o, inc))
 	}
 	if d := drainFirst(o, inc); d != nil {
 		return *d
@@ -51,11 +51,11 @@ func DeleteCluster(o recovery.Observation, inc *v1beta1.Incarnation) recovery.De
 }
 
 // lastChecks are the gates that let a run wait or act before a drain, a fence or a deletion.
-var lastChecks = []gates.Gate{
-	gates.WithSlots,    // The run has a slot of every TeardownBudget.
-	gates.PreviewFirst, // After a wait, the preflight was repeated.
-	SuspendFirst,       // Flux or Argo CD does not recreate the cluster.
-	hub.DetachFirst,    // The hubs of the plan leave the cluster alone.
+var lastChecks = []consent.Gate{
+	consent.WithSlots, // The run has a slot of every TeardownBudget.
+	PreviewFirst,      // After a wait, the preflight was repeated.
+	SuspendFirst,      // Flux or Argo CD does not recreate the cluster.
+	hub.DetachFirst,   // The hubs of the plan leave the cluster alone.
 }
 
 // CheckFirst returns the decision to delete a cluster only if no gate refuses it, the manifests for the
@@ -65,7 +65,7 @@ func CheckFirst(o recovery.Observation, destroy recovery.Decision) recovery.Deci
 		return destroy
 	}
 	if p := o.Run.Status.Previous; p == nil || p.DeleteRequestedAt == nil {
-		if d := gates.HeldBack(o); d != nil {
+		if d := consent.HeldBack(o); d != nil {
 			return *d
 		}
 	}

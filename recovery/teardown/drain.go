@@ -11,7 +11,6 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/teardown/drain"
 )
 
@@ -72,7 +71,7 @@ func DeletionUnconfirmed(run *v1beta1.RecoveryRun) bool {
 		return false
 	}
 	ending := recovery.Current(run) == nil && run.Status.FinishedAt == nil
-	return ending && gates.LeftStopped(run) && run.Status.Previous.DeleteRequestedAt != nil
+	return ending && recovery.LeftStopped(run) && run.Status.Previous.DeleteRequestedAt != nil
 }
 
 // LivesOn reports whether to assume that a cluster with an unconfirmed deletion will stay.
@@ -85,7 +84,7 @@ func LivesOn(o recovery.Observation) bool {
 
 // DrainMandate returns what a drain may delete outside of the cluster. Data needs a waiver in the plan.
 func DrainMandate(run *v1beta1.RecoveryRun, now time.Time) drain.Mandate {
-	rules := gates.LossRules(recovery.OutgoingPlan(run), now)
+	rules := LossRules(recovery.OutgoingPlan(run), now)
 	return drain.Mandate{Drill: run.Spec.Operation == v1beta1.OperationDrill, MayLose: rules.WaivesData}
 }
 

@@ -18,12 +18,13 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/check"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/action"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/point"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // Jobs checks and renders for runs.
@@ -92,7 +93,7 @@ func (j *Jobs) recordPreflight(ctx context.Context, o recovery.Observation) erro
 		}
 		run.Status.Previous, run.Status.Compromised = f.Previous, f.Compromised
 		run.Status.Blockers, run.Status.GitOpsOwners = f.Blockers, f.Owners
-		gates.RecordLoss(run, f.Loss)
+		teardown.RecordLoss(run, f.Loss)
 		if stored {
 			action.LinkReport(run)
 		}
@@ -105,7 +106,7 @@ func (j *Jobs) recordPreflight(ctx context.Context, o recovery.Observation) erro
 		if f.Target == nil && run.Spec.Operation != v1beta1.OperationTeardown {
 			run.Status.Target = &v1beta1.Incarnation{Name: f.Manifests.Cluster.Name}
 		}
-		gates.RecordDemand(run, o.Demand)
+		consent.RecordDemand(run, o.Demand)
 		if recovery.NeedsApproval(run) {
 			run.Status.Consequences = f.Statement.ForRun(run).Lines()
 		}
@@ -201,7 +202,7 @@ func (j *Jobs) recordRecheck(ctx context.Context, o recovery.Observation) error 
 			p.KubeSystemUID, p.Deletes = cmp.Or(p.KubeSystemUID, f.Previous.KubeSystemUID), f.Previous.Deletes
 		}
 		run.Status.Blockers, run.Status.GitOpsOwners = f.Blockers, f.Owners
-		gates.RecordLossAgain(run, f.Loss, f.LookedAt)
+		teardown.RecordLossAgain(run, f.Loss, f.LookedAt)
 	})
 	if err != nil {
 		return err

@@ -16,8 +16,8 @@ import (
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
-	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 // Budgets reads and updates TeardownBudgets.
@@ -26,7 +26,7 @@ type Budgets struct{ *access.Access }
 // Read returns the budgets that apply to a run while it is about to delete its cluster. The
 // current labels of all plans for the cluster count.
 func (r *Budgets) Read(ctx context.Context, o recovery.Observation, phase v1beta1.Phase) ([]recovery.Budget, error) {
-	if !recovery.Deletes(phase) || !gates.NeedsSlot(o.Run) || !recovery.IntentOf(o.Run).Deletes() {
+	if !recovery.Deletes(phase) || !consent.NeedsSlot(o.Run) || !recovery.IntentOf(o.Run).Deletes() {
 		return nil, nil
 	}
 	var all []v1beta1.TeardownBudget
@@ -56,7 +56,7 @@ func (r *Budgets) Read(ctx context.Context, o recovery.Observation, phase v1beta
 	var found []recovery.Budget
 	for i := range all {
 		b := &all[i]
-		selects, fault := gates.BudgetSelects(b, labels...)
+		selects, fault := consent.BudgetSelects(b, labels...)
 		switch {
 		case fault != nil:
 			found = append(found, recovery.Budget{Budget: b, Fault: fault})
@@ -65,15 +65,15 @@ func (r *Budgets) Read(ctx context.Context, o recovery.Observation, phase v1beta
 			if err != nil {
 				return nil, err
 			}
-			found = append(found, gates.WeighBudget(b, o.Run, facts, o.Now))
+			found = append(found, consent.WeighBudget(b, o.Run, facts, o.Now))
 		}
 	}
 	return found, nil
 }
 
 // Facts reads the facts in the order that BudgetFacts requires.
-func (r *Budgets) Facts(ctx context.Context, b *v1beta1.TeardownBudget) (gates.BudgetFacts, error) {
-	facts := gates.BudgetFacts{Runs: map[types.UID]*v1beta1.RecoveryRun{}, Clusters: map[string]bool{}}
+func (r *Budgets) Facts(ctx context.Context, b *v1beta1.TeardownBudget) (consent.BudgetFacts, error) {
+	facts := consent.BudgetFacts{Runs: map[types.UID]*v1beta1.RecoveryRun{}, Clusters: map[string]bool{}}
 	for _, slot := range b.Status.Slots {
 		if slot.Finished {
 			continue
@@ -99,7 +99,7 @@ func (r *Budgets) clustersDown(ctx context.Context, b *v1beta1.TeardownBudget, d
 	err := r.Pages(ctx, b.Namespace, plans, func() {
 		for i := range plans.Items {
 			p := &plans.Items[i]
-			selects, fault := gates.BudgetSelects(b, p.Labels)
+			selects, fault := consent.BudgetSelects(b, p.Labels)
 			switch {
 			case !selects || fault != nil:
 			case p.Spec.Cluster.ManagementCluster != nil:
@@ -170,7 +170,7 @@ func up(stays, made bool, conditions []metav1.Condition) bool {
 // the update, and the budget is counted again.
 func (r *Budgets) TakeSlot(ctx context.Context, o recovery.Observation, d recovery.Decision) error {
 	b := d.Budget.DeepCopy()
-	gates.RecordSlot(b, o.Run, o.Now)
+	consent.RecordSlot(b, o.Run, o.Now)
 	err := r.Client.Status().Update(ctx, b)
 	if err != nil && !apierrors.IsConflict(err) && !apierrors.IsNotFound(err) {
 		return fmt.Errorf("take a slot of TeardownBudget %s: %w", b.Name, err)

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
 )
 
 // budgetEvery is how often the status of a budget is updated for users. Runs count for themselves.
@@ -38,14 +38,14 @@ func (r *Budgets) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Res
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	before, now := b.Status.DeepCopy(), r.Clock.Now()
-	if fault := gates.BudgetFault(b); fault != nil {
-		gates.RecordBudgetFault(b, fault, now)
+	if fault := consent.BudgetFault(b); fault != nil {
+		consent.RecordBudgetFault(b, fault, now)
 	} else {
 		facts, err := r.Facts(ctx, b)
 		if err != nil {
 			return ctrl.Result{}, err
 		}
-		b.Status = gates.CountBudget(b, facts, now)
+		b.Status = consent.CountBudget(b, facts, now)
 	}
 	if apiequality.Semantic.DeepEqual(before, &b.Status) {
 		return ctrl.Result{RequeueAfter: budgetEvery}, nil

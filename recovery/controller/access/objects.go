@@ -13,7 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
@@ -51,7 +51,7 @@ func (a *Access) PlanNamesOf(ctx context.Context, namespace, plan, cluster strin
 func (a *Access) SharingPlans(ctx context.Context, namespace, plan, cluster string) ([]v1beta1.RecoveryPlan, error) {
 	var sharing []v1beta1.RecoveryPlan
 	plans := &v1beta1.RecoveryPlanList{}
-	collect := func() { sharing = append(sharing, gates.SharingPlans(plans.Items, plan, cluster)...) }
+	collect := func() { sharing = append(sharing, consent.SharingPlans(plans.Items, plan, cluster)...) }
 	err := a.Pages(ctx, namespace, plans, collect, queue.PlansFor(cluster))
 	return sharing, err
 }

@@ -11,7 +11,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/keys"
 	"github.com/refloat-dev/refloat/api/v1beta1"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
@@ -57,7 +57,7 @@ func (s *Store) removeOld(ctx context.Context, plan *v1beta1.RecoveryPlan, old [
 	// Their names become free, so the record of the cluster has to keep them for as long as it can.
 	if err := s.ChangeClusterRecord(ctx, plan.Namespace, plan.Spec.Cluster.Name, func(record *v1beta1.ClusterRecordSpec) error {
 		for _, run := range old {
-			gates.Remember(record, run)
+			consent.Remember(record, run)
 		}
 		return nil
 	}); err != nil {

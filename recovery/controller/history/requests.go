@@ -9,7 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/promotion"
 	"github.com/refloat-dev/refloat/recovery/record"
 )
@@ -17,7 +17,7 @@ import (
 // RememberRequest stores the run in the record of its cluster before anything else.
 func (s *Store) RememberRequest(ctx context.Context, o recovery.Observation) error {
 	return s.ChangeClusterRecord(ctx, o.Plan.Namespace, o.Plan.Spec.Cluster.Name, func(record *v1beta1.ClusterRecordSpec) error {
-		gates.Remember(record, o.Run)
+		consent.Remember(record, o.Run)
 		return nil
 	})
 }

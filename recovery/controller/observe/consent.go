@@ -13,9 +13,9 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/api/v1beta1/admission"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/decide"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/schedules"
 )
 
@@ -132,9 +132,9 @@ func (r *Observer) scheduleOf(ctx context.Context, o *recovery.Observation) (*v1
 // relies.
 func (r *Observer) policies(ctx context.Context, o *recovery.Observation, asks bool) (err error) {
 	a := o.Run.Status.Approval
-	if len(o.Run.Spec.Overrides) > 0 || (gates.SecondPerson(o.Run) || a != nil) && (asks || a != nil && a.ApprovedAt != nil) {
+	if len(o.Run.Spec.Overrides) > 0 || (consent.SecondPerson(o.Run) || a != nil) && (asks || a != nil && a.ApprovedAt != nil) {
 		since := o.Run.CreationTimestamp.Time
-		if o.Run.Spec.Proposal != nil || gates.Leaves(o.Run) { // who requested it does not matter any more
+		if o.Run.Spec.Proposal != nil || consent.Leaves(o.Run) { // who requested it does not matter any more
 			since = time.Time{}
 		}
 		o.Unproven, err = admission.Unproven(ctx, r.Reader, since)

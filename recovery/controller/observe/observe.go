@@ -15,6 +15,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/serverclock"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/consent/budget"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/history"
@@ -22,7 +23,6 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/work"
 	"github.com/refloat-dev/refloat/recovery/drill"
 	"github.com/refloat-dev/refloat/recovery/engine"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/hub"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/record"
@@ -212,7 +212,7 @@ func (r *Observer) queued(ctx context.Context, o *recovery.Observation) (err err
 	if o.Behind, err = r.turn(ctx, *o); err != nil {
 		return err
 	}
-	mayBeHeld := recovery.IntentOf(o.Run).Automated() || gates.AppliedFromFile(o.Run)
+	mayBeHeld := recovery.IntentOf(o.Run).Automated() || consent.AppliedFromFile(o.Run)
 	if mayBeHeld && o.Plan != nil && o.Behind == "" {
 		planNames, err := r.PlanNamesOf(ctx, o.Run.Namespace, o.Plan.Name, o.Plan.Spec.Cluster.Name)
 		if err != nil {

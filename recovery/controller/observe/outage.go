@@ -11,10 +11,10 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/access/management"
 	"github.com/refloat-dev/refloat/recovery/failover"
-	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 const (
@@ -58,11 +58,11 @@ func (l *lives) seen(run types.UID, alive bool, now time.Time) time.Time {
 // revived checks whether the old cluster of a failover is alive again, right before the next
 // attempt to stop it. Only then is the result used, and checking a silent cluster takes long.
 func (r *Observer) revived(ctx context.Context, o *recovery.Observation) {
-	if !gates.MayRevive(o.Run) {
+	if !failover.MayRevive(o.Run) {
 		return
 	}
 	whole := o.Revived.Why != ""
-	if !whole && gates.FenceAttempt(*o) == recovery.WorkNone {
+	if !whole && failover.FenceAttempt(*o) == recovery.WorkNone {
 		bounded, cancel := context.WithTimeout(ctx, reviveLook)
 		defer cancel()
 		o.Revived.Why, whole = r.oldSide(bounded, o.Run)
@@ -98,11 +98,11 @@ func (r *Observer) outage(ctx context.Context, o *recovery.Observation, phase v1
 		if err != nil {
 			return err
 		}
-		o.OutageOver = gates.OutageOver(&o.Run.Spec, policy)
-		if recovery.Deletes(phase) && o.OutageOver == "" && !gates.Leaves(o.Run) && intent.Dead() {
+		o.OutageOver = consent.OutageOver(&o.Run.Spec, policy)
+		if recovery.Deletes(phase) && o.OutageOver == "" && !consent.Leaves(o.Run) && intent.Dead() {
 			o.OutageOver = r.answers(ctx, o.Run)
 		}
-		o.Revived.Why = gates.SeenAlive(&o.Run.Spec, policy)
+		o.Revived.Why = failover.SeenAlive(&o.Run.Spec, policy)
 	} else if intent.Old == recovery.DeadIfSilent && !recovery.FenceBegan(o.Run) && recovery.Deletes(phase) {
 		bounded, cancel := context.WithTimeout(ctx, reviveLook)
 		defer cancel()

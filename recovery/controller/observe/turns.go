@@ -11,7 +11,6 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
 )
 
@@ -28,7 +27,7 @@ const turnLasts = time.Minute
 // turn returns what a scheduled run waits for before it starts. The cache lags behind, so the
 // places that were given are remembered.
 func (r *Observer) turn(ctx context.Context, o recovery.Observation) (string, error) {
-	other, _ := gates.AfterOthers(o)
+	other, _ := queue.AfterOthers(o)
 	if o.Run.Spec.Schedule == nil || other.Waiting != "" || o.Shard.Missing != "" || o.Lock.State == recovery.LockMine {
 		return "", nil
 	}

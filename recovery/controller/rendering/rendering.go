@@ -18,8 +18,8 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/failover"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/point"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // Renderer renders the commits of runs.
@@ -252,7 +252,7 @@ func (m *Result) VerifySettings(
 		return settings, err
 	}
 	addOns, err := m.AddOns(ctx, clusters, cluster)
-	settings.Expected = append(addOns, gates.ExpectedOfPlan(plan)...)
+	settings.Expected = append(addOns, teardown.ExpectedOfPlan(plan)...)
 	if err == nil && !isNew {
 		settings.Inventory, err = a.FactsOf(run.Namespace, cluster).Inventory(ctx)
 	}

@@ -17,12 +17,13 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/detect/probe"
 	"github.com/refloat-dev/refloat/recovery/failover"
-	"github.com/refloat-dev/refloat/recovery/gates"
 	"github.com/refloat-dev/refloat/recovery/queue"
 	"github.com/refloat-dev/refloat/recovery/record"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // observe gathers the input for a decision about a policy. The plan is nil when the policy has a
@@ -79,7 +80,7 @@ func (r *Reconciler) observe(ctx context.Context, policy *v1beta1.FailoverPolicy
 	if o.Barrier, err = r.barrier(ctx, plan, seen, runs, o.Now); err != nil {
 		return o, plan, err
 	}
-	o.Planned = o.Planned || slices.ContainsFunc(runs, func(run *v1beta1.RecoveryRun) bool { return !gates.Untouched(run) })
+	o.Planned = o.Planned || slices.ContainsFunc(runs, func(run *v1beta1.RecoveryRun) bool { return !teardown.Untouched(run) })
 	o.UpFrom = r.board.expectedUp(key, o.Planned, o.Now)
 	o.Samples = r.samples(policy, seen, o.Now)
 	armed := meta.FindStatusCondition(policy.Status.Conditions, v1beta1.ConditionArmed)
@@ -153,7 +154,7 @@ func activeStandby(ctx context.Context, cached client.Reader, plan *v1beta1.Reco
 		return nil, fmt.Errorf("list plans to find the standby of plan %s: %w", plan.Name, err)
 	}
 	// A doubt stops a failover, but must not stop the alarm. After an attack, for example, the cluster has another name.
-	name, _ := record.PlanOfActive(active.Cluster, active.Plan, gates.SharingPlans(plans.Items, plan.Name, active.Cluster))
+	name, _ := record.PlanOfActive(active.Cluster, active.Plan, consent.SharingPlans(plans.Items, plan.Name, active.Cluster))
 	if i := slices.IndexFunc(plans.Items, func(p v1beta1.RecoveryPlan) bool { return p.Name == name }); i >= 0 {
 		return plans.Items[i].DeepCopy(), nil
 	}
@@ -184,8 +185,8 @@ func (r *Reconciler) lastRun(ctx context.Context, o *detect.Observation) error {
 	}
 	o.Run = &detect.Run{
 		Name: run.Name, Finished: run.Status.FinishedAt != nil, Succeeded: run.Status.FinishedAt != nil && run.Status.Failure == nil,
-		Untouched: gates.Untouched(run), Cancelled: run.Spec.Cancel != nil || gates.Rejected(run),
-		Unfenced: gates.MayRevive(run), AwaitsApproval: recovery.PhaseOf(run) == v1beta1.PhaseApproval,
+		Untouched: teardown.Untouched(run), Cancelled: run.Spec.Cancel != nil || consent.Rejected(run),
+		Unfenced: failover.MayRevive(run), AwaitsApproval: recovery.PhaseOf(run) == v1beta1.PhaseApproval,
 	}
 	return nil
 }
@@ -282,7 +283,7 @@ func (r *Reconciler) runsInTheWay(ctx context.Context, policy *v1beta1.FailoverP
 }
 
 func heldBy(hold *v1beta1.Hold) detect.Barrier {
-	b := bar(v1beta1.ReasonHeld, "%s", gates.SayHold(hold, "protects the cluster"))
+	b := bar(v1beta1.ReasonHeld, "%s", consent.SayHold(hold, "protects the cluster"))
 	b.AllPlans = hold.Spec.PlanRef == nil
 	if hold.Spec.Until != nil {
 		b.Until = hold.Spec.Until.Time
@@ -298,7 +299,7 @@ func (r *Reconciler) holds(ctx context.Context, plan *v1beta1.RecoveryPlan, now 
 		return nil, fmt.Errorf("list plans: %w", err)
 	}
 	about := map[string]bool{plan.Name: true}
-	for _, other := range gates.SharingPlans(plans.Items, plan.Name, plan.Spec.Cluster.Name) {
+	for _, other := range consent.SharingPlans(plans.Items, plan.Name, plan.Spec.Cluster.Name) {
 		about[other.Name] = true
 	}
 	var found []v1beta1.Hold

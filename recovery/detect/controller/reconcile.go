@@ -26,7 +26,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/detect"
 	"github.com/refloat-dev/refloat/recovery/detect/probe"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/teardown"
 )
 
 // Reconciler reconciles failover policies.
@@ -252,7 +252,7 @@ func (r *Reconciler) withdraw(ctx context.Context, namespace, name, reason strin
 	if run == nil {
 		return err
 	}
-	if !gates.Untouched(run) || run.Spec.Cancel != nil {
+	if !teardown.Untouched(run) || run.Spec.Cancel != nil {
 		return nil // it has started and must finish
 	}
 	run.Spec.Cancel = &v1beta1.Cancellation{Reason: detect.Clip(reason)}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
-	"github.com/refloat-dev/refloat/recovery/gates"
+	"github.com/refloat-dev/refloat/recovery/failover"
 )
 
 // takeover returns the command that starts the failover again.
@@ -106,7 +106,7 @@ func afterTakeover(run *v1beta1.RecoveryRun) string {
 // duringTakeover returns advice for a failover that is waiting; nil for other runs.
 func (by adviser) duringTakeover(run *v1beta1.RecoveryRun) []string {
 	switch {
-	case gates.HoldsBack(run):
+	case failover.HoldsBack(run):
 		return []string{
 			"wait: if the old cluster is alive, the run ends and does not change it",
 			"if the old cluster does not work, stop it manually, then continue: " + by.refloat("run approve", run.Name, "--unfenced --reason …"),

@@ -11,10 +11,10 @@ import (
 	"github.com/refloat-dev/refloat/providers/capi"
 	"github.com/refloat-dev/refloat/providers/capi/template"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/controller/access"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/decide"
-	"github.com/refloat-dev/refloat/recovery/gates"
 )
 
 // outgoingManifests returns the cluster path of the cluster that a run deletes; nil for a failover,
@@ -51,7 +51,7 @@ func (d *Destroyer) recordDelete(ctx context.Context, o recovery.Observation) er
 	return d.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
 		at := metav1.NewMicroTime(now)
 		recovery.Outgoing(run).DeleteRequestedAt = &at
-		if overridden := gates.Overridden(o); len(overridden) > 0 {
+		if overridden := consent.Overridden(o); len(overridden) > 0 {
 			run.Status.OverriddenHolds = overridden
 		}
 	})

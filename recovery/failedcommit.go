@@ -1,7 +1,6 @@
-package gates
+package recovery
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -10,55 +9,7 @@ import (
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
-	"github.com/refloat-dev/refloat/recovery"
 )
-
-// AtStake is what is known of the cluster that a run is about to delete.
-type AtStake struct {
-	// Incarnation is nil, or has no UID, when there is no Cluster.
-	Incarnation *v1beta1.Incarnation
-	// Loss is the result of the check for losses.
-	Loss LossFound
-	// NeverUp is true if the run that created the cluster failed before it was verified.
-	NeverUp bool
-}
-
-// JudgeBlockers decides whether a run may delete a cluster despite blockers. It returns a Fault if
-// not, otherwise a note for users, which may be empty.
-func JudgeBlockers(run *v1beta1.RecoveryRun, d AtStake, blockers []v1beta1.Finding) (*recovery.Fault, string) {
-	if len(blockers) == 0 {
-		return nil, ""
-	}
-	first := fmt.Sprintf("%s: %s", blockers[0].Check, blockers[0].Message)
-	if !d.Protected(run) || run.Spec.Ignores(v1beta1.OverrideUnrecoverable) {
-		return nil, "a rebuild may fail: " + first
-	}
-	return recovery.Faultf(v1beta1.ReasonUnrecoverable, "Cluster %s was not deleted, because it cannot be rebuilt (see refloat check %s): %s",
-		d.Incarnation.Name, recovery.IncomingSide(run).Plan, first), ""
-}
-
-// Protected reports whether blockers prevent the deletion. They do not if the cluster is gone,
-// being deleted, left by a failed run, or dead and rebuilt by a user: refusing would save nothing.
-// A silent cluster may still work, so it is protected from schedules and policies.
-func (d AtStake) Protected(run *v1beta1.RecoveryRun) bool {
-	intent := recovery.IntentOf(run)
-	inc := d.Incarnation
-	switch {
-	case inc == nil || inc.UID == "" || !intent.Deletes():
-		return false
-	case d.Loss.Preview == nil && d.Loss.Unreadable == "": // it never became a cluster
-		return false
-	case d.Loss.irrelevant(run):
-		return false
-	case d.NeverUp && run.Spec.Proposal == nil:
-		return false
-	case run.Spec.Schedule != nil || run.Spec.Proposal != nil:
-		return true
-	case run.Spec.Operation == v1beta1.OperationTeardown:
-		return true
-	}
-	return inc.KubeSystemUID != "" || !d.Loss.Silent && intent.Graceful()
-}
 
 // RecordFailedCommit records that the commit of a run did not come up, until it does. A failover can only remove the entry.
 func RecordFailedCommit(record *v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun, now time.Time) {
@@ -67,7 +18,7 @@ func RecordFailedCommit(record *v1beta1.ClusterRecordSpec, run *v1beta1.Recovery
 		return
 	}
 	if s.RecoveredAt == nil {
-		if failed := FailedCommitOf(run, now); failed != nil && !recovery.FailsOver(run) {
+		if failed := FailedCommitOf(run, now); failed != nil && !FailsOver(run) {
 			record.FailedCommit = failed
 		}
 		return
@@ -75,7 +26,7 @@ func RecordFailedCommit(record *v1beta1.ClusterRecordSpec, run *v1beta1.Recovery
 	if known == nil {
 		return
 	}
-	cameUp := s.Target != nil && known.ClusterUID == s.Target.UID && !recovery.FailsOver(run)
+	cameUp := s.Target != nil && known.ClusterUID == s.Target.UID && !FailsOver(run)
 	if cameUp || known.IsAbout(s.Pinned) {
 		record.FailedCommit = nil
 	}
@@ -92,7 +43,7 @@ func FailedCommitOf(run *v1beta1.RecoveryRun, at time.Time) *v1beta1.FailedCommi
 		Commit:     s.Pinned.Commit,
 		Digest:     s.Pinned.RebuildDigest,
 		Run:        run.Name,
-		Message:    text.Shorten(why, recovery.MaxWaiting),
+		Message:    text.Shorten(why, MaxWaiting),
 		FinishedAt: metav1.NewTime(at),
 	}
 	if s.Target != nil {
@@ -111,13 +62,13 @@ func FallbackDue(run *v1beta1.RecoveryRun) *v1beta1.SkippedCommit {
 	if failure.Phase != v1beta1.PhaseWaves && failure.Phase != v1beta1.PhaseVerify {
 		return nil
 	}
-	return &v1beta1.SkippedCommit{Commit: pinned.Commit, Author: pinned.Author, Message: text.Shorten(why, recovery.MaxWaiting)}
+	return &v1beta1.SkippedCommit{Commit: pinned.Commit, Author: pinned.Author, Message: text.Shorten(why, MaxWaiting)}
 }
 
 // notUp returns why the commit of a run does not come up; empty if the run proves nothing. A
 // cancellation, for example, proves nothing. Nor does a check of the user that fails in the isolated copy of a drill.
 func notUp(run *v1beta1.RecoveryRun) string {
-	if f := run.Status.Failure; f != nil && f.Reason == v1beta1.ReasonCheckFailed && isDrill(run) {
+	if f := run.Status.Failure; f != nil && f.Reason == v1beta1.ReasonCheckFailed && run.Spec.Operation == v1beta1.OperationDrill {
 		return ""
 	}
 	reasons := []string{

@@ -1,7 +1,10 @@
-// Package gates decides whether a run may continue: approvals, holds, budgets, data that would be
-// lost, clusters that cannot be rebuilt. Functions with an Observation return a decision, or nil to
-// continue. Functions that start with Judge return a Fault, and those with Record change the status.
-package gates
+// Package consent decides whether a deletion is wanted: by the request, by approvers, and by holds and budgets. It is pure.
+// Functions with an Observation return a decision, or nil to continue. Functions that start with Judge return a Fault,
+// and those with Record change a status.
+//
+// Statement words what a user agrees to (design rule 23). The prompt of a command, refloat run approve, refloat why,
+// the web page and the notifications all show the same one.
+package consent
 
 import (
 	"fmt"
@@ -41,16 +44,9 @@ func HeldBack(o recovery.Observation) *recovery.Decision {
 
 // notDeleted says for the message of a refusal what has happened to the cluster.
 func notDeleted(run *v1beta1.RecoveryRun) string {
-	if DrainInterrupted(run) {
+	if recovery.DrainInterrupted(run) {
 		return fmt.Sprintf("Cluster %s was not deleted, but its drain had begun and may have released load balancers and volumes",
 			run.Status.Previous.Name)
 	}
 	return "nothing was deleted"
-}
-
-// IdentityChanged returns the Fault for a Cluster that is not the pinned one.
-func IdentityChanged(o recovery.Observation, pinned *v1beta1.Incarnation) *recovery.Fault {
-	return recovery.Faultf(v1beta1.ReasonIdentityChanged,
-		"Cluster %s/%s is not the one that the run recorded (UID %s, not %s); it was not changed",
-		o.Run.Namespace, pinned.Name, o.Cluster.UID, pinned.UID)
 }

@@ -1,4 +1,4 @@
-package gates
+package consent
 
 import (
 	"cmp"
@@ -24,7 +24,7 @@ func Approval(o recovery.Observation) recovery.Decision {
 			"status.approval of the run is missing, probably because its status was edited; start another run")
 	}
 	if o.Cluster.Exists && o.Cluster.UID != previous.UID {
-		return recovery.Failed(o, IdentityChanged(o, &previous))
+		return recovery.Failed(o, recovery.IdentityChanged(o, &previous))
 	}
 	var refused []string
 	for i := range o.Approvals {

@@ -1,4 +1,4 @@
-package gates
+package queue
 
 import (
 	"fmt"
@@ -49,7 +49,7 @@ func mustBeUp(run *v1beta1.RecoveryRun, other recovery.OtherPlan) (awaited *v1be
 		// A queued teardown may itself wait for the plan of this run.
 		return isDrill(r) || r.Spec.Operation == v1beta1.OperationTeardown && r.Status.StartedAt == nil || up && idleForLong(r, run)
 	})
-	if awaited = underWay(runs); awaited != nil {
+	if awaited = firstUnfinished(runs); awaited != nil {
 		return awaited, ""
 	}
 	return nil, whyNotUp(run, other, runs)
@@ -94,7 +94,7 @@ func mustBeDown(run *v1beta1.RecoveryRun, other recovery.OtherPlan) (awaited *v1
 		// A queued rebuild may itself wait for the plan of this run.
 		return isDrill(r) || r.Spec.Operation != v1beta1.OperationTeardown && r.Status.StartedAt == nil
 	})
-	switch awaited, failed := underWay(runs), failedSince(run, runs); {
+	switch awaited, failed := firstUnfinished(runs), failedSince(run, runs); {
 	case awaited != nil:
 		return awaited, ""
 	case other.Cluster.Silent != "":
@@ -115,13 +115,13 @@ func mustBeDrilled(run *v1beta1.RecoveryRun, other recovery.OtherPlan) (awaited 
 	if failed := failedSince(run, runs); failed != nil {
 		return nil, didFail(failed)
 	}
-	return underWay(runs), ""
+	return firstUnfinished(runs), ""
 }
 
 func isDrill(run *v1beta1.RecoveryRun) bool { return run.Spec.Operation == v1beta1.OperationDrill }
 
-// underWay returns a run that has no result yet; nil if there is none.
-func underWay(runs []*v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
+// firstUnfinished returns a run that has no result yet; nil if there is none.
+func firstUnfinished(runs []*v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
 	for _, r := range runs {
 		if r.Status.FinishedAt == nil && recovery.RecoveredAt(r) == nil && !recovery.Keeping(r) {
 			return r

@@ -30,7 +30,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/providers/capi"
-	"github.com/refloat-dev/refloat/recovery/gates/inuse"
+	"github.com/refloat-dev/refloat/recovery/teardown/inuse"
 )
 
 var plane *testenv.Plane

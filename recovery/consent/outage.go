@@ -1,4 +1,4 @@
-package gates
+package consent
 
 import (
 	"fmt"
@@ -43,7 +43,7 @@ func calledOff(o recovery.Observation) *recovery.Decision {
 		if recovery.IntentOf(o.Run).Old != recovery.DeadIfSilent || recovery.FenceBegan(o.Run) || o.OutageOver == "" {
 			return nil
 		}
-		return new(recovery.Failed(o, notDead(o.Run, recovery.OutgoingSide(o.Run).Cluster, o.OutageOver)))
+		return new(recovery.Failed(o, NotDead(o.Run, recovery.OutgoingSide(o.Run).Cluster, o.OutageOver)))
 	}
 	why := o.OutageOver
 	if o.Run.Status.Previous == nil && f != nil && !recovery.Repeats(o.Run) {
@@ -60,4 +60,17 @@ func calledOff(o recovery.Observation) *recovery.Decision {
 // Leaves reports whether a run has begun to take a cluster out of service.
 func Leaves(run *v1beta1.RecoveryRun) bool {
 	return recovery.DeletionRequested(run) || recovery.FenceBegan(run)
+}
+
+// NotDead refuses a run because its cluster answers.
+func NotDead(run *v1beta1.RecoveryRun, cluster, why string) *recovery.Fault {
+	if recovery.FailsOver(run) {
+		return recovery.Faultf(v1beta1.ReasonLivesAgain,
+			"Cluster %s is active and not dead: %s; nothing was changed. "+
+				"Start the failover with --graceful to drain the cluster first, or with --ungraceful to take over without that (spec.expect.state)",
+			cluster, why)
+	}
+	return recovery.Faultf(v1beta1.ReasonLivesAgain,
+		"Cluster %s is not dead: %s; nothing was deleted. Start the rebuild without --ungraceful (spec.expect.state)",
+		cluster, why)
 }

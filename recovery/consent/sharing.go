@@ -1,4 +1,4 @@
-package gates
+package consent
 
 import (
 	"github.com/refloat-dev/refloat/api/v1beta1"

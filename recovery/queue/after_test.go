@@ -1,4 +1,4 @@
-package gates
+package queue
 
 import (
 	"errors"

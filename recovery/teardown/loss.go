@@ -1,4 +1,4 @@
-package gates
+package teardown
 
 import (
 	"fmt"
@@ -13,6 +13,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/consent"
 	"github.com/refloat-dev/refloat/recovery/hub"
 )
 
@@ -97,7 +98,7 @@ func fresh(looked, now time.Time) bool {
 // StillWhole reports whether the run has yet to touch a cluster that it did not create. A survey
 // that found nothing to drain does not count.
 func StillWhole(run *v1beta1.RecoveryRun) bool {
-	return NeedsSlot(run) && (run.Status.Previous.Drain == nil || run.Status.Previous.Drain.Outcome == v1beta1.DrainNothing)
+	return consent.NeedsSlot(run) && (run.Status.Previous.Drain == nil || run.Status.Previous.Drain.Outcome == v1beta1.DrainNothing)
 }
 
 // Untouched reports whether the run has neither changed anything that existed before it nor created
