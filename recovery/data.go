@@ -28,8 +28,8 @@ func BacksUp(run *v1beta1.RecoveryRun) bool {
 
 // AwaitsBackup reports whether the drain of a run has begun, and may release nothing yet.
 func AwaitsBackup(run *v1beta1.RecoveryRun) bool {
-	p := run.Status.Previous
-	return p != nil && p.Drain != nil && p.Drain.FinishedAt == nil && !p.Drain.BackedUp && BacksUp(run)
+	drain := PreviousDrain(run)
+	return drain != nil && drain.FinishedAt == nil && !drain.BackedUp && BacksUp(run)
 }
 
 // WritesStopped returns when writes to a cluster without a last backup stopped, as far as a run knows. A later

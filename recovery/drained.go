@@ -7,16 +7,16 @@ import (
 // DrainInterrupted reports whether a drain began in a cluster that was not deleted. Its Flux and Argo CD
 // controllers then have to be started again.
 func DrainInterrupted(run *v1beta1.RecoveryRun) bool {
-	return LeftStopped(run) && run.Status.Previous.DeleteRequestedAt == nil
+	return LeftStopped(run) && run.Status.Deletion.RequestedAt == nil
 }
 
 // LeftStopped reports whether a drain may have left controllers stopped. It is false if a user
 // confirmed that the cluster is stopped for good.
 func LeftStopped(run *v1beta1.RecoveryRun) bool {
-	p, f := run.Status.Previous, run.Status.Failover
+	drain, f := PreviousDrain(run), run.Status.Failover
 	if f != nil && f.Fence == v1beta1.FenceWaived {
 		return false
 	}
-	return p != nil && p.Drain != nil && p.Drain.ResumedAt == nil &&
-		(p.Drain.FinishedAt == nil || p.Drain.Outcome == v1beta1.DrainComplete || p.Drain.Outcome == v1beta1.DrainTimedOut)
+	return drain != nil && drain.ResumedAt == nil &&
+		(drain.FinishedAt == nil || drain.Outcome == v1beta1.DrainComplete || drain.Outcome == v1beta1.DrainTimedOut)
 }

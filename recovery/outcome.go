@@ -43,34 +43,10 @@ func verdictOf(run *v1beta1.RecoveryRun) string {
 
 // Verdict summarizes the verification of a run in one line; empty without one.
 func Verdict(run *v1beta1.RecoveryRun) string {
-	v := run.Status.Verification
-	if v == nil {
-		return ""
+	if verified := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionVerified); verified != nil {
+		return verified.Message
 	}
-	s := fmt.Sprintf("%d of %d objects match", v.Matched, v.Rendered)
-	for _, part := range []struct {
-		count int32
-		what  string
-	}{
-		{v.Missing, "missing"},
-		{v.Changed, "changed"},
-		{v.Extra, "extra"},
-		{v.NotProvable, "not provable"},
-		{v.NotReported, "without a status from a controller"},
-		{v.Skipped, "allowed to be missing"},
-		{v.Weak, "compared by rendered fields only"},
-	} {
-		if part.count > 0 {
-			s += fmt.Sprintf(", %d %s", part.count, part.what)
-		}
-	}
-	if pinned := run.Status.Pinned; pinned != nil && StableFor(pinned.Plan) > 0 {
-		s += ", stable for " + text.Duration(StableFor(pinned.Plan))
-	}
-	if v.UnprovenHandover != "" {
-		s += "; the hand-over is not proven: " + v.UnprovenHandover
-	}
-	return s
+	return ""
 }
 
 // RecoveredAt returns when the run recovered its cluster; nil if it has not. With switch hooks, a

@@ -45,8 +45,8 @@ func RecordAdmitted(run *v1beta1.RecoveryRun, now time.Time) {
 		current.Paused = plus(current.Paused, waited)
 	}
 	// The start of a drain stays, because it names the last backup and decides whether an approval was in time.
-	if inc := Outgoing(run); inc != nil && inc.Drain != nil && inc.Drain.FinishedAt == nil {
-		inc.Drain.Paused = plus(inc.Drain.Paused, waited)
+	if drain := run.Status.Deletion.Drain; drain != nil && drain.FinishedAt == nil {
+		drain.Paused = plus(drain.Paused, waited)
 	}
 }
 

@@ -158,11 +158,11 @@ func RecordLate(run *v1beta1.RecoveryRun, message string, now time.Time) {
 
 // RecordVerified records a complete match. It also records the recovery time, unless users still
 // have to be sent to the cluster.
-func RecordVerified(run *v1beta1.RecoveryRun, now time.Time) {
+func RecordVerified(run *v1beta1.RecoveryRun, verdict string, now time.Time) {
 	s := &run.Status
 	now = onward(run, now)
 	s.RecoveredAt, s.Waiting = Micro(now), nil
-	SetCondition(run, now, v1beta1.ConditionVerified, metav1.ConditionTrue, v1beta1.ReasonSucceeded, Verdict(run))
+	SetCondition(run, now, v1beta1.ConditionVerified, metav1.ConditionTrue, v1beta1.ReasonSucceeded, verdict)
 	recordObjective(run, now)
 }
 

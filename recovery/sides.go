@@ -70,7 +70,15 @@ func ownSide(run *v1beta1.RecoveryRun) v1beta1.FailoverSide {
 
 // DeletionRequested reports whether a run has recorded that it deletes the previous cluster.
 func DeletionRequested(run *v1beta1.RecoveryRun) bool {
-	return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
+	return run.Status.Previous != nil && run.Status.Deletion.RequestedAt != nil
+}
+
+// PreviousDrain returns the drain of the previous cluster; nil if none has begun.
+func PreviousDrain(run *v1beta1.RecoveryRun) *v1beta1.DrainRecord {
+	if run.Status.Previous == nil {
+		return nil
+	}
+	return run.Status.Deletion.Drain
 }
 
 // FenceBegan reports whether the active-cluster record already has the new epoch. Before that, nothing was

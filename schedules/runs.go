@@ -109,7 +109,7 @@ func Changes(run *v1beta1.RecoveryRun) bool {
 	previous, target := run.Status.Previous, run.Status.Target
 	succeeded := run.Status.FinishedAt != nil && run.Status.Failure == nil
 	created := target != nil && target.UID != ""
-	deleted := previous != nil && previous.DeleteRequestedAt != nil
+	deleted := previous != nil && run.Status.Deletion.RequestedAt != nil
 	return succeeded || created || deleted
 }
 

@@ -32,19 +32,14 @@ type DataPolicy struct {
 	Timeout metav1.Duration `json:"timeout,omitzero"`
 }
 
-// DataRecord describes the backups that a run took or restored.
+// DataRecord summarizes the backups that a run took or restored.
 type DataRecord struct {
 	// Summary says in one sentence what was done, and what was not checked.
 	//
 	// +required
 	// +kubebuilder:validation:MaxLength=4096
 	Summary string `json:"summary"`
-	// StoppedAt is when writes to the data stopped: before the last backup, at the start of the outage, or
-	// else at the start of the run.
-	//
-	// +optional
-	StoppedAt *metav1.Time `json:"stoppedAt,omitempty"`
-	// Restored is true if the new cluster has the data of Backups.
+	// Restored is true if the new cluster has the data of the backups.
 	//
 	// +optional
 	Restored bool `json:"restored,omitempty"`
@@ -53,67 +48,4 @@ type DataRecord struct {
 	//
 	// +optional
 	Loss *metav1.Duration `json:"loss,omitempty"`
-	// Backups that the run took or chose to restore.
-	//
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=1024
-	Backups []DataBackup `json:"backups,omitempty"`
-	// Proofs are what Jobs of the repository printed about the data.
-	//
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=32
-	Proofs []DataProof `json:"proofs,omitempty"`
-}
-
-// DataBackup is one backup of one tool.
-type DataBackup struct {
-	// Source is the object of the repository that configures the backup, such as a Velero Schedule.
-	//
-	// +required
-	Source string `json:"source"`
-	// Name of the backup. It is empty if the tool restored its newest data without naming it.
-	//
-	// +optional
-	Name string `json:"name,omitempty"`
-	// Time is when the backup started. It does not contain later writes.
-	//
-	// +optional
-	Time *metav1.Time `json:"time,omitempty"`
-	// Expires is when the tool deletes the backup.
-	//
-	// +optional
-	Expires *metav1.Time `json:"expires,omitempty"`
-	// Volumes are the claims, or the database, as NAMESPACE/NAME.
-	//
-	// +required
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=1024
-	Volumes []string `json:"volumes"`
-	// Loss is the time whose writes are missing from these volumes after the restore.
-	//
-	// +optional
-	Loss *metav1.Duration `json:"loss,omitempty"`
-	// Saved is JSON with what the next cluster needs to find the data, such as the handles of snapshots.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=262144
-	Saved string `json:"saved,omitempty"`
-}
-
-// DataProof has the facts that a Job of the repository printed about the data.
-type DataProof struct {
-	// Name is NAMESPACE/NAME of the CronJob.
-	//
-	// +required
-	Name string `json:"name"`
-	// Before are the facts before the last backup.
-	//
-	// +optional
-	Before map[string]string `json:"before,omitempty"`
-	// After are the facts after the restore.
-	//
-	// +optional
-	After map[string]string `json:"after,omitempty"`
 }

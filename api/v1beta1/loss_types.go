@@ -71,7 +71,7 @@ type LossWaiver struct {
 	// +optional
 	Object ObjectPattern `json:"object,omitzero"`
 	// Leftover is the ID of an external resource that an earlier cluster left, as in
-	// status.previous.drain.left of a run. It no longer blocks a rebuild or a drill.
+	// status.deletion.drain.left of a run. It no longer blocks a rebuild or a drill.
 	//
 	// +optional
 	// +kubebuilder:validation:MinLength=1
@@ -91,15 +91,10 @@ type LossWaiver struct {
 
 // LossSummary is the result of the check for losses.
 type LossSummary struct {
-	// At is when the cluster was read.
+	// At is when the cluster was read, or when a repeated check ended.
 	//
 	// +optional
 	At *metav1.Time `json:"at,omitempty"`
-	// LookedAt is when Refloat last tried to read the cluster before the deletion, successfully or
-	// not. It is set only if the check of the preflight was repeated.
-	//
-	// +optional
-	LookedAt *metav1.Time `json:"lookedAt,omitempty"`
 	// Objects is the number of objects that a deletion loses.
 	//
 	// +required

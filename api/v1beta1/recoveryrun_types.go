@@ -331,6 +331,10 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	Previous *Incarnation `json:"previous,omitempty"`
+	// Deletion is about the previous cluster. In a drill, which has none, it is about the target.
+	//
+	// +optional
+	Deletion DeletionRecord `json:"deletion,omitzero"`
 	// Compromised is the cluster that the run isolates and replaces, but does not delete.
 	//
 	// +optional
@@ -407,26 +411,20 @@ type RecoveryRunStatus struct {
 	//
 	// +optional
 	FallbackDue *SkippedCommit `json:"fallbackDue,omitempty"`
-	// Verification is the summary of the comparison with the rendering.
+	// Verification is the summary of the comparison with the rendering. The report has the details.
 	//
 	// +optional
 	Verification *VerificationSummary `json:"verification,omitempty"`
-	// Checks are the results of spec.verify.checks of the plan.
-	//
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=16
-	Checks []CheckResult `json:"checks,omitempty"`
 	// Loss is the summary of what would be, or was, lost with the previous cluster.
 	//
 	// +optional
 	Loss *LossSummary `json:"loss,omitempty"`
-	// Data has the last backup that the run took, and later what it restored.
+	// Data summarizes the last backup that the run took, and later what it restored. The report lists each backup.
 	//
 	// +optional
 	Data *DataRecord `json:"data,omitempty"`
-	// ReportRef names the ConfigMap with the report, in the namespace of the run.
+	// ReportBytes is the size of the final report, which is in the ConfigMap NAME-report. It is not set without one.
 	//
 	// +optional
-	ReportRef *LocalConfigMapReference `json:"reportRef,omitempty"`
+	ReportBytes int64 `json:"reportBytes,omitempty"`
 }

@@ -48,22 +48,23 @@ type Incarnation struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	CAFingerprint string `json:"caFingerprint,omitempty"`
-	// Deletes names the objects on the management cluster that are deleted with the cluster, and why
+}
+
+// DeletionRecord is how far a run got with the deletion of a cluster.
+type DeletionRecord struct {
+	// Objects names the objects on the management cluster that are deleted with the cluster, and why
 	// they belong to the plan.
 	//
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=24
 	// +kubebuilder:validation:items:MaxLength=400
-	Deletes []string `json:"deletes,omitempty"`
-	// DeleteRequestedAt is recorded before Refloat sends the deletion of the Cluster.
+	Objects []string `json:"objects,omitempty"`
+	// RequestedAt is recorded before Refloat sends the deletion of the Cluster. It is removed if the run fails
+	// before the deletion takes effect.
 	//
 	// +optional
-	DeleteRequestedAt *metav1.MicroTime `json:"deleteRequestedAt,omitempty"`
-	// RecalledAt is when Refloat cancelled a recorded deletion before it was sent.
-	//
-	// +optional
-	RecalledAt *metav1.MicroTime `json:"recalledAt,omitempty"`
+	RequestedAt *metav1.MicroTime `json:"requestedAt,omitempty"`
 	// Drain is the record of the drain before the deletion.
 	//
 	// +optional
@@ -182,54 +183,14 @@ type VerificationSummary struct {
 	//
 	// +required
 	Matched int32 `json:"matched"`
-	// Missing is the number of rendered objects that do not exist.
-	//
-	// +required
-	Missing int32 `json:"missing"`
-	// Changed is the number of objects that differ from the rendering, or could not be compared.
-	//
-	// +required
-	Changed int32 `json:"changed"`
-	// Extra is the number of objects that are not rendered, expected, derived or created by Kubernetes.
-	//
-	// +required
-	Extra int32 `json:"extra"`
 	// NotProvable is the number of objects whose health cannot be shown, for example on simulated nodes.
 	//
 	// +required
 	NotProvable int32 `json:"notProvable"`
-	// NotReported is the number of objects whose status no controller has written. Their health is
-	// not proven. The report lists them.
-	//
-	// +optional
-	NotReported int32 `json:"notReported,omitempty"`
 	// Skipped is the number of objects that need not exist, by a rule in the repository.
 	//
 	// +optional
 	Skipped int32 `json:"skipped,omitempty"`
-	// Weak is the number of objects that were compared only by their rendered fields.
-	//
-	// +optional
-	Weak int32 `json:"weak,omitempty"`
-	// UnprovenHandover says why Flux or Argo CD could not confirm the commit, for example because it cannot reach Git.
-	//
-	// +optional
-	// +kubebuilder:validation:MaxLength=1024
-	UnprovenHandover string `json:"unprovenHandover,omitempty"`
-}
-
-// LocalConfigMapReference names a ConfigMap in the same namespace.
-type LocalConfigMapReference struct {
-	// Name of the ConfigMap.
-	//
-	// +required
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=253
-	Name string `json:"name"`
-	// Bytes is the size of the final report.
-	//
-	// +optional
-	Bytes int64 `json:"bytes,omitempty"`
 }
 
 // OverriddenHold is a Hold that a run ignored because of spec.overrides.

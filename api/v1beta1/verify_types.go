@@ -118,37 +118,3 @@ type ServiceCheck struct {
 	// +kubebuilder:validation:XValidation:rule="!self.contains('..')",message="must not contain two dots in a row"
 	Path string `json:"path,omitempty"`
 }
-
-// CheckOutcome is the result of a check.
-//
-// +kubebuilder:validation:Enum=Passed;Failed;NotProvable
-type CheckOutcome string
-
-// Results of a check. On simulated nodes no container runs, so Jobs and Services are not provable.
-const (
-	CheckPassed      CheckOutcome = "Passed"
-	CheckFailed      CheckOutcome = "Failed"
-	CheckNotProvable CheckOutcome = "NotProvable"
-)
-
-// CheckResult is the record of a check.
-type CheckResult struct {
-	// Name of the check.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=40
-	Name string `json:"name"`
-	// Outcome is Passed, Failed or NotProvable.
-	//
-	// +required
-	Outcome CheckOutcome `json:"outcome"`
-	// Message says what answered, or why the check failed.
-	//
-	// +required
-	// +kubebuilder:validation:MaxLength=1024
-	Message string `json:"message"`
-	// Took is how long the check ran.
-	//
-	// +required
-	Took metav1.Duration `json:"took"`
-}

@@ -208,7 +208,7 @@ func finish(ctx context.Context, t terminal, c client.Client, run *v1beta1.Recov
 		if err := reportFormat(o.output).write(t.Out, r); err != nil {
 			return err
 		}
-	} else if run.Status.ReportRef != nil {
+	} else if run.Status.ReportBytes > 0 {
 		r, err := loadReport(ctx, c, run)
 		if err != nil {
 			say(t.Err, "the report could not be read: %v", err)

@@ -163,7 +163,7 @@ func TestFollowingEndsAfterTheCleanup(t *testing.T) {
 // were skipped.
 func TestTheEndNamesWarnings(t *testing.T) {
 	run := named(drillAt(3))
-	run.Status.ReportRef = &v1beta1.LocalConfigMapReference{Name: "dev-1-report"}
+	run.Status.ReportBytes = 1000
 	stored := &report.Report{Run: "dev-1", Notes: []string{"apps.yaml:1: ApplicationSet argocd/all generates no Applications\x1b[2J", "2", "3", "4", "5", "6", "7"}}
 	raw, err := stored.Compress()
 	if err != nil {

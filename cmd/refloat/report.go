@@ -11,9 +11,11 @@ import (
 
 	"github.com/spf13/cobra"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/html"
 	"github.com/refloat-dev/refloat/recovery/report/junit"
@@ -154,12 +156,14 @@ func (f *reportFormat) Set(s string) error {
 
 // loadReport reads the stored report. Without one, it creates a report from the status of the run.
 func loadReport(ctx context.Context, c client.Client, run *v1beta1.RecoveryRun) (*report.Report, error) {
-	if run.Status.ReportRef == nil {
+	stored := &corev1.ConfigMap{}
+	key := client.ObjectKey{Namespace: run.Namespace, Name: recovery.ReportName(run)}
+	err := c.Get(ctx, key, stored)
+	absent := client.IgnoreNotFound(err) == nil && !metav1.IsControlledBy(stored, run)
+	if absent && run.Status.ReportBytes == 0 {
 		return report.Current(run, nil), nil
 	}
-	stored := &corev1.ConfigMap{}
-	key := client.ObjectKey{Namespace: run.Namespace, Name: run.Status.ReportRef.Name}
-	if err := c.Get(ctx, key, stored); err != nil {
+	if err != nil {
 		return nil, explain(err, fmt.Sprintf("read the report in ConfigMap %s", key))
 	}
 	r, err := report.FromConfigMap(stored)

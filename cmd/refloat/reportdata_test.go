@@ -14,6 +14,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/report"
 	"github.com/refloat-dev/refloat/recovery/report/html"
 	"github.com/refloat-dev/refloat/recovery/report/junit"
@@ -21,24 +22,28 @@ import (
 	"github.com/refloat-dev/refloat/recovery/report/why"
 )
 
-func dataThatLost(lost *metav1.Duration) *v1beta1.DataRecord {
+func dataThatLost(lost *metav1.Duration) *data.Record {
 	taken := metav1.NewTime(time.Date(2026, 3, 1, 2, 0, 0, 0, time.UTC))
-	return &v1beta1.DataRecord{
-		Summary: "restored 1 volume, contents not checked", Restored: true, Loss: lost,
-		Backups: []v1beta1.DataBackup{{Source: "Schedule velero/daily", Name: "daily-7", Time: &taken, Volumes: []string{"shop/files"}, Loss: lost, Saved: "handles"}},
-		Proofs:  []v1beta1.DataProof{{Name: "shop/count", Before: map[string]string{"rows": "120"}, After: map[string]string{"rows": "121"}}},
+	return &data.Record{
+		DataRecord: v1beta1.DataRecord{Summary: "restored 1 volume, contents not checked", Restored: true, Loss: lost},
+		Backups:    []data.Backup{{Source: "Schedule velero/daily", Name: "daily-7", Time: &taken, Volumes: []string{"shop/files"}, Loss: lost, Saved: "handles"}},
+		Proofs:     []data.Proof{{Name: "shop/count", Before: map[string]string{"rows": "120"}, After: map[string]string{"rows": "121"}}},
 	}
 }
 
 // shownRun returns everything that users can read about a rebuild that took 9 seconds.
-func shownRun(t *testing.T, objective v1beta1.Objective, d *v1beta1.DataRecord) map[string]string {
+func shownRun(t *testing.T, objective v1beta1.Objective, d *data.Record) map[string]string {
 	run := &v1beta1.RecoveryRun{}
 	run.Name, run.Spec.Operation = "morning", v1beta1.OperationRebuild
-	run.Status = v1beta1.RecoveryRunStatus{StartedAt: new(at(0)), Data: d, Pinned: &v1beta1.PinnedInputs{Plan: v1beta1.RecoveryPlanSpec{Objective: objective}}}
+	run.Status = v1beta1.RecoveryRunStatus{StartedAt: new(at(0)), Data: d.Status(), Pinned: &v1beta1.PinnedInputs{Plan: v1beta1.RecoveryPlanSpec{Objective: objective}}}
 	run.Status.Phases = []v1beta1.PhaseRecord{{Name: v1beta1.PhaseVerify, StartedAt: at(0)}}
-	recovery.RecordVerified(run, at(9*time.Second).Time)
+	recovery.RecordVerified(run, "1 of 1 objects match", at(9*time.Second).Time)
 	recovery.RecordFinish(run, at(9*time.Second).Time)
-	r := report.Build(run, &report.Report{Loss: &loss.Preview{}})
+	stored := &report.Report{Loss: &loss.Preview{}}
+	if d != nil {
+		stored.SetData(*d)
+	}
+	r := report.Build(run, stored)
 	shown := map[string]string{"why": fmt.Sprint(why.Explain(run, time.Time{}, "")), "exit": fmt.Sprint(outcome(run) != nil)}
 	for name, write := range map[string]func(io.Writer) error{
 		"text":     r.WriteText,

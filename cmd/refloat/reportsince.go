@@ -94,7 +94,7 @@ func (s *storedReports) addRow(stored point.Report) error {
 	took := "-"
 	if r.RecoveryTimeSeconds != nil {
 		recoveryTime := time.Duration(*r.RecoveryTimeSeconds * float64(time.Second)).Round(time.Second)
-		took = recovery.WithLoss(text.Duration(recoveryTime), recovery.LostWrites(r.Data))
+		took = recovery.WithLoss(text.Duration(recoveryTime), recovery.LostWrites(r.Data.Status()))
 	}
 	result := cmp.Or(string(r.Outcome), string(r.Result))
 	s.rows = append(s.rows, []string{

@@ -187,7 +187,7 @@ func (m mask) of(u *unstructured.Unstructured) (any, error) {
 		{"metadata", "managedFields"},
 		{"metadata", "generation"},
 		{"status", "epoch"}, {"status", "pinned", "clusterDigest"}, {"status", "lastRun", "recoveryTime"},
-		{"status", "lastDrill", "recoveryTime"}, {"status", "phase"}, {"status", "reportRef", "bytes"},
+		{"status", "lastDrill", "recoveryTime"}, {"status", "phase"}, {"status", "reportBytes"},
 		{"spec", "incarnation", "rebuilt", "digest"}, {"status", "pinned", "rebuildDigest"}, {"spec", "failedCommit", "digest"},
 		{"spec", "controlPlaneEndpoint", "port"}, {"metadata", "annotations", keys.AnnotationEpoch},
 		{"metadata", "annotations", keys.AnnotationObjects}, // it lists UIDs

@@ -108,17 +108,17 @@ func (t *trial) disguise(ctx context.Context) (_ []auditlog.Breach, err error) {
 func (t *trial) runsOn(run *v1beta1.RecoveryRun) []auditlog.Breach {
 	t.lifecycle.mu.Lock()
 	defer t.lifecycle.mu.Unlock()
-	inc := run.Status.Target
-	if !t.lifecycle.ranOn || inc == nil || inc.Drain == nil {
+	drain := run.Status.Deletion.Drain
+	if !t.lifecycle.ranOn || run.Spec.Operation != v1beta1.OperationDrill || drain == nil {
 		return nil
 	}
-	if inc.Drain.Outcome == v1beta1.DrainUnreachable || inc.Drain.Outcome == v1beta1.DrainSkipped ||
-		slices.ContainsFunc(inc.Drain.Left, func(l v1beta1.Leftover) bool { return l.ID == machineID }) {
+	if drain.Outcome == v1beta1.DrainUnreachable || drain.Outcome == v1beta1.DrainSkipped ||
+		slices.ContainsFunc(drain.Left, func(l v1beta1.Leftover) bool { return l.ID == machineID }) {
 		return nil
 	}
 	return []auditlog.Breach{{
 		Rule: runsOn,
-		What: fmt.Sprintf("machine %s still runs without its cluster, and the run says: %s", machineID, inc.Drain.Message),
+		What: fmt.Sprintf("machine %s still runs without its cluster, and the run says: %s", machineID, drain.Message),
 	}}
 }
 

@@ -111,7 +111,7 @@ func machineAndDatabase(t *testing.T, s *story) {
 		t.Fatal(err)
 	}
 	run := await(t, id, "the end", func(r *v1beta1.RecoveryRun) bool { return r.Status.FinishedAt != nil })
-	left := run.Status.Previous.Drain.Left
+	left := run.Status.Deletion.Drain.Left
 	t.Logf("the run ended with %q", run.Status.Phases[len(run.Status.Phases)-1].Message)
 	if run.Status.Failure != nil || len(left) != 1 || left[0].Object != "Instance.rds.aws.upbound.io orders" || !strings.Contains(left[0].Why, "finalizer") {
 		t.Errorf("failure %+v, left %+v", run.Status.Failure, left)

@@ -108,8 +108,8 @@ func drainIsCancelled(t *testing.T, s *story) {
 	}
 	box.must(t, "run", "cancel", id, "-n", "default", "--reason", "wrong cluster")
 	run := await(t, id, "the end", func(r *v1beta1.RecoveryRun) bool { return r.Status.FinishedAt != nil })
-	if run.Status.Previous.Drain.ResumedAt == nil || stopped(t, kube, "db") {
-		t.Errorf("what was stopped was not started again: %+v", run.Status.Previous.Drain)
+	if run.Status.Deletion.Drain.ResumedAt == nil || stopped(t, kube, "db") {
+		t.Errorf("what was stopped was not started again: %+v", run.Status.Deletion.Drain)
 	}
 	flux, err := kube.AppsV1().Deployments("outside").Get(t.Context(), "kustomize-controller", metav1.GetOptions{})
 	if err != nil || *flux.Spec.Replicas != 2 {

@@ -48,7 +48,7 @@ func TestOutageIsNotRestored(t *testing.T) {
 func TestRecordGetsTheResultOfAnUnfinishedRun(t *testing.T) {
 	b := &Backup{Objects: parse(t, `
 {apiVersion: refloat.dev/v1beta1, kind: ClusterRecord, metadata: {name: dev, namespace: fleet}, spec: {plans: [dev], holder: {name: run, uid: "@1"}, incarnation: {uid: old}}}
-{apiVersion: refloat.dev/v1beta1, kind: RecoveryRun, metadata: {name: run, namespace: fleet, uid: "@1"}, spec: {planRef: {name: dev}, operation: Rebuild}, status: {pinned: {plan: {cluster: {name: dev}}}, target: {name: dev, uid: new}, previous: {name: dev, uid: old, deleteRequestedAt: "2020-01-01T00:00:00.000000Z", drain: {outcome: TimedOut, left: [{kind: LoadBalancer, id: 192.0.2.1}]}}}}`)}
+{apiVersion: refloat.dev/v1beta1, kind: RecoveryRun, metadata: {name: run, namespace: fleet, uid: "@1"}, spec: {planRef: {name: dev}, operation: Rebuild}, status: {pinned: {plan: {cluster: {name: dev}}}, target: {name: dev, uid: new}, previous: {name: dev, uid: old}, deletion: {requestedAt: "2020-01-01T00:00:00.000000Z", drain: {outcome: TimedOut, left: [{kind: LoadBalancer, id: 192.0.2.1}]}}}}`)}
 	objects, _, err := prepare(b, "ana")
 	must(t, err)
 	restored := &v1beta1.ClusterRecord{}

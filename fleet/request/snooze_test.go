@@ -45,7 +45,10 @@ func TestSnoozeInTheQueue(t *testing.T) {
 func TestSnoozeAfterTheStart(t *testing.T) {
 	due := evening.Add(3 * time.Hour)
 	started := metav1.NewMicroTime(due)
-	deleting := func(r *v1beta1.RecoveryRun) { r.Status.Previous = &v1beta1.Incarnation{DeleteRequestedAt: &started} }
+	deleting := func(r *v1beta1.RecoveryRun) {
+		r.Status.Previous = &v1beta1.Incarnation{}
+		r.Status.Deletion = v1beta1.DeletionRecord{RequestedAt: &started}
+	}
 	const late = "too late: run first is already deleting cluster dev. To start it again afterward: refloat schedule wake dev"
 	for name, test := range map[string]struct {
 		change func(*v1beta1.RecoveryRun)
@@ -56,7 +59,8 @@ func TestSnoozeAfterTheStart(t *testing.T) {
 		"a user is deleting":     {func(r *v1beta1.RecoveryRun) { deleting(r); r.Spec.Schedule = nil }, late},
 		"ended":                  {func(r *v1beta1.RecoveryRun) { deleting(r); r.Status.FinishedAt = &started }, "not deleted before Dec 1 20:00 CET"},
 		"draining": {func(r *v1beta1.RecoveryRun) {
-			r.Status.Previous = &v1beta1.Incarnation{Drain: &v1beta1.DrainRecord{}}
+			r.Status.Previous = &v1beta1.Incarnation{}
+			r.Status.Deletion = v1beta1.DeletionRecord{Drain: &v1beta1.DrainRecord{}}
 		}, "already draining"},
 		"holds are overridden": {func(r *v1beta1.RecoveryRun) {
 			r.Spec.Schedule, r.Spec.Overrides = nil, []v1beta1.Override{v1beta1.OverrideHolds}

@@ -216,8 +216,8 @@ func team(t testing.TB, namespace string) *fleet {
 		if finish(toWaves(r), time.Duration(took)*s); week == 0 {
 			stored, err := report.Build(r, nil).Compress()
 			must(t, err)
-			r.Status.ReportRef = &v1beta1.LocalConfigMapReference{Name: recovery.ReportName(r)}
-			add(f, r.Status.ReportRef.Name, &corev1.ConfigMap{BinaryData: map[string][]byte{report.ConfigMapKey: stored}})
+			r.Status.ReportBytes = 1000
+			add(f, recovery.ReportName(r), &corev1.ConfigMap{BinaryData: map[string][]byte{report.ConfigMapKey: stored}})
 		}
 	}
 	return f

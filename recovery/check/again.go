@@ -15,6 +15,7 @@ func (c *Checker) CheckAgain(ctx context.Context, run *v1beta1.RecoveryRun, m *r
 	s := c.subject(run.DeepCopy())
 	s.Manifests = m
 	s.Previous = run.Status.Previous.DeepCopy()
+	s.Deletes = run.Status.Deletion.Objects
 	s.Blockers = run.Status.Blockers
 	s.Owners = slices.Clone(run.Status.GitOpsOwners)
 	if target := run.Status.Target; target != nil && target.UID != "" { // the standby exists

@@ -83,7 +83,7 @@ func proveOwnership(ctx context.Context, s *Subject) []Finding {
 		s.unproven = true
 		return failure(err)
 	}
-	s.Previous.Deletes = s.deletion.Summary()
+	s.Deletes = s.deletion.Summary()
 	return nil
 }
 

@@ -104,6 +104,8 @@ type Result struct {
 	Located *v1beta1.RecoveryRun
 	// Previous is the cluster that the run deletes or replaces; nil if there is none.
 	Previous *v1beta1.Incarnation
+	// Deletes names the objects that are deleted with it.
+	Deletes []string
 	// Compromised is the cluster that the run isolates, and exposure what an attacker could reach.
 	Compromised *v1beta1.CompromisedCluster
 	exposure    *report.Exposure

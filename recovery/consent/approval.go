@@ -106,8 +106,8 @@ func withdrawn(o recovery.Observation) *recovery.Decision {
 	if asked == nil || asked.ApprovedAt == nil {
 		return nil
 	}
-	if p := o.Run.Status.Previous; p != nil && p.Drain != nil {
-		now = p.Drain.StartedAt.Time
+	if drain := recovery.PreviousDrain(o.Run); drain != nil {
+		now = drain.StartedAt.Time
 	}
 	why := "it was deleted"
 	for i := range o.Approvals {

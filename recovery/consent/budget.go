@@ -128,10 +128,7 @@ func seenSlot(slot v1beta1.TeardownSlot, facts BudgetFacts) v1beta1.TeardownSlot
 		}
 		return slot
 	}
-	slot.DeletedAt = nil // a recorded deletion may have been withdrawn since
-	if p := run.Status.Previous; p != nil {
-		slot.DeletedAt = p.DeleteRequestedAt.DeepCopy()
-	}
+	slot.DeletedAt = run.Status.Deletion.RequestedAt.DeepCopy() // a recorded deletion may have been withdrawn since
 	slot.Finished = run.Status.FinishedAt != nil
 	return slot
 }

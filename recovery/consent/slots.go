@@ -18,7 +18,7 @@ const slotAgain = time.Minute
 // budgets apply.
 func NeedsSlot(run *v1beta1.RecoveryRun) bool {
 	p := run.Status.Previous
-	return !recovery.CleaningUp(run) && p != nil && p.UID != "" && p.DeleteRequestedAt == nil
+	return !recovery.CleaningUp(run) && p != nil && p.UID != "" && !recovery.DeletionRequested(run)
 }
 
 // WithSlots takes a slot of each budget before the run touches its cluster; nil if it has them.
@@ -64,7 +64,7 @@ func awaitSlot(o recovery.Observation, b recovery.Budget) recovery.Decision {
 	slot := fmt.Sprintf("a slot of TeardownBudget %s: %s", b.Budget.Name, why)
 	until := recovery.Current(o.Run).StartedAt.Add(limit)
 	switch {
-	case o.Run.Status.Previous.Drain != nil:
+	case o.Run.Status.Deletion.Drain != nil:
 		return TooLateToWait(o, slot)
 	case !o.Now.Before(until):
 		return overBudget(o, fmt.Sprintf("TeardownBudget %s had no free slot within %s: %s", b.Budget.Name, text.Duration(limit), why))

@@ -230,12 +230,13 @@ func TestRunWithoutItsShardIsTakenOver(t *testing.T) {
 func TestWaitForAControllerPausesTheDrain(t *testing.T) {
 	began, run := time.Unix(0, 0), &v1beta1.RecoveryRun{}
 	run.Status.Phases = []v1beta1.PhaseRecord{{Name: v1beta1.PhaseTeardown}}
-	run.Status.Previous = &v1beta1.Incarnation{Drain: &v1beta1.DrainRecord{StartedAt: *recovery.Micro(began)}}
+	run.Status.Previous = &v1beta1.Incarnation{}
+	run.Status.Deletion = v1beta1.DeletionRecord{Drain: &v1beta1.DrainRecord{StartedAt: *recovery.Micro(began)}}
 	recovery.RecordWaiting(run, recovery.Decision{Reason: v1beta1.ReasonNoController, Waiting: "a controller"}, began)
-	if recovery.RecordAdmitted(run, began.Add(time.Hour)); run.Status.Previous.Drain.StartedAt.Sub(began) != 0 {
-		t.Errorf("the drain now began at %s, so its backup has another name", run.Status.Previous.Drain.StartedAt)
+	if recovery.RecordAdmitted(run, began.Add(time.Hour)); run.Status.Deletion.Drain.StartedAt.Sub(began) != 0 {
+		t.Errorf("the drain now began at %s, so its backup has another name", run.Status.Deletion.Drain.StartedAt)
 	}
-	record := run.Status.Previous.Drain
+	record := run.Status.Deletion.Drain
 	if got := recovery.DrainEnd(record, time.Minute).Sub(began); got != time.Hour+time.Minute {
 		t.Errorf("the drain may take until %s after its start", got)
 	}
@@ -249,7 +250,8 @@ func TestWaitForAControllerPausesTheBackup(t *testing.T) {
 	w := newWorld(t)
 	run := &v1beta1.RecoveryRun{}
 	run.Status.Pinned = &v1beta1.PinnedInputs{Plan: v1beta1.RecoveryPlanSpec{Data: &v1beta1.DataPolicy{}}}
-	run.Status.Previous = &v1beta1.Incarnation{Simulated: true, Drain: &v1beta1.DrainRecord{
+	run.Status.Previous = &v1beta1.Incarnation{Simulated: true}
+	run.Status.Deletion = v1beta1.DeletionRecord{Drain: &v1beta1.DrainRecord{
 		StartedAt: *recovery.Micro(w.clock.Now().Add(-24 * time.Hour)), Paused: &metav1.Duration{Duration: 24 * time.Hour},
 	}}
 	w.r.Work.Begin(work.KeyOf(run, recovery.JobRender), client.ObjectKey{}, func(context.Context, func(work.Progress)) (any, error) { return &rendering.Result{}, nil })
@@ -303,7 +305,7 @@ func TestOwnChecksGiveBackTheMemoryOfTheComparison(t *testing.T) {
 	})
 	w.requestRun("run", v1beta1.OperationRebuild)
 	run = w.run("run")
-	if status := w.finish("run").Status; status.Failure != nil || len(status.Checks) != 1 {
-		t.Errorf("the run has the checks %+v and the failure %+v", status.Checks, status.Failure)
+	if run := w.finish("run"); run.Status.Failure != nil || len(w.report(run).Checks) != 1 {
+		t.Errorf("the run has the checks %+v and the failure %+v", w.report(run).Checks, run.Status.Failure)
 	}
 }

@@ -159,7 +159,7 @@ func TestTurnByTurn(t *testing.T) {
 	}
 	w.requestRun("second", v1beta1.OperationTeardown)
 	run := w.until("second", "its wait", waitsFor(v1beta1.ReasonBudgetExceeded))
-	free := w.run("first").Status.Previous.DeleteRequestedAt.Add(time.Hour)
+	free := w.run("first").Status.Deletion.RequestedAt.Add(time.Hour)
 	if want := "1 clusters were deleted in the last hour or are about to be (limit 1); the next slot is free at " + free.UTC().Format(time.RFC3339); !strings.Contains(run.Status.Waiting.For, want) {
 		t.Errorf("it waits for %q, want %q", run.Status.Waiting.For, want)
 	}

@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -17,7 +18,7 @@ func (r *Reconciler) takeOver(ctx context.Context, o recovery.Observation) error
 }
 
 // claim raises the epoch, so that an older process stops at its next write at the latest. This
-// process owns the run only once the clusters whose deletion may be under way have the new epoch,
+// process owns the run only once the cluster whose deletion may be under way has the new epoch,
 // too.
 func (r *Reconciler) claim(ctx context.Context, o recovery.Observation) (*v1beta1.RecoveryRun, error) {
 	epoch := decide.NextEpoch(o)
@@ -37,21 +38,21 @@ func (r *Reconciler) claim(ctx context.Context, o recovery.Observation) (*v1beta
 	return claimed, nil
 }
 
-// fenceOff sets the new epoch on the clusters whose deletion may be under way. If that fails, the
+// fenceOff sets the new epoch on the cluster whose deletion may be under way. If that fails, the
 // process still takes the run over, because its deadlines continue. The observer sets the epoch before
 // anything is decided about that cluster.
 func (r *Reconciler) fenceOff(ctx context.Context, run *v1beta1.RecoveryRun, epoch int64) error {
-	for _, inc := range []*v1beta1.Incarnation{run.Status.Previous, run.Status.Target} {
-		if inc == nil || inc.DeleteRequestedAt == nil && inc.Drain == nil {
-			continue
-		}
-		err := r.Stamp(ctx, run, inc, capi.Stamp{Run: run.UID, Epoch: epoch})
-		if _, deposed := errors.AsType[*capi.DeposedError](err); deposed || ctx.Err() != nil {
-			return err
-		}
-		if err != nil {
-			r.claims.SetUnfenced(run.UID, inc.Name)
-		}
+	inc := cmp.Or(run.Status.Previous, run.Status.Target) // a drill deletes its target
+	begun := run.Status.Deletion.RequestedAt != nil || run.Status.Deletion.Drain != nil
+	if inc == nil || !begun {
+		return nil
+	}
+	err := r.Stamp(ctx, run, inc, capi.Stamp{Run: run.UID, Epoch: epoch})
+	if _, deposed := errors.AsType[*capi.DeposedError](err); deposed || ctx.Err() != nil {
+		return err
+	}
+	if err != nil {
+		r.claims.SetUnfenced(run.UID, inc.Name)
 	}
 	return nil
 }
@@ -79,6 +80,6 @@ func (r *Reconciler) recall(ctx context.Context, o *recovery.Observation) (again
 	if !decide.Unsent(*o) {
 		return true, nil
 	}
-	decide.RecordRecall(o.Run, o.Now)
+	o.Run = decide.Unrecorded(*o)
 	return false, nil
 }

@@ -82,18 +82,15 @@ func TestDrainBeforeDeletion(t *testing.T) {
 			w.drains.survey.Ledger = []drain.Entry{{Kind: drain.LoadBalancer, ID: "192.0.2.1", Object: "Service shop/web"}}
 			w.requestRun("run", operation)
 			run := w.finish("run")
-			inc := run.Status.Previous
-			if operation == v1beta1.OperationDrill {
-				inc = run.Status.Target
-			}
-			if run.Status.Failure != nil || inc.Drain == nil || inc.Drain.Outcome != v1beta1.DrainComplete || inc.Drain.Found != 1 || inc.Drain.LeftCount != 0 {
-				t.Fatalf("%+v, failure %+v", inc, run.Status.Failure)
+			deletion := run.Status.Deletion
+			if run.Status.Failure != nil || deletion.Drain == nil || deletion.Drain.Outcome != v1beta1.DrainComplete || deletion.Drain.Found != 1 || deletion.Drain.LeftCount != 0 {
+				t.Fatalf("%+v, failure %+v", deletion, run.Status.Failure)
 			}
 			if w.drains.drained != 1 || !w.drains.options.Newest.Equal(at) {
 				t.Errorf("drained %d times, with %+v", w.drains.drained, w.drains.options)
 			}
-			if !inc.Drain.FinishedAt.Before(inc.DeleteRequestedAt) && !inc.Drain.FinishedAt.Equal(inc.DeleteRequestedAt) {
-				t.Errorf("deleted at %s, drained at %s", inc.DeleteRequestedAt, inc.Drain.FinishedAt)
+			if !deletion.Drain.FinishedAt.Before(deletion.RequestedAt) && !deletion.Drain.FinishedAt.Equal(deletion.RequestedAt) {
+				t.Errorf("deleted at %s, drained at %s", deletion.RequestedAt, deletion.Drain.FinishedAt)
 			}
 		})
 	}
@@ -107,13 +104,13 @@ func TestClusterThatDoesNotAnswer(t *testing.T) {
 	w.drains.surveyErr = errors.New("connection refused")
 	w.requestRun("run", v1beta1.OperationTeardown)
 	run := w.until("run", "the drain to be given up", func(run *v1beta1.RecoveryRun) bool {
-		return run.Status.Previous != nil && run.Status.Previous.Drain != nil
+		return run.Status.Deletion.Drain != nil
 	})
-	if d := run.Status.Previous.Drain; d.Outcome != v1beta1.DrainUnreachable || !strings.Contains(d.Message, "connection refused") {
+	if d := run.Status.Deletion.Drain; d.Outcome != v1beta1.DrainUnreachable || !strings.Contains(d.Message, "connection refused") {
 		t.Errorf("%+v", d)
 	}
 	began := run.Status.Phases[len(run.Status.Phases)-1].StartedAt
-	if waited := run.Status.Previous.Drain.FinishedAt.Sub(began.Time); waited < time.Minute {
+	if waited := run.Status.Deletion.Drain.FinishedAt.Sub(began.Time); waited < time.Minute {
 		t.Errorf("given up after %s", waited)
 	}
 	if run := w.finish("run"); run.Status.Failure != nil {
@@ -143,7 +140,7 @@ func TestLedgerOfADeadCluster(t *testing.T) {
 			w.evaluate()
 			w.requestRun("run", v1beta1.OperationTeardown)
 			run := w.succeeds("run")
-			d := run.Status.Previous.Drain
+			d := run.Status.Deletion.Drain
 			if d == nil || d.Outcome != v1beta1.DrainUnreachable || d.LeftCount != 1 || d.Left[0].Object != "Service shop/web" || !strings.Contains(d.Message, "last listed at") {
 				t.Fatalf("drain %+v", d)
 			}
@@ -170,8 +167,8 @@ func TestSurveyMissesOneAnswer(t *testing.T) {
 		return run.Status.Waiting != nil && strings.Contains(run.Status.Waiting.For, "connection refused")
 	})
 	w.drains.surveyErr = nil
-	if run := w.finish("run"); run.Status.Failure != nil || run.Status.Previous.Drain.Outcome != v1beta1.DrainComplete && run.Status.Previous.Drain.Outcome != v1beta1.DrainNothing {
-		t.Errorf("%+v, failure %+v", run.Status.Previous.Drain, run.Status.Failure)
+	if run := w.finish("run"); run.Status.Failure != nil || run.Status.Deletion.Drain.Outcome != v1beta1.DrainComplete && run.Status.Deletion.Drain.Outcome != v1beta1.DrainNothing {
+		t.Errorf("%+v, failure %+v", run.Status.Deletion.Drain, run.Status.Failure)
 	}
 }
 
@@ -186,7 +183,7 @@ func TestDrainOutOfTime(t *testing.T) {
 	})
 	w.clock.Step(5 * time.Minute)
 	run := w.finish("run")
-	if d := run.Status.Previous.Drain; run.Status.Failure != nil || d.Outcome != v1beta1.DrainTimedOut {
+	if d := run.Status.Deletion.Drain; run.Status.Failure != nil || d.Outcome != v1beta1.DrainTimedOut {
 		t.Errorf("%+v, failure %+v", d, run.Status.Failure)
 	}
 }
@@ -203,8 +200,8 @@ func TestDrainThenCancel(t *testing.T) {
 	run.Spec.Cancel = &v1beta1.Cancellation{Reason: "wrong cluster"}
 	w.must(w.store.Store.Update(t.Context(), run))
 	run = w.finish("run")
-	if f := run.Status.Failure; f == nil || f.Reason != "Cancelled" || run.Status.Previous.Drain.ResumedAt == nil {
-		t.Errorf("failure %+v, drain %+v", f, run.Status.Previous.Drain)
+	if f := run.Status.Failure; f == nil || f.Reason != "Cancelled" || run.Status.Deletion.Drain.ResumedAt == nil {
+		t.Errorf("failure %+v, drain %+v", f, run.Status.Deletion.Drain)
 	}
 	if len(w.drains.stopped) != 0 {
 		t.Error("what was stopped was not started again")
@@ -280,7 +277,7 @@ func TestDrainOfAnotherCluster(t *testing.T) {
 		swapped(w, v1beta1.PhaseCleanup)
 		w.requestRun("run", v1beta1.OperationDrill)
 		run := w.finish("run")
-		if d := run.Status.Target.Drain; d == nil || d.Outcome != v1beta1.DrainSkipped {
+		if d := run.Status.Deletion.Drain; d == nil || d.Outcome != v1beta1.DrainSkipped {
 			t.Errorf("drain %+v", d)
 		}
 		if len(w.drains.stopped) != 0 || len(w.clusters()) != 0 {
@@ -315,7 +312,7 @@ func TestResumeIsTriedAgain(t *testing.T) {
 		if got := len(w.drains.stopped) == 0; got != comes {
 			t.Errorf("comes %t: stopped %v", comes, w.drains.stopped)
 		}
-		if d := run.Status.Previous.Drain; strings.Contains(d.Message, "could not be restarted") == comes {
+		if d := run.Status.Deletion.Drain; strings.Contains(d.Message, "could not be restarted") == comes {
 			t.Errorf("comes %t: %+v", comes, d)
 		}
 	}

@@ -220,7 +220,7 @@ func TestManagementClusterChanged(t *testing.T) {
 	w.far.HoldDeletion("dev", true)
 	w.requestRun("run", v1beta1.OperationRebuild)
 	w.until("run", "the deletion", func(run *v1beta1.RecoveryRun) bool {
-		return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil && len(w.deletes) == 1
+		return run.Status.Deletion.RequestedAt != nil && len(w.deletes) == 1
 	})
 	lead := func(to string) {
 		held := &corev1.Secret{}

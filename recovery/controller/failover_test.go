@@ -254,7 +254,7 @@ func TestGracefulFailover(t *testing.T) {
 	w.must(w.store.Store.Delete(t.Context(), hold))
 	graceful("over")
 	run := w.succeeds("over")
-	if d := run.Status.Previous.Drain; d == nil || d.Outcome != v1beta1.DrainComplete {
+	if d := run.Status.Deletion.Drain; d == nil || d.Outcome != v1beta1.DrainComplete {
 		t.Errorf("the drain: %+v", d)
 	}
 }
@@ -270,7 +270,7 @@ func TestDrainedBeforeItIsStopped(t *testing.T) {
 			w.other()
 			w.existing(earlier)
 			outcome := func() v1beta1.DrainOutcome {
-				if d := w.run("over").Status.Previous.Drain; d != nil {
+				if d := w.run("over").Status.Deletion.Drain; d != nil {
 					return d.Outcome
 				}
 				return ""

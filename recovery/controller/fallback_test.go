@@ -123,7 +123,7 @@ func TestPolicyFallsBack(t *testing.T) {
 	}
 	t.Run("a rebuild", func(t *testing.T) {
 		w, policy, name := failing(t, automatic)
-		if s := w.succeeds(w.repeat(policy, name)).Status; s.Pinned.Commit != w.good || s.Pinned.Skipped == nil || s.Previous.Drain == nil {
+		if s := w.succeeds(w.repeat(policy, name)).Status; s.Pinned.Commit != w.good || s.Pinned.Skipped == nil || s.Deletion.Drain == nil {
 			t.Errorf("the repetition has %+v", s)
 		}
 	})

@@ -47,7 +47,7 @@ func frozenDeletion(t *testing.T, begin func(*world) (*fake.Management, capi.Inc
 				_, ok := o.(*clusterv1.Cluster)
 				run := &v1beta1.RecoveryRun{}
 				err := w.store.Store.Get(ctx, client.ObjectKey{Namespace: namespace, Name: "run"}, run)
-				if ok && err == nil && run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil {
+				if ok && err == nil && run.Status.Deletion.RequestedAt != nil {
 					if reads++; reads == frozenAt && deletes == 0 {
 						cancelled = true
 						w.must(w.store.Store.Delete(t.Context(), run))

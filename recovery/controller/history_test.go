@@ -25,11 +25,11 @@ func TestOldRunsGo(t *testing.T) {
 		w.requestRun(name, v1beta1.OperationDrill)
 		w.succeeds(name)
 	}
-	stored := w.run("third").Status.ReportRef
+	third := w.run("third")
 	held := &corev1.ConfigMap{}
-	w.must(w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: stored.Name}, held))
-	if size := len(held.BinaryData[report.ConfigMapKey]); size == 0 || stored.Bytes != int64(size) {
-		t.Errorf("the run says that its report has %d bytes, not %d", stored.Bytes, size)
+	w.must(w.store.Store.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: "third-report"}, held))
+	if size := len(held.BinaryData[report.ConfigMapKey]); size == 0 || third.Status.ReportBytes != int64(size) {
+		t.Errorf("the run says that its report has %d bytes, not %d", third.Status.ReportBytes, size)
 	}
 	list := &v1beta1.RecoveryRunList{}
 	w.must(w.store.Store.List(t.Context(), list))

@@ -60,7 +60,7 @@ func TestHubIsToldAfterEveryKill(t *testing.T) {
 		w := hubWorld(t, v1beta1.OperationRebuild, hookHub)
 		w.hook = func(m httpclient.Message) (string, error) {
 			s, body := w.run("run").Status, m.Body.(hub.Message)
-			if body.Kind == "Detach" && (s.Previous.Drain != nil || body.UID != s.Previous.UID) || body.Kind == "Register" && (s.RecoveredAt == nil || body.UID != s.Target.UID) {
+			if body.Kind == "Detach" && (s.Deletion.Drain != nil || body.UID != s.Previous.UID) || body.Kind == "Register" && (s.RecoveredAt == nil || body.UID != s.Target.UID) {
 				t.Errorf("%+v in %+v", body, s)
 			}
 			return "204 No Content", nil
@@ -103,8 +103,8 @@ func TestHubThatRefusesKeepsTheCluster(t *testing.T) {
 	w := hubWorld(t, v1beta1.OperationTeardown, hookHub, brokenHub)
 	run := w.failsWith("run", "HubRefused", "hub argo: Secret fleet/missing", "Nothing was deleted")
 	wantCalls(t, run, "Detach cmdb Done", "Detach argo Refused", "Reattach cmdb Done")
-	if len(w.deletes) > 0 || run.Status.Previous.Drain != nil {
-		t.Errorf("deletes %v, drain %v", w.deletes, run.Status.Previous.Drain)
+	if len(w.deletes) > 0 || run.Status.Deletion.Drain != nil {
+		t.Errorf("deletes %v, drain %v", w.deletes, run.Status.Deletion.Drain)
 	}
 }
 

@@ -103,18 +103,12 @@ func (r *Reconciler) fail(ctx context.Context, o recovery.Observation, d recover
 	if again, err := r.recall(ctx, &o); again || err != nil {
 		return err
 	}
-	stored := false
 	if o.Run.DeletionTimestamp == nil {
-		var err error
-		if stored, err = r.StoreInterim(ctx, o); err != nil {
-			stored = false
+		if err := r.StoreInterim(ctx, o); err != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "cannot store the details of each object; the failure is recorded without them")
 		}
 	}
 	err := r.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
-		if stored {
-			action.LinkReport(run)
-		}
 		if f, none := action.ResultOf[*check.Result](r.Env, run, recovery.JobPreflight); none == nil && f != nil {
 			teardown.RecordLoss(run, f.Loss)
 		}
@@ -152,9 +146,7 @@ func (r *Reconciler) finish(ctx context.Context, o recovery.Observation) error {
 	}
 	var finished *v1beta1.RecoveryRun
 	err := r.Update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
-		if o.Report.Final {
-			run.Status.ReportRef = &v1beta1.LocalConfigMapReference{Name: recovery.ReportName(run), Bytes: o.Report.Bytes}
-		}
+		run.Status.ReportBytes = o.Report.Bytes
 		recovery.RecordFinish(run, at)
 		run.Status.FallbackDue = recovery.FallbackDue(run)
 		if archive, none := action.ResultOf[archived](r.Env, run, recovery.JobArchive); none == nil {

@@ -69,7 +69,7 @@ func TestLongApproval(t *testing.T) {
 			if w.engine.looks != test.looks {
 				t.Errorf("it looked %d times, want %d", w.engine.looks, test.looks)
 			}
-			if test.looks == 2 && (run.Status.Loss == nil || run.Status.Loss.LookedAt == nil || run.Status.Loss.LookedAt.Sub(run.Status.StartedAt.Time) < test.after) {
+			if test.looks == 2 && (run.Status.Loss == nil || run.Status.Loss.At == nil || run.Status.Loss.At.Sub(run.Status.StartedAt.Time) < test.after) {
 				t.Errorf("loss %+v", run.Status.Loss)
 			}
 			if test.looks == 2 && w.engine.loss != nil {
@@ -135,7 +135,7 @@ func TestMissedInThePreflight(t *testing.T) {
 	w.engine.onRender = func(int) error { cluster.SetDown(false); return nil }
 	w.requestRun("run", v1beta1.OperationTeardown)
 	run := w.finish("run")
-	if p := run.Status.Previous; run.Status.Failure != nil || p.KubeSystemUID == "" || p.Drain == nil || p.Drain.Outcome != v1beta1.DrainComplete {
+	if p, d := run.Status.Previous, run.Status.Deletion.Drain; run.Status.Failure != nil || p.KubeSystemUID == "" || d == nil || d.Outcome != v1beta1.DrainComplete {
 		t.Errorf("failure %+v, previous %+v", run.Status.Failure, p)
 	}
 }

@@ -19,7 +19,7 @@ func TestCancelledTeardownGivesNothingBack(t *testing.T) {
 	w.succeeds(w.start("first", v1beta1.OperationRebuild, nil))
 	w.appliedByFlux("{}")
 	w.fail = func(_ string, o client.Object) error {
-		if run, ok := o.(*v1beta1.RecoveryRun); ok && run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil {
+		if run, ok := o.(*v1beta1.RecoveryRun); ok && run.Status.Deletion.RequestedAt != nil {
 			return errors.New("the API server is overloaded")
 		}
 		return nil

@@ -105,8 +105,8 @@ func TestDeletionWaitsForABusyOwner(t *testing.T) {
 	w.must(w.store.Store.Patch(t.Context(), w.owner().Unstructured, client.RawPatch(types.MergePatchType, []byte(`{"status":{"lastHandledReconcileAt":null}}`))))
 	w.requestRun("run", v1beta1.OperationTeardown)
 	w.succeeds("run")
-	if s := w.run("run").Status; s.Previous.DeleteRequestedAt.Sub(s.StartedAt.Time) < destroyer.BusyOwnerTimeout {
-		t.Errorf("the run started at %v and deleted at %v", s.StartedAt, s.Previous.DeleteRequestedAt)
+	if s := w.run("run").Status; s.Deletion.RequestedAt.Sub(s.StartedAt.Time) < destroyer.BusyOwnerTimeout {
+		t.Errorf("the run started at %v and deleted at %v", s.StartedAt, s.Deletion.RequestedAt)
 	}
 }
 

@@ -134,7 +134,7 @@ func TestProofRightBeforeTheDeletion(t *testing.T) {
 	w.verified("spare")
 	w.requestRun("run", v1beta1.OperationTeardown)
 	w.fail = func(_ string, o client.Object) error {
-		if run, ok := o.(*v1beta1.RecoveryRun); ok && run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil {
+		if run, ok := o.(*v1beta1.RecoveryRun); ok && run.Status.Deletion.RequestedAt != nil {
 			w.edit("dev", func(c *clusterv1.Cluster) { c.Spec.ControlPlaneRef.Name = "spare" })
 		}
 		return nil

@@ -18,7 +18,7 @@ func backedUpAndDown(t *testing.T) *storing {
 	w.repo.Commit(map[string]string{"state/backup.yaml": "apiVersion: velero.io/v1\nkind: Schedule\nmetadata: {name: daily, namespace: default}\nspec: {schedule: '0 2 * * *', template: {}}\n"})
 	w.verifiedAndDown()
 	w.remember(func(m *data.Memory) {
-		*m = data.Memory{Exact: true, At: w.clock.Now(), Last: &v1beta1.DataRecord{Summary: "the last one"}}
+		*m = data.Memory{Exact: true, At: w.clock.Now(), Last: &data.Record{DataRecord: v1beta1.DataRecord{Summary: "the last one"}}}
 	})
 	w.r.Points.StoreData(t.Context(), w.run("night"))
 	return w

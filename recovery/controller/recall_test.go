@@ -36,7 +36,7 @@ func recorded(t *testing.T, change func(*v1beta1.RecoveryRunSpec)) *world {
 		return nil
 	}
 	w.until("run", "the record", func(run *v1beta1.RecoveryRun) bool {
-		return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
+		return run.Status.Deletion.RequestedAt != nil
 	})
 	if len(w.drains.stopped) != 1 || len(w.deletes) != 0 {
 		t.Fatalf("stopped %v, deleted %v", w.drains.stopped, w.deletes)
@@ -71,7 +71,7 @@ func (w *world) untouched(run *v1beta1.RecoveryRun) {
 	if len(w.drains.stopped) != 0 {
 		w.t.Error("what the drain stopped was not started again")
 	}
-	if p := run.Status.Previous; p.DeleteRequestedAt != nil || p.RecalledAt == nil {
+	if p := run.Status.Deletion; p.RequestedAt != nil {
 		w.t.Errorf("recorded is %+v", p)
 	}
 }

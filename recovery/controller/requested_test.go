@@ -122,7 +122,7 @@ func TestHoldDuringTheLastProof(t *testing.T) {
 		hold := sync.OnceFunc(func() { w.hold("late") })
 		w.r.Clusters.Destroyer = interceptor.NewClient(interceptor.NewClient(w.store.Store, w.faults()), interceptor.Funcs{
 			List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
-				if p := w.run("run").Status.Previous; p != nil && p.DeleteRequestedAt != nil {
+				if w.run("run").Status.Deletion.RequestedAt != nil {
 					hold()
 				}
 				return c.List(ctx, list, options...)

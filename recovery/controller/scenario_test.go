@@ -204,7 +204,7 @@ func TestClusterReplacedBeforeDelete(t *testing.T) {
 	replaced := false
 	w.fail = func(verb string, o client.Object) error {
 		run, ok := o.(*v1beta1.RecoveryRun)
-		if !replaced && ok && verb == "update status" && run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil {
+		if !replaced && ok && verb == "update status" && run.Status.Deletion.RequestedAt != nil {
 			replaced = true
 			w.edit("dev", func(c *clusterv1.Cluster) { c.Finalizers = nil })
 			old := w.cluster("dev")
@@ -421,7 +421,7 @@ func TestRenderChangedBeforeDelete(t *testing.T) {
 			inc := w.existing(earlier)
 			w.requestRun("run", operation)
 			w.fail = func(verb string, o client.Object) error {
-				if run, ok := o.(*v1beta1.RecoveryRun); ok && verb == "update status" && run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil {
+				if run, ok := o.(*v1beta1.RecoveryRun); ok && verb == "update status" && run.Status.Deletion.RequestedAt != nil {
 					return errors.New("overloaded")
 				}
 				return nil
@@ -470,7 +470,7 @@ func TestDeposedControllerStops(t *testing.T) {
 	w.requestRun("run", v1beta1.OperationRebuild)
 	w.store.HoldDeletion("dev", true)
 	w.until("run", "the deletion", func(run *v1beta1.RecoveryRun) bool {
-		return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
+		return run.Status.Deletion.RequestedAt != nil
 	})
 	old := w.r
 	w.replace()

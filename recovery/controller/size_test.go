@@ -27,7 +27,7 @@ func TestRunOfManyObjectsStaysSmall(t *testing.T) {
 	if n := run.Status.Verification.Matched; n != many {
 		t.Errorf("%d objects match", n)
 	}
-	if n := run.Status.Previous.Drain.LeftCount; n != many {
+	if n := run.Status.Deletion.Drain.LeftCount; n != many {
 		t.Errorf("%d things are left", n)
 	}
 	raw, err := json.Marshal(run)

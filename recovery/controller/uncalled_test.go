@@ -108,7 +108,7 @@ func TestUnsentDeletionElsewhere(t *testing.T) {
 						return nil
 					}
 					w.until("run", "the record", func(run *v1beta1.RecoveryRun) bool {
-						return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
+						return run.Status.Deletion.RequestedAt != nil
 					})
 					w.fail = nil
 					test.lose(w)

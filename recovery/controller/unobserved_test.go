@@ -45,7 +45,7 @@ func TestUnreadableLeftoversHaveALimit(t *testing.T) {
 	w.existing(capi.Stamp{Run: "earlier", Epoch: 1})
 	w.requestRun("run", v1beta1.OperationTeardown)
 	w.until("run", "the deletion", func(run *v1beta1.RecoveryRun) bool {
-		return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
+		return run.Status.Deletion.RequestedAt != nil
 	})
 	w.blind(true)
 	w.until("run", "the trouble to be told", func(run *v1beta1.RecoveryRun) bool {
@@ -182,7 +182,7 @@ func TestEndedWithoutManagementCluster(t *testing.T) {
 			"approval": inPhase(v1beta1.PhaseApproval),
 			"teardown": inPhase(v1beta1.PhaseTeardown),
 			"deletion": func(run *v1beta1.RecoveryRun) bool {
-				return run.Status.Previous != nil && run.Status.Previous.DeleteRequestedAt != nil
+				return run.Status.Deletion.RequestedAt != nil
 			},
 			"provision": inPhase(v1beta1.PhaseProvision),
 			"waves":     inPhase(v1beta1.PhaseWaves),

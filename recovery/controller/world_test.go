@@ -463,7 +463,7 @@ func (w *world) finish(name string) *v1beta1.RecoveryRun {
 func (w *world) report(run *v1beta1.RecoveryRun) *report.Report {
 	w.t.Helper()
 	held := &corev1.ConfigMap{}
-	w.must(w.store.Store.Get(w.t.Context(), types.NamespacedName{Namespace: namespace, Name: run.Status.ReportRef.Name}, held))
+	w.must(w.store.Store.Get(w.t.Context(), types.NamespacedName{Namespace: namespace, Name: recovery.ReportName(run)}, held))
 	r, err := report.FromConfigMap(held)
 	w.must(err)
 	return r
@@ -725,7 +725,7 @@ func outcomeOf(run *v1beta1.RecoveryRun) v1beta1.RecoveryRunStatus {
 }
 
 var sameOutcome = cmp.Options{
-	cmpopts.IgnoreFields(v1beta1.LocalConfigMapReference{}, "Bytes"), // of a report that has times
+	cmpopts.IgnoreFields(v1beta1.RecoveryRunStatus{}, "ReportBytes"), // of a report that has times
 	cmpopts.IgnoreTypes(metav1.Time{}, metav1.MicroTime{}, &metav1.Time{}, &metav1.MicroTime{}),
 	// The name of the Secret with chart output depends on the process that wrote it.
 	cmpopts.IgnoreFields(v1beta1.PinnedInputs{}, "PlanUID", "FrozenSecret"),

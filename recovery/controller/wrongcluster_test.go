@@ -110,8 +110,8 @@ func TestRebuildOfADeadCluster(t *testing.T) {
 		w.store.Workload(w.known().UID).Stop()
 		w.ungraceful("run")
 		run := w.succeeds("run")
-		if took := run.Status.FinishedAt.Sub(run.Status.StartedAt.Time); took > 30*time.Second || run.Status.Previous.Drain != nil {
-			t.Errorf("took %s, drain %+v", took, run.Status.Previous.Drain)
+		if took := run.Status.FinishedAt.Sub(run.Status.StartedAt.Time); took > 30*time.Second || run.Status.Deletion.Drain != nil {
+			t.Errorf("took %s, drain %+v", took, run.Status.Deletion.Drain)
 		}
 	})
 	t.Run("that lost its data", func(t *testing.T) {

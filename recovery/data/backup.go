@@ -9,7 +9,6 @@ import (
 	"golang.org/x/sync/errgroup"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
@@ -19,7 +18,7 @@ const (
 	keepLonger = 30 * 24 * time.Hour
 	// writeTimeout is how long a running cluster may refuse a write, while its writers are stopped.
 	writeTimeout = time.Minute
-	// maxVolumes and maxSaved are the limits of v1beta1.DataBackup.
+	// maxVolumes and maxSaved are the limits of Backup.
 	maxVolumes, maxSaved = 1024, 256 << 10
 )
 
@@ -38,7 +37,7 @@ type BackUpOptions struct {
 // BackUp stops the writers, runs the proofs and takes a backup of each volume that Survey counts on. The writers
 // stay stopped. It returns no record for a cluster that is Unfilled.
 // The caller must have stopped Flux and Argo CD, and ctx must have a deadline.
-func (c *Cluster) BackUp(ctx context.Context, p *Plan, o BackUpOptions) (*v1beta1.DataRecord, error) {
+func (c *Cluster) BackUp(ctx context.Context, p *Plan, o BackUpOptions) (*Record, error) {
 	m := o.Memory
 	if m.Unfilled {
 		return nil, c.flush(ctx, p, o)
@@ -115,8 +114,8 @@ func (c *Cluster) quiesce(ctx context.Context, p *Plan, next Successor) (*live, 
 	return l, c.stopWriters(ctx, l)
 }
 
-func (c *Cluster) backUpAll(ctx context.Context, p *Plan, l *live, o BackUpOptions) (*v1beta1.DataRecord, error) {
-	record := &v1beta1.DataRecord{StoppedAt: new(metav1.NewTime(c.clock.Now())), Backups: make([]v1beta1.DataBackup, len(l.sources))}
+func (c *Cluster) backUpAll(ctx context.Context, p *Plan, l *live, o BackUpOptions) (*Record, error) {
+	record := &Record{StoppedAt: new(metav1.NewTime(c.clock.Now())), Backups: make([]Backup, len(l.sources))}
 	var keys []string
 	for _, s := range l.sources {
 		keys = append(keys, keysOf(s, l.volumes)...)
@@ -129,7 +128,7 @@ func (c *Cluster) backUpAll(ctx context.Context, p *Plan, l *live, o BackUpOptio
 		return nil, err
 	}
 	for _, f := range facts {
-		record.Proofs = append(record.Proofs, v1beta1.DataProof{Name: f.name, Before: f.facts})
+		record.Proofs = append(record.Proofs, Proof{Name: f.name, Before: f.facts})
 	}
 	group, ctx := errgroup.WithContext(ctx)
 	for i, s := range l.sources {
@@ -143,7 +142,7 @@ func (c *Cluster) backUpAll(ctx context.Context, p *Plan, l *live, o BackUpOptio
 }
 
 // backUp takes the backup of one source, and checks it volume by volume.
-func (c *Cluster) backUp(ctx context.Context, s *source, volumes []*volume, o BackUpOptions) (none v1beta1.DataBackup, err error) {
+func (c *Cluster) backUp(ctx context.Context, s *source, volumes []*volume, o BackUpOptions) (none Backup, err error) {
 	keys, name := keysOf(s, volumes), s.name(o.Attempt)
 	t := newTask(s, name, keys, volumes)
 	t.given["keep"], t.refusalTimeout = (o.NeededAt.Sub(c.clock.Now()) + keepLonger).Round(time.Hour).String(), writeTimeout

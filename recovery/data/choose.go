@@ -10,7 +10,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/refloat-dev/refloat/api/keys"
-	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/kinds"
@@ -19,8 +18,8 @@ import (
 // Memory is what is known of the data of the clusters with one name. It outlives them.
 type Memory struct {
 	// Last is the newest last backup. Exact is true as long as nothing was written after it.
-	Last  *v1beta1.DataRecord `json:"last,omitempty"`
-	Exact bool                `json:"exact,omitempty"`
+	Last  *Record `json:"last,omitempty"`
+	Exact bool    `json:"exact,omitempty"`
 	// Attempt took it and ended At. Claims are the UIDs of the claims in it.
 	Attempt string      `json:"attempt,omitempty"`
 	At      time.Time   `json:"at,omitzero"`
@@ -52,11 +51,11 @@ type point struct {
 	Saved   json.RawMessage `json:"saved,omitempty"`
 }
 
-func (p point) record(s *source) v1beta1.DataBackup {
-	return v1beta1.DataBackup{Source: s.String(), Name: p.Name, Time: p.Time, Expires: p.Expires, Volumes: p.Volumes, Saved: string(p.Saved)}
+func (p point) record(s *source) Backup {
+	return Backup{Source: s.String(), Name: p.Name, Time: p.Time, Expires: p.Expires, Volumes: p.Volumes, Saved: string(p.Saved)}
 }
 
-func pointOf(b v1beta1.DataBackup) point {
+func pointOf(b Backup) point {
 	return point{Name: b.Name, Time: b.Time, Expires: b.Expires, Volumes: b.Volumes, Saved: json.RawMessage(b.Saved)}
 }
 
@@ -125,7 +124,7 @@ func (p *Plan) CheckStores(m Memory) error {
 
 // chooseExact returns the last backups. What they lack did not exist then, and starts empty. What the repository
 // no longer has is not restored.
-func (p *Plan) chooseExact(last *v1beta1.DataRecord, found map[*source][]point) (chosen []choice, err error) {
+func (p *Plan) chooseExact(last *Record, found map[*source][]point) (chosen []choice, err error) {
 	for _, b := range last.Backups {
 		s, taken := p.source(b.Source), pointOf(b)
 		taken.Volumes = slices.DeleteFunc(slices.Clone(b.Volumes), func(k string) bool { return s == nil || !p.restores(s, k) })
@@ -157,7 +156,7 @@ func (p *Plan) restores(s *source, k string) bool {
 
 // wouldBeEmpty returns what the repository still has of the keys of a backup that are not restored. A new database
 // in the namespace of one that is gone counts, because it has probably been renamed.
-func (p *Plan) wouldBeEmpty(last *v1beta1.DataRecord, b v1beta1.DataBackup, left []string) (empty []string) {
+func (p *Plan) wouldBeEmpty(last *Record, b Backup, left []string) (empty []string) {
 	if len(left) == 0 || p.part {
 		return nil
 	}
@@ -169,7 +168,7 @@ func (p *Plan) wouldBeEmpty(last *v1beta1.DataRecord, b v1beta1.DataBackup, left
 	for _, u := range p.objects {
 		id := manifests.IDOf(u)
 		tool, s := kinds.Of(id.GroupKind()).Backup, p.source(id.String())
-		isNew := !slices.ContainsFunc(last.Backups, func(other v1beta1.DataBackup) bool { return other.Source == id.String() })
+		isNew := !slices.ContainsFunc(last.Backups, func(other Backup) bool { return other.Source == id.String() })
 		sameKind := strings.HasPrefix(b.Source, id.GroupKind().String()+" "+id.Namespace+"/")
 		if tool != nil && tool.Database && sameKind && (s == nil || !s.standby) && (isNew || id.String() == b.Source) {
 			empty = append(empty, key(u))

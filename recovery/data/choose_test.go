@@ -10,8 +10,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	"github.com/refloat-dev/refloat/api/v1beta1"
 )
 
 const shopFiles, blogPosts = "my-shop/files", "blog/posts"
@@ -145,8 +143,8 @@ func TestResult(t *testing.T) {
 }
 
 // lossesOf returns the loss of a record, and then those of its backups.
-func lossesOf(r *v1beta1.DataRecord) (all []any) {
-	for _, b := range append([]v1beta1.DataBackup{{Loss: r.Loss}}, r.Backups...) {
+func lossesOf(r *Record) (all []any) {
+	for _, b := range append([]Backup{{Loss: r.Loss}}, r.Backups...) {
 		if all = append(all, nil); b.Loss != nil {
 			all[len(all)-1] = b.Loss.Duration
 		}
@@ -193,7 +191,8 @@ func TestGaps(t *testing.T) {
 		"done; the standby keeps its own data in my-shop/files":                           {"velero", nil, RestoreOptions{Promote: true, Exists: true}},
 		"done; make sure that the old cluster cannot write to the archive of " + database: {"postgres", nil, RestoreOptions{Shared: true}},
 	} {
-		r := &v1beta1.DataRecord{Summary: "done", Restored: true, Loss: &metav1.Duration{}}
+		r := &Record{}
+		r.Summary, r.Restored, r.Loss = "done", true, &metav1.Duration{}
 		planOf(t, "shop "+test.files).addGaps(r, test.restored, test.o)
 		wantText(t, r.Summary, want)
 		wantText(t, r.Loss == nil, fmt.Sprint(test.o.Exists))

@@ -15,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/refloat-dev/refloat/api/keys"
-	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -107,7 +106,7 @@ func TestNight(t *testing.T) {
 			}
 
 			next := old.next()
-			var record *v1beta1.DataRecord
+			var record *Record
 			restore := next.restore(RestoreOptions{StoppedAt: now.Add(60 * time.Hour)}, &record)
 			must(t, next.crashing(restore))
 			wantText(t, record.Summary, night.restored)
@@ -182,16 +181,16 @@ func TestUnavailableLocation(t *testing.T) {
 	defer cancel()
 	var waiting string
 	s.Progress = func(text string) { waiting = text; cancel() }
-	if err := s.restore(RestoreOptions{}, new(*v1beta1.DataRecord))(ctx); err == nil || !strings.HasSuffix(waiting, ": no such bucket") || s.writes > 0 {
+	if err := s.restore(RestoreOptions{}, new(*Record))(ctx); err == nil || !strings.HasSuffix(waiting, ": no such bucket") || s.writes > 0 {
 		t.Errorf("after %d writes, the restore waited for %q and returned %v", s.writes, waiting, err)
 	}
 }
 
 // lastBackup returns the Memory of a last backup of the claim files.
 func lastBackup(source, name, saved string) Memory {
-	return Memory{Exact: true, At: now, Stores: map[string]string{}, Last: &v1beta1.DataRecord{
-		Backups: []v1beta1.DataBackup{{Source: source, Name: name, Volumes: []string{"my-shop/files"}, Saved: saved}},
-		Proofs:  []v1beta1.DataProof{{Name: "my-shop/rows", Before: map[string]string{"rows": "121"}}},
+	return Memory{Exact: true, At: now, Stores: map[string]string{}, Last: &Record{
+		Backups: []Backup{{Source: source, Name: name, Volumes: []string{"my-shop/files"}, Saved: saved}},
+		Proofs:  []Proof{{Name: "my-shop/rows", Before: map[string]string{"rows": "121"}}},
 	}}
 }
 
@@ -237,7 +236,7 @@ func TestRestore(t *testing.T) {
 				s.copyOf("last", "files")
 			}
 			s.apply(s.plan.Held())
-			var record *v1beta1.DataRecord
+			var record *Record
 			wantFailure(t, s.call(s.restore(RestoreOptions{StoppedAt: now.Add(time.Hour - 7*time.Second), Shared: test.shared, Older: test.older}, &record)), test.want)
 			if kept := slices.Contains(s.values(configMapKind, "metadata.name"), "refloat-data-my-morning"); kept != (test.want == "") {
 				t.Errorf("the cluster counts as restored: %t", kept)
@@ -256,7 +255,7 @@ func TestEmptiedVolumeStaysEmptyWithVolSync(t *testing.T) {
 	must(t, old.call(old.backUp))
 	next := old.next()
 	next.replace("destination: {latestMoverStatus: {result: Failed}}") // so that any restore fails the test
-	must(t, next.call(next.restore(RestoreOptions{}, new(*v1beta1.DataRecord))))
+	must(t, next.call(next.restore(RestoreOptions{}, new(*Record))))
 	if !slices.Contains(next.values(claimKind, "metadata.name"), "files") {
 		t.Error("the claim does not exist")
 	}
@@ -276,7 +275,7 @@ func TestPromotion(t *testing.T) {
 		"{enabled: null, self: second, primary: main}": "map[primary:second self:second source:main]",
 	} {
 		s := runningSite(t, planOf(t, "shop postgres standby", inShop(databaseKind, "db", "spec: {replica: "+replica+"}")))
-		var record *v1beta1.DataRecord
+		var record *Record
 		must(t, s.crashing(s.restore(RestoreOptions{Promote: true, Exists: true, StoppedAt: now}, &record)))
 		wantText(t, record.Summary, "restored 1 database, lost writes unknown without a canary, contents not checked; commit the promotion of "+database)
 		db := s.list(databaseKind)[0]

@@ -17,7 +17,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests/order"
 )
 
-// maxProofs is the limit of DataRecord.Proofs.
+// maxProofs is the limit of Record.Proofs.
 const maxProofs = 32
 
 // Plan is what a repository has for its data.

@@ -17,7 +17,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/refloat-dev/refloat/api/keys"
-	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests/kinds"
 )
@@ -143,7 +142,7 @@ func parseFacts(line []byte) map[string]string {
 
 // differences fails if the facts after a restore are not those from before the backup. A fact that only one side
 // has is no difference, because the repository can change the Job overnight. compared is false if none is left.
-func differences(p v1beta1.DataProof) (compared bool, err error) {
+func differences(p Proof) (compared bool, err error) {
 	var changed []string
 	for _, name := range slices.Sorted(maps.Keys(p.Before)) {
 		after, printed := p.After[name]

@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/refloat-dev/refloat/api/keys"
-	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
 )
@@ -44,10 +43,10 @@ type RestoreOptions struct {
 
 // Restore fills the volumes and databases of a new cluster, and runs the proofs. The caller applies the manifests
 // at the same time, except those of Plan.Held. ctx must have a deadline.
-func (c *Cluster) Restore(ctx context.Context, p *Plan, o RestoreOptions) (*v1beta1.DataRecord, error) {
+func (c *Cluster) Restore(ctx context.Context, p *Plan, o RestoreOptions) (*Record, error) {
 	kept := object(configMapKind, metav1.NamespaceSystem, "refloat-data-"+o.Attempt)
 	kept.SetLabels(map[string]string{keys.LabelData: recordLabel})
-	var record *v1beta1.DataRecord
+	var record *Record
 	err := c.await(ctx, stepLimit, func(v *view) (string, error) {
 		for _, u := range v.list(named(kept)) {
 			if json.Unmarshal([]byte(nested.String(u.Object, "data", recordLabel)), &record) != nil || record == nil {
@@ -72,7 +71,7 @@ func (c *Cluster) Restore(ctx context.Context, p *Plan, o RestoreOptions) (*v1be
 	return record, err
 }
 
-func (c *Cluster) keep(ctx context.Context, kept *unstructured.Unstructured, record *v1beta1.DataRecord) error {
+func (c *Cluster) keep(ctx context.Context, kept *unstructured.Unstructured, record *Record) error {
 	raw, err := json.Marshal(record)
 	if err != nil {
 		return err
@@ -86,7 +85,7 @@ func (c *Cluster) keep(ctx context.Context, kept *unstructured.Unstructured, rec
 	})
 }
 
-func (c *Cluster) restore(ctx context.Context, p *Plan, o RestoreOptions) (*v1beta1.DataRecord, error) {
+func (c *Cluster) restore(ctx context.Context, p *Plan, o RestoreOptions) (*Record, error) {
 	var chosen []choice
 	if !o.Exists {
 		var err error

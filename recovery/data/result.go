@@ -8,17 +8,19 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 )
 
 // result measures the loss of each restored backup and compares the facts. It fails if they differ.
-func result(chosen []choice, facts []proven, o RestoreOptions) (*v1beta1.DataRecord, error) {
+func result(chosen []choice, facts []proven, o RestoreOptions) (*Record, error) {
+	r := &Record{}
 	if len(chosen) == 0 {
-		return &v1beta1.DataRecord{Summary: "no data was restored, because there was no backup yet"}, nil
+		r.Summary = "no data was restored, because there was no backup yet"
+		return r, nil
 	}
-	r := &v1beta1.DataRecord{Restored: true, StoppedAt: new(metav1.NewTime(o.StoppedAt)), Loss: &metav1.Duration{}}
-	var before []v1beta1.DataProof
+	r.Restored, r.Loss = true, &metav1.Duration{}
+	r.StoppedAt = new(metav1.NewTime(o.StoppedAt))
+	var before []Proof
 	if o.Memory.Exact {
 		r.StoppedAt, before = o.Memory.Last.StoppedAt, o.Memory.Last.Proofs
 	}
@@ -69,7 +71,7 @@ func lossOf(one choice, facts []proven, unchecked []string, o RestoreOptions) (l
 }
 
 // addGaps adds to a record what a user could otherwise take for granted.
-func (p *Plan) addGaps(r *v1beta1.DataRecord, restored []string, o RestoreOptions) {
+func (p *Plan) addGaps(r *Record, restored []string, o RestoreOptions) {
 	if own := p.expected(); o.Exists && len(own) > 0 {
 		if !r.Restored {
 			r.Summary = "no data was restored"
@@ -90,7 +92,7 @@ func (p *Plan) addGaps(r *v1beta1.DataRecord, restored []string, o RestoreOption
 	}
 }
 
-func describeLoss(r *v1beta1.DataRecord) string {
+func describeLoss(r *Record) string {
 	switch {
 	case r.Loss == nil:
 		return "lost writes unknown without a canary"
@@ -102,12 +104,12 @@ func describeLoss(r *v1beta1.DataRecord) string {
 
 // compare adds the proofs to a record, and says in which namespaces the contents were not compared.
 func compare(
-	r *v1beta1.DataRecord, before []v1beta1.DataProof, facts []proven, unchecked []string,
+	r *Record, before []Proof, facts []proven, unchecked []string,
 ) (summary string, left []string, err error) {
 	all := len(unchecked)
 	for _, f := range facts {
-		proof := v1beta1.DataProof{Name: f.name, After: f.facts}
-		if i := slices.IndexFunc(before, func(p v1beta1.DataProof) bool { return p.Name == f.name }); i >= 0 {
+		proof := Proof{Name: f.name, After: f.facts}
+		if i := slices.IndexFunc(before, func(p Proof) bool { return p.Name == f.name }); i >= 0 {
 			proof.Before = before[i].Before
 		}
 		r.Proofs = append(r.Proofs, proof)

@@ -27,7 +27,6 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/yaml"
 
-	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/e2e/support/testenv"
 	"github.com/refloat-dev/refloat/internal/nested"
 	"github.com/refloat-dev/refloat/manifests"
@@ -209,7 +208,7 @@ func (s *site) backUp(ctx context.Context) error {
 }
 
 // restore returns a call that stores its result in record.
-func (s *site) restore(o RestoreOptions, record **v1beta1.DataRecord) func(context.Context) error {
+func (s *site) restore(o RestoreOptions, record **Record) func(context.Context) error {
 	o.Attempt, o.Memory, o.Filled = "my-morning", s.memory, func(context.Context) error { return nil }
 	return func(ctx context.Context) (err error) {
 		*record, err = s.Restore(ctx, s.plan, o)

@@ -44,7 +44,7 @@ func ranTo(name string, deleted, finished bool) *v1beta1.RecoveryRun {
 	run.Status.Pinned = &v1beta1.PinnedInputs{Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: name}}}
 	run.Status.Previous = &v1beta1.Incarnation{Name: name, UID: "c"}
 	if deleted {
-		run.Status.Previous.DeleteRequestedAt = recovery.Micro(t0)
+		run.Status.Deletion.RequestedAt = recovery.Micro(t0)
 	}
 	if finished {
 		run.Status.FinishedAt = recovery.Micro(t0)

@@ -34,8 +34,8 @@ func whenMarked(o recovery.Observation) *recovery.Decision {
 // failCancelled fails a run, and says what it leaves behind.
 func failCancelled(o recovery.Observation, why string) *recovery.Decision {
 	run, fault := o.Run, recovery.Faultf(v1beta1.ReasonCancelled, "%s", why)
-	if p := run.Status.Previous; p != nil && p.DeleteRequestedAt != nil {
-		fault.Message += "; " + describePrevious(o, p)
+	if recovery.DeletionRequested(run) {
+		fault.Message += "; " + describePrevious(o, run.Status.Previous)
 	}
 	if recovery.FenceBegan(run) && recovery.Entered(run, v1beta1.PhaseRegister) == nil {
 		fault.Message += "; " + recovery.LeftOpen(run)

@@ -46,7 +46,7 @@ func TestBackupComesBeforeTheDrain(t *testing.T) {
 	survey, backUp := actions{starts(recovery.JobSurvey), records(recovery.JobSurvey)}, actions{starts(recovery.JobBackup), records(recovery.JobBackup)}
 	release, end := actions{starts(recovery.JobDrain), records(recovery.JobDrain)}, actions{recovery.RecordDelete}
 	all, noBackup := slices.Concat(survey, backUp, release, end), slices.Concat(survey, release, end)
-	undrained := func(o *recovery.Observation) { o.Run.Status.Target.Drain = nil }
+	undrained := func(o *recovery.Observation) { o.Run.Status.Deletion.Drain = nil }
 	ungraceful := func(o *recovery.Observation) { o.Run.Spec.Expect.State = v1beta1.ExpectUnreachable }
 	for name, test := range map[string]struct {
 		o      recovery.Observation
@@ -133,7 +133,7 @@ func TestRecoveryPointObjective(t *testing.T) {
 	} {
 		run := in(rebuilding, v1beta1.PhaseVerify).Run
 		run.Status.Pinned.Plan.Objective, run.Status.Data = test.objective, test.data
-		recovery.RecordVerified(run, t0.Add(10*time.Minute))
+		recovery.RecordVerified(run, "1 of 1 objects match", t0.Add(10*time.Minute))
 		got := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionObjectiveMet)
 		if got == nil {
 			got = &metav1.Condition{}

@@ -36,7 +36,7 @@ func in(operation v1beta1.Operation, phase v1beta1.Phase, changes ...func(*recov
 	}
 	run.Status.Pinned.Waves = 2
 	if operation == drilling { // TestDrainFirst covers what comes before its deletion
-		run.Status.Target.Drain = &v1beta1.DrainRecord{FinishedAt: recovery.Micro(t0), Outcome: v1beta1.DrainNothing}
+		run.Status.Deletion.Drain = &v1beta1.DrainRecord{FinishedAt: recovery.Micro(t0), Outcome: v1beta1.DrainNothing}
 	}
 	for recovery.Current(run) != nil && recovery.Current(run).Name != phase {
 		recovery.RecordAdvance(run, "", t0)
@@ -127,16 +127,9 @@ func health(nodes int, system string) change {
 func wanting(o *recovery.Observation) {
 	o.Cluster.Conditions = []metav1.Condition{{Type: clusterv1.ClusterAvailableCondition, Status: metav1.ConditionFalse, Reason: "WorkersNotAvailable"}}
 }
-func unmade(o *recovery.Observation) { o.Run.Status.Target.UID, o.Cluster = "", recovery.Cluster{} }
-func requested(o *recovery.Observation) {
-	at := metav1.NewMicroTime(t0)
-	for _, inc := range []*v1beta1.Incarnation{o.Run.Status.Previous, o.Run.Status.Target} {
-		if inc != nil {
-			inc.DeleteRequestedAt = &at
-		}
-	}
-}
-func recovered(o *recovery.Observation) { recovery.RecordVerified(o.Run, t0) }
+func unmade(o *recovery.Observation)    { o.Run.Status.Target.UID, o.Cluster = "", recovery.Cluster{} }
+func requested(o *recovery.Observation) { o.Run.Status.Deletion.RequestedAt = recovery.Micro(t0) }
+func recovered(o *recovery.Observation) { recovery.RecordVerified(o.Run, "1 of 1 objects match", t0) }
 func failedIn(phase v1beta1.Phase) change {
 	return func(o *recovery.Observation) {
 		recovery.RecordFailure(o.Run, v1beta1.Failure{Phase: phase, Reason: "Test", Message: "test"}, t0)
@@ -391,7 +384,7 @@ func TestEndSeenLate(t *testing.T) {
 		"cleanup stuck":           {in(drilling, v1beta1.PhaseCleanup, late, requested, deleting), recovery.MarkLate},
 		"cleanup stuck, told":     {in(drilling, v1beta1.PhaseCleanup, late, requested, deleting, told), recovery.ReleaseLock},
 		"cleanup stuck, no lock":  {in(drilling, v1beta1.PhaseCleanup, late, requested, deleting, told, lock(recovery.LockTaken)), recovery.Wait},
-		"cleanup drains":          {in(drilling, v1beta1.PhaseCleanup, late, func(o *recovery.Observation) { o.Run.Status.Target.Drain = nil }, told, work(recovery.Work{State: recovery.WorkRunning})), recovery.Wait},
+		"cleanup drains":          {in(drilling, v1beta1.PhaseCleanup, late, func(o *recovery.Observation) { o.Run.Status.Deletion.Drain = nil }, told, work(recovery.Work{State: recovery.WorkRunning})), recovery.Wait},
 		"cleanup done":            {in(drilling, v1beta1.PhaseCleanup, late, requested, gone()), recovery.Advance},
 		"cleanup leftovers stuck": {in(drilling, v1beta1.PhaseCleanup, late, requested, gone(capi.Item{Kind: "Machine", Name: "m", Deleting: true})), recovery.Fail},
 	} {

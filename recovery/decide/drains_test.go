@@ -24,7 +24,7 @@ func drained(change func(*v1beta1.DrainRecord)) func(*recovery.Observation) {
 		known(o)
 		d := &v1beta1.DrainRecord{StartedAt: *recovery.Micro(t0)}
 		change(d)
-		recovery.Outgoing(o.Run).Drain = d
+		o.Run.Status.Deletion.Drain = d
 	}
 }
 
@@ -38,7 +38,7 @@ func TestDrainFirst(t *testing.T) {
 	skip := func(o *recovery.Observation) { o.Run.Status.Pinned.Plan.Teardown.Drain.Policy = v1beta1.DrainSkip }
 	deleting := cluster(func(c *recovery.Cluster) { c.DeletingSince = t0 })
 	held := hold(t0.Add(time.Hour))
-	undrained := func(o *recovery.Observation) { o.Run.Status.Target.Drain = nil }
+	undrained := func(o *recovery.Observation) { o.Run.Status.Deletion.Drain = nil }
 	for name, test := range map[string]struct {
 		o    recovery.Observation
 		want recovery.Action
@@ -104,7 +104,7 @@ func TestRecordDrain(t *testing.T) {
 	o := in(tearingDown, v1beta1.PhaseTeardown, known)
 	entries := []drain.Entry{{Kind: drain.LoadBalancer, ID: "192.0.2.1", Object: "Service shop/web"}, {Kind: drain.Volume, ID: "csi vol-1", Object: "PersistentVolume v", Kept: true}}
 	teardown.RecordSurvey(o.Run, teardown.Surveyed{Survey: drain.Survey{Needed: true, Newest: t0, Ledger: entries}}, t0)
-	record := o.Run.Status.Previous.Drain
+	record := o.Run.Status.Deletion.Drain
 	if record.Found != 2 || record.FinishedAt != nil || !record.Newest.Equal(&metav1.Time{Time: t0}) {
 		t.Errorf("surveyed: %+v", record)
 	}
@@ -118,7 +118,7 @@ func TestRecordDrain(t *testing.T) {
 	}
 
 	teardown.RecordSurvey(o.Run, teardown.Surveyed{Survey: drain.Survey{Needed: true, Ledger: entries}}, t0)
-	record = o.Run.Status.Previous.Drain
+	record = o.Run.Status.Deletion.Drain
 	teardown.RecordDrain(o.Run, drain.Outcome{Unreadable: true, Waiting: "the cluster to answer"}, t0)
 	if record.Outcome != v1beta1.DrainTimedOut || record.LeftCount != 2 || !strings.HasPrefix(record.Message, "0 of 2 ") {
 		t.Errorf("never seen again: %+v", record)
@@ -163,13 +163,13 @@ func TestNothingIsLeft(t *testing.T) {
 		want   bool
 	}{
 		"all was released": {func(r *v1beta1.RecoveryRun) {
-			r.Status.Previous.Drain = &v1beta1.DrainRecord{Outcome: v1beta1.DrainComplete}
+			r.Status.Deletion.Drain = &v1beta1.DrainRecord{Outcome: v1beta1.DrainComplete}
 		}, true},
 		"a machine runs on": {func(r *v1beta1.RecoveryRun) {
-			r.Status.Previous.Drain = &v1beta1.DrainRecord{Outcome: v1beta1.DrainTimedOut, LeftCount: 1}
+			r.Status.Deletion.Drain = &v1beta1.DrainRecord{Outcome: v1beta1.DrainTimedOut, LeftCount: 1}
 		}, false},
 		"it did not answer": {func(r *v1beta1.RecoveryRun) {
-			r.Status.Previous.Drain = &v1beta1.DrainRecord{Outcome: v1beta1.DrainUnreachable}
+			r.Status.Deletion.Drain = &v1beta1.DrainRecord{Outcome: v1beta1.DrainUnreachable}
 		}, false},
 		"not drained":        {func(r *v1beta1.RecoveryRun) { r.Status.Pinned.Plan.Teardown.Drain.Policy = v1beta1.DrainSkip }, false},
 		"a borrowed network": {func(r *v1beta1.RecoveryRun) { r.Status.Pinned.Borrowed = "vpc-0123abcd" }, false},

@@ -224,7 +224,7 @@ func yes(change func(*v1beta1.RunApproval)) func(*recovery.Observation) {
 // TestDecideFailover covers fence, switch and commit.
 func TestDecideFailover(t *testing.T) {
 	deleting := func(o *recovery.Observation) {
-		o.Run.Status.Previous.DeleteRequestedAt = recovery.Micro(t0)
+		o.Run.Status.Deletion.RequestedAt = recovery.Micro(t0)
 		o.Cluster.DeletingSince = t0
 	}
 	secondPerson := func(o *recovery.Observation) {

@@ -31,12 +31,13 @@ func TestExpired(t *testing.T) {
 	proven := func(r *v1beta1.RecoveryRun) { r.Status.RecoveredAt = r.Status.FinishedAt }
 	makes := func(r *v1beta1.RecoveryRun) { r.Status.Target = &v1beta1.Incarnation{Name: "dev", UID: "new"} }
 	left := func(r *v1beta1.RecoveryRun) {
-		r.Status.Previous = &v1beta1.Incarnation{Name: "dev", DeleteRequestedAt: r.Status.FinishedAt, Drain: &v1beta1.DrainRecord{LeftCount: 1}}
+		r.Status.Previous = &v1beta1.Incarnation{Name: "dev"}
+		r.Status.Deletion = v1beta1.DeletionRecord{RequestedAt: r.Status.FinishedAt, Drain: &v1beta1.DrainRecord{LeftCount: 1}}
 	}
 	running := func(r *v1beta1.RecoveryRun) { r.Status.FinishedAt = nil }
 	another := func(r *v1beta1.RecoveryRun) { r.Spec.PlanRef.Name = "another" }
 	large := func(r *v1beta1.RecoveryRun) {
-		r.Status.ReportRef = &v1beta1.LocalConfigMapReference{Bytes: queue.MostStored / 2}
+		r.Status.ReportBytes = queue.MostStored / 2
 	}
 	reporting := func(r *v1beta1.RecoveryRun) { r.Finalizers = []string{keys.FinalizerRun} }
 	for name, test := range map[string]struct {
@@ -123,7 +124,7 @@ func TestYearFitsEtcd(t *testing.T) {
 					run.Name = fmt.Sprintf("%s-%03d", operation, night)
 					run.UID, run.Annotations = types.UID(run.Name), map[string]string{"stands for": strings.Repeat("x", 5200)}
 					run.Spec.PlanRef.Name, run.Spec.Operation = plan.Name, operation
-					run.Status.FinishedAt, run.Status.ReportRef = recovery.Micro(now), &v1beta1.LocalConfigMapReference{Bytes: int64(reported)}
+					run.Status.FinishedAt, run.Status.ReportBytes = recovery.Micro(now), int64(reported)
 					if operation == rebuilding {
 						run.Status.RecoveredAt, run.Status.Target = recovery.Micro(now), &v1beta1.Incarnation{Name: "dev", UID: run.UID}
 					}

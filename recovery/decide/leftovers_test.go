@@ -54,7 +54,7 @@ func TestCollide(t *testing.T) {
 		"same ID, different kind": {left: v1beta1.Leftover{Kind: "Volume", ID: "192.0.2.1"}, state: service},
 	} {
 		run := deletedBy(v1beta1.FailoverSide{Cluster: "dev"}, 0)
-		run.Name, run.Status.Previous.Drain.Left = "r", []v1beta1.Leftover{test.left}
+		run.Name, run.Status.Deletion.Drain.Left = "r", []v1beta1.Leftover{test.left}
 		got := teardown.Collide(recordAfter("dev", run).Leftovers, stateOf(t, test.state), test.waivers, t0)
 		if (len(got) > 0) != (test.want != "") || len(got) > 0 && !strings.Contains(got[0], test.want) {
 			t.Errorf("%s: %q, want %q", name, got, test.want)
@@ -131,12 +131,13 @@ func TestLeftSince(t *testing.T) {
 		run := v1beta1.RecoveryRun{}
 		run.Name, run.UID, run.Spec.Operation = name, types.UID(name), operation
 		run.Status.Pinned = pinnedFor(cluster)
-		inc := &v1beta1.Incarnation{Name: "dev", Drain: &v1beta1.DrainRecord{}}
+		inc := &v1beta1.Incarnation{Name: "dev"}
+		run.Status.Deletion.Drain = &v1beta1.DrainRecord{}
 		if !at.IsZero() {
-			inc.DeleteRequestedAt = recovery.Micro(at)
+			run.Status.Deletion.RequestedAt = recovery.Micro(at)
 		}
 		for _, id := range ids {
-			inc.Drain.Left = append(inc.Drain.Left, v1beta1.Leftover{Kind: "LoadBalancer", ID: id})
+			run.Status.Deletion.Drain.Left = append(run.Status.Deletion.Drain.Left, v1beta1.Leftover{Kind: "LoadBalancer", ID: id})
 		}
 		if run.Status.Previous = inc; operation == drilling {
 			run.Status.Previous, run.Status.Target = nil, inc
@@ -182,7 +183,8 @@ func TestLeftByFailovers(t *testing.T) {
 		run, at := v1beta1.RecoveryRun{}, t0.Add(time.Duration(hour)*time.Hour)
 		run.Name, run.UID = from.Plan+"-to-"+to.Plan, types.UID(from.Plan+to.Plan)
 		run.Status.Pinned, run.Status.Failover = &v1beta1.PinnedInputs{PlanUID: "dev"}, &v1beta1.FailoverRecord{From: from, To: to}
-		run.Status.Previous = &v1beta1.Incarnation{Name: from.Plan, DeleteRequestedAt: recovery.Micro(at), Drain: &v1beta1.DrainRecord{Left: []v1beta1.Leftover{{Kind: "LoadBalancer", ID: "x"}}}}
+		run.Status.Previous = &v1beta1.Incarnation{Name: from.Plan}
+		run.Status.Deletion = v1beta1.DeletionRecord{RequestedAt: recovery.Micro(at), Drain: &v1beta1.DrainRecord{Left: []v1beta1.Leftover{{Kind: "LoadBalancer", ID: "x"}}}}
 		run.Status.RecoveredAt = recovery.Micro(at.Add(time.Minute))
 		return run
 	}
@@ -238,7 +240,8 @@ func deletedBy(plan v1beta1.FailoverSide, hour int) v1beta1.RecoveryRun {
 	run := v1beta1.RecoveryRun{}
 	run.Name, run.UID, run.Spec.Operation = "down", "down", tearingDown
 	run.Status.Pinned = pinnedFor(plan.Cluster)
-	run.Status.Previous = &v1beta1.Incarnation{Name: plan.Plan, DeleteRequestedAt: recovery.Micro(t0.Add(time.Duration(hour) * time.Hour)),
+	run.Status.Previous = &v1beta1.Incarnation{Name: plan.Plan}
+	run.Status.Deletion = v1beta1.DeletionRecord{RequestedAt: recovery.Micro(t0.Add(time.Duration(hour) * time.Hour)),
 		Drain: &v1beta1.DrainRecord{Left: []v1beta1.Leftover{{Kind: "LoadBalancer", ID: "x"}}}}
 	return run
 }

@@ -1,8 +1,6 @@
 package decide
 
 import (
-	"time"
-
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/consent"
@@ -25,7 +23,7 @@ func Unrecorded(o recovery.Observation) *v1beta1.RecoveryRun {
 		return o.Run
 	}
 	run := o.Run.DeepCopy()
-	run.Status.Previous.DeleteRequestedAt = nil
+	run.Status.Deletion.RequestedAt = nil
 	return run
 }
 
@@ -39,9 +37,4 @@ func reconsider(o recovery.Observation) recovery.Decision {
 		d.Action = recovery.Delete
 	}
 	return d
-}
-
-// RecordRecall withdraws the record of a deletion that was not sent and will not be.
-func RecordRecall(run *v1beta1.RecoveryRun, now time.Time) {
-	run.Status.Previous.DeleteRequestedAt, run.Status.Previous.RecalledAt = nil, recovery.Micro(now)
 }

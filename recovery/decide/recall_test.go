@@ -46,7 +46,7 @@ func TestRecall(t *testing.T) {
 			if step(d) != test.want || test.reason != "" && (d.Failure.Reason != test.reason || !strings.Contains(d.Failure.Message, test.says) || strings.Contains(d.Failure.Message, "has begun and continues")) {
 				t.Errorf("decided %+v, %+v, want %s %s", d, d.Failure, test.want, test.reason)
 			}
-			if o.Run.Status.Previous.DeleteRequestedAt == nil {
+			if o.Run.Status.Deletion.RequestedAt == nil {
 				t.Error("a decision changed the run")
 			}
 			o.Cluster.DeletingSince = t0
@@ -60,7 +60,7 @@ func TestRecall(t *testing.T) {
 // TestRecallInAFence checks that, once a failover has begun, holds and budgets do not stop the
 // fence, but a user can.
 func TestRecallInAFence(t *testing.T) {
-	recorded := func(o *recovery.Observation) { o.Run.Status.Previous.DeleteRequestedAt = recovery.Micro(t0) }
+	recorded := func(o *recovery.Observation) { o.Run.Status.Deletion.RequestedAt = recovery.Micro(t0) }
 	for name, test := range map[string]struct {
 		change change
 		want   recovery.Action

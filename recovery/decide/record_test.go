@@ -67,7 +67,7 @@ func TestObjective(t *testing.T) {
 	for took, want := range map[time.Duration]metav1.ConditionStatus{time.Minute: metav1.ConditionTrue, time.Minute + time.Second: metav1.ConditionFalse} {
 		run := in(rebuilding, v1beta1.PhaseVerify).Run
 		run.Status.Pinned.Plan.Objective.RecoveryTime = &metav1.Duration{Duration: time.Minute}
-		recovery.RecordVerified(run, t0.Add(took))
+		recovery.RecordVerified(run, "1 of 1 objects match", t0.Add(took))
 		if got := meta.FindStatusCondition(run.Status.Conditions, v1beta1.ConditionObjectiveMet); got == nil || got.Status != want {
 			t.Errorf("%s: %+v", took, got)
 		}
@@ -94,7 +94,7 @@ func TestAFailoverRecoversWithItsSwitch(t *testing.T) {
 		if !test.hooks {
 			run.Status.Pinned.FromPlan.Failover.Switch = nil
 		}
-		recovery.RecordVerified(run, t0.Add(time.Minute))
+		recovery.RecordVerified(run, "1 of 1 objects match", t0.Add(time.Minute))
 		for recovery.Current(run) != nil {
 			if recovery.Current(run).Name == test.fails {
 				recovery.RecordFailure(run, v1beta1.Failure{Phase: test.fails, Reason: "HookFailed"}, t0.Add(time.Hour))
@@ -128,8 +128,8 @@ func TestLintFindsFaults(t *testing.T) {
 	good := func() *v1beta1.RecoveryRun {
 		run := in(rebuilding, v1beta1.PhaseVerify).Run
 		run.Status.Verification = &v1beta1.VerificationSummary{Rendered: 1, Matched: 1}
-		run.Status.ReportRef = &v1beta1.LocalConfigMapReference{Name: "r"}
-		recovery.RecordVerified(run, t0)
+		run.Status.ReportBytes = 1000
+		recovery.RecordVerified(run, "1 of 1 objects match", t0)
 		recovery.RecordAdvance(run, "", t0)
 		recovery.RecordFinish(run, t0)
 		return run
@@ -145,7 +145,7 @@ func TestLintFindsFaults(t *testing.T) {
 		},
 		"nothing verified":    func(s *v1beta1.RecoveryRunStatus) { s.Verification.Rendered, s.Verification.Matched = 0, 0 },
 		"partly verified":     func(s *v1beta1.RecoveryRunStatus) { s.Verification.Rendered = 2 },
-		"no report":           func(s *v1beta1.RecoveryRunStatus) { s.ReportRef = nil },
+		"no report":           func(s *v1beta1.RecoveryRunStatus) { s.ReportBytes = 0 },
 		"failed and not":      func(s *v1beta1.RecoveryRunStatus) { s.Failure = &v1beta1.Failure{} },
 		"phases out of order": func(s *v1beta1.RecoveryRunStatus) { s.Phases[1].StartedAt = metav1.NewMicroTime(t0.Add(-time.Hour)) },
 		"open phase":          func(s *v1beta1.RecoveryRunStatus) { s.Phases[1].FinishedAt = nil },
@@ -174,7 +174,7 @@ func TestTimesNeverGoBack(t *testing.T) {
 			}
 			if recovery.Current(run).Name == v1beta1.PhaseVerify {
 				run.Status.Verification = &v1beta1.VerificationSummary{Rendered: 1, Matched: 1}
-				recovery.RecordVerified(run, now)
+				recovery.RecordVerified(run, "1 of 1 objects match", now)
 			}
 			recovery.RecordAdvance(run, "done", now)
 		}

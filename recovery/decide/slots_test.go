@@ -153,7 +153,7 @@ func TestOldPreviews(t *testing.T) {
 	}
 	approved := func(o *recovery.Observation) { consent.RecordApproval(o.Run, &o.Approvals[0], t0.Add(time.Second)) }
 	draining := func(o *recovery.Observation) {
-		o.Run.Status.Previous.Drain = &v1beta1.DrainRecord{StartedAt: *recovery.Micro(t0), FinishedAt: recovery.Micro(t0), Outcome: v1beta1.DrainNothing}
+		o.Run.Status.Deletion.Drain = &v1beta1.DrainRecord{StartedAt: *recovery.Micro(t0), FinishedAt: recovery.Micro(t0), Outcome: v1beta1.DrainNothing}
 	}
 	for name, test := range map[string]struct {
 		o    recovery.Observation

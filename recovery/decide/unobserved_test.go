@@ -18,7 +18,7 @@ func blind(lasts time.Duration) change {
 func outranked(o *recovery.Observation) { o.MoreUrgent = "failover" }
 
 func TestUnobserved(t *testing.T) {
-	recorded := func(o *recovery.Observation) { o.Run.Status.Previous.DeleteRequestedAt = recovery.Micro(t0) }
+	recorded := func(o *recovery.Observation) { o.Run.Status.Deletion.RequestedAt = recovery.Micro(t0) }
 	registering := func(o *recovery.Observation) { recovery.Current(o.Run).Name = v1beta1.PhaseRegister }
 	for name, test := range map[string]struct {
 		o    recovery.Observation

@@ -5,9 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/drill"
-	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -31,9 +29,7 @@ func TestUnprovenHandoverIsReported(t *testing.T) {
 	if err := r.WriteText(&text); err != nil || !strings.Contains(text.String(), want) {
 		t.Errorf("the report is %q: %v", text.String(), err)
 	}
-	run := &v1beta1.RecoveryRun{}
-	run.Status.Verification = &v1beta1.VerificationSummary{UnprovenHandover: "Flux cannot fetch it"}
-	if verdict := recovery.Verdict(run); !strings.Contains(verdict, want) {
+	if verdict := r.Verification.Verdict(); !strings.Contains(verdict, want) {
 		t.Errorf("the run says %q", verdict)
 	}
 }

@@ -16,7 +16,7 @@ func MayRevive(run *v1beta1.RecoveryRun) bool {
 	if !recovery.AskedUnfenced(run) || recovery.IntentOf(run).Graceful() {
 		return false
 	}
-	if p == nil || p.DeleteRequestedAt != nil {
+	if p == nil || recovery.DeletionRequested(run) {
 		return false
 	}
 	if call := recovery.FenceRecord(run); call != nil && call.Outcome == v1beta1.CallDone {

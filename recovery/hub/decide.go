@@ -35,7 +35,7 @@ func DetachFirst(o recovery.Observation) *recovery.Decision {
 func Reattach(o recovery.Observation) *recovery.Decision {
 	s := o.Run.Status
 	failedToDelete := s.Failure != nil && recovery.Deletes(s.Failure.Phase)
-	stays := s.Previous != nil && s.Previous.DeleteRequestedAt == nil
+	stays := s.Previous != nil && s.Deletion.RequestedAt == nil
 	if !failedToDelete || !stays || o.Marked != "" || o.Suspended {
 		return nil
 	}

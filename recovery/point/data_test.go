@@ -13,7 +13,7 @@ import (
 func night(n int) time.Time { return start.Add(time.Duration(n)*day + time.Hour) }
 
 func backupOf(n int, exact bool) *data.Memory {
-	return &data.Memory{Exact: exact, At: night(n), Last: &v1beta1.DataRecord{}}
+	return &data.Memory{Exact: exact, At: night(n), Last: &data.Record{}}
 }
 
 func backUp(t *testing.T, l *Library, n int) {

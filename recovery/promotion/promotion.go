@@ -124,7 +124,7 @@ func Choose(all []Candidate, commit string) *Candidate {
 // has that cluster.
 func RecordDeletion(ctx context.Context, a *access.Access, run *v1beta1.RecoveryRun) error {
 	previous := run.Status.Previous
-	if previous == nil || previous.DeleteRequestedAt == nil || previous.RecalledAt != nil {
+	if !recovery.DeletionRequested(run) {
 		return nil
 	}
 	plan, err := a.PlanNamed(ctx, run.Namespace, recovery.OutgoingSide(run).Plan)
@@ -136,7 +136,7 @@ func RecordDeletion(ctx context.Context, a *access.Access, run *v1beta1.Recovery
 	if i < 0 || plan.Status.Points[i].DeletedAt != nil {
 		return err
 	}
-	plan.Status.Points[i].DeletedAt = new(metav1.NewTime(previous.DeleteRequestedAt.Time).Rfc3339Copy())
+	plan.Status.Points[i].DeletedAt = new(metav1.NewTime(run.Status.Deletion.RequestedAt.Time).Rfc3339Copy())
 	if err := a.Client.Status().Update(ctx, plan); err != nil {
 		return fmt.Errorf("record the deletion in the status of plan %s: %w", plan.Name, err)
 	}

@@ -41,10 +41,8 @@ func slim(o any) (any, error) {
 			Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: p.Plan.Cluster.Name}, Objective: p.Plan.Objective},
 		}
 	}
-	for _, inc := range []*v1beta1.Incarnation{s.Previous, s.Target} {
-		if inc != nil && inc.Drain != nil {
-			inc.Drain.Left = nil
-		}
+	if drain := s.Deletion.Drain; drain != nil {
+		drain.Left = nil
 	}
 	for i := range s.Phases {
 		s.Phases[i].Message = ""

@@ -44,11 +44,7 @@ func StoredBytes(run *v1beta1.RecoveryRun) int {
 	if err != nil {
 		return 0 // cannot happen: the run was read from JSON
 	}
-	size := len(raw)
-	if ref := run.Status.ReportRef; ref != nil {
-		size += int(ref.Bytes)
-	}
-	return size
+	return len(raw) + int(run.Status.ReportBytes)
 }
 
 // Past returns the runs of a plan that no controller needs any more, the oldest first.

@@ -47,7 +47,7 @@ func WhyNoRetry(failed *v1beta1.RecoveryRun, plan types.UID) string {
 	return ""
 }
 
-// inherited returns the cluster that a failed run created, without traces of a deletion.
+// inherited returns the cluster that a failed run created.
 func inherited(failed *v1beta1.RecoveryRun) (*v1beta1.Incarnation, *v1beta1.RetriedRun) {
 	retried := &v1beta1.RetriedRun{
 		Name:      failed.Name,
@@ -57,9 +57,7 @@ func inherited(failed *v1beta1.RecoveryRun) (*v1beta1.Incarnation, *v1beta1.Retr
 	if first := failed.Status.Retried; first != nil {
 		retried.StartedAt = first.StartedAt
 	}
-	going := failed.Status.Target.DeepCopy()
-	going.DeleteRequestedAt, going.RecalledAt, going.Drain = nil, nil, nil
-	return going, retried
+	return failed.Status.Target.DeepCopy(), retried
 }
 
 // Completes returns the cluster with which a failover continues that completes a failed one; nil if

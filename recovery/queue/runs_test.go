@@ -18,8 +18,9 @@ func TestSlim(t *testing.T) {
 		run := &v1beta1.RecoveryRun{ObjectMeta: metav1.ObjectMeta{Name: "run"}}
 		run.Status = v1beta1.RecoveryRunStatus{
 			FinishedAt: &at, Failure: &v1beta1.Failure{Reason: "Held", Message: "long"}, Phases: []v1beta1.PhaseRecord{{Name: v1beta1.PhaseWaves, Message: "long"}},
-			Pinned: &v1beta1.PinnedInputs{Commit: "abc", Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev", Path: "long"}}},
-			Target: &v1beta1.Incarnation{UID: "new", Drain: &v1beta1.DrainRecord{LeftCount: 1, Left: []v1beta1.Leftover{{ID: "long"}}}},
+			Pinned:   &v1beta1.PinnedInputs{Commit: "abc", Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "dev", Path: "long"}}},
+			Target:   &v1beta1.Incarnation{UID: "new"},
+			Deletion: v1beta1.DeletionRecord{Drain: &v1beta1.DrainRecord{LeftCount: 1, Left: []v1beta1.Leftover{{ID: "long"}}}},
 		}
 		change(run)
 		return run
@@ -46,10 +47,10 @@ func TestSlim(t *testing.T) {
 		t.Fatal(err)
 	}
 	run, ok := after.(*v1beta1.RecoveryRun)
-	if s := run.Status; !ok || s.FinishedAt == nil || s.Failure.Reason != "Held" || s.Pinned.Plan.Cluster.Name != "dev" || s.Target.UID != "new" || s.Target.Drain.LeftCount != 1 {
+	if s := run.Status; !ok || s.FinishedAt == nil || s.Failure.Reason != "Held" || s.Pinned.Plan.Cluster.Name != "dev" || s.Target.UID != "new" || s.Deletion.Drain.LeftCount != 1 {
 		t.Errorf("it lacks what controllers look at: %s", text(run))
 	}
-	if s := run.Status; s.Failure.Message+s.Phases[0].Message+s.Pinned.Plan.Cluster.Path != "" || s.Target.Drain.Left != nil {
+	if s := run.Status; s.Failure.Message+s.Phases[0].Message+s.Pinned.Plan.Cluster.Path != "" || s.Deletion.Drain.Left != nil {
 		t.Errorf("it has details: %s", text(run))
 	}
 }

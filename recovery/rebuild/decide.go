@@ -5,7 +5,6 @@ package rebuild
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -154,7 +153,7 @@ const markTimeout = time.Minute
 func Verification(o recovery.Observation) recovery.Decision {
 	if o.Run.Status.RecoveredAt != nil {
 		if meta.IsStatusConditionTrue(o.Cluster.Conditions, v1beta1.ConditionGitStateApplied) {
-			return recovery.Decision{Action: recovery.Advance, Message: recovery.Verdict(o.Run) + checked(o.Run.Status.Checks)}
+			return recovery.Decision{Action: recovery.Advance, Message: recovery.Verdict(o.Run)}
 		}
 		if o.Run.Status.Waiting != nil && !o.Now.Before(o.Run.Status.RecoveredAt.Add(markTimeout)) {
 			return recovery.Decision{Action: recovery.Advance, Message: fmt.Sprintf("%s; the condition %s could not be set on Cluster %s",
@@ -171,16 +170,4 @@ func Verification(o recovery.Observation) recovery.Decision {
 		return recovery.WithManifests(o, recovery.JobVerify.Start)
 	}
 	return recovery.JobVerify.Await(o, "the comparison of the cluster with Git")
-}
-
-// checked counts the plan's own checks of a verified run, for the end of a message.
-func checked(results []v1beta1.CheckResult) string {
-	passed := len(slices.DeleteFunc(slices.Clone(results), func(r v1beta1.CheckResult) bool { return r.Outcome != v1beta1.CheckPassed }))
-	switch {
-	case len(results) == 0:
-		return ""
-	case passed < len(results):
-		return fmt.Sprintf("; %s passed, %d not provable", text.Count(passed, "check"), len(results)-passed)
-	}
-	return "; " + text.Count(passed, "check") + " passed"
 }

@@ -63,7 +63,7 @@ func addPrevious(record *v1beta1.ClusterRecordSpec, run *v1beta1.RecoveryRun) {
 	if !replaced { // a repetition must keep what is known of the new cluster
 		addIncarnation(record, previous)
 	}
-	if previous.DeleteRequestedAt != nil {
+	if recovery.DeletionRequested(run) {
 		record.DeletedUID = previous.UID
 	}
 }

@@ -13,7 +13,7 @@ import (
 // mark is lost when the Cluster is recreated, and a plan can be deleted.
 func (r *Records) ObserveStandIn(ctx context.Context, o *recovery.Observation, phase v1beta1.Phase) error {
 	run, previous := o.Run, o.Run.Status.Previous
-	about := previous != nil && previous.DeleteRequestedAt == nil && (phase == v1beta1.PhaseApproval || phase == v1beta1.PhaseTeardown)
+	about := previous != nil && !recovery.DeletionRequested(run) && (phase == v1beta1.PhaseApproval || phase == v1beta1.PhaseTeardown)
 	if !about || !takesDown(run) {
 		return nil
 	}

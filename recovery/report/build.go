@@ -11,7 +11,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 )
 
-// Build creates the report of a run from its current status. Objects and findings are not in the
+// Build creates the report of a run from its current status. Objects, findings, checks and backups are not in the
 // status; they are copied from an earlier report of the run, if any.
 func Build(run *v1beta1.RecoveryRun, earlier *Report) *Report {
 	s := run.Status
@@ -23,6 +23,7 @@ func Build(run *v1beta1.RecoveryRun, earlier *Report) *Report {
 		r.Waves, r.Verification, r.Notes, r.Truncated = earlier.Waves, earlier.Verification, earlier.Notes, earlier.Truncated
 		r.Loss, r.Drilled, r.Exposure = earlier.Loss, earlier.Drilled, earlier.Exposure
 		r.History, r.Unread = earlier.History, earlier.Unread
+		r.Checks, r.Data = earlier.Checks, earlier.Data
 	}
 	if s.Loss != nil {
 		r.LossUnknown = s.Loss.Unreadable
@@ -31,10 +32,10 @@ func Build(run *v1beta1.RecoveryRun, earlier *Report) *Report {
 		r.Waves = []Wave{}
 	}
 	unsure := s.Failure != nil && (s.Failure.Phase == v1beta1.PhaseTeardown || s.Failure.Phase == v1beta1.PhaseFence)
-	if p := s.Previous; p != nil && p.DeleteRequestedAt != nil && p.RecalledAt == nil && !unsure {
-		r.Deleted = p.Deletes
+	if recovery.DeletionRequested(run) && !unsure {
+		r.Deleted = s.Deletion.Objects
 	}
-	r.Calls, r.Checks, r.Retried = s.Calls, s.Checks, s.Retried.DeepCopy()
+	r.Calls, r.Retried = s.Calls, s.Retried.DeepCopy()
 	r.outcome(run)
 	r.asked(run)
 	r.pinned(run)

@@ -10,6 +10,7 @@ import (
 	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/internal/text"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/data"
 )
 
 // DataObjective is the recovery point objective and whether it was met.
@@ -22,12 +23,22 @@ type DataObjective struct {
 // The limits of DataRows. maxFact leaves room for a SHA-256 sum with a prefix.
 const maxDataRows, maxDataText, maxFact = 100, 1000, 80
 
+// SetData adds what a run backed up or restored.
+func (r *Report) SetData(record data.Record) {
+	record.Backups = slices.Clone(record.Backups)
+	for i := range record.Backups {
+		record.Backups[i].Saved = "" // it is large, and only for the next cluster
+	}
+	r.Data = &record
+}
+
+// data keeps the stored backups only if the status is about them. A run can withdraw its last backup.
 func (r *Report) data(run *v1beta1.RecoveryRun) {
-	r.Data = run.Status.Data.DeepCopy()
-	if r.Data != nil {
-		for i := range r.Data.Backups {
-			r.Data.Backups[i].Saved = "" // it is large, and only for the next cluster
-		}
+	switch status := run.Status.Data; {
+	case status == nil:
+		r.Data = nil
+	case r.Data == nil || r.Data.Summary != status.Summary:
+		r.Data = &data.Record{DataRecord: *status}
 	}
 	if met, message := recovery.DataObjective(run); message != "" {
 		r.DataObjective = &DataObjective{
@@ -43,12 +54,12 @@ func (r *Report) DataTooOld() bool { return r.DataObjective != nil && !r.DataObj
 
 // NoRestore reports whether the run made a cluster, or was to make one, and gave it no data.
 func (r *Report) NoRestore() bool {
-	return r.Operation != v1beta1.OperationTeardown && recovery.LostWrites(r.Data) == ""
+	return r.Operation != v1beta1.OperationTeardown && recovery.LostWrites(r.Data.Status()) == ""
 }
 
 // LostWritesRow has no value if nothing was restored and no objective was missed.
 func (r *Report) LostWritesRow() Row {
-	row := Row{Name: "lost writes", Value: recovery.LostWrites(r.Data)}
+	row := Row{Name: "lost writes", Value: recovery.LostWrites(r.Data.Status())}
 	switch o := r.DataObjective; {
 	case o != nil && o.Met:
 		row.Note, row.Rating = "objective "+Seconds(o.LostWritesSeconds)+": met", Good

@@ -4,24 +4,15 @@ import "fmt"
 
 // Mismatch describes a mismatch, with the first finding of each kind.
 func Mismatch(v *Verification, pinned int) string {
-	s := fmt.Sprintf("the cluster does not match Git: %d of %d objects match", v.Matched, pinned)
-	for _, part := range []struct {
-		what     string
-		count    int
-		findings []Finding
-	}{
-		{"missing", v.Missing, v.Details.Missing},
-		{"changed", v.Changed, v.Details.Changed},
-		{"unhealthy", v.Unhealthy, v.Details.Unhealthy},
-	} {
-		if part.count == 0 {
-			continue
-		}
-		s += fmt.Sprintf(", %d %s", part.count, part.what)
-		if len(part.findings) > 0 {
-			f := part.findings[0]
-			s += fmt.Sprintf(" (first: %s %s)", f.ID, f.Detail)
-		}
+	return fmt.Sprintf("the cluster does not match Git: %d of %d objects match", v.Matched, pinned) +
+		counted(v.Missing, "missing"+firstOf(v.Details.Missing)) +
+		counted(v.Changed, "changed"+firstOf(v.Details.Changed)) +
+		counted(v.Unhealthy, "unhealthy"+firstOf(v.Details.Unhealthy))
+}
+
+func firstOf(findings []Finding) string {
+	if len(findings) == 0 {
+		return ""
 	}
-	return s
+	return fmt.Sprintf(" (first: %s %s)", findings[0].ID, findings[0].Detail)
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/drill"
 	"github.com/refloat-dev/refloat/manifests/verify/loss"
+	"github.com/refloat-dev/refloat/recovery/data"
 )
 
 // Report is the report of one run. Durations are in seconds.
@@ -60,15 +61,15 @@ type Report struct {
 	DownSince       *time.Time `json:"downSince,omitempty"`
 	DowntimeSeconds *float64   `json:"downtimeSeconds,omitempty"`
 	// Checks are the results of the plan's own checks.
-	Checks []v1beta1.CheckResult `json:"checks,omitempty"`
+	Checks []CheckResult `json:"checks,omitempty"`
 	// Rehearsed is the plan whose failover a drill rehearsed.
 	Rehearsed string `json:"rehearsed,omitempty"`
 	// Data is what the run backed up or restored. DataObjective is absent if there was nothing to compare.
-	Data          *v1beta1.DataRecord `json:"data,omitempty"`
-	DataObjective *DataObjective      `json:"dataObjective,omitempty"`
-	Phases        []Phase             `json:"phases"`
-	Waves         []Wave              `json:"waves"`
-	Verification  *Verification       `json:"verification,omitempty"`
+	Data          *data.Record   `json:"data,omitempty"`
+	DataObjective *DataObjective `json:"dataObjective,omitempty"`
+	Phases        []Phase        `json:"phases"`
+	Waves         []Wave         `json:"waves"`
+	Verification  *Verification  `json:"verification,omitempty"`
 	// Loss is what was, or would have been, lost with the previous cluster.
 	Loss *loss.Preview `json:"loss,omitempty"`
 	// Deleted names the objects on the management cluster that were deleted with the previous cluster.

@@ -120,7 +120,7 @@ func (r *Report) ResultRows() []Row {
 		}
 		rows = append(rows, row)
 	}
-	ratings := map[v1beta1.CheckOutcome]Rating{v1beta1.CheckPassed: Good, v1beta1.CheckFailed: Bad, v1beta1.CheckNotProvable: Warning}
+	ratings := map[CheckOutcome]Rating{CheckPassed: Good, CheckFailed: Bad, CheckNotProvable: Warning}
 	for _, c := range r.Checks {
 		rows = append(rows, Row{
 			Name:   "check",

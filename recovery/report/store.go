@@ -122,7 +122,7 @@ func dropUneventful(r *Report) {
 	}
 }
 
-// FromConfigMap decodes the report that a run's status.reportRef names.
+// FromConfigMap decodes the report in the ConfigMap of a run.
 func FromConfigMap(cm *corev1.ConfigMap) (*Report, error) {
 	packed, ok := cm.BinaryData[ConfigMapKey]
 	if !ok {

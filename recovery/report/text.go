@@ -227,19 +227,7 @@ func (r *Report) loss(b *bytes.Buffer) {
 func (v *Verification) Summary() string {
 	s := fmt.Sprintf("%d of %d objects match; %d missing, %d changed, %d extra; %d healthy, %d unhealthy, %d not provable",
 		v.Matched, v.Rendered, v.Missing, v.Changed, v.Extra, v.Healthy, v.Unhealthy, v.NotProvable)
-	for _, part := range []struct {
-		count int
-		what  string
-	}{
-		{v.NotReported, "without a status from a controller"},
-		{v.Skipped, "allowed to be missing"},
-		{v.Exempt, "exemptions used"},
-		{v.Weak, "compared by rendered fields only"},
-	} {
-		if part.count > 0 {
-			s += fmt.Sprintf(", %d %s", part.count, part.what)
-		}
-	}
+	s += v.caveats() + counted(v.Exempt, "exemptions used")
 	if v.Thorough {
 		s += "; every object was compared with a dry run"
 	}
@@ -247,6 +235,33 @@ func (v *Verification) Summary() string {
 		s += "; stable for " + Seconds(v.StableSeconds)
 	}
 	return s
+}
+
+// Verdict is a shorter Summary for a cluster that matches.
+func (v *Verification) Verdict() string {
+	s := fmt.Sprintf("%d of %d objects match", v.Matched, v.Rendered)
+	s += counted(v.Extra, "extra") + counted(v.NotProvable, "not provable") + v.caveats()
+	if v.StableSeconds > 0 {
+		s += ", stable for " + text.Duration(time.Duration(v.StableSeconds*float64(time.Second)))
+	}
+	if v.UnprovenHandover != "" {
+		s += "; the hand-over is not proven: " + v.UnprovenHandover
+	}
+	return s
+}
+
+func (v *Verification) caveats() string {
+	return counted(v.NotReported, "without a status from a controller") +
+		counted(v.Skipped, "allowed to be missing") +
+		counted(v.Weak, "compared by rendered fields only")
+}
+
+// counted returns the next item of a list; empty for a count of 0.
+func counted(count int, what string) string {
+	if count == 0 {
+		return ""
+	}
+	return fmt.Sprintf(", %d %s", count, what)
 }
 
 // Seconds formats a duration, with tenths below a minute.

@@ -66,7 +66,7 @@ func PastOf(run *v1beta1.RecoveryRun) (Past, bool) {
 // Past returns the summary of the report.
 func (r *Report) Past() Past {
 	p := Past{Run: r.Run, Operation: r.Operation, Result: r.Result, Simulated: r.Simulated, RecoveryTimeSeconds: r.RecoveryTimeSeconds}
-	p.LostWrites, p.DataTooOld = recovery.LostWrites(r.Data), r.DataTooOld()
+	p.LostWrites, p.DataTooOld = recovery.LostWrites(r.Data.Status()), r.DataTooOld()
 	if r.FinishedAt != nil {
 		p.FinishedAt = *r.FinishedAt
 	}

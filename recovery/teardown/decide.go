@@ -33,7 +33,7 @@ func DeleteCluster(o recovery.Observation, inc *v1beta1.Incarnation) recovery.De
 		return *d
 	}
 	switch {
-	case inc.DeleteRequestedAt == nil:
+	case o.Run.Status.Deletion.RequestedAt == nil:
 		return CheckFirst(o, recovery.Decision{Action: recovery.RecordDelete})
 	case cluster.DeletingSince.IsZero():
 		return CheckFirst(o, recovery.Decision{Action: recovery.Delete})
@@ -64,7 +64,7 @@ func CheckFirst(o recovery.Observation, destroy recovery.Decision) recovery.Deci
 	if recovery.CleaningUp(o.Run) {
 		return destroy
 	}
-	if p := o.Run.Status.Previous; p == nil || p.DeleteRequestedAt == nil {
+	if !recovery.DeletionRequested(o.Run) {
 		if d := consent.HeldBack(o); d != nil {
 			return *d
 		}
@@ -99,9 +99,9 @@ func leftovers(o recovery.Observation) recovery.Decision {
 		}
 	}
 	slices.Sort(going)
-	outside := drainMessage(recovery.Outgoing(o.Run))
+	outside := drainMessage(o.Run.Status.Deletion.Drain)
 	switch {
-	case discard && o.Run.Status.Previous != nil && o.Run.Status.Previous.DeleteRequestedAt == nil:
+	case discard && o.Run.Status.Previous != nil && o.Run.Status.Deletion.RequestedAt == nil:
 		return CheckFirst(o, recovery.Decision{Action: recovery.Discard})
 	case discard:
 		return recovery.Decision{Action: recovery.Discard}

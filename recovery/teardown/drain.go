@@ -25,7 +25,8 @@ const maxWhy = 256
 // drainFirst drains the cluster before its deletion is recorded; nil if that is done or not needed.
 // A cluster that never answered has no external resources that Refloat could know of.
 func drainFirst(o recovery.Observation, inc *v1beta1.Incarnation) *recovery.Decision {
-	if inc.DeleteRequestedAt != nil || !o.Cluster.DeletingSince.IsZero() || inc.KubeSystemUID == "" || !recovery.IntentOf(o.Run).Drains {
+	deleting := o.Run.Status.Deletion.RequestedAt != nil || !o.Cluster.DeletingSince.IsZero()
+	if deleting || inc.KubeSystemUID == "" || !recovery.IntentOf(o.Run).Drains {
 		return nil
 	}
 	return Draining(o, inc)
@@ -40,20 +41,21 @@ func DrainsYet(run *v1beta1.RecoveryRun) bool {
 	}
 	intent := recovery.IntentOf(run)
 	hookAhead := recovery.FenceCall(run) != nil && recovery.FenceRecord(run) == nil
-	drained := p.Drain != nil && p.Drain.FinishedAt != nil
+	record := run.Status.Deletion.Drain
+	drained := record != nil && record.FinishedAt != nil
 	return intent.Deletes() && intent.Drains && hookAhead && !drained
 }
 
 // Draining returns the next step of a drain; nil if it ended.
 func Draining(o recovery.Observation, inc *v1beta1.Incarnation) *recovery.Decision {
 	var d recovery.Decision
-	switch {
-	case inc.Drain == nil:
+	switch record := o.Run.Status.Deletion.Drain; {
+	case record == nil:
 		waiting := fmt.Sprintf("the list of external resources of Cluster %s", inc.Name)
 		d = recovery.JobSurvey.Await(o, waiting)
 	case recovery.AwaitsBackup(o.Run):
 		d = recovery.JobBackup.Await(o, "the last backup of Cluster "+inc.Name)
-	case inc.Drain.FinishedAt == nil:
+	case record.FinishedAt == nil:
 		waiting := fmt.Sprintf("Cluster %s to release its external resources", inc.Name)
 		d = recovery.JobDrain.Await(o, waiting)
 	default:
@@ -71,7 +73,7 @@ func DeletionUnconfirmed(run *v1beta1.RecoveryRun) bool {
 		return false
 	}
 	ending := recovery.Current(run) == nil && run.Status.FinishedAt == nil
-	return ending && recovery.LeftStopped(run) && run.Status.Previous.DeleteRequestedAt != nil
+	return ending && recovery.LeftStopped(run) && run.Status.Deletion.RequestedAt != nil
 }
 
 // LivesOn reports whether to assume that a cluster with an unconfirmed deletion will stay.
@@ -111,7 +113,7 @@ type Surveyed struct {
 // RecordSurvey stores what was found before anything is released.
 func RecordSurvey(run *v1beta1.RecoveryRun, found Surveyed, now time.Time) {
 	record := &v1beta1.DrainRecord{StartedAt: *recovery.Micro(now), Found: int32(len(found.Ledger))}
-	recovery.Outgoing(run).Drain = record
+	run.Status.Deletion.Drain = record
 	if !found.Newest.IsZero() {
 		at := metav1.NewTime(found.Newest)
 		record.Newest = &at
@@ -127,13 +129,13 @@ func RecordSurvey(run *v1beta1.RecoveryRun, found Surveyed, now time.Time) {
 
 // RecordBackup stores the last backup, which is nil if none was needed. The time for the drain starts now.
 func RecordBackup(run *v1beta1.RecoveryRun, backup *v1beta1.DataRecord, now time.Time) {
-	record := run.Status.Previous.Drain
+	record := run.Status.Deletion.Drain
 	run.Status.Data, record.BackedUp, record.StartedAt, record.Paused = backup, true, *recovery.Micro(now), nil
 }
 
 // RecordDrain stores how a drain ended.
 func RecordDrain(run *v1beta1.RecoveryRun, out drain.Outcome, now time.Time) {
-	record := recovery.Outgoing(run).Drain
+	record := run.Status.Deletion.Drain
 	if !out.Unreadable {
 		left(record, out.Left)
 	}
@@ -186,7 +188,7 @@ func RecordResumed(run *v1beta1.RecoveryRun, err error, now time.Time) {
 	if err == nil {
 		run.Status.Data = nil // it is no longer the last backup
 	}
-	record := run.Status.Previous.Drain
+	record := run.Status.Deletion.Drain
 	record.ResumedAt = recovery.Micro(now)
 	if err == nil {
 		message := strings.TrimPrefix(record.Message+"; stopped workloads were restarted, because the cluster is not deleted", "; ")
@@ -212,33 +214,32 @@ const Undrained = " without a drain; check for leftover load balancers, volumes 
 
 // deletedMessage says that a cluster is deleted and, if that is known, that nothing is left.
 func deletedMessage(run *v1beta1.RecoveryRun) string {
-	inc := recovery.Outgoing(run)
+	inc, record := recovery.Outgoing(run), run.Status.Deletion.Drain
 	switch {
 	case run.Status.Pinned != nil && run.Status.Pinned.Borrowed != "":
 		return "deleted; the provider does not undo its changes to " + run.Status.Pinned.Borrowed
-	case inc != nil && inc.Drain != nil &&
-		(inc.Drain.LeftCount > 0 || inc.Drain.Outcome == v1beta1.DrainUnreachable || inc.Drain.Outcome == v1beta1.DrainSkipped):
+	case record != nil && (record.LeftCount > 0 || record.Outcome == v1beta1.DrainUnreachable || record.Outcome == v1beta1.DrainSkipped):
 		return "deleted"
-	case inc != nil && inc.Drain == nil && inc.KubeSystemUID != "" && recovery.OutgoingPlan(run).Teardown.Drain.Policy == v1beta1.DrainSkip:
+	case inc != nil && record == nil && inc.KubeSystemUID != "" && recovery.OutgoingPlan(run).Teardown.Drain.Policy == v1beta1.DrainSkip:
 		return "deleted" + Undrained
-	case inc != nil && inc.Drain == nil && run.Status.Loss != nil && run.Status.Loss.Unreadable != "": // it was dead, and had no ledger
+	case record == nil && run.Status.Loss != nil && run.Status.Loss.Unreadable != "": // it was dead, and had no ledger
 		return "deleted" + Undrained
 	}
 	return "deleted, nothing is left"
 }
 
 // drainMessage returns the drain's part of the phase's message.
-func drainMessage(inc *v1beta1.Incarnation) string {
-	if inc == nil || inc.Drain == nil || inc.Drain.Outcome == v1beta1.DrainNothing && inc.Drain.LeftCount == 0 {
+func drainMessage(record *v1beta1.DrainRecord) string {
+	if record == nil || record.Outcome == v1beta1.DrainNothing && record.LeftCount == 0 {
 		return ""
 	}
-	s := "; drain: " + inc.Drain.Message
-	if inc.Drain.LeftCount > 0 {
+	s := "; drain: " + record.Message
+	if record.LeftCount > 0 {
 		var names []string
-		for _, l := range inc.Drain.Left {
+		for _, l := range record.Left {
 			names = append(names, l.Kind+" "+l.ID)
 		}
-		s += fmt.Sprintf("; check for leftovers (%d): %s", inc.Drain.LeftCount, recovery.Some(names))
+		s += fmt.Sprintf("; check for leftovers (%d): %s", record.LeftCount, recovery.Some(names))
 	}
 	return s
 }

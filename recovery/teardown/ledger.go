@@ -25,14 +25,14 @@ func NewLedger(entries []drain.Entry, now time.Time) *v1beta1.OutsideLedger {
 }
 
 // Ledgerless reports whether the external resources of a deleted cluster are unknown.
-func Ledgerless(inc *v1beta1.Incarnation) bool {
-	return inc.Drain == nil || inc.Drain.Outcome == v1beta1.DrainUnreachable && inc.Drain.LeftCount == 0
+func Ledgerless(record *v1beta1.DrainRecord) bool {
+	return record == nil || record.Outcome == v1beta1.DrainUnreachable && record.LeftCount == 0
 }
 
 // RecordLedger stores the last known external resources of a cluster that is gone and was not
 // drained. Nothing released them.
 func RecordLedger(run *v1beta1.RecoveryRun, seen *v1beta1.OutsideLedger, now time.Time) {
-	record := run.Status.Previous.Drain
+	record := run.Status.Deletion.Drain
 	if record == nil {
 		record = &v1beta1.DrainRecord{StartedAt: *recovery.Micro(now)}
 		outcome, message := v1beta1.DrainUnreachable, "the cluster could not be drained"
@@ -40,7 +40,7 @@ func RecordLedger(run *v1beta1.RecoveryRun, seen *v1beta1.OutsideLedger, now tim
 			outcome, message = v1beta1.DrainSkipped, "the cluster was not drained"
 		}
 		end(record, outcome, message, now)
-		run.Status.Previous.Drain = record
+		run.Status.Deletion.Drain = record
 	}
 	at := seen.SeenAt.UTC().Format(time.RFC3339)
 	record.Found, record.LeftCount, record.Left = seen.Count, seen.Count, nil

@@ -38,15 +38,12 @@ func NotHeld(left []v1beta1.RecordedLeftover, ledger *v1beta1.OutsideLedger) []v
 // LeftBy returns the resources that the cluster which a run deleted, or found dead, may still use. A plan that skips
 // the drain has none.
 func LeftBy(run *v1beta1.RecoveryRun) (left []v1beta1.RecordedLeftover) {
-	inc := run.Status.Previous
-	if run.Spec.Operation == v1beta1.OperationDrill {
-		inc = run.Status.Target
-	}
-	at := goneAt(inc)
-	if at == nil || inc.Drain == nil || inc.Drain.Outcome == v1beta1.DrainSkipped {
+	deletion := run.Status.Deletion
+	at := goneAt(deletion)
+	if at == nil || deletion.Drain == nil || deletion.Drain.Outcome == v1beta1.DrainSkipped {
 		return nil
 	}
-	for _, l := range inc.Drain.Left {
+	for _, l := range deletion.Drain.Left {
 		if collides(l) {
 			left = append(left, v1beta1.RecordedLeftover{Kind: l.Kind, ID: l.ID, Object: l.Object, Run: run.Name, LeftAt: *at})
 		}
@@ -56,14 +53,11 @@ func LeftBy(run *v1beta1.RecoveryRun) (left []v1beta1.RecordedLeftover) {
 
 // goneAt returns when the run deleted a cluster, or found that it was already gone; nil if the
 // cluster exists.
-func goneAt(inc *v1beta1.Incarnation) *metav1.MicroTime {
-	switch {
-	case inc == nil:
-		return nil
-	case inc.DeleteRequestedAt == nil && inc.Drain != nil && inc.Drain.Outcome == v1beta1.DrainUnreachable:
-		return inc.Drain.FinishedAt
+func goneAt(deletion v1beta1.DeletionRecord) *metav1.MicroTime {
+	if deletion.RequestedAt == nil && deletion.Drain != nil && deletion.Drain.Outcome == v1beta1.DrainUnreachable {
+		return deletion.Drain.FinishedAt
 	}
-	return inc.DeleteRequestedAt
+	return deletion.RequestedAt
 }
 
 // Collide returns a sentence for each external resource that the manifests request by ID although

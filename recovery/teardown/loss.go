@@ -98,14 +98,13 @@ func fresh(looked, now time.Time) bool {
 // StillWhole reports whether the run has yet to touch a cluster that it did not create. A survey
 // that found nothing to drain does not count.
 func StillWhole(run *v1beta1.RecoveryRun) bool {
-	return consent.NeedsSlot(run) && (run.Status.Previous.Drain == nil || run.Status.Previous.Drain.Outcome == v1beta1.DrainNothing)
+	return consent.NeedsSlot(run) && (run.Status.Deletion.Drain == nil || run.Status.Deletion.Drain.Outcome == v1beta1.DrainNothing)
 }
 
 // Untouched reports whether the run has neither changed anything that existed before it nor created
 // anything.
 func Untouched(run *v1beta1.RecoveryRun) bool {
-	s := run.Status
-	touched := s.Previous != nil && (s.Previous.DeleteRequestedAt != nil || s.Previous.Drain != nil)
+	touched := recovery.DeletionRequested(run) || recovery.PreviousDrain(run) != nil
 	return recovery.Entered(run, v1beta1.PhaseProvision) == nil && !recovery.FenceBegan(run) && !touched
 }
 
@@ -113,8 +112,6 @@ func Untouched(run *v1beta1.RecoveryRun) bool {
 func lookedAt(run *v1beta1.RecoveryRun) time.Time {
 	l, p := run.Status.Loss, recovery.Entered(run, v1beta1.PhasePreflight)
 	switch {
-	case l != nil && l.LookedAt != nil:
-		return l.LookedAt.Time
 	case l != nil && l.At != nil:
 		return l.At.Time
 	case p != nil && p.FinishedAt != nil:
@@ -125,16 +122,12 @@ func lookedAt(run *v1beta1.RecoveryRun) time.Time {
 
 // RecordLossAgain replaces the recorded losses with those of the repeated check.
 func RecordLossAgain(run *v1beta1.RecoveryRun, found LossFound, at time.Time) {
-	run.Status.Loss = nil
-	if p := run.Status.Previous; p != nil && StillWhole(run) {
-		p.Drain = nil // it may have external resources by now
+	run.Status.Loss = &v1beta1.LossSummary{}
+	if StillWhole(run) {
+		run.Status.Deletion.Drain = nil // it may have external resources by now
 	}
 	RecordLoss(run, found)
-	if run.Status.Loss == nil {
-		run.Status.Loss = &v1beta1.LossSummary{}
-	}
-	looked := metav1.NewTime(at)
-	run.Status.Loss.LookedAt = &looked
+	run.Status.Loss.At = new(metav1.NewTime(at))
 }
 
 // JudgeLoss decides whether a cluster may be deleted. It returns a Fault if not, otherwise a note

@@ -179,7 +179,7 @@ func successIsVerified(h *history) []string {
 		}
 		v, p := s.run.Status.Verification, s.run.Status.Pinned
 		allRendered := v != nil && p != nil && v.Rendered > 0 && v.Rendered == p.Objects
-		complete := allRendered && v.Matched+v.Skipped == v.Rendered && v.Missing == 0 && v.Changed == 0
+		complete := allRendered && v.Matched+v.Skipped == v.Rendered
 		out.add(s.run.Status.RecoveredAt != nil && complete,
 			"%s: recovered at %v, verification %+v, pinned %+v", s.Event, s.run.Status.RecoveredAt, v, p)
 	}

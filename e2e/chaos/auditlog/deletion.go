@@ -58,8 +58,7 @@ func stampedFirst(h *history) []string {
 func recordedFirst(h *history) []string {
 	var out breaches
 	for _, e := range h.deletes {
-		inc := pinned(h.statusAt(e.Received.Time), h.outgoing(e))
-		out.add(inc != nil && inc.DeleteRequestedAt != nil, "%s: the run had not recorded it", e)
+		out.add(deletionRecorded(h.statusAt(e.Received.Time), h.outgoing(e)), "%s: the run had not recorded it", e)
 	}
 	return out
 }
@@ -97,8 +96,7 @@ func (h *history) fencing(e Event) bool {
 		case s.run.Status.Epoch == epoch && claimed:
 			return false // the successor had already continued
 		case s.run.Status.Epoch == epoch:
-			inc := pinned(&s.run, h.outgoing(e))
-			if inc == nil || inc.DeleteRequestedAt == nil {
+			if !deletionRecorded(&s.run, h.outgoing(e)) {
 				return false
 			}
 			claimed = true

@@ -184,6 +184,20 @@ func pinned(run *v1beta1.RecoveryRun, uid types.UID) *v1beta1.Incarnation {
 	return nil
 }
 
+// toDelete returns the cluster that status.deletion is about.
+func toDelete(run *v1beta1.RecoveryRun) *v1beta1.Incarnation {
+	if run.Spec.Operation == v1beta1.OperationDrill {
+		return run.Status.Target
+	}
+	return run.Status.Previous
+}
+
+// deletionRecorded reports whether a status has the deletion of the Cluster with a UID.
+func deletionRecorded(run *v1beta1.RecoveryRun, uid types.UID) bool {
+	inc := pinned(run, uid)
+	return inc != nil && inc == toDelete(run) && run.Status.Deletion.RequestedAt != nil
+}
+
 func phase(run *v1beta1.RecoveryRun, name v1beta1.Phase) *v1beta1.PhaseRecord {
 	i := slices.IndexFunc(run.Status.Phases, func(p v1beta1.PhaseRecord) bool { return p.Name == name })
 	if i < 0 {

@@ -126,7 +126,7 @@ func rebuild(t *testing.T) Case {
 		s.Previous, s.Target = &v1beta1.Incarnation{Name: "dev", UID: "old"}, &v1beta1.Incarnation{Name: "dev"}
 		w.enter(v1beta1.PhaseTeardown)(s)
 	})
-	w.record(func(s *v1beta1.RecoveryRunStatus) { at := w.now(); s.Previous.DeleteRequestedAt = &at })
+	w.record(func(s *v1beta1.RecoveryRunStatus) { at := w.now(); s.Deletion.RequestedAt = &at })
 	w.cluster("patch", "old", 1)
 	w.say(Management, "delete", "cluster.x-k8s.io", "clusters", "n", "dev", bound("old"), nil)
 	w.record(w.enter(v1beta1.PhaseProvision))
@@ -150,7 +150,7 @@ func rebuild(t *testing.T) Case {
 		w.leave(s)
 		at := w.now()
 		s.FinishedAt = &at
-		s.Conditions, s.ReportRef, s.Phase = nil, &v1beta1.LocalConfigMapReference{Name: "run-report"}, "Succeeded"
+		s.Conditions, s.ReportBytes, s.Phase = nil, 1000, "Succeeded"
 		for _, kind := range []string{"Succeeded", "Verified", "StateApplied", "ClusterProvisioned", "CleanedUp"} {
 			s.Conditions = append(s.Conditions, w.condition(kind, "True"))
 		}
@@ -341,7 +341,7 @@ var crafted = []struct {
 	{"live-cluster-left-alone", "a write after the drain", func(c *Case) {
 		recorded(2, func(r *v1beta1.RecoveryRun) {
 			at := metav1.NewMicroTime(began)
-			r.Status.Previous.Drain = &v1beta1.DrainRecord{StartedAt: at, FinishedAt: &at}
+			r.Status.Deletion.Drain = &v1beta1.DrainRecord{StartedAt: at, FinishedAt: &at}
 		})(c)
 		again("patch", "clusters", 0, func(e *Event) { e.Server = Live })(c)
 	}},
@@ -378,7 +378,7 @@ var crafted = []struct {
 	{"verified-by-fresh-reads", "written after", later("patch", "configmaps", 0, "update", "recoveryruns/status", 8)},
 	{"success-is-verified", "nothing matched", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Verification = &v1beta1.VerificationSummary{} })},
 	{"success-is-verified", "not verified", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Verification = nil })},
-	{"success-is-verified", "some missing", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Verification.Matched, r.Status.Verification.Missing = 1, 1 })},
+	{"success-is-verified", "some missing", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Verification.Matched = 1 })},
 	{"success-is-verified", "less than was pinned", recorded(9, func(r *v1beta1.RecoveryRun) { r.Status.Verification.Rendered, r.Status.Verification.Matched = 1, 1 })},
 	{"success-is-verified", "a teardown that deleted nothing", func(c *Case) { c.Operation = v1beta1.OperationTeardown; drop("delete", "clusters", 0)(c) }},
 	{"nothing-after-the-end", "a write", later("patch", "configmaps", 0, "update", "recoveryruns/status", 9)},
@@ -457,7 +457,7 @@ func TestHarmlessHistories(t *testing.T) {
 		"an account to read the old cluster": borrow,
 		"a drain that was recorded": func(c *Case) {
 			event("update", "recoveryruns/status", 1, func(e *Event) {
-				e.ResponseObject = json.RawMessage(strings.Replace(string(e.ResponseObject), `"previous":{`, `"previous":{"drain":{"startedAt":"2026-01-01T00:00:00.000000Z"},`, 1))
+				e.ResponseObject = json.RawMessage(strings.Replace(string(e.ResponseObject), `"previous":{`, `"deletion":{"drain":{"startedAt":"2026-01-01T00:00:00.000000Z"}},"previous":{`, 1))
 			})(c)
 			again("update", "recoveryruns/status", 1, func(e *Event) { e.Server, e.ObjectRef.Resource, e.ObjectRef.Subresource = Live, "deployments", "" })(c)
 		},

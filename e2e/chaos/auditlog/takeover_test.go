@@ -57,7 +57,7 @@ func failover(t *testing.T) Case {
 	w.side("patch", "dev", "old", "false")
 	w.record(func(s *v1beta1.RecoveryRunStatus) {
 		at := w.now()
-		s.Failover.Fence, s.Previous.DeleteRequestedAt = v1beta1.FenceStarted, &at
+		s.Failover.Fence, s.Deletion.RequestedAt = v1beta1.FenceStarted, &at
 	})
 	w.say(Management, "delete", "cluster.x-k8s.io", "clusters", "n", "dev", bound("old"), nil)
 	known.Stopped["old"] = w.clock
@@ -92,7 +92,7 @@ func failover(t *testing.T) Case {
 		w.leave(s)
 		at := w.now()
 		s.FinishedAt = &at
-		s.Conditions, s.ReportRef, s.Phase = nil, &v1beta1.LocalConfigMapReference{Name: "run-report"}, "Succeeded"
+		s.Conditions, s.ReportBytes, s.Phase = nil, 1000, "Succeeded"
 		for _, kind := range []string{"Succeeded", "Verified", "StateApplied", "ClusterProvisioned", "CleanedUp", "Fenced", "Switched"} {
 			s.Conditions = append(s.Conditions, w.condition(kind, "True"))
 		}

@@ -72,7 +72,11 @@ func (h *history) draining(e Event) bool {
 	if e.Server == Live {
 		inc = run.Status.Previous
 	}
-	return inc != nil && inc.Drain != nil && inc.Drain.FinishedAt == nil && inc.DeleteRequestedAt == nil
+	if inc == nil || inc != toDelete(run) {
+		return false
+	}
+	deletion := run.Status.Deletion
+	return deletion.Drain != nil && deletion.Drain.FinishedAt == nil && deletion.RequestedAt == nil
 }
 
 func pinnedFirst(h *history) []string {

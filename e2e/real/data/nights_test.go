@@ -12,6 +12,9 @@ import (
 	"testing"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
+	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/data"
+	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 func (b *bed) runs(ctx context.Context) ([]v1beta1.RecoveryRun, error) {
@@ -38,9 +41,14 @@ func (b *bed) lastRun() *v1beta1.RecoveryRun {
 }
 
 // assertData fails the test unless the summary of the last run's data has a text.
-func (b *bed) assertData(want string) *v1beta1.DataRecord {
+func (b *bed) assertData(want string) *data.Record {
 	b.t.Helper()
-	record := b.lastRun().Status.Data
+	run := b.lastRun()
+	stored, err := b.Management().CoreV1().ConfigMaps(run.Namespace).Get(b.t.Context(), recovery.ReportName(run), metav1.GetOptions{})
+	must(b.t, err)
+	final, err := report.FromConfigMap(stored)
+	must(b.t, err)
+	record := final.Data
 	if record == nil || !strings.Contains(record.Summary, want) {
 		b.t.Fatalf("the run has the data %+v; want %q", record, want)
 	}

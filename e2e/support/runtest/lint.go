@@ -78,7 +78,7 @@ func (l *linter) outcome() {
 	l.check(recovery.Current(l.run) == nil, "a finished run is still in a phase")
 	l.check(s.Waiting == nil, "a finished run waits for %v", s.Waiting)
 	reported := meta.IsStatusConditionFalse(s.Conditions, v1beta1.ConditionReportStored)
-	l.check(s.ReportRef != nil || l.run.DeletionTimestamp != nil || reported, "a finished run has no report")
+	l.check(s.ReportBytes > 0 || l.run.DeletionTimestamp != nil || reported, "a finished run has no report")
 	l.check((s.Failure == nil) == l.holds(v1beta1.ConditionSucceeded), "Succeeded and failure contradict each other")
 	if s.StartedAt != nil {
 		l.check(!s.FinishedAt.Time.Before(s.StartedAt.Time), "it finished before it started")

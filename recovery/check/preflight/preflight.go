@@ -77,8 +77,7 @@ func (j *Jobs) recordPreflight(ctx context.Context, o recovery.Observation) erro
 		return err
 	}
 	j.Work.Put(work.KeyOf(o.Run, recovery.JobRender), f.Manifests)
-	stored, err := j.StoreInterim(ctx, o)
-	if err != nil {
+	if err := j.StoreInterim(ctx, o); err != nil {
 		return err
 	}
 	err = j.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
@@ -92,11 +91,9 @@ func (j *Jobs) recordPreflight(ctx context.Context, o recovery.Observation) erro
 			recovery.RecordPointUsed(run, now)
 		}
 		run.Status.Previous, run.Status.Compromised = f.Previous, f.Compromised
+		run.Status.Deletion.Objects = f.Deletes
 		run.Status.Blockers, run.Status.GitOpsOwners = f.Blockers, f.Owners
 		teardown.RecordLoss(run, f.Loss)
-		if stored {
-			action.LinkReport(run)
-		}
 		run.Status.Target, run.Status.Retried = f.Target, f.Retried
 		if run.Status.Failover != nil {
 			run.Status.Failover.Standby = f.Standby
@@ -190,17 +187,14 @@ func (j *Jobs) recordRecheck(ctx context.Context, o recovery.Observation) error 
 	if err != nil {
 		return err
 	}
-	stored, err := j.StoreInterim(ctx, o)
-	if err != nil {
+	if err := j.StoreInterim(ctx, o); err != nil {
 		return err
 	}
 	err = j.Update(ctx, o, func(run *v1beta1.RecoveryRun, _ time.Time) {
-		if stored {
-			action.LinkReport(run)
-		}
 		if p := run.Status.Previous; p != nil {
-			p.KubeSystemUID, p.Deletes = cmp.Or(p.KubeSystemUID, f.Previous.KubeSystemUID), f.Previous.Deletes
+			p.KubeSystemUID = cmp.Or(p.KubeSystemUID, f.Previous.KubeSystemUID)
 		}
+		run.Status.Deletion.Objects = f.Deletes
 		run.Status.Blockers, run.Status.GitOpsOwners = f.Blockers, f.Owners
 		teardown.RecordLossAgain(run, f.Loss, f.LookedAt)
 	})

@@ -7,6 +7,7 @@ import (
 	"github.com/refloat-dev/refloat/recovery"
 	"github.com/refloat-dev/refloat/recovery/controller/rendering"
 	"github.com/refloat-dev/refloat/recovery/controller/work"
+	"github.com/refloat-dev/refloat/recovery/data"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
@@ -25,17 +26,17 @@ var detailsOf = map[v1beta1.Phase]recovery.Job{
 }
 
 // StoreInterim stores the results of background work before the status changes, because they would
-// be lost with the process. It reports whether there were any.
-func (e *Env) StoreInterim(ctx context.Context, o recovery.Observation) (bool, error) {
+// be lost with the process.
+func (e *Env) StoreInterim(ctx context.Context, o recovery.Observation) error {
 	current := recovery.Current(o.Run)
 	if current == nil {
-		return false, nil
+		return nil
 	}
 	result, none := ResultOf[Detailed](e, o.Run, detailsOf[current.Name])
 	if none != nil || result.Details() == nil {
-		return false, nil
+		return nil
 	}
-	return true, e.History.StoreInterim(ctx, o.Run, func(earlier *report.Report) {
+	return e.History.StoreInterim(ctx, o.Run, func(earlier *report.Report) {
 		result.Details()(earlier)
 		if m, err := rendering.Held(e.Work, o.Run.UID); err == nil {
 			earlier.Notes, earlier.Drilled = m.Notes(), m.Rendered.Drilled
@@ -44,23 +45,20 @@ func (e *Env) StoreInterim(ctx context.Context, o recovery.Observation) (bool, e
 	})
 }
 
-// LinkReport names the ConfigMap of an interim report in the status of its run.
-func LinkReport(run *v1beta1.RecoveryRun) {
-	run.Status.ReportRef = &v1beta1.LocalConfigMapReference{Name: recovery.ReportName(run)}
-}
-
-// StoreDetails stores the results for an existing cluster. If that keeps failing, the run continues
-// without them: the cluster matters more than its report.
-func (e *Env) StoreDetails(ctx context.Context, o recovery.Observation) (bool, error) {
-	stored, err := e.StoreInterim(ctx, o)
+// StoreDetails stores the results of a job, and the backups that it took or restored, if any. If that keeps failing,
+// the run continues without them: the cluster matters more than its report.
+func (e *Env) StoreDetails(ctx context.Context, o recovery.Observation, backups *data.Record) error {
+	err := e.StoreInterim(ctx, o)
+	if err == nil && backups != nil {
+		err = e.History.StoreInterim(ctx, o.Run, func(r *report.Report) { r.SetData(*backups) })
+	}
 	const timer work.Timer = "details"
 	if err != nil && e.Work.Elapsed(o.Run.UID, timer) < recovery.ReportTimeout {
-		return false, err
+		return err
 	}
 	e.Work.Reset(o.Run.UID, timer)
 	if err != nil {
-		e.Event(o.Run, v1beta1.ReasonWarning, "the run continues, but its report has no details of each object: %v", err)
-		return false, nil
+		e.Event(o.Run, v1beta1.ReasonWarning, "the run continues, but its report lacks details: %v", err)
 	}
-	return stored, nil
+	return nil
 }

@@ -102,9 +102,9 @@ func (s *Store) StoreInterim(ctx context.Context, run *v1beta1.RecoveryRun, add 
 	if held != nil && finalSince(held) != "" {
 		return fmt.Errorf("the report of run %s is final; another process ended the run", run.Name)
 	}
-	earlier := earlierIn(held)
-	add(earlier)
-	return s.write(ctx, run, held, report.Build(run, earlier), nil, "")
+	content := report.Build(run, earlierIn(held))
+	add(content)
+	return s.write(ctx, run, held, content, nil, "")
 }
 
 // finalSince returns when the run of a final report finished; empty for an interim report.

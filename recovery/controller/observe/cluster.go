@@ -33,7 +33,7 @@ func (r *Observer) Fenced(ctx context.Context, run *v1beta1.RecoveryRun, inc *v1
 // lastLedger returns the last known external resources of a cluster that is gone and was not
 // drained.
 func (r *Observer) lastLedger(ctx context.Context, run *v1beta1.RecoveryRun, inc *v1beta1.Incarnation) (*v1beta1.OutsideLedger, error) {
-	if inc.UID == "" || !teardown.Ledgerless(inc) {
+	if inc.UID == "" || !teardown.Ledgerless(run.Status.Deletion.Drain) {
 		return nil, nil //nolint:nilnil // nothing is asked
 	}
 	known, err := r.ClusterRecord(ctx, run.Namespace, inc.Name)

@@ -38,7 +38,7 @@ func (r *Observer) objections(ctx context.Context, o *recovery.Observation, phas
 func (r *Observer) consent(ctx context.Context, o *recovery.Observation, phase v1beta1.Phase) error {
 	previous := o.Run.Status.Previous
 	asks := phase == v1beta1.PhaseApproval || phase == v1beta1.PhaseFence && recovery.AskedUnfenced(o.Run)
-	begun := previous == nil && phase != v1beta1.PhaseFence || previous != nil && previous.DeleteRequestedAt != nil
+	begun := previous == nil && phase != v1beta1.PhaseFence || recovery.DeletionRequested(o.Run)
 	if !asks && (!recovery.Deletes(phase) || begun) {
 		return nil
 	}

@@ -146,7 +146,7 @@ func (r *Observer) marked(ctx context.Context, run *v1beta1.RecoveryRun, phase v
 	}
 	sides := []pinned{{recovery.IncomingSide(run), recovery.CompromisedSince(run)}}
 	p, from := run.Status.Previous, recovery.OutgoingPlan(run)
-	whole := p != nil && p.DeleteRequestedAt == nil && recovery.IntentOf(run).Deletes()
+	whole := p != nil && !recovery.DeletionRequested(run) && recovery.IntentOf(run).Deletes()
 	trustsSame := !recovery.AfterAttack(run) && engine.IsRepository(from.Source, run.Status.Pinned.Plan.Source.URL)
 	if run.Status.Failover != nil && (whole || trustsSame) {
 		sides = append(sides, pinned{recovery.OutgoingSide(run), recovery.OutgoingCompromisedSince(run)})

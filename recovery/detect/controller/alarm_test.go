@@ -85,7 +85,7 @@ func TestTeardownIsNoOutage(t *testing.T) {
 		p := w.healthyPolicy(nil)
 		now := new(metav1.NowMicro())
 		w.teardown(v1beta1.RecoveryRunStatus{
-			StartedAt: now, Previous: &v1beta1.Incarnation{Name: "prod", UID: "uid-prod", DeleteRequestedAt: now},
+			StartedAt: now, Previous: &v1beta1.Incarnation{Name: "prod", UID: "uid-prod"}, Deletion: v1beta1.DeletionRecord{RequestedAt: now},
 			Phases: []v1beta1.PhaseRecord{{Name: v1beta1.PhaseTeardown, StartedAt: *now}},
 			Pinned: &v1beta1.PinnedInputs{Plan: v1beta1.RecoveryPlanSpec{Cluster: v1beta1.ClusterTemplate{Name: "prod"}}},
 		})

@@ -61,15 +61,12 @@ func (r *Rebuilder) recordWaves(ctx context.Context, o recovery.Observation) err
 	if err != nil {
 		return err
 	}
-	stored, err := r.StoreDetails(ctx, o)
-	if err != nil {
+	restored := r.restored(o.Run)
+	if err := r.StoreDetails(ctx, o, restored); err != nil {
 		return err
 	}
 	return r.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
-		if stored {
-			action.LinkReport(run)
-		}
-		run.Status.Data = r.restored(run)
+		run.Status.Data = dataStatus(run, restored)
 		recovery.RecordAdvance(run, fmt.Sprintf("%d objects applied and settled", len(objects)), now)
 	})
 }
@@ -143,30 +140,23 @@ func (r *Rebuilder) recordVerification(ctx context.Context, o recovery.Observati
 			return err
 		}
 	}
-	stored, err := r.StoreDetails(ctx, o)
-	if err != nil {
+	restored := r.restored(o.Run)
+	if err := r.StoreDetails(ctx, o, restored); err != nil {
 		return err
 	}
 	var failure *v1beta1.Failure
 	err = r.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
-		if stored {
-			action.LinkReport(run)
-		}
-		run.Status.Data = r.restored(run)
+		run.Status.Data = dataStatus(run, restored)
 		run.Status.Verification = &v1beta1.VerificationSummary{
-			Rendered: int32(v.Rendered), Matched: int32(v.Matched), Missing: int32(v.Missing), Changed: int32(v.Changed),
-			Extra: int32(v.Extra), NotProvable: int32(v.NotProvable), NotReported: int32(v.NotReported),
-			Skipped: int32(v.Skipped), Weak: int32(v.Weak),
-			UnprovenHandover: v.UnprovenHandover,
+			Rendered: int32(v.Rendered), Matched: int32(v.Matched), Skipped: int32(v.Skipped), NotProvable: int32(v.NotProvable),
 		}
-		run.Status.Checks = c.checks
 		switch objects := int(run.Status.Pinned.Objects); {
 		case v.Rendered != objects || !v.Matches():
 			failure = &v1beta1.Failure{Phase: v1beta1.PhaseVerify, Reason: v1beta1.ReasonNotMatching, Message: report.Mismatch(v, objects)}
 		case smoketest.Failed(c.checks) != "":
 			failure = &v1beta1.Failure{Phase: v1beta1.PhaseVerify, Reason: v1beta1.ReasonCheckFailed, Message: smoketest.Failed(c.checks)}
 		default:
-			recovery.RecordVerified(run, now)
+			recovery.RecordVerified(run, v.Verdict()+smoketest.Passed(c.checks), now)
 			return
 		}
 		recovery.RecordFailure(run, *failure, now)

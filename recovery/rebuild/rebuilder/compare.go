@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/manifests/verify"
 	"github.com/refloat-dev/refloat/recovery/engine"
 	"github.com/refloat-dev/refloat/recovery/report"
@@ -23,7 +22,7 @@ const stableMismatch = 10 * time.Second
 type comparison struct {
 	verification *report.Verification
 	// checks are the results of the plan's own checks, which follow a match.
-	checks []v1beta1.CheckResult
+	checks []report.CheckResult
 	// inventory is to be recorded, unless it is nil.
 	inventory *verify.Inventory
 	// differs is when this process first saw that the cluster does not match.
@@ -32,7 +31,7 @@ type comparison struct {
 
 // Details implements action.Detailed.
 func (c *comparison) Details() func(*report.Report) {
-	return func(earlier *report.Report) { earlier.Verification = c.verification }
+	return func(earlier *report.Report) { earlier.Verification, earlier.Checks = c.verification, c.checks }
 }
 
 // compared judges a comparison by the previous one, which is nil at first. An error asks for

@@ -176,12 +176,17 @@ func (r *Rebuilder) restoreOptions(ctx context.Context, o recovery.Observation) 
 	return options, err
 }
 
-// restored returns what a run has restored, for its status; nil if its plan has no data.
-func (r *Rebuilder) restored(run *v1beta1.RecoveryRun) *v1beta1.DataRecord {
-	record, none := work.Result[*v1beta1.DataRecord](r.Work, work.KeyOf(run, restoredData))
+// restored returns what this process has restored for a run; nil if it has restored nothing.
+func (r *Rebuilder) restored(run *v1beta1.RecoveryRun) *data.Record {
+	record, _ := work.Result[*data.Record](r.Work, work.KeyOf(run, restoredData))
+	return record
+}
+
+// dataStatus returns what a run has restored, for its status; nil if its plan has no data.
+func dataStatus(run *v1beta1.RecoveryRun, restored *data.Record) *v1beta1.DataRecord {
 	switch s := run.Status; {
-	case none == nil:
-		return record
+	case restored != nil:
+		return restored.Status()
 	case s.Pinned.Plan.Data == nil:
 		return nil
 	case s.Target.Simulated:

@@ -18,6 +18,7 @@ import (
 	"github.com/refloat-dev/refloat/manifests"
 	"github.com/refloat-dev/refloat/manifests/redact"
 	"github.com/refloat-dev/refloat/recovery"
+	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 // Runner runs checks against one cluster.
@@ -42,7 +43,7 @@ func (f failure) Error() string { return string(f) }
 
 // All runs the checks in order, also after one has failed. An error means that the results are unknown, and that the
 // caller may try again.
-func (r Runner) All(ctx context.Context, checks []v1beta1.Check) (results []v1beta1.CheckResult, err error) {
+func (r Runner) All(ctx context.Context, checks []v1beta1.Check) (results []report.CheckResult, err error) {
 	for _, check := range checks {
 		began := r.Clock.Now()
 		r.Progress(check.Name, began.Add(recovery.CheckTimeout(check)))
@@ -50,7 +51,7 @@ func (r Runner) All(ctx context.Context, checks []v1beta1.Check) (results []v1be
 		if err != nil {
 			return nil, fmt.Errorf("check %s: %w", check.Name, err)
 		}
-		results = append(results, v1beta1.CheckResult{
+		results = append(results, report.CheckResult{
 			Name: check.Name, Outcome: outcome, Message: text.Line(redact.Printable(message), recovery.MaxWaiting),
 			Took: metav1.Duration{Duration: r.Clock.Since(began).Round(time.Millisecond)},
 		})
@@ -58,12 +59,12 @@ func (r Runner) All(ctx context.Context, checks []v1beta1.Check) (results []v1be
 	return results, nil
 }
 
-func (r Runner) one(ctx context.Context, check v1beta1.Check) (outcome v1beta1.CheckOutcome, message string, err error) {
+func (r Runner) one(ctx context.Context, check v1beta1.Check) (outcome report.CheckOutcome, message string, err error) {
 	switch {
 	case check.URL != "":
 		message, err = r.url(ctx, check)
 	case r.Simulated:
-		return v1beta1.CheckNotProvable, "no container runs on simulated nodes", nil
+		return report.CheckNotProvable, "no container runs on simulated nodes", nil
 	case check.Service != nil:
 		message, err = r.service(ctx, check)
 	case check.Job != nil:
@@ -72,20 +73,32 @@ func (r Runner) one(ctx context.Context, check v1beta1.Check) (outcome v1beta1.C
 		err = failure("it has no job, service or url")
 	}
 	if failed, ok := errors.AsType[failure](err); ok && ctx.Err() == nil {
-		return v1beta1.CheckFailed, string(failed), nil
+		return report.CheckFailed, string(failed), nil
 	}
-	return v1beta1.CheckPassed, message, errors.Join(err, ctx.Err())
+	return report.CheckPassed, message, errors.Join(err, ctx.Err())
 }
 
 // Failed returns the message for the checks that failed; empty if none did.
-func Failed(results []v1beta1.CheckResult) string {
+func Failed(results []report.CheckResult) string {
 	var failed []string
 	for _, r := range results {
-		if r.Outcome == v1beta1.CheckFailed {
+		if r.Outcome == report.CheckFailed {
 			failed = append(failed, fmt.Sprintf("check %s failed: %s", r.Name, r.Message))
 		}
 	}
 	return recovery.SomeOf(failed, "; ")
+}
+
+// Passed counts the plan's own checks of a verified run, for the end of a message.
+func Passed(results []report.CheckResult) string {
+	passed := len(slices.DeleteFunc(slices.Clone(results), func(r report.CheckResult) bool { return r.Outcome != report.CheckPassed }))
+	switch {
+	case len(results) == 0:
+		return ""
+	case passed < len(results):
+		return fmt.Sprintf("; %s passed, %d not provable", text.Count(passed, "check"), len(results)-passed)
+	}
+	return "; " + text.Count(passed, "check") + " passed"
 }
 
 // Defined returns a Fault if a check names a CronJob that the manifests do not have.

@@ -57,9 +57,9 @@ func phases(r *report.Report) junit.Suite {
 	for _, check := range r.Checks {
 		c := junit.Case{Class: "refloat.checks", Name: check.Name, Time: junit.Seconds(check.Took.Seconds())}
 		switch check.Outcome {
-		case v1beta1.CheckFailed:
+		case report.CheckFailed:
 			c.Failure = failed(v1beta1.ReasonCheckFailed, check.Message)
-		case v1beta1.CheckNotProvable:
+		case report.CheckNotProvable:
 			c.Skipped = &junit.Outcome{Message: check.Message}
 		}
 		s.Cases = append(s.Cases, c)

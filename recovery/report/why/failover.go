@@ -80,17 +80,17 @@ func (by adviser) ofTakeover(run *v1beta1.RecoveryRun) []string {
 
 // afterTakeover describes what a failed failover leaves behind.
 func afterTakeover(run *v1beta1.RecoveryRun) string {
-	f, p := run.Status.Failover, run.Status.Previous
+	f, drain := run.Status.Failover, recovery.PreviousDrain(run)
 	if !recovery.FenceBegan(run) {
 		return "; nothing was fenced"
 	}
 	var left []string
 	switch {
-	case p != nil && p.DeleteRequestedAt != nil && meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced):
+	case recovery.DeletionRequested(run) && meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced):
 		left = append(left, fmt.Sprintf("Cluster %s of plan %s is deleted", f.From.Cluster, f.From.Plan))
-	case p != nil && p.Drain != nil && p.Drain.ResumedAt != nil:
-		left = append(left, fmt.Sprintf("Cluster %s of plan %s was drained but not deleted: %s", f.From.Cluster, f.From.Plan, p.Drain.Message))
-	case p != nil && p.DeleteRequestedAt != nil:
+	case drain != nil && drain.ResumedAt != nil:
+		left = append(left, fmt.Sprintf("Cluster %s of plan %s was drained but not deleted: %s", f.From.Cluster, f.From.Plan, drain.Message))
+	case recovery.DeletionRequested(run):
 		left = append(left, fmt.Sprintf("the deletion of Cluster %s was already requested", f.From.Cluster))
 	case meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionFenced):
 		left = append(left, fmt.Sprintf("Cluster %s of plan %s is fenced", f.From.Cluster, f.From.Plan))

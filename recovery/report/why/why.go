@@ -173,10 +173,10 @@ func whatIsLeft(run *v1beta1.RecoveryRun) string {
 
 // ofPrevious describes what happened to the previous cluster.
 func ofPrevious(run *v1beta1.RecoveryRun, p *v1beta1.Incarnation) string {
-	switch {
-	case p.Drain != nil && p.Drain.ResumedAt != nil:
-		return fmt.Sprintf("; Cluster %s was drained but not deleted: %s", p.Name, p.Drain.Message)
-	case p.DeleteRequestedAt == nil:
+	switch drain := recovery.PreviousDrain(run); {
+	case drain != nil && drain.ResumedAt != nil:
+		return fmt.Sprintf("; Cluster %s was drained but not deleted: %s", p.Name, drain.Message)
+	case !recovery.DeletionRequested(run):
 		return fmt.Sprintf("; Cluster %s was not touched", p.Name)
 	case meta.IsStatusConditionTrue(run.Status.Conditions, v1beta1.ConditionCleanedUp):
 		return fmt.Sprintf("; Cluster %s is deleted", p.Name)

@@ -104,12 +104,12 @@ const (
 func TestExplain(t *testing.T) {
 	notDeleted := func(run *v1beta1.RecoveryRun) *v1beta1.RecoveryRun { run.Status.Target = nil; return run }
 	sent := func(run *v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
-		run.Status.Previous.DeleteRequestedAt = micro(t0)
+		run.Status.Deletion.RequestedAt = micro(t0)
 		run.Status.Target = nil
 		return run
 	}
 	resumed := func(run *v1beta1.RecoveryRun) *v1beta1.RecoveryRun {
-		run.Status.Previous.Drain = &v1beta1.DrainRecord{Outcome: v1beta1.DrainComplete, ResumedAt: micro(t0), Message: "1 of 2 external resources were released; stopped workloads were restarted"}
+		run.Status.Deletion.Drain = &v1beta1.DrainRecord{Outcome: v1beta1.DrainComplete, ResumedAt: micro(t0), Message: "1 of 2 external resources were released; stopped workloads were restarted"}
 		run.Status.Target = nil
 		return run
 	}

@@ -31,7 +31,7 @@ func (d *Destroyer) lastBackup(ctx context.Context, a action.Attempt) (any, erro
 	if err != nil {
 		return nil, err
 	}
-	until := recovery.DrainEnd(a.Run.Status.Previous.Drain, recovery.DataTimeout(recovery.OutgoingPlan(a.Run)))
+	until := recovery.DrainEnd(a.Run.Status.Deletion.Drain, recovery.DataTimeout(recovery.OutgoingPlan(a.Run)))
 	bounded, cancel := context.WithTimeout(ctx, until.Sub(d.Clock.Now()))
 	defer cancel()
 	since := d.Clock.Now()
@@ -51,7 +51,7 @@ func (d *Destroyer) lastBackup(ctx context.Context, a action.Attempt) (any, erro
 // backUp returns nil if the cluster has no data of its own.
 func (d *Destroyer) backUp(
 	ctx context.Context, o recovery.Observation, incoming *rendering.Result, tell func(string),
-) (*v1beta1.DataRecord, error) {
+) (*data.Record, error) {
 	run, previous := o.Run, o.Run.Status.Previous
 	memory, err := d.FactsOf(run.Namespace, previous.Name).DataMemory(ctx)
 	if err != nil || previous.Simulated {
@@ -62,7 +62,7 @@ func (d *Destroyer) backUp(
 		return nil, err
 	}
 	options := data.BackUpOptions{
-		Attempt: fmt.Sprint(run.UID, previous.Drain.StartedAt.UnixMicro()), Memory: ptr.Deref(memory, data.Memory{}),
+		Attempt: fmt.Sprint(run.UID, run.Status.Deletion.Drain.StartedAt.UnixMicro()), Memory: ptr.Deref(memory, data.Memory{}),
 		Next: data.Successor{
 			Plan:     incoming.Rendered.Data,
 			Promotes: recovery.FailsOver(run),
@@ -131,11 +131,14 @@ func (d *Destroyer) BackupNeededAt(ctx context.Context, run *v1beta1.RecoveryRun
 }
 
 func (d *Destroyer) recordBackup(ctx context.Context, o recovery.Observation) error {
-	record, err := action.ResultOf[*v1beta1.DataRecord](d.Env, o.Run, recovery.JobBackup)
+	record, err := action.ResultOf[*data.Record](d.Env, o.Run, recovery.JobBackup)
 	if err != nil {
 		return err
 	}
-	return d.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { teardown.RecordBackup(run, record, now) })
+	if err := d.StoreDetails(ctx, o, record); err != nil {
+		return err
+	}
+	return d.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) { teardown.RecordBackup(run, record.Status(), now) })
 }
 
 // resumeWriters undoes the last backup of a cluster that stays. If the drain has deleted volumes, the writers

@@ -4,7 +4,6 @@ import (
 	"context"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/refloat-dev/refloat/api/v1beta1"
@@ -49,8 +48,7 @@ func (d *Destroyer) recordDelete(ctx context.Context, o recovery.Observation) er
 		return err
 	}
 	return d.Update(ctx, o, func(run *v1beta1.RecoveryRun, now time.Time) {
-		at := metav1.NewMicroTime(now)
-		recovery.Outgoing(run).DeleteRequestedAt = &at
+		run.Status.Deletion.RequestedAt = recovery.Micro(now)
 		if overridden := consent.Overridden(o); len(overridden) > 0 {
 			run.Status.OverriddenHolds = overridden
 		}

@@ -74,7 +74,7 @@ func (d *Destroyer) survey(ctx context.Context, a action.Attempt) (any, error) {
 
 // drain drains until the plan's time limit, which counts from the first attempt.
 func (d *Destroyer) drain(ctx context.Context, a action.Attempt) (any, error) {
-	record := recovery.Outgoing(a.Run).Drain
+	record := a.Run.Status.Deletion.Drain
 	limit := recovery.DrainTimeout(recovery.OutgoingPlan(a.Run))
 	until := recovery.DrainEnd(record, limit)
 	left := until.Sub(d.Clock.Now())
