@@ -54,15 +54,6 @@ type PhaseTime struct {
 // MaxHistory limits the earlier runs in a report.
 const MaxHistory = 20
 
-// PastOf returns the summary of a run; false when the run has not finished or never started.
-func PastOf(run *v1beta1.RecoveryRun) (Past, bool) {
-	if run.Status.FinishedAt == nil || run.Status.StartedAt == nil {
-		return Past{}, false
-	}
-	slim := Build(run, nil)
-	return slim.Past(), true
-}
-
 // Past returns the summary of the report.
 func (r *Report) Past() Past {
 	p := Past{Run: r.Run, Operation: r.Operation, Result: r.Result, Simulated: r.Simulated, RecoveryTimeSeconds: r.RecoveryTimeSeconds}
@@ -113,9 +104,7 @@ func HistoryOf(runs []v1beta1.RecoveryRun, plan string, before time.Time, most i
 	})
 	var history []Past
 	for _, run := range all[max(0, len(all)-most):] {
-		if p, ok := PastOf(run); ok {
-			history = append(history, p)
-		}
+		history = append(history, Build(run, nil).Past())
 	}
 	return history
 }

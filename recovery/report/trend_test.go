@@ -99,8 +99,8 @@ func TestInterruptedRunsDoNotMissTheObjective(t *testing.T) {
 		run := finishedRun()
 		run.Status.RecoveredAt = nil
 		run.Status.Failure = &v1beta1.Failure{Phase: test.phase, Reason: test.reason, Message: "because"}
-		p, ok := PastOf(run)
-		if counts := test.how == "Failed"; !ok || p.How() != test.how || p.Result != v1beta1.ResultFailed || p.ObjectiveSeconds > 0 != counts {
+		p := Build(run, nil).Past()
+		if counts := test.how == "Failed"; p.How() != test.how || p.Result != v1beta1.ResultFailed || p.ObjectiveSeconds > 0 != counts {
 			t.Errorf("%s: %s, objective of %vs: %+v", name, p.How(), p.ObjectiveSeconds, p)
 		}
 	}
@@ -112,7 +112,7 @@ func TestFailedFailoverHasNoRecoveryTime(t *testing.T) {
 	run := finishedRun()
 	run.Spec.Operation, run.Status.Failover = v1beta1.OperationFailover, &v1beta1.FailoverRecord{}
 	run.Status.Failure = &v1beta1.Failure{Phase: v1beta1.PhaseSwitch, Reason: "HookFailed", Message: "500"}
-	if p, _ := PastOf(run); p.RecoveryTimeSeconds != nil || p.ObjectiveMet {
+	if p := Build(run, nil).Past(); p.RecoveryTimeSeconds != nil || p.ObjectiveMet {
 		t.Errorf("%+v", p)
 	}
 }

@@ -190,14 +190,7 @@ func (g *gantt) wave(label string, w report.Wave, s scale) {
 	row := g.row(label, 14, "dim")
 	title := fmt.Sprintf("%s: %d objects, %s", label, len(w.Objects), report.Seconds(to.Sub(from).Seconds()))
 	row.Bars = append(row.Bars, s.bar(from, to, "gates", title, row))
-	row.Note = &note{X: px(s.x(to) + 5), Y: row.TextY, Label: objects(len(w.Objects))}
-}
-
-func objects(n int) string {
-	if n == 1 {
-		return "1 object"
-	}
-	return fmt.Sprintf("%d objects", n)
+	row.Note = &note{X: px(s.x(to) + 5), Y: row.TextY, Label: text.Count(len(w.Objects), "object")}
 }
 
 func (g *gantt) axis(s scale) {

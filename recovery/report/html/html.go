@@ -21,7 +21,10 @@ var pageText string
 //go:embed page.css
 var style string
 
-var pageFuncs = template.FuncMap{"times": times, "day": verdict.Day, "stamp": stamp}
+var pageFuncs = template.FuncMap{
+	"times": times, "day": verdict.Day, "stamp": stamp, "seconds": report.Seconds, "clip": clip, "px": px,
+	"partName": partName, "partClass": partClass, "changes": changes,
+}
 
 var page = template.Must(template.New("page").Funcs(pageFuncs).Parse(pageText))
 

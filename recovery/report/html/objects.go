@@ -31,17 +31,12 @@ type verificationView struct {
 type findingList struct {
 	Name, More string
 	Count      int
-	Rows       []findingRow
-}
-
-type findingRow struct {
-	ID, Detail, Origin string
-	Changes            []string
+	Rows       []report.Finding
 }
 
 type lossView struct {
 	Sum, More string
-	Rows      []lossRow
+	Rows      []loss.Item
 }
 
 type drilledView struct {
@@ -61,8 +56,6 @@ func drilledOf(r *report.Report) *drilledView {
 	}
 	return v
 }
-
-type lossRow struct{ What, ID, Reason string }
 
 const (
 	// maxFindings is per kind, maxChanges per finding.
@@ -103,7 +96,7 @@ func (v *view) waves(r *report.Report, budget int) {
 			wave.Rows = append(wave.Rows, rowOf(o, began))
 		}
 		total += len(w.Objects)
-		wave.Summary = fmt.Sprintf("%s, %d done", objects(len(w.Objects)), healthy)
+		wave.Summary = fmt.Sprintf("%s, %d done", text.Count(len(w.Objects), "object"), healthy)
 		if took := length(w); took > 0 {
 			wave.Summary += ", " + report.Seconds(took)
 		}
@@ -113,10 +106,7 @@ func (v *view) waves(r *report.Report, budget int) {
 		wave.Open = troubled && len(wave.Rows) <= 100
 		v.Waves = append(v.Waves, wave)
 	}
-	v.WavesSum = fmt.Sprintf("%s in %d waves.", objects(total), len(r.Waves))
-	if len(r.Waves) == 1 {
-		v.WavesSum = objects(total) + " in 1 wave."
-	}
+	v.WavesSum = text.Count(total, "object") + " in " + text.Count(len(r.Waves), "wave") + "."
 	if left > 0 {
 		v.LeftOut = fmt.Sprintf("%d objects are not shown, because this page would be too large. "+
 			"It shows failed and retried objects first, then the slowest. The JSON report has the others.", left)
@@ -227,9 +217,7 @@ func verificationOf(v *report.Verification) *verificationView {
 		if left := len(list.Findings) - maxFindings; left > 0 {
 			l.More = fmt.Sprintf("%d more are in the JSON report", left)
 		}
-		for _, f := range list.Findings[:min(maxFindings, len(list.Findings))] {
-			l.Rows = append(l.Rows, findingRow{ID: f.ID, Detail: clip(f.Explained()), Origin: f.Origin, Changes: changes(f.Changes)})
-		}
+		l.Rows = list.Findings[:min(maxFindings, l.Count)]
 		out.Lists = append(out.Lists, l)
 	}
 	return out
@@ -259,15 +247,9 @@ func lossOf(p *loss.Preview) *lossView {
 	}
 	out := &lossView{Sum: fmt.Sprintf("%d objects, fields or volumes may be lost.", p.Total)}
 	all := append(slices.Clone(p.Lost), p.Volumes...)
-	for _, i := range all[:min(maxFindings, len(all))] {
-		reason := i.Reason
-		if i.Excuse != "" {
-			reason += " (" + i.Excuse + ")"
-		}
-		out.Rows = append(out.Rows, lossRow{What: string(i.Class) + " " + string(i.What), ID: i.ID.String(), Reason: clip(reason)})
-	}
-	if left := len(all) - maxFindings + p.LeftOut; left > 0 && (len(all) > maxFindings || p.LeftOut > 0) {
-		out.More = fmt.Sprintf("%d more are not shown", max(len(all)-maxFindings, 0)+p.LeftOut)
+	out.Rows = all[:min(maxFindings, len(all))]
+	if left := len(all) - len(out.Rows) + p.LeftOut; left > 0 {
+		out.More = fmt.Sprintf("%d more are not shown", left)
 	}
 	return out
 }

@@ -1,19 +1,16 @@
 package html
 
 import (
+	"slices"
 	"time"
 
-	"github.com/refloat-dev/refloat/api/v1beta1"
 	"github.com/refloat-dev/refloat/recovery/report"
 )
 
 type trendView struct {
 	Chart *Chart
-	Rows  []trendRow
-}
-
-type trendRow struct {
-	Run, Operation, Finished, Result, Class, Time, Objective, ObjectiveClass string
+	// Runs has the newest first.
+	Runs []report.Past
 }
 
 const maxTrendRows = 200
@@ -26,23 +23,7 @@ func trendOf(t *report.Trend) *trendView {
 		}
 	}
 	v := &trendView{Chart: ChartOf(t, objective, time.UTC)}
-	runs := t.Runs[max(0, len(t.Runs)-maxTrendRows):]
-	for i := len(runs) - 1; i >= 0; i-- {
-		p := runs[i]
-		row := trendRow{Run: p.Run, Operation: string(p.Operation), Finished: stamp(p.FinishedAt), Result: p.How(), Class: "good", Time: p.Took()}
-		switch {
-		case p.Ending != "":
-			row.Class = ""
-		case p.Result == v1beta1.ResultFailed:
-			row.Class = "bad"
-		}
-		if p.ObjectiveSeconds > 0 && p.Operation != v1beta1.OperationTeardown {
-			row.Objective, row.ObjectiveClass = report.Seconds(p.ObjectiveSeconds)+" missed", "bad"
-			if p.ObjectiveMet {
-				row.Objective, row.ObjectiveClass = report.Seconds(p.ObjectiveSeconds)+" met", "good"
-			}
-		}
-		v.Rows = append(v.Rows, row)
-	}
+	v.Runs = slices.Clone(t.Runs[max(0, len(t.Runs)-maxTrendRows):])
+	slices.Reverse(v.Runs)
 	return v
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"html/template"
+	"slices"
 	"strings"
 	"time"
 
@@ -17,40 +18,19 @@ type view struct {
 	Style                      template.CSS
 	R                          *report.Report
 	Tiles                      []report.Row
-	Inputs                     []input
-	Gantt                      *gantt
-	Parts                      []partRow
-	PathSum, Shorter           string
-	HasRecovery                bool
-	Steps                      []stepRow
-	Gates                      []gateRow
-	Phases                     []phaseRow
-	Deviations                 []deviationRow
-	Drilled                    *drilledView
-	Waves                      []waveView
-	WavesSum, LeftOut          string
-	V                          *verificationView
-	HasLoss                    bool
-	Loss                       *lossView
-	Trend                      *trendView
+	Path                       *report.Path
+	// Recovery has the share of each part in the recovery time.
+	Recovery          map[report.Part]string
+	Gantt             *gantt
+	Gates             []report.Object
+	Deviations        []deviationRow
+	Drilled           *drilledView
+	Waves             []waveView
+	WavesSum, LeftOut string
+	V                 *verificationView
+	Loss              *lossView
+	Trend             *trendView
 }
-
-type input struct{ Where, Asked, Came, Digest string }
-
-type partRow struct {
-	Class, Name, Time, Percent, Recovery string
-	// Width is the width of the bar in percent.
-	Width string
-}
-
-type stepRow struct{ Class, Name, Phase, What, At, Time string }
-
-type gateRow struct {
-	ID, Time, Origin string
-	Wave             int
-}
-
-type phaseRow struct{ Name, Began, Time, Message string }
 
 type deviationRow struct {
 	report.Deviation
@@ -67,23 +47,15 @@ func viewOf(r *report.Report, budget int) *view {
 	v := &view{
 		Title: fmt.Sprintf("%s of plan %s/%s: %s", r.Operation, r.Namespace, r.Plan, outcome(r)), Style: Sheet(),
 		Result: outcome(r), ResultClass: classOf(r), R: r,
-		Tiles: tiles(r), Inputs: inputs(r), V: verificationOf(r.Verification),
-		HasLoss: r.Loss != nil || r.LossUnknown != "", Loss: lossOf(r.Loss), Drilled: drilledOf(r),
+		Tiles: tiles(r), Path: r.Path(), Gates: r.SlowestGates(maxGates), V: verificationOf(r.Verification),
+		Loss: lossOf(r.Loss), Drilled: drilledOf(r),
 	}
-	if path := r.Path(); path != nil {
-		v.path(path)
-		v.Gantt = ganttOf(r, path)
-	}
-	for _, o := range r.SlowestGates(maxGates) {
-		v.Gates = append(v.Gates, gateRow{ID: o.ID, Time: report.Seconds(o.GateSeconds()), Origin: o.Origin, Wave: o.Wave})
-	}
-	for _, p := range r.Phases {
-		v.Phases = append(v.Phases, phaseRow{
-			Name:    string(p.Name),
-			Began:   p.StartedAt.Format(time.TimeOnly),
-			Time:    took(p),
-			Message: clip(p.Message),
-		})
+	if v.Path != nil {
+		v.Gantt = ganttOf(r, v.Path)
+		v.Recovery = map[report.Part]string{}
+		for _, s := range v.Path.Recovery {
+			v.Recovery[s.Part] = fmt.Sprintf("%.1f%%", s.Percent)
+		}
 	}
 	for _, d := range r.Notable() {
 		row := deviationRow{Deviation: d}
@@ -112,13 +84,6 @@ func classOf(r *report.Report) string {
 	return "good"
 }
 
-func took(p report.Phase) string {
-	if p.FinishedAt == nil {
-		return "running"
-	}
-	return report.Seconds(p.Seconds)
-}
-
 // tiles returns the figures at the top of the page.
 func tiles(r *report.Report) []report.Row {
 	out := r.ResultRows()
@@ -143,67 +108,28 @@ func tiles(r *report.Report) []report.Row {
 	return out
 }
 
-func inputs(r *report.Report) []input {
-	var out []input
-	for _, c := range r.Charts {
-		out = append(out, input{Where: strings.TrimSpace(c.Repository + " " + c.Name), Asked: c.Requested, Came: c.Version, Digest: c.Digest})
-	}
-	for _, s := range r.Sources {
-		out = append(out, input{Where: s.URL, Asked: s.Requested, Came: s.Revision, Digest: s.Digest})
-	}
-	return out
-}
-
-func (v *view) path(p *report.Path) {
-	recovery := map[report.Part]string{}
-	for _, s := range p.Recovery {
-		recovery[s.Part] = fmt.Sprintf("%.1f%%", s.Percent)
-	}
-	v.HasRecovery, v.PathSum = len(p.Recovery) > 0, report.Seconds(p.Seconds)
-	for _, s := range p.Parts {
-		v.Parts = append(v.Parts, partRow{
-			Class:    partClass(s.Part),
-			Name:     partName(s.Part),
-			Time:     report.Seconds(s.Seconds),
-			Percent:  fmt.Sprintf("%.1f%%", s.Percent),
-			Recovery: recovery[s.Part],
-			Width:    px(s.Percent),
-		})
-	}
-	for _, s := range p.Steps {
-		v.Steps = append(v.Steps, stepRow{
-			Class: partClass(s.Part), Name: partName(s.Part), Phase: string(s.Phase), What: clip(s.What),
-			At: "+" + report.Seconds(s.StartedAt.Sub(p.From).Seconds()), Time: report.Seconds(s.Seconds),
-		})
-	}
-	if p.Shorter > 0 {
-		v.Shorter = fmt.Sprintf("%d shorter steps (%s in total) are not shown", p.Shorter, report.Seconds(p.ShorterSeconds))
-	}
-}
-
-var partNames = map[report.Part][2]string{
-	report.PartEarlier:   {"earlier attempt", "earlier"},
-	report.PartWaiting:   {"waiting", "waiting"},
-	report.PartPreflight: {"preflight", "preflight"},
-	report.PartTeardown:  {"teardown", "teardown"},
-	report.PartProvision: {"provision", "provision"},
-	report.PartApply:     {"apply", "apply"},
-	report.PartGates:     {"gates", "gates"},
-	report.PartVerify:    {"verify", "verify"},
-	report.PartCleanup:   {"cleanup", "cleanup"},
-	report.PartOther:     {"other", "other"},
+// styledParts have a class of their name in the style sheet.
+var styledParts = []report.Part{
+	report.PartWaiting, report.PartPreflight, report.PartTeardown, report.PartProvision, report.PartApply,
+	report.PartGates, report.PartVerify, report.PartCleanup, report.PartOther,
 }
 
 func partName(p report.Part) string {
-	if known, ok := partNames[p]; ok {
-		return known[0]
+	switch {
+	case p == report.PartEarlier:
+		return "earlier attempt"
+	case slices.Contains(styledParts, p):
+		return partClass(p)
 	}
 	return string(p) // a phase without a part
 }
 
 func partClass(p report.Part) string {
-	if known, ok := partNames[p]; ok {
-		return known[1]
+	switch {
+	case p == report.PartEarlier:
+		return "earlier"
+	case slices.Contains(styledParts, p):
+		return strings.ToLower(string(p))
 	}
 	return "other"
 }
